@@ -5,7 +5,7 @@
 
 use crate::browser::focus;
 use crate::store::Store;
-use crate::timeline::curve::counted;
+use crate::timeline::curve::progress_text;
 use crate::ui::hooks::{Watch, use_store};
 use consistory_scene::{Arg, CheckState, Emphasis, LogKind, Status, Text};
 use consistory_session::Topics;
@@ -96,6 +96,6 @@ fn status_sentences(store: &Store) -> Vec<String> {
         let sentence = Text::key("announce.committed").with("entry", Arg::Number(i64::from(cell.index)));
         sentence.with("what", Arg::Text(Box::new(cell.title.clone())))
     });
-    let counts = store.read(|session| Some(counted(&session.curve()?, session.now())));
+    let counts = store.read(|session| Some(progress_text(&session.curve()?, session.now())));
     violations.chain(leaders).chain(committed).chain(counts).map(|sentence| store.text(&sentence)).collect()
 }

@@ -5,7 +5,7 @@ use crate::store::action::Action;
 use crate::store::{Dialog, Store, ViewChange};
 use crate::ui::elements::{empty, row};
 use crate::ui::hooks::{Watch, use_store};
-use crate::ui::menu::{item_words, menu_group, menu_item};
+use crate::ui::menu::{item_content, menu_group, menu_item};
 use consistory_session::contest::contests;
 use consistory_session::{GalleryItem, Topics, family_of, gallery, summary_of};
 use std::slice::from_ref;
@@ -27,7 +27,7 @@ pub(crate) fn ProtocolMenu() -> Html {
     protocols.dedup_by_key(|item| item.protocol);
     let render_item = |item: &'static GalleryItem| {
         let summary = summary_of(item.protocol).map(|summary| store.text(&summary));
-        let content = item_words(store.text(&item.protocol_title).into(), summary);
+        let content = item_content(store.text(&item.protocol_title).into(), summary);
         menu_item(
             store,
             id,
@@ -39,16 +39,16 @@ pub(crate) fn ProtocolMenu() -> Html {
         )
     };
     let mut items = Vec::new();
-    let content = item_words(store.word("header.guide").into(), Some(store.word("header.guide-says")));
+    let content = item_content(store.word("header.guide").into(), Some(store.word("header.guide-says")));
     items.push(menu_item(store, id, "guide", false, store.action(ViewChange::Open(Dialog::Guide)), content, &[]));
     for item in protocols {
         items.extend(family_of(item.protocol).map(|family| menu_group(store, family)));
         items.push(render_item(item));
     }
     items.push(menu_group(store, "header.side-by-side"));
-    let content = item_words(store.word("atlas.title").into(), Some(store.word("atlas.summary")));
+    let content = item_content(store.word("atlas.title").into(), Some(store.word("atlas.summary")));
     items.push(menu_item(store, id, "atlas", false, store.action(ViewChange::Open(Dialog::Atlas)), content, &[]));
-    let content = item_words(store.word("versus.open").into(), Some(store.word("versus.intro")));
+    let content = item_content(store.word("versus.open").into(), Some(store.word("versus.intro")));
     items.push(menu_item(store, id, "own", false, store.action(ViewChange::Open(Dialog::Comparison)), content, &[]));
     row(items)
 }
@@ -63,7 +63,7 @@ pub(crate) fn ScenarioMenu() -> Html {
     let (protocol, scenario, is_comparison) =
         store.read(|session| (session.protocol(), session.scenario(), session.as_contest().is_some()));
     let render_item = |item: &'static GalleryItem| {
-        let content = item_words(store.text(&item.title).into(), Some(store.text(&item.summary)));
+        let content = item_content(store.text(&item.title).into(), Some(store.text(&item.summary)));
         menu_item(
             store,
             id,
@@ -78,7 +78,7 @@ pub(crate) fn ScenarioMenu() -> Html {
     let mut items: Vec<Html> = scenarios.map(render_item).collect();
     items.push(menu_group(store, "header.side-by-side"));
     items.extend(contests().map(|item| {
-        let content = item_words(store.word(item.title).into(), Some(store.word(item.summary)));
+        let content = item_content(store.word(item.title).into(), Some(store.word(item.summary)));
         let open = store.action(Action::Open(["#/vs/", item.id].concat()));
         menu_item(store, id, item.id, is_comparison && Some(item.id) == scenario, open, content, item.protocols)
     }));

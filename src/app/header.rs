@@ -6,7 +6,7 @@ use crate::ui::elements::{button, row, symbol_button};
 use crate::ui::hooks::{Watch, use_store};
 use crate::ui::icons::{Icon, icon, icon_button};
 use crate::ui::lazy::{LazyId, lazy};
-use crate::ui::menu::{MenuButton, item_words, menu, menu_item, menu_with};
+use crate::ui::menu::{MenuButton, item_content, menu, menu_item, menu_with};
 use consistory_session::scenario::Own;
 use consistory_session::words::Language;
 use consistory_session::{GalleryItem, Topics, gallery};
@@ -152,7 +152,7 @@ fn more_menu(store: &Store, entries: &[Entry]) -> Html {
     let id = "more-menu";
     let button = MenuButton { id, title: None, icon: Some(Icon::More), label: store.word("header.more"), class: "" };
     let item =
-        |title, onclick| menu_item(store, id, title, false, onclick, item_words(store.word(title).into(), None), &[]);
+        |title, onclick| menu_item(store, id, title, false, onclick, item_content(store.word(title).into(), None), &[]);
     let (_, theme, next) = theme(store);
     let theme = item(theme, store.action(SettingChange::Theme(next)));
     menu(button, row(entries.iter().map(|entry| item(entry.title(), entry.onclick(store))).chain([theme]).collect()))

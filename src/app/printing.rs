@@ -1,6 +1,6 @@
 //! The print layout: an SVG snapshot of the cluster, the current narration line and the run's link.
 
-use crate::dialogs::{base, colours};
+use crate::dialogs::{page_url, theme_colours};
 use crate::i18n::{Names, milliseconds, text};
 use crate::store::Store;
 use crate::store::settings::Theme;
@@ -62,7 +62,7 @@ fn build_sheet(store: &Store) -> Option<()> {
     // Print with the light theme's colours. The theme is restored before the next paint.
     let root = document.document_element()?;
     root.set_attribute("data-theme", Theme::Light.tag()).ok()?;
-    let colours = colours(&sheet);
+    let colours = theme_colours(&sheet);
     root.set_attribute("data-theme", store.settings().theme.tag()).ok()?;
     let colours = colours?;
     let language = store.settings().language;
@@ -94,7 +94,7 @@ fn build_sheet(store: &Store) -> Option<()> {
             add("figcaption", &store.text(&name), &figure)?;
         }
     }
-    let link = add("p", &[base(), store.link().unwrap_or_default()].concat(), &sheet)?;
+    let link = add("p", &[page_url(), store.link().unwrap_or_default()].concat(), &sheet)?;
     link.set_class_name("still-link");
     root.set_attribute(ROOT_ATTRIBUTE, "").ok()
 }

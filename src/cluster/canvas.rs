@@ -9,23 +9,23 @@ use web_sys::CanvasRenderingContext2d;
 #[wasm_bindgen]
 extern "C" {
     /// A 2D canvas context whose methods take JavaScript values instead of Rust strings.
-    pub(crate) type Ink;
+    pub(crate) type RawContext;
 
     /// Sets the fill colour.
     #[wasm_bindgen(method, setter, structural, js_name = fillStyle)]
-    pub(crate) fn set_fill(this: &Ink, colour: &JsValue);
+    pub(crate) fn set_fill(this: &RawContext, colour: &JsValue);
 
     /// Sets the stroke colour.
     #[wasm_bindgen(method, setter, structural, js_name = strokeStyle)]
-    pub(crate) fn set_stroke(this: &Ink, colour: &JsValue);
+    pub(crate) fn set_stroke(this: &RawContext, colour: &JsValue);
 
     /// Draws text.
     #[wasm_bindgen(method, structural, js_name = fillText)]
-    pub(crate) fn write(this: &Ink, text: &JsValue, x: f64, y: f64);
+    pub(crate) fn write(this: &RawContext, text: &JsValue, x: f64, y: f64);
 }
 
 /// Resets the transform so that one unit is one CSS pixel.
-pub(crate) fn magnify(context: &CanvasRenderingContext2d, pixel_ratio: f64) {
+pub(crate) fn set_pixel_ratio(context: &CanvasRenderingContext2d, pixel_ratio: f64) {
     // These calls fail only for invalid numbers.
     let _ = context.reset_transform();
     let _ = context.scale(pixel_ratio, pixel_ratio);

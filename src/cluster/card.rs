@@ -3,7 +3,7 @@
 use super::geometry::style_of;
 use super::variant::{CellMetrics, Variant};
 use crate::browser::focus;
-use crate::i18n::letters;
+use crate::i18n::text_width;
 use crate::store::Store;
 use crate::ui::elements::tone_class;
 use consistory_kernel::ProcessId;
@@ -74,12 +74,12 @@ pub(crate) fn static_card(
 fn content(store: &Store, card: &Card, variant: Variant) -> (Classes, Html) {
     let (role, badge) = (role(store, card), store.text(&card.badge));
     // Strong roles are bold, and so wider.
-    let length = [&card.name, &role, &badge].into_iter().map(|text| letters(text)).sum::<u32>();
+    let length = [&card.name, &role, &badge].into_iter().map(|text| text_width(text)).sum::<u32>();
     let length = length + u32::from(card.emphasis == Emphasis::Strong);
     let class = classes!(
         "card",
         (length > HEAD_LENGTH_MAX).then_some("card-wordy"),
-        (letters(&badge) > BADGE_LENGTH_MAX).then_some("card-tagged"),
+        (text_width(&badge) > BADGE_LENGTH_MAX).then_some("card-tagged"),
         variant.class(),
         tone_class(card.tone),
         emphasis_class(card.emphasis),
@@ -87,7 +87,7 @@ fn content(store: &Store, card: &Card, variant: Variant) -> (Classes, Html) {
     );
     let has_room = match variant {
         Variant::Full | Variant::Medium | Variant::Compact => true,
-        Variant::Mini => letters(&role) <= ROLE_LENGTH_MAX && letters(&badge) <= BADGE_LENGTH_MAX,
+        Variant::Mini => text_width(&role) <= ROLE_LENGTH_MAX && text_width(&badge) <= BADGE_LENGTH_MAX,
         Variant::Tiny => false,
     };
     let content = html! {
@@ -268,14 +268,14 @@ fn ribbon(strip: &Strip) -> Html {
 /// Returns how many trailing cells fit next to the count of hidden ones.
 fn visible_cell_count(strip: &Strip, before: usize, variant: Variant) -> usize {
     let CellMetrics { row: width_left, cell_min, character, padding, gap } = variant.cells();
-    let width = |label: &str| cell_min.max(padding + character * letters(label)) + gap;
+    let width = |label: &str| cell_min.max(padding + character * text_width(label)) + gap;
     let total: u32 = strip.cells.iter().map(|cell| width(&cell.label)).sum();
     let all = before + strip.cells.len();
     let mut width_left = width_left + gap;
     if before == 0 && total <= width_left {
         return all;
     }
-    width_left = width_left.saturating_sub(character * letters(&format!("+{all}")) + gap);
+    width_left = width_left.saturating_sub(character * text_width(&format!("+{all}")) + gap);
     let fits = |cell: &&Cell| {
         let left = width_left.checked_sub(width(&cell.label));
         width_left = left.unwrap_or(0);

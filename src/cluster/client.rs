@@ -2,7 +2,7 @@
 
 use super::geometry::{ClusterLayout, style_of};
 use super::variant::Variant;
-use crate::i18n::{letters, milliseconds};
+use crate::i18n::{milliseconds, text_width};
 use crate::store::{Dialog, Store, ViewChange};
 use consistory_kernel::Time;
 use consistory_scene::{Arg, Client, ClientOperation, OperationState, Rect, Text};
@@ -113,7 +113,7 @@ fn line(store: &Store, operation: &ClientOperation, now: Time, variant: Variant,
         OperationState::Unknown | OperationState::Failed => [is_roomy.then(|| state.clone()), server],
         OperationState::Ok => [server, None],
     };
-    let fits = |text: &String| f64::from(letters(&label) + letters(text) + 2) <= max_width;
+    let fits = |text: &String| f64::from(text_width(&label) + text_width(text) + 2) <= max_width;
     let detail = detail.into_iter().flatten().find(fits);
     html! {
         <>
@@ -128,8 +128,8 @@ fn line(store: &Store, operation: &ClientOperation, now: Time, variant: Variant,
 
 /// Truncates a comma-separated label after the last item that fits into `max_width` characters.
 fn truncate_list(label: &str, max_width: f64) -> String {
-    let fits = |part: &str| f64::from(letters(part) + 1) <= max_width;
-    if f64::from(letters(label)) <= max_width {
+    let fits = |part: &str| f64::from(text_width(part) + 1) <= max_width;
+    if f64::from(text_width(label)) <= max_width {
         return label.to_owned();
     }
     let ends = label.match_indices(", ").map(|(end, _)| &label[..end + 2]);

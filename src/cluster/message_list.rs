@@ -3,7 +3,7 @@
 use super::toolbar::{message_edits, message_title};
 use crate::i18n::{count, number};
 use crate::store::{Store, ViewChange};
-use crate::ui::elements::{button, empty, line_button, tone_class};
+use crate::ui::elements::{button, empty, row_button, tone_class};
 use crate::ui::hooks::{Watch, use_store};
 use consistory_scene::{Arg, Fate, Flight, Shape, Sign, Text};
 use consistory_session::{Selection, Topics};
@@ -59,7 +59,7 @@ fn row(store: &Store, flight: &Flight, selected: bool) -> Html {
     };
     html! {
         <li key={flight.id.0} class={classes!("flight", tone_class(flight.tone), selected.then_some("flight-selected"))}>
-            { line_button("flight-line", None, Some(selected), line, select) }
+            { row_button("flight-line", None, Some(selected), line, select) }
             if selected {
                 <div class="flight-actions" role="group" aria-label={title}>
                     for (title, edit) in message_edits(flight) {

@@ -6,7 +6,7 @@
 pub(crate) mod sample;
 mod sprites;
 
-use super::canvas::{Ink, arc_from_top, circle, magnify, outline};
+use super::canvas::{RawContext, arc_from_top, circle, outline, set_pixel_ratio};
 use super::geometry::ClusterLayout;
 use super::palette::{Palette, TONES};
 use consistory_kernel::{MessageId, ProcessId, Time};
@@ -80,7 +80,7 @@ impl PlacedMessage {
 pub(crate) struct Painter {
     canvas: HtmlCanvasElement,
     context: CanvasRenderingContext2d,
-    ink: Ink,
+    ink: RawContext,
     palette: Palette,
     sprites: SpriteLayer,
     messages: Vec<PlacedMessage>,
@@ -169,7 +169,7 @@ impl Painter {
             // Resizing a canvas resets its font.
             self.font.clear();
         }
-        magnify(&self.context, pixel_ratio);
+        set_pixel_ratio(&self.context, pixel_ratio);
         self.context.clear_rect(0.0, 0.0, layout.width, layout.height);
         if self.glyph.to_bits() != layout.glyph().to_bits() {
             self.glyph = layout.glyph();

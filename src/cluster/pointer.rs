@@ -104,8 +104,8 @@ impl Pointer {
             let cursor = if message.is_some() { "pointer" } else { "" };
             // Only a mouse can hover.
             if event.pointer_type() == "mouse" {
-                let pointed = card.map(Selection::Process).or(message.map(Selection::Message));
-                self.store.update_view(ViewChange::Point(pointed));
+                let hovered = card.map(Selection::Process).or(message.map(Selection::Message));
+                self.store.update_view(ViewChange::Point(hovered));
             }
             // An empty value removes the property.
             let _ = view.style().set_property("cursor", cursor);

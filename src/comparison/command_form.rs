@@ -2,7 +2,7 @@
 
 use crate::store::Store;
 use crate::ui::elements::subtitle;
-use crate::ui::form::{choices, entered, label, main_button};
+use crate::ui::form::{choices, input_value, label, primary_button};
 use crate::ui::hooks::{Watch, use_store};
 use consistory_session::{Command, EditCommand, Problem, Topics};
 use yew::prelude::*;
@@ -129,7 +129,7 @@ fn field(
     let draft = state.clone();
     let onchange = Callback::from(move |event: Event| {
         let mut changed = (*draft).clone();
-        fill(&mut changed, entered(&event));
+        fill(&mut changed, input_value(&event));
         draft.set(changed);
     });
     html! {
@@ -184,7 +184,7 @@ pub(super) fn CommandForm() -> Html {
             { subtitle(store, "versus.act") }
             <div class="order-fields">{ for fields(store, &state, &draft, &nodes) }</div>
             <p class="field-problem" aria-live="polite">{ problem }</p>
-            <div class="actions">{ main_button(store, "versus.do", is_possible, None, onclick) }</div>
+            <div class="actions">{ primary_button(store, "versus.do", is_possible, None, onclick) }</div>
         </div>
     }
 }

@@ -14,7 +14,7 @@ use crate::panels::story::Story;
 use crate::store::action::Action;
 use crate::store::view::{SPEED_DEFAULT, SPEED_LONG};
 use crate::store::{Dialog, Store, ViewChange};
-use crate::ui::elements::{button, line_button, subtitle};
+use crate::ui::elements::{button, row_button, subtitle};
 use crate::ui::hooks::{Watch, use_store};
 use command_form::CommandForm;
 use consistory_kernel::Time;
@@ -141,7 +141,7 @@ fn script(store: &Store) -> Html {
             </>
         };
         let go = store.action(Action::Navigate(Command::Seek { to: *at }));
-        line_button("line-button event-button", Some(store.word("feed.go")), None, content, go)
+        row_button("line-button event-button", Some(store.word("feed.go")), None, content, go)
     };
     html! {
         <>

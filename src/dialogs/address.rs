@@ -1,7 +1,7 @@
 //! Helpers for building the URLs of a run.
 
 /// Returns the page's URL without its query and fragment.
-pub(crate) fn base() -> String {
+pub(crate) fn page_url() -> String {
     let href = web_sys::window().and_then(|window| window.location().href().ok()).unwrap_or_default();
     href.split(['?', '#']).next().unwrap_or_default().to_owned()
 }

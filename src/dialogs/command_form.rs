@@ -2,7 +2,7 @@
 
 use crate::store::Store;
 use crate::ui::elements::subtitle;
-use crate::ui::form::{Choice, choices, entered, label};
+use crate::ui::form::{Choice, choices, input_value, label};
 use consistory_session::{Command, EditCommand, Problem};
 use yew::prelude::*;
 
@@ -64,7 +64,7 @@ impl CommandForm {
         let enter = move |event: &Event| {
             let mut changed = values.to_vec();
             if let Some(value) = changed.get_mut(position) {
-                *value = entered(event);
+                *value = input_value(event);
             }
             values.set(changed);
         };

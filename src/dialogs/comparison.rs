@@ -4,7 +4,7 @@ use crate::i18n::count;
 use crate::panels::parameters::parameter_rows;
 use crate::store::{Store, ViewChange};
 use crate::ui::elements::button;
-use crate::ui::form::{Choice, choices, entered, label, main_button};
+use crate::ui::form::{Choice, choices, input_value, label, primary_button};
 use crate::ui::hooks::{Watch, use_store};
 use consistory_scene::Text;
 use consistory_session::contest::{
@@ -74,7 +74,7 @@ impl Form {
         let option = |title: &Text, id: &str| -> Choice { (id.to_owned(), store.text(title)) };
         let list = protocols.iter().map(|item| option(&item.protocol_title, item.protocol)).collect();
         let name = store.text(&Text::key("versus.protocol").with("number", count(index + 1)));
-        let onchange = self.change(move |sides, event: Event| sides[index] = contestant(&entered(&event)));
+        let onchange = self.change(move |sides, event: Event| sides[index] = contestant(&input_value(&event)));
         let remove = self.change(move |sides, _: MouseEvent| {
             sides.remove(index);
         });
@@ -116,7 +116,7 @@ impl Form {
             let (script, problem, field) = (self.script.clone(), self.problem.clone(), self.field.clone());
             let presets = self.presets.clone();
             Callback::from(move |event: Event| {
-                let id = entered(&event);
+                let id = input_value(&event);
                 problem.set(None);
                 match presets.iter().find(|(item, _)| item.id == id) {
                     Some((_, text)) => script.set(text.clone()),
@@ -264,7 +264,7 @@ pub(crate) fn ComparisonEditor() -> Html {
                 { button(store, "button", "versus.add", add) }
             }
             { form.script(store, &sides, &script) }
-            { main_button(store, "versus.compare", true, None, form.compare(store)) }
+            { primary_button(store, "versus.compare", true, None, form.compare(store)) }
         </>
     }
 }

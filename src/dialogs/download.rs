@@ -43,11 +43,11 @@ fn export(store: &Store, format: Format) -> Option<String> {
 
 /// Returns the dialog's current colours.
 fn dialog_colours() -> Option<Colours> {
-    colours(&web_sys::window()?.document()?.query_selector(".dialog-body").ok()??.dyn_into().ok()?)
+    theme_colours(&web_sys::window()?.document()?.query_selector(".dialog-body").ok()??.dyn_into().ok()?)
 }
 
 /// Returns the theme's colours as they are resolved for `probe`.
-pub(crate) fn colours(probe: &HtmlElement) -> Option<Colours> {
+pub(crate) fn theme_colours(probe: &HtmlElement) -> Option<Colours> {
     let window = web_sys::window()?;
     let read = |name: &str| {
         // The browser resolves mixed colours only in a property that takes a colour.

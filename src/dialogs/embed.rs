@@ -1,9 +1,9 @@
 //! HTML snippets that embed the run in another page.
 
-use super::address::{base, escape_attribute};
+use super::address::{escape_attribute, page_url};
 use super::clipboard::{CopyField, CopyFieldProps};
 use crate::store::Store;
-use crate::ui::form::{choices, entered, is_ticked, label};
+use crate::ui::form::{choices, input_value, is_checked, label};
 use crate::ui::hooks::{Watch, use_store};
 use consistory_scene::{Arg, Text};
 use yew::prelude::*;
@@ -69,10 +69,10 @@ fn options_form(store: &Store, options: &UseStateHandle<EmbedOptions>, goals: &[
     let EmbedOptions { story, goal } = (**options).clone();
     let tick = options.clone();
     let onchange =
-        Callback::from(move |event: Event| tick.set(EmbedOptions { story: is_ticked(&event), ..(*tick).clone() }));
+        Callback::from(move |event: Event| tick.set(EmbedOptions { story: is_checked(&event), ..(*tick).clone() }));
     let choose = options.clone();
     let chosen =
-        Callback::from(move |event: Event| choose.set(EmbedOptions { goal: entered(&event), ..(*choose).clone() }));
+        Callback::from(move |event: Event| choose.set(EmbedOptions { goal: input_value(&event), ..(*choose).clone() }));
     let no_goal = (String::new(), store.word("embed.no-goal"));
     let list = std::iter::once(no_goal).chain(goals.iter().map(|(id, name)| ((*id).to_owned(), store.text(name))));
     html! {
@@ -98,7 +98,7 @@ pub(crate) fn Embed() -> Html {
 
     let title = Option::as_ref(&title).map_or_else(|| store.word("header.own-run"), |title| store.text(title));
     let title = store.text(&Text::key("embed.frame-title").with("title", Arg::Plain(title)));
-    let base = base();
+    let base = page_url();
     let tag = store.language().tag();
 
     let frame = CopyFieldProps {

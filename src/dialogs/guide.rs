@@ -1,8 +1,8 @@
 //! The guide to choosing a protocol. The user ticks requirements, the candidates are run on the spot, and each reason
 //! links to its run.
 
-use super::base;
 use super::clipboard::{CopyField, CopyFieldProps};
+use super::page_url;
 use crate::browser::url;
 use crate::i18n::count;
 use crate::store::{Store, ViewChange};
@@ -92,7 +92,7 @@ pub(crate) fn Guide() -> Html {
         button: "share.copy-link",
         rows: 1,
         primary: false,
-        value: format!("{}?{QUERY}={}", base(), answers.text()),
+        value: format!("{}?{QUERY}={}", page_url(), answers.text()),
     };
     html! {
         <>

@@ -3,7 +3,7 @@
 use crate::store::settings::{SettingChange, Welcome};
 use crate::store::{Dialog, Store, ViewChange};
 use crate::ui::elements::button;
-use crate::ui::form::is_ticked;
+use crate::ui::form::is_checked;
 use crate::ui::hooks::{Watch, use_store};
 use yew::prelude::*;
 
@@ -50,7 +50,7 @@ fn switch(
     on: bool,
     change: fn(bool) -> SettingChange,
 ) -> Html {
-    let onchange = store.callback(move |store, event: Event| store.update_settings(change(is_ticked(&event))));
+    let onchange = store.callback(move |store, event: Event| store.update_settings(change(is_checked(&event))));
     html! {
         <div class="switch-row">
             <label class="switch">

@@ -2,7 +2,7 @@
 
 use crate::store::Store;
 use crate::ui::elements::button;
-use crate::ui::form::is_ticked;
+use crate::ui::form::is_checked;
 use crate::ui::hooks::{Watch, use_store};
 use consistory_kernel::ProcessId;
 use consistory_scene::{Arg, Text};
@@ -12,7 +12,7 @@ use yew::prelude::*;
 /// Renders the checkbox for one direction of a link.
 fn link_checkbox(store: &Store, from: ProcessId, to: ProcessId, cut: bool) -> Html {
     let onchange = store.callback(move |store, event: Event| {
-        store.edit(if is_ticked(&event) { EditCommand::Cut(from, to) } else { EditCommand::Mend(from, to) });
+        store.edit(if is_checked(&event) { EditCommand::Cut(from, to) } else { EditCommand::Mend(from, to) });
     });
     let label = Text::key("faults.cut").with("from", Arg::Process(from)).with("to", Arg::Process(to));
     let label = store.text(&label);

@@ -20,8 +20,8 @@ mod share;
 mod slowness;
 mod workload;
 
-pub(crate) use address::base;
-pub(crate) use download::colours;
+pub(crate) use address::page_url;
+pub(crate) use download::theme_colours;
 pub(crate) use guide::Guide;
 
 use crate::panels::widgets::widget;

@@ -2,7 +2,7 @@
 
 use super::links::heal_button;
 use crate::store::Store;
-use crate::ui::form::{Choice, choices, entered, main_button};
+use crate::ui::form::{Choice, choices, input_value, primary_button};
 use crate::ui::hooks::{Watch, use_store};
 use consistory_kernel::ProcessId;
 use consistory_scene::{Arg, Scene, Text};
@@ -45,7 +45,7 @@ fn group_selector(
 ) -> Html {
     let assignments = assignments.clone();
     let onchange = Callback::from(move |event: Event| {
-        let Ok(group) = entered(&event).parse() else { return };
+        let Ok(group) = input_value(&event).parse() else { return };
         let mut changed = assignments.to_vec();
         for (_, old) in changed.iter_mut().filter(|(other, _)| *other == id) {
             *old = group;
@@ -97,7 +97,7 @@ pub(crate) fn Partition() -> Html {
                 }
             </ul>
             <div class="actions">
-                { main_button(store, "faults.divide", is_partition, Some("divide-needs"), apply) }
+                { primary_button(store, "faults.divide", is_partition, Some("divide-needs"), apply) }
                 { heal_button(store) }
             </div>
             if !is_partition {

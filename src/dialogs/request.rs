@@ -1,7 +1,7 @@
 //! The form for a client request: the client, the operation and the node to contact first.
 
 use crate::store::{Store, ViewChange};
-use crate::ui::form::{Choice, choices, entered, label, main_button};
+use crate::ui::form::{Choice, choices, input_value, label, primary_button};
 use crate::ui::hooks::{Watch, use_store};
 use consistory_kernel::ProcessId;
 use consistory_scene::{Scene, Status};
@@ -64,7 +64,7 @@ impl Form {
     ) -> Html {
         let draft = self.draft.clone();
         let onchange = Callback::from(move |event: Event| {
-            let chosen = entered(&event).parse().ok().map(ProcessId);
+            let chosen = input_value(&event).parse().ok().map(ProcessId);
             let mut changed = (*draft).clone();
             if let Some(draft) = &mut changed {
                 change(draft, chosen);
@@ -117,7 +117,7 @@ impl Form {
         };
         let examples = forms.iter().copied().map(example);
         let examples: Html = examples.collect();
-        let oninput = Callback::from(move |event: InputEvent| write(entered(&event)));
+        let oninput = Callback::from(move |event: InputEvent| write(input_value(&event)));
         html! {
             <div>
                 <input
@@ -176,7 +176,7 @@ pub(crate) fn Request() -> Html {
             { form.processes(store, ("request-target", "request.target"), (nodes, target), |draft, id| {
                 draft.target = id;
             }) }
-            <div class="form-foot">{ main_button(store, "request.send", can_send, None, onclick) }</div>
+            <div class="form-foot">{ primary_button(store, "request.send", can_send, None, onclick) }</div>
         </div>
     }
 }

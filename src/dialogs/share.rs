@@ -1,6 +1,6 @@
 //! Shares the run as a link or as scenario text, and opens a shared one.
 
-use super::address::{base, chat_link};
+use super::address::{chat_link, page_url};
 use super::clipboard::{CopyField, CopyFieldProps};
 use super::download::downloads;
 use crate::i18n::count;
@@ -88,7 +88,7 @@ pub(crate) fn Share() -> Html {
     let fragment = use_memo((), |()| store.link().unwrap_or_default());
     let branch = use_memo((), |()| store.read(|session| branch_of(session)));
     let scenario = use_memo((), |()| store.read(|session| session.scenario_text()));
-    let base = base();
+    let base = page_url();
     let link = format!("{base}{fragment}");
     let chat = chat_link(&base, &fragment);
     let link = CopyFieldProps {

@@ -148,7 +148,7 @@ fn argument(language: Language, names: &Names, arg: &Arg) -> String {
 }
 
 /// Estimates the width of a text in Latin characters. A non-ASCII character counts as two.
-pub(crate) fn letters(text: &str) -> u32 {
+pub(crate) fn text_width(text: &str) -> u32 {
     text.chars().map(|character| if character.is_ascii() { 1 } else { 2 }).sum()
 }
 

@@ -2,7 +2,7 @@
 //! changed.
 
 use super::grid::Grid;
-use crate::cluster::canvas::Ink;
+use crate::cluster::canvas::RawContext;
 use crate::cluster::palette::Palette;
 use crate::i18n::default_node_name;
 use consistory_kernel::ProcessId;
@@ -91,7 +91,7 @@ impl Painter {
     }
 
     fn write_names(&self, grid: &Grid, pixel_ratio: f64) {
-        let ink: &Ink = self.context.unchecked_ref();
+        let ink: &RawContext = self.context.unchecked_ref();
         self.context.set_font(&format!("{}px {}", (pixel_ratio * 10.5).round(), self.palette.font));
         self.context.set_text_align("center");
         self.context.set_text_baseline("middle");
@@ -174,7 +174,7 @@ fn rasterise(palette: &Palette, look: NodeLook, side: usize, is_named: bool) -> 
 
 /// Draws the symbol of a look into a square, aligned to whole pixels so that all copies look the same.
 fn draw_symbol(palette: &Palette, context: &CanvasRenderingContext2d, look: NodeLook, side: f64) {
-    let ink: &Ink = context.unchecked_ref();
+    let ink: &RawContext = context.unchecked_ref();
     let Some(colour) = palette.fill.get(look.tone.place()) else { return };
     ink.set_fill(colour);
     let gap = if side < 3.0 { 0.0 } else { (side * 0.1).ceil() };

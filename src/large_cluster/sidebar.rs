@@ -5,7 +5,7 @@ use crate::cluster::mark;
 use crate::i18n::{default_node_name, number};
 use crate::store::Store;
 use crate::ui::elements::tone_class;
-use crate::ui::form::{choices, entered, label};
+use crate::ui::form::{choices, input_value, label};
 use consistory_kernel::ProcessId;
 use consistory_scene::{Crowd, NodeLook, NodeSign, Scene};
 use yew::prelude::*;
@@ -38,7 +38,7 @@ pub(super) fn aspects(store: &Store, chosen: &UseStateHandle<usize>) -> Html {
     let list = names.enumerate().map(|(index, key)| (index.to_string(), store.word(key))).collect();
     let onchange = {
         let chosen = chosen.clone();
-        Callback::from(move |event: Event| chosen.set(entered(&event).parse().unwrap_or(0)))
+        Callback::from(move |event: Event| chosen.set(input_value(&event).parse().unwrap_or(0)))
     };
     let id = "crowd-aspect";
     html! {
@@ -52,7 +52,7 @@ pub(super) fn aspects(store: &Store, chosen: &UseStateHandle<usize>) -> Html {
 /// Renders the field that selects a node by name.
 pub(super) fn find(store: &Store, nodes: usize) -> Html {
     let onchange = store.callback(move |store, event: Event| {
-        let name = entered(&event);
+        let name = input_value(&event);
         let number = name.trim().trim_start_matches(['n', 'N']).parse::<usize>().ok();
         let found =
             number.filter(|number| (1..=nodes).contains(number)).and_then(|number| u16::try_from(number - 1).ok());

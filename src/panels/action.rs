@@ -2,7 +2,7 @@
 
 use crate::store::{Dialog, Store, ViewChange};
 use crate::ui::elements::{button, row};
-use crate::ui::form::{choices, entered};
+use crate::ui::form::{choices, input_value};
 use consistory_kernel::{MS, MessageId, Ppm, ProcessId, Time};
 use consistory_scene::{Arg, Fate, Status, Text};
 use consistory_session::{Disk, EditCommand};
@@ -98,7 +98,7 @@ pub(crate) fn clock_rate(store: &Store, id: ProcessId, id_prefix: &'static str) 
         rates.sort_unstable();
     }
     let onchange = store.callback(move |store, event: Event| {
-        if let Ok(ppm) = entered(&event).parse() {
+        if let Ok(ppm) = input_value(&event).parse() {
             store.edit(EditCommand::Skew(id, ppm));
         }
     });

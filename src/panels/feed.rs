@@ -2,7 +2,7 @@
 
 use crate::i18n::{count, milliseconds};
 use crate::store::{Store, ViewChange};
-use crate::ui::elements::{aria_bool, button, empty, listed_button};
+use crate::ui::elements::{aria_bool, button, empty, roving_row_button};
 use crate::ui::hooks::{Watch, use_store};
 use consistory_scene::{FeedLine, Text};
 use consistory_session::repeats::{gather, is_loss};
@@ -51,7 +51,7 @@ pub(crate) fn event_line(
     let select = store.action(ViewChange::Select((!selected).then_some(Selection::Step(step))));
     html! {
         <li {key} {class} onmouseenter={point(Some(Selection::Step(step)))} onmouseleave={point(None)}>
-            { listed_button("line-button event-button", None, Some(selected), is_tab_stop || selected, content, select) }
+            { roving_row_button("line-button event-button", None, Some(selected), is_tab_stop || selected, content, select) }
             if selected && has_go_button {
                 { button(store, "button button-small event-go", "feed.go", store.action(Command::SeekStep { step })) }
             }

@@ -2,7 +2,7 @@
 
 use super::board::board;
 use crate::store::{Store, ViewChange};
-use crate::ui::elements::{empty, line_button, tone_class};
+use crate::ui::elements::{empty, row_button, tone_class};
 use crate::ui::hooks::{Watch, use_store};
 use consistory_kernel::Time;
 use consistory_scene::{Arg, Cell, LogKind, Matrix, MatrixRow, Text};
@@ -66,7 +66,7 @@ fn entry(store: &Store, matrix: &Matrix, row: &MatrixRow, index: u32) -> Html {
     let here = Some(Selection::Entry(row.id, index));
     html! {
         <span onmouseenter={point(here)} onmouseleave={point(None)}>
-            { line_button("cell-button", None, None, cell_html(store, kind, Some(cell), matrix.commit_of(cell)), select) }
+            { row_button("cell-button", None, None, cell_html(store, kind, Some(cell), matrix.commit_of(cell)), select) }
         </span>
     }
 }

@@ -4,7 +4,7 @@ use crate::i18n::milliseconds;
 use crate::store::settings::SettingChange;
 use crate::store::{Layout, Store};
 use crate::timeline::narration::continue_button;
-use crate::ui::elements::{empty, listed_button, sentence_button};
+use crate::ui::elements::{empty, roving_row_button, text_button};
 use crate::ui::hooks::{Watch, use_store};
 use consistory_kernel::Time;
 use consistory_scene::{Arg, Text};
@@ -32,7 +32,7 @@ fn line_html(store: &Store, position: usize, line: &StoryLine, current: bool) ->
             class={classes!("story-line", current.then_some("story-current"))}
             aria-current={current.then_some("step")}
         >
-            { listed_button("line-button", go, None, current, content, store.action(Command::Seek { to: time })) }
+            { roving_row_button("line-button", go, None, current, content, store.action(Command::Seek { to: time })) }
         </li>
     }
 }
@@ -40,13 +40,13 @@ fn line_html(store: &Store, position: usize, line: &StoryLine, current: bool) ->
 /// Renders a button that moves the cursor to the next line of narration.
 fn next_line_button(store: &Store, time: Time) -> Html {
     let sentence = with_time(store, "story.next", time);
-    sentence_button("button button-small story-next", "next", sentence, store.action(Command::Seek { to: time }))
+    text_button("button button-small story-next", "next", sentence, store.action(Command::Seek { to: time }))
 }
 
 /// Renders the switch that pauses playback at each line.
 fn pause_switch(store: &Store) -> Html {
-    let on = store.settings().stops;
-    let toggle = store.callback(move |store, _: Event| store.update_settings(SettingChange::Stops(!on)));
+    let on = store.settings().pauses_at_lines;
+    let toggle = store.callback(move |store, _: Event| store.update_settings(SettingChange::PausesAtLines(!on)));
     html! {
         <label class="switch">
             <input type="checkbox" role="switch" checked={on} onchange={toggle} />
@@ -109,7 +109,7 @@ pub(crate) fn Story() -> Html {
                 </ol>
             }
             // The other layouts have this button above the timeline.
-            if story.is_narrated && store.settings().stops && store.read_view(|view| view.layout == Layout::Phone) {
+            if story.is_narrated && store.settings().pauses_at_lines && store.read_view(|view| view.layout == Layout::Phone) {
                 { continue_button(store) }
             }
             if let Some(next) = next {

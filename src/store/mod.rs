@@ -226,7 +226,7 @@ impl Store {
 
     /// Returns the causal past and future of the hovered or selected event.
     pub(crate) fn cone(&self) -> Option<Rc<Cone>> {
-        let selection = self.read_view(|view| view.pointed.or(view.selection))?;
+        let selection = self.read_view(|view| view.hovered.or(view.selection))?;
         // A large cluster has too many events to scan, and its view draws the path to a node itself.
         if self.read(|session| session.scene().crowd.is_some()) {
             return None;
@@ -249,7 +249,7 @@ impl Store {
 
     /// Returns the cached cone, which may lack the newest events. A frame has no time to scan all events again.
     pub(crate) fn cached_cone(&self) -> Option<Rc<Cone>> {
-        let selection = self.read_view(|view| view.pointed.or(view.selection))?;
+        let selection = self.read_view(|view| view.hovered.or(view.selection))?;
         if let Some(cached) = self.0.cone.borrow().as_ref().filter(|cached| cached.key.0 == selection) {
             return cached.cone.clone();
         }

@@ -59,14 +59,14 @@ impl Pace {
     }
 
     /// Returns whether idle time is being skipped.
-    pub(crate) fn hurries(&self) -> bool {
+    pub(crate) fn is_fast_forwarding(&self) -> bool {
         self.fast_forward.get().is_some()
     }
 
     /// Returns the time of the next narration line at which playback pauses.
     pub(crate) fn next_pause(&self, store: &Store) -> Option<Time> {
         let next_pause = self.next_pause.get().unwrap_or_else(|| {
-            let next_pause = if stops(store) { store.read(next_line) } else { None };
+            let next_pause = if pauses_at_lines(store) { store.read(next_line) } else { None };
             next_pause.unwrap_or(NEVER)
         });
         self.next_pause.set(Some(next_pause));
@@ -111,9 +111,9 @@ impl Pace {
 }
 
 /// Returns whether playback pauses at narration lines. An embedded run does so only if the lines are shown.
-pub(crate) fn stops(store: &Store) -> bool {
+pub(crate) fn pauses_at_lines(store: &Store) -> bool {
     let settings = store.settings();
-    settings.stops && (!settings.embedded || param("story").is_some())
+    settings.pauses_at_lines && (!settings.embedded || param("story").is_some())
 }
 
 /// Returns the time of the first narration line after the cursor.

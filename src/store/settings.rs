@@ -19,7 +19,7 @@ pub(crate) struct Settings {
     /// Whether single-letter shortcuts are enabled.
     pub(crate) single_keys: bool,
     /// Whether playback pauses at each narration line.
-    pub(crate) stops: bool,
+    pub(crate) pauses_at_lines: bool,
     /// Whether the page is embedded in another.
     pub(crate) embedded: bool,
     /// How much of the introduction is shown.
@@ -79,7 +79,7 @@ pub(crate) enum SettingChange {
     /// Sets how much of the introduction is shown.
     Welcome(Welcome),
     /// Turns pausing at narration lines on or off.
-    Stops(bool),
+    PausesAtLines(bool),
 }
 
 const KEY_LANGUAGE: &str = "consistory.language";
@@ -113,7 +113,7 @@ impl Settings {
                 _ if is_shared(&fragment()) => Welcome::Summary,
                 _ => Welcome::Start,
             },
-            stops: param("stops")
+            pauses_at_lines: param("stops")
                 .or_else(|| storage::get(window, KEY_STOPS))
                 .is_none_or(|value| value != "false" && value != "0"),
         }
@@ -142,8 +142,8 @@ impl Settings {
                 self.welcome = welcome;
                 storage::set(window, KEY_WELCOME_DISMISSED, bool_value(welcome == Welcome::Hidden));
             }
-            SettingChange::Stops(on) => {
-                self.stops = on;
+            SettingChange::PausesAtLines(on) => {
+                self.pauses_at_lines = on;
                 storage::set(window, KEY_STOPS, bool_value(on));
             }
         }

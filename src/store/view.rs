@@ -22,7 +22,7 @@ pub(crate) struct View {
     /// The instant that the current one is compared with.
     pub(crate) pinned: Option<Instant>,
     /// The hovered item. Its causal cone is highlighted instead of the selection's.
-    pub(crate) pointed: Option<Selection>,
+    pub(crate) hovered: Option<Selection>,
     /// Whether the run is playing.
     pub(crate) playing: bool,
     /// An index into [`SPEEDS`].
@@ -202,7 +202,7 @@ impl View {
         Self {
             selection: None,
             pinned: None,
-            pointed: None,
+            hovered: None,
             playing: false,
             speed: SPEED_DEFAULT,
             panel: Panel::Log,
@@ -218,8 +218,8 @@ impl View {
     pub(crate) fn changed(&self, change: ViewChange) -> Self {
         let mut view = self.clone();
         match change {
-            ViewChange::Select(selection) => (view.selection, view.pointed) = (selection, None),
-            ViewChange::Point(pointed) => view.pointed = pointed,
+            ViewChange::Select(selection) => (view.selection, view.hovered) = (selection, None),
+            ViewChange::Point(hovered) => view.hovered = hovered,
             ViewChange::Pin(pinned) => view.pinned = pinned,
             ViewChange::Play(playing) if view.dialog.is_some() => view.resumes = playing,
             ViewChange::Play(playing) => view.playing = playing,

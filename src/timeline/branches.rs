@@ -3,7 +3,7 @@
 use crate::i18n::count;
 use crate::store::Store;
 use crate::ui::icons::Icon;
-use crate::ui::menu::{MenuButton, item_words, menu, menu_item};
+use crate::ui::menu::{MenuButton, item_content, menu, menu_item};
 use consistory_scene::{Arg, BranchLine, Text};
 use consistory_session::Command;
 use yew::prelude::*;
@@ -50,7 +50,7 @@ fn item(store: &Store, branch: &BranchLine) -> Html {
         &branch.id.to_string(),
         branch.current,
         go,
-        item_words(title, Some(store.text(&interval))),
+        item_content(title, Some(store.text(&interval))),
         &[],
     )
 }

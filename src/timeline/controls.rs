@@ -4,7 +4,7 @@ use crate::i18n::milliseconds;
 use crate::store::action::Action;
 use crate::store::{SPEEDS, Store, ViewChange};
 use crate::ui::elements::symbol_button;
-use crate::ui::form::{choices, entered};
+use crate::ui::form::{choices, input_value};
 use crate::ui::hooks::{Watch, use_store};
 use crate::ui::icons::{Icon, icon, icon_button};
 use consistory_scene::{Arg, Text};
@@ -44,7 +44,7 @@ fn speed_text((numerator, denominator): (u32, u32)) -> Text {
 /// Renders the selector of the ratio of virtual time to real time.
 fn speed_selector(store: &Store, speed: usize) -> Html {
     let onchange = store.callback(move |store, event: Event| {
-        if let Ok(speed) = entered(&event).parse() {
+        if let Ok(speed) = input_value(&event).parse() {
             store.update_view(ViewChange::Speed(speed));
         }
     });
@@ -63,7 +63,7 @@ pub(crate) fn Readout() -> Html {
         <span class="readout" title={title.clone()}>
             <span class="sr-only">{ title }{ ": " }</span>
             { milliseconds(store.language(), now) }
-            if store.clock().pace().hurries() {
+            if store.clock().pace().is_fast_forwarding() {
                 <span class="hurries">{ "» " }<span>{ store.word("timeline.hurries") }</span></span>
             }
         </span>

@@ -20,7 +20,7 @@ pub(crate) fn ProgressCurve() -> Html {
     let Some(curve) = curve else { return Html::default() };
     let span = span(until);
     let (class, style) = cursor(store, "curve-cursor", span);
-    let text = store.text(&counted(&curve, now));
+    let text = store.text(&progress_text(&curve, now));
     let theory = curve.theory.iter().copied().take_while(|(time, _)| *time <= span);
     html! {
         <figure class="curve">
@@ -40,7 +40,7 @@ pub(crate) fn ProgressCurve() -> Html {
 }
 
 /// Describes the progress at time `now`.
-pub(crate) fn counted(curve: &Curve, now: Time) -> Text {
+pub(crate) fn progress_text(curve: &Curve, now: Time) -> Text {
     let reached = curve.measured.iter().take_while(|(time, _)| *time <= now).last().map_or(0, |(_, count)| *count);
     let count = |value: u32| Arg::Number(i64::from(value));
     let text = Text::key(if curve.of.is_some() { "crowd.curve" } else { "crowd.curve-open" })

@@ -1,8 +1,8 @@
 //! The current line of narration, shown in large type below the cluster view with a button to continue.
 
-use crate::store::pace::stops;
+use crate::store::pace::pauses_at_lines;
 use crate::store::{Drawer, Panel, Store, ViewChange};
-use crate::ui::elements::{empty, sentence_button};
+use crate::ui::elements::{empty, text_button};
 use crate::ui::hooks::{Watch, use_store};
 use consistory_session::Topics;
 use yew::prelude::*;
@@ -11,7 +11,7 @@ use yew::prelude::*;
 pub(crate) fn continue_button(store: &Store) -> Html {
     let playing = store.read_view(|view| view.playing);
     let word = store.word(if playing { "story.stop" } else { "story.go-on" });
-    sentence_button("button button-primary go-on", "go-on", word, store.action(ViewChange::Play(!playing)))
+    text_button("button button-primary go-on", "go-on", word, store.action(ViewChange::Play(!playing)))
 }
 
 /// The current narration line. It keeps its space as long as playback stops at each line, so the layout does not shift.
@@ -21,7 +21,7 @@ pub(crate) fn Narration() -> Html {
     // The sheet already shows the narration below the cluster view.
     let is_in_sheet = store.read_view(|view| view.drawer == Some(Drawer::Sheet) && view.panel == Panel::Story);
     // An embedded run has its own caption, if its URL asks for one.
-    if is_in_sheet || store.settings().embedded || !stops(store) {
+    if is_in_sheet || store.settings().embedded || !pauses_at_lines(store) {
         return Html::default();
     }
     let (story, now) = store.read(|session| (session.story(), session.now()));

@@ -3,7 +3,7 @@
 use super::layout::{cluster, percent, scaled_position, span, ticks, x_of};
 use super::marks::marks;
 use super::scrubber::{Drag, scrubber};
-use crate::i18n::{letters, number};
+use crate::i18n::{number, text_width};
 use crate::store::Store;
 use crate::ui::elements::tone_class;
 use crate::ui::hooks::{Watch, use_font_scale, use_revision, use_size, use_store};
@@ -47,7 +47,7 @@ pub(crate) fn Track() -> Html {
     let revision = use_revision(store, Topics::TIMELINE);
     let timeline = use_memo(revision, |_| store.read(|session| session.timeline()));
     let span = drag_span.unwrap_or_else(|| span(timeline.until));
-    let highlighted = store.read_view(|view| view.pointed.or(view.selection));
+    let highlighted = store.read_view(|view| view.hovered.or(view.selection));
     let layers = use_memo((revision, span, width, store.language(), highlighted), |_| {
         LayerBuilder { store, timeline: &timeline, span, width }.render()
     });
@@ -146,7 +146,7 @@ impl LayerBuilder<'_> {
                 continue;
             }
             let label = band.label.as_ref().map(|label| self.store.text(label)).unwrap_or_default();
-            let length = letters(&label);
+            let length = text_width(&label);
             let layout = BandLayout {
                 tone: tone_class(band.tone),
                 left: scaled_position(band.from, self.span),

@@ -7,11 +7,11 @@ use yew::virtual_dom::VList;
 
 /// Renders a button labelled with the string of `title`, which is also its element key.
 pub(crate) fn button(store: &Store, class: &'static str, title: &'static str, onclick: Callback<MouseEvent>) -> Html {
-    sentence_button(class, title, store.word(title), onclick)
+    text_button(class, title, store.word(title), onclick)
 }
 
 /// Renders a button with an already formatted label.
-pub(crate) fn sentence_button(
+pub(crate) fn text_button(
     class: &'static str,
     key: &'static str,
     label: String,
@@ -47,19 +47,19 @@ pub(crate) fn symbol_button(
 }
 
 /// Renders a list row as a button. A row that selects has `pressed`; a row that does something else has a `title`.
-pub(crate) fn line_button(
+pub(crate) fn row_button(
     class: &'static str,
     title: Option<String>,
     pressed: Option<bool>,
     content: Html,
     onclick: Callback<MouseEvent>,
 ) -> Html {
-    listed_button(class, title, pressed, true, content, onclick)
+    roving_row_button(class, title, pressed, true, content, onclick)
 }
 
 /// Renders a row of a long list as a button. Only rows with `is_tab_stop` are in the tab order; `app::shortcuts`
 /// handles the arrow keys.
-pub(crate) fn listed_button(
+pub(crate) fn roving_row_button(
     class: &'static str,
     title: Option<String>,
     pressed: Option<bool>,

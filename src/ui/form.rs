@@ -7,7 +7,7 @@ use yew::prelude::*;
 
 /// Renders a form's primary button, which stays focusable while disabled. `described_by` is the id of a text that
 /// explains what it requires.
-pub(crate) fn main_button(
+pub(crate) fn primary_button(
     store: &Store,
     title: &'static str,
     enabled: bool,
@@ -52,7 +52,7 @@ pub(crate) fn choices(
 }
 
 /// Returns the value of the input or select that fired an event.
-pub(crate) fn entered(event: &Event) -> String {
+pub(crate) fn input_value(event: &Event) -> String {
     let Some(field) = event.target() else { return String::new() };
     if let Some(input) = field.dyn_ref::<HtmlInputElement>() {
         return input.value();
@@ -61,6 +61,6 @@ pub(crate) fn entered(event: &Event) -> String {
 }
 
 /// Returns whether the checkbox that fired an event is checked.
-pub(crate) fn is_ticked(event: &Event) -> bool {
+pub(crate) fn is_checked(event: &Event) -> bool {
     event.target_dyn_into::<HtmlInputElement>().is_some_and(|input| input.checked())
 }

@@ -88,7 +88,7 @@ pub(crate) fn menu_group(store: &Store, key: &'static str) -> Html {
 }
 
 /// Renders an item's content: a title, and an optional summary below it.
-pub(crate) fn item_words(title: Html, summary: Option<String>) -> Html {
+pub(crate) fn item_content(title: Html, summary: Option<String>) -> Html {
     html! {
         <>
             <span class="menu-title">{ title }</span>

@@ -4,7 +4,7 @@
 //! Without a GPU, a thousand canvas calls that each paint or copy one glyph take several times as long.
 
 use super::STROKE_WIDTH;
-use crate::cluster::canvas::{Ink, outline};
+use crate::cluster::canvas::{RawContext, outline};
 use crate::cluster::palette::{Palette, TONES};
 use consistory_scene::Shape;
 use consistory_scene::layout::Point;
@@ -161,7 +161,7 @@ fn paint(palette: &Palette, kind: Kind, radius: f64, pixel_ratio: f64, half: f64
     // These calls fail only for invalid numbers. The canvas is new, so there is no transform to reset.
     let _ = context.translate(middle.x, middle.y);
     let _ = context.scale(pixel_ratio, pixel_ratio);
-    let ink: &Ink = context.unchecked_ref();
+    let ink: &RawContext = context.unchecked_ref();
     let tone = palette.fill.get(kind.tone)?;
     context.begin_path();
     outline(&context, kind.shape, 0.0, 0.0, radius);

@@ -3,8 +3,8 @@
 use super::differences::differences;
 use crate::i18n::{milliseconds, number};
 use crate::store::{Store, ViewChange};
-use crate::ui::elements::{empty, line_button, subtitle};
-use crate::ui::form::{Choice, choices, entered};
+use crate::ui::elements::{empty, row_button, subtitle};
+use crate::ui::form::{Choice, choices, input_value};
 use crate::ui::hooks::{Watch, use_store};
 use consistory_scene::{Arg, BranchLine, FeedLine, Text};
 use consistory_session::compare::{Comparison, Future, Operations, diff};
@@ -128,7 +128,7 @@ fn event(store: &Store, branch: u32, line: &FeedLine) -> Html {
             <span class="event-text">{ branch_name(store, branch) }{ ": " }{ store.text(&line.text) }</span>
         </>
     };
-    line_button("line-button event-button", Some(store.word("feed.go")), None, content, go)
+    row_button("line-button event-button", Some(store.word("feed.go")), None, content, go)
 }
 
 fn divergence(store: &Store, comparison: &Comparison) -> Html {
@@ -160,7 +160,7 @@ fn branch_selector(
     let (chosen, run) = (chosen.setter(), store.run_id());
     let onchange = Callback::from(move |event: Event| {
         let mut changed = sides;
-        if let (Some(side), Ok(branch)) = (changed.get_mut(index), entered(&event).parse::<u32>()) {
+        if let (Some(side), Ok(branch)) = (changed.get_mut(index), input_value(&event).parse::<u32>()) {
             *side = branch;
         }
         chosen.set((run, changed));

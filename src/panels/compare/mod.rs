@@ -5,7 +5,7 @@ mod differences;
 mod instants;
 
 use crate::store::Store;
-use crate::ui::form::{choices, entered};
+use crate::ui::form::{choices, input_value};
 use crate::ui::hooks::{Watch, use_store};
 use branches::Branches;
 use consistory_session::Topics;
@@ -35,7 +35,7 @@ impl Mode {
 
 fn mode_selector(store: &Store, setter: UseStateSetter<Mode>, chosen: Mode) -> Html {
     let onchange = Callback::from(move |event: Event| {
-        let value = entered(&event);
+        let value = input_value(&event);
         if let Some(chosen) = Mode::ALL.into_iter().find(|candidate| candidate.word() == value) {
             setter.set(chosen);
         }

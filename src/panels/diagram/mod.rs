@@ -255,7 +255,7 @@ fn on_key(store: &Store, surface: &Rc<Surface>) -> Callback<KeyboardEvent> {
 
 /// Describes the hovered or selected event.
 fn describe_event(store: &Store) -> String {
-    let step = store.read_view(|view| view.pointed.or(view.selection));
+    let step = store.read_view(|view| view.hovered.or(view.selection));
     let step = step.and_then(|selection| store.read(|session| session.step_of(selection)));
     let inspection = step.and_then(|step| store.read(|session| session.inspect(Selection::Step(step))));
     let Some(inspection) = inspection else { return store.word("diagram.hint") };

@@ -1,7 +1,7 @@
 //! Paints the space-time diagram on a canvas. Skips marks that are outside the viewport or coincide with another.
 
 use super::plot::{GUTTER_WIDTH, HEADER_HEIGHT, Mark, Plot};
-use crate::cluster::canvas::magnify;
+use crate::cluster::canvas::set_pixel_ratio;
 use crate::cluster::palette::Palette;
 use consistory_kernel::{StepId, Time};
 use consistory_scene::Tone;
@@ -70,7 +70,7 @@ impl Painter {
             self.canvas.set_width(pixels(width));
             self.canvas.set_height(pixels(height));
         }
-        magnify(&self.context, pixel_ratio);
+        set_pixel_ratio(&self.context, pixel_ratio);
         self.fill(&self.palette.paper);
         self.context.fill_rect(0.0, 0.0, width, height);
         self.context.set_font(&format!("11px {}", self.palette.font));
@@ -90,11 +90,11 @@ impl Painter {
     }
 
     fn fill(&self, colour: &JsValue) {
-        self.context.unchecked_ref::<crate::cluster::canvas::Ink>().set_fill(colour);
+        self.context.unchecked_ref::<crate::cluster::canvas::RawContext>().set_fill(colour);
     }
 
     fn stroke(&self, colour: &JsValue) {
-        self.context.unchecked_ref::<crate::cluster::canvas::Ink>().set_stroke(colour);
+        self.context.unchecked_ref::<crate::cluster::canvas::RawContext>().set_stroke(colour);
     }
 
     fn tone(&self, tone: Tone) -> &JsValue {

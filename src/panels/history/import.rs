@@ -8,7 +8,7 @@ use crate::browser::focus;
 use crate::i18n;
 use crate::store::Store;
 use crate::ui::elements::button;
-use crate::ui::form::{Choice, choices, entered, label};
+use crate::ui::form::{Choice, choices, input_value, label};
 use consistory_scene::{Arg, Text};
 use consistory_session::Problem;
 use consistory_session::recorded::{OwnHistory, OwnReader, refuse_too_large, subjects};
@@ -179,7 +179,7 @@ impl Import {
             let (this, input_file) = (self.clone(), parsed.input_file.clone());
             Callback::from(move |event: Event| {
                 let mut input_file = input_file.clone();
-                change(&mut input_file, entered(&event));
+                change(&mut input_file, input_value(&event));
                 this.reimport(input_file);
             })
         };
@@ -229,7 +229,7 @@ impl Import {
         let first = in_view.first().map_or(0, |position| position + 1);
         let (state, playback) = (self.first.clone(), self.playback.clone());
         let oninput = Callback::from(move |event: InputEvent| {
-            if let Ok(index) = entered(&event).parse::<usize>() {
+            if let Ok(index) = input_value(&event).parse::<usize>() {
                 playback.set(None);
                 state.set(index.saturating_sub(1));
             }

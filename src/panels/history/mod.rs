@@ -9,7 +9,7 @@ pub(crate) use atlas::Atlas;
 
 use crate::store::action::Action;
 use crate::store::{Store, ViewChange};
-use crate::ui::elements::{empty, line_button};
+use crate::ui::elements::{empty, row_button};
 use crate::ui::hooks::{Watch, use_store};
 use consistory_kernel::StepId;
 use consistory_scene::{Arg, OperationState, Text};
@@ -131,7 +131,7 @@ fn row(store: &Store, position: usize, operation: &SeenOperation, highlights: &'
     let go = store.action(Action::Show(step));
     let point = |to| store.action(ViewChange::Point(to));
     let here = Some(Selection::Step(step));
-    let label = line_button("line-button", Some(store.word("history.go")), None, label, go);
+    let label = row_button("line-button", Some(store.word("history.go")), None, label, go);
     let (client, time) = (store.process_name(operation.client), store.text(&interval(operation)));
     html! {
         <tr key={position} class={classes!(highlights, store.step_highlight(step))} onmouseenter={point(here)} onmouseleave={point(None)}>

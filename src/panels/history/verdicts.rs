@@ -3,8 +3,8 @@
 use crate::browser::focus;
 use crate::i18n;
 use crate::store::{Dialog, Store, ViewChange};
-use crate::ui::elements::{button, line_button, subtitle};
-use crate::ui::form::entered;
+use crate::ui::elements::{button, row_button, subtitle};
+use crate::ui::form::input_value;
 use consistory_kernel::ProcessId;
 use consistory_scene::{Arg, Text};
 use consistory_session::cap::Cap;
@@ -53,7 +53,7 @@ fn model(store: &Store, position: usize, model: &ModelVerdict, chosen: &UseState
     let choose = Callback::from(move |_| state.set((!is_chosen).then_some(position)));
     html! {
         <li key={model.id} class={classes!("model", class_name, is_chosen.then_some("model-chosen"))}>
-            { line_button("model-button", None, Some(is_chosen), content, choose) }
+            { row_button("model-button", None, Some(is_chosen), content, choose) }
         </li>
     }
 }
@@ -102,7 +102,7 @@ pub(super) fn order(
     let on_slide = {
         let playback = playback.clone();
         Callback::from(move |event: InputEvent| {
-            if let Ok(position) = entered(&event).parse::<usize>() {
+            if let Ok(position) = input_value(&event).parse::<usize>() {
                 playback.set(Some((number, position.saturating_sub(1))));
             }
         })

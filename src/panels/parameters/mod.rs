@@ -5,7 +5,7 @@ mod value;
 use super::restart::restart;
 use crate::store::{Store, ViewChange};
 use crate::ui::elements::{button, empty};
-use crate::ui::form::entered;
+use crate::ui::form::input_value;
 use crate::ui::hooks::{Watch, use_store};
 use consistory_scene::{Arg, Text};
 use consistory_session::{Choice, Command, Dial, DialKind, EditCommand, Problem, Topics};
@@ -91,7 +91,7 @@ struct Row {
 impl Row {
     fn store_input(&self, position: usize, event: &Event) {
         if let Some(text) = self.texts.borrow_mut().get_mut(position) {
-            *text = entered(event);
+            *text = input_value(event);
         }
     }
 

@@ -6,7 +6,7 @@ use super::restart::{restart, rule_setting};
 use super::sources::works;
 use crate::store::{Panel, Store, ViewChange};
 use crate::ui::elements::{button, subtitle};
-use crate::ui::form::is_ticked;
+use crate::ui::form::is_checked;
 use crate::ui::hooks::{Watch, use_store};
 use consistory_scene::{Arg, Text};
 use consistory_session::{EditCommand, Rule, RuleState, Topics};
@@ -39,7 +39,7 @@ fn rule_row(store: &Store, rule: &Rule) -> Html {
     let is_off = rule.now == RuleState::Off;
     let mutant = rule.id;
     let onchange = store.callback(move |store, event: Event| {
-        let end = if is_ticked(&event) { "" } else { " off" };
+        let end = if is_checked(&event) { "" } else { " off" };
         store.edit(EditCommand::Statement(format!("mutant {mutant}{end}")));
     });
     let breaks = rule.breaks.as_ref().map(|property| {

@@ -98,11 +98,10 @@ fn load_component(id: LazyId) -> Download<Render> {
         | LazyId::ProtocolMenu
         | LazyId::ScenarioMenu
         | LazyId::Welcome => Box::pin(async move { tool(id).await.ok()? }),
-        LazyId::Atlas | LazyId::Compare | LazyId::History | LazyId::Why => {
-            Box::pin(async move { analysis_panel(id).await.ok()? })
-        }
+        LazyId::Atlas | LazyId::Compare | LazyId::History => Box::pin(async move { analysis_panel(id).await.ok()? }),
         LazyId::Diagram => download(diagram()),
         LazyId::LargeDiagram => download(large_diagram()),
+        LazyId::Why => download(why()),
         LazyId::Guide => download(guide()),
         LazyId::Rules => download(rules()),
         LazyId::Dialogs => download(dialogs()),
@@ -174,7 +173,6 @@ split_point! {
             LazyId::Atlas => Some(|| html! { <Atlas /> }),
             LazyId::Compare => Some(|| html! { <Compare /> }),
             LazyId::History => Some(|| html! { <History /> }),
-            LazyId::Why => Some(|| html! { <Explanations /> }),
             _ => None,
         }
     }
@@ -189,6 +187,12 @@ split_point! {
 split_point! {
     diagram: fn large_diagram() -> Render {
         || html! { <Diagram is_large=true /> }
+    }
+}
+
+split_point! {
+    why: fn why() -> Render {
+        || html! { <Explanations /> }
     }
 }
 

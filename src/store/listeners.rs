@@ -4,12 +4,12 @@ use std::cell::{Cell, RefCell};
 use std::rc::{Rc, Weak};
 
 type Listener<T> = Rc<dyn Fn(T)>;
-type List<T> = RefCell<Vec<(u32, Listener<T>)>>;
+type List<T> = RefCell<Vec<(u64, Listener<T>)>>;
 
 /// Callbacks that take a `T`. No borrow is held during a call, so a listener may change the list.
 pub(crate) struct Listeners<T> {
     list: Rc<List<T>>,
-    next: Cell<u32>,
+    next: Cell<u64>,
 }
 
 /// Unsubscribes a listener when dropped.
@@ -36,7 +36,7 @@ impl<T: Copy + 'static> Listeners<T> {
     /// Adds a listener.
     pub(crate) fn subscribe(&self, listener: impl Fn(T) + 'static) -> Subscription {
         let id = self.next.get();
-        self.next.set(id.wrapping_add(1));
+        self.next.set(id + 1);
         self.list.borrow_mut().push((id, Rc::new(listener)));
         let list: Weak<List<T>> = Rc::downgrade(&self.list);
         let unsubscribe = move || {
@@ -53,18 +53,35 @@ impl<T: Copy + 'static> Listeners<T> {
 
     /// Calls every listener. Does not allocate, because it runs in every frame.
     pub(crate) fn notify(&self, value: T) {
-        let mut position = 0;
-        loop {
-            let Some(listener) = self.at(position) else {
-                return;
-            };
+        let mut first_id = 0;
+        // Iterating by id, not by index, skips no listener when an earlier one unsubscribes during its call.
+        while let Some((id, listener)) = self.first_from(first_id) {
             listener(value);
-            position += 1;
+            first_id = id + 1;
         }
     }
 
-    fn at(&self, position: usize) -> Option<Listener<T>> {
+    /// Returns the listener with the lowest id that is at least `first_id`. The list is sorted by id.
+    fn first_from(&self, first_id: u64) -> Option<(u64, Listener<T>)> {
         let list = self.list.borrow();
-        list.get(position).map(|(_, listener)| listener.clone())
+        list.get(list.partition_point(|(id, _)| *id < first_id)).cloned()
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_listener_that_unsubscribes_does_not_hide_the_next_one() {
+        let listeners = Listeners::default();
+        let first = Rc::new(Cell::new(None));
+        let own = first.clone();
+        first.set(Some(listeners.subscribe(move |()| drop(own.take()))));
+        let calls = Rc::new(Cell::new(0));
+        let counter = calls.clone();
+        let _second = listeners.subscribe(move |()| counter.set(counter.get() + 1));
+        listeners.notify(());
+        assert_eq!(calls.get(), 1);
     }
 }

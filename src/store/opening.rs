@@ -181,7 +181,8 @@ impl Store {
         self.loader().prefetch(&[self.read(|session| session.protocol())]);
         let library = self.loader().load_library().await;
         let is_known = self.loader().with_protocols(|| learned(self.read(|session| session.protocol()))).await.is_ok();
-        let library = library.filter(|_| is_known);
+        // A concurrent call may have succeeded while this one failed.
+        let library = library.filter(|_| is_known).or(self.library());
         self.0.library.set(library);
         self.publish_link();
         self.start_autosave();

@@ -15,7 +15,7 @@ const HEIGHT: u64 = 1_000;
 /// The curve above the timeline. Renders nothing if the protocol counts nothing.
 #[component]
 pub(crate) fn ProgressCurve() -> Html {
-    let store = &use_store(Watch::topics(Topics::TIMELINE).and_clock());
+    let store = &use_store(Watch::topics(Topics::TIMELINE).and_view().and_clock());
     let (curve, until, now) = store.read(|session| (session.curve(), session.timeline().until, session.now()));
     let Some(curve) = curve else { return Html::default() };
     let span = span(until);

@@ -447,7 +447,7 @@ pub mod epidemics {
             pub fn of(self, node: ProcessId, nodes: u16) -> impl Iterator<Item = ProcessId> {
                 self.peers_of(node, nodes)
             }
-            pub fn place(self, nodes: u16) -> consistory_scene::Place {
+            pub fn place(self, nodes: u16) -> consistory_scene::Placement {
                 self.layout(nodes)
             }
         }

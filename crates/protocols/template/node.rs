@@ -3,7 +3,7 @@
 use super::mutants::Mutant;
 use super::{Message, Newcomer, PRIMARY, Timer};
 use crate::blocks::kv::{Op, Store};
-use consistory_kernel::{Answer, Chunks, Cx, Event, Fact, MarkKind, Never, ProcessId, Request, Storage};
+use consistory_kernel::{Chunks, Cx, Event, Fact, MarkKind, Never, ProcessId, Request, Response, Storage};
 
 /// One entry of the log: an operation, with what makes it apply once.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
@@ -81,7 +81,7 @@ impl Node {
         let Request { client, serial, op } = *request;
         if cx.me() != PRIMARY {
             cx.note("newcomer.redirected", &[("client", Fact::Process(client))]);
-            cx.reply(client, serial, Answer::Redirect(Some(PRIMARY)));
+            cx.reply(client, serial, Response::Redirect(Some(PRIMARY)));
             return;
         }
         let is_new = self.store.session(client).is_none_or(|(last, _)| serial > *last);
@@ -90,7 +90,7 @@ impl Node {
         if is_new {
             let entry = Entry { client, serial, op };
             self.durable.log.push(entry);
-            if !cx.is_off(Mutant::AnswerBeforePersisting) {
+            if !cx.has_mutant(Mutant::AnswerBeforePersisting) {
                 cx.persist(entry);
             }
             cx.mark(
@@ -99,7 +99,7 @@ impl Node {
                 &[("entry", count(self.durable.log.len())), ("client", Fact::Process(client))],
             );
         }
-        cx.reply(client, serial, Answer::Done(reply));
+        cx.reply(client, serial, Response::Done(reply));
     }
 
     fn fetch(&self, cx: &mut Cx<'_, Newcomer>) {

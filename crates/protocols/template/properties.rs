@@ -2,7 +2,7 @@
 
 use super::{Newcomer, PRIMARY};
 use crate::api::metadata::properties;
-use consistory_kernel::{Observation, Observer, ProcessId, Ruling};
+use consistory_kernel::{MonitorReport, Observation, Observer, ProcessId};
 
 properties! { "newcomer.property." {
     /// No backup has an entry that the primary lacks: what it answered for is not forgotten.
@@ -14,7 +14,7 @@ properties! { "newcomer.property." {
 pub struct Monitor;
 
 impl Observer<Newcomer> for Monitor {
-    fn observe(&mut self, seen: &Observation<'_, Newcomer>, ruling: &mut Ruling) {
+    fn observe(&mut self, seen: &Observation<'_, Newcomer>, ruling: &mut MonitorReport) {
         let Some(primary) = seen.nodes.get(PRIMARY.index()).and_then(Option::as_deref) else { return };
         let ahead = seen.up().filter(|(_, node)| node.have() > primary.have());
         let ahead: Vec<ProcessId> = ahead.map(|(id, _)| id).collect();

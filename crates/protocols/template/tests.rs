@@ -5,7 +5,7 @@ use super::properties::COPIES_FOLLOW;
 use super::{Newcomer, PRIMARY};
 use crate::api::spec::{ClientOp, Spec};
 use crate::blocks::kv::Op;
-use consistory_kernel::{DiskFate, Edit, Journal, MS, Moment, ProcessId, Setup, StepId, World};
+use consistory_kernel::{DiskOutcome, Edit, Journal, MS, Moment, ProcessId, Setup, StepId, World};
 
 /// A write, time for the copies, and a crash of the primary.
 fn after_a_crash(setup: &Setup<Newcomer>) -> World<Newcomer> {
@@ -17,7 +17,7 @@ fn after_a_crash(setup: &Setup<Newcomer>) -> World<Newcomer> {
     world.run_to(Moment::after(1_000 * MS), &mut journal);
     assert_eq!(world.counters().operations_ok, 1);
     assert_eq!(Newcomer::condition(&world, &["copied"]), Some(true));
-    world.apply(&Edit::Crash(PRIMARY, DiskFate::Kept), &mut journal).expect("it is up");
+    world.apply(&Edit::Crash(PRIMARY, DiskOutcome::Kept), &mut journal).expect("it is up");
     world.apply(&Edit::Restart(PRIMARY), &mut journal).expect("it is down");
     world
 }
@@ -26,7 +26,7 @@ fn after_a_crash(setup: &Setup<Newcomer>) -> World<Newcomer> {
 fn the_primary_remembers_what_it_answered_for() {
     let world = after_a_crash(&Newcomer::defaults());
     assert_eq!(world.node(PRIMARY).expect("it is up").store.values().count(), 1);
-    assert!(world.findings().is_empty());
+    assert!(world.violations().is_empty());
 }
 
 #[test]
@@ -34,5 +34,5 @@ fn without_persisting_it_forgets() {
     let mut setup = Newcomer::defaults();
     setup.mutants = 1 << u8::from(Mutant::AnswerBeforePersisting);
     let world = after_a_crash(&setup);
-    assert_eq!(world.findings().first().map(|finding| finding.property), Some(COPIES_FOLLOW));
+    assert_eq!(world.violations().first().map(|finding| finding.property), Some(COPIES_FOLLOW));
 }

@@ -4,8 +4,8 @@
 use crate::Fallible;
 use crate::testdata::{Aspect, Command, numbers};
 use consistory_kernel::{
-    Body, Edit, Journal, Latency, MS, MessageAct, MessageId, Moment, NodeSet, Order, ProcessId, Protocol, Setting,
-    Time, World,
+    Body, Edit, Journal, Latency, MS, MessageAction, MessageId, Moment, NodeCommand, NodeSet, ProcessId, Protocol,
+    Setting, Time, World,
 };
 use consistory_protocols::blocks::kv::{Key, Op};
 use consistory_protocols::consensus::raft_production::message::Message;
@@ -61,7 +61,7 @@ impl Cluster {
             heartbeat: TICK,
             ..setup.config
         };
-        let world = World::new(&setup, &mut Journal::off()).map_err(|error| format!("{error:?}"))?;
+        let world = World::new(&setup, &mut Journal::disabled()).map_err(|error| format!("{error:?}"))?;
         let mut cluster = Self {
             world,
             base: first.option("index").parse()?,
@@ -92,8 +92,8 @@ impl Cluster {
             }
             ("process-ready", nodes) => self.post(nodes),
             ("deliver-msgs", nodes) => {
-                self.deliver(nodes, MessageAct::Deliver)?;
-                self.deliver(&numbers(command.option("drop")), MessageAct::Drop)?;
+                self.deliver(nodes, MessageAction::Deliver)?;
+                self.deliver(&numbers(command.option("drop")), MessageAction::Drop)?;
             }
             ("stabilize", []) => self.stabilize(&(1..=self.added).collect::<Vec<_>>())?,
             ("stabilize", nodes) => self.stabilize(nodes)?,
@@ -160,14 +160,14 @@ impl Cluster {
     }
 
     fn apply(&mut self, edit: &Edit) -> Fallible<()> {
-        self.world.apply(edit, &mut Journal::off()).map_err(|error| format!("{error:?}"))?;
+        self.world.apply(edit, &mut Journal::disabled()).map_err(|error| format!("{error:?}"))?;
         self.advance(0);
         Ok(())
     }
 
     fn advance(&mut self, time: Time) {
         let until = Moment::after(self.world.time() + time);
-        self.world.run_to(until, &mut Journal::off());
+        self.world.run_to(until, &mut Journal::disabled());
     }
 
     /// Proposes an entry, as a write from a new client.
@@ -175,13 +175,13 @@ impl Cluster {
         let client = ProcessId(self.world.node_count() + self.proposals);
         self.proposals += 1;
         self.apply(&Edit::invoke(client, Op::Write(Key::numbered(0), 0), Some(id(node))))?;
-        self.apply(&Edit::NextMessage { from: client, to: id(node), kind: None, act: MessageAct::Deliver })
+        self.apply(&Edit::NextMessage { from: client, to: id(node), kind: None, act: MessageAction::Deliver })
     }
 
     fn order(&mut self, text: String) -> Fallible<()> {
         let words: Vec<&str> = text.split(' ').collect();
         let (whom, message) = RaftProduction::order(&words, names_of(&self.world)).ok_or("no such order")?;
-        self.apply(&Edit::Order(Rc::new(Order { text, whom, body: Body::of(message) })))
+        self.apply(&Edit::Order(Rc::new(NodeCommand { text, whom, body: Body::peer(message) })))
     }
 
     /// Proposes a configuration change: `v2` adds a voter, `l2` adds a learner, `r2` removes a server, and an empty
@@ -241,11 +241,11 @@ impl Cluster {
     }
 
     /// Delivers or drops the posted messages for these servers. Returns whether there were any.
-    fn deliver(&mut self, nodes: &[u16], act: MessageAct) -> Fallible<bool> {
+    fn deliver(&mut self, nodes: &[u16], act: MessageAction) -> Fallible<bool> {
         let due: Vec<_> = self.posted.extract_if(.., |(to, _)| nodes.contains(to)).collect();
         for (to, message) in &due {
             let flight = self.world.flights().find(|flight| flight.id == *message).ok_or("a message is gone")?;
-            if let (Body::Peer { message, .. }, MessageAct::Deliver) = (&flight.body, act) {
+            if let (Body::Peer { message, .. }, MessageAction::Deliver) = (&flight.body, act) {
                 self.received.extend(format_election_message(flight.from, message.get()).map(|text| (*to, text)));
             }
             self.apply(&Edit::Message(*message, act))?;
@@ -255,7 +255,7 @@ impl Cluster {
 
     fn stabilize(&mut self, nodes: &[u16]) -> Fallible<()> {
         self.post(nodes);
-        while self.deliver(nodes, MessageAct::Deliver)? {
+        while self.deliver(nodes, MessageAction::Deliver)? {
             self.post(nodes);
         }
         Ok(())

@@ -3,23 +3,23 @@
 use crate::api::spec::Spec;
 use crate::blocks::cards::text_field;
 use consistory_kernel::{MS, World};
-use consistory_scene::{Board, Exhibit, Figure};
+use consistory_scene::{Board, Metric, Widget};
 
-/// The word key of a [`Figure`], and what reads it off a run.
+/// The word key of a [`Metric`], and what reads it off a run.
 pub type Counted<P> = (&'static str, fn(&World<P>) -> Option<u64>);
 
 /// All figures of a run.
-pub fn of<P: Spec>(world: &World<P>) -> Vec<Figure> {
-    P::FIGURES.iter().map(|(name, read)| Figure { name, value: read(world) }).collect()
+pub fn of<P: Spec>(world: &World<P>) -> Vec<Metric> {
+    P::FIGURES.iter().map(|(name, read)| Metric { name, value: read(world) }).collect()
 }
 
 /// Those that it defines, above a board.
-pub fn exhibit<P: Spec>(world: &World<P>) -> Exhibit {
-    Exhibit::Figures(
+pub fn exhibit<P: Spec>(world: &World<P>) -> Widget {
+    Widget::Figures(
         of(world)
             .iter()
             .filter(|figure| figure.value.is_some())
-            .map(|figure| text_field(figure.name, figure.shown()))
+            .map(|figure| text_field(figure.name, figure.formatted()))
             .collect(),
     )
 }
@@ -30,7 +30,7 @@ pub(crate) fn condition<P: Spec>(world: &World<P>, words: &[&str]) -> Option<boo
         return None;
     }
     let [id, range] = words else { return None };
-    let (_, read) = P::FIGURES.iter().find(|(name, _)| Figure { name, value: None }.id() == *id)?;
+    let (_, read) = P::FIGURES.iter().find(|(name, _)| Metric { name, value: None }.id() == *id)?;
     let (low, high) = range.split_once("..").unwrap_or((range, range));
     let range = low.parse().ok()?..=if high.is_empty() { u64::MAX } else { high.parse().ok()? };
     let unit = if id.ends_with("_ms") { MS } else { 1 };
@@ -38,6 +38,6 @@ pub(crate) fn condition<P: Spec>(world: &World<P>, words: &[&str]) -> Option<boo
 }
 
 /// A board of exhibits alone, with the word key of how to read the stage.
-pub fn board(says: &'static str, exhibits: Vec<Exhibit>) -> Board {
+pub fn board(says: &'static str, exhibits: Vec<Widget>) -> Board {
     Board { says, exhibits, columns: Vec::new(), rows: Vec::new(), left_out: [0; 2] }
 }

@@ -2,7 +2,7 @@
 
 use crate::{AnySpec, Glyph};
 use consistory_kernel::Payload;
-use consistory_scene::{MessageSign, Shape, Sign, Text, Tone};
+use consistory_scene::{LegendEntry, Shape, Sign, Text, Tone};
 
 /// How messages of a kind look, and what they say.
 #[derive(Clone, Copy, Debug)]
@@ -52,14 +52,14 @@ impl MessageLook {
         Glyph { letter: self.letter, shape: self.shape, filled: self.filled, sign, tone }
     }
 
-    fn explained(&self, name: Text, tone: Tone) -> MessageSign {
+    fn explained(&self, name: Text, tone: Tone) -> LegendEntry {
         let Self { letter, shape, filled, says, .. } = *self;
-        MessageSign { letter, shape, filled, tone, name, says: Text::key(says) }
+        LegendEntry { letter, shape, filled, tone, name, says: Text::key(says) }
     }
 }
 
 /// Every message of a protocol, with those of clients.
-pub fn messages(spec: &AnySpec) -> Vec<MessageSign> {
+pub fn messages(spec: &AnySpec) -> Vec<LegendEntry> {
     let name = |look: &MessageLook| Text::plain(look.name);
     let of_clients = [(REQUEST, "message.request"), (RESPONSE, "message.response")];
     let of_clients = of_clients.map(|(look, name)| look.explained(Text::key(name), Tone::Client));
@@ -71,7 +71,7 @@ mod tests {
     use super::messages;
     use crate::SPECS;
     use crate::api::words;
-    use consistory_scene::MessageSign;
+    use consistory_scene::LegendEntry;
 
     #[test]
     fn every_kind_of_message_is_explained_in_both_languages() {
@@ -93,7 +93,7 @@ mod tests {
         for spec in SPECS {
             let (id, signs) = (spec.id, messages(spec));
             for (position, sign) in signs.iter().enumerate() {
-                let same = |other: &&MessageSign| {
+                let same = |other: &&LegendEntry| {
                     (other.letter, other.shape, other.filled) == (sign.letter, sign.shape, sign.filled)
                 };
                 assert_eq!(signs[..position].iter().find(same), None, "{id}: {sign:?}");

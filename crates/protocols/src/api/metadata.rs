@@ -1,6 +1,6 @@
 //! What a protocol says of its properties, its rules and its messages: a row for each.
 
-use consistory_scene::{Expectation, Harm};
+use consistory_scene::{Expectation, Severity};
 
 /// A property that a protocol promises.
 #[derive(Clone, Copy, Debug)]
@@ -21,7 +21,7 @@ pub struct Property {
     /// Which part of consensus it is, for protocols that solve that.
     pub part: Option<Part>,
     /// What harm it is that it has come true.
-    pub harm: Option<Harm>,
+    pub harm: Option<Severity>,
 }
 
 /// A part of consensus, in the order in which it is taught.
@@ -69,7 +69,7 @@ impl Property {
 
     /// The same, as something that nobody wants to happen.
     #[must_use]
-    pub const fn harmful(self, harm: Harm) -> Self {
+    pub const fn harmful(self, harm: Severity) -> Self {
         Self { harm: Some(harm), ..self }
     }
 

@@ -7,7 +7,8 @@ use crate::{AnyAnswers, AnySpec, Glyph};
 use consistory_kernel::{AnyWorld, Body, Fate, Flight, ProcessId, ProcessStatus, Set};
 use consistory_scene as scene;
 use consistory_scene::{
-    CROWD_FROM, Card, Crowd, Emphasis, Health, NodeLook, NodeSign, Scene, Sign, Status, Text, Tone, Traffic, crowd_row,
+    Card, Emphasis, Health, LARGE_CLUSTER_MIN, LargeCluster, NodeGlyph, NodeStyle, Scene, Sign, Status, Text, Tone,
+    Traffic, grid_width,
 };
 
 /// Of a crowd, so many nodes that do not run have cards.
@@ -16,7 +17,7 @@ const OUTSTANDING: usize = 12;
 /// The scene of a world. The clients' operations are left to the caller, who has the journal.
 pub fn scene(spec: &AnySpec, world: &AnyWorld) -> Scene {
     let nodes = world.node_count();
-    let is_crowd = !spec.looks.is_empty() && nodes >= CROWD_FROM;
+    let is_crowd = !spec.looks.is_empty() && nodes >= LARGE_CLUSTER_MIN;
     let is_drawn = |flight: &&Flight| !is_crowd || flight.from.0.max(flight.to.0) >= nodes;
     let mut flights: Vec<scene::Flight> =
         world.flights().filter(is_drawn).map(|flight| draw_flight(spec, flight)).collect();
@@ -32,7 +33,7 @@ pub fn scene(spec: &AnySpec, world: &AnyWorld) -> Scene {
         cuts: world.network().cuts().collect(),
         groups: world.network().groups().to_vec(),
         is_open: world.is_open(),
-        rules_off: (0..).zip(spec.mutants).filter(|(number, _)| world.is_off(*number)).count(),
+        rules_off: (0..).zip(spec.mutants).filter(|(number, _)| world.has_mutant(*number)).count(),
         ..Scene::default()
     };
     if is_crowd {
@@ -49,7 +50,7 @@ pub fn scene(spec: &AnySpec, world: &AnyWorld) -> Scene {
 fn traffic(spec: &AnySpec, world: &AnyWorld) -> Traffic {
     let mut traffic =
         Traffic { kinds: spec.messages.iter().map(|look| (look.name, 0)).collect(), ..Traffic::default() };
-    let row = crowd_row(world.node_count());
+    let row = grid_width(world.node_count());
     for flight in world.flights() {
         if let Body::Peer { kind, .. } = flight.body {
             traffic.kinds[usize::from(kind)].1 += 1;
@@ -77,26 +78,26 @@ pub fn stopped(world: &AnyWorld, id: ProcessId) -> &'static str {
     if is_absent(world, id) { "kernel.status.absent" } else { "kernel.status.crashed" }
 }
 
-fn draw_crowd(spec: &AnySpec, world: &AnyWorld) -> Crowd {
+fn draw_crowd(spec: &AnySpec, world: &AnyWorld) -> LargeCluster {
     crowd_of(world, spec.looks, &|id| spec.look_of(world, id))
 }
 
 /// A crowd whose signs tell an aspect of its nodes, by its place; `None` where there is no such aspect.
-pub fn crowd_by(answers: &AnyAnswers, world: &AnyWorld, aspect: usize) -> Option<Crowd> {
+pub fn crowd_by(answers: &AnyAnswers, world: &AnyWorld, aspect: usize) -> Option<LargeCluster> {
     let looks = answers.aspects.get(aspect)?.looks;
     Some(crowd_of(world, looks, &|id| answers.aspect_of(world, aspect, id)))
 }
 
 /// The nodes of a crowd, each as its look.
-fn crowd_of(world: &AnyWorld, looks: &[NodeLook], look_of: &dyn Fn(ProcessId) -> Option<u8>) -> Crowd {
+fn crowd_of(world: &AnyWorld, looks: &[NodeStyle], look_of: &dyn Fn(ProcessId) -> Option<u8>) -> LargeCluster {
     let down = u8::try_from(looks.len()).unwrap_or(u8::MAX - 1);
     let mut looks = looks.to_vec();
-    looks.push(NodeLook { says: "kernel.status.crashed", tone: Tone::Bad, sign: NodeSign::Cross });
-    looks.push(NodeLook { says: "kernel.status.absent", tone: Tone::Muted, sign: NodeSign::Gap });
+    looks.push(NodeStyle { says: "kernel.status.crashed", tone: Tone::Bad, sign: NodeGlyph::Cross });
+    looks.push(NodeStyle { says: "kernel.status.absent", tone: Tone::Muted, sign: NodeGlyph::Gap });
     let stopped = |id| if is_absent(world, id) { down + 1 } else { down };
     let nodes = (0..world.node_count()).map(ProcessId);
     let nodes = nodes.map(|id| look_of(id).unwrap_or_else(|| stopped(id))).collect();
-    Crowd { looks, nodes }
+    LargeCluster { looks, nodes }
 }
 
 /// The links that differ from the others in how long a message takes.

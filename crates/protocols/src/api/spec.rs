@@ -6,11 +6,12 @@ pub use crate::api::names::{Group, Names, names_of, parse_process, process_name}
 use crate::api::words::Words;
 use consistory_checks::{Call, Object, Value};
 use consistory_kernel::{
-    ClientPolicy, DirectiveOf, Limits, MS, MessageId, Network, Never, Operation, ProcessId, Protocol, Setup, Suffered,
-    Time, Whom, World,
+    ClientPolicy, DirectiveOf, FaultsSeen, Limits, MS, MessageId, Network, Never, Operation, ProcessId, Protocol,
+    Recipients, Setup, Time, World,
 };
 use consistory_scene::{
-    Aspect, Board, Card, Curve, Field, Matrix, NodeLook, Place, Shape, Sign, Strip, Subject, Text, Tone, Why,
+    Board, Card, ColourScheme, Curve, Explanation, Field, Matrix, NodeStyle, Placement, Shape, Sign, Strip, Subject,
+    Text, Tone,
 };
 
 /// How a protocol is drawn, and how it explains what is drawn.
@@ -37,17 +38,17 @@ pub trait Picture: Protocol<Message: Looks> {
         Self::card(world, id, node).fields
     }
     /// Why something is so, or is not: the rule, the numbers and what is missing. The first answer is the one that matters most.
-    fn why(_world: &World<Self>, _subject: Subject) -> Vec<Why> {
+    fn why(_world: &World<Self>, _subject: Subject) -> Vec<Explanation> {
         Vec::new()
     }
     /// How its nodes look where there are too many for cards; a row for each look. Empty where there cannot be so many.
-    const LOOKS: &'static [NodeLook] = &[];
+    const LOOKS: &'static [NodeStyle] = &[];
     /// The place in [`Picture::LOOKS`] of a node that is up. It is asked of every node in each frame.
     fn look_of(_world: &World<Self>, _id: ProcessId, _node: &Self::Node) -> u8 {
         0
     }
     /// What else the signs of a crowd can tell of its nodes, for readers who choose it.
-    const ASPECTS: &'static [Aspect] = &[];
+    const ASPECTS: &'static [ColourScheme] = &[];
     /// The place in the looks of an aspect, by its place, of a node that is up.
     fn aspect_of(_world: &World<Self>, _aspect: usize, _node: &Self::Node) -> u8 {
         0
@@ -124,8 +125,8 @@ pub trait Spec: Picture + Protocol<Op: ClientOp> {
     }
 
     /// Where its nodes stand: on a ring, or in a row for each role, unless it says otherwise.
-    fn place(world: &World<Self>) -> Place {
-        Place::Rows(names_of(world).rows())
+    fn place(world: &World<Self>) -> Placement {
+        Placement::Rows(names_of(world).rows())
     }
     /// Who is whose neighbour, each pair once, where not everybody is everybody's.
     fn links(_world: &World<Self>) -> Vec<(ProcessId, ProcessId)> {
@@ -138,7 +139,7 @@ pub trait Spec: Picture + Protocol<Op: ClientOp> {
     }
 
     /// What a statement of its own tells whom, by its words.
-    fn order(_words: &[&str], _names: Names) -> Option<(Whom, Self::Message)> {
+    fn order(_words: &[&str], _names: Names) -> Option<(Recipients, Self::Message)> {
         None
     }
 
@@ -249,8 +250,8 @@ pub enum Bears {
 
 impl Bears {
     /// Whether faults of these kinds are among them.
-    pub fn covers(self, suffered: Suffered) -> bool {
-        let Suffered { crashes, delays, amnesia } = suffered;
+    pub fn covers(self, suffered: FaultsSeen) -> bool {
+        let FaultsSeen { crashes, delays, amnesia } = suffered;
         match self {
             Self::Everything => !amnesia,
             Self::Crashes => !amnesia && !delays,

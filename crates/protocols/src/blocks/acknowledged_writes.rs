@@ -1,6 +1,6 @@
 //! Which acknowledged writes a replicated log still has, and how many were lost: nothing that any node knows.
 
-use consistory_kernel::{Chunks, Ruling, Set};
+use consistory_kernel::{Chunks, MonitorReport, Set};
 use core::cmp::Ordering;
 use core::hash::{Hash, Hasher};
 
@@ -25,7 +25,7 @@ impl Acknowledged {
     }
 
     /// A leader acknowledges the write at a place of its log, which is `chain` up to there.
-    pub fn acknowledge(&mut self, place: u32, chain: u64, ruling: &mut Ruling) {
+    pub fn acknowledge(&mut self, place: u32, chain: u64, ruling: &mut MonitorReport) {
         let is_next = self.kept.last().is_none_or(|(last, _)| *last < place);
         if is_next {
             self.kept.push((place, chain));
@@ -37,7 +37,7 @@ impl Acknowledged {
 
     /// A later leader has a log with these digests: what it lacks is lost. As each digest is of all that comes before, that
     /// is everything from some place on.
-    pub fn compare(&mut self, chain: impl Fn(u32) -> u64, ruling: &mut Ruling) {
+    pub fn compare(&mut self, chain: impl Fn(u32) -> u64, ruling: &mut MonitorReport) {
         while let Some(write) = self.kept.last().copied().filter(|(place, of)| chain(*place) != *of) {
             self.kept.truncate(self.kept.len() - 1);
             self.lose(write, ruling);
@@ -46,7 +46,7 @@ impl Acknowledged {
 
     /// A leader applies what is chosen for a place, whatever it has elsewhere: `digest` is of that alone. Who was told of
     /// another write there was told in vain.
-    pub fn choose(&mut self, place: u32, digest: u64, is_write: bool, ruling: &mut Ruling) {
+    pub fn choose(&mut self, place: u32, digest: u64, is_write: bool, ruling: &mut MonitorReport) {
         match self.at(place) {
             Some(known) if known != digest => self.lose((place, known), ruling),
             None if is_write && self.kept.last().is_none_or(|(last, _)| *last < place) => {
@@ -71,19 +71,19 @@ impl Acknowledged {
         None
     }
 
-    fn lose(&mut self, write: (u32, u64), ruling: &mut Ruling) {
-        ruling.lose(u32::from(self.lost.insert(write)));
+    fn lose(&mut self, write: (u32, u64), ruling: &mut MonitorReport) {
+        ruling.lose_writes(u32::from(self.lost.insert(write)));
     }
 }
 
 #[cfg(test)]
 mod tests {
     use super::Acknowledged;
-    use consistory_kernel::Ruling;
+    use consistory_kernel::MonitorReport;
 
     #[test]
     fn what_a_later_leader_lacks_is_lost_once() {
-        let (mut writes, mut ruling) = (Acknowledged::default(), Ruling::default());
+        let (mut writes, mut ruling) = (Acknowledged::default(), MonitorReport::default());
         for place in [1, 2, 4] {
             writes.acknowledge(place, u64::from(place) * 10, &mut ruling);
         }
@@ -106,7 +106,7 @@ mod tests {
 
     #[test]
     fn what_is_chosen_twice_is_lost_to_one_of_them() {
-        let (mut writes, mut ruling) = (Acknowledged::default(), Ruling::default());
+        let (mut writes, mut ruling) = (Acknowledged::default(), MonitorReport::default());
         for (place, digest, is_write) in [(1, 7, true), (2, 8, false), (4, 9, true), (1, 7, true), (2, 5, true)] {
             writes.choose(place, digest, is_write, &mut ruling);
         }

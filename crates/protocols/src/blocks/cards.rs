@@ -4,7 +4,7 @@ use crate::api::spec::{Names, Spec, names_of};
 use crate::blocks::kv::Store;
 use consistory_kernel::{ArmedTimer, ProcessId, Protocol, Time, World};
 use consistory_scene::{
-    Arg, Card, Cell, Dots, Emphasis, Field, Health, Holds, Sign, Status, Strip, Text, TimerArc, Tone,
+    Arg, Card, Cell, Emphasis, Field, Health, QuorumProgress, Sign, Status, Strip, StripKind, Text, TimerArc, Tone,
 };
 use core::fmt::Display;
 
@@ -58,9 +58,9 @@ pub fn count_badge(key: &'static str, count: impl TryInto<i64>) -> Text {
 }
 
 /// Dots that fill toward a majority of the nodes.
-pub fn majority_dots<P: Protocol>(world: &World<P>, have: impl TryInto<u16>) -> Dots {
+pub fn majority_dots<P: Protocol>(world: &World<P>, have: impl TryInto<u16>) -> QuorumProgress {
     let total = world.node_count();
-    Dots { have: have.try_into().unwrap_or(0), quorum: total / 2 + 1, total }
+    QuorumProgress { have: have.try_into().unwrap_or(0), quorum: total / 2 + 1, total }
 }
 
 /// What a node keeps that keeps one number at most: its tone and its title; solid once it is final.
@@ -73,7 +73,7 @@ pub fn value_strip(kept: Option<(i64, Tone, Text)>, is_final: bool) -> Strip {
         applied: is_final,
         title,
     };
-    Strip { holds: Holds::Log, hidden: 0, cells: kept.map(cell).into_iter().collect() }
+    Strip { holds: StripKind::Log, hidden: 0, cells: kept.map(cell).into_iter().collect() }
 }
 
 /// The outcome of a reply.

@@ -1,6 +1,6 @@
 //! A plot with two axes that begin at zero.
 
-use consistory_scene::{Arg, Exhibit, Pen, Plot, Text, Tone};
+use consistory_scene::{Arg, LineStyle, Plot, Text, Tone, Widget};
 
 /// A plot, and the values at the ends of its axes.
 #[derive(Debug)]
@@ -14,7 +14,7 @@ impl Chart {
     pub fn new(says: Text, (right, top): (u64, u64), labels: [fn(u64) -> Text; 2]) -> Self {
         let ends = (rounded(right), rounded(top));
         let mut plot = Plot::new(says);
-        plot.line(Pen::Thin, Tone::Muted, &[(0, 0), (0, Plot::SIDE), (Plot::SIDE, Plot::SIDE)]);
+        plot.line(LineStyle::Thin, Tone::Muted, &[(0, 0), (0, Plot::SIDE), (Plot::SIDE, Plot::SIDE)]);
         for half in 0..=2 {
             plot.columns.push((half * Plot::SIDE / 2, labels[0](ends.0 * half / 2)));
             plot.rows.push((Plot::SIDE - half * Plot::SIDE / 2, labels[1](ends.1 * half / 2)));
@@ -28,16 +28,16 @@ impl Chart {
     }
 
     /// A line through values: dashed for theory, else of this run.
-    pub fn line(&mut self, pen: Pen, values: &[(u64, u64)]) {
+    pub fn line(&mut self, pen: LineStyle, values: &[(u64, u64)]) {
         let share = |value: u64, end: u64| value.min(end) * Plot::SIDE / end;
         let points =
             values.iter().map(|(x, y)| (share(*x, self.ends.0), Plot::SIDE - share(*y, self.ends.1))).collect();
-        self.plot.lines.push((pen, if pen == Pen::Dashed { Tone::Neutral } else { Tone::Epoch(1) }, points));
+        self.plot.lines.push((pen, if pen == LineStyle::Dashed { Tone::Neutral } else { Tone::Epoch(1) }, points));
     }
 
     /// It is complete.
-    pub fn shown(self) -> Exhibit {
-        Exhibit::Plot(self.plot)
+    pub fn shown(self) -> Widget {
+        Widget::Plot(self.plot)
     }
 
     /// The label of a number.

@@ -2,7 +2,7 @@
 
 use crate::api::spec::{Group, Names};
 use consistory_kernel::ProcessId;
-use consistory_scene::{Place, Plot};
+use consistory_scene::{Placement, Plot};
 
 /// The first node.
 pub const MASTER: ProcessId = ProcessId(0);
@@ -18,10 +18,10 @@ pub fn names(nodes: u16) -> Names {
 }
 
 /// So many nodes with roles in a row, and the servers below them in as many rows as they need.
-pub fn rows(staff: u16, nodes: u16) -> Place {
+pub fn rows(staff: u16, nodes: u16) -> Placement {
     let count = nodes - staff;
     let rows = count.div_ceil((2 * count).isqrt().max(5));
-    Place::Rows([staff].into_iter().chain((0..rows).map(|row| (count + rows - 1 - row) / rows)).collect())
+    Placement::Rows([staff].into_iter().chain((0..rows).map(|row| (count + rows - 1 - row) / rows)).collect())
 }
 
 /// A server, by its name, and a whole percentage from 1 to 1,000: the words of `speed n4 50%`.

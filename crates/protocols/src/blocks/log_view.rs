@@ -3,7 +3,7 @@
 use crate::api::spec::{Spec, names_of};
 use crate::blocks::why::nodes;
 use consistory_kernel::{ProcessId, World};
-use consistory_scene::{Cell, Holds, LogKind, Matrix, MatrixRow, Strip, Text};
+use consistory_scene::{Cell, LogKind, Matrix, MatrixRow, Strip, StripKind, Text};
 
 /// Columns that the matrix shows.
 const COLUMNS: u32 = 14;
@@ -20,8 +20,8 @@ pub struct DrawnLog<F> {
 impl<F: Fn(u32) -> Cell> DrawnLog<F> {
     /// The last cells, for a card.
     pub fn strip(&self) -> Strip {
-        let first = first_of_last(Strip::MOST, self.last);
-        Strip { holds: Holds::Log, hidden: first - 1, cells: self.cells_from(first) }
+        let first = first_of_last(Strip::CELLS_MAX, self.last);
+        Strip { holds: StripKind::Log, hidden: first - 1, cells: self.cells_from(first) }
     }
 
     fn cells_from(&self, first: u32) -> Vec<Cell> {

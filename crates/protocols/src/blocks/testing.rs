@@ -3,7 +3,7 @@
 use crate::api::spec::{ClientOp, Spec};
 use crate::api::words;
 use consistory_kernel::{Edit, Journal, Latency, MS, Moment, ProcessId, Setup, StepId, StepRecord, Time, World};
-use consistory_scene::{Arg, Subject, Text, Why};
+use consistory_scene::{Arg, Explanation, Subject, Text};
 
 pub(crate) const N1: ProcessId = ProcessId(0);
 pub(crate) const N2: ProcessId = ProcessId(1);
@@ -67,18 +67,18 @@ impl<P: Spec> Run<P> {
 
     /// Returns the indices of the violated properties, sorted.
     pub(crate) fn violations(&self) -> Vec<u8> {
-        let mut properties: Vec<u8> = self.world.findings().iter().map(|finding| finding.property).collect();
+        let mut properties: Vec<u8> = self.world.violations().iter().map(|finding| finding.property).collect();
         properties.sort_unstable();
         properties
     }
 
     /// Returns the explanations of a subject, of which there must be exactly `COUNT`.
-    pub(crate) fn explain<const COUNT: usize>(&self, subject: Subject) -> [Why; COUNT] {
+    pub(crate) fn explain<const COUNT: usize>(&self, subject: Subject) -> [Explanation; COUNT] {
         P::why(&self.world, subject).try_into().unwrap_or_else(|found| panic!("{subject:?}: not {COUNT}: {found:?}"))
     }
 
     /// Returns the step since which an explanation has held.
-    pub(crate) fn since(&self, why: &Why) -> &StepRecord {
+    pub(crate) fn since(&self, why: &Explanation) -> &StepRecord {
         why.since.and_then(|step| self.journal.step(step)).expect("the explanation refers to a step of the run")
     }
 
@@ -87,7 +87,7 @@ impl<P: Spec> Run<P> {
         for id in self.world.process_ids() {
             let entries = (1..=entries).map(|index| Subject::Entry(id, index));
             for subject in entries.chain([Subject::Node(id), Subject::Operation(id)]) {
-                for Why { claim, rule, facts, .. } in P::why(&self.world, subject) {
+                for Explanation { claim, rule, facts, .. } in P::why(&self.world, subject) {
                     facts.iter().chain([&claim, &rule]).for_each(assert_translated);
                 }
             }
@@ -102,17 +102,17 @@ pub(crate) struct Keys(pub(crate) &'static [&'static str]);
 
 impl Keys {
     /// Returns the key of the claim.
-    pub(crate) fn claim(self, why: &Why) -> &'static str {
+    pub(crate) fn claim(self, why: &Explanation) -> &'static str {
         self.strip(why.claim.key)
     }
 
     /// Returns the keys of the facts, in order.
-    pub(crate) fn facts(self, why: &Why) -> Vec<&'static str> {
+    pub(crate) fn facts(self, why: &Explanation) -> Vec<&'static str> {
         why.facts.iter().map(|fact| self.strip(fact.key)).collect()
     }
 
     /// Returns the argument `name` of the first fact with this key.
-    pub(crate) fn arg(self, why: &Why, key: &str, name: &str) -> Arg {
+    pub(crate) fn arg(self, why: &Explanation, key: &str, name: &str) -> Arg {
         let fact = why.facts.iter().find(|fact| self.strip(fact.key) == key).expect("a fact has the key");
         let (_, arg) = fact.args.iter().find(|(other, _)| *other == name).expect("the fact has the argument");
         arg.clone()

@@ -5,7 +5,7 @@ use consistory_kernel::{
     AnyWorld, ArmedTimer, Body, ClientState, Fate, Flight, Latency, Network, ProcessId, ProcessStatus, Protocol,
     StepId, Time, World,
 };
-use consistory_scene::{Arg, Text, Why};
+use consistory_scene::{Arg, Explanation, Text};
 use core::iter::once;
 
 /// What keeps a process from an answer of a node.
@@ -26,7 +26,7 @@ pub fn obstacle(world: &AnyWorld, from: ProcessId, to: ProcessId) -> Option<Obst
         ProcessStatus::Paused => Some(Obstacle::Paused),
         ProcessStatus::Up => {
             let network = world.network();
-            let open = from == to || network.passes(from, to) && network.passes(to, from);
+            let open = from == to || network.can_reach(from, to) && network.can_reach(to, from);
             (!open).then_some(Obstacle::CutOff)
         }
     }
@@ -124,8 +124,8 @@ pub fn is_paused(world: &AnyWorld, id: ProcessId) -> bool {
 }
 
 /// An answer that no single step explains.
-pub fn answer(claim: Text, rule: Text, source: &'static str, facts: Vec<Text>) -> Why {
-    Why { claim, rule, facts, source, since: None }
+pub fn answer(claim: Text, rule: Text, source: &'static str, facts: Vec<Text>) -> Explanation {
+    Explanation { claim, rule, facts, source, since: None }
 }
 
 /// A text about a node.
@@ -152,12 +152,12 @@ pub fn number(value: impl TryInto<i64>) -> Arg {
 
 /// Whether a rule is switched off.
 pub fn is_off<P: Protocol>(world: &World<P>, mutant: P::Mutant) -> bool {
-    world.is_off(mutant.into())
+    world.has_mutant(mutant.into())
 }
 
 /// What a node's own clock shows.
 pub fn clock(world: &AnyWorld, id: ProcessId) -> Time {
-    world.process(id).map_or(0, |process| process.local(world.time()))
+    world.process(id).map_or(0, |process| process.local_time(world.time()))
 }
 
 /// A timer of a node that is still to come.
@@ -166,10 +166,10 @@ pub fn armed<P: Protocol>(world: &World<P>, id: ProcessId, timer: P::Timer) -> O
 }
 
 /// Why a client has no answer from the node that it asks, by the word key of the rule; nothing if it does not wait.
-pub fn unanswered<P: Spec>(world: &World<P>, client: ProcessId, rule: &'static str) -> Vec<Why> {
+pub fn unanswered<P: Spec>(world: &World<P>, client: ProcessId, rule: &'static str) -> Vec<Explanation> {
     let Some(Waiting { state, claim, mut facts, since, .. }) = waiting(world, client) else { return Vec::new() };
     facts.extend(obstacles(world, client, &[state.target]));
-    vec![Why { since, ..answer(claim, Text::key(rule), "", facts) }]
+    vec![Explanation { since, ..answer(claim, Text::key(rule), "", facts) }]
 }
 
 /// Whether so many messages, one after the other, always take less than that time.

@@ -10,7 +10,7 @@ use crate::api::spec::{ClientOp, Part, Property};
 use crate::blocks::why::about;
 use consistory_checks as checks;
 use consistory_checks::{Call, Object};
-use consistory_kernel::{Map, OpKind, Operation, ProcessId, Ruling, Set, Time};
+use consistory_kernel::{Map, MonitorReport, OpKind, Operation, ProcessId, Set, Time};
 use consistory_scene::{Arg, Text};
 
 /// A client's request to decide on this value. The response is the value that was decided.
@@ -183,7 +183,7 @@ impl Consensus {
         status: Option<DecisionStatus>,
         now: Time,
         ids: PropertyIds,
-        ruling: &mut Ruling,
+        ruling: &mut MonitorReport,
     ) {
         let pending = self.pending.remove(&id);
         let Some(DecisionStatus { decided, has_written }) = status else { return };
@@ -198,7 +198,7 @@ impl Consensus {
         }
     }
 
-    fn check(&mut self, id: ProcessId, decision: Decision, ids: PropertyIds, ruling: &mut Ruling) {
+    fn check(&mut self, id: ProcessId, decision: Decision, ids: PropertyIds, ruling: &mut MonitorReport) {
         let value = decision.value;
         let first = *self.decisions.entry(id).or_insert(decision);
         if first == decision || first.value != value {
@@ -247,7 +247,7 @@ mod tests {
     use super::{Consensus, Decided, DecisionStatus, PropertyIds, Propose};
     use crate::api::spec::{ClientOp, Part};
     use consistory_checks::{Call, Value};
-    use consistory_kernel::{ProcessId, Ruling};
+    use consistory_kernel::{MonitorReport, ProcessId};
 
     const PROPERTY_IDS: PropertyIds = PropertyIds { agreement: 0, validity: 1, integrity: 2 };
 
@@ -259,12 +259,12 @@ mod tests {
         }
         let mut last = String::new();
         for (id, value) in decided {
-            let mut ruling = Ruling::default();
+            let mut ruling = MonitorReport::default();
             let status = Some(DecisionStatus { decided: Some(*value), has_written: false });
             consensus.observe(ProcessId(*id), status, 1, PROPERTY_IDS, &mut ruling);
             last = format!("{ruling:?}");
         }
-        last != format!("{:?}", Ruling::default())
+        last != format!("{:?}", MonitorReport::default())
     }
 
     #[test]
@@ -282,11 +282,11 @@ mod tests {
             let mut consensus = Consensus::default();
             consensus.propose(1, 0);
             consensus.propose(2, 0);
-            let mut ruling = Ruling::default();
+            let mut ruling = MonitorReport::default();
             for (id, status) in steps {
                 consensus.observe(ProcessId(*id), *status, 1, PROPERTY_IDS, &mut ruling);
             }
-            (consensus.decisions().count(), format!("{ruling:?}") == format!("{:?}", Ruling::default()))
+            (consensus.decisions().count(), format!("{ruling:?}") == format!("{:?}", MonitorReport::default()))
         };
         assert_eq!(after(&[(0, decides(1, true)), (0, None), (1, decides(2, false))]), (1, true));
         assert_eq!(after(&[(0, decides(1, false)), (0, None), (1, decides(2, false))]), (2, false));
@@ -301,7 +301,7 @@ mod tests {
         consensus.propose(1, 0);
         assert!(!consensus.has_terminated([false, false].into_iter()));
         let status = Some(DecisionStatus { decided: Some(1), has_written: false });
-        consensus.observe(ProcessId(0), status, 1, PROPERTY_IDS, &mut Ruling::default());
+        consensus.observe(ProcessId(0), status, 1, PROPERTY_IDS, &mut MonitorReport::default());
         assert!(!consensus.has_terminated([true, false].into_iter()));
         assert!(consensus.has_terminated([true, true].into_iter()));
     }

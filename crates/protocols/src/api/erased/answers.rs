@@ -4,7 +4,7 @@ use super::Of;
 use crate::api::words::Words;
 use crate::{ClientOp, Spec};
 use consistory_kernel::{AnyWorld, Opaque, ProcessId, ReplyOf, Time};
-use consistory_scene::{Aspect, Board, Curve, Field, Figure, Matrix, Subject, Why};
+use consistory_scene::{Board, ColourScheme, Curve, Explanation, Field, Matrix, Metric, Subject};
 use core::ops::Deref;
 
 /// What a protocol answers: its words for that, and the functions of [`Explained`].
@@ -14,7 +14,7 @@ pub struct AnyAnswers {
     /// See [`Spec::ANSWERS`].
     pub words: &'static [Words],
     /// See [`crate::Picture::ASPECTS`].
-    pub aspects: &'static [Aspect],
+    pub aspects: &'static [ColourScheme],
     code: &'static dyn Explained,
 }
 
@@ -44,13 +44,13 @@ pub trait Explained: Sync {
     /// A reply as transcripts have it.
     fn reply_fact(&self, reply: &Opaque) -> String;
     /// See [`crate::Picture::why`].
-    fn why(&self, world: &AnyWorld, subject: Subject) -> Vec<Why>;
+    fn why(&self, world: &AnyWorld, subject: Subject) -> Vec<Explanation>;
     /// See [`crate::Picture::matrix`].
     fn matrix(&self, world: &AnyWorld) -> Option<Matrix>;
     /// See [`crate::Picture::board`].
     fn board(&self, world: &AnyWorld) -> Option<Board>;
     /// See [`Spec::FIGURES`].
-    fn figures(&self, world: &AnyWorld) -> Vec<Figure>;
+    fn figures(&self, world: &AnyWorld) -> Vec<Metric>;
     /// See [`crate::Picture::curve`].
     fn curve(&self, world: &AnyWorld, now: Time) -> Option<Curve>;
     /// See [`crate::Picture::thread`].
@@ -77,7 +77,7 @@ impl<P: Spec> Explained for Of<P> {
         format!("{:?}", reply.get::<ReplyOf<P>>())
     }
 
-    fn why(&self, world: &AnyWorld, subject: Subject) -> Vec<Why> {
+    fn why(&self, world: &AnyWorld, subject: Subject) -> Vec<Explanation> {
         P::why(world.typed(), subject)
     }
 
@@ -89,7 +89,7 @@ impl<P: Spec> Explained for Of<P> {
         P::board(world.typed())
     }
 
-    fn figures(&self, world: &AnyWorld) -> Vec<Figure> {
+    fn figures(&self, world: &AnyWorld) -> Vec<Metric> {
         crate::api::figures::of::<P>(world.typed())
     }
 

@@ -56,7 +56,7 @@ impl AnySetup {
     pub fn record(&self) -> Result<Recording, SetupError> {
         let mut journal = Journal::from_step(StepId(0));
         let world = self.world(&mut journal)?;
-        Ok(Recording { spec: self.spec, timeline: Timeline::of(world, journal) })
+        Ok(Recording { spec: self.spec, timeline: Timeline::from_world(world, journal) })
     }
 
     pub(super) fn typed<P: Protocol>(&self) -> Setup<P> {

@@ -6,9 +6,9 @@ use crate::api::words::Words;
 use crate::{Bears, ClientOp, EpochName, Glyph, MutantInfo, Names, Property, Spec};
 use consistory_checks::{Call, Object, Value};
 use consistory_kernel::{
-    AnyWorld, Body, Chooser, Journal, Opaque, Parameter, ProcessId, Setting, SetupError, Suffered, Whom, World,
+    AnyWorld, Body, Chooser, FaultsSeen, Journal, Opaque, Parameter, ProcessId, Recipients, Setting, SetupError, World,
 };
-use consistory_scene::{Card, NodeLook, Place, Strip, Text};
+use consistory_scene::{Card, NodeStyle, Placement, Strip, Text};
 use core::any::Any;
 use core::ops::Deref;
 use std::rc::Rc;
@@ -50,7 +50,7 @@ pub struct AnySpec {
     /// See [`Looks::LOOKS`].
     pub messages: &'static [MessageLook],
     /// See [`crate::Picture::LOOKS`].
-    pub looks: &'static [NodeLook],
+    pub looks: &'static [NodeStyle],
     /// See [`ClientOp::OBJECT`].
     pub object: Object,
     /// See [`ClientOp::FORMS`].
@@ -124,7 +124,7 @@ impl AnySpec {
 
     /// Why a property need not hold in a run, as a word key: its parameters or its faults are outside what the protocol
     /// promises. None where they are not, and a violation is one.
-    pub fn beyond(&'static self, world: &AnyWorld, property: &Property, suffered: Suffered) -> Option<&'static str> {
+    pub fn beyond(&'static self, world: &AnyWorld, property: &Property, suffered: FaultsSeen) -> Option<&'static str> {
         if suffered.amnesia {
             return Some("kernel.beyond.disks");
         }
@@ -168,7 +168,7 @@ pub trait Shown: Sync {
     /// See [`Spec::parse_directive`].
     fn parse_directive(&self, keyword: &str, arguments: &[&str], names: Names) -> Option<Rc<dyn Any>>;
     /// See [`Spec::order`].
-    fn order(&self, words: &[&str], names: Names) -> Option<(Whom, Body)>;
+    fn order(&self, words: &[&str], names: Names) -> Option<(Recipients, Body)>;
     /// See [`Spec::directive_text`].
     fn directive_text(&self, directive: &Rc<dyn Any>) -> (&'static str, String);
     /// See [`Spec::condition`].
@@ -184,7 +184,7 @@ pub trait Shown: Sync {
     /// The place in [`AnySpec::looks`] of a node, unless it is down.
     fn look_of(&self, world: &AnyWorld, id: ProcessId) -> Option<u8>;
     /// See [`Spec::place`].
-    fn place(&self, world: &AnyWorld) -> Place;
+    fn place(&self, world: &AnyWorld) -> Placement;
     /// See [`Spec::links`].
     fn links(&self, world: &AnyWorld) -> Vec<(ProcessId, ProcessId)>;
     /// How a message between nodes looks.
@@ -246,8 +246,8 @@ impl<P: Spec> Shown for Of<P> {
         P::condition(world.typed(), words).or_else(|| crate::api::figures::condition::<P>(world.typed(), words))
     }
 
-    fn order(&self, words: &[&str], names: Names) -> Option<(Whom, Body)> {
-        P::order(words, names).map(|(whom, message)| (whom, Body::of(message)))
+    fn order(&self, words: &[&str], names: Names) -> Option<(Recipients, Body)> {
+        P::order(words, names).map(|(whom, message)| (whom, Body::peer(message)))
     }
 
     fn eventually(&self, world: &AnyWorld, property: usize) -> bool {
@@ -272,7 +272,7 @@ impl<P: Spec> Shown for Of<P> {
         Some(P::look_of(world, id, world.node(id)?))
     }
 
-    fn place(&self, world: &AnyWorld) -> Place {
+    fn place(&self, world: &AnyWorld) -> Placement {
         P::place(world.typed())
     }
 

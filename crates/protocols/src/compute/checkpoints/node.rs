@@ -74,10 +74,11 @@ pub struct Node {
 
 impl Node {
     pub(super) fn start(cx: &mut Cx<'_, Checkpoints>, durable: &Durable) -> Self {
-        let mut node = Self { durable: durable.clone(), state: cx.is_founding().then_some((0, 0)), ..Self::default() };
+        let mut node =
+            Self { durable: durable.clone(), state: cx.is_initial_boot().then_some((0, 0)), ..Self::default() };
         if cx.me() != MASTER {
             Self::schedule_failure(cx);
-        } else if cx.is_founding() {
+        } else if cx.is_initial_boot() {
             node.assign(cx, Task::Compute((0, 0)));
         } else {
             node.durable.incarnation += 1;
@@ -102,7 +103,7 @@ impl Node {
                     self.task_id = task_id;
                     self.task = Some(task).filter(|task| self.state.is_some() || matches!(task, Task::Restore(_)));
                     if self.task.is_some() {
-                        cx.wake_in(Timer::Finish, cx.config().duration(task));
+                        cx.set_timer_after(Timer::Finish, cx.config().duration(task));
                     } else {
                         self.report(cx);
                     }
@@ -110,7 +111,7 @@ impl Node {
                 Message::Assign(task_id, _) if task_id == self.task_id && self.task.is_none() => self.report(cx),
                 Message::Done(task_id, state) if task_id == self.task_id => {
                     self.done.insert(from, state);
-                    if self.done.len() + 1 == usize::from(cx.nodes()) {
+                    if self.done.len() + 1 == usize::from(cx.node_count()) {
                         self.advance(cx);
                     }
                 }
@@ -122,8 +123,8 @@ impl Node {
 
     fn schedule_failure(cx: &mut Cx<'_, Checkpoints>) {
         if cx.config().mtbf > 0 {
-            let after = cx.draw(&Latency::Exponential(cx.config().mtbf));
-            cx.wake_in(Timer::Fail, after);
+            let after = cx.random_duration(&Latency::Exponential(cx.config().mtbf));
+            cx.set_timer_after(Timer::Fail, after);
         }
     }
 
@@ -143,7 +144,7 @@ impl Node {
                     .filter(|(step, _)| *step == after)
                     .map(|(step, state)| (step + 1, compute(cx.me(), state, sum)));
             }
-            Task::Restore(step) if cx.is_off(Mutant::RestoreNewest) => {
+            Task::Restore(step) if cx.has_mutant(Mutant::RestoreNewest) => {
                 self.state = Some((step, self.durable.newest().1));
             }
             Task::Restore(0) => self.state = Some((0, 0)),
@@ -151,7 +152,7 @@ impl Node {
             Task::Save { step, complete } => {
                 self.state.take_if(|(at, _)| *at != step);
                 if let Some((_, state)) = self.state {
-                    self.durable.states.retain(|old, _| *old >= complete && !cx.is_off(Mutant::Overwrite));
+                    self.durable.states.retain(|old, _| *old >= complete && !cx.has_mutant(Mutant::Overwrite));
                     self.durable.states.insert(step, state);
                     cx.persist(Rc::new(self.durable.clone()));
                 }
@@ -168,10 +169,10 @@ impl Node {
 
     fn send_task(&self, cx: &mut Cx<'_, Checkpoints>, takes: Time) {
         let Some(task) = self.task else { return };
-        for worker in servers(cx.nodes()).filter(|id| !self.done.contains_key(id)) {
+        for worker in servers(cx.node_count()).filter(|id| !self.done.contains_key(id)) {
             cx.send(worker, Message::Assign(self.task_id, task));
         }
-        cx.wake_in(Timer::Retry, takes + cx.config().retry);
+        cx.set_timer_after(Timer::Retry, takes + cx.config().retry);
     }
 
     fn advance(&mut self, cx: &mut Cx<'_, Checkpoints>) {

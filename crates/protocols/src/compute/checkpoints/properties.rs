@@ -4,8 +4,8 @@ use super::{Checkpoints, node};
 use crate::api::metadata::properties;
 use crate::blocks::control_nodes::MASTER;
 use crate::blocks::measurement::Series;
-use consistory_kernel::{Chunks, Observation, Observer, ProcessId, Ruling, Time};
-use consistory_scene::Harm;
+use consistory_kernel::{Chunks, MonitorReport, Observation, Observer, ProcessId, Time};
+use consistory_scene::Severity;
 
 properties! { "checkpoints.property." {
     /// Every worker's disk has the last complete checkpoint.
@@ -13,7 +13,7 @@ properties! { "checkpoints.property." {
     /// Every step has the result that it would have without failures.
     SAME_RESULT = always "same-result" from "Koo, Toueg 1987";
     /// A rollback discards completed steps.
-    ROLLED_BACK = sometimes "rolled-back" from "Young 1974", harmful(Harm::Setback);
+    ROLLED_BACK = sometimes "rolled-back" from "Young 1974", harmful(Severity::Setback);
     /// All nodes have caught up with the highest step that the job has reached.
     CAUGHT_UP = eventually "caught-up" from "Young 1974";
 } }
@@ -36,7 +36,7 @@ pub struct Monitor {
 }
 
 impl Observer<Checkpoints> for Monitor {
-    fn observe(&mut self, observation: &Observation<'_, Checkpoints>, ruling: &mut Ruling) {
+    fn observe(&mut self, observation: &Observation<'_, Checkpoints>, ruling: &mut MonitorReport) {
         let (me, state) = (observation.changed, observation.node().and_then(|node| node.state));
         if state.is_none() {
             self.failed_at.get_or_insert(observation.time);

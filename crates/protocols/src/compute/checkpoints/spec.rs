@@ -7,7 +7,7 @@ use crate::api::spec::{MutantInfo, Names, Property, Spec, calm_setup, names_of};
 use crate::blocks::control_nodes;
 use crate::blocks::why::nodes;
 use consistory_kernel::{Setup, World};
-use consistory_scene::Place;
+use consistory_scene::Placement;
 
 impl Spec for Checkpoints {
     folder!("checkpoints");
@@ -29,7 +29,7 @@ impl Spec for Checkpoints {
         control_nodes::names(count)
     }
 
-    fn place(world: &World<Self>) -> Place {
+    fn place(world: &World<Self>) -> Placement {
         control_nodes::rows(1, world.node_count())
     }
 

@@ -12,7 +12,10 @@ use crate::blocks::control_nodes::{MASTER, servers};
 use crate::blocks::numbers::{permille, real, whole};
 use crate::blocks::why::{answer, obstacles};
 use consistory_kernel::{ProcessId, Time, World};
-use consistory_scene::{Board, Card, Cell, Curve, Dots, Emphasis, Exhibit, Pen, Sign, Strip, Subject, Text, Tone, Why};
+use consistory_scene::{
+    Board, Card, Cell, Curve, Emphasis, Explanation, LineStyle, QuorumProgress, Sign, Strip, Subject, Text, Tone,
+    Widget,
+};
 use std::rc::Rc;
 
 messages! { Message, bytes |_| 40, {
@@ -36,7 +39,7 @@ impl Picture for Checkpoints {
             badge: node.state.map_or(Text::plain(""), |(step, _)| count_badge("checkpoints.step", step)),
             strip: Some(strip(&node.durable, world.disk(MASTER).map_or(0, |durable| durable.newest().0))),
             timer: timer_arc(world, id, Timer::Finish, "checkpoints.timer"),
-            dots: is_master.then(|| Dots {
+            dots: is_master.then(|| QuorumProgress {
                 have: u16::try_from(node.done.len()).unwrap_or(total),
                 quorum: total,
                 total,
@@ -70,7 +73,7 @@ impl Picture for Checkpoints {
         ))
     }
 
-    fn why(world: &World<Self>, subject: Subject) -> Vec<Why> {
+    fn why(world: &World<Self>, subject: Subject) -> Vec<Explanation> {
         let (Subject::Node(_), Some(master)) = (subject, world.node(MASTER)) else { return Vec::new() };
         let awaited: Vec<_> = servers(world.node_count()).filter(|id| !master.done.contains_key(id)).collect();
         vec![answer(
@@ -115,7 +118,7 @@ pub(super) fn young_interval(world: &World<Checkpoints>) -> Option<u64> {
     Some(whole(libm::sqrt(2.0 * real(world.config().cost) * job_mtbf(world)?) / real(world.config().work)).max(1))
 }
 
-fn chart(world: &World<Checkpoints>) -> Option<Exhibit> {
+fn chart(world: &World<Checkpoints>) -> Option<Widget> {
     let (config, job_mtbf) = (world.config(), job_mtbf(world)?);
     let mut chart = Chart::new(
         Text::key("checkpoints.says.chart"),
@@ -132,7 +135,10 @@ fn chart(world: &World<Checkpoints>) -> Option<Exhibit> {
             ),
         )
     };
-    chart.line(Pen::Dashed, &(1..=40).map(|part| expected((chart.right() * part).div_ceil(40))).collect::<Vec<_>>());
-    chart.line(Pen::Dots, &[(config.every.into(), useful_fraction(world)?)]);
+    chart.line(
+        LineStyle::Dashed,
+        &(1..=40).map(|part| expected((chart.right() * part).div_ceil(40))).collect::<Vec<_>>(),
+    );
+    chart.line(LineStyle::Dots, &[(config.every.into(), useful_fraction(world)?)]);
     Some(chart.shown())
 }

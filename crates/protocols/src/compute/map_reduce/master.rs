@@ -34,7 +34,7 @@ pub(super) struct Master {
 
 impl Master {
     pub(super) fn start(cx: &mut Cx<'_, MapReduce>, durable: &Durable) -> Self {
-        cx.wake_in(Timer::Tick, cx.config().heartbeat);
+        cx.set_timer_after(Timer::Tick, cx.config().heartbeat);
         let mut master = Self {
             durable: durable.clone(),
             mapped: Map::new(),
@@ -42,9 +42,9 @@ impl Master {
             running: Map::new(),
             number: 0,
             failures: 0,
-            silence: Silence::new(cx.nodes()),
+            silence: Silence::new(cx.node_count()),
         };
-        if !cx.is_founding() {
+        if !cx.is_initial_boot() {
             master.restart_job(cx);
         }
         master
@@ -122,7 +122,7 @@ impl Master {
     }
 
     fn tick(&mut self, cx: &mut Cx<'_, MapReduce>) {
-        cx.wake_in(Timer::Tick, cx.config().heartbeat);
+        cx.set_timer_after(Timer::Tick, cx.config().heartbeat);
         for (_, ticks) in self.running.values_mut() {
             *ticks += 1;
         }
@@ -165,10 +165,10 @@ impl Master {
                 self.failures += 1;
                 return self.forget_outputs(|task, worker| sources.contains(&(worker, task)));
             }
-            Outcome::Mapped if is_new || cx.is_off(Mutant::CountEveryMap) => {
+            Outcome::Mapped if is_new || cx.has_mutant(Mutant::CountEveryMap) => {
                 self.mapped.entry(task).or_default().push(from);
             }
-            Outcome::Reduced(counts) if is_new || cx.is_off(Mutant::AppendOutput) => {
+            Outcome::Reduced(counts) if is_new || cx.has_mutant(Mutant::AppendOutput) => {
                 job::reduce(Rc::make_mut(self.durable.output.entry(task - cx.config().maps).or_default()), &counts);
                 cx.persist(Rc::new(self.durable.clone()));
             }
@@ -189,7 +189,8 @@ impl Master {
         let is_mapped = self.mapped.len() == config.maps as usize;
         let phase = if is_mapped { config.maps..config.maps + config.reduces } else { 0..config.maps };
         // After a failure, start at a random worker: another one may be able to reach the input.
-        let (workers, first) = (servers(cx.nodes()), if self.failures > 0 { cx.pick(cx.nodes().into()) } else { 0 });
+        let (workers, first) =
+            (servers(cx.node_count()), if self.failures > 0 { cx.random_index(cx.node_count().into()) } else { 0 });
         for worker in workers.clone().cycle().skip(first).take(workers.len()) {
             if self.silence.is_dead(worker) || self.running.contains_key(&worker) {
                 continue;

@@ -8,15 +8,15 @@ use super::{MapReduce, job};
 use crate::api::metadata::properties;
 use crate::blocks::measurement::Series;
 use crate::blocks::numbers::small;
-use consistory_kernel::{Map, Observation, Observer, ProcessId, Ruling, Set, Time};
-use consistory_scene::Harm;
+use consistory_kernel::{Map, MonitorReport, Observation, Observer, ProcessId, Set, Time};
+use consistory_scene::Severity;
 use std::rc::Rc;
 
 properties! { "map-reduce.property." {
     /// Every output partition equals the result of a sequential, failure-free run.
     COUNTED_ONCE = always "counted-once" from "§3.3";
     /// A task finishes twice, so any side effect, such as sending an email, happens twice.
-    RAN_TWICE = sometimes "ran-twice" from "§3.3", harmful(Harm::Setback);
+    RAN_TWICE = sometimes "ran-twice" from "§3.3", harmful(Severity::Setback);
     /// All output partitions are committed.
     FINISHED = eventually "finished" from "§3.1";
 } }
@@ -48,7 +48,7 @@ pub struct Monitor {
 }
 
 impl Observer<MapReduce> for Monitor {
-    fn observe(&mut self, observation: &Observation<'_, MapReduce>, ruling: &mut Ruling) {
+    fn observe(&mut self, observation: &Observation<'_, MapReduce>, ruling: &mut MonitorReport) {
         let (me, config) = (observation.changed, observation.config);
         if let Some(master) = observation.node().and_then(Node::master) {
             let Durable { start, job, output } = &master.durable;

@@ -8,8 +8,8 @@ use crate::api::metadata::folder;
 use crate::api::spec::{MutantInfo, Names, Property, Spec, calm_setup};
 use crate::blocks::control_nodes;
 use crate::blocks::control_nodes::MASTER;
-use consistory_kernel::{Setup, Whom, World};
-use consistory_scene::Place;
+use consistory_kernel::{Recipients, Setup, World};
+use consistory_scene::Placement;
 use std::rc::Rc;
 
 impl Spec for MapReduce {
@@ -39,7 +39,7 @@ impl Spec for MapReduce {
         control_nodes::names(count)
     }
 
-    fn place(world: &World<Self>) -> Place {
+    fn place(world: &World<Self>) -> Placement {
         control_nodes::rows(1, world.node_count())
     }
 
@@ -47,16 +47,16 @@ impl Spec for MapReduce {
         calm_setup(4, Config::default())
     }
 
-    fn order(words: &[&str], all: Names) -> Option<(Whom, Message)> {
+    fn order(words: &[&str], all: Names) -> Option<(Recipients, Message)> {
         match *words {
             ["job", text] => {
                 let job = Job::tokenise(
                     &crate::api::notation::unquoted(text).filter(|text| text.chars().count() <= CHARS_MAX)?,
                 );
-                (!job.words.is_empty()).then(|| (Whom::Node(MASTER), Message::Submit(Rc::new(job))))
+                (!job.words.is_empty()).then(|| (Recipients::Node(MASTER), Message::Submit(Rc::new(job))))
             }
             ["speed", name, percent] => control_nodes::percent_of(all, 1, name, percent)
-                .map(|(id, speed)| (Whom::Node(id), Message::Speed(speed))),
+                .map(|(id, speed)| (Recipients::Node(id), Message::Speed(speed))),
             _ => None,
         }
     }

@@ -17,7 +17,8 @@ use crate::blocks::numbers::small;
 use crate::blocks::why::{answer, names, obstacles};
 use consistory_kernel::{MS, ProcessId, Time, World};
 use consistory_scene::{
-    Board, Card, Cell, Curve, Emphasis, Exhibit, Field, Pen, Plot, Sign, Strip, Subject, Table, Text, Tone, Why,
+    Board, Card, Cell, Curve, Emphasis, Explanation, Field, LineStyle, Plot, Sign, Strip, Subject, Table, Text, Tone,
+    Widget,
 };
 use core::cmp::Reverse;
 use std::rc::Rc;
@@ -63,7 +64,7 @@ impl Picture for MapReduce {
                     if master.running.values().any(|(attempt, _)| attempt.task == *task) {
                         cell(*task, "map-reduce.state.running")
                     } else {
-                        cell(*task, "map-reduce.state.idle").open()
+                        cell(*task, "map-reduce.state.idle").uncommitted()
                     }
                 };
                 Card {
@@ -123,8 +124,8 @@ impl Picture for MapReduce {
     }
 
     fn board(world: &World<Self>) -> Option<Board> {
-        let paste = Exhibit::Paste { says: "map-reduce.says.paste", keyword: "job", most: CHARS_MAX };
-        let offers = Exhibit::Offers(vec![
+        let paste = Widget::Paste { says: "map-reduce.says.paste", keyword: "job", most: CHARS_MAX };
+        let offers = Widget::Offers(vec![
             ("map-reduce.says.slow", "speed n1 25%".into()),
             ("map-reduce.says.fast", "speed n1 100%".into()),
         ]);
@@ -134,7 +135,7 @@ impl Picture for MapReduce {
         ))
     }
 
-    fn why(world: &World<Self>, subject: Subject) -> Vec<Why> {
+    fn why(world: &World<Self>, subject: Subject) -> Vec<Explanation> {
         let (Subject::Node(_), Some(master)) = (subject, world.node(MASTER).and_then(Node::master)) else {
             return Vec::new();
         };
@@ -157,7 +158,7 @@ fn tone(config: &Config, task: u32) -> Tone {
     Tone::Epoch(if task < config.maps { 1 } else { 3 })
 }
 
-fn lanes(world: &World<MapReduce>) -> Exhibit {
+fn lanes(world: &World<MapReduce>) -> Widget {
     let Monitor { spans, started: (_, started), took, .. } = world.monitor();
     let span = took.unwrap_or(world.time() - started).max(1).next_multiple_of(100 * MS);
     let mut plot = Plot::new(Text::key("map-reduce.says.lanes"));
@@ -170,15 +171,15 @@ fn lanes(world: &World<MapReduce>) -> Exhibit {
             lane(attempt_span.worker),
         );
         plot.line(
-            if attempt_span.is_repeated { Pen::Dashed } else { Pen::Thick },
+            if attempt_span.is_repeated { LineStyle::Dashed } else { LineStyle::Thick },
             tone(world.config(), attempt_span.attempt.task),
             &[(left, top), (right, top), (right, bottom), (left, bottom), (left, top)],
         );
     }
-    Exhibit::Plot(plot)
+    Widget::Plot(plot)
 }
 
-fn output(world: &World<MapReduce>) -> Option<Exhibit> {
+fn output(world: &World<MapReduce>) -> Option<Widget> {
     let mut most_frequent: Vec<_> = world.disk(MASTER)?.output.values().flat_map(|counts| counts.iter()).collect();
     most_frequent.sort_by_key(|(_, count)| Reverse(**count));
     most_frequent.truncate(10);
@@ -187,7 +188,7 @@ fn output(world: &World<MapReduce>) -> Option<Exhibit> {
         .map(|(word, count)| vec![Text::plain(word.to_string()), Chart::count((**count).into())])
         .collect();
     (!rows.is_empty()).then(|| {
-        Exhibit::Table(Table {
+        Widget::Table(Table {
             says: Text::key("map-reduce.says.output"),
             columns: &["map-reduce.says.word", "map-reduce.says.count"],
             rows,

@@ -72,7 +72,7 @@ impl Worker {
             }
             _ => {}
         }
-        cx.wake_in(Timer::Tick, cx.config().heartbeat);
+        cx.set_timer_after(Timer::Tick, cx.config().heartbeat);
         cx.send(
             MASTER,
             match (self.last, &self.stage) {
@@ -133,7 +133,7 @@ impl Worker {
     /// Starts a stage that takes `share` thousandths of an average task's time.
     fn work(&mut self, cx: &mut Cx<'_, MapReduce>, stage: Stage, share: u64) {
         self.stage = Some(stage);
-        cx.wake_in(Timer::Finish, cx.config().task * share / (10 * u64::from(self.speed)));
+        cx.set_timer_after(Timer::Finish, cx.config().task * share / (10 * u64::from(self.speed)));
     }
 
     fn fetch(&mut self, cx: &mut Cx<'_, MapReduce>) {

@@ -3,7 +3,7 @@
 use super::mutants::Mutant;
 use super::{MajorityVote, Message, Timer};
 use crate::consensus::single_value::{Decided, Proposal, Propose};
-use consistory_kernel::{Answer, Cx, Event, Fact, Map, MarkKind, Never, ProcessId, Request, Storage};
+use consistory_kernel::{Cx, Event, Fact, Map, MarkKind, Never, ProcessId, Request, Response, Storage};
 use core::cmp::Reverse;
 
 /// Persistent state, which survives a crash.
@@ -131,7 +131,7 @@ impl Node {
     }
 
     fn may_vote_again(&self, cx: &Cx<'_, MajorityVote>) -> bool {
-        cx.is_off(Mutant::VoteTwice) && !self.has_voted_again
+        cx.has_mutant(Mutant::VoteTwice) && !self.has_voted_again
     }
 
     /// Casts a vote. With `durable`, it is persisted before it is sent, so that a crash cannot make the process vote
@@ -181,25 +181,25 @@ impl Node {
 
     /// Decides if a majority has voted for the same value.
     fn count(&mut self, cx: &mut Cx<'_, MajorityVote>) {
-        let majority = usize::from(majority(cx.nodes()));
+        let majority = usize::from(majority(cx.node_count()));
         let tally = self.tally();
         // A tie goes to the lowest value.
         let leading = tally.iter().max_by_key(|(value, count)| (**count, Reverse(**value)));
         let Some((value, count)) = leading.map(|(value, count)| (*value, *count)) else { return };
         let has_quorum = self.votes.len() >= majority;
-        let decided = if count >= majority || has_quorum && cx.is_off(Mutant::DecideOnPlurality) {
+        let decided = if count >= majority || has_quorum && cx.has_mutant(Mutant::DecideOnPlurality) {
             Some(Decision { value, proposal: self.unique_proposal(value) })
-        } else if has_quorum && cx.is_off(Mutant::AddUp) {
+        } else if has_quorum && cx.has_mutant(Mutant::AddUp) {
             let sum = self.votes.values().fold(0_i64, |sum, vote| sum.saturating_add(vote.value));
             Some(Decision { value: sum, proposal: None })
-        } else if cx.is_off(Mutant::DecideEarly) && self.decision.is_none() {
+        } else if cx.has_mutant(Mutant::DecideEarly) && self.decision.is_none() {
             self.vote.map(|vote| Decision { value: vote.value, proposal: Some(vote) })
         } else {
             None
         };
         let Some(decision) = decided else { return };
         let changes = self.decision.is_some_and(|before| before.value != decision.value);
-        if self.decision.is_none() || changes && cx.is_off(Mutant::DecideEarly) {
+        if self.decision.is_none() || changes && cx.has_mutant(Mutant::DecideEarly) {
             self.decide(cx, decision, count);
         }
     }
@@ -217,7 +217,7 @@ impl Node {
         cx.mark(MarkKind::Commit, "majority-vote.decides", &facts);
         self.decision = Some(decision);
         for requested in core::mem::take(&mut self.waiting).into_values() {
-            self.answered_after = Some(cx.delays());
+            self.answered_after = Some(cx.message_delays());
             respond(cx, requested, decision);
         }
     }
@@ -230,7 +230,7 @@ fn respond(cx: &mut Cx<'_, MajorityVote>, requested: Proposal, decision: Decisio
         None if decision.value == requested.value => None,
         None => Some(false),
     };
-    cx.reply(requested.client, requested.serial, Answer::Done(Decided { value: decision.value, own }));
+    cx.reply(requested.client, requested.serial, Response::Done(Decided { value: decision.value, own }));
 }
 
 /// Returns the size of a majority.

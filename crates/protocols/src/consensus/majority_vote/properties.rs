@@ -5,8 +5,8 @@ use super::node::{Node, majority};
 use crate::api::metadata::properties;
 use crate::consensus::single_value;
 use crate::consensus::single_value::{Consensus, DecisionStatus, PropertyIds};
-use consistory_kernel::{Chunks, Map, Observation, Observer, ProcessId, Ruling, Time};
-use consistory_scene::Harm;
+use consistory_kernel::{Chunks, Map, MonitorReport, Observation, Observer, ProcessId, Time};
+use consistory_scene::Severity;
 
 const FLP: &str = "Fischer, Lynch, Paterson 1985";
 /// Without durable votes, a process is expected to vote twice.
@@ -24,10 +24,10 @@ properties! { "majority-vote.property." {
     /// A process decides.
     DECIDED = sometimes "decided" from FLP;
     /// All processes have voted, and no value has a majority.
-    SPLIT = sometimes "split" from FLP, harmful(Harm::Setback);
+    SPLIT = sometimes "split" from FLP, harmful(Severity::Setback);
     /// A process has decided, but no running process knows the decision or could infer it from the running processes'
     /// votes.
-    IN_DOUBT = sometimes "in-doubt" from FLP, harmful(Harm::Setback);
+    IN_DOUBT = sometimes "in-doubt" from FLP, harmful(Severity::Setback);
     /// See [`crate::consensus::single_value::termination`].
     TERMINATION = (single_value::termination(Some("majority-vote.beyond.termination")));
 } }
@@ -51,7 +51,7 @@ pub struct Monitor {
 
 impl Observer<MajorityVote> for Monitor {
     /// Checks the process that has just taken a step.
-    fn observe(&mut self, world: &Observation<'_, MajorityVote>, ruling: &mut Ruling) {
+    fn observe(&mut self, world: &Observation<'_, MajorityVote>, ruling: &mut MonitorReport) {
         let me = world.changed;
         let pending = self.pending.remove(&me);
         let Some(node) = world.node() else {
@@ -81,7 +81,7 @@ impl Observer<MajorityVote> for Monitor {
 
 impl Monitor {
     /// Checks One Vote for the process's own vote and for the votes it has received.
-    fn on_votes(&mut self, me: ProcessId, node: &Node, pending: Option<i64>, ruling: &mut Ruling) {
+    fn on_votes(&mut self, me: ProcessId, node: &Node, pending: Option<i64>, ruling: &mut MonitorReport) {
         let others = node.votes.iter().filter(|(id, _)| **id != me).map(|(id, vote)| (*id, vote.value));
         let own = node.vote.map(|vote| vote.value);
         let is_durable = !node.has_written;
@@ -97,7 +97,7 @@ impl Monitor {
     }
 
     /// Checks whether the running processes can still determine the decision.
-    fn on_crash(&self, world: &Observation<'_, MajorityVote>, ruling: &mut Ruling) {
+    fn on_crash(&self, world: &Observation<'_, MajorityVote>, ruling: &mut MonitorReport) {
         let is_up = |id: ProcessId| world.nodes.get(id.index()).is_some_and(Option::is_some);
         let is_known = world.up().any(|(_, node)| node.decision.is_some());
         let was_decided = self.consensus.decisions().next().is_some();

@@ -7,7 +7,7 @@ use crate::api::scene_builder::scene_of;
 use crate::api::spec::{ClientOp, Picture, Spec};
 use crate::blocks::testing::{N1, N2, N3, Run};
 use crate::consensus::single_value::{Proposal, Propose};
-use consistory_kernel::{DiskFate, Edit, MS, Payload, ProcessId, Protocol};
+use consistory_kernel::{DiskOutcome, Edit, MS, Payload, ProcessId, Protocol};
 
 /// Starts `nodes` processes with a latency of 10 ms.
 fn start(nodes: u16, durable: bool) -> Run<MajorityVote> {
@@ -61,7 +61,7 @@ fn with_a_restart(durable: bool) -> Run<MajorityVote> {
     run.apply(&Edit::Partition(vec![vec![N1, N2, c1], vec![N3, c2]]));
     run.propose(0, N1, 1);
     run.run_for(100 * MS);
-    run.apply(&Edit::Crash(N2, DiskFate::Kept));
+    run.apply(&Edit::Crash(N2, DiskOutcome::Kept));
     run.apply(&Edit::Restart(N2));
     run.apply(&Edit::Partition(vec![vec![N1, c1], vec![N2, N3, c2]]));
     run.propose(1, N3, 2);
@@ -95,7 +95,7 @@ fn a_crash_during_the_write_undoes_the_decision() {
     run.propose(0, N1, 1);
     run.run_for(20 * MS);
     assert_eq!(run.decisions(), [Some(1)]);
-    run.apply(&Edit::Crash(N1, DiskFate::Kept));
+    run.apply(&Edit::Crash(N1, DiskOutcome::Kept));
     run.apply(&Edit::SlowDisk(N1, 0));
     run.apply(&Edit::Restart(N1));
     run.propose(1, N1, 2);

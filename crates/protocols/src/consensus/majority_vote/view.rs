@@ -10,7 +10,7 @@ use crate::blocks::cards::{
 };
 use crate::consensus::single_value::Proposal;
 use consistory_kernel::{ProcessId, World};
-use consistory_scene::{Arg, Card, Emphasis, Field, Sign, Strip, Subject, Text, TimerArc, Tone, Why};
+use consistory_scene::{Arg, Card, Emphasis, Explanation, Field, Sign, Strip, Subject, Text, TimerArc, Tone};
 
 messages! { Message, bytes |_| super::BYTES, {
     Vote = "Vote" filled 'V' Circle "majority-vote.says.vote",
@@ -67,7 +67,7 @@ impl Picture for MajorityVote {
         fields
     }
 
-    fn why(world: &World<Self>, subject: Subject) -> Vec<Why> {
+    fn why(world: &World<Self>, subject: Subject) -> Vec<Explanation> {
         why::why(world, subject)
     }
 }

@@ -10,7 +10,7 @@ use super::{MajorityVote, Timer};
 use crate::blocks::why::{about, answer, is_paused, names, nodes, number, obstacle, obstacles, waiting};
 use crate::consensus::single_value::knows;
 use consistory_kernel::{ProcessId, World};
-use consistory_scene::{Arg, Subject, Text, Why};
+use consistory_scene::{Arg, Explanation, Subject, Text};
 use core::iter::once;
 
 /// Citations for the rules.
@@ -18,7 +18,7 @@ const GIFFORD: &str = "Gifford 1979";
 const FLP: &str = "Fischer, Lynch, Paterson 1985";
 
 /// Explains the subject's current state. Returns nothing if the subject does not exist.
-pub(super) fn why(world: &World<MajorityVote>, subject: Subject) -> Vec<Why> {
+pub(super) fn why(world: &World<MajorityVote>, subject: Subject) -> Vec<Explanation> {
     match subject {
         Subject::Node(id) => explain_process(world, id),
         Subject::Entry(id, index) => (index == 1).then(|| explain_vote(world, id)).flatten().into_iter().collect(),
@@ -26,7 +26,7 @@ pub(super) fn why(world: &World<MajorityVote>, subject: Subject) -> Vec<Why> {
     }
 }
 
-fn explain_process(world: &World<MajorityVote>, id: ProcessId) -> Vec<Why> {
+fn explain_process(world: &World<MajorityVote>, id: ProcessId) -> Vec<Explanation> {
     if id.0 >= world.node_count() {
         return Vec::new();
     }
@@ -58,13 +58,13 @@ fn disk_contents(world: &World<MajorityVote>, id: ProcessId) -> Text {
     }
 }
 
-fn decided(world: &World<MajorityVote>, id: ProcessId, node: &Node, value: i64) -> Why {
+fn decided(world: &World<MajorityVote>, id: ProcessId, node: &Node, value: i64) -> Explanation {
     let facts = tally(world, node);
     answer(knows(id, value), with_quorum(world, "majority-vote.why.rule.majority"), GIFFORD, facts)
 }
 
 /// Explains why a process has not decided: the votes it has, those it lacks, and whether they could make a majority.
-fn undecided(world: &World<MajorityVote>, id: ProcessId, node: &Node) -> Why {
+fn undecided(world: &World<MajorityVote>, id: ProcessId, node: &Node) -> Explanation {
     let mut facts = tally(world, node);
     let missing: Vec<ProcessId> = nodes(world).filter(|peer| !node.votes.contains_key(peer)).collect();
     let missing_others: Vec<ProcessId> = missing.iter().copied().filter(|peer| *peer != id).collect();
@@ -105,11 +105,11 @@ fn tally(world: &World<MajorityVote>, node: &Node) -> Vec<Text> {
 }
 
 /// Explains a process's vote.
-fn explain_vote(world: &World<MajorityVote>, id: ProcessId) -> Option<Why> {
+fn explain_vote(world: &World<MajorityVote>, id: ProcessId) -> Option<Explanation> {
     let vote = world.node(id).map_or_else(|| world.disk(id)?.vote, |node| node.vote)?;
     let proposed = Text::key("majority-vote.why.proposed").with("client", Arg::Process(vote.client));
     let facts = vec![proposed.with("value", Arg::Number(vote.value))];
-    let rule = if world.is_off(Mutant::VoteTwice.into()) {
+    let rule = if world.has_mutant(Mutant::VoteTwice.into()) {
         "majority-vote.why.rule.votes_twice"
     } else {
         "majority-vote.why.rule.votes_once"
@@ -119,7 +119,7 @@ fn explain_vote(world: &World<MajorityVote>, id: ProcessId) -> Option<Why> {
 }
 
 /// Explains why a client has no response. Returns nothing if it is not waiting for one.
-fn explain_operation(world: &World<MajorityVote>, client: ProcessId) -> Vec<Why> {
+fn explain_operation(world: &World<MajorityVote>, client: ProcessId) -> Vec<Explanation> {
     let Some(waiting) = waiting(world, client) else { return Vec::new() };
     let (since, mut facts) = (waiting.since, waiting.facts.clone());
     facts.extend(obstacles(world, client, &[waiting.state.target]));
@@ -129,7 +129,8 @@ fn explain_operation(world: &World<MajorityVote>, client: ProcessId) -> Vec<Why>
         facts.push(Text::key("majority-vote.why.waits_at").with("nodes", names(world, &holders)));
     }
     facts.push(waiting.patience("consensus.why.patience"));
-    let first = Why { since, ..answer(waiting.claim, with_quorum(world, "majority-vote.why.rule.answer"), FLP, facts) };
+    let first =
+        Explanation { since, ..answer(waiting.claim, with_quorum(world, "majority-vote.why.rule.answer"), FLP, facts) };
     let stuck = holders.into_iter().filter_map(|id| Some(undecided(world, id, world.node(id)?)));
     once(first).chain(stuck).collect()
 }

@@ -4,7 +4,7 @@ use super::MajorityVote;
 use super::why::why;
 use crate::blocks::testing::{Keys, N1, N2, N3, N4, Run};
 use crate::consensus::single_value::Propose;
-use consistory_kernel::{DiskFate, Edit, Latency, MS, ProcessId};
+use consistory_kernel::{DiskOutcome, Edit, Latency, MS, ProcessId};
 use consistory_scene::{Arg, Subject};
 
 const C1: ProcessId = ProcessId(4);
@@ -60,8 +60,8 @@ fn a_split_vote_is_permanent() {
 #[test]
 fn crashed_processes_may_have_voted() {
     let mut run = start();
-    run.apply(&Edit::Crash(N3, DiskFate::Kept));
-    run.apply(&Edit::Crash(N4, DiskFate::Kept));
+    run.apply(&Edit::Crash(N3, DiskOutcome::Kept));
+    run.apply(&Edit::Crash(N4, DiskOutcome::Kept));
     run.run_until(100 * MS);
     let [undecided] = run.explain(Subject::Node(N1));
     assert_eq!(KEYS.facts(&undecided), ["votes", "missing", "down", "not_now", "reminds"]);

@@ -5,7 +5,7 @@ use super::log::Command;
 use super::node::{MonitorEvent, Node, leader_fact, number};
 use crate::blocks::applied_log::Heard;
 use crate::blocks::kv::{Key, Op, Reply};
-use consistory_kernel::{Answer, Cx, Fact, ProcessId, Request};
+use consistory_kernel::{Cx, Fact, ProcessId, Request, Response};
 
 impl Node {
     /// Handles a client request.
@@ -14,7 +14,7 @@ impl Node {
         self.happened.push(MonitorEvent::Asked(Heard { client, serial, op }));
         let Some(state) = self.leader_state() else {
             cx.note("multi-paxos.redirected", &[("client", Fact::Process(client)), leader_fact(self.leader)]);
-            cx.reply(client, serial, Answer::Redirect(self.leader));
+            cx.reply(client, serial, Response::Redirect(self.leader));
             return;
         };
         // An applied operation is answered from the session; one in progress is answered when it is applied.
@@ -22,7 +22,7 @@ impl Node {
             && serial <= *last
         {
             if serial == *last {
-                cx.reply(client, serial, Answer::Done(reply.clone()));
+                cx.reply(client, serial, Response::Done(reply.clone()));
             }
             return;
         }
@@ -55,6 +55,6 @@ impl Node {
         self.happened.push(MonitorEvent::Read);
         let facts = [("client", Fact::Process(client)), ("key", key.fact()), ("slot", number(self.applied))];
         cx.note("multi-paxos.reads", &facts);
-        cx.reply(client, serial, Answer::Done(Reply::Read(value)));
+        cx.reply(client, serial, Response::Done(Reply::Read(value)));
     }
 }

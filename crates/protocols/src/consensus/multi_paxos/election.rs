@@ -32,7 +32,7 @@ impl Node {
         self.promise(cx, ballot);
         let from = self.log.prefix() + 1;
         let reported = self.log.entries_from(from).iter().map(|entry| (entry.slot, entry.proposal())).collect();
-        self.role = Role::Candidate { from, promises: NodeSet::of(me), reported };
+        self.role = Role::Candidate { from, promises: NodeSet::single(me), reported };
         Self::reset_election_timer(cx);
         let facts = [("round", number(ballot.round)), ("slot", number(from))];
         cx.mark(MarkKind::Milestone, "multi-paxos.election", &facts);
@@ -143,7 +143,7 @@ impl Node {
             recovered: last,
             flight: Map::new(),
             queue: VecDeque::new(),
-            granted: vec![0; usize::from(cx.nodes())],
+            granted: vec![0; usize::from(cx.node_count())],
             leased: Self::quorum(cx) == 1,
             retransmit_below: 0,
             holes: Vec::new(),
@@ -162,7 +162,7 @@ impl Node {
         let mut holes = Vec::new();
         for slot in open {
             let own = self.log.proposal(slot);
-            let found = if cx.is_off(Mutant::IgnoreAccepted) { own } else { reported.get(&slot).copied() };
+            let found = if cx.has_mutant(Mutant::IgnoreAccepted) { own } else { reported.get(&slot).copied() };
             let Some(Proposal { ballot, command }) = found else {
                 holes.push(slot);
                 continue;
@@ -172,7 +172,7 @@ impl Node {
             }
             let [round, owner] = ballot_facts(ballot);
             cx.note("multi-paxos.adopts", &[("slot", number(slot)), round, owner]);
-            let is_renumbered = cx.is_off(Mutant::RenumberAdopted);
+            let is_renumbered = cx.has_mutant(Mutant::RenumberAdopted);
             self.propose_at(cx, slot, if is_renumbered { renumbered(command) } else { command });
         }
         for slot in holes {
@@ -184,7 +184,7 @@ impl Node {
     /// "We let it fill the gap immediately by proposing, as commands 136 and 137, a special no-op command that leaves
     /// the state unchanged" (Paxos Made Simple, §3).
     fn fill_hole(&mut self, cx: &mut Cx<'_, MultiPaxos>, slot: u32) {
-        if cx.is_off(Mutant::SkipGap) {
+        if cx.has_mutant(Mutant::SkipGap) {
             if let Role::Leader(state) = &mut self.role {
                 state.holes.push(slot);
             }

@@ -10,7 +10,7 @@ use super::message::Message;
 use super::mutants::Mutant;
 use super::node::{MonitorEvent, Node, number};
 use super::{MultiPaxos, Timer};
-use consistory_kernel::{Answer, Cx, Digest, Fact, ProcessId};
+use consistory_kernel::{Cx, Digest, Fact, ProcessId, Response};
 use core::hash::Hash;
 
 impl Node {
@@ -27,7 +27,7 @@ impl Node {
     /// Learns from the leader of `ballot` that all slots up to `chosen` are chosen.
     pub(super) fn learn_up_to(&mut self, cx: &mut Cx<'_, MultiPaxos>, ballot: Ballot, chosen: u32) {
         self.heard = self.heard.max(chosen);
-        let any_ballot = cx.is_off(Mutant::LearnAnyBallot);
+        let any_ballot = cx.has_mutant(Mutant::LearnAnyBallot);
         for slot in self.log.prefix() + 1..=chosen.min(self.log.last()) {
             // The leader proposed only one value in this slot and ballot, so an accepted proposal of that ballot has
             // the chosen value.
@@ -99,7 +99,7 @@ impl Node {
         loop {
             let slot = self.applied + 1;
             let before = self.chain(self.applied);
-            let is_ready = self.log.is_chosen(slot) || cx.is_off(Mutant::ApplyAccepted);
+            let is_ready = self.log.is_chosen(slot) || cx.has_mutant(Mutant::ApplyAccepted);
             match self.log.entry(slot).filter(|_| is_ready) {
                 Some(entry) => {
                     let mut digest = Digest::default();
@@ -109,7 +109,7 @@ impl Node {
                     self.applied = slot;
                     self.execute(cx, entry.command);
                 }
-                None if cx.is_off(Mutant::SkipGap) && self.is_chosen_after(slot) => {
+                None if cx.has_mutant(Mutant::SkipGap) && self.is_chosen_after(slot) => {
                     self.chain.push(before);
                     self.applied = slot;
                 }
@@ -130,7 +130,7 @@ impl Node {
             Command::Client { client, serial, op } => {
                 let reply = self.store.apply(client, serial, op);
                 if let (Some(reply), true) = (reply, self.is_leader()) {
-                    cx.reply(client, serial, Answer::Done(reply));
+                    cx.reply(client, serial, Response::Done(reply));
                 }
             }
             // The slot number serves as the serial number, so that each slot is a new operation.

@@ -100,7 +100,7 @@ impl Node {
 
     /// Returns whether this node is a leader that may serve reads locally.
     pub(super) fn has_lease(&self, cx: &Cx<'_, MultiPaxos>) -> bool {
-        let ignores_expiry = self.is_leader() && cx.is_off(Mutant::IgnoreLeaseExpiry);
+        let ignores_expiry = self.is_leader() && cx.has_mutant(Mutant::IgnoreLeaseExpiry);
         cx.config().lease > 0 && (ignores_expiry || self.holds_lease(Self::quorum(cx), self.clock))
     }
 

@@ -170,7 +170,7 @@ pub struct LeaderState {
 impl Node {
     /// Boots as a follower from stable storage, and applies the entries known to be chosen.
     pub(super) fn start(cx: &mut Cx<'_, MultiPaxos>, durable: &Durable) -> Self {
-        let promised = if cx.is_off(Mutant::ForgetPromise) { Ballot::NONE } else { durable.promised };
+        let promised = if cx.has_mutant(Mutant::ForgetPromise) { Ballot::NONE } else { durable.promised };
         let mut node = Self {
             promised,
             highest: durable.promised,
@@ -188,7 +188,7 @@ impl Node {
             happened: Vec::new(),
             record: Record::default(),
         };
-        cx.epoch(u64::from(promised.round));
+        cx.report_epoch(u64::from(promised.round));
         node.apply_chosen(cx);
         node.assume_lease_granted(cx, durable.promised);
         Self::reset_election_timer(cx);
@@ -245,14 +245,14 @@ impl Node {
         self.promised = ballot;
         self.highest = self.highest.max(ballot);
         self.record.promised = Some(ballot);
-        cx.epoch(u64::from(ballot.round));
+        cx.report_epoch(u64::from(ballot.round));
     }
 
     /// Accepts a proposal. It is persisted before this step's messages are sent.
     pub(super) fn accept(&mut self, cx: &Cx<'_, MultiPaxos>, entry: Entry) {
         self.log.accept(entry);
         self.happened.push(MonitorEvent::Accepted(entry));
-        if !cx.is_off(Mutant::ForgetAccepted) {
+        if !cx.has_mutant(Mutant::ForgetAccepted) {
             self.record.accepted.push(entry);
         }
     }
@@ -278,8 +278,8 @@ impl Node {
 
     /// Returns how many nodes must promise or accept.
     pub(super) fn quorum(cx: &Cx<'_, MultiPaxos>) -> usize {
-        let majority = usize::from(cx.nodes() / 2 + 1);
-        if cx.is_off(Mutant::SmallQuorum) { (majority - 1).max(1) } else { majority }
+        let majority = usize::from(cx.node_count() / 2 + 1);
+        if cx.has_mutant(Mutant::SmallQuorum) { (majority - 1).max(1) } else { majority }
     }
 
     /// Returns whether this node is the leader.

@@ -12,8 +12,8 @@ use crate::api::metadata::{Part, properties};
 use crate::blocks::acknowledged_writes::Acknowledged;
 use crate::blocks::applied_log::{Applied, Asked, Heard};
 use crate::blocks::kv::Op;
-use consistory_kernel::{Chunks, Digest, Map, Observation, Observer, ProcessId, Ruling, Time};
-use consistory_scene::Harm;
+use consistory_kernel::{Chunks, Digest, Map, MonitorReport, Observation, Observer, ProcessId, Time};
+use consistory_scene::Severity;
 use core::hash::Hash;
 
 const CATCHING_UP: &str = "Chandra et al. 2007";
@@ -56,11 +56,11 @@ properties! { "multi-paxos.property." {
     /// A node receives chosen entries that it was missing.
     CAUGHT_UP = sometimes "caught-up" from CATCHING_UP;
     /// A ballot ends without a majority, because a higher one has started.
-    BALLOT_PRE_EMPTED = sometimes "ballot-pre-empted" from PRE_EMPTION, harmful(Harm::Setback);
+    BALLOT_PRE_EMPTED = sometimes "ballot-pre-empted" from PRE_EMPTION, harmful(Severity::Setback);
     /// A leader serves a read locally.
     LOCAL_READ = sometimes "local-read" from LEASES;
     /// A leader serves a read locally and misses an acknowledged write.
-    STALE_READ = sometimes "stale-read" from LEASES, harmful(Harm::Damage);
+    STALE_READ = sometimes "stale-read" from LEASES, harmful(Severity::Damage);
     /// A majority follows one leader, and all of its proposals are chosen.
     PROGRESS = eventually "progress" from PROGRESSING, of(Part::Termination);
     /// No node ever applies two different commands in one slot, even after a restart.
@@ -112,7 +112,7 @@ struct NodeState {
 
 impl Observer<MultiPaxos> for Monitor {
     /// Checks the node that has just taken a step.
-    fn observe(&mut self, world: &Observation<'_, MultiPaxos>, ruling: &mut Ruling) {
+    fn observe(&mut self, world: &Observation<'_, MultiPaxos>, ruling: &mut MonitorReport) {
         if self.states.len() < world.nodes.len() {
             self.states.resize(world.nodes.len(), NodeState::default());
         }
@@ -161,7 +161,7 @@ impl Observer<MultiPaxos> for Monitor {
 impl Monitor {
     /// Records the accepted and chosen entries on a booting node's disk, which come from before a crash or from its
     /// initial log.
-    fn on_boot(&mut self, world: &Observation<'_, MultiPaxos>, node: &Node, ruling: &mut Ruling) {
+    fn on_boot(&mut self, world: &Observation<'_, MultiPaxos>, node: &Node, ruling: &mut MonitorReport) {
         for entry in node.log.entries_from(1) {
             let outcome = self.slots.accept(entry, world.changed, majority(world), world.time);
             report(outcome, world.changed, ruling);
@@ -178,7 +178,7 @@ impl Monitor {
         node: &Node,
         event: MonitorEvent,
         now: &mut NodeState,
-        ruling: &mut Ruling,
+        ruling: &mut MonitorReport,
     ) {
         let me = world.changed;
         match event {
@@ -206,7 +206,7 @@ impl Monitor {
     }
 
     /// Checks Agreement and Validity for a learned entry.
-    fn on_learn(&mut self, world: &Observation<'_, MultiPaxos>, entry: Entry, ruling: &mut Ruling) {
+    fn on_learn(&mut self, world: &Observation<'_, MultiPaxos>, entry: Entry, ruling: &mut MonitorReport) {
         let me = world.changed;
         let is_valid = match entry.command {
             Command::NoOp | Command::Given(_) => true,
@@ -242,7 +242,7 @@ impl Monitor {
         world: &Observation<'_, MultiPaxos>,
         before: &NodeState,
         now: &NodeState,
-        ruling: &mut Ruling,
+        ruling: &mut MonitorReport,
     ) {
         let leader_ballot = now.leader_ballot.filter(|_| now.leader_ballot != before.leader_ballot);
         // A node that is a quorum by itself campaigns and wins in one step.
@@ -267,7 +267,7 @@ impl Monitor {
     }
 
     /// Checks State Machine Safety and Integrity, and records acknowledged writes.
-    fn on_apply(&mut self, world: &Observation<'_, MultiPaxos>, node: &Node, from: u32, ruling: &mut Ruling) {
+    fn on_apply(&mut self, world: &Observation<'_, MultiPaxos>, node: &Node, from: u32, ruling: &mut MonitorReport) {
         for slot in from + 1..=node.applied {
             let chain = node.chain(slot);
             let command = node.log.proposal(slot).map(|stored| stored.command);
@@ -296,7 +296,7 @@ impl Monitor {
 }
 
 /// Reports the properties that an observation of a slot at `node` reached or violated.
-fn report(outcome: Outcome, node: ProcessId, ruling: &mut Ruling) {
+fn report(outcome: Outcome, node: ProcessId, ruling: &mut MonitorReport) {
     if outcome.chosen {
         ruling.reach(CHOSEN);
     }

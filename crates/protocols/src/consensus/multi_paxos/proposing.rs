@@ -50,7 +50,7 @@ impl Node {
         let entry = Entry { slot, ballot: self.promised, command };
         self.accept(cx, entry);
         let Role::Leader(state) = &mut self.role else { return };
-        state.flight.insert(slot, NodeSet::of(cx.me()));
+        state.flight.insert(slot, NodeSet::single(cx.me()));
         let chosen = self.log.prefix();
         for peer in cx.peers() {
             cx.send(peer, Message::Accept { entry, chosen });
@@ -62,7 +62,7 @@ impl Node {
     pub(super) fn on_accept(&mut self, cx: &mut Cx<'_, MultiPaxos>, from: ProcessId, entry: Entry, chosen: u32) {
         let Entry { slot, ballot, .. } = entry;
         if ballot < self.promised {
-            if !cx.is_off(Mutant::AcceptLowerBallot) {
+            if !cx.has_mutant(Mutant::AcceptLowerBallot) {
                 self.reject(cx, from, ballot);
                 return;
             }

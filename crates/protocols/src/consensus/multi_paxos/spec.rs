@@ -32,7 +32,7 @@ impl Spec for MultiPaxos {
     fn condition(world: &World<Self>, words: &[&str]) -> Option<bool> {
         let ["leased", name] = words else { return replicated_log::condition(world, words) };
         let id = names_of(world).parse(0, name)?;
-        let clock = world.process(id).map_or(0, |process| process.local(world.time()));
+        let clock = world.process(id).map_or(0, |process| process.local_time(world.time()));
         Some(world.node(id).is_some_and(|node| node.holds_lease(view::quorum(world), clock)))
     }
 

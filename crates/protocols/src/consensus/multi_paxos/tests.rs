@@ -5,7 +5,7 @@ use super::{Directive, MultiPaxos};
 use crate::api::scene_builder::scene_of;
 use crate::api::spec::{Names, Picture, Spec};
 use crate::blocks::testing::{N1, N2, N3, N4, N5, Run};
-use consistory_kernel::{DiskFate, Edit, MS, ProcessId, Setup};
+use consistory_kernel::{DiskOutcome, Edit, MS, ProcessId, Setup};
 
 /// The first clients, after five nodes.
 const C1: ProcessId = ProcessId(5);
@@ -48,7 +48,7 @@ fn a_command_is_one_forced_write_at_each_node() {
     assert!(MultiPaxos::eventually(&run.world, 15));
     assert_eq!((MultiPaxos::metric(&run.world, 1), MultiPaxos::metric(&run.world, 2)), (vec![1], vec![0]));
     assert_eq!(MultiPaxos::metric(&run.world, 3), [20 * MS], "one round trip from the proposal to the choice");
-    assert!(run.world.findings().is_empty());
+    assert!(run.world.violations().is_empty());
 }
 
 #[test]
@@ -60,7 +60,7 @@ fn chosen_marks_are_persisted_with_the_next_forced_write() {
     run.run_until(350 * MS);
     let on_disk = |run: &Run<MultiPaxos>| run.world.disk(N2).map(|disk| (disk.log.prefix(), disk.log.last()));
     assert_eq!((run.node(N2).applied, on_disk(&run)), (2, Some((1, 2))));
-    run.apply(&Edit::Crash(N2, DiskFate::Kept));
+    run.apply(&Edit::Crash(N2, DiskOutcome::Kept));
     run.apply(&Edit::Restart(N2));
     assert_eq!(run.node(N2).applied, 1);
     let messages = run.world.counters().messages;
@@ -85,7 +85,7 @@ fn a_new_leader_adopts_what_is_reported_and_fills_the_gap() {
             setup.directives.push((id, log(spans)));
         }
     });
-    run.apply(&Edit::Crash(N1, DiskFate::Kept));
+    run.apply(&Edit::Crash(N1, DiskOutcome::Kept));
     run.apply(&Edit::Rearm(N2, 0));
     run.run_until(25 * MS);
     let state = run.node(N2).leader_state().expect("n2 leads");
@@ -101,7 +101,7 @@ fn a_new_leader_adopts_what_is_reported_and_fills_the_gap() {
     run.apply(&Edit::Restart(N1));
     run.run_until(300 * MS);
     assert!(run.holds("committed 140 everywhere") && run.holds("logs equal"));
-    assert!(run.world.findings().is_empty());
+    assert!(run.world.violations().is_empty());
 }
 
 /// A proposal that only the old leader accepted is replaced, not mistaken for the chosen value.
@@ -121,7 +121,7 @@ fn a_proposal_of_an_older_ballot_is_not_learned() {
     run.run_until(300 * MS);
     assert!(run.holds("not-leader n1") && run.holds("logs equal"));
     assert_eq!(command(&run, N1), command(&run, N2));
-    assert!(run.world.findings().is_empty());
+    assert!(run.world.violations().is_empty());
 }
 
 #[test]
@@ -144,7 +144,7 @@ fn the_window_bounds_what_is_in_flight() {
 #[test]
 fn a_grant_postpones_a_candidacy() {
     let mut run = elected(|_| {});
-    run.apply(&Edit::Crash(N1, DiskFate::Kept));
+    run.apply(&Edit::Crash(N1, DiskOutcome::Kept));
     run.apply(&Edit::Rearm(N3, 0));
     // The last heartbeat was sent at 70 ms and received at 80 ms.
     run.run_until(199 * MS);
@@ -230,8 +230,8 @@ fn a_crashed_node_shows_its_disk() {
         setup.directives.push((N2, log("1:1* 3:2")));
         setup.directives.push((N3, log("1:1*")));
     });
-    run.apply(&Edit::Crash(N2, DiskFate::Kept));
-    run.apply(&Edit::Crash(N3, DiskFate::Lost));
+    run.apply(&Edit::Crash(N2, DiskOutcome::Kept));
+    run.apply(&Edit::Crash(N3, DiskOutcome::Lost));
     let scene = scene_of(&run.world);
     let shown = |id| {
         let strip = scene.card(id).and_then(|card| card.strip.as_ref()).expect("every card shows a log");

@@ -16,7 +16,8 @@ use crate::blocks::log_view::DrawnLog;
 use crate::blocks::why::{alive, nodes, number};
 use consistory_kernel::{ProcessId, Time, World};
 use consistory_scene::{
-    Arg, Board, Card, Cell, Dots, Emphasis, Field, Gauge, Matrix, Sign, Strip, Subject, Text, TimerArc, Tone, Why,
+    Arg, Board, Card, Cell, Emphasis, Explanation, Field, Gauge, Matrix, QuorumProgress, Sign, Strip, Subject, Text,
+    TimerArc, Tone,
 };
 
 /// The translation key for a time.
@@ -144,7 +145,7 @@ impl Picture for MultiPaxos {
         let row = |(id, node): (ProcessId, &Node)| {
             let Role::Leader(state) = &node.role else { return None };
             let cells = state.queue.iter().enumerate().map(|(index, command)| {
-                Cell::new((index + 1).to_string(), Tone::Client, command_text(*command)).open()
+                Cell::new((index + 1).to_string(), Tone::Client, command_text(*command)).uncommitted()
             });
             (!state.queue.is_empty()).then(|| (id, vec![Strip::queue(says, cells)]))
         };
@@ -158,7 +159,7 @@ impl Picture for MultiPaxos {
         })
     }
 
-    fn why(world: &World<Self>, subject: Subject) -> Vec<Why> {
+    fn why(world: &World<Self>, subject: Subject) -> Vec<Explanation> {
         why::why(world, subject)
     }
 
@@ -197,7 +198,7 @@ fn timer_key(timer: Timer) -> &'static str {
 }
 
 /// Returns a candidate's promise count, or the accept count of a leader's first slot in flight.
-fn dots(world: &World<MultiPaxos>, node: &Node) -> Option<Dots> {
+fn dots(world: &World<MultiPaxos>, node: &Node) -> Option<QuorumProgress> {
     let nodes = match &node.role {
         Role::Follower => return None,
         Role::Candidate { promises, .. } => *promises,

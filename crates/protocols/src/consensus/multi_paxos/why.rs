@@ -15,14 +15,14 @@ use crate::blocks::replicated_log;
 use crate::blocks::replicated_log::{quorum, running, sized, tally};
 use crate::blocks::why::{about, answer, clock, is_paused, listed, names, nodes, number, obstacle, obstacles};
 use consistory_kernel::{NodeSet, ProcessId, Time, World};
-use consistory_scene::{Arg, Subject, Text, Why};
+use consistory_scene::{Arg, Explanation, Subject, Text};
 use queries::{
     CHOOSING, LEARNING, LEASES, PROGRESS, SEQUENCES, STORAGE, accepts, ballot_arg, blocking_lease, chosen_prefix,
     election_timer, has_lease, has_promised, higher_promise, refusal,
 };
 
 /// Explains the subject's current state. Returns nothing if the subject does not exist.
-pub(super) fn why(world: &World<MultiPaxos>, subject: Subject) -> Vec<Why> {
+pub(super) fn why(world: &World<MultiPaxos>, subject: Subject) -> Vec<Explanation> {
     match subject {
         Subject::Node(id) => explain_node(world, id),
         Subject::Entry(id, index) => {
@@ -32,7 +32,7 @@ pub(super) fn why(world: &World<MultiPaxos>, subject: Subject) -> Vec<Why> {
     }
 }
 
-fn explain_node(world: &World<MultiPaxos>, id: ProcessId) -> Vec<Why> {
+fn explain_node(world: &World<MultiPaxos>, id: ProcessId) -> Vec<Explanation> {
     let Some(disk) = world.disk(id) else { return Vec::new() };
     let Some(node) = world.node(id) else { return vec![explain_down(world, id, disk)] };
     let mut explanations = Vec::new();
@@ -54,14 +54,14 @@ fn explain_node(world: &World<MultiPaxos>, id: ProcessId) -> Vec<Why> {
     explanations
 }
 
-fn explain_down(world: &World<MultiPaxos>, id: ProcessId, disk: &Durable) -> Why {
+fn explain_down(world: &World<MultiPaxos>, id: ProcessId, disk: &Durable) -> Explanation {
     let promise = has_promised(id, disk.promised);
     let facts = vec![promise, chosen_prefix(id, &disk.log), running(world, "multi-paxos.why.running")];
     answer(about("multi-paxos.why.is_down", id), Text::key("multi-paxos.why.rule.down"), STORAGE, facts)
 }
 
 /// Explains why a follower has not started a ballot.
-fn explain_follower(world: &World<MultiPaxos>, id: ProcessId, node: &Node) -> Why {
+fn explain_follower(world: &World<MultiPaxos>, id: ProcessId, node: &Node) -> Explanation {
     let mut facts = vec![known_leader(world, id, node)];
     facts.extend(blocking_lease(world, id, node));
     if node.eager {
@@ -74,7 +74,7 @@ fn explain_follower(world: &World<MultiPaxos>, id: ProcessId, node: &Node) -> Wh
     }));
     let claim = about("multi-paxos.why.not_leader.follower", id);
     let since = timeout.map(|armed| armed.cause);
-    Why { since, ..answer(claim, Text::key("multi-paxos.why.rule.stands"), PROGRESS, facts) }
+    Explanation { since, ..answer(claim, Text::key("multi-paxos.why.rule.stands"), PROGRESS, facts) }
 }
 
 /// Describes the state of the leader that a follower last heard from.
@@ -82,7 +82,7 @@ fn known_leader(world: &World<MultiPaxos>, id: ProcessId, node: &Node) -> Text {
     let text = |key| about(key, id).with("ballot", ballot_arg(node.promised));
     let Some(leader) = node.leader else { return text("multi-paxos.why.heard.nobody") };
     let leads = world.node(leader).is_some_and(|other| other.leader_ballot() == Some(node.promised));
-    let arrives = !is_paused(world, leader) && world.network().passes(leader, id);
+    let arrives = !is_paused(world, leader) && world.network().can_reach(leader, id);
     let key = match (leads, arrives) {
         (true, true) => "multi-paxos.why.heard",
         (true, false) => "multi-paxos.why.heard.silent",
@@ -92,9 +92,9 @@ fn known_leader(world: &World<MultiPaxos>, id: ProcessId, node: &Node) -> Text {
 }
 
 /// Explains whether a follower would win if it campaigned now, and which nodes would refuse to promise.
-fn explain_outlook(world: &World<MultiPaxos>, id: ProcessId, node: &Node) -> Why {
+fn explain_outlook(world: &World<MultiPaxos>, id: ProcessId, node: &Node) -> Explanation {
     let ballot = Ballot { round: node.highest.round.saturating_add(1), node: id };
-    let (possible, reasons) = possible_promises(world, id, ballot, NodeSet::of(id));
+    let (possible, reasons) = possible_promises(world, id, ballot, NodeSet::single(id));
     let own = blocking_lease(world, id, node);
     let wins = possible >= quorum(world) && own.is_none() && !is_paused(world, id);
     let key = if wins { "multi-paxos.why.could_win" } else { "multi-paxos.why.could_not_win" };
@@ -108,7 +108,7 @@ fn explain_outlook(world: &World<MultiPaxos>, id: ProcessId, node: &Node) -> Why
 }
 
 /// Explains why a candidate has not won, and whether it still can.
-fn explain_candidate(world: &World<MultiPaxos>, id: ProcessId, node: &Node, promises: NodeSet) -> Why {
+fn explain_candidate(world: &World<MultiPaxos>, id: ProcessId, node: &Node, promises: NodeSet) -> Explanation {
     let (possible, reasons) = possible_promises(world, id, node.promised, promises);
     let mut facts = vec![tally(world, "multi-paxos.why.promises", usize::from(promises.count()))];
     facts.extend(reasons);
@@ -130,7 +130,7 @@ fn explain_candidate(world: &World<MultiPaxos>, id: ProcessId, node: &Node, prom
     let claim = about("multi-paxos.why.not_leader.candidate", id).with("ballot", ballot_arg(node.promised));
     // The timer was set when the campaign started.
     let since = timeout.map(|armed| armed.cause);
-    Why { since, ..answer(claim, sized(world, "multi-paxos.why.rule.promises"), CHOOSING, facts) }
+    Explanation { since, ..answer(claim, sized(world, "multi-paxos.why.rule.promises"), CHOOSING, facts) }
 }
 
 /// Returns how many promises a ballot has or can still get, and why it cannot get the others. `promises` is as in
@@ -150,7 +150,7 @@ fn possible_promises(
 }
 
 /// Explains why a node is the leader. It has discarded its promise count, so the promises are read from the disks.
-fn explain_leader(world: &World<MultiPaxos>, id: ProcessId, node: &Node) -> Why {
+fn explain_leader(world: &World<MultiPaxos>, id: ProcessId, node: &Node) -> Explanation {
     let holders = nodes(world).filter(|peer| world.disk(*peer).is_some_and(|disk| disk.promised == node.promised));
     let holders: Vec<ProcessId> = holders.collect();
     let accepted_proposal =
@@ -163,7 +163,7 @@ fn explain_leader(world: &World<MultiPaxos>, id: ProcessId, node: &Node) -> Why 
 }
 
 /// Explains whether a leader's new proposals can be chosen. Nodes that promised a higher ballot reject them.
-fn explain_ability_to_choose(world: &World<MultiPaxos>, id: ProcessId, node: &Node) -> Why {
+fn explain_ability_to_choose(world: &World<MultiPaxos>, id: ProcessId, node: &Node) -> Explanation {
     let accepting = nodes(world).filter(|peer| *peer != id && accepts(world, id, node.promised, *peer)).count() + 1;
     let able = accepting >= quorum(world) && !is_paused(world, id);
     let mut facts = vec![tally(world, "multi-paxos.why.reaches", accepting)];
@@ -174,7 +174,7 @@ fn explain_ability_to_choose(world: &World<MultiPaxos>, id: ProcessId, node: &No
 }
 
 /// Explains a leader's in-flight slots and queued commands.
-fn explain_pipeline(world: &World<MultiPaxos>, id: ProcessId, node: &Node, state: &LeaderState) -> Option<Why> {
+fn explain_pipeline(world: &World<MultiPaxos>, id: ProcessId, node: &Node, state: &LeaderState) -> Option<Explanation> {
     let (first, _) = state.flight.first_key_value()?;
     let slots = listed(state.flight.keys().map(u32::to_string));
     let mut facts = vec![about("multi-paxos.why.in_flight", id).with("slots", slots)];
@@ -198,7 +198,7 @@ fn window_rule(world: &World<MultiPaxos>) -> Text {
 }
 
 /// Explains whether a leader can serve reads locally: it must hold the lease and have applied all recovered slots.
-fn explain_local_reads(world: &World<MultiPaxos>, id: ProcessId, node: &Node, state: &LeaderState) -> Why {
+fn explain_local_reads(world: &World<MultiPaxos>, id: ProcessId, node: &Node, state: &LeaderState) -> Explanation {
     let mut facts = lease(world, id, state);
     if node.applied < state.recovered {
         let text = about("multi-paxos.why.recovering", id).with("slot", number(state.recovered));
@@ -229,7 +229,7 @@ fn lease(world: &World<MultiPaxos>, id: ProcessId, state: &LeaderState) -> Vec<T
 }
 
 /// Explains why a node is missing chosen slots.
-fn explain_lag(world: &World<MultiPaxos>, id: ProcessId, node: &Node) -> Option<Why> {
+fn explain_lag(world: &World<MultiPaxos>, id: ProcessId, node: &Node) -> Option<Explanation> {
     let first = node.log.prefix() + 1;
     if first > node.heard || node.is_leader() {
         return None;
@@ -246,7 +246,7 @@ fn explain_lag(world: &World<MultiPaxos>, id: ProcessId, node: &Node) -> Option<
     Some(answer(claim, Text::key("multi-paxos.why.rule.catch_up"), LEARNING, facts))
 }
 
-fn explain_promise(world: &World<MultiPaxos>, id: ProcessId, node: &Node) -> Why {
+fn explain_promise(world: &World<MultiPaxos>, id: ProcessId, node: &Node) -> Explanation {
     let mut facts: Vec<Text> = blocking_lease(world, id, node).into_iter().collect();
     // For a leader, `explain_ability_to_choose` already reports this.
     facts.extend(higher_promise(world, node.promised).filter(|_| !node.is_leader()));

@@ -4,7 +4,7 @@ use super::why::why;
 use super::{Directive, MultiPaxos};
 use crate::api::spec::{Names, Spec};
 use crate::blocks::testing::{Keys, N1, N2, N3, N4, N5, Run, names, number};
-use consistory_kernel::{DiskFate, Edit, MS, ProcessId, Setup};
+use consistory_kernel::{DiskOutcome, Edit, MS, ProcessId, Setup};
 use consistory_scene::{Arg, Subject};
 
 const C1: ProcessId = ProcessId(5);
@@ -172,7 +172,7 @@ fn a_client_contacts_a_follower_or_a_crashed_node() {
     let [operation] = run.explain(Subject::Operation(C1));
     assert_eq!(KEYS.facts(&operation), ["why.asked", "why.travels", "redirects", "patience"]);
     assert_eq!(KEYS.arg(&operation, "redirects", "leader"), Arg::Process(N1));
-    run.apply(&Edit::Crash(N2, DiskFate::Kept));
+    run.apply(&Edit::Crash(N2, DiskOutcome::Kept));
     run.run_until(115 * MS);
     let [operation] = run.explain(Subject::Operation(C1));
     assert_eq!(KEYS.facts(&operation), ["why.asked", "why.down", "patience"]);

@@ -13,13 +13,13 @@ impl Node {
     pub(super) fn on_prepare(&mut self, cx: &mut Cx<'_, Paxos>, from: ProcessId, ballot: Ballot) {
         self.on_ballot(ballot);
         let promised = self.durable.promised;
-        if ballot < promised && !cx.is_off(Mutant::PromiseBelow) {
+        if ballot < promised && !cx.has_mutant(Mutant::PromiseBelow) {
             self.reject(cx, from, ballot, "paxos.refused.prepare");
             return;
         }
         if ballot > promised {
             self.persist(cx, Write::Promise(ballot));
-            cx.epoch(u64::from(ballot.round));
+            cx.report_epoch(u64::from(ballot.round));
         }
         let accepted = self.durable.accepted;
         match accepted {
@@ -38,7 +38,7 @@ impl Node {
     /// persisted before they are notified.
     pub(super) fn on_accept(&mut self, cx: &mut Cx<'_, Paxos>, from: ProcessId, vote: Vote) {
         self.on_ballot(vote.ballot);
-        if vote.ballot < self.durable.promised && !cx.is_off(Mutant::PromiseBelow) {
+        if vote.ballot < self.durable.promised && !cx.has_mutant(Mutant::PromiseBelow) {
             self.did.push(MonitorEvent::Preempted);
             self.reject(cx, from, vote.ballot, "paxos.refused.accept");
             return;

@@ -66,12 +66,12 @@ impl Node {
         self.count_accepted(from, vote);
         self.learner.asked = self.learner.asked.map(|asked| asked.with(from));
         self.learner.record_accepted(from, vote);
-        let acceptors = if cx.is_off(Mutant::CountAcrossBallots) {
+        let acceptors = if cx.has_mutant(Mutant::CountAcrossBallots) {
             self.learner.heard.values().fold(NodeSet::EMPTY, |all, (_, acceptors)| all | *acceptors)
         } else {
             self.learner.heard.get(&vote.ballot).map_or(NodeSet::EMPTY, |(_, acceptors)| *acceptors)
         };
-        if cx.is_off(Mutant::FollowTheLast) && self.learner.decided != Some(vote.value) {
+        if cx.has_mutant(Mutant::FollowTheLast) && self.learner.decided != Some(vote.value) {
             self.decide(cx, vote.value);
         }
         if self.learner.decided.is_some() {
@@ -117,7 +117,7 @@ impl Node {
         }
         if !sender_knows {
             // The sender does not know yet that this node knows.
-            self.send_chosen(cx, NodeSet::of(from));
+            self.send_chosen(cx, NodeSet::single(from));
         } else if is_last_ack && known != self.learner.known {
             // This was the last acknowledgement. Telling every node that all have learned stops their polls and
             // announcements.
@@ -189,7 +189,7 @@ impl Node {
         if has_quorum && self.learner.is_quiet {
             self.request_proposal(cx);
         }
-        self.learner.asked = Some(if self.roles.is_acceptor(me) { NodeSet::of(me) } else { NodeSet::EMPTY });
+        self.learner.asked = Some(if self.roles.is_acceptor(me) { NodeSet::single(me) } else { NodeSet::EMPTY });
         self.learner.is_quiet = true;
         cx.note("paxos.asks", &[]);
         for acceptor in self.roles.acceptors().filter(|acceptor| *acceptor != me) {

@@ -28,7 +28,7 @@ mod why;
 mod why_tests;
 
 use crate::consensus::single_value::Propose;
-use consistory_kernel::{Chosen, Cx, Event, MS, Parameter, ParameterKind, Protocol, Time, choices, parameters};
+use consistory_kernel::{ChoiceEnum, Cx, Event, MS, Parameter, ParameterKind, Protocol, Time, choices, parameters};
 use message::Message;
 use mutants::Mutant;
 use node::{Durable, Node};

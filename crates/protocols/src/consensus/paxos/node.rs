@@ -96,8 +96,8 @@ pub enum MonitorEvent {
 impl Node {
     /// Boots from stable storage.
     pub(super) fn start(cx: &mut Cx<'_, Paxos>, durable: &Durable) -> Self {
-        let roles = Roles::new(cx.nodes(), cx.config());
-        let quorums = if cx.is_off(Mutant::NonIntersectingQuorums) {
+        let roles = Roles::new(cx.node_count(), cx.config());
+        let quorums = if cx.has_mutant(Mutant::NonIntersectingQuorums) {
             Quorums::too_small(roles)
         } else {
             Quorums::new(roles, cx.config())
@@ -114,7 +114,7 @@ impl Node {
         };
         node.proposer.highest = node.durable.promised.round;
         node.persist(cx, Write::Boot);
-        cx.epoch(u64::from(node.durable.promised.round));
+        cx.report_epoch(u64::from(node.durable.promised.round));
         node.start_failure_detector(cx);
         if let Some(vote) = node.durable.accepted {
             node.learner.record_accepted(cx.me(), vote);
@@ -172,7 +172,7 @@ impl Node {
     /// Applies a write, and persists it before this step's messages are sent.
     pub(super) fn persist(&mut self, cx: &mut Cx<'_, Paxos>, write: Write) {
         self.durable.write(&write);
-        let is_forgotten = matches!(write, Write::Promise(_)) && cx.is_off(Mutant::ForgetPromise);
+        let is_forgotten = matches!(write, Write::Promise(_)) && cx.has_mutant(Mutant::ForgetPromise);
         if !is_forgotten {
             cx.persist(write);
             self.did.push(MonitorEvent::Wrote);

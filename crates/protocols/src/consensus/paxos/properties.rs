@@ -14,8 +14,8 @@ use super::proposer::Phase;
 use crate::api::metadata::properties;
 use crate::consensus::single_value;
 use crate::consensus::single_value::{Consensus, DecisionStatus, PropertyIds, Proposal};
-use consistory_kernel::{Chunks, Map, NodeSet, Observation, Observer, ProcessId, Ruling, Time};
-use consistory_scene::Harm;
+use consistory_kernel::{Chunks, Map, MonitorReport, NodeSet, Observation, Observer, ProcessId, Time};
+use consistory_scene::Severity;
 
 /// Quorums configured not to intersect are expected to choose two values.
 const UNLESS_DISJOINT: Option<&str> = Some("paxos.beyond.quorums");
@@ -39,7 +39,7 @@ properties! { "paxos.property." {
     /// A value is chosen.
     CHOSEN = sometimes "chosen" from "Lamport 2001, §2.2";
     /// An acceptor rejects a proposal because it has since promised a higher ballot (§2.4).
-    DUEL = sometimes "duel" from "Lamport 2001, §2.4", harmful(Harm::Setback);
+    DUEL = sometimes "duel" from "Lamport 2001, §2.4", harmful(Severity::Setback);
     /// A proposer adopts a value from another ballot (P2c).
     VALUE_ADOPTED = sometimes "value-adopted" from "Lamport 2001, P2c";
     /// A proposer receives a `Nack` for its ballot.
@@ -120,7 +120,7 @@ impl Tally {
 
 impl Observer<Paxos> for Monitor {
     /// Checks the node that has just taken a step.
-    fn observe(&mut self, world: &Observation<'_, Paxos>, ruling: &mut Ruling) {
+    fn observe(&mut self, world: &Observation<'_, Paxos>, ruling: &mut MonitorReport) {
         if self.states.len() < world.nodes.len() {
             self.states.resize(world.nodes.len(), NodeState::default());
         }
@@ -149,7 +149,7 @@ impl Observer<Paxos> for Monitor {
 
 impl Monitor {
     /// Records the step's events in the metrics and reachability properties.
-    fn on_events(&mut self, node: &Node, now: Time, ruling: &mut Ruling) {
+    fn on_events(&mut self, node: &Node, now: Time, ruling: &mut MonitorReport) {
         for event in &node.did {
             match event {
                 MonitorEvent::Wrote => {}
@@ -164,7 +164,7 @@ impl Monitor {
     }
 
     /// Marks the writes of the node's previous step as durable. After a restart, only those that are on its disk count.
-    fn on_last_step(&mut self, me: ProcessId, node: &Node, now: Time, ruling: &mut Ruling) {
+    fn on_last_step(&mut self, me: ProcessId, node: &Node, now: Time, ruling: &mut MonitorReport) {
         let has_restarted = !self.states[me.index()].is_up;
         let on_disk = node.durable.accepted.map(|vote| vote.ballot);
         let states = &mut self.states[me.index()];
@@ -193,7 +193,7 @@ impl Monitor {
     }
 
     /// Checks Unique Ballots and P2b for a proposer in phase 2. A ballot that was started before this step is durable.
-    fn on_attempt(&mut self, me: ProcessId, node: &Node, ruling: &mut Ruling) {
+    fn on_attempt(&mut self, me: ProcessId, node: &Node, ruling: &mut MonitorReport) {
         let attempt = node.proposer.attempt;
         let states = &mut self.states[me.index()];
         let before = core::mem::replace(&mut states.attempt, attempt.map(|attempt| attempt.ballot));
@@ -215,7 +215,7 @@ impl Monitor {
     }
 
     /// Checks Promise Kept, P2b and Unique Ballots for a proposal that the node has just accepted.
-    fn on_accepted(&mut self, me: ProcessId, node: &Node, has_written: bool, now: Time, ruling: &mut Ruling) {
+    fn on_accepted(&mut self, me: ProcessId, node: &Node, has_written: bool, now: Time, ruling: &mut MonitorReport) {
         let states = &mut self.states[me.index()];
         let was_up = core::mem::replace(&mut states.is_up, true);
         let before = core::mem::replace(&mut states.accepted, node.durable.accepted);
@@ -244,7 +244,7 @@ impl Monitor {
     }
 
     /// Marks as durable the acceptances that this node has heard of, since acceptors send only after persisting.
-    fn on_reported_accepts(&mut self, me: ProcessId, node: &Node, now: Time, ruling: &mut Ruling) {
+    fn on_reported_accepts(&mut self, me: ProcessId, node: &Node, now: Time, ruling: &mut MonitorReport) {
         for (ballot, (_, acceptors)) in &node.learner.heard {
             let reported = acceptors.without(me);
             let Some(tally) = self.tallies.get_mut(ballot).filter(|tally| !(tally.unconfirmed & reported).is_empty())
@@ -258,7 +258,7 @@ impl Monitor {
     }
 
     /// Checks Agreement, Validity and P2b for a ballot that has gained a durable acceptance.
-    fn on_durable(&mut self, ballot: Ballot, node: &Node, now: Time, ruling: &mut Ruling) {
+    fn on_durable(&mut self, ballot: Ballot, node: &Node, now: Time, ruling: &mut MonitorReport) {
         let Some(tally) = self.tallies.get(&ballot).copied() else { return };
         if tally.confirmed.count() < node.quorums.phase2 {
             return;

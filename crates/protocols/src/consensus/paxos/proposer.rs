@@ -5,7 +5,7 @@ use super::mutants::Mutant;
 use super::node::{MonitorEvent, Node, Write, ballot_facts, other_ballot_facts, vote_facts};
 use super::{Backoff, Paxos, Timer};
 use crate::consensus::single_value::{Decided, Proposal, Propose};
-use consistory_kernel::{Answer, Cx, Fact, MarkKind, NodeSet, ProcessId, Request};
+use consistory_kernel::{Cx, Fact, MarkKind, NodeSet, ProcessId, Request, Response};
 
 /// A node's proposer state.
 #[derive(Clone, Debug, Default, Hash)]
@@ -60,7 +60,7 @@ impl Node {
         if !self.roles.is_proposer(cx.me()) {
             let to = self.roles.proposer_of(client);
             cx.note("paxos.redirected", &[("client", Fact::Process(client)), ("to", Fact::Process(to))]);
-            cx.reply(client, serial, Answer::Redirect(Some(to)));
+            cx.reply(client, serial, Response::Redirect(Some(to)));
             return;
         }
         let requested = Proposal { value, client, serial };
@@ -121,13 +121,13 @@ impl Node {
         let round = self.durable.round.max(self.proposer.highest).saturating_add(1);
         self.persist(cx, Write::Round(round));
         self.proposer.highest = round;
-        let proposer = if cx.is_off(Mutant::SharedBallots) { ProcessId(0) } else { cx.me() };
+        let proposer = if cx.has_mutant(Mutant::SharedBallots) { ProcessId(0) } else { cx.me() };
         let ballot = Ballot { round, proposer };
         self.proposer.attempt =
             Some(Attempt { ballot, phase: Phase::Prepare { promises: NodeSet::EMPTY, highest: None } });
         self.did.push(MonitorEvent::Began);
         self.learner.is_quiet = false;
-        cx.epoch(u64::from(round));
+        cx.report_epoch(u64::from(round));
         cx.mark(MarkKind::Milestone, "paxos.prepares", &ballot_facts(ballot));
         Self::set_retry_timer(cx);
         self.send_to_acceptors(cx, Message::Prepare { ballot });
@@ -217,9 +217,9 @@ impl Node {
     ) -> Option<(Proposal, Option<Ballot>)> {
         let own = self.proposer.own;
         match highest {
-            Some(_) if own.is_some() && cx.is_off(Mutant::IgnoreAccepted) => Some((own?, None)),
+            Some(_) if own.is_some() && cx.has_mutant(Mutant::IgnoreAccepted) => Some((own?, None)),
             Some(Vote { ballot: from, value }) => Some((value, Some(from))),
-            None if own.is_some() && cx.is_off(Mutant::InventValue) => {
+            None if own.is_some() && cx.has_mutant(Mutant::InventValue) => {
                 // The serial number differs per ballot, so that invented proposals can be told apart.
                 let invented = Proposal { serial: ballot.round, ..Proposal::unattributed(0) };
                 Some((invented, None))
@@ -256,7 +256,7 @@ impl Node {
         self.proposer.own = None;
         cx.cancel_timer(Timer::Retry);
         for requested in core::mem::take(&mut self.waiting).into_values() {
-            let delays = cx.delays();
+            let delays = cx.message_delays();
             let (client, value) = (("client", Fact::Process(requested.client)), ("value", Fact::Number(decided.value)));
             cx.note("paxos.answers", &[client, value, ("delays", Fact::Number(i64::from(delays)))]);
             self.did.push(MonitorEvent::Answered(delays));
@@ -268,5 +268,5 @@ impl Node {
 /// Responds to a client with the chosen value, and whether it is the client's own proposal.
 fn respond(cx: &mut Cx<'_, Paxos>, requested: Proposal, decided: Proposal) {
     let reply = Decided { value: decided.value, own: Some(decided == requested) };
-    cx.reply(requested.client, requested.serial, Answer::Done(reply));
+    cx.reply(requested.client, requested.serial, Response::Done(reply));
 }

@@ -9,7 +9,7 @@ use crate::api::scene_builder::scene_of;
 use crate::api::spec::{ClientOp, Spec};
 use crate::blocks::testing::{N1, N2, N3, Run};
 use crate::consensus::single_value::{Proposal, Propose};
-use consistory_kernel::{ClientPolicy, DiskFate, Edit, MS, MessageAct, NodeSet, Payload, ProcessId, Protocol};
+use consistory_kernel::{ClientPolicy, DiskOutcome, Edit, MS, MessageAction, NodeSet, Payload, ProcessId, Protocol};
 
 /// The kind of [`Message::Accept`].
 const ACCEPT: Option<u8> = Some(2);
@@ -34,11 +34,11 @@ impl Run<Paxos> {
     }
 
     fn drop_accept(&mut self, from: ProcessId, to: ProcessId) {
-        self.apply(&Edit::NextMessage { from, to, kind: ACCEPT, act: MessageAct::Drop });
+        self.apply(&Edit::NextMessage { from, to, kind: ACCEPT, act: MessageAction::Drop });
     }
 
     fn bounce(&mut self, node: ProcessId) {
-        self.apply(&Edit::Crash(node, DiskFate::Kept));
+        self.apply(&Edit::Crash(node, DiskOutcome::Kept));
         self.apply(&Edit::Restart(node));
     }
 
@@ -102,7 +102,7 @@ fn the_next_proposer_adopts_what_may_be_chosen() {
     run.propose(0, N1, 1);
     run.run_for(40 * MS);
     assert_eq!((run.chosen(), run.holds("decided any")), (Some(1), false));
-    run.apply(&Edit::Crash(N1, DiskFate::Kept));
+    run.apply(&Edit::Crash(N1, DiskOutcome::Kept));
     run.apply(&Edit::Partition((1..5).map(|id| vec![ProcessId(id)]).collect()));
     run.run_for(15 * MS);
     run.apply(&Edit::Heal);
@@ -147,7 +147,7 @@ fn with_a_late_proposal(mutants: u32) -> Run<Paxos> {
         setup.nodes = 3;
         setup.mutants = mutants;
     });
-    run.apply(&Edit::NextMessage { from: N1, to: N2, kind: ACCEPT, act: MessageAct::Hold });
+    run.apply(&Edit::NextMessage { from: N1, to: N2, kind: ACCEPT, act: MessageAction::Hold });
     run.propose(0, N1, 1);
     run.run_for(25 * MS);
     run.apply(&Edit::Cut(N1, N3));
@@ -156,7 +156,7 @@ fn with_a_late_proposal(mutants: u32) -> Run<Paxos> {
     run.run_for(20 * MS);
     assert!(run.holds("promised n2 2"));
     run.bounce(N2);
-    run.apply(&Edit::NextMessage { from: N1, to: N2, kind: ACCEPT, act: MessageAct::Release });
+    run.apply(&Edit::NextMessage { from: N1, to: N2, kind: ACCEPT, act: MessageAction::Release });
     run.run_for(60 * MS);
     run
 }
@@ -183,7 +183,7 @@ fn a_crash_during_the_write_undoes_the_acceptance() {
     run.propose(0, N1, 1);
     run.run_for(20 * MS);
     assert!(run.holds("accepted n1 1"));
-    run.apply(&Edit::Crash(N1, DiskFate::Kept));
+    run.apply(&Edit::Crash(N1, DiskOutcome::Kept));
     run.apply(&Edit::SlowDisk(N1, 0));
     run.apply(&Edit::Restart(N1));
     run.propose(1, N1, 2);
@@ -201,7 +201,7 @@ fn learners_poll_when_notifications_are_lost() {
     run.run_for(40 * MS);
     run.apply(&Edit::Partition((0..5).map(|id| vec![ProcessId(id)]).collect()));
     run.run_for(15 * MS);
-    run.apply(&Edit::Crash(N1, DiskFate::Kept));
+    run.apply(&Edit::Crash(N1, DiskOutcome::Kept));
     run.apply(&Edit::Heal);
     assert_eq!(run.learned(), [None; 5]);
     run.run_for(900 * MS);
@@ -304,7 +304,7 @@ fn parameters_and_messages_are_described() {
         Message::Ask,
         Message::Nothing,
         Message::Urge,
-        Message::Chosen { value, known: NodeSet::of(ProcessId(0)) },
+        Message::Chosen { value, known: NodeSet::single(ProcessId(0)) },
         Message::Forward { value },
         Message::Alive,
     ];

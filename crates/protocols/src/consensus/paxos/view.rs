@@ -11,7 +11,9 @@ use crate::blocks::cards::{arc, field, plain_card, process_text, text_field, tim
 use crate::blocks::why::number;
 use crate::consensus::single_value::Proposal;
 use consistory_kernel::{NodeSet, ProcessId, World};
-use consistory_scene::{Arg, Card, Dots, Emphasis, Field, Sign, Strip, Subject, Text, TimerArc, Tone, Why};
+use consistory_scene::{
+    Arg, Card, Emphasis, Explanation, Field, QuorumProgress, Sign, Strip, Subject, Text, TimerArc, Tone,
+};
 
 messages! { Message, bytes Message::size, {
     Prepare = "Prepare" filled 'P' Square "paxos.says.prepare",
@@ -121,7 +123,7 @@ impl Picture for Paxos {
         fields
     }
 
-    fn why(world: &World<Self>, subject: Subject) -> Vec<Why> {
+    fn why(world: &World<Self>, subject: Subject) -> Vec<Explanation> {
         why::why(world, subject)
     }
 }
@@ -194,7 +196,7 @@ fn timer_name(timer: Timer) -> &'static str {
 }
 
 /// Returns the promise or accept count of the node's ballot or, without one, the acceptances known to its learner.
-fn dots(node: &Node) -> Option<Dots> {
+fn dots(node: &Node) -> Option<QuorumProgress> {
     let total = node.roles.acceptor_count();
     let (have, quorum) = match node.proposer.attempt.map(|attempt| attempt.phase) {
         Some(Phase::Prepare { promises, .. }) => (promises.count(), node.quorums.phase1),
@@ -202,7 +204,7 @@ fn dots(node: &Node) -> Option<Dots> {
         Some(Phase::Preempted { .. }) => return None,
         None => (node.learner.leading()?.1, node.quorums.phase2),
     };
-    Some(Dots { have, quorum, total })
+    Some(QuorumProgress { have, quorum, total })
 }
 
 /// Returns the fields that fit on a card: the node's own value, and the chosen one, whether or not the node knows it.

@@ -12,7 +12,7 @@ use super::{Paxos, Timer};
 use crate::blocks::why::{about, alive, answer, is_paused, names, nodes, number, obstacle, obstacles, waiting};
 use crate::consensus::single_value::knows;
 use consistory_kernel::{NodeSet, ProcessId, World};
-use consistory_scene::{Arg, Subject, Text, Why};
+use consistory_scene::{Arg, Explanation, Subject, Text};
 use core::iter::once;
 
 /// Citations for the rules.
@@ -22,7 +22,7 @@ const PROGRESS: &str = "Lamport 2001, §2.4";
 const STORAGE: &str = "Lamport 2001, §2.5";
 
 /// Explains the subject's current state. Returns nothing if the subject does not exist.
-pub(super) fn why(world: &World<Paxos>, subject: Subject) -> Vec<Why> {
+pub(super) fn why(world: &World<Paxos>, subject: Subject) -> Vec<Explanation> {
     match subject {
         Subject::Node(id) => explain_node(world, id),
         Subject::Entry(id, index) => (index == 1).then(|| explain_vote(world, id)).flatten().into_iter().collect(),
@@ -30,7 +30,7 @@ pub(super) fn why(world: &World<Paxos>, subject: Subject) -> Vec<Why> {
     }
 }
 
-fn explain_node(world: &World<Paxos>, id: ProcessId) -> Vec<Why> {
+fn explain_node(world: &World<Paxos>, id: ProcessId) -> Vec<Explanation> {
     let Some(disk) = world.disk(id) else { return Vec::new() };
     let Some(node) = world.node(id) else {
         let (claim, rule) = (about("paxos.why.is_down", id), Text::key("paxos.why.rule.down"));
@@ -59,7 +59,7 @@ fn disk_contents(id: ProcessId, disk: &Durable) -> Text {
 }
 
 /// Explains the progress of a proposer's ballot. Returns `None` if the node has nothing to propose.
-fn explain_proposer(world: &World<Paxos>, id: ProcessId, node: &Node) -> Option<Why> {
+fn explain_proposer(world: &World<Paxos>, id: ProcessId, node: &Node) -> Option<Explanation> {
     let Some(attempt) = node.proposer.attempt else { return explain_forwarding(world, id, node) };
     let ballot = attempt.ballot;
     let ballot_claim = |key| with_ballot(about(key, id), ballot);
@@ -88,7 +88,7 @@ fn explain_proposer(world: &World<Paxos>, id: ProcessId, node: &Node) -> Option<
 }
 
 /// Explains why a proposer with a value has no ballot: it has forwarded the value to the distinguished proposer.
-fn explain_forwarding(world: &World<Paxos>, id: ProcessId, node: &Node) -> Option<Why> {
+fn explain_forwarding(world: &World<Paxos>, id: ProcessId, node: &Node) -> Option<Explanation> {
     let own = node.proposer.own?;
     let facts = next_ballot(world, id).into_iter().collect();
     let claim = about("paxos.why.hands_on", id).with("value", Arg::Number(own.value));
@@ -131,7 +131,7 @@ fn next_ballot(world: &World<Paxos>, id: ProcessId) -> Option<Text> {
 }
 
 /// Explains whether a node has learned the chosen value. Returns `None` for a node that is only an acceptor.
-fn explain_learner(world: &World<Paxos>, id: ProcessId, node: &Node) -> Option<Why> {
+fn explain_learner(world: &World<Paxos>, id: ProcessId, node: &Node) -> Option<Explanation> {
     if !node.roles.is_informed(id) {
         return None;
     }
@@ -151,7 +151,7 @@ fn explain_learner(world: &World<Paxos>, id: ProcessId, node: &Node) -> Option<W
 }
 
 /// Explains which ballots an acceptor rejects, and which proposal it would report.
-fn explain_acceptor(id: ProcessId, disk: &Durable) -> Why {
+fn explain_acceptor(id: ProcessId, disk: &Durable) -> Explanation {
     let facts = vec![match disk.accepted {
         Some(vote) => with_vote(about("paxos.why.reports", id), vote),
         None => about("paxos.why.reports.nothing", id),
@@ -164,7 +164,7 @@ fn explain_acceptor(id: ProcessId, disk: &Durable) -> Why {
 }
 
 /// Explains whether a value is chosen.
-fn explain_choice(world: &World<Paxos>) -> Why {
+fn explain_choice(world: &World<Paxos>) -> Explanation {
     let monitor = world.monitor();
     let Some(node) = alive(world).map(|(_, node)| node).next() else {
         return answer(Text::key("paxos.why.all_down"), Text::key("paxos.why.rule.choose.any"), PHASES, Vec::new());
@@ -201,7 +201,7 @@ fn explain_choice(world: &World<Paxos>) -> Why {
 }
 
 /// Explains an acceptor's accepted proposal.
-fn explain_vote(world: &World<Paxos>, id: ProcessId) -> Option<Why> {
+fn explain_vote(world: &World<Paxos>, id: ProcessId) -> Option<Explanation> {
     let vote = world.node(id).map_or_else(|| world.disk(id)?.accepted, |node| node.durable.accepted)?;
     let acceptors: Vec<ProcessId> = world.monitor().acceptors_of(vote.ballot).nodes().collect();
     let mut facts = vec![Text::key("paxos.why.accepted_by").with("nodes", names(world, &acceptors))];
@@ -221,7 +221,7 @@ fn explain_vote(world: &World<Paxos>, id: ProcessId) -> Option<Why> {
 }
 
 /// Explains why a client has no response. Returns nothing if it is not waiting for one.
-fn explain_operation(world: &World<Paxos>, client: ProcessId) -> Vec<Why> {
+fn explain_operation(world: &World<Paxos>, client: ProcessId) -> Vec<Explanation> {
     let Some(waiting) = waiting(world, client) else { return Vec::new() };
     let (since, mut facts) = (waiting.since, waiting.facts.clone());
     facts.extend(obstacles(world, client, &[waiting.state.target]));
@@ -231,7 +231,7 @@ fn explain_operation(world: &World<Paxos>, client: ProcessId) -> Vec<Why> {
         facts.push(Text::key("paxos.why.waits_at").with("nodes", names(world, &holders)));
     }
     facts.push(waiting.patience("consensus.why.patience"));
-    let first = Why { since, ..answer(waiting.claim, Text::key("paxos.why.rule.answer"), LEARNING, facts) };
+    let first = Explanation { since, ..answer(waiting.claim, Text::key("paxos.why.rule.answer"), LEARNING, facts) };
     let ballots = holders.into_iter().filter_map(|id| explain_proposer(world, id, world.node(id)?));
     once(first).chain(ballots).chain(once(explain_choice(world))).collect()
 }

@@ -4,7 +4,7 @@ use super::why::why;
 use super::{Config, Paxos, Placement};
 use crate::blocks::testing::{Keys, N1, N2, N3, N5, Run, names};
 use crate::consensus::single_value::Propose;
-use consistory_kernel::{DiskFate, Edit, MS, ProcessId, Time};
+use consistory_kernel::{DiskOutcome, Edit, MS, ProcessId, Time};
 use consistory_scene::{Arg, Subject};
 
 const C1: ProcessId = ProcessId(5);
@@ -94,7 +94,7 @@ fn a_ballot_is_rejected_and_abandoned() {
 #[test]
 fn a_crashed_acceptor_keeps_its_disk() {
     let mut run = at(45);
-    run.apply(&Edit::Crash(N2, DiskFate::Kept));
+    run.apply(&Edit::Crash(N2, DiskOutcome::Kept));
     let [down, _] = run.explain(Subject::Node(N2));
     assert_eq!((KEYS.claim(&down), KEYS.facts(&down)), ("is_down", vec!["disk.accepted"]));
     run.apply(&Edit::Pause(N3));

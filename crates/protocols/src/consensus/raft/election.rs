@@ -16,7 +16,7 @@ impl Node {
         let me = cx.me();
         self.set_term(cx, self.durable.term + 1, Some(me));
         self.leader = None;
-        self.role = Role::Candidate { votes: NodeSet::of(me), answered: NodeSet::of(me) };
+        self.role = Role::Candidate { votes: NodeSet::single(me), answered: NodeSet::single(me) };
         Self::reset_election_timer(cx);
         cx.mark(MarkKind::Milestone, "raft.election", &[("term", number(self.durable.term))]);
         if Self::quorum(cx) == 1 {
@@ -62,8 +62,8 @@ impl Node {
     fn as_voter(&self, cx: &Cx<'_, Raft>) -> Voter {
         Voter {
             term: self.durable.term,
-            voted_for: self.durable.vote.filter(|_| !cx.is_off(Mutant::VoteTwice)),
-            last_log: if cx.is_off(Mutant::SkipLogCheck) { Position::default() } else { self.durable.log.last() },
+            voted_for: self.durable.vote.filter(|_| !cx.has_mutant(Mutant::VoteTwice)),
+            last_log: if cx.has_mutant(Mutant::SkipLogCheck) { Position::default() } else { self.durable.log.last() },
         }
     }
 
@@ -89,17 +89,17 @@ impl Node {
         let me = cx.me();
         cx.cancel_timer(Timer::Election);
         cx.cancel_timer(Timer::VoteRetry);
-        if cx.is_off(Mutant::LeaderDropsUncommitted) && self.durable.log.last_index() > self.commit {
+        if cx.has_mutant(Mutant::LeaderDropsUncommitted) && self.durable.log.last_index() > self.commit {
             self.write_log(cx, Write::Truncate { from: self.commit + 1 });
         }
         let next = self.durable.log.last_index() + 1;
         let uncommitted = self.commit + 1..next;
         let progress = Progress { next, matched: 0, awaiting: false, stalled_responses: Aside(0) };
-        self.role = Role::Leader { progress: vec![progress; usize::from(cx.nodes())] };
+        self.role = Role::Leader { progress: vec![progress; usize::from(cx.node_count())] };
         self.leader = Some(me);
         cx.mark(MarkKind::Leader, "raft.leader", &[("term", number(self.durable.term))]);
         self.append_as_leader(cx, Command::NoOp);
-        if cx.is_off(Mutant::RenumberAdopted) {
+        if cx.has_mutant(Mutant::RenumberAdopted) {
             for index in uncommitted {
                 let command = self.durable.log.entry(index).map(|entry| entry.command);
                 if let Some(Command::Client { client, serial, op }) = command {

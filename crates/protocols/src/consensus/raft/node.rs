@@ -7,7 +7,7 @@ use super::snapshot::{Chunk, Transfer};
 use super::{Config, Directive, Raft, Timer};
 use crate::blocks::applied_log::{Aside, Heard};
 use crate::blocks::kv::{Op, Store};
-use consistory_kernel::{Answer, Cx, Event, Fact, NodeSet, ProcessId, Request, Storage};
+use consistory_kernel::{Cx, Event, Fact, NodeSet, ProcessId, Request, Response, Storage};
 use std::rc::Rc;
 
 /// Persistent state on all servers.
@@ -144,10 +144,10 @@ impl Node {
     /// Boots as a follower from stable storage, with fresh volatile state.
     pub(super) fn start(cx: &mut Cx<'_, Raft>, durable: &Durable) -> Self {
         let mut durable = durable.clone();
-        if cx.is_off(Mutant::ForgetVote) {
+        if cx.has_mutant(Mutant::ForgetVote) {
             durable.vote = None;
         }
-        cx.epoch(u64::from(durable.term));
+        cx.report_epoch(u64::from(durable.term));
         let mut node = Self {
             commit: durable.log.base,
             applied: durable.log.base,
@@ -160,7 +160,7 @@ impl Node {
             outgoing: Vec::new(),
             last_request: Aside::default(),
         };
-        if cx.is_off(Mutant::TrustLogOnRestart) {
+        if cx.has_mutant(Mutant::TrustLogOnRestart) {
             node.commit = node.durable.log.last_index();
             node.apply_committed(cx);
         }
@@ -211,7 +211,7 @@ impl Node {
         self.last_request = Aside(Some(Heard { client, serial, op }));
         if !matches!(self.role, Role::Leader { .. }) {
             cx.note("raft.redirected", &[("client", Fact::Process(client)), leader_fact(self.leader)]);
-            cx.reply(client, serial, Answer::Redirect(self.leader));
+            cx.reply(client, serial, Response::Redirect(self.leader));
             return;
         }
         // A retry must not be appended again. If the operation is already applied, the session has its response.
@@ -219,7 +219,7 @@ impl Node {
             && serial <= *last
         {
             if serial == *last {
-                cx.reply(client, serial, Answer::Done(reply.clone()));
+                cx.reply(client, serial, Response::Done(reply.clone()));
             }
             return;
         }
@@ -259,13 +259,13 @@ impl Node {
         self.durable.term = term;
         self.durable.vote = vote;
         cx.persist(Write::Term { term, vote });
-        cx.epoch(u64::from(term));
+        cx.report_epoch(u64::from(term));
     }
 
     /// Applies a log write, and persists it before this step's messages are sent.
     pub(super) fn write_log(&mut self, cx: &mut Cx<'_, Raft>, write: Write) {
         self.durable.write(&write);
-        if cx.is_off(Mutant::AcknowledgeBeforePersisting) {
+        if cx.has_mutant(Mutant::AcknowledgeBeforePersisting) {
             self.unpersisted.push(write);
         } else {
             cx.persist(write);
@@ -274,8 +274,8 @@ impl Node {
 
     /// Returns the quorum size: a majority of the servers.
     pub(super) fn quorum(cx: &Cx<'_, Raft>) -> usize {
-        let majority = usize::from(cx.nodes() / 2 + 1);
-        if cx.is_off(Mutant::SmallQuorum) { (majority - 1).max(1) } else { majority }
+        let majority = usize::from(cx.node_count() / 2 + 1);
+        if cx.has_mutant(Mutant::SmallQuorum) { (majority - 1).max(1) } else { majority }
     }
 
     /// Returns the server's current term.

@@ -9,8 +9,8 @@ use crate::api::metadata::{Part, properties};
 use crate::blocks::acknowledged_writes::Acknowledged;
 use crate::blocks::applied_log::{Applied, Asked, Heard};
 use crate::blocks::kv::{Op, Store};
-use consistory_kernel::{Chunks, Map, Observation, Observer, ProcessId, Ruling, Time};
-use consistory_scene::Harm;
+use consistory_kernel::{Chunks, Map, MonitorReport, Observation, Observer, ProcessId, Time};
+use consistory_scene::Severity;
 
 properties! { "raft.property." {
     /// "At most one leader can be elected in a given term" (§5.2).
@@ -34,7 +34,7 @@ properties! { "raft.property." {
     /// An entry is committed.
     ENTRY_COMMITTED = sometimes "entry-committed" from "§5.3";
     /// An election ends without a winner, because several candidates split the vote (§5.2).
-    VOTE_SPLIT = sometimes "vote-split" from "§5.2", harmful(Harm::Setback);
+    VOTE_SPLIT = sometimes "vote-split" from "§5.2", harmful(Severity::Setback);
     /// A server deletes an uncommitted entry that conflicts with its leader's (§5.3).
     ENTRY_OVERWRITTEN = sometimes "entry-overwritten" from "§5.3";
     /// One leader, known to a majority, whose commit index has reached the end of its log.
@@ -120,7 +120,7 @@ struct Election {
 
 impl Observer<Raft> for Monitor {
     /// Checks the server that has just taken a step.
-    fn observe(&mut self, world: &Observation<'_, Raft>, ruling: &mut Ruling) {
+    fn observe(&mut self, world: &Observation<'_, Raft>, ruling: &mut MonitorReport) {
         if self.states.len() < world.nodes.len() {
             self.states.resize(world.nodes.len(), ServerState::default());
             self.replayed.resize_with(world.nodes.len(), Default::default);
@@ -175,7 +175,7 @@ impl Monitor {
         node: &Node,
         before: ServerState,
         now: ServerState,
-        ruling: &mut Ruling,
+        ruling: &mut MonitorReport,
     ) {
         let me = world.changed;
         let log = &node.durable.log;
@@ -207,7 +207,7 @@ impl Monitor {
         }
     }
 
-    fn on_snapshot(&mut self, me: ProcessId, node: &Node, ruling: &mut Ruling) {
+    fn on_snapshot(&mut self, me: ProcessId, node: &Node, ruling: &mut MonitorReport) {
         let (log, (last, store)) = (&node.durable.log, &mut self.replayed[me.index()]);
         if log.base < *last {
             (*last, *store) = Default::default();
@@ -240,7 +240,7 @@ impl Monitor {
 
     /// Counts an election. A term with several candidates and no winner counts as a split vote once the next one
     /// starts.
-    fn on_candidate(&mut self, term: u32, ruling: &mut Ruling) {
+    fn on_candidate(&mut self, term: u32, ruling: &mut MonitorReport) {
         self.elections += 1;
         if term > self.election.term {
             if self.election.candidates > 1 && !self.election.won {
@@ -261,7 +261,7 @@ impl Monitor {
         node: &Node,
         term: u32,
         term_before: u32,
-        ruling: &mut Ruling,
+        ruling: &mut MonitorReport,
     ) {
         let me = world.changed;
         if term_before < term {
@@ -290,7 +290,7 @@ impl Monitor {
     }
 
     /// Records as committed the last entry that a majority has stored in that entry's term, and all before it (§5.4.2).
-    fn on_store(&mut self, world: &Observation<'_, Raft>, node: &Node, ruling: &mut Ruling) {
+    fn on_store(&mut self, world: &Observation<'_, Raft>, node: &Node, ruling: &mut MonitorReport) {
         let last = node.durable.log.last();
         if last.term != node.term() {
             return;
@@ -308,7 +308,7 @@ impl Monitor {
     }
 
     /// Records the entries that a leader considers committed, and their commit latencies.
-    fn on_commit(&mut self, world: &Observation<'_, Raft>, node: &Node, ruling: &mut Ruling) {
+    fn on_commit(&mut self, world: &Observation<'_, Raft>, node: &Node, ruling: &mut MonitorReport) {
         ruling.reach(ENTRY_COMMITTED);
         for slot in self.commit_latencies.len()..node.commit as usize {
             let appeared = self.entries.get(slot).map_or(world.time, |entry| entry.appeared);
@@ -319,7 +319,7 @@ impl Monitor {
 
     /// Records the entries up to `index` as committed in `node`'s term, and checks that leaders of higher terms have
     /// them.
-    fn commit(&mut self, world: &Observation<'_, Raft>, node: &Node, index: u32, ruling: &mut Ruling) {
+    fn commit(&mut self, world: &Observation<'_, Raft>, node: &Node, index: u32, ruling: &mut MonitorReport) {
         let log = &node.durable.log;
         let known = self.committed.len();
         for slot in known..index as usize {
@@ -337,7 +337,7 @@ impl Monitor {
     }
 
     /// Checks State Machine Safety, Validity and Integrity, treating each index as one consensus instance.
-    fn on_apply(&mut self, world: &Observation<'_, Raft>, node: &Node, from: u32, ruling: &mut Ruling) {
+    fn on_apply(&mut self, world: &Observation<'_, Raft>, node: &Node, from: u32, ruling: &mut MonitorReport) {
         let log = &node.durable.log;
         for index in from + 1..=node.applied {
             let command = log.entry(index).map(|entry| entry.command);

@@ -4,10 +4,9 @@ use super::log::{Command, Entry, Log, Position};
 use super::message::{Message, Outcome};
 use super::mutants::Mutant;
 use super::node::{Node, Progress, Role, Write};
-use super::rules;
 use super::rules::{AppendRequest, Commit, Follower, mark_commit, note_append, number};
-use super::{Raft, Timer};
-use consistory_kernel::{Answer, Cx, Fact, ProcessId};
+use super::{Raft, Timer, rules};
+use consistory_kernel::{Cx, Fact, ProcessId, Response};
 use std::rc::Rc;
 
 /// Maximum number of responses without progress that trigger another send. Without a limit, each heartbeat would start
@@ -89,19 +88,19 @@ impl Node {
     fn append_entries(&mut self, cx: &mut Cx<'_, Raft>, mut request: AppendRequest<'_, Command>) -> Outcome {
         let log = &self.durable.log;
         // A log that ends before `prevLogIndex` is still rejected, since appending would leave a gap.
-        if cx.is_off(Mutant::SkipConsistencyCheck)
+        if cx.has_mutant(Mutant::SkipConsistencyCheck)
             && let Some(term) = log.term(request.previous.index)
         {
             request.previous.term = term;
         }
-        if cx.is_off(Mutant::TruncateAlways)
+        if cx.has_mutant(Mutant::TruncateAlways)
             && rules::is_consistent(log, request.previous)
             && log.last_index() > request.previous.index
         {
             self.write_log(cx, Write::Truncate { from: request.previous.index + 1 });
         }
         let outcome = rules::append_entries(cx, self, request);
-        if cx.is_off(Mutant::ApplyUncommitted)
+        if cx.has_mutant(Mutant::ApplyUncommitted)
             && let Outcome::Accepted { matched } = outcome
         {
             self.apply_up_to(cx, matched);
@@ -159,7 +158,7 @@ impl Node {
         let is_on_quorum = |index: u32| progress.iter().filter(|replica| replica.matched >= index).count() >= quorum;
         match rules::next_commit(log, self.commit, self.durable.term, is_on_quorum) {
             Commit::Unchanged => {}
-            Commit::OldTerm(Position { index, term }) if !cx.is_off(Mutant::CountOldTerms) => {
+            Commit::OldTerm(Position { index, term }) if !cx.has_mutant(Mutant::CountOldTerms) => {
                 let facts = [("index", number(index)), ("term", number(term)), ("current", number(self.durable.term))];
                 cx.note("raft.commit.old_term", &facts);
             }
@@ -183,7 +182,7 @@ impl Node {
             let Command::Client { client, serial, op } = entry.command else { continue };
             let reply = self.store.apply(client, serial, op);
             if let (Some(reply), true) = (reply, self.is_leader()) {
-                cx.reply(client, serial, Answer::Done(reply));
+                cx.reply(client, serial, Response::Done(reply));
             }
         }
     }
@@ -198,7 +197,7 @@ impl Follower<Raft> for Node {
 
     fn truncate_from(&mut self, cx: &mut Cx<'_, Raft>, index: u32) {
         self.write_log(cx, Write::Truncate { from: index });
-        if cx.is_off(Mutant::TrustLogOnRestart) {
+        if cx.has_mutant(Mutant::TrustLogOnRestart) {
             self.commit = self.commit.min(index - 1);
             self.applied = self.applied.min(index - 1);
         }

@@ -42,7 +42,7 @@ impl Node {
         let every = cx.config().snapshot_every;
         if every > 0 && (self.durable.log.base + every..=self.durable.log.last_index()).contains(&self.applied) {
             let mut store = self.store.clone();
-            if cx.is_off(Mutant::SnapshotWithoutSessions) {
+            if cx.has_mutant(Mutant::SnapshotWithoutSessions) {
                 store.forget_sessions();
             }
             self.write_log(cx, Write::Snapshot(self.applied, Rc::new(store), None));

@@ -4,7 +4,7 @@ use super::{Directive, Raft, Timer};
 use crate::api::scene_builder::scene_of;
 use crate::api::spec::{ClientOp, Picture, Spec};
 use crate::blocks::kv::Op;
-use consistory_kernel::{DiskFate, Edit, Journal, MS, Moment, ProcessId, StepId, World};
+use consistory_kernel::{DiskOutcome, Edit, Journal, MS, Moment, ProcessId, StepId, World};
 
 #[test]
 fn five_servers_elect_a_leader_and_commit_a_write() {
@@ -22,7 +22,7 @@ fn five_servers_elect_a_leader_and_commit_a_write() {
         let node = world.node(id).expect("all servers are up");
         assert_eq!(node.store.values().map(|(key, value)| format!("{key}={value}")).collect::<Vec<_>>(), ["x=1"]);
     }
-    assert!(world.findings().is_empty());
+    assert!(world.violations().is_empty());
 }
 
 /// "Stepping down on a higher term does not re-arm the election timer; granting a vote or hearing the leader does."
@@ -65,8 +65,8 @@ fn a_crashed_server_shows_its_disk() {
     }
     let mut journal = Journal::from_step(StepId(0));
     let mut world = World::new(&setup, &mut journal).expect("the setup is valid");
-    world.apply(&Edit::Crash(kept, DiskFate::Kept), &mut journal).expect("the server is up");
-    world.apply(&Edit::Crash(lost, DiskFate::Lost), &mut journal).expect("the server is up");
+    world.apply(&Edit::Crash(kept, DiskOutcome::Kept), &mut journal).expect("the server is up");
+    world.apply(&Edit::Crash(lost, DiskOutcome::Lost), &mut journal).expect("the server is up");
     let scene = scene_of(&world);
     let shown = |id| {
         let strip = scene.card(id).and_then(|card| card.strip.as_ref()).expect("every card shows a log");
@@ -86,7 +86,7 @@ fn each_of_forty_servers_has_a_vote_of_its_own() {
         let setup = consistory_kernel::Setup { nodes: 40, ..Raft::defaults() };
         let mut world = World::new(&setup, &mut journal).expect("the setup is valid");
         for id in (0..40 - up).map(ProcessId) {
-            world.apply(&Edit::Crash(id, DiskFate::Kept), &mut journal).expect("the server is up");
+            world.apply(&Edit::Crash(id, DiskOutcome::Kept), &mut journal).expect("the server is up");
         }
         world.apply(&Edit::Rearm(ProcessId(39), 0), &mut journal).expect("the server is up");
         world.run_to(Moment::after(100 * MS), &mut journal);

@@ -16,7 +16,7 @@ use crate::blocks::replicated_log::leader;
 use crate::blocks::why::nodes;
 use consistory_kernel::{ProcessId, World};
 use consistory_scene::{
-    Card, Cell, Dots, Emphasis, Field, Matrix, Shape, Sign, Strip, Subject, Text, TimerArc, Tone, Why,
+    Card, Cell, Emphasis, Explanation, Field, Matrix, QuorumProgress, Shape, Sign, Strip, Subject, Text, TimerArc, Tone,
 };
 
 /// An `AppendEntries` without entries.
@@ -123,7 +123,7 @@ impl Picture for Raft {
         fields
     }
 
-    fn why(world: &World<Self>, subject: Subject) -> Vec<Why> {
+    fn why(world: &World<Self>, subject: Subject) -> Vec<Explanation> {
         why::why(world, subject)
     }
 
@@ -163,7 +163,7 @@ fn timer_key(timer: Timer) -> &'static str {
     }
 }
 
-fn dots(world: &World<Raft>, node: &Node) -> Option<Dots> {
+fn dots(world: &World<Raft>, node: &Node) -> Option<QuorumProgress> {
     let Role::Candidate { votes, .. } = node.role else { return None };
     Some(majority_dots(world, votes.count()))
 }

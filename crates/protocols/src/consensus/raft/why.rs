@@ -15,11 +15,11 @@ use super::rules::is_behind;
 use crate::blocks::replicated_log::{quorum, running, sized, tally};
 use crate::blocks::why::{about, alive, answer, is_off, is_paused, names, nodes, number, obstacle, obstacles};
 use consistory_kernel::{NodeSet, ProcessId, World};
-use consistory_scene::{Arg, Subject, Text, Why};
+use consistory_scene::{Arg, Explanation, Subject, Text};
 use queries::{at_position, election_timer, log_of};
 
 /// Explains the subject's current state. Returns nothing if the subject does not exist.
-pub(super) fn why(world: &World<Raft>, subject: Subject) -> Vec<Why> {
+pub(super) fn why(world: &World<Raft>, subject: Subject) -> Vec<Explanation> {
     match subject {
         Subject::Node(id) => explain_server(world, id),
         Subject::Entry(id, index)
@@ -34,7 +34,7 @@ pub(super) fn why(world: &World<Raft>, subject: Subject) -> Vec<Why> {
     }
 }
 
-fn explain_server(world: &World<Raft>, id: ProcessId) -> Vec<Why> {
+fn explain_server(world: &World<Raft>, id: ProcessId) -> Vec<Explanation> {
     let Some(disk) = world.disk(id) else { return Vec::new() };
     let Some(node) = world.node(id) else { return vec![explain_down(world, id, disk)] };
     let mut explanations = Vec::new();
@@ -53,14 +53,14 @@ fn explain_server(world: &World<Raft>, id: ProcessId) -> Vec<Why> {
     explanations
 }
 
-fn explain_down(world: &World<Raft>, id: ProcessId, disk: &Durable) -> Why {
+fn explain_down(world: &World<Raft>, id: ProcessId, disk: &Durable) -> Explanation {
     let on_disk = at_position("raft.why.disk", id, disk.log.last()).with("term", number(disk.term));
     let facts = vec![on_disk, running(world, "raft.why.running")];
     answer(about("raft.why.is_down", id), Text::key("raft.why.rule.down"), "§5.5", facts)
 }
 
 /// Explains why a follower has not started an election.
-fn explain_follower(world: &World<Raft>, id: ProcessId, node: &Node) -> Why {
+fn explain_follower(world: &World<Raft>, id: ProcessId, node: &Node) -> Explanation {
     let mut facts = vec![known_leader(world, id, node)];
     let timeout = election_timer(world, id);
     facts.extend(timeout.map(|armed| {
@@ -69,7 +69,7 @@ fn explain_follower(world: &World<Raft>, id: ProcessId, node: &Node) -> Why {
     }));
     let claim = about("raft.why.not_leader.follower", id);
     let since = timeout.map(|armed| armed.cause);
-    Why { since, ..answer(claim, Text::key("raft.why.rule.stands"), "§5.2", facts) }
+    Explanation { since, ..answer(claim, Text::key("raft.why.rule.stands"), "§5.2", facts) }
 }
 
 /// Describes the state of the leader that a follower last heard from.
@@ -77,7 +77,7 @@ fn known_leader(world: &World<Raft>, id: ProcessId, node: &Node) -> Text {
     let text = |key| about(key, id).with("term", number(node.term()));
     let Some(leader) = node.leader else { return text("raft.why.heard.nobody") };
     let leads = world.node(leader).is_some_and(|other| other.is_leader() && other.term() == node.term());
-    let arrives = !is_paused(world, leader) && world.network().passes(leader, id);
+    let arrives = !is_paused(world, leader) && world.network().can_reach(leader, id);
     let key = match (leads, arrives) {
         (true, true) => "raft.why.heard",
         (true, false) => "raft.why.heard.silent",
@@ -87,9 +87,9 @@ fn known_leader(world: &World<Raft>, id: ProcessId, node: &Node) -> Text {
 }
 
 /// Explains whether a follower would win an election now, and which servers would deny their vote.
-fn explain_outlook(world: &World<Raft>, id: ProcessId, node: &Node) -> Why {
+fn explain_outlook(world: &World<Raft>, id: ProcessId, node: &Node) -> Explanation {
     let term = node.term().saturating_add(1);
-    let (votes, reasons) = possible_votes(world, id, term, NodeSet::of(id), NodeSet::of(id));
+    let (votes, reasons) = possible_votes(world, id, term, NodeSet::single(id), NodeSet::single(id));
     let wins = votes >= quorum(world) && !is_paused(world, id);
     let claim = about(if wins { "raft.why.could_win" } else { "raft.why.could_not_win" }, id);
     let mut facts = vec![tally(world, "raft.why.votes_possible", votes)];
@@ -100,7 +100,13 @@ fn explain_outlook(world: &World<Raft>, id: ProcessId, node: &Node) -> Why {
 }
 
 /// Explains why a candidate has not won, and whether it still can.
-fn explain_candidate(world: &World<Raft>, id: ProcessId, node: &Node, votes: NodeSet, answered: NodeSet) -> Why {
+fn explain_candidate(
+    world: &World<Raft>,
+    id: ProcessId,
+    node: &Node,
+    votes: NodeSet,
+    answered: NodeSet,
+) -> Explanation {
     let (possible, reasons) = possible_votes(world, id, node.term(), votes, answered);
     let mut facts = vec![tally(world, "raft.why.votes", usize::from(votes.count()))];
     facts.extend(reasons);
@@ -119,7 +125,7 @@ fn explain_candidate(world: &World<Raft>, id: ProcessId, node: &Node, votes: Nod
     let claim = about("raft.why.not_leader.candidate", id).with("term", number(node.term()));
     // The timer was set when the election started.
     let since = timeout.map(|armed| armed.cause);
-    Why { since, ..answer(claim, sized(world, "raft.why.rule.votes"), "§5.2", facts) }
+    Explanation { since, ..answer(claim, sized(world, "raft.why.rule.votes"), "§5.2", facts) }
 }
 
 /// Returns how many votes a candidate in `term` has or can still get, and why it cannot get the others. `votes` and
@@ -167,7 +173,7 @@ fn refusal(world: &World<Raft>, candidate: ProcessId, term: u32, peer: ProcessId
 }
 
 /// Explains why a server is the leader. It has discarded its vote count, so the votes are read from the disks.
-fn explain_leader(world: &World<Raft>, id: ProcessId, node: &Node) -> Why {
+fn explain_leader(world: &World<Raft>, id: ProcessId, node: &Node) -> Explanation {
     let elects = |disk: &Durable| disk.term == node.term() && disk.vote == Some(id);
     let voters: Vec<ProcessId> = nodes(world).filter(|peer| world.disk(*peer).is_some_and(elects)).collect();
     let cast = tally(world, "raft.why.voters", voters.len()).with("nodes", names(world, &voters));
@@ -182,7 +188,7 @@ fn explain_leader(world: &World<Raft>, id: ProcessId, node: &Node) -> Why {
 }
 
 /// Explains whether a leader can commit. Servers in a higher term reject its entries.
-fn explain_ability_to_commit(world: &World<Raft>, id: ProcessId, node: &Node) -> Why {
+fn explain_ability_to_commit(world: &World<Raft>, id: ProcessId, node: &Node) -> Explanation {
     let accepts = |peer: &ProcessId| {
         let is_not_ahead = world.node(*peer).is_some_and(|other| other.term() <= node.term());
         is_not_ahead && obstacle(world, id, *peer).is_none()
@@ -196,7 +202,7 @@ fn explain_ability_to_commit(world: &World<Raft>, id: ProcessId, node: &Node) ->
     answer(claim, Text::key("raft.why.rule.commit"), "§5.3", facts)
 }
 
-fn explain_term(world: &World<Raft>, id: ProcessId, node: &Node) -> Why {
+fn explain_term(world: &World<Raft>, id: ProcessId, node: &Node) -> Explanation {
     let mut facts = vec![match node.durable.vote {
         Some(vote) if vote == id => about("raft.why.voted.itself", id),
         Some(vote) => about("raft.why.voted", id).with("vote", Arg::Process(vote)),
@@ -209,7 +215,7 @@ fn explain_term(world: &World<Raft>, id: ProcessId, node: &Node) -> Why {
     // For a leader, `explain_ability_to_commit` already reports this.
     facts.extend(higher_term(world, node.term()).filter(|_| !node.is_leader()));
     let claim = about("raft.why.in_term", id).with("term", number(node.term()));
-    Why { since, ..answer(claim, Text::key("raft.why.rule.terms"), "§5.1", facts) }
+    Explanation { since, ..answer(claim, Text::key("raft.why.rule.terms"), "§5.1", facts) }
 }
 
 /// Describes a server in a higher term, preferring a leader.

@@ -3,7 +3,7 @@
 use super::why::why;
 use super::{Directive, Raft};
 use crate::blocks::testing::{Keys, N1, N2, N3, N4, N5, Run, names, number};
-use consistory_kernel::{DiskFate, Edit, MS, ProcessId, StepKind};
+use consistory_kernel::{DiskOutcome, Edit, MS, ProcessId, StepKind};
 use consistory_scene::{Arg, Subject};
 
 const C1: ProcessId = ProcessId(5);
@@ -51,7 +51,7 @@ fn deposed() -> Run<Raft> {
 /// Figure 8 (c): entry 2 of term 2 is on n1, n2 and n3, and n1 leads term 3; n5 is down with another entry 2.
 fn figure_8() -> Run<Raft> {
     let mut run = with_logs([&[1, 2], &[1, 2], &[1], &[1], &[1, 3]]);
-    run.apply(&Edit::Crash(N5, DiskFate::Kept));
+    run.apply(&Edit::Crash(N5, DiskOutcome::Kept));
     run.apply(&Edit::Rearm(N1, 0));
     run.run_until(20 * MS);
     run.apply(&Edit::Cut(N1, N4));
@@ -239,7 +239,7 @@ fn a_client_contacts_a_follower_or_a_crashed_server() {
     assert_eq!(KEYS.arg(&operation, "why.travels", "time"), Arg::Time(110 * MS));
     assert_eq!(KEYS.arg(&operation, "raft.why.redirects", "leader"), Arg::Process(N1));
     assert_eq!(run.since(&operation).kind, StepKind::Edit);
-    run.apply(&Edit::Crash(N2, DiskFate::Kept));
+    run.apply(&Edit::Crash(N2, DiskOutcome::Kept));
     run.run_until(115 * MS);
     let [operation] = run.explain(Subject::Operation(C1));
     assert_eq!(KEYS.facts(&operation), ["why.asked", "why.down", "raft.why.patience"]);
@@ -248,7 +248,7 @@ fn a_client_contacts_a_follower_or_a_crashed_server() {
 #[test]
 fn a_server_does_nothing_while_it_is_down_or_paused() {
     let mut run = elected();
-    run.apply(&Edit::Crash(N4, DiskFate::Kept));
+    run.apply(&Edit::Crash(N4, DiskOutcome::Kept));
     run.apply(&Edit::Pause(N5));
     let [down] = run.explain(Subject::Node(N4));
     assert_eq!((down.claim.key, KEYS.facts(&down)), ("raft.why.is_down", vec!["raft.why.disk", "raft.why.running"]));

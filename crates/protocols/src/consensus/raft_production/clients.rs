@@ -8,7 +8,7 @@ use super::{Config, Mutant, RaftProduction, Reads};
 use crate::blocks::kv::Op;
 use crate::consensus::raft::log::Command;
 use crate::consensus::raft::rules::number;
-use consistory_kernel::{Answer, Cx, Fact, ProcessId, Request, Time};
+use consistory_kernel::{Cx, Fact, ProcessId, Request, Response, Time};
 
 /// A read that is waiting for a quorum to acknowledge a round of heartbeats.
 #[derive(Clone, Copy, Debug, Hash)]
@@ -31,10 +31,10 @@ impl Node {
                 "raft-production.sends_on",
                 &[("client", Fact::Process(client)), ("to", Fact::Process(transferee))],
             );
-            return cx.reply(client, serial, Answer::Redirect(Some(transferee)));
+            return cx.reply(client, serial, Response::Redirect(Some(transferee)));
         }
         match self.store.session(client) {
-            Some((last, reply)) if *last == serial => cx.reply(client, serial, Answer::Done(reply.clone())),
+            Some((last, reply)) if *last == serial => cx.reply(client, serial, Response::Done(reply.clone())),
             Some((last, _)) if *last > serial => {}
             _ if self.uncommitted_request(client, serial).is_some() => {}
             _ => self.append_as_leader(cx, Content::Command(Command::Client { client, serial, op })),
@@ -57,7 +57,7 @@ impl Node {
                 &[client_fact, ("leader", self.leader.map_or(Fact::Word("raft.nobody"), Fact::Process))],
             );
         }
-        cx.reply(client, serial, Answer::Redirect(next.or(self.leader)));
+        cx.reply(client, serial, Response::Redirect(next.or(self.leader)));
     }
 
     fn on_read(&mut self, cx: &mut Cx<'_, RaftProduction>, read: Read) {
@@ -73,7 +73,7 @@ impl Node {
             return self.respond_to_read(cx, read, "raft-production.read.leased");
         }
         state.reads.push(read);
-        if !cx.is_off(Mutant::SkipReadRound) {
+        if !cx.has_mutant(Mutant::SkipReadRound) {
             state.round = read.round;
             cx.note("raft-production.read.round", &[("client", Fact::Process(client)), ("round", number(read.round))]);
             self.broadcast(cx);
@@ -83,14 +83,14 @@ impl Node {
 
     /// Responds to the confirmed reads. The state machine is at the commit index, and so at or past their read index.
     pub(super) fn serve_reads(&mut self, cx: &mut Cx<'_, RaftProduction>) {
-        if !self.has_committed_in_term() && !cx.is_off(Mutant::ReadBeforeCommit) {
+        if !self.has_committed_in_term() && !cx.has_mutant(Mutant::ReadBeforeCommit) {
             return;
         }
         let members = self.members();
         while let Role::Leader(state) = &mut self.role
             && let Some(&read) = state.reads.first()
             && (members.is_quorum(state.nodes_where(&|replica| replica.context.round >= read.round))
-                || cx.is_off(Mutant::SkipReadRound))
+                || cx.has_mutant(Mutant::SkipReadRound))
         {
             state.reads.remove(0);
             self.events.0.push(MonitorEvent::IndexReadServed(read.client));
@@ -100,7 +100,7 @@ impl Node {
 
     fn respond_to_read(&mut self, cx: &mut Cx<'_, RaftProduction>, read: Read, note: &'static str) {
         cx.note(note, &[("client", Fact::Process(read.client)), ("index", number(self.commit))]);
-        cx.reply(read.client, read.serial, Answer::Done(self.store.execute(read.op)));
+        cx.reply(read.client, read.serial, Response::Done(self.store.execute(read.op)));
     }
 
     /// Returns whether this server may serve reads locally when its clock reads `clock`.

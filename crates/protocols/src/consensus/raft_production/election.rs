@@ -35,7 +35,7 @@ impl Node {
         if campaign != Campaign::Trial {
             self.set_term(cx, term, Some(me));
         }
-        self.role = Role::Candidate { campaign, votes: NodeSet::of(me), refused: NodeSet::EMPTY };
+        self.role = Role::Candidate { campaign, votes: NodeSet::single(me), refused: NodeSet::EMPTY };
         Self::reset_election_timer(cx);
         let last = self.durable.log.last();
         let request = if self.is_pre_candidate() {
@@ -119,15 +119,15 @@ impl Node {
             cx.cancel_timer(timer);
         }
         let next = self.durable.log.last_index() + 1;
-        let mut progress = vec![Progress { next, ..Progress::default() }; usize::from(cx.nodes())];
+        let mut progress = vec![Progress { next, ..Progress::default() }; usize::from(cx.node_count())];
         // The leader counts as having acknowledged every round and granted every lease.
         progress[cx.me().index()].context = EchoContext { round: u32::MAX, until: Time::MAX };
         self.role = Role::Leader(LeaderState { progress, catch_up_index: next, ..LeaderState::default() });
         (self.leader, self.is_sticky) = (Some(cx.me()), false);
         self.events.0.push(MonitorEvent::Elected);
         cx.mark(MarkKind::Leader, "raft.leader", &[("term", number(self.term()))]);
-        cx.wake_in(Timer::Heartbeat, cx.config().heartbeat);
-        cx.wake_in(Timer::Check, cx.config().election_timeout.1);
+        cx.set_timer_after(Timer::Heartbeat, cx.config().heartbeat);
+        cx.set_timer_after(Timer::Check, cx.config().election_timeout.1);
         self.append_as_leader(cx, Content::Command(Command::NoOp));
     }
 
@@ -139,12 +139,12 @@ impl Node {
             cx.mark(MarkKind::Milestone, "raft-production.out_of_touch", &[]);
             return self.become_follower(cx);
         }
-        if !cx.is_off(Mutant::CountOldContact) {
+        if !cx.has_mutant(Mutant::CountOldContact) {
             state.heard = NodeSet::EMPTY;
         }
         state.catch_up_index = self.durable.log.last_index();
         self.events.0.push(MonitorEvent::QuorumChecked);
-        cx.wake_in(Timer::Check, cx.config().election_timeout.1);
+        cx.set_timer_after(Timer::Check, cx.config().election_timeout.1);
     }
 
     /// Starts the period in which this server supports no other candidate: the minimum election timeout, or the lease
@@ -152,7 +152,7 @@ impl Node {
     pub(super) fn start_stickiness(&mut self, cx: &mut Cx<'_, RaftProduction>) {
         let lease = if cx.config().reads == Reads::Lease { cx.config().lease } else { 0 };
         self.is_sticky = true;
-        cx.wake_in(Timer::Loyalty, cx.config().election_timeout.0.max(lease));
+        cx.set_timer_after(Timer::Loyalty, cx.config().election_timeout.0.max(lease));
     }
 
     /// Forgets a leader that the operator knows to be dead, which ends stickiness early. A granted lease cannot be

@@ -65,5 +65,5 @@ impl fmt::Display for Members {
 
 /// Formats a set of servers as space-separated names, as in scenario statements.
 pub(super) fn format_nodes(nodes: NodeSet) -> String {
-    nodes.nodes().map(|id| Names::plain(NodeSet::MOST).name(id)).collect::<Vec<_>>().join(" ")
+    nodes.nodes().map(|id| Names::plain(NodeSet::CAPACITY).name(id)).collect::<Vec<_>>().join(" ")
 }

@@ -28,7 +28,7 @@ mod view;
 mod why;
 
 use crate::api::metadata::mutants;
-use consistory_kernel::{Chosen, Cx, Event, MS, Parameter, ParameterKind, Protocol, Time, choices, parameters};
+use consistory_kernel::{ChoiceEnum, Cx, Event, MS, Parameter, ParameterKind, Protocol, Time, choices, parameters};
 
 pub use RaftProduction as Registered;
 

@@ -9,7 +9,7 @@ use super::{Mutant, RaftProduction, Reads, Timer};
 use crate::blocks::applied_log::Aside;
 use crate::blocks::kv::Store;
 use crate::consensus::raft::rules::number;
-use consistory_kernel::{Answer, Cx, Event, Fact, MarkKind, NodeSet, ProcessId, Time};
+use consistory_kernel::{Cx, Event, Fact, MarkKind, NodeSet, ProcessId, Response, Time};
 
 /// A running server.
 #[derive(Clone, Debug, Hash)]
@@ -108,14 +108,14 @@ impl LeaderState {
 
 impl Node {
     pub(super) fn start(cx: &mut Cx<'_, RaftProduction>, durable: &Durable) -> Self {
-        cx.epoch(u64::from(durable.term));
+        cx.report_epoch(u64::from(durable.term));
         let mut node = Self {
             durable: durable.clone(),
             commit: 0,
             role: Role::Follower,
             leader: None,
             store: Store::default(),
-            first: Members::first(cx.nodes(), cx.config()),
+            first: Members::first(cx.node_count(), cx.config()),
             is_sticky: false,
             requested_change: None,
             last_redirect: cx.me(),
@@ -154,7 +154,7 @@ impl Node {
                 return cx.note("raft-production.disregards", &[("candidate", Fact::Process(from))]);
             }
             let is_future = matches!(message, Message::PreVoted(_, true))
-                || matches!(message, Message::PreVote(..)) && !cx.is_off(Mutant::AdoptPreVoteTerm);
+                || matches!(message, Message::PreVote(..)) && !cx.has_mutant(Mutant::AdoptPreVoteTerm);
             if !is_future {
                 if self.leader_state().is_some() {
                     cx.mark(
@@ -200,7 +200,7 @@ impl Node {
                     cx.cancel_timer(timer);
                 }
                 for read in state.reads {
-                    cx.reply(read.client, read.serial, Answer::Redirect(None));
+                    cx.reply(read.client, read.serial, Response::Redirect(None));
                 }
                 Self::reset_election_timer(cx);
             }
@@ -208,8 +208,8 @@ impl Node {
     }
 
     pub(super) fn set_term(&mut self, cx: &mut Cx<'_, RaftProduction>, term: u32, vote: Option<ProcessId>) {
-        cx.store(&mut self.durable, Write::Term(term, vote));
-        cx.epoch(u64::from(term));
+        cx.apply_and_persist(&mut self.durable, Write::Term(term, vote));
+        cx.report_epoch(u64::from(term));
     }
 
     pub(super) fn reset_election_timer(cx: &mut Cx<'_, RaftProduction>) {

@@ -10,8 +10,8 @@ use crate::blocks::applied_log::{Applied, Aside};
 use crate::consensus::raft::log::Position;
 use crate::consensus::raft::properties as basic;
 use crate::consensus::raft::rules::is_behind;
-use consistory_kernel::{Map, NodeSet, Observation, Observer, ProcessId, Ruling, Time};
-use consistory_scene::Harm;
+use consistory_kernel::{Map, MonitorReport, NodeSet, Observation, Observer, ProcessId, Time};
+use consistory_scene::Severity;
 
 /// Returns a property of basic Raft, citing a section of the dissertation instead of the paper.
 const fn inherited(number: u8, source: &'static str) -> Property {
@@ -43,7 +43,7 @@ properties! { "raft-production.property." {
     /// A read is served under a lease.
     LEASE_READ = sometimes "lease-read" from "§6.4.1";
     /// A read misses an acknowledged write, with or without clock drift.
-    STALE_READ = sometimes "stale-read" from "§6.4.1", harmful(Harm::Damage);
+    STALE_READ = sometimes "stale-read" from "§6.4.1", harmful(Severity::Damage);
     /// The target of a leadership transfer wins the next term.
     TRANSFERRED = sometimes "transferred" from "§3.10";
     /// A learner becomes a voter.
@@ -115,7 +115,7 @@ struct ServerState {
 }
 
 impl Observer<RaftProduction> for Monitor {
-    fn observe(&mut self, world: &Observation<'_, RaftProduction>, ruling: &mut Ruling) {
+    fn observe(&mut self, world: &Observation<'_, RaftProduction>, ruling: &mut MonitorReport) {
         self.states.resize(world.nodes.len(), ServerState::default());
         let (me, Some(node)) = (world.changed, world.node()) else { return };
         let (before, log, members) = (self.states[me.index()], &node.durable.log, node.members());
@@ -168,7 +168,7 @@ impl Monitor {
         node: &Node,
         members: Members,
         event: MonitorEvent,
-        ruling: &mut Ruling,
+        ruling: &mut MonitorReport,
     ) {
         let (me, log) = (world.changed, &node.durable.log);
         match event {
@@ -212,7 +212,7 @@ impl Monitor {
         }
     }
 
-    fn on_leader(&mut self, world: &Observation<'_, RaftProduction>, node: &Node, ruling: &mut Ruling) {
+    fn on_leader(&mut self, world: &Observation<'_, RaftProduction>, node: &Node, ruling: &mut MonitorReport) {
         let (me, term, log) = (world.changed, node.term(), &node.durable.log);
         self.states[me.index()].heard = NodeSet::EMPTY;
         if self.states[me.index()].transfer_term == term {
@@ -238,7 +238,13 @@ impl Monitor {
     }
 
     /// Checks that no server without the committed entry leads a later term or could be elected.
-    fn on_commit(&mut self, world: &Observation<'_, RaftProduction>, node: &Node, index: u32, ruling: &mut Ruling) {
+    fn on_commit(
+        &mut self,
+        world: &Observation<'_, RaftProduction>,
+        node: &Node,
+        index: u32,
+        ruling: &mut MonitorReport,
+    ) {
         let (term, chain) = (node.term(), node.durable.log.chain(index));
         self.committed.insert(term, (index, chain));
         for (id, other) in world.up() {

@@ -37,7 +37,7 @@ impl Node {
     pub(super) fn on_change(&mut self, cx: &mut Cx<'_, RaftProduction>, change: Change) {
         self.requested_change = Some(change);
         let Some(state) = self.leader_state() else { return };
-        match self.plan(state, cx.config(), &|rule| cx.is_off(rule)) {
+        match self.plan(state, cx.config(), &|rule| cx.has_mutant(rule)) {
             Plan::Done => cx.note("raft-production.change.refused", &[]),
             Plan::Wait(reason) => cx.note("raft-production.change.waits", &[("reason", Fact::Word(reason))]),
             Plan::Append(_) => {}
@@ -51,7 +51,7 @@ impl Node {
                 cx.mark(MarkKind::Milestone, "raft-production.change.retires", &[]);
                 return self.become_follower(cx);
             }
-            match self.plan(state, cx.config(), &|rule| cx.is_off(rule)) {
+            match self.plan(state, cx.config(), &|rule| cx.has_mutant(rule)) {
                 Plan::Append(members) => self.append_members(cx, members),
                 Plan::Wait(_) => return,
                 Plan::Done => {
@@ -77,7 +77,7 @@ impl Node {
             &[("index", number(state.catch_up_index)), ("voters", count(members.voters)), others],
         );
         // New voters get a full election timeout to respond.
-        cx.wake_in(Timer::Check, cx.config().election_timeout.1);
+        cx.set_timer_after(Timer::Check, cx.config().election_timeout.1);
         self.append_as_leader(cx, Content::Members(members));
     }
 

@@ -10,13 +10,13 @@ use crate::consensus::raft::log::{Command, Entry, Log, Position};
 use crate::consensus::raft::message::Outcome;
 use crate::consensus::raft::rules;
 use crate::consensus::raft::rules::{AppendRequest, Commit, Follower, mark_commit, note_append, number};
-use consistory_kernel::{Answer, Cx, Fact, NodeSet, ProcessId};
+use consistory_kernel::{Cx, Fact, NodeSet, ProcessId, Response};
 use std::rc::Rc;
 
 impl Node {
     pub(super) fn append_as_leader(&mut self, cx: &mut Cx<'_, RaftProduction>, content: Content) {
         let term = self.term();
-        cx.store(&mut self.durable, Write::Append(Rc::new(Entry { term, command: content })));
+        cx.apply_and_persist(&mut self.durable, Write::Append(Rc::new(Entry { term, command: content })));
         if let Content::Command(command) = content {
             note_append(cx, Entry { term, command }, self.durable.log.last_index());
         }
@@ -25,7 +25,7 @@ impl Node {
 
     pub(super) fn on_heartbeat(&mut self, cx: &mut Cx<'_, RaftProduction>) {
         self.broadcast(cx);
-        cx.wake_in(Timer::Heartbeat, cx.config().heartbeat);
+        cx.set_timer_after(Timer::Heartbeat, cx.config().heartbeat);
     }
 
     /// Sends `AppendEntries` to every peer, even if it is up to date.
@@ -149,7 +149,8 @@ impl Node {
         let is_on_quorum = |index: u32| {
             let holders = state.nodes_where(&|replica| replica.matched >= index);
             members.is_quorum(holders)
-                || cx.is_off(Mutant::CountLearners) && (holders & members.all()).count() > members.voting().count() / 2
+                || cx.has_mutant(Mutant::CountLearners)
+                    && (holders & members.all()).count() > members.voting().count() / 2
         };
         let Commit::Advance(entry) = rules::next_commit(log, self.commit, term, is_on_quorum) else { return };
         mark_commit(cx, entry);
@@ -166,13 +167,13 @@ impl Follower<RaftProduction> for Node {
     }
 
     fn truncate_from(&mut self, cx: &mut Cx<'_, RaftProduction>, index: u32) {
-        cx.store(&mut self.durable, Write::Truncate(index));
+        cx.apply_and_persist(&mut self.durable, Write::Truncate(index));
         // Committed entries are truncated only under a mutant or after a disk is lost.
         self.commit = self.commit.min(index - 1);
     }
 
     fn append(&mut self, cx: &mut Cx<'_, RaftProduction>, entry: Rc<Entry<Content>>) {
-        cx.store(&mut self.durable, Write::Append(entry));
+        cx.apply_and_persist(&mut self.durable, Write::Append(entry));
     }
 
     fn commit_up_to(&mut self, cx: &mut Cx<'_, RaftProduction>, index: u32) {
@@ -186,7 +187,7 @@ impl Follower<RaftProduction> for Node {
                 if !matches!(op, Op::Read(_)) {
                     self.events.0.push(MonitorEvent::WriteAcknowledged(self.commit));
                 }
-                cx.reply(client, serial, Answer::Done(reply));
+                cx.reply(client, serial, Response::Done(reply));
             }
         }
     }

@@ -8,7 +8,7 @@ use crate::api::spec::{MutantInfo, Names, Property, Spec, calm_setup, names_of};
 use crate::blocks::replicated_log;
 use crate::blocks::replicated_log::{ReplicatedLog, leader};
 use crate::blocks::why::{alive, clock};
-use consistory_kernel::{ProcessId, Setup, Whom, World};
+use consistory_kernel::{ProcessId, Recipients, Setup, World};
 
 impl Spec for RaftProduction {
     folder!("raft-production");
@@ -61,11 +61,11 @@ impl Spec for RaftProduction {
     }
 
     /// The operator does not know the leader, so every command but `forget` goes to all servers.
-    fn order(words: &[&str], names: Names) -> Option<(Whom, Message)> {
+    fn order(words: &[&str], names: Names) -> Option<(Recipients, Message)> {
         let (keyword, servers) = words.split_first()?;
         let servers: Vec<ProcessId> = servers.iter().map(|name| names.parse(0, name)).collect::<Option<_>>()?;
         let order = match (*keyword, &servers[..]) {
-            ("forget", &[id]) => return Some((Whom::Node(id), Message::Order(Order::Forget))),
+            ("forget", &[id]) => return Some((Recipients::Node(id), Message::Order(Order::Forget))),
             ("transfer", &[id]) => Order::Transfer(id),
             ("add", &[id]) => Order::Change(Change::Add(id)),
             ("learner", &[id]) => Order::Change(Change::Learner(id)),
@@ -74,7 +74,7 @@ impl Spec for RaftProduction {
             ("finish", []) => Order::Change(Change::Finish),
             _ => return None,
         };
-        Some((Whom::All, Message::Order(order)))
+        Some((Recipients::All, Message::Order(order)))
     }
 
     /// Supports Raft's conditions, and `leased n1`, `pre-candidate n1`, `entries n1 4`, `members n1 are n1 n2 & n2 n3 +

@@ -5,8 +5,8 @@ use super::members::Members;
 use super::{Changes, Config, RaftProduction, Reads};
 use crate::api::spec::{ClientOp, Names, Picture, Spec, names_of};
 use crate::blocks::kv::Op;
-use consistory_kernel::{Body, DiskFate, Edit, Journal, Latency, MS, Moment, Order, ProcessId, Time, World};
-use consistory_scene::{Exhibit, Subject};
+use consistory_kernel::{Body, DiskOutcome, Edit, Journal, Latency, MS, Moment, NodeCommand, ProcessId, Time, World};
+use consistory_scene::{Subject, Widget};
 use std::rc::Rc;
 
 const N1: ProcessId = ProcessId(0);
@@ -23,20 +23,23 @@ impl Run {
         (setup.config.learners, setup.config.spares) = (1, 1);
         setup.network.latency = Latency::Constant(10 * MS);
         configure(&mut setup.config);
-        let mut run = Self(World::new(&setup, &mut Journal::off()).unwrap());
+        let mut run = Self(World::new(&setup, &mut Journal::disabled()).unwrap());
         run.edit(&Edit::Rearm(N1, 0), 75);
         run
     }
 
     fn edit(&mut self, edit: &Edit, then_ms: Time) {
-        self.0.apply(edit, &mut Journal::off()).unwrap();
+        self.0.apply(edit, &mut Journal::disabled()).unwrap();
         let until = Moment::after(self.0.time() + then_ms * MS);
-        self.0.run_to(until, &mut Journal::off());
+        self.0.run_to(until, &mut Journal::disabled());
     }
 
     fn order(&mut self, text: &str, then_ms: Time) {
         let (whom, message) = RaftProduction::order(&words(text), names_of(&self.0)).expect(text);
-        self.edit(&Edit::Order(Rc::new(Order { text: text.to_owned(), whom, body: Body::of(message) })), then_ms);
+        self.edit(
+            &Edit::Order(Rc::new(NodeCommand { text: text.to_owned(), whom, body: Body::peer(message) })),
+            then_ms,
+        );
     }
 
     fn invoke(&mut self, op: &str, node: ProcessId, then_ms: Time) {
@@ -79,7 +82,7 @@ fn malformed_operator_commands_are_rejected() {
 #[test]
 fn a_transfer_that_fails_ends_and_leaves_no_lease() {
     let mut run = Run::new(|config| config.reads = Reads::Lease);
-    run.edit(&Edit::Crash(N2, DiskFate::Kept), 0);
+    run.edit(&Edit::Crash(N2, DiskOutcome::Kept), 0);
     assert!(run.holds("leased n1"));
     run.order("transfer n2", 310);
     run.invoke("write x 1", N1, 45);
@@ -91,7 +94,7 @@ fn a_restart_does_not_revoke_a_lease() {
     let mut run = Run::new(|config| config.reads = Reads::Lease);
     for id in [N2, N3] {
         run.edit(&Edit::Cut(N1, id), 0);
-        run.edit(&Edit::Crash(id, DiskFate::Kept), 0);
+        run.edit(&Edit::Crash(id, DiskOutcome::Kept), 0);
         run.edit(&Edit::Restart(id), 0);
     }
     run.edit(&Edit::Rearm(N2, 0), 50);
@@ -119,7 +122,7 @@ fn a_server_outside_sends_clients_to_the_cluster() {
 #[test]
 fn every_button_has_an_effect() {
     let board = RaftProduction::board(&Run::new(|_| {}).0).unwrap();
-    let [Exhibit::Offers(offers)] = &board.exhibits[..] else { panic!("no buttons") };
+    let [Widget::Offers(offers)] = &board.exhibits[..] else { panic!("no buttons") };
     assert_eq!(offers.len(), 7);
     for (_, statement) in offers {
         let mut run = Run::new(|_| {});
@@ -135,7 +138,7 @@ fn explanations_count_both_majorities_of_a_joint_configuration() {
     assert_eq!(run.why(Subject::Node(N1)), ["changing", "change", "waits"]);
     assert_eq!(run.why(Subject::Node(N2)), ["not_leader", "follower", "follows", "loyal"]);
     assert_eq!(run.why(Subject::Node(ProcessId(4))), ["not_leader", "no_voter", "configuration"]);
-    run.edit(&Edit::Crash(ProcessId(3), DiskFate::Kept), 0);
+    run.edit(&Edit::Crash(ProcessId(3), DiskOutcome::Kept), 0);
     run.invoke("read x", N1, 50);
     assert_eq!(run.why(Subject::Operation(C1)), ["no_answer", "read", "asked", "tally", "tally", "down"]);
     run.order("finish", 30);

@@ -20,7 +20,7 @@ impl Node {
         }
         state.transferee = Some(to);
         cx.note("raft-production.handover.begins", &facts);
-        cx.wake_in(Timer::Transfer, cx.config().election_timeout.1);
+        cx.set_timer_after(Timer::Transfer, cx.config().election_timeout.1);
         self.maybe_send_timeout_now(cx, to);
     }
 
@@ -28,8 +28,8 @@ impl Node {
     pub(super) fn maybe_send_timeout_now(&mut self, cx: &mut Cx<'_, RaftProduction>, to: ProcessId) {
         let Role::Leader(state) = &mut self.role else { return };
         let is_ready = state.progress[to.index()].matched == self.durable.log.last_index();
-        if state.transferee == Some(to) && (is_ready || cx.is_off(Mutant::TransferAtOnce)) {
-            state.lease_revoked |= !cx.is_off(Mutant::KeepLease);
+        if state.transferee == Some(to) && (is_ready || cx.has_mutant(Mutant::TransferAtOnce)) {
+            state.lease_revoked |= !cx.has_mutant(Mutant::KeepLease);
             self.events.0.push(MonitorEvent::TimeoutNowSent(to));
             cx.note("raft-production.handover.now", &[("to", Fact::Process(to))]);
             cx.send(to, Message::TimeoutNow(self.term()));

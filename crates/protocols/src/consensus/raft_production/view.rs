@@ -20,7 +20,8 @@ use crate::consensus::raft::message::Outcome;
 use crate::consensus::raft::view::{TERM, outcome_fields, position};
 use consistory_kernel::{NodeSet, ProcessId, World};
 use consistory_scene::{
-    Arg, Board, Card, Cell, Dots, Emphasis, Exhibit, Field, Matrix, Shape, Sign, Strip, Subject, Text, Tone, Why,
+    Arg, Board, Card, Cell, Emphasis, Explanation, Field, Matrix, QuorumProgress, Shape, Sign, Strip, Subject, Text,
+    Tone, Widget,
 };
 
 /// An `AppendEntries` without entries.
@@ -138,7 +139,7 @@ impl Picture for RaftProduction {
         fields
     }
 
-    fn why(world: &World<Self>, subject: Subject) -> Vec<Why> {
+    fn why(world: &World<Self>, subject: Subject) -> Vec<Explanation> {
         why::why(world, subject)
     }
 
@@ -174,8 +175,8 @@ impl Picture for RaftProduction {
 }
 
 /// Returns the buttons for the operator commands that this leader can carry out.
-fn operator_actions(world: &World<RaftProduction>, leader: ProcessId, members: Members) -> Exhibit {
-    let one = |set: NodeSet| set.nodes().last().map(NodeSet::of).unwrap_or_default();
+fn operator_actions(world: &World<RaftProduction>, leader: ProcessId, members: Members) -> Widget {
+    let one = |set: NodeSet| set.nodes().last().map(NodeSet::single).unwrap_or_default();
     let (follower, others) = (one(members.voters.without(leader)), nodes(world).collect::<NodeSet>() - members.voters);
     let possible = [
         ("raft-production.says.transfer", "transfer", follower),
@@ -183,20 +184,21 @@ fn operator_actions(world: &World<RaftProduction>, leader: ProcessId, members: M
         ("raft-production.says.promote", "add", one(members.learners)),
         ("raft-production.says.demote", "learner", follower),
         ("raft-production.says.remove", "remove", follower),
-        ("raft-production.says.retire", "remove", if follower.is_empty() { follower } else { NodeSet::of(leader) }),
+        ("raft-production.says.retire", "remove", if follower.is_empty() { follower } else { NodeSet::single(leader) }),
         ("raft-production.says.replace", "voters", if others.is_empty() { others } else { others.with(leader) }),
     ];
     let possible = possible.into_iter().filter(|(_, _, named)| !named.is_empty());
     let offers = possible.map(|(key, keyword, named)| (key, format!("{keyword} {}", format_nodes(named))));
-    Exhibit::Offers(
+    Widget::Offers(
         offers.chain(members.is_joint().then(|| ("raft-production.says.finish", "finish".to_owned()))).collect(),
     )
 }
 
 /// Returns a candidate's vote count among the new voters or, once it has their majority, among the old ones.
-fn dots(node: &Node) -> Option<Dots> {
+fn dots(node: &Node) -> Option<QuorumProgress> {
     let Role::Candidate { votes, .. } = node.role else { return None };
-    let among = |set: NodeSet| Dots { have: (votes & set).count(), quorum: set.count() / 2 + 1, total: set.count() };
+    let among =
+        |set: NodeSet| QuorumProgress { have: (votes & set).count(), quorum: set.count() / 2 + 1, total: set.count() };
     let new = among(node.members().voters);
     Some(if new.have < new.quorum { new } else { among(node.members().outgoing) })
 }

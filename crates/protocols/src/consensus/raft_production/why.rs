@@ -8,9 +8,9 @@ use super::{RaftProduction, Reads};
 use crate::blocks::replicated_log::leader;
 use crate::blocks::why::{Waiting, about, alive, answer, clock, is_off, names, number, obstacles, waiting};
 use consistory_kernel::{NodeSet, ProcessId, World};
-use consistory_scene::{Arg, Subject, Text, Why};
+use consistory_scene::{Arg, Explanation, Subject, Text};
 
-pub(super) fn why(world: &World<RaftProduction>, subject: Subject) -> Vec<Why> {
+pub(super) fn why(world: &World<RaftProduction>, subject: Subject) -> Vec<Explanation> {
     match subject {
         Subject::Node(id) => world.node(id).map(|node| explain_node(world, id, node)).unwrap_or_default(),
         Subject::Entry(id, index) => explain_entry(world, id, index).into_iter().collect(),
@@ -18,7 +18,7 @@ pub(super) fn why(world: &World<RaftProduction>, subject: Subject) -> Vec<Why> {
     }
 }
 
-fn explain_node(world: &World<RaftProduction>, id: ProcessId, node: &Node) -> Vec<Why> {
+fn explain_node(world: &World<RaftProduction>, id: ProcessId, node: &Node) -> Vec<Explanation> {
     let (rule, source, facts) = match &node.role {
         Role::Leader(state) => return explain_leader(world, id, node, state),
         Role::Candidate { campaign, votes, .. } => {
@@ -43,7 +43,7 @@ fn explain_node(world: &World<RaftProduction>, id: ProcessId, node: &Node) -> Ve
     vec![answer(about("raft-production.why.not_leader", id), Text::key(rule), source, facts)]
 }
 
-fn explain_leader(world: &World<RaftProduction>, id: ProcessId, node: &Node, state: &LeaderState) -> Vec<Why> {
+fn explain_leader(world: &World<RaftProduction>, id: ProcessId, node: &Node, state: &LeaderState) -> Vec<Explanation> {
     let (config, mut explanations) = (world.config(), Vec::new());
     let mut push =
         |claim, rule, source, facts| explanations.push(answer(about(claim, id), Text::key(rule), source, facts));
@@ -74,7 +74,7 @@ fn explain_leader(world: &World<RaftProduction>, id: ProcessId, node: &Node, sta
     explanations
 }
 
-fn explain_entry(world: &World<RaftProduction>, id: ProcessId, index: u64) -> Option<Why> {
+fn explain_entry(world: &World<RaftProduction>, id: ProcessId, index: u64) -> Option<Explanation> {
     let (node, index) = (world.node(id)?, u32::try_from(index).ok()?);
     node.durable.log.entry(index)?;
     let commit = |id, node: &Node| about("raft-production.why.commit", id).with("index", number(node.commit));
@@ -102,7 +102,7 @@ fn explain_entry(world: &World<RaftProduction>, id: ProcessId, index: u64) -> Op
     Some(answer(claim.with("index", number(index)), Text::key("raft-production.why.rule.commit"), "§3.6.2", facts))
 }
 
-fn explain_operation(world: &World<RaftProduction>, client: ProcessId) -> Option<Why> {
+fn explain_operation(world: &World<RaftProduction>, client: ProcessId) -> Option<Explanation> {
     let Waiting { state, claim, mut facts, since, .. } = waiting(world, client)?;
     let (id, mut rule) = (state.target, ("raft-production.why.rule.served", "§6.2"));
     facts.extend(obstacles(world, client, &[id]));
@@ -133,7 +133,7 @@ fn explain_operation(world: &World<RaftProduction>, client: ProcessId) -> Option
         Some((node, None)) => facts.push(known_leader(id, node)),
         None => {}
     }
-    Some(Why { since, ..answer(claim, Text::key(rule.0), rule.1, facts) })
+    Some(Explanation { since, ..answer(claim, Text::key(rule.0), rule.1, facts) })
 }
 
 /// Describes how close `set` comes to each majority that a server needs, and why the other voters are unreachable.

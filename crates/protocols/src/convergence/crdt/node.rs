@@ -4,7 +4,7 @@ use super::{Crdt, Datatype, Mutant, ReplicationMode, Source};
 use crate::blocks::applied_log::Aside;
 use crate::blocks::causality::{ByOrigin, VectorClock};
 use crate::blocks::deduplication::Served;
-use consistory_kernel::{Answer, Cx, Event, Fact, Map, MarkKind, Never, ProcessId, Request, Storage};
+use consistory_kernel::{Cx, Event, Fact, Map, MarkKind, Never, ProcessId, Request, Response, Storage};
 use std::collections::VecDeque;
 use std::rc::Rc;
 
@@ -124,7 +124,7 @@ pub struct Node<D: Datatype> {
 impl<D: Datatype> Node<D> {
     pub(super) fn start(cx: &mut Cx<'_, Crdt<D>>, durable: &Durable<D>) -> Self {
         Self::schedule_sync(cx);
-        let acks = vec![(VectorClock::default(), 0); usize::from(cx.nodes())];
+        let acks = vec![(VectorClock::default(), 0); usize::from(cx.node_count())];
         Self {
             durable: durable.clone(),
             deltas: VecDeque::new(),
@@ -171,10 +171,10 @@ impl<D: Datatype> Node<D> {
 
     fn on_request(&mut self, cx: &mut Cx<'_, Crdt<D>>, Request { client, serial, op }: Request<Crdt<D>>) {
         if let Some(reply) = self.data().query(&op, self.clock().total()) {
-            return cx.reply(client, serial, Answer::Done(reply));
+            return cx.reply(client, serial, Response::Done(reply));
         }
         if serial <= self.durable.served.last(client) {
-            return cx.reply(client, serial, Answer::Done(D::DONE));
+            return cx.reply(client, serial, Response::Done(D::DONE));
         }
         let (source, kind, dependencies) = (cx.me(), cx.config().kind, self.clock().clone());
         let mut clock = dependencies.clone();
@@ -183,19 +183,19 @@ impl<D: Datatype> Node<D> {
             Ok(effect) => effect,
             Err(reason) => {
                 cx.note(reason, &[]);
-                return cx.reply(client, serial, Answer::Failed);
+                return cx.reply(client, serial, Response::Failed);
             }
         };
-        let naive = cx.is_off(Mutant::Naive).then(|| self.data().naive(kind, &effect));
+        let naive = cx.has_mutant(Mutant::Naive).then(|| self.data().naive(kind, &effect));
         let bytes = u32::try_from(self.data().delta(&effect).bytes() + clock.bytes()).unwrap_or(u32::MAX);
         let update = Rc::new(Update { source, dependencies, op, effect, naive, bytes });
-        cx.store(&mut self.durable, Write::Apply(Rc::clone(&update), Some((client, serial))));
+        cx.apply_and_persist(&mut self.durable, Write::Apply(Rc::clone(&update), Some((client, serial))));
         cx.mark(
             MarkKind::Commit,
             "crdt.updates",
             &[("client", Fact::Process(client)), ("number", Fact::count(update.number()))],
         );
-        cx.reply(client, serial, Answer::Done(D::DONE));
+        cx.reply(client, serial, Response::Done(D::DONE));
         match cx.config().ship {
             ReplicationMode::States => {}
             ReplicationMode::Deltas => {
@@ -228,7 +228,7 @@ impl<D: Datatype> Node<D> {
             ReplicationMode::Deltas if *acked_changes >= self.durable.changes => {}
             ReplicationMode::Deltas => {
                 // These mutants do not join states, so they need the full state instead of a delta.
-                let joins = !cx.is_off(Mutant::Naive) && !cx.is_off(Mutant::LongerWins);
+                let joins = !cx.has_mutant(Mutant::Naive) && !cx.has_mutant(Mutant::LongerWins);
                 let first = self.deltas.len().checked_sub((self.durable.changes - acked_changes) as usize);
                 let interval = first.filter(|_| joins).map_or(full_state, |first| {
                     let mut interval = State::default();
@@ -243,18 +243,18 @@ impl<D: Datatype> Node<D> {
     fn merge(&mut self, cx: &mut Cx<'_, Crdt<D>>, from: ProcessId, remote: Rc<State<D>>) {
         let local = Rc::clone(&self.durable.state);
         let rank = |state: &State<D>| (state.clock.total(), state.data.value());
-        let is_longer = cx.is_off(Mutant::LongerWins).then(|| rank(&remote) > rank(&local));
+        let is_longer = cx.has_mutant(Mutant::LongerWins).then(|| rank(&remote) > rank(&local));
         if local.clock.covers(&remote.clock) && is_longer != Some(true) {
             return;
         }
         let mut merged = State::clone(&local);
         merged.join(&remote);
-        if let Some(takes_remote) = cx.is_off(Mutant::Naive).then_some(true).or(is_longer) {
+        if let Some(takes_remote) = cx.has_mutant(Mutant::Naive).then_some(true).or(is_longer) {
             merged.data.clone_from(if takes_remote { &remote.data } else { &local.data });
         }
         let new_updates = merged.clock.total() - local.clock.total();
         cx.note("crdt.merges", &[("from", Fact::Process(from)), ("count", Fact::count(new_updates))]);
-        cx.store(&mut self.durable, Write::Merged(Rc::new(merged)));
+        cx.apply_and_persist(&mut self.durable, Write::Merged(Rc::new(merged)));
         if cx.config().ship == ReplicationMode::Deltas {
             self.buffer_delta(Rc::clone(&remote));
         }
@@ -265,7 +265,7 @@ impl<D: Datatype> Node<D> {
     fn on_operation(&mut self, cx: &mut Cx<'_, Crdt<D>>, update: Rc<Update<D>>) {
         let facts =
             |update: &Update<D>| [("from", Fact::Process(update.source)), ("number", Fact::count(update.number()))];
-        if !cx.is_off(Mutant::AnyDelivery) {
+        if !cx.has_mutant(Mutant::AnyDelivery) {
             if !(1..=BUFFERED_MAX).contains(&update.number().saturating_sub(self.clock().of(update.source))) {
                 return;
             }
@@ -280,8 +280,8 @@ impl<D: Datatype> Node<D> {
         while let Some(update) = deliverable {
             self.buffered.remove(&(update.source, update.number()));
             cx.note("crdt.applies", &facts(&update));
-            cx.store(&mut self.durable, Write::Apply(update, None));
-            let mut next = (0..cx.nodes())
+            cx.apply_and_persist(&mut self.durable, Write::Apply(update, None));
+            let mut next = (0..cx.node_count())
                 .map(ProcessId)
                 .filter_map(|source| self.buffered.get(&(source, self.clock().of(source) + 1)));
             deliverable = next.find(|update| self.clock().covers(&update.dependencies)).cloned();

@@ -5,7 +5,7 @@ use super::{Crdt, Datatype};
 use crate::api::metadata::properties;
 use crate::blocks::applied_log::Aside;
 use crate::blocks::causality::ByOrigin;
-use consistory_kernel::{Map, Observation, Observer, ProcessId, Ruling};
+use consistory_kernel::{Map, MonitorReport, Observation, Observer, ProcessId};
 use std::rc::Rc;
 
 const SHAPIRO: &str = "Shapiro et al. 2011";
@@ -35,7 +35,7 @@ pub struct Monitor<D: Datatype> {
 }
 
 impl<D: Datatype> Observer<Crdt<D>> for Monitor<D> {
-    fn observe(&mut self, observation: &Observation<'_, Crdt<D>>, ruling: &mut Ruling) {
+    fn observe(&mut self, observation: &Observation<'_, Crdt<D>>, ruling: &mut MonitorReport) {
         let (me, Some(node)) = (observation.changed, observation.node()) else { return };
         self.expected.resize_with(observation.nodes.len(), Default::default);
         let (changes, expected) = &mut self.expected[me.index()];

@@ -8,7 +8,7 @@ use crate::convergence::crdt_counter::Counter;
 use crate::convergence::crdt_set::TaggedSet;
 use crate::convergence::crdt_text::Rga;
 use crate::convergence::{crdt_counter, crdt_register, crdt_set, crdt_text};
-use consistory_kernel::{Chosen, OpKind, Operation, ProcessId};
+use consistory_kernel::{ChoiceEnum, OpKind, Operation, ProcessId};
 use proptest::prelude::*;
 
 /// `(replica, action, key)`. Actions 0 to 2 are updates of the key; the others merge with another replica.

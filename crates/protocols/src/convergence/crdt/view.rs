@@ -8,7 +8,7 @@ use crate::blocks::cards::{arc, field, first_entries, plain_card, process_text, 
 use crate::blocks::replica_table;
 use crate::blocks::why::{about, answer, names, nodes, number, obstacle, obstacles, unanswered};
 use consistory_kernel::{ProcessId, World};
-use consistory_scene::{Board, Card, Cell, Editor, Emphasis, Exhibit, Field, Strip, Subject, Text, Why};
+use consistory_scene::{Board, Card, Cell, Editor, Emphasis, Explanation, Field, Strip, Subject, Text, Widget};
 
 messages! { Message<D: Datatype>, bytes Message::size, {
     State = "State" filled 'S' Square "crdt.says.state",
@@ -80,7 +80,7 @@ impl<D: Datatype> Picture for Crdt<D> {
             let strip = |source| {
                 let cell = Cell::new(clock.of(source).to_string(), tone_of(source), process_text(source));
                 let is_behind = clock.of(source) < world.monitor().updates.counts().of(source);
-                Strip::set("crdt.says.board", [if is_behind { cell.open() } else { cell }].into_iter())
+                Strip::set("crdt.says.board", [if is_behind { cell.uncommitted() } else { cell }].into_iter())
             };
             nodes(world).map(strip).collect()
         };
@@ -91,7 +91,7 @@ impl<D: Datatype> Picture for Crdt<D> {
             &counts,
         );
         let editors: Vec<Editor> = nodes(world).filter_map(|id| editor(world, id)).collect();
-        board.exhibits.extend((!editors.is_empty()).then_some(Exhibit::Editors(editors)));
+        board.exhibits.extend((!editors.is_empty()).then_some(Widget::Editors(editors)));
         if let Some(([at, from], [local, remote, merged])) = &world.monitor().merge.0 {
             let parts =
                 [("crdt.says.had", at, local), ("crdt.says.sent", from, remote), ("crdt.says.merged", at, merged)];
@@ -99,12 +99,12 @@ impl<D: Datatype> Picture for Crdt<D> {
                 name: about(key, *id),
                 value: Text::plain(truncated(&state.data.kept())),
             });
-            board.exhibits.push(Exhibit::Join(Box::new(parts)));
+            board.exhibits.push(Widget::Join(Box::new(parts)));
         }
         Some(board)
     }
 
-    fn why(world: &World<Self>, subject: Subject) -> Vec<Why> {
+    fn why(world: &World<Self>, subject: Subject) -> Vec<Explanation> {
         match subject {
             Subject::Operation(client) => unanswered(world, client, "why.answers_alone"),
             Subject::Entry(..) => Vec::new(),
@@ -135,7 +135,7 @@ fn missing_sources<D: Datatype>(world: &World<Crdt<D>>, node: &Node<D>) -> Vec<P
 fn editor<D: Datatype>(world: &World<Crdt<D>>, node: ProcessId) -> Option<Editor> {
     let client = ProcessId(world.node_count() + node.0);
     let is_ready = world.client(client)?.pending.is_none() && obstacle(world, client, node).is_none();
-    let is_offline = nodes(world).all(|other| other == node || !world.network().passes(node, other));
+    let is_offline = nodes(world).all(|other| other == node || !world.network().can_reach(node, other));
     Some(Editor { node, client, is_ready, is_offline, stretches: world.disk(node)?.state.data.stretches()? })
 }
 

@@ -8,7 +8,7 @@ use crate::blocks::register::Reply;
 use crate::blocks::why::about;
 use crate::convergence::crdt;
 use crate::convergence::crdt::{Config, Crdt, Datatype, Mutant, ReplicationMode, Source};
-use consistory_kernel::{Chosen, Map, Parameter, ParameterKind, ProcessId, choices, parameters};
+use consistory_kernel::{ChoiceEnum, Map, Parameter, ParameterKind, ProcessId, choices, parameters};
 use consistory_scene::Cell;
 
 /// The replicated counter protocol.

@@ -7,7 +7,7 @@ use crate::blocks::register::{Op, Reply};
 use crate::blocks::versions::{Version, Versions};
 use crate::convergence::crdt;
 use crate::convergence::crdt::{Config, Crdt, Datatype, Mutant, ReplicationMode, Source};
-use consistory_kernel::{Chosen, Parameter, ParameterKind, choices, parameters};
+use consistory_kernel::{ChoiceEnum, Parameter, ParameterKind, choices, parameters};
 use consistory_scene::Cell;
 
 /// The replicated register protocol.

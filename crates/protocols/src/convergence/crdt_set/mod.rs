@@ -12,7 +12,7 @@ use crate::blocks::causality::VectorClock;
 use crate::blocks::kv::Key;
 use crate::convergence::crdt;
 use crate::convergence::crdt::{Config, Crdt, Datatype, Mutant, ReplicationMode, Source};
-use consistory_kernel::{Chosen, Map, Parameter, ParameterKind, ProcessId, choices, parameters};
+use consistory_kernel::{ChoiceEnum, Map, Parameter, ParameterKind, ProcessId, choices, parameters};
 use consistory_scene::{Arg, Cell, Text, Tone};
 use op::{Op, Reply, format_elements};
 
@@ -143,7 +143,7 @@ impl Datatype for TaggedSet {
             let title = Text::key("crdt-set.tags").with("added", Arg::Plain(tags.added.text(1)));
             let cell =
                 Cell::new(member.to_string(), Tone::Neutral, title.with("buried", Arg::Plain(tags.removed.text(1))));
-            if tags.is_present() { cell } else { cell.open() }
+            if tags.is_present() { cell } else { cell.uncommitted() }
         };
         self.0.iter().map(cell).collect()
     }

@@ -10,7 +10,7 @@ use crate::blocks::cards::tone_of;
 use crate::blocks::why::about;
 use crate::convergence::crdt;
 use crate::convergence::crdt::{Config, Crdt, Datatype, Mutant, ReplicationMode, Source};
-use consistory_kernel::{Chosen, Parameter, ParameterKind, parameters};
+use consistory_kernel::{ChoiceEnum, Parameter, ParameterKind, parameters};
 use consistory_scene::{Cell, Tone};
 pub use op::Op;
 use op::Reply;
@@ -104,7 +104,7 @@ impl Datatype for Rga {
         let cell = |element: &Element| {
             let cell =
                 Cell::new(element.character.into(), tone_of(element.writer()), about("crdt.from", element.writer()));
-            if element.is_removed { cell.open() } else { cell }
+            if element.is_removed { cell.uncommitted() } else { cell }
         };
         self.elements().map(cell).collect()
     }

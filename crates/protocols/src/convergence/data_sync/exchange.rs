@@ -104,7 +104,7 @@ impl Node {
             }
             let mut entries: Vec<Entry> = batch.iter().map(|index| table.entry(*index)).collect();
             for entry in entries.iter_mut().filter(|entry| !entry.versions.0.is_empty()) {
-                if cx.happens(cx.config().noise) {
+                if cx.random_bool(cx.config().noise) {
                     cx.note("data-sync.garbled", &[("entry", Fact::count(entry.index)), ("to", Fact::Process(to))]);
                     entry.corrupt();
                 }
@@ -118,7 +118,7 @@ impl Node {
     pub(super) fn on_entries(&mut self, cx: &mut Cx<'_, DataSync>, from: ProcessId, encoded: &Batch, purpose: Purpose) {
         let (before, mut is_complete) = (self.table.changes, true);
         for entry in encoded.entries().into_iter().filter(|entry| !entry.versions.0.is_empty()) {
-            if entry.is_intact() || cx.is_off(Mutant::NoChecksum) {
+            if entry.is_intact() || cx.has_mutant(Mutant::NoChecksum) {
                 self.merge_entry(cx, entry);
             } else {
                 cx.note("data-sync.refuses", &[("entry", Fact::count(entry.index)), ("from", Fact::Process(from))]);
@@ -145,7 +145,7 @@ impl Node {
             }
             Purpose::Repair(index, change) => {
                 if self.table.pending_repairs.get(&index).is_some_and(|(since, _)| *since == change) {
-                    cx.store(&mut self.table, Write::Restored(index, from));
+                    cx.apply_and_persist(&mut self.table, Write::Restored(index, from));
                 }
             }
         }
@@ -155,14 +155,14 @@ impl Node {
         let local = self.table.entry(remote.index).versions;
         let mut merged = local.clone();
         for version in &remote.versions.0 {
-            if cx.is_off(Mutant::NoVersions) {
+            if cx.has_mutant(Mutant::NoVersions) {
                 merged.overwrite(version);
             } else {
                 merged.keep(version);
             }
         }
         if merged != local {
-            cx.store(&mut self.table, Write::Merged(Rc::new(Entry::new(remote.index, merged))));
+            cx.apply_and_persist(&mut self.table, Write::Merged(Rc::new(Entry::new(remote.index, merged))));
         }
         self.monitor_events.0.push(MonitorEvent::Merged(remote));
     }

@@ -13,7 +13,9 @@ mod view;
 mod wire;
 
 use crate::api::metadata::mutants;
-use consistory_kernel::{Chosen, Cx, Event, MS, Parameter, ParameterKind, Ppm, Protocol, Time, choices, parameters};
+use consistory_kernel::{
+    ChoiceEnum, Cx, Event, MS, Parameter, ParameterKind, Ppm, Protocol, Time, choices, parameters,
+};
 
 pub use DataSync as Registered;
 

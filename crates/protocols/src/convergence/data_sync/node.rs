@@ -8,7 +8,7 @@ use crate::blocks::causality::VectorClock;
 use crate::blocks::kv::Key;
 use crate::blocks::register::{Op, Reply};
 use crate::blocks::versions::Version;
-use consistory_kernel::{Answer, Cx, Event, Fact, MarkKind, ProcessId, Request};
+use consistory_kernel::{Cx, Event, Fact, MarkKind, ProcessId, Request, Response};
 use std::rc::Rc;
 
 /// Messages between peers.
@@ -72,7 +72,7 @@ pub struct Node {
 
 impl Node {
     pub(super) fn start(cx: &mut Cx<'_, DataSync>, table: &Table) -> Self {
-        let zeros = vec![0; usize::from(cx.nodes())];
+        let zeros = vec![0; usize::from(cx.node_count())];
         let mut node = Self {
             table: table.clone(),
             received_up_to: zeros.clone(),
@@ -115,7 +115,7 @@ impl Node {
                 let reply = entry.versions.read(key);
                 self.monitor_events.0.push(MonitorEvent::Served(entry));
                 let is_missing = reply == Reply::Read(None) && self.table.pending_repairs.contains_key(&index);
-                if is_missing { Answer::Failed } else { Answer::Done(reply) }
+                if is_missing { Response::Failed } else { Response::Done(reply) }
             }
             Op::Write(key, value) => {
                 if serial > self.table.served.last(client) {
@@ -126,7 +126,7 @@ impl Node {
                         &[("key", key.fact()), ("value", Fact::Number(value)), ("entry", Fact::count(index))],
                     );
                 }
-                Answer::Done(Reply::Written)
+                Response::Done(Reply::Written)
             }
         };
         cx.reply(client, serial, answer);
@@ -141,7 +141,7 @@ impl Node {
         }
         let version = Version { key, time: versions.stamp(key, cx.now()), writer, number, value, seen };
         versions.keep(&version);
-        cx.store(&mut self.table, Write::Local(Rc::new(Entry::new(index, versions)), request));
+        cx.apply_and_persist(&mut self.table, Write::Local(Rc::new(Entry::new(index, versions)), request));
         self.monitor_events.0.push(MonitorEvent::Wrote(index, version));
     }
 
@@ -153,24 +153,24 @@ impl Node {
             self.start_exchange(cx, peer);
         }
         let indices: Vec<u32> = self.table.non_empty().map(|entry| entry.index).collect();
-        if !indices.is_empty() && cx.happens(cx.config().rot) {
+        if !indices.is_empty() && cx.random_bool(cx.config().rot) {
             let index = indices[cx.choose("data-sync.choice.rot", u32::try_from(indices.len()).unwrap_or(1)) as usize];
             cx.mark(MarkKind::Fault, "data-sync.rots", &[("entry", Fact::count(index))]);
-            cx.store(&mut self.table, Write::Rot(index));
+            cx.apply_and_persist(&mut self.table, Write::Rot(index));
         }
         self.is_scrubbed = false;
     }
 
     /// Discards entries that fail their checksum, before they can be used.
     fn scrub(&mut self, cx: &mut Cx<'_, DataSync>) {
-        if cx.is_off(Mutant::NoChecksum) || core::mem::replace(&mut self.is_scrubbed, true) {
+        if cx.has_mutant(Mutant::NoChecksum) || core::mem::replace(&mut self.is_scrubbed, true) {
             return;
         }
         let corrupt_indices: Vec<u32> =
             self.table.non_empty().filter(|entry| !entry.is_intact()).map(|entry| entry.index).collect();
         for index in corrupt_indices {
             cx.mark(MarkKind::Milestone, "data-sync.discards", &[("entry", Fact::count(index))]);
-            cx.store(&mut self.table, Write::Discard(index, cx.peers().collect()));
+            cx.apply_and_persist(&mut self.table, Write::Discard(index, cx.peers().collect()));
             self.monitor_events.0.push(MonitorEvent::Discarded(index));
             for peer in cx.peers() {
                 self.request_repairs(cx, peer);

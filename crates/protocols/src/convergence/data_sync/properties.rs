@@ -6,8 +6,8 @@ use crate::api::metadata::properties;
 use crate::blocks::applied_log::Aside;
 use crate::blocks::causality::ByOrigin;
 use crate::blocks::versions::{Version, Versions};
-use consistory_kernel::{Map, Observation, Observer, ProcessId, Ruling};
-use consistory_scene::Harm;
+use consistory_kernel::{Map, MonitorReport, Observation, Observer, ProcessId};
+use consistory_scene::Severity;
 
 const DEMERS: &str = "Demers et al. 1987";
 const SALTZER: &str = "Saltzer et al. 1984";
@@ -20,7 +20,7 @@ properties! { "data-sync.property." {
     /// A checksum fails.
     DAMAGE_FOUND = sometimes "damage-found" from SALTZER;
     /// A corrupt entry held the only copy of a version.
-    LAST_COPY = sometimes "last-copy" from SALTZER, harmful(Harm::Damage);
+    LAST_COPY = sometimes "last-copy" from SALTZER, harmful(Severity::Damage);
     /// All live nodes have the same entries.
     AGREEMENT = eventually "agreement" from DEMERS;
 } }
@@ -45,7 +45,7 @@ pub struct Monitor {
 }
 
 impl Observer<DataSync> for Monitor {
-    fn observe(&mut self, observation: &Observation<'_, DataSync>, ruling: &mut Ruling) {
+    fn observe(&mut self, observation: &Observation<'_, DataSync>, ruling: &mut MonitorReport) {
         let (me, Some(node)) = (observation.changed, observation.node()) else { return };
         for event in &node.monitor_events.0 {
             let mut check_retained = |index: u32, versions: &[Version]| {

@@ -11,7 +11,9 @@ use crate::blocks::kv::Key;
 use crate::blocks::replica_table;
 use crate::blocks::why::{about, answer, names, nodes, number, obstacles, unanswered};
 use consistory_kernel::{Map, ProcessId, World};
-use consistory_scene::{Arg, Board, Card, Cell, Emphasis, Exhibit, Field, Pen, Plot, Strip, Subject, Text, Tone, Why};
+use consistory_scene::{
+    Arg, Board, Card, Cell, Emphasis, Explanation, Field, LineStyle, Plot, Strip, Subject, Text, Tone, Widget,
+};
 
 messages! { Message, bytes Message::size, {
     Request = "Ask" filled 'Q' Circle "data-sync.says.ask",
@@ -84,9 +86,9 @@ impl Picture for DataSync {
         });
         let monitor = world.monitor();
         board.exhibits.extend(
-            monitor.comparison.0.as_ref().map(|comparison| Exhibit::Plot(tree(comparison, world.config().entries))),
+            monitor.comparison.0.as_ref().map(|comparison| Widget::Plot(tree(comparison, world.config().entries))),
         );
-        board.exhibits.push(Exhibit::Figures(vec![
+        board.exhibits.push(Widget::Figures(vec![
             field("data-sync.says.compared", monitor.hashes.0),
             field("data-sync.says.sent", monitor.entries.0),
             field("data-sync.says.bytes", world.counters().bytes),
@@ -94,7 +96,7 @@ impl Picture for DataSync {
         Some(board)
     }
 
-    fn why(world: &World<Self>, subject: Subject) -> Vec<Why> {
+    fn why(world: &World<Self>, subject: Subject) -> Vec<Explanation> {
         match subject {
             Subject::Operation(client) => unanswered(world, client, "why.answers_alone"),
             Subject::Entry(..) => Vec::new(),
@@ -130,7 +132,7 @@ fn short(hash: u64) -> String {
 fn cells(table: &Table) -> Vec<(Key, Cell)> {
     let mut cells = Vec::new();
     for entry @ Entry { versions, .. } in table.non_empty() {
-        let marked = |cell: Cell| if entry.is_intact() { cell } else { Cell { tone: Tone::Bad, ..cell.open() } };
+        let marked = |cell: Cell| if entry.is_intact() { cell } else { Cell { tone: Tone::Bad, ..cell.uncommitted() } };
         cells.extend(versions.0.iter().map(|version| (version.key, marked(version.cell()))));
     }
     cells
@@ -164,12 +166,12 @@ fn tree(TreeComparison { pair, branches }: &TreeComparison, entries: u32) -> Plo
     for (&branch, &differs) in branches.iter().rev() {
         let tone = if differs { Tone::Warning } else { Tone::Muted };
         plot.line(
-            if differs && is_sparse { Pen::Thick } else { Pen::Thin },
+            if differs && is_sparse { LineStyle::Thick } else { LineStyle::Thin },
             tone,
             &[at((branch / 2).max(1)), at(branch)],
         );
         if is_sparse {
-            plot.line(Pen::Dots, tone, &[at(branch)]);
+            plot.line(LineStyle::Dots, tone, &[at(branch)]);
         }
         if differs && branch.ilog2() == depth && found <= 3 {
             plot.columns.push((at(branch).0, Text::plain((branch - (1 << depth)).to_string())));

@@ -14,7 +14,7 @@ const RANDOM_DRAWS_MAX: u32 = 32;
 
 /// Selects a peer uniformly at random among those that are cluster members.
 fn choose_peer(cx: &mut Cx<'_, Epidemics>) -> Option<ProcessId> {
-    let (peers, me, nodes) = (cx.config().peers, cx.me(), cx.nodes());
+    let (peers, me, nodes) = (cx.config().peers, cx.me(), cx.node_count());
     let count = u32::from(peers.count(me, nodes));
     for _ in 0..RANDOM_DRAWS_MAX.min(count.saturating_mul(RANDOM_DRAWS_MAX)) {
         let index = u16::try_from(cx.choose("peer", count)).unwrap_or(0);

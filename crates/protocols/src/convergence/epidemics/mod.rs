@@ -25,7 +25,7 @@ pub mod topology;
 mod view;
 mod why;
 
-use consistory_kernel::{Chosen, Cx, Event, MS, Parameter, ParameterKind, Protocol, Time, choices, parameters};
+use consistory_kernel::{ChoiceEnum, Cx, Event, MS, Parameter, ParameterKind, Protocol, Time, choices, parameters};
 use item::Database;
 use message::Message;
 use mutants::Mutant;

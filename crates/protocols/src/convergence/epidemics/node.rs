@@ -8,7 +8,7 @@ use super::rumours::Rumour;
 use super::{Dissemination, Epidemics};
 use crate::blocks::deduplication::Served;
 use crate::blocks::kv::Key;
-use consistory_kernel::{Answer, Cx, Event, Fact, ProcessId, Request, Time};
+use consistory_kernel::{Cx, Event, Fact, ProcessId, Request, Response, Time};
 
 /// The in-memory state of a node.
 #[derive(Clone, Debug, Hash)]
@@ -79,7 +79,7 @@ impl Node {
         match op {
             Op::Read(key) => {
                 let value = self.get(key).and_then(|known| known.item.value);
-                cx.reply(client, serial, Answer::Done(Reply::Read(value)));
+                cx.reply(client, serial, Response::Done(Reply::Read(value)));
             }
             Op::Write(key, value) => {
                 // Duplicate requests and requests that the client has superseded are not executed.
@@ -93,7 +93,7 @@ impl Node {
                     self.store_and_spread(cx, item, None);
                 }
                 if serial >= last {
-                    cx.reply(client, serial, Answer::Done(Reply::Written));
+                    cx.reply(client, serial, Response::Done(Reply::Written));
                 }
             }
         }
@@ -114,7 +114,7 @@ impl Node {
         let is_newer = current.is_none_or(|(stamp, _)| item.stamp > stamp);
         let is_same = current.is_some_and(|(stamp, _)| item.stamp == stamp);
         let is_expired = item.value.is_none() && is_certificate_expired(cx, item.stamp);
-        if !is_expired && (is_newer || !is_same && cx.is_off(Mutant::TakeAny)) {
+        if !is_expired && (is_newer || !is_same && cx.has_mutant(Mutant::TakeAny)) {
             cx.persist(Write::Hear(item));
             cx.note("epidemics.hears", &[("from", Fact::Process(from)), ("key", item.key.fact())]);
             self.store_and_spread(cx, item, Some(from));
@@ -130,7 +130,7 @@ impl Node {
         let index = self.known.binary_search_by_key(&key, |known| known.item.key);
         let current = index.ok().and_then(|index| self.known.get(index)).map(|known| known.item);
         let mut item = received;
-        if let Some(current) = current.filter(|_| from.is_some() && cx.is_off(Mutant::HalfMerge)) {
+        if let Some(current) = current.filter(|_| from.is_some() && cx.has_mutant(Mutant::HalfMerge)) {
             item.value = current.value;
         }
         let known = StoredItem { item, since: cx.now(), from };
@@ -150,7 +150,7 @@ impl Node {
 
     /// Sends an update to every peer except its sender.
     fn mail(&mut self, cx: &mut Cx<'_, Epidemics>, item: Item, from: Option<ProcessId>) {
-        for peer in cx.config().peers.peers_of(cx.me(), cx.nodes()).filter(|peer| Some(*peer) != from) {
+        for peer in cx.config().peers.peers_of(cx.me(), cx.node_count()).filter(|peer| Some(*peer) != from) {
             if !cx.is_member(peer) {
                 continue;
             }

@@ -6,8 +6,8 @@ use super::node::MonitorEvent;
 use crate::api::metadata::properties;
 use crate::blocks::kv::Key;
 use crate::blocks::measurement::{Members, Series};
-use consistory_kernel::{Map, Observation, Observer, ProcessId, Ruling, Time};
-use consistory_scene::Harm;
+use consistory_kernel::{Map, MonitorReport, Observation, Observer, ProcessId, Time};
+use consistory_scene::Severity;
 use core::ops::Bound;
 
 const DEATH: &str = "Demers et al. 1987, §2";
@@ -23,9 +23,9 @@ properties! { "epidemics.property." {
     /// An update has reached every node.
     EVERYBODY = sometimes "everybody" from DEMERS;
     /// No node is infective, yet some node has not received the latest update of an item (the paper's residue).
-    LEFT_OUT = sometimes "left-out" from RUMOURS, harmful(Harm::Setback);
+    LEFT_OUT = sometimes "left-out" from RUMOURS, harmful(Severity::Setback);
     /// A deleted item is resurrected at a node that had received its death certificate.
-    CAME_BACK = sometimes "came-back" from DEATH, harmful(Harm::Damage);
+    CAME_BACK = sometimes "came-back" from DEATH, harmful(Severity::Damage);
     /// All live nodes have the same items.
     AGREEMENT = eventually "agreement" from DEMERS, unless(Some("epidemics.beyond"));
 } }
@@ -73,7 +73,7 @@ pub struct Monitor {
 }
 
 impl Observer<Epidemics> for Monitor {
-    fn observe(&mut self, observation: &Observation<'_, Epidemics>, ruling: &mut Ruling) {
+    fn observe(&mut self, observation: &Observation<'_, Epidemics>, ruling: &mut MonitorReport) {
         if !observation.is_member(observation.changed) {
             self.leave(observation, ruling);
         } else if self.absent.remove(observation.changed) {
@@ -117,7 +117,7 @@ impl Monitor {
     }
 
     /// Records that a node left the cluster. A node that later joins with its id has received nothing.
-    fn leave(&mut self, observation: &Observation<'_, Epidemics>, ruling: &mut Ruling) {
+    fn leave(&mut self, observation: &Observation<'_, Epidemics>, ruling: &mut MonitorReport) {
         if !self.absent.insert(observation.changed) {
             return;
         }
@@ -177,7 +177,7 @@ impl Monitor {
         observation: &Observation<'_, Epidemics>,
         item: &Item,
         before: Option<Timestamp>,
-        ruling: &mut Ruling,
+        ruling: &mut MonitorReport,
     ) {
         if before.is_some_and(|before| before > item.stamp) {
             ruling.violate(NEVER_OLDER, &[observation.changed]);
@@ -211,7 +211,7 @@ impl Monitor {
     }
 
     /// Records whether the node that took the step is infective.
-    fn set_spreading(&mut self, observation: &Observation<'_, Epidemics>, infective: bool, ruling: &mut Ruling) {
+    fn set_spreading(&mut self, observation: &Observation<'_, Epidemics>, infective: bool, ruling: &mut MonitorReport) {
         if infective {
             self.spreading += u32::from(self.infective.insert(observation.changed));
         } else if self.infective.remove(observation.changed) {

@@ -6,7 +6,7 @@ use super::{Config, Direction, Dissemination, Epidemics, Rounds, StopRule, prope
 use crate::api::metadata::folder;
 use crate::api::spec::{Metric, MutantInfo, Property, Spec, calm_setup, parse_process};
 use consistory_kernel::{ClientPolicy, MS, ProcessId, Setup, World};
-use consistory_scene::Place;
+use consistory_scene::Placement;
 
 impl Spec for Epidemics {
     folder!("epidemics");
@@ -38,7 +38,7 @@ impl Spec for Epidemics {
         }
     }
 
-    fn place(world: &World<Self>) -> Place {
+    fn place(world: &World<Self>) -> Placement {
         world.config().peers.layout(world.node_count())
     }
 

@@ -6,7 +6,7 @@ use super::topology::Topology;
 use super::{Config, Direction, Dissemination, Epidemics, Rounds};
 use crate::api::spec::{ClientOp, Spec};
 use consistory_kernel::{
-    DiskFate, Edit, Journal, MS, Moment, OperationStage, Outcome, ProcessId, Setup, StepId, Time, World,
+    DiskOutcome, Edit, Journal, MS, Moment, OperationStage, Outcome, ProcessId, Setup, StepId, Time, World,
 };
 
 struct Run {
@@ -109,7 +109,7 @@ fn the_later_write_wins_everywhere() {
     run.run(3_000 * MS);
     run.request(2, "read x");
     assert_eq!(run.last_reply(), Some(Reply::Read(Some(2))));
-    assert!(run.world.findings().is_empty());
+    assert!(run.world.violations().is_empty());
 }
 
 /// A fast clock wins conflicts, but a node that has received its timestamp issues a later one.
@@ -123,7 +123,7 @@ fn a_write_supersedes_the_local_version_despite_clock_skew() {
     run.run(2_000 * MS);
     run.request(0, "read x");
     assert_eq!(run.last_reply(), Some(Reply::Read(Some(2))));
-    assert!(run.world.findings().is_empty());
+    assert!(run.world.violations().is_empty());
 }
 
 /// Without a death certificate, a replica that still has a deleted item resurrects it (§2).
@@ -134,7 +134,7 @@ fn a_deleted_item_is_resurrected_only_after_its_certificate_expires() {
             Run::new(6, |config| (config.spread, config.certificates) = (Dissemination::AntiEntropy, certificates));
         run.request(0, "write x 1");
         run.run(2_000 * MS);
-        run.edit(&Edit::Crash(ProcessId(5), DiskFate::Kept));
+        run.edit(&Edit::Crash(ProcessId(5), DiskOutcome::Kept));
         run.request(0, "delete x");
         run.run(2_000 * MS);
         run.edit(&Edit::Restart(ProcessId(5)));
@@ -201,7 +201,7 @@ fn nodes_leave_and_join() {
     assert_eq!(Epidemics::metric(&run.world, 0), [1]);
     run.run(3_000 * MS);
     assert!(run.holds("heard all") && run.holds("heard 9"));
-    assert!(run.world.findings().is_empty());
+    assert!(run.world.violations().is_empty());
 }
 
 /// When the last susceptible node leaves, the update has reached every member.

@@ -1,7 +1,7 @@
 //! Topologies: which peers a node can contact.
 
 use consistory_kernel::{ProcessId, choices};
-use consistory_scene::{Place, crowd_row, layout};
+use consistory_scene::{Placement, grid_width, layout};
 
 /// The graph of peers that can contact each other.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
@@ -30,15 +30,15 @@ impl Topology {
     }
 
     /// Returns a layout in which neighbours are adjacent.
-    pub fn layout(self, nodes: u16) -> Place {
-        let row = crowd_row(nodes);
+    pub fn layout(self, nodes: u16) -> Placement {
+        let row = grid_width(nodes);
         match self {
-            Self::All | Self::Line => Place::Rows(vec![nodes]),
+            Self::All | Self::Line => Placement::Rows(vec![nodes]),
             Self::Grid => {
                 let full = layout::rows(&vec![row; usize::from(nodes.div_ceil(row))]);
-                Place::At(full.into_iter().take(usize::from(nodes)).collect())
+                Placement::At(full.into_iter().take(usize::from(nodes)).collect())
             }
-            Self::Tree => Place::At(layout::tree(nodes)),
+            Self::Tree => Placement::At(layout::tree(nodes)),
         }
     }
 
@@ -76,7 +76,7 @@ impl Topology {
         match self {
             Self::All => [None; 4],
             Self::Grid => {
-                let width = crowd_row(nodes);
+                let width = grid_width(nodes);
                 let column = node % width;
                 let left = node.checked_sub(1).filter(|_| column > 0);
                 let right = node.checked_add(1).filter(|_| column + 1 < width);

@@ -13,10 +13,10 @@ use crate::blocks::kv::Key;
 use crate::blocks::measurement::Members;
 use crate::blocks::replica_table;
 use crate::blocks::why::number;
-use consistory_kernel::{Chosen, ProcessId, Time, World};
+use consistory_kernel::{ChoiceEnum, ProcessId, Time, World};
 use consistory_scene::{
-    Arg, Aspect, Board, Card, Cell, Curve, Dots, Emphasis, Field, NodeLook, NodeSign, Sign, Subject, Text, TimerArc,
-    Tone, Why,
+    Arg, Board, Card, Cell, ColourScheme, Curve, Emphasis, Explanation, Field, NodeGlyph, NodeStyle, QuorumProgress,
+    Sign, Subject, Text, TimerArc, Tone,
 };
 
 /// Indices into `LOOKS`.
@@ -29,8 +29,8 @@ const REMOVED: u8 = 3;
 const ROUND_BUCKETS: [Time; 6] = [5, 10, 15, 20, 30, 40];
 
 /// Returns the marker for nodes that were infected within one bucket of rounds.
-const fn bucket_look(says: &'static str, tone: u8) -> NodeLook {
-    NodeLook { says, tone: Tone::Epoch(tone), sign: NodeSign::Full }
+const fn bucket_look(says: &'static str, tone: u8) -> NodeStyle {
+    NodeStyle { says, tone: Tone::Epoch(tone), sign: NodeGlyph::Full }
 }
 
 messages! { Message, bytes Message::size, {
@@ -46,11 +46,11 @@ messages! { Message, bytes Message::size, {
 } }
 
 impl Picture for Epidemics {
-    const LOOKS: &'static [NodeLook] = &[
-        NodeLook { says: "epidemics.role.not_heard", tone: Tone::Muted, sign: NodeSign::Point },
-        NodeLook { says: "epidemics.role.hears", tone: Tone::Warning, sign: NodeSign::Hollow },
-        NodeLook { says: "epidemics.role.spreads", tone: Tone::Epoch(1), sign: NodeSign::Full },
-        NodeLook { says: "epidemics.role.knows", tone: Tone::Epoch(1), sign: NodeSign::Small },
+    const LOOKS: &'static [NodeStyle] = &[
+        NodeStyle { says: "epidemics.role.not_heard", tone: Tone::Muted, sign: NodeGlyph::Point },
+        NodeStyle { says: "epidemics.role.hears", tone: Tone::Warning, sign: NodeGlyph::Hollow },
+        NodeStyle { says: "epidemics.role.spreads", tone: Tone::Epoch(1), sign: NodeGlyph::Full },
+        NodeStyle { says: "epidemics.role.knows", tone: Tone::Epoch(1), sign: NodeGlyph::Small },
     ];
 
     fn card(world: &World<Self>, id: ProcessId, node: &Node) -> Card {
@@ -72,7 +72,7 @@ impl Picture for Epidemics {
             // The counter's progress towards losing interest.
             dots: rumour.map(|rumour| {
                 let total = u16::try_from(config.k).unwrap_or(u16::MAX);
-                Dots { have: u16::try_from(rumour.vain).unwrap_or(total).min(total), quorum: total, total }
+                QuorumProgress { have: u16::try_from(rumour.vain).unwrap_or(total).min(total), quorum: total, total }
             }),
             fields: node.known.iter().map(|known| data_field(known.item.key, value_text(&known.item))).collect(),
             ..plain_card(world, id, Self::LOOKS[usize::from(look)].says, emphasis)
@@ -83,10 +83,10 @@ impl Picture for Epidemics {
         look(world, node)
     }
 
-    const ASPECTS: &'static [Aspect] = &[Aspect {
+    const ASPECTS: &'static [ColourScheme] = &[ColourScheme {
         says: "epidemics.aspect.when",
         looks: &[
-            NodeLook { says: "epidemics.role.not_heard", tone: Tone::Muted, sign: NodeSign::Point },
+            NodeStyle { says: "epidemics.role.not_heard", tone: Tone::Muted, sign: NodeGlyph::Point },
             bucket_look("epidemics.aspect.rounds_5", 1),
             bucket_look("epidemics.aspect.rounds_10", 2),
             bucket_look("epidemics.aspect.rounds_15", 3),
@@ -200,7 +200,7 @@ impl Picture for Epidemics {
         Some(replica_table::board("epidemics.says.board", world.node_count(), &held))
     }
 
-    fn why(world: &World<Self>, subject: Subject) -> Vec<Why> {
+    fn why(world: &World<Self>, subject: Subject) -> Vec<Explanation> {
         why::why(world, subject)
     }
 }

@@ -4,12 +4,12 @@ use super::{Direction, Dissemination, Epidemics};
 use crate::api::spec::ClientOp;
 use crate::blocks::why::{about, answer, number, obstacles, waiting};
 use consistory_kernel::{ProcessId, World};
-use consistory_scene::{Arg, Subject, Text, Why};
+use consistory_scene::{Arg, Explanation, Subject, Text};
 
 const UPDATES: &str = "Demers et al. 1987, §1.1";
 
 /// Explains the current state of `subject`. The result is empty if the subject does not exist.
-pub(super) fn why(world: &World<Epidemics>, subject: Subject) -> Vec<Why> {
+pub(super) fn why(world: &World<Epidemics>, subject: Subject) -> Vec<Explanation> {
     match subject {
         Subject::Node(id) => explain_node(world, id).into_iter().collect(),
         // There is no log.
@@ -19,7 +19,7 @@ pub(super) fn why(world: &World<Epidemics>, subject: Subject) -> Vec<Why> {
 }
 
 /// Explains a node's state with respect to the latest update.
-fn explain_node(world: &World<Epidemics>, id: ProcessId) -> Option<Why> {
+fn explain_node(world: &World<Epidemics>, id: ProcessId) -> Option<Explanation> {
     let ((key, stamp), update) = world.monitor().newest()?;
     let known = world.node(id)?.get(key).filter(|known| known.item.stamp >= stamp);
     let about_it = |text: &'static str| about(text, id).with("key", Arg::Plain(key.to_string()));
@@ -53,7 +53,7 @@ fn rule(world: &World<Epidemics>) -> (&'static str, &'static str) {
 }
 
 /// Explains a pending operation. Nodes respond immediately, so only the network or a node fault can delay it.
-fn explain_operation(world: &World<Epidemics>, client: ProcessId) -> Option<Why> {
+fn explain_operation(world: &World<Epidemics>, client: ProcessId) -> Option<Explanation> {
     let waiting = waiting(world, client)?;
     let mut facts = waiting.facts.clone();
     facts.extend(obstacles(world, client, &[waiting.state.target]));
@@ -63,5 +63,5 @@ fn explain_operation(world: &World<Epidemics>, client: ProcessId) -> Option<Why>
     } else {
         "epidemics.why.rule.write"
     };
-    Some(Why { since: waiting.since, ..answer(waiting.claim, Text::key(rule), UPDATES, facts) })
+    Some(Explanation { since: waiting.since, ..answer(waiting.claim, Text::key(rule), UPDATES, facts) })
 }

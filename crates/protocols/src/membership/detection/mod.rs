@@ -10,7 +10,7 @@ use crate::blocks::numbers::permille;
 use crate::blocks::replica_table;
 use crate::blocks::why::{about, alive, answer, names, nodes, obstacles};
 use consistory_kernel::{Map, Observation, ProcessId, Protocol, Time, World};
-use consistory_scene::{Board, Card, Cell, Emphasis, Exhibit, Strip, Subject, Text, Tone, Why};
+use consistory_scene::{Board, Card, Cell, Emphasis, Explanation, Strip, Subject, Text, Tone, Widget};
 
 /// The translations needed to display a run.
 pub const WORDS: crate::api::words::Words = crate::api::words::words!("detection");
@@ -134,7 +134,7 @@ fn cell(label: String, id: ProcessId, status: Status) -> Cell {
     if status == Status::Dead {
         Cell::new(label, Tone::Bad, status_text(id, status))
     } else {
-        Cell::new(label, Tone::Warning, status_text(id, status)).open()
+        Cell::new(label, Tone::Warning, status_text(id, status)).uncommitted()
     }
 }
 
@@ -146,7 +146,7 @@ pub fn card<P: Detector>(world: &World<P>, id: ProcessId, node: &P::Node) -> Car
 }
 
 /// Builds the board with the suspicion matrix, the metrics and an optional extra widget.
-pub fn board<P: Detector>(world: &World<P>, other: Option<Exhibit>) -> Board {
+pub fn board<P: Detector>(world: &World<P>, other: Option<Widget>) -> Board {
     let shown = || nodes(world).take(8);
     let mark = |observer, about| {
         status(world, observer, about)
@@ -165,7 +165,12 @@ pub fn board<P: Detector>(world: &World<P>, other: Option<Exhibit>) -> Board {
 }
 
 /// Explains which peers a node suspects under `rule`, and which faults actually affect them.
-pub fn why<P: Detector>(world: &World<P>, subject: Subject, rule: &'static str, source: &'static str) -> Vec<Why> {
+pub fn why<P: Detector>(
+    world: &World<P>,
+    subject: Subject,
+    rule: &'static str,
+    source: &'static str,
+) -> Vec<Explanation> {
     let Subject::Node(id) = subject else { return Vec::new() };
     let Some(node) = world.node(id) else { return Vec::new() };
     let suspected: Vec<_> = P::doubts(node).map(|(id, _)| id).take(12).collect();

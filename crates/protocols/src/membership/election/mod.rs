@@ -10,7 +10,7 @@ mod view;
 use crate::api::metadata::mutants;
 use crate::blocks::hashing;
 use consistory_kernel::{
-    Chosen, Cx, Event, MS, Never, Parameter, ParameterKind, ProcessId, Protocol, Time, choices, parameters,
+    ChoiceEnum, Cx, Event, MS, Never, Parameter, ParameterKind, ProcessId, Protocol, Time, choices, parameters,
 };
 use std::rc::Rc;
 

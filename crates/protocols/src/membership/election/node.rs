@@ -54,7 +54,7 @@ pub struct Node {
 
 impl Node {
     pub(super) fn start(cx: &mut Cx<'_, Election>) -> Self {
-        let mut node = Self { hop: small(cx.pick(1 << 30)), ..Self::default() };
+        let mut node = Self { hop: small(cx.random_index(1 << 30)), ..Self::default() };
         node.campaign(cx);
         node
     }
@@ -68,7 +68,7 @@ impl Node {
                 for peer in cx.peers() {
                     cx.send(peer, Message::Heartbeat);
                 }
-                cx.wake_in(Timer::Heartbeat, cx.config().heartbeat);
+                cx.set_timer_after(Timer::Heartbeat, cx.config().heartbeat);
             }
             Event::Timer(Timer::Hop(hop)) => {
                 if let Some((unresponsive, message)) = self.hops.remove(&hop) {
@@ -76,7 +76,7 @@ impl Node {
                 }
             }
             Event::Message { from, message } => match message {
-                Message::Call if cx.is_off(Mutant::NoAnswer) => {}
+                Message::Call if cx.has_mutant(Mutant::NoAnswer) => {}
                 Message::Call => {
                     self.send(cx, from, if self.leads(cx.me()) { Message::Coordinator } else { Message::Reply });
                     // An election message that crossed the winner's announcement must not restart the election.
@@ -124,9 +124,9 @@ impl Node {
         cx.cancel_timer(Timer::Heartbeat);
         let timeouts = match cx.config().algorithm {
             Algorithm::Bully => 4,
-            Algorithm::Ring => 2 * u64::from(cx.nodes()),
+            Algorithm::Ring => 2 * u64::from(cx.node_count()),
         };
-        cx.wake_in(Timer::Campaign, timeouts * cx.config().timeout);
+        cx.set_timer_after(Timer::Campaign, timeouts * cx.config().timeout);
     }
 
     fn campaign(&mut self, cx: &mut Cx<'_, Election>) {
@@ -137,12 +137,12 @@ impl Node {
             Algorithm::Ring => {
                 self.forward_after(cx, me, Message::Token { candidate: me, started_at: cx.now(), hop: 0 });
             }
-            Algorithm::Bully if me.0 + 1 == cx.nodes() => self.win(cx, cx.now()),
+            Algorithm::Bully if me.0 + 1 == cx.node_count() => self.win(cx, cx.now()),
             Algorithm::Bully => {
                 for higher in cx.peers().filter(|peer| *peer > me) {
                     self.send(cx, higher, Message::Call);
                 }
-                cx.wake_in(Timer::Win, cx.config().timeout);
+                cx.set_timer_after(Timer::Win, cx.config().timeout);
             }
         }
     }
@@ -152,7 +152,7 @@ impl Node {
         (self.leader, self.started_at, self.step_report.0.0) = (Some(me), None, Some(started_at));
         cx.mark(MarkKind::Leader, "election.wins", &[]);
         cx.cancel_timer(Timer::Campaign);
-        cx.wake_in(Timer::Heartbeat, cx.config().heartbeat);
+        cx.set_timer_after(Timer::Heartbeat, cx.config().heartbeat);
         match cx.config().algorithm {
             Algorithm::Ring => self.forward_after(cx, me, Message::Elected { leader: me, hop: 0 }),
             Algorithm::Bully => {
@@ -173,6 +173,6 @@ impl Node {
         self.started_at = None;
         cx.cancel_timer(Timer::Win);
         cx.cancel_timer(Timer::Heartbeat);
-        cx.wake_in(Timer::Campaign, 2 * cx.config().heartbeat + cx.config().timeout);
+        cx.set_timer_after(Timer::Campaign, 2 * cx.config().heartbeat + cx.config().timeout);
     }
 }

@@ -6,14 +6,14 @@ use crate::api::metadata::properties;
 use crate::blocks::applied_log::Aside;
 use crate::blocks::measurement::Series;
 use crate::blocks::numbers::small;
-use consistory_kernel::{Map, Observation, Observer, ProcessId, Ruling, Set, Time};
-use consistory_scene::Harm;
+use consistory_kernel::{Map, MonitorReport, Observation, Observer, ProcessId, Set, Time};
+use consistory_scene::Severity;
 
 properties! { "election.property." {
     /// No node wins while a higher node has been up for the whole election.
     HIGHEST_WINS = always "highest-wins" from "Garcia-Molina 1982", unless(Some("election.beyond"));
     /// Split brain: two nodes consider themselves leader at the same time.
-    TWO_LEADERS = sometimes "two-leaders" from "Garcia-Molina 1982", harmful(Harm::Damage);
+    TWO_LEADERS = sometimes "two-leaders" from "Garcia-Molina 1982", harmful(Severity::Damage);
     /// Every live node follows the highest live node.
     AGREED = eventually "agreed" from "Chang, Roberts 1979";
 } }
@@ -29,7 +29,7 @@ pub struct Monitor {
 }
 
 impl Observer<Election> for Monitor {
-    fn observe(&mut self, observation: &Observation<'_, Election>, ruling: &mut Ruling) {
+    fn observe(&mut self, observation: &Observation<'_, Election>, ruling: &mut MonitorReport) {
         let me = observation.changed;
         if observation.node().is_some_and(|node| node.leads(me)) {
             self.leaders.insert(me);

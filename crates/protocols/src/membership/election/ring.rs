@@ -11,7 +11,7 @@ impl Node {
         match message {
             Message::Token { candidate, .. } if candidate == me && self.started_at.is_none() => {}
             Message::Token { candidate, started_at, .. } if candidate == me => self.win(cx, started_at),
-            Message::Token { candidate, .. } if candidate < me && !cx.is_off(Mutant::PassAll) => self.challenge(cx),
+            Message::Token { candidate, .. } if candidate < me && !cx.has_mutant(Mutant::PassAll) => self.challenge(cx),
             Message::Token { .. } => {
                 self.participate(cx);
                 self.forward_after(cx, me, message);
@@ -43,7 +43,7 @@ impl Node {
         self.hop += 1;
         *hop = self.hop;
         self.hops.insert(self.hop, (next, message.clone()));
-        cx.wake_in(Timer::Hop(self.hop), cx.config().timeout);
+        cx.set_timer_after(Timer::Hop(self.hop), cx.config().timeout);
         self.send(cx, next, message);
     }
 }

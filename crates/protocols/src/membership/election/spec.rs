@@ -7,7 +7,7 @@ use crate::api::spec::{Bears, MutantInfo, Property, Spec, calm_setup, names_of};
 use crate::blocks::numbers::{real, small, whole};
 use crate::blocks::why::{alive, is_timely, nodes};
 use consistory_kernel::{Setup, World};
-use consistory_scene::{KeyRing, Place};
+use consistory_scene::{KeyRing, Placement};
 
 impl Spec for Election {
     folder!("election");
@@ -32,12 +32,12 @@ impl Spec for Election {
         is_timely(&setup.network, 2, setup.config.timeout)
     }
 
-    fn place(world: &World<Self>) -> Place {
+    fn place(world: &World<Self>) -> Placement {
         if world.config().algorithm == Algorithm::Bully {
-            return Place::Rows(vec![world.node_count()]);
+            return Placement::Rows(vec![world.node_count()]);
         }
         let place = |id| small(world.config().ring_index(id)) * (u32::MAX / u32::from(world.node_count()));
-        Place::Ring(KeyRing { nodes: nodes(world).map(place).collect(), keys: Vec::new() })
+        Placement::Ring(KeyRing { nodes: nodes(world).map(place).collect(), keys: Vec::new() })
     }
 
     /// Supports `agreed` and `leader n5`.

@@ -9,7 +9,9 @@ use crate::api::spec::{Glyph, Picture};
 use crate::blocks::cards::{plain_card, process_text, text_field, timer_arc, tone_of};
 use crate::blocks::why::{about, answer, nodes, obstacles};
 use consistory_kernel::{ProcessId, Time, World};
-use consistory_scene::{Arg, Board, Card, Curve, Emphasis, Field, NodeLook, NodeSign, Sign, Subject, Text, Tone, Why};
+use consistory_scene::{
+    Arg, Board, Card, Curve, Emphasis, Explanation, Field, NodeGlyph, NodeStyle, Sign, Subject, Text, Tone,
+};
 
 messages! { Message, bytes |_| 24, {
     Call = "Election" filled 'E' Square "election.says.call",
@@ -23,10 +25,10 @@ messages! { Message, bytes |_| 24, {
 
 impl Picture for Election {
     const HELD: Option<&'static str> = Some("election.held");
-    const LOOKS: &'static [NodeLook] = &[
-        NodeLook { says: "election.role.electing", tone: Tone::Warning, sign: NodeSign::Hollow },
-        NodeLook { says: "election.role.follower", tone: Tone::Epoch(1), sign: NodeSign::Small },
-        NodeLook { says: "election.role.leader", tone: Tone::Epoch(1), sign: NodeSign::Full },
+    const LOOKS: &'static [NodeStyle] = &[
+        NodeStyle { says: "election.role.electing", tone: Tone::Warning, sign: NodeGlyph::Hollow },
+        NodeStyle { says: "election.role.follower", tone: Tone::Epoch(1), sign: NodeGlyph::Small },
+        NodeStyle { says: "election.role.leader", tone: Tone::Epoch(1), sign: NodeGlyph::Full },
     ];
 
     fn look_of(_: &World<Self>, id: ProcessId, node: &Node) -> u8 {
@@ -68,7 +70,7 @@ impl Picture for Election {
         Some(figures::board("election.says.board", vec![figures::exhibit(world)]))
     }
 
-    fn why(world: &World<Self>, subject: Subject) -> Vec<Why> {
+    fn why(world: &World<Self>, subject: Subject) -> Vec<Explanation> {
         let Subject::Node(id) = subject else { return Vec::new() };
         let Some(node) = world.node(id) else { return Vec::new() };
         let claim = node.leader.map_or(about("election.why.none", id), |leader| {

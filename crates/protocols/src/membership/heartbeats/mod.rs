@@ -9,7 +9,9 @@ mod view;
 
 use crate::api::metadata::mutants;
 use crate::blocks::numbers::real;
-use consistory_kernel::{Chosen, Cx, Event, MS, Never, Parameter, ParameterKind, Protocol, Time, choices, parameters};
+use consistory_kernel::{
+    ChoiceEnum, Cx, Event, MS, Never, Parameter, ParameterKind, Protocol, Time, choices, parameters,
+};
 
 pub use Heartbeats as Registered;
 

@@ -58,7 +58,7 @@ impl Node {
         let mut node = Self::default();
         for peer in cx.peers() {
             let state = PeerState { last_heartbeat_at: cx.now(), ..PeerState::default() };
-            cx.wake_in(Timer::Timeout(peer), state.timeout(cx.config()));
+            cx.set_timer_after(Timer::Timeout(peer), state.timeout(cx.config()));
             node.peers.insert(peer, state);
         }
         cx.set_timer(Timer::Heartbeat, 1..=cx.config().interval / 2);
@@ -73,7 +73,7 @@ impl Node {
                 for peer in cx.peers() {
                     cx.send(peer, Message::Heartbeat(self.heartbeats_sent));
                 }
-                cx.wake_in(Timer::Heartbeat, cx.config().interval);
+                cx.set_timer_after(Timer::Heartbeat, cx.config().interval);
                 None
             }
             Event::Timer(Timer::Timeout(peer)) => {
@@ -96,11 +96,11 @@ impl Node {
                     state.arrivals.add(cx.now().saturating_sub(state.last_heartbeat_at), cx.config().window);
                 }
                 (state.last_heartbeat_at, state.number) = (cx.now(), number);
-                if state.is_dead && !cx.is_off(Mutant::NeverForgive) {
+                if state.is_dead && !cx.has_mutant(Mutant::NeverForgive) {
                     state.is_dead = false;
                     cx.note("heartbeats.forgives", &[("other", Fact::Process(from))]);
                 }
-                cx.wake_in(Timer::Timeout(from), state.timeout(cx.config()));
+                cx.set_timer_after(Timer::Timeout(from), state.timeout(cx.config()));
                 Some(MonitorEvent::Heard(from))
             }
         };

@@ -4,14 +4,14 @@ use super::Heartbeats;
 use super::node::MonitorEvent;
 use crate::api::metadata::properties;
 use crate::membership::detection;
-use consistory_kernel::{Observation, Observer, Ruling};
-use consistory_scene::Harm;
+use consistory_kernel::{MonitorReport, Observation, Observer};
+use consistory_scene::Severity;
 
 properties! { "heartbeats.property." {
     /// A node whose heartbeat has just arrived is considered alive.
     FORGIVES = always "forgives" from "Chandra, Toueg 1996";
     /// False positive: a live node is declared dead.
-    FALSE_ALARM = sometimes "false-alarm" from "Chandra, Toueg 1996", harmful(Harm::Setback);
+    FALSE_ALARM = sometimes "false-alarm" from "Chandra, Toueg 1996", harmful(Severity::Setback);
     /// Every live node has declared exactly the crashed nodes dead.
     EXACT = eventually "exact" from "Chandra, Toueg 1996";
 } }
@@ -23,7 +23,7 @@ pub struct Monitor {
 }
 
 impl Observer<Heartbeats> for Monitor {
-    fn observe(&mut self, observation: &Observation<'_, Heartbeats>, ruling: &mut Ruling) {
+    fn observe(&mut self, observation: &Observation<'_, Heartbeats>, ruling: &mut MonitorReport) {
         self.score.observe(observation);
         let Some(node) = observation.node() else { return };
         match node.monitor_event.0 {

@@ -10,7 +10,7 @@ use crate::blocks::numbers::small;
 use crate::blocks::why::{about, alive, clock};
 use crate::membership::detection;
 use consistory_kernel::{MS, ProcessId, Time, World};
-use consistory_scene::{Arg, Board, Card, Exhibit, Field, Gauge, Pen, Subject, Why};
+use consistory_scene::{Arg, Board, Card, Explanation, Field, Gauge, LineStyle, Subject, Widget};
 
 messages! { Message, bytes |_| 24, {
     Heartbeat = "Heartbeat" filled 'H' Circle "heartbeats.says.beat",
@@ -61,7 +61,7 @@ impl Picture for Heartbeats {
         Some(detection::board(world, (world.config().detector == Method::Phi).then(|| phi_chart(world)).flatten()))
     }
 
-    fn why(world: &World<Self>, subject: Subject) -> Vec<Why> {
+    fn why(world: &World<Self>, subject: Subject) -> Vec<Explanation> {
         match world.config().detector {
             Method::Timeout => detection::why(world, subject, "heartbeats.why.timeout", "Chandra, Toueg 1996"),
             Method::Phi => detection::why(world, subject, "heartbeats.why.phi", "Hayashibara et al. 2004"),
@@ -79,7 +79,7 @@ pub(super) fn longest_silence(world: &World<Heartbeats>) -> Option<(ProcessId, P
     all.max_by_key(|(.., silence)| *silence)
 }
 
-fn phi_chart(world: &World<Heartbeats>) -> Option<Exhibit> {
+fn phi_chart(world: &World<Heartbeats>) -> Option<Widget> {
     let ((id, peer, state, silence), config) = (longest_silence(world)?, world.config());
     let (end, threshold) = (state.timeout(config), 1_000 * u64::from(config.threshold));
     let says = about("heartbeats.says.growth", id).with("other", Arg::Process(peer));
@@ -88,8 +88,8 @@ fn phi_chart(world: &World<Heartbeats>) -> Option<Exhibit> {
         (end, (threshold + 2_000).next_multiple_of(2_000)),
         [Chart::time, |phi| Chart::count(phi / 1_000)],
     );
-    chart.line(Pen::Dashed, &[(0, threshold), (u64::MAX, threshold)]);
-    for (pen, until) in [(Pen::Dashed, end), (Pen::Thick, silence.min(end))] {
+    chart.line(LineStyle::Dashed, &[(0, threshold), (u64::MAX, threshold)]);
+    for (pen, until) in [(LineStyle::Dashed, end), (LineStyle::Thick, silence.min(end))] {
         chart.line(
             pen,
             &(0..=40)

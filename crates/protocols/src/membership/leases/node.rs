@@ -74,11 +74,11 @@ impl Node {
         if cx.me() > STORE {
             cx.set_timer(Timer::Tick, 1..=cx.config().lease / 3);
         }
-        if cx.me() == LOCK && !cx.is_founding() {
-            if cx.is_off(Mutant::ForgetToken) {
+        if cx.me() == LOCK && !cx.is_initial_boot() {
+            if cx.has_mutant(Mutant::ForgetToken) {
                 node.durable.token = 0;
             }
-            if !cx.is_off(Mutant::NoGrace) {
+            if !cx.has_mutant(Mutant::NoGrace) {
                 node.grant(cx, LOCK);
             }
         }
@@ -89,7 +89,7 @@ impl Node {
         self.monitor_event.0 = None;
         match event {
             Event::Timer(Timer::Tick) => {
-                cx.wake_in(Timer::Tick, cx.config().lease / 3);
+                cx.set_timer_after(Timer::Tick, cx.config().lease / 3);
                 cx.send(
                     LOCK,
                     Message::Acquire {
@@ -110,7 +110,7 @@ impl Node {
                     if let Some(left) = (requested_at + cx.config().lease).checked_sub(cx.now())
                         && self.current_update.is_none_or(|update| update.0 <= token)
                     {
-                        cx.wake_in(Timer::Expiry, left);
+                        cx.set_timer_after(Timer::Expiry, left);
                         self.start_update(cx, token);
                     }
                 }
@@ -143,7 +143,7 @@ impl Node {
 
     fn grant(&mut self, cx: &mut Cx<'_, Leases>, to: ProcessId) {
         self.lease = Some((to, cx.now() + cx.config().lease));
-        cx.wake_in(Timer::Expiry, cx.config().lease);
+        cx.set_timer_after(Timer::Expiry, cx.config().lease);
     }
 
     fn on_acquire(&mut self, cx: &mut Cx<'_, Leases>, from: ProcessId, token: u32, requested_at: Time) {
@@ -151,7 +151,7 @@ impl Node {
         if holder.is_none() {
             self.durable.token += 1;
             cx.persist(Rc::new(self.durable.clone()));
-            cx.epoch(self.durable.token.into());
+            cx.report_epoch(self.durable.token.into());
             cx.mark(
                 MarkKind::Leader,
                 "leases.grants",
@@ -181,7 +181,7 @@ impl Node {
             return cx.send(from, Message::Rejected(token));
         }
         durable.last.insert(from, request);
-        if written.is_some() || !cx.is_off(Mutant::UnfencedReads) {
+        if written.is_some() || !cx.has_mutant(Mutant::UnfencedReads) {
             durable.token = durable.token.max(token);
         }
         if let Some(value) = written {

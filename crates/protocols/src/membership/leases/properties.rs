@@ -4,8 +4,8 @@ use super::Leases;
 use super::node::{LOCK, MonitorEvent};
 use crate::api::metadata::properties;
 use crate::blocks::measurement::Series;
-use consistory_kernel::{NodeSet, Observation, Observer, Ruling, Time};
-use consistory_scene::Harm;
+use consistory_kernel::{MonitorReport, NodeSet, Observation, Observer, Time};
+use consistory_scene::Severity;
 
 properties! { "leases.property." {
     /// Every write that the store accepts increments the counter by exactly one.
@@ -15,7 +15,7 @@ properties! { "leases.property." {
     /// By the lock service's clock, a lease starts only after the previous one has expired.
     ONE_LEASE = always "one-lease" from "Gray, Cheriton 1989";
     /// Two workers believe that they hold the lease at the same time.
-    TWO_HOLDERS = sometimes "two-holders" from "Kleppmann 2016", harmful(Harm::Setback);
+    TWO_HOLDERS = sometimes "two-holders" from "Kleppmann 2016", harmful(Severity::Setback);
     /// The store rejects a former holder's request.
     FENCED = sometimes "fenced" from "Burrows 2006";
     /// Exactly one worker holds the lease, and the store knows its token.
@@ -35,7 +35,7 @@ pub struct Monitor {
 }
 
 impl Observer<Leases> for Monitor {
-    fn observe(&mut self, observation: &Observation<'_, Leases>, ruling: &mut Ruling) {
+    fn observe(&mut self, observation: &Observation<'_, Leases>, ruling: &mut MonitorReport) {
         let me = observation.changed;
         if observation.node().is_some_and(|node| node.current_update.is_some()) {
             self.holders.insert(me);

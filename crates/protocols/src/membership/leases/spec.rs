@@ -8,7 +8,7 @@ use crate::api::spec::{Group, MutantInfo, Names, Property, Spec, calm_setup, nam
 use crate::blocks::control_nodes;
 use crate::blocks::why::alive;
 use consistory_kernel::{Setup, World};
-use consistory_scene::Place;
+use consistory_scene::Placement;
 
 impl Spec for Leases {
     folder!("leases");
@@ -36,7 +36,7 @@ impl Spec for Leases {
         Names::of(&[Group::single("lock"), Group::single("store"), Group::numbered("n", count - 2)])
     }
 
-    fn place(world: &World<Self>) -> Place {
+    fn place(world: &World<Self>) -> Placement {
         control_nodes::rows(2, world.node_count())
     }
 

@@ -9,7 +9,7 @@ use crate::api::spec::{EpochName, Glyph, Picture};
 use crate::blocks::cards::{count_badge, field, plain_card, process_text, text_field, timer_arc};
 use crate::blocks::why::{about, answer, obstacles};
 use consistory_kernel::{ProcessId, Time, World};
-use consistory_scene::{Board, Card, Curve, Emphasis, Field, Sign, Subject, Text, Tone, Why};
+use consistory_scene::{Board, Card, Curve, Emphasis, Explanation, Field, Sign, Subject, Text, Tone};
 
 messages! { Message, bytes |_| 32, {
     Acquire = "Acquire" filled 'L' Diamond "leases.says.acquire",
@@ -68,7 +68,7 @@ impl Picture for Leases {
         Some(figures::board("leases.says.board", vec![figures::exhibit(world)]))
     }
 
-    fn why(world: &World<Self>, subject: Subject) -> Vec<Why> {
+    fn why(world: &World<Self>, subject: Subject) -> Vec<Explanation> {
         let Subject::Node(id) = subject else { return Vec::new() };
         let claim = holder(world).map_or(Text::key("leases.why.nobody"), |holder| about("leases.why.holder", holder));
         vec![answer(claim, Text::key("leases.why.rule"), "Gray, Cheriton 1989", obstacles(world, LOCK, &[id]))]

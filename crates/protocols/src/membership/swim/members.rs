@@ -60,7 +60,7 @@ impl Node {
             return;
         }
         let before = self.state(subject);
-        if state > before || state != before && cx.is_off(Mutant::NoIncarnations) {
+        if state > before || state != before && cx.has_mutant(Mutant::NoIncarnations) {
             let suspecters = if state.1 == Status::Suspect { vec![source] } else { Vec::new() };
             self.members.insert(subject, Member { state, since: cx.now(), suspecters });
             self.monitor_events.0.push(MonitorEvent::Applied { before, update });
@@ -91,7 +91,7 @@ impl Node {
             self.pending_updates.drain(..self.pending_updates.len().min(PIGGYBACK_MAX - piggybacked.len())).collect();
         for (sent, update) in taken {
             piggybacked.push(update);
-            if sent + 1 < RETRANSMIT_MULTIPLIER * (cx.nodes().ilog2() + 1) {
+            if sent + 1 < RETRANSMIT_MULTIPLIER * (cx.node_count().ilog2() + 1) {
                 self.pending_updates
                     .insert(self.pending_updates.partition_point(|(other, _)| *other <= sent + 1), (sent + 1, update));
             }
@@ -102,7 +102,7 @@ impl Node {
     pub(super) fn expire_suspicions(&mut self, cx: &mut Cx<'_, Swim>) {
         let is_over = |member: &Member| {
             member.state.1 == Status::Suspect
-                && cx.now() >= member.since + suspicion_timeout(cx.config(), cx.nodes(), member.suspecters.len())
+                && cx.now() >= member.since + suspicion_timeout(cx.config(), cx.node_count(), member.suspecters.len())
         };
         let over: Vec<_> = self
             .members

@@ -9,7 +9,9 @@ mod spec;
 mod view;
 
 use crate::api::metadata::mutants;
-use consistory_kernel::{Chosen, Cx, Event, MS, Never, Parameter, ParameterKind, Protocol, Time, choices, parameters};
+use consistory_kernel::{
+    ChoiceEnum, Cx, Event, MS, Never, Parameter, ParameterKind, Protocol, Time, choices, parameters,
+};
 use std::rc::Rc;
 
 pub use Swim as Registered;

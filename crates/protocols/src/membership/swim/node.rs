@@ -84,13 +84,13 @@ pub struct Node {
 impl Node {
     pub(super) fn start(cx: &mut Cx<'_, Swim>, incarnation: &Rc<u32>) -> Self {
         let mut node = Self::default();
-        if !cx.is_founding() {
+        if !cx.is_initial_boot() {
             node.bump_incarnation(cx, **incarnation);
         }
         let period = cx.config().period;
         match cx.config().rounds {
             Rounds::Continuous => cx.set_timer(Timer::Period, 1..=period),
-            Rounds::Synchronous => cx.wake_in(Timer::Period, period - cx.now() % period),
+            Rounds::Synchronous => cx.set_timer_after(Timer::Period, period - cx.now() % period),
         }
         node
     }
@@ -120,7 +120,7 @@ impl Node {
             (Message::PingReq(_, target), _) => {
                 self.send(cx, *target, (prober, number), Message::Ping);
                 if cx.config().lifeguard {
-                    cx.wake_in(Timer::Nack(prober, number), cx.config().timeout * 4 / 5);
+                    cx.set_timer_after(Timer::Nack(prober, number), cx.config().timeout * 4 / 5);
                 }
             }
             (Message::Ack(_), _) if prober != cx.me() => {
@@ -148,10 +148,10 @@ impl Node {
 
     fn begin_probe(&mut self, cx: &mut Cx<'_, Swim>) {
         let multiplier = u64::from(self.health_multiplier + 1);
-        cx.wake_in(Timer::Period, cx.config().period * multiplier);
+        cx.set_timer_after(Timer::Period, cx.config().period * multiplier);
         self.number += 1;
         let mut dead = None;
-        for _ in 0..2 * cx.nodes() {
+        for _ in 0..2 * cx.node_count() {
             let target = self.next_target(cx);
             if self.state(target).1 == Status::Dead {
                 dead = Some(target);
@@ -159,7 +159,7 @@ impl Node {
                 self.probe = Some(Probe { target, is_acked: false, helpers: None });
                 self.monitor_events.0.push(MonitorEvent::Pinged(target));
                 self.send(cx, target, (cx.me(), self.number), Message::Ping);
-                cx.wake_in(Timer::Timeout, cx.config().timeout * multiplier);
+                cx.set_timer_after(Timer::Timeout, cx.config().timeout * multiplier);
                 break;
             }
         }
@@ -171,7 +171,7 @@ impl Node {
     }
 
     fn next_target(&mut self, cx: &mut Cx<'_, Swim>) -> ProcessId {
-        let count = u32::from(cx.nodes());
+        let count = u32::from(cx.node_count());
         if cx.config().targets == Targets::Random {
             return random_node(cx);
         }
@@ -194,7 +194,7 @@ impl Node {
             let is_eligible = |id: &ProcessId| {
                 ![cx.me(), target].contains(id) && !helpers.contains(id) && self.state(*id).1 != Status::Dead
             };
-            let Some(helper) = (first..cx.nodes()).chain(0..first).map(ProcessId).find(is_eligible) else { break };
+            let Some(helper) = (first..cx.node_count()).chain(0..first).map(ProcessId).find(is_eligible) else { break };
             helpers.push(helper);
             self.send(cx, helper, (cx.me(), self.number), |packet| Message::PingReq(packet, target));
         }
@@ -215,7 +215,7 @@ impl Node {
         // Missing nacks suggest that the fault is local.
         self.degrade_health(cx, helpers.map_or(1, |silent| small(silent.len())));
         cx.note("swim.suspects", &[("other", Fact::Process(target))]);
-        let status = if cx.is_off(Mutant::NoSuspicion) { Status::Dead } else { Status::Suspect };
+        let status = if cx.has_mutant(Mutant::NoSuspicion) { Status::Dead } else { Status::Suspect };
         self.apply_update(cx, Update { subject: target, state: (self.state(target).0, status), source: cx.me() });
     }
 
@@ -226,7 +226,7 @@ impl Node {
 }
 
 fn random_node(cx: &mut Cx<'_, Swim>) -> ProcessId {
-    ProcessId(u16::try_from(cx.pick(cx.nodes().into())).unwrap_or(0))
+    ProcessId(u16::try_from(cx.random_index(cx.node_count().into())).unwrap_or(0))
 }
 
 /// Returns the greatest common divisor.

@@ -6,8 +6,8 @@ use super::node::MonitorEvent;
 use crate::api::metadata::properties;
 use crate::blocks::measurement::{Members, Series, Tally};
 use crate::membership::detection::{DetectionStats, Status};
-use consistory_kernel::{Observation, Observer, ProcessId, Ruling, Set};
-use consistory_scene::Harm;
+use consistory_kernel::{MonitorReport, Observation, Observer, ProcessId, Set};
+use consistory_scene::Severity;
 
 properties! { "swim.property." {
     /// An incarnation of a member is declared dead only after it was suspected.
@@ -17,7 +17,7 @@ properties! { "swim.property." {
     /// A member refutes a suspicion by raising its incarnation number.
     REFUTED = sometimes "refuted" from "§4.2";
     /// False positive: a live node is declared dead.
-    FALSE_ALARM = sometimes "false-alarm" from "Chandra, Toueg 1996", harmful(Harm::Setback);
+    FALSE_ALARM = sometimes "false-alarm" from "Chandra, Toueg 1996", harmful(Severity::Setback);
     /// Every live node has declared exactly the crashed nodes dead.
     EXACT = eventually "exact" from "Chandra, Toueg 1996";
 } }
@@ -42,7 +42,7 @@ pub struct Monitor {
 }
 
 impl Observer<Swim> for Monitor {
-    fn observe(&mut self, observation: &Observation<'_, Swim>, ruling: &mut Ruling) {
+    fn observe(&mut self, observation: &Observation<'_, Swim>, ruling: &mut MonitorReport) {
         self.score.observe(observation);
         let Some(node) = observation.node() else {
             self.unnoticed.insert(observation.changed);

@@ -9,7 +9,9 @@ use crate::blocks::cards::{count_badge, process_text, text_field, timer_arc};
 use crate::blocks::numbers::small;
 use crate::membership::detection;
 use consistory_kernel::{ProcessId, Time, World};
-use consistory_scene::{Board, Card, Curve, Field, Gauge, NodeLook, NodeSign, Sign, Subject, Text, Tone, Why};
+use consistory_scene::{
+    Board, Card, Curve, Explanation, Field, Gauge, NodeGlyph, NodeStyle, Sign, Subject, Text, Tone,
+};
 
 messages! { Message, bytes |message| 30 + 9 * small(message.packet().updates.len()), {
     Ping = "Ping" filled 'P' Circle "swim.says.ping",
@@ -20,10 +22,10 @@ messages! { Message, bytes |message| 30 + 9 * small(message.packet().updates.len
 
 impl Picture for Swim {
     const HELD: Option<&'static str> = detection::HELD;
-    const LOOKS: &'static [NodeLook] = &[
-        NodeLook { says: "swim.look.unaware", tone: Tone::Muted, sign: NodeSign::Point },
-        NodeLook { says: "swim.look.suspects", tone: Tone::Warning, sign: NodeSign::Hollow },
-        NodeLook { says: "swim.look.knows", tone: Tone::Epoch(1), sign: NodeSign::Full },
+    const LOOKS: &'static [NodeStyle] = &[
+        NodeStyle { says: "swim.look.unaware", tone: Tone::Muted, sign: NodeGlyph::Point },
+        NodeStyle { says: "swim.look.suspects", tone: Tone::Warning, sign: NodeGlyph::Hollow },
+        NodeStyle { says: "swim.look.knows", tone: Tone::Epoch(1), sign: NodeGlyph::Full },
     ];
 
     fn look_of(world: &World<Self>, _: ProcessId, node: &Node) -> u8 {
@@ -76,7 +78,7 @@ impl Picture for Swim {
         Some(detection::board(world, None))
     }
 
-    fn why(world: &World<Self>, subject: Subject) -> Vec<Why> {
+    fn why(world: &World<Self>, subject: Subject) -> Vec<Explanation> {
         detection::why(world, subject, "swim.why.rule", "§4.2")
     }
 }

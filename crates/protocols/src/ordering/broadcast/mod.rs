@@ -8,7 +8,7 @@ mod spec;
 mod view;
 
 use crate::api::metadata::mutants;
-use consistory_kernel::{Chosen, Cx, Event, MS, Parameter, ParameterKind, Protocol, Time, choices, parameters};
+use consistory_kernel::{ChoiceEnum, Cx, Event, MS, Parameter, ParameterKind, Protocol, Time, choices, parameters};
 
 pub use Broadcast as Registered;
 

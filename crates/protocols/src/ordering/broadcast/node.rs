@@ -4,7 +4,7 @@ use super::{Broadcast, Mutant, Order};
 use crate::blocks::causality::{ByOrigin, VectorClock};
 use crate::blocks::deduplication::Served;
 use crate::blocks::kv::{Op, Reply, Store};
-use consistory_kernel::{Answer, Chunks, Cx, Event, Fact, Map, MarkKind, Never, ProcessId, Request, Storage};
+use consistory_kernel::{Chunks, Cx, Event, Fact, Map, MarkKind, Never, ProcessId, Request, Response, Storage};
 use std::rc::Rc;
 
 /// The maximum number of posts per sender in one retransmission.
@@ -102,7 +102,7 @@ pub struct Node {
 impl Node {
     pub(super) fn start(cx: &mut Cx<'_, Broadcast>, durable: &Durable) -> Self {
         Self::schedule_retransmit(cx);
-        let acks = vec![(VectorClock::default(), 0); usize::from(cx.nodes())];
+        let acks = vec![(VectorClock::default(), 0); usize::from(cx.node_count())];
         Self { durable: durable.clone(), acks, overdue: durable.received.counts().clone() }
     }
 
@@ -118,11 +118,11 @@ impl Node {
             }
         }
         while let Some(post) = self.next_deliverable(cx) {
-            cx.store(&mut self.durable, Write::Deliver(Rc::clone(&post)));
+            cx.apply_and_persist(&mut self.durable, Write::Deliver(Rc::clone(&post)));
             match self.durable.result.clone().filter(|_| post.sender == cx.me()) {
                 Some(reply) => {
                     cx.mark(MarkKind::Commit, "broadcast.delivers", &facts(&post));
-                    cx.reply(post.request.0, post.request.1, Answer::Done(reply));
+                    cx.reply(post.request.0, post.request.1, Response::Done(reply));
                 }
                 None => cx.note("broadcast.delivers", &facts(&post)),
             }
@@ -132,14 +132,14 @@ impl Node {
     fn on_request(&mut self, cx: &mut Cx<'_, Broadcast>, &Request { client, serial, op }: &Request<Broadcast>) {
         let (durable, sender) = (&mut self.durable, cx.me());
         if let Op::Read(_) = op {
-            return cx.reply(client, serial, Answer::Done(durable.store.execute(op)));
+            return cx.reply(client, serial, Response::Done(durable.store.execute(op)));
         }
         if serial <= durable.served.last(client) {
             return;
         }
         let number = durable.received.counts().of(sender) + 1;
         if number.saturating_sub(durable.delivered_up_to.of(sender)) as usize > WAITING_MAX {
-            return cx.reply(client, serial, Answer::Failed);
+            return cx.reply(client, serial, Response::Failed);
         }
         let post = Rc::new(Post {
             sender,
@@ -153,7 +153,7 @@ impl Node {
             cx.send(peer, Message::Post(Rc::clone(&post)));
         }
         cx.note("broadcast.posts", &[("number", Fact::count(number))]);
-        cx.store(durable, Write::Receive(post));
+        cx.apply_and_persist(durable, Write::Receive(post));
     }
 
     fn on_post(&mut self, cx: &mut Cx<'_, Broadcast>, from: ProcessId, post: &Rc<Post>) {
@@ -164,8 +164,8 @@ impl Node {
         }
         let is_new = post.number > self.durable.received.counts().of(post.sender)
             && !self.durable.out_of_order.contains_key(&(post.sender, post.number));
-        if is_new || cx.is_off(Mutant::DeliverTwice) {
-            cx.store(&mut self.durable, Write::Receive(Rc::clone(post)));
+        if is_new || cx.has_mutant(Mutant::DeliverTwice) {
+            cx.apply_and_persist(&mut self.durable, Write::Receive(Rc::clone(post)));
             if !self.may_deliver(cx, post) {
                 cx.note("broadcast.holds", &facts(post));
             }
@@ -195,9 +195,9 @@ impl Node {
 
     fn may_deliver(&self, cx: &Cx<'_, Broadcast>, post: &Post) -> bool {
         let order = match cx.config().order {
-            Order::Fifo if cx.is_off(Mutant::IgnoreNumbers) => Order::Any,
-            Order::Causal if cx.is_off(Mutant::IgnoreVectors) => Order::Fifo,
-            Order::Total if cx.is_off(Mutant::IgnoreSilence) => Order::Causal,
+            Order::Fifo if cx.has_mutant(Mutant::IgnoreNumbers) => Order::Any,
+            Order::Causal if cx.has_mutant(Mutant::IgnoreVectors) => Order::Fifo,
+            Order::Total if cx.has_mutant(Mutant::IgnoreSilence) => Order::Causal,
             order => order,
         };
         !cx.peers().any(|peer| self.waits_for(order, post, peer))

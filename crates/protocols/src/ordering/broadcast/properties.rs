@@ -3,8 +3,8 @@
 use super::{Broadcast, Order};
 use crate::api::metadata::properties;
 use crate::blocks::causality::VectorClock;
-use consistory_kernel::{Chunks, Map, Observation, Observer, ProcessId, Ruling, Set};
-use consistory_scene::Harm;
+use consistory_kernel::{Chunks, Map, MonitorReport, Observation, Observer, ProcessId, Set};
+use consistory_scene::Severity;
 
 const CACHIN: &str = "Cachin, Guerraoui, Rodrigues 2011";
 
@@ -14,11 +14,11 @@ properties! { "broadcast.property." {
     /// None of the following three anomalies occurs if the configured order forbids it.
     CHOSEN_ORDER = always "chosen-order" from CACHIN;
     /// FIFO anomaly: a post is delivered before an earlier one from the same sender.
-    OVERTAKEN = sometimes "overtaken" from CACHIN, harmful(Harm::Setback);
+    OVERTAKEN = sometimes "overtaken" from CACHIN, harmful(Severity::Setback);
     /// Causal anomaly: a post is delivered before one of its dependencies.
-    ANSWER_FIRST = sometimes "answer-first" from "Birman et al. 1991", harmful(Harm::Setback);
+    ANSWER_FIRST = sometimes "answer-first" from "Birman et al. 1991", harmful(Severity::Setback);
     /// Total-order anomaly: two nodes deliver different posts at the same position.
-    ORDERS_DIFFER = sometimes "orders-differ" from "Lamport 1978", harmful(Harm::Setback);
+    ORDERS_DIFFER = sometimes "orders-differ" from "Lamport 1978", harmful(Severity::Setback);
     /// Every post that a live node has received is delivered by all live nodes.
     AGREEMENT = eventually "agreement" from CACHIN;
 } }
@@ -40,7 +40,7 @@ pub struct Monitor {
 }
 
 impl Observer<Broadcast> for Monitor {
-    fn observe(&mut self, observation: &Observation<'_, Broadcast>, ruling: &mut Ruling) {
+    fn observe(&mut self, observation: &Observation<'_, Broadcast>, ruling: &mut MonitorReport) {
         let (me, Some(node)) = (observation.changed, observation.node()) else { return };
         let Delivered { count, gapless, ahead } = self.nodes.entry(me).or_default();
         // The count only decreases after lost disk writes.

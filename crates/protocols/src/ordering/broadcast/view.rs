@@ -11,7 +11,7 @@ use crate::blocks::kv::Op;
 use crate::blocks::replica_table;
 use crate::blocks::why::{about, answer, names, nodes, obstacles, unanswered};
 use consistory_kernel::{ProcessId, World};
-use consistory_scene::{Arg, Board, Card, Cell, Emphasis, Field, Sign, Strip, Subject, Text, Tone, Why};
+use consistory_scene::{Arg, Board, Card, Cell, Emphasis, Explanation, Field, Sign, Strip, Subject, Text, Tone};
 
 messages! { Message, bytes Message::size, {
     Post = "Post" filled 'P' Square "broadcast.says.post",
@@ -51,8 +51,8 @@ impl Picture for Broadcast {
     }
 
     fn stored(disk: &Durable) -> Option<Strip> {
-        let before = disk.delivered.len().saturating_sub(Strip::MOST as usize);
-        let held = disk.waiting.values().map(|post| cell(post).open());
+        let before = disk.delivered.len().saturating_sub(Strip::CELLS_MAX as usize);
+        let held = disk.waiting.values().map(|post| cell(post).uncommitted());
         let cells: Vec<Cell> = disk.delivered.iter_from(before).map(|post| cell(post)).chain(held).collect();
         let strip = Strip::last("broadcast.cells", cells.into_iter());
         Some(Strip { hidden: strip.hidden + u32::try_from(before).ok()?, ..strip })
@@ -82,7 +82,7 @@ impl Picture for Broadcast {
         Some(replica_table::table("broadcast.cells", world.node_count(), vec![Text::key("broadcast.says.order")], &row))
     }
 
-    fn why(world: &World<Self>, subject: Subject) -> Vec<Why> {
+    fn why(world: &World<Self>, subject: Subject) -> Vec<Explanation> {
         let order = world.config().order;
         let rule = match order {
             Order::Any => "broadcast.why.any",

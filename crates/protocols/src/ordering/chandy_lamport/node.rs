@@ -6,7 +6,7 @@ use crate::blocks::applied_log::Aside;
 use crate::blocks::counter::Op;
 use crate::blocks::deduplication::Served;
 use crate::blocks::register::Reply;
-use consistory_kernel::{Answer, Cx, Event, Fact, Map, MarkKind, NodeSet, ProcessId, Request};
+use consistory_kernel::{Cx, Event, Fact, Map, MarkKind, NodeSet, ProcessId, Request, Response};
 
 /// The number of unacknowledged messages to a peer at which payments to it pause.
 const WINDOW: usize = 4;
@@ -114,7 +114,7 @@ impl Node {
                 return self.channel(from).unacknowledged.retain(|number, _| *number > last);
             }
             Event::Message { from, message } => {
-                for message in self.channel(from).receive(message, !cx.is_off(Mutant::NoFifo)) {
+                for message in self.channel(from).receive(message, !cx.has_mutant(Mutant::NoFifo)) {
                     self.on_message(cx, from, message);
                 }
                 cx.send(from, Message::Ack(self.channel(from).received));
@@ -132,11 +132,11 @@ impl Node {
             Op::Add(amount) => {
                 self.state.balance += i64::from(amount);
                 self.monitor_events.0.push(MonitorEvent::Deposited(amount.into()));
-                cx.reply(client, serial, Answer::Done(Reply::Written));
+                cx.reply(client, serial, Response::Done(Reply::Written));
             }
             Op::Read if self.state.count.is_some() => {
                 cx.note("chandy-lamport.busy", &[]);
-                cx.reply(client, serial, Answer::Failed);
+                cx.reply(client, serial, Response::Failed);
             }
             Op::Read => {
                 self.state.snapshots_started += 1;
@@ -172,7 +172,7 @@ impl Node {
                 self.state.balance += amount;
                 self.monitor_events.0.push(MonitorEvent::Received(from, number));
                 for record in self.state.records.values_mut() {
-                    if record.open.contains(from) && !cx.is_off(Mutant::IgnoreChannels) {
+                    if record.open.contains(from) && !cx.has_mutant(Mutant::IgnoreChannels) {
                         record.in_flight += amount;
                         cx.note(
                             "chandy-lamport.catches",
@@ -220,7 +220,7 @@ impl Node {
             self.state.count.take_if(|count| count.missing.is_empty())
         {
             cx.mark(MarkKind::Commit, "chandy-lamport.counts", &[("amount", Fact::Number(sum))]);
-            cx.reply(client, serial, Answer::Done(Reply::Read(Some(sum))));
+            cx.reply(client, serial, Response::Done(Reply::Read(Some(sum))));
             self.monitor_events.0.push(MonitorEvent::Counted(snapshot, sum));
         }
     }

@@ -5,7 +5,7 @@ use super::node::{LocalSnapshot, MonitorEvent, SnapshotId};
 use crate::api::metadata::properties;
 use crate::blocks::applied_log::Aside;
 use crate::blocks::causality::VectorClock;
-use consistory_kernel::{Map, Observation, Observer, ProcessId, Ruling, Time};
+use consistory_kernel::{Map, MonitorReport, Observation, Observer, ProcessId, Time};
 use std::collections::VecDeque;
 
 const PAPER: &str = "Chandy, Lamport 1985";
@@ -59,7 +59,7 @@ pub struct Monitor {
 pub(super) type CompletedSnapshot = (Cut, VecDeque<Payment>, i64, Time);
 
 impl Observer<ChandyLamport> for Monitor {
-    fn observe(&mut self, observation: &Observation<'_, ChandyLamport>, ruling: &mut Ruling) {
+    fn observe(&mut self, observation: &Observation<'_, ChandyLamport>, ruling: &mut MonitorReport) {
         let (me, Some(node)) = (observation.changed, observation.node()) else { return };
         let (history, payments) = (self.now.entry(me).or_default(), &mut self.payments.0);
         history.time = Aside(observation.time);

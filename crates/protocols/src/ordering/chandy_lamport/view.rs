@@ -11,7 +11,8 @@ use crate::blocks::replica_table;
 use crate::blocks::why::{about, answer, armed, names, number, obstacles, unanswered};
 use consistory_kernel::{MS, ProcessId, Time, World};
 use consistory_scene::{
-    Board, Card, Cell, Dots, Emphasis, Exhibit, Field, Pen, Plot, Sign, Strip, Subject, Text, Tone, Why,
+    Board, Card, Cell, Emphasis, Explanation, Field, LineStyle, Plot, QuorumProgress, Sign, Strip, Subject, Text, Tone,
+    Widget,
 };
 use std::collections::VecDeque;
 
@@ -39,7 +40,7 @@ impl Picture for ChandyLamport {
             tone: if record.is_some() { Tone::epoch(1) } else { Tone::Neutral },
             badge: Text::plain(node.state.balance.to_string()),
             timer: armed(world, id, Timer::Pay).map(|armed| arc("chandy-lamport.timer", armed)),
-            dots: record.map(|record| Dots { have: total - record.open.count(), quorum: total, total }),
+            dots: record.map(|record| QuorumProgress { have: total - record.open.count(), quorum: total, total }),
             strip: record.map(|record| Strip::set("chandy-lamport.cells", cells(record).into_iter())),
             fields: vec![field(PARTS[0], node.state.balance)],
             ..plain_card(world, id, role, emphasis)
@@ -81,14 +82,14 @@ impl Picture for ChandyLamport {
             replica_table::table("chandy-lamport.cells", world.node_count(), PARTS.map(Text::key).into(), &row);
         board
             .exhibits
-            .extend(shown.map(|(cut, payments, end)| Exhibit::Plot(plot(world.node_count(), cut, payments, end))));
+            .extend(shown.map(|(cut, payments, end)| Widget::Plot(plot(world.node_count(), cut, payments, end))));
         if world.client(ProcessId(world.node_count())).is_some() {
-            board.exhibits.push(Exhibit::Offers(vec![("chandy-lamport.says.take", "client c1 read".to_owned())]));
+            board.exhibits.push(Widget::Offers(vec![("chandy-lamport.says.take", "client c1 read".to_owned())]));
         }
         Some(board)
     }
 
-    fn why(world: &World<Self>, subject: Subject) -> Vec<Why> {
+    fn why(world: &World<Self>, subject: Subject) -> Vec<Explanation> {
         match subject {
             Subject::Operation(client) => unanswered(world, client, "chandy-lamport.why.rule"),
             Subject::Entry(..) => Vec::new(),
@@ -128,7 +129,7 @@ fn plot(branches: u16, cut: &Cut, payments: &VecDeque<Payment>, end: Time) -> Pl
     let at = |id, time: Time| (Plot::SIDE * (time - start) / (end - start + 1), lane(id));
     let (mut plot, mut forward, mut backward) = (Plot::new(Text::key("chandy-lamport.says.cut")), 0, 0);
     for id in (0..branches).map(ProcessId) {
-        plot.line(Pen::Thin, Tone::Muted, &[(0, lane(id)), (Plot::SIDE, lane(id))]);
+        plot.line(LineStyle::Thin, Tone::Muted, &[(0, lane(id)), (Plot::SIDE, lane(id))]);
         plot.rows.push((lane(id), process_text(id)));
     }
     for (&Payment { from, to, number, sent_at, .. }, arrived_at) in arrived() {
@@ -136,16 +137,16 @@ fn plot(branches: u16, cut: &Cut, payments: &VecDeque<Payment>, end: Time) -> Pl
         let was_received =
             cut.get(&to).is_none_or(|history| arrived_at <= history.time.0 && number <= history.received.of(from));
         let (pen, tone) = match (was_sent, was_received) {
-            (true, false) => (Pen::Thick, Tone::Good),
-            (false, true) => (Pen::Thick, Tone::Bad),
-            _ => (Pen::Thin, Tone::Neutral),
+            (true, false) => (LineStyle::Thick, Tone::Good),
+            (false, true) => (LineStyle::Thick, Tone::Bad),
+            _ => (LineStyle::Thin, Tone::Neutral),
         };
         forward += i64::from(tone == Tone::Good);
         backward += i64::from(tone == Tone::Bad);
         plot.line(pen, tone, &[at(from, sent_at), at(to, arrived_at)]);
     }
     let points: Vec<_> = cut.iter().map(|(id, history)| at(*id, history.time.0)).collect();
-    for pen in [Pen::Dashed, Pen::Dots] {
+    for pen in [LineStyle::Dashed, LineStyle::Dots] {
         plot.line(pen, Tone::epoch(1), &points);
     }
     Plot { says: plot.says.with("forward", number(forward)).with("backward", number(backward)), ..plot }

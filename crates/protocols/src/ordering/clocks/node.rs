@@ -6,7 +6,7 @@ use crate::blocks::causality::{Hybrid, VectorClock};
 use crate::blocks::deduplication::Served;
 use crate::blocks::register::{Op, Reply};
 use crate::blocks::versions::{Version, Versions};
-use consistory_kernel::{Answer, Cx, Event, Fact, MS, MarkKind, ProcessId, Request};
+use consistory_kernel::{Cx, Event, Fact, MS, MarkKind, ProcessId, Request, Response};
 
 /// An event's timestamps from all four clocks.
 #[derive(Clone, Debug, Default, Hash)]
@@ -51,7 +51,7 @@ pub struct Node {
 impl Node {
     pub(super) fn start(cx: &mut Cx<'_, Clocks>, state: &State) -> Self {
         let mut state = state.clone();
-        if cx.is_off(Mutant::ForgetClocks) {
+        if cx.has_mutant(Mutant::ForgetClocks) {
             state.last = Timestamps::default();
         }
         Self::schedule_sync(cx);
@@ -72,7 +72,7 @@ impl Node {
             }
             Event::Message { from, message: Message::Sync(stamps, values) } => {
                 let last = &mut self.state.last;
-                if !cx.is_off(Mutant::IgnoreStamps) {
+                if !cx.has_mutant(Mutant::IgnoreStamps) {
                     last.lamport = last.lamport.max(stamps.lamport);
                     last.hybrid = last.hybrid.max(stamps.hybrid);
                     last.vector.join(&stamps.vector);
@@ -105,7 +105,7 @@ impl Node {
         cx.reply(
             client,
             serial,
-            Answer::Done(if op.is_write() { Reply::Written } else { self.state.values.read(op.key()) }),
+            Response::Done(if op.is_write() { Reply::Written } else { self.state.values.read(op.key()) }),
         );
         let Op::Write(key, value) = op else { return None };
         if serial <= self.state.served.last(client) {
@@ -133,7 +133,7 @@ impl Node {
         last.physical = cx.now() / MS;
         last.lamport += 1;
         last.vector.tick(cx.me());
-        let floor = if cx.is_off(Mutant::NoCounter) { last.hybrid.time + 1 } else { 0 };
+        let floor = if cx.has_mutant(Mutant::NoCounter) { last.hybrid.time + 1 } else { 0 };
         last.hybrid = last.hybrid.next(last.physical.max(floor));
     }
 

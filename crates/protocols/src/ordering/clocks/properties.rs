@@ -3,8 +3,8 @@
 use super::Clocks;
 use super::node::{MonitorEvent, Timestamps};
 use crate::api::metadata::properties;
-use consistory_kernel::{Map, Observation, Observer, ProcessId, Ruling};
-use consistory_scene::Harm;
+use consistory_kernel::{Map, MonitorReport, Observation, Observer, ProcessId};
+use consistory_scene::Severity;
 
 const LAMPORT: &str = "Lamport 1978";
 
@@ -16,9 +16,9 @@ properties! { "clocks.property." {
     /// Two concurrent events have different Lamport timestamps.
     FALSE_CAUSALITY = sometimes "false-causality" from "Mattern 1989";
     /// An event has an earlier physical timestamp than its cause.
-    BACKWARDS = sometimes "backwards" from LAMPORT, harmful(Harm::Setback);
+    BACKWARDS = sometimes "backwards" from LAMPORT, harmful(Severity::Setback);
     /// A write loses to a value that its node already had.
-    LATER_LOSES = sometimes "later-loses" from LAMPORT, harmful(Harm::Damage);
+    LATER_LOSES = sometimes "later-loses" from LAMPORT, harmful(Severity::Damage);
     /// All live nodes have the same values.
     AGREEMENT = eventually "agreement" from LAMPORT;
 } }
@@ -32,7 +32,7 @@ pub struct Monitor {
 }
 
 impl Observer<Clocks> for Monitor {
-    fn observe(&mut self, observation: &Observation<'_, Clocks>, ruling: &mut Ruling) {
+    fn observe(&mut self, observation: &Observation<'_, Clocks>, ruling: &mut MonitorReport) {
         let (me, Some(node)) = (observation.changed, observation.node()) else { return };
         let (now, Some(event)) = (&node.state.last, &node.monitor_event.0) else { return };
         let sent = if let MonitorEvent::Received(stamps) = event { Some(stamps) } else { None };

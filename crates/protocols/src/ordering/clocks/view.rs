@@ -8,7 +8,7 @@ use crate::blocks::cards::{arc, data_field, field, plain_card, process_text, ton
 use crate::blocks::replica_table;
 use crate::blocks::why::{about, answer, nodes, number, unanswered};
 use consistory_kernel::{MS, ProcessId, World};
-use consistory_scene::{Arg, Board, Card, Cell, Emphasis, Exhibit, Field, Strip, Subject, Text, Why};
+use consistory_scene::{Arg, Board, Card, Cell, Emphasis, Explanation, Field, Strip, Subject, Text, Widget};
 
 messages! { Message, bytes Message::size, {
     Sync = "Tell" filled 'T' Circle "clocks.says.tell",
@@ -58,11 +58,11 @@ impl Picture for Clocks {
         };
         let columns = readings(&Timestamps::default(), 0).map(|(name, _)| Text::key(name)).into();
         let offers = [("clocks.says.forward", "jump n1 +200ms"), ("clocks.says.back", "jump n1 -200ms")];
-        let exhibits = vec![Exhibit::Offers(offers.map(|(name, statement)| (name, statement.to_owned())).into())];
+        let exhibits = vec![Widget::Offers(offers.map(|(name, statement)| (name, statement.to_owned())).into())];
         Some(Board { exhibits, ..replica_table::table("clocks.says.board", world.node_count(), columns, &row) })
     }
 
-    fn why(world: &World<Self>, subject: Subject) -> Vec<Why> {
+    fn why(world: &World<Self>, subject: Subject) -> Vec<Explanation> {
         match subject {
             Subject::Operation(client) => unanswered(world, client, "why.answers_alone"),
             Subject::Entry(..) => Vec::new(),

@@ -8,7 +8,7 @@ use crate::blocks::kv::Key;
 use crate::blocks::register::{Op, Reply};
 use crate::partitioning::dht;
 use crate::partitioning::dht::Item;
-use consistory_kernel::{Answer, Cx, Fact, MarkKind, ProcessId, Request};
+use consistory_kernel::{Cx, Fact, MarkKind, ProcessId, Request, Response};
 
 /// The number of stabilisation rounds without a refresh after which a replica counts as misplaced.
 const MISPLACED_AFTER_ROUNDS: u8 = 3;
@@ -23,7 +23,7 @@ pub(super) struct Replica {
 impl Node {
     pub(super) fn on_request(&mut self, cx: &mut Cx<'_, Chord>, &Request { client, serial, op }: &Request<Chord>) {
         if !self.is_member() {
-            return cx.reply(client, serial, Answer::Redirect(None));
+            return cx.reply(client, serial, Response::Redirect(None));
         }
         cx.note(
             "chord.hashes",
@@ -38,11 +38,11 @@ impl Node {
 
     pub(super) fn on_done(&mut self, cx: &mut Cx<'_, Chord>, number: u32, value: Option<i64>) {
         match self.finish_lookup(cx, number).map(|lookup| lookup.purpose) {
-            Some(Purpose::Get(_, (client, serial))) => cx.reply(client, serial, Answer::Done(Reply::Read(value))),
+            Some(Purpose::Get(_, (client, serial))) => cx.reply(client, serial, Response::Done(Reply::Read(value))),
             Some(Purpose::Put(key, item, Some((client, serial)))) => {
                 cx.mark(MarkKind::Commit, "chord.stored", &[("key", key.fact())]);
                 self.monitor_events.0.push(MonitorEvent::Acknowledged(key, item));
-                cx.reply(client, serial, Answer::Done(Reply::Written));
+                cx.reply(client, serial, Response::Done(Reply::Written));
             }
             Some(Purpose::Put(key, _, None)) => {
                 self.keys.remove(&key);
@@ -96,7 +96,7 @@ impl Node {
     /// Transfers all keys that this node does not own to a new predecessor, which is closer to them.
     pub(super) fn hand_over(&mut self, cx: &mut Cx<'_, Chord>, predecessor: ProcessId) {
         self.send_keys(cx, predecessor, |is_own| !is_own);
-        if cx.is_off(Mutant::HandOverBeforeCopy) {
+        if cx.has_mutant(Mutant::HandOverBeforeCopy) {
             self.keys.retain(|key, _| cx.config().is_within(predecessor, dht::key_position(*key), cx.me()));
         }
     }

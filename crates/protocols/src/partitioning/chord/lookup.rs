@@ -81,9 +81,9 @@ impl Node {
             Purpose::Place(position) => position,
             Purpose::Get(key, _) | Purpose::Put(key, ..) => dht::key_position(key),
         };
-        let timeout = cx.config().timeout * u64::from(2 * cx.nodes().ilog2() + cx.config().successors + 2);
+        let timeout = cx.config().timeout * u64::from(2 * cx.node_count().ilog2() + cx.config().successors + 2);
         if self.pending_lookups.is_empty() {
-            cx.wake_in(Timer::PendingLookup, timeout);
+            cx.set_timer_after(Timer::PendingLookup, timeout);
         }
         self.pending_lookups.insert(number, PendingLookup { deadline: cx.now() + timeout, ..lookup });
         let query = Query { number, position, path: smallvec![me], is_join: purpose == Purpose::Join };
@@ -112,7 +112,7 @@ impl Node {
     pub(super) fn on_lookup_timeout(&mut self, cx: &mut Cx<'_, Chord>) {
         while let Some((&number, &PendingLookup { deadline, .. })) = self.pending_lookups.first_key_value() {
             if deadline > cx.now() {
-                return cx.wake_in(Timer::PendingLookup, deadline - cx.now());
+                return cx.set_timer_after(Timer::PendingLookup, deadline - cx.now());
             }
             self.retry_lookup(cx, number);
         }
@@ -164,7 +164,7 @@ impl Node {
     ) {
         let hop = self.next_number();
         if self.hops.is_empty() {
-            cx.wake_in(Timer::Hop, cx.config().timeout);
+            cx.set_timer_after(Timer::Hop, cx.config().timeout);
         }
         self.hops.insert(hop, Hop { query: query.clone(), to, unresponsive, deadline: cx.now() + cx.config().timeout });
         cx.send(to, Message::FindSuccessor { hop, query, is_last });
@@ -173,7 +173,7 @@ impl Node {
     pub(super) fn on_hop_timeout(&mut self, cx: &mut Cx<'_, Chord>) {
         while let Some((&hop, &Hop { deadline, .. })) = self.hops.first_key_value() {
             if deadline > cx.now() {
-                return cx.wake_in(Timer::Hop, deadline - cx.now());
+                return cx.set_timer_after(Timer::Hop, deadline - cx.now());
             }
             self.reroute(cx, hop);
         }

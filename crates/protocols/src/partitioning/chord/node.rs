@@ -129,12 +129,12 @@ impl Node {
             hops: Map::new(),
             queued_lookups: 0,
             // Start at a random number so that responses to a previous incarnation do not match.
-            number: small(cx.pick(1 << 30)),
+            number: small(cx.random_index(1 << 30)),
             last: Aside(None),
             monitor_events: Aside(vec![MonitorEvent::Changed]),
         };
         let Config { stable, stabilise, fix_fingers, .. } = *cx.config();
-        if !cx.is_founding() {
+        if !cx.is_initial_boot() {
             node.start_lookup(cx, Purpose::Join);
         } else if stable || cx.me().0 == 0 {
             node.init_stable(cx);
@@ -154,14 +154,14 @@ impl Node {
             Event::Client(request) => self.on_request(cx, &request),
             Event::Message { from, message } => self.on_message(cx, from, message),
             Event::Timer(Timer::Stabilise) => {
-                cx.wake_in(Timer::Stabilise, cx.config().stabilise);
+                cx.set_timer_after(Timer::Stabilise, cx.config().stabilise);
                 if self.is_member() {
                     self.maintain_keys(cx);
                     self.stabilise(cx);
                 }
             }
             Event::Timer(Timer::FixFinger) => {
-                cx.wake_in(Timer::FixFinger, cx.config().fix_fingers);
+                cx.set_timer_after(Timer::FixFinger, cx.config().fix_fingers);
                 self.fix_finger(cx, false);
             }
             Event::Timer(Timer::Join) => self.start_lookup(cx, Purpose::Join),

@@ -8,8 +8,8 @@ use crate::blocks::measurement::Series;
 use crate::blocks::numbers::small;
 use crate::partitioning::dht;
 use crate::partitioning::dht::{Item, LookupStats};
-use consistory_kernel::{Map, Observation, Observer, ProcessId, Ruling, Time};
-use consistory_scene::{CROWD_FROM, Harm};
+use consistory_kernel::{Map, MonitorReport, Observation, Observer, ProcessId, Time};
+use consistory_scene::{LARGE_CLUSTER_MIN, Severity};
 
 properties! { "chord.property." {
     /// Following live successors from any member leads to a single ordered ring, within the failure bound.
@@ -19,9 +19,9 @@ properties! { "chord.property." {
     /// An acknowledged key survives while fewer consecutive nodes fail than it has replicas.
     NO_KEY_LOST = always "no-key-lost" from "Stoica et al. 2001", unless(dht::CAVEAT);
     /// The failure bound is exceeded before repair. No guarantee holds until the ring has recovered.
-    OVERWHELMED = sometimes "overwhelmed" from "Zave 2017", harmful(Harm::Setback);
+    OVERWHELMED = sometimes "overwhelmed" from "Zave 2017", harmful(Severity::Setback);
     /// No node has an acknowledged key any more.
-    KEY_LOST = sometimes "key-lost" from "Stoica et al. 2001", harmful(Harm::Damage);
+    KEY_LOST = sometimes "key-lost" from "Stoica et al. 2001", harmful(Severity::Damage);
     /// All successor lists and predecessors are correct, and every key is on the right nodes.
     IDEAL = eventually "ideal" from "Zave 2017", unless(dht::CAVEAT);
 } }
@@ -55,7 +55,7 @@ pub struct Monitor {
 }
 
 impl Observer<Chord> for Monitor {
-    fn observe(&mut self, observation: &Observation<'_, Chord>, ruling: &mut Ruling) {
+    fn observe(&mut self, observation: &Observation<'_, Chord>, ruling: &mut MonitorReport) {
         let (config, me) = (observation.config, observation.changed);
         if self.memberships.is_empty() {
             self.is_member =
@@ -102,7 +102,7 @@ impl Observer<Chord> for Monitor {
         *steps += 1;
         let is_booting = observation.time == 0 && self.changes == 0 && me.0 + 1 < config.ids.founders;
         // Audit less often when there are many nodes or keys, so that the amortised cost per step is constant.
-        let size_delay = if observation.nodes.len() < CROWD_FROM.into() { 0 } else { observation.members() };
+        let size_delay = if observation.nodes.len() < LARGE_CLUSTER_MIN.into() { 0 } else { observation.members() };
         if !is_booting && *steps as usize >= size_delay + self.acknowledged.len() / 16 {
             self.audit(observation, ruling);
         }
@@ -130,7 +130,7 @@ impl Monitor {
             })
     }
 
-    fn audit(&mut self, observation: &Observation<'_, Chord>, ruling: &mut Ruling) {
+    fn audit(&mut self, observation: &Observation<'_, Chord>, ruling: &mut MonitorReport) {
         self.unaudited = None;
         self.is_overwhelmed = self.exceeds_failure_bound(observation.config);
         if self.is_overwhelmed {

@@ -26,7 +26,7 @@ impl Node {
     /// Sets the successor list, truncating it where it would wrap past this node.
     fn set_successors(&mut self, cx: &Cx<'_, Chord>, list: &[ProcessId]) {
         let (config, me) = (cx.config(), cx.me());
-        let length = if cx.is_off(Mutant::NoSuccessorList) { 1 } else { config.replication_factor() };
+        let length = if cx.has_mutant(Mutant::NoSuccessorList) { 1 } else { config.replication_factor() };
         let mut successors: Vec<ProcessId> = Vec::with_capacity(length);
         for next in list.iter().take(length) {
             let continues = config.is_between(successors.last().copied().unwrap_or(me), *next, me);
@@ -46,9 +46,9 @@ impl Node {
     pub(super) fn join(&mut self, cx: &mut Cx<'_, Chord>, predecessor: ProcessId, list: &[ProcessId]) {
         let mut list: Vec<ProcessId> = list.iter().copied().filter(|id| *id != cx.me()).collect();
         if list.is_empty() {
-            return cx.wake_in(Timer::Join, cx.config().stabilise);
+            return cx.set_timer_after(Timer::Join, cx.config().stabilise);
         }
-        if cx.is_off(Mutant::Original) {
+        if cx.has_mutant(Mutant::Original) {
             list.truncate(1);
         } else {
             self.predecessor = Some(predecessor);
@@ -67,14 +67,14 @@ impl Node {
     }
 
     pub(super) fn stabilise(&mut self, cx: &mut Cx<'_, Chord>) {
-        if self.awaited_successor.is_none() && !cx.is_off(Mutant::NoStabilise) {
+        if self.awaited_successor.is_none() && !cx.has_mutant(Mutant::NoStabilise) {
             self.request_neighbours(cx, self.successors[0]);
         }
     }
 
     fn request_neighbours(&mut self, cx: &mut Cx<'_, Chord>, peer: ProcessId) {
         self.awaited_successor = Some(peer);
-        cx.wake_in(Timer::Successor, cx.config().timeout);
+        cx.set_timer_after(Timer::Successor, cx.config().timeout);
         self.send_or_handle(cx, peer, Message::GetNeighbours);
     }
 
@@ -97,7 +97,7 @@ impl Node {
         }
         self.set_successors(cx, &[&[from], successors].concat());
         if let Some(closer) = predecessor.filter(|closer| cx.config().is_between(cx.me(), *closer, from)) {
-            if !cx.is_off(Mutant::Original) {
+            if !cx.has_mutant(Mutant::Original) {
                 return self.request_neighbours(cx, closer);
             }
             self.set_successors(cx, &[&[closer], &self.successors[1..]].concat());
@@ -136,7 +136,7 @@ impl Node {
             Some(present) if present == from => {}
             Some(present) if !cx.config().is_between(present, from, cx.me()) => {
                 if self.candidate_predecessor.replace(from).is_none() {
-                    cx.wake_in(Timer::Predecessor, cx.config().timeout);
+                    cx.set_timer_after(Timer::Predecessor, cx.config().timeout);
                     cx.send(present, Message::GetNeighbours);
                 }
             }

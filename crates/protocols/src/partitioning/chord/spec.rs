@@ -8,8 +8,8 @@ use crate::api::spec::{Bears, Metric, MutantInfo, Names, Property, Spec, names_o
 use crate::blocks::kv::Key;
 use crate::blocks::why::{alive, is_timely};
 use crate::partitioning::dht;
-use consistory_kernel::{ProcessId, Setup, Whom, World};
-use consistory_scene::{KeyRing, Place};
+use consistory_kernel::{ProcessId, Recipients, Setup, World};
+use consistory_scene::{KeyRing, Placement};
 
 impl Spec for Chord {
     folder!("chord" and dht);
@@ -39,11 +39,11 @@ impl Spec for Chord {
         is_timely(&setup.network, 2, setup.config.timeout)
     }
 
-    fn order(words: &[&str], _: Names) -> Option<(Whom, Message)> {
+    fn order(words: &[&str], _: Names) -> Option<(Recipients, Message)> {
         Some((dht::parse_command(words)?, Message::Lookup))
     }
 
-    fn place(world: &World<Self>) -> Place {
+    fn place(world: &World<Self>) -> Placement {
         let keys = world
             .monitor()
             .acknowledged
@@ -51,7 +51,7 @@ impl Spec for Chord {
             .take(64)
             .map(|key| (dht::key_position(*key), key.to_string()))
             .collect();
-        Place::Ring(KeyRing { nodes: world.config().ids.of.clone(), keys })
+        Placement::Ring(KeyRing { nodes: world.config().ids.of.clone(), keys })
     }
 
     fn links(world: &World<Self>) -> Vec<(ProcessId, ProcessId)> {

@@ -14,8 +14,8 @@ use crate::blocks::why::{about, answer, names, number, obstacles, unanswered};
 use crate::partitioning::dht;
 use consistory_kernel::{ProcessId, Time, World};
 use consistory_scene::{
-    Arg, Board, Card, Cell, Curve, Emphasis, Exhibit, Field, Figure, NodeLook, Pen, Plot, Sign, Strip, Subject, Text,
-    Tone, Why,
+    Arg, Board, Card, Cell, Curve, Emphasis, Explanation, Field, LineStyle, Metric, NodeStyle, Plot, Sign, Strip,
+    Subject, Text, Tone, Widget,
 };
 
 messages! { Message, bytes Message::size, {
@@ -48,7 +48,7 @@ impl Message {
 
 impl Picture for Chord {
     const HELD: Option<&'static str> = dht::HELD;
-    const LOOKS: &'static [NodeLook] = dht::LOOKS;
+    const LOOKS: &'static [NodeStyle] = dht::LOOKS;
 
     fn look_of(_: &World<Self>, _: ProcessId, node: &Node) -> u8 {
         if node.is_member() {
@@ -121,7 +121,7 @@ impl Picture for Chord {
     fn board(world: &World<Self>) -> Option<Board> {
         let expected = whole(500.0 * libm::log2(world.members().into()));
         let says = Text::key("chord.says.chart")
-            .with("mean", Arg::Text(Box::new(Figure { name: dht::FIGURES[2], value: Some(expected) }.shown())));
+            .with("mean", Arg::Text(Box::new(Metric { name: dht::FIGURES[2], value: Some(expected) }.formatted())));
         let exhibits = [
             Some(dht::buttons()),
             lookup_plot(world),
@@ -131,7 +131,7 @@ impl Picture for Chord {
         Some(figures::board("chord.says.board", exhibits.into_iter().flatten().collect()))
     }
 
-    fn why(world: &World<Self>, subject: Subject) -> Vec<Why> {
+    fn why(world: &World<Self>, subject: Subject) -> Vec<Explanation> {
         match subject {
             Subject::Operation(client) => unanswered(world, client, dht::WAIT_REASON),
             Subject::Entry(..) => Vec::new(),
@@ -166,20 +166,20 @@ fn listed(name: &'static str, ids: &[ProcessId]) -> Field {
 }
 
 /// Plots the identifier circle with the path of the last lookup.
-fn lookup_plot(world: &World<Chord>) -> Option<Exhibit> {
+fn lookup_plot(world: &World<Chord>) -> Option<Widget> {
     let last = world.monitor().lookups.last.as_ref()?;
     let point = |position: u32| {
-        let at = consistory_scene::layout::around(f64::from(position) / f64::from(u32::MAX));
+        let at = consistory_scene::layout::on_circle(f64::from(position) / f64::from(u32::MAX));
         (whole(500.0 + 480.0 * at.x), whole(500.0 + 480.0 * at.y))
     };
     let says = about("chord.says.chords", last.found?)
         .with("place", number(degrees(last.place)))
         .with("nodes", names(world, &last.path));
     let mut plot = Plot { is_square: true, ..Plot::new(says) };
-    plot.lines.push((Pen::Thin, Tone::Muted, (0..=64_u32).map(|step| point(step << 26)).collect()));
+    plot.lines.push((LineStyle::Thin, Tone::Muted, (0..=64_u32).map(|step| point(step << 26)).collect()));
     let stops: Vec<_> = last.path.iter().map(|id| point(world.config().position(*id))).collect();
-    plot.line(Pen::Thick, Tone::Epoch(1), &stops);
-    plot.line(Pen::Dots, Tone::Epoch(1), &stops);
-    plot.line(Pen::Dots, Tone::Good, &[point(last.place)]);
-    Some(Exhibit::Plot(plot))
+    plot.line(LineStyle::Thick, Tone::Epoch(1), &stops);
+    plot.line(LineStyle::Dots, Tone::Epoch(1), &stops);
+    plot.line(LineStyle::Dots, Tone::Good, &[point(last.place)]);
+    Some(Widget::Plot(plot))
 }

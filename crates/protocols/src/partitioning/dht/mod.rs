@@ -6,8 +6,8 @@ use crate::blocks::hashing::{Circle, hash_of};
 use crate::blocks::kv::Key;
 use crate::blocks::measurement::Tally;
 use crate::blocks::numbers::small;
-use consistory_kernel::{ClientPolicy, Cx, Latency, Limits, MS, ProcessId, Protocol, Setup, Time, Whom};
-use consistory_scene::{Cell, Exhibit, NodeLook, NodeSign, Pen, Text, Tone};
+use consistory_kernel::{ClientPolicy, Cx, Latency, Limits, MS, ProcessId, Protocol, Recipients, Setup, Time};
+use consistory_scene::{Cell, LineStyle, NodeGlyph, NodeStyle, Text, Tone, Widget};
 use std::rc::Rc;
 
 /// The translations needed to display a run.
@@ -27,10 +27,10 @@ pub const ORDERS: &[(&str, &str)] = &[("lookups 2000", "dht.order.lookups")];
 pub const FIGURES: [&str; 4] =
     ["dht.says.lookups", "dht.says.missed", "dht.says.mean_hops_milli", "dht.says.lookup_ms"];
 /// The node markers in the large-cluster view.
-pub const LOOKS: &[NodeLook] = &[
-    NodeLook { says: "dht.role.member", tone: Tone::Muted, sign: NodeSign::Point },
-    NodeLook { says: "dht.role.joins", tone: Tone::Warning, sign: NodeSign::Hollow },
-    NodeLook { says: "dht.role.seeks", tone: Tone::Epoch(1), sign: NodeSign::Full },
+pub const LOOKS: &[NodeStyle] = &[
+    NodeStyle { says: "dht.role.member", tone: Tone::Muted, sign: NodeGlyph::Point },
+    NodeStyle { says: "dht.role.joins", tone: Tone::Warning, sign: NodeGlyph::Hollow },
+    NodeStyle { says: "dht.role.seeks", tone: Tone::Epoch(1), sign: NodeGlyph::Full },
 ];
 
 /// The identifiers of all possible nodes. Each is a hash of the node's name, so any node can compute it.
@@ -68,13 +68,13 @@ pub fn key_position(key: Key) -> u32 {
 
 /// Returns a uniformly random position in the identifier space.
 pub fn random_position<P: Protocol>(cx: &mut Cx<'_, P>) -> u32 {
-    small(cx.draw(&Latency::Uniform(0, u32::MAX.into())))
+    small(cx.random_duration(&Latency::Uniform(0, u32::MAX.into())))
 }
 
 /// Parses a command such as `lookups 2000` and returns its recipients.
-pub fn parse_command(words: &[&str]) -> Option<Whom> {
+pub fn parse_command(words: &[&str]) -> Option<Recipients> {
     let ["lookups", count] = words else { return None };
-    count.parse().ok().filter(|count| (1..=200_000).contains(count)).map(Whom::Any)
+    count.parse().ok().filter(|count| (1..=200_000).contains(count)).map(Recipients::Any)
 }
 
 /// Returns the default setup, with limits high enough for the maintenance traffic of a large cluster.
@@ -138,16 +138,16 @@ impl LookupStats {
 
     /// Returns a histogram of hop counts, or `None` for fewer than 10 lookups. `expected` is the theoretical mean in
     /// thousandths of a hop, drawn as a dashed line.
-    pub fn chart(&self, says: Text, expected: Option<u64>) -> Option<Exhibit> {
+    pub fn chart(&self, says: Text, expected: Option<u64>) -> Option<Widget> {
         let highest = self.hops.sizes().map(|(_, count)| count).max().filter(|_| self.count >= 10)?;
         let right = (self.hops.percentile(100)? + 1).next_multiple_of(2) * 1_000;
         let mut chart = Chart::new(says, (right, highest), [|hops| Chart::count(hops / 1_000), Chart::count]);
         for (hops, count) in self.hops.sizes() {
             let (left, right) = ((hops * 1_000).saturating_sub(350), hops * 1_000 + 350);
-            chart.line(Pen::Thick, &[(left, 0), (left, count), (right, count), (right, 0)]);
+            chart.line(LineStyle::Thick, &[(left, 0), (left, count), (right, count), (right, 0)]);
         }
         if let Some(mean) = expected {
-            chart.line(Pen::Dashed, &[(mean, 0), (mean, u64::MAX)]);
+            chart.line(LineStyle::Dashed, &[(mean, 0), (mean, u64::MAX)]);
         }
         Some(chart.shown())
     }
@@ -159,8 +159,8 @@ pub fn lookup_path(result: Option<&LookupResult>, now: Time) -> Vec<(ProcessId, 
 }
 
 /// Returns the buttons that start lookups.
-pub fn buttons() -> Exhibit {
-    Exhibit::Offers(vec![("dht.says.one", "lookups 1".into()), ("dht.says.many", "lookups 100".into())])
+pub fn buttons() -> Widget {
+    Widget::Offers(vec![("dht.says.one", "lookups 1".into()), ("dht.says.many", "lookups 100".into())])
 }
 
 /// Returns the cell that shows a key on a node's card.

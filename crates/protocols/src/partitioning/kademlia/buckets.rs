@@ -14,7 +14,7 @@ impl Node {
             let subtree = config.subtree(config.position(cx.me()) ^ 1 << (31 - bucket), bucket + 1);
             let full = self.contacts.len() + config.k as usize;
             for _ in 0..subtree.len().min(config.k as usize) {
-                let (before, after) = subtree.split_at(cx.pick(subtree.len()));
+                let (before, after) = subtree.split_at(cx.random_index(subtree.len()));
                 let known = &self.contacts[full - config.k as usize..];
                 let new = after
                     .iter()
@@ -40,10 +40,10 @@ impl Node {
         let bucket = cx.config().bucket(cx.me(), sender);
         let mut others = self.contacts.iter().copied().filter(|known| cx.config().bucket(cx.me(), *known) == bucket);
         if let Some(oldest) = others.next().filter(|_| others.count() + 1 >= cx.config().k as usize) {
-            if !cx.is_off(Mutant::EvictOldest) {
+            if !cx.has_mutant(Mutant::EvictOldest) {
                 if may_ping && self.pinged.insert(oldest, sender).is_none() {
                     cx.send(oldest, Message::Ping);
-                    cx.wake_in(Timer::Ping(oldest), cx.config().timeout);
+                    cx.set_timer_after(Timer::Ping(oldest), cx.config().timeout);
                 }
                 return;
             }

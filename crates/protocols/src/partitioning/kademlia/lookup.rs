@@ -6,7 +6,7 @@ use crate::blocks::applied_log::Aside;
 use crate::blocks::kv::Key;
 use crate::blocks::register::Reply;
 use crate::partitioning::dht::{Item, LookupResult};
-use consistory_kernel::{Answer, Cx, Fact, Map, ProcessId, Time};
+use consistory_kernel::{Cx, Fact, Map, ProcessId, Response, Time};
 use std::rc::Rc;
 
 /// The purpose of a lookup. A client request is identified by the client and its serial number.
@@ -101,7 +101,7 @@ impl Node {
         let Some(sender) = candidates.get_mut(&(cx.config().position(from) ^ *position)) else { return };
         sender.state = if contacts.is_some() { QueryState::Responded } else { QueryState::Failed };
         *without_progress += 1;
-        for id in contacts.filter(|_| !cx.is_off(Mutant::OneRound)).unwrap_or_default() {
+        for id in contacts.filter(|_| !cx.has_mutant(Mutant::OneRound)).unwrap_or_default() {
             let distance = cx.config().position(*id) ^ *position;
             if candidates.keys().next() > Some(&distance) {
                 *without_progress = 0;
@@ -138,7 +138,7 @@ impl Node {
         for candidate in lookup.closest_k(k).filter(|candidate| candidate.state == QueryState::Unqueried).take(room) {
             candidate.state = QueryState::InFlight;
             cx.send(candidate.id, query.clone());
-            cx.wake_in(Timer::Query(number, candidate.id), timeout);
+            cx.set_timer_after(Timer::Query(number, candidate.id), timeout);
         }
     }
 
@@ -175,7 +175,7 @@ impl Node {
                     self.refresh(cx, bucket);
                 }
             }
-            Purpose::Get(_, (client, serial)) => cx.reply(client, serial, Answer::Done(Reply::Read(value))),
+            Purpose::Get(_, (client, serial)) => cx.reply(client, serial, Response::Done(Reply::Read(value))),
             Purpose::Put(key, item, request) => {
                 for candidate in lookup.closest_k(cx.config().k) {
                     self.send_or_handle(cx, candidate.id, Message::Store { key, item, request });

@@ -9,7 +9,7 @@ use crate::blocks::numbers::small;
 use crate::blocks::register::{Op, Reply};
 use crate::partitioning::dht;
 use crate::partitioning::dht::{Item, LookupResult};
-use consistory_kernel::{Answer, Cx, Event, Fact, Map, MarkKind, ProcessId, Request};
+use consistory_kernel::{Cx, Event, Fact, Map, MarkKind, ProcessId, Request, Response};
 use std::rc::Rc;
 
 /// Messages between nodes.
@@ -88,8 +88,8 @@ pub struct Node {
 
 impl Node {
     pub(super) fn start(cx: &mut Cx<'_, Kademlia>) -> Self {
-        let mut node = Self { number: small(cx.pick(1 << 30)), ..Self::default() };
-        if cx.is_founding() {
+        let mut node = Self { number: small(cx.random_index(1 << 30)), ..Self::default() };
+        if cx.is_initial_boot() {
             node.fill_buckets(cx);
         } else {
             node.contact_bootstrap(cx);
@@ -126,7 +126,7 @@ impl Node {
                 self.on_response(cx, number, unresponsive, None);
             }
             Event::Timer(Timer::Refresh) => {
-                cx.wake_in(Timer::Refresh, cx.config().refresh);
+                cx.set_timer_after(Timer::Refresh, cx.config().refresh);
                 self.refreshed_bucket = (self.refreshed_bucket + 1) % (self.depth(cx) + 1);
                 if self.contacts.is_empty() {
                     self.contact_bootstrap(cx);
@@ -150,7 +150,7 @@ impl Node {
         self.bootstrap = cx.peer_after(self.bootstrap.unwrap_or(cx.me()));
         if let Some(bootstrap) = self.bootstrap {
             cx.send(bootstrap, Message::Ping);
-            cx.wake_in(Timer::Join, cx.config().timeout);
+            cx.set_timer_after(Timer::Join, cx.config().timeout);
         }
     }
 
@@ -187,7 +187,7 @@ impl Node {
                 if self.served.last(client) < serial {
                     self.served.remember(client, serial);
                     cx.mark(MarkKind::Commit, "kademlia.stored", &[("key", key.fact()), ("from", Fact::Process(from))]);
-                    cx.reply(client, serial, Answer::Done(Reply::Written));
+                    cx.reply(client, serial, Response::Done(Reply::Written));
                 }
             }
         }

@@ -4,8 +4,8 @@ use super::Kademlia;
 use super::node::{MonitorEvent, Node};
 use crate::api::metadata::properties;
 use crate::partitioning::dht;
-use consistory_kernel::{Observation, Observer, ProcessId, Ruling, Time};
-use consistory_scene::Harm;
+use consistory_kernel::{MonitorReport, Observation, Observer, ProcessId, Time};
+use consistory_scene::Severity;
 
 properties! { "kademlia.property." {
     /// A lookup finds the node closest to its key, provided there is no churn and the queried routing tables are
@@ -14,7 +14,7 @@ properties! { "kademlia.property." {
     /// A live contact is never evicted from a bucket.
     KEEPS_THE_LIVING = always "keeps-the-living" from "§2.2", unless(dht::CAVEAT);
     /// A lookup returns a node other than the closest.
-    MISSED = sometimes "missed" from "§3", harmful(Harm::Setback);
+    MISSED = sometimes "missed" from "§3", harmful(Severity::Setback);
 } }
 
 /// Checks the properties during a run and collects metrics.
@@ -27,7 +27,7 @@ pub struct Monitor {
 }
 
 impl Observer<Kademlia> for Monitor {
-    fn observe(&mut self, observation: &Observation<'_, Kademlia>, ruling: &mut Ruling) {
+    fn observe(&mut self, observation: &Observation<'_, Kademlia>, ruling: &mut MonitorReport) {
         let me = observation.changed;
         self.up_since.resize(observation.nodes.len(), None);
         let since = &mut self.up_since[me.index()];

@@ -8,7 +8,7 @@ use crate::api::spec::{Bears, Metric, MutantInfo, Names, Property, Spec, names_o
 use crate::blocks::kv::Key;
 use crate::blocks::why::is_timely;
 use crate::partitioning::dht;
-use consistory_kernel::{Setup, Whom, World};
+use consistory_kernel::{Recipients, Setup, World};
 
 impl Spec for Kademlia {
     folder!("kademlia" and dht);
@@ -36,7 +36,7 @@ impl Spec for Kademlia {
         is_timely(&setup.network, 2, setup.config.timeout)
     }
 
-    fn order(words: &[&str], _: Names) -> Option<(Whom, Message)> {
+    fn order(words: &[&str], _: Names) -> Option<(Recipients, Message)> {
         Some((dht::parse_command(words)?, Message::Lookup))
     }
 

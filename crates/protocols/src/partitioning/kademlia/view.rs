@@ -12,7 +12,8 @@ use crate::blocks::why::{about, answer, names, number, obstacles, unanswered};
 use crate::partitioning::dht;
 use consistory_kernel::{ProcessId, Time, World};
 use consistory_scene::{
-    Arg, Board, Card, Emphasis, Exhibit, Field, NodeLook, Pen, Plot, Strip, Subject, Table, Text, Tone, Why,
+    Arg, Board, Card, Emphasis, Explanation, Field, LineStyle, NodeStyle, Plot, Strip, Subject, Table, Text, Tone,
+    Widget,
 };
 
 messages! { Message, bytes |message| if let Message::Nodes { nodes, .. } = message { 32 + 10 * small(nodes.len()) } else { 40 }, {
@@ -32,7 +33,7 @@ const LEVELS: u32 = 6;
 
 impl Picture for Kademlia {
     const HELD: Option<&'static str> = dht::HELD;
-    const LOOKS: &'static [NodeLook] = dht::LOOKS;
+    const LOOKS: &'static [NodeStyle] = dht::LOOKS;
 
     fn look_of(_: &World<Self>, _: ProcessId, node: &Node) -> u8 {
         if node.bootstrap.is_some() {
@@ -86,7 +87,7 @@ impl Picture for Kademlia {
         Some(figures::board("kademlia.says.board", exhibits.into_iter().flatten().collect()))
     }
 
-    fn why(world: &World<Self>, subject: Subject) -> Vec<Why> {
+    fn why(world: &World<Self>, subject: Subject) -> Vec<Explanation> {
         match subject {
             Subject::Operation(client) => unanswered(world, client, dht::WAIT_REASON),
             Subject::Entry(..) => Vec::new(),
@@ -103,7 +104,7 @@ fn bits(position: u32, count: u32) -> String {
     (0..count).map(|bit| if position << bit >> 31 == 1 { '1' } else { '0' }).collect()
 }
 
-fn tree(world: &World<Kademlia>) -> Exhibit {
+fn tree(world: &World<Kademlia>) -> Widget {
     let branch = |position: u32| {
         (0..=LEVELS)
             .map(|level| {
@@ -118,16 +119,17 @@ fn tree(world: &World<Kademlia>) -> Exhibit {
     let leaves = (0..1 << LEVELS)
         .map(|leaf| leaf << (32 - LEVELS))
         .filter(|position| world.config().subtree(*position, LEVELS).iter().any(|(_, id)| world.node(*id).is_some()));
-    plot.lines.extend(leaves.map(|position| (Pen::Thin, Tone::Muted, branch(position))));
+    plot.lines.extend(leaves.map(|position| (LineStyle::Thin, Tone::Muted, branch(position))));
     if let Some(last) = &world.monitor().lookups.last {
-        plot.lines
-            .extend(last.path.iter().map(|id| (Pen::Thick, Tone::Epoch(1), branch(world.config().position(*id)))));
-        plot.lines.push((Pen::Dashed, Tone::Warning, branch(last.place)));
+        plot.lines.extend(
+            last.path.iter().map(|id| (LineStyle::Thick, Tone::Epoch(1), branch(world.config().position(*id)))),
+        );
+        plot.lines.push((LineStyle::Dashed, Tone::Warning, branch(last.place)));
     }
-    Exhibit::Plot(plot)
+    Widget::Plot(plot)
 }
 
-fn path_table(world: &World<Kademlia>) -> Option<Exhibit> {
+fn path_table(world: &World<Kademlia>) -> Option<Widget> {
     let (last, shown) = (world.monitor().lookups.last.as_ref()?, (world.node_count().ilog2() + 2).max(LEVELS));
     let row = |id: &ProcessId| {
         let position = world.config().position(*id);
@@ -137,7 +139,7 @@ fn path_table(world: &World<Kademlia>) -> Option<Exhibit> {
             Chart::count((position ^ last.place).leading_zeros().into()),
         ]
     };
-    Some(Exhibit::Table(Table {
+    Some(Widget::Table(Table {
         says: Text::key("kademlia.says.way").with("bits", Arg::Plain(bits(last.place, shown))),
         columns: &["kademlia.says.node", "kademlia.says.id", "kademlia.says.shared"],
         rows: last.path.iter().map(row).collect(),

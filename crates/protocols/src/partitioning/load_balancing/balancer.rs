@@ -58,12 +58,13 @@ pub(super) struct Balancer {
 }
 
 fn servers(cx: &Cx<'_, LoadBalancing>) -> impl Iterator<Item = ProcessId> + use<> {
-    (FIRST_SERVER..cx.nodes()).map(ProcessId)
+    (FIRST_SERVER..cx.node_count()).map(ProcessId)
 }
 
 impl Balancer {
     pub(super) fn start(cx: &mut Cx<'_, LoadBalancing>) -> Self {
-        let backends = vec![Backend { weight: 100, is_listed_idle: true, ..Backend::default() }; cx.nodes().into()];
+        let backends =
+            vec![Backend { weight: 100, is_listed_idle: true, ..Backend::default() }; cx.node_count().into()];
         let mut balancer = Self { backends, idle: servers(cx).collect(), ..Self::default() };
         balancer.reload_parameters(cx);
         balancer
@@ -78,7 +79,7 @@ impl Balancer {
             if every == 0 {
                 cx.cancel_timer(timer);
             } else {
-                cx.wake_in(timer, every);
+                cx.set_timer_after(timer, every);
             }
         }
         for backend in &mut self.backends {
@@ -101,7 +102,7 @@ impl Balancer {
                     backend.reported = backend.open;
                 }
                 self.reported = self.open.len();
-                cx.wake_in(Timer::Loads, cx.config().stale);
+                cx.set_timer_after(Timer::Loads, cx.config().stale);
             }
             Event::Timer(Timer::Checks) if cx.config().checks > 0 => self.check_all(cx),
             Event::Timer(Timer::Return(server)) => {
@@ -175,7 +176,7 @@ impl Balancer {
             if is_success { (0, 0) } else { (backend.failures + u32::from(!backend.is_ejected), backend.ejections) };
         if (1..=backend.failures).contains(&cx.config().eject_after) {
             (backend.failures, backend.is_ejected, backend.ejections) = (0, true, (backend.ejections + 1).min(10));
-            cx.wake_in(Timer::Return(server), cx.config().rest * u64::from(backend.ejections));
+            cx.set_timer_after(Timer::Return(server), cx.config().rest * u64::from(backend.ejections));
             cx.mark(MarkKind::Milestone, "load-balancing.ejects", &[("server", Fact::Process(server))]);
             self.update_usable(cx);
         }
@@ -193,7 +194,7 @@ impl Balancer {
         }
         self.check += 1;
         self.update_usable(cx);
-        cx.wake_in(Timer::Checks, cx.config().checks);
+        cx.set_timer_after(Timer::Checks, cx.config().checks);
     }
 
     fn restore(&mut self, cx: &mut Cx<'_, LoadBalancing>, server: ProcessId) {

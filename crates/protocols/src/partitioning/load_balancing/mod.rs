@@ -17,7 +17,7 @@ mod view;
 
 use crate::api::metadata::mutants;
 use consistory_kernel::{
-    Chosen, Cx, Event, Latency, MS, Never, PPM, Parameter, ParameterKind, Ppm, Protocol, Time, choices, parameters,
+    ChoiceEnum, Cx, Event, Latency, MS, Never, PPM, Parameter, ParameterKind, Ppm, Protocol, Time, choices, parameters,
 };
 use std::rc::Rc;
 

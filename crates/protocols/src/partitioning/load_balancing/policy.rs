@@ -36,10 +36,10 @@ impl Balancer {
         let ramp = self.backends[chosen.index()]
             .recovered_at
             .and_then(|since| permille(cx.now().saturating_sub(since), cx.config().slow_start));
-        if !has_attempt && ramp.is_none_or(|ramp| (cx.pick(1_000) as u64) < ramp) {
+        if !has_attempt && ramp.is_none_or(|ramp| (cx.random_index(1_000) as u64) < ramp) {
             return Some(chosen);
         }
-        let position = self.usable.partition_point(|id| *id <= chosen) + cx.pick(self.usable.len() - 1);
+        let position = self.usable.partition_point(|id| *id <= chosen) + cx.random_index(self.usable.len() - 1);
         Some(self.usable[position % self.usable.len()])
     }
 
@@ -47,7 +47,7 @@ impl Balancer {
         let Config { policy, choices, stale, .. } = *cx.config();
         let Self { backends, usable, .. } = self;
         let load = |backend: &Backend| u64::from(if stale > 0 { backend.reported } else { backend.open });
-        let any = |cx: &mut Cx<'_, LoadBalancing>| usable[cx.pick(usable.len())];
+        let any = |cx: &mut Cx<'_, LoadBalancing>| usable[cx.random_index(usable.len())];
         match policy {
             Policy::Random => Some(any(cx)),
             Policy::RoundRobin => {
@@ -76,7 +76,7 @@ impl Balancer {
                 }
                 let least = usable.iter().map(|id| load(&backends[id.index()])).min()?;
                 let mut equals = usable.iter().copied().filter(|id| load(&backends[id.index()]) == least);
-                equals.nth(cx.pick(equals.clone().count()))
+                equals.nth(cx.random_index(equals.clone().count()))
             }
             Policy::Choices | Policy::LeastLatency => {
                 let sample = |_| {
@@ -102,14 +102,14 @@ impl Balancer {
                 let circle = self.circle.0.get_or_insert_with(|| {
                     Rc::new(Circle::new(
                         1,
-                        &(FIRST_SERVER..cx.nodes()).map(ProcessId).collect::<Vec<_>>(),
+                        &(FIRST_SERVER..cx.node_count()).map(ProcessId).collect::<Vec<_>>(),
                         VIRTUAL_NODES,
                     ))
                 });
                 let all = if stale > 0 { self.reported } else { self.open.len() };
                 let limit = if policy == Policy::BoundedLoads { bound(all + 1, usable.len()) as u64 } else { u64::MAX };
                 Circle::from(circle, key).find(|id| {
-                    (usable.binary_search(id).is_ok() || cx.is_off(Mutant::BlindRing))
+                    (usable.binary_search(id).is_ok() || cx.has_mutant(Mutant::BlindRing))
                         && load(&backends[id.index()]) < limit
                 })
             }

@@ -6,8 +6,8 @@ use super::users::{BUDGET_RESERVE, key_hash};
 use crate::api::metadata::properties;
 use crate::blocks::measurement::{Series, Tally};
 use crate::blocks::numbers::{permille, small};
-use consistory_kernel::{Map, Observation, Observer, PPM, ProcessId, Ruling, Time};
-use consistory_scene::Harm;
+use consistory_kernel::{Map, MonitorReport, Observation, Observer, PPM, ProcessId, Time};
+use consistory_scene::Severity;
 use std::collections::BTreeSet;
 
 properties! { "load-balancing.property." {
@@ -20,7 +20,7 @@ properties! { "load-balancing.property." {
     /// No request is added to a full queue.
     BOUNDED_QUEUES = always "bounded-queues" from "Beyer et al. 2016";
     /// A server finishes work on a request that has already completed or failed.
-    WASTED_WORK = sometimes "wasted-work" from "Bronson et al. 2021", harmful(Harm::Setback);
+    WASTED_WORK = sometimes "wasted-work" from "Bronson et al. 2021", harmful(Severity::Setback);
     /// The balancer uses every live server, and the circuit breaker is closed.
     IN_SERVICE = eventually "in-service" from "Beyer et al. 2016";
 } }
@@ -47,7 +47,7 @@ pub struct Monitor {
 }
 
 impl Observer<LoadBalancing> for Monitor {
-    fn observe(&mut self, observation: &Observation<'_, LoadBalancing>, ruling: &mut Ruling) {
+    fn observe(&mut self, observation: &Observation<'_, LoadBalancing>, ruling: &mut MonitorReport) {
         let (me, config) = (observation.changed, observation.config);
         self.loads.resize(observation.nodes.len(), (0, 0));
         let waiting = observation.node().and_then(Node::server).map_or(0, |server| small(server.queue.len()));

@@ -20,10 +20,10 @@ pub(super) struct Server {
 
 impl Server {
     pub(super) fn start(cx: &mut Cx<'_, LoadBalancing>) -> Self {
-        if !cx.is_founding() {
+        if !cx.is_initial_boot() {
             cx.send(BALANCER, Message::Hello);
         }
-        Self { speed: 100, restarted_at: (!cx.is_founding()).then(|| cx.now()), ..Self::default() }
+        Self { speed: 100, restarted_at: (!cx.is_initial_boot()).then(|| cx.now()), ..Self::default() }
     }
 
     pub(super) fn step(
@@ -35,7 +35,7 @@ impl Server {
         match *event {
             Event::Message { message: Message::Request(job), .. } => {
                 let is_full = (1..=small(self.queue.len())).contains(&cx.config().queue);
-                if is_full && !(job.attempt.1 > 1 && cx.is_off(Mutant::RetriesPass)) {
+                if is_full && !(job.attempt.1 > 1 && cx.has_mutant(Mutant::RetriesPass)) {
                     return cx.send(BALANCER, Message::Response { attempt: job.attempt, is_success: false });
                 }
                 self.queue.push_back((job, None));
@@ -71,7 +71,7 @@ impl Server {
             let takes = job.work * 100_000 / (u64::from(self.speed) * warmth);
             self.started += 1;
             self.serving.insert(self.started, (job, takes));
-            cx.wake_in(Timer::Finish(self.started), takes);
+            cx.set_timer_after(Timer::Finish(self.started), takes);
         }
     }
 }

@@ -10,8 +10,8 @@ use crate::api::spec::{Group, Metric, MutantInfo, Names, Property, Spec, calm_se
 use crate::blocks::control_nodes;
 use crate::blocks::numbers::permille;
 use crate::blocks::why::alive;
-use consistory_kernel::{Latency, Setup, Whom, World};
-use consistory_scene::Place;
+use consistory_kernel::{Latency, Recipients, Setup, World};
+use consistory_scene::Placement;
 
 impl Spec for LoadBalancing {
     folder!("load-balancing");
@@ -80,11 +80,11 @@ impl Spec for LoadBalancing {
         Names::of(&[Group::single("users"), Group::single("lb"), Group::numbered("n", count - FIRST_SERVER)])
     }
 
-    fn place(world: &World<Self>) -> Place {
+    fn place(world: &World<Self>) -> Placement {
         control_nodes::rows(FIRST_SERVER, world.node_count())
     }
 
-    fn order(words: &[&str], all: Names) -> Option<(Whom, Message)> {
+    fn order(words: &[&str], all: Names) -> Option<(Recipients, Message)> {
         let (recipient, change) = match *words {
             ["burst", count] => {
                 (USERS, Command::Burst(count.parse().ok().filter(|count| (1..=10_000).contains(count))?))
@@ -95,7 +95,7 @@ impl Spec for LoadBalancing {
                 .map(|(id, weight)| (BALANCER, Command::Weight(id, weight)))?,
             _ => return None,
         };
-        Some((Whom::Node(recipient), Message::Order(change)))
+        Some((Recipients::Node(recipient), Message::Order(change)))
     }
 
     /// Supports `out n1`, `queue n1 14` and `sent n1 50`.

@@ -49,7 +49,7 @@ pub(super) struct Users {
 
 impl Users {
     pub(super) fn start(cx: &mut Cx<'_, LoadBalancing>, incarnations: u32) -> Self {
-        let incarnation = incarnations + u32::from(!cx.is_founding());
+        let incarnation = incarnations + u32::from(!cx.is_initial_boot());
         if incarnation > 0 {
             cx.persist(Rc::new(incarnation));
         }
@@ -96,30 +96,30 @@ impl Users {
         let next = self.deadlines.first().map(|(time, ..)| *time);
         if core::mem::replace(&mut self.armed, next) != next {
             match next {
-                Some(time) => cx.wake_in(Timer::Deadline, time.saturating_sub(cx.now())),
+                Some(time) => cx.set_timer_after(Timer::Deadline, time.saturating_sub(cx.now())),
                 None => cx.cancel_timer(Timer::Deadline),
             }
         }
     }
 
     fn schedule_arrival(&mut self, cx: &mut Cx<'_, LoadBalancing>) {
-        let (config, servers) = (cx.config(), u64::from(cx.nodes() - FIRST_SERVER));
+        let (config, servers) = (cx.config(), u64::from(cx.node_count() - FIRST_SERVER));
         let (mean, offered) = (config.mean(), u64::from(config.utilisation) * servers * u64::from(config.capacity));
         if offered == 0 {
-            return cx.wake_in(Timer::Arrival, mean.max(10 * MS));
+            return cx.set_timer_after(Timer::Arrival, mean.max(10 * MS));
         }
         let gap = self.carry
-            + whole(1_000.0 * real(cx.draw(&Latency::Exponential(PPM.into()))) * real(mean) / real(offered))
-                .min(1_000 * Latency::FAR);
+            + whole(1_000.0 * real(cx.random_duration(&Latency::Exponential(PPM.into()))) * real(mean) / real(offered))
+                .min(1_000 * Latency::MAX);
         self.carry = gap % 1_000;
-        cx.wake_in(Timer::Arrival, gap / 1_000);
+        cx.set_timer_after(Timer::Arrival, gap / 1_000);
     }
 
     /// Starts a request. It draws from a separate random stream, so that every policy sees the same workload.
     fn start_request(&mut self, cx: &mut Cx<'_, LoadBalancing>, monitor_events: &mut Vec<MonitorEvent>) {
         self.last += 1;
-        let (request, work) = (self.last, cx.draw(&cx.config().service()));
-        let key = cx.draw(&Latency::Uniform(1, PPM.into())).saturating_sub(cx.config().hot.into());
+        let (request, work) = (self.last, cx.random_duration(&cx.config().service()));
+        let key = cx.random_duration(&Latency::Uniform(1, PPM.into())).saturating_sub(cx.config().hot.into());
         self.tokens = (self.tokens + cx.config().budget).min(BUDGET_RESERVE);
         monitor_events.push(MonitorEvent::Started(request));
         match self.breaker {
@@ -159,7 +159,7 @@ impl Users {
         request: u64,
         monitor_events: &mut Vec<MonitorEvent>,
     ) -> bool {
-        let cost = if cx.config().budget == 0 || cx.is_off(Mutant::FreeRetries) { 0 } else { PPM };
+        let cost = if cx.config().budget == 0 || cx.has_mutant(Mutant::FreeRetries) { 0 } else { PPM };
         if self.tokens < cost || self.breaker != Breaker::Closed {
             return false;
         }
@@ -204,7 +204,7 @@ impl Users {
             return;
         }
         monitor_events.push(MonitorEvent::Completed { request, took });
-        if is_last || !cx.is_off(Mutant::EveryAnswer) {
+        if is_last || !cx.has_mutant(Mutant::EveryAnswer) {
             self.open.remove(&request);
         }
     }
@@ -224,7 +224,7 @@ impl Users {
 
     fn trip(&mut self, cx: &mut Cx<'_, LoadBalancing>) {
         self.breaker = Breaker::Open;
-        cx.wake_in(Timer::Breaker, cx.config().rest);
+        cx.set_timer_after(Timer::Breaker, cx.config().rest);
     }
 }
 

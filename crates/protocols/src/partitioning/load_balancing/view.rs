@@ -15,8 +15,8 @@ use crate::blocks::numbers::{permille, small};
 use crate::blocks::why::{about, answer, obstacles};
 use consistory_kernel::{MS, ProcessId, Time, World};
 use consistory_scene::{
-    Arg, Board, Card, Cell, Curve, Emphasis, Exhibit, Field, NodeLook, NodeSign, Pen, Sign, Strip, Subject, Text, Tone,
-    Why,
+    Arg, Board, Card, Cell, Curve, Emphasis, Explanation, Field, LineStyle, NodeGlyph, NodeStyle, Sign, Strip, Subject,
+    Text, Tone, Widget,
 };
 
 messages! { Message, bytes |_| 64, {
@@ -32,11 +32,11 @@ messages! { Message, bytes |_| 64, {
 
 impl Picture for LoadBalancing {
     const HELD: Option<&'static str> = Some("load-balancing.held");
-    const LOOKS: &'static [NodeLook] = &[
-        NodeLook { says: "load-balancing.role.idle", tone: Tone::Muted, sign: NodeSign::Point },
-        NodeLook { says: "load-balancing.role.busy", tone: Tone::Epoch(1), sign: NodeSign::Small },
-        NodeLook { says: "load-balancing.look.some", tone: Tone::Epoch(1), sign: NodeSign::Hollow },
-        NodeLook { says: "load-balancing.look.many", tone: Tone::Warning, sign: NodeSign::Full },
+    const LOOKS: &'static [NodeStyle] = &[
+        NodeStyle { says: "load-balancing.role.idle", tone: Tone::Muted, sign: NodeGlyph::Point },
+        NodeStyle { says: "load-balancing.role.busy", tone: Tone::Epoch(1), sign: NodeGlyph::Small },
+        NodeStyle { says: "load-balancing.look.some", tone: Tone::Epoch(1), sign: NodeGlyph::Hollow },
+        NodeStyle { says: "load-balancing.look.many", tone: Tone::Warning, sign: NodeGlyph::Full },
     ];
 
     fn look_of(_: &World<Self>, _: ProcessId, node: &Node) -> u8 {
@@ -97,14 +97,14 @@ impl Picture for LoadBalancing {
             ("load-balancing.says.weight", "weight n1 50%"),
         ];
         let exhibits = [
-            Some(Exhibit::Offers(offers.map(|(name, statement)| (name, statement.into())).into())),
+            Some(Widget::Offers(offers.map(|(name, statement)| (name, statement.into())).into())),
             times(world),
             Some(figures::exhibit(world)),
         ];
         Some(figures::board("load-balancing.says.board", exhibits.into_iter().flatten().collect()))
     }
 
-    fn why(world: &World<Self>, subject: Subject) -> Vec<Why> {
+    fn why(world: &World<Self>, subject: Subject) -> Vec<Explanation> {
         let Subject::Node(id) = subject else { return Vec::new() };
         let (Some(server), Some(backend)) = (world.node(id).and_then(Node::server), backend(world, id)) else {
             return Vec::new();
@@ -142,10 +142,13 @@ fn tone(job: &Job) -> Tone {
 
 fn server_card(world: &World<LoadBalancing>, id: ProcessId, server: &Server) -> Card {
     let cell = |job: &Job| Cell::new((job.work / MS).to_string(), tone(job), Chart::time(job.work));
-    let cells =
-        server.serving.values().map(|(job, _)| cell(job)).chain(server.queue.iter().map(|(job, _)| cell(job).open()));
+    let cells = server
+        .serving
+        .values()
+        .map(|(job, _)| cell(job))
+        .chain(server.queue.iter().map(|(job, _)| cell(job).uncommitted()));
     let mut strip =
-        Strip::queue("load-balancing.cells", cells.take(Strip::MOST as usize).collect::<Vec<_>>().into_iter());
+        Strip::queue("load-balancing.cells", cells.take(Strip::CELLS_MAX as usize).collect::<Vec<_>>().into_iter());
     strip.hidden = small(server.serving.len() + server.queue.len() - strip.cells.len());
     let (role, emphasis) = if backend(world, id).is_some_and(Backend::is_out_of_service) {
         ("load-balancing.role.out", Emphasis::Tentative)
@@ -177,7 +180,7 @@ fn server_card(world: &World<LoadBalancing>, id: ProcessId, server: &Server) -> 
     }
 }
 
-fn times(world: &World<LoadBalancing>) -> Option<Exhibit> {
+fn times(world: &World<LoadBalancing>) -> Option<Widget> {
     let times = &world.monitor().times;
     let says = if theory::expected(world).is_some() {
         "load-balancing.says.chart_theory"
@@ -186,7 +189,7 @@ fn times(world: &World<LoadBalancing>) -> Option<Exhibit> {
     };
     let mut chart = Chart::new(Text::key(says), (times.percentile(99)?, 1_000), [Chart::time, Chart::share]);
     chart.line(
-        Pen::Dashed,
+        LineStyle::Dashed,
         &(0..=40)
             .map(|step| chart.right() * step / 40)
             .filter_map(|time| Some((time, theory::response_time_cdf(world, time)?)))
@@ -195,7 +198,7 @@ fn times(world: &World<LoadBalancing>) -> Option<Exhibit> {
     let all = times.count() + world.monitor().failed + world.monitor().open.len() as u64;
     let first = times.sizes().take(1).map(|(time, _)| (time, 0));
     chart.line(
-        Pen::Thick,
+        LineStyle::Thick,
         &first
             .chain(times.sizes())
             .scan(0, |below, (time, count)| {

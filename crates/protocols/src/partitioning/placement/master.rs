@@ -43,15 +43,15 @@ pub(super) struct Master {
 
 impl Master {
     pub(super) fn start(cx: &mut Cx<'_, Placement>, epoch: &Rc<u32>) -> Self {
-        cx.wake_in(Timer::Tick, cx.config().heartbeat);
-        let view = cx.config().first.clone().filter(|_| cx.is_founding());
+        cx.set_timer_after(Timer::Tick, cx.config().heartbeat);
+        let view = cx.config().first.clone().filter(|_| cx.is_initial_boot());
         let incarnations = view.iter().flat_map(|view| view.layout.members.nodes()).map(|id| (id, 0)).collect();
         Self {
             recovery_ticks: if view.is_some() { 0 } else { Silence::LIMIT },
             view,
             epoch: (**epoch).max(1),
             incarnations,
-            silence: Silence::new(cx.nodes()),
+            silence: Silence::new(cx.node_count()),
             is_changed: false,
             departed: Map::new(),
         }
@@ -77,7 +77,7 @@ impl Master {
             }
             Event::Message { .. } => {}
             Event::Timer(_) => {
-                cx.wake_in(Timer::Tick, cx.config().heartbeat);
+                cx.set_timer_after(Timer::Tick, cx.config().heartbeat);
                 for dead in self.silence.tick() {
                     self.incarnations.remove(&dead);
                 }

@@ -14,7 +14,9 @@ mod view;
 use crate::api::metadata::mutants;
 use crate::blocks::control_nodes::servers;
 use crate::partitioning::dht;
-use consistory_kernel::{Chosen, Cx, Event, MS, Never, Parameter, ParameterKind, Protocol, Time, choices, parameters};
+use consistory_kernel::{
+    ChoiceEnum, Cx, Event, MS, Never, Parameter, ParameterKind, Protocol, Time, choices, parameters,
+};
 use std::rc::Rc;
 
 pub use Placement as Registered;

@@ -3,14 +3,14 @@
 use super::Placement;
 use super::node::MonitorEvent;
 use crate::api::metadata::properties;
-use consistory_kernel::{NodeSet, Observation, Observer, Ruling};
-use consistory_scene::Harm;
+use consistory_kernel::{MonitorReport, NodeSet, Observation, Observer};
+use consistory_scene::Severity;
 
 properties! { "placement.property." {
     /// A server deletes a key only after another server has stored it.
     MOVED_SAFELY = always "moved-safely" from "Karger et al. 1997";
     /// The only server that had a key has crashed.
-    KEY_LOST = sometimes "key-lost" from "Karger et al. 1997", harmful(Harm::Damage);
+    KEY_LOST = sometimes "key-lost" from "Karger et al. 1997", harmful(Severity::Damage);
     /// Every surviving key is on its owners and on no other server.
     PLACED = eventually "placed" from "Karger et al. 1997";
 } }
@@ -24,7 +24,7 @@ pub struct Monitor {
 }
 
 impl Observer<Placement> for Monitor {
-    fn observe(&mut self, observation: &Observation<'_, Placement>, ruling: &mut Ruling) {
+    fn observe(&mut self, observation: &Observation<'_, Placement>, ruling: &mut MonitorReport) {
         let me = observation.changed;
         if self.holders.is_empty() {
             self.holders = observation

@@ -53,7 +53,7 @@ impl Layout {
             Vec::new()
         };
         let limit = if self.scheme == Scheme::Ring { usize::MAX } else { bound(config.keys as usize, members.len()) };
-        let mut loads = [0; NodeSet::MOST as usize];
+        let mut loads = [0; NodeSet::CAPACITY as usize];
         let owners_of = |key| {
             let hash = hash(config, key);
             let mut owners = Owners { first: MASTER, all: NodeSet::EMPTY };

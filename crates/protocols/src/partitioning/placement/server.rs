@@ -22,12 +22,12 @@ pub(super) struct Server {
 impl Server {
     pub(super) fn start(cx: &mut Cx<'_, Placement>) -> Self {
         cx.set_timer(Timer::Tick, 1..=cx.config().heartbeat);
-        let view = cx.config().first.clone().filter(|_| cx.is_founding());
+        let view = cx.config().first.clone().filter(|_| cx.is_initial_boot());
         let held = (0..cx.config().keys as usize)
             .map(|key| Some(view.as_ref()?.owners.0[key].all).filter(|all| all.contains(cx.me())))
             .collect();
         Self {
-            incarnation: if view.is_some() { 0 } else { 1 + small(cx.pick(1 << 30)) },
+            incarnation: if view.is_some() { 0 } else { 1 + small(cx.random_index(1 << 30)) },
             view,
             held,
             departed: NodeSet::EMPTY,
@@ -51,7 +51,7 @@ impl Server {
         let epoch = self.epoch();
         match event {
             Event::Timer(Timer::Tick) => {
-                cx.wake_in(Timer::Tick, cx.config().heartbeat);
+                cx.set_timer_after(Timer::Tick, cx.config().heartbeat);
                 cx.send(MASTER, Message::Heartbeat { incarnation: self.incarnation, epoch });
                 if let Some(view) = &self.view {
                     self.send_to_owners(cx, view, &|keys| Message::Offer(keys));
@@ -132,10 +132,10 @@ impl Server {
                 cx.send(from, Message::Receipt { epoch: own, has: keys, lacks: Vec::new() });
             }
             // Receipts from another view are unsafe, because their sender may be about to delete the keys.
-            Message::Receipt { epoch, mut has, mut lacks } if epoch == own || cx.is_off(Mutant::AnyView) => {
+            Message::Receipt { epoch, mut has, mut lacks } if epoch == own || cx.has_mutant(Mutant::AnyView) => {
                 let Some(view) = &self.view else { return };
                 lacks.retain(|key| self.held[*key as usize].is_some());
-                if cx.is_off(Mutant::HandOverBeforeCopy) {
+                if cx.has_mutant(Mutant::HandOverBeforeCopy) {
                     has.extend(&lacks);
                 }
                 if !lacks.is_empty() {

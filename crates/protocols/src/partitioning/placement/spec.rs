@@ -10,14 +10,13 @@ use crate::blocks::control_nodes::MASTER;
 use crate::blocks::numbers::permille;
 use crate::blocks::why::alive;
 use consistory_kernel::{NodeSet, Setup, World};
-use consistory_scene::Place;
 
 impl Spec for Placement {
     folder!("placement");
     const PROPERTIES: &'static [Property] = properties::ROWS;
     const MUTANTS: &'static [MutantInfo] = Mutant::ROWS;
     const HASTE: u8 = 1;
-    const NODES_MAX: u16 = NodeSet::MOST;
+    const NODES_MAX: u16 = NodeSet::CAPACITY;
     const TRIED: &'static [&'static str] = &[
         "leave n1",
         "leave n3",
@@ -45,7 +44,7 @@ impl Spec for Placement {
         control_nodes::names(count)
     }
 
-    fn place(world: &World<Self>) -> Place {
+    fn place(world: &World<Self>) -> consistory_scene::Placement {
         control_nodes::rows(1, world.node_count())
     }
 

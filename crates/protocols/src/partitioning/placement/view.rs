@@ -13,9 +13,9 @@ use crate::blocks::chart::Chart;
 use crate::blocks::control_nodes::{MASTER, servers};
 use crate::blocks::numbers::small;
 use crate::blocks::why::{about, answer, number, obstacles};
-use consistory_kernel::{Chosen, ProcessId, World};
+use consistory_kernel::{ChoiceEnum, ProcessId, World};
 use consistory_scene::{
-    Board, Card, Emphasis, Exhibit, Field, Gauge, Pen, Plot, Sign, Subject, Table, Text, Tone, Why,
+    Board, Card, Emphasis, Explanation, Field, Gauge, LineStyle, Plot, Sign, Subject, Table, Text, Tone, Widget,
 };
 use std::rc::Rc;
 
@@ -96,11 +96,11 @@ impl Picture for Placement {
             .filter_map(|(name, verb, id)| Some((name, format!("{verb} {}", names_of(world).name(id?)))))
             .collect();
         let exhibits =
-            [Some(Exhibit::Offers(offers)), Some(key_plot(world)), compared(world), Some(figures::exhibit(world))];
+            [Some(Widget::Offers(offers)), Some(key_plot(world)), compared(world), Some(figures::exhibit(world))];
         Some(figures::board("placement.says.board", exhibits.into_iter().flatten().collect()))
     }
 
-    fn why(world: &World<Self>, subject: Subject) -> Vec<Why> {
+    fn why(world: &World<Self>, subject: Subject) -> Vec<Explanation> {
         let Subject::Node(id) = subject else { return Vec::new() };
         let Some((server, view)) =
             world.node(id).and_then(Node::server).and_then(|server| Some((server, server.view.as_ref()?)))
@@ -127,7 +127,7 @@ pub(super) fn current_view(world: &World<Placement>) -> Option<&Rc<View>> {
 }
 
 /// Plots one row per server with a tick for each key, coloured by the key's initial owner.
-fn key_plot(world: &World<Placement>) -> Exhibit {
+fn key_plot(world: &World<Placement>) -> Widget {
     let mut plot = Plot::new(Text::key("placement.says.band"));
     let (config, lane) = (world.config(), crate::blocks::control_nodes::lanes(&mut plot, world.node_count()));
     for ((key, (holders, _)), initial) in
@@ -135,13 +135,13 @@ fn key_plot(world: &World<Placement>) -> Exhibit {
     {
         let x = ((schemes::hash(config, key) >> 32) * Plot::SIDE) >> 32;
         for id in holders.nodes() {
-            plot.line(Pen::Thick, tone_of(initial.first), &[(x, lane(id).0), (x, lane(id).1)]);
+            plot.line(LineStyle::Thick, tone_of(initial.first), &[(x, lane(id).0), (x, lane(id).1)]);
         }
     }
-    Exhibit::Plot(plot)
+    Widget::Plot(plot)
 }
 
-fn compared(world: &World<Placement>) -> Option<Exhibit> {
+fn compared(world: &World<Placement>) -> Option<Widget> {
     let view = current_view(world)?;
     let all = view.compared.0.get_or_init(|| {
         Scheme::VALUES
@@ -154,7 +154,7 @@ fn compared(world: &World<Placement>) -> Option<Exhibit> {
         .zip(all)
         .map(|(scheme, [moved, fullest])| vec![Text::key(scheme.label), Chart::count(*moved), Chart::count(*fullest)])
         .collect();
-    Some(Exhibit::Table(Table {
+    Some(Widget::Table(Table {
         says: Text::key("placement.says.compared"),
         columns: &["placement.parameter.scheme", "placement.says.moved", "placement.says.fullest"],
         rows,

@@ -6,7 +6,7 @@ use super::node::{ClientRequest, Completed, Node, NumberedWrite, Operation, Phas
 use super::{Abd, Timer, WRITER, Writers};
 use crate::blocks::kv::Key;
 use crate::blocks::register::{Op, Reply};
-use consistory_kernel::{Answer, Cx, Fact, MarkKind, NodeSet, ProcessId, Request, Storage};
+use consistory_kernel::{Cx, Fact, MarkKind, NodeSet, ProcessId, Request, Response, Storage};
 
 impl Operation {
     /// Returns the request of the current phase.
@@ -29,14 +29,14 @@ impl Node {
         let is_single_writer = cx.config().writers == Writers::One;
         if op.is_write() && is_single_writer && cx.me() != WRITER {
             cx.note("abd.redirected", &[("client", Fact::Process(client)), ("writer", Fact::Process(WRITER))]);
-            cx.reply(client, serial, Answer::Redirect(Some(WRITER)));
+            cx.reply(client, serial, Response::Redirect(Some(WRITER)));
             return;
         }
         if let Some((last, reply)) = self.answered.get(&client)
             && serial <= *last
         {
             if serial == *last {
-                cx.reply(client, serial, Answer::Done(*reply));
+                cx.reply(client, serial, Response::Done(*reply));
             }
             return;
         }
@@ -95,7 +95,8 @@ impl Node {
     fn begin_phase(&mut self, cx: &mut Cx<'_, Abd>, request: ClientRequest, phase: Phase) {
         self.phases += 1;
         let round = Round { life: self.durable.life, number: self.phases };
-        self.running.insert(request.client, Operation { asked: request, round, phase, answered: NodeSet::of(cx.me()) });
+        self.running
+            .insert(request.client, Operation { asked: request, round, phase, answered: NodeSet::single(cx.me()) });
         self.send_requests(cx, request.client);
         if Self::quorum(cx) == 1 {
             self.end_phase(cx, request.client);
@@ -118,7 +119,7 @@ impl Node {
     /// Retransmits the current phase's request, because a request or response may be lost. Retries are unlimited.
     pub(super) fn on_retry(&self, cx: &mut Cx<'_, Abd>, client: ProcessId) {
         let Some(operation) = self.running.get(&client) else { return };
-        let missing = u32::from(cx.nodes().saturating_sub(operation.answered.count()));
+        let missing = u32::from(cx.node_count().saturating_sub(operation.answered.count()));
         cx.note("abd.retried", &[("client", Fact::Process(client)), ("missing", fact(missing))]);
         self.send_requests(cx, client);
     }
@@ -174,7 +175,7 @@ impl Node {
     /// reached only a minority, and no later read may miss that write.
     fn write_back(&mut self, cx: &mut Cx<'_, Abd>, request: ClientRequest, key: Key, greatest: Version, agreed: bool) {
         let facts = version_facts(("client", Fact::Process(request.client)), key, greatest);
-        if cx.is_off(Mutant::SkipWriteBack) {
+        if cx.has_mutant(Mutant::SkipWriteBack) {
             cx.note("abd.read.not_written_back", &facts);
             self.complete(cx, request, greatest);
             return;
@@ -194,7 +195,7 @@ impl Node {
     fn new_tag(&mut self, cx: &mut Cx<'_, Abd>, request: ClientRequest, value: i64, queried: Option<u32>) -> Tag {
         let used = self.durable.number;
         let highest = match queried {
-            Some(queried) if cx.is_off(Mutant::ForgetNumber) => queried,
+            Some(queried) if cx.has_mutant(Mutant::ForgetNumber) => queried,
             Some(queried) => queried.max(used),
             None => used,
         };
@@ -219,6 +220,6 @@ impl Node {
         cx.cancel_timer(Timer::Retry(client));
         self.answered.insert(client, (serial, reply));
         self.completed = Some(Completed { asked: request, version });
-        cx.reply(client, serial, Answer::Done(reply));
+        cx.reply(client, serial, Response::Done(reply));
     }
 }

@@ -30,7 +30,7 @@ mod write_order;
 use crate::blocks::kv::Key;
 use crate::blocks::register::Op;
 use consistory_kernel::{
-    Chosen, Cx, Event, MS, Parameter, ParameterKind, ProcessId, Protocol, Time, choices, parameters,
+    ChoiceEnum, Cx, Event, MS, Parameter, ParameterKind, ProcessId, Protocol, Time, choices, parameters,
 };
 use message::{Message, Version};
 use mutants::Mutant;

@@ -155,7 +155,7 @@ impl Node {
     /// Boots from stable storage. Operations in progress before the crash are lost, and their clients get no reply.
     pub(super) fn start(cx: &mut Cx<'_, Abd>, durable: &Durable) -> Self {
         let mut durable = durable.clone();
-        if cx.is_off(Mutant::ForgetNumber) {
+        if cx.has_mutant(Mutant::ForgetNumber) {
             durable.number = 0;
         }
         let boot = Write::Boot;
@@ -212,7 +212,7 @@ impl Node {
     /// Persists a version if its tag is greater than that of the local copy. Returns whether it did.
     pub(super) fn store(&mut self, cx: &mut Cx<'_, Abd>, key: Key, version: Version) -> bool {
         let held = self.durable.version(key).tag;
-        let is_taken = version.tag > held || version.tag < held && cx.is_off(Mutant::AcceptOlder);
+        let is_taken = version.tag > held || version.tag < held && cx.has_mutant(Mutant::AcceptOlder);
         if is_taken {
             let write = Write::Store { key, version };
             self.durable.write(&write);
@@ -223,8 +223,8 @@ impl Node {
 
     /// Returns the quorum size: a majority of the replicas.
     pub(super) fn quorum(cx: &Cx<'_, Abd>) -> u32 {
-        let majority = u32::from(cx.nodes() / 2 + 1);
-        if cx.is_off(Mutant::SmallQuorum) { (majority - 1).max(1) } else { majority }
+        let majority = u32::from(cx.node_count() / 2 + 1);
+        if cx.has_mutant(Mutant::SmallQuorum) { (majority - 1).max(1) } else { majority }
     }
 
     /// Returns whether this replica coordinates an operation in its query phase.

@@ -12,7 +12,7 @@ use super::write_order::WriteOrder;
 use crate::api::metadata::properties;
 use crate::blocks::kv::Key;
 use crate::blocks::register::Op;
-use consistory_kernel::{Chunks, Map, Observation, Observer, ProcessId, Ruling};
+use consistory_kernel::{Chunks, Map, MonitorReport, Observation, Observer, ProcessId};
 use core::cmp::Ordering;
 
 const ABD: &str = "Attiya, Bar-Noy, Dolev 1995";
@@ -87,7 +87,7 @@ struct ClientOperation {
 
 impl Observer<Abd> for Monitor {
     /// Checks the replica that has just taken a step.
-    fn observe(&mut self, world: &Observation<'_, Abd>, ruling: &mut Ruling) {
+    fn observe(&mut self, world: &Observation<'_, Abd>, ruling: &mut MonitorReport) {
         if self.seen.len() < world.nodes.len() {
             self.seen.resize(world.nodes.len(), ReplicaSnapshot::default());
         }
@@ -113,7 +113,7 @@ impl Observer<Abd> for Monitor {
 
 impl Monitor {
     /// Checks atomicity for the operation that the step completed.
-    fn on_completed(&mut self, me: ProcessId, done: Completed, ruling: &mut Ruling) {
+    fn on_completed(&mut self, me: ProcessId, done: Completed, ruling: &mut MonitorReport) {
         let Completed { asked: request, version } = done;
         let key = request.op.key();
         self.on_version(key, version, ruling);
@@ -145,7 +145,7 @@ impl Monitor {
     /// Records the writes whose acknowledgements have reached their clients.
     fn on_replies_delivered(&mut self, world: &Observation<'_, Abd>) {
         let is_new = |(client, begun): &(&ProcessId, &mut ClientOperation)| {
-            !begun.is_delivered && begun.asked.op.is_write() && world.answered(**client) == begun.asked.serial
+            !begun.is_delivered && begun.asked.op.is_write() && world.last_acknowledged(**client) == begun.asked.serial
         };
         let mut heard = Vec::new();
         for (_, begun) in self.last.iter_mut().filter(is_new) {
@@ -166,7 +166,7 @@ impl Monitor {
     }
 
     /// Tracks the operations that begin and end at a replica, and the tags of writes.
-    fn on_running(&mut self, me: ProcessId, node: &Node, ruling: &mut Ruling) {
+    fn on_running(&mut self, me: ProcessId, node: &Node, ruling: &mut MonitorReport) {
         let runs = |client: &ProcessId, request: &ClientRequest| {
             node.running.get(client).is_some_and(|operation| operation.asked == *request)
         };
@@ -181,7 +181,7 @@ impl Monitor {
         }
     }
 
-    fn on_begun(&mut self, id: (ProcessId, ProcessId), request: ClientRequest, ruling: &mut Ruling) {
+    fn on_begun(&mut self, id: (ProcessId, ProcessId), request: ClientRequest, ruling: &mut MonitorReport) {
         let key = request.op.key();
         let is_concurrent_write =
             |other: &ClientRequest| other.client != request.client && other.op.is_write() && other.op.key() == key;
@@ -215,7 +215,7 @@ impl Monitor {
     }
 
     /// Checks that a replica's tags never decrease, and records the versions that it stores.
-    fn check_replica(&mut self, me: ProcessId, node: &Node, ruling: &mut Ruling) {
+    fn check_replica(&mut self, me: ProcessId, node: &Node, ruling: &mut MonitorReport) {
         for (key, version) in &node.durable.registers {
             let before = self.seen[me.index()].tags.insert(*key, version.tag);
             if before == Some(version.tag) {
@@ -229,7 +229,7 @@ impl Monitor {
     }
 
     /// Checks that the tag of a version that has left its writer is unique.
-    fn on_version(&mut self, key: Key, version: Version, ruling: &mut Ruling) {
+    fn on_version(&mut self, key: Key, version: Version, ruling: &mut MonitorReport) {
         let Version { tag, value: Some(value) } = version else { return };
         let new = Written { number: tag.number, value, is_seen: false };
         let written = self.written.entry((key, tag.writer)).or_default();

@@ -10,7 +10,8 @@ use crate::api::spec::{ClientOp, Names, Spec};
 use crate::blocks::kv::Key;
 use crate::blocks::register::Op;
 use consistory_kernel::{
-    ClientPolicy, DiskFate, Edit, Journal, MS, MessageAct, MessageId, Moment, PPM, ProcessId, Setup, StepId, World,
+    ClientPolicy, DiskOutcome, Edit, Journal, MS, MessageAction, MessageId, Moment, PPM, ProcessId, Setup, StepId,
+    World,
 };
 
 /// The first client, after five replicas.
@@ -65,9 +66,9 @@ impl Run {
         let op = Op::parse(op).expect("an operation");
         self.apply(&Edit::invoke(CLIENT, op, Some(at)));
         let last = |run: &Self| run.world.flights().map(|flight| flight.id).max().expect("the request");
-        self.apply(&Edit::Message(last(self), MessageAct::Duplicate));
+        self.apply(&Edit::Message(last(self), MessageAction::Duplicate));
         let copy = last(self);
-        self.apply(&Edit::Message(copy, MessageAct::Hold));
+        self.apply(&Edit::Message(copy, MessageAction::Hold));
         copy
     }
 
@@ -90,7 +91,7 @@ fn a_write_is_stored_everywhere_and_read_anywhere() {
     assert_eq!(run.copies(), [version(1, 1, ProcessId(1)); 5]);
     assert_eq!(run.node(ProcessId(3)).answered[&CLIENT].1.to_string(), "1");
     assert_eq!(Abd::condition(&run.world, &["quiet"]), Some(true));
-    assert!(run.world.findings().is_empty());
+    assert!(run.world.violations().is_empty());
 }
 
 /// The initial copy stands for a write whose coordinator reached no other replica.
@@ -104,7 +105,7 @@ fn a_read_writes_back_a_minority_version() {
     assert_eq!(run.copies(), [version(7, 4, holder); 5]);
     run.invoke(ProcessId(0), "write x 8");
     assert_eq!(run.copies(), [version(8, 5, ProcessId(0)); 5]);
-    assert!(run.world.findings().is_empty());
+    assert!(run.world.violations().is_empty());
 }
 
 #[test]
@@ -126,13 +127,13 @@ fn a_duplicate_write_after_a_restart_takes_effect_once() {
     let copy = run.hold_duplicate(one, "write x 1");
     run.wait(300 * MS);
     run.invoke_as(ProcessId(6), other, "write x 2");
-    run.apply(&Edit::Crash(one, DiskFate::Kept));
+    run.apply(&Edit::Crash(one, DiskOutcome::Kept));
     run.apply(&Edit::Restart(one));
-    run.apply(&Edit::Message(copy, MessageAct::Release));
+    run.apply(&Edit::Message(copy, MessageAction::Release));
     run.wait(300 * MS);
     assert_eq!(run.world.counters().operations_ok, 2);
     assert_eq!(run.copies(), [version(2, 2, other); 5]);
-    assert!(run.node(one).running.is_empty() && run.world.findings().is_empty());
+    assert!(run.node(one).running.is_empty() && run.world.violations().is_empty());
 }
 
 /// A client times out and retries at a second replica, which executes the write. After another client's write, the
@@ -145,18 +146,18 @@ fn a_write_executed_twice_breaks_atomicity_once_it_is_read() {
     assert!(!Abd::promises(&setup));
     let mut run = Run::new(&setup);
     let copy = run.hold_duplicate(other, "write x 1");
-    run.apply(&Edit::Crash(other, DiskFate::Kept));
+    run.apply(&Edit::Crash(other, DiskOutcome::Kept));
     run.wait(100 * MS);
     run.apply(&Edit::Restart(other));
     run.wait(500 * MS);
     assert_eq!(run.world.counters().operations_ok, 1);
     run.invoke_as(writer, one, "write x 2");
-    run.apply(&Edit::Message(copy, MessageAct::Release));
+    run.apply(&Edit::Message(copy, MessageAction::Release));
     run.wait(300 * MS);
     assert_eq!(run.node(one).durable.version(key()).value, Some(1));
-    assert!(run.world.findings().is_empty(), "no client has read it");
+    assert!(run.world.violations().is_empty(), "no client has read it");
     run.invoke_as(writer, one, "read x");
-    assert_eq!(run.world.findings().first().map(|finding| finding.property), Some(ATOMICITY));
+    assert_eq!(run.world.violations().first().map(|finding| finding.property), Some(ATOMICITY));
 }
 
 #[test]
@@ -181,7 +182,7 @@ fn two_writes_of_a_single_writer(mutants: u32) -> Run {
     setup.mutants = mutants;
     let mut run = Run::new(&setup);
     run.invoke(ProcessId(2), "write x 1");
-    run.apply(&Edit::Crash(WRITER, DiskFate::Kept));
+    run.apply(&Edit::Crash(WRITER, DiskOutcome::Kept));
     run.apply(&Edit::Restart(WRITER));
     run.invoke(ProcessId(2), "write x 2");
     assert_eq!(run.world.counters().operations_ok, 2);
@@ -193,13 +194,13 @@ fn a_single_writer_keeps_its_counter_across_a_restart() {
     let run = two_writes_of_a_single_writer(0);
     assert_eq!(run.copies(), [version(2, 2, WRITER); 5]);
     assert_eq!(run.world.client(CLIENT).map(|client| client.target), Some(WRITER));
-    assert!(run.world.findings().is_empty());
+    assert!(run.world.violations().is_empty());
 }
 
 #[test]
 fn a_single_writer_that_forgets_uses_a_tag_twice() {
     let run = two_writes_of_a_single_writer(1 << u8::from(Mutant::ForgetNumber));
-    assert_eq!(run.world.findings().first().map(|finding| finding.property), Some(UNIQUE_TAGS));
+    assert_eq!(run.world.violations().first().map(|finding| finding.property), Some(UNIQUE_TAGS));
 }
 
 #[test]

@@ -11,7 +11,9 @@ use crate::blocks::kv::Key;
 use crate::blocks::replica_table;
 use crate::blocks::why::number;
 use consistory_kernel::{ProcessId, World};
-use consistory_scene::{Arg, Board, Card, Cell, Emphasis, Field, Shape, Sign, Subject, Text, TimerArc, Tone, Why};
+use consistory_scene::{
+    Arg, Board, Card, Cell, Emphasis, Explanation, Field, Shape, Sign, Subject, Text, TimerArc, Tone,
+};
 
 /// The style of an `Update` that is a read's write-back.
 const WRITE_BACK: MessageLook = MessageLook::filled("Update", 'B', Shape::Circle, "abd.says.write_back");
@@ -98,7 +100,7 @@ impl Picture for Abd {
         Some(replica_table::board("abd.says.board", world.node_count(), &held))
     }
 
-    fn why(world: &World<Self>, subject: Subject) -> Vec<Why> {
+    fn why(world: &World<Self>, subject: Subject) -> Vec<Explanation> {
         why::why(world, subject)
     }
 }

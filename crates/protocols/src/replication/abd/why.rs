@@ -12,7 +12,7 @@ use crate::blocks::kv::Key;
 use crate::blocks::register::Op;
 use crate::blocks::why::{Obstacle, about, answer, names, nodes, number, obstacle, obstacles, waiting};
 use consistory_kernel::{ClientState, ProcessId, Set, StepId, World};
-use consistory_scene::{Arg, Subject, Text, Why};
+use consistory_scene::{Arg, Explanation, Subject, Text};
 use core::iter::once;
 
 /// The citations for the two phases, and for the query phase of writes.
@@ -20,7 +20,7 @@ const ABD: &str = "Attiya, Bar-Noy, Dolev 1995";
 const MULTI_WRITER: &str = "Lynch, Shvartsman 1997";
 
 /// Explains the current state of a subject. Returns nothing if the subject does not exist.
-pub(super) fn why(world: &World<Abd>, subject: Subject) -> Vec<Why> {
+pub(super) fn why(world: &World<Abd>, subject: Subject) -> Vec<Explanation> {
     match subject {
         Subject::Node(id) => explain_replica(world, id),
         // There is no log.
@@ -30,7 +30,7 @@ pub(super) fn why(world: &World<Abd>, subject: Subject) -> Vec<Why> {
 }
 
 /// Explains the operations that a replica coordinates or, if there are none, its copies.
-fn explain_replica(world: &World<Abd>, id: ProcessId) -> Vec<Why> {
+fn explain_replica(world: &World<Abd>, id: ProcessId) -> Vec<Explanation> {
     let Some(disk) = world.disk(id) else { return Vec::new() };
     let mut explanations = Vec::new();
     let stopped = match obstacle(world, id, id) {
@@ -44,7 +44,7 @@ fn explain_replica(world: &World<Abd>, id: ProcessId) -> Vec<Why> {
         explanations.push(answer(about(claim, id), Text::key(rule), "", facts));
     }
     let running = world.node(id).into_iter().flat_map(|node| node.running.values());
-    let waiting: Vec<Why> = running.map(|operation| explain_pending(world, id, operation)).collect();
+    let waiting: Vec<Explanation> = running.map(|operation| explain_pending(world, id, operation)).collect();
     if waiting.is_empty() {
         explanations.push(copies(world, id, disk));
     }
@@ -53,7 +53,7 @@ fn explain_replica(world: &World<Abd>, id: ProcessId) -> Vec<Why> {
 }
 
 /// Explains why an operation is still in progress: which replicas have responded in the current phase.
-fn explain_pending(world: &World<Abd>, id: ProcessId, operation: &Operation) -> Why {
+fn explain_pending(world: &World<Abd>, id: ProcessId, operation: &Operation) -> Explanation {
     let (request, key) = (operation.asked, operation.asked.op.key());
     let (answered, missing): (Vec<ProcessId>, Vec<ProcessId>) =
         nodes(world).partition(|peer| operation.answered.contains(*peer));
@@ -83,7 +83,7 @@ fn explain_pending(world: &World<Abd>, id: ProcessId, operation: &Operation) -> 
 }
 
 /// Explains a replica's copies, which of them are stale, and what a read returns regardless.
-fn copies(world: &World<Abd>, id: ProcessId, disk: &Durable) -> Why {
+fn copies(world: &World<Abd>, id: ProcessId, disk: &Durable) -> Explanation {
     let disks = nodes(world).filter_map(|peer| world.disk(peer));
     let keys: Set<Key> = disks.flat_map(|other| other.registers.keys().copied()).collect();
     let (mut older, mut current) = (Vec::new(), Vec::new());
@@ -128,12 +128,12 @@ fn holders_text(world: &World<Abd>, key: Key, newest: Version) -> Text {
 }
 
 /// Explains why a client has no reply. Returns nothing if it has no pending request.
-fn explain_operation(world: &World<Abd>, client: ProcessId) -> Vec<Why> {
+fn explain_operation(world: &World<Abd>, client: ProcessId) -> Vec<Explanation> {
     let Some(waiting) = waiting(world, client) else { return Vec::new() };
     let (state, since, mut facts) = (waiting.state, waiting.since, waiting.facts.clone());
     facts.extend(serving_obstacles(world, client, state, *waiting.op, since));
     facts.push(waiting.patience("abd.why.patience"));
-    let first = Why { since, ..answer(waiting.claim, quorum_text(world, "abd.why.rule.answer"), ABD, facts) };
+    let first = Explanation { since, ..answer(waiting.claim, quorum_text(world, "abd.why.rule.answer"), ABD, facts) };
     let coordinators = nodes(world).filter_map(|id| Some((id, coordinated(world, id, client, state.serial)?)));
     once(first).chain(coordinators.map(|(id, operation)| explain_pending(world, id, operation))).collect()
 }
@@ -173,7 +173,7 @@ fn coordinated(world: &World<Abd>, id: ProcessId, client: ProcessId, serial: u32
 /// Returns the quorum size. Mirrors `Node::quorum`.
 fn quorum(world: &World<Abd>) -> usize {
     let majority = usize::from(world.node_count() / 2 + 1);
-    if world.is_off(Mutant::SmallQuorum.into()) { (majority - 1).max(1) } else { majority }
+    if world.has_mutant(Mutant::SmallQuorum.into()) { (majority - 1).max(1) } else { majority }
 }
 
 /// Adds a register's key, value and tag to a text.

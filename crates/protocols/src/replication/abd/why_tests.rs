@@ -8,9 +8,9 @@ use crate::api::words;
 use crate::blocks::kv::Key;
 use crate::blocks::register::Op;
 use consistory_kernel::{
-    DiskFate, Edit, Journal, Latency, MS, Moment, ProcessId, StepId, StepKind, StepRecord, Time, World,
+    DiskOutcome, Edit, Journal, Latency, MS, Moment, ProcessId, StepId, StepKind, StepRecord, Time, World,
 };
-use consistory_scene::{Arg, Subject, Text, Why};
+use consistory_scene::{Arg, Explanation, Subject, Text};
 
 const N1: ProcessId = ProcessId(0);
 const N2: ProcessId = ProcessId(1);
@@ -49,11 +49,11 @@ impl Run {
     }
 
     /// Returns the explanations for a subject. There must be exactly `COUNT`.
-    fn ask<const COUNT: usize>(&self, subject: Subject) -> [Why; COUNT] {
+    fn ask<const COUNT: usize>(&self, subject: Subject) -> [Explanation; COUNT] {
         why(&self.world, subject).try_into().expect("the expected number of explanations")
     }
 
-    fn step(&self, why: &Why) -> &StepRecord {
+    fn step(&self, why: &Explanation) -> &StepRecord {
         why.since.and_then(|step| self.journal.step(step)).expect("a step of the run")
     }
 }
@@ -92,16 +92,16 @@ fn short(key: &'static str) -> &'static str {
     key.strip_prefix("abd.why.").or_else(shared).expect("an explanation key")
 }
 
-fn keys(why: &Why) -> Vec<&'static str> {
+fn keys(why: &Explanation) -> Vec<&'static str> {
     why.facts.iter().map(|fact| short(fact.key)).collect()
 }
 
-fn claim(why: &Why) -> &'static str {
+fn claim(why: &Explanation) -> &'static str {
     short(why.claim.key)
 }
 
 /// Returns a placeholder's argument in the first fact with the given key.
-fn fact_arg(why: &Why, key: &str, placeholder: &str) -> Arg {
+fn fact_arg(why: &Explanation, key: &str, placeholder: &str) -> Arg {
     let index = keys(why).iter().position(|known| *known == key).expect("a fact with that key");
     let arg = why.facts[index].args.iter().find(|(name, _)| *name == placeholder).expect("an argument of that name");
     arg.1.clone()
@@ -170,7 +170,7 @@ fn a_crashed_coordinator_loses_its_operations() {
     assert_eq!(fact_arg(&operation, "travels", "time"), Arg::Time(10 * MS));
     assert_eq!(run.step(&operation).kind, StepKind::Edit);
     run.until(15 * MS);
-    run.edit(&Edit::Crash(N1, DiskFate::Kept));
+    run.edit(&Edit::Crash(N1, DiskOutcome::Kept));
     let [operation] = run.ask(Subject::Operation(C1));
     assert_eq!(keys(&operation), ["asked", "down", "forgotten", "patience"]);
     let [down, copies] = run.ask(Subject::Node(N1));
@@ -217,7 +217,7 @@ fn every_explanation_is_translated() {
     for run in [partitioned(), prepared(), writing(5 * MS), writing(45 * MS), writing(55 * MS)] {
         for id in run.world.process_ids() {
             for subject in [Subject::Node(id), Subject::Operation(id)] {
-                for Why { claim, rule, facts, .. } in why(&run.world, subject) {
+                for Explanation { claim, rule, facts, .. } in why(&run.world, subject) {
                     facts.iter().chain([&claim, &rule]).for_each(check_words);
                 }
             }

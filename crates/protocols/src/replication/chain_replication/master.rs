@@ -3,7 +3,7 @@
 use super::node::{Chain, Disk, Message, Timer, Write};
 use super::{ChainReplication, Mutant, server};
 use crate::blocks::control_nodes::Silence;
-use consistory_kernel::{Answer, Cx, Event, Fact, MarkKind, ProcessId, Request};
+use consistory_kernel::{Cx, Event, Fact, MarkKind, ProcessId, Request, Response};
 
 #[derive(Clone, Debug, Hash)]
 pub(super) struct Master {
@@ -14,21 +14,21 @@ pub(super) struct Master {
 
 impl Master {
     pub(super) fn start(cx: &mut Cx<'_, ChainReplication>, disk: &Disk) -> Self {
-        cx.wake_in(Timer::Tick, cx.config().heartbeat);
+        cx.set_timer_after(Timer::Tick, cx.config().heartbeat);
         Self {
-            chain: disk.chain.clone().unwrap_or_else(|| Chain::first(cx.nodes())),
-            incarnations: vec![0; cx.nodes().into()],
-            silence: Silence::new(cx.nodes()),
+            chain: disk.chain.clone().unwrap_or_else(|| Chain::first(cx.node_count())),
+            incarnations: vec![0; cx.node_count().into()],
+            silence: Silence::new(cx.node_count()),
         }
     }
 
     pub(super) fn step(&mut self, cx: &mut Cx<'_, ChainReplication>, event: &Event<ChainReplication>) {
         match *event {
             Event::Client(Request { client, serial, op }) => {
-                cx.reply(client, serial, Answer::Redirect(server::server_for(&self.chain, op)));
+                cx.reply(client, serial, Response::Redirect(server::server_for(&self.chain, op)));
             }
             Event::Timer(_) => {
-                cx.wake_in(Timer::Tick, cx.config().heartbeat);
+                cx.set_timer_after(Timer::Tick, cx.config().heartbeat);
                 self.silence.tick();
                 for link in self.chain.links.clone() {
                     if self.silence.is_dead(link) {
@@ -48,7 +48,7 @@ impl Master {
                     self.announce(cx, "chain-replication.promotes", from);
                 } else if !self.chain.is_growing && !self.chain.links.contains(&from) {
                     self.chain.links.push(from);
-                    self.chain.is_growing = !cx.is_off(Mutant::NoHistory);
+                    self.chain.is_growing = !cx.has_mutant(Mutant::NoHistory);
                     self.announce(cx, "chain-replication.adds", from);
                 } else if epoch < self.chain.epoch {
                     cx.send(from, Message::Links { life, chain: self.chain.clone() });
@@ -72,7 +72,7 @@ impl Master {
     fn announce(&mut self, cx: &mut Cx<'_, ChainReplication>, what: &'static str, server: ProcessId) {
         self.chain.epoch += 1;
         cx.persist(Write::Links(self.chain.clone()));
-        cx.epoch(self.chain.epoch.into());
+        cx.report_epoch(self.chain.epoch.into());
         cx.mark(MarkKind::Milestone, what, &[("server", Fact::Process(server))]);
         for link in &self.chain.links {
             cx.send(*link, Message::Links { life: self.incarnations[link.index()], chain: self.chain.clone() });

@@ -3,7 +3,7 @@
 use super::node::ServerEvent;
 use super::{ChainReplication, node};
 use crate::api::metadata::properties;
-use consistory_kernel::{Observation, Observer, ProcessId, Ruling, Time};
+use consistory_kernel::{MonitorReport, Observation, Observer, ProcessId, Time};
 
 const BEYOND: Option<&str> = Some("chain-replication.beyond");
 
@@ -28,7 +28,7 @@ pub struct Monitor {
 }
 
 impl Observer<ChainReplication> for Monitor {
-    fn observe(&mut self, world: &Observation<'_, ChainReplication>, ruling: &mut Ruling) {
+    fn observe(&mut self, world: &Observation<'_, ChainReplication>, ruling: &mut MonitorReport) {
         let me = world.changed;
         let at = |id: ProcessId| world.nodes[id.index()].as_deref()?.server().filter(|server| server.is_linked(id));
         if world.node().is_none()

@@ -5,7 +5,7 @@ use super::{ChainReplication, Mutant};
 use crate::blocks::control_nodes::MASTER;
 use crate::blocks::kv;
 use crate::blocks::numbers::small;
-use consistory_kernel::{Answer, Cx, Event, Fact, Map, MarkKind, ProcessId, Request};
+use consistory_kernel::{Cx, Event, Fact, Map, MarkKind, ProcessId, Request, Response};
 
 /// Returns the server that handles an operation: the tail for a read, otherwise the head.
 pub(super) fn server_for(chain: &Chain, op: kv::Op) -> Option<ProcessId> {
@@ -29,12 +29,12 @@ pub(super) struct Server {
 impl Server {
     pub(super) fn start(cx: &mut Cx<'_, ChainReplication>, disk: &Disk) -> Self {
         let mut server = Self { disk: disk.clone(), ..Self::default() };
-        if cx.is_founding() {
-            server.chain = Chain::first(cx.nodes());
-            cx.epoch(1);
-            cx.store(&mut server.disk, Write::Replace(1, History::default()));
+        if cx.is_initial_boot() {
+            server.chain = Chain::first(cx.node_count());
+            cx.report_epoch(1);
+            cx.apply_and_persist(&mut server.disk, Write::Replace(1, History::default()));
         } else {
-            server.life = 1 + small(cx.pick(1 << 30));
+            server.life = 1 + small(cx.random_index(1 << 30));
         }
         server.replay();
         cx.set_timer(Timer::Tick, 1..=cx.config().heartbeat);
@@ -91,7 +91,7 @@ impl Server {
     }
 
     fn send_heartbeat(&self, cx: &mut Cx<'_, ChainReplication>) {
-        cx.wake_in(Timer::Tick, cx.config().heartbeat);
+        cx.set_timer_after(Timer::Tick, cx.config().heartbeat);
         cx.send(MASTER, Message::Beat { life: self.life, epoch: self.chain.epoch, since: self.disk.since });
     }
 
@@ -102,17 +102,18 @@ impl Server {
         events: &mut Vec<ServerEvent>,
     ) {
         let (is_read, server) = (matches!(op, kv::Op::Read(_)), server_for(&self.chain, op));
-        if is_read && (self.chain.tail() == Some(cx.me()) || cx.is_off(Mutant::ReadAnywhere) && self.is_linked(cx.me()))
+        if is_read
+            && (self.chain.tail() == Some(cx.me()) || cx.has_mutant(Mutant::ReadAnywhere) && self.is_linked(cx.me()))
         {
             events.push(ServerEvent::Replied { length: self.length(), is_read });
-            cx.reply(client, serial, Answer::Done(self.store.execute(op)));
+            cx.reply(client, serial, Response::Done(self.store.execute(op)));
         } else if is_read || server != Some(cx.me()) {
-            cx.reply(client, serial, Answer::Redirect(server.filter(|id| *id != cx.me())));
+            cx.reply(client, serial, Response::Redirect(server.filter(|id| *id != cx.me())));
         } else {
             // A retry also travels down the chain. It changes nothing, and the tail replies to it.
             self.append(cx, Update { client, serial, op });
             self.forward(cx, self.length() - 1);
-            if cx.is_off(Mutant::HeadReplies) {
+            if cx.has_mutant(Mutant::HeadReplies) {
                 self.reply_after(cx, self.length() - 1, events);
             }
         }
@@ -127,13 +128,13 @@ impl Server {
                 self.retransmit(cx);
             }
             Message::Transfer { epoch, history } if epoch == own && !self.is_linked(cx.me()) => {
-                cx.store(&mut self.disk, Write::Replace(epoch, history));
+                cx.apply_and_persist(&mut self.disk, Write::Replace(epoch, history));
                 self.acked = 0;
                 self.replay();
                 self.send_heartbeat(cx);
             }
             Message::Updates { epoch, after, updates } if epoch == own && self.is_linked(cx.me()) => {
-                let after = if cx.is_off(Mutant::SkipGaps) { after.min(length) } else { after };
+                let after = if cx.has_mutant(Mutant::SkipGaps) { after.min(length) } else { after };
                 for (index, update) in (after..).zip(updates).filter(|(index, _)| *index >= length) {
                     self.out_of_order.insert(index, update);
                 }
@@ -151,7 +152,7 @@ impl Server {
     }
 
     fn append(&mut self, cx: &mut Cx<'_, ChainReplication>, update: Update) {
-        cx.store(&mut self.disk, Write::Append(update));
+        cx.apply_and_persist(&mut self.disk, Write::Append(update));
         self.store.apply(update.client, update.serial, update.op);
     }
 
@@ -182,7 +183,7 @@ impl Server {
         events.push(ServerEvent::Replied { length: self.length(), is_read: false });
         for (Update { client, serial, .. }, _) in self.disk.history.iter_from(after as usize) {
             if let Some((_, reply)) = self.store.session(*client).filter(|(last, _)| last == serial) {
-                cx.reply(*client, *serial, Answer::Done(reply.clone()));
+                cx.reply(*client, *serial, Response::Done(reply.clone()));
             }
         }
     }

@@ -11,7 +11,7 @@ use crate::blocks::control_nodes::{MASTER, servers};
 use crate::blocks::numbers::small;
 use crate::blocks::why::is_timely;
 use consistory_kernel::{ProcessId, Setup, World};
-use consistory_scene::Place;
+use consistory_scene::Placement;
 
 impl Spec for ChainReplication {
     folder!("chain-replication");
@@ -30,7 +30,7 @@ impl Spec for ChainReplication {
         control_nodes::names(count)
     }
 
-    fn place(world: &World<Self>) -> Place {
+    fn place(world: &World<Self>) -> Placement {
         control_nodes::rows(1, world.node_count())
     }
 

@@ -12,7 +12,7 @@ use crate::blocks::numbers::small;
 use crate::blocks::replica_table;
 use crate::blocks::why::{about, answer, names, number, obstacles, unanswered};
 use consistory_kernel::{ProcessId, World};
-use consistory_scene::{Board, Card, Cell, Emphasis, Field, Sign, Strip, Subject, Text, Tone, Why};
+use consistory_scene::{Board, Card, Cell, Emphasis, Explanation, Field, Sign, Strip, Subject, Text, Tone};
 
 messages! { Message, bytes Message::size, {
     Updates = "Update" filled 'U' Square "chain-replication.says.update",
@@ -122,7 +122,7 @@ impl Picture for ChainReplication {
         Some(Board { exhibits: vec![figures::exhibit(world)], ..board })
     }
 
-    fn why(world: &World<Self>, subject: Subject) -> Vec<Why> {
+    fn why(world: &World<Self>, subject: Subject) -> Vec<Explanation> {
         const RULE: &str = "chain-replication.why.rule";
         match subject {
             Subject::Operation(client) => unanswered(world, client, RULE),

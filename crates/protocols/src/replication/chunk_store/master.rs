@@ -32,19 +32,19 @@ pub(super) struct Master {
 
 impl Master {
     pub(super) fn start(cx: &mut Cx<'_, ChunkStore>) -> Self {
-        cx.wake_in(Timer::Tick, cx.config().heartbeat);
+        cx.set_timer_after(Timer::Tick, cx.config().heartbeat);
         let config = cx.config();
         let mut master = Self {
-            reports: vec![ChunkSet::default(); cx.nodes().into()],
+            reports: vec![ChunkSet::default(); cx.node_count().into()],
             holders: vec![Vec::new(); config.chunks as usize],
             misreplicated: Set::new(),
             repairs: Map::new(),
-            silence: Silence::new(cx.nodes()),
+            silence: Silence::new(cx.node_count()),
             warmup_ticks: Silence::LIMIT,
         };
-        if cx.is_founding() {
+        if cx.is_initial_boot() {
             master.warmup_ticks = 0;
-            for id in servers(cx.nodes()) {
+            for id in servers(cx.node_count()) {
                 master.apply_report(config, id, Rc::clone(&config.initial_chunks[id.index()]));
             }
         }
@@ -62,7 +62,7 @@ impl Master {
             }
             return;
         }
-        cx.wake_in(Timer::Tick, cx.config().heartbeat);
+        cx.set_timer_after(Timer::Tick, cx.config().heartbeat);
         for dead in self.silence.tick() {
             cx.mark(
                 MarkKind::Milestone,
@@ -101,7 +101,7 @@ impl Master {
     /// Schedules re-replications. A server sends at most one chunk at a time, and receives at most one.
     fn repair(&mut self, cx: &mut Cx<'_, ChunkStore>) {
         let config = cx.config().clone();
-        let mut busy = vec![(false, false); cx.nodes().into()];
+        let mut busy = vec![(false, false); cx.node_count().into()];
         for repair in self.repairs.values() {
             busy[repair.from.index()].0 = true;
             busy[repair.to.index()].1 = true;
@@ -116,7 +116,7 @@ impl Master {
             else {
                 continue;
             };
-            let free = servers(cx.nodes()).filter(|id| !self.silence.is_dead(*id) && !holders.contains(id));
+            let free = servers(cx.node_count()).filter(|id| !self.silence.is_dead(*id) && !holders.contains(id));
             let best = free.min_by_key(|id| {
                 (racks::placement_penalty(&config, holders, *id), busy[id.index()].1, self.reports[id.index()].len())
             });
@@ -134,8 +134,8 @@ impl Master {
         let (mut orders, target_replicas): (Map<ProcessId, Vec<u32>>, _) = (Map::new(), cx.config().copies);
         for (_, chunk) in self.misreplicated.iter().rev().take_while(|(count, _)| *count > target_replicas) {
             let holders = &self.holders[*chunk as usize];
-            let spare = if cx.is_off(Mutant::TrimAny) {
-                Some(holders[cx.pick(holders.len())])
+            let spare = if cx.has_mutant(Mutant::TrimAny) {
+                Some(holders[cx.random_index(holders.len())])
             } else {
                 racks::excess_replica(cx.config(), *chunk, holders)
             };

@@ -13,7 +13,9 @@ mod view;
 
 use crate::api::metadata::mutants;
 use crate::blocks::numbers::small;
-use consistory_kernel::{Chosen, Cx, Event, MS, Never, Parameter, ParameterKind, Protocol, Time, choices, parameters};
+use consistory_kernel::{
+    ChoiceEnum, Cx, Event, MS, Never, Parameter, ParameterKind, Protocol, Time, choices, parameters,
+};
 use std::rc::Rc;
 
 pub use ChunkStore as Registered;

@@ -4,17 +4,17 @@ use super::node::ChunkSet;
 use super::{ChunkStore, node};
 use crate::api::metadata::properties;
 use crate::blocks::measurement::Series;
-use consistory_kernel::{Observation, Observer, Ruling, Time};
-use consistory_scene::Harm;
+use consistory_kernel::{MonitorReport, Observation, Observer, Time};
+use consistory_scene::Severity;
 use std::rc::Rc;
 
 properties! { "chunk-store.property." {
     /// No deletion leaves a chunk with fewer replicas than its target.
     ENOUGH_COPIES = always "enough-copies" from "§4.3";
     /// All replicas of a chunk are on servers that are down.
-    UNREACHABLE = sometimes "unreachable" from "§4.2", harmful(Harm::Setback);
+    UNREACHABLE = sometimes "unreachable" from "§4.2", harmful(Severity::Setback);
     /// The last disk with a replica of a chunk is lost.
-    DATA_LOST = sometimes "data-lost" from "§4.2", harmful(Harm::Damage);
+    DATA_LOST = sometimes "data-lost" from "§4.2", harmful(Severity::Damage);
     /// Every surviving chunk has exactly its target number of replicas on servers that are up.
     REPAIRED = eventually "repaired" from "§4.3";
 } }
@@ -37,7 +37,7 @@ pub struct Monitor {
 }
 
 impl Observer<ChunkStore> for Monitor {
-    fn observe(&mut self, world: &Observation<'_, ChunkStore>, ruling: &mut Ruling) {
+    fn observe(&mut self, world: &Observation<'_, ChunkStore>, ruling: &mut MonitorReport) {
         let (me, initial_chunks) = (world.changed, &world.config.initial_chunks);
         if self.servers.is_empty() {
             self.servers = initial_chunks.iter().map(|held| [Rc::clone(held), Rc::clone(held)]).collect();

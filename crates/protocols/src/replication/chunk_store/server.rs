@@ -15,8 +15,8 @@ pub(super) struct Server {
 impl Server {
     pub(super) fn start(cx: &mut Cx<'_, ChunkStore>, disk: &ChunkSet) -> Self {
         cx.set_timer(Timer::Tick, 1..=cx.config().heartbeat);
-        let held = Rc::clone(if cx.is_founding() { &cx.config().initial_chunks[cx.me().index()] } else { disk });
-        if cx.is_founding() {
+        let held = Rc::clone(if cx.is_initial_boot() { &cx.config().initial_chunks[cx.me().index()] } else { disk });
+        if cx.is_initial_boot() {
             cx.persist(Rc::clone(&held));
         }
         Self { held, sending: None }
@@ -34,7 +34,7 @@ impl Server {
                 if self.sending.is_none() && self.held.contains(&chunk) =>
             {
                 self.sending = Some((chunk, to));
-                cx.wake_in(Timer::Sent, cx.config().copy_time());
+                cx.set_timer_after(Timer::Sent, cx.config().copy_time());
             }
             Event::Message { from, message: Message::Chunk(chunk) } => {
                 Rc::make_mut(&mut self.held).insert(chunk);
@@ -55,6 +55,6 @@ impl Server {
 
     fn report(&self, cx: &mut Cx<'_, ChunkStore>) {
         cx.send(MASTER, Message::Report(Rc::clone(&self.held)));
-        cx.wake_in(Timer::Tick, cx.config().heartbeat);
+        cx.set_timer_after(Timer::Tick, cx.config().heartbeat);
     }
 }

@@ -6,7 +6,7 @@ use crate::api::metadata::folder;
 use crate::api::spec::{MutantInfo, Names, Property, Spec, calm_setup};
 use crate::blocks::control_nodes;
 use consistory_kernel::{Setup, World};
-use consistory_scene::Place;
+use consistory_scene::Placement;
 
 impl Spec for ChunkStore {
     folder!("chunk-store");
@@ -28,7 +28,7 @@ impl Spec for ChunkStore {
         control_nodes::names(count)
     }
 
-    fn place(world: &World<Self>) -> Place {
+    fn place(world: &World<Self>) -> Placement {
         control_nodes::rows(1, world.node_count())
     }
 

@@ -14,7 +14,8 @@ use crate::blocks::numbers::small;
 use crate::blocks::why::{alive, answer, obstacles};
 use consistory_kernel::{ProcessId, Time, World};
 use consistory_scene::{
-    Board, Card, Cell, Curve, Emphasis, Exhibit, Field, NodeLook, NodeSign, Sign, Strip, Subject, Text, Tone, Why,
+    Board, Card, Cell, Curve, Emphasis, Explanation, Field, NodeGlyph, NodeStyle, Sign, Strip, Subject, Text, Tone,
+    Widget,
 };
 
 messages! { Message, bytes |message| if let Message::Chunk(_) = message { 1_000_000 } else { 64 }, {
@@ -28,9 +29,9 @@ const CELLS: &str = "chunk-store.cells";
 
 impl Picture for ChunkStore {
     const HELD: Option<&'static str> = Some("chunk-store.held");
-    const LOOKS: &'static [NodeLook] = &[
-        NodeLook { says: "chunk-store.role.server", tone: Tone::Muted, sign: NodeSign::Small },
-        NodeLook { says: "chunk-store.role.copies", tone: Tone::Epoch(1), sign: NodeSign::Full },
+    const LOOKS: &'static [NodeStyle] = &[
+        NodeStyle { says: "chunk-store.role.server", tone: Tone::Muted, sign: NodeGlyph::Small },
+        NodeStyle { says: "chunk-store.role.copies", tone: Tone::Epoch(1), sign: NodeGlyph::Full },
     ];
 
     fn look_of(_: &World<Self>, _: ProcessId, node: &Node) -> u8 {
@@ -127,14 +128,14 @@ impl Picture for ChunkStore {
         Some(figures::board(
             "chunk-store.says.board",
             vec![
-                Exhibit::Offers(Vec::from_iter(offer)),
-                Exhibit::Figures((0..=world.config().target_replicas()).rev().map(with).collect()),
+                Widget::Offers(Vec::from_iter(offer)),
+                Widget::Figures((0..=world.config().target_replicas()).rev().map(with).collect()),
                 figures::exhibit(world),
             ],
         ))
     }
 
-    fn why(world: &World<Self>, subject: Subject) -> Vec<Why> {
+    fn why(world: &World<Self>, subject: Subject) -> Vec<Explanation> {
         let (Subject::Node(_), Some(master)) = (subject, world.node(MASTER).and_then(Node::master)) else {
             return Vec::new();
         };

@@ -5,7 +5,7 @@ use super::log::Command;
 use super::mutants::Mutant;
 use super::node::{Node, Role, number, primary_fact};
 use crate::blocks::kv::{Key, Op, Reply};
-use consistory_kernel::{Answer, Cx, Fact, ProcessId, Request};
+use consistory_kernel::{Cx, Fact, ProcessId, Request, Response};
 
 impl Node {
     /// Handles a client request.
@@ -31,12 +31,12 @@ impl Node {
         if self.acknowledged < since {
             let facts = [("client", Fact::Process(client)), ("index", number(since))];
             cx.note("primary-backup.read.early", &facts);
-            cx.reply(client, serial, Answer::Redirect(None));
+            cx.reply(client, serial, Response::Redirect(None));
             return;
         }
-        if !self.has_lease(cx) && !cx.is_off(Mutant::IgnoreLease) {
+        if !self.has_lease(cx) && !cx.has_mutant(Mutant::IgnoreLease) {
             cx.note("primary-backup.read.no_lease", &[("client", Fact::Process(client))]);
-            cx.reply(client, serial, Answer::Redirect(None));
+            cx.reply(client, serial, Response::Redirect(None));
             return;
         }
         self.answer_read(cx, client, serial, key);
@@ -47,7 +47,7 @@ impl Node {
         self.reads = self.reads.wrapping_add(1);
         let facts = [("client", Fact::Process(client)), ("key", key.fact()), ("index", number(self.applied))];
         cx.note(if self.is_primary() { "primary-backup.read" } else { "primary-backup.read.backup" }, &facts);
-        cx.reply(client, serial, Answer::Done(Reply::Read(value)));
+        cx.reply(client, serial, Response::Done(Reply::Read(value)));
     }
 
     /// Appends a write to the primary's log. The client gets its reply once enough backups have stored it.
@@ -67,14 +67,14 @@ impl Node {
             && serial <= *last
         {
             if serial == *last {
-                cx.reply(client, serial, Answer::Done(reply.clone()));
+                cx.reply(client, serial, Response::Done(reply.clone()));
             }
             return;
         }
         // An asynchronous primary acknowledges without contacting any backup, so it needs a lease.
-        if cx.config().acks_needed(cx.nodes()) == 0 && !self.has_lease(cx) {
+        if cx.config().acks_needed(cx.node_count()) == 0 && !self.has_lease(cx) {
             cx.note("primary-backup.write.no_lease", &[("client", Fact::Process(client))]);
-            cx.reply(client, serial, Answer::Redirect(None));
+            cx.reply(client, serial, Response::Redirect(None));
             return;
         }
         self.append(cx, Command::Client { client, serial, op });
@@ -83,6 +83,6 @@ impl Node {
     /// Redirects the client to the primary, if this node knows it.
     fn redirect(&self, cx: &mut Cx<'_, PrimaryBackup>, client: ProcessId, serial: u32) {
         cx.note("primary-backup.redirected", &[("client", Fact::Process(client)), primary_fact(self.primary)]);
-        cx.reply(client, serial, Answer::Redirect(self.primary));
+        cx.reply(client, serial, Response::Redirect(self.primary));
     }
 }

@@ -16,7 +16,7 @@ impl Node {
             return;
         }
         let me = cx.me();
-        let owner = if cx.is_off(Mutant::ReuseEpoch) { ProcessId(0) } else { me };
+        let owner = if cx.has_mutant(Mutant::ReuseEpoch) { ProcessId(0) } else { me };
         let epoch = Epoch { round: self.durable.epoch.round.saturating_add(1), node: owner };
         let suspected = primary_fact(self.primary);
         self.set_epoch(cx, epoch, false);
@@ -33,7 +33,7 @@ impl Node {
 
     fn become_candidate(&mut self, cx: &mut Cx<'_, PrimaryBackup>) {
         self.primary = None;
-        self.role = Role::Candidate { answers: vec![None; usize::from(cx.nodes())] };
+        self.role = Role::Candidate { answers: vec![None; usize::from(cx.node_count())] };
         cx.cancel_timer(Timer::Suspect);
         self.fence(cx);
     }
@@ -144,7 +144,7 @@ impl Node {
         if epoch != self.durable.epoch {
             return;
         }
-        let last = if cx.is_off(Mutant::IgnoreLongerLog) { Position::default() } else { last };
+        let last = if cx.has_mutant(Mutant::IgnoreLongerLog) { Position::default() } else { last };
         answers[from.index()] = Some(last);
         if last > self.durable.log.last() {
             let next = self.adopt_entries(cx, from, previous, entries);
@@ -181,7 +181,7 @@ impl Node {
     /// Becomes primary once a quorum is fenced whose logs are no more advanced than this one. The quorum intersects the
     /// nodes that stored any acknowledged write, so this log has every acknowledged write.
     fn maybe_become_primary(&mut self, cx: &mut Cx<'_, PrimaryBackup>) {
-        let needed = if cx.is_off(Mutant::SkipFenceQuorum) { 1 } else { cx.config().fence_quorum(cx.nodes()) };
+        let needed = if cx.has_mutant(Mutant::SkipFenceQuorum) { 1 } else { cx.config().fence_quorum(cx.node_count()) };
         let fenced = self.fence_count(cx.me());
         if fenced < needed {
             return;
@@ -234,7 +234,7 @@ impl Node {
         let is_fresh = self.is_fresh();
         let next = self.durable.log.last_index() + 1;
         let peers =
-            vec![Progress { next, stored: 0, granted: 0, attempts: Attempts::default() }; usize::from(cx.nodes())];
+            vec![Progress { next, stored: 0, granted: 0, attempts: Attempts::default() }; usize::from(cx.node_count())];
         self.role = Role::Primary { since: if is_fresh { 0 } else { next }, peers };
         self.primary = Some(cx.me());
         if is_fresh {

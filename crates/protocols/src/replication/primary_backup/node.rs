@@ -177,7 +177,7 @@ impl Node {
             reads: 0,
             clock: cx.now(),
         };
-        cx.epoch(u64::from(epoch.round));
+        cx.report_epoch(u64::from(epoch.round));
         node.apply_received();
         let lease = cx.config().lease_length();
         if node.durable.lease.is_none() {
@@ -255,7 +255,7 @@ impl Node {
         self.durable.epoch = epoch;
         self.durable.in_office = in_office;
         cx.persist(Write::Log(LogWrite::Epoch { epoch, in_office }));
-        cx.epoch(u64::from(epoch.round));
+        cx.report_epoch(u64::from(epoch.round));
     }
 
     /// Applies a log write, and persists it before this step sends anything.

@@ -9,8 +9,8 @@ use super::log::{Command, Epoch, Log};
 use super::node::Node;
 use crate::api::metadata::properties;
 use crate::blocks::acknowledged_writes::Acknowledged as Writes;
-use consistory_kernel::{Chunks, Map, Observation, Observer, ProcessId, Ruling};
-use consistory_scene::Harm;
+use consistory_kernel::{Chunks, Map, MonitorReport, Observation, Observer, ProcessId};
+use consistory_scene::Severity;
 use core::ops::Bound;
 
 const ALSBERG_DAY: &str = "Alsberg, Day 1976";
@@ -35,12 +35,12 @@ properties! { "primary-backup.property." {
     /// A node removes entries that conflict with its primary's.
     ROLLED_BACK = sometimes "rolled-back" from APPROACH;
     /// A node serves a read that misses an acknowledged write.
-    STALE_READ = sometimes "stale-read" from LEASES, harmful(Harm::Damage);
+    STALE_READ = sometimes "stale-read" from LEASES, harmful(Severity::Damage);
     /// A later primary lacks an acknowledged write. This can happen without breaking a guarantee, but the client saw a
     /// success.
-    WRITE_LOST = sometimes "write-lost" from APPROACH, harmful(Harm::Damage);
+    WRITE_LOST = sometimes "write-lost" from APPROACH, harmful(Severity::Damage);
     /// Split brain: two nodes believe that they are the primary at the same time.
-    TWO_PRIMARIES = sometimes "two-primaries" from APPROACH, harmful(Harm::Setback);
+    TWO_PRIMARIES = sometimes "two-primaries" from APPROACH, harmful(Severity::Setback);
     /// There is one primary, all nodes have its epoch and log, and the whole log is acknowledged.
     PROGRESS = eventually "progress" from APPROACH;
 } }
@@ -103,7 +103,7 @@ struct Acknowledged {
 
 impl Observer<PrimaryBackup> for Monitor {
     /// Checks the node that has just taken a step.
-    fn observe(&mut self, world: &Observation<'_, PrimaryBackup>, ruling: &mut Ruling) {
+    fn observe(&mut self, world: &Observation<'_, PrimaryBackup>, ruling: &mut MonitorReport) {
         if self.seen.len() < world.nodes.len() {
             self.seen.resize(world.nodes.len(), NodeSnapshot::default());
         }
@@ -150,7 +150,7 @@ impl Observer<PrimaryBackup> for Monitor {
 
 impl Monitor {
     /// Checks a new primary: it must be the only one of its epoch, and must have every guaranteed entry.
-    fn on_new_primary(&mut self, world: &Observation<'_, PrimaryBackup>, node: &Node, ruling: &mut Ruling) {
+    fn on_new_primary(&mut self, world: &Observation<'_, PrimaryBackup>, node: &Node, ruling: &mut MonitorReport) {
         let (me, epoch) = (world.changed, node.epoch());
         if world.up().any(|(id, other)| id != me && other.is_primary()) {
             ruling.reach(TWO_PRIMARIES);
@@ -193,7 +193,7 @@ impl Monitor {
         world: &Observation<'_, PrimaryBackup>,
         node: &Node,
         before: NodeSnapshot,
-        ruling: &mut Ruling,
+        ruling: &mut MonitorReport,
     ) {
         let (me, log) = (world.changed, &node.durable.log);
         if log.last_index() >= before.length && log.prefix_digest(before.length) == before.chain {
@@ -214,7 +214,7 @@ impl Monitor {
         world: &Observation<'_, PrimaryBackup>,
         node: &Node,
         acknowledged_before: u32,
-        ruling: &mut Ruling,
+        ruling: &mut MonitorReport,
     ) {
         let (epoch, index, log) = (node.epoch(), node.acknowledged, &node.durable.log);
         let has_write = (acknowledged_before + 1..=index).any(|index| is_write(log, index));
@@ -271,7 +271,7 @@ impl Monitor {
 
     /// Checks that the entries that a backup learns to be acknowledged match those acknowledged in its epoch or
     /// earlier.
-    fn on_learn(&self, world: &Observation<'_, PrimaryBackup>, node: &Node, ruling: &mut Ruling) {
+    fn on_learn(&self, world: &Observation<'_, PrimaryBackup>, node: &Node, ruling: &mut MonitorReport) {
         let index = node.acknowledged.min(self.guaranteed);
         let Some(known) = self.slot(index).filter(|known| known.epoch <= node.epoch()) else { return };
         if node.durable.log.prefix_digest(index) != known.chain {
@@ -284,7 +284,7 @@ impl Monitor {
     }
 
     /// Counts a stale read, and reports a violation if a lease should have prevented it.
-    fn on_read(&mut self, world: &Observation<'_, PrimaryBackup>, node: &Node, ruling: &mut Ruling) {
+    fn on_read(&mut self, world: &Observation<'_, PrimaryBackup>, node: &Node, ruling: &mut MonitorReport) {
         let log = &node.durable.log;
         let misses =
             |(index, known): (u32, Acknowledged)| node.applied < index || log.prefix_digest(index) != known.chain;

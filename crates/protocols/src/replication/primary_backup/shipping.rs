@@ -8,7 +8,7 @@ use super::mutants::Mutant;
 use super::node::{LogWrite, Node, Role, number};
 use super::{PrimaryBackup, Timer};
 use crate::blocks::kv::Op;
-use consistory_kernel::{Answer, Cx, Fact, MarkKind, ProcessId, Time};
+use consistory_kernel::{Cx, Fact, MarkKind, ProcessId, Response, Time};
 use core::cmp::Reverse;
 
 /// The maximum number of entries in one message.
@@ -93,7 +93,7 @@ impl Node {
             return false;
         }
         match self.role {
-            Role::Backup => cx.config().fencing && !cx.is_off(Mutant::AcceptOldEpoch),
+            Role::Backup => cx.config().fencing && !cx.has_mutant(Mutant::AcceptOldEpoch),
             Role::Candidate { .. } | Role::Primary { .. } => true,
         }
     }
@@ -103,7 +103,7 @@ impl Node {
         let Replicate { previous, entries, acknowledged, .. } = shipped;
         let found = self.durable.log.epoch(previous.index);
         // Even the mutant cannot append entries that would leave a gap.
-        let is_taken = found == Some(previous.epoch) || found.is_some() && cx.is_off(Mutant::NoConsistencyCheck);
+        let is_taken = found == Some(previous.epoch) || found.is_some() && cx.has_mutant(Mutant::NoConsistencyCheck);
         if !is_taken {
             return self.mismatch(cx, from, *previous, found);
         }
@@ -192,7 +192,7 @@ impl Node {
     pub(super) fn maybe_acknowledge(&mut self, cx: &mut Cx<'_, PrimaryBackup>) {
         let Role::Primary { peers, .. } = &self.role else { return };
         let log = &self.durable.log;
-        let needed = if cx.is_off(Mutant::AcknowledgeEarly) { 0 } else { cx.config().acks_needed(cx.nodes()) };
+        let needed = if cx.has_mutant(Mutant::AcknowledgeEarly) { 0 } else { cx.config().acks_needed(cx.node_count()) };
         let highest = match needed.checked_sub(1) {
             None => log.last_index(),
             Some(rank) => nth_largest(peers.iter().map(|progress| progress.stored), rank),
@@ -222,7 +222,7 @@ impl Node {
             self.applied = self.applied.max(index);
             let Command::Client { client, serial, op } = entry.command else { continue };
             if let Some(reply) = self.store.apply(client, serial, op) {
-                cx.reply(client, serial, Answer::Done(reply));
+                cx.reply(client, serial, Response::Done(reply));
             }
         }
     }

@@ -6,7 +6,7 @@ use super::{Config, Directive, PrimaryBackup};
 use crate::api::scene_builder::scene_of;
 use crate::api::spec::{ClientOp, Picture, Spec};
 use crate::blocks::kv::Op;
-use consistory_kernel::{DiskFate, Edit, Journal, MS, Moment, ProcessId, Setting, Setup, StepId, Time, World};
+use consistory_kernel::{DiskOutcome, Edit, Journal, MS, Moment, ProcessId, Setting, Setup, StepId, Time, World};
 
 const N1: ProcessId = ProcessId(0);
 const N2: ProcessId = ProcessId(1);
@@ -69,14 +69,14 @@ fn a_write_is_stored_by_the_backups_and_read_at_the_primary() {
     }
     assert!(run.holds("primary n1") && run.holds("acknowledged 1") && run.holds("logs equal"));
     assert!(PrimaryBackup::eventually(&run.world, 10));
-    assert!(run.world.findings().is_empty());
+    assert!(run.world.violations().is_empty());
 }
 
 #[test]
 fn failover_keeps_acknowledged_writes() {
     let mut run = Run::new(&PrimaryBackup::defaults());
     run.invoke(N1, "write x 1");
-    run.apply(&Edit::Crash(N1, DiskFate::Kept));
+    run.apply(&Edit::Crash(N1, DiskOutcome::Kept));
     run.wait(1_000 * MS);
     assert!(run.holds("epoch 2"));
     let primary = if run.node(N2).is_primary() { N2 } else { N3 };
@@ -86,7 +86,7 @@ fn failover_keeps_acknowledged_writes() {
     run.apply(&Edit::Restart(N1));
     run.wait(500 * MS);
     assert!(run.holds("backup n1") && run.holds("logs equal"));
-    assert!(run.world.findings().is_empty());
+    assert!(run.world.violations().is_empty());
 }
 
 /// The old primary is isolated with an unreplicated write, and rejoins a cluster with a different log.
@@ -106,7 +106,7 @@ fn an_unreplicated_write_is_rolled_back() {
     assert!(run.holds("backup n1") && run.holds("logs equal"));
     assert_eq!(run.values(N1), ["x=1"]);
     assert_eq!(run.world.monitor().rollbacks, 1);
-    assert!(run.world.findings().is_empty());
+    assert!(run.world.violations().is_empty());
 }
 
 /// n3 is told to take over while n1 is up. It waits for the lease that it granted to expire, and then n1 steps down.
@@ -122,7 +122,7 @@ fn a_candidate_waits_for_the_lease_it_granted() {
     assert!(!run.node(N3).is_primary());
     run.wait(200 * MS);
     assert!(run.node(N3).is_primary() && run.holds("backup n1") && run.holds("logs equal"));
-    assert!(run.world.findings().is_empty());
+    assert!(run.world.violations().is_empty());
 }
 
 /// The operator shortens the lease, and n3 restarts at once. n1 may still rely on the longer lease that n3 granted.
@@ -130,7 +130,7 @@ fn a_candidate_waits_for_the_lease_it_granted() {
 fn a_restart_waits_for_the_longest_lease_that_may_be_in_force() {
     let mut run = Run::new(&PrimaryBackup::defaults());
     let restart = |run: &mut Run| {
-        run.apply(&Edit::Crash(N3, DiskFate::Kept));
+        run.apply(&Edit::Crash(N3, DiskOutcome::Kept));
         run.apply(&Edit::Restart(N3));
         run.node(N3).promised_until - run.world.time()
     };
@@ -148,14 +148,14 @@ fn a_candidate_adopts_the_more_advanced_log() {
     run.apply(&Edit::Cut(N1, N3));
     run.invoke(N1, "write x 1");
     assert_eq!(run.world.counters().operations_ok, 1);
-    run.apply(&Edit::Crash(N1, DiskFate::Kept));
+    run.apply(&Edit::Crash(N1, DiskOutcome::Kept));
     let behind = run.node(N3).durable.log.last();
     assert_eq!(behind, Position::default());
     run.apply(&Edit::Rearm(N3, 0));
     run.wait(600 * MS);
     assert!(run.holds("primary n3") && run.holds("logs equal"));
     assert_eq!(run.values(N3), ["x=1"]);
-    assert!(run.world.findings().is_empty());
+    assert!(run.world.violations().is_empty());
 }
 
 #[test]
@@ -178,8 +178,8 @@ fn a_crashed_node_shows_the_log_on_its_disk() {
         setup.directives.push((id, Directive::Log(vec![1, 1, 2])));
     }
     let mut run = Run::new(&setup);
-    run.apply(&Edit::Crash(N2, DiskFate::Kept));
-    run.apply(&Edit::Crash(N3, DiskFate::Lost));
+    run.apply(&Edit::Crash(N2, DiskOutcome::Kept));
+    run.apply(&Edit::Crash(N3, DiskOutcome::Lost));
     let scene = scene_of(&run.world);
     let shown = |id| {
         let strip = scene.card(id).and_then(|card| card.strip.as_ref()).expect("every node has a log");

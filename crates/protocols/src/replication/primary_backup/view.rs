@@ -17,7 +17,8 @@ use crate::blocks::replicated_log::leader;
 use crate::blocks::why::{nodes, number};
 use consistory_kernel::{ProcessId, Time, World};
 use consistory_scene::{
-    Arg, Card, Cell, Dots, Emphasis, Field, Matrix, Shape, Sign, Strip, Subject, Text, TimerArc, Tone, Why,
+    Arg, Card, Cell, Emphasis, Explanation, Field, Matrix, QuorumProgress, Shape, Sign, Strip, Subject, Text, TimerArc,
+    Tone,
 };
 
 /// The translation key for a time.
@@ -126,7 +127,7 @@ impl Picture for PrimaryBackup {
         fields
     }
 
-    fn why(world: &World<Self>, subject: Subject) -> Vec<Why> {
+    fn why(world: &World<Self>, subject: Subject) -> Vec<Explanation> {
         why::why(world, subject)
     }
 
@@ -168,10 +169,10 @@ fn timer_key(timer: Timer) -> &'static str {
 }
 
 /// Returns the progress dots for the nodes that a candidate has fenced.
-fn dots(world: &World<PrimaryBackup>, id: ProcessId, node: &Node) -> Option<Dots> {
+fn dots(world: &World<PrimaryBackup>, id: ProcessId, node: &Node) -> Option<QuorumProgress> {
     let total = world.node_count();
     let have = node.fence_count(id);
-    (have > 0).then(|| Dots { have, quorum: world.config().fence_quorum(total), total })
+    (have > 0).then(|| QuorumProgress { have, quorum: world.config().fence_quorum(total), total })
 }
 
 /// Renders a log with the given acknowledged and applied indexes.

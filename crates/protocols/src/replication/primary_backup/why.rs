@@ -15,7 +15,7 @@ use super::node::{Durable, Node, Role};
 use crate::api::spec::process_name;
 use crate::blocks::why::{about, answer, is_off, is_paused, listed, names, nodes, number, obstacle, obstacles};
 use consistory_kernel::{ProcessId, World};
-use consistory_scene::{Arg, Subject, Text, Why};
+use consistory_scene::{Arg, Explanation, Subject, Text};
 use facts::{
     ALSBERG_DAY, APPROACH, LEASES, VIEWSTAMPS, accepts, backups_needed, count_text, fenced_at, fences, fences_needed,
     has_granted_lease, has_lease, higher, in_epoch, lease, log_ends, pending_no_op, primary_facts, quorum_text,
@@ -23,7 +23,7 @@ use facts::{
 };
 
 /// Explains the current state of a subject. Returns nothing if the subject does not exist.
-pub(super) fn why(world: &World<PrimaryBackup>, subject: Subject) -> Vec<Why> {
+pub(super) fn why(world: &World<PrimaryBackup>, subject: Subject) -> Vec<Explanation> {
     match subject {
         Subject::Node(id) => explain_node(world, id),
         Subject::Entry(id, index) => {
@@ -33,7 +33,7 @@ pub(super) fn why(world: &World<PrimaryBackup>, subject: Subject) -> Vec<Why> {
     }
 }
 
-fn explain_node(world: &World<PrimaryBackup>, id: ProcessId) -> Vec<Why> {
+fn explain_node(world: &World<PrimaryBackup>, id: ProcessId) -> Vec<Explanation> {
     let Some(disk) = world.disk(id) else { return Vec::new() };
     let Some(node) = world.node(id) else { return vec![down(world, id, disk)] };
     let mut explanations = Vec::new();
@@ -51,7 +51,7 @@ fn explain_node(world: &World<PrimaryBackup>, id: ProcessId) -> Vec<Why> {
     explanations
 }
 
-fn down(world: &World<PrimaryBackup>, id: ProcessId, disk: &Durable) -> Why {
+fn down(world: &World<PrimaryBackup>, id: ProcessId, disk: &Durable) -> Explanation {
     let mut facts = vec![log_ends(id, disk.log.last())];
     facts.extend(primary_facts(world));
     let claim = in_epoch("primary-backup.why.is_down", id, disk.epoch);
@@ -59,7 +59,7 @@ fn down(world: &World<PrimaryBackup>, id: ProcessId, disk: &Durable) -> Why {
 }
 
 /// Explains why a node is a backup, whether it is fenced, and when it will suspect the primary.
-fn backup(world: &World<PrimaryBackup>, id: ProcessId, node: &Node) -> Why {
+fn backup(world: &World<PrimaryBackup>, id: ProcessId, node: &Node) -> Explanation {
     let (claim, rule) = if node.durable.in_office {
         ("primary-backup.why.backup", "primary-backup.why.rule.backup")
     } else {
@@ -70,7 +70,7 @@ fn backup(world: &World<PrimaryBackup>, id: ProcessId, node: &Node) -> Why {
     // The last message from a primary or candidate armed the timer.
     let since = suspect_timer(world, id).map(|armed| armed.cause);
     let source = if node.durable.in_office { APPROACH } else { VIEWSTAMPS };
-    Why { since, ..answer(in_epoch(claim, id, node.epoch()), Text::key(rule), source, facts) }
+    Explanation { since, ..answer(in_epoch(claim, id, node.epoch()), Text::key(rule), source, facts) }
 }
 
 /// Describes the primary that a backup follows, or the candidate that fenced it.
@@ -88,7 +88,7 @@ fn followed(world: &World<PrimaryBackup>, id: ProcessId, node: &Node) -> Vec<Tex
 }
 
 /// Explains whether a backup could become primary if it started a failover now.
-fn failover_outlook(world: &World<PrimaryBackup>, id: ProcessId, node: &Node) -> Why {
+fn failover_outlook(world: &World<PrimaryBackup>, id: ProcessId, node: &Node) -> Explanation {
     let owner = if is_off(world, Mutant::ReuseEpoch) { ProcessId(0) } else { id };
     let epoch = Epoch { round: node.epoch().round.saturating_add(1), node: owner };
     let claim = |wins: bool| {
@@ -110,7 +110,7 @@ fn failover_outlook(world: &World<PrimaryBackup>, id: ProcessId, node: &Node) ->
 }
 
 /// Explains why a candidate is not yet primary, and whether it could be now.
-fn candidate(world: &World<PrimaryBackup>, id: ProcessId, node: &Node) -> Why {
+fn candidate(world: &World<PrimaryBackup>, id: ProcessId, node: &Node) -> Explanation {
     let own = node.durable.log.last();
     let answered: Vec<ProcessId> =
         nodes(world).filter(|peer| *peer != id && fenced_at(node, *peer).is_some()).collect();
@@ -154,7 +154,7 @@ fn fence_obstacle(world: &World<PrimaryBackup>, epoch: Epoch, peer: ProcessId) -
 }
 
 /// Explains why a node believes that it is the primary, and whether it has been deposed.
-fn primary(world: &World<PrimaryBackup>, id: ProcessId, node: &Node) -> Why {
+fn primary(world: &World<PrimaryBackup>, id: ProcessId, node: &Node) -> Explanation {
     let epoch = node.epoch();
     let members = nodes(world).filter(|peer| world.disk(*peer).is_some_and(|disk| disk.epoch == epoch));
     let members: Vec<ProcessId> = members.collect();
@@ -176,7 +176,7 @@ fn primary(world: &World<PrimaryBackup>, id: ProcessId, node: &Node) -> Why {
 }
 
 /// Explains whether a primary can acknowledge new entries: how many backups would store them, and their progress.
-fn acknowledges(world: &World<PrimaryBackup>, id: ProcessId, node: &Node) -> Why {
+fn acknowledges(world: &World<PrimaryBackup>, id: ProcessId, node: &Node) -> Explanation {
     let epoch = node.epoch();
     let peers: Vec<ProcessId> = nodes(world).filter(|peer| *peer != id).collect();
     let stores = |peer: &&ProcessId| {
@@ -208,7 +208,7 @@ fn progress(world: &World<PrimaryBackup>, id: ProcessId, node: &Node) -> Option<
 }
 
 /// Explains whether a primary serves reads, which requires an acknowledged no-op entry and a lease.
-fn reads(world: &World<PrimaryBackup>, id: ProcessId, node: &Node) -> Why {
+fn reads(world: &World<PrimaryBackup>, id: ProcessId, node: &Node) -> Explanation {
     let config = world.config();
     let mut facts = Vec::new();
     if !config.reads_anywhere {

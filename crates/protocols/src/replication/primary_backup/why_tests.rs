@@ -6,9 +6,9 @@ use crate::api::spec::{ClientOp, Spec};
 use crate::api::words;
 use crate::blocks::kv::Op;
 use consistory_kernel::{
-    DiskFate, Edit, Journal, Latency, MS, Moment, ProcessId, StepId, StepKind, StepRecord, Time, World,
+    DiskOutcome, Edit, Journal, Latency, MS, Moment, ProcessId, StepId, StepKind, StepRecord, Time, World,
 };
-use consistory_scene::{Arg, Subject, Text, Why};
+use consistory_scene::{Arg, Explanation, Subject, Text};
 
 const N1: ProcessId = ProcessId(0);
 const N2: ProcessId = ProcessId(1);
@@ -48,11 +48,11 @@ impl Run {
     }
 
     /// Returns the explanations for a subject. There must be exactly `COUNT`.
-    fn ask<const COUNT: usize>(&self, subject: Subject) -> [Why; COUNT] {
+    fn ask<const COUNT: usize>(&self, subject: Subject) -> [Explanation; COUNT] {
         why(&self.world, subject).try_into().expect("the expected number of explanations")
     }
 
-    fn step(&self, why: &Why) -> &StepRecord {
+    fn step(&self, why: &Explanation) -> &StepRecord {
         why.since.and_then(|step| self.journal.step(step)).expect("a step of the run")
     }
 }
@@ -90,7 +90,7 @@ fn inherited() -> Run {
     run.edit(&Edit::Cut(N3, N1));
     run.invoke(C1, "write x 9", N1);
     run.until(140 * MS);
-    run.edit(&Edit::Crash(N1, DiskFate::Kept));
+    run.edit(&Edit::Crash(N1, DiskOutcome::Kept));
     run.until(300 * MS);
     run.edit(&Edit::Rearm(N2, 0));
     run.until(325 * MS);
@@ -103,16 +103,16 @@ fn short(key: &'static str) -> &'static str {
     key.strip_prefix("primary-backup.why.").or_else(shared).expect("an explanation key")
 }
 
-fn keys(why: &Why) -> Vec<&'static str> {
+fn keys(why: &Explanation) -> Vec<&'static str> {
     why.facts.iter().map(|fact| short(fact.key)).collect()
 }
 
-fn claim(why: &Why) -> &'static str {
+fn claim(why: &Explanation) -> &'static str {
     short(why.claim.key)
 }
 
 /// Returns a placeholder's argument in the first fact with the given key.
-fn fact_arg(why: &Why, key: &str, placeholder: &str) -> Arg {
+fn fact_arg(why: &Explanation, key: &str, placeholder: &str) -> Arg {
     let index = keys(why).iter().position(|known| *known == key).expect("a fact with that key");
     let arg = why.facts[index].args.iter().find(|(name, _)| *name == placeholder).expect("an argument of that name");
     arg.1.clone()
@@ -236,7 +236,7 @@ fn a_deposed_primarys_entry_is_overwritten() {
 #[test]
 fn an_entry_waits_for_backups_and_for_the_no_op() {
     let mut run = steady(2);
-    run.edit(&Edit::Crash(N3, DiskFate::Kept));
+    run.edit(&Edit::Crash(N3, DiskOutcome::Kept));
     run.invoke(C1, "write x 9", N1);
     run.until(150 * MS);
     let [entry] = run.ask(Subject::Entry(N1, 1));
@@ -257,7 +257,7 @@ fn an_entry_waits_for_backups_and_for_the_no_op() {
 #[test]
 fn no_request_is_served_without_a_primary() {
     let mut run = steady(1);
-    run.edit(&Edit::Crash(N1, DiskFate::Kept));
+    run.edit(&Edit::Crash(N1, DiskOutcome::Kept));
     run.invoke(C1, "read x", N2);
     let [down] = run.ask(Subject::Node(N1));
     assert_eq!((claim(&down), keys(&down)), ("is_down", vec!["log_ends", "no_primary", "suspects"]));
@@ -296,7 +296,7 @@ fn every_explanation_is_translated() {
         for id in run.world.process_ids() {
             let entries = (1..5).map(|index| Subject::Entry(id, index));
             for subject in entries.chain([Subject::Node(id), Subject::Operation(id)]) {
-                for Why { claim, rule, facts, .. } in why(&run.world, subject) {
+                for Explanation { claim, rule, facts, .. } in why(&run.world, subject) {
                     facts.iter().chain([&claim, &rule]).for_each(check_words);
                 }
             }

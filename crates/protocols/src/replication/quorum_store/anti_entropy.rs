@@ -22,15 +22,15 @@ impl Node {
     /// Arms the timer of the next anti-entropy round.
     pub(super) fn schedule_anti_entropy(cx: &mut Cx<'_, QuorumStore>) {
         let every = cx.config().anti_entropy;
-        if ring::owner_count(cx.config().replicas, cx.nodes()) > 1 {
+        if ring::owner_count(cx.config().replicas, cx.node_count()) > 1 {
             cx.set_timer(Timer::Compare, every..=every);
         }
     }
 
     /// Starts an anti-entropy round with the next peer, in round-robin order.
     pub(super) fn compare(&mut self, cx: &mut Cx<'_, QuorumStore>) {
-        let peers = cx.nodes() - 1;
-        let peer = ProcessId((cx.me().0 + 1 + self.anti_entropy_rounds % peers) % cx.nodes());
+        let peers = cx.node_count() - 1;
+        let peer = ProcessId((cx.me().0 + 1 + self.anti_entropy_rounds % peers) % cx.node_count());
         self.anti_entropy_rounds = self.anti_entropy_rounds.wrapping_add(1);
         let root = self.branch_hash(cx, peer, 1);
         cx.send(peer, Message::Compare { hashes: vec![(1, root)] });
@@ -78,7 +78,7 @@ impl Node {
 
     /// Returns the local replicas of the keys that `peer` also owns.
     fn shared(&self, cx: &Cx<'_, QuorumStore>, peer: ProcessId) -> impl Iterator<Item = Entry> {
-        let (nodes, copies) = (cx.nodes(), ring::owner_count(cx.config().replicas, cx.nodes()));
+        let (nodes, copies) = (cx.node_count(), ring::owner_count(cx.config().replicas, cx.node_count()));
         let owned = move |key: Key| ring::preference_list(key, nodes).take(copies).any(|owner| owner == peer);
         let entries = self.durable.copies.iter().map(|(key, version_set)| (*key, Rc::clone(version_set)));
         entries.filter(move |(key, _)| owned(*key))

@@ -7,7 +7,7 @@ use super::node::{Node, Write, about};
 use super::op::{Op, Reply};
 use super::version::{Actor, Context, Dot, NewVersion, Version, VersionSet};
 use super::{Config, Fanout, QuorumStore, Timer, ring};
-use consistory_kernel::{Answer, Cx, Fact, MarkKind, ProcessId, Request};
+use consistory_kernel::{Cx, Fact, MarkKind, ProcessId, Request, Response};
 use std::rc::Rc;
 
 /// A client's request.
@@ -95,7 +95,7 @@ impl Node {
         let Request { client, serial, .. } = *request;
         if let Some((last, reply)) = self.answered.get(&client).filter(|(last, _)| serial <= *last) {
             if serial == *last {
-                cx.reply(client, serial, Answer::Done(reply.clone()));
+                cx.reply(client, serial, Response::Done(reply.clone()));
             }
             return;
         }
@@ -107,8 +107,8 @@ impl Node {
         self.abandon(cx, client);
         let asked = ClientRequest { client, serial, op: request.op.clone() };
         let (facts, key) = ([("client", Fact::Process(client)), ("key", asked.op.key().fact())], asked.op.key());
-        let copies = ring::owner_count(cx.config().replicas, cx.nodes());
-        let owners: Vec<ProcessId> = ring::preference_list(key, cx.nodes()).take(copies).collect();
+        let copies = ring::owner_count(cx.config().replicas, cx.node_count());
+        let owners: Vec<ProcessId> = ring::preference_list(key, cx.node_count()).take(copies).collect();
         let is_owner = owners.contains(&cx.me());
         let replica = |owner: ProcessId| ReplicaRequest { owner, asked: owner, answer: None, told: None };
         let replicas: Vec<ReplicaRequest> =
@@ -231,7 +231,7 @@ impl Node {
 
     /// Returns how many responses the `SmallQuorum` mutant omits: 1 if it is enabled, otherwise 0.
     fn quorum_shortfall(cx: &Cx<'_, QuorumStore>) -> usize {
-        usize::from(cx.is_off(Mutant::SmallQuorum))
+        usize::from(cx.has_mutant(Mutant::SmallQuorum))
     }
 
     /// Replies to the client after a quorum has responded.
@@ -261,13 +261,13 @@ impl Node {
         self.answered.insert(client, (serial, reply.clone()));
         self.last.done =
             Some(Completed { number, asked: request, kept: version_set, owners: owners + Self::quorum_shortfall(cx) });
-        cx.reply(client, serial, Answer::Done(reply));
+        cx.reply(client, serial, Response::Done(reply));
     }
 
     /// Handles a request timeout by retrying. With hinted handoff, each unresponsive owner is replaced by the next
     /// unused node on the ring.
     pub(super) fn on_timeout(&mut self, cx: &mut Cx<'_, QuorumStore>, number: u32) {
-        let (nodes, is_sloppy) = (cx.nodes(), cx.config().hinted_handoff);
+        let (nodes, is_sloppy) = (cx.node_count(), cx.config().hinted_handoff);
         let copies = ring::owner_count(cx.config().replicas, nodes);
         let Some(operation) = self.running.get_mut(&number) else { return };
         operation.attempts = operation.attempts.saturating_add(1);

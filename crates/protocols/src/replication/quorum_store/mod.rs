@@ -28,7 +28,7 @@ mod view;
 mod why;
 
 use consistory_kernel::{
-    Chosen, Cx, Event, Latency, MS, Parameter, ParameterKind, Protocol, Time, choices, parameters,
+    ChoiceEnum, Cx, Event, Latency, MS, Parameter, ParameterKind, Protocol, Time, choices, parameters,
 };
 use message::Message;
 use mutants::Mutant;

@@ -186,7 +186,7 @@ impl Node {
     /// Returns the effective versioning scheme, which the `ForgetDots` mutant changes.
     pub(super) fn versioning(cx: &Cx<'_, QuorumStore>) -> Versioning {
         match cx.config().versions {
-            Versioning::Dotted if cx.is_off(Mutant::ForgetDots) => Versioning::Server,
+            Versioning::Dotted if cx.has_mutant(Mutant::ForgetDots) => Versioning::Server,
             versioning => versioning,
         }
     }
@@ -210,7 +210,7 @@ impl Node {
     ) -> bool {
         let versioning = Self::versioning(cx);
         let mine = self.durable.replica(key);
-        let is_mutated = cx.is_off(Mutant::AcceptOlder) && **version_set != *mine;
+        let is_mutated = cx.has_mutant(Mutant::AcceptOlder) && **version_set != *mine;
         if versioning.covers(&mine, version_set) && !is_mutated {
             return false;
         }
@@ -250,7 +250,7 @@ impl Node {
         let hints: Vec<_> = self.durable.hints.iter().map(|(id, version_set)| (*id, Rc::clone(version_set))).collect();
         for ((key, owner), version_set) in hints {
             cx.send(owner, Message::Handoff { key, kept: version_set });
-            if cx.is_off(Mutant::DropHints) {
+            if cx.has_mutant(Mutant::DropHints) {
                 self.last.hinted = Some((key, owner));
                 self.persist(cx, Write::Hint { key, owner, kept: None });
                 // The monitor tracks only one hint per step.

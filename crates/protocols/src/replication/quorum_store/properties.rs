@@ -11,8 +11,8 @@ use super::{Config, QuorumStore, Versioning, ring};
 use crate::api::metadata::properties;
 use crate::blocks::applied_log::Aside;
 use crate::blocks::kv::Key;
-use consistory_kernel::{Map, Observation, Observer, ProcessId, Ruling, Time};
-use consistory_scene::Harm;
+use consistory_kernel::{Map, MonitorReport, Observation, Observer, ProcessId, Time};
+use consistory_scene::Severity;
 use std::rc::Rc;
 
 const DYNAMO: &str = "DeCandia et al. 2007, §4.5";
@@ -32,11 +32,11 @@ properties! { "quorum-store.property." {
     /// guarantee this.
     TRUE_SIBLINGS = always "true-siblings" from DOTS;
     /// A read misses a write that was acknowledged before the read began.
-    STALE_READ = sometimes "stale-read" from STALENESS, harmful(Harm::Damage);
+    STALE_READ = sometimes "stale-read" from STALENESS, harmful(Severity::Damage);
     /// An acknowledged write is overwritten by a writer that had not seen it.
-    LOST_UPDATE = sometimes "lost-update" from DOTS, harmful(Harm::Damage);
+    LOST_UPDATE = sometimes "lost-update" from DOTS, harmful(Severity::Damage);
     /// A version is a sibling of one whose writer had seen it.
-    FALSE_SIBLING = sometimes "false-sibling" from DOTS, harmful(Harm::Setback);
+    FALSE_SIBLING = sometimes "false-sibling" from DOTS, harmful(Severity::Setback);
     /// A key has siblings: concurrent versions.
     SIBLINGS = sometimes "siblings" from DYNAMO;
     /// A fallback node stores a hint.
@@ -92,7 +92,7 @@ pub struct Monitor {
 
 impl Observer<QuorumStore> for Monitor {
     /// Checks the node that has just taken a step.
-    fn observe(&mut self, world: &Observation<'_, QuorumStore>, ruling: &mut Ruling) {
+    fn observe(&mut self, world: &Observation<'_, QuorumStore>, ruling: &mut MonitorReport) {
         let me = world.changed;
         let Some(node) = world.node() else {
             self.began.retain(|(coordinator, _), _| *coordinator != me);
@@ -145,7 +145,7 @@ impl Monitor {
         key: Key,
         version_set: &Rc<VersionSet>,
         config: &Config,
-        ruling: &mut Ruling,
+        ruling: &mut MonitorReport,
     ) {
         let before = self.copies.insert((me, key), Rc::clone(version_set));
         if before.is_some_and(|before| !config.versions.covers(version_set, &before)) {
@@ -167,7 +167,7 @@ impl Monitor {
         place: (ProcessId, Key, ProcessId),
         hint: Option<&Rc<VersionSet>>,
         config: &Config,
-        ruling: &mut Ruling,
+        ruling: &mut MonitorReport,
     ) {
         let (me, key, owner) = place;
         if let Some(hint) = hint {
@@ -189,7 +189,7 @@ impl Monitor {
         before: &KeySnapshot,
         copies: usize,
         config: &Config,
-        ruling: &mut Ruling,
+        ruling: &mut MonitorReport,
     ) {
         let newer = before.recent.iter().filter(|(version, _)| Some(version) > done.kept.newest());
         self.behind[newer.count()] += 1;
@@ -211,7 +211,7 @@ impl Monitor {
         }
     }
 
-    fn on_written(&mut self, key: Key, done: &Completed, copies: usize, config: &Config, ruling: &mut Ruling) {
+    fn on_written(&mut self, key: Key, done: &Completed, copies: usize, config: &Config, ruling: &mut MonitorReport) {
         let acknowledged = Rc::make_mut(self.acknowledged.entry(key).or_default());
         acknowledged.resize(copies + 1, VersionSet::default());
         let slot = &mut acknowledged[done.owners.min(copies)];

@@ -6,7 +6,7 @@ use crate::api::metadata::folder;
 use crate::api::spec::{Metric, MutantInfo, Property, Spec, parse_process, sticky_setup};
 use crate::blocks::kv::Key;
 use consistory_kernel::{MS, ProcessId, Set, Setup, World};
-use consistory_scene::Place;
+use consistory_scene::Placement;
 
 impl Spec for QuorumStore {
     folder!("quorum-store");
@@ -40,11 +40,11 @@ impl Spec for QuorumStore {
     }
 
     /// Places the nodes on the ring, with every key that a node stores.
-    fn place(world: &World<Self>) -> Place {
+    fn place(world: &World<Self>) -> Placement {
         let disks = || world.process_ids().filter_map(|id| world.disk(id));
         let hinted = disks().flat_map(|disk| disk.hints.keys().map(|(key, _)| key));
         let keys: Set<_> = disks().flat_map(|disk| disk.copies.keys()).chain(hinted).copied().collect();
-        Place::Ring(super::ring::render(world.node_count(), keys.into_iter()))
+        Placement::Ring(super::ring::render(world.node_count(), keys.into_iter()))
     }
 
     /// Evaluates a scenario condition.

@@ -3,7 +3,7 @@
 use super::{Config, Fanout, QuorumStore, ring};
 use crate::blocks::why::number;
 use consistory_kernel::{Chooser, Latency, MS, Map, Purpose, Time, World};
-use consistory_scene::{Arg, Exhibit, Field, Pen, Plot, Text, Tone};
+use consistory_scene::{Arg, Field, LineStyle, Plot, Text, Tone, Widget};
 
 /// The number of Monte Carlo trials, each a write and a read.
 const TRIALS: u64 = 2_000;
@@ -70,7 +70,7 @@ fn predicted(config: &Config, network: &Latency, copies: usize, trials: u64) -> 
 
 /// Returns the staleness chart and the published distributions to try, or the k-staleness table if coordinators contact
 /// only a quorum. Returns nothing if R + W > N.
-pub(super) fn exhibits(world: &World<QuorumStore>) -> Vec<Exhibit> {
+pub(super) fn exhibits(world: &World<QuorumStore>) -> Vec<Widget> {
     let (config, copies) = (world.config(), ring::owner_count(world.config().replicas, world.node_count()));
     if (config.read_quorum + config.write_quorum) as usize > copies {
         return Vec::new();
@@ -84,7 +84,7 @@ pub(super) fn exhibits(world: &World<QuorumStore>) -> Vec<Exhibit> {
             format!("set write_latency={write} ack_latency={other} request_latency={other} response_latency={other}"),
         )
     };
-    vec![Exhibit::Plot(chart(world, copies)), Exhibit::Offers(FITS.map(offer).into())]
+    vec![Widget::Plot(chart(world, copies)), Widget::Offers(FITS.map(offer).into())]
 }
 
 fn chart(world: &World<QuorumStore>, copies: usize) -> Plot {
@@ -116,11 +116,11 @@ fn chart(world: &World<QuorumStore>, copies: usize) -> Plot {
             .with("stale", stale)
             .with("chance", percent(chance(0))),
     );
-    plot.line(Pen::Thin, Tone::Muted, &[(0, 0), (0, Plot::SIDE), (Plot::SIDE, Plot::SIDE)]);
+    plot.line(LineStyle::Thin, Tone::Muted, &[(0, 0), (0, Plot::SIDE), (Plot::SIDE, Plot::SIDE)]);
     for (pen, tone, points) in [
-        (Pen::Dashed, Tone::Neutral, &theory),
-        (Pen::Thick, Tone::epoch(1), &measured),
-        (Pen::Dots, Tone::epoch(1), &measured),
+        (LineStyle::Dashed, Tone::Neutral, &theory),
+        (LineStyle::Thick, Tone::epoch(1), &measured),
+        (LineStyle::Dots, Tone::epoch(1), &measured),
     ] {
         plot.lines.push((pen, tone, points.iter().map(at).collect()));
     }
@@ -131,7 +131,7 @@ fn chart(world: &World<QuorumStore>, copies: usize) -> Plot {
 }
 
 /// Compares the measured k-staleness with the predicted (C(N−W, R) / C(N, R))^k.
-fn behind(world: &World<QuorumStore>, copies: u64) -> Exhibit {
+fn behind(world: &World<QuorumStore>, copies: u64) -> Widget {
     let ways = |among: u64| (0..world.config().read_quorum).map(|taken| among - u64::from(taken)).product::<u64>();
     let (missing, all) = (ways(copies - u64::from(world.config().write_quorum)), ways(copies));
     let from =
@@ -142,7 +142,7 @@ fn behind(world: &World<QuorumStore>, copies: u64) -> Exhibit {
             .with("measured", percent(1_000 * from(versions) / from(0).max(1)))
             .with("theory", percent(1_000 * missing.pow(versions) / all.pow(versions))),
     };
-    Exhibit::Figures((1..=3).map(row).collect())
+    Widget::Figures((1..=3).map(row).collect())
 }
 
 fn percent(permille: u64) -> Arg {

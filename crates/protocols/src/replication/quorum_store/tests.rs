@@ -4,7 +4,7 @@ use super::op::{Op, values};
 use super::{QuorumStore, Versioning};
 use crate::api::spec::{ClientOp, Spec};
 use crate::blocks::kv::Key;
-use consistory_kernel::{DiskFate, Edit, Journal, MS, Moment, PPM, ProcessId, Setup, StepId, World};
+use consistory_kernel::{DiskOutcome, Edit, Journal, MS, Moment, PPM, ProcessId, Setup, StepId, World};
 
 /// The clients Peter and Mary, whose ids follow those of the five nodes.
 const PETER: ProcessId = ProcessId(5);
@@ -55,7 +55,7 @@ fn three_of_five_nodes_store_a_key() {
     run.invoke(MARY, "read seat");
     assert_eq!(run.world.counters().operations_ok, 2);
     assert_eq!(QuorumStore::condition(&run.world, &["quiet"]), Some(true));
-    assert!(run.world.findings().is_empty());
+    assert!(run.world.violations().is_empty());
 }
 
 /// Almeida et al., Table 1: Peter writes, Mary writes without having read, Peter writes again.
@@ -73,7 +73,7 @@ fn each_versioning_scheme_matches_the_paper() {
         run.invoke(MARY, "write seat 2");
         run.invoke(PETER, "write seat 3");
         assert_eq!(run.copies()[..3], [left; 3], "{versions:?}");
-        assert!(run.world.findings().is_empty(), "{versions:?}");
+        assert!(run.world.violations().is_empty(), "{versions:?}");
     }
 }
 
@@ -109,7 +109,7 @@ fn anti_entropy_sends_only_differences() {
     for key in keys {
         run.invoke(first_client, &format!("write {key} 1"));
     }
-    run.apply(&Edit::Crash(second, DiskFate::Kept));
+    run.apply(&Edit::Crash(second, DiskOutcome::Kept));
     run.invoke(first_client, "write c 2");
     run.apply(&Edit::Restart(second));
     let before = run.world.counters().bytes;

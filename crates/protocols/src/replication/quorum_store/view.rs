@@ -14,7 +14,7 @@ use crate::blocks::kv::Key;
 use crate::blocks::replica_table;
 use consistory_kernel::{ProcessId, World};
 use consistory_scene::{
-    Arg, Board, Card, Cell, Dots, Emphasis, Field, Sign, Strip, Subject, Text, TimerArc, Tone, Why,
+    Arg, Board, Card, Cell, Emphasis, Explanation, Field, QuorumProgress, Sign, Strip, Subject, Text, TimerArc, Tone,
 };
 
 messages! { Message, bytes Message::size, {
@@ -140,7 +140,7 @@ impl Picture for QuorumStore {
         })
     }
 
-    fn why(world: &World<Self>, subject: Subject) -> Vec<Why> {
+    fn why(world: &World<Self>, subject: Subject) -> Vec<Explanation> {
         why::why(world, subject)
     }
 }
@@ -150,10 +150,10 @@ fn pending_operation(node: &Node) -> Option<&Operation> {
     node.running.values().rev().find(|operation| !operation.is_answered)
 }
 
-fn dots(world: &World<QuorumStore>, operation: &Operation) -> Dots {
+fn dots(world: &World<QuorumStore>, operation: &Operation) -> QuorumProgress {
     let number = |count: usize| u16::try_from(count).unwrap_or(u16::MAX);
     let quorum = number(operation.quorum(world.config()));
-    Dots { have: number(operation.answers()), quorum, total: number(operation.places.len()) }
+    QuorumProgress { have: number(operation.answers()), quorum, total: number(operation.places.len()) }
 }
 
 /// Returns the badge, which has room only for the most recently written key.
@@ -206,5 +206,5 @@ fn hint(what: &str, owner: ProcessId, version_set: &VersionSet) -> Cell {
         .with("values", Arg::Plain(values(version_set)))
         .with("node", Arg::Process(owner));
     let label = format!("{what}→{}", process_name(u16::MAX, owner));
-    Cell::new(label, version_set.newest().map_or(Tone::Neutral, tone), title).open()
+    Cell::new(label, version_set.newest().map_or(Tone::Neutral, tone), title).uncommitted()
 }

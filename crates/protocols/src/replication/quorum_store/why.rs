@@ -7,7 +7,7 @@ use crate::api::spec::ClientOp;
 use crate::blocks::kv::Key;
 use crate::blocks::why::{about, answer, names, nodes, number, obstacles, waiting};
 use consistory_kernel::{ProcessId, World};
-use consistory_scene::{Arg, Subject, Text, Why};
+use consistory_scene::{Arg, Explanation, Subject, Text};
 use core::iter::once;
 
 /// The citations for the rules.
@@ -15,7 +15,7 @@ const QUORUMS: &str = "DeCandia et al. 2007, §4.5";
 const HINTS: &str = "DeCandia et al. 2007, §4.6";
 
 /// Explains the current state of a subject. Returns nothing if the subject does not exist.
-pub(super) fn why(world: &World<QuorumStore>, subject: Subject) -> Vec<Why> {
+pub(super) fn why(world: &World<QuorumStore>, subject: Subject) -> Vec<Explanation> {
     match subject {
         Subject::Node(id) => explain_node(world, id),
         // There is no log.
@@ -25,10 +25,10 @@ pub(super) fn why(world: &World<QuorumStore>, subject: Subject) -> Vec<Why> {
 }
 
 /// Explains a node's pending operations, its hints and its replicas.
-fn explain_node(world: &World<QuorumStore>, id: ProcessId) -> Vec<Why> {
+fn explain_node(world: &World<QuorumStore>, id: ProcessId) -> Vec<Explanation> {
     let Some(disk) = world.disk(id) else { return Vec::new() };
     let running = world.node(id).into_iter().flat_map(|node| node.running.values());
-    let mut explanations: Vec<Why> = running.map(|operation| waits(world, id, operation)).collect();
+    let mut explanations: Vec<Explanation> = running.map(|operation| waits(world, id, operation)).collect();
     for ((key, owner), version_set) in &disk.hints {
         let claim = copy(about("quorum-store.why.stands_in", id), *key, &values(version_set));
         let facts = obstacles(world, id, &[*owner]);
@@ -48,7 +48,7 @@ fn explain_node(world: &World<QuorumStore>, id: ProcessId) -> Vec<Why> {
 }
 
 /// Explains which replicas have responded to an operation, and which have not.
-fn waits(world: &World<QuorumStore>, id: ProcessId, operation: &Operation) -> Why {
+fn waits(world: &World<QuorumStore>, id: ProcessId, operation: &Operation) -> Explanation {
     let quorum = number(operation.quorum(world.config()));
     let answered: Vec<ProcessId> = operation.places.iter().filter_map(|replica| replica.answer).collect();
     let silent = operation.places.iter().filter(|replica| replica.answer.is_none());
@@ -71,13 +71,13 @@ fn waits(world: &World<QuorumStore>, id: ProcessId, operation: &Operation) -> Wh
 }
 
 /// Explains why a client has no reply. Returns nothing if it has no pending request.
-fn explain_operation(world: &World<QuorumStore>, client: ProcessId) -> Vec<Why> {
+fn explain_operation(world: &World<QuorumStore>, client: ProcessId) -> Vec<Explanation> {
     let Some(waiting) = waiting(world, client) else { return Vec::new() };
     let mut facts = waiting.facts.clone();
     facts.extend(obstacles(world, client, &[waiting.state.target]));
     facts.push(waiting.patience("quorum-store.why.patience"));
     let rule = Text::key("quorum-store.why.rule.answer");
-    let first = Why { since: waiting.since, ..answer(waiting.claim, rule, QUORUMS, facts) };
+    let first = Explanation { since: waiting.since, ..answer(waiting.claim, rule, QUORUMS, facts) };
     let serial = waiting.state.serial;
     let coordinated = nodes(world).filter_map(|id| {
         let mut running = world.node(id)?.running.values();

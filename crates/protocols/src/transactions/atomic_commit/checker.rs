@@ -9,7 +9,7 @@ use super::site::CommitProtocol;
 use super::store::Store;
 use super::{Outcome, TxnId, Vote};
 use crate::blocks::kv::Key;
-use consistory_kernel::{Map, NodeSet, Observation, ProcessId, Ruling, Time};
+use consistory_kernel::{Map, MonitorReport, NodeSet, Observation, ProcessId, Time};
 
 /// AC1: all processes that decide on a transaction reach the same decision, even if they crash afterwards.
 pub const ATOMICITY: u8 = 0;
@@ -159,7 +159,7 @@ pub struct Checker {
 
 impl Checker {
     /// Checks the node that has just taken a step.
-    pub fn observe<P: CommitProtocol>(&mut self, world: &Observation<'_, P>, ruling: &mut Ruling) {
+    pub fn observe<P: CommitProtocol>(&mut self, world: &Observation<'_, P>, ruling: &mut MonitorReport) {
         if self.seen.len() < world.nodes.len() {
             self.seen.resize(world.nodes.len(), NodeSnapshot::default());
         }
@@ -205,7 +205,7 @@ impl Checker {
         seen.works.clear();
     }
 
-    fn on_step(&mut self, me: ProcessId, now: Time, node: &dyn CheckedNode, ruling: &mut Ruling) {
+    fn on_step(&mut self, me: ProcessId, now: Time, node: &dyn CheckedNode, ruling: &mut MonitorReport) {
         let was_up = core::mem::replace(&mut self.seen[me.index()].is_up, true);
         if !was_up {
             self.on_boot(me, node, ruling);
@@ -218,7 +218,7 @@ impl Checker {
 
     /// Handles a restart. If the node voted yes on a transaction that is missing from its log, it counts as having
     /// aborted (§7.4: a process that recovers without a yes record aborts).
-    fn on_boot(&mut self, me: ProcessId, node: &dyn CheckedNode, ruling: &mut Ruling) {
+    fn on_boot(&mut self, me: ProcessId, node: &dyn CheckedNode, ruling: &mut MonitorReport) {
         let is_open = |state: &TxnState| state.yes.contains(me) && !(state.committed | state.aborted).contains(me);
         let open = self.state.iter().filter(|&(_, state)| is_open(state)).map(|(txn, _)| *txn);
         for txn in open.collect::<Vec<_>>() {
@@ -230,7 +230,7 @@ impl Checker {
         }
     }
 
-    fn on_event(&mut self, me: ProcessId, now: Time, event: &MonitorEvent, ruling: &mut Ruling) {
+    fn on_event(&mut self, me: ProcessId, now: Time, event: &MonitorEvent, ruling: &mut MonitorReport) {
         match event {
             MonitorEvent::Began { txn, members, delays } => {
                 let members = members.iter().copied().collect();
@@ -275,7 +275,7 @@ impl Checker {
     }
 
     /// Reports an abort after a unanimous yes, whether the abort or the last vote came first.
-    fn check_abort_despite_yes(&self, txn: TxnId, ruling: &mut Ruling) {
+    fn check_abort_despite_yes(&self, txn: TxnId, ruling: &mut MonitorReport) {
         let Some(state) = self.state.get(&txn) else { return };
         let is_unanimous = !state.yes.is_empty()
             && !state.members.is_empty()
@@ -289,7 +289,7 @@ impl Checker {
         self.state.get(&txn).is_some_and(|state| state.read_only.contains(me))
     }
 
-    fn decide(&mut self, me: ProcessId, txn: TxnId, outcome: Outcome, ruling: &mut Ruling) {
+    fn decide(&mut self, me: ProcessId, txn: TxnId, outcome: Outcome, ruling: &mut MonitorReport) {
         let state = self.state.entry(txn).or_default();
         if !state.members.is_empty() && (state.members - state.read_only).is_empty() {
             // With nothing to commit or undo, no decision is logged, and it may differ after a crash.
@@ -321,7 +321,14 @@ impl Checker {
 
     /// Checks a presumed outcome. It counts as a decision only if the requester does not know the outcome yet;
     /// otherwise the request was late and the requester ignores the response.
-    fn on_presumed(&mut self, me: ProcessId, txn: TxnId, outcome: Outcome, asker: ProcessId, ruling: &mut Ruling) {
+    fn on_presumed(
+        &mut self,
+        me: ProcessId,
+        txn: TxnId,
+        outcome: Outcome,
+        asker: ProcessId,
+        ruling: &mut MonitorReport,
+    ) {
         let Some(state) = self.state.get(&txn) else { return };
         let other = match outcome {
             Outcome::Commit => state.aborted,
@@ -334,7 +341,7 @@ impl Checker {
     }
 
     /// Checks strictness: no key accessed in this step was written by another transaction that is still undecided.
-    fn check_strictness(&mut self, me: ProcessId, node: &dyn CheckedNode, ruling: &mut Ruling) {
+    fn check_strictness(&mut self, me: ProcessId, node: &dyn CheckedNode, ruling: &mut MonitorReport) {
         let store = node.store();
         let seen = &mut self.seen[me.index()];
         let is_new = seen.version != store.version() || seen.works.len() != store.works().len();

@@ -7,9 +7,9 @@ use crate::api::spec::ClientOp;
 use crate::api::words;
 use crate::blocks::kv::Key;
 use consistory_kernel::{
-    DiskFate, Edit, Journal, Latency, MS, MessageAct, MessageId, Moment, ProcessId, Setup, StepId, Time, World,
+    DiskOutcome, Edit, Journal, Latency, MS, MessageAction, MessageId, Moment, ProcessId, Setup, StepId, Time, World,
 };
-use consistory_scene::{Subject, Text, Why};
+use consistory_scene::{Explanation, Subject, Text};
 
 /// A run, with its journal.
 pub(crate) struct Run<P: CommitProtocol> {
@@ -46,7 +46,7 @@ impl<P: CommitProtocol> Run<P> {
     }
 
     pub(crate) fn crash(&mut self, id: ProcessId) {
-        self.apply(&Edit::Crash(id, DiskFate::Kept));
+        self.apply(&Edit::Crash(id, DiskOutcome::Kept));
     }
 
     /// Submits a transaction from the first client to its home node.
@@ -64,9 +64,9 @@ impl<P: CommitProtocol> Run<P> {
     /// Duplicates the most recent message in flight, and holds the duplicate.
     pub(crate) fn hold_duplicate(&mut self) -> MessageId {
         let last = |run: &Self| run.world.flights().map(|flight| flight.id).max().expect("a message in flight");
-        self.apply(&Edit::Message(last(self), MessageAct::Duplicate));
+        self.apply(&Edit::Message(last(self), MessageAction::Duplicate));
         let copy = last(self);
-        self.apply(&Edit::Message(copy, MessageAct::Hold));
+        self.apply(&Edit::Message(copy, MessageAction::Hold));
         copy
     }
 
@@ -86,7 +86,7 @@ impl<P: CommitProtocol> Run<P> {
         self.crash(home);
         self.apply(&Edit::Restart(home));
         self.wait(500 * MS);
-        self.apply(&Edit::Message(copy, MessageAct::Release));
+        self.apply(&Edit::Message(copy, MessageAction::Release));
         self.wait(2_000 * MS);
         assert!(!self.holds("committed 1"), "{about}");
         self.assert_settled(about);
@@ -114,11 +114,11 @@ impl<P: CommitProtocol> Run<P> {
     pub(crate) fn assert_settled(&self, about: &str) {
         assert!(self.holds("quiet"), "{about}");
         assert_eq!(self.value("x"), self.value("y"), "{about}");
-        assert!(self.world.findings().is_empty(), "{about}: {:?}", self.world.findings());
+        assert!(self.world.violations().is_empty(), "{about}: {:?}", self.world.violations());
     }
 
     /// Returns the explanations for a subject, after asserting that they can be rendered in both languages.
-    pub(crate) fn ask(&self, subject: Subject) -> Vec<Why> {
+    pub(crate) fn ask(&self, subject: Subject) -> Vec<Explanation> {
         let answers = P::why(&self.world, subject);
         for answer in &answers {
             for text in answer.facts.iter().chain([&answer.claim, &answer.rule]) {
@@ -139,7 +139,7 @@ impl<P: CommitProtocol> Run<P> {
 }
 
 /// Returns the key suffix of each explanation's claim.
-pub(crate) fn claims(answers: &[Why]) -> Vec<&'static str> {
+pub(crate) fn claims(answers: &[Explanation]) -> Vec<&'static str> {
     answers.iter().map(|answer| short(answer.claim.key)).collect()
 }
 
@@ -151,7 +151,7 @@ pub(crate) fn writes(participants: u16) -> String {
 }
 
 /// Returns the key suffix of each fact of an explanation.
-pub(crate) fn facts(why: &Why) -> Vec<&'static str> {
+pub(crate) fn facts(why: &Explanation) -> Vec<&'static str> {
     why.facts.iter().map(|fact| short(fact.key)).collect()
 }
 

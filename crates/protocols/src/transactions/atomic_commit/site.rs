@@ -8,7 +8,7 @@ use super::placement::Placement;
 use super::store::Store;
 use super::{MANAGER, Member, Outcome, TxnId};
 use crate::api::spec::Spec;
-use consistory_kernel::{Answer, Cx, Map, ProcessId, Time, WriteOf};
+use consistory_kernel::{Cx, Map, ProcessId, Response, Time, WriteOf};
 
 /// An atomic commit protocol.
 pub trait CommitProtocol: Spec<Op = Transaction> {
@@ -68,7 +68,7 @@ pub trait CommitProtocol: Spec<Op = Transaction> {
         if reply == Reply::Aborted && !Self::site(node).has_just_logged_abort(txn) {
             cx.persist(Self::refusal(txn));
         }
-        cx.reply(txn.client, txn.serial, Answer::Done(reply));
+        cx.reply(txn.client, txn.serial, Response::Done(reply));
     }
 
     /// Returns the transactions that the node coordinates, other than as a participant, and whether each is undecided.

@@ -7,7 +7,7 @@ use crate::api::words::{Words, words};
 use crate::blocks::kv::Key;
 use crate::blocks::why::alive;
 use consistory_kernel::{MS, ParameterKind, World};
-use consistory_scene::Harm;
+use consistory_scene::Severity;
 
 /// The translations shared by the commit protocols.
 pub const WORDS: Words = words!("atomic-commit");
@@ -46,7 +46,7 @@ pub const fn waits_for_in_doubt(source: &'static str) -> Property {
         "transaction.waits_for_in_doubt.says",
         source,
     )
-    .harmful(Harm::Setback)
+    .harmful(Severity::Setback)
 }
 
 /// Describes [`super::checker::ABORTED_DESPITE_YES`].
@@ -56,7 +56,7 @@ pub const ABORTED_DESPITE_YES: Property = Property::sometimes(
     "transaction.aborted_despite_yes.says",
     BHG,
 )
-.harmful(Harm::Setback);
+.harmful(Severity::Setback);
 
 /// No node that is up has an undecided transaction: see [`is_quiet`].
 pub const TERMINATION: Property =

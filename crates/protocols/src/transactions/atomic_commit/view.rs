@@ -12,7 +12,8 @@ use crate::blocks::kv::Key;
 use crate::blocks::why::{names, nodes};
 use consistory_kernel::{ProcessId, World};
 use consistory_scene::{
-    Arg, Card, Cell, Dots, Emphasis, Field, Holds, LogKind, Matrix, MatrixRow, Strip, Text, TimerArc, Tone,
+    Arg, Card, Cell, Emphasis, Field, LogKind, Matrix, MatrixRow, QuorumProgress, Strip, StripKind, Text, TimerArc,
+    Tone,
 };
 
 /// The number of log records shown on a card. Older records are only counted.
@@ -60,7 +61,7 @@ pub fn card<P: CommitView>(
     id: ProcessId,
     node: &P::Node,
     (role, emphasis, tone): RoleStyle,
-    dots: Option<Dots>,
+    dots: Option<QuorumProgress>,
 ) -> Card {
     let open = open::<P>(node);
     let badge = match (open.first(), open.len()) {
@@ -127,7 +128,7 @@ pub fn stored<P: CommitView>(disk: &P::Durable) -> Strip {
 
 fn strip<P: CommitView>(log: &Log<P::Record>) -> Strip {
     let hidden = log.len().saturating_sub(STRIP_RECORDS_MAX);
-    Strip { holds: Holds::Log, hidden: u32::try_from(hidden).unwrap_or(u32::MAX), cells: cells::<P>(log, hidden) }
+    Strip { holds: StripKind::Log, hidden: u32::try_from(hidden).unwrap_or(u32::MAX), cells: cells::<P>(log, hidden) }
 }
 
 /// Renders the records after the first `before`. Records on disk are solid, and buffered ones are dashed.

@@ -7,7 +7,7 @@ use super::view::{CommitView, log_of};
 use super::{TxnId, store};
 use crate::blocks::why::{about, alive, answer, is_paused, names, number, obstacles, waiting};
 use consistory_kernel::{ArmedTimer, ProcessId, Protocol, World};
-use consistory_scene::{Arg, Text, Why};
+use consistory_scene::{Arg, Explanation, Text};
 
 /// The citation for unilateral abort.
 const TWO_PHASE_COMMIT: &str = "Bernstein, Hadzilacos, Goodman 1987, §7.4";
@@ -45,9 +45,9 @@ pub fn explain_node<P: CommitView>(
     world: &World<P>,
     id: ProcessId,
     rules: &Rules,
-    down: impl FnOnce(&World<P>, ProcessId) -> Why,
-    undecided: impl FnOnce(&World<P>, ProcessId, &P::Node) -> Vec<Why>,
-) -> Vec<Why> {
+    down: impl FnOnce(&World<P>, ProcessId) -> Explanation,
+    undecided: impl FnOnce(&World<P>, ProcessId, &P::Node) -> Vec<Explanation>,
+) -> Vec<Explanation> {
     let Some(node) = world.node(id) else { return world.disk(id).map(|_| down(world, id)).into_iter().collect() };
     let mut explanations = Vec::new();
     if is_paused(world, id) {
@@ -62,7 +62,7 @@ pub fn explain_node<P: CommitView>(
 }
 
 /// Explains that a node is down. `rule` describes the consequences.
-pub fn explain_down<P: CommitView>(world: &World<P>, id: ProcessId, rule: Text, source: &'static str) -> Why {
+pub fn explain_down<P: CommitView>(world: &World<P>, id: ProcessId, rule: Text, source: &'static str) -> Explanation {
     answer(about("transaction.why.is_down", id), rule, source, vec![log_length_text(world, id)])
 }
 
@@ -73,7 +73,12 @@ fn log_length_text<P: CommitView>(world: &World<P>, id: ProcessId) -> Text {
 }
 
 /// Explains why a transaction is still in its execution phase at its home node.
-pub fn explain_executing<P: CommitProtocol>(world: &World<P>, id: ProcessId, node: &P::Node, txn: TxnId) -> Why {
+pub fn explain_executing<P: CommitProtocol>(
+    world: &World<P>,
+    id: ProcessId,
+    node: &P::Node,
+    txn: TxnId,
+) -> Explanation {
     let execution = P::site(node).running.get(&txn);
     let missing: Vec<ProcessId> = execution.map(|execution| execution.missing().collect()).unwrap_or_default();
     let mut facts = vec![about("transaction.why.have_not_worked", id).with("nodes", names(world, &missing))];
@@ -94,7 +99,7 @@ pub fn explain_unvoted<P: CommitProtocol>(
     node: &P::Node,
     txn: TxnId,
     part: &P::Part,
-) -> Why {
+) -> Explanation {
     let (site, home) = (P::site(node), part.home());
     let mut facts = lock_waits(site);
     facts.push(txn_text("transaction.why.executed_by", home, txn));
@@ -107,17 +112,17 @@ pub fn explain_unvoted<P: CommitProtocol>(
     let timer = armed(world, id, P::timer(wait, txn));
     facts.extend(timer.map(|armed| timer_text("transaction.why.aborts_at", id, armed)));
     let since = timer.map(|armed| armed.cause);
-    Why { since, ..answer(txn_text(key, id, txn), Text::key(rule), source, facts) }
+    Explanation { since, ..answer(txn_text(key, id, txn), Text::key(rule), source, facts) }
 }
 
 /// Calls [`explain_unvoted`] for every transaction on which a participant has not voted yes.
-pub fn explain_all_unvoted<P: CommitProtocol>(world: &World<P>, id: ProcessId, node: &P::Node) -> Vec<Why> {
+pub fn explain_all_unvoted<P: CommitProtocol>(world: &World<P>, id: ProcessId, node: &P::Node) -> Vec<Explanation> {
     let working = P::site(node).parts.iter().filter(|(_, part)| !part.is_in_doubt());
     working.map(|(txn, part)| explain_unvoted(world, id, node, *txn, part)).collect()
 }
 
 /// Explains why the log record at the one-based `index` is on disk or buffered.
-pub fn explain_entry<P: CommitView>(world: &World<P>, id: ProcessId, index: u64) -> Option<Why> {
+pub fn explain_entry<P: CommitView>(world: &World<P>, id: ProcessId, index: u64) -> Option<Explanation> {
     let offset = usize::try_from(index.checked_sub(1)?).ok()?;
     let log = log_of(world, id)?;
     let (record, is_stable) = log.iter_from(offset).next()?;
@@ -133,8 +138,8 @@ pub fn explain_operation<P: CommitView>(
     world: &World<P>,
     client: ProcessId,
     rules: &Rules,
-    undecided: impl Fn(&World<P>, ProcessId, &P::Node, &dyn Fn(&TxnId) -> bool) -> Vec<Why>,
-) -> Vec<Why> {
+    undecided: impl Fn(&World<P>, ProcessId, &P::Node, &dyn Fn(&TxnId) -> bool) -> Vec<Explanation>,
+) -> Vec<Explanation> {
     let Some(waiting) = waiting(world, client) else { return Vec::new() };
     let (state, since, mut facts) = (waiting.state, waiting.since, waiting.facts.clone());
     let home = P::terms(world.config(), world.node_count()).home(waiting.op);
@@ -143,7 +148,8 @@ pub fn explain_operation<P: CommitView>(
     if home != state.target {
         facts.extend(obstacles(world, client, &[home]));
     }
-    let mut explanations = vec![Why { since, ..answer(waiting.claim, Text::key(rules.answer), rules.source, facts) }];
+    let mut explanations =
+        vec![Explanation { since, ..answer(waiting.claim, Text::key(rules.answer), rules.source, facts) }];
     let filter = |txn: &TxnId| txn.client == client && txn.serial == state.serial;
     for (id, node) in alive(world) {
         let running = P::site(node).running.keys().filter(|txn| filter(txn));

@@ -6,21 +6,21 @@ use super::execution::{Admission, Execution};
 use super::op::{Action, Reply, Transaction};
 use super::site::{CommitProtocol, ExecutionMessage, LogRecord, UndecidedTxn, Wait};
 use super::{Outcome, TxnId, fact, number};
-use consistory_kernel::{Answer, Cx, Fact, ProcessId, Request};
+use consistory_kernel::{Cx, Fact, ProcessId, Request, Response};
 
 /// Handles a client request. The home node starts executing it; any other node redirects the client.
 pub fn on_request<P: CommitProtocol>(node: &mut P::Node, cx: &mut Cx<'_, P>, request: &Request<P>) {
     let (client, serial) = (request.client, request.serial);
-    let home = P::terms(cx.config(), cx.nodes()).home(&request.op);
+    let home = P::terms(cx.config(), cx.node_count()).home(&request.op);
     if home != cx.me() {
         let facts = [("client", Fact::Process(client)), ("home", Fact::Process(home))];
         cx.note("transaction.redirected", &facts);
-        cx.reply(client, serial, Answer::Redirect(Some(home)));
+        cx.reply(client, serial, Response::Redirect(Some(home)));
         return;
     }
     match P::site(node).sessions.admit(client, serial) {
         Admission::New => execute(node, cx, client, serial, &request.op),
-        Admission::Answered(reply) => cx.reply(client, serial, Answer::Done(reply)),
+        Admission::Answered(reply) => cx.reply(client, serial, Response::Done(reply)),
         Admission::UnderWay | Admission::Outdated => {}
     }
 }
@@ -33,8 +33,8 @@ fn execute<P: CommitProtocol>(
     op: &Transaction,
 ) {
     let site = P::site_mut(node);
-    let txn = TxnId::new(cx.nodes(), client, serial, site.life);
-    let execution = Execution::new(op.clone(), P::terms(cx.config(), cx.nodes()).placement);
+    let txn = TxnId::new(cx.node_count(), client, serial, site.life);
+    let execution = Execution::new(op.clone(), P::terms(cx.config(), cx.node_count()).placement);
     let mut parts = execution.parts();
     let facts = [fact(txn), ("client", Fact::Process(client)), number("participants", parts.len())];
     cx.note("transaction.executes", &facts);
@@ -53,7 +53,7 @@ fn execute<P: CommitProtocol>(
 
 /// Arms the timeout of a wait.
 pub fn arm_timeout<P: CommitProtocol>(cx: &mut Cx<'_, P>, wait: Wait, txn: TxnId) {
-    let timeout = P::terms(cx.config(), cx.nodes()).timeout(wait);
+    let timeout = P::terms(cx.config(), cx.node_count()).timeout(wait);
     cx.set_timer(P::timer(wait, txn), timeout..=timeout);
 }
 
@@ -159,7 +159,7 @@ fn begin_commit<P: CommitProtocol>(node: &mut P::Node, cx: &mut Cx<'_, P>, txn: 
     cx.cancel_timer(P::timer(Wait::Work, txn));
     let (members, reads) = (execution.members(), execution.reads());
     let ids = members.iter().map(|member| member.id).collect();
-    site.happened.push(MonitorEvent::Began { txn, members: ids, delays: cx.delays() });
+    site.happened.push(MonitorEvent::Began { txn, members: ids, delays: cx.message_delays() });
     P::begin_commit(node, cx, txn, members, reads);
 }
 
@@ -169,7 +169,7 @@ pub fn abort_execution<P: CommitProtocol>(node: &mut P::Node, cx: &mut Cx<'_, P>
     let Some(execution) = site.running.remove(&txn) else { return };
     cx.cancel_timer(P::timer(Wait::Work, txn));
     let (outcome, me) = (Outcome::Abort, cx.me());
-    site.happened.push(MonitorEvent::Decided { txn, outcome, role: Role::Coordinator, delays: cx.delays() });
+    site.happened.push(MonitorEvent::Decided { txn, outcome, role: Role::Coordinator, delays: cx.message_delays() });
     for participant in execution.participants() {
         if participant == me {
             abort_work(node, cx, txn);
@@ -222,7 +222,7 @@ pub fn abort_work<P: CommitProtocol>(node: &mut P::Node, cx: &mut Cx<'_, P>, txn
     cx.cancel_timer(P::timer(Wait::Lock, txn));
     cx.cancel_timer(P::timer(Wait::Request, txn));
     site.log.write(P::Record::ended(txn, outcome));
-    site.happened.push(MonitorEvent::Decided { txn, outcome, role: Role::Participant, delays: cx.delays() });
+    site.happened.push(MonitorEvent::Decided { txn, outcome, role: Role::Participant, delays: cx.message_delays() });
     let done = site.store.abort(txn);
     if part.answers(cx.me()) {
         P::answer(node, cx, txn, Reply::Aborted);

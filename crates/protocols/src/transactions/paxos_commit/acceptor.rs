@@ -122,7 +122,7 @@ impl Node {
 
     /// Handles an RM's ballot 0 proposal in its own instance.
     pub(super) fn on_vote(&mut self, cx: &mut Cx<'_, PaxosCommit>, head: &Rc<TxnHeader>, rm: ProcessId, value: Value) {
-        if !cx.config().roles(cx.nodes()).is_acceptor(cx.me()) || !head.has(rm) {
+        if !cx.config().roles(cx.node_count()).is_acceptor(cx.me()) || !head.has(rm) {
             return;
         }
         let facts = [fact(head.txn), ("participant", Fact::Process(rm)), ("value", Fact::Word(value.word()))];
@@ -168,7 +168,7 @@ impl Node {
 
     /// Forces an accepted record to disk before any message reports it.
     fn log_accepted(&mut self, cx: &mut Cx<'_, PaxosCommit>, record: Record) {
-        if cx.is_off(Mutant::ForgetAccepted) {
+        if cx.has_mutant(Mutant::ForgetAccepted) {
             self.site.log.write(record);
         } else {
             self.force(cx, record);
@@ -184,7 +184,7 @@ impl Node {
         ballot: Ballot,
     ) {
         let txn = head.txn;
-        if !cx.config().roles(cx.nodes()).is_acceptor(cx.me()) {
+        if !cx.config().roles(cx.node_count()).is_acceptor(cx.me()) {
             return;
         }
         if let Some(outcome) = self.known_outcome(txn) {
@@ -208,7 +208,7 @@ impl Node {
     /// Promises a ballot, and forces the promise to disk before any message reports it. Pending RM proposals are
     /// accepted first, in the same write, so that the leader learns of them.
     fn promise(&mut self, cx: &mut Cx<'_, PaxosCommit>, head: &Rc<TxnHeader>, ballot: Ballot) {
-        let forgets = cx.is_off(Mutant::ForgetPromise);
+        let forgets = cx.has_mutant(Mutant::ForgetPromise);
         let pending = core::mem::take(&mut self.acceptance(head).pending);
         if !pending.is_empty() {
             let record = self.accept(head, Ballot::ZERO, pending);
@@ -240,7 +240,7 @@ impl Node {
             }
             return;
         }
-        if !cx.config().roles(cx.nodes()).is_acceptor(cx.me()) {
+        if !cx.config().roles(cx.node_count()).is_acceptor(cx.me()) {
             return;
         }
         let txn = head.txn;

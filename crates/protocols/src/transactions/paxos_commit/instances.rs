@@ -7,7 +7,7 @@ use super::acceptor::{AcceptorEvent, evict_old};
 use super::ballot::{Ballot, Value, Votes};
 use super::properties::{INSTANCE_AGREEMENT, PROMISE_KEPT};
 use crate::transactions::atomic_commit::TxnId;
-use consistory_kernel::{Map, NodeSet, Observation, ProcessId, Ruling};
+use consistory_kernel::{Map, MonitorReport, NodeSet, Observation, ProcessId};
 
 /// The instances of each client's recent transactions.
 #[derive(Clone, Debug, Default, Hash)]
@@ -28,7 +28,7 @@ struct Tally {
 
 impl Instances {
     /// Checks the node that has just taken a step.
-    pub fn observe(&mut self, world: &Observation<'_, PaxosCommit>, ruling: &mut Ruling) {
+    pub fn observe(&mut self, world: &Observation<'_, PaxosCommit>, ruling: &mut MonitorReport) {
         if self.highest_ballots.len() < world.nodes.len() {
             self.highest_ballots.resize(world.nodes.len(), Map::new());
         }
@@ -69,7 +69,7 @@ impl Instances {
         ballot: Ballot,
         votes: &Votes,
         quorum: u32,
-        ruling: &mut Ruling,
+        ruling: &mut MonitorReport,
     ) {
         if !self.tallies.contains_key(&txn) {
             evict_old(&mut self.tallies, txn);
@@ -79,7 +79,7 @@ impl Instances {
             let is_same = |tally: &Tally| tally.rm == *rm && tally.ballot == ballot && tally.value == *value;
             match tallies.iter_mut().find(|tally| is_same(tally)) {
                 Some(tally) => tally.acceptors.insert(me),
-                None => tallies.push(Tally { rm: *rm, ballot, value: *value, acceptors: NodeSet::of(me) }),
+                None => tallies.push(Tally { rm: *rm, ballot, value: *value, acceptors: NodeSet::single(me) }),
             }
             let is_chosen = |tally: &&Tally| tally.rm == *rm && u32::from(tally.acceptors.count()) >= quorum;
             let acceptors_of = |wanted: Value| {

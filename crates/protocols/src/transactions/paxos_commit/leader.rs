@@ -14,7 +14,7 @@ use super::record::Record;
 use super::{MANAGER, PaxosCommit, Timer};
 use crate::transactions::atomic_commit::checker::{MonitorEvent, Role};
 use crate::transactions::atomic_commit::{Outcome, TxnId, fact, number};
-use consistory_kernel::{Answer, Cx, Fact, Map, MarkKind, ProcessId, Set};
+use consistory_kernel::{Cx, Fact, Map, MarkKind, ProcessId, Response, Set};
 use std::rc::Rc;
 
 /// A leader's state for an undecided transaction.
@@ -64,8 +64,8 @@ impl LeaderState {
 impl Node {
     /// Returns the number of acceptors that a leader treats as a majority.
     pub(super) fn quorum(cx: &Cx<'_, PaxosCommit>) -> u16 {
-        let roles = cx.config().roles(cx.nodes());
-        if cx.is_off(Mutant::DecideOnMinority) { roles.faults().max(1) } else { roles.quorum() }
+        let roles = cx.config().roles(cx.node_count());
+        if cx.has_mutant(Mutant::DecideOnMinority) { roles.faults().max(1) } else { roles.quorum() }
     }
 
     /// Handles the home node's request that this node lead the commit.
@@ -152,7 +152,7 @@ impl Node {
         cx.note("paxos-commit.begins_ballot", &[fact(txn), round_fact]);
         let timeout = cx.config().ballot_timeout;
         cx.set_timer(Timer::Ballot(txn), timeout..=timeout.saturating_mul(2));
-        let acceptors: Vec<ProcessId> = cx.config().roles(cx.nodes()).acceptors().collect();
+        let acceptors: Vec<ProcessId> = cx.config().roles(cx.node_count()).acceptors().collect();
         self.broadcast(cx, &acceptors, &Message::Phase1a { head, ballot });
     }
 
@@ -167,14 +167,14 @@ impl Node {
         accepted: Accepted,
     ) {
         let quorum = usize::from(Self::quorum(cx));
-        let free = if cx.is_off(Mutant::SilenceIsYes) { Value::Prepared } else { Value::Aborted };
+        let free = if cx.has_mutant(Mutant::SilenceIsYes) { Value::Prepared } else { Value::Aborted };
         let Some(lead) = self.leading.get_mut(&txn).filter(|lead| lead.ballot == ballot) else { return };
         let Stage::Promises { reports } = &mut lead.stage else { return };
         reports.insert(from, accepted);
         if reports.len() < quorum {
             return;
         }
-        let votes: Votes = if cx.is_off(Mutant::IgnoreAccepted) {
+        let votes: Votes = if cx.has_mutant(Mutant::IgnoreAccepted) {
             lead.head.ids().map(|id| (id, Value::Aborted)).collect()
         } else {
             proposal(&lead.head.members, &reports.values(), free)
@@ -185,7 +185,7 @@ impl Node {
         let prepared = number("prepared", count_of(&votes, Value::Prepared));
         let aborted = number("aborted", count_of(&votes, Value::Aborted));
         cx.note("paxos-commit.proposes", &[fact(txn), round, prepared, aborted]);
-        let acceptors: Vec<ProcessId> = cx.config().roles(cx.nodes()).acceptors().collect();
+        let acceptors: Vec<ProcessId> = cx.config().roles(cx.node_count()).acceptors().collect();
         self.broadcast(cx, &acceptors, &Message::Phase2a { head, ballot, votes });
     }
 
@@ -249,7 +249,7 @@ impl Node {
         self.finish(cx, txn, outcome);
         let mut targets: Set<ProcessId> = Set::new();
         if is_raised {
-            targets.extend(cx.config().roles(cx.nodes()).candidates());
+            targets.extend(cx.config().roles(cx.node_count()).candidates());
             targets.insert(head.home);
         }
         if is_raised || !cx.config().fast {
@@ -263,7 +263,7 @@ impl Node {
         if head.home == me {
             self.answer(cx, txn, head.reply(outcome));
         } else if is_raised && outcome == Outcome::Commit {
-            cx.reply(txn.client, txn.serial, Answer::Done(head.reply(outcome)));
+            cx.reply(txn.client, txn.serial, Response::Done(head.reply(outcome)));
         }
     }
 
@@ -273,7 +273,12 @@ impl Node {
         self.led.end(txn, outcome);
         // The record is not forced, because the decision can be recovered from the acceptors.
         self.site.log.write(Record::Decided { txn, outcome });
-        self.site.happened.push(MonitorEvent::Decided { txn, outcome, role: Role::Coordinator, delays: cx.delays() });
+        self.site.happened.push(MonitorEvent::Decided {
+            txn,
+            outcome,
+            role: Role::Coordinator,
+            delays: cx.message_delays(),
+        });
     }
 
     /// Handles a decision from another leader, or in response to a decision request.
@@ -286,7 +291,7 @@ impl Node {
             if lead.head.home == cx.me() {
                 self.answer(cx, txn, lead.head.reply(outcome));
             }
-        } else if cx.config().roles(cx.nodes()).is_candidate(cx.me()) {
+        } else if cx.config().roles(cx.node_count()).is_candidate(cx.me()) {
             self.led.end(txn, outcome);
         }
         self.on_participant_decision(cx, from, txn, outcome);

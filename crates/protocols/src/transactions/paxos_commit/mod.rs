@@ -41,7 +41,7 @@ mod why_tests;
 use crate::transactions::atomic_commit::TxnId;
 use crate::transactions::atomic_commit::op::Transaction;
 use crate::transactions::atomic_commit::spec::{STAGGER, TIMEOUT};
-use consistory_kernel::{Chosen, Cx, Event, MS, Parameter, ParameterKind, Protocol, Time, choices, parameters};
+use consistory_kernel::{ChoiceEnum, Cx, Event, MS, Parameter, ParameterKind, Protocol, Time, choices, parameters};
 use message::Message;
 use mutants::Mutant;
 use node::Node;

@@ -41,7 +41,7 @@ impl Node {
     /// message carries both (§4.3).
     fn begin_and_propose(&mut self, cx: &mut Cx<'_, PaxosCommit>, head: &Rc<TxnHeader>) {
         let me = cx.me();
-        let used: Vec<ProcessId> = cx.config().roles(cx.nodes()).active_acceptors().collect();
+        let used: Vec<ProcessId> = cx.config().roles(cx.node_count()).active_acceptors().collect();
         if !used.contains(&head.leader) {
             self.send_staggered(cx, head.leader, Message::BeginCommit { head: Rc::clone(head), vote: None });
         }
@@ -59,7 +59,7 @@ impl Node {
 
     /// Phase 2a of ballot 0: proposes `value` in this RM's instance.
     pub(super) fn propose(&mut self, cx: &mut Cx<'_, PaxosCommit>, head: &Rc<TxnHeader>, value: Value) {
-        let used: Vec<ProcessId> = cx.config().roles(cx.nodes()).active_acceptors().collect();
+        let used: Vec<ProcessId> = cx.config().roles(cx.node_count()).active_acceptors().collect();
         let message = Message::vote(head, cx.me(), value);
         self.broadcast(cx, &used, &message);
     }
@@ -119,7 +119,7 @@ impl Node {
         self.log_prepared(cx, Record::Prepared { head: Rc::clone(head), changes });
         let timeout = cx.config().decision_timeout;
         cx.set_timer(Timer::Doubt(txn), timeout..=timeout);
-        if cx.is_off(Mutant::UnlockAtVote) {
+        if cx.has_mutant(Mutant::UnlockAtVote) {
             let done = self.site.store.unlock(txn);
             wake(self, cx, done);
         }
@@ -128,7 +128,7 @@ impl Node {
 
     fn log_prepared(&mut self, cx: &mut Cx<'_, PaxosCommit>, record: Record) {
         let txn = record.txn();
-        if cx.is_off(Mutant::NoPreparedRecord) {
+        if cx.has_mutant(Mutant::NoPreparedRecord) {
             cx.note("paxos-commit.votes.prepared.unlogged", &[fact(txn)]);
             self.site.log.write(record);
         } else {
@@ -187,7 +187,12 @@ impl Node {
         cx.cancel_timer(Timer::Lock(txn));
         self.site.log.write(Record::Learned { txn, outcome });
         self.site.past.end(txn, outcome);
-        self.site.happened.push(MonitorEvent::Decided { txn, outcome, role: Role::Participant, delays: cx.delays() });
+        self.site.happened.push(MonitorEvent::Decided {
+            txn,
+            outcome,
+            role: Role::Participant,
+            delays: cx.message_delays(),
+        });
         let done = self.site.store.end(txn, outcome);
         if let Some(head) = part.head.filter(|head| head.home == cx.me()) {
             self.answer(cx, txn, head.reply(outcome));
@@ -197,7 +202,7 @@ impl Node {
 
     /// Treats the sender as the leader from now on, if it is a candidate.
     pub(super) fn follow(&mut self, cx: &mut Cx<'_, PaxosCommit>, from: ProcessId) {
-        if from != self.leader && cx.config().roles(cx.nodes()).is_candidate(from) {
+        if from != self.leader && cx.config().roles(cx.node_count()).is_candidate(from) {
             cx.note("paxos-commit.follows", &[("leader", Fact::Process(from))]);
             self.leader = from;
         }
@@ -211,7 +216,7 @@ impl Node {
     /// Requests the decision from the leader, and from one more candidate on each retry. A candidate that does not know
     /// the decision takes over as leader.
     pub(super) fn request_decision(&mut self, cx: &mut Cx<'_, PaxosCommit>, txn: TxnId) {
-        let mut candidates = cx.config().roles(cx.nodes()).candidates();
+        let mut candidates = cx.config().roles(cx.node_count()).candidates();
         let index = candidates.iter().position(|candidate| *candidate == self.leader).unwrap_or(0);
         candidates.rotate_left(index);
         let Some(part) = self.site.parts.get_mut(&txn) else { return };

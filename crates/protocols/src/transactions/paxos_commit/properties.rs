@@ -4,8 +4,8 @@ use super::instances::Instances;
 use super::{MANAGER, PaxosCommit};
 use crate::transactions::atomic_commit::checker::Checker;
 use crate::transactions::atomic_commit::spec::commit_properties;
-use consistory_kernel::{Observation, Observer, Ruling};
-use consistory_scene::Harm;
+use consistory_kernel::{MonitorReport, Observation, Observer};
+use consistory_scene::Severity;
 
 const PAXOS: &str = "Gray, Lamport 2006, §4.1";
 const PAXOS_COMMIT: &str = "Gray, Lamport 2006, §4.2";
@@ -20,7 +20,7 @@ commit_properties! { "paxos-commit.property.", doubt from PAXOS_COMMIT, atomic u
     /// A leader decides while the transaction manager is down.
     RESOLVED_WITHOUT_MANAGER = sometimes "resolved-without-tm" from PAXOS_COMMIT;
     /// An in-doubt RM has requested the decision from every candidate without getting it.
-    BLOCKED = sometimes "blocked" from PAXOS_COMMIT, harmful(Harm::Setback);
+    BLOCKED = sometimes "blocked" from PAXOS_COMMIT, harmful(Severity::Setback);
 } }
 
 /// Checks the properties over a run.
@@ -34,7 +34,7 @@ pub struct Monitor {
 
 impl Observer<PaxosCommit> for Monitor {
     /// Checks the node that has just taken a step.
-    fn observe(&mut self, world: &Observation<'_, PaxosCommit>, ruling: &mut Ruling) {
+    fn observe(&mut self, world: &Observation<'_, PaxosCommit>, ruling: &mut MonitorReport) {
         self.judge.observe(world, ruling);
         self.instances.observe(world, ruling);
         let Some(node) = world.node() else { return };

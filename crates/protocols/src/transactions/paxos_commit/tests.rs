@@ -8,7 +8,7 @@ use crate::api::scene_builder::scene_of;
 use crate::api::spec::{Names, Picture, Spec};
 use crate::transactions::atomic_commit::Directive;
 use crate::transactions::atomic_commit::harness::{Run, writes};
-use consistory_kernel::{ClientPolicy, Edit, Flight, Latency, MS, MessageAct, Opaque, PPM, ProcessId};
+use consistory_kernel::{ClientPolicy, Edit, Flight, Latency, MS, MessageAction, Opaque, PPM, ProcessId};
 
 const BEGINS: [Begin; 2] = [Begin::Coordinator, Begin::Participant];
 const LAYOUTS: [Layout; 3] = [Layout::Apart, Layout::Leader, Layout::Together];
@@ -85,7 +85,7 @@ fn costs_match_the_papers_figure() {
                 let expected = formula(&config, run.world.node_count(), &costs).expect("the transaction committed");
                 let expected = (expected.messages.value, expected.delays.value, expected.forced.value);
                 assert_eq!(actual, expected, "{about}");
-                assert!(run.holds("quiet") && run.world.findings().is_empty(), "{about}");
+                assert!(run.holds("quiet") && run.world.violations().is_empty(), "{about}");
             }
         }
     }
@@ -224,7 +224,7 @@ fn a_duplicate_request_is_executed_once() {
         run.invoke("txn add x 1, add y 1");
         run.until(1_500 * MS);
         assert_eq!((run.value("x"), run.value("y")), (Some(1), Some(1)), "{:?}", setup.config);
-        assert!(run.holds("quiet") && run.world.findings().is_empty());
+        assert!(run.holds("quiet") && run.world.violations().is_empty());
     }
 }
 
@@ -255,12 +255,12 @@ fn a_resource_manager_proposes_one_value_in_ballot_0() {
         run.wait(MS);
     }
     let original = order(&run).expect("the prepare request is in flight");
-    run.apply(&Edit::Message(original, MessageAct::Duplicate));
+    run.apply(&Edit::Message(original, MessageAction::Duplicate));
     let copy = run.world.flights().map(|flight| flight.id).max().expect("the copy");
-    run.apply(&Edit::Message(copy, MessageAct::Hold));
+    run.apply(&Edit::Message(copy, MessageAction::Hold));
     run.wait(1_000 * MS);
     assert!(run.holds("aborted 1") && run.holds("quiet"));
-    run.apply(&Edit::Message(copy, MessageAct::Release));
+    run.apply(&Edit::Message(copy, MessageAction::Release));
     for _ in 0..50 {
         run.wait(MS);
         let proposes =
@@ -294,7 +294,7 @@ fn the_next_transaction_begins_with_the_new_leader() {
     run.invoke("txn write x 2, write y 2");
     run.until(1_620 * MS);
     assert_eq!((run.value("x"), run.value("y")), (Some(2), Some(2)));
-    assert!(run.holds("quiet") && run.world.findings().is_empty());
+    assert!(run.holds("quiet") && run.world.violations().is_empty());
 }
 
 #[test]

@@ -16,7 +16,7 @@ use crate::transactions::atomic_commit::site::LogRecord;
 use crate::transactions::atomic_commit::view::{CommitView, OUTBOX_TIMER_KEY, RecordStyle, RoleStyle, outcome_tone};
 use crate::transactions::atomic_commit::{Outcome, view};
 use consistory_kernel::{Map, ProcessId, World};
-use consistory_scene::{Arg, Card, Dots, Emphasis, Field, Matrix, Strip, Subject, Text, Tone, Why};
+use consistory_scene::{Arg, Card, Emphasis, Explanation, Field, Matrix, QuorumProgress, Strip, Subject, Text, Tone};
 
 messages! { Message, bytes Message::size, {
     Work = "Work" filled 'W' Circle "transaction.says.work",
@@ -57,7 +57,7 @@ impl Picture for PaxosCommit {
         inspector::node_fields(world, id, node)
     }
 
-    fn why(world: &World<Self>, subject: Subject) -> Vec<Why> {
+    fn why(world: &World<Self>, subject: Subject) -> Vec<Explanation> {
         why::why(world, subject)
     }
 
@@ -206,13 +206,13 @@ pub(super) fn ballot_text(ballot: Ballot) -> Text {
 
 /// Returns the progress dots: at a leader, the acceptors that have responded, of which it needs a majority; at an
 /// acceptor, the RMs that have proposed, of which it needs all.
-fn dots(roles: Roles, node: &Node) -> Option<Dots> {
+fn dots(roles: Roles, node: &Node) -> Option<QuorumProgress> {
     let count = |number: usize| u16::try_from(number).unwrap_or(u16::MAX);
     if let Some(answered) = node.leading.values().max_by_key(|lead| lead.ballot).map(LeaderState::answered) {
         let (quorum, total) = (roles.quorum(), roles.acceptor_count());
-        return Some(Dots { have: count(answered.len()), quorum, total });
+        return Some(QuorumProgress { have: count(answered.len()), quorum, total });
     }
     let waiting = node.ballots.values().find(|acceptor_state| !acceptor_state.pending.is_empty())?;
     let total = waiting.head.members.len();
-    Some(Dots { have: count(total - waiting.missing()), quorum: count(total), total: count(total) })
+    Some(QuorumProgress { have: count(total - waiting.missing()), quorum: count(total), total: count(total) })
 }

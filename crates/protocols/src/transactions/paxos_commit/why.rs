@@ -18,7 +18,7 @@ use crate::transactions::atomic_commit::why::{
     timer_text, txn_text,
 };
 use consistory_kernel::{ProcessId, World};
-use consistory_scene::{Arg, Subject, Text, Why};
+use consistory_scene::{Arg, Explanation, Subject, Text};
 
 /// The citations for the rules.
 const PAXOS: &str = "Gray, Lamport 2006, §4.1";
@@ -41,7 +41,7 @@ pub(super) const PROMISED: Rule = ("paxos-commit.why.rule.promised", PAXOS);
 pub(super) const DECIDED: Rule = ("paxos-commit.why.rule.decided", COSTS);
 
 /// Explains the current state of a subject. Returns nothing if the subject does not exist.
-pub(super) fn why(world: &World<PaxosCommit>, subject: Subject) -> Vec<Why> {
+pub(super) fn why(world: &World<PaxosCommit>, subject: Subject) -> Vec<Explanation> {
     match subject {
         Subject::Node(id) => explain_node(world, id, &RULES, down, undecided),
         Subject::Entry(id, index) => explain_entry(world, id, index).into_iter().collect(),
@@ -50,7 +50,7 @@ pub(super) fn why(world: &World<PaxosCommit>, subject: Subject) -> Vec<Why> {
 }
 
 /// Explains a node's open transactions, most significant first.
-fn undecided(world: &World<PaxosCommit>, id: ProcessId, node: &Node) -> Vec<Why> {
+fn undecided(world: &World<PaxosCommit>, id: ProcessId, node: &Node) -> Vec<Explanation> {
     let mut explanations = doubts(world, id, node, &|_| true);
     explanations.extend(node.leading.iter().map(|(txn, lead)| explain_leader(world, id, *txn, lead)));
     explanations.extend(node.site.running.keys().map(|txn| explain_executing(world, id, node, *txn)));
@@ -66,18 +66,18 @@ fn explain_matching(
     id: ProcessId,
     node: &Node,
     filter: &dyn Fn(&TxnId) -> bool,
-) -> Vec<Why> {
+) -> Vec<Explanation> {
     let leading = node.leading.iter().filter(|(txn, _)| filter(txn));
     let leading = leading.map(|(txn, lead)| explain_leader(world, id, *txn, lead));
     leading.chain(doubts(world, id, node, filter)).collect()
 }
 
-fn doubts(world: &World<PaxosCommit>, id: ProcessId, node: &Node, filter: &dyn Fn(&TxnId) -> bool) -> Vec<Why> {
+fn doubts(world: &World<PaxosCommit>, id: ProcessId, node: &Node, filter: &dyn Fn(&TxnId) -> bool) -> Vec<Explanation> {
     let doubts = node.site.parts.iter().filter(|(txn, part)| filter(txn) && part.is_in_doubt());
     doubts.map(|(txn, part)| explain_in_doubt(world, id, *txn, part)).collect()
 }
 
-fn down(world: &World<PaxosCommit>, id: ProcessId) -> Why {
+fn down(world: &World<PaxosCommit>, id: ProcessId) -> Explanation {
     let roles = world.config().roles(world.node_count());
     let (rule, source) = match (id == MANAGER, roles.is_acceptor(id)) {
         (true, _) => ("paxos-commit.why.rule.down_manager", PAXOS_COMMIT),
@@ -90,7 +90,7 @@ fn down(world: &World<PaxosCommit>, id: ProcessId) -> Why {
 }
 
 /// Explains why an RM does not know the decision, and which nodes could determine it.
-fn explain_in_doubt(world: &World<PaxosCommit>, id: ProcessId, txn: TxnId, part: &ParticipantTxn) -> Why {
+fn explain_in_doubt(world: &World<PaxosCommit>, id: ProcessId, txn: TxnId, part: &ParticipantTxn) -> Explanation {
     let roles = world.config().roles(world.node_count());
     let is_blocked = part.is_blocked(roles.candidate_count());
     let key = if is_blocked { "paxos-commit.why.blocked" } else { "paxos-commit.why.in_doubt" };
@@ -105,7 +105,7 @@ fn explain_in_doubt(world: &World<PaxosCommit>, id: ProcessId, txn: TxnId, part:
     facts.extend(timer.map(|armed| timer_text("transaction.why.asks_next", id, armed)));
     let since = timer.map(|armed| armed.cause);
     let rule = quorum_text(world, "paxos-commit.why.rule.in_doubt");
-    Why { since, ..answer(txn_text(key, id, txn), rule, PAXOS_COMMIT, facts) }
+    Explanation { since, ..answer(txn_text(key, id, txn), rule, PAXOS_COMMIT, facts) }
 }
 
 /// Describes what a candidate leader knows about a transaction. Returns `None` if it is down or knows nothing.
@@ -123,7 +123,7 @@ fn describe_knowledge(world: &World<PaxosCommit>, id: ProcessId, txn: TxnId) -> 
 }
 
 /// Explains why a leader does not know the outcome.
-fn explain_leader(world: &World<PaxosCommit>, id: ProcessId, txn: TxnId, lead: &LeaderState) -> Why {
+fn explain_leader(world: &World<PaxosCommit>, id: ProcessId, txn: TxnId, lead: &LeaderState) -> Explanation {
     let roles = world.config().roles(world.node_count());
     let have = lead.answered();
     let is_ballot_zero = lead.ballot == Ballot::ZERO;
@@ -152,11 +152,16 @@ fn explain_leader(world: &World<PaxosCommit>, id: ProcessId, txn: TxnId, lead: &
     };
     let claim = txn_text(key, id, txn).with("ballot", Arg::Text(Box::new(ballot_text(lead.ballot))));
     let since = timer.map(|armed| armed.cause);
-    Why { since, ..answer(claim, quorum_text(world, rule), PAXOS_COMMIT, facts) }
+    Explanation { since, ..answer(claim, quorum_text(world, rule), PAXOS_COMMIT, facts) }
 }
 
 /// Explains why an acceptor has not yet reported the RMs' proposals.
-fn explain_pending_votes(world: &World<PaxosCommit>, id: ProcessId, txn: TxnId, acceptor_state: &AcceptorState) -> Why {
+fn explain_pending_votes(
+    world: &World<PaxosCommit>,
+    id: ProcessId,
+    txn: TxnId,
+    acceptor_state: &AcceptorState,
+) -> Explanation {
     let is_missing =
         |rm: &ProcessId| !acceptor_state.accepted.contains_key(rm) && !acceptor_state.pending.contains_key(rm);
     let missing: Vec<ProcessId> = acceptor_state.head.ids().filter(is_missing).collect();

@@ -5,7 +5,7 @@ use super::{COORDINATOR, Mutant, Saga, Style};
 use crate::blocks::applied_log::Aside;
 use crate::transactions::atomic_commit::op::{Action, Reply, Transaction};
 use crate::transactions::atomic_commit::placement::Placement;
-use consistory_kernel::{Answer, Cx, Fact, MarkKind, ProcessId, Request};
+use consistory_kernel::{Cx, Fact, MarkKind, ProcessId, Request, Response};
 use std::rc::Rc;
 
 /// The maximum number of open transactions. Further requests are dropped.
@@ -64,17 +64,17 @@ impl SagaTxn {
 impl Node {
     pub(super) fn on_request(&mut self, cx: &mut Cx<'_, Saga>, &Request { client, serial, ref op }: &Request<Saga>) {
         if cx.me() != COORDINATOR {
-            return cx.reply(client, serial, Answer::Redirect(Some(COORDINATOR)));
+            return cx.reply(client, serial, Response::Redirect(Some(COORDINATOR)));
         }
         match self.durable.sessions.get(&client) {
             Some((last, Some(reply))) if *last == serial => {
-                return cx.reply(client, serial, Answer::Done(reply.clone()));
+                return cx.reply(client, serial, Response::Done(reply.clone()));
             }
             Some((last, _)) if *last >= serial => return,
             _ if self.durable.txns.len() >= OPEN_MAX => return,
             _ => {}
         }
-        let placement = Placement::new(ProcessId(u16::from(cx.nodes() > 1)), cx.nodes() - 1);
+        let placement = Placement::new(ProcessId(u16::from(cx.node_count() > 1)), cx.node_count() - 1);
         let mut parts = placement.split(op.actions());
         let holders = op.actions().iter().map(|action| placement.holder(action.key()));
         let steps = holders.filter_map(|holder| Some((holder, parts.remove(&holder)?))).collect();
@@ -108,7 +108,7 @@ impl Node {
     }
 
     pub(super) fn on_settled(&mut self, cx: &mut Cx<'_, Saga>, from: ProcessId, id: u32, is_done: bool) {
-        let Some(mut txn) = self.awaiting(cx, id, from).filter(|_| is_done || cx.is_off(Mutant::GiveUp)) else {
+        let Some(mut txn) = self.awaiting(cx, id, from).filter(|_| is_done || cx.has_mutant(Mutant::GiveUp)) else {
             return;
         };
         txn.pending.retain(|holder| *holder != from);
@@ -162,14 +162,14 @@ impl Node {
     fn log(&mut self, cx: &mut Cx<'_, Saga>, id: u32, txn: SagaTxn) {
         self.attempts.remove(&id);
         if txn.phase == Phase::Forward || !txn.pending.is_empty() {
-            return cx.store(&mut self.durable, Write::Log(id, Rc::new(txn)));
+            return cx.apply_and_persist(&mut self.durable, Write::Log(id, Rc::new(txn)));
         }
         let commits = txn.phase == Phase::Confirming;
         let (mark, word) =
             if commits { (MarkKind::Commit, "saga.completes") } else { (MarkKind::Milestone, "saga.undone") };
         cx.mark(mark, word, &[("id", Fact::count(id))]);
-        cx.store(&mut self.durable, Write::End(id, txn.reply()));
-        cx.reply(txn.client, txn.serial, Answer::Done(txn.reply()));
+        cx.apply_and_persist(&mut self.durable, Write::End(id, txn.reply()));
+        cx.reply(txn.client, txn.serial, Response::Done(txn.reply()));
         cx.cancel_timer(id);
         self.event = Aside(Some((id, StepEvent::Ended { commits })));
     }

@@ -12,7 +12,7 @@ mod view;
 
 use crate::api::metadata::mutants;
 use consistory_kernel::{
-    Chosen, Cx, Event, MS, Parameter, ParameterKind, Ppm, ProcessId, Protocol, Time, choices, parameters,
+    ChoiceEnum, Cx, Event, MS, Parameter, ParameterKind, Ppm, ProcessId, Protocol, Time, choices, parameters,
 };
 
 pub use Saga as Registered;

@@ -71,12 +71,12 @@ impl Node {
         if participant
             .records
             .get(&id)
-            .is_none_or(|record| record.status == StepStatus::Done && cx.is_off(Mutant::RepeatSteps))
+            .is_none_or(|record| record.status == StepStatus::Done && cx.has_mutant(Mutant::RepeatSteps))
         {
             let mut values = participant.values.clone();
             let previous: Vec<_> = actions.iter().map(|action| perform(&mut values, *action)).collect();
             let is_permitted = actions.iter().zip(&previous).all(|(action, previous)| {
-                participant.permits(*action, *previous, !cx.is_off(Mutant::IgnoreReservations))
+                participant.permits(*action, *previous, !cx.has_mutant(Mutant::IgnoreReservations))
             });
             let (status, event, word) = match cx.config().style {
                 _ if !is_permitted => (StepStatus::Void, None, "saga.refuses"),
@@ -87,7 +87,10 @@ impl Node {
                 values.clone_from(&participant.values);
             }
             cx.note(word, &[("id", Fact::count(id))]);
-            cx.store(&mut self.durable, Write::Step(id, Record { status, actions, previous }, values, floor));
+            cx.apply_and_persist(
+                &mut self.durable,
+                Write::Step(id, Record { status, actions, previous }, values, floor),
+            );
             self.event = Aside(event.map(|event| (id, event)));
         }
         let Record { status, actions, previous } = &self.durable.participant.records[&id];
@@ -105,7 +108,10 @@ impl Node {
                 perform(&mut values, *action);
             }
             cx.note("saga.confirms", &[("id", Fact::count(id))]);
-            cx.store(&mut self.durable, Write::Step(id, Record { status: StepStatus::Done, ..record }, values, 0));
+            cx.apply_and_persist(
+                &mut self.durable,
+                Write::Step(id, Record { status: StepStatus::Done, ..record }, values, 0),
+            );
             self.event = Aside(Some((id, StepEvent::Confirmed)));
         }
         cx.send(COORDINATOR, Message::Settled(id, true));
@@ -117,11 +123,11 @@ impl Node {
         let (participant, facts) = (&self.durable.participant, [("id", Fact::count(id))]);
         let (record, mut values) = (participant.records.get(&id), participant.values.clone());
         let fails =
-            record.is_some_and(|record| record.status != StepStatus::Void) && cx.happens(cx.config().undo_fails);
+            record.is_some_and(|record| record.status != StepStatus::Void) && cx.random_bool(cx.config().undo_fails);
         cx.send(COORDINATOR, Message::Settled(id, !fails));
         let (event, word) = match record {
             _ if fails => return cx.note("saga.fails", &facts),
-            None if id < participant.floor || cx.is_off(Mutant::ForgetEarlyUndo) => return,
+            None if id < participant.floor || cx.has_mutant(Mutant::ForgetEarlyUndo) => return,
             None => (None, "saga.bars"),
             Some(Record { status: StepStatus::Void, .. }) => return,
             Some(Record { status: StepStatus::Reserved, .. }) => (Some(StepEvent::Cancelled), "saga.cancels"),
@@ -140,7 +146,7 @@ impl Node {
             }
         };
         cx.note(word, &facts);
-        cx.store(&mut self.durable, Write::Step(id, Record::default(), values, 0));
+        cx.apply_and_persist(&mut self.durable, Write::Step(id, Record::default(), values, 0));
         self.event = Aside(event.map(|event| (id, event)));
     }
 }

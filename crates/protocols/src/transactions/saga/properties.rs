@@ -6,8 +6,8 @@ use super::node::StepEvent;
 use crate::api::metadata::properties;
 use crate::blocks::kv::Key;
 use crate::transactions::atomic_commit::op::Action;
-use consistory_kernel::{Map, Observation, Observer, ProcessId, Ruling};
-use consistory_scene::Harm;
+use consistory_kernel::{Map, MonitorReport, Observation, Observer, ProcessId};
+use consistory_scene::Severity;
 use std::rc::Rc;
 
 const SAGAS: &str = "Garcia-Molina, Salem 1987";
@@ -18,9 +18,9 @@ properties! { "saga.property." {
     /// No step or confirmation overdraws a value.
     COVERED = always "covered" from "Helland 2007";
     /// A transaction accesses a key written by another that is in effect at only some of its participants.
-    HALF_SEEN = sometimes "half-seen" from SAGAS, harmful(Harm::Damage);
+    HALF_SEEN = sometimes "half-seen" from SAGAS, harmful(Severity::Damage);
     /// A compensation withdraws an amount that has already been spent.
-    OVERDRAWN = sometimes "overdrawn" from SAGAS, harmful(Harm::Damage);
+    OVERDRAWN = sometimes "overdrawn" from SAGAS, harmful(Severity::Damage);
     /// No transaction is open.
     SETTLED = eventually "settled" from SAGAS;
 } }
@@ -43,7 +43,7 @@ pub struct Monitor {
 }
 
 impl Observer<Saga> for Monitor {
-    fn observe(&mut self, world: &Observation<'_, Saga>, ruling: &mut Ruling) {
+    fn observe(&mut self, world: &Observation<'_, Saga>, ruling: &mut MonitorReport) {
         let (me, Some(node)) = (world.changed, world.node()) else { return };
         let Some((id, event)) = &node.event.0 else { return };
         let change = match event {

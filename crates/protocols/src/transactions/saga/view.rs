@@ -15,7 +15,7 @@ use crate::blocks::replica_table;
 use crate::blocks::why::{answer, names, nodes, number, obstacles, unanswered};
 use crate::transactions::atomic_commit::op::{Action, Transaction, values_text};
 use consistory_kernel::{ProcessId, World};
-use consistory_scene::{Board, Card, Cell, Emphasis, Exhibit, Field, Sign, Strip, Subject, Text, Tone, Why};
+use consistory_scene::{Board, Card, Cell, Emphasis, Explanation, Field, Sign, Strip, Subject, Text, Tone, Widget};
 
 messages! { Message, bytes Message::size, {
     Do = "Do" filled 'D' Square "saga.says.do",
@@ -66,13 +66,13 @@ impl Picture for Saga {
         let open = disk
             .txns
             .iter()
-            .map(|(id, txn)| Cell::new(format!("T{id}"), Tone::epoch((*id).into()), txn.op.label()).open());
+            .map(|(id, txn)| Cell::new(format!("T{id}"), Tone::epoch((*id).into()), txn.op.label()).uncommitted());
         let step = |(id, Record { status, actions, .. }): (&u32, &Record)| {
             let title = Transaction::new(actions).map_or_else(|| Text::key("saga.void"), |step| step.label());
             let cell = Cell::new(format!("T{id}"), Tone::epoch((*id).into()), title);
             match status {
                 StepStatus::Done => cell,
-                StepStatus::Reserved => cell.open(),
+                StepStatus::Reserved => cell.uncommitted(),
                 StepStatus::Void => Cell { label: format!("T{id}✗"), tone: Tone::Muted, ..cell },
             }
         };
@@ -128,7 +128,7 @@ impl Picture for Saga {
                     };
                     cells.push((
                         action.key(),
-                        Cell::new(label, Tone::epoch((*id).into()), Text::plain(format!("T{id}"))).open(),
+                        Cell::new(label, Tone::epoch((*id).into()), Text::plain(format!("T{id}"))).uncommitted(),
                     ));
                 }
             }
@@ -139,12 +139,12 @@ impl Picture for Saga {
             .flat_map(|disk| disk.participant.values.values().copied()));
         let figures = vec![field("saga.says.sum", total), field("saga.says.open", world.disk(COORDINATOR)?.txns.len())];
         Some(Board {
-            exhibits: vec![Exhibit::Figures(figures)],
+            exhibits: vec![Widget::Figures(figures)],
             ..replica_table::board("saga.says.board", world.node_count(), &held)
         })
     }
 
-    fn why(world: &World<Self>, subject: Subject) -> Vec<Why> {
+    fn why(world: &World<Self>, subject: Subject) -> Vec<Explanation> {
         let mut answers = match subject {
             Subject::Operation(client) => unanswered(world, client, "saga.why.answer"),
             Subject::Entry(..) | Subject::Node(_) => Vec::new(),

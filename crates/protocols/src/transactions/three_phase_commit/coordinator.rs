@@ -67,7 +67,7 @@ impl Node {
             self.decide(cx, txn, Outcome::Abort);
             return;
         }
-        *yes |= NodeSet::of(from) & members;
+        *yes |= NodeSet::single(from) & members;
         let missing = members - *yes;
         let facts = [fact(txn), ("participant", Fact::Process(from)), number("missing", missing.count())];
         cx.note("three-phase-commit.voted", &facts);
@@ -78,7 +78,7 @@ impl Node {
 
     /// Starts phase 2 after all participants have voted yes.
     fn on_all_yes(&mut self, cx: &mut Cx<'_, ThreePhaseCommit>, txn: TxnId) {
-        if cx.is_off(Mutant::SkipPreCommit) {
+        if cx.has_mutant(Mutant::SkipPreCommit) {
             cx.mark(MarkKind::Milestone, "three-phase-commit.decides.skips", &[fact(txn)]);
             self.decide(cx, txn, Outcome::Commit);
             return;
@@ -96,7 +96,7 @@ impl Node {
         if part.stage != Stage::Committable {
             part.stage = Stage::Committable;
             let reads = part.reads.clone();
-            if !cx.is_off(Mutant::ForgetDecision) || cx.me() != MANAGER {
+            if !cx.has_mutant(Mutant::ForgetDecision) || cx.me() != MANAGER {
                 self.force(cx, Record::PreCommit { txn, reads });
             }
         }
@@ -135,7 +135,7 @@ impl Node {
             Some(CoordinatorState::Votes(yes)) => {
                 let missing = part.group().without(MANAGER) - yes;
                 let facts = [fact(txn), number("missing", missing.count())];
-                if cx.is_off(Mutant::SilenceIsYes) {
+                if cx.has_mutant(Mutant::SilenceIsYes) {
                     cx.mark(MarkKind::Milestone, "three-phase-commit.decides.silence_is_yes", &facts);
                     self.on_all_yes(cx, txn);
                 } else {
@@ -179,11 +179,11 @@ impl Node {
             cx.cancel_timer(timer(txn));
         }
         let me = cx.me();
-        if me != MANAGER || !cx.is_off(Mutant::ForgetDecision) {
+        if me != MANAGER || !cx.has_mutant(Mutant::ForgetDecision) {
             self.force(cx, Record::Decided { txn, outcome, reads: part.reads.clone() });
         }
         self.site.past.end(txn, outcome);
-        self.site.happened.push(MonitorEvent::Decided { txn, outcome, role: role(me), delays: cx.delays() });
+        self.site.happened.push(MonitorEvent::Decided { txn, outcome, role: role(me), delays: cx.message_delays() });
         let done = self.site.store.end(txn, outcome);
         if me == MANAGER {
             ThreePhaseCommit::answer(self, cx, txn, Reply::from_outcome(outcome, part.reads));

@@ -102,7 +102,7 @@ impl SiteTxn {
 
     /// Returns the transaction's processes, including the manager.
     pub fn group(&self) -> NodeSet {
-        self.members.iter().fold(NodeSet::of(MANAGER), |set, member| set.with(member.id))
+        self.members.iter().fold(NodeSet::single(MANAGER), |set, member| set.with(member.id))
     }
 
     /// Returns the transaction's processes except `me`.

@@ -52,7 +52,7 @@ impl Node {
         self.force(cx, Record::Yes { txn, members, changes });
         self.send(cx, MANAGER, Message::Vote { txn, vote: Vote::Yes });
         Self::wait_for_coordinator(cx, txn);
-        if cx.is_off(Mutant::UnlockAtVote) {
+        if cx.has_mutant(Mutant::UnlockAtVote) {
             let done = self.site.store.unlock(txn);
             wake(self, cx, done);
         }

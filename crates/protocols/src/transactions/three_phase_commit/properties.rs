@@ -3,7 +3,7 @@
 use super::ThreePhaseCommit;
 use crate::transactions::atomic_commit::checker::Checker;
 use crate::transactions::atomic_commit::spec::commit_properties;
-use consistory_kernel::{Observation, Observer, Ruling};
+use consistory_kernel::{MonitorReport, Observation, Observer};
 
 const BHG_3PC: &str = "Bernstein, Hadzilacos, Goodman 1987, §7.5";
 
@@ -23,7 +23,7 @@ pub struct Monitor {
 
 impl Observer<ThreePhaseCommit> for Monitor {
     /// Checks the node that has just taken a step.
-    fn observe(&mut self, world: &Observation<'_, ThreePhaseCommit>, ruling: &mut Ruling) {
+    fn observe(&mut self, world: &Observation<'_, ThreePhaseCommit>, ruling: &mut MonitorReport) {
         self.judge.observe(world, ruling);
         let Some(node) = world.node() else { return };
         if node.has_taken_over {

@@ -20,7 +20,7 @@ impl Node {
         let Some(part) = self.site.parts.get_mut(&txn).filter(|part| !part.has_failed && part.is_in_doubt()) else {
             return;
         };
-        if cx.is_off(Mutant::CommitWhenUncertain) && part.stage == Stage::Uncertain {
+        if cx.has_mutant(Mutant::CommitWhenUncertain) && part.stage == Stage::Uncertain {
             cx.mark(MarkKind::Milestone, "three-phase-commit.decides.uncertain", &[fact(txn)]);
             self.finish(cx, txn, Outcome::Commit);
             return;
@@ -164,7 +164,7 @@ impl Node {
         } else if count(State::Committable) == 0 {
             cx.mark(MarkKind::Milestone, "three-phase-commit.rule.uncertain", &facts);
             self.decide(cx, txn, Outcome::Abort);
-        } else if cx.is_off(Mutant::AbortWhenCommittable) {
+        } else if cx.has_mutant(Mutant::AbortWhenCommittable) {
             cx.mark(MarkKind::Milestone, "three-phase-commit.rule.off", &facts);
             self.decide(cx, txn, Outcome::Abort);
         } else {

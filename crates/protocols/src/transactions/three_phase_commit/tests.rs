@@ -34,7 +34,7 @@ fn costs_match_the_formula() {
         assert_eq!((costs.messages, costs.forced, costs.delays), (5 * count, 3 * count + 3, 5));
         let expected = ThreePhaseCommit::formula(&run.world, &costs).expect("the transaction committed");
         assert_eq!((expected.messages.value, expected.forced.value), (costs.messages, costs.forced));
-        assert!(run.world.findings().is_empty());
+        assert!(run.world.violations().is_empty());
     }
 }
 
@@ -164,8 +164,8 @@ fn total_failure_recovery_uses_the_latest_coordinators_followers() {
     let later = report(Uncertain, RM1, NodeSet::from_iter([RM1, RM2]));
     assert_eq!(decides(tm_report, &[(RM2, later)]), Some(Outcome::Abort));
     // The last process to fail can decide alone.
-    assert_eq!(decides(report(Uncertain, RM1, NodeSet::of(RM1)), &[]), Some(Outcome::Abort));
-    assert_eq!(decides(report(Committable, RM1, NodeSet::of(RM1)), &[]), Some(Outcome::Commit));
+    assert_eq!(decides(report(Uncertain, RM1, NodeSet::single(RM1)), &[]), Some(Outcome::Abort));
+    assert_eq!(decides(report(Committable, RM1, NodeSet::single(RM1)), &[]), Some(Outcome::Commit));
 }
 
 #[test]

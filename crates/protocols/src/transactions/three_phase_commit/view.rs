@@ -14,7 +14,9 @@ use crate::transactions::atomic_commit::site::LogRecord;
 use crate::transactions::atomic_commit::view::{CommitView, OUTBOX_TIMER_KEY, RecordStyle, RoleStyle, outcome_tone};
 use crate::transactions::atomic_commit::{Outcome, Vote, view};
 use consistory_kernel::{ProcessId, World};
-use consistory_scene::{Arg, Card, Dots, Emphasis, Field, Matrix, Sign, Strip, Subject, Text, Tone, Why};
+use consistory_scene::{
+    Arg, Card, Emphasis, Explanation, Field, Matrix, QuorumProgress, Sign, Strip, Subject, Text, Tone,
+};
 
 messages! { Message, bytes Message::size, {
     Work = "Work" filled 'W' Circle "transaction.says.work",
@@ -98,7 +100,7 @@ impl Picture for ThreePhaseCommit {
         fields
     }
 
-    fn why(world: &World<Self>, subject: Subject) -> Vec<Why> {
+    fn why(world: &World<Self>, subject: Subject) -> Vec<Explanation> {
         why::why(world, subject)
     }
 
@@ -197,7 +199,7 @@ fn role(id: ProcessId, node: &Node) -> RoleStyle {
 }
 
 /// Returns the progress dots for the votes, states or acknowledgements that a coordinator is collecting.
-fn dots(id: ProcessId, node: &Node) -> Option<Dots> {
+fn dots(id: ProcessId, node: &Node) -> Option<QuorumProgress> {
     let (part, lead) = node.site.parts.values().find_map(|part| Some((part, part.lead.as_ref()?)))?;
     let participants = part.group().without(MANAGER);
     let (have, total) = match lead {
@@ -207,7 +209,7 @@ fn dots(id: ProcessId, node: &Node) -> Option<Dots> {
         }
         CoordinatorState::States { waiting, .. } => (part.up - *waiting, part.up),
     };
-    Some(Dots { have: have.count(), quorum: total.count(), total: total.count() })
+    Some(QuorumProgress { have: have.count(), quorum: total.count(), total: total.count() })
 }
 
 fn state_sign(state: State) -> Sign {

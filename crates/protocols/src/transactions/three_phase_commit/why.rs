@@ -14,7 +14,7 @@ use crate::transactions::atomic_commit::why::{
     timer_text, txn_text,
 };
 use consistory_kernel::{NodeSet, ProcessId, World};
-use consistory_scene::{Arg, Subject, Text, Why};
+use consistory_scene::{Arg, Explanation, Subject, Text};
 
 /// The citations for the rules.
 pub(super) const THREE_PHASE: &str = "Bernstein, Hadzilacos, Goodman 1987, §7.5";
@@ -23,7 +23,7 @@ const LAST_TO_FAIL: &str = "Skeen 1985";
 const RULES: Rules = Rules { paused: "three-phase-commit.why.rule.paused", ..Rules::with_source(THREE_PHASE) };
 
 /// Explains the current state of a subject. Returns nothing if the subject does not exist.
-pub(super) fn why(world: &World<ThreePhaseCommit>, subject: Subject) -> Vec<Why> {
+pub(super) fn why(world: &World<ThreePhaseCommit>, subject: Subject) -> Vec<Explanation> {
     match subject {
         Subject::Node(id) => explain_node(world, id, &RULES, down, undecided),
         Subject::Entry(id, index) => explain_entry(world, id, index).into_iter().collect(),
@@ -31,12 +31,12 @@ pub(super) fn why(world: &World<ThreePhaseCommit>, subject: Subject) -> Vec<Why>
     }
 }
 
-fn down(world: &World<ThreePhaseCommit>, id: ProcessId) -> Why {
+fn down(world: &World<ThreePhaseCommit>, id: ProcessId) -> Explanation {
     explain_down(world, id, Text::key("three-phase-commit.why.rule.down"), THREE_PHASE)
 }
 
 /// Explains a node's open transactions.
-fn undecided(world: &World<ThreePhaseCommit>, id: ProcessId, node: &Node) -> Vec<Why> {
+fn undecided(world: &World<ThreePhaseCommit>, id: ProcessId, node: &Node) -> Vec<Explanation> {
     let running = node.site.running.keys().map(|txn| explain_executing(world, id, node, *txn));
     explain_matching(world, id, node, &|_| true).into_iter().chain(running).collect()
 }
@@ -47,13 +47,13 @@ fn explain_matching(
     id: ProcessId,
     node: &Node,
     filter: &dyn Fn(&TxnId) -> bool,
-) -> Vec<Why> {
+) -> Vec<Explanation> {
     let parts = node.site.parts.iter().filter(|(txn, _)| filter(txn));
     parts.map(|(txn, part)| explain_txn(world, id, node, *txn, part)).collect()
 }
 
 /// Explains why a process does not know the decision.
-fn explain_txn(world: &World<ThreePhaseCommit>, id: ProcessId, node: &Node, txn: TxnId, part: &SiteTxn) -> Why {
+fn explain_txn(world: &World<ThreePhaseCommit>, id: ProcessId, node: &Node, txn: TxnId, part: &SiteTxn) -> Explanation {
     if part.has_failed {
         return recovering(world, id, txn, part);
     }
@@ -71,7 +71,7 @@ fn explain_leader(
     txn: TxnId,
     part: &SiteTxn,
     lead: &CoordinatorState,
-) -> Why {
+) -> Explanation {
     let (key, rule, missing) = match lead {
         CoordinatorState::Votes(yes) => {
             let missing = part.group().without(MANAGER) - *yes;
@@ -90,11 +90,11 @@ fn explain_leader(
     let timer = armed(world, id, Timer::Round(txn));
     facts.extend(timer.map(|armed| timer_text("three-phase-commit.why.until", id, armed)));
     let since = timer.map(|armed| armed.cause);
-    Why { since, ..answer(txn_text(key, id, txn), Text::key(rule), THREE_PHASE, facts) }
+    Explanation { since, ..answer(txn_text(key, id, txn), Text::key(rule), THREE_PHASE, facts) }
 }
 
 /// Explains why a participant that voted yes is waiting, and what it will do on a timeout.
-fn explain_waiting(world: &World<ThreePhaseCommit>, id: ProcessId, txn: TxnId, part: &SiteTxn) -> Why {
+fn explain_waiting(world: &World<ThreePhaseCommit>, id: ProcessId, txn: TxnId, part: &SiteTxn) -> Explanation {
     let coordinator = Arg::Process(part.coordinator);
     let claim = txn_text("three-phase-commit.why.obeys", id, txn).with("coordinator", coordinator);
     let claim = claim.with("stage", Arg::Word(stage_key(part.stage)));
@@ -115,11 +115,11 @@ fn explain_waiting(world: &World<ThreePhaseCommit>, id: ProcessId, txn: TxnId, p
         Stage::Working | Stage::Uncertain => "three-phase-commit.why.rule.uncertain",
     };
     let since = timer.map(|armed| armed.cause);
-    Why { since, ..answer(claim, Text::key(rule), THREE_PHASE, facts) }
+    Explanation { since, ..answer(claim, Text::key(rule), THREE_PHASE, facts) }
 }
 
 /// Explains why a recovered process does not know the decision, and which processes it needs.
-fn recovering(world: &World<ThreePhaseCommit>, id: ProcessId, txn: TxnId, part: &SiteTxn) -> Why {
+fn recovering(world: &World<ThreePhaseCommit>, id: ProcessId, txn: TxnId, part: &SiteTxn) -> Explanation {
     let claim = txn_text("three-phase-commit.why.recovering", id, txn).with("stage", Arg::Word(stage_key(part.stage)));
     let others: Vec<ProcessId> = part.group().without(id).to_vec();
     let mut facts = Vec::new();
@@ -133,7 +133,7 @@ fn recovering(world: &World<ThreePhaseCommit>, id: ProcessId, txn: TxnId, part: 
     let reporters: Vec<ProcessId> = part.reports.keys().copied().collect();
     facts.push(about("three-phase-commit.why.failed_too", id).with("nodes", names(world, &reporters)));
     let last = part.reports.values().fold(part.up, |set, report| set & report.up);
-    let recovered = reporters.iter().fold(NodeSet::of(id), |set, other| set.with(*other));
+    let recovered = reporters.iter().fold(NodeSet::single(id), |set, other| set.with(*other));
     let needed = (last - recovered).to_vec();
     if total_failure_outcome(id, part).is_none() {
         facts.push(about("three-phase-commit.why.needs", id).with("nodes", names(world, &needed)));

@@ -109,7 +109,7 @@ impl Node {
     pub(super) fn on_vote_timeout(&mut self, cx: &mut Cx<'_, TwoPhaseCommit>, txn: TxnId) {
         let Some(coordination) = self.coordinated.get(&txn).filter(|state| state.decided.is_none()) else { return };
         let missing = number("missing", coordination.members.len() - coordination.votes.len());
-        if cx.is_off(Mutant::SilenceIsYes) {
+        if cx.has_mutant(Mutant::SilenceIsYes) {
             cx.mark(MarkKind::Milestone, "two-phase-commit.decides.silence_is_yes", &[fact(txn), missing]);
             self.decide(cx, txn, Outcome::Commit);
             return;
@@ -138,7 +138,12 @@ impl Node {
         coordination.decided = Some((outcome, waiting));
         let record = Record::Decided { txn, outcome, targets: targets.clone(), reads: reads.clone() };
         self.log_decision(cx, record, has_changes);
-        self.site.happened.push(MonitorEvent::Decided { txn, outcome, role: Role::Coordinator, delays: cx.delays() });
+        self.site.happened.push(MonitorEvent::Decided {
+            txn,
+            outcome,
+            role: Role::Coordinator,
+            delays: cx.message_delays(),
+        });
         for target in targets {
             self.send_staggered(cx, target, Message::Decision { txn, outcome });
         }
@@ -146,7 +151,7 @@ impl Node {
             // The shared log already has the decision.
             self.learn(cx, txn, outcome);
         }
-        if cx.config().begin(cx.nodes()) != Begin::Participant {
+        if cx.config().begin(cx.node_count()) != Begin::Participant {
             TwoPhaseCommit::answer(self, cx, txn, Reply::from_outcome(outcome, reads));
         }
         self.await_acknowledgements(cx, txn);
@@ -159,7 +164,7 @@ impl Node {
             Presume::Abort => record.outcome() == Some(Outcome::Abort),
             Presume::Nothing | Presume::Commit => false,
         };
-        if is_presumed || !has_changes || cx.is_off(Mutant::ForgetDecision) {
+        if is_presumed || !has_changes || cx.has_mutant(Mutant::ForgetDecision) {
             self.site.log.write(record);
         } else {
             self.force(cx, record);

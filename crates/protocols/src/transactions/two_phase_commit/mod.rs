@@ -38,7 +38,7 @@ use crate::transactions::atomic_commit::placement::Placement;
 use crate::transactions::atomic_commit::spec::{STAGGER, TIMEOUT};
 use crate::transactions::atomic_commit::{Outcome, TxnId};
 use consistory_kernel::{
-    Chosen, Cx, Event, MS, Parameter, ParameterKind, ProcessId, Protocol, Time, choices, parameters,
+    ChoiceEnum, Cx, Event, MS, Parameter, ParameterKind, ProcessId, Protocol, Time, choices, parameters,
 };
 use message::Message;
 use mutants::Mutant;

@@ -109,7 +109,7 @@ impl Node {
                 self.log_yes(cx, Record::Yes { txn, members, changes, reply });
                 let timeout = cx.config().decision_timeout;
                 cx.set_timer(Timer::Doubt(txn), timeout..=timeout);
-                if cx.is_off(Mutant::UnlockAtVote) {
+                if cx.has_mutant(Mutant::UnlockAtVote) {
                     let done = self.site.store.unlock(txn);
                     wake(self, cx, done);
                 }
@@ -120,7 +120,7 @@ impl Node {
 
     fn log_yes(&mut self, cx: &mut Cx<'_, TwoPhaseCommit>, record: Record) {
         let txn = record.txn();
-        if cx.is_off(Mutant::NoPreparedRecord) {
+        if cx.has_mutant(Mutant::NoPreparedRecord) {
             cx.note("two-phase-commit.votes.yes.unlogged", &[fact(txn)]);
             self.site.log.write(record);
         } else {
@@ -188,7 +188,7 @@ impl Node {
         cx.cancel_timer(Timer::Request(txn));
         cx.cancel_timer(Timer::Lock(txn));
         let record = Record::Learned { txn, outcome };
-        let is_forced = part.is_in_doubt() && cx.config().forces_learned(cx.nodes(), outcome);
+        let is_forced = part.is_in_doubt() && cx.config().forces_learned(cx.node_count(), outcome);
         if is_forced {
             self.force(cx, record);
         } else {
@@ -196,7 +196,12 @@ impl Node {
         }
         let is_stable = is_forced || !part.is_in_doubt();
         self.site.past.end(txn, Ended::Decided(outcome));
-        self.site.happened.push(MonitorEvent::Decided { txn, outcome, role: Role::Participant, delays: cx.delays() });
+        self.site.happened.push(MonitorEvent::Decided {
+            txn,
+            outcome,
+            role: Role::Participant,
+            delays: cx.message_delays(),
+        });
         let done = self.site.store.end(txn, outcome);
         if let Some(reads) = part.reply {
             TwoPhaseCommit::answer(self, cx, txn, Reply::from_outcome(outcome, reads));

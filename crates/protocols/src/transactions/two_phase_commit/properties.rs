@@ -4,14 +4,14 @@ use super::TwoPhaseCommit;
 use super::node::ParticipantTxn;
 use crate::transactions::atomic_commit::checker::Checker;
 use crate::transactions::atomic_commit::spec::commit_properties;
-use consistory_kernel::{Observation, Observer, Ruling};
-use consistory_scene::Harm;
+use consistory_kernel::{MonitorReport, Observation, Observer};
+use consistory_scene::Severity;
 
 const BHG_2PC: &str = "Bernstein, Hadzilacos, Goodman 1987, §7.4";
 
 commit_properties! { "two-phase-commit.property.", doubt from BHG_2PC, atomic unless None; {
     /// An in-doubt participant has requested the decision without getting it.
-    BLOCKED = sometimes "blocked" from BHG_2PC, harmful(Harm::Setback);
+    BLOCKED = sometimes "blocked" from BHG_2PC, harmful(Severity::Setback);
     /// An in-doubt participant learns the decision from another participant.
     RESOLVED_BY_PEER = sometimes "resolved-by-peer" from BHG_2PC;
 } }
@@ -25,7 +25,7 @@ pub struct Monitor {
 
 impl Observer<TwoPhaseCommit> for Monitor {
     /// Checks the node that has just taken a step.
-    fn observe(&mut self, world: &Observation<'_, TwoPhaseCommit>, ruling: &mut Ruling) {
+    fn observe(&mut self, world: &Observation<'_, TwoPhaseCommit>, ruling: &mut MonitorReport) {
         self.judge.observe(world, ruling);
         let Some(node) = world.node() else { return };
         if node.site.parts.values().any(ParticipantTxn::is_blocked) {

@@ -46,7 +46,7 @@ impl Node {
 
     /// Announces a new incarnation to participants that initiate commits. They assume the first one by default.
     fn announce_incarnation(&self, cx: &mut Cx<'_, TwoPhaseCommit>) {
-        if self.site.life > 1 && cx.config().begin(cx.nodes()) == Begin::Participant {
+        if self.site.life > 1 && cx.config().begin(cx.node_count()) == Begin::Participant {
             for peer in cx.peers() {
                 cx.send(peer, Message::Hello { life: self.site.life });
             }
@@ -97,7 +97,7 @@ impl Node {
         targets: &[ProcessId],
         reads: &[Option<i64>],
     ) {
-        if cx.config().begin(cx.nodes()) != Begin::Participant {
+        if cx.config().begin(cx.node_count()) != Begin::Participant {
             self.site.sessions.end(txn, Reply::from_outcome(outcome, reads.to_vec()));
         }
         let waiting = if cx.config().is_acknowledged(outcome) { targets.to_vec() } else { Vec::new() };

@@ -18,7 +18,7 @@ impl Node {
         if !self.site.parts.get(&txn).is_some_and(UndecidedTxn::is_in_doubt) {
             return;
         }
-        if cx.is_off(Mutant::AbortInDoubt) {
+        if cx.has_mutant(Mutant::AbortInDoubt) {
             cx.mark(MarkKind::Milestone, "two-phase-commit.aborts_in_doubt", &[fact(txn)]);
             self.learn(cx, txn, Outcome::Abort);
             return;

@@ -44,7 +44,7 @@ fn costs_match_the_formulas() {
                     formula(run.world.config(), run.world.node_count(), &costs).expect("the transaction committed");
                 let expected = (expected.messages.value, expected.forced.value, expected.delays.value);
                 assert_eq!(expected, (messages, forced, u32::from(delays)), "{participants} {begin:?} {presume:?}");
-                assert!(run.world.findings().is_empty());
+                assert!(run.world.violations().is_empty());
             }
         }
     }
@@ -65,7 +65,7 @@ fn read_only_participants_cost_what_the_formulas_say() {
                 let actual = (costs.messages, costs.forced, u32::from(costs.delays));
                 let expected = (expected.messages.value, expected.forced.value, expected.delays.value);
                 assert_eq!(actual, expected, "{op} {begin:?} {presume:?}");
-                assert!(run.holds("quiet") && run.world.findings().is_empty());
+                assert!(run.holds("quiet") && run.world.violations().is_empty());
             }
         }
     }
@@ -110,7 +110,7 @@ fn a_duplicate_request_is_executed_once() {
         run.invoke("txn add x 1, add y 1");
         run.until(1_500 * MS);
         assert_eq!((run.value("x"), run.value("y")), (Some(1), Some(1)), "{begin:?}");
-        assert!(run.holds("quiet") && run.world.findings().is_empty());
+        assert!(run.holds("quiet") && run.world.violations().is_empty());
     }
 }
 
@@ -166,7 +166,7 @@ fn an_in_doubt_transaction_is_relocked_after_a_restart() {
     run.apply(&Edit::Heal);
     run.until(1_000 * MS);
     assert!(run.holds("quiet") && run.holds("value x 1") && run.holds("value y 1"));
-    assert!(run.world.findings().is_empty());
+    assert!(run.world.violations().is_empty());
 }
 
 #[test]

@@ -15,7 +15,9 @@ use crate::transactions::atomic_commit::site::LogRecord;
 use crate::transactions::atomic_commit::view::{CommitView, OUTBOX_TIMER_KEY, RecordStyle, RoleStyle, outcome_tone};
 use crate::transactions::atomic_commit::{Member, Outcome, Vote, view};
 use consistory_kernel::{ProcessId, World};
-use consistory_scene::{Arg, Card, Dots, Emphasis, Field, Matrix, Sign, Strip, Subject, Text, Tone, Why};
+use consistory_scene::{
+    Arg, Card, Emphasis, Explanation, Field, Matrix, QuorumProgress, Sign, Strip, Subject, Text, Tone,
+};
 
 messages! { Message, bytes Message::size, {
     Work = "Work" filled 'W' Circle "transaction.says.work",
@@ -90,7 +92,7 @@ impl Picture for TwoPhaseCommit {
         fields
     }
 
-    fn why(world: &World<Self>, subject: Subject) -> Vec<Why> {
+    fn why(world: &World<Self>, subject: Subject) -> Vec<Explanation> {
         why::why(world, subject)
     }
 
@@ -175,11 +177,11 @@ fn role(world: &World<TwoPhaseCommit>, id: ProcessId, node: &Node) -> RoleStyle 
 }
 
 /// Returns the progress dots for a coordinator's votes, of which it needs all.
-fn dots(node: &Node) -> Option<Dots> {
+fn dots(node: &Node) -> Option<QuorumProgress> {
     let open = node.coordinated.values().find(|state| state.decided.is_none())?;
     let total = u16::try_from(open.members.len()).unwrap_or(u16::MAX);
     let have = open.votes.values().filter(|vote| **vote != Vote::No).count();
-    Some(Dots { have: u16::try_from(have).unwrap_or(u16::MAX), quorum: total, total })
+    Some(QuorumProgress { have: u16::try_from(have).unwrap_or(u16::MAX), quorum: total, total })
 }
 
 /// Returns the field for the number of participants.

@@ -14,7 +14,7 @@ use crate::transactions::atomic_commit::why::{
 };
 use crate::transactions::atomic_commit::{Outcome, TxnId};
 use consistory_kernel::{ProcessId, World};
-use consistory_scene::{Arg, Subject, Text, Why};
+use consistory_scene::{Arg, Explanation, Subject, Text};
 
 /// The citation for the protocol's rules.
 const TWO_PHASE: &str = "Bernstein, Hadzilacos, Goodman 1987, §7.4";
@@ -22,7 +22,7 @@ const TWO_PHASE: &str = "Bernstein, Hadzilacos, Goodman 1987, §7.4";
 pub(super) const PRESUMPTIONS: &str = "Mohan, Lindsay, Obermarck 1986";
 
 /// Explains the current state of a subject. Returns nothing if the subject does not exist.
-pub(super) fn why(world: &World<TwoPhaseCommit>, subject: Subject) -> Vec<Why> {
+pub(super) fn why(world: &World<TwoPhaseCommit>, subject: Subject) -> Vec<Explanation> {
     match subject {
         Subject::Node(id) => explain_node(world, id, &Rules::with_source(TWO_PHASE), down, undecided),
         Subject::Entry(id, index) => explain_entry(world, id, index).into_iter().collect(),
@@ -32,7 +32,7 @@ pub(super) fn why(world: &World<TwoPhaseCommit>, subject: Subject) -> Vec<Why> {
     }
 }
 
-fn down(world: &World<TwoPhaseCommit>, id: ProcessId) -> Why {
+fn down(world: &World<TwoPhaseCommit>, id: ProcessId) -> Explanation {
     let rule = match id {
         COORDINATOR => "two-phase-commit.why.rule.down_tm",
         ProcessId(_) => "two-phase-commit.why.rule.down_rm",
@@ -41,7 +41,7 @@ fn down(world: &World<TwoPhaseCommit>, id: ProcessId) -> Why {
 }
 
 /// Explains a node's open transactions, most significant first.
-fn undecided(world: &World<TwoPhaseCommit>, id: ProcessId, node: &Node) -> Vec<Why> {
+fn undecided(world: &World<TwoPhaseCommit>, id: ProcessId, node: &Node) -> Vec<Explanation> {
     let mut explanations = doubts(world, id, node, &|_| true);
     explanations.extend(node.coordinated.iter().map(|(txn, state)| explain_coordinator(world, id, *txn, state)));
     explanations.extend(node.site.running.keys().map(|txn| explain_executing(world, id, node, *txn)));
@@ -55,19 +55,24 @@ fn explain_matching(
     id: ProcessId,
     node: &Node,
     filter: &dyn Fn(&TxnId) -> bool,
-) -> Vec<Why> {
+) -> Vec<Explanation> {
     let state = node.coordinated.iter().filter(|(txn, _)| filter(txn));
     let coordinated = state.map(|(txn, state)| explain_coordinator(world, id, *txn, state));
     coordinated.chain(doubts(world, id, node, filter)).collect()
 }
 
-fn doubts(world: &World<TwoPhaseCommit>, id: ProcessId, node: &Node, filter: &dyn Fn(&TxnId) -> bool) -> Vec<Why> {
+fn doubts(
+    world: &World<TwoPhaseCommit>,
+    id: ProcessId,
+    node: &Node,
+    filter: &dyn Fn(&TxnId) -> bool,
+) -> Vec<Explanation> {
     let doubts = node.site.parts.iter().filter(|(txn, part)| filter(txn) && part.is_in_doubt());
     doubts.map(|(txn, part)| explain_in_doubt(world, id, *txn, part)).collect()
 }
 
 /// Explains why a participant does not know the decision, and whether another node does.
-fn explain_in_doubt(world: &World<TwoPhaseCommit>, id: ProcessId, txn: TxnId, part: &ParticipantTxn) -> Why {
+fn explain_in_doubt(world: &World<TwoPhaseCommit>, id: ProcessId, txn: TxnId, part: &ParticipantTxn) -> Explanation {
     let key = if part.is_blocked() { "two-phase-commit.why.blocked" } else { "two-phase-commit.why.in_doubt" };
     let mut facts = vec![describe_knowledge(world, COORDINATOR, txn)];
     let mut asked = vec![COORDINATOR];
@@ -87,7 +92,7 @@ fn explain_in_doubt(world: &World<TwoPhaseCommit>, id: ProcessId, txn: TxnId, pa
     facts.extend(timer.map(|armed| timer_text("transaction.why.asks_next", id, armed)));
     let rule = Text::key("two-phase-commit.why.rule.in_doubt");
     let since = timer.map(|armed| armed.cause);
-    Why { since, ..answer(txn_text(key, id, txn), rule, TWO_PHASE, facts) }
+    Explanation { since, ..answer(txn_text(key, id, txn), rule, TWO_PHASE, facts) }
 }
 
 /// Describes how a node would respond to a decision request.
@@ -110,7 +115,12 @@ fn describe_knowledge(world: &World<TwoPhaseCommit>, id: ProcessId, txn: TxnId) 
 }
 
 /// Explains why a coordinator has not decided, or has not yet forgotten its decision.
-fn explain_coordinator(world: &World<TwoPhaseCommit>, id: ProcessId, txn: TxnId, state: &CoordinatorTxn) -> Why {
+fn explain_coordinator(
+    world: &World<TwoPhaseCommit>,
+    id: ProcessId,
+    txn: TxnId,
+    state: &CoordinatorTxn,
+) -> Explanation {
     match &state.decided {
         None => {
             let voted = |other: &ProcessId| state.votes.contains_key(other);
@@ -125,7 +135,7 @@ fn explain_coordinator(world: &World<TwoPhaseCommit>, id: ProcessId, txn: TxnId,
             facts.extend(timer.map(|armed| timer_text("transaction.why.aborts_at", id, armed)));
             let rule = Text::key("two-phase-commit.why.rule.votes").with("count", number(members.len()));
             let since = timer.map(|armed| armed.cause);
-            Why { since, ..answer(txn_text("transaction.why.collecting", id, txn), rule, TWO_PHASE, facts) }
+            Explanation { since, ..answer(txn_text("transaction.why.collecting", id, txn), rule, TWO_PHASE, facts) }
         }
         Some((outcome, waiting)) => {
             let mut facts = vec![about("two-phase-commit.why.unacknowledged", id).with("nodes", names(world, waiting))];

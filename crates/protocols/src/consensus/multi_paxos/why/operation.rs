@@ -8,11 +8,11 @@ use crate::blocks::replicated_log::leaderless;
 use crate::blocks::why::{about, answer, nodes, obstacles, waiting};
 use crate::consensus::multi_paxos::MultiPaxos;
 use consistory_kernel::{ProcessId, World};
-use consistory_scene::{Arg, Text, Why};
+use consistory_scene::{Arg, Explanation, Text};
 use core::iter::once;
 
 /// Explains why a client has no response. Returns nothing if it is not waiting for one.
-pub(super) fn explain(world: &World<MultiPaxos>, client: ProcessId) -> Vec<Why> {
+pub(super) fn explain(world: &World<MultiPaxos>, client: ProcessId) -> Vec<Explanation> {
     let Some(waiting) = waiting(world, client) else { return Vec::new() };
     let (state, since, mut facts) = (waiting.state, waiting.since, waiting.facts.clone());
     facts.extend(service_obstacles(world, client, state.target));
@@ -27,8 +27,9 @@ pub(super) fn explain(world: &World<MultiPaxos>, client: ProcessId) -> Vec<Why> 
         (None, None) => {}
     }
     facts.push(waiting.patience("multi-paxos.why.patience"));
-    let first = Why { since, ..answer(waiting.claim, Text::key("multi-paxos.why.rule.answer"), SEQUENCES, facts) };
-    let blocked: Vec<Why> = match queued {
+    let first =
+        Explanation { since, ..answer(waiting.claim, Text::key("multi-paxos.why.rule.answer"), SEQUENCES, facts) };
+    let blocked: Vec<Explanation> = match queued {
         Some((leader, full)) => once(full).chain(first_open(world, leader)).collect(),
         None => entry.filter(|entry| !is_done(entry)).map(|entry| explain_unapplied(world, &entry)).unwrap_or_default(),
     };
@@ -51,7 +52,7 @@ fn service_obstacles(world: &World<MultiPaxos>, client: ProcessId, target: Proce
 }
 
 /// If the operation is queued at the leader, returns the leader and an explanation of its full window.
-fn queued(world: &World<MultiPaxos>, client: ProcessId, serial: u32) -> Option<(ProcessId, Why)> {
+fn queued(world: &World<MultiPaxos>, client: ProcessId, serial: u32) -> Option<(ProcessId, Explanation)> {
     let (leader, node) = replicated_log::leader(world)?;
     let leader_state = node.leader_state()?;
     leader_state.queue.iter().find(|command| command.is_request(client, serial))?;
@@ -60,13 +61,13 @@ fn queued(world: &World<MultiPaxos>, client: ProcessId, serial: u32) -> Option<(
 }
 
 /// Explains the leader's first unchosen slot, which blocks all later ones.
-fn first_open(world: &World<MultiPaxos>, leader: ProcessId) -> Option<Why> {
+fn first_open(world: &World<MultiPaxos>, leader: ProcessId) -> Option<Explanation> {
     let slot = world.node(leader)?.log.prefix() + 1;
     SlotView::find(world, leader, slot).map(|entry| explain_choice(&entry))
 }
 
 /// Explains why an operation in the log is not applied: its slot or an earlier one is not chosen.
-fn explain_unapplied(world: &World<MultiPaxos>, entry: &SlotView<'_>) -> Vec<Why> {
+fn explain_unapplied(world: &World<MultiPaxos>, entry: &SlotView<'_>) -> Vec<Explanation> {
     let applied = world.node(entry.at).map_or(0, |node| node.applied);
     let earlier = SlotView::find(world, entry.at, applied + 1).filter(|first| first.slot < entry.slot);
     once(explain_choice(entry)).chain(earlier.map(|first| explain_choice(&first))).collect()

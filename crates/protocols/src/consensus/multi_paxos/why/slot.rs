@@ -8,7 +8,7 @@ use crate::consensus::multi_paxos::MultiPaxos;
 use crate::consensus::multi_paxos::log::{Log, Proposal};
 use crate::consensus::multi_paxos::node::{LeaderState, Node};
 use consistory_kernel::{ProcessId, World};
-use consistory_scene::{Arg, Text, Why};
+use consistory_scene::{Arg, Explanation, Text};
 use core::iter::once;
 
 /// A slot with an accepted proposal in one node's log.
@@ -44,7 +44,7 @@ impl<'a> SlotView<'a> {
 }
 
 /// Explains whether a slot is chosen, and whether its node has applied it.
-pub(super) fn explain(world: &World<MultiPaxos>, id: ProcessId, slot: u32) -> Vec<Why> {
+pub(super) fn explain(world: &World<MultiPaxos>, id: ProcessId, slot: u32) -> Vec<Explanation> {
     let Some(log) = log_of(world, id).filter(|_| slot > 0) else { return Vec::new() };
     let first = match SlotView::find(world, id, slot) {
         Some(entry) => explain_choice(&entry),
@@ -54,7 +54,7 @@ pub(super) fn explain(world: &World<MultiPaxos>, id: ProcessId, slot: u32) -> Ve
 }
 
 /// Explains why a node has no proposal in a slot.
-fn explain_hole(world: &World<MultiPaxos>, id: ProcessId, slot: u32, log: &Log) -> Why {
+fn explain_hole(world: &World<MultiPaxos>, id: ProcessId, slot: u32, log: &Log) -> Explanation {
     let has_something = |peer: &ProcessId| log_of(world, *peer).is_some_and(|log| log.proposal(slot).is_some());
     let holders: Vec<ProcessId> = nodes(world).filter(has_something).collect();
     let at = about("multi-paxos.why.accepted_by", id).with("slot", number(slot)).with("nodes", names(world, &holders));
@@ -80,7 +80,7 @@ fn next_slot(leader: ProcessId, node: &Node, slot: u32) -> Option<Text> {
     (slot >= next).then(|| about("multi-paxos.why.next_slot", leader).with("next", number(next)))
 }
 
-fn explain_application(id: ProcessId, slot: u32, node: &Node) -> Why {
+fn explain_application(id: ProcessId, slot: u32, node: &Node) -> Explanation {
     let is_applied = slot <= node.applied;
     let key = if is_applied { "multi-paxos.why.applied" } else { "multi-paxos.why.not_applied" };
     let mut facts = vec![chosen_prefix(id, &node.log)];
@@ -97,7 +97,7 @@ fn explain_application(id: ProcessId, slot: u32, node: &Node) -> Why {
 }
 
 /// Explains whether a slot is chosen, and whether its own node or only another one knows that.
-pub(super) fn explain_choice(entry: &SlotView<'_>) -> Why {
+pub(super) fn explain_choice(entry: &SlotView<'_>) -> Explanation {
     if entry.is_chosen {
         let rule = sized(entry.world, "multi-paxos.why.rule.chosen");
         return answer(entry.text("multi-paxos.why.chosen"), rule, CHOOSING, vec![entry.replicas()]);
@@ -109,7 +109,7 @@ pub(super) fn explain_choice(entry: &SlotView<'_>) -> Why {
 }
 
 /// Explains a slot that only another node knows to be chosen.
-fn explain_unannounced(entry: &SlotView<'_>, other: ProcessId, informed: &Node) -> Why {
+fn explain_unannounced(entry: &SlotView<'_>, other: ProcessId, informed: &Node) -> Explanation {
     let world = entry.world;
     let chosen = informed.log.proposal(entry.slot);
     let is_same = chosen.is_some_and(|chosen| chosen.command == entry.proposal.command);
@@ -131,7 +131,7 @@ fn explain_unannounced(entry: &SlotView<'_>, other: ProcessId, informed: &Node) 
 }
 
 /// Explains a slot that no node knows to be chosen.
-fn explain_unchosen(entry: &SlotView<'_>) -> Why {
+fn explain_unchosen(entry: &SlotView<'_>) -> Explanation {
     let mut facts = vec![entry.replicas()];
     match replicated_log::leader(entry.world) {
         None => facts.extend(leaderless(entry.world)),

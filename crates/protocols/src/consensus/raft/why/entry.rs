@@ -9,7 +9,7 @@ use crate::consensus::raft::log::{Log, Position};
 use crate::consensus::raft::mutants::Mutant;
 use crate::consensus::raft::node::{Node, Role};
 use consistory_kernel::{ProcessId, World};
-use consistory_scene::{Arg, Text, Why};
+use consistory_scene::{Arg, Explanation, Text};
 use core::iter::once;
 
 /// An entry in one server's log.
@@ -49,7 +49,7 @@ impl<'a> EntryView<'a> {
 }
 
 /// Explains whether an entry is committed, and whether its server has applied it.
-pub(super) fn explain(world: &World<Raft>, id: ProcessId, index: u32) -> Vec<Why> {
+pub(super) fn explain(world: &World<Raft>, id: ProcessId, index: u32) -> Vec<Explanation> {
     let Some(log) = log_of(world, id).filter(|_| index > 0) else { return Vec::new() };
     let Some(entry) = EntryView::find(world, id, index) else {
         return vec![explain_absent(world, id, index, log.last())];
@@ -57,7 +57,7 @@ pub(super) fn explain(world: &World<Raft>, id: ProcessId, index: u32) -> Vec<Why
     once(explain_commitment(&entry)).chain(world.node(id).map(|node| explain_application(&entry, node))).collect()
 }
 
-fn explain_absent(world: &World<Raft>, id: ProcessId, index: u32, last: Position) -> Why {
+fn explain_absent(world: &World<Raft>, id: ProcessId, index: u32, last: Position) -> Explanation {
     let mut facts = vec![at_position("raft.why.log_ends", id, last)];
     match replicated_log::leader(world) {
         None => facts.extend(leaderless(world)),
@@ -71,7 +71,7 @@ fn explain_absent(world: &World<Raft>, id: ProcessId, index: u32, last: Position
     answer(claim, Text::key("raft.why.rule.append"), "§5.3", facts)
 }
 
-fn explain_application(entry: &EntryView<'_>, node: &Node) -> Why {
+fn explain_application(entry: &EntryView<'_>, node: &Node) -> Explanation {
     let claim = if entry.index <= node.applied { "raft.why.applied" } else { "raft.why.not_applied" };
     let indices = entry.text("raft.why.indices").with("applied", number(node.applied));
     let facts = vec![indices.with("commit", number(node.commit))];
@@ -79,7 +79,7 @@ fn explain_application(entry: &EntryView<'_>, node: &Node) -> Why {
 }
 
 /// Explains whether an entry is committed, and whether its own server or only another one knows that.
-pub(super) fn explain_commitment(entry: &EntryView<'_>) -> Why {
+pub(super) fn explain_commitment(entry: &EntryView<'_>) -> Explanation {
     let world = entry.world;
     if let Some(node) = world.node(entry.at).filter(|node| node.commit >= entry.index) {
         let facts = vec![entry.replicas("raft.why.copies"), commit_index(entry.at, node)];
@@ -92,7 +92,7 @@ pub(super) fn explain_commitment(entry: &EntryView<'_>) -> Why {
     }
 }
 
-fn explain_unannounced(entry: &EntryView<'_>, informed: Text) -> Why {
+fn explain_unannounced(entry: &EntryView<'_>, informed: Text) -> Explanation {
     let world = entry.world;
     let mut facts = vec![informed];
     facts.extend(world.node(entry.at).map(|node| commit_index(entry.at, node)));
@@ -104,7 +104,7 @@ fn explain_unannounced(entry: &EntryView<'_>, informed: Text) -> Why {
     answer(entry.text("raft.why.commit_unheard"), Text::key("raft.why.rule.commit_index"), "§5.3", facts)
 }
 
-fn explain_uncommitted(entry: &EntryView<'_>) -> Why {
+fn explain_uncommitted(entry: &EntryView<'_>) -> Explanation {
     let mut facts = vec![entry.replicas("raft.why.copies")];
     let claim = entry.text("raft.why.uncommitted");
     let Some((leader, node)) = replicated_log::leader(entry.world) else {

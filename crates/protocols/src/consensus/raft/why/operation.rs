@@ -7,11 +7,11 @@ use crate::blocks::replicated_log::leaderless;
 use crate::blocks::why::{about, answer, nodes, obstacles, waiting};
 use crate::consensus::raft::Raft;
 use consistory_kernel::{ProcessId, World};
-use consistory_scene::{Arg, Text, Why};
+use consistory_scene::{Arg, Explanation, Text};
 use core::iter::once;
 
 /// Explains why a client has no response. Returns nothing if it is not waiting for one.
-pub(super) fn explain(world: &World<Raft>, client: ProcessId) -> Vec<Why> {
+pub(super) fn explain(world: &World<Raft>, client: ProcessId) -> Vec<Explanation> {
     let Some(waiting) = waiting(world, client) else { return Vec::new() };
     let (state, since, mut facts) = (waiting.state, waiting.since, waiting.facts.clone());
     facts.extend(service_obstacles(world, client, state.target));
@@ -24,7 +24,7 @@ pub(super) fn explain(world: &World<Raft>, client: ProcessId) -> Vec<Why> {
         None => {}
     }
     facts.push(waiting.patience("raft.why.patience"));
-    let first = Why { since, ..answer(waiting.claim, Text::key("raft.why.rule.answer"), "§8", facts) };
+    let first = Explanation { since, ..answer(waiting.claim, Text::key("raft.why.rule.answer"), "§8", facts) };
     once(first).chain(entry.filter(|entry| !is_done(entry)).map(|entry| explain_commitment(&entry))).collect()
 }
 

@@ -9,7 +9,7 @@ use crate::replication::primary_backup::PrimaryBackup;
 use crate::replication::primary_backup::log::{Epoch, Log, Position};
 use crate::replication::primary_backup::node::{Node, Role};
 use consistory_kernel::{ProcessId, World};
-use consistory_scene::{Arg, Text, Why};
+use consistory_scene::{Arg, Explanation, Text};
 use core::iter::once;
 
 /// An entry as one node stores it.
@@ -58,7 +58,7 @@ impl<'a> Stored<'a> {
 }
 
 /// Explains the entry at `index` in a node's log, or its absence.
-pub(super) fn explain(world: &World<PrimaryBackup>, id: ProcessId, index: u32) -> Vec<Why> {
+pub(super) fn explain(world: &World<PrimaryBackup>, id: ProcessId, index: u32) -> Vec<Explanation> {
     let Some(log) = log_of(world, id).filter(|_| index > 0) else { return Vec::new() };
     match Stored::find(world, id, index) {
         Some(entry) => vec![acknowledgement(&entry)],
@@ -66,7 +66,7 @@ pub(super) fn explain(world: &World<PrimaryBackup>, id: ProcessId, index: u32) -
     }
 }
 
-fn absent(world: &World<PrimaryBackup>, id: ProcessId, index: u32, last: Position) -> Why {
+fn absent(world: &World<PrimaryBackup>, id: ProcessId, index: u32, last: Position) -> Explanation {
     let mut facts = vec![log_ends(id, last)];
     match replicated_log::leader(world) {
         None => facts.extend(no_primary_facts(world)),
@@ -81,7 +81,7 @@ fn absent(world: &World<PrimaryBackup>, id: ProcessId, index: u32, last: Positio
 }
 
 /// Explains whether an entry will be overwritten, is acknowledged (as known here or elsewhere), or is unacknowledged.
-pub(super) fn acknowledgement(entry: &Stored<'_>) -> Why {
+pub(super) fn acknowledgement(entry: &Stored<'_>) -> Explanation {
     let world = entry.world;
     if let Some((primary, node)) = replicated_log::leader(world)
         && primary != entry.at
@@ -101,7 +101,7 @@ pub(super) fn acknowledgement(entry: &Stored<'_>) -> Why {
 }
 
 /// Explains an entry where the primary's log has a different one, or none.
-fn overwritten(entry: &Stored<'_>, primary: ProcessId, node: &Node) -> Why {
+fn overwritten(entry: &Stored<'_>, primary: ProcessId, node: &Node) -> Explanation {
     let log = &node.durable.log;
     let mut facts = vec![entry.copies()];
     // An entry that was acknowledged asynchronously or without fencing can still be lost.
@@ -119,7 +119,7 @@ fn overwritten(entry: &Stored<'_>, primary: ProcessId, node: &Node) -> Why {
 }
 
 /// Explains an entry that only another node knows to be acknowledged.
-fn acknowledged_elsewhere(entry: &Stored<'_>, other: ProcessId, informed: &Node) -> Why {
+fn acknowledged_elsewhere(entry: &Stored<'_>, other: ProcessId, informed: &Node) -> Explanation {
     let world = entry.world;
     let mut facts = vec![acknowledged_to(other, informed)];
     facts.extend(world.node(entry.at).map(|node| acknowledged_to(entry.at, node)));
@@ -136,7 +136,7 @@ fn acknowledged_to(id: ProcessId, node: &Node) -> Text {
     about("primary-backup.why.acknowledged_to", id).with("index", number(node.acknowledged))
 }
 
-fn unacknowledged(entry: &Stored<'_>) -> Why {
+fn unacknowledged(entry: &Stored<'_>) -> Explanation {
     let world = entry.world;
     let mut facts = vec![entry.copies()];
     match replicated_log::leader(world) {

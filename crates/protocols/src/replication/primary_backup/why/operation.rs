@@ -9,11 +9,11 @@ use crate::blocks::why::{about, answer, nodes, obstacles, waiting};
 use crate::replication::primary_backup::PrimaryBackup;
 use crate::replication::primary_backup::node::Node;
 use consistory_kernel::{ProcessId, World};
-use consistory_scene::{Arg, Text, Why};
+use consistory_scene::{Arg, Explanation, Text};
 use core::iter::once;
 
 /// Explains why a client has no reply. Returns nothing if it has no pending request.
-pub(super) fn explain(world: &World<PrimaryBackup>, client: ProcessId) -> Vec<Why> {
+pub(super) fn explain(world: &World<PrimaryBackup>, client: ProcessId) -> Vec<Explanation> {
     let Some(waiting) = waiting(world, client) else { return Vec::new() };
     let (state, since, mut facts) = (waiting.state, waiting.since, waiting.facts.clone());
     facts.extend(serving_obstacles(world, client, state.target, *waiting.op));
@@ -26,7 +26,8 @@ pub(super) fn explain(world: &World<PrimaryBackup>, client: ProcessId) -> Vec<Wh
         None => {}
     }
     facts.push(waiting.patience("primary-backup.why.patience"));
-    let first = Why { since, ..answer(waiting.claim, Text::key("primary-backup.why.rule.answer"), APPROACH, facts) };
+    let first =
+        Explanation { since, ..answer(waiting.claim, Text::key("primary-backup.why.rule.answer"), APPROACH, facts) };
     let open = entry.filter(|entry| !is_done(entry)).or_else(|| awaited_no_op(world, state.target, *waiting.op));
     once(first).chain(open.map(|entry| acknowledgement(&entry))).collect()
 }

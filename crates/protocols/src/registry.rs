@@ -17,20 +17,20 @@ mod folder {
 
 /// Registers the protocol folders. Each folder exports its protocol as `Registered`.
 ///
-/// The first is part of a page's first load. The code of the others comes with those who name it: their [`kits`], or a list
-/// of all.
+/// The first protocol is part of the page's initial load. The code of any other is linked only into code that refers to
+/// its [`descriptors`] or to a list of all protocols.
 macro_rules! registry {
     ($first:ident $($other:ident)*) => {
-        /// The protocol that a page has at once.
+        /// The protocol that is part of the page's initial load.
         pub static FIRST: &AnySpec = &kits::$first::SPEC;
 
         registry! { @all $first $($other)* }
     };
     (@all $($folder:ident)*) => {
-        /// The ids of all protocols, in the order of teaching.
+        /// The ids of all protocols, in teaching order.
         pub const IDS: &[&str] = &[$(kits::$folder::ID),*];
 
-        /// The word keys of the name of each, and of a sentence about it.
+        /// The translation keys of each protocol's title and summary, in the order of [`IDS`].
         pub const TITLES: &[(&str, &str)] = &[$((folder::$folder::Registered::TITLE, folder::$folder::Registered::SUMMARY)),*];
 
         /// All protocols.
@@ -39,7 +39,8 @@ macro_rules! registry {
         static ANSWERS: &[&AnyAnswers] = &[$(&kits::$folder::ANSWERS),*];
         static INSTRUMENTS: &[&dyn Instruments] = &[$(&Of::<folder::$folder::Registered>::TABLE),*];
 
-        /// Each protocol as a page loads it, by the name of its folder: whoever names one names no other.
+        /// One module per protocol, named after its folder. Referring to one does not link the others, so the page can
+        /// load them separately.
         pub mod kits {
             $(
                 #[doc = concat!("The protocol of the folder `", stringify!($folder), "`.")]
@@ -47,11 +48,11 @@ macro_rules! registry {
                     use crate::registry::folder::$folder::Registered;
                     use crate::{AnyAnswers, AnySpec, Spec};
 
-                    /// Its id.
+                    /// The protocol's id.
                     pub const ID: &str = Registered::ID;
-                    /// What it takes to show its runs.
+                    /// The code that runs and draws the protocol.
                     pub static SPEC: AnySpec = AnySpec::of::<Registered>();
-                    /// What readers ask of them.
+                    /// The code that inspects and explains its runs.
                     pub static ANSWERS: AnyAnswers = AnyAnswers::of::<Registered>();
                 }
             )*
@@ -59,19 +60,19 @@ macro_rules! registry {
     };
 }
 
-/// The protocol of that id.
+/// Returns the protocol with this id.
 pub fn spec_of(id: &str) -> Option<&'static AnySpec> {
     SPECS.iter().find(|spec| spec.id == id).copied()
 }
 
-/// These two bring the code of every protocol along: a page does without them.
+/// These methods link the code of every protocol, so the page avoids them.
 impl AnySpec {
-    /// What it answers.
+    /// Returns the code that inspects and explains the protocol's runs.
     pub fn answers(&self) -> &'static AnyAnswers {
         ANSWERS[self.number()]
     }
 
-    /// What measures its runs.
+    /// Returns the code that measures the protocol's runs.
     pub fn instruments(&self) -> &'static dyn Instruments {
         INSTRUMENTS[self.number()]
     }
@@ -81,7 +82,7 @@ impl AnySpec {
     }
 }
 
-/// Hands the names of the protocol folders to a macro, in the order of teaching.
+/// Invokes the macro `$to` with the names of the protocol folders, in teaching order.
 #[macro_export]
 macro_rules! folders {
     ($to:ident) => {

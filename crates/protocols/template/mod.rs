@@ -1,8 +1,8 @@
-//! A sketch of a primary with backups to start from; replace it, file by file, by what your source describes.
+//! A minimal primary-backup protocol. Replace it, file by file, with the protocol that you are adding.
 //!
-//! The first node is the primary. It performs what clients ask, forces it to its disk, and answers; the other nodes are
-//! backups, which fetch its log entry by entry. [`node`] holds the state machine, [`properties`] judges it, [`mutants`]
-//! switches a rule off, [`view`] draws, [`spec`] describes it to the registry.
+//! The first node is the primary: it executes client requests, persists them and responds. The other nodes are backups,
+//! which fetch its log one entry at a time. [`node`] holds the state machine, [`properties`] checks it, [`mutants`]
+//! lists deliberate bugs, [`view`] draws it, and [`spec`] describes it to the registry.
 
 pub mod mutants;
 pub mod node;
@@ -26,24 +26,24 @@ pub const PRIMARY: ProcessId = ProcessId(0);
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub struct Newcomer;
 
-/// Parameters, the same on every node.
+/// The parameters, which are the same on every node.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Config {
-    /// How long a backup waits at most before it asks for the next entry, in microseconds.
+    /// The maximum time between a backup's fetches, in microseconds.
     pub interval: Time,
 }
 
-/// What nodes send each other.
+/// A message between nodes.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub enum Message {
-    /// A backup asks for what follows the first `have` entries.
+    /// A backup requests the entry after its first `have` entries.
     Fetch {
-        /// How many entries the backup has.
+        /// The length of the backup's log.
         have: u32,
     },
-    /// The primary's answer, if there is something.
+    /// The primary's response, if it has that entry.
     Copy {
-        /// How many entries stand before it.
+        /// The number of entries before this one.
         after: u32,
         /// The entry.
         entry: Entry,
@@ -51,7 +51,7 @@ pub enum Message {
 }
 
 impl Message {
-    /// Bytes on the wire.
+    /// Returns the size on the wire, in bytes.
     fn size(&self) -> u32 {
         match self {
             Self::Fetch { .. } => 8,
@@ -63,7 +63,7 @@ impl Message {
 /// The timers of a node.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum Timer {
-    /// A backup's next question.
+    /// Triggers a backup's next fetch.
     Fetch,
 }
 

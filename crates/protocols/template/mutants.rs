@@ -1,8 +1,8 @@
-//! Rules that can be switched off, each with the property that must then fail.
+//! Deliberate bugs, each with the property that it must violate.
 
 use crate::api::metadata::mutants;
 
 mutants! { "newcomer.mutant." {
-    /// The primary answers without having forced the entry to its disk.
+    /// The primary responds without persisting the entry.
     AnswerBeforePersisting = "answer-before-persisting" breaks "copies-follow",
 } }

@@ -1,25 +1,25 @@
-//! A node's state, and what it does when something happens.
+//! A node's state and event handlers.
 
 use super::mutants::Mutant;
 use super::{Message, Newcomer, PRIMARY, Timer};
 use crate::blocks::kv::{Op, Store};
 use consistory_kernel::{Chunks, Cx, Event, Fact, MarkKind, Never, ProcessId, Request, Response, Storage};
 
-/// One entry of the log: an operation, with what makes it apply once.
+/// A log entry: an operation, with the client and serial number that deduplicate it.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub struct Entry {
-    /// Who asked.
+    /// The client that sent the request.
     pub client: ProcessId,
-    /// The number of the operation at its client.
+    /// The operation's sequence number at the client.
     pub serial: u32,
     /// The operation.
     pub op: Op,
 }
 
-/// What survives a crash. It changes by writes only, each of which appends an entry.
+/// The state that survives a crash. Each write appends one entry.
 #[derive(Clone, Debug, Default, Hash)]
 pub struct Durable {
-    /// Everything that was done, in order.
+    /// The executed operations, in order.
     pub log: Chunks<Entry>,
 }
 
@@ -35,14 +35,14 @@ impl Storage for Durable {
 /// A running node.
 #[derive(Clone, Debug, Hash)]
 pub struct Node {
-    /// What is on disk, as this node works with it.
+    /// The in-memory copy of the durable state.
     pub durable: Durable,
-    /// What comes of the log.
+    /// The state machine, with the log applied.
     pub store: Store,
 }
 
 impl Node {
-    /// Boots from stable storage.
+    /// Starts a node from its durable state.
     pub(super) fn start(cx: &mut Cx<'_, Newcomer>, durable: &Durable) -> Self {
         let mut store = Store::default();
         for entry in durable.log.iter() {
@@ -66,17 +66,17 @@ impl Node {
         }
     }
 
-    /// How many entries it has.
+    /// Returns the length of the log.
     pub fn have(&self) -> u32 {
         u32::try_from(self.durable.log.len()).unwrap_or(u32::MAX)
     }
 
-    /// The entry at a place, counted from 1.
+    /// Returns the entry at `index`, counted from 1.
     pub fn entry(&self, place: u32) -> Option<&Entry> {
         self.durable.log.get(place.checked_sub(1)? as usize)
     }
 
-    /// The primary performs the operation; a backup says who would.
+    /// Executes the request on the primary. A backup redirects the client instead.
     fn on_request(&mut self, cx: &mut Cx<'_, Newcomer>, request: &Request<Newcomer>) {
         let Request { client, serial, op } = *request;
         if cx.me() != PRIMARY {
@@ -85,7 +85,7 @@ impl Node {
             return;
         }
         let is_new = self.store.session(client).is_none_or(|(last, _)| serial > *last);
-        // A request that came before is answered as it was then; one that its client gave up has no answer.
+        // A duplicate request gets the cached reply. A request that its client has abandoned gets none.
         let Some(reply) = self.store.apply(client, serial, op) else { return };
         if is_new {
             let entry = Entry { client, serial, op };
@@ -113,7 +113,7 @@ impl Node {
         }
     }
 
-    /// A copy that came late or twice has its place taken already.
+    /// Appends the entry if it is the next one. A late or duplicated response is ignored.
     fn on_copy(&mut self, cx: &mut Cx<'_, Newcomer>, after: u32, entry: Entry) {
         if after != self.have() {
             return;
@@ -125,7 +125,7 @@ impl Node {
         self.fetch(cx);
     }
 
-    /// Random, so that the backups do not all ask at once.
+    /// Schedules the next fetch, with jitter so that the backups do not all fetch at once.
     fn wait(cx: &mut Cx<'_, Newcomer>) {
         let interval = cx.config().interval;
         cx.set_timer(Timer::Fetch, interval / 2..=interval);

@@ -1,15 +1,15 @@
-//! What the protocol promises, judged after every step.
+//! The protocol's properties, which are checked after every step.
 
 use super::{Newcomer, PRIMARY};
 use crate::api::metadata::properties;
 use consistory_kernel::{MonitorReport, Observation, Observer, ProcessId};
 
 properties! { "newcomer.property." {
-    /// No backup has an entry that the primary lacks: what it answered for is not forgotten.
+    /// No backup has an entry that the primary lacks: the primary never loses an acknowledged write.
     COPIES_FOLLOW = always "copies-follow" from "a sketch";
 } }
 
-/// What judges them. It could remember what it has seen; this one need not.
+/// Checks the properties. A monitor can keep state between steps; this one needs none.
 #[derive(Clone, Debug, Default, Hash)]
 pub struct Monitor;
 

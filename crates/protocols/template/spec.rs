@@ -1,4 +1,4 @@
-//! What the registry knows of the protocol: parsers.
+//! The protocol's metadata, default setup and scenario conditions.
 
 use super::mutants::Mutant;
 use super::{Config, Newcomer, properties};

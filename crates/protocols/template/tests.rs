@@ -1,4 +1,4 @@
-//! The protocol on the kernel; random faults and mutants are for the generic tests of the registry.
+//! Unit tests. The generic tests of all registered protocols cover random faults and mutants.
 
 use super::mutants::Mutant;
 use super::properties::COPIES_FOLLOW;
@@ -7,7 +7,7 @@ use crate::api::spec::{ClientOp, Spec};
 use crate::blocks::kv::Op;
 use consistory_kernel::{DiskOutcome, Edit, Journal, MS, Moment, ProcessId, Setup, StepId, World};
 
-/// A write, time for the copies, and a crash of the primary.
+/// Writes a value, waits for it to replicate, then crashes and restarts the primary.
 fn after_a_crash(setup: &Setup<Newcomer>) -> World<Newcomer> {
     let mut journal = Journal::from_step(StepId(0));
     let mut world = World::new(setup, &mut journal).expect("a setup that can run");

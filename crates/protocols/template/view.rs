@@ -1,4 +1,4 @@
-//! The picture: a node's card, the messages' glyphs, the inspector's fields.
+//! The view: node cards, message glyphs and inspector fields.
 
 use super::node::Node;
 use super::{Message, Newcomer, PRIMARY, Timer};
@@ -51,7 +51,7 @@ impl Picture for Newcomer {
     }
 }
 
-/// A backup's next question.
+/// Returns the arc of a backup's fetch timer.
 fn timer(world: &World<Newcomer>, id: ProcessId) -> Option<TimerArc> {
     let armed = world.timers(id).iter().find(|armed| armed.timer == Timer::Fetch)?;
     Some(arc("newcomer.timer.fetch", armed))

@@ -1,11 +1,11 @@
-//! The protocol folders: each is registered, and of its scenarios everything is bundled that is performed, and no transcript.
+//! Checks that every protocol folder is registered, and that its scenarios are bundled without their transcripts.
 
 use consistory_protocols::api::scenarios;
 use consistory_protocols::api::scenarios::ScenarioFile;
 use consistory_protocols::{AnySpec, IDS, spec_of};
 use std::path::{Path, PathBuf};
 
-/// The protocol folders of all families. A folder without scenarios holds code that several protocols share.
+/// Returns the protocol folders of all families. A folder without scenarios holds code that several protocols share.
 fn protocol_folders() -> Vec<PathBuf> {
     let entries = |folder: &Path| std::fs::read_dir(folder).into_iter().flatten().map(|entry| entry.unwrap().path());
     let families = entries(&Path::new(env!("CARGO_MANIFEST_DIR")).join("src"));
@@ -16,7 +16,7 @@ fn bundled(spec: &AnySpec) -> Vec<(ScenarioFile, &'static str)> {
     scenarios::of(spec.id).copied().zip(spec.scenarios.iter().copied()).collect()
 }
 
-/// A folder that nobody registered would compile into words and scenarios that nobody can reach.
+/// An unregistered folder would add unreachable translations and scenarios to the build.
 #[test]
 fn every_folder_is_a_registered_protocol() {
     let name = |folder: &PathBuf| folder.file_name().unwrap().to_string_lossy().into_owned();

@@ -1,5 +1,5 @@
-//! Every word key is defined once, in both languages and with the same holes; it is used; and what is used is defined.
-//! Chinese texts have one word for one thing.
+//! Checks the translations: every key is defined once, in both languages and with the same placeholders; every key is
+//! used; every used key is defined; and Chinese texts follow the glossary.
 
 use consistory_kernel::{Choice, ParameterKind};
 use consistory_protocols::api::words;
@@ -11,7 +11,7 @@ use std::path::{Path, PathBuf};
 /// The languages of the page.
 const LANGUAGES: [&str; 2] = ["en", "zh"];
 
-/// What the keys of the core crates begin with, beside the protocols' ids. The page has keys of its own.
+/// The key prefixes of the core crates, besides the protocol ids. The page has its own keys.
 const PREFIXES: [&str; 12] = [
     "crdt.",
     "dht.",
@@ -27,14 +27,13 @@ const PREFIXES: [&str; 12] = [
     "why.",
 ];
 
-/// The crates whose sources name keys of these files.
+/// The crates whose sources use these keys.
 const CRATES: [&str; 4] = ["kernel", "scene", "protocols", "session"];
 
-/// The words that every scenario has, after its key.
+/// The key suffixes that every scenario defines.
 const OF_SCENARIO: [&str; 3] = ["title", "summary", "hint"];
 
-/// The glossary of the Chinese texts, where they once had two words for one thing: the one that is not used, and the one that
-/// is.
+/// The Chinese glossary: each term to avoid, and its replacement.
 const GLOSSARY: [(&str, &str); 23] = [
     (" ms", "毫秒"),
     ("个服务器", "台服务器"),
@@ -61,18 +60,18 @@ const GLOSSARY: [(&str, &str); 23] = [
     ("风暴", "随机故障"),
 ];
 
-/// By key and language, what a file defines.
+/// The translations in a file, by key and language.
 type Words = BTreeMap<String, BTreeMap<String, String>>;
 
-/// A file's path or name, with what is in it.
+/// File paths with their contents.
 type Named<T> = Vec<(String, T)>;
 
-/// Reads a `words.yml`. A key that is defined twice is an error.
+/// Parses a `words.yml`. A duplicate key is an error.
 fn parse(text: &str) -> Result<Words, String> {
     serde_saphyr::from_str(text).map_err(|error| error.to_string())
 }
 
-/// The keys without a text in each language and in no other.
+/// Returns the keys that lack a language or have an unknown one.
 fn untranslated(words: &Words) -> Vec<String> {
     let complete = |texts: &BTreeMap<String, String>| {
         texts.keys().eq(LANGUAGES) && texts.values().all(|text| !text.trim().is_empty())
@@ -80,7 +79,7 @@ fn untranslated(words: &Words) -> Vec<String> {
     words.iter().filter(|(_, texts)| !complete(texts)).map(|(key, _)| key.clone()).collect()
 }
 
-/// The `%{name}` holes of a template; an error for one that is not closed or has no proper name.
+/// Returns the `%{name}` placeholders of a template, or an error if one is unclosed or has an invalid name.
 fn holes(template: &str) -> Result<BTreeSet<&str>, String> {
     let named = |rest: &'static str| format!("{rest}: {template}");
     let mut holes = BTreeSet::new();
@@ -95,7 +94,7 @@ fn holes(template: &str) -> Result<BTreeSet<&str>, String> {
     Ok(holes)
 }
 
-/// The keys whose texts have malformed holes, or not the same in all languages.
+/// Returns the keys whose placeholders are malformed or differ between languages.
 fn uneven(words: &Words) -> Vec<String> {
     let uneven = |texts: &BTreeMap<String, String>| {
         let holes: BTreeSet<_> = texts.values().map(|text| holes(text)).collect();
@@ -104,7 +103,7 @@ fn uneven(words: &Words) -> Vec<String> {
     words.iter().filter(|(_, texts)| uneven(texts)).map(|(key, _)| key.clone()).collect()
 }
 
-/// The keys that more than one file defines, with these files.
+/// Returns the keys that more than one file defines, with those files.
 fn repeated(files: &Named<Words>) -> Vec<String> {
     let mut places: BTreeMap<&str, Vec<&str>> = BTreeMap::new();
     for (path, words) in files {
@@ -116,7 +115,7 @@ fn repeated(files: &Named<Words>) -> Vec<String> {
     repeated.map(|(key, paths)| format!("{key} in {}", paths.join(", "))).collect()
 }
 
-/// The string literals of a source that could be word keys: letters, digits, `_`, `-` and inner dots.
+/// Returns the string literals that could be keys: lowercase letters, digits, `_`, `-` and inner dots.
 fn literals(source: &str) -> BTreeSet<&str> {
     let is_key = |text: &str| {
         let part = |part: &str| {
@@ -125,18 +124,18 @@ fn literals(source: &str) -> BTreeSet<&str> {
         };
         text.split('.').all(part)
     };
-    // A literal may begin at every quotation mark: comments and escapes put the pairing out of step.
+    // Try every quotation mark as the start of a literal, because comments and escapes break the pairing.
     let quoted = source.match_indices('"').filter_map(|(start, _)| source[start + 1..].split('"').next());
     quoted.filter(|text| is_key(text)).collect()
 }
 
-/// Whether a literal is meant as a key of these files.
+/// Returns whether a literal starts with a known key prefix.
 fn has_prefix(literal: &str) -> bool {
     let of_protocol = |id: &&str| literal.strip_prefix(*id).is_some_and(|rest| rest.starts_with('.'));
     PREFIXES.iter().any(|prefix| literal.starts_with(prefix)) || IDS.iter().any(of_protocol)
 }
 
-/// The keys that a scenario file shows: title, summary and hint by the file's name, and what it says.
+/// Returns the keys that a scenario uses: its title, summary and hint, and those of its `say` statements.
 fn shown(protocol: &str, file: &str, text: &str) -> BTreeSet<String> {
     let stem = file.strip_suffix(".scn").unwrap_or(file);
     let number = stem.split_once('-').filter(|(number, _)| number.bytes().all(|byte| byte.is_ascii_digit()));
@@ -151,26 +150,26 @@ fn shown(protocol: &str, file: &str, text: &str) -> BTreeSet<String> {
     keys
 }
 
-/// The keys that neither a source nor a scenario names.
+/// Returns the keys that no source file or scenario uses.
 fn unused(words: &Words, literals: &BTreeSet<&str>, shown: &BTreeSet<String>) -> Vec<String> {
     let used = |key: &str| literals.contains(key) || shown.contains(key);
     words.keys().filter(|key| !used(key)).cloned().collect()
 }
 
-/// The keys that a source or a scenario names although nothing defines them.
+/// Returns the keys that a source file or scenario uses but no file defines.
 fn undefined(words: &Words, literals: &BTreeSet<&str>, shown: &BTreeSet<String>) -> Vec<String> {
     let named = literals.iter().copied().filter(|literal| has_prefix(literal));
     let named: BTreeSet<&str> = named.chain(shown.iter().map(String::as_str)).collect();
     named.into_iter().filter(|key| !words.contains_key(*key)).map(str::to_owned).collect()
 }
 
-/// The scenario keys with holes, which nothing would fill.
+/// Returns the scenario keys that have placeholders, which nothing would fill.
 fn unfillable(words: &Words, shown: &BTreeSet<String>) -> Vec<String> {
     let has_hole = |key: &&String| words.get(*key).is_some_and(|texts| texts.values().any(|text| text.contains("%{")));
     shown.iter().filter(has_hole).cloned().collect()
 }
 
-/// The words of a Chinese text that the glossary replaces, with what it has instead.
+/// Returns the terms in a Chinese text that the glossary replaces, with their replacements.
 fn outdated(text: &str) -> Vec<String> {
     let found = GLOSSARY.iter().filter(|(old, _)| text.contains(old));
     found.map(|(old, new)| format!("{old} → {new}")).collect()
@@ -180,7 +179,7 @@ fn crates() -> PathBuf {
     Path::new(env!("CARGO_MANIFEST_DIR")).join("..")
 }
 
-/// All files below a folder with that ending, by their paths relative to `crates`, in order.
+/// Returns the files below `folder` whose names end with `suffix`, sorted by their path relative to `crates`.
 fn files(folder: &Path, ending: &str) -> Named<String> {
     let mut found = Vec::new();
     let mut folders = vec![folder.to_owned()];
@@ -199,7 +198,7 @@ fn files(folder: &Path, ending: &str) -> Named<String> {
     found
 }
 
-/// The word files of a crate.
+/// Returns the parsed translation files of a crate.
 fn word_files(name: &str) -> Named<Words> {
     let read = |(path, text): (String, String)| match parse(&text) {
         Ok(words) => (path, words),
@@ -217,7 +216,7 @@ fn sources() -> String {
     sources.map(|(_, text)| text + "\n").collect()
 }
 
-/// The keys that rows are made with: those of parameters, with the values to choose from, of properties, and of rules.
+/// Returns the keys in a protocol's metadata: its title, summary, parameters, choices, properties and mutants.
 fn of_rows(spec: &AnySpec) -> Vec<&'static str> {
     let of_choice = |choice: &Choice| choice.label;
     let of_parameter = |parameter: &AnyParameter| {
@@ -235,7 +234,7 @@ fn of_rows(spec: &AnySpec) -> Vec<&'static str> {
         .collect()
 }
 
-/// The keys that no literal of the sources names: those of scenarios and of rows.
+/// Returns the keys that appear in no string literal: those of scenarios and metadata.
 fn all_shown() -> BTreeSet<String> {
     let rows = SPECS.iter().flat_map(|spec| of_rows(spec));
     let mut keys: BTreeSet<String> = rows.map(str::to_owned).collect();
@@ -269,7 +268,7 @@ fn every_key_is_used() {
 
 #[test]
 fn every_key_that_is_used_is_defined() {
-    // The session adds words for its own literals.
+    // The session defines the keys that its own sources use.
     let of_session = word_files("session").into_iter().flat_map(|(_, words)| words);
     let words = all_words().into_iter().chain(of_session).collect();
     assert_eq!(undefined(&words, &literals(&sources()), &all_shown()), [""; 0]);
@@ -293,7 +292,7 @@ fn chinese_texts_have_one_word_for_one_thing() {
     assert_eq!(outdated.collect::<Vec<_>>(), [""; 0]);
 }
 
-/// Flat keys may be prefixes of each other; and the binary has what the files have.
+/// A key may be a prefix of another key. The compiled tables must match the files.
 #[test]
 fn every_key_resolves_in_every_language() {
     for (key, texts) in all_words() {
@@ -308,7 +307,7 @@ fn every_key_resolves_in_every_language() {
 }
 
 mod samples {
-    //! Each check fails on a sample that it is there for.
+    //! Tests that each check rejects a faulty sample.
 
     use super::{
         BTreeSet, Words, holes, literals, outdated, parse, repeated, shown, undefined, uneven, unfillable,

@@ -1,19 +1,19 @@
-//! What a protocol counts while it runs: see [`Spec::FIGURES`].
+//! Live metrics, which a protocol reports while it runs. See [`Spec::FIGURES`].
 
 use crate::api::spec::Spec;
 use crate::blocks::cards::text_field;
 use consistory_kernel::{MS, World};
 use consistory_scene::{Board, Metric, Widget};
 
-/// The word key of a [`Metric`], and what reads it off a run.
+/// The translation key of a [`Metric`], and the function that reads its value from a run.
 pub type Counted<P> = (&'static str, fn(&World<P>) -> Option<u64>);
 
-/// All figures of a run.
+/// Returns the current value of every live metric.
 pub fn of<P: Spec>(world: &World<P>) -> Vec<Metric> {
     P::FIGURES.iter().map(|(name, read)| Metric { name, value: read(world) }).collect()
 }
 
-/// Those that it defines, above a board.
+/// Returns a widget with the metrics that currently have a value.
 pub fn exhibit<P: Spec>(world: &World<P>) -> Widget {
     Widget::Figures(
         of(world)
@@ -24,7 +24,8 @@ pub fn exhibit<P: Spec>(world: &World<P>) -> Widget {
     )
 }
 
-/// `moved 167`, `moved 150..200`, `moved 150..`: a figure has that value, times in whole milliseconds.
+/// Evaluates a scenario condition on a metric: `moved 167`, `moved 150..200` or `moved 150..`. Ranges are inclusive,
+/// and times are in whole milliseconds.
 pub(crate) fn condition<P: Spec>(world: &World<P>, words: &[&str]) -> Option<bool> {
     if P::FIGURES.is_empty() {
         return None;
@@ -37,7 +38,7 @@ pub(crate) fn condition<P: Spec>(world: &World<P>, words: &[&str]) -> Option<boo
     Some(read(world).is_some_and(|value| range.contains(&(value / unit))))
 }
 
-/// A board of exhibits alone, with the word key of how to read the stage.
+/// Returns a board that holds only widgets. `says` is the translation key of its caption.
 pub fn board(says: &'static str, exhibits: Vec<Widget>) -> Board {
     Board { says, exhibits, columns: Vec::new(), rows: Vec::new(), left_out: [0; 2] }
 }

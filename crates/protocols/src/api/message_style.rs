@@ -1,53 +1,53 @@
-//! How messages look, and what each of them says: a row for each look, from which the stage and the legend are drawn.
+//! The style and description of each kind of message, from which the cluster view and its legend are drawn.
 
 use crate::{AnySpec, Glyph};
 use consistory_kernel::Payload;
 use consistory_scene::{LegendEntry, Shape, Sign, Text, Tone};
 
-/// How messages of a kind look, and what they say.
+/// How a kind of message is drawn and described.
 #[derive(Clone, Copy, Debug)]
 pub struct MessageLook {
-    /// The name of the kind in the source; nothing for what clients send and are sent.
+    /// The message's name in the paper. Empty for client requests and responses.
     pub name: &'static str,
-    /// Its letter.
+    /// The letter on the glyph.
     pub letter: char,
-    /// Its shape.
+    /// The shape of the glyph.
     pub shape: Shape,
-    /// Filled where it asks or tells, hollow where it answers.
+    /// Whether the glyph is filled (requests and notifications) or hollow (responses).
     pub filled: bool,
-    /// The word key of what such a message says.
+    /// The translation key of the description.
     pub says: &'static str,
 }
 
-/// Messages that say how they look; `messages!` writes it.
+/// A message type with a style for each kind. Implement it with the `messages!` macro.
 pub trait Looks: Payload {
-    /// One of each kind, in the order of their numbers, then what looks otherwise.
+    /// One style per kind, indexed by [`Payload::kind`], followed by any alternative style.
     const LOOKS: &'static [MessageLook];
 
-    /// The look of its kind.
+    /// Returns the style of this message's kind.
     fn look(&self) -> &'static MessageLook {
         &Self::LOOKS[usize::from(self.kind())]
     }
 }
 
-/// What clients ask.
+/// The style of client requests.
 pub const REQUEST: MessageLook = MessageLook::filled("", 'C', Shape::Hexagon, "message.says.request");
 
-/// What clients are answered.
+/// The style of responses to clients.
 pub const RESPONSE: MessageLook = MessageLook::hollow("", 'C', Shape::Hexagon, "message.says.response");
 
 impl MessageLook {
-    /// Of a message that asks or tells.
+    /// Creates the style of a request or notification.
     pub const fn filled(name: &'static str, letter: char, shape: Shape, says: &'static str) -> Self {
         Self { name, letter, shape, filled: true, says }
     }
 
-    /// Of a message that answers.
+    /// Creates the style of a response.
     pub const fn hollow(name: &'static str, letter: char, shape: Shape, says: &'static str) -> Self {
         Self { name, letter, shape, filled: false, says }
     }
 
-    /// A glyph that looks like that, with an outcome and a tint.
+    /// Returns a glyph in this style, with an outcome and a colour.
     pub const fn glyph(&self, sign: Sign, tone: Tone) -> Glyph {
         Glyph { letter: self.letter, shape: self.shape, filled: self.filled, sign, tone }
     }
@@ -58,7 +58,7 @@ impl MessageLook {
     }
 }
 
-/// Every message of a protocol, with those of clients.
+/// Returns a legend entry for each of a protocol's messages, followed by the client request and response.
 pub fn messages(spec: &AnySpec) -> Vec<LegendEntry> {
     let name = |look: &MessageLook| Text::plain(look.name);
     let of_clients = [(REQUEST, "message.request"), (RESPONSE, "message.response")];
@@ -87,7 +87,7 @@ mod tests {
         }
     }
 
-    /// No two messages of a protocol look alike, so that what is on the stage can be looked up.
+    /// Styles are unique within a protocol, so that the legend is unambiguous.
     #[test]
     fn every_look_has_one_meaning() {
         for spec in SPECS {

@@ -1,44 +1,44 @@
-//! What a protocol says of its properties, its rules and its messages: a row for each.
+//! Descriptions of a protocol's properties, mutants and messages, and the macros that declare them.
 
 use consistory_scene::{Expectation, Severity};
 
-/// A property that a protocol promises.
+/// A safety, liveness or reachability property of a protocol.
 #[derive(Clone, Copy, Debug)]
 pub struct Property {
-    /// Its id in scenarios and on the command line.
+    /// The id in scenarios and on the command line.
     pub id: &'static str,
-    /// The word key of its name; its explanation has the same key with `.says`.
+    /// The translation key of the name.
     pub name: &'static str,
-    /// The word key of its explanation.
+    /// The translation key of the description: by convention, `name` followed by `.says`.
     pub says: &'static str,
-    /// Where the source states it.
+    /// The paper or section that states the property.
     pub source: &'static str,
-    /// What it promises.
+    /// Whether it holds always, eventually or sometimes.
     pub expectation: Expectation,
-    /// The word key of a sentence that says when the protocol does not keep it, by design; none if it always does as long
-    /// as no disk forgets. A run is told of it only where it is so: see [`crate::AnySpec::beyond`].
+    /// The translation key of a caveat: when the protocol violates the property by design. `None` if only disk data
+    /// loss can violate it. [`crate::AnySpec::caveat`] decides whether the caveat applies to a run.
     pub beyond: Option<&'static str>,
-    /// Which part of consensus it is, for protocols that solve that.
+    /// The corresponding requirement of the consensus problem, if any.
     pub part: Option<Part>,
-    /// What harm it is that it has come true.
+    /// How severe it is to reach this property, if it describes an anomaly.
     pub harm: Option<Severity>,
 }
 
-/// A part of consensus, in the order in which it is taught.
+/// A requirement of the consensus problem, in the order in which they are usually taught.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum Part {
-    /// Only what was proposed is decided.
+    /// Only a proposed value is decided.
     Validity,
-    /// No two decide differently.
+    /// No two nodes decide different values.
     Agreement,
-    /// Nobody decides twice and differently.
+    /// No node changes its decision.
     Integrity,
-    /// Everybody who stays up decides.
+    /// Every node that stays up eventually decides.
     Termination,
 }
 
 impl Part {
-    /// The word key of its name.
+    /// Returns the translation key of the name.
     pub const fn name(self) -> &'static str {
         match self {
             Self::Validity => "part.validity",
@@ -50,7 +50,7 @@ impl Part {
 }
 
 impl Property {
-    /// A property with nothing beyond what it promises.
+    /// Creates a property without a caveat, consensus requirement or severity.
     pub const fn new(
         id: &'static str,
         name: &'static str,
@@ -61,41 +61,41 @@ impl Property {
         Self { id, name, says, source, expectation, beyond: None, part: None, harm: None }
     }
 
-    /// The same, as a part of consensus.
+    /// Marks the property as a requirement of the consensus problem.
     #[must_use]
     pub const fn of(self, part: Part) -> Self {
         Self { part: Some(part), ..self }
     }
 
-    /// The same, as something that nobody wants to happen.
+    /// Marks the property as an anomaly of the given severity.
     #[must_use]
     pub const fn harmful(self, harm: Severity) -> Self {
         Self { harm: Some(harm), ..self }
     }
 
-    /// The same, but for runs that this word key is about: see [`crate::AnySpec::beyond`].
+    /// Sets the translation key of the caveat. See [`crate::AnySpec::caveat`].
     #[must_use]
     pub const fn unless(self, beyond: Option<&'static str>) -> Self {
         Self { beyond, ..self }
     }
 
-    /// One that holds at every step.
+    /// Creates a safety property, which holds after every step.
     pub const fn always(id: &'static str, name: &'static str, says: &'static str, source: &'static str) -> Self {
         Self::new(id, name, says, source, Expectation::Always)
     }
 
-    /// One that is reached in some runs.
+    /// Creates a reachability property, which some runs reach.
     pub const fn sometimes(id: &'static str, name: &'static str, says: &'static str, source: &'static str) -> Self {
         Self::new(id, name, says, source, Expectation::Sometimes)
     }
 
-    /// One that is reached once faults stop and a majority is connected.
+    /// Creates a liveness property, which is reached once faults stop and a majority is connected.
     pub const fn eventually(id: &'static str, name: &'static str, says: &'static str, source: &'static str) -> Self {
         Self::new(id, name, says, source, Expectation::Eventually)
     }
 }
 
-/// The place of a name among others, for constants that number rows.
+/// Returns the index of `name` in `names` at compile time.
 pub(crate) const fn place(names: &[&str], name: &str) -> u8 {
     let (name, mut place) = (name.as_bytes(), 0);
     loop {
@@ -111,9 +111,11 @@ pub(crate) const fn place(names: &[&str], name: &str) -> u8 {
     }
 }
 
-/// The properties of a protocol, after the words that the keys of their names begin with: a row for each, with its id, where
-/// the source states it, and what else is to be said of it; or one that several protocols have, in brackets. Each name
-/// becomes a constant with the property's number, which monitors and links use.
+/// Declares a protocol's properties.
+///
+/// The first argument is the prefix of their translation keys. Each row is either `NAME = always "id" from "source"`
+/// (or `eventually`, `sometimes`) or a shared [`Property`] in parentheses, optionally followed by builder calls. `NAME`
+/// becomes a constant with the property's index, which monitors and share links use.
 macro_rules! properties {
     ($words:literal {
         $(
@@ -125,7 +127,7 @@ macro_rules! properties {
 
         $($(#[doc = $promise])+ pub const $name: u8 = $crate::api::metadata::place(NAMES, stringify!($name));)+
 
-        /// What the registry knows of them, by their numbers.
+        /// The properties, in index order.
         pub const ROWS: &[$crate::Property] =
             &[$($crate::api::metadata::properties!(@row $words $(, $when $id $source)? $(, $shared)?)$(.$more($with))*),+];
     };
@@ -136,24 +138,26 @@ macro_rules! properties {
 }
 pub(crate) use properties;
 
-/// A rule that can be switched off.
+/// A mutant: a deliberate bug that disables one rule of the protocol.
 #[derive(Clone, Copy, Debug)]
 pub struct MutantInfo {
-    /// Its id in scenarios and on the command line.
+    /// The id in scenarios and on the command line.
     pub id: &'static str,
-    /// The word key of what goes wrong.
+    /// The translation key of the description.
     pub says: &'static str,
-    /// The id of the property that must then fail.
+    /// The id of the property that the mutant must violate.
     pub breaks: &'static str,
 }
 
-/// The rules of a protocol that can be switched off, after the words that the keys of their sentences begin with: a row for
-/// each, with its id and the property that must then fail. Links carry the numbers of the rows.
+/// Declares a protocol's `Mutant` enum.
+///
+/// The first argument is the prefix of the translation keys. Each row is `Variant = "id" breaks "property"`. Share
+/// links store the row indices, so rows must not be reordered.
 macro_rules! mutants {
     ($words:literal {
         $($(#[doc = $wrong:literal])+ $rule:ident = $id:literal $(in $own:literal)? breaks $property:literal,)+
     }) => {
-        /// A rule of the protocol, by what goes wrong without it.
+        /// A deliberate bug that disables one rule of the protocol.
         #[derive(Clone, Copy, Debug, PartialEq, Eq)]
         #[repr(u8)]
         pub enum Mutant {
@@ -161,7 +165,7 @@ macro_rules! mutants {
         }
 
         impl Mutant {
-            /// What the registry knows of them, by their numbers.
+            /// The mutants, in index order.
             pub const ROWS: &'static [$crate::MutantInfo] = &[$($crate::MutantInfo {
                 id: $id,
                 says: $crate::api::metadata::mutants!(@key $words $($own)? ; $id),
@@ -180,10 +184,12 @@ macro_rules! mutants {
 }
 pub(crate) use mutants;
 
-/// The messages that nodes send each other, after what tells their size on the wire:
-/// a row for each kind, with its name in the source, how it looks (filled where it asks
-/// or tells, hollow where it answers), and the word key of what it says. Behind them may stand a look that some of them have
-/// instead. Links and scenarios carry the numbers and the names.
+/// Implements [`Payload`](consistory_kernel::Payload) and [`StyledMessage`](crate::api::message_style::StyledMessage)
+/// for a protocol's message enum.
+///
+/// `bytes` is a function that returns a message's size on the wire. Each row gives a variant's name in the paper, its
+/// glyph (`filled` for requests and notifications, `hollow` for responses) and the translation key of its description.
+/// `and` adds an alternative style. Share links and scenarios store the row indices and the names.
 macro_rules! messages {
     ($message:ident $(<$of:ident: $bound:path>)?, bytes $bytes:expr, {
         $($kind:ident = $name:literal $fill:ident $letter:literal $shape:ident $says:literal,)+
@@ -214,8 +220,8 @@ macro_rules! messages {
 }
 pub(crate) use messages;
 
-/// What follows from a protocol's id, among the constants of its [`crate::Spec`]: its name, and the scenarios and words of
-/// its folder; `and` those of a module that it shares with a few others.
+/// Defines the constants of [`crate::Spec`] that follow from the protocol's id: its title, summary, scenarios and
+/// translations. `and module` adds the translations of a module that several protocols share.
 macro_rules! folder {
     ($id:literal $(and $shared:ident)?) => {
         const ID: &'static str = $id;

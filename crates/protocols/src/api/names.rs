@@ -1,9 +1,9 @@
-//! Names of processes, and the rows in which nodes with different roles stand.
+//! Process names, which are derived from the nodes' roles.
 
 use crate::api::spec::Spec;
 use consistory_kernel::{ProcessId, World};
 
-/// Nodes that have one role, and so one kind of name.
+/// Consecutive nodes that have the same role and name prefix.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct Group {
     prefix: &'static str,
@@ -12,35 +12,35 @@ pub struct Group {
 }
 
 impl Group {
-    /// One node, whose name has no number: `tm`.
+    /// Creates a group of one node, whose name has no number: `tm`.
     pub const fn single(prefix: &'static str) -> Self {
         Self { prefix, count: 1, is_numbered: false }
     }
 
-    /// So many nodes, numbered from 1: `rm1`, `rm2`, ….
+    /// Creates a group of `count` nodes, numbered from 1: `rm1`, `rm2`, ….
     pub const fn numbered(prefix: &'static str, count: u16) -> Self {
         Self { prefix, count, is_numbered: true }
     }
 }
 
-/// The names of a run's processes in scripts, picture and words alike: those of the nodes by their roles, and clients `c1`, ….
+/// The names of a run's processes, as used in scenarios and the UI. Nodes are named by role; clients are `c1`, `c2`, ….
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct Names {
-    /// In the order of the nodes' ids.
+    /// In order of node id.
     groups: [Group; Self::GROUPS],
 }
 
 impl Names {
-    /// The most roles that nodes may have.
+    /// The maximum number of groups.
     pub const GROUPS: usize = 4;
 
-    /// Nodes of one role: `n1`, `n2`, ….
+    /// Returns the names of nodes that all have the same role: `n1`, `n2`, ….
     pub const fn plain(nodes: u16) -> Self {
         let none = Group::numbered("", 0);
         Self { groups: [Group::numbered("n", nodes), none, none, none] }
     }
 
-    /// Nodes of several roles, in the order of their ids.
+    /// Returns the names of nodes with several roles. `groups` are in order of node id.
     pub fn of(groups: &[Group]) -> Self {
         assert!(groups.len() <= Self::GROUPS, "nodes have at most {} roles", Self::GROUPS);
         let mut names = Self::default();
@@ -48,12 +48,12 @@ impl Names {
         names
     }
 
-    /// How many nodes there are.
+    /// Returns the number of nodes.
     pub fn nodes(&self) -> u16 {
         self.groups.iter().map(|group| group.count).sum()
     }
 
-    /// The name of a process.
+    /// Returns the name of a process.
     pub fn name(&self, id: ProcessId) -> String {
         let mut number = id.0;
         for group in &self.groups {
@@ -69,7 +69,7 @@ impl Names {
         format!("c{}", number + 1)
     }
 
-    /// The process of that name, where there are so many clients.
+    /// Returns the process with this name, in a run with `clients` clients.
     pub fn parse(&self, clients: u16, name: &str) -> Option<ProcessId> {
         let mut first = 0;
         for group in self.groups {
@@ -88,29 +88,29 @@ impl Names {
         Some(ProcessId(first + client))
     }
 
-    /// How many nodes stand in each row of the stage, from the top; one row is a ring.
+    /// Returns the number of nodes in each row of the cluster view, from the top. A single row is drawn as a ring.
     pub fn rows(&self) -> Vec<u16> {
         self.groups.iter().map(|group| group.count).filter(|count| *count > 0).collect()
     }
 }
 
-/// A number from 1, as a place from 0; written in one way only.
+/// Parses a 1-based number into a 0-based index. Rejects a sign and leading zeros.
 fn ordinal(number: &str) -> Option<u16> {
     let is_canonical = !number.starts_with('0') && !number.starts_with('+');
     number.parse::<u16>().ok().filter(|_| is_canonical)?.checked_sub(1)
 }
 
-/// The names of the processes of a world.
+/// Returns the names of a world's processes.
 pub fn names_of<P: Spec>(world: &World<P>) -> Names {
     P::names(world.node_count(), world.config())
 }
 
-/// The name of a process where all nodes have one role.
+/// Returns the name of a process in a protocol whose nodes all have the same role.
 pub fn process_name(nodes: u16, id: ProcessId) -> String {
     Names::plain(nodes).name(id)
 }
 
-/// The process of that name where all nodes have one role.
+/// Parses a process name in a protocol whose nodes all have the same role.
 pub fn parse_process(nodes: u16, clients: u16, name: &str) -> Option<ProcessId> {
     Names::plain(nodes).parse(clients, name)
 }

@@ -1,9 +1,10 @@
-//! The notation of values in scenarios, on the command line and in pictures: durations, ratios, distributions, settings.
+//! Parsing and formatting of the values in scenarios, command lines and views: durations, ratios, distributions and
+//! strings.
 
 use consistory_kernel::{Latency, MS, PPM, Ppm, Setting, Time};
 use std::rc::Rc;
 
-/// A duration: `500us`, `20ms`, `1.5s`; up to three decimals.
+/// Parses a duration such as `500us`, `20ms` or `1.5s`. It must be a whole number of microseconds.
 pub fn parse_duration(text: &str) -> Option<Time> {
     let split = text.find(|character: char| character.is_ascii_alphabetic())?;
     let (number, unit) = text.split_at(split);
@@ -19,7 +20,7 @@ pub fn parse_duration(text: &str) -> Option<Time> {
     micros.is_multiple_of(1_000_000).then_some(micros / 1_000_000)
 }
 
-/// A decimal number in units of `10^-places`; no sign, no exponent.
+/// Parses a decimal number, without sign or exponent, in units of `10^-places`.
 fn parse_decimal(text: &str, places: u32) -> Option<u64> {
     let (whole, fraction) = text.split_once('.').unwrap_or((text, ""));
     let digits = |part: &str| part.bytes().all(|byte| byte.is_ascii_digit());
@@ -34,7 +35,7 @@ fn parse_decimal(text: &str, places: u32) -> Option<u64> {
     whole.parse::<u64>().ok()?.checked_mul(scale)?.checked_add(padded.parse().ok()?)
 }
 
-/// A range `10ms..20ms`, or a single duration as a range of one.
+/// Parses a range such as `10ms..20ms`. A single duration is both ends of the range.
 pub fn parse_range(text: &str) -> Option<(Time, Time)> {
     let (low, high) = match text.split_once("..") {
         Some((low, high)) => (parse_duration(low)?, parse_duration(high)?),
@@ -43,14 +44,14 @@ pub fn parse_range(text: &str) -> Option<(Time, Time)> {
     (low <= high).then_some((low, high))
 }
 
-/// A probability: `2%`, `0.5%`.
+/// Parses a probability such as `2%` or `0.5%`.
 pub fn parse_ratio(text: &str) -> Option<Ppm> {
     let number = parse_decimal(text.strip_suffix('%')?, 4)?;
     u32::try_from(number).ok().filter(|ratio| *ratio <= PPM)
 }
 
-/// A distribution: `const:10ms`, `uniform:10ms..20ms` or `10ms..20ms`, `exp:10ms`, `pareto:1.05ms,1.51`,
-/// and mixtures `0.38*pareto:1.05ms,1.51+0.62*exp:5.46ms`.
+/// Parses a distribution: `const:10ms`, `uniform:10ms..20ms` or `10ms..20ms`, `exp:10ms`, `pareto:1.05ms,1.51`, or a
+/// mixture such as `0.38*pareto:1.05ms,1.51+0.62*exp:5.46ms`.
 pub fn parse_latency(text: &str) -> Option<Latency> {
     if text.contains('*') {
         let part = |part: &str| {
@@ -83,15 +84,15 @@ fn parse_simple_latency(text: &str) -> Option<Latency> {
     }
 }
 
-/// Stands for the travel times of the network, where a distribution of its own could be.
+/// The keyword that selects the network's latency instead of an explicit distribution.
 const NETWORK: &str = "network";
 
-/// A distribution that may be that of the network: `network`, `exp:5ms`.
+/// Parses a distribution such as `exp:5ms`, or the keyword `network`, which yields `Some(None)`.
 pub fn parse_own_latency(text: &str) -> Option<Option<Latency>> {
     if text == NETWORK { Some(None) } else { parse_latency(text).map(Some) }
 }
 
-/// A setting in that notation.
+/// Formats a parameter's value.
 pub fn setting_text(setting: &Setting) -> String {
     match setting {
         Setting::Number(number) => number.to_string(),
@@ -102,18 +103,18 @@ pub fn setting_text(setting: &Setting) -> String {
     }
 }
 
-/// A probability as a percentage with up to four decimals.
+/// Formats a probability as a percentage with up to four decimals.
 pub fn percent_text(ratio: Ppm) -> String {
     let text = format!("{}.{:04}", ratio / 10_000, ratio % 10_000);
     format!("{}%", text.trim_end_matches('0').trim_end_matches('.'))
 }
 
-/// A latency distribution as readers see it: what does not vary is a duration.
+/// Formats a distribution for display: a constant latency appears as a plain duration.
 pub fn latency_shown(latency: &Latency) -> String {
     latency_text(latency).replace("const:", "")
 }
 
-/// A latency distribution in the notation of the command line.
+/// Formats a distribution so that [`parse_latency`] can read it.
 pub fn latency_text(latency: &Latency) -> String {
     match latency {
         Latency::Constant(time) => format!("const:{}", duration_text(*time)),
@@ -140,7 +141,7 @@ impl std::fmt::Display for Millionths {
     }
 }
 
-/// A duration in the notation of the command line: the largest unit that needs at most three decimals.
+/// Formats a duration in the largest unit that needs at most three decimals.
 pub fn duration_text(time: u64) -> String {
     match time {
         0 => "0ms".to_owned(),
@@ -151,23 +152,24 @@ pub fn duration_text(time: u64) -> String {
     }
 }
 
-/// A duration as a number of milliseconds, without the unit.
+/// Formats a duration in milliseconds, without the unit.
 pub fn milliseconds_text(time: Time) -> String {
     thousandths(time)
 }
 
-/// A number of thousandths as a decimal without trailing zeros.
+/// Formats a number of thousandths as a decimal without trailing zeros.
 fn thousandths(value: u64) -> String {
     let text = format!("{}.{:03}", value / 1_000, value % 1_000);
     text.trim_end_matches('0').trim_end_matches('.').to_owned()
 }
 
-/// Whether a character is none that is seen: it ends a line, commands a terminal, or turns the direction of what follows.
+/// Returns whether a character is a control character, a line or paragraph separator, or a bidirectional formatting
+/// character.
 pub fn is_control(letter: char) -> bool {
     letter.is_control() || matches!(letter, '\u{2028}'..='\u{202E}' | '\u{2066}'..='\u{2069}')
 }
 
-/// A text in quotation marks, as one word of a statement.
+/// Quotes and escapes a string so that it is one token of a scenario statement.
 pub fn quoted(text: &str) -> String {
     let mut word = String::from('"');
     for letter in text.chars() {
@@ -180,7 +182,7 @@ pub fn quoted(text: &str) -> String {
     word
 }
 
-/// The text of which [`quoted`] makes that word; none where it has control characters.
+/// Reverses [`quoted`]. Returns `None` if the token is malformed or contains control characters.
 pub fn unquoted(word: &str) -> Option<String> {
     let mut inner = word.strip_prefix('"')?.strip_suffix('"')?.chars();
     let unescaped = || inner.next().and_then(|letter| if letter == '\\' { inner.next() } else { Some(letter) });

@@ -1,4 +1,4 @@
-//! The works that a protocol follows, as the text about it lists them, and which of them a source names.
+//! The bibliography of each protocol, and the resolution of citations such as `Lamport 2001, §2.2`.
 
 use std::borrow::Cow;
 
@@ -9,24 +9,24 @@ use std::borrow::Cow;
 /// whenever a page of it is edited.
 const BIBLIOGRAPHY: &str = include_str!("references.tsv");
 
-/// All entries, as pairs of protocol id and entry.
+/// Returns all entries as pairs of protocol id and entry.
 fn entries() -> impl Iterator<Item = (&'static str, &'static str)> {
     BIBLIOGRAPHY.lines().filter_map(|line| line.split_once('\t'))
 }
 
-/// A work, with what a reader needs to find it.
+/// An entry of the bibliography.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Work {
     /// A short name: `Ongaro, Ousterhout 2014`.
     pub name: String,
-    /// Authors, title, and where it appeared.
+    /// The authors, title and venue.
     pub citation: String,
-    /// Its address, if it has one.
+    /// The URL, if any.
     pub address: Option<&'static str>,
 }
 
-/// The work that a source names, as `Lamport 2001, §2.2` does. Where it names only a place, as `§5.2` does, it is the
-/// first of the protocol's list. None for what is no work.
+/// Resolves a citation such as `Lamport 2001, §2.2`. A bare section such as `§5.2` refers to the protocol's first
+/// reference. Returns `None` if nothing matches.
 pub fn cited(protocol: &str, source: &str) -> Option<Work> {
     let mut own = entries().filter(|(id, _)| *id == protocol).peekable();
     let (_, first) = *own.peek()?;
@@ -34,17 +34,17 @@ pub fn cited(protocol: &str, source: &str) -> Option<Work> {
         return is_place(source).then(|| read(first));
     };
     let author = source.split([',', '1', '2']).next()?.trim_end().trim_end_matches(" et al.");
-    // A property that several protocols share may have its source in the list of another protocol.
+    // A shared property may cite a paper from another protocol's bibliography.
     let mut works = own.chain(entries()).map(|(_, work)| read(work));
     works.find(|work| work.name.starts_with(author) && work.name.ends_with(year))
 }
 
-/// Whether a source names a section or a figure and nothing else.
+/// Returns whether a citation names only a section or a figure.
 pub fn is_place(source: &str) -> bool {
     source.starts_with('§') || source.starts_with("Figure")
 }
 
-/// The first year in a text.
+/// Returns the first year in a text.
 fn year(text: &str) -> Option<&str> {
     let mut words = text.split(|letter: char| !letter.is_ascii_digit());
     words.find(|word| word.len() == 4 && (word.starts_with("19") || word.starts_with("20")))
@@ -68,7 +68,7 @@ fn read(work: &'static str) -> Work {
     }
 }
 
-/// The last word of a name, with the small ones before it: `van Renesse`.
+/// Returns the last word of a name, with any lowercase particle before it: `van Renesse`.
 fn surname(name: &str) -> &str {
     let small = name.split(' ').find(|word| word.starts_with(|letter: char| letter.is_lowercase()));
     let word = small.or_else(|| name.rsplit(' ').next());
@@ -137,7 +137,7 @@ mod tests {
         assert_eq!(cited("nobody", "§5.2"), None);
     }
 
-    /// The sources that the files of a folder name: literals that end with a year, or go on with a place after it.
+    /// Returns the citations in a folder's source files: short string literals that contain a year.
     fn quoted(folder: &Path) -> Vec<String> {
         let mut sources = Vec::new();
         for entry in std::fs::read_dir(folder).expect("a protocol's folder") {
@@ -152,7 +152,7 @@ mod tests {
         sources
     }
 
-    /// Whatever is quoted can be looked up.
+    /// Covers the citations of properties and those in string literals.
     #[test]
     fn every_source_is_a_work_of_its_protocol() {
         for id in IDS {

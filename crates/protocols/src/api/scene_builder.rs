@@ -1,4 +1,4 @@
-//! Builds the scene of any protocol's world: what is the same for all of them.
+//! Builds the [`Scene`] of a world. This code is the same for every protocol.
 
 use crate::api::message_style::{REQUEST, RESPONSE};
 use crate::api::notation::latency_shown;
@@ -11,10 +11,10 @@ use consistory_scene::{
     Traffic, grid_width,
 };
 
-/// Of a crowd, so many nodes that do not run have cards.
+/// The maximum number of stopped nodes that get a card in a large cluster.
 const OUTSTANDING: usize = 12;
 
-/// The scene of a world. The clients' operations are left to the caller, who has the journal.
+/// Builds the scene of a world. The caller, which has the journal, fills in the clients' operations.
 pub fn scene(spec: &AnySpec, world: &AnyWorld) -> Scene {
     let nodes = world.node_count();
     let is_crowd = !spec.looks.is_empty() && nodes >= LARGE_CLUSTER_MIN;
@@ -46,7 +46,7 @@ pub fn scene(spec: &AnySpec, world: &AnyWorld) -> Scene {
     scene
 }
 
-/// The messages between nodes, counted.
+/// Counts the messages in flight between nodes, by kind and by region.
 fn traffic(spec: &AnySpec, world: &AnyWorld) -> Traffic {
     let mut traffic =
         Traffic { kinds: spec.messages.iter().map(|look| (look.name, 0)).collect(), ..Traffic::default() };
@@ -60,7 +60,7 @@ fn traffic(spec: &AnySpec, world: &AnyWorld) -> Traffic {
     traffic
 }
 
-/// Of a crowd, the nodes that clients ask, and some that do not run: in the order of their ids.
+/// Returns the nodes of a large cluster that get a card, in id order: the clients' targets and some stopped nodes.
 fn outstanding(world: &AnyWorld) -> Vec<ProcessId> {
     let asked = world.process_ids().filter_map(|id| world.client(id)).map(|client| client.target);
     let is_special = |id: &ProcessId| world.process(*id).is_some_and(|process| process.status != ProcessStatus::Up);
@@ -73,7 +73,7 @@ fn is_absent(world: &AnyWorld, id: ProcessId) -> bool {
     world.process(id).is_some_and(|process| process.status == ProcessStatus::Absent)
 }
 
-/// The word key of why a node does nothing.
+/// Returns the translation key of a stopped node's status: absent or crashed.
 pub fn stopped(world: &AnyWorld, id: ProcessId) -> &'static str {
     if is_absent(world, id) { "kernel.status.absent" } else { "kernel.status.crashed" }
 }
@@ -82,13 +82,13 @@ fn draw_crowd(spec: &AnySpec, world: &AnyWorld) -> LargeCluster {
     crowd_of(world, spec.looks, &|id| spec.look_of(world, id))
 }
 
-/// A crowd whose signs tell an aspect of its nodes, by its place; `None` where there is no such aspect.
+/// Returns a large cluster coloured by the colour scheme with index `scheme`, or `None` if there is no such scheme.
 pub fn crowd_by(answers: &AnyAnswers, world: &AnyWorld, aspect: usize) -> Option<LargeCluster> {
     let looks = answers.aspects.get(aspect)?.looks;
     Some(crowd_of(world, looks, &|id| answers.aspect_of(world, aspect, id)))
 }
 
-/// The nodes of a crowd, each as its look.
+/// Builds a large cluster. `style_of` returns a node's index in `styles`, or `None` if the node is stopped.
 fn crowd_of(world: &AnyWorld, looks: &[NodeStyle], look_of: &dyn Fn(ProcessId) -> Option<u8>) -> LargeCluster {
     let down = u8::try_from(looks.len()).unwrap_or(u8::MAX - 1);
     let mut looks = looks.to_vec();
@@ -100,14 +100,14 @@ fn crowd_of(world: &AnyWorld, looks: &[NodeStyle], look_of: &dyn Fn(ProcessId) -
     LargeCluster { looks, nodes }
 }
 
-/// The links that differ from the others in how long a message takes.
+/// Returns the links whose latency differs from the network's.
 fn late(world: &AnyWorld) -> Vec<(ProcessId, ProcessId, String)> {
     let network = world.network();
     let own = network.link_latency.iter().filter(|(_, latency)| **latency != network.latency);
     own.map(|((from, to), latency)| (*from, *to, latency_shown(latency))).collect()
 }
 
-/// The card of a node, also of one in a crowd.
+/// Returns the card of a node. This also works in a large cluster.
 pub fn draw_card(spec: &AnySpec, world: &AnyWorld, id: ProcessId) -> Card {
     let mut card = spec.card(world, id).unwrap_or_else(|| Card {
         tone: Tone::Muted,
@@ -168,7 +168,7 @@ fn draw_flight(spec: &AnySpec, flight: &Flight) -> scene::Flight {
     }
 }
 
-/// The scene of a world whose protocol is known.
+/// Builds the scene of a typed world.
 #[cfg(test)]
 pub(crate) fn scene_of<P: crate::Spec>(world: &consistory_kernel::World<P>) -> Scene {
     scene(&AnySpec::of::<P>(), world)

@@ -1,4 +1,5 @@
-//! What a protocol folder provides beyond its state machine: descriptions, pictures, parsers.
+//! The traits that a protocol implements besides its state machine: [`View`] draws it, [`Spec`] describes it, and
+//! [`ClientOp`] parses and formats its operations.
 
 use crate::api::message_style::Looks;
 pub use crate::api::metadata::{MutantInfo, Part, Property};
@@ -14,183 +15,193 @@ use consistory_scene::{
     Text, Tone,
 };
 
-/// How a protocol is drawn, and how it explains what is drawn.
+/// How a protocol is drawn and explained. Only [`View::card`] is required.
 pub trait Picture: Protocol<Message: Looks> {
-    /// What its terms, ballots or epochs are called, if it has any: they are the bands of the timeline.
+    /// The name of the protocol's terms, ballots or epochs, if it has any. The timeline draws them as bands.
     const EPOCHS: Option<EpochName> = None;
 
-    /// A node that is up, as a card. Status and health are filled in by the caller.
+    /// Returns the card of a node that is up. The caller fills in its status and health.
     fn card(world: &World<Self>, id: ProcessId, node: &Self::Node) -> Card;
-    /// What the card of a node that is down shows of its disk.
+    /// Returns the durable state to show on the card of a node that is down.
     fn stored(_disk: &Self::Durable) -> Option<Strip> {
         None
     }
-    /// How a message between nodes looks.
+    /// Returns the glyph of a message between nodes.
     fn glyph(message: &Self::Message) -> Glyph {
         message.look().glyph(Sign::None, Tone::Neutral)
     }
-    /// What a message between nodes carries, for the inspector.
+    /// Returns a message's contents for the inspector.
     fn message_fields(_message: &Self::Message) -> Vec<Field> {
         Vec::new()
     }
-    /// What a node knows, for the inspector.
+    /// Returns a node's state for the inspector.
     fn node_fields(world: &World<Self>, id: ProcessId, node: &Self::Node) -> Vec<Field> {
         Self::card(world, id, node).fields
     }
-    /// Why something is so, or is not: the rule, the numbers and what is missing. The first answer is the one that matters most.
+    /// Explains the state of a node, log entry or operation: the rule, the numbers and what is missing. The most
+    /// important explanation comes first.
     fn why(_world: &World<Self>, _subject: Subject) -> Vec<Explanation> {
         Vec::new()
     }
-    /// How its nodes look where there are too many for cards; a row for each look. Empty where there cannot be so many.
+    /// The node styles for a large cluster, which has too many nodes for cards. Empty if the protocol has no large
+    /// clusters.
     const LOOKS: &'static [NodeStyle] = &[];
-    /// The place in [`Picture::LOOKS`] of a node that is up. It is asked of every node in each frame.
+    /// Returns a running node's index in [`View::LOOKS`]. Called for every node in every frame.
     fn look_of(_world: &World<Self>, _id: ProcessId, _node: &Self::Node) -> u8 {
         0
     }
-    /// What else the signs of a crowd can tell of its nodes, for readers who choose it.
+    /// Alternative colour schemes that the user can select for a large cluster.
     const ASPECTS: &'static [ColourScheme] = &[];
-    /// The place in the looks of an aspect, by its place, of a node that is up.
+    /// Returns the index of a running node's style in the colour scheme with the given index.
     fn aspect_of(_world: &World<Self>, _aspect: usize, _node: &Self::Node) -> u8 {
         0
     }
-    /// What is counted while the run goes on, for the timeline: of a run as far as it is known, for a reader at that time.
+    /// Returns a time series to draw above the timeline. The world is the run as far as it has been simulated, and
+    /// `now` is the time that the user is viewing.
     fn curve(_world: &World<Self>, _now: Time) -> Option<Curve> {
         None
     }
-    /// How something has come to a node: from whom to whom, and when, the first one first.
+    /// Returns the path by which an update or lookup reached a node: each hop with its time, starting at the origin.
     fn thread(_world: &World<Self>, _id: ProcessId) -> Vec<(ProcessId, Time)> {
         Vec::new()
     }
-    /// The word key of what its nodes hold, where that is no log: the name of the panel that shows the board.
+    /// The translation key of the title of the panel that shows the board, for protocols whose nodes do not store a
+    /// log.
     const HELD: Option<&'static str> = None;
-    /// Who holds what, beside the logs or in their place.
+    /// Returns an overview of the data that the nodes store, shown beside or instead of the logs.
     fn board(_world: &World<Self>) -> Option<Board> {
         None
     }
-    /// The logs of all nodes, if the protocol has logs.
+    /// Returns the logs of all nodes, if the protocol has logs.
     fn matrix(_world: &World<Self>) -> Option<Matrix> {
         None
     }
 }
 
-/// A protocol as the rest of the project sees it.
+/// A protocol's metadata, default setup and extensions to the scenario language.
 pub trait Spec: Picture + Protocol<Op: ClientOp> {
-    /// The id in links, scenarios and on the command line; also the folder's name.
+    /// The id in share links, scenarios and on the command line. With underscores for hyphens, it is the folder's name.
     const ID: &'static str;
-    /// The word key of its name.
+    /// The translation key of the name.
     const TITLE: &'static str;
-    /// The word key of a sentence about it.
+    /// The translation key of a one-sentence description.
     const SUMMARY: &'static str;
-    /// Its properties; a property's number is its position.
+    /// The properties, in index order.
     const PROPERTIES: &'static [Property] = &[];
-    /// Its mutants; a mutant's number is its position.
+    /// The mutants, in index order.
     const MUTANTS: &'static [MutantInfo] = &[];
-    /// The keywords of its own scenario directives.
+    /// The keywords of the protocol's scenario directives, which set a node's initial state.
     const DIRECTIVES: &'static [&'static str] = &[];
-    /// An example of each statement of its own: see [`Spec::order`]. With it the key of the words that tell it, which may
-    /// name `all` that follows the keyword, or its `first` word and the `rest`.
+    /// The protocol's scenario commands (see [`Spec::order`]): an example of each, and the translation key of its
+    /// narration. The narration can use the placeholders `all` (everything after the keyword), `first` (the first word
+    /// of that) and `rest`.
     const ORDERS: &'static [(&'static str, &'static str)] = &[];
-    /// Statements that random faults say now and then; `?` stands for the name of some node.
+    /// Commands that random fault injection issues occasionally. `?` stands for the name of a random node.
     const TRIED: &'static [&'static str] = &[];
-    /// What is counted while it runs: shown above its board and in contests, and each a metric and a condition.
+    /// The live metrics. They appear above the board and in comparisons, and can be used in sweeps and scenario
+    /// conditions.
     const FIGURES: &'static [crate::api::figures::Counted<Self>] = &[];
-    /// So many of its first nodes have roles of their own, such as a master's. The parameter `servers` counts the others.
+    /// The number of control nodes, such as a master, which have the lowest ids. The parameter `servers` counts the
+    /// other nodes.
     const STAFF: u16 = 0;
-    /// By so many notches a page plays it faster than others, where single messages matter less than what they add up to.
+    /// How many speed steps faster than the default the page plays this protocol. Use it when aggregate behaviour
+    /// matters more than single messages.
     const HASTE: u8 = 0;
-    /// How many nodes it may have.
+    /// The maximum number of nodes.
     const NODES_MAX: u16;
-    /// What it bears: its `Always` properties hold as long as nothing worse happens.
+    /// The failure model: the faults under which the safety properties hold.
     const BEARS: Bears = Bears::Everything;
-    /// The texts of its scenarios, in the order of [`crate::api::scenarios::of`].
+    /// The texts of the scenarios, in the order of [`crate::api::scenarios::for_protocol`].
     const SCENARIOS: &'static [&'static str];
-    /// The words that its folder has, and those that it shares with a few others.
+    /// The translations of the protocol's folder and of the shared modules that it uses.
     const WORDS: &'static [Words];
-    /// Translations that are loaded with [`crate::AnyAnswers`] instead of [`Spec::WORDS`]. The built-in protocols have none.
+    /// Translations that are loaded with [`crate::AnyInspector`] instead of [`Spec::WORDS`]. The built-in protocols
+    /// have none.
     const ANSWERS: &'static [Words] = &[];
-    /// The metrics that it defines beyond those of every protocol.
+    /// The metrics that the protocol defines in addition to the common ones.
     const METRICS: &'static [Metric] = &[];
 
-    /// The run that the page opens with: five nodes, two clients, the paper's parameters.
+    /// Returns the setup that the page opens with, typically five nodes, two clients and the paper's parameters.
     fn defaults() -> Setup<Self>;
 
-    /// Whether what it promises is promised under these parameters; random faults then try them.
+    /// Returns whether the protocol's guarantees apply to this setup. Random fault injection tests the setups for which
+    /// they do.
     fn promises(_setup: &Setup<Self>) -> bool {
         true
     }
 
-    /// The names of its nodes; each role is a row of the stage.
+    /// Returns the names of the nodes. Each role is a row of the cluster view.
     fn names(nodes: u16, _config: &Self::Config) -> Names {
         Names::plain(nodes)
     }
 
-    /// Where its nodes stand: on a ring, or in a row for each role, unless it says otherwise.
+    /// Returns the layout of the nodes. The default is a ring, or one row per role if there are several roles.
     fn place(world: &World<Self>) -> Placement {
         Placement::Rows(names_of(world).rows())
     }
-    /// Who is whose neighbour, each pair once, where not everybody is everybody's.
+    /// Returns each pair of neighbours once, if the topology is not fully connected.
     fn links(_world: &World<Self>) -> Vec<(ProcessId, ProcessId)> {
         Vec::new()
     }
 
-    /// Whether a condition of scenarios is so, by its words; `None` when the protocol knows no such condition.
+    /// Evaluates a scenario condition, given as its words. Returns `None` if the protocol has no such condition.
     fn condition(_world: &World<Self>, _words: &[&str]) -> Option<bool> {
         None
     }
 
-    /// What a statement of its own tells whom, by its words.
+    /// Parses a scenario command, given as its words, into a message and its recipients.
     fn order(_words: &[&str], _names: Names) -> Option<(Recipients, Self::Message)> {
         None
     }
 
-    /// Parses the arguments of one of its directives, after the node's name.
+    /// Parses a directive from its keyword and the arguments after the node's name.
     fn parse_directive(_keyword: &str, _arguments: &[&str], _names: Names) -> Option<DirectiveOf<Self>> {
         None
     }
-    /// A directive in the scenario language, as its keyword and its arguments after the node's name.
+    /// Formats a directive as its keyword and the arguments after the node's name.
     fn directive_text(_directive: &DirectiveOf<Self>) -> (&'static str, String) {
         Default::default()
     }
 
-    /// Whether an `Eventually` property is so now.
+    /// Returns whether the liveness property with this index currently holds.
     fn eventually(_world: &World<Self>, _property: usize) -> bool {
         false
     }
-    /// The present leader with as many other nodes as the rest can do without: a client that reaches the rest is then
-    /// answered all the same. Empty where that is not promised.
+    /// Returns the current leader and as many other nodes as can fail with it while the rest still serve clients. Empty
+    /// if the protocol gives no such guarantee.
     fn dispensable(_world: &World<Self>) -> Vec<ProcessId> {
         Vec::new()
     }
-    /// How many acknowledged writes were lost so far; `None` where the protocol does not count them.
+    /// Returns the number of acknowledged writes lost so far, or `None` if the protocol does not count them.
     fn lost_writes(_world: &World<Self>) -> Option<u64> {
         None
     }
-    /// The values of a metric of its own; none when the run does not define it.
+    /// Returns the samples of the metric with this index in [`Spec::METRICS`]. Empty if the run has none.
     fn metric(_world: &World<Self>, _metric: usize) -> Vec<u64> {
         Vec::new()
     }
 }
 
-/// What clients ask, in the notations of scenarios, pictures and histories.
+/// A client operation, with its representations in scenarios, views and histories.
 pub trait ClientOp: Operation {
-    /// What clients share.
+    /// The kind of object that clients operate on.
     const OBJECT: Object;
     /// An example of each operation, in the scenario language.
     const FORMS: &'static [&'static str];
 
     /// Parses an operation in the scenario language.
     fn parse(text: &str) -> Option<Self>;
-    /// The operation in the scenario language.
+    /// Formats the operation in the scenario language.
     fn text(&self) -> String;
-    /// The operation as the stage shows it while pending: `x ← 1`.
+    /// Returns the label of the pending operation: `x ← 1`.
     fn label(&self) -> Text;
-    /// The operation with its reply, as the stage shows it afterwards: `x → 1`.
+    /// Returns the label of the completed operation: `x → 1`.
     fn answered(&self, reply: &Self::Reply) -> Text;
-    /// The operation in a client history: the key of the object that it is about, and what it asks.
+    /// Returns the operation as an invocation in a history: the object's key, and the call.
     fn call(&self) -> (Value, Call);
-    /// What a reply returns in a client history; `None` where the operation was refused and never took effect.
+    /// Returns the reply as a return value in a history, or `None` if the operation was rejected and had no effect.
     fn returned(reply: &Self::Reply) -> Option<Value>;
-    /// A reply, for the inspector.
+    /// Formats a reply for the inspector.
     fn reply_text(reply: &Self::Reply) -> String;
 }
 
@@ -221,35 +232,35 @@ impl ClientOp for Never {
     }
 }
 
-/// What a protocol calls its epochs: "term 2".
+/// A protocol's name for its epochs, as in "term 2".
 #[derive(Clone, Copy, Debug)]
 pub struct EpochName {
-    /// The word key.
+    /// The translation key.
     pub word: &'static str,
-    /// The name of the number in that word.
+    /// The name of the placeholder for the epoch's number.
     pub number: &'static str,
 }
 
 impl EpochName {
-    /// The name of one.
+    /// Returns the label of an epoch.
     pub fn of(self, epoch: u64) -> Text {
         Text::key(self.word).with(self.number, crate::blocks::why::number(epoch))
     }
 }
 
-/// What a protocol is made for. Random faults that are to break nothing draw nothing worse.
+/// The faults that a protocol tolerates. Fault injection that expects no violation stays within them.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Bears {
-    /// Whatever happens to nodes and network, short of disks that forget.
+    /// Any node or network fault, except the loss of data on disk.
     Everything,
-    /// Crashes and restarts; every message arrives within the network's latency.
+    /// Crashes and restarts in a synchronous network: every message arrives within the network's latency.
     Crashes,
-    /// No fault at all.
+    /// No faults.
     Nothing,
 }
 
 impl Bears {
-    /// Whether faults of these kinds are among them.
+    /// Returns whether the model includes all of these faults.
     pub fn covers(self, suffered: FaultsSeen) -> bool {
         let FaultsSeen { crashes, delays, amnesia } = suffered;
         match self {
@@ -260,14 +271,14 @@ impl Bears {
     }
 }
 
-/// A measurement of a run.
+/// A metric that a protocol defines for sweeps.
 #[derive(Clone, Copy, Debug)]
 pub struct Metric {
-    /// Its name, with its unit.
+    /// The name, including the unit.
     pub name: &'static str,
 }
 
-/// How a message looks.
+/// How one message is drawn.
 #[derive(Clone, Debug)]
 pub struct Glyph {
     /// The letter of its kind.
@@ -278,16 +289,16 @@ pub struct Glyph {
     pub filled: bool,
     /// The outcome of a reply.
     pub sign: Sign,
-    /// Its term.
+    /// The colour, usually that of the message's term.
     pub tone: Tone,
 }
 
-/// The name of a message in scripts, picture and words alike.
+/// Returns the name of a message, as used in scenarios and the UI.
 pub fn message_name(id: MessageId) -> String {
     id.to_string()
 }
 
-/// The run that a page opens with, as far as protocols agree about it: two clients if it has any, and nothing goes wrong.
+/// Returns the usual default setup: no faults, and two clients if the protocol has operations.
 pub(crate) fn calm_setup<P: Spec>(nodes: u16, config: P::Config) -> Setup<P> {
     Setup {
         nodes,
@@ -302,7 +313,8 @@ pub(crate) fn calm_setup<P: Spec>(nodes: u16, config: P::Config) -> Setup<P> {
     }
 }
 
-/// The same where any node takes writes. A client gives up before it would ask another: that one would write a second time.
+/// Returns the default setup for a protocol in which any node accepts writes. Clients give up before they would retry
+/// at another node, which would apply the write a second time.
 pub(crate) fn sticky_setup<P: Spec>(nodes: u16, config: P::Config) -> Setup<P> {
     Setup { policy: ClientPolicy { retry_after: 10_000 * MS, give_up_after: 2_000 * MS }, ..calm_setup(nodes, config) }
 }

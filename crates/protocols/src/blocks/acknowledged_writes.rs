@@ -1,16 +1,15 @@
-//! Which acknowledged writes a replicated log still has, and how many were lost: nothing that any node knows.
+//! Counts the acknowledged writes that a replicated log has lost. For monitors: no node has this information.
 
 use consistory_kernel::{Chunks, MonitorReport, Set};
 use core::cmp::Ordering;
 use core::hash::{Hash, Hasher};
 
-/// The writes that clients were told of and that the latest leader has. It is a count, no part of any state: hashing leaves
-/// it out.
+/// The writes that were acknowledged to clients. This is a statistic rather than protocol state, so hashing ignores it.
 #[derive(Clone, Debug, Default)]
 pub struct Acknowledged {
-    /// By place in the log: where, and the digest of the log up to there.
+    /// The writes that the latest leader has, sorted: each one's log index and the digest of the log up to it.
     kept: Chunks<(u32, u64)>,
-    /// Those that are gone: a leader that comes back may acknowledge them once more.
+    /// The lost writes. A set, because a returning leader may acknowledge them again.
     lost: Set<(u32, u64)>,
 }
 
@@ -19,24 +18,24 @@ impl Hash for Acknowledged {
 }
 
 impl Acknowledged {
-    /// How many were lost so far.
+    /// Returns the number of writes lost so far.
     pub fn lost(&self) -> u64 {
         self.lost.len() as u64
     }
 
-    /// A leader acknowledges the write at a place of its log, which is `chain` up to there.
+    /// Records that a leader acknowledged the write at `index`. `digest` covers its log up to that index.
     pub fn acknowledge(&mut self, place: u32, chain: u64, ruling: &mut MonitorReport) {
         let is_next = self.kept.last().is_none_or(|(last, _)| *last < place);
         if is_next {
             self.kept.push((place, chain));
         } else if self.at(place) != Some(chain) {
-            // A later leader has acknowledged something else there.
+            // A later leader has acknowledged a different write at this index.
             self.lose((place, chain), ruling);
         }
     }
 
-    /// A later leader has a log with these digests: what it lacks is lost. As each digest is of all that comes before, that
-    /// is everything from some place on.
+    /// Marks the writes that a later leader lacks as lost. `digest_at` returns the digest of its log up to an index, so
+    /// the lost writes are a suffix.
     pub fn compare(&mut self, chain: impl Fn(u32) -> u64, ruling: &mut MonitorReport) {
         while let Some(write) = self.kept.last().copied().filter(|(place, of)| chain(*place) != *of) {
             self.kept.truncate(self.kept.len() - 1);
@@ -44,8 +43,8 @@ impl Acknowledged {
         }
     }
 
-    /// A leader applies what is chosen for a place, whatever it has elsewhere: `digest` is of that alone. Who was told of
-    /// another write there was told in vain.
+    /// Records that a leader applied the value chosen for `index`. Here `digest` covers only that value. A different
+    /// write acknowledged at the same index is lost.
     pub fn choose(&mut self, place: u32, digest: u64, is_write: bool, ruling: &mut MonitorReport) {
         match self.at(place) {
             Some(known) if known != digest => self.lose((place, known), ruling),
@@ -56,7 +55,7 @@ impl Acknowledged {
         }
     }
 
-    /// What is known of a place; halving finds it.
+    /// Returns the digest recorded for `index`, by binary search.
     fn at(&self, place: u32) -> Option<u64> {
         let (mut low, mut high) = (0, self.kept.len());
         while low < high {
@@ -93,13 +92,13 @@ mod tests {
         writes.compare(shorter, &mut ruling);
         writes.compare(shorter, &mut ruling);
         assert_eq!(writes.lost(), 2);
-        // The later leader acknowledges the first again, and something of its own; the earlier one does not know of it.
+        // The new leader acknowledges the first write again, and one of its own that the old leader does not know.
         writes.acknowledge(1, 10, &mut ruling);
         writes.acknowledge(2, 21, &mut ruling);
         assert_eq!(writes.lost(), 2);
         writes.acknowledge(2, 22, &mut ruling);
         assert_eq!(writes.lost(), 3);
-        // What it has acknowledged before is lost only once.
+        // A write that is already lost is not counted again.
         writes.acknowledge(2, 20, &mut ruling);
         assert_eq!(writes.lost(), 3);
     }
@@ -111,7 +110,7 @@ mod tests {
             writes.choose(place, digest, is_write, &mut ruling);
         }
         assert_eq!(writes.lost(), 0);
-        // Another leader has nothing there.
+        // Another leader chooses a no-op for the index.
         writes.choose(4, 1, false, &mut ruling);
         writes.choose(4, 1, false, &mut ruling);
         assert_eq!(writes.lost(), 1);

@@ -1,10 +1,11 @@
-//! What judges a replicated log as one consensus object for each of its places: what clients have asked, and what each
-//! node has applied.
+//! Monitor state for checking a replicated log as one consensus instance per index: the requests that clients made, and
+//! the entries that each node applied.
 
 use consistory_kernel::{Chunks, Digest, Map, ProcessId};
 use core::hash::{Hash, Hasher};
 
-/// What a node keeps for the properties, or to spare messages. It is no part of the node's state: hashing leaves it out.
+/// A value that hashing ignores, because it is not protocol state. Nodes use it for data that serves only the monitor
+/// or saves messages.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct Aside<T>(pub T);
 
@@ -12,26 +13,26 @@ impl<T> Hash for Aside<T> {
     fn hash<H: Hasher>(&self, _: &mut H) {}
 }
 
-/// A client's operation, as a node hears it.
+/// A client request that a node has received.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub struct Heard<Op> {
-    /// Who asked.
+    /// The client.
     pub client: ProcessId,
-    /// The number of the operation at its client, from 1.
+    /// The operation's sequence number at the client, from 1.
     pub serial: u32,
     /// The operation.
     pub op: Op,
 }
 
-/// What clients have asked, as far as any node has heard of it.
+/// The client requests that any node has received.
 #[derive(Clone, Debug, Default, Hash)]
 pub struct Asked {
-    /// By client, then by serial number: the digest of the operation; 0 where no node has heard of it.
+    /// The digest of each operation, indexed by client and then by sequence number. 0 if no node has received it.
     of: Vec<Chunks<u64>>,
 }
 
 impl Asked {
-    /// A node hears a client.
+    /// Records a request.
     pub fn hear<Op: Hash>(&mut self, heard: &Heard<Op>) {
         let (place, serial) = (heard.client.index(), heard.serial as usize);
         if self.of.len() <= place {
@@ -46,7 +47,7 @@ impl Asked {
         }
     }
 
-    /// Whether a client has asked exactly that.
+    /// Returns whether exactly this request was recorded.
     pub fn has<Op: Hash>(&self, heard: &Heard<Op>) -> bool {
         let asked = self.of.get(heard.client.index());
         let known = asked.zip(heard.serial.checked_sub(1)).and_then(|(asked, place)| asked.get(place as usize));
@@ -60,28 +61,28 @@ fn digest_of<Op: Hash>(op: &Op) -> u64 {
     digest.value()
 }
 
-/// What was applied at each place of the log, as the digest of everything up to there.
+/// What was applied at each log index, as the digest of the log up to that index.
 #[derive(Clone, Debug, Default, Hash)]
 pub struct Applied {
-    /// By place: what was applied there first.
+    /// The first digest applied at each index.
     first: Chunks<u64>,
-    /// Who applied something else there, and what that was.
+    /// The digests that differ from the first, by node and index.
     others: Map<(ProcessId, u32), u64>,
-    /// By node: the last place at which it ever applied something, in whatever life.
+    /// The highest index that each node has ever applied, across restarts.
     reached: Vec<u32>,
 }
 
-/// How what a node applies differs from what was applied before.
+/// How an applied entry differs from those applied earlier at the same index.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct Difference {
-    /// What the first that came there had applied, if that is something else.
+    /// The digest that was applied first, if it is different.
     pub from_first: Option<u64>,
-    /// Whether the node itself had once applied something else there.
+    /// Whether the same node applied something different earlier.
     pub from_itself: bool,
 }
 
 impl Applied {
-    /// A node applies at a place, from 1, something that makes the whole up to there `chain`.
+    /// Records that node `id` applied the entry at `index` (from 1). `digest` covers its log up to that index.
     pub fn apply(&mut self, id: ProcessId, place: u32, chain: u64) -> Difference {
         if self.reached.len() <= id.index() {
             self.reached.resize(id.index() + 1, 0);
@@ -116,12 +117,12 @@ mod tests {
         assert_eq!(applied.apply(one, 1, 7), SAME);
         assert_eq!(applied.apply(two, 1, 7), SAME);
         assert_eq!(applied.apply(one, 2, 8), SAME);
-        // The other one goes its own way, and keeps to it after a restart.
+        // The second node diverges, and applies the same entries again after a restart.
         let other = Difference { from_first: Some(8), from_itself: false };
         assert_eq!(applied.apply(two, 2, 9), other);
         assert_eq!(applied.apply(two, 1, 7), SAME);
         assert_eq!(applied.apply(two, 2, 9), other);
-        // It changes its mind; so does the first one.
+        // Each node then contradicts its own earlier entry.
         assert_eq!(applied.apply(two, 2, 8), Difference { from_first: None, from_itself: true });
         assert_eq!(applied.apply(one, 2, 9), Difference { from_first: Some(8), from_itself: true });
     }

@@ -1,4 +1,4 @@
-//! What the pictures of protocols have in common: a card to begin with, timers, dots, and fields for the inspector.
+//! Constructors for the parts of a view: cards, timer arcs, quorum progress and inspector fields.
 
 use crate::api::spec::{Names, Spec, names_of};
 use crate::blocks::kv::Store;
@@ -8,15 +8,15 @@ use consistory_scene::{
 };
 use core::fmt::Display;
 
-/// Entries of a message that the inspector lists.
+/// The maximum number of a message's entries that the inspector lists.
 pub const LISTED: usize = 6;
 
-/// A card with nothing on it but what the node is.
+/// Returns a card that shows only the node's name and role.
 pub fn plain_card<P: Spec>(world: &World<P>, id: ProcessId, role: &'static str, emphasis: Emphasis) -> Card {
     named_card(names_of(world), id, role, emphasis)
 }
 
-/// The same in a world whose processes have these names.
+/// Returns a card that shows only the node's name, looked up in `names`, and its role.
 pub(crate) fn named_card(names: Names, id: ProcessId, role: &'static str, emphasis: Emphasis) -> Card {
     Card {
         id,
@@ -37,12 +37,12 @@ pub(crate) fn named_card(names: Names, id: ProcessId, role: &'static str, emphas
     }
 }
 
-/// A timer as an arc, by the word key of what happens when it fires.
+/// Returns the arc of a timer. `name` is the translation key of what happens when it fires.
 pub fn arc<T>(name: &'static str, armed: &ArmedTimer<T>) -> TimerArc {
     TimerArc { name: Text::key(name), armed_at: armed.armed_at, fires_at: armed.fires_at }
 }
 
-/// The same of one timer of a node, if it is armed.
+/// Returns the arc of a node's timer, or `None` if the timer is not armed.
 pub fn timer_arc<P: Protocol>(
     world: &World<P>,
     id: ProcessId,
@@ -52,18 +52,19 @@ pub fn timer_arc<P: Protocol>(
     world.timers(id).iter().find(|armed| armed.timer == timer).map(|armed| arc(name, armed))
 }
 
-/// A text with one number, called `count`.
+/// Returns a text with the argument `count`.
 pub fn count_badge(key: &'static str, count: impl TryInto<i64>) -> Text {
     Text::key(key).with("count", crate::blocks::why::number(count))
 }
 
-/// Dots that fill toward a majority of the nodes.
+/// Returns the progress of `have` votes towards a majority.
 pub fn majority_dots<P: Protocol>(world: &World<P>, have: impl TryInto<u16>) -> QuorumProgress {
     let total = world.node_count();
     QuorumProgress { have: have.try_into().unwrap_or(0), quorum: total / 2 + 1, total }
 }
 
-/// What a node keeps that keeps one number at most: its tone and its title; solid once it is final.
+/// Returns the strip of a node that stores at most one value, given with its colour and tooltip. A final value is drawn
+/// solid.
 pub fn value_strip(kept: Option<(i64, Tone, Text)>, is_final: bool) -> Strip {
     let cell = |(value, tone, title): (i64, Tone, Text)| Cell {
         index: 1,
@@ -76,37 +77,38 @@ pub fn value_strip(kept: Option<(i64, Tone, Text)>, is_final: bool) -> Strip {
     Strip { holds: StripKind::Log, hidden: 0, cells: kept.map(cell).into_iter().collect() }
 }
 
-/// The outcome of a reply.
+/// Returns the sign of a positive or negative reply.
 pub fn sign(is_good: bool) -> Sign {
     if is_good { Sign::Plus } else { Sign::Minus }
 }
 
-/// A field whose value is data.
+/// Returns a field whose value is not translated.
 pub fn field(name: &'static str, value: impl Display) -> Field {
     text_field(name, Text::plain(value.to_string()))
 }
 
-/// A field whose value is a word.
+/// Returns a field whose value is a translation key.
 pub fn word_field(name: &'static str, value: &'static str) -> Field {
     text_field(name, Text::key(value))
 }
 
-/// A field whose value is a time, put in the words of that key.
+/// Returns a field whose value is `time`, formatted by the translation `key`.
 pub fn time_field(name: &'static str, words: &'static str, time: Time) -> Field {
     text_field(name, Text::key(words).with("time", Arg::Time(time)))
 }
 
-/// A field whose value is a text.
+/// Returns a field whose value is a [`Text`].
 pub fn text_field(name: &'static str, value: Text) -> Field {
     Field { name: Text::key(name), value }
 }
 
-/// A field whose name is data as well.
+/// Returns a field in which neither name nor value is translated.
 pub fn data_field(name: impl Display, value: impl Display) -> Field {
     Field { name: Text::plain(name.to_string()), value: Text::plain(value.to_string()) }
 }
 
-/// When the timers of a node fire, put in the words of that key; `name` is the word key of each.
+/// Returns a field for each of a node's timers with its deadline, formatted by the translation `key`. `name` returns a
+/// timer's translation key.
 pub fn timer_fields<P: Protocol>(
     world: &World<P>,
     id: ProcessId,
@@ -116,22 +118,22 @@ pub fn timer_fields<P: Protocol>(
     world.timers(id).iter().map(move |armed| time_field(name(armed.timer), words, armed.fires_at))
 }
 
-/// Keys and values, one field each.
+/// Returns a field for each key of a store.
 pub fn store_fields(store: &Store) -> Vec<Field> {
     store.values().map(|(key, value)| data_field(key, value)).collect()
 }
 
-/// A process by its name.
+/// Returns the name of a process as a text.
 pub fn process_text(id: ProcessId) -> Text {
     Text { key: "plain", args: vec![("text", Arg::Process(id))] }
 }
 
-/// A value that there may not be; a dash where there is none.
+/// Formats a value, or a dash for `None`.
 pub fn or_dash(value: Option<impl Display>) -> String {
     value.map_or("–".to_owned(), |value| value.to_string())
 }
 
-/// The first entries of a message in a row; a dash where there are none.
+/// Joins the first [`LISTED_ENTRIES_MAX`] entries of a message. Returns a dash if there are none.
 pub fn first_entries(entries: impl Iterator<Item = String>) -> String {
     let entries: Vec<String> = entries.collect();
     match entries.len() {
@@ -141,7 +143,7 @@ pub fn first_entries(entries: impl Iterator<Item = String>) -> String {
     }
 }
 
-/// The tone of what a node has written.
+/// Returns the colour of the values that a node wrote.
 pub fn tone_of(writer: ProcessId) -> Tone {
     Tone::epoch(u64::from(writer.0) + 1)
 }

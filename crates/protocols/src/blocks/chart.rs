@@ -1,8 +1,8 @@
-//! A plot with two axes that begin at zero.
+//! A line chart whose axes start at zero.
 
 use consistory_scene::{Arg, LineStyle, Plot, Text, Tone, Widget};
 
-/// A plot, and the values at the ends of its axes.
+/// A line chart under construction.
 #[derive(Debug)]
 pub struct Chart {
     plot: Plot,
@@ -10,7 +10,7 @@ pub struct Chart {
 }
 
 impl Chart {
-    /// Axes for values up to these; `labels` write a value of each.
+    /// Creates a chart whose axes reach at least `(right, top)`. `labels` format the values of the x and the y axis.
     pub fn new(says: Text, (right, top): (u64, u64), labels: [fn(u64) -> Text; 2]) -> Self {
         let ends = (rounded(right), rounded(top));
         let mut plot = Plot::new(says);
@@ -22,12 +22,12 @@ impl Chart {
         Self { plot, ends }
     }
 
-    /// The value at the right end.
+    /// Returns the maximum of the x axis.
     pub fn right(&self) -> u64 {
         self.ends.0
     }
 
-    /// A line through values: dashed for theory, else of this run.
+    /// Adds a line. A dashed line shows theory; any other shows measurements of this run.
     pub fn line(&mut self, pen: LineStyle, values: &[(u64, u64)]) {
         let share = |value: u64, end: u64| value.min(end) * Plot::SIDE / end;
         let points =
@@ -35,28 +35,28 @@ impl Chart {
         self.plot.lines.push((pen, if pen == LineStyle::Dashed { Tone::Neutral } else { Tone::Epoch(1) }, points));
     }
 
-    /// It is complete.
+    /// Converts the chart into a widget.
     pub fn shown(self) -> Widget {
         Widget::Plot(self.plot)
     }
 
-    /// The label of a number.
+    /// Formats a count as an axis label.
     pub fn count(value: u64) -> Text {
         Text::plain(value.to_string())
     }
 
-    /// The label of a share in thousandths.
+    /// Formats a ratio in thousandths as a percentage.
     pub fn share(value: u64) -> Text {
         Text::plain(format!("{}%", value / 10))
     }
 
-    /// The label of a time.
+    /// Formats a time as an axis label.
     pub fn time(value: u64) -> Text {
         Text::key("plain").with("text", Arg::Time(value))
     }
 }
 
-/// The next number that is round, and whose half is.
+/// Rounds up to a round number whose half is also round.
 fn rounded(value: u64) -> u64 {
     value.max(1).next_multiple_of(2 * 10_u64.pow((value / 3).max(1).ilog10()))
 }

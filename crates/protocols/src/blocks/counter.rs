@@ -1,4 +1,4 @@
-//! What clients ask of a sum that they share.
+//! Client operations on a shared counter.
 
 use crate::api::spec::ClientOp;
 use crate::blocks::register::Reply;
@@ -6,12 +6,12 @@ use consistory_checks::{Call, Object, Value};
 use consistory_kernel::{OpKind, Operation};
 use consistory_scene::Text;
 
-/// An operation on the sum.
+/// An operation on the counter.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub enum Op {
-    /// Reads it.
+    /// Reads the counter.
     Read,
-    /// Adds to it; a negative number subtracts.
+    /// Adds a number, which may be negative.
     Add(i32),
 }
 

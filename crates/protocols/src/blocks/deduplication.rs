@@ -1,18 +1,18 @@
-//! What keeps a node from doing a client's write twice.
+//! Deduplication of client requests.
 
 use consistory_kernel::ProcessId;
 
-/// For each client, its last write that a node has done, so that a copy of the request does nothing.
+/// The last write that a node has applied for each client, so that it can ignore duplicate requests.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
 pub struct Served(Vec<(ProcessId, u32)>);
 
 impl Served {
-    /// The number of that write; 0 before the first.
+    /// Returns the sequence number of a client's last write, or 0 if there is none.
     pub fn last(&self, client: ProcessId) -> u32 {
         self.0.iter().find(|(known, _)| *known == client).map_or(0, |(_, serial)| *serial)
     }
 
-    /// A write is done.
+    /// Records that a client's write was applied.
     pub fn remember(&mut self, client: ProcessId, serial: u32) {
         match self.0.iter_mut().find(|(known, _)| *known == client) {
             Some((_, last)) => *last = serial,

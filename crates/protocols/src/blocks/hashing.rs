@@ -1,9 +1,9 @@
-//! Hashes, and the circle on which consistent hashing puts nodes and keys (Karger et al. 1997).
+//! A hash function, and the ring of consistent hashing (Karger et al. 1997).
 
 use crate::blocks::numbers::small;
 use consistory_kernel::ProcessId;
 
-/// A hash of two numbers under a salt, by the finaliser of `SplitMix64`.
+/// Hashes two numbers with a salt, using the finaliser of `SplitMix64`.
 pub fn hash_of(salt: u64, one: u64, other: u64) -> u64 {
     let mix = |number: u64| {
         let number = number.wrapping_add(0x9e37_79b9_7f4a_7c15);
@@ -14,15 +14,15 @@ pub fn hash_of(salt: u64, one: u64, other: u64) -> u64 {
     mix(mix(mix(salt) ^ one) ^ other)
 }
 
-/// Nodes at places of a circle of 2³².
+/// A hash ring with 2³² positions.
 #[derive(Clone, Debug, Default)]
 pub struct Circle {
-    /// Clockwise; no two have the same place.
+    /// The virtual nodes in clockwise order. Their positions are distinct.
     pub points: Vec<(u32, ProcessId)>,
 }
 
 impl Circle {
-    /// So many points for each node.
+    /// Creates a ring with `virtual_nodes` positions for each node.
     pub fn new(salt: u64, nodes: &[ProcessId], each: u32) -> Self {
         let of = |node: ProcessId| {
             (0..each).map(move |point| (small(hash_of(salt, node.0.into(), point.into()) >> 32), node))
@@ -35,14 +35,14 @@ impl Circle {
         Self { points }
     }
 
-    /// The nodes of all points, clockwise from a place on.
+    /// Returns the owner of each virtual node, clockwise from `position`.
     pub fn from(&self, place: u32) -> impl Iterator<Item = ProcessId> {
         let (before, after) = self.points.split_at(self.points.partition_point(|(at, _)| *at < place));
         after.iter().chain(before).map(|(_, node)| *node)
     }
 }
 
-/// How many of so much load one of so many nodes takes under bounded loads, with ε = ¼ (Mirrokni et al. 2018).
+/// Returns a node's capacity under consistent hashing with bounded loads, with ε = ¼ (Mirrokni et al. 2018).
 pub fn bound(load: usize, nodes: usize) -> usize {
     (5 * load).div_ceil(4 * nodes.max(1))
 }

@@ -16,7 +16,7 @@ use std::rc::Rc;
 pub struct Key(pub [u8; 8]);
 
 impl Key {
-    /// The key of that name; `None` unless it is 1 to 8 ASCII letters, digits or underscores.
+    /// Parses a key. Returns `None` unless `name` is 1 to 8 ASCII letters, digits or underscores.
     pub fn parse(name: &str) -> Option<Self> {
         let bytes = name.as_bytes();
         let fits = (1..=8).contains(&bytes.len());
@@ -29,7 +29,7 @@ impl Key {
         Some(Self(padded))
     }
 
-    /// The register of that number, for operations that nobody typed: `x`, `y`, `z`, ….
+    /// Returns the key of a register for generated workloads: `x`, `y`, `z`, ….
     pub fn numbered(number: u32) -> Self {
         Self::one_of(*b"xyzuvw", number)
     }
@@ -40,7 +40,7 @@ impl Key {
         Self(padded)
     }
 
-    /// The key as a fact of a note.
+    /// Returns the key as a fact for the journal.
     pub fn fact(self) -> Fact {
         Fact::Name(self.0)
     }
@@ -72,7 +72,7 @@ pub enum Op {
     Append(Key, i64),
 }
 
-/// What a key holds.
+/// The value of a key.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub enum Value {
     /// A number.
@@ -90,14 +90,14 @@ impl fmt::Display for Value {
     }
 }
 
-/// What a client is told.
+/// The result of an operation.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub enum Reply {
     /// The value, if the key holds one.
     Read(Option<Value>),
-    /// The write was done.
+    /// The write was applied.
     Written,
-    /// Whether the comparison held and the key was set.
+    /// Whether the comparison succeeded and the key was set.
     Swapped(bool),
     /// The number was appended.
     Appended,
@@ -117,7 +117,7 @@ impl fmt::Display for Reply {
     }
 }
 
-/// The key-value state, and the sessions.
+/// The key-value state and the client sessions.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
 pub struct Store {
     values: Map<Key, Value>,
@@ -125,7 +125,8 @@ pub struct Store {
 }
 
 impl Store {
-    /// Applies a client's operation once: a repeated serial number gets the reply that was kept, an older one gets none.
+    /// Applies a client's operation at most once. A repeated serial number gets the cached reply; an older one gets
+    /// `None`.
     pub fn apply(&mut self, client: ProcessId, serial: u32, op: Op) -> Option<Reply> {
         match self.sessions.get(&client) {
             Some((last, _)) if serial < *last => return None,
@@ -137,17 +138,18 @@ impl Store {
         Some(reply)
     }
 
-    /// The last serial number of a client that was applied, with its reply.
+    /// Returns the serial number and the reply of a client's last applied operation.
     pub fn session(&self, client: ProcessId) -> Option<&(u32, Reply)> {
         self.sessions.get(&client)
     }
 
-    /// The state, in the order of keys.
+    /// Returns the keys and values, in key order.
     pub fn values(&self) -> impl Iterator<Item = (Key, &Value)> {
         self.values.iter().map(|(key, value)| (*key, value))
     }
 
-    /// At most so many keys after the first `offset`, and whether these are the last: then the sessions go with them.
+    /// Returns a snapshot chunk of at most `limit` keys starting at `offset`, and whether it is the last. The last
+    /// chunk includes the sessions.
     pub fn chunk(&self, offset: u32, most: u32) -> (Self, bool) {
         let mut chunk = Self::default();
         for (key, value) in self.values().skip(offset as usize).take(most as usize) {
@@ -160,7 +162,7 @@ impl Store {
         (chunk, is_last)
     }
 
-    /// Adds the next chunk.
+    /// Adds the next snapshot chunk.
     pub fn extend(&mut self, chunk: &Self) {
         for (key, value) in chunk.values() {
             self.values.insert(key, value.clone());
@@ -168,17 +170,17 @@ impl Store {
         self.sessions = chunk.sessions.clone();
     }
 
-    /// Forgets what clients have asked, so that a retry is applied again.
+    /// Clears the sessions, so that a retried operation is applied again.
     pub fn forget_sessions(&mut self) {
         self.sessions.clear();
     }
 
-    /// How many keys it has.
+    /// Returns the number of keys.
     pub fn keys(&self) -> u32 {
         u32::try_from(self.values.len()).unwrap_or(u32::MAX)
     }
 
-    /// Its size on the wire: 8 bytes a key or a number, 16 a session.
+    /// Returns the size on the wire: 8 bytes per key or number, and 16 per session.
     pub fn bytes(&self) -> u32 {
         let numbers = |value: &Value| match value {
             Value::Number(_) => 2,
@@ -188,7 +190,7 @@ impl Store {
             .unwrap_or(u32::MAX)
     }
 
-    /// Applies an operation, whether it was applied before or not.
+    /// Applies an operation without deduplication.
     pub fn execute(&mut self, op: Op) -> Reply {
         match op {
             Op::Read(key) => Reply::Read(self.values.get(&key).cloned()),
@@ -216,7 +218,7 @@ impl Store {
 }
 
 impl fmt::Display for Op {
-    /// The operation in the scenario language: `read x`, `write x 1`, `cas x 1 2`, `append x 3`.
+    /// Formats the operation in the scenario language: `read x`, `write x 1`, `cas x 1 2`, `append x 3`.
     fn fmt(&self, formatter: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self {
             Self::Read(key) => write!(formatter, "read {key}"),
@@ -231,7 +233,7 @@ impl Operation for Op {
     type Reply = Reply;
     type Memory = ();
 
-    /// An operation of that kind on the register or list of that number; a comparison is with the number before.
+    /// Creates an operation on the register or list numbered `key`. A compare-and-set expects `value - 1`.
     fn of_kind(kind: OpKind, key: u32, value: i64) -> Option<Self> {
         let (register, list) = (Key::numbered(key), Key::one_of(*b"lmnopq", key));
         Some(match kind {

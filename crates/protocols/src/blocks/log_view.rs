@@ -1,14 +1,14 @@
-//! Logs as they are drawn: the last cells on a node's card, and the matrix that sets the logs of all nodes side by side.
+//! Views of logs: the last entries on a node's card, and the matrix that compares the logs of all nodes.
 
 use crate::api::spec::{Spec, names_of};
 use crate::blocks::why::nodes;
 use consistory_kernel::{ProcessId, World};
 use consistory_scene::{Cell, LogKind, Matrix, MatrixRow, Strip, StripKind, Text};
 
-/// Columns that the matrix shows.
+/// The number of entries that the matrix shows.
 const COLUMNS: u32 = 14;
 
-/// A log, by how it is drawn. Entries are numbered from 1.
+/// A log's length and the function that draws its entries, which are numbered from 1.
 #[derive(Clone, Copy, Debug)]
 pub struct DrawnLog<F> {
     /// The index of the last entry; 0 when the log is empty.
@@ -18,7 +18,7 @@ pub struct DrawnLog<F> {
 }
 
 impl<F: Fn(u32) -> Cell> DrawnLog<F> {
-    /// The last cells, for a card.
+    /// Returns the last entries as a strip for a card.
     pub fn strip(&self) -> Strip {
         let first = first_of_last(Strip::CELLS_MAX, self.last);
         Strip { holds: StripKind::Log, hidden: first - 1, cells: self.cells_from(first) }
@@ -29,8 +29,8 @@ impl<F: Fn(u32) -> Cell> DrawnLog<F> {
     }
 }
 
-/// The last columns of all logs, which are of these lengths. There are two extra columns; `row` gives what they hold of a
-/// node, and its log.
+/// Returns the matrix of the last entries of all logs, which have the given `lengths`. `extra` holds the translation
+/// keys of two additional columns; `row` returns a node's log and its values in those columns.
 pub fn matrix<P: Spec, F: Fn(u32) -> Cell>(
     world: &World<P>,
     lengths: impl Iterator<Item = u32>,
@@ -54,7 +54,7 @@ pub fn matrix<P: Spec, F: Fn(u32) -> Cell>(
     }
 }
 
-/// The index of the first of the last `count` entries, of which there are `last`.
+/// Returns the index of the first of the last `count` entries in a log of length `last`.
 fn first_of_last(count: u32, last: u32) -> u32 {
     last.saturating_sub(count) + 1
 }

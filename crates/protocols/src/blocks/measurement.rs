@@ -1,17 +1,17 @@
-//! What monitors keep of a run to draw and count it: who belongs to a set, and how a number has grown.
+//! Data structures in which monitors collect statistics: node sets, time series and histograms.
 
 use consistory_kernel::{Chunks, Map, ProcessId, Time};
 use consistory_scene::{Curve, Text};
 use core::hash::{Hash, Hasher};
 
-/// A set of nodes, however many there are.
+/// A set of nodes, stored as a bit set that grows as needed.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
 pub struct Members {
     words: Vec<u64>,
 }
 
 impl Members {
-    /// Adds a node; `false` where it was there.
+    /// Adds a node. Returns whether it was absent.
     pub fn insert(&mut self, node: ProcessId) -> bool {
         let (word, bit) = place(node);
         if self.words.len() <= word {
@@ -22,7 +22,7 @@ impl Members {
         is_new
     }
 
-    /// Takes a node out; `false` where it was not there.
+    /// Removes a node. Returns whether it was present.
     pub fn remove(&mut self, node: ProcessId) -> bool {
         let (word, bit) = place(node);
         let Some(word) = self.words.get_mut(word).filter(|word| **word & bit != 0) else { return false };
@@ -30,7 +30,7 @@ impl Members {
         true
     }
 
-    /// Whether a node is in it.
+    /// Returns whether the set contains a node.
     pub fn contains(&self, node: ProcessId) -> bool {
         let (word, bit) = place(node);
         self.words.get(word).is_some_and(|word| word & bit != 0)
@@ -41,12 +41,12 @@ fn place(node: ProcessId) -> (usize, u64) {
     (node.index() / 64, 1 << (node.index() % 64))
 }
 
-/// How a number has changed over time: at most [`Series::POINTS`] points, which thin out as the run grows. It is no part of a
-/// state, and so no hash has it.
+/// A time series that is downsampled to at most [`TimeSeries::POINTS`] points. Hashing ignores it, because it is not
+/// protocol state.
 #[derive(Clone, Debug, Default)]
 pub struct Series {
     points: Vec<(Time, u32)>,
-    /// Points are at least that far apart.
+    /// The minimum interval between points.
     apart: Time,
 }
 
@@ -55,10 +55,10 @@ impl Hash for Series {
 }
 
 impl Series {
-    /// A series has at most so many points.
+    /// The maximum number of points.
     pub const POINTS: usize = 512;
 
-    /// The number from that time on; times never go back.
+    /// Appends a point. Times must not decrease.
     pub fn push(&mut self, time: Time, number: u32) {
         self.add((time, number));
         if self.points.len() > Self::POINTS {
@@ -69,7 +69,7 @@ impl Series {
         }
     }
 
-    /// The last point is always the last number, and moves on as long as it is near the one before it.
+    /// Appends a point, replacing the last one while the new point is too close to the one before that.
     fn add(&mut self, point: (Time, u32)) {
         let before = self.points.len().checked_sub(2).map(|place| self.points[place].0);
         if before.is_some_and(|before| point.0 < before + self.apart) {
@@ -78,30 +78,30 @@ impl Series {
         self.points.push(point);
     }
 
-    /// The same, unless it has not changed.
+    /// Appends a point if the value has changed.
     pub fn set(&mut self, time: Time, number: u32) {
         if self.points.last().is_none_or(|last| last.1 != number) {
             self.push(time, number);
         }
     }
 
-    /// It is drawn above the timeline, under these words.
+    /// Returns the series as a curve for the timeline.
     pub fn curve(&self, says: Text, of: Option<u32>) -> Curve {
         Curve { says, of, measured: self.points.clone(), theory: Vec::new() }
     }
 
-    /// The points, in order of time.
+    /// Returns the points in time order.
     pub fn points(&self) -> &[(Time, u32)] {
         &self.points
     }
 }
 
-/// Values that were measured. No hash has them.
+/// Samples and their histogram. Hashing ignores them.
 #[derive(Clone, Debug, Default)]
 pub struct Tally {
     values: Chunks<u64>,
     sum: u64,
-    /// How many there are of each size, rounded down to seven bits.
+    /// The number of samples per bucket. A bucket is a value rounded down to seven significant bits.
     sizes: Map<u64, u64>,
 }
 
@@ -110,7 +110,7 @@ impl Hash for Tally {
 }
 
 impl Tally {
-    /// One more.
+    /// Adds a sample.
     pub fn add(&mut self, value: u64) {
         self.values.push(value);
         self.sum = self.sum.saturating_add(value);
@@ -118,17 +118,17 @@ impl Tally {
         *self.sizes.entry(value >> dropped << dropped).or_default() += 1;
     }
 
-    /// How many there are.
+    /// Returns the number of samples.
     pub fn count(&self) -> u64 {
         self.values.len() as u64
     }
 
-    /// Their mean, times a scale.
+    /// Returns the mean multiplied by `scale`, or `None` if there are no samples.
     pub fn mean(&self, scale: u64) -> Option<u64> {
         self.sum.saturating_mul(scale).checked_div(self.count())
     }
 
-    /// The value that so many percent do not exceed; less than 2 % too small.
+    /// Returns a percentile, which is less than 2% below the exact value.
     pub fn percentile(&self, percent: u64) -> Option<u64> {
         let mut below = 0;
         self.sizes()
@@ -139,12 +139,12 @@ impl Tally {
             .map(|(size, _)| size)
     }
 
-    /// How many there are of each size, from the smallest.
+    /// Returns each bucket with its number of samples, in ascending order.
     pub fn sizes(&self) -> impl Iterator<Item = (u64, u64)> {
         self.sizes.iter().map(|(size, count)| (*size, *count))
     }
 
-    /// All of them, for a metric.
+    /// Returns all samples.
     pub fn values(&self) -> Vec<u64> {
         self.values.iter().copied().collect()
     }
@@ -165,7 +165,7 @@ mod tests {
         assert!(set.remove(ProcessId(0)) && !set.remove(ProcessId(0)) && !set.remove(ProcessId(u16::MAX)));
     }
 
-    /// Whatever comes, the first and the last point are exact, and every number in between is near in time.
+    /// The first and last points are exact, and the points in between stay close together.
     #[test]
     fn a_series_stays_small_and_keeps_its_shape() {
         for step in [1, 7, 1_000] {

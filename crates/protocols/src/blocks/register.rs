@@ -1,4 +1,4 @@
-//! What clients of plain registers ask, and are told.
+//! Client operations on read/write registers.
 
 use crate::api::spec::ClientOp;
 use crate::blocks::kv::Key;
@@ -8,14 +8,14 @@ use consistory_kernel::{OpKind, Operation};
 use consistory_scene::{Arg, Text};
 use std::fmt;
 
-/// What a client is told.
+/// The result of an operation.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub enum Reply {
     /// The value, if the register holds one.
     Read(Option<i64>),
-    /// The write was done.
+    /// The write was applied.
     Written,
-    /// The last two of so many values that stand side by side. The client takes the last.
+    /// The last two of several concurrent values, and how many there are. The client uses the last.
     Siblings([i64; 2], u8),
 }
 
@@ -33,7 +33,7 @@ impl fmt::Display for Reply {
 }
 
 impl Reply {
-    /// What it returns in a client history.
+    /// Returns the reply as a return value in a history.
     pub fn value(&self) -> checks::Value {
         match self {
             Self::Read(Some(value)) | Self::Siblings([_, value], _) => checks::Value::Number(*value),
@@ -41,7 +41,7 @@ impl Reply {
         }
     }
 
-    /// What was read, as the stage shows it: `x → 1`; `None` of a write.
+    /// Returns the label of a completed read, `x → 1`, or `None` for a write.
     pub fn shown(&self, key: Key) -> Option<Text> {
         let name = Arg::Plain(key.to_string());
         match self {
@@ -57,14 +57,14 @@ impl Reply {
 /// An operation on the register of a key.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub enum Op {
-    /// Reads it.
+    /// Reads the register.
     Read(Key),
-    /// Sets it to a number.
+    /// Writes a number to the register.
     Write(Key, i64),
 }
 
 impl fmt::Display for Op {
-    /// The operation in the scenario language: `read x`, `write x 1`.
+    /// Formats the operation in the scenario language: `read x`, `write x 1`.
     fn fmt(&self, formatter: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self {
             Self::Read(key) => write!(formatter, "read {key}"),
@@ -77,7 +77,7 @@ impl Operation for Op {
     type Reply = Reply;
     type Memory = ();
 
-    /// An operation of that kind on a register by its number; none for what a register cannot do.
+    /// Creates an operation on the register numbered `key`. Returns `None` for kinds that registers do not support.
     fn of_kind(kind: OpKind, key: u32, value: i64) -> Option<Self> {
         match kind {
             OpKind::Read => Some(Self::Read(Key::numbered(key))),
@@ -88,14 +88,14 @@ impl Operation for Op {
 }
 
 impl Op {
-    /// The register that it is about.
+    /// Returns the register's key.
     pub fn key(self) -> Key {
         match self {
             Self::Read(key) | Self::Write(key, _) => key,
         }
     }
 
-    /// Whether it is a write.
+    /// Returns whether the operation is a write.
     pub fn is_write(self) -> bool {
         matches!(self, Self::Write(..))
     }

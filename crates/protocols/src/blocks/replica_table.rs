@@ -1,17 +1,18 @@
-//! The board of protocols whose nodes keep copies of keys: a row a node, a column a key.
+//! A board for protocols that replicate keys: one row per node and one column per key.
 
 use crate::blocks::kv::Key;
 use consistory_kernel::{ProcessId, Set};
 use consistory_scene::{Board, Cell, Strip, Text};
 
-/// What the panel with such a board is called.
+/// The translation key of the panel's title.
 pub const HELD: Option<&str> = Some("copies.title");
 
-/// So many rows and columns are shown at most.
+/// The maximum numbers of rows and columns.
 const ROWS: u16 = 12;
 const COLUMNS: usize = 8;
 
-/// The board of so many nodes, with the word key of how to read it; `held` gives the cells of a node, each with its key.
+/// Returns a board with one column per key. `says` is the translation key of its caption, and `cells_of` returns a
+/// node's cells with their keys.
 pub fn board(says: &'static str, nodes: u16, held: &dyn Fn(ProcessId) -> Vec<(Key, Cell)>) -> Board {
     let rows: Vec<_> = (0..nodes.min(ROWS)).map(ProcessId).map(|id| (id, held(id))).collect();
     let keys: Set<Key> = rows.iter().flat_map(|(_, cells)| cells).map(|(key, _)| *key).collect();
@@ -29,7 +30,7 @@ pub fn board(says: &'static str, nodes: u16, held: &dyn Fn(ProcessId) -> Vec<(Ke
     }
 }
 
-/// A board with these columns, and what `held` gives for each node in them.
+/// Returns a board with the given columns. `cells_of` returns a node's row.
 pub fn table(says: &'static str, nodes: u16, columns: Vec<Text>, held: &dyn Fn(ProcessId) -> Vec<Strip>) -> Board {
     let rows = (0..nodes.min(ROWS)).map(ProcessId).map(|id| (id, held(id))).collect();
     Board { says, exhibits: Vec::new(), columns, rows, left_out: [usize::from(nodes.saturating_sub(ROWS)), 0] }

@@ -1,47 +1,47 @@
-//! What protocols have in common in which every node keeps a copy of one log: the leader, the conditions and
-//! directives of their scenarios, and how answers to "why" count their majorities.
+//! Shared code for leader-based log replication: finding the leader, scenario conditions and directives, and
+//! explanations of quorums.
 
 use crate::api::spec::{Spec, names_of};
 use crate::blocks::why::{about, alive, armed, is_off, is_paused, nodes, number};
 use consistory_kernel::{ProcessId, World};
 use consistory_scene::{Arg, Text};
 
-/// Entries that a node may start with.
+/// The maximum length of a node's initial log.
 const GIVEN_MAX: usize = 1_000;
 
-/// A protocol in which every node keeps a copy of one log, and a leader says what comes next.
+/// A protocol in which a leader orders the entries of a log that every node replicates.
 pub trait ReplicatedLog: Spec {
-    /// The word of conditions for its leader.
+    /// The keyword for the leader in scenario conditions.
     const LEADER: &'static str = "leader";
-    /// The word of conditions for its epochs.
+    /// The keyword for an epoch in scenario conditions.
     const EPOCH: &'static str = "term";
-    /// The word of conditions for what is committed.
+    /// The keyword for committed entries in scenario conditions.
     const COMMITTED: &'static str = "committed";
 
-    /// Whether a node holds itself for the leader.
+    /// Returns whether a node considers itself the leader.
     fn is_leader(node: &Self::Node) -> bool;
-    /// The epoch of a node: its number, and then whose it is, where several may have the same number.
+    /// Returns a node's epoch: its number, and its owner as a tie-breaker.
     fn epoch(node: &Self::Node) -> (u32, ProcessId);
-    /// Up to this index, a node knows its log to be committed.
+    /// Returns a node's commit index.
     fn committed(node: &Self::Node) -> u32;
-    /// How far the log of a node counts when logs are compared, and a digest of it up to there.
+    /// Returns the length of the log prefix that `logs equal` compares, and its digest.
     fn digest(node: &Self::Node) -> (u32, u64);
 }
 
-/// The leader of the highest epoch; one of a lower epoch is a leader that does not know that it is over.
+/// Returns the leader with the highest epoch. Any other leader is stale.
 pub fn leader<P: ReplicatedLog>(world: &World<P>) -> Option<(ProcessId, &P::Node)> {
     alive(world).filter(|(_, node)| P::is_leader(node)).max_by_key(|(_, node)| P::epoch(node))
 }
 
-/// The leader and those that follow it by number: the largest minority.
+/// Returns the largest minority that consists of the leader and the nodes after it in id order.
 pub fn dispensable<P: ReplicatedLog>(world: &World<P>) -> Vec<ProcessId> {
     let Some((leader, _)) = leader(world) else { return Vec::new() };
     let nodes = world.node_count();
     (0..(nodes - 1) / 2).map(|step| ProcessId((leader.0 + step) % nodes)).collect()
 }
 
-/// `leader`, `leader n1`, `not-leader n1`, `term 3`, `committed 4`, `committed 4 everywhere`, `logs equal`, in the words of
-/// the protocol: of the nodes that are up.
+/// Evaluates a scenario condition on the nodes that are up: `leader`, `leader n1`, `not-leader n1`, `term 3`,
+/// `committed 4`, `committed 4 everywhere` or `logs equal`, with the protocol's keywords.
 pub fn condition<P: ReplicatedLog>(world: &World<P>, words: &[&str]) -> Option<bool> {
     let seen = world.observation(ProcessId(0));
     let leads = |name: &str| {
@@ -75,50 +75,50 @@ pub fn condition<P: ReplicatedLog>(world: &World<P>, words: &[&str]) -> Option<b
     Some(so)
 }
 
-/// The numbers of a directive `log 1 1 4`: the epochs of the entries that a node starts with.
+/// Parses the arguments of the directive `log 1 1 4`: the epochs of a node's initial entries.
 pub fn parse_log(epochs: &[&str]) -> Option<Vec<u32>> {
     let epochs: Vec<u32> = epochs.iter().map(|epoch| epoch.parse().ok()).collect::<Option<_>>()?;
     let is_rising = epochs.is_sorted() && epochs.first().is_none_or(|epoch| *epoch > 0);
     (is_rising && epochs.len() <= GIVEN_MAX).then_some(epochs)
 }
 
-/// These numbers as the scenario language has them.
+/// Formats the arguments of a `log` directive.
 pub fn log_text(epochs: &[u32]) -> String {
     epochs.iter().map(u32::to_string).collect::<Vec<_>>().join(" ")
 }
 
-/// A replicated log whose leader is elected, and whose entries are committed, by majorities.
+/// A replicated log that uses majority quorums to elect leaders and commit entries.
 pub trait Majorities: ReplicatedLog {
-    /// The rule without which one node less is enough.
+    /// The mutant that shrinks the quorum by one node.
     const SMALL_QUORUM: Self::Mutant;
-    /// The timer at which a node stands for election.
+    /// The election timer.
     const ELECTION: Self::Timer;
-    /// The word keys of that there is no leader, and of who stands next.
+    /// The translation keys for "there is no leader" and for the next candidate.
     const LEADERLESS: [&'static str; 2];
 }
 
-/// How many nodes are enough, as they themselves count.
+/// Returns the quorum size that the nodes use, taking mutants into account.
 pub fn quorum<P: Majorities>(world: &World<P>) -> usize {
     let majority = usize::from(world.node_count() / 2 + 1);
     if is_off(world, P::SMALL_QUORUM) { (majority - 1).max(1) } else { majority }
 }
 
-/// A text with how many nodes there are, and how many make a quorum.
+/// Returns a text with the arguments `total` (the number of nodes) and `quorum`.
 pub fn sized<P: Majorities>(world: &World<P>, key: &'static str) -> Text {
     Text::key(key).with("total", number(world.node_count())).with("quorum", number(quorum(world)))
 }
 
-/// The same beside a number of nodes.
+/// Returns a text with the arguments `total`, `quorum` and `count`.
 pub fn tally<P: Majorities>(world: &World<P>, key: &'static str, count: usize) -> Text {
     sized(world, key).with("count", number(count))
 }
 
-/// The same beside how many nodes run.
+/// Returns a text with the arguments `total`, `quorum` and `count`, the number of running nodes.
 pub fn running<P: Majorities>(world: &World<P>, key: &'static str) -> Text {
     tally(world, key, alive(world).filter(|(id, _)| !is_paused(world, *id)).count())
 }
 
-/// That there is no leader, and who stands next.
+/// Returns the facts that there is no leader, and which node's election timer fires next.
 pub fn leaderless<P: Majorities>(world: &World<P>) -> Vec<Text> {
     let [nobody, stands] = P::LEADERLESS;
     let acting = nodes(world).filter(|id| !is_paused(world, *id));

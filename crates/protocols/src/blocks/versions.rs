@@ -1,4 +1,4 @@
-//! Values with versions, and the rule that says which of them stay.
+//! Versioned values, with conflicts resolved by last-writer-wins or kept as siblings.
 
 use crate::api::spec::ClientOp;
 use crate::blocks::cards::tone_of;
@@ -8,42 +8,42 @@ use crate::blocks::register::Reply;
 use consistory_kernel::{ProcessId, Time};
 use consistory_scene::Cell;
 
-/// A value as it was written.
+/// A written value with its version.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct Version {
-    /// Its key.
+    /// The key.
     pub key: Key,
-    /// Its time stamp.
+    /// The timestamp.
     pub time: u64,
-    /// The node that took it; breaks ties.
+    /// The node that accepted the write. It breaks ties.
     pub writer: ProcessId,
-    /// Which of that node's writes it is, from 1.
+    /// The write's sequence number at that node, from 1.
     pub number: u32,
     /// The value.
     pub value: i64,
-    /// What its writer knew, itself included; empty where the last writer wins.
+    /// The writer's vector clock, including this write. Empty under last-writer-wins.
     pub seen: VectorClock,
 }
 
 impl Version {
-    /// Whether it takes the place of another.
+    /// Returns whether this version supersedes `other`.
     pub fn replaces(&self, other: &Self) -> bool {
         self.key == other.key && if self.seen.total() == 0 { self > other } else { self.seen.is_after(&other.seen) }
     }
 
-    /// In its writer's tone.
+    /// Returns the version as a cell in its writer's colour.
     pub fn cell(&self) -> Cell {
         let title = crate::blocks::register::Op::Write(self.key, self.value).label();
         Cell::new(self.value.to_string(), tone_of(self.writer), title)
     }
 }
 
-/// Versions of which none replaces another, by key and time.
+/// A set of versions of which none supersedes another, sorted by key and timestamp.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
 pub struct Versions(pub Vec<Version>);
 
 impl Versions {
-    /// Takes a version in; whether it stays and is new.
+    /// Inserts a version and removes those that it supersedes. Returns `false` if it was already present or superseded.
     pub fn keep(&mut self, new: &Version) -> bool {
         if self.covers(new) {
             return false;
@@ -53,28 +53,28 @@ impl Versions {
         true
     }
 
-    /// Puts a version in the place of all of its key, newer or not.
+    /// Replaces all versions of a key with `new`, even if they are newer.
     pub fn overwrite(&mut self, new: &Version) {
         self.0.retain(|old| old.key != new.key);
         self.keep(new);
     }
 
-    /// Whether it has a version, or one that replaces it.
+    /// Returns whether the set contains this version or one that supersedes it.
     pub fn covers(&self, version: &Version) -> bool {
         self.0.iter().any(|kept| kept == version || kept.replaces(version))
     }
 
-    /// Those of a key.
+    /// Returns the versions of a key.
     pub fn of(&self, key: Key) -> impl Iterator<Item = &Version> {
         self.0.iter().filter(move |version| version.key == key)
     }
 
-    /// The time stamp of a write: the clock's, but later than all that it overwrites.
+    /// Returns the timestamp for a write: `now`, or later if necessary to exceed every version of the key.
     pub fn stamp(&self, key: Key, now: Time) -> u64 {
         self.of(key).map(|version| version.time + 1).fold(now, u64::max)
     }
 
-    /// What a client is told that reads a key.
+    /// Returns the reply to a read of a key.
     pub fn read(&self, key: Key) -> Reply {
         let values: Vec<i64> = self.of(key).map(|version| version.value).collect();
         match values[..] {
@@ -83,7 +83,7 @@ impl Versions {
         }
     }
 
-    /// As `x=1|2 y=3`.
+    /// Formats the set as `x=1|2 y=3`.
     pub fn text(&self) -> String {
         let of_key = |versions: &[Version]| {
             let values: Vec<String> = versions.iter().map(|version| version.value.to_string()).collect();

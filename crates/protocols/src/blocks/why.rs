@@ -1,4 +1,4 @@
-//! What answers to "why" have in common, whatever the protocol: who can reach whom, what is under way, how it is put.
+//! Shared code for explanations: reachability, pending client requests, and constructors for texts.
 
 use crate::api::spec::{ClientOp, Names, Spec, names_of};
 use consistory_kernel::{
@@ -8,18 +8,18 @@ use consistory_kernel::{
 use consistory_scene::{Arg, Explanation, Text};
 use core::iter::once;
 
-/// What keeps a process from an answer of a node.
+/// The reason why a process cannot get a response from a node.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Obstacle {
-    /// It is down, or takes part no longer.
+    /// The node has crashed or left the cluster.
     Down,
-    /// It is paused.
+    /// The node is paused.
     Paused,
-    /// No question and answer pass between them.
+    /// The link is cut in at least one direction.
     CutOff,
 }
 
-/// What keeps a process from an answer of a node now; `None` if nothing does.
+/// Returns why `from` cannot currently get a response from `to`, or `None` if it can.
 pub fn obstacle(world: &AnyWorld, from: ProcessId, to: ProcessId) -> Option<Obstacle> {
     match world.process(to)?.status {
         ProcessStatus::Crashed | ProcessStatus::Absent => Some(Obstacle::Down),
@@ -32,12 +32,12 @@ pub fn obstacle(world: &AnyWorld, from: ProcessId, to: ProcessId) -> Option<Obst
     }
 }
 
-/// One sentence for each kind of obstacle between a process and some nodes.
+/// Returns one fact for each kind of obstacle between `from` and the nodes in `among`.
 pub fn obstacles<P: Spec>(world: &World<P>, from: ProcessId, among: &[ProcessId]) -> Vec<Text> {
     obstacles_by(names_of(world), world, from, among)
 }
 
-/// The same in a world of any protocol, whose processes have these names.
+/// Returns the facts of [`obstacles`] for a type-erased world, whose processes have the given names.
 pub fn obstacles_by(names: Names, world: &AnyWorld, from: ProcessId, among: &[ProcessId]) -> Vec<Text> {
     let kinds = [("why.down", Obstacle::Down), ("why.paused", Obstacle::Paused), ("why.cut_off", Obstacle::CutOff)];
     let sentence = |(key, kind): (&'static str, Obstacle)| {
@@ -48,7 +48,8 @@ pub fn obstacles_by(names: Names, world: &AnyWorld, from: ProcessId, among: &[Pr
     kinds.into_iter().filter_map(sentence).collect()
 }
 
-/// The last message about an operation that is under way, answers before requests, and the step that sent it.
+/// Describes an operation's latest message in flight, preferring responses to requests, and returns the step that sent
+/// it.
 fn under_way(world: &AnyWorld, client: ProcessId, serial: u32) -> Option<(Text, StepId)> {
     let is_meant = |flight: &&Flight| match &flight.body {
         Body::Peer { .. } => false,
@@ -66,32 +67,32 @@ fn under_way(world: &AnyWorld, client: ProcessId, serial: u32) -> Option<(Text, 
     Some((text.with("to", Arg::Process(flight.to)), flight.cause))
 }
 
-/// A client that has no answer yet, and what can be said of that whatever the protocol.
+/// A client that is waiting for a response, with the protocol-independent part of its explanation.
 #[derive(Debug)]
 pub struct Waiting<'w, P: Protocol> {
     /// The client.
     pub client: ProcessId,
-    /// What it keeps.
+    /// The client's state.
     pub state: &'w ClientState,
-    /// What it has asked for.
+    /// The pending operation.
     pub op: &'w P::Op,
-    /// That it has no answer.
+    /// The claim that the client has no response yet.
     pub claim: Text,
-    /// Whom it has asked, since when and how often, and what is under way.
+    /// The target, start time and number of attempts, and the message in flight.
     pub facts: Vec<Text>,
-    /// The step that sent what is under way.
+    /// The step that sent the message in flight.
     pub since: Option<StepId>,
 }
 
 impl<P: Protocol> Waiting<'_, P> {
-    /// How long it waits before it asks somebody else or gives up, in a protocol's words.
+    /// Returns a text with the client's `retry` and `give_up` timeouts.
     pub fn patience(&self, key: &'static str) -> Text {
         let text = of_client(key, self.client).with("retry", Arg::Time(self.state.policy.retry_after));
         text.with("give_up", Arg::Time(self.state.policy.give_up_after))
     }
 }
 
-/// What a client waits for; none if it waits for nothing.
+/// Returns a client's pending request, if it has one.
 pub fn waiting<P: Spec>(world: &World<P>, client: ProcessId) -> Option<Waiting<'_, P>> {
     let state = world.client(client)?;
     let pending = state.pending.as_ref()?;
@@ -108,71 +109,72 @@ fn of_client(key: &'static str, client: ProcessId) -> Text {
     Text::key(key).with("client", Arg::Process(client))
 }
 
-/// Every node.
+/// Returns the ids of all nodes.
 pub fn nodes(world: &AnyWorld) -> impl Iterator<Item = ProcessId> + use<> {
     (0..world.node_count()).map(ProcessId)
 }
 
-/// The nodes that are not down, a paused one included.
+/// Returns the nodes that are up or paused.
 pub fn alive<P: Protocol>(world: &World<P>) -> impl Iterator<Item = (ProcessId, &P::Node)> {
     nodes(world).filter_map(move |id| Some((id, world.node(id)?)))
 }
 
-/// Whether a node is paused.
+/// Returns whether a node is paused.
 pub fn is_paused(world: &AnyWorld, id: ProcessId) -> bool {
     world.process(id).is_some_and(|process| process.status == ProcessStatus::Paused)
 }
 
-/// An answer that no single step explains.
+/// Returns an explanation that refers to no particular step.
 pub fn answer(claim: Text, rule: Text, source: &'static str, facts: Vec<Text>) -> Explanation {
     Explanation { claim, rule, facts, source, since: None }
 }
 
-/// A text about a node.
+/// Returns a text with the argument `node`.
 pub fn about(key: &'static str, id: ProcessId) -> Text {
     Text::key(key).with("node", Arg::Process(id))
 }
 
-/// Names of nodes in a row.
+/// Returns the names of nodes as a comma-separated argument.
 pub fn names<P: Spec>(world: &World<P>, ids: &[ProcessId]) -> Arg {
     let names = names_of(world);
     listed(ids.iter().map(|id| names.name(*id)))
 }
 
-/// Texts in a row; a dash where there are none.
+/// Joins strings with commas. Returns a dash if there are none.
 pub fn listed(texts: impl Iterator<Item = String>) -> Arg {
     let texts: Vec<String> = texts.collect();
     Arg::Plain(if texts.is_empty() { "–".to_owned() } else { texts.join(", ") })
 }
 
-/// A number, whatever its type.
+/// Converts any integer to an argument. A value that does not fit becomes `i64::MAX`.
 pub fn number(value: impl TryInto<i64>) -> Arg {
     Arg::Number(value.try_into().unwrap_or(i64::MAX))
 }
 
-/// Whether a rule is switched off.
+/// Returns whether a mutant is enabled.
 pub fn is_off<P: Protocol>(world: &World<P>, mutant: P::Mutant) -> bool {
     world.has_mutant(mutant.into())
 }
 
-/// What a node's own clock shows.
+/// Returns the time on a node's local clock.
 pub fn clock(world: &AnyWorld, id: ProcessId) -> Time {
     world.process(id).map_or(0, |process| process.local_time(world.time()))
 }
 
-/// A timer of a node that is still to come.
+/// Returns a node's timer if it is armed and not overdue.
 pub fn armed<P: Protocol>(world: &World<P>, id: ProcessId, timer: P::Timer) -> Option<&ArmedTimer<P::Timer>> {
     world.timers(id).iter().find(|armed| armed.timer == timer && armed.fires_at >= world.time())
 }
 
-/// Why a client has no answer from the node that it asks, by the word key of the rule; nothing if it does not wait.
+/// Explains why a client has no response from its target. `rule` is a translation key. Empty if the client is not
+/// waiting.
 pub fn unanswered<P: Spec>(world: &World<P>, client: ProcessId, rule: &'static str) -> Vec<Explanation> {
     let Some(Waiting { state, claim, mut facts, since, .. }) = waiting(world, client) else { return Vec::new() };
     facts.extend(obstacles(world, client, &[state.target]));
     vec![Explanation { since, ..answer(claim, Text::key(rule), "", facts) }]
 }
 
-/// Whether so many messages, one after the other, always take less than that time.
+/// Returns whether a chain of `messages` messages always takes less than `within`.
 pub fn is_timely(network: &Network, messages: u64, within: Time) -> bool {
     let is_quick = |latency: &Latency| matches!(latency, Latency::Constant(most) | Latency::Uniform(_, most) if messages * most < within);
     network.reorder == 0 && is_quick(&network.latency) && network.link_latency.values().all(is_quick)

@@ -1,4 +1,4 @@
-//! [`AnyAnswers`]: what only a reader who looks around asks of a protocol.
+//! [`AnyInspector`]: the part of a protocol that is needed only when the user inspects a run.
 
 use super::Of;
 use crate::api::words::Words;
@@ -7,7 +7,7 @@ use consistory_kernel::{AnyWorld, Opaque, ProcessId, ReplyOf, Time};
 use consistory_scene::{Board, ColourScheme, Curve, Explanation, Field, Matrix, Metric, Subject};
 use core::ops::Deref;
 
-/// What a protocol answers: its words for that, and the functions of [`Explained`].
+/// A protocol's inspection code and its data. Dereferences to [`DynInspector`].
 pub struct AnyAnswers {
     /// See [`Spec::ID`].
     pub id: &'static str,
@@ -19,7 +19,7 @@ pub struct AnyAnswers {
 }
 
 impl AnyAnswers {
-    /// Forgets the types of a protocol.
+    /// Erases the type of the protocol `P`.
     pub const fn of<P: Spec>() -> Self {
         Self { id: P::ID, words: P::ANSWERS, aspects: P::ASPECTS, code: &Of::<P>::TABLE }
     }
@@ -33,15 +33,15 @@ impl Deref for AnyAnswers {
     }
 }
 
-/// What reads the nodes and messages of a protocol in order to explain a run.
+/// The object-safe methods that inspect and explain a run.
 pub trait Explained: Sync {
-    /// What a node knows, unless it is down.
+    /// Returns a node's state, or `None` if the node is down.
     fn node_fields(&self, world: &AnyWorld, id: ProcessId) -> Option<Vec<Field>>;
-    /// What a message between nodes carries.
+    /// Returns the contents of a message between nodes.
     fn message_fields(&self, message: &Opaque) -> Vec<Field>;
     /// See [`ClientOp::reply_text`].
     fn reply_text(&self, reply: &Opaque) -> String;
-    /// A reply as transcripts have it.
+    /// Formats a reply for a transcript.
     fn reply_fact(&self, reply: &Opaque) -> String;
     /// See [`crate::Picture::why`].
     fn why(&self, world: &AnyWorld, subject: Subject) -> Vec<Explanation>;
@@ -55,7 +55,7 @@ pub trait Explained: Sync {
     fn curve(&self, world: &AnyWorld, now: Time) -> Option<Curve>;
     /// See [`crate::Picture::thread`].
     fn thread(&self, world: &AnyWorld, id: ProcessId) -> Vec<(ProcessId, Time)>;
-    /// The place of a node in the looks of an aspect, unless it is down.
+    /// Returns the index of a node's style in a colour scheme, or `None` if the node is down.
     fn aspect_of(&self, world: &AnyWorld, aspect: usize, id: ProcessId) -> Option<u8>;
 }
 

@@ -1,10 +1,10 @@
-//! [`Instruments`]: what only sweeps, soaks and exploration ask of a protocol. No page loads it.
+//! [`Instruments`]: the part of a protocol that only sweeps, soaks and model checking need. The page never loads it.
 
 use super::Of;
 use crate::{Metric, Spec};
 use consistory_kernel::{AnyWorld, ProcessId};
 
-/// What reads the nodes of a protocol in order to measure runs and to tell them apart.
+/// The object-safe methods that measure and fingerprint a run.
 pub trait Instruments: Sync {
     /// See [`Spec::METRICS`].
     fn metrics(&self) -> &'static [Metric];

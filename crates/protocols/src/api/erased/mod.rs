@@ -1,7 +1,8 @@
-//! A protocol for those who do not know its types: sessions, the lab, the command line and the page.
+//! Type-erased protocols, for the session, the lab, the CLI and the page.
 //!
-//! They are compiled once, for all protocols. What has to be compiled for each stands behind three tables, which a page loads
-//! apart or not at all: [`AnySpec`] shows a run, [`AnyAnswers`] explains it, [`Instruments`] measure and explore it.
+//! Those crates are compiled once for all protocols. The per-protocol code sits behind three vtables, so that the page
+//! can load each one separately or not at all: [`AnySpec`] runs and draws a protocol, [`AnyInspector`] explains it, and
+//! [`Instruments`] measures and model-checks it.
 
 mod answers;
 mod instruments;
@@ -16,14 +17,14 @@ pub use spec::{AnySpec, Shown};
 use core::any::Any;
 use core::marker::PhantomData;
 
-/// What fills the tables for a protocol.
+/// Implements the three type-erased traits for the protocol `P`.
 pub(crate) struct Of<P>(PhantomData<fn() -> P>);
 
 impl<P> Of<P> {
     pub(crate) const TABLE: Self = Self(PhantomData);
 }
 
-/// Parameters or a directive, as their protocol has them.
+/// Downcasts a configuration or directive to the protocol's own type.
 fn own<T: 'static>(value: &dyn Any) -> &T {
     value.downcast_ref().expect("a value is read only by the protocol that it belongs to")
 }

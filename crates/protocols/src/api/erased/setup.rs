@@ -1,4 +1,4 @@
-//! What a run of any protocol starts from, and its record.
+//! Type-erased setups, parameters and timelines.
 
 use super::{AnySpec, Shown, own};
 use crate::Names;
@@ -10,7 +10,7 @@ use core::any::Any;
 use core::ops::{Deref, DerefMut};
 use std::rc::Rc;
 
-/// A [`Setup`] that knows its protocol as a value instead of a type.
+/// A [`Setup`] whose protocol is a value instead of a type parameter.
 #[derive(Clone)]
 pub struct AnySetup {
     /// The protocol.
@@ -19,7 +19,7 @@ pub struct AnySetup {
     pub nodes: u16,
     /// See [`Setup::clients`].
     pub clients: u16,
-    /// The protocol's parameters: an [`AnyParameter`] reads and sets each.
+    /// The protocol's configuration. Read and change it through [`AnyParameter`].
     pub config: Rc<dyn Any>,
     /// See [`Setup::network`].
     pub network: Network,
@@ -27,7 +27,7 @@ pub struct AnySetup {
     pub mutants: u32,
     /// See [`Setup::seed`].
     pub seed: u64,
-    /// How nodes are prepared, as [`Shown::parse_directive`] has read it.
+    /// The nodes' initial state, as parsed by [`DynSpec::parse_directive`].
     pub directives: Vec<(ProcessId, Rc<dyn Any>)>,
     /// See [`Setup::policy`].
     pub policy: ClientPolicy,
@@ -42,17 +42,17 @@ impl AnySetup {
         Self { spec, nodes, clients, config: Rc::new(config), network, mutants, seed, directives, policy, limits }
     }
 
-    /// The names of its processes.
+    /// Returns the names of the processes.
     pub fn names(&self) -> Names {
         self.spec.names(self.nodes, &*self.config)
     }
 
-    /// The start of its run.
+    /// Creates the initial world.
     pub fn world(&self, journal: &mut Journal) -> Result<AnyWorld, SetupError> {
         self.spec.boot(self, Chooser::seeded(self.seed), journal)
     }
 
-    /// The same, to be recorded.
+    /// Creates the initial world and starts recording it.
     pub fn record(&self) -> Result<Recording, SetupError> {
         let mut journal = Journal::from_step(StepId(0));
         let world = self.world(&mut journal)?;
@@ -71,25 +71,26 @@ impl AnySetup {
 /// A [`Parameter`](consistory_kernel::Parameter) of any protocol.
 #[derive(Clone, Copy)]
 pub struct AnyParameter {
-    /// Its name in the scenario language.
+    /// The name in the scenario language.
     pub name: &'static str,
-    /// The word key of its visible name.
+    /// The translation key of the label.
     pub label: &'static str,
-    /// The kind of its value, with the limits.
+    /// The type and limits of the value.
     pub kind: ParameterKind,
-    /// Whether it can be turned while the run goes on.
+    /// Whether it can be changed during a run.
     pub live: bool,
     pub(super) number: u8,
     pub(super) code: &'static dyn Shown,
 }
 
 impl AnyParameter {
-    /// Its value.
+    /// Returns the parameter's value in `config`.
     pub fn get(&self, config: &Rc<dyn Any>) -> Setting {
         self.code.setting(&**config, self.number)
     }
 
-    /// Gives it a value; `false`, and nothing changes, when that is of another kind or beyond the limits.
+    /// Sets the parameter in `config`. Returns `false` and changes nothing if the value has the wrong type or is out of
+    /// range.
     pub fn set(&self, config: &mut Rc<dyn Any>, setting: &Setting) -> bool {
         let Some(changed) = self.code.with_setting(&**config, self.number, setting) else { return false };
         *config = changed;
@@ -97,7 +98,7 @@ impl AnyParameter {
     }
 }
 
-/// A [`Timeline`] that knows its protocol.
+/// A [`Timeline`] together with its protocol.
 pub struct Recording {
     /// The protocol.
     pub spec: &'static AnySpec,
@@ -105,7 +106,7 @@ pub struct Recording {
 }
 
 impl Recording {
-    /// The names of its processes.
+    /// Returns the names of the processes.
     pub fn names(&self) -> Names {
         self.spec.names_of(self.world())
     }

@@ -1,4 +1,4 @@
-//! [`AnySpec`]: what it takes to run a protocol and to show it.
+//! [`AnySpec`]: the part of a protocol that is needed to run and draw it.
 
 use super::{AnyParameter, AnySetup, Of, own};
 use crate::api::message_style::{Looks, MessageLook};
@@ -13,7 +13,7 @@ use core::any::Any;
 use core::ops::Deref;
 use std::rc::Rc;
 
-/// A protocol: what it says of itself, and the functions of [`Shown`].
+/// A type-erased [`Spec`]: the protocol's metadata. Dereferences to [`DynSpec`].
 pub struct AnySpec {
     /// See [`Spec::ID`].
     pub id: &'static str,
@@ -59,7 +59,7 @@ pub struct AnySpec {
 }
 
 impl AnySpec {
-    /// Forgets the types of a protocol.
+    /// Erases the type of the protocol `P`.
     pub const fn of<P: Spec>() -> Self {
         Self {
             id: P::ID,
@@ -86,44 +86,44 @@ impl AnySpec {
         }
     }
 
-    /// The run that the page opens with.
+    /// Returns the setup that the page opens with.
     pub fn defaults(&'static self) -> AnySetup {
         self.defaults_of(self)
     }
 
-    /// Whether there is anything that clients can ask.
+    /// Returns whether the protocol has client operations.
     pub fn has_clients(&self) -> bool {
         !self.forms.is_empty()
     }
 
-    /// The example of its own statement with that keyword, and its word key.
+    /// Returns the example and the translation key of the scenario command with this keyword.
     pub fn order_form(&self, keyword: &str) -> Option<(&'static str, &'static str)> {
         self.orders.iter().copied().find(|(form, _)| form.split(' ').next() == Some(keyword))
     }
 
-    /// Its own parameters, by their numbers.
+    /// Returns the protocol's parameters, in index order.
     pub fn parameters(&self) -> Vec<AnyParameter> {
         (0..=u8::MAX).map_while(|number| self.code.parameter(number)).collect()
     }
 
-    /// The names of the processes of a world.
+    /// Returns the names of a world's processes.
     pub fn names_of(&self, world: &AnyWorld) -> Names {
         self.names(world.node_count(), &*world.any_config())
     }
 
-    /// The name of a kind of messages between nodes, by its number.
+    /// Returns the name of a kind of message between nodes.
     pub fn kind_name(&self, kind: u8) -> Option<&'static str> {
         self.messages.get(usize::from(kind)).map(|look| look.name)
     }
 
-    /// The text of its scenario of that name.
+    /// Returns the text of the scenario with this name.
     pub fn scenario(&self, name: &str) -> Option<&'static str> {
         let place = crate::api::scenarios::of(self.id).position(|file| file.name == name)?;
         self.scenarios.get(place).copied()
     }
 
-    /// Why a property need not hold in a run, as a word key: its parameters or its faults are outside what the protocol
-    /// promises. None where they are not, and a violation is one.
+    /// Returns the translation key of the reason why a property need not hold in a run: its parameters or faults are
+    /// outside the protocol's guarantees. Returns `None` if a violation would be a bug.
     pub fn beyond(&'static self, world: &AnyWorld, property: &Property, suffered: FaultsSeen) -> Option<&'static str> {
         if suffered.amnesia {
             return Some("kernel.beyond.disks");
@@ -149,15 +149,15 @@ impl Deref for AnySpec {
     }
 }
 
-/// What reads the nodes, messages and operations of a protocol in order to show a run.
+/// The object-safe methods that run and draw a protocol.
 pub trait Shown: Sync {
     /// See [`Spec::defaults`].
     fn defaults_of(&self, spec: &'static AnySpec) -> AnySetup;
-    /// The start of a run.
+    /// Creates the initial world.
     fn boot(&self, setup: &AnySetup, chooser: Chooser, journal: &mut Journal) -> Result<AnyWorld, SetupError>;
     /// See [`Spec::promises`].
     fn promises(&self, setup: &AnySetup) -> bool;
-    /// The parameter of that number.
+    /// Returns the parameter with this index.
     fn parameter(&'static self, number: u8) -> Option<AnyParameter>;
     /// See [`AnyParameter::get`].
     fn setting(&self, config: &dyn Any, number: u8) -> Setting;
@@ -177,17 +177,17 @@ pub trait Shown: Sync {
     fn eventually(&self, world: &AnyWorld, property: usize) -> bool;
     /// See [`Spec::lost_writes`].
     fn lost_writes(&self, world: &AnyWorld) -> Option<u64>;
-    /// The card of a node, unless it is down.
+    /// Returns a node's card, or `None` if the node is down.
     fn card(&self, world: &AnyWorld, id: ProcessId) -> Option<Card>;
-    /// What the card of a node that is down shows of its disk.
+    /// Returns the durable state to show on the card of a node that is down.
     fn stored(&self, world: &AnyWorld, id: ProcessId) -> Option<Strip>;
-    /// The place in [`AnySpec::looks`] of a node, unless it is down.
+    /// Returns a node's index in [`AnySpec::looks`], or `None` if the node is down.
     fn look_of(&self, world: &AnyWorld, id: ProcessId) -> Option<u8>;
     /// See [`Spec::place`].
     fn place(&self, world: &AnyWorld) -> Placement;
     /// See [`Spec::links`].
     fn links(&self, world: &AnyWorld) -> Vec<(ProcessId, ProcessId)>;
-    /// How a message between nodes looks.
+    /// Returns the glyph of a message between nodes.
     fn glyph(&self, message: &Opaque) -> Glyph;
     /// See [`ClientOp::parse`].
     fn parse_op(&self, text: &str) -> Option<Opaque>;

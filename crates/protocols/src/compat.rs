@@ -1,5 +1,22 @@
 //! Paths of earlier releases. They stay so that programs written against a release keep compiling; use the new ones.
 
+use crate::Property;
+use consistory_kernel::{AnyWorld, FaultsSeen, ProcessId};
+
+pub use crate::blocks::{chart, counter, kv, register, versions};
+pub use crate::compute::{checkpoints, map_reduce};
+pub use crate::consensus::{majority_vote, raft};
+pub use crate::convergence::{crdt_counter, crdt_register, data_sync};
+pub use crate::membership::{election, heartbeats, leases, swim};
+pub use crate::ordering::{broadcast, chandy_lamport, clocks};
+pub use crate::partitioning::{chord, kademlia, load_balancing, placement};
+pub use crate::replication::{chain_replication, chunk_store};
+pub use crate::transactions::saga;
+pub use crate::{
+    AnyInspector as AnyAnswers, ConsensusProperty as Part, DynInspector as Explained, DynSpec as Shown,
+    FailureModel as Bears, MetricInfo as Metric, Render as Picture, descriptors as kits,
+};
+
 /// A translation table without entries.
 const NO_WORDS: consistory_words::Words =
     consistory_words::Words { en: consistory_words::Table(""), zh: consistory_words::Table("") };
@@ -8,14 +25,12 @@ const NO_WORDS: consistory_words::Words =
 pub(crate) mod consensus_root {
     pub use crate::consensus::single_value::*;
     pub use crate::consensus::single_value::{DecisionStatus as Standing, PropertyIds as Rules};
-
     #[doc(hidden)]
     impl Proposal {
         pub fn of_nobody(value: i64) -> Self {
             Self::unattributed(value)
         }
     }
-
     #[doc(hidden)]
     impl Consensus {
         pub fn has_ended(&self, up: impl Iterator<Item = bool>) -> bool {
@@ -24,12 +39,42 @@ pub(crate) mod consensus_root {
     }
 }
 
-pub mod stage {
-    pub use crate::api::scene_builder::*;
+/// Declares a module `$old` with the items of its successor, and the former names of those that were renamed.
+macro_rules! moved {
+    ($($old:ident = $parent:ident::$new:ident { $($item:ident as $alias:ident),* })*) => {
+        $(pub mod $old { pub use crate::$parent::$new::{$($item as $alias,)* *}; })*
+    };
 }
 
-pub mod scenarios {
-    pub use crate::api::scenarios::*;
+moved! {
+    stage = api::scene_builder { status_key as stopped, large_cluster_by as crowd_by }
+    scenarios = api::scenarios { for_protocol as of }
+    references = api::references { Reference as Work, resolve as cited, is_section as is_place }
+    script = api::notation { latency_label as latency_shown, parse_latency_override as parse_own_latency }
+    figures = api::metrics { LiveMetric as Counted, collect as of, widget as exhibit }
+    looks = api::message_style { MessageStyle as MessageLook, StyledMessage as Looks, legend as messages }
+    acknowledged = blocks::acknowledged_writes { AcknowledgedWrites as Acknowledged }
+    applied = blocks::applied_log {
+        Unhashed as Aside, ReceivedRequest as Heard, RequestLog as Asked, AppliedLog as Applied,
+        Divergence as Difference
+    }
+    causality = blocks::causality { HybridClock as Hybrid, OriginLog as ByOrigin }
+    hashing = blocks::hashing { HashRing as Circle, load_bound as bound }
+    numbers = blocks::numbers { to_f64 as real, round_to_u64 as whole, saturating_u32 as small }
+    served = blocks::deduplication { DedupTable as Served }
+    staff = blocks::control_nodes { MissedHeartbeats as Silence, parse_server_percent as percent_of }
+    replicated_log = blocks::replicated_log {
+        MajorityQuorums as Majorities, quorum_text as sized, quorum_count_text as tally, running_text as running
+    }
+    measure = blocks::statistics { NodeBitSet as Members, TimeSeries as Series, Histogram as Tally }
+    why = blocks::why {
+        explanation as answer, node_text as about, has_mutant as is_off, PendingRequest as Waiting,
+        pending_request as waiting, explain_pending as unanswered, comma_list as listed, armed_timer as armed,
+        local_time as clock, obstacles_with_names as obstacles_by
+    }
+    picture = blocks::cards { LISTED_ENTRIES_MAX as LISTED, majority_progress as majority_dots }
+    copies = blocks::replica_table { TITLE as HELD }
+    logs = blocks::log_view { LogView as DrawnLog }
 }
 
 pub mod words {
@@ -37,109 +82,97 @@ pub mod words {
     pub const LATER: consistory_words::Words = super::NO_WORDS;
 }
 
-pub mod references {
-    pub use crate::api::references::*;
+#[doc(hidden)]
+impl crate::Property {
+    #[must_use]
+    pub const fn of(self, part: crate::ConsensusProperty) -> Self {
+        self.with_part(part)
+    }
 }
-
-pub mod script {
-    pub use crate::api::notation::*;
+#[doc(hidden)]
+impl crate::Names {
+    pub fn of(groups: &[crate::Group]) -> Self {
+        Self::from_groups(groups)
+    }
 }
-
-pub mod figures {
-    pub use crate::api::figures::*;
+#[doc(hidden)]
+impl crate::AnySpec {
+    pub fn answers(&self) -> &'static crate::AnyInspector {
+        self.inspector()
+    }
+    pub fn order_form(&self, keyword: &str) -> Option<(&'static str, &'static str)> {
+        self.command_form(keyword)
+    }
+    pub fn beyond(&'static self, world: &AnyWorld, property: &Property, faults: FaultsSeen) -> Option<&'static str> {
+        self.caveat(world, property, faults)
+    }
 }
-
-pub mod looks {
-    pub use crate::api::message_style::*;
+#[doc(hidden)]
+impl applied::RequestLog {
+    pub fn hear<Op: core::hash::Hash>(&mut self, request: &applied::ReceivedRequest<Op>) {
+        self.record(request);
+    }
 }
-
-pub mod kv {
-    pub use crate::blocks::kv::*;
+#[doc(hidden)]
+impl causality::VectorClock {
+    pub fn of(&self, process: ProcessId) -> u32 {
+        self.get(process)
+    }
 }
-
-pub mod register {
-    pub use crate::blocks::register::*;
+#[doc(hidden)]
+impl chart::Chart {
+    pub fn shown(self) -> consistory_scene::Widget {
+        self.into_widget()
+    }
 }
-
-pub mod counter {
-    pub use crate::blocks::counter::*;
+#[doc(hidden)]
+impl staff::MissedHeartbeats {
+    pub fn end(&mut self, server: ProcessId) {
+        self.reset(server);
+    }
 }
-
-pub mod acknowledged {
-    pub use crate::blocks::acknowledged_writes::*;
+#[doc(hidden)]
+impl hashing::HashRing {
+    pub fn from(&self, position: u32) -> impl Iterator<Item = ProcessId> {
+        self.successors(position)
+    }
 }
-
-pub mod applied {
-    pub use crate::blocks::applied_log::*;
+#[doc(hidden)]
+impl measure::Histogram {
+    pub fn sizes(&self) -> impl Iterator<Item = (u64, u64)> {
+        self.buckets()
+    }
 }
-
-pub mod causality {
-    pub use crate::blocks::causality::*;
+#[doc(hidden)]
+impl register::Reply {
+    pub fn shown(&self, key: kv::Key) -> Option<consistory_scene::Text> {
+        self.read_label(key)
+    }
 }
-
-pub mod versions {
-    pub use crate::blocks::versions::*;
+#[doc(hidden)]
+impl versions::Versions {
+    pub fn keep(&mut self, new: &versions::Version) -> bool {
+        self.insert(new)
+    }
+    pub fn of(&self, key: kv::Key) -> impl Iterator<Item = &versions::Version> {
+        self.for_key(key)
+    }
 }
-
-pub mod hashing {
-    pub use crate::blocks::hashing::*;
-}
-
-pub mod numbers {
-    pub use crate::blocks::numbers::*;
-}
-
-pub mod served {
-    pub use crate::blocks::deduplication::*;
-}
-
-pub mod staff {
-    pub use crate::blocks::control_nodes::*;
-}
-
-pub mod replicated_log {
-    pub use crate::blocks::replicated_log::*;
-}
-
-pub mod measure {
-    pub use crate::blocks::measurement::*;
-}
-
-pub mod why {
-    pub use crate::blocks::why::*;
-}
-
-pub mod picture {
-    pub use crate::blocks::cards::*;
-}
-
-pub mod chart {
-    pub use crate::blocks::chart::*;
-}
-
-pub mod copies {
-    pub use crate::blocks::replica_table::*;
-}
-
-pub mod logs {
-    pub use crate::blocks::log_view::*;
-}
-
-pub mod raft {
-    pub use crate::consensus::raft::*;
+#[doc(hidden)]
+impl<P: consistory_kernel::Protocol> why::PendingRequest<'_, P> {
+    pub fn patience(&self, key: &'static str) -> consistory_scene::Text {
+        self.timeouts_text(key)
+    }
 }
 
 pub mod raft_production {
     pub use crate::consensus::raft_production::storage as disk;
     pub use crate::consensus::raft_production::*;
-
     pub mod message {
         pub use crate::consensus::raft_production::message::{AppendArgs as Append, EchoContext as Beat, *};
     }
-
     pub mod node {
         pub use crate::consensus::raft_production::node::{LeaderState as Office, *};
-
         #[doc(hidden)]
         impl Node {
             pub fn office(&self) -> Option<&LeaderState> {
@@ -154,18 +187,15 @@ pub mod raft_production {
 
 pub mod paxos {
     pub use crate::consensus::paxos::*;
-
     pub mod node {
         pub use crate::consensus::paxos::node::{MonitorEvent as Did, *};
     }
-
     #[doc(hidden)]
     impl Config {
         pub fn usual() -> Self {
             Self::standard()
         }
     }
-
     #[doc(hidden)]
     impl roles::Roles {
         pub fn are_together(self) -> bool {
@@ -179,10 +209,8 @@ pub mod paxos {
 
 pub mod multi_paxos {
     pub use crate::consensus::multi_paxos::{InitialSlot as Given, *};
-
     pub mod node {
         pub use crate::consensus::multi_paxos::node::{LeaderState as Leading, MonitorEvent as Happening, *};
-
         #[doc(hidden)]
         impl Node {
             pub fn leading(&self) -> Option<&LeaderState> {
@@ -196,17 +224,12 @@ pub mod multi_paxos {
             }
         }
     }
-
     #[doc(hidden)]
     impl Config {
         pub fn usual() -> Self {
             Self::standard()
         }
     }
-}
-
-pub mod majority_vote {
-    pub use crate::consensus::majority_vote::*;
 }
 
 pub mod transaction {
@@ -328,10 +351,6 @@ pub mod paxos_commit {
     }
 }
 
-pub mod saga {
-    pub use crate::transactions::saga::*;
-}
-
 pub mod primary_backup {
     pub use crate::replication::primary_backup::*;
     #[doc(hidden)]
@@ -384,25 +403,9 @@ pub mod quorum_store {
     }
 }
 
-pub mod chain_replication {
-    pub use crate::replication::chain_replication::*;
-}
-
-pub mod chunk_store {
-    pub use crate::replication::chunk_store::*;
-}
-
 pub mod crdt {
     pub use crate::convergence::crdt::*;
     pub use ReplicationMode as Ship;
-}
-
-pub mod crdt_counter {
-    pub use crate::convergence::crdt_counter::*;
-}
-
-pub mod crdt_register {
-    pub use crate::convergence::crdt_register::*;
 }
 
 pub mod crdt_set {
@@ -413,7 +416,6 @@ pub mod crdt_set {
 pub mod crdt_text {
     pub use crate::convergence::crdt_text::*;
     pub use {CHARS_MAX as LETTERS_MAX, Element as Letter};
-
     #[doc(hidden)]
     impl Rga {
         pub fn typed(&self, writer: consistory_kernel::ProcessId, position: usize, text: &str) -> Vec<Element> {
@@ -425,23 +427,16 @@ pub mod crdt_text {
     }
 }
 
-pub mod data_sync {
-    pub use crate::convergence::data_sync::*;
-}
-
 pub mod epidemics {
     pub use crate::convergence::epidemics::*;
     pub use {Dissemination as Spread, StopRule as Stop};
-
     pub mod item {
         pub use crate::convergence::epidemics::item::*;
         pub use {StoredItem as Known, Timestamp as Stamp};
     }
-
     pub mod neighbours {
         pub use crate::convergence::epidemics::topology::Topology as Peers;
         use consistory_kernel::ProcessId;
-
         #[doc(hidden)]
         impl Peers {
             pub fn of(self, node: ProcessId, nodes: u16) -> impl Iterator<Item = ProcessId> {
@@ -452,10 +447,8 @@ pub mod epidemics {
             }
         }
     }
-
     pub mod node {
         pub use crate::convergence::epidemics::node::{MonitorEvent as Deed, Node};
-
         #[doc(hidden)]
         impl Node {
             pub fn known(&self, key: crate::blocks::kv::Key) -> Option<&super::item::StoredItem> {
@@ -463,18 +456,6 @@ pub mod epidemics {
             }
         }
     }
-}
-
-pub mod clocks {
-    pub use crate::ordering::clocks::*;
-}
-
-pub mod broadcast {
-    pub use crate::ordering::broadcast::*;
-}
-
-pub mod chandy_lamport {
-    pub use crate::ordering::chandy_lamport::*;
 }
 
 pub mod dht {
@@ -487,27 +468,10 @@ pub mod dht {
     pub const ANSWERS: consistory_words::Words = super::NO_WORDS;
 }
 
-pub mod placement {
-    pub use crate::partitioning::placement::*;
-}
-
-pub mod chord {
-    pub use crate::partitioning::chord::*;
-}
-
-pub mod kademlia {
-    pub use crate::partitioning::kademlia::*;
-}
-
-pub mod load_balancing {
-    pub use crate::partitioning::load_balancing::*;
-}
-
 pub mod detection {
     pub use crate::membership::detection::*;
     use consistory_kernel::{Observation, ProcessId, Protocol, Time};
     pub use {DetectionStats as Score, Status as Opinion, status_text as text};
-
     #[doc(hidden)]
     impl DetectionStats {
         pub fn see<P: Protocol>(&mut self, observation: &Observation<'_, P>) {
@@ -517,30 +481,5 @@ pub mod detection {
             self.record_declaration(node, now)
         }
     }
-
     pub const ANSWERS: consistory_words::Words = super::NO_WORDS;
-}
-
-pub mod heartbeats {
-    pub use crate::membership::heartbeats::*;
-}
-
-pub mod swim {
-    pub use crate::membership::swim::*;
-}
-
-pub mod election {
-    pub use crate::membership::election::*;
-}
-
-pub mod leases {
-    pub use crate::membership::leases::*;
-}
-
-pub mod checkpoints {
-    pub use crate::compute::checkpoints::*;
-}
-
-pub mod map_reduce {
-    pub use crate::compute::map_reduce::*;
 }

@@ -1,7 +1,7 @@
 //! The list of all protocols, and lookup by id.
 
-use crate::api::erased::Of;
-use crate::{AnyAnswers, AnySpec, Instruments, Spec};
+use crate::api::erased::Erased;
+use crate::{AnyInspector, AnySpec, Instruments, Spec};
 
 /// The folders of all families, in one namespace.
 mod folder {
@@ -22,38 +22,40 @@ mod folder {
 macro_rules! registry {
     ($first:ident $($other:ident)*) => {
         /// The protocol that is part of the page's initial load.
-        pub static FIRST: &AnySpec = &kits::$first::SPEC;
+        pub static FIRST: &AnySpec = &descriptors::$first::SPEC;
 
         registry! { @all $first $($other)* }
     };
     (@all $($folder:ident)*) => {
         /// The ids of all protocols, in teaching order.
-        pub const IDS: &[&str] = &[$(kits::$folder::ID),*];
+        pub const IDS: &[&str] = &[$(descriptors::$folder::ID),*];
 
         /// The translation keys of each protocol's title and summary, in the order of [`IDS`].
         pub const TITLES: &[(&str, &str)] = &[$((folder::$folder::Registered::TITLE, folder::$folder::Registered::SUMMARY)),*];
 
         /// All protocols.
-        pub static SPECS: &[&AnySpec] = &[$(&kits::$folder::SPEC),*];
+        pub static SPECS: &[&AnySpec] = &[$(&descriptors::$folder::SPEC),*];
 
-        static ANSWERS: &[&AnyAnswers] = &[$(&kits::$folder::ANSWERS),*];
-        static INSTRUMENTS: &[&dyn Instruments] = &[$(&Of::<folder::$folder::Registered>::TABLE),*];
+        static INSPECTORS: &[&AnyInspector] = &[$(&descriptors::$folder::INSPECTOR),*];
+        static INSTRUMENTS: &[&dyn Instruments] = &[$(&Erased::<folder::$folder::Registered>::INSTANCE),*];
 
         /// One module per protocol, named after its folder. Referring to one does not link the others, so the page can
         /// load them separately.
-        pub mod kits {
+        pub mod descriptors {
             $(
                 #[doc = concat!("The protocol of the folder `", stringify!($folder), "`.")]
                 pub mod $folder {
                     use crate::registry::folder::$folder::Registered;
-                    use crate::{AnyAnswers, AnySpec, Spec};
+                    use crate::{AnyInspector, AnySpec, Spec};
 
                     /// The protocol's id.
                     pub const ID: &str = Registered::ID;
                     /// The code that runs and draws the protocol.
                     pub static SPEC: AnySpec = AnySpec::of::<Registered>();
                     /// The code that inspects and explains its runs.
-                    pub static ANSWERS: AnyAnswers = AnyAnswers::of::<Registered>();
+                    pub static INSPECTOR: AnyInspector = AnyInspector::of::<Registered>();
+                    #[doc(hidden)]
+                    pub use INSPECTOR as ANSWERS;
                 }
             )*
         }
@@ -68,16 +70,16 @@ pub fn spec_of(id: &str) -> Option<&'static AnySpec> {
 /// These methods link the code of every protocol, so the page avoids them.
 impl AnySpec {
     /// Returns the code that inspects and explains the protocol's runs.
-    pub fn answers(&self) -> &'static AnyAnswers {
-        ANSWERS[self.number()]
+    pub fn inspector(&self) -> &'static AnyInspector {
+        INSPECTORS[self.index()]
     }
 
     /// Returns the code that measures the protocol's runs.
     pub fn instruments(&self) -> &'static dyn Instruments {
-        INSTRUMENTS[self.number()]
+        INSTRUMENTS[self.index()]
     }
 
-    fn number(&self) -> usize {
+    fn index(&self) -> usize {
         IDS.iter().position(|id| *id == self.id).expect("the protocol is registered")
     }
 }

@@ -51,7 +51,7 @@ impl Node {
         if cx.me() == PRIMARY {
             cx.mark(MarkKind::Leader, "newcomer.serves", &[("entries", count(durable.log.len()))]);
         } else {
-            Self::wait(cx);
+            Self::schedule_fetch(cx);
         }
         Self { durable: durable.clone(), store }
     }
@@ -67,13 +67,13 @@ impl Node {
     }
 
     /// Returns the length of the log.
-    pub fn have(&self) -> u32 {
+    pub fn log_len(&self) -> u32 {
         u32::try_from(self.durable.log.len()).unwrap_or(u32::MAX)
     }
 
     /// Returns the entry at `index`, counted from 1.
-    pub fn entry(&self, place: u32) -> Option<&Entry> {
-        self.durable.log.get(place.checked_sub(1)? as usize)
+    pub fn entry(&self, index: u32) -> Option<&Entry> {
+        self.durable.log.get(index.checked_sub(1)? as usize)
     }
 
     /// Executes the request on the primary. A backup redirects the client instead.
@@ -103,8 +103,8 @@ impl Node {
     }
 
     fn fetch(&self, cx: &mut Cx<'_, Newcomer>) {
-        cx.send(PRIMARY, Message::Fetch { have: self.have() });
-        Self::wait(cx);
+        cx.send(PRIMARY, Message::Fetch { have: self.log_len() });
+        Self::schedule_fetch(cx);
     }
 
     fn on_fetch(&self, cx: &mut Cx<'_, Newcomer>, from: ProcessId, have: u32) {
@@ -115,7 +115,7 @@ impl Node {
 
     /// Appends the entry if it is the next one. A late or duplicated response is ignored.
     fn on_copy(&mut self, cx: &mut Cx<'_, Newcomer>, after: u32, entry: Entry) {
-        if after != self.have() {
+        if after != self.log_len() {
             return;
         }
         self.durable.log.push(entry);
@@ -126,7 +126,7 @@ impl Node {
     }
 
     /// Schedules the next fetch, with jitter so that the backups do not all fetch at once.
-    fn wait(cx: &mut Cx<'_, Newcomer>) {
+    fn schedule_fetch(cx: &mut Cx<'_, Newcomer>) {
         let interval = cx.config().interval;
         cx.set_timer(Timer::Fetch, interval / 2..=interval);
     }

@@ -14,12 +14,12 @@ properties! { "newcomer.property." {
 pub struct Monitor;
 
 impl Observer<Newcomer> for Monitor {
-    fn observe(&mut self, seen: &Observation<'_, Newcomer>, ruling: &mut MonitorReport) {
-        let Some(primary) = seen.nodes.get(PRIMARY.index()).and_then(Option::as_deref) else { return };
-        let ahead = seen.up().filter(|(_, node)| node.have() > primary.have());
+    fn observe(&mut self, observation: &Observation<'_, Newcomer>, report: &mut MonitorReport) {
+        let Some(primary) = observation.nodes.get(PRIMARY.index()).and_then(Option::as_deref) else { return };
+        let ahead = observation.up().filter(|(_, node)| node.log_len() > primary.log_len());
         let ahead: Vec<ProcessId> = ahead.map(|(id, _)| id).collect();
         if !ahead.is_empty() {
-            ruling.violate(COPIES_FOLLOW, &ahead);
+            report.violate(COPIES_FOLLOW, &ahead);
         }
     }
 }

@@ -3,7 +3,7 @@
 use super::mutants::Mutant;
 use super::{Config, Newcomer, properties};
 use crate::api::metadata::folder;
-use crate::api::spec::{MutantInfo, Property, Spec, calm_setup};
+use crate::api::spec::{MutantInfo, Property, Spec, default_setup};
 use consistory_kernel::{MS, ProcessId, Setup, World};
 
 impl Spec for Newcomer {
@@ -13,15 +13,15 @@ impl Spec for Newcomer {
     const NODES_MAX: u16 = 9;
 
     fn defaults() -> Setup<Self> {
-        calm_setup(3, Config { interval: 100 * MS })
+        default_setup(3, Config { interval: 100 * MS })
     }
 
     /// `copied`: all nodes that are up have the same number of entries.
     fn condition(world: &World<Self>, words: &[&str]) -> Option<bool> {
-        let seen = world.observation(ProcessId(0));
+        let observation = world.observation(ProcessId(0));
         match words {
             ["copied"] => {
-                let mut counts = seen.up().map(|(_, node)| node.have());
+                let mut counts = observation.up().map(|(_, node)| node.log_len());
                 let first = counts.next();
                 Some(counts.all(|count| Some(count) == first))
             }

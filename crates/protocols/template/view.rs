@@ -3,9 +3,9 @@
 use super::node::Node;
 use super::{Message, Newcomer, PRIMARY, Timer};
 use crate::api::metadata::messages;
-use crate::api::spec::{ClientOp, Picture};
+use crate::api::spec::{ClientOp, Render};
 use crate::blocks::cards::{arc, field, plain_card, store_fields, text_field};
-use crate::blocks::log_view::DrawnLog;
+use crate::blocks::log_view::LogView;
 use consistory_kernel::{ProcessId, World};
 use consistory_scene::{Card, Cell, Emphasis, Field, Text, TimerArc, Tone};
 
@@ -14,7 +14,7 @@ messages! { Message, bytes Message::size, {
     Copy = "Copy" hollow 'Y' Circle "newcomer.says.copy",
 } }
 
-impl Picture for Newcomer {
+impl Render for Newcomer {
     fn card(world: &World<Self>, id: ProcessId, node: &Node) -> Card {
         let (role, emphasis) = if id == PRIMARY {
             ("newcomer.role.primary", Emphasis::Strong)
@@ -31,7 +31,7 @@ impl Picture for Newcomer {
         };
         Card {
             timer: timer(world, id),
-            strip: Some(DrawnLog { last: node.have(), cell }.strip()),
+            strip: Some(LogView { last: node.log_len(), cell }.strip()),
             fields: store_fields(&node.store),
             ..plain_card(world, id, role, emphasis)
         }
@@ -47,7 +47,7 @@ impl Picture for Newcomer {
     }
 
     fn node_fields(_: &World<Self>, _: ProcessId, node: &Node) -> Vec<Field> {
-        vec![field("newcomer.field.have", node.have())]
+        vec![field("newcomer.field.have", node.log_len())]
     }
 }
 

@@ -13,7 +13,7 @@ fn protocol_folders() -> Vec<PathBuf> {
 }
 
 fn bundled(spec: &AnySpec) -> Vec<(ScenarioFile, &'static str)> {
-    scenarios::of(spec.id).copied().zip(spec.scenarios.iter().copied()).collect()
+    scenarios::for_protocol(spec.id).copied().zip(spec.scenarios.iter().copied()).collect()
 }
 
 /// An unregistered folder would add unreachable translations and scenarios to the build.
@@ -41,12 +41,12 @@ fn scenarios_are_bundled_in_order_and_without_their_transcripts() {
         let bundled = spec_of(id).map(bundled).expect("it is registered");
         assert_eq!(bundled.len(), files.len(), "{id}");
         for (file, (ScenarioFile { protocol, name }, text)) in files.iter().zip(bundled) {
-            let whole = std::fs::read_to_string(file).expect("a text file");
-            let (performed, transcript) = whole.split_once("----\n").unwrap_or_else(|| {
+            let contents = std::fs::read_to_string(file).expect("a text file");
+            let (script, transcript) = contents.split_once("----\n").unwrap_or_else(|| {
                 let write = "UPDATE_EXPECT=1 cargo test -p consistory-session --test session gallery::";
                 panic!("{} has no transcript; `{write}` writes it", file.display())
             });
-            assert_eq!((protocol, text), (*id, performed), "{}", file.display());
+            assert_eq!((protocol, text), (*id, script), "{}", file.display());
             assert!(transcript.contains(" end events="), "{}", file.display());
             let stem = file.file_stem().expect("a file has a name").to_string_lossy();
             assert!(stem.ends_with(name) && !name.starts_with(|first: char| first.is_ascii_digit()), "{stem}: {name}");

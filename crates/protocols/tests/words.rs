@@ -31,7 +31,7 @@ const PREFIXES: [&str; 12] = [
 const CRATES: [&str; 4] = ["kernel", "scene", "protocols", "session"];
 
 /// The key suffixes that every scenario defines.
-const OF_SCENARIO: [&str; 3] = ["title", "summary", "hint"];
+const SCENARIO_SUFFIXES: [&str; 3] = ["title", "summary", "hint"];
 
 /// The Chinese glossary: each term to avoid, and its replacement.
 const GLOSSARY: [(&str, &str); 23] = [
@@ -80,38 +80,38 @@ fn untranslated(words: &Words) -> Vec<String> {
 }
 
 /// Returns the `%{name}` placeholders of a template, or an error if one is unclosed or has an invalid name.
-fn holes(template: &str) -> Result<BTreeSet<&str>, String> {
+fn placeholders(template: &str) -> Result<BTreeSet<&str>, String> {
     let named = |rest: &'static str| format!("{rest}: {template}");
-    let mut holes = BTreeSet::new();
+    let mut placeholders = BTreeSet::new();
     for after in template.split('%').skip(1) {
-        let hole = after.strip_prefix('{').and_then(|rest| rest.split_once('}'));
-        let (hole, _) = hole.ok_or_else(|| named("a % that opens no hole"))?;
-        if hole.is_empty() || !hole.bytes().all(|byte| byte.is_ascii_lowercase() || byte == b'_') {
-            return Err(named("a hole without a proper name"));
+        let placeholder = after.strip_prefix('{').and_then(|rest| rest.split_once('}'));
+        let (placeholder, _) = placeholder.ok_or_else(|| named("a % that opens no placeholder"))?;
+        if placeholder.is_empty() || !placeholder.bytes().all(|byte| byte.is_ascii_lowercase() || byte == b'_') {
+            return Err(named("a placeholder with an invalid name"));
         }
-        holes.insert(hole);
+        placeholders.insert(placeholder);
     }
-    Ok(holes)
+    Ok(placeholders)
 }
 
 /// Returns the keys whose placeholders are malformed or differ between languages.
-fn uneven(words: &Words) -> Vec<String> {
-    let uneven = |texts: &BTreeMap<String, String>| {
-        let holes: BTreeSet<_> = texts.values().map(|text| holes(text)).collect();
-        holes.len() > 1 || holes.iter().any(Result::is_err)
+fn mismatched(words: &Words) -> Vec<String> {
+    let mismatched = |texts: &BTreeMap<String, String>| {
+        let placeholders: BTreeSet<_> = texts.values().map(|text| placeholders(text)).collect();
+        placeholders.len() > 1 || placeholders.iter().any(Result::is_err)
     };
-    words.iter().filter(|(_, texts)| uneven(texts)).map(|(key, _)| key.clone()).collect()
+    words.iter().filter(|(_, texts)| mismatched(texts)).map(|(key, _)| key.clone()).collect()
 }
 
 /// Returns the keys that more than one file defines, with those files.
 fn repeated(files: &Named<Words>) -> Vec<String> {
-    let mut places: BTreeMap<&str, Vec<&str>> = BTreeMap::new();
+    let mut definitions: BTreeMap<&str, Vec<&str>> = BTreeMap::new();
     for (path, words) in files {
         for key in words.keys() {
-            places.entry(key).or_default().push(path);
+            definitions.entry(key).or_default().push(path);
         }
     }
-    let repeated = places.into_iter().filter(|(_, paths)| paths.len() > 1);
+    let repeated = definitions.into_iter().filter(|(_, paths)| paths.len() > 1);
     repeated.map(|(key, paths)| format!("{key} in {}", paths.join(", "))).collect()
 }
 
@@ -131,42 +131,43 @@ fn literals(source: &str) -> BTreeSet<&str> {
 
 /// Returns whether a literal starts with a known key prefix.
 fn has_prefix(literal: &str) -> bool {
-    let of_protocol = |id: &&str| literal.strip_prefix(*id).is_some_and(|rest| rest.starts_with('.'));
-    PREFIXES.iter().any(|prefix| literal.starts_with(prefix)) || IDS.iter().any(of_protocol)
+    let has_protocol_prefix = |id: &&str| literal.strip_prefix(*id).is_some_and(|rest| rest.starts_with('.'));
+    PREFIXES.iter().any(|prefix| literal.starts_with(prefix)) || IDS.iter().any(has_protocol_prefix)
 }
 
 /// Returns the keys that a scenario uses: its title, summary and hint, and those of its `say` statements.
-fn shown(protocol: &str, file: &str, text: &str) -> BTreeSet<String> {
+fn scenario_keys(protocol: &str, file: &str, text: &str) -> BTreeSet<String> {
     let stem = file.strip_suffix(".scn").unwrap_or(file);
     let number = stem.split_once('-').filter(|(number, _)| number.bytes().all(|byte| byte.is_ascii_digit()));
     let name = number.map_or(stem, |(_, name)| name);
-    let mut keys: BTreeSet<String> = OF_SCENARIO.iter().map(|part| format!("{protocol}.{name}.{part}")).collect();
+    let mut keys: BTreeSet<String> = SCENARIO_SUFFIXES.iter().map(|part| format!("{protocol}.{name}.{part}")).collect();
     for line in text.lines().take_while(|line| line.trim() != "----") {
         let directive = line.split('#').next().unwrap_or_default();
         let words: Vec<&str> = directive.split_whitespace().collect();
-        let said = words.windows(2).filter(|pair| pair[0] == "say").map(|pair| pair[1].to_owned());
-        keys.extend(said);
+        let narrated = words.windows(2).filter(|pair| pair[0] == "say").map(|pair| pair[1].to_owned());
+        keys.extend(narrated);
     }
     keys
 }
 
 /// Returns the keys that no source file or scenario uses.
-fn unused(words: &Words, literals: &BTreeSet<&str>, shown: &BTreeSet<String>) -> Vec<String> {
-    let used = |key: &str| literals.contains(key) || shown.contains(key);
+fn unused(words: &Words, literals: &BTreeSet<&str>, scenario_keys: &BTreeSet<String>) -> Vec<String> {
+    let used = |key: &str| literals.contains(key) || scenario_keys.contains(key);
     words.keys().filter(|key| !used(key)).cloned().collect()
 }
 
 /// Returns the keys that a source file or scenario uses but no file defines.
-fn undefined(words: &Words, literals: &BTreeSet<&str>, shown: &BTreeSet<String>) -> Vec<String> {
+fn undefined(words: &Words, literals: &BTreeSet<&str>, scenario_keys: &BTreeSet<String>) -> Vec<String> {
     let named = literals.iter().copied().filter(|literal| has_prefix(literal));
-    let named: BTreeSet<&str> = named.chain(shown.iter().map(String::as_str)).collect();
+    let named: BTreeSet<&str> = named.chain(scenario_keys.iter().map(String::as_str)).collect();
     named.into_iter().filter(|key| !words.contains_key(*key)).map(str::to_owned).collect()
 }
 
 /// Returns the scenario keys that have placeholders, which nothing would fill.
-fn unfillable(words: &Words, shown: &BTreeSet<String>) -> Vec<String> {
-    let has_hole = |key: &&String| words.get(*key).is_some_and(|texts| texts.values().any(|text| text.contains("%{")));
-    shown.iter().filter(has_hole).cloned().collect()
+fn unfillable(words: &Words, scenario_keys: &BTreeSet<String>) -> Vec<String> {
+    let has_placeholder =
+        |key: &&String| words.get(*key).is_some_and(|texts| texts.values().any(|text| text.contains("%{")));
+    scenario_keys.iter().filter(has_placeholder).cloned().collect()
 }
 
 /// Returns the terms in a Chinese text that the glossary replaces, with their replacements.
@@ -180,7 +181,7 @@ fn crates() -> PathBuf {
 }
 
 /// Returns the files below `folder` whose names end with `suffix`, sorted by their path relative to `crates`.
-fn files(folder: &Path, ending: &str) -> Named<String> {
+fn files(folder: &Path, suffix: &str) -> Named<String> {
     let mut found = Vec::new();
     let mut folders = vec![folder.to_owned()];
     while let Some(folder) = folders.pop() {
@@ -188,7 +189,7 @@ fn files(folder: &Path, ending: &str) -> Named<String> {
             let path = entry.expect("a readable folder").path();
             if path.is_dir() {
                 folders.push(path);
-            } else if path.to_string_lossy().ends_with(ending) {
+            } else if path.to_string_lossy().ends_with(suffix) {
                 let name = path.strip_prefix(crates()).unwrap_or(&path).to_string_lossy().into_owned();
                 found.push((name, fs::read_to_string(&path).expect("a text file")));
             }
@@ -217,30 +218,30 @@ fn sources() -> String {
 }
 
 /// Returns the keys in a protocol's metadata: its title, summary, parameters, choices, properties and mutants.
-fn of_rows(spec: &AnySpec) -> Vec<&'static str> {
-    let of_choice = |choice: &Choice| choice.label;
-    let of_parameter = |parameter: &AnyParameter| {
+fn metadata_keys(spec: &AnySpec) -> Vec<&'static str> {
+    let choice_key = |choice: &Choice| choice.label;
+    let parameter_keys = |parameter: &AnyParameter| {
         let choices: &[Choice] = if let ParameterKind::Choice(choices) = parameter.kind { choices } else { &[] };
-        choices.iter().map(of_choice).chain([parameter.label])
+        choices.iter().map(choice_key).chain([parameter.label])
     };
-    let of_properties = spec.properties.iter().flat_map(|property| [property.name, property.says]);
-    let of_rules = spec.mutants.iter().map(|mutant| mutant.says);
+    let property_keys = spec.properties.iter().flat_map(|property| [property.name, property.says]);
+    let mutant_keys = spec.mutants.iter().map(|mutant| mutant.says);
     spec.parameters()
         .iter()
-        .flat_map(of_parameter)
-        .chain(of_properties)
-        .chain(of_rules)
+        .flat_map(parameter_keys)
+        .chain(property_keys)
+        .chain(mutant_keys)
         .chain([spec.title, spec.summary])
         .collect()
 }
 
 /// Returns the keys that appear in no string literal: those of scenarios and metadata.
-fn all_shown() -> BTreeSet<String> {
-    let rows = SPECS.iter().flat_map(|spec| of_rows(spec));
+fn indirect_keys() -> BTreeSet<String> {
+    let rows = SPECS.iter().flat_map(|spec| metadata_keys(spec));
     let mut keys: BTreeSet<String> = rows.map(str::to_owned).collect();
     for (path, text) in files(&crates().join("protocols/src"), ".scn") {
         let [.., folder, _, file] = path.split(['/', '\\']).collect::<Vec<_>>()[..] else { panic!("{path}") };
-        keys.extend(shown(&folder.replace('_', "-"), file, &text));
+        keys.extend(scenario_keys(&folder.replace('_', "-"), file, &text));
     }
     keys
 }
@@ -251,8 +252,8 @@ fn every_key_has_every_language() {
 }
 
 #[test]
-fn all_languages_have_the_same_holes() {
-    assert_eq!(uneven(&all_words()), [""; 0]);
+fn all_languages_have_the_same_placeholders() {
+    assert_eq!(mismatched(&all_words()), [""; 0]);
 }
 
 #[test]
@@ -263,24 +264,24 @@ fn no_key_is_defined_twice() {
 
 #[test]
 fn every_key_is_used() {
-    assert_eq!(unused(&all_words(), &literals(&sources()), &all_shown()), [""; 0]);
+    assert_eq!(unused(&all_words(), &literals(&sources()), &indirect_keys()), [""; 0]);
 }
 
 #[test]
 fn every_key_that_is_used_is_defined() {
     // The session defines the keys that its own sources use.
-    let of_session = word_files("session").into_iter().flat_map(|(_, words)| words);
-    let words = all_words().into_iter().chain(of_session).collect();
-    assert_eq!(undefined(&words, &literals(&sources()), &all_shown()), [""; 0]);
+    let session_words = word_files("session").into_iter().flat_map(|(_, words)| words);
+    let words = all_words().into_iter().chain(session_words).collect();
+    assert_eq!(undefined(&words, &literals(&sources()), &indirect_keys()), [""; 0]);
 }
 
 #[test]
-fn stories_have_no_holes() {
-    assert_eq!(unfillable(&all_words(), &all_shown()), [""; 0]);
+fn scenario_texts_have_no_placeholders() {
+    assert_eq!(unfillable(&all_words(), &indirect_keys()), [""; 0]);
 }
 
 #[test]
-fn chinese_texts_have_one_word_for_one_thing() {
+fn chinese_texts_follow_the_glossary() {
     let folders = [crates(), crates().join("../src")];
     let words = folders.iter().flat_map(|folder| files(folder, "words.yml")).flat_map(|(path, text)| {
         let words = parse(&text).unwrap_or_else(|error| panic!("{path}: {error}"));
@@ -288,7 +289,7 @@ fn chinese_texts_have_one_word_for_one_thing() {
     });
     let texts = words.chain(files(&crates(), "doc.zh.md"));
     let outdated =
-        texts.flat_map(|(place, text)| outdated(&text).into_iter().map(move |word| format!("{place}: {word}")));
+        texts.flat_map(|(location, text)| outdated(&text).into_iter().map(move |word| format!("{location}: {word}")));
     assert_eq!(outdated.collect::<Vec<_>>(), [""; 0]);
 }
 
@@ -310,8 +311,8 @@ mod samples {
     //! Tests that each check rejects a faulty sample.
 
     use super::{
-        BTreeSet, Words, holes, literals, outdated, parse, repeated, shown, undefined, uneven, unfillable,
-        untranslated, unused,
+        BTreeSet, Words, literals, mismatched, outdated, parse, placeholders, repeated, scenario_keys, undefined,
+        unfillable, untranslated, unused,
     };
 
     fn sample(lines: &[&str]) -> Words {
@@ -338,10 +339,10 @@ mod samples {
     }
 
     #[test]
-    fn holes_that_differ_or_are_malformed_are_found() {
-        assert_eq!(holes("%{from} → %{to}, %{from}"), Ok(BTreeSet::from(["from", "to"])));
+    fn mismatched_and_malformed_placeholders_are_found() {
+        assert_eq!(placeholders("%{from} → %{to}, %{from}"), Ok(BTreeSet::from(["from", "to"])));
         for bad in ["100%", "%{to", "%{}", "%{To}", "% {to}"] {
-            assert!(holes(bad).is_err(), "{bad}");
+            assert!(placeholders(bad).is_err(), "{bad}");
         }
         let words = sample(&[
             "a: { en: '%{x} %{y}', zh: '%{y} %{x}' }",
@@ -349,11 +350,11 @@ mod samples {
             "c: { en: '%{x}', zh: '%{x} %{y}' }",
             "d: { en: '%{x', zh: '%{x' }",
         ]);
-        assert_eq!(uneven(&words), ["b", "c", "d"]);
+        assert_eq!(mismatched(&words), ["b", "c", "d"]);
     }
 
     #[test]
-    fn a_second_word_for_one_thing_is_found() {
+    fn a_term_outside_the_glossary_is_found() {
         assert_eq!(outdated("定时器在 50 ms 后到期"), [" ms → 毫秒", "定时器 → 计时器"]);
         assert_eq!(outdated("计时器在 50 毫秒后到期"), [""; 0]);
     }
@@ -366,7 +367,7 @@ mod samples {
     }
 
     #[test]
-    fn a_key_that_nobody_uses_or_defines_is_found() {
+    fn unused_and_undefined_keys_are_found() {
         let source = r#"
             /// As in "kv.quoted.
             Text::key("kv.read").with("key", key); starts_with("kernel."); "raft/start"; "words.yml"; "kv.gone"; "kv";
@@ -381,16 +382,16 @@ mod samples {
     }
 
     #[test]
-    fn what_a_scenario_shows_is_used_and_must_be_defined() {
+    fn scenario_keys_count_as_used_and_must_be_defined() {
         let text = "protocol raft # say raft.a.comment\nat 5ms say raft.a.say.step\nsay raft.a.say.other\n----\nsay raft.a.out";
-        let shown = shown("raft", "07-a-b.scn", text);
+        let scenario_keys = scenario_keys("raft", "07-a-b.scn", text);
         let expected = ["raft.a-b.hint", "raft.a-b.summary", "raft.a-b.title", "raft.a.say.other", "raft.a.say.step"];
-        assert!(shown.iter().eq(expected), "{shown:?}");
+        assert!(scenario_keys.iter().eq(expected), "{scenario_keys:?}");
         let words = sample(&["raft.a-b.title: { en: '%{x}', zh: '%{x}' }", "raft.a.say.out: { en: x, zh: y }"]);
         let nothing = BTreeSet::new();
-        assert_eq!(unused(&words, &nothing, &shown), ["raft.a.say.out"]);
+        assert_eq!(unused(&words, &nothing, &scenario_keys), ["raft.a.say.out"]);
         let missing = ["raft.a-b.hint", "raft.a-b.summary", "raft.a.say.other", "raft.a.say.step"];
-        assert_eq!(undefined(&words, &nothing, &shown), missing);
-        assert_eq!(unfillable(&words, &shown), ["raft.a-b.title"]);
+        assert_eq!(undefined(&words, &nothing, &scenario_keys), missing);
+        assert_eq!(unfillable(&words, &scenario_keys), ["raft.a-b.title"]);
     }
 }

@@ -6,7 +6,7 @@ use consistory_scene::{LegendEntry, Shape, Sign, Text, Tone};
 
 /// How a kind of message is drawn and described.
 #[derive(Clone, Copy, Debug)]
-pub struct MessageLook {
+pub struct MessageStyle {
     /// The message's name in the paper. Empty for client requests and responses.
     pub name: &'static str,
     /// The letter on the glyph.
@@ -20,23 +20,23 @@ pub struct MessageLook {
 }
 
 /// A message type with a style for each kind. Implement it with the `messages!` macro.
-pub trait Looks: Payload {
+pub trait StyledMessage: Payload {
     /// One style per kind, indexed by [`Payload::kind`], followed by any alternative style.
-    const LOOKS: &'static [MessageLook];
+    const LOOKS: &'static [MessageStyle];
 
     /// Returns the style of this message's kind.
-    fn look(&self) -> &'static MessageLook {
+    fn look(&self) -> &'static MessageStyle {
         &Self::LOOKS[usize::from(self.kind())]
     }
 }
 
 /// The style of client requests.
-pub const REQUEST: MessageLook = MessageLook::filled("", 'C', Shape::Hexagon, "message.says.request");
+pub const REQUEST: MessageStyle = MessageStyle::filled("", 'C', Shape::Hexagon, "message.says.request");
 
 /// The style of responses to clients.
-pub const RESPONSE: MessageLook = MessageLook::hollow("", 'C', Shape::Hexagon, "message.says.response");
+pub const RESPONSE: MessageStyle = MessageStyle::hollow("", 'C', Shape::Hexagon, "message.says.response");
 
-impl MessageLook {
+impl MessageStyle {
     /// Creates the style of a request or notification.
     pub const fn filled(name: &'static str, letter: char, shape: Shape, says: &'static str) -> Self {
         Self { name, letter, shape, filled: true, says }
@@ -52,23 +52,23 @@ impl MessageLook {
         Glyph { letter: self.letter, shape: self.shape, filled: self.filled, sign, tone }
     }
 
-    fn explained(&self, name: Text, tone: Tone) -> LegendEntry {
+    fn legend_entry(&self, name: Text, tone: Tone) -> LegendEntry {
         let Self { letter, shape, filled, says, .. } = *self;
         LegendEntry { letter, shape, filled, tone, name, says: Text::key(says) }
     }
 }
 
 /// Returns a legend entry for each of a protocol's messages, followed by the client request and response.
-pub fn messages(spec: &AnySpec) -> Vec<LegendEntry> {
-    let name = |look: &MessageLook| Text::plain(look.name);
-    let of_clients = [(REQUEST, "message.request"), (RESPONSE, "message.response")];
-    let of_clients = of_clients.map(|(look, name)| look.explained(Text::key(name), Tone::Client));
-    spec.messages.iter().map(|look| look.explained(name(look), Tone::Neutral)).chain(of_clients).collect()
+pub fn legend(spec: &AnySpec) -> Vec<LegendEntry> {
+    let name = |style: &MessageStyle| Text::plain(style.name);
+    let client_entries = [(REQUEST, "message.request"), (RESPONSE, "message.response")];
+    let client_entries = client_entries.map(|(style, name)| style.legend_entry(Text::key(name), Tone::Client));
+    spec.messages.iter().map(|style| style.legend_entry(name(style), Tone::Neutral)).chain(client_entries).collect()
 }
 
 #[cfg(test)]
 mod tests {
-    use super::messages;
+    use super::legend;
     use crate::SPECS;
     use crate::api::words;
     use consistory_scene::LegendEntry;
@@ -76,12 +76,15 @@ mod tests {
     #[test]
     fn every_kind_of_message_is_explained_in_both_languages() {
         for spec in SPECS {
-            let (id, looks, signs) = (spec.id, spec.messages, messages(spec));
-            assert_eq!(signs.len(), looks.len() + 2, "{id}: clients send two kinds");
-            for sign in &signs {
-                assert!(!sign.name.args.is_empty() || words::template("en", sign.name.key).is_some(), "{id}: {sign:?}");
+            let (id, styles, entries) = (spec.id, spec.messages, legend(spec));
+            assert_eq!(entries.len(), styles.len() + 2, "{id}: clients send two kinds");
+            for entry in &entries {
+                assert!(
+                    !entry.name.args.is_empty() || words::template("en", entry.name.key).is_some(),
+                    "{id}: {entry:?}"
+                );
                 for language in ["en", "zh"] {
-                    assert!(words::template(language, sign.says.key).is_some(), "{id} in {language}: {sign:?}");
+                    assert!(words::template(language, entry.says.key).is_some(), "{id} in {language}: {entry:?}");
                 }
             }
         }
@@ -89,14 +92,14 @@ mod tests {
 
     /// Styles are unique within a protocol, so that the legend is unambiguous.
     #[test]
-    fn every_look_has_one_meaning() {
+    fn message_styles_are_unique() {
         for spec in SPECS {
-            let (id, signs) = (spec.id, messages(spec));
-            for (position, sign) in signs.iter().enumerate() {
+            let (id, entries) = (spec.id, legend(spec));
+            for (position, entry) in entries.iter().enumerate() {
                 let same = |other: &&LegendEntry| {
-                    (other.letter, other.shape, other.filled) == (sign.letter, sign.shape, sign.filled)
+                    (other.letter, other.shape, other.filled) == (entry.letter, entry.shape, entry.filled)
                 };
-                assert_eq!(signs[..position].iter().find(same), None, "{id}: {sign:?}");
+                assert_eq!(entries[..position].iter().find(same), None, "{id}: {entry:?}");
             }
         }
     }

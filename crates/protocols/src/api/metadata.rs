@@ -19,14 +19,14 @@ pub struct Property {
     /// loss can violate it. [`crate::AnySpec::caveat`] decides whether the caveat applies to a run.
     pub beyond: Option<&'static str>,
     /// The corresponding requirement of the consensus problem, if any.
-    pub part: Option<Part>,
+    pub part: Option<ConsensusProperty>,
     /// How severe it is to reach this property, if it describes an anomaly.
     pub harm: Option<Severity>,
 }
 
 /// A requirement of the consensus problem, in the order in which they are usually taught.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
-pub enum Part {
+pub enum ConsensusProperty {
     /// Only a proposed value is decided.
     Validity,
     /// No two nodes decide different values.
@@ -37,7 +37,7 @@ pub enum Part {
     Termination,
 }
 
-impl Part {
+impl ConsensusProperty {
     /// Returns the translation key of the name.
     pub const fn name(self) -> &'static str {
         match self {
@@ -63,7 +63,7 @@ impl Property {
 
     /// Marks the property as a requirement of the consensus problem.
     #[must_use]
-    pub const fn of(self, part: Part) -> Self {
+    pub const fn with_part(self, part: ConsensusProperty) -> Self {
         Self { part: Some(part), ..self }
     }
 
@@ -96,18 +96,18 @@ impl Property {
 }
 
 /// Returns the index of `name` in `names` at compile time.
-pub(crate) const fn place(names: &[&str], name: &str) -> u8 {
-    let (name, mut place) = (name.as_bytes(), 0);
+pub(crate) const fn index(names: &[&str], name: &str) -> u8 {
+    let (name, mut index) = (name.as_bytes(), 0);
     loop {
-        let other = names[place as usize].as_bytes();
-        let mut same = 0;
-        while same < name.len() && same < other.len() && name[same] == other[same] {
-            same += 1;
+        let other = names[index as usize].as_bytes();
+        let mut matched = 0;
+        while matched < name.len() && matched < other.len() && name[matched] == other[matched] {
+            matched += 1;
         }
-        if same == name.len() && same == other.len() {
-            return place;
+        if matched == name.len() && matched == other.len() {
+            return index;
         }
-        place += 1;
+        index += 1;
     }
 }
 
@@ -119,20 +119,20 @@ pub(crate) const fn place(names: &[&str], name: &str) -> u8 {
 macro_rules! properties {
     ($words:literal {
         $(
-            $(#[doc = $promise:literal])+
-            $name:ident = $(($shared:expr))? $($when:ident $id:literal from $source:expr)? $(, $more:ident($with:expr))*;
+            $(#[doc = $doc:literal])+
+            $name:ident = $(($shared:expr))? $($expectation:ident $id:literal from $source:expr)? $(, $method:ident($argument:expr))*;
         )+
     }) => {
         const NAMES: &[&str] = &[$(stringify!($name)),+];
 
-        $($(#[doc = $promise])+ pub const $name: u8 = $crate::api::metadata::place(NAMES, stringify!($name));)+
+        $($(#[doc = $doc])+ pub const $name: u8 = $crate::api::metadata::index(NAMES, stringify!($name));)+
 
         /// The properties, in index order.
         pub const ROWS: &[$crate::Property] =
-            &[$($crate::api::metadata::properties!(@row $words $(, $when $id $source)? $(, $shared)?)$(.$more($with))*),+];
+            &[$($crate::api::metadata::properties!(@row $words $(, $expectation $id $source)? $(, $shared)?)$(.$method($argument))*),+];
     };
-    (@row $words:literal, $when:ident $id:literal $source:expr) => {
-        $crate::Property::$when($id, concat!($words, $id), concat!($words, $id, ".says"), $source)
+    (@row $words:literal, $expectation:ident $id:literal $source:expr) => {
+        $crate::Property::$expectation($id, concat!($words, $id), concat!($words, $id, ".says"), $source)
     };
     (@row $words:literal, $shared:expr) => { $shared };
 }
@@ -155,13 +155,13 @@ pub struct MutantInfo {
 /// links store the row indices, so rows must not be reordered.
 macro_rules! mutants {
     ($words:literal {
-        $($(#[doc = $wrong:literal])+ $rule:ident = $id:literal $(in $own:literal)? breaks $property:literal,)+
+        $($(#[doc = $doc:literal])+ $rule:ident = $id:literal $(in $own:literal)? breaks $property:literal,)+
     }) => {
         /// A deliberate bug that disables one rule of the protocol.
         #[derive(Clone, Copy, Debug, PartialEq, Eq)]
         #[repr(u8)]
         pub enum Mutant {
-            $($(#[doc = $wrong])+ $rule,)+
+            $($(#[doc = $doc])+ $rule,)+
         }
 
         impl Mutant {
@@ -191,17 +191,17 @@ pub(crate) use mutants;
 /// glyph (`filled` for requests and notifications, `hollow` for responses) and the translation key of its description.
 /// `and` adds an alternative style. Share links and scenarios store the row indices and the names.
 macro_rules! messages {
-    ($message:ident $(<$of:ident: $bound:path>)?, bytes $bytes:expr, {
+    ($message:ident $(<$param:ident: $bound:path>)?, bytes $bytes:expr, {
         $($kind:ident = $name:literal $fill:ident $letter:literal $shape:ident $says:literal,)+
     } $(and $other:expr)?) => {
-        impl$(<$of: $bound>)? $crate::api::message_style::Looks for $message$(<$of>)? {
-            const LOOKS: &'static [$crate::api::message_style::MessageLook] = &[
-                $($crate::api::message_style::MessageLook::$fill($name, $letter, consistory_scene::Shape::$shape, $says),)+
+        impl$(<$param: $bound>)? $crate::api::message_style::StyledMessage for $message$(<$param>)? {
+            const LOOKS: &'static [$crate::api::message_style::MessageStyle] = &[
+                $($crate::api::message_style::MessageStyle::$fill($name, $letter, consistory_scene::Shape::$shape, $says),)+
                 $($other)?
             ];
         }
 
-        impl$(<$of: $bound>)? consistory_kernel::Payload for $message$(<$of>)? {
+        impl$(<$param: $bound>)? consistory_kernel::Payload for $message$(<$param>)? {
             fn kind(&self) -> u8 {
                 enum Kind {
                     $($kind,)+

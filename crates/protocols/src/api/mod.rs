@@ -2,9 +2,9 @@
 //! use it ([`AnySpec`](crate::AnySpec)).
 
 pub(crate) mod erased;
-pub mod figures;
 pub mod message_style;
 pub(crate) mod metadata;
+pub mod metrics;
 pub(crate) mod names;
 pub mod notation;
 pub mod references;

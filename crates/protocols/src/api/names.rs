@@ -41,7 +41,7 @@ impl Names {
     }
 
     /// Returns the names of nodes with several roles. `groups` are in order of node id.
-    pub fn of(groups: &[Group]) -> Self {
+    pub fn from_groups(groups: &[Group]) -> Self {
         assert!(groups.len() <= Self::GROUPS, "nodes have at most {} roles", Self::GROUPS);
         let mut names = Self::default();
         names.groups[..groups.len()].copy_from_slice(groups);
@@ -76,15 +76,15 @@ impl Names {
             match name.strip_prefix(group.prefix).filter(|_| group.count > 0) {
                 Some("") if !group.is_numbered => return Some(ProcessId(first)),
                 Some(number) if group.is_numbered => {
-                    if let Some(place) = ordinal(number).filter(|place| *place < group.count) {
-                        return Some(ProcessId(first + place));
+                    if let Some(index) = ordinal(number).filter(|index| *index < group.count) {
+                        return Some(ProcessId(first + index));
                     }
                 }
                 Some(_) | None => {}
             }
             first += group.count;
         }
-        let client = ordinal(name.strip_prefix('c')?).filter(|place| *place < clients)?;
+        let client = ordinal(name.strip_prefix('c')?).filter(|index| *index < clients)?;
         Some(ProcessId(first + client))
     }
 
@@ -121,8 +121,8 @@ mod tests {
     use consistory_kernel::ProcessId;
 
     #[test]
-    fn names_are_read_as_they_are_written() {
-        let roles = Names::of(&[Group::single("tm"), Group::numbered("rm", 2), Group::numbered("a", 3)]);
+    fn names_round_trip() {
+        let roles = Names::from_groups(&[Group::single("tm"), Group::numbered("rm", 2), Group::numbered("a", 3)]);
         let all: Vec<String> = (0..8).map(|id| roles.name(ProcessId(id))).collect();
         assert_eq!(all, ["tm", "rm1", "rm2", "a1", "a2", "a3", "c1", "c2"]);
         for (id, name) in (0..).map(ProcessId).zip(&all) {

@@ -88,7 +88,7 @@ fn parse_simple_latency(text: &str) -> Option<Latency> {
 const NETWORK: &str = "network";
 
 /// Parses a distribution such as `exp:5ms`, or the keyword `network`, which yields `Some(None)`.
-pub fn parse_own_latency(text: &str) -> Option<Option<Latency>> {
+pub fn parse_latency_override(text: &str) -> Option<Option<Latency>> {
     if text == NETWORK { Some(None) } else { parse_latency(text).map(Some) }
 }
 
@@ -110,7 +110,7 @@ pub fn percent_text(ratio: Ppm) -> String {
 }
 
 /// Formats a distribution for display: a constant latency appears as a plain duration.
-pub fn latency_shown(latency: &Latency) -> String {
+pub fn latency_label(latency: &Latency) -> String {
     latency_text(latency).replace("const:", "")
 }
 
@@ -165,18 +165,18 @@ fn thousandths(value: u64) -> String {
 
 /// Returns whether a character is a control character, a line or paragraph separator, or a bidirectional formatting
 /// character.
-pub fn is_control(letter: char) -> bool {
-    letter.is_control() || matches!(letter, '\u{2028}'..='\u{202E}' | '\u{2066}'..='\u{2069}')
+pub fn is_control(character: char) -> bool {
+    character.is_control() || matches!(character, '\u{2028}'..='\u{202E}' | '\u{2066}'..='\u{2069}')
 }
 
 /// Quotes and escapes a string so that it is one token of a scenario statement.
 pub fn quoted(text: &str) -> String {
     let mut word = String::from('"');
-    for letter in text.chars() {
-        if matches!(letter, '"' | '\\') {
+    for character in text.chars() {
+        if matches!(character, '"' | '\\') {
             word.push('\\');
         }
-        word.push(letter);
+        word.push(character);
     }
     word.push('"');
     word
@@ -185,9 +185,10 @@ pub fn quoted(text: &str) -> String {
 /// Reverses [`quoted`]. Returns `None` if the token is malformed or contains control characters.
 pub fn unquoted(word: &str) -> Option<String> {
     let mut inner = word.strip_prefix('"')?.strip_suffix('"')?.chars();
-    let unescaped = || inner.next().and_then(|letter| if letter == '\\' { inner.next() } else { Some(letter) });
-    let letters: String = core::iter::from_fn(unescaped).collect();
-    (quoted(&letters) == word && !letters.chars().any(is_control)).then_some(letters)
+    let unescaped =
+        || inner.next().and_then(|character| if character == '\\' { inner.next() } else { Some(character) });
+    let text: String = core::iter::from_fn(unescaped).collect();
+    (quoted(&text) == word && !text.chars().any(is_control)).then_some(text)
 }
 
 #[cfg(test)]

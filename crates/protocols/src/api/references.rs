@@ -16,7 +16,7 @@ fn entries() -> impl Iterator<Item = (&'static str, &'static str)> {
 
 /// An entry of the bibliography.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Work {
+pub struct Reference {
     /// A short name: `Ongaro, Ousterhout 2014`.
     pub name: String,
     /// The authors, title and venue.
@@ -27,42 +27,42 @@ pub struct Work {
 
 /// Resolves a citation such as `Lamport 2001, §2.2`. A bare section such as `§5.2` refers to the protocol's first
 /// reference. Returns `None` if nothing matches.
-pub fn cited(protocol: &str, source: &str) -> Option<Work> {
+pub fn resolve(protocol: &str, source: &str) -> Option<Reference> {
     let mut own = entries().filter(|(id, _)| *id == protocol).peekable();
     let (_, first) = *own.peek()?;
     let Some(year) = year(source) else {
-        return is_place(source).then(|| read(first));
+        return is_section(source).then(|| parse_entry(first));
     };
     let author = source.split([',', '1', '2']).next()?.trim_end().trim_end_matches(" et al.");
     // A shared property may cite a paper from another protocol's bibliography.
-    let mut works = own.chain(entries()).map(|(_, work)| read(work));
-    works.find(|work| work.name.starts_with(author) && work.name.ends_with(year))
+    let mut references = own.chain(entries()).map(|(_, reference)| parse_entry(reference));
+    references.find(|reference| reference.name.starts_with(author) && reference.name.ends_with(year))
 }
 
 /// Returns whether a citation names only a section or a figure.
-pub fn is_place(source: &str) -> bool {
+pub fn is_section(source: &str) -> bool {
     source.starts_with('§') || source.starts_with("Figure")
 }
 
 /// Returns the first year in a text.
 fn year(text: &str) -> Option<&str> {
-    let mut words = text.split(|letter: char| !letter.is_ascii_digit());
+    let mut words = text.split(|character: char| !character.is_ascii_digit());
     words.find(|word| word.len() == 4 && (word.starts_with("19") || word.starts_with("20")))
 }
 
-fn read(work: &'static str) -> Work {
-    let (authors, rest) = work.split_once(". *").unwrap_or((work, ""));
-    let (_, appeared) = rest.split_once("*. ").unwrap_or(("", rest));
+fn parse_entry(reference: &'static str) -> Reference {
+    let (authors, rest) = reference.split_once(". *").unwrap_or((reference, ""));
+    let (_, venue) = rest.split_once("*. ").unwrap_or(("", rest));
     let authors = authors.replace(" and ", ", ");
     let surnames: Vec<&str> = authors.split(", ").map(surname).collect();
     let (start, address, end) =
-        match work.split_once(" <").and_then(|(start, rest)| Some((start, rest.split_once('>')?))) {
+        match reference.split_once(" <").and_then(|(start, rest)| Some((start, rest.split_once('>')?))) {
             Some((start, (address, end))) => (start, Some(address), end.trim_start_matches('.')),
-            None => (work, None, ""),
+            None => (reference, None, ""),
         };
     let plain = |text: &'static str| -> Cow<'static, str> { text.replace("\\*", "\u{2217}").replace('*', "").into() };
-    Work {
-        name: [&surnames.join(", "), year(appeared).unwrap_or_default()].join(" "),
+    Reference {
+        name: [&surnames.join(", "), year(venue).unwrap_or_default()].join(" "),
         citation: [plain(start), plain(end)].concat(),
         address,
     }
@@ -70,14 +70,14 @@ fn read(work: &'static str) -> Work {
 
 /// Returns the last word of a name, with any lowercase particle before it: `van Renesse`.
 fn surname(name: &str) -> &str {
-    let small = name.split(' ').find(|word| word.starts_with(|letter: char| letter.is_lowercase()));
-    let word = small.or_else(|| name.rsplit(' ').next());
+    let particle = name.split(' ').find(|word| word.starts_with(|character: char| character.is_lowercase()));
+    let word = particle.or_else(|| name.rsplit(' ').next());
     word.and_then(|word| Some(&name[name.rfind(word)?..])).unwrap_or(name)
 }
 
 #[cfg(test)]
 mod tests {
-    use super::cited;
+    use super::resolve;
     use crate::{IDS, spec_of};
     use std::fmt::Write;
     use std::path::{Path, PathBuf};
@@ -103,8 +103,8 @@ mod tests {
             let text = text.replace("\r\n", "\n");
             let (_, list) = text.split_once("## References\n").unwrap_or_default();
             // An entry continues on indented lines.
-            for work in list.replace("\n  ", " ").lines().filter_map(|line| line.strip_prefix("- ")) {
-                writeln!(expected, "{id}\t{work}").expect("writing to a string cannot fail");
+            for reference in list.replace("\n  ", " ").lines().filter_map(|line| line.strip_prefix("- ")) {
+                writeln!(expected, "{id}\t{reference}").expect("writing to a string cannot fail");
             }
         }
         if std::env::var_os("UPDATE_EXPECT").is_some() {
@@ -118,31 +118,35 @@ mod tests {
     }
 
     #[test]
-    fn a_place_is_in_the_first_work() {
-        let work = cited("raft", "§5.2").expect("the paper of Raft");
-        assert_eq!(work.name, "Ongaro, Ousterhout 2014");
-        assert_eq!(work.address, Some("https://raft.github.io/raft.pdf"));
-        assert!(work.citation.starts_with("Diego Ongaro and John Ousterhout. In Search of"), "{}", work.citation);
-        assert!(!work.citation.contains(['<', '*']), "{}", work.citation);
+    fn a_bare_section_refers_to_the_first_reference() {
+        let reference = resolve("raft", "§5.2").expect("the paper of Raft");
+        assert_eq!(reference.name, "Ongaro, Ousterhout 2014");
+        assert_eq!(reference.address, Some("https://raft.github.io/raft.pdf"));
+        assert!(
+            reference.citation.starts_with("Diego Ongaro and John Ousterhout. In Search of"),
+            "{}",
+            reference.citation
+        );
+        assert!(!reference.citation.contains(['<', '*']), "{}", reference.citation);
     }
 
     #[test]
-    fn a_work_is_found_by_its_first_author_and_its_year() {
-        let name = |source| cited("multi-paxos", source).map(|work| work.name);
+    fn a_reference_is_found_by_first_author_and_year() {
+        let name = |source| resolve("multi-paxos", source).map(|reference| reference.name);
         assert_eq!(name("van Renesse, Altinbuken 2015, §2").as_deref(), Some("van Renesse, Altinbuken 2015"));
         assert_eq!(name("Chandra et al. 2007, §5.2").as_deref(), Some("Chandra, Griesemer, Redstone 2007"));
         assert_eq!(name("Lamport 1998").as_deref(), Some("Lamport 1998"));
         assert_eq!(name("Lamport 1999"), None);
         assert_eq!(name("a sketch"), None);
-        assert_eq!(cited("nobody", "§5.2"), None);
+        assert_eq!(resolve("nobody", "§5.2"), None);
     }
 
     /// Returns the citations in a folder's source files: short string literals that contain a year.
-    fn quoted(folder: &Path) -> Vec<String> {
+    fn citations_in(folder: &Path) -> Vec<String> {
         let mut sources = Vec::new();
         for entry in std::fs::read_dir(folder).expect("a protocol's folder") {
             let path = entry.expect("a readable folder").path();
-            if path.extension().is_some_and(|ending| ending == "rs") {
+            if path.extension().is_some_and(|extension| extension == "rs") {
                 let text = std::fs::read_to_string(path).expect("a text file");
                 let literals = text.split('"').filter(|text| text.starts_with(char::is_alphabetic) && text.len() < 80);
                 let cites = |text: &&str| super::year(text).is_some_and(|year| text.contains(&format!(" {year}")));
@@ -154,13 +158,14 @@ mod tests {
 
     /// Covers the citations of properties and those in string literals.
     #[test]
-    fn every_source_is_a_work_of_its_protocol() {
+    fn every_citation_resolves() {
         for id in IDS {
             let folder = folder_of(id);
-            let of_properties = spec_of(id).expect("a protocol").properties.iter().map(|one| one.source.to_owned());
-            let names_a_work = |source: &String| super::year(source).is_some() || super::is_place(source);
-            for source in of_properties.chain(quoted(&folder)).filter(names_a_work) {
-                assert!(cited(id, &source).is_some(), "{id}: the references lack {source:?}");
+            let property_sources =
+                spec_of(id).expect("a protocol").properties.iter().map(|property| property.source.to_owned());
+            let is_citation = |source: &String| super::year(source).is_some() || super::is_section(source);
+            for source in property_sources.chain(citations_in(&folder)).filter(is_citation) {
+                assert!(resolve(id, &source).is_some(), "{id}: the references lack {source:?}");
             }
         }
     }

@@ -23,6 +23,6 @@ pub struct ScenarioFile {
 const FILES: &[ScenarioFile] = include!(concat!(env!("OUT_DIR"), "/scenarios.rs"));
 
 /// Returns the scenarios of the protocol with this id, in file name order.
-pub fn of(protocol: &str) -> impl Iterator<Item = &'static ScenarioFile> {
+pub fn for_protocol(protocol: &str) -> impl Iterator<Item = &'static ScenarioFile> {
     FILES.iter().filter(move |file| file.protocol == protocol)
 }

@@ -1,9 +1,9 @@
 //! Builds the [`Scene`] of a world. This code is the same for every protocol.
 
 use crate::api::message_style::{REQUEST, RESPONSE};
-use crate::api::notation::latency_shown;
+use crate::api::notation::latency_label;
 use crate::blocks::cards::named_card;
-use crate::{AnyAnswers, AnySpec, Glyph};
+use crate::{AnyInspector, AnySpec, Glyph};
 use consistory_kernel::{AnyWorld, Body, Fate, Flight, ProcessId, ProcessStatus, Set};
 use consistory_scene as scene;
 use consistory_scene::{
@@ -12,32 +12,32 @@ use consistory_scene::{
 };
 
 /// The maximum number of stopped nodes that get a card in a large cluster.
-const OUTSTANDING: usize = 12;
+const STOPPED_CARDS_MAX: usize = 12;
 
 /// Builds the scene of a world. The caller, which has the journal, fills in the clients' operations.
 pub fn scene(spec: &AnySpec, world: &AnyWorld) -> Scene {
     let nodes = world.node_count();
-    let is_crowd = !spec.looks.is_empty() && nodes >= LARGE_CLUSTER_MIN;
-    let is_drawn = |flight: &&Flight| !is_crowd || flight.from.0.max(flight.to.0) >= nodes;
+    let is_large = !spec.looks.is_empty() && nodes >= LARGE_CLUSTER_MIN;
+    let is_drawn = |flight: &&Flight| !is_large || flight.from.0.max(flight.to.0) >= nodes;
     let mut flights: Vec<scene::Flight> =
         world.flights().filter(is_drawn).map(|flight| draw_flight(spec, flight)).collect();
     flights.sort_by_key(|flight| flight.id);
-    let shown = if is_crowd { outstanding(world) } else { (0..nodes).map(ProcessId).collect() };
+    let shown = if is_large { nodes_with_cards(world) } else { (0..nodes).map(ProcessId).collect() };
     let mut scene = Scene {
         built_at: world.time(),
         cards: shown.into_iter().map(|id| draw_card(spec, world, id)).collect(),
         clients: world.process_ids().skip(usize::from(nodes)).map(|id| draw_client(spec, world, id)).collect(),
         flights,
         flapping: world.network().flapping().collect(),
-        late: late(world),
+        late: latency_overrides(world),
         cuts: world.network().cuts().collect(),
         groups: world.network().groups().to_vec(),
         is_open: world.is_open(),
         rules_off: (0..).zip(spec.mutants).filter(|(number, _)| world.has_mutant(*number)).count(),
         ..Scene::default()
     };
-    if is_crowd {
-        scene.crowd = Some(draw_crowd(spec, world));
+    if is_large {
+        scene.crowd = Some(draw_large_cluster(spec, world));
         scene.traffic = traffic(spec, world);
     } else {
         scene.links = spec.links(world);
@@ -49,7 +49,7 @@ pub fn scene(spec: &AnySpec, world: &AnyWorld) -> Scene {
 /// Counts the messages in flight between nodes, by kind and by region.
 fn traffic(spec: &AnySpec, world: &AnyWorld) -> Traffic {
     let mut traffic =
-        Traffic { kinds: spec.messages.iter().map(|look| (look.name, 0)).collect(), ..Traffic::default() };
+        Traffic { kinds: spec.messages.iter().map(|style| (style.name, 0)).collect(), ..Traffic::default() };
     let row = grid_width(world.node_count());
     for flight in world.flights() {
         if let Body::Peer { kind, .. } = flight.body {
@@ -61,11 +61,11 @@ fn traffic(spec: &AnySpec, world: &AnyWorld) -> Traffic {
 }
 
 /// Returns the nodes of a large cluster that get a card, in id order: the clients' targets and some stopped nodes.
-fn outstanding(world: &AnyWorld) -> Vec<ProcessId> {
-    let asked = world.process_ids().filter_map(|id| world.client(id)).map(|client| client.target);
-    let is_special = |id: &ProcessId| world.process(*id).is_some_and(|process| process.status != ProcessStatus::Up);
+fn nodes_with_cards(world: &AnyWorld) -> Vec<ProcessId> {
+    let targets = world.process_ids().filter_map(|id| world.client(id)).map(|client| client.target);
+    let is_stopped = |id: &ProcessId| world.process(*id).is_some_and(|process| process.status != ProcessStatus::Up);
     let nodes = (0..world.node_count()).map(ProcessId);
-    let shown: Set<ProcessId> = asked.chain(nodes.filter(is_special).take(OUTSTANDING)).collect();
+    let shown: Set<ProcessId> = targets.chain(nodes.filter(is_stopped).take(STOPPED_CARDS_MAX)).collect();
     shown.into_iter().collect()
 }
 
@@ -74,37 +74,41 @@ fn is_absent(world: &AnyWorld, id: ProcessId) -> bool {
 }
 
 /// Returns the translation key of a stopped node's status: absent or crashed.
-pub fn stopped(world: &AnyWorld, id: ProcessId) -> &'static str {
+pub fn status_key(world: &AnyWorld, id: ProcessId) -> &'static str {
     if is_absent(world, id) { "kernel.status.absent" } else { "kernel.status.crashed" }
 }
 
-fn draw_crowd(spec: &AnySpec, world: &AnyWorld) -> LargeCluster {
-    crowd_of(world, spec.looks, &|id| spec.look_of(world, id))
+fn draw_large_cluster(spec: &AnySpec, world: &AnyWorld) -> LargeCluster {
+    build_large_cluster(world, spec.looks, &|id| spec.look_of(world, id))
 }
 
 /// Returns a large cluster coloured by the colour scheme with index `scheme`, or `None` if there is no such scheme.
-pub fn crowd_by(answers: &AnyAnswers, world: &AnyWorld, aspect: usize) -> Option<LargeCluster> {
-    let looks = answers.aspects.get(aspect)?.looks;
-    Some(crowd_of(world, looks, &|id| answers.aspect_of(world, aspect, id)))
+pub fn large_cluster_by(inspector: &AnyInspector, world: &AnyWorld, scheme: usize) -> Option<LargeCluster> {
+    let styles = inspector.aspects.get(scheme)?.looks;
+    Some(build_large_cluster(world, styles, &|id| inspector.aspect_of(world, scheme, id)))
 }
 
 /// Builds a large cluster. `style_of` returns a node's index in `styles`, or `None` if the node is stopped.
-fn crowd_of(world: &AnyWorld, looks: &[NodeStyle], look_of: &dyn Fn(ProcessId) -> Option<u8>) -> LargeCluster {
-    let down = u8::try_from(looks.len()).unwrap_or(u8::MAX - 1);
-    let mut looks = looks.to_vec();
-    looks.push(NodeStyle { says: "kernel.status.crashed", tone: Tone::Bad, sign: NodeGlyph::Cross });
-    looks.push(NodeStyle { says: "kernel.status.absent", tone: Tone::Muted, sign: NodeGlyph::Gap });
+fn build_large_cluster(
+    world: &AnyWorld,
+    styles: &[NodeStyle],
+    style_of: &dyn Fn(ProcessId) -> Option<u8>,
+) -> LargeCluster {
+    let down = u8::try_from(styles.len()).unwrap_or(u8::MAX - 1);
+    let mut styles = styles.to_vec();
+    styles.push(NodeStyle { says: "kernel.status.crashed", tone: Tone::Bad, sign: NodeGlyph::Cross });
+    styles.push(NodeStyle { says: "kernel.status.absent", tone: Tone::Muted, sign: NodeGlyph::Gap });
     let stopped = |id| if is_absent(world, id) { down + 1 } else { down };
     let nodes = (0..world.node_count()).map(ProcessId);
-    let nodes = nodes.map(|id| look_of(id).unwrap_or_else(|| stopped(id))).collect();
-    LargeCluster { looks, nodes }
+    let nodes = nodes.map(|id| style_of(id).unwrap_or_else(|| stopped(id))).collect();
+    LargeCluster { looks: styles, nodes }
 }
 
 /// Returns the links whose latency differs from the network's.
-fn late(world: &AnyWorld) -> Vec<(ProcessId, ProcessId, String)> {
+fn latency_overrides(world: &AnyWorld) -> Vec<(ProcessId, ProcessId, String)> {
     let network = world.network();
-    let own = network.link_latency.iter().filter(|(_, latency)| **latency != network.latency);
-    own.map(|((from, to), latency)| (*from, *to, latency_shown(latency))).collect()
+    let overrides = network.link_latency.iter().filter(|(_, latency)| **latency != network.latency);
+    overrides.map(|((from, to), latency)| (*from, *to, latency_label(latency))).collect()
 }
 
 /// Returns the card of a node. This also works in a large cluster.
@@ -112,7 +116,7 @@ pub fn draw_card(spec: &AnySpec, world: &AnyWorld, id: ProcessId) -> Card {
     let mut card = spec.card(world, id).unwrap_or_else(|| Card {
         tone: Tone::Muted,
         strip: spec.stored(world, id),
-        ..named_card(spec.names_of(world), id, stopped(world, id), Emphasis::Plain)
+        ..named_card(spec.names_of(world), id, status_key(world, id), Emphasis::Plain)
     });
     if let Some(process) = world.process(id) {
         card.health = Health {

@@ -1,8 +1,8 @@
-//! The traits that a protocol implements besides its state machine: [`View`] draws it, [`Spec`] describes it, and
+//! The traits that a protocol implements besides its state machine: [`Render`] draws it, [`Spec`] describes it, and
 //! [`ClientOp`] parses and formats its operations.
 
-use crate::api::message_style::Looks;
-pub use crate::api::metadata::{MutantInfo, Part, Property};
+use crate::api::message_style::StyledMessage;
+pub use crate::api::metadata::{ConsensusProperty, MutantInfo, Property};
 pub use crate::api::names::{Group, Names, names_of, parse_process, process_name};
 use crate::api::words::Words;
 use consistory_checks::{Call, Object, Value};
@@ -15,8 +15,8 @@ use consistory_scene::{
     Text, Tone,
 };
 
-/// How a protocol is drawn and explained. Only [`View::card`] is required.
-pub trait Picture: Protocol<Message: Looks> {
+/// How a protocol is drawn and explained. Only [`Render::card`] is required.
+pub trait Render: Protocol<Message: StyledMessage> {
     /// The name of the protocol's terms, ballots or epochs, if it has any. The timeline draws them as bands.
     const EPOCHS: Option<EpochName> = None;
 
@@ -46,7 +46,7 @@ pub trait Picture: Protocol<Message: Looks> {
     /// The node styles for a large cluster, which has too many nodes for cards. Empty if the protocol has no large
     /// clusters.
     const LOOKS: &'static [NodeStyle] = &[];
-    /// Returns a running node's index in [`View::LOOKS`]. Called for every node in every frame.
+    /// Returns a running node's index in [`Render::LOOKS`]. Called for every node in every frame.
     fn look_of(_world: &World<Self>, _id: ProcessId, _node: &Self::Node) -> u8 {
         0
     }
@@ -79,7 +79,7 @@ pub trait Picture: Protocol<Message: Looks> {
 }
 
 /// A protocol's metadata, default setup and extensions to the scenario language.
-pub trait Spec: Picture + Protocol<Op: ClientOp> {
+pub trait Spec: Render + Protocol<Op: ClientOp> {
     /// The id in share links, scenarios and on the command line. With underscores for hyphens, it is the folder's name.
     const ID: &'static str;
     /// The translation key of the name.
@@ -100,7 +100,7 @@ pub trait Spec: Picture + Protocol<Op: ClientOp> {
     const TRIED: &'static [&'static str] = &[];
     /// The live metrics. They appear above the board and in comparisons, and can be used in sweeps and scenario
     /// conditions.
-    const FIGURES: &'static [crate::api::figures::Counted<Self>] = &[];
+    const FIGURES: &'static [crate::api::metrics::LiveMetric<Self>] = &[];
     /// The number of control nodes, such as a master, which have the lowest ids. The parameter `servers` counts the
     /// other nodes.
     const STAFF: u16 = 0;
@@ -110,7 +110,7 @@ pub trait Spec: Picture + Protocol<Op: ClientOp> {
     /// The maximum number of nodes.
     const NODES_MAX: u16;
     /// The failure model: the faults under which the safety properties hold.
-    const BEARS: Bears = Bears::Everything;
+    const BEARS: FailureModel = FailureModel::Everything;
     /// The texts of the scenarios, in the order of [`crate::api::scenarios::for_protocol`].
     const SCENARIOS: &'static [&'static str];
     /// The translations of the protocol's folder and of the shared modules that it uses.
@@ -119,7 +119,7 @@ pub trait Spec: Picture + Protocol<Op: ClientOp> {
     /// have none.
     const ANSWERS: &'static [Words] = &[];
     /// The metrics that the protocol defines in addition to the common ones.
-    const METRICS: &'static [Metric] = &[];
+    const METRICS: &'static [MetricInfo] = &[];
 
     /// Returns the setup that the page opens with, typically five nodes, two clients and the paper's parameters.
     fn defaults() -> Setup<Self>;
@@ -250,7 +250,7 @@ impl EpochName {
 
 /// The faults that a protocol tolerates. Fault injection that expects no violation stays within them.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Bears {
+pub enum FailureModel {
     /// Any node or network fault, except the loss of data on disk.
     Everything,
     /// Crashes and restarts in a synchronous network: every message arrives within the network's latency.
@@ -259,10 +259,10 @@ pub enum Bears {
     Nothing,
 }
 
-impl Bears {
+impl FailureModel {
     /// Returns whether the model includes all of these faults.
-    pub fn covers(self, suffered: FaultsSeen) -> bool {
-        let FaultsSeen { crashes, delays, amnesia } = suffered;
+    pub fn covers(self, faults: FaultsSeen) -> bool {
+        let FaultsSeen { crashes, delays, amnesia } = faults;
         match self {
             Self::Everything => !amnesia,
             Self::Crashes => !amnesia && !delays,
@@ -273,7 +273,7 @@ impl Bears {
 
 /// A metric that a protocol defines for sweeps.
 #[derive(Clone, Copy, Debug)]
-pub struct Metric {
+pub struct MetricInfo {
     /// The name, including the unit.
     pub name: &'static str,
 }
@@ -299,7 +299,7 @@ pub fn message_name(id: MessageId) -> String {
 }
 
 /// Returns the usual default setup: no faults, and two clients if the protocol has operations.
-pub(crate) fn calm_setup<P: Spec>(nodes: u16, config: P::Config) -> Setup<P> {
+pub(crate) fn default_setup<P: Spec>(nodes: u16, config: P::Config) -> Setup<P> {
     Setup {
         nodes,
         clients: if P::Op::FORMS.is_empty() { 0 } else { 2 },
@@ -316,5 +316,8 @@ pub(crate) fn calm_setup<P: Spec>(nodes: u16, config: P::Config) -> Setup<P> {
 /// Returns the default setup for a protocol in which any node accepts writes. Clients give up before they would retry
 /// at another node, which would apply the write a second time.
 pub(crate) fn sticky_setup<P: Spec>(nodes: u16, config: P::Config) -> Setup<P> {
-    Setup { policy: ClientPolicy { retry_after: 10_000 * MS, give_up_after: 2_000 * MS }, ..calm_setup(nodes, config) }
+    Setup {
+        policy: ClientPolicy { retry_after: 10_000 * MS, give_up_after: 2_000 * MS },
+        ..default_setup(nodes, config)
+    }
 }

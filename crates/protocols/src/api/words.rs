@@ -22,6 +22,6 @@ pub(crate) use words;
 /// Returns the template of a key in a language (`en` or `zh`), with its `%{name}` placeholders, or `None` if the key is
 /// unknown.
 pub fn template(language: &str, key: &str) -> Option<&'static str> {
-    let own = SPECS.iter().flat_map(|spec| spec.words.iter().chain(spec.answers().words));
-    [WORDS, GALLERY].iter().chain(own).find_map(|words| words.template(language, key))
+    let per_protocol = SPECS.iter().flat_map(|spec| spec.words.iter().chain(spec.inspector().words));
+    [WORDS, GALLERY].iter().chain(per_protocol).find_map(|words| words.template(language, key))
 }

@@ -7,15 +7,15 @@ use core::hash::{Hash, Hasher};
 /// A value that hashing ignores, because it is not protocol state. Nodes use it for data that serves only the monitor
 /// or saves messages.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-pub struct Aside<T>(pub T);
+pub struct Unhashed<T>(pub T);
 
-impl<T> Hash for Aside<T> {
+impl<T> Hash for Unhashed<T> {
     fn hash<H: Hasher>(&self, _: &mut H) {}
 }
 
 /// A client request that a node has received.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
-pub struct Heard<Op> {
+pub struct ReceivedRequest<Op> {
     /// The client.
     pub client: ProcessId,
     /// The operation's sequence number at the client, from 1.
@@ -26,32 +26,33 @@ pub struct Heard<Op> {
 
 /// The client requests that any node has received.
 #[derive(Clone, Debug, Default, Hash)]
-pub struct Asked {
+pub struct RequestLog {
     /// The digest of each operation, indexed by client and then by sequence number. 0 if no node has received it.
-    of: Vec<Chunks<u64>>,
+    by_client: Vec<Chunks<u64>>,
 }
 
-impl Asked {
+impl RequestLog {
     /// Records a request.
-    pub fn hear<Op: Hash>(&mut self, heard: &Heard<Op>) {
-        let (place, serial) = (heard.client.index(), heard.serial as usize);
-        if self.of.len() <= place {
-            self.of.resize(place + 1, Chunks::default());
+    pub fn record<Op: Hash>(&mut self, request: &ReceivedRequest<Op>) {
+        let (index, serial) = (request.client.index(), request.serial as usize);
+        if self.by_client.len() <= index {
+            self.by_client.resize(index + 1, Chunks::default());
         }
-        let asked = &mut self.of[place];
-        while asked.len() < serial {
-            asked.push(0);
+        let requests = &mut self.by_client[index];
+        while requests.len() < serial {
+            requests.push(0);
         }
-        if let Some(known) = serial.checked_sub(1).and_then(|place| asked.get_mut(place)) {
-            *known = digest_of(&heard.op);
+        if let Some(known) = serial.checked_sub(1).and_then(|index| requests.get_mut(index)) {
+            *known = digest_of(&request.op);
         }
     }
 
     /// Returns whether exactly this request was recorded.
-    pub fn has<Op: Hash>(&self, heard: &Heard<Op>) -> bool {
-        let asked = self.of.get(heard.client.index());
-        let known = asked.zip(heard.serial.checked_sub(1)).and_then(|(asked, place)| asked.get(place as usize));
-        known == Some(&digest_of(&heard.op))
+    pub fn has<Op: Hash>(&self, request: &ReceivedRequest<Op>) -> bool {
+        let requests = self.by_client.get(request.client.index());
+        let known =
+            requests.zip(request.serial.checked_sub(1)).and_then(|(requests, index)| requests.get(index as usize));
+        known == Some(&digest_of(&request.op))
     }
 }
 
@@ -63,78 +64,80 @@ fn digest_of<Op: Hash>(op: &Op) -> u64 {
 
 /// What was applied at each log index, as the digest of the log up to that index.
 #[derive(Clone, Debug, Default, Hash)]
-pub struct Applied {
+pub struct AppliedLog {
     /// The first digest applied at each index.
     first: Chunks<u64>,
     /// The digests that differ from the first, by node and index.
     others: Map<(ProcessId, u32), u64>,
     /// The highest index that each node has ever applied, across restarts.
-    reached: Vec<u32>,
+    highest_applied: Vec<u32>,
 }
 
 /// How an applied entry differs from those applied earlier at the same index.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-pub struct Difference {
+pub struct Divergence {
     /// The digest that was applied first, if it is different.
     pub from_first: Option<u64>,
     /// Whether the same node applied something different earlier.
     pub from_itself: bool,
 }
 
-impl Applied {
+impl AppliedLog {
     /// Records that node `id` applied the entry at `index` (from 1). `digest` covers its log up to that index.
-    pub fn apply(&mut self, id: ProcessId, place: u32, chain: u64) -> Difference {
-        if self.reached.len() <= id.index() {
-            self.reached.resize(id.index() + 1, 0);
+    pub fn apply(&mut self, id: ProcessId, index: u32, digest: u64) -> Divergence {
+        if self.highest_applied.len() <= id.index() {
+            self.highest_applied.resize(id.index() + 1, 0);
         }
-        let has_been = place <= self.reached[id.index()];
-        self.reached[id.index()] = self.reached[id.index()].max(place);
-        let Some(first) = self.first.get(place as usize - 1).copied() else {
-            if place as usize == self.first.len() + 1 {
-                self.first.push(chain);
+        let is_reapplied = index <= self.highest_applied[id.index()];
+        self.highest_applied[id.index()] = self.highest_applied[id.index()].max(index);
+        let Some(first) = self.first.get(index as usize - 1).copied() else {
+            if index as usize == self.first.len() + 1 {
+                self.first.push(digest);
             }
-            return Difference::default();
+            return Divergence::default();
         };
-        let own = self.others.get(&(id, place)).copied().unwrap_or(first);
-        if first != chain && !has_been {
-            self.others.insert((id, place), chain);
+        let own = self.others.get(&(id, index)).copied().unwrap_or(first);
+        if first != digest && !is_reapplied {
+            self.others.insert((id, index), digest);
         }
-        Difference { from_first: (first != chain).then_some(first), from_itself: has_been && own != chain }
+        Divergence { from_first: (first != digest).then_some(first), from_itself: is_reapplied && own != digest }
     }
 }
 
 #[cfg(test)]
 mod tests {
-    use super::{Applied, Asked, Difference, Heard};
+    use super::{AppliedLog, Divergence, ReceivedRequest, RequestLog};
     use consistory_kernel::ProcessId;
 
-    const SAME: Difference = Difference { from_first: None, from_itself: false };
+    const SAME: Divergence = Divergence { from_first: None, from_itself: false };
 
     #[test]
-    fn what_others_applied_differs_and_what_one_itself_applied() {
+    fn detects_divergence_from_other_nodes_and_from_itself() {
         let (one, two) = (ProcessId(0), ProcessId(1));
-        let mut applied = Applied::default();
+        let mut applied = AppliedLog::default();
         assert_eq!(applied.apply(one, 1, 7), SAME);
         assert_eq!(applied.apply(two, 1, 7), SAME);
         assert_eq!(applied.apply(one, 2, 8), SAME);
         // The second node diverges, and applies the same entries again after a restart.
-        let other = Difference { from_first: Some(8), from_itself: false };
+        let other = Divergence { from_first: Some(8), from_itself: false };
         assert_eq!(applied.apply(two, 2, 9), other);
         assert_eq!(applied.apply(two, 1, 7), SAME);
         assert_eq!(applied.apply(two, 2, 9), other);
         // Each node then contradicts its own earlier entry.
-        assert_eq!(applied.apply(two, 2, 8), Difference { from_first: None, from_itself: true });
-        assert_eq!(applied.apply(one, 2, 9), Difference { from_first: Some(8), from_itself: true });
+        assert_eq!(applied.apply(two, 2, 8), Divergence { from_first: None, from_itself: true });
+        assert_eq!(applied.apply(one, 2, 9), Divergence { from_first: Some(8), from_itself: true });
     }
 
     #[test]
-    fn only_what_a_client_asked_is_known_under_its_number() {
-        let heard = |client, serial, op: &'static str| Heard { client: ProcessId(client), serial, op };
-        let mut asked = Asked::default();
-        asked.hear(&heard(5, 2, "b"));
-        assert!(asked.has(&heard(5, 2, "b")));
-        for other in [heard(5, 2, "c"), heard(5, 1, "b"), heard(5, 3, "b"), heard(4, 2, "b"), heard(5, 0, "b")] {
-            assert!(!asked.has(&other), "{other:?}");
+    fn only_the_recorded_request_is_found() {
+        let request = |client, serial, op: &'static str| ReceivedRequest { client: ProcessId(client), serial, op };
+        let mut requests = RequestLog::default();
+        requests.record(&request(5, 2, "b"));
+        assert!(requests.has(&request(5, 2, "b")));
+        for other in
+            [request(5, 2, "c"), request(5, 1, "b"), request(5, 3, "b"), request(4, 2, "b"), request(5, 0, "b")]
+        {
+            assert!(!requests.has(&other), "{other:?}");
         }
     }
 }

@@ -9,7 +9,7 @@ use consistory_scene::{
 use core::fmt::Display;
 
 /// The maximum number of a message's entries that the inspector lists.
-pub const LISTED: usize = 6;
+pub const LISTED_ENTRIES_MAX: usize = 6;
 
 /// Returns a card that shows only the node's name and role.
 pub fn plain_card<P: Spec>(world: &World<P>, id: ProcessId, role: &'static str, emphasis: Emphasis) -> Card {
@@ -58,14 +58,14 @@ pub fn count_badge(key: &'static str, count: impl TryInto<i64>) -> Text {
 }
 
 /// Returns the progress of `have` votes towards a majority.
-pub fn majority_dots<P: Protocol>(world: &World<P>, have: impl TryInto<u16>) -> QuorumProgress {
+pub fn majority_progress<P: Protocol>(world: &World<P>, have: impl TryInto<u16>) -> QuorumProgress {
     let total = world.node_count();
     QuorumProgress { have: have.try_into().unwrap_or(0), quorum: total / 2 + 1, total }
 }
 
 /// Returns the strip of a node that stores at most one value, given with its colour and tooltip. A final value is drawn
 /// solid.
-pub fn value_strip(kept: Option<(i64, Tone, Text)>, is_final: bool) -> Strip {
+pub fn value_strip(value: Option<(i64, Tone, Text)>, is_final: bool) -> Strip {
     let cell = |(value, tone, title): (i64, Tone, Text)| Cell {
         index: 1,
         label: value.to_string(),
@@ -74,7 +74,7 @@ pub fn value_strip(kept: Option<(i64, Tone, Text)>, is_final: bool) -> Strip {
         applied: is_final,
         title,
     };
-    Strip { holds: StripKind::Log, hidden: 0, cells: kept.map(cell).into_iter().collect() }
+    Strip { holds: StripKind::Log, hidden: 0, cells: value.map(cell).into_iter().collect() }
 }
 
 /// Returns the sign of a positive or negative reply.
@@ -93,8 +93,8 @@ pub fn word_field(name: &'static str, value: &'static str) -> Field {
 }
 
 /// Returns a field whose value is `time`, formatted by the translation `key`.
-pub fn time_field(name: &'static str, words: &'static str, time: Time) -> Field {
-    text_field(name, Text::key(words).with("time", Arg::Time(time)))
+pub fn time_field(name: &'static str, key: &'static str, time: Time) -> Field {
+    text_field(name, Text::key(key).with("time", Arg::Time(time)))
 }
 
 /// Returns a field whose value is a [`Text`].
@@ -112,10 +112,10 @@ pub fn data_field(name: impl Display, value: impl Display) -> Field {
 pub fn timer_fields<P: Protocol>(
     world: &World<P>,
     id: ProcessId,
-    words: &'static str,
+    key: &'static str,
     name: fn(P::Timer) -> &'static str,
 ) -> impl Iterator<Item = Field> {
-    world.timers(id).iter().map(move |armed| time_field(name(armed.timer), words, armed.fires_at))
+    world.timers(id).iter().map(move |armed| time_field(name(armed.timer), key, armed.fires_at))
 }
 
 /// Returns a field for each key of a store.
@@ -138,8 +138,8 @@ pub fn first_entries(entries: impl Iterator<Item = String>) -> String {
     let entries: Vec<String> = entries.collect();
     match entries.len() {
         0 => "–".to_owned(),
-        1..=LISTED => entries.join(" · "),
-        _ => format!("{} …", entries[..LISTED].join(" · ")),
+        1..=LISTED_ENTRIES_MAX => entries.join(" · "),
+        _ => format!("{} …", entries[..LISTED_ENTRIES_MAX].join(" · ")),
     }
 }
 

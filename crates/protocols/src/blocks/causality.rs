@@ -11,7 +11,7 @@ impl VectorClock {
     /// Raises a process's entry to at least `count`.
     pub fn raise(&mut self, process: ProcessId, count: u32) {
         // There are no trailing zeros, so equal clocks have equal vectors.
-        if count > self.of(process) {
+        if count > self.get(process) {
             self.0.resize(self.0.len().max(process.index() + 1), 0);
             self.0[process.index()] = count;
         }
@@ -19,7 +19,7 @@ impl VectorClock {
 
     /// Increments a process's entry.
     pub fn tick(&mut self, process: ProcessId) {
-        self.raise(process, self.of(process) + 1);
+        self.raise(process, self.get(process) + 1);
     }
 
     /// Merges another clock into this one by taking the maximum of each entry.
@@ -30,13 +30,13 @@ impl VectorClock {
     }
 
     /// Returns a process's entry.
-    pub fn of(&self, process: ProcessId) -> u32 {
+    pub fn get(&self, process: ProcessId) -> u32 {
         self.0.get(process.index()).copied().unwrap_or(0)
     }
 
     /// Returns whether every entry is at least that of `other`.
     pub fn covers(&self, other: &Self) -> bool {
-        other.counts().all(|(process, count)| count <= self.of(process))
+        other.counts().all(|(process, count)| count <= self.get(process))
     }
 
     /// Returns whether `other` happened strictly before this clock.
@@ -62,20 +62,20 @@ impl VectorClock {
     /// Formats the clock as `[2 0 1]`, with at least `processes` entries.
     pub fn text(&self, processes: u16) -> String {
         let ids = (0..).map(ProcessId).take(self.0.len().max(usize::from(processes)));
-        format!("[{}]", ids.map(|id| self.of(id).to_string()).collect::<Vec<_>>().join(" "))
+        format!("[{}]", ids.map(|id| self.get(id).to_string()).collect::<Vec<_>>().join(" "))
     }
 }
 
 /// A hybrid logical clock (Kulkarni et al. 2014, Figure 5).
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash)]
-pub struct Hybrid {
+pub struct HybridClock {
     /// `l`: the highest physical time seen, in milliseconds.
     pub time: u64,
     /// `c`: orders the events that have the same `l`.
     pub count: u32,
 }
 
-impl Hybrid {
+impl HybridClock {
     /// Returns the timestamp of the next event, given the physical time in milliseconds. For a receive event, call it
     /// on the greater of the local and the received timestamp, which covers the paper's four cases.
     #[must_use]
@@ -84,7 +84,7 @@ impl Hybrid {
     }
 }
 
-impl fmt::Display for Hybrid {
+impl fmt::Display for HybridClock {
     fn fmt(&self, formatter: &mut fmt::Formatter<'_>) -> fmt::Result {
         write!(formatter, "{}+{}", self.time, self.count)
     }
@@ -92,27 +92,27 @@ impl fmt::Display for Hybrid {
 
 /// The items that each process has issued, numbered from 1 without gaps.
 #[derive(Clone, Debug, Hash)]
-pub struct ByOrigin<T> {
+pub struct OriginLog<T> {
     lists: Vec<Chunks<T>>,
     counts: VectorClock,
 }
 
-impl<T> Default for ByOrigin<T> {
+impl<T> Default for OriginLog<T> {
     fn default() -> Self {
         Self { lists: Vec::new(), counts: VectorClock::default() }
     }
 }
 
-impl<T: Clone> ByOrigin<T> {
+impl<T: Clone> OriginLog<T> {
     /// Stores or replaces the item with this number. Ignores an item that would leave a gap.
     pub fn put(&mut self, origin: ProcessId, number: u32, item: T) {
         self.lists.resize(self.lists.len().max(origin.index() + 1), Chunks::default());
         let list = &mut self.lists[origin.index()];
-        if number == self.counts.of(origin) + 1 {
+        if number == self.counts.get(origin) + 1 {
             list.push(item);
             self.counts.tick(origin);
-        } else if let Some(kept) = number.checked_sub(1).and_then(|place| list.get_mut(place as usize)) {
-            *kept = item;
+        } else if let Some(slot) = number.checked_sub(1).and_then(|index| list.get_mut(index as usize)) {
+            *slot = item;
         }
     }
 
@@ -127,11 +127,12 @@ impl<T: Clone> ByOrigin<T> {
     }
 
     /// Returns the items that `to` covers and `from` does not, at most `limit` per origin.
-    pub fn between(&self, from: &VectorClock, to: &VectorClock, most: usize) -> Vec<T> {
+    pub fn between(&self, from: &VectorClock, to: &VectorClock, limit: usize) -> Vec<T> {
         let mut items = Vec::new();
         for (origin, last) in to.counts() {
-            items
-                .extend((from.of(origin) + 1..=last).take(most).filter_map(|number| self.get(origin, number)).cloned());
+            items.extend(
+                (from.get(origin) + 1..=last).take(limit).filter_map(|number| self.get(origin, number)).cloned(),
+            );
         }
         items
     }

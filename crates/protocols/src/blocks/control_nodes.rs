@@ -14,27 +14,27 @@ pub fn servers(nodes: u16) -> impl DoubleEndedIterator<Item = ProcessId> + Exact
 
 /// Returns the names `m`, `n1`, `n2`, ….
 pub fn names(nodes: u16) -> Names {
-    Names::of(&[Group::single("m"), Group::numbered("n", nodes - 1)])
+    Names::from_groups(&[Group::single("m"), Group::numbered("n", nodes - 1)])
 }
 
 /// Returns a layout with the control nodes in the top row and the servers in as many rows as they need.
-pub fn rows(staff: u16, nodes: u16) -> Placement {
-    let count = nodes - staff;
+pub fn rows(control_nodes: u16, nodes: u16) -> Placement {
+    let count = nodes - control_nodes;
     let rows = count.div_ceil((2 * count).isqrt().max(5));
-    Placement::Rows([staff].into_iter().chain((0..rows).map(|row| (count + rows - 1 - row) / rows)).collect())
+    Placement::Rows([control_nodes].into_iter().chain((0..rows).map(|row| (count + rows - 1 - row) / rows)).collect())
 }
 
 /// Parses the arguments of a command such as `speed n4 50%`: a server, and a whole percentage from 1 to 1,000.
-pub fn percent_of(names: Names, staff: u16, server: &str, percent: &str) -> Option<(ProcessId, u32)> {
+pub fn parse_server_percent(names: Names, control_nodes: u16, server: &str, percent: &str) -> Option<(ProcessId, u32)> {
     let percent = percent.strip_suffix('%')?.parse().ok().filter(|percent| (1..=1_000).contains(percent));
-    names.parse(0, server).filter(|id| id.0 >= staff).zip(percent)
+    names.parse(0, server).filter(|id| id.0 >= control_nodes).zip(percent)
 }
 
 /// The master's failure detector: the number of ticks since it last heard from each server.
 #[derive(Clone, Debug, Default, Hash)]
-pub struct Silence(Vec<u8>);
+pub struct MissedHeartbeats(Vec<u8>);
 
-impl Silence {
+impl MissedHeartbeats {
     /// The number of ticks after which a server is declared dead.
     pub const LIMIT: u8 = 4;
 
@@ -44,7 +44,7 @@ impl Silence {
     }
 
     /// Records a heartbeat from a server.
-    pub fn end(&mut self, server: ProcessId) {
+    pub fn reset(&mut self, server: ProcessId) {
         self.0[server.index()] = 0;
     }
 

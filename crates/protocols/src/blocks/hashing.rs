@@ -1,6 +1,6 @@
 //! A hash function, and the ring of consistent hashing (Karger et al. 1997).
 
-use crate::blocks::numbers::small;
+use crate::blocks::numbers::saturating_u32;
 use consistory_kernel::ProcessId;
 
 /// Hashes two numbers with a salt, using the finaliser of `SplitMix64`.
@@ -16,18 +16,19 @@ pub fn hash_of(salt: u64, one: u64, other: u64) -> u64 {
 
 /// A hash ring with 2³² positions.
 #[derive(Clone, Debug, Default)]
-pub struct Circle {
+pub struct HashRing {
     /// The virtual nodes in clockwise order. Their positions are distinct.
     pub points: Vec<(u32, ProcessId)>,
 }
 
-impl Circle {
+impl HashRing {
     /// Creates a ring with `virtual_nodes` positions for each node.
-    pub fn new(salt: u64, nodes: &[ProcessId], each: u32) -> Self {
-        let of = |node: ProcessId| {
-            (0..each).map(move |point| (small(hash_of(salt, node.0.into(), point.into()) >> 32), node))
+    pub fn new(salt: u64, nodes: &[ProcessId], virtual_nodes: u32) -> Self {
+        let points_of = |node: ProcessId| {
+            (0..virtual_nodes)
+                .map(move |point| (saturating_u32(hash_of(salt, node.0.into(), point.into()) >> 32), node))
         };
-        let mut points: Vec<_> = nodes.iter().copied().flat_map(of).collect();
+        let mut points: Vec<_> = nodes.iter().copied().flat_map(points_of).collect();
         points.sort_unstable();
         for next in 1..points.len() {
             points[next].0 = points[next].0.max(points[next - 1].0.saturating_add(1));
@@ -36,13 +37,13 @@ impl Circle {
     }
 
     /// Returns the owner of each virtual node, clockwise from `position`.
-    pub fn from(&self, place: u32) -> impl Iterator<Item = ProcessId> {
-        let (before, after) = self.points.split_at(self.points.partition_point(|(at, _)| *at < place));
+    pub fn successors(&self, position: u32) -> impl Iterator<Item = ProcessId> {
+        let (before, after) = self.points.split_at(self.points.partition_point(|(at, _)| *at < position));
         after.iter().chain(before).map(|(_, node)| *node)
     }
 }
 
 /// Returns a node's capacity under consistent hashing with bounded loads, with ε = ¼ (Mirrokni et al. 2018).
-pub fn bound(load: usize, nodes: usize) -> usize {
+pub fn load_bound(load: usize, nodes: usize) -> usize {
     (5 * load).div_ceil(4 * nodes.max(1))
 }

@@ -150,12 +150,12 @@ impl Store {
 
     /// Returns a snapshot chunk of at most `limit` keys starting at `offset`, and whether it is the last. The last
     /// chunk includes the sessions.
-    pub fn chunk(&self, offset: u32, most: u32) -> (Self, bool) {
+    pub fn chunk(&self, offset: u32, limit: u32) -> (Self, bool) {
         let mut chunk = Self::default();
-        for (key, value) in self.values().skip(offset as usize).take(most as usize) {
+        for (key, value) in self.values().skip(offset as usize).take(limit as usize) {
             chunk.values.insert(key, value.clone());
         }
-        let is_last = (offset + most) as usize >= self.values.len();
+        let is_last = (offset + limit) as usize >= self.values.len();
         if is_last {
             chunk.sessions = self.sessions.clone();
         }
@@ -311,7 +311,7 @@ impl ClientOp for Op {
                 checks::Value::list(list.iter().copied().map(checks::Value::Number))
             }
             Reply::Read(None) | Reply::Written | Reply::Appended => checks::Value::Nil,
-            Reply::Swapped(held) => checks::Value::Bool(*held),
+            Reply::Swapped(swapped) => checks::Value::Bool(*swapped),
             Reply::WrongKind => return None,
         })
     }
@@ -348,7 +348,7 @@ mod tests {
     }
 
     #[test]
-    fn operations_do_what_they_say() {
+    fn operations_return_the_expected_replies() {
         let mut store = Store::default();
         let mut serial = 0;
         let mut apply = |text| {

@@ -10,14 +10,14 @@ const COLUMNS: u32 = 14;
 
 /// A log's length and the function that draws its entries, which are numbered from 1.
 #[derive(Clone, Copy, Debug)]
-pub struct DrawnLog<F> {
+pub struct LogView<F> {
     /// The index of the last entry; 0 when the log is empty.
     pub last: u32,
     /// Draws the entry at an index.
     pub cell: F,
 }
 
-impl<F: Fn(u32) -> Cell> DrawnLog<F> {
+impl<F: Fn(u32) -> Cell> LogView<F> {
     /// Returns the last entries as a strip for a card.
     pub fn strip(&self) -> Strip {
         let first = first_of_last(Strip::CELLS_MAX, self.last);
@@ -35,7 +35,7 @@ pub fn matrix<P: Spec, F: Fn(u32) -> Cell>(
     world: &World<P>,
     lengths: impl Iterator<Item = u32>,
     extra: [&'static str; 2],
-    row: impl Fn(ProcessId) -> (Option<DrawnLog<F>>, [String; 2]),
+    row: impl Fn(ProcessId) -> (Option<LogView<F>>, [String; 2]),
 ) -> Matrix {
     let longest = lengths.max().unwrap_or(0);
     let first = first_of_last(COLUMNS, longest);

@@ -11,11 +11,11 @@ pub mod deduplication;
 pub mod hashing;
 pub mod kv;
 pub mod log_view;
-pub mod measurement;
 pub mod numbers;
 pub mod register;
 pub mod replica_table;
 pub mod replicated_log;
+pub mod statistics;
 #[cfg(test)]
 pub(crate) mod testing;
 pub mod versions;

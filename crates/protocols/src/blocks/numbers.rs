@@ -2,27 +2,27 @@
 
 /// Converts a count or a time to `f64`.
 #[expect(clippy::cast_precision_loss, reason = "counts and times stay far below 2^52")]
-pub fn real(number: u64) -> f64 {
+pub fn to_f64(number: u64) -> f64 {
     number as f64
 }
 
 /// Rounds to the nearest `u64`.
 #[expect(clippy::cast_possible_truncation, clippy::cast_sign_loss, reason = "the cast saturates")]
-pub fn whole(number: f64) -> u64 {
+pub fn round_to_u64(number: f64) -> u64 {
     (number + 0.5) as u64
 }
 
 /// Converts a count to `u32`, or returns `u32::MAX` if it does not fit.
-pub fn small(number: impl TryInto<u32>) -> u32 {
+pub fn saturating_u32(number: impl TryInto<u32>) -> u32 {
     number.try_into().unwrap_or(u32::MAX)
 }
 
 /// Returns `number` modulo `len`, or 0 if `len` is 0.
-pub fn index(number: u64, among: usize) -> usize {
-    usize::try_from(number % among.max(1) as u64).unwrap_or(0)
+pub fn index(number: u64, len: usize) -> usize {
+    usize::try_from(number % len.max(1) as u64).unwrap_or(0)
 }
 
 /// Returns `part / total` in thousandths, rounded, or `None` if `total` is 0.
-pub fn permille(part: u64, all: u64) -> Option<u64> {
-    part.saturating_mul(1_000).saturating_add(all / 2).checked_div(all)
+pub fn permille(part: u64, total: u64) -> Option<u64> {
+    part.saturating_mul(1_000).saturating_add(total / 2).checked_div(total)
 }

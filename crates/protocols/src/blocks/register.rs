@@ -42,7 +42,7 @@ impl Reply {
     }
 
     /// Returns the label of a completed read, `x → 1`, or `None` for a write.
-    pub fn shown(&self, key: Key) -> Option<Text> {
+    pub fn read_label(&self, key: Key) -> Option<Text> {
         let name = Arg::Plain(key.to_string());
         match self {
             Self::Read(Some(_)) | Self::Siblings(..) => {
@@ -127,7 +127,7 @@ impl ClientOp for Op {
     }
 
     fn answered(&self, reply: &Reply) -> Text {
-        reply.shown(self.key()).unwrap_or_else(|| self.label())
+        reply.read_label(self.key()).unwrap_or_else(|| self.label())
     }
 
     fn call(&self) -> (checks::Value, Call) {

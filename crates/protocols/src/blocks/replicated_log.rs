@@ -2,12 +2,12 @@
 //! explanations of quorums.
 
 use crate::api::spec::{Spec, names_of};
-use crate::blocks::why::{about, alive, armed, is_off, is_paused, nodes, number};
+use crate::blocks::why::{alive, armed_timer, has_mutant, is_paused, node_text, nodes, number};
 use consistory_kernel::{ProcessId, World};
 use consistory_scene::{Arg, Text};
 
 /// The maximum length of a node's initial log.
-const GIVEN_MAX: usize = 1_000;
+const INITIAL_ENTRIES_MAX: usize = 1_000;
 
 /// A protocol in which a leader orders the entries of a log that every node replicates.
 pub trait ReplicatedLog: Spec {
@@ -43,43 +43,43 @@ pub fn dispensable<P: ReplicatedLog>(world: &World<P>) -> Vec<ProcessId> {
 /// Evaluates a scenario condition on the nodes that are up: `leader`, `leader n1`, `not-leader n1`, `term 3`,
 /// `committed 4`, `committed 4 everywhere` or `logs equal`, with the protocol's keywords.
 pub fn condition<P: ReplicatedLog>(world: &World<P>, words: &[&str]) -> Option<bool> {
-    let seen = world.observation(ProcessId(0));
+    let observation = world.observation(ProcessId(0));
     let leads = |name: &str| {
         let id = names_of(world).parse(0, name)?;
         Some(world.node(id).is_some_and(P::is_leader))
     };
     let number = |word: &str| word.parse::<u32>().ok();
-    let so = match *words {
-        [what] if what == P::LEADER => seen.up().any(|(_, node)| P::is_leader(node)),
-        [what, name] if what == P::LEADER => leads(name)?,
+    let holds = match *words {
+        [keyword] if keyword == P::LEADER => observation.up().any(|(_, node)| P::is_leader(node)),
+        [keyword, name] if keyword == P::LEADER => leads(name)?,
         ["not-leader", name] => !leads(name)?,
-        [what, epoch] if what == P::EPOCH => {
+        [keyword, epoch] if keyword == P::EPOCH => {
             let epoch = number(epoch)?;
-            seen.up().any(|(_, node)| P::epoch(node).0 >= epoch)
+            observation.up().any(|(_, node)| P::epoch(node).0 >= epoch)
         }
-        [what, index] if what == P::COMMITTED => {
+        [keyword, index] if keyword == P::COMMITTED => {
             let index = number(index)?;
-            seen.up().any(|(_, node)| P::committed(node) >= index)
+            observation.up().any(|(_, node)| P::committed(node) >= index)
         }
-        [what, index, "everywhere"] if what == P::COMMITTED => {
+        [keyword, index, "everywhere"] if keyword == P::COMMITTED => {
             let index = number(index)?;
-            seen.up().all(|(_, node)| P::committed(node) >= index)
+            observation.up().all(|(_, node)| P::committed(node) >= index)
         }
         ["logs", "equal"] => {
-            let mut digests = seen.up().map(|(_, node)| P::digest(node));
+            let mut digests = observation.up().map(|(_, node)| P::digest(node));
             let first = digests.next();
             digests.all(|digest| Some(digest) == first)
         }
         _ => return None,
     };
-    Some(so)
+    Some(holds)
 }
 
 /// Parses the arguments of the directive `log 1 1 4`: the epochs of a node's initial entries.
 pub fn parse_log(epochs: &[&str]) -> Option<Vec<u32>> {
     let epochs: Vec<u32> = epochs.iter().map(|epoch| epoch.parse().ok()).collect::<Option<_>>()?;
     let is_rising = epochs.is_sorted() && epochs.first().is_none_or(|epoch| *epoch > 0);
-    (is_rising && epochs.len() <= GIVEN_MAX).then_some(epochs)
+    (is_rising && epochs.len() <= INITIAL_ENTRIES_MAX).then_some(epochs)
 }
 
 /// Formats the arguments of a `log` directive.
@@ -88,7 +88,7 @@ pub fn log_text(epochs: &[u32]) -> String {
 }
 
 /// A replicated log that uses majority quorums to elect leaders and commit entries.
-pub trait Majorities: ReplicatedLog {
+pub trait MajorityQuorums: ReplicatedLog {
     /// The mutant that shrinks the quorum by one node.
     const SMALL_QUORUM: Self::Mutant;
     /// The election timer.
@@ -98,31 +98,31 @@ pub trait Majorities: ReplicatedLog {
 }
 
 /// Returns the quorum size that the nodes use, taking mutants into account.
-pub fn quorum<P: Majorities>(world: &World<P>) -> usize {
+pub fn quorum<P: MajorityQuorums>(world: &World<P>) -> usize {
     let majority = usize::from(world.node_count() / 2 + 1);
-    if is_off(world, P::SMALL_QUORUM) { (majority - 1).max(1) } else { majority }
+    if has_mutant(world, P::SMALL_QUORUM) { (majority - 1).max(1) } else { majority }
 }
 
 /// Returns a text with the arguments `total` (the number of nodes) and `quorum`.
-pub fn sized<P: Majorities>(world: &World<P>, key: &'static str) -> Text {
+pub fn quorum_text<P: MajorityQuorums>(world: &World<P>, key: &'static str) -> Text {
     Text::key(key).with("total", number(world.node_count())).with("quorum", number(quorum(world)))
 }
 
 /// Returns a text with the arguments `total`, `quorum` and `count`.
-pub fn tally<P: Majorities>(world: &World<P>, key: &'static str, count: usize) -> Text {
-    sized(world, key).with("count", number(count))
+pub fn quorum_count_text<P: MajorityQuorums>(world: &World<P>, key: &'static str, count: usize) -> Text {
+    quorum_text(world, key).with("count", number(count))
 }
 
 /// Returns a text with the arguments `total`, `quorum` and `count`, the number of running nodes.
-pub fn running<P: Majorities>(world: &World<P>, key: &'static str) -> Text {
-    tally(world, key, alive(world).filter(|(id, _)| !is_paused(world, *id)).count())
+pub fn running_text<P: MajorityQuorums>(world: &World<P>, key: &'static str) -> Text {
+    quorum_count_text(world, key, alive(world).filter(|(id, _)| !is_paused(world, *id)).count())
 }
 
 /// Returns the facts that there is no leader, and which node's election timer fires next.
-pub fn leaderless<P: Majorities>(world: &World<P>) -> Vec<Text> {
-    let [nobody, stands] = P::LEADERLESS;
-    let acting = nodes(world).filter(|id| !is_paused(world, *id));
-    let next = acting.filter_map(|id| Some((armed(world, id, P::ELECTION)?.fires_at, id))).min();
-    let next = next.map(|(time, id)| about(stands, id).with("time", Arg::Time(time)));
-    [running(world, nobody)].into_iter().chain(next).collect()
+pub fn leaderless<P: MajorityQuorums>(world: &World<P>) -> Vec<Text> {
+    let [no_leader, candidate] = P::LEADERLESS;
+    let running = nodes(world).filter(|id| !is_paused(world, *id));
+    let next = running.filter_map(|id| Some((armed_timer(world, id, P::ELECTION)?.fires_at, id))).min();
+    let next = next.map(|(time, id)| node_text(candidate, id).with("time", Arg::Time(time)));
+    [running_text(world, no_leader)].into_iter().chain(next).collect()
 }

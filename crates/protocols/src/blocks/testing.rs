@@ -67,7 +67,7 @@ impl<P: Spec> Run<P> {
 
     /// Returns the indices of the violated properties, sorted.
     pub(crate) fn violations(&self) -> Vec<u8> {
-        let mut properties: Vec<u8> = self.world.violations().iter().map(|finding| finding.property).collect();
+        let mut properties: Vec<u8> = self.world.violations().iter().map(|violation| violation.property).collect();
         properties.sort_unstable();
         properties
     }

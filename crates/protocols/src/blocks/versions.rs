@@ -44,7 +44,7 @@ pub struct Versions(pub Vec<Version>);
 
 impl Versions {
     /// Inserts a version and removes those that it supersedes. Returns `false` if it was already present or superseded.
-    pub fn keep(&mut self, new: &Version) -> bool {
+    pub fn insert(&mut self, new: &Version) -> bool {
         if self.covers(new) {
             return false;
         }
@@ -56,27 +56,27 @@ impl Versions {
     /// Replaces all versions of a key with `new`, even if they are newer.
     pub fn overwrite(&mut self, new: &Version) {
         self.0.retain(|old| old.key != new.key);
-        self.keep(new);
+        self.insert(new);
     }
 
     /// Returns whether the set contains this version or one that supersedes it.
     pub fn covers(&self, version: &Version) -> bool {
-        self.0.iter().any(|kept| kept == version || kept.replaces(version))
+        self.0.iter().any(|stored| stored == version || stored.replaces(version))
     }
 
     /// Returns the versions of a key.
-    pub fn of(&self, key: Key) -> impl Iterator<Item = &Version> {
+    pub fn for_key(&self, key: Key) -> impl Iterator<Item = &Version> {
         self.0.iter().filter(move |version| version.key == key)
     }
 
     /// Returns the timestamp for a write: `now`, or later if necessary to exceed every version of the key.
     pub fn stamp(&self, key: Key, now: Time) -> u64 {
-        self.of(key).map(|version| version.time + 1).fold(now, u64::max)
+        self.for_key(key).map(|version| version.time + 1).fold(now, u64::max)
     }
 
     /// Returns the reply to a read of a key.
     pub fn read(&self, key: Key) -> Reply {
-        let values: Vec<i64> = self.of(key).map(|version| version.value).collect();
+        let values: Vec<i64> = self.for_key(key).map(|version| version.value).collect();
         match values[..] {
             [.., one, other] => Reply::Siblings([one, other], u8::try_from(values.len()).unwrap_or(u8::MAX)),
             _ => Reply::Read(values.first().copied()),
@@ -85,11 +85,11 @@ impl Versions {
 
     /// Formats the set as `x=1|2 y=3`.
     pub fn text(&self) -> String {
-        let of_key = |versions: &[Version]| {
+        let format_key = |versions: &[Version]| {
             let values: Vec<String> = versions.iter().map(|version| version.value.to_string()).collect();
             format!("{}={}", versions[0].key, values.join("|"))
         };
-        let keys: Vec<String> = self.0.chunk_by(|one, other| one.key == other.key).map(of_key).collect();
+        let keys: Vec<String> = self.0.chunk_by(|one, other| one.key == other.key).map(format_key).collect();
         if keys.is_empty() { "∅".to_owned() } else { keys.join(" ") }
     }
 }

@@ -34,29 +34,30 @@ pub fn obstacle(world: &AnyWorld, from: ProcessId, to: ProcessId) -> Option<Obst
 
 /// Returns one fact for each kind of obstacle between `from` and the nodes in `among`.
 pub fn obstacles<P: Spec>(world: &World<P>, from: ProcessId, among: &[ProcessId]) -> Vec<Text> {
-    obstacles_by(names_of(world), world, from, among)
+    obstacles_with_names(names_of(world), world, from, among)
 }
 
 /// Returns the facts of [`obstacles`] for a type-erased world, whose processes have the given names.
-pub fn obstacles_by(names: Names, world: &AnyWorld, from: ProcessId, among: &[ProcessId]) -> Vec<Text> {
+pub fn obstacles_with_names(names: Names, world: &AnyWorld, from: ProcessId, among: &[ProcessId]) -> Vec<Text> {
     let kinds = [("why.down", Obstacle::Down), ("why.paused", Obstacle::Paused), ("why.cut_off", Obstacle::CutOff)];
     let sentence = |(key, kind): (&'static str, Obstacle)| {
         let stopped = among.iter().copied().filter(|to| obstacle(world, from, *to) == Some(kind));
         let stopped: Vec<ProcessId> = stopped.collect();
-        (!stopped.is_empty()).then(|| about(key, from).with("nodes", listed(stopped.iter().map(|id| names.name(*id)))))
+        (!stopped.is_empty())
+            .then(|| node_text(key, from).with("nodes", comma_list(stopped.iter().map(|id| names.name(*id)))))
     };
     kinds.into_iter().filter_map(sentence).collect()
 }
 
 /// Describes an operation's latest message in flight, preferring responses to requests, and returns the step that sent
 /// it.
-fn under_way(world: &AnyWorld, client: ProcessId, serial: u32) -> Option<(Text, StepId)> {
-    let is_meant = |flight: &&Flight| match &flight.body {
+fn in_flight(world: &AnyWorld, client: ProcessId, serial: u32) -> Option<(Text, StepId)> {
+    let is_for_operation = |flight: &&Flight| match &flight.body {
         Body::Peer { .. } => false,
-        Body::Request { serial: asked, .. } => flight.from == client && *asked == serial,
-        Body::Response { serial: answered, .. } => flight.to == client && *answered == serial,
+        Body::Request { serial: request, .. } => flight.from == client && *request == serial,
+        Body::Response { serial: response, .. } => flight.to == client && *response == serial,
     };
-    let flight = world.flights().filter(is_meant).max_by_key(|flight| (flight.to == client, flight.id))?;
+    let flight = world.flights().filter(is_for_operation).max_by_key(|flight| (flight.to == client, flight.id))?;
     let text = match flight.fate {
         Fate::Travelling => Text::key("why.travels").with("time", Arg::Time(flight.arrives_at)),
         Fate::Doomed { at, .. } => Text::key("why.lost").with("time", Arg::Time(at)),
@@ -69,7 +70,7 @@ fn under_way(world: &AnyWorld, client: ProcessId, serial: u32) -> Option<(Text, 
 
 /// A client that is waiting for a response, with the protocol-independent part of its explanation.
 #[derive(Debug)]
-pub struct Waiting<'w, P: Protocol> {
+pub struct PendingRequest<'w, P: Protocol> {
     /// The client.
     pub client: ProcessId,
     /// The client's state.
@@ -84,28 +85,28 @@ pub struct Waiting<'w, P: Protocol> {
     pub since: Option<StepId>,
 }
 
-impl<P: Protocol> Waiting<'_, P> {
+impl<P: Protocol> PendingRequest<'_, P> {
     /// Returns a text with the client's `retry` and `give_up` timeouts.
-    pub fn patience(&self, key: &'static str) -> Text {
-        let text = of_client(key, self.client).with("retry", Arg::Time(self.state.policy.retry_after));
+    pub fn timeouts_text(&self, key: &'static str) -> Text {
+        let text = client_text(key, self.client).with("retry", Arg::Time(self.state.policy.retry_after));
         text.with("give_up", Arg::Time(self.state.policy.give_up_after))
     }
 }
 
 /// Returns a client's pending request, if it has one.
-pub fn waiting<P: Spec>(world: &World<P>, client: ProcessId) -> Option<Waiting<'_, P>> {
+pub fn pending_request<P: Spec>(world: &World<P>, client: ProcessId) -> Option<PendingRequest<'_, P>> {
     let state = world.client(client)?;
     let pending = state.pending.as_ref()?;
     let op: &P::Op = pending.op.get();
-    let asked = of_client("why.asked", client).with("target", Arg::Process(state.target));
-    let asked = asked.with("time", Arg::Time(pending.invoked_at)).with("attempts", number(pending.attempts));
-    let (text, since) = under_way(world, client, state.serial).unzip();
-    let claim = of_client("why.no_answer", client).with("operation", Arg::Text(Box::new(op.label())));
-    let facts = once(asked).chain(text).collect();
-    Some(Waiting { client, state, op, claim, facts, since })
+    let request = client_text("why.asked", client).with("target", Arg::Process(state.target));
+    let request = request.with("time", Arg::Time(pending.invoked_at)).with("attempts", number(pending.attempts));
+    let (text, since) = in_flight(world, client, state.serial).unzip();
+    let claim = client_text("why.no_answer", client).with("operation", Arg::Text(Box::new(op.label())));
+    let facts = once(request).chain(text).collect();
+    Some(PendingRequest { client, state, op, claim, facts, since })
 }
 
-fn of_client(key: &'static str, client: ProcessId) -> Text {
+fn client_text(key: &'static str, client: ProcessId) -> Text {
     Text::key(key).with("client", Arg::Process(client))
 }
 
@@ -125,23 +126,23 @@ pub fn is_paused(world: &AnyWorld, id: ProcessId) -> bool {
 }
 
 /// Returns an explanation that refers to no particular step.
-pub fn answer(claim: Text, rule: Text, source: &'static str, facts: Vec<Text>) -> Explanation {
+pub fn explanation(claim: Text, rule: Text, source: &'static str, facts: Vec<Text>) -> Explanation {
     Explanation { claim, rule, facts, source, since: None }
 }
 
 /// Returns a text with the argument `node`.
-pub fn about(key: &'static str, id: ProcessId) -> Text {
+pub fn node_text(key: &'static str, id: ProcessId) -> Text {
     Text::key(key).with("node", Arg::Process(id))
 }
 
 /// Returns the names of nodes as a comma-separated argument.
 pub fn names<P: Spec>(world: &World<P>, ids: &[ProcessId]) -> Arg {
     let names = names_of(world);
-    listed(ids.iter().map(|id| names.name(*id)))
+    comma_list(ids.iter().map(|id| names.name(*id)))
 }
 
 /// Joins strings with commas. Returns a dash if there are none.
-pub fn listed(texts: impl Iterator<Item = String>) -> Arg {
+pub fn comma_list(texts: impl Iterator<Item = String>) -> Arg {
     let texts: Vec<String> = texts.collect();
     Arg::Plain(if texts.is_empty() { "–".to_owned() } else { texts.join(", ") })
 }
@@ -152,30 +153,32 @@ pub fn number(value: impl TryInto<i64>) -> Arg {
 }
 
 /// Returns whether a mutant is enabled.
-pub fn is_off<P: Protocol>(world: &World<P>, mutant: P::Mutant) -> bool {
+pub fn has_mutant<P: Protocol>(world: &World<P>, mutant: P::Mutant) -> bool {
     world.has_mutant(mutant.into())
 }
 
 /// Returns the time on a node's local clock.
-pub fn clock(world: &AnyWorld, id: ProcessId) -> Time {
+pub fn local_time(world: &AnyWorld, id: ProcessId) -> Time {
     world.process(id).map_or(0, |process| process.local_time(world.time()))
 }
 
 /// Returns a node's timer if it is armed and not overdue.
-pub fn armed<P: Protocol>(world: &World<P>, id: ProcessId, timer: P::Timer) -> Option<&ArmedTimer<P::Timer>> {
+pub fn armed_timer<P: Protocol>(world: &World<P>, id: ProcessId, timer: P::Timer) -> Option<&ArmedTimer<P::Timer>> {
     world.timers(id).iter().find(|armed| armed.timer == timer && armed.fires_at >= world.time())
 }
 
 /// Explains why a client has no response from its target. `rule` is a translation key. Empty if the client is not
 /// waiting.
-pub fn unanswered<P: Spec>(world: &World<P>, client: ProcessId, rule: &'static str) -> Vec<Explanation> {
-    let Some(Waiting { state, claim, mut facts, since, .. }) = waiting(world, client) else { return Vec::new() };
+pub fn explain_pending<P: Spec>(world: &World<P>, client: ProcessId, rule: &'static str) -> Vec<Explanation> {
+    let Some(PendingRequest { state, claim, mut facts, since, .. }) = pending_request(world, client) else {
+        return Vec::new();
+    };
     facts.extend(obstacles(world, client, &[state.target]));
-    vec![Explanation { since, ..answer(claim, Text::key(rule), "", facts) }]
+    vec![Explanation { since, ..explanation(claim, Text::key(rule), "", facts) }]
 }
 
 /// Returns whether a chain of `messages` messages always takes less than `within`.
 pub fn is_timely(network: &Network, messages: u64, within: Time) -> bool {
-    let is_quick = |latency: &Latency| matches!(latency, Latency::Constant(most) | Latency::Uniform(_, most) if messages * most < within);
-    network.reorder == 0 && is_quick(&network.latency) && network.link_latency.values().all(is_quick)
+    let is_fast_enough = |latency: &Latency| matches!(latency, Latency::Constant(max) | Latency::Uniform(_, max) if messages * max < within);
+    network.reorder == 0 && is_fast_enough(&network.latency) && network.link_latency.values().all(is_fast_enough)
 }

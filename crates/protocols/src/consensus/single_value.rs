@@ -6,8 +6,8 @@
 //! "Introduction to Reliable and Secure Distributed Programming", 2nd ed. 2011, §5.2: they also apply to processes that
 //! decided and then crashed.
 
-use crate::api::spec::{ClientOp, Part, Property};
-use crate::blocks::why::about;
+use crate::api::spec::{ClientOp, ConsensusProperty, Property};
+use crate::blocks::why::node_text;
 use consistory_checks as checks;
 use consistory_checks::{Call, Object};
 use consistory_kernel::{Map, MonitorReport, OpKind, Operation, ProcessId, Set, Time};
@@ -96,36 +96,36 @@ impl ClientOp for Propose {
     }
 }
 
-const fn property(beyond: Option<&'static str>, part: Part, property: Property) -> Property {
-    Property { beyond, ..property.of(part) }
+const fn property(beyond: Option<&'static str>, part: ConsensusProperty, property: Property) -> Property {
+    Property { beyond, ..property.with_part(part) }
 }
 
 /// Agreement: no two processes decide differently, whether or not they are still up. For `beyond`, see [`Property`].
 pub const fn agreement(beyond: Option<&'static str>) -> Property {
     let source = "Cachin, Guerraoui, Rodrigues 2011, UC4";
     let plain = Property::always("agreement", "consensus.agreement", "consensus.agreement.says", source);
-    property(beyond, Part::Agreement, plain)
+    property(beyond, ConsensusProperty::Agreement, plain)
 }
 
 /// Validity: only a proposed value is decided.
 pub const fn validity(beyond: Option<&'static str>) -> Property {
     let source = "Cachin, Guerraoui, Rodrigues 2011, UC2";
     let plain = Property::always("validity", "consensus.validity", "consensus.validity.says", source);
-    property(beyond, Part::Validity, plain)
+    property(beyond, ConsensusProperty::Validity, plain)
 }
 
 /// Integrity: no process decides on one value and later on another, even after a restart.
 pub const fn integrity(beyond: Option<&'static str>) -> Property {
     let source = "Cachin, Guerraoui, Rodrigues 2011, UC3";
     let plain = Property::always("integrity", "consensus.integrity", "consensus.integrity.says", source);
-    property(beyond, Part::Integrity, plain)
+    property(beyond, ConsensusProperty::Integrity, plain)
 }
 
 /// Termination: every process that stays up eventually decides.
 pub const fn termination(beyond: Option<&'static str>) -> Property {
     let source = "Cachin, Guerraoui, Rodrigues 2011, UC1";
     let plain = Property::eventually("termination", "consensus.termination", "consensus.termination.says", source);
-    property(beyond, Part::Termination, plain)
+    property(beyond, ConsensusProperty::Termination, plain)
 }
 
 /// The indices, in a protocol's property table, of the properties that [`Consensus`] checks.
@@ -183,35 +183,35 @@ impl Consensus {
         status: Option<DecisionStatus>,
         now: Time,
         ids: PropertyIds,
-        ruling: &mut MonitorReport,
+        report: &mut MonitorReport,
     ) {
         let pending = self.pending.remove(&id);
         let Some(DecisionStatus { decided, has_written }) = status else { return };
         if let Some(value) = pending {
-            self.check(id, Decision { value, at: now }, ids, ruling);
+            self.check(id, Decision { value, at: now }, ids, report);
         }
         let Some(value) = decided else { return };
         if has_written {
             self.pending.insert(id, value);
         } else {
-            self.check(id, Decision { value, at: now }, ids, ruling);
+            self.check(id, Decision { value, at: now }, ids, report);
         }
     }
 
-    fn check(&mut self, id: ProcessId, decision: Decision, ids: PropertyIds, ruling: &mut MonitorReport) {
+    fn check(&mut self, id: ProcessId, decision: Decision, ids: PropertyIds, report: &mut MonitorReport) {
         let value = decision.value;
         let first = *self.decisions.entry(id).or_insert(decision);
         if first == decision || first.value != value {
             if !self.proposed.contains(&value) {
-                ruling.violate(ids.validity, &[id]);
+                report.violate(ids.validity, &[id]);
             }
             let other = self.decisions.iter().find(|(other, recorded)| **other != id && recorded.value != value);
             if let Some((other, _)) = other {
-                ruling.violate(ids.agreement, &[*other, id]);
+                report.violate(ids.agreement, &[*other, id]);
             }
         }
         if first.value != value {
-            ruling.violate(ids.integrity, &[id]);
+            report.violate(ids.integrity, &[id]);
         }
     }
 
@@ -239,13 +239,13 @@ impl Consensus {
 
 /// Returns the claim that process `id` knows `value` to be the decision.
 pub fn knows(id: ProcessId, value: i64) -> Text {
-    about("consensus.why.knows", id).with("value", Arg::Number(value))
+    node_text("consensus.why.knows", id).with("value", Arg::Number(value))
 }
 
 #[cfg(test)]
 mod tests {
     use super::{Consensus, Decided, DecisionStatus, PropertyIds, Propose};
-    use crate::api::spec::{ClientOp, Part};
+    use crate::api::spec::{ClientOp, ConsensusProperty};
     use consistory_checks::{Call, Value};
     use consistory_kernel::{MonitorReport, ProcessId};
 
@@ -259,10 +259,10 @@ mod tests {
         }
         let mut last = String::new();
         for (id, value) in decided {
-            let mut ruling = MonitorReport::default();
+            let mut report = MonitorReport::default();
             let status = Some(DecisionStatus { decided: Some(*value), has_written: false });
-            consensus.observe(ProcessId(*id), status, 1, PROPERTY_IDS, &mut ruling);
-            last = format!("{ruling:?}");
+            consensus.observe(ProcessId(*id), status, 1, PROPERTY_IDS, &mut report);
+            last = format!("{report:?}");
         }
         last != format!("{:?}", MonitorReport::default())
     }
@@ -282,11 +282,11 @@ mod tests {
             let mut consensus = Consensus::default();
             consensus.propose(1, 0);
             consensus.propose(2, 0);
-            let mut ruling = MonitorReport::default();
+            let mut report = MonitorReport::default();
             for (id, status) in steps {
-                consensus.observe(ProcessId(*id), *status, 1, PROPERTY_IDS, &mut ruling);
+                consensus.observe(ProcessId(*id), *status, 1, PROPERTY_IDS, &mut report);
             }
-            (consensus.decisions().count(), format!("{ruling:?}") == format!("{:?}", MonitorReport::default()))
+            (consensus.decisions().count(), format!("{report:?}") == format!("{:?}", MonitorReport::default()))
         };
         assert_eq!(after(&[(0, decides(1, true)), (0, None), (1, decides(2, false))]), (1, true));
         assert_eq!(after(&[(0, decides(1, false)), (0, None), (1, decides(2, false))]), (2, false));
@@ -321,15 +321,20 @@ mod tests {
     }
 
     /// Returns the parts of consensus that a protocol's properties cover, sorted.
-    fn parts(spec: &crate::AnySpec) -> Vec<Part> {
-        let mut parts: Vec<Part> = spec.properties.iter().filter_map(|property| property.part).collect();
+    fn parts(spec: &crate::AnySpec) -> Vec<ConsensusProperty> {
+        let mut parts: Vec<ConsensusProperty> = spec.properties.iter().filter_map(|property| property.part).collect();
         parts.sort();
         parts
     }
 
     #[test]
     fn every_consensus_protocol_checks_all_four_properties() {
-        let all = [Part::Validity, Part::Agreement, Part::Integrity, Part::Termination];
+        let all = [
+            ConsensusProperty::Validity,
+            ConsensusProperty::Agreement,
+            ConsensusProperty::Integrity,
+            ConsensusProperty::Termination,
+        ];
         let parts = crate::SPECS.iter().map(|spec| (spec.id, parts(spec)));
         let consensus_protocols: Vec<&str> = parts
             .filter(|(_, parts)| !parts.is_empty())

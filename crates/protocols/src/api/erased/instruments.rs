@@ -1,13 +1,13 @@
 //! [`Instruments`]: the part of a protocol that only sweeps, soaks and model checking need. The page never loads it.
 
-use super::Of;
-use crate::{Metric, Spec};
+use super::Erased;
+use crate::{MetricInfo, Spec};
 use consistory_kernel::{AnyWorld, ProcessId};
 
 /// The object-safe methods that measure and fingerprint a run.
 pub trait Instruments: Sync {
     /// See [`Spec::METRICS`].
-    fn metrics(&self) -> &'static [Metric];
+    fn metrics(&self) -> &'static [MetricInfo];
     /// See [`Spec::metric`].
     fn metric(&self, world: &AnyWorld, metric: usize) -> Vec<u64>;
     /// See [`Spec::dispensable`].
@@ -16,8 +16,8 @@ pub trait Instruments: Sync {
     fn fingerprint(&self, world: &AnyWorld) -> u64;
 }
 
-impl<P: Spec> Instruments for Of<P> {
-    fn metrics(&self) -> &'static [Metric] {
+impl<P: Spec> Instruments for Erased<P> {
+    fn metrics(&self) -> &'static [MetricInfo] {
         P::METRICS
     }
 

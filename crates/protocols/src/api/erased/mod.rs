@@ -4,27 +4,27 @@
 //! can load each one separately or not at all: [`AnySpec`] runs and draws a protocol, [`AnyInspector`] explains it, and
 //! [`Instruments`] measures and model-checks it.
 
-mod answers;
+mod inspector;
 mod instruments;
 mod setup;
 mod spec;
 
-pub use answers::{AnyAnswers, Explained};
+pub use inspector::{AnyInspector, DynInspector};
 pub use instruments::Instruments;
 pub use setup::{AnyParameter, AnySetup, Recording};
-pub use spec::{AnySpec, Shown};
+pub use spec::{AnySpec, DynSpec};
 
 use core::any::Any;
 use core::marker::PhantomData;
 
 /// Implements the three type-erased traits for the protocol `P`.
-pub(crate) struct Of<P>(PhantomData<fn() -> P>);
+pub(crate) struct Erased<P>(PhantomData<fn() -> P>);
 
-impl<P> Of<P> {
-    pub(crate) const TABLE: Self = Self(PhantomData);
+impl<P> Erased<P> {
+    pub(crate) const INSTANCE: Self = Self(PhantomData);
 }
 
 /// Downcasts a configuration or directive to the protocol's own type.
-fn own<T: 'static>(value: &dyn Any) -> &T {
-    value.downcast_ref().expect("a value is read only by the protocol that it belongs to")
+fn downcast<T: 'static>(value: &dyn Any) -> &T {
+    value.downcast_ref().expect("the value belongs to this protocol")
 }

@@ -1,6 +1,6 @@
 //! Type-erased setups, parameters and timelines.
 
-use super::{AnySpec, Shown, own};
+use super::{AnySpec, DynSpec, downcast};
 use crate::Names;
 use consistory_kernel::{
     AnyWorld, Chooser, ClientPolicy, DirectiveOf, Journal, Limits, Network, ParameterKind, ProcessId, Protocol,
@@ -38,7 +38,8 @@ pub struct AnySetup {
 impl AnySetup {
     pub(super) fn of<P: Protocol>(spec: &'static AnySpec, setup: Setup<P>) -> Self {
         let Setup { nodes, clients, config, network, mutants, seed, directives, policy, limits } = setup;
-        let directives = directives.into_iter().map(|(node, one)| (node, Rc::new(one) as Rc<dyn Any>)).collect();
+        let directives =
+            directives.into_iter().map(|(node, directive)| (node, Rc::new(directive) as Rc<dyn Any>)).collect();
         Self { spec, nodes, clients, config: Rc::new(config), network, mutants, seed, directives, policy, limits }
     }
 
@@ -61,9 +62,12 @@ impl AnySetup {
 
     pub(super) fn typed<P: Protocol>(&self) -> Setup<P> {
         let Self { nodes, clients, mutants, seed, policy, limits, .. } = *self;
-        let config = own::<P::Config>(&*self.config).clone();
-        let directives =
-            self.directives.iter().map(|(node, one)| (*node, own::<DirectiveOf<P>>(&**one).clone())).collect();
+        let config = downcast::<P::Config>(&*self.config).clone();
+        let directives = self
+            .directives
+            .iter()
+            .map(|(node, directive)| (*node, downcast::<DirectiveOf<P>>(&**directive).clone()))
+            .collect();
         Setup { nodes, clients, config, network: self.network.clone(), mutants, seed, directives, policy, limits }
     }
 }
@@ -80,19 +84,19 @@ pub struct AnyParameter {
     /// Whether it can be changed during a run.
     pub live: bool,
     pub(super) number: u8,
-    pub(super) code: &'static dyn Shown,
+    pub(super) vtable: &'static dyn DynSpec,
 }
 
 impl AnyParameter {
     /// Returns the parameter's value in `config`.
     pub fn get(&self, config: &Rc<dyn Any>) -> Setting {
-        self.code.setting(&**config, self.number)
+        self.vtable.setting(&**config, self.number)
     }
 
     /// Sets the parameter in `config`. Returns `false` and changes nothing if the value has the wrong type or is out of
     /// range.
     pub fn set(&self, config: &mut Rc<dyn Any>, setting: &Setting) -> bool {
-        let Some(changed) = self.code.with_setting(&**config, self.number, setting) else { return false };
+        let Some(changed) = self.vtable.with_setting(&**config, self.number, setting) else { return false };
         *config = changed;
         true
     }

@@ -1,9 +1,9 @@
 //! [`AnySpec`]: the part of a protocol that is needed to run and draw it.
 
-use super::{AnyParameter, AnySetup, Of, own};
-use crate::api::message_style::{Looks, MessageLook};
+use super::{AnyParameter, AnySetup, Erased, downcast};
+use crate::api::message_style::{MessageStyle, StyledMessage};
 use crate::api::words::Words;
-use crate::{Bears, ClientOp, EpochName, Glyph, MutantInfo, Names, Property, Spec};
+use crate::{ClientOp, EpochName, FailureModel, Glyph, MutantInfo, Names, Property, Spec};
 use consistory_checks::{Call, Object, Value};
 use consistory_kernel::{
     AnyWorld, Body, Chooser, FaultsSeen, Journal, Opaque, Parameter, ProcessId, Recipients, Setting, SetupError, World,
@@ -38,24 +38,24 @@ pub struct AnySpec {
     /// See [`Spec::NODES_MAX`].
     pub nodes_max: u16,
     /// See [`Spec::BEARS`].
-    pub bears: Bears,
+    pub bears: FailureModel,
     /// See [`Spec::SCENARIOS`].
     pub scenarios: &'static [&'static str],
     /// See [`Spec::WORDS`].
     pub words: &'static [Words],
-    /// See [`crate::Picture::EPOCHS`].
+    /// See [`crate::Render::EPOCHS`].
     pub epoch: Option<EpochName>,
-    /// See [`crate::Picture::HELD`].
+    /// See [`crate::Render::HELD`].
     pub held: Option<&'static str>,
-    /// See [`Looks::LOOKS`].
-    pub messages: &'static [MessageLook],
-    /// See [`crate::Picture::LOOKS`].
+    /// See [`StyledMessage::LOOKS`].
+    pub messages: &'static [MessageStyle],
+    /// See [`crate::Render::LOOKS`].
     pub looks: &'static [NodeStyle],
     /// See [`ClientOp::OBJECT`].
     pub object: Object,
     /// See [`ClientOp::FORMS`].
     pub forms: &'static [&'static str],
-    code: &'static dyn Shown,
+    vtable: &'static dyn DynSpec,
 }
 
 impl AnySpec {
@@ -82,7 +82,7 @@ impl AnySpec {
             looks: P::LOOKS,
             object: P::Op::OBJECT,
             forms: P::Op::FORMS,
-            code: &Of::<P>::TABLE,
+            vtable: &Erased::<P>::INSTANCE,
         }
     }
 
@@ -97,13 +97,13 @@ impl AnySpec {
     }
 
     /// Returns the example and the translation key of the scenario command with this keyword.
-    pub fn order_form(&self, keyword: &str) -> Option<(&'static str, &'static str)> {
+    pub fn command_form(&self, keyword: &str) -> Option<(&'static str, &'static str)> {
         self.orders.iter().copied().find(|(form, _)| form.split(' ').next() == Some(keyword))
     }
 
     /// Returns the protocol's parameters, in index order.
     pub fn parameters(&self) -> Vec<AnyParameter> {
-        (0..=u8::MAX).map_while(|number| self.code.parameter(number)).collect()
+        (0..=u8::MAX).map_while(|number| self.vtable.parameter(number)).collect()
     }
 
     /// Returns the names of a world's processes.
@@ -113,44 +113,44 @@ impl AnySpec {
 
     /// Returns the name of a kind of message between nodes.
     pub fn kind_name(&self, kind: u8) -> Option<&'static str> {
-        self.messages.get(usize::from(kind)).map(|look| look.name)
+        self.messages.get(usize::from(kind)).map(|style| style.name)
     }
 
     /// Returns the text of the scenario with this name.
     pub fn scenario(&self, name: &str) -> Option<&'static str> {
-        let place = crate::api::scenarios::of(self.id).position(|file| file.name == name)?;
-        self.scenarios.get(place).copied()
+        let index = crate::api::scenarios::for_protocol(self.id).position(|file| file.name == name)?;
+        self.scenarios.get(index).copied()
     }
 
     /// Returns the translation key of the reason why a property need not hold in a run: its parameters or faults are
     /// outside the protocol's guarantees. Returns `None` if a violation would be a bug.
-    pub fn beyond(&'static self, world: &AnyWorld, property: &Property, suffered: FaultsSeen) -> Option<&'static str> {
-        if suffered.amnesia {
+    pub fn caveat(&'static self, world: &AnyWorld, property: &Property, faults: FaultsSeen) -> Option<&'static str> {
+        if faults.amnesia {
             return Some("kernel.beyond.disks");
         }
         let defaults = self.defaults();
         let client = world.process_ids().find_map(|id| world.client(id));
-        let promised = AnySetup {
+        let setup = AnySetup {
             nodes: world.node_count(),
             policy: client.map_or(defaults.policy, |client| client.policy),
             config: world.any_config(),
             network: world.network().clone(),
             ..defaults
         };
-        property.beyond.filter(|_| !self.bears.covers(suffered) || !self.promises(&promised))
+        property.beyond.filter(|_| !self.bears.covers(faults) || !self.promises(&setup))
     }
 }
 
 impl Deref for AnySpec {
-    type Target = dyn Shown;
+    type Target = dyn DynSpec;
 
     fn deref(&self) -> &Self::Target {
-        self.code
+        self.vtable
     }
 }
 
 /// The object-safe methods that run and draw a protocol.
-pub trait Shown: Sync {
+pub trait DynSpec: Sync {
     /// See [`Spec::defaults`].
     fn defaults_of(&self, spec: &'static AnySpec) -> AnySetup;
     /// Creates the initial world.
@@ -203,7 +203,7 @@ pub trait Shown: Sync {
     fn returned(&self, reply: &Opaque) -> Option<Value>;
 }
 
-impl<P: Spec> Shown for Of<P> {
+impl<P: Spec> DynSpec for Erased<P> {
     fn defaults_of(&self, spec: &'static AnySpec) -> AnySetup {
         AnySetup::of(spec, P::defaults())
     }
@@ -218,20 +218,20 @@ impl<P: Spec> Shown for Of<P> {
 
     fn parameter(&'static self, number: u8) -> Option<AnyParameter> {
         let &Parameter { name, label, kind, live, .. } = P::PARAMETERS.get(usize::from(number))?;
-        Some(AnyParameter { name, label, kind, live, number, code: self })
+        Some(AnyParameter { name, label, kind, live, number, vtable: self })
     }
 
     fn setting(&self, config: &dyn Any, number: u8) -> Setting {
-        P::PARAMETERS[usize::from(number)].get(own(config))
+        P::PARAMETERS[usize::from(number)].get(downcast(config))
     }
 
     fn with_setting(&self, config: &dyn Any, number: u8, setting: &Setting) -> Option<Rc<dyn Any>> {
-        let mut config = own::<P::Config>(config).clone();
+        let mut config = downcast::<P::Config>(config).clone();
         if P::PARAMETERS[usize::from(number)].set(&mut config, setting) { Some(Rc::new(config)) } else { None }
     }
 
     fn names(&self, nodes: u16, config: &dyn Any) -> Names {
-        P::names(nodes, own(config))
+        P::names(nodes, downcast(config))
     }
 
     fn parse_directive(&self, keyword: &str, arguments: &[&str], names: Names) -> Option<Rc<dyn Any>> {
@@ -239,15 +239,15 @@ impl<P: Spec> Shown for Of<P> {
     }
 
     fn directive_text(&self, directive: &Rc<dyn Any>) -> (&'static str, String) {
-        P::directive_text(own(&**directive))
+        P::directive_text(downcast(&**directive))
     }
 
     fn condition(&self, world: &AnyWorld, words: &[&str]) -> Option<bool> {
-        P::condition(world.typed(), words).or_else(|| crate::api::figures::condition::<P>(world.typed(), words))
+        P::condition(world.typed(), words).or_else(|| crate::api::metrics::condition::<P>(world.typed(), words))
     }
 
     fn order(&self, words: &[&str], names: Names) -> Option<(Recipients, Body)> {
-        P::order(words, names).map(|(whom, message)| (whom, Body::peer(message)))
+        P::order(words, names).map(|(recipients, message)| (recipients, Body::peer(message)))
     }
 
     fn eventually(&self, world: &AnyWorld, property: usize) -> bool {

@@ -3,7 +3,7 @@
 use super::{Checkpoints, node};
 use crate::api::metadata::properties;
 use crate::blocks::control_nodes::MASTER;
-use crate::blocks::measurement::Series;
+use crate::blocks::statistics::TimeSeries;
 use consistory_kernel::{Chunks, MonitorReport, Observation, Observer, ProcessId, Time};
 use consistory_scene::Severity;
 
@@ -28,7 +28,7 @@ pub struct Monitor {
     pub(super) step: u32,
     pub(super) highest: u32,
     pub(super) lost: u64,
-    pub(super) curve: Series,
+    pub(super) curve: TimeSeries,
     /// The time of the failure being recovered from, and how long the last recovery took to pass the previous highest
     /// step.
     failed_at: Option<Time>,
@@ -36,14 +36,14 @@ pub struct Monitor {
 }
 
 impl Observer<Checkpoints> for Monitor {
-    fn observe(&mut self, observation: &Observation<'_, Checkpoints>, ruling: &mut MonitorReport) {
+    fn observe(&mut self, observation: &Observation<'_, Checkpoints>, report: &mut MonitorReport) {
         let (me, state) = (observation.changed, observation.node().and_then(|node| node.state));
         if state.is_none() {
             self.failed_at.get_or_insert(observation.time);
         }
         if me != MASTER {
             if self.complete > 0 && !observation.disk().states.contains_key(&self.complete) {
-                ruling.violate(RECOVERABLE, &[me]);
+                report.violate(RECOVERABLE, &[me]);
             }
             return;
         }
@@ -59,11 +59,11 @@ impl Observer<Checkpoints> for Monitor {
             self.sums.push(self.states.iter().fold(0, |sum, state| state.wrapping_add(sum)));
         }
         if self.sums.get(step as usize) != Some(&sum) {
-            ruling.violate(SAME_RESULT, &[me]);
+            report.violate(SAME_RESULT, &[me]);
         }
         if step < self.step {
             self.lost += u64::from(self.step - step);
-            ruling.reach(ROLLED_BACK);
+            report.reach(ROLLED_BACK);
         }
         if let Some(since) = self.failed_at.take_if(|_| step > self.highest) {
             self.recovery = Some(observation.time - since);

@@ -1,9 +1,9 @@
 //! The [`Spec`] implementation: metadata, default setup and scenario conditions.
 
 use super::{Checkpoints, Config, Mutant, properties, view};
-use crate::api::figures::Counted;
 use crate::api::metadata::folder;
-use crate::api::spec::{MutantInfo, Names, Property, Spec, calm_setup, names_of};
+use crate::api::metrics::LiveMetric;
+use crate::api::spec::{MutantInfo, Names, Property, Spec, default_setup, names_of};
 use crate::blocks::control_nodes;
 use crate::blocks::why::nodes;
 use consistory_kernel::{Setup, World};
@@ -16,7 +16,7 @@ impl Spec for Checkpoints {
     const HASTE: u8 = 2;
     const NODES_MAX: u16 = 33;
     const TRIED: &'static [&'static str] = &["set every=1", "set every=4"];
-    const FIGURES: &'static [Counted<Self>] = &[
+    const FIGURES: &'static [LiveMetric<Self>] = &[
         ("checkpoints.says.steps", |world| Some(world.monitor().step.into())),
         ("checkpoints.says.lost_steps", |world| Some(world.monitor().lost)),
         ("checkpoints.says.recovery_ms", |world| world.monitor().recovery),
@@ -34,7 +34,7 @@ impl Spec for Checkpoints {
     }
 
     fn defaults() -> Setup<Self> {
-        calm_setup(4, Config::default())
+        default_setup(4, Config::default())
     }
 
     /// Supports `saved n1 3` (the worker has the checkpoint of step 3) and `saved m 3` (that checkpoint is complete).

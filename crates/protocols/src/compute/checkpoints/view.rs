@@ -2,15 +2,15 @@
 
 use super::Checkpoints;
 use super::node::{Durable, Message, Node, Task, Timer};
-use crate::api::figures;
-use crate::api::message_style::Looks;
+use crate::api::message_style::StyledMessage;
 use crate::api::metadata::messages;
-use crate::api::spec::{Glyph, Picture};
+use crate::api::metrics;
+use crate::api::spec::{Glyph, Render};
 use crate::blocks::cards::{count_badge, plain_card, timer_arc};
 use crate::blocks::chart::Chart;
 use crate::blocks::control_nodes::{MASTER, servers};
-use crate::blocks::numbers::{permille, real, whole};
-use crate::blocks::why::{answer, obstacles};
+use crate::blocks::numbers::{permille, round_to_u64, to_f64};
+use crate::blocks::why::{explanation, obstacles};
 use consistory_kernel::{ProcessId, Time, World};
 use consistory_scene::{
     Board, Card, Cell, Curve, Emphasis, Explanation, LineStyle, QuorumProgress, Sign, Strip, Subject, Text, Tone,
@@ -24,7 +24,7 @@ messages! { Message, bytes |_| 40, {
     Lost = "Lost" hollow 'X' Triangle "checkpoints.says.lost",
 } }
 
-impl Picture for Checkpoints {
+impl Render for Checkpoints {
     const HELD: Option<&'static str> = Some("checkpoints.held");
 
     fn card(world: &World<Self>, id: ProcessId, node: &Node) -> Card {
@@ -67,16 +67,16 @@ impl Picture for Checkpoints {
     }
 
     fn board(world: &World<Self>) -> Option<Board> {
-        Some(figures::board(
+        Some(metrics::board(
             "checkpoints.says.board",
-            chart(world).into_iter().chain([figures::exhibit(world)]).collect(),
+            chart(world).into_iter().chain([metrics::widget(world)]).collect(),
         ))
     }
 
     fn why(world: &World<Self>, subject: Subject) -> Vec<Explanation> {
         let (Subject::Node(_), Some(master)) = (subject, world.node(MASTER)) else { return Vec::new() };
         let awaited: Vec<_> = servers(world.node_count()).filter(|id| !master.done.contains_key(id)).collect();
-        vec![answer(
+        vec![explanation(
             count_badge("checkpoints.why.line", master.durable.newest().0),
             Text::key("checkpoints.why.rule"),
             "Koo, Toueg 1987",
@@ -110,12 +110,15 @@ pub(super) fn useful_fraction(world: &World<Checkpoints>) -> Option<u64> {
 
 /// Returns the mean time between failures of the whole job.
 fn job_mtbf(world: &World<Checkpoints>) -> Option<f64> {
-    (world.config().mtbf > 0).then(|| real(world.config().mtbf) / f64::from(world.node_count() - 1))
+    (world.config().mtbf > 0).then(|| to_f64(world.config().mtbf) / f64::from(world.node_count() - 1))
 }
 
 /// Returns Young's optimal checkpoint interval, √(2 · cost · MTBF), in steps.
 pub(super) fn young_interval(world: &World<Checkpoints>) -> Option<u64> {
-    Some(whole(libm::sqrt(2.0 * real(world.config().cost) * job_mtbf(world)?) / real(world.config().work)).max(1))
+    Some(
+        round_to_u64(libm::sqrt(2.0 * to_f64(world.config().cost) * job_mtbf(world)?) / to_f64(world.config().work))
+            .max(1),
+    )
 }
 
 fn chart(world: &World<Checkpoints>) -> Option<Widget> {
@@ -128,10 +131,10 @@ fn chart(world: &World<Checkpoints>) -> Option<Widget> {
     let expected = |steps: u64| {
         (
             steps,
-            whole(
-                1_000.0 * real(steps * config.work)
+            round_to_u64(
+                1_000.0 * to_f64(steps * config.work)
                     / job_mtbf
-                    / (libm::exp(real(steps * config.work + config.cost) / job_mtbf) - 1.0),
+                    / (libm::exp(to_f64(steps * config.work + config.cost) / job_mtbf) - 1.0),
             ),
         )
     };
@@ -140,5 +143,5 @@ fn chart(world: &World<Checkpoints>) -> Option<Widget> {
         &(1..=40).map(|part| expected((chart.right() * part).div_ceil(40))).collect::<Vec<_>>(),
     );
     chart.line(LineStyle::Dots, &[(config.every.into(), useful_fraction(world)?)]);
-    Some(chart.shown())
+    Some(chart.into_widget())
 }

@@ -3,8 +3,8 @@
 use super::job::{Counts, Job};
 use super::node::{Attempt, Input, Message, Outcome, Timer};
 use super::{Config, MapReduce, Mutant, job};
-use crate::blocks::control_nodes::{Silence, servers};
-use crate::blocks::numbers::small;
+use crate::blocks::control_nodes::{MissedHeartbeats, servers};
+use crate::blocks::numbers::saturating_u32;
 use consistory_kernel::{Cx, Event, Fact, Map, MarkKind, ProcessId};
 use std::rc::Rc;
 
@@ -29,7 +29,7 @@ pub(super) struct Master {
     number: u32,
     /// The number of times in this job that an assignment or a task's input did not arrive.
     failures: u32,
-    silence: Silence,
+    silence: MissedHeartbeats,
 }
 
 impl Master {
@@ -42,7 +42,7 @@ impl Master {
             running: Map::new(),
             number: 0,
             failures: 0,
-            silence: Silence::new(cx.node_count()),
+            silence: MissedHeartbeats::new(cx.node_count()),
         };
         if !cx.is_initial_boot() {
             master.restart_job(cx);
@@ -79,7 +79,7 @@ impl Master {
                 self.restart_job(cx);
             }
             Event::Message { from, message } => {
-                self.silence.end(from);
+                self.silence.reset(from);
                 match message {
                     Message::Done(attempt, outcome) => {
                         self.on_done(cx, from, attempt, outcome);
@@ -118,7 +118,7 @@ impl Master {
 
     /// Returns the timeout in ticks. It grows with each failure, because the network may be slow rather than broken.
     fn timeout_ticks(&self) -> u32 {
-        u32::from(Silence::LIMIT) + self.failures.min(20)
+        u32::from(MissedHeartbeats::LIMIT) + self.failures.min(20)
     }
 
     fn tick(&mut self, cx: &mut Cx<'_, MapReduce>) {
@@ -207,7 +207,7 @@ impl Master {
                         .iter()
                         .flat_map(|(task, workers)| workers.iter().map(|worker| (*worker, *task)))
                         .collect(),
-                    words: small(self.durable.job.words.len()),
+                    words: saturating_u32(self.durable.job.words.len()),
                     timeout_ticks: self.timeout_ticks(),
                 }
             } else {

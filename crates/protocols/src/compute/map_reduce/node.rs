@@ -4,7 +4,7 @@ use super::MapReduce;
 use super::job::{Counts, Job};
 use super::master::{Durable, Master};
 use super::worker::Worker;
-use crate::blocks::applied_log::Aside;
+use crate::blocks::applied_log::Unhashed;
 use crate::blocks::control_nodes::MASTER;
 use consistory_kernel::{Cx, Event, ProcessId};
 use std::rc::Rc;
@@ -78,14 +78,14 @@ pub(super) enum Role {
 #[derive(Clone, Debug, Hash)]
 pub struct Node {
     pub(super) role: Role,
-    pub(super) monitor_events: Aside<Vec<MonitorEvent>>,
+    pub(super) monitor_events: Unhashed<Vec<MonitorEvent>>,
 }
 
 impl Node {
     pub(super) fn start(cx: &mut Cx<'_, MapReduce>, disk: &Durable) -> Self {
         let role =
             if cx.me() == MASTER { Role::Master(Master::start(cx, disk)) } else { Role::Worker(Worker::start(cx)) };
-        Self { role, monitor_events: Aside::default() }
+        Self { role, monitor_events: Unhashed::default() }
     }
 
     pub(super) fn step(&mut self, cx: &mut Cx<'_, MapReduce>, event: Event<MapReduce>) {

@@ -6,8 +6,8 @@ use super::node::{Attempt, MonitorEvent, Node};
 use super::worker::Worker;
 use super::{MapReduce, job};
 use crate::api::metadata::properties;
-use crate::blocks::measurement::Series;
-use crate::blocks::numbers::small;
+use crate::blocks::numbers::saturating_u32;
+use crate::blocks::statistics::TimeSeries;
 use consistory_kernel::{Map, MonitorReport, Observation, Observer, ProcessId, Set, Time};
 use consistory_scene::Severity;
 use std::rc::Rc;
@@ -44,11 +44,11 @@ pub struct Monitor {
     pub(super) spans: Vec<AttemptSpan>,
     finished: Set<u32>,
     pub(super) duplicates: u64,
-    pub(super) curve: Series,
+    pub(super) curve: TimeSeries,
 }
 
 impl Observer<MapReduce> for Monitor {
-    fn observe(&mut self, observation: &Observation<'_, MapReduce>, ruling: &mut MonitorReport) {
+    fn observe(&mut self, observation: &Observation<'_, MapReduce>, report: &mut MonitorReport) {
         let (me, config) = (observation.changed, observation.config);
         if let Some(master) = observation.node().and_then(Node::master) {
             let Durable { start, job, output } = &master.durable;
@@ -67,7 +67,7 @@ impl Observer<MapReduce> for Monitor {
                 let is_checked =
                     self.checked.insert(*part, Rc::clone(counts)).is_some_and(|old| Rc::ptr_eq(&old, counts));
                 if !is_checked && **counts != job::map(&job.words, config.reduces)[*part as usize] {
-                    ruling.violate(COUNTED_ONCE, &[me]);
+                    report.violate(COUNTED_ONCE, &[me]);
                 }
             }
             if master.is_finished(config) {
@@ -75,7 +75,7 @@ impl Observer<MapReduce> for Monitor {
             }
             return self.curve.set(
                 observation.time,
-                small((0..config.maps + config.reduces).filter(|task| master.is_done(config, *task)).count()),
+                saturating_u32((0..config.maps + config.reduces).filter(|task| master.is_done(config, *task)).count()),
             );
         }
         let current_attempt = observation
@@ -103,7 +103,7 @@ impl Observer<MapReduce> for Monitor {
         for MonitorEvent::Finished(attempt) in observation.node().into_iter().flat_map(|node| &node.monitor_events.0) {
             if attempt.start >= self.started.0 && !self.finished.insert(attempt.task) {
                 self.duplicates += 1;
-                ruling.reach(RAN_TWICE);
+                report.reach(RAN_TWICE);
             }
         }
     }

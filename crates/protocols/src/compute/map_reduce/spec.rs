@@ -3,9 +3,9 @@
 use super::job::{CHARS_MAX, Job};
 use super::node::{Message, Node};
 use super::{Config, MapReduce, Mutant, properties};
-use crate::api::figures::Counted;
 use crate::api::metadata::folder;
-use crate::api::spec::{MutantInfo, Names, Property, Spec, calm_setup};
+use crate::api::metrics::LiveMetric;
+use crate::api::spec::{MutantInfo, Names, Property, Spec, default_setup};
 use crate::blocks::control_nodes;
 use crate::blocks::control_nodes::MASTER;
 use consistory_kernel::{Recipients, Setup, World};
@@ -28,7 +28,7 @@ impl Spec for MapReduce {
         "speed ? 300%",
         "set backups=on",
     ];
-    const FIGURES: &'static [Counted<Self>] = &[
+    const FIGURES: &'static [LiveMetric<Self>] = &[
         ("map-reduce.says.job_ms", |world| world.monitor().took),
         ("map-reduce.says.executions", |world| Some(world.monitor().spans.len() as u64)),
         ("map-reduce.says.twice", |world| Some(world.monitor().duplicates)),
@@ -44,7 +44,7 @@ impl Spec for MapReduce {
     }
 
     fn defaults() -> Setup<Self> {
-        calm_setup(4, Config::default())
+        default_setup(4, Config::default())
     }
 
     fn order(words: &[&str], all: Names) -> Option<(Recipients, Message)> {
@@ -55,7 +55,7 @@ impl Spec for MapReduce {
                 );
                 (!job.words.is_empty()).then(|| (Recipients::Node(MASTER), Message::Submit(Rc::new(job))))
             }
-            ["speed", name, percent] => control_nodes::percent_of(all, 1, name, percent)
+            ["speed", name, percent] => control_nodes::parse_server_percent(all, 1, name, percent)
                 .map(|(id, speed)| (Recipients::Node(id), Message::Speed(speed))),
             _ => None,
         }

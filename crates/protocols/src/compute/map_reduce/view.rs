@@ -5,16 +5,16 @@ use super::node::{Input, Message, Node, Outcome, Role, Timer};
 use super::properties::Monitor;
 use super::worker::Stage;
 use super::{Config, MapReduce};
-use crate::api::figures;
-use crate::api::message_style::Looks;
+use crate::api::message_style::StyledMessage;
 use crate::api::metadata::messages;
-use crate::api::spec::{Glyph, Picture};
+use crate::api::metrics;
+use crate::api::spec::{Glyph, Render};
 use crate::blocks::cards::{count_badge, data_field, field, plain_card, timer_arc};
 use crate::blocks::chart::Chart;
 use crate::blocks::control_nodes;
 use crate::blocks::control_nodes::{MASTER, servers};
-use crate::blocks::numbers::small;
-use crate::blocks::why::{answer, names, obstacles};
+use crate::blocks::numbers::saturating_u32;
+use crate::blocks::why::{explanation, names, obstacles};
 use consistory_kernel::{MS, ProcessId, Time, World};
 use consistory_scene::{
     Board, Card, Cell, Curve, Emphasis, Explanation, Field, LineStyle, Plot, Sign, Strip, Subject, Table, Text, Tone,
@@ -46,11 +46,11 @@ impl Message {
     }
 
     fn size(&self) -> u32 {
-        32 + small(self.words().iter().map(|(word, _)| word.len() + 4).sum::<usize>())
+        32 + saturating_u32(self.words().iter().map(|(word, _)| word.len() + 4).sum::<usize>())
     }
 }
 
-impl Picture for MapReduce {
+impl Render for MapReduce {
     const HELD: Option<&'static str> = Some("map-reduce.held");
 
     fn card(world: &World<Self>, id: ProcessId, node: &Node) -> Card {
@@ -129,9 +129,9 @@ impl Picture for MapReduce {
             ("map-reduce.says.slow", "speed n1 25%".into()),
             ("map-reduce.says.fast", "speed n1 100%".into()),
         ]);
-        Some(figures::board(
+        Some(metrics::board(
             "map-reduce.says.board",
-            [lanes(world), paste, figures::exhibit(world), offers].into_iter().chain(output(world)).collect(),
+            [lanes(world), paste, metrics::widget(world), offers].into_iter().chain(output(world)).collect(),
         ))
     }
 
@@ -145,7 +145,7 @@ impl Picture for MapReduce {
         } else {
             Text::key("map-reduce.why.waits").with("nodes", names(world, &busy))
         };
-        vec![answer(
+        vec![explanation(
             claim,
             Text::key("map-reduce.why.rule"),
             "§3.3",

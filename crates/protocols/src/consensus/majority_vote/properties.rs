@@ -51,12 +51,12 @@ pub struct Monitor {
 
 impl Observer<MajorityVote> for Monitor {
     /// Checks the process that has just taken a step.
-    fn observe(&mut self, world: &Observation<'_, MajorityVote>, ruling: &mut MonitorReport) {
+    fn observe(&mut self, world: &Observation<'_, MajorityVote>, report: &mut MonitorReport) {
         let me = world.changed;
         let pending = self.pending.remove(&me);
         let Some(node) = world.node() else {
-            self.consensus.observe(me, None, world.time, PROPERTY_IDS, ruling);
-            self.on_crash(world, ruling);
+            self.consensus.observe(me, None, world.time, PROPERTY_IDS, report);
+            self.on_crash(world, report);
             return;
         };
         if let Some(asked) = node.asked {
@@ -64,31 +64,31 @@ impl Observer<MajorityVote> for Monitor {
         }
         let status =
             DecisionStatus { decided: node.decision.map(|decision| decision.value), has_written: node.has_written };
-        self.consensus.observe(me, Some(status), world.time, PROPERTY_IDS, ruling);
+        self.consensus.observe(me, Some(status), world.time, PROPERTY_IDS, report);
         if node.decision.is_some() {
             self.decided_at.get_or_insert(world.time);
-            ruling.reach(DECIDED);
+            report.reach(DECIDED);
         }
         if let Some(delays) = node.answered_after {
             self.delays.push(u64::from(delays));
         }
-        self.on_votes(me, node, pending, ruling);
+        self.on_votes(me, node, pending, report);
         if self.votes.len() == world.nodes.len() && !self.has_majority(world, |_| true) {
-            ruling.reach(SPLIT);
+            report.reach(SPLIT);
         }
     }
 }
 
 impl Monitor {
     /// Checks One Vote for the process's own vote and for the votes it has received.
-    fn on_votes(&mut self, me: ProcessId, node: &Node, pending: Option<i64>, ruling: &mut MonitorReport) {
+    fn on_votes(&mut self, me: ProcessId, node: &Node, pending: Option<i64>, report: &mut MonitorReport) {
         let others = node.votes.iter().filter(|(id, _)| **id != me).map(|(id, vote)| (*id, vote.value));
         let own = node.vote.map(|vote| vote.value);
         let is_durable = !node.has_written;
         let durable = pending.into_iter().chain(own.filter(|_| is_durable)).map(|value| (me, value));
         for (id, value) in others.chain(durable) {
             if *self.votes.entry(id).or_insert(value) != value {
-                ruling.violate(ONE_VOTE, &[id]);
+                report.violate(ONE_VOTE, &[id]);
             }
         }
         if let Some(value) = own.filter(|_| !is_durable) {
@@ -97,12 +97,12 @@ impl Monitor {
     }
 
     /// Checks whether the running processes can still determine the decision.
-    fn on_crash(&self, world: &Observation<'_, MajorityVote>, ruling: &mut MonitorReport) {
+    fn on_crash(&self, world: &Observation<'_, MajorityVote>, report: &mut MonitorReport) {
         let is_up = |id: ProcessId| world.nodes.get(id.index()).is_some_and(Option::is_some);
         let is_known = world.up().any(|(_, node)| node.decision.is_some());
         let was_decided = self.consensus.decisions().next().is_some();
         if was_decided && !is_known && !self.has_majority(world, is_up) {
-            ruling.reach(IN_DOUBT);
+            report.reach(IN_DOUBT);
         }
     }
 

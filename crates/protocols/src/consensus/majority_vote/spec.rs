@@ -3,7 +3,7 @@
 use super::mutants::Mutant;
 use super::{Config, MajorityVote, properties};
 use crate::api::metadata::folder;
-use crate::api::spec::{Metric, MutantInfo, Property, Spec, calm_setup, parse_process};
+use crate::api::spec::{MetricInfo, MutantInfo, Property, Spec, default_setup, parse_process};
 use consistory_kernel::{ClientPolicy, MS, ProcessId, Setup, World};
 
 impl Spec for MajorityVote {
@@ -11,13 +11,14 @@ impl Spec for MajorityVote {
     const PROPERTIES: &'static [Property] = properties::ROWS;
     const MUTANTS: &'static [MutantInfo] = Mutant::ROWS;
     const NODES_MAX: u16 = 9;
-    const METRICS: &'static [Metric] = &[Metric { name: "time_to_decision_ms" }, Metric { name: "message_delays" }];
+    const METRICS: &'static [MetricInfo] =
+        &[MetricInfo { name: "time_to_decision_ms" }, MetricInfo { name: "message_delays" }];
 
     fn defaults() -> Setup<Self> {
         Setup {
             // A client that retries at another process proposes the same value there, which is harmless.
             policy: ClientPolicy { retry_after: 1_000 * MS, give_up_after: 4_000 * MS },
-            ..calm_setup(5, Config { durable: true, repeat: 200 * MS })
+            ..default_setup(5, Config { durable: true, repeat: 200 * MS })
         }
     }
 

@@ -2,9 +2,9 @@
 
 use super::properties::{AGREEMENT, INTEGRITY, ONE_VOTE, SPLIT};
 use super::{Config, MajorityVote, Message};
-use crate::api::message_style::Looks;
+use crate::api::message_style::StyledMessage;
 use crate::api::scene_builder::scene_of;
-use crate::api::spec::{ClientOp, Picture, Spec};
+use crate::api::spec::{ClientOp, Render, Spec};
 use crate::blocks::testing::{N1, N2, N3, Run};
 use crate::consensus::single_value::{Proposal, Propose};
 use consistory_kernel::{DiskOutcome, Edit, MS, Payload, ProcessId, Protocol};

@@ -2,11 +2,11 @@
 
 use super::node::{Durable, Node};
 use super::{MajorityVote, Message, why};
-use crate::api::message_style::Looks;
+use crate::api::message_style::StyledMessage;
 use crate::api::metadata::messages;
-use crate::api::spec::{Glyph, Picture, process_name};
+use crate::api::spec::{Glyph, Render, process_name};
 use crate::blocks::cards::{
-    arc, data_field, field, majority_dots, or_dash, plain_card, process_text, text_field, time_field, value_strip,
+    arc, data_field, field, majority_progress, or_dash, plain_card, process_text, text_field, time_field, value_strip,
 };
 use crate::consensus::single_value::Proposal;
 use consistory_kernel::{ProcessId, World};
@@ -17,7 +17,7 @@ messages! { Message, bytes |_| super::BYTES, {
     Reminder = "Reminder" filled 'R' Square "majority-vote.says.reminder",
 } }
 
-impl Picture for MajorityVote {
+impl Render for MajorityVote {
     fn card(world: &World<Self>, id: ProcessId, node: &Node) -> Card {
         let (role, emphasis) = match (node.decision, node.vote) {
             (Some(_), _) => ("majority-vote.role.decided", Emphasis::Strong),
@@ -30,7 +30,7 @@ impl Picture for MajorityVote {
             badge: shown.map_or_else(|| Text::plain(""), |value| Text::plain(value.to_string())),
             timer: timer(world, id),
             // The votes for the leading value.
-            dots: node.tally().into_values().max().map(|have| majority_dots(world, have)),
+            dots: node.tally().into_values().max().map(|have| majority_progress(world, have)),
             strip: Some(strip(node.vote, node.decision.is_some())),
             fields: counts(node),
             ..plain_card(world, id, role, emphasis)

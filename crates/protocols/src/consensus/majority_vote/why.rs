@@ -7,7 +7,9 @@
 use super::mutants::Mutant;
 use super::node::{Node, majority};
 use super::{MajorityVote, Timer};
-use crate::blocks::why::{about, answer, is_paused, names, nodes, number, obstacle, obstacles, waiting};
+use crate::blocks::why::{
+    explanation, is_paused, names, node_text, nodes, number, obstacle, obstacles, pending_request,
+};
 use crate::consensus::single_value::knows;
 use consistory_kernel::{ProcessId, World};
 use consistory_scene::{Arg, Explanation, Subject, Text};
@@ -31,13 +33,14 @@ fn explain_process(world: &World<MajorityVote>, id: ProcessId) -> Vec<Explanatio
         return Vec::new();
     }
     let Some(node) = world.node(id) else {
-        let (claim, rule) = (about("majority-vote.why.is_down", id), with_quorum(world, "majority-vote.why.rule.down"));
-        return vec![answer(claim, rule, "", vec![disk_contents(world, id)])];
+        let (claim, rule) =
+            (node_text("majority-vote.why.is_down", id), with_quorum(world, "majority-vote.why.rule.down"));
+        return vec![explanation(claim, rule, "", vec![disk_contents(world, id)])];
     };
     let mut explanations = Vec::new();
     if is_paused(world, id) {
-        explanations.push(answer(
-            about("why.is_paused", id),
+        explanations.push(explanation(
+            node_text("why.is_paused", id),
             with_quorum(world, "majority-vote.why.rule.paused"),
             "",
             Vec::new(),
@@ -53,14 +56,14 @@ fn explain_process(world: &World<MajorityVote>, id: ProcessId) -> Vec<Explanatio
 /// Describes the disk of a process that is down.
 fn disk_contents(world: &World<MajorityVote>, id: ProcessId) -> Text {
     match world.disk(id).and_then(|disk| disk.vote) {
-        Some(vote) => about("majority-vote.why.disk", id).with("value", Arg::Number(vote.value)),
-        None => about("majority-vote.why.disk.empty", id),
+        Some(vote) => node_text("majority-vote.why.disk", id).with("value", Arg::Number(vote.value)),
+        None => node_text("majority-vote.why.disk.empty", id),
     }
 }
 
 fn decided(world: &World<MajorityVote>, id: ProcessId, node: &Node, value: i64) -> Explanation {
     let facts = tally(world, node);
-    answer(knows(id, value), with_quorum(world, "majority-vote.why.rule.majority"), GIFFORD, facts)
+    explanation(knows(id, value), with_quorum(world, "majority-vote.why.rule.majority"), GIFFORD, facts)
 }
 
 /// Explains why a process has not decided: the votes it has, those it lacks, and whether they could make a majority.
@@ -69,10 +72,10 @@ fn undecided(world: &World<MajorityVote>, id: ProcessId, node: &Node) -> Explana
     let missing: Vec<ProcessId> = nodes(world).filter(|peer| !node.votes.contains_key(peer)).collect();
     let missing_others: Vec<ProcessId> = missing.iter().copied().filter(|peer| *peer != id).collect();
     if node.vote.is_none() {
-        facts.push(about("majority-vote.why.no_vote", id));
+        facts.push(node_text("majority-vote.why.no_vote", id));
     }
     if !missing_others.is_empty() {
-        facts.push(about("majority-vote.why.missing", id).with("nodes", names(world, &missing_others)));
+        facts.push(node_text("majority-vote.why.missing", id).with("nodes", names(world, &missing_others)));
         facts.extend(obstacles(world, id, &missing_others));
     }
     let reachable = missing.iter().filter(|peer| **peer == id || obstacle(world, id, **peer).is_none()).count();
@@ -88,9 +91,11 @@ fn undecided(world: &World<MajorityVote>, id: ProcessId, node: &Node) -> Explana
     facts.push(with_quorum(world, outlook).with("count", number(leading)).with("missing", number(missing.len())));
     let reminder = world.timers(id).iter().find(|armed| armed.timer == Timer::Remind);
     let reminder = reminder.filter(|_| !missing_others.is_empty());
-    facts.extend(reminder.map(|armed| about("majority-vote.why.reminds", id).with("time", Arg::Time(armed.fires_at))));
-    let claim = about("majority-vote.why.undecided", id);
-    answer(claim, with_quorum(world, "majority-vote.why.rule.majority"), FLP, facts)
+    facts.extend(
+        reminder.map(|armed| node_text("majority-vote.why.reminds", id).with("time", Arg::Time(armed.fires_at))),
+    );
+    let claim = node_text("majority-vote.why.undecided", id);
+    explanation(claim, with_quorum(world, "majority-vote.why.rule.majority"), FLP, facts)
 }
 
 /// Describes the voters for each value, as known to a process.
@@ -114,13 +119,13 @@ fn explain_vote(world: &World<MajorityVote>, id: ProcessId) -> Option<Explanatio
     } else {
         "majority-vote.why.rule.votes_once"
     };
-    let claim = about("majority-vote.why.has_voted", id).with("value", Arg::Number(vote.value));
-    Some(answer(claim, with_quorum(world, rule), GIFFORD, facts))
+    let claim = node_text("majority-vote.why.has_voted", id).with("value", Arg::Number(vote.value));
+    Some(explanation(claim, with_quorum(world, rule), GIFFORD, facts))
 }
 
 /// Explains why a client has no response. Returns nothing if it is not waiting for one.
 fn explain_operation(world: &World<MajorityVote>, client: ProcessId) -> Vec<Explanation> {
-    let Some(waiting) = waiting(world, client) else { return Vec::new() };
+    let Some(waiting) = pending_request(world, client) else { return Vec::new() };
     let (since, mut facts) = (waiting.since, waiting.facts.clone());
     facts.extend(obstacles(world, client, &[waiting.state.target]));
     let holders = nodes(world).filter(|id| world.node(*id).is_some_and(|node| node.waiting.contains_key(&client)));
@@ -128,9 +133,11 @@ fn explain_operation(world: &World<MajorityVote>, client: ProcessId) -> Vec<Expl
     if !holders.is_empty() {
         facts.push(Text::key("majority-vote.why.waits_at").with("nodes", names(world, &holders)));
     }
-    facts.push(waiting.patience("consensus.why.patience"));
-    let first =
-        Explanation { since, ..answer(waiting.claim, with_quorum(world, "majority-vote.why.rule.answer"), FLP, facts) };
+    facts.push(waiting.timeouts_text("consensus.why.patience"));
+    let first = Explanation {
+        since,
+        ..explanation(waiting.claim, with_quorum(world, "majority-vote.why.rule.answer"), FLP, facts)
+    };
     let stuck = holders.into_iter().filter_map(|id| Some(undecided(world, id, world.node(id)?)));
     once(first).chain(stuck).collect()
 }

@@ -3,7 +3,7 @@
 use super::MultiPaxos;
 use super::log::Command;
 use super::node::{MonitorEvent, Node, leader_fact, number};
-use crate::blocks::applied_log::Heard;
+use crate::blocks::applied_log::ReceivedRequest;
 use crate::blocks::kv::{Key, Op, Reply};
 use consistory_kernel::{Cx, Fact, ProcessId, Request, Response};
 
@@ -11,7 +11,7 @@ impl Node {
     /// Handles a client request.
     pub(super) fn on_request(&mut self, cx: &mut Cx<'_, MultiPaxos>, request: &Request<MultiPaxos>) {
         let Request { client, serial, op } = *request;
-        self.happened.push(MonitorEvent::Asked(Heard { client, serial, op }));
+        self.happened.push(MonitorEvent::Asked(ReceivedRequest { client, serial, op }));
         let Some(state) = self.leader_state() else {
             cx.note("multi-paxos.redirected", &[("client", Fact::Process(client)), leader_fact(self.leader)]);
             cx.reply(client, serial, Response::Redirect(self.leader));

@@ -5,7 +5,7 @@ use super::log::{Command, Entry, Log, Proposal};
 use super::message::Message;
 use super::mutants::Mutant;
 use super::{Directive, InitialSlot, MultiPaxos, Timer};
-use crate::blocks::applied_log::Heard;
+use crate::blocks::applied_log::ReceivedRequest;
 use crate::blocks::kv::{Op, Store};
 use consistory_kernel::{Chunks, Cx, Event, Fact, Map, MarkKind, NodeSet, ProcessId, Storage, Time};
 use std::collections::VecDeque;
@@ -114,7 +114,7 @@ pub struct Node {
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub enum MonitorEvent {
     /// A client request arrived.
-    Asked(Heard<Op>),
+    Asked(ReceivedRequest<Op>),
     /// The node accepted a proposal.
     Accepted(Entry),
     /// The node learned that a value is chosen.

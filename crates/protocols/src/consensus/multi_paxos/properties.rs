@@ -8,9 +8,9 @@ use super::ballot::Ballot;
 use super::log::{Command, Entry};
 use super::node::{MonitorEvent, Node};
 use super::slot_tracker::{Outcome, SlotTracker};
-use crate::api::metadata::{Part, properties};
-use crate::blocks::acknowledged_writes::Acknowledged;
-use crate::blocks::applied_log::{Applied, Asked, Heard};
+use crate::api::metadata::{ConsensusProperty, properties};
+use crate::blocks::acknowledged_writes::AcknowledgedWrites;
+use crate::blocks::applied_log::{AppliedLog, ReceivedRequest, RequestLog};
 use crate::blocks::kv::Op;
 use consistory_kernel::{Chunks, Digest, Map, MonitorReport, Observation, Observer, ProcessId, Time};
 use consistory_scene::Severity;
@@ -30,7 +30,7 @@ const STATE_MACHINES: &str = "Lamport 2001, §3";
 properties! { "multi-paxos.property." {
     /// "Only a single value is chosen" in each slot, and "a process never learns that a value has been chosen unless it
     /// actually has been" (Paxos Made Simple, §2.1).
-    AGREEMENT = always "agreement" from SAFETY, of(Part::Agreement);
+    AGREEMENT = always "agreement" from SAFETY, with_part(ConsensusProperty::Agreement);
     /// "If a proposal with value v is chosen, then every higher-numbered proposal accepted by any acceptor has value v"
     /// (P2a, Paxos Made Simple, §2.2, which follows from P2b).
     CHOSEN_IS_STABLE = always "chosen-is-stable" from CHOOSING;
@@ -40,7 +40,7 @@ properties! { "multi-paxos.property." {
     /// Of the command sequences that any two nodes have applied, one is a prefix of the other (Paxos Made Simple, §3).
     STATE_MACHINE_SAFETY = always "state-machine-safety" from STATE_MACHINES;
     /// "Only a value that has been proposed may be chosen" (Paxos Made Simple, §2.1): no-ops and client requests.
-    VALIDITY = always "validity" from SAFETY, of(Part::Validity);
+    VALIDITY = always "validity" from SAFETY, with_part(ConsensusProperty::Validity);
     /// A read served under the leader's lease reflects every write acknowledged before it (Paxos Made Live, §5.2).
     FRESH_READS = always "fresh-reads" from LEASES;
     /// A majority promises a candidate's ballot.
@@ -62,9 +62,9 @@ properties! { "multi-paxos.property." {
     /// A leader serves a read locally and misses an acknowledged write.
     STALE_READ = sometimes "stale-read" from LEASES, harmful(Severity::Damage);
     /// A majority follows one leader, and all of its proposals are chosen.
-    PROGRESS = eventually "progress" from PROGRESSING, of(Part::Termination);
+    PROGRESS = eventually "progress" from PROGRESSING, with_part(ConsensusProperty::Termination);
     /// No node ever applies two different commands in one slot, even after a restart.
-    INTEGRITY = always "integrity" from STATE_MACHINES, of(Part::Integrity);
+    INTEGRITY = always "integrity" from STATE_MACHINES, with_part(ConsensusProperty::Integrity);
 } }
 
 /// Checks the properties during a run, and collects the metrics.
@@ -72,15 +72,15 @@ properties! { "multi-paxos.property." {
 pub struct Monitor {
     states: Vec<NodeState>,
     slots: SlotTracker,
-    applied: Applied,
-    requests: Asked,
+    applied: AppliedLog,
+    requests: RequestLog,
     /// The highest ballot started so far; `won` says whether it got a majority.
     begun: Ballot,
     won: bool,
     /// The highest slot with an acknowledged write.
     acknowledged: u32,
     /// The acknowledged writes, and how many of them were lost.
-    pub writes: Acknowledged,
+    pub writes: AcknowledgedWrites,
     /// Whether any clock has drifted or jumped beyond the lease margin, which voids the guarantee of leases.
     clocks_drift: bool,
     /// Number of ballots started.
@@ -112,7 +112,7 @@ struct NodeState {
 
 impl Observer<MultiPaxos> for Monitor {
     /// Checks the node that has just taken a step.
-    fn observe(&mut self, world: &Observation<'_, MultiPaxos>, ruling: &mut MonitorReport) {
+    fn observe(&mut self, world: &Observation<'_, MultiPaxos>, report: &mut MonitorReport) {
         if self.states.len() < world.nodes.len() {
             self.states.resize(world.nodes.len(), NodeState::default());
         }
@@ -139,20 +139,20 @@ impl Observer<MultiPaxos> for Monitor {
         if before.up {
             self.clocks_drift |= drifts(&before, &now);
             if now.promised != before.promised && now.promised < now.durable_promise {
-                ruling.violate(PROMISE_KEPT, &[me]);
+                report.violate(PROMISE_KEPT, &[me]);
             }
             for event in &node.happened {
-                self.on_event(world, node, *event, &mut now, ruling);
+                self.on_event(world, node, *event, &mut now, report);
             }
         } else {
-            self.on_boot(world, node, ruling);
+            self.on_boot(world, node, report);
         }
-        self.on_ballot(world, &before, &now, ruling);
+        self.on_ballot(world, &before, &now, report);
         if node.applied > before.applied {
-            self.on_apply(world, node, before.applied, ruling);
+            self.on_apply(world, node, before.applied, report);
         }
         if node.leader_state().is_some_and(|state| state.flight.len() > 1) {
-            ruling.reach(PIPELINED);
+            report.reach(PIPELINED);
         }
         self.states[me.index()] = now;
     }
@@ -161,13 +161,13 @@ impl Observer<MultiPaxos> for Monitor {
 impl Monitor {
     /// Records the accepted and chosen entries on a booting node's disk, which come from before a crash or from its
     /// initial log.
-    fn on_boot(&mut self, world: &Observation<'_, MultiPaxos>, node: &Node, ruling: &mut MonitorReport) {
+    fn on_boot(&mut self, world: &Observation<'_, MultiPaxos>, node: &Node, report: &mut MonitorReport) {
         for entry in node.log.entries_from(1) {
             let outcome = self.slots.accept(entry, world.changed, majority(world), world.time);
-            report(outcome, world.changed, ruling);
+            report_outcome(outcome, world.changed, report);
             if node.log.is_chosen(entry.slot) {
                 let outcome = self.slots.learn(entry, world.time);
-                report(outcome, world.changed, ruling);
+                report_outcome(outcome, world.changed, report);
             }
         }
     }
@@ -178,27 +178,27 @@ impl Monitor {
         node: &Node,
         event: MonitorEvent,
         now: &mut NodeState,
-        ruling: &mut MonitorReport,
+        report: &mut MonitorReport,
     ) {
         let me = world.changed;
         match event {
-            MonitorEvent::Asked(heard) => self.requests.hear(&heard),
+            MonitorEvent::Asked(heard) => self.requests.record(&heard),
             MonitorEvent::Accepted(entry) => {
                 if entry.ballot < now.durable_promise {
-                    ruling.violate(PROMISE_KEPT, &[me]);
+                    report.violate(PROMISE_KEPT, &[me]);
                 }
                 now.accepted.push((entry.slot, entry.ballot));
-                report(self.slots.accept(entry, me, majority(world), world.time), me, ruling);
+                report_outcome(self.slots.accept(entry, me, majority(world), world.time), me, report);
             }
-            MonitorEvent::Learned(entry) => self.on_learn(world, entry, ruling),
-            MonitorEvent::Adopted => ruling.reach(VALUE_ADOPTED),
-            MonitorEvent::CaughtUp => ruling.reach(CAUGHT_UP),
+            MonitorEvent::Learned(entry) => self.on_learn(world, entry, report),
+            MonitorEvent::Adopted => report.reach(VALUE_ADOPTED),
+            MonitorEvent::CaughtUp => report.reach(CAUGHT_UP),
             MonitorEvent::Read => {
-                ruling.reach(LOCAL_READ);
+                report.reach(LOCAL_READ);
                 if self.acknowledged > node.applied {
-                    ruling.reach(STALE_READ);
+                    report.reach(STALE_READ);
                     if !self.clocks_drift {
-                        ruling.violate(FRESH_READS, &[me]);
+                        report.violate(FRESH_READS, &[me]);
                     }
                 }
             }
@@ -206,14 +206,14 @@ impl Monitor {
     }
 
     /// Checks Agreement and Validity for a learned entry.
-    fn on_learn(&mut self, world: &Observation<'_, MultiPaxos>, entry: Entry, ruling: &mut MonitorReport) {
+    fn on_learn(&mut self, world: &Observation<'_, MultiPaxos>, entry: Entry, report: &mut MonitorReport) {
         let me = world.changed;
         let is_valid = match entry.command {
             Command::NoOp | Command::Given(_) => true,
-            Command::Client { client, serial, op } => self.requests.has(&Heard { client, serial, op }),
+            Command::Client { client, serial, op } => self.requests.has(&ReceivedRequest { client, serial, op }),
         };
         if !is_valid {
-            ruling.violate(VALIDITY, &[me]);
+            report.violate(VALIDITY, &[me]);
         }
         let outcome = self.slots.learn(entry, world.time);
         if outcome.disagrees {
@@ -225,13 +225,13 @@ impl Monitor {
             let mut nodes = vec![me];
             nodes.extend(other.map(|(id, _)| id));
             nodes.sort_unstable();
-            ruling.violate(AGREEMENT, &nodes);
+            report.violate(AGREEMENT, &nodes);
         }
-        report(Outcome { disagrees: false, ..outcome }, me, ruling);
+        report_outcome(Outcome { disagrees: false, ..outcome }, me, report);
         if let Some(latency) = outcome.latency {
             self.commit_latencies.push(latency);
             if entry.command == Command::NoOp {
-                ruling.reach(GAP_FILLED);
+                report.reach(GAP_FILLED);
             }
         }
     }
@@ -242,7 +242,7 @@ impl Monitor {
         world: &Observation<'_, MultiPaxos>,
         before: &NodeState,
         now: &NodeState,
-        ruling: &mut MonitorReport,
+        report: &mut MonitorReport,
     ) {
         let leader_ballot = now.leader_ballot.filter(|_| now.leader_ballot != before.leader_ballot);
         // A node that is a quorum by itself campaigns and wins in one step.
@@ -252,7 +252,7 @@ impl Monitor {
             let pre_empts = self.begun > Ballot::NONE && !self.won;
             if ballot < self.begun || pre_empts {
                 self.split_votes += 1;
-                ruling.reach(BALLOT_PRE_EMPTED);
+                report.reach(BALLOT_PRE_EMPTED);
             }
             if ballot > self.begun {
                 self.begun = ballot;
@@ -260,14 +260,14 @@ impl Monitor {
             }
         }
         if let Some(ballot) = leader_ballot {
-            ruling.reach(LEADER_ELECTED);
+            report.reach(LEADER_ELECTED);
             self.won |= ballot == self.begun;
             self.won_at.insert(world.changed, world.time);
         }
     }
 
     /// Checks State Machine Safety and Integrity, and records acknowledged writes.
-    fn on_apply(&mut self, world: &Observation<'_, MultiPaxos>, node: &Node, from: u32, ruling: &mut MonitorReport) {
+    fn on_apply(&mut self, world: &Observation<'_, MultiPaxos>, node: &Node, from: u32, report: &mut MonitorReport) {
         for slot in from + 1..=node.applied {
             let chain = node.chain(slot);
             let command = node.log.proposal(slot).map(|stored| stored.command);
@@ -275,37 +275,37 @@ impl Monitor {
             if node.is_leader() {
                 let mut digest = Digest::default();
                 command.hash(&mut digest);
-                self.writes.choose(slot, digest.value(), is_write, ruling);
+                self.writes.choose(slot, digest.value(), is_write, report);
                 if is_write {
                     self.acknowledged = self.acknowledged.max(slot);
                 }
             }
             let difference = self.applied.apply(world.changed, slot, chain);
             if difference.from_itself {
-                ruling.violate(INTEGRITY, &[world.changed]);
+                report.violate(INTEGRITY, &[world.changed]);
             }
             if let Some(first) = difference.from_first {
                 let holder = world.up().find(|(_, node)| node.chain(slot) == first);
                 let mut nodes = vec![world.changed];
                 nodes.extend(holder.map(|(id, _)| id));
                 nodes.sort_unstable();
-                ruling.violate(STATE_MACHINE_SAFETY, &nodes);
+                report.violate(STATE_MACHINE_SAFETY, &nodes);
             }
         }
     }
 }
 
 /// Reports the properties that an observation of a slot at `node` reached or violated.
-fn report(outcome: Outcome, node: ProcessId, ruling: &mut MonitorReport) {
+fn report_outcome(outcome: Outcome, node: ProcessId, report: &mut MonitorReport) {
     if outcome.chosen {
-        ruling.reach(CHOSEN);
+        report.reach(CHOSEN);
     }
     if outcome.disagrees {
-        ruling.violate(AGREEMENT, &[node]);
+        report.violate(AGREEMENT, &[node]);
     }
     if !outcome.unstable.is_empty() {
         let nodes = outcome.unstable.to_vec();
-        ruling.violate(CHOSEN_IS_STABLE, &nodes);
+        report.violate(CHOSEN_IS_STABLE, &nodes);
     }
 }
 

@@ -5,7 +5,7 @@ use super::mutants::Mutant;
 use super::node::Node;
 use super::{Config, Directive, InitialSlot, MultiPaxos, Span, properties, view};
 use crate::api::metadata::folder;
-use crate::api::spec::{Metric, MutantInfo, Names, Property, Spec, calm_setup, names_of, process_name};
+use crate::api::spec::{MetricInfo, MutantInfo, Names, Property, Spec, default_setup, names_of, process_name};
 use crate::blocks::replicated_log;
 use crate::blocks::replicated_log::{ReplicatedLog, leader};
 use consistory_kernel::{ProcessId, Setup, World};
@@ -16,15 +16,15 @@ impl Spec for MultiPaxos {
     const MUTANTS: &'static [MutantInfo] = Mutant::ROWS;
     const DIRECTIVES: &'static [&'static str] = &["log", "promised"];
     const NODES_MAX: u16 = 9;
-    const METRICS: &'static [Metric] = &[
-        Metric { name: "time_to_leader_ms" },
-        Metric { name: "elections" },
-        Metric { name: "split_votes" },
-        Metric { name: "commit_latency_ms" },
+    const METRICS: &'static [MetricInfo] = &[
+        MetricInfo { name: "time_to_leader_ms" },
+        MetricInfo { name: "elections" },
+        MetricInfo { name: "split_votes" },
+        MetricInfo { name: "commit_latency_ms" },
     ];
 
     fn defaults() -> Setup<Self> {
-        calm_setup(5, Config::standard())
+        default_setup(5, Config::standard())
     }
 
     /// Supports `leased n1` and Raft's conditions, where a term is a round and the commit index is the end of the

@@ -3,7 +3,7 @@
 use super::log::Command;
 use super::{Directive, MultiPaxos};
 use crate::api::scene_builder::scene_of;
-use crate::api::spec::{Names, Picture, Spec};
+use crate::api::spec::{Names, Render, Spec};
 use crate::blocks::testing::{N1, N2, N3, N4, N5, Run};
 use consistory_kernel::{DiskOutcome, Edit, MS, ProcessId, Setup};
 

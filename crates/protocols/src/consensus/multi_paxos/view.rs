@@ -5,14 +5,15 @@ use super::log::{Command, Entry, Log};
 use super::message::Message;
 use super::node::{Durable, Node, Role};
 use super::{MultiPaxos, Timer, why};
-use crate::api::message_style::Looks;
+use crate::api::message_style::StyledMessage;
 use crate::api::metadata::messages;
-use crate::api::spec::{ClientOp, EpochName, Glyph, Picture, names_of};
+use crate::api::spec::{ClientOp, EpochName, Glyph, Render, names_of};
 use crate::blocks::cards::{
-    LISTED, arc, field, majority_dots, or_dash, plain_card, store_fields, text_field, time_field, timer_fields,
+    LISTED_ENTRIES_MAX, arc, field, majority_progress, or_dash, plain_card, store_fields, text_field, time_field,
+    timer_fields,
 };
 use crate::blocks::log_view;
-use crate::blocks::log_view::DrawnLog;
+use crate::blocks::log_view::LogView;
 use crate::blocks::why::{alive, nodes, number};
 use consistory_kernel::{ProcessId, Time, World};
 use consistory_scene::{
@@ -40,7 +41,7 @@ messages! { Message, bytes Message::size, {
     Chosen = "Chosen" hollow 'U' Diamond "multi-paxos.says.chosen",
 } }
 
-impl Picture for MultiPaxos {
+impl Render for MultiPaxos {
     const EPOCHS: Option<EpochName> = Some(EpochName { word: "multi-paxos.round", number: "round" });
 
     fn card(world: &World<Self>, id: ProcessId, node: &Node) -> Card {
@@ -204,11 +205,11 @@ fn dots(world: &World<MultiPaxos>, node: &Node) -> Option<QuorumProgress> {
         Role::Candidate { promises, .. } => *promises,
         Role::Leader(state) => state.flight.first_key_value().map(|(_, nodes)| *nodes)?,
     };
-    Some(majority_dots(world, nodes.count()))
+    Some(majority_progress(world, nodes.count()))
 }
 
 /// Returns the cells of a log that is applied up to `applied`. A hole is a cell without a ballot.
-fn log_cells(log: &Log, applied: u32) -> DrawnLog<impl Fn(u32) -> Cell> {
+fn log_cells(log: &Log, applied: u32) -> LogView<impl Fn(u32) -> Cell> {
     let cell = move |slot: u32| {
         let (label, tone, title) = match log.proposal(slot) {
             None => ("·".to_owned(), Tone::Muted, Text::key("multi-paxos.hole")),
@@ -216,7 +217,7 @@ fn log_cells(log: &Log, applied: u32) -> DrawnLog<impl Fn(u32) -> Cell> {
         };
         Cell { index: slot, label, tone, committed: log.is_chosen(slot), applied: slot <= applied, title }
     };
-    DrawnLog { last: log.last(), cell }
+    LogView { last: log.last(), cell }
 }
 
 fn command_text(command: Command) -> Text {
@@ -235,7 +236,7 @@ fn last_entries(entries: &[Entry]) -> String {
         Command::NoOp => format!("{} ({}) –", entry.slot, entry.ballot.round),
         Command::Client { op, .. } | Command::Given(op) => format!("{} ({}) {op}", entry.slot, entry.ballot.round),
     };
-    let hidden = entries.len().saturating_sub(LISTED);
+    let hidden = entries.len().saturating_sub(LISTED_ENTRIES_MAX);
     let shown = entries[hidden..].iter().map(text).collect::<Vec<_>>().join(" · ");
     if hidden > 0 { format!("… {shown}") } else { shown }
 }

@@ -12,8 +12,10 @@ use super::MultiPaxos;
 use super::ballot::Ballot;
 use super::node::{Durable, LeaderState, Node, Role};
 use crate::blocks::replicated_log;
-use crate::blocks::replicated_log::{quorum, running, sized, tally};
-use crate::blocks::why::{about, answer, clock, is_paused, listed, names, nodes, number, obstacle, obstacles};
+use crate::blocks::replicated_log::{quorum, quorum_count_text, quorum_text, running_text};
+use crate::blocks::why::{
+    comma_list, explanation, is_paused, local_time, names, node_text, nodes, number, obstacle, obstacles,
+};
 use consistory_kernel::{NodeSet, ProcessId, Time, World};
 use consistory_scene::{Arg, Explanation, Subject, Text};
 use queries::{
@@ -37,8 +39,13 @@ fn explain_node(world: &World<MultiPaxos>, id: ProcessId) -> Vec<Explanation> {
     let Some(node) = world.node(id) else { return vec![explain_down(world, id, disk)] };
     let mut explanations = Vec::new();
     if is_paused(world, id) {
-        let facts = vec![running(world, "multi-paxos.why.running")];
-        explanations.push(answer(about("why.is_paused", id), Text::key("multi-paxos.why.rule.paused"), "", facts));
+        let facts = vec![running_text(world, "multi-paxos.why.running")];
+        explanations.push(explanation(
+            node_text("why.is_paused", id),
+            Text::key("multi-paxos.why.rule.paused"),
+            "",
+            facts,
+        ));
     }
     match &node.role {
         Role::Follower => explanations.extend([explain_follower(world, id, node), explain_outlook(world, id, node)]),
@@ -56,8 +63,8 @@ fn explain_node(world: &World<MultiPaxos>, id: ProcessId) -> Vec<Explanation> {
 
 fn explain_down(world: &World<MultiPaxos>, id: ProcessId, disk: &Durable) -> Explanation {
     let promise = has_promised(id, disk.promised);
-    let facts = vec![promise, chosen_prefix(id, &disk.log), running(world, "multi-paxos.why.running")];
-    answer(about("multi-paxos.why.is_down", id), Text::key("multi-paxos.why.rule.down"), STORAGE, facts)
+    let facts = vec![promise, chosen_prefix(id, &disk.log), running_text(world, "multi-paxos.why.running")];
+    explanation(node_text("multi-paxos.why.is_down", id), Text::key("multi-paxos.why.rule.down"), STORAGE, facts)
 }
 
 /// Explains why a follower has not started a ballot.
@@ -65,21 +72,21 @@ fn explain_follower(world: &World<MultiPaxos>, id: ProcessId, node: &Node) -> Ex
     let mut facts = vec![known_leader(world, id, node)];
     facts.extend(blocking_lease(world, id, node));
     if node.eager {
-        facts.push(about("multi-paxos.why.eager", id));
+        facts.push(node_text("multi-paxos.why.eager", id));
     }
     let timeout = election_timer(world, id);
     facts.extend(timeout.map(|armed| {
-        let text = about("multi-paxos.why.timeout", id).with("since", Arg::Time(armed.armed_at));
+        let text = node_text("multi-paxos.why.timeout", id).with("since", Arg::Time(armed.armed_at));
         text.with("time", Arg::Time(armed.fires_at))
     }));
-    let claim = about("multi-paxos.why.not_leader.follower", id);
+    let claim = node_text("multi-paxos.why.not_leader.follower", id);
     let since = timeout.map(|armed| armed.cause);
-    Explanation { since, ..answer(claim, Text::key("multi-paxos.why.rule.stands"), PROGRESS, facts) }
+    Explanation { since, ..explanation(claim, Text::key("multi-paxos.why.rule.stands"), PROGRESS, facts) }
 }
 
 /// Describes the state of the leader that a follower last heard from.
 fn known_leader(world: &World<MultiPaxos>, id: ProcessId, node: &Node) -> Text {
-    let text = |key| about(key, id).with("ballot", ballot_arg(node.promised));
+    let text = |key| node_text(key, id).with("ballot", ballot_arg(node.promised));
     let Some(leader) = node.leader else { return text("multi-paxos.why.heard.nobody") };
     let leads = world.node(leader).is_some_and(|other| other.leader_ballot() == Some(node.promised));
     let arrives = !is_paused(world, leader) && world.network().can_reach(leader, id);
@@ -98,19 +105,19 @@ fn explain_outlook(world: &World<MultiPaxos>, id: ProcessId, node: &Node) -> Exp
     let own = blocking_lease(world, id, node);
     let wins = possible >= quorum(world) && own.is_none() && !is_paused(world, id);
     let key = if wins { "multi-paxos.why.could_win" } else { "multi-paxos.why.could_not_win" };
-    let mut facts = vec![tally(world, "multi-paxos.why.promises_possible", possible)];
+    let mut facts = vec![quorum_count_text(world, "multi-paxos.why.promises_possible", possible)];
     facts.extend(own);
     facts.extend(reasons);
     // The follower itself may be paused.
     facts.extend(obstacles(world, id, &[id]));
-    let claim = about(key, id).with("ballot", ballot_arg(ballot));
-    answer(claim, sized(world, "multi-paxos.why.rule.promises"), CHOOSING, facts)
+    let claim = node_text(key, id).with("ballot", ballot_arg(ballot));
+    explanation(claim, quorum_text(world, "multi-paxos.why.rule.promises"), CHOOSING, facts)
 }
 
 /// Explains why a candidate has not won, and whether it still can.
 fn explain_candidate(world: &World<MultiPaxos>, id: ProcessId, node: &Node, promises: NodeSet) -> Explanation {
     let (possible, reasons) = possible_promises(world, id, node.promised, promises);
-    let mut facts = vec![tally(world, "multi-paxos.why.promises", usize::from(promises.count()))];
+    let mut facts = vec![quorum_count_text(world, "multi-paxos.why.promises", usize::from(promises.count()))];
     facts.extend(reasons);
     let is_due = |peer: &ProcessId| {
         !promises.contains(*peer)
@@ -119,18 +126,18 @@ fn explain_candidate(world: &World<MultiPaxos>, id: ProcessId, node: &Node, prom
     };
     let due: Vec<ProcessId> = nodes(world).filter(is_due).collect();
     if !due.is_empty() {
-        facts.push(about("multi-paxos.why.promises_due", id).with("nodes", names(world, &due)));
+        facts.push(node_text("multi-paxos.why.promises_due", id).with("nodes", names(world, &due)));
     }
     let may_win = possible >= quorum(world);
     let key = if may_win { "multi-paxos.why.may_win" } else { "multi-paxos.why.will_not_win" };
-    facts.push(tally(world, key, possible));
+    facts.push(quorum_count_text(world, key, possible));
     let timeout = election_timer(world, id);
-    let again = |time| about("multi-paxos.why.stands_again", id).with("time", Arg::Time(time));
+    let again = |time| node_text("multi-paxos.why.stands_again", id).with("time", Arg::Time(time));
     facts.extend(timeout.map(|armed| again(armed.fires_at)));
-    let claim = about("multi-paxos.why.not_leader.candidate", id).with("ballot", ballot_arg(node.promised));
+    let claim = node_text("multi-paxos.why.not_leader.candidate", id).with("ballot", ballot_arg(node.promised));
     // The timer was set when the campaign started.
     let since = timeout.map(|armed| armed.cause);
-    Explanation { since, ..answer(claim, sized(world, "multi-paxos.why.rule.promises"), CHOOSING, facts) }
+    Explanation { since, ..explanation(claim, quorum_text(world, "multi-paxos.why.rule.promises"), CHOOSING, facts) }
 }
 
 /// Returns how many promises a ballot has or can still get, and why it cannot get the others. `promises` is as in
@@ -154,42 +161,42 @@ fn explain_leader(world: &World<MultiPaxos>, id: ProcessId, node: &Node) -> Expl
     let holders = nodes(world).filter(|peer| world.disk(*peer).is_some_and(|disk| disk.promised == node.promised));
     let holders: Vec<ProcessId> = holders.collect();
     let accepted_proposal =
-        tally(world, "multi-paxos.why.promised_by", holders.len()).with("nodes", names(world, &holders));
+        quorum_count_text(world, "multi-paxos.why.promised_by", holders.len()).with("nodes", names(world, &holders));
     let mut facts = vec![accepted_proposal.with("ballot", ballot_arg(node.promised))];
     let won_at = world.monitor().won_at.get(&id);
-    facts.extend(won_at.map(|time| about("multi-paxos.why.led_since", id).with("time", Arg::Time(*time))));
-    let claim = about("multi-paxos.why.leads", id).with("ballot", ballot_arg(node.promised));
-    answer(claim, sized(world, "multi-paxos.why.rule.promises"), CHOOSING, facts)
+    facts.extend(won_at.map(|time| node_text("multi-paxos.why.led_since", id).with("time", Arg::Time(*time))));
+    let claim = node_text("multi-paxos.why.leads", id).with("ballot", ballot_arg(node.promised));
+    explanation(claim, quorum_text(world, "multi-paxos.why.rule.promises"), CHOOSING, facts)
 }
 
 /// Explains whether a leader's new proposals can be chosen. Nodes that promised a higher ballot reject them.
 fn explain_ability_to_choose(world: &World<MultiPaxos>, id: ProcessId, node: &Node) -> Explanation {
     let accepting = nodes(world).filter(|peer| *peer != id && accepts(world, id, node.promised, *peer)).count() + 1;
     let able = accepting >= quorum(world) && !is_paused(world, id);
-    let mut facts = vec![tally(world, "multi-paxos.why.reaches", accepting)];
+    let mut facts = vec![quorum_count_text(world, "multi-paxos.why.reaches", accepting)];
     facts.extend(obstacles(world, id, &nodes(world).collect::<Vec<_>>()));
     facts.extend(higher_promise(world, node.promised));
     let key = if able { "multi-paxos.why.can_choose" } else { "multi-paxos.why.cannot_choose" };
-    answer(about(key, id), sized(world, "multi-paxos.why.rule.chosen"), CHOOSING, facts)
+    explanation(node_text(key, id), quorum_text(world, "multi-paxos.why.rule.chosen"), CHOOSING, facts)
 }
 
 /// Explains a leader's in-flight slots and queued commands.
 fn explain_pipeline(world: &World<MultiPaxos>, id: ProcessId, node: &Node, state: &LeaderState) -> Option<Explanation> {
     let (first, _) = state.flight.first_key_value()?;
-    let slots = listed(state.flight.keys().map(u32::to_string));
-    let mut facts = vec![about("multi-paxos.why.in_flight", id).with("slots", slots)];
+    let slots = comma_list(state.flight.keys().map(u32::to_string));
+    let mut facts = vec![node_text("multi-paxos.why.in_flight", id).with("slots", slots)];
     facts.push(chosen_prefix(id, &node.log));
     if !state.queue.is_empty() {
         facts.push(window(world, id, node, state));
     }
-    let claim = about("multi-paxos.why.pipeline", id).with("slot", number(*first));
-    Some(answer(claim, window_rule(world), SEQUENCES, facts))
+    let claim = node_text("multi-paxos.why.pipeline", id).with("slot", number(*first));
+    Some(explanation(claim, window_rule(world), SEQUENCES, facts))
 }
 
 /// Describes a full window.
 fn window(world: &World<MultiPaxos>, id: ProcessId, node: &Node, state: &LeaderState) -> Text {
     let last = node.log.prefix().saturating_add(world.config().window);
-    let text = about("multi-paxos.why.window", id).with("waiting", number(state.queue.len()));
+    let text = node_text("multi-paxos.why.window", id).with("waiting", number(state.queue.len()));
     text.with("slot", number(state.next)).with("last", number(last))
 }
 
@@ -201,14 +208,14 @@ fn window_rule(world: &World<MultiPaxos>) -> Text {
 fn explain_local_reads(world: &World<MultiPaxos>, id: ProcessId, node: &Node, state: &LeaderState) -> Explanation {
     let mut facts = lease(world, id, state);
     if node.applied < state.recovered {
-        let text = about("multi-paxos.why.recovering", id).with("slot", number(state.recovered));
+        let text = node_text("multi-paxos.why.recovering", id).with("slot", number(state.recovered));
         facts.push(text.with("applied", number(node.applied)));
     }
     // The leader itself may be paused.
     facts.extend(obstacles(world, id, &[id]));
     let able = has_lease(world, id, node) && node.applied >= state.recovered && !is_paused(world, id);
     let key = if able { "multi-paxos.why.reads" } else { "multi-paxos.why.no_reads" };
-    answer(about(key, id), Text::key("multi-paxos.why.rule.reads"), LEASES, facts)
+    explanation(node_text(key, id), Text::key("multi-paxos.why.rule.reads"), LEASES, facts)
 }
 
 /// Describes when a leader's lease expires, and whose grants have already expired.
@@ -220,11 +227,12 @@ fn lease(world: &World<MultiPaxos>, id: ProcessId, state: &LeaderState) -> Vec<T
     if until == Time::MAX {
         return Vec::new();
     }
-    let now = clock(world, id);
-    let text = about("multi-paxos.why.lease", id).with("time", Arg::Time(until)).with("clock", Arg::Time(now));
+    let now = local_time(world, id);
+    let text = node_text("multi-paxos.why.lease", id).with("time", Arg::Time(until)).with("clock", Arg::Time(now));
     let expired = nodes(world).zip(&state.granted).filter(|(peer, granted)| *peer != id && **granted <= now);
     let expired: Vec<ProcessId> = expired.map(|(peer, _)| peer).collect();
-    let ended = (until <= now).then(|| about("multi-paxos.why.grants_over", id).with("nodes", names(world, &expired)));
+    let ended =
+        (until <= now).then(|| node_text("multi-paxos.why.grants_over", id).with("nodes", names(world, &expired)));
     core::iter::once(text).chain(ended).collect()
 }
 
@@ -240,10 +248,10 @@ fn explain_lag(world: &World<MultiPaxos>, id: ProcessId, node: &Node) -> Option<
         facts.extend(obstacles(world, id, &[leader]));
     }
     if node.fetching {
-        facts.push(about("multi-paxos.why.fetching", id));
+        facts.push(node_text("multi-paxos.why.fetching", id));
     }
-    let claim = about("multi-paxos.why.behind", id).with("slot", number(first)).with("last", number(node.heard));
-    Some(answer(claim, Text::key("multi-paxos.why.rule.catch_up"), LEARNING, facts))
+    let claim = node_text("multi-paxos.why.behind", id).with("slot", number(first)).with("last", number(node.heard));
+    Some(explanation(claim, Text::key("multi-paxos.why.rule.catch_up"), LEARNING, facts))
 }
 
 fn explain_promise(world: &World<MultiPaxos>, id: ProcessId, node: &Node) -> Explanation {
@@ -251,5 +259,5 @@ fn explain_promise(world: &World<MultiPaxos>, id: ProcessId, node: &Node) -> Exp
     // For a leader, `explain_ability_to_choose` already reports this.
     facts.extend(higher_promise(world, node.promised).filter(|_| !node.is_leader()));
     let claim = has_promised(id, node.promised);
-    answer(claim, Text::key("multi-paxos.why.rule.promise"), CHOOSING, facts)
+    explanation(claim, Text::key("multi-paxos.why.rule.promise"), CHOOSING, facts)
 }

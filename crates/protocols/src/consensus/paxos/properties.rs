@@ -120,7 +120,7 @@ impl Tally {
 
 impl Observer<Paxos> for Monitor {
     /// Checks the node that has just taken a step.
-    fn observe(&mut self, world: &Observation<'_, Paxos>, ruling: &mut MonitorReport) {
+    fn observe(&mut self, world: &Observation<'_, Paxos>, report: &mut MonitorReport) {
         if self.states.len() < world.nodes.len() {
             self.states.resize(world.nodes.len(), NodeState::default());
         }
@@ -129,42 +129,42 @@ impl Observer<Paxos> for Monitor {
             // The last step's write may or may not be lost; the disk will show which on restart.
             let states = &mut self.states[me.index()];
             (states.is_up, states.pending_promise, states.attempt) = (false, None, None);
-            self.consensus.observe(me, None, now, PROPERTY_IDS, ruling);
+            self.consensus.observe(me, None, now, PROPERTY_IDS, report);
             return;
         };
-        self.on_events(node, now, ruling);
+        self.on_events(node, now, report);
         let has_written = node.did.contains(&MonitorEvent::Wrote);
-        self.on_last_step(me, node, now, ruling);
-        self.on_attempt(me, node, ruling);
-        self.on_accepted(me, node, has_written, now, ruling);
-        self.on_reported_accepts(me, node, now, ruling);
+        self.on_last_step(me, node, now, report);
+        self.on_attempt(me, node, report);
+        self.on_accepted(me, node, has_written, now, report);
+        self.on_reported_accepts(me, node, now, report);
         let decided = node.learner.decided;
         let status = DecisionStatus { decided: decided.map(|value| value.value), has_written };
-        self.consensus.observe(me, Some(status), now, PROPERTY_IDS, ruling);
+        self.consensus.observe(me, Some(status), now, PROPERTY_IDS, report);
         if decided.is_some_and(|value| !self.was_chosen(value, node)) {
-            ruling.violate(LEARNED_WAS_CHOSEN, &[me]);
+            report.violate(LEARNED_WAS_CHOSEN, &[me]);
         }
     }
 }
 
 impl Monitor {
     /// Records the step's events in the metrics and reachability properties.
-    fn on_events(&mut self, node: &Node, now: Time, ruling: &mut MonitorReport) {
+    fn on_events(&mut self, node: &Node, now: Time, report: &mut MonitorReport) {
         for event in &node.did {
             match event {
                 MonitorEvent::Wrote => {}
                 MonitorEvent::Heard(proposal) => self.consensus.propose(proposal.value, now),
                 MonitorEvent::Began => self.ballots += 1,
-                MonitorEvent::Adopted => ruling.reach(VALUE_ADOPTED),
-                MonitorEvent::Preempted => ruling.reach(DUEL),
-                MonitorEvent::Nacked => ruling.reach(NACK),
+                MonitorEvent::Adopted => report.reach(VALUE_ADOPTED),
+                MonitorEvent::Preempted => report.reach(DUEL),
+                MonitorEvent::Nacked => report.reach(NACK),
                 MonitorEvent::Answered(delays) => self.delays.push(u64::from(*delays)),
             }
         }
     }
 
     /// Marks the writes of the node's previous step as durable. After a restart, only those that are on its disk count.
-    fn on_last_step(&mut self, me: ProcessId, node: &Node, now: Time, ruling: &mut MonitorReport) {
+    fn on_last_step(&mut self, me: ProcessId, node: &Node, now: Time, report: &mut MonitorReport) {
         let has_restarted = !self.states[me.index()].is_up;
         let on_disk = node.durable.accepted.map(|vote| vote.ballot);
         let states = &mut self.states[me.index()];
@@ -188,12 +188,12 @@ impl Monitor {
             self.chosen = self.chosen.filter(|chosen| !is_undone(chosen));
         }
         for ballot in newly_durable {
-            self.on_durable(ballot, node, now, ruling);
+            self.on_durable(ballot, node, now, report);
         }
     }
 
     /// Checks Unique Ballots and P2b for a proposer in phase 2. A ballot that was started before this step is durable.
-    fn on_attempt(&mut self, me: ProcessId, node: &Node, ruling: &mut MonitorReport) {
+    fn on_attempt(&mut self, me: ProcessId, node: &Node, report: &mut MonitorReport) {
         let attempt = node.proposer.attempt;
         let states = &mut self.states[me.index()];
         let before = core::mem::replace(&mut states.attempt, attempt.map(|attempt| attempt.ballot));
@@ -202,10 +202,10 @@ impl Monitor {
         let tally = self.tally(attempt.ballot, value);
         tally.is_issued = true;
         if tally.value != value {
-            ruling.violate(UNIQUE_BALLOTS, &[me]);
+            report.violate(UNIQUE_BALLOTS, &[me]);
         }
         if !self.preserves_chosen(attempt.ballot, value) {
-            ruling.violate(CHOSEN_IS_KEPT, &[me]);
+            report.violate(CHOSEN_IS_KEPT, &[me]);
         }
     }
 
@@ -215,7 +215,7 @@ impl Monitor {
     }
 
     /// Checks Promise Kept, P2b and Unique Ballots for a proposal that the node has just accepted.
-    fn on_accepted(&mut self, me: ProcessId, node: &Node, has_written: bool, now: Time, ruling: &mut MonitorReport) {
+    fn on_accepted(&mut self, me: ProcessId, node: &Node, has_written: bool, now: Time, report: &mut MonitorReport) {
         let states = &mut self.states[me.index()];
         let was_up = core::mem::replace(&mut states.is_up, true);
         let before = core::mem::replace(&mut states.accepted, node.durable.accepted);
@@ -227,24 +227,24 @@ impl Monitor {
         }
         let Some(vote) = node.durable.accepted.filter(|vote| before != Some(*vote) && was_up) else { return };
         if vote.ballot < floor {
-            ruling.violate(PROMISE_KEPT, &[me]);
+            report.violate(PROMISE_KEPT, &[me]);
         }
         if !self.preserves_chosen(vote.ballot, vote.value) {
-            ruling.violate(CHOSEN_IS_KEPT, &[vote.ballot.proposer]);
+            report.violate(CHOSEN_IS_KEPT, &[vote.ballot.proposer]);
         }
         let tally = self.tally(vote.ballot, vote.value);
         tally.unconfirmed.insert(me);
         if tally.value != vote.value {
-            ruling.violate(UNIQUE_BALLOTS, &[vote.ballot.proposer]);
+            report.violate(UNIQUE_BALLOTS, &[vote.ballot.proposer]);
         }
         if tally.count() >= node.quorums.phase2 && self.chosen.is_none() {
             self.chosen = Some(Chosen { ballot: vote.ballot, value: vote.value, at: now, is_durable: false });
-            ruling.reach(CHOSEN);
+            report.reach(CHOSEN);
         }
     }
 
     /// Marks as durable the acceptances that this node has heard of, since acceptors send only after persisting.
-    fn on_reported_accepts(&mut self, me: ProcessId, node: &Node, now: Time, ruling: &mut MonitorReport) {
+    fn on_reported_accepts(&mut self, me: ProcessId, node: &Node, now: Time, report: &mut MonitorReport) {
         for (ballot, (_, acceptors)) in &node.learner.heard {
             let reported = acceptors.without(me);
             let Some(tally) = self.tallies.get_mut(ballot).filter(|tally| !(tally.unconfirmed & reported).is_empty())
@@ -253,12 +253,12 @@ impl Monitor {
             };
             tally.confirmed |= tally.unconfirmed & reported;
             tally.unconfirmed = tally.unconfirmed - reported;
-            self.on_durable(*ballot, node, now, ruling);
+            self.on_durable(*ballot, node, now, report);
         }
     }
 
     /// Checks Agreement, Validity and P2b for a ballot that has gained a durable acceptance.
-    fn on_durable(&mut self, ballot: Ballot, node: &Node, now: Time, ruling: &mut MonitorReport) {
+    fn on_durable(&mut self, ballot: Ballot, node: &Node, now: Time, report: &mut MonitorReport) {
         let Some(tally) = self.tallies.get(&ballot).copied() else { return };
         if tally.confirmed.count() < node.quorums.phase2 {
             return;
@@ -267,7 +267,7 @@ impl Monitor {
         let other = self.chosen.filter(|chosen| chosen.ballot != ballot);
         if let Some(other) = other.filter(|other| other.is_durable) {
             if other.value != tally.value {
-                ruling.violate(AGREEMENT, &acceptors);
+                report.violate(AGREEMENT, &acceptors);
             }
             return;
         }
@@ -276,15 +276,15 @@ impl Monitor {
             return;
         }
         if !self.consensus.has_proposed(tally.value.value) {
-            ruling.violate(VALIDITY, &[ballot.proposer]);
+            report.violate(VALIDITY, &[ballot.proposer]);
         }
         let at = first.or(other).map_or(now, |chosen| chosen.at);
         self.chosen = Some(Chosen { ballot, value: tally.value, at, is_durable: true });
         let later = self.tallies.iter().filter(|(later, _)| **later > ballot);
         for (later, changed) in later.filter(|(_, later)| later.value != tally.value && later.is_proposed()) {
-            ruling.violate(CHOSEN_IS_KEPT, &[later.proposer]);
+            report.violate(CHOSEN_IS_KEPT, &[later.proposer]);
             if changed.count() >= node.quorums.phase2 {
-                ruling.violate(AGREEMENT, &acceptors);
+                report.violate(AGREEMENT, &acceptors);
             }
         }
     }

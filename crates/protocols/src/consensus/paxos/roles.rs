@@ -39,7 +39,7 @@ impl Roles {
             return Names::plain(self.nodes);
         }
         let acceptors = self.nodes - self.proposers - self.learners;
-        Names::of(&[
+        Names::from_groups(&[
             Group::numbered("p", self.proposers),
             Group::numbered("a", acceptors),
             Group::numbered("l", self.learners),

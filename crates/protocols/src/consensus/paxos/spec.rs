@@ -5,7 +5,7 @@ use super::proposer::Phase;
 use super::roles::{Quorums, Roles};
 use super::{Config, Paxos, properties};
 use crate::api::metadata::folder;
-use crate::api::spec::{Metric, MutantInfo, Names, Property, Spec, calm_setup, names_of};
+use crate::api::spec::{MetricInfo, MutantInfo, Names, Property, Spec, default_setup, names_of};
 use consistory_kernel::{ClientPolicy, MS, ProcessId, Setup, World};
 
 impl Spec for Paxos {
@@ -13,14 +13,17 @@ impl Spec for Paxos {
     const PROPERTIES: &'static [Property] = properties::ROWS;
     const MUTANTS: &'static [MutantInfo] = Mutant::ROWS;
     const NODES_MAX: u16 = 9;
-    const METRICS: &'static [Metric] =
-        &[Metric { name: "time_to_chosen_ms" }, Metric { name: "ballots" }, Metric { name: "message_delays" }];
+    const METRICS: &'static [MetricInfo] = &[
+        MetricInfo { name: "time_to_chosen_ms" },
+        MetricInfo { name: "ballots" },
+        MetricInfo { name: "message_delays" },
+    ];
 
     fn defaults() -> Setup<Self> {
         Setup {
             // A client that retries at another proposer proposes the same value there, which is harmless.
             policy: ClientPolicy { retry_after: 1_000 * MS, give_up_after: 4_000 * MS },
-            ..calm_setup(5, Config::standard())
+            ..default_setup(5, Config::standard())
         }
     }
 

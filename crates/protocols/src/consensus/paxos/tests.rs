@@ -4,7 +4,7 @@ use super::message::{Ballot, Message, Vote};
 use super::properties::{AGREEMENT, CHOSEN_IS_KEPT, PROMISE_KEPT};
 use super::roles::{Quorums, Roles};
 use super::{Backoff, Config, Learning, Paxos, Placement};
-use crate::api::message_style::Looks;
+use crate::api::message_style::StyledMessage;
 use crate::api::scene_builder::scene_of;
 use crate::api::spec::{ClientOp, Spec};
 use crate::blocks::testing::{N1, N2, N3, Run};

@@ -4,9 +4,9 @@ use super::message::{Ballot, Message, Vote};
 use super::node::{Durable, Node};
 use super::proposer::Phase;
 use super::{Paxos, Timer, why};
-use crate::api::message_style::Looks;
+use crate::api::message_style::StyledMessage;
 use crate::api::metadata::messages;
-use crate::api::spec::{EpochName, Glyph, Picture, names_of};
+use crate::api::spec::{EpochName, Glyph, Render, names_of};
 use crate::blocks::cards::{arc, field, plain_card, process_text, text_field, timer_fields, value_strip};
 use crate::blocks::why::number;
 use crate::consensus::single_value::Proposal;
@@ -29,7 +29,7 @@ messages! { Message, bytes Message::size, {
     Alive = "Alive" filled 'H' Circle "paxos.says.alive",
 } }
 
-impl Picture for Paxos {
+impl Render for Paxos {
     const EPOCHS: Option<EpochName> = Some(EpochName { word: "paxos.round", number: "round" });
 
     fn card(world: &World<Self>, id: ProcessId, node: &Node) -> Card {

@@ -9,7 +9,9 @@ use super::node::{Durable, Node};
 use super::properties::Chosen;
 use super::proposer::{Attempt, Phase};
 use super::{Paxos, Timer};
-use crate::blocks::why::{about, alive, answer, is_paused, names, nodes, number, obstacle, obstacles, waiting};
+use crate::blocks::why::{
+    alive, explanation, is_paused, names, node_text, nodes, number, obstacle, obstacles, pending_request,
+};
 use crate::consensus::single_value::knows;
 use consistory_kernel::{NodeSet, ProcessId, World};
 use consistory_scene::{Arg, Explanation, Subject, Text};
@@ -33,12 +35,17 @@ pub(super) fn why(world: &World<Paxos>, subject: Subject) -> Vec<Explanation> {
 fn explain_node(world: &World<Paxos>, id: ProcessId) -> Vec<Explanation> {
     let Some(disk) = world.disk(id) else { return Vec::new() };
     let Some(node) = world.node(id) else {
-        let (claim, rule) = (about("paxos.why.is_down", id), Text::key("paxos.why.rule.down"));
-        return vec![answer(claim, rule, STORAGE, vec![disk_contents(id, disk)]), explain_choice(world)];
+        let (claim, rule) = (node_text("paxos.why.is_down", id), Text::key("paxos.why.rule.down"));
+        return vec![explanation(claim, rule, STORAGE, vec![disk_contents(id, disk)]), explain_choice(world)];
     };
     let mut explanations = Vec::new();
     if is_paused(world, id) {
-        explanations.push(answer(about("why.is_paused", id), Text::key("paxos.why.rule.paused"), "", Vec::new()));
+        explanations.push(explanation(
+            node_text("why.is_paused", id),
+            Text::key("paxos.why.rule.paused"),
+            "",
+            Vec::new(),
+        ));
     }
     explanations.extend(explain_proposer(world, id, node));
     explanations.extend(explain_learner(world, id, node));
@@ -52,8 +59,8 @@ fn explain_node(world: &World<Paxos>, id: ProcessId) -> Vec<Explanation> {
 /// Describes the contents of a disk.
 fn disk_contents(id: ProcessId, disk: &Durable) -> Text {
     let text = match disk.accepted {
-        Some(vote) => with_vote(about("paxos.why.disk.accepted", id), vote),
-        None => with_ballot(about("paxos.why.disk", id), disk.promised),
+        Some(vote) => with_vote(node_text("paxos.why.disk.accepted", id), vote),
+        None => with_ballot(node_text("paxos.why.disk", id), disk.promised),
     };
     with_other(text, disk.promised)
 }
@@ -62,17 +69,17 @@ fn disk_contents(id: ProcessId, disk: &Durable) -> Text {
 fn explain_proposer(world: &World<Paxos>, id: ProcessId, node: &Node) -> Option<Explanation> {
     let Some(attempt) = node.proposer.attempt else { return explain_forwarding(world, id, node) };
     let ballot = attempt.ballot;
-    let ballot_claim = |key| with_ballot(about(key, id), ballot);
+    let ballot_claim = |key| with_ballot(node_text(key, id), ballot);
     let (claim, rule, source, facts) = match attempt.phase {
         Phase::Prepare { promises, highest } => {
             let mut facts = progress(world, id, node, attempt, (promises, node.quorums.phase1));
-            facts.extend(highest.map(|vote| with_vote(about("paxos.why.reported", id), vote)));
+            facts.extend(highest.map(|vote| with_vote(node_text("paxos.why.reported", id), vote)));
             (ballot_claim("paxos.why.preparing"), "paxos.why.rule.prepare", PHASES, facts)
         }
         Phase::Accept { value, adopted, accepted } => {
             let mut facts = vec![match adopted {
-                Some(from) => with_other(about("paxos.why.adopted", id), from),
-                None => about("paxos.why.free", id).with("client", Arg::Process(value.client)),
+                Some(from) => with_other(node_text("paxos.why.adopted", id), from),
+                None => node_text("paxos.why.free", id).with("client", Arg::Process(value.client)),
             }];
             facts.extend(progress(world, id, node, attempt, (accepted, node.quorums.phase2)));
             let claim = ballot_claim("paxos.why.accepting").with("value", Arg::Number(value.value));
@@ -84,15 +91,15 @@ fn explain_proposer(world: &World<Paxos>, id: ProcessId, node: &Node) -> Option<
             (claim, "paxos.why.rule.preempted", PROGRESS, facts)
         }
     };
-    Some(answer(claim, with_quorum(node, rule), source, facts))
+    Some(explanation(claim, with_quorum(node, rule), source, facts))
 }
 
 /// Explains why a proposer with a value has no ballot: it has forwarded the value to the distinguished proposer.
 fn explain_forwarding(world: &World<Paxos>, id: ProcessId, node: &Node) -> Option<Explanation> {
     let own = node.proposer.own?;
     let facts = next_ballot(world, id).into_iter().collect();
-    let claim = about("paxos.why.hands_on", id).with("value", Arg::Number(own.value));
-    Some(answer(claim, Text::key("paxos.why.rule.distinguished"), PROGRESS, facts))
+    let claim = node_text("paxos.why.hands_on", id).with("value", Arg::Number(own.value));
+    Some(explanation(claim, Text::key("paxos.why.rule.distinguished"), PROGRESS, facts))
 }
 
 /// Describes which acceptors have responded, will reject or are unreachable, and whether a quorum is still possible.
@@ -127,7 +134,7 @@ fn progress(
 /// Describes when a proposer will retry.
 fn next_ballot(world: &World<Paxos>, id: ProcessId) -> Option<Text> {
     let armed = world.timers(id).iter().find(|armed| armed.timer == Timer::Retry)?;
-    Some(about("paxos.why.tries_again", id).with("time", Arg::Time(armed.fires_at)))
+    Some(node_text("paxos.why.tries_again", id).with("time", Arg::Time(armed.fires_at)))
 }
 
 /// Explains whether a node has learned the chosen value. Returns `None` for a node that is only an acceptor.
@@ -137,37 +144,42 @@ fn explain_learner(world: &World<Paxos>, id: ProcessId, node: &Node) -> Option<E
     }
     let quorum = number(node.quorums.phase2);
     let heard = node.learner.leading().map(|(vote, count)| {
-        let text = with_vote(about("paxos.why.heard", id), vote);
+        let text = with_vote(node_text("paxos.why.heard", id), vote);
         text.with("count", number(count)).with("quorum", quorum)
     });
     let mut facts: Vec<Text> = heard.into_iter().collect();
     let rule = with_quorum(node, "paxos.why.rule.learn");
     if let Some(value) = node.learner.decided {
-        return Some(answer(knows(id, value.value), rule, LEARNING, facts));
+        return Some(explanation(knows(id, value.value), rule, LEARNING, facts));
     }
     let ask = world.timers(id).iter().find(|armed| armed.timer == Timer::Ask);
-    facts.extend(ask.map(|armed| about("paxos.why.asks", id).with("time", Arg::Time(armed.fires_at))));
-    Some(answer(about("paxos.why.does_not_know", id), rule, LEARNING, facts))
+    facts.extend(ask.map(|armed| node_text("paxos.why.asks", id).with("time", Arg::Time(armed.fires_at))));
+    Some(explanation(node_text("paxos.why.does_not_know", id), rule, LEARNING, facts))
 }
 
 /// Explains which ballots an acceptor rejects, and which proposal it would report.
 fn explain_acceptor(id: ProcessId, disk: &Durable) -> Explanation {
     let facts = vec![match disk.accepted {
-        Some(vote) => with_vote(about("paxos.why.reports", id), vote),
-        None => about("paxos.why.reports.nothing", id),
+        Some(vote) => with_vote(node_text("paxos.why.reports", id), vote),
+        None => node_text("paxos.why.reports.nothing", id),
     }];
-    let (claim, rule) = (about("paxos.why.refuses", id), Text::key("paxos.why.rule.promise"));
+    let (claim, rule) = (node_text("paxos.why.refuses", id), Text::key("paxos.why.rule.promise"));
     if disk.promised == Ballot::NONE {
-        return answer(about("paxos.why.refuses.nothing", id), rule, PHASES, facts);
+        return explanation(node_text("paxos.why.refuses.nothing", id), rule, PHASES, facts);
     }
-    answer(with_ballot(claim, disk.promised), rule, PHASES, facts)
+    explanation(with_ballot(claim, disk.promised), rule, PHASES, facts)
 }
 
 /// Explains whether a value is chosen.
 fn explain_choice(world: &World<Paxos>) -> Explanation {
     let monitor = world.monitor();
     let Some(node) = alive(world).map(|(_, node)| node).next() else {
-        return answer(Text::key("paxos.why.all_down"), Text::key("paxos.why.rule.choose.any"), PHASES, Vec::new());
+        return explanation(
+            Text::key("paxos.why.all_down"),
+            Text::key("paxos.why.rule.choose.any"),
+            PHASES,
+            Vec::new(),
+        );
     };
     let rule = with_quorum(node, "paxos.why.rule.choose");
     if let Some(Chosen { ballot, value, .. }) = monitor.chosen {
@@ -178,7 +190,7 @@ fn explain_choice(world: &World<Paxos>) -> Explanation {
             Text::key("paxos.why.accepted_by").with("nodes", names(world, &acceptors)),
             Text::key("paxos.why.known_to").with("nodes", names(world, &learned_by)),
         ];
-        return answer(with_vote(Text::key("paxos.why.is_chosen"), Vote { ballot, value }), rule, PHASES, facts);
+        return explanation(with_vote(Text::key("paxos.why.is_chosen"), Vote { ballot, value }), rule, PHASES, facts);
     }
     let mut facts = Vec::new();
     if let Some(vote) = monitor.leading() {
@@ -197,7 +209,7 @@ fn explain_choice(world: &World<Paxos>) -> Explanation {
     if !node.quorums.intersect(node.roles) {
         facts.push(with_quorum(node, "paxos.why.disjoint"));
     }
-    answer(Text::key("paxos.why.nothing_chosen"), rule, PHASES, facts)
+    explanation(Text::key("paxos.why.nothing_chosen"), rule, PHASES, facts)
 }
 
 /// Explains an acceptor's accepted proposal.
@@ -216,13 +228,13 @@ fn explain_vote(world: &World<Paxos>, id: ProcessId) -> Option<Explanation> {
         None => "paxos.why.may_be_chosen",
     };
     facts.push(Text::key(key));
-    let claim = with_vote(about("paxos.why.has_accepted", id), vote);
-    Some(answer(claim, Text::key("paxos.why.rule.promise"), PHASES, facts))
+    let claim = with_vote(node_text("paxos.why.has_accepted", id), vote);
+    Some(explanation(claim, Text::key("paxos.why.rule.promise"), PHASES, facts))
 }
 
 /// Explains why a client has no response. Returns nothing if it is not waiting for one.
 fn explain_operation(world: &World<Paxos>, client: ProcessId) -> Vec<Explanation> {
-    let Some(waiting) = waiting(world, client) else { return Vec::new() };
+    let Some(waiting) = pending_request(world, client) else { return Vec::new() };
     let (since, mut facts) = (waiting.since, waiting.facts.clone());
     facts.extend(obstacles(world, client, &[waiting.state.target]));
     let holders = nodes(world).filter(|id| world.node(*id).is_some_and(|node| node.waiting.contains_key(&client)));
@@ -230,8 +242,9 @@ fn explain_operation(world: &World<Paxos>, client: ProcessId) -> Vec<Explanation
     if !holders.is_empty() {
         facts.push(Text::key("paxos.why.waits_at").with("nodes", names(world, &holders)));
     }
-    facts.push(waiting.patience("consensus.why.patience"));
-    let first = Explanation { since, ..answer(waiting.claim, Text::key("paxos.why.rule.answer"), LEARNING, facts) };
+    facts.push(waiting.timeouts_text("consensus.why.patience"));
+    let first =
+        Explanation { since, ..explanation(waiting.claim, Text::key("paxos.why.rule.answer"), LEARNING, facts) };
     let ballots = holders.into_iter().filter_map(|id| explain_proposer(world, id, world.node(id)?));
     once(first).chain(ballots).chain(once(explain_choice(world))).collect()
 }

@@ -4,10 +4,9 @@ use super::log::{Command, Position};
 use super::message::Message;
 use super::mutants::Mutant;
 use super::node::{Node, Progress, Role, Write};
-use super::rules;
 use super::rules::{VoteRequest, Voter, note_vote, number};
-use super::{Raft, Timer};
-use crate::blocks::applied_log::Aside;
+use super::{Raft, Timer, rules};
+use crate::blocks::applied_log::Unhashed;
 use consistory_kernel::{Cx, MarkKind, NodeSet, ProcessId};
 
 impl Node {
@@ -94,7 +93,7 @@ impl Node {
         }
         let next = self.durable.log.last_index() + 1;
         let uncommitted = self.commit + 1..next;
-        let progress = Progress { next, matched: 0, awaiting: false, stalled_responses: Aside(0) };
+        let progress = Progress { next, matched: 0, awaiting: false, stalled_responses: Unhashed(0) };
         self.role = Role::Leader { progress: vec![progress; usize::from(cx.node_count())] };
         self.leader = Some(me);
         cx.mark(MarkKind::Leader, "raft.leader", &[("term", number(self.durable.term))]);

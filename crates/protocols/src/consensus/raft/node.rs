@@ -5,7 +5,7 @@ use super::message::Message;
 use super::mutants::Mutant;
 use super::snapshot::{Chunk, Transfer};
 use super::{Config, Directive, Raft, Timer};
-use crate::blocks::applied_log::{Aside, Heard};
+use crate::blocks::applied_log::{ReceivedRequest, Unhashed};
 use crate::blocks::kv::{Op, Store};
 use consistory_kernel::{Cx, Event, Fact, NodeSet, ProcessId, Request, Response, Storage};
 use std::rc::Rc;
@@ -105,7 +105,7 @@ pub struct Node {
     /// Log writes that were acknowledged but not yet persisted. Only [`Mutant::AcknowledgeBeforePersisting`] fills it.
     pub(super) unpersisted: Vec<Write>,
     /// The client request handled in the last step, for the monitor.
-    pub(super) last_request: Aside<Option<Heard<Op>>>,
+    pub(super) last_request: Unhashed<Option<ReceivedRequest<Op>>>,
 }
 
 /// A server's role in its current term.
@@ -137,7 +137,7 @@ pub struct Progress {
     /// Whether entries are in flight. Further entries wait for the response or the next heartbeat.
     pub awaiting: bool,
     /// Responses that did not advance `matched` since the server was last fully up to date.
-    pub(super) stalled_responses: Aside<u8>,
+    pub(super) stalled_responses: Unhashed<u8>,
 }
 
 impl Node {
@@ -158,7 +158,7 @@ impl Node {
             incoming: None,
             unpersisted: Vec::new(),
             outgoing: Vec::new(),
-            last_request: Aside::default(),
+            last_request: Unhashed::default(),
         };
         if cx.has_mutant(Mutant::TrustLogOnRestart) {
             node.commit = node.durable.log.last_index();
@@ -170,7 +170,7 @@ impl Node {
 
     /// Handles one event.
     pub(super) fn step(&mut self, cx: &mut Cx<'_, Raft>, event: Event<Raft>) {
-        self.last_request = Aside(None);
+        self.last_request = Unhashed(None);
         match event {
             Event::Message { from, message } => self.on_message(cx, from, message),
             Event::Timer(timer) => {
@@ -208,7 +208,7 @@ impl Node {
     /// Handles a client request: the leader appends the command, and other servers redirect the client.
     fn on_request(&mut self, cx: &mut Cx<'_, Raft>, request: &Request<Raft>) {
         let Request { client, serial, op } = *request;
-        self.last_request = Aside(Some(Heard { client, serial, op }));
+        self.last_request = Unhashed(Some(ReceivedRequest { client, serial, op }));
         if !matches!(self.role, Role::Leader { .. }) {
             cx.note("raft.redirected", &[("client", Fact::Process(client)), leader_fact(self.leader)]);
             cx.reply(client, serial, Response::Redirect(self.leader));

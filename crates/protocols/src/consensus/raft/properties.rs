@@ -5,9 +5,9 @@
 use super::Raft;
 use super::log::Command;
 use super::node::{Node, Role};
-use crate::api::metadata::{Part, properties};
-use crate::blocks::acknowledged_writes::Acknowledged;
-use crate::blocks::applied_log::{Applied, Asked, Heard};
+use crate::api::metadata::{ConsensusProperty, properties};
+use crate::blocks::acknowledged_writes::AcknowledgedWrites;
+use crate::blocks::applied_log::{AppliedLog, ReceivedRequest, RequestLog};
 use crate::blocks::kv::{Op, Store};
 use consistory_kernel::{Chunks, Map, MonitorReport, Observation, Observer, ProcessId, Time};
 use consistory_scene::Severity;
@@ -28,7 +28,7 @@ properties! { "raft.property." {
     LEADER_COMPLETENESS = always "leader-completeness" from "§5.4";
     /// "If a server has applied a log entry at a given index, no other server will ever apply a different log entry for
     /// the same index" (§5.4.3).
-    STATE_MACHINE_SAFETY = always "state-machine-safety" from "§5.4.3", of(Part::Agreement);
+    STATE_MACHINE_SAFETY = always "state-machine-safety" from "§5.4.3", with_part(ConsensusProperty::Agreement);
     /// A leader is elected.
     LEADER_ELECTED = sometimes "leader-elected" from "§5.2";
     /// An entry is committed.
@@ -38,11 +38,11 @@ properties! { "raft.property." {
     /// A server deletes an uncommitted entry that conflicts with its leader's (§5.3).
     ENTRY_OVERWRITTEN = sometimes "entry-overwritten" from "§5.3";
     /// One leader, known to a majority, whose commit index has reached the end of its log.
-    PROGRESS = eventually "progress" from "§5.6", of(Part::Termination);
+    PROGRESS = eventually "progress" from "§5.6", with_part(ConsensusProperty::Termination);
     /// Servers apply only no-ops and operations that a client requested, with the client's serial number.
-    VALIDITY = always "validity" from "Cachin, Guerraoui, Rodrigues 2011, UC2", of(Part::Validity);
+    VALIDITY = always "validity" from "Cachin, Guerraoui, Rodrigues 2011, UC2", with_part(ConsensusProperty::Validity);
     /// No server ever applies two different entries at one index, not even after a restart.
-    INTEGRITY = always "integrity" from "Cachin, Guerraoui, Rodrigues 2011, UC3", of(Part::Integrity);
+    INTEGRITY = always "integrity" from "Cachin, Guerraoui, Rodrigues 2011, UC3", with_part(ConsensusProperty::Integrity);
     /// A snapshot equals the state that applying the compacted entries would produce (§7).
     FAITHFUL_SNAPSHOTS = always "faithful-snapshots" from "§7";
 } }
@@ -59,10 +59,10 @@ pub struct Monitor {
     committed: Chunks<Committed>,
     /// By term and server: the highest index of that term that the server stored while it was in that term.
     stored: Map<(u32, ProcessId), u32>,
-    applied: Applied,
+    applied: AppliedLog,
     /// The writes that leaders acknowledged, and how many of them were lost.
-    pub writes: Acknowledged,
-    requests: Asked,
+    pub writes: AcknowledgedWrites,
+    requests: RequestLog,
     /// For each server, the index of its last snapshot and the state that replaying the log up to there produces.
     replayed: Vec<(u32, Store)>,
     election: Election,
@@ -120,7 +120,7 @@ struct Election {
 
 impl Observer<Raft> for Monitor {
     /// Checks the server that has just taken a step.
-    fn observe(&mut self, world: &Observation<'_, Raft>, ruling: &mut MonitorReport) {
+    fn observe(&mut self, world: &Observation<'_, Raft>, report: &mut MonitorReport) {
         if self.states.len() < world.nodes.len() {
             self.states.resize(world.nodes.len(), ServerState::default());
             self.replayed.resize_with(world.nodes.len(), Default::default);
@@ -132,7 +132,7 @@ impl Observer<Raft> for Monitor {
             return;
         };
         if let Some(last_request) = &node.last_request.0 {
-            self.requests.hear(last_request);
+            self.requests.record(last_request);
         }
         let log = &node.durable.log;
         let now = ServerState {
@@ -146,23 +146,23 @@ impl Observer<Raft> for Monitor {
         };
         self.states[me.index()] = now;
         if (now.length, now.chain) != (before.length, before.chain) {
-            self.on_log_change(world, node, before, now, ruling);
-            self.on_store(world, node, ruling);
+            self.on_log_change(world, node, before, now, report);
+            self.on_store(world, node, report);
         }
         if now.role_kind == RoleKind::Candidate && (before.role_kind, before.term) != (now.role_kind, now.term) {
-            self.on_candidate(now.term, ruling);
+            self.on_candidate(now.term, report);
         }
         if now.role_kind == RoleKind::Leader && (before.role_kind != RoleKind::Leader || before.term != now.term) {
-            self.on_leader(world, node, now.term, before.term, ruling);
+            self.on_leader(world, node, now.term, before.term, report);
         }
         if now.commit > before.commit && now.role_kind == RoleKind::Leader {
-            self.on_commit(world, node, ruling);
+            self.on_commit(world, node, report);
         }
         if log.base != self.replayed[me.index()].0 {
-            self.on_snapshot(me, node, ruling);
+            self.on_snapshot(me, node, report);
         }
         if now.applied > before.applied {
-            self.on_apply(world, node, before.applied, ruling);
+            self.on_apply(world, node, before.applied, report);
         }
     }
 }
@@ -175,7 +175,7 @@ impl Monitor {
         node: &Node,
         before: ServerState,
         now: ServerState,
-        ruling: &mut MonitorReport,
+        report: &mut MonitorReport,
     ) {
         let me = world.changed;
         let log = &node.durable.log;
@@ -184,9 +184,9 @@ impl Monitor {
             // A candidate that won in this step already counts as the leader of its term.
             let leads = now.role_kind == RoleKind::Leader && now.term == before.term;
             if leads && before.role_kind != RoleKind::Follower {
-                ruling.violate(LEADER_APPEND_ONLY, &[me]);
+                report.violate(LEADER_APPEND_ONLY, &[me]);
             }
-            ruling.reach(ENTRY_OVERWRITTEN);
+            report.reach(ENTRY_OVERWRITTEN);
         }
         let registered = (1..=now.length).rev().find(|index| {
             let term = log.term(*index).unwrap_or(0);
@@ -200,14 +200,14 @@ impl Monitor {
                     *id != me && log.term(index) == Some(term) && log.chain(index) != chain
                 });
                 if let Some((other, _)) = other {
-                    ruling.violate(LOG_MATCHING, &[me.min(other), me.max(other)]);
+                    report.violate(LOG_MATCHING, &[me.min(other), me.max(other)]);
                 }
             }
             self.register(index, KnownEntry { term, chain, appeared: world.time });
         }
     }
 
-    fn on_snapshot(&mut self, me: ProcessId, node: &Node, ruling: &mut MonitorReport) {
+    fn on_snapshot(&mut self, me: ProcessId, node: &Node, report: &mut MonitorReport) {
         let (log, (last, store)) = (&node.durable.log, &mut self.replayed[me.index()]);
         if log.base < *last {
             (*last, *store) = Default::default();
@@ -219,7 +219,7 @@ impl Monitor {
         }
         *last = log.base;
         if *store != *node.durable.snapshot {
-            ruling.violate(FAITHFUL_SNAPSHOTS, &[me]);
+            report.violate(FAITHFUL_SNAPSHOTS, &[me]);
         }
     }
 
@@ -240,12 +240,12 @@ impl Monitor {
 
     /// Counts an election. A term with several candidates and no winner counts as a split vote once the next one
     /// starts.
-    fn on_candidate(&mut self, term: u32, ruling: &mut MonitorReport) {
+    fn on_candidate(&mut self, term: u32, report: &mut MonitorReport) {
         self.elections += 1;
         if term > self.election.term {
             if self.election.candidates > 1 && !self.election.won {
                 self.split_votes += 1;
-                ruling.reach(VOTE_SPLIT);
+                report.reach(VOTE_SPLIT);
             }
             self.election = Election { term, candidates: 0, won: false };
         }
@@ -261,23 +261,23 @@ impl Monitor {
         node: &Node,
         term: u32,
         term_before: u32,
-        ruling: &mut MonitorReport,
+        report: &mut MonitorReport,
     ) {
         let me = world.changed;
         if term_before < term {
             // In a single-server cluster, the election starts and ends in one step.
-            self.on_candidate(term, ruling);
+            self.on_candidate(term, report);
         }
-        ruling.reach(LEADER_ELECTED);
+        report.reach(LEADER_ELECTED);
         self.won_at.insert(me, world.time);
         if term == self.election.term {
             self.election.won = true;
         }
         let first = *self.leaders.entry(term).or_insert(me);
         if first != me {
-            ruling.violate(ELECTION_SAFETY, &[first.min(me), first.max(me)]);
+            report.violate(ELECTION_SAFETY, &[first.min(me), first.max(me)]);
         }
-        self.writes.compare(|index| node.durable.log.chain(index), ruling);
+        self.writes.compare(|index| node.durable.log.chain(index), report);
         let earlier = (0..self.committed.len()).rev().find_map(|slot| {
             let committed = self.committed.get(slot)?;
             (committed.in_term < term).then_some((slot, committed.chain))
@@ -285,12 +285,12 @@ impl Monitor {
         if let Some((slot, chain)) = earlier
             && node.durable.log.chain(index_of(slot)) != chain
         {
-            ruling.violate(LEADER_COMPLETENESS, &[me]);
+            report.violate(LEADER_COMPLETENESS, &[me]);
         }
     }
 
     /// Records as committed the last entry that a majority has stored in that entry's term, and all before it (§5.4.2).
-    fn on_store(&mut self, world: &Observation<'_, Raft>, node: &Node, ruling: &mut MonitorReport) {
+    fn on_store(&mut self, world: &Observation<'_, Raft>, node: &Node, report: &mut MonitorReport) {
         let last = node.durable.log.last();
         if last.term != node.term() {
             return;
@@ -303,23 +303,23 @@ impl Monitor {
         // A majority has stored at least the median index.
         let index = stored[(stored.len() - 1) / 2].min(last.index);
         if node.durable.log.term(index) == Some(last.term) {
-            self.commit(world, node, index, ruling);
+            self.commit(world, node, index, report);
         }
     }
 
     /// Records the entries that a leader considers committed, and their commit latencies.
-    fn on_commit(&mut self, world: &Observation<'_, Raft>, node: &Node, ruling: &mut MonitorReport) {
-        ruling.reach(ENTRY_COMMITTED);
+    fn on_commit(&mut self, world: &Observation<'_, Raft>, node: &Node, report: &mut MonitorReport) {
+        report.reach(ENTRY_COMMITTED);
         for slot in self.commit_latencies.len()..node.commit as usize {
             let appeared = self.entries.get(slot).map_or(world.time, |entry| entry.appeared);
             self.commit_latencies.push(world.time - appeared);
         }
-        self.commit(world, node, node.commit, ruling);
+        self.commit(world, node, node.commit, report);
     }
 
     /// Records the entries up to `index` as committed in `node`'s term, and checks that leaders of higher terms have
     /// them.
-    fn commit(&mut self, world: &Observation<'_, Raft>, node: &Node, index: u32, ruling: &mut MonitorReport) {
+    fn commit(&mut self, world: &Observation<'_, Raft>, node: &Node, index: u32, report: &mut MonitorReport) {
         let log = &node.durable.log;
         let known = self.committed.len();
         for slot in known..index as usize {
@@ -331,37 +331,37 @@ impl Monitor {
         let chain = log.chain(index);
         for (id, other) in world.up() {
             if other.is_leader() && other.term() > node.term() && other.durable.log.chain(index) != chain {
-                ruling.violate(LEADER_COMPLETENESS, &[id]);
+                report.violate(LEADER_COMPLETENESS, &[id]);
             }
         }
     }
 
     /// Checks State Machine Safety, Validity and Integrity, treating each index as one consensus instance.
-    fn on_apply(&mut self, world: &Observation<'_, Raft>, node: &Node, from: u32, ruling: &mut MonitorReport) {
+    fn on_apply(&mut self, world: &Observation<'_, Raft>, node: &Node, from: u32, report: &mut MonitorReport) {
         let log = &node.durable.log;
         for index in from + 1..=node.applied {
             let command = log.entry(index).map(|entry| entry.command);
             if let Some(Command::Client { client, serial, op }) = command
-                && !self.requests.has(&Heard { client, serial, op })
+                && !self.requests.has(&ReceivedRequest { client, serial, op })
             {
-                ruling.violate(VALIDITY, &[world.changed]);
+                report.violate(VALIDITY, &[world.changed]);
             }
             if let Some(Command::Client { op, .. }) = command
                 && node.is_leader()
                 && !matches!(op, Op::Read(_))
             {
-                self.writes.acknowledge(index, log.chain(index), ruling);
+                self.writes.acknowledge(index, log.chain(index), report);
             }
             let difference = self.applied.apply(world.changed, index, log.chain(index));
             if difference.from_itself {
-                ruling.violate(INTEGRITY, &[world.changed]);
+                report.violate(INTEGRITY, &[world.changed]);
             }
             if let Some(first) = difference.from_first {
                 let holder = world.up().find(|(_, node)| node.durable.log.chain(index) == first);
                 let mut nodes = vec![world.changed];
                 nodes.extend(holder.map(|(id, _)| id));
                 nodes.sort_unstable();
-                ruling.violate(STATE_MACHINE_SAFETY, &nodes);
+                report.violate(STATE_MACHINE_SAFETY, &nodes);
             }
         }
     }

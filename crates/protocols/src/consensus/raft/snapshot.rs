@@ -6,7 +6,7 @@ use super::message::{Message, Outcome};
 use super::mutants::Mutant;
 use super::node::{Node, Write};
 use super::rules::number;
-use crate::blocks::applied_log::Aside;
+use crate::blocks::applied_log::Unhashed;
 use crate::blocks::kv::Store;
 use consistory_kernel::{Cx, MarkKind, ProcessId};
 use std::rc::Rc;
@@ -23,7 +23,7 @@ pub struct Chunk {
     /// `done`.
     pub done: bool,
     /// The entries that the snapshot replaces, for the monitor.
-    pub(super) replaced: Aside<Log>,
+    pub(super) replaced: Unhashed<Log>,
 }
 
 /// A snapshot that is being sent to a follower. The leader keeps it even after taking newer snapshots; otherwise a busy
@@ -73,7 +73,7 @@ impl Node {
         let mut replaced = self.durable.log.clone();
         replaced.base = last.index;
         replaced.truncate_from(last.index + 1);
-        let chunk = Rc::new(Chunk { last, offset, data, done, replaced: Aside(replaced) });
+        let chunk = Rc::new(Chunk { last, offset, data, done, replaced: Unhashed(replaced) });
         cx.send(to, Message::InstallSnapshot { term: self.term(), chunk });
         self.outgoing.push(transfer);
     }

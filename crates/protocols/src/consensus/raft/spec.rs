@@ -4,7 +4,7 @@ use super::mutants::Mutant;
 use super::node::Node;
 use super::{Config, Directive, Raft, properties};
 use crate::api::metadata::folder;
-use crate::api::spec::{Metric, MutantInfo, Names, Property, Spec, calm_setup, process_name};
+use crate::api::spec::{MetricInfo, MutantInfo, Names, Property, Spec, default_setup, process_name};
 use crate::blocks::replicated_log;
 use crate::blocks::replicated_log::{ReplicatedLog, leader, log_text, parse_log};
 use consistory_kernel::{ProcessId, Setup, World};
@@ -15,15 +15,15 @@ impl Spec for Raft {
     const MUTANTS: &'static [MutantInfo] = Mutant::ROWS;
     const DIRECTIVES: &'static [&'static str] = &["log", "term"];
     const NODES_MAX: u16 = 9;
-    const METRICS: &'static [Metric] = &[
-        Metric { name: "time_to_leader_ms" },
-        Metric { name: "elections" },
-        Metric { name: "split_votes" },
-        Metric { name: "commit_latency_ms" },
+    const METRICS: &'static [MetricInfo] = &[
+        MetricInfo { name: "time_to_leader_ms" },
+        MetricInfo { name: "elections" },
+        MetricInfo { name: "split_votes" },
+        MetricInfo { name: "commit_latency_ms" },
     ];
 
     fn defaults() -> Setup<Self> {
-        calm_setup(5, Config::paper())
+        default_setup(5, Config::paper())
     }
 
     fn condition(world: &World<Self>, words: &[&str]) -> Option<bool> {

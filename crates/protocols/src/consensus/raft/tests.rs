@@ -2,7 +2,7 @@
 
 use super::{Directive, Raft, Timer};
 use crate::api::scene_builder::scene_of;
-use crate::api::spec::{ClientOp, Picture, Spec};
+use crate::api::spec::{ClientOp, Render, Spec};
 use crate::blocks::kv::Op;
 use consistory_kernel::{DiskOutcome, Edit, Journal, MS, Moment, ProcessId, StepId, World};
 

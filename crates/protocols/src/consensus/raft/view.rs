@@ -4,14 +4,14 @@ use super::log::{Command, Log};
 use super::message::{Message, Outcome};
 use super::node::{Durable, Node, Progress, Role};
 use super::{Raft, Timer, why};
-use crate::api::message_style::{Looks, MessageLook};
+use crate::api::message_style::{MessageStyle, StyledMessage};
 use crate::api::metadata::messages;
-use crate::api::spec::{ClientOp, EpochName, Glyph, Picture, process_name};
+use crate::api::spec::{ClientOp, EpochName, Glyph, Render, process_name};
 use crate::blocks::cards::{
-    arc, field, first_entries, majority_dots, or_dash, plain_card, sign, store_fields, timer_fields, word_field,
+    arc, field, first_entries, majority_progress, or_dash, plain_card, sign, store_fields, timer_fields, word_field,
 };
 use crate::blocks::log_view;
-use crate::blocks::log_view::DrawnLog;
+use crate::blocks::log_view::LogView;
 use crate::blocks::replicated_log::leader;
 use crate::blocks::why::nodes;
 use consistory_kernel::{ProcessId, World};
@@ -20,7 +20,7 @@ use consistory_scene::{
 };
 
 /// An `AppendEntries` without entries.
-const HEARTBEAT: MessageLook = MessageLook::filled("AppendEntries", 'H', Shape::Circle, "raft.says.heartbeat");
+const HEARTBEAT: MessageStyle = MessageStyle::filled("AppendEntries", 'H', Shape::Circle, "raft.says.heartbeat");
 
 messages! { Message, bytes Message::size, {
     RequestVote = "RequestVote" filled 'V' Square "raft.says.request_vote",
@@ -33,7 +33,7 @@ messages! { Message, bytes Message::size, {
 
 pub(crate) const TERM: EpochName = EpochName { word: "raft.term", number: "term" };
 
-impl Picture for Raft {
+impl Render for Raft {
     const EPOCHS: Option<EpochName> = Some(TERM);
 
     fn card(world: &World<Self>, id: ProcessId, node: &Node) -> Card {
@@ -165,11 +165,11 @@ fn timer_key(timer: Timer) -> &'static str {
 
 fn dots(world: &World<Raft>, node: &Node) -> Option<QuorumProgress> {
     let Role::Candidate { votes, .. } = node.role else { return None };
-    Some(majority_dots(world, votes.count()))
+    Some(majority_progress(world, votes.count()))
 }
 
 /// Returns the cells of a log with the given commit and applied indices.
-fn log_cells(log: &Log, commit: u32, applied: u32) -> DrawnLog<impl Fn(u32) -> Cell> {
+fn log_cells(log: &Log, commit: u32, applied: u32) -> LogView<impl Fn(u32) -> Cell> {
     let cell = move |index: u32| {
         if index <= log.base {
             let label = if index == log.base { "S" } else { "·" };
@@ -185,7 +185,7 @@ fn log_cells(log: &Log, commit: u32, applied: u32) -> DrawnLog<impl Fn(u32) -> C
             title: entry_title(log, index),
         }
     };
-    DrawnLog { last: log.last_index(), cell }
+    LogView { last: log.last_index(), cell }
 }
 
 fn entry_title(log: &Log, index: u32) -> Text {

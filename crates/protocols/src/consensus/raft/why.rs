@@ -12,8 +12,10 @@ use super::Raft;
 use super::mutants::Mutant;
 use super::node::{Durable, Node, Role};
 use super::rules::is_behind;
-use crate::blocks::replicated_log::{quorum, running, sized, tally};
-use crate::blocks::why::{about, alive, answer, is_off, is_paused, names, nodes, number, obstacle, obstacles};
+use crate::blocks::replicated_log::{quorum, quorum_count_text, quorum_text, running_text};
+use crate::blocks::why::{
+    alive, explanation, has_mutant, is_paused, names, node_text, nodes, number, obstacle, obstacles,
+};
 use consistory_kernel::{NodeSet, ProcessId, World};
 use consistory_scene::{Arg, Explanation, Subject, Text};
 use queries::{at_position, election_timer, log_of};
@@ -25,7 +27,7 @@ pub(super) fn why(world: &World<Raft>, subject: Subject) -> Vec<Explanation> {
         Subject::Entry(id, index)
             if log_of(world, id).is_some_and(|log| (1..=u64::from(log.base)).contains(&index)) =>
         {
-            vec![answer(Text::key("raft.snapshot.cell"), Text::key("raft.why.rule.snapshot"), "§7", Vec::new())]
+            vec![explanation(Text::key("raft.snapshot.cell"), Text::key("raft.why.rule.snapshot"), "§7", Vec::new())]
         }
         Subject::Entry(id, index) => {
             u32::try_from(index).map(|index| entry::explain(world, id, index)).unwrap_or_default()
@@ -39,8 +41,8 @@ fn explain_server(world: &World<Raft>, id: ProcessId) -> Vec<Explanation> {
     let Some(node) = world.node(id) else { return vec![explain_down(world, id, disk)] };
     let mut explanations = Vec::new();
     if is_paused(world, id) {
-        let facts = vec![running(world, "raft.why.running")];
-        explanations.push(answer(about("why.is_paused", id), Text::key("raft.why.rule.paused"), "", facts));
+        let facts = vec![running_text(world, "raft.why.running")];
+        explanations.push(explanation(node_text("why.is_paused", id), Text::key("raft.why.rule.paused"), "", facts));
     }
     match &node.role {
         Role::Follower => explanations.extend([explain_follower(world, id, node), explain_outlook(world, id, node)]),
@@ -55,8 +57,8 @@ fn explain_server(world: &World<Raft>, id: ProcessId) -> Vec<Explanation> {
 
 fn explain_down(world: &World<Raft>, id: ProcessId, disk: &Durable) -> Explanation {
     let on_disk = at_position("raft.why.disk", id, disk.log.last()).with("term", number(disk.term));
-    let facts = vec![on_disk, running(world, "raft.why.running")];
-    answer(about("raft.why.is_down", id), Text::key("raft.why.rule.down"), "§5.5", facts)
+    let facts = vec![on_disk, running_text(world, "raft.why.running")];
+    explanation(node_text("raft.why.is_down", id), Text::key("raft.why.rule.down"), "§5.5", facts)
 }
 
 /// Explains why a follower has not started an election.
@@ -64,17 +66,17 @@ fn explain_follower(world: &World<Raft>, id: ProcessId, node: &Node) -> Explanat
     let mut facts = vec![known_leader(world, id, node)];
     let timeout = election_timer(world, id);
     facts.extend(timeout.map(|armed| {
-        let text = about("raft.why.timeout", id).with("since", Arg::Time(armed.armed_at));
+        let text = node_text("raft.why.timeout", id).with("since", Arg::Time(armed.armed_at));
         text.with("time", Arg::Time(armed.fires_at))
     }));
-    let claim = about("raft.why.not_leader.follower", id);
+    let claim = node_text("raft.why.not_leader.follower", id);
     let since = timeout.map(|armed| armed.cause);
-    Explanation { since, ..answer(claim, Text::key("raft.why.rule.stands"), "§5.2", facts) }
+    Explanation { since, ..explanation(claim, Text::key("raft.why.rule.stands"), "§5.2", facts) }
 }
 
 /// Describes the state of the leader that a follower last heard from.
 fn known_leader(world: &World<Raft>, id: ProcessId, node: &Node) -> Text {
-    let text = |key| about(key, id).with("term", number(node.term()));
+    let text = |key| node_text(key, id).with("term", number(node.term()));
     let Some(leader) = node.leader else { return text("raft.why.heard.nobody") };
     let leads = world.node(leader).is_some_and(|other| other.is_leader() && other.term() == node.term());
     let arrives = !is_paused(world, leader) && world.network().can_reach(leader, id);
@@ -91,12 +93,12 @@ fn explain_outlook(world: &World<Raft>, id: ProcessId, node: &Node) -> Explanati
     let term = node.term().saturating_add(1);
     let (votes, reasons) = possible_votes(world, id, term, NodeSet::single(id), NodeSet::single(id));
     let wins = votes >= quorum(world) && !is_paused(world, id);
-    let claim = about(if wins { "raft.why.could_win" } else { "raft.why.could_not_win" }, id);
-    let mut facts = vec![tally(world, "raft.why.votes_possible", votes)];
+    let claim = node_text(if wins { "raft.why.could_win" } else { "raft.why.could_not_win" }, id);
+    let mut facts = vec![quorum_count_text(world, "raft.why.votes_possible", votes)];
     facts.extend(reasons);
     // The follower itself may be paused.
     facts.extend(obstacles(world, id, &[id]));
-    answer(claim.with("term", number(term)), sized(world, "raft.why.rule.votes"), "§5.4.1", facts)
+    explanation(claim.with("term", number(term)), quorum_text(world, "raft.why.rule.votes"), "§5.4.1", facts)
 }
 
 /// Explains why a candidate has not won, and whether it still can.
@@ -108,24 +110,24 @@ fn explain_candidate(
     answered: NodeSet,
 ) -> Explanation {
     let (possible, reasons) = possible_votes(world, id, node.term(), votes, answered);
-    let mut facts = vec![tally(world, "raft.why.votes", usize::from(votes.count()))];
+    let mut facts = vec![quorum_count_text(world, "raft.why.votes", usize::from(votes.count()))];
     facts.extend(reasons);
     let mut due = outstanding(world, id, answered);
     due.retain(|peer| obstacle(world, id, *peer).is_none());
     if !due.is_empty() {
-        facts.push(about("raft.why.votes_due", id).with("nodes", names(world, &due)));
+        facts.push(node_text("raft.why.votes_due", id).with("nodes", names(world, &due)));
     }
     let outlook = if possible >= quorum(world) { "raft.why.may_win" } else { "raft.why.will_not_win" };
-    facts.push(tally(world, outlook, possible));
+    facts.push(quorum_count_text(world, outlook, possible));
     let timeout = election_timer(world, id);
     facts.extend(timeout.map(|armed| {
-        let text = about("raft.why.stands_again", id).with("time", Arg::Time(armed.fires_at));
+        let text = node_text("raft.why.stands_again", id).with("time", Arg::Time(armed.fires_at));
         text.with("term", number(node.term().saturating_add(1)))
     }));
-    let claim = about("raft.why.not_leader.candidate", id).with("term", number(node.term()));
+    let claim = node_text("raft.why.not_leader.candidate", id).with("term", number(node.term()));
     // The timer was set when the election started.
     let since = timeout.map(|armed| armed.cause);
-    Explanation { since, ..answer(claim, sized(world, "raft.why.rule.votes"), "§5.2", facts) }
+    Explanation { since, ..explanation(claim, quorum_text(world, "raft.why.rule.votes"), "§5.2", facts) }
 }
 
 /// Returns how many votes a candidate in `term` has or can still get, and why it cannot get the others. `votes` and
@@ -161,11 +163,11 @@ fn refusal(world: &World<Raft>, candidate: ProcessId, term: u32, peer: ProcessId
         return Some(text("raft.why.refuses.term").with("higher", number(node.term())));
     }
     let other_vote = node.durable.vote.filter(|vote| *vote != candidate && node.term() == term);
-    if let Some(vote) = other_vote.filter(|_| !is_off(world, Mutant::VoteTwice)) {
+    if let Some(vote) = other_vote.filter(|_| !has_mutant(world, Mutant::VoteTwice)) {
         return Some(text("raft.why.refuses.voted").with("vote", Arg::Process(vote)));
     }
     let (own, theirs) = (node.durable.log.last(), log_of(world, candidate)?.last());
-    if !is_behind(theirs, own) || is_off(world, Mutant::SkipLogCheck) {
+    if !is_behind(theirs, own) || has_mutant(world, Mutant::SkipLogCheck) {
         return None;
     }
     let text = text("raft.why.refuses.log").with("my_index", number(own.index)).with("my_term", number(own.term));
@@ -176,15 +178,15 @@ fn refusal(world: &World<Raft>, candidate: ProcessId, term: u32, peer: ProcessId
 fn explain_leader(world: &World<Raft>, id: ProcessId, node: &Node) -> Explanation {
     let elects = |disk: &Durable| disk.term == node.term() && disk.vote == Some(id);
     let voters: Vec<ProcessId> = nodes(world).filter(|peer| world.disk(*peer).is_some_and(elects)).collect();
-    let cast = tally(world, "raft.why.voters", voters.len()).with("nodes", names(world, &voters));
+    let cast = quorum_count_text(world, "raft.why.voters", voters.len()).with("nodes", names(world, &voters));
     let mut facts = vec![cast.with("term", number(node.term()))];
     if voters.len() < quorum(world) {
-        facts.push(about("raft.why.votes_gone", id));
+        facts.push(node_text("raft.why.votes_gone", id));
     }
     let won_at = world.monitor().won_at.get(&id);
-    facts.extend(won_at.map(|time| about("raft.why.led_since", id).with("time", Arg::Time(*time))));
-    let claim = about("raft.why.leads", id).with("term", number(node.term()));
-    answer(claim, sized(world, "raft.why.rule.votes"), "§5.2", facts)
+    facts.extend(won_at.map(|time| node_text("raft.why.led_since", id).with("time", Arg::Time(*time))));
+    let claim = node_text("raft.why.leads", id).with("term", number(node.term()));
+    explanation(claim, quorum_text(world, "raft.why.rule.votes"), "§5.2", facts)
 }
 
 /// Explains whether a leader can commit. Servers in a higher term reject its entries.
@@ -195,18 +197,18 @@ fn explain_ability_to_commit(world: &World<Raft>, id: ProcessId, node: &Node) ->
     };
     let accepting = nodes(world).filter(|peer| *peer != id).filter(accepts).count() + 1;
     let able = accepting >= quorum(world) && !is_paused(world, id);
-    let mut facts = vec![tally(world, "raft.why.reaches", accepting)];
+    let mut facts = vec![quorum_count_text(world, "raft.why.reaches", accepting)];
     facts.extend(obstacles(world, id, &nodes(world).collect::<Vec<_>>()));
     facts.extend(higher_term(world, node.term()));
-    let claim = about(if able { "raft.why.can_commit" } else { "raft.why.cannot_commit" }, id);
-    answer(claim, Text::key("raft.why.rule.commit"), "§5.3", facts)
+    let claim = node_text(if able { "raft.why.can_commit" } else { "raft.why.cannot_commit" }, id);
+    explanation(claim, Text::key("raft.why.rule.commit"), "§5.3", facts)
 }
 
 fn explain_term(world: &World<Raft>, id: ProcessId, node: &Node) -> Explanation {
     let mut facts = vec![match node.durable.vote {
-        Some(vote) if vote == id => about("raft.why.voted.itself", id),
-        Some(vote) => about("raft.why.voted", id).with("vote", Arg::Process(vote)),
-        None => about("raft.why.voted.nobody", id),
+        Some(vote) if vote == id => node_text("raft.why.voted.itself", id),
+        Some(vote) => node_text("raft.why.voted", id).with("vote", Arg::Process(vote)),
+        None => node_text("raft.why.voted.nobody", id),
     }];
     let since = match node.role {
         Role::Follower | Role::Leader { .. } => None,
@@ -214,8 +216,8 @@ fn explain_term(world: &World<Raft>, id: ProcessId, node: &Node) -> Explanation 
     };
     // For a leader, `explain_ability_to_commit` already reports this.
     facts.extend(higher_term(world, node.term()).filter(|_| !node.is_leader()));
-    let claim = about("raft.why.in_term", id).with("term", number(node.term()));
-    Explanation { since, ..answer(claim, Text::key("raft.why.rule.terms"), "§5.1", facts) }
+    let claim = node_text("raft.why.in_term", id).with("term", number(node.term()));
+    Explanation { since, ..explanation(claim, Text::key("raft.why.rule.terms"), "§5.1", facts) }
 }
 
 /// Describes a server in a higher term, preferring a leader.

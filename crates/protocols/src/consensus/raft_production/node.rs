@@ -6,7 +6,7 @@ use super::message::{Campaign, Change, EchoContext, Message, Order};
 use super::properties::MonitorEvent;
 use super::storage::{Durable, Write};
 use super::{Mutant, RaftProduction, Reads, Timer};
-use crate::blocks::applied_log::Aside;
+use crate::blocks::applied_log::Unhashed;
 use crate::blocks::kv::Store;
 use crate::consensus::raft::rules::number;
 use consistory_kernel::{Cx, Event, Fact, MarkKind, NodeSet, ProcessId, Response, Time};
@@ -33,9 +33,9 @@ pub struct Node {
     /// The voter to which a client was last redirected because no leader was known.
     pub(super) last_redirect: ProcessId,
     /// The local clock reading in the last step.
-    pub(super) clock: Aside<Time>,
+    pub(super) clock: Unhashed<Time>,
     /// The events of the last step, for the monitor.
-    pub(super) events: Aside<Vec<MonitorEvent>>,
+    pub(super) events: Unhashed<Vec<MonitorEvent>>,
 }
 
 /// A server's role in its current term.
@@ -119,8 +119,8 @@ impl Node {
             is_sticky: false,
             requested_change: None,
             last_redirect: cx.me(),
-            clock: Aside(cx.now()),
-            events: Aside::default(),
+            clock: Unhashed(cx.now()),
+            events: Unhashed::default(),
         };
         // The server may have granted a lease just before it crashed.
         if cx.config().reads == Reads::Lease && durable.term > 0 {
@@ -132,7 +132,7 @@ impl Node {
 
     pub(super) fn step(&mut self, cx: &mut Cx<'_, RaftProduction>, event: Event<RaftProduction>) {
         self.events.0.clear();
-        self.clock = Aside(cx.now());
+        self.clock = Unhashed(cx.now());
         match event {
             Event::Client(request) => return self.on_request(cx, &request),
             Event::Message { from, message } => self.on_message(cx, from, message),

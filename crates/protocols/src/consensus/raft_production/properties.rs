@@ -5,8 +5,8 @@ use super::members::Members;
 use super::node::Node;
 use crate::api::metadata::properties;
 use crate::api::spec::Property;
-use crate::blocks::acknowledged_writes::Acknowledged;
-use crate::blocks::applied_log::{Applied, Aside};
+use crate::blocks::acknowledged_writes::AcknowledgedWrites;
+use crate::blocks::applied_log::{AppliedLog, Unhashed};
 use crate::consensus::raft::log::Position;
 use crate::consensus::raft::properties as basic;
 use crate::consensus::raft::rules::is_behind;
@@ -84,18 +84,18 @@ pub struct Monitor {
     /// The highest term that any server has reached.
     term: u32,
     /// The highest term that had a leader, and when that leader was elected.
-    won: (u32, Aside<Time>),
+    won: (u32, Unhashed<Time>),
     leaders: Map<u32, ProcessId>,
     /// By term: the last index that its leader committed, and the digest of the log up to there.
     committed: Map<u32, (u32, u64)>,
-    applied: Applied,
+    applied: AppliedLog,
     /// The highest index of an acknowledged write.
     acknowledged: u32,
     /// By server and client: the value of `acknowledged` when the read arrived.
     read_floors: Map<(ProcessId, ProcessId), u32>,
     /// Whether any clock has drifted by more than 5 % between two steps.
     clocks_drift: bool,
-    pub(super) writes: Acknowledged,
+    pub(super) writes: AcknowledgedWrites,
 }
 
 /// A server's state after its last step, even if it has crashed since.
@@ -106,7 +106,7 @@ struct ServerState {
     members: Members,
     commit: u32,
     /// The simulation time, and the server's clock reading.
-    times: Aside<(Time, Time)>,
+    times: Unhashed<(Time, Time)>,
     /// The servers that granted it a pre-vote for a term that has not started yet.
     pre_votes: NodeSet,
     /// The last term that a leader told it to start with `TimeoutNow`.
@@ -115,7 +115,7 @@ struct ServerState {
 }
 
 impl Observer<RaftProduction> for Monitor {
-    fn observe(&mut self, world: &Observation<'_, RaftProduction>, ruling: &mut MonitorReport) {
+    fn observe(&mut self, world: &Observation<'_, RaftProduction>, report: &mut MonitorReport) {
         self.states.resize(world.nodes.len(), ServerState::default());
         let (me, Some(node)) = (world.changed, world.node()) else { return };
         let (before, log, members) = (self.states[me.index()], &node.durable.log, node.members());
@@ -126,7 +126,7 @@ impl Observer<RaftProduction> for Monitor {
         if node.term() > self.term {
             let is_backed = before.transfer_term == node.term() || before.members.is_quorum(before.pre_votes.with(me));
             if world.config.pre_vote && !is_backed {
-                ruling.violate(BACKED_TERMS, &[me]);
+                report.violate(BACKED_TERMS, &[me]);
             }
             self.term = node.term();
             for states in &mut self.states {
@@ -139,23 +139,23 @@ impl Observer<RaftProduction> for Monitor {
             last: log.last(),
             members,
             commit: node.commit,
-            times: Aside((world.made_at, node.clock.0)),
+            times: Unhashed((world.made_at, node.clock.0)),
             ..*states
         };
         for event in &node.events.0 {
-            self.on_event(world, node, before.members, *event, ruling);
+            self.on_event(world, node, before.members, *event, report);
         }
         for index in before.commit + 1..=node.commit {
             if self.applied.apply(me, index, log.chain(index)).from_first.is_some() {
-                ruling.violate(STATE_MACHINE_SAFETY, &[me]);
+                report.violate(STATE_MACHINE_SAFETY, &[me]);
             }
         }
         if node.leader_state().is_some() && !(before.members.learners & members.voters).is_empty() {
-            ruling.reach(PROMOTED);
+            report.reach(PROMOTED);
         }
         let is_superseded = self.won.0 > node.term() && self.won.1.0 <= world.made_at;
         if is_superseded && !self.clocks_drift && node.holds_lease(world.config, node.clock.0) {
-            ruling.violate(EXCLUSIVE_LEASE, &[me]);
+            report.violate(EXCLUSIVE_LEASE, &[me]);
         }
     }
 }
@@ -168,7 +168,7 @@ impl Monitor {
         node: &Node,
         members: Members,
         event: MonitorEvent,
-        ruling: &mut MonitorReport,
+        report: &mut MonitorReport,
     ) {
         let (me, log) = (world.changed, &node.durable.log);
         match event {
@@ -176,64 +176,64 @@ impl Monitor {
                 self.states[candidate.index()].pre_votes.insert(me);
             }
             MonitorEvent::PreVoteGranted(..) => {}
-            MonitorEvent::Elected => self.on_leader(world, node, ruling),
+            MonitorEvent::Elected => self.on_leader(world, node, report),
             MonitorEvent::ResponseReceived(from) => self.states[me.index()].heard.insert(from),
             MonitorEvent::QuorumChecked => {
                 let heard = core::mem::take(&mut self.states[me.index()].heard);
                 if world.config.check_quorum && !members.is_quorum(heard.with(me)) {
-                    ruling.violate(LEADER_IN_TOUCH, &[me]);
+                    report.violate(LEADER_IN_TOUCH, &[me]);
                 }
             }
             MonitorEvent::TimeoutNowSent(to) => {
                 let transferee = &mut self.states[to.index()];
                 transferee.transfer_term = transferee.transfer_term.max(node.term() + 1);
                 if transferee.term <= node.term() && transferee.last != log.last() {
-                    ruling.violate(SUCCESSOR_READY, &[me.min(to), me.max(to)]);
+                    report.violate(SUCCESSOR_READY, &[me.min(to), me.max(to)]);
                 }
             }
-            MonitorEvent::Committed(index) => self.on_commit(world, node, index, ruling),
+            MonitorEvent::Committed(index) => self.on_commit(world, node, index, report),
             MonitorEvent::WriteAcknowledged(index) => {
                 self.acknowledged = self.acknowledged.max(index);
-                self.writes.acknowledge(index, log.chain(index), ruling);
+                self.writes.acknowledge(index, log.chain(index), report);
             }
             MonitorEvent::ReadReceived(client) => {
                 self.read_floors.insert((me, client), self.acknowledged);
             }
             MonitorEvent::IndexReadServed(client) | MonitorEvent::LeaseReadServed(client) => {
                 let is_leased = matches!(event, MonitorEvent::LeaseReadServed(_));
-                ruling.reach(if is_leased { LEASE_READ } else { INDEX_READ });
+                report.reach(if is_leased { LEASE_READ } else { INDEX_READ });
                 if self.read_floors.get(&(me, client)).is_some_and(|read_floors| *read_floors > node.commit) {
-                    ruling.reach(STALE_READ);
+                    report.reach(STALE_READ);
                     if !(is_leased && self.clocks_drift) {
-                        ruling.violate(FRESH_READS, &[me]);
+                        report.violate(FRESH_READS, &[me]);
                     }
                 }
             }
         }
     }
 
-    fn on_leader(&mut self, world: &Observation<'_, RaftProduction>, node: &Node, ruling: &mut MonitorReport) {
+    fn on_leader(&mut self, world: &Observation<'_, RaftProduction>, node: &Node, report: &mut MonitorReport) {
         let (me, term, log) = (world.changed, node.term(), &node.durable.log);
         self.states[me.index()].heard = NodeSet::EMPTY;
         if self.states[me.index()].transfer_term == term {
-            ruling.reach(TRANSFERRED);
+            report.reach(TRANSFERRED);
         }
         let first = *self.leaders.entry(term).or_insert(me);
         if first != me {
-            ruling.violate(ELECTION_SAFETY, &[first.min(me), first.max(me)]);
+            report.violate(ELECTION_SAFETY, &[first.min(me), first.max(me)]);
         }
         if self.committed.iter().any(|(earlier, (index, chain))| *earlier < term && log.chain(*index) != *chain) {
-            ruling.violate(LEADER_COMPLETENESS, &[me]);
+            report.violate(LEADER_COMPLETENESS, &[me]);
         }
         for (id, other) in world.up().filter(|(_, other)| other.term() < term && !self.clocks_drift) {
             let (time, clock) = self.states[id.index()].times.0;
             if other.holds_lease(world.config, clock + (world.time - time)) {
-                ruling.violate(EXCLUSIVE_LEASE, &[id]);
+                report.violate(EXCLUSIVE_LEASE, &[id]);
             }
         }
         if term > self.won.0 {
-            self.won = (term, Aside(world.time));
-            self.writes.compare(|index| log.chain(index), ruling);
+            self.won = (term, Unhashed(world.time));
+            self.writes.compare(|index| log.chain(index), report);
         }
     }
 
@@ -243,20 +243,20 @@ impl Monitor {
         world: &Observation<'_, RaftProduction>,
         node: &Node,
         index: u32,
-        ruling: &mut MonitorReport,
+        report: &mut MonitorReport,
     ) {
         let (term, chain) = (node.term(), node.durable.log.chain(index));
         self.committed.insert(term, (index, chain));
         for (id, other) in world.up() {
             if other.leader_state().is_some() && other.term() > term && other.durable.log.chain(index) != chain {
-                ruling.violate(LEADER_COMPLETENESS, &[id]);
+                report.violate(LEADER_COMPLETENESS, &[id]);
             }
         }
         let servers = || (0..).map(ProcessId).zip(&self.states);
         for (id, rival) in servers().filter(|(_, rival)| is_behind(rival.last, Position { index, term })) {
             let willing = servers().filter(|(_, voter)| !is_behind(rival.last, voter.last)).map(|(id, _)| id);
             if rival.members.voting().contains(id) && rival.members.is_quorum(willing.collect()) {
-                ruling.violate(QUORUMS_OVERLAP, &[id.min(world.changed), id.max(world.changed)]);
+                report.violate(QUORUMS_OVERLAP, &[id.min(world.changed), id.max(world.changed)]);
             }
         }
     }

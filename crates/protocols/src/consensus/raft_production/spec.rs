@@ -4,10 +4,10 @@ use super::message::{Change, Message, Order};
 use super::node::Node;
 use super::{Changes, Config, Mutant, RaftProduction, Reads, properties};
 use crate::api::metadata::folder;
-use crate::api::spec::{MutantInfo, Names, Property, Spec, calm_setup, names_of};
+use crate::api::spec::{MutantInfo, Names, Property, Spec, default_setup, names_of};
 use crate::blocks::replicated_log;
 use crate::blocks::replicated_log::{ReplicatedLog, leader};
-use crate::blocks::why::{alive, clock};
+use crate::blocks::why::{alive, local_time};
 use consistory_kernel::{ProcessId, Recipients, Setup, World};
 
 impl Spec for RaftProduction {
@@ -57,7 +57,7 @@ impl Spec for RaftProduction {
             heartbeat,
             batch,
         };
-        calm_setup(5, config)
+        default_setup(5, config)
     }
 
     /// The operator does not know the leader, so every command but `forget` goes to all servers.
@@ -86,7 +86,7 @@ impl Spec for RaftProduction {
         let id = names_of(world).parse(0, name)?;
         let node = world.node(id);
         Some(match (*what, rest) {
-            ("leased", []) => node.is_some_and(|node| node.holds_lease(world.config(), clock(world, id))),
+            ("leased", []) => node.is_some_and(|node| node.holds_lease(world.config(), local_time(world, id))),
             ("pre-candidate", []) => node.is_some_and(Node::is_pre_candidate),
             ("entries", [count]) => node.map(|node| node.durable.log.last_index()) == Some(count.parse().ok()?),
             ("members", ["are", members @ ..]) => {

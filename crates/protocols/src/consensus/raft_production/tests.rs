@@ -3,7 +3,7 @@
 
 use super::members::Members;
 use super::{Changes, Config, RaftProduction, Reads};
-use crate::api::spec::{ClientOp, Names, Picture, Spec, names_of};
+use crate::api::spec::{ClientOp, Names, Render, Spec, names_of};
 use crate::blocks::kv::Op;
 use consistory_kernel::{Body, DiskOutcome, Edit, Journal, Latency, MS, Moment, NodeCommand, ProcessId, Time, World};
 use consistory_scene::{Subject, Widget};

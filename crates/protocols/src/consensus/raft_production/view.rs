@@ -5,15 +5,15 @@ use super::message::{Campaign, Message};
 use super::node::{Node, Role};
 use super::storage::{Content, Durable};
 use super::{RaftProduction, Timer, why};
-use crate::api::message_style::{Looks, MessageLook};
+use crate::api::message_style::{MessageStyle, StyledMessage};
 use crate::api::metadata::messages;
-use crate::api::spec::{ClientOp, EpochName, Glyph, Picture, names_of};
+use crate::api::spec::{ClientOp, EpochName, Glyph, Render, names_of};
 use crate::blocks::cards::{
     arc, field, first_entries, or_dash, plain_card, sign, store_fields, timer_fields, tone_of, word_field,
 };
-use crate::blocks::log_view::DrawnLog;
+use crate::blocks::log_view::LogView;
 use crate::blocks::replicated_log::leader;
-use crate::blocks::why::{clock, nodes};
+use crate::blocks::why::{local_time, nodes};
 use crate::blocks::{log_view, replica_table};
 use crate::consensus::raft::log::{Command, Position};
 use crate::consensus::raft::message::Outcome;
@@ -25,8 +25,8 @@ use consistory_scene::{
 };
 
 /// An `AppendEntries` without entries.
-const HEARTBEAT: MessageLook =
-    MessageLook::filled("AppendEntries", 'H', Shape::Circle, "raft-production.says.heartbeat");
+const HEARTBEAT: MessageStyle =
+    MessageStyle::filled("AppendEntries", 'H', Shape::Circle, "raft-production.says.heartbeat");
 
 messages! { Message, bytes Message::size, {
     PreVote = "PreVote" filled 'P' Triangle "raft-production.says.pre_vote",
@@ -39,7 +39,7 @@ messages! { Message, bytes Message::size, {
     Order = "Order" filled 'O' Hexagon "raft-production.says.order",
 } and HEARTBEAT }
 
-impl Picture for RaftProduction {
+impl Render for RaftProduction {
     const EPOCHS: Option<EpochName> = Some(TERM);
 
     fn card(world: &World<Self>, id: ProcessId, node: &Node) -> Card {
@@ -51,7 +51,7 @@ impl Picture for RaftProduction {
             Role::Candidate { .. } if node.is_pre_candidate() => ("raft-production.role.trying", Emphasis::Tentative),
             Role::Candidate { .. } => ("raft.role.candidate", Emphasis::Tentative),
             Role::Leader(state) if state.transferee.is_some() => ("raft-production.role.handing", Emphasis::Strong),
-            Role::Leader(_) if node.holds_lease(world.config(), clock(world, id)) => {
+            Role::Leader(_) if node.holds_lease(world.config(), local_time(world, id)) => {
                 ("raft-production.role.leased", Emphasis::Strong)
             }
             Role::Leader(_) => ("raft.role.leader", Emphasis::Strong),
@@ -218,7 +218,7 @@ fn last_field(last: Position) -> Field {
 }
 
 /// Returns the cells of a log with the given commit index. Configurations are labelled `C`, joint ones `J`.
-fn log_cells(disk: &Durable, commit: u32) -> DrawnLog<impl Fn(u32) -> Cell> {
+fn log_cells(disk: &Durable, commit: u32) -> LogView<impl Fn(u32) -> Cell> {
     let cell = move |index: u32| {
         let term = disk.log.term(index).unwrap_or(0);
         let (label, title) = match disk.log.entry(index).map(|entry| entry.command) {
@@ -237,7 +237,7 @@ fn log_cells(disk: &Durable, commit: u32) -> DrawnLog<impl Fn(u32) -> Cell> {
             title,
         }
     };
-    DrawnLog { last: disk.log.last_index(), cell }
+    LogView { last: disk.log.last_index(), cell }
 }
 
 pub(super) fn configuration(members: Members) -> Text {

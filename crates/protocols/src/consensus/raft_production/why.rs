@@ -6,7 +6,9 @@ use super::reconfiguration::Plan;
 use super::view::configuration;
 use super::{RaftProduction, Reads};
 use crate::blocks::replicated_log::leader;
-use crate::blocks::why::{Waiting, about, alive, answer, clock, is_off, names, number, obstacles, waiting};
+use crate::blocks::why::{
+    PendingRequest, alive, explanation, has_mutant, local_time, names, node_text, number, obstacles, pending_request,
+};
 use consistory_kernel::{NodeSet, ProcessId, World};
 use consistory_scene::{Arg, Explanation, Subject, Text};
 
@@ -25,7 +27,7 @@ fn explain_node(world: &World<RaftProduction>, id: ProcessId, node: &Node) -> Ve
             let mut facts = quorum_progress(world, id, node, *votes);
             let is_sticky = alive(world).filter(|(_, other)| other.ignores_candidates(world.config()));
             if *campaign != Campaign::Succession {
-                facts.extend(is_sticky.map(|(id, _)| about("raft-production.why.loyal", id)));
+                facts.extend(is_sticky.map(|(id, _)| node_text("raft-production.why.loyal", id)));
             }
             if node.is_pre_candidate() {
                 ("raft-production.why.rule.trial", "§9.6", facts)
@@ -35,27 +37,29 @@ fn explain_node(world: &World<RaftProduction>, id: ProcessId, node: &Node) -> Ve
         }
         Role::Follower if node.may_campaign(id) => {
             let mut facts = vec![known_leader(id, node)];
-            facts.extend(node.ignores_candidates(world.config()).then(|| about("raft-production.why.loyal", id)));
+            facts.extend(node.ignores_candidates(world.config()).then(|| node_text("raft-production.why.loyal", id)));
             ("raft-production.why.rule.follower", "§3.4", facts)
         }
         Role::Follower => ("raft-production.why.rule.no_voter", "§4.2.1", vec![configuration(node.members())]),
     };
-    vec![answer(about("raft-production.why.not_leader", id), Text::key(rule), source, facts)]
+    vec![explanation(node_text("raft-production.why.not_leader", id), Text::key(rule), source, facts)]
 }
 
 fn explain_leader(world: &World<RaftProduction>, id: ProcessId, node: &Node, state: &LeaderState) -> Vec<Explanation> {
     let (config, mut explanations) = (world.config(), Vec::new());
-    let mut push =
-        |claim, rule, source, facts| explanations.push(answer(about(claim, id), Text::key(rule), source, facts));
+    let mut push = |claim, rule, source, facts| {
+        explanations.push(explanation(node_text(claim, id), Text::key(rule), source, facts));
+    };
     let has = |other: ProcessId| {
-        let text = about("raft-production.why.has", other).with("count", number(state.progress[other.index()].matched));
+        let text =
+            node_text("raft-production.why.has", other).with("count", number(state.progress[other.index()].matched));
         text.with("total", number(node.durable.log.last_index()))
     };
     if let Some(transferee) = state.transferee {
         push("raft-production.why.hands_over", "raft-production.why.rule.transfer", "§3.10", vec![has(transferee)]);
     }
-    if let Plan::Wait(reason) = node.plan(state, config, &|rule| is_off(world, rule)) {
-        let mut facts = vec![about("raft-production.change.waits", id).with("reason", Arg::Word(reason))];
+    if let Plan::Wait(reason) = node.plan(state, config, &|rule| has_mutant(world, rule)) {
+        let mut facts = vec![node_text("raft-production.change.waits", id).with("reason", Arg::Word(reason))];
         facts.extend(node.members().learners.nodes().map(has));
         push("raft-production.why.changing", "raft-production.why.rule.change", "§4.1", facts);
     }
@@ -63,9 +67,9 @@ fn explain_leader(world: &World<RaftProduction>, id: ProcessId, node: &Node, sta
         if config.check_quorum { "raft-production.why.rule.checked" } else { "raft-production.why.rule.unchecked" };
     push("raft-production.why.leads", rule, "§6.2", quorum_progress(world, id, node, state.heard.with(id)));
     if config.reads == Reads::Lease {
-        let now = clock(world, id);
+        let now = local_time(world, id);
         let mut facts = quorum_progress(world, id, node, state.nodes_where(&|replica| replica.context.until > now));
-        facts.extend(state.lease_revoked.then(|| about("raft-production.why.waived", id)));
+        facts.extend(state.lease_revoked.then(|| node_text("raft-production.why.waived", id)));
         facts.extend(no_commit_in_term(id, node));
         let claim =
             if node.holds_lease(config, now) { "raft-production.why.leased" } else { "raft-production.why.not_leased" };
@@ -77,13 +81,13 @@ fn explain_leader(world: &World<RaftProduction>, id: ProcessId, node: &Node, sta
 fn explain_entry(world: &World<RaftProduction>, id: ProcessId, index: u64) -> Option<Explanation> {
     let (node, index) = (world.node(id)?, u32::try_from(index).ok()?);
     node.durable.log.entry(index)?;
-    let commit = |id, node: &Node| about("raft-production.why.commit", id).with("index", number(node.commit));
+    let commit = |id, node: &Node| node_text("raft-production.why.commit", id).with("index", number(node.commit));
     let mut facts = vec![commit(id, node)];
     if index > node.commit {
         match node.leader_state().map(|_| (id, node)).or_else(|| leader(world)) {
             None => facts.push(Text::key("raft-production.why.leaderless")),
             Some((id, other)) if other.durable.log.chain(index) != node.durable.log.chain(index) => {
-                facts.push(about("raft-production.why.lacks", id));
+                facts.push(node_text("raft-production.why.lacks", id));
             }
             Some((id, other)) if other.commit >= index => facts.push(commit(id, other)),
             Some((id, other)) => {
@@ -98,12 +102,12 @@ fn explain_entry(world: &World<RaftProduction>, id: ProcessId, index: u64) -> Op
         }
     }
     let claim =
-        about(if index > node.commit { "raft-production.why.open" } else { "raft-production.why.committed" }, id);
-    Some(answer(claim.with("index", number(index)), Text::key("raft-production.why.rule.commit"), "§3.6.2", facts))
+        node_text(if index > node.commit { "raft-production.why.open" } else { "raft-production.why.committed" }, id);
+    Some(explanation(claim.with("index", number(index)), Text::key("raft-production.why.rule.commit"), "§3.6.2", facts))
 }
 
 fn explain_operation(world: &World<RaftProduction>, client: ProcessId) -> Option<Explanation> {
-    let Waiting { state, claim, mut facts, since, .. } = waiting(world, client)?;
+    let PendingRequest { state, claim, mut facts, since, .. } = pending_request(world, client)?;
     let (id, mut rule) = (state.target, ("raft-production.why.rule.served", "§6.2"));
     facts.extend(obstacles(world, client, &[id]));
     match world.node(id).map(|node| (node, node.leader_state())) {
@@ -128,19 +132,19 @@ fn explain_operation(world: &World<RaftProduction>, client: ProcessId) -> Option
                 ));
             }
             facts.extend(no_commit_in_term(id, node));
-            facts.extend(leader_state.transferee.map(|_| about("raft-production.why.hands_over", id)));
+            facts.extend(leader_state.transferee.map(|_| node_text("raft-production.why.hands_over", id)));
         }
         Some((node, None)) => facts.push(known_leader(id, node)),
         None => {}
     }
-    Some(Explanation { since, ..answer(claim, Text::key(rule.0), rule.1, facts) })
+    Some(Explanation { since, ..explanation(claim, Text::key(rule.0), rule.1, facts) })
 }
 
 /// Describes how close `set` comes to each majority that a server needs, and why the other voters are unreachable.
 fn quorum_progress(world: &World<RaftProduction>, id: ProcessId, node: &Node, set: NodeSet) -> Vec<Text> {
     let members = node.members();
     let tally = |voters: NodeSet| {
-        let text = about("raft-production.why.tally", id).with("voters", names(world, &voters.to_vec()));
+        let text = node_text("raft-production.why.tally", id).with("voters", names(world, &voters.to_vec()));
         text.with("have", names(world, &(voters & set).to_vec())).with("quorum", number(voters.count() / 2 + 1))
     };
     let tallies = [members.outgoing, members.voters].into_iter().filter(|voters| !voters.is_empty()).map(tally);
@@ -148,9 +152,10 @@ fn quorum_progress(world: &World<RaftProduction>, id: ProcessId, node: &Node, se
 }
 
 fn known_leader(id: ProcessId, node: &Node) -> Text {
-    about("raft-production.why.follows", id).with("leader", node.leader.map_or(Arg::Word("raft.nobody"), Arg::Process))
+    node_text("raft-production.why.follows", id)
+        .with("leader", node.leader.map_or(Arg::Word("raft.nobody"), Arg::Process))
 }
 
 fn no_commit_in_term(id: ProcessId, node: &Node) -> Option<Text> {
-    (!node.has_committed_in_term()).then(|| about("raft-production.why.unestablished", id))
+    (!node.has_committed_in_term()).then(|| node_text("raft-production.why.unestablished", id))
 }

@@ -1,9 +1,9 @@
 //! A replica. It serves clients locally and propagates updates asynchronously.
 
 use super::{Crdt, Datatype, Mutant, ReplicationMode, Source};
-use crate::blocks::applied_log::Aside;
-use crate::blocks::causality::{ByOrigin, VectorClock};
-use crate::blocks::deduplication::Served;
+use crate::blocks::applied_log::Unhashed;
+use crate::blocks::causality::{OriginLog, VectorClock};
+use crate::blocks::deduplication::DedupTable;
 use consistory_kernel::{Cx, Event, Fact, Map, MarkKind, Never, ProcessId, Request, Response, Storage};
 use std::collections::VecDeque;
 use std::rc::Rc;
@@ -45,7 +45,7 @@ pub struct Update<D: Datatype> {
 
 impl<D: Datatype> Update<D> {
     pub(super) fn number(&self) -> u32 {
-        self.dependencies.of(self.source) + 1
+        self.dependencies.get(self.source) + 1
     }
 }
 
@@ -67,8 +67,8 @@ pub struct Durable<D: Datatype> {
     /// The number of state changes so far, which is also the last delta's sequence number.
     pub(super) changes: u32,
     /// The applied operations, retained for retransmission.
-    log: ByOrigin<Rc<Update<D>>>,
-    served: Served,
+    log: OriginLog<Rc<Update<D>>>,
+    served: DedupTable,
 }
 
 /// A synchronous write to stable storage.
@@ -118,7 +118,7 @@ pub struct Node<D: Datatype> {
     /// The version vector and delta sequence number that each peer has acknowledged.
     acks: Vec<(VectorClock, u32)>,
     last_peer: ProcessId,
-    pub(super) monitor_event: Aside<Option<MonitorEvent<D>>>,
+    pub(super) monitor_event: Unhashed<Option<MonitorEvent<D>>>,
 }
 
 impl<D: Datatype> Node<D> {
@@ -131,12 +131,12 @@ impl<D: Datatype> Node<D> {
             buffered: Map::new(),
             acks,
             last_peer: cx.me(),
-            monitor_event: Aside(None),
+            monitor_event: Unhashed(None),
         }
     }
 
     pub(super) fn step(&mut self, cx: &mut Cx<'_, Crdt<D>>, event: Event<Crdt<D>>) {
-        self.monitor_event = Aside(None);
+        self.monitor_event = Unhashed(None);
         match event {
             Event::Client(request) => self.on_request(cx, request),
             Event::Timer(()) => self.on_sync_timer(cx),
@@ -207,7 +207,7 @@ impl<D: Datatype> Node<D> {
                 }
             }
         }
-        self.monitor_event = Aside(Some(MonitorEvent::Updated(update)));
+        self.monitor_event = Unhashed(Some(MonitorEvent::Updated(update)));
     }
 
     /// Sends the next peer the updates that it may be missing.
@@ -258,7 +258,7 @@ impl<D: Datatype> Node<D> {
         if cx.config().ship == ReplicationMode::Deltas {
             self.buffer_delta(Rc::clone(&remote));
         }
-        self.monitor_event = Aside(Some(MonitorEvent::Merged { from, local, remote }));
+        self.monitor_event = Unhashed(Some(MonitorEvent::Merged { from, local, remote }));
     }
 
     /// Delivers operations exactly once and in causal order.
@@ -266,7 +266,7 @@ impl<D: Datatype> Node<D> {
         let facts =
             |update: &Update<D>| [("from", Fact::Process(update.source)), ("number", Fact::count(update.number()))];
         if !cx.has_mutant(Mutant::AnyDelivery) {
-            if !(1..=BUFFERED_MAX).contains(&update.number().saturating_sub(self.clock().of(update.source))) {
+            if !(1..=BUFFERED_MAX).contains(&update.number().saturating_sub(self.clock().get(update.source))) {
                 return;
             }
             if !self.clock().covers(&update.dependencies) {
@@ -283,7 +283,7 @@ impl<D: Datatype> Node<D> {
             cx.apply_and_persist(&mut self.durable, Write::Apply(update, None));
             let mut next = (0..cx.node_count())
                 .map(ProcessId)
-                .filter_map(|source| self.buffered.get(&(source, self.clock().of(source) + 1)));
+                .filter_map(|source| self.buffered.get(&(source, self.clock().get(source) + 1)));
             deliverable = next.find(|update| self.clock().covers(&update.dependencies)).cloned();
         }
     }

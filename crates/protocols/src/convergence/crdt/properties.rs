@@ -3,8 +3,8 @@
 use super::node::{MonitorEvent, State, Update};
 use super::{Crdt, Datatype};
 use crate::api::metadata::properties;
-use crate::blocks::applied_log::Aside;
-use crate::blocks::causality::ByOrigin;
+use crate::blocks::applied_log::Unhashed;
+use crate::blocks::causality::OriginLog;
 use consistory_kernel::{Map, MonitorReport, Observation, Observer, ProcessId};
 use std::rc::Rc;
 
@@ -27,15 +27,15 @@ pub(super) type Merge<D> = ([ProcessId; 2], [Rc<State<D>>; 3]);
 /// Checks the properties during a run.
 #[derive(Clone, Default, Hash)]
 pub struct Monitor<D: Datatype> {
-    pub(super) updates: ByOrigin<Rc<Update<D>>>,
+    pub(super) updates: OriginLog<Rc<Update<D>>>,
     /// For each replica, its change count when last observed and its expected state.
     expected: Vec<(u32, State<D>)>,
     /// The last merge of concurrent states or, until there is one, the last merge of any kind.
-    pub(super) merge: Aside<Option<Merge<D>>>,
+    pub(super) merge: Unhashed<Option<Merge<D>>>,
 }
 
 impl<D: Datatype> Observer<Crdt<D>> for Monitor<D> {
-    fn observe(&mut self, observation: &Observation<'_, Crdt<D>>, ruling: &mut MonitorReport) {
+    fn observe(&mut self, observation: &Observation<'_, Crdt<D>>, report: &mut MonitorReport) {
         let (me, Some(node)) = (observation.changed, observation.node()) else { return };
         self.expected.resize_with(observation.nodes.len(), Default::default);
         let (changes, expected) = &mut self.expected[me.index()];
@@ -49,10 +49,10 @@ impl<D: Datatype> Observer<Crdt<D>> for Monitor<D> {
         match &node.monitor_event.0 {
             Some(MonitorEvent::Updated(update)) => {
                 if !update.dependencies.covers(self.updates.counts()) {
-                    ruling.reach(CONCURRENT);
+                    report.reach(CONCURRENT);
                 }
-                if update.number() <= self.updates.counts().of(me) {
-                    ruling.violate(EVERY_UPDATE_COUNTS, &[me]);
+                if update.number() <= self.updates.counts().get(me) {
+                    report.violate(EVERY_UPDATE_COUNTS, &[me]);
                 }
                 self.updates.put(me, update.number(), Rc::clone(update));
             }
@@ -60,7 +60,7 @@ impl<D: Datatype> Observer<Crdt<D>> for Monitor<D> {
                 let is_fast_forward = |(_, [local, remote, _]): &Merge<D>| remote.clock.covers(&local.clock);
                 let merge = ([me, *from], [local, remote, &node.durable.state].map(Rc::clone));
                 if !is_fast_forward(&merge) || self.merge.0.as_ref().is_none_or(is_fast_forward) {
-                    self.merge = Aside(Some(merge));
+                    self.merge = Unhashed(Some(merge));
                 }
             }
             None => {}
@@ -75,11 +75,11 @@ impl<D: Datatype> Observer<Crdt<D>> for Monitor<D> {
         expected.clock.join(node.clock());
         let value = node.data().value();
         if value != expected.data.value() {
-            ruling.violate(EVERY_UPDATE_COUNTS, &[me]);
+            report.violate(EVERY_UPDATE_COUNTS, &[me]);
         }
         for (id, other) in observation.up() {
             if id != me && other.clock() == node.clock() && other.data().value() != value {
-                ruling.violate(STRONG_CONVERGENCE, &[id.min(me), id.max(me)]);
+                report.violate(STRONG_CONVERGENCE, &[id.min(me), id.max(me)]);
             }
         }
     }

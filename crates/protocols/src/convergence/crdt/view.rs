@@ -3,10 +3,10 @@
 use super::node::{Message, Node};
 use super::{Crdt, Datatype};
 use crate::api::metadata::messages;
-use crate::api::spec::{ClientOp, Picture};
+use crate::api::spec::{ClientOp, Render};
 use crate::blocks::cards::{arc, field, first_entries, plain_card, process_text, tone_of};
 use crate::blocks::replica_table;
-use crate::blocks::why::{about, answer, names, nodes, number, obstacle, obstacles, unanswered};
+use crate::blocks::why::{explain_pending, explanation, names, node_text, nodes, number, obstacle, obstacles};
 use consistory_kernel::{ProcessId, World};
 use consistory_scene::{Board, Card, Cell, Editor, Emphasis, Explanation, Field, Strip, Subject, Text, Widget};
 
@@ -29,8 +29,8 @@ impl<D: Datatype> Message<D> {
     }
 }
 
-impl<D: Datatype> Picture for Crdt<D> {
-    const HELD: Option<&'static str> = replica_table::HELD;
+impl<D: Datatype> Render for Crdt<D> {
+    const HELD: Option<&'static str> = replica_table::TITLE;
 
     fn card(world: &World<Self>, id: ProcessId, node: &Node<D>) -> Card {
         let (role, emphasis) = if missing_sources(world, node).is_empty() {
@@ -78,8 +78,8 @@ impl<D: Datatype> Picture for Crdt<D> {
         let counts = |id| {
             let clock = world.disk(id).map(|disk| disk.state.clock.clone()).unwrap_or_default();
             let strip = |source| {
-                let cell = Cell::new(clock.of(source).to_string(), tone_of(source), process_text(source));
-                let is_behind = clock.of(source) < world.monitor().updates.counts().of(source);
+                let cell = Cell::new(clock.get(source).to_string(), tone_of(source), process_text(source));
+                let is_behind = clock.get(source) < world.monitor().updates.counts().get(source);
                 Strip::set("crdt.says.board", [if is_behind { cell.uncommitted() } else { cell }].into_iter())
             };
             nodes(world).map(strip).collect()
@@ -96,7 +96,7 @@ impl<D: Datatype> Picture for Crdt<D> {
             let parts =
                 [("crdt.says.had", at, local), ("crdt.says.sent", from, remote), ("crdt.says.merged", at, merged)];
             let parts = parts.map(|(key, id, state)| Field {
-                name: about(key, *id),
+                name: node_text(key, *id),
                 value: Text::plain(truncated(&state.data.kept())),
             });
             board.exhibits.push(Widget::Join(Box::new(parts)));
@@ -106,7 +106,7 @@ impl<D: Datatype> Picture for Crdt<D> {
 
     fn why(world: &World<Self>, subject: Subject) -> Vec<Explanation> {
         match subject {
-            Subject::Operation(client) => unanswered(world, client, "why.answers_alone"),
+            Subject::Operation(client) => explain_pending(world, client, "why.answers_alone"),
             Subject::Entry(..) => Vec::new(),
             Subject::Node(id) => {
                 let Some(node) = world.node(id) else { return Vec::new() };
@@ -118,9 +118,9 @@ impl<D: Datatype> Picture for Crdt<D> {
                 if !node.buffered.is_empty() {
                     facts.push(Text::key("crdt.why.early").with("count", number(node.buffered.len())));
                 }
-                let claim = about("crdt.why.has", id).with("count", number(node.clock().total()));
+                let claim = node_text("crdt.why.has", id).with("count", number(node.clock().total()));
                 let claim = claim.with("total", number(world.monitor().updates.counts().total()));
-                vec![answer(claim, Text::key(D::SAYS), "Shapiro et al. 2011", facts)]
+                vec![explanation(claim, Text::key(D::SAYS), "Shapiro et al. 2011", facts)]
             }
         }
     }
@@ -128,7 +128,7 @@ impl<D: Datatype> Picture for Crdt<D> {
 
 /// Returns the source replicas whose updates `node` has not fully applied.
 fn missing_sources<D: Datatype>(world: &World<Crdt<D>>, node: &Node<D>) -> Vec<ProcessId> {
-    nodes(world).filter(|id| node.clock().of(*id) < world.monitor().updates.counts().of(*id)).collect()
+    nodes(world).filter(|id| node.clock().get(*id) < world.monitor().updates.counts().get(*id)).collect()
 }
 
 /// Builds the text editor for a replica. Client i edits at replica i.

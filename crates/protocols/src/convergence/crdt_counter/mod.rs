@@ -5,7 +5,7 @@ use crate::api::spec::MutantInfo;
 use crate::blocks::cards::tone_of;
 use crate::blocks::counter::Op;
 use crate::blocks::register::Reply;
-use crate::blocks::why::about;
+use crate::blocks::why::node_text;
 use crate::convergence::crdt;
 use crate::convergence::crdt::{Config, Crdt, Datatype, Mutant, ReplicationMode, Source};
 use consistory_kernel::{ChoiceEnum, Map, Parameter, ParameterKind, ProcessId, choices, parameters};
@@ -114,7 +114,7 @@ impl Datatype for Counter {
 
     fn cells(&self) -> Vec<Cell> {
         self.shares()
-            .map(|(node, share)| Cell::new(format!("{share:+}"), tone_of(node), about("crdt.from", node)))
+            .map(|(node, share)| Cell::new(format!("{share:+}"), tone_of(node), node_text("crdt.from", node)))
             .collect()
     }
 

@@ -60,7 +60,7 @@ impl Datatype for Versions {
         let seen = if kind == Kind::MultiValue { source.clock.clone() } else { VectorClock::default() };
         let (time, writer) = (self.stamp(key, source.now), source.node);
         Ok(Effect {
-            version: Version { key, time, writer, number: source.clock.of(writer), value, seen },
+            version: Version { key, time, writer, number: source.clock.get(writer), value, seen },
             overwrites: false,
         })
     }
@@ -73,13 +73,13 @@ impl Datatype for Versions {
         if effect.overwrites {
             self.overwrite(&effect.version);
         } else {
-            self.keep(&effect.version);
+            self.insert(&effect.version);
         }
     }
 
     fn join(&mut self, other: &Self) {
         for version in &other.0 {
-            self.keep(version);
+            self.insert(version);
         }
     }
 

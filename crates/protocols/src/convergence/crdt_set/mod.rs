@@ -95,7 +95,7 @@ impl Datatype for TaggedSet {
         let (Op::Add(member) | Op::Remove(member)) = *op else { unreachable!("a read is a query") };
         let mut tags = Tags::default();
         match (matches!(op, Op::Add(_)), kind) {
-            (true, Kind::ObservedRemove) => tags.added.raise(source.node, source.clock.of(source.node)),
+            (true, Kind::ObservedRemove) => tags.added.raise(source.node, source.clock.get(source.node)),
             (true, Kind::Growing | Kind::TwoPhase) => tags.added.tick(ProcessId(0)),
             (false, Kind::Growing) => return Err("crdt.only_grows"),
             (false, Kind::TwoPhase | Kind::ObservedRemove) => {

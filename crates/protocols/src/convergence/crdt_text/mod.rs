@@ -7,7 +7,7 @@ use crate::api::metadata::folder;
 use crate::api::notation::quoted;
 use crate::api::spec::MutantInfo;
 use crate::blocks::cards::tone_of;
-use crate::blocks::why::about;
+use crate::blocks::why::node_text;
 use crate::convergence::crdt;
 use crate::convergence::crdt::{Config, Crdt, Datatype, Mutant, ReplicationMode, Source};
 use consistory_kernel::{ChoiceEnum, Parameter, ParameterKind, parameters};
@@ -102,8 +102,11 @@ impl Datatype for Rga {
 
     fn cells(&self) -> Vec<Cell> {
         let cell = |element: &Element| {
-            let cell =
-                Cell::new(element.character.into(), tone_of(element.writer()), about("crdt.from", element.writer()));
+            let cell = Cell::new(
+                element.character.into(),
+                tone_of(element.writer()),
+                node_text("crdt.from", element.writer()),
+            );
             if element.is_removed { cell.uncommitted() } else { cell }
         };
         self.elements().map(cell).collect()

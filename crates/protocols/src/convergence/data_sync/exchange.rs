@@ -158,7 +158,7 @@ impl Node {
             if cx.has_mutant(Mutant::NoVersions) {
                 merged.overwrite(version);
             } else {
-                merged.keep(version);
+                merged.insert(version);
             }
         }
         if merged != local {

@@ -3,7 +3,7 @@
 use super::table::{Entry, Table, Write, index_of};
 use super::wire::Batch;
 use super::{Conflicts, DataSync, Mutant};
-use crate::blocks::applied_log::Aside;
+use crate::blocks::applied_log::Unhashed;
 use crate::blocks::causality::VectorClock;
 use crate::blocks::kv::Key;
 use crate::blocks::register::{Op, Reply};
@@ -67,7 +67,7 @@ pub struct Node {
     last_peer: ProcessId,
     /// Whether the disk has been scrubbed since the last round.
     is_scrubbed: bool,
-    pub(super) monitor_events: Aside<Vec<MonitorEvent>>,
+    pub(super) monitor_events: Unhashed<Vec<MonitorEvent>>,
 }
 
 impl Node {
@@ -79,7 +79,7 @@ impl Node {
             acked_up_to: zeros,
             last_peer: cx.me(),
             is_scrubbed: false,
-            monitor_events: Aside::default(),
+            monitor_events: Unhashed::default(),
         };
         let entries = cx.config().entries;
         for number in table.writes..table.scattered.min(entries) {
@@ -136,11 +136,11 @@ impl Node {
         let Entry { index, mut versions, .. } = self.table.entry(index_of(key, cx.config().entries));
         let (writer, number, mut seen) = (cx.me(), self.table.writes + 1, VectorClock::default());
         if cx.config().conflicts == Conflicts::KeepBoth {
-            versions.of(key).for_each(|version| seen.join(&version.seen));
+            versions.for_key(key).for_each(|version| seen.join(&version.seen));
             seen.raise(writer, number);
         }
         let version = Version { key, time: versions.stamp(key, cx.now()), writer, number, value, seen };
-        versions.keep(&version);
+        versions.insert(&version);
         cx.apply_and_persist(&mut self.table, Write::Local(Rc::new(Entry::new(index, versions)), request));
         self.monitor_events.0.push(MonitorEvent::Wrote(index, version));
     }

@@ -3,8 +3,8 @@
 use super::DataSync;
 use super::node::MonitorEvent;
 use crate::api::metadata::properties;
-use crate::blocks::applied_log::Aside;
-use crate::blocks::causality::ByOrigin;
+use crate::blocks::applied_log::Unhashed;
+use crate::blocks::causality::OriginLog;
 use crate::blocks::versions::{Version, Versions};
 use consistory_kernel::{Map, MonitorReport, Observation, Observer, ProcessId};
 use consistory_scene::Severity;
@@ -35,30 +35,30 @@ pub(super) struct TreeComparison {
 /// Checks the properties during a run.
 #[derive(Clone, Debug, Default, Hash)]
 pub struct Monitor {
-    written: ByOrigin<Version>,
+    written: OriginLog<Version>,
     /// For each entry and node, the result of applying the conflict rule to all versions that the node has received.
     expected: Map<(u32, ProcessId), Versions>,
-    pub(super) hashes: Aside<u64>,
-    pub(super) entries: Aside<u64>,
+    pub(super) hashes: Unhashed<u64>,
+    pub(super) entries: Unhashed<u64>,
     /// The last comparison in which the root hashes differed.
-    pub(super) comparison: Aside<Option<TreeComparison>>,
+    pub(super) comparison: Unhashed<Option<TreeComparison>>,
 }
 
 impl Observer<DataSync> for Monitor {
-    fn observe(&mut self, observation: &Observation<'_, DataSync>, ruling: &mut MonitorReport) {
+    fn observe(&mut self, observation: &Observation<'_, DataSync>, report: &mut MonitorReport) {
         let (me, Some(node)) = (observation.changed, observation.node()) else { return };
         for event in &node.monitor_events.0 {
             let mut check_retained = |index: u32, versions: &[Version]| {
                 let expected = self.expected.entry((index, me)).or_default();
                 for version in versions {
-                    expected.keep(version);
+                    expected.insert(version);
                 }
                 let stored = node.table.entry(index).versions;
                 let is_stored = |expected: &Version| {
                     stored.0.iter().any(|stored| (stored.writer, stored.number) == (expected.writer, expected.number))
                 };
                 if !expected.0.iter().all(is_stored) {
-                    ruling.violate(NO_LOST_UPDATE, &[me]);
+                    report.violate(NO_LOST_UPDATE, &[me]);
                 }
             };
             match event {
@@ -74,22 +74,22 @@ impl Observer<DataSync> for Monitor {
                         .iter()
                         .any(|version| self.written.get(version.writer, version.number) != Some(version))
                     {
-                        ruling.violate(NO_CORRUPTION, &[me]);
+                        report.violate(NO_CORRUPTION, &[me]);
                     }
                 }
                 MonitorEvent::Discarded(index) => {
-                    ruling.reach(DAMAGE_FOUND);
+                    report.reach(DAMAGE_FOUND);
                     let discarded = self.expected.remove(&(*index, me)).unwrap_or_default();
                     if !discarded.0.iter().all(|version| self.expected.values().any(|stored| stored.covers(version))) {
-                        ruling.reach(LAST_COPY);
+                        report.reach(LAST_COPY);
                     }
                 }
-                MonitorEvent::Rejected => ruling.reach(DAMAGE_FOUND),
+                MonitorEvent::Rejected => report.reach(DAMAGE_FOUND),
                 MonitorEvent::Sent(count) => self.entries.0 += *count as u64,
                 MonitorEvent::Compared(pair, branches) => {
                     self.hashes.0 += branches.len() as u64;
                     if branches[..] == [(1, true)] {
-                        self.comparison = Aside(Some(TreeComparison { pair: *pair, branches: [(1, true)].into() }));
+                        self.comparison = Unhashed(Some(TreeComparison { pair: *pair, branches: [(1, true)].into() }));
                     } else if let Some(comparison) =
                         self.comparison.0.as_mut().filter(|comparison| comparison.pair == *pair)
                     {

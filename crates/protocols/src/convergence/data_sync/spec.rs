@@ -3,7 +3,7 @@
 use super::table::index_of;
 use super::{Config, Conflicts, DataSync, Direction, Method, Mutant, properties};
 use crate::api::metadata::folder;
-use crate::api::spec::{Metric, MutantInfo, Names, Property, Spec, names_of, sticky_setup};
+use crate::api::spec::{MetricInfo, MutantInfo, Names, Property, Spec, names_of, sticky_setup};
 use crate::blocks::kv::Key;
 use crate::blocks::why::alive;
 use consistory_kernel::{MS, Setup, World};
@@ -17,7 +17,7 @@ impl Spec for DataSync {
     const MUTANTS: &'static [MutantInfo] = Mutant::ROWS;
     const NODES_MAX: u16 = 9;
     const DIRECTIVES: &'static [&'static str] = &["scattered"];
-    const METRICS: &'static [Metric] = &[Metric { name: "hashes" }, Metric { name: "entries" }];
+    const METRICS: &'static [MetricInfo] = &[MetricInfo { name: "hashes" }, MetricInfo { name: "entries" }];
 
     fn defaults() -> Setup<Self> {
         let config = Config {
@@ -46,7 +46,7 @@ impl Spec for DataSync {
             ["stores", name, key, values @ ..] => {
                 let key = Key::parse(key)?;
                 let entry = world.disk(names_of(world).parse(0, name)?)?.entry(index_of(key, world.config().entries));
-                entry.versions.of(key).map(|version| version.value.to_string()).eq(values.iter().copied())
+                entry.versions.for_key(key).map(|version| version.value.to_string()).eq(values.iter().copied())
             }
             _ => return None,
         })

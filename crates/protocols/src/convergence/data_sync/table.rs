@@ -1,7 +1,7 @@
 //! The on-disk table of one replica, and its Merkle tree.
 
 use super::wire;
-use crate::blocks::deduplication::Served;
+use crate::blocks::deduplication::DedupTable;
 use crate::blocks::kv::Key;
 use crate::blocks::versions::Versions;
 use consistory_kernel::{Digest, Map, NodeSet, ProcessId, Storage};
@@ -43,7 +43,7 @@ pub struct Table {
     pub(super) writes: u32,
     /// For each corrupt entry, the sequence number of its discard and the peers whose copy is still outstanding.
     pub(super) pending_repairs: Map<u32, (u32, NodeSet)>,
-    pub(super) served: Served,
+    pub(super) served: DedupTable,
     /// The number of entries that the node writes on its first start.
     pub(super) scattered: u32,
 }

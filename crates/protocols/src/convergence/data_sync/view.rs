@@ -5,11 +5,11 @@ use super::node::{Message, Node, Selection};
 use super::properties::TreeComparison;
 use super::table::{Entry, Table};
 use crate::api::metadata::messages;
-use crate::api::spec::Picture;
+use crate::api::spec::Render;
 use crate::blocks::cards::{arc, field, first_entries, plain_card, word_field};
 use crate::blocks::kv::Key;
 use crate::blocks::replica_table;
-use crate::blocks::why::{about, answer, names, nodes, number, obstacles, unanswered};
+use crate::blocks::why::{explain_pending, explanation, names, node_text, nodes, number, obstacles};
 use consistory_kernel::{Map, ProcessId, World};
 use consistory_scene::{
     Arg, Board, Card, Cell, Emphasis, Explanation, Field, LineStyle, Plot, Strip, Subject, Text, Tone, Widget,
@@ -35,8 +35,8 @@ impl Message {
     }
 }
 
-impl Picture for DataSync {
-    const HELD: Option<&'static str> = replica_table::HELD;
+impl Render for DataSync {
+    const HELD: Option<&'static str> = replica_table::TITLE;
 
     fn card(world: &World<Self>, id: ProcessId, node: &Node) -> Card {
         let root = node.table.hash_of(1, world.config().entries.next_power_of_two());
@@ -98,7 +98,7 @@ impl Picture for DataSync {
 
     fn why(world: &World<Self>, subject: Subject) -> Vec<Explanation> {
         match subject {
-            Subject::Operation(client) => unanswered(world, client, "why.answers_alone"),
+            Subject::Operation(client) => explain_pending(world, client, "why.answers_alone"),
             Subject::Entry(..) => Vec::new(),
             Subject::Node(id) => {
                 let Some(local) = world.disk(id) else { return Vec::new() };
@@ -107,9 +107,9 @@ impl Picture for DataSync {
                 };
                 let others: Vec<ProcessId> = nodes(world).filter(differs).collect();
                 let claim = if others.is_empty() {
-                    about("data-sync.why.same", id)
+                    node_text("data-sync.why.same", id)
                 } else {
-                    about("data-sync.why.differs", id).with("nodes", names(world, &others))
+                    node_text("data-sync.why.differs", id).with("nodes", names(world, &others))
                 };
                 let mut facts = obstacles(world, id, &others);
                 for (index, (_, peers)) in &local.pending_repairs {
@@ -119,7 +119,7 @@ impl Picture for DataSync {
                             .with("nodes", names(world, &peers.to_vec())),
                     );
                 }
-                vec![answer(claim, Text::key("data-sync.why.rule"), "Demers et al. 1987", facts)]
+                vec![explanation(claim, Text::key("data-sync.why.rule"), "Demers et al. 1987", facts)]
             }
         }
     }
@@ -143,7 +143,7 @@ fn cells(table: &Table) -> Vec<(Key, Cell)> {
 fn tree(TreeComparison { pair, branches }: &TreeComparison, entries: u32) -> Plot {
     let depth = entries.next_power_of_two().ilog2();
     let found = branches.iter().filter(|(branch, differs)| **differs && branch.ilog2() == depth).count();
-    let says = about("data-sync.says.tree", pair[0])
+    let says = node_text("data-sync.says.tree", pair[0])
         .with("other", Arg::Process(pair[1]))
         .with("hashes", number(branches.len()));
     let mut plot = Plot::new(says.with("found", number(found)).with("total", number(entries)));

@@ -1,6 +1,6 @@
 //! The database: items, each with the timestamp of the write that produced it.
 
-use crate::blocks::deduplication::Served;
+use crate::blocks::deduplication::DedupTable;
 use crate::blocks::kv::Key;
 use consistory_kernel::{Never, ProcessId, Storage, Time};
 
@@ -44,7 +44,7 @@ pub struct Database {
     /// The latest timestamp that this node has issued.
     pub last: Time,
     /// The client writes that this node has executed, for deduplication.
-    pub served: Served,
+    pub served: DedupTable,
 }
 
 /// A synchronous write to stable storage.

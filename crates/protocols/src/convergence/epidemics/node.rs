@@ -6,7 +6,7 @@ use super::mutants::Mutant;
 use super::op::{Op, Reply};
 use super::rumours::Rumour;
 use super::{Dissemination, Epidemics};
-use crate::blocks::deduplication::Served;
+use crate::blocks::deduplication::DedupTable;
 use crate::blocks::kv::Key;
 use consistory_kernel::{Cx, Event, Fact, ProcessId, Request, Response, Time};
 
@@ -23,7 +23,7 @@ pub struct Node {
     pub(super) hunts_left: u32,
     /// In-memory copies of [`Database::last`] and [`Database::served`].
     last: Time,
-    served: Served,
+    served: DedupTable,
     /// The monitor events of the last step.
     pub deeds: Vec<MonitorEvent>,
 }

@@ -80,7 +80,7 @@ impl ClientOp for Op {
     }
 
     fn answered(&self, reply: &Reply) -> Text {
-        reply.shown(self.key()).unwrap_or_else(|| self.label())
+        reply.read_label(self.key()).unwrap_or_else(|| self.label())
     }
 
     fn call(&self) -> (checks::Value, Call) {

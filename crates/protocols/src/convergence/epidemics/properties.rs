@@ -5,7 +5,7 @@ use super::item::{Item, Timestamp};
 use super::node::MonitorEvent;
 use crate::api::metadata::properties;
 use crate::blocks::kv::Key;
-use crate::blocks::measurement::{Members, Series};
+use crate::blocks::statistics::{NodeBitSet, TimeSeries};
 use consistory_kernel::{Map, MonitorReport, Observation, Observer, ProcessId, Time};
 use consistory_scene::Severity;
 use core::ops::Bound;
@@ -46,15 +46,15 @@ pub struct Update {
     /// The number of copies sent, excluding rejected ones.
     pub sent: u64,
     /// `count` over time.
-    pub curve: Series,
+    pub curve: TimeSeries,
     /// The nodes that have received the update. Cleared once all have.
-    receivers: Members,
+    receivers: NodeBitSet,
 }
 
 impl Update {
     /// Returns whether `node` has ever received the update.
     fn was_received_by(&self, node: ProcessId) -> bool {
-        self.count > 0 && (self.receivers == Members::default() || self.receivers.contains(node))
+        self.count > 0 && (self.receivers == NodeBitSet::default() || self.receivers.contains(node))
     }
 }
 
@@ -66,34 +66,34 @@ pub struct Monitor {
     /// The most recently written update.
     pub last: Option<(Key, Timestamp)>,
     /// The infective nodes and their number.
-    infective: Members,
+    infective: NodeBitSet,
     spreading: u32,
     /// The nodes that are not cluster members.
-    absent: Members,
+    absent: NodeBitSet,
 }
 
 impl Observer<Epidemics> for Monitor {
-    fn observe(&mut self, observation: &Observation<'_, Epidemics>, ruling: &mut MonitorReport) {
+    fn observe(&mut self, observation: &Observation<'_, Epidemics>, report: &mut MonitorReport) {
         if !observation.is_member(observation.changed) {
-            self.leave(observation, ruling);
+            self.leave(observation, report);
         } else if self.absent.remove(observation.changed) {
             self.join(observation);
         }
         let Some(node) = observation.node() else {
-            self.set_spreading(observation, false, ruling);
+            self.set_spreading(observation, false, report);
             return;
         };
         for event in &node.deeds {
             match event {
                 MonitorEvent::Asked(item) => self.write(observation, item),
-                MonitorEvent::Heard(item, before) => self.record_receipt(observation, item, *before, ruling),
+                MonitorEvent::Heard(item, before) => self.record_receipt(observation, item, *before, report),
                 MonitorEvent::Sent(key, stamp) => self.update_sent_count(*key, *stamp, |sent| sent + 1),
                 MonitorEvent::Refused(key, stamp) => {
                     self.update_sent_count(*key, *stamp, |sent| sent.saturating_sub(1));
                 }
             }
         }
-        self.set_spreading(observation, !node.rumours.is_empty(), ruling);
+        self.set_spreading(observation, !node.rumours.is_empty(), report);
     }
 }
 
@@ -117,20 +117,20 @@ impl Monitor {
     }
 
     /// Records that a node left the cluster. A node that later joins with its id has received nothing.
-    fn leave(&mut self, observation: &Observation<'_, Epidemics>, ruling: &mut MonitorReport) {
+    fn leave(&mut self, observation: &Observation<'_, Epidemics>, report: &mut MonitorReport) {
         if !self.absent.insert(observation.changed) {
             return;
         }
         let members = members(observation);
         for update in self.updates.values_mut() {
-            let had_reached_all = update.count > 0 && update.receivers == Members::default();
+            let had_reached_all = update.count > 0 && update.receivers == NodeBitSet::default();
             if had_reached_all || update.receivers.remove(observation.changed) {
                 update.count -= 1;
                 update.curve.push(observation.time, update.count);
             }
             if !had_reached_all && update.count == members && members > 0 {
-                update.receivers = Members::default();
-                ruling.reach(EVERYBODY);
+                update.receivers = NodeBitSet::default();
+                report.reach(EVERYBODY);
             }
         }
     }
@@ -139,12 +139,12 @@ impl Monitor {
     fn join(&mut self, observation: &Observation<'_, Epidemics>) {
         let others = (0..).map(ProcessId).take(observation.nodes.len());
         let others = others.filter(|node| *node != observation.changed && observation.is_member(*node));
-        let mut all = Members::default();
+        let mut all = NodeBitSet::default();
         for node in others {
             all.insert(node);
         }
         for update in
-            self.updates.values_mut().filter(|update| update.count > 0 && update.receivers == Members::default())
+            self.updates.values_mut().filter(|update| update.count > 0 && update.receivers == NodeBitSet::default())
         {
             update.receivers = all.clone();
         }
@@ -158,8 +158,8 @@ impl Monitor {
             last: observation.made_at,
             count: 0,
             sent: 0,
-            curve: Series::default(),
-            receivers: Members::default(),
+            curve: TimeSeries::default(),
+            receivers: NodeBitSet::default(),
         };
         self.last = Some((item.key, item.stamp));
         self.updates.insert((item.key, item.stamp), update);
@@ -177,17 +177,17 @@ impl Monitor {
         observation: &Observation<'_, Epidemics>,
         item: &Item,
         before: Option<Timestamp>,
-        ruling: &mut MonitorReport,
+        report: &mut MonitorReport,
     ) {
         if before.is_some_and(|before| before > item.stamp) {
-            ruling.violate(NEVER_OLDER, &[observation.changed]);
+            report.violate(NEVER_OLDER, &[observation.changed]);
         }
         if item.value.is_some() && before.is_none() && self.has_newer_certificate(observation.changed, item) {
-            ruling.reach(CAME_BACK);
+            report.reach(CAME_BACK);
         }
         let id = (item.key, item.stamp);
         let Some(update) = self.updates.get_mut(&id).filter(|update| update.value == item.value) else {
-            ruling.violate(ONLY_WRITTEN, &[observation.changed]);
+            report.violate(ONLY_WRITTEN, &[observation.changed]);
             return;
         };
         let total = members(observation);
@@ -196,8 +196,8 @@ impl Monitor {
             update.last = observation.time;
             update.curve.push(observation.time, update.count);
             if update.count == total {
-                update.receivers = Members::default();
-                ruling.reach(EVERYBODY);
+                update.receivers = NodeBitSet::default();
+                report.reach(EVERYBODY);
             }
         }
     }
@@ -211,13 +211,13 @@ impl Monitor {
     }
 
     /// Records whether the node that took the step is infective.
-    fn set_spreading(&mut self, observation: &Observation<'_, Epidemics>, infective: bool, ruling: &mut MonitorReport) {
+    fn set_spreading(&mut self, observation: &Observation<'_, Epidemics>, infective: bool, report: &mut MonitorReport) {
         if infective {
             self.spreading += u32::from(self.infective.insert(observation.changed));
         } else if self.infective.remove(observation.changed) {
             self.spreading -= 1;
             if self.spreading == 0 && self.has_residue(members(observation)) {
-                ruling.reach(LEFT_OUT);
+                report.reach(LEFT_OUT);
             }
         }
     }

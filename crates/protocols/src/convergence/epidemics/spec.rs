@@ -4,7 +4,7 @@ use super::mutants::Mutant;
 use super::topology::Topology;
 use super::{Config, Direction, Dissemination, Epidemics, Rounds, StopRule, properties};
 use crate::api::metadata::folder;
-use crate::api::spec::{Metric, MutantInfo, Property, Spec, calm_setup, parse_process};
+use crate::api::spec::{MetricInfo, MutantInfo, Property, Spec, default_setup, parse_process};
 use consistory_kernel::{ClientPolicy, MS, ProcessId, Setup, World};
 use consistory_scene::Placement;
 
@@ -13,8 +13,8 @@ impl Spec for Epidemics {
     const PROPERTIES: &'static [Property] = properties::ROWS;
     const MUTANTS: &'static [MutantInfo] = Mutant::ROWS;
     const NODES_MAX: u16 = 10_000;
-    const METRICS: &'static [Metric] =
-        &[Metric { name: "susceptible" }, Metric { name: "updates" }, Metric { name: "last_round" }];
+    const METRICS: &'static [MetricInfo] =
+        &[MetricInfo { name: "susceptible" }, MetricInfo { name: "updates" }, MetricInfo { name: "last_round" }];
 
     fn defaults() -> Setup<Self> {
         let config = Config {
@@ -34,7 +34,7 @@ impl Spec for Epidemics {
             // A client times out before it would retry at another node, which would execute the write again under a new
             // timestamp.
             policy: ClientPolicy { retry_after: 10_000 * MS, give_up_after: 2_000 * MS },
-            ..calm_setup(9, config)
+            ..default_setup(9, config)
         }
     }
 

@@ -5,13 +5,13 @@ use super::message::Message;
 use super::node::Node;
 use super::topology::Topology;
 use super::{Dissemination, Epidemics, Rounds, theory, why};
-use crate::api::message_style::Looks;
+use crate::api::message_style::StyledMessage;
 use crate::api::metadata::messages;
-use crate::api::spec::{Glyph, Picture, process_name};
+use crate::api::spec::{Glyph, Render, process_name};
 use crate::blocks::cards::{arc, data_field, field, plain_card, process_text, sign, text_field, time_field};
 use crate::blocks::kv::Key;
-use crate::blocks::measurement::Members;
 use crate::blocks::replica_table;
+use crate::blocks::statistics::NodeBitSet;
 use crate::blocks::why::number;
 use consistory_kernel::{ChoiceEnum, ProcessId, Time, World};
 use consistory_scene::{
@@ -45,7 +45,7 @@ messages! { Message, bytes Message::size, {
     Mail = "Mail" filled 'M' Circle "epidemics.says.mail",
 } }
 
-impl Picture for Epidemics {
+impl Render for Epidemics {
     const LOOKS: &'static [NodeStyle] = &[
         NodeStyle { says: "epidemics.role.not_heard", tone: Tone::Muted, sign: NodeGlyph::Point },
         NodeStyle { says: "epidemics.role.hears", tone: Tone::Warning, sign: NodeGlyph::Hollow },
@@ -127,7 +127,7 @@ impl Picture for Epidemics {
         let Some(((key, stamp), _)) = world.monitor().newest() else { return Vec::new() };
         let mut thread = Vec::new();
         // Guards against a cycle, which a clock that was set back could cause.
-        let mut visited = Members::default();
+        let mut visited = NodeBitSet::default();
         let mut at = Some(id);
         while let Some(id) = at.filter(|id| visited.insert(*id)) {
             let known = world.node(id).and_then(|node| node.get(key)).filter(|known| known.item.stamp == stamp);
@@ -190,7 +190,7 @@ impl Picture for Epidemics {
         fields
     }
 
-    const HELD: Option<&'static str> = replica_table::HELD;
+    const HELD: Option<&'static str> = replica_table::TITLE;
 
     fn board(world: &World<Self>) -> Option<Board> {
         let cell =

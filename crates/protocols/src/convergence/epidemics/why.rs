@@ -2,7 +2,7 @@
 
 use super::{Direction, Dissemination, Epidemics};
 use crate::api::spec::ClientOp;
-use crate::blocks::why::{about, answer, number, obstacles, waiting};
+use crate::blocks::why::{explanation, node_text, number, obstacles, pending_request};
 use consistory_kernel::{ProcessId, World};
 use consistory_scene::{Arg, Explanation, Subject, Text};
 
@@ -22,7 +22,7 @@ pub(super) fn why(world: &World<Epidemics>, subject: Subject) -> Vec<Explanation
 fn explain_node(world: &World<Epidemics>, id: ProcessId) -> Option<Explanation> {
     let ((key, stamp), update) = world.monitor().newest()?;
     let known = world.node(id)?.get(key).filter(|known| known.item.stamp >= stamp);
-    let about_it = |text: &'static str| about(text, id).with("key", Arg::Plain(key.to_string()));
+    let about_it = |text: &'static str| node_text(text, id).with("key", Arg::Plain(key.to_string()));
     let count = Text::key("epidemics.why.count").with("count", number(update.count));
     let count = count.with("total", number(world.members()));
     let mut facts = vec![count];
@@ -37,7 +37,7 @@ fn explain_node(world: &World<Epidemics>, id: ProcessId) -> Option<Explanation> 
         },
     };
     let (rule, source) = rule(world);
-    Some(answer(claim, Text::key(rule), source, facts))
+    Some(explanation(claim, Text::key(rule), source, facts))
 }
 
 /// Returns the translation key and citation of the configured dissemination rule.
@@ -54,14 +54,14 @@ fn rule(world: &World<Epidemics>) -> (&'static str, &'static str) {
 
 /// Explains a pending operation. Nodes respond immediately, so only the network or a node fault can delay it.
 fn explain_operation(world: &World<Epidemics>, client: ProcessId) -> Option<Explanation> {
-    let waiting = waiting(world, client)?;
+    let waiting = pending_request(world, client)?;
     let mut facts = waiting.facts.clone();
     facts.extend(obstacles(world, client, &[waiting.state.target]));
-    facts.push(waiting.patience("epidemics.why.patience"));
+    facts.push(waiting.timeouts_text("epidemics.why.patience"));
     let rule = if waiting.op.call().1 == consistory_checks::Call::Read {
         "epidemics.why.rule.read"
     } else {
         "epidemics.why.rule.write"
     };
-    Some(Explanation { since: waiting.since, ..answer(waiting.claim, Text::key(rule), UPDATES, facts) })
+    Some(Explanation { since: waiting.since, ..explanation(waiting.claim, Text::key(rule), UPDATES, facts) })
 }

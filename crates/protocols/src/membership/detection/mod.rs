@@ -1,14 +1,14 @@
 //! Code shared by the failure detectors: completeness and accuracy metrics (Chandra and Toueg 1996), and the suspicion
 //! matrix.
 
-use crate::api::figures;
-use crate::api::figures::Counted;
+use crate::api::metrics;
+use crate::api::metrics::LiveMetric;
 use crate::api::spec::{Spec, names_of};
 use crate::blocks::cards::plain_card;
-use crate::blocks::measurement::Tally;
 use crate::blocks::numbers::permille;
 use crate::blocks::replica_table;
-use crate::blocks::why::{about, alive, answer, names, nodes, obstacles};
+use crate::blocks::statistics::Histogram;
+use crate::blocks::why::{alive, explanation, names, node_text, nodes, obstacles};
 use consistory_kernel::{Map, Observation, ProcessId, Protocol, Time, World};
 use consistory_scene::{Board, Card, Cell, Emphasis, Explanation, Strip, Subject, Text, Tone, Widget};
 
@@ -38,19 +38,19 @@ pub trait Detector: Spec {
     fn score(monitor: &Self::Monitor) -> &DetectionStats;
 
     /// The fraction of (live, crashed) node pairs in which the first has declared the second dead.
-    const COMPLETENESS: Counted<Self> = ("detection.says.completeness_permille", |world| {
+    const COMPLETENESS: LiveMetric<Self> = ("detection.says.completeness_permille", |world| {
         let [(known, all), _] = pairs(world);
         permille(known, all)
     });
     /// The fraction of ordered pairs of live nodes in which the first has not declared the second dead.
-    const ACCURACY: Counted<Self> = ("detection.says.accuracy_permille", |world| {
+    const ACCURACY: LiveMetric<Self> = ("detection.says.accuracy_permille", |world| {
         let [_, (wrong, all)] = pairs(world);
         permille(all - wrong, all)
     });
     /// The mean time from a crash until a node detects it.
-    const TIME: Counted<Self> = ("detection.says.detection_ms", |world| Self::score(world.monitor()).times.mean(1));
+    const TIME: LiveMetric<Self> = ("detection.says.detection_ms", |world| Self::score(world.monitor()).times.mean(1));
     /// The number of false positives: declarations that a live node is dead.
-    const ALARMS: Counted<Self> =
+    const ALARMS: LiveMetric<Self> =
         ("detection.says.false_alarms", |world| Some(Self::score(world.monitor()).false_alarms));
 }
 
@@ -59,7 +59,7 @@ pub trait Detector: Spec {
 pub struct DetectionStats {
     /// The crash time of each node that is down.
     pub down: Map<ProcessId, Time>,
-    times: Tally,
+    times: Histogram,
     false_alarms: u64,
 }
 
@@ -120,7 +120,7 @@ const CELLS: &str = "detection.cells";
 
 /// Returns the label for a node's status.
 pub fn status_text(id: ProcessId, status: Status) -> Text {
-    about(
+    node_text(
         match status {
             Status::Alive => "detection.alive",
             Status::Suspect => "detection.suspect",
@@ -160,7 +160,7 @@ pub fn board<P: Detector>(world: &World<P>, other: Option<Widget>) -> Board {
         &row,
     );
     board.left_out[1] = usize::from(world.node_count()) - board.columns.len();
-    board.exhibits = other.into_iter().chain([figures::exhibit(world)]).collect();
+    board.exhibits = other.into_iter().chain([metrics::widget(world)]).collect();
     board
 }
 
@@ -175,9 +175,9 @@ pub fn why<P: Detector>(
     let Some(node) = world.node(id) else { return Vec::new() };
     let suspected: Vec<_> = P::doubts(node).map(|(id, _)| id).take(12).collect();
     let claim = if suspected.is_empty() {
-        about("detection.why.trusts", id)
+        node_text("detection.why.trusts", id)
     } else {
-        about("detection.why.doubts", id).with("nodes", names(world, &suspected))
+        node_text("detection.why.doubts", id).with("nodes", names(world, &suspected))
     };
-    vec![answer(claim, Text::key(rule), source, obstacles(world, id, &suspected))]
+    vec![explanation(claim, Text::key(rule), source, obstacles(world, id, &suspected))]
 }

@@ -110,7 +110,7 @@ impl Protocol for Election {
         config.ring = match config.order {
             Order::Ascending => all.into(),
             Order::Descending => all.into_iter().rev().collect(),
-            Order::Random => hashing::Circle::new(seed, &all, 1).from(0).collect(),
+            Order::Random => hashing::HashRing::new(seed, &all, 1).successors(0).collect(),
         };
     }
 

@@ -2,8 +2,8 @@
 //! leader while its heartbeats arrive.
 
 use super::{Algorithm, Election, Mutant};
-use crate::blocks::applied_log::Aside;
-use crate::blocks::numbers::small;
+use crate::blocks::applied_log::Unhashed;
+use crate::blocks::numbers::saturating_u32;
 use consistory_kernel::{Cx, Event, Fact, Map, MarkKind, ProcessId, Time};
 
 /// Messages between nodes.
@@ -49,18 +49,18 @@ pub struct Node {
     settled_until: Time,
     /// For the monitor: the start time of the election that the last step won, if any, and the number of election
     /// messages it sent.
-    pub(super) step_report: Aside<(Option<Time>, u64)>,
+    pub(super) step_report: Unhashed<(Option<Time>, u64)>,
 }
 
 impl Node {
     pub(super) fn start(cx: &mut Cx<'_, Election>) -> Self {
-        let mut node = Self { hop: small(cx.random_index(1 << 30)), ..Self::default() };
+        let mut node = Self { hop: saturating_u32(cx.random_index(1 << 30)), ..Self::default() };
         node.campaign(cx);
         node
     }
 
     pub(super) fn step(&mut self, cx: &mut Cx<'_, Election>, event: Event<Election>) {
-        self.step_report = Aside::default();
+        self.step_report = Unhashed::default();
         match event {
             Event::Timer(Timer::Campaign) => self.campaign(cx),
             Event::Timer(Timer::Win) => self.win(cx, self.started_at.unwrap_or(0)),

@@ -3,9 +3,9 @@
 use super::Election;
 use super::node::Node;
 use crate::api::metadata::properties;
-use crate::blocks::applied_log::Aside;
-use crate::blocks::measurement::Series;
-use crate::blocks::numbers::small;
+use crate::blocks::applied_log::Unhashed;
+use crate::blocks::numbers::saturating_u32;
+use crate::blocks::statistics::TimeSeries;
 use consistory_kernel::{Map, MonitorReport, Observation, Observer, ProcessId, Set, Time};
 use consistory_scene::Severity;
 
@@ -23,24 +23,24 @@ properties! { "election.property." {
 pub struct Monitor {
     up_since: Map<ProcessId, Time>,
     pub(super) leaders: Set<ProcessId>,
-    pub(super) curve: Series,
+    pub(super) curve: TimeSeries,
     pub(super) messages: u64,
     pub(super) wins: u64,
 }
 
 impl Observer<Election> for Monitor {
-    fn observe(&mut self, observation: &Observation<'_, Election>, ruling: &mut MonitorReport) {
+    fn observe(&mut self, observation: &Observation<'_, Election>, report: &mut MonitorReport) {
         let me = observation.changed;
         if observation.node().is_some_and(|node| node.leads(me)) {
             self.leaders.insert(me);
         } else {
             self.leaders.remove(&me);
         }
-        self.curve.set(observation.time, small(self.leaders.len()));
+        self.curve.set(observation.time, saturating_u32(self.leaders.len()));
         if self.leaders.len() > 1 {
-            ruling.reach(TWO_LEADERS);
+            report.reach(TWO_LEADERS);
         }
-        let Some(&Node { step_report: Aside((won, sent)), .. }) = observation.node() else {
+        let Some(&Node { step_report: Unhashed((won, sent)), .. }) = observation.node() else {
             self.up_since.remove(&me);
             return;
         };
@@ -49,7 +49,7 @@ impl Observer<Election> for Monitor {
         let Some(started_at) = won else { return };
         self.wins += 1;
         if let Some((higher, _)) = self.up_since.iter().find(|(id, since)| **id > me && **since <= started_at) {
-            ruling.violate(HIGHEST_WINS, &[me, *higher]);
+            report.violate(HIGHEST_WINS, &[me, *higher]);
         }
     }
 }

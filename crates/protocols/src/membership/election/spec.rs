@@ -1,10 +1,10 @@
 //! The [`Spec`] implementation: metadata, default setup and scenario conditions.
 
 use super::{Algorithm, Config, Election, Mutant, Order, properties};
-use crate::api::figures::Counted;
 use crate::api::metadata::folder;
-use crate::api::spec::{Bears, MutantInfo, Property, Spec, calm_setup, names_of};
-use crate::blocks::numbers::{real, small, whole};
+use crate::api::metrics::LiveMetric;
+use crate::api::spec::{FailureModel, MutantInfo, Property, Spec, default_setup, names_of};
+use crate::blocks::numbers::{round_to_u64, saturating_u32, to_f64};
 use crate::blocks::why::{alive, is_timely, nodes};
 use consistory_kernel::{Setup, World};
 use consistory_scene::{KeyRing, Placement};
@@ -15,9 +15,9 @@ impl Spec for Election {
     const MUTANTS: &'static [MutantInfo] = Mutant::ROWS;
     const HASTE: u8 = 1;
     const NODES_MAX: u16 = 256;
-    const BEARS: Bears = Bears::Crashes;
+    const BEARS: FailureModel = FailureModel::Crashes;
     const TRIED: &'static [&'static str] = &["set heartbeat=50ms", "set heartbeat=100ms"];
-    const FIGURES: &'static [Counted<Self>] = &[
+    const FIGURES: &'static [LiveMetric<Self>] = &[
         ("election.says.leaders", |world| Some(world.monitor().leaders.len() as u64)),
         ("election.says.elections", |world| Some(world.monitor().wins)),
         ("election.says.election_messages", |world| Some(world.monitor().messages)),
@@ -25,7 +25,7 @@ impl Spec for Election {
     ];
 
     fn defaults() -> Setup<Self> {
-        calm_setup(5, Config::default())
+        default_setup(5, Config::default())
     }
 
     fn promises(setup: &Setup<Self>) -> bool {
@@ -36,7 +36,7 @@ impl Spec for Election {
         if world.config().algorithm == Algorithm::Bully {
             return Placement::Rows(vec![world.node_count()]);
         }
-        let place = |id| small(world.config().ring_index(id)) * (u32::MAX / u32::from(world.node_count()));
+        let place = |id| saturating_u32(world.config().ring_index(id)) * (u32::MAX / u32::from(world.node_count()));
         Placement::Ring(KeyRing { nodes: nodes(world).map(place).collect(), keys: Vec::new() })
     }
 
@@ -63,6 +63,6 @@ fn expected(world: &World<Election>) -> u64 {
         (Algorithm::Bully, _) => n * n - 1,
         (_, Order::Ascending) => 3 * n - 1,
         (_, Order::Descending) => n * (n + 3) / 2,
-        (_, Order::Random) => n + whole((1..=n).map(|rank| real(n) / real(rank)).sum()),
+        (_, Order::Random) => n + round_to_u64((1..=n).map(|rank| to_f64(n) / to_f64(rank)).sum()),
     }
 }

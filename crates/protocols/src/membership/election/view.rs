@@ -2,12 +2,12 @@
 
 use super::Election;
 use super::node::{Message, Node, Timer};
-use crate::api::figures;
-use crate::api::message_style::Looks;
+use crate::api::message_style::StyledMessage;
 use crate::api::metadata::messages;
-use crate::api::spec::{Glyph, Picture};
+use crate::api::metrics;
+use crate::api::spec::{Glyph, Render};
 use crate::blocks::cards::{plain_card, process_text, text_field, timer_arc, tone_of};
-use crate::blocks::why::{about, answer, nodes, obstacles};
+use crate::blocks::why::{explanation, node_text, nodes, obstacles};
 use consistory_kernel::{ProcessId, Time, World};
 use consistory_scene::{
     Arg, Board, Card, Curve, Emphasis, Explanation, Field, NodeGlyph, NodeStyle, Sign, Subject, Text, Tone,
@@ -23,7 +23,7 @@ messages! { Message, bytes |_| 24, {
     Heartbeat = "Heartbeat" filled 'H' Circle "election.says.beat",
 } }
 
-impl Picture for Election {
+impl Render for Election {
     const HELD: Option<&'static str> = Some("election.held");
     const LOOKS: &'static [NodeStyle] = &[
         NodeStyle { says: "election.role.electing", tone: Tone::Warning, sign: NodeGlyph::Hollow },
@@ -42,13 +42,13 @@ impl Picture for Election {
             badge: node
                 .leader
                 .filter(|leader| *leader != id)
-                .map_or(Text::plain(""), |leader| about("election.badge", leader)),
+                .map_or(Text::plain(""), |leader| node_text("election.badge", leader)),
             timer: timer_arc(world, id, Timer::Win, "election.timer.win")
                 .or_else(|| timer_arc(world, id, Timer::Campaign, "election.timer.stand")),
             ..plain_card(
                 world,
                 id,
-                <Self as Picture>::LOOKS[look].says,
+                <Self as Render>::LOOKS[look].says,
                 [Emphasis::Tentative, Emphasis::Plain, Emphasis::Strong][look],
             )
         }
@@ -67,17 +67,17 @@ impl Picture for Election {
     }
 
     fn board(world: &World<Self>) -> Option<Board> {
-        Some(figures::board("election.says.board", vec![figures::exhibit(world)]))
+        Some(metrics::board("election.says.board", vec![metrics::widget(world)]))
     }
 
     fn why(world: &World<Self>, subject: Subject) -> Vec<Explanation> {
         let Subject::Node(id) = subject else { return Vec::new() };
         let Some(node) = world.node(id) else { return Vec::new() };
-        let claim = node.leader.map_or(about("election.why.none", id), |leader| {
-            about("election.why.believes", id).with("leader", Arg::Process(leader))
+        let claim = node.leader.map_or(node_text("election.why.none", id), |leader| {
+            node_text("election.why.believes", id).with("leader", Arg::Process(leader))
         });
         let higher: Vec<_> = nodes(world).filter(|other| *other > node.leader.unwrap_or(id)).collect();
-        vec![answer(claim, Text::key("election.why.rule"), "Garcia-Molina 1982", obstacles(world, id, &higher))]
+        vec![explanation(claim, Text::key("election.why.rule"), "Garcia-Molina 1982", obstacles(world, id, &higher))]
     }
 }
 

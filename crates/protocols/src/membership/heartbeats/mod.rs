@@ -8,7 +8,7 @@ mod spec;
 mod view;
 
 use crate::api::metadata::mutants;
-use crate::blocks::numbers::real;
+use crate::blocks::numbers::to_f64;
 use consistory_kernel::{
     ChoiceEnum, Cx, Event, MS, Never, Parameter, ParameterKind, Protocol, Time, choices, parameters,
 };
@@ -88,7 +88,7 @@ impl Protocol for Heartbeats {
     } };
 
     fn derive(config: &mut Config, _: u16, _: u64) {
-        config.deviations = core::array::from_fn(|index| phi::deviations_for(real(index as u64 + 1)));
+        config.deviations = core::array::from_fn(|index| phi::deviations_for(to_f64(index as u64 + 1)));
     }
 
     fn times_out(timer: node::Timer) -> bool {

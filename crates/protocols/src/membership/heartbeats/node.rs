@@ -2,7 +2,7 @@
 
 use super::phi::ArrivalWindow;
 use super::{Config, Heartbeats, Method, Mutant};
-use crate::blocks::applied_log::Aside;
+use crate::blocks::applied_log::Unhashed;
 use consistory_kernel::{Cx, Event, Fact, Map, MarkKind, ProcessId, Time};
 
 /// Messages between nodes.
@@ -40,7 +40,7 @@ pub(super) struct PeerState {
 pub struct Node {
     heartbeats_sent: u32,
     pub(super) peers: Map<ProcessId, PeerState>,
-    pub(super) monitor_event: Aside<Option<MonitorEvent>>,
+    pub(super) monitor_event: Unhashed<Option<MonitorEvent>>,
 }
 
 impl PeerState {

@@ -23,15 +23,15 @@ pub struct Monitor {
 }
 
 impl Observer<Heartbeats> for Monitor {
-    fn observe(&mut self, observation: &Observation<'_, Heartbeats>, ruling: &mut MonitorReport) {
+    fn observe(&mut self, observation: &Observation<'_, Heartbeats>, report: &mut MonitorReport) {
         self.score.observe(observation);
         let Some(node) = observation.node() else { return };
         match node.monitor_event.0 {
             Some(MonitorEvent::Heard(peer)) if node.peers.get(&peer).is_some_and(|state| state.is_dead) => {
-                ruling.violate(FORGIVES, &[observation.changed, peer]);
+                report.violate(FORGIVES, &[observation.changed, peer]);
             }
             Some(MonitorEvent::Declared(peer)) if !self.score.record_declaration(peer, observation.time) => {
-                ruling.reach(FALSE_ALARM);
+                report.reach(FALSE_ALARM);
             }
             _ => {}
         }

@@ -3,9 +3,9 @@
 use super::node::Node;
 use super::properties::Monitor;
 use super::{Config, Heartbeats, Mutant, properties, view};
-use crate::api::figures::Counted;
 use crate::api::metadata::folder;
-use crate::api::spec::{MutantInfo, Property, Spec, calm_setup};
+use crate::api::metrics::LiveMetric;
+use crate::api::spec::{MutantInfo, Property, Spec, default_setup};
 use crate::membership::detection;
 use crate::membership::detection::{DetectionStats, Detector, Status};
 use consistory_kernel::{ProcessId, Setup, World};
@@ -16,7 +16,7 @@ impl Spec for Heartbeats {
     const MUTANTS: &'static [MutantInfo] = Mutant::ROWS;
     const HASTE: u8 = 2;
     const NODES_MAX: u16 = 64;
-    const FIGURES: &'static [Counted<Self>] = &[
+    const FIGURES: &'static [LiveMetric<Self>] = &[
         Self::COMPLETENESS,
         Self::ACCURACY,
         Self::TIME,
@@ -27,7 +27,7 @@ impl Spec for Heartbeats {
     ];
 
     fn defaults() -> Setup<Self> {
-        calm_setup(4, Config::default())
+        default_setup(4, Config::default())
     }
 
     fn condition(world: &World<Self>, words: &[&str]) -> Option<bool> {

@@ -3,11 +3,11 @@
 use super::node::{Message, Node, PeerState, Timer};
 use super::{Heartbeats, Method};
 use crate::api::metadata::messages;
-use crate::api::spec::Picture;
+use crate::api::spec::Render;
 use crate::blocks::cards::timer_arc;
 use crate::blocks::chart::Chart;
-use crate::blocks::numbers::small;
-use crate::blocks::why::{about, alive, clock};
+use crate::blocks::numbers::saturating_u32;
+use crate::blocks::why::{alive, local_time, node_text};
 use crate::membership::detection;
 use consistory_kernel::{MS, ProcessId, Time, World};
 use consistory_scene::{Arg, Board, Card, Explanation, Field, Gauge, LineStyle, Subject, Widget};
@@ -16,29 +16,29 @@ messages! { Message, bytes |_| 24, {
     Heartbeat = "Heartbeat" filled 'H' Circle "heartbeats.says.beat",
 } }
 
-impl Picture for Heartbeats {
+impl Render for Heartbeats {
     const HELD: Option<&'static str> = detection::HELD;
 
     fn card(world: &World<Self>, id: ProcessId, node: &Node) -> Card {
         let gauge = |(peer, state): (&ProcessId, &PeerState)| {
-            let (config, silence) = (world.config(), clock(world, id).saturating_sub(state.last_heartbeat_at));
+            let (config, silence) = (world.config(), local_time(world, id).saturating_sub(state.last_heartbeat_at));
             let (have, mark, says) = match config.detector {
                 Method::Timeout => (
                     silence,
                     config.timeout,
-                    about("heartbeats.silent", *peer).with("time", Arg::Time(silence / MS * MS)),
+                    node_text("heartbeats.silent", *peer).with("time", Arg::Time(silence / MS * MS)),
                 ),
                 Method::Phi => {
                     let phi = state.arrivals.phi(config, silence);
                     (
                         phi,
                         1_000 * u64::from(config.threshold),
-                        about("heartbeats.phi", *peer)
+                        node_text("heartbeats.phi", *peer)
                             .with("phi", Arg::Plain(format!("{}.{}", phi / 1_000, phi % 1_000 / 100))),
                     )
                 }
             };
-            Gauge { says, have: small(have), mark: small(mark), of: small(mark * 5 / 4) }
+            Gauge { says, have: saturating_u32(have), mark: saturating_u32(mark), of: saturating_u32(mark * 5 / 4) }
         };
         Card {
             gauge: node.peers.iter().min_by_key(|(_, state)| state.last_heartbeat_at).map(gauge),
@@ -51,7 +51,7 @@ impl Picture for Heartbeats {
         node.peers
             .iter()
             .map(|(peer, state)| Field {
-                name: about("heartbeats.says.patience", *peer),
+                name: node_text("heartbeats.says.patience", *peer),
                 value: Chart::time(state.timeout(world.config())),
             })
             .collect()
@@ -74,7 +74,7 @@ pub(super) fn longest_silence(world: &World<Heartbeats>) -> Option<(ProcessId, P
     let all = alive(world).flat_map(|(id, node)| {
         node.peers
             .iter()
-            .map(move |(peer, state)| (id, *peer, state, clock(world, id).saturating_sub(state.last_heartbeat_at)))
+            .map(move |(peer, state)| (id, *peer, state, local_time(world, id).saturating_sub(state.last_heartbeat_at)))
     });
     all.max_by_key(|(.., silence)| *silence)
 }
@@ -82,21 +82,21 @@ pub(super) fn longest_silence(world: &World<Heartbeats>) -> Option<(ProcessId, P
 fn phi_chart(world: &World<Heartbeats>) -> Option<Widget> {
     let ((id, peer, state, silence), config) = (longest_silence(world)?, world.config());
     let (end, threshold) = (state.timeout(config), 1_000 * u64::from(config.threshold));
-    let says = about("heartbeats.says.growth", id).with("other", Arg::Process(peer));
+    let says = node_text("heartbeats.says.growth", id).with("other", Arg::Process(peer));
     let mut chart = Chart::new(
         says,
         (end, (threshold + 2_000).next_multiple_of(2_000)),
         [Chart::time, |phi| Chart::count(phi / 1_000)],
     );
     chart.line(LineStyle::Dashed, &[(0, threshold), (u64::MAX, threshold)]);
-    for (pen, until) in [(LineStyle::Dashed, end), (LineStyle::Thick, silence.min(end))] {
+    for (style, until) in [(LineStyle::Dashed, end), (LineStyle::Thick, silence.min(end))] {
         chart.line(
-            pen,
+            style,
             &(0..=40)
                 .map(|step| until * step / 40)
                 .map(|time| (time, state.arrivals.phi(config, time)))
                 .collect::<Vec<_>>(),
         );
     }
-    Some(chart.shown())
+    Some(chart.into_widget())
 }

@@ -1,7 +1,7 @@
 //! The lock service, the store and the workers.
 
 use super::{Leases, Mutant};
-use crate::blocks::applied_log::Aside;
+use crate::blocks::applied_log::Unhashed;
 use consistory_kernel::{Cx, Event, Fact, Map, MarkKind, ProcessId, Time};
 use std::rc::Rc;
 
@@ -65,7 +65,7 @@ pub struct Node {
     updates: u32,
     /// The number of further renewals for which the worker waits for a read response before it retries.
     read_wait: u8,
-    pub(super) monitor_event: Aside<Option<MonitorEvent>>,
+    pub(super) monitor_event: Unhashed<Option<MonitorEvent>>,
 }
 
 impl Node {

@@ -3,7 +3,7 @@
 use super::Leases;
 use super::node::{LOCK, MonitorEvent};
 use crate::api::metadata::properties;
-use crate::blocks::measurement::Series;
+use crate::blocks::statistics::TimeSeries;
 use consistory_kernel::{MonitorReport, NodeSet, Observation, Observer, Time};
 use consistory_scene::Severity;
 
@@ -29,13 +29,13 @@ pub struct Monitor {
     /// The expiry time of the last lease, by the lock service's clock.
     until: Time,
     pub(super) holders: NodeSet,
-    pub(super) curve: Series,
+    pub(super) curve: TimeSeries,
     pub(super) writes: u64,
     pub(super) rejected: u64,
 }
 
 impl Observer<Leases> for Monitor {
-    fn observe(&mut self, observation: &Observation<'_, Leases>, ruling: &mut MonitorReport) {
+    fn observe(&mut self, observation: &Observation<'_, Leases>, report: &mut MonitorReport) {
         let me = observation.changed;
         if observation.node().is_some_and(|node| node.current_update.is_some()) {
             self.holders.insert(me);
@@ -44,28 +44,28 @@ impl Observer<Leases> for Monitor {
         }
         self.curve.set(observation.time, self.holders.count().into());
         if self.holders.count() > 1 {
-            ruling.reach(TWO_HOLDERS);
+            report.reach(TWO_HOLDERS);
         }
         let Some(node) = observation.node() else { return };
         match node.monitor_event.0 {
             Some(MonitorEvent::Granted { is_new, at }) => {
                 if is_new && node.durable.token <= self.token {
-                    ruling.violate(TOKENS_RISE, &[me]);
+                    report.violate(TOKENS_RISE, &[me]);
                 }
                 if is_new && at < self.until {
-                    ruling.violate(ONE_LEASE, &[me]);
+                    report.violate(ONE_LEASE, &[me]);
                 }
                 (self.token, self.until) = (node.durable.token, at + observation.config.lease);
             }
             Some(MonitorEvent::Wrote { before }) => {
                 self.writes += 1;
                 if node.durable.counter != before + 1 {
-                    ruling.violate(NO_LOST_UPDATE, &[me]);
+                    report.violate(NO_LOST_UPDATE, &[me]);
                 }
             }
             Some(MonitorEvent::Rejected) => {
                 self.rejected += 1;
-                ruling.reach(FENCED);
+                report.reach(FENCED);
             }
             // Waiting one full lease after a restart suffices, even if the clock was set back in the meantime.
             None => {

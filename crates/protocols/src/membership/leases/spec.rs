@@ -2,9 +2,9 @@
 
 use super::node::STORE;
 use super::{Config, Leases, Mutant, properties};
-use crate::api::figures::Counted;
 use crate::api::metadata::folder;
-use crate::api::spec::{Group, MutantInfo, Names, Property, Spec, calm_setup, names_of};
+use crate::api::metrics::LiveMetric;
+use crate::api::spec::{Group, MutantInfo, Names, Property, Spec, default_setup, names_of};
 use crate::blocks::control_nodes;
 use crate::blocks::why::alive;
 use consistory_kernel::{Setup, World};
@@ -17,7 +17,7 @@ impl Spec for Leases {
     const HASTE: u8 = 2;
     const NODES_MAX: u16 = 11;
     const STAFF: u16 = 2;
-    const FIGURES: &'static [Counted<Self>] = &[
+    const FIGURES: &'static [LiveMetric<Self>] = &[
         ("leases.says.holders", |world| Some(world.monitor().holders.count().into())),
         ("leases.says.counter", |world| Some(world.disk(STORE)?.counter.into())),
         ("leases.says.lost_updates", Self::lost_writes),
@@ -25,7 +25,7 @@ impl Spec for Leases {
     ];
 
     fn defaults() -> Setup<Self> {
-        calm_setup(4, Config::default())
+        default_setup(4, Config::default())
     }
 
     fn promises(setup: &Setup<Self>) -> bool {
@@ -33,7 +33,7 @@ impl Spec for Leases {
     }
 
     fn names(count: u16, _: &Config) -> Names {
-        Names::of(&[Group::single("lock"), Group::single("store"), Group::numbered("n", count - 2)])
+        Names::from_groups(&[Group::single("lock"), Group::single("store"), Group::numbered("n", count - 2)])
     }
 
     fn place(world: &World<Self>) -> Placement {

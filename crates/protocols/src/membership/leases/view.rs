@@ -2,12 +2,12 @@
 
 use super::Leases;
 use super::node::{LOCK, Message, Node, STORE, Timer};
-use crate::api::figures;
-use crate::api::message_style::Looks;
+use crate::api::message_style::StyledMessage;
 use crate::api::metadata::messages;
-use crate::api::spec::{EpochName, Glyph, Picture};
+use crate::api::metrics;
+use crate::api::spec::{EpochName, Glyph, Render};
 use crate::blocks::cards::{count_badge, field, plain_card, process_text, text_field, timer_arc};
-use crate::blocks::why::{about, answer, obstacles};
+use crate::blocks::why::{explanation, node_text, obstacles};
 use consistory_kernel::{ProcessId, Time, World};
 use consistory_scene::{Board, Card, Curve, Emphasis, Explanation, Field, Sign, Subject, Text, Tone};
 
@@ -22,7 +22,7 @@ messages! { Message, bytes |_| 32, {
 
 const TOKEN: EpochName = EpochName { word: "leases.token", number: "token" };
 
-impl Picture for Leases {
+impl Render for Leases {
     const HELD: Option<&'static str> = Some("leases.held");
     const EPOCHS: Option<EpochName> = Some(TOKEN);
 
@@ -65,19 +65,20 @@ impl Picture for Leases {
     }
 
     fn board(world: &World<Self>) -> Option<Board> {
-        Some(figures::board("leases.says.board", vec![figures::exhibit(world)]))
+        Some(metrics::board("leases.says.board", vec![metrics::widget(world)]))
     }
 
     fn why(world: &World<Self>, subject: Subject) -> Vec<Explanation> {
         let Subject::Node(id) = subject else { return Vec::new() };
-        let claim = holder(world).map_or(Text::key("leases.why.nobody"), |holder| about("leases.why.holder", holder));
-        vec![answer(claim, Text::key("leases.why.rule"), "Gray, Cheriton 1989", obstacles(world, LOCK, &[id]))]
+        let claim =
+            holder(world).map_or(Text::key("leases.why.nobody"), |holder| node_text("leases.why.holder", holder));
+        vec![explanation(claim, Text::key("leases.why.rule"), "Gray, Cheriton 1989", obstacles(world, LOCK, &[id]))]
     }
 }
 
 fn holder(world: &World<Leases>) -> Option<ProcessId> {
     let (holder, until) = world.node(LOCK)?.lease?;
-    (holder != LOCK && crate::blocks::why::clock(world, LOCK) < until).then_some(holder)
+    (holder != LOCK && crate::blocks::why::local_time(world, LOCK) < until).then_some(holder)
 }
 
 /// Returns the token that a message carries, and its counter value, if any.

@@ -2,7 +2,7 @@
 
 use super::node::{MonitorEvent, Node};
 use super::{Config, Mutant, Swim};
-use crate::blocks::numbers::{real, whole};
+use crate::blocks::numbers::{round_to_u64, to_f64};
 use crate::membership::detection::Status;
 use consistory_kernel::{Cx, Fact, MarkKind, ProcessId, Time};
 use std::rc::Rc;
@@ -119,15 +119,15 @@ impl Node {
 
 /// Returns the suspicion timeout for a member that `suspecters` nodes suspect independently.
 fn suspicion_timeout(config: &Config, nodes: u16, suspecters: usize) -> Time {
-    let least = real(config.period * u64::from(config.suspicion)) * libm::log10(nodes.into()).max(1.0);
+    let least = to_f64(config.period * u64::from(config.suspicion)) * libm::log10(nodes.into()).max(1.0);
     let wanted = CONFIRMATIONS.min(nodes.saturating_sub(2));
     if !config.lifeguard || wanted == 0 {
-        return whole(least);
+        return round_to_u64(least);
     }
-    whole(
+    round_to_u64(
         least
             * (SUSPICION_MAX_MULTIPLIER
-                - (SUSPICION_MAX_MULTIPLIER - 1.0) * libm::log(real(suspecters as u64))
+                - (SUSPICION_MAX_MULTIPLIER - 1.0) * libm::log(to_f64(suspecters as u64))
                     / libm::log(f64::from(wanted + 1)))
             .max(1.0),
     )

@@ -3,8 +3,8 @@
 
 use super::members::{Member, MemberState, Update};
 use super::{Mutant, Rounds, Swim, Targets};
-use crate::blocks::applied_log::Aside;
-use crate::blocks::numbers::small;
+use crate::blocks::applied_log::Unhashed;
+use crate::blocks::numbers::saturating_u32;
 use crate::membership::detection::Status;
 use consistory_kernel::{Cx, Event, Fact, Map, ProcessId};
 use std::collections::VecDeque;
@@ -78,7 +78,7 @@ pub struct Node {
     probe_order: (u32, u32, u32),
     /// Lifeguard's local health multiplier. Higher is less healthy.
     pub(super) health_multiplier: u32,
-    pub(super) monitor_events: Aside<Vec<MonitorEvent>>,
+    pub(super) monitor_events: Unhashed<Vec<MonitorEvent>>,
 }
 
 impl Node {
@@ -213,7 +213,7 @@ impl Node {
             return;
         }
         // Missing nacks suggest that the fault is local.
-        self.degrade_health(cx, helpers.map_or(1, |silent| small(silent.len())));
+        self.degrade_health(cx, helpers.map_or(1, |silent| saturating_u32(silent.len())));
         cx.note("swim.suspects", &[("other", Fact::Process(target))]);
         let status = if cx.has_mutant(Mutant::NoSuspicion) { Status::Dead } else { Status::Suspect };
         self.apply_update(cx, Update { subject: target, state: (self.state(target).0, status), source: cx.me() });

@@ -4,7 +4,7 @@ use super::Swim;
 use super::members::Update;
 use super::node::MonitorEvent;
 use crate::api::metadata::properties;
-use crate::blocks::measurement::{Members, Series, Tally};
+use crate::blocks::statistics::{Histogram, NodeBitSet, TimeSeries};
 use crate::membership::detection::{DetectionStats, Status};
 use consistory_kernel::{MonitorReport, Observation, Observer, ProcessId, Set};
 use consistory_scene::Severity;
@@ -28,25 +28,25 @@ pub struct Monitor {
     pub(super) score: DetectionStats,
     suspected: Set<(ProcessId, u32)>,
     /// The crashed nodes that have not been pinged since their crash.
-    unnoticed: Members,
+    unnoticed: NodeBitSet,
     /// The times from a crash to the first ping, in thousandths of a protocol period.
-    pub(super) first_pings: Tally,
+    pub(super) first_pings: Histogram,
     /// The number of probes of live members, and how many of them failed.
     pub(super) probes: u64,
     pub(super) failed: u64,
     /// The node that crashed last, and the nodes that suspect it or have declared it dead.
     pub(super) last_crashed: Option<ProcessId>,
-    suspecters: Members,
+    suspecters: NodeBitSet,
     count: u32,
-    pub(super) curve: Series,
+    pub(super) curve: TimeSeries,
 }
 
 impl Observer<Swim> for Monitor {
-    fn observe(&mut self, observation: &Observation<'_, Swim>, ruling: &mut MonitorReport) {
+    fn observe(&mut self, observation: &Observation<'_, Swim>, report: &mut MonitorReport) {
         self.score.observe(observation);
         let Some(node) = observation.node() else {
             self.unnoticed.insert(observation.changed);
-            (self.last_crashed, self.suspecters, self.count) = (Some(observation.changed), Members::default(), 0);
+            (self.last_crashed, self.suspecters, self.count) = (Some(observation.changed), NodeBitSet::default(), 0);
             return self.curve.set(observation.time, 0);
         };
         for event in &node.monitor_events.0 {
@@ -64,22 +64,22 @@ impl Observer<Swim> for Monitor {
                         self.failed += u64::from(!is_acked);
                     }
                 }
-                MonitorEvent::Refuted => ruling.reach(REFUTED),
+                MonitorEvent::Refuted => report.reach(REFUTED),
                 MonitorEvent::Applied { before, update: Update { subject, state: (incarnation, status), .. } } => {
                     if incarnation < before.0 {
-                        ruling.violate(NEWEST_WINS, &[observation.changed]);
+                        report.violate(NEWEST_WINS, &[observation.changed]);
                     }
                     if status == Status::Suspect {
                         self.suspected.insert((subject, incarnation));
                     }
                     if status == Status::Dead && !self.suspected.contains(&(subject, incarnation)) {
-                        ruling.violate(SUSPECTED_FIRST, &[observation.changed, subject]);
+                        report.violate(SUSPECTED_FIRST, &[observation.changed, subject]);
                     }
                     if status == Status::Dead
                         && before.1 != status
                         && !self.score.record_declaration(subject, observation.time)
                     {
-                        ruling.reach(FALSE_ALARM);
+                        report.reach(FALSE_ALARM);
                     }
                     if self.last_crashed == Some(subject) {
                         if status == Status::Alive {

@@ -3,9 +3,9 @@
 use super::node::Node;
 use super::properties::Monitor;
 use super::{Config, Mutant, Swim, properties};
-use crate::api::figures::Counted;
 use crate::api::metadata::folder;
-use crate::api::spec::{MutantInfo, Property, Spec, calm_setup};
+use crate::api::metrics::LiveMetric;
+use crate::api::spec::{MutantInfo, Property, Spec, default_setup};
 use crate::blocks::numbers::permille;
 use crate::membership::detection;
 use crate::membership::detection::{DetectionStats, Detector, Status};
@@ -17,7 +17,7 @@ impl Spec for Swim {
     const MUTANTS: &'static [MutantInfo] = Mutant::ROWS;
     const HASTE: u8 = 2;
     const NODES_MAX: u16 = 10_000;
-    const FIGURES: &'static [Counted<Self>] = &[
+    const FIGURES: &'static [LiveMetric<Self>] = &[
         Self::COMPLETENESS,
         Self::ACCURACY,
         Self::TIME,
@@ -27,7 +27,7 @@ impl Spec for Swim {
     ];
 
     fn defaults() -> Setup<Self> {
-        calm_setup(6, Config::default())
+        default_setup(6, Config::default())
     }
 
     fn condition(world: &World<Self>, words: &[&str]) -> Option<bool> {

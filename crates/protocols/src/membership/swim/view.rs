@@ -2,25 +2,25 @@
 
 use super::Swim;
 use super::node::{HEALTH_MULTIPLIER_MAX, Message, Node, Timer};
-use crate::api::message_style::Looks;
+use crate::api::message_style::StyledMessage;
 use crate::api::metadata::messages;
-use crate::api::spec::{Glyph, Picture};
+use crate::api::spec::{Glyph, Render};
 use crate::blocks::cards::{count_badge, process_text, text_field, timer_arc};
-use crate::blocks::numbers::small;
+use crate::blocks::numbers::saturating_u32;
 use crate::membership::detection;
 use consistory_kernel::{ProcessId, Time, World};
 use consistory_scene::{
     Board, Card, Curve, Explanation, Field, Gauge, NodeGlyph, NodeStyle, Sign, Subject, Text, Tone,
 };
 
-messages! { Message, bytes |message| 30 + 9 * small(message.packet().updates.len()), {
+messages! { Message, bytes |message| 30 + 9 * saturating_u32(message.packet().updates.len()), {
     Ping = "Ping" filled 'P' Circle "swim.says.ping",
     Ack = "Ack" hollow 'P' Circle "swim.says.ack",
     PingReq = "PingReq" filled 'R' Diamond "swim.says.ping_req",
     Nack = "Nack" hollow 'N' Diamond "swim.says.nack",
 } }
 
-impl Picture for Swim {
+impl Render for Swim {
     const HELD: Option<&'static str> = detection::HELD;
     const LOOKS: &'static [NodeStyle] = &[
         NodeStyle { says: "swim.look.unaware", tone: Tone::Muted, sign: NodeGlyph::Point },

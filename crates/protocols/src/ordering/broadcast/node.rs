@@ -1,8 +1,8 @@
 //! A node receives posts in network order and holds them back until the delivery order allows them.
 
 use super::{Broadcast, Mutant, Order};
-use crate::blocks::causality::{ByOrigin, VectorClock};
-use crate::blocks::deduplication::Served;
+use crate::blocks::causality::{OriginLog, VectorClock};
+use crate::blocks::deduplication::DedupTable;
 use crate::blocks::kv::{Op, Reply, Store};
 use consistory_kernel::{Chunks, Cx, Event, Fact, Map, MarkKind, Never, ProcessId, Request, Response, Storage};
 use std::rc::Rc;
@@ -38,7 +38,7 @@ pub enum Message {
 /// Durable state, which survives a crash.
 #[derive(Clone, Debug, Default, Hash)]
 pub struct Durable {
-    pub(super) received: ByOrigin<Rc<Post>>,
+    pub(super) received: OriginLog<Rc<Post>>,
     /// Posts received after a gap in their sender's sequence numbers.
     out_of_order: Map<(ProcessId, u32), Rc<Post>>,
     /// The hold-back queue: received but undelivered posts, by timestamp and sender.
@@ -50,7 +50,7 @@ pub struct Durable {
     pub(super) store: Store,
     /// The result of the last delivered operation.
     result: Option<Reply>,
-    served: Served,
+    served: DedupTable,
 }
 
 /// A synchronous write to stable storage.
@@ -73,7 +73,7 @@ impl Storage for Durable {
                 self.waiting.insert((post.time, post.sender), Rc::clone(post));
                 self.out_of_order.insert((post.sender, post.number), Rc::clone(post));
                 while let Some(next) =
-                    self.out_of_order.remove(&(post.sender, self.received.counts().of(post.sender) + 1))
+                    self.out_of_order.remove(&(post.sender, self.received.counts().get(post.sender) + 1))
                 {
                     self.received.put(next.sender, next.number, next);
                 }
@@ -137,8 +137,8 @@ impl Node {
         if serial <= durable.served.last(client) {
             return;
         }
-        let number = durable.received.counts().of(sender) + 1;
-        if number.saturating_sub(durable.delivered_up_to.of(sender)) as usize > WAITING_MAX {
+        let number = durable.received.counts().get(sender) + 1;
+        if number.saturating_sub(durable.delivered_up_to.get(sender)) as usize > WAITING_MAX {
             return cx.reply(client, serial, Response::Failed);
         }
         let post = Rc::new(Post {
@@ -157,12 +157,12 @@ impl Node {
     }
 
     fn on_post(&mut self, cx: &mut Cx<'_, Broadcast>, from: ProcessId, post: &Rc<Post>) {
-        if post.number.saturating_sub(self.durable.delivered_up_to.of(post.sender)) as usize > WAITING_MAX
+        if post.number.saturating_sub(self.durable.delivered_up_to.get(post.sender)) as usize > WAITING_MAX
             && cx.config().order != Order::Total
         {
             return;
         }
-        let is_new = post.number > self.durable.received.counts().of(post.sender)
+        let is_new = post.number > self.durable.received.counts().get(post.sender)
             && !self.durable.out_of_order.contains_key(&(post.sender, post.number));
         if is_new || cx.has_mutant(Mutant::DeliverTwice) {
             cx.apply_and_persist(&mut self.durable, Write::Receive(Rc::clone(post)));
@@ -208,13 +208,13 @@ impl Node {
         let Durable { delivered_up_to, received, .. } = &self.durable;
         match order {
             Order::Any => false,
-            Order::Fifo => peer == post.sender && delivered_up_to.of(peer) + 1 < post.number,
-            Order::Causal => delivered_up_to.of(peer) < post.dependencies.of(peer),
+            Order::Fifo => peer == post.sender && delivered_up_to.get(peer) + 1 < post.number,
+            Order::Causal => delivered_up_to.get(peer) < post.dependencies.get(peer),
             Order::Total => {
                 // Links can reorder messages, so an acknowledgement counts only once all of the peer's earlier posts
                 // have arrived.
-                let (count, (acked, time)) = (received.counts().of(peer), &self.acks[peer.index()]);
-                let acknowledged = if acked.of(peer) <= count { *time } else { 0 };
+                let (count, (acked, time)) = (received.counts().get(peer), &self.acks[peer.index()]);
+                let acknowledged = if acked.get(peer) <= count { *time } else { 0 };
                 received.get(peer, count).map_or(0, |last| last.time).max(acknowledged) < post.time
             }
         }

@@ -40,31 +40,31 @@ pub struct Monitor {
 }
 
 impl Observer<Broadcast> for Monitor {
-    fn observe(&mut self, observation: &Observation<'_, Broadcast>, ruling: &mut MonitorReport) {
+    fn observe(&mut self, observation: &Observation<'_, Broadcast>, report: &mut MonitorReport) {
         let (me, Some(node)) = (observation.changed, observation.node()) else { return };
         let Delivered { count, gapless, ahead } = self.nodes.entry(me).or_default();
         // The count only decreases after lost disk writes.
         *count = u32::try_from(node.durable.delivered.len()).unwrap_or(u32::MAX).min(*count);
         for post in node.durable.delivered.iter_from(*count as usize) {
             let id = (post.sender, post.number);
-            if post.number <= gapless.of(post.sender) || !ahead.insert(id) {
-                ruling.violate(AT_MOST_ONCE, &[me]);
+            if post.number <= gapless.get(post.sender) || !ahead.insert(id) {
+                report.violate(AT_MOST_ONCE, &[me]);
             }
             if self.order.len() == *count as usize {
                 self.order.push(id);
             }
             let anomalies = [
-                (post.number > gapless.of(post.sender) + 1, OVERTAKEN, Order::Fifo),
+                (post.number > gapless.get(post.sender) + 1, OVERTAKEN, Order::Fifo),
                 (!gapless.covers(&post.dependencies), ANSWER_FIRST, Order::Causal),
                 (self.order.get(*count as usize) != Some(&id), ORDERS_DIFFER, Order::Total),
             ];
             for (_, property, forbidden) in anomalies.into_iter().filter(|(occurred, ..)| *occurred) {
-                ruling.reach(property);
+                report.reach(property);
                 if observation.config.order >= forbidden {
-                    ruling.violate(CHOSEN_ORDER, &[me]);
+                    report.violate(CHOSEN_ORDER, &[me]);
                 }
             }
-            while ahead.remove(&(post.sender, gapless.of(post.sender) + 1)) {
+            while ahead.remove(&(post.sender, gapless.get(post.sender) + 1)) {
                 gapless.tick(post.sender);
             }
             *count += 1;

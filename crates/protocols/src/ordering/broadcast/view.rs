@@ -3,13 +3,13 @@
 use super::node::{Durable, Message, Node, Post};
 use super::{Broadcast, Order};
 use crate::ClientOp;
-use crate::api::message_style::Looks;
+use crate::api::message_style::StyledMessage;
 use crate::api::metadata::messages;
-use crate::api::spec::{Glyph, Picture};
+use crate::api::spec::{Glyph, Render};
 use crate::blocks::cards::{field, plain_card, store_fields, text_field, tone_of};
 use crate::blocks::kv::Op;
 use crate::blocks::replica_table;
-use crate::blocks::why::{about, answer, names, nodes, obstacles, unanswered};
+use crate::blocks::why::{explain_pending, explanation, names, node_text, nodes, obstacles};
 use consistory_kernel::{ProcessId, World};
 use consistory_scene::{Arg, Board, Card, Cell, Emphasis, Explanation, Field, Sign, Strip, Subject, Text, Tone};
 
@@ -28,7 +28,7 @@ impl Message {
     }
 }
 
-impl Picture for Broadcast {
+impl Render for Broadcast {
     const HELD: Option<&'static str> = Some("broadcast.held");
 
     fn card(world: &World<Self>, id: ProcessId, node: &Node) -> Card {
@@ -91,20 +91,21 @@ impl Picture for Broadcast {
             Order::Total => "broadcast.why.total",
         };
         match subject {
-            Subject::Operation(client) => unanswered(world, client, rule),
+            Subject::Operation(client) => explain_pending(world, client, rule),
             Subject::Entry(..) => Vec::new(),
             Subject::Node(id) => {
                 let Some(node) = world.node(id) else { return Vec::new() };
                 let (claim, facts) = node.durable.waiting.values().next().map_or(
-                    (about("broadcast.why.free", id), Vec::new()),
+                    (node_text("broadcast.why.free", id), Vec::new()),
                     |post| {
                         let awaited: Vec<ProcessId> =
                             nodes(world).filter(|peer| *peer != id && node.waits_for(order, post, *peer)).collect();
-                        let claim = about("broadcast.why.holds", id).with("post", Arg::Text(Box::new(post.op.label())));
+                        let claim =
+                            node_text("broadcast.why.holds", id).with("post", Arg::Text(Box::new(post.op.label())));
                         (claim.with("nodes", names(world, &awaited)), obstacles(world, id, &awaited))
                     },
                 );
-                vec![answer(claim, Text::key(rule), "", facts)]
+                vec![explanation(claim, Text::key(rule), "", facts)]
             }
         }
     }

@@ -2,9 +2,9 @@
 
 use super::channel::Channel;
 use super::{ChandyLamport, Mutant};
-use crate::blocks::applied_log::Aside;
+use crate::blocks::applied_log::Unhashed;
 use crate::blocks::counter::Op;
-use crate::blocks::deduplication::Served;
+use crate::blocks::deduplication::DedupTable;
 use crate::blocks::register::Reply;
 use consistory_kernel::{Cx, Event, Fact, Map, MarkKind, NodeSet, ProcessId, Request, Response};
 
@@ -64,7 +64,7 @@ pub struct State {
     pub(super) records: Map<SnapshotId, LocalSnapshot>,
     pub(super) count: Option<Collection>,
     snapshots_started: u32,
-    served: Served,
+    served: DedupTable,
 }
 
 /// An event that a step reports to the monitor.
@@ -84,14 +84,14 @@ pub(super) enum MonitorEvent {
 pub struct Node {
     pub(super) state: State,
     last_peer: ProcessId,
-    pub(super) monitor_events: Aside<Vec<MonitorEvent>>,
+    pub(super) monitor_events: Unhashed<Vec<MonitorEvent>>,
 }
 
 impl Node {
     pub(super) fn start(cx: &mut Cx<'_, ChandyLamport>, state: &State) -> Self {
         Self::schedule(cx, Timer::Pay);
         Self::schedule(cx, Timer::Retransmit);
-        Self { state: state.clone(), last_peer: cx.me(), monitor_events: Aside::default() }
+        Self { state: state.clone(), last_peer: cx.me(), monitor_events: Unhashed::default() }
     }
 
     pub(super) fn step(&mut self, cx: &mut Cx<'_, ChandyLamport>, event: Event<ChandyLamport>) {

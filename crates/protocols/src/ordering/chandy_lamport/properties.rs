@@ -3,7 +3,7 @@
 use super::ChandyLamport;
 use super::node::{LocalSnapshot, MonitorEvent, SnapshotId};
 use crate::api::metadata::properties;
-use crate::blocks::applied_log::Aside;
+use crate::blocks::applied_log::Unhashed;
 use crate::blocks::causality::VectorClock;
 use consistory_kernel::{Map, MonitorReport, Observation, Observer, ProcessId, Time};
 use std::collections::VecDeque;
@@ -26,7 +26,7 @@ properties! { "chandy-lamport.property." {
 /// A summary of a branch's history up to some time.
 #[derive(Clone, Debug, Default, Hash)]
 pub(super) struct History {
-    pub(super) time: Aside<Time>,
+    pub(super) time: Unhashed<Time>,
     deposited: i64,
     /// The sequence number of the last payment sent to each peer, and the highest received from each.
     pub(super) sent: VectorClock,
@@ -51,18 +51,18 @@ pub(super) type Cut = Map<ProcessId, History>;
 pub struct Monitor {
     now: Cut,
     pub(super) open: Map<SnapshotId, Cut>,
-    pub(super) payments: Aside<VecDeque<Payment>>,
+    pub(super) payments: Unhashed<VecDeque<Payment>>,
     /// The last completed snapshot: its cut, the surrounding payments, its total and its completion time.
-    pub(super) last: Aside<Option<CompletedSnapshot>>,
+    pub(super) last: Unhashed<Option<CompletedSnapshot>>,
 }
 
 pub(super) type CompletedSnapshot = (Cut, VecDeque<Payment>, i64, Time);
 
 impl Observer<ChandyLamport> for Monitor {
-    fn observe(&mut self, observation: &Observation<'_, ChandyLamport>, ruling: &mut MonitorReport) {
+    fn observe(&mut self, observation: &Observation<'_, ChandyLamport>, report: &mut MonitorReport) {
         let (me, Some(node)) = (observation.changed, observation.node()) else { return };
         let (history, payments) = (self.now.entry(me).or_default(), &mut self.payments.0);
-        history.time = Aside(observation.time);
+        history.time = Unhashed(observation.time);
         for event in &node.monitor_events.0 {
             match *event {
                 MonitorEvent::Deposited(amount) => history.deposited += amount,
@@ -83,14 +83,14 @@ impl Observer<ChandyLamport> for Monitor {
                 }
                 MonitorEvent::Recorded(snapshot) => {
                     let cut = self.open.entry(snapshot).or_default();
-                    for (id, _) in cut.iter().filter(|(id, other)| history.received.of(**id) > other.sent.of(me)) {
-                        ruling.violate(CONSISTENT_CUT, &[me.min(*id), me.max(*id)]);
+                    for (id, _) in cut.iter().filter(|(id, other)| history.received.get(**id) > other.sent.get(me)) {
+                        report.violate(CONSISTENT_CUT, &[me.min(*id), me.max(*id)]);
                     }
                     cut.insert(me, history.clone());
                 }
                 MonitorEvent::Closed(snapshot, record) => {
                     if record.in_flight != 0 {
-                        ruling.reach(IN_FLIGHT);
+                        report.reach(IN_FLIGHT);
                     }
                     if let Some(then) = self.open.get_mut(&snapshot).and_then(|cut| cut.get_mut(&me)) {
                         then.record = Some(record);
@@ -99,9 +99,9 @@ impl Observer<ChandyLamport> for Monitor {
                 MonitorEvent::Counted(snapshot, sum) => {
                     let cut = self.open.remove(&snapshot).unwrap_or_default();
                     if cut.values().map(|history| history.deposited).sum::<i64>() != sum {
-                        ruling.violate(MONEY_KEPT, &[me]);
+                        report.violate(MONEY_KEPT, &[me]);
                     }
-                    self.last = Aside(Some((cut, payments.clone(), sum, observation.time)));
+                    self.last = Unhashed(Some((cut, payments.clone(), sum, observation.time)));
                 }
             }
         }

@@ -3,12 +3,12 @@
 use super::ChandyLamport;
 use super::node::{LocalSnapshot, Message, Node, State, Timer};
 use super::properties::{Cut, Payment};
-use crate::api::message_style::Looks;
+use crate::api::message_style::StyledMessage;
 use crate::api::metadata::messages;
-use crate::api::spec::{Glyph, Picture};
+use crate::api::spec::{Glyph, Render};
 use crate::blocks::cards::{arc, field, plain_card, process_text};
 use crate::blocks::replica_table;
-use crate::blocks::why::{about, answer, armed, names, number, obstacles, unanswered};
+use crate::blocks::why::{armed_timer, explain_pending, explanation, names, node_text, number, obstacles};
 use consistory_kernel::{MS, ProcessId, Time, World};
 use consistory_scene::{
     Board, Card, Cell, Emphasis, Explanation, Field, LineStyle, Plot, QuorumProgress, Sign, Strip, Subject, Text, Tone,
@@ -25,7 +25,7 @@ messages! { Message, bytes |message| if matches!(message, Message::Ack(_)) { 24 
 
 const PARTS: [&str; 2] = ["chandy-lamport.balance", "chandy-lamport.in_flight"];
 
-impl Picture for ChandyLamport {
+impl Render for ChandyLamport {
     const HELD: Option<&'static str> = Some("chandy-lamport.held");
 
     fn card(world: &World<Self>, id: ProcessId, node: &Node) -> Card {
@@ -39,7 +39,7 @@ impl Picture for ChandyLamport {
         Card {
             tone: if record.is_some() { Tone::epoch(1) } else { Tone::Neutral },
             badge: Text::plain(node.state.balance.to_string()),
-            timer: armed(world, id, Timer::Pay).map(|armed| arc("chandy-lamport.timer", armed)),
+            timer: armed_timer(world, id, Timer::Pay).map(|armed| arc("chandy-lamport.timer", armed)),
             dots: record.map(|record| QuorumProgress { have: total - record.open.count(), quorum: total, total }),
             strip: record.map(|record| Strip::set("chandy-lamport.cells", cells(record).into_iter())),
             fields: vec![field(PARTS[0], node.state.balance)],
@@ -91,7 +91,7 @@ impl Picture for ChandyLamport {
 
     fn why(world: &World<Self>, subject: Subject) -> Vec<Explanation> {
         match subject {
-            Subject::Operation(client) => unanswered(world, client, "chandy-lamport.why.rule"),
+            Subject::Operation(client) => explain_pending(world, client, "chandy-lamport.why.rule"),
             Subject::Entry(..) => Vec::new(),
             Subject::Node(id) => {
                 let Some(State { records, count, .. }) = world.disk(id).map(AsRef::as_ref) else { return Vec::new() };
@@ -99,8 +99,8 @@ impl Picture for ChandyLamport {
                     records.values().next().map(|record| ("chandy-lamport.why.markers", record.open.to_vec()));
                 let reports = count.map(|count| ("chandy-lamport.why.reports", count.missing.to_vec()));
                 let (claim, awaited) = markers.or(reports).unwrap_or(("chandy-lamport.why.idle", Vec::new()));
-                let claim = about(claim, id).with("nodes", names(world, &awaited));
-                vec![answer(
+                let claim = node_text(claim, id).with("nodes", names(world, &awaited));
+                vec![explanation(
                     claim,
                     Text::key("chandy-lamport.why.rule"),
                     "Chandy, Lamport 1985",
@@ -133,21 +133,21 @@ fn plot(branches: u16, cut: &Cut, payments: &VecDeque<Payment>, end: Time) -> Pl
         plot.rows.push((lane(id), process_text(id)));
     }
     for (&Payment { from, to, number, sent_at, .. }, arrived_at) in arrived() {
-        let was_sent = cut.get(&from).is_none_or(|history| number <= history.sent.of(to));
+        let was_sent = cut.get(&from).is_none_or(|history| number <= history.sent.get(to));
         let was_received =
-            cut.get(&to).is_none_or(|history| arrived_at <= history.time.0 && number <= history.received.of(from));
-        let (pen, tone) = match (was_sent, was_received) {
+            cut.get(&to).is_none_or(|history| arrived_at <= history.time.0 && number <= history.received.get(from));
+        let (style, tone) = match (was_sent, was_received) {
             (true, false) => (LineStyle::Thick, Tone::Good),
             (false, true) => (LineStyle::Thick, Tone::Bad),
             _ => (LineStyle::Thin, Tone::Neutral),
         };
         forward += i64::from(tone == Tone::Good);
         backward += i64::from(tone == Tone::Bad);
-        plot.line(pen, tone, &[at(from, sent_at), at(to, arrived_at)]);
+        plot.line(style, tone, &[at(from, sent_at), at(to, arrived_at)]);
     }
     let points: Vec<_> = cut.iter().map(|(id, history)| at(*id, history.time.0)).collect();
-    for pen in [LineStyle::Dashed, LineStyle::Dots] {
-        plot.line(pen, Tone::epoch(1), &points);
+    for style in [LineStyle::Dashed, LineStyle::Dots] {
+        plot.line(style, Tone::epoch(1), &points);
     }
     Plot { says: plot.says.with("forward", number(forward)).with("backward", number(backward)), ..plot }
 }

@@ -1,9 +1,9 @@
 //! A node timestamps three kinds of events: a write, sending its registers, and receiving a peer's.
 
 use super::{ClockKind, Clocks, Mutant};
-use crate::blocks::applied_log::Aside;
-use crate::blocks::causality::{Hybrid, VectorClock};
-use crate::blocks::deduplication::Served;
+use crate::blocks::applied_log::Unhashed;
+use crate::blocks::causality::{HybridClock, VectorClock};
+use crate::blocks::deduplication::DedupTable;
 use crate::blocks::register::{Op, Reply};
 use crate::blocks::versions::{Version, Versions};
 use consistory_kernel::{Cx, Event, Fact, MS, MarkKind, ProcessId, Request, Response};
@@ -14,7 +14,7 @@ pub struct Timestamps {
     /// The physical time in milliseconds.
     pub(super) physical: u64,
     pub(super) lamport: u64,
-    pub(super) hybrid: Hybrid,
+    pub(super) hybrid: HybridClock,
     pub(super) vector: VectorClock,
 }
 
@@ -29,7 +29,7 @@ pub enum Message {
 pub struct State {
     pub(super) last: Timestamps,
     pub(super) values: Versions,
-    served: Served,
+    served: DedupTable,
 }
 
 /// An event that a step reports to the monitor.
@@ -45,7 +45,7 @@ pub(super) enum MonitorEvent {
 pub struct Node {
     pub(super) state: State,
     last_peer: ProcessId,
-    pub(super) monitor_event: Aside<Option<MonitorEvent>>,
+    pub(super) monitor_event: Unhashed<Option<MonitorEvent>>,
 }
 
 impl Node {
@@ -55,11 +55,11 @@ impl Node {
             state.last = Timestamps::default();
         }
         Self::schedule_sync(cx);
-        Self { state, last_peer: cx.me(), monitor_event: Aside(None) }
+        Self { state, last_peer: cx.me(), monitor_event: Unhashed(None) }
     }
 
     pub(super) fn step(&mut self, cx: &mut Cx<'_, Clocks>, event: Event<Clocks>) {
-        self.monitor_event = Aside(match event {
+        self.monitor_event = Unhashed(match event {
             Event::Client(request) => self.on_request(cx, &request),
             Event::Timer(()) => {
                 Self::schedule_sync(cx);
@@ -79,7 +79,7 @@ impl Node {
                 }
                 self.tick(cx);
                 for version in &values.0 {
-                    self.state.values.keep(version);
+                    self.state.values.insert(version);
                 }
                 cx.note(
                     "clocks.receives",
@@ -121,7 +121,8 @@ impl Node {
             ClockKind::Hybrid => last.hybrid.time << 24 | u64::from(last.hybrid.count),
         };
         let seen = if decides == ClockKind::Vector { last.vector.clone() } else { VectorClock::default() };
-        let wins = self.state.values.keep(&Version { key, time, writer, number: last.vector.of(writer), value, seen });
+        let wins =
+            self.state.values.insert(&Version { key, time, writer, number: last.vector.get(writer), value, seen });
         let (mark, word) = if wins { (MarkKind::Commit, "clocks.writes") } else { (MarkKind::Loss, "clocks.loses") };
         cx.mark(mark, word, &[("key", key.fact()), ("value", Fact::Number(value))]);
         Some(MonitorEvent::Wrote { wins })

@@ -32,29 +32,29 @@ pub struct Monitor {
 }
 
 impl Observer<Clocks> for Monitor {
-    fn observe(&mut self, observation: &Observation<'_, Clocks>, ruling: &mut MonitorReport) {
+    fn observe(&mut self, observation: &Observation<'_, Clocks>, report: &mut MonitorReport) {
         let (me, Some(node)) = (observation.changed, observation.node()) else { return };
         let (now, Some(event)) = (&node.state.last, &node.monitor_event.0) else { return };
         let sent = if let MonitorEvent::Received(stamps) = event { Some(stamps) } else { None };
         // Happened-before is the transitive closure of program order and message order, so checking these two suffices.
         for cause in self.last.insert(me, now.clone()).iter().chain(sent) {
             if now.lamport <= cause.lamport || now.hybrid <= cause.hybrid || !now.vector.is_after(&cause.vector) {
-                ruling.violate(CLOCK_CONDITION, &[me]);
+                report.violate(CLOCK_CONDITION, &[me]);
             }
             if now.physical < cause.physical {
-                ruling.reach(BACKWARDS);
+                report.reach(BACKWARDS);
             }
         }
         self.highest = self.highest.max(now.physical);
         if !(now.physical..=self.highest).contains(&now.hybrid.time) {
-            ruling.violate(NEAR_PHYSICAL, &[me]);
+            report.violate(NEAR_PHYSICAL, &[me]);
         }
         if self.last.values().any(|other| other.lamport != now.lamport && !now.vector.covers(&other.vector)) {
-            ruling.reach(FALSE_CAUSALITY);
+            report.reach(FALSE_CAUSALITY);
         }
         if matches!(event, MonitorEvent::Wrote { wins: false }) {
             self.lost_writes += 1;
-            ruling.reach(LATER_LOSES);
+            report.reach(LATER_LOSES);
         }
     }
 }

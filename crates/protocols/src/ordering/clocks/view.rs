@@ -3,10 +3,10 @@
 use super::node::{Message, Node, State, Timestamps};
 use super::{ClockKind, Clocks};
 use crate::api::metadata::messages;
-use crate::api::spec::Picture;
+use crate::api::spec::Render;
 use crate::blocks::cards::{arc, data_field, field, plain_card, process_text, tone_of};
 use crate::blocks::replica_table;
-use crate::blocks::why::{about, answer, nodes, number, unanswered};
+use crate::blocks::why::{explain_pending, explanation, node_text, nodes, number};
 use consistory_kernel::{MS, ProcessId, World};
 use consistory_scene::{Arg, Board, Card, Cell, Emphasis, Explanation, Field, Strip, Subject, Text, Widget};
 
@@ -21,12 +21,12 @@ impl Message {
     }
 }
 
-impl Picture for Clocks {
+impl Render for Clocks {
     const HELD: Option<&'static str> = Some("clocks.held");
 
     fn card(world: &World<Self>, id: ProcessId, node: &Node) -> Card {
         let State { last, values, .. } = &node.state;
-        let count = |node_id| Cell::new(last.vector.of(node_id).to_string(), tone_of(node_id), process_text(node_id));
+        let count = |node_id| Cell::new(last.vector.get(node_id).to_string(), tone_of(node_id), process_text(node_id));
         Card {
             tone: tone_of(id),
             badge: match world.config().decides {
@@ -64,7 +64,7 @@ impl Picture for Clocks {
 
     fn why(world: &World<Self>, subject: Subject) -> Vec<Explanation> {
         match subject {
-            Subject::Operation(client) => unanswered(world, client, "why.answers_alone"),
+            Subject::Operation(client) => explain_pending(world, client, "why.answers_alone"),
             Subject::Entry(..) => Vec::new(),
             Subject::Node(id) => {
                 let Some(State { last: local, .. }) = world.disk(id).map(AsRef::as_ref) else { return Vec::new() };
@@ -78,10 +78,10 @@ impl Picture for Clocks {
                         (_, true) => "clocks.why.before",
                         _ => "clocks.why.concurrent",
                     };
-                    Some(about(key, other).with("number", number(remote.lamport)))
+                    Some(node_text(key, other).with("number", number(remote.lamport)))
                 };
-                let claim = about("clocks.why.last", id).with("number", number(local.lamport));
-                vec![answer(
+                let claim = node_text("clocks.why.last", id).with("number", number(local.lamport));
+                vec![explanation(
                     claim,
                     Text::key("clocks.why.rule"),
                     "Mattern 1989",

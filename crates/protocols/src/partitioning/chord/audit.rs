@@ -16,7 +16,7 @@ pub(super) fn members<'a>(
     observation: &'a Observation<'_, Chord>,
     position: u32,
 ) -> impl Iterator<Item = ProcessId> + 'a {
-    observation.config.ids.circle.from(position).filter(|id| member(observation, *id).is_some())
+    observation.config.ids.circle.successors(position).filter(|id| member(observation, *id).is_some())
 }
 
 /// Follows each member's first live successor. Returns a member where the chain ends, forms a second ring, or wraps
@@ -81,7 +81,7 @@ pub(super) fn is_placed(observation: &Observation<'_, Chord>, key: Key, item: It
         .config
         .ids
         .circle
-        .from(position)
+        .successors(position)
         .any(has)
         .then(|| members(observation, position).take(observation.config.replication_factor()).all(has))
 }

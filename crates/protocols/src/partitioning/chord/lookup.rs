@@ -2,7 +2,7 @@
 
 use super::Chord;
 use super::node::{Message, MonitorEvent, Node, Timer};
-use crate::blocks::applied_log::Aside;
+use crate::blocks::applied_log::Unhashed;
 use crate::blocks::kv::Key;
 use crate::partitioning::dht;
 use crate::partitioning::dht::{Item, LookupResult};
@@ -220,7 +220,7 @@ impl Node {
                     ("count", Fact::count(result.path.len() - 1)),
                 ],
             );
-            self.last = Aside(Some(Rc::clone(&result)));
+            self.last = Unhashed(Some(Rc::clone(&result)));
         }
         if purpose != Purpose::Join {
             self.monitor_events.0.push(MonitorEvent::LookupResult { result, is_counted: purpose.is_requested() });

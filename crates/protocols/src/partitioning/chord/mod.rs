@@ -143,7 +143,7 @@ impl Protocol for Chord {
             for holder in config
                 .ids
                 .circle
-                .from(dht::key_position(key))
+                .successors(dht::key_position(key))
                 .filter(|id| config.is_initial_member(*id))
                 .take(config.replication_factor())
             {

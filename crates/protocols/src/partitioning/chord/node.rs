@@ -3,9 +3,9 @@
 use super::keys::Replica;
 use super::lookup::{Hop, PendingLookup, Purpose, Query};
 use super::{Chord, Config};
-use crate::blocks::applied_log::Aside;
+use crate::blocks::applied_log::Unhashed;
 use crate::blocks::kv::Key;
-use crate::blocks::numbers::small;
+use crate::blocks::numbers::saturating_u32;
 use crate::partitioning::dht;
 use crate::partitioning::dht::{Item, LookupResult};
 use consistory_kernel::{Cx, Event, Fact, Map, ProcessId};
@@ -110,8 +110,8 @@ pub struct Node {
     /// The number of lookups that a scenario requested and that have not started yet.
     pub(super) queued_lookups: u32,
     number: u32,
-    pub(super) last: Aside<Option<Rc<LookupResult>>>,
-    pub(super) monitor_events: Aside<Vec<MonitorEvent>>,
+    pub(super) last: Unhashed<Option<Rc<LookupResult>>>,
+    pub(super) monitor_events: Unhashed<Vec<MonitorEvent>>,
 }
 
 impl Node {
@@ -129,9 +129,9 @@ impl Node {
             hops: Map::new(),
             queued_lookups: 0,
             // Start at a random number so that responses to a previous incarnation do not match.
-            number: small(cx.random_index(1 << 30)),
-            last: Aside(None),
-            monitor_events: Aside(vec![MonitorEvent::Changed]),
+            number: saturating_u32(cx.random_index(1 << 30)),
+            last: Unhashed(None),
+            monitor_events: Unhashed(vec![MonitorEvent::Changed]),
         };
         let Config { stable, stabilise, fix_fingers, .. } = *cx.config();
         if !cx.is_initial_boot() {

@@ -4,8 +4,8 @@ use super::node::MonitorEvent;
 use super::{Chord, Config, audit};
 use crate::api::metadata::properties;
 use crate::blocks::kv::Key;
-use crate::blocks::measurement::Series;
-use crate::blocks::numbers::small;
+use crate::blocks::numbers::saturating_u32;
+use crate::blocks::statistics::TimeSeries;
 use crate::partitioning::dht;
 use crate::partitioning::dht::{Item, LookupStats};
 use consistory_kernel::{Map, MonitorReport, Observation, Observer, ProcessId, Time};
@@ -51,11 +51,11 @@ pub struct Monitor {
     pub(super) lost: u64,
     pub(super) moved: u64,
     pub(super) lookups: LookupStats,
-    pub(super) incorrect_nodes: Series,
+    pub(super) incorrect_nodes: TimeSeries,
 }
 
 impl Observer<Chord> for Monitor {
-    fn observe(&mut self, observation: &Observation<'_, Chord>, ruling: &mut MonitorReport) {
+    fn observe(&mut self, observation: &Observation<'_, Chord>, report: &mut MonitorReport) {
         let (config, me) = (observation.config, observation.changed);
         if self.memberships.is_empty() {
             self.is_member =
@@ -93,7 +93,7 @@ impl Observer<Chord> for Monitor {
                     let is_stable =
                         self.changes == 0 || observation.time > self.changed_at + needed && !self.is_overwhelmed;
                     if is_stable && result.found.is_some() && result.found != expected {
-                        ruling.violate(RIGHT_LOOKUPS, &[me]);
+                        report.violate(RIGHT_LOOKUPS, &[me]);
                     }
                 }
             }
@@ -104,7 +104,7 @@ impl Observer<Chord> for Monitor {
         // Audit less often when there are many nodes or keys, so that the amortised cost per step is constant.
         let size_delay = if observation.nodes.len() < LARGE_CLUSTER_MIN.into() { 0 } else { observation.members() };
         if !is_booting && *steps as usize >= size_delay + self.acknowledged.len() / 16 {
-            self.audit(observation, ruling);
+            self.audit(observation, report);
         }
     }
 }
@@ -130,16 +130,16 @@ impl Monitor {
             })
     }
 
-    fn audit(&mut self, observation: &Observation<'_, Chord>, ruling: &mut MonitorReport) {
+    fn audit(&mut self, observation: &Observation<'_, Chord>, report: &mut MonitorReport) {
         self.unaudited = None;
         self.is_overwhelmed = self.exceeds_failure_bound(observation.config);
         if self.is_overwhelmed {
-            ruling.reach(OVERWHELMED);
+            report.reach(OVERWHELMED);
         } else if let Some(id) = audit::find_ring_violation(observation) {
-            ruling.violate(ONE_RING, &[id]);
+            report.violate(ONE_RING, &[id]);
         }
         let incorrect_nodes = audit::incorrect_nodes(observation);
-        self.incorrect_nodes.set(observation.time, small(incorrect_nodes));
+        self.incorrect_nodes.set(observation.time, saturating_u32(incorrect_nodes));
         let (mut is_ideal, before) = (incorrect_nodes == 0, self.acknowledged.len());
         self.acknowledged.retain(|key, (item, missing)| {
             let is_placed = audit::is_placed(observation, *key, *item);
@@ -152,9 +152,9 @@ impl Monitor {
         });
         if self.acknowledged.len() < before {
             self.lost += (before - self.acknowledged.len()) as u64;
-            ruling.reach(KEY_LOST);
+            report.reach(KEY_LOST);
             if !self.is_overwhelmed {
-                ruling.violate(NO_KEY_LOST, &[]);
+                report.violate(NO_KEY_LOST, &[]);
             }
         }
         self.ideal_since = is_ideal.then(|| self.ideal_since.unwrap_or(observation.time));

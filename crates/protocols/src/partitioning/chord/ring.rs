@@ -10,7 +10,7 @@ impl Node {
     pub(super) fn init_stable(&mut self, cx: &mut Cx<'_, Chord>) {
         let (config, me) = (cx.config(), cx.me());
         let (circle, own) = (&config.ids.circle, config.position(me));
-        let from = |position| circle.from(position).filter(|id| config.is_initial_member(*id));
+        let from = |position| circle.successors(position).filter(|id| config.is_initial_member(*id));
         self.set_successors(cx, &from(own.wrapping_add(1)).take(config.replication_factor()).collect::<Vec<_>>());
         let (before, after) = circle.points.split_at(circle.points.partition_point(|(position, _)| *position < own));
         self.predecessor = after.iter().chain(before).map(|(_, id)| *id).rfind(|id| config.is_initial_member(*id));

@@ -2,9 +2,9 @@
 
 use super::node::Message;
 use super::{Chord, Config, Mutant, properties};
-use crate::api::figures::Counted;
 use crate::api::metadata::folder;
-use crate::api::spec::{Bears, Metric, MutantInfo, Names, Property, Spec, names_of};
+use crate::api::metrics::LiveMetric;
+use crate::api::spec::{FailureModel, MetricInfo, MutantInfo, Names, Property, Spec, names_of};
 use crate::blocks::kv::Key;
 use crate::blocks::why::{alive, is_timely};
 use crate::partitioning::dht;
@@ -17,12 +17,12 @@ impl Spec for Chord {
     const MUTANTS: &'static [MutantInfo] = Mutant::ROWS;
     const HASTE: u8 = 1;
     const NODES_MAX: u16 = 10_000;
-    const BEARS: Bears = Bears::Crashes;
+    const BEARS: FailureModel = FailureModel::Crashes;
     const ORDERS: &'static [(&'static str, &'static str)] = dht::ORDERS;
     const TRIED: &'static [&'static str] =
         &["lookups 2", "lookups 1", "lookups 1", "leave ?", "join ?", "join ?", "join ?"];
-    const METRICS: &'static [Metric] = &[Metric { name: "hops" }];
-    const FIGURES: &'static [Counted<Self>] = &[
+    const METRICS: &'static [MetricInfo] = &[MetricInfo { name: "hops" }];
+    const FIGURES: &'static [LiveMetric<Self>] = &[
         (dht::FIGURES[0], |world| Some(world.monitor().lookups.count)),
         (dht::FIGURES[1], |world| Some(world.monitor().lookups.missed)),
         (dht::FIGURES[2], |world| world.monitor().lookups.hops.mean(1_000)),

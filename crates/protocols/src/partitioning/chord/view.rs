@@ -3,14 +3,14 @@
 use super::keys::Replica;
 use super::node::{Message, Node, Timer};
 use super::{Chord, degrees};
-use crate::api::figures;
-use crate::api::message_style::Looks;
+use crate::api::message_style::StyledMessage;
 use crate::api::metadata::messages;
-use crate::api::spec::{Glyph, Names, Picture};
+use crate::api::metrics;
+use crate::api::spec::{Glyph, Names, Render};
 use crate::blocks::cards::{data_field, field, plain_card, text_field, timer_arc};
 use crate::blocks::kv::Key;
-use crate::blocks::numbers::{small, whole};
-use crate::blocks::why::{about, answer, names, number, obstacles, unanswered};
+use crate::blocks::numbers::{round_to_u64, saturating_u32};
+use crate::blocks::why::{explain_pending, explanation, names, node_text, number, obstacles};
 use crate::partitioning::dht;
 use consistory_kernel::{ProcessId, Time, World};
 use consistory_scene::{
@@ -35,7 +35,7 @@ messages! { Message, bytes Message::size, {
 
 impl Message {
     fn size(&self) -> u32 {
-        32 + small(match self {
+        32 + saturating_u32(match self {
             Self::Keys(keys) => 24 * keys.len(),
             Self::Put { .. } => 24,
             Self::Found { successors, .. } | Self::Neighbours { successors, .. } | Self::Goodbye { successors, .. } => {
@@ -46,7 +46,7 @@ impl Message {
     }
 }
 
-impl Picture for Chord {
+impl Render for Chord {
     const HELD: Option<&'static str> = dht::HELD;
     const LOOKS: &'static [NodeStyle] = dht::LOOKS;
 
@@ -119,30 +119,30 @@ impl Picture for Chord {
     }
 
     fn board(world: &World<Self>) -> Option<Board> {
-        let expected = whole(500.0 * libm::log2(world.members().into()));
+        let expected = round_to_u64(500.0 * libm::log2(world.members().into()));
         let says = Text::key("chord.says.chart")
             .with("mean", Arg::Text(Box::new(Metric { name: dht::FIGURES[2], value: Some(expected) }.formatted())));
-        let exhibits = [
+        let widgets = [
             Some(dht::buttons()),
             lookup_plot(world),
             world.monitor().lookups.chart(says, Some(expected)),
-            Some(figures::exhibit(world)),
+            Some(metrics::widget(world)),
         ];
-        Some(figures::board("chord.says.board", exhibits.into_iter().flatten().collect()))
+        Some(metrics::board("chord.says.board", widgets.into_iter().flatten().collect()))
     }
 
     fn why(world: &World<Self>, subject: Subject) -> Vec<Explanation> {
         match subject {
-            Subject::Operation(client) => unanswered(world, client, dht::WAIT_REASON),
+            Subject::Operation(client) => explain_pending(world, client, dht::WAIT_REASON),
             Subject::Entry(..) => Vec::new(),
             Subject::Node(id) => {
                 let Some(node) = world.node(id) else { return Vec::new() };
                 let at = |id| number(degrees(world.config().position(id)));
                 let claim = match node.predecessor {
-                    Some(before) => about("chord.why.owns", id).with("from", at(before)).with("to", at(id)),
-                    None => about("chord.why.owns_none", id),
+                    Some(before) => node_text("chord.why.owns", id).with("from", at(before)).with("to", at(id)),
+                    None => node_text("chord.why.owns_none", id),
                 };
-                vec![answer(
+                vec![explanation(
                     claim,
                     Text::key("chord.why.rule"),
                     "Stoica et al. 2001",
@@ -161,7 +161,7 @@ fn fingers(id: ProcessId, node: &Node) -> Vec<ProcessId> {
 }
 
 fn listed(name: &'static str, ids: &[ProcessId]) -> Field {
-    let names = crate::blocks::why::listed(ids.iter().map(|id| Names::plain(u16::MAX).name(*id)));
+    let names = crate::blocks::why::comma_list(ids.iter().map(|id| Names::plain(u16::MAX).name(*id)));
     text_field(name, Text::key("plain").with("text", names))
 }
 
@@ -170,9 +170,9 @@ fn lookup_plot(world: &World<Chord>) -> Option<Widget> {
     let last = world.monitor().lookups.last.as_ref()?;
     let point = |position: u32| {
         let at = consistory_scene::layout::on_circle(f64::from(position) / f64::from(u32::MAX));
-        (whole(500.0 + 480.0 * at.x), whole(500.0 + 480.0 * at.y))
+        (round_to_u64(500.0 + 480.0 * at.x), round_to_u64(500.0 + 480.0 * at.y))
     };
-    let says = about("chord.says.chords", last.found?)
+    let says = node_text("chord.says.chords", last.found?)
         .with("place", number(degrees(last.place)))
         .with("nodes", names(world, &last.path));
     let mut plot = Plot { is_square: true, ..Plot::new(says) };

@@ -1,11 +1,11 @@
 //! Code shared by the distributed hash tables, Chord and Kademlia: identifiers, stored items and lookup statistics.
 
-use crate::api::spec::{Spec, calm_setup};
+use crate::api::spec::{Spec, default_setup};
 use crate::blocks::chart::Chart;
-use crate::blocks::hashing::{Circle, hash_of};
+use crate::blocks::hashing::{HashRing, hash_of};
 use crate::blocks::kv::Key;
-use crate::blocks::measurement::Tally;
-use crate::blocks::numbers::small;
+use crate::blocks::numbers::saturating_u32;
+use crate::blocks::statistics::Histogram;
 use consistory_kernel::{ClientPolicy, Cx, Latency, Limits, MS, ProcessId, Protocol, Recipients, Setup, Time};
 use consistory_scene::{Cell, LineStyle, NodeGlyph, NodeStyle, Text, Tone, Widget};
 use std::rc::Rc;
@@ -37,7 +37,7 @@ pub const LOOKS: &[NodeStyle] = &[
 #[derive(Debug, Default)]
 pub struct NodeIds {
     /// The nodes sorted by identifier.
-    pub circle: Circle,
+    pub circle: HashRing,
     /// The identifiers, indexed by node id.
     pub of: Vec<u32>,
     /// The number of initial members.
@@ -47,7 +47,7 @@ pub struct NodeIds {
 impl NodeIds {
     /// Computes the identifiers of `nodes` nodes, of which the last `spare` are not initial members.
     pub fn new(nodes: u16, spare: u32, seed: u64) -> Self {
-        let circle = Circle::new(seed, &(0..nodes).map(ProcessId).collect::<Vec<_>>(), 1);
+        let circle = HashRing::new(seed, &(0..nodes).map(ProcessId).collect::<Vec<_>>(), 1);
         let mut of = vec![0; nodes.into()];
         for (position, node) in &circle.points {
             of[node.index()] = *position;
@@ -63,12 +63,12 @@ pub fn initial_members(nodes: u16, spare: u32) -> u16 {
 
 /// Returns a key's position in the identifier space.
 pub fn key_position(key: Key) -> u32 {
-    small(hash_of(0, u64::from_le_bytes(key.0), 0) >> 32)
+    saturating_u32(hash_of(0, u64::from_le_bytes(key.0), 0) >> 32)
 }
 
 /// Returns a uniformly random position in the identifier space.
 pub fn random_position<P: Protocol>(cx: &mut Cx<'_, P>) -> u32 {
-    small(cx.random_duration(&Latency::Uniform(0, u32::MAX.into())))
+    saturating_u32(cx.random_duration(&Latency::Uniform(0, u32::MAX.into())))
 }
 
 /// Parses a command such as `lookups 2000` and returns its recipients.
@@ -83,7 +83,7 @@ pub fn setup<P: Spec>(config: P::Config) -> Setup<P> {
         clients: 1,
         limits: Limits { steps: 8_000_000, scheduled: 2_000_000, ..Limits::default() },
         policy: ClientPolicy { retry_after: 1_000 * MS, give_up_after: 3_000 * MS },
-        ..calm_setup(8, config)
+        ..default_setup(8, config)
     }
 }
 
@@ -117,9 +117,9 @@ pub struct LookupStats {
     /// The number that found the wrong node or none.
     pub missed: u64,
     /// The distribution of hop counts.
-    pub hops: Tally,
+    pub hops: Histogram,
     /// The distribution of latencies.
-    pub times: Tally,
+    pub times: Histogram,
     /// The last lookup that found a node.
     pub last: Option<Rc<LookupResult>>,
 }
@@ -139,17 +139,17 @@ impl LookupStats {
     /// Returns a histogram of hop counts, or `None` for fewer than 10 lookups. `expected` is the theoretical mean in
     /// thousandths of a hop, drawn as a dashed line.
     pub fn chart(&self, says: Text, expected: Option<u64>) -> Option<Widget> {
-        let highest = self.hops.sizes().map(|(_, count)| count).max().filter(|_| self.count >= 10)?;
+        let highest = self.hops.buckets().map(|(_, count)| count).max().filter(|_| self.count >= 10)?;
         let right = (self.hops.percentile(100)? + 1).next_multiple_of(2) * 1_000;
         let mut chart = Chart::new(says, (right, highest), [|hops| Chart::count(hops / 1_000), Chart::count]);
-        for (hops, count) in self.hops.sizes() {
+        for (hops, count) in self.hops.buckets() {
             let (left, right) = ((hops * 1_000).saturating_sub(350), hops * 1_000 + 350);
             chart.line(LineStyle::Thick, &[(left, 0), (left, count), (right, count), (right, 0)]);
         }
         if let Some(mean) = expected {
             chart.line(LineStyle::Dashed, &[(mean, 0), (mean, u64::MAX)]);
         }
-        Some(chart.shown())
+        Some(chart.into_widget())
     }
 }
 

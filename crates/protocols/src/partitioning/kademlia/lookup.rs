@@ -2,7 +2,7 @@
 
 use super::node::{Message, MonitorEvent, Node, Timer};
 use super::{Config, Kademlia, Mutant};
-use crate::blocks::applied_log::Aside;
+use crate::blocks::applied_log::Unhashed;
 use crate::blocks::kv::Key;
 use crate::blocks::register::Reply;
 use crate::partitioning::dht::{Item, LookupResult};
@@ -166,7 +166,7 @@ impl Node {
                 "kademlia.found",
                 &[("other", Fact::Process(found)), ("count", Fact::count(result.path.len() - 1))],
             );
-            self.last = Aside(Some(Rc::clone(&result)));
+            self.last = Unhashed(Some(Rc::clone(&result)));
             self.monitor_events.0.push(MonitorEvent::LookupResult { result, has_value: value.is_some() });
         }
         match lookup.purpose {

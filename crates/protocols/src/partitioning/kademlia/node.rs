@@ -2,10 +2,10 @@
 
 use super::Kademlia;
 use super::lookup::{PendingLookup, Purpose};
-use crate::blocks::applied_log::Aside;
-use crate::blocks::deduplication::Served;
+use crate::blocks::applied_log::Unhashed;
+use crate::blocks::deduplication::DedupTable;
 use crate::blocks::kv::Key;
-use crate::blocks::numbers::small;
+use crate::blocks::numbers::saturating_u32;
 use crate::blocks::register::{Op, Reply};
 use crate::partitioning::dht;
 use crate::partitioning::dht::{Item, LookupResult};
@@ -81,14 +81,14 @@ pub struct Node {
     pub(super) bootstrap: Option<ProcessId>,
     queued_lookups: u32,
     refreshed_bucket: u32,
-    served: Served,
-    pub(super) last: Aside<Option<Rc<LookupResult>>>,
-    pub(super) monitor_events: Aside<Vec<MonitorEvent>>,
+    served: DedupTable,
+    pub(super) last: Unhashed<Option<Rc<LookupResult>>>,
+    pub(super) monitor_events: Unhashed<Vec<MonitorEvent>>,
 }
 
 impl Node {
     pub(super) fn start(cx: &mut Cx<'_, Kademlia>) -> Self {
-        let mut node = Self { number: small(cx.random_index(1 << 30)), ..Self::default() };
+        let mut node = Self { number: saturating_u32(cx.random_index(1 << 30)), ..Self::default() };
         if cx.is_initial_boot() {
             node.fill_buckets(cx);
         } else {

@@ -27,7 +27,7 @@ pub struct Monitor {
 }
 
 impl Observer<Kademlia> for Monitor {
-    fn observe(&mut self, observation: &Observation<'_, Kademlia>, ruling: &mut MonitorReport) {
+    fn observe(&mut self, observation: &Observation<'_, Kademlia>, report: &mut MonitorReport) {
         let me = observation.changed;
         self.up_since.resize(observation.nodes.len(), None);
         let since = &mut self.up_since[me.index()];
@@ -44,7 +44,7 @@ impl Observer<Kademlia> for Monitor {
                     if self.up_since[other.index()]
                         .is_some_and(|since| since + observation.config.timeout < observation.time)
                     {
-                        ruling.violate(KEEPS_THE_LIVING, &[me, *other]);
+                        report.violate(KEEPS_THE_LIVING, &[me, *other]);
                     }
                 }
                 MonitorEvent::Consulted(position) => {
@@ -56,9 +56,9 @@ impl Observer<Kademlia> for Monitor {
                     let expected = if *has_value { result.found } else { closest(observation, result.place) };
                     self.lookups.add(result, expected);
                     if result.found != expected {
-                        ruling.reach(MISSED);
+                        report.reach(MISSED);
                         if self.disturbed.is_none_or(|time| time + result.took < observation.time) {
-                            ruling.violate(FINDS_CLOSEST, &[me]);
+                            report.violate(FINDS_CLOSEST, &[me]);
                         }
                     }
                 }

@@ -2,13 +2,13 @@
 
 use super::Kademlia;
 use super::node::{Message, Node};
-use crate::api::figures;
 use crate::api::metadata::messages;
-use crate::api::spec::{Names, Picture};
+use crate::api::metrics;
+use crate::api::spec::{Names, Render};
 use crate::blocks::cards::{data_field, field, first_entries, plain_card, process_text};
 use crate::blocks::chart::Chart;
-use crate::blocks::numbers::small;
-use crate::blocks::why::{about, answer, names, number, obstacles, unanswered};
+use crate::blocks::numbers::saturating_u32;
+use crate::blocks::why::{explain_pending, explanation, names, node_text, number, obstacles};
 use crate::partitioning::dht;
 use consistory_kernel::{ProcessId, Time, World};
 use consistory_scene::{
@@ -16,7 +16,7 @@ use consistory_scene::{
     Widget,
 };
 
-messages! { Message, bytes |message| if let Message::Nodes { nodes, .. } = message { 32 + 10 * small(nodes.len()) } else { 40 }, {
+messages! { Message, bytes |message| if let Message::Nodes { nodes, .. } = message { 32 + 10 * saturating_u32(nodes.len()) } else { 40 }, {
     Lookup = "Lookup" filled 'L' Hexagon "kademlia.says.lookup",
     Ping = "Ping" filled 'P' Circle "kademlia.says.ping",
     Pong = "Pong" hollow 'P' Circle "kademlia.says.pong",
@@ -31,7 +31,7 @@ messages! { Message, bytes |message| if let Message::Nodes { nodes, .. } = messa
 /// The number of tree levels drawn, and of identifier bits shown.
 const LEVELS: u32 = 6;
 
-impl Picture for Kademlia {
+impl Render for Kademlia {
     const HELD: Option<&'static str> = dht::HELD;
     const LOOKS: &'static [NodeStyle] = dht::LOOKS;
 
@@ -82,18 +82,17 @@ impl Picture for Kademlia {
 
     fn board(world: &World<Self>) -> Option<Board> {
         let chart = world.monitor().lookups.chart(Text::key("kademlia.says.chart"), None);
-        let exhibits =
-            [Some(dht::buttons()), Some(tree(world)), path_table(world), chart, Some(figures::exhibit(world))];
-        Some(figures::board("kademlia.says.board", exhibits.into_iter().flatten().collect()))
+        let widgets = [Some(dht::buttons()), Some(tree(world)), path_table(world), chart, Some(metrics::widget(world))];
+        Some(metrics::board("kademlia.says.board", widgets.into_iter().flatten().collect()))
     }
 
     fn why(world: &World<Self>, subject: Subject) -> Vec<Explanation> {
         match subject {
-            Subject::Operation(client) => unanswered(world, client, dht::WAIT_REASON),
+            Subject::Operation(client) => explain_pending(world, client, dht::WAIT_REASON),
             Subject::Entry(..) => Vec::new(),
             Subject::Node(id) => Vec::from_iter(world.node(id).map(|node| {
-                let claim = about("kademlia.why.knows", id).with("count", number(node.contacts.len()));
-                answer(claim, Text::key("kademlia.why.rule"), "§2.2", obstacles(world, id, &node.contacts))
+                let claim = node_text("kademlia.why.knows", id).with("count", number(node.contacts.len()));
+                explanation(claim, Text::key("kademlia.why.rule"), "§2.2", obstacles(world, id, &node.contacts))
             })),
         }
     }

@@ -3,8 +3,8 @@
 
 use super::node::{Attempt, Command, FIRST_SERVER, Message, MonitorEvent, Timer, USERS};
 use super::{Config, LoadBalancing};
-use crate::blocks::applied_log::Aside;
-use crate::blocks::hashing::Circle;
+use crate::blocks::applied_log::Unhashed;
+use crate::blocks::hashing::HashRing;
 use consistory_kernel::{Cx, Event, Fact, MarkKind, PPM, Ppm, ProcessId, Time};
 use std::collections::{BTreeMap, VecDeque};
 use std::rc::Rc;
@@ -49,7 +49,7 @@ pub(super) struct Balancer {
     pub(super) open: BTreeMap<Attempt, (ProcessId, Time)>,
     pub(super) idle: VecDeque<ProcessId>,
     pub(super) turn: u64,
-    pub(super) circle: Aside<Option<Rc<Circle>>>,
+    pub(super) circle: Unhashed<Option<Rc<HashRing>>>,
     check: u32,
     /// The total number of outstanding requests at the last refresh of the load data.
     pub(super) reported: usize,

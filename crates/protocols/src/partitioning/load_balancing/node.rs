@@ -4,7 +4,7 @@ use super::LoadBalancing;
 use super::balancer::Balancer;
 use super::server::Server;
 use super::users::Users;
-use crate::blocks::applied_log::Aside;
+use crate::blocks::applied_log::Unhashed;
 use consistory_kernel::{Cx, Event, ProcessId, Time};
 use std::rc::Rc;
 
@@ -81,7 +81,7 @@ pub(super) enum Role {
 #[derive(Clone, Debug, Hash)]
 pub struct Node {
     pub(super) role: Role,
-    pub(super) monitor_events: Aside<Vec<MonitorEvent>>,
+    pub(super) monitor_events: Unhashed<Vec<MonitorEvent>>,
 }
 
 impl Node {
@@ -91,7 +91,7 @@ impl Node {
             BALANCER => Role::Balancer(Balancer::start(cx).into()),
             _ => Role::Server(Server::start(cx)),
         };
-        Self { role, monitor_events: Aside(vec![MonitorEvent::Booted]) }
+        Self { role, monitor_events: Unhashed(vec![MonitorEvent::Booted]) }
     }
 
     pub(super) fn step(&mut self, cx: &mut Cx<'_, LoadBalancing>, event: &Event<LoadBalancing>) {

@@ -3,8 +3,8 @@
 use super::balancer::{Backend, Balancer};
 use super::node::{FIRST_SERVER, Job};
 use super::{Config, LoadBalancing, Mutant, Policy};
-use crate::blocks::hashing::{Circle, bound};
-use crate::blocks::numbers::{index, permille, real, whole};
+use crate::blocks::hashing::{HashRing, load_bound};
+use crate::blocks::numbers::{index, permille, round_to_u64, to_f64};
 use consistory_kernel::{Cx, ProcessId, Time};
 use std::rc::Rc;
 
@@ -17,9 +17,9 @@ impl Backend {
     /// Returns the peak EWMA after a response with the given latency. It rises immediately and decays slowly.
     pub(super) fn peak_ewma(&self, cx: &Cx<'_, LoadBalancing>, took: Time) -> Time {
         let (before, at) = self.latency;
-        took + whole(
-            real(before.saturating_sub(took))
-                * libm::exp(-real(cx.now().saturating_sub(at)) / real(EWMA_DECAY * cx.config().mean())),
+        took + round_to_u64(
+            to_f64(before.saturating_sub(took))
+                * libm::exp(-to_f64(cx.now().saturating_sub(at)) / to_f64(EWMA_DECAY * cx.config().mean())),
         )
     }
 }
@@ -100,15 +100,16 @@ impl Balancer {
             }
             Policy::ConsistentHash | Policy::BoundedLoads => {
                 let circle = self.circle.0.get_or_insert_with(|| {
-                    Rc::new(Circle::new(
+                    Rc::new(HashRing::new(
                         1,
                         &(FIRST_SERVER..cx.node_count()).map(ProcessId).collect::<Vec<_>>(),
                         VIRTUAL_NODES,
                     ))
                 });
                 let all = if stale > 0 { self.reported } else { self.open.len() };
-                let limit = if policy == Policy::BoundedLoads { bound(all + 1, usable.len()) as u64 } else { u64::MAX };
-                Circle::from(circle, key).find(|id| {
+                let limit =
+                    if policy == Policy::BoundedLoads { load_bound(all + 1, usable.len()) as u64 } else { u64::MAX };
+                HashRing::successors(circle, key).find(|id| {
                     (usable.binary_search(id).is_ok() || cx.has_mutant(Mutant::BlindRing))
                         && load(&backends[id.index()]) < limit
                 })

@@ -4,8 +4,8 @@ use super::LoadBalancing;
 use super::node::{MonitorEvent, Node, USERS};
 use super::users::{BUDGET_RESERVE, key_hash};
 use crate::api::metadata::properties;
-use crate::blocks::measurement::{Series, Tally};
-use crate::blocks::numbers::{permille, small};
+use crate::blocks::numbers::{permille, saturating_u32};
+use crate::blocks::statistics::{Histogram, TimeSeries};
 use consistory_kernel::{Map, MonitorReport, Observation, Observer, PPM, ProcessId, Time};
 use consistory_scene::Severity;
 use std::collections::BTreeSet;
@@ -33,9 +33,9 @@ pub struct Monitor {
     pub(super) hot: Map<ProcessId, u64>,
     /// The unused retry budget, in millionths of a retry.
     allowance: i64,
-    pub(super) times: Tally,
+    pub(super) times: Histogram,
     /// The response times in thousandths of the mean service time.
-    pub(super) services: Tally,
+    pub(super) services: Histogram,
     pub(super) failed: u64,
     pub(super) repeated: u64,
     pub(super) wasted: Time,
@@ -43,14 +43,14 @@ pub struct Monitor {
     pub(super) loads: Vec<(u32, Time)>,
     pub(super) waiting: u32,
     pub(super) longest: u32,
-    pub(super) curve: Series,
+    pub(super) curve: TimeSeries,
 }
 
 impl Observer<LoadBalancing> for Monitor {
-    fn observe(&mut self, observation: &Observation<'_, LoadBalancing>, ruling: &mut MonitorReport) {
+    fn observe(&mut self, observation: &Observation<'_, LoadBalancing>, report: &mut MonitorReport) {
         let (me, config) = (observation.changed, observation.config);
         self.loads.resize(observation.nodes.len(), (0, 0));
-        let waiting = observation.node().and_then(Node::server).map_or(0, |server| small(server.queue.len()));
+        let waiting = observation.node().and_then(Node::server).map_or(0, |server| saturating_u32(server.queue.len()));
         self.waiting = self.waiting + waiting - core::mem::replace(&mut self.loads[me.index()].0, waiting);
         self.longest = self.longest.max(waiting);
         self.curve.set(observation.time, self.waiting);
@@ -73,12 +73,12 @@ impl Observer<LoadBalancing> for Monitor {
                         self.allowance -= i64::from(PPM);
                     }
                     if self.allowance < 0 {
-                        ruling.violate(WITHIN_BUDGET, &[me]);
+                        report.violate(WITHIN_BUDGET, &[me]);
                     }
                 }
                 MonitorEvent::Completed { request, took } => {
                     if !self.open.remove(&request) {
-                        ruling.violate(ANSWERED_ONCE, &[me]);
+                        report.violate(ANSWERED_ONCE, &[me]);
                     }
                     if let Some(took) = took {
                         self.times.add(took);
@@ -94,19 +94,19 @@ impl Observer<LoadBalancing> for Monitor {
                     if node.balancer().is_some_and(|balancer| {
                         balancer.backends[server.index()].is_out_of_service() && !balancer.is_in_panic(config)
                     }) {
-                        ruling.violate(ONLY_HEALTHY, &[me, server]);
+                        report.violate(ONLY_HEALTHY, &[me, server]);
                     }
                 }
                 MonitorEvent::Queued => {
                     if (1..waiting).contains(&config.queue) {
-                        ruling.violate(BOUNDED_QUEUES, &[me]);
+                        report.violate(BOUNDED_QUEUES, &[me]);
                     }
                 }
                 MonitorEvent::Worked { request, took } => {
                     self.loads[me.index()].1 += took;
                     if !self.open.contains(&request) {
                         self.wasted += took;
-                        ruling.reach(WASTED_WORK);
+                        report.reach(WASTED_WORK);
                     }
                 }
             }

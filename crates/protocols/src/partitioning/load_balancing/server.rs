@@ -2,7 +2,7 @@
 
 use super::node::{BALANCER, Command, Job, Message, MonitorEvent, Timer};
 use super::{LoadBalancing, Mutant, Policy};
-use crate::blocks::numbers::{permille, small};
+use crate::blocks::numbers::{permille, saturating_u32};
 use consistory_kernel::{Cx, Event, Map, Time};
 use std::collections::VecDeque;
 
@@ -34,7 +34,7 @@ impl Server {
     ) {
         match *event {
             Event::Message { message: Message::Request(job), .. } => {
-                let is_full = (1..=small(self.queue.len())).contains(&cx.config().queue);
+                let is_full = (1..=saturating_u32(self.queue.len())).contains(&cx.config().queue);
                 if is_full && !(job.attempt.1 > 1 && cx.has_mutant(Mutant::RetriesPass)) {
                     return cx.send(BALANCER, Message::Response { attempt: job.attempt, is_success: false });
                 }

@@ -4,9 +4,9 @@ use super::balancer::Backend;
 use super::node::{BALANCER, Command, FIRST_SERVER, Message, Role, USERS};
 use super::users::Breaker;
 use super::{Config, LoadBalancing, Mutant, properties, theory, view};
-use crate::api::figures::Counted;
 use crate::api::metadata::folder;
-use crate::api::spec::{Group, Metric, MutantInfo, Names, Property, Spec, calm_setup, names_of};
+use crate::api::metrics::LiveMetric;
+use crate::api::spec::{Group, MetricInfo, MutantInfo, Names, Property, Spec, default_setup, names_of};
 use crate::blocks::control_nodes;
 use crate::blocks::numbers::permille;
 use crate::blocks::why::alive;
@@ -38,8 +38,8 @@ impl Spec for LoadBalancing {
         "set slow_start=300ms warm_up=300ms",
         "set policy=bounded-loads",
     ];
-    const METRICS: &'static [Metric] = &[Metric { name: "service_times_permille" }];
-    const FIGURES: &'static [Counted<Self>] = &[
+    const METRICS: &'static [MetricInfo] = &[MetricInfo { name: "service_times_permille" }];
+    const FIGURES: &'static [LiveMetric<Self>] = &[
         ("load-balancing.says.mean_ms", |world| world.monitor().times.mean(1)),
         ("load-balancing.says.theory_ms", theory::expected),
         ("load-balancing.says.p50_ms", |world| world.monitor().times.percentile(50)),
@@ -70,14 +70,14 @@ impl Spec for LoadBalancing {
 
     /// Network latency is negligible by default, as in queueing theory.
     fn defaults() -> Setup<Self> {
-        let mut setup = calm_setup(FIRST_SERVER + 4, Config::default());
+        let mut setup = default_setup(FIRST_SERVER + 4, Config::default());
         setup.network.latency = Latency::Constant(1);
         setup.limits.steps = 8_000_000;
         setup
     }
 
     fn names(count: u16, _: &Config) -> Names {
-        Names::of(&[Group::single("users"), Group::single("lb"), Group::numbered("n", count - FIRST_SERVER)])
+        Names::from_groups(&[Group::single("users"), Group::single("lb"), Group::numbered("n", count - FIRST_SERVER)])
     }
 
     fn place(world: &World<Self>) -> Placement {
@@ -89,9 +89,9 @@ impl Spec for LoadBalancing {
             ["burst", count] => {
                 (USERS, Command::Burst(count.parse().ok().filter(|count| (1..=10_000).contains(count))?))
             }
-            ["speed", name, percent] => control_nodes::percent_of(all, FIRST_SERVER, name, percent)
+            ["speed", name, percent] => control_nodes::parse_server_percent(all, FIRST_SERVER, name, percent)
                 .map(|(id, speed)| (id, Command::Speed(speed)))?,
-            ["weight", name, percent] => control_nodes::percent_of(all, FIRST_SERVER, name, percent)
+            ["weight", name, percent] => control_nodes::parse_server_percent(all, FIRST_SERVER, name, percent)
                 .map(|(id, weight)| (BALANCER, Command::Weight(id, weight)))?,
             _ => return None,
         };

@@ -1,7 +1,7 @@
 //! The supermarket model in the limit of many servers: a fraction λ^((dⁱ − 1)/(d − 1)) of them has at least i requests.
 
 use super::{Config, LoadBalancing, Policy};
-use crate::blocks::numbers::{real, whole};
+use crate::blocks::numbers::{round_to_u64, to_f64};
 use consistory_kernel::{Latency, MS, PPM, Time, World};
 
 /// Returns the mean of a distribution. The kernel truncates heavy tails at one hour.
@@ -11,11 +11,11 @@ pub(super) fn mean(distribution: &Latency) -> Time {
         Latency::Uniform(low, high) => low.midpoint(*high),
         Latency::Pareto { scale, shape_milli } => {
             let (reach, flat) = (
-                libm::log(real(3_600_000 * MS) / real(*scale).max(1.0)).max(0.0),
+                libm::log(to_f64(3_600_000 * MS) / to_f64(*scale).max(1.0)).max(0.0),
                 1.0 - f64::from(*shape_milli) / 1_000.0,
             );
-            whole(
-                real(*scale)
+            round_to_u64(
+                to_f64(*scale)
                     * (1.0 + if *shape_milli == 1_000 { reach } else { (libm::exp(flat * reach) - 1.0) / flat }),
             )
         }
@@ -50,16 +50,16 @@ fn network_time(world: &World<LoadBalancing>) -> Time {
 
 /// Returns the expected response time.
 pub(super) fn expected(world: &World<LoadBalancing>) -> Option<Time> {
-    Some(network_time(world) + whole(queue_tail(world.config())?.sum::<f64>() * real(world.config().mean())))
+    Some(network_time(world) + round_to_u64(queue_tail(world.config())?.sum::<f64>() * to_f64(world.config().mean())))
 }
 
 /// Returns the fraction of requests that complete within `time`, in thousandths.
 pub(super) fn response_time_cdf(world: &World<LoadBalancing>, time: Time) -> Option<u64> {
-    let services = real(time.saturating_sub(network_time(world))) / real(world.config().mean());
+    let services = to_f64(time.saturating_sub(network_time(world))) / to_f64(world.config().mean());
     let (mut poisson, mut late) = (libm::exp(-services), 0.0);
     for (count, share) in (1..).zip(queue_tail(world.config())?) {
         late += poisson * share;
         poisson *= services / f64::from(count);
     }
-    Some(whole(1_000.0 * (1.0 - late)))
+    Some(round_to_u64(1_000.0 * (1.0 - late)))
 }

@@ -3,7 +3,7 @@
 use super::node::{Attempt, BALANCER, Command, FIRST_SERVER, Job, Message, MonitorEvent, Timer};
 use super::{LoadBalancing, Mutant};
 use crate::blocks::hashing::hash_of;
-use crate::blocks::numbers::{real, small, whole};
+use crate::blocks::numbers::{round_to_u64, saturating_u32, to_f64};
 use consistory_kernel::{Cx, Event, Latency, MS, MarkKind, PPM, Time};
 use std::collections::{BTreeMap, BTreeSet};
 use std::rc::Rc;
@@ -109,8 +109,11 @@ impl Users {
             return cx.set_timer_after(Timer::Arrival, mean.max(10 * MS));
         }
         let gap = self.carry
-            + whole(1_000.0 * real(cx.random_duration(&Latency::Exponential(PPM.into()))) * real(mean) / real(offered))
-                .min(1_000 * Latency::MAX);
+            + round_to_u64(
+                1_000.0 * to_f64(cx.random_duration(&Latency::Exponential(PPM.into()))) * to_f64(mean)
+                    / to_f64(offered),
+            )
+            .min(1_000 * Latency::MAX);
         self.carry = gap % 1_000;
         cx.set_timer_after(Timer::Arrival, gap / 1_000);
     }
@@ -230,5 +233,5 @@ impl Users {
 
 /// Returns the hash of a key number. The hot key is number 0.
 pub(super) fn key_hash(number: u64) -> u32 {
-    small(hash_of(0, number, 0) >> 32)
+    saturating_u32(hash_of(0, number, 0) >> 32)
 }

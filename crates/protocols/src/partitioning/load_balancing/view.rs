@@ -5,14 +5,14 @@ use super::node::{BALANCER, Job, Message, Node, Role};
 use super::server::Server;
 use super::users::Breaker;
 use super::{LoadBalancing, theory};
-use crate::api::figures;
-use crate::api::message_style::Looks;
+use crate::api::message_style::StyledMessage;
 use crate::api::metadata::messages;
-use crate::api::spec::{Glyph, Picture};
+use crate::api::metrics;
+use crate::api::spec::{Glyph, Render};
 use crate::blocks::cards::{arc, count_badge, field, plain_card, text_field};
 use crate::blocks::chart::Chart;
-use crate::blocks::numbers::{permille, small};
-use crate::blocks::why::{about, answer, obstacles};
+use crate::blocks::numbers::{permille, saturating_u32};
+use crate::blocks::why::{explanation, node_text, obstacles};
 use consistory_kernel::{MS, ProcessId, Time, World};
 use consistory_scene::{
     Arg, Board, Card, Cell, Curve, Emphasis, Explanation, Field, LineStyle, NodeGlyph, NodeStyle, Sign, Strip, Subject,
@@ -30,7 +30,7 @@ messages! { Message, bytes |_| 64, {
     Order = "Order" filled 'O' Hexagon "load-balancing.says.order",
 } }
 
-impl Picture for LoadBalancing {
+impl Render for LoadBalancing {
     const HELD: Option<&'static str> = Some("load-balancing.held");
     const LOOKS: &'static [NodeStyle] = &[
         NodeStyle { says: "load-balancing.role.idle", tone: Tone::Muted, sign: NodeGlyph::Point },
@@ -96,12 +96,12 @@ impl Picture for LoadBalancing {
             ("load-balancing.says.restore", "speed n1 100%"),
             ("load-balancing.says.weight", "weight n1 50%"),
         ];
-        let exhibits = [
+        let widgets = [
             Some(Widget::Offers(offers.map(|(name, statement)| (name, statement.into())).into())),
             times(world),
-            Some(figures::exhibit(world)),
+            Some(metrics::widget(world)),
         ];
-        Some(figures::board("load-balancing.says.board", exhibits.into_iter().flatten().collect()))
+        Some(metrics::board("load-balancing.says.board", widgets.into_iter().flatten().collect()))
     }
 
     fn why(world: &World<Self>, subject: Subject) -> Vec<Explanation> {
@@ -111,7 +111,7 @@ impl Picture for LoadBalancing {
         };
         let wait = server.queue.iter().map(|(job, _)| job.work).sum::<Time>() * 100
             / u64::from(server.speed * world.config().capacity);
-        let claim = about("load-balancing.why.waits", id).with("time", Arg::Time(wait));
+        let claim = node_text("load-balancing.why.waits", id).with("time", Arg::Time(wait));
         let rule = if backend.is_unhealthy {
             "load-balancing.why.sick"
         } else if backend.is_ejected {
@@ -120,7 +120,7 @@ impl Picture for LoadBalancing {
             "load-balancing.why.rule"
         };
         let count = if world.config().stale > 0 { backend.reported } else { backend.open };
-        vec![answer(
+        vec![explanation(
             claim,
             Text::key(rule),
             "",
@@ -149,7 +149,7 @@ fn server_card(world: &World<LoadBalancing>, id: ProcessId, server: &Server) -> 
         .chain(server.queue.iter().map(|(job, _)| cell(job).uncommitted()));
     let mut strip =
         Strip::queue("load-balancing.cells", cells.take(Strip::CELLS_MAX as usize).collect::<Vec<_>>().into_iter());
-    strip.hidden = small(server.serving.len() + server.queue.len() - strip.cells.len());
+    strip.hidden = saturating_u32(server.serving.len() + server.queue.len() - strip.cells.len());
     let (role, emphasis) = if backend(world, id).is_some_and(Backend::is_out_of_service) {
         ("load-balancing.role.out", Emphasis::Tentative)
     } else {
@@ -168,7 +168,7 @@ fn server_card(world: &World<LoadBalancing>, id: ProcessId, server: &Server) -> 
             .queue
             .iter()
             .take(200)
-            .map(|(job, _)| small(job.work * 1_000 / (mean * u64::from(server.speed))).clamp(1, 1_000))
+            .map(|(job, _)| saturating_u32(job.work * 1_000 / (mean * u64::from(server.speed))).clamp(1, 1_000))
             .collect(),
         timer: world.timers(id).first().map(|armed| arc("load-balancing.timer", armed)),
         fields: backend(world, id)
@@ -196,16 +196,16 @@ fn times(world: &World<LoadBalancing>) -> Option<Widget> {
             .collect::<Vec<_>>(),
     );
     let all = times.count() + world.monitor().failed + world.monitor().open.len() as u64;
-    let first = times.sizes().take(1).map(|(time, _)| (time, 0));
+    let first = times.buckets().take(1).map(|(time, _)| (time, 0));
     chart.line(
         LineStyle::Thick,
         &first
-            .chain(times.sizes())
+            .chain(times.buckets())
             .scan(0, |below, (time, count)| {
                 *below += count;
                 Some((time, permille(*below, all)?))
             })
             .collect::<Vec<_>>(),
     );
-    Some(chart.shown())
+    Some(chart.into_widget())
 }

@@ -3,8 +3,8 @@
 use super::node::{Message, Timer};
 use super::schemes::{Layout, Owners};
 use super::{Config, Placement};
-use crate::blocks::applied_log::Aside;
-use crate::blocks::control_nodes::Silence;
+use crate::blocks::applied_log::Unhashed;
+use crate::blocks::control_nodes::MissedHeartbeats;
 use consistory_kernel::{Cx, Event, Fact, Map, MarkKind, NodeSet, ProcessId};
 use core::cell::OnceCell;
 use std::rc::Rc;
@@ -17,14 +17,14 @@ pub struct View {
     /// The members before the last membership change.
     pub(super) before: NodeSet,
     /// The owners of each key. Any server could derive them from the layout; they are computed once and shared.
-    pub(super) owners: Aside<Vec<Owners>>,
+    pub(super) owners: Unhashed<Vec<Owners>>,
     /// The result of [`Layout::compare`] for each scheme, computed on first use.
-    pub(super) compared: Aside<OnceCell<Vec<[u64; 2]>>>,
+    pub(super) compared: Unhashed<OnceCell<Vec<[u64; 2]>>>,
 }
 
 impl View {
     pub(super) fn new(config: &Config, epoch: u32, layout: Layout, before: NodeSet) -> Rc<Self> {
-        Rc::new(Self { epoch, layout, before, owners: Aside(layout.owners(config)), compared: Aside::default() })
+        Rc::new(Self { epoch, layout, before, owners: Unhashed(layout.owners(config)), compared: Unhashed::default() })
     }
 }
 
@@ -35,7 +35,7 @@ pub(super) struct Master {
     incarnations: Map<ProcessId, u32>,
     /// The incarnations that have left. Their heartbeats may still be in flight.
     departed: Map<ProcessId, u32>,
-    silence: Silence,
+    silence: MissedHeartbeats,
     is_changed: bool,
     /// The number of ticks for which a restarted master still collects heartbeats before it publishes a view.
     recovery_ticks: u8,
@@ -47,11 +47,11 @@ impl Master {
         let view = cx.config().first.clone().filter(|_| cx.is_initial_boot());
         let incarnations = view.iter().flat_map(|view| view.layout.members.nodes()).map(|id| (id, 0)).collect();
         Self {
-            recovery_ticks: if view.is_some() { 0 } else { Silence::LIMIT },
+            recovery_ticks: if view.is_some() { 0 } else { MissedHeartbeats::LIMIT },
             view,
             epoch: (**epoch).max(1),
             incarnations,
-            silence: Silence::new(cx.node_count()),
+            silence: MissedHeartbeats::new(cx.node_count()),
             is_changed: false,
             departed: Map::new(),
         }
@@ -62,7 +62,7 @@ impl Master {
             Event::Message { from, message: Message::Heartbeat { incarnation, epoch } }
                 if self.departed.get(&from) != Some(&incarnation) =>
             {
-                self.silence.end(from);
+                self.silence.reset(from);
                 self.is_changed |=
                     self.incarnations.insert(from, incarnation) != Some(incarnation) || epoch > self.epoch;
                 self.epoch = self.epoch.max(epoch);

@@ -3,7 +3,7 @@
 use super::Placement;
 use super::master::{Master, View};
 use super::server::Server;
-use crate::blocks::applied_log::Aside;
+use crate::blocks::applied_log::Unhashed;
 use crate::blocks::control_nodes::MASTER;
 use consistory_kernel::{Cx, Event};
 use std::rc::Rc;
@@ -55,14 +55,14 @@ pub(super) enum Role {
 #[derive(Clone, Debug, Hash)]
 pub struct Node {
     pub(super) role: Role,
-    pub(super) monitor_events: Aside<Vec<MonitorEvent>>,
+    pub(super) monitor_events: Unhashed<Vec<MonitorEvent>>,
 }
 
 impl Node {
     pub(super) fn start(cx: &mut Cx<'_, Placement>, disk: &Rc<u32>) -> Self {
         let role =
             if cx.me() == MASTER { Role::Master(Master::start(cx, disk)) } else { Role::Server(Server::start(cx)) };
-        Self { role, monitor_events: Aside::default() }
+        Self { role, monitor_events: Unhashed::default() }
     }
 
     pub(super) fn step(&mut self, cx: &mut Cx<'_, Placement>, event: Event<Placement>) {

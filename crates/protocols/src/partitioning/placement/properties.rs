@@ -24,7 +24,7 @@ pub struct Monitor {
 }
 
 impl Observer<Placement> for Monitor {
-    fn observe(&mut self, observation: &Observation<'_, Placement>, ruling: &mut MonitorReport) {
+    fn observe(&mut self, observation: &Observation<'_, Placement>, report: &mut MonitorReport) {
         let me = observation.changed;
         if self.holders.is_empty() {
             self.holders = observation
@@ -39,7 +39,7 @@ impl Observer<Placement> for Monitor {
             for (holders, lost_replica) in self.holders.iter_mut().filter(|(holders, _)| holders.contains(me)) {
                 (*holders, *lost_replica) = (holders.without(me), true);
                 if holders.is_empty() && observation.is_member(me) {
-                    ruling.reach(KEY_LOST);
+                    report.reach(KEY_LOST);
                 }
             }
             return;
@@ -54,8 +54,8 @@ impl Observer<Placement> for Monitor {
                     let (holders, lost_replica) = &mut self.holders[key as usize];
                     holders.remove(me);
                     match (holders.is_empty(), lost_replica) {
-                        (true, true) => ruling.reach(KEY_LOST),
-                        (true, false) => ruling.violate(MOVED_SAFELY, &[me]),
+                        (true, true) => report.reach(KEY_LOST),
+                        (true, false) => report.violate(MOVED_SAFELY, &[me]),
                         (false, _) => {}
                     }
                 }

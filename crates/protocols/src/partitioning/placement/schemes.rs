@@ -2,8 +2,8 @@
 
 use super::{Config, Scheme};
 use crate::blocks::control_nodes::MASTER;
-use crate::blocks::hashing::{Circle, bound, hash_of};
-use crate::blocks::numbers::{index, small};
+use crate::blocks::hashing::{HashRing, hash_of, load_bound};
+use crate::blocks::numbers::{index, saturating_u32};
 use consistory_kernel::{NodeSet, ProcessId};
 
 /// The size of the Maglev lookup table: a prime greater than 100 times the maximum number of servers.
@@ -40,7 +40,7 @@ impl Layout {
         let members = self.members.to_vec();
         let replicas = members.len().min(self.replicas as usize);
         let is_ring = matches!(self.scheme, Scheme::Ring | Scheme::BoundedLoads);
-        let circle = Circle::new(config.salt, &members, if is_ring { self.points } else { 0 });
+        let circle = HashRing::new(config.salt, &members, if is_ring { self.points } else { 0 });
         let table = if self.scheme == Scheme::Maglev {
             let permutations = |id: &ProcessId| {
                 (
@@ -52,7 +52,8 @@ impl Layout {
         } else {
             Vec::new()
         };
-        let limit = if self.scheme == Scheme::Ring { usize::MAX } else { bound(config.keys as usize, members.len()) };
+        let limit =
+            if self.scheme == Scheme::Ring { usize::MAX } else { load_bound(config.keys as usize, members.len()) };
         let mut loads = [0; NodeSet::CAPACITY as usize];
         let owners_of = |key| {
             let hash = hash(config, key);
@@ -67,9 +68,10 @@ impl Layout {
                     Scheme::Rendezvous => {
                         members.iter().copied().filter(is_new).max_by_key(|id| hash_of(hash, id.0.into(), 0))
                     }
-                    Scheme::Ring | Scheme::BoundedLoads => {
-                        circle.from(small(hash >> 32)).filter(is_new).find(|id| copy > 0 || loads[id.index()] < limit)
-                    }
+                    Scheme::Ring | Scheme::BoundedLoads => circle
+                        .successors(saturating_u32(hash >> 32))
+                        .filter(is_new)
+                        .find(|id| copy > 0 || loads[id.index()] < limit),
                 }
                 .unwrap_or(members[0]);
                 if copy == 0 {

@@ -5,7 +5,7 @@ use super::node::{Message, MonitorEvent, Timer};
 use super::schemes::Layout;
 use super::{Mutant, Placement};
 use crate::blocks::control_nodes::MASTER;
-use crate::blocks::numbers::small;
+use crate::blocks::numbers::saturating_u32;
 use consistory_kernel::{Cx, Event, Fact, Map, NodeSet, ProcessId};
 use std::rc::Rc;
 
@@ -27,7 +27,7 @@ impl Server {
             .map(|key| Some(view.as_ref()?.owners.0[key].all).filter(|all| all.contains(cx.me())))
             .collect();
         Self {
-            incarnation: if view.is_some() { 0 } else { 1 + small(cx.random_index(1 << 30)) },
+            incarnation: if view.is_some() { 0 } else { 1 + saturating_u32(cx.random_index(1 << 30)) },
             view,
             held,
             departed: NodeSet::EMPTY,

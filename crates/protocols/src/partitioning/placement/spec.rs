@@ -2,9 +2,9 @@
 
 use super::schemes::Layout;
 use super::{Config, Mutant, Placement, Scheme, properties, view};
-use crate::api::figures::Counted;
 use crate::api::metadata::folder;
-use crate::api::spec::{Metric, MutantInfo, Names, Property, Spec, calm_setup};
+use crate::api::metrics::LiveMetric;
+use crate::api::spec::{MetricInfo, MutantInfo, Names, Property, Spec, default_setup};
 use crate::blocks::control_nodes;
 use crate::blocks::control_nodes::MASTER;
 use crate::blocks::numbers::permille;
@@ -28,8 +28,8 @@ impl Spec for Placement {
         "set replicas=2",
         "set replicas=1",
     ];
-    const METRICS: &'static [Metric] = &[Metric { name: "keys_held" }, Metric { name: "bucket" }];
-    const FIGURES: &'static [Counted<Self>] = &[
+    const METRICS: &'static [MetricInfo] = &[MetricInfo { name: "keys_held" }, MetricInfo { name: "bucket" }];
+    const FIGURES: &'static [LiveMetric<Self>] = &[
         ("placement.says.moved", |world| Some(world.monitor().moved)),
         ("placement.says.lost", |world| {
             Some(world.monitor().holders.iter().filter(|(holders, _)| holders.is_empty()).count() as u64)
@@ -49,7 +49,7 @@ impl Spec for Placement {
     }
 
     fn defaults() -> Setup<Self> {
-        calm_setup(6, Config::default())
+        default_setup(6, Config::default())
     }
 
     fn condition(world: &World<Self>, words: &[&str]) -> Option<bool> {

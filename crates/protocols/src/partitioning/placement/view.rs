@@ -4,15 +4,15 @@ use super::master::View;
 use super::node::{Message, Node};
 use super::schemes::Layout;
 use super::{Placement, Scheme, schemes};
-use crate::api::figures;
-use crate::api::message_style::Looks;
+use crate::api::message_style::StyledMessage;
 use crate::api::metadata::messages;
-use crate::api::spec::{Glyph, Picture, names_of};
+use crate::api::metrics;
+use crate::api::spec::{Glyph, Render, names_of};
 use crate::blocks::cards::{count_badge, field, plain_card, tone_of};
 use crate::blocks::chart::Chart;
 use crate::blocks::control_nodes::{MASTER, servers};
-use crate::blocks::numbers::small;
-use crate::blocks::why::{about, answer, number, obstacles};
+use crate::blocks::numbers::saturating_u32;
+use crate::blocks::why::{explanation, node_text, number, obstacles};
 use consistory_kernel::{ChoiceEnum, ProcessId, World};
 use consistory_scene::{
     Board, Card, Emphasis, Explanation, Field, Gauge, LineStyle, Plot, Sign, Subject, Table, Text, Tone, Widget,
@@ -31,7 +31,7 @@ messages! { Message, bytes Message::size, {
 
 impl Message {
     fn size(&self) -> u32 {
-        32 + small(match self {
+        32 + saturating_u32(match self {
             Self::Keys(keys) | Self::Handoff(_, keys) => 100 * keys.len(),
             Self::Offer(keys) => 4 * keys.len(),
             Self::Receipt { has, lacks, .. } => 4 * (has.len() + lacks.len()),
@@ -40,7 +40,7 @@ impl Message {
     }
 }
 
-impl Picture for Placement {
+impl Render for Placement {
     const HELD: Option<&'static str> = Some("placement.held");
 
     fn card(world: &World<Self>, id: ProcessId, node: &Node) -> Card {
@@ -50,7 +50,7 @@ impl Picture for Placement {
                 ..plain_card(world, id, "placement.role.master", Emphasis::Strong)
             };
         };
-        let (have, config) = (small(server.keys().count()), world.config());
+        let (have, config) = (saturating_u32(server.keys().count()), world.config());
         let even = (config.keys * config.replicas
             / server.view.as_ref().map_or(1, |view| view.layout.members.count().into()))
         .min(config.keys);
@@ -95,9 +95,9 @@ impl Picture for Placement {
             .into_iter()
             .filter_map(|(name, verb, id)| Some((name, format!("{verb} {}", names_of(world).name(id?)))))
             .collect();
-        let exhibits =
-            [Some(Widget::Offers(offers)), Some(key_plot(world)), compared(world), Some(figures::exhibit(world))];
-        Some(figures::board("placement.says.board", exhibits.into_iter().flatten().collect()))
+        let widgets =
+            [Some(Widget::Offers(offers)), Some(key_plot(world)), compared(world), Some(metrics::widget(world))];
+        Some(metrics::board("placement.says.board", widgets.into_iter().flatten().collect()))
     }
 
     fn why(world: &World<Self>, subject: Subject) -> Vec<Explanation> {
@@ -107,7 +107,7 @@ impl Picture for Placement {
         else {
             return Vec::new();
         };
-        let claim = about("placement.why.has", id)
+        let claim = node_text("placement.why.has", id)
             .with("count", number(server.keys().count()))
             .with("due", number(view.owners.0.iter().filter(|owners| owners.all.contains(id)).count()));
         let (rule, source) = match view.layout.scheme {
@@ -118,7 +118,7 @@ impl Picture for Placement {
             Scheme::Maglev => ("placement.why.maglev", "Eisenbud et al. 2016"),
             Scheme::BoundedLoads => ("placement.why.bounded", "Mirrokni et al. 2018"),
         };
-        vec![answer(claim, Text::key(rule), source, obstacles(world, id, &[MASTER]))]
+        vec![explanation(claim, Text::key(rule), source, obstacles(world, id, &[MASTER]))]
     }
 }
 

@@ -87,7 +87,7 @@ struct ClientOperation {
 
 impl Observer<Abd> for Monitor {
     /// Checks the replica that has just taken a step.
-    fn observe(&mut self, world: &Observation<'_, Abd>, ruling: &mut MonitorReport) {
+    fn observe(&mut self, world: &Observation<'_, Abd>, report: &mut MonitorReport) {
         if self.seen.len() < world.nodes.len() {
             self.seen.resize(world.nodes.len(), ReplicaSnapshot::default());
         }
@@ -100,23 +100,23 @@ impl Observer<Abd> for Monitor {
         };
         let before = core::mem::replace(&mut self.seen[me.index()].completed, node.completed);
         if let Some(done) = node.completed.filter(|done| before != Some(*done)) {
-            ruling.reach(MAJORITY_ANSWERED);
-            self.on_completed(me, done, ruling);
+            report.reach(MAJORITY_ANSWERED);
+            self.on_completed(me, done, report);
         }
-        self.on_running(me, node, ruling);
-        self.check_replica(me, node, ruling);
+        self.on_running(me, node, report);
+        self.check_replica(me, node, report);
         if node.repaired {
-            ruling.reach(READ_REPAIRS);
+            report.reach(READ_REPAIRS);
         }
     }
 }
 
 impl Monitor {
     /// Checks atomicity for the operation that the step completed.
-    fn on_completed(&mut self, me: ProcessId, done: Completed, ruling: &mut MonitorReport) {
+    fn on_completed(&mut self, me: ProcessId, done: Completed, report: &mut MonitorReport) {
         let Completed { asked: request, version } = done;
         let key = request.op.key();
-        self.on_version(key, version, ruling);
+        self.on_version(key, version, report);
         self.on_tagged(request, version.tag);
         // An operation that began and ended in one step has not been recorded yet.
         self.on_invoked(request);
@@ -136,7 +136,7 @@ impl Monitor {
             Op::Write(..) => position > floor,
         };
         if !is_in_order {
-            ruling.violate(ATOMICITY, &[me]);
+            report.violate(ATOMICITY, &[me]);
         }
         let greatest = self.completed.entry(key).or_insert(Tag::INITIAL);
         *greatest = position.max(*greatest);
@@ -166,7 +166,7 @@ impl Monitor {
     }
 
     /// Tracks the operations that begin and end at a replica, and the tags of writes.
-    fn on_running(&mut self, me: ProcessId, node: &Node, ruling: &mut MonitorReport) {
+    fn on_running(&mut self, me: ProcessId, node: &Node, report: &mut MonitorReport) {
         let runs = |client: &ProcessId, request: &ClientRequest| {
             node.running.get(client).is_some_and(|operation| operation.asked == *request)
         };
@@ -176,17 +176,17 @@ impl Monitor {
                 self.on_tagged(operation.asked, version.tag);
             }
             if !self.running.contains_key(&(me, *client)) {
-                self.on_begun((me, *client), operation.asked, ruling);
+                self.on_begun((me, *client), operation.asked, report);
             }
         }
     }
 
-    fn on_begun(&mut self, id: (ProcessId, ProcessId), request: ClientRequest, ruling: &mut MonitorReport) {
+    fn on_begun(&mut self, id: (ProcessId, ProcessId), request: ClientRequest, report: &mut MonitorReport) {
         let key = request.op.key();
         let is_concurrent_write =
             |other: &ClientRequest| other.client != request.client && other.op.is_write() && other.op.key() == key;
         if request.op.is_write() && self.running.values().any(is_concurrent_write) {
-            ruling.reach(CONCURRENT_WRITES);
+            report.reach(CONCURRENT_WRITES);
         }
         self.on_invoked(request);
         self.running.insert(id, request);
@@ -215,21 +215,21 @@ impl Monitor {
     }
 
     /// Checks that a replica's tags never decrease, and records the versions that it stores.
-    fn check_replica(&mut self, me: ProcessId, node: &Node, ruling: &mut MonitorReport) {
+    fn check_replica(&mut self, me: ProcessId, node: &Node, report: &mut MonitorReport) {
         for (key, version) in &node.durable.registers {
             let before = self.seen[me.index()].tags.insert(*key, version.tag);
             if before == Some(version.tag) {
                 continue;
             }
             if before > Some(version.tag) {
-                ruling.violate(MONOTONE_REPLICAS, &[me]);
+                report.violate(MONOTONE_REPLICAS, &[me]);
             }
-            self.on_version(*key, *version, ruling);
+            self.on_version(*key, *version, report);
         }
     }
 
     /// Checks that the tag of a version that has left its writer is unique.
-    fn on_version(&mut self, key: Key, version: Version, ruling: &mut MonitorReport) {
+    fn on_version(&mut self, key: Key, version: Version, report: &mut MonitorReport) {
         let Version { tag, value: Some(value) } = version else { return };
         let new = Written { number: tag.number, value, is_seen: false };
         let written = self.written.entry((key, tag.writer)).or_default();
@@ -241,7 +241,7 @@ impl Monitor {
             self.out_of_order.entry((key, tag)).or_insert(new);
         }
         if self.written_with(key, tag).is_some_and(|first| first.value != value) {
-            ruling.violate(UNIQUE_TAGS, &[tag.writer]);
+            report.violate(UNIQUE_TAGS, &[tag.writer]);
         }
     }
 

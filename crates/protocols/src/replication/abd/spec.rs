@@ -5,7 +5,7 @@ use super::mutants::Mutant;
 use super::node::Node;
 use super::{Abd, Config, Directive, Writers, properties};
 use crate::api::metadata::folder;
-use crate::api::spec::{MutantInfo, Names, Property, Spec, calm_setup, parse_process, process_name};
+use crate::api::spec::{MutantInfo, Names, Property, Spec, default_setup, parse_process, process_name};
 use crate::blocks::kv::Key;
 use consistory_kernel::{ClientPolicy, MS, ProcessId, Setup, World};
 
@@ -24,7 +24,7 @@ impl Spec for Abd {
             // A client gives up before it would retry at another replica, which would execute the write again with its
             // own tag.
             policy: ClientPolicy { retry_after: 10_000 * MS, give_up_after: 2_000 * MS },
-            ..calm_setup(5, Config { writers: Writers::Many, retry: 100 * MS })
+            ..default_setup(5, Config { writers: Writers::Many, retry: 100 * MS })
         }
     }
 
@@ -36,7 +36,7 @@ impl Spec for Abd {
     /// Evaluates a condition on the replicas that are up: `quiet`, `querying n1`, `updating n1`, `stores n1 x 1`,
     /// `stores all x 1`, `tag x 3`.
     fn condition(world: &World<Self>, words: &[&str]) -> Option<bool> {
-        let seen = world.observation(ProcessId(0));
+        let observation = world.observation(ProcessId(0));
         let replica = |name: &str| parse_process(world.node_count(), 0, name);
         let holds = match words {
             ["quiet"] => is_quiet(world),
@@ -44,7 +44,7 @@ impl Spec for Abd {
             ["updating", name] => world.node(replica(name)?).is_some_and(Node::is_updating),
             ["stores", "all", key, value] => {
                 let (key, value) = (Key::parse(key)?, value.parse::<i64>().ok()?);
-                seen.up().all(|(_, node)| node.durable.version(key).value == Some(value))
+                observation.up().all(|(_, node)| node.durable.version(key).value == Some(value))
             }
             ["stores", name, key, value] => {
                 let (key, value) = (Key::parse(key)?, value.parse::<i64>().ok()?);
@@ -52,7 +52,7 @@ impl Spec for Abd {
             }
             ["tag", key, number] => {
                 let (key, number) = (Key::parse(key)?, number.parse::<u32>().ok()?);
-                seen.up().any(|(_, node)| node.durable.version(key).tag.number >= number)
+                observation.up().any(|(_, node)| node.durable.version(key).tag.number >= number)
             }
             _ => return None,
         };

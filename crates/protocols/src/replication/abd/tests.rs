@@ -157,7 +157,7 @@ fn a_write_executed_twice_breaks_atomicity_once_it_is_read() {
     assert_eq!(run.node(one).durable.version(key()).value, Some(1));
     assert!(run.world.violations().is_empty(), "no client has read it");
     run.invoke_as(writer, one, "read x");
-    assert_eq!(run.world.violations().first().map(|finding| finding.property), Some(ATOMICITY));
+    assert_eq!(run.world.violations().first().map(|violation| violation.property), Some(ATOMICITY));
 }
 
 #[test]
@@ -200,7 +200,7 @@ fn a_single_writer_keeps_its_counter_across_a_restart() {
 #[test]
 fn a_single_writer_that_forgets_uses_a_tag_twice() {
     let run = two_writes_of_a_single_writer(1 << u8::from(Mutant::ForgetNumber));
-    assert_eq!(run.world.violations().first().map(|finding| finding.property), Some(UNIQUE_TAGS));
+    assert_eq!(run.world.violations().first().map(|violation| violation.property), Some(UNIQUE_TAGS));
 }
 
 #[test]

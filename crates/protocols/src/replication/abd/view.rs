@@ -3,10 +3,10 @@
 use super::message::{Cause, Message, Tag, Version};
 use super::node::{Node, Phase};
 use super::{Abd, why};
-use crate::api::message_style::{Looks, MessageLook};
+use crate::api::message_style::{MessageStyle, StyledMessage};
 use crate::api::metadata::messages;
-use crate::api::spec::{Glyph, Picture, process_name};
-use crate::blocks::cards::{arc, data_field, field, majority_dots, plain_card, time_field, word_field};
+use crate::api::spec::{Glyph, Render, process_name};
+use crate::blocks::cards::{arc, data_field, field, majority_progress, plain_card, time_field, word_field};
 use crate::blocks::kv::Key;
 use crate::blocks::replica_table;
 use crate::blocks::why::number;
@@ -16,7 +16,7 @@ use consistory_scene::{
 };
 
 /// The style of an `Update` that is a read's write-back.
-const WRITE_BACK: MessageLook = MessageLook::filled("Update", 'B', Shape::Circle, "abd.says.write_back");
+const WRITE_BACK: MessageStyle = MessageStyle::filled("Update", 'B', Shape::Circle, "abd.says.write_back");
 
 messages! { Message, bytes Message::size, {
     Query = "Query" filled 'Q' Square "abd.says.query",
@@ -25,7 +25,7 @@ messages! { Message, bytes Message::size, {
     UpdateReply = "UpdateReply" hollow 'U' Circle "abd.says.update_reply",
 } and WRITE_BACK }
 
-impl Picture for Abd {
+impl Render for Abd {
     fn card(world: &World<Self>, id: ProcessId, node: &Node) -> Card {
         let operation = node.running.values().next();
         let (role, emphasis) = match operation.map(|operation| operation.phase) {
@@ -39,7 +39,7 @@ impl Picture for Abd {
             badge: newest.map_or_else(|| Text::plain(""), tag),
             timer: timer(world, id),
             // The replicas that have responded in the current phase.
-            dots: operation.map(|operation| majority_dots(world, operation.answered.count())),
+            dots: operation.map(|operation| majority_progress(world, operation.answered.count())),
             fields: replica_table(node).map(|(name, value)| data_field(name, value)).collect(),
             ..plain_card(world, id, role, emphasis)
         }
@@ -90,7 +90,7 @@ impl Picture for Abd {
         fields
     }
 
-    const HELD: Option<&'static str> = replica_table::HELD;
+    const HELD: Option<&'static str> = replica_table::TITLE;
 
     fn board(world: &World<Self>) -> Option<Board> {
         let cell =

@@ -10,7 +10,9 @@ use super::{Abd, Timer, WRITER, Writers};
 use crate::api::spec::ClientOp;
 use crate::blocks::kv::Key;
 use crate::blocks::register::Op;
-use crate::blocks::why::{Obstacle, about, answer, names, nodes, number, obstacle, obstacles, waiting};
+use crate::blocks::why::{
+    Obstacle, explanation, names, node_text, nodes, number, obstacle, obstacles, pending_request,
+};
 use consistory_kernel::{ClientState, ProcessId, Set, StepId, World};
 use consistory_scene::{Arg, Explanation, Subject, Text};
 use core::iter::once;
@@ -41,7 +43,7 @@ fn explain_replica(world: &World<Abd>, id: ProcessId) -> Vec<Explanation> {
     if let Some((claim, rule)) = stopped {
         let running = nodes(world).filter(|peer| obstacle(world, *peer, *peer).is_none()).count();
         let facts = vec![count_text(world, "abd.why.running", running)];
-        explanations.push(answer(about(claim, id), Text::key(rule), "", facts));
+        explanations.push(explanation(node_text(claim, id), Text::key(rule), "", facts));
     }
     let running = world.node(id).into_iter().flat_map(|node| node.running.values());
     let waiting: Vec<Explanation> = running.map(|operation| explain_pending(world, id, operation)).collect();
@@ -72,14 +74,14 @@ fn explain_pending(world: &World<Abd>, id: ProcessId, operation: &Operation) -> 
     facts.extend(obstacles(world, id, &once(id).chain(missing.iter().copied()).collect::<Vec<_>>()));
     let due: Vec<ProcessId> = missing.into_iter().filter(|peer| obstacle(world, id, *peer).is_none()).collect();
     if !due.is_empty() {
-        facts.push(about("abd.why.due", id).with("nodes", names(world, &due)));
+        facts.push(node_text("abd.why.due", id).with("nodes", names(world, &due)));
     }
     facts.push(count_text(world, "abd.why.possible", answered.len() + due.len()));
     let retry = world.timers(id).iter().find(|armed| armed.timer == Timer::Retry(request.client));
-    facts.extend(retry.map(|armed| about("abd.why.asks_again", id).with("time", Arg::Time(armed.fires_at))));
+    facts.extend(retry.map(|armed| node_text("abd.why.asks_again", id).with("time", Arg::Time(armed.fires_at))));
     let claim = claim.with("node", Arg::Process(id)).with("client", Arg::Process(request.client));
     let claim = claim.with("operation", Arg::Text(Box::new(request.op.label())));
-    answer(claim, quorum_text(world, rule), source, facts)
+    explanation(claim, quorum_text(world, rule), source, facts)
 }
 
 /// Explains a replica's copies, which of them are stale, and what a read returns regardless.
@@ -97,19 +99,19 @@ fn copies(world: &World<Abd>, id: ProcessId, disk: &Durable) -> Explanation {
         }
         outdated += 1;
         older.push(if held.tag == Tag::INITIAL {
-            about("abd.why.lacks", id).with("key", name(key))
+            node_text("abd.why.lacks", id).with("key", name(key))
         } else {
-            version(about("abd.why.older", id), key, held)
+            version(node_text("abd.why.older", id), key, held)
         });
         older.push(holders_text(world, key, newest));
     }
     let claim = if outdated == 0 {
-        about("abd.why.idle", id).with("count", number(disk.registers.len()))
+        node_text("abd.why.idle", id).with("count", number(disk.registers.len()))
     } else {
-        about("abd.why.outdated", id).with("count", number(outdated))
+        node_text("abd.why.outdated", id).with("count", number(outdated))
     };
     older.extend(current);
-    answer(claim, quorum_text(world, "abd.why.rule.copies"), ABD, older)
+    explanation(claim, quorum_text(world, "abd.why.rule.copies"), ABD, older)
 }
 
 /// Returns the version of a register with the greatest tag on any disk.
@@ -129,11 +131,12 @@ fn holders_text(world: &World<Abd>, key: Key, newest: Version) -> Text {
 
 /// Explains why a client has no reply. Returns nothing if it has no pending request.
 fn explain_operation(world: &World<Abd>, client: ProcessId) -> Vec<Explanation> {
-    let Some(waiting) = waiting(world, client) else { return Vec::new() };
+    let Some(waiting) = pending_request(world, client) else { return Vec::new() };
     let (state, since, mut facts) = (waiting.state, waiting.since, waiting.facts.clone());
     facts.extend(serving_obstacles(world, client, state, *waiting.op, since));
-    facts.push(waiting.patience("abd.why.patience"));
-    let first = Explanation { since, ..answer(waiting.claim, quorum_text(world, "abd.why.rule.answer"), ABD, facts) };
+    facts.push(waiting.timeouts_text("abd.why.patience"));
+    let first =
+        Explanation { since, ..explanation(waiting.claim, quorum_text(world, "abd.why.rule.answer"), ABD, facts) };
     let coordinators = nodes(world).filter_map(|id| Some((id, coordinated(world, id, client, state.serial)?)));
     once(first).chain(coordinators.map(|(id, operation)| explain_pending(world, id, operation))).collect()
 }
@@ -148,7 +151,7 @@ fn serving_obstacles(
 ) -> Vec<Text> {
     let (target, serial) = (state.target, state.serial);
     let mut facts = obstacles(world, client, &[target]);
-    let client_text = |key| about(key, target).with("client", Arg::Process(client));
+    let client_text = |key| node_text(key, target).with("client", Arg::Process(client));
     if coordinated(world, target, client, serial).is_some() {
         return facts;
     }

@@ -2,14 +2,14 @@
 
 use super::node::{Chain, Disk, Message, Timer, Write};
 use super::{ChainReplication, Mutant, server};
-use crate::blocks::control_nodes::Silence;
+use crate::blocks::control_nodes::MissedHeartbeats;
 use consistory_kernel::{Cx, Event, Fact, MarkKind, ProcessId, Request, Response};
 
 #[derive(Clone, Debug, Hash)]
 pub(super) struct Master {
     pub(super) chain: Chain,
     incarnations: Vec<u32>,
-    silence: Silence,
+    silence: MissedHeartbeats,
 }
 
 impl Master {
@@ -18,7 +18,7 @@ impl Master {
         Self {
             chain: disk.chain.clone().unwrap_or_else(|| Chain::first(cx.node_count())),
             incarnations: vec![0; cx.node_count().into()],
-            silence: Silence::new(cx.node_count()),
+            silence: MissedHeartbeats::new(cx.node_count()),
         }
     }
 
@@ -37,7 +37,7 @@ impl Master {
                 }
             }
             Event::Message { from, message: Message::Beat { life, epoch, since } } => {
-                self.silence.end(from);
+                self.silence.reset(from);
                 self.incarnations[from.index()] = life;
                 let is_new = self.chain.is_growing && self.chain.links.last() == Some(&from);
                 if since == 0 && !is_new {

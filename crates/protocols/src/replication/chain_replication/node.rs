@@ -3,7 +3,7 @@
 use super::ChainReplication;
 use super::master::Master;
 use super::server::Server;
-use crate::blocks::applied_log::{Aside, Heard};
+use crate::blocks::applied_log::{ReceivedRequest, Unhashed};
 use crate::blocks::control_nodes::{MASTER, servers};
 use crate::blocks::kv;
 use consistory_kernel::{Chunks, Cx, Digest, Event, Never, ProcessId, Storage};
@@ -33,7 +33,7 @@ impl Chain {
     }
 }
 
-pub(super) type Update = Heard<kv::Op>;
+pub(super) type Update = ReceivedRequest<kv::Op>;
 
 /// The paper's `Hist`: each update, with a digest of the history up to it.
 pub(super) type History = Chunks<(Update, u64)>;
@@ -131,7 +131,7 @@ pub(super) enum Role {
 #[derive(Clone, Debug, Hash)]
 pub struct Node {
     pub(super) role: Role,
-    pub(super) events: Aside<Vec<ServerEvent>>,
+    pub(super) events: Unhashed<Vec<ServerEvent>>,
 }
 
 impl Node {
@@ -141,7 +141,7 @@ impl Node {
         } else {
             Role::Server(Server::start(cx, disk))
         };
-        Self { role, events: Aside::default() }
+        Self { role, events: Unhashed::default() }
     }
 
     pub(super) fn step(&mut self, cx: &mut Cx<'_, ChainReplication>, event: Event<ChainReplication>) {

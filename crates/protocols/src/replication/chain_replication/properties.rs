@@ -28,7 +28,7 @@ pub struct Monitor {
 }
 
 impl Observer<ChainReplication> for Monitor {
-    fn observe(&mut self, world: &Observation<'_, ChainReplication>, ruling: &mut MonitorReport) {
+    fn observe(&mut self, world: &Observation<'_, ChainReplication>, report: &mut MonitorReport) {
         let me = world.changed;
         let at = |id: ProcessId| world.nodes[id.index()].as_deref()?.server().filter(|server| server.is_linked(id));
         if world.node().is_none()
@@ -47,13 +47,13 @@ impl Observer<ChainReplication> for Monitor {
                 node::digest(&other.disk.history, history.len()) != node::digest(history, history.len())
             })
         {
-            ruling.violate(UPDATE_PROPAGATION, &[previous, me]);
+            report.violate(UPDATE_PROPAGATION, &[previous, me]);
         }
         for &ServerEvent::Replied { length, is_read } in &node.events.0 {
             if (is_read || length >= self.longest_reply.0)
                 && node::digest(history, self.longest_reply.0 as usize) != Some(self.longest_reply.1)
             {
-                ruling.violate(STRONG_CONSISTENCY, &[me]);
+                report.violate(STRONG_CONSISTENCY, &[me]);
             }
             self.longest_reply = self.longest_reply.max((length, node::digest(history, length as usize).unwrap_or(0)));
         }

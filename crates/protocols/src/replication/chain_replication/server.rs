@@ -4,7 +4,7 @@ use super::node::{Chain, Disk, History, Message, ServerEvent, Timer, Update, Wri
 use super::{ChainReplication, Mutant};
 use crate::blocks::control_nodes::MASTER;
 use crate::blocks::kv;
-use crate::blocks::numbers::small;
+use crate::blocks::numbers::saturating_u32;
 use consistory_kernel::{Cx, Event, Fact, Map, MarkKind, ProcessId, Request, Response};
 
 /// Returns the server that handles an operation: the tail for a read, otherwise the head.
@@ -34,7 +34,7 @@ impl Server {
             cx.report_epoch(1);
             cx.apply_and_persist(&mut server.disk, Write::Replace(1, History::default()));
         } else {
-            server.life = 1 + small(cx.random_index(1 << 30));
+            server.life = 1 + saturating_u32(cx.random_index(1 << 30));
         }
         server.replay();
         cx.set_timer(Timer::Tick, 1..=cx.config().heartbeat);
@@ -49,7 +49,7 @@ impl Server {
     }
 
     pub(super) fn length(&self) -> u32 {
-        small(self.disk.history.len())
+        saturating_u32(self.disk.history.len())
     }
 
     /// Returns whether this server is in the chain and has its history.
@@ -72,7 +72,7 @@ impl Server {
                 self.send_heartbeat(cx);
                 self.stalled_ticks =
                     if self.acked < self.length() || self.chain.is_growing { self.stalled_ticks + 1 } else { 0 };
-                if self.stalled_ticks > small(self.chain.links.len()) {
+                if self.stalled_ticks > saturating_u32(self.chain.links.len()) {
                     self.retransmit(cx);
                 }
             }

@@ -3,12 +3,12 @@
 use super::master::Master;
 use super::node::{Chain, Node};
 use super::{ChainReplication, Config, Mutant, properties};
-use crate::api::figures::Counted;
 use crate::api::metadata::folder;
-use crate::api::spec::{Bears, MutantInfo, Names, Property, Spec, calm_setup, names_of};
+use crate::api::metrics::LiveMetric;
+use crate::api::spec::{FailureModel, MutantInfo, Names, Property, Spec, default_setup, names_of};
 use crate::blocks::control_nodes;
 use crate::blocks::control_nodes::{MASTER, servers};
-use crate::blocks::numbers::small;
+use crate::blocks::numbers::saturating_u32;
 use crate::blocks::why::is_timely;
 use consistory_kernel::{ProcessId, Setup, World};
 use consistory_scene::Placement;
@@ -19,8 +19,8 @@ impl Spec for ChainReplication {
     const MUTANTS: &'static [MutantInfo] = Mutant::ROWS;
     const HASTE: u8 = 1;
     const NODES_MAX: u16 = 8;
-    const BEARS: Bears = Bears::Crashes;
-    const FIGURES: &'static [Counted<Self>] = &[
+    const BEARS: FailureModel = FailureModel::Crashes;
+    const FIGURES: &'static [LiveMetric<Self>] = &[
         ("chain-replication.says.recovery_ms", |world| world.monitor().recovery),
         ("chain-replication.says.lost_updates", Self::lost_writes),
     ];
@@ -35,7 +35,7 @@ impl Spec for ChainReplication {
     }
 
     fn defaults() -> Setup<Self> {
-        calm_setup(4, Config::default())
+        default_setup(4, Config::default())
     }
 
     fn promises(setup: &Setup<Self>) -> bool {
@@ -70,7 +70,7 @@ impl Spec for ChainReplication {
 
     fn lost_writes(world: &World<Self>) -> Option<u64> {
         let longest = chain(world).links.iter().filter_map(|id| Some(world.disk(*id)?.history.len())).max()?;
-        Some(world.monitor().longest_reply.0.saturating_sub(small(longest)).into())
+        Some(world.monitor().longest_reply.0.saturating_sub(saturating_u32(longest)).into())
     }
 }
 

@@ -2,15 +2,15 @@
 
 use super::ChainReplication;
 use super::node::{Chain, Disk, Message, Node, Role};
-use crate::api::figures;
-use crate::api::message_style::Looks;
+use crate::api::message_style::StyledMessage;
 use crate::api::metadata::messages;
-use crate::api::spec::{ClientOp, EpochName, Glyph, Picture};
+use crate::api::metrics;
+use crate::api::spec::{ClientOp, EpochName, Glyph, Render};
 use crate::blocks::cards::{data_field, plain_card, store_fields, text_field};
 use crate::blocks::control_nodes::MASTER;
-use crate::blocks::numbers::small;
+use crate::blocks::numbers::saturating_u32;
 use crate::blocks::replica_table;
-use crate::blocks::why::{about, answer, names, number, obstacles, unanswered};
+use crate::blocks::why::{explain_pending, explanation, names, node_text, number, obstacles};
 use consistory_kernel::{ProcessId, World};
 use consistory_scene::{Board, Card, Cell, Emphasis, Explanation, Field, Sign, Strip, Subject, Text, Tone};
 
@@ -32,13 +32,13 @@ impl Message {
     }
 
     fn size(&self) -> u32 {
-        32 + 24 * small(self.updates())
+        32 + 24 * saturating_u32(self.updates())
     }
 }
 
 const CHAIN: EpochName = EpochName { word: "chain-replication.epoch", number: "epoch" };
 
-impl Picture for ChainReplication {
+impl Render for ChainReplication {
     const HELD: Option<&'static str> = Some("chain-replication.held");
     const EPOCHS: Option<EpochName> = Some(CHAIN);
 
@@ -119,17 +119,17 @@ impl Picture for ChainReplication {
             &row,
         );
         board.rows.remove(MASTER.index());
-        Some(Board { exhibits: vec![figures::exhibit(world)], ..board })
+        Some(Board { exhibits: vec![metrics::widget(world)], ..board })
     }
 
     fn why(world: &World<Self>, subject: Subject) -> Vec<Explanation> {
         const RULE: &str = "chain-replication.why.rule";
         match subject {
-            Subject::Operation(client) => unanswered(world, client, RULE),
+            Subject::Operation(client) => explain_pending(world, client, RULE),
             Subject::Entry(..) => Vec::new(),
             Subject::Node(id) => Vec::from_iter(world.node(id).and_then(Node::server).map(|server| {
-                answer(
-                    about("chain-replication.why.sent", id).with("count", number(server.length() - server.acked)),
+                explanation(
+                    node_text("chain-replication.why.sent", id).with("count", number(server.length() - server.acked)),
                     Text::key(RULE),
                     "§3.1",
                     obstacles(world, id, &server.chain.links),
@@ -141,7 +141,7 @@ impl Picture for ChainReplication {
 
 fn strip(disk: &Disk, acked: u32) -> Strip {
     let cell = |index: usize| Cell {
-        committed: small(index) < acked,
+        committed: saturating_u32(index) < acked,
         ..Cell::new(
             (index + 1).to_string(),
             Tone::Client,

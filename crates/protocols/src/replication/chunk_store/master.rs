@@ -3,8 +3,8 @@
 
 use super::node::{ChunkSet, Message, Timer};
 use super::{ChunkStore, Config, Mutant, node, racks};
-use crate::blocks::control_nodes::{Silence, servers};
-use crate::blocks::numbers::small;
+use crate::blocks::control_nodes::{MissedHeartbeats, servers};
+use crate::blocks::numbers::saturating_u32;
 use consistory_kernel::{Cx, Event, Fact, Map, MarkKind, ProcessId, Set};
 use std::rc::Rc;
 
@@ -25,7 +25,7 @@ pub(super) struct Master {
     /// The under- and over-replicated chunks that have at least one replica, as (replica count, chunk).
     misreplicated: Set<(u32, u32)>,
     pub(super) repairs: Map<u32, Repair>,
-    pub(super) silence: Silence,
+    pub(super) silence: MissedHeartbeats,
     /// The remaining ticks for which a restarted master only collects reports.
     warmup_ticks: u8,
 }
@@ -39,8 +39,8 @@ impl Master {
             holders: vec![Vec::new(); config.chunks as usize],
             misreplicated: Set::new(),
             repairs: Map::new(),
-            silence: Silence::new(cx.node_count()),
-            warmup_ticks: Silence::LIMIT,
+            silence: MissedHeartbeats::new(cx.node_count()),
+            warmup_ticks: MissedHeartbeats::LIMIT,
         };
         if cx.is_initial_boot() {
             master.warmup_ticks = 0;
@@ -53,7 +53,7 @@ impl Master {
 
     pub(super) fn step(&mut self, cx: &mut Cx<'_, ChunkStore>, event: Event<ChunkStore>) {
         if let Event::Message { from, message: Message::Report(held) } = event {
-            self.silence.end(from);
+            self.silence.reset(from);
             let before = self.repairs.len();
             self.repairs.retain(|chunk, repair| repair.to != from || !held.contains(chunk));
             self.apply_report(cx.config(), from, held);
@@ -85,14 +85,14 @@ impl Master {
     fn apply_report(&mut self, config: &Config, server: ProcessId, held: ChunkSet) {
         for (chunk, has) in node::changes(&self.reports[server.index()], &held) {
             let holders = &mut self.holders[chunk as usize];
-            self.misreplicated.remove(&(small(holders.len()), chunk));
+            self.misreplicated.remove(&(saturating_u32(holders.len()), chunk));
             if has {
                 holders.push(server);
             } else {
                 holders.retain(|id| *id != server);
             }
-            if ![0, config.copies].contains(&small(holders.len())) {
-                self.misreplicated.insert((small(holders.len()), chunk));
+            if ![0, config.copies].contains(&saturating_u32(holders.len())) {
+                self.misreplicated.insert((saturating_u32(holders.len()), chunk));
             }
         }
         self.reports[server.index()] = held;
@@ -107,7 +107,7 @@ impl Master {
             busy[repair.to.index()].1 = true;
         }
         for (_, chunk) in self.misreplicated.iter().take_while(|(count, _)| *count < config.copies) {
-            if (1..=small(self.repairs.len())).contains(&config.repairs) {
+            if (1..=saturating_u32(self.repairs.len())).contains(&config.repairs) {
                 return;
             }
             let holders = &self.holders[*chunk as usize];
@@ -124,7 +124,11 @@ impl Master {
             (busy[from.index()].0, busy[to.index()].1) = (true, true);
             self.repairs.insert(
                 *chunk,
-                Repair { from, to, ticks_left: config.copy_time() / config.heartbeat + u64::from(Silence::LIMIT) },
+                Repair {
+                    from,
+                    to,
+                    ticks_left: config.copy_time() / config.heartbeat + u64::from(MissedHeartbeats::LIMIT),
+                },
             );
             cx.send(from, Message::Repair { chunk: *chunk, to });
         }

@@ -12,7 +12,7 @@ mod spec;
 mod view;
 
 use crate::api::metadata::mutants;
-use crate::blocks::numbers::small;
+use crate::blocks::numbers::saturating_u32;
 use consistory_kernel::{
     ChoiceEnum, Cx, Event, MS, Never, Parameter, ParameterKind, Protocol, Time, choices, parameters,
 };
@@ -68,7 +68,7 @@ impl Config {
 
     /// Returns the target number of replicas: the replication factor, capped at the number of servers.
     fn target_replicas(&self) -> u32 {
-        self.copies.min(small(self.initial_chunks.len() - 1))
+        self.copies.min(saturating_u32(self.initial_chunks.len() - 1))
     }
 }
 

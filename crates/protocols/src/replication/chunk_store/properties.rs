@@ -3,7 +3,7 @@
 use super::node::ChunkSet;
 use super::{ChunkStore, node};
 use crate::api::metadata::properties;
-use crate::blocks::measurement::Series;
+use crate::blocks::statistics::TimeSeries;
 use consistory_kernel::{MonitorReport, Observation, Observer, Time};
 use consistory_scene::Severity;
 use std::rc::Rc;
@@ -29,7 +29,7 @@ pub struct Monitor {
     /// The number of surviving chunks with too few available replicas.
     pub(super) under_replicated: u32,
     pub(super) lost: u64,
-    pub(super) curve: Series,
+    pub(super) curve: TimeSeries,
     /// When the current period of under-replication began.
     since: Option<Time>,
     /// How long the last such period lasted, in microseconds.
@@ -37,7 +37,7 @@ pub struct Monitor {
 }
 
 impl Observer<ChunkStore> for Monitor {
-    fn observe(&mut self, world: &Observation<'_, ChunkStore>, ruling: &mut MonitorReport) {
+    fn observe(&mut self, world: &Observation<'_, ChunkStore>, report: &mut MonitorReport) {
         let (me, initial_chunks) = (world.changed, &world.config.initial_chunks);
         if self.servers.is_empty() {
             self.servers = initial_chunks.iter().map(|held| [Rc::clone(held), Rc::clone(held)]).collect();
@@ -57,10 +57,10 @@ impl Observer<ChunkStore> for Monitor {
                     self.under_replicated + is_under_replicated(*count) - is_under_replicated(before);
                 self.lost = self.lost + u64::from(count[0] == 0) - u64::from(before[0] == 0);
                 if count[side] == 0 && (side == 0 || count[0] > 0) {
-                    ruling.reach([DATA_LOST, UNREACHABLE][side]);
+                    report.reach([DATA_LOST, UNREACHABLE][side]);
                 }
                 if is_up && !has && count[0] < target_replicas {
-                    ruling.violate(ENOUGH_COPIES, &[me]);
+                    report.violate(ENOUGH_COPIES, &[me]);
                 }
             }
             self.servers[me.index()][side] = new;

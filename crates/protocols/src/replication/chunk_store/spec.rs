@@ -1,9 +1,9 @@
 //! Describes the chunk store to the registry: defaults, conditions and metrics.
 
 use super::{ChunkStore, Config, Mutant, properties};
-use crate::api::figures::Counted;
 use crate::api::metadata::folder;
-use crate::api::spec::{MutantInfo, Names, Property, Spec, calm_setup};
+use crate::api::metrics::LiveMetric;
+use crate::api::spec::{MutantInfo, Names, Property, Spec, default_setup};
 use crate::blocks::control_nodes;
 use consistory_kernel::{Setup, World};
 use consistory_scene::Placement;
@@ -14,7 +14,7 @@ impl Spec for ChunkStore {
     const MUTANTS: &'static [MutantInfo] = Mutant::ROWS;
     const HASTE: u8 = 2;
     const NODES_MAX: u16 = 501;
-    const FIGURES: &'static [Counted<Self>] = &[
+    const FIGURES: &'static [LiveMetric<Self>] = &[
         ("chunk-store.says.stored_mb", |world| {
             Some(world.monitor().counts.iter().map(|[stored, _]| u64::from(*stored)).sum())
         }),
@@ -33,7 +33,7 @@ impl Spec for ChunkStore {
     }
 
     fn defaults() -> Setup<Self> {
-        calm_setup(7, Config::default())
+        default_setup(7, Config::default())
     }
 
     fn condition(world: &World<Self>, words: &[&str]) -> Option<bool> {

@@ -2,16 +2,16 @@
 
 use super::node::{ChunkSet, Message, Node, Role, Timer};
 use super::{ChunkStore, racks};
-use crate::api::figures;
-use crate::api::message_style::Looks;
+use crate::api::message_style::StyledMessage;
 use crate::api::metadata::messages;
-use crate::api::spec::{Glyph, Picture, names_of};
+use crate::api::metrics;
+use crate::api::spec::{Glyph, Render, names_of};
 use crate::blocks::cards::{count_badge, field, first_entries, plain_card, timer_arc};
 use crate::blocks::chart::Chart;
 use crate::blocks::control_nodes;
 use crate::blocks::control_nodes::{MASTER, servers};
-use crate::blocks::numbers::small;
-use crate::blocks::why::{alive, answer, obstacles};
+use crate::blocks::numbers::saturating_u32;
+use crate::blocks::why::{alive, explanation, obstacles};
 use consistory_kernel::{ProcessId, Time, World};
 use consistory_scene::{
     Board, Card, Cell, Curve, Emphasis, Explanation, Field, NodeGlyph, NodeStyle, Sign, Strip, Subject, Text, Tone,
@@ -27,7 +27,7 @@ messages! { Message, bytes |message| if let Message::Chunk(_) = message { 1_000_
 
 const CELLS: &str = "chunk-store.cells";
 
-impl Picture for ChunkStore {
+impl Render for ChunkStore {
     const HELD: Option<&'static str> = Some("chunk-store.held");
     const LOOKS: &'static [NodeStyle] = &[
         NodeStyle { says: "chunk-store.role.server", tone: Tone::Muted, sign: NodeGlyph::Small },
@@ -100,9 +100,9 @@ impl Picture for ChunkStore {
             (world.config(), world.monitor().curve.curve(Text::key("chunk-store.says.short"), None));
         let (time, peak) =
             curve.measured.iter().copied().rev().max_by_key(|(_, under_replicated)| *under_replicated)?;
-        let sources = small(alive(world).filter(|(id, _)| *id != MASTER).count());
+        let sources = saturating_u32(alive(world).filter(|(id, _)| *id != MASTER).count());
         let sources = if config.repairs == 0 { sources } else { sources.min(config.repairs) };
-        let noticed = time + u64::from(control_nodes::Silence::LIMIT) * config.heartbeat;
+        let noticed = time + u64::from(control_nodes::MissedHeartbeats::LIMIT) * config.heartbeat;
         if peak > 0 && sources > 0 {
             curve.theory = vec![
                 (time, peak),
@@ -125,12 +125,12 @@ impl Picture for ChunkStore {
             .filter(|(id, _)| *id != MASTER)
             .last()
             .map(|(id, _)| ("chunk-store.says.destroy", format!("crash {} lose-disk", names_of(world).name(id))));
-        Some(figures::board(
+        Some(metrics::board(
             "chunk-store.says.board",
             vec![
                 Widget::Offers(Vec::from_iter(offer)),
                 Widget::Figures((0..=world.config().target_replicas()).rev().map(with).collect()),
-                figures::exhibit(world),
+                metrics::widget(world),
             ],
         ))
     }
@@ -140,7 +140,7 @@ impl Picture for ChunkStore {
             return Vec::new();
         };
         let dead: Vec<_> = servers(world.node_count()).filter(|id| master.silence.is_dead(*id)).collect();
-        vec![answer(
+        vec![explanation(
             count_badge("chunk-store.why.repairs", master.repairs.len()),
             Text::key("chunk-store.why.rule"),
             "§4.3",

@@ -8,7 +8,7 @@ use super::PrimaryBackup;
 use super::log::{Command, Epoch, Log};
 use super::node::Node;
 use crate::api::metadata::properties;
-use crate::blocks::acknowledged_writes::Acknowledged as Writes;
+use crate::blocks::acknowledged_writes::AcknowledgedWrites as Writes;
 use consistory_kernel::{Chunks, Map, MonitorReport, Observation, Observer, ProcessId};
 use consistory_scene::Severity;
 use core::ops::Bound;
@@ -103,7 +103,7 @@ struct Acknowledged {
 
 impl Observer<PrimaryBackup> for Monitor {
     /// Checks the node that has just taken a step.
-    fn observe(&mut self, world: &Observation<'_, PrimaryBackup>, ruling: &mut MonitorReport) {
+    fn observe(&mut self, world: &Observation<'_, PrimaryBackup>, report: &mut MonitorReport) {
         if self.seen.len() < world.nodes.len() {
             self.seen.resize(world.nodes.len(), NodeSnapshot::default());
         }
@@ -119,20 +119,20 @@ impl Observer<PrimaryBackup> for Monitor {
             self.unfenced = self.unfenced.max(node.epoch());
         }
         if node.is_primary() && !(before.is_primary && before.epoch == node.epoch()) {
-            self.on_new_primary(world, node, ruling);
+            self.on_new_primary(world, node, report);
         }
         if before.up {
-            self.on_log(world, node, before, ruling);
+            self.on_log(world, node, before, report);
         }
         if node.acknowledged > before.acknowledged {
             if node.is_primary() {
-                self.on_acknowledge(world, node, before.acknowledged, ruling);
+                self.on_acknowledge(world, node, before.acknowledged, report);
             } else {
-                self.on_learn(world, node, ruling);
+                self.on_learn(world, node, report);
             }
         }
         if before.up && node.reads != before.reads {
-            self.on_read(world, node, ruling);
+            self.on_read(world, node, report);
         }
         let log = &node.durable.log;
         self.seen[me.index()] = NodeSnapshot {
@@ -150,14 +150,14 @@ impl Observer<PrimaryBackup> for Monitor {
 
 impl Monitor {
     /// Checks a new primary: it must be the only one of its epoch, and must have every guaranteed entry.
-    fn on_new_primary(&mut self, world: &Observation<'_, PrimaryBackup>, node: &Node, ruling: &mut MonitorReport) {
+    fn on_new_primary(&mut self, world: &Observation<'_, PrimaryBackup>, node: &Node, report: &mut MonitorReport) {
         let (me, epoch) = (world.changed, node.epoch());
         if world.up().any(|(id, other)| id != me && other.is_primary()) {
-            ruling.reach(TWO_PRIMARIES);
+            report.reach(TWO_PRIMARIES);
         }
         if let Some(term) = self.terms.get(&epoch) {
             if term.holder != me {
-                ruling.violate(ONE_PRIMARY_PER_EPOCH, &[me.min(term.holder), me.max(term.holder)]);
+                report.violate(ONE_PRIMARY_PER_EPOCH, &[me.min(term.holder), me.max(term.holder)]);
             }
             return;
         }
@@ -169,7 +169,7 @@ impl Monitor {
         let fenced = if world.config.fencing { world.config.fence_quorum(nodes) } else { 0 };
         self.terms.insert(epoch, PrimaryTerm { holder: me, fenced });
         self.failovers += 1;
-        ruling.reach(FAILOVER);
+        report.reach(FAILOVER);
         // Entries that this fence quorum could have missed are no longer guaranteed.
         while let Some(last) = self.slot(self.guaranteed) {
             if last.epoch >= epoch || fenced + last.backups + 1 > nodes {
@@ -179,11 +179,11 @@ impl Monitor {
         }
         let lacks = |(index, known): (u32, Acknowledged)| node.durable.log.prefix_digest(index) != known.chain;
         if self.latest(self.length(), |known| known.is_write && known.epoch <= epoch).is_some_and(lacks) {
-            ruling.reach(WRITE_LOST);
+            report.reach(WRITE_LOST);
         }
-        self.writes.compare(|index| node.durable.log.prefix_digest(index), ruling);
+        self.writes.compare(|index| node.durable.log.prefix_digest(index), report);
         if self.latest(self.guaranteed, |known| known.epoch <= epoch).is_some_and(lacks) {
-            ruling.violate(ACKNOWLEDGED_WRITES_SURVIVE, &[me]);
+            report.violate(ACKNOWLEDGED_WRITES_SURVIVE, &[me]);
         }
     }
 
@@ -193,18 +193,18 @@ impl Monitor {
         world: &Observation<'_, PrimaryBackup>,
         node: &Node,
         before: NodeSnapshot,
-        ruling: &mut MonitorReport,
+        report: &mut MonitorReport,
     ) {
         let (me, log) = (world.changed, &node.durable.log);
         if log.last_index() >= before.length && log.prefix_digest(before.length) == before.chain {
             return;
         }
         self.rollbacks += 1;
-        ruling.reach(ROLLED_BACK);
+        report.reach(ROLLED_BACK);
         // The guarantee may have been weakened in this same step.
         let expected = self.seen[me.index()].holds.min(self.guaranteed);
         if self.agreed(log, self.guaranteed) < expected {
-            ruling.violate(ACKNOWLEDGED_WRITES_SURVIVE, &[me]);
+            report.violate(ACKNOWLEDGED_WRITES_SURVIVE, &[me]);
         }
     }
 
@@ -214,12 +214,12 @@ impl Monitor {
         world: &Observation<'_, PrimaryBackup>,
         node: &Node,
         acknowledged_before: u32,
-        ruling: &mut MonitorReport,
+        report: &mut MonitorReport,
     ) {
         let (epoch, index, log) = (node.epoch(), node.acknowledged, &node.durable.log);
         let has_write = (acknowledged_before + 1..=index).any(|index| is_write(log, index));
         if has_write {
-            ruling.reach(WRITE_ACKNOWLEDGED);
+            report.reach(WRITE_ACKNOWLEDGED);
         }
         let backups = world.config.acks_needed(node_count(world));
         let is_guaranteed = self.is_guaranteed(world, epoch);
@@ -229,28 +229,28 @@ impl Monitor {
                 && other.durable.log.prefix_digest(index) != log.prefix_digest(index)
         });
         for index in (acknowledged_before + 1..=index).filter(|index| is_write(log, *index)) {
-            self.writes.acknowledge(index, log.prefix_digest(index), ruling);
+            self.writes.acknowledge(index, log.prefix_digest(index), report);
         }
         if let Some((_, later)) = later {
-            self.writes.compare(|index| later.durable.log.prefix_digest(index), ruling);
+            self.writes.compare(|index| later.durable.log.prefix_digest(index), report);
         }
         let known = index.min(self.length());
         let agreed = self.agreed(log, known);
         let overruled = agreed < known && self.slot(known).is_some_and(|other| other.epoch > epoch);
         if later.is_some() || overruled {
             if has_write {
-                ruling.reach(WRITE_LOST);
+                report.reach(WRITE_LOST);
             }
             if is_guaranteed {
                 let lacking = later.map_or(world.changed, |(id, _)| id);
-                ruling.violate(ACKNOWLEDGED_WRITES_SURVIVE, &[lacking]);
+                report.violate(ACKNOWLEDGED_WRITES_SURVIVE, &[lacking]);
             }
             return;
         }
         if agreed < known {
             // Entries acknowledged by an earlier primary are missing from this log, and so from its followers' logs.
             if agreed < self.guaranteed {
-                ruling.violate(ACKNOWLEDGED_WRITES_SURVIVE, &[world.changed]);
+                report.violate(ACKNOWLEDGED_WRITES_SURVIVE, &[world.changed]);
             }
             self.acknowledged.truncate(agreed as usize);
             self.limit_guarantee(self.guaranteed.min(agreed));
@@ -271,7 +271,7 @@ impl Monitor {
 
     /// Checks that the entries that a backup learns to be acknowledged match those acknowledged in its epoch or
     /// earlier.
-    fn on_learn(&self, world: &Observation<'_, PrimaryBackup>, node: &Node, ruling: &mut MonitorReport) {
+    fn on_learn(&self, world: &Observation<'_, PrimaryBackup>, node: &Node, report: &mut MonitorReport) {
         let index = node.acknowledged.min(self.guaranteed);
         let Some(known) = self.slot(index).filter(|known| known.epoch <= node.epoch()) else { return };
         if node.durable.log.prefix_digest(index) != known.chain {
@@ -279,23 +279,23 @@ impl Monitor {
             let holder = self.terms.get(&known.epoch).map_or(me, |term| term.holder);
             let mut both = vec![me.min(holder), me.max(holder)];
             both.dedup();
-            ruling.violate(PREFIX, &both);
+            report.violate(PREFIX, &both);
         }
     }
 
     /// Counts a stale read, and reports a violation if a lease should have prevented it.
-    fn on_read(&mut self, world: &Observation<'_, PrimaryBackup>, node: &Node, ruling: &mut MonitorReport) {
+    fn on_read(&mut self, world: &Observation<'_, PrimaryBackup>, node: &Node, report: &mut MonitorReport) {
         let log = &node.durable.log;
         let misses =
             |(index, known): (u32, Acknowledged)| node.applied < index || log.prefix_digest(index) != known.chain;
         if self.latest(self.length(), |known| known.is_write).is_some_and(misses) {
             self.stale_reads += 1;
-            ruling.reach(STALE_READ);
+            report.reach(STALE_READ);
         }
         let is_leased = world.config.lease_length() > 0 && !world.config.reads_anywhere && !self.clocks_differ;
         let is_checked = is_leased && self.is_guaranteed(world, node.epoch());
         if is_checked && self.latest(self.guaranteed, |known| known.is_write).is_some_and(misses) {
-            ruling.violate(FRESH_READS, &[world.changed]);
+            report.violate(FRESH_READS, &[world.changed]);
         }
     }
 

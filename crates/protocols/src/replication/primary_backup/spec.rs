@@ -4,7 +4,7 @@ use super::mutants::Mutant;
 use super::node::Node;
 use super::{Config, Directive, PrimaryBackup, properties};
 use crate::api::metadata::folder;
-use crate::api::spec::{Metric, MutantInfo, Names, Property, Spec, calm_setup, parse_process};
+use crate::api::spec::{MetricInfo, MutantInfo, Names, Property, Spec, default_setup, parse_process};
 use crate::blocks::replicated_log;
 use crate::blocks::replicated_log::{ReplicatedLog, log_text, parse_log};
 use consistory_kernel::{ProcessId, Setup, World};
@@ -15,11 +15,11 @@ impl Spec for PrimaryBackup {
     const MUTANTS: &'static [MutantInfo] = Mutant::ROWS;
     const DIRECTIVES: &'static [&'static str] = &["log"];
     const NODES_MAX: u16 = 7;
-    const METRICS: &'static [Metric] =
-        &[Metric { name: "failovers" }, Metric { name: "rollbacks" }, Metric { name: "stale_reads" }];
+    const METRICS: &'static [MetricInfo] =
+        &[MetricInfo { name: "failovers" }, MetricInfo { name: "rollbacks" }, MetricInfo { name: "stale_reads" }];
 
     fn defaults() -> Setup<Self> {
-        calm_setup(3, Config::semi_synchronous())
+        default_setup(3, Config::semi_synchronous())
     }
 
     /// Evaluates a condition on the nodes that are up: `primary`, `primary n2`, `backup n1`, `epoch 2`, `acknowledged
@@ -91,11 +91,11 @@ impl ReplicatedLog for PrimaryBackup {
 
 /// Returns whether there is one primary, and every node is up with its epoch and its fully acknowledged log.
 fn makes_progress(world: &World<PrimaryBackup>) -> bool {
-    let seen = world.observation(ProcessId(0));
-    let mut primaries = seen.up().filter(|(_, node)| node.is_primary());
+    let observation = world.observation(ProcessId(0));
+    let mut primaries = observation.up().filter(|(_, node)| node.is_primary());
     let (Some((_, primary)), None) = (primaries.next(), primaries.next()) else { return false };
     let last = primary.durable.log.last_index();
-    let same = seen.up().filter(|(_, node)| {
+    let same = observation.up().filter(|(_, node)| {
         let log = &node.durable.log;
         node.epoch() == primary.epoch()
             && log.last_index() == last

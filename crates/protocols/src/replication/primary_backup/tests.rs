@@ -4,7 +4,7 @@ use super::log::{Epoch, Position};
 use super::node::Node;
 use super::{Config, Directive, PrimaryBackup};
 use crate::api::scene_builder::scene_of;
-use crate::api::spec::{ClientOp, Picture, Spec};
+use crate::api::spec::{ClientOp, Render, Spec};
 use crate::blocks::kv::Op;
 use consistory_kernel::{DiskOutcome, Edit, Journal, MS, Moment, ProcessId, Setting, Setup, StepId, Time, World};
 

@@ -4,15 +4,15 @@ use super::log::{Command, Entry, Epoch, Log, Position};
 use super::message::{FenceAnswer, Message, Outcome};
 use super::node::{Durable, Node, Progress, Role};
 use super::{PrimaryBackup, Timer, why};
-use crate::api::message_style::{Looks, MessageLook};
+use crate::api::message_style::{MessageStyle, StyledMessage};
 use crate::api::metadata::messages;
-use crate::api::spec::{ClientOp, EpochName, Glyph, Picture, process_name};
+use crate::api::spec::{ClientOp, EpochName, Glyph, Render, process_name};
 use crate::blocks::cards::{
     arc, field, first_entries, or_dash, plain_card, sign, store_fields, text_field, time_field, timer_fields,
     word_field,
 };
 use crate::blocks::log_view;
-use crate::blocks::log_view::DrawnLog;
+use crate::blocks::log_view::LogView;
 use crate::blocks::replicated_log::leader;
 use crate::blocks::why::{nodes, number};
 use consistory_kernel::{ProcessId, Time, World};
@@ -25,7 +25,7 @@ use consistory_scene::{
 const TIME: &str = "primary-backup.time";
 
 /// The style of a `Replicate` without entries.
-const HEARTBEAT: MessageLook = MessageLook::filled("Replicate", 'H', Shape::Circle, "primary-backup.says.heartbeat");
+const HEARTBEAT: MessageStyle = MessageStyle::filled("Replicate", 'H', Shape::Circle, "primary-backup.says.heartbeat");
 
 messages! { Message, bytes Message::size, {
     Replicate = "Replicate" filled 'R' Circle "primary-backup.says.replicate",
@@ -36,7 +36,7 @@ messages! { Message, bytes Message::size, {
 
 const EPOCH: EpochName = EpochName { word: "primary-backup.epoch", number: "epoch" };
 
-impl Picture for PrimaryBackup {
+impl Render for PrimaryBackup {
     const EPOCHS: Option<EpochName> = Some(EPOCH);
 
     fn card(world: &World<Self>, id: ProcessId, node: &Node) -> Card {
@@ -176,7 +176,7 @@ fn dots(world: &World<PrimaryBackup>, id: ProcessId, node: &Node) -> Option<Quor
 }
 
 /// Renders a log with the given acknowledged and applied indexes.
-fn render_log(log: &Log, acknowledged: u32, applied: u32) -> DrawnLog<impl Fn(u32) -> Cell> {
+fn render_log(log: &Log, acknowledged: u32, applied: u32) -> LogView<impl Fn(u32) -> Cell> {
     let cell = move |index: u32| {
         let round = log.epoch(index).unwrap_or(Epoch::NONE).round;
         Cell {
@@ -188,7 +188,7 @@ fn render_log(log: &Log, acknowledged: u32, applied: u32) -> DrawnLog<impl Fn(u3
             title: entry_title(log, index),
         }
     };
-    DrawnLog { last: log.last_index(), cell }
+    LogView { last: log.last_index(), cell }
 }
 
 fn entry_title(log: &Log, index: u32) -> Text {

@@ -13,7 +13,9 @@ use super::log::Epoch;
 use super::mutants::Mutant;
 use super::node::{Durable, Node, Role};
 use crate::api::spec::process_name;
-use crate::blocks::why::{about, answer, is_off, is_paused, listed, names, nodes, number, obstacle, obstacles};
+use crate::blocks::why::{
+    comma_list, explanation, has_mutant, is_paused, names, node_text, nodes, number, obstacle, obstacles,
+};
 use consistory_kernel::{ProcessId, World};
 use consistory_scene::{Arg, Explanation, Subject, Text};
 use facts::{
@@ -38,8 +40,8 @@ fn explain_node(world: &World<PrimaryBackup>, id: ProcessId) -> Vec<Explanation>
     let Some(node) = world.node(id) else { return vec![down(world, id, disk)] };
     let mut explanations = Vec::new();
     if is_paused(world, id) {
-        let claim = about("why.is_paused", id);
-        explanations.push(answer(claim, Text::key("primary-backup.why.rule.paused"), "", primary_facts(world)));
+        let claim = node_text("why.is_paused", id);
+        explanations.push(explanation(claim, Text::key("primary-backup.why.rule.paused"), "", primary_facts(world)));
     }
     match node.role {
         Role::Backup => explanations.extend([backup(world, id, node), failover_outlook(world, id, node)]),
@@ -55,7 +57,7 @@ fn down(world: &World<PrimaryBackup>, id: ProcessId, disk: &Durable) -> Explanat
     let mut facts = vec![log_ends(id, disk.log.last())];
     facts.extend(primary_facts(world));
     let claim = in_epoch("primary-backup.why.is_down", id, disk.epoch);
-    answer(claim, Text::key("primary-backup.why.rule.down"), "", facts)
+    explanation(claim, Text::key("primary-backup.why.rule.down"), "", facts)
 }
 
 /// Explains why a node is a backup, whether it is fenced, and when it will suspect the primary.
@@ -70,7 +72,7 @@ fn backup(world: &World<PrimaryBackup>, id: ProcessId, node: &Node) -> Explanati
     // The last message from a primary or candidate armed the timer.
     let since = suspect_timer(world, id).map(|armed| armed.cause);
     let source = if node.durable.in_office { APPROACH } else { VIEWSTAMPS };
-    Explanation { since, ..answer(in_epoch(claim, id, node.epoch()), Text::key(rule), source, facts) }
+    Explanation { since, ..explanation(in_epoch(claim, id, node.epoch()), Text::key(rule), source, facts) }
 }
 
 /// Describes the primary that a backup follows, or the candidate that fenced it.
@@ -81,7 +83,7 @@ fn followed(world: &World<PrimaryBackup>, id: ProcessId, node: &Node) -> Vec<Tex
         Role::Candidate { .. } => Some(fences(world, other, peer)),
         Role::Backup => None,
     });
-    let gone = || about("primary-backup.why.gone", id).with("other", Arg::Process(other));
+    let gone = || node_text("primary-backup.why.gone", id).with("other", Arg::Process(other));
     let mut facts = vec![acts.unwrap_or_else(gone)];
     facts.extend(obstacles(world, id, &[other]));
     facts
@@ -89,7 +91,7 @@ fn followed(world: &World<PrimaryBackup>, id: ProcessId, node: &Node) -> Vec<Tex
 
 /// Explains whether a backup could become primary if it started a failover now.
 fn failover_outlook(world: &World<PrimaryBackup>, id: ProcessId, node: &Node) -> Explanation {
-    let owner = if is_off(world, Mutant::ReuseEpoch) { ProcessId(0) } else { id };
+    let owner = if has_mutant(world, Mutant::ReuseEpoch) { ProcessId(0) } else { id };
     let epoch = Epoch { round: node.epoch().round.saturating_add(1), node: owner };
     let claim = |wins: bool| {
         let key = if wins { "primary-backup.why.could_win" } else { "primary-backup.why.could_not_win" };
@@ -99,14 +101,14 @@ fn failover_outlook(world: &World<PrimaryBackup>, id: ProcessId, node: &Node) ->
         // The backup itself may be paused.
         let facts = obstacles(world, id, &[id]);
         let rule = Text::key("primary-backup.why.rule.unfenced");
-        return answer(claim(facts.is_empty()), rule, APPROACH, facts);
+        return explanation(claim(facts.is_empty()), rule, APPROACH, facts);
     }
     let (willing, reasons) = count_fenceable(world, id, epoch, &[]);
     let acts = !is_paused(world, id) && !has_granted_lease(world, id, node);
     let wins = acts && willing >= usize::from(fences_needed(world));
     let mut facts = vec![count_text(world, "primary-backup.why.fenceable", willing)];
     facts.extend(reasons);
-    answer(claim(wins), quorum_text(world, "primary-backup.why.rule.fence"), VIEWSTAMPS, facts)
+    explanation(claim(wins), quorum_text(world, "primary-backup.why.rule.fence"), VIEWSTAMPS, facts)
 }
 
 /// Explains why a candidate is not yet primary, and whether it could be now.
@@ -118,13 +120,13 @@ fn candidate(world: &World<PrimaryBackup>, id: ProcessId, node: &Node) -> Explan
     let ahead: Vec<ProcessId> = answered.iter().copied().filter(is_ahead).collect();
     let mut facts = vec![fences(world, id, node)];
     if !ahead.is_empty() {
-        facts.push(about("primary-backup.why.longer", id).with("nodes", names(world, &ahead)));
+        facts.push(node_text("primary-backup.why.longer", id).with("nodes", names(world, &ahead)));
     }
     let (willing, reasons) = count_fenceable(world, id, node.epoch(), &answered);
     facts.extend(reasons);
     facts.push(count_text(world, "primary-backup.why.fenceable", willing));
     let claim = in_epoch("primary-backup.why.candidate", id, node.epoch());
-    answer(claim, quorum_text(world, "primary-backup.why.rule.fence"), VIEWSTAMPS, facts)
+    explanation(claim, quorum_text(world, "primary-backup.why.rule.fence"), VIEWSTAMPS, facts)
 }
 
 /// Returns how many nodes are or could now be fenced for `epoch`, including the candidate, and what prevents the
@@ -150,7 +152,7 @@ fn fence_obstacle(world: &World<PrimaryBackup>, epoch: Epoch, peer: ProcessId) -
         return Some(in_epoch("primary-backup.why.in_higher", peer, node.epoch()));
     }
     let waits = !node.is_primary() && has_granted_lease(world, peer, node);
-    waits.then(|| about("primary-backup.why.bound", peer).with("time", Arg::Time(node.promised_until)))
+    waits.then(|| node_text("primary-backup.why.bound", peer).with("time", Arg::Time(node.promised_until)))
 }
 
 /// Explains why a node believes that it is the primary, and whether it has been deposed.
@@ -165,14 +167,14 @@ fn primary(world: &World<PrimaryBackup>, id: ProcessId, node: &Node) -> Explanat
         facts.extend(obstacles(world, id, &[other]));
         facts.push(belong);
         let claim = in_epoch("primary-backup.why.deposed", id, epoch);
-        return answer(claim, Text::key("primary-backup.why.rule.steps_down"), VIEWSTAMPS, facts);
+        return explanation(claim, Text::key("primary-backup.why.rule.steps_down"), VIEWSTAMPS, facts);
     }
     let rule = match (epoch == Epoch::BOOT, world.config().fencing) {
         (true, _) => in_epoch("primary-backup.why.rule.boot", id, epoch),
         (false, true) => quorum_text(world, "primary-backup.why.rule.fence"),
         (false, false) => Text::key("primary-backup.why.rule.unfenced"),
     };
-    answer(in_epoch("primary-backup.why.primary", id, epoch), rule, APPROACH, vec![belong])
+    explanation(in_epoch("primary-backup.why.primary", id, epoch), rule, APPROACH, vec![belong])
 }
 
 /// Explains whether a primary can acknowledge new entries: how many backups would store them, and their progress.
@@ -195,7 +197,7 @@ fn acknowledges(world: &World<PrimaryBackup>, id: ProcessId, node: &Node) -> Exp
     facts.extend(obstacles(world, id, &nodes(world).collect::<Vec<_>>()));
     facts.extend(peers.iter().filter_map(|peer| refusal(world, id, epoch, *peer)));
     let key = if able { "primary-backup.why.can_acknowledge" } else { "primary-backup.why.cannot_acknowledge" };
-    answer(about(key, id), quorum_text(world, "primary-backup.why.rule.acknowledge"), ALSBERG_DAY, facts)
+    explanation(node_text(key, id), quorum_text(world, "primary-backup.why.rule.acknowledge"), ALSBERG_DAY, facts)
 }
 
 /// Describes each backup's progress, as known to the primary.
@@ -203,8 +205,8 @@ fn progress(world: &World<PrimaryBackup>, id: ProcessId, node: &Node) -> Option<
     let Role::Primary { peers, .. } = &node.role else { return None };
     let others = nodes(world).zip(peers).filter(|(peer, _)| *peer != id);
     let known = others.map(|(peer, known)| format!("{} {}", process_name(world.node_count(), peer), known.stored));
-    let text = about("primary-backup.why.progress", id).with("index", number(node.durable.log.last_index()));
-    Some(text.with("nodes", listed(known)))
+    let text = node_text("primary-backup.why.progress", id).with("index", number(node.durable.log.last_index()));
+    Some(text.with("nodes", comma_list(known)))
 }
 
 /// Explains whether a primary serves reads, which requires an acknowledged no-op entry and a lease.
@@ -221,7 +223,7 @@ fn reads(world: &World<PrimaryBackup>, id: ProcessId, node: &Node) -> Explanatio
     let key = if able { "primary-backup.why.reads" } else { "primary-backup.why.no_reads" };
     let is_guarded = !config.reads_anywhere && config.lease_length() > 0;
     let rule = if is_guarded { "primary-backup.why.rule.reads" } else { "primary-backup.why.rule.unguarded" };
-    answer(about(key, id), Text::key(rule), LEASES, facts)
+    explanation(node_text(key, id), Text::key(rule), LEASES, facts)
 }
 
 /// Returns whether a primary would serve a read. Mirrors `Node::on_read`.
@@ -231,5 +233,5 @@ fn may_read(world: &World<PrimaryBackup>, id: ProcessId, node: &Node) -> bool {
 
 /// Returns the fact that a primary's no-op entry is not acknowledged yet.
 fn no_op_text(id: ProcessId, index: u32) -> Text {
-    about("primary-backup.why.mark", id).with("index", number(index))
+    node_text("primary-backup.why.mark", id).with("index", number(index))
 }

@@ -9,7 +9,7 @@ use super::staleness::AgeHistogram;
 use super::version::{Context, Version, VersionSet};
 use super::{Config, QuorumStore, Versioning, ring};
 use crate::api::metadata::properties;
-use crate::blocks::applied_log::Aside;
+use crate::blocks::applied_log::Unhashed;
 use crate::blocks::kv::Key;
 use consistory_kernel::{Map, MonitorReport, Observation, Observer, ProcessId, Time};
 use consistory_scene::Severity;
@@ -58,7 +58,7 @@ struct KeySnapshot {
     acknowledged: Acknowledged,
     recent: Recent,
     /// The time since the last write was acknowledged.
-    age: Aside<Option<Time>>,
+    age: Unhashed<Option<Time>>,
 }
 
 /// The most recent acknowledged writes of a key, each with its writer's context, in timestamp order.
@@ -78,8 +78,8 @@ pub struct Monitor {
     recent: Map<Key, Recent>,
     /// The state of each operation's key when it began, by coordinator and operation number.
     began: Map<(ProcessId, u32), KeySnapshot>,
-    written_at: Aside<Map<Key, Time>>,
-    pub(super) ages: Aside<AgeHistogram>,
+    written_at: Unhashed<Map<Key, Time>>,
+    pub(super) ages: Unhashed<AgeHistogram>,
     /// The number of reads that missed an acknowledged write.
     pub stale_reads: u64,
     /// A histogram of reads by the number of versions that they were behind. The last bucket includes larger numbers.
@@ -92,7 +92,7 @@ pub struct Monitor {
 
 impl Observer<QuorumStore> for Monitor {
     /// Checks the node that has just taken a step.
-    fn observe(&mut self, world: &Observation<'_, QuorumStore>, ruling: &mut MonitorReport) {
+    fn observe(&mut self, world: &Observation<'_, QuorumStore>, report: &mut MonitorReport) {
         let me = world.changed;
         let Some(node) = world.node() else {
             self.began.retain(|(coordinator, _), _| *coordinator != me);
@@ -100,20 +100,20 @@ impl Observer<QuorumStore> for Monitor {
         };
         let config = world.config;
         for key in &node.last.stored {
-            self.on_stored(me, *key, &node.durable.replica(*key), config, ruling);
+            self.on_stored(me, *key, &node.durable.replica(*key), config, report);
         }
         if let Some((key, owner)) = node.last.hinted {
             let hint = node.durable.hints.get(&(key, owner));
-            self.on_hinted((me, key, owner), hint, config, ruling);
+            self.on_hinted((me, key, owner), hint, config, report);
         }
         if node.last.repaired {
-            ruling.reach(READ_REPAIRS);
+            report.reach(READ_REPAIRS);
         }
         if let Some(number) = node.last.begun {
             self.began.retain(|(coordinator, number), _| *coordinator != me || node.running.contains_key(number));
             let key = node.running.get(&number).map(|operation| operation.asked.op.key());
             let before = key.map(|key| KeySnapshot {
-                age: Aside(self.written_at.0.get(&key).map(|time| world.time - time)),
+                age: Unhashed(self.written_at.0.get(&key).map(|time| world.time - time)),
                 acknowledged: self.acknowledged.get(&key).cloned().unwrap_or_default(),
                 recent: self.recent.get(&key).cloned().unwrap_or_default(),
             });
@@ -124,14 +124,14 @@ impl Observer<QuorumStore> for Monitor {
         {
             let copies = ring::owner_count(config.replicas, u16::try_from(world.nodes.len()).unwrap_or(u16::MAX));
             match &done.asked.op {
-                Op::Read(_) => self.on_read(me, done, &before, copies, config, ruling),
+                Op::Read(_) => self.on_read(me, done, &before, copies, config, report),
                 Op::Write(key, ..) => {
                     self.written_at.0.insert(*key, world.time);
                     let by_clock = config.versions == Versioning::LastWriterWins;
                     let last = before.recent.last().map(|(version, _)| version);
                     let is_late = last > done.kept.newest();
                     self.lost_writes += u64::from(by_clock && is_late);
-                    self.on_written(*key, done, copies, config, ruling);
+                    self.on_written(*key, done, copies, config, report);
                 }
             }
         }
@@ -145,19 +145,19 @@ impl Monitor {
         key: Key,
         version_set: &Rc<VersionSet>,
         config: &Config,
-        ruling: &mut MonitorReport,
+        report: &mut MonitorReport,
     ) {
         let before = self.copies.insert((me, key), Rc::clone(version_set));
         if before.is_some_and(|before| !config.versions.covers(version_set, &before)) {
-            ruling.violate(COPIES_GROW, &[me]);
+            report.violate(COPIES_GROW, &[me]);
         }
         if version_set.versions.len() > 1 {
-            ruling.reach(SIBLINGS);
+            report.reach(SIBLINGS);
         }
         if version_set.false_sibling().is_some() {
-            ruling.reach(FALSE_SIBLING);
+            report.reach(FALSE_SIBLING);
             if config.versions != Versioning::Server {
-                ruling.violate(TRUE_SIBLINGS, &[me]);
+                report.violate(TRUE_SIBLINGS, &[me]);
             }
         }
     }
@@ -167,18 +167,18 @@ impl Monitor {
         place: (ProcessId, Key, ProcessId),
         hint: Option<&Rc<VersionSet>>,
         config: &Config,
-        ruling: &mut MonitorReport,
+        report: &mut MonitorReport,
     ) {
         let (me, key, owner) = place;
         if let Some(hint) = hint {
-            ruling.reach(STANDS_IN);
+            report.reach(STANDS_IN);
             self.hints.insert(place, Rc::clone(hint));
             return;
         }
         let Some(version_set) = self.hints.remove(&place) else { return };
         let has_it = self.copies.get(&(owner, key)).is_some_and(|copy| config.versions.covers(copy, &version_set));
         if !has_it {
-            ruling.violate(HINTS_ARRIVE, &[me]);
+            report.violate(HINTS_ARRIVE, &[me]);
         }
     }
 
@@ -189,7 +189,7 @@ impl Monitor {
         before: &KeySnapshot,
         copies: usize,
         config: &Config,
-        ruling: &mut MonitorReport,
+        report: &mut MonitorReport,
     ) {
         let newer = before.recent.iter().filter(|(version, _)| Some(version) > done.kept.newest());
         self.behind[newer.count()] += 1;
@@ -205,13 +205,13 @@ impl Monitor {
         }
         let Some((owners, _)) = missed else { return };
         self.stale_reads += 1;
-        ruling.reach(STALE_READ);
+        report.reach(STALE_READ);
         if owners + done.owners > copies {
-            ruling.violate(QUORUMS_MEET, &[me]);
+            report.violate(QUORUMS_MEET, &[me]);
         }
     }
 
-    fn on_written(&mut self, key: Key, done: &Completed, copies: usize, config: &Config, ruling: &mut MonitorReport) {
+    fn on_written(&mut self, key: Key, done: &Completed, copies: usize, config: &Config, report: &mut MonitorReport) {
         let acknowledged = Rc::make_mut(self.acknowledged.entry(key).or_default());
         acknowledged.resize(copies + 1, VersionSet::default());
         let slot = &mut acknowledged[done.owners.min(copies)];
@@ -227,7 +227,7 @@ impl Monitor {
             let was_replaced = newer.1.knows(older.0.dot) || newer.0.dot == older.0.dot;
             if !was_replaced {
                 self.lost_updates += 1;
-                ruling.reach(LOST_UPDATE);
+                report.reach(LOST_UPDATE);
             }
         }
         recent.push(new.clone());

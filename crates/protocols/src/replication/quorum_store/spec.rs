@@ -3,7 +3,7 @@
 use super::mutants::Mutant;
 use super::{Config, Fanout, QuorumStore, Versioning, properties, ring};
 use crate::api::metadata::folder;
-use crate::api::spec::{Metric, MutantInfo, Property, Spec, parse_process, sticky_setup};
+use crate::api::spec::{MetricInfo, MutantInfo, Property, Spec, parse_process, sticky_setup};
 use crate::blocks::kv::Key;
 use consistory_kernel::{MS, ProcessId, Set, Setup, World};
 use consistory_scene::Placement;
@@ -13,11 +13,11 @@ impl Spec for QuorumStore {
     const PROPERTIES: &'static [Property] = properties::ROWS;
     const MUTANTS: &'static [MutantInfo] = Mutant::ROWS;
     const NODES_MAX: u16 = 9;
-    const METRICS: &'static [Metric] = &[
-        Metric { name: "stale_reads" },
-        Metric { name: "reads" },
-        Metric { name: "lost_updates" },
-        Metric { name: "versions_behind" },
+    const METRICS: &'static [MetricInfo] = &[
+        MetricInfo { name: "stale_reads" },
+        MetricInfo { name: "reads" },
+        MetricInfo { name: "lost_updates" },
+        MetricInfo { name: "versions_behind" },
     ];
 
     fn defaults() -> Setup<Self> {
@@ -110,8 +110,8 @@ impl Spec for QuorumStore {
 
 /// Returns whether no running node has a pending operation or a hint.
 fn is_quiet(world: &World<QuorumStore>) -> bool {
-    let seen = world.observation(ProcessId(0));
-    seen.up().all(|(_, node)| node.running.is_empty() && node.durable.hints.is_empty())
+    let observation = world.observation(ProcessId(0));
+    observation.up().all(|(_, node)| node.running.is_empty() && node.durable.hints.is_empty())
 }
 
 /// Returns whether all running owners of each key have the same versions.

@@ -70,7 +70,7 @@ fn predicted(config: &Config, network: &Latency, copies: usize, trials: u64) -> 
 
 /// Returns the staleness chart and the published distributions to try, or the k-staleness table if coordinators contact
 /// only a quorum. Returns nothing if R + W > N.
-pub(super) fn exhibits(world: &World<QuorumStore>) -> Vec<Widget> {
+pub(super) fn widgets(world: &World<QuorumStore>) -> Vec<Widget> {
     let (config, copies) = (world.config(), ring::owner_count(world.config().replicas, world.node_count()));
     if (config.read_quorum + config.write_quorum) as usize > copies {
         return Vec::new();
@@ -117,12 +117,12 @@ fn chart(world: &World<QuorumStore>, copies: usize) -> Plot {
             .with("chance", percent(chance(0))),
     );
     plot.line(LineStyle::Thin, Tone::Muted, &[(0, 0), (0, Plot::SIDE), (Plot::SIDE, Plot::SIDE)]);
-    for (pen, tone, points) in [
+    for (style, tone, points) in [
         (LineStyle::Dashed, Tone::Neutral, &theory),
         (LineStyle::Thick, Tone::epoch(1), &measured),
         (LineStyle::Dots, Tone::epoch(1), &measured),
     ] {
-        plot.lines.push((pen, tone, points.iter().map(at).collect()));
+        plot.lines.push((style, tone, points.iter().map(at).collect()));
     }
     plot.rows =
         [0, top / 2, top].map(|permille| (at(&(0, permille)).1, Text::plain(format!("{}%", permille / 10)))).into();

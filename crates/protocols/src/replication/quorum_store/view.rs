@@ -6,9 +6,9 @@ use super::node::{Durable, Node};
 use super::op::{Op, values};
 use super::version::{Version, VersionSet};
 use super::{QuorumStore, Timer, why};
-use crate::api::message_style::Looks;
+use crate::api::message_style::StyledMessage;
 use crate::api::metadata::messages;
-use crate::api::spec::{ClientOp, Glyph, Picture, process_name};
+use crate::api::spec::{ClientOp, Glyph, Render, process_name};
 use crate::blocks::cards::{arc, data_field, field, plain_card, process_text, text_field, time_field};
 use crate::blocks::kv::Key;
 use crate::blocks::replica_table;
@@ -32,7 +32,7 @@ messages! { Message, bytes Message::size, {
 /// The maximum number of values on a badge.
 const BADGE_VALUES_MAX: usize = 3;
 
-impl Picture for QuorumStore {
+impl Render for QuorumStore {
     fn card(world: &World<Self>, id: ProcessId, node: &Node) -> Card {
         let operation = pending_operation(node);
         let (role, emphasis) = match operation.map(|operation| &operation.asked.op) {
@@ -116,7 +116,7 @@ impl Picture for QuorumStore {
         fields
     }
 
-    const HELD: Option<&'static str> = replica_table::HELD;
+    const HELD: Option<&'static str> = replica_table::TITLE;
 
     fn board(world: &World<Self>) -> Option<Board> {
         let held = |id| {
@@ -135,7 +135,7 @@ impl Picture for QuorumStore {
             .collect()
         };
         Some(Board {
-            exhibits: super::staleness::exhibits(world),
+            exhibits: super::staleness::widgets(world),
             ..replica_table::board("quorum-store.says.board", world.node_count(), &held)
         })
     }

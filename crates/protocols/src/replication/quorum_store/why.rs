@@ -5,7 +5,7 @@ use super::op::{Op, values};
 use super::{QuorumStore, ring};
 use crate::api::spec::ClientOp;
 use crate::blocks::kv::Key;
-use crate::blocks::why::{about, answer, names, nodes, number, obstacles, waiting};
+use crate::blocks::why::{explanation, names, node_text, nodes, number, obstacles, pending_request};
 use consistory_kernel::{ProcessId, World};
 use consistory_scene::{Arg, Explanation, Subject, Text};
 use core::iter::once;
@@ -30,20 +30,20 @@ fn explain_node(world: &World<QuorumStore>, id: ProcessId) -> Vec<Explanation> {
     let running = world.node(id).into_iter().flat_map(|node| node.running.values());
     let mut explanations: Vec<Explanation> = running.map(|operation| waits(world, id, operation)).collect();
     for ((key, owner), version_set) in &disk.hints {
-        let claim = copy(about("quorum-store.why.stands_in", id), *key, &values(version_set));
+        let claim = copy(node_text("quorum-store.why.stands_in", id), *key, &values(version_set));
         let facts = obstacles(world, id, &[*owner]);
         let rule = Text::key("quorum-store.why.rule.stands_in");
-        explanations.push(answer(claim.with("owner", Arg::Process(*owner)), rule, HINTS, facts));
+        explanations.push(explanation(claim.with("owner", Arg::Process(*owner)), rule, HINTS, facts));
     }
     let copies = ring::owner_count(world.config().replicas, world.node_count());
     let facts = world.monitor().keys().map(|key| {
         let owners: Vec<ProcessId> = ring::preference_list(key, world.node_count()).take(copies).collect();
         let held = if owners.contains(&id) { "quorum-store.why.owns" } else { "quorum-store.why.owns_not" };
-        copy(about(held, id), key, &values(&disk.replica(key))).with("nodes", names(world, &owners))
+        copy(node_text(held, id), key, &values(&disk.replica(key))).with("nodes", names(world, &owners))
     });
-    let claim = about("quorum-store.why.copies", id).with("count", number(disk.copies.len()));
+    let claim = node_text("quorum-store.why.copies", id).with("count", number(disk.copies.len()));
     let rule = Text::key("quorum-store.why.rule.ring").with("replicas", number(copies));
-    explanations.push(answer(claim, rule, "DeCandia et al. 2007, §4.3", facts.collect()));
+    explanations.push(explanation(claim, rule, "DeCandia et al. 2007, §4.3", facts.collect()));
     explanations
 }
 
@@ -64,20 +64,20 @@ fn waits(world: &World<QuorumStore>, id: ProcessId, operation: &Operation) -> Ex
         ("quorum-store.why.waits", "quorum-store.why.rule.waits")
     };
     let label = Arg::Text(Box::new(operation.asked.op.label()));
-    let claim = about(claim, id).with("client", Arg::Process(operation.asked.client)).with("operation", label);
+    let claim = node_text(claim, id).with("client", Arg::Process(operation.asked.client)).with("operation", label);
     let kind = if matches!(operation.asked.op, Op::Read(_)) { "R" } else { "W" };
     let rule = Text::key(rule).with("quorum", quorum).with("dial", Arg::Plain(kind.to_owned()));
-    answer(claim, rule.with("replicas", number(operation.places.len())), QUORUMS, facts)
+    explanation(claim, rule.with("replicas", number(operation.places.len())), QUORUMS, facts)
 }
 
 /// Explains why a client has no reply. Returns nothing if it has no pending request.
 fn explain_operation(world: &World<QuorumStore>, client: ProcessId) -> Vec<Explanation> {
-    let Some(waiting) = waiting(world, client) else { return Vec::new() };
+    let Some(waiting) = pending_request(world, client) else { return Vec::new() };
     let mut facts = waiting.facts.clone();
     facts.extend(obstacles(world, client, &[waiting.state.target]));
-    facts.push(waiting.patience("quorum-store.why.patience"));
+    facts.push(waiting.timeouts_text("quorum-store.why.patience"));
     let rule = Text::key("quorum-store.why.rule.answer");
-    let first = Explanation { since: waiting.since, ..answer(waiting.claim, rule, QUORUMS, facts) };
+    let first = Explanation { since: waiting.since, ..explanation(waiting.claim, rule, QUORUMS, facts) };
     let serial = waiting.state.serial;
     let coordinated = nodes(world).filter_map(|id| {
         let mut running = world.node(id)?.running.values();

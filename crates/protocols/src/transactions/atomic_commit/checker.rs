@@ -159,12 +159,12 @@ pub struct Checker {
 
 impl Checker {
     /// Checks the node that has just taken a step.
-    pub fn observe<P: CommitProtocol>(&mut self, world: &Observation<'_, P>, ruling: &mut MonitorReport) {
+    pub fn observe<P: CommitProtocol>(&mut self, world: &Observation<'_, P>, report: &mut MonitorReport) {
         if self.seen.len() < world.nodes.len() {
             self.seen.resize(world.nodes.len(), NodeSnapshot::default());
         }
         match world.node() {
-            Some(node) => self.on_step(world.changed, world.time, P::site(node), ruling),
+            Some(node) => self.on_step(world.changed, world.time, P::site(node), report),
             None => self.on_crash(world.changed, world.time),
         }
     }
@@ -205,32 +205,32 @@ impl Checker {
         seen.works.clear();
     }
 
-    fn on_step(&mut self, me: ProcessId, now: Time, node: &dyn CheckedNode, ruling: &mut MonitorReport) {
+    fn on_step(&mut self, me: ProcessId, now: Time, node: &dyn CheckedNode, report: &mut MonitorReport) {
         let was_up = core::mem::replace(&mut self.seen[me.index()].is_up, true);
         if !was_up {
-            self.on_boot(me, node, ruling);
+            self.on_boot(me, node, report);
         }
         for event in node.happened() {
-            self.on_event(me, now, event, ruling);
+            self.on_event(me, now, event, report);
         }
-        self.check_strictness(me, node, ruling);
+        self.check_strictness(me, node, report);
     }
 
     /// Handles a restart. If the node voted yes on a transaction that is missing from its log, it counts as having
     /// aborted (§7.4: a process that recovers without a yes record aborts).
-    fn on_boot(&mut self, me: ProcessId, node: &dyn CheckedNode, ruling: &mut MonitorReport) {
+    fn on_boot(&mut self, me: ProcessId, node: &dyn CheckedNode, report: &mut MonitorReport) {
         let is_open = |state: &TxnState| state.yes.contains(me) && !(state.committed | state.aborted).contains(me);
         let open = self.state.iter().filter(|&(_, state)| is_open(state)).map(|(txn, _)| *txn);
         for txn in open.collect::<Vec<_>>() {
             match node.standing(txn) {
                 TxnStatus::InDoubt => {}
-                TxnStatus::Decided(outcome) => self.decide(me, txn, outcome, ruling),
-                TxnStatus::Nothing => self.decide(me, txn, Outcome::Abort, ruling),
+                TxnStatus::Decided(outcome) => self.decide(me, txn, outcome, report),
+                TxnStatus::Nothing => self.decide(me, txn, Outcome::Abort, report),
             }
         }
     }
 
-    fn on_event(&mut self, me: ProcessId, now: Time, event: &MonitorEvent, ruling: &mut MonitorReport) {
+    fn on_event(&mut self, me: ProcessId, now: Time, event: &MonitorEvent, report: &mut MonitorReport) {
         match event {
             MonitorEvent::Began { txn, members, delays } => {
                 let members = members.iter().copied().collect();
@@ -242,7 +242,7 @@ impl Checker {
                 match vote {
                     Vote::Yes => {
                         state.yes.insert(me);
-                        self.check_abort_despite_yes(*txn, ruling);
+                        self.check_abort_despite_yes(*txn, report);
                     }
                     Vote::No => {}
                     Vote::ReadOnly => {
@@ -261,10 +261,10 @@ impl Checker {
                 if let Some(since) = self.in_doubt_since.remove(&(me, *txn)) {
                     self.blocked_time += now.saturating_sub(since);
                 }
-                self.decide(me, *txn, *outcome, ruling);
-                self.check_abort_despite_yes(*txn, ruling);
+                self.decide(me, *txn, *outcome, report);
+                self.check_abort_despite_yes(*txn, report);
             }
-            MonitorEvent::Presumed { txn, outcome, asker } => self.on_presumed(me, *txn, *outcome, *asker, ruling),
+            MonitorEvent::Presumed { txn, outcome, asker } => self.on_presumed(me, *txn, *outcome, *asker, report),
             MonitorEvent::Doubted { txn } => {
                 self.in_doubt_since.entry((me, *txn)).or_insert(now);
             }
@@ -275,13 +275,13 @@ impl Checker {
     }
 
     /// Reports an abort after a unanimous yes, whether the abort or the last vote came first.
-    fn check_abort_despite_yes(&self, txn: TxnId, ruling: &mut MonitorReport) {
+    fn check_abort_despite_yes(&self, txn: TxnId, report: &mut MonitorReport) {
         let Some(state) = self.state.get(&txn) else { return };
         let is_unanimous = !state.yes.is_empty()
             && !state.members.is_empty()
             && (state.members - (state.yes | state.read_only)).is_empty();
         if is_unanimous && !state.aborted.is_empty() {
-            ruling.reach(ABORTED_DESPITE_YES);
+            report.reach(ABORTED_DESPITE_YES);
         }
     }
 
@@ -289,11 +289,11 @@ impl Checker {
         self.state.get(&txn).is_some_and(|state| state.read_only.contains(me))
     }
 
-    fn decide(&mut self, me: ProcessId, txn: TxnId, outcome: Outcome, ruling: &mut MonitorReport) {
+    fn decide(&mut self, me: ProcessId, txn: TxnId, outcome: Outcome, report: &mut MonitorReport) {
         let state = self.state.entry(txn).or_default();
         if !state.members.is_empty() && (state.members - state.read_only).is_empty() {
             // With nothing to commit or undo, no decision is logged, and it may differ after a crash.
-            ruling.reach(if outcome == Outcome::Commit { COMMITTED } else { ABORTED });
+            report.reach(if outcome == Outcome::Commit { COMMITTED } else { ABORTED });
             return;
         }
         let (same, other) = match outcome {
@@ -302,18 +302,18 @@ impl Checker {
         };
         same.insert(me);
         if other.contains(me) {
-            ruling.violate(STABLE_DECISION, &[me]);
+            report.violate(STABLE_DECISION, &[me]);
         }
         if !other.without(me).is_empty() {
-            ruling.violate(ATOMICITY, &other.with(me).to_vec());
+            report.violate(ATOMICITY, &other.with(me).to_vec());
         }
         match outcome {
-            Outcome::Abort => ruling.reach(ABORTED),
+            Outcome::Abort => report.reach(ABORTED),
             Outcome::Commit => {
-                ruling.reach(COMMITTED);
+                report.reach(COMMITTED);
                 let missing = state.members - (state.yes | state.read_only);
                 if !missing.is_empty() {
-                    ruling.violate(VALIDITY, &missing.with(me).to_vec());
+                    report.violate(VALIDITY, &missing.with(me).to_vec());
                 }
             }
         }
@@ -327,7 +327,7 @@ impl Checker {
         txn: TxnId,
         outcome: Outcome,
         asker: ProcessId,
-        ruling: &mut MonitorReport,
+        report: &mut MonitorReport,
     ) {
         let Some(state) = self.state.get(&txn) else { return };
         let other = match outcome {
@@ -336,12 +336,12 @@ impl Checker {
         };
         let is_known = (state.committed | state.aborted).contains(asker);
         if !is_known && other.contains(me) {
-            ruling.violate(STABLE_DECISION, &[me]);
+            report.violate(STABLE_DECISION, &[me]);
         }
     }
 
     /// Checks strictness: no key accessed in this step was written by another transaction that is still undecided.
-    fn check_strictness(&mut self, me: ProcessId, node: &dyn CheckedNode, ruling: &mut MonitorReport) {
+    fn check_strictness(&mut self, me: ProcessId, node: &dyn CheckedNode, report: &mut MonitorReport) {
         let store = node.store();
         let seen = &mut self.seen[me.index()];
         let is_new = seen.version != store.version() || seen.works.len() != store.works().len();
@@ -355,7 +355,7 @@ impl Checker {
                     undecided.any(|(_, other)| other.changed.contains(key))
                 };
                 if touched.iter().any(is_dirty) {
-                    ruling.violate(STRICTNESS, &[me]);
+                    report.violate(STRICTNESS, &[me]);
                 }
             }
             let works = store.works().iter().map(|(txn, work)| {
@@ -367,7 +367,7 @@ impl Checker {
         }
         let is_in_doubt = |txn: &TxnId| node.standing(*txn) == TxnStatus::InDoubt;
         if store.waits().any(|wait| wait.on.iter().any(is_in_doubt)) {
-            ruling.reach(WAITS_FOR_IN_DOUBT);
+            report.reach(WAITS_FOR_IN_DOUBT);
         }
     }
 }

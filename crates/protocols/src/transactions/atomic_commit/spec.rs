@@ -2,7 +2,7 @@
 
 use super::Outcome;
 use super::site::CommitProtocol;
-use crate::api::spec::{Metric, Property, names_of};
+use crate::api::spec::{MetricInfo, Property, names_of};
 use crate::api::words::{Words, words};
 use crate::blocks::kv::Key;
 use crate::blocks::why::alive;
@@ -101,11 +101,11 @@ pub const TIMEOUT: ParameterKind = ParameterKind::Duration(MS, 60_000 * MS);
 pub const STAGGER: ParameterKind = ParameterKind::Duration(0, 1_000 * MS);
 
 /// The metrics specific to commit protocols. [`metric`] computes them.
-pub const METRICS: &[Metric] = &[
-    Metric { name: "message_delays" },
-    Metric { name: "commit_messages" },
-    Metric { name: "commit_forced_writes" },
-    Metric { name: "blocked_ms" },
+pub const METRICS: &[MetricInfo] = &[
+    MetricInfo { name: "message_delays" },
+    MetricInfo { name: "commit_messages" },
+    MetricInfo { name: "commit_forced_writes" },
+    MetricInfo { name: "blocked_ms" },
 ];
 
 /// Returns the samples of the metric at this index of [`METRICS`].

@@ -5,7 +5,7 @@ use super::checker::{CheckedNode, TxnStatus};
 use super::site::{CommitProtocol, UndecidedTxn, Wait};
 use super::view::{CommitView, log_of};
 use super::{TxnId, store};
-use crate::blocks::why::{about, alive, answer, is_paused, names, number, obstacles, waiting};
+use crate::blocks::why::{alive, explanation, is_paused, names, node_text, number, obstacles, pending_request};
 use consistory_kernel::{ArmedTimer, ProcessId, Protocol, World};
 use consistory_scene::{Arg, Explanation, Text};
 
@@ -51,25 +51,25 @@ pub fn explain_node<P: CommitView>(
     let Some(node) = world.node(id) else { return world.disk(id).map(|_| down(world, id)).into_iter().collect() };
     let mut explanations = Vec::new();
     if is_paused(world, id) {
-        explanations.push(answer(about("why.is_paused", id), Text::key(rules.paused), "", Vec::new()));
+        explanations.push(explanation(node_text("why.is_paused", id), Text::key(rules.paused), "", Vec::new()));
     }
     explanations.extend(undecided(world, id, node));
     if explanations.is_empty() {
-        let claim = about("transaction.why.idle", id);
-        explanations.push(answer(claim, Text::key(rules.idle), rules.source, vec![log_length_text(world, id)]));
+        let claim = node_text("transaction.why.idle", id);
+        explanations.push(explanation(claim, Text::key(rules.idle), rules.source, vec![log_length_text(world, id)]));
     }
     explanations
 }
 
 /// Explains that a node is down. `rule` describes the consequences.
 pub fn explain_down<P: CommitView>(world: &World<P>, id: ProcessId, rule: Text, source: &'static str) -> Explanation {
-    answer(about("transaction.why.is_down", id), rule, source, vec![log_length_text(world, id)])
+    explanation(node_text("transaction.why.is_down", id), rule, source, vec![log_length_text(world, id)])
 }
 
 /// Returns a fact that states the length of a node's log.
 fn log_length_text<P: CommitView>(world: &World<P>, id: ProcessId) -> Text {
     let records = log_of(world, id).map_or(0, |log| log.len());
-    about("transaction.why.logged", id).with("count", number(records))
+    node_text("transaction.why.logged", id).with("count", number(records))
 }
 
 /// Explains why a transaction is still in its execution phase at its home node.
@@ -81,7 +81,7 @@ pub fn explain_executing<P: CommitProtocol>(
 ) -> Explanation {
     let execution = P::site(node).running.get(&txn);
     let missing: Vec<ProcessId> = execution.map(|execution| execution.missing().collect()).unwrap_or_default();
-    let mut facts = vec![about("transaction.why.have_not_worked", id).with("nodes", names(world, &missing))];
+    let mut facts = vec![node_text("transaction.why.have_not_worked", id).with("nodes", names(world, &missing))];
     facts.extend(obstacles(world, id, &missing));
     for other in missing.iter().filter_map(|other| world.node(*other)) {
         facts.extend(lock_waits(P::site(other)));
@@ -89,7 +89,7 @@ pub fn explain_executing<P: CommitProtocol>(
     let timer = armed(world, id, P::timer(Wait::Work, txn));
     facts.extend(timer.map(|armed| timer_text("transaction.why.aborts_at", id, armed)));
     let rule = Text::key("transaction.why.rule.executing");
-    answer(txn_text("transaction.why.executing", id, txn), rule, TWO_PHASE_LOCKING, facts)
+    explanation(txn_text("transaction.why.executing", id, txn), rule, TWO_PHASE_LOCKING, facts)
 }
 
 /// Explains why a participant has not voted on a transaction, including any lock waits.
@@ -112,7 +112,7 @@ pub fn explain_unvoted<P: CommitProtocol>(
     let timer = armed(world, id, P::timer(wait, txn));
     facts.extend(timer.map(|armed| timer_text("transaction.why.aborts_at", id, armed)));
     let since = timer.map(|armed| armed.cause);
-    Explanation { since, ..answer(txn_text(key, id, txn), Text::key(rule), source, facts) }
+    Explanation { since, ..explanation(txn_text(key, id, txn), Text::key(rule), source, facts) }
 }
 
 /// Calls [`explain_unvoted`] for every transaction on which a participant has not voted yes.
@@ -128,8 +128,8 @@ pub fn explain_entry<P: CommitView>(world: &World<P>, id: ProcessId, index: u64)
     let (record, is_stable) = log.iter_from(offset).next()?;
     let look = P::look(record);
     let key = if is_stable { "transaction.why.stable" } else { "transaction.why.buffered" };
-    let claim = about(key, id).with("record", Arg::Text(Box::new(look.title)));
-    Some(answer(claim, Text::key(look.rule), look.source, Vec::new()))
+    let claim = node_text(key, id).with("record", Arg::Text(Box::new(look.title)));
+    Some(explanation(claim, Text::key(look.rule), look.source, Vec::new()))
 }
 
 /// Explains why a client has no reply: its request, the home node, and the transaction's state at each running node.
@@ -140,16 +140,16 @@ pub fn explain_operation<P: CommitView>(
     rules: &Rules,
     undecided: impl Fn(&World<P>, ProcessId, &P::Node, &dyn Fn(&TxnId) -> bool) -> Vec<Explanation>,
 ) -> Vec<Explanation> {
-    let Some(waiting) = waiting(world, client) else { return Vec::new() };
+    let Some(waiting) = pending_request(world, client) else { return Vec::new() };
     let (state, since, mut facts) = (waiting.state, waiting.since, waiting.facts.clone());
     let home = P::terms(world.config(), world.node_count()).home(waiting.op);
-    facts.push(about("transaction.why.home", home));
+    facts.push(node_text("transaction.why.home", home));
     facts.extend(obstacles(world, client, &[state.target]));
     if home != state.target {
         facts.extend(obstacles(world, client, &[home]));
     }
     let mut explanations =
-        vec![Explanation { since, ..answer(waiting.claim, Text::key(rules.answer), rules.source, facts) }];
+        vec![Explanation { since, ..explanation(waiting.claim, Text::key(rules.answer), rules.source, facts) }];
     let filter = |txn: &TxnId| txn.client == client && txn.serial == state.serial;
     for (id, node) in alive(world) {
         let running = P::site(node).running.keys().filter(|txn| filter(txn));
@@ -178,10 +178,10 @@ pub fn armed<P: Protocol>(world: &World<P>, id: ProcessId, timer: P::Timer) -> O
 
 /// Returns a text about a node, with the time at which a timer fires.
 pub fn timer_text<T>(key: &'static str, id: ProcessId, armed: &ArmedTimer<T>) -> Text {
-    about(key, id).with("time", Arg::Time(armed.fires_at))
+    node_text(key, id).with("time", Arg::Time(armed.fires_at))
 }
 
 /// Returns a text about a node and a transaction.
 pub fn txn_text(key: &'static str, id: ProcessId, txn: TxnId) -> Text {
-    about(key, id).with("txn", txn.arg())
+    node_text(key, id).with("txn", txn.arg())
 }

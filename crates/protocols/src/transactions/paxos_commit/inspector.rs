@@ -7,7 +7,7 @@ use super::leader::{LeaderState, Stage};
 use super::message::{Message, TxnHeader};
 use super::node::{Node, ParticipantTxn, Phase};
 use super::view::{ballot_text, instances};
-use crate::api::message_style::Looks;
+use crate::api::message_style::StyledMessage;
 use crate::api::spec::{Glyph, names_of};
 use crate::blocks::cards::{field, process_text, sign, text_field, word_field};
 use crate::blocks::why::{names, number};

@@ -28,7 +28,7 @@ struct Tally {
 
 impl Instances {
     /// Checks the node that has just taken a step.
-    pub fn observe(&mut self, world: &Observation<'_, PaxosCommit>, ruling: &mut MonitorReport) {
+    pub fn observe(&mut self, world: &Observation<'_, PaxosCommit>, report: &mut MonitorReport) {
         if self.highest_ballots.len() < world.nodes.len() {
             self.highest_ballots.resize(world.nodes.len(), Map::new());
         }
@@ -43,11 +43,11 @@ impl Instances {
                 }
             };
             if self.highest_ballots[me.index()].get(&txn).is_some_and(|highest_ballots| ballot < *highest_ballots) {
-                ruling.violate(PROMISE_KEPT, &[me]);
+                report.violate(PROMISE_KEPT, &[me]);
             }
             self.record_ballot(me, txn, ballot);
             if let AcceptorEvent::Accepted { votes, .. } = event {
-                self.on_accepted(me, txn, ballot, votes, quorum, ruling);
+                self.on_accepted(me, txn, ballot, votes, quorum, report);
             }
         }
     }
@@ -69,7 +69,7 @@ impl Instances {
         ballot: Ballot,
         votes: &Votes,
         quorum: u32,
-        ruling: &mut MonitorReport,
+        report: &mut MonitorReport,
     ) {
         if !self.tallies.contains_key(&txn) {
             evict_old(&mut self.tallies, txn);
@@ -88,7 +88,7 @@ impl Instances {
             };
             let (prepared, aborted) = (acceptors_of(Value::Prepared), acceptors_of(Value::Aborted));
             if !prepared.is_empty() && !aborted.is_empty() {
-                ruling.violate(INSTANCE_AGREEMENT, &(prepared | aborted).to_vec());
+                report.violate(INSTANCE_AGREEMENT, &(prepared | aborted).to_vec());
             }
         }
     }

@@ -34,20 +34,20 @@ pub struct Monitor {
 
 impl Observer<PaxosCommit> for Monitor {
     /// Checks the node that has just taken a step.
-    fn observe(&mut self, world: &Observation<'_, PaxosCommit>, ruling: &mut MonitorReport) {
-        self.judge.observe(world, ruling);
-        self.instances.observe(world, ruling);
+    fn observe(&mut self, world: &Observation<'_, PaxosCommit>, report: &mut MonitorReport) {
+        self.judge.observe(world, report);
+        self.instances.observe(world, report);
         let Some(node) = world.node() else { return };
         if node.has_raised {
-            ruling.reach(BALLOT_RAISED);
+            report.reach(BALLOT_RAISED);
             if world.nodes[MANAGER.index()].is_none() {
-                ruling.reach(RESOLVED_WITHOUT_MANAGER);
+                report.reach(RESOLVED_WITHOUT_MANAGER);
             }
         }
         let nodes = u16::try_from(world.nodes.len()).unwrap_or(u16::MAX);
         let candidates = world.config.roles(nodes).candidate_count();
         if node.site.parts.values().any(|part| part.is_blocked(candidates)) {
-            ruling.reach(BLOCKED);
+            report.reach(BLOCKED);
         }
     }
 }

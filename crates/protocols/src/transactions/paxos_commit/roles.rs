@@ -125,9 +125,13 @@ impl Roles {
     pub fn names(self) -> Names {
         let rms = Group::numbered("rm", self.rm_count());
         match self.layout {
-            Layout::Apart => Names::of(&[Group::single("tm"), rms, Group::numbered("a", self.acceptor_count())]),
-            Layout::Leader => Names::of(&[Group::single("tm"), rms, Group::numbered("a", self.acceptor_count() - 1)]),
-            Layout::Together => Names::of(&[rms]),
+            Layout::Apart => {
+                Names::from_groups(&[Group::single("tm"), rms, Group::numbered("a", self.acceptor_count())])
+            }
+            Layout::Leader => {
+                Names::from_groups(&[Group::single("tm"), rms, Group::numbered("a", self.acceptor_count() - 1)])
+            }
+            Layout::Together => Names::from_groups(&[rms]),
         }
     }
 

@@ -5,7 +5,7 @@ use super::mutants::Mutant;
 use super::node::{Node, ParticipantTxn};
 use super::{Config, PaxosCommit, properties};
 use crate::api::metadata::folder;
-use crate::api::spec::{Metric, MutantInfo, Names, Property, Spec, calm_setup, names_of};
+use crate::api::spec::{MetricInfo, MutantInfo, Names, Property, Spec, default_setup, names_of};
 use crate::blocks::why::alive;
 use crate::transactions::atomic_commit::spec::nodes_satisfy;
 use crate::transactions::atomic_commit::{Directive, spec};
@@ -18,11 +18,11 @@ impl Spec for PaxosCommit {
     const DIRECTIVES: &'static [&'static str] = &["vote"];
     /// A manager, six RMs and the five acceptors needed for F = 2.
     const NODES_MAX: u16 = 12;
-    const METRICS: &'static [Metric] = spec::METRICS;
+    const METRICS: &'static [MetricInfo] = spec::METRICS;
 
     /// A manager, three RMs and three acceptors.
     fn defaults() -> Setup<Self> {
-        calm_setup(7, Config::usual())
+        default_setup(7, Config::usual())
     }
 
     /// The manager is drawn above the RMs, and the acceptors below them.

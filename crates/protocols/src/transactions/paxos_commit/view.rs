@@ -10,7 +10,7 @@ use super::record::{Durable, Record};
 use super::roles::{Layout, Roles};
 use super::{MANAGER, PaxosCommit, Timer, inspector, why};
 use crate::api::metadata::messages;
-use crate::api::spec::{Glyph, Picture, names_of};
+use crate::api::spec::{Glyph, Render, names_of};
 use crate::transactions::atomic_commit::costs::{Costs, Formula};
 use crate::transactions::atomic_commit::site::LogRecord;
 use crate::transactions::atomic_commit::view::{CommitView, OUTBOX_TIMER_KEY, RecordStyle, RoleStyle, outcome_tone};
@@ -33,7 +33,7 @@ messages! { Message, bytes Message::size, {
     DecisionReq = "DecisionReq" filled '?' Triangle "paxos-commit.says.decision_req",
 } }
 
-impl Picture for PaxosCommit {
+impl Render for PaxosCommit {
     fn card(world: &World<Self>, id: ProcessId, node: &Node) -> Card {
         let roles = world.config().roles(world.node_count());
         let mut card = view::card(world, id, node, role(roles, id, node), dots(roles, node));

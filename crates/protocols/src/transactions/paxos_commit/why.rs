@@ -10,7 +10,7 @@ use super::leader::{LeaderState, Stage};
 use super::node::{Node, ParticipantTxn, Phase};
 use super::view::{ballot_text, instances};
 use super::{MANAGER, PaxosCommit, Timer};
-use crate::blocks::why::{about, answer, names, number, obstacles};
+use crate::blocks::why::{explanation, names, node_text, number, obstacles};
 use crate::transactions::atomic_commit::TxnId;
 use crate::transactions::atomic_commit::site::UndecidedTxn;
 use crate::transactions::atomic_commit::why::{
@@ -99,13 +99,13 @@ fn explain_in_doubt(world: &World<PaxosCommit>, id: ProcessId, txn: TxnId, part:
     facts.extend(obstacles(world, id, &candidates));
     facts.push(majority(world));
     if let Phase::Prepared { asked } = part.phase {
-        facts.push(about("transaction.why.asked", id).with("count", number(asked)));
+        facts.push(node_text("transaction.why.asked", id).with("count", number(asked)));
     }
     let timer = armed(world, id, Timer::Doubt(txn));
     facts.extend(timer.map(|armed| timer_text("transaction.why.asks_next", id, armed)));
     let since = timer.map(|armed| armed.cause);
     let rule = quorum_text(world, "paxos-commit.why.rule.in_doubt");
-    Explanation { since, ..answer(txn_text(key, id, txn), rule, PAXOS_COMMIT, facts) }
+    Explanation { since, ..explanation(txn_text(key, id, txn), rule, PAXOS_COMMIT, facts) }
 }
 
 /// Describes what a candidate leader knows about a transaction. Returns `None` if it is down or knows nothing.
@@ -131,8 +131,8 @@ fn explain_leader(world: &World<PaxosCommit>, id: ProcessId, txn: TxnId, lead: &
         if is_ballot_zero { roles.active_acceptors().collect() } else { roles.acceptors().collect() };
     let missing: Vec<ProcessId> = asked.into_iter().filter(|acceptor| !have.contains(acceptor)).collect();
     let mut facts = vec![
-        about("paxos-commit.why.have_answered", id).with("nodes", names(world, &have)),
-        about("paxos-commit.why.have_not_answered", id).with("nodes", names(world, &missing)),
+        node_text("paxos-commit.why.have_answered", id).with("nodes", names(world, &have)),
+        node_text("paxos-commit.why.have_not_answered", id).with("nodes", names(world, &missing)),
     ];
     facts.extend(obstacles(world, id, &missing));
     if is_ballot_zero {
@@ -152,7 +152,7 @@ fn explain_leader(world: &World<PaxosCommit>, id: ProcessId, txn: TxnId, lead: &
     };
     let claim = txn_text(key, id, txn).with("ballot", Arg::Text(Box::new(ballot_text(lead.ballot))));
     let since = timer.map(|armed| armed.cause);
-    Explanation { since, ..answer(claim, quorum_text(world, rule), PAXOS_COMMIT, facts) }
+    Explanation { since, ..explanation(claim, quorum_text(world, rule), PAXOS_COMMIT, facts) }
 }
 
 /// Explains why an acceptor has not yet reported the RMs' proposals.
@@ -165,10 +165,10 @@ fn explain_pending_votes(
     let is_missing =
         |rm: &ProcessId| !acceptor_state.accepted.contains_key(rm) && !acceptor_state.pending.contains_key(rm);
     let missing: Vec<ProcessId> = acceptor_state.head.ids().filter(is_missing).collect();
-    let mut facts = vec![about("paxos-commit.why.have_not_proposed", id).with("nodes", names(world, &missing))];
+    let mut facts = vec![node_text("paxos-commit.why.have_not_proposed", id).with("nodes", names(world, &missing))];
     facts.extend(obstacles(world, id, &missing));
     let rule = Text::key("paxos-commit.why.rule.bundle");
-    answer(txn_text("paxos-commit.why.bundles", id, txn), rule, COSTS, facts)
+    explanation(txn_text("paxos-commit.why.bundles", id, txn), rule, COSTS, facts)
 }
 
 /// Returns a rule's text with the quorum size and the number of acceptors filled in.

@@ -2,7 +2,7 @@
 
 use super::node::{Message, Node, StepEvent, Write};
 use super::{COORDINATOR, Mutant, Saga, Style};
-use crate::blocks::applied_log::Aside;
+use crate::blocks::applied_log::Unhashed;
 use crate::transactions::atomic_commit::op::{Action, Reply, Transaction};
 use crate::transactions::atomic_commit::placement::Placement;
 use consistory_kernel::{Cx, Fact, MarkKind, ProcessId, Request, Response};
@@ -89,7 +89,7 @@ impl Node {
         };
         let id = self.durable.begun + 1;
         cx.note("saga.begins", &[("id", Fact::count(id)), ("client", Fact::Process(client))]);
-        self.event = Aside(Some((id, StepEvent::Began(Rc::new(txn.clone())))));
+        self.event = Unhashed(Some((id, StepEvent::Began(Rc::new(txn.clone())))));
         self.log(cx, id, txn);
         self.drive(cx, id);
     }
@@ -171,6 +171,6 @@ impl Node {
         cx.apply_and_persist(&mut self.durable, Write::End(id, txn.reply()));
         cx.reply(txn.client, txn.serial, Response::Done(txn.reply()));
         cx.cancel_timer(id);
-        self.event = Aside(Some((id, StepEvent::Ended { commits })));
+        self.event = Unhashed(Some((id, StepEvent::Ended { commits })));
     }
 }

@@ -3,7 +3,7 @@
 use super::Saga;
 use super::coordinator::SagaTxn;
 use super::participant::{ParticipantState, Record};
-use crate::blocks::applied_log::Aside;
+use crate::blocks::applied_log::Unhashed;
 use crate::blocks::kv::Key;
 use crate::transactions::atomic_commit::op::{Action, Reply};
 use consistory_kernel::{Cx, Event, Map, Never, ProcessId, Storage};
@@ -92,12 +92,12 @@ pub struct Node {
     pub(super) durable: Durable,
     /// How many times the current step of each transaction has been sent.
     pub(super) attempts: Map<u32, u32>,
-    pub(super) event: Aside<Option<(u32, StepEvent)>>,
+    pub(super) event: Unhashed<Option<(u32, StepEvent)>>,
 }
 
 impl Node {
     pub(super) fn start(cx: &mut Cx<'_, Saga>, durable: &Durable) -> Self {
-        let mut node = Self { durable: durable.clone(), attempts: Map::new(), event: Aside(None) };
+        let mut node = Self { durable: durable.clone(), attempts: Map::new(), event: Unhashed(None) };
         for id in durable.txns.keys() {
             node.recover(cx, *id);
         }
@@ -105,7 +105,7 @@ impl Node {
     }
 
     pub(super) fn step(&mut self, cx: &mut Cx<'_, Saga>, event: Event<Saga>) {
-        self.event = Aside(None);
+        self.event = Unhashed(None);
         match event {
             Event::Client(request) => self.on_request(cx, &request),
             Event::Timer(id) if self.attempts.get(&id).is_some_and(|sent| *sent >= cx.config().attempts) => {

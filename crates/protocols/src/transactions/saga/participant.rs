@@ -2,7 +2,7 @@
 
 use super::node::{Message, Node, StepEvent, Write};
 use super::{COORDINATOR, Mutant, Saga, Style};
-use crate::blocks::applied_log::Aside;
+use crate::blocks::applied_log::Unhashed;
 use crate::blocks::kv::Key;
 use crate::transactions::atomic_commit::op::Action;
 use consistory_kernel::{Cx, Fact, Map};
@@ -91,7 +91,7 @@ impl Node {
                 &mut self.durable,
                 Write::Step(id, Record { status, actions, previous }, values, floor),
             );
-            self.event = Aside(event.map(|event| (id, event)));
+            self.event = Unhashed(event.map(|event| (id, event)));
         }
         let Record { status, actions, previous } = &self.durable.participant.records[&id];
         let reads = actions.iter().zip(previous).filter(|(action, _)| !action.changes()).map(|(_, previous)| *previous);
@@ -112,7 +112,7 @@ impl Node {
                 &mut self.durable,
                 Write::Step(id, Record { status: StepStatus::Done, ..record }, values, 0),
             );
-            self.event = Aside(Some((id, StepEvent::Confirmed)));
+            self.event = Unhashed(Some((id, StepEvent::Confirmed)));
         }
         cx.send(COORDINATOR, Message::Settled(id, true));
     }
@@ -147,6 +147,6 @@ impl Node {
         };
         cx.note(word, &facts);
         cx.apply_and_persist(&mut self.durable, Write::Step(id, Record::default(), values, 0));
-        self.event = Aside(event.map(|event| (id, event)));
+        self.event = Unhashed(event.map(|event| (id, event)));
     }
 }

@@ -43,7 +43,7 @@ pub struct Monitor {
 }
 
 impl Observer<Saga> for Monitor {
-    fn observe(&mut self, world: &Observation<'_, Saga>, ruling: &mut MonitorReport) {
+    fn observe(&mut self, world: &Observation<'_, Saga>, report: &mut MonitorReport) {
         let (me, Some(node)) = (world.changed, world.node()) else { return };
         let Some((id, event)) = &node.event.0 else { return };
         let change = match event {
@@ -54,7 +54,7 @@ impl Observer<Saga> for Monitor {
             }
             StepEvent::Ended { commits } => {
                 if !self.open.remove(id).is_some_and(|open| open.is_all_or_nothing(*commits)) {
-                    ruling.violate(ALL_OR_NOTHING, &[me]);
+                    report.violate(ALL_OR_NOTHING, &[me]);
                 }
                 return;
             }
@@ -66,7 +66,7 @@ impl Observer<Saga> for Monitor {
         };
         let values = &node.durable.participant.values;
         let before = self.values.insert(me, values.clone()).unwrap_or_default();
-        let Some(open) = self.open.get_mut(id) else { return ruling.violate(ALL_OR_NOTHING, &[me]) };
+        let Some(open) = self.open.get_mut(id) else { return report.violate(ALL_OR_NOTHING, &[me]) };
         let status = open.counts.entry(me).or_default();
         *status = [status[0] + change[0], status[1] + change[1]];
         open.added = open.added.wrapping_add(sum(values.values().copied())).wrapping_sub(sum(before.values().copied()));
@@ -81,9 +81,9 @@ impl Observer<Saga> for Monitor {
         };
         if here().any(overdraws) {
             if change[0] < 0 {
-                ruling.reach(OVERDRAWN);
+                report.reach(OVERDRAWN);
             } else {
-                ruling.violate(COVERED, &[me]);
+                report.violate(COVERED, &[me]);
             }
         }
         let conflicts = |other: &OpenTxn| {
@@ -97,7 +97,7 @@ impl Observer<Saga> for Monitor {
         if matches!(event, StepEvent::Executed | StepEvent::Reserved)
             && self.open.iter().any(|(other, open)| other != id && open.is_partly_applied() && conflicts(open))
         {
-            ruling.reach(HALF_SEEN);
+            report.reach(HALF_SEEN);
         }
     }
 }

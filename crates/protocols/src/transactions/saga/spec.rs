@@ -2,7 +2,7 @@
 
 use super::{COORDINATOR, Config, Mutant, Saga, Style, properties};
 use crate::api::metadata::folder;
-use crate::api::spec::{Group, MutantInfo, Names, Property, Spec, calm_setup};
+use crate::api::spec::{Group, MutantInfo, Names, Property, Spec, default_setup};
 use crate::blocks::kv::Key;
 use crate::blocks::why::nodes;
 use consistory_kernel::{MS, Setup, World};
@@ -14,11 +14,11 @@ impl Spec for Saga {
     const NODES_MAX: u16 = 9;
 
     fn defaults() -> Setup<Self> {
-        calm_setup(4, Config { style: Style::Saga, retry: 100 * MS, attempts: 3, undo_fails: 0 })
+        default_setup(4, Config { style: Style::Saga, retry: 100 * MS, attempts: 3, undo_fails: 0 })
     }
 
     fn names(nodes: u16, _: &Config) -> Names {
-        Names::of(&[Group::single("tm"), Group::numbered("rm", nodes - 1)])
+        Names::from_groups(&[Group::single("tm"), Group::numbered("rm", nodes - 1)])
     }
 
     /// Evaluates `quiet` (no transaction is open) and `value x 5`.

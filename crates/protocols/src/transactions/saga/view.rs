@@ -6,13 +6,13 @@ use super::participant::{Record, StepStatus};
 use super::properties::sum;
 use super::{COORDINATOR, Saga};
 use crate::ClientOp;
-use crate::api::message_style::Looks;
+use crate::api::message_style::StyledMessage;
 use crate::api::metadata::messages;
-use crate::api::spec::{Glyph, Picture};
+use crate::api::spec::{Glyph, Render};
 use crate::blocks::cards::{arc, data_field, field, first_entries, plain_card, sign};
 use crate::blocks::kv::Key;
 use crate::blocks::replica_table;
-use crate::blocks::why::{answer, names, nodes, number, obstacles, unanswered};
+use crate::blocks::why::{explain_pending, explanation, names, nodes, number, obstacles};
 use crate::transactions::atomic_commit::op::{Action, Transaction, values_text};
 use consistory_kernel::{ProcessId, World};
 use consistory_scene::{Board, Card, Cell, Emphasis, Explanation, Field, Sign, Strip, Subject, Text, Tone, Widget};
@@ -41,7 +41,7 @@ impl Message {
     }
 }
 
-impl Picture for Saga {
+impl Render for Saga {
     const HELD: Option<&'static str> = Some("saga.held");
 
     fn card(world: &World<Self>, id: ProcessId, node: &Node) -> Card {
@@ -146,7 +146,7 @@ impl Picture for Saga {
 
     fn why(world: &World<Self>, subject: Subject) -> Vec<Explanation> {
         let mut answers = match subject {
-            Subject::Operation(client) => unanswered(world, client, "saga.why.answer"),
+            Subject::Operation(client) => explain_pending(world, client, "saga.why.answer"),
             Subject::Entry(..) | Subject::Node(_) => Vec::new(),
         };
         for (id, txn) in world.disk(COORDINATOR).into_iter().flat_map(|disk| &disk.txns) {
@@ -159,7 +159,7 @@ impl Picture for Saga {
                     Phase::Backward => "saga.why.backward",
                 };
                 let claim = Text::key("saga.why.waits").with("id", number(*id)).with("nodes", names(world, &awaited));
-                answers.push(answer(
+                answers.push(explanation(
                     claim,
                     Text::key(rule),
                     "",

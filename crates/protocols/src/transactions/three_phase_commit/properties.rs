@@ -23,14 +23,14 @@ pub struct Monitor {
 
 impl Observer<ThreePhaseCommit> for Monitor {
     /// Checks the node that has just taken a step.
-    fn observe(&mut self, world: &Observation<'_, ThreePhaseCommit>, ruling: &mut MonitorReport) {
-        self.judge.observe(world, ruling);
+    fn observe(&mut self, world: &Observation<'_, ThreePhaseCommit>, report: &mut MonitorReport) {
+        self.judge.observe(world, report);
         let Some(node) = world.node() else { return };
         if node.has_taken_over {
-            ruling.reach(NEW_COORDINATOR);
+            report.reach(NEW_COORDINATOR);
         }
         if node.has_resolved {
-            ruling.reach(TOTAL_FAILURE);
+            report.reach(TOTAL_FAILURE);
         }
     }
 }

@@ -4,7 +4,7 @@ use super::mutants::Mutant;
 use super::node::{Node, Stage};
 use super::{Config, MANAGER, ThreePhaseCommit, properties};
 use crate::api::metadata::folder;
-use crate::api::spec::{Bears, Group, Metric, MutantInfo, Names, Property, Spec, calm_setup, names_of};
+use crate::api::spec::{FailureModel, Group, MetricInfo, MutantInfo, Names, Property, Spec, default_setup, names_of};
 use crate::blocks::why::alive;
 use crate::transactions::atomic_commit::spec::nodes_satisfy;
 use crate::transactions::atomic_commit::{Directive, spec};
@@ -16,11 +16,11 @@ impl Spec for ThreePhaseCommit {
     const MUTANTS: &'static [MutantInfo] = Mutant::ROWS;
     const DIRECTIVES: &'static [&'static str] = &["vote"];
     const NODES_MAX: u16 = 8;
-    const BEARS: Bears = Bears::Crashes;
-    const METRICS: &'static [Metric] = spec::METRICS;
+    const BEARS: FailureModel = FailureModel::Crashes;
+    const METRICS: &'static [MetricInfo] = spec::METRICS;
 
     fn defaults() -> Setup<Self> {
-        calm_setup(4, Config::textbook())
+        default_setup(4, Config::textbook())
     }
 
     /// Atomicity requires a lossless network, and timeouts that distinguish failed processes from slow ones.
@@ -33,7 +33,7 @@ impl Spec for ThreePhaseCommit {
     }
 
     fn names(nodes: u16, _: &Config) -> Names {
-        Names::of(&[Group::single("tm"), Group::numbered("rm", nodes.saturating_sub(1))])
+        Names::from_groups(&[Group::single("tm"), Group::numbered("rm", nodes.saturating_sub(1))])
     }
 
     /// Evaluates a condition on the nodes that are up: `working rm1`, `working 2`, `uncertain rm1`, `committable 2`,

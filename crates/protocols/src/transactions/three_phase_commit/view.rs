@@ -4,11 +4,11 @@ use super::message::{Message, State};
 use super::node::{CoordinatorState, Node, SiteTxn, Stage};
 use super::record::{Durable, Record};
 use super::{MANAGER, ThreePhaseCommit, Timer, why};
-use crate::api::message_style::Looks;
+use crate::api::message_style::StyledMessage;
 use crate::api::metadata::messages;
-use crate::api::spec::{Glyph, Picture, names_of};
+use crate::api::spec::{Glyph, Render, names_of};
 use crate::blocks::cards::{field, process_text, sign, text_field, word_field};
-use crate::blocks::why::listed;
+use crate::blocks::why::comma_list;
 use crate::transactions::atomic_commit::costs::{Costs, Formula, Term};
 use crate::transactions::atomic_commit::site::LogRecord;
 use crate::transactions::atomic_commit::view::{CommitView, OUTBOX_TIMER_KEY, RecordStyle, RoleStyle, outcome_tone};
@@ -33,7 +33,7 @@ messages! { Message, bytes Message::size, {
     Recovering = "Recovering" hollow '?' Triangle "three-phase-commit.says.recovering",
 } }
 
-impl Picture for ThreePhaseCommit {
+impl Render for ThreePhaseCommit {
     fn card(world: &World<Self>, id: ProcessId, node: &Node) -> Card {
         view::card(world, id, node, role(id, node), dots(id, node))
     }
@@ -234,5 +234,5 @@ fn part_text(world: &World<ThreePhaseCommit>, part: &SiteTxn) -> Text {
     let key = if part.has_failed { "three-phase-commit.part.failed" } else { "three-phase-commit.part" };
     let up: Vec<String> = part.up.nodes().map(|id| names_of(world).name(id)).collect();
     let text = Text::key(key).with("stage", Arg::Word(stage_key(part.stage)));
-    text.with("coordinator", Arg::Process(part.coordinator)).with("up", listed(up.into_iter()))
+    text.with("coordinator", Arg::Process(part.coordinator)).with("up", comma_list(up.into_iter()))
 }

@@ -7,7 +7,7 @@ use super::node::{CoordinatorState, Node, SiteTxn, Stage};
 use super::recovery::total_failure_outcome;
 use super::view::stage_key;
 use super::{MANAGER, ThreePhaseCommit, Timer};
-use crate::blocks::why::{about, answer, names, obstacles};
+use crate::blocks::why::{explanation, names, node_text, obstacles};
 use crate::transactions::atomic_commit::TxnId;
 use crate::transactions::atomic_commit::why::{
     Rules, armed, explain_down, explain_entry, explain_executing, explain_node, explain_operation, explain_unvoted,
@@ -85,12 +85,12 @@ fn explain_leader(
         }
     };
     let missing = missing.to_vec();
-    let mut facts = vec![about("three-phase-commit.why.missing", id).with("nodes", names(world, &missing))];
+    let mut facts = vec![node_text("three-phase-commit.why.missing", id).with("nodes", names(world, &missing))];
     facts.extend(obstacles(world, id, &missing));
     let timer = armed(world, id, Timer::Round(txn));
     facts.extend(timer.map(|armed| timer_text("three-phase-commit.why.until", id, armed)));
     let since = timer.map(|armed| armed.cause);
-    Explanation { since, ..answer(txn_text(key, id, txn), Text::key(rule), THREE_PHASE, facts) }
+    Explanation { since, ..explanation(txn_text(key, id, txn), Text::key(rule), THREE_PHASE, facts) }
 }
 
 /// Explains why a participant that voted yes is waiting, and what it will do on a timeout.
@@ -106,16 +106,16 @@ fn explain_waiting(world: &World<ThreePhaseCommit>, id: ProcessId, txn: TxnId, p
     }));
     let left = part.up.without(part.coordinator);
     facts.push(match left.to_vec().first() {
-        Some(first) if *first != id => about("three-phase-commit.why.then", *first),
-        Some(_) | None => about("three-phase-commit.why.then_itself", id),
+        Some(first) if *first != id => node_text("three-phase-commit.why.then", *first),
+        Some(_) | None => node_text("three-phase-commit.why.then_itself", id),
     });
-    facts.push(about("three-phase-commit.why.up", id).with("nodes", names(world, &part.up.to_vec())));
+    facts.push(node_text("three-phase-commit.why.up", id).with("nodes", names(world, &part.up.to_vec())));
     let rule = match part.stage {
         Stage::Committable => "three-phase-commit.why.rule.committable",
         Stage::Working | Stage::Uncertain => "three-phase-commit.why.rule.uncertain",
     };
     let since = timer.map(|armed| armed.cause);
-    Explanation { since, ..answer(claim, Text::key(rule), THREE_PHASE, facts) }
+    Explanation { since, ..explanation(claim, Text::key(rule), THREE_PHASE, facts) }
 }
 
 /// Explains why a recovered process does not know the decision, and which processes it needs.
@@ -128,18 +128,18 @@ fn recovering(world: &World<ThreePhaseCommit>, id: ProcessId, txn: TxnId, part: 
     };
     let active: Vec<ProcessId> = others.iter().copied().filter(is_active).collect();
     if !active.is_empty() {
-        facts.push(about("three-phase-commit.why.will_tell", id).with("nodes", names(world, &active)));
+        facts.push(node_text("three-phase-commit.why.will_tell", id).with("nodes", names(world, &active)));
     }
     let reporters: Vec<ProcessId> = part.reports.keys().copied().collect();
-    facts.push(about("three-phase-commit.why.failed_too", id).with("nodes", names(world, &reporters)));
+    facts.push(node_text("three-phase-commit.why.failed_too", id).with("nodes", names(world, &reporters)));
     let last = part.reports.values().fold(part.up, |set, report| set & report.up);
     let recovered = reporters.iter().fold(NodeSet::single(id), |set, other| set.with(*other));
     let needed = (last - recovered).to_vec();
     if total_failure_outcome(id, part).is_none() {
-        facts.push(about("three-phase-commit.why.needs", id).with("nodes", names(world, &needed)));
+        facts.push(node_text("three-phase-commit.why.needs", id).with("nodes", names(world, &needed)));
     }
     facts.extend(obstacles(world, id, &others));
     let timer = armed(world, id, Timer::Ask(txn));
     facts.extend(timer.map(|armed| timer_text("three-phase-commit.why.asks_at", id, armed)));
-    answer(claim, Text::key("three-phase-commit.why.rule.recovering"), LAST_TO_FAIL, facts)
+    explanation(claim, Text::key("three-phase-commit.why.rule.recovering"), LAST_TO_FAIL, facts)
 }

@@ -25,14 +25,14 @@ pub struct Monitor {
 
 impl Observer<TwoPhaseCommit> for Monitor {
     /// Checks the node that has just taken a step.
-    fn observe(&mut self, world: &Observation<'_, TwoPhaseCommit>, ruling: &mut MonitorReport) {
-        self.judge.observe(world, ruling);
+    fn observe(&mut self, world: &Observation<'_, TwoPhaseCommit>, report: &mut MonitorReport) {
+        self.judge.observe(world, report);
         let Some(node) = world.node() else { return };
         if node.site.parts.values().any(ParticipantTxn::is_blocked) {
-            ruling.reach(BLOCKED);
+            report.reach(BLOCKED);
         }
         if node.is_helped {
-            ruling.reach(RESOLVED_BY_PEER);
+            report.reach(RESOLVED_BY_PEER);
         }
     }
 }

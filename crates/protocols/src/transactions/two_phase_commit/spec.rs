@@ -4,7 +4,7 @@ use super::mutants::Mutant;
 use super::node::{Node, ParticipantTxn};
 use super::{Begin, Config, TwoPhaseCommit, properties};
 use crate::api::metadata::folder;
-use crate::api::spec::{Group, Metric, MutantInfo, Names, Property, Spec, calm_setup};
+use crate::api::spec::{Group, MetricInfo, MutantInfo, Names, Property, Spec, default_setup};
 use crate::blocks::why::alive;
 use crate::transactions::atomic_commit::spec::nodes_satisfy;
 use crate::transactions::atomic_commit::{Directive, spec};
@@ -16,19 +16,19 @@ impl Spec for TwoPhaseCommit {
     const MUTANTS: &'static [MutantInfo] = Mutant::ROWS;
     const DIRECTIVES: &'static [&'static str] = &["vote"];
     const NODES_MAX: u16 = 8;
-    const METRICS: &'static [Metric] = spec::METRICS;
+    const METRICS: &'static [MetricInfo] = spec::METRICS;
 
     fn defaults() -> Setup<Self> {
-        calm_setup(4, Config::textbook())
+        default_setup(4, Config::textbook())
     }
 
     /// The coordinator is drawn above the participants. If it shares the first participant's node, that node is rm1.
     fn names(nodes: u16, config: &Config) -> Names {
         match config.begin(nodes) {
             Begin::Coordinator | Begin::Participant => {
-                Names::of(&[Group::single("tm"), Group::numbered("rm", nodes - 1)])
+                Names::from_groups(&[Group::single("tm"), Group::numbered("rm", nodes - 1)])
             }
-            Begin::Together => Names::of(&[Group::numbered("rm", nodes)]),
+            Begin::Together => Names::from_groups(&[Group::numbered("rm", nodes)]),
         }
     }
 

@@ -5,9 +5,9 @@ use super::message::Message;
 use super::node::{CoordinatorTxn, Node, ParticipantTxn, Phase};
 use super::record::{Durable, Record};
 use super::{COORDINATOR, Timer, TwoPhaseCommit, why};
-use crate::api::message_style::Looks;
+use crate::api::message_style::StyledMessage;
 use crate::api::metadata::messages;
-use crate::api::spec::{Glyph, Picture};
+use crate::api::spec::{Glyph, Render};
 use crate::blocks::cards::{field, sign, word_field};
 use crate::blocks::why::{names, number};
 use crate::transactions::atomic_commit::costs::{Costs, Formula};
@@ -32,7 +32,7 @@ messages! { Message, bytes Message::size, {
     Uncertain = "Uncertain" hollow '?' Triangle "two-phase-commit.says.uncertain",
 } }
 
-impl Picture for TwoPhaseCommit {
+impl Render for TwoPhaseCommit {
     fn card(world: &World<Self>, id: ProcessId, node: &Node) -> Card {
         view::card(world, id, node, role(world, id, node), dots(node))
     }

@@ -6,7 +6,7 @@
 
 use super::node::{CoordinatorTxn, Node, ParticipantTxn, Phase};
 use super::{COORDINATOR, Presume, Timer, TwoPhaseCommit};
-use crate::blocks::why::{about, answer, names, number, obstacles};
+use crate::blocks::why::{explanation, names, node_text, number, obstacles};
 use crate::transactions::atomic_commit::site::UndecidedTxn;
 use crate::transactions::atomic_commit::why::{
     Rules, armed, explain_all_unvoted, explain_down, explain_entry, explain_executing, explain_node, explain_operation,
@@ -86,13 +86,13 @@ fn explain_in_doubt(world: &World<TwoPhaseCommit>, id: ProcessId, txn: TxnId, pa
     }
     facts.extend(obstacles(world, id, &asked));
     if let Phase::Prepared { asked, .. } = &part.phase {
-        facts.push(about("transaction.why.asked", id).with("count", number(*asked)));
+        facts.push(node_text("transaction.why.asked", id).with("count", number(*asked)));
     }
     let timer = armed(world, id, Timer::Doubt(txn));
     facts.extend(timer.map(|armed| timer_text("transaction.why.asks_next", id, armed)));
     let rule = Text::key("two-phase-commit.why.rule.in_doubt");
     let since = timer.map(|armed| armed.cause);
-    Explanation { since, ..answer(txn_text(key, id, txn), rule, TWO_PHASE, facts) }
+    Explanation { since, ..explanation(txn_text(key, id, txn), rule, TWO_PHASE, facts) }
 }
 
 /// Describes how a node would respond to a decision request.
@@ -127,23 +127,27 @@ fn explain_coordinator(
             let members: Vec<ProcessId> = state.members.iter().map(|member| member.id).collect();
             let (have, missing): (Vec<ProcessId>, Vec<ProcessId>) = members.iter().copied().partition(voted);
             let mut facts = vec![
-                about("two-phase-commit.why.have_voted", id).with("nodes", names(world, &have)),
-                about("two-phase-commit.why.have_not_voted", id).with("nodes", names(world, &missing)),
+                node_text("two-phase-commit.why.have_voted", id).with("nodes", names(world, &have)),
+                node_text("two-phase-commit.why.have_not_voted", id).with("nodes", names(world, &missing)),
             ];
             facts.extend(obstacles(world, id, &missing));
             let timer = armed(world, id, Timer::Votes(txn));
             facts.extend(timer.map(|armed| timer_text("transaction.why.aborts_at", id, armed)));
             let rule = Text::key("two-phase-commit.why.rule.votes").with("count", number(members.len()));
             let since = timer.map(|armed| armed.cause);
-            Explanation { since, ..answer(txn_text("transaction.why.collecting", id, txn), rule, TWO_PHASE, facts) }
+            Explanation {
+                since,
+                ..explanation(txn_text("transaction.why.collecting", id, txn), rule, TWO_PHASE, facts)
+            }
         }
         Some((outcome, waiting)) => {
-            let mut facts = vec![about("two-phase-commit.why.unacknowledged", id).with("nodes", names(world, waiting))];
+            let mut facts =
+                vec![node_text("two-phase-commit.why.unacknowledged", id).with("nodes", names(world, waiting))];
             facts.extend(obstacles(world, id, waiting));
             let timer = armed(world, id, Timer::Resend(txn));
             facts.extend(timer.map(|armed| timer_text("two-phase-commit.why.resends_at", id, armed)));
             let claim = txn_text("two-phase-commit.why.telling", id, txn).with("outcome", Arg::Word(outcome.word()));
-            answer(claim, Text::key(forget_rule(world)), PRESUMPTIONS, facts)
+            explanation(claim, Text::key(forget_rule(world)), PRESUMPTIONS, facts)
         }
     }
 }

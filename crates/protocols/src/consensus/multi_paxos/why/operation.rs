@@ -5,7 +5,7 @@ use super::slot::{SlotView, explain_choice};
 use super::{window, window_rule};
 use crate::blocks::replicated_log;
 use crate::blocks::replicated_log::leaderless;
-use crate::blocks::why::{about, answer, nodes, obstacles, waiting};
+use crate::blocks::why::{explanation, node_text, nodes, obstacles, pending_request};
 use crate::consensus::multi_paxos::MultiPaxos;
 use consistory_kernel::{ProcessId, World};
 use consistory_scene::{Arg, Explanation, Text};
@@ -13,22 +13,22 @@ use core::iter::once;
 
 /// Explains why a client has no response. Returns nothing if it is not waiting for one.
 pub(super) fn explain(world: &World<MultiPaxos>, client: ProcessId) -> Vec<Explanation> {
-    let Some(waiting) = waiting(world, client) else { return Vec::new() };
+    let Some(waiting) = pending_request(world, client) else { return Vec::new() };
     let (state, since, mut facts) = (waiting.state, waiting.since, waiting.facts.clone());
     facts.extend(service_obstacles(world, client, state.target));
     let queued = queued(world, client, state.serial);
     let entry = locate(world, client, state.target, state.serial);
     let is_done = |entry: &SlotView<'_>| world.node(entry.at).is_some_and(|node| node.applied >= entry.slot);
     match (&queued, &entry) {
-        (Some((leader, _)), _) => facts.push(about("multi-paxos.why.queued", *leader)),
+        (Some((leader, _)), _) => facts.push(node_text("multi-paxos.why.queued", *leader)),
         (None, Some(entry)) if is_done(entry) => facts.push(entry.text("multi-paxos.why.done")),
         (None, Some(entry)) => facts.push(entry.text("multi-paxos.why.holds")),
         (None, None) if replicated_log::leader(world).is_none() => facts.extend(leaderless(world)),
         (None, None) => {}
     }
-    facts.push(waiting.patience("multi-paxos.why.patience"));
+    facts.push(waiting.timeouts_text("multi-paxos.why.patience"));
     let first =
-        Explanation { since, ..answer(waiting.claim, Text::key("multi-paxos.why.rule.answer"), SEQUENCES, facts) };
+        Explanation { since, ..explanation(waiting.claim, Text::key("multi-paxos.why.rule.answer"), SEQUENCES, facts) };
     let blocked: Vec<Explanation> = match queued {
         Some((leader, full)) => once(full).chain(first_open(world, leader)).collect(),
         None => entry.filter(|entry| !is_done(entry)).map(|entry| explain_unapplied(world, &entry)).unwrap_or_default(),
@@ -45,8 +45,8 @@ fn service_obstacles(world: &World<MultiPaxos>, client: ProcessId, target: Proce
         return higher_promise(world, node.promised).into_iter().collect();
     }
     let text = match node.leader {
-        Some(leader) => about("multi-paxos.why.redirects", target).with("leader", Arg::Process(leader)),
-        None => about("multi-paxos.why.redirects.nowhere", target),
+        Some(leader) => node_text("multi-paxos.why.redirects", target).with("leader", Arg::Process(leader)),
+        None => node_text("multi-paxos.why.redirects.nowhere", target),
     };
     vec![text.with("client", Arg::Process(client))]
 }
@@ -56,8 +56,8 @@ fn queued(world: &World<MultiPaxos>, client: ProcessId, serial: u32) -> Option<(
     let (leader, node) = replicated_log::leader(world)?;
     let leader_state = node.leader_state()?;
     leader_state.queue.iter().find(|command| command.is_request(client, serial))?;
-    let claim = about("multi-paxos.why.queued", leader);
-    Some((leader, answer(claim, window_rule(world), SEQUENCES, vec![window(world, leader, node, leader_state)])))
+    let claim = node_text("multi-paxos.why.queued", leader);
+    Some((leader, explanation(claim, window_rule(world), SEQUENCES, vec![window(world, leader, node, leader_state)])))
 }
 
 /// Explains the leader's first unchosen slot, which blocks all later ones.

@@ -1,7 +1,7 @@
 //! Lookups and text fragments that the explanations share.
 
-use crate::blocks::replicated_log::{Majorities, quorum};
-use crate::blocks::why::{about, alive, armed, clock, is_off, number, obstacle};
+use crate::blocks::replicated_log::{MajorityQuorums, quorum};
+use crate::blocks::why::{alive, armed_timer, has_mutant, local_time, node_text, number, obstacle};
 use crate::consensus::multi_paxos::ballot::Ballot;
 use crate::consensus::multi_paxos::log::Log;
 use crate::consensus::multi_paxos::mutants::Mutant;
@@ -26,22 +26,22 @@ pub(super) fn log_of(world: &World<MultiPaxos>, id: ProcessId) -> Option<&Log> {
 
 /// Returns a node's pending election timer.
 pub(super) fn election_timer(world: &World<MultiPaxos>, id: ProcessId) -> Option<&ArmedTimer<Timer>> {
-    armed(world, id, Timer::Election)
+    armed_timer(world, id, Timer::Election)
 }
 
 /// Mirrors `Node::has_lease`, using the node's current clock rather than the reading from its last step.
 pub(super) fn has_lease(world: &World<MultiPaxos>, id: ProcessId, node: &Node) -> bool {
-    let ignores_expiry = node.is_leader() && is_off(world, Mutant::IgnoreLeaseExpiry);
-    world.config().lease > 0 && (ignores_expiry || node.holds_lease(quorum(world), clock(world, id)))
+    let ignores_expiry = node.is_leader() && has_mutant(world, Mutant::IgnoreLeaseExpiry);
+    world.config().lease > 0 && (ignores_expiry || node.holds_lease(quorum(world), local_time(world, id)))
 }
 
 /// Describes the lease that prevents a node from promising a new ballot, if there is one.
 pub(super) fn blocking_lease(world: &World<MultiPaxos>, id: ProcessId, node: &Node) -> Option<Text> {
     if has_lease(world, id, node) {
-        return Some(about("multi-paxos.why.holds_lease", id));
+        return Some(node_text("multi-paxos.why.holds_lease", id));
     }
-    let until = armed(world, id, Timer::Grant).map(|armed| Arg::Time(armed.fires_at)).filter(|_| node.bound)?;
-    Some(about("multi-paxos.why.bound", id).with("time", until))
+    let until = armed_timer(world, id, Timer::Grant).map(|armed| Arg::Time(armed.fires_at)).filter(|_| node.bound)?;
+    Some(node_text("multi-paxos.why.bound", id).with("time", until))
 }
 
 /// Returns why `peer` would not promise `ballot`, checking the rules of `Node::on_prepare` in order.
@@ -52,13 +52,13 @@ pub(super) fn refusal(world: &World<MultiPaxos>, ballot: Ballot, peer: ProcessId
 
 /// Returns whether `peer` is reachable from the leader and would accept its proposals in `ballot`.
 pub(super) fn accepts(world: &World<MultiPaxos>, leader: ProcessId, ballot: Ballot, peer: ProcessId) -> bool {
-    let is_willing = |node: &Node| node.promised <= ballot || is_off(world, Mutant::AcceptLowerBallot);
+    let is_willing = |node: &Node| node.promised <= ballot || has_mutant(world, Mutant::AcceptLowerBallot);
     obstacle(world, leader, peer).is_none() && world.node(peer).is_some_and(is_willing)
 }
 
 /// Describes the ballot that a node has promised.
 pub(super) fn has_promised(id: ProcessId, ballot: Ballot) -> Text {
-    about("multi-paxos.why.has_promised", id).with("ballot", ballot_arg(ballot))
+    node_text("multi-paxos.why.has_promised", id).with("ballot", ballot_arg(ballot))
 }
 
 /// Describes a node that has promised a higher ballot, preferring a leader.
@@ -66,7 +66,7 @@ pub(super) fn higher_promise(world: &World<MultiPaxos>, ballot: Ballot) -> Optio
     let higher = alive(world).filter(|(_, node)| node.promised > ballot);
     let (other, node) = higher.max_by_key(|(_, node)| (node.is_leader(), node.promised))?;
     let key = if node.is_leader() { "multi-paxos.why.leads_higher" } else { "multi-paxos.why.has_promised" };
-    Some(about(key, other).with("ballot", ballot_arg(node.promised)))
+    Some(node_text(key, other).with("ballot", ballot_arg(node.promised)))
 }
 
 /// Returns the full form of a ballot as a text argument.
@@ -76,10 +76,10 @@ pub(super) fn ballot_arg(ballot: Ballot) -> Arg {
 
 /// Describes the end of a node's chosen prefix.
 pub(super) fn chosen_prefix(id: ProcessId, log: &Log) -> Text {
-    about("multi-paxos.why.knows_up_to", id).with("slot", number(log.prefix()))
+    node_text("multi-paxos.why.knows_up_to", id).with("slot", number(log.prefix()))
 }
 
-impl Majorities for MultiPaxos {
+impl MajorityQuorums for MultiPaxos {
     const SMALL_QUORUM: Mutant = Mutant::SmallQuorum;
     const ELECTION: Timer = Timer::Election;
     const LEADERLESS: [&'static str; 2] = ["multi-paxos.why.no_leader", "multi-paxos.why.next_timeout"];

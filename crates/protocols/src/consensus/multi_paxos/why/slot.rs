@@ -2,8 +2,8 @@
 
 use super::queries::{CHOOSING, LEARNING, SEQUENCES, accepts, ballot_arg, chosen_prefix, has_promised, log_of};
 use crate::blocks::replicated_log;
-use crate::blocks::replicated_log::{leaderless, quorum, sized, tally};
-use crate::blocks::why::{about, alive, answer, names, nodes, number, obstacle, obstacles};
+use crate::blocks::replicated_log::{leaderless, quorum, quorum_count_text, quorum_text};
+use crate::blocks::why::{alive, explanation, names, node_text, nodes, number, obstacle, obstacles};
 use crate::consensus::multi_paxos::MultiPaxos;
 use crate::consensus::multi_paxos::log::{Log, Proposal};
 use crate::consensus::multi_paxos::node::{LeaderState, Node};
@@ -28,7 +28,7 @@ impl<'a> SlotView<'a> {
     }
 
     pub(super) fn text(&self, key: &'static str) -> Text {
-        about(key, self.at).with("slot", number(self.slot)).with("ballot", ballot_arg(self.proposal.ballot))
+        node_text(key, self.at).with("slot", number(self.slot)).with("ballot", ballot_arg(self.proposal.ballot))
     }
 
     /// Describes the nodes that have the same value in this slot.
@@ -38,7 +38,8 @@ impl<'a> SlotView<'a> {
             entry.is_some_and(|entry| entry.command == self.proposal.command)
         };
         let holders: Vec<ProcessId> = nodes(self.world).filter(has_it).collect();
-        let text = tally(self.world, "multi-paxos.why.copies", holders.len()).with("slot", number(self.slot));
+        let text =
+            quorum_count_text(self.world, "multi-paxos.why.copies", holders.len()).with("slot", number(self.slot));
         text.with("nodes", names(self.world, &holders))
     }
 }
@@ -57,7 +58,8 @@ pub(super) fn explain(world: &World<MultiPaxos>, id: ProcessId, slot: u32) -> Ve
 fn explain_hole(world: &World<MultiPaxos>, id: ProcessId, slot: u32, log: &Log) -> Explanation {
     let has_something = |peer: &ProcessId| log_of(world, *peer).is_some_and(|log| log.proposal(slot).is_some());
     let holders: Vec<ProcessId> = nodes(world).filter(has_something).collect();
-    let at = about("multi-paxos.why.accepted_by", id).with("slot", number(slot)).with("nodes", names(world, &holders));
+    let at =
+        node_text("multi-paxos.why.accepted_by", id).with("slot", number(slot)).with("nodes", names(world, &holders));
     let mut facts = vec![at];
     match replicated_log::leader(world) {
         None => facts.extend(leaderless(world)),
@@ -71,13 +73,13 @@ fn explain_hole(world: &World<MultiPaxos>, id: ProcessId, slot: u32, log: &Log) 
     } else {
         ("multi-paxos.why.absent", "multi-paxos.why.rule.propose")
     };
-    answer(about(key, id).with("slot", number(slot)), Text::key(rule), SEQUENCES, facts)
+    explanation(node_text(key, id).with("slot", number(slot)), Text::key(rule), SEQUENCES, facts)
 }
 
 /// Describes the leader's next free slot, if it has not reached `slot` yet.
 fn next_slot(leader: ProcessId, node: &Node, slot: u32) -> Option<Text> {
     let next = node.leader_state()?.next;
-    (slot >= next).then(|| about("multi-paxos.why.next_slot", leader).with("next", number(next)))
+    (slot >= next).then(|| node_text("multi-paxos.why.next_slot", leader).with("next", number(next)))
 }
 
 fn explain_application(id: ProcessId, slot: u32, node: &Node) -> Explanation {
@@ -90,17 +92,17 @@ fn explain_application(id: ProcessId, slot: u32, node: &Node) -> Explanation {
             None => "multi-paxos.why.waits_for_hole",
             Some(_) => "multi-paxos.why.waits_for_slot",
         };
-        facts.push(about(key, id).with("first", number(first)));
+        facts.push(node_text(key, id).with("first", number(first)));
     }
-    let claim = about(key, id).with("slot", number(slot));
-    answer(claim, Text::key("multi-paxos.why.rule.apply"), SEQUENCES, facts)
+    let claim = node_text(key, id).with("slot", number(slot));
+    explanation(claim, Text::key("multi-paxos.why.rule.apply"), SEQUENCES, facts)
 }
 
 /// Explains whether a slot is chosen, and whether its own node or only another one knows that.
 pub(super) fn explain_choice(entry: &SlotView<'_>) -> Explanation {
     if entry.is_chosen {
-        let rule = sized(entry.world, "multi-paxos.why.rule.chosen");
-        return answer(entry.text("multi-paxos.why.chosen"), rule, CHOOSING, vec![entry.replicas()]);
+        let rule = quorum_text(entry.world, "multi-paxos.why.rule.chosen");
+        return explanation(entry.text("multi-paxos.why.chosen"), rule, CHOOSING, vec![entry.replicas()]);
     }
     match alive(entry.world).find(|(_, node)| node.log.is_chosen(entry.slot)) {
         Some((other, node)) => explain_unannounced(entry, other, node),
@@ -114,7 +116,7 @@ fn explain_unannounced(entry: &SlotView<'_>, other: ProcessId, informed: &Node) 
     let chosen = informed.log.proposal(entry.slot);
     let is_same = chosen.is_some_and(|chosen| chosen.command == entry.proposal.command);
     let key = if is_same { "multi-paxos.why.chosen_unheard" } else { "multi-paxos.why.superseded" };
-    let mut facts = vec![about("multi-paxos.why.knows_chosen", other).with("slot", number(entry.slot))];
+    let mut facts = vec![node_text("multi-paxos.why.knows_chosen", other).with("slot", number(entry.slot))];
     facts.extend(log_of(world, entry.at).map(|log| chosen_prefix(entry.at, log)));
     match replicated_log::leader(world) {
         None => facts.extend(leaderless(world)),
@@ -127,7 +129,7 @@ fn explain_unannounced(entry: &SlotView<'_>, other: ProcessId, informed: &Node) 
             facts.extend(obstacles(world, leader, &[entry.at]));
         }
     }
-    answer(entry.text(key), Text::key("multi-paxos.why.rule.learn"), LEARNING, facts)
+    explanation(entry.text(key), Text::key("multi-paxos.why.rule.learn"), LEARNING, facts)
 }
 
 /// Explains a slot that no node knows to be chosen.
@@ -137,18 +139,18 @@ fn explain_unchosen(entry: &SlotView<'_>) -> Explanation {
         None => facts.extend(leaderless(entry.world)),
         Some((leader, node)) => facts.extend(missing_acks(entry, leader, node)),
     }
-    let rule = sized(entry.world, "multi-paxos.why.rule.chosen");
-    answer(entry.text("multi-paxos.why.unchosen"), rule, CHOOSING, facts)
+    let rule = quorum_text(entry.world, "multi-paxos.why.rule.chosen");
+    explanation(entry.text("multi-paxos.why.unchosen"), rule, CHOOSING, facts)
 }
 
 /// Describes what a leader needs to get a slot chosen: which nodes have accepted, and why the others have not.
 fn missing_acks(entry: &SlotView<'_>, leader: ProcessId, node: &Node) -> Vec<Text> {
     let world = entry.world;
     let Some(accepted) = node.leader_state().and_then(|state: &LeaderState| state.flight.get(&entry.slot)) else {
-        let text = about("multi-paxos.why.not_proposed", leader).with("slot", number(entry.slot));
+        let text = node_text("multi-paxos.why.not_proposed", leader).with("slot", number(entry.slot));
         return vec![text.with("ballot", ballot_arg(node.promised))];
     };
-    let known = tally(world, "multi-paxos.why.accepted", usize::from(accepted.count()));
+    let known = quorum_count_text(world, "multi-paxos.why.accepted", usize::from(accepted.count()));
     let known = known.with("leader", Arg::Process(leader)).with("slot", number(entry.slot));
     let mut facts = vec![known.with("ballot", ballot_arg(node.promised))];
     let behind: Vec<ProcessId> = nodes(world).filter(|id| !accepted.contains(*id)).collect();
@@ -164,7 +166,7 @@ fn missing_acks(entry: &SlotView<'_>, leader: ProcessId, node: &Node) -> Vec<Tex
     let due = behind.iter().copied().filter(|id| accepts(world, leader, node.promised, *id));
     let due: Vec<ProcessId> = due.collect();
     if !due.is_empty() && usize::from(accepted.count()) < quorum(world) {
-        let text = about("multi-paxos.why.unanswered", leader).with("slot", number(entry.slot));
+        let text = node_text("multi-paxos.why.unanswered", leader).with("slot", number(entry.slot));
         facts.push(text.with("nodes", names(world, &due)));
     }
     facts

@@ -2,8 +2,8 @@
 
 use super::queries::{at_position, commit_index, log_of};
 use crate::blocks::replicated_log;
-use crate::blocks::replicated_log::{leaderless, quorum, tally};
-use crate::blocks::why::{about, alive, answer, is_off, names, nodes, number, obstacle, obstacles};
+use crate::blocks::replicated_log::{leaderless, quorum, quorum_count_text};
+use crate::blocks::why::{alive, explanation, has_mutant, names, node_text, nodes, number, obstacle, obstacles};
 use crate::consensus::raft::Raft;
 use crate::consensus::raft::log::{Log, Position};
 use crate::consensus::raft::mutants::Mutant;
@@ -38,12 +38,12 @@ impl<'a> EntryView<'a> {
     }
 
     pub(super) fn text(&self, key: &'static str) -> Text {
-        about(key, self.at).with("index", number(self.index)).with("term", number(self.term))
+        node_text(key, self.at).with("index", number(self.index)).with("term", number(self.term))
     }
 
     fn replicas(&self, key: &'static str) -> Text {
         let holders = self.holders();
-        let text = tally(self.world, key, holders.len()).with("nodes", names(self.world, &holders));
+        let text = quorum_count_text(self.world, key, holders.len()).with("nodes", names(self.world, &holders));
         text.with("index", number(self.index)).with("term", number(self.term))
     }
 }
@@ -67,15 +67,15 @@ fn explain_absent(world: &World<Raft>, id: ProcessId, index: u32, last: Position
         }
         Some(_) => {}
     }
-    let claim = about("raft.why.absent", id).with("index", number(index));
-    answer(claim, Text::key("raft.why.rule.append"), "§5.3", facts)
+    let claim = node_text("raft.why.absent", id).with("index", number(index));
+    explanation(claim, Text::key("raft.why.rule.append"), "§5.3", facts)
 }
 
 fn explain_application(entry: &EntryView<'_>, node: &Node) -> Explanation {
     let claim = if entry.index <= node.applied { "raft.why.applied" } else { "raft.why.not_applied" };
     let indices = entry.text("raft.why.indices").with("applied", number(node.applied));
     let facts = vec![indices.with("commit", number(node.commit))];
-    answer(entry.text(claim), Text::key("raft.why.rule.apply"), "§5.3", facts)
+    explanation(entry.text(claim), Text::key("raft.why.rule.apply"), "§5.3", facts)
 }
 
 /// Explains whether an entry is committed, and whether its own server or only another one knows that.
@@ -83,7 +83,7 @@ pub(super) fn explain_commitment(entry: &EntryView<'_>) -> Explanation {
     let world = entry.world;
     if let Some(node) = world.node(entry.at).filter(|node| node.commit >= entry.index) {
         let facts = vec![entry.replicas("raft.why.copies"), commit_index(entry.at, node)];
-        return answer(entry.text("raft.why.committed"), Text::key("raft.why.rule.commit"), "§5.3", facts);
+        return explanation(entry.text("raft.why.committed"), Text::key("raft.why.rule.commit"), "§5.3", facts);
     }
     let knows = |node: &Node| node.commit >= entry.index && entry.is_in(&node.durable.log);
     match alive(world).find(|(_, node)| knows(node)) {
@@ -101,7 +101,7 @@ fn explain_unannounced(entry: &EntryView<'_>, informed: Text) -> Explanation {
         Some((leader, node)) if leader == entry.at => facts.extend(missing_acks(entry, leader, node)),
         Some((leader, _)) => facts.extend(obstacles(world, leader, &[entry.at])),
     }
-    answer(entry.text("raft.why.commit_unheard"), Text::key("raft.why.rule.commit_index"), "§5.3", facts)
+    explanation(entry.text("raft.why.commit_unheard"), Text::key("raft.why.rule.commit_index"), "§5.3", facts)
 }
 
 fn explain_uncommitted(entry: &EntryView<'_>) -> Explanation {
@@ -109,7 +109,7 @@ fn explain_uncommitted(entry: &EntryView<'_>) -> Explanation {
     let claim = entry.text("raft.why.uncommitted");
     let Some((leader, node)) = replicated_log::leader(entry.world) else {
         facts.extend(leaderless(entry.world));
-        return answer(claim, Text::key("raft.why.rule.commit"), "§5.3", facts);
+        return explanation(claim, Text::key("raft.why.rule.commit"), "§5.3", facts);
     };
     if entry.is_in(&node.durable.log) {
         let (rule, source) = if is_of_old_term(entry, node) {
@@ -118,7 +118,7 @@ fn explain_uncommitted(entry: &EntryView<'_>) -> Explanation {
             ("raft.why.rule.commit", "§5.3")
         };
         facts.extend(missing_acks(entry, leader, node));
-        return answer(claim, Text::key(rule), source, facts);
+        return explanation(claim, Text::key(rule), source, facts);
     }
     let log = &node.durable.log;
     let instead = match log.term(entry.index) {
@@ -127,7 +127,7 @@ fn explain_uncommitted(entry: &EntryView<'_>) -> Explanation {
     };
     facts.push(instead.with("leader", Arg::Process(leader)).with("current", number(node.term())));
     facts.extend(obstacles(entry.world, leader, &[entry.at]));
-    answer(entry.text("raft.why.gives_way"), Text::key("raft.why.rule.leader_log"), "§5.3", facts)
+    explanation(entry.text("raft.why.gives_way"), Text::key("raft.why.rule.leader_log"), "§5.3", facts)
 }
 
 /// Describes what a leader needs to commit an entry: acknowledgements of it or, if it is from an earlier term, of the
@@ -158,12 +158,12 @@ fn missing_acks(entry: &EntryView<'_>, leader: ProcessId, node: &Node) -> Vec<Te
     }
     if decisive.holders().len() >= quorum(world) {
         let known = usize::from(world.node_count()) - behind.len();
-        facts.push(tally(world, "raft.why.unacknowledged", known).with("leader", Arg::Process(leader)));
+        facts.push(quorum_count_text(world, "raft.why.unacknowledged", known).with("leader", Arg::Process(leader)));
     }
     facts
 }
 
 /// Returns whether the entry is from an earlier term, so that the leader may not commit it by counting replicas.
 fn is_of_old_term(entry: &EntryView<'_>, leader: &Node) -> bool {
-    entry.term < leader.term() && !is_off(entry.world, Mutant::CountOldTerms)
+    entry.term < leader.term() && !has_mutant(entry.world, Mutant::CountOldTerms)
 }

@@ -4,7 +4,7 @@ use super::entry::{EntryView, explain_commitment};
 use super::queries::log_of;
 use crate::blocks::replicated_log;
 use crate::blocks::replicated_log::leaderless;
-use crate::blocks::why::{about, answer, nodes, obstacles, waiting};
+use crate::blocks::why::{explanation, node_text, nodes, obstacles, pending_request};
 use crate::consensus::raft::Raft;
 use consistory_kernel::{ProcessId, World};
 use consistory_scene::{Arg, Explanation, Text};
@@ -12,7 +12,7 @@ use core::iter::once;
 
 /// Explains why a client has no response. Returns nothing if it is not waiting for one.
 pub(super) fn explain(world: &World<Raft>, client: ProcessId) -> Vec<Explanation> {
-    let Some(waiting) = waiting(world, client) else { return Vec::new() };
+    let Some(waiting) = pending_request(world, client) else { return Vec::new() };
     let (state, since, mut facts) = (waiting.state, waiting.since, waiting.facts.clone());
     facts.extend(service_obstacles(world, client, state.target));
     let entry = locate(world, client, state.target, state.serial);
@@ -23,8 +23,8 @@ pub(super) fn explain(world: &World<Raft>, client: ProcessId) -> Vec<Explanation
         None if replicated_log::leader(world).is_none() => facts.extend(leaderless(world)),
         None => {}
     }
-    facts.push(waiting.patience("raft.why.patience"));
-    let first = Explanation { since, ..answer(waiting.claim, Text::key("raft.why.rule.answer"), "§8", facts) };
+    facts.push(waiting.timeouts_text("raft.why.patience"));
+    let first = Explanation { since, ..explanation(waiting.claim, Text::key("raft.why.rule.answer"), "§8", facts) };
     once(first).chain(entry.filter(|entry| !is_done(entry)).map(|entry| explain_commitment(&entry))).collect()
 }
 
@@ -34,8 +34,8 @@ fn service_obstacles(world: &World<Raft>, client: ProcessId, target: ProcessId) 
     let idle = world.node(target).filter(|node| blockers.is_empty() && !node.is_leader());
     let Some(node) = idle else { return blockers };
     let text = match node.leader {
-        Some(leader) => about("raft.why.redirects", target).with("leader", Arg::Process(leader)),
-        None => about("raft.why.redirects.nowhere", target),
+        Some(leader) => node_text("raft.why.redirects", target).with("leader", Arg::Process(leader)),
+        None => node_text("raft.why.redirects.nowhere", target),
     };
     vec![text.with("client", Arg::Process(client))]
 }

@@ -1,7 +1,7 @@
 //! Lookups and text fragments that the explanations share.
 
-use crate::blocks::replicated_log::Majorities;
-use crate::blocks::why::{about, armed, number};
+use crate::blocks::replicated_log::MajorityQuorums;
+use crate::blocks::why::{armed_timer, node_text, number};
 use crate::consensus::raft::log::{Log, Position};
 use crate::consensus::raft::mutants::Mutant;
 use crate::consensus::raft::node::Node;
@@ -16,18 +16,18 @@ pub(super) fn log_of(world: &World<Raft>, id: ProcessId) -> Option<&Log> {
 
 /// Returns a server's pending election timer.
 pub(super) fn election_timer(world: &World<Raft>, id: ProcessId) -> Option<&ArmedTimer<Timer>> {
-    armed(world, id, Timer::Election)
+    armed_timer(world, id, Timer::Election)
 }
 
 pub(super) fn at_position(key: &'static str, id: ProcessId, last: Position) -> Text {
-    about(key, id).with("index", number(last.index)).with("log_term", number(last.term))
+    node_text(key, id).with("index", number(last.index)).with("log_term", number(last.term))
 }
 
 pub(super) fn commit_index(id: ProcessId, node: &Node) -> Text {
-    about("raft.why.commit_index", id).with("commit", number(node.commit))
+    node_text("raft.why.commit_index", id).with("commit", number(node.commit))
 }
 
-impl Majorities for Raft {
+impl MajorityQuorums for Raft {
     const SMALL_QUORUM: Mutant = Mutant::SmallQuorum;
     const ELECTION: Timer = Timer::Election;
     const LEADERLESS: [&'static str; 2] = ["raft.why.no_leader", "raft.why.next_timeout"];

@@ -4,7 +4,7 @@ use super::facts::{
     ALSBERG_DAY, APPROACH, accepts, count_text, in_epoch, log_ends, log_of, no_primary_facts, quorum_text, refusal,
 };
 use crate::blocks::replicated_log;
-use crate::blocks::why::{about, alive, answer, names, nodes, number, obstacle, obstacles};
+use crate::blocks::why::{alive, explanation, names, node_text, nodes, number, obstacle, obstacles};
 use crate::replication::primary_backup::PrimaryBackup;
 use crate::replication::primary_backup::log::{Epoch, Log, Position};
 use crate::replication::primary_backup::node::{Node, Role};
@@ -76,8 +76,8 @@ fn absent(world: &World<PrimaryBackup>, id: ProcessId, index: u32, last: Positio
         }
         Some(_) => {}
     }
-    let claim = about("primary-backup.why.absent", id).with("index", number(index));
-    answer(claim, Text::key("primary-backup.why.rule.ship"), ALSBERG_DAY, facts)
+    let claim = node_text("primary-backup.why.absent", id).with("index", number(index));
+    explanation(claim, Text::key("primary-backup.why.rule.ship"), ALSBERG_DAY, facts)
 }
 
 /// Explains whether an entry will be overwritten, is acknowledged (as known here or elsewhere), or is unacknowledged.
@@ -92,7 +92,7 @@ pub(super) fn acknowledgement(entry: &Stored<'_>) -> Explanation {
     if entry.is_known_here() {
         let claim = entry.text("primary-backup.why.acknowledged");
         let rule = quorum_text(world, "primary-backup.why.rule.acknowledge");
-        return answer(claim, rule, ALSBERG_DAY, vec![entry.copies()]);
+        return explanation(claim, rule, ALSBERG_DAY, vec![entry.copies()]);
     }
     match alive(world).find(|(_, node)| entry.is_known_to(node)) {
         Some((other, node)) => acknowledged_elsewhere(entry, other, node),
@@ -115,7 +115,7 @@ fn overwritten(entry: &Stored<'_>, primary: ProcessId, node: &Node) -> Explanati
     });
     facts.extend(obstacles(entry.world, primary, &[entry.at]));
     let claim = entry.text("primary-backup.why.gives_way").with("primary", Arg::Process(primary));
-    answer(claim, Text::key("primary-backup.why.rule.ship"), APPROACH, facts)
+    explanation(claim, Text::key("primary-backup.why.rule.ship"), APPROACH, facts)
 }
 
 /// Explains an entry that only another node knows to be acknowledged.
@@ -129,11 +129,11 @@ fn acknowledged_elsewhere(entry: &Stored<'_>, other: ProcessId, informed: &Node)
         Some((primary, _)) => facts.extend(obstacles(world, primary, &[entry.at])),
     }
     let claim = entry.text("primary-backup.why.unheard");
-    answer(claim, Text::key("primary-backup.why.rule.ship"), ALSBERG_DAY, facts)
+    explanation(claim, Text::key("primary-backup.why.rule.ship"), ALSBERG_DAY, facts)
 }
 
 fn acknowledged_to(id: ProcessId, node: &Node) -> Text {
-    about("primary-backup.why.acknowledged_to", id).with("index", number(node.acknowledged))
+    node_text("primary-backup.why.acknowledged_to", id).with("index", number(node.acknowledged))
 }
 
 fn unacknowledged(entry: &Stored<'_>) -> Explanation {
@@ -144,7 +144,7 @@ fn unacknowledged(entry: &Stored<'_>) -> Explanation {
         Some((primary, node)) => facts.extend(missing(entry, primary, node)),
     }
     let claim = entry.text("primary-backup.why.unacknowledged");
-    answer(claim, quorum_text(world, "primary-backup.why.rule.acknowledge"), ALSBERG_DAY, facts)
+    explanation(claim, quorum_text(world, "primary-backup.why.rule.acknowledge"), ALSBERG_DAY, facts)
 }
 
 /// Describes what the primary needs to acknowledge an entry: more backups for it or, if it is from an earlier epoch,
@@ -171,7 +171,7 @@ fn missing(entry: &Stored<'_>, primary: ProcessId, node: &Node) -> Vec<Text> {
     };
     let due: Vec<ProcessId> = behind.into_iter().filter(is_due).collect();
     if !due.is_empty() {
-        let text = about("primary-backup.why.unanswered", primary).with("nodes", names(world, &due));
+        let text = node_text("primary-backup.why.unanswered", primary).with("nodes", names(world, &due));
         facts.push(text.with("index", number(decisive.index)));
     }
     facts

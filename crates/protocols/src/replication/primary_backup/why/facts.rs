@@ -1,7 +1,9 @@
 //! Queries and texts shared by the explanations: primaries, fencing, leases and quorum sizes.
 
 use crate::blocks::replicated_log;
-use crate::blocks::why::{about, alive, armed, clock, is_off, is_paused, names, nodes, number, obstacle};
+use crate::blocks::why::{
+    alive, armed_timer, has_mutant, is_paused, local_time, names, node_text, nodes, number, obstacle,
+};
 use crate::replication::primary_backup::log::{Epoch, Log, Position};
 use crate::replication::primary_backup::mutants::Mutant;
 use crate::replication::primary_backup::node::{Node, Role};
@@ -45,13 +47,13 @@ pub(super) fn suspects(world: &World<PrimaryBackup>, id: ProcessId) -> Option<Te
         return Some(Text::key("primary-backup.why.by_hand"));
     }
     let armed = suspect_timer(world, id)?;
-    let text = about("primary-backup.why.suspects", id).with("since", Arg::Time(armed.armed_at));
+    let text = node_text("primary-backup.why.suspects", id).with("since", Arg::Time(armed.armed_at));
     Some(text.with("time", Arg::Time(armed.fires_at)))
 }
 
 /// Returns a node's failure detection timer, if it is armed.
 pub(super) fn suspect_timer(world: &World<PrimaryBackup>, id: ProcessId) -> Option<&ArmedTimer<Timer>> {
-    armed(world, id, Timer::Suspect)
+    armed_timer(world, id, Timer::Suspect)
 }
 
 /// Returns the end of a peer's log, if the peer has responded to the candidate's fence request.
@@ -81,7 +83,7 @@ pub(super) fn higher(world: &World<PrimaryBackup>, epoch: Epoch) -> Option<(Proc
 
 /// Returns whether a node accepts entries from a primary of `epoch`. Mirrors `Node::on_replicate`.
 pub(super) fn accepts(world: &World<PrimaryBackup>, epoch: Epoch, peer: &Node) -> bool {
-    let accepts_stale_epochs = !world.config().fencing || is_off(world, Mutant::AcceptOldEpoch);
+    let accepts_stale_epochs = !world.config().fencing || has_mutant(world, Mutant::AcceptOldEpoch);
     epoch >= peer.epoch() || peer.is_backup() && accepts_stale_epochs
 }
 
@@ -93,7 +95,7 @@ pub(super) fn refusal(world: &World<PrimaryBackup>, primary: ProcessId, epoch: E
 
 /// Returns whether a lease that the node granted is still valid.
 pub(super) fn has_granted_lease(world: &World<PrimaryBackup>, id: ProcessId, node: &Node) -> bool {
-    clock(world, id) < node.promised_until
+    local_time(world, id) < node.promised_until
 }
 
 /// Returns the index of a primary's initial no-op entry, if it is not acknowledged yet.
@@ -106,8 +108,8 @@ pub(super) fn pending_no_op(node: &Node) -> Option<u32> {
 
 /// Returns whether a primary may reply from local state. Mirrors `Node::has_lease`, but at the current time.
 pub(super) fn has_lease(world: &World<PrimaryBackup>, id: ProcessId, node: &Node) -> bool {
-    let is_needed = world.config().lease_length() > 0 && !is_off(world, Mutant::IgnoreLease);
-    !is_needed || node.lease_until(world.config()).is_some_and(|until| clock(world, id) < until)
+    let is_needed = world.config().lease_length() > 0 && !has_mutant(world, Mutant::IgnoreLease);
+    !is_needed || node.lease_until(world.config()).is_some_and(|until| local_time(world, id) < until)
 }
 
 /// Describes when a primary's lease expires, and which grants have expired. Returns nothing if no lease is needed or it
@@ -116,13 +118,13 @@ pub(super) fn lease(world: &World<PrimaryBackup>, id: ProcessId, node: &Node) ->
     let config = world.config();
     let until = node.lease_until(config).filter(|until| config.lease_length() > 0 && *until < Time::MAX);
     let (Some(until), Role::Primary { peers, .. }) = (until, &node.role) else { return Vec::new() };
-    let shows = clock(world, id);
-    let text = about("primary-backup.why.lease", id).with("time", Arg::Time(until)).with("clock", Arg::Time(shows));
+    let shows = local_time(world, id);
+    let text = node_text("primary-backup.why.lease", id).with("time", Arg::Time(until)).with("clock", Arg::Time(shows));
     let grantors = world.node_count().saturating_sub(config.fence_quorum(world.node_count()));
     let text = text.with("count", number(grantors));
     let over = nodes(world).zip(peers).filter(|(peer, known)| *peer != id && known.granted <= shows);
     let over: Vec<ProcessId> = over.map(|(peer, _)| peer).collect();
-    let ended = (until <= shows).then(|| about("primary-backup.why.promises_over", id));
+    let ended = (until <= shows).then(|| node_text("primary-backup.why.promises_over", id));
     once(text).chain(ended.map(|text| text.with("nodes", names(world, &over)))).collect()
 }
 
@@ -133,21 +135,23 @@ pub(super) fn log_of(world: &World<PrimaryBackup>, id: ProcessId) -> Option<&Log
 
 /// Returns how many backups must store an entry. Mirrors `Node::maybe_acknowledge`.
 pub(super) fn backups_needed(world: &World<PrimaryBackup>) -> u16 {
-    if is_off(world, Mutant::AcknowledgeEarly) { 0 } else { world.config().acks_needed(world.node_count()) }
+    if has_mutant(world, Mutant::AcknowledgeEarly) { 0 } else { world.config().acks_needed(world.node_count()) }
 }
 
 /// Returns how many nodes a candidate must fence. Mirrors `Node::maybe_become_primary`.
 pub(super) fn fences_needed(world: &World<PrimaryBackup>) -> u16 {
-    if is_off(world, Mutant::SkipFenceQuorum) { 1 } else { world.config().fence_quorum(world.node_count()) }
+    if has_mutant(world, Mutant::SkipFenceQuorum) { 1 } else { world.config().fence_quorum(world.node_count()) }
 }
 
 pub(super) fn in_epoch(key: &'static str, id: ProcessId, epoch: Epoch) -> Text {
-    about(key, id).with("epoch", number(epoch.round)).with("owner", Arg::Process(epoch.node))
+    node_text(key, id).with("epoch", number(epoch.round)).with("owner", Arg::Process(epoch.node))
 }
 
 /// Describes where a node's log ends.
 pub(super) fn log_ends(id: ProcessId, last: Position) -> Text {
-    about("primary-backup.why.log_ends", id).with("index", number(last.index)).with("epoch", number(last.epoch.round))
+    node_text("primary-backup.why.log_ends", id)
+        .with("index", number(last.index))
+        .with("epoch", number(last.epoch.round))
 }
 
 /// Returns a text with the cluster size, the fence quorum, and the number of backups that a primary waits for.

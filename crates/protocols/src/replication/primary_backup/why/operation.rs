@@ -5,7 +5,7 @@ use super::facts::{APPROACH, has_lease, higher, lease, log_of, no_primary_facts,
 use super::{may_read, no_op_text};
 use crate::blocks::kv::Op;
 use crate::blocks::replicated_log;
-use crate::blocks::why::{about, answer, nodes, obstacles, waiting};
+use crate::blocks::why::{explanation, node_text, nodes, obstacles, pending_request};
 use crate::replication::primary_backup::PrimaryBackup;
 use crate::replication::primary_backup::node::Node;
 use consistory_kernel::{ProcessId, World};
@@ -14,7 +14,7 @@ use core::iter::once;
 
 /// Explains why a client has no reply. Returns nothing if it has no pending request.
 pub(super) fn explain(world: &World<PrimaryBackup>, client: ProcessId) -> Vec<Explanation> {
-    let Some(waiting) = waiting(world, client) else { return Vec::new() };
+    let Some(waiting) = pending_request(world, client) else { return Vec::new() };
     let (state, since, mut facts) = (waiting.state, waiting.since, waiting.facts.clone());
     facts.extend(serving_obstacles(world, client, state.target, *waiting.op));
     let entry = find_entry(world, client, state.target, state.serial);
@@ -25,9 +25,11 @@ pub(super) fn explain(world: &World<PrimaryBackup>, client: ProcessId) -> Vec<Ex
         None if replicated_log::leader(world).is_none() => facts.extend(no_primary_facts(world)),
         None => {}
     }
-    facts.push(waiting.patience("primary-backup.why.patience"));
-    let first =
-        Explanation { since, ..answer(waiting.claim, Text::key("primary-backup.why.rule.answer"), APPROACH, facts) };
+    facts.push(waiting.timeouts_text("primary-backup.why.patience"));
+    let first = Explanation {
+        since,
+        ..explanation(waiting.claim, Text::key("primary-backup.why.rule.answer"), APPROACH, facts)
+    };
     let open = entry.filter(|entry| !is_done(entry)).or_else(|| awaited_no_op(world, state.target, *waiting.op));
     once(first).chain(open.map(|entry| acknowledgement(&entry))).collect()
 }
@@ -42,8 +44,8 @@ fn serving_obstacles(world: &World<PrimaryBackup>, client: ProcessId, target: Pr
     }
     if !node.is_primary() {
         let text = match node.primary {
-            Some(primary) => about("primary-backup.why.redirects", target).with("primary", Arg::Process(primary)),
-            None => about("primary-backup.why.redirects.nowhere", target),
+            Some(primary) => node_text("primary-backup.why.redirects", target).with("primary", Arg::Process(primary)),
+            None => node_text("primary-backup.why.redirects.nowhere", target),
         };
         return vec![text.with("client", Arg::Process(client))];
     }

@@ -1,6 +1,6 @@
 //! [`AnyInspector`]: the part of a protocol that is needed only when the user inspects a run.
 
-use super::Of;
+use super::Erased;
 use crate::api::words::Words;
 use crate::{ClientOp, Spec};
 use consistory_kernel::{AnyWorld, Opaque, ProcessId, ReplyOf, Time};
@@ -8,33 +8,33 @@ use consistory_scene::{Board, ColourScheme, Curve, Explanation, Field, Matrix, M
 use core::ops::Deref;
 
 /// A protocol's inspection code and its data. Dereferences to [`DynInspector`].
-pub struct AnyAnswers {
+pub struct AnyInspector {
     /// See [`Spec::ID`].
     pub id: &'static str,
     /// See [`Spec::ANSWERS`].
     pub words: &'static [Words],
-    /// See [`crate::Picture::ASPECTS`].
+    /// See [`crate::Render::ASPECTS`].
     pub aspects: &'static [ColourScheme],
-    code: &'static dyn Explained,
+    vtable: &'static dyn DynInspector,
 }
 
-impl AnyAnswers {
+impl AnyInspector {
     /// Erases the type of the protocol `P`.
     pub const fn of<P: Spec>() -> Self {
-        Self { id: P::ID, words: P::ANSWERS, aspects: P::ASPECTS, code: &Of::<P>::TABLE }
+        Self { id: P::ID, words: P::ANSWERS, aspects: P::ASPECTS, vtable: &Erased::<P>::INSTANCE }
     }
 }
 
-impl Deref for AnyAnswers {
-    type Target = dyn Explained;
+impl Deref for AnyInspector {
+    type Target = dyn DynInspector;
 
     fn deref(&self) -> &Self::Target {
-        self.code
+        self.vtable
     }
 }
 
 /// The object-safe methods that inspect and explain a run.
-pub trait Explained: Sync {
+pub trait DynInspector: Sync {
     /// Returns a node's state, or `None` if the node is down.
     fn node_fields(&self, world: &AnyWorld, id: ProcessId) -> Option<Vec<Field>>;
     /// Returns the contents of a message between nodes.
@@ -43,23 +43,23 @@ pub trait Explained: Sync {
     fn reply_text(&self, reply: &Opaque) -> String;
     /// Formats a reply for a transcript.
     fn reply_fact(&self, reply: &Opaque) -> String;
-    /// See [`crate::Picture::why`].
+    /// See [`crate::Render::why`].
     fn why(&self, world: &AnyWorld, subject: Subject) -> Vec<Explanation>;
-    /// See [`crate::Picture::matrix`].
+    /// See [`crate::Render::matrix`].
     fn matrix(&self, world: &AnyWorld) -> Option<Matrix>;
-    /// See [`crate::Picture::board`].
+    /// See [`crate::Render::board`].
     fn board(&self, world: &AnyWorld) -> Option<Board>;
     /// See [`Spec::FIGURES`].
     fn figures(&self, world: &AnyWorld) -> Vec<Metric>;
-    /// See [`crate::Picture::curve`].
+    /// See [`crate::Render::curve`].
     fn curve(&self, world: &AnyWorld, now: Time) -> Option<Curve>;
-    /// See [`crate::Picture::thread`].
+    /// See [`crate::Render::thread`].
     fn thread(&self, world: &AnyWorld, id: ProcessId) -> Vec<(ProcessId, Time)>;
     /// Returns the index of a node's style in a colour scheme, or `None` if the node is down.
     fn aspect_of(&self, world: &AnyWorld, aspect: usize, id: ProcessId) -> Option<u8>;
 }
 
-impl<P: Spec> Explained for Of<P> {
+impl<P: Spec> DynInspector for Erased<P> {
     fn node_fields(&self, world: &AnyWorld, id: ProcessId) -> Option<Vec<Field>> {
         let world = world.typed::<P>();
         Some(P::node_fields(world, id, world.node(id)?))
@@ -90,7 +90,7 @@ impl<P: Spec> Explained for Of<P> {
     }
 
     fn figures(&self, world: &AnyWorld) -> Vec<Metric> {
-        crate::api::figures::of::<P>(world.typed())
+        crate::api::metrics::collect::<P>(world.typed())
     }
 
     fn curve(&self, world: &AnyWorld, now: Time) -> Option<Curve> {

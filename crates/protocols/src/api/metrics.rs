@@ -6,20 +6,20 @@ use consistory_kernel::{MS, World};
 use consistory_scene::{Board, Metric, Widget};
 
 /// The translation key of a [`Metric`], and the function that reads its value from a run.
-pub type Counted<P> = (&'static str, fn(&World<P>) -> Option<u64>);
+pub type LiveMetric<P> = (&'static str, fn(&World<P>) -> Option<u64>);
 
 /// Returns the current value of every live metric.
-pub fn of<P: Spec>(world: &World<P>) -> Vec<Metric> {
+pub fn collect<P: Spec>(world: &World<P>) -> Vec<Metric> {
     P::FIGURES.iter().map(|(name, read)| Metric { name, value: read(world) }).collect()
 }
 
 /// Returns a widget with the metrics that currently have a value.
-pub fn exhibit<P: Spec>(world: &World<P>) -> Widget {
+pub fn widget<P: Spec>(world: &World<P>) -> Widget {
     Widget::Figures(
-        of(world)
+        collect(world)
             .iter()
-            .filter(|figure| figure.value.is_some())
-            .map(|figure| text_field(figure.name, figure.formatted()))
+            .filter(|metric| metric.value.is_some())
+            .map(|metric| text_field(metric.name, metric.formatted()))
             .collect(),
     )
 }
@@ -39,6 +39,6 @@ pub(crate) fn condition<P: Spec>(world: &World<P>, words: &[&str]) -> Option<boo
 }
 
 /// Returns a board that holds only widgets. `says` is the translation key of its caption.
-pub fn board(says: &'static str, exhibits: Vec<Widget>) -> Board {
-    Board { says, exhibits, columns: Vec::new(), rows: Vec::new(), left_out: [0; 2] }
+pub fn board(says: &'static str, widgets: Vec<Widget>) -> Board {
+    Board { says, exhibits: widgets, columns: Vec::new(), rows: Vec::new(), left_out: [0; 2] }
 }

@@ -6,14 +6,14 @@ use core::hash::{Hash, Hasher};
 
 /// A set of nodes, stored as a bit set that grows as needed.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
-pub struct Members {
+pub struct NodeBitSet {
     words: Vec<u64>,
 }
 
-impl Members {
+impl NodeBitSet {
     /// Adds a node. Returns whether it was absent.
     pub fn insert(&mut self, node: ProcessId) -> bool {
-        let (word, bit) = place(node);
+        let (word, bit) = word_and_bit(node);
         if self.words.len() <= word {
             self.words.resize(word + 1, 0);
         }
@@ -24,7 +24,7 @@ impl Members {
 
     /// Removes a node. Returns whether it was present.
     pub fn remove(&mut self, node: ProcessId) -> bool {
-        let (word, bit) = place(node);
+        let (word, bit) = word_and_bit(node);
         let Some(word) = self.words.get_mut(word).filter(|word| **word & bit != 0) else { return false };
         *word &= !bit;
         true
@@ -32,29 +32,29 @@ impl Members {
 
     /// Returns whether the set contains a node.
     pub fn contains(&self, node: ProcessId) -> bool {
-        let (word, bit) = place(node);
+        let (word, bit) = word_and_bit(node);
         self.words.get(word).is_some_and(|word| word & bit != 0)
     }
 }
 
-fn place(node: ProcessId) -> (usize, u64) {
+fn word_and_bit(node: ProcessId) -> (usize, u64) {
     (node.index() / 64, 1 << (node.index() % 64))
 }
 
 /// A time series that is downsampled to at most [`TimeSeries::POINTS`] points. Hashing ignores it, because it is not
 /// protocol state.
 #[derive(Clone, Debug, Default)]
-pub struct Series {
+pub struct TimeSeries {
     points: Vec<(Time, u32)>,
     /// The minimum interval between points.
-    apart: Time,
+    min_interval: Time,
 }
 
-impl Hash for Series {
+impl Hash for TimeSeries {
     fn hash<H: Hasher>(&self, _: &mut H) {}
 }
 
-impl Series {
+impl TimeSeries {
     /// The maximum number of points.
     pub const POINTS: usize = 512;
 
@@ -62,7 +62,7 @@ impl Series {
     pub fn push(&mut self, time: Time, number: u32) {
         self.add((time, number));
         if self.points.len() > Self::POINTS {
-            self.apart = (time - self.points[0].0) / (Self::POINTS as u64 / 2) + 1;
+            self.min_interval = (time - self.points[0].0) / (Self::POINTS as u64 / 2) + 1;
             for point in core::mem::take(&mut self.points) {
                 self.add(point);
             }
@@ -71,8 +71,8 @@ impl Series {
 
     /// Appends a point, replacing the last one while the new point is too close to the one before that.
     fn add(&mut self, point: (Time, u32)) {
-        let before = self.points.len().checked_sub(2).map(|place| self.points[place].0);
-        if before.is_some_and(|before| point.0 < before + self.apart) {
+        let before = self.points.len().checked_sub(2).map(|index| self.points[index].0);
+        if before.is_some_and(|before| point.0 < before + self.min_interval) {
             self.points.pop();
         }
         self.points.push(point);
@@ -98,24 +98,24 @@ impl Series {
 
 /// Samples and their histogram. Hashing ignores them.
 #[derive(Clone, Debug, Default)]
-pub struct Tally {
+pub struct Histogram {
     values: Chunks<u64>,
     sum: u64,
     /// The number of samples per bucket. A bucket is a value rounded down to seven significant bits.
-    sizes: Map<u64, u64>,
+    buckets: Map<u64, u64>,
 }
 
-impl Hash for Tally {
+impl Hash for Histogram {
     fn hash<H: Hasher>(&self, _: &mut H) {}
 }
 
-impl Tally {
+impl Histogram {
     /// Adds a sample.
     pub fn add(&mut self, value: u64) {
         self.values.push(value);
         self.sum = self.sum.saturating_add(value);
         let dropped = value.max(1).ilog2().saturating_sub(6);
-        *self.sizes.entry(value >> dropped << dropped).or_default() += 1;
+        *self.buckets.entry(value >> dropped << dropped).or_default() += 1;
     }
 
     /// Returns the number of samples.
@@ -131,17 +131,17 @@ impl Tally {
     /// Returns a percentile, which is less than 2% below the exact value.
     pub fn percentile(&self, percent: u64) -> Option<u64> {
         let mut below = 0;
-        self.sizes()
+        self.buckets()
             .find(|(_, count)| {
                 below += count;
                 below * 100 >= percent * self.count()
             })
-            .map(|(size, _)| size)
+            .map(|(bucket, _)| bucket)
     }
 
     /// Returns each bucket with its number of samples, in ascending order.
-    pub fn sizes(&self) -> impl Iterator<Item = (u64, u64)> {
-        self.sizes.iter().map(|(size, count)| (*size, *count))
+    pub fn buckets(&self) -> impl Iterator<Item = (u64, u64)> {
+        self.buckets.iter().map(|(bucket, count)| (*bucket, *count))
     }
 
     /// Returns all samples.
@@ -152,12 +152,12 @@ impl Tally {
 
 #[cfg(test)]
 mod tests {
-    use super::{Members, Series};
+    use super::{NodeBitSet, TimeSeries};
     use consistory_kernel::ProcessId;
 
     #[test]
-    fn a_set_has_what_was_put_in() {
-        let mut set = Members::default();
+    fn a_set_contains_the_inserted_nodes() {
+        let mut set = NodeBitSet::default();
         assert!(set.insert(ProcessId(9_999)) && !set.insert(ProcessId(9_999)) && set.insert(ProcessId(0)));
         assert!(
             set.contains(ProcessId(9_999)) && !set.contains(ProcessId(9_998)) && !set.contains(ProcessId(u16::MAX))
@@ -169,12 +169,12 @@ mod tests {
     #[test]
     fn a_series_stays_small_and_keeps_its_shape() {
         for step in [1, 7, 1_000] {
-            let mut series = Series::default();
+            let mut series = TimeSeries::default();
             for number in 0..20_000_u32 {
                 series.push(u64::from(number) * step, number);
             }
             let points = series.points();
-            assert!((100..=Series::POINTS).contains(&points.len()), "{}", points.len());
+            assert!((100..=TimeSeries::POINTS).contains(&points.len()), "{}", points.len());
             assert_eq!((points[0], points[points.len() - 1]), ((0, 0), (19_999 * step, 19_999)));
             assert!(points.windows(2).all(|pair| pair[0].0 < pair[1].0 && pair[1].1 - pair[0].1 <= 400));
         }

@@ -1,48 +1,21 @@
-//! A test harness for the commit protocols.
+//! Extends the test harness with transactions, for the commit protocols.
 
 use super::costs::Costs;
 use super::op::Transaction;
 use super::site::CommitProtocol;
 use crate::api::spec::ClientOp;
-use crate::api::words;
 use crate::blocks::kv::Key;
-use consistory_kernel::{
-    DiskOutcome, Edit, Journal, Latency, MS, MessageAction, MessageId, Moment, ProcessId, Setup, StepId, Time, World,
-};
-use consistory_scene::{Explanation, Subject, Text};
-
-/// A run, with its journal.
-pub(crate) struct Run<P: CommitProtocol> {
-    pub(crate) world: World<P>,
-    journal: Journal,
-}
+use crate::blocks::testing::{Run, assert_translated};
+use consistory_kernel::{DiskOutcome, Edit, MS, MessageAction, MessageId, ProcessId};
+use consistory_scene::{Explanation, Subject};
 
 impl<P: CommitProtocol> Run<P> {
-    pub(crate) fn new(setup: &Setup<P>) -> Self {
-        let mut journal = Journal::from_step(StepId(0));
-        let world = World::new(setup, &mut journal).expect("a valid setup");
-        Self { world, journal }
-    }
-
     /// Creates a run of `nodes` nodes with a constant latency of 10 ms.
     pub(crate) fn with_nodes(nodes: u16, config: P::Config) -> Self {
-        let mut setup = P::defaults();
-        setup.nodes = nodes;
-        setup.network.latency = Latency::Constant(10 * MS);
-        setup.config = config;
-        Self::new(&setup)
-    }
-
-    pub(crate) fn apply(&mut self, edit: &Edit) {
-        self.world.apply(edit, &mut self.journal).expect("a valid edit");
-    }
-
-    pub(crate) fn until(&mut self, time: Time) {
-        self.world.run_to(Moment::after(time), &mut self.journal);
-    }
-
-    pub(crate) fn wait(&mut self, time: Time) {
-        self.until(self.world.time() + time);
+        Self::with(|setup| {
+            setup.nodes = nodes;
+            setup.config = config;
+        })
     }
 
     pub(crate) fn crash(&mut self, id: ProcessId) {
@@ -50,12 +23,12 @@ impl<P: CommitProtocol> Run<P> {
     }
 
     /// Submits a transaction from the first client to its home node.
-    pub(crate) fn invoke(&mut self, op: &str) {
-        self.invoke_as(ProcessId(self.world.node_count()), op);
+    pub(crate) fn submit(&mut self, op: &str) {
+        self.submit_as(ProcessId(self.world.node_count()), op);
     }
 
     /// Submits a transaction from `client` to its home node.
-    pub(crate) fn invoke_as(&mut self, client: ProcessId, op: &str) {
+    pub(crate) fn submit_as(&mut self, client: ProcessId, op: &str) {
         let op = Transaction::parse(op).expect(op);
         let home = P::terms(self.world.config(), self.world.node_count()).home(&op);
         self.apply(&Edit::invoke(client, op, Some(home)));
@@ -78,24 +51,19 @@ impl<P: CommitProtocol> Run<P> {
         let home = terms.home(&Transaction::parse(op).expect(op));
         let other = terms.placement.holder(Key::parse("y").expect("a key"));
         self.crash(other);
-        self.invoke(op);
+        self.submit(op);
         let copy = self.hold_duplicate();
-        self.wait(2_000 * MS);
+        self.run_for(2_000 * MS);
         assert_eq!(self.world.counters().operations_ok, 1, "{about}: the client has its reply");
         self.apply(&Edit::Restart(other));
         self.crash(home);
         self.apply(&Edit::Restart(home));
-        self.wait(500 * MS);
+        self.run_for(500 * MS);
         self.apply(&Edit::Message(copy, MessageAction::Release));
-        self.wait(2_000 * MS);
+        self.run_for(2_000 * MS);
         assert!(!self.holds("committed 1"), "{about}");
         self.assert_settled(about);
         assert_eq!(self.value("x"), None, "{about}");
-    }
-
-    pub(crate) fn holds(&self, condition: &str) -> bool {
-        let words: Vec<&str> = condition.split(' ').collect();
-        P::condition(&self.world, &words).expect("a condition")
     }
 
     /// Returns a key's value. The node that stores it must be up.
@@ -126,7 +94,7 @@ impl<P: CommitProtocol> Run<P> {
                     prefix == format!("{}.", P::ID) || prefix == "transaction." || prefix.is_empty()
                 });
                 assert!(is_known, "{} is not a translation key of {}", text.key, P::ID);
-                assert_placeholders_filled(text);
+                assert_translated(text);
             }
         }
         answers
@@ -157,15 +125,4 @@ pub(crate) fn facts(why: &Explanation) -> Vec<&'static str> {
 
 fn short(key: &'static str) -> &'static str {
     key.split_once("why.").expect("an explanation key").1
-}
-
-/// Asserts that every placeholder of a text has an argument.
-fn assert_placeholders_filled(text: &Text) {
-    for language in ["en", "zh"] {
-        let template = words::template(language, text.key).unwrap_or_else(|| panic!("no word {}", text.key));
-        for placeholder in template.split("%{").skip(1).filter_map(|rest| rest.split_once('}')) {
-            let is_there = text.args.iter().any(|(name, _)| *name == placeholder.0);
-            assert!(is_there, "{} lacks {}", text.key, placeholder.0);
-        }
-    }
 }

@@ -5,9 +5,10 @@ use super::message::Message;
 use super::roles::{Layout, Roles};
 use super::{Begin, Config, MANAGER, PaxosCommit};
 use crate::api::scene_builder::scene_of;
-use crate::api::spec::{Names, Picture, Spec};
+use crate::api::spec::{Names, Render, Spec};
+use crate::blocks::testing::Run;
 use crate::transactions::atomic_commit::Directive;
-use crate::transactions::atomic_commit::harness::{Run, writes};
+use crate::transactions::atomic_commit::harness::writes;
 use consistory_kernel::{ClientPolicy, Edit, Flight, Latency, MS, MessageAction, Opaque, PPM, ProcessId};
 
 const BEGINS: [Begin; 2] = [Begin::Coordinator, Begin::Participant];
@@ -75,8 +76,8 @@ fn costs_match_the_papers_figure() {
                     continue;
                 }
                 let mut run = new_run(config.clone(), rms);
-                run.invoke(&writes(rms));
-                run.until(500 * MS);
+                run.submit(&writes(rms));
+                run.run_until(500 * MS);
                 let costs = run.costs();
                 let actual = (costs.messages, u32::from(costs.delays), costs.forced);
                 let (messages, delays) = figure(&config, u32::from(rms));
@@ -96,8 +97,8 @@ fn costs_match_the_papers_figure() {
 fn five_resource_managers_cost_what_the_paper_says() {
     for (fast, messages) in [(false, 17), (true, 20)] {
         let mut run = new_run(Config { layout: Layout::Together, fast, ..Config::usual() }, 5);
-        run.invoke(&writes(5));
-        run.until(500 * MS);
+        run.submit(&writes(5));
+        run.run_until(500 * MS);
         assert_eq!(run.costs().messages, messages);
         assert_eq!(two_phase(run.world.config(), run.world.node_count(), 5).messages.value, 12);
     }
@@ -109,8 +110,8 @@ fn tolerating_zero_faults_is_two_phase_commit() {
     for begin in BEGINS {
         let config = Config { begin, layout: Layout::Leader, faults: 0, ..Config::usual() };
         let mut run = new_run(config.clone(), 4);
-        run.invoke(&writes(4));
-        run.until(500 * MS);
+        run.submit(&writes(4));
+        run.run_until(500 * MS);
         let (costs, expected) = (run.costs(), two_phase(&config, run.world.node_count(), 4));
         let actual = (costs.messages, costs.forced, u32::from(costs.delays));
         assert_eq!(actual, (expected.messages.value, expected.forced.value, expected.delays.value), "{begin:?}");
@@ -126,12 +127,12 @@ fn a_crash_at_any_time_preserves_atomicity() {
         for crashed in (0..nodes).map(ProcessId) {
             for time in (10..150).step_by(5) {
                 let mut run = new_run(config.clone(), rms);
-                run.invoke("txn write x 1, write y 1");
-                run.until(time * MS);
+                run.submit("txn write x 1, write y 1");
+                run.run_until(time * MS);
                 run.crash(crashed);
-                run.until((time + 70) * MS);
+                run.run_until((time + 70) * MS);
                 run.apply(&Edit::Restart(crashed));
-                run.until(4_000 * MS);
+                run.run_until(4_000 * MS);
                 run.assert_settled(&format!("{config:?} {crashed} at {time}"));
             }
         }
@@ -146,10 +147,10 @@ fn one_permanent_failure_does_not_block() {
         for crashed in roles(&new_run(config.clone(), 2)).candidates() {
             for time in (10..150).step_by(5) {
                 let mut run = new_run(config.clone(), 2);
-                run.invoke("txn write x 1, write y 1");
-                run.until(time * MS);
+                run.submit("txn write x 1, write y 1");
+                run.run_until(time * MS);
                 run.crash(crashed);
-                run.until(4_000 * MS);
+                run.run_until(4_000 * MS);
                 run.assert_settled(&format!("{config:?} {crashed} at {time}"));
                 outcomes[usize::from(run.value("x").is_some())] += 1;
             }
@@ -163,13 +164,13 @@ fn one_permanent_failure_does_not_block() {
 fn losing_two_acceptors_and_the_manager_does_not_block() {
     for time in (35..120).step_by(5) {
         let mut run = new_run(Config { faults: 2, ..Config::usual() }, 2);
-        run.invoke("txn write x 1, write y 1");
-        run.until(time * MS);
+        run.submit("txn write x 1, write y 1");
+        run.run_until(time * MS);
         let acceptors: Vec<ProcessId> = roles(&run).acceptors().take(2).collect();
         for id in acceptors.into_iter().chain([MANAGER]) {
             run.crash(id);
         }
-        run.until(5_000 * MS);
+        run.run_until(5_000 * MS);
         run.assert_settled(&format!("at {time}"));
     }
 }
@@ -178,16 +179,16 @@ fn losing_two_acceptors_and_the_manager_does_not_block() {
 #[test]
 fn a_majority_of_acceptors_is_needed() {
     let mut run = new_run(Config::usual(), 2);
-    run.invoke("txn write x 1, write y 1");
-    run.until(45 * MS);
+    run.submit("txn write x 1, write y 1");
+    run.run_until(45 * MS);
     let acceptors: Vec<ProcessId> = roles(&run).acceptors().skip(1).collect();
     for id in &acceptors {
         run.crash(*id);
     }
-    run.until(3_000 * MS);
+    run.run_until(3_000 * MS);
     assert!(run.holds("blocked rm1") && run.holds("blocked rm2") && !run.holds("quiet"));
     run.apply(&Edit::Restart(acceptors[0]));
-    run.until(4_500 * MS);
+    run.run_until(4_500 * MS);
     run.assert_settled("one acceptor restarted");
     assert_eq!(run.value("x"), Some(1), "the first acceptor had accepted it");
 }
@@ -201,11 +202,11 @@ fn a_repeated_request_takes_effect_once() {
             let client = ProcessId(run.world.node_count());
             let policy = ClientPolicy { retry_after: 60 * MS, give_up_after: 3_000 * MS };
             run.apply(&Edit::Patience(client, policy));
-            run.invoke("txn add x 1, add y 1");
-            run.until(time * MS);
+            run.submit("txn add x 1, add y 1");
+            run.run_until(time * MS);
             run.crash(MANAGER);
             run.apply(&Edit::Restart(MANAGER));
-            run.until(5_000 * MS);
+            run.run_until(5_000 * MS);
             let about = format!("{config:?} at {time}");
             run.assert_settled(&about);
             assert!(run.value("x").is_none_or(|value| value == 1), "{about}: {:?}", run.value("x"));
@@ -221,8 +222,8 @@ fn a_duplicate_request_is_executed_once() {
         setup.config = config;
         setup.network.duplicate = PPM;
         let mut run = Run::new(&setup);
-        run.invoke("txn add x 1, add y 1");
-        run.until(1_500 * MS);
+        run.submit("txn add x 1, add y 1");
+        run.run_until(1_500 * MS);
         assert_eq!((run.value("x"), run.value("y")), (Some(1), Some(1)), "{:?}", setup.config);
         assert!(run.holds("quiet") && run.world.violations().is_empty());
     }
@@ -244,7 +245,7 @@ fn a_resource_manager_proposes_one_value_in_ballot_0() {
     let mut setup = PaxosCommit::defaults();
     setup.directives.push((rm2, Directive::VoteNo));
     let mut run = Run::new(&setup);
-    run.invoke("txn write x 1, write y 1");
+    run.submit("txn write x 1, write y 1");
     let order = |run: &Run<PaxosCommit>| {
         let mut orders = run.world.flights().filter(|flight| flight.to == rm1);
         orders
@@ -252,17 +253,17 @@ fn a_resource_manager_proposes_one_value_in_ballot_0() {
             .map(|flight| flight.id)
     };
     while order(&run).is_none() {
-        run.wait(MS);
+        run.run_for(MS);
     }
     let original = order(&run).expect("the prepare request is in flight");
     run.apply(&Edit::Message(original, MessageAction::Duplicate));
     let copy = run.world.flights().map(|flight| flight.id).max().expect("the copy");
     run.apply(&Edit::Message(copy, MessageAction::Hold));
-    run.wait(1_000 * MS);
+    run.run_for(1_000 * MS);
     assert!(run.holds("aborted 1") && run.holds("quiet"));
     run.apply(&Edit::Message(copy, MessageAction::Release));
     for _ in 0..50 {
-        run.wait(MS);
+        run.run_for(MS);
         let proposes =
             |flight: &Flight| matches!(flight.body.message().map(Opaque::get), Some(Message::Phase2a { .. }));
         assert!(!run.world.flights().any(|flight| flight.from == rm1 && proposes(flight)), "it was prepared");
@@ -274,11 +275,11 @@ fn the_vote_no_directive_aborts_one_transaction() {
     let mut setup = PaxosCommit::defaults();
     setup.directives.push((ProcessId(2), Directive::VoteNo));
     let mut run = Run::new(&setup);
-    run.invoke("txn write x 1, write y 1");
-    run.until(300 * MS);
+    run.submit("txn write x 1, write y 1");
+    run.run_until(300 * MS);
     assert!(run.holds("aborted 1") && !run.holds("committed 1"));
-    run.invoke("txn write x 2, write y 2");
-    run.until(600 * MS);
+    run.submit("txn write x 2, write y 2");
+    run.run_until(600 * MS);
     assert_eq!((run.value("x"), run.value("y")), (Some(2), Some(2)));
 }
 
@@ -286,13 +287,13 @@ fn the_vote_no_directive_aborts_one_transaction() {
 #[test]
 fn the_next_transaction_begins_with_the_new_leader() {
     let mut run = new_run(Config { begin: Begin::Participant, ..Config::usual() }, 2);
-    run.invoke("txn write x 1, write y 1");
-    run.until(65 * MS);
+    run.submit("txn write x 1, write y 1");
+    run.run_until(65 * MS);
     run.crash(MANAGER);
-    run.until(1_500 * MS);
+    run.run_until(1_500 * MS);
     assert!(run.holds("leader rm1 a1") && run.holds("value x 1"));
-    run.invoke("txn write x 2, write y 2");
-    run.until(1_620 * MS);
+    run.submit("txn write x 2, write y 2");
+    run.run_until(1_620 * MS);
     assert_eq!((run.value("x"), run.value("y")), (Some(2), Some(2)));
     assert!(run.holds("quiet") && run.world.violations().is_empty());
 }
@@ -325,8 +326,8 @@ fn every_node_has_a_role_at_any_cluster_size() {
 fn cards_show_instances() {
     let mut run = new_run(Config::usual(), 2);
     run.apply(&Edit::LinkLatency(ProcessId(2), ProcessId(3), Latency::Constant(50 * MS)));
-    run.invoke("txn write x 1, read y");
-    run.until(52 * MS);
+    run.submit("txn write x 1, read y");
+    run.run_until(52 * MS);
     let scene = scene_of(&run.world);
     let card = |id: u16| scene.card(ProcessId(id)).expect("every node has a card");
     let labels = |id: u16| {

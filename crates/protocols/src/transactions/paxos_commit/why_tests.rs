@@ -1,7 +1,8 @@
 //! Tests of the explanations for leaders, RMs, acceptors and clients.
 
 use super::{Config, MANAGER, PaxosCommit};
-use crate::transactions::atomic_commit::harness::{Run, claims, facts};
+use crate::blocks::testing::Run;
+use crate::transactions::atomic_commit::harness::{claims, facts};
 use consistory_kernel::{Edit, MS, ProcessId};
 use consistory_scene::{Arg, Subject};
 
@@ -16,7 +17,7 @@ const C1: ProcessId = ProcessId(6);
 /// 10 ms and the RMs' responses at 30 ms; the acceptors have the votes at 50 ms; tm has the bundles at 60 ms.
 fn begun(config: Config) -> Run<PaxosCommit> {
     let mut run = Run::<PaxosCommit>::with_nodes(6, config);
-    run.invoke("txn write x 1, write y 1");
+    run.submit("txn write x 1, write y 1");
     run
 }
 
@@ -24,7 +25,7 @@ fn begun(config: Config) -> Run<PaxosCommit> {
 fn a_leader_lacks_acceptors_and_an_acceptor_lacks_a_vote() {
     let mut run = begun(Config::usual());
     run.apply(&Edit::Cut(RM2, A1));
-    run.until(65 * MS);
+    run.run_until(65 * MS);
     let answers = run.ask(Subject::Node(MANAGER));
     assert_eq!(claims(&answers), ["collecting"]);
     assert_eq!(facts(&answers[0]), ["have_answered", "have_not_answered", "has_accepted", "next_ballot"]);
@@ -38,9 +39,9 @@ fn a_leader_lacks_acceptors_and_an_acceptor_lacks_a_vote() {
 #[test]
 fn an_in_doubt_rm_lists_the_candidate_leaders() {
     let mut run = begun(Config::usual());
-    run.until(55 * MS);
+    run.run_until(55 * MS);
     run.crash(MANAGER);
-    run.until(100 * MS);
+    run.run_until(100 * MS);
     let answers = run.ask(Subject::Node(RM1));
     assert_eq!(claims(&answers), ["in_doubt"]);
     assert_eq!(
@@ -50,21 +51,21 @@ fn an_in_doubt_rm_lists_the_candidate_leaders() {
     );
     assert_eq!(run.claims(Subject::Node(MANAGER)), ["is_down"]);
     // By now rm1 has requested the decision from tm, and then from a1.
-    run.until(452 * MS);
+    run.run_until(452 * MS);
     let answers = run.ask(Subject::Node(A1));
     assert_eq!(claims(&answers), ["promises"]);
     assert_eq!(facts(&answers[0]), ["have_answered", "have_not_answered", "next_ballot"]);
-    run.until(1_000 * MS);
+    run.run_until(1_000 * MS);
     assert_eq!(run.claims(Subject::Node(RM1)), ["idle"]);
 }
 
 #[test]
 fn an_rm_is_blocked_without_a_majority() {
     let mut run = begun(Config::usual());
-    run.until(45 * MS);
+    run.run_until(45 * MS);
     run.crash(A2);
     run.crash(A3);
-    run.until(1_500 * MS);
+    run.run_until(1_500 * MS);
     let answers = run.ask(Subject::Node(RM2));
     assert_eq!(claims(&answers), ["blocked"]);
     assert!(facts(&answers[0]).contains(&"is_leading") && facts(&answers[0]).contains(&"down"));
@@ -80,9 +81,9 @@ fn an_rm_is_blocked_without_a_majority() {
 fn lock_waits_are_explained() {
     let mut run = begun(Config { lock_timeout: 5_000 * MS, work_timeout: 5_000 * MS, ..Config::usual() });
     run.apply(&Edit::Cut(RM1, MANAGER));
-    run.until(15 * MS);
-    run.invoke_as(ProcessId(7), "txn read y");
-    run.until(60 * MS);
+    run.run_until(15 * MS);
+    run.submit_as(ProcessId(7), "txn read y");
+    run.run_until(60 * MS);
     let answers = run.ask(Subject::Node(RM2));
     assert_eq!(claims(&answers), ["worked", "lacks_lock"]);
     assert_eq!(facts(&answers[1])[0], "waits");
@@ -94,7 +95,7 @@ fn lock_waits_are_explained() {
 #[test]
 fn a_record_says_whether_it_is_on_disk() {
     let mut run = begun(Config::usual());
-    run.until(75 * MS);
+    run.run_until(75 * MS);
     assert_eq!(run.claims(Subject::Entry(MANAGER, 1)), ["buffered"]);
     assert_eq!(run.claims(Subject::Entry(RM1, 1)), ["stable"]);
     assert_eq!(run.claims(Subject::Entry(RM1, 2)), ["buffered"]);

@@ -4,8 +4,9 @@ use super::node::{Report, SiteTxn, Stage};
 use super::recovery::total_failure_outcome;
 use super::{Config, MANAGER, ThreePhaseCommit};
 use crate::api::scene_builder::scene_of;
-use crate::api::spec::{Names, Picture, Spec};
-use crate::transactions::atomic_commit::harness::{Run, writes};
+use crate::api::spec::{Names, Render, Spec};
+use crate::blocks::testing::Run;
+use crate::transactions::atomic_commit::harness::writes;
 use crate::transactions::atomic_commit::view::CommitView;
 use crate::transactions::atomic_commit::{Directive, Outcome};
 use consistory_kernel::{Edit, Latency, MS, NodeSet, ProcessId};
@@ -27,8 +28,8 @@ fn a_transaction_reported_as_aborted_is_never_executed() {
 fn costs_match_the_formula() {
     for participants in 2..=5 {
         let mut run = new_run(participants);
-        run.invoke(&writes(participants));
-        run.until(500 * MS);
+        run.submit(&writes(participants));
+        run.run_until(500 * MS);
         let costs = run.costs();
         let count = u32::from(participants);
         assert_eq!((costs.messages, costs.forced, costs.delays), (5 * count, 3 * count + 3, 5));
@@ -44,15 +45,15 @@ fn a_coordinator_crash_does_not_block() {
     let mut outcomes = [0, 0];
     for time in 10..160 {
         let mut run = new_run(2);
-        run.invoke("txn write x 1, write y 1");
-        run.until(time * MS);
+        run.submit("txn write x 1, write y 1");
+        run.run_until(time * MS);
         run.crash(MANAGER);
-        run.wait(2_500 * MS);
+        run.run_for(2_500 * MS);
         let about = format!("tm at {time}");
         run.assert_settled(&about);
         outcomes[usize::from(run.value("x").is_some())] += 1;
         run.apply(&Edit::Restart(MANAGER));
-        run.wait(1_000 * MS);
+        run.run_for(1_000 * MS);
         run.assert_settled(&about);
     }
     assert!(outcomes[0] > 10 && outcomes[1] > 10, "{outcomes:?}");
@@ -64,12 +65,12 @@ fn a_process_may_crash_and_restart_at_any_time() {
         for time in 10..160 {
             for down in [0, 25, 300] {
                 let mut run = new_run(2);
-                run.invoke("txn write x 1, write y 1");
-                run.until(time * MS);
+                run.submit("txn write x 1, write y 1");
+                run.run_until(time * MS);
                 run.crash(crashed);
-                run.wait(down * MS);
+                run.run_for(down * MS);
                 run.apply(&Edit::Restart(crashed));
-                run.wait(3_000 * MS);
+                run.run_for(3_000 * MS);
                 run.assert_settled(&format!("{crashed} at {time} for {down}"));
             }
         }
@@ -94,17 +95,17 @@ fn a_total_failure_resolves_when_the_last_process_to_fail_recovers() {
             for time in (52..140).step_by(4) {
                 for gap in [0, 6, 450] {
                     let mut run = new_run(2);
-                    run.invoke("txn write x 1, write y 1");
-                    run.until(time * MS);
+                    run.submit("txn write x 1, write y 1");
+                    run.run_until(time * MS);
                     for id in failing {
                         run.crash(id);
-                        run.wait(gap * MS);
+                        run.run_for(gap * MS);
                     }
                     for id in returning {
                         run.apply(&Edit::Restart(id));
-                        run.wait(430 * MS);
+                        run.run_for(430 * MS);
                     }
-                    run.wait(3_000 * MS);
+                    run.run_for(3_000 * MS);
                     run.assert_settled(&format!("{failing:?} {returning:?} at {time}, {gap} apart"));
                 }
             }
@@ -119,20 +120,20 @@ fn the_surviving_process_decides() {
         for time in (52..140).step_by(4) {
             for gap in [0, 6, 450] {
                 let mut run = new_run(2);
-                run.invoke("txn write x 1, write y 1");
-                run.until(time * MS);
+                run.submit("txn write x 1, write y 1");
+                run.run_until(time * MS);
                 run.crash(first);
-                run.wait(gap * MS);
+                run.run_for(gap * MS);
                 run.crash(second);
-                run.wait(1_500 * MS);
+                run.run_for(1_500 * MS);
                 let about = format!("{first} and {second} at {time}, {gap} apart");
                 assert!(run.holds("quiet"), "{about}: {third} waits");
                 run.crash(third);
                 run.apply(&Edit::Restart(first));
                 run.apply(&Edit::Restart(second));
-                run.wait(700 * MS);
+                run.run_for(700 * MS);
                 run.apply(&Edit::Restart(third));
-                run.wait(3_000 * MS);
+                run.run_for(3_000 * MS);
                 run.assert_settled(&about);
             }
         }
@@ -183,21 +184,21 @@ fn timeouts_must_exceed_the_latency_bound() {
 #[test]
 fn a_single_node_commits_alone() {
     let mut run = new_run(0);
-    run.invoke("txn write x 1, read x, write y 1");
-    run.until(200 * MS);
+    run.submit("txn write x 1, read x, write y 1");
+    run.run_until(200 * MS);
     run.assert_settled("alone");
     assert_eq!(run.value("x"), Some(1));
     run.crash(MANAGER);
     run.apply(&Edit::Restart(MANAGER));
-    run.wait(100 * MS);
+    run.run_for(100 * MS);
     assert_eq!(run.value("x"), Some(1));
 }
 
 #[test]
 fn cards_show_each_stage() {
     let mut run = new_run(2);
-    run.invoke("txn write x 1, read y");
-    run.until(68 * MS);
+    run.submit("txn write x 1, read y");
+    run.run_until(68 * MS);
     let scene = scene_of(&run.world);
     let card = |id: u16| scene.card(ProcessId(id)).expect("every node has a card");
     let labels = |id: u16| {

@@ -4,10 +4,11 @@ use super::formula::formula;
 use super::node::Node;
 use super::{Begin, COORDINATOR, Config, Presume, TwoPhaseCommit};
 use crate::api::scene_builder::scene_of;
-use crate::api::spec::{Names, Picture, Spec};
+use crate::api::spec::{Names, Render, Spec};
+use crate::blocks::testing::Run;
 use crate::transactions::atomic_commit::Directive;
 use crate::transactions::atomic_commit::checker::ABORTED_DESPITE_YES;
-use crate::transactions::atomic_commit::harness::{Run, writes};
+use crate::transactions::atomic_commit::harness::writes;
 use consistory_kernel::{Edit, MS, PPM, ProcessId};
 
 const BEGINS: [Begin; 3] = [Begin::Coordinator, Begin::Participant, Begin::Together];
@@ -25,8 +26,8 @@ fn costs_match_the_formulas() {
         for begin in BEGINS {
             for presume in PRESUMPTIONS {
                 let mut run = new_run(Config { begin, presume, ..Config::textbook() }, participants);
-                run.invoke(&writes(participants));
-                run.until(300 * MS);
+                run.submit(&writes(participants));
+                run.run_until(300 * MS);
                 let is_collecting = u32::from(presume == Presume::Commit);
                 let messages = match begin {
                     Begin::Coordinator => 3 * count,
@@ -57,8 +58,8 @@ fn read_only_participants_cost_what_the_formulas_say() {
         for begin in BEGINS {
             for presume in PRESUMPTIONS {
                 let mut run = new_run(Config { begin, presume, read_only: true, ..Config::textbook() }, 3);
-                run.invoke(op);
-                run.until(300 * MS);
+                run.submit(op);
+                run.run_until(300 * MS);
                 let costs = run.costs();
                 let expected =
                     formula(run.world.config(), run.world.node_count(), &costs).expect("the transaction committed");
@@ -87,12 +88,12 @@ fn a_crash_at_any_time_preserves_atomicity() {
         for crashed in (0..3).map(ProcessId) {
             for time in (10..130).step_by(3) {
                 let mut run = new_run(config.clone(), if begin == Begin::Together { 3 } else { 2 });
-                run.invoke("txn write x 1, write y 1, read w");
-                run.until(time * MS);
+                run.submit("txn write x 1, write y 1, read w");
+                run.run_until(time * MS);
                 run.crash(crashed);
-                run.until((time + 70) * MS);
+                run.run_until((time + 70) * MS);
                 run.apply(&Edit::Restart(crashed));
-                run.until(4_000 * MS);
+                run.run_until(4_000 * MS);
                 let about = format!("{begin:?} {presume:?} {crashed} at {time}");
                 run.assert_settled(&about);
             }
@@ -107,8 +108,8 @@ fn a_duplicate_request_is_executed_once() {
         setup.config.begin = begin;
         setup.network.duplicate = PPM;
         let mut run = Run::new(&setup);
-        run.invoke("txn add x 1, add y 1");
-        run.until(1_500 * MS);
+        run.submit("txn add x 1, add y 1");
+        run.run_until(1_500 * MS);
         assert_eq!((run.value("x"), run.value("y")), (Some(1), Some(1)), "{begin:?}");
         assert!(run.holds("quiet") && run.world.violations().is_empty());
     }
@@ -129,8 +130,8 @@ fn a_transaction_reported_as_aborted_is_never_executed() {
 fn a_short_vote_timeout_aborts_despite_unanimous_yes() {
     for (timeout, is_aborted) in [(15 * MS, true), (150 * MS, false)] {
         let mut run = new_run(Config { vote_timeout: timeout, ..Config::textbook() }, 2);
-        run.invoke("txn write x 1, write y 1");
-        run.until(1_000 * MS);
+        run.submit("txn write x 1, write y 1");
+        run.run_until(1_000 * MS);
         assert_eq!(run.world.reached() >> ABORTED_DESPITE_YES & 1 == 1, is_aborted, "{timeout}");
         assert_eq!(run.holds("committed 1"), !is_aborted, "{timeout}");
     }
@@ -141,11 +142,11 @@ fn the_vote_no_directive_aborts_one_transaction() {
     let mut setup = TwoPhaseCommit::defaults();
     setup.directives.push((ProcessId(2), Directive::VoteNo));
     let mut run = Run::new(&setup);
-    run.invoke("txn write x 1, write y 1");
-    run.until(300 * MS);
+    run.submit("txn write x 1, write y 1");
+    run.run_until(300 * MS);
     assert!(run.holds("aborted 1") && !run.holds("committed 1"));
-    run.invoke("txn write x 2, write y 2");
-    run.until(600 * MS);
+    run.submit("txn write x 2, write y 2");
+    run.run_until(600 * MS);
     assert_eq!((run.value("x"), run.value("y")), (Some(2), Some(2)));
 }
 
@@ -153,8 +154,8 @@ fn the_vote_no_directive_aborts_one_transaction() {
 #[test]
 fn an_in_doubt_transaction_is_relocked_after_a_restart() {
     let mut run = new_run(Config { lock_timeout: 2_000 * MS, ..Config::textbook() }, 2);
-    run.invoke("txn write x 1, write y 1");
-    run.until(42 * MS);
+    run.submit("txn write x 1, write y 1");
+    run.run_until(42 * MS);
     let rm1 = ProcessId(1);
     assert!(run.holds("in-doubt 2"));
     run.apply(&Edit::Partition(vec![vec![rm1], vec![COORDINATOR, ProcessId(2)]]));
@@ -164,7 +165,7 @@ fn an_in_doubt_transaction_is_relocked_after_a_restart() {
     let node: &Node = run.world.node(rm1).expect("the node is up");
     assert_eq!(node.site.store.entries().filter(|(_, _, lock)| lock.is_some()).count(), 1);
     run.apply(&Edit::Heal);
-    run.until(1_000 * MS);
+    run.run_until(1_000 * MS);
     assert!(run.holds("quiet") && run.holds("value x 1") && run.holds("value y 1"));
     assert!(run.world.violations().is_empty());
 }
@@ -172,8 +173,8 @@ fn an_in_doubt_transaction_is_relocked_after_a_restart() {
 #[test]
 fn a_single_node_has_every_role() {
     let mut run = new_run(Config { begin: Begin::Participant, ..Config::textbook() }, 0);
-    run.invoke("txn write x 1, write y 1, read x");
-    run.until(200 * MS);
+    run.submit("txn write x 1, write y 1, read x");
+    run.run_until(200 * MS);
     assert_eq!((run.value("x"), run.value("y")), (Some(1), Some(1)));
     assert!(run.holds("cost messages 0") && run.holds("cost delays 0") && run.holds("quiet"));
 }
@@ -181,8 +182,8 @@ fn a_single_node_has_every_role() {
 #[test]
 fn cards_show_logs_and_locks() {
     let mut run = new_run(Config::textbook(), 2);
-    run.invoke("txn write x 1, read y");
-    run.until(42 * MS);
+    run.submit("txn write x 1, read y");
+    run.run_until(42 * MS);
     let scene = scene_of(&run.world);
     let card = |id: u16| scene.card(ProcessId(id)).expect("every node has a card");
     let labels = |id: u16| {

@@ -1,7 +1,8 @@
 //! Tests of the explanations for coordinators, participants and clients.
 
 use super::{COORDINATOR, Config, TwoPhaseCommit};
-use crate::transactions::atomic_commit::harness::{Run, claims, facts};
+use crate::blocks::testing::Run;
+use crate::transactions::atomic_commit::harness::{claims, facts};
 use consistory_kernel::{Edit, MS, ProcessId};
 use consistory_scene::{Arg, Subject};
 
@@ -13,14 +14,14 @@ const C1: ProcessId = ProcessId(3);
 /// the participants' responses at 30 ms, and the votes at 50 ms.
 fn begun(config: Config) -> Run<TwoPhaseCommit> {
     let mut run = Run::<TwoPhaseCommit>::with_nodes(3, config);
-    run.invoke("txn write x 1, write y 1");
+    run.submit("txn write x 1, write y 1");
     run
 }
 
 #[test]
 fn a_coordinator_lacks_votes() {
     let mut run = begun(Config::textbook());
-    run.until(35 * MS);
+    run.run_until(35 * MS);
     let answers = run.ask(Subject::Node(COORDINATOR));
     assert_eq!(claims(&answers), ["collecting"]);
     assert_eq!(facts(&answers[0]), ["have_voted", "have_not_voted", "aborts_at"]);
@@ -31,11 +32,11 @@ fn a_coordinator_lacks_votes() {
 #[test]
 fn a_participant_is_blocked_while_the_coordinator_is_down() {
     let mut run = begun(Config::textbook());
-    run.until(45 * MS);
+    run.run_until(45 * MS);
     run.crash(COORDINATOR);
-    run.until(100 * MS);
+    run.run_until(100 * MS);
     assert_eq!(run.claims(Subject::Node(RM1)), ["in_doubt"]);
-    run.until(450 * MS);
+    run.run_until(450 * MS);
     let answers = run.ask(Subject::Node(RM1));
     assert_eq!(claims(&answers), ["blocked"]);
     assert_eq!(facts(&answers[0]), ["tells_nothing", "asks_nobody_else", "down", "asked", "asks_next"]);
@@ -45,9 +46,9 @@ fn a_participant_is_blocked_while_the_coordinator_is_down() {
 #[test]
 fn cooperative_termination_lists_the_other_participants() {
     let mut run = begun(Config { cooperative: true, ..Config::textbook() });
-    run.until(45 * MS);
+    run.run_until(45 * MS);
     run.crash(COORDINATOR);
-    run.until(100 * MS);
+    run.run_until(100 * MS);
     let answers = run.ask(Subject::Node(RM1));
     assert_eq!(facts(&answers[0]), ["tells_nothing", "in_doubt", "down", "asked", "asks_next"]);
 }
@@ -56,9 +57,9 @@ fn cooperative_termination_lists_the_other_participants() {
 fn lock_waits_are_explained() {
     let mut run = begun(Config { lock_timeout: 5_000 * MS, work_timeout: 5_000 * MS, ..Config::textbook() });
     run.apply(&Edit::Cut(RM1, COORDINATOR));
-    run.until(15 * MS);
-    run.invoke_as(ProcessId(4), "txn read y");
-    run.until(60 * MS);
+    run.run_until(15 * MS);
+    run.submit_as(ProcessId(4), "txn read y");
+    run.run_until(60 * MS);
     let answers = run.ask(Subject::Node(RM2));
     assert_eq!(claims(&answers), ["worked", "lacks_lock"]);
     assert_eq!(facts(&answers[1])[0], "waits");
@@ -70,7 +71,7 @@ fn lock_waits_are_explained() {
 #[test]
 fn a_record_says_whether_it_is_on_disk() {
     let mut run = begun(Config::textbook());
-    run.until(45 * MS);
+    run.run_until(45 * MS);
     assert_eq!(run.claims(Subject::Entry(COORDINATOR, 1)), ["buffered"]);
     assert_eq!(run.claims(Subject::Entry(RM1, 1)), ["stable"]);
     assert!(run.ask(Subject::Entry(RM1, 2)).is_empty() && run.ask(Subject::Entry(RM1, 0)).is_empty());
@@ -79,9 +80,9 @@ fn a_record_says_whether_it_is_on_disk() {
 #[test]
 fn a_coordinator_keeps_its_decision_until_all_acknowledge() {
     let mut run = begun(Config::textbook());
-    run.until(55 * MS);
+    run.run_until(55 * MS);
     assert_eq!(run.claims(Subject::Node(COORDINATOR)), ["telling"]);
-    run.until(200 * MS);
+    run.run_until(200 * MS);
     for id in [COORDINATOR, RM1] {
         assert_eq!(run.claims(Subject::Node(id)), ["idle"]);
     }

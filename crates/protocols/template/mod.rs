@@ -2,7 +2,7 @@
 //!
 //! The first node is the primary: it executes client requests, persists them and responds. The other nodes are backups,
 //! which fetch its log one entry at a time. [`node`] holds the state machine, [`properties`] checks it, [`mutants`]
-//! lists deliberate bugs, [`view`] draws it, and [`spec`] describes it to the registry.
+//! lists deliberate bugs, `view` draws it, and `spec` describes it to the registry.
 
 pub mod mutants;
 pub mod node;

@@ -138,7 +138,7 @@ mod tests {
         assert_eq!(name("Lamport 1998").as_deref(), Some("Lamport 1998"));
         assert_eq!(name("Lamport 1999"), None);
         assert_eq!(name("a sketch"), None);
-        assert_eq!(resolve("nobody", "§5.2"), None);
+        assert_eq!(resolve("unknown", "§5.2"), None);
     }
 
     /// Returns the citations in a folder's source files: short string literals that contain a year.

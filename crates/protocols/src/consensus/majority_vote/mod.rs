@@ -8,7 +8,7 @@
 //! but Paxos can at least recover from them.
 //!
 //! Additions: stable storage for the vote, and retransmission, since links may lose votes. [`node`] has the state
-//! machine, [`properties`] checks it, [`mutants`] disables rules, and [`view`] renders the cluster.
+//! machine, [`properties`] checks it, [`mutants`] disables rules, and `view` renders the cluster.
 
 pub mod mutants;
 pub mod node;

@@ -5,12 +5,12 @@
 //! 2015 (ballots, windows, pre-emption). Every node is replica, proposer, acceptor and learner.
 //!
 //! - [`ballot`] and [`log`] define the data, and [`node`] has the state and the event dispatch.
-//! - [`election`] is phase 1, for all slots at once, and the new leader's recovery.
-//! - [`proposing`] is phase 2, slot by slot within the window.
-//! - [`learning`] propagates and applies chosen values.
-//! - [`lease`] makes local reads safe, and [`clients`] serves requests.
-//! - [`properties`] checks a run with the help of [`slot_tracker`], and [`mutants`] disables rules.
-//! - [`view`] renders the cluster, and [`why`] explains its state.
+//! - `election` is phase 1, for all slots at once, and the new leader's recovery.
+//! - `proposing` is phase 2, slot by slot within the window.
+//! - `learning` propagates and applies chosen values.
+//! - `lease` makes local reads safe, and `clients` serves requests.
+//! - [`properties`] checks a run with the help of `slot_tracker`, and [`mutants`] disables rules.
+//! - `view` renders the cluster, and `why` explains its state.
 //!
 //! Not included: reconfiguration, snapshots and log truncation.
 

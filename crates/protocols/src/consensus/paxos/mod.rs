@@ -1,11 +1,11 @@
 //! Basic Paxos, from Lamport, "Paxos Made Simple", 2001, §2: consensus on a single value.
 //!
-//! - [`proposer`] runs the two phases, [`acceptor`] promises and accepts, and [`learner`] finds out the chosen value.
-//! - [`election`] selects the distinguished proposer.
+//! - [`proposer`] runs the two phases, `acceptor` promises and accepts, and [`learner`] finds out the chosen value.
+//! - `election` selects the distinguished proposer.
 //! - [`message`] defines ballots and messages.
 //! - [`roles`] assigns roles and quorums, following Howard, Malkhi and Spiegelman, "Flexible Paxos", 2016.
 //! - [`node`] combines the roles. Its persistent state is as in §2.5 and in "The Part-Time Parliament", 1998.
-//! - [`properties`] checks a run, [`mutants`] disables rules, and [`view`] renders the cluster.
+//! - [`properties`] checks a run, [`mutants`] disables rules, and `view` renders the cluster.
 //!
 //! The paper leaves message loss open, so two things are added: learners poll the acceptors, and a node that knows the
 //! chosen value announces it until the others acknowledge it. The sequence of instances of §3 is not included.

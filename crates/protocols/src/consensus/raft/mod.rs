@@ -1,12 +1,12 @@
 //! Raft, from "In Search of an Understandable Consensus Algorithm (Extended Version)", Ongaro and Ousterhout 2014.
 //!
-//! The state machine follows Figure 2 to the letter. [`node`] has the state and the rules for servers, [`election`]
-//! `RequestVote`, [`replication`] `AppendEntries` and commitment, [`log`] the log and [`message`] the RPCs. The vote,
-//! append and commit rules are in [`rules`], which [`raft_production`](super::raft_production) also uses.
+//! The state machine follows Figure 2 to the letter. [`node`] has the state and the rules for servers, `election`
+//! `RequestVote`, `replication` `AppendEntries` and commitment, [`log`] the log and [`message`] the RPCs. The vote,
+//! append and commit rules are in `rules`, which [`raft_production`](super::raft_production) also uses.
 //!
 //! Also from the paper: the fast log backtracking of §5.3, log compaction (§7, in [`snapshot`]), and the leader's no-op
 //! at the start of its term and client sessions (§8). Reads go through the log. Membership changes (§6) are not
-//! included. [`properties`] checks Figure 3, [`mutants`] disables rules, and [`view`] renders the cluster.
+//! included. [`properties`] checks Figure 3, [`mutants`] disables rules, and `view` renders the cluster.
 
 mod election;
 pub mod log;

@@ -169,7 +169,7 @@ impl Node {
         }
     }
 
-    /// "If commitIndex > lastApplied: increment lastApplied, apply log[lastApplied] to state machine." The leader also
+    /// "If commitIndex > lastApplied: increment lastApplied, apply `log[lastApplied]` to state machine." The leader also
     /// responds to the client.
     pub(super) fn apply_committed(&mut self, cx: &mut Cx<'_, Raft>) {
         self.apply_up_to(cx, self.commit);

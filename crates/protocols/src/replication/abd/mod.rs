@@ -5,10 +5,10 @@
 //! Broadcasts", 1997: a write first queries a majority for the greatest tag.
 //!
 //! - [`message`] defines tags and messages, and [`crate::blocks::register`] the client operations.
-//! - [`node`] holds a replica's state and handlers, and [`coordinator`] the two phases of an operation.
-//! - [`properties`] checks the clients' results against the order of tags; [`write_order`] positions a write that was
+//! - [`node`] holds a replica's state and handlers, and `coordinator` the two phases of an operation.
+//! - [`properties`] checks the clients' results against the order of tags; `write_order` positions a write that was
 //!   executed twice.
-//! - [`mutants`] disables rules, and [`view`] renders.
+//! - [`mutants`] disables rules, and `view` renders.
 //!
 //! This implementation adds stable storage, so that replicas may restart, and retransmission, because links may lose
 //! messages. It omits bounded tags (the second half of the paper) and reconfiguration.

@@ -7,10 +7,10 @@
 //! protects reads (Gray and Cheriton, "Leases", 1989).
 //!
 //! - [`log`] and [`message`] define the log and the messages.
-//! - [`node`] holds the state and dispatches events to [`clients`] (requests), [`shipping`] (replication), [`failover`]
-//!   (failure detection, fencing and promotion) and [`lease`].
+//! - [`node`] holds the state and dispatches events to `clients` (requests), `shipping` (replication), `failover`
+//!   (failure detection, fencing and promotion) and `lease`.
 //! - [`properties`] checks a run, and [`mutants`] disables rules.
-//! - [`view`] renders, and [`spec`] describes the protocol to the registry.
+//! - `view` renders, and `spec` describes the protocol to the registry.
 //!
 //! Reconfiguration and snapshots are not implemented.
 

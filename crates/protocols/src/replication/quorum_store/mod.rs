@@ -5,9 +5,9 @@
 //!
 //! - [`ring`] gives a key's preference list, whose first N nodes are the key's owners.
 //! - [`version`] orders and merges versions, and [`op`] defines client operations and contexts.
-//! - [`node`] stores replicas and hints, and [`coordinator`] runs an operation.
+//! - [`node`] stores replicas and hints, and `coordinator` runs an operation.
 //! - [`anti_entropy`] repairs the keys that no read repairs.
-//! - [`properties`] checks a run, [`mutants`] disables rules, and [`view`] renders.
+//! - [`properties`] checks a run, [`mutants`] disables rules, and `view` renders.
 //!
 //! Membership changes are not implemented.
 

@@ -8,12 +8,12 @@
 //! (§4.3). With `fast`, they send these directly to the RMs.
 //!
 //! - [`roles`] assigns roles to nodes; [`ballot`], [`message`] and [`record`] define ballots, messages and log records.
-//! - [`node`] holds the state and dispatches events to [`participant`], [`acceptor`] and [`leader`]; [`recovery`]
+//! - [`node`] holds the state and dispatches events to `participant`, [`acceptor`] and [`leader`]; `recovery`
 //!   handles restarts.
-//! - [`execution`] connects the protocol to [`crate::transactions::atomic_commit`], which provides the execution phase,
+//! - `execution` connects the protocol to [`crate::transactions::atomic_commit`], which provides the execution phase,
 //!   locks, logs and cost counting. [`formula`] gives the expected costs.
 //! - [`properties`] and [`instances`] check a run, and [`mutants`] disables rules.
-//! - [`view`] and [`inspector`] render, [`why`] explains, and [`spec`] describes the protocol to the registry.
+//! - `view` and `inspector` render, `why` explains, and `spec` describes the protocol to the registry.
 
 pub mod acceptor;
 pub mod ballot;

@@ -6,13 +6,13 @@
 //! network must not lose messages, partition, or be slower than the timeouts allow.
 //!
 //! - [`message`] and [`record`] define the messages and log records.
-//! - [`node`] holds the state and dispatches events to [`coordinator`] and [`participant`].
-//! - [`termination`] elects a new coordinator and applies the termination rules; [`recovery`] handles restarts and
+//! - [`node`] holds the state and dispatches events to `coordinator` and `participant`.
+//! - `termination` elects a new coordinator and applies the termination rules; `recovery` handles restarts and
 //!   total failures.
-//! - [`execution`] connects the protocol to [`crate::transactions::atomic_commit`], which provides the execution phase,
+//! - `execution` connects the protocol to [`crate::transactions::atomic_commit`], which provides the execution phase,
 //!   locks, logs and cost counting.
 //! - [`properties`] checks a run, and [`mutants`] disables rules.
-//! - [`view`] renders, [`why`] explains, and [`spec`] describes the protocol to the registry.
+//! - `view` renders, `why` explains, and `spec` describes the protocol to the registry.
 
 mod coordinator;
 mod execution;

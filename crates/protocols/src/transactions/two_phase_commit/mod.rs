@@ -7,12 +7,12 @@
 //! and Lamport, "Consensus on Transaction Commit", 2006, §3.
 //!
 //! - [`message`] and [`record`] define the messages and log records.
-//! - [`node`] holds the state and dispatches events to [`coordinator`] and [`participant`].
-//! - [`termination`] resolves in-doubt transactions, and [`recovery`] handles restarts.
-//! - [`execution`] connects the protocol to [`crate::transactions::atomic_commit`], which provides the execution phase,
+//! - [`node`] holds the state and dispatches events to `coordinator` and `participant`.
+//! - `termination` resolves in-doubt transactions, and `recovery` handles restarts.
+//! - `execution` connects the protocol to [`crate::transactions::atomic_commit`], which provides the execution phase,
 //!   locks, logs and cost counting. [`formula`] gives the expected costs.
 //! - [`properties`] checks a run, and [`mutants`] disables rules.
-//! - [`view`] renders, [`why`] explains, and [`spec`] describes the protocol to the registry.
+//! - `view` renders, `why` explains, and `spec` describes the protocol to the registry.
 
 mod coordinator;
 mod execution;

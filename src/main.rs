@@ -19,7 +19,7 @@ use crate::split_points::{COMPONENT_LOADER, LOADER};
 use crate::store::Store;
 use crate::store::loader::{Library, open_fragment, restore_fragment};
 use crate::store::settings::Settings;
-use consistory_session::{Opened, Problem, needs_more};
+use consistory_session::{Opened, SessionError, needs_full_open};
 use gloo_timers::future::TimeoutFuture;
 use wasm_bindgen_futures::spawn_local;
 use web_sys::Window;
@@ -37,7 +37,7 @@ fn main() {
         TimeoutFuture::new(0).await;
         // If the download fails, the page falls back to English.
         LOADER.load_language(settings.language).await;
-        let needs_more = needs_more(&url::fragment()) || url::history_key().is_some();
+        let needs_more = needs_full_open(&url::fragment()) || url::history_key().is_some();
         let library = if needs_more { LOADER.load_library().await } else { None };
         start(&window, library, settings).await;
     });
@@ -72,7 +72,10 @@ async fn start(window: &Window, library: Option<Library>, settings: Settings) {
 }
 
 /// Opens the run of the URL. If that fails, returns the default run and the error.
-async fn open_or_default(fragment: &str, library: Option<Library>) -> Result<(Opened, Option<Problem>), Problem> {
+async fn open_or_default(
+    fragment: &str,
+    library: Option<Library>,
+) -> Result<(Opened, Option<SessionError>), SessionError> {
     match LOADER.with_protocols(|| restore_fragment(fragment, library)).await {
         Ok(opened) => Ok((opened, None)),
         Err(problem) => {

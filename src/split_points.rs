@@ -12,7 +12,8 @@ use crate::browser::{menus, stylesheets};
 use crate::cluster::MessageList;
 use crate::comparison::ComparisonView;
 use crate::dialogs::{Dialogs, Guide};
-use crate::i18n::{self, LazyTables, Tables};
+use crate::i18n;
+use crate::i18n::{LazyTables, Tables};
 use crate::large_cluster::LargeClusterView;
 use crate::panels::checks::Checks;
 use crate::panels::compare::Compare;
@@ -27,7 +28,7 @@ use crate::store::Store;
 use crate::store::loader::{Download, Library, Loader};
 use crate::timeline::curve::ProgressCurve;
 use crate::ui::lazy::{ComponentLoader, LazyId, PRELOAD_DELAY_MS, Render};
-use consistory_session::{AnyAnswers, AnySpec, codec, kits};
+use consistory_session::{AnyInspector, AnySpec, codec, descriptors};
 use gloo::timers::callback::Timeout;
 use wasm_bindgen_futures::spawn_local;
 use yew::prelude::*;
@@ -139,7 +140,7 @@ split_point! {
         });
         let library = Library {
             link: |session, view| session.link(view, codec()),
-            snapshot: |session, view| session.whole(view, codec()),
+            snapshot: |session, view| session.save(view, codec()),
             open: consistory_session::open,
             restore: autosave::restore,
             autosave: autosave::start,
@@ -231,13 +232,13 @@ macro_rules! protocol_split_points {
     ($($folder:ident)*) => {
         pastey::paste! {
             $(split_point! {
-                [<protocol_ $folder>]: fn [<protocol_ $folder>]() -> (&'static AnySpec, &'static AnyAnswers) {
-                    (&kits::$folder::SPEC, &kits::$folder::ANSWERS)
+                [<protocol_ $folder>]: fn [<protocol_ $folder>]() -> (&'static AnySpec, &'static AnyInspector) {
+                    (&descriptors::$folder::SPEC, &descriptors::$folder::INSPECTOR)
                 }
             })*
 
-            fn protocol(id: &str) -> Download<(&'static AnySpec, &'static AnyAnswers)> {
-                $(if id == kits::$folder::ID {
+            fn protocol(id: &str) -> Download<(&'static AnySpec, &'static AnyInspector)> {
+                $(if id == descriptors::$folder::ID {
                     return download([<protocol_ $folder>]());
                 })*
                 Box::pin(std::future::ready(None))

@@ -6,7 +6,7 @@ use crate::i18n::count;
 use crate::store::{NoticeKind, Store, ViewChange, WeakStore};
 use consistory_kernel::Digest;
 use consistory_scene::Text;
-use consistory_session::{Opened, Problem, Topics, open, open_whole};
+use consistory_session::{Opened, SessionError, Topics, open, open_saved};
 use gloo::events::EventListener;
 use gloo::timers::callback::Timeout;
 use std::cell::{Cell, RefCell};
@@ -28,13 +28,13 @@ const RUNS_MAX: usize = 24;
 const CHARACTERS_MAX: usize = 600_000;
 
 /// Opens the run that a URL fragment names, with all its branches if it is in local storage.
-pub(crate) fn restore(fragment: &str) -> Result<Opened, Problem> {
+pub(crate) fn restore(fragment: &str) -> Result<Opened, SessionError> {
     // A bookmark has no history state, so an edited run is also looked up by its link.
     let key = url::history_key().or_else(|| fragment.starts_with("#/s/").then(|| storage_key(fragment)));
     match key.and_then(|key| find(&key)) {
         Some(link) if link.starts_with('#') => open(&link),
         // A newer version of the page may replay the run differently. Opening the link then reports that.
-        Some(text) => open_whole(&text).or_else(|_| open(fragment)),
+        Some(text) => open_saved(&text).or_else(|_| open(fragment)),
         None => open(fragment),
     }
 }
@@ -104,7 +104,7 @@ pub(crate) fn start(store: &Store) -> Rc<dyn Fn()> {
     let subscriptions = [
         store.subscribe_view(move || on_view.clone().schedule_save()),
         // Every user action notifies all topics; the passing of time never notifies this one.
-        store.subscribe_to(Topics::DIALS, move || on_topics.clone().schedule_save()),
+        store.subscribe_to(Topics::PARAMETERS, move || on_topics.clone().schedule_save()),
         store.clock().subscribe_ticks(move |_| {
             if on_tick.is_playing() {
                 on_tick.clone().schedule_playback_save();
@@ -211,7 +211,7 @@ impl Autosave {
         }
         if is_long && self.warned_run.replace(Some(store.run_id())) != Some(store.run_id()) {
             let message_key = if key.is_some() { "kept.long" } else { "kept.long-lost" };
-            let problem = Problem::new(Text::key(message_key).with("count", count(link.len())));
+            let problem = SessionError::new(Text::key(message_key).with("count", count(link.len())));
             store.update_view(ViewChange::Notice(NoticeKind::Info, problem));
         }
         self.key.replace(key);

@@ -86,7 +86,7 @@ pub(crate) fn LeftPanel() -> Html {
 #[component]
 pub(crate) fn RightPanel() -> Html {
     // The name of the first tab depends on the protocol.
-    let store = &use_store(Watch::topics(Topics::DIALS).and_view());
+    let store = &use_store(Watch::topics(Topics::PARAMETERS).and_view());
     let inspector =
         *use_memo(store.read_view(|view| view.selection), |selection| InspectorPosition::for_selection(*selection));
     html! {

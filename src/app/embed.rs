@@ -11,7 +11,7 @@ use crate::store::settings::{Settings, Theme, language_of};
 use crate::store::{Store, ViewChange};
 use consistory_kernel::{MS, Time};
 use consistory_scene::CheckState;
-use consistory_session::{Command, Direction, Problem, Topics};
+use consistory_session::{Command, Direction, SessionError, Topics};
 use gloo::events::EventListener;
 use js_sys::{Function, Object, Reflect};
 use std::cell::RefCell;
@@ -105,7 +105,7 @@ impl Inbox {
         self.queue.replace(Some(Vec::new()));
         let (store, event, method) = (self.store.clone(), event.clone(), method.to_owned());
         store.open_when_loaded(open, move |store, opened| {
-            respond(store, &event, &method, opened.map(|()| state(store)).map_err(Rejection::Problem));
+            respond(store, &event, &method, opened.map(|()| state(store)).map_err(Rejection::Error));
             let queue = self.queue.take().unwrap_or_default();
             for event in &queue {
                 self.clone().receive(event);
@@ -115,7 +115,7 @@ impl Inbox {
 }
 
 /// Opens a run.
-type Opener = Box<dyn Fn(&Store) -> Result<(), Problem>>;
+type Opener = Box<dyn Fn(&Store) -> Result<(), SessionError>>;
 
 /// Returns the function that opens the requested run, if the method opens one.
 fn opener(method: &str, value: &JsValue) -> Option<Opener> {
@@ -135,7 +135,7 @@ fn respond(store: &Store, event: &MessageEvent, method: &str, result: Result<JsV
     let response = match result {
         Ok(response) => response,
         Err(Rejection::Unknown) => object(&[("problem", JsValue::from_str("unknown method or value"))]),
-        Err(Rejection::Problem(problem)) => object(&[("problem", JsValue::from_str(&store.problem_text(&problem)))]),
+        Err(Rejection::Error(problem)) => object(&[("problem", JsValue::from_str(&store.problem_text(&problem)))]),
     };
     reply(event, method, &response, &field(&event.data(), "listener"));
 }
@@ -145,12 +145,12 @@ enum Rejection {
     /// The method or its value is not part of the API.
     Unknown,
     /// The session returned an error.
-    Problem(Problem),
+    Error(SessionError),
 }
 
-impl From<Problem> for Rejection {
-    fn from(problem: Problem) -> Self {
-        Self::Problem(problem)
+impl From<SessionError> for Rejection {
+    fn from(problem: SessionError) -> Self {
+        Self::Error(problem)
     }
 }
 

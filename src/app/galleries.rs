@@ -6,7 +6,7 @@ use crate::store::{Dialog, Store, ViewChange};
 use crate::ui::elements::{empty, row};
 use crate::ui::hooks::{Watch, use_store};
 use crate::ui::menu::{item_content, menu_group, menu_item};
-use consistory_session::contest::contests;
+use consistory_session::comparison::comparisons;
 use consistory_session::{GalleryItem, Topics, family_of, gallery, summary_of};
 use std::slice::from_ref;
 use yew::prelude::*;
@@ -18,7 +18,7 @@ fn open_item(store: &Store, item: &GalleryItem) -> Callback<MouseEvent> {
 /// Menu items for every protocol, and for the ways to compare protocols.
 #[component]
 pub(crate) fn ProtocolMenu() -> Html {
-    let store = &use_store(Watch::topics(Topics::DIALS));
+    let store = &use_store(Watch::topics(Topics::PARAMETERS));
     let id = "protocol-menu";
     // The menu may have been opened before its items were loaded.
     use_effect_with(id, |id| show_if_open(id));
@@ -56,7 +56,7 @@ pub(crate) fn ProtocolMenu() -> Html {
 /// Menu items for the scenarios of the current protocol, and for the comparisons.
 #[component]
 pub(crate) fn ScenarioMenu() -> Html {
-    let store = &use_store(Watch::topics(Topics::DIALS));
+    let store = &use_store(Watch::topics(Topics::PARAMETERS));
     let id = "scenario-menu";
     // The menu may have been opened before its items were loaded.
     use_effect_with(id, |id| show_if_open(id));
@@ -77,7 +77,7 @@ pub(crate) fn ScenarioMenu() -> Html {
     let scenarios = gallery().iter().filter(|item| !is_comparison && item.protocol == protocol);
     let mut items: Vec<Html> = scenarios.map(render_item).collect();
     items.push(menu_group(store, "header.side-by-side"));
-    items.extend(contests().map(|item| {
+    items.extend(comparisons().map(|item| {
         let content = item_content(store.word(item.title).into(), Some(store.word(item.summary)));
         let open = store.action(Action::Open(["#/vs/", item.id].concat()));
         menu_item(store, id, item.id, is_comparison && Some(item.id) == scenario, open, content, item.protocols)

@@ -7,7 +7,7 @@ use crate::ui::hooks::{Watch, use_store};
 use crate::ui::icons::{Icon, icon, icon_button};
 use crate::ui::lazy::{LazyId, lazy};
 use crate::ui::menu::{MenuButton, item_content, menu, menu_item, menu_with};
-use consistory_session::scenario::Own;
+use consistory_session::scenario::CustomText;
 use consistory_session::words::Language;
 use consistory_session::{GalleryItem, Topics, gallery};
 use yew::prelude::*;
@@ -47,7 +47,9 @@ fn names(store: &Store, location: &Location) -> [String; 2] {
     };
     let title = match location.current() {
         Some(item) => Some(item.title.clone()),
-        None => store.read(|session| session.story().title).filter(|title| location.is_comparison || Own::is(title)),
+        None => store
+            .read(|session| session.story().title)
+            .filter(|title| location.is_comparison || CustomText::is_custom(title)),
     };
     [protocol, title.map_or_else(|| store.word("header.own-run"), |title| store.text(&title))]
 }
@@ -211,7 +213,7 @@ fn drawer_button(store: &Store, drawer: Drawer, symbol: Icon, title: &'static st
 #[component]
 pub(crate) fn Header() -> Html {
     // The header depends only on which run is open, and opening a run notifies every topic.
-    let store = &use_store(Watch::topics(Topics::DIALS).and_view());
+    let store = &use_store(Watch::topics(Topics::PARAMETERS).and_view());
     let layout = store.read_view(|view| view.layout);
     let location = Location::read(store);
     let home = store.callback(move |store, event: MouseEvent| {

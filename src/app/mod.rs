@@ -84,7 +84,7 @@ struct ShellProps {
 #[component]
 fn Shell(props: &ShellProps) -> Html {
     // Opening another run notifies every topic, and the new run may be a comparison.
-    let store = &use_store(Watch::topics(Topics::DIALS).and_view());
+    let store = &use_store(Watch::topics(Topics::PARAMETERS).and_view());
     // The frame renders first. Its content follows in a separate task, which keeps the startup tasks short.
     let is_filled = use_state(|| false);
 

@@ -8,7 +8,7 @@ use yew::prelude::*;
 fn notice_box(store: &Store, notice: &Notice) -> Html {
     let (class, role, symbol) = match notice.kind {
         NoticeKind::Info => ("notice notice-info", "status", "i"),
-        NoticeKind::Problem => ("notice notice-problem", "alert", "!"),
+        NoticeKind::Error => ("notice notice-problem", "alert", "!"),
     };
     html! {
         <div key={notice.id} {class} {role}>

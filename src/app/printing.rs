@@ -6,8 +6,8 @@ use crate::store::Store;
 use crate::store::settings::Theme;
 use consistory_scene::Text;
 use consistory_session::Session;
-use consistory_session::export::Wording;
-use consistory_session::still::{self, Colours};
+use consistory_session::export::svg::Colours;
+use consistory_session::export::{Wording, svg};
 use gloo::events::EventListener;
 use wasm_bindgen::JsCast;
 use web_sys::{Document, Element, HtmlElement};
@@ -68,10 +68,10 @@ fn build_sheet(store: &Store) -> Option<()> {
     let language = store.settings().language;
     let (walkthrough, now, pictures) = store.read(|session| {
         let pictures = match session.as_contest() {
-            None => vec![(None, still(store, session, &colours))],
+            None => vec![(None, svg(store, session, &colours))],
             Some(contest) => {
                 let runs = contest.entries().iter();
-                runs.map(|run| (Some(run.name.clone()), still(store, &**run.session.borrow(), &colours))).collect()
+                runs.map(|run| (Some(run.name.clone()), svg(store, &**run.session.borrow(), &colours))).collect()
             }
         };
         (session.story(), session.now(), pictures)
@@ -100,7 +100,7 @@ fn build_sheet(store: &Store) -> Option<()> {
 }
 
 /// Renders the current scene of a run as SVG.
-fn still(store: &Store, session: &dyn Session, colours: &Colours) -> String {
+fn svg(store: &Store, session: &dyn Session, colours: &Colours) -> String {
     let scene = session.scene();
     let cards = scene.cards.iter().map(|card| (card.id, card.name.clone()));
     let clients = scene.clients.iter().map(|client| (client.id, client.name.clone()));
@@ -109,5 +109,5 @@ fn still(store: &Store, session: &dyn Session, colours: &Colours) -> String {
     let language = store.settings().language;
     let name = |id| names.iter().find(|(item, _)| *item == id).map(|(_, name)| name.clone()).unwrap_or_default();
     let wording = Wording { sentence: &|item: &Text| text(language, names, item), name: &name };
-    still::stage(&scene, session.now(), &wording, colours)
+    svg::stage(&scene, session.now(), &wording, colours)
 }

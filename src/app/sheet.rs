@@ -27,7 +27,7 @@ const TABS: [Panel; 11] = [
 #[component]
 pub(crate) fn BottomSheet() -> Html {
     // The name of the log tab depends on the protocol.
-    let store = &use_store(Watch::topics(Topics::DIALS).and_view());
+    let store = &use_store(Watch::topics(Topics::PARAMETERS).and_view());
     let is_open = store.read_view(|view| view.drawer == Some(Drawer::Sheet));
     let toggle = store.action(ViewChange::Drawer((!is_open).then_some(Drawer::Sheet)));
     let title = if is_open { "panel.sheet-close" } else { "panel.sheet-open" };

@@ -18,7 +18,7 @@ fn panel_title(store: &Store, panel: Panel) -> &'static str {
         Panel::Story => "panel.story",
         Panel::Feed => "panel.events",
         Panel::Inspector => "panel.inspector",
-        Panel::Log => store.read(|session| session.held()).unwrap_or("panel.log"),
+        Panel::Log => store.read(|session| session.state_label()).unwrap_or("panel.log"),
         Panel::Diagram => "panel.diagram",
         Panel::Messages => "panel.messages",
         Panel::History => "panel.history",

@@ -57,7 +57,7 @@ pub(crate) fn WelcomeSteps() -> Html {
         return icon_button(store, Icon::Close, "start.hide", close);
     }
     // Protocols without a log usually have no leader.
-    let is_leaderless = store.read(|session| session.held().is_some());
+    let is_leaderless = store.read(|session| session.state_label().is_some());
     let mut progress = progress.borrow_mut();
     progress.update(&store.read(|session| session.scene()), is_leaderless);
     let next = progress.done.iter().position(|done| !done);

@@ -7,7 +7,9 @@ use crate::i18n::text_width;
 use crate::store::Store;
 use crate::ui::elements::tone_class;
 use consistory_kernel::ProcessId;
-use consistory_scene::{Arg, Card, Cell, Dots, Emphasis, Gauge, Health, Holds, Rect, Status, Strip, Text};
+use consistory_scene::{
+    Arg, Card, Cell, Emphasis, Gauge, Health, QuorumProgress, Rect, Status, Strip, StripKind, Text,
+};
 use consistory_session::{Disk, EditCommand};
 use web_sys::Element;
 use yew::prelude::*;
@@ -233,7 +235,7 @@ fn status_class(status: Status) -> &'static str {
 }
 
 fn strip(store: &Store, strip: &Strip, variant: Variant) -> Html {
-    let is_empty = strip.holds == Holds::Log && strip.cells.is_empty() && strip.hidden == 0;
+    let is_empty = strip.holds == StripKind::Log && strip.cells.is_empty() && strip.hidden == 0;
     let before = usize::try_from(strip.hidden).unwrap_or(0);
     let skipped = strip.cells.len() - visible_cell_count(strip, before, variant);
     let hidden = before + skipped;
@@ -366,7 +368,7 @@ pub(crate) fn gauge(store: &Store, gauge: &Gauge, tone: Option<&'static str>) ->
 const DOTS_MAX: u16 = 9;
 
 /// Renders progress towards a quorum as dots, with a mark after the quorum size.
-pub(crate) fn quorum(store: &Store, dots: Dots) -> Html {
+pub(crate) fn quorum(store: &Store, dots: QuorumProgress) -> Html {
     let title = Text::key("stage.dots")
         .with("have", Arg::Number(i64::from(dots.have)))
         .with("quorum", Arg::Number(i64::from(dots.quorum)));

@@ -70,7 +70,7 @@ pub(crate) fn edges(
 
 /// Renders the hash ring: its keys, and a mark for each node with a line to its card.
 fn keys(layout: &ClusterLayout, scene: &Scene) -> Option<Html> {
-    let figure = scene.key_ring.as_ref().filter(|_| layout.is_ring)?.figure(layout.ring, layout.cards.first()?.1)?;
+    let figure = scene.key_ring.as_ref().filter(|_| layout.is_ring)?.geometry(layout.ring, layout.cards.first()?.1)?;
     let number = |value: f64| format!("{value:.1}");
     let circle = |class: &'static str, Point { x, y }: Point, radius: f64| {
         html! { <circle {class} cx={number(x)} cy={number(y)} r={number(radius)} /> }

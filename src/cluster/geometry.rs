@@ -115,7 +115,7 @@ impl ClusterLayout {
             Variant::Tiny => tiny_width(scene, &rows, &area),
             Variant::Full | Variant::Medium | Variant::Compact => card_width,
         };
-        let points = if is_ring || !scene.points.is_empty() { scene.places() } else { layout::rows(&rows) };
+        let points = if is_ring || !scene.points.is_empty() { scene.positions() } else { layout::rows(&rows) };
         let bounds = bounds(&points);
         let room = |space: f64, card: f64, extent: f64| {
             if extent > 0.0 { ((space - card) / extent).max(0.0) } else { 0.0 }
@@ -178,9 +178,9 @@ impl ClusterLayout {
         self.scale = by;
         self.width *= by;
         self.height *= by;
-        self.ring = self.ring.magnified(by);
+        self.ring = self.ring.scaled(by);
         for (_, rect) in self.cards.iter_mut().chain(&mut self.clients) {
-            *rect = rect.magnified(by);
+            *rect = rect.scaled(by);
         }
     }
 
@@ -221,7 +221,7 @@ impl ClusterLayout {
     pub(crate) fn route(&self, from: ProcessId, to: ProcessId) -> Option<&Route> {
         let position = |id: ProcessId| self.ids.iter().position(|other| *other == id);
         let cached = self.routes.0.get(position(from)? * self.ids.len() + position(to)?)?;
-        let view = Rect::of(0.0, 0.0, self.width, self.height);
+        let view = Rect::from_top_left(0.0, 0.0, self.width, self.height);
         cached
             .get_or_init(|| Route::between(view, &self.cards.iter().chain(&self.clients), (from, to), self.glyph()))
             .as_ref()

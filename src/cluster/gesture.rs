@@ -136,7 +136,7 @@ fn drop_card(layout: &ClusterLayout, scene: &Scene, id: ProcessId, now: Point) -
     let Some(home) = layout.rect(id) else {
         return Outcome::Nothing;
     };
-    if home.grown(LEAVE_MIN / 2.0).contains(now) && distance(home.centre, now) < home.width / 2.0 {
+    if home.expanded(LEAVE_MIN / 2.0).contains(now) && distance(home.centre, now) < home.width / 2.0 {
         return Outcome::Nothing;
     }
     if scene.groups.is_empty() {

@@ -156,7 +156,7 @@ fn use_layout(scene: &Scene, size: (i32, i32)) -> Rc<ClusterLayout> {
     let scale = use_font_scale(size);
     let cards: Vec<ProcessId> = scene.cards.iter().map(|card| card.id).collect();
     let clients: Vec<ProcessId> = scene.clients.iter().map(|client| client.id).collect();
-    use_memo((cards, clients, scene.places(), size), |_| {
+    use_memo((cards, clients, scene.positions(), size), |_| {
         ClusterLayout::new(scene, f64::from(size.0), f64::from(size.1), scale)
     })
 }
@@ -271,7 +271,7 @@ impl Processes<'_> {
         html! {
             for (card, (_, rect)) in self.scene.cards.iter().zip(&self.layout.cards) {
                 { node_card(self.store, card, &card::CardState {
-                    rect: by(card.id).map_or(*rect, |by| rect.moved(by)),
+                    rect: by(card.id).map_or(*rect, |by| rect.translated(by)),
                     variant: self.layout.variant,
                     selected: self.is_selected(card.id),
                     dragged: by(card.id).is_some(),

@@ -12,7 +12,7 @@ use super::palette::{Palette, TONES};
 use consistory_kernel::{MessageId, ProcessId, Time};
 use consistory_scene::layout::Point;
 use consistory_scene::{Fate, Flight, Rect, Scene, Shape, Sign, Status, Tone};
-use consistory_session::spacetime::{Cone, Relation};
+use consistory_session::views::spacetime::{CausalCone, Relation};
 use core::f64::consts::FRAC_1_SQRT_2;
 use sprites::{Kind, SpriteLayer};
 use wasm_bindgen::{JsCast, JsValue};
@@ -48,7 +48,7 @@ pub(crate) struct Highlights<'c> {
     /// Whether messages jump instead of moving.
     pub(crate) reduced_motion: bool,
     /// The causal cone of the hovered or selected event.
-    pub(crate) cone: Option<&'c Cone>,
+    pub(crate) cone: Option<&'c CausalCone>,
 }
 
 /// A message as positioned in the latest frame.
@@ -195,7 +195,7 @@ impl Painter {
             let exact = flight.progress(time);
             let progress = if reduced { if exact < 0.5 { 0.0 } else { 0.5 } } else { exact };
             let life_left = life_left(flight, time);
-            let tone = if life_left < RED_FRACTION { Tone::Bad.place() } else { flight.tone.place() };
+            let tone = if life_left < RED_FRACTION { Tone::Bad.index() } else { flight.tone.index() };
             let text = self.text(flight.letter, flight.sign);
             self.tones[tone] += 1;
             self.messages.push(PlacedMessage {
@@ -318,7 +318,7 @@ impl Painter {
     }
 
     fn paint_bursts(&self) {
-        self.stroke_with(Tone::Bad.place());
+        self.stroke_with(Tone::Bad.index());
         self.context.set_line_width(2.0);
         for placed in self.messages.iter().filter(|placed| !placed.is_intact()) {
             let (near, far) = (self.glyph * (0.3 + 0.5 * placed.burst), self.glyph * (0.5 + placed.burst));
@@ -342,7 +342,7 @@ impl Painter {
         }
         for placed in &self.messages {
             if let Some(tone) = placed.highlight {
-                self.stroke_with(tone.place());
+                self.stroke_with(tone.index());
                 self.ring(placed.place, self.glyph + 5.0);
             }
         }
@@ -366,7 +366,7 @@ impl Painter {
         }
         let centre = |id: ProcessId, rect: Rect| {
             let by = highlights.dragged.filter(|(dragged, _)| *dragged == id);
-            let rect = by.map_or(rect, |(_, by)| rect.moved(by));
+            let rect = by.map_or(rect, |(_, by)| rect.translated(by));
             Point { x: rect.left() + offset.x, y: rect.top() + offset.y }
         };
         for card in &scene.cards {
@@ -388,7 +388,7 @@ impl Painter {
         self.context.set_line_width(radius * 0.42);
         self.ink.set_stroke(&self.palette.line);
         self.ring(place, radius);
-        self.stroke_with(tone.place());
+        self.stroke_with(tone.index());
         self.context.begin_path();
         arc_from_top(&self.context, place.x, place.y, radius, left);
         self.context.stroke();
@@ -402,7 +402,7 @@ impl Painter {
 }
 
 /// Returns the highlight tone of a message in the causal past or future of the cone's event.
-fn highlight(cone: &Cone, flight: &Flight) -> Option<Tone> {
+fn highlight(cone: &CausalCone, flight: &Flight) -> Option<Tone> {
     match cone.relation(flight.cause, flight.from) {
         Relation::Before => Some(Tone::Client),
         Relation::Same | Relation::After => Some(Tone::Warning),

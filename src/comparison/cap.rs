@@ -5,7 +5,7 @@ use crate::store::Store;
 use crate::ui::elements::subtitle;
 use consistory_kernel::ProcessId;
 use consistory_scene::{Arg, Text};
-use consistory_session::cap::{Cap, Sides};
+use consistory_session::analysis::cap::{CapOutcome, PartitionStats};
 use yew::prelude::*;
 
 /// The measurements of a run whose network was partitioned.
@@ -13,8 +13,8 @@ pub(super) struct CapMeasurement<'a> {
     pub(super) name: &'a Text,
     /// The names of its clients.
     pub(super) clients: &'a [(ProcessId, String)],
-    pub(super) cap: Cap,
-    pub(super) sides: Sides,
+    pub(super) cap: CapOutcome,
+    pub(super) sides: PartitionStats,
 }
 
 const QUADRANTS: [(&str, &str); 4] = [

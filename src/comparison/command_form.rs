@@ -4,7 +4,7 @@ use crate::store::Store;
 use crate::ui::elements::subtitle;
 use crate::ui::form::{choices, input_value, label, primary_button};
 use crate::ui::hooks::{Watch, use_store};
-use consistory_session::{Command, EditCommand, Problem, Topics};
+use consistory_session::{Command, EditCommand, SessionError, Topics};
 use yew::prelude::*;
 
 /// The commands, with the keys of their labels.
@@ -164,9 +164,9 @@ fn fields(store: &Store, state: &UseStateHandle<Draft>, draft: &Draft, nodes: &N
 /// A form that applies a fault to all runs. Initially it proposes to crash the first node.
 #[component]
 pub(super) fn CommandForm() -> Html {
-    let store = &use_store(Watch::topics(Topics::DIALS));
+    let store = &use_store(Watch::topics(Topics::PARAMETERS));
     let state = use_state_eq(|| Draft { command: COMMANDS[0].0, node: String::new(), other: String::new() });
-    let error = use_state_eq(|| None::<Problem>);
+    let error = use_state_eq(|| None::<SessionError>);
     let nodes = Nodes::of(store);
     let draft = with_valid_nodes((*state).clone(), &nodes);
     let onclick = {

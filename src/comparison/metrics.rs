@@ -9,11 +9,11 @@ use crate::ui::hooks::{Watch, use_store};
 use consistory_kernel::ProcessId;
 use consistory_scene::Text;
 use consistory_session::Topics;
-use consistory_session::cap::{Cap, Sides};
-use consistory_session::contest::Entry;
-use consistory_session::figures::{Figures, ROWS, Row, Unit, best, own_rows};
-use consistory_session::history::ClientHistory;
-use consistory_session::verdicts::{Verdicts, judge_clients};
+use consistory_session::analysis::cap::{CapOutcome, PartitionStats};
+use consistory_session::analysis::summary::{ROWS, Row, RunSummary, Unit, best, protocol_rows};
+use consistory_session::analysis::verdicts::{Verdicts, check_history};
+use consistory_session::comparison::Entry;
+use consistory_session::views::history::ClientHistory;
 use gloo::timers::callback::Timeout;
 use std::cell::Cell;
 use std::rc::Rc;
@@ -48,7 +48,7 @@ struct CheckedHistory {
 /// A column of the table.
 struct Column {
     name: Text,
-    figures: Figures,
+    figures: RunSummary,
     clients: Vec<(ProcessId, String)>,
     history: Rc<ClientHistory>,
 }
@@ -58,15 +58,20 @@ fn columns(store: &Store) -> Vec<Column> {
         let Some(contest) = session.as_contest() else { return Vec::new() };
         let column = |entry: &Entry| {
             let run = entry.session.borrow();
-            let history = ClientHistory::of(run.turns(), run.object(), &run.fault_turns());
+            let history = ClientHistory::from_events(run.operation_events(), run.object(), &run.fault_events());
             let clients = run.scene().clients.iter().map(|client| (client.id, client.name.clone())).collect();
-            Column { clients, name: entry.name.clone(), figures: Figures::of(&**run), history: Rc::new(history) }
+            Column {
+                clients,
+                name: entry.name.clone(),
+                figures: RunSummary::from_session(&**run),
+                history: Rc::new(history),
+            }
         };
         contest.entries().iter().map(column).collect()
     })
 }
 
-fn figure(store: &Store, row: &Row, figures: &Figures) -> String {
+fn figure(store: &Store, row: &Row, figures: &RunSummary) -> String {
     let language = store.language();
     match ((row.value)(figures), row.unit) {
         (None, _) => store.word("compare.none"),
@@ -93,8 +98,8 @@ fn row(store: &Store, name: &'static str, cells: Vec<Html>) -> Html {
     }
 }
 
-fn number_row(store: &Store, (metric, name): (&Row, &'static str), figures: &[Figures]) -> Html {
-    let cell = |(index, (run_figures, is_best)): (usize, (&Figures, bool))| {
+fn number_row(store: &Store, (metric, name): (&Row, &'static str), figures: &[RunSummary]) -> Html {
+    let cell = |(index, (run_figures, is_best)): (usize, (&RunSummary, bool))| {
         html! {
             <td key={index} class={classes!("versus-number", is_best.then_some("versus-best"))}>
                 { figure(store, metric, run_figures) }
@@ -142,7 +147,7 @@ fn use_verdicts(store: &Store, histories: Vec<Rc<ClientHistory>>) -> Vec<Option<
                 is_checking.set(false);
                 // Another comparison may have been opened in the meantime.
                 if store.run_id() == run {
-                    known[index] = Some(CheckedHistory { verdicts: Rc::new(judge_clients(&history)), history });
+                    known[index] = Some(CheckedHistory { verdicts: Rc::new(check_history(&history)), history });
                 }
                 checked.set((run, known));
             };
@@ -162,7 +167,7 @@ fn strongest(store: &Store, result: Option<&CheckedHistory>, history: &ClientHis
 
 /// Describes which CAP guarantees a run kept during a partition.
 fn cap_summary(store: &Store, result: Option<&CheckedHistory>) -> String {
-    let cap = result.and_then(|CheckedHistory { history, verdicts }| Cap::of(history, verdicts));
+    let cap = result.and_then(|CheckedHistory { history, verdicts }| CapOutcome::from_history(history, verdicts));
     cap.map_or_else(|| store.word("compare.none"), |cap| store.text(&cap.text()))
 }
 
@@ -172,7 +177,7 @@ pub(super) fn MetricsTable() -> Html {
     // This topic is notified whenever a run advances, at most ten times a second.
     let store = &use_store(Watch::topics(Topics::FEED));
     let columns = columns(store);
-    let figures: Vec<Figures> = columns.iter().map(|column| column.figures.clone()).collect();
+    let figures: Vec<RunSummary> = columns.iter().map(|column| column.figures.clone()).collect();
     let checked = use_verdicts(store, columns.iter().map(|column| column.history.clone()).collect());
     let strongest = columns
         .iter()
@@ -182,7 +187,12 @@ pub(super) fn MetricsTable() -> Html {
     let cap_summary = checked.iter().map(|result| cap_summary(store, result.as_ref())).collect();
     let measured = columns.iter().zip(&checked).filter_map(|(Column { name, clients, .. }, result)| {
         let CheckedHistory { history, verdicts } = result.as_ref()?;
-        Some(CapMeasurement { name, clients, cap: Cap::of(history, verdicts)?, sides: Sides::of(history)? })
+        Some(CapMeasurement {
+            name,
+            clients,
+            cap: CapOutcome::from_history(history, verdicts)?,
+            sides: PartitionStats::from_history(history)?,
+        })
     });
     let has_clients = columns.iter().any(|column| !column.clients.is_empty());
     let violated = figures.iter().map(|run_figures| join_names(store, &run_figures.violated)).collect();
@@ -202,8 +212,8 @@ pub(super) fn MetricsTable() -> Html {
                         </tr>
                     </thead>
                     <tbody>
-                        for row in own_rows(&figures) {
-                            { text_row(store, row[0].name, row.iter().map(|figure| store.text(&figure.shown())).collect()) }
+                        for row in protocol_rows(&figures) {
+                            { text_row(store, row[0].name, row.iter().map(|figure| store.text(&figure.formatted())).collect()) }
                         }
                         for pair in ROWS.iter().zip(ROW_LABELS).filter(|(row, _)| has_clients || ["messages", "bytes"].contains(&row.id)) {
                             { number_row(store, pair, &figures) }

@@ -19,7 +19,7 @@ use crate::ui::hooks::{Watch, use_store};
 use command_form::CommandForm;
 use consistory_kernel::Time;
 use consistory_scene::Text;
-use consistory_session::contest::Shared;
+use consistory_session::comparison::SharedSession;
 use consistory_session::{Command, Topics};
 use metrics::MetricsTable;
 use sides::Side;
@@ -29,7 +29,7 @@ use yew::prelude::*;
 /// A participant's name and session, and the number of scripted commands that it skips.
 struct EntryInfo {
     name: Text,
-    session: Shared,
+    session: SharedSession,
     left_out: usize,
 }
 
@@ -49,7 +49,7 @@ fn entry_infos(store: &Store) -> Vec<EntryInfo> {
 #[component]
 pub(crate) fn ComparisonView() -> Html {
     // Opening a run or editing it notifies every topic.
-    let store = &use_store(Watch::topics(Topics::DIALS));
+    let store = &use_store(Watch::topics(Topics::PARAMETERS));
     let entries = entry_infos(store);
     let sides = use_memo(store.run_id(), |_| {
         let side =
@@ -130,7 +130,7 @@ fn script(store: &Store) -> Html {
     let commands: Vec<(Time, String)> = store.read(|session| {
         let Some(contest) = session.as_contest() else { return Vec::new() };
         // The narration is already shown above.
-        let scripted = contest.contest().script.iter().filter(|command| !command.statement.starts_with("say "));
+        let scripted = contest.comparison().script.iter().filter(|command| !command.statement.starts_with("say "));
         scripted.map(|command| (command.at, command.statement.clone())).collect()
     });
     let line = |(at, statement): &(Time, String)| {

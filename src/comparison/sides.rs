@@ -7,7 +7,7 @@ use crate::store::listeners::Subscription;
 use crate::store::{EditHandler, Store, ViewChange};
 use crate::ui::hooks::{Watch, use_store};
 use consistory_scene::Text;
-use consistory_session::contest::Shared;
+use consistory_session::comparison::SharedSession;
 use consistory_session::{EditCommand, Selection, Topics, ViewState, codec};
 use std::cell::Cell;
 use std::rc::Rc;
@@ -23,7 +23,7 @@ pub(super) struct Side {
 
 impl Side {
     /// Creates the side for the run at `index` in the comparison. Its store follows `leader`.
-    pub(super) fn new(leader: &Store, index: usize, name: Text, session: Shared) -> Self {
+    pub(super) fn new(leader: &Store, index: usize, name: Text, session: SharedSession) -> Self {
         let store = Store::following(leader, session, edit_handler(leader, index));
         let subscriptions = [
             follow_topics(leader, &store),
@@ -124,7 +124,7 @@ fn follow_topics(leader: &Store, follower: &Store) -> Subscription {
     let follower = follower.clone();
     let last_step = Cell::new(follower.read(|session| session.step()));
     leader.subscribe_topics(move |topics: Topics| {
-        let is_new_run = topics.has(Topics::DIALS);
+        let is_new_run = topics.has(Topics::PARAMETERS);
         if is_new_run {
             follower.clear_caches();
         }

@@ -3,7 +3,7 @@
 use crate::store::Store;
 use crate::ui::elements::subtitle;
 use crate::ui::form::{Choice, choices, input_value, label};
-use consistory_session::{Command, EditCommand, Problem};
+use consistory_session::{Command, EditCommand, SessionError};
 use yew::prelude::*;
 
 /// The longest option label that fits a narrow field, in characters.
@@ -42,7 +42,7 @@ pub(super) type SubmitButton = (&'static str, fn(&[String]) -> Vec<String>);
 /// The values of a form's fields, and the problem with the last submission.
 pub(super) struct CommandForm {
     values: UseStateHandle<Vec<String>>,
-    error: UseStateHandle<Option<Problem>>,
+    error: UseStateHandle<Option<SessionError>>,
 }
 
 /// Returns the state of a form whose fields start with the given values.

@@ -7,11 +7,11 @@ use crate::ui::elements::button;
 use crate::ui::form::{Choice, choices, input_value, label, primary_button};
 use crate::ui::hooks::{Watch, use_store};
 use consistory_scene::Text;
-use consistory_session::contest::{
-    Contest, ContestItem, Contestant, check_setting, contests, dials_of, in_script, script_of, scripts,
-    shared_settings, text_of,
+use consistory_session::comparison::{
+    Comparison, ComparisonItem, Participant, check_setting, comparisons, participant_parameters, relative_to_script,
+    script_of, scripts, shared_settings, text_of,
 };
-use consistory_session::{Dial, Problem, gallery, learned};
+use consistory_session::{ParameterInfo, SessionError, gallery, loaded_spec};
 use std::collections::BTreeSet;
 use std::rc::Rc;
 use wasm_bindgen_futures::spawn_local;
@@ -25,31 +25,31 @@ const MAX_SIDES: usize = 8;
 type Settings = Vec<(String, String)>;
 
 /// The predefined comparisons, with their scripts.
-type Scripts = Vec<(&'static ContestItem, String)>;
+type Scripts = Vec<(&'static ComparisonItem, String)>;
 
 /// The state of the editor.
 struct Form {
-    sides: UseStateHandle<Vec<Contestant>>,
+    sides: UseStateHandle<Vec<Participant>>,
     script: UseStateHandle<String>,
-    problem: UseStateHandle<Option<Problem>>,
+    problem: UseStateHandle<Option<SessionError>>,
     field: NodeRef,
     presets: Rc<Scripts>,
 }
 
-fn contestant(protocol: &str) -> Contestant {
-    Contestant { protocol: protocol.to_owned(), settings: Vec::new() }
+fn contestant(protocol: &str) -> Participant {
+    Participant { protocol: protocol.to_owned(), settings: Vec::new() }
 }
 
 /// Pairs `protocol` with another one from a predefined comparison. Returns both, and the id of that comparison.
-fn default_sides(protocol: &str) -> (Vec<Contestant>, Option<&'static str>) {
-    let item = contests().find(|item| item.protocols.contains(&protocol)).or_else(|| contests().next());
+fn default_sides(protocol: &str) -> (Vec<Participant>, Option<&'static str>) {
+    let item = comparisons().find(|item| item.protocols.contains(&protocol)).or_else(|| comparisons().next());
     let other = item.and_then(|item| item.protocols.iter().find(|other| **other != protocol));
     (vec![contestant(protocol), contestant(other.copied().unwrap_or(protocol))], item.map(|item| item.id))
 }
 
 /// Returns the participants and the script of the open comparison, or of a proposal.
-fn initial_comparison(store: &Store, presets: &Scripts) -> (Vec<Contestant>, String) {
-    if let Some(contest) = store.read(|session| session.as_contest().map(|run| run.contest().clone())) {
+fn initial_comparison(store: &Store, presets: &Scripts) -> (Vec<Participant>, String) {
+    if let Some(contest) = store.read(|session| session.as_contest().map(|run| run.comparison().clone())) {
         return (contest.contestants.clone(), script_of(&contest));
     }
     let (sides, id) = default_sides(store.read(|session| session.protocol()));
@@ -59,7 +59,7 @@ fn initial_comparison(store: &Store, presets: &Scripts) -> (Vec<Contestant>, Str
 
 impl Form {
     /// Returns a callback that applies `change` to the list of participants.
-    fn change<E: 'static>(&self, change: impl Fn(&mut Vec<Contestant>, E) + 'static) -> Callback<E> {
+    fn change<E: 'static>(&self, change: impl Fn(&mut Vec<Participant>, E) + 'static) -> Callback<E> {
         let sides = self.sides.clone();
         Callback::from(move |event: E| {
             let mut changed = (*sides).clone();
@@ -68,7 +68,7 @@ impl Form {
         })
     }
 
-    fn side(&self, store: &Store, index: usize, side: &Contestant, shared: &Settings, is_required: bool) -> Html {
+    fn side(&self, store: &Store, index: usize, side: &Participant, shared: &Settings, is_required: bool) -> Html {
         let mut protocols: Vec<_> = gallery().iter().collect();
         protocols.dedup_by_key(|item| item.protocol);
         let option = |title: &Text, id: &str| -> Choice { (id.to_owned(), store.text(title)) };
@@ -87,7 +87,7 @@ impl Form {
             problem
         });
         let all: Settings = shared.iter().chain(&side.settings).cloned().collect();
-        let dials = dials_of(&side.protocol, &all).unwrap_or_default();
+        let dials = participant_parameters(&side.protocol, &all).unwrap_or_default();
         let rows = parameter_rows(&format!("own-{index}").into(), dials, &on_set);
         html! {
             <section key={index} class="own-side" aria-label={name.clone()}>
@@ -106,7 +106,7 @@ impl Form {
     }
 
     /// Renders the selector of predefined scripts, and the script's text area.
-    fn script(&self, store: &Store, sides: &[Contestant], text: &str) -> Html {
+    fn script(&self, store: &Store, sides: &[Participant], text: &str) -> Html {
         const CUSTOM: &str = "own";
         let chosen = self.presets.iter().find(|(_, script)| script == text).map_or(CUSTOM, |(item, _)| item.id);
         let mut list: Vec<Choice> =
@@ -133,7 +133,7 @@ impl Form {
             })
         };
         // Errors that can be found without running are reported as the user types.
-        let parse_error = || Contest::parse(&text_of(sides, text)).err().map(in_script);
+        let parse_error = || Comparison::parse(&text_of(sides, text)).err().map(relative_to_script);
         let error = (*self.problem).clone().or_else(parse_error).map(|problem| store.problem_text(&problem));
         html! {
             <section class="dialog-section own-text">
@@ -167,7 +167,7 @@ impl Form {
                 move |store, opened| match opened {
                     Ok(()) => store.update_view(ViewChange::CloseDialog),
                     Err(error) => {
-                        let error = in_script(error);
+                        let error = relative_to_script(error);
                         select(&field, error.line.zip(error.column));
                         problem.set(Some(error));
                     }
@@ -178,10 +178,10 @@ impl Form {
 }
 
 /// Overrides a parameter for one participant, or removes the override if the value is the inherited one.
-fn set(side: &mut Contestant, shared: &Settings, dial: &Dial, value: String) -> Result<(), Problem> {
+fn set(side: &mut Participant, shared: &Settings, dial: &ParameterInfo, value: String) -> Result<(), SessionError> {
     check_setting(&side.protocol, dial.name, &value)?;
     let value_of = |settings: &Settings| {
-        let dials = dials_of(&side.protocol, settings).unwrap_or_default();
+        let dials = participant_parameters(&side.protocol, settings).unwrap_or_default();
         dials.into_iter().find(|other| other.name == dial.name).map(|dial| dial.value)
     };
     let mut requested = shared.clone();
@@ -228,7 +228,7 @@ pub(crate) fn ComparisonEditor() -> Html {
     // A protocol's parameters appear once it has been loaded. A failed download is reported when the comparison starts.
     let update = use_force_update();
     let missing: Vec<_> =
-        form.sides.iter().map(|side| side.protocol.clone()).filter(|id| learned(id).is_err()).collect();
+        form.sides.iter().map(|side| side.protocol.clone()).filter(|id| loaded_spec(id).is_err()).collect();
     let loader = store.loader();
     let loading = use_mut_ref(BTreeSet::new);
     use_effect(move || {
@@ -238,7 +238,7 @@ pub(crate) fn ComparisonEditor() -> Html {
             }
             let (update, loading) = (update.clone(), loading.clone());
             spawn_local(async move {
-                let is_loaded = loader.with_protocols(|| learned(&id)).await.is_ok();
+                let is_loaded = loader.with_protocols(|| loaded_spec(&id)).await.is_ok();
                 loading.borrow_mut().remove(&id);
                 if is_loaded {
                     update.force_update();

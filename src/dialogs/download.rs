@@ -3,8 +3,8 @@
 use crate::store::Store;
 use crate::ui::elements::button;
 use consistory_kernel::ProcessId;
-use consistory_session::export::{Wording, mermaid, shiviz};
-use consistory_session::still::{self, Colours};
+use consistory_session::export::svg::Colours;
+use consistory_session::export::{Wording, mermaid, shiviz, svg};
 use js_sys::Array;
 use wasm_bindgen::closure::Closure;
 use wasm_bindgen::{JsCast, JsValue};
@@ -30,12 +30,12 @@ fn export(store: &Store, format: Format) -> Option<String> {
         let processes: Vec<ProcessId> = nodes.chain(scene.clients.iter().map(|client| client.id)).collect();
         Some(match format {
             Format::Jsonl => session.trace(),
-            Format::Shiviz => shiviz(&session.happenings(), &wording),
-            Format::Mermaid => mermaid(&session.happenings(), &processes, &wording),
-            Format::Stage => still::stage(&scene, session.now(), &wording, &dialog_colours()?),
+            Format::Shiviz => shiviz(&session.events(), &wording),
+            Format::Mermaid => mermaid(&session.events(), &processes, &wording),
+            Format::Stage => svg::stage(&scene, session.now(), &wording, &dialog_colours()?),
             Format::Diagram => {
                 let until = session.timeline().until;
-                still::diagram(&session.happenings(), &processes, until, &wording, &dialog_colours()?)
+                svg::diagram(&session.events(), &processes, until, &wording, &dialog_colours()?)
             }
         })
     })

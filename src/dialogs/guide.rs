@@ -9,8 +9,8 @@ use crate::store::{Store, ViewChange};
 use crate::ui::elements::subtitle;
 use crate::ui::hooks::{Watch, use_store};
 use consistory_scene::{Arg, Text};
-use consistory_session::guide::{Outcome, TOPICS, Topic, WORDS, Wishes};
-use consistory_session::{Problem, learn_words};
+use consistory_session::guide::{Outcome, Requirements, TOPICS, Topic, WORDS};
+use consistory_session::{SessionError, register_words};
 use gloo_timers::future::TimeoutFuture;
 use std::cell::Cell;
 use wasm_bindgen_futures::spawn_local;
@@ -21,19 +21,19 @@ const QUERY: &str = "guide";
 
 thread_local! {
     /// The last answers, which are kept while the user watches a run.
-    static LAST: Cell<Wishes> = Cell::default();
+    static LAST: Cell<Requirements> = Cell::default();
 }
 
 /// A topic, and the outcomes of its trials.
-type Measured = (usize, Result<Vec<Vec<Outcome>>, Problem>);
+type Measured = (usize, Result<Vec<Vec<Outcome>>, SessionError>);
 
 fn choice(
     store: &Store,
-    answers: &UseStateHandle<Wishes>,
+    answers: &UseStateHandle<Requirements>,
     kind: &'static str,
     title: &'static str,
     checked: bool,
-    next: Wishes,
+    next: Requirements,
 ) -> Html {
     let answers = answers.setter();
     let onchange = Callback::from(move |_: Event| answers.set(next));
@@ -45,8 +45,8 @@ fn choice(
 pub(crate) fn Guide() -> Html {
     let store = &use_store(Watch::SETTINGS);
     let state = use_state_eq(|| {
-        learn_words(WORDS);
-        url::param(QUERY).map_or(LAST.get(), |text| Wishes::parse(&text))
+        register_words(WORDS);
+        url::param(QUERY).map_or(LAST.get(), |text| Requirements::parse(&text))
     });
     let answers = *state;
     let measured = use_state(|| None::<Measured>);
@@ -101,13 +101,13 @@ pub(crate) fn Guide() -> Html {
                     <fieldset>
                         <legend class="panel-subtitle">{ store.word("guide.topic") }</legend>
                         for (topic, item) in TOPICS.iter().enumerate() {
-                            { choice(store, &state, "radio", item.name, topic == answers.topic, Wishes { topic, needs: 0 }) }
+                            { choice(store, &state, "radio", item.name, topic == answers.topic, Requirements { topic, needs: 0 }) }
                         }
                     </fieldset>
                     <fieldset>
                         <legend class="panel-subtitle">{ store.word("guide.needs") }</legend>
                         for (index, trial) in TOPICS[answers.topic].trials.iter().enumerate().skip(1) {
-                            { choice(store, &state, "checkbox", trial.name, answers.needs >> index & 1 == 1, Wishes { needs: answers.needs ^ 1 << index, ..answers }) }
+                            { choice(store, &state, "checkbox", trial.name, answers.needs >> index & 1 == 1, Requirements { needs: answers.needs ^ 1 << index, ..answers }) }
                         }
                     </fieldset>
                 </div>
@@ -122,8 +122,8 @@ pub(crate) fn Guide() -> Html {
     }
 }
 
-fn headline(answers: Wishes, table: &[Vec<Outcome>]) -> Text {
-    let best = answers.advice(table);
+fn headline(answers: Requirements, table: &[Vec<Outcome>]) -> Text {
+    let best = answers.recommend(table);
     let key = if answers.needs == 0 {
         "guide.unasked"
     } else if answers.unmet(table, best).is_empty() {
@@ -139,7 +139,7 @@ fn watch(store: &Store, topic: &'static Topic, trial: usize) -> Html {
     let trial = &topic.trials[trial];
     let onclick = store.callback(move |store, _: MouseEvent| {
         store.update_view(ViewChange::CloseDialog);
-        match store.try_scenario(&topic.contest(trial)) {
+        match store.try_scenario(&topic.comparison_text(trial)) {
             Ok(()) => store.update_view(ViewChange::Play(!store.settings().reduced_motion)),
             Err(problem) => store.show_problem(problem),
         }
@@ -148,8 +148,8 @@ fn watch(store: &Store, topic: &'static Topic, trial: usize) -> Html {
     html! { <button type="button" class="button button-small" aria-label={label} {onclick}>{ store.word("guide.watch") }</button> }
 }
 
-fn reasons(store: &Store, answers: Wishes, table: &[Vec<Outcome>]) -> Html {
-    let (topic, best) = (&TOPICS[answers.topic], answers.advice(table));
+fn reasons(store: &Store, answers: Requirements, table: &[Vec<Outcome>]) -> Html {
+    let (topic, best) = (&TOPICS[answers.topic], answers.recommend(table));
     let line = |key, trial: usize, candidate: usize| {
         let Outcome { name, shown, .. } = &table[trial][candidate];
         let reason = Text::key(key)
@@ -168,7 +168,7 @@ fn reasons(store: &Store, answers: Wishes, table: &[Vec<Outcome>]) -> Html {
             .map_or_else(|| line("guide.dearer", 0, other), |trial| line("guide.falls", *trial, other))
     };
     let lists: [(_, Vec<Html>); 3] = [
-        ("guide.because", answers.wanted().filter(is_met).map(plain).collect()),
+        ("guide.because", answers.required().filter(is_met).map(plain).collect()),
         (
             "guide.costs",
             (1..table.len())

@@ -30,8 +30,8 @@ use crate::ui::hooks::{Watch, use_store};
 use crate::ui::lazy::{LazyId, lazy};
 use crate::ui::tabs::{TabRow, tabs};
 use comparison::ComparisonEditor;
-use consistory_scene::Exhibit;
-use consistory_session::learned;
+use consistory_scene::Widget;
+use consistory_session::loaded_spec;
 use embed::Embed;
 use faults::Faults;
 use help::Help;
@@ -68,7 +68,7 @@ fn ClientTabs() -> Html {
     let store = &use_store(Watch::SETTINGS);
     let tab = use_state_eq(|| 0);
     if store.read(|session| {
-        session.as_contest().is_none() && learned(session.protocol()).is_ok_and(|spec| !spec.has_clients())
+        session.as_contest().is_none() && loaded_spec(session.protocol()).is_ok_and(|spec| !spec.has_clients())
     }) {
         return without_clients(store);
     }
@@ -89,7 +89,7 @@ fn without_clients(store: &Store) -> Html {
     html! {
         <>
             <p>{ store.word("request.clientless") }</p>
-            for offers in exhibits.iter().filter(|exhibit| matches!(exhibit, Exhibit::Offers(_))) {
+            for offers in exhibits.iter().filter(|exhibit| matches!(exhibit, Widget::Offers(_))) {
                 <div onclick={store.action(ViewChange::CloseDialog)}>{ widget(store, offers) }</div>
             }
         </>

@@ -5,7 +5,7 @@ use crate::ui::form::{Choice, choices, input_value, label, primary_button};
 use crate::ui::hooks::{Watch, use_store};
 use consistory_kernel::ProcessId;
 use consistory_scene::{Scene, Status};
-use consistory_session::{Command, EditCommand, Problem, Selection, check_operation};
+use consistory_session::{Command, EditCommand, Selection, SessionError, check_operation};
 use std::rc::Rc;
 use yew::prelude::*;
 
@@ -32,7 +32,7 @@ impl Draft {
         Some(Self { client: client.id, operation: (*operation).to_owned(), target })
     }
 
-    fn send(&self, store: &Store) -> Result<(), Problem> {
+    fn send(&self, store: &Store) -> Result<(), SessionError> {
         let invoke = EditCommand::Invoke {
             client: self.client,
             operation: self.operation.trim().to_owned(),
@@ -50,7 +50,7 @@ fn choice(id: ProcessId, name: &str) -> Choice {
 struct Form {
     /// `None` if the run has no clients.
     draft: UseStateHandle<Option<Draft>>,
-    error: UseStateHandle<Option<Problem>>,
+    error: UseStateHandle<Option<SessionError>>,
 }
 
 impl Form {

@@ -68,7 +68,7 @@ fn list(store: &Store) -> Vec<(String, String)> {
 /// A form that partitions the network into a well-known shape. Initially it proposes halves around the first node.
 #[component]
 pub(super) fn Shapes() -> Html {
-    let store = &use_store(Watch::topics(Topics::DIALS));
+    let store = &use_store(Watch::topics(Topics::PARAMETERS));
     let nodes = list(store);
     let form = use_command_form(&[SHAPES[0].0, nodes.first().map_or("", |(value, _)| value)]);
     if nodes.len() < 2 {

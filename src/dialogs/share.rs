@@ -9,16 +9,16 @@ use crate::ui::elements::button;
 use crate::ui::form::label;
 use crate::ui::hooks::{Watch, use_store};
 use consistory_scene::{Arg, Text};
-use consistory_session::{Problem, Session, fragment_in};
+use consistory_session::{Session, SessionError, extract_fragment};
 use web_sys::HtmlTextAreaElement;
 use yew::prelude::*;
 
 /// Opens a pasted link or scenario. Its protocol must already be loaded.
-fn open(store: &Store, text: &str) -> Result<(), Problem> {
+fn open(store: &Store, text: &str) -> Result<(), SessionError> {
     if text.trim().is_empty() {
-        return Err(Problem::new(Text::key("share.open-empty")));
+        return Err(SessionError::new(Text::key("share.open-empty")));
     }
-    match fragment_in(text) {
+    match extract_fragment(text) {
         Some(fragment) => store.try_open(&fragment),
         None => store.try_scenario(text),
     }

@@ -38,7 +38,7 @@ fn processes(store: &Store, with_clients: bool) -> Vec<Choice> {
 /// A form that slows a node down, moves its clock or tears its disk.
 #[component]
 pub(super) fn NodeForm() -> Html {
-    let store = &use_store(Watch::topics(Topics::DIALS));
+    let store = &use_store(Watch::topics(Topics::PARAMETERS));
     let form = use_command_form(&["n1", EFFECTS[0].0, "20"]);
     let amount = if form.value(1) == "tear-disk" { "effect.writes" } else { "effect.amount" };
     let fields = vec![
@@ -66,7 +66,7 @@ fn flap_statements(values: &[String]) -> Vec<String> {
 /// Forms that set the latency of a link or make it flap.
 #[component]
 pub(super) fn LinkForm() -> Html {
-    let store = &use_store(Watch::topics(Topics::DIALS));
+    let store = &use_store(Watch::topics(Topics::PARAMETERS));
     let latency_form = use_command_form(&["n1", "n2", DIRECTIONS[0].0, "100", ""]);
     let flap_form = use_command_form(&["n1", "n2", DIRECTIONS[0].0, "200", "200"]);
     let ends = |ids: [&'static str; 3]| {

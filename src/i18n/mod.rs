@@ -7,7 +7,7 @@ use std::cell::{Cell, RefCell};
 
 thread_local! {
     /// The English strings of lazily loaded code. Empty until it is loaded.
-    static LAZY_ENGLISH: Cell<LazyTables> = const { Cell::new([Table(""); 5]) };
+    static LAZY_ENGLISH: Cell<LazyTables> = const { Cell::new([Table(""); 3]) };
     /// The Chinese strings, once loaded.
     static CHINESE: Cell<Option<Tables>> = const { Cell::new(None) };
     /// A direct-mapped cache of templates, indexed by the key's address. The same few hundred keys are looked up
@@ -74,21 +74,21 @@ const WORDS: consistory_words::Words = include!(concat!(env!("OUT_DIR"), "/words
 const LAZY_WORDS: consistory_words::Words = include!(concat!(env!("OUT_DIR"), "/lazy_words.rs"));
 
 /// All tables of a language: the page's, the simulator's and those of lazily loaded code.
-pub(crate) type Tables = [Table; 8];
+pub(crate) type Tables = [Table; 6];
 
 /// The tables of lazily loaded code.
-pub(crate) type LazyTables = [Table; 5];
+pub(crate) type LazyTables = [Table; 3];
 
 fn english() -> Tables {
-    let [session, protocols] = words::english();
-    let [page, more_session, explaining, gallery, histories] = LAZY_ENGLISH.with(Cell::get);
-    [WORDS.en, session, protocols, page, more_session, explaining, gallery, histories]
+    let [session, protocols] = words::english_tables();
+    let [page, gallery, histories] = LAZY_ENGLISH.with(Cell::get);
+    [WORDS.en, session, protocols, page, gallery, histories]
 }
 
 /// Returns the English strings of lazily loaded code. Only that code may call this, or they end up in the main bundle.
 pub(crate) fn lazy_english() -> LazyTables {
-    let [session, explaining, gallery, histories] = words::english_later();
-    [LAZY_WORDS.en, session, explaining, gallery, histories]
+    let [gallery, histories] = words::lazy_english_tables();
+    [LAZY_WORDS.en, gallery, histories]
 }
 
 /// Registers the English strings of lazily loaded code.
@@ -98,8 +98,8 @@ pub(crate) fn register_lazy_english(tables: LazyTables) {
 
 /// Returns the Chinese strings. Only lazily loaded code may call this, or they end up in the main bundle.
 pub(crate) fn chinese() -> Tables {
-    let [session, protocols, more_session, explaining, gallery, histories] = words::chinese();
-    [WORDS.zh, session, protocols, LAZY_WORDS.zh, more_session, explaining, gallery, histories]
+    let [session, protocols, gallery, histories] = words::chinese_tables();
+    [WORDS.zh, session, protocols, LAZY_WORDS.zh, gallery, histories]
 }
 
 /// Registers the Chinese strings.
@@ -133,7 +133,7 @@ fn look_up(language: Language, key: &str) -> Option<&'static str> {
     let language = if chinese.is_some() { language } else { Language::English };
     let found = chinese.unwrap_or_else(english).iter().find_map(|table| table.template(key));
     // A protocol's own strings are registered when it is loaded.
-    found.or_else(|| words::learned(language, key))
+    found.or_else(|| consistory_session::loaded_template(language, key))
 }
 
 fn argument(language: Language, names: &Names, arg: &Arg) -> String {

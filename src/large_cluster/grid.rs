@@ -2,7 +2,7 @@
 
 use consistory_kernel::ProcessId;
 use consistory_scene::layout::Point;
-use consistory_scene::{Rect, crowd_row};
+use consistory_scene::{Rect, grid_width};
 
 /// The number of rows or columns in a block.
 const BLOCK: u32 = 10;
@@ -35,7 +35,7 @@ impl Grid {
     /// Creates a grid of `nodes` cells in a view of side `length`. Without a `region`, the whole grid is visible.
     pub(crate) fn new(nodes: usize, length: f64, region: Option<Region>) -> Self {
         let nodes = u16::try_from(nodes).unwrap_or(u16::MAX);
-        let side = u32::from(crowd_row(nodes));
+        let side = u32::from(grid_width(nodes));
         let whole = Region { corner: Point::default(), width: extent(side) };
         Self { nodes: u32::from(nodes), side, length, region: region.unwrap_or(whole) }
     }
@@ -87,7 +87,7 @@ impl Grid {
     /// Returns the bounds of the whole grid in pixels, which exceed the view when zoomed in.
     pub(crate) fn bounds(&self) -> Rect {
         let (Point { x, y }, side) = (self.place(ProcessId(0)), extent(self.side) * self.cell());
-        Rect::of(x, y, side, side)
+        Rect::from_top_left(x, y, side, side)
     }
 
     /// Returns the nodes that are at least partly visible.

@@ -45,7 +45,8 @@ pub(super) fn flows(traffic: &Traffic, grid: &Grid) -> Html {
     let (bounds, largest_flow) = (grid.bounds(), f64::from(largest_flow(traffic)));
     let hub = |region: u16| {
         let at = |third: u16| (f64::from(third) + 0.5) * bounds.width / 3.0;
-        Rect::of(bounds.left() + at(region % 3), bounds.top() + at(region / 3), 0.0, 0.0).grown(HUB_RADIUS)
+        Rect::from_top_left(bounds.left() + at(region % 3), bounds.top() + at(region / 3), 0.0, 0.0)
+            .expanded(HUB_RADIUS)
     };
     let hubs: Vec<(ProcessId, Rect)> = (0..9).map(|region| (ProcessId(region), hub(region))).collect();
     let flow = |(from, to, messages): (u16, u16, u32)| {

@@ -15,8 +15,8 @@ use crate::ui::elements::{aria_bool, button};
 use crate::ui::hooks::{Watch, use_font_scale, use_size, use_store};
 use consistory_kernel::ProcessId;
 use consistory_scene::layout::Point;
-use consistory_scene::{Arg, Crowd, Text};
-use consistory_session::compare::Instant;
+use consistory_scene::{Arg, LargeCluster, Text};
+use consistory_session::views::diff::Instant;
 use consistory_session::{Selection, Topics};
 use grid::{Grid, Region};
 use paint::Painter;
@@ -60,12 +60,12 @@ struct Colouring {
 struct CachedAspect {
     /// The run, the instant and the index of the aspect.
     key: (u32, Instant, usize),
-    crowd: Option<Crowd>,
+    crowd: Option<LargeCluster>,
 }
 
 impl Colouring {
     /// Calls `read` with the cluster in the current colouring.
-    fn with<T>(&self, store: &Store, read: impl FnOnce(&Crowd) -> T) -> Option<T> {
+    fn with<T>(&self, store: &Store, read: impl FnOnce(&LargeCluster) -> T) -> Option<T> {
         let Some(aspect) = self.aspect.checked_sub(1) else {
             let scene = store.read(|session| session.scene());
             return scene.crowd.as_ref().map(read);
@@ -73,8 +73,8 @@ impl Colouring {
         let key = (store.run_id(), store.read(|session| session.here()), aspect);
         let mut cache = self.cache.borrow_mut();
         cache.take_if(|cached| cached.key != key);
-        let cached =
-            cache.get_or_insert_with(|| CachedAspect { key, crowd: store.read(|session| session.crowd_by(aspect)) });
+        let cached = cache
+            .get_or_insert_with(|| CachedAspect { key, crowd: store.read(|session| session.large_cluster_by(aspect)) });
         cached.crowd.as_ref().map(read)
     }
 }
@@ -379,7 +379,7 @@ impl CanvasLayer {
         }
     }
 
-    fn paint(&self, crowd: &Crowd, grid: &Grid) {
+    fn paint(&self, crowd: &LargeCluster, grid: &Grid) {
         if let Some(painter) = self.painter.borrow_mut().as_mut() {
             painter.paint(crowd, grid, web_sys::window().map_or(1.0, |window| window.device_pixel_ratio()));
         }
@@ -402,7 +402,7 @@ fn select(store: &Store, id: Option<ProcessId>) {
 }
 
 /// Describes the selected node for screen readers.
-fn describe(store: &Store, crowd: &Crowd, id: Option<ProcessId>) -> String {
+fn describe(store: &Store, crowd: &LargeCluster, id: Option<ProcessId>) -> String {
     let look = |id: ProcessId| crowd.looks.get(usize::from(*crowd.nodes.get(id.index())?));
     let found = id.and_then(|id| Some((id, look(id)?)));
     found.map_or_else(
@@ -423,7 +423,7 @@ fn marks(store: &Store, grid: &Grid) -> Html {
     let Some(id) = selected(store) else { return Html::default() };
     let half = grid.cell() / 2.0;
     let middle = |id| grid.centre_of(id);
-    let path = store.read(|session| session.thread(id));
+    let path = store.read(|session| session.propagation_path(id));
     let path = &path[path.len().saturating_sub(HOPS_MAX)..];
     let points: Vec<String> = path
         .iter()

@@ -7,7 +7,7 @@ use crate::cluster::palette::Palette;
 use crate::i18n::default_node_name;
 use consistory_kernel::ProcessId;
 use consistory_scene::layout::Point;
-use consistory_scene::{Crowd, NodeLook, NodeSign};
+use consistory_scene::{LargeCluster, NodeGlyph, NodeStyle};
 use wasm_bindgen::{Clamped, JsCast, JsValue};
 use web_sys::{CanvasRenderingContext2d, HtmlCanvasElement, ImageData};
 
@@ -27,7 +27,7 @@ pub(crate) struct Painter {
     /// The nodes' looks in the last painted frame.
     painted_nodes: Vec<u8>,
     painted_for: Option<(Grid, f64)>,
-    looks: Vec<NodeLook>,
+    looks: Vec<NodeStyle>,
     /// The sprite of each look, a square of `side` pixels.
     sprites: Vec<Vec<Pixel>>,
     side: usize,
@@ -60,7 +60,7 @@ impl Painter {
     }
 
     /// Paints the cluster at a device pixel ratio.
-    pub(crate) fn paint(&mut self, crowd: &Crowd, grid: &Grid, pixel_ratio: f64) {
+    pub(crate) fn paint(&mut self, crowd: &LargeCluster, grid: &Grid, pixel_ratio: f64) {
         let is_new = self.painted_for != Some((*grid, pixel_ratio))
             || self.looks != crowd.looks
             || self.painted_nodes.len() != crowd.nodes.len();
@@ -104,7 +104,7 @@ impl Painter {
         }
     }
 
-    fn prepare(&mut self, crowd: &Crowd, grid: &Grid, pixel_ratio: f64) {
+    fn prepare(&mut self, crowd: &LargeCluster, grid: &Grid, pixel_ratio: f64) {
         self.painted_for = Some((*grid, pixel_ratio));
         self.looks.clone_from(&crowd.looks);
         self.width = pixels(grid.length * pixel_ratio).max(1);
@@ -156,7 +156,7 @@ fn pixels(length: f64) -> usize {
 }
 
 /// Rasterises the symbol of a look. Returns `None` if the browser provides no pixel data.
-fn rasterise(palette: &Palette, look: NodeLook, side: usize, is_named: bool) -> Option<Vec<Pixel>> {
+fn rasterise(palette: &Palette, look: NodeStyle, side: usize, is_named: bool) -> Option<Vec<Pixel>> {
     let element = web_sys::window()?.document()?.create_element("canvas").ok()?;
     let canvas: HtmlCanvasElement = element.dyn_into().ok()?;
     let length = u32::try_from(side).ok()?;
@@ -173,9 +173,9 @@ fn rasterise(palette: &Palette, look: NodeLook, side: usize, is_named: bool) -> 
 }
 
 /// Draws the symbol of a look into a square, aligned to whole pixels so that all copies look the same.
-fn draw_symbol(palette: &Palette, context: &CanvasRenderingContext2d, look: NodeLook, side: f64) {
+fn draw_symbol(palette: &Palette, context: &CanvasRenderingContext2d, look: NodeStyle, side: f64) {
     let ink: &RawContext = context.unchecked_ref();
-    let Some(colour) = palette.fill.get(look.tone.place()) else { return };
+    let Some(colour) = palette.fill.get(look.tone.index()) else { return };
     ink.set_fill(colour);
     let gap = if side < 3.0 { 0.0 } else { (side * 0.1).ceil() };
     let square = |part: f64| {
@@ -188,11 +188,11 @@ fn draw_symbol(palette: &Palette, context: &CanvasRenderingContext2d, look: Node
         context.fill_rect(start, start, length, length);
     };
     match look.sign {
-        NodeSign::Gap => {}
-        NodeSign::Point => fill(0.2),
-        NodeSign::Small => fill(0.5),
-        NodeSign::Full => fill(1.0),
-        NodeSign::Hollow => {
+        NodeGlyph::Gap => {}
+        NodeGlyph::Point => fill(0.2),
+        NodeGlyph::Small => fill(0.5),
+        NodeGlyph::Full => fill(1.0),
+        NodeGlyph::Hollow => {
             fill(1.0);
             let (start, length) = square(1.0);
             let line = (length * 0.22).round().max(1.0);
@@ -200,7 +200,7 @@ fn draw_symbol(palette: &Palette, context: &CanvasRenderingContext2d, look: Node
                 context.clear_rect(start + line, start + line, length - 2.0 * line, length - 2.0 * line);
             }
         }
-        NodeSign::Cross => {
+        NodeGlyph::Cross => {
             let (start, length) = square(0.9);
             let end = start + length;
             ink.set_stroke(colour);

@@ -7,15 +7,15 @@ use crate::store::Store;
 use crate::ui::elements::tone_class;
 use crate::ui::form::{choices, input_value, label};
 use consistory_kernel::ProcessId;
-use consistory_scene::{Crowd, NodeLook, NodeSign, Scene};
+use consistory_scene::{LargeCluster, NodeGlyph, NodeStyle, Scene};
 use yew::prelude::*;
 
 /// Renders the symbol and node count of each look.
-pub(super) fn legend(store: &Store, crowd: &Crowd) -> Html {
+pub(super) fn legend(store: &Store, crowd: &LargeCluster) -> Html {
     let counts = crowd.counts();
     let rows = crowd.looks.iter().zip(&counts);
     // Crashed and departed nodes are listed only if there are any.
-    let rows = rows.filter(|(look, count)| **count > 0 || !matches!(look.sign, NodeSign::Cross | NodeSign::Gap));
+    let rows = rows.filter(|(look, count)| **count > 0 || !matches!(look.sign, NodeGlyph::Cross | NodeGlyph::Gap));
     html! {
         <dl class="crowd-legend">
             for (look, count) in rows {
@@ -82,14 +82,14 @@ pub(super) fn clients(store: &Store, scene: &Scene) -> Html {
 }
 
 /// Renders the symbol of a look as it appears in the grid.
-fn symbol(look: NodeLook) -> Html {
+fn symbol(look: NodeStyle) -> Html {
     let shape = match look.sign {
-        NodeSign::Gap => "",
-        NodeSign::Point => "M5 5h2v2h-2z",
-        NodeSign::Small => "M3 3h6v6h-6z",
-        NodeSign::Full => "M1 1h10v10h-10z",
-        NodeSign::Hollow => "M1 1h10v10h-10zM3.5 3.5v5h5v-5z",
-        NodeSign::Cross => "M1 2.5L2.5 1L6 4.5L9.5 1L11 2.5L7.5 6L11 9.5L9.5 11L6 7.5L2.5 11L1 9.5L4.5 6z",
+        NodeGlyph::Gap => "",
+        NodeGlyph::Point => "M5 5h2v2h-2z",
+        NodeGlyph::Small => "M3 3h6v6h-6z",
+        NodeGlyph::Full => "M1 1h10v10h-10z",
+        NodeGlyph::Hollow => "M1 1h10v10h-10zM3.5 3.5v5h5v-5z",
+        NodeGlyph::Cross => "M1 2.5L2.5 1L6 4.5L9.5 1L11 2.5L7.5 6L11 9.5L9.5 11L6 7.5L2.5 11L1 9.5L4.5 6z",
     };
     html! {
         <svg class={classes!("crowd-sign", tone_class(look.tone))} viewBox="0 0 12 12" aria-hidden="true" focusable="false">

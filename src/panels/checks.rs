@@ -5,7 +5,7 @@ use crate::store::Store;
 use crate::store::action::Action;
 use crate::ui::elements::{button, empty, subtitle};
 use crate::ui::hooks::{Watch, use_store};
-use consistory_scene::{Arg, Check, CheckState, Expectation, Harm, Text};
+use consistory_scene::{Arg, Check, CheckState, Expectation, Severity, Text};
 use consistory_session::Topics;
 use yew::prelude::*;
 
@@ -16,8 +16,8 @@ fn state_style(check: &Check) -> (&'static str, &'static str, &'static str) {
         CheckState::Holds => ("state-good", "✓", "safety.holds"),
         CheckState::Violated { .. } => ("state-bad", "✗", "safety.violated"),
         CheckState::Reached => match check.harm {
-            Some(Harm::Damage) => ("state-bad", "✗", "safety.happened"),
-            Some(Harm::Setback) => ("state-expected", "!", "safety.happened"),
+            Some(Severity::Damage) => ("state-bad", "✗", "safety.happened"),
+            Some(Severity::Setback) => ("state-expected", "!", "safety.happened"),
             None => ("state-good", "✓", "safety.reached"),
         },
         CheckState::NotYet if check.harm.is_some() => ("state-pending", "○", "safety.never"),

@@ -5,7 +5,7 @@ use crate::store::{Store, ViewChange};
 use crate::ui::elements::{aria_bool, button, empty, roving_row_button};
 use crate::ui::hooks::{Watch, use_store};
 use consistory_scene::{FeedLine, Text};
-use consistory_session::repeats::{gather, is_loss};
+use consistory_session::views::repeats::{group_repeats, is_loss};
 use consistory_session::{Command, Selection, Topics};
 use yew::prelude::*;
 
@@ -71,7 +71,7 @@ fn read(store: &Store, limit: usize, details: bool) -> (Vec<FeedLine>, Vec<Vec<u
         let mut lines = store.read(|session| session.feed(requested + 1, details));
         let earlier = lines.len() > requested;
         lines.truncate(requested);
-        let mut groups = gather(&lines);
+        let mut groups = group_repeats(&lines);
         if !earlier || groups.len() >= MIN_GROUPS.min(limit) || requested >= limit * MAX_FETCH_FACTOR {
             let has_more = earlier || groups.len() > limit;
             groups.truncate(limit);

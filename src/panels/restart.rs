@@ -1,23 +1,23 @@
 //! Restarts the run with a different parameter value or rule state, by building a new URL fragment or scenario text.
 
 use crate::store::Store;
-use consistory_session::{Dial, Problem, Rule, RuleState, Session, open};
+use consistory_session::{ParameterInfo, Rule, RuleState, Session, SessionError, open};
 
 /// The parameters and rules that a run starts with.
 struct InitialSettings {
-    dials: Vec<Dial>,
+    dials: Vec<ParameterInfo>,
     rules: Vec<Rule>,
 }
 
 impl InitialSettings {
     fn of(session: &dyn Session) -> Self {
-        Self { dials: session.dials(), rules: session.rules() }
+        Self { dials: session.parameters(), rules: session.rules() }
     }
 }
 
 /// Restarts the current run with `name` set to `value`: from its gallery scenario if it has one, otherwise from its own
 /// text.
-pub(crate) fn restart(store: &Store, name: &str, value: &str) -> Result<(), Problem> {
+pub(crate) fn restart(store: &Store, name: &str, value: &str) -> Result<(), SessionError> {
     match store.read(|session| session.scenario()) {
         Some(scenario) => {
             let defaults = InitialSettings::of(&*open(&format!("#/p/{scenario}"))?.session);
@@ -40,7 +40,7 @@ fn scenario_fragment(
     current: &InitialSettings,
     (name, value): (&str, &str),
 ) -> String {
-    let is_default = |dial: &Dial, value: &str| {
+    let is_default = |dial: &ParameterInfo, value: &str| {
         defaults.dials.iter().any(|other| other.name == dial.name && other.at_start == value)
     };
     let chosen =
@@ -78,12 +78,19 @@ fn with_setting(text: &str, name: &str, value: &str) -> String {
 mod tests {
     use super::{InitialSettings, rule_setting, scenario_fragment, with_setting};
     use consistory_scene::Text;
-    use consistory_session::{Dial, DialKind, Rule, RuleState};
+    use consistory_session::{ParameterInfo, ParameterType, Rule, RuleState};
 
     fn start(nodes: &str, seed: &str, vote_twice: RuleState) -> InitialSettings {
         let dial = |name: &'static str, value: &str| {
             let (label, value) = (Text::plain(name), value.to_owned());
-            Dial { name, label, at_start: value, value: "turned".into(), kind: DialKind::Latency, live: true }
+            ParameterInfo {
+                name,
+                label,
+                at_start: value,
+                value: "turned".into(),
+                kind: ParameterType::Latency,
+                live: true,
+            }
         };
         let rule = |id, at_start| Rule { id, says: Text::plain(id), breaks: None, now: at_start, at_start };
         let rules = vec![rule("vote-twice", vote_twice), rule("forget-vote", RuleState::On)];

@@ -2,18 +2,18 @@
 
 use crate::store::Store;
 use consistory_scene::{Arg, Text};
-use consistory_session::{Work, cited, is_place};
+use consistory_session::{Reference, is_section, resolve_reference};
 use yew::prelude::*;
 
 /// Renders the short names of the works that the properties cite, which expand to the full references.
 pub(crate) fn works(store: &Store) -> Html {
     let (protocol, checks) = store.read(|session| (session.protocol(), session.checks()));
-    let mut works: Vec<Work> = Vec::new();
+    let mut works: Vec<Reference> = Vec::new();
     let mut names = Vec::new();
     for source in checks.iter().map(|check| check.source) {
-        let Some(work) = cited(protocol, source).filter(|work| !works.contains(work)) else { continue };
+        let Some(work) = resolve_reference(protocol, source).filter(|work| !works.contains(work)) else { continue };
         // Mark the work that bare section numbers refer to.
-        names.push(if is_place(source) { [&work.name, " (§)"].concat() } else { work.name.clone() });
+        names.push(if is_section(source) { [&work.name, " (§)"].concat() } else { work.name.clone() });
         works.push(work);
     }
     if works.is_empty() {
@@ -34,12 +34,12 @@ pub(crate) fn works(store: &Store) -> Html {
 
 /// Renders a source as a link to its work. A bare section number is prefixed with the name of the work.
 pub(crate) fn citation(store: &Store, source: &'static str) -> Html {
-    let Some(work) = cited(store.read(|session| session.protocol()), source) else { return source.into() };
-    let text = if is_place(source) { [&work.name, ", ", source].concat() } else { source.to_owned() };
+    let Some(work) = resolve_reference(store.read(|session| session.protocol()), source) else { return source.into() };
+    let text = if is_section(source) { [&work.name, ", ", source].concat() } else { source.to_owned() };
     link(&work, text)
 }
 
-fn link(work: &Work, text: String) -> Html {
+fn link(work: &Reference, text: String) -> Html {
     match work.address {
         Some(address) => {
             html! { <a href={address} target="_blank" rel="noopener" title={work.citation.clone()}>{ text }</a> }

@@ -8,7 +8,7 @@ use crate::ui::elements::{empty, roving_row_button, text_button};
 use crate::ui::hooks::{Watch, use_store};
 use consistory_kernel::Time;
 use consistory_scene::{Arg, Text};
-use consistory_session::{Command, StoryLine, Topics};
+use consistory_session::{Command, Topics, WalkthroughLine};
 use web_sys::Element;
 use yew::prelude::*;
 
@@ -17,7 +17,7 @@ fn with_time(store: &Store, key: &'static str, time: Time) -> String {
 }
 
 /// Renders one line of narration. Clicking it moves the cursor to its time.
-fn line_html(store: &Store, position: usize, line: &StoryLine, current: bool) -> Html {
+fn line_html(store: &Store, position: usize, line: &WalkthroughLine, current: bool) -> Html {
     let time = line.time;
     let content = html! {
         <span>
@@ -70,7 +70,7 @@ pub(crate) fn Story() -> Html {
     let store = &use_store(Watch::topics(Topics::FEED.and(Topics::TIMELINE)).and_view());
     let node = use_node_ref();
     let (story, now) = store.read(|session| (session.story(), session.now()));
-    let lines = story.told();
+    let lines = story.merged_lines();
     let reached = lines.iter().take_while(|line| line.time <= now).count();
 
     // A closed drawer cannot scroll, so opening it scrolls again.

@@ -4,8 +4,8 @@ use super::sources::citation;
 use crate::store::{Store, ViewChange};
 use crate::ui::elements::{button, subtitle};
 use crate::ui::hooks::{Watch, use_store};
-use consistory_scene::{Subject, Why};
-use consistory_session::because::why_step;
+use consistory_scene::{Explanation, Subject};
+use consistory_session::analysis::explain::explain_step;
 use consistory_session::{Selection, Topics};
 use yew::prelude::*;
 
@@ -20,9 +20,9 @@ pub(crate) fn Explanations() -> Html {
     let event =
         step.map(|step| store.read(|session| (step, store.run_id(), session.here().branch, step < session.step())));
     let event_explanations = use_memo(event, |event| {
-        event.map(|(step, ..)| store.read(|session| why_step(session, step))).unwrap_or_default()
+        event.map(|(step, ..)| store.read(|session| explain_step(session, step))).unwrap_or_default()
     });
-    let explain = |subject| store.read(|session| session.why(subject));
+    let explain = |subject| store.read(|session| session.explain(subject));
     let explanations = match selection {
         Some(Selection::Process(id)) => {
             let is_node = store.read(|session| session.scene().card(id).is_some());
@@ -36,7 +36,7 @@ pub(crate) fn Explanations() -> Html {
 }
 
 /// Renders the explanations, or nothing if there are none.
-fn explanations_html(store: &Store, explanations: &[Why]) -> Html {
+fn explanations_html(store: &Store, explanations: &[Explanation]) -> Html {
     if explanations.is_empty() {
         return Html::default();
     }
@@ -50,7 +50,7 @@ fn explanations_html(store: &Store, explanations: &[Why]) -> Html {
     }
 }
 
-fn explanation_html(store: &Store, position: usize, explanation: &Why) -> Html {
+fn explanation_html(store: &Store, position: usize, explanation: &Explanation) -> Html {
     html! {
         <details key={position} class="answer" open={position == 0}>
             <summary>{ store.text(&explanation.claim) }</summary>

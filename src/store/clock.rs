@@ -199,7 +199,7 @@ fn advance(
     target: Time,
     window: &Window,
     mut topics: Topics,
-) -> Result<Topics, consistory_session::Problem> {
+) -> Result<Topics, consistory_session::SessionError> {
     let clock = window.performance();
     let started = clock.as_ref().map_or(0.0, web_sys::Performance::now);
     loop {

@@ -1,12 +1,13 @@
 //! Loads code on demand: the link library, the Chinese translations and the protocols.
 
 use super::Store;
-use crate::i18n::{self, LazyTables, Tables};
+use crate::i18n;
+use crate::i18n::{LazyTables, Tables};
 use consistory_scene::Text;
 use consistory_session::words::Language;
 use consistory_session::{
-    AnyAnswers, AnySpec, Lack, Opened, Problem, Session, ViewState, learn_answers, learn_spec, learned, needs_more,
-    open_listed,
+    AnyInspector, AnySpec, MissingCode, Opened, Session, SessionError, ViewState, loaded_spec, needs_full_open,
+    open_gallery, register_answers, register_spec,
 };
 use gloo::timers::callback::Timeout;
 use std::cell::Cell;
@@ -28,7 +29,7 @@ pub(crate) struct Loader {
     /// Downloads the Chinese strings.
     pub(crate) chinese: fn() -> Download<Tables>,
     /// Downloads the protocol with the given id.
-    pub(crate) protocol: fn(&str) -> Download<(&'static AnySpec, &'static AnyAnswers)>,
+    pub(crate) protocol: fn(&str) -> Download<(&'static AnySpec, &'static AnyInspector)>,
 }
 
 /// The lazily loaded functions that encode, decode and save runs.
@@ -39,9 +40,9 @@ pub(crate) struct Library {
     /// Encodes a run with all its branches.
     pub(crate) snapshot: fn(&dyn Session, ViewState) -> Option<String>,
     /// Opens the run that a URL fragment names.
-    pub(crate) open: fn(&str) -> Result<Opened, Problem>,
+    pub(crate) open: fn(&str) -> Result<Opened, SessionError>,
     /// Opens the run of the current URL, from local storage if it was saved there.
-    pub(crate) restore: fn(&str) -> Result<Opened, Problem>,
+    pub(crate) restore: fn(&str) -> Result<Opened, SessionError>,
     /// Starts to keep the URL in sync with the run. Returns a function that saves immediately.
     pub(crate) autosave: fn(&Store) -> Rc<dyn Fn()>,
 }
@@ -60,7 +61,10 @@ impl Loader {
     }
 
     /// Calls `attempt`. While it fails for lack of protocols, loads them and calls it again.
-    pub(crate) async fn with_protocols<T>(self, attempt: impl Fn() -> Result<T, Problem>) -> Result<T, Problem> {
+    pub(crate) async fn with_protocols<T>(
+        self,
+        attempt: impl Fn() -> Result<T, SessionError>,
+    ) -> Result<T, SessionError> {
         loop {
             let result = attempt();
             let missing = result.as_ref().err().map(|problem| problem.lacks.clone()).unwrap_or_default();
@@ -78,7 +82,7 @@ impl Loader {
 
     /// Starts to load protocols that the user is likely to open.
     pub(crate) fn prefetch(self, protocols: &[&'static str]) {
-        for problem in protocols.iter().filter_map(|id| learned(id).err()) {
+        for problem in protocols.iter().filter_map(|id| loaded_spec(id).err()) {
             self.start_loading(&problem.lacks);
         }
     }
@@ -93,7 +97,7 @@ impl Loader {
     }
 
     /// Starts the downloads in parallel. A failure is reported when the protocol is needed and requested again.
-    fn start_loading(self, missing: &[Lack]) {
+    fn start_loading(self, missing: &[MissingCode]) {
         for &lack in missing {
             spawn_local(async move {
                 self.load_protocol(lack).await;
@@ -102,30 +106,30 @@ impl Loader {
     }
 
     /// Loads and registers a protocol. Returns false if the download fails.
-    async fn load_protocol(self, lack: Lack) -> bool {
-        let (Lack::Spec(id) | Lack::Answers(id)) = lack;
+    async fn load_protocol(self, lack: MissingCode) -> bool {
+        let (MissingCode::Spec(id) | MissingCode::Answers(id)) = lack;
         let Some((spec, answers)) = (self.protocol)(id).await else { return false };
-        learn_spec(spec);
-        learn_answers(answers);
+        register_spec(spec);
+        register_answers(answers);
         true
     }
 }
 
 /// Opens the run that a URL fragment names. Without the library, only gallery scenarios can be opened.
-pub(crate) fn open_fragment(fragment: &str, library: Option<Library>) -> Result<Opened, Problem> {
+pub(crate) fn open_fragment(fragment: &str, library: Option<Library>) -> Result<Opened, SessionError> {
     match library {
         Some(library) => (library.open)(fragment),
-        None if needs_more(fragment) => Err(download_failed()),
-        None => open_listed(fragment),
+        None if needs_full_open(fragment) => Err(download_failed()),
+        None => open_gallery(fragment),
     }
 }
 
 /// Opens the run of the current URL, from local storage if it was saved there.
-pub(crate) fn restore_fragment(fragment: &str, library: Option<Library>) -> Result<Opened, Problem> {
+pub(crate) fn restore_fragment(fragment: &str, library: Option<Library>) -> Result<Opened, SessionError> {
     library.map_or_else(|| open_fragment(fragment, None), |library| (library.restore)(fragment))
 }
 
 /// Returns the problem that is shown when a download fails.
-pub(crate) fn download_failed() -> Problem {
-    Problem::new(Text::key("problem.not-loaded"))
+pub(crate) fn download_failed() -> SessionError {
+    SessionError::new(Text::key("problem.not-loaded"))
 }

@@ -10,14 +10,15 @@ pub(crate) mod settings;
 pub(crate) mod view;
 
 use crate::browser::url::AddressBar;
-use crate::i18n::{self, default_node_name};
+use crate::i18n;
+use crate::i18n::default_node_name;
 use clock::Clock;
 use consistory_kernel::{ProcessId, StepId, Time};
 use consistory_scene::{Arg, Text};
-use consistory_session::contest::Shared;
-use consistory_session::spacetime::{Cone, Relation, Spots};
+use consistory_session::comparison::SharedSession;
+use consistory_session::views::spacetime::{CausalCone, EventPoints, Relation};
 use consistory_session::words::Language;
-use consistory_session::{Command, EditCommand, Opened, Problem, Selection, Session, Topics, ViewState};
+use consistory_session::{Command, EditCommand, Opened, Selection, Session, SessionError, Topics, ViewState};
 use listeners::{Listeners, Subscription};
 use loader::{Library, Loader, download_failed};
 use settings::{SettingChange, Settings};
@@ -32,7 +33,7 @@ pub(crate) use view::{Dialog, Drawer, Layout, Notice, NoticeKind, Panel, SPEEDS,
 pub(crate) struct Store(Rc<Inner>);
 
 struct Inner {
-    session: Shared,
+    session: SharedSession,
     /// The names of the run's processes.
     names: RefCell<Vec<(ProcessId, String)>>,
     /// Handles edits instead of this store, if the run is part of a comparison.
@@ -53,7 +54,7 @@ struct Inner {
     autosave: RefCell<Option<Rc<dyn Fn()>>>,
     clock: Clock,
     /// Cache of the current branch's events.
-    spots: RefCell<Spots>,
+    spots: RefCell<EventPoints>,
     cone: RefCell<Option<CachedCone>>,
 }
 
@@ -63,7 +64,7 @@ pub(crate) type EditHandler = Rc<dyn Fn(EditCommand)>;
 /// A causal cone, with the selection, branch and number of events that it was computed from.
 struct CachedCone {
     key: (Selection, u32, usize),
-    cone: Option<Rc<Cone>>,
+    cone: Option<Rc<CausalCone>>,
 }
 
 impl PartialEq for Store {
@@ -100,7 +101,7 @@ impl Store {
 
     /// Creates the store of one run in a comparison. It shares the settings and the clock of `leader`, and passes edits to
     /// `edit_handler`.
-    pub(crate) fn following(leader: &Self, session: Shared, edit_handler: EditHandler) -> Self {
+    pub(crate) fn following(leader: &Self, session: SharedSession, edit_handler: EditHandler) -> Self {
         // The URL describes the whole comparison, so only the leader writes it.
         let address = AddressBar::new(false);
         let store = Self::with_session(
@@ -118,7 +119,7 @@ impl Store {
     }
 
     fn with_session(
-        session: Shared,
+        session: SharedSession,
         library: Option<Library>,
         settings: Settings,
         layout: Layout,
@@ -141,7 +142,7 @@ impl Store {
             address,
             autosave: RefCell::default(),
             clock: Clock::default(),
-            spots: RefCell::new(Spots { branch: 0, list: Vec::new() }),
+            spots: RefCell::new(EventPoints { branch: 0, list: Vec::new() }),
             cone: RefCell::default(),
         }))
     }
@@ -170,7 +171,7 @@ impl Store {
     }
 
     /// Applies a command and returns the problem, for a form that shows it itself.
-    pub(crate) fn try_apply(&self, command: Command) -> Result<(), Problem> {
+    pub(crate) fn try_apply(&self, command: Command) -> Result<(), SessionError> {
         let is_edit = matches!(command, Command::Edit(_));
         let edit_handler = self.0.edit_handler.borrow().clone();
         if let (Command::Edit(edit), Some(edit_handler)) = (&command, edit_handler) {
@@ -190,7 +191,7 @@ impl Store {
     }
 
     /// Moves the cursor without notifying subscribers. The clock collects a frame's topics and notifies them once.
-    pub(crate) fn advance(&self, to: Time, events: u32) -> Result<Topics, Problem> {
+    pub(crate) fn advance(&self, to: Time, events: u32) -> Result<Topics, SessionError> {
         self.0.session.borrow_mut().apply(Command::Play { to, events })
     }
 
@@ -211,7 +212,7 @@ impl Store {
     }
 
     /// Reads the events of the current branch.
-    pub(crate) fn with_spots<R>(&self, read: impl FnOnce(&Spots) -> R) -> R {
+    pub(crate) fn with_spots<R>(&self, read: impl FnOnce(&EventPoints) -> R) -> R {
         let mut cached = self.0.spots.borrow_mut();
         let cached = &mut *cached;
         let here = StepId(u32::try_from(cached.list.len()).unwrap_or(u32::MAX));
@@ -225,7 +226,7 @@ impl Store {
     }
 
     /// Returns the causal past and future of the hovered or selected event.
-    pub(crate) fn cone(&self) -> Option<Rc<Cone>> {
+    pub(crate) fn cone(&self) -> Option<Rc<CausalCone>> {
         let selection = self.read_view(|view| view.hovered.or(view.selection))?;
         // A large cluster has too many events to scan, and its view draws the path to a node itself.
         if self.read(|session| session.scene().crowd.is_some()) {
@@ -241,14 +242,14 @@ impl Store {
                 scene.cards.len() + scene.clients.len()
             });
             let step = self.read(|session| session.step_of(selection));
-            let cone = step.and_then(|step| Cone::of(&spots.list, step, processes)).map(Rc::new);
+            let cone = step.and_then(|step| CausalCone::new(&spots.list, step, processes)).map(Rc::new);
             self.0.cone.replace(Some(CachedCone { key, cone: cone.clone() }));
             cone
         })
     }
 
     /// Returns the cached cone, which may lack the newest events. A frame has no time to scan all events again.
-    pub(crate) fn cached_cone(&self) -> Option<Rc<Cone>> {
+    pub(crate) fn cached_cone(&self) -> Option<Rc<CausalCone>> {
         let selection = self.read_view(|view| view.hovered.or(view.selection))?;
         if let Some(cached) = self.0.cone.borrow().as_ref().filter(|cached| cached.key.0 == selection) {
             return cached.cone.clone();
@@ -282,7 +283,7 @@ impl Store {
     }
 
     /// Formats a problem, with its line and column if it has them.
-    pub(crate) fn problem_text(&self, problem: &Problem) -> String {
+    pub(crate) fn problem_text(&self, problem: &SessionError) -> String {
         let sentence = self.text(&problem.text);
         let (Some(line), Some(column)) = (problem.line, problem.column) else { return sentence };
         let placed = Text::key("share.problem-place")
@@ -414,12 +415,12 @@ impl Store {
     }
 
     /// Shows a problem as a notice.
-    pub(crate) fn show_problem(&self, problem: Problem) {
-        self.update_view(ViewChange::Notice(NoticeKind::Problem, problem));
+    pub(crate) fn show_problem(&self, problem: SessionError) {
+        self.update_view(ViewChange::Notice(NoticeKind::Error, problem));
     }
 
     fn replace(&self, opened: Opened) {
-        let time_scale = self.0.session.replace(opened.session).haste();
+        let time_scale = self.0.session.replace(opened.session).speed_offset();
         self.0.clock.pace().reset();
         self.0.run_id.set(self.0.run_id.get().wrapping_add(1));
         self.clear_caches();
@@ -437,7 +438,7 @@ impl Store {
         self.0.cone.replace(None);
     }
 
-    fn init_view(&self, view: ViewState, notice: Option<Problem>, previous_time_scale: u8) {
+    fn init_view(&self, view: ViewState, notice: Option<SessionError>, previous_time_scale: u8) {
         self.cache_names();
         self.publish_link();
         // Panel 0 is the log, and also the default when a URL names no panel. A phone shows only one panel, so it
@@ -446,7 +447,7 @@ impl Store {
         let panel = if is_phone && view.panel == 0 { Panel::Story } else { Panel::from_number(view.panel) };
         self.update_view(ViewChange::Panel(panel));
         // The user's chosen speed carries over to runs with the same time scale.
-        let time_scale = self.read(|session| session.haste());
+        let time_scale = self.read(|session| session.speed_offset());
         if time_scale != previous_time_scale {
             self.update_view(ViewChange::Speed(crate::store::view::SPEED_DEFAULT + usize::from(time_scale)));
         }

@@ -2,9 +2,10 @@
 
 use super::loader::{Library, download_failed, open_fragment, restore_fragment};
 use super::{Dialog, Notice, NoticeKind, Store, ViewChange};
-use crate::browser::url::{self, AddressBar};
+use crate::browser::url;
+use crate::browser::url::AddressBar;
 use consistory_scene::Text;
-use consistory_session::{Opened, Problem, ViewState, learned, needs_more, open_text};
+use consistory_session::{Opened, SessionError, ViewState, loaded_spec, needs_full_open, open_text};
 use gloo::timers::callback::Timeout;
 use wasm_bindgen_futures::spawn_local;
 
@@ -14,7 +15,7 @@ const SLOW_MS: u32 = 400;
 impl Store {
     /// Opens the run that a URL fragment names. On failure, shows a notice and keeps the current run.
     pub(crate) fn open(&self, fragment: &str) {
-        let awaits_library = needs_more(fragment) && !self.has_library();
+        let awaits_library = needs_full_open(fragment) && !self.has_library();
         let (store, fragment) = (self.clone(), fragment.to_owned());
         let open = move || {
             store.open_when_loaded(
@@ -41,8 +42,8 @@ impl Store {
     /// supersedes one that is still loading.
     pub(crate) fn open_when_loaded(
         &self,
-        open: impl Fn(&Self) -> Result<(), Problem> + 'static,
-        done: impl FnOnce(&Self, Result<(), Problem>) + 'static,
+        open: impl Fn(&Self) -> Result<(), SessionError> + 'static,
+        done: impl FnOnce(&Self, Result<(), SessionError>) + 'static,
     ) {
         let request = self.0.open_requests.get().wrapping_add(1);
         self.0.open_requests.set(request);
@@ -66,8 +67,9 @@ impl Store {
     /// Shows a loading notice after a delay, unless the returned timeout is dropped first.
     fn show_loading_soon(&self) -> Timeout {
         let store = self.clone();
-        let show =
-            move || store.update_view(ViewChange::Notice(NoticeKind::Info, Problem::new(Text::key("app.loading"))));
+        let show = move || {
+            store.update_view(ViewChange::Notice(NoticeKind::Info, SessionError::new(Text::key("app.loading"))))
+        };
         Timeout::new(SLOW_MS, show)
     }
 
@@ -81,7 +83,7 @@ impl Store {
     }
 
     /// Opens the run that a URL fragment names. Its protocol must already be loaded.
-    pub(crate) fn try_open(&self, fragment: &str) -> Result<(), Problem> {
+    pub(crate) fn try_open(&self, fragment: &str) -> Result<(), SessionError> {
         self.push_run(open_fragment(fragment, self.library())?, fragment);
         self.update_view(ViewChange::Play(self.should_autoplay(fragment)));
         Ok(())
@@ -93,7 +95,7 @@ impl Store {
         let store = self.clone();
         spawn_local(async move {
             let fragment = url::fragment();
-            if store.library().is_none() && (needs_more(&fragment) || url::history_key().is_some()) {
+            if store.library().is_none() && (needs_full_open(&fragment) || url::history_key().is_some()) {
                 store.load_library().await;
             }
             let notice_timer = store.show_loading_soon();
@@ -155,7 +157,7 @@ impl Store {
     }
 
     /// Starts a run or a comparison from scenario text. Its protocols must already be loaded.
-    pub(crate) fn try_scenario(&self, text: &str) -> Result<(), Problem> {
+    pub(crate) fn try_scenario(&self, text: &str) -> Result<(), SessionError> {
         let opened = open_text(text)?;
         self.push_run(opened, "#");
         self.save();
@@ -180,7 +182,8 @@ impl Store {
         // Lazily loaded components query more of the protocol than the cluster view does.
         self.loader().prefetch(&[self.read(|session| session.protocol())]);
         let library = self.loader().load_library().await;
-        let is_known = self.loader().with_protocols(|| learned(self.read(|session| session.protocol()))).await.is_ok();
+        let is_known =
+            self.loader().with_protocols(|| loaded_spec(self.read(|session| session.protocol()))).await.is_ok();
         // A concurrent call may have succeeded while this one failed.
         let library = library.filter(|_| is_known).or(self.library());
         self.0.library.set(library);

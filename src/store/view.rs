@@ -1,7 +1,7 @@
 //! The view state, which is not part of the run: selection, playback, open panels, dialogs and notices.
 
-use consistory_session::compare::Instant;
-use consistory_session::{Problem, Selection};
+use consistory_session::views::diff::Instant;
+use consistory_session::{Selection, SessionError};
 
 /// Playback speeds as virtual time over real time, slowest first.
 pub(crate) const SPEEDS: [(u32, u32); 9] =
@@ -152,7 +152,7 @@ pub(crate) struct Notice {
     /// The severity.
     pub(crate) kind: NoticeKind,
     /// The message, with a source position if it has one.
-    pub(crate) problem: Problem,
+    pub(crate) problem: SessionError,
 }
 
 /// The severity of a notice.
@@ -161,7 +161,7 @@ pub(crate) enum NoticeKind {
     /// Information.
     Info,
     /// An operation failed.
-    Problem,
+    Error,
 }
 
 /// A change to the [`View`].
@@ -186,7 +186,7 @@ pub(crate) enum ViewChange {
     /// Closes the dialog.
     CloseDialog,
     /// Shows a notice.
-    Notice(NoticeKind, Problem),
+    Notice(NoticeKind, SessionError),
     /// Dismisses a notice.
     DismissNotice(u32),
     /// Switches the layout.
@@ -246,7 +246,7 @@ impl View {
         view
     }
 
-    fn push_notice(&mut self, kind: NoticeKind, problem: Problem) {
+    fn push_notice(&mut self, kind: NoticeKind, problem: SessionError) {
         self.notices.retain(|notice| notice.problem != problem || notice.kind != kind);
         if self.notices.len() >= NOTICES_MAX {
             self.notices.remove(0);

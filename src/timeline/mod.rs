@@ -40,7 +40,7 @@ pub(crate) fn timeline_bar(store: &Store) -> Html {
 /// The branch menu, the number of events and the seed.
 #[component]
 fn RunInfo() -> Html {
-    let store = &use_store(Watch::topics(Topics::TIMELINE.and(Topics::DIALS)));
+    let store = &use_store(Watch::topics(Topics::TIMELINE.and(Topics::PARAMETERS)));
     let (timeline, seed) = store.read(|session| (session.timeline(), session.seed()));
     let events = Text::key("timeline.events").with("count", Arg::Number(i64::from(timeline.steps)));
     // A seed is an identifier, so it has no thousands separators.

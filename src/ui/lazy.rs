@@ -144,7 +144,7 @@ struct RetryKey {
 }
 
 impl RetryKey {
-    const WATCH: Watch = Watch::topics(Topics::DIALS).and_view();
+    const WATCH: Watch = Watch::topics(Topics::PARAMETERS).and_view();
 
     fn read(store: &Store) -> Self {
         Self { run_id: store.run_id(), has_library: store.has_library() }

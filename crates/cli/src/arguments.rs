@@ -5,7 +5,7 @@ use consistory_checks::Model;
 use consistory_histories::Workload;
 use consistory_kernel::Time;
 use consistory_lab::explore::STATES_MAX;
-use consistory_protocols::script::parse_duration;
+use consistory_protocols::api::notation::parse_duration;
 use std::ffi::OsString;
 use std::path::PathBuf;
 

@@ -3,16 +3,16 @@
 use consistory_checks::{Action, Call, Value};
 use consistory_kernel::StepId;
 use consistory_protocols::Recording;
-use consistory_session::history::{Stage, Turn, turns};
+use consistory_session::views::history::{OperationEvent, Stage, operation_events};
 use serde_json::{Value as Json, json};
 
 /// Returns the history of the current branch, one line per event.
 pub(crate) fn lines(timeline: &Recording) -> String {
-    let lines = turns(timeline, StepId::NONE).into_iter().map(|turn| format!("{}\n", line(&turn)));
+    let lines = operation_events(timeline, StepId::NONE).into_iter().map(|turn| format!("{}\n", line(&turn)));
     lines.collect()
 }
 
-fn line(turn: &Turn) -> Json {
+fn line(turn: &OperationEvent) -> Json {
     let (kind, returned) = match &turn.stage {
         Stage::Invoked => ("invoke", None),
         Stage::Ok(returned) => ("ok", Some(returned)),

@@ -2,7 +2,7 @@
 
 use clap::error::ErrorKind;
 use consistory_lab::Summary;
-use consistory_session::Problem;
+use consistory_session::SessionError;
 use consistory_session::words::{Language, sentence};
 use serde_json::{Value, json};
 use std::fmt;
@@ -108,7 +108,7 @@ pub(crate) fn progress_done() {
 }
 
 /// Formats a session error in English.
-pub(crate) fn describe_problem(problem: &Problem) -> String {
+pub(crate) fn describe_problem(problem: &SessionError) -> String {
     sentence(Language::English, &problem.text, &|id| format!("n{}", id.0 + 1))
 }
 

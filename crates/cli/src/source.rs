@@ -4,7 +4,9 @@ use crate::arguments::{Course, Scenario};
 use crate::output::{CliError, describe_problem};
 use consistory_protocols::IDS;
 use consistory_scene::Arg;
-use consistory_session::{Opened, Overrides, Problem, Source, contest, find, fragment_in, open, open_text};
+use consistory_session::{
+    Opened, Overrides, SessionError, Source, comparison, extract_fragment, find, open, open_text,
+};
 use std::io::Read;
 use std::path::Path;
 
@@ -44,7 +46,7 @@ impl Loaded {
     }
 
     /// Converts an error in this scenario or its overrides, prefixing the argument or position at fault.
-    pub(crate) fn error_for(&self, problem: &Problem, overrides: &Overrides) -> CliError {
+    pub(crate) fn error_for(&self, problem: &SessionError, overrides: &Overrides) -> CliError {
         let message = describe_problem(problem);
         if let Some(argument) = argument_of(problem, overrides) {
             return CliError::new(format!("{argument}: {message}"));
@@ -61,7 +63,7 @@ impl Loaded {
 }
 
 /// Returns the `--set` or `--mutant` argument that caused an error without a position.
-fn argument_of(problem: &Problem, overrides: &Overrides) -> Option<String> {
+fn argument_of(problem: &SessionError, overrides: &Overrides) -> Option<String> {
     if problem.line.is_some() {
         return None;
     }
@@ -96,7 +98,7 @@ pub(crate) fn load(argument: &str) -> Result<Loaded, CliError> {
     if let Some(fragment) = find_link(argument) {
         return Ok(Loaded::Address { argument: argument.to_owned(), fragment });
     }
-    if contest::find(argument).is_some() {
+    if comparison::find(argument).is_some() {
         // Opening it as a run fails with an error that names the right command.
         return Ok(Loaded::Address { argument: argument.to_owned(), fragment: format!("#/vs/{argument}") });
     }
@@ -138,7 +140,7 @@ pub(crate) fn find_link(argument: &str) -> Option<String> {
         let length = argument.find(|character| !is_payload_char(character)).unwrap_or(argument.len());
         length > 20 && argument.starts_with(|first: char| first.is_ascii_digit())
     };
-    fragment_in(argument)
+    extract_fragment(argument)
         .or_else(|| Some(argument.trim()).filter(begins_as_payload).map(|argument| format!("#/s/{argument}")))
 }
 

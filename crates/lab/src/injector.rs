@@ -4,14 +4,14 @@
 //! messages are in flight, and which node was last marked as leader. It records its actions as edits, so the result is
 //! an ordinary [`Run`].
 
-use crate::Run;
-use crate::profile::{self, Action, FaultProfile, Strategy};
+use crate::profile::{Action, FaultProfile, Strategy};
 use crate::rng::Rng;
+use crate::{Run, profile};
 use consistory_kernel::{
     AnyWorld, DiskOutcome, Edit, Fate, Journal, MS, MarkKind, MessageAction, Moment, OpKind, Opaque, ProcessId,
     ProcessStatus, StepId, Time,
 };
-use consistory_protocols::{AnySetup, AnySpec, Bears};
+use consistory_protocols::{AnySetup, AnySpec, FailureModel};
 use consistory_session::scenario::edits_of_statement;
 
 /// What crashes do to disks.
@@ -467,12 +467,12 @@ impl FaultInjector {
 /// Returns `action`, or its closest substitute within the protocol's failure model.
 fn within_failure_model(spec: &'static AnySpec, act: Action) -> Action {
     match (spec.bears, act) {
-        (Bears::Everything, _)
+        (FailureModel::Everything, _)
         | (_, Action::Invoke)
-        | (Bears::Crashes, Action::Crash | Action::Restart | Action::CrashRestart | Action::CrashAll) => act,
-        (Bears::Crashes, Action::Pause | Action::FailLeader | Action::Cut | Action::Partition) => Action::Crash,
-        (Bears::Crashes, Action::Resume | Action::Restore | Action::Heal) => Action::Restart,
-        (Bears::Crashes | Bears::Nothing, _) => Action::Invoke,
+        | (FailureModel::Crashes, Action::Crash | Action::Restart | Action::CrashRestart | Action::CrashAll) => act,
+        (FailureModel::Crashes, Action::Pause | Action::FailLeader | Action::Cut | Action::Partition) => Action::Crash,
+        (FailureModel::Crashes, Action::Resume | Action::Restore | Action::Heal) => Action::Restart,
+        (FailureModel::Crashes | FailureModel::Nothing, _) => Action::Invoke,
     }
 }
 

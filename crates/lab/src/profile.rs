@@ -5,7 +5,7 @@
 
 use crate::rng::Rng;
 use consistory_kernel::{ClientPolicy, Latency, MS, ParameterKind, Setting, Time};
-use consistory_protocols::{AnySetup, AnySpec, Bears};
+use consistory_protocols::{AnySetup, AnySpec, FailureModel};
 
 /// An action of the fault injector.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -203,7 +203,7 @@ pub(crate) fn cluster(spec: &'static AnySpec, seed: u64, mutants: u32, strategy:
         setup.network.duplicate = rng.pick(&[0, 200_000]);
         setup.network.loss = 0;
     }
-    if spec.bears != Bears::Everything {
+    if spec.bears != FailureModel::Everything {
         setup.network = spec.defaults().network;
         setup.policy = spec.defaults().policy;
         // A protocol that lists statements to try is also tested with other parameters, within those that it supports.

@@ -2,7 +2,7 @@
 
 use consistory_kernel::{AnyWorld, Chooser, Edit, Journal, Moment, Time};
 use consistory_protocols::{AnySetup, Recording};
-use consistory_session::{Problem, ViewState, codec, open_scenario, scenario};
+use consistory_session::{SessionError, ViewState, codec, open_scenario, scenario};
 
 /// Setups come from the fault injector or from parsed scenarios, so they are valid.
 const CAN_RUN: &str = "a run has a valid setup";
@@ -74,6 +74,6 @@ impl Run {
 }
 
 /// Returns the share link of a scenario. The link keeps the scenario's cursor, which for a [`Run`] is at the end.
-pub fn share_link(text: &str) -> Result<String, Problem> {
+pub fn share_link(text: &str) -> Result<String, SessionError> {
     Ok(open_scenario(text)?.session.link(ViewState::default(), codec()))
 }

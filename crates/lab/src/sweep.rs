@@ -1,8 +1,8 @@
 //! Runs a scenario over a range of seeds and pools its metrics.
 
 use crate::Pool;
-use consistory_session::metrics::measure;
-use consistory_session::{Overrides, Problem, Source, open_run};
+use consistory_session::views::metrics::measure;
+use consistory_session::{Overrides, SessionError, Source, open_run};
 
 /// The values of the requested metrics in one run, in request order.
 #[derive(Clone, Debug, PartialEq)]
@@ -38,7 +38,12 @@ impl Sweep {
 }
 
 /// Runs a scenario with the given seed and measures it.
-pub fn sample(source: Source<'_>, overrides: &Overrides, seed: u64, metrics: &[String]) -> Result<Sample, Problem> {
+pub fn sample(
+    source: Source<'_>,
+    overrides: &Overrides,
+    seed: u64,
+    metrics: &[String],
+) -> Result<Sample, SessionError> {
     let mut overrides = overrides.clone();
     overrides.settings.push(("seed".to_owned(), seed.to_string()));
     let measured = measure(open_run(source, &overrides)?.session.timeline());
@@ -50,7 +55,7 @@ pub fn sample(source: Source<'_>, overrides: &Overrides, seed: u64, metrics: &[S
 }
 
 /// Returns the names of the metrics that are available for a scenario.
-pub fn metric_names(source: Source<'_>, overrides: &Overrides) -> Result<Vec<&'static str>, Problem> {
+pub fn metric_names(source: Source<'_>, overrides: &Overrides) -> Result<Vec<&'static str>, SessionError> {
     let measured = measure(open_run(source, overrides)?.session.timeline());
     Ok(measured.into_iter().map(|measured| measured.name).collect())
 }

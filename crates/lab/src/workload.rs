@@ -1,9 +1,9 @@
 //! Benchmark workloads, used natively and in the browser.
 
 use consistory_kernel::{Edit, MS, OpKind, ProcessId, Timeline};
-use consistory_protocols::epidemics::{Direction, Epidemics, Rounds, Spread};
-use consistory_protocols::raft::Raft;
-use consistory_protocols::{Spec, kits};
+use consistory_protocols::consensus::raft::Raft;
+use consistory_protocols::convergence::epidemics::{Direction, Dissemination, Epidemics, Rounds};
+use consistory_protocols::{Spec, descriptors};
 use consistory_session::{Overrides, Source, open_run};
 
 #[doc(hidden)]
@@ -39,10 +39,10 @@ pub fn raft_under_load(events: u32) -> Timeline {
 pub fn large_cluster(events: u32) -> Timeline {
     let mut setup = Epidemics::defaults();
     (setup.nodes, setup.clients) = (Epidemics::NODES_MAX, 1);
-    (setup.config.spread, setup.config.direction) = (Spread::AntiEntropy, Direction::Pull);
+    (setup.config.spread, setup.config.direction) = (Dissemination::AntiEntropy, Direction::Pull);
     setup.config.rounds = Rounds::Continuous;
     let mut timeline = Timeline::new(&setup).expect("a protocol's default setup is valid");
-    if let Some(op) = kits::epidemics::SPEC.parse_op("write x 1") {
+    if let Some(op) = descriptors::epidemics::SPEC.parse_op("write x 1") {
         // The client exists, and is idle.
         let _ = timeline.edit(Edit::Invoke { client: ProcessId(setup.nodes), op, target: None });
     }

@@ -1,11 +1,13 @@
 //! The names and paths of the first release, kept so that code written against it still compiles.
 
 pub use crate::{
-    MissingCode as Lack, ParameterInfo as Dial, ParameterType as DialKind, ResponseOrigin as Answered,
-    SessionError as Problem, Violation as FindingLine, Walkthrough as Story, WalkthroughLine as StoryLine,
-    extract_fragment as fragment_in, link_from_bytes as link_of_bytes, link_from_versioned_bytes as link_of_version,
+    AnyInspector as AnyAnswers, MissingCode as Lack, ParameterInfo as Dial, ParameterType as DialKind,
+    Reference as Work, ResponseOrigin as Answered, SessionError as Problem, Violation as FindingLine,
+    Walkthrough as Story, WalkthroughLine as StoryLine, descriptors as kits, extract_fragment as fragment_in,
+    is_section as is_place, link_from_bytes as link_of_bytes, link_from_versioned_bytes as link_of_version,
     loaded_spec as learned, needs_full_open as needs_more, open_gallery as open_listed, open_saved as open_whole,
     register_answers as learn_answers, register_spec as learn_spec, register_words as learn_words,
+    resolve_reference as cited,
 };
 
 pub mod anomalies {
@@ -166,7 +168,7 @@ mod methods {
     };
     use consistory_checks::Object;
     use consistory_kernel::{ProcessId, StepId, Time};
-    use consistory_scene::{Arg, Crowd, Subject, Text, Why};
+    use consistory_scene::{Arg, Explanation, LargeCluster, Subject, Text};
 
     #[doc(hidden)]
     impl Topics {
@@ -191,7 +193,7 @@ mod methods {
             self.propagation_path(id)
         }
 
-        pub fn crowd_by(&self, aspect: usize) -> Option<Crowd> {
+        pub fn crowd_by(&self, aspect: usize) -> Option<LargeCluster> {
             self.large_cluster_by(aspect)
         }
 
@@ -211,11 +213,11 @@ mod methods {
             self.diff_branches(one, other)
         }
 
-        pub fn why(&self, subject: Subject) -> Vec<Why> {
+        pub fn why(&self, subject: Subject) -> Vec<Explanation> {
             self.explain(subject)
         }
 
-        pub fn why_broken(&self, step: StepId) -> Vec<Why> {
+        pub fn why_broken(&self, step: StepId) -> Vec<Explanation> {
             self.explain_violations(step)
         }
 

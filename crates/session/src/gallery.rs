@@ -1,8 +1,9 @@
 //! The gallery: the scenarios of every protocol.
 
 use crate::registry;
-use consistory_protocols::scenarios::ScenarioFile;
-use consistory_protocols::{AnySpec, IDS, TITLES, scenarios};
+use consistory_protocols::api::scenarios;
+use consistory_protocols::api::scenarios::ScenarioFile;
+use consistory_protocols::{AnySpec, IDS, TITLES};
 use consistory_scene::Text;
 use std::sync::OnceLock;
 
@@ -36,7 +37,10 @@ impl GalleryItem {
 pub fn gallery() -> &'static [GalleryItem] {
     static GALLERY: OnceLock<Vec<GalleryItem>> = OnceLock::new();
     GALLERY.get_or_init(|| {
-        IDS.iter().zip(TITLES).flat_map(|(id, (title, _))| scenarios::of(id).map(|file| item(*file, title))).collect()
+        IDS.iter()
+            .zip(TITLES)
+            .flat_map(|(id, (title, _))| scenarios::for_protocol(id).map(|file| item(*file, title)))
+            .collect()
     })
 }
 

@@ -22,7 +22,7 @@
 //! // The link replays the same run, event for event.
 //! let link = session.link(ViewState::default(), codec());
 //! assert_eq!(open(&link)?.session.digest(), session.digest());
-//! # Ok::<(), consistory_session::Problem>(())
+//! # Ok::<(), consistory_session::SessionError>(())
 //! ```
 //!
 //! The page, the command line and the tests use a run only through [`Session`]. [`open()`] creates one from a URL
@@ -77,11 +77,11 @@ pub use views::spacetime::Selection;
 pub use consistory_kernel::RuleState;
 
 // Type-erased protocols, for callers that load them lazily.
-pub use consistory_protocols::{AnyAnswers, AnySpec, folders, kits};
+pub use consistory_protocols::{AnyInspector, AnySpec, descriptors, folders};
 
 // The papers that protocols cite.
-pub use consistory_protocols::references::{Work, cited, is_place};
+pub use consistory_protocols::api::references::{Reference, is_section, resolve as resolve_reference};
 
 // Parsing and formatting of values, for forms that show them in separate input fields.
 pub use consistory_kernel::Choice;
-pub use consistory_protocols::script::{milliseconds_text, parse_duration, percent_text};
+pub use consistory_protocols::api::notation::{milliseconds_text, parse_duration, percent_text};

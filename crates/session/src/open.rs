@@ -13,7 +13,7 @@ use crate::scenario::parameters::Overrides;
 use crate::scenario::parse::parse;
 use crate::{comparison, gallery, registry};
 use consistory_kernel::Time;
-use consistory_protocols::script::parse_duration;
+use consistory_protocols::api::notation::parse_duration;
 use consistory_protocols::{AnySpec, IDS};
 use consistory_scene::{Arg, Text};
 

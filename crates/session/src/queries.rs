@@ -14,7 +14,9 @@ use crate::views::events::Event;
 use crate::views::history::{FaultEvent, OperationEvent};
 use crate::views::spacetime::Selection;
 use consistory_kernel::{ProcessId, StepId, Time};
-use consistory_scene::{Aspect, Board, Card, Check, Crowd, Curve, Figure, Inspection, Matrix, Subject, Why};
+use consistory_scene::{
+    Board, Card, Check, ColourScheme, Curve, Explanation, Inspection, LargeCluster, Matrix, Metric, Subject,
+};
 
 /// Dispatches a query statically: the vtable of a `dyn` object would link every query into each caller.
 macro_rules! dispatch {
@@ -61,7 +63,7 @@ impl dyn Session + '_ {
     }
 
     /// Returns the protocol's own metrics at the cursor.
-    pub fn figures(&self) -> Vec<Figure> {
+    pub fn figures(&self) -> Vec<Metric> {
         dispatch!(self.figures())
     }
 
@@ -91,12 +93,12 @@ impl dyn Session + '_ {
     }
 
     /// Returns the node attributes that the large-cluster view can display.
-    pub fn aspects(&self) -> &'static [Aspect] {
+    pub fn aspects(&self) -> &'static [ColourScheme] {
         dispatch!(self.aspects())
     }
 
     /// Returns the large-cluster view at the cursor, displaying the attribute with the given index.
-    pub fn large_cluster_by(&self, aspect: usize) -> Option<Crowd> {
+    pub fn large_cluster_by(&self, aspect: usize) -> Option<LargeCluster> {
         dispatch!(self.large_cluster_by(aspect))
     }
 
@@ -135,12 +137,12 @@ impl dyn Session + '_ {
     }
 
     /// Explains the state of `subject` at the cursor.
-    pub fn explain(&self, subject: Subject) -> Vec<Why> {
+    pub fn explain(&self, subject: Subject) -> Vec<Explanation> {
         dispatch!(self.explain(subject))
     }
 
     /// Explains each property violation that `step` caused.
-    pub fn explain_violations(&self, step: StepId) -> Vec<Why> {
+    pub fn explain_violations(&self, step: StepId) -> Vec<Explanation> {
         dispatch!(self.explain_violations(step))
     }
 

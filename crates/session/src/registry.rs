@@ -7,15 +7,15 @@
 
 use crate::error::{MissingCode, SessionError};
 use crate::words::Language;
-use consistory_protocols::words::Words;
-use consistory_protocols::{AnyAnswers, AnySpec, FIRST, IDS};
+use consistory_protocols::api::words::Words;
+use consistory_protocols::{AnyInspector, AnySpec, FIRST, IDS};
 use consistory_scene::{Arg, Text};
 use std::cell::{Cell, RefCell};
 
 thread_local! {
     static SPECS: RefCell<Vec<&'static AnySpec>> = RefCell::new(vec![FIRST]);
     static GUIDE_WORDS: Cell<Option<Words>> = const { Cell::new(None) };
-    static ANSWERS: RefCell<Vec<&'static AnyAnswers>> = const { RefCell::new(Vec::new()) };
+    static ANSWERS: RefCell<Vec<&'static AnyInspector>> = const { RefCell::new(Vec::new()) };
 }
 
 /// Registers the code that runs and draws a protocol.
@@ -27,7 +27,7 @@ pub fn register_spec(spec: &'static AnySpec) {
 }
 
 /// Registers the code that answers queries about a protocol's runs.
-pub fn register_answers(new: &'static AnyAnswers) {
+pub fn register_answers(new: &'static AnyInspector) {
     if answers(new.id).is_none() {
         ANSWERS.with_borrow_mut(|registered| registered.push(new));
     }
@@ -58,7 +58,7 @@ pub(crate) fn runnable_spec(protocol: &str) -> Result<&'static AnySpec, SessionE
 }
 
 /// Returns a protocol's query functions if they are loaded.
-pub(crate) fn answers(id: &str) -> Option<&'static AnyAnswers> {
+pub(crate) fn answers(id: &str) -> Option<&'static AnyInspector> {
     let registered = ANSWERS.with_borrow(|registered| registered.iter().find(|answers| answers.id == id).copied());
     registered.or_else(|| Some(linked(id)?.1))
 }
@@ -73,8 +73,8 @@ pub fn loaded_template(language: Language, key: &str) -> Option<&'static str> {
 }
 
 /// Returns the legend of a protocol's messages, client messages included. Empty if the protocol is not loaded.
-pub fn messages(protocol: &str) -> Vec<consistory_scene::MessageSign> {
-    loaded_spec(protocol).map(consistory_protocols::looks::messages).unwrap_or_default()
+pub fn messages(protocol: &str) -> Vec<consistory_scene::LegendEntry> {
+    loaded_spec(protocol).map(consistory_protocols::api::message_style::legend).unwrap_or_default()
 }
 
 fn id_of(protocol: &str) -> Result<&'static str, SessionError> {
@@ -83,12 +83,12 @@ fn id_of(protocol: &str) -> Result<&'static str, SessionError> {
 
 /// Returns a statically linked protocol, which needs no registration.
 #[cfg(feature = "every-protocol")]
-fn linked(id: &str) -> Option<(&'static AnySpec, &'static AnyAnswers)> {
-    consistory_protocols::spec_of(id).map(|spec| (spec, spec.answers()))
+fn linked(id: &str) -> Option<(&'static AnySpec, &'static AnyInspector)> {
+    consistory_protocols::spec_of(id).map(|spec| (spec, spec.inspector()))
 }
 
 #[cfg(not(feature = "every-protocol"))]
-fn linked(_: &str) -> Option<(&'static AnySpec, &'static AnyAnswers)> {
+fn linked(_: &str) -> Option<(&'static AnySpec, &'static AnyInspector)> {
     None
 }
 

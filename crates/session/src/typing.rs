@@ -2,7 +2,7 @@
 
 use crate::api::{Command, EditCommand, Session};
 use crate::live::LiveRun;
-use consistory_protocols::script::{is_control, percent_text, quoted};
+use consistory_protocols::api::notation::{is_control, percent_text, quoted};
 
 /// The replacement of one range of a text, counted in characters.
 #[derive(Clone, Debug, PartialEq, Eq)]

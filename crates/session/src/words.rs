@@ -1,8 +1,8 @@
 //! Translations: renders a [`Text`] as a sentence in the user's language.
 
 use consistory_kernel::ProcessId;
-use consistory_protocols::script::duration_text;
-use consistory_protocols::words as protocol_words;
+use consistory_protocols::api::notation::duration_text;
+use consistory_protocols::api::words as protocol_words;
 use consistory_scene::{Arg, Text};
 
 #[doc(hidden)]

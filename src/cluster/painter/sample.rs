@@ -55,7 +55,7 @@ impl Painter {
 
     fn show(&mut self, flight: &Flight, time: Time, place: Point) {
         let life_left = life_left(flight, time);
-        let tone = if life_left < 1.0 { Tone::Bad } else { flight.tone }.place();
+        let tone = if life_left < 1.0 { Tone::Bad } else { flight.tone }.index();
         let text = self.text(flight.letter, flight.sign);
         self.tones[tone] = 1;
         self.messages.push(PlacedMessage {

@@ -9,8 +9,8 @@ use crate::ui::elements::tone_class;
 use crate::ui::icons;
 use consistory_kernel::{MessageId, ProcessId, StepId, Time};
 use consistory_scene::{
-    Arg, Card, Dots, Emphasis, Fate, Flight, Health, LogKind, MarkKind, MessageSign, OperationState, Scene, Sign,
-    Status, Text, TimelineMark, Tone,
+    Arg, Card, Emphasis, Fate, Flight, Health, LegendEntry, LogKind, MarkKind, OperationState, QuorumProgress, Scene,
+    Sign, Status, Text, TimelineMark, Tone,
 };
 use consistory_session::{Session, messages};
 use std::rc::Rc;
@@ -32,7 +32,7 @@ const CROSS_PATH: &str = "M17 5L27 15M27 5L17 15";
 /// A snapshot of the run, or of all runs in a comparison.
 struct Observed {
     scenes: Vec<Rc<Scene>>,
-    signs: Vec<MessageSign>,
+    signs: Vec<LegendEntry>,
     marks: Vec<TimelineMark>,
     kind: LogKind,
 }
@@ -96,7 +96,7 @@ fn entry(rendering: Rendering, description: String, is_visible: bool) -> Entry {
 }
 
 /// Returns a sample message with the given appearance.
-fn flight(sign: &MessageSign, fate: Fate) -> Flight {
+fn flight(sign: &LegendEntry, fate: Fate) -> Flight {
     Flight {
         id: MessageId(0),
         from: ProcessId(0),
@@ -115,7 +115,7 @@ fn flight(sign: &MessageSign, fate: Fate) -> Flight {
 }
 
 fn message_entries(store: &Store, observed: &Observed) -> Vec<Entry> {
-    let explain = |sign: &MessageSign| {
+    let explain = |sign: &LegendEntry| {
         let matches_sign =
             |flight: &&Flight| (flight.letter, flight.shape, flight.filled) == (sign.letter, sign.shape, sign.filled);
         let in_flight = observed.flights().find(matches_sign);
@@ -198,7 +198,8 @@ fn node_entries(store: &Store, observed: &Observed) -> Vec<Entry> {
     let timers = observed.cards().filter_map(|card| card.timer.as_ref()).map(|timer| timer.name.clone());
     let (description, is_visible) = filled("legend.timer", "timers", join_distinct(store, timers), "legend.timer-any");
     entries.push(entry(Rendering::Canvas(Sample::Timer(tone)), description, is_visible));
-    let dots = html! { <span class="tone-neutral">{ quorum(store, Dots { have: 2, quorum: 3, total: 5 }) }</span> };
+    let dots =
+        html! { <span class="tone-neutral">{ quorum(store, QuorumProgress { have: 2, quorum: 3, total: 5 }) }</span> };
     entries.push(entry(
         Rendering::Elements(dots),
         store.word("legend.dots"),
@@ -239,7 +240,8 @@ fn optional_entries(store: &Store, observed: &Observed) -> Vec<Entry> {
         (gauge(store, bar, Some("tone-neutral")), store.text(&description))
     });
     let mut strips = observed.cards().filter_map(|card| card.strip.as_ref());
-    let cells = strips.find_map(|strip| Some((cell(store, strip.cells.first()?), store.word(strip.holds.says()?))));
+    let cells =
+        strips.find_map(|strip| Some((cell(store, strip.cells.first()?), store.word(strip.holds.description_key()?))));
     let ring = observed.scenes.iter().any(|scene| scene.key_ring.is_some()).then(|| {
         let sign = html! {
             <svg class="legend-line" viewBox="0 0 44 20">

@@ -7,9 +7,9 @@ use crate::ui::elements::{empty, row_button, subtitle};
 use crate::ui::form::{Choice, choices, input_value};
 use crate::ui::hooks::{Watch, use_store};
 use consistory_scene::{Arg, BranchLine, FeedLine, Text};
-use consistory_session::compare::{Comparison, Future, Operations, diff};
-use consistory_session::history::ClientHistory;
-use consistory_session::verdicts::{Verdicts, judge_clients};
+use consistory_session::analysis::verdicts::{Verdicts, check_history};
+use consistory_session::views::diff::{BranchDiff, BranchOutcome, OperationCounts, diff};
+use consistory_session::views::history::ClientHistory;
 use consistory_session::{Command, Selection, Topics};
 use gloo::timers::callback::Timeout;
 use std::cell::Cell;
@@ -64,14 +64,19 @@ fn join_names(store: &Store, names: &[Text]) -> String {
     names.join(&store.word("verdict.and"))
 }
 
-fn column(store: &Store, future: &Future, client_history: &ClientHistory, verdicts: Option<&Verdicts>) -> Column {
+fn column(
+    store: &Store,
+    future: &BranchOutcome,
+    client_history: &ClientHistory,
+    verdicts: Option<&Verdicts>,
+) -> Column {
     let format_count = |value: u64| number(i64::try_from(value).unwrap_or(i64::MAX));
     let models = |names: Option<&[Text]>| match names {
         Some(names) => join_names(store, names),
         None if client_history.operations.is_empty() => store.word("compare.none"),
         None => store.word("compare.judging"),
     };
-    let Operations { ok, failed, unknown, pending } = future.operations();
+    let OperationCounts { ok, failed, unknown, pending } = future.operations();
     let unavailable = future.unavailable();
     [
         format_count(ok),
@@ -131,7 +136,7 @@ fn event(store: &Store, branch: u32, line: &FeedLine) -> Html {
     row_button("line-button event-button", Some(store.word("feed.go")), None, content, go)
 }
 
-fn divergence(store: &Store, comparison: &Comparison) -> Html {
+fn divergence(store: &Store, comparison: &BranchDiff) -> Html {
     let Some(time) = comparison.parts_at else { return empty(store, "compare.same") };
     html! {
         <>
@@ -197,7 +202,7 @@ fn use_verdicts(histories: Vec<Rc<ClientHistory>>) -> UseStateHandle<Vec<Checked
                 return;
             }
             let check = move || {
-                let verdicts = Rc::new(judge_clients(&client_history));
+                let verdicts = Rc::new(check_history(&client_history));
                 is_checking.set(false);
                 let mut cache = checked.to_vec();
                 if cache.len() >= CACHE_SIZE {
@@ -222,20 +227,20 @@ pub(super) fn Branches() -> Html {
     let chosen = use_state_eq(|| (store.run_id(), default_sides(&branches)));
     let sides = if chosen.0 == store.run_id() { chosen.1 } else { default_sides(&branches) };
     let found = store.read(|session| {
-        let comparison = session.compare(sides[0], sides[1])?;
+        let comparison = session.diff_branches(sides[0], sides[1])?;
         let nodes = diff(&session.states(comparison.one.end)?, &session.states(comparison.other.end)?);
         Some((comparison, nodes))
     });
-    let histories = found.as_ref().map(|(Comparison { object, one, other, .. }, _)| {
+    let histories = found.as_ref().map(|(BranchDiff { object, one, other, .. }, _)| {
         // Verdicts do not depend on faults.
-        [one, other].map(|future| Rc::new(ClientHistory::of(future.turns.clone(), *object, &[])))
+        [one, other].map(|future| Rc::new(ClientHistory::from_events(future.turns.clone(), *object, &[])))
     });
     let checked = use_verdicts(histories.iter().flatten().cloned().collect());
 
     let (Some((comparison, nodes)), Some([left_history, right_history])) = (found, histories) else {
         return empty(store, "compare.one-branch");
     };
-    let Comparison { one, other, .. } = &comparison;
+    let BranchDiff { one, other, .. } = &comparison;
     let columns = [(one, left_history), (other, right_history)]
         .map(|(future, client_history)| column(store, future, &client_history, verdicts_of(&checked, &client_history)));
     let headings = || sides.map(|branch| branch_name(store, branch));

@@ -4,7 +4,7 @@ use crate::panels::matrix::cell_html;
 use crate::store::Store;
 use crate::ui::elements::empty;
 use consistory_scene::{Cell, LogKind, Status, Text};
-use consistory_session::compare::{Change, NodeDiff};
+use consistory_session::views::diff::{Change, NodeDiff};
 use yew::prelude::*;
 
 /// A label and the value on each side.

@@ -6,7 +6,7 @@ use crate::ui::elements::{button, empty};
 use crate::ui::hooks::{Watch, use_store};
 use consistory_scene::{Arg, Text};
 use consistory_session::Topics;
-use consistory_session::compare::{Instant, diff};
+use consistory_session::views::diff::{Instant, diff};
 use yew::prelude::*;
 
 /// Renders the button that pins the current instant.

@@ -17,7 +17,7 @@ use consistory_session::{Command, Selection, Topics};
 use gloo::events::{EventListener, EventListenerOptions};
 use paint::{Overlay, Painter};
 use plot::{Axis, Filter, Plot};
-use stamps::Timestamps;
+use stamps::TimestampTable;
 use std::cell::{Cell, RefCell};
 use std::rc::Rc;
 use wasm_bindgen::JsCast;
@@ -89,7 +89,7 @@ fn processes(store: &Store) -> Vec<ProcessId> {
         let scene = session.scene();
         let mut shown: Vec<ProcessId> = scene.cards.iter().map(|card| card.id).collect();
         if let (Some(Selection::Process(id)), Some(_)) = (selected, &scene.crowd) {
-            shown.extend(session.thread(id).into_iter().map(|(id, _)| id));
+            shown.extend(session.propagation_path(id).into_iter().map(|(id, _)| id));
         }
         shown.extend(scene.clients.iter().map(|client| client.id));
         shown.sort_unstable();
@@ -386,7 +386,7 @@ pub(crate) fn Diagram(&DiagramProps { is_large }: &DiagramProps) -> Html {
                 ></canvas>
             </div>
             <p id="diagram-told" class="note diagram-told" aria-live="polite">{ describe_event(store) }</p>
-            <Timestamps />
+            <TimestampTable />
             { sampling_note(store) }
         </div>
     }

@@ -5,7 +5,7 @@ use crate::cluster::canvas::set_pixel_ratio;
 use crate::cluster::palette::Palette;
 use consistory_kernel::{StepId, Time};
 use consistory_scene::Tone;
-use consistory_session::spacetime::{Cone, Relation, SpotKind};
+use consistory_session::views::spacetime::{CausalCone, EventPointKind, Relation};
 use core::f64::consts::TAU;
 use wasm_bindgen::{JsCast, JsValue};
 use web_sys::{CanvasRenderingContext2d, HtmlCanvasElement};
@@ -17,7 +17,7 @@ const NOTABLE_RADIUS: f64 = 4.2;
 /// Everything that is painted besides the events.
 pub(super) struct Overlay<'l> {
     /// The causal cone to highlight.
-    pub(super) cone: Option<&'l Cone>,
+    pub(super) cone: Option<&'l CausalCone>,
     /// The number of steps before the cursor.
     pub(super) steps: StepId,
     pub(super) now: Time,
@@ -98,7 +98,7 @@ impl Painter {
     }
 
     fn tone(&self, tone: Tone) -> &JsValue {
-        self.palette.fill.get(tone.place()).unwrap_or(&self.palette.line)
+        self.palette.fill.get(tone.index()).unwrap_or(&self.palette.line)
     }
 
     fn paint_columns(&self, plot: &Plot) {
@@ -140,7 +140,7 @@ impl Painter {
                 continue;
             }
             last = here;
-            let is_lost = plot.spots[mark.index].kind == SpotKind::Lost;
+            let is_lost = plot.spots[mark.index].kind == EventPointKind::Lost;
             let end = if is_lost { (x + (mark.x - x) * 0.55, y + (mark.y - y) * 0.55) } else { (mark.x, mark.y) };
             self.context.move_to(x, y);
             self.context.line_to(end.0, end.1);
@@ -183,9 +183,9 @@ impl Painter {
             last = here;
             let spot = &plot.spots[mark.index];
             let radius = if spot.is_notable { NOTABLE_RADIUS } else { EVENT_RADIUS };
-            if spot.kind == SpotKind::Fault {
+            if spot.kind == EventPointKind::Fault {
                 self.context.rect(mark.x - radius, mark.y - radius, 2.0 * radius, 2.0 * radius);
-            } else if spot.kind != SpotKind::Lost {
+            } else if spot.kind != EventPointKind::Lost {
                 self.context.move_to(mark.x + radius, mark.y);
                 // This fails only for a negative radius.
                 let _ = self.context.arc(mark.x, mark.y, radius, 0.0, TAU);
@@ -238,7 +238,7 @@ impl Painter {
     }
 }
 
-fn highlight_of(plot: &Plot, mark: &Mark, cone: Option<&Cone>) -> Highlight {
+fn highlight_of(plot: &Plot, mark: &Mark, cone: Option<&CausalCone>) -> Highlight {
     let spot = &plot.spots[mark.index];
     match cone.map(|cone| cone.relation(spot.step, spot.process)) {
         None => Highlight::Plain,

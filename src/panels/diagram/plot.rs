@@ -1,7 +1,7 @@
 //! The layout of the space-time diagram: columns, rows, filtering and hit testing. It does not depend on the browser.
 
 use consistory_kernel::{ProcessId, StepId, Time};
-use consistory_session::spacetime::{Spot, SpotKind};
+use consistory_session::views::spacetime::{EventPoint, EventPointKind};
 
 /// The width of the time labels on the left, in CSS pixels.
 pub(super) const GUTTER_WIDTH: f64 = 68.0;
@@ -47,12 +47,12 @@ impl Filter {
         process.0 >= Self::MAX_HIDEABLE || self.hidden >> process.0 & 1 == 0
     }
 
-    fn shows(self, spot: &Spot) -> bool {
+    fn shows(self, spot: &EventPoint) -> bool {
         let kind = match spot.kind {
-            SpotKind::Received | SpotKind::Lost => self.messages,
-            SpotKind::Asked | SpotKind::Client => self.clients,
-            SpotKind::Local => self.local,
-            SpotKind::Fault => true,
+            EventPointKind::Received | EventPointKind::Lost => self.messages,
+            EventPointKind::Asked | EventPointKind::Client => self.clients,
+            EventPointKind::Local => self.local,
+            EventPointKind::Fault => true,
         };
         self.has(spot.process) && (kind || spot.is_notable)
     }
@@ -61,7 +61,7 @@ impl Filter {
 /// The events of the diagram, and its viewport.
 pub(super) struct Plot {
     /// Every event, in order.
-    pub(super) spots: Vec<Spot>,
+    pub(super) spots: Vec<EventPoint>,
     /// The processes that have a column, sorted by id. Events of other processes are not shown.
     pub(super) columns: Vec<ProcessId>,
     /// The indices into `spots` of the events that pass the filter.
@@ -106,7 +106,7 @@ impl Plot {
     }
 
     /// Replaces the events from index `from` onward with `new`.
-    pub(super) fn replace_from(&mut self, from: usize, new: &[Spot], processes: &[ProcessId]) {
+    pub(super) fn replace_from(&mut self, from: usize, new: &[EventPoint], processes: &[ProcessId]) {
         let is_append = from == self.spots.len();
         self.spots.truncate(from);
         self.spots.extend_from_slice(new);
@@ -283,7 +283,7 @@ impl Plot {
             })
     }
 
-    fn sent(&self, spot: &Spot) -> Option<(f64, f64)> {
+    fn sent(&self, spot: &EventPoint) -> Option<(f64, f64)> {
         (spot.cause != StepId::NONE).then_some(())?;
         Some((self.x(spot.from)?, self.y(self.row_of_step(spot.cause))))
     }
@@ -361,19 +361,19 @@ fn microseconds(milliseconds: f64) -> Time {
 mod tests {
     use super::{Axis, Filter, GUTTER_WIDTH, HEADER_HEIGHT, Plot};
     use consistory_kernel::{ProcessId, StepId};
-    use consistory_session::spacetime::{Spot, SpotKind};
+    use consistory_session::views::spacetime::{EventPoint, EventPointKind};
 
     /// Returns a plot of two nodes that take turns sending a message when a timer fires. Events are 10 ms apart.
     fn plot(events: u32) -> Plot {
-        let spots: Vec<Spot> = (0..events)
+        let spots: Vec<EventPoint> = (0..events)
             .map(|number| {
                 let is_timer = number % 2 == 0;
                 let process = ProcessId(u16::try_from(number / 2 % 2).unwrap_or(0));
-                Spot {
+                EventPoint {
                     step: StepId(number),
                     time: u64::from(number) * 10_000,
                     process,
-                    kind: if is_timer { SpotKind::Local } else { SpotKind::Received },
+                    kind: if is_timer { EventPointKind::Local } else { EventPointKind::Received },
                     cause: if is_timer { StepId::NONE } else { StepId(number - 1) },
                     from: if is_timer { process } else { ProcessId(1 - process.0) },
                     is_notable: number == 4,
@@ -416,7 +416,7 @@ mod tests {
     fn draws_a_message_that_ends_below_the_viewport() {
         let mut plot = plot(100);
         plot.spots[60].cause = StepId(2);
-        plot.spots[60].kind = SpotKind::Received;
+        plot.spots[60].kind = EventPointKind::Received;
         let spots = plot.spots.clone();
         plot.replace_from(0, &spots, &[ProcessId(0), ProcessId(1)]);
         assert_eq!(steps(&plot).last(), Some(&60));

@@ -4,7 +4,7 @@ use crate::i18n::milliseconds;
 use crate::store::Store;
 use crate::ui::hooks::{Watch, use_store};
 use consistory_kernel::StepId;
-use consistory_session::stamps::Stamps;
+use consistory_session::analysis::timestamps::Timestamps;
 use consistory_session::{Selection, Topics};
 use yew::prelude::*;
 
@@ -32,17 +32,17 @@ impl RecentSteps {
 
 /// Shows the timestamps that four kinds of clock give the last two selected events.
 #[component]
-pub(super) fn Timestamps() -> Html {
-    let store = &use_store(Watch::topics(Topics::DIALS).and_view());
+pub(super) fn TimestampTable() -> Html {
+    let store = &use_store(Watch::topics(Topics::PARAMETERS).and_view());
     let recent = use_mut_ref(RecentSteps::default);
     let branch = (store.run_id(), store.with_spots(|spots| spots.branch));
     let steps = recent.borrow_mut().update(branch, store.read_view(|view| view.selection));
-    let pair = use_memo((branch, steps.clone()), |(_, steps)| -> Vec<Stamps> {
-        let all = store.read(|session| Stamps::up_to(session, *steps.iter().max()?)).unwrap_or_default();
+    let pair = use_memo((branch, steps.clone()), |(_, steps)| -> Vec<Timestamps> {
+        let all = store.read(|session| Timestamps::up_to(session, *steps.iter().max()?)).unwrap_or_default();
         steps.iter().filter_map(|step| all.get(step.0 as usize).cloned()).collect()
     });
     let relation_key = match &pair[..] {
-        [one, other] => one.says(other),
+        [one, other] => one.relation_key(other),
         [] if !steps.is_empty() => "stamps.too-long",
         _ => "stamps.choose",
     };
@@ -56,9 +56,9 @@ pub(super) fn Timestamps() -> Html {
     }
 }
 
-fn table(store: &Store, pair: &[Stamps]) -> Html {
+fn table(store: &Store, pair: &[Timestamps]) -> Html {
     let processes = u16::try_from(super::processes(store).len()).unwrap_or(0);
-    let row = |name: &'static str, cell_text: &dyn Fn(&Stamps) -> String| {
+    let row = |name: &'static str, cell_text: &dyn Fn(&Timestamps) -> String| {
         html! { <tr><th scope="row">{ store.word(name) }</th>for one in pair { <td>{ cell_text(one) }</td> }</tr> }
     };
     html! {

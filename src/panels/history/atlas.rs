@@ -1,15 +1,15 @@
 //! The map of consistency models, in which each model is above those that it implies. Clicking a model or an arrow
 //! shows example histories, which are checked on the spot.
 
-use super::verdicts::{self, PlaybackPosition};
-use super::{Highlights, bars};
+use super::verdicts::PlaybackPosition;
+use super::{Highlights, bars, verdicts};
 use crate::store::Store;
 use crate::ui::elements::{aria_bool, subtitle};
 use crate::ui::hooks::{Watch, use_store};
 use consistory_kernel::ProcessId;
 use consistory_scene::{Arg, Text};
-use consistory_session::atlas::{Availability, Example, Model, TOPS, entry};
-use consistory_session::verdicts::{WitnessOrder, judge_clients, words};
+use consistory_session::analysis::models::{Availability, Example, Model, STRONGEST, entry};
+use consistory_session::analysis::verdicts::{WitnessOrder, check_history, model_keys};
 use yew::prelude::*;
 
 /// A selected model. If an arrow is selected, the second element is the stronger model at its other end.
@@ -33,9 +33,11 @@ fn availability_style(availability: Availability) -> (&'static str, &'static str
 
 fn title(store: &Store, (model, above): MapSelection) -> String {
     let between = |above| {
-        Text::key("atlas.between").with("strong", Arg::Word(words(above).0)).with("weak", Arg::Word(words(model).0))
+        Text::key("atlas.between")
+            .with("strong", Arg::Word(model_keys(above).0))
+            .with("weak", Arg::Word(model_keys(model).0))
     };
-    store.text(&above.map_or_else(|| Text::key(words(model).0), between))
+    store.text(&above.map_or_else(|| Text::key(model_keys(model).0), between))
 }
 
 /// Returns the number of leaves in the tree below a model, or 1 if it is a leaf.
@@ -76,8 +78,8 @@ impl ModelMap {
     /// Renders an example history with a model's verdict. It plays in the witness order if one covers all clients, and
     /// otherwise in time order.
     fn example(&self, store: &Store, number: usize, example: Example, model: Model) -> Html {
-        let history = example.seen(model);
-        let Some(verdict) = judge_clients(&history).models.into_iter().find(|item| item.id == model.id()) else {
+        let history = example.history(model);
+        let Some(verdict) = check_history(&history).models.into_iter().find(|item| item.id == model.id()) else {
             return Html::default();
         };
         let (heading, order) = match verdict.witnesses.iter().find(|witness| witness.client.is_none()) {
@@ -115,8 +117,11 @@ impl ModelMap {
 #[component]
 pub(crate) fn Atlas() -> Html {
     let store = &use_store(Watch::SETTINGS);
-    let map =
-        ModelMap { chosen: use_state_eq(|| (TOPS[0], None)), playback: use_state_eq(|| None), details: use_node_ref() };
+    let map = ModelMap {
+        chosen: use_state_eq(|| (STRONGEST[0], None)),
+        playback: use_state_eq(|| None),
+        details: use_node_ref(),
+    };
     let choice @ (model, above) = *map.chosen;
     let (availability, permitted, forbidden) = entry(model);
     html! {
@@ -124,7 +129,7 @@ pub(crate) fn Atlas() -> Html {
             <div>
                 <p class="note">{ store.word("atlas.intro") }</p>
                 <div class="atlas-halves">
-                    for (top, name) in TOPS.into_iter().zip(["atlas.operations", "atlas.transactions"]) {
+                    for (top, name) in STRONGEST.into_iter().zip(["atlas.operations", "atlas.transactions"]) {
                         <div>{ subtitle(store, name) }{ map.branch(store, top, None) }</div>
                     }
                 </div>
@@ -135,7 +140,7 @@ pub(crate) fn Atlas() -> Html {
             <div ref={&map.details}>
                 <div aria-live="polite">
                     <h3>{ title(store, choice) }</h3>
-                    for (name, description) in [model].into_iter().chain(above).map(words) {
+                    for (name, description) in [model].into_iter().chain(above).map(model_keys) {
                         <p>if above.is_some() { <strong>{ store.word(name) }{ ": " }</strong> }{ store.word(description) }</p>
                     }
                     <p class="note">{ store.word(if above.is_some() { "atlas.separates" } else { availability_style(availability).1 }) }</p>

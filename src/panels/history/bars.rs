@@ -7,7 +7,7 @@ use crate::store::Store;
 use crate::store::action::Action;
 use consistory_kernel::{ProcessId, Time};
 use consistory_scene::{Arg, Client, OperationState, Text};
-use consistory_session::history::{ClientHistory, FaultKind, SeenOperation};
+use consistory_session::views::history::{ClientHistory, FaultKind, ObservedOperation};
 use yew::prelude::*;
 
 /// The maximum number of bars, which show the newest or the marked operations. More would be too narrow to read. The
@@ -27,7 +27,7 @@ struct Span {
 
 impl Span {
     /// Returns the interval from the first invocation to the last completion, or to `now` if an operation is pending.
-    fn of<'o>(operations: impl Iterator<Item = &'o SeenOperation>, now: Option<Time>) -> Self {
+    fn of<'o>(operations: impl Iterator<Item = &'o ObservedOperation>, now: Option<Time>) -> Self {
         let (mut from, mut until) = (Time::MAX, 0);
         for operation in operations {
             from = from.min(operation.invoked_at);
@@ -93,11 +93,11 @@ pub(super) struct Chart<'s> {
     pub(super) lanes: Vec<(ProcessId, String)>,
     pub(super) bands: Vec<Band>,
     /// The operations, with their indices in the history.
-    pub(super) operations: Vec<(usize, &'s SeenOperation)>,
+    pub(super) operations: Vec<(usize, &'s ObservedOperation)>,
     /// The cursor's time, or `None` if the history is not part of a run.
     pub(super) now: Option<Time>,
     /// Returns the click handler of an operation.
-    pub(super) on_click: &'s dyn Fn(&SeenOperation) -> Option<Callback<MouseEvent>>,
+    pub(super) on_click: &'s dyn Fn(&ObservedOperation) -> Option<Callback<MouseEvent>>,
     /// Formats a time for the axis.
     pub(super) time: &'s dyn Fn(Time) -> String,
 }
@@ -151,7 +151,7 @@ fn fault_text(store: &Store, kind: FaultKind, process: Option<ProcessId>) -> Str
     })
 }
 
-fn bar(store: &Store, operation: &SeenOperation, span: Span, highlights: &'static str, chart: &Chart<'_>) -> Html {
+fn bar(store: &Store, operation: &ObservedOperation, span: Span, highlights: &'static str, chart: &Chart<'_>) -> Html {
     let (class_name, _, name) = state(operation.state);
     let is_open = matches!(operation.state, OperationState::Pending | OperationState::Unknown);
     let until = if is_open { span.until } else { operation.ended_at.unwrap_or(span.until) };

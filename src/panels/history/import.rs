@@ -1,18 +1,18 @@
 //! Imports a recorded history, from a file or pasted text, and shows it in place of the run's. It is parsed and checked
 //! in the browser, and never sent anywhere.
 
-use super::bars::{self, Band, Chart, MAX_BARS, in_view};
-use super::verdicts::{self, PlaybackPosition};
-use super::{Highlights, cells, interval, operations_table};
+use super::bars::{Band, Chart, MAX_BARS, in_view};
+use super::verdicts::PlaybackPosition;
+use super::{Highlights, bars, cells, interval, operations_table, verdicts};
 use crate::browser::focus;
 use crate::i18n;
 use crate::store::Store;
 use crate::ui::elements::button;
 use crate::ui::form::{Choice, choices, input_value, label};
 use consistory_scene::{Arg, Text};
-use consistory_session::Problem;
-use consistory_session::recorded::{OwnHistory, OwnReader, refuse_too_large, subjects};
-use consistory_session::verdicts::{Judging, Verdicts};
+use consistory_session::SessionError;
+use consistory_session::analysis::imported::{HistoryReader, ImportedHistory, check_size, subjects};
+use consistory_session::analysis::verdicts::{IncrementalChecker, Verdicts};
 use gloo_timers::future::TimeoutFuture;
 use js_sys::Uint8Array;
 use std::cell::{Cell, RefCell};
@@ -48,7 +48,7 @@ struct InputFile {
 /// A file, the result of parsing it, and its verdicts once they are known.
 struct ParsedFile {
     input_file: InputFile,
-    read: Result<Rc<OwnHistory>, Problem>,
+    read: Result<Rc<ImportedHistory>, SessionError>,
     verdicts: Option<Verdicts>,
 }
 
@@ -195,11 +195,11 @@ impl Import {
         }
     }
 
-    fn history(&self, store: &Store, recorded: &OwnHistory, verdicts: Option<&Verdicts>) -> Html {
+    fn history(&self, store: &Store, recorded: &ImportedHistory, verdicts: Option<&Verdicts>) -> Html {
         let count = recorded.seen.operations.len();
         let highlights = Highlights::of(verdicts, &self.chosen, &self.playback);
         let in_view = in_view(&highlights, *self.first, count);
-        let client_name = |id| recorded.client_in_words(id);
+        let client_name = |id| recorded.client_arg(id);
         let summary =
             Text::key("own.count").with("count", i18n::count(count)).with("subject", Arg::Word(recorded.subject));
         html! {
@@ -263,7 +263,7 @@ impl Import {
         )]
         let size = file.size() as u64;
         let input_file = InputFile::named(file.name());
-        if let Err(problem) = refuse_too_large(size) {
+        if let Err(problem) = check_size(size) {
             this.show_error(input_file, problem);
             return;
         }
@@ -271,7 +271,7 @@ impl Import {
             let bytes = JsFuture::from(file.array_buffer()).await.map(|buffer| Uint8Array::new(&buffer).to_vec());
             match bytes {
                 Ok(bytes) => this.import_new(InputFile { bytes: bytes.into(), ..input_file }),
-                Err(_) => this.show_error(input_file, Problem::new(Text::key("own.unreadable"))),
+                Err(_) => this.show_error(input_file, SessionError::new(Text::key("own.unreadable"))),
             }
         });
     }
@@ -282,7 +282,7 @@ impl Import {
         self.playback.set(None);
     }
 
-    fn show_error(&self, input_file: InputFile, problem: Problem) {
+    fn show_error(&self, input_file: InputFile, problem: SessionError) {
         self.store_result(Some(ParsedFile { input_file, read: Err(problem), verdicts: None }));
     }
 
@@ -323,14 +323,14 @@ impl Import {
     /// Checks one model at a time, yielding to the browser in between.
     async fn check(self, imported: Imported) {
         let Ok(history) = &imported.0.read else { return };
-        let mut checker = Judging::default();
-        while checker.go_on(&history.seen) {
+        let mut checker = IncrementalChecker::default();
+        while checker.step(&history.seen) {
             TimeoutFuture::new(0).await;
             if IMPORTED.with_borrow(|now| now.as_ref() != Some(&imported)) {
                 return;
             }
         }
-        let verdicts = Some(history.told_verdicts(checker.verdicts()));
+        let verdicts = Some(history.resolve_verdicts(checker.verdicts()));
         self.store_result(Some(ParsedFile {
             input_file: imported.0.input_file.clone(),
             read: imported.0.read.clone(),
@@ -347,10 +347,11 @@ impl Import {
 }
 
 /// Parses a file in chunks, yielding to the browser in between. Returns `None` as soon as `is_current` returns `false`.
-async fn read(input_file: &InputFile, is_current: impl Fn() -> bool) -> Option<Result<OwnHistory, Problem>> {
+async fn read(input_file: &InputFile, is_current: impl Fn() -> bool) -> Option<Result<ImportedHistory, SessionError>> {
     TimeoutFuture::new(0).await;
     let mut reader =
-        match OwnReader::new(input_file.bytes.to_vec(), &input_file.name, &input_file.subject, &input_file.initial) {
+        match HistoryReader::new(input_file.bytes.to_vec(), &input_file.name, &input_file.subject, &input_file.initial)
+        {
             Ok(reader) => reader,
             Err(problem) => return Some(Err(problem)),
         };
@@ -359,7 +360,7 @@ async fn read(input_file: &InputFile, is_current: impl Fn() -> bool) -> Option<R
         if !is_current() {
             return None;
         }
-        match reader.go_on() {
+        match reader.read_batch() {
             Ok(true) => {}
             Ok(false) => return Some(reader.finish()),
             Err(problem) => return Some(Err(problem)),
@@ -378,7 +379,7 @@ fn element(id: &str) -> Option<Element> {
 }
 
 /// Renders the operations in view as a chart and as a table. Only clients with an operation in view get a lane.
-fn operations(store: &Store, recorded: &OwnHistory, in_view: &[usize], highlights: &Highlights) -> Html {
+fn operations(store: &Store, recorded: &ImportedHistory, in_view: &[usize], highlights: &Highlights) -> Html {
     let operations = in_view.iter().filter_map(|index| Some((*index, recorded.seen.operations.get(*index)?)));
     let operations: Vec<_> = operations.collect();
     if operations.is_empty() {
@@ -389,7 +390,7 @@ fn operations(store: &Store, recorded: &OwnHistory, in_view: &[usize], highlight
     clients.dedup();
     let rows = operations.iter().map(|(position, operation)| {
         let (client, label) = (recorded.client(operation.client).to_owned(), store.text(&operation.label));
-        let time = store.text(&recorded.told(&interval(operation)));
+        let time = store.text(&recorded.resolve(&interval(operation)));
         let cells = cells(store, client, label.into(), time, operation.state);
         html! { <tr key={*position} class={highlights.class(*position)}>{ cells }</tr> }
     });

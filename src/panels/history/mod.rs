@@ -13,8 +13,8 @@ use crate::ui::elements::{empty, row_button};
 use crate::ui::hooks::{Watch, use_store};
 use consistory_kernel::StepId;
 use consistory_scene::{Arg, OperationState, Text};
-use consistory_session::history::{ClientHistory, SeenOperation};
-use consistory_session::verdicts::{Verdicts, judge_clients};
+use consistory_session::analysis::verdicts::{Verdicts, check_history};
+use consistory_session::views::history::{ClientHistory, ObservedOperation};
 use consistory_session::{Selection, Topics};
 use gloo::timers::callback::Timeout;
 use import::use_import;
@@ -36,7 +36,7 @@ fn state(state: OperationState) -> (&'static str, &'static str, &'static str) {
     }
 }
 
-fn interval(operation: &SeenOperation) -> Text {
+fn interval(operation: &ObservedOperation) -> Text {
     let from = Arg::Time(operation.invoked_at);
     match operation.ended_at {
         Some(until) => Text::key("history.interval").with("from", from).with("until", Arg::Time(until)),
@@ -121,11 +121,11 @@ fn cells(store: &Store, client: String, label: Html, time: String, operation_sta
 }
 
 /// Returns the step that represents an operation: its completion, or else its invocation.
-fn representative_step(operation: &SeenOperation) -> StepId {
+fn representative_step(operation: &ObservedOperation) -> StepId {
     operation.last_step.unwrap_or(operation.step)
 }
 
-fn row(store: &Store, position: usize, operation: &SeenOperation, highlights: &'static str) -> Html {
+fn row(store: &Store, position: usize, operation: &ObservedOperation, highlights: &'static str) -> Html {
     let label = html! { { store.text(&operation.label) } };
     let step = representative_step(operation);
     let go = store.action(Action::Show(step));
@@ -158,7 +158,7 @@ fn use_verdicts(client_history: Option<Rc<ClientHistory>>) -> Option<Rc<Verdicts
             return;
         }
         let check = move || {
-            let verdicts = Rc::new(judge_clients(&client_history));
+            let verdicts = Rc::new(check_history(&client_history));
             is_checking.set(false);
             checked.set(Some(CheckedHistory { client_history, verdicts }));
         };
@@ -177,7 +177,9 @@ pub(crate) fn History() -> Html {
     let import = use_import(chosen.clone(), playback.clone());
     let imported = import.view(store);
     let client_history = imported.is_none().then(|| {
-        Rc::new(store.read(|session| ClientHistory::of(session.turns(), session.object(), &session.fault_turns())))
+        Rc::new(store.read(|session| {
+            ClientHistory::from_events(session.operation_events(), session.object(), &session.fault_events())
+        }))
     });
     let verdicts = use_verdicts(client_history.clone());
 

@@ -7,9 +7,9 @@ use crate::ui::elements::{button, row_button, subtitle};
 use crate::ui::form::input_value;
 use consistory_kernel::ProcessId;
 use consistory_scene::{Arg, Text};
-use consistory_session::cap::Cap;
-use consistory_session::history::ClientHistory;
-use consistory_session::verdicts::{ModelVerdict, Verdicts, WitnessOrder};
+use consistory_session::analysis::cap::CapOutcome;
+use consistory_session::analysis::verdicts::{ModelVerdict, Verdicts, WitnessOrder};
+use consistory_session::views::history::ClientHistory;
 use gloo::timers::callback::Timeout;
 use web_sys::Element;
 use yew::prelude::*;
@@ -203,7 +203,7 @@ pub(super) fn panel(
         <section class="verdicts" aria-label={store.word("verdict.title")}>
             { subtitle(store, "verdict.title") }
             <p class="verdict-summary">{ summary(store, verdicts) }</p>
-            if let Some(cap) = Cap::of(history, verdicts) {
+            if let Some(cap) = CapOutcome::from_history(history, verdicts) {
                 <p>{ store.word("versus.divided") }{ ": " }{ store.text(&cap.text()) }</p>
             }
             { for rows }

@@ -8,7 +8,7 @@ use crate::ui::elements::{button, empty};
 use crate::ui::form::input_value;
 use crate::ui::hooks::{Watch, use_store};
 use consistory_scene::{Arg, Text};
-use consistory_session::{Choice, Command, Dial, DialKind, EditCommand, Problem, Topics};
+use consistory_session::{Choice, Command, EditCommand, ParameterInfo, ParameterType, SessionError, Topics};
 use std::cell::RefCell;
 use std::rc::Rc;
 use yew::prelude::*;
@@ -19,7 +19,7 @@ const SEED: &str = "seed";
 const SEED_LIMIT: f64 = 10_000.0;
 
 /// Sets a parameter, restarting the run if it is fixed at the start. Returns the problem if the value is refused.
-fn set_parameter(store: &Store, parameter: &Dial, value: String) -> Option<Problem> {
+fn set_parameter(store: &Store, parameter: &ParameterInfo, value: String) -> Option<SessionError> {
     if parameter.live {
         let name = parameter.name.to_owned();
         store.try_apply(Command::Edit(EditCommand::Set { name, value })).err()
@@ -43,26 +43,29 @@ fn random_seed() -> String {
     seed.to_string()
 }
 
-fn unit(kind: &DialKind) -> Option<&'static str> {
+fn unit(kind: &ParameterType) -> Option<&'static str> {
     match kind {
-        DialKind::Ratio { .. } => Some("unit.percent"),
-        DialKind::Duration { .. } | DialKind::Range { .. } => Some("unit.milliseconds"),
-        DialKind::Number { .. } | DialKind::Latency | DialKind::Choice { .. } => None,
+        ParameterType::Ratio { .. } => Some("unit.percent"),
+        ParameterType::Duration { .. } | ParameterType::Range { .. } => Some("unit.milliseconds"),
+        ParameterType::Number { .. } | ParameterType::Latency | ParameterType::Choice { .. } => None,
     }
 }
 
-fn hint(store: &Store, kind: &DialKind) -> Option<String> {
+fn hint(store: &Store, kind: &ParameterType) -> Option<String> {
     match kind {
-        DialKind::Latency => Some(store.word("dials.latency-hint")),
+        ParameterType::Latency => Some(store.word("dials.latency-hint")),
         // An unbounded number needs no hint about its range.
-        DialKind::Number { max, .. } if *max == u32::MAX => None,
-        DialKind::Number { min, max } => {
+        ParameterType::Number { max, .. } if *max == u32::MAX => None,
+        ParameterType::Number { min, max } => {
             let range = Text::key("dials.number-hint")
                 .with("min", Arg::Number(i64::from(*min)))
                 .with("max", Arg::Number(i64::from(*max)));
             Some(store.text(&range))
         }
-        DialKind::Ratio { .. } | DialKind::Duration { .. } | DialKind::Range { .. } | DialKind::Choice { .. } => None,
+        ParameterType::Ratio { .. }
+        | ParameterType::Duration { .. }
+        | ParameterType::Range { .. }
+        | ParameterType::Choice { .. } => None,
     }
 }
 
@@ -77,15 +80,15 @@ fn field_label(store: &Store, label: &str, position: usize, count: usize) -> Str
 }
 
 /// Sets a parameter to a value. Returns the problem if the value is refused.
-pub(crate) type OnSet = Callback<(Dial, String), Option<Problem>>;
+pub(crate) type OnSet = Callback<(ParameterInfo, String), Option<SessionError>>;
 
 /// A parameter and the user's input. A refused value stays in its fields, with the reason below it.
 struct Row {
-    parameter: Dial,
+    parameter: ParameterInfo,
     on_set: OnSet,
     /// The contents of the fields. Typing needs no render, because the fields already show it.
     texts: Rc<RefCell<Vec<String>>>,
-    problem: UseStateHandle<Option<Problem>>,
+    problem: UseStateHandle<Option<SessionError>>,
 }
 
 impl Row {
@@ -103,7 +106,7 @@ impl Row {
 /// Renders the input fields of a parameter, with their unit.
 fn fields(store: &Store, row: &Rc<Row>, id: &str, label: &str, described: Option<&str>) -> Html {
     let kind = &row.parameter.kind;
-    if let DialKind::Choice { choices } = kind {
+    if let ParameterType::Choice { choices } = kind {
         return selector(store, row, id, choices, described);
     }
     let texts = row.texts.borrow().clone();
@@ -189,7 +192,7 @@ fn selector(store: &Store, row: &Rc<Row>, id: &str, choices: &'static [Choice], 
 #[derive(PartialEq, Properties)]
 struct ParameterRowProps {
     list: AttrValue,
-    parameter: Dial,
+    parameter: ParameterInfo,
     on_set: OnSet,
 }
 
@@ -206,7 +209,7 @@ fn ParameterRow(ParameterRowProps { list, parameter, on_set }: &ParameterRowProp
     });
 
     let row = &Rc::new(Row { parameter: parameter.clone(), on_set: on_set.clone(), texts, problem });
-    let Dial { name, label, kind, .. } = &row.parameter;
+    let ParameterInfo { name, label, kind, .. } = &row.parameter;
     let label = store.text(label);
     let id = format!("{list}-{name}");
     let note_id = format!("{id}-note");
@@ -223,7 +226,7 @@ fn ParameterRow(ParameterRowProps { list, parameter, on_set }: &ParameterRowProp
     let is_changed =
         row.parameter.value != row.parameter.at_start && store.read(|session| session.as_contest().is_none());
     let restart_button = is_changed.then(|| {
-        let (row, fixed) = (row.clone(), Dial { live: false, ..row.parameter.clone() });
+        let (row, fixed) = (row.clone(), ParameterInfo { live: false, ..row.parameter.clone() });
         let onclick = Callback::from(move |_| row.problem.set(row.on_set.emit((fixed.clone(), fixed.value.clone()))));
         let caption = store.word("rules.from-start");
         let name = [caption.as_str(), &label].join(": ");
@@ -249,8 +252,8 @@ fn ParameterRow(ParameterRowProps { list, parameter, on_set }: &ParameterRowProp
 }
 
 /// Renders a row for each parameter. `list` prefixes the ids of the fields.
-pub(crate) fn parameter_rows(list: &AttrValue, parameters: Vec<Dial>, on_set: &OnSet) -> Html {
-    let row = |parameter: Dial| {
+pub(crate) fn parameter_rows(list: &AttrValue, parameters: Vec<ParameterInfo>, on_set: &OnSet) -> Html {
+    let row = |parameter: ParameterInfo| {
         let key = parameter.name;
         html! { <ParameterRow {key} {list} {parameter} {on_set} /> }
     };
@@ -271,8 +274,8 @@ pub(crate) struct ParameterListProps {
 /// One group of the run's parameters.
 #[component]
 pub(crate) fn ParameterList(props: &ParameterListProps) -> Html {
-    let store = &use_store(Watch::topics(Topics::DIALS));
-    let mut parameters = store.read(|session| session.dials());
+    let store = &use_store(Watch::topics(Topics::PARAMETERS));
+    let mut parameters = store.read(|session| session.parameters());
     parameters.retain(|parameter| parameter.live == props.live);
     if parameters.is_empty() {
         return empty(store, props.empty);

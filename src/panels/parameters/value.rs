@@ -2,16 +2,16 @@
 //! fields.
 
 use consistory_kernel::Ppm;
-use consistory_session::{DialKind, milliseconds_text, parse_duration, percent_text};
+use consistory_session::{ParameterType, milliseconds_text, parse_duration, percent_text};
 
 /// Returns the field texts for a value: two for a range, otherwise one. A value that cannot be parsed is shown
 /// unchanged.
-pub(crate) fn fields(kind: &DialKind, value: &str) -> Vec<String> {
+pub(crate) fn fields(kind: &ParameterType, value: &str) -> Vec<String> {
     match kind {
-        DialKind::Number { .. } | DialKind::Latency | DialKind::Choice { .. } => vec![value.to_owned()],
-        DialKind::Ratio { .. } => vec![value.trim_end_matches('%').trim().to_owned()],
-        DialKind::Duration { .. } => vec![milliseconds(value)],
-        DialKind::Range { .. } => {
+        ParameterType::Number { .. } | ParameterType::Latency | ParameterType::Choice { .. } => vec![value.to_owned()],
+        ParameterType::Ratio { .. } => vec![value.trim_end_matches('%').trim().to_owned()],
+        ParameterType::Duration { .. } => vec![milliseconds(value)],
+        ParameterType::Range { .. } => {
             let (from, until) = value.split_once("..").unwrap_or((value, value));
             vec![milliseconds(from), milliseconds(until)]
         }
@@ -19,13 +19,13 @@ pub(crate) fn fields(kind: &DialKind, value: &str) -> Vec<String> {
 }
 
 /// Returns the value that the fields represent, in the scenario language. The session validates it.
-pub(crate) fn value(kind: &DialKind, fields: &[String]) -> String {
+pub(crate) fn value(kind: &ParameterType, fields: &[String]) -> String {
     let field = |position: usize| fields.get(position).map_or("", |field| field.trim());
     match kind {
-        DialKind::Number { .. } | DialKind::Latency | DialKind::Choice { .. } => field(0).to_owned(),
-        DialKind::Ratio { .. } => format!("{}%", field(0)),
-        DialKind::Duration { .. } => format!("{}ms", field(0)),
-        DialKind::Range { .. } => format!("{}ms..{}ms", field(0), field(1)),
+        ParameterType::Number { .. } | ParameterType::Latency | ParameterType::Choice { .. } => field(0).to_owned(),
+        ParameterType::Ratio { .. } => format!("{}%", field(0)),
+        ParameterType::Duration { .. } => format!("{}ms", field(0)),
+        ParameterType::Range { .. } => format!("{}ms..{}ms", field(0), field(1)),
     }
 }
 
@@ -35,14 +35,14 @@ fn milliseconds(duration: &str) -> String {
 }
 
 /// Returns the `min` and `max` attributes of a field, or `None` if it is not numeric.
-pub(crate) fn limits(kind: &DialKind) -> Option<(String, String)> {
+pub(crate) fn limits(kind: &ParameterType) -> Option<(String, String)> {
     match kind {
-        DialKind::Number { min, max } => Some((min.to_string(), max.to_string())),
-        DialKind::Ratio { max } => Some(("0".to_owned(), percent(*max))),
-        DialKind::Duration { min, max } | DialKind::Range { min, max } => {
+        ParameterType::Number { min, max } => Some((min.to_string(), max.to_string())),
+        ParameterType::Ratio { max } => Some(("0".to_owned(), percent(*max))),
+        ParameterType::Duration { min, max } | ParameterType::Range { min, max } => {
             Some((milliseconds_text(*min), milliseconds_text(*max)))
         }
-        DialKind::Latency | DialKind::Choice { .. } => None,
+        ParameterType::Latency | ParameterType::Choice { .. } => None,
     }
 }
 
@@ -54,9 +54,9 @@ fn percent(ratio: Ppm) -> String {
 #[cfg(test)]
 mod tests {
     use super::{fields, limits, value};
-    use consistory_session::DialKind;
+    use consistory_session::ParameterType;
 
-    fn check(kind: &DialKind, text: &str, numbers: &[&str]) {
+    fn check(kind: &ParameterType, text: &str, numbers: &[&str]) {
         let found = fields(kind, text);
         assert_eq!(found, numbers);
         assert_eq!(value(kind, &found), text);
@@ -64,34 +64,34 @@ mod tests {
 
     #[test]
     fn values_round_trip_through_fields() {
-        check(&DialKind::Number { min: 1, max: 9 }, "5", &["5"]);
-        check(&DialKind::Ratio { max: 1_000_000 }, "2.5%", &["2.5"]);
-        check(&DialKind::Duration { min: 0, max: 1_000_000 }, "50ms", &["50"]);
-        check(&DialKind::Range { min: 0, max: 1_000_000 }, "150ms..300ms", &["150", "300"]);
-        check(&DialKind::Latency, "10ms..20ms", &["10ms..20ms"]);
+        check(&ParameterType::Number { min: 1, max: 9 }, "5", &["5"]);
+        check(&ParameterType::Ratio { max: 1_000_000 }, "2.5%", &["2.5"]);
+        check(&ParameterType::Duration { min: 0, max: 1_000_000 }, "50ms", &["50"]);
+        check(&ParameterType::Range { min: 0, max: 1_000_000 }, "150ms..300ms", &["150", "300"]);
+        check(&ParameterType::Latency, "10ms..20ms", &["10ms..20ms"]);
     }
 
     #[test]
     fn other_units_become_milliseconds() {
-        let range = DialKind::Range { min: 0, max: 10_000_000 };
+        let range = ParameterType::Range { min: 0, max: 10_000_000 };
         assert_eq!(fields(&range, "200us..1.5s"), ["0.2", "1500"]);
         assert_eq!(fields(&range, "0.001ms..1.001s"), ["0.001", "1001"]);
     }
 
     #[test]
     fn unparsable_values_are_shown_unchanged() {
-        assert_eq!(fields(&DialKind::Duration { min: 0, max: 1 }, "soon"), ["soon"]);
-        assert_eq!(fields(&DialKind::Range { min: 0, max: 1 }, "5ms"), ["5", "5"]);
+        assert_eq!(fields(&ParameterType::Duration { min: 0, max: 1 }, "soon"), ["soon"]);
+        assert_eq!(fields(&ParameterType::Range { min: 0, max: 1 }, "5ms"), ["5", "5"]);
     }
 
     #[test]
     fn limits_are_in_the_unit_of_the_field() {
         let texts = |low: &str, high: &str| Some((low.to_owned(), high.to_owned()));
-        assert_eq!(limits(&DialKind::Number { min: 1, max: 9 }), texts("1", "9"));
-        assert_eq!(limits(&DialKind::Ratio { max: 1_000_000 }), texts("0", "100"));
-        assert_eq!(limits(&DialKind::Ratio { max: 2_500 }), texts("0", "0.25"));
-        assert_eq!(limits(&DialKind::Duration { min: 1_000, max: 600_000_000 }), texts("1", "600000"));
-        assert_eq!(limits(&DialKind::Range { min: 500, max: 1_500 }), texts("0.5", "1.5"));
-        assert_eq!(limits(&DialKind::Latency), None);
+        assert_eq!(limits(&ParameterType::Number { min: 1, max: 9 }), texts("1", "9"));
+        assert_eq!(limits(&ParameterType::Ratio { max: 1_000_000 }), texts("0", "100"));
+        assert_eq!(limits(&ParameterType::Ratio { max: 2_500 }), texts("0", "0.25"));
+        assert_eq!(limits(&ParameterType::Duration { min: 1_000, max: 600_000_000 }), texts("1", "600000"));
+        assert_eq!(limits(&ParameterType::Range { min: 500, max: 1_500 }), texts("0.5", "1.5"));
+        assert_eq!(limits(&ParameterType::Latency), None);
     }
 }

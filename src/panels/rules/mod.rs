@@ -16,7 +16,7 @@ use yew::prelude::*;
 /// The protocol's rules, each with a switch, and the counterexample search.
 #[component]
 pub(crate) fn Rules() -> Html {
-    let store = &use_store(Watch::topics(Topics::SCENE.and(Topics::DIALS)));
+    let store = &use_store(Watch::topics(Topics::SCENE.and(Topics::PARAMETERS)));
     let (protocol, rules) = store.read(|session| (session.protocol(), session.rules()));
     html! {
         <section class="rules" aria-label={store.word("rules.title")}>

@@ -3,9 +3,9 @@
 use crate::store::{NoticeKind, Panel, Store, ViewChange};
 use crate::ui::elements::button;
 use crate::ui::hooks::{Watch, use_store};
-use consistory_lab::{Hunter, Progress};
+use consistory_lab::{IncrementalSearch, Progress};
 use consistory_scene::{Arg, Text};
-use consistory_session::{Command, Direction, Problem, Rule, RuleState, learned};
+use consistory_session::{Command, Direction, Rule, RuleState, SessionError, loaded_spec};
 use gloo::timers::callback::Timeout;
 use js_sys::Date;
 use std::cell::Cell;
@@ -63,7 +63,11 @@ pub(super) fn Search(&SearchProps { protocol, has_rules_off }: &SearchProps) -> 
         // Read the current state, because the last change may not have been rendered yet.
         let is_running = matches!(*status, Status::Running(_));
         let rules = store.read(|session| session.rules());
-        match learned(protocol).ok().filter(|_| !is_running).map(|spec| Hunter::new(spec, &disabled_rules(&rules))) {
+        match loaded_spec(protocol)
+            .ok()
+            .filter(|_| !is_running)
+            .map(|spec| IncrementalSearch::new(spec, &disabled_rules(&rules)))
+        {
             Some(hunter) => {
                 status.set(Status::Running(Progress::Searching(0)));
                 schedule_slice(store.clone(), status.setter(), (Rc::downgrade(&current), number), hunter);
@@ -91,7 +95,7 @@ fn schedule_slice(
     store: Store,
     status: UseStateSetter<Status>,
     (current, number): (Weak<Cell<u32>>, u32),
-    mut hunter: Hunter,
+    mut hunter: IncrementalSearch,
 ) {
     let slice = move || {
         if current.upgrade().is_none_or(|current| current.get() != number) {
@@ -99,7 +103,7 @@ fn schedule_slice(
         }
         let end = Date::now() + SLICE_MS;
         let progress = loop {
-            let progress = hunter.go_on();
+            let progress = hunter.step();
             if matches!(progress, Progress::Caught(_)) || Date::now() >= end {
                 break progress;
             }
@@ -134,7 +138,7 @@ fn open_counterexample(store: &Store, text: &str) {
         store.navigate(Command::SeekStep { step });
         store.navigate(Command::Step(Direction::Back));
         let text = Text::key("rules.caught").with("property", Arg::Text(Box::new(property)));
-        store.update_view(ViewChange::Notice(NoticeKind::Info, Problem::new(text)));
+        store.update_view(ViewChange::Notice(NoticeKind::Info, SessionError::new(text)));
     }
     store.update_view(ViewChange::Panel(Panel::Story));
 }

@@ -6,7 +6,7 @@ use crate::store::action::Action;
 use crate::store::{Store, ViewChange};
 use crate::ui::elements::{button, tone_class};
 use crate::ui::hooks::{Watch, use_store};
-use consistory_scene::{Arg, Editor, Exhibit, Text};
+use consistory_scene::{Arg, Editor, Text, Widget};
 use consistory_session::typing::Change;
 use consistory_session::{EditCommand, Topics};
 use gloo::events::EventListener;
@@ -28,7 +28,7 @@ fn editors(store: &Store) -> Vec<Editor> {
     let exhibits = store.read(|session| session.board()).map(|board| board.exhibits).unwrap_or_default();
     exhibits
         .into_iter()
-        .find_map(|exhibit| if let Exhibit::Editors(all) = exhibit { Some(all) } else { None })
+        .find_map(|exhibit| if let Widget::Editors(all) = exhibit { Some(all) } else { None })
         .unwrap_or_default()
 }
 

@@ -6,22 +6,22 @@ mod paste;
 use super::inspector::fields;
 use crate::store::{Store, ViewChange};
 use crate::ui::elements::{button, tone_class};
-use consistory_scene::{Exhibit, Field, Pen, Plot, Table, Tone};
+use consistory_scene::{Field, LineStyle, Plot, Table, Tone, Widget};
 use consistory_session::EditCommand;
 use editors::Editors;
 use std::fmt::Write;
 use yew::prelude::*;
 
 /// Renders a widget.
-pub(crate) fn widget(store: &Store, exhibit: &Exhibit) -> Html {
+pub(crate) fn widget(store: &Store, exhibit: &Widget) -> Html {
     match exhibit {
-        Exhibit::Plot(data) => plot(store, data),
-        Exhibit::Join(parts) => join(store, parts),
-        Exhibit::Figures(figures) => html! { <div class="figures">{ fields(store, figures) }</div> },
-        Exhibit::Editors(_) => html! { <Editors /> },
-        Exhibit::Table(data) => table(store, data),
-        Exhibit::Paste { says, keyword, most } => paste::field(store, says, keyword, *most),
-        Exhibit::Offers(offers) => html! {
+        Widget::Plot(data) => plot(store, data),
+        Widget::Join(parts) => join(store, parts),
+        Widget::Figures(figures) => html! { <div class="figures">{ fields(store, figures) }</div> },
+        Widget::Editors(_) => html! { <Editors /> },
+        Widget::Table(data) => table(store, data),
+        Widget::Paste { says, keyword, most } => paste::field(store, says, keyword, *most),
+        Widget::Offers(offers) => html! {
             <div class="actions">
                 for (name, statement) in offers {
                     { button(store, "button button-small", name, apply_and_play(store, statement.clone())) }
@@ -70,7 +70,7 @@ fn join(store: &Store, [mine, theirs, merged]: &[Field; 3]) -> Html {
 
 fn plot(store: &Store, plot: &Plot) -> Html {
     // Merge lines into one path per pen and tone, because a tree has two thousand of them.
-    let mut paths: Vec<(Pen, Tone, String)> = Vec::new();
+    let mut paths: Vec<(LineStyle, Tone, String)> = Vec::new();
     for (pen, tone, points) in &plot.lines {
         let index = paths.iter().position(|path| (path.0, path.1) == (*pen, *tone)).unwrap_or_else(|| {
             paths.push((*pen, *tone, String::new()));
@@ -78,16 +78,16 @@ fn plot(store: &Store, plot: &Plot) -> Html {
         });
         for (number, (x, y)) in points.iter().enumerate() {
             let (before, after) =
-                if *pen == Pen::Dots { ('M', "h.1") } else { (if number == 0 { 'M' } else { 'L' }, "") };
+                if *pen == LineStyle::Dots { ('M', "h.1") } else { (if number == 0 { 'M' } else { 'L' }, "") };
             // Writing to a string cannot fail.
             let _ = write!(paths[index].2, "{before}{x} {y}{after}");
         }
     }
     let pen_class = |pen| match pen {
-        Pen::Thin => "plot-thin",
-        Pen::Thick => "plot-thick",
-        Pen::Dashed => "plot-dashed",
-        Pen::Dots => "plot-dots",
+        LineStyle::Thin => "plot-thin",
+        LineStyle::Thick => "plot-thick",
+        LineStyle::Dashed => "plot-dashed",
+        LineStyle::Dots => "plot-dots",
     };
     let label = |class: &'static str, side: &str, (at, text): &(u64, _)| {
         html! { <span {class} ~style={format!("{side}:{}.{}%", at / 10, at % 10)}>{ store.text(text) }</span> }

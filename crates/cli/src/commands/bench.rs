@@ -47,7 +47,7 @@ const GROUPS: [Group; 8] = [
     Group { names: &["crowd_events_per_second", "crowd_seek_ms", "crowd_bytes"], measure: || Ok(crowd()) },
     Group {
         names: &["chord_events_per_second"],
-        measure: || Ok(events_per_second("chord_events_per_second", workload::lookup_storm)),
+        measure: || Ok(events_per_second("chord_events_per_second", workload::chord_lookups)),
     },
     Group { names: &["digest_check"], measure: || Ok(digest_check()) },
 ];
@@ -157,7 +157,7 @@ fn linearizable_ms() -> Vec<Measurement> {
 
 /// Records the run that the timeline benchmarks use.
 fn recorded() -> Timeline {
-    workload::recorded(EVENTS)
+    workload::raft_under_load(EVENTS)
 }
 
 fn events_per_second(name: &'static str, run: fn() -> u32) -> Vec<Measurement> {
@@ -195,7 +195,7 @@ fn seek_times(timeline: &mut Timeline, seeks: usize) -> (f64, f64) {
 fn crowd() -> Vec<Measurement> {
     let before = resident_bytes();
     let started = Instant::now();
-    let mut timeline = workload::crowd(LARGE_CLUSTER_EVENTS);
+    let mut timeline = workload::large_cluster(LARGE_CLUSTER_EVENTS);
     let rate = f64::from(timeline.tip().steps().0) / started.elapsed().as_secs_f64();
     let bytes = before.and_then(|before| Some(resident_bytes()?.saturating_sub(before)));
     let (_, worst) = seek_times(&mut timeline, 200);

@@ -1,12 +1,13 @@
 //! `consistory explore`: bounded model checking of abstract models and of protocol implementations.
 
 use crate::arguments::Explore as Arguments;
-use crate::output::{self, CliError, Status, number, print, print_json};
+use crate::output;
+use crate::output::{CliError, Status, number, print, print_json};
 use consistory_lab::explore::models::{MODELS, ModelInfo, Parameter, Values};
-use consistory_lab::explore::{Bounds, Explored, Finding, Progress, Worlds, explore_worlds};
-use consistory_lab::link_of;
+use consistory_lab::explore::{Bounds, Exploration, Progress, ProtocolExploration, Violation, explore_protocol};
+use consistory_lab::share_link;
 use consistory_protocols::{AnySetup, AnySpec, IDS, spec_of};
-use consistory_session::parameters;
+use consistory_session::scenario::parameters;
 use consistory_session::words::{Language, sentence};
 use serde_json::{Value, json};
 use std::fmt::Write;
@@ -27,7 +28,7 @@ pub(crate) fn execute(arguments: &Arguments) -> Result<Status, CliError> {
         return explore_model(model, arguments);
     }
     let protocol = id.strip_prefix(PROTOCOL_PREFIX).unwrap_or(id);
-    explore_protocol(spec_of(protocol).ok_or_else(|| unknown_model(id))?, arguments)
+    run_protocol(spec_of(protocol).ok_or_else(|| unknown_model(id))?, arguments)
 }
 
 fn unknown_model(id: &str) -> CliError {
@@ -45,11 +46,11 @@ fn explore_model(model: &ModelInfo, arguments: &Arguments) -> Result<Status, Cli
 }
 
 /// Explores a protocol implementation.
-fn explore_protocol(spec: &'static AnySpec, arguments: &Arguments) -> Result<Status, CliError> {
+fn run_protocol(spec: &'static AnySpec, arguments: &Arguments) -> Result<Status, CliError> {
     let (bounds, setup) = apply_settings(spec, arguments)?;
     report(arguments, |max_states, on_progress| {
-        let Worlds { explored, scenario } =
-            explore_worlds(setup, bounds, max_states.min(PROTOCOL_STATES_MAX), on_progress);
+        let ProtocolExploration { explored, scenario } =
+            explore_protocol(setup, bounds, max_states.min(PROTOCOL_STATES_MAX), on_progress);
         (explored, scenario)
     })
 }
@@ -94,7 +95,7 @@ fn apply_settings(spec: &'static AnySpec, arguments: &Arguments) -> Result<(Boun
 /// Runs `explore` with a progress display, and prints the result.
 fn report(
     arguments: &Arguments,
-    explore: impl FnOnce(u32, &mut dyn FnMut(Progress) -> bool) -> (Explored, Option<String>),
+    explore: impl FnOnce(u32, &mut dyn FnMut(Progress) -> bool) -> (Exploration, Option<String>),
 ) -> Result<Status, CliError> {
     let started = Instant::now();
     let (explored, scenario) = explore(arguments.max_states.unwrap_or(DEFAULT_STATES_MAX), &mut |progress| {
@@ -112,7 +113,7 @@ fn report(
     Ok(status(&explored))
 }
 
-fn status(explored: &Explored) -> Status {
+fn status(explored: &Exploration) -> Status {
     if !explored.findings.is_empty() {
         Status::Violated
     } else if explored.complete {
@@ -122,8 +123,8 @@ fn status(explored: &Explored) -> Status {
     }
 }
 
-fn to_json(explored: &Explored, scenario: Option<&str>, seconds: f64) -> Value {
-    let finding = |finding: &Finding| {
+fn to_json(explored: &Exploration, scenario: Option<&str>, seconds: f64) -> Value {
+    let finding = |finding: &Violation| {
         let mut object = json!({
             "property": finding.property,
             "kind": finding.kind.id(),
@@ -134,7 +135,7 @@ fn to_json(explored: &Explored, scenario: Option<&str>, seconds: f64) -> Value {
         // An abstract model has no scenario to replay.
         if let Some(text) = scenario {
             object["scenario"] = json!(text);
-            object["link"] = json!(link_of(text).ok());
+            object["link"] = json!(share_link(text).ok());
         }
         object
     };
@@ -151,8 +152,8 @@ fn to_json(explored: &Explored, scenario: Option<&str>, seconds: f64) -> Value {
     })
 }
 
-fn format_text(explored: &Explored) -> String {
-    let Explored { distinct, generated, depth, .. } = explored;
+fn format_text(explored: &Exploration) -> String {
+    let Exploration { distinct, generated, depth, .. } = explored;
     let extent = if explored.complete { "every reachable state" } else { "not every reachable state" };
     let mut output = format!("{distinct} distinct states, {generated} generated, depth {depth}: {extent}.\n");
     // Writing to a string cannot fail.

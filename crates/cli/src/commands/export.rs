@@ -4,8 +4,8 @@ use crate::arguments::{Export, ExportFormat};
 use crate::output::{CliError, Status, print};
 use crate::source;
 use consistory_kernel::{ProcessId, StepId};
-use consistory_session::export::{Wording, mermaid, shiviz};
-use consistory_session::still::{self, Colours, Theme};
+use consistory_session::export::svg::{Colours, Theme};
+use consistory_session::export::{Wording, mermaid, shiviz, svg};
 use consistory_session::words::{Language, sentence};
 use consistory_session::{Command, LiveRun, Opened, Session, open_run};
 
@@ -13,7 +13,7 @@ pub(crate) fn execute(arguments: &Export) -> Result<Status, CliError> {
     let loaded = source::load(&arguments.course.scenario.name)?;
     let overrides = source::run_overrides(&arguments.course);
     let theme = if arguments.dark { Theme::Dark } else { Theme::Light };
-    let colours = Colours::of_style_sheet(STYLE_SHEET, theme).expect("tokens.css declares every colour");
+    let colours = Colours::from_style_sheet(STYLE_SHEET, theme).expect("tokens.css declares every colour");
     let writer = Writer { format: arguments.format, colours };
     let text = open_run(loaded.source(), &overrides).map(|opened| writer.write(opened));
     print(&text.map_err(|problem| loaded.error_for(&problem, &overrides))?)?;
@@ -42,10 +42,10 @@ impl Writer {
         let run: &dyn Session = &run;
         match self.format {
             ExportFormat::Jsonl => run.trace(),
-            ExportFormat::Shiviz => shiviz(&run.happenings(), &wording),
-            ExportFormat::Mermaid => mermaid(&run.happenings(), &processes, &wording),
-            ExportFormat::Stage => still::stage(&run.scene(), run.now(), &wording, &self.colours),
-            ExportFormat::Diagram => still::diagram(&run.happenings(), &processes, run.now(), &wording, &self.colours),
+            ExportFormat::Shiviz => shiviz(&run.events(), &wording),
+            ExportFormat::Mermaid => mermaid(&run.events(), &processes, &wording),
+            ExportFormat::Stage => svg::stage(&run.scene(), run.now(), &wording, &self.colours),
+            ExportFormat::Diagram => svg::diagram(&run.events(), &processes, run.now(), &wording, &self.colours),
         }
     }
 }

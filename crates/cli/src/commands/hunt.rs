@@ -1,8 +1,9 @@
 //! `consistory hunt`: searches for a counterexample to a property and minimises it.
 
 use crate::arguments::Hunt as Arguments;
-use crate::output::{self, CliError, Status, print, print_json};
-use consistory_lab::{Disks, Hunted, Quarry, hunt, link_of};
+use crate::output;
+use crate::output::{CliError, Status, print, print_json};
+use consistory_lab::{DiskFaults, SearchOutcome, SearchTarget, find_counterexample, share_link};
 use consistory_protocols::{AnySpec, IDS, spec_of};
 use serde_json::{Value, json};
 use std::time::{Duration, Instant};
@@ -24,7 +25,7 @@ fn search(spec: &'static AnySpec, arguments: &Arguments) -> Result<Status, CliEr
     let started = Instant::now();
     let budget = arguments.budget.map(Duration::from_micros);
     let runs_max = arguments.runs.unwrap_or(if budget.is_some() { u64::MAX } else { DEFAULT_RUNS_MAX });
-    let hunted = hunt(spec, target, |runs| {
+    let hunted = find_counterexample(spec, target, |runs| {
         if runs.is_multiple_of(128) {
             output::progress(&format!("{runs} runs"));
         }
@@ -40,7 +41,7 @@ fn search(spec: &'static AnySpec, arguments: &Arguments) -> Result<Status, CliEr
     Ok(if hunted.catch.is_some() { Status::Violated } else { Status::Undecided })
 }
 
-fn search_target(spec: &'static AnySpec, arguments: &Arguments) -> Result<Quarry, CliError> {
+fn search_target(spec: &'static AnySpec, arguments: &Arguments) -> Result<SearchTarget, CliError> {
     let mut mutants = 0;
     for id in &arguments.mutants {
         let index = spec.mutants.iter().position(|mutant| mutant.id == id).ok_or_else(|| {
@@ -60,12 +61,12 @@ fn search_target(spec: &'static AnySpec, arguments: &Arguments) -> Result<Quarry
             CliError::new(format!("--property {id}: {} has no such property; known are {}.", spec.id, known.join(", ")))
         })
     });
-    let disks = if arguments.lose_disk { Disks::SometimesLost } else { Disks::Kept };
-    let target = Quarry::without(spec, mutants, disks);
-    Ok(Quarry { property: property.transpose()?.or(target.property), ..target })
+    let disks = if arguments.lose_disk { DiskFaults::SometimesLost } else { DiskFaults::Kept };
+    let target = SearchTarget::for_mutants(spec, mutants, disks);
+    Ok(SearchTarget { property: property.transpose()?.or(target.property), ..target })
 }
 
-fn to_json(spec: &'static AnySpec, hunted: &Hunted, target: Quarry) -> Value {
+fn to_json(spec: &'static AnySpec, hunted: &SearchOutcome, target: SearchTarget) -> Value {
     let id = |property: u8| spec.properties[usize::from(property)].id;
     let Some(catch) = &hunted.catch else {
         return json!({
@@ -86,7 +87,7 @@ fn to_json(spec: &'static AnySpec, hunted: &Hunted, target: Quarry) -> Value {
         "steps": catch.steps,
         "edits": catch.run.edits.len(),
         "seed": catch.seed,
-        "link": link_of(&scenario).unwrap_or_default(),
+        "link": share_link(&scenario).unwrap_or_default(),
         "scenario": scenario,
     })
 }

@@ -6,9 +6,10 @@ use crate::output::{CliError, Status, print, print_json};
 use consistory_kernel::Journal;
 use consistory_protocols::{AnySpec, SPECS};
 use consistory_scene::{Expectation, Text};
-use consistory_session::metrics::COMMON;
+use consistory_session::scenario::parameters;
+use consistory_session::views::metrics::COMMON;
 use consistory_session::words::{Language, sentence};
-use consistory_session::{Dial, DialKind, gallery, parameters};
+use consistory_session::{ParameterInfo, ParameterType, gallery};
 use serde_json::{Value, json};
 use std::fmt::Write;
 
@@ -27,14 +28,14 @@ pub(crate) fn execute(arguments: &List) -> Result<Status, CliError> {
 fn describe(spec: &'static AnySpec) -> Value {
     let title = |language| sentence(language, &Text::key(spec.title), &|id| id.to_string());
     let setup = spec.defaults();
-    let world = setup.world(&mut Journal::off()).expect("a protocol can run with its defaults");
-    let dials = parameters::dials(&setup, &world);
+    let world = setup.world(&mut Journal::disabled()).expect("a protocol can run with its defaults");
+    let dials = parameters::describe(&setup, &world);
     let properties =
         spec.properties.iter().map(|property| json!({"id": property.id, "expect": expect(property.expectation)}));
     let mutants = spec.mutants.iter().map(|mutant| json!({"id": mutant.id, "breaks": mutant.breaks}));
     let scenarios = gallery().iter().filter(|item| item.protocol == spec.id).map(|item| item.id);
     let metrics = COMMON.into_iter().chain(spec.instruments().metrics().iter().map(|metric| metric.name));
-    let metrics = metrics.chain(spec.answers().figures(&world).into_iter().map(|figure| figure.id()));
+    let metrics = metrics.chain(spec.inspector().figures(&world).into_iter().map(|figure| figure.id()));
     json!({
         "id": spec.id,
         "title": {"en": title(Language::English), "zh": title(Language::Chinese)},
@@ -55,14 +56,14 @@ fn expect(expectation: Expectation) -> &'static str {
 }
 
 /// Describes a parameter. Its default is in the syntax of `--set`, including the unit.
-fn parameter(dial: &Dial) -> Value {
+fn parameter(dial: &ParameterInfo) -> Value {
     let (kind, unit) = match dial.kind {
-        DialKind::Number { .. } => ("number", ""),
-        DialKind::Ratio { .. } => ("ratio", "%"),
-        DialKind::Duration { .. } => ("duration", "ms"),
-        DialKind::Range { .. } => ("range", "ms"),
-        DialKind::Latency => ("distribution", "ms"),
-        DialKind::Choice { .. } => ("choice", ""),
+        ParameterType::Number { .. } => ("number", ""),
+        ParameterType::Ratio { .. } => ("ratio", "%"),
+        ParameterType::Duration { .. } => ("duration", "ms"),
+        ParameterType::Range { .. } => ("range", "ms"),
+        ParameterType::Latency => ("distribution", "ms"),
+        ParameterType::Choice { .. } => ("choice", ""),
     };
     json!({"name": dial.name, "kind": kind, "default": dial.value, "unit": unit})
 }

@@ -6,8 +6,8 @@ use crate::output::{CliError, Status, describe_problem, number, print, print_jso
 use crate::{history, source};
 use consistory_kernel::{ProcessId, StepId};
 use consistory_scene::{Arg, Field};
-use consistory_session::metrics::{Measured, measure};
-use consistory_session::scenario::Own;
+use consistory_session::scenario::CustomText;
+use consistory_session::views::metrics::{Measurement, measure};
 use consistory_session::words::{Language, sentence};
 use consistory_session::{Command, LiveRun, Opened, Session, ViewState, codec, open_run, open_with};
 use serde_json::{Map, Value, json};
@@ -95,7 +95,7 @@ fn summary(run: &LiveRun, remarks: &[String]) -> Value {
         "metrics": metrics(&measure(run.timeline())),
         "link": (run as &dyn Session).link(ViewState::default(), codec()),
     });
-    if let Some(title) = run.story().title.filter(Own::is) {
+    if let Some(title) = run.story().title.filter(CustomText::is_custom) {
         value["title"] = json!(sentence(Language::English, &title, &name));
     }
     if !remarks.is_empty() {
@@ -108,8 +108,8 @@ fn summary(run: &LiveRun, remarks: &[String]) -> Value {
 }
 
 /// Converts the metrics to JSON. A metric with several values in one run is averaged; a sweep pools them instead.
-fn metrics(measured: &[Measured]) -> Map<String, Value> {
-    let value = |measured: &Measured| {
+fn metrics(measured: &[Measurement]) -> Map<String, Value> {
+    let value = |measured: &Measurement| {
         let count = u32::try_from(measured.values.len()).unwrap_or(u32::MAX);
         let mean = measured.values.iter().sum::<f64>() / f64::from(count);
         if count == 0 { Value::Null } else { number(mean) }
@@ -119,7 +119,7 @@ fn metrics(measured: &[Measured]) -> Map<String, Value> {
 
 fn node(run: &LiveRun, id: ProcessId) -> Value {
     let world = run.timeline().tip();
-    let node = run.setup().spec.answers().node_fields(world, id);
+    let node = run.setup().spec.inspector().node_fields(world, id);
     let named = |id: ProcessId| run.setup().spec.names_of(world).name(id);
     let fields: Map<String, Value> = node
         .iter()

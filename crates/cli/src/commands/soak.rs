@@ -2,9 +2,10 @@
 
 use super::hunt::unknown_protocol;
 use crate::arguments::{Seeds, Soak as Arguments};
-use crate::output::{self, CliError, Status, print, print_json};
+use crate::output;
+use crate::output::{CliError, Status, print, print_json};
 use crate::parallel::for_each_in_order;
-use consistory_lab::{Soaked, link_of, soak};
+use consistory_lab::{SoakReport, share_link, soak};
 use consistory_protocols::{AnySpec, IDS, spec_of};
 use consistory_scene::Expectation;
 use serde_json::{Value, json};
@@ -48,7 +49,7 @@ struct Total {
 }
 
 impl Total {
-    fn add(&mut self, soaked: &Soaked) {
+    fn add(&mut self, soaked: &SoakReport) {
         self.runs += 1;
         self.events += u64::from(soaked.events);
         self.edits += soaked.edits as u64;
@@ -62,7 +63,7 @@ impl Total {
 fn soak_protocol(spec: &'static AnySpec, Seeds { first, last }: Seeds) -> Value {
     let mut total = Total::default();
     let work = |seed| {
-        let failed = |failure: consistory_lab::Failure| Failed {
+        let failed = |failure: consistory_lab::SoakError| Failed {
             seed,
             trouble: failure.trouble.to_string(),
             scenario: failure.run.text(),
@@ -78,7 +79,7 @@ fn soak_protocol(spec: &'static AnySpec, Seeds { first, last }: Seeds) -> Value 
     });
     output::progress_done();
     let failure = ended.err().map(|Failed { seed, trouble, scenario }| {
-        let link = link_of(&scenario).unwrap_or_default();
+        let link = share_link(&scenario).unwrap_or_default();
         json!({"seed": seed, "trouble": trouble, "scenario": scenario, "link": link})
     });
     let sometimes =

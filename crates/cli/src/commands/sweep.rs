@@ -1,11 +1,13 @@
 //! `consistory sweep`: runs a scenario with many seeds and summarises its metrics.
 
-use super::shards::{self, Measured, summary_json};
+use super::shards;
+use super::shards::{Measured, summary_json};
 use crate::arguments::{Seeds, Shard, Sweep as Arguments};
-use crate::output::{self, CliError, Status, number, print, print_json};
+use crate::output::{CliError, Status, number, print, print_json};
 use crate::parallel::for_each_in_order;
-use crate::source::{self, Loaded};
-use consistory_lab::{Sample, Sweep, metrics_of, sample};
+use crate::source::Loaded;
+use crate::{output, source};
+use consistory_lab::{Sample, Sweep, metric_names, sample};
 use consistory_session::Overrides;
 use serde_json::Value;
 use std::fmt::Write;
@@ -17,7 +19,7 @@ pub(crate) fn execute(arguments: &Arguments) -> Result<Status, CliError> {
     let metrics = metrics(arguments, &loaded, &overrides)?;
     let mut table = String::new();
     let _ = writeln!(table, "seed,{}", metrics.join(","));
-    let mut measured = Measured { sweep: Sweep::of(&metrics), at_most: arguments.at_most.clone(), at_or_below: 0 };
+    let mut measured = Measured { sweep: Sweep::new(&metrics), at_most: arguments.at_most.clone(), at_or_below: 0 };
     let work = |seed| sample(loaded.source(), &overrides, seed, &metrics);
     let total = seeds(arguments.seeds, arguments.shard).count();
     let ended = for_each_in_order(seeds(arguments.seeds, arguments.shard), work, |result| {
@@ -52,7 +54,7 @@ fn seeds(seeds: Seeds, shard: Option<Shard>) -> impl Iterator<Item = u64> {
 
 /// Returns the requested metrics without duplicates, including that of `--at-most`.
 fn metrics(arguments: &Arguments, loaded: &Loaded, overrides: &Overrides) -> Result<Vec<String>, CliError> {
-    let known = metrics_of(loaded.source(), overrides).map_err(|problem| loaded.error_for(&problem, overrides))?;
+    let known = metric_names(loaded.source(), overrides).map_err(|problem| loaded.error_for(&problem, overrides))?;
     let mut metrics: Vec<String> = Vec::new();
     let counted = arguments.at_most.iter().map(|(name, _)| ("--at-most", name));
     for (argument, name) in arguments.metrics.iter().map(|name| ("--metric", name)).chain(counted) {

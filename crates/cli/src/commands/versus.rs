@@ -4,20 +4,20 @@ use crate::arguments::Versus;
 use crate::output::{CliError, Status, describe_problem, number, print, print_json};
 use crate::source::{find_link, is_file, read_text};
 use crate::table::{Line, aligned};
-use consistory_scene::{Figure, Text};
-use consistory_session::cap::Cap;
-use consistory_session::contest::{self, ContestRun, Entry, contests};
-use consistory_session::figures::{Figures, ROWS, Row, Unit, best, own_rows};
-use consistory_session::history::ClientHistory;
-use consistory_session::verdicts::judge_clients;
+use consistory_scene::{Metric, Text};
+use consistory_session::analysis::cap::CapOutcome;
+use consistory_session::analysis::summary::{ROWS, Row, RunSummary, Unit, best, protocol_rows};
+use consistory_session::analysis::verdicts::check_history;
+use consistory_session::comparison::{ComparisonRun, Entry, comparisons};
+use consistory_session::views::history::ClientHistory;
 use consistory_session::words::{Language, sentence};
-use consistory_session::{Command, Problem, Session, ViewState, codec};
+use consistory_session::{Command, Session, SessionError, ViewState, codec, comparison};
 use serde_json::{Map, Value, json};
 use std::fmt::Write;
 
 pub(crate) fn execute(arguments: &Versus) -> Result<Status, CliError> {
     let mut run = open(&arguments.contest)?;
-    let to = run.contest().until;
+    let to = run.comparison().until;
     // Seeking to the end of the script cannot fail.
     let _ = run.apply(Command::Seek { to });
     let participants: Vec<Participant> = run.entries().iter().map(Participant::new).collect();
@@ -31,22 +31,22 @@ pub(crate) fn execute(arguments: &Versus) -> Result<Status, CliError> {
 }
 
 /// Opens a comparison from a share link, a file, standard input or an id.
-fn open(argument: &str) -> Result<ContestRun, CliError> {
-    let located = |name: &str, problem: &Problem| match (problem.line, problem.column) {
+fn open(argument: &str) -> Result<ComparisonRun, CliError> {
+    let located = |name: &str, problem: &SessionError| match (problem.line, problem.column) {
         (Some(line), Some(column)) => CliError::new(format!("{name}:{line}:{column}: {}", describe_problem(problem))),
         _ => CliError::new(format!("{name}: {}", describe_problem(problem))),
     };
-    if let Some(fragment) = find_link(argument).filter(|fragment| contest::is_address(fragment)) {
-        return contest::open(&fragment).map_err(|problem| located("CONTEST", &problem));
+    if let Some(fragment) = find_link(argument).filter(|fragment| comparison::is_address(fragment)) {
+        return comparison::open(&fragment).map_err(|problem| located("CONTEST", &problem));
     }
     if argument == "-" || is_file(argument) {
         let (name, text) = read_text(argument)?;
-        return ContestRun::of_text(&text).map_err(|problem| located(&name, &problem));
+        return ComparisonRun::from_text(&text).map_err(|problem| located(&name, &problem));
     }
-    if contest::find(argument).is_some() {
-        return contest::open(&format!("#/vs/{argument}")).map_err(|problem| located(argument, &problem));
+    if comparison::find(argument).is_some() {
+        return comparison::open(&format!("#/vs/{argument}")).map_err(|problem| located(argument, &problem));
     }
-    let known: Vec<&str> = contests().map(|item| item.id).collect();
+    let known: Vec<&str> = comparisons().map(|item| item.id).collect();
     Err(CliError::new(format!(
         "CONTEST {argument}: there is no such file, contest or share link; the contests are {}.",
         known.join(", ")
@@ -59,19 +59,19 @@ struct Participant {
     protocol: String,
     settings: Map<String, Value>,
     left_out: usize,
-    figures: Figures,
+    figures: RunSummary,
     /// The strongest consistency models that its client history satisfies.
     strongest: Vec<String>,
     /// Which of consistency and availability it kept during a partition.
-    cap: Option<Cap>,
+    cap: Option<CapOutcome>,
     link: String,
 }
 
 impl Participant {
     fn new(entry: &Entry) -> Self {
         let session = entry.session.borrow();
-        let seen = ClientHistory::of(session.turns(), session.object(), &session.fault_turns());
-        let verdicts = judge_clients(&seen);
+        let seen = ClientHistory::from_events(session.operation_events(), session.object(), &session.fault_events());
+        let verdicts = check_history(&seen);
         let strongest = if seen.operations.is_empty() { &[][..] } else { &verdicts.strongest };
         let settings = entry.contestant.settings.iter();
         Self {
@@ -79,9 +79,9 @@ impl Participant {
             protocol: entry.contestant.protocol.clone(),
             settings: settings.map(|(name, value)| (name.clone(), json!(value))).collect(),
             left_out: entry.left_out,
-            figures: Figures::of(&**session),
+            figures: RunSummary::from_session(&**session),
             strongest: strongest.iter().map(model).collect(),
-            cap: Cap::of(&seen, &verdicts),
+            cap: CapOutcome::from_history(&seen, &verdicts),
             link: session.link(ViewState::default(), codec()),
         }
     }
@@ -96,11 +96,11 @@ fn names(properties: &[Text]) -> Vec<String> {
     properties.iter().map(|name| sentence(Language::English, name, &|id| id.to_string())).collect()
 }
 
-fn figure(row: &Row, figures: &Figures) -> Value {
+fn figure(row: &Row, figures: &RunSummary) -> Value {
     in_unit((row.value)(figures), row.unit)
 }
 
-fn own(figure: &Figure) -> Value {
+fn own(figure: &Metric) -> Value {
     in_unit(figure.value, if figure.id().ends_with("_ms") { Unit::Time } else { Unit::Count })
 }
 
@@ -108,11 +108,11 @@ fn in_unit(value: Option<u64>, unit: Unit) -> Value {
     match (value, unit) {
         (None, _) => Value::Null,
         (Some(value), Unit::Count) => json!(value),
-        (Some(value), Unit::Time) => number(consistory_protocols::numbers::real(value) / 1_000.0),
+        (Some(value), Unit::Time) => number(consistory_protocols::blocks::numbers::to_f64(value) / 1_000.0),
     }
 }
 
-fn to_json(run: &ContestRun, participants: &[Participant]) -> Value {
+fn to_json(run: &ComparisonRun, participants: &[Participant]) -> Value {
     let contestants: Vec<Value> = participants
         .iter()
         .map(|participant| {
@@ -128,7 +128,7 @@ fn to_json(run: &ContestRun, participants: &[Participant]) -> Value {
                 "figures": figures,
                 "strongest": participant.strongest,
                 "cap": {
-                    "kept": participant.cap.map(Cap::id),
+                    "kept": participant.cap.map(CapOutcome::id),
                     "asked": participant.cap.map_or(0, |cap| cap.asked),
                     "answered": participant.cap.map_or(0, |cap| cap.answered),
                 },
@@ -146,19 +146,19 @@ fn to_json(run: &ContestRun, participants: &[Participant]) -> Value {
     })
 }
 
-fn format_table(run: &ContestRun, participants: &[Participant]) -> String {
-    let figures: Vec<Figures> = participants.iter().map(|participant| participant.figures.clone()).collect();
+fn format_table(run: &ComparisonRun, participants: &[Participant]) -> String {
+    let figures: Vec<RunSummary> = participants.iter().map(|participant| participant.figures.clone()).collect();
     let mut lines: Vec<Line> =
         vec![(String::new(), participants.iter().map(|participant| participant.name.clone()).collect())];
     for row in &ROWS {
-        let cell = |(metrics, is_best): (&Figures, bool)| match figure(row, metrics) {
+        let cell = |(metrics, is_best): (&RunSummary, bool)| match figure(row, metrics) {
             Value::Null => "–".to_owned(),
             value if is_best => format!("{value} *"),
             value => value.to_string(),
         };
         lines.push((row.id.to_owned(), figures.iter().zip(best(row, &figures)).map(cell).collect()));
     }
-    for row in own_rows(&figures) {
+    for row in protocol_rows(&figures) {
         lines.push((
             row[0].id().to_owned(),
             row.iter().map(|one| one.value.map_or("–".to_owned(), |_| own(one).to_string())).collect(),
@@ -168,7 +168,7 @@ fn format_table(run: &ContestRun, participants: &[Participant]) -> String {
     let texts =
         |name: &str, cell: &dyn Fn(&Participant) -> String| (name.to_owned(), participants.iter().map(cell).collect());
     lines.push(texts("strongest", &|participant| joined(&participant.strongest)));
-    lines.push(texts("cap", &|participant| participant.cap.map_or("–", Cap::id).to_owned()));
+    lines.push(texts("cap", &|participant| participant.cap.map_or("–", CapOutcome::id).to_owned()));
     lines.push(texts("violated", &|participant| joined(&names(&participant.figures.violated))));
     lines.push(texts("given up", &|participant| joined(&names(&participant.figures.given_up))));
     lines.push(texts("left out", &|participant| participant.left_out.to_string()));

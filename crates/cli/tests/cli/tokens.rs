@@ -1,6 +1,6 @@
 //! The crate's `tokens.css` has the same colours as the web page's `styles/tokens.css`.
 
-use consistory_session::still::{Colours, Theme};
+use consistory_session::export::svg::{Colours, Theme};
 
 const EXCERPT: &str = include_str!("../../tokens.css");
 const ORIGINAL: &str = include_str!("../../../../styles/tokens.css");
@@ -24,9 +24,9 @@ fn the_excerpt_matches_the_page() {
         stale.join("\n")
     );
     for theme in [Theme::Light, Theme::Dark] {
-        let expected = Colours::of_style_sheet(ORIGINAL, theme).expect("styles/tokens.css declares every colour");
+        let expected = Colours::from_style_sheet(ORIGINAL, theme).expect("styles/tokens.css declares every colour");
         assert_eq!(
-            Colours::of_style_sheet(EXCERPT, theme),
+            Colours::from_style_sheet(EXCERPT, theme),
             Some(expected),
             "copy the line of each colour that pictures use from styles/tokens.css to crates/cli/tokens.css"
         );

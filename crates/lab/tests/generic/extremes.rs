@@ -2,7 +2,8 @@
 //! views may panic.
 
 use consistory_kernel::{Chooser, Journal, MS, Moment, ParameterKind, ProcessId, Purpose, Setting};
-use consistory_protocols::{AnySpec, stage};
+use consistory_protocols::AnySpec;
+use consistory_protocols::api::scene_builder;
 use consistory_scene::Subject;
 use consistory_session::scenario::edits_of_statement;
 
@@ -42,7 +43,7 @@ fn run(spec: &'static AnySpec, seed: u64) -> u32 {
             ParameterKind::Duration(min, max) => Setting::Duration([min, max][draw(2)]),
             ParameterKind::Ratio(max) => Setting::Ratio([0, 1, max][draw(3)]),
             ParameterKind::Choice(choices) => Setting::Number(draw(choices.len()).try_into().expect("they are few")),
-            ParameterKind::Latency => Setting::Latency(consistory_protocols::script::parse_latency(
+            ParameterKind::Latency => Setting::Latency(consistory_protocols::api::notation::parse_latency(
                 ["const:0ms", "pareto:1ms,0.5", "const:3600s", "network"][draw(4)],
             )),
             ParameterKind::Range(..) => continue,
@@ -60,9 +61,9 @@ fn run(spec: &'static AnySpec, seed: u64) -> u32 {
         for edit in edits_of_statement(&setup, &statement).unwrap_or_default() {
             let _ = world.apply(&edit, &mut journal);
         }
-        let answers = spec.answers();
+        let answers = spec.inspector();
         let _ = (
-            stage::scene(spec, &world),
+            scene_builder::scene(spec, &world),
             answers.board(&world),
             answers.curve(&world, world.time()),
             answers.why(&world, Subject::Node(node)),

@@ -2,7 +2,8 @@
 
 use consistory_kernel::{DiskOutcome, Edit, Journal, MS, Moment, ProcessId};
 use consistory_lab::{DiskFaults, FaultInjector, sample, soak};
-use consistory_protocols::{chord, spec_of};
+use consistory_protocols::partitioning::chord;
+use consistory_protocols::spec_of;
 use consistory_session::{Overrides, Source};
 
 /// Returns the values of a metric over `runs` runs of a script whose lines are separated by `; `.

@@ -1,6 +1,6 @@
 //! Describes transaction anomalies as translatable text.
 
-use consistory_checks::{Anomaly, Party, Phenomenon, Step, Tie, Value};
+use consistory_checks::{Anomaly, Evidence, Phenomenon, Step, TransactionId, Value};
 use consistory_scene::{Arg, Text};
 
 /// The maximum number of list elements shown. Longer lists show their last elements.
@@ -28,12 +28,12 @@ pub fn name(anomaly: &Anomaly) -> Text {
 }
 
 /// Describes one edge of an anomaly: why a transaction precedes or contradicts another. `party` names a transaction.
-pub fn describe_step(anomaly: &Anomaly, step: &Step, party: &dyn Fn(Party) -> Arg) -> Text {
+pub fn describe_step(anomaly: &Anomaly, step: &Step, party: &dyn Fn(TransactionId) -> Arg) -> Text {
     let about = |key: &'static str, object_key: &Value| {
         Text::key(key).with("one", party(step.from)).with("other", party(step.to)).with("key", value_arg(object_key))
     };
     match &step.tie {
-        Tie::Overwrote { key, first, second, told_by } => {
+        Evidence::Overwrote { key, first, second, told_by } => {
             let witness = told_by.filter(|witness| ![step.from, step.to].contains(witness));
             let text_key = if witness.is_some() { "anomaly.step.overwrote-told" } else { "anomaly.step.overwrote" };
             let text = about(text_key, key).with("first", value_arg(first)).with("second", value_arg(second));
@@ -42,11 +42,11 @@ pub fn describe_step(anomaly: &Anomaly, step: &Step, party: &dyn Fn(Party) -> Ar
                 None => text,
             }
         }
-        Tie::Supposed { key, is_read, first, second } => {
+        Evidence::Supposed { key, is_read, first, second } => {
             let text_key = if *is_read { "anomaly.step.supposed-read" } else { "anomaly.step.supposed" };
             about(text_key, key).with("first", value_arg(first)).with("second", value_arg(second))
         }
-        Tie::Read { key, value } => {
+        Evidence::Read { key, value } => {
             let text_key = match anomaly.phenomenon {
                 Phenomenon::AbortedRead => "anomaly.step.aborted",
                 Phenomenon::IntermediateRead => "anomaly.step.intermediate",
@@ -64,21 +64,23 @@ pub fn describe_step(anomaly: &Anomaly, step: &Step, party: &dyn Fn(Party) -> Ar
             };
             about(text_key, key).with("value", value_arg(value))
         }
-        Tie::Missed { key, seen: _, written } => about("anomaly.step.missed", key).with("value", value_arg(written)),
-        Tie::HadEnded => about("anomaly.step.had-ended", &Value::Nil),
-        Tie::BothReplaced { key, seen: Value::Nil } => about("anomaly.step.both-began", key),
-        Tie::BothReplaced { key, seen } => about("anomaly.step.both-replaced", key).with("value", value_arg(seen)),
-        Tie::Diverged { key, first, second } => {
+        Evidence::Missed { key, seen: _, written } => {
+            about("anomaly.step.missed", key).with("value", value_arg(written))
+        }
+        Evidence::HadEnded => about("anomaly.step.had-ended", &Value::Nil),
+        Evidence::BothReplaced { key, seen: Value::Nil } => about("anomaly.step.both-began", key),
+        Evidence::BothReplaced { key, seen } => about("anomaly.step.both-replaced", key).with("value", value_arg(seen)),
+        Evidence::Diverged { key, first, second } => {
             about("anomaly.step.diverged", key).with("first", value_arg(first)).with("second", value_arg(second))
         }
-        Tie::Reordered { key, first, second } => {
+        Evidence::Reordered { key, first, second } => {
             about("anomaly.step.reordered", key).with("first", value_arg(first)).with("second", value_arg(second))
         }
-        Tie::Expected { key, seen, expected } => {
+        Evidence::Expected { key, seen, expected } => {
             about("anomaly.step.expected", key).with("value", value_arg(seen)).with("expected", value_arg(expected))
         }
-        Tie::Unexplained { key, seen } => about("anomaly.step.unexplained", key).with("value", value_arg(seen)),
-        Tie::Repeated { key, seen } => about("anomaly.step.repeated", key).with("value", value_arg(seen)),
+        Evidence::Unexplained { key, seen } => about("anomaly.step.unexplained", key).with("value", value_arg(seen)),
+        Evidence::Repeated { key, seen } => about("anomaly.step.repeated", key).with("value", value_arg(seen)),
     }
 }
 

@@ -3,19 +3,19 @@
 use crate::analysis::verdicts::{SEARCH_BUDGET, contradiction, model_keys};
 use crate::api::{ResponseOrigin, Session};
 use crate::views::history::{ClientHistory, ObservedOperation, OperationEvent, Stage};
-use consistory_checks::{Budget, Call, Case, Model, Object, Operation, Value, Verdict, judge};
+use consistory_checks::{Budget, Call, Case, Model, Object, Operation, Value, Verdict, check_model};
 use consistory_kernel::StepId;
-use consistory_scene::{Arg, OperationState, Text, Why};
+use consistory_scene::{Arg, Explanation, OperationState, Text};
 
 /// Explains a step: the properties that it violated, and the outcome of the operation that it completed.
-pub fn explain_step(session: &dyn Session, step: StepId) -> Vec<Why> {
+pub fn explain_step(session: &dyn Session, step: StepId) -> Vec<Explanation> {
     let mut explanations = session.explain_violations(step);
     explanations.extend(explain_operation(session, step));
     explanations
 }
 
 /// Explains the outcome of the operation that `step` completed, if it completed one.
-fn explain_operation(session: &dyn Session, step: StepId) -> Option<Why> {
+fn explain_operation(session: &dyn Session, step: StepId) -> Option<Explanation> {
     let events = session.operation_events();
     let event = events.iter().find(|event| event.step == step && event.stage != Stage::Invoked)?;
     // Use the invocation's label: the completion's label includes the outcome, which the claim states separately.
@@ -23,7 +23,7 @@ fn explain_operation(session: &dyn Session, step: StepId) -> Option<Why> {
         |other: &&OperationEvent| other.client == event.client && other.step < step && other.stage == Stage::Invoked;
     let label = events.iter().rev().find(invocation).map_or(&event.label, |invocation| &invocation.label);
     let claim_text = |key| Text::key(key).with("client", Arg::Process(event.client)).with("operation", boxed(label));
-    let simple = |claim, rule| Why {
+    let simple = |claim, rule| Explanation {
         claim: claim_text(claim),
         rule: Text::key(rule),
         facts: Vec::new(),
@@ -54,14 +54,14 @@ fn events_until(events: &[OperationEvent], last: &OperationEvent, object: Object
 }
 
 /// Explains whether the operation at `position` is consistent with the history so far under the strongest model.
-fn explain_verdict(history: &ClientHistory, position: usize, origin: Option<ResponseOrigin>) -> Why {
+fn explain_verdict(history: &ClientHistory, position: usize, origin: Option<ResponseOrigin>) -> Explanation {
     let (model, source) = if history.object == Object::Transactions {
         (Model::StrictSerializable, "Papadimitriou 1979")
     } else {
         (Model::Linearizable, "Herlihy, Wing 1990")
     };
     let case = Case { history: &history.history, object: history.object, initial: &history.object.initial() };
-    let verdict = judge(case, model, &mut Budget::of(SEARCH_BUDGET));
+    let verdict = check_model(case, model, &mut Budget::new(SEARCH_BUDGET));
     let operation = &history.operations[position];
     let (conflict, description) = contradiction(history, &verdict);
     let claim = match &verdict {
@@ -75,7 +75,7 @@ fn explain_verdict(history: &ClientHistory, position: usize, origin: Option<Resp
     let mut facts: Vec<Text> = description.into_iter().chain(predecessor_text(history, position, &verdict)).collect();
     let since = origin.as_ref().map(|origin| origin.step);
     facts.extend(origin.into_iter().flat_map(|origin| origin.facts));
-    Why {
+    Explanation {
         claim: Text::key(claim)
             .with("client", Arg::Process(operation.client))
             .with("operation", boxed(&operation.label)),

@@ -4,7 +4,9 @@ use crate::analysis::verdicts::Verdicts;
 use crate::error::SessionError;
 use crate::views::history::{ClientHistory, ObservedOperation};
 use consistory_checks::{Action, Call, Object, Operation, Value};
-use consistory_histories::{Mistake, Reader, Reading, Recorded, Sentence, Subject, Terms, typed_value};
+use consistory_histories::{
+    BankInvariants, Message, ParseError, ParsedHistory, ReadOptions, Reader, Workload, parse_value,
+};
 use consistory_kernel::{ProcessId, StepId, Time};
 use consistory_scene::{Arg, OperationState, Text};
 use std::collections::BTreeMap;
@@ -58,34 +60,34 @@ pub struct FaultInterval {
 
 /// Returns the supported object types, each as its id and the translation key of its name.
 pub fn subjects() -> impl Iterator<Item = (&'static str, &'static str)> {
-    Subject::all().map(|subject| (subject.id(), subject_name(subject)))
+    Workload::all().map(|subject| (subject.id(), subject_name(subject)))
 }
 
-fn subject_name(subject: Subject) -> &'static str {
+fn subject_name(subject: Workload) -> &'static str {
     match subject {
-        Subject::Of(Object::Register) => "subject.register",
-        Subject::Of(Object::CasRegister) => "subject.cas-register",
-        Subject::Of(Object::KeyValue) => "subject.kv",
-        Subject::Of(Object::ListAppend) => "subject.list-append",
-        Subject::Of(Object::Set) => "subject.set",
-        Subject::Of(Object::Counter) => "subject.counter",
-        Subject::Of(Object::Queue) => "subject.queue",
-        Subject::Of(Object::Lock) => "subject.lock",
-        Subject::Of(Object::Transactions) => "subject.transactions",
-        Subject::Bank => "subject.bank",
+        Workload::Of(Object::Register) => "subject.register",
+        Workload::Of(Object::CasRegister) => "subject.cas-register",
+        Workload::Of(Object::KeyValue) => "subject.kv",
+        Workload::Of(Object::ListAppend) => "subject.list-append",
+        Workload::Of(Object::Set) => "subject.set",
+        Workload::Of(Object::Counter) => "subject.counter",
+        Workload::Of(Object::Queue) => "subject.queue",
+        Workload::Of(Object::Lock) => "subject.lock",
+        Workload::Of(Object::Transactions) => "subject.transactions",
+        Workload::Bank => "subject.bank",
     }
 }
 
 /// Returns an error if a file of this size is too large to import.
 pub fn check_size(bytes: u64) -> Result<(), SessionError> {
-    consistory_histories::refuse_too_large(bytes, BYTES_MAX).map_err(|cause| error(&cause))
+    consistory_histories::check_size(bytes, BYTES_MAX).map_err(|cause| error(&cause))
 }
 
 /// Reads a history file incrementally, so that the page stays responsive.
 pub struct HistoryReader {
     reader: Reader<'static>,
     name: String,
-    subject: Option<Subject>,
+    subject: Option<Workload>,
     initial: Option<Value>,
 }
 
@@ -93,8 +95,8 @@ impl HistoryReader {
     /// Starts reading a file. `subject` is the object type and `initial` each object's initial value; either may be
     /// empty.
     pub fn new(bytes: Vec<u8>, name: &str, subject: &str, initial: &str) -> Result<Self, SessionError> {
-        let subject = Subject::of_id(subject);
-        let initial = if initial.trim().is_empty() { None } else { Some(typed_value(initial.trim())) };
+        let subject = Workload::from_id(subject);
+        let initial = if initial.trim().is_empty() { None } else { Some(parse_value(initial.trim())) };
         let initial = initial.transpose().map_err(|message| SessionError::new(text(&message)))?;
         let reader = Reader::new(bytes.into(), &reading(name, subject, initial.as_ref()));
         let reader = reader.map_err(|cause| error(&cause))?;
@@ -103,7 +105,7 @@ impl HistoryReader {
 
     /// Reads the next batch of records. Returns `false` when none are left.
     pub fn read_batch(&mut self) -> Result<bool, SessionError> {
-        self.reader.go_on(RECORDS_PER_BATCH).map_err(|cause| error(&cause))
+        self.reader.read_records(RECORDS_PER_BATCH).map_err(|cause| error(&cause))
     }
 
     /// Returns the imported history.
@@ -113,12 +115,12 @@ impl HistoryReader {
     }
 }
 
-fn reading<'a>(name: &'a str, subject: Option<Subject>, initial: Option<&'a Value>) -> Reading<'a> {
-    Reading { subject, initial, most: OPERATIONS_MAX, most_bytes: BYTES_MAX, ..Reading::of(name) }
+fn reading<'a>(name: &'a str, subject: Option<Workload>, initial: Option<&'a Value>) -> ReadOptions<'a> {
+    ReadOptions { subject, initial, most: OPERATIONS_MAX, most_bytes: BYTES_MAX, ..ReadOptions::new(name) }
 }
 
 impl ImportedHistory {
-    fn new(recorded: &Recorded, has_initial: bool) -> Self {
+    fn new(recorded: &ParsedHistory, has_initial: bool) -> Self {
         let operations = recorded.history.operations();
         let ends = || operations.iter().flat_map(|one| [Some(one.invoked_at), one.ended_at]).flatten();
         let first = ends().chain(recorded.faults.iter().map(|fault| fault.from)).min().unwrap_or(0);
@@ -128,7 +130,7 @@ impl ImportedHistory {
         let mut clients: BTreeMap<String, usize> = BTreeMap::new();
         let mut client = |process: u64| {
             let next = clients.len();
-            let index = *clients.entry(recorded.process(process)).or_insert(next);
+            let index = *clients.entry(recorded.process_name(process)).or_insert(next);
             ProcessId(u16::try_from(index).unwrap_or(u16::MAX))
         };
         let mut seen = Vec::with_capacity(operations.len());
@@ -157,9 +159,10 @@ impl ImportedHistory {
             let (from, until) = (time(fault.from), fault.until.map(time));
             FaultInterval { what: fault.what.clone(), from, until }
         });
-        let is_bank = recorded.subject == Subject::Bank;
-        let terms = if has_initial { Terms::beginning_with(&recorded.initial) } else { Terms::default() };
-        let breach = if is_bank { terms.breach(&recorded.history) } else { None };
+        let is_bank = recorded.subject == Workload::Bank;
+        let terms =
+            if has_initial { BankInvariants::from_balances(&recorded.initial) } else { BankInvariants::default() };
+        let breach = if is_bank { terms.find_violation(&recorded.history) } else { None };
         let mut names = vec![String::new(); clients.len()];
         for (name, index) in clients {
             names[index] = name;
@@ -232,7 +235,7 @@ fn failed(operation: &Operation, client: ProcessId, time: &dyn Fn(u64) -> Time) 
     ObservedOperation { client, label, state, invoked_at, ended_at, step, last_step: None, place: None }
 }
 
-fn error(cause: &Mistake) -> SessionError {
+fn error(cause: &ParseError) -> SessionError {
     let number = |number: usize| u32::try_from(number).unwrap_or(u32::MAX);
     let error = SessionError::new(text(&cause.sentence));
     match cause.place {
@@ -241,7 +244,7 @@ fn error(cause: &Mistake) -> SessionError {
     }
 }
 
-fn text(sentence: &Sentence) -> Text {
+fn text(sentence: &Message) -> Text {
     let args = sentence.args.iter().map(|(name, value)| (*name, Arg::Plain(value.clone())));
     Text { key: sentence.key, args: args.collect() }
 }

@@ -150,11 +150,11 @@ fn operation(text: &str, object: Object) -> Option<(Value, Call, Value)> {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use consistory_checks::{Budget, Case, judge};
+    use consistory_checks::{Budget, Case, check_model};
 
     fn holds(text: &str, model: Model) -> Option<bool> {
         let example = parse_example(text, model).expect(text);
-        judge(
+        check_model(
             Case { history: &example.history, object: example.object, initial: &example.initial },
             model,
             &mut Budget::default(),

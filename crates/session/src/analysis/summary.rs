@@ -4,7 +4,7 @@ use crate::api::Session;
 use crate::views::diff::{OperationCounts, unavailable};
 use crate::views::history::{OperationEvent, Stage};
 use consistory_kernel::{ProcessId, Time};
-use consistory_scene::{CheckState, Figure, Text};
+use consistory_scene::{CheckState, Metric, Text};
 use std::collections::BTreeMap;
 
 /// A run's metrics up to its cursor. Consistency verdicts are expensive and are computed separately.
@@ -32,7 +32,7 @@ pub struct RunSummary {
     /// The names of the violated properties that the protocol does not guarantee under this run's conditions.
     pub given_up: Vec<Text>,
     /// The protocol's own metrics.
-    pub own: Vec<Figure>,
+    pub own: Vec<Metric>,
 }
 
 impl RunSummary {
@@ -158,12 +158,12 @@ pub const ROWS: [Row; 12] = [
 ];
 
 /// Returns a row for each protocol-specific metric that any of the runs defines, with one entry per run.
-pub fn protocol_rows(runs: &[RunSummary]) -> Vec<Vec<Figure>> {
-    let mut rows: Vec<Vec<Figure>> = Vec::new();
+pub fn protocol_rows(runs: &[RunSummary]) -> Vec<Vec<Metric>> {
+    let mut rows: Vec<Vec<Metric>> = Vec::new();
     for (index, run) in runs.iter().enumerate() {
         for metric in run.own.iter().filter(|metric| metric.value.is_some()) {
             let row = rows.iter().position(|row| row[0].id() == metric.id()).unwrap_or_else(|| {
-                rows.push(vec![Figure { value: None, ..*metric }; runs.len()]);
+                rows.push(vec![Metric { value: None, ..*metric }; runs.len()]);
                 rows.len() - 1
             });
             rows[row][index] = *metric;

@@ -4,7 +4,7 @@ use crate::api::Session;
 use crate::live::LiveRun;
 use crate::views::spacetime::Relation;
 use consistory_kernel::{MS, ProcessId, StepId, Time};
-use consistory_protocols::causality::{Hybrid, VectorClock};
+use consistory_protocols::blocks::causality::{HybridClock, VectorClock};
 use std::cmp::Ordering;
 
 /// The maximum number of events times processes, since each event stores a vector clock.
@@ -20,7 +20,7 @@ pub struct Timestamps {
     /// Its Lamport time.
     pub lamport: u32,
     /// Its hybrid time.
-    pub hybrid: Hybrid,
+    pub hybrid: HybridClock,
     /// Its vector time.
     pub vector: VectorClock,
 }
@@ -39,9 +39,14 @@ impl Timestamps {
         timeline.replay(last, &mut |world| {
             for record in (next..world.steps().0).filter_map(|step| timeline.record(StepId(step))) {
                 let process = record.actor;
-                let physical = world.process(process).map_or(record.time, |state| state.local(record.time));
-                let mut new =
-                    Self { process, physical, lamport: 0, hybrid: Hybrid::default(), vector: VectorClock::default() };
+                let physical = world.process(process).map_or(record.time, |state| state.local_time(record.time));
+                let mut new = Self {
+                    process,
+                    physical,
+                    lamport: 0,
+                    hybrid: HybridClock::default(),
+                    vector: VectorClock::default(),
+                };
                 let before = latest.get_mut(process.index()).and_then(|latest| latest.replace(all.len()));
                 let cause = (record.kind != consistory_kernel::StepKind::Lose).then_some(record.cause.0 as usize);
                 for predecessor in [before, cause].into_iter().filter_map(|index| all.get(index?)) {

@@ -2,7 +2,7 @@
 
 use crate::analysis::anomalies::{describe_step, name};
 use crate::views::history::{ClientHistory, ObservedOperation};
-use consistory_checks::{Budget, Case, Model, Object, Party, Reason, Verdict, anomalies, judge_next};
+use consistory_checks::{Budget, Case, Model, Object, Reason, TransactionId, Verdict, anomalies, check_next_model};
 use consistory_kernel::ProcessId;
 use consistory_scene::{Arg, OperationState, Text};
 
@@ -79,7 +79,7 @@ impl IncrementalChecker {
     /// Checks the next model, or describes the next verdict. Returns `false` when nothing is left to do.
     pub fn step(&mut self, history: &ClientHistory) -> bool {
         let case = Case { history: &history.history, object: history.object, initial: &history.initial };
-        if judge_next(case, &mut self.verdicts, Budget::of(SEARCH_BUDGET)) {
+        if check_next_model(case, &mut self.verdicts, Budget::new(SEARCH_BUDGET)) {
             return true;
         }
         let Some((model, _)) = self.verdicts.get(self.models.len()) else { return false };
@@ -120,11 +120,13 @@ pub(crate) fn contradiction(history: &ClientHistory, verdict: &Verdict) -> (Vec<
 fn describe_anomaly(history: &ClientHistory, model: Model, verdict: &Verdict) -> Option<Text> {
     let case = Case { history: &history.history, object: history.object, initial: &history.initial };
     let anomaly = anomalies(case, model, verdict).into_iter().next()?;
-    let party = |party: Party| {
+    let party = |party: TransactionId| {
         let is_aborted = |operation: &&ObservedOperation| operation.state == OperationState::Failed;
         let operation = match party {
-            Party::Committed(index) => history.position(index).and_then(|position| history.operations.get(position)),
-            Party::Aborted(index) => history.operations.iter().filter(is_aborted).nth(index),
+            TransactionId::Committed(index) => {
+                history.position(index).and_then(|position| history.operations.get(position))
+            }
+            TransactionId::Aborted(index) => history.operations.iter().filter(is_aborted).nth(index),
         };
         operation.map_or(Arg::Word("verdict.open"), |operation| {
             let text = Text::key("anomaly.party").with("client", Arg::Process(operation.client));

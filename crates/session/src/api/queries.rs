@@ -10,7 +10,9 @@ use crate::views::events::Event;
 use crate::views::history::{FaultEvent, OperationEvent};
 use crate::views::spacetime::Selection;
 use consistory_kernel::{ProcessId, StepId, Time};
-use consistory_scene::{Aspect, Board, Card, Check, Crowd, Curve, Figure, Inspection, Matrix, Subject, Why};
+use consistory_scene::{
+    Board, Card, Check, ColourScheme, Curve, Explanation, Inspection, LargeCluster, Matrix, Metric, Subject,
+};
 
 /// The queries that runs and comparisons implement. Each is documented on the method of `dyn Session` that calls it.
 pub(crate) trait Queries {
@@ -20,20 +22,20 @@ pub(crate) trait Queries {
     fn checks(&self) -> Vec<Check>;
     fn matrix(&self) -> Option<Matrix>;
     fn board(&self) -> Option<Board>;
-    fn figures(&self) -> Vec<Figure>;
+    fn figures(&self) -> Vec<Metric>;
     fn card(&self, id: ProcessId) -> Option<Card>;
     fn curve(&self) -> Option<Curve>;
     fn propagation_path(&self, id: ProcessId) -> Vec<(ProcessId, Time)>;
-    fn aspects(&self) -> &'static [Aspect];
-    fn large_cluster_by(&self, aspect: usize) -> Option<Crowd>;
+    fn aspects(&self) -> &'static [ColourScheme];
+    fn large_cluster_by(&self, aspect: usize) -> Option<LargeCluster>;
     fn operation_events(&self) -> Vec<OperationEvent>;
     fn events(&self) -> Vec<Event>;
     fn fault_events(&self) -> Vec<FaultEvent>;
     fn states(&self, at: Instant) -> Option<Vec<NodeState>>;
     fn diff_branches(&self, one: u32, other: u32) -> Option<BranchDiff>;
     fn inspect(&self, selection: Selection) -> Option<Inspection>;
-    fn explain(&self, subject: Subject) -> Vec<Why>;
-    fn explain_violations(&self, step: StepId) -> Vec<Why>;
+    fn explain(&self, subject: Subject) -> Vec<Explanation>;
+    fn explain_violations(&self, step: StepId) -> Vec<Explanation>;
     fn response_origin(&self, step: StepId) -> Option<ResponseOrigin>;
     fn parameters(&self) -> Vec<ParameterInfo>;
     fn rules(&self) -> Vec<Rule>;

@@ -69,6 +69,6 @@ fn initial_parameters(spec: &'static AnySpec, settings: &[(String, String)]) -> 
             setup = candidate;
         }
     }
-    let world = setup.world(&mut Journal::off());
+    let world = setup.world(&mut Journal::disabled());
     world.map(|world| parameters::describe(&setup, &world)).unwrap_or_default()
 }

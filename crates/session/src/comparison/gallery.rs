@@ -7,7 +7,7 @@ use crate::link::address::{first_word, path_of};
 use crate::link::codec;
 use consistory_kernel::Time;
 use consistory_protocols::IDS;
-use consistory_protocols::script::parse_duration;
+use consistory_protocols::api::notation::parse_duration;
 use consistory_scene::{Arg, Text};
 
 /// A comparison in the gallery.

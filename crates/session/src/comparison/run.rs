@@ -19,10 +19,10 @@ use crate::views::history::{FaultEvent, OperationEvent};
 use crate::views::spacetime::{EventPoints, Selection};
 use consistory_checks::Object;
 use consistory_kernel::{Counters, Digest, ProcessId, StepId, Time};
-use consistory_protocols::script::duration_text;
+use consistory_protocols::api::notation::duration_text;
 use consistory_scene::{
-    Aspect, Board, Card, Check, Crowd, Curve, FeedLine, Figure, Inspection, Matrix, Scene, Subject, Text, TimelineView,
-    Why,
+    Board, Card, Check, ColourScheme, Curve, Explanation, FeedLine, Inspection, LargeCluster, Matrix, Metric, Scene,
+    Subject, Text, TimelineView,
 };
 use std::any::Any;
 use std::cell::Ref;
@@ -283,7 +283,7 @@ impl Queries for ComparisonRun {
         None
     }
 
-    fn figures(&self) -> Vec<Figure> {
+    fn figures(&self) -> Vec<Metric> {
         Vec::new()
     }
 
@@ -303,11 +303,11 @@ impl Queries for ComparisonRun {
         Vec::new()
     }
 
-    fn aspects(&self) -> &'static [Aspect] {
+    fn aspects(&self) -> &'static [ColourScheme] {
         &[]
     }
 
-    fn large_cluster_by(&self, _: usize) -> Option<Crowd> {
+    fn large_cluster_by(&self, _: usize) -> Option<LargeCluster> {
         None
     }
 
@@ -335,11 +335,11 @@ impl Queries for ComparisonRun {
         None
     }
 
-    fn explain(&self, _: Subject) -> Vec<Why> {
+    fn explain(&self, _: Subject) -> Vec<Explanation> {
         Vec::new()
     }
 
-    fn explain_violations(&self, _: StepId) -> Vec<Why> {
+    fn explain_violations(&self, _: StepId) -> Vec<Explanation> {
         Vec::new()
     }
 

@@ -5,7 +5,7 @@ use super::merge::process_name;
 use crate::api::{Disk, EditCommand};
 use crate::error::SessionError;
 use consistory_kernel::ProcessId;
-use consistory_protocols::script::percent_text;
+use consistory_protocols::api::notation::percent_text;
 use consistory_scene::{Scene, Text};
 
 /// Returns the statements for a command that was given in the view of `scene`.

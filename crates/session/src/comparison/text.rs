@@ -6,7 +6,7 @@ use crate::error::SessionError;
 use crate::scenario::parse::{Statement, Tokens, line};
 use crate::scenario::{Caption, CustomText};
 use consistory_kernel::Time;
-use consistory_protocols::script::duration_text;
+use consistory_protocols::api::notation::duration_text;
 
 impl Comparison {
     /// Parses a comparison. Its protocols and actions are validated only when it is opened.
@@ -66,7 +66,7 @@ impl Comparison {
         tokens.finish()?;
         let is_protocol_statement = |participant: &Participant| {
             crate::registry::runnable_spec(&participant.protocol)
-                .is_ok_and(|spec| spec.order_form(parsed.token.text).is_some())
+                .is_ok_and(|spec| spec.command_form(parsed.token.text).is_some())
         };
         let is_action = matches!(parsed.statement, Statement::Set(_) | Statement::Act(_))
             || self.contestants.iter().any(is_protocol_statement);

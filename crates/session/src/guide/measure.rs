@@ -7,7 +7,7 @@ use crate::live::LiveRun;
 use crate::scenario::expect;
 use crate::views::history::ClientHistory;
 use consistory_checks::Model;
-use consistory_scene::{Arg, Figure, Text};
+use consistory_scene::{Arg, Metric, Text};
 
 /// The metric of a trial.
 #[derive(Clone, Copy, Debug)]
@@ -98,7 +98,7 @@ impl Outcome {
         let limit = |key, value| {
             Text::key(key)
                 .with("what", Arg::Word(name))
-                .with("value", Arg::Text(Box::new(Figure { name, value: Some(value) }.shown())))
+                .with("value", Arg::Text(Box::new(Metric { name, value: Some(value) }.formatted())))
         };
         let (bar, accepted) = match threshold {
             Threshold::None => (Text::key(name), 0..=u64::MAX),
@@ -110,7 +110,7 @@ impl Outcome {
             (None, _) => Text::key("guide.cannot"),
             (Some(0), Threshold::Yes) => Text::key("guide.no"),
             (_, Threshold::Yes) => Text::key("guide.yes"),
-            _ => Figure { name, value }.shown(),
+            _ => Metric { name, value }.formatted(),
         };
         Self { name, bar, value, shown, is_met: value.is_some_and(|value| accepted.contains(&value)) }
     }

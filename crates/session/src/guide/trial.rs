@@ -4,7 +4,7 @@ use super::measure::{Measure, Outcome, Threshold};
 use crate::api::{Command, Session};
 use crate::comparison::ComparisonRun;
 use crate::error::SessionError;
-use consistory_protocols::words::Words;
+use consistory_protocols::api::words::Words;
 
 /// The guide's translations, which are loaded with it. See [`crate::register_words`].
 pub const WORDS: Words = include!(concat!(env!("OUT_DIR"), "/guide.rs"));

@@ -5,9 +5,9 @@ use crate::error::SessionError;
 use crate::scenario;
 use crate::scenario::{Caption, CustomText, Narration, Statement, edits, parameters};
 use consistory_kernel::{
-    DiskFate, Edit, Latency, MessageAct, MessageId, Moment, ProcessId, ScriptedChoice, Setting, Time,
+    DiskOutcome, Edit, Latency, MessageAction, MessageId, Moment, ProcessId, ScriptedChoice, Setting, Time,
 };
-use consistory_protocols::script::duration_text;
+use consistory_protocols::api::notation::duration_text;
 use consistory_protocols::{AnySetup, AnySpec, Recording};
 use consistory_scene::{Arg, Text};
 use serde::{Deserialize, Serialize};
@@ -281,8 +281,8 @@ fn unknown(action: &str) -> SessionError {
 
 fn encode_action(setup: &AnySetup, edit: &Edit) -> Option<ActionV1> {
     Some(match edit {
-        Edit::Crash(node, DiskFate::Kept) => ActionV1::Crash(node.0, false),
-        Edit::Crash(node, DiskFate::Lost) => ActionV1::Crash(node.0, true),
+        Edit::Crash(node, DiskOutcome::Kept) => ActionV1::Crash(node.0, false),
+        Edit::Crash(node, DiskOutcome::Lost) => ActionV1::Crash(node.0, true),
         Edit::Restart(node) => ActionV1::Restart(node.0),
         Edit::Pause(node) => ActionV1::Pause(node.0),
         Edit::Resume(node) => ActionV1::Resume(node.0),
@@ -307,7 +307,7 @@ fn encode_action(setup: &AnySetup, edit: &Edit) -> Option<ActionV1> {
         Edit::Invoke { client, op, target } => {
             ActionV1::Invoke(client.0, setup.spec.op_text(op), target.map(|node| node.0))
         }
-        Edit::Crash(_, DiskFate::Torn(_))
+        Edit::Crash(_, DiskOutcome::Torn(_))
         | Edit::Slow(..)
         | Edit::SlowDisk(..)
         | Edit::Jump(..)
@@ -330,7 +330,9 @@ fn encode_action(setup: &AnySetup, edit: &Edit) -> Option<ActionV1> {
 fn decode_action(setup: &AnySetup, action: &ActionV1) -> Result<Option<Edit>, SessionError> {
     let id = ProcessId;
     Ok(Some(match action {
-        ActionV1::Crash(node, lost) => Edit::Crash(id(*node), if *lost { DiskFate::Lost } else { DiskFate::Kept }),
+        ActionV1::Crash(node, lost) => {
+            Edit::Crash(id(*node), if *lost { DiskOutcome::Lost } else { DiskOutcome::Kept })
+        }
         ActionV1::Restart(node) => Edit::Restart(id(*node)),
         ActionV1::Pause(node) => Edit::Pause(id(*node)),
         ActionV1::Resume(node) => Edit::Resume(id(*node)),
@@ -425,24 +427,24 @@ fn decode_setting(setting: SettingV1) -> Setting {
     }
 }
 
-fn encode_message_action(act: MessageAct) -> MessageActionV1 {
+fn encode_message_action(act: MessageAction) -> MessageActionV1 {
     match act {
-        MessageAct::Drop => MessageActionV1::Drop,
-        MessageAct::Hold => MessageActionV1::Hold,
-        MessageAct::Release => MessageActionV1::Release,
-        MessageAct::Delay(by) => MessageActionV1::Delay(by),
-        MessageAct::Deliver => MessageActionV1::Deliver,
-        MessageAct::Duplicate => MessageActionV1::Duplicate,
+        MessageAction::Drop => MessageActionV1::Drop,
+        MessageAction::Hold => MessageActionV1::Hold,
+        MessageAction::Release => MessageActionV1::Release,
+        MessageAction::Delay(by) => MessageActionV1::Delay(by),
+        MessageAction::Deliver => MessageActionV1::Deliver,
+        MessageAction::Duplicate => MessageActionV1::Duplicate,
     }
 }
 
-fn decode_message_action(act: MessageActionV1) -> MessageAct {
+fn decode_message_action(act: MessageActionV1) -> MessageAction {
     match act {
-        MessageActionV1::Drop => MessageAct::Drop,
-        MessageActionV1::Hold => MessageAct::Hold,
-        MessageActionV1::Release => MessageAct::Release,
-        MessageActionV1::Delay(by) => MessageAct::Delay(by),
-        MessageActionV1::Deliver => MessageAct::Deliver,
-        MessageActionV1::Duplicate => MessageAct::Duplicate,
+        MessageActionV1::Drop => MessageAction::Drop,
+        MessageActionV1::Hold => MessageAction::Hold,
+        MessageActionV1::Release => MessageAction::Release,
+        MessageActionV1::Delay(by) => MessageAction::Delay(by),
+        MessageActionV1::Deliver => MessageAction::Deliver,
+        MessageActionV1::Duplicate => MessageAction::Duplicate,
     }
 }

@@ -5,14 +5,14 @@ use crate::error::SessionError;
 use crate::scenario;
 use crate::scenario::edits::{align, parse_operation, spread};
 use crate::scenario::parameters;
-use consistory_kernel::{AnyWorld, DiskFate, Edit, MessageAct};
+use consistory_kernel::{AnyWorld, DiskOutcome, Edit, MessageAction};
 use consistory_protocols::AnySetup;
 
 /// Converts a command into kernel edits, given the world at the cursor.
 pub(super) fn to_edits(command: EditCommand, setup: &AnySetup, world: &AnyWorld) -> Result<Vec<Edit>, SessionError> {
     let edit = match command {
-        EditCommand::Crash(node, Disk::Kept) => Edit::Crash(node, DiskFate::Kept),
-        EditCommand::Crash(node, Disk::Lost) => Edit::Crash(node, DiskFate::Lost),
+        EditCommand::Crash(node, Disk::Kept) => Edit::Crash(node, DiskOutcome::Kept),
+        EditCommand::Crash(node, Disk::Lost) => Edit::Crash(node, DiskOutcome::Lost),
         EditCommand::Restart(node) => Edit::Restart(node),
         EditCommand::Leave(node) => Edit::Leave(node),
         EditCommand::Join(node) => Edit::Join(node),
@@ -26,12 +26,12 @@ pub(super) fn to_edits(command: EditCommand, setup: &AnySetup, world: &AnyWorld)
         EditCommand::Mend(from, to) => Edit::Mend(from, to),
         EditCommand::Partition(groups) => Edit::Partition(groups),
         EditCommand::Heal => Edit::Heal,
-        EditCommand::Drop(id) => Edit::Message(id, MessageAct::Drop),
-        EditCommand::Hold(id) => Edit::Message(id, MessageAct::Hold),
-        EditCommand::Release(id) => Edit::Message(id, MessageAct::Release),
-        EditCommand::Delay(id, by) => Edit::Message(id, MessageAct::Delay(by)),
-        EditCommand::Deliver(id) => Edit::Message(id, MessageAct::Deliver),
-        EditCommand::Duplicate(id) => Edit::Message(id, MessageAct::Duplicate),
+        EditCommand::Drop(id) => Edit::Message(id, MessageAction::Drop),
+        EditCommand::Hold(id) => Edit::Message(id, MessageAction::Hold),
+        EditCommand::Release(id) => Edit::Message(id, MessageAction::Release),
+        EditCommand::Delay(id, by) => Edit::Message(id, MessageAction::Delay(by)),
+        EditCommand::Deliver(id) => Edit::Message(id, MessageAction::Deliver),
+        EditCommand::Duplicate(id) => Edit::Message(id, MessageAction::Duplicate),
         EditCommand::Invoke { client, operation, target } => {
             Edit::Invoke { client, op: parse_operation(setup.spec, &operation)?, target }
         }

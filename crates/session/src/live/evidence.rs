@@ -2,23 +2,30 @@
 
 use crate::api::ResponseOrigin;
 use crate::views::feed;
-use consistory_kernel::{AnyWorld, Finding, MarkKind, NoteRecord, ProcessId, StepId, StepKind, Time};
-use consistory_protocols::{Recording, stage, why};
-use consistory_scene::{Arg, Card, Emphasis, Status, Text, Why};
+use consistory_kernel::{AnyWorld, MarkKind, NoteRecord, ProcessId, StepId, StepKind, Time, Violation};
+use consistory_protocols::Recording;
+use consistory_protocols::api::scene_builder;
+use consistory_protocols::blocks::why;
+use consistory_scene::{Arg, Card, Emphasis, Explanation, Status, Text};
 
 /// Explains each property that `step` first violated, with the state of the nodes involved and their last notable
 /// events.
-pub(super) fn explain_violations(timeline: &Recording, step: StepId) -> Vec<Why> {
-    let found: Vec<&Finding> = timeline.tip().findings().iter().filter(|finding| finding.step == step).collect();
+pub(super) fn explain_violations(timeline: &Recording, step: StepId) -> Vec<Explanation> {
+    let found: Vec<&Violation> = timeline.tip().violations().iter().filter(|finding| finding.step == step).collect();
     if found.is_empty() {
         return Vec::new();
     }
     let Some(world) = timeline.world_after(step) else { return Vec::new() };
-    let cards = stage::scene(timeline.spec, &world).cards;
+    let cards = scene_builder::scene(timeline.spec, &world).cards;
     found.into_iter().filter_map(|finding| explain_finding(timeline, &world, finding, &cards)).collect()
 }
 
-fn explain_finding(timeline: &Recording, world_then: &AnyWorld, finding: &Finding, cards: &[Card]) -> Option<Why> {
+fn explain_finding(
+    timeline: &Recording,
+    world_then: &AnyWorld,
+    finding: &Violation,
+    cards: &[Card],
+) -> Option<Explanation> {
     let property = timeline.spec.properties.get(usize::from(finding.property))?;
     let claim = Text::key("because.broken").with("property", Arg::Word(property.name));
     let mut facts = Vec::new();
@@ -30,10 +37,10 @@ fn explain_finding(timeline: &Recording, world_then: &AnyWorld, finding: &Findin
         }));
     }
     // Disabled rules come first, since they are the likely cause.
-    let rules = timeline.spec.mutants.iter().zip(0..).filter(|(_, number)| world_then.is_off(*number));
+    let rules = timeline.spec.mutants.iter().zip(0..).filter(|(_, number)| world_then.has_mutant(*number));
     let off = rules.map(|(mutant, _)| Text::key("because.rule-off").with("rule", Arg::Word(mutant.says)));
     let beyond = super::panels::beyond(timeline, property, usize::from(finding.property)).map(Text::key);
-    Some(Why {
+    Some(Explanation {
         claim: claim.with("time", Arg::Time(finding.time)),
         rule: Text::key(property.says),
         facts: off.chain(beyond).chain(facts).collect(),
@@ -74,12 +81,12 @@ pub(super) fn response_origin(timeline: &Recording, step: StepId) -> Option<Resp
     let sent = timeline.record(record.cause).filter(|_| is_response)?;
     let (node, cause) = (record.peer, record.cause);
     let world = timeline.world_after(cause)?;
-    let cards = stage::scene(timeline.spec, &world).cards;
+    let cards = scene_builder::scene(timeline.spec, &world).cards;
     let mut facts =
         vec![Text::key("because.answered").with("node", Arg::Process(node)).with("time", Arg::Time(sent.time))];
     facts.extend(cards.iter().find(|card| card.id == node).map(describe_node));
     facts.extend(cards.iter().filter(|card| card.id != node && card.emphasis == Emphasis::Strong).map(describe_node));
     let others: Vec<ProcessId> = why::nodes(&world).filter(|other| *other != node).collect();
-    facts.extend(why::obstacles_by(timeline.names(), &world, node, &others));
+    facts.extend(why::obstacles_with_names(timeline.names(), &world, node, &others));
     Some(ResponseOrigin { step: cause, facts })
 }

@@ -9,7 +9,8 @@ use consistory_kernel::{
     Body, BranchInfo, Edit, Fact, Flight, Journal, MarkKind, MessageId, NoteRecord, Opaque, OperationStage, Outcome,
     ProcessId, StepId, StepKind, Time,
 };
-use consistory_protocols::{AnyAnswers, AnySpec, Part, Property, Recording, stage};
+use consistory_protocols::api::scene_builder;
+use consistory_protocols::{AnyInspector, AnySpec, ConsensusProperty, Property, Recording};
 use consistory_scene::{
     Arg, Band, BranchLine, Check, CheckState, ClientOperation, Expectation, FeedLine, Field, Inspection,
     MarkKind as SceneMark, OperationState, Scene, Text, TimelineMark, TimelineView, Tone,
@@ -25,7 +26,7 @@ const COMMIT_MARKS: Time = 128;
 const CAUSES_MAX: usize = 8;
 
 pub(super) fn scene(timeline: &Recording) -> Scene {
-    let mut scene = stage::scene(timeline.spec, timeline.world());
+    let mut scene = scene_builder::scene(timeline.spec, timeline.world());
     for client in scene.clients.iter_mut().filter(|client| !client.is_absent) {
         client.operations = operations(timeline, client.id);
     }
@@ -169,7 +170,7 @@ pub(super) fn checks(timeline: &Recording) -> Vec<Check> {
     let checks = timeline.spec.properties.iter().enumerate().map(|(number, property)| {
         let state = match property.expectation {
             Expectation::Always => {
-                let finding = world.findings().iter().find(|finding| usize::from(finding.property) == number);
+                let finding = world.violations().iter().find(|finding| usize::from(finding.property) == number);
                 finding.map_or(CheckState::Holds, |finding| CheckState::Violated {
                     step: finding.step,
                     time: finding.time,
@@ -188,7 +189,7 @@ pub(super) fn checks(timeline: &Recording) -> Vec<Check> {
             expectation: property.expectation,
             beyond: beyond(timeline, property, number).map(Text::key),
             // Omit the category if it only repeats the property's name.
-            part: property.part.map(Part::name).filter(|name| !name.ends_with(property.id)).map(Text::key),
+            part: property.part.map(ConsensusProperty::name).filter(|name| !name.ends_with(property.id)).map(Text::key),
             harm: property.harm,
             state,
         }
@@ -215,15 +216,15 @@ pub(super) fn checks(timeline: &Recording) -> Vec<Check> {
 /// returns it only if those conditions applied at the violation.
 pub(super) fn beyond(timeline: &Recording, property: &Property, number: usize) -> Option<&'static str> {
     let world = timeline.world();
-    let finding = world.findings().iter().find(|finding| usize::from(finding.property) == number);
+    let finding = world.violations().iter().find(|finding| usize::from(finding.property) == number);
     let Some(finding) = finding else { return property.beyond };
     let is_tuned = timeline.edits().any(|(_, _, edit)| matches!(edit, Edit::Tune(..)));
     let then = if is_tuned { timeline.world_after(finding.step) } else { None };
-    timeline.spec.beyond(then.as_ref().unwrap_or(world), property, finding.suffered)
+    timeline.spec.caveat(then.as_ref().unwrap_or(world), property, finding.suffered)
 }
 
 pub(super) fn findings(timeline: &Recording) -> Vec<Violation> {
-    let findings = timeline.world().findings().iter().filter_map(|finding| {
+    let findings = timeline.world().violations().iter().filter_map(|finding| {
         let property = timeline.spec.properties.get(usize::from(finding.property))?;
         Some(Violation { property: property.id, step: finding.step, time: finding.time, nodes: finding.nodes.clone() })
     });
@@ -271,7 +272,7 @@ fn inspect_process(timeline: &Recording, id: ProcessId) -> Option<Inspection> {
         fields
     } else {
         world.process(id)?;
-        vec![Field { name: Text::key("inspect.status"), value: Text::key(stage::stopped(world, id)) }]
+        vec![Field { name: Text::key("inspect.status"), value: Text::key(scene_builder::status_key(world, id)) }]
     };
     Some(Inspection { title, fields, causes })
 }
@@ -324,13 +325,13 @@ fn message_title(spec: &'static AnySpec, flight: &Flight) -> Text {
     title.with("from", Arg::Process(flight.from)).with("to", Arg::Process(flight.to))
 }
 
-fn response_fields(answers: &AnyAnswers, serial: u32, answer: &consistory_kernel::Answer<Opaque>) -> Vec<Field> {
-    use consistory_kernel::Answer;
+fn response_fields(answers: &AnyInspector, serial: u32, answer: &consistory_kernel::Response<Opaque>) -> Vec<Field> {
+    use consistory_kernel::Response;
     let value = match answer {
-        Answer::Done(reply) => Text::plain(answers.reply_text(reply)),
-        Answer::Redirect(Some(node)) => Text::key("inspect.redirect").with("node", Arg::Process(*node)),
-        Answer::Redirect(None) => Text::key("inspect.redirect.nowhere"),
-        Answer::Failed => Text::key("inspect.failed"),
+        Response::Done(reply) => Text::plain(answers.reply_text(reply)),
+        Response::Redirect(Some(node)) => Text::key("inspect.redirect").with("node", Arg::Process(*node)),
+        Response::Redirect(None) => Text::key("inspect.redirect.nowhere"),
+        Response::Failed => Text::key("inspect.failed"),
     };
     vec![
         Field { name: Text::key("inspect.answer"), value },

@@ -17,9 +17,11 @@ use crate::views::history::{FaultEvent, OperationEvent};
 use crate::views::spacetime::Selection;
 use crate::views::{diff, events, history};
 use consistory_kernel::{BranchId, ProcessId, StepId, Time};
-use consistory_protocols::script::duration_text;
-use consistory_protocols::stage;
-use consistory_scene::{Aspect, Board, Card, Check, Crowd, Curve, Figure, Inspection, Matrix, Subject, Why};
+use consistory_protocols::api::notation::duration_text;
+use consistory_protocols::api::scene_builder;
+use consistory_scene::{
+    Board, Card, Check, ColourScheme, Curve, Explanation, Inspection, LargeCluster, Matrix, Metric, Subject,
+};
 
 impl Queries for LiveRun {
     fn link(&self, view: ViewState, codec: Codec) -> String {
@@ -57,7 +59,7 @@ impl Queries for LiveRun {
         commits::matrix(&self.timeline)
     }
 
-    fn figures(&self) -> Vec<Figure> {
+    fn figures(&self) -> Vec<Metric> {
         self.answers().map(|answers| answers.figures(self.timeline.world())).unwrap_or_default()
     }
 
@@ -66,7 +68,7 @@ impl Queries for LiveRun {
     }
 
     fn card(&self, id: ProcessId) -> Option<Card> {
-        (id.0 < self.setup.nodes).then(|| stage::draw_card(self.setup.spec, self.timeline.world(), id))
+        (id.0 < self.setup.nodes).then(|| scene_builder::draw_card(self.setup.spec, self.timeline.world(), id))
     }
 
     fn curve(&self) -> Option<Curve> {
@@ -77,12 +79,12 @@ impl Queries for LiveRun {
         self.answers().map(|answers| answers.thread(self.timeline.world(), id)).unwrap_or_default()
     }
 
-    fn aspects(&self) -> &'static [Aspect] {
+    fn aspects(&self) -> &'static [ColourScheme] {
         self.answers().map_or(&[], |answers| answers.aspects)
     }
 
-    fn large_cluster_by(&self, aspect: usize) -> Option<Crowd> {
-        stage::crowd_by(self.answers()?, self.timeline.world(), aspect)
+    fn large_cluster_by(&self, aspect: usize) -> Option<LargeCluster> {
+        scene_builder::large_cluster_by(self.answers()?, self.timeline.world(), aspect)
     }
 
     fn operation_events(&self) -> Vec<OperationEvent> {
@@ -116,11 +118,11 @@ impl Queries for LiveRun {
         panels::inspect(&self.timeline, selection)
     }
 
-    fn explain(&self, subject: Subject) -> Vec<Why> {
+    fn explain(&self, subject: Subject) -> Vec<Explanation> {
         self.answers().map(|answers| answers.why(self.timeline.world(), subject)).unwrap_or_default()
     }
 
-    fn explain_violations(&self, step: StepId) -> Vec<Why> {
+    fn explain_violations(&self, step: StepId) -> Vec<Explanation> {
         evidence::explain_violations(&self.timeline, step)
     }
 

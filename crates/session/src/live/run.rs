@@ -4,7 +4,7 @@ use crate::gallery::GalleryItem;
 use crate::registry;
 use crate::scenario::{CustomText, Narration};
 use consistory_kernel::{BranchId, Moment, StepId, Time};
-use consistory_protocols::{AnyAnswers, AnySetup, Recording};
+use consistory_protocols::{AnyInspector, AnySetup, Recording};
 use consistory_scene::Scene;
 use std::cell::RefCell;
 use std::rc::Rc;
@@ -48,7 +48,7 @@ impl LiveRun {
     }
 
     /// Returns the protocol's query functions if they are loaded.
-    pub(super) fn answers(&self) -> Option<&'static AnyAnswers> {
+    pub(super) fn answers(&self) -> Option<&'static AnyInspector> {
         registry::answers(self.setup.spec.id)
     }
 

@@ -68,7 +68,7 @@ impl Session for LiveRun {
         match command {
             Command::Advance { to } => self.timeline.advance(to.min(scenario::TIME_MAX)),
             Command::Play { to, events } => {
-                self.timeline.advance_some(to.min(scenario::TIME_MAX), events);
+                self.timeline.advance_bounded(to.min(scenario::TIME_MAX), events);
             }
             Command::Seek { to } => self.timeline.seek(Moment::after(to.min(scenario::TIME_MAX))),
             Command::SeekStep { step } => self.timeline.seek_step(step),

@@ -81,7 +81,7 @@ pub(super) fn edit_lines(setup: &AnySetup, timeline: &Recording) -> Vec<Walkthro
     let edit_lines = edits
         .map(|(_, moment, edit)| WalkthroughLine { time: moment.time, text: feed::edit_text(setup.spec, edit, names) });
     let mut lines: Vec<WalkthroughLine> = edit_lines.collect();
-    for finding in timeline.world().findings() {
+    for finding in timeline.world().violations() {
         let Some(property) = setup.spec.properties.get(usize::from(finding.property)) else { continue };
         let text = Text::key("feed.broken").with("property", Arg::Word(property.name));
         let index = lines.partition_point(|line| line.time <= finding.time);

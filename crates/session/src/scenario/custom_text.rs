@@ -5,7 +5,7 @@
 use super::token::{Token, Tokens};
 use crate::error::SessionError;
 use consistory_kernel::Time;
-use consistory_protocols::script::{is_control, quoted};
+use consistory_protocols::api::notation::{is_control, quoted};
 use consistory_scene::{Arg, Text};
 use core::fmt;
 

@@ -21,7 +21,7 @@ fn waiting(world: &AnyWorld) -> Vec<(u64, ProcessId)> {
     let nodes = (0..world.node_count()).map(ProcessId);
     let up = nodes.filter(|id| world.process(*id).is_some_and(|process| process.status == ProcessStatus::Up));
     let timer = |id: ProcessId| {
-        let armed = world.alarms(id).filter(|armed| armed.times_out);
+        let armed = world.armed_timers(id).filter(|armed| armed.times_out);
         armed.map(|armed| armed.fires_at).min().map(|fires_at| (fires_at, id))
     };
     let mut waiting: Vec<_> = up.filter_map(timer).collect();

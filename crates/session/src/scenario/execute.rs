@@ -6,9 +6,9 @@ use crate::error::SessionError;
 use crate::scenario::parameters::Overrides;
 use crate::scenario::{edits, notation, parameters, rules};
 use consistory_kernel::{
-    AnyWorld, Body, Edit, MessageAct, MessageId, Moment, Order, ProcessId, RuleState, Time, Workload,
+    AnyWorld, Body, Edit, MessageAction, MessageId, Moment, NodeCommand, ProcessId, RuleState, Time, Workload,
 };
-use consistory_protocols::script::parse_latency;
+use consistory_protocols::api::notation::parse_latency;
 use consistory_protocols::{AnySetup, AnySpec, Recording};
 use consistory_scene::{Arg, Expectation, Text};
 use std::rc::Rc;
@@ -223,7 +223,7 @@ fn check_expectation(
     line: &Line<'_>,
 ) -> Result<Option<SessionError>, SessionError> {
     let world = timeline.world();
-    let violated = |property: u8| world.findings().iter().any(|finding| finding.property == property);
+    let violated = |property: u8| world.violations().iter().any(|finding| finding.property == property);
     let (met, key, subject) = match expected {
         Expected::Holds(token) => {
             (!violated(property(timeline.spec, *token)?), "problem.scenario.expect_holds", vec![*token])
@@ -282,9 +282,9 @@ pub(crate) fn order(setup: &AnySetup, keyword: Token<'_>, arguments: &[Token<'_>
     let mut words = vec![keyword.text];
     words.extend(arguments.iter().map(|token| token.text));
     if let Some((whom, body)) = setup.spec.order(&words, setup.names()) {
-        return Ok(Edit::Order(Rc::new(Order { text: words.join(" "), whom, body })));
+        return Ok(Edit::Order(Rc::new(NodeCommand { text: words.join(" "), whom, body })));
     }
-    Err(match setup.spec.order_form(keyword.text) {
+    Err(match setup.spec.command_form(keyword.text) {
         Some((form, _)) => keyword.error(Text::key("problem.scenario.order").with("form", Arg::Plain(form.to_owned()))),
         None => keyword.unexpected("expected.statement"),
     })
@@ -361,7 +361,7 @@ fn next_message(
     setup: &AnySetup,
     (from, to): (&Token<'_>, &Token<'_>),
     kind: Option<Token<'_>>,
-    act: MessageAct,
+    act: MessageAction,
 ) -> Result<Edit, SessionError> {
     let number = |token: Token<'_>| match token.text {
         "request" | "response" => Ok(Body::CLIENT_KIND),

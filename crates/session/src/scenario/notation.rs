@@ -1,8 +1,8 @@
 //! Parses and formats the `name=value` options of workloads, client timeouts and fault injection.
 
-use consistory_kernel::{ClientPolicy, DiskFate, Latency, MS, Pace, Storm, Target, Time, Workload};
+use consistory_kernel::{ClientPolicy, DiskOutcome, Latency, MS, Pace, RandomFaults, Target, Time, Workload};
 use consistory_protocols::Names;
-use consistory_protocols::script::{duration_text, latency_text, parse_duration, parse_latency, parse_range};
+use consistory_protocols::api::notation::{duration_text, latency_text, parse_duration, parse_latency, parse_range};
 
 /// The value of `never`: one day of virtual time, in microseconds.
 const NEVER: Time = 86_400_000_000;
@@ -69,7 +69,7 @@ pub fn workload_text(workload: &Workload, names: Names) -> String {
 }
 
 /// Sets one option of random fault injection. Returns `None` if the name or the value is invalid.
-pub fn set_fault_injection(options: &mut Storm, name: &str, value: &str) -> Option<()> {
+pub fn set_fault_injection(options: &mut RandomFaults, name: &str, value: &str) -> Option<()> {
     match (name, value) {
         ("faults", count) => options.faults = count.parse().ok()?,
         ("every", range) => options.every = parse_range(range)?,
@@ -82,7 +82,7 @@ pub fn set_fault_injection(options: &mut Storm, name: &str, value: &str) -> Opti
 }
 
 /// Formats the options of random fault injection.
-pub fn fault_injection_text(options: &Storm) -> String {
+pub fn fault_injection_text(options: &RandomFaults) -> String {
     let range = |(low, high): (Time, Time)| format!("{}..{}", duration_text(low), duration_text(high));
     let spare = if options.spares_majority { "majority" } else { "nobody" };
     let (every, lasting) = (range(options.every), range(options.lasting));
@@ -108,11 +108,11 @@ pub fn timeouts_text(policy: ClientPolicy) -> String {
 }
 
 /// Returns the suffix of a `crash` statement that says what happens to the disk.
-pub fn disk_text(disk: DiskFate) -> String {
+pub fn disk_text(disk: DiskOutcome) -> String {
     match disk {
-        DiskFate::Kept => String::new(),
-        DiskFate::Lost => " lose-disk".to_owned(),
-        DiskFate::Torn(writes) => format!(" tear-disk {writes}"),
+        DiskOutcome::Kept => String::new(),
+        DiskOutcome::Lost => " lose-disk".to_owned(),
+        DiskOutcome::Torn(writes) => format!(" tear-disk {writes}"),
     }
 }
 

@@ -3,8 +3,8 @@
 use crate::error::SessionError;
 use crate::scenario::rules;
 use consistory_kernel::{AnyWorld, Choice, Edit, Latency, MS, PPM, ParameterKind, Ppm, Setting, Time};
-use consistory_protocols::script::{
-    duration_text, latency_text, parse_duration, parse_latency, parse_own_latency, parse_range, parse_ratio,
+use consistory_protocols::api::notation::{
+    duration_text, latency_text, parse_duration, parse_latency, parse_latency_override, parse_range, parse_ratio,
     percent_text, setting_text,
 };
 use consistory_protocols::{AnySetup, AnySpec};
@@ -193,7 +193,7 @@ fn parse_protocol_parameter(spec: &'static AnySpec, name: &str, value: &str) -> 
         ParameterKind::Range(..) => (parse_range(value).map(|(low, high)| Setting::Range(low, high)), "expected.range"),
         ParameterKind::Ratio(..) => (parse_ratio(value).map(Setting::Ratio), "expected.ratio"),
         ParameterKind::Choice(choices) => (parse_choice(choices, value).map(Setting::Number), "expected.choice"),
-        ParameterKind::Latency => (parse_own_latency(value).map(Setting::Latency), "expected.latency"),
+        ParameterKind::Latency => (parse_latency_override(value).map(Setting::Latency), "expected.latency"),
     };
     let setting = setting.ok_or_else(|| match parameter.kind {
         ParameterKind::Choice(_) => out_of_limits(name, value, parameter.kind),
@@ -227,7 +227,7 @@ fn limits_text(kind: ParameterKind) -> String {
         }
         ParameterKind::Ratio(high) => format!("0% – {}", percent_text(high)),
         ParameterKind::Choice(choices) => choices.iter().map(|choice| choice.name).collect::<Vec<_>>().join(", "),
-        ParameterKind::Latency => duration_text(Latency::FAR),
+        ParameterKind::Latency => duration_text(Latency::MAX),
     }
 }
 

@@ -5,8 +5,8 @@ pub use super::token::Token;
 pub(crate) use super::token::Tokens;
 use crate::error::SessionError;
 use crate::scenario::notation;
-use consistory_kernel::{DiskFate, MessageAct, Moment, RuleState, Storm, Time};
-use consistory_protocols::script::parse_duration;
+use consistory_kernel::{DiskOutcome, MessageAction, Moment, RandomFaults, RuleState, Time};
+use consistory_protocols::api::notation::parse_duration;
 use consistory_scene::Text;
 
 /// The maximum size of a text, in bytes and in lines.
@@ -80,7 +80,7 @@ pub enum Expected<'a> {
 #[derive(Clone, Debug)]
 pub enum Action<'a> {
     /// `crash n1`, `crash n1 lose-disk`, `crash n1 tear-disk 2`.
-    Crash(Token<'a>, DiskFate),
+    Crash(Token<'a>, DiskOutcome),
     /// `restart n1`.
     Restart(Token<'a>),
     /// `leave n1`.
@@ -110,7 +110,7 @@ pub enum Action<'a> {
     /// `latency n1 -> n2 40ms`: a distribution for one direction of a link.
     LinkLatency(Token<'a>, Token<'a>, Token<'a>),
     /// `drop m17`, `delay m17 40ms`.
-    Message(Token<'a>, MessageAct),
+    Message(Token<'a>, MessageAction),
     /// `drop n1 -> n2 AppendEntries`: the next such message.
     Next {
         /// Sender.
@@ -120,7 +120,7 @@ pub enum Action<'a> {
         /// Kind; any if not given.
         kind: Option<Token<'a>>,
         /// The action on the message.
-        act: MessageAct,
+        act: MessageAction,
     },
     /// `client c1 write x 1`, `client c1 via n2 read x`.
     Client {
@@ -153,7 +153,7 @@ pub enum Action<'a> {
     /// `heal all`.
     Calm,
     /// `storm faults=20 every=200ms..600ms lasting=200ms..900ms spare=majority`, `storm off`.
-    Storm(Option<Storm>),
+    Storm(Option<RandomFaults>),
     /// `adversary on`, `adversary off`.
     Adversary(bool),
     /// `mutant count-old-terms` disables the rule; `mutant count-old-terms off` enables it again.
@@ -282,20 +282,20 @@ fn named_duration(tokens: &mut Tokens<'_>, name: &str) -> Result<Time, SessionEr
 }
 
 /// Parses the optional suffix of `crash` that says what happens to the disk.
-fn disk(tokens: &mut Tokens<'_>) -> Result<DiskFate, SessionError> {
+fn disk(tokens: &mut Tokens<'_>) -> Result<DiskOutcome, SessionError> {
     if tokens.take_if("lose-disk") {
-        return Ok(DiskFate::Lost);
+        return Ok(DiskOutcome::Lost);
     }
     if !tokens.take_if("tear-disk") {
-        return Ok(DiskFate::Kept);
+        return Ok(DiskOutcome::Kept);
     }
     let token = tokens.require("expected.writes")?;
-    let writes = token.text.parse().ok().filter(|writes| (1..=DiskFate::TORN_MAX).contains(writes));
-    writes.map(DiskFate::Torn).ok_or_else(|| token.unexpected("expected.writes"))
+    let writes = token.text.parse().ok().filter(|writes| (1..=DiskOutcome::TORN_MAX).contains(writes));
+    writes.map(DiskOutcome::Torn).ok_or_else(|| token.unexpected("expected.writes"))
 }
 
-fn fault_injection(tokens: &mut Tokens<'_>) -> Result<Storm, SessionError> {
-    let mut options = Storm::default();
+fn fault_injection(tokens: &mut Tokens<'_>) -> Result<RandomFaults, SessionError> {
+    let mut options = RandomFaults::default();
     if !tokens.is_empty() {
         for (name, value) in settings(tokens, "expected.storm")? {
             let set = notation::set_fault_injection(&mut options, name.text, value.text);
@@ -423,12 +423,12 @@ fn message_action<'a>(keyword: Token<'a>, tokens: &mut Tokens<'a>) -> Result<Act
         (subject, to, kind)
     };
     let act = match keyword.text {
-        "drop" => MessageAct::Drop,
-        "hold" => MessageAct::Hold,
-        "release" => MessageAct::Release,
-        "deliver" => MessageAct::Deliver,
-        "duplicate" => MessageAct::Duplicate,
-        _ => MessageAct::Delay(duration(tokens)?),
+        "drop" => MessageAction::Drop,
+        "hold" => MessageAction::Hold,
+        "release" => MessageAction::Release,
+        "deliver" => MessageAction::Deliver,
+        "duplicate" => MessageAction::Duplicate,
+        _ => MessageAction::Delay(duration(tokens)?),
     };
     Ok(if numbered { Action::Message(subject, act) } else { Action::Next { from, to, kind, act } })
 }
@@ -488,6 +488,6 @@ pub fn parse_skew(text: &str) -> Option<i32> {
         ("-", ratio) => (-1, ratio),
         _ => return None,
     };
-    let ratio = consistory_protocols::script::parse_ratio(ratio)?;
+    let ratio = consistory_protocols::api::notation::parse_ratio(ratio)?;
     i32::try_from(ratio).ok().map(|ratio| sign * ratio)
 }

@@ -2,8 +2,8 @@
 
 use super::custom_text::{Caption, CustomText};
 use crate::scenario::{notation, parameters};
-use consistory_kernel::{Body, Edit, MessageAct, Moment, ProcessId, RuleState, Time};
-use consistory_protocols::script::{duration_text, latency_text, percent_text};
+use consistory_kernel::{Body, Edit, MessageAction, Moment, ProcessId, RuleState, Time};
+use consistory_protocols::api::notation::{duration_text, latency_text, percent_text};
 use consistory_protocols::{AnySetup, Recording};
 use std::fmt::Write;
 
@@ -151,13 +151,13 @@ pub fn statement(setup: &AnySetup, edit: &Edit) -> String {
     }
 }
 
-fn act_statement(act: MessageAct, message: &str) -> String {
+fn act_statement(act: MessageAction, message: &str) -> String {
     match act {
-        MessageAct::Drop => format!("drop {message}"),
-        MessageAct::Hold => format!("hold {message}"),
-        MessageAct::Release => format!("release {message}"),
-        MessageAct::Deliver => format!("deliver {message}"),
-        MessageAct::Duplicate => format!("duplicate {message}"),
-        MessageAct::Delay(by) => format!("delay {message} {}", duration_text(by)),
+        MessageAction::Drop => format!("drop {message}"),
+        MessageAction::Hold => format!("hold {message}"),
+        MessageAction::Release => format!("release {message}"),
+        MessageAction::Deliver => format!("deliver {message}"),
+        MessageAction::Duplicate => format!("duplicate {message}"),
+        MessageAction::Delay(by) => format!("delay {message} {}", duration_text(by)),
     }
 }

@@ -52,7 +52,7 @@ pub(crate) fn rules(setup: &AnySetup, world: &AnyWorld) -> Vec<Rule> {
             .iter()
             .find(|property| property.id == mutant.breaks)
             .map(|property| Text::key(property.name)),
-        now: state(world.is_off(number)),
+        now: state(world.has_mutant(number)),
         at_start: state(setup.mutants >> number & 1 == 1),
     };
     (0..).zip(setup.spec.mutants).map(rule).collect()

@@ -3,9 +3,9 @@
 use super::print::statement;
 use crate::registry;
 use consistory_kernel::{Fact, MarkKind, OperationStage, Outcome, StepId, StepKind};
-use consistory_protocols::script::duration_text;
+use consistory_protocols::api::notation::duration_text;
 use consistory_protocols::{AnySetup, Recording};
-use consistory_scene::CROWD_FROM;
+use consistory_scene::LARGE_CLUSTER_MIN;
 use std::fmt::Write;
 
 /// Returns the facts of the entire current branch, and its digest. For a large cluster only marked notes are listed, to
@@ -15,7 +15,7 @@ pub fn transcript(setup: &AnySetup, timeline: &Recording) -> String {
     let name = |id| names.name(id);
     let answers = registry::answers(setup.spec.id);
     let mut text = String::new();
-    let is_large_cluster = setup.nodes >= CROWD_FROM;
+    let is_large_cluster = setup.nodes >= LARGE_CLUSTER_MIN;
     let edits: Vec<_> = timeline.edits().collect();
     let mut edits = edits.into_iter().peekable();
     for step in (0..timeline.tip().steps().0).map(StepId) {
@@ -31,7 +31,7 @@ pub fn transcript(setup: &AnySetup, timeline: &Recording) -> String {
         }
         for note in journal.notes_of(step) {
             let repeats_edit = record.kind == StepKind::Edit && note.key.starts_with("kernel.");
-            // Lost writes are tracked outside the run: see `consistory_protocols::acknowledged`.
+            // Lost writes are tracked outside the run: see `consistory_protocols::blocks::acknowledged_writes`.
             if (repeats_edit && note.key != "kernel.finding")
                 || note.mark == Some(MarkKind::Loss)
                 || is_large_cluster && note.mark.is_none()

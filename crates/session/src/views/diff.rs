@@ -7,8 +7,9 @@ use crate::views::history::{OperationEvent, Stage};
 use crate::views::{feed, history, metrics};
 use consistory_checks::Object;
 use consistory_kernel::{AnyWorld, BranchId, Counters, Moment, ProcessId, Segment, StepId, Time};
-use consistory_protocols::{AnySpec, Recording, stage};
-use consistory_scene::{Card, Cell, FeedLine, Field, Holds, Status, Strip, Text};
+use consistory_protocols::api::scene_builder;
+use consistory_protocols::{AnySpec, Recording};
+use consistory_scene::{Card, Cell, FeedLine, Field, Status, Strip, StripKind, Text};
 use std::collections::{BTreeMap, BTreeSet};
 
 /// A position on a branch.
@@ -48,7 +49,7 @@ impl NodeState {
             status,
             role,
             badge,
-            log: strip.filter(|strip| strip.holds == Holds::Log).unwrap_or_default(),
+            log: strip.filter(|strip| strip.holds == StripKind::Log).unwrap_or_default(),
             fields: inspector_fields.into_iter().chain(fields).collect(),
         }
     }
@@ -251,7 +252,7 @@ fn states_of(spec: &'static AnySpec, world: &AnyWorld) -> Vec<NodeState> {
         let inspector_fields = registry::answers(spec.id).and_then(|answers| answers.node_fields(world, card.id));
         NodeState::new(card, inspector_fields.unwrap_or_default())
     };
-    stage::scene(spec, world).cards.into_iter().map(state).collect()
+    scene_builder::scene(spec, world).cards.into_iter().map(state).collect()
 }
 
 /// Compares two branches. Returns `None` if either does not exist.
@@ -261,7 +262,7 @@ pub(crate) fn diff_branches(timeline: &Recording, one: BranchId, other: BranchId
     let outcome = |branch: BranchId| {
         let world = timeline.world_at(branch, moment)?;
         let violated =
-            world.findings().iter().filter_map(|finding| timeline.spec.properties.get(usize::from(finding.property)));
+            world.violations().iter().filter_map(|finding| timeline.spec.properties.get(usize::from(finding.property)));
         Some(BranchOutcome {
             end: Instant { branch: branch.0, moment },
             parting: divergence.and_then(|step| summary_line(feed::of_step_on(timeline, branch, step))),

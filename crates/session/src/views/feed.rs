@@ -2,10 +2,10 @@
 
 use crate::views::routing::request_target;
 use consistory_kernel::{
-    Body, BranchId, DiskFate, Edit, Fact, Journal, MarkKind, MessageAct, NoteRecord, Opaque, OperationStage, Outcome,
-    ParameterKind, ProcessId, RuleState, Setting, StepId, StepKind, StepRecord,
+    Body, BranchId, DiskOutcome, Edit, Fact, Journal, MarkKind, MessageAction, NoteRecord, Opaque, OperationStage,
+    Outcome, ParameterKind, ProcessId, RuleState, Setting, StepId, StepKind, StepRecord,
 };
-use consistory_protocols::script::{duration_text, latency_shown, percent_text};
+use consistory_protocols::api::notation::{duration_text, latency_label, percent_text};
 use consistory_protocols::{AnySpec, Names, Recording, message_name};
 use consistory_scene::{Arg, FeedLine, Text};
 
@@ -29,7 +29,9 @@ pub(crate) fn lines(timeline: &Recording, until: StepId, limit: usize, detail: D
     {
         // Skip steps that produce no line: a large cluster has thousands of them in a row.
         let found = match timeline.journal_on(branch, last) {
-            Some(journal) if detail != Detail::Everything => journal.last_telling(next, nodes).ok_or(journal.first()),
+            Some(journal) if detail != Detail::Everything => {
+                journal.last_notable_step(next, nodes).ok_or(journal.first())
+            }
             Some(_) | None => Ok(last),
         };
         match found {
@@ -197,8 +199,8 @@ pub(crate) fn edit_text(spec: &'static AnySpec, edit: &Edit, names: Names) -> Te
     };
     let value = |key, value: String| Text::key(key).with("value", Arg::Plain(value));
     match edit {
-        Edit::Crash(node, DiskFate::Kept) => process("edit.crash", *node),
-        Edit::Crash(node, DiskFate::Lost) => process("edit.crash.lose_disk", *node),
+        Edit::Crash(node, DiskOutcome::Kept) => process("edit.crash", *node),
+        Edit::Crash(node, DiskOutcome::Lost) => process("edit.crash.lose_disk", *node),
         Edit::Restart(node) => process("edit.restart", *node),
         Edit::Leave(id) => process(if id.0 < names.nodes() { "kernel.left" } else { "kernel.client_left" }, *id),
         Edit::Join(id) => process(if id.0 < names.nodes() { "kernel.joined" } else { "kernel.client_joined" }, *id),
@@ -218,9 +220,9 @@ pub(crate) fn edit_text(spec: &'static AnySpec, edit: &Edit, names: Names) -> Te
             Text::key("edit.partition").with("groups", Arg::Plain(groups.join(" ")))
         }
         Edit::Heal => Text::key("edit.heal"),
-        Edit::Latency(latency) => value("edit.latency", latency_shown(latency)),
+        Edit::Latency(latency) => value("edit.latency", latency_label(latency)),
         Edit::LinkLatency(from, to, latency) => {
-            link("edit.link_latency", *from, *to).with("value", Arg::Plain(latency_shown(latency)))
+            link("edit.link_latency", *from, *to).with("value", Arg::Plain(latency_label(latency)))
         }
         Edit::Loss(ratio) => value("edit.loss", percent_text(*ratio)),
         Edit::Duplication(ratio) => value("edit.duplicate", percent_text(*ratio)),
@@ -231,7 +233,7 @@ pub(crate) fn edit_text(spec: &'static AnySpec, edit: &Edit, names: Names) -> Te
                 _ => None,
             };
             let shown = chosen.map_or_else(
-                || Arg::Plain(consistory_protocols::script::setting_text(setting)),
+                || Arg::Plain(consistory_protocols::api::notation::setting_text(setting)),
                 |choice| Arg::Word(choice.label),
             );
             Text::key("edit.set").with("value", shown).with("name", Arg::Word(label))
@@ -247,7 +249,7 @@ pub(crate) fn edit_text(spec: &'static AnySpec, edit: &Edit, names: Names) -> Te
             Text::key("feed.invoked").with("client", Arg::Process(*client)).with("operation", label)
         }
         Edit::Answer(choice) => process("edit.answer", choice.process),
-        Edit::Crash(node, DiskFate::Torn(writes)) => {
+        Edit::Crash(node, DiskOutcome::Torn(writes)) => {
             process("edit.crash.tear_disk", *node).with("writes", Arg::Number(i64::from(*writes)))
         }
         Edit::Slow(node, 0) => process("kernel.slow.ended", *node),
@@ -282,7 +284,7 @@ pub(crate) fn edit_text(spec: &'static AnySpec, edit: &Edit, names: Names) -> Te
     }
 }
 
-/// The translation keys of the actions on a message, in the order of [`MessageAct`].
+/// The translation keys of the actions on a message, in the order of [`MessageAction`].
 const MESSAGE_ACTS: [&str; 6] =
     ["edit.drop", "edit.hold", "edit.release", "edit.delay", "edit.deliver", "edit.duplicate_message"];
 const NEXT_ACTS: [&str; 6] = [
@@ -294,14 +296,14 @@ const NEXT_ACTS: [&str; 6] = [
     "edit.next.duplicate",
 ];
 
-fn act_text(keys: [&'static str; 6], act: MessageAct) -> Text {
+fn act_text(keys: [&'static str; 6], act: MessageAction) -> Text {
     match act {
-        MessageAct::Drop => Text::key(keys[0]),
-        MessageAct::Hold => Text::key(keys[1]),
-        MessageAct::Release => Text::key(keys[2]),
-        MessageAct::Delay(by) => Text::key(keys[3]).with("by", Arg::Plain(duration_text(by))),
-        MessageAct::Deliver => Text::key(keys[4]),
-        MessageAct::Duplicate => Text::key(keys[5]),
+        MessageAction::Drop => Text::key(keys[0]),
+        MessageAction::Hold => Text::key(keys[1]),
+        MessageAction::Release => Text::key(keys[2]),
+        MessageAction::Delay(by) => Text::key(keys[3]).with("by", Arg::Plain(duration_text(by))),
+        MessageAction::Deliver => Text::key(keys[4]),
+        MessageAction::Duplicate => Text::key(keys[5]),
     }
 }
 
@@ -314,7 +316,7 @@ fn signed_percent(ppm: i32) -> String {
 fn protocol_statement_text(spec: &'static AnySpec, order: &str) -> Text {
     let (keyword, all) = order.split_once(' ').unwrap_or((order, ""));
     let (first, rest) = all.split_once(' ').unwrap_or((all, ""));
-    let text = spec.order_form(keyword).map_or_else(|| Text::plain(order), |(_, key)| Text::key(key));
+    let text = spec.command_form(keyword).map_or_else(|| Text::plain(order), |(_, key)| Text::key(key));
     [("all", all), ("first", first), ("rest", rest)]
         .into_iter()
         .fold(text, |text, (name, words)| text.with(name, Arg::Plain(words.to_owned())))

@@ -242,7 +242,7 @@ impl ClientHistory {
                 Stage::Invoked => recorder.invoke(process, event.key, event.call, time),
                 Stage::Ok(returned) => recorder.succeed(process, returned, time),
                 Stage::Failed => recorder.fail(process, time),
-                Stage::Unknown => recorder.lose(process, time),
+                Stage::Unknown => recorder.mark_unknown(process, time),
             };
             if state == OperationState::Pending {
                 open.insert(client, operations.len());

@@ -53,7 +53,7 @@ pub fn measure(timeline: &Recording) -> Vec<Measurement> {
 fn protocol_metrics(spec: &'static AnySpec, world: &AnyWorld) -> impl Iterator<Item = Measurement> {
     let metrics = spec.instruments().metrics().iter().enumerate();
     let metrics = metrics.map(|(index, metric)| (metric.name, spec.instruments().metric(world, index)));
-    let figures = spec.answers().figures(world).into_iter().map(|figure| (figure.id(), Vec::from_iter(figure.value)));
+    let figures = spec.inspector().figures(world).into_iter().map(|figure| (figure.id(), Vec::from_iter(figure.value)));
     metrics.chain(figures).map(|(name, values)| {
         let unit = if name.ends_with("_ms") { milliseconds } else { number };
         Measurement { name, values: values.into_iter().map(unit).collect() }

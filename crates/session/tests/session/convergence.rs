@@ -1,7 +1,7 @@
 //! Weak consistency through the session: text editing, logical clocks, protocol options and client-visible behaviour.
 
 use consistory_kernel::{MS, ProcessId, StepId};
-use consistory_scene::Exhibit;
+use consistory_scene::Widget;
 use consistory_session::analysis::cap::{CapOutcome, PartitionStats};
 use consistory_session::analysis::timestamps::Timestamps;
 use consistory_session::analysis::verdicts::check_history;
@@ -22,7 +22,7 @@ fn seen(session: &dyn Session) -> ClientHistory {
 }
 
 fn text_at_first(session: &dyn Session) -> String {
-    let Exhibit::Editors(editors) = &session.board().unwrap().exhibits[0] else { panic!("no editors") };
+    let Widget::Editors(editors) = &session.board().unwrap().exhibits[0] else { panic!("no editors") };
     assert!(editors[0].is_ready);
     editors[0].text()
 }

@@ -1,17 +1,17 @@
 //! Explanations of a step: the property that it violated, and the operation that it completed.
 
 use crate::verdicts::{TWO_LEADERS, history, run};
-use consistory_scene::{Arg, OperationState, Text, Why};
+use consistory_scene::{Arg, Explanation, OperationState, Text};
 use consistory_session::analysis::explain::explain_step;
 use consistory_session::{Command, Direction, Session};
 
 /// Returns the keys of an explanation's claim and facts.
-fn keys(answer: &Why) -> (&'static str, Vec<&'static str>) {
+fn keys(answer: &Explanation) -> (&'static str, Vec<&'static str>) {
     (answer.claim.key, answer.facts.iter().map(|fact| fact.key).collect())
 }
 
 /// Returns the explanations of each operation's completion, in order of invocation.
-fn of_operations(session: &dyn Session) -> Vec<Why> {
+fn of_operations(session: &dyn Session) -> Vec<Explanation> {
     let ends = history(session).operations.iter().filter_map(|operation| operation.last_step).collect::<Vec<_>>();
     ends.into_iter().flat_map(|step| explain_step(session, step)).collect()
 }

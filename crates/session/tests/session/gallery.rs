@@ -60,14 +60,15 @@ fn every_scenario_is_as_expected() {
 /// The page loads only the translations of the protocol that it shows.
 #[test]
 fn a_run_needs_no_translations_of_another_protocol() {
-    use consistory_protocols::{spec_of, words};
+    use consistory_protocols::api::words;
+    use consistory_protocols::spec_of;
     for item in scenarios() {
         let (mut session, spec) = (open_scenario(item.text()).unwrap().session, spec_of(item.protocol).unwrap());
         session.apply(consistory_session::Command::Seek { to: session.timeline().until }).unwrap();
         let shown = format!("{:?}", (session.scene(), session.feed(200, false), session.board()));
         let keys: std::collections::BTreeSet<&str> = shown.split('"').filter(|text| text.contains('.')).collect();
         for key in keys.into_iter().filter(|key| words::template("en", key).is_some()) {
-            let mut tables = [words::WORDS].iter().chain(spec.words).chain(spec.answers().words);
+            let mut tables = [words::WORDS].iter().chain(spec.words).chain(spec.inspector().words);
             assert!(tables.any(|words| words.template("en", key).is_some()), "{} shows {key}", item.id);
         }
     }

@@ -1,7 +1,7 @@
 //! Notable events are marked, labelled and reachable by jumps: commits, elections, lost writes and violations.
 
 use consistory_kernel::{MS, ProcessId, StepId};
-use consistory_scene::{CheckState, Harm, MarkKind, TimelineMark};
+use consistory_scene::{CheckState, MarkKind, Severity, TimelineMark};
 use consistory_session::{Command, Direction, Selection, Session, gallery, open, open_scenario};
 use std::collections::BTreeMap;
 
@@ -60,7 +60,7 @@ fn a_lost_write_is_a_loss() {
     let actual = marks(&*session, MarkKind::Loss);
     assert_eq!(actual.iter().map(|mark| mark.says.key).collect::<Vec<_>>(), ["kernel.writes_lost"]);
     let lost = session.checks().into_iter().find(|check| check.id == "write-lost").expect("a property");
-    assert_eq!((lost.state, lost.harm), (CheckState::Reached, Some(Harm::Damage)));
+    assert_eq!((lost.state, lost.harm), (CheckState::Reached, Some(Severity::Damage)));
     assert_eq!(play("#/p/primary-backup/failover", 2_000 * MS).lost_writes(), Some(0));
     assert_eq!(play("#/p/raft/leader-crash", 2_000 * MS).lost_writes(), Some(0));
 }

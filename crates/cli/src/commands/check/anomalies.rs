@@ -2,7 +2,7 @@
 
 use consistory_checks::{Anomaly, History, Operation, TransactionId};
 use consistory_scene::{Arg, Text};
-use consistory_session::anomalies::{name, step};
+use consistory_session::analysis::anomalies::{describe_step, name};
 use consistory_session::words::{Language, sentence};
 use serde_json::{Value as Json, json};
 use std::fmt::Write;
@@ -34,7 +34,7 @@ impl<'h> LabelledAnomaly<'h> {
     /// Iterates over the explanations of the edges.
     fn sentences(&self) -> impl Iterator<Item = String> + '_ {
         let id = |id: TransactionId| Arg::Plain(self.name_of(id));
-        self.anomaly.steps.iter().map(move |edge| in_english(&step(self.anomaly, edge, &id)))
+        self.anomaly.steps.iter().map(move |edge| in_english(&describe_step(self.anomaly, edge, &id)))
     }
 }
 

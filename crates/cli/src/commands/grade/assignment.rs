@@ -2,7 +2,8 @@
 
 use crate::output::{CliError, describe_problem};
 use consistory_kernel::{Journal, Time};
-use consistory_session::{LiveRun, Problem, parameters, scenario};
+use consistory_session::scenario::parameters;
+use consistory_session::{LiveRun, SessionError, scenario};
 use std::collections::BTreeMap;
 
 /// The initial settings of a run, and the changes made to them during it.
@@ -24,8 +25,8 @@ pub(crate) struct Assignment {
 impl Assignment {
     pub(crate) fn new(run: &LiveRun) -> Self {
         let (setup, timeline) = (run.setup(), run.timeline());
-        let world = setup.world(&mut Journal::off()).expect("the run has started with this setup");
-        let dials = parameters::dials(setup, &world).into_iter().map(|dial| (dial.name, dial.value));
+        let world = setup.world(&mut Journal::disabled()).expect("the run has started with this setup");
+        let dials = parameters::describe(setup, &world).into_iter().map(|dial| (dial.name, dial.value));
         let enabled_mutants =
             setup.spec.mutants.iter().enumerate().filter(|(number, _)| setup.mutants >> number & 1 == 1);
         let names = setup.names();
@@ -89,6 +90,6 @@ pub(crate) fn validated(run: &LiveRun, expected: &[String]) -> Result<Assignment
 }
 
 /// Formats the error for an expectation that the protocol does not support.
-pub(crate) fn unsupported_expectation(expected: &str, problem: &Problem) -> String {
+pub(crate) fn unsupported_expectation(expected: &str, problem: &SessionError) -> String {
     format!("--expect \"{expected}\": {}", describe_problem(problem))
 }

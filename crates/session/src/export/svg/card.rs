@@ -6,11 +6,12 @@ use crate::export::wording::Wording;
 use consistory_kernel::Time;
 use consistory_scene::layout::Point;
 use consistory_scene::{
-    Arg, Card, Cell, Client, ClientOperation, Dots, Emphasis, Field, Gauge, Health, OperationState, Rect, Status, Text,
-    TimerArc, Tone,
+    Arg, Card, Cell, Client, ClientOperation, Emphasis, Field, Gauge, Health, OperationState, QuorumProgress, Rect,
+    Status, Text, TimerArc, Tone,
 };
 use core::f64::consts::TAU;
-use std::fmt::{self, Write};
+use std::fmt;
+use std::fmt::Write;
 
 /// Width and height of a node's card before it is scaled.
 pub(super) const CARD: (f64, f64) = (208.0, 100.0);
@@ -123,7 +124,7 @@ fn draw_frame(drawing: &mut Drawing<'_>, card: &Card) {
         Emphasis::Plain | Emphasis::Tentative | Emphasis::Strong => (&colours.line_strong, "1", "none"),
     };
     let background = if is_down { &colours.panel } else { &colours.card };
-    let bounds = Rect::of(0.0, 0.0, CARD.0, CARD.1);
+    let bounds = Rect::from_top_left(0.0, 0.0, CARD.0, CARD.1);
     drawing.svg.rect(bounds, 8.0, &[("fill", background)]);
     match card.status {
         // Tint the card with the term's colour, as the page does.
@@ -165,7 +166,7 @@ fn draw_header(drawing: &mut Drawing<'_>, card: &Card, now: Time) {
         let shade = colours.tone(tone(card));
         let box_width = width(&badge, 12.0) + 12.0;
         right -= box_width;
-        drawing.svg.rect(Rect::of(right, 11.0, box_width, 20.0), 4.0, &[("fill", &shade.fill)]);
+        drawing.svg.rect(Rect::from_top_left(right, 11.0, box_width, 20.0), 4.0, &[("fill", &shade.fill)]);
         let middle = Point { x: right + box_width / 2.0, y: 25.3 };
         drawing.svg.text(middle, 12.0, &badge, &[("fill", &shade.on_fill), MIDDLE, BOLD]);
         right -= 6.0;
@@ -228,7 +229,7 @@ fn draw_strip(drawing: &mut Drawing<'_>, card: &Card) {
     }
     for cell in strip.cells.iter().skip(skipped) {
         let box_width = cell_width(cell, SIZE);
-        draw_cell(drawing, cell, Rect::of(left, TOP, box_width, CELL), card.status);
+        draw_cell(drawing, cell, Rect::from_top_left(left, TOP, box_width, CELL), card.status);
         left += box_width + CELL_GAP;
     }
 }
@@ -249,7 +250,7 @@ fn draw_cell(drawing: &mut Drawing<'_>, cell: &Cell, rect: Rect, status: Status)
     let title = format!("{}: {}", cell.index, drawing.translate(&cell.title));
     drawing.svg.open_group("cell", &title);
     let paint: &Attributes<'_> = &[("fill", background), ("stroke", &shade.fill), ("stroke-dasharray", &dashes)];
-    drawing.svg.rect(rect.grown(-0.5), 4.0, paint);
+    drawing.svg.rect(rect.expanded(-0.5), 4.0, paint);
     let middle = Point { x: rect.centre.x, y: rect.centre.y + 4.0 };
     drawing.svg.text(middle, 11.0, &cell.label, &[("fill", foreground), MIDDLE, BOLD]);
     if cell.applied {
@@ -297,17 +298,17 @@ fn draw_gauge(drawing: &mut Drawing<'_>, gauge: &Gauge, tone: Tone) {
     let title = drawing.translate(&gauge.says);
     drawing.svg.open_group("gauge", &title);
     drawing.svg.rect(
-        Rect::of(INSET, -3.0, max_width, 6.0),
+        Rect::from_top_left(INSET, -3.0, max_width, 6.0),
         0.0,
         &[("fill", &colours.card), ("stroke", &colours.line_strong)],
     );
-    drawing.svg.rect(Rect::of(INSET, -3.0, filled, 6.0), 0.0, &[("fill", &colours.tone(tone).fill)]);
-    drawing.svg.rect(Rect::of(INSET + tick - 1.0, -6.0, 2.0, 12.0), 0.0, &[("fill", &colours.ink_soft)]);
+    drawing.svg.rect(Rect::from_top_left(INSET, -3.0, filled, 6.0), 0.0, &[("fill", &colours.tone(tone).fill)]);
+    drawing.svg.rect(Rect::from_top_left(INSET + tick - 1.0, -6.0, 2.0, 12.0), 0.0, &[("fill", &colours.ink_soft)]);
     drawing.svg.close();
 }
 
 /// Draws quorum dots that end at `end`, with a mark after the quorum. Returns the x coordinate of their left end.
-fn draw_dots(drawing: &mut Drawing<'_>, dots: Dots, tone: Tone, end: Point) -> f64 {
+fn draw_dots(drawing: &mut Drawing<'_>, dots: QuorumProgress, tone: Tone, end: Point) -> f64 {
     const STEP: f64 = 11.0;
     let colours = drawing.colours;
     let fill = &colours.tone(tone).fill;
@@ -372,7 +373,7 @@ pub(super) fn draw_client(drawing: &mut Drawing<'_>, client: &Client, now: Time,
     open_box(drawing, "client", rect, scale);
     drawing.svg.text_element("title", &[], &client.name);
     let edge: &Attributes<'_> = &[("fill", &colours.card), ("stroke", &colours.line_strong)];
-    drawing.svg.rect(Rect::of(0.0, 0.0, CLIENT.0, CLIENT.1), 8.0, edge);
+    drawing.svg.rect(Rect::from_top_left(0.0, 0.0, CLIENT.0, CLIENT.1), 8.0, edge);
     let fill = &colours.tone(Tone::Client).fill;
     let name = truncate(&client.name, 100.0, 15.0);
     drawing.svg.text(Point { x: INSET, y: 20.0 }, 15.0, &name, &[("fill", fill), ("font-family", &SERIF), BOLD]);

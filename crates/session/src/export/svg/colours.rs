@@ -73,6 +73,6 @@ impl Colours {
     }
 
     pub(super) fn tone(&self, tone: Tone) -> &ToneColours {
-        &self.tones[tone.place()]
+        &self.tones[tone.index()]
     }
 }

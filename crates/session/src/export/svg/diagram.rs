@@ -313,7 +313,7 @@ impl<'a> DiagramLayout<'a> {
             let box_width = label.iter().map(|line| width(line, LABEL)).fold(0.0, f64::max);
             let left = self.x(row.column) + 9.0;
             // A background keeps the label readable over arrows.
-            let background = Rect::of(left - 2.0, row.y - LABEL_LINE / 2.0, box_width + 4.0, total_height);
+            let background = Rect::from_top_left(left - 2.0, row.y - LABEL_LINE / 2.0, box_width + 4.0, total_height);
             drawing.svg.rect(background, 2.0, &[("fill", &colours.paper), ("fill-opacity", &"0.85")]);
             for (number, line) in label.iter().enumerate() {
                 let position = Point { x: left, y: row.y + 4.0 + count(number) * LABEL_LINE };

@@ -22,7 +22,7 @@ impl<'a> Drawing<'a> {
         colours: &'a Colours,
     ) -> Self {
         let mut svg = Svg::new(size.0, size.1, title, description);
-        svg.rect(Rect::of(0.0, 0.0, size.0, size.1), 0.0, &[("fill", &colours.paper)]);
+        svg.rect(Rect::from_top_left(0.0, 0.0, size.0, size.1), 0.0, &[("fill", &colours.paper)]);
         Self { svg, wording, colours }
     }
 

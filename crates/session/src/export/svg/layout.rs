@@ -61,7 +61,7 @@ impl Layout {
         let (radius_x, radius_y) = (radius_x.min(radius_y * STRETCH_MAX), radius_y.min(radius_x * STRETCH_MAX));
         let centre = Point { x: f64::midpoint(MARGIN, right), y: f64::midpoint(TOP, BOTTOM) };
         let around = Rect { centre, width: 2.0 * radius_x, height: 2.0 * radius_y };
-        let nodes = scene.cards.iter().zip(scene.places()).map(|(card, position)| {
+        let nodes = scene.cards.iter().zip(scene.positions()).map(|(card, position)| {
             let centre = around.on_ring(position, 1.0);
             (card.id, Rect { centre, width: card_width, height: card_height })
         });
@@ -92,7 +92,7 @@ pub(super) fn path_of(route: &Route) -> String {
 
 /// Returns the routes of all messages and cut links.
 pub(super) fn routes(scene: &Scene, layout: &Layout) -> BTreeMap<(ProcessId, ProcessId), Route> {
-    let stage = Rect::of(0.0, TOP - 14.0, SIZE.0, BOTTOM - TOP + 28.0);
+    let stage = Rect::from_top_left(0.0, TOP - 14.0, SIZE.0, BOTTOM - TOP + 28.0);
     let flights = scene.flights.iter().map(|flight| (flight.from, flight.to));
     let links: BTreeSet<_> = flights.chain(scene.cuts.iter().copied()).collect();
     links

@@ -79,7 +79,7 @@ fn draw_rules_off(drawing: &mut Drawing<'_>, scene: &Scene) -> f64 {
     let box_width = width(&caption, FONT_SIZE) + 16.0;
     let colours = drawing.colours;
     let bad = &colours.tone(Tone::Bad).fill;
-    let pill = Rect::of(SIZE.0 - MARGIN - box_width, 9.0, box_width, 21.0);
+    let pill = Rect::from_top_left(SIZE.0 - MARGIN - box_width, 9.0, box_width, 21.0);
     drawing.svg.open("g", &[("class", &"rules-off")]);
     drawing.svg.rect(pill, 10.5, &[("fill", &colours.card), ("stroke", bad)]);
     drawing.svg.text(Point { x: pill.centre.x, y: 24.0 }, FONT_SIZE, &caption, &[("fill", bad), MIDDLE]);
@@ -89,7 +89,7 @@ fn draw_rules_off(drawing: &mut Drawing<'_>, scene: &Scene) -> f64 {
 
 /// Draws the hash ring: the keys, and a mark for each node with a line to its card.
 fn draw_keys(drawing: &mut Drawing<'_>, scene: &Scene, layout: &Layout) {
-    let figure = scene.key_ring.as_ref().and_then(|ring| ring.figure(layout.ring, layout.rect(ProcessId(0))?));
+    let figure = scene.key_ring.as_ref().and_then(|ring| ring.geometry(layout.ring, layout.rect(ProcessId(0))?));
     let (Some(figure), colours) = (figure, drawing.colours) else { return };
     drawing.svg.ellipse(figure.circle, &[NO_FILL, ("stroke", &colours.line_strong)]);
     for (id, mark) in figure.nodes {
@@ -178,7 +178,7 @@ fn draw_groups_of(drawing: &mut Drawing<'_>, scene: &Scene, id: ProcessId, rect:
     let bad = &colours.tone(Tone::Bad).fill;
     let corner = rect.corner();
     let box_width = width(labels, 12.0) + 10.0;
-    let pill = Rect::of(corner.x - 8.0, corner.y - 9.0, box_width, 17.0);
+    let pill = Rect::from_top_left(corner.x - 8.0, corner.y - 9.0, box_width, 17.0);
     drawing.svg.rect(pill, 8.5, &[("fill", &colours.card), ("stroke", bad)]);
     let middle = Point { x: pill.centre.x, y: pill.centre.y + 4.3 };
     drawing.svg.text(middle, 12.0, labels, &[("fill", bad), MIDDLE]);

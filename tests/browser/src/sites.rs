@@ -82,8 +82,8 @@ fn copy_without_popovers() -> tempfile::TempDir {
         .expect("the built page is readable")
         .map(|entry| entry.expect("the directory is readable"));
     let mut names = names.map(|entry| entry.file_name().to_string_lossy().into_owned());
-    let panels = names.find(|name| name.starts_with("panels-")).expect("the built page has a panels stylesheet");
-    replace(&panels, "position-area", "position-unknown");
+    let styles = names.find(|name| name.starts_with("styles-")).expect("the built page has a style sheet");
+    replace(&styles, "position-area", "position-unknown");
     folder
 }
 

@@ -68,7 +68,7 @@ impl Store {
     fn show_loading_soon(&self) -> Timeout {
         let store = self.clone();
         let show = move || {
-            store.update_view(ViewChange::Notice(NoticeKind::Info, SessionError::new(Text::key("app.loading"))))
+            store.update_view(ViewChange::Notice(NoticeKind::Info, SessionError::new(Text::key("app.loading"))));
         };
         Timeout::new(SLOW_MS, show)
     }

@@ -69,8 +69,8 @@ fn build_sheet(store: &Store) -> Option<()> {
     let (walkthrough, now, pictures) = store.read(|session| {
         let pictures = match session.as_contest() {
             None => vec![(None, svg(store, session, &colours))],
-            Some(contest) => {
-                let runs = contest.entries().iter();
+            Some(comparison) => {
+                let runs = comparison.entries().iter();
                 runs.map(|run| (Some(run.name.clone()), svg(store, &**run.session.borrow(), &colours))).collect()
             }
         };

@@ -47,8 +47,8 @@ struct Nodes {
 impl Nodes {
     fn of(store: &Store) -> Self {
         let (runs, clients): (Vec<Vec<String>>, Vec<Vec<String>>) = store.read(|session| {
-            let Some(contest) = session.as_contest() else { return Default::default() };
-            let names = contest.entries().iter().map(|entry| {
+            let Some(comparison) = session.as_contest() else { return Default::default() };
+            let names = comparison.entries().iter().map(|entry| {
                 let scene = entry.session.borrow().scene();
                 let nodes = scene.cards.iter().map(|card| card.name.clone()).collect();
                 (nodes, scene.clients.iter().map(|client| client.name.clone()).collect())

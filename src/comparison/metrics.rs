@@ -55,7 +55,7 @@ struct Column {
 
 fn columns(store: &Store) -> Vec<Column> {
     store.read(|session| {
-        let Some(contest) = session.as_contest() else { return Vec::new() };
+        let Some(comparison) = session.as_contest() else { return Vec::new() };
         let column = |entry: &Entry| {
             let run = entry.session.borrow();
             let history = ClientHistory::from_events(run.operation_events(), run.object(), &run.fault_events());
@@ -67,7 +67,7 @@ fn columns(store: &Store) -> Vec<Column> {
                 history: Rc::new(history),
             }
         };
-        contest.entries().iter().map(column).collect()
+        comparison.entries().iter().map(column).collect()
     })
 }
 

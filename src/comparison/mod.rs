@@ -35,8 +35,8 @@ struct EntryInfo {
 
 fn entry_infos(store: &Store) -> Vec<EntryInfo> {
     store.read(|session| {
-        let Some(contest) = session.as_contest() else { return Vec::new() };
-        let infos = contest.entries().iter().map(|entry| EntryInfo {
+        let Some(comparison) = session.as_contest() else { return Vec::new() };
+        let infos = comparison.entries().iter().map(|entry| EntryInfo {
             name: entry.name.clone(),
             session: Rc::clone(&entry.session),
             left_out: entry.left_out,
@@ -128,9 +128,9 @@ fn head(store: &Store) -> Html {
 /// Renders the shared script. Clicking a command moves the cursor to its time.
 fn script(store: &Store) -> Html {
     let commands: Vec<(Time, String)> = store.read(|session| {
-        let Some(contest) = session.as_contest() else { return Vec::new() };
+        let Some(comparison) = session.as_contest() else { return Vec::new() };
         // The narration is already shown above.
-        let scripted = contest.comparison().script.iter().filter(|command| !command.statement.starts_with("say "));
+        let scripted = comparison.comparison().script.iter().filter(|command| !command.statement.starts_with("say "));
         scripted.map(|command| (command.at, command.statement.clone())).collect()
     });
     let line = |(at, statement): &(Time, String)| {

@@ -106,7 +106,8 @@ fn edit_handler(leader: &Store, index: usize) -> EditHandler {
     let leader = leader.downgrade();
     Rc::new(move |edit: EditCommand| {
         let Some(leader) = leader.upgrade() else { return };
-        let translated = leader.read(|session| session.as_contest().map(|contest| contest.statements(index, &edit)));
+        let translated =
+            leader.read(|session| session.as_contest().map(|comparison| comparison.statements(index, &edit)));
         match translated {
             Some(Ok(statements)) => {
                 for statement in statements {

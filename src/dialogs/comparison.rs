@@ -49,8 +49,8 @@ fn default_sides(protocol: &str) -> (Vec<Participant>, Option<&'static str>) {
 
 /// Returns the participants and the script of the open comparison, or of a proposal.
 fn initial_comparison(store: &Store, presets: &Scripts) -> (Vec<Participant>, String) {
-    if let Some(contest) = store.read(|session| session.as_contest().map(|run| run.comparison().clone())) {
-        return (contest.contestants.clone(), script_of(&contest));
+    if let Some(comparison) = store.read(|session| session.as_contest().map(|run| run.comparison().clone())) {
+        return (comparison.contestants.clone(), script_of(&comparison));
     }
     let (sides, id) = default_sides(store.read(|session| session.protocol()));
     let script = presets.iter().find(|(item, _)| Some(item.id) == id).map(|(_, script)| script.clone());
@@ -80,15 +80,15 @@ impl Form {
         });
         let summary = store.text(&Text::key("versus.parameters").with("count", count(side.settings.len())));
         let (sides, shared_by_all) = (self.sides.clone(), shared.clone());
-        let on_set = Callback::from(move |(dial, value)| {
+        let on_set = Callback::from(move |(info, value)| {
             let mut changed = (*sides).clone();
-            let problem = changed.get_mut(index).and_then(|side| set(side, &shared_by_all, &dial, value).err());
+            let problem = changed.get_mut(index).and_then(|side| set(side, &shared_by_all, &info, value).err());
             sides.set(changed);
             problem
         });
         let all: Settings = shared.iter().chain(&side.settings).cloned().collect();
-        let dials = participant_parameters(&side.protocol, &all).unwrap_or_default();
-        let rows = parameter_rows(&format!("own-{index}").into(), dials, &on_set);
+        let infos = participant_parameters(&side.protocol, &all).unwrap_or_default();
+        let rows = parameter_rows(&format!("own-{index}").into(), infos, &on_set);
         html! {
             <section key={index} class="own-side" aria-label={name.clone()}>
                 <div class="own-side-head">
@@ -178,18 +178,18 @@ impl Form {
 }
 
 /// Overrides a parameter for one participant, or removes the override if the value is the inherited one.
-fn set(side: &mut Participant, shared: &Settings, dial: &ParameterInfo, value: String) -> Result<(), SessionError> {
-    check_setting(&side.protocol, dial.name, &value)?;
+fn set(side: &mut Participant, shared: &Settings, info: &ParameterInfo, value: String) -> Result<(), SessionError> {
+    check_setting(&side.protocol, info.name, &value)?;
     let value_of = |settings: &Settings| {
-        let dials = participant_parameters(&side.protocol, settings).unwrap_or_default();
-        dials.into_iter().find(|other| other.name == dial.name).map(|dial| dial.value)
+        let infos = participant_parameters(&side.protocol, settings).unwrap_or_default();
+        infos.into_iter().find(|other| other.name == info.name).map(|info| info.value)
     };
     let mut requested = shared.clone();
-    requested.push((dial.name.to_owned(), value));
+    requested.push((info.name.to_owned(), value));
     let (inherited, requested) = (value_of(shared), value_of(&requested));
-    side.settings.retain(|(name, _)| name != dial.name);
+    side.settings.retain(|(name, _)| name != info.name);
     if let Some(requested) = requested.filter(|requested| Some(requested) != inherited.as_ref()) {
-        side.settings.push((dial.name.to_owned(), requested));
+        side.settings.push((info.name.to_owned(), requested));
     }
     Ok(())
 }

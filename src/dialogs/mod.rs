@@ -85,11 +85,11 @@ fn ClientTabs() -> Html {
 
 /// Renders the actions that a protocol without clients offers instead of requests.
 fn without_clients(store: &Store) -> Html {
-    let exhibits = store.read(|session| session.board()).map(|board| board.exhibits).unwrap_or_default();
+    let widgets = store.read(|session| session.board()).map(|board| board.exhibits).unwrap_or_default();
     html! {
         <>
             <p>{ store.word("request.clientless") }</p>
-            for offers in exhibits.iter().filter(|exhibit| matches!(exhibit, Widget::Offers(_))) {
+            for offers in widgets.iter().filter(|widget| matches!(widget, Widget::Offers(_))) {
                 <div onclick={store.action(ViewChange::CloseDialog)}>{ widget(store, offers) }</div>
             }
         </>

@@ -60,7 +60,7 @@ struct Colouring {
 struct CachedAspect {
     /// The run, the instant and the index of the aspect.
     key: (u32, Instant, usize),
-    crowd: Option<LargeCluster>,
+    cluster: Option<LargeCluster>,
 }
 
 impl Colouring {
@@ -73,9 +73,11 @@ impl Colouring {
         let key = (store.run_id(), store.read(|session| session.here()), aspect);
         let mut cache = self.cache.borrow_mut();
         cache.take_if(|cached| cached.key != key);
-        let cached = cache
-            .get_or_insert_with(|| CachedAspect { key, crowd: store.read(|session| session.large_cluster_by(aspect)) });
-        cached.crowd.as_ref().map(read)
+        let cached = cache.get_or_insert_with(|| CachedAspect {
+            key,
+            cluster: store.read(|session| session.large_cluster_by(aspect)),
+        });
+        cached.cluster.as_ref().map(read)
     }
 }
 
@@ -239,15 +241,15 @@ pub(crate) fn LargeClusterView() -> Html {
     let [symbols, overview] = use_painting(store, &colouring, &viewport.grid);
 
     let scene = store.read(|session| session.scene());
-    let Some(crowd) = &scene.crowd else { return Html::default() };
+    let Some(cluster) = &scene.crowd else { return Html::default() };
     let side_length = f64::from(size.0.min(size.1));
-    let grid = (side_length > 0.0).then(|| Grid::new(crowd.nodes.len(), side_length, *viewport.region));
+    let grid = (side_length > 0.0).then(|| Grid::new(cluster.nodes.len(), side_length, *viewport.region));
     viewport.grid.set(grid);
     let [down, moves, up, cancel] = viewport.on_pointer(store);
     let length = grid.map_or(0.0, |grid| grid.length);
     let side = format!("width:{length:.1}px;height:{length:.1}px");
     let now = selected(store);
-    let count = i64::try_from(crowd.nodes.len()).unwrap_or(i64::MAX);
+    let count = i64::try_from(cluster.nodes.len()).unwrap_or(i64::MAX);
     let is_zoomed = grid.is_some_and(|grid| !grid.shows_all());
 
     let cards = grid.and_then(|grid| layers::cards(store, &grid, scale));
@@ -267,13 +269,13 @@ pub(crate) fn LargeClusterView() -> Html {
                     aria-valuemin="1"
                     aria-valuemax={count.to_string()}
                     aria-valuenow={now.map_or(1, |id| u32::from(id.0) + 1).to_string()}
-                    aria-valuetext={colouring.with(store, |crowd| describe(store, crowd, now))}
+                    aria-valuetext={colouring.with(store, |cluster| describe(store, cluster, now))}
                     onpointerdown={down}
                     onpointermove={moves}
                     onpointerup={up}
                     onpointercancel={cancel}
                     onwheel={viewport.on_wheel()}
-                    onkeydown={viewport.on_key(store, crowd.nodes.len())}
+                    onkeydown={viewport.on_key(store, cluster.nodes.len())}
                 >
                     <canvas ref={symbols} class="crowd-canvas" hidden={has_cards} aria-hidden="true"></canvas>
                     if let Some(grid) = &grid {
@@ -295,8 +297,8 @@ pub(crate) fn LargeClusterView() -> Html {
             </div>
             <div class="crowd-side">
                 { aspects(store, &colouring.aspect) }
-                { colouring.with(store, |crowd| legend(store, crowd)).unwrap_or_default() }
-                { find(store, crowd.nodes.len()) }
+                { colouring.with(store, |cluster| legend(store, cluster)).unwrap_or_default() }
+                { find(store, cluster.nodes.len()) }
                 <div class="crowd-zoom">
                     { button(store, "button button-small", "crowd.nearer", viewport.zoom_in(store)) }
                     if is_zoomed {
@@ -332,10 +334,10 @@ fn use_painting(store: &Store, colouring: &Colouring, grid: &Rc<Cell<Option<Grid
             let painted = store.clone();
             let frames = store.clock().subscribe_frames(move |_| {
                 let (Some(grid), [symbols, overview]) = (grid.get(), &*canvases) else { return };
-                colouring.with(&painted, |crowd| {
-                    symbols.paint(crowd, &grid);
+                colouring.with(&painted, |cluster| {
+                    symbols.paint(cluster, &grid);
                     if !grid.shows_all() {
-                        overview.paint(crowd, &Grid::new(crowd.nodes.len(), OVERVIEW_SIZE, None));
+                        overview.paint(cluster, &Grid::new(cluster.nodes.len(), OVERVIEW_SIZE, None));
                     }
                 });
             });
@@ -379,9 +381,9 @@ impl CanvasLayer {
         }
     }
 
-    fn paint(&self, crowd: &LargeCluster, grid: &Grid) {
+    fn paint(&self, cluster: &LargeCluster, grid: &Grid) {
         if let Some(painter) = self.painter.borrow_mut().as_mut() {
-            painter.paint(crowd, grid, web_sys::window().map_or(1.0, |window| window.device_pixel_ratio()));
+            painter.paint(cluster, grid, web_sys::window().map_or(1.0, |window| window.device_pixel_ratio()));
         }
     }
 }
@@ -402,8 +404,8 @@ fn select(store: &Store, id: Option<ProcessId>) {
 }
 
 /// Describes the selected node for screen readers.
-fn describe(store: &Store, crowd: &LargeCluster, id: Option<ProcessId>) -> String {
-    let look = |id: ProcessId| crowd.looks.get(usize::from(*crowd.nodes.get(id.index())?));
+fn describe(store: &Store, cluster: &LargeCluster, id: Option<ProcessId>) -> String {
+    let look = |id: ProcessId| cluster.looks.get(usize::from(*cluster.nodes.get(id.index())?));
     let found = id.and_then(|id| Some((id, look(id)?)));
     found.map_or_else(
         || store.word("crowd.nobody"),

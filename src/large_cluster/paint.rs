@@ -60,15 +60,15 @@ impl Painter {
     }
 
     /// Paints the cluster at a device pixel ratio.
-    pub(crate) fn paint(&mut self, crowd: &LargeCluster, grid: &Grid, pixel_ratio: f64) {
+    pub(crate) fn paint(&mut self, cluster: &LargeCluster, grid: &Grid, pixel_ratio: f64) {
         let is_new = self.painted_for != Some((*grid, pixel_ratio))
-            || self.looks != crowd.looks
-            || self.painted_nodes.len() != crowd.nodes.len();
+            || self.looks != cluster.looks
+            || self.painted_nodes.len() != cluster.nodes.len();
         if is_new {
-            self.prepare(crowd, grid, pixel_ratio);
+            self.prepare(cluster, grid, pixel_ratio);
         }
         let mut is_changed = is_new;
-        for (index, look) in crowd.nodes.iter().enumerate() {
+        for (index, look) in cluster.nodes.iter().enumerate() {
             if is_new || self.painted_nodes.get(index) != Some(look) {
                 is_changed = true;
                 let node = ProcessId(u16::try_from(index).unwrap_or(u16::MAX));
@@ -78,7 +78,7 @@ impl Painter {
         if !is_changed {
             return;
         }
-        self.painted_nodes.clone_from(&crowd.nodes);
+        self.painted_nodes.clone_from(&cluster.nodes);
         let width = u32::try_from(self.width).unwrap_or(0);
         // Both calls fail only for an empty image.
         let image = ImageData::new_with_u8_clamped_array(Clamped(self.image.as_flattened()), width);
@@ -104,9 +104,9 @@ impl Painter {
         }
     }
 
-    fn prepare(&mut self, crowd: &LargeCluster, grid: &Grid, pixel_ratio: f64) {
+    fn prepare(&mut self, cluster: &LargeCluster, grid: &Grid, pixel_ratio: f64) {
         self.painted_for = Some((*grid, pixel_ratio));
-        self.looks.clone_from(&crowd.looks);
+        self.looks.clone_from(&cluster.looks);
         self.width = pixels(grid.length * pixel_ratio).max(1);
         self.side = pixels(grid.cell() * pixel_ratio).max(1);
         let width = u32::try_from(self.width).unwrap_or(1);

@@ -11,9 +11,9 @@ use consistory_scene::{LargeCluster, NodeGlyph, NodeStyle, Scene};
 use yew::prelude::*;
 
 /// Renders the symbol and node count of each look.
-pub(super) fn legend(store: &Store, crowd: &LargeCluster) -> Html {
-    let counts = crowd.counts();
-    let rows = crowd.looks.iter().zip(&counts);
+pub(super) fn legend(store: &Store, cluster: &LargeCluster) -> Html {
+    let counts = cluster.counts();
+    let rows = cluster.looks.iter().zip(&counts);
     // Crashed and departed nodes are listed only if there are any.
     let rows = rows.filter(|(look, count)| **count > 0 || !matches!(look.sign, NodeGlyph::Cross | NodeGlyph::Gap));
     html! {

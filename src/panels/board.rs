@@ -12,8 +12,8 @@ pub(super) fn board(store: &Store, board: &Board) -> Html {
     let omitted = ["board.more-rows", "board.more-columns"].into_iter().zip(board.left_out);
     html! {
         <>
-            for (index, exhibit) in board.exhibits.iter().enumerate() {
-                <div key={index}>{ widget(store, exhibit) }</div>
+            for (index, item) in board.exhibits.iter().enumerate() {
+                <div key={index}>{ widget(store, item) }</div>
             }
             if board.columns.is_empty() {
                 if !board.rows.is_empty() { <p class="empty">{ store.word("board.empty") }</p> }

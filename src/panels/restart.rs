@@ -5,13 +5,13 @@ use consistory_session::{ParameterInfo, Rule, RuleState, Session, SessionError, 
 
 /// The parameters and rules that a run starts with.
 struct InitialSettings {
-    dials: Vec<ParameterInfo>,
+    parameters: Vec<ParameterInfo>,
     rules: Vec<Rule>,
 }
 
 impl InitialSettings {
     fn of(session: &dyn Session) -> Self {
-        Self { dials: session.parameters(), rules: session.rules() }
+        Self { parameters: session.parameters(), rules: session.rules() }
     }
 }
 
@@ -40,14 +40,16 @@ fn scenario_fragment(
     current: &InitialSettings,
     (name, value): (&str, &str),
 ) -> String {
-    let is_default = |dial: &ParameterInfo, value: &str| {
-        defaults.dials.iter().any(|other| other.name == dial.name && other.at_start == value)
+    let is_default = |parameter: &ParameterInfo, value: &str| {
+        defaults.parameters.iter().any(|other| other.name == parameter.name && other.at_start == value)
     };
-    let chosen =
-        current.dials.iter().map(|dial| (dial, if dial.name == name { value } else { dial.at_start.as_str() }));
+    let chosen = current
+        .parameters
+        .iter()
+        .map(|parameter| (parameter, if parameter.name == name { value } else { parameter.at_start.as_str() }));
     let settings = chosen
-        .filter(|(dial, value)| !is_default(dial, value))
-        .map(|(dial, value)| format!("{}={}", dial.name, value.replace('%', "%25")));
+        .filter(|(parameter, value)| !is_default(parameter, value))
+        .map(|(parameter, value)| format!("{}={}", parameter.name, value.replace('%', "%25")));
     let rules = defaults.rules.iter().zip(&current.rules).filter_map(|(defaults, current)| {
         let is_requested = |state: &RuleState| rule_setting(defaults.id, *state) == (name, value.to_owned());
         let requested = [RuleState::On, RuleState::Off].into_iter().find(is_requested);
@@ -81,7 +83,7 @@ mod tests {
     use consistory_session::{ParameterInfo, ParameterType, Rule, RuleState};
 
     fn start(nodes: &str, seed: &str, vote_twice: RuleState) -> InitialSettings {
-        let dial = |name: &'static str, value: &str| {
+        let parameter = |name: &'static str, value: &str| {
             let (label, value) = (Text::plain(name), value.to_owned());
             ParameterInfo {
                 name,
@@ -94,7 +96,7 @@ mod tests {
         };
         let rule = |id, at_start| Rule { id, says: Text::plain(id), breaks: None, now: at_start, at_start };
         let rules = vec![rule("vote-twice", vote_twice), rule("forget-vote", RuleState::On)];
-        InitialSettings { dials: vec![dial("nodes", nodes), dial("seed", seed)], rules }
+        InitialSettings { parameters: vec![parameter("nodes", nodes), parameter("seed", seed)], rules }
     }
 
     #[test]

@@ -127,7 +127,7 @@ fn next_line(session: &dyn Session) -> Option<Time> {
 fn is_quiet(session: &dyn Session) -> bool {
     let is_still = |scene: &Scene| scene.flights.iter().all(|flight| matches!(flight.fate, Fate::Held { .. }));
     match session.as_contest() {
-        Some(contest) => contest.entries().iter().all(|entry| is_still(&entry.session.borrow().scene())),
+        Some(comparison) => comparison.entries().iter().all(|entry| is_still(&entry.session.borrow().scene())),
         None => is_still(&session.scene()),
     }
 }

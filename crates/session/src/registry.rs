@@ -2,7 +2,7 @@
 //!
 //! The page loads a protocol on demand in two parts: the code that runs and draws it, then the code that answers
 //! queries. [`register_spec`] and [`register_answers`] register them. A call that needs a missing part returns a
-//! [`SessionError`] that lists it in [`lacks`](Problem::lacks); the caller loads the part and retries. With the feature
+//! [`SessionError`] that lists it in [`lacks`](SessionError::lacks); the caller loads the part and retries. With the feature
 //! `every-protocol`, nothing is missing.
 
 use crate::error::{MissingCode, SessionError};

@@ -43,8 +43,8 @@ impl Observed {
             let mut observed =
                 Self { scenes: Vec::new(), signs: Vec::new(), marks: session.timeline().marks, kind: LogKind::Entries };
             match session.as_contest() {
-                Some(contest) => {
-                    for entry in contest.entries() {
+                Some(comparison) => {
+                    for entry in comparison.entries() {
                         observed.add(entry.session.borrow().as_ref());
                     }
                 }

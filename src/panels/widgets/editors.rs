@@ -25,10 +25,10 @@ struct EditorField {
 }
 
 fn editors(store: &Store) -> Vec<Editor> {
-    let exhibits = store.read(|session| session.board()).map(|board| board.exhibits).unwrap_or_default();
-    exhibits
+    let widgets = store.read(|session| session.board()).map(|board| board.exhibits).unwrap_or_default();
+    widgets
         .into_iter()
-        .find_map(|exhibit| if let Widget::Editors(all) = exhibit { Some(all) } else { None })
+        .find_map(|widget| if let Widget::Editors(all) = widget { Some(all) } else { None })
         .unwrap_or_default()
 }
 

@@ -13,8 +13,8 @@ use std::fmt::Write;
 use yew::prelude::*;
 
 /// Renders a widget.
-pub(crate) fn widget(store: &Store, exhibit: &Widget) -> Html {
-    match exhibit {
+pub(crate) fn widget(store: &Store, item: &Widget) -> Html {
+    match item {
         Widget::Plot(data) => plot(store, data),
         Widget::Join(parts) => join(store, parts),
         Widget::Figures(figures) => html! { <div class="figures">{ fields(store, figures) }</div> },

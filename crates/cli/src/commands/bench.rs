@@ -44,7 +44,7 @@ const GROUPS: [Group; 8] = [
     Group { names: &["seek_ms", "seek_ms_median"], measure: || Ok(seek_ms()) },
     Group { names: &["link_characters_gallery", "link_characters_40_edits"], measure: link_characters },
     Group { names: &["linearizable_200_ms", "linearizable_200_ms_max"], measure: || Ok(linearizable_ms()) },
-    Group { names: &["crowd_events_per_second", "crowd_seek_ms", "crowd_bytes"], measure: || Ok(crowd()) },
+    Group { names: &["crowd_events_per_second", "crowd_seek_ms", "crowd_bytes"], measure: || Ok(large_cluster()) },
     Group {
         names: &["chord_events_per_second"],
         measure: || Ok(events_per_second("chord_events_per_second", workload::chord_lookups)),
@@ -192,7 +192,7 @@ fn seek_times(timeline: &mut Timeline, seeks: usize) -> (f64, f64) {
 }
 
 /// Measures event rate, seek time and memory for a cluster of 10,000 nodes.
-fn crowd() -> Vec<Measurement> {
+fn large_cluster() -> Vec<Measurement> {
     let before = resident_bytes();
     let started = Instant::now();
     let mut timeline = workload::large_cluster(LARGE_CLUSTER_EVENTS);

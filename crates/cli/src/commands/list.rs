@@ -29,7 +29,7 @@ fn describe(spec: &'static AnySpec) -> Value {
     let title = |language| sentence(language, &Text::key(spec.title), &|id| id.to_string());
     let setup = spec.defaults();
     let world = setup.world(&mut Journal::disabled()).expect("a protocol can run with its defaults");
-    let dials = parameters::describe(&setup, &world);
+    let infos = parameters::describe(&setup, &world);
     let properties =
         spec.properties.iter().map(|property| json!({"id": property.id, "expect": expect(property.expectation)}));
     let mutants = spec.mutants.iter().map(|mutant| json!({"id": mutant.id, "breaks": mutant.breaks}));
@@ -39,7 +39,7 @@ fn describe(spec: &'static AnySpec) -> Value {
     json!({
         "id": spec.id,
         "title": {"en": title(Language::English), "zh": title(Language::Chinese)},
-        "params": dials.iter().map(parameter).collect::<Vec<_>>(),
+        "params": infos.iter().map(parameter).collect::<Vec<_>>(),
         "properties": properties.collect::<Vec<_>>(),
         "mutants": mutants.collect::<Vec<_>>(),
         "scenarios": scenarios.collect::<Vec<_>>(),
@@ -56,8 +56,8 @@ fn expect(expectation: Expectation) -> &'static str {
 }
 
 /// Describes a parameter. Its default is in the syntax of `--set`, including the unit.
-fn parameter(dial: &ParameterInfo) -> Value {
-    let (kind, unit) = match dial.kind {
+fn parameter(info: &ParameterInfo) -> Value {
+    let (kind, unit) = match info.kind {
         ParameterType::Number { .. } => ("number", ""),
         ParameterType::Ratio { .. } => ("ratio", "%"),
         ParameterType::Duration { .. } => ("duration", "ms"),
@@ -65,7 +65,7 @@ fn parameter(dial: &ParameterInfo) -> Value {
         ParameterType::Latency => ("distribution", "ms"),
         ParameterType::Choice { .. } => ("choice", ""),
     };
-    json!({"name": dial.name, "kind": kind, "default": dial.value, "unit": unit})
+    json!({"name": info.name, "kind": kind, "default": info.value, "unit": unit})
 }
 
 fn format_text(protocol: &Value) -> String {

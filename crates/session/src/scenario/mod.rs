@@ -1,6 +1,6 @@
 //! The scenario language: one text form for everything that can be done to a run.
 //!
-//! [`parse`] reads a text into a [`Script`], [`execute`] runs it on a timeline, [`print`](print()) writes a run back as
+//! [`parse`] reads a text into a [`Script`], [`execute()`] runs it on a timeline, [`print`](print()) writes a run back as
 //! text, and [`transcript`](transcript()) lists its events. The language is described in `docs/scenario-language.md`.
 
 mod custom_text;

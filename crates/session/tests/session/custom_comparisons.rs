@@ -56,8 +56,8 @@ fn error_positions_are_relative_to_the_script() {
 #[test]
 fn parameters_reflect_the_shared_settings() {
     let value = |settings: &[(String, String)], name: &str| {
-        let dials = participant_parameters("raft", settings).expect("a protocol");
-        dials.into_iter().find(|dial| dial.name == name).map(|dial| dial.value)
+        let infos = participant_parameters("raft", settings).expect("a protocol");
+        infos.into_iter().find(|info| info.name == name).map(|info| info.value)
     };
     let shared = shared_settings("# Five.\nset nodes=7 acks=1\n\nset loss=5%\nat 5ms crush\n");
     assert_eq!(shared.len(), 3);
@@ -67,7 +67,7 @@ fn parameters_reflect_the_shared_settings() {
     assert!(shared_settings("nonsense").is_empty() && participant_parameters("nonsense", &shared).is_err());
     for item in gallery() {
         assert!(
-            participant_parameters(item.protocol, &shared).is_ok_and(|dials| !dials.is_empty()),
+            participant_parameters(item.protocol, &shared).is_ok_and(|infos| !infos.is_empty()),
             "{}",
             item.protocol
         );

@@ -105,7 +105,7 @@ fn protocols_undecided<T: consistory_protocols::transaction::site::Undecided>() 
     methods!(T: begun home is_in_doubt answers);
 }
 
-fn protocols_shown<T: consistory_protocols::transaction::view::Shown>() {
+fn protocols_transaction_shown<T: consistory_protocols::transaction::view::Shown>() {
     methods!(T: disk look timer_key formula);
 }
 

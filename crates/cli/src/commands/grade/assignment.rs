@@ -26,7 +26,7 @@ impl Assignment {
     pub(crate) fn new(run: &LiveRun) -> Self {
         let (setup, timeline) = (run.setup(), run.timeline());
         let world = setup.world(&mut Journal::disabled()).expect("the run has started with this setup");
-        let dials = parameters::describe(setup, &world).into_iter().map(|dial| (dial.name, dial.value));
+        let infos = parameters::describe(setup, &world).into_iter().map(|info| (info.name, info.value));
         let enabled_mutants =
             setup.spec.mutants.iter().enumerate().filter(|(number, _)| setup.mutants >> number & 1 == 1);
         let names = setup.names();
@@ -38,7 +38,7 @@ impl Assignment {
         let statements = timeline.edits().map(|(_, moment, edit)| (moment.time, scenario::statement(setup, edit)));
         Self {
             protocol: setup.spec.id,
-            parameters: dials.chain([("seed", setup.seed.to_string())]).collect(),
+            parameters: infos.chain([("seed", setup.seed.to_string())]).collect(),
             enabled_mutants: enabled_mutants.map(|(_, mutant)| mutant.id).collect(),
             prepared: prepared.collect(),
             changes: statements.filter(|(_, statement)| is_change(statement)).collect(),

@@ -28,10 +28,16 @@ pub(super) fn Modal(props: &ModalProps) -> Html {
         let listeners = node.cast::<HtmlDialogElement>().map(|dialog| {
             // This fails only if the dialog is already open or has been removed.
             let _ = dialog.show_modal();
+            let own = store.read_view(|view| view.dialog);
             // Escape fires `cancel` at once. Browsers may skip it, so `close` is the fallback.
             ["cancel", "close"].map(|name| {
                 let (store, target) = (store.clone(), dialog.clone());
-                EventListener::new(&dialog, name, move |_| close_dialog(&store, &target))
+                EventListener::new(&dialog, name, move |_| {
+                    // `close` may arrive after the next dialog was requested and before Yew has unmounted this one.
+                    if store.read_view(|view| view.dialog) == own {
+                        close_dialog(&store, &target);
+                    }
+                })
             })
         });
         move || drop(listeners)

@@ -8,6 +8,7 @@ mod comparisons;
 mod counterexamples;
 mod course_page;
 mod custom_comparisons;
+mod dialogs;
 mod embedding;
 mod exports;
 mod fatal_errors;
@@ -92,6 +93,7 @@ scenarios! {
         causes => faults::selected_event_highlights_its_causes,
         fatal_error => fatal_errors::trap_preserves_the_run,
         keyboard => keyboard::workflow_needs_no_pointer,
+        dialog_closing => dialogs::input_right_after_closing_is_not_lost,
         focus => keyboard::focus_is_never_lost,
         tutorial => onboarding::first_visit_shows_tutorial,
         tutorial_on_shared_link => onboarding::shared_link_shows_no_tutorial,

@@ -76,7 +76,7 @@ pub fn open_with(source: Source<'_>, overrides: &Overrides) -> Result<Opened, Se
     open_run(source, overrides).map(Opened::boxed)
 }
 
-/// Opens a run saved by [`Session::save`](crate::Session::whole).
+/// Opens a run saved by `Session::save`.
 pub fn open_saved(text: &str) -> Result<Opened, SessionError> {
     let run = decode_saved(text)?;
     LiveRun::from_saved(registry::loaded_spec(&run.run.protocol)?, &run).map(Opened::boxed)

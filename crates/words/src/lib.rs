@@ -1,6 +1,6 @@
 //! Translation tables that are compiled at build time.
 //!
-//! A crate with user-visible text has `words.yml` files and a build script that calls [`compile`](compile()). It
+//! A crate with user-visible text has `words.yml` files and a build script that calls `compile`. It
 //! includes the generated tables and looks keys up by binary search. A table is static data, so nothing is built at
 //! start-up.
 //!

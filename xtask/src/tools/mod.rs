@@ -44,11 +44,11 @@ enum InstallCheck {
 }
 
 /// Must match the version of the `wasm-bindgen` crate exactly. Not `--locked`, because a dependency in its lock file is
-/// no longer available.
+/// no longer available. It is optimised because Trunk runs it on the 30 MB development build after every edit.
 pub(crate) const WASM_BINDGEN: Tool = Tool {
     name: "wasm-bindgen-cli",
     version: "0.2.130",
-    source: Source::Cargo(&[]),
+    source: Source::Cargo(&["--config=profile.dev.opt-level=1", "--config=profile.dev.debug-assertions=false"]),
     install_check: InstallCheck::VersionOutput { program: "wasm-bindgen", text: "wasm-bindgen 0.2.130" },
 };
 

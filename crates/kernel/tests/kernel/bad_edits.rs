@@ -1,7 +1,7 @@
 //! An invalid edit returns an error and changes nothing.
 
 use crate::harness::{Harness, NO_MESSAGE, id, packet};
-use crate::sketch::probe::{self, Command};
+use crate::test_protocols::probe::{self, Command};
 use consistory_kernel::{
     DiskOutcome, Edit, EditError, Latency, MS, MessageAction, PPM, ScriptedChoice, Setting, Timeline,
 };

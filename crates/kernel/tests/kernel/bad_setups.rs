@@ -1,7 +1,7 @@
 //! An invalid setup returns an error, and a protocol that addresses a nonexistent process panics at the call.
 
 use crate::harness::{Harness, id, packet};
-use crate::sketch::probe::{self, Command, Probe};
+use crate::test_protocols::probe::{self, Command, Probe};
 use consistory_kernel::{ClientPolicy, Journal, Latency, MS, PPM, Setup, SetupError, Timeline, World};
 
 const DAY: u64 = 86_400_000 * MS;

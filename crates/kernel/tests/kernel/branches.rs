@@ -1,7 +1,7 @@
 //! Timeline examples: cursor positions, forking, and the preservation of existing branches.
 
 use crate::harness::{id, packet};
-use crate::sketch::probe::{self, Command, Probe};
+use crate::test_protocols::probe::{self, Command, Probe};
 use consistory_kernel::{
     BranchId, DiskOutcome, Edit, EditError, Journal, Latency, MS, MessageAction, Moment, Setup, StepId, Timeline, World,
 };

@@ -1,7 +1,7 @@
 //! Choosers: a tape replays a run, and a script supplies the protocol's choices.
 
 use crate::harness::{Harness, id};
-use crate::sketch::probe::{self, Command, LogEvent};
+use crate::test_protocols::probe::{self, Command, LogEvent};
 use consistory_kernel::{Chooser, Edit, Latency, MS, ScriptedChoice, Setup};
 use std::rc::Rc;
 

@@ -1,7 +1,7 @@
 //! Clients run one operation at a time, follow redirects, retry, and time out.
 
 use crate::harness::{Harness, id};
-use crate::sketch::probe::{self, Command, LogEvent};
+use crate::test_protocols::probe::{self, Command, LogEvent};
 use consistory_kernel::{
     ClientPolicy, DiskOutcome, Edit, EditError, Latency, MS, MessageAction, OperationStage, Outcome, Setup, StepKind,
 };

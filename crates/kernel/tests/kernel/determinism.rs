@@ -1,7 +1,7 @@
 //! The same setup and edits produce the same run, and the underlying algorithms are pinned.
 
 use crate::harness::{Harness, id, packet};
-use crate::sketch::{gossip, probe, two_phase_commit};
+use crate::test_protocols::{gossip, probe, two_phase_commit};
 use consistory_kernel::{
     Chooser, Digest, DiskOutcome, Edit, Journal, Latency, MS, Moment, Protocol, Purpose, Setup, StepId, World,
 };
@@ -29,7 +29,7 @@ fn commits(seed: u64) -> Vec<(String, u64)> {
     let mut setup = two_phase_commit::setup(4, seed);
     setup.network.loss = 50_000;
     setup.network.duplicate = 50_000;
-    let invoke = || Edit::invoke(id(4), crate::sketch::two_phase_commit::Begin, None);
+    let invoke = || Edit::invoke(id(4), crate::test_protocols::two_phase_commit::Begin, None);
     let edits = [
         (0, invoke()),
         (300 * MS, Edit::Crash(id(0), DiskOutcome::Kept)),
@@ -154,7 +154,7 @@ fn a_rumour_reaches_a_thousand_nodes_in_the_same_way_each_time() {
     let run = |seed| {
         let mut journal = Journal::disabled();
         let mut world = World::new(&gossip::setup(1_000, seed), &mut journal).expect("valid setup");
-        let edit = Edit::invoke(id(1_000), crate::sketch::gossip::Rumour(7), None);
+        let edit = Edit::invoke(id(1_000), crate::test_protocols::gossip::Rumour(7), None);
         world.apply(&edit, &mut journal).expect("the client exists");
         world.run_to(Moment::after(3_000 * MS), &mut journal);
         assert_eq!(world.reached(), 1 << gossip::ALL_INFORMED, "{} know", world.monitor().count);

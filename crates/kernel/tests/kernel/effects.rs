@@ -1,7 +1,7 @@
 //! The effects of a step, and their order.
 
 use crate::harness::{Harness, id, packet};
-use crate::sketch::probe::{self, Command, LogEvent};
+use crate::test_protocols::probe::{self, Command, LogEvent};
 use consistory_kernel::{DiskOutcome, Edit, Latency, MS, Setup, StepKind};
 
 #[test]

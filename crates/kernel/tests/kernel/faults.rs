@@ -1,7 +1,7 @@
 //! Crashes, pauses and clock skew.
 
 use crate::harness::{Harness, id, packet};
-use crate::sketch::probe::{self, Command, LogEvent};
+use crate::test_protocols::probe::{self, Command, LogEvent};
 use consistory_kernel::{DiskOutcome, Edit, Fate, MS, MessageAction, ProcessStatus, StepKind};
 
 fn harness(nodes: u16) -> Harness {

@@ -1,6 +1,6 @@
 //! A test harness that sends commands to probe nodes and reads their event logs.
 
-use crate::sketch::probe::{Command, LogEvent, Probe};
+use crate::test_protocols::probe::{Command, LogEvent, Probe};
 use consistory_kernel::{
     Chooser, Edit, Flight, Journal, MessageAction, MessageId, Moment, ProcessId, Setup, Time, World,
 };
@@ -96,7 +96,7 @@ impl Harness {
 }
 
 pub(crate) fn tag_of(flight: &Flight) -> Option<u8> {
-    flight.body.message().map(|packet| packet.get::<crate::sketch::probe::Packet>().tag)
+    flight.body.message().map(|packet| packet.get::<crate::test_protocols::probe::Packet>().tag)
 }
 
 /// A message id that no test reaches.

@@ -1,7 +1,7 @@
 //! Interactive choices: a step that makes one is not final until the user answers it.
 
 use crate::harness::{Harness, id};
-use crate::sketch::probe::{self, Command, LogEvent, Probe};
+use crate::test_protocols::probe::{self, Command, LogEvent, Probe};
 use consistory_kernel::{Chooser, Edit, Journal, MS, Moment, PendingChoice, ScriptedChoice, Timeline, World};
 
 fn ask(keys: &[&'static str]) -> Edit {

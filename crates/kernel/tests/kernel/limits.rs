@@ -1,7 +1,7 @@
 //! Reaching a limit halts the run with a visible mark, and never hangs.
 
 use crate::harness::{Harness, id, packet};
-use crate::sketch::probe::{self, Command, Probe};
+use crate::test_protocols::probe::{self, Command, Probe};
 use consistory_kernel::{
     ClientPolicy, DiskOutcome, Edit, EditError, Fact, Latency, Limit, Limits, MS, MarkKind, Moment, Setup, StepId,
     Timeline,

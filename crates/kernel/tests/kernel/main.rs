@@ -1,7 +1,7 @@
 //! The kernel's integration tests, which use small purpose-built protocols.
 
-#[path = "../sketch/mod.rs"]
-mod sketch;
+#[path = "../test_protocols/mod.rs"]
+mod test_protocols;
 
 mod harness;
 

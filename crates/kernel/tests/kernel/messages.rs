@@ -1,7 +1,7 @@
 //! Actions on individual messages, and their exact timing.
 
 use crate::harness::{Harness, id, packet, tag_of};
-use crate::sketch::probe::{self, Command};
+use crate::test_protocols::probe::{self, Command};
 use consistory_kernel::{Edit, Fate, MS, MessageAction};
 
 /// Packet 1 left node 0 for node 1 at time 0 and arrives at 10 ms. The time is now 4 ms.

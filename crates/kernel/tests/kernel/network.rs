@@ -1,7 +1,7 @@
 //! The network model: latency, loss, duplication, bandwidth, cut links and partitions.
 
 use crate::harness::{Harness, id, packet};
-use crate::sketch::probe::{self, Command};
+use crate::test_protocols::probe::{self, Command};
 use consistory_kernel::{Edit, Fate, Latency, MS, StepKind};
 
 fn harness(nodes: u16) -> Harness {

@@ -1,7 +1,7 @@
 //! A small two-phase commit behaves as published, which shows that the trait can express a real protocol.
 
 use crate::harness::id;
-use crate::sketch::two_phase_commit::{self, Commit, Entry, Mutant};
+use crate::test_protocols::two_phase_commit::{self, Commit, Entry, Mutant};
 use consistory_kernel::{
     Chooser, DiskOutcome, Edit, Journal, MS, MessageAction, Moment, OperationStage, Outcome, ScriptedChoice, Setup,
     StepId, World,
@@ -13,7 +13,7 @@ fn start(setup: &Setup<Commit>, chooser: Chooser) -> (World<Commit>, Journal) {
 }
 
 fn invoke() -> Edit {
-    Edit::invoke(id(3), crate::sketch::two_phase_commit::Begin, None)
+    Edit::invoke(id(3), crate::test_protocols::two_phase_commit::Begin, None)
 }
 
 fn votes(options: &[u32]) -> Chooser {

@@ -1,7 +1,7 @@
 //! Random fault injection stays within its budget, is deterministic, and clears all of its faults.
 
 use crate::harness::Harness;
-use crate::sketch::probe;
+use crate::test_protocols::probe;
 use consistory_kernel::{Edit, MS, Moment, ProcessId, ProcessStatus, RandomFaults, StepKind, Time};
 
 const FAULTS: RandomFaults =

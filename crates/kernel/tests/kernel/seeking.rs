@@ -1,7 +1,7 @@
 //! After random edits at random moments, every cursor position gives the same world as a fresh replay.
 
 use crate::harness::{id, packet};
-use crate::sketch::probe::{self, Command, EventLog, Probe};
+use crate::test_protocols::probe::{self, Command, EventLog, Probe};
 use consistory_kernel::{
     BranchId, DiskOutcome, Edit, Journal, Latency, MS, MessageAction, Moment, Setup, StepId, Time, Timeline, World,
 };

@@ -1,7 +1,7 @@
 //! Slow nodes, slow disks, torn writes, clock jumps, flapping links and reordering.
 
 use crate::harness::{Harness, id, packet};
-use crate::sketch::probe::{self, Command, LogEvent};
+use crate::test_protocols::probe::{self, Command, LogEvent};
 use consistory_kernel::{DiskOutcome, Edit, EditError, Latency, MS, MessageAction, StepKind, Time};
 
 fn harness(nodes: u16) -> Harness {

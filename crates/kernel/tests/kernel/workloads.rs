@@ -1,7 +1,7 @@
 //! Client workloads: pacing, operation mix, target selection and timeouts.
 
 use crate::harness::{Harness, id};
-use crate::sketch::probe::{self, Command, LogEvent};
+use crate::test_protocols::probe::{self, Command, LogEvent};
 use consistory_kernel::{
     ClientPolicy, Edit, EditError, Latency, MS, OpKind, OperationStage, Outcome, Pace, Target, Time, Workload,
 };

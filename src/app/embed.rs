@@ -105,7 +105,7 @@ impl Inbox {
         self.queue.replace(Some(Vec::new()));
         let (store, event, method) = (self.store.clone(), event.clone(), method.to_owned());
         store.open_when_loaded(open, move |store, opened| {
-            respond(store, &event, &method, opened.map(|()| state(store)).map_err(Rejection::Error));
+            respond(store, &event, &method, opened.map(|()| state(store)).map_err(RequestError::Session));
             let queue = self.queue.take().unwrap_or_default();
             for event in &queue {
                 self.clone().receive(event);
@@ -131,30 +131,30 @@ fn opener(method: &str, value: &JsValue) -> Option<Opener> {
     }
 }
 
-fn respond(store: &Store, event: &MessageEvent, method: &str, result: Result<JsValue, Rejection>) {
+fn respond(store: &Store, event: &MessageEvent, method: &str, result: Result<JsValue, RequestError>) {
     let response = match result {
         Ok(response) => response,
-        Err(Rejection::Unknown) => object(&[("problem", JsValue::from_str("unknown method or value"))]),
-        Err(Rejection::Error(problem)) => object(&[("problem", JsValue::from_str(&store.problem_text(&problem)))]),
+        Err(RequestError::Unknown) => object(&[("problem", JsValue::from_str("unknown method or value"))]),
+        Err(RequestError::Session(problem)) => object(&[("problem", JsValue::from_str(&store.problem_text(&problem)))]),
     };
     reply(event, method, &response, &field(&event.data(), "listener"));
 }
 
 /// The reason why a request was rejected.
-enum Rejection {
+enum RequestError {
     /// The method or its value is not part of the API.
     Unknown,
     /// The session returned an error.
-    Error(SessionError),
+    Session(SessionError),
 }
 
-impl From<SessionError> for Rejection {
+impl From<SessionError> for RequestError {
     fn from(problem: SessionError) -> Self {
-        Self::Error(problem)
+        Self::Session(problem)
     }
 }
 
-fn execute(store: &Store, method: &str, value: &JsValue) -> Result<JsValue, Rejection> {
+fn execute(store: &Store, method: &str, value: &JsValue) -> Result<JsValue, RequestError> {
     match method {
         "play" => store.update_view(ViewChange::Play(true)),
         "pause" => store.update_view(ViewChange::Play(false)),
@@ -164,12 +164,12 @@ fn execute(store: &Store, method: &str, value: &JsValue) -> Result<JsValue, Reje
             store.try_apply(Command::Step(if back { Direction::Back } else { Direction::Forward }))?;
         }
         "seek" => {
-            let to = parse_time(value).ok_or(Rejection::Unknown)?;
+            let to = parse_time(value).ok_or(RequestError::Unknown)?;
             store.try_apply(Command::Seek { to })?;
         }
         "set" => apply_appearance(store, value),
         "get" => return get(store, value),
-        _ => return Err(Rejection::Unknown),
+        _ => return Err(RequestError::Unknown),
     }
     Ok(state(store))
 }
@@ -189,12 +189,12 @@ fn apply_appearance(store: &Store, value: &JsValue) {
     });
 }
 
-fn get(store: &Store, value: &JsValue) -> Result<JsValue, Rejection> {
+fn get(store: &Store, value: &JsValue) -> Result<JsValue, RequestError> {
     match value.as_string().as_deref() {
         Some("state") | None => Ok(state(store)),
         Some("link") => Ok(JsValue::from_str(&store.link().unwrap_or_default())),
         Some("scenario") => Ok(JsValue::from_str(&store.read(|session| session.scenario_text()))),
-        Some(_) => Err(Rejection::Unknown),
+        Some(_) => Err(RequestError::Unknown),
     }
 }
 

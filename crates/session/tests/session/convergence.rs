@@ -172,8 +172,8 @@ fn stores_are_classified_by_their_client_histories() {
     };
     assert_eq!(measured("two-of-three").0, ["consistent", "neither"]);
     assert_eq!(measured("majority-side").0, ["both", "both"]);
-    let (kept, sides) = measured("strong-and-weak");
-    assert_eq!([kept[0], kept[3], kept[7]], ["consistent", "neither", "available"]);
+    let (measurements, sides) = measured("strong-and-weak");
+    assert_eq!([measurements[0], measurements[3], measurements[7]], ["consistent", "neither", "available"]);
     let answered = |store: usize, client| sides[store].clients[&ProcessId(client)][0];
     assert!(answered(0, 5) == 0 && answered(0, 6) > 0, "Raft serves only the majority side");
     assert!(sides[7].latencies.iter().all(|time| (20 * MS..=40 * MS).contains(&time.unwrap())), "one round trip");

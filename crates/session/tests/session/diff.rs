@@ -42,14 +42,14 @@ fn start() -> Box<dyn Session> {
 /// the leader crashes just before that write.
 fn two_branches() -> (Box<dyn Session>, Time) {
     let mut session = start();
-    let asked = session.now();
+    let requested_at = session.now();
     write(&mut *session);
-    apply(&mut *session, Command::Advance { to: asked + 300 * MS });
-    let crashed = asked - MS;
+    apply(&mut *session, Command::Advance { to: requested_at + 300 * MS });
+    let crashed = requested_at - MS;
     apply(&mut *session, Command::Seek { to: crashed });
     crash(&mut *session);
     write(&mut *session);
-    apply(&mut *session, Command::Advance { to: asked + 200 * MS });
+    apply(&mut *session, Command::Advance { to: requested_at + 200 * MS });
     (session, crashed)
 }
 

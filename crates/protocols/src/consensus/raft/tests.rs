@@ -58,14 +58,14 @@ fn denying_a_vote_does_not_reset_the_election_timer() {
 
 #[test]
 fn a_crashed_server_shows_its_disk() {
-    let (kept, lost) = (ProcessId(1), ProcessId(2));
+    let (survivor, lost) = (ProcessId(1), ProcessId(2));
     let mut setup = Raft::defaults();
-    for id in [kept, lost] {
+    for id in [survivor, lost] {
         setup.directives.push((id, Directive::Log(vec![1, 1, 2])));
     }
     let mut journal = Journal::from_step(StepId(0));
     let mut world = World::new(&setup, &mut journal).expect("the setup is valid");
-    world.apply(&Edit::Crash(kept, DiskOutcome::Kept), &mut journal).expect("the server is up");
+    world.apply(&Edit::Crash(survivor, DiskOutcome::Kept), &mut journal).expect("the server is up");
     world.apply(&Edit::Crash(lost, DiskOutcome::Lost), &mut journal).expect("the server is up");
     let scene = scene_of(&world);
     let shown = |id| {
@@ -73,7 +73,7 @@ fn a_crashed_server_shows_its_disk() {
         let cells = &strip.cells;
         cells.iter().map(|cell| (cell.label.as_str(), cell.committed)).collect::<Vec<_>>()
     };
-    assert_eq!(shown(kept), [("1", false), ("1", false), ("2", false)]);
+    assert_eq!(shown(survivor), [("1", false), ("1", false), ("2", false)]);
     assert_eq!(shown(lost), []);
     let matrix = Raft::matrix(&world).expect("a server has a log");
     assert_eq!(matrix.rows[1].cells.len(), 3);

@@ -110,13 +110,13 @@ pub const METRICS: &[MetricInfo] = &[
 
 /// Returns the samples of the metric at this index of [`METRICS`].
 pub fn metric<P: CommitProtocol>(world: &World<P>, metric: usize) -> Vec<u64> {
-    let judge = P::judge(world.monitor());
-    let committed = judge.ledger.committed();
+    let checker = P::judge(world.monitor());
+    let committed = checker.ledger.committed();
     match metric {
         0 => committed.map(|costs| u64::from(costs.delays)).collect(),
         1 => committed.map(|costs| u64::from(costs.messages)).collect(),
         2 => committed.map(|costs| u64::from(costs.forced)).collect(),
-        _ => vec![judge.blocked(world.time())],
+        _ => vec![checker.blocked(world.time())],
     }
 }
 
@@ -128,20 +128,20 @@ pub fn metric<P: CommitProtocol>(world: &World<P>, metric: usize) -> Vec<u64> {
 /// - `cost messages 9`, `cost forced 7` and `cost delays 3` refer to the last transaction whose participants all know
 ///   the outcome.
 pub fn condition<P: CommitProtocol>(world: &World<P>, words: &[&str]) -> Option<bool> {
-    let judge = P::judge(world.monitor());
+    let checker = P::judge(world.monitor());
     let holds = match words {
         ["waiting", selector] => nodes_satisfy(world, selector, |node| P::site(node).store.waits().next().is_some())?,
         ["working", selector] => nodes_satisfy(world, selector, |node| P::site(node).has_work())?,
         ["in-doubt", selector] => nodes_satisfy(world, selector, |node| P::site(node).has_doubt())?,
-        ["committed", count] => judge.count(Outcome::Commit) >= count.parse::<u32>().ok()?,
-        ["aborted", count] => judge.count(Outcome::Abort) >= count.parse::<u32>().ok()?,
+        ["committed", count] => checker.count(Outcome::Commit) >= count.parse::<u32>().ok()?,
+        ["aborted", count] => checker.count(Outcome::Abort) >= count.parse::<u32>().ok()?,
         ["value", key, value] => {
             let (key, value) = (Key::parse(key)?, value.parse::<i64>().ok()?);
             let holder = P::terms(world.config(), world.node_count()).placement.holder(key);
             world.node(holder).is_some_and(|node| P::site(node).store.value(key) == Some(value))
         }
         ["cost", what, count] => {
-            let costs = judge.ledger.last().map(|(_, costs)| costs).unwrap_or_default();
+            let costs = checker.ledger.last().map(|(_, costs)| costs).unwrap_or_default();
             let measured = match *what {
                 "messages" => costs.messages,
                 "forced" => costs.forced,

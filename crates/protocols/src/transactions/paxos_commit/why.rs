@@ -127,9 +127,9 @@ fn explain_leader(world: &World<PaxosCommit>, id: ProcessId, txn: TxnId, lead: &
     let roles = world.config().roles(world.node_count());
     let have = lead.answered();
     let is_ballot_zero = lead.ballot == Ballot::ZERO;
-    let asked: Vec<ProcessId> =
+    let recipients: Vec<ProcessId> =
         if is_ballot_zero { roles.active_acceptors().collect() } else { roles.acceptors().collect() };
-    let missing: Vec<ProcessId> = asked.into_iter().filter(|acceptor| !have.contains(acceptor)).collect();
+    let missing: Vec<ProcessId> = recipients.into_iter().filter(|acceptor| !have.contains(acceptor)).collect();
     let mut facts = vec![
         node_text("paxos-commit.why.have_answered", id).with("nodes", names(world, &have)),
         node_text("paxos-commit.why.have_not_answered", id).with("nodes", names(world, &missing)),

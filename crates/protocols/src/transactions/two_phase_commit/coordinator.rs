@@ -30,8 +30,8 @@ impl Node {
         let timeout = cx.config().vote_timeout;
         cx.set_timer(Timer::Votes(txn), timeout..=timeout);
         let me = cx.me();
-        let asked = members.iter().map(|member| member.id).filter(|id| *id != me);
-        for id in asked.filter(|id| first.is_none_or(|(voted, _)| voted != *id)) {
+        let recipients = members.iter().map(|member| member.id).filter(|id| *id != me);
+        for id in recipients.filter(|id| first.is_none_or(|(voted, _)| voted != *id)) {
             self.send_staggered(cx, id, Message::VoteReq { txn, members: members.clone() });
         }
         if members.iter().any(|member| member.id == me) {

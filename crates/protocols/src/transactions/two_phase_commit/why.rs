@@ -75,16 +75,16 @@ fn doubts(
 fn explain_in_doubt(world: &World<TwoPhaseCommit>, id: ProcessId, txn: TxnId, part: &ParticipantTxn) -> Explanation {
     let key = if part.is_blocked() { "two-phase-commit.why.blocked" } else { "two-phase-commit.why.in_doubt" };
     let mut facts = vec![describe_knowledge(world, COORDINATOR, txn)];
-    let mut asked = vec![COORDINATOR];
+    let mut recipients = vec![COORDINATOR];
     if world.config().cooperative {
         let others = part.members.iter().map(|member| member.id).filter(|other| *other != id);
         let others: Vec<ProcessId> = others.filter(|other| *other != COORDINATOR).collect();
         facts.extend(others.iter().map(|other| describe_knowledge(world, *other, txn)));
-        asked.extend(others);
+        recipients.extend(others);
     } else {
         facts.push(Text::key("two-phase-commit.why.asks_nobody_else"));
     }
-    facts.extend(obstacles(world, id, &asked));
+    facts.extend(obstacles(world, id, &recipients));
     if let Phase::Prepared { asked, .. } = &part.phase {
         facts.push(node_text("transaction.why.asked", id).with("count", number(*asked)));
     }

@@ -1,6 +1,7 @@
 //! A link or a scenario text opens the same run, event for event.
 
 use consistory_kernel::{MS, ProcessId};
+use consistory_session::words::{Language, sentence};
 use consistory_session::{
     Command, Disk, EditCommand, Overrides, Session, Source, ViewState, codec, gallery, open, open_scenario, open_with,
 };
@@ -92,7 +93,15 @@ fn a_gallery_link_stays_short_until_the_run_is_edited() {
 
 #[test]
 fn bad_addresses_give_an_error() {
+    let good = busy().link(ViewState::default(), codec());
+    let middle = good.len() / 2;
+    let other_letter = if good.as_bytes()[middle] == b'A' { "B" } else { "A" };
+    let changed = format!("{}{other_letter}{}", &good[..middle], &good[middle + 1..]);
+    let newer = good.replacen("#/s/1", "#/s/9", 1);
     for (address, key) in [
+        (changed.as_str(), "problem.link.damaged"),
+        (newer.as_str(), "problem.link.newer"),
+        ("#nonsense", "problem.address"),
         ("#/p/paxos9", "problem.protocol"),
         ("#/p/raft/no-such", "problem.scenario"),
         ("#/nowhere", "problem.address"),
@@ -108,7 +117,10 @@ fn bad_addresses_give_an_error() {
         ("#/p/raft/start?colour=red", "problem.parameter.unknown"),
         ("#/p/raft/start?election_timeout=300ms..150ms", "problem.parameter.value"),
     ] {
-        assert_eq!(open(address).err().expect(address).text.key, key, "{address}");
+        let error = open(address).err().expect(address);
+        assert_eq!(error.text.key, key, "{address}");
+        let message = sentence(Language::English, &error.text, &|id| id.to_string());
+        assert!(message.ends_with('.') && message.chars().count() < 250, "{address}: {message}");
     }
     for address in ["", "#", "#/", "#/p/raft", "#/p/raft/start?", "/p/raft"] {
         assert!(open(address).is_ok(), "{address}");

@@ -15,26 +15,14 @@ fn invalid(case: &'static str, fragment: impl Into<String>, message: &'static st
     InvalidLink { case, fragment: fragment.into(), message }
 }
 
-/// Returns invalid links, some of them derived from the valid link `good`.
-fn invalid_links(good: &str) -> Vec<InvalidLink> {
-    let middle = good.len() / 2;
-    let cut = &good[..good.len() - 7];
-    let other = if good.as_bytes()[middle] == b'A' { "B" } else { "A" };
-    let changed = format!("{}{other}{}", &good[..middle], &good[middle + 1..]);
-    let newer = good.replacen("#/s/1", "#/s/9", 1);
-    vec![
-        invalid("cut off", cut, DAMAGED),
-        invalid("one letter changed", changed, DAMAGED),
-        invalid("of a newer version", newer, "This link was made by a newer version"),
-        invalid("empty", "#/s/", DAMAGED),
-        invalid("with an unknown route", "#/x", "This address leads nowhere"),
+/// Returns invalid links that reach the page in different ways. The session's tests cover every kind of error.
+fn invalid_links(good: &str) -> [InvalidLink; 4] {
+    [
+        invalid("cut off", &good[..good.len() - 7], DAMAGED),
         invalid("with markup and control characters", "#/s/1<img src=x onerror=alert(1)>%00%ff\u{1f4a5}", DAMAGED),
         invalid("far too long", format!("#/s/1{}", "A".repeat(20_000)), "This link is longer"),
-        invalid("no protocol", "#/p/nonsense/start", "There is no protocol"),
-        invalid("no scenario", "#/p/raft/nonsense", "There is no scenario"),
+        // This error is found only after the protocol has been downloaded.
         invalid("a parameter out of range", "#/p/raft/start?nodes=4000000000", "nodes cannot be"),
-        invalid("no parameter", "#/p/raft/start?nonsense=1", "There is no parameter"),
-        invalid("without a route", "#nonsense", "This address leads nowhere"),
     ]
 }
 
@@ -58,7 +46,7 @@ pub(crate) fn invalid_links_show_one_error(engine: Engine) {
     // A link still works when it is copied with the full stop that ends its sentence.
     let with_full_stop = Page::open(&browser, &format!("{start}{good}."));
     assert_eq!((with_full_stop.position(), with_full_stop.error_notices()), (before.clone(), Vec::new()));
-    for InvalidLink { case, fragment, message } in invalid_links(&good).into_iter().take(4) {
+    for InvalidLink { case, fragment, message } in invalid_links(&good) {
         page.set_fragment(&fragment);
         browser
             .wait_until(case, || page.error_notices().iter().any(|notices| notices.starts_with(message)).then_some(()));

@@ -178,6 +178,8 @@ pub(crate) fn wasm_test_command() -> Result<Command> {
     let mut command = process::cargo(["test", WASM_TARGET]);
     command
         .env("CARGO_TARGET_WASM32_UNKNOWN_UNKNOWN_RUNNER", runner)
+        // The runner prefers Firefox if this is set.
+        .env_remove("GECKODRIVER")
         .env("CHROMEDRIVER", browsers::chromedriver()?)
         .env("WASM_BINDGEN_TEST_WEBDRIVER_JSON", repository::root().join("xtask/webdriver.json"))
         // The default for test files that do not configure where they run.

@@ -6,7 +6,7 @@ use std::path::{Path, PathBuf};
 
 fn main() -> Result<(), Box<dyn Error>> {
     let out = PathBuf::from(std::env::var("OUT_DIR")?);
-    consistory_words::compile(&["src/words.yml"], &out.join("words.rs"))?;
+    consistory_words::compile(&["src/words.yml", "src/comparison/words.yml"], &out.join("words.rs"))?;
     consistory_words::compile(&["src/guide/words.yml"], &out.join("guide.rs"))?;
     let (items, texts) = comparisons(Path::new("contests"))?;
     std::fs::write(out.join("comparisons.rs"), items)?;

@@ -14,7 +14,7 @@ use yew::prelude::*;
 
 /// The button's height, and its width with the long and the short label, in unscaled CSS pixels.
 const HEIGHT: f64 = 32.0;
-const WIDTHS: [(f64, &str); 2] = [(136.0, "stage.divide"), (64.0, "stage.divide-short")];
+const WIDTHS: [(f64, &str); 2] = [(136.0, "stage.divide"), (76.0, "stage.divide-short")];
 
 /// The properties of [`PartitionButton`].
 #[derive(PartialEq, Properties)]

@@ -1,18 +1,18 @@
-app.what: { en: "Simulated servers try to agree. Watch, break, rewind.", zh: "模拟多台服务器如何达成一致：观看、破坏、回退、分享。" }
-app.heading: { en: "Consistory: a live run", zh: "Consistory：实时模拟" }
+app.what: { en: "Watch, break and rewind protocols.", zh: "分布式协议模拟器：观察运行、注入故障、回退、分享。" }
+app.heading: { en: "Consistory: distributed protocol simulator", zh: "Consistory：分布式协议模拟器" }
 app.skip: { en: "Skip to the nodes", zh: "跳到节点" }
 app.loading: { en: "Loading…", zh: "正在加载……" }
 app.milliseconds: { en: "%{figure} ms", zh: "%{figure}毫秒" }
 app.full-page: { en: "Open in Consistory", zh: "在 Consistory 中打开" }
 app.screen: { en: "Full screen", zh: "全屏" }
-stage.title: { en: "Stage", zh: "舞台" }
+stage.title: { en: "Cluster view", zh: "集群视图" }
 stage.nodes: { en: "Nodes", zh: "节点" }
 stage.card: { en: "%{node}, %{role}, %{badge}", zh: "%{node}，%{role}，%{badge}" }
 stage.card-down: { en: "%{node}, %{role}", zh: "%{node}，%{role}" }
-stage.actions: { en: "What to do to %{node}", zh: "对 %{node} 的操作" }
-stage.more: { en: "More for %{node}", zh: "%{node} 的更多操作" }
+stage.actions: { en: "Actions for %{node}", zh: "对 %{node} 的操作" }
+stage.more: { en: "More actions for %{node}", zh: "%{node} 的更多操作" }
 stage.crash: { en: "Crash", zh: "崩溃" }
-stage.crash-lose-disk: { en: "Crash and lose the disk", zh: "崩溃并丢失磁盘" }
+stage.crash-lose-disk: { en: "Crash and lose disk", zh: "崩溃并丢失磁盘" }
 stage.leave: { en: "Leave", zh: "退出" }
 stage.join: { en: "Join", zh: "加入" }
 stage.restart: { en: "Restart", zh: "重启" }
@@ -24,21 +24,21 @@ stage.paused: { en: "Paused", zh: "已暂停" }
 stage.hidden-cells: { en: "%{count} older entries", zh: "另有 %{count} 条较早的日志条目" }
 stage.empty-log: { en: "log empty", zh: "日志为空" }
 stage.dots: { en: "%{have} of %{quorum} needed", zh: "已得 %{have}，需要 %{quorum}" }
-stage.skewed: { en: "Its clock runs faster or slower than real time", zh: "它的时钟走得比真实时间快或慢" }
-stage.jumped: { en: "Its clock was set forward or back", zh: "它的时钟被拨快或拨慢" }
+stage.skewed: { en: "Clock drift: this clock runs faster or slower than real time", zh: "时钟漂移：此时钟比真实时间走得快或慢" }
+stage.jumped: { en: "Clock jump: this clock was set forward or back", zh: "时钟跳变：此时钟被拨快或拨慢" }
 stage.set-back: { en: "clock −%{time}", zh: "时钟 −%{time}" }
 stage.set-forward: { en: "clock +%{time}", zh: "时钟 +%{time}" }
 stage.slow-by: { en: "slow %{time}", zh: "缓慢 %{time}" }
 stage.slow-disk-by: { en: "disk %{time}", zh: "磁盘 %{time}" }
-stage.slow-disk: { en: "A forced write takes that long", zh: "每次强制写入需要这么久" }
-stage.slow: { en: "It takes that long over whatever reaches it", zh: "处理每个到达的事件需要这么久" }
-stage.client-joins: { en: "%{client} comes", zh: "让 %{client} 到来" }
+stage.slow-disk: { en: "Latency of each forced write", zh: "每次强制写入的延迟" }
+stage.slow: { en: "Processing time for each event", zh: "每个事件的处理时间" }
+stage.client-joins: { en: "Add client %{client}", zh: "添加客户端 %{client}" }
 stage.request: { en: "Send a request as %{client}", zh: "让 %{client} 发送请求" }
 stage.no-operation: { en: "no request yet", zh: "尚无请求" }
-stage.asks: { en: "asks %{server}", zh: "询问 %{server}" }
+stage.asks: { en: "sent to %{server}", zh: "发往 %{server}" }
 stage.waiting: { en: "%{asks} · %{time}", zh: "%{asks} · %{time}" }
 stage.client: { en: "%{client}, %{operation}, %{state}", zh: "%{client}，%{operation}，%{state}" }
-stage.answered: { en: "answered by %{server}", zh: "%{server} 已答复" }
+stage.answered: { en: "response from %{server}", zh: "%{server} 已响应" }
 stage.unknown: { en: "unknown", zh: "结果未知" }
 stage.failed: { en: "failed", zh: "失败" }
 stage.partition: { en: "partition · %{groups}", zh: "网络分区 · %{groups}" }
@@ -46,8 +46,8 @@ stage.open: { en: "%{clients}: on both sides", zh: "%{clients}：两侧均可达
 stage.menu: { en: "Node %{node}", zh: "节点 %{node}" }
 stage.link: { en: "Link %{a} – %{b}", zh: "链路 %{a} – %{b}" }
 stage.clock: { en: "Clock", zh: "时钟" }
-stage.exact: { en: "exact", zh: "准确" }
-stage.cut: { en: "Cut links (pressed: cut)", zh: "切断链路（按下即切断）" }
+stage.exact: { en: "no drift", zh: "无漂移" }
+stage.cut: { en: "Cut or restore links", zh: "切断或恢复链路" }
 stage.direction: { en: "%{from} → %{to}", zh: "%{from} → %{to}" }
 stage.cut-direction: { en: "Cut %{from} → %{to}", zh: "切断 %{from} → %{to}" }
 stage.message: { en: "%{name} %{from} → %{to}", zh: "%{name} %{from} → %{to}" }
@@ -57,11 +57,11 @@ stage.release: { en: "Release", zh: "放行" }
 stage.delay: { en: "Delay 10 ms", zh: "延迟 10 毫秒" }
 stage.deliver: { en: "Deliver now", zh: "立即送达" }
 stage.duplicate: { en: "Duplicate", zh: "复制" }
-stage.hint: { en: "Click anything; draw a line to divide the network.", zh: "点按任意对象；画一条线可把网络分开。" }
-stage.hint-card: { en: "Let go on another card to cut its link with %{node}, outside the ring or across a wall to move %{node} there.", zh: "在另一张卡片上松手：切断它与 %{node} 的链路；在圆环外或墙的另一侧松手：把 %{node} 移到那一侧。" }
-stage.hint-line: { en: "Let go to divide the network along this line.", zh: "松手后，网络将沿这条线分区。" }
+stage.hint: { en: "Click anything; draw a line to partition the network.", zh: "点按任意对象；画一条线可制造网络分区。" }
+stage.hint-card: { en: "Drop on another card to cut its link to %{node}. Drop outside the ring or across a partition to move %{node} there.", zh: "拖到另一张卡片上可切断它与 %{node} 的链路；拖到圆环外或分区另一侧可把 %{node} 移到该侧。" }
+stage.hint-line: { en: "Release to partition the network along this line.", zh: "松手后，网络将沿这条线分区。" }
 stage.rules-off-short: { en: "Rules off: %{count}", zh: "规则：−%{count}" }
-stage.divide: { en: "Divide the network", zh: "分割网络" }
-stage.divide-short: { en: "Divide", zh: "分割" }
+stage.divide: { en: "Partition network", zh: "制造网络分区" }
+stage.divide-short: { en: "Partition", zh: "分区" }
 stage.divide-now: { en: "Draw a line ×", zh: "请画一条线 ×" }
 stage.divide-cancel: { en: "Draw a line between the nodes, or press here to cancel", zh: "请画一条线把节点分开，或按此处取消" }

@@ -16,15 +16,15 @@ const COMMANDS: [(&str, &str); 12] = [
     ("cut", "versus.cut"),
     ("halves", "versus.halves"),
     ("heal", "versus.heal"),
-    ("storm", "versus.storm"),
-    ("storm off", "versus.storm-off"),
+    ("inject-faults", "versus.storm"),
+    ("inject-faults off", "versus.storm-off"),
     ("adversary on", "versus.adversary"),
     ("adversary off", "versus.adversary-off"),
     ("heal all", "versus.calm"),
 ];
 
 /// The statement for random fault injection that a protocol should survive.
-const FAULT_INJECTION: &str = "storm faults=20 every=200ms..600ms lasting=200ms..900ms spare=majority";
+const FAULT_INJECTION: &str = "inject-faults faults=20 every=200ms..600ms lasting=200ms..900ms spare=majority";
 
 /// The values of the form.
 #[derive(Clone, PartialEq)]
@@ -102,7 +102,7 @@ fn statement(draft: &Draft, nodes: &Nodes) -> String {
     let Draft { command, node, other } = draft;
     match *command {
         "halves" => halves(node, &nodes.common, &nodes.clients),
-        "storm" => FAULT_INJECTION.to_owned(),
+        "inject-faults" => FAULT_INJECTION.to_owned(),
         "cut" => format!("cut {node} -- {other}"),
         _ if node_count(command) == 1 => format!("{command} {node}"),
         _ => (*command).to_owned(),
@@ -210,7 +210,7 @@ mod tests {
         assert_eq!(build("halves", "n4", ""), "partition {n4 n5 n1 c1} {n2 n3 c2}");
         assert_eq!(build("heal all", "n4", ""), "heal all");
         assert_eq!(build("adversary on", "n4", ""), "adversary on");
-        assert!(build("storm", "", "").starts_with("storm faults=20 "));
+        assert!(build("inject-faults", "", "").starts_with("inject-faults faults=20 "));
     }
 
     #[test]

@@ -12,12 +12,12 @@ const DURATIONS: [(&str, &str); 3] = [
     ("200ms..900ms", "storm.lasting.medium"),
     ("1s..3s", "storm.lasting.long"),
 ];
-const SPARE: [(&str, &str); 2] = [("majority", "storm.spare.majority"), ("nobody", "storm.spare.nobody")];
+const SPARE: [(&str, &str); 2] = [("majority", "storm.spare.majority"), ("none", "storm.spare.nobody")];
 
 fn start_statements(values: &[String]) -> Vec<String> {
     match values {
         [faults, every, lasting, spare] => {
-            vec![format!("storm faults={} every={every} lasting={lasting} spare={spare}", faults.trim())]
+            vec![format!("inject-faults faults={} every={every} lasting={lasting} spare={spare}", faults.trim())]
         }
         _ => Vec::new(),
     }
@@ -39,7 +39,7 @@ pub(super) fn FaultInjectionForm() -> Html {
             <p class="note">{ store.word("storm.why") }</p>
             { form.view(store, "storm.title", fields, &[
                 ("storm.begin", start_statements),
-                ("storm.end", |_| vec!["storm off".to_owned()]),
+                ("storm.end", |_| vec!["inject-faults off".to_owned()]),
                 ("storm.calm", |_| vec!["heal all".to_owned()]),
             ]) }
         </>

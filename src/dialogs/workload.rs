@@ -38,7 +38,7 @@ fn timeout_statements(values: &[String]) -> Vec<String> {
         time => format!("{time}ms"),
     };
     let (retry, give_up) = (time(retry), time(give_up));
-    clients(client).map(|client| format!("patience {client} retry={retry} give_up={give_up}")).collect()
+    clients(client).map(|client| format!("client-timeouts {client} retry={retry} give_up={give_up}")).collect()
 }
 
 fn all_client_names(store: &Store) -> String {
@@ -117,6 +117,6 @@ mod tests {
             ]
         );
         assert_eq!(stop_statements(&values(&["c2"])), ["workload c2 off"]);
-        assert_eq!(timeout_statements(&values(&["c1", "250", ""])), ["patience c1 retry=250ms give_up=never"]);
+        assert_eq!(timeout_statements(&values(&["c1", "250", ""])), ["client-timeouts c1 retry=250ms give_up=never"]);
     }
 }

@@ -9,7 +9,7 @@ use consistory_protocols::api::notation::parse_duration;
 use std::ffi::OsString;
 use std::path::PathBuf;
 
-/// Consistency protocols that you can run, break and share.
+/// Simulate distributed protocols, inject faults and check consistency
 #[derive(Parser)]
 #[command(name = "consistory", version, disable_help_subcommand = true)]
 pub(crate) struct Arguments {
@@ -19,32 +19,34 @@ pub(crate) struct Arguments {
 
 #[derive(Subcommand)]
 pub(crate) enum Command {
-    /// List the protocols with their parameters, properties, rules to switch off, scenarios and metrics
+    /// List the protocols with their parameters, properties, mutants, scenarios and metrics
     List(List),
-    /// Run a scenario and say what came of it
+    /// Run a scenario and print the result
     Run(Run),
-    /// Print what happens in a scenario, one fact a line
+    /// Run a scenario and print a line-by-line transcript
     Transcript(Scenario),
     /// Run a scenario with many seeds and summarise its metrics
     Sweep(Sweep),
     /// Merge the output of `sweep --shard`
     SweepMerge(SweepMerge),
-    /// Put several protocols through one script, and print their figures side by side
+    /// Run several protocols on the same script and compare their metrics
     Versus(Versus),
-    /// Search for a run that breaks a property, and make it small
+    /// Find and minimise a counterexample to a property
+    #[command(name = "counterexample", alias = "hunt")]
     Hunt(Hunt),
-    /// Put protocols through random faults; nothing may break
+    /// Run protocols under random fault injection and report any violation
     Soak(Soak),
-    /// Explore every reachable state of a model
+    /// Check the reachable states of an abstract model, or of a protocol within bounds
+    #[command(name = "model-check", alias = "explore")]
     Explore(Explore),
-    /// Print a whole run for another tool
+    /// Export a run as a trace, a diagram or an image
     Export(Export),
-    /// Judge a recorded history of clients' operations
+    /// Check a recorded history against a consistency model
     Check(Check),
-    /// Make a share link of a scenario, or a scenario of a share link
+    /// Convert between scenarios and share links
     #[command(subcommand)]
     Link(LinkCommand),
-    /// Measure the core
+    /// Benchmark the simulator
     Bench(Bench),
     #[command(hide = true)]
     Grade {
@@ -55,21 +57,21 @@ pub(crate) enum Command {
 
 #[derive(Args)]
 pub(crate) struct List {
-    /// Print one JSON object
+    /// Print the result as JSON
     #[arg(long)]
     pub(crate) json: bool,
 }
 
-/// A scenario, and what takes the place of parts of it.
+/// A scenario and its overrides.
 #[derive(Args)]
 pub(crate) struct Scenario {
-    /// A file, a gallery id such as raft/split-vote, a protocol's id, - for standard input, or a share link
+    /// A file, a scenario id such as raft/split-vote, a protocol id, a share link, or - for standard input
     #[arg(value_name = "SCENARIO")]
     pub(crate) name: String,
     /// Set a parameter, for example loss=2% or `election_timeout=300ms..600ms`
     #[arg(long = "set", value_name = "NAME=VALUE", value_parser = setting)]
     pub(crate) settings: Vec<(String, String)>,
-    /// Switch a rule of the protocol off
+    /// Enable a mutant, which disables one rule of the protocol
     #[arg(long = "mutant", value_name = "M")]
     pub(crate) mutants: Vec<String>,
 }
@@ -79,10 +81,10 @@ pub(crate) struct Scenario {
 pub(crate) struct Course {
     #[command(flatten)]
     pub(crate) scenario: Scenario,
-    /// The seed of every random draw
+    /// Random seed
     #[arg(long, value_name = "N")]
     pub(crate) seed: Option<u64>,
-    /// When the run ends, for example 1.5s
+    /// Virtual time at which the run ends, for example 1.5s
     #[arg(long, value_name = "DURATION", value_parser = virtual_time)]
     pub(crate) until: Option<Time>,
 }
@@ -91,25 +93,25 @@ pub(crate) struct Course {
 pub(crate) struct Run {
     #[command(flatten)]
     pub(crate) course: Course,
-    /// More runs: links, or files with links, one a line or a column of a spreadsheet. Then each gets a row
+    /// More runs to grade, one row each: links, or files of links (one per line, or a spreadsheet column)
     #[arg(value_name = "LINK")]
     pub(crate) more: Vec<String>,
-    /// Grade: what must be so at the end, as a scenario writes it, for example "stale-read reached"
+    /// Grade each run against an expectation in scenario syntax, checked at the end, for example "stale-read reached"
     #[arg(long, value_name = "EXPECTATION")]
     pub(crate) expect: Vec<String>,
-    /// Grade: the scenario whose protocol, parameters and rules the runs must have
+    /// Require each graded run to use this scenario's protocol, parameters and rules
     #[arg(long, value_name = "SCENARIO")]
     pub(crate) from: Option<String>,
-    /// Write every event to a file, one JSON object a line
+    /// Write every event to a file as JSON Lines
     #[arg(long, value_name = "FILE")]
     pub(crate) trace: Option<PathBuf>,
-    /// Write the history of the clients' operations to a file, one JSON object a line
+    /// Write the history of client operations to a file as JSON Lines
     #[arg(long, value_name = "FILE")]
     pub(crate) history: Option<PathBuf>,
-    /// Print one row a link, for a spreadsheet
+    /// Print CSV, one row per link
     #[arg(long, conflicts_with = "json")]
     pub(crate) csv: bool,
-    /// Print one JSON object; of several runs, a list of them
+    /// Print the result as JSON (an array when grading)
     #[arg(long)]
     pub(crate) json: bool,
 }
@@ -118,24 +120,25 @@ pub(crate) struct Run {
 pub(crate) struct Export {
     #[command(flatten)]
     pub(crate) course: Course,
-    /// What is printed
+    /// Output format
     #[arg(long)]
     pub(crate) format: ExportFormat,
-    /// Draw pictures on the dark theme's paper
+    /// Use the dark theme for SVG output
     #[arg(long)]
     pub(crate) dark: bool,
 }
 
-/// What a run can be printed as.
+/// An export format.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, ValueEnum)]
 pub(crate) enum ExportFormat {
-    /// Every event as one JSON object a line, as `run --trace` writes them
+    /// Every event as JSON Lines, the same as `run --trace`
     Jsonl,
-    /// A log with vector clocks that `ShiViz` draws
+    /// A log with vector clocks, for `ShiViz`
     Shiviz,
-    /// A sequence diagram in Mermaid's language
+    /// A Mermaid sequence diagram
     Mermaid,
-    /// The stage at the end of the run, as SVG
+    /// The cluster view at the end of the run, as SVG
+    #[value(name = "cluster", alias = "stage")]
     Stage,
     /// The space-time diagram, as SVG
     Diagram,
@@ -145,167 +148,168 @@ pub(crate) enum ExportFormat {
 pub(crate) struct Sweep {
     #[command(flatten)]
     pub(crate) scenario: Scenario,
-    /// The seeds, both ends included
+    /// Inclusive range of seeds
     #[arg(long, value_name = "A..B", value_parser = seeds)]
     pub(crate) seeds: Seeds,
-    /// The metrics; `consistory list` names them
+    /// Metrics to summarise; see `consistory list`
     #[arg(long = "metric", value_name = "NAME", value_delimiter = ',', required = true)]
     pub(crate) metrics: Vec<String>,
-    /// When each run ends
+    /// Virtual time at which each run ends
     #[arg(long, value_name = "DURATION", value_parser = virtual_time)]
     pub(crate) until: Option<Time>,
-    /// Also count the runs in which a metric is at or below a value
+    /// Also report the fraction of runs in which a metric is at most VALUE
     #[arg(long, value_name = "NAME=VALUE", value_parser = bound)]
     pub(crate) at_most: Option<(String, f64)>,
-    /// Run only every N-th seed, beginning with the K-th, and print what `sweep-merge` needs
+    /// Run only shard K of N (every N-th seed, starting with the K-th) and print the input for `sweep-merge`
     #[arg(long, value_name = "K/N", value_parser = shard)]
     pub(crate) shard: Option<Shard>,
-    /// Print one row a seed
+    /// Print CSV, one row per seed
     #[arg(long, conflicts_with = "json")]
     pub(crate) csv: bool,
-    /// Print one JSON object
+    /// Print the result as JSON
     #[arg(long)]
     pub(crate) json: bool,
 }
 
 #[derive(Args)]
 pub(crate) struct SweepMerge {
-    /// The outputs of all shards
+    /// Output files of all shards
     #[arg(required = true, value_name = "FILE")]
     pub(crate) files: Vec<PathBuf>,
 }
 
 #[derive(Args)]
 pub(crate) struct Versus {
-    /// A file, the id of a contest such as partition, - for standard input, or a share link
+    /// A file, a comparison id such as partition, a share link, or - for standard input
+    #[arg(value_name = "COMPARISON")]
     pub(crate) contest: String,
-    /// Print one JSON object
+    /// Print the result as JSON
     #[arg(long)]
     pub(crate) json: bool,
 }
 
 #[derive(Args)]
 pub(crate) struct Hunt {
-    /// The protocol's id
+    /// Protocol id; see `consistory list`
     pub(crate) protocol: String,
-    /// Switch a rule of the protocol off
+    /// Enable a mutant, which disables one rule of the protocol
     #[arg(long = "mutant", value_name = "M")]
     pub(crate) mutants: Vec<String>,
-    /// The property to break; without it, the one that the mutant is said to break, or any
+    /// Property to violate [default: the one the mutant is expected to violate, otherwise any]
     #[arg(long, value_name = "P")]
     pub(crate) property: Option<String>,
-    /// How many runs to try at most; 10000 without it and without --budget
+    /// Maximum number of runs [default: 10000, or unlimited with --budget]
     #[arg(long, value_name = "N", conflicts_with = "budget")]
     pub(crate) runs: Option<u64>,
-    /// How long to try at most
+    /// Time limit for the search
     #[arg(long, value_name = "DURATION", value_parser = duration)]
     pub(crate) budget: Option<Time>,
-    /// Let some crashes lose the disk
+    /// Also inject crashes that lose the node's disk
     #[arg(long)]
     pub(crate) lose_disk: bool,
-    /// Print one JSON object
+    /// Print the result as JSON
     #[arg(long)]
     pub(crate) json: bool,
 }
 
 #[derive(Args)]
 pub(crate) struct Soak {
-    /// The protocol's id; without it, every protocol
+    /// Protocol id [default: all protocols]
     #[arg(long, value_name = "P")]
     pub(crate) protocol: Option<String>,
-    /// The seeds, both ends included
+    /// Inclusive range of seeds
     #[arg(long, value_name = "A..B", value_parser = seeds, default_value = "1..10000")]
     pub(crate) seeds: Seeds,
-    /// Print one JSON object
+    /// Print the result as JSON
     #[arg(long)]
     pub(crate) json: bool,
 }
 
 #[derive(Args)]
 pub(crate) struct Explore {
-    /// The model's id; `consistory list` names them
+    /// Model or protocol id (write protocol:ID if a model has the same id); see `consistory list`
     pub(crate) model: String,
     /// Set a parameter, for example `resource_managers=4`
     #[arg(long = "set", value_name = "NAME=VALUE", value_parser = assignment)]
     pub(crate) settings: Vec<(String, String)>,
-    /// How many distinct states to keep at most; 40000000 without it
+    /// Maximum number of distinct states, capped at 2000000 for a protocol [default: 40000000]
     #[arg(long, value_name = "N", value_parser = states)]
     pub(crate) max_states: Option<u32>,
-    /// Print one JSON object
+    /// Print the result as JSON
     #[arg(long)]
     pub(crate) json: bool,
 }
 
 #[derive(Args)]
 pub(crate) struct Check {
-    /// The history: a file, or - for standard input
+    /// History file, or - for standard input
     pub(crate) file: String,
-    /// The consistency model: linearizable, sequential, causal, pram, read-your-writes, monotonic-reads,
-    /// monotonic-writes, writes-follow-reads or eventual; of transactions, strict-serializable, serializable,
-    /// snapshot-isolation, read-committed or read-uncommitted. A bank is judged by its total without one
+    /// Consistency model: linearizable, sequential, causal, pram, read-your-writes, monotonic-reads,
+    /// monotonic-writes, writes-follow-reads or eventual. For transactions: strict-serializable, serializable,
+    /// snapshot-isolation, read-committed or read-uncommitted. Optional for a bank, whose total is checked regardless
     #[arg(long, value_parser = model)]
     pub(crate) model: Option<Model>,
-    /// What the history is about: register, cas-register, kv, list-append, set, counter, queue, lock, transactions or bank;
-    /// without it, told by the operations
+    /// Object type: register, cas-register, kv, list-append, set, counter, queue, lock, transactions or bank
+    /// [default: detected from the operations]
     #[arg(long, value_parser = subject)]
     pub(crate) object: Option<Workload>,
-    /// How the history is written; without it, told by its content
+    /// History format [default: detected from the content]
     #[arg(long)]
     pub(crate) format: Option<Format>,
-    /// What each object holds at first, written as in JSON; of transactions and of a bank, each key with its value, such as
-    /// {"x":1,"y":2}; without it, nothing
+    /// Initial value of each object, as JSON. For transactions or a bank, a map from keys to values, such as
+    /// {"x":1,"y":2} [default: empty]
     #[arg(long, value_name = "V", allow_hyphen_values = true)]
     pub(crate) initial: Option<String>,
-    /// How long to search at most; 60s without it
-    #[arg(long, value_name = "DURATION", value_parser = duration, default_value = "60s", hide_default_value = true)]
+    /// Time limit for the search
+    #[arg(long, value_name = "DURATION", value_parser = duration, default_value = "60s")]
     pub(crate) budget: Time,
-    /// The accounts of a bank, such as 0,1,2; without them, those of --initial, or any
+    /// Bank accounts, such as 0,1,2 [default: those in --initial, otherwise any]
     #[arg(long, value_name = "A,B", value_delimiter = ',')]
     pub(crate) accounts: Vec<String>,
-    /// What lies in all accounts of a bank together; without it, the sum of --initial
+    /// Expected sum of all bank balances [default: the sum of --initial]
     #[arg(long, value_name = "N", allow_hyphen_values = true)]
     pub(crate) total: Option<i64>,
-    /// Accounts of a bank may be overdrawn
+    /// Allow negative bank balances
     #[arg(long)]
     pub(crate) negative: bool,
-    /// Print one JSON object
+    /// Print the result as JSON
     #[arg(long)]
     pub(crate) json: bool,
 }
 
-/// How a history is written.
+/// A history file format.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, ValueEnum)]
 pub(crate) enum Format {
-    /// JSON: one object a line, or one array of objects
+    /// JSON: one object per line, or an array of objects
     Jsonl,
-    /// Jepsen's EDN: one map a line, or one vector of maps
+    /// Jepsen EDN: one map per line, or a vector of maps
     JepsenEdn,
-    /// Jepsen's history.txt, or its log: process, type, function and value in columns
+    /// Jepsen history.txt or log: process, type, function and value in columns
     JepsenTxt,
 }
 
 #[derive(Subcommand)]
 pub(crate) enum LinkCommand {
-    /// Print the share link of a scenario file
+    /// Print the share link for a scenario file
     Encode {
-        /// The file, or - for standard input
+        /// Scenario file, or - for standard input
         file: String,
     },
-    /// Print a share link as a scenario
+    /// Print the scenario in a share link
     Decode {
-        /// The link: a whole address, its part from # on, or what follows ?s=
+        /// Share link: a full URL, its fragment (starting at #), or the value after ?s=
         link: String,
     },
 }
 
 #[derive(Args)]
 pub(crate) struct Bench {
-    /// Figures whose names begin with it; without it, all
+    /// Run only the benchmarks whose names start with NAME [default: all]
     pub(crate) name: Option<String>,
-    /// Print one JSON object
+    /// Print the result as JSON
     #[arg(long)]
     pub(crate) json: bool,
-    /// Print the names of the figures, one a line, and measure nothing
+    /// List the benchmarks without running them
     #[arg(long, conflicts_with = "json")]
     pub(crate) list: bool,
 }
@@ -329,65 +333,65 @@ const SEEDS_MAX: u64 = 100_000_000;
 
 fn seeds(text: &str) -> Result<Seeds, String> {
     let ends = text.split_once("..").and_then(|(first, last)| Some((first.parse().ok()?, last.parse().ok()?)));
-    let (first, last) = ends.ok_or("write two whole numbers with two dots between them, such as 1..1000")?;
+    let (first, last) = ends.ok_or("expected a range of integers, such as 1..1000")?;
     if first > last || last - first >= SEEDS_MAX {
-        return Err(format!("the first seed is at most the last, and there are at most {SEEDS_MAX}"));
+        return Err(format!("expected A..B with A <= B and at most {SEEDS_MAX} seeds"));
     }
     Ok(Seeds { first, last })
 }
 
 fn shard(text: &str) -> Result<Shard, String> {
     let parts = text.split_once('/').and_then(|(number, of)| Some((number.parse().ok()?, of.parse().ok()?)));
-    let (number, of) = parts.ok_or("write the shard's number and how many there are, such as 1/4")?;
+    let (number, of) = parts.ok_or("expected K/N (shard number and shard count), such as 1/4")?;
     if number == 0 || number > of {
-        return Err("the shard's number lies between 1 and how many there are".to_owned());
+        return Err("the shard number must be between 1 and the shard count".to_owned());
     }
     Ok(Shard { number, of })
 }
 
 fn setting(text: &str) -> Result<(String, String), String> {
-    let (name, value) = text.split_once('=').ok_or("write a parameter's name, =, and its value, such as loss=2%")?;
+    let (name, value) = text.split_once('=').ok_or("expected NAME=VALUE, such as loss=2%")?;
     if name == "seed" {
-        return Err("a seed is set by --seed N, or by --seeds A..B in a sweep".to_owned());
+        return Err("set the seed with --seed N, or with --seeds A..B in a sweep".to_owned());
     }
     Ok((name.to_owned(), value.to_owned()))
 }
 
 fn assignment(text: &str) -> Result<(String, String), String> {
     let assignment = text.split_once('=').map(|(name, value)| (name.to_owned(), value.to_owned()));
-    assignment.ok_or_else(|| "write a parameter's name, =, and its value, such as resource_managers=4".to_owned())
+    assignment.ok_or_else(|| "expected NAME=VALUE, such as resource_managers=4".to_owned())
 }
 
 fn states(text: &str) -> Result<u32, String> {
     let states = text.parse::<u32>().ok().filter(|states| (1..=STATES_MAX).contains(states));
-    states.ok_or_else(|| format!("write a whole number from 1 to {STATES_MAX}"))
+    states.ok_or_else(|| format!("expected an integer from 1 to {STATES_MAX}"))
 }
 
 fn bound(text: &str) -> Result<(String, f64), String> {
     let bound = text.split_once('=').and_then(|(name, value)| Some((name.to_owned(), value.parse().ok()?)));
     let bound: Option<(String, f64)> = bound.filter(|(_, value): &(String, f64)| value.is_finite());
-    bound.ok_or_else(|| "write a metric's name, =, and a number, such as time_to_leader_ms=650".to_owned())
+    bound.ok_or_else(|| "expected METRIC=NUMBER, such as time_to_leader_ms=650".to_owned())
 }
 
 fn duration(text: &str) -> Result<Time, String> {
-    parse_duration(text).ok_or_else(|| "write a duration, such as 500us, 20ms or 1.5s".to_owned())
+    parse_duration(text).ok_or_else(|| "expected a duration, such as 500us, 20ms or 1.5s".to_owned())
 }
 
 fn model(text: &str) -> Result<Model, String> {
     let known = || Model::ALL.into_iter().chain(Model::TRANSACTIONAL).map(Model::id).collect::<Vec<_>>();
-    Model::from_id(text).ok_or_else(|| format!("the models are {}", known().join(", ")))
+    Model::from_id(text).ok_or_else(|| format!("possible values: {}", known().join(", ")))
 }
 
 fn subject(text: &str) -> Result<Workload, String> {
     let known = || Workload::all().map(Workload::id).collect::<Vec<_>>();
-    Workload::from_id(text).ok_or_else(|| format!("the objects are {}", known().join(", ")))
+    Workload::from_id(text).ok_or_else(|| format!("possible values: {}", known().join(", ")))
 }
 
 fn virtual_time(text: &str) -> Result<Time, String> {
     let time = duration(text)?;
     let longest = consistory_session::scenario::TIME_MAX;
     if time > longest {
-        return Err("a run lasts at most an hour of virtual time, 3600s".to_owned());
+        return Err("the maximum is 3600s (one hour of virtual time)".to_owned());
     }
     Ok(time)
 }

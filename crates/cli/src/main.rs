@@ -47,6 +47,6 @@ fn execute(command: &Command) -> Result<Status, CliError> {
 
 fn not_implemented(command: &str) -> CliError {
     CliError::new(format!(
-        "{command}: this version does not have that command yet; `consistory run --help` says how links are graded."
+        "{command}: this command is not implemented in this version; to grade links, see `consistory run --help`."
     ))
 }

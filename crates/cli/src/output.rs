@@ -41,7 +41,7 @@ impl CliError {
 
     /// Creates the error for a file that cannot be read or written.
     pub(crate) fn io(path: &Path, error: &std::io::Error) -> Self {
-        Self(format!("{}: {error}; check the name and its permissions.", path.display()))
+        Self(format!("{}: {error}; check the path and its permissions.", path.display()))
     }
 }
 
@@ -70,13 +70,13 @@ pub(crate) fn report_usage_error(error: &clap::Error) -> ExitCode {
         };
     }
     if error.kind() == ErrorKind::DisplayHelpOnMissingArgumentOrSubcommand {
-        return report_error(&CliError::new("a command is missing; `consistory --help` lists them."));
+        return report_error(&CliError::new("missing command; see `consistory --help`."));
     }
     let rendered = error.render().to_string();
     let paragraphs = rendered.split("\n\n").map(str::trim);
     let messages = paragraphs.filter(|text| !text.starts_with("Usage:") && !text.starts_with("For more information"));
     let messages: Vec<&str> = messages.map(|text| text.strip_prefix("error: ").unwrap_or(text)).collect();
-    report_error(&CliError::new(format!("{}; `consistory --help` explains the arguments.", messages.join("; "))))
+    report_error(&CliError::new(format!("{}; see `consistory --help`.", messages.join("; "))))
 }
 
 /// Prints to standard output. A closed pipe is not an error.
@@ -84,7 +84,7 @@ pub(crate) fn print(text: &str) -> Result<(), CliError> {
     let mut out = std::io::stdout().lock();
     match out.write_all(text.as_bytes()).and_then(|()| out.flush()) {
         Err(error) if error.kind() != IoErrorKind::BrokenPipe => {
-            Err(CliError::new(format!("standard output: {error}; check where it is sent.")))
+            Err(CliError::new(format!("standard output: {error}; check the pipe or redirection.")))
         }
         Ok(()) | Err(_) => Ok(()),
     }

@@ -104,8 +104,8 @@ pub(crate) fn load(argument: &str) -> Result<Loaded, CliError> {
     }
     let protocols = IDS.join(", ");
     Err(CliError::new(format!(
-        "SCENARIO {}: there is no such file, scenario or share link; `consistory list` names the scenarios, \
-         and the protocols are {protocols}.",
+        "SCENARIO {}: not a file, scenario id or share link; see `consistory list` for scenarios. \
+         Available protocols: {protocols}.",
         truncate(argument)
     )))
 }
@@ -152,7 +152,7 @@ fn file(path: &Path) -> Result<(String, Vec<u8>), CliError> {
 fn standard_input() -> Result<(String, Vec<u8>), CliError> {
     let mut bytes = Vec::new();
     let read = std::io::stdin().lock().read_to_end(&mut bytes);
-    read.map_err(|error| CliError::new(format!("standard input: {error}; check where it comes from.")))?;
+    read.map_err(|error| CliError::new(format!("standard input: {error}; check the pipe or redirection.")))?;
     Ok(("standard input".to_owned(), bytes))
 }
 
@@ -171,7 +171,7 @@ fn text(name: String, bytes: Vec<u8>) -> Result<(String, String), CliError> {
         Ok(text) => Ok((name, text.strip_prefix('\u{FEFF}').map(str::to_owned).unwrap_or(text))),
         Err(error) => {
             let offset = error.utf8_error().valid_up_to() + 1;
-            Err(CliError::new(format!("{name}: byte {offset} is not UTF-8; save the file as UTF-8 text.")))
+            Err(CliError::new(format!("{name}: byte {offset} is not valid UTF-8; save the file as UTF-8.")))
         }
     }
 }

@@ -1,73 +1,73 @@
-bank.lost: { en: "money is lost: the accounts have %{sum} of %{total} in all", zh: "有钱丢失：各账户合计 %{sum}，应为 %{total}" }
-bank.made: { en: "money is made: the accounts have %{sum} in all, and there are %{total}", zh: "凭空多出了钱：各账户合计 %{sum}，应为 %{total}" }
+bank.lost: { en: "money was lost: the balances sum to %{sum}, expected %{total}", zh: "总额减少：各账户余额合计 %{sum}，应为 %{total}" }
+bank.made: { en: "money was created: the balances sum to %{sum}, expected %{total}", zh: "总额增加：各账户余额合计 %{sum}，应为 %{total}" }
 bank.missing: { en: "account %{account} is missing from a read of all balances", zh: "读取全部余额时缺少账户 %{account}" }
 bank.negative: { en: "account %{account} is overdrawn: %{balance}", zh: "账户 %{account} 透支：%{balance}" }
-bank.no-number: { en: "account %{account} has %{balance}, which is no whole number", zh: "账户 %{account} 的余额 %{balance} 不是整数" }
-bank.read: { en: "An ok read of a bank tells all balances: a map from accounts to whole numbers.", zh: "银行的读取成功时应给出全部余额：从账户到整数的映射。" }
-bank.transfer: { en: "A transfer has a map with from, to and amount, a whole number.", zh: "转账的值是含有 from、to 和 amount（整数）的映射。" }
-bank.unexpected: { en: "a read shows account %{account}, which is none of the bank's", zh: "读取结果中出现了不属于该银行的账户 %{account}" }
+bank.no-number: { en: "account %{account} has a non-integer balance: %{balance}", zh: "账户 %{account} 的余额 %{balance} 不是整数" }
+bank.read: { en: "An ok read of a bank must return all balances, as a map from accounts to integers.", zh: "银行的读操作成功时必须返回全部余额，即从账户到整数的映射。" }
+bank.transfer: { en: "The value of a transfer must be a map with from, to and an integer amount.", zh: "转账的值必须是包含 from、to 和 amount（整数）的映射。" }
+bank.unexpected: { en: "a read returned the unknown account %{account}", zh: "读操作返回了未知账户 %{account}" }
 
-document.deep: { en: "Forms lie more than %{limit} deep in each other here; a history does not need that.", zh: "此处嵌套超过 %{limit} 层；历史记录用不着这么深。" }
-document.follows: { en: "Something follows the list of records; a history is one list, or one record after another.", zh: "记录列表之后还有内容；历史应是一个列表，或逐条排列的记录。" }
-document.json: { en: "This is no JSON (%{why}); a history is one object after another, such as {\"process\":1,\"type\":\"invoke\",\"f\":\"read\"}, or an array of those.", zh: "这不是 JSON（%{why}）；历史由一个接一个的对象组成，例如 {\"process\":1,\"type\":\"invoke\",\"f\":\"read\"}，或是这些对象的数组。" }
-document.open: { en: "The file ends inside of its list; close it, or look whether it was cut off.", zh: "文件在列表中间就结束了；请补上结尾的括号，或检查文件是否被截断。" }
-document.too-long: { en: "This is more than %{limit} operations, the most that can be read here; shorten the history, or take some of its keys.", zh: "操作超过 %{limit} 个，这是此处所能读取的上限；请缩短历史，或只取其中一部分键。" }
+document.deep: { en: "The input is nested too deeply; the maximum depth is %{limit}.", zh: "嵌套过深；最多允许 %{limit} 层。" }
+document.follows: { en: "Unexpected content follows the list of records; a history must be a single list or a sequence of records.", zh: "记录列表之后有多余的内容；历史必须是单个列表或一系列记录。" }
+document.json: { en: "Invalid JSON (%{why}); expected a sequence or an array of objects such as {\"process\":1,\"type\":\"invoke\",\"f\":\"read\"}.", zh: "JSON 无效（%{why}）；应为对象序列或对象数组，对象形如 {\"process\":1,\"type\":\"invoke\",\"f\":\"read\"}。" }
+document.open: { en: "Unexpected end of file inside a list; add the closing bracket, or check whether the file was truncated.", zh: "文件在列表中意外结束；请补上右括号，或检查文件是否被截断。" }
+document.too-long: { en: "The history exceeds the limit of %{limit} operations; shorten it, or keep only some of its keys.", zh: "历史超出了 %{limit} 个操作的上限；请缩短历史，或只保留部分键。" }
 
-edn.end: { en: "The file ends inside of a form; each is a map such as {:process 1, :type :invoke, :f :read, :value nil}.", zh: "文件在一个形式中间就结束了；每条记录都是映射，例如 {:process 1, :type :invoke, :f :read, :value nil}。" }
-edn.key-twice: { en: "A map has a key twice; leave one of them out.", zh: "映射中有重复的键；请去掉其中一个。" }
-edn.keyword: { en: "This is no keyword; one is a colon and a name, such as :read.", zh: "这不是关键字；关键字由冒号和名称组成，例如 :read。" }
-edn.member-twice: { en: "A set has a member twice; leave one of them out.", zh: "集合中有重复的成员；请去掉其中一个。" }
-edn.number: { en: "This is no number that can be read; whole numbers lie between -9223372036854775808 and 9223372036854775807, others are written as texts.", zh: "无法读取这个数；整数须在 -9223372036854775808 与 9223372036854775807 之间，其他的请写成文本。" }
-edn.other: { en: "This is no EDN (%{why}); each record is a map such as {:process 1, :type :invoke, :f :read, :value nil}.", zh: "这不是 EDN（%{why}）；每条记录都是映射，例如 {:process 1, :type :invoke, :f :read, :value nil}。" }
-edn.unmatched: { en: "%{letter} does not match what was opened; put the bracket that does.", zh: "%{letter} 与前面打开的括号不匹配；请改成相应的括号。" }
+edn.end: { en: "Unexpected end of file inside an EDN form; each record must be a map such as {:process 1, :type :invoke, :f :read, :value nil}.", zh: "文件在 EDN 表达式中意外结束；每条记录必须是映射，例如 {:process 1, :type :invoke, :f :read, :value nil}。" }
+edn.key-twice: { en: "Duplicate key in a map; remove the duplicate.", zh: "映射中有重复的键；请删除重复项。" }
+edn.keyword: { en: "Invalid keyword; expected a colon followed by a name, such as :read.", zh: "关键字无效；应为冒号加名称，例如 :read。" }
+edn.member-twice: { en: "Duplicate element in a set; remove the duplicate.", zh: "集合中有重复的元素；请删除重复项。" }
+edn.number: { en: "Invalid number; use an integer from -9223372036854775808 to 9223372036854775807, or write it as a string.", zh: "数值无效；请使用 -9223372036854775808 到 9223372036854775807 之间的整数，或写成字符串。" }
+edn.other: { en: "Invalid EDN (%{why}); each record must be a map such as {:process 1, :type :invoke, :f :read, :value nil}.", zh: "EDN 无效（%{why}）；每条记录必须是映射，例如 {:process 1, :type :invoke, :f :read, :value nil}。" }
+edn.unmatched: { en: "Mismatched bracket %{letter}; use the one that matches the opening bracket.", zh: "括号 %{letter} 不匹配；请改用与左括号对应的右括号。" }
 
-file.gzip: { en: "The gzip file is damaged (%{why}); copy or pack it again.", zh: "gzip 文件已损坏（%{why}）；请重新复制或重新压缩。" }
-file.too-large: { en: "The file has more than %{limit} MB, the most that can be read; shorten the history.", zh: "文件超过 %{limit} MB，这是所能读取的上限；请缩短历史。" }
-file.utf-16: { en: "The file looks like UTF-16 and is not; save it as UTF-8 text.", zh: "文件看似 UTF-16，实则不是；请另存为 UTF-8 文本。" }
-file.utf-8: { en: "Byte %{byte} is not UTF-8; save the file as UTF-8 text.", zh: "第 %{byte} 个字节不是 UTF-8；请将文件另存为 UTF-8 文本。" }
-file.zip: { en: "This is a ZIP archive; unpack it, and take the history out of it.", zh: "这是 ZIP 压缩包；请先解压，再选择其中的历史文件。" }
+file.gzip: { en: "The gzip file is corrupt (%{why}); copy or compress it again.", zh: "gzip 文件已损坏（%{why}）；请重新复制或重新压缩。" }
+file.too-large: { en: "The file exceeds the limit of %{limit} MB; shorten the history.", zh: "文件超出了 %{limit} MB 的上限；请缩短历史。" }
+file.utf-16: { en: "The file appears to be UTF-16 but cannot be decoded; save it as UTF-8.", zh: "文件似乎是 UTF-16 编码，但无法解码；请另存为 UTF-8。" }
+file.utf-8: { en: "Byte %{byte} is not valid UTF-8; save the file as UTF-8.", zh: "第 %{byte} 个字节不是有效的 UTF-8；请将文件另存为 UTF-8。" }
+file.zip: { en: "This is a ZIP archive; extract the history file first.", zh: "这是 ZIP 压缩包；请先解压出其中的历史文件。" }
 
-note.drain: { en: "Drains among other operations (%{count}): the order within them is not judged.", zh: "%{count} 次 drain 与其他操作同时进行：其内部次序不作判定。" }
-note.left-out: { en: "Left out: %{count}, %{reason}; the first in line %{line}.", zh: "略去 %{count} 条：%{reason}；首条在第 %{line} 行。" }
-note.nil: { en: "Reads of nil (%{count}) say nothing, as for Knossos: nil is no value that the object ever holds.", zh: "%{count} 次读到 nil 不说明任何事，与 Knossos 的理解相同：nil 从来不是该对象的值。" }
-note.old-nil: { en: "Reads of nil after a write (%{count}) are taken for the value at first. Knossos lets them pass; to have that here, say what the object holds at first.", zh: "%{count} 次在写入之后读到 nil，按读到初始值处理。Knossos 会放过它们；若要同样处理，请指明对象的初始值。" }
-note.texts: { en: "Texts are put at the end of texts, so each key begins with an empty one.", zh: "操作是在文本末尾追加文本，因此每个键的初始值是空文本。" }
+note.drain: { en: "Drains concurrent with other operations (%{count}): the order of their elements is not checked.", zh: "%{count} 次 drain 与其他操作并发：不检查其中元素的顺序。" }
+note.left-out: { en: "Skipped records: %{count} %{reason}; the first is on line %{line}.", zh: "已跳过 %{count} 条记录：%{reason}；首条在第 %{line} 行。" }
+note.nil: { en: "Reads of nil (%{count}) match any value, as in Knossos, because the object never holds nil.", zh: "%{count} 次读到 nil，视为与任何值匹配（与 Knossos 相同），因为该对象的值从不为 nil。" }
+note.old-nil: { en: "Reads of nil after a write (%{count}) are treated as reads of the initial value. Knossos accepts them; to do the same, specify the object's initial value.", zh: "%{count} 次在写入之后读到 nil，按读到初始值处理。Knossos 接受这类读操作；若要同样处理，请指定对象的初始值。" }
+note.texts: { en: "The history appends strings, so each key starts as the empty string.", zh: "历史中的操作是追加字符串，因此每个键的初始值为空字符串。" }
 
-operation.add: { en: "A counter is added a whole number to.", zh: "计数器只能加上整数。" }
-operation.another: { en: "Process %{process} ends another operation than it invoked; write both with the same f.", zh: "进程 %{process} 结束的操作与其发起的不同；两处请写相同的 f。" }
-operation.cas: { en: "A cas has the value [expected, new].", zh: "cas 的值应为 [expected, new]。" }
-operation.drain: { en: "An ok drain tells the list of what it took.", zh: "drain 成功时应给出所取出内容的列表。" }
+operation.add: { en: "The value added to a counter must be an integer.", zh: "计数器的增量必须是整数。" }
+operation.another: { en: "Process %{process} completes a different operation from the one it invoked; use the same f in both records.", zh: "进程 %{process} 完成的操作与其调用的操作不同；两条记录的 f 必须相同。" }
+operation.cas: { en: "The value of a cas must be [expected, new].", zh: "cas 的值必须是 [expected, new]。" }
+operation.drain: { en: "An ok drain must return the list of dequeued elements.", zh: "drain 成功时必须返回出队元素的列表。" }
 operation.misfit: { en: "%{why}.", zh: "%{why}。" }
-operation.no-answer: { en: "An ok %{function} tells the value that it returned; null where there was none.", zh: "%{function} 成功时应给出返回值；没有则写 null。" }
-operation.no-function: { en: "f is missing; it names the operation, such as read or write. Only transactions may leave it out.", zh: "缺少 f；它是操作的名称，例如 read 或 write。只有事务可以省略。" }
-operation.no-key: { en: "This operation has no key, and others have one; write its value as [key, value].", zh: "此操作没有键，而其他操作有；请将其值写成 [键, 值]。" }
-operation.no-result: { en: "An ok %{function} tells its result, true or false.", zh: "%{function} 成功时应给出 result：true 或 false。" }
-operation.no-transaction: { en: "A history of transactions has no %{function}; it has %{functions}.", zh: "事务历史中没有 %{function}；只有 %{functions}。" }
-operation.not-invoked: { en: "An operation of process %{process} ends that was never invoked; put its invocation before it, or leave it out.", zh: "进程 %{process} 结束了一个从未发起的操作；请在前面补上发起的记录，或去掉这一条。" }
-operation.of-another: { en: "A %{object} has no %{function}; it has %{functions}.", zh: "%{object} 没有 %{function}；它有 %{functions}。" }
-operation.still-waiting: { en: "Process %{process} invokes an operation while its last one has not ended; a process does one thing at a time.", zh: "进程 %{process} 的上一个操作尚未结束就发起了新的操作；一个进程同一时刻只能做一件事。" }
-operation.unknown: { en: "%{function} is no operation; for %{object} there are %{functions}.", zh: "没有 %{function} 这个操作；%{object} 有 %{functions}。" }
+operation.no-answer: { en: "An ok %{function} must include its return value; use null if there was none.", zh: "%{function} 成功时必须包含返回值；没有则写 null。" }
+operation.no-function: { en: "Missing field f, which names the operation, such as read or write. Only transactions may omit it.", zh: "缺少字段 f（操作名称，例如 read 或 write）。只有事务可以省略。" }
+operation.no-key: { en: "This operation has no key, but others do; write its value as [key, value].", zh: "此操作没有键，而其他操作有；请将其值写成 [键, 值]。" }
+operation.no-result: { en: "An ok %{function} must include its result, true or false.", zh: "%{function} 成功时必须包含 result：true 或 false。" }
+operation.no-transaction: { en: "A transaction history does not support %{function}; expected %{functions}.", zh: "事务历史不支持 %{function}；应为 %{functions}。" }
+operation.not-invoked: { en: "Process %{process} completes an operation that it never invoked; add the invocation before this record, or remove the record.", zh: "进程 %{process} 完成了一个从未调用的操作；请在前面补上调用记录，或删除此记录。" }
+operation.of-another: { en: "A %{object} does not support %{function}; supported operations: %{functions}.", zh: "%{object} 不支持 %{function}；支持的操作：%{functions}。" }
+operation.still-waiting: { en: "Process %{process} invokes an operation while its previous one is still pending; a process can have only one pending operation.", zh: "进程 %{process} 在上一个操作完成前调用了新操作；每个进程最多只能有一个未完成的操作。" }
+operation.unknown: { en: "Unknown operation %{function}; supported operations for %{object}: %{functions}.", zh: "未知操作 %{function}；%{object} 支持的操作：%{functions}。" }
 
-passed.nemesis: { en: "told by the nemesis, which is no client", zh: "由 nemesis 记录，它不是客户端" }
-passed.no-key: { en: "without a key and of unknown outcome", zh: "没有键且结果未知" }
-passed.no-operation: { en: "no operation's", zh: "不属于任何操作" }
-passed.told: { en: "of type info, with no operation that had begun", zh: "类型为 info，但此前没有发起任何操作" }
+passed.nemesis: { en: "from the nemesis (not a client)", zh: "来自 nemesis（不是客户端）" }
+passed.no-key: { en: "with no key and an unknown outcome", zh: "没有键且结果未知" }
+passed.no-operation: { en: "not belonging to an operation", zh: "不属于任何操作" }
+passed.told: { en: "of type info with no matching invocation", zh: "类型为 info，但没有对应的调用" }
 
-record.edn: { en: "Each record is a map such as {:process 1, :type :invoke, :f :read, :value nil}.", zh: "每条记录都是映射，例如 {:process 1, :type :invoke, :f :read, :value nil}。" }
-record.edn.process: { en: ":process is a whole number from 0, or a name; one for each client.", zh: ":process 是从 0 开始的整数或名称，每个客户端一个。" }
-record.edn.type: { en: ":type is :invoke, :ok, :fail or :info.", zh: ":type 应为 :invoke、:ok、:fail 或 :info。" }
-record.json: { en: "Each record is one object, such as {\"process\":1,\"type\":\"invoke\",\"f\":\"read\"}.", zh: "每条记录都是一个对象，例如 {\"process\":1,\"type\":\"invoke\",\"f\":\"read\"}。" }
-record.json.process: { en: "process is a whole number from 0, or a name; one for each client.", zh: "process 是从 0 开始的整数或名称，每个客户端一个。" }
-record.json.type: { en: "type is invoke, ok, fail or info.", zh: "type 应为 invoke、ok、fail 或 info。" }
-record.time: { en: "time is a whole number of nanoseconds, or of seconds with a fraction.", zh: "time 是整数纳秒，或带小数的秒数。" }
+record.edn: { en: "Each record must be a map such as {:process 1, :type :invoke, :f :read, :value nil}.", zh: "每条记录必须是映射，例如 {:process 1, :type :invoke, :f :read, :value nil}。" }
+record.edn.process: { en: ":process must be a non-negative integer or a name that identifies the client.", zh: ":process 必须是标识客户端的非负整数或名称。" }
+record.edn.type: { en: ":type must be :invoke, :ok, :fail or :info.", zh: ":type 必须是 :invoke、:ok、:fail 或 :info。" }
+record.json: { en: "Each record must be an object such as {\"process\":1,\"type\":\"invoke\",\"f\":\"read\"}.", zh: "每条记录必须是对象，例如 {\"process\":1,\"type\":\"invoke\",\"f\":\"read\"}。" }
+record.json.process: { en: "process must be a non-negative integer or a name that identifies the client.", zh: "process 必须是标识客户端的非负整数或名称。" }
+record.json.type: { en: "type must be invoke, ok, fail or info.", zh: "type 必须是 invoke、ok、fail 或 info。" }
+record.time: { en: "time must be an integer (nanoseconds) or a decimal (seconds).", zh: "time 必须是整数（纳秒）或小数（秒）。" }
 
-txn.action: { en: "Action %{number} is none; write [\"r\",key,null], [\"w\",key,value], [\"append\",key,value] or [\"add\",key,number].", zh: "第 %{number} 个动作无法识别；请写成 [\"r\",键,null]、[\"w\",键,值]、[\"append\",键,值] 或 [\"add\",键,数]。" }
-txn.add: { en: "Action %{number} adds what is no whole number; write one.", zh: "第 %{number} 个动作加上的不是整数；请写整数。" }
-txn.key: { en: "A txn has no key; each of its actions names its own.", zh: "txn 没有键；它的每个动作各有自己的键。" }
-txn.repeat: { en: "It ends another transaction than it invoked; repeat the actions of the txn, with what its reads saw.", zh: "结束的事务与发起的不同；请重复 txn 的各个动作，并填上读到的值。" }
-txn.unknown: { en: "%{name} is no action; action %{number} is r, w, append or add.", zh: "没有 %{name} 这个动作；第 %{number} 个动作应为 r、w、append 或 add。" }
-txn.value: { en: "The value of a txn is a list of actions, such as [[\"r\",\"x\",null],[\"w\",\"y\",2]].", zh: "txn 的值是动作的列表，例如 [[\"r\",\"x\",null],[\"w\",\"y\",2]]。" }
+txn.action: { en: "Micro-operation %{number} is invalid; expected [\"r\",key,null], [\"w\",key,value], [\"append\",key,value] or [\"add\",key,number].", zh: "第 %{number} 个微操作（micro-operation）无效；应为 [\"r\",键,null]、[\"w\",键,值]、[\"append\",键,值] 或 [\"add\",键,数值]。" }
+txn.add: { en: "Micro-operation %{number} must add an integer.", zh: "第 %{number} 个微操作的增量必须是整数。" }
+txn.key: { en: "A txn must not have a key; each micro-operation names its own.", zh: "txn 不能带键；键由各个微操作分别指定。" }
+txn.repeat: { en: "The completed transaction differs from the invoked one; repeat the micro-operations, with the values that were read.", zh: "完成的事务与调用的事务不一致；请重复相同的微操作，并填入读到的值。" }
+txn.unknown: { en: "Unknown function %{name} in micro-operation %{number}; expected r, w, append or add.", zh: "第 %{number} 个微操作的函数 %{name} 未知；应为 r、w、append 或 add。" }
+txn.value: { en: "The value of a txn must be a list of micro-operations, such as [[\"r\",\"x\",null],[\"w\",\"y\",2]].", zh: "txn 的值必须是微操作列表，例如 [[\"r\",\"x\",null],[\"w\",\"y\",2]]。" }
 
-value.fraction: { en: "%{number} is no whole number between -9223372036854775808 and 9223372036854775807; write it as a text.", zh: "%{number} 不是 -9223372036854775808 与 9223372036854775807 之间的整数；请写成文本。" }
-value.map: { en: "A value is nil, a number, a text, true, false, or a list or set of those; only a bank has a map.", zh: "值可以是 nil、数、文本、true、false，或由它们组成的列表或集合；只有银行使用映射。" }
-value.typed: { en: "it is neither JSON nor EDN; write a number, a text, or a list such as [1,2].", zh: "既不是 JSON 也不是 EDN；请写一个数、文本，或像 [1,2] 这样的列表。" }
+value.fraction: { en: "%{number} is not an integer from -9223372036854775808 to 9223372036854775807; write it as a string.", zh: "%{number} 不是 -9223372036854775808 到 9223372036854775807 之间的整数；请写成字符串。" }
+value.map: { en: "A value must be nil, a number, a string, a boolean, or a list or set of these; maps are allowed only in bank histories.", zh: "值必须是 nil、数值、字符串、布尔值，或由它们组成的列表或集合；只有银行历史可以使用映射。" }
+value.typed: { en: "not valid JSON or EDN; expected a number, a string, or a list such as [1,2].", zh: "不是有效的 JSON 或 EDN；应为数值、字符串或列表（如 [1,2]）。" }

@@ -56,7 +56,11 @@ impl Counterexample {
     /// Returns the run as a scenario that expects the violation.
     pub fn text(&self) -> String {
         let property = self.run.setup.spec.properties[usize::from(self.property)].id;
-        format!("# Found by a hunt, seed {}.\n{}expect {property} violated\n", self.seed, self.run.text())
+        format!(
+            "# Found by counterexample search, seed {}.\n{}expect {property} violated\n",
+            self.seed,
+            self.run.text()
+        )
     }
 }
 

@@ -76,11 +76,11 @@ impl fmt::Display for SoakErrorKind {
             Self::Violated(property) => write!(formatter, "{property} is violated"),
             Self::Halted(limit) => write!(formatter, "the run reached its limit of {limit:?}"),
             Self::NeverReached(property) => {
-                write!(formatter, "{property} does not come true after the faults have stopped")
+                write!(formatter, "{property} is not satisfied after fault injection ends")
             }
-            Self::Waits(client) => write!(formatter, "{client} waits for an answer without giving up"),
-            Self::WriteFailed => write!(formatter, "a write after the faults have stopped does not succeed"),
-            Self::Unanswered => write!(formatter, "a client that reaches a working majority gets no answer"),
+            Self::Waits(client) => write!(formatter, "{client} waits for a response and never times out"),
+            Self::WriteFailed => write!(formatter, "a write does not succeed after fault injection ends"),
+            Self::Unanswered => write!(formatter, "a client that can reach a live majority gets no response"),
         }
     }
 }

@@ -34,14 +34,14 @@ const CRATES: [&str; 4] = ["kernel", "scene", "protocols", "session"];
 const SCENARIO_SUFFIXES: [&str; 3] = ["title", "summary", "hint"];
 
 /// The Chinese glossary: each term to avoid, and its replacement.
-const GLOSSARY: [(&str, &str); 23] = [
+const GLOSSARY: [(&str, &str); 21] = [
     (" ms", "毫秒"),
     ("个服务器", "台服务器"),
-    ("变异", "去掉一条规则"),
+    ("变异", "禁用一条规则"),
     ("听到", "收到……的消息"),
     ("听不到", "收不到……的消息"),
     ("定时器", "计时器"),
-    ("应答", "答复"),
+    ("应答", "响应"),
     ("引向", "重定向到"),
     ("扣住", "扣留"),
     ("提案者", "提议者"),
@@ -50,14 +50,12 @@ const GLOSSARY: [(&str, &str); 23] = [
     ("旁白", "讲解"),
     ("更新的版本", "较新的版本"),
     ("本次运行", "此次模拟"),
-    ("检查器", "详情"),
     ("此运行", "此次模拟"),
     ("要事", "关键事件"),
-    ("耐心", "等待时限"),
+    ("耐心", "超时时间"),
     ("已宕机", "已停机"),
     ("采纳", "沿用"),
     ("领导者完整性", "领导者完备性"),
-    ("风暴", "随机故障"),
 ];
 
 /// The translations in a file, by key and language.

@@ -1,4 +1,4 @@
-# The same crash and the same partition: a replicated log twice, and a single decision.
+# Raft, Multi-Paxos and Paxos face a leader crash, then a network partition.
 versus raft, multi-paxos, paxos
 set nodes=5 clients=2 seed=2
 at 0ms timeout n1

@@ -1,4 +1,4 @@
-# The coordinator crashes before anybody was asked to vote.
+# 2PC, 3PC and Paxos Commit: no participant has voted, so each can safely abort.
 versus two-phase-commit, three-phase-commit, paxos-commit
 set clients=2 latency=const:10ms seed=1
 at 100ms client c1 txn write x 1, write y 2, write z 3

@@ -1,4 +1,4 @@
-# The coordinator crashes right after it has decided, with its messages on their way.
+# The coordinator crashes with its decision in flight: can the participants finish?
 versus two-phase-commit, three-phase-commit, paxos-commit
 set clients=2 latency=const:10ms seed=1
 at 100ms client c1 txn write x 1, write y 2, write z 3

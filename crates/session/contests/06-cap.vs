@@ -1,4 +1,4 @@
-# One wall, three stores: who still answers, and what are the answers worth?
+# Raft and two quorum stores (R = W = 2 and R = W = 1) are partitioned: which stay available, and which stay consistent?
 versus raft, quorum-store hinted_handoff=off, quorum-store read_quorum=1 write_quorum=1
 set nodes=5 clients=2 seed=4
 at 400ms client c1 via n1 write x 1

@@ -1,4 +1,4 @@
-# Partitions are not a choice. A store that does not plan for them loses availability, or consistency too.
+# Partitions are not optional: a store that is not designed for them loses availability, and possibly consistency too.
 versus primary-backup acks=2 failover=manual, primary-backup acks=0 reads=anywhere failover=manual
 set nodes=3 clients=2 seed=1 client_give_up=500ms
 at 100ms client c1 via n1 write x 1

@@ -1,4 +1,4 @@
-# The wall cuts off a node that nobody asks. Raft answers everybody, and the CRDT contradicts nobody: the theorem is about the worst case.
+# The partition isolates a node that no client uses. Raft stays available and the CRDT stays consistent: CAP is about the worst case.
 versus raft, crdt-register
 set nodes=3 clients=2 seed=1
 at 0ms timeout n1

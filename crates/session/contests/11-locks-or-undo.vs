@@ -1,4 +1,4 @@
-# The coordinator is cut off from one account in the middle of a transfer, and somebody reads the other.
+# The coordinator is cut off from one account during a transfer, while a client reads the other account.
 versus two-phase-commit, saga, saga style=tcc
 set nodes=3 clients=2 latency=const:10ms seed=1
 at 0ms client c1 via tm txn write x 100, write y 0

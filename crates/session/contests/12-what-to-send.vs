@@ -1,4 +1,4 @@
-# Three entries of 1,024 change. Compare the bytes, and the messages.
+# Three of 1,024 entries change. Compare the bytes and messages sent.
 versus data-sync method=full, data-sync method=full compression=on, data-sync method=delta, data-sync method=tree
 set nodes=2 clients=2 entries=1024 every=4s seed=1
 at 0ms client c1 write k7 1

@@ -1,4 +1,4 @@
-# One server stalls now and then. A few hedged requests cut the tail.
+# One server stalls intermittently. A few hedged requests reduce the tail latency.
 versus load-balancing, load-balancing hedge=60ms
 set servers=4 latency=const:3ms service=const:20ms utilisation=40% seed=1
 at 200ms pause n2

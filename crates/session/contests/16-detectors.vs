@@ -1,4 +1,4 @@
-# One node hears everything late, then another crashes. Compare false alarms and the time to detect.
+# One node receives every message late, then another crashes. Compare false positives and detection time.
 versus heartbeats, swim suspicion=1, swim suspicion=1 lifeguard=on
 set nodes=5 seed=1
 at 0ms latency n1 -> n3 500ms

@@ -73,7 +73,7 @@ mod tests {
         let error: Box<dyn Error> = SessionError::new(Text::key("problem.link.damaged")).at(2, 7).into();
         assert_eq!(
             error.to_string(),
-            "This link is damaged: some of its characters are missing or changed. Copy it again, whole."
+            "This link is damaged: some characters are missing or changed. Copy the whole link again."
         );
     }
 }

@@ -124,7 +124,7 @@ impl<'browser> Page<'browser> {
     /// Hovers over a node's card to reveal its buttons, and clicks one.
     pub fn click_on_card(&self, node: &str, button: &str) {
         self.browser.hover("article", &format!("{node}, *"));
-        self.browser.click_within("button", button, &format!("What to do to {node}"));
+        self.browser.click_within("button", button, &format!("Actions for {node}"));
     }
 
     /// Returns whether the run is playing.

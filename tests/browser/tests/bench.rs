@@ -88,7 +88,7 @@ fn frame_ms_with_1000_messages() {
     let page = Page::open(&browser, &format!("{}?lang=en&autoplay=0", site.address()));
     page.open_scenario(MANY_MESSAGES);
     browser.click("tab", "Messages");
-    browser.focus("slider", "Time in the run");
+    browser.focus("slider", "Simulation time");
     browser.press_key(&consistory_browser_tests::Key::End);
     let in_flight = "const rows = document.querySelectorAll('.flight').length;
         const more = document.querySelector('.flights + .empty')?.textContent.match(/\\d[\\d,]*/)?.[0] ?? '0';
@@ -175,7 +175,7 @@ fn space_time_fps() {
     let browser = Browser::start(Engine::Chromium);
     let page = Page::open(&browser, &format!("{}?lang=en&autoplay=0", site.address()));
     page.open_scenario(MANY_EVENTS);
-    browser.focus("slider", "Time in the run");
+    browser.focus("slider", "Simulation time");
     browser.press_key(&consistory_browser_tests::Key::End);
     let events = page.wait_for_position("many events", |position| position.steps > 50_000).steps;
     print("space_time_events", f64::from(u32::try_from(events).unwrap_or(u32::MAX)), "events");
@@ -247,7 +247,7 @@ fn own_history_ms() {
     for (name, text) in files {
         Page::open(&browser, &format!("{}?lang=en&autoplay=0&file={name}", site.address()));
         browser.click("tab", "History");
-        browser.wait_until("the panel", || browser.has("disclosure", "Judge a history of your own").then_some(()));
+        browser.wait_until("the panel", || browser.has("disclosure", "Check your own history").then_some(()));
         let times = browser.execute_async(OPEN_FILE, &[json!(text)]);
         let time = |index: usize| times[index].as_f64().expect("a time in milliseconds");
         print(&format!("own_{name}_longest_task_ms"), time(0), "ms");

@@ -75,7 +75,7 @@ fn capture_dialogs(browser: &Browser, query: &str, lang: &str, folder: &Path, th
     let names = [
         ["Share link", "分享链接"],
         ["Embed", "嵌入"],
-        ["Help and keys", "帮助与按键"],
+        ["Help and shortcuts", "帮助与快捷键"],
         ["Faults", "故障"],
         ["Request", "请求"],
     ];

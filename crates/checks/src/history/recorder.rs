@@ -50,13 +50,10 @@ impl fmt::Display for RecordError {
     fn fmt(&self, formatter: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self {
             Self::StillWaiting { process } => {
-                write!(
-                    formatter,
-                    "process {process} invokes an operation while its last one has not ended; a process does one thing at a time"
-                )
+                write!(formatter, "process {process} invokes an operation while its previous one is still pending")
             }
             Self::NothingInvoked { process } => {
-                write!(formatter, "an operation of process {process} ends that was never invoked")
+                write!(formatter, "process {process} completes an operation that it never invoked")
             }
             Self::TooLong => write!(formatter, "the history is too long"),
         }

@@ -6,7 +6,7 @@ use std::error::Error;
 #[test]
 fn a_completion_needs_an_invocation() {
     let error: Box<dyn Error> = Recorder::default().succeed(3, Value::Nil, 0).expect_err("nothing is pending").into();
-    assert_eq!(error.to_string(), "an operation of process 3 ends that was never invoked");
+    assert_eq!(error.to_string(), "process 3 completes an operation that it never invoked");
 }
 
 #[test]

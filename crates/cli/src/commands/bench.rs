@@ -58,7 +58,7 @@ pub(crate) fn execute(arguments: &Arguments) -> Result<Status, CliError> {
     let names: Vec<&str> = known().filter(|name| name.starts_with(wanted)).collect();
     if names.is_empty() {
         let known = known().collect::<Vec<_>>().join(", ");
-        return Err(CliError::new(format!("NAME {wanted}: there is no such figure; known are {known}.")));
+        return Err(CliError::new(format!("NAME {wanted}: unknown benchmark; available: {known}.")));
     }
     if arguments.list {
         print(&(names.join("\n") + "\n"))?;

@@ -1,4 +1,4 @@
-//! `consistory explore`: bounded model checking of abstract models and of protocol implementations.
+//! `consistory model-check`: bounded model checking of abstract models and of protocol implementations.
 
 use crate::arguments::Explore as Arguments;
 use crate::output;
@@ -33,7 +33,7 @@ pub(crate) fn execute(arguments: &Arguments) -> Result<Status, CliError> {
 
 fn unknown_model(id: &str) -> CliError {
     let known = MODELS.iter().map(|model| model.id).chain(IDS.iter().copied()).collect::<Vec<_>>().join(", ");
-    CliError::new(format!("MODEL {id}: there is no such model; known are {known}."))
+    CliError::new(format!("MODEL {id}: unknown model or protocol; available: {known}."))
 }
 
 fn explore_model(model: &ModelInfo, arguments: &Arguments) -> Result<Status, CliError> {
@@ -66,7 +66,7 @@ fn apply_settings(spec: &'static AnySpec, arguments: &Arguments) -> Result<(Boun
         let invalid = |fix: &str| CliError::new(format!("--set {name}={value}: {fix}"));
         let number = |max: u16| {
             let number = value.parse::<u16>().ok().filter(|number| *number <= max);
-            number.ok_or_else(|| invalid(&format!("write a whole number from 0 to {max}.")))
+            number.ok_or_else(|| invalid(&format!("expected an integer from 0 to {max}.")))
         };
         let small = |max: u16| number(max).map(|number| u8::try_from(number).unwrap_or(u8::MAX));
         match name.as_str() {
@@ -77,14 +77,14 @@ fn apply_settings(spec: &'static AnySpec, arguments: &Arguments) -> Result<(Boun
             "mutant" => {
                 let index = spec.mutants.iter().position(|mutant| mutant.id == value).ok_or_else(|| {
                     let known = spec.mutants.iter().map(|mutant| mutant.id).collect::<Vec<_>>().join(", ");
-                    invalid(&format!("there is no such rule to switch off; known are {known}."))
+                    invalid(&format!("unknown mutant; available: {known}."))
                 })?;
                 setup.mutants |= 1 << index;
             }
             _ => parameters::set(&mut setup, name, value).map_err(|problem| {
                 let message = sentence(Language::English, &problem.text, &|id| id.to_string());
                 CliError::new(format!(
-                    "--set {name}={value}: {message} Bounds are timeouts, crashes, operations and messages; mutant names a rule."
+                    "--set {name}={value}: {message} Also accepted: timeouts, crashes, operations, messages, mutant."
                 ))
             })?,
         }
@@ -100,7 +100,7 @@ fn report(
     let started = Instant::now();
     let (explored, scenario) = explore(arguments.max_states.unwrap_or(DEFAULT_STATES_MAX), &mut |progress| {
         let Progress { distinct, queue, depth } = progress;
-        output::progress(&format!("{distinct} states, {queue} of them waiting, depth {depth}"));
+        output::progress(&format!("{distinct} states, {queue} queued, depth {depth}"));
         true
     });
     let seconds = started.elapsed().as_secs_f64();
@@ -154,14 +154,14 @@ fn to_json(explored: &Exploration, scenario: Option<&str>, seconds: f64) -> Valu
 
 fn format_text(explored: &Exploration) -> String {
     let Exploration { distinct, generated, depth, .. } = explored;
-    let extent = if explored.complete { "every reachable state" } else { "not every reachable state" };
+    let extent = if explored.complete { "search complete" } else { "search incomplete" };
     let mut output = format!("{distinct} distinct states, {generated} generated, depth {depth}: {extent}.\n");
     // Writing to a string cannot fail.
     for id in &explored.reached {
-        let _ = writeln!(output, "{id} is reached.");
+        let _ = writeln!(output, "{id} was reached.");
     }
     for id in &explored.unreached {
-        let _ = writeln!(output, "{id} is not reached.");
+        let _ = writeln!(output, "{id} was not reached.");
     }
     for finding in &explored.findings {
         let _ = writeln!(output, "\n{} is violated after {} steps:\n", finding.property, finding.length);

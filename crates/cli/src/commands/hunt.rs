@@ -1,4 +1,4 @@
-//! `consistory hunt`: searches for a counterexample to a property and minimises it.
+//! `consistory counterexample`: searches for a counterexample to a property and minimises it.
 
 use crate::arguments::Hunt as Arguments;
 use crate::output;
@@ -17,7 +17,7 @@ pub(crate) fn execute(arguments: &Arguments) -> Result<Status, CliError> {
 }
 
 pub(crate) fn unknown_protocol(argument: &str, id: &str) -> CliError {
-    CliError::new(format!("{argument} {id}: there is no such protocol; known are {}.", IDS.join(", ")))
+    CliError::new(format!("{argument} {id}: unknown protocol; available: {}.", IDS.join(", ")))
 }
 
 fn search(spec: &'static AnySpec, arguments: &Arguments) -> Result<Status, CliError> {
@@ -46,11 +46,7 @@ fn search_target(spec: &'static AnySpec, arguments: &Arguments) -> Result<Search
     for id in &arguments.mutants {
         let index = spec.mutants.iter().position(|mutant| mutant.id == id).ok_or_else(|| {
             let known: Vec<&str> = spec.mutants.iter().map(|mutant| mutant.id).collect();
-            CliError::new(format!(
-                "--mutant {id}: {} has no such rule to switch off; known are {}.",
-                spec.id,
-                known.join(", ")
-            ))
+            CliError::new(format!("--mutant {id}: unknown mutant for {}; available: {}.", spec.id, known.join(", ")))
         })?;
         mutants |= 1 << index;
     }
@@ -58,7 +54,11 @@ fn search_target(spec: &'static AnySpec, arguments: &Arguments) -> Result<Search
         let found = (0_u8..).zip(spec.properties).find(|(_, property)| property.id == id);
         found.map(|(number, _)| number).ok_or_else(|| {
             let known: Vec<&str> = spec.properties.iter().map(|property| property.id).collect();
-            CliError::new(format!("--property {id}: {} has no such property; known are {}.", spec.id, known.join(", ")))
+            CliError::new(format!(
+                "--property {id}: unknown property for {}; available: {}.",
+                spec.id,
+                known.join(", ")
+            ))
         })
     });
     let disks = if arguments.lose_disk { DiskFaults::SometimesLost } else { DiskFaults::Kept };
@@ -95,10 +95,10 @@ fn to_json(spec: &'static AnySpec, hunted: &SearchOutcome, target: SearchTarget)
 fn format_text(report: &Value) -> String {
     let plain = |value: &Value| value.as_str().map_or_else(|| value.to_string(), str::to_owned);
     if report["found"] == json!(false) {
-        return format!("Nothing was violated in {} runs.\n", report["runs"]);
+        return format!("No counterexample found in {} runs.\n", report["runs"]);
     }
     format!(
-        "{} is violated: run {}, {} events and {} edits after shrinking.\n\n{}\n{}\n",
+        "{} is violated in run {}; minimised to {} events and {} edits.\n\n{}\n{}\n",
         plain(&report["property"]),
         report["runs"],
         report["steps"],

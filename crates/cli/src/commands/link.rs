@@ -11,9 +11,8 @@ pub(crate) fn encode(file: &str) -> Result<Status, CliError> {
 }
 
 pub(crate) fn decode(link: &str) -> Result<Status, CliError> {
-    let fragment = find_link(link).ok_or_else(|| {
-        CliError::new("LINK: this is not a share link; copy the whole address, or its part from # on.")
-    })?;
+    let fragment = find_link(link)
+        .ok_or_else(|| CliError::new("LINK: not a share link; copy the full URL, or its fragment starting at #."))?;
     let opened = Loaded::Address { argument: link.to_owned(), fragment }.open()?;
     print(&opened.session.scenario_text())?;
     Ok(Status::Success)

@@ -84,7 +84,7 @@ fn format_text(protocol: &Value) -> String {
     };
     section("parameters", list("params").iter().map(pair("name", "=", "default")).collect());
     section("properties", list("properties").iter().map(pair("id", ", ", "expect")).collect());
-    section("rules to switch off", list("mutants").iter().map(pair("id", ", breaks ", "breaks")).collect());
+    section("mutants", list("mutants").iter().map(pair("id", ", violates ", "breaks")).collect());
     section("scenarios", list("scenarios").iter().map(text).collect());
     section("metrics", list("metrics").iter().map(text).collect());
     output

@@ -82,12 +82,12 @@ pub(crate) fn merge(arguments: &SweepMerge) -> Result<Status, CliError> {
             Some(merged) => merged.merge(path, shard)?,
         }
     }
-    let Some(merged) = merged else { return Err(CliError::new("FILE: name the output of every shard.")) };
+    let Some(merged) = merged else { return Err(CliError::new("FILE: pass the output of every shard.")) };
     let missing = (1..=merged.of).find(|number| numbers.iter().filter(|known| *known == number).count() != 1);
     if let Some(number) = missing {
         let of = merged.of;
         return Err(CliError::new(format!(
-            "FILE: shard {number}/{of} is needed exactly once; name every shard's output."
+            "FILE: shard {number}/{of} is missing or repeated; pass the output of each shard exactly once."
         )));
     }
     print_json(&summary_json(&merged.measured))?;
@@ -114,7 +114,7 @@ fn merge_rows(texts: &[(&Path, String)]) -> Result<String, CliError> {
             let seed = seed.ok_or_else(|| {
                 let index = index + 2;
                 CliError::new(format!(
-                    "{}:{index}: no seed begins this row; give the output of `sweep --csv`.",
+                    "{}:{index}: this row does not start with a seed; pass the output of `sweep --csv`.",
                     path.display()
                 ))
             })?;
@@ -140,13 +140,13 @@ impl ShardOutput {
         let value: Value = serde_json::from_str(text).map_err(|error| {
             let (line, column) = (error.line(), error.column());
             CliError::new(format!(
-                "{}:{line}:{column}: this is not JSON; give the output of `sweep --shard`.",
+                "{}:{line}:{column}: invalid JSON; expected the output of `sweep --shard`.",
                 path.display()
             ))
         })?;
         Self::from_json(&value).ok_or_else(|| {
             CliError::new(format!(
-                "{}: this is not the output of a shard; give that of `sweep --shard`.",
+                "{}: not a valid shard file; expected the output of `sweep --shard`.",
                 path.display()
             ))
         })
@@ -194,5 +194,5 @@ impl ShardOutput {
 
 fn different_sweep(path: &Path) -> CliError {
     let path = path.display();
-    CliError::new(format!("{path}: this belongs to another sweep than the first file; give shards of one sweep only."))
+    CliError::new(format!("{path}: from a different sweep than the first file; pass shards of one sweep only."))
 }

@@ -73,7 +73,7 @@ fn soak_protocol(spec: &'static AnySpec, Seeds { first, last }: Seeds) -> Value 
     let ended = for_each_in_order(first..=last, work, |result| {
         total.add(&result?);
         if total.runs.is_multiple_of(256) {
-            output::progress(&format!("{}: {} of {} storms", spec.id, total.runs, last - first + 1));
+            output::progress(&format!("{}: {} of {} runs", spec.id, total.runs, last - first + 1));
         }
         Ok(())
     });
@@ -101,7 +101,7 @@ fn soak_protocol(spec: &'static AnySpec, Seeds { first, last }: Seeds) -> Value 
 fn format_text(report: &Value) -> String {
     let plain = |value: &Value| value.as_str().map_or_else(|| value.to_string(), str::to_owned);
     let mut text = format!(
-        "{}: {} storms, {} events, {} edits, {} operations ok, {} unknown\n",
+        "{}: {} runs, {} events, {} edits, {} operations ok, {} unknown\n",
         plain(&report["protocol"]),
         report["runs"],
         report["events"],

@@ -60,7 +60,7 @@ fn metrics(arguments: &Arguments, loaded: &Loaded, overrides: &Overrides) -> Res
     for (argument, name) in arguments.metrics.iter().map(|name| ("--metric", name)).chain(counted) {
         if !known.contains(&name.as_str()) {
             let known = known.join(", ");
-            return Err(CliError::new(format!("{argument} {name}: there is no such metric; known are {known}.")));
+            return Err(CliError::new(format!("{argument} {name}: unknown metric; available: {known}.")));
         }
         if !metrics.contains(name) {
             metrics.push(name.clone());
@@ -100,7 +100,7 @@ fn format_text(value: &Value) -> String {
         let _ = writeln!(output, " {:>12}", value["undefined"][name].to_string());
     }
     if let Some(fraction) = value.get("at_most") {
-        let _ = writeln!(output, "at most: {fraction} of the runs");
+        let _ = writeln!(output, "fraction of runs within --at-most: {fraction}");
     }
     output
 }

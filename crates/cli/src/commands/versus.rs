@@ -37,7 +37,7 @@ fn open(argument: &str) -> Result<ComparisonRun, CliError> {
         _ => CliError::new(format!("{name}: {}", describe_problem(problem))),
     };
     if let Some(fragment) = find_link(argument).filter(|fragment| comparison::is_address(fragment)) {
-        return comparison::open(&fragment).map_err(|problem| located("CONTEST", &problem));
+        return comparison::open(&fragment).map_err(|problem| located("COMPARISON", &problem));
     }
     if argument == "-" || is_file(argument) {
         let (name, text) = read_text(argument)?;
@@ -48,7 +48,7 @@ fn open(argument: &str) -> Result<ComparisonRun, CliError> {
     }
     let known: Vec<&str> = comparisons().map(|item| item.id).collect();
     Err(CliError::new(format!(
-        "CONTEST {argument}: there is no such file, contest or share link; the contests are {}.",
+        "COMPARISON {argument}: not a file, comparison id or share link; available comparisons: {}.",
         known.join(", ")
     )))
 }
@@ -174,6 +174,6 @@ fn format_table(run: &ComparisonRun, participants: &[Participant]) -> String {
     lines.push(texts("left out", &|participant| participant.left_out.to_string()));
     let mut output = aligned(&lines);
     // Writing to a string cannot fail.
-    let _ = writeln!(output, "* the best\nlink  {}", (run as &dyn Session).link(ViewState::default(), codec()));
+    let _ = writeln!(output, "* best value\nlink  {}", (run as &dyn Session).link(ViewState::default(), codec()));
     output
 }

@@ -208,7 +208,7 @@ fn the_model_must_apply_to_the_object() {
         );
         assert_eq!((output.status, output.err.lines().count()), (2, 1), "{}", output.err);
         let expected_text = format!("--initial {initial}: ");
-        assert!(output.err.contains(&expected_text) && output.err.contains("each once"), "{}", output.err);
+        assert!(output.err.contains(&expected_text) && output.err.contains("unique keys"), "{}", output.err);
     }
 }
 
@@ -226,17 +226,21 @@ fn transaction_errors_have_positions() {
         assert!(output.err.starts_with(&start) && output.err.contains(word), "{start}…{word}: {}", output.err);
     };
     let edited = |from: &str, to: &str| LOST.replacen(from, to, 1);
-    fails_with(&edited(r#"[["r","x",null],["w","x",11]]"#, "null"), "1:1", "a list of actions");
-    fails_with(&edited(r#"["w","x",11]"#, r#"["w","x"]"#), "1:1", "action 2");
+    fails_with(&edited(r#"[["r","x",null],["w","x",11]]"#, "null"), "1:1", "a list of micro-operations");
+    fails_with(&edited(r#"["w","x",11]"#, r#"["w","x"]"#), "1:1", "micro-operation 2");
     fails_with(&edited(r#"["w","x",11]"#, r#"["swap","x",11]"#), "1:1", "swap");
-    fails_with(&edited(r#"["add","x",2]"#, r#"["add","x","2"]"#), "2:1", "no whole number");
-    fails_with(&edited(r#""f":"txn","#, r#""f":"txn","key":"x","#), "1:1", "has no key");
-    fails_with(&edited(r#""f":"txn""#, r#""f":"read""#), "1:1", "a history of transactions has no read; it has txn");
+    fails_with(&edited(r#"["add","x",2]"#, r#"["add","x","2"]"#), "2:1", "must add an integer");
+    fails_with(&edited(r#""f":"txn","#, r#""f":"txn","key":"x","#), "1:1", "must not have a key");
+    fails_with(
+        &edited(r#""f":"txn""#, r#""f":"read""#),
+        "1:1",
+        "transaction history does not support read; expected txn",
+    );
     fails_with(&edited(r#""f":"txn""#, r#""f":"dance""#), "1:1", "dance");
-    fails_with(&edited(r#"["w","x",11]],"time":2"#, r#"["w","x",12]],"time":2"#), "3:1", "repeat the actions");
-    fails_with(&edited(r#"["r","x",10]"#, r#"["r","y",10]"#), "3:1", "repeat the actions");
+    fails_with(&edited(r#"["w","x",11]],"time":2"#, r#"["w","x",12]],"time":2"#), "3:1", "repeat the micro-operations");
+    fails_with(&edited(r#"["r","x",10]"#, r#"["r","y",10]"#), "3:1", "repeat the micro-operations");
     let output = run_cli_with_input("check - --model linearizable --object register", LOST);
-    assert!(output.status == 2 && output.err.contains("1:1: txn is no operation"), "{}", output.err);
+    assert!(output.status == 2 && output.err.contains("1:1: unknown operation txn"), "{}", output.err);
 }
 
 #[test]
@@ -270,19 +274,19 @@ fn parse_errors_have_positions() {
     fails_with("jsonl", &edited("invoke", "begin"), "1:14", "type");
     fails_with("jsonl", &edited("\"f\":\"write\"", "\"f\":\"dance\""), "1:1", "dance");
     fails_with("jsonl", &edited("\"f\":\"write\"", "\"f\":\"cas\""), "1:1", "[expected, new]");
-    fails_with("jsonl", &edited("\"f\":\"write\"", "\"f\":\"append\""), "1:1", "a register has no append");
+    fails_with("jsonl", &edited("\"f\":\"write\"", "\"f\":\"append\""), "1:1", "register does not support append");
     fails_with("jsonl", &edited("\"value\":1", "\"value\":1.5"), "1:52", "1.5");
     fails_with("jsonl", &edited("\"type\":\"invoke\"", "\"type\":\"ok\""), "1:1", "never invoked");
-    fails_with("jsonl", &edited("\"type\":\"ok\"", "\"type\":\"invoke\""), "2:1", "has not ended");
-    fails_with("jsonl", &edited("\"ok\",\"f\":\"write\"", "\"ok\",\"f\":\"read\""), "2:1", "another operation");
+    fails_with("jsonl", &edited("\"type\":\"ok\"", "\"type\":\"invoke\""), "2:1", "still pending");
+    fails_with("jsonl", &edited("\"ok\",\"f\":\"write\"", "\"ok\",\"f\":\"read\""), "2:1", "different operation");
     fails_with(
         "jsonl",
         &edited("\"key\":\"x\",\"value\":null,\"time\":30", "\"key\":\"x\",\"time\":30"),
         "4:1",
         "ok read",
     );
-    fails_with("jepsen-edn", "[{:process 1, :type :invoke, :f :read}", "1:39", "ends");
-    fails_with("jepsen-edn", "{:process 1 :type :invoke", "1:26", "ends");
+    fails_with("jepsen-edn", "[{:process 1, :type :invoke, :f :read}", "1:39", "end of file");
+    fails_with("jepsen-edn", "{:process 1 :type :invoke", "1:26", "end of file");
     fails_with("jepsen-edn", "\n {:process x :type :invoke :f :read}{:type :ok}", "2:37", ":process");
     fails_with("jepsen-edn", "{:process 1, :type :invoke, :f :read, :value {:a 1}}", "1:1", "map");
     fails_with("jepsen-edn", "[] 3", "1:4", "follows");
@@ -342,12 +346,12 @@ fn an_empty_history_is_never_valid() {
     for (text, left_out) in [("", 0), (nemesis, 1)] {
         let output = run_cli_with_input("check - --model linearizable --object register", text);
         assert_eq!(output.status, 3, "{}{}", output.out, output.err);
-        assert!(output.out.contains("nothing to judge"), "{}", output.out);
+        assert!(output.out.contains("no operations to check"), "{}", output.out);
         let json = check("--model linearizable --object register", text, 3);
         assert_eq!((&json["valid"], json["left_out"].as_array().map_or(0, Vec::len)), (&json!(null), left_out));
     }
     let output = run_cli_with_input("check - --model linearizable --object register", nemesis);
-    assert!(output.out.contains("left out   1 record told by the nemesis"), "{}", output.out);
+    assert!(output.out.contains("skipped    1 record from the nemesis"), "{}", output.out);
 }
 
 #[test]
@@ -378,7 +382,7 @@ fn a_bank_neither_makes_nor_loses_money() {
         check(arguments, &bank(balances), status);
     }
     let output = run_cli_with_input("check - --total 20", &bank(lost));
-    assert!(output.out.contains("money is lost: the accounts have 17 of 20 in all"), "{}", output.out);
+    assert!(output.out.contains("money was lost: the balances sum to 17, expected 20"), "{}", output.out);
     let output = run_cli_with_input("check - --object bank --model serializable", &bank(right));
     assert!(output.status == 2 && output.err.contains("--initial"), "{}", output.err);
 }
@@ -397,5 +401,5 @@ fn the_format_is_detected_despite_name_and_encoding() {
 #[test]
 fn a_missing_model_is_an_error() {
     let output = run_cli_with_input("check -", STALE);
-    assert!(output.status == 2 && output.err.contains("--model is missing"), "{}", output.err);
+    assert!(output.status == 2 && output.err.contains("--model is required"), "{}", output.err);
 }

@@ -91,11 +91,11 @@ fn json_has_the_documented_fields() {
     check("run LINK…", "run raft/start #/s/1abc abd --expect idle");
     check("sweep", "sweep raft --seeds 1..3 --metric messages,time_to_leader_ms --at-most messages=5");
     check("versus", "versus partition");
-    check("hunt", "hunt raft --mutant vote-twice --runs 200");
-    check("hunt", "hunt raft --runs 1");
+    check("counterexample", "hunt raft --mutant vote-twice --runs 200");
+    check("counterexample", "hunt raft --runs 1");
     check("soak", "soak --protocol majority-vote --seeds 1..2");
-    check("explore", "explore transaction-commit");
-    check("explore", "explore majority-vote --set mutant=vote-twice");
+    check("model-check", "explore transaction-commit");
+    check("model-check", "explore majority-vote --set mutant=vote-twice");
     check("bench", "bench link_characters");
 }
 

@@ -14,7 +14,7 @@ fn check(line: &str, words: &[&str]) {
 
 #[test]
 fn invalid_arguments_are_rejected() {
-    check("", &["command is missing", "--help"]);
+    check("", &["missing command", "--help"]);
     check("dance", &["dance", "--help"]);
     check("run", &["SCENARIO", "--help"]);
     check("run raft --sed 3", &["--sed", "--seed"]);
@@ -28,7 +28,7 @@ fn invalid_arguments_are_rejected() {
     check("sweep raft --seeds 1..5 --metric messages --shard 3/2", &["--shard", "3/2"]);
     check("sweep raft --seeds 1..5 --metric messages --csv --json", &["--csv", "--json"]);
     check("sweep raft --seeds 1..5 --metric messages --at-most messages", &["--at-most", "=650"]);
-    check("hunt raft --runs 5 --budget 1s", &["--runs", "--budget"]);
+    check("counterexample raft --runs 5 --budget 1s", &["--runs", "--budget"]);
 }
 
 #[test]
@@ -41,9 +41,9 @@ fn unknown_names_are_rejected() {
     check("run raft --mutant lazy", &["--mutant lazy", "count-old-terms"]);
     check("sweep raft --seeds 1..2 --metric colour", &["--metric colour", "time_to_leader_ms"]);
     check("sweep raft --seeds 1..2 --metric messages --at-most colour=1", &["--at-most colour"]);
-    check("hunt paxos9", &["PROTOCOL paxos9", "raft"]);
-    check("hunt raft --mutant lazy", &["--mutant lazy", "count-old-terms"]);
-    check("hunt raft --property lazy", &["--property lazy", "election-safety"]);
+    check("counterexample paxos9", &["PROTOCOL paxos9", "raft"]);
+    check("counterexample raft --mutant lazy", &["--mutant lazy", "count-old-terms"]);
+    check("counterexample raft --property lazy", &["--property lazy", "election-safety"]);
     check("soak --protocol paxos9", &["--protocol paxos9", "raft"]);
     check("bench colour", &["NAME colour", "seek_ms, seek_ms_median"]);
     check("bench seek_ms_at_night", &["NAME seek_ms_at_night", "seek_ms, seek_ms_median"]);
@@ -84,7 +84,7 @@ fn damaged_links() {
 
 #[test]
 fn unimplemented_commands_are_rejected() {
-    check("grade x y", &["does not have that command yet"]);
+    check("grade x y", &["not implemented in this version"]);
 }
 
 #[test]
@@ -96,7 +96,7 @@ fn shards_that_do_not_belong_together() {
     let (one, two, other) = (shard("1..4", "1/2"), shard("1..4", "2/2"), shard("1..6", "2/2"));
     check(&format!("sweep-merge {one}"), &["shard 2/2"]);
     check(&format!("sweep-merge {one} {two} {two}"), &["shard 2/2"]);
-    check(&format!("sweep-merge {one} {other}"), &["another sweep"]);
+    check(&format!("sweep-merge {one} {other}"), &["different sweep"]);
     let text = temp_file("no-shard.json", "{\"runs\": 3}");
     check(&format!("sweep-merge {text}"), &["no-shard.json", "sweep --shard"]);
     let text = temp_file("no-json.json", "hello");

@@ -1,4 +1,4 @@
-//! `consistory explore`: exit statuses, JSON output and errors.
+//! `consistory model-check`: exit statuses, JSON output and errors.
 
 use crate::command::{keys, run_cli, run_cli_with_input};
 use serde_json::{Value, json};
@@ -47,7 +47,7 @@ fn a_correct_model_passes() {
 fn text_output_reports_the_same_results() {
     let output = run_cli("explore chang-roberts");
     assert_eq!((output.status, output.err.as_str()), (0, ""));
-    assert_eq!(output.out, "137 distinct states, 227 generated, depth 10: every reachable state.\nwon is reached.\n");
+    assert_eq!(output.out, "137 distinct states, 227 generated, depth 10: search complete.\nwon was reached.\n");
     let output = run_cli("explore two-phase --set resource_managers=2 --set mutant=commit-after-one");
     assert_eq!((output.status, output.err.as_str()), (1, ""));
     assert!(

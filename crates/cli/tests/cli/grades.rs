@@ -49,7 +49,7 @@ fn a_column_of_links_is_graded() {
     assert_eq!(column("reached")[..3], [yes.clone(), yes, json!(false)]);
     assert_eq!(rows[1]["failed"], json!(["acks is 1, not 0"]));
     assert_eq!(rows[3]["failed"][0], "the protocol is raft, not primary-backup");
-    for (row, words) in rows[4..].iter().zip(["no share link", "no link in this row", "damaged"]) {
+    for (row, words) in rows[4..].iter().zip(["not a share link", "no link in this row", "damaged"]) {
         assert!(row["error"].as_str().expect("a reason").contains(words), "{row}");
     }
     assert!(rows[0]["place"].as_str().expect("a place").ends_with("column.csv:2"), "{}", rows[0]);

@@ -1,11 +1,11 @@
-//! `hunt`, `soak` and `bench`.
+//! `counterexample`, `soak` and `bench`.
 
 use crate::command::{consistory, keys, run_cli, run_cli_with_input};
 use serde_json::json;
 
 #[test]
 fn a_hunt_gives_a_scenario_and_a_link_that_break_the_property_again() {
-    let output = run_cli("hunt raft --mutant forget-vote --json");
+    let output = run_cli("counterexample raft --mutant forget-vote --json");
     assert_eq!(output.status, 1, "{}", output.err);
     let hunted = output.json();
     for key in ["found", "property", "runs", "steps", "seed", "link", "scenario"] {
@@ -25,17 +25,17 @@ fn a_hunt_gives_a_scenario_and_a_link_that_break_the_property_again() {
 
 #[test]
 fn a_hunt_that_finds_nothing_is_undecided() {
-    let output = run_cli("hunt raft --runs 20 --json");
+    let output = run_cli("counterexample raft --runs 20 --json");
     assert_eq!(output.status, 3);
     let hunted = output.json();
     assert_eq!((&hunted["found"], &hunted["runs"], &hunted["link"]), (&json!(false), &json!(20), &json!(null)));
-    assert_eq!(run_cli("hunt raft --budget 10ms").status, 3);
+    assert_eq!(run_cli("counterexample raft --budget 10ms").status, 3);
 }
 
 /// Disk loss is outside Raft's failure model, so the search finds a counterexample.
 #[test]
 fn lost_disks_break_what_the_protocol_promises() {
-    assert_eq!(run_cli("hunt raft --lose-disk --json").status, 1);
+    assert_eq!(run_cli("counterexample raft --lose-disk --json").status, 1);
 }
 
 #[test]
@@ -64,5 +64,18 @@ fn a_measurement_has_a_value_and_a_unit() {
     for figure in figures.as_object().expect("figures").values() {
         assert_eq!(keys(figure), ["value", "unit"]);
         assert!(figure["value"].is_u64());
+    }
+}
+
+#[test]
+fn old_spellings_print_the_same_as_the_new() {
+    for (old, new) in [
+        ("hunt raft --runs 5", "counterexample raft --runs 5"),
+        ("explore two-phase", "model-check two-phase"),
+        ("export raft/start --format stage", "export raft/start --format cluster"),
+    ] {
+        let (alias, standard) = (run_cli(old), run_cli(new));
+        assert!(!standard.out.is_empty(), "{new}: {}", standard.err);
+        assert_eq!((alias.status, alias.out, alias.err), (standard.status, standard.out, standard.err), "{old}");
     }
 }

@@ -67,9 +67,9 @@ fn errors_are_one_line() {
             assert!(output.err.contains(word), "{word} is missing: {}", output.err);
         }
     };
-    check(run_cli("versus"), &["CONTEST", "--help"]);
-    check(run_cli("versus no-such-thing"), &["CONTEST no-such-thing", "partition"]);
-    check(run_cli("versus https://example.org/#/v/1AAAA"), &["CONTEST", "damaged"]);
+    check(run_cli("versus"), &["COMPARISON", "--help"]);
+    check(run_cli("versus no-such-thing"), &["COMPARISON no-such-thing", "partition"]);
+    check(run_cli("versus https://example.org/#/v/1AAAA"), &["COMPARISON", "damaged"]);
     check(run_cli("run https://example.org/#/vs/partition"), &["versus"]);
     check(run_cli_with_input("versus -", "versus raft, raft\nat 5ms crash tm\n"), &["standard input:2:14:", "tm"]);
     let file = temp_file("mistake.vs", "versus raft, raft\nexpect leader\n");

@@ -13,13 +13,17 @@ fn check(text: &str, start: &str, words: &str) {
 
 #[test]
 fn errors_have_positions() {
-    check("[\n{:process 1, :type :invoke, :f :read}", ":2:38:", "inside of its list");
+    check("[\n{:process 1, :type :invoke, :f :read}", ":2:38:", "inside a list");
     check("{:process 1, :type :invoke, :f :read, :value 99999999999999999999}", ":1:", "9223372036854775807");
-    check("{\"process\":1,\"type\":\"invoke\",\"f\":\"write\",\"value\":99999999999999999999}", ":1:42:", "as a text");
-    check("[{\"process\":1,\n\"type\":\"begin\"}]", ":2:1:", "type is invoke");
-    check("0\t:invoke\t:read\tnil\n0\t:ok\t:read\t[1", ":2:", "inside of a form");
-    check("{:process 1, :type :invoke, :value 3}{:process 1, :type :invoke, :f :read}", ":1:38:", "has not ended");
-    check("process,type,f\n1,invoke,read", ":1:1:", "no JSON");
+    check(
+        "{\"process\":1,\"type\":\"invoke\",\"f\":\"write\",\"value\":99999999999999999999}",
+        ":1:42:",
+        "as a string",
+    );
+    check("[{\"process\":1,\n\"type\":\"begin\"}]", ":2:1:", "type must be invoke");
+    check("0\t:invoke\t:read\tnil\n0\t:ok\t:read\t[1", ":2:", "inside an EDN form");
+    check("{:process 1, :type :invoke, :value 3}{:process 1, :type :invoke, :f :read}", ":1:38:", "still pending");
+    check("process,type,f\n1,invoke,read", ":1:1:", "invalid JSON");
     let deep = "[".repeat(100_000);
     check(&format!("{{:process {deep}"), ":1:", "deep");
     check(&format!("{{\"process\":{deep}"), ":1:", "recursion");

@@ -93,7 +93,7 @@ fn undecodable_files_are_rejected() {
     refuses(&[0xff, 0xfe, 0x00, 0xd8, b'a', 0], "file.utf-16");
     let options = ReadOptions { most: 1, ..ReadOptions::new("history") };
     let error = read(JSON.as_bytes(), &options).expect_err("two operations");
-    assert_eq!(error.to_string().split(',').next(), Some(":3:1: this is more than 1 operations"));
+    assert_eq!(error.to_string().split(';').next(), Some(":3:1: the history exceeds the limit of 1 operations"));
 }
 
 #[test]

@@ -201,7 +201,7 @@ impl Interleavings {
     /// Formats a counterexample as a scenario with evenly spaced steps.
     fn scenario(&self, violation: &Violation) -> String {
         let start = Run { setup: self.setup.clone(), edits: Vec::new(), until: 0 };
-        let mut text = format!("# Found by exploration: no shorter way breaks it.\n{}", start.text());
+        let mut text = format!("# Found by model checking: a shortest counterexample.\n{}", start.text());
         let mut time = 0;
         for step in violation.trace.iter().skip(1) {
             time += STEP;

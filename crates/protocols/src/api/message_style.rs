@@ -24,6 +24,9 @@ pub trait StyledMessage: Payload {
     /// One style per kind, indexed by [`Payload::kind`], followed by any alternative style.
     const LOOKS: &'static [MessageStyle];
 
+    /// The renamed messages, as pairs of the current name and the released name.
+    const ALIASES: &'static [(&'static str, &'static str)] = &[];
+
     /// Returns the style of this message's kind.
     fn look(&self) -> &'static MessageStyle {
         &Self::LOOKS[usize::from(self.kind())]

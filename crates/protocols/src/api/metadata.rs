@@ -189,16 +189,18 @@ pub(crate) use mutants;
 ///
 /// `bytes` is a function that returns a message's size on the wire. Each row gives a variant's name in the paper, its
 /// glyph (`filled` for requests and notifications, `hollow` for responses) and the translation key of its description.
-/// `and` adds an alternative style. Share links and scenarios store the row indices and the names.
+/// `and` adds an alternative style. Share links store the row indices, and scenarios the names, so a renamed message
+/// keeps its released name as an alias: `Urge = "Reminder" | "Urge"`.
 macro_rules! messages {
     ($message:ident $(<$param:ident: $bound:path>)?, bytes $bytes:expr, {
-        $($kind:ident = $name:literal $fill:ident $letter:literal $shape:ident $says:literal,)+
+        $($kind:ident = $name:literal $(| $alias:literal)? $fill:ident $letter:literal $shape:ident $says:literal,)+
     } $(and $other:expr)?) => {
         impl$(<$param: $bound>)? $crate::api::message_style::StyledMessage for $message$(<$param>)? {
             const LOOKS: &'static [$crate::api::message_style::MessageStyle] = &[
                 $($crate::api::message_style::MessageStyle::$fill($name, $letter, consistory_scene::Shape::$shape, $says),)+
                 $($other)?
             ];
+            const ALIASES: &'static [(&'static str, &'static str)] = &[$($(($name, $alias),)?)+];
         }
 
         impl$(<$param: $bound>)? consistory_kernel::Payload for $message$(<$param>)? {

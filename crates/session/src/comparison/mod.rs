@@ -23,6 +23,7 @@
 mod custom;
 mod gallery;
 mod merge;
+mod names;
 mod navigation;
 mod parse;
 mod run;

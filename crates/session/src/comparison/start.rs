@@ -1,15 +1,16 @@
 //! Starts the runs of a [`Draft`]. Each participant executes the steps of the script that it supports.
 
 use super::merge::resolve_names;
+use super::names;
 use super::parse::{Draft, DraftParticipant, DraftStep};
-use super::text::assignments;
 use crate::api::{Entry, Participant, Session};
 use crate::error::SessionError;
 use crate::live::LiveRun;
 use crate::registry;
+use crate::scenario::parameters::ParameterInfo;
 use crate::scenario::parse::{Setting, Statement};
 use crate::scenario::{at_token, edits, edits_of, order, parameters};
-use consistory_kernel::{Edit, EditError, Moment, ParameterKind};
+use consistory_kernel::{Edit, EditError, Moment};
 use consistory_protocols::{AnySetup, AnySpec, Names, Recording};
 use consistory_scene::{Arg, Text};
 use std::cell::RefCell;
@@ -18,6 +19,7 @@ use std::rc::Rc;
 /// A participant that has executed the script.
 struct Started {
     spec: &'static AnySpec,
+    parameters: Vec<ParameterInfo>,
     session: Box<dyn Session>,
     /// For each step of the draft, the error if this participant skipped it.
     skipped: Vec<Option<SessionError>>,
@@ -60,15 +62,7 @@ pub(super) fn start_all(draft: &Draft<'_>) -> Result<Vec<Entry>, SessionError> {
 fn entry(participant: &DraftParticipant<'_>, started: Started, all_same_protocol: bool) -> Entry {
     let owned = |(name, value): &Setting<'_>| (name.text.to_owned(), value.text.to_owned());
     let settings: Vec<(String, String)> = participant.settings.iter().map(owned).collect();
-    let title = Text::key(started.spec.title);
-    let name = if settings.is_empty() {
-        title
-    } else if all_same_protocol {
-        settings_name(started.spec, &settings)
-    } else {
-        let suffix = Arg::Plain(assignments(&settings));
-        Text::key("contest.name").with("protocol", Arg::Text(Box::new(title))).with("settings", suffix)
-    };
+    let name = names::participant_name(started.spec, &started.parameters, &settings, all_same_protocol);
     Entry {
         name,
         contestant: Participant { protocol: participant.protocol.text.to_owned(), settings },
@@ -111,8 +105,9 @@ fn start_one(
     }
     timeline.advance(draft.until);
     timeline.seek(Moment::after(draft.cursor.unwrap_or(0)));
+    let parameters = parameters::describe(&setup, timeline.world());
     let session = Box::new(LiveRun::from_timeline(setup, timeline));
-    Ok(Started { spec, session, skipped })
+    Ok(Started { spec, parameters, session, skipped })
 }
 
 /// Executes one step atomically: all of its edits, or none.
@@ -145,17 +140,4 @@ fn execute_step(setup: &AnySetup, step: &DraftStep<'_>, timeline: &mut Recording
 /// Replaces the process ids in an error with names, because the caller may resolve ids against another participant.
 fn with_process_names(error: &SessionError, names: Names) -> SessionError {
     SessionError { text: resolve_names(&error.text, &|id| names.name(id)), ..error.clone() }
-}
-
-/// Returns a name that distinguishes runs of the same protocol: the label of a single choice, or else the settings.
-fn settings_name(spec: &'static AnySpec, settings: &[(String, String)]) -> Text {
-    let label = || {
-        let [(name, value)] = settings else { return None };
-        let ParameterKind::Choice(choices) = spec.parameters().iter().find(|one| one.name == name)?.kind else {
-            return None;
-        };
-        // The label of a two-way switch, such as "on", means nothing by itself.
-        choices.iter().find(|choice| choice.name == value && choices.len() > 2).map(|choice| Text::key(choice.label))
-    };
-    label().unwrap_or_else(|| Text::plain(assignments(settings)))
 }

@@ -27,7 +27,7 @@ pub(super) fn statements(scene: &Scene, command: &EditCommand) -> Result<Vec<Str
         EditCommand::SpreadTimers => "spread".to_owned(),
         EditCommand::AlignTimers => "align".to_owned(),
         EditCommand::Cut(from, to) => format!("cut {} -> {}", name(from), name(to)),
-        EditCommand::Mend(from, to) => format!("mend {} -> {}", name(from), name(to)),
+        EditCommand::Mend(from, to) => format!("restore {} -> {}", name(from), name(to)),
         EditCommand::Partition(groups) => {
             let group =
                 |group: &Vec<ProcessId>| format!("{{{}}}", group.iter().map(name).collect::<Vec<_>>().join(" "));

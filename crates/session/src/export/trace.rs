@@ -1,6 +1,6 @@
 //! Exports a run's events as JSON Lines.
 
-use crate::scenario::statement;
+use crate::scenario::stable_statement;
 use consistory_kernel::{Fact, StepId, StepKind, StepRecord};
 use consistory_protocols::{AnySetup, Names, Recording};
 use std::fmt::Write;
@@ -11,10 +11,10 @@ pub fn lines(setup: &AnySetup, timeline: &Recording) -> String {
     let mut text = String::new();
     let mut edits = timeline.edits().peekable();
     for step in (0..timeline.tip().steps().0).map(StepId) {
-        let edit = edits.next_if(|(at, _, _)| *at == step).map(|(_, _, edit)| statement(setup, edit));
+        let edit = edits.next_if(|(at, _, _)| *at == step).map(|(_, _, edit)| stable_statement(setup, edit));
         let journal = timeline.journal_of(step);
         let Some(record) = journal.step(step) else { continue };
-        let message = setup.spec.kind_name(record.detail).unwrap_or("client");
+        let message = setup.spec.stable_kind_name(record.detail).unwrap_or("client");
         event(&mut text, names, (step, record), message);
         if let Some(edit) = edit {
             text.push_str(",\"edit\":");

@@ -300,7 +300,7 @@ fn encode_action(setup: &AnySetup, edit: &Edit) -> Option<ActionV1> {
         Edit::Duplication(ratio) => ActionV1::Duplication(*ratio),
         Edit::Tune(parameter, setting) => match encode_setting(setting) {
             Some(setting) => ActionV1::Tune(*parameter, setting),
-            None => ActionV1::Statement(scenario::statement(setup, edit)),
+            None => ActionV1::Statement(scenario::stable_statement(setup, edit)),
         },
         Edit::Message(id, act) => ActionV1::Message(id.0, encode_message_action(*act)),
         Edit::NextMessage { from, to, kind, act } => ActionV1::Next(from.0, to.0, *kind, encode_message_action(*act)),
@@ -320,7 +320,7 @@ fn encode_action(setup: &AnySetup, edit: &Edit) -> Option<ActionV1> {
         | Edit::Leave(_)
         | Edit::Join(_)
         | Edit::Workload(..)
-        | Edit::Patience(..) => ActionV1::Statement(scenario::statement(setup, edit)),
+        | Edit::Patience(..) => ActionV1::Statement(scenario::stable_statement(setup, edit)),
         Edit::Reordering(ratio) => ActionV1::Reordering(*ratio),
         // No protocol with such choices is released yet; version 1 has no code for them.
         Edit::Answer(ScriptedChoice { .. }) => return None,

@@ -365,10 +365,7 @@ fn next_message(
 ) -> Result<Edit, SessionError> {
     let number = |token: Token<'_>| match token.text {
         "request" | "response" => Ok(Body::CLIENT_KIND),
-        name => {
-            let found = (0_u8..).zip(setup.spec.messages).find(|(_, look)| look.name == name);
-            found.map(|(number, _)| number).ok_or_else(|| token.unexpected("expected.kind"))
-        }
+        name => setup.spec.find_kind(name).ok_or_else(|| token.unexpected("expected.kind")),
     };
     let kind = kind.map(number).transpose()?;
     Ok(Edit::NextMessage { from: process(setup, *from)?, to: process(setup, *to)?, kind, act })

@@ -21,5 +21,6 @@ pub use execute::edits_of_statement;
 pub use execute::{Execution, TIME_MAX, execute, expect, start};
 pub(crate) use execute::{at_token, edits_of, order};
 pub use parse::{Action, Condition, Expected, Line, Script, Statement};
+pub(crate) use print::stable_statement;
 pub use print::{print, statement};
 pub use transcript::transcript;

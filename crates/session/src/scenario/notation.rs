@@ -75,7 +75,7 @@ pub fn set_fault_injection(options: &mut RandomFaults, name: &str, value: &str) 
         ("every", range) => options.every = parse_range(range)?,
         ("lasting", range) => options.lasting = parse_range(range)?,
         ("spare", "majority") => options.spares_majority = true,
-        ("spare", "nobody") => options.spares_majority = false,
+        ("spare", "none" | "nobody") => options.spares_majority = false,
         _ => return None,
     }
     Some(())
@@ -84,7 +84,7 @@ pub fn set_fault_injection(options: &mut RandomFaults, name: &str, value: &str) 
 /// Formats the options of random fault injection.
 pub fn fault_injection_text(options: &RandomFaults) -> String {
     let range = |(low, high): (Time, Time)| format!("{}..{}", duration_text(low), duration_text(high));
-    let spare = if options.spares_majority { "majority" } else { "nobody" };
+    let spare = if options.spares_majority { "majority" } else { "none" };
     let (every, lasting) = (range(options.every), range(options.lasting));
     format!("faults={} every={every} lasting={lasting} spare={spare}", options.faults)
 }

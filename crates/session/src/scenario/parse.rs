@@ -101,7 +101,7 @@ pub enum Action<'a> {
     Skew(Token<'a>, i32),
     /// `cut n1 -> n2`, or `cut n1 -- n2` for both directions, which sets the flag.
     Cut(Token<'a>, Token<'a>, bool),
-    /// `mend n1 -> n2`, `mend n1 -- n2`.
+    /// `restore n1 -> n2`, `restore n1 -- n2`.
     Mend(Token<'a>, Token<'a>, bool),
     /// `partition {n1 n2} {n3 n4 n5}`.
     Partition(Vec<Vec<Token<'a>>>),
@@ -152,7 +152,7 @@ pub enum Action<'a> {
     },
     /// `heal all`.
     Calm,
-    /// `storm faults=20 every=200ms..600ms lasting=200ms..900ms spare=majority`, `storm off`.
+    /// `inject-faults faults=20 every=200ms..600ms lasting=200ms..900ms spare=majority`, `inject-faults off`.
     Storm(Option<RandomFaults>),
     /// `adversary on`, `adversary off`.
     Adversary(bool),
@@ -160,7 +160,7 @@ pub enum Action<'a> {
     Mutant(Token<'a>, RuleState),
     /// `workload c1 read=6 write=3 cas=1 keys=2 think=20ms..60ms ask=any`, `workload c1 off`.
     Workload(Token<'a>, Vec<Setting<'a>>),
-    /// `patience c1 retry=250ms give_up=2s`.
+    /// `client-timeouts c1 retry=250ms give_up=2s`.
     Patience(Token<'a>, Vec<Setting<'a>>),
 }
 
@@ -354,7 +354,7 @@ fn action<'a>(keyword: Token<'a>, tokens: &mut Tokens<'a>) -> Result<Option<Acti
             let token = tokens.require("expected.skew")?;
             Action::Skew(node, parse_skew(token.text).ok_or_else(|| token.unexpected("expected.skew"))?)
         }
-        "cut" | "mend" => {
+        "cut" | "restore" | "mend" => {
             let (from, to, both) = link(tokens)?;
             if keyword.text == "cut" { Action::Cut(from, to, both) } else { Action::Mend(from, to, both) }
         }
@@ -373,8 +373,8 @@ fn action<'a>(keyword: Token<'a>, tokens: &mut Tokens<'a>) -> Result<Option<Acti
             let up = named_duration(tokens, "up")?;
             Action::Flap { from, to, both, up, down: named_duration(tokens, "down")? }
         }
-        "storm" if tokens.take_if("off") => Action::Storm(None),
-        "storm" => Action::Storm(Some(fault_injection(tokens)?)),
+        "inject-faults" | "storm" if tokens.take_if("off") => Action::Storm(None),
+        "inject-faults" | "storm" => Action::Storm(Some(fault_injection(tokens)?)),
         "adversary" => {
             let token = tokens.require("expected.switch")?;
             match token.text {
@@ -392,7 +392,9 @@ fn action<'a>(keyword: Token<'a>, tokens: &mut Tokens<'a>) -> Result<Option<Acti
             let off = tokens.take_if("off");
             Action::Workload(client, if off { Vec::new() } else { settings(tokens, "expected.workload")? })
         }
-        "patience" => Action::Patience(tokens.require("expected.client")?, settings(tokens, "expected.patience")?),
+        "client-timeouts" | "patience" => {
+            Action::Patience(tokens.require("expected.client")?, settings(tokens, "expected.patience")?)
+        }
         "latency" => {
             let (from, to) = arrow(tokens)?;
             Action::LinkLatency(from, to, tokens.require("expected.latency")?)

@@ -7,6 +7,10 @@ use consistory_protocols::api::notation::{duration_text, latency_text, percent_t
 use consistory_protocols::{AnySetup, Recording};
 use std::fmt::Write;
 
+/// The renamed words of the language, as pairs of the standard and the released spelling.
+const ALIASES: [(&str, &str); 4] =
+    [("restore", "mend"), ("inject-faults", "storm"), ("client-timeouts", "patience"), ("spare=none", "spare=nobody")];
+
 /// Returns a scenario that reproduces the current branch, with the same end time and narration.
 pub fn print(
     setup: &AnySetup,
@@ -90,7 +94,7 @@ pub fn statement(setup: &AnySetup, edit: &Edit) -> String {
         Edit::Rearm(node, 0) => format!("timeout {}", name(node)),
         Edit::Rearm(node, after) => format!("rearm {} {}", name(node), duration_text(*after)),
         Edit::Cut(from, to) => format!("cut {} -> {}", name(from), name(to)),
-        Edit::Mend(from, to) => format!("mend {} -> {}", name(from), name(to)),
+        Edit::Mend(from, to) => format!("restore {} -> {}", name(from), name(to)),
         Edit::Partition(groups) => {
             let group =
                 |group: &Vec<ProcessId>| format!("{{{}}}", group.iter().map(name).collect::<Vec<_>>().join(" "));
@@ -134,8 +138,8 @@ pub fn statement(setup: &AnySetup, edit: &Edit) -> String {
         }
         Edit::Reordering(ratio) => format!("set reorder={}", percent_text(*ratio)),
         Edit::Calm => "heal all".to_owned(),
-        Edit::Storm(None) => "storm off".to_owned(),
-        Edit::Storm(Some(options)) => format!("storm {}", notation::fault_injection_text(options)),
+        Edit::Storm(None) => "inject-faults off".to_owned(),
+        Edit::Storm(Some(options)) => format!("inject-faults {}", notation::fault_injection_text(options)),
         Edit::Order(order) => order.text.clone(),
         Edit::Adversary(on) => format!("adversary {}", if *on { "on" } else { "off" }),
         Edit::Rule(number, rule) => {
@@ -147,8 +151,27 @@ pub fn statement(setup: &AnySetup, edit: &Edit) -> String {
         Edit::Workload(client, Some(workload)) => {
             format!("workload {} {}", name(client), notation::workload_text(workload, names))
         }
-        Edit::Patience(client, policy) => format!("patience {} {}", name(client), notation::timeouts_text(*policy)),
+        Edit::Patience(client, policy) => {
+            format!("client-timeouts {} {}", name(client), notation::timeouts_text(*policy))
+        }
     }
+}
+
+/// Formats an edit in the spelling of the first release. Links, transcripts and traces use it, because programs compare
+/// them.
+pub(crate) fn stable_statement(setup: &AnySetup, edit: &Edit) -> String {
+    let text = statement(setup, edit);
+    // The text of a protocol's own command is the user's.
+    if matches!(edit, Edit::Order(_) | Edit::Invoke { .. }) {
+        return text;
+    }
+    let message = if let Edit::NextMessage { kind: Some(kind), .. } = edit {
+        setup.spec.kind_name(*kind).zip(setup.spec.stable_kind_name(*kind))
+    } else {
+        None
+    };
+    let alias = |word| ALIASES.into_iter().chain(message).find(|(standard, _)| *standard == word);
+    text.split(' ').map(|word| alias(word).map_or(word, |(_, released)| released)).collect::<Vec<_>>().join(" ")
 }
 
 fn act_statement(act: MessageAction, message: &str) -> String {

@@ -1,6 +1,6 @@
 //! A run's transcript: one fact per line, used as a scenario's golden output.
 
-use super::print::statement;
+use super::print::stable_statement;
 use crate::registry;
 use consistory_kernel::{Fact, MarkKind, OperationStage, Outcome, StepId, StepKind};
 use consistory_protocols::api::notation::duration_text;
@@ -27,7 +27,7 @@ pub fn transcript(setup: &AnySetup, timeline: &Recording) -> String {
             let _ = writeln!(text, "{time:>12} {actor} {what}");
         };
         if let Some((_, _, edit)) = edits.next_if(|(at, _, _)| *at == step) {
-            line("--".to_owned(), &statement(setup, edit));
+            line("--".to_owned(), &stable_statement(setup, edit));
         }
         for note in journal.notes_of(step) {
             let repeats_edit = record.kind == StepKind::Edit && note.key.starts_with("kernel.");

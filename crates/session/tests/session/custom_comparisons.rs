@@ -4,7 +4,8 @@ use consistory_session::comparison::{
     Comparison, Participant, check_setting, participant_parameters, relative_to_script, script_of, scripts,
     shared_settings, text_of,
 };
-use consistory_session::{ViewState, codec, gallery, open, open_text};
+use consistory_session::words::{Language, sentence};
+use consistory_session::{Opened, SessionError, ViewState, codec, gallery, open, open_text};
 
 fn participant(protocol: &str, settings: &[(&str, &str)]) -> Participant {
     let owned = |(name, value): &(&str, &str)| ((*name).to_owned(), (*value).to_owned());
@@ -75,4 +76,27 @@ fn parameters_reflect_the_shared_settings() {
     assert_eq!(check_setting("raft", "nodes", "7"), Ok(()));
     assert!(check_setting("raft", "nodes", "many").is_err() && check_setting("nonsense", "nodes", "7").is_err());
     assert!(Comparison::parse("versus raft, raft").is_ok());
+}
+
+/// Returns the English names of a comparison's systems.
+fn system_names(opened: Result<Opened, SessionError>) -> Vec<String> {
+    let session = opened.expect("a comparison").session;
+    let entries = session.as_contest().expect("a comparison").entries();
+    entries.iter().map(|entry| sentence(Language::English, &entry.name, &|id| id.to_string())).collect()
+}
+
+#[test]
+fn systems_have_names_instead_of_raw_settings() {
+    assert_eq!(system_names(open("#/vs/cap")), ["Raft", "Quorum store, strict quorums", "Quorum store, R = W = 1"]);
+    assert_eq!(
+        system_names(open_text("versus raft, raft heartbeat=20ms mutant=vote-twice")),
+        ["Raft", "Heartbeat interval: 20ms, Disabled rule: vote-twice"]
+    );
+    for item in consistory_session::comparison::comparisons() {
+        let mut names = system_names(open(&format!("#/vs/{}", item.id)));
+        assert!(names.iter().all(|name| !name.contains('_') && !name.contains("system.")), "{names:?}");
+        names.sort();
+        names.dedup();
+        assert_eq!(names.len(), item.protocols.len(), "{}: {names:?}", item.id);
+    }
 }

@@ -1,5 +1,6 @@
 //! Integration tests: golden transcripts, links, scenario texts, branches, topics and hostile input.
 
+mod aliases;
 mod boards;
 mod branches;
 mod comparisons;

@@ -22,13 +22,13 @@ const STATEMENTS: &[&str] = &[
     "flap n1 -> n2 up 200ms down 100ms",
     "workload c1 read=6 write=3 cas=1 append=2 keys=2 think=20ms..60ms",
     "workload c2 write=1 every=exp:50ms ask=any count=9",
-    "patience c1 retry=100ms give_up=2s",
-    "patience c2 retry=never give_up=500ms",
+    "client-timeouts c1 retry=100ms give_up=2s",
+    "client-timeouts c2 retry=never give_up=500ms",
     "crash n4 tear-disk 3",
-    "storm faults=4 every=20ms..60ms lasting=40ms..200ms spare=majority",
+    "inject-faults faults=4 every=20ms..60ms lasting=40ms..200ms spare=majority",
     "latency n1 -> n3 const:40ms",
     "workload c1 off",
-    "storm off",
+    "inject-faults off",
     "mutant vote-twice",
     "mutant vote-twice off",
     "slow n2 0ms",
@@ -62,7 +62,7 @@ fn a_workload_keeps_clients_busy_and_injected_faults_are_recorded() {
     let mut session = open("#/p/raft/start?seed=5").expect("a gallery address").session;
     run(&mut *session, 1_000 * MS);
     say(&mut *session, "workload c1 write=1 think=10ms").expect("a workload");
-    say(&mut *session, "storm faults=10 every=20ms..60ms lasting=40ms..200ms").expect("fault injection");
+    say(&mut *session, "inject-faults faults=10 every=20ms..60ms lasting=40ms..200ms").expect("fault injection");
     run(&mut *session, 3_000 * MS);
     assert!(session.operation_events().len() > 50, "{}", session.operation_events().len());
     let faults = session.fault_events();
@@ -88,17 +88,17 @@ fn errors_have_positions() {
         ("jump n1 200ms", 9, "sign"),
         ("flap n1 -> n2 up 20ms", 0, "down"),
         ("crash n1 tear-disk 17", 20, "from 1 to 16"),
-        ("storm faults=many", 7, "faults=20"),
+        ("inject-faults faults=many", 15, "faults=20"),
         ("workload c1 reads=1", 13, "read=6"),
         ("workload c1 read=101", 13, "up to 100"),
-        ("patience c1 retry=0ms", 13, "retry=250ms"),
+        ("client-timeouts c1 retry=0ms", 20, "retry=250ms"),
         ("await leader within 1s", 1, "statement"),
-        ("storm faults=100000", 0, "1 to 10000"),
-        ("storm faults=0", 0, "1 to 10000"),
+        ("inject-faults faults=100000", 0, "1 to 10000"),
+        ("inject-faults faults=0", 0, "1 to 10000"),
         ("slow n1 11s", 0, "at most 10 s"),
         ("jump n1 +3601s", 0, "at most an hour"),
         ("workload c1 keys=7", 13, "keys=1 to 6"),
-        ("flap n1 -> n2 up 0ms down 1ms", 0, "up and down for 1 us"),
+        ("flap n1 -> n2 up 0ms down 1ms", 0, "up and down times must each be 1 us"),
         ("latency n1 -> n2 86401s", 0, "at most 24 hours"),
     ] {
         let error = say(&mut *session, text).expect_err(text);

@@ -24,12 +24,12 @@ pub(crate) fn main_view_has_no_violations(engine: Engine) {
 const DIALOGS: [[&str; 2]; 5] = [
     ["Share link", "分享链接"],
     ["Embed", "嵌入"],
-    ["Help and keys", "帮助与按键"],
+    ["Help and shortcuts", "帮助与快捷键"],
     ["Faults", "故障"],
     ["Request", "请求"],
 ];
 const SECTIONS: [[&str; 2]; 3] = [["Links", "链路"], ["Partition", "分区"], ["Network", "网络"]];
-const VIEWS: [[&str; 2]; 3] = [["Messages", "消息"], ["History", "历史"], ["Dials", "参数"]];
+const VIEWS: [[&str; 2]; 3] = [["Messages", "消息"], ["History", "历史"], ["Parameters", "参数"]];
 const MENUS: [[&str; 2]; 2] = [["Choose a scenario", "选择场景"], ["Branches: *", "分支: *"]];
 
 /// Checks every dialog and view in both themes and languages, and at tablet, phone and embed sizes.

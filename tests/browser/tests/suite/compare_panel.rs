@@ -38,20 +38,20 @@ pub(crate) fn instants_and_branches_are_compared(engine: Engine) {
     assert!(!browser.has("combobox", "Compare"), "there are no branches to choose");
 
     // A pinned instant survives switching to another panel.
-    browser.focus("slider", "Time in the run");
+    browser.focus("slider", "Simulation time");
     browser.press_key(&Key::Home);
-    browser.click("button", "Pin this instant");
-    wait_for_text(&browser, "No node differs.");
+    browser.click("button", "Pin current time");
+    wait_for_text(&browser, "No differences in node state.");
     browser.click("tab", "Log");
-    browser.focus("slider", "Time in the run");
+    browser.focus("slider", "Simulation time");
     browser.press_key(&Key::End);
     browser.click("tab", "Compare");
     wait_for_differences(&browser, &json!(["n1", "n2", "n3"]));
-    browser.click("button", "Let it go");
-    wait_for_text(&browser, "No instant is pinned.");
+    browser.click("button", "Unpin");
+    wait_for_text(&browser, "Nothing is pinned.");
 
     let end = page.position();
-    browser.drag_along("slider", "Time in the run", [0.7, 0.4]);
+    browser.drag_along("slider", "Simulation time", [0.7, 0.4]);
     page.wait_for_position("the cursor to go back", |position| position.time_us > 0 && position.time_us < end.time_us);
     page.click_on_card("n1", "Crash");
     browser.wait_until("another branch", || (page.branches() == [2, 2]).then_some(()));
@@ -65,7 +65,7 @@ pub(crate) fn instants_and_branches_are_compared(engine: Engine) {
     browser.call_on(".compare-parting button", "click()");
     browser.wait_until("the first branch", || (page.branches() == [1, 2]).then_some(()));
     assert!(browser.has("combobox", "First branch") && browser.has("combobox", "Second branch"));
-    browser.select("Second branch", "1. the run as it was first");
-    wait_for_text(&browser, "Nothing differs, as far as both are known.");
+    browser.select("Second branch", "1. the original run");
+    wait_for_text(&browser, "No differences in the time simulated on both.");
     page.assert_no_errors();
 }

@@ -67,7 +67,7 @@ pub(crate) fn runs_share_clock_and_edits(engine: Engine) {
     page.wait_for_position("the partition", |position| position.time_us == 900_000);
     wait_for_stages(&browser);
     assert_eq!(assert_one_clock(&page), 900_000);
-    browser.click("button", "One event forward");
+    browser.click("button", "Step forward");
     page.wait_for_position("the next event of any run", |position| position.time_us > 900_000);
     assert_one_clock(&page);
 
@@ -79,7 +79,7 @@ pub(crate) fn runs_share_clock_and_edits(engine: Engine) {
     });
     browser.wait_until("verdicts", || {
         let verdicts = row(&browser, "Strongest model that holds in this run");
-        (verdicts.len() == 4 && !verdicts.iter().any(|cell| cell == "judging…")).then_some(())
+        (verdicts.len() == 4 && !verdicts.iter().any(|cell| cell == "checking…")).then_some(())
     });
     page.assert_no_errors();
     edit_all_runs(&page, &start);
@@ -89,9 +89,9 @@ pub(crate) fn runs_share_clock_and_edits(engine: Engine) {
 fn edit_all_runs(page: &Page, start: &str) {
     let browser = page.browser();
     let crashed = |node: &str| page.nodes("Crashed").iter().filter(|name| *name == node).count();
-    browser.select("What", "Crash");
+    browser.select("Action", "Crash");
     browser.select("Node", "n2");
-    browser.click("button", "Do it in every run");
+    browser.click("button", "Apply to all runs");
     browser.wait_until("n2 to be down in every run", || (crashed("n2") == 3).then_some(()));
     browser.call_on(".versus", "scrollTop = 0");
     page.click_on_card("n4", "Crash");
@@ -102,7 +102,7 @@ fn edit_all_runs(page: &Page, start: &str) {
         assert!(statements.iter().any(|statement| statement == text), "{text} in {statements:?}");
     }
     // An impossible edit is reported and changes nothing.
-    browser.click("button", "Do it in every run");
+    browser.click("button", "Apply to all runs");
     browser.wait_until("an explanatory message", || {
         let text = list(browser, "return [document.querySelector('.versus .field-problem')?.textContent ?? ''];");
         text.first()?.starts_with("n2 is down").then_some(())
@@ -118,7 +118,7 @@ fn edit_all_runs(page: &Page, start: &str) {
     again.assert_no_errors();
 
     // Open one of the runs alone, then go back.
-    browser.click_within("link", "Open alone", "Raft");
+    browser.click_within("link", "Open this run", "Raft");
     browser.wait_until("the run alone", || {
         let cards = list(browser, "return [String(document.querySelectorAll('.card').length)];");
         (cards == ["5"] && browser.has("button", "Faults")).then_some(())
@@ -126,7 +126,7 @@ fn edit_all_runs(page: &Page, start: &str) {
     assert_eq!(again.position().time_us, time);
     browser.execute("history.back();", &[]);
     wait_for_stages(browser);
-    browser.click("button", "One run alone");
+    browser.click("button", "Exit comparison");
     browser.wait_until("the first scenario", || browser.has("button", "Faults").then_some(()));
     again.assert_no_errors();
 }
@@ -184,7 +184,7 @@ pub(crate) fn opens_from_scenario_menu(engine: Engine) {
     let browser = Browser::start(engine);
     let page = Page::open(&browser, &format!("{}?lang=en&autoplay=0", site.address()));
     browser.click("button", "Choose a scenario");
-    browser.click("button", "One partition, three ways to replicate*");
+    browser.click("button", "Replication under a network partition*");
     wait_for_stages(&browser);
     assert_eq!(assert_one_clock(&page), 0);
     // The menu's button has the focus and would consume the space bar.

@@ -55,7 +55,7 @@ pub(crate) fn user_builds_a_comparison(engine: Engine) {
 
     set_script(&browser, "set nodes=5\nat 20ms crash n1\nrun 1s");
     browser.click("button", "Compare");
-    let expected = ["Raft", "Multi-Paxos", "Raft, nodes=3"];
+    let expected = ["Raft", "Multi-Paxos", "Raft, Nodes: 3"];
     browser.wait_until("three runs", || (runs(&browser) == expected).then_some(()));
     let link = browser.wait_until("the address", || {
         let hash = browser.execute("return location.hash", &[]);
@@ -68,10 +68,7 @@ pub(crate) fn user_builds_a_comparison(engine: Engine) {
     browser.wait_until("the same runs", || (runs(&browser) == expected).then_some(()));
     browser.click("button", "Compare protocols…");
     assert_eq!(browser.value("combobox", "Protocol 2"), "multi-paxos");
-    assert_eq!(
-        browser.value("textbox", "What happens, in the scenario language"),
-        "set nodes=5\nat 20ms crash n1\nrun 1s\n"
-    );
+    assert_eq!(browser.value("textbox", "Script in the scenario language"), "set nodes=5\nat 20ms crash n1\nrun 1s\n");
     browser.press_key(&Key::Escape);
     page.assert_no_errors();
 }
@@ -99,7 +96,7 @@ pub(crate) fn check_menu_keys(browser: &Browser, address: &str) {
     open();
     wait_for_focus("Paxos");
     browser.press_key(&Key::Home);
-    wait_for_focus("Which one do I need?");
+    wait_for_focus("Protocol guide");
     browser.press_key(&Key::Down);
     wait_for_focus("Raft");
     browser.send_keys("t");
@@ -109,7 +106,7 @@ pub(crate) fn check_menu_keys(browser: &Browser, address: &str) {
     browser.press_key(&Key::End);
     wait_for_focus("Compare protocols…");
     browser.press_key(&Key::Down);
-    wait_for_focus("Which one do I need?");
+    wait_for_focus("Protocol guide");
     browser.press_key(&Key::Up);
     wait_for_focus("Compare protocols…");
     browser.press_key(&Key::Escape);

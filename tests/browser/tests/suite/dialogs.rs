@@ -40,7 +40,7 @@ pub(crate) fn input_right_after_closing_is_not_lost(engine: Engine) {
     let open_next =
         "[...document.querySelectorAll('button')].find((one) => one.textContent.trim() === 'Request').click();";
     close_dialog_then(&browser, open_next);
-    let is_next_dialog_open = browser.has("tab", "Work by themselves");
+    let is_next_dialog_open = browser.has("tab", "Workload");
 
     assert_eq!(
         (is_key_handled, is_next_dialog_open),

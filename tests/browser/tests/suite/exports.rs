@@ -17,13 +17,13 @@ const EXPORT_PNG: &str = "
         HTMLAnchorElement.prototype.click = click;
         done(this.href.slice(0, 22));
     };
-    [...document.querySelectorAll('button')].find((button) => button.textContent === 'Stage (PNG)').click();";
+    [...document.querySelectorAll('button')].find((button) => button.textContent === 'Cluster view (PNG)').click();";
 
 /// Opens a run and the share dialog.
 fn open<'browser>(browser: &'browser Browser, site: &str) -> Page<'browser> {
     let page = Page::open(browser, &format!("{site}?lang=en&autoplay=0#/p/raft/stale-leader?t=900ms"));
     browser.click("button", "Share link");
-    browser.wait_until("the dialog", || browser.has("button", "Stage (PNG)").then_some(()));
+    browser.wait_until("the dialog", || browser.has("button", "Cluster view (PNG)").then_some(()));
     page
 }
 
@@ -51,10 +51,10 @@ pub(crate) fn files_contain_the_whole_run(engine: Engine) {
     let diagram = file("Mermaid diagram", 2);
     assert!(diagram.starts_with("sequenceDiagram\n    participant n1\n"), "{}", &diagram[..80]);
     assert!(diagram.contains("    n1->>n2: ") && diagram.contains("Note over n1,c2: "));
-    let lines = file("JSON lines", 3);
+    let lines = file("JSON Lines", 3);
     let first: Value = serde_json::from_str(lines.lines().next().unwrap_or_default()).expect("a JSON object a line");
     assert_eq!((&first["step"], &first["process"]), (&Value::from(0), &Value::from("n1")));
-    let stage = file("Stage (SVG)", 4);
+    let stage = file("Cluster view (SVG)", 4);
     assert!(stage.contains("<svg") && stage.contains("class=\"card\"") && stage.contains(">n5<"), "{}", &stage[..200]);
     let picture = file("Space-time (SVG)", 5);
     assert!(picture.contains("<svg") && picture.contains("class=\"message\""), "{}", &picture[..200]);

@@ -46,7 +46,7 @@ pub(crate) fn trap_preserves_the_run(engine: Engine) {
     browser.wait_until("the fatal error box", || (!failure_headline(&browser).is_empty()).then_some(()));
     assert_eq!(
         failure_headline(&browser),
-        "Consistory stopped because of a mistake in its own code.\nConsistory 因自身代码的错误而停止。"
+        "Consistory stopped because of an internal error.\nConsistory 因内部错误而停止。"
     );
     let target = browser.execute("return document.getElementById('failure-link').hash", &[]);
     assert_eq!(target, json!(link), "{engine:?}");

@@ -29,24 +29,24 @@ pub(crate) fn forms_inject_faults_and_workloads(engine: Engine) {
     wait_for_text(&browser, ".field-problem", "duration");
 
     browser.click("tab", "Partition");
-    browser.select("Shape", "A chain: chained connectivity");
-    browser.click_within("button", "Divide the network", "A known shape");
+    browser.select("Topology", "Chain: only neighbours connect");
+    browser.click_within("button", "Partition network", "Partition presets");
     wait_for_text(&browser, ".event", "{n1 n2} {n2 n3} {n3 n4} {n4 n5}");
-    browser.click("tab", "Storm");
-    browser.click("button", "Begin the storm");
-    wait_for_text(&browser, ".event", "A storm begins: 20 random faults are to come");
-    browser.click("button", "Heal everything");
-    wait_for_text(&browser, ".event", "Everything is healed");
+    browser.click("tab", "Random faults");
+    browser.click("button", "Start fault injection");
+    wait_for_text(&browser, ".event", "Fault injection starts: 20 random faults are scheduled");
+    browser.click("button", "Clear all faults");
+    wait_for_text(&browser, ".event", "All faults are cleared");
     assert!(!text_of(&browser, ".card").contains("slow"), "no node is slow any more");
     browser.click("button", "Close");
 
     browser.click("button", "Request");
-    browser.click("tab", "Work by themselves");
+    browser.click("tab", "Workload");
     browser.click("button", "Start");
-    wait_for_text(&browser, ".event", "c2 works by itself from now on");
+    wait_for_text(&browser, ".event", "c2 starts a workload");
     browser.click("button", "Close");
     let link = page.attribute("data-link");
-    browser.focus("slider", "Time in the run");
+    browser.focus("slider", "Simulation time");
     let before = page.position();
     browser.select("Speed", "1×");
     page.play();

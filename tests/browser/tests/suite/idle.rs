@@ -57,7 +57,7 @@ pub(crate) fn paused_page_requests_no_frames(engine: Engine) {
     browser.wait_until("no frames while paused", || (count_requests(&browser) == 0).then_some(()));
     // The page stays idle, and becomes idle again after an edit.
     assert_eq!(count_requests(&browser), 0);
-    browser.click("button", "One event forward");
+    browser.click("button", "Step forward");
     page.click_on_card("n1", "Crash");
     browser.wait_until("no frame after an edit", || (count_requests(&browser) == 0).then_some(()));
     // Frames resume with playback.

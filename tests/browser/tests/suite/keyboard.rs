@@ -178,9 +178,9 @@ fn partition(keyboard: &Keyboard, node: &str) {
     keyboard.tab_to(&list);
     keyboard.press_key(&Key::Down);
     browser.wait_until("the group", || (browser.value("combobox", &list) == "2").then_some(()));
-    keyboard.tab_to("Divide the network");
+    keyboard.tab_to("Partition network");
     keyboard.press_key(&Key::Enter);
-    browser.wait_until("the partition", || browser.has("button", "Heal the network").then_some(()));
+    browser.wait_until("the partition", || browser.has("button", "Heal network").then_some(()));
     keyboard.press_key(&Key::Escape);
     browser.wait_until("the dialog to close", || (!browser.has("dialog", "Faults")).then_some(()));
     keyboard.wait_for_focus("Faults");
@@ -191,7 +191,7 @@ fn partition(keyboard: &Keyboard, node: &str) {
 /// Moves the time slider back and crashes another node at that point.
 fn scrub_and_branch(keyboard: &Keyboard, end_us: u64) {
     let (browser, page) = (keyboard.browser(), keyboard.page);
-    keyboard.tab_to("Time in the run");
+    keyboard.tab_to("Simulation time");
     keyboard.press_key(&Key::PageDown);
     keyboard.press_key(&Key::PageDown);
     let past = page.wait_for_position("the cursor to go back", |position| position.time_us < end_us);
@@ -212,7 +212,7 @@ fn share(keyboard: &Keyboard, digest: &str) {
     let browser = keyboard.browser();
     keyboard.tab_back_to("Share link");
     keyboard.press_key(&Key::Enter);
-    keyboard.wait_for_focus("Copy the link");
+    keyboard.wait_for_focus("Copy link");
     let link = browser.value("textbox", "Link");
     keyboard.press_key(&Key::Escape);
     let first = browser.open_window();
@@ -282,7 +282,7 @@ fn deliver_focused_message(keyboard: &Keyboard) {
 
 fn finish_story(keyboard: &Keyboard) {
     let browser = keyboard.browser();
-    let next = "The story goes on at *";
+    let next = "Next step at *";
     while browser.has("button", next) {
         let before = keyboard.page.position();
         press(keyboard, "button", next);
@@ -292,7 +292,7 @@ fn finish_story(keyboard: &Keyboard) {
 
 fn open_and_close_dialogs(keyboard: &Keyboard) {
     let browser = keyboard.browser();
-    for dialog in ["Legend", "Help and keys", "Faults", "Request", "Share link"] {
+    for dialog in ["Legend", "Help and shortcuts", "Faults", "Request", "Share link"] {
         press(keyboard, "button", dialog);
         browser.wait_until(dialog, || browser.has("dialog", "*").then_some(()));
         keyboard.press_key(&Key::Escape);
@@ -300,10 +300,10 @@ fn open_and_close_dialogs(keyboard: &Keyboard) {
         keyboard.wait_for_focus(dialog);
     }
     browser.resize(900, 900);
-    press(keyboard, "button", "Details and checks");
+    press(keyboard, "button", "Details and properties");
     keyboard.wait_for_focus("Close");
     keyboard.press_key(&Key::Enter);
-    keyboard.wait_for_focus("Details and checks");
+    keyboard.wait_for_focus("Details and properties");
     browser.resize(1440, 900);
 }
 

@@ -23,11 +23,11 @@ pub(crate) fn nodes_are_counted_and_navigable(engine: Engine) {
     assert_eq!(all, 10_000);
     assert!((5_000..9_000).contains(&before), "{before} have not heard after eleven rounds");
 
-    browser.select("Colours", "When it heard");
+    browser.select("Colour by", "Round infected");
     let script = "return document.querySelector('.crowd-legend').textContent";
     browser.wait_until("the rounds", || browser.execute(script, &[]).as_str()?.contains("Rounds 5").then_some(()));
     assert_eq!(counts(&browser), Some((all, before)), "{engine:?}: colouring does not change the counts");
-    browser.select("Colours", "How it is now");
+    browser.select("Colour by", "Current state");
 
     browser.fill(FIND, "n467");
     browser.press_key(&Key::Enter);
@@ -83,7 +83,7 @@ pub(crate) fn zoom_switches_between_flows_and_cards(engine: Engine) {
     assert_eq!(count_visible(".crowd-overview"), 1);
     assert!(count_visible(".crowd-cards .card") < 100, "{engine:?}: only visible nodes have cards");
 
-    browser.click("tab", "Copies");
+    browser.click("tab", "Replicas");
     browser.wait_until("the board", || (count_visible(".board tbody tr") == 12).then_some(()));
     page.assert_no_errors();
 }

@@ -92,7 +92,7 @@ pub(crate) fn nothing_is_clipped_or_overlaps(engine: Engine) {
 const DIALOGS: [[&str; 2]; 5] = [
     ["Share link", "分享链接"],
     ["Embed", "嵌入"],
-    ["Help and keys", "帮助与按键"],
+    ["Help and shortcuts", "帮助与快捷键"],
     ["Faults", "故障"],
     ["Request", "请求"],
 ];
@@ -134,7 +134,7 @@ pub(crate) fn parameter_labels_are_not_covered(engine: Engine) {
     let browser = Browser::start(engine);
     Page::open(&browser, &format!("{}?lang=en&autoplay=0", site.address()));
     browser.resize(1024, 768);
-    browser.click("tab", "Dials");
+    browser.click("tab", "Parameters");
     let covered =
         browser.wait_until("the parameters", || Some(browser.execute(COVERED, &[])).filter(|found| !found.is_null()));
     assert_eq!(covered, serde_json::json!([]));

@@ -25,8 +25,9 @@ pub(crate) fn protocols_load_on_demand(engine: Engine) {
     let page = Page::open(&browser, &format!("{}?lang=en&autoplay=0", site.address()));
     browser.click("button", "Choose a protocol");
     wait_for(&browser, "tools");
-    let epidemics = browser
-        .wait_until("the menu", || browser.names("button").into_iter().find(|name| name.starts_with("Epidemics")));
+    let epidemics = browser.wait_until("the menu", || {
+        browser.names("button").into_iter().find(|name| name.starts_with("Gossip protocols"))
+    });
     let mut unprompted = requested_modules(&browser);
     // Raft is the protocol of the open run.
     unprompted.retain(|name| name != "protocol_raft");

@@ -20,7 +20,7 @@ fn invalid_links(good: &str) -> [InvalidLink; 4] {
     [
         invalid("cut off", &good[..good.len() - 7], DAMAGED),
         invalid("with markup and control characters", "#/s/1<img src=x onerror=alert(1)>%00%ff\u{1f4a5}", DAMAGED),
-        invalid("far too long", format!("#/s/1{}", "A".repeat(20_000)), "This link is longer"),
+        invalid("far too long", format!("#/s/1{}", "A".repeat(20_000)), "This link exceeds the maximum"),
         // This error is found only after the protocol has been downloaded.
         invalid("a parameter out of range", "#/p/raft/start?nodes=4000000000", "nodes cannot be"),
     ]
@@ -77,6 +77,6 @@ fn assert_one_error(page: &Page, case: &str, message: &str) {
 
 fn assert_works(page: &Page) {
     let before = page.position();
-    page.browser().click("button", "One event forward");
+    page.browser().click("button", "Step forward");
     page.wait_for_position("the page to work", |position| position.steps > before.steps);
 }

@@ -5,7 +5,7 @@ use consistory_browser_tests::{Browser, Engine, Page, sites};
 use serde_json::json;
 
 /// The start of the notice about a lazily loaded file that could not be fetched.
-const MISSING: &str = "A part of Consistory could not be loaded";
+const MISSING: &str = "Part of Consistory could not be loaded";
 
 /// URL patterns of the lazily loaded files that these tests need.
 const LAZY_FILES: [&str; 4] = ["*-tools.wasm", "*-dialogs.wasm", "*-chinese.wasm", "*-protocol_paxos.wasm"];
@@ -75,7 +75,7 @@ pub(crate) fn slow_download_shows_a_notice(engine: Engine) {
     let slow = json!({ "offline": false, "latency": 1500, "downloadThroughput": -1, "uploadThroughput": -1 });
     browser.cdp("Network.emulateNetworkConditions", slow);
     browser.click("button", "Choose a protocol");
-    browser.click("button", "Epidemics*");
+    browser.click("button", "Gossip protocols*");
     let text = "return [...document.querySelectorAll('.notice-text')].some((notice) => notice.textContent.startsWith('Loading'));";
     let is_loading_notice = |expected: bool| browser.execute(text, &[]) == json!(expected);
     browser.wait_until("the loading notice", || is_loading_notice(true).then_some(()));

@@ -4,7 +4,7 @@ use consistory_browser_tests::{Browser, Engine, Key, Page, sites, strings};
 use serde_json::json;
 
 /// The page's tagline.
-const TAGLINE: &str = "Simulated servers try to agree. Watch, break, rewind.";
+const TAGLINE: &str = "Watch, break and rewind protocols.";
 
 /// Returns the text of the welcome banner, or an empty string if there is none.
 fn welcome(browser: &Browser) -> String {
@@ -31,7 +31,7 @@ pub(crate) fn first_visit_shows_tutorial(engine: Engine) {
     let leader = page.wait_for_leader_except(&[]);
     page.pause();
     browser.wait_until("the first tick", || (ticked(&browser) == [true, false, false]).then_some(()));
-    assert!(welcome(&browser).contains(&format!("Press {leader}, then “Crash”.")), "{}", welcome(&browser));
+    assert!(welcome(&browser).contains(&format!("Select {leader}, then “Crash”.")), "{}", welcome(&browser));
     page.click_on_card(&leader, "Crash");
     browser.wait_until("the second tick", || (ticked(&browser) == [true, true, false]).then_some(()));
 
@@ -40,8 +40,8 @@ pub(crate) fn first_visit_shows_tutorial(engine: Engine) {
     browser.reload();
     let page = Page::attach(&browser);
     assert_eq!(welcome(&browser), "", "skipping is remembered");
-    browser.click("button", "Help and keys");
-    browser.click("button", "Show the start again");
+    browser.click("button", "Help and shortcuts");
+    browser.click("button", "Restart tutorial");
     browser.wait_until("the tutorial to reappear", || browser.has("button", "Skip").then_some(()));
     page.assert_no_errors();
 }
@@ -89,10 +89,10 @@ pub(crate) fn legend_explains_visible_symbols(engine: Engine) {
         return [...all.querySelectorAll('li')].map((line) => (isHere(line) ? 'here: ' : 'rest: ') + line.innerText.trim());";
     let lines = strings(&browser.execute(script, &[]));
     for line in [
-        "here: RequestVote A candidate asks for a vote.",
+        "here: RequestVote Requests a vote for the candidate.",
         "here: Dashed border: Candidate",
-        "rest: AppendEntries The leader sends entries of its log.",
-        "rest: A partition: nothing gets through.",
+        "rest: AppendEntries Replicates log entries from the leader to a follower.",
+        "rest: A network partition: no messages cross it.",
     ] {
         assert!(lines.iter().any(|known| known == line), "{engine:?}: no “{line}” in {lines:#?}");
     }

@@ -14,7 +14,7 @@ pub(crate) fn drawn_partition_includes_clients(engine: Engine) {
     let page = Page::open(&browser, &format!("{}{LED_BY_N4}", site.address()));
     page.position();
     // Drag from the right of n1 down to between the two clients.
-    browser.drag_over("region", "Stage", [0.66, 0.03], [0.5, 0.97]);
+    browser.drag_over("region", "Cluster view", [0.66, 0.03], [0.5, 0.97]);
     browser.wait_until("a partition between the clients", || {
         let label = partition_label(&browser)?;
         (label.contains("{n1 n4 n5 c1}") && label.contains("{n2 n3 c2}")).then_some(())
@@ -25,12 +25,12 @@ pub(crate) fn drawn_partition_includes_clients(engine: Engine) {
     browser.select("Speed", "1/10×");
     page.play();
     page.wait_for_operation("c1", "✓", "x ← 1· n4");
-    assert!(browser.has("region", "c1, x ← 1, answered by n4"), "{:?}", browser.names("region"));
+    assert!(browser.has("region", "c1, x ← 1, response from n4"), "{:?}", browser.names("region"));
     browser.wait_until("c2 to retry at n2", || {
-        page.operations("c2").iter().any(|shown| shown.contains("asks n2")).then_some(())
+        page.operations("c2").iter().any(|shown| shown.contains("sent to n2")).then_some(())
     });
     browser.wait_until("the event", || {
-        let is_shown = "return document.body.textContent.includes('c2 has no answer yet and asks n2')";
+        let is_shown = "return document.body.textContent.includes('c2 has no response yet and retries at n2')";
         browser.execute(is_shown, &[]).as_bool().filter(|is_shown| *is_shown)
     });
     page.assert_no_errors();
@@ -127,16 +127,16 @@ pub(crate) fn swipe_scrolls_the_host_page(engine: Engine) {
 fn button_enables_drawing_once(browser: &Browser, site: &str) {
     let page = Page::open(browser, &format!("{site}{LED_BY_N4}"));
     page.position();
-    browser.click("button", "Divide the network");
+    browser.click("button", "Partition network");
     browser.wait_until("drawing mode", || browser.has("button", "Draw a line *").then_some(()));
     browser.press_key(&Key::Escape);
-    browser.wait_until("Escape to cancel", || browser.has("button", "Divide the network").then_some(()));
+    browser.wait_until("Escape to cancel", || browser.has("button", "Partition network").then_some(()));
     touch(browser, [195.0, 200.0], [195.0, 500.0], || ());
     assert_eq!(partition_label(browser), None, "a swipe does not draw a partition");
-    browser.click("button", "Divide the network");
+    browser.click("button", "Partition network");
     browser.wait_until("drawing mode", || browser.has("button", "Draw a line *").then_some(()));
     touch(browser, [195.0, 200.0], [195.0, 500.0], || ());
     browser.wait_until("a partition without a long press", || partition_label(browser));
-    browser.wait_until("drawing mode to end", || browser.has("button", "Divide the network").then_some(()));
+    browser.wait_until("drawing mode to end", || browser.has("button", "Partition network").then_some(()));
     page.assert_no_errors();
 }

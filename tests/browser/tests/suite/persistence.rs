@@ -44,7 +44,7 @@ pub(crate) fn reload_keeps_all_branches(engine: Engine) {
     let browser = Browser::start(engine);
     let page = Page::open(&browser, &format!("{}?lang=en&autoplay=0#/p/raft/stale-leader", site.address()));
     let title = "return document.title";
-    assert_eq!(browser.execute(title, &[]), json!("A leader that does not know – Raft – Consistory"));
+    assert_eq!(browser.execute(title, &[]), json!("Stale leader in a minority partition – Raft – Consistory"));
     let branched = create_branch(&page);
     browser.reload();
     let page = Page::attach(&browser);
@@ -63,7 +63,7 @@ pub(crate) fn reload_keeps_all_branches(engine: Engine) {
     browser.click("button", "Share link");
     browser.wait_until("the note about the branch", || {
         let text = browser.execute("return document.querySelector('.dialog-body .note')?.textContent ?? ''", &[]);
-        text.as_str().is_some_and(|text| text.starts_with("The link carries branch 1 of 2")).then_some(())
+        text.as_str().is_some_and(|text| text.starts_with("The link contains branch 1 of 2")).then_some(())
     });
     page.assert_no_errors();
     // The URL is also updated during playback.
@@ -81,14 +81,14 @@ pub(crate) fn back_returns_to_previous_run(engine: Engine) {
     let first = create_branch(&page);
     let before = browser.execute(entries, &[]).as_u64().unwrap_or_default();
     browser.click("button", "Choose a scenario");
-    browser.click("button", "A split vote*");
+    browser.click("button", "Split vote*");
     let title = |prefix: &'static str| {
         browser.wait_until(prefix, || {
             let title = browser.execute("return document.title", &[]);
             title.as_str().is_some_and(|title| title.starts_with(prefix)).then_some(())
         });
     };
-    title("A split vote");
+    title("Split vote");
     browser.click("button", "Next notable event");
     let second =
         page.wait_for_position("another run", |position| position.time_us > 0 && position.digest != first.digest);
@@ -98,7 +98,7 @@ pub(crate) fn back_returns_to_previous_run(engine: Engine) {
     browser.execute("history.back()", &[]);
     page.wait_for_position("the run before", |position| *position == first);
     assert_eq!(page.branches(), [2, 2]);
-    title("A leader that does not know");
+    title("Stale leader in a minority partition");
     browser.execute("history.forward()", &[]);
     page.wait_for_position("the run after it", |position| *position == second);
     assert_eq!(page.branches(), [1, 1]);
@@ -125,7 +125,7 @@ pub(crate) fn works_without_storage_or_history(engine: Engine) {
     page.click_on_card("n2", "Crash");
     page.wait_for_position("the edit", |position| position.digest != branched.digest);
     browser.click("button", "Choose a scenario");
-    browser.click("button", "A split vote*");
+    browser.click("button", "Split vote*");
     page.wait_for_position("the other run", |position| position.time_us == 100_000);
     assert_eq!(hash(&browser), shown);
     page.assert_no_errors();
@@ -152,7 +152,7 @@ pub(crate) fn very_long_run_is_stored_locally(engine: Engine) {
     browser.wait_until("an explanatory message", || {
         let text =
             browser.execute("return document.querySelector('.notice-info .notice-text')?.textContent ?? ''", &[]);
-        text.as_str().is_some_and(|text| text.starts_with("This run is too long for an address")).then_some(())
+        text.as_str().is_some_and(|text| text.starts_with("This run is too long for a URL")).then_some(())
     });
     assert_eq!(hash(&browser), "#/p/raft");
     browser.reload();

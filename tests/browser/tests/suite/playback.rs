@@ -14,10 +14,11 @@ pub(crate) fn playback_pauses_at_story_lines(engine: Engine) {
     browser.select("Speed", "1/10×");
 
     // The button resumes playback, which pauses exactly at the time of the next line.
-    browser.click("button", "Go on");
+    browser.click("button", "Continue");
     let first = page.wait_for_position("the first line", |position| position.time_us > before.time_us);
     assert_eq!(first.time_us, 170_175, "the election, as the transcript has it");
-    let line = browser.wait_until("the line", || Some(text()).filter(|line| line.contains("asks the other four")));
+    let line = browser
+        .wait_until("the line", || Some(text()).filter(|line| line.contains("requests votes from the other four")));
     // The space bar also resumes playback.
     browser.execute("document.activeElement?.blur()", &[]);
     browser.send_keys(" ");
@@ -26,10 +27,10 @@ pub(crate) fn playback_pauses_at_story_lines(engine: Engine) {
     browser.wait_until("another line", || (text() != line).then_some(()));
 
     // A dialog pauses the run, which resumes when the dialog closes.
-    browser.click("switch", "Stop at each step");
+    browser.click("switch", "Pause at each step");
     browser.wait_until("no caption", || text().is_empty().then_some(()));
     page.play();
-    browser.click("button", "Help and keys");
+    browser.click("button", "Help and shortcuts");
     let held = page.position();
     browser.execute_async("setTimeout(arguments[0], 300)", &[]);
     assert_eq!(page.position(), held);

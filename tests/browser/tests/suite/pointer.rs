@@ -24,7 +24,7 @@ pub(crate) fn works_with_a_pointer(engine: Engine) {
     page.wait_for_operation("c1", "✓", "x ← 1");
 
     let end = page.pause();
-    browser.drag_along("slider", "Time in the run", [0.9, 0.2]);
+    browser.drag_along("slider", "Simulation time", [0.9, 0.2]);
     let past = page.wait_for_position("the cursor to go back", |position| position.time_us < end.time_us);
     assert!(past.time_us > 0 && past.steps < end.steps, "{past:?} after {end:?}");
     let branches = page.branches();
@@ -47,8 +47,8 @@ fn partition(page: &Page, isolated: &[&str]) {
     for node in isolated {
         browser.select(&format!("Group of {node}"), "Group 2");
     }
-    browser.click("button", "Divide the network");
-    browser.wait_until("the heal button", || browser.has("button", "Heal the network").then_some(()));
+    browser.click("button", "Partition network");
+    browser.wait_until("the heal button", || browser.has("button", "Heal network").then_some(()));
     browser.click("button", "Close");
 }
 
@@ -67,15 +67,11 @@ fn share_and_open(page: &Page, digest: &str) {
     let link = browser.value("textbox", "Link");
     assert!(link.contains("#/s/1"), "an edited run is encoded in its link: {link}");
     assert!(link.chars().count() <= 2_000, "{} characters", link.chars().count());
-    let chat = browser.value("textbox", "Link for chats");
-    assert!(browser.value("textbox", "As a scenario").contains("crash "), "the scenario text contains the edit");
-    browser.click("button", "Copy the link");
+    let chat = browser.value("textbox", "Link for chat apps");
+    assert!(browser.value("textbox", "Scenario text").contains("crash "), "the scenario text contains the edit");
+    browser.click("button", "Copy link");
     browser.wait_until("the result of copying", || {
-        browser
-            .names("status")
-            .iter()
-            .any(|text| text == "Copied." || text.starts_with("The browser refused"))
-            .then_some(())
+        browser.names("status").iter().any(|text| text == "Copied." || text.starts_with("Could not copy")).then_some(())
     });
     browser.click("button", "Close");
 

@@ -52,16 +52,16 @@ pub(crate) fn menus_open_without_popovers(engine: Engine) {
     browser.wait_until("Raft", || page.attribute("data-link").filter(|link| link.starts_with("#/p/raft/")).map(|_| ()));
 
     // Open one node's menu, then another's without closing the first.
-    page.click_on_card("n2", "More for n2");
+    page.click_on_card("n2", "More actions for n2");
     wait_for_menus(&browser, &["Node n2"]);
-    page.click_on_card("n5", "More for n5");
+    page.click_on_card("n5", "More actions for n5");
     wait_for_menus(&browser, &["Node n5"]);
     browser.press_key(&Key::Escape);
     wait_for_menus(&browser, &[]);
     let focused = browser.execute("return document.activeElement.getAttribute('aria-label')", &[]);
-    assert_eq!(focused, json!("More for n5"), "{engine:?}");
-    page.click_on_card("n5", "More for n5");
-    browser.click("button", "Crash and lose the disk");
+    assert_eq!(focused, json!("More actions for n5"), "{engine:?}");
+    page.click_on_card("n5", "More actions for n5");
+    browser.click("button", "Crash and lose disk");
     page.wait_for_role("n5", "Crashed");
     page.assert_no_errors();
 }

@@ -38,10 +38,10 @@ pub(crate) fn theme_is_switched_and_remembered(engine: Engine) {
     let page = Page::open(&browser, &address);
     let background = || browser.execute("return getComputedStyle(document.body).backgroundColor", &[]);
     assert_eq!(page.attribute("data-theme").as_deref(), Some("auto"));
-    browser.click("button", "Theme: as the system. Change to light.");
+    browser.click("button", "Theme: system. Switch to light.");
     browser.wait_until("the light theme", || (page.attribute("data-theme")? == "light").then_some(()));
     let light = background();
-    browser.click("button", "Theme: light. Change to dark.");
+    browser.click("button", "Theme: light. Switch to dark.");
     browser.wait_until("the dark theme", || (page.attribute("data-theme")? == "dark").then_some(()));
     browser.wait_until("other colours", || (background() != light).then_some(()));
     browser.reload();
@@ -54,11 +54,11 @@ pub(crate) fn theme_is_switched_and_remembered(engine: Engine) {
 const DIALOGS: [[&str; 2]; 5] = [
     ["Share link", "分享链接"],
     ["Embed", "嵌入"],
-    ["Help and keys", "帮助与按键"],
+    ["Help and shortcuts", "帮助与快捷键"],
     ["Faults", "故障"],
     ["Request", "请求"],
 ];
-const VIEWS: [[&str; 2]; 4] = [["Log", "日志"], ["Messages", "消息"], ["History", "历史"], ["Dials", "参数"]];
+const VIEWS: [[&str; 2]; 4] = [["Log", "日志"], ["Messages", "消息"], ["History", "历史"], ["Parameters", "参数"]];
 const SECTIONS: [[&str; 2]; 4] = [["Nodes", "节点"], ["Links", "链路"], ["Partition", "分区"], ["Network", "网络"]];
 
 pub(crate) fn every_word_is_translated(engine: Engine) {
@@ -70,7 +70,7 @@ pub(crate) fn every_word_is_translated(engine: Engine) {
         let page = Page::open(&browser, &address);
         page.wait_for_position("the scenario", |position| position.steps > 10);
         assert_translated(&page, lang, "the start");
-        let details = ["Every event", "全部事件"][language];
+        let details = ["All events", "全部事件"][language];
         browser.click("switch", details);
         assert_translated(&page, lang, details);
         for view in VIEWS {

@@ -32,7 +32,7 @@ pub(crate) fn print_view_has_picture_and_link(engine: Engine) {
         let sheet = browser.execute(PREPARE, &[]);
         (!sheet.is_null()).then_some(sheet)
     });
-    assert_eq!(sheet["title"], json!("A split vote"));
+    assert_eq!(sheet["title"], json!("Split vote"));
     assert_eq!(sheet["link"], json!(format!("{}{RUN}", site.address())));
     assert_eq!((&sheet["cards"], &sheet["paper"]), (&json!([true]), &json!("rgb(255, 255, 255)")), "{sheet}");
     assert_eq!((&sheet["theme"], &sheet["isSeen"]), (&json!("dark"), &json!(false)), "the screen stays as it is");

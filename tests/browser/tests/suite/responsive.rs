@@ -108,7 +108,7 @@ pub(crate) fn story_sheet_leaves_nodes_visible(engine: Engine) {
         browser.resize(size.0, size.1);
         let page = Page::open(&browser, &format!("{}?lang=en&autoplay=0#/p/raft/figure-8?t=480ms", site.address()));
         page.position();
-        browser.click("tab", "Story");
+        browser.click("tab", "Walkthrough");
         assert_eq!(problems_at_sizes(&browser, &[size], "story"), [""; 0]);
         let seen = browser.execute(script, &[]);
         // One node is down and shows no term.
@@ -117,7 +117,7 @@ pub(crate) fn story_sheet_leaves_nodes_visible(engine: Engine) {
     browser.resize(390, 844);
     let page = Page::open(&browser, &format!("{}?lang=en&autoplay=0#/p/raft/log-repair?t=20ms", site.address()));
     page.position();
-    browser.click("tab", "Story");
+    browser.click("tab", "Walkthrough");
     assert_eq!(problems_at_sizes(&browser, &[(390, 844)], "seven logs"), [""; 0]);
     let ends =
         "return [...document.querySelectorAll('.card .cell:last-child')].map((cell) => cell.textContent).join('')";

@@ -22,7 +22,7 @@ pub(crate) fn failure_to_start_is_explained(engine: Engine) {
     let late = "const [late] = document.getElementsByClassName('skeleton-late');
         return late.checkVisibility({ visibilityProperty: true }) && late.textContent;";
     let text = browser.execute(late, &[]);
-    assert!(text.as_str().is_some_and(|text| text.contains("a slash at the end of the address")), "{engine:?}: {text}");
+    assert!(text.as_str().is_some_and(|text| text.contains("a slash at the end of the URL")), "{engine:?}: {text}");
 
     // A sandboxed frame whose host does not allow opaque origins to read its files.
     let site = sites::plain();
@@ -31,7 +31,7 @@ pub(crate) fn failure_to_start_is_explained(engine: Engine) {
     let host = sites::Host::new(&format!("<!doctype html><html lang=en><title>Host</title>{frame}"));
     browser.load(&host.address());
     browser.enter_frame();
-    wait_for(&browser, "a frame in a sandbox", "This frame is in a sandbox");
+    wait_for(&browser, "a frame in a sandbox", "This frame is sandboxed");
 }
 
 pub(crate) fn starts_without_wasm_media_type(engine: Engine) {

@@ -27,15 +27,15 @@ pub(crate) fn uploaded_histories_are_checked(engine: Engine) {
     let address = "return location.href;";
     let before = browser.execute(address, &[]);
     browser.click("tab", "History");
-    browser.click("disclosure", "Judge a history of your own");
+    browser.click("disclosure", "Check your own history");
     browser.fill("Or paste it", STALE);
-    browser.click("button", "Judge it");
+    browser.click("button", "Check");
     let wait = |name: &str| browser.wait_until(name, || browser.has("button", name).then_some(()));
     wait("✗Linearizable: fails");
     browser.click("button", "✗Linearizable: fails");
     let text = "return document.querySelector('#own-history .model-told')?.textContent ?? '';";
     let text = browser.wait_until("the contradiction", || {
-        browser.execute(text, &[]).as_str().filter(|text| text.contains("bob did read → 0")).map(str::to_owned)
+        browser.execute(text, &[]).as_str().filter(|text| text.contains("bob executed read → 0")).map(str::to_owned)
     });
     assert!(text.contains("20.0 ms"), "{text}");
     let drawn = "return [document.querySelectorAll('tr.history-conflict').length, \
@@ -49,14 +49,14 @@ pub(crate) fn uploaded_histories_are_checked(engine: Engine) {
     browser.click("tab", "History");
     wait("Back to this run");
     browser.click("button", "Back to this run");
-    browser.click("disclosure", "Judge a history of your own");
+    browser.click("disclosure", "Check your own history");
     browser.fill("Or paste it", "{:process 1, :type :begin}");
-    browser.click("button", "Judge it");
+    browser.click("button", "Check");
     let problem = "return document.querySelector('.own-problem')?.textContent ?? '';";
     let problem = browser.wait_until("the parse error", || {
         browser.execute(problem, &[]).as_str().filter(|text| !text.is_empty()).map(str::to_owned)
     });
-    assert!(problem.contains(":type is :invoke, :ok, :fail or :info"), "{problem}");
+    assert!(problem.contains(":type must be :invoke, :ok, :fail or :info"), "{problem}");
 
     // Choose a file, then drop one. A history that is longer than the chart gets a slider.
     let long: String = (1..=60)
@@ -68,7 +68,7 @@ pub(crate) fn uploaded_histories_are_checked(engine: Engine) {
     wait("✓Linearizable: holds");
     let rows = "return [...document.querySelectorAll('#own-history tbody tr')].map((row) => row.innerText).join();";
     assert!(!browser.execute(rows, &[]).as_str().unwrap_or_default().contains("write 60"), "the first are shown");
-    browser.focus("slider", "First operation that is shown");
+    browser.focus("slider", "First operation shown");
     browser.press_key(&Key::End);
     browser.wait_until("the last operation", || {
         browser.execute(rows, &[]).as_str().is_some_and(|rows| rows.contains("write 60")).then_some(())

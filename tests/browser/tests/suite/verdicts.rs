@@ -28,7 +28,7 @@ pub(crate) fn conflicting_operations_are_named(engine: Engine) {
     let page = Page::open(&browser, &format!("{}?lang=en&autoplay=0", site.address()));
     page.open_scenario(TWO_LEADERS);
     browser.click("tab", "History");
-    browser.focus("slider", "Time in the run");
+    browser.focus("slider", "Simulation time");
     browser.press_key(&consistory_browser_tests::Key::End);
     let wait = |name: &str| browser.wait_until(name, || browser.has("button", name).then_some(()));
     wait("✗Linearizable: fails");
@@ -39,7 +39,7 @@ pub(crate) fn conflicting_operations_are_named(engine: Engine) {
         browser.execute(lines, &[]).as_array().filter(|lines| lines.len() == 1).cloned()
     });
     let text = lines[0].as_str().unwrap_or_default();
-    for part in ["c1 did x → 2", "although", "c1 had done x ← 2", "c3 had done x ← 3"] {
+    for part in ["c1 executed x → 2", "although", "c1 had completed x ← 2", "c3 had completed x ← 3"] {
         assert!(text.contains(part), "{text} does not contain {part}");
     }
     let marked = browser.execute("return [document.querySelectorAll('tr.history-conflict').length, document.querySelectorAll('.bar.history-conflict').length];", &[]);
@@ -47,7 +47,7 @@ pub(crate) fn conflicting_operations_are_named(engine: Engine) {
 
     // The witness order of a model that holds can be played back.
     browser.click("button", "✓Sequential: holds");
-    browser.click("button", "Play the order");
+    browser.click("button", "Play this order");
     let played = "return document.querySelectorAll('tr.history-played').length;";
     browser.wait_until("an operation of the order", || (browser.execute(played, &[]) == 1).then_some(()));
 
@@ -59,15 +59,15 @@ pub(crate) fn conflicting_operations_are_named(engine: Engine) {
     let text = browser.wait_until("the explanation", || {
         browser.execute(answers, &[]).as_str().filter(|text| !text.is_empty()).map(str::to_owned)
     });
-    assert_eq!(text, "x → 2 of c1 is stale: the value had been replaced before it began");
-    browser.click("button", "Show the event that made it so");
+    assert_eq!(text, "x → 2 by c1 is a stale read: the value was overwritten before the read began");
+    browser.click("button", "Show the event that caused this");
     let title = "return document.querySelector('#inspector-title')?.textContent ?? '';";
     browser.wait_until("the event of the node that answered", || {
         browser.execute(title, &[]).as_str().filter(|title| title.contains("n1")).map(|_| ())
     });
 
     // At the start of the run the history has no violation.
-    browser.focus("slider", "Time in the run");
+    browser.focus("slider", "Simulation time");
     browser.press_key(&consistory_browser_tests::Key::Home);
     browser.wait_until("the violation to disappear", || (!browser.has("button", "✗Linearizable: fails")).then_some(()));
     page.assert_no_errors();

@@ -59,21 +59,21 @@ pub(crate) fn plots_show_measurements(engine: Engine) {
         &browser,
         &format!("{}?lang=en&autoplay=0&stops=0#/p/data-sync/one-of-1024?t=400ms", site.address()),
     );
-    wait_for_text(&browser, ".plot", "Hashes: 21. Entries found to differ: 1 of 1,024");
+    wait_for_text(&browser, ".plot", "Hashes compared: 21. Differing entries: 1 of 1,024");
     wait_for_text(&browser, ".plot-column", "389");
     page.set_fragment("#/p/chandy-lamport/counted-twice?t=200ms");
-    wait_for_text(&browser, ".plot", "none may: 1");
+    wait_for_text(&browser, ".plot", "a violation): 1");
     page.set_fragment("#/p/crdt-counter/ten-and-one?t=1s");
     wait_for_text(&browser, ".join-state:last-child", "12 (n1:+11 n2:+1)");
     page.set_fragment("#/p/quorum-store/how-stale?t=1s");
-    wait_for_text(&browser, ".plot", "al., 5");
+    wait_for_text(&browser, ".plot", "al. (5");
     browser.click("button", "LinkedIn, SSD");
-    wait_for_text(&browser, ".plot", "al., 2.");
+    wait_for_text(&browser, ".plot", "al. (2.");
     assert_eq!(violations(&browser), [""; 0], "{engine:?}");
 
     page.set_fragment("#/p/clocks/two-is-not-before-three?t=95ms");
     wait_for_text(&browser, ".board", "[0 0 3]");
-    wait_for_text(&browser, "[role=tab]", "Stamps");
+    wait_for_text(&browser, "[role=tab]", "Timestamps");
     browser.click("tab", "Space-time");
     for (written, name) in [("n3 writes y = 3", "A · n3"), ("n1 writes x = 1", "B · n1")] {
         let click_event = "[...document.querySelectorAll('.event-button')].find((one) => one.textContent.includes(arguments[0])).click()";
@@ -81,7 +81,7 @@ pub(crate) fn plots_show_measurements(engine: Engine) {
         browser.execute(click_event, &[json!(written)]);
         wait_for_text(&browser, ".stamps", name);
     }
-    wait_for_text(&browser, ".stamps", "false causality");
+    wait_for_text(&browser, ".stamps", "does not imply causality");
 
     page.set_fragment("#/vs/strong-and-weak?t=4500ms");
     wait_for_text(&browser, "[aria-label='Consistent, not available']", "Raft");

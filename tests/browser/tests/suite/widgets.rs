@@ -13,18 +13,18 @@ fn wait_for_condition(browser: &Browser, condition: &str) {
 pub(crate) fn guide_recommends_and_opens_comparison(engine: Engine) {
     let (site, browser) = (sites::strict(), Browser::start(engine));
     let page = Page::open(&browser, &format!("{}?lang=en&autoplay=0&guide=members.many", site.address()));
-    wait_for_text(&browser, ".guide-advice h3", "Take: SWIM");
-    browser.focus("checkbox", "A crash is noticed at once");
+    wait_for_text(&browser, ".guide-advice h3", "Recommended: SWIM");
+    browser.focus("checkbox", "A crash is detected quickly");
     browser.send_keys(" ");
-    wait_for_text(&browser, ".guide-advice h3", "Nothing meets all these needs");
+    wait_for_text(&browser, ".guide-advice h3", "No candidate meets all the requirements");
     wait_for_condition(&browser, "location.search.endsWith('guide=members.quick.many')");
     assert_eq!(violations(&browser), [""; 0], "{engine:?}");
     browser.call_on(".guide-advice button", "click()");
-    wait_for_text(&browser, ".versus-title", "A crash is noticed at once");
-    wait_for_text(&browser, ".versus-table", "False alarms");
+    wait_for_text(&browser, ".versus-title", "A crash is detected quickly");
+    wait_for_text(&browser, ".versus-table", "False positives");
     wait_for_condition(&browser, "!location.search.includes('guide')");
     browser.execute("history.back()", &[]);
-    wait_for_text(&browser, ".guide-advice h3", "Nothing meets all these needs");
+    wait_for_text(&browser, ".guide-advice h3", "No candidate meets all the requirements");
     page.assert_no_errors();
 
     let page = Page::open(&browser, &format!("{}?lang=zh&autoplay=0&guide=placement.crash", site.address()));
@@ -40,7 +40,7 @@ pub(crate) fn widgets_show_counts_queues_and_fingers(engine: Engine) {
     );
     wait_for_text(&browser, ".exhibit-table", "was4");
     browser.select("Speed", "1×");
-    browser.focus("textbox", "A text of your own");
+    browser.focus("textbox", "Custom text");
     browser.send_keys("<b>Tea</b> \"tea\"");
     browser.press_key(&Key::Enter);
     browser.send_keys("tea");
@@ -57,7 +57,7 @@ pub(crate) fn widgets_show_counts_queues_and_fingers(engine: Engine) {
     page.set_fragment("#/p/chord/path-of-a-key?t=200ms");
     wait_for_text(&browser, ".plot", "The owner is n2");
     browser.select("Speed", "1×");
-    browser.click("button", "Look up 100");
+    browser.click("button", "Look up 100 keys");
     wait_for_text(&browser, ".figures", "Lookups102");
     page.pause();
     wait_for_condition(&browser, "!document.querySelector('.ties')");
@@ -73,9 +73,9 @@ pub(crate) fn changed_parameter_restarts_scenario(engine: Engine) {
         &browser,
         &format!("{}?lang=en&autoplay=0&stops=0#/p/placement/one-more?loss=1%25&t=1s", site.address()),
     );
-    browser.click("tab", "Dials");
-    browser.select("Scheme", "jump");
-    browser.click("button", "From the start: Scheme");
+    browser.click("tab", "Parameters");
+    browser.select("Scheme", "jump hash");
+    browser.click("button", "Apply from the start: Scheme");
     wait_for_condition(
         &browser,
         "/one-more.loss=1%(25)?&scheme=jump/.test(location.hash) && !document.querySelector('.dial-anew')",
@@ -95,7 +95,7 @@ pub(crate) fn old_run_does_not_overwrite_url_of_loading_run(engine: Engine) {
         location.hash = '#/p/leases'",
         &[],
     );
-    browser.click("button", "Look up 100");
+    browser.click("button", "Look up 100 keys");
     wait_for_condition(&browser, "localStorage.getItem('consistory.runs')");
     browser.execute("release()", &[]);
     wait_for_condition(

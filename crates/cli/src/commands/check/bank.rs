@@ -24,7 +24,7 @@ pub(super) fn check_invariants(arguments: &Check, parsed: &ParsedHistory) -> Res
         return match &arguments.initial {
             Some(_) => Ok(None),
             None => Err(CliError::new(format!(
-                "--model {}: say what each account holds at first, such as --initial {{\"0\":10,\"1\":10}}, or leave --model out.",
+                "--model {}: give the initial balances, such as --initial {{\"0\":10,\"1\":10}}, or omit --model.",
                 model.id()
             ))),
         };
@@ -33,7 +33,7 @@ pub(super) fn check_invariants(arguments: &Check, parsed: &ParsedHistory) -> Res
     let (verdict, why, status) = if is_known {
         (Verdict::Valid { witness: Vec::new() }, None, Status::Success)
     } else {
-        let why = "the reads agree, but nobody says how much there is; add --total or --initial";
+        let why = "the reads agree, but the expected total is unknown; add --total or --initial";
         (Verdict::Undecided { reason: Reason::Ambiguous }, Some(why), Status::Undecided)
     };
     print_report(arguments, parsed, &Report { model: TOTAL, verdict: &verdict, why, anomalies: &[] })?;

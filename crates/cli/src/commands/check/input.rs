@@ -30,9 +30,9 @@ fn initial(text: &str, subject: Option<Workload>) -> Result<Value, CliError> {
     if subject.is_none_or(|subject| subject.object() != Object::Transactions) || has_each_key_once(&value) {
         return Ok(value);
     }
-    let what = if subject == Some(Workload::Bank) { "a bank begins" } else { "transactions begin" };
+    let what = if subject == Some(Workload::Bank) { "a bank needs" } else { "transactions need" };
     let example = "[[\"x\",1],[\"y\",2]] or {\"x\":1,\"y\":2}";
-    Err(error(format!("{what} with a list of keys, each once with its value, such as {example}.")))
+    Err(error(format!("{what} key-value pairs with unique keys, such as {example}.")))
 }
 
 fn has_each_key_once(value: &Value) -> bool {
@@ -69,7 +69,7 @@ pub(super) fn format_notes(parsed: &ParsedHistory) -> String {
     for skipped in &parsed.passed_over {
         let (count, first, reason) = (skipped.count, skipped.first, &skipped.reason);
         let records = if count == 1 { "record" } else { "records" };
-        let _ = writeln!(output, "left out   {count} {records} {reason}; the first at {first}");
+        let _ = writeln!(output, "skipped    {count} {records} {reason}; the first is at {first}");
     }
     output
 }

@@ -31,7 +31,7 @@ pub(crate) fn execute(arguments: &Check) -> Result<Status, CliError> {
         return Ok(status);
     }
     let Some(model) = arguments.model else {
-        return Err(CliError::new("--model is missing; `consistory check --help` names the models."));
+        return Err(CliError::new("--model is required; see `consistory check --help` for the models."));
     };
     let (object, initial) = (parsed.subject.object(), &parsed.initial);
     let case = Case { history: &parsed.history, object, initial };
@@ -60,7 +60,7 @@ fn run_with_time_limit(allowed: Time, check: impl FnOnce(&mut Budget<'_>) -> Ver
         let elapsed = started.elapsed();
         if elapsed >= last_update.get() + PROGRESS_INTERVAL {
             last_update.set(elapsed);
-            progress(&format!("judging, {} s of at most {} s", elapsed.as_secs(), allowed.as_secs()));
+            progress(&format!("checking: {} s elapsed, limit {} s", elapsed.as_secs(), allowed.as_secs()));
         }
         elapsed < allowed
     };
@@ -76,5 +76,5 @@ fn require_applicable_model(subject: Workload, model: Option<Model>) -> Result<(
     }
     let known = models.iter().copied().map(Model::id).collect::<Vec<_>>().join(", ");
     let (model, object) = (model.map_or("", Model::id), subject.id());
-    Err(CliError::new(format!("--model {model}: that is no model of --object {object}; choose one of {known}.")))
+    Err(CliError::new(format!("--model {model}: does not apply to --object {object}; choose one of {known}.")))
 }

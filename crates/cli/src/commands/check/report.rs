@@ -98,12 +98,12 @@ fn operation_json(index: usize, operation: &Operation, parsed: &ParsedHistory) -
 /// Explains why a verdict is undecided.
 fn describe_reason(reason: Reason) -> &'static str {
     match reason {
-        Reason::Empty => "there is nothing to judge",
-        Reason::OtherObject => "the model is not about such an object",
-        Reason::Budget => "the search was given up",
-        Reason::Ambiguous => "several operations can have led to what was seen, in too many ways to try each",
+        Reason::Empty => "the history has no operations to check",
+        Reason::OtherObject => "the model does not apply to this object type",
+        Reason::Budget => "the search exceeded its budget",
+        Reason::Ambiguous => "several operations could explain the observed values, with too many combinations to try",
         Reason::NotYet => {
-            "the last reads do not agree on what was written, and later ones may; mark reads after which nothing changes \
+            "the last reads have not converged, but later reads might; mark reads after which nothing changes \
              with \"final\": true"
         }
     }
@@ -115,7 +115,7 @@ fn format_operation(operation: &Operation, parsed: &ParsedHistory) -> String {
     let key = if operation.key == Value::Nil { String::new() } else { format!(" {}", operation.key) };
     let result = match operation.returned() {
         None => "  (unknown)",
-        Some(Value::Bool(false)) => "  (no)",
+        Some(Value::Bool(false)) => "  (false)",
         Some(_) => "",
     };
     format!("  process {:<4} {function}{key} {value}{result}", parsed.process_name(operation.process))
@@ -127,11 +127,11 @@ fn format_text(parsed: &ParsedHistory, model: &str, verdict: &Verdict, why: Opti
     let mut output = match verdict {
         Verdict::Valid { .. } => format!("valid      {model}, {count} operations\n"),
         Verdict::Invalid { .. } => {
-            let why = why.unwrap_or("these contradict each other");
+            let why = why.unwrap_or("these operations conflict");
             format!("invalid    not {model}, {count} operations; {why}:\n")
         }
         Verdict::Undecided { reason } => {
-            format!("undecided  whether {model}, {count} operations: {}\n", why.unwrap_or(describe_reason(*reason)))
+            format!("undecided  {model}, {count} operations: {}\n", why.unwrap_or(describe_reason(*reason)))
         }
     };
     if let Verdict::Invalid { conflict } = verdict {

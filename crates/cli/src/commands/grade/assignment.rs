@@ -68,10 +68,10 @@ impl Assignment {
             (missing(&run.enabled_mutants, &self.enabled_mutants), "off"),
             (missing(&self.enabled_mutants, &run.enabled_mutants), "on"),
         ] {
-            deviations.extend(enabled_mutants.iter().map(|rule| format!("{rule} is switched {state}")));
+            deviations.extend(enabled_mutants.iter().map(|rule| format!("rule {rule} is turned {state}")));
         }
         if run.prepared != self.prepared {
-            deviations.push(format!("the nodes are prepared by “{}”", run.prepared.join("; ")));
+            deviations.push(format!("the initial node state is set by “{}”", run.prepared.join("; ")));
         }
         for (time, statement) in run.changes.iter().filter(|changes| !self.changes.contains(changes)) {
             deviations.push(format!("“{statement}” at {} ms", time / 1_000));

@@ -42,7 +42,7 @@ pub(crate) fn execute(arguments: &Run) -> Result<Status, CliError> {
         print(&format_table(&rows))?;
     }
     if rows.iter().all(|row| row.outcome.is_err()) {
-        return Err(CliError::new("LINK: nothing could be graded; the rows say why."));
+        return Err(CliError::new("LINK: no link could be graded; see each row for the reason."));
     }
     Ok(if rows.iter().all(Row::is_met) { Status::Success } else { Status::Violated })
 }
@@ -60,7 +60,7 @@ fn reject_overrides(arguments: &Run) -> Result<(), CliError> {
     match changes.iter().find(|(_, is_set)| *is_set) {
         None => Ok(()),
         Some((name, _)) => Err(CliError::new(format!(
-            "{name}: links are graded as they are; leave it out, or run one scenario without --expect, --from and --csv."
+            "{name}: not allowed when grading; omit it, or run a single scenario without --expect, --from and --csv."
         ))),
     }
 }

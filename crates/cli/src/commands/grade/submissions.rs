@@ -53,8 +53,8 @@ fn parse_list(file: &str, text: &str) -> Vec<Submission> {
         let link = row.get(own).unwrap_or_default().trim();
         let source = match find_link(link) {
             Some(fragment) => Ok(Loaded::Address { argument: link.to_owned(), fragment }),
-            None if link.is_empty() => Err("there is no link in this row".to_owned()),
-            None => Err("this is no share link; copy the whole address, or its part from # on".to_owned()),
+            None if link.is_empty() => Err("no link in this row".to_owned()),
+            None => Err("not a share link; copy the full URL, or its fragment starting at #".to_owned()),
         };
         Submission {
             place: format!("{file}:{line}"),

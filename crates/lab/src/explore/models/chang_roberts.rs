@@ -15,7 +15,7 @@ pub const NODES_MAX: u32 = 8;
 /// This model's registry entry.
 pub static INFO: ModelInfo = ModelInfo {
     id: "chang-roberts",
-    title: "Leader election on a ring, by Chang and Roberts",
+    title: "Chang–Roberts ring election",
     parameters: &[
         Parameter { name: "nodes", values: Values::Number { min: 1, max: NODES_MAX, default: 3 } },
         Parameter { name: "mutant", values: Values::Choice(&["none", "forward-larger"]) },

@@ -117,10 +117,10 @@ impl fmt::Display for SettingError {
     fn fmt(&self, formatter: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self {
             Self::Unknown(known) => {
-                write!(formatter, "the model has no such parameter; known are {}.", known.join(", "))
+                write!(formatter, "unknown parameter for this model; available: {}.", known.join(", "))
             }
-            Self::Number(min, max) => write!(formatter, "write a whole number from {min} to {max}."),
-            Self::Choice(words) => write!(formatter, "write one of {}.", words.join(", ")),
+            Self::Number(min, max) => write!(formatter, "expected an integer from {min} to {max}."),
+            Self::Choice(words) => write!(formatter, "expected one of {}.", words.join(", ")),
         }
     }
 }
@@ -150,7 +150,7 @@ mod tests {
 
     #[test]
     fn the_message_gives_the_valid_range() {
-        assert_eq!(SettingError::Number(1, 12).to_string(), "write a whole number from 1 to 12.");
+        assert_eq!(SettingError::Number(1, 12).to_string(), "expected an integer from 1 to 12.");
     }
 
     #[test]

@@ -13,7 +13,7 @@ pub const RESOURCE_MANAGERS_MAX: u32 = 12;
 /// This model's registry entry.
 pub static INFO: ModelInfo = ModelInfo {
     id: "transaction-commit",
-    title: "Transaction commit, the specification of every commit protocol",
+    title: "Transaction commit (abstract specification of atomic commit)",
     parameters: &[
         Parameter {
             name: "resource_managers",

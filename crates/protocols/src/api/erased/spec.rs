@@ -55,6 +55,7 @@ pub struct AnySpec {
     pub object: Object,
     /// See [`ClientOp::FORMS`].
     pub forms: &'static [&'static str],
+    message_aliases: &'static [(&'static str, &'static str)],
     vtable: &'static dyn DynSpec,
 }
 
@@ -82,6 +83,7 @@ impl AnySpec {
             looks: P::LOOKS,
             object: P::Op::OBJECT,
             forms: P::Op::FORMS,
+            message_aliases: P::Message::ALIASES,
             vtable: &Erased::<P>::INSTANCE,
         }
     }
@@ -114,6 +116,19 @@ impl AnySpec {
     /// Returns the name of a kind of message between nodes.
     pub fn kind_name(&self, kind: u8) -> Option<&'static str> {
         self.messages.get(usize::from(kind)).map(|style| style.name)
+    }
+
+    /// Returns the name under which a kind of message was first released. Formats that programs read use it.
+    pub fn stable_kind_name(&self, kind: u8) -> Option<&'static str> {
+        let name = self.kind_name(kind)?;
+        Some(self.message_aliases.iter().find(|(current, _)| *current == name).map_or(name, |(_, alias)| alias))
+    }
+
+    /// Returns the kind of message with this current or released name.
+    pub fn find_kind(&self, name: &str) -> Option<u8> {
+        (0..=u8::MAX)
+            .take(self.messages.len())
+            .find(|kind| self.kind_name(*kind) == Some(name) || self.stable_kind_name(*kind) == Some(name))
     }
 
     /// Returns the text of the scenario with this name.

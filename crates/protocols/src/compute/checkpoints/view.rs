@@ -21,7 +21,7 @@ use std::rc::Rc;
 messages! { Message, bytes |_| 40, {
     Assign = "Task" filled 'T' Square "checkpoints.says.task",
     Done = "Done" hollow 'T' Square "checkpoints.says.done",
-    Lost = "Lost" hollow 'X' Triangle "checkpoints.says.lost",
+    Lost = "StateLost" | "Lost" hollow 'X' Triangle "checkpoints.says.lost",
 } }
 
 impl Render for Checkpoints {

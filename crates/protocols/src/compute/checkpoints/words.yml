@@ -1,70 +1,70 @@
-# What it is
+# Title and summary
 checkpoints.title: { en: "Checkpoint and restart", zh: "检查点与重启" }
-checkpoints.summary: { en: "A long job on machines that fail: save too often and you only save, too seldom and you only repeat.", zh: "在会出故障的机器上跑长任务：保存太勤就只顾保存，保存太少则总在重算。" }
+checkpoints.summary: { en: "Coordinated checkpointing for a long job: frequent checkpoints add overhead, and rare ones lose more work per failure.", zh: "长作业的协调检查点：检查点太频繁则开销大，太稀疏则每次故障损失更多计算。" }
 
 # Parameters
-checkpoints.parameter.every: { en: "Steps between checkpoints", zh: "两个检查点之间的步数" }
-checkpoints.parameter.work: { en: "Time of a step", zh: "每步用时" }
-checkpoints.parameter.cost: { en: "Time to write a checkpoint", zh: "写检查点用时" }
-checkpoints.parameter.mtbf: { en: "Mean time between failures of a worker (0: none)", zh: "每个工作节点的平均故障间隔（0：无故障）" }
-checkpoints.parameter.retry: { en: "The master asks again after", zh: "主控重新询问前的等待时间" }
+checkpoints.parameter.every: { en: "Checkpoint interval (steps)", zh: "检查点间隔（步）" }
+checkpoints.parameter.work: { en: "Step duration", zh: "每步用时" }
+checkpoints.parameter.cost: { en: "Checkpoint write time", zh: "写检查点用时" }
+checkpoints.parameter.mtbf: { en: "Mean time between failures per worker (0: no failures)", zh: "每个工作节点的平均故障间隔（0：无故障）" }
+checkpoints.parameter.retry: { en: "Master retry timeout", zh: "主节点重试超时" }
 
 # Properties and mutants
-checkpoints.mutant.overwrite: { en: "A worker writes its new checkpoint over the old one.", zh: "工作节点用新检查点覆盖旧的。" }
-checkpoints.mutant.restore-newest: { en: "Each worker goes back to its own newest checkpoint, complete or not.", zh: "每个工作节点回到自己最新的检查点，不论它是否已全部完成。" }
-checkpoints.property.recoverable: { en: "There is a way back", zh: "总能回退" }
-checkpoints.property.recoverable.says: { en: "Every worker's disk has the last complete checkpoint.", zh: "每个工作节点的磁盘上都有最近一个完整的检查点。" }
-checkpoints.property.same-result: { en: "The same result", zh: "结果不变" }
-checkpoints.property.same-result.says: { en: "Every step has the result that it would have without failures.", zh: "每一步的结果都与没有故障时相同。" }
-checkpoints.property.rolled-back: { en: "Work is lost", zh: "工作白做" }
-checkpoints.property.rolled-back.says: { en: "Steps that were done must be done again.", zh: "已完成的步骤必须重做。" }
-checkpoints.property.caught-up: { en: "The job goes on", zh: "任务继续推进" }
-checkpoints.property.caught-up.says: { en: "All workers are as far as the job has ever been.", zh: "所有工作节点都已达到任务曾到过的最远进度。" }
+checkpoints.mutant.overwrite: { en: "A worker overwrites its previous checkpoint with the new one.", zh: "工作节点用新检查点覆盖旧的。" }
+checkpoints.mutant.restore-newest: { en: "Each worker rolls back to its own latest checkpoint, even if the global checkpoint is incomplete.", zh: "每个工作节点回滚到自己最新的检查点，即使全局检查点尚未完成。" }
+checkpoints.property.recoverable: { en: "Recoverability", zh: "可恢复性" }
+checkpoints.property.recoverable.says: { en: "Every worker has the last complete checkpoint on disk.", zh: "每个工作节点的磁盘上都有最近一个完整的检查点。" }
+checkpoints.property.same-result: { en: "Consistent recovery", zh: "恢复一致性" }
+checkpoints.property.same-result.says: { en: "Every step produces the same result as in a failure-free run.", zh: "每一步的结果都与没有故障时相同。" }
+checkpoints.property.rolled-back: { en: "Lost work", zh: "计算丢失" }
+checkpoints.property.rolled-back.says: { en: "A rollback forces completed steps to be recomputed.", zh: "回滚后，已完成的步骤必须重新计算。" }
+checkpoints.property.caught-up: { en: "Job catches up", zh: "作业追上进度" }
+checkpoints.property.caught-up.says: { en: "All workers are at the furthest step that the job has reached.", zh: "所有工作节点都已达到作业曾到过的最远进度。" }
 
-# Cards, notes and answers
-checkpoints.fails: { en: "%{node} fails, and loses its memory", zh: "%{node} 出现故障，内存丢失" }
-checkpoints.complete: { en: "All have saved step %{step}: the checkpoint is complete", zh: "所有节点都保存了第 %{step} 步：检查点完成" }
-checkpoints.back: { en: "%{node} sends all workers back to step %{step}", zh: "%{node} 让所有工作节点回到第 %{step} 步" }
-checkpoints.says.steps: { en: "Steps done", zh: "已完成的步数" }
-checkpoints.says.lost_steps: { en: "Steps lost", zh: "白做的步数" }
-checkpoints.says.recovery_ms: { en: "The last recovery took", zh: "最近一次恢复用时" }
-checkpoints.says.useful_permille: { en: "Time spent on steps that count", zh: "有效计算时间占比" }
-checkpoints.says.young: { en: "Best steps between checkpoints, by Young", zh: "按 Young 公式的最佳检查点间隔（步）" }
-checkpoints.says.task: { en: "Compute the next step, save your state, or go back.", zh: "计算下一步、保存状态或回退。" }
-checkpoints.says.done: { en: "It is done; this is my result.", zh: "已完成，这是我的结果。" }
-checkpoints.says.lost: { en: "I have lost my memory.", zh: "我的内存丢失了。" }
+# Cards, events and explanations
+checkpoints.fails: { en: "%{node} fails and loses its in-memory state", zh: "%{node} 出现故障，内存状态丢失" }
+checkpoints.complete: { en: "All workers have saved step %{step}: the checkpoint is complete", zh: "所有节点都保存了第 %{step} 步：检查点完成" }
+checkpoints.back: { en: "%{node} rolls all workers back to step %{step}", zh: "%{node} 让所有工作节点回滚到第 %{step} 步" }
+checkpoints.says.steps: { en: "Steps completed", zh: "已完成的步数" }
+checkpoints.says.lost_steps: { en: "Steps lost", zh: "丢失的步数" }
+checkpoints.says.recovery_ms: { en: "Last recovery time", zh: "最近一次恢复用时" }
+checkpoints.says.useful_permille: { en: "Time spent on useful work", zh: "有效计算时间占比" }
+checkpoints.says.young: { en: "Optimal interval in steps (Young's formula)", zh: "按 Young 公式的最佳检查点间隔（步）" }
+checkpoints.says.task: { en: "Tells a worker to compute the next step, write a checkpoint or roll back.", zh: "要求工作节点计算下一步、写检查点或回滚。" }
+checkpoints.says.done: { en: "Reports that a task is complete, with its result.", zh: "报告任务已完成，并附带结果。" }
+checkpoints.says.lost: { en: "Reports that the worker has lost its in-memory state.", zh: "报告工作节点的内存状态已丢失。" }
 checkpoints.held: { en: "Progress", zh: "进度" }
-checkpoints.role.lost: { en: "No state", zh: "状态丢失" }
+checkpoints.role.lost: { en: "State lost", zh: "状态丢失" }
 checkpoints.step: { en: "step %{count}", zh: "第 %{count} 步" }
-checkpoints.timer: { en: "Finishes its task", zh: "完成任务" }
-checkpoints.role.master: { en: "Master", zh: "主控" }
-checkpoints.says.board: { en: "Each step needs the results of all workers from the step before, so that one failure sends all of them back.", zh: "每一步都需要所有工作节点上一步的结果，所以一个故障会让全体回退。" }
-checkpoints.why.line: { en: "A failure now would lead back to step %{count}", zh: "若现在发生故障，将回到第 %{count} 步" }
-checkpoints.why.rule: { en: "A checkpoint counts only when all workers have written it. Until then each keeps the one before.", zh: "所有工作节点都写完，检查点才算数。在此之前，各自都保留上一个。" }
+checkpoints.timer: { en: "Task completes", zh: "完成任务" }
+checkpoints.role.master: { en: "Master", zh: "主节点" }
+checkpoints.says.board: { en: "Each step depends on every worker's result from the previous step, so one failure rolls back all workers.", zh: "每一步都依赖所有工作节点上一步的结果，所以一个故障会使全部节点回滚。" }
+checkpoints.why.line: { en: "A failure now would roll back to step %{count}", zh: "若现在发生故障，将回滚到第 %{count} 步" }
+checkpoints.why.rule: { en: "A checkpoint is tentative until all workers have written it. Until then, each worker keeps the previous one.", zh: "所有工作节点都写完之前，检查点只是暂定的，各节点仍保留上一个检查点。" }
 checkpoints.role.computes: { en: "Computing", zh: "计算中" }
-checkpoints.role.saves: { en: "Saving", zh: "保存中" }
-checkpoints.role.restores: { en: "Going back", zh: "回退中" }
+checkpoints.role.saves: { en: "Checkpointing", zh: "写检查点" }
+checkpoints.role.restores: { en: "Rolling back", zh: "回滚中" }
 checkpoints.role.waits: { en: "Waiting", zh: "等待中" }
-checkpoints.cells: { en: "Checkpoints on its disk. Dashed: not known to be complete.", zh: "磁盘上的检查点。虚线：尚不知是否全部完成。" }
-checkpoints.says.chart: { en: "Useful time by the steps between checkpoints. Dashed: theory, without the time of messages. Dot: this run.", zh: "有效时间占比随检查点间隔的变化。虚线：不计消息耗时的理论值；圆点：此次模拟。" }
+checkpoints.cells: { en: "Checkpoints on this worker's disk. Dashed: tentative, not known to be complete.", zh: "该节点磁盘上的检查点。虚线：暂定，尚不知是否全部完成。" }
+checkpoints.says.chart: { en: "Useful time against checkpoint interval. Dashed: theory, ignoring message latency. Dot: this run.", zh: "有效时间占比随检查点间隔的变化。虚线：不计消息耗时的理论值；圆点：此次模拟。" }
 
-# One fails, all go back
-checkpoints.all-go-back.title: { en: "One fails, all go back", zh: "一个故障，全体回退" }
-checkpoints.all-go-back.summary: { en: "Work since the last checkpoint is lost, also on the machines that did not fail.", zh: "上个检查点之后的工作都白做了，没出故障的机器也一样。" }
-checkpoints.all-go-back.hint: { en: "Under Dials, save after every step, and press “From the start”.", zh: "在“参数”中改为每一步都保存，再点“从头开始就这样”。" }
-checkpoints.all-go-back.say.saved: { en: "All three workers have saved step 3.", zh: "三个工作节点都保存了第 3 步。" }
-checkpoints.all-go-back.say.back: { en: "n2 has restarted without its memory. The others are further, but cannot go on without it: all return to step 3.", zh: "n2 重启后内存已空。其他节点虽然走得更远，却离不开它：全体回到第 3 步。" }
-checkpoints.all-go-back.say.end: { en: "388 ms after the crash the job is further than before, with the very same results.", zh: "崩溃 388 毫秒后，任务超过了之前的进度，结果完全相同。" }
+# Global rollback
+checkpoints.all-go-back.title: { en: "Global rollback", zh: "全局回滚" }
+checkpoints.all-go-back.summary: { en: "One failure discards all work since the last checkpoint, even on healthy workers.", zh: "一个故障会使上个检查点之后的计算全部丢失，正常的工作节点也不例外。" }
+checkpoints.all-go-back.hint: { en: "In Parameters, set the checkpoint interval to 1 from the start.", zh: "在“参数”中把检查点间隔设为 1 并从头应用。" }
+checkpoints.all-go-back.say.saved: { en: "All three workers have checkpointed step 3.", zh: "三个工作节点都写下了第 3 步的检查点。" }
+checkpoints.all-go-back.say.back: { en: "n2 has restarted without its in-memory state. The other workers cannot continue without it, so all roll back to step 3.", zh: "n2 重启后丢失了内存状态。其他工作节点缺了它无法继续，于是全部回滚到第 3 步。" }
+checkpoints.all-go-back.say.end: { en: "388 ms after the crash, the job has passed its previous position, with identical results.", zh: "崩溃 388 毫秒后，作业超过了之前的进度，结果完全相同。" }
 
-# Half a checkpoint
-checkpoints.half-written.title: { en: "Half a checkpoint", zh: "写了一半的检查点" }
-checkpoints.half-written.summary: { en: "A crash while saving: why the old checkpoint must stay.", zh: "保存途中崩溃：为什么必须留着旧的检查点。" }
-checkpoints.half-written.hint: { en: "Under Rules, overwrite the old checkpoint, from the start.", zh: "在“规则”中从头改为覆盖旧检查点。" }
-checkpoints.half-written.say.half: { en: "n1 and n3 have saved step 4; n2 has not. That checkpoint is worth nothing.", zh: "n1 和 n3 保存了第 4 步，n2 没有。这个检查点毫无用处。" }
-checkpoints.half-written.say.end: { en: "All still have step 2, and go back there.", zh: "大家都还留着第 2 步，于是回到那里。" }
+# Incomplete checkpoint
+checkpoints.half-written.title: { en: "Incomplete checkpoint", zh: "不完整的检查点" }
+checkpoints.half-written.summary: { en: "A crash during checkpointing shows why the previous checkpoint must be kept.", zh: "写检查点途中的崩溃说明了为什么必须保留上一个检查点。" }
+checkpoints.half-written.hint: { en: "In Rules, make workers overwrite the previous checkpoint from the start.", zh: "在“规则”中从头改为覆盖旧检查点。" }
+checkpoints.half-written.say.half: { en: "n1 and n3 have checkpointed step 4, but n2 has not. An incomplete checkpoint cannot be used for recovery.", zh: "n1 和 n3 写下了第 4 步的检查点，n2 没有。不完整的检查点无法用于恢复。" }
+checkpoints.half-written.say.end: { en: "Every worker still has the checkpoint of step 2 and rolls back to it.", zh: "每个工作节点都还保留着第 2 步的检查点，于是回滚到该检查点。" }
 
-# How often to save?
-checkpoints.how-often.title: { en: "How often to save?", zh: "多久保存一次？" }
-checkpoints.how-often.summary: { en: "Workers fail at random. Between too often and too seldom lies a square root.", zh: "工作节点随机故障。太勤与太少之间的最佳点是一个平方根。" }
-checkpoints.how-often.hint: { en: "Under Progress, see the curve. Under Dials, enter Young's number, and press “From the start”.", zh: "在“进度”中查看曲线。在“参数”中填入 Young 给出的值，再点“从头开始就这样”。" }
-checkpoints.how-often.say.end: { en: "Saving after every step, 44 percent of the time is useful. Young's rule, √(2 × cost × time until some worker fails), says: every 7 steps.", zh: "每一步都保存时，只有44％ 的时间是有效的。按 Young 的公式 √(2 × 开销 × 全体的平均故障间隔)，应每 7 步保存一次。" }
+# Optimal checkpoint interval
+checkpoints.how-often.title: { en: "Optimal checkpoint interval", zh: "最佳检查点间隔" }
+checkpoints.how-often.summary: { en: "With random worker failures, Young's formula balances checkpoint overhead against lost work.", zh: "工作节点随机故障时，Young 公式在检查点开销与丢失的计算之间取得平衡。" }
+checkpoints.how-often.hint: { en: "Look at the curve under Progress. Then, in Parameters, apply Young's interval from the start.", zh: "在“进度”中查看曲线，再在“参数”中填入 Young 公式给出的间隔并从头应用。" }
+checkpoints.how-often.say.end: { en: "With a checkpoint after every step, only 44 percent of the time is useful work. Young's formula, √(2 × checkpoint cost × cluster MTBF), gives an interval of 7 steps.", zh: "每一步都写检查点时，只有 44％ 的时间用于有效计算。按 Young 公式 √(2 × 检查点开销 × 集群的平均故障间隔)，间隔应为 7 步。" }

@@ -28,7 +28,7 @@ messages! { Message, bytes Message::size, {
     Done = "Done" hollow 'T' Square "map-reduce.says.done",
     Release = "Release" filled 'R' Triangle "map-reduce.says.release",
     Fetch = "Fetch" filled 'F' Diamond "map-reduce.says.fetch",
-    Part = "Part" hollow 'F' Diamond "map-reduce.says.part",
+    Part = "MapOutput" | "Part" hollow 'F' Diamond "map-reduce.says.part",
     Heartbeat = "Heartbeat" filled 'H' Circle "map-reduce.says.beat",
     Submit = "Job" filled 'J' Hexagon "map-reduce.says.submit",
     Speed = "Speed" filled 'O' Hexagon "map-reduce.says.speed",

@@ -79,6 +79,10 @@ fn tone(value: i64) -> Tone {
 
 /// Returns the cell that shows a vote. It is solid once the process has decided.
 fn strip(vote: Option<Proposal>, is_decided: bool) -> Strip {
+    if vote.is_none() {
+        // A process has no log, so its strip must not be labelled as an empty one.
+        return Strip::set("majority-vote.field.vote", core::iter::empty());
+    }
     let title = |value: i64| Text::key("majority-vote.vote").with("value", Arg::Number(value));
     value_strip(vote.map(|vote| (vote.value, tone(vote.value), title(vote.value))), is_decided)
 }

@@ -21,12 +21,12 @@ messages! { Message, bytes Message::size, {
     Accept = "Accept" filled 'A' Circle "paxos.says.accept",
     Accepted = "Accepted" hollow 'A' Circle "paxos.says.accepted",
     Nack = "Nack" hollow 'N' Diamond "paxos.says.nack",
-    Ask = "Ask" filled '?' Triangle "paxos.says.ask",
-    Nothing = "Nothing" hollow '?' Triangle "paxos.says.nothing",
-    Urge = "Urge" filled 'U' Triangle "paxos.says.urge",
+    Ask = "Query" | "Ask" filled '?' Triangle "paxos.says.ask",
+    Nothing = "NoneAccepted" | "Nothing" hollow '?' Triangle "paxos.says.nothing",
+    Urge = "ProposalRequest" | "Urge" filled 'U' Triangle "paxos.says.urge",
     Chosen = "Chosen" filled '!' Diamond "paxos.says.chosen",
     Forward = "Forward" filled 'F' Square "paxos.says.forward",
-    Alive = "Alive" filled 'H' Circle "paxos.says.alive",
+    Alive = "Heartbeat" | "Alive" filled 'H' Circle "paxos.says.alive",
 } }
 
 impl Render for Paxos {
@@ -41,7 +41,7 @@ impl Render for Paxos {
             timer: timer(world, id),
             dots: dots(node),
             strip: node.roles.is_acceptor(id).then(|| strip(node.durable.accepted, node.learner.decided.is_some())),
-            fields: card_fields(world, node),
+            fields: card_fields(world, id, node),
             ..plain_card(world, id, role, emphasis)
         }
     }
@@ -176,6 +176,10 @@ fn vote_text(vote: Vote) -> Text {
 
 /// Returns the cell that shows the accepted proposal. It is solid once the node has learned the chosen value.
 fn strip(accepted: Option<Vote>, is_chosen: bool) -> Strip {
+    if accepted.is_none() {
+        // An acceptor has no log, so its strip must not be labelled as an empty one.
+        return Strip::set("paxos.field.accepted", core::iter::empty());
+    }
     value_strip(accepted.map(|vote| (vote.value.value, tone(vote.ballot), vote_text(vote))), is_chosen)
 }
 
@@ -208,11 +212,14 @@ fn dots(node: &Node) -> Option<QuorumProgress> {
 }
 
 /// Returns the fields that fit on a card: the node's own value, and the chosen one, whether or not the node knows it.
-fn card_fields(world: &World<Paxos>, node: &Node) -> Vec<Field> {
+/// If there is neither, an acceptor that has accepted nothing shows that.
+fn card_fields(world: &World<Paxos>, id: ProcessId, node: &Node) -> Vec<Field> {
     let own = node.proposer.own.map(|own| field("paxos.field.own", own.value));
     let chosen = world.monitor().chosen.map(|chosen| field("paxos.field.chosen", chosen.value.value));
     let quorums = (!node.quorums.intersect(node.roles)).then(|| text_field("paxos.field.quorums", quorums_text(node)));
-    own.into_iter().chain(chosen).chain(quorums).collect()
+    let is_blank = own.is_none() && chosen.is_none() && node.roles.is_acceptor(id) && node.durable.accepted.is_none();
+    let accepted = is_blank.then(|| text_field("paxos.field.accepted", Text::key("paxos.nothing")));
+    own.into_iter().chain(chosen).chain(quorums).chain(accepted).collect()
 }
 
 /// Returns the fields for the node's promise, accepted proposal, own value and learned value, and for the chosen value.

@@ -36,7 +36,7 @@ messages! { Message, bytes Message::size, {
     AppendEntries = "AppendEntries" filled 'A' Circle "raft-production.says.append",
     Appended = "AppendEntriesReply" hollow 'A' Circle "raft-production.says.appended",
     TimeoutNow = "TimeoutNow" filled 'T' Diamond "raft-production.says.timeout_now",
-    Order = "Order" filled 'O' Hexagon "raft-production.says.order",
+    Order = "AdminRequest" | "Order" filled 'O' Hexagon "raft-production.says.order",
 } and HEARTBEAT }
 
 impl Render for RaftProduction {

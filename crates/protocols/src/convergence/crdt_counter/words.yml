@@ -1,29 +1,29 @@
-# What it is
+# Title and summary
 crdt-counter.title: { en: "CRDT counters", zh: "CRDT 计数器" }
-crdt-counter.summary: { en: "Everybody counts without asking anybody, and no count is lost.", zh: "各自计数，无须协调，一次也不会漏。" }
-crdt-counter.cells: { en: "A cell is what one node has added, or subtracted. A merge keeps the larger of each, and the value is their sum.", zh: "每格是一个节点累计加上或减去的数。合并时逐格取较大者，总和即为计数值。" }
-crdt-counter.parameter.kind.g: { en: "G-counter: only grows", zh: "G-Counter：只增" }
-crdt-counter.parameter.kind.pn: { en: "PN-counter: up and down", zh: "PN-Counter：可增可减" }
+crdt-counter.summary: { en: "Replicas update a counter without coordination, and no increment is lost.", zh: "各副本无须协调即可更新计数器，且不会丢失任何一次计数。" }
+crdt-counter.cells: { en: "Each cell is one replica's total increments or decrements. A merge takes the maximum of each cell, and the value is their sum.", zh: "每格是一个副本累计的增加量或减少量。合并时逐格取最大值，总和即为计数值。" }
+crdt-counter.parameter.kind.g: { en: "G-Counter (grow-only)", zh: "G-Counter：只增" }
+crdt-counter.parameter.kind.pn: { en: "PN-Counter (positive-negative)", zh: "PN-Counter：可增可减" }
 
-# Ten and one and one
-crdt-counter.ten-and-one.title: { en: "Ten and one and one", zh: "十加一再加一" }
-crdt-counter.ten-and-one.summary: { en: "Both sides of a wall add 1 to 10. Does it end as 11 or as 12?", zh: "分区两侧各给 10 加 1。最终是 11 还是 12？" }
-crdt-counter.ten-and-one.hint: { en: "Under Rules, let the copy with more updates win, “From the start”. The copies still agree: on what?", zh: "在“规则”中让更新较多的副本获胜，并选“从头开始就这样”。副本仍然一致，但结果是多少？" }
-crdt-counter.ten-and-one.say.ten: { en: "Both copies say 10, and remember that n1 counted it. Now the network divides.", zh: "两个副本都是 10，并记得这是 n1 计的数。现在网络发生分区。" }
-crdt-counter.ten-and-one.say.eleven: { en: "Both say 11, and they do not mean the same: each has raised its own cell.", zh: "两边都是 11，含义却不同：各自增加的是自己那一格。" }
-crdt-counter.ten-and-one.say.twelve: { en: "The merge takes the larger of each cell: 11 and 1. Nothing is lost.", zh: "合并时逐格取较大者：11 和 1。没有任何丢失。" }
+# Concurrent increments
+crdt-counter.ten-and-one.title: { en: "Concurrent increments", zh: "并发递增" }
+crdt-counter.ten-and-one.summary: { en: "Both sides of a partition add 1 to 10, and the G-Counter merges them to 12.", zh: "网络分区两侧各给 10 加 1，G-Counter 合并后得到 12。" }
+crdt-counter.ten-and-one.hint: { en: "In Rules, keep only the state with more updates, applied from the start. What value do the replicas converge on?", zh: "在“规则”中改为只保留更新次数较多的状态，并从头应用。副本会收敛到什么值？" }
+crdt-counter.ten-and-one.say.ten: { en: "Both replicas read 10, recorded in n1's cell. The network is now partitioned.", zh: "两个副本都是 10，记在 n1 那一格。现在发生网络分区。" }
+crdt-counter.ten-and-one.say.eleven: { en: "Both replicas read 11, but their states differ: each incremented its own cell.", zh: "两个副本都是 11，状态却不同：各自增加的是自己那一格。" }
+crdt-counter.ten-and-one.say.twelve: { en: "The merge takes the maximum of each cell: 11 and 1. No increment is lost.", zh: "合并时逐格取最大值：11 和 1。两次递增都没有丢失。" }
 
-# The last ticket, twice
-crdt-counter.last-ticket.title: { en: "The last ticket, twice", zh: "最后一张票卖了两次" }
-crdt-counter.last-ticket.summary: { en: "A counter that always answers cannot promise to stay above zero.", zh: "总能作答的计数器无法保证不小于零。" }
-crdt-counter.last-ticket.hint: { en: "Click a diamond: a delta carries one node's share, not the whole counter.", zh: "点击菱形：增量只携带一个节点的份额，而非整个计数器。" }
-crdt-counter.last-ticket.say.one: { en: "One ticket is left, and both shops know.", zh: "还剩一张票，两家店都知道。" }
-crdt-counter.last-ticket.say.sold: { en: "Each sells it, and sees 0. Subtractions are counted in cells of their own, which grow as well.", zh: "两家都把它卖出，并看到 0。减去的数记在单独的格里，同样只增不减。" }
-crdt-counter.last-ticket.say.minus: { en: "The count is right, and it is −1. A limit needs coordination; convergence does not give it.", zh: "计数没错，结果是 −1。守住下限需要协调，仅靠收敛做不到。" }
+# Overselling with a PN-Counter
+crdt-counter.last-ticket.title: { en: "Overselling with a PN-Counter", zh: "PN-Counter 与超卖" }
+crdt-counter.last-ticket.summary: { en: "An always-available counter cannot guarantee that it stays non-negative.", zh: "始终可用的计数器无法保证不小于零。" }
+crdt-counter.last-ticket.hint: { en: "Click a Delta message (a diamond): it carries one replica's share, not the whole counter.", zh: "点击 Delta 消息（菱形）：它只携带一个副本的分量，而非整个计数器。" }
+crdt-counter.last-ticket.say.one: { en: "Both replicas show one ticket left.", zh: "两个副本都显示还剩一张票。" }
+crdt-counter.last-ticket.say.sold: { en: "Each replica sells the ticket and reads 0. Decrements are counted in separate grow-only cells.", zh: "两个副本都卖出了这张票，并读到 0。减少量记在单独的格里，同样只增不减。" }
+crdt-counter.last-ticket.say.minus: { en: "The counter correctly converges to −1. Enforcing a lower bound requires coordination, not just convergence.", zh: "计数器正确地收敛到 −1。保证下限需要协调，仅靠收敛做不到。" }
 
-# Send the new total
-crdt-counter.naive.title: { en: "Send the new total", zh: "发送新的总数" }
-crdt-counter.naive.summary: { en: "The naive counter: two totals cross, and neither is right.", zh: "朴素的计数器：两个总数交错而过，没有一个是对的。" }
-crdt-counter.naive.hint: { en: "Under Rules, switch the rule on again from the start, and compare.", zh: "在“规则”中从头恢复这条规则，再作比较。" }
-crdt-counter.naive.say.cross: { en: "n1 says “it is 11 now”, n2 says “it is 12 now”. It should be 13.", zh: "n1 说“现在是 11”，n2 说“现在是 12”。正确答案是 13。" }
-crdt-counter.naive.say.apart: { en: "Both have every update, each in another order. They differ, and nothing is left to send.", zh: "两边都收到了全部更新，只是顺序不同。内容不一致，却已没有任何东西可发。" }
+# Naive counter diverges
+crdt-counter.naive.title: { en: "Naive counter diverges", zh: "朴素计数器不收敛" }
+crdt-counter.naive.summary: { en: "Two replicas send each other their new totals, and both end up wrong.", zh: "两个副本互相发送新的总数，结果都是错的。" }
+crdt-counter.naive.hint: { en: "In Rules, turn the rule back on from the start and compare the results.", zh: "在“规则”中从头恢复这条规则，再作比较。" }
+crdt-counter.naive.say.cross: { en: "n1 sends its total of 11 while n2 sends 12. The correct total is 13.", zh: "n1 发送总数 11，同时 n2 发送总数 12。正确的总数是 13。" }
+crdt-counter.naive.say.apart: { en: "Both replicas have applied every update, but in different orders. They have diverged, with nothing left to send.", zh: "两个副本都应用了全部更新，但顺序不同。状态不一致，且已没有更新可发送。" }

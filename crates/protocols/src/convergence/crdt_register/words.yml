@@ -1,28 +1,28 @@
-# What it is
+# Title and summary
 crdt-register.title: { en: "CRDT registers", zh: "CRDT 寄存器" }
-crdt-register.summary: { en: "A store that always answers. Of concurrent writes it keeps the last, or all.", zh: "总能作答的存储：对并发写入，保留最后一个，或全部保留。" }
-crdt-register.cells: { en: "A cell is a value, in its writer's colour. A merge keeps the later time stamp or, in a multi-value register, every value that no other writer had seen.", zh: "每格是一个值，颜色表示写入者。合并时保留时间戳较晚者；多值寄存器则保留所有未被其他写入者见过的值。" }
-crdt-register.parameter.kind.lww: { en: "last writer wins", zh: "最后写入者胜" }
-crdt-register.parameter.kind.mv: { en: "multi-value", zh: "多值" }
+crdt-register.summary: { en: "An always-available store that keeps either the last of several concurrent writes or all of them.", zh: "始终可用的存储：对并发写入，保留最后一个，或全部保留。" }
+crdt-register.cells: { en: "Each cell is a value, coloured by its writer. A merge keeps the later timestamp or, in a multi-value register, all concurrent values.", zh: "每格是一个值，颜色表示写入者。合并时保留时间戳较晚者；多值寄存器则保留所有并发的值。" }
+crdt-register.parameter.kind.lww: { en: "last writer wins (LWW)", zh: "最后写入者胜（LWW）" }
+crdt-register.parameter.kind.mv: { en: "multi-value (MV)", zh: "多值（MV）" }
 
-# Agreed, and one write is gone
-crdt-register.last-writer.title: { en: "Agreed, and one write is gone", zh: "一致了，却丢了一次写入" }
-crdt-register.last-writer.summary: { en: "Both sides write. The later time stamp wins, and nobody is told.", zh: "两侧都写入。时间戳较晚者获胜，无人得到通知。" }
-crdt-register.last-writer.hint: { en: "Under Dials, choose the multi-value register: what does c1 read at the end?", zh: "在“参数”中改用多值寄存器：c1 最后读到什么？" }
-crdt-register.last-writer.say.both: { en: "Both writes are acknowledged at once, in spite of the wall.", zh: "尽管存在分区，两次写入都立即得到确认。" }
-crdt-register.last-writer.say.gone: { en: "All agree on 2. The 1 is gone although c2 never saw it: that is this type's rule.", zh: "所有副本都是 2。c2 从未见过 1，它却消失了：这就是该类型的规则。" }
+# Last writer wins
+crdt-register.last-writer.title: { en: "Last writer wins", zh: "最后写入者胜" }
+crdt-register.last-writer.summary: { en: "Both sides of a partition write, and the write with the earlier timestamp is silently lost.", zh: "网络分区两侧都写入，时间戳较早的写入被静默丢弃。" }
+crdt-register.last-writer.hint: { en: "In Parameters, choose the multi-value register. What does c1 read at the end?", zh: "在“参数”中改用多值寄存器：c1 最后读到什么？" }
+crdt-register.last-writer.say.both: { en: "Each replica acknowledges its write immediately, despite the partition.", zh: "尽管存在分区，两次写入都立即得到确认。" }
+crdt-register.last-writer.say.gone: { en: "The replicas converge on 2, which has the later timestamp. The write of 1 is lost, although c2 never saw it.", zh: "副本收敛到时间戳较晚的 2。写入的 1 丢失了，尽管 c2 从未见过它。" }
 
-# Keep both
-crdt-register.multi-value.title: { en: "Keep both", zh: "两个都保留" }
-crdt-register.multi-value.summary: { en: "A multi-value register hands the conflict to whoever reads next.", zh: "多值寄存器把冲突交给下一个读取者。" }
-crdt-register.multi-value.hint: { en: "Write at n2 before the wall falls: which value does that replace?", zh: "在分区结束前再向 n2 写入：它会取代哪个值？" }
-crdt-register.multi-value.say.both: { en: "Neither writer has seen the other's value, and their vectors say so.", zh: "两个写入者都没见过对方的值，各自的向量记录了这一点。" }
-crdt-register.multi-value.say.two: { en: "Both values stay, and c1 reads both.", zh: "两个值都保留，c1 同时读到它们。" }
-crdt-register.multi-value.say.one: { en: "A write at a node that has both replaces both.", zh: "在拥有两个值的节点上写入，就会同时取代它们。" }
+# Multi-value register
+crdt-register.multi-value.title: { en: "Multi-value register", zh: "多值寄存器" }
+crdt-register.multi-value.summary: { en: "A multi-value register keeps concurrent writes and leaves the next reader to resolve the conflict.", zh: "多值寄存器保留并发的写入，由下一个读取者解决冲突。" }
+crdt-register.multi-value.hint: { en: "Write at n2 before the partition heals. Which value does that write replace?", zh: "在分区恢复前再向 n2 写入：它会取代哪个值？" }
+crdt-register.multi-value.say.both: { en: "Neither writer has seen the other's value, so their vector clocks are concurrent.", zh: "两个写入者都没见过对方的值，因此两者的向量时钟是并发的。" }
+crdt-register.multi-value.say.two: { en: "The replicas keep both values as siblings, and c1 reads both.", zh: "副本把两个值都保留为并发版本，c1 同时读到它们。" }
+crdt-register.multi-value.say.one: { en: "A write at a replica that holds both values supersedes both.", zh: "在持有两个值的副本上写入，会同时取代它们。" }
 
-# Whatever arrives last
-crdt-register.naive.title: { en: "Whatever arrives last", zh: "后到者胜" }
-crdt-register.naive.summary: { en: "The naive register: without time stamps, two copies swap their values.", zh: "朴素的寄存器：没有时间戳，两个副本互换了值。" }
-crdt-register.naive.hint: { en: "Under Rules, switch the rule on again from the start, and compare.", zh: "在“规则”中从头恢复这条规则，再作比较。" }
-crdt-register.naive.say.cross: { en: "Two writes cross. Each node will take the one that arrives.", zh: "两次写入交错而过。每个节点都会接受后到的那个。" }
-crdt-register.naive.say.apart: { en: "Both have every update, each in another order. They differ, and nothing is left to send.", zh: "两边都收到了全部更新，只是顺序不同。内容不一致，却已没有任何东西可发。" }
+# Naive register diverges
+crdt-register.naive.title: { en: "Naive register diverges", zh: "朴素寄存器不收敛" }
+crdt-register.naive.summary: { en: "Without timestamps, two replicas end up swapping their values.", zh: "没有时间戳时，两个副本最终互换了值。" }
+crdt-register.naive.hint: { en: "In Rules, turn the rule back on from the start and compare the results.", zh: "在“规则”中从头恢复这条规则，再作比较。" }
+crdt-register.naive.say.cross: { en: "Two concurrent writes are in flight. Each replica will overwrite its value with the one it receives.", zh: "两次并发写入同时在途。每个副本都会用收到的值覆盖本地的值。" }
+crdt-register.naive.say.apart: { en: "Both replicas have applied every update, but in different orders. They have diverged, with nothing left to send.", zh: "两个副本都应用了全部更新，但顺序不同。状态不一致，且已没有更新可发送。" }

@@ -16,10 +16,10 @@ use consistory_scene::{
 };
 
 messages! { Message, bytes Message::size, {
-    Request = "Ask" filled 'Q' Circle "data-sync.says.ask",
+    Request = "SyncRequest" | "Ask" filled 'Q' Circle "data-sync.says.ask",
     Entries = "Entries" filled 'E' Square "data-sync.says.entries",
     Hashes = "Hashes" filled 'H' Diamond "data-sync.says.hashes",
-    Ack = "Got" hollow 'A' Circle "data-sync.says.got",
+    Ack = "Ack" | "Got" hollow 'A' Circle "data-sync.says.got",
 } }
 
 impl Message {

@@ -34,13 +34,13 @@ const fn bucket_look(says: &'static str, tone: u8) -> NodeStyle {
 }
 
 messages! { Message, bytes Message::size, {
-    Tell = "Rumours" filled 'R' Circle "epidemics.says.tell",
-    Ask = "Ask" filled 'A' Square "epidemics.says.ask",
-    Answer = "Answer" hollow 'R' Circle "epidemics.says.answer",
+    Tell = "Push" | "Rumours" filled 'R' Circle "epidemics.says.tell",
+    Ask = "Pull" | "Ask" filled 'A' Square "epidemics.says.ask",
+    Answer = "PullResponse" | "Answer" hollow 'R' Circle "epidemics.says.answer",
     Feedback = "Feedback" hollow 'F' Circle "epidemics.says.feedback",
     Busy = "Busy" hollow 'B' Triangle "epidemics.says.busy",
-    Compare = "Compare" filled 'S' Diamond "epidemics.says.compare",
-    Want = "Want" hollow 'W' Diamond "epidemics.says.want",
+    Compare = "Digest" | "Compare" filled 'S' Diamond "epidemics.says.compare",
+    Want = "UpdateRequest" | "Want" hollow 'W' Diamond "epidemics.says.want",
     Update = "Update" hollow 'U' Square "epidemics.says.update",
     Mail = "Mail" filled 'M' Circle "epidemics.says.mail",
 } }

@@ -19,7 +19,7 @@ messages! { Message, bytes |_| 24, {
     Coordinator = "Coordinator" filled 'L' Diamond "election.says.coordinator",
     Token = "Candidate" filled 'N' Square "election.says.token",
     Elected = "Elected" filled 'W' Diamond "election.says.elected",
-    Ack = "Taken" hollow 'T' Circle "election.says.taken",
+    Ack = "Ack" | "Taken" hollow 'T' Circle "election.says.taken",
     Heartbeat = "Heartbeat" filled 'H' Circle "election.says.beat",
 } }
 

@@ -1,54 +1,54 @@
-# What it is
+# Title and summary
 heartbeats.title: { en: "Heartbeats", zh: "心跳检测" }
-heartbeats.summary: { en: "Dead, or only slow? A fixed timeout against a suspicion φ that learns the network.", zh: "是死了，还是只是慢？固定超时对比能适应网络的怀疑度 φ。" }
+heartbeats.summary: { en: "Failure detection with a fixed timeout, or with a φ accrual detector that adapts to the network.", zh: "用固定超时，或用能适应网络状况的 φ 累积故障检测器来检测故障。" }
 
 # Parameters
-heartbeats.parameter.detector: { en: "Detector", zh: "检测方式" }
+heartbeats.parameter.detector: { en: "Failure detector", zh: "故障检测器" }
 heartbeats.parameter.detector.timeout: { en: "fixed timeout", zh: "固定超时" }
 heartbeats.parameter.detector.phi: { en: "φ accrual", zh: "φ 累积" }
-heartbeats.parameter.interval: { en: "Time between heartbeats", zh: "心跳间隔" }
+heartbeats.parameter.interval: { en: "Heartbeat interval", zh: "心跳间隔" }
 heartbeats.parameter.timeout: { en: "Fixed timeout", zh: "固定超时时间" }
-heartbeats.parameter.threshold: { en: "Threshold of φ", zh: "φ 的阈值" }
-heartbeats.parameter.window: { en: "Gaps that φ remembers", zh: "φ 记住的间隔数" }
-heartbeats.parameter.deviation: { en: "Least deviation that φ assumes", zh: "φ 假定的最小标准差" }
+heartbeats.parameter.threshold: { en: "φ threshold", zh: "φ 阈值" }
+heartbeats.parameter.window: { en: "Sampling window size", zh: "采样窗口大小" }
+heartbeats.parameter.deviation: { en: "Minimum standard deviation", zh: "最小标准差" }
 
 # Properties and mutants
-heartbeats.mutant.never-forgive: { en: "A node that was declared dead stays so, though its heartbeats arrive.", zh: "节点一旦被判定死亡，即使心跳到达也不再改判。" }
-heartbeats.property.forgives: { en: "Mistakes are taken back", zh: "误判会被撤回" }
-heartbeats.property.forgives.says: { en: "A node whose heartbeat has just arrived is taken for alive.", zh: "刚收到其心跳的节点会被认为在线。" }
-heartbeats.property.false-alarm: { en: "A false alarm", zh: "误报" }
-heartbeats.property.false-alarm.says: { en: "A node that runs is declared dead.", zh: "仍在运行的节点被判定死亡。" }
-heartbeats.property.exact: { en: "Complete and accurate", zh: "完整且准确" }
-heartbeats.property.exact.says: { en: "Every node takes exactly those for dead that have crashed.", zh: "每个节点判定死亡的恰好是那些已崩溃的节点。" }
+heartbeats.mutant.never-forgive: { en: "A node that was declared dead stays dead, even if its heartbeats resume.", zh: "节点一旦被判定死亡，即使心跳到达也不再改判。" }
+heartbeats.property.forgives: { en: "False positives are corrected", zh: "误报会被纠正" }
+heartbeats.property.forgives.says: { en: "A node whose heartbeat has just arrived is considered alive.", zh: "刚收到其心跳的节点会被认为在线。" }
+heartbeats.property.false-alarm: { en: "False positive", zh: "误报" }
+heartbeats.property.false-alarm.says: { en: "A live node is declared dead.", zh: "仍在运行的节点被判定死亡。" }
+heartbeats.property.exact: { en: "Completeness and accuracy", zh: "完整性与准确性" }
+heartbeats.property.exact.says: { en: "Every node has declared all crashed nodes dead, and no others.", zh: "每个节点判定死亡的恰好是那些已崩溃的节点。" }
 
-# Cards, notes and answers
-heartbeats.declares: { en: "%{node} declares %{other} dead after %{time} of silence", zh: "%{other} 沉默 %{time} 后，%{node} 判定它死亡" }
-heartbeats.forgives: { en: "%{node} hears from %{other} again", zh: "%{node} 再次收到 %{other} 的消息" }
-heartbeats.says.phi_milli: { en: "φ of the longest silence", zh: "最长沉默的 φ" }
-heartbeats.says.beat: { en: "I am alive.", zh: "我还活着。" }
-heartbeats.silent: { en: "%{node}: silent for %{time}", zh: "%{node}：已沉默 %{time}" }
+# Cards, events and explanations
+heartbeats.declares: { en: "%{node} declares %{other} dead after %{time} without a heartbeat", zh: "%{node} 已有 %{time} 未收到 %{other} 的心跳，判定它死亡" }
+heartbeats.forgives: { en: "%{node} receives a heartbeat from %{other} again", zh: "%{node} 再次收到 %{other} 的心跳" }
+heartbeats.says.phi_milli: { en: "φ of the longest heartbeat gap", zh: "最长心跳中断的 φ" }
+heartbeats.says.beat: { en: "Signals that the sender is alive.", zh: "表明发送方仍然在线。" }
+heartbeats.silent: { en: "%{node}: silent for %{time}", zh: "%{node}：%{time} 无心跳" }
 heartbeats.phi: { en: "%{node}: φ = %{phi}", zh: "%{node}：φ = %{phi}" }
 heartbeats.timer: { en: "Next heartbeat", zh: "下一次心跳" }
-heartbeats.says.patience: { en: "waits for %{node}", zh: "等待 %{node} 的时限" }
-heartbeats.why.timeout: { en: "Who is silent for longer than the timeout is declared dead, whatever the cause.", zh: "沉默超过超时时间的节点就被判定死亡，不论原因。" }
-heartbeats.why.phi: { en: "Who is silent for improbably long, by the gaps so far, is declared dead. φ = 3 means one chance in a thousand.", zh: "按以往的间隔来看沉默得过久的节点被判定死亡。φ = 3 表示概率为千分之一。" }
-heartbeats.says.growth: { en: "φ of %{other} at %{node}, by the time since its last heartbeat. Dashed: how it will grow, and the threshold.", zh: "%{node} 对 %{other} 的 φ 随沉默时间的变化。虚线：此后的走势和阈值。" }
+heartbeats.says.patience: { en: "timeout for %{node}", zh: "对 %{node} 的超时时间" }
+heartbeats.why.timeout: { en: "A node is declared dead if no heartbeat from it arrives within the timeout, whatever the cause.", zh: "超时时间内没有收到某节点的心跳，就判定它死亡，不论原因。" }
+heartbeats.why.phi: { en: "A node is declared dead if its heartbeat is improbably late, given past inter-arrival times. φ = 3 means a probability of one in a thousand.", zh: "按以往的到达间隔，心跳迟到得极不寻常的节点被判定死亡。φ = 3 表示概率为千分之一。" }
+heartbeats.says.growth: { en: "φ for %{other} at %{node}, against the time since the last heartbeat. Dashed: projected growth and the threshold.", zh: "%{node} 对 %{other} 的 φ 随距上次心跳时间的变化。虚线：此后的走势和阈值。" }
 
-# Dead, or asleep?
-heartbeats.dead-or-asleep.title: { en: "Dead, or asleep?", zh: "死了，还是睡着了？" }
-heartbeats.dead-or-asleep.summary: { en: "From outside, a crash and a long pause look the same.", zh: "从外面看，崩溃与长时间暂停没有区别。" }
-heartbeats.dead-or-asleep.hint: { en: "Under Dials, set the timeout to 500 ms, and press “From the start”: no false alarm, and a later true one.", zh: "在“参数”中把超时设为 500 毫秒，再点“从头开始就这样”：不再误报，真故障也发现得更晚。" }
-heartbeats.dead-or-asleep.say.both: { en: "n4 has crashed; n2 only collects its garbage. The others hear the same silence, and declare both dead.", zh: "n4 崩溃了；n2 只是在做垃圾回收。其他节点看到的是同样的沉默，于是判定两者都已死亡。" }
-heartbeats.dead-or-asleep.say.end: { en: "n2 is back, and the verdict is withdrawn. False alarms: 2. No timeout is long enough for every pause.", zh: "n2 回来了，判定随之撤回。误报 2 次。再长的超时也盖不住所有暂停。" }
+# Crash or pause?
+heartbeats.dead-or-asleep.title: { en: "Crash or pause?", zh: "崩溃还是暂停？" }
+heartbeats.dead-or-asleep.summary: { en: "A failure detector cannot distinguish a crash from a long pause.", zh: "故障检测器无法区分崩溃与长时间暂停。" }
+heartbeats.dead-or-asleep.hint: { en: "In Parameters, set the timeout to 500 ms from the start. The false positives disappear, but the crash is detected later.", zh: "在“参数”中把超时设为 500 毫秒并从头应用：误报消失，但崩溃也发现得更晚。" }
+heartbeats.dead-or-asleep.say.both: { en: "n4 has crashed, while n2 is only in a garbage collection pause. The other nodes get no heartbeats from either and declare both dead.", zh: "n4 崩溃了，n2 只是因垃圾回收而暂停。其他节点收不到两者的心跳，于是判定它们都已死亡。" }
+heartbeats.dead-or-asleep.say.end: { en: "n2 has resumed and is considered alive again, after 2 false positives. No timeout is long enough for every pause.", zh: "n2 恢复运行，重新被认为在线，共误报 2 次。再长的超时也无法涵盖所有暂停。" }
 
-# Suspicion as a number
-heartbeats.phi.title: { en: "Suspicion as a number", zh: "用数字表示怀疑" }
-heartbeats.phi.summary: { en: "φ says how unlikely a silence is, by the heartbeats so far.", zh: "φ 根据以往的心跳，表示这段沉默有多不寻常。" }
-heartbeats.phi.hint: { en: "Under Dials, make the latency more uneven, and press “From the start”: φ learns to wait longer.", zh: "在“参数”中加大延迟波动，再点“从头开始就这样”：φ 会学着多等一会儿。" }
-heartbeats.phi.say.end: { en: "φ has reached 4, 95 ms after the crash: by the gaps that n1 has seen, one heartbeat in 10,000 would be so late.", zh: "崩溃 95 毫秒后 φ 达到 4：按 n1 见过的间隔，一万次心跳中只有一次会这么晚。" }
+# φ accrual failure detector
+heartbeats.phi.title: { en: "φ accrual failure detector", zh: "φ 累积故障检测器" }
+heartbeats.phi.summary: { en: "The suspicion level φ measures how unlikely a heartbeat's delay is, given past heartbeats.", zh: "怀疑度 φ 根据以往的心跳，衡量当前的心跳延迟有多不寻常。" }
+heartbeats.phi.hint: { en: "In Parameters, increase the latency jitter from the start: the detector adapts and waits longer.", zh: "在“参数”中加大延迟抖动并从头应用：检测器会自动延长等待时间。" }
+heartbeats.phi.say.end: { en: "95 ms after the crash, φ reaches 4. Given the intervals n1 has observed, only one heartbeat in 10,000 would be this late.", zh: "崩溃 95 毫秒后 φ 达到 4：按 n1 见过的间隔，一万次心跳中只有一次会这么晚。" }
 
-# One lost heartbeat
-heartbeats.lossy.title: { en: "One lost heartbeat", zh: "丢了一次心跳" }
-heartbeats.lossy.summary: { en: "Nobody fails, and one message in ten is lost.", zh: "没有节点故障，只是每十条消息丢一条。" }
-heartbeats.lossy.hint: { en: "Under Dials, a timeout of 350 ms forgives two lost heartbeats in a row.", zh: "在“参数”中把超时设为 350 毫秒，就能容忍连续丢两次心跳。" }
-heartbeats.lossy.say.end: { en: "4 false alarms so far. A timeout shorter than two intervals turns each lost message into a death.", zh: "已有 4 次误报。超时短于两个心跳间隔时，每丢一条消息就是一次“死亡”。" }
+# Lost heartbeats
+heartbeats.lossy.title: { en: "Lost heartbeats", zh: "心跳丢失" }
+heartbeats.lossy.summary: { en: "No node fails, but losing one message in ten causes false positives.", zh: "没有节点故障，但每十条消息丢一条就会引发误报。" }
+heartbeats.lossy.hint: { en: "In Parameters, set the timeout to 350 ms to tolerate two consecutive lost heartbeats.", zh: "在“参数”中把超时设为 350 毫秒，就能容忍连续丢两次心跳。" }
+heartbeats.lossy.say.end: { en: "There have been 4 false positives so far. With a timeout shorter than two intervals, every lost heartbeat looks like a crash.", zh: "已有 4 次误报。超时短于两个心跳间隔时，每丢一次心跳都会被误判为崩溃。" }

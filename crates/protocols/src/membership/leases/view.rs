@@ -17,7 +17,7 @@ messages! { Message, bytes |_| 32, {
     Read = "Read" filled 'R' Circle "leases.says.read",
     Counter = "Value" hollow 'R' Circle "leases.says.value",
     Write = "Write" filled 'W' Square "leases.says.write",
-    Rejected = "Refused" hollow 'X' Triangle "leases.says.refusal",
+    Rejected = "Rejected" | "Refused" hollow 'X' Triangle "leases.says.refusal",
 } }
 
 const TOKEN: EpochName = EpochName { word: "leases.token", number: "token" };

@@ -1,81 +1,81 @@
 # What it is
 broadcast.title: { en: "Ordered broadcast", zh: "有序广播" }
-broadcast.summary: { en: "Everybody gets every message: in any order, in causal order, or all in the same.", zh: "人人收到每条消息：顺序任意、符合因果，或完全相同。" }
+broadcast.summary: { en: "Reliable broadcast delivers every message to every node, optionally in FIFO, causal or total order.", zh: "可靠广播将每条消息交付给每个节点，并可保证 FIFO 序、因果序或全序。" }
 
 # Cards and notes
 broadcast.role.node: { en: "Node", zh: "节点" }
-broadcast.role.holding: { en: "Holds back", zh: "暂缓交付" }
+broadcast.role.holding: { en: "Holding back", zh: "暂缓交付" }
 broadcast.held: { en: "Delivered", zh: "已交付" }
-broadcast.cells: { en: "Posts in the order of delivery, each in its sender's colour. A dashed one has arrived, and is held back.", zh: "按交付顺序排列的广播，颜色表示发送者。虚线表示已到达但暂缓交付。" }
-broadcast.field.post: { en: "Post", zh: "广播内容" }
-broadcast.field.after: { en: "The sender had delivered", zh: "发送者已交付" }
-broadcast.field.time: { en: "Lamport time", zh: "Lamport 时间" }
-broadcast.field.has: { en: "Posts received", zh: "已收到的广播" }
-broadcast.posts: { en: "%{node} broadcasts its post %{number}", zh: "%{node} 发出它的第 %{number} 条广播" }
-broadcast.holds: { en: "%{node} holds post %{number} of %{from} back", zh: "%{node} 暂缓交付 %{from} 的第 %{number} 条广播" }
-broadcast.delivers: { en: "%{node} delivers post %{number} of %{from}", zh: "%{node} 交付 %{from} 的第 %{number} 条广播" }
+broadcast.cells: { en: "Messages in delivery order, coloured by sender. A dashed message has been received and is in the hold-back queue.", zh: "按交付顺序排列的消息，颜色表示发送者。虚线表示已收到但暂缓交付。" }
+broadcast.field.post: { en: "Message", zh: "消息" }
+broadcast.field.after: { en: "Causal dependencies", zh: "因果依赖" }
+broadcast.field.time: { en: "Lamport timestamp", zh: "Lamport 时间戳" }
+broadcast.field.has: { en: "Messages received", zh: "已收到的消息" }
+broadcast.posts: { en: "%{node} broadcasts its message %{number}", zh: "%{node} 广播它的第 %{number} 条消息" }
+broadcast.holds: { en: "%{node} holds back message %{number} from %{from}", zh: "%{node} 暂缓交付 %{from} 的第 %{number} 条消息" }
+broadcast.delivers: { en: "%{node} delivers message %{number} from %{from}", zh: "%{node} 交付 %{from} 的第 %{number} 条消息" }
 
 # What is explained
-broadcast.says.post: { en: "What is broadcast, from its sender or from somebody who passes it on.", zh: "广播的内容，来自发送者或转发者。" }
-broadcast.says.ack: { en: "Which posts the sender has, and that whatever it posts from now on is later.", zh: "告知自己已有哪些广播，且今后发出的广播时间都更晚。" }
-broadcast.says.order: { en: "In order of delivery", zh: "按交付顺序" }
-broadcast.why.free: { en: "%{node} has delivered all that it has received", zh: "%{node} 已交付收到的全部广播" }
-broadcast.why.holds: { en: "%{node} holds %{post} back, until it hears more of: %{nodes}", zh: "%{node} 暂缓交付 %{post}，仍在等待：%{nodes}" }
-broadcast.why.any: { en: "A post is delivered when it arrives for the first time.", zh: "广播首次到达时即交付。" }
-broadcast.why.fifo: { en: "A post is delivered after the earlier ones of its sender.", zh: "广播在同一发送者更早的广播之后交付。" }
-broadcast.why.causal: { en: "A post is delivered after all that its sender had delivered.", zh: "广播在其发送者已交付的全部广播之后交付。" }
-broadcast.why.total: { en: "Posts are delivered by their Lamport times, once every node has been heard with a time at least as late. One silent node stops all.", zh: "广播按 Lamport 时间交付，且须等每个节点都报来不早于它的时间。一个节点沉默，全体停顿。" }
-broadcast.parameter.order: { en: "Order", zh: "顺序" }
-broadcast.parameter.order.any: { en: "any: only reliable", zh: "任意：仅保证可靠" }
-broadcast.parameter.order.fifo: { en: "each sender's own", zh: "各发送者的顺序" }
+broadcast.says.post: { en: "A broadcast message, from its original sender or a relaying node.", zh: "广播消息，来自原发送者或转发节点。" }
+broadcast.says.ack: { en: "Reports which messages the sender has received, and that its future messages will have later timestamps.", zh: "告知发送方已收到哪些消息，且它今后的消息时间戳都更晚。" }
+broadcast.says.order: { en: "Delivery order", zh: "交付顺序" }
+broadcast.why.free: { en: "%{node} has delivered every message it has received", zh: "%{node} 已交付收到的全部消息" }
+broadcast.why.holds: { en: "%{node} holds back %{post}, waiting for messages from: %{nodes}", zh: "%{node} 暂缓交付 %{post}，仍在等待：%{nodes}" }
+broadcast.why.any: { en: "A message is delivered when it is first received.", zh: "消息首次到达时即交付。" }
+broadcast.why.fifo: { en: "A message is delivered after all earlier messages from the same sender.", zh: "消息在同一发送者更早的消息之后交付。" }
+broadcast.why.causal: { en: "A message is delivered after all messages that its sender had delivered before sending it.", zh: "消息在其发送者此前已交付的全部消息之后交付。" }
+broadcast.why.total: { en: "Messages are delivered in Lamport timestamp order, once every node has reported a timestamp at least as large. One unresponsive node blocks delivery.", zh: "消息按 Lamport 时间戳顺序交付，且须等每个节点都报告不小于它的时间戳。一个节点无响应就会阻塞交付。" }
+broadcast.parameter.order: { en: "Delivery order", zh: "交付顺序" }
+broadcast.parameter.order.any: { en: "unordered (reliable only)", zh: "无序（仅保证可靠）" }
+broadcast.parameter.order.fifo: { en: "FIFO", zh: "FIFO 序" }
 broadcast.parameter.order.causal: { en: "causal", zh: "因果序" }
 broadcast.parameter.order.total: { en: "total", zh: "全序" }
-broadcast.parameter.relay: { en: "Pass on the posts of others", zh: "转发他人的广播" }
-broadcast.parameter.retry: { en: "Send again after", zh: "重发间隔" }
+broadcast.parameter.relay: { en: "Relay other nodes' messages", zh: "转发其他节点的消息" }
+broadcast.parameter.retry: { en: "Retransmission timeout", zh: "重传超时" }
 
 # Properties and mutants
-broadcast.property.at-most-once: { en: "At most once", zh: "至多一次" }
-broadcast.property.at-most-once.says: { en: "No node delivers a post twice.", zh: "任何节点都不会重复交付一条广播。" }
-broadcast.property.chosen-order: { en: "The chosen order is kept", zh: "遵守所选顺序" }
-broadcast.property.chosen-order.says: { en: "In each sender's order no post overtakes; in causal order no answer comes first either; in total order, orders never differ.", zh: "发送者顺序下不会后发先至；因果序下回答也不会先于问题；全序下各节点顺序完全相同。" }
-broadcast.property.overtaken: { en: "A post overtakes", zh: "后发先至" }
-broadcast.property.overtaken.says: { en: "A post is delivered before an earlier one of its sender.", zh: "一条广播先于同一发送者更早的广播被交付。" }
-broadcast.property.answer-first: { en: "The answer before the question", zh: "回答先于问题" }
-broadcast.property.answer-first.says: { en: "A post is delivered before one that its sender had delivered.", zh: "一条广播先于其发送者已交付的广播被交付。" }
-broadcast.property.orders-differ: { en: "Orders differ", zh: "顺序不同" }
-broadcast.property.orders-differ.says: { en: "Two nodes deliver different posts at the same place of their orders.", zh: "两个节点在同一位置交付了不同的广播。" }
-broadcast.property.agreement: { en: "Everybody delivers", zh: "全体交付" }
-broadcast.property.agreement.says: { en: "Once faults stop, what one node has received, all deliver.", zh: "故障停止后，任一节点收到的广播都会被所有节点交付。" }
-broadcast.mutant.deliver-twice: { en: "A post that comes again is delivered again.", zh: "重复到达的广播被再次交付。" }
-broadcast.mutant.ignore-numbers: { en: "In each sender's order: nobody waits for a missing number.", zh: "发送者顺序下：不等待缺失的编号。" }
-broadcast.mutant.ignore-vectors: { en: "In causal order: nobody waits for what the sender had seen of others.", zh: "因果序下：不等待发送者已见过的他人广播。" }
-broadcast.mutant.ignore-silence: { en: "In total order: nobody waits to hear from all the others.", zh: "全序下：不等待其他所有节点的消息。" }
+broadcast.property.at-most-once: { en: "No duplication", zh: "不重复交付" }
+broadcast.property.at-most-once.says: { en: "No node delivers a message twice.", zh: "任何节点都不会重复交付一条消息。" }
+broadcast.property.chosen-order: { en: "Ordering guarantee", zh: "顺序保证" }
+broadcast.property.chosen-order.says: { en: "FIFO: each sender's messages are delivered in the order sent. Causal: a message also follows its causal dependencies. Total: all nodes deliver in the same order.", zh: "FIFO 序：同一发送者的消息按发送顺序交付。因果序：消息还须在其因果依赖之后交付。全序：所有节点的交付顺序相同。" }
+broadcast.property.overtaken: { en: "FIFO order violation", zh: "违反 FIFO 序" }
+broadcast.property.overtaken.says: { en: "A message is delivered before an earlier message from the same sender.", zh: "一条消息先于同一发送者更早的消息被交付。" }
+broadcast.property.answer-first: { en: "Causal order violation", zh: "违反因果序" }
+broadcast.property.answer-first.says: { en: "A message is delivered before one that its sender had already delivered.", zh: "一条消息先于其发送者此前已交付的消息被交付。" }
+broadcast.property.orders-differ: { en: "Total order violation", zh: "违反全序" }
+broadcast.property.orders-differ.says: { en: "Two nodes deliver different messages at the same position in their delivery order.", zh: "两个节点在交付顺序的同一位置交付了不同的消息。" }
+broadcast.property.agreement: { en: "Agreement", zh: "一致性（agreement）" }
+broadcast.property.agreement.says: { en: "Once faults stop, every node delivers each message that any node has received.", zh: "故障停止后，任一节点收到的消息都会被所有节点交付。" }
+broadcast.mutant.deliver-twice: { en: "Duplicate messages are delivered again.", zh: "重复到达的消息被再次交付。" }
+broadcast.mutant.ignore-numbers: { en: "In FIFO order, nodes do not wait for missing sequence numbers.", zh: "FIFO 序下，节点不等待缺失的序列号。" }
+broadcast.mutant.ignore-vectors: { en: "In causal order, nodes do not wait for causal dependencies from other senders.", zh: "因果序下，节点不等待来自其他发送者的因果依赖。" }
+broadcast.mutant.ignore-silence: { en: "In total order, nodes do not wait for timestamps from all other nodes.", zh: "全序下，节点不等待其他所有节点的时间戳。" }
 
-# The answer before the question
-broadcast.answer-first.title: { en: "The answer before the question", zh: "回答先于问题" }
-broadcast.answer-first.summary: { en: "n3 gets the reply first, and a vector makes it wait.", zh: "n3 先收到回答，向量让它等待。" }
-broadcast.answer-first.hint: { en: "Under Dials, keep only each sender's order: what does n3 deliver first?", zh: "在“参数”中只保留各发送者的顺序：n3 先交付什么？" }
-broadcast.answer-first.say.asked: { en: "Post 1 is a question. It has reached n2, and is slow on its way to n3.", zh: "广播 1 是问题。它已到达 n2，去往 n3 的却很慢。" }
-broadcast.answer-first.say.held: { en: "The answer, 2, says that its sender had seen one post of n1. n3 has not, and holds it back.", zh: "回答 2 注明发送者已见过 n1 的一条广播。n3 还没见过，于是暂缓交付。" }
-broadcast.answer-first.say.both: { en: "The question arrives, and both are delivered in their order.", zh: "问题到达，两条广播按序交付。" }
+# Causal broadcast
+broadcast.answer-first.title: { en: "Causal broadcast", zh: "因果广播" }
+broadcast.answer-first.summary: { en: "n3 receives a reply before the question, and the vector timestamp makes it hold the reply back.", zh: "回复比问题先到达 n3，n3 根据向量时间戳暂缓交付该回复。" }
+broadcast.answer-first.hint: { en: "In Parameters, choose FIFO order. Which message does n3 deliver first?", zh: "在“参数”中选择 FIFO 序。n3 先交付哪条消息？" }
+broadcast.answer-first.say.asked: { en: "n1 broadcasts a question, message 1. It reaches n2 but is delayed on the link to n3.", zh: "n1 广播一个问题，即消息 1。它已到达 n2，但在发往 n3 的链路上被延迟。" }
+broadcast.answer-first.say.held: { en: "n2's reply, message 2, depends on one message from n1. n3 has not received that message, so it holds the reply back.", zh: "n2 的回复（消息 2）依赖 n1 的一条消息。n3 尚未收到该消息，于是暂缓交付回复。" }
+broadcast.answer-first.say.both: { en: "The question arrives, and n3 delivers both messages in causal order.", zh: "问题到达，n3 按因果序交付两条消息。" }
 
-# Causal is not the same for all
-broadcast.causal-is-not-total.title: { en: "Causal is not the same for all", zh: "因果序不等于同序" }
-broadcast.causal-is-not-total.summary: { en: "Concurrent posts are delivered in different orders, and copies part for good.", zh: "并发的广播以不同顺序交付，副本从此分道扬镳。" }
-broadcast.causal-is-not-total.hint: { en: "Under Dials, choose total order.", zh: "在“参数”中选择全序。" }
-broadcast.causal-is-not-total.say.differ: { en: "Neither write knew the other, so causal order lets each node choose. x is 2 at n1, and 1 at n2.", zh: "两次写入互不知晓，因果序不规定其先后。n1 上 x 是 2，n2 上 x 是 1。" }
+# Causal order vs total order
+broadcast.causal-is-not-total.title: { en: "Causal order vs total order", zh: "因果序与全序" }
+broadcast.causal-is-not-total.summary: { en: "Nodes deliver concurrent messages in different orders, so the replicas diverge permanently.", zh: "各节点以不同顺序交付并发消息，副本因此永久不一致。" }
+broadcast.causal-is-not-total.hint: { en: "In Parameters, choose total order.", zh: "在“参数”中选择全序。" }
+broadcast.causal-is-not-total.say.differ: { en: "The two writes are concurrent, so causal order allows either delivery order. x ends up as 2 on n1 and 1 on n2.", zh: "两次写入是并发的，因果序不规定其先后。最终 n1 上 x 是 2，n2 上 x 是 1。" }
 
-# One order, and its price
-broadcast.total.title: { en: "One order, and its price", zh: "统一的顺序及其代价" }
-broadcast.total.summary: { en: "Time stamps give all the same order, as long as everybody answers.", zh: "只要人人作答，时间戳就能给出统一的顺序。" }
-broadcast.total.hint: { en: "Click n1 while it waits. Raft gives a total order with a majority alone.", zh: "在 n1 等待时点击它。Raft 只需多数派就能给出全序。" }
-broadcast.total.say.same: { en: "Each node has waited to hear from all others. All deliver 1, then 2.", zh: "每个节点都等到了其他所有节点的消息，然后都先交付 1，再交付 2。" }
-broadcast.total.say.stuck: { en: "n3 is down, and might have posted something earlier. Nobody may deliver.", zh: "n3 已停机，而它可能发过更早的广播。谁都不能交付。" }
-broadcast.total.say.on: { en: "Only its return lets them go on.", zh: "只有等它恢复，大家才能继续。" }
+# Total order broadcast
+broadcast.total.title: { en: "Total order broadcast", zh: "全序广播" }
+broadcast.total.summary: { en: "Lamport timestamps give all nodes the same delivery order, but only while every node responds.", zh: "Lamport 时间戳使所有节点的交付顺序相同，但要求每个节点都能响应。" }
+broadcast.total.hint: { en: "Click n1 while it is blocked. Compare with Raft, which needs only a majority for total order.", zh: "在 n1 阻塞时点击它。对比 Raft：它只需多数派就能实现全序。" }
+broadcast.total.say.same: { en: "Each node waits for a timestamp from every other node. All deliver 1, then 2.", zh: "每个节点都等待其他所有节点的时间戳，然后都先交付 1，再交付 2。" }
+broadcast.total.say.stuck: { en: "n3 is down and might have sent a message with an earlier timestamp. The other nodes cannot deliver.", zh: "n3 已停机，而它可能发过时间戳更早的消息。其他节点都无法交付。" }
+broadcast.total.say.on: { en: "Delivery resumes only when n3 restarts.", zh: "n3 重启之后，交付才能继续。" }
 
-# The sender dies half-way
-broadcast.sender-crashes.title: { en: "The sender dies half-way", zh: "发送者中途崩溃" }
-broadcast.sender-crashes.summary: { en: "Reliable means that if one gets it, all do.", zh: "可靠的含义：只要一个节点收到，所有节点都会收到。" }
-broadcast.sender-crashes.hint: { en: "Under Dials, let nobody pass on the posts of others.", zh: "在“参数”中关闭对他人广播的转发。" }
-broadcast.sender-crashes.say.half: { en: "n2 has the post, that to n3 is lost, and the sender is dead.", zh: "n2 收到了广播，发往 n3 的丢了，而发送者已崩溃。" }
-broadcast.sender-crashes.say.relayed: { en: "n2 has had no acknowledgement from n3, and passes it on.", zh: "n2 没有收到 n3 的确认，于是代为转发。" }
+# Reliable broadcast with a sender crash
+broadcast.sender-crashes.title: { en: "Reliable broadcast with a sender crash", zh: "发送者崩溃时的可靠广播" }
+broadcast.sender-crashes.summary: { en: "The sender crashes mid-broadcast, and relaying still gets the message to the remaining nodes.", zh: "发送者在广播中途崩溃，消息仍通过转发到达其余节点。" }
+broadcast.sender-crashes.hint: { en: "In Parameters, turn off relaying.", zh: "在“参数”中关闭转发。" }
+broadcast.sender-crashes.say.half: { en: "n2 receives the message, but the copy to n3 is lost and the sender, n1, crashes.", zh: "n2 收到了消息，但发往 n3 的那份丢失，发送者 n1 随后崩溃。" }
+broadcast.sender-crashes.say.relayed: { en: "n2 has no acknowledgement from n3, so it relays the message.", zh: "n2 没有收到 n3 的确认，于是代为转发。" }

@@ -17,7 +17,7 @@ use consistory_scene::{
 use std::collections::VecDeque;
 
 messages! { Message, bytes |message| if matches!(message, Message::Ack(_)) { 24 } else { 38 }, {
-    Money = "Money" filled 'P' Circle "chandy-lamport.says.money",
+    Money = "Payment" | "Money" filled 'P' Circle "chandy-lamport.says.money",
     Marker = "Marker" filled 'M' Diamond "chandy-lamport.says.marker",
     Report = "Report" hollow 'R' Square "chandy-lamport.says.report",
     Ack = "Ack" hollow 'A' Circle "chandy-lamport.says.ack",

@@ -11,7 +11,7 @@ use consistory_kernel::{MS, ProcessId, World};
 use consistory_scene::{Arg, Board, Card, Cell, Emphasis, Explanation, Field, Strip, Subject, Text, Widget};
 
 messages! { Message, bytes Message::size, {
-    Sync = "Tell" filled 'T' Circle "clocks.says.tell",
+    Sync = "Sync" | "Tell" filled 'T' Circle "clocks.says.tell",
 } }
 
 impl Message {

@@ -1,67 +1,67 @@
 # What it is
 kademlia.title: { en: "Kademlia", zh: "Kademlia" }
-kademlia.summary: { en: "A hash table in a binary tree: ask several nodes at once, each closer to the key by XOR.", zh: "二叉树中的哈希表：同时询问多个节点，按异或距离逐步接近键。" }
+kademlia.summary: { en: "A distributed hash table (DHT) whose lookups query several nodes in parallel, approaching the key by XOR distance.", zh: "一种分布式哈希表（DHT）：并行查询多个节点，按异或距离逐步接近键。" }
 
 # Parameters
-kademlia.parameter.k: { en: "Contacts in a bucket, and copies of a key (k)", zh: "每个桶的联系人数，即键的副本数（k）" }
-kademlia.parameter.alpha: { en: "Questions at a time (α)", zh: "并行询问数（α）" }
-kademlia.parameter.spare: { en: "Nodes that may join later", zh: "可稍后加入的节点数" }
-kademlia.parameter.refresh: { en: "Time between refreshing and republishing", zh: "刷新与重新发布的间隔" }
-kademlia.parameter.timeout: { en: "Silence that means a failure", zh: "判定故障的无答复时长" }
+kademlia.parameter.k: { en: "Bucket size and replication factor (k)", zh: "桶大小及副本数（k）" }
+kademlia.parameter.alpha: { en: "Lookup concurrency (α)", zh: "查找并发度（α）" }
+kademlia.parameter.spare: { en: "Spare nodes (can join later)", zh: "可稍后加入的节点数" }
+kademlia.parameter.refresh: { en: "Refresh and republish interval", zh: "刷新与重新发布的间隔" }
+kademlia.parameter.timeout: { en: "Failure detection timeout", zh: "故障检测超时" }
 
 # Properties and mutants
-kademlia.mutant.evict-oldest: { en: "A newcomer pushes the oldest contact out of a full bucket, without a ping.", zh: "新联系人不经探测就把最旧的联系人挤出已满的桶。" }
-kademlia.mutant.one-round: { en: "A lookup asks the node's own contacts, and not those that they name.", zh: "查找只询问自己的联系人，不再询问它们提到的节点。" }
-kademlia.property.finds-closest: { en: "Lookups find the closest", zh: "查找能找到最近的节点" }
-kademlia.property.finds-closest.says: { en: "A lookup finds the node closest to its key, if nobody comes or goes and the tables of those it asks are complete.", zh: "若没有节点加入或离开，且被询问节点的路由表完整，查找就能找到离键最近的节点。" }
-kademlia.property.keeps-the-living: { en: "Live contacts stay", zh: "在线联系人不被移除" }
-kademlia.property.keeps-the-living.says: { en: "A contact that is up is never pushed out of a bucket.", zh: "在线的联系人永远不会被挤出桶。" }
-kademlia.property.missed: { en: "A lookup misses", zh: "查找未命中" }
-kademlia.property.missed.says: { en: "A lookup ends at another node than the closest.", zh: "查找终止于并非最近的节点。" }
+kademlia.mutant.evict-oldest: { en: "A full bucket evicts its oldest contact for a new one without pinging it.", zh: "桶满时不经探测就用新联系人替换最旧的联系人。" }
+kademlia.mutant.one-round: { en: "A lookup queries only the node's own contacts, not the contacts that they return.", zh: "查找只查询节点自己的联系人，不再查询它们返回的节点。" }
+kademlia.property.finds-closest: { en: "Lookups find the closest node", zh: "查找能找到最近的节点" }
+kademlia.property.finds-closest.says: { en: "A lookup finds the node closest to its key, if no node joins or leaves and the queried nodes have complete routing tables.", zh: "若没有节点加入或离开，且被询问节点的路由表完整，查找就能找到离键最近的节点。" }
+kademlia.property.keeps-the-living: { en: "Live contacts are kept", zh: "在线联系人不被移除" }
+kademlia.property.keeps-the-living.says: { en: "A live contact is never evicted from a k-bucket.", zh: "在线的联系人永远不会被移出 k 桶。" }
+kademlia.property.missed: { en: "Lookup miss", zh: "查找未命中" }
+kademlia.property.missed.says: { en: "A lookup ends at a node that is not the closest.", zh: "查找终止于并非最近的节点。" }
 
-# Cards, notes and answers
-kademlia.stored: { en: "%{node} hears that %{from} has stored %{key}", zh: "%{node} 得知 %{from} 已保存 %{key}" }
-kademlia.evicts: { en: "%{node} forgets its contact %{other}", zh: "%{node} 移除联系人 %{other}" }
-kademlia.found: { en: "The lookup of %{node} ends at %{other}; hops: %{count}", zh: "%{node} 的查找终止于 %{other}；跳数：%{count}" }
-kademlia.says.lookup: { en: "The order to look up a random key.", zh: "查找一个随机键的指令。" }
-kademlia.says.ping: { en: "Are you there?", zh: "你还在吗？" }
-kademlia.says.pong: { en: "I am here.", zh: "我在。" }
-kademlia.says.find_node: { en: "Whom do you know near this place?", zh: "你认识这个位置附近的哪些节点？" }
-kademlia.says.find_value: { en: "Do you have this key? If not, whom do you know near it?", zh: "你有这个键吗？若没有，你认识它附近的哪些节点？" }
-kademlia.says.nodes: { en: "The sender's k closest contacts.", zh: "发送方最近的 k 个联系人。" }
+# Cards, events and explanations
+kademlia.stored: { en: "%{node} learns that %{from} has stored %{key}", zh: "%{node} 得知 %{from} 已保存 %{key}" }
+kademlia.evicts: { en: "%{node} evicts contact %{other}", zh: "%{node} 移除联系人 %{other}" }
+kademlia.found: { en: "%{node}'s lookup ends at %{other}; hops: %{count}", zh: "%{node} 的查找终止于 %{other}；跳数：%{count}" }
+kademlia.says.lookup: { en: "A command to look up a random key.", zh: "查找一个随机键的指令。" }
+kademlia.says.ping: { en: "Checks whether a node is alive.", zh: "探测节点是否在线。" }
+kademlia.says.pong: { en: "The response to a Ping.", zh: "Ping 的响应。" }
+kademlia.says.find_node: { en: "Asks for the k contacts closest to an ID.", zh: "请求距某个 ID 最近的 k 个联系人。" }
+kademlia.says.find_value: { en: "Asks for a key's value, or else for the contacts closest to the key.", zh: "请求键的值；若没有，则请求距该键最近的联系人。" }
+kademlia.says.nodes: { en: "The sender's k contacts closest to the target.", zh: "发送方的联系人中距目标最近的 k 个。" }
 kademlia.says.found: { en: "The value of the key.", zh: "该键的值。" }
-kademlia.says.store: { en: "Keep this value.", zh: "保存此值。" }
-kademlia.says.stored: { en: "The value is stored.", zh: "值已保存。" }
-kademlia.cells: { en: "The keys that it stores.", zh: "它保存的键。" }
+kademlia.says.store: { en: "Asks a node to store a value.", zh: "请求节点保存一个值。" }
+kademlia.says.stored: { en: "Confirms that the value is stored.", zh: "确认值已保存。" }
+kademlia.cells: { en: "The keys stored on this node.", zh: "此节点保存的键。" }
 kademlia.contacts: { en: "contacts", zh: "联系人" }
 kademlia.says.bucket: { en: "bucket %{bits}…", zh: "桶 %{bits}…" }
-kademlia.says.place: { en: "place", zh: "位置" }
-kademlia.says.chart: { en: "Lookups by their hops.", zh: "各跳数的查找次数。" }
-kademlia.says.board: { en: "The more leading bits two identifiers share, the closer they are. Select a node to see its buckets.", zh: "两个标识相同的前导位越多，距离就越近。选中节点可查看它的桶。" }
-kademlia.why.knows: { en: "%{node} knows %{count} of the others", zh: "%{node} 认识其他节点中的 %{count} 个" }
-kademlia.why.rule: { en: "It keeps at most k contacts in the other half of the tree, k in the other quarter of its half, and so on.", zh: "它在树的另一半中最多保留 k 个联系人，在自己这一半的另一半中再保留 k 个，依此类推。" }
-kademlia.says.tree: { en: "The first six bits of all nodes: 0 goes left, 1 right. Thick: the nodes of the last lookup. Dashed: its key.", zh: "所有节点的前六位：0 向左，1 向右。粗线：最近一次查找途经的节点；虚线：它的键。" }
-kademlia.says.way: { en: "The way to %{bits}…", zh: "通往 %{bits}… 的路径" }
+kademlia.says.place: { en: "position", zh: "位置" }
+kademlia.says.chart: { en: "Lookups by hop count.", zh: "各跳数的查找次数。" }
+kademlia.says.board: { en: "The longer the common prefix of two IDs, the closer they are. Select a node to see its k-buckets.", zh: "两个 ID 的公共前缀越长，距离就越近。选中节点可查看它的 k 桶。" }
+kademlia.why.knows: { en: "%{node} knows %{count} of the other nodes", zh: "%{node} 已知其他节点中的 %{count} 个" }
+kademlia.why.rule: { en: "It keeps one k-bucket of up to k contacts per common prefix length. Each successive bucket covers half as much of the ID space.", zh: "它为每种公共前缀长度维护一个 k 桶，每桶最多 k 个联系人。各桶覆盖的 ID 空间依次减半。" }
+kademlia.says.tree: { en: "The first six bits of every node ID: 0 is left, 1 is right. Thick: nodes in the last lookup. Dashed: its key.", zh: "各节点 ID 的前六位：0 向左，1 向右。粗线：最近一次查找途经的节点；虚线：它的键。" }
+kademlia.says.way: { en: "Route to %{bits}…", zh: "通往 %{bits}… 的路径" }
 kademlia.says.node: { en: "Node", zh: "节点" }
-kademlia.says.id: { en: "Identifier", zh: "标识" }
-kademlia.says.shared: { en: "Bits in common", zh: "相同位数" }
+kademlia.says.id: { en: "ID", zh: "ID" }
+kademlia.says.shared: { en: "Common prefix", zh: "公共前缀" }
 
-# Closer, bit by bit
-kademlia.closer-by-bits.title: { en: "Closer, bit by bit", zh: "逐位逼近" }
-kademlia.closer-by-bits.summary: { en: "A key lives at the nodes whose identifiers begin most like its hash.", zh: "键保存在标识前缀与其哈希最相近的节点上。" }
-kademlia.closer-by-bits.hint: { en: "Under Lookups, see the tree. Crash n2, and read pear again.", zh: "在“查找”中查看这棵树。让 n2 崩溃，再读一次 pear。" }
-kademlia.closer-by-bits.say.ask: { en: "The hash of pear begins with 101010. n1 asks its two closest contacts at once whom they know that is closer still.", zh: "pear 的哈希以 101010 开头。n1 同时询问自己最近的两个联系人：还认识更近的节点吗？" }
-kademlia.closer-by-bits.say.store: { en: "Nobody knows closer ones than n2 and n3, so that these two store it. Compare their bits with 101010.", zh: "没有比 n2 和 n3 更近的节点了，于是由它们保存。把它们的标识与 101010 比一比。" }
-kademlia.closer-by-bits.say.end: { en: "A read goes the same way, and ends at the first node that has the value.", zh: "读取走同样的路，遇到第一个持有该值的节点就结束。" }
+# Lookup by XOR distance
+kademlia.closer-by-bits.title: { en: "Lookup by XOR distance", zh: "按异或距离查找" }
+kademlia.closer-by-bits.summary: { en: "A key is stored on the nodes whose IDs are closest to its hash by XOR distance.", zh: "键保存在 ID 与其哈希的异或距离最近的节点上。" }
+kademlia.closer-by-bits.hint: { en: "Open Lookups to see the tree. Crash n2, and read pear again.", zh: "在“查找”中查看这棵树。让 n2 崩溃，再读一次 pear。" }
+kademlia.closer-by-bits.say.ask: { en: "The hash of pear begins with 101010. n1 queries its two contacts closest to that hash, in parallel.", zh: "pear 的哈希以 101010 开头。n1 并行查询距该哈希最近的两个联系人。" }
+kademlia.closer-by-bits.say.store: { en: "The lookup finds no nodes closer than n2 and n3, so they store pear. Compare their IDs with 101010.", zh: "查找没有发现比 n2 和 n3 更近的节点，于是由它们保存 pear。可将它们的 ID 与 101010 比较。" }
+kademlia.closer-by-bits.say.end: { en: "A read performs the same lookup and stops at the first node that has the value.", zh: "读取执行同样的查找，遇到第一个持有该值的节点即结束。" }
 
-# One in ten thousand
-kademlia.ten-thousand.title: { en: "One in ten thousand", zh: "万里挑一" }
-kademlia.ten-thousand.summary: { en: "Each hop enters a smaller branch of the tree.", zh: "每一跳都进入树中更小的分支。" }
-kademlia.ten-thousand.hint: { en: "Under Dials, set k to 20, as in the paper.", zh: "在“参数”中把 k 设为论文所用的 20。" }
-kademlia.ten-thousand.say.end: { en: "500 lookups have all found the closest node, in 3.9 hops on the average. The best of three contacts gains several bits at once.", zh: "500 次查找都找到了最近的节点，平均 3.9 跳。从三个联系人中选最好的，一次就能前进好几位。" }
+# Logarithmic lookup in 10,000 nodes
+kademlia.ten-thousand.title: { en: "Logarithmic lookup in 10,000 nodes", zh: "一万个节点中的对数级查找" }
+kademlia.ten-thousand.summary: { en: "Each hop narrows the lookup to a smaller subtree.", zh: "每一跳都把查找范围缩小到更小的子树。" }
+kademlia.ten-thousand.hint: { en: "In Parameters, set k to 20, as in the paper.", zh: "在“参数”中把 k 设为论文所用的 20。" }
+kademlia.ten-thousand.say.end: { en: "All 500 lookups found the closest node, in 3.9 hops on average. Choosing the closest of three contacts extends the common prefix by several bits per hop.", zh: "500 次查找都找到了最近的节点，平均 3.9 跳。从三个联系人中选最近的，每跳可使公共前缀增加好几位。" }
 
-# Dead contacts
-kademlia.dead-contacts.title: { en: "Dead contacts", zh: "失效的联系人" }
-kademlia.dead-contacts.summary: { en: "A quarter of the nodes fail. Several questions at a time get round them.", zh: "四分之一的节点故障。同时发出多个询问就能绕过它们。" }
-kademlia.dead-contacts.hint: { en: "Under Dials, ask one question at a time, and press “From the start”.", zh: "在“参数”中改为一次只问一个，再点“从头开始就这样”。" }
-kademlia.dead-contacts.say.end: { en: "Nothing was repaired beforehand. Of 100 lookups 0 missed the closest node; they took 132 ms on the average.", zh: "事先没有任何修复。100 次查找中有 0 次没找到最近的节点，平均用时 132 毫秒。" }
+# Parallel lookups with failed nodes
+kademlia.dead-contacts.title: { en: "Parallel lookups with failed nodes", zh: "节点故障时的并行查找" }
+kademlia.dead-contacts.summary: { en: "A quarter of the nodes fail, and parallel queries route around them.", zh: "四分之一的节点故障，并行查询可以绕过它们。" }
+kademlia.dead-contacts.hint: { en: "In Parameters, set the lookup concurrency to 1, and press “Apply from the start”.", zh: "在“参数”中把查找并发度设为 1，再点“从头应用”。" }
+kademlia.dead-contacts.say.end: { en: "No routing table was repaired beforehand. Of 100 lookups, 0 missed the closest node, and they took 132 ms on average.", zh: "路由表事先未经修复。100 次查找中有 0 次未找到最近的节点，平均用时 132 毫秒。" }

@@ -23,11 +23,11 @@ messages! { Message, bytes |_| 64, {
     Request = "Request" filled 'R' Circle "load-balancing.says.work",
     Response = "Response" hollow 'R' Circle "load-balancing.says.done",
     Cancel = "Cancel" filled 'X' Triangle "load-balancing.says.cancel",
-    Check = "Check" filled 'H' Diamond "load-balancing.says.check",
+    Check = "HealthCheck" | "Check" filled 'H' Diamond "load-balancing.says.check",
     Healthy = "Healthy" hollow 'H' Diamond "load-balancing.says.healthy",
     Idle = "Idle" filled 'I' Square "load-balancing.says.idle",
     Hello = "Hello" filled 'B' Square "load-balancing.says.hello",
-    Order = "Order" filled 'O' Hexagon "load-balancing.says.order",
+    Order = "Command" | "Order" filled 'O' Hexagon "load-balancing.says.order",
 } }
 
 impl Render for LoadBalancing {

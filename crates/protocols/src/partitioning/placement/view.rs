@@ -21,12 +21,12 @@ use std::rc::Rc;
 
 messages! { Message, bytes Message::size, {
     Heartbeat = "Heartbeat" filled 'H' Circle "placement.says.beat",
-    Goodbye = "Goodbye" filled 'B' Triangle "placement.says.goodbye",
+    Goodbye = "Leave" | "Goodbye" filled 'B' Triangle "placement.says.goodbye",
     Members = "View" filled 'V' Diamond "placement.says.view",
     Offer = "Offer" filled 'O' Square "placement.says.offer",
     Keys = "Keys" filled 'K' Square "placement.says.keys",
-    Handoff = "Bequest" filled 'L' Square "placement.says.bequest",
-    Receipt = "Receipt" hollow 'K' Square "placement.says.receipt",
+    Handoff = "Handoff" | "Bequest" filled 'L' Square "placement.says.bequest",
+    Receipt = "Ack" | "Receipt" hollow 'K' Square "placement.says.receipt",
 } }
 
 impl Message {

@@ -29,9 +29,9 @@ const HEARTBEAT: MessageStyle = MessageStyle::filled("Replicate", 'H', Shape::Ci
 
 messages! { Message, bytes Message::size, {
     Replicate = "Replicate" filled 'R' Circle "primary-backup.says.replicate",
-    Stored = "Stored" hollow 'R' Circle "primary-backup.says.stored",
+    Stored = "ReplicateAck" | "Stored" hollow 'R' Circle "primary-backup.says.stored",
     Fence = "Fence" filled 'F' Square "primary-backup.says.fence",
-    Fenced = "Fenced" hollow 'F' Square "primary-backup.says.fenced",
+    Fenced = "FenceAck" | "Fenced" hollow 'F' Square "primary-backup.says.fenced",
 } and HEARTBEAT }
 
 const EPOCH: EpochName = EpochName { word: "primary-backup.epoch", number: "epoch" };

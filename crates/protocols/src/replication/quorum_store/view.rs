@@ -24,7 +24,7 @@ messages! { Message, bytes Message::size, {
     Response = "Response" hollow 'R' Square "quorum-store.says.response",
     Repair = "Repair" filled 'P' Diamond "quorum-store.says.repair",
     Handoff = "Handoff" filled 'H' Triangle "quorum-store.says.handoff",
-    Taken = "Taken" hollow 'H' Triangle "quorum-store.says.taken",
+    Taken = "HandoffAck" | "Taken" hollow 'H' Triangle "quorum-store.says.taken",
     Compare = "Compare" filled 'T' Diamond "quorum-store.says.compare",
     Exchange = "Exchange" filled 'E' Diamond "quorum-store.says.exchange",
 } }

@@ -20,8 +20,8 @@ use consistory_scene::{Arg, Card, Emphasis, Explanation, Field, Matrix, QuorumPr
 
 messages! { Message, bytes Message::size, {
     Work = "Work" filled 'W' Circle "transaction.says.work",
-    Worked = "Worked" hollow 'W' Circle "transaction.says.worked",
-    Earlier = "Earlier" hollow 'E' Circle "paxos-commit.says.earlier",
+    Worked = "WorkDone" | "Worked" hollow 'W' Circle "transaction.says.worked",
+    Earlier = "Duplicate" | "Earlier" hollow 'E' Circle "paxos-commit.says.earlier",
     BeginCommit = "BeginCommit" filled 'B' Square "paxos-commit.says.begin_commit",
     Prepare = "Prepare" filled 'P' Square "paxos-commit.says.prepare",
     Phase1a = "Phase1a" filled '1' Square "paxos-commit.says.phase1a",

@@ -18,11 +18,11 @@ use consistory_kernel::{ProcessId, World};
 use consistory_scene::{Board, Card, Cell, Emphasis, Explanation, Field, Sign, Strip, Subject, Text, Tone, Widget};
 
 messages! { Message, bytes Message::size, {
-    Do = "Do" filled 'D' Square "saga.says.do",
-    Done = "Done" hollow 'D' Square "saga.says.done",
+    Do = "Step" | "Do" filled 'D' Square "saga.says.do",
+    Done = "StepReply" | "Done" hollow 'D' Square "saga.says.done",
     Undo = "Undo" filled 'U' Triangle "saga.says.undo",
     Confirm = "Confirm" filled 'F' Circle "saga.says.confirm",
-    Settled = "Settled" hollow 'A' Circle "saga.says.settled",
+    Settled = "Ack" | "Settled" hollow 'A' Circle "saga.says.settled",
 } }
 
 impl Message {

@@ -20,13 +20,13 @@ use consistory_scene::{
 
 messages! { Message, bytes Message::size, {
     Work = "Work" filled 'W' Circle "transaction.says.work",
-    Worked = "Worked" hollow 'W' Circle "transaction.says.worked",
+    Worked = "WorkDone" | "Worked" hollow 'W' Circle "transaction.says.worked",
     VoteReq = "VoteReq" filled 'V' Square "transaction.says.vote_req",
     Vote = "Vote" hollow 'V' Square "transaction.says.vote",
     PreCommit = "PreCommit" filled 'P' Square "three-phase-commit.says.pre_commit",
     Ack = "Ack" hollow 'P' Square "three-phase-commit.says.ack",
     Decision = "Decision" filled 'D' Diamond "transaction.says.decision",
-    Elected = "Elected" filled 'E' Triangle "three-phase-commit.says.elected",
+    Elected = "UrElected" | "Elected" filled 'E' Triangle "three-phase-commit.says.elected",
     StateReq = "StateReq" filled 'S' Triangle "three-phase-commit.says.state_req",
     State = "State" hollow 'S' Triangle "three-phase-commit.says.state",
     DecisionReq = "DecisionReq" filled '?' Triangle "three-phase-commit.says.decision_req",

@@ -21,7 +21,7 @@ use consistory_scene::{
 
 messages! { Message, bytes Message::size, {
     Work = "Work" filled 'W' Circle "transaction.says.work",
-    Worked = "Worked" hollow 'W' Circle "transaction.says.worked",
+    Worked = "WorkDone" | "Worked" hollow 'W' Circle "transaction.says.worked",
     BeginCommit = "BeginCommit" filled 'B' Square "two-phase-commit.says.begin_commit",
     Hello = "Hello" hollow 'L' Circle "two-phase-commit.says.hello",
     VoteReq = "VoteReq" filled 'V' Square "transaction.says.vote_req",

@@ -7,6 +7,7 @@ mod errors;
 mod explores;
 mod exports;
 mod grades;
+mod readme;
 mod runs;
 mod searches;
 mod sweeps;

@@ -19,6 +19,7 @@ mod mangled;
 mod notable;
 mod pictures;
 mod properties;
+mod protocol_index;
 mod protocol_statements;
 mod routing;
 mod rules;

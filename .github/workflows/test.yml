@@ -32,10 +32,11 @@ jobs:
         with:
           go-version: stable
           cache: false
-      - name: Install rustfmt, clippy and actionlint
+      - name: Install rustfmt, clippy and the linters
         run: |
           rustup component add rustfmt clippy
           GOBIN=/usr/local/bin go install github.com/rhysd/actionlint/cmd/actionlint@v1.7.12
+          cargo install --locked typos-cli@1.47.0 lychee@0.23.0
       - uses: actions/cache@v4
         with:
           path: /opt/consistory-tools

@@ -22,7 +22,7 @@ cargo xtask COMMAND
   new-protocol NAME [--family F]  create and register a protocol from the template [default family: replication]
   help                            print this text
 
-Steps of test: tools format tidy scripts clippy clippy-wasm native template wasm build trunk supply-chain browsers
+Steps of test: tools format tidy scripts docs clippy clippy-wasm native template wasm build trunk supply-chain browsers
   --fast runs format tidy clippy clippy-wasm native.
 
 --dev runs Trunk: no optimisation and no code splitting, and `serve --dev` reloads the page after each edit.

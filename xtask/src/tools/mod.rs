@@ -68,6 +68,22 @@ pub(crate) const ACTIONLINT: Tool = Tool {
     install_check: InstallCheck::VersionOutput { program: "actionlint", text: "1.7.12" },
 };
 
+/// Checks the spelling of all files.
+pub(crate) const TYPOS: Tool = Tool {
+    name: "typos",
+    version: "1.47.0",
+    source: Source::Conda,
+    install_check: InstallCheck::VersionOutput { program: "typos", text: "1.47.0" },
+};
+
+/// Checks the links between Markdown files.
+pub(crate) const LYCHEE: Tool = Tool {
+    name: "lychee",
+    version: "0.23.0",
+    source: Source::Conda,
+    install_check: InstallCheck::VersionOutput { program: "lychee", text: "0.23.0" },
+};
+
 /// Provides `wasm-opt`. Debian's version is too old to read the current compiler's output.
 pub(crate) const BINARYEN: Tool = Tool {
     name: "binaryen",

@@ -45,11 +45,12 @@ pub(crate) enum Action {
 }
 
 /// All steps, in order.
-pub(crate) const STEPS: [Step; 13] = [
+pub(crate) const STEPS: [Step; 14] = [
     slow("tools", "install the tools that later steps need", Action::Plain(install_tools)),
     fast("format", "formatting", Action::Plain(format)),
     fast("tidy", "repository rules", Action::Plain(tidy::run)),
     slow("scripts", "lints and types of JavaScript, lints of workflows", Action::Plain(scripts)),
+    slow("docs", "spelling, and links between documents", Action::Plain(docs)),
     fast("clippy", "lints, native", Action::Plain(clippy)),
     fast("clippy-wasm", "lints, wasm32", Action::Plain(clippy_wasm)),
     fast("native", "native tests", Action::Runner(native_tests)),
@@ -102,6 +103,21 @@ fn scripts() -> Result<()> {
     let workflows = repository::root().join(".github/workflows");
     let files = repository::files(&workflows)?.into_iter().map(|(name, _)| workflows.join(name));
     process::run(Command::new(tools::ACTIONLINT.program("actionlint")).args(files))
+}
+
+fn docs() -> Result<()> {
+    let documents = ["*.md", "docs/*.md", "crates/protocols/src/**/*.md"];
+    // Offline, lychee checks only links to files and their headings.
+    let link_arguments = [&["--offline", "--include-fragments", "--no-progress"][..], &documents].concat();
+    for (tool, name, arguments) in [(tools::TYPOS, "typos", Vec::new()), (tools::LYCHEE, "lychee", link_arguments)] {
+        if tool.is_obtainable() {
+            tool.ensure()?;
+            process::run(Command::new(tool.program(name)).args(arguments).current_dir(repository::root()))?;
+        } else {
+            progress::note(&format!("{name} is skipped: install it, or micromamba, which fetches it."));
+        }
+    }
+    Ok(())
 }
 
 fn template() -> Result<()> {

@@ -125,7 +125,8 @@ impl Node {
                 } else {
                     cx.note("quorum-store.write.begun", &[facts[0], facts[1], ("value", Fact::Number(*value))]);
                 }
-                let (version, version_set) = self.new_version(cx, &asked, *value, context);
+                let value = (!asked.op.is_delete()).then_some(*value);
+                let (version, version_set) = self.new_version(cx, &asked, value, context.clone().with_deletion(false));
                 (Some(version), version_set)
             }
         };
@@ -170,8 +171,8 @@ impl Node {
         &mut self,
         cx: &mut Cx<'_, QuorumStore>,
         request: &ClientRequest,
-        value: i64,
-        context: &Context,
+        value: Option<i64>,
+        context: Context,
     ) -> (Version, Rc<VersionSet>) {
         let (versioning, key) = (Self::versioning(cx), request.op.key());
         let mine = self.durable.replica(key);
@@ -182,8 +183,8 @@ impl Node {
             Dot { actor, number: mine.seen.last(actor).max(self.counter_floor(cx)) + 1 }
         };
         self.persist(cx, Write::Begin { client: request.client, serial: request.serial, passed: self.epoch() });
-        let version = Version { at: cx.now(), dot, value };
-        let new = NewVersion { version: version.clone(), context: context.clone() };
+        let version = Version::new(cx.now(), dot, value);
+        let new = NewVersion { version: version.clone(), context };
         let version_set = Rc::new(versioning.write(&mine, new));
         if !versioning.are_numbered_by_clients() {
             self.store(cx, key, &version_set, ("quorum-store.stored", cx.me()));
@@ -266,7 +267,8 @@ impl Node {
                     cx.mark(MarkKind::Commit, "quorum-store.write.done", &facts);
                 }
                 // The client has not seen any siblings, so its context must not cover them.
-                Reply::Written(if version_set.versions.len() == 1 { version_set.seen.clone() } else { context.clone() })
+                let seen = if version_set.versions.len() == 1 { &version_set.seen } else { context };
+                Reply::Written(seen.clone().with_deletion(false))
             }
         };
         self.answered.insert(client, (serial, reply.clone()));

@@ -15,8 +15,7 @@ use std::rc::Rc;
 pub enum Op {
     /// Reads a key.
     Read(Key),
-    /// Writes a value, with the context that the client has seen for the key. Writing [`Version::TOMBSTONE`] deletes
-    /// the key.
+    /// Writes a value, with the context that the client has seen for the key, or [deletes](Op::delete) the key.
     Write(Key, i64, Context),
 }
 
@@ -39,15 +38,16 @@ impl Operation for Op {
 
     fn recall(&mut self, memory: &ClientContexts) {
         if let Self::Write(key, _, context) = self {
-            *context = memory.context(*key);
+            *context = memory.context(*key).with_deletion(context.is_deletion());
         }
     }
 }
 
 impl Op {
-    /// Returns the operation that deletes a key by writing a tombstone.
+    /// Returns the operation that deletes a key by writing a tombstone: a `Write` whose context carries a mark, and
+    /// whose value is unused.
     pub fn delete(key: Key, context: Context) -> Self {
-        Self::Write(key, Version::TOMBSTONE, context)
+        Self::Write(key, 0, context.with_deletion(true))
     }
 
     /// Returns the key that the operation accesses.
@@ -59,7 +59,7 @@ impl Op {
 
     /// Returns whether the operation is a deletion.
     pub fn is_delete(&self) -> bool {
-        matches!(self, Self::Write(_, Version::TOMBSTONE, _))
+        matches!(self, Self::Write(_, _, context) if context.is_deletion())
     }
 }
 
@@ -139,7 +139,7 @@ impl ClientOp for Op {
     fn text(&self) -> String {
         match self {
             Self::Read(key) => format!("read {key}"),
-            Self::Write(key, Version::TOMBSTONE, _) => format!("delete {key}"),
+            Self::Write(key, ..) if self.is_delete() => format!("delete {key}"),
             Self::Write(key, value, _) => format!("write {key} {value}"),
         }
     }
@@ -148,7 +148,7 @@ impl ClientOp for Op {
         let name = Arg::Plain(self.key().to_string());
         match self {
             Self::Read(_) => Text::key("kv.read").with("key", name),
-            Self::Write(_, Version::TOMBSTONE, _) => Text::key("quorum-store.delete").with("key", name),
+            Self::Write(..) if self.is_delete() => Text::key("quorum-store.delete").with("key", name),
             Self::Write(_, value, _) => Text::key("kv.write").with("key", name).with("value", Arg::Number(*value)),
         }
     }
@@ -165,7 +165,7 @@ impl ClientOp for Op {
     fn call(&self) -> (checks::Value, Call) {
         let call = match self {
             Self::Read(_) => Call::Read,
-            Self::Write(_, Version::TOMBSTONE, _) => Call::Write(checks::Value::Nil),
+            Self::Write(..) if self.is_delete() => Call::Write(checks::Value::Nil),
             Self::Write(_, value, _) => Call::Write(checks::Value::Number(*value)),
         };
         (checks::Value::text(&self.key().to_string()), call)

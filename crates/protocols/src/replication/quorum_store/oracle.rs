@@ -105,8 +105,8 @@ fn acknowledged<'a>(history: &'a [&Operation]) -> impl Iterator<Item = (&'a Oper
 
 fn written(operation: &Operation) -> Option<i64> {
     match operation.op {
-        Op::Read(_) | Op::Write(_, Version::TOMBSTONE, _) => None,
-        Op::Write(_, value, _) => Some(value),
+        Op::Write(_, value, _) if !operation.op.is_delete() => Some(value),
+        Op::Read(_) | Op::Write(..) => None,
     }
 }
 

@@ -1,6 +1,7 @@
 //! Tests of the store on the kernel. Random faults, mutants and the published figures are tested in `crates/lab`.
 
 use super::op::{Op, values};
+use super::version::{Actor, Dot, Version};
 use super::{QuorumStore, Versioning};
 use crate::api::spec::{ClientOp, Spec};
 use crate::blocks::kv::Key;
@@ -87,6 +88,15 @@ fn a_write_after_reading_all_siblings_replaces_them() {
         run.invoke(PETER, "write seat 3");
         assert_eq!(run.copies()[..3], ["3"; 3], "{versions:?}");
     }
+}
+
+#[test]
+fn a_write_of_the_number_in_a_tombstone_is_not_a_tombstone() {
+    let dot = Dot { actor: Actor { process: PETER, life: 0 }, number: 1 };
+    let tombstone = Version::new(10 * MS, dot, None);
+    let written = Version::new(10 * MS, dot, Some(tombstone.value));
+    assert!(tombstone.is_tombstone() && !written.is_tombstone());
+    assert_eq!(written.value, tombstone.value);
 }
 
 #[test]

@@ -1,8 +1,9 @@
 //! Versions of a key and how replicas merge: three schemes that track causality, and last-writer-wins.
 
 use super::Versioning;
-use consistory_kernel::{Map, ProcessId, Time};
+use consistory_kernel::{Digest, Map, ProcessId, Time};
 use core::cmp::Reverse;
+use core::hash::Hash;
 use std::rc::Rc;
 
 /// The owner of a version vector entry: a client or a server.
@@ -28,6 +29,9 @@ pub struct Dot {
 /// A causal context: a version vector that covers each actor's writes up to a counter.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
 pub struct Context(Map<Actor, u32>);
+
+/// The entry that marks the context of a deletion request. No process has its id, and a counter of 0 covers no write.
+const DELETION: Dot = Dot { actor: Actor { process: ProcessId(u16::MAX), life: u32::MAX }, number: 0 };
 
 impl Context {
     /// Returns whether the context covers a write.
@@ -62,6 +66,21 @@ impl Context {
     pub fn iter(&self) -> impl Iterator<Item = (Actor, u32)> {
         self.0.iter().map(|(actor, number)| (*actor, *number))
     }
+
+    /// Returns whether this is the context of a deletion request.
+    pub(super) fn is_deletion(&self) -> bool {
+        self.0.contains_key(&DELETION.actor)
+    }
+
+    /// Returns this context with or without the mark of a deletion request.
+    pub(super) fn with_deletion(mut self, is_deletion: bool) -> Self {
+        if is_deletion {
+            self.add(DELETION);
+        } else {
+            self.0.remove(&DELETION.actor);
+        }
+        self
+    }
 }
 
 /// A value or a tombstone, with the timestamp and id of its write.
@@ -71,18 +90,32 @@ pub struct Version {
     pub at: Time,
     /// The id of the write.
     pub dot: Dot,
-    /// The value, or [`Version::TOMBSTONE`].
+    /// The value. In a [tombstone](Version::is_tombstone), a hash of the timestamp and id.
     pub value: i64,
 }
 
 impl Version {
-    /// The value that is reserved for tombstones. Writing it deletes the key.
-    pub const TOMBSTONE: i64 = i64::MIN;
+    /// Creates the version of a write, or a tombstone if there is no value.
+    ///
+    /// The released fields leave no room for a flag, and clients may write any number. A tombstone's value is therefore
+    /// a hash of its own timestamp and id. A write of exactly that number takes the next timestamp.
+    pub(super) fn new(mut at: Time, dot: Dot, value: Option<i64>) -> Self {
+        while value == Some(tombstone_value(at, dot)) {
+            at += 1;
+        }
+        Self { at, dot, value: value.unwrap_or_else(|| tombstone_value(at, dot)) }
+    }
 
     /// Returns whether the write is a deletion.
     pub fn is_tombstone(&self) -> bool {
-        self.value == Self::TOMBSTONE
+        self.value == tombstone_value(self.at, self.dot)
     }
+}
+
+fn tombstone_value(at: Time, dot: Dot) -> i64 {
+    let mut digest = Digest::default();
+    (at, dot).hash(&mut digest);
+    digest.value().cast_signed()
 }
 
 /// A version that is about to be written, with its writer's context.

@@ -298,6 +298,26 @@ fn a_deletion_reaches_the_copy_of_a_coordinator_that_is_not_a_replica() {
 }
 
 #[test]
+fn the_smallest_number_is_an_ordinary_value() {
+    for versions in VERSIONING {
+        let session = check(&format!(
+            "set versions={versions} anti_entropy=50ms
+             client c1 via n1 write seat -9223372036854775808
+             run 1s
+             expect stores all seat -9223372036854775808
+             client c1 via n1 read seat
+             client c1 via n1 delete seat
+             client c1 via n1 read seat
+             client c1 via n1 write seat 0
+             client c1 via n1 read seat
+             await idle within 1s"
+        ));
+        assert_eq!(reads(&*session), ["-9223372036854775808", "∅", "0"]);
+        assert!(session.scenario_text().contains("write seat -9223372036854775808"));
+    }
+}
+
+#[test]
 fn a_concurrent_write_survives_a_deletion() {
     let session = check(
         "set versions=dotted anti_entropy=50ms

@@ -124,6 +124,12 @@ impl<P: Protocol> Cx<'_, P> {
         self.core.edits == 0
     }
 
+    /// Returns whether a crash has ever erased this node's disk. A real node can tell, because a replacement disk lacks
+    /// the label that the first one got at installation. Torn writes leave no such trace, and do not count.
+    pub fn has_lost_disk(&self) -> bool {
+        self.core.processes[self.me].has_lost_disk
+    }
+
     /// Applies `write` to `cached`, the node's in-memory copy of its durable state, and [persists](Cx::persist) it.
     pub fn apply_and_persist(&mut self, cached: &mut P::Durable, write: WriteOf<P>) {
         crate::Storage::write(cached, &write);

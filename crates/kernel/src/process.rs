@@ -42,6 +42,8 @@ pub struct Process {
     pub disk_delay: Time,
     /// When its pending writes complete.
     pub(crate) writes_until: Time,
+    /// Whether a crash has ever erased its disk.
+    pub(crate) has_lost_disk: bool,
 }
 
 impl Process {
@@ -98,6 +100,7 @@ static INITIAL: Process = Process {
     serves_until: 0,
     disk_delay: 0,
     writes_until: 0,
+    has_lost_disk: false,
 };
 
 /// All processes. Nothing is allocated until one is modified, and clones share the allocation.

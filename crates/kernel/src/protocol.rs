@@ -140,6 +140,11 @@ impl<P: Protocol> Observation<'_, P> {
         self.disks[self.changed.index()].contents()
     }
 
+    /// Returns whether a crash has ever erased the disk of the node that the step changed.
+    pub fn has_lost_disk(&self) -> bool {
+        self.processes[self.changed].has_lost_disk
+    }
+
     /// Returns the serial number of the client's last acknowledged operation; 0 before the first.
     pub fn last_acknowledged(&self, client: ProcessId) -> u32 {
         let index = client.index().checked_sub(self.nodes.len());

@@ -11,6 +11,7 @@ impl AnyWorld {
     /// Crashes a node: drops its state, timers and backlog, and applies `disk` to its storage.
     pub(super) fn crash(&mut self, node: ProcessId, disk: DiskOutcome, journal: &mut Journal) {
         self.stop(node, ProcessStatus::Crashed, disk);
+        self.core.process_mut(node).has_lost_disk |= disk == DiskOutcome::Lost;
         self.core.suffered.crashes = true;
         self.core.suffered.amnesia |= disk != DiskOutcome::Kept;
         let key = match disk {

@@ -23,7 +23,7 @@ impl AnyWorld {
             digest.word(u64::from(step.node.0));
         }
         for process in self.core.processes.iter() {
-            digest.word(process.status as u64);
+            digest.word(process.status as u64 | u64::from(process.has_lost_disk) << 8);
         }
         for client in &self.clients {
             (client.serial, client.target).hash(&mut digest);

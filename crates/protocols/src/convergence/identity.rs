@@ -7,16 +7,21 @@ use core::hash::{Hash, Hasher};
 /// The actor id that a disk records.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Hash)]
 pub enum Identity {
-    /// None. Every disk gets an identity at the first boot, so this one has been lost since.
-    #[default]
+    /// None: the disk has been lost, and the replica has made no update since. Never written to a disk.
     Missing,
-    /// The node id.
+    /// The node id, which needs no record.
+    #[default]
     Original,
     /// A replacement id, chosen for the first update after the loss of a disk.
     Replacement(ProcessId),
 }
 
 impl Identity {
+    /// Returns the identity of a replica that boots from a disk with this one.
+    pub(super) fn at_boot<P: Protocol>(self, cx: &Cx<'_, P>) -> Self {
+        if self == Self::Original && cx.has_lost_disk() { Self::Missing } else { self }
+    }
+
     /// Draws a replacement id that is not known to be in use.
     pub(super) fn draw<P: Protocol>(cx: &mut Cx<'_, P>, is_used: impl Fn(ProcessId) -> bool) -> Self {
         let (node, first) = (cx.me(), u16::try_from(cx.random_index(actors::TAGS.into())).unwrap_or(0));
@@ -46,10 +51,9 @@ pub enum Record<W> {
 }
 
 impl<W: Hash> Hash for Record<W> {
-    /// Omits the original identity. It is the same in every run, and the digests of released links do not include it.
+    /// Omits the variant, which the digests of released links do not include.
     fn hash<H: Hasher>(&self, state: &mut H) {
         match self {
-            Self::Identity(Identity::Original) => {}
             Self::Identity(identity) => identity.hash(state),
             Self::Data(write) => write.hash(state),
         }

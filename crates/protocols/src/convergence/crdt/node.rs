@@ -142,12 +142,8 @@ impl<D: Datatype> Node<D> {
     pub(super) fn start(cx: &mut Cx<'_, Crdt<D>>, durable: &Durable<D>) -> Self {
         Self::schedule_sync(cx);
         let acks = vec![(VectorClock::default(), 0); usize::from(cx.node_count())];
-        let mut durable = durable.clone();
-        if cx.is_initial_boot() {
-            cx.apply_and_persist(&mut durable, Record::Identity(Identity::Original));
-        }
         Self {
-            durable,
+            durable: Durable { identity: durable.identity.at_boot(cx), ..durable.clone() },
             deltas: VecDeque::new(),
             buffered: Map::new(),
             acks,

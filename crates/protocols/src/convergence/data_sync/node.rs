@@ -79,7 +79,7 @@ impl Node {
     pub(super) fn start(cx: &mut Cx<'_, DataSync>, table: &Table) -> Self {
         let zeros = vec![0; usize::from(cx.node_count())];
         let mut node = Self {
-            table: table.clone(),
+            table: Table { identity: table.identity.at_boot(cx), ..table.clone() },
             received_up_to: zeros.clone(),
             acked_up_to: zeros,
             last_peer: cx.me(),
@@ -88,12 +88,9 @@ impl Node {
             access: Unhashed(None),
         };
         let entries = cx.config().entries;
-        if cx.is_initial_boot() {
-            cx.apply_and_persist(&mut node.table, Record::Identity(Identity::Original));
-            if table.scattered > entries {
-                let facts = [("count", Fact::count(entries)), ("requested", Fact::count(table.scattered))];
-                cx.mark(MarkKind::Milestone, "data-sync.fills", &facts);
-            }
+        if cx.is_initial_boot() && table.scattered > entries {
+            let facts = [("count", Fact::count(entries)), ("requested", Fact::count(table.scattered))];
+            cx.mark(MarkKind::Milestone, "data-sync.fills", &facts);
         }
         for number in table.writes..table.scattered.min(entries) {
             // The stride is a prime greater than the table size, so it visits each entry once.

@@ -7,7 +7,6 @@ use crate::api::metadata::properties;
 use crate::blocks::applied_log::Unhashed;
 use crate::blocks::causality::OriginLog;
 use crate::blocks::versions::{Version, Versions};
-use crate::convergence::identity::Identity;
 use crate::convergence::lost_updates::LostUpdates;
 use consistory_kernel::{Map, MonitorReport, Observation, Observer, ProcessId};
 use consistory_scene::Severity;
@@ -61,7 +60,7 @@ impl Observer<DataSync> for Monitor {
             report.reach(LOST_UPDATE);
         }
         let Some(node) = observation.node() else {
-            if table.identity == Identity::Missing && table.entries.is_empty() {
+            if observation.has_lost_disk() && table.entries.is_empty() {
                 self.expected.retain(|(_, holder), _| *holder != me);
             }
             return;

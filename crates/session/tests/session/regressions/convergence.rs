@@ -142,6 +142,44 @@ fn a_synchronised_table_keeps_the_writes_from_before_and_after_a_lost_disk() {
 }
 
 #[test]
+fn a_replica_forces_no_write_until_it_has_an_update() {
+    for protocol in ["crdt-counter", "crdt-register", "crdt-set", "crdt-text", "data-sync"] {
+        let session =
+            run(&format!("protocol {protocol}\nrun 1s\ncrash n1\nrestart n1\ncrash n2 lose-disk\nrestart n2\nrun 1s"));
+        assert_eq!(session.counters().forced_writes, 0, "{protocol}");
+    }
+}
+
+#[test]
+fn a_replica_takes_a_new_id_only_if_its_disk_was_ever_lost() {
+    for protocol in LAST_WRITER {
+        for (faults, is_renamed) in
+            [("crash n1", false), ("crash n1 tear-disk 1", false), ("crash n1 lose-disk\nrestart n1\ncrash n1", true)]
+        {
+            let session =
+                run(&format!("protocol {protocol}\n{faults}\nrestart n1\nclient c1 via n1 write x 1\nrun 1s"));
+            assert_eq!(session.transcript().contains(".renames"), is_renamed, "{protocol}: {faults}");
+        }
+    }
+}
+
+#[test]
+fn a_dot_that_is_reused_after_torn_writes_is_outside_the_failure_model() {
+    for protocol in LAST_WRITER {
+        let session = run(&format!(
+            "protocol {protocol}\nclient c1 via n1 write x 1\nrun 2s\ncrash n1 tear-disk 1\nrestart n1\n\
+             partition {{n1 c1}} {{n2 n3}}\nclient c1 via n1 write y 2\nrun 100ms\nheal\nrun 2s"
+        ));
+        let (findings, checks) = (session.findings(), session.checks());
+        assert!(!findings.is_empty(), "{protocol}");
+        for finding in findings {
+            let check = checks.iter().find(|check| check.id == finding.property).expect("the property is listed");
+            assert_eq!(check.beyond.as_ref().map(|reason| reason.key), Some("kernel.beyond.disks"), "{protocol}");
+        }
+    }
+}
+
+#[test]
 fn in_the_walkthrough_of_death_certificates_only_the_restart_resurrects_the_item() {
     let text = open("#/p/epidemics/deleted").unwrap().session.scenario_text();
     let (before, _) = text.split_once("restart n6").unwrap();

@@ -26,7 +26,8 @@ pub struct Reference {
 }
 
 /// Resolves a citation such as `Lamport 2001, §2.2`. A bare section such as `§5.2` refers to the protocol's first
-/// reference. Returns `None` if nothing matches.
+/// reference. A venue in capitals selects among works of one year: `Shapiro et al. 2011, SSS`. Returns `None` if
+/// nothing matches.
 pub fn resolve(protocol: &str, source: &str) -> Option<Reference> {
     let mut own = entries().filter(|(id, _)| *id == protocol).peekable();
     let (_, first) = *own.peek()?;
@@ -34,8 +35,12 @@ pub fn resolve(protocol: &str, source: &str) -> Option<Reference> {
         return is_section(source).then(|| parse_entry(first));
     };
     let author = source.split([',', '1', '2']).next()?.trim_end().trim_end_matches(" et al.");
+    let venue = source.rsplit(", ").next().filter(|last| last.bytes().all(|byte| byte.is_ascii_uppercase()));
     // A shared property may cite a paper from another protocol's bibliography.
-    let mut references = own.chain(entries()).map(|(_, reference)| parse_entry(reference));
+    let mut references = own
+        .chain(entries())
+        .filter(|(_, reference)| venue.is_none_or(|venue| reference.contains(venue)))
+        .map(|(_, reference)| parse_entry(reference));
     references.find(|reference| reference.name.starts_with(author) && reference.name.ends_with(year))
 }
 
@@ -139,6 +144,13 @@ mod tests {
         assert_eq!(name("Lamport 1999"), None);
         assert_eq!(name("a sketch"), None);
         assert_eq!(resolve("unknown", "§5.2"), None);
+    }
+
+    #[test]
+    fn a_venue_selects_among_works_of_one_year() {
+        let citation = |source| resolve("crdt-set", source).expect(source).citation;
+        assert!(citation("Shapiro et al. 2011").contains("A Comprehensive Study"));
+        assert!(citation("Shapiro et al. 2011, SSS").contains("Conflict-free Replicated Data Types"));
     }
 
     /// Returns the citations in a folder's source files: short string literals that contain a year.

@@ -10,11 +10,14 @@ use consistory_kernel::{Map, MonitorReport, Observation, Observer, ProcessId};
 use consistory_scene::Severity;
 use std::rc::Rc;
 
+/// The report that specifies the data types (INRIA RR-7506).
 const SHAPIRO: &str = "Shapiro et al. 2011";
+/// The paper that defines strong eventual consistency (also INRIA RR-7687).
+const SHAPIRO_SSS: &str = "Shapiro et al. 2011, SSS";
 
 properties! { "crdt.property." {
     /// Replicas that have applied the same updates have the same value.
-    STRONG_CONVERGENCE = always "strong-convergence" from SHAPIRO;
+    STRONG_CONVERGENCE = always "strong-convergence" from SHAPIRO_SSS;
     /// A replica's value equals the result of applying each of its updates once, in causal order.
     EVERY_UPDATE_COUNTS = always "every-update-counts" from SHAPIRO;
     /// Two updates are concurrent.

@@ -1,5 +1,5 @@
 //! Anti-entropy between replicas of a table, by full transfer, delta transfer or Merkle tree comparison (Demers et al.
-//! 1987; Merkle 1987).
+//! 1987; Merkle 1987). The tree comparison follows Dynamo (`DeCandia` et al. 2007, §4.7).
 //!
 //! `table` is a replica's data, `wire` encodes it, `node` serves clients and repairs corruption, and `exchange`
 //! implements the three methods.

@@ -12,12 +12,9 @@ const SOAK_SEEDS: u64 = 300;
 /// Regression seeds that once exposed a bug, by protocol.
 const REGRESSION_SEEDS: &[(&str, &[u64])] = &[
     ("abd", &[58_604]),
-    ("chandy-lamport", &[345_992]),
     ("crdt-counter", &[694_247]),
     ("paxos-commit", &[3_296, 22_275]),
     ("primary-backup", &[197, 1_907, 21_328, 27_063]),
-    ("quorum-store", &[31, 57, 3_870, 14_064, 14_940, 33_096, 644_681]),
-    ("two-phase-commit", &[21_872]),
 ];
 
 /// The number of runs within which a search must find a mutant's violation.

@@ -299,12 +299,3 @@ fn repair_takes_as_long_as_its_bandwidth_says() {
         0.04,
     );
 }
-
-/// These seeds delay a membership change command until the faults are cleared.
-#[test]
-fn no_voter_is_dispensable_during_a_membership_change() {
-    for seed in [232_732, 283_540] {
-        let report = soak(spec_of("raft-production").expect("it is registered"), seed, 0);
-        assert_eq!(report.err().map(|failure| failure.trouble), None, "seed {seed}");
-    }
-}

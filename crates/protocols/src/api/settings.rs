@@ -2,6 +2,8 @@
 //!
 //! [`Spec::setting_notes`]: crate::Spec::setting_notes
 
+use consistory_kernel::{ProcessId, Protocol, Setup, Storage};
+
 /// Why a setting does not take effect as written.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 #[non_exhaustive]
@@ -29,6 +31,8 @@ pub struct SettingNote {
     pub subject: &'static str,
     /// What happens instead.
     pub effect: SettingEffect,
+    /// For a directive, the node that it names.
+    pub node: Option<ProcessId>,
 }
 
 impl SettingNote {
@@ -38,7 +42,7 @@ impl SettingNote {
     }
 }
 
-/// Collects the notes of one configuration. Only the first note on each subject is kept.
+/// Collects the notes of one configuration. Only the first note on each subject and node is kept.
 ///
 /// A cause is the name of one of the protocol's parameters, or `nodes` for the size of the cluster.
 #[derive(Clone, Debug, Default)]
@@ -75,6 +79,11 @@ impl SettingNotes {
         self.add(&[subject], SettingEffect::Adjusted(description));
     }
 
+    /// Records what happens instead of the directive `keyword` for one node.
+    pub fn directive(&mut self, keyword: &'static str, node: ProcessId, effect: SettingEffect) {
+        self.insert(SettingNote { subject: keyword, effect, node: Some(node) });
+    }
+
     /// Returns the note on a parameter or statement.
     pub fn get(&self, subject: &str) -> Option<&SettingNote> {
         self.0.iter().find(|note| note.subject == subject)
@@ -87,9 +96,22 @@ impl SettingNotes {
 
     fn add(&mut self, subjects: &[&'static str], effect: SettingEffect) {
         for subject in subjects {
-            if self.get(subject).is_none() {
-                self.0.push(SettingNote { subject, effect });
-            }
+            self.insert(SettingNote { subject, effect, node: None });
         }
     }
+
+    fn insert(&mut self, note: SettingNote) {
+        if !self.0.iter().any(|known| (known.subject, known.node) == (note.subject, note.node)) {
+            self.0.push(note);
+        }
+    }
+}
+
+/// Returns a node's stable storage before its first boot: the result of all directives that name it.
+pub(crate) fn initial_disk<P: Protocol>(setup: &Setup<P>, node: ProcessId) -> P::Durable {
+    let mut disk = P::Durable::default();
+    for (_, directive) in setup.directives.iter().filter(|(named, _)| *named == node) {
+        disk.prepare(directive);
+    }
+    disk
 }

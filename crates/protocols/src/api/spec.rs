@@ -137,6 +137,9 @@ pub trait Spec: Render + Protocol<Op: ClientOp> {
     /// is replaced by another. The user is told about them.
     fn setting_notes(_nodes: u16, _config: &Self::Config, _notes: &mut SettingNotes) {}
 
+    /// Records the directives of a setup that have no effect, or whose value is replaced by another.
+    fn directive_notes(_setup: &Setup<Self>, _notes: &mut SettingNotes) {}
+
     /// Returns the names of the nodes. Each role is a row of the cluster view.
     fn names(nodes: u16, _config: &Self::Config) -> Names {
         Names::plain(nodes)

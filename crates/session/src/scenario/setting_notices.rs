@@ -29,8 +29,11 @@ pub struct SettingNotice {
 
 /// Returns the notices for a setup and the edits that have been applied to it. Empty if the protocol's code is not loaded.
 pub fn setting_notices<'a>(setup: &AnySetup, edits: impl Iterator<Item = &'a Edit>) -> Vec<SettingNotice> {
-    let mut notes = registry::answers(setup.spec.id)
-        .map_or_else(SettingNotes::default, |inspector| inspector.setting_notes(setup.nodes, &*setup.config));
+    let mut notes = registry::answers(setup.spec.id).map_or_else(SettingNotes::default, |inspector| {
+        let mut notes = inspector.setting_notes(setup.nodes, &*setup.config);
+        inspector.directive_notes(setup, &mut notes);
+        notes
+    });
     if !setup.spec.has_clients() {
         notes.ignore(&CLIENT_TIMEOUTS, "setting.no_clients");
     }
@@ -51,8 +54,11 @@ pub fn setting_notices<'a>(setup: &AnySetup, edits: impl Iterator<Item = &'a Edi
             Some(parameter) => Text::key("setting.of_parameter").with("label", Arg::Word(parameter.label)),
             None => Text::key("setting.of_statement"),
         };
-        let text =
-            text.with("name", Arg::Plain(note.subject.to_owned())).with("effect", Arg::Text(Box::new(effect.clone())));
+        let name = match note.node {
+            Some(node) => format!("{} {}", note.subject, setup.names().name(node)),
+            None => note.subject.to_owned(),
+        };
+        let text = text.with("name", Arg::Plain(name)).with("effect", Arg::Text(Box::new(effect.clone())));
         let is_warning = matches!(note.effect, SettingEffect::Limited { .. }) || used.contains(&note.subject);
         Some(SettingNotice {
             subject: note.subject,

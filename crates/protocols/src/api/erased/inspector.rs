@@ -1,6 +1,6 @@
 //! [`AnyInspector`]: the part of a protocol that is needed only when the user inspects a run.
 
-use super::{Erased, downcast};
+use super::{AnySetup, Erased, downcast};
 use crate::api::settings::SettingNotes;
 use crate::api::words::Words;
 use crate::{ClientOp, Spec};
@@ -63,6 +63,8 @@ pub trait DynInspector: Sync {
     fn setting_notes(&self, _nodes: u16, _config: &dyn Any) -> SettingNotes {
         SettingNotes::default()
     }
+    /// See [`Spec::directive_notes`].
+    fn directive_notes(&self, _setup: &AnySetup, _notes: &mut SettingNotes) {}
 }
 
 impl<P: Spec> DynInspector for Erased<P> {
@@ -122,5 +124,9 @@ impl<P: Spec> DynInspector for Erased<P> {
         }
         P::setting_notes(node_count, downcast(config), &mut notes);
         notes
+    }
+
+    fn directive_notes(&self, setup: &AnySetup, notes: &mut SettingNotes) {
+        P::directive_notes(&setup.typed(), notes);
     }
 }

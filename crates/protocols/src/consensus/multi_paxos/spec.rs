@@ -6,7 +6,7 @@ use super::node::Node;
 use super::{Config, Directive, InitialSlot, MultiPaxos, Span, oracle, properties, view};
 use crate::api::metadata::folder;
 use crate::api::oracle::{FinalState, OracleError};
-use crate::api::settings::SettingNotes;
+use crate::api::settings::{SettingEffect, SettingNotes, initial_disk};
 use crate::api::spec::{MetricInfo, MutantInfo, Names, Property, Spec, default_setup, names_of, process_name};
 use crate::blocks::replicated_log;
 use crate::blocks::replicated_log::{ReplicatedLog, leader};
@@ -33,6 +33,14 @@ impl Spec for MultiPaxos {
         notes.ignore_if(node_count == 1, &["batch", "window"], "nodes");
         if config.lease == 0 {
             notes.adjust("jump", "multi-paxos.setting.no_lease");
+        }
+    }
+
+    fn directive_notes(setup: &Setup<Self>, notes: &mut SettingNotes) {
+        for (node, directive) in &setup.directives {
+            if matches!(directive, Directive::Promised(ballot) if *ballot < initial_disk(setup, *node).promised) {
+                notes.directive("promised", *node, SettingEffect::Ignored("multi-paxos.setting.promised"));
+            }
         }
     }
 

@@ -61,6 +61,7 @@ multi-paxos.parameter.batch: { en: "Catch-up batch size", zh: "追赶批量大�
 multi-paxos.parameter.window: { en: "Pipeline window (α)", zh: "流水线窗口（α）" }
 multi-paxos.parameter.lease: { en: "Lease duration (0: none)", zh: "租约时长（0 为无）" }
 multi-paxos.setting.no_lease: { en: "Without a lease, the clock only sets the timestamps in messages, and no decision depends on them.", zh: "没有租约时，时钟只决定消息中的时间戳，任何决策都不依赖它们。" }
+multi-paxos.setting.promised: { en: "No effect: the node has already promised a higher ballot, in its log or in another “promised” directive.", zh: "不起作用：该节点已在其日志或另一条“promised”指令中承诺了更高的提案编号。" }
 
 # Notes: phase 1
 multi-paxos.election: { en: "%{node} starts ballot %{round}.%{node} for all slots from %{slot}: its election timeout elapsed or was triggered manually", zh: "%{node} 以提案编号 %{round}.%{node} 发起选举，涵盖槽位 %{slot} 起的所有槽位：选举超时已到或被手动触发" }

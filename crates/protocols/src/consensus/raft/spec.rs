@@ -5,7 +5,7 @@ use super::node::Node;
 use super::{Config, Directive, Raft, oracle, properties};
 use crate::api::metadata::folder;
 use crate::api::oracle::{FinalState, OracleError};
-use crate::api::settings::SettingNotes;
+use crate::api::settings::{SettingEffect, SettingNotes, initial_disk};
 use crate::api::spec::{MetricInfo, MutantInfo, Names, Property, Spec, default_setup, process_name};
 use crate::blocks::replicated_log;
 use crate::blocks::replicated_log::{ReplicatedLog, leader, log_text, parse_log};
@@ -31,6 +31,14 @@ impl Spec for Raft {
     fn setting_notes(node_count: u16, _: &Config, notes: &mut SettingNotes) {
         notes.ignore_clock_jumps();
         notes.ignore_if(node_count == 1, &["batch"], "nodes");
+    }
+
+    fn directive_notes(setup: &Setup<Self>, notes: &mut SettingNotes) {
+        for (node, directive) in &setup.directives {
+            if matches!(directive, Directive::Term(term, _) if *term < initial_disk(setup, *node).term) {
+                notes.directive("term", *node, SettingEffect::Adjusted("raft.setting.term"));
+            }
+        }
     }
 
     fn condition(world: &World<Self>, words: &[&str]) -> Option<bool> {

@@ -165,6 +165,8 @@ impl Node {
             cx.note("raft-production.bound", &[]);
         } else if self.leader_state().is_none() && self.leader.take().is_some() {
             cx.note("raft-production.forgets", &[]);
+        } else {
+            cx.note("raft-production.forgets_nothing", &[]);
         }
     }
 

@@ -10,7 +10,12 @@ impl Node {
     /// Starts a transfer. The leader stops appending entries, so that the target can catch up.
     pub(super) fn begin_transfer(&mut self, cx: &mut Cx<'_, RaftProduction>, to: ProcessId) {
         let (others, facts) = (self.members().voters.without(cx.me()), [("to", Fact::Process(to))]);
-        let Role::Leader(state) = &mut self.role else { return };
+        let Role::Leader(state) = &mut self.role else {
+            if self.leader.is_none() {
+                cx.note("raft-production.handover.no_leader", &facts);
+            }
+            return;
+        };
         if !others.contains(to) {
             return cx.note("raft-production.handover.refused", &facts);
         }

@@ -27,6 +27,7 @@ raft-production.disregards: { en: "%{node} ignores the request from %{candidate}
 raft-production.lost: { en: "%{node} reverts to follower: too many voters have rejected it", zh: "%{node} 转为跟随者：拒绝票过多" }
 raft-production.bound: { en: "%{node} keeps waiting: a lease that it granted may not have expired", zh: "%{node} 继续等待：它授予的租约可能尚未到期" }
 raft-production.forgets: { en: "%{node} forgets its leader and may vote again", zh: "%{node} 清除已知的领导者，可以再次投票" }
+raft-production.forgets_nothing: { en: "%{node} follows no leader, so it has none to forget", zh: "%{node} 没有跟随任何领导者，因此无需清除" }
 raft-production.out_of_touch: { en: "%{node} steps down: no quorum has responded within an election timeout", zh: "%{node} 退位：一个选举超时内响应的服务器不足法定人数" }
 raft-production.succeeds: { en: "%{node} immediately starts an election for term %{term} at the leader's request", zh: "%{node} 应领导者的要求，立即发起任期 %{term} 的选举" }
 raft-production.sends_on: { en: "%{node} is transferring leadership and redirects %{client} to %{to}", zh: "%{node} 正在转移领导权，将 %{client} 重定向到 %{to}" }
@@ -35,6 +36,7 @@ raft-production.read.round: { en: "%{node} sends heartbeat round %{round} for %{
 raft-production.read.served: { en: "%{node} serves %{client}'s read at index %{index}", zh: "%{node} 以索引 %{index} 处的状态响应 %{client} 的读请求" }
 raft-production.read.leased: { en: "%{node} serves %{client}'s read under its lease, at index %{index}", zh: "%{node} 凭租约以索引 %{index} 处的状态响应 %{client} 的读请求" }
 raft-production.handover.refused: { en: "%{node} cannot transfer leadership to %{to}: the target must be another voter", zh: "%{node} 无法将领导权转移给 %{to}：目标必须是另一个投票者" }
+raft-production.handover.no_leader: { en: "%{node} knows no leader, and ignores the request to transfer leadership to %{to}", zh: "%{node} 没有已知的领导者，忽略将领导权转移给 %{to} 的请求" }
 raft-production.handover.resigns: { en: "%{node} steps down without a successor: leadership transfer is off", zh: "%{node} 直接退位，没有继任者：领导权转移已关闭" }
 raft-production.handover.begins: { en: "%{node} stops accepting writes to transfer leadership to %{to}", zh: "%{node} 停止接受写入，准备将领导权转移给 %{to}" }
 raft-production.handover.now: { en: "%{node} sends TimeoutNow to %{to}", zh: "%{node} 向 %{to} 发送 TimeoutNow" }
@@ -94,7 +96,7 @@ raft-production.parameter.spares: { en: "Initial non-members", zh: "初始非成
 raft-production.parameter.election_timeout: { en: "Election timeout", zh: "选举超时" }
 raft-production.parameter.heartbeat: { en: "Heartbeat interval", zh: "心跳间隔" }
 raft-production.parameter.batch: { en: "Maximum entries per AppendEntries", zh: "每条 AppendEntries 的条目上限" }
-raft-production.setting.log_only: { en: "Without leader stickiness, a pre-vote only compares logs. Pre-Vote as defined in §9.6 also requires that the voter has not heard from a leader recently.", zh: "未启用领导者粘性时，预投票只比较日志。§9.6 定义的预投票还要求投票者近期没有收到领导者的消息。" }
+raft-production.setting.log_only: { en: "Without leader stickiness, a pre-vote only compares terms and logs. Pre-Vote as defined in §9.6 also requires that the voter has not heard from a leader recently.", zh: "未启用领导者粘性时，预投票只比较任期和日志。§9.6 定义的预投票还要求投票者近期没有收到领导者的消息。" }
 raft-production.setting.leased: { en: "Only the leader stops ignoring candidates: with lease reads, a follower that has granted a lease always ignores them.", zh: "只有领导者不再忽略候选人：使用租约读时，已授予租约的跟随者始终忽略候选人。" }
 
 # Properties

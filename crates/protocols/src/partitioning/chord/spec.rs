@@ -43,8 +43,9 @@ impl Spec for Chord {
 
     fn setting_notes(node_count: u16, config: &Config, notes: &mut SettingNotes) {
         notes.ignore_if(node_count == 1, &["stable", "shortcuts"], "nodes");
-        notes.ignore_if(dht::initial_members(node_count, config.spare) == 1, &["stable"], "spare");
-        if config.successors > node_count.into() {
+        let members = dht::initial_members(node_count, config.spare);
+        notes.ignore_if(members == 1, &["stable"], "spare");
+        if config.successors > members.into() {
             notes.adjust("successors", "chord.setting.successors");
         }
         dht::note_spare_limit(node_count, config.spare, notes);

@@ -11,7 +11,7 @@ chord.parameter.spare: { en: "Spare nodes (can join later)", zh: "可稍后加�
 chord.parameter.stabilise: { en: "Stabilisation interval", zh: "稳定化间隔" }
 chord.parameter.fix_fingers: { en: "Finger refresh interval (fix_fingers)", zh: "指针表刷新间隔（fix_fingers）" }
 chord.parameter.timeout: { en: "Failure detection timeout", zh: "故障检测超时" }
-chord.setting.successors: { en: "The ring has fewer nodes than this, so each list names every node and each node stores every key.", zh: "环上的节点数少于此值，因此每个列表包含所有节点，每个节点保存所有键。" }
+chord.setting.successors: { en: "While the ring has fewer nodes than this, each list names every node and each node stores every key. A spare node counts once it has joined.", zh: "环上的节点数少于此值时，每个列表包含所有节点，每个节点保存所有键。备用节点加入后才计入。" }
 
 # Properties and mutants
 chord.mutant.no-successor-list: { en: "A node keeps only one successor.", zh: "节点只记住一个后继。" }

@@ -44,8 +44,9 @@ impl Spec for Placement {
     fn setting_notes(count: u16, config: &Config, notes: &mut SettingNotes) {
         let servers = u32::from(count.saturating_sub(1));
         notes.ignore_clock_jumps();
-        notes.limit("spare", config.spare, config.spare.min(servers.saturating_sub(1)), "nodes");
-        if config.replicas > servers {
+        let spare = config.spare.min(servers.saturating_sub(1));
+        notes.limit("spare", config.spare, spare, "nodes");
+        if config.replicas > servers - spare {
             notes.adjust("replicas", "placement.setting.replicas");
         }
         if !matches!(config.scheme, Scheme::Ring | Scheme::BoundedLoads) {

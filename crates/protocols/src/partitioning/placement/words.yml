@@ -90,5 +90,5 @@ placement.leave-or-crash.say.end: { en: "n2 has crashed. The other servers take 
 placement.says.bequest: { en: "Hands off the keys of a server that is leaving.", zh: "移交即将离开的服务器上的键。" }
 
 # Settings that do not take effect as written
-placement.setting.replicas: { en: "There are fewer servers than replicas, so each server stores one replica of every key.", zh: "服务器少于副本数，因此每台服务器保存每个键的一个副本。" }
+placement.setting.replicas: { en: "While there are fewer members than replicas, each member stores one replica of every key. A spare server counts once it has joined.", zh: "成员数少于副本数时，每个成员保存每个键的一个副本。备用服务器加入后才计入成员。" }
 placement.setting.points: { en: "Affects only the table that compares the schemes: this scheme has no virtual nodes.", zh: "只影响各方案的对比表：该方案没有虚拟节点。" }

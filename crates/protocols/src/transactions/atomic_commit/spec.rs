@@ -1,12 +1,14 @@
 //! Registry metadata shared by the commit protocols: properties, parameter ranges, conditions and metrics.
 
-use super::Outcome;
+use super::placement::Placement;
 use super::site::CommitProtocol;
+use super::{Directive, Outcome};
+use crate::api::settings::{SettingEffect, SettingNotes};
 use crate::api::spec::{MetricInfo, Property, names_of};
 use crate::api::words::{Words, words};
 use crate::blocks::kv::Key;
 use crate::blocks::why::alive;
-use consistory_kernel::{MS, ParameterKind, World};
+use consistory_kernel::{MS, ParameterKind, ProcessId, World};
 use consistory_scene::Severity;
 
 /// The translations shared by the commit protocols.
@@ -178,4 +180,13 @@ pub fn is_quiet<P: CommitProtocol>(world: &World<P>) -> bool {
         let is_collecting = coordinated.iter().any(|(_, is_undecided)| *is_undecided);
         site.running.is_empty() && site.parts.is_empty() && !is_collecting
     })
+}
+
+/// Records the `vote` directives that name a node other than a participant.
+pub(crate) fn note_unused_votes(directives: &[(ProcessId, Directive)], placement: Placement, notes: &mut SettingNotes) {
+    for (node, Directive::VoteNo) in directives {
+        if !placement.has(*node) {
+            notes.directive("vote", *node, SettingEffect::Ignored("transaction.setting.no_participant"));
+        }
+    }
 }

@@ -11,6 +11,7 @@ transaction.outcome.abort: { en: "abort", zh: "中止" }
 transaction.vote.yes: { en: "yes", zh: "赞成" }
 transaction.vote.no: { en: "no", zh: "反对" }
 transaction.vote.read_only: { en: "read-only", zh: "只读" }
+transaction.setting.no_participant: { en: "No effect: only participants (RMs) vote, and this node is not one.", zh: "不起作用：只有参与者（RM）投票，而该节点不是参与者。" }
 
 # Cards
 transaction.role.coordinator: { en: "Coordinator", zh: "协调者" }

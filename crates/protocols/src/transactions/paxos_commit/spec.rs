@@ -41,6 +41,10 @@ impl Spec for PaxosCommit {
         }
     }
 
+    fn directive_notes(setup: &Setup<Self>, notes: &mut SettingNotes) {
+        spec::note_unused_votes(&setup.directives, setup.config.roles(setup.nodes).placement(), notes);
+    }
+
     /// The manager is drawn above the RMs, and the acceptors below them.
     fn names(nodes: u16, config: &Config) -> Names {
         config.roles(nodes).names()

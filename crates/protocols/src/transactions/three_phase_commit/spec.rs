@@ -2,7 +2,7 @@
 
 use super::mutants::Mutant;
 use super::node::{Node, Stage};
-use super::{Config, MANAGER, ThreePhaseCommit, properties};
+use super::{Config, MANAGER, ThreePhaseCommit, placement, properties};
 use crate::api::metadata::folder;
 use crate::api::oracle::{FinalState, OracleError};
 use crate::api::settings::SettingNotes;
@@ -25,8 +25,14 @@ impl Spec for ThreePhaseCommit {
         default_setup(4, Config::textbook())
     }
 
-    fn setting_notes(_: u16, _: &Config, notes: &mut SettingNotes) {
+    fn setting_notes(node_count: u16, _: &Config, notes: &mut SettingNotes) {
         notes.ignore_clock_jumps();
+        // A single node commits without a vote.
+        notes.ignore_if(node_count == 1, &["vote"], "nodes");
+    }
+
+    fn directive_notes(setup: &Setup<Self>, notes: &mut SettingNotes) {
+        spec::note_unused_votes(&setup.directives, placement(setup.nodes), notes);
     }
 
     /// Atomicity requires a lossless network, and timeouts that distinguish failed processes from slow ones.

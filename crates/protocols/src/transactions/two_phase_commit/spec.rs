@@ -33,6 +33,10 @@ impl Spec for TwoPhaseCommit {
         notes.ignore_if(node_count < 3, &["cooperative"], "nodes");
     }
 
+    fn directive_notes(setup: &Setup<Self>, notes: &mut SettingNotes) {
+        spec::note_unused_votes(&setup.directives, setup.config.placement(setup.nodes), notes);
+    }
+
     /// The coordinator is drawn above the participants. If it shares the first participant's node, that node is rm1.
     fn names(nodes: u16, config: &Config) -> Names {
         match config.begin(nodes) {

@@ -4,6 +4,7 @@ mod analysis;
 mod consensus;
 mod convergence;
 mod dht;
+mod directives;
 mod late_messages;
 mod load;
 mod membership;

@@ -156,16 +156,13 @@ impl AnyWorld {
         let waits = |entry: Scheduled| {
             entry.served && entry.time > now && self.waits_at(entry) == Some(node) && !self.is_stale(entry)
         };
-        let arrived_at = |entry: Scheduled| match entry.kind {
-            EventKind::Flight(slot) => self.flights.get(slot).map(|flight| flight.arrives_at),
-            EventKind::Timer(_) => self.machines.timer_by_sequence(node, entry.sequence).map(|armed| armed.fires_at),
-            EventKind::Retry(_)
-            | EventKind::GiveUp(_)
-            | EventKind::Arrival(_)
-            | EventKind::Flap(_)
-            | EventKind::Written(_)
-            | EventKind::Fault
-            | EventKind::ClearFault => None,
+        // Only messages and timers wait: see `waits_at`.
+        let arrived_at = |entry: Scheduled| {
+            if let EventKind::Flight(slot) = entry.kind {
+                self.flights.get(slot).map(|flight| flight.arrives_at)
+            } else {
+                self.machines.timer_by_sequence(node, entry.sequence).map(|armed| armed.fires_at)
+            }
         };
         let waiting = queue.take(waits);
         let waiting: Vec<Scheduled> = waiting

@@ -33,6 +33,19 @@ pub fn require(holds: bool, requirement: &'static str) -> Result<(), OracleError
     if holds { Ok(()) } else { Err(OracleError::Violated(requirement)) }
 }
 
+/// Requires that a history satisfies a consistency model. The run is excused if the checker cannot decide.
+pub(crate) fn require_history<O: ClientOp>(
+    history: &History,
+    model: Model,
+    requirement: &'static str,
+) -> Result<(), OracleError> {
+    let case = Case { history, object: O::OBJECT, initial: &O::OBJECT.initial() };
+    match check_model(case, model, &mut Budget::default()).is_valid() {
+        Some(is_valid) => require(is_valid, requirement),
+        None => Err(OracleError::Excused("the consistency checker is undecided")),
+    }
+}
+
 /// An operation as its client observed it.
 #[derive(Clone, Debug)]
 #[non_exhaustive]
@@ -173,15 +186,16 @@ impl<'a, P: Spec> FinalState<'a, P> {
 
     /// Requires that the client history satisfies a consistency model. The run is excused if the checker cannot decide.
     pub fn require_model(&self, model: Model) -> Result<(), OracleError> {
-        let case = Case { history: &self.history(), object: P::Op::OBJECT, initial: &P::Op::OBJECT.initial() };
-        match check_model(case, model, &mut Budget::default()).is_valid() {
-            Some(is_valid) => require(is_valid, "the consistency model of the client history"),
-            None => Err(OracleError::Excused("the consistency checker is undecided")),
-        }
+        require_history::<P::Op>(&self.history(), model, "the consistency model of the client history")
     }
 
     /// Returns the client history in the form that the consistency checkers take.
     pub fn history(&self) -> History {
+        self.record(|_| true).history()
+    }
+
+    /// Records the client operations that `is_included` selects. Process 0 remains unused.
+    pub(crate) fn record(&self, is_included: impl Fn(&P::Op) -> bool) -> Recorder {
         let mut recorder = Recorder::default();
         // A client continues as a new process after an unknown outcome, because that operation may still take effect.
         let mut timeouts: Map<ProcessId, u64> = Map::new();
@@ -189,6 +203,8 @@ impl<'a, P: Spec> FinalState<'a, P> {
             let timeouts = timeouts.entry(event.client).or_default();
             let process = *timeouts << u16::BITS | u64::from(event.client.0);
             let result = match &event.stage {
+                OperationStage::Invoked(op) if !is_included(op.get()) => continue,
+                OperationStage::Ended(_) if recorder.pending(process).is_none() => continue,
                 OperationStage::Invoked(op) => {
                     let (key, call) = op.get::<P::Op>().call();
                     let invoked = recorder.invoke(process, key, call, event.time);
@@ -208,6 +224,6 @@ impl<'a, P: Spec> FinalState<'a, P> {
             };
             result.expect("a client has one operation in progress at a time");
         }
-        recorder.history()
+        recorder
     }
 }

@@ -8,7 +8,7 @@ use crate::blocks::oracle::{converged, require_linearizable, require_linearizabl
 pub(super) fn check(state: &FinalState<'_, MultiPaxos>) -> Result<(), OracleError> {
     let store = converged(state.nodes().map(|(_, node)| &node.store))?;
     if state.config().lease == 0 {
-        require_linearizable(&state.operations(), store)
+        require_linearizable(state, store)
     } else {
         require_linearizable_with_leases(state, store)
     }

@@ -12,7 +12,7 @@ pub(super) fn check(state: &FinalState<'_, RaftProduction>) -> Result<(), Oracle
     let members = state.nodes().filter(|(id, _)| leader.members().all().contains(*id));
     let store = converged(members.map(|(_, node)| &node.store))?;
     match state.config().reads {
-        Reads::Log | Reads::Index => require_linearizable(&state.operations(), store),
+        Reads::Log | Reads::Index => require_linearizable(state, store),
         Reads::Lease => require_linearizable_with_leases(state, store),
     }
 }

@@ -83,18 +83,16 @@ impl Master {
                 self.incarnations.remove(&from);
                 self.announce(cx);
             }
-            Event::Message { from, message } => self.store.on_message(cx, from, message, monitor_events),
-            Event::Timer(Timer::Leave) => self.store.hand_off(cx, monitor_events),
             Event::Timer(Timer::Tick) => {
-                cx.set_timer_after(Timer::Tick, cx.config().heartbeat);
                 for dead in self.silence.tick() {
                     self.incarnations.remove(&dead);
                 }
                 self.recovery_ticks = self.recovery_ticks.saturating_sub(1);
                 self.announce(cx);
-                self.store.offer(cx);
             }
+            Event::Message { .. } | Event::Timer(Timer::Leave) => {}
         }
+        self.store.step(cx, event, monitor_events);
     }
 
     fn announce(&mut self, cx: &mut Cx<'_, Placement>) {

@@ -27,17 +27,12 @@ impl Server {
         event: Event<Placement>,
         monitor_events: &mut Vec<MonitorEvent>,
     ) {
+        let incarnation = self.incarnation;
         match event {
-            Event::Timer(Timer::Tick) => {
-                cx.set_timer_after(Timer::Tick, cx.config().heartbeat);
-                cx.send(MASTER, Message::Heartbeat { incarnation: self.incarnation, epoch: self.store.epoch() });
-                self.store.offer(cx);
-            }
-            Event::Timer(Timer::Leave) => {
-                cx.send(MASTER, Message::Goodbye { incarnation: self.incarnation });
-                self.store.hand_off(cx, monitor_events);
-            }
-            Event::Message { from, message } => self.store.on_message(cx, from, message, monitor_events),
+            Event::Timer(Timer::Tick) => cx.send(MASTER, Message::Heartbeat { incarnation, epoch: self.store.epoch() }),
+            Event::Timer(Timer::Leave) => cx.send(MASTER, Message::Goodbye { incarnation }),
+            Event::Message { .. } => {}
         }
+        self.store.step(cx, event, monitor_events);
     }
 }

@@ -2,11 +2,11 @@
 //! not own once all owners have confirmed it.
 
 use super::master::View;
-use super::node::{Message, MonitorEvent, Transfer};
+use super::node::{Message, MonitorEvent, Timer, Transfer};
 use super::schemes::Layout;
 use super::{Mutant, Placement};
 use crate::blocks::control_nodes::MASTER;
-use consistory_kernel::{Cx, Fact, Map, NodeSet, ProcessId};
+use consistory_kernel::{Cx, Event, Fact, Map, NodeSet, ProcessId};
 use std::rc::Rc;
 
 #[derive(Clone, Debug, Hash)]
@@ -34,7 +34,24 @@ impl Store {
         }
     }
 
-    pub(super) fn on_message(
+    /// Does the work that the master and the servers have in common, after their own part of the step.
+    pub(super) fn step(
+        &mut self,
+        cx: &mut Cx<'_, Placement>,
+        event: Event<Placement>,
+        monitor_events: &mut Vec<MonitorEvent>,
+    ) {
+        match event {
+            Event::Timer(Timer::Tick) => {
+                cx.set_timer_after(Timer::Tick, cx.config().heartbeat);
+                self.offer(cx);
+            }
+            Event::Timer(Timer::Leave) => self.hand_off(cx, monitor_events),
+            Event::Message { from, message } => self.on_message(cx, from, message, monitor_events),
+        }
+    }
+
+    fn on_message(
         &mut self,
         cx: &mut Cx<'_, Placement>,
         from: ProcessId,
@@ -114,7 +131,7 @@ impl Store {
     }
 
     /// Offers each owner the keys that it is not known to hold.
-    pub(super) fn offer(&self, cx: &mut Cx<'_, Placement>) {
+    fn offer(&self, cx: &mut Cx<'_, Placement>) {
         let Some(view) = &self.view else { return };
         let mut batches = self.unconfirmed(cx.me(), view);
         while let Some((owner, keys)) = batches.pop_first() {
@@ -124,7 +141,7 @@ impl Store {
 
     /// Sends the keys to their next owners, in the last step of a node that leaves. It cannot wait for receipts, and the
     /// owners may be leaving too, so the master gets a copy and waits in its place.
-    pub(super) fn hand_off(&self, cx: &mut Cx<'_, Placement>, monitor_events: &mut Vec<MonitorEvent>) {
+    fn hand_off(&self, cx: &mut Cx<'_, Placement>, monitor_events: &mut Vec<MonitorEvent>) {
         let (me, epoch) = (cx.me(), self.epoch());
         let rest = self.view.as_ref().map(|view| Layout { members: view.layout.members.without(me), ..view.layout });
         let mut batches = match rest.filter(|rest| !rest.members.is_empty()) {

@@ -4,7 +4,7 @@ use super::PrimaryBackup;
 use super::log::{Command, Epoch};
 use crate::api::oracle::{FinalState, OracleError, require};
 use crate::blocks::kv::Store;
-use crate::blocks::oracle::{converged, require_linearizable, updates};
+use crate::blocks::oracle::{converged, require_linearizable, require_linearizable_updates};
 
 /// Requires that the nodes have converged on the state that their logs produce, and that the writes and reads are
 /// linearizable if the parameters guarantee that.
@@ -22,7 +22,7 @@ pub(super) fn check(state: &FinalState<'_, PrimaryBackup>) -> Result<(), OracleE
         }
         require(replayed == *store, "agreement between log and store")?;
     }
-    match require_linearizable(&operations, store) {
+    match require_linearizable(state, store) {
         Err(OracleError::Violated(_)) => {}
         verdict => return verdict,
     }
@@ -31,7 +31,7 @@ pub(super) fn check(state: &FinalState<'_, PrimaryBackup>) -> Result<(), OracleE
     let keeps_writes =
         acks > 0 && configs.iter().all(|config| config.fencing && config.acks_needed(node_count) == acks);
     let has_failed_over = state.nodes().any(|(_, node)| node.epoch() != Epoch::BOOT);
-    match require_linearizable(&updates(state), store) {
+    match require_linearizable_updates(state, store) {
         Err(OracleError::Violated(_)) if has_failed_over && !keeps_writes => {
             return Err(OracleError::Excused("a failover has lost a write, which the parameters allow"));
         }

@@ -1,31 +1,20 @@
 //! Outside a protocol's failure model and with extreme parameters, properties may fail, but neither the run nor its
 //! views may panic.
 
+use crate::statements::{FAULTS, execute};
 use consistory_kernel::{Chooser, Journal, MS, Moment, ParameterKind, ProcessId, Purpose, Setting};
 use consistory_protocols::AnySpec;
 use consistory_protocols::api::scene_builder;
 use consistory_scene::Subject;
-use consistory_session::scenario::edits_of_statement;
 
-const FAULTS: &[&str] = &[
+/// The statements that are drawn besides the ordinary faults and the protocol's own.
+const MORE_STATEMENTS: &[&str] = &[
     "crash ? tear-disk 2",
-    "crash ?",
     "crash ? lose-disk",
-    "restart ?",
-    "heal all",
-    "heal all",
-    "pause ?",
-    "timeout ?",
-    "partition {?}",
     "jump ? -1s",
     "jump ? +3600s",
-    "slow ? 30ms",
     "slow-disk ? 30ms",
-    "set duplicate=30%",
     "set latency=exp:40ms",
-    "set loss=20%",
-    "leave ?",
-    "join ?",
     "client c1 write x 1",
     "client c1 read x",
 ];
@@ -52,15 +41,11 @@ fn run(spec: &'static AnySpec, seed: u64) -> u32 {
             parameter.set(&mut setup.config, &end);
         }
     }
-    let (mut journal, statements) = (Journal::disabled(), [FAULTS, spec.tried].concat());
+    let (mut journal, statements) = (Journal::disabled(), [FAULTS, MORE_STATEMENTS, spec.tried].concat());
     let mut world = setup.world(&mut journal).expect("it can run");
     for _ in 0..40 {
         let node = ProcessId(draw(setup.nodes.into()).try_into().expect("they are few"));
-        let statement = statements[draw(statements.len())].replace('?', &setup.names().name(node));
-        // A rejected edit changes nothing.
-        for edit in edits_of_statement(&setup, &statement).unwrap_or_default() {
-            let _ = world.apply(&edit, &mut journal);
-        }
+        execute(&setup, &mut world, statements[draw(statements.len())], node);
         let answers = spec.inspector();
         let _ = (
             scene_builder::scene(spec, &world),

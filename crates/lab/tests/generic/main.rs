@@ -8,8 +8,10 @@ mod load;
 mod oracles;
 mod quorums;
 mod random_faults;
+mod recovery;
 mod replays;
 mod settings;
+mod statements;
 mod systems;
 
 use consistory_protocols::{AnySpec, SPECS, spec_of};

@@ -1,12 +1,12 @@
 //! A parameter or statement changes some run, unless the protocol says that it has no effect; then it changes none.
 
+use crate::statements::{FAULTS, execute};
 use consistory_kernel::{
     AnyWorld, Chooser, Edit, Journal, Latency, MS, Moment, OpKind, ParameterKind, ProcessId, Purpose, Setting,
 };
 use consistory_protocols::api::settings::{SettingEffect, SettingNotes};
-use consistory_protocols::{AnyParameter, AnySetup, AnySpec};
-use consistory_session::scenario::edits_of_statement;
-use consistory_session::scenario::parameters::value_text;
+use consistory_protocols::{AnyParameter, AnySetup, AnySpec, spec_of};
+use consistory_session::scenario::parameters::{self, value_text};
 
 /// The number of seeds within which a setting must change a run.
 const SEEDS_FOR_EFFECT: u64 = 1_000;
@@ -14,27 +14,11 @@ const SEEDS_FOR_EFFECT: u64 = 1_000;
 /// The number of seeds for which an ignored or limited setting must not change the run.
 const SEEDS_FOR_NO_EFFECT: u64 = 2;
 
+/// The number of seeds for which an adjusted setting must act as its note says.
+const SEEDS_FOR_ADJUSTMENT: u64 = 30;
+
 /// The maximum number of events in a run.
 const EVENTS: u32 = 4_000;
-
-/// Statements from which runs are drawn, besides client operations and the protocol's own. `?` is a random node.
-const FAULTS: &[&str] = &[
-    "crash ?",
-    "crash ?",
-    "restart ?",
-    "heal all",
-    "heal all",
-    "pause ?",
-    "timeout ?",
-    "partition {?}",
-    "slow ? 30ms",
-    "jump ? +300ms",
-    "set loss=20%",
-    "set loss=0%",
-    "set duplicate=20%",
-    "leave ?",
-    "join ?",
-];
 
 /// Statements that not every protocol reacts to: the keyword, an example, and a form that changes nothing.
 const STATEMENTS: &[(&str, &str, &str)] = &[
@@ -69,11 +53,7 @@ impl<'a> RandomRun<'a> {
 
     fn execute(&mut self, statement: &str) {
         let node = self.draw_process(0, self.setup.nodes);
-        let statement = statement.replace('?', &self.setup.names().name(node));
-        for edit in edits_of_statement(self.setup, &statement).unwrap_or_default() {
-            // A rejected edit changes nothing.
-            let _ = self.world.apply(&edit, &mut Journal::disabled());
-        }
+        execute(self.setup, &mut self.world, statement, node);
     }
 
     fn invoke(&mut self) {
@@ -124,14 +104,22 @@ impl<'a> RandomRun<'a> {
 }
 
 /// Runs both in lockstep, and returns whether they ever differ.
-fn diverge(mut one: RandomRun<'_>, mut other: RandomRun<'_>) -> bool {
-    let observe = |run: &RandomRun<'_>| {
+fn diverge(one: RandomRun<'_>, other: RandomRun<'_>) -> bool {
+    diverge_in(one, other, |run| {
         let (spec, world) = (run.setup.spec, &run.world);
         // The digest includes the edits, so it cannot be used to compare statements.
         let state = if run.extra.is_some() { spec.instruments().fingerprint(world) } else { world.digest() };
         let metrics: Vec<_> = spec.inspector().figures(world).iter().map(|metric| metric.value).collect();
         (state, world.counters(), world.next_time(), world.reached(), metrics)
-    };
+    })
+}
+
+/// Runs both in lockstep, and returns whether they ever differ in what `observe` returns.
+fn diverge_in<T: PartialEq>(
+    mut one: RandomRun<'_>,
+    mut other: RandomRun<'_>,
+    observe: impl Fn(&RandomRun<'_>) -> T,
+) -> bool {
     loop {
         let goes_on = one.advance() & other.advance();
         let differs = observe(&one) != observe(&other);
@@ -261,6 +249,58 @@ fn a_limited_parameter_acts_like_its_limit() {
                     assert!(!(1..=SEEDS_FOR_NO_EFFECT).any(differs), "{}: {name}={value} is not {limit}", spec.id);
                 }
             }
+        }
+    }
+}
+
+/// Returns a protocol's setup with settings such as `nodes=2 layout=apart`.
+fn configured(id: &str, settings: &str) -> AnySetup {
+    let mut setup = spec_of(id).expect("it is registered").defaults();
+    for (name, value) in settings.split_whitespace().filter_map(|setting| setting.split_once('=')) {
+        parameters::set(&mut setup, name, value).unwrap_or_else(|error| panic!("{id}: {name}={value}: {error:?}"));
+    }
+    setup
+}
+
+#[track_caller]
+fn assert_adjusted(setup: &AnySetup, subject: &str) {
+    let effect = notes(setup).get(subject).map(|note| note.effect);
+    assert!(matches!(effect, Some(SettingEffect::Adjusted(_))), "{}: {subject}: {effect:?}", setup.spec.id);
+}
+
+/// The digest and the metrics may differ, because a message or a table can show the value as written.
+#[test]
+fn an_adjusted_parameter_causes_the_same_traffic_as_the_value_that_its_note_names() {
+    for (id, context, subject, written, equivalent) in [
+        ("paxos", "backoff=fixed", "retry", "50ms..900ms", "50ms..50ms"),
+        ("paxos-commit", "nodes=2", "layout", "apart", "leader"),
+        ("placement", "servers=3", "replicas", "9", "3"),
+        ("placement", "scheme=jump", "points", "1000", "1"),
+        ("load-balancing", "policy=least-connections", "hot", "50%", "0%"),
+    ] {
+        let [one, other] = [written, equivalent].map(|value| configured(id, &format!("{context} {subject}={value}")));
+        assert_adjusted(&one, subject);
+        for seed in 1..=SEEDS_FOR_ADJUSTMENT {
+            let [one, other] = [&one, &other].map(|setup| RandomRun::new(setup, seed, None));
+            assert!(!diverge_in(one, other, |run| run.world.counters()), "{id}: {subject}={written}, seed {seed}");
+        }
+    }
+}
+
+#[test]
+fn a_clock_jump_that_only_changes_timestamps_does_not_change_the_traffic() {
+    let (keyword, example, neutral) = STATEMENTS[0];
+    for (id, settings) in [
+        ("multi-paxos", "lease=0ms"),
+        ("primary-backup", "lease=0ms"),
+        ("heartbeats", "detector=timeout"),
+        ("election", "algorithm=ring"),
+    ] {
+        let setup = configured(id, settings);
+        assert_adjusted(&setup, keyword);
+        for seed in 1..=SEEDS_FOR_ADJUSTMENT {
+            let [one, other] = [example, neutral].map(|extra| RandomRun::new(&setup, seed, Some(extra)));
+            assert!(!diverge_in(one, other, |run| run.world.counters()), "{id}, seed {seed}");
         }
     }
 }

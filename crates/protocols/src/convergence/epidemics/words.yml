@@ -62,7 +62,7 @@ epidemics.peers.tree: { en: "Tree", zh: "树形" }
 epidemics.parameter.connections: { en: "Connection limit per round (0: unlimited)", zh: "每轮连接数上限（0 表示不限）" }
 epidemics.parameter.hunt: { en: "Hunt limit (retries when a peer is busy)", zh: "对方忙时改试的节点数（hunt limit）" }
 epidemics.parameter.certificates: { en: "Death certificate (tombstone) retention", zh: "死亡证明（墓碑）保留时间" }
-epidemics.setting.no_rounds: { en: "Direct mail and flooding do not gossip in rounds. This only determines when expired death certificates are discarded.", zh: "直接邮寄和洪泛不按轮次传播。此设置只决定何时丢弃过期的死亡证明。" }
+epidemics.setting.no_rounds: { en: "Direct mail and flooding do not gossip in rounds. This only determines when expired death certificates are discarded, and how the charts and metrics count rounds.", zh: "直接邮寄和洪泛不按轮次传播。此设置只决定何时丢弃过期的死亡证明，以及图表和指标如何计算轮次。" }
 
 # Notes
 epidemics.writes: { en: "%{client} updates %{key} at %{node}", zh: "%{client} 在 %{node} 上更新 %{key}" }

@@ -8,7 +8,7 @@ kademlia.parameter.alpha: { en: "Lookup concurrency (α)", zh: "查找并发度�
 kademlia.parameter.spare: { en: "Spare nodes (can join later)", zh: "可稍后加入的节点数" }
 kademlia.parameter.refresh: { en: "Refresh and republish interval", zh: "刷新与重新发布的间隔" }
 kademlia.parameter.timeout: { en: "Failure detection timeout", zh: "故障检测超时" }
-kademlia.setting.alpha: { en: "A lookup queries only the k closest nodes that it knows, so a round has at most k queries.", zh: "查找只查询已知最近的 k 个节点，因此每轮最多发出 k 个查询。" }
+kademlia.setting.alpha: { en: "A lookup queries only the k closest nodes that it knows, so it sends at most k queries at once. More are in flight only if it learns of closer nodes before earlier queries return.", zh: "查找只查询已知最近的 k 个节点，因此一次最多发出 k 个查询。只有在先前的查询返回之前得知了更近的节点，在途查询才会更多。" }
 
 # Properties and mutants
 kademlia.mutant.evict-oldest: { en: "A full bucket evicts its oldest contact for a new one without pinging it.", zh: "桶满时不经探测就用新联系人替换最旧的联系人。" }

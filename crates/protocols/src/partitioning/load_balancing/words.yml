@@ -160,7 +160,7 @@ load-balancing.order.burst: { en: "Burst of requests: %{all}", zh: "突发 %{all
 # Settings that have no effect
 load-balancing.setting.hot: { en: "Does not affect routing: only the two hashing policies use keys.", zh: "不影响路由：只有两种哈希策略使用键。" }
 load-balancing.setting.stale: { en: "Does not affect routing: this policy does not count outstanding requests.", zh: "不影响路由：该策略不统计未完成的请求。" }
-load-balancing.setting.disk: { en: "Does not slow down requests: the balancer and the servers write nothing to stable storage.", zh: "不会拖慢请求：负载均衡器和服务器都不写入稳定存储。" }
+load-balancing.setting.disk: { en: "The balancer and the servers write nothing to stable storage. Only the node “users” does, once after each restart.", zh: "负载均衡器和服务器都不写入稳定存储。只有“users”节点会写入，每次重启后写一次。" }
 load-balancing.setting.eject_after: { en: "No effect: without a timeout or a queue limit, no request counts as a server’s failure.", zh: "不起作用：没有超时和队列上限时，没有请求会算作服务器的失败。" }
 load-balancing.setting.panic: { en: "No effect: health checks are off, and no server can be ejected.", zh: "不起作用：健康检查已关闭，也没有服务器会被剔除。" }
 load-balancing.setting.rest: { en: "No effect: the circuit breaker is off, and no server can be ejected.", zh: "不起作用：熔断器已关闭，也没有服务器会被剔除。" }

@@ -72,7 +72,7 @@ guide.consistency.price: { en: "A run without faults", zh: "无故障运行" }
 guide.consistency.fresh: { en: "A read always returns the latest write (linearizability)", zh: "读取总能看到最近的写入（线性一致性）" }
 guide.consistency.cut: { en: "Both sides of a partition accept writes", zh: "分区两侧都能写入" }
 guide.consistency.durable: { en: "An acknowledged write survives the loss of a machine", zh: "损失一台机器也不丢已确认的写入" }
-guide.consistency.local: { en: "Each site writes without waiting for a remote site", zh: "各地写入都不必等待远方节点" }
+guide.consistency.local: { en: "Each site writes without waiting for a remote site (within 30 ms)", zh: "各地写入都不必等待远方节点（30 毫秒以内）" }
 guide.consistency.seat: { en: "The last seat is never sold twice (compare-and-set)", zh: "最后一个座位绝不会卖两次（比较并设置）" }
 
 # Keeping devices or sites in step
@@ -83,7 +83,7 @@ guide.sync.tree: { en: "Merkle tree sync", zh: "默克尔树同步" }
 guide.sync.delta-both: { en: "Delta sync, keeping conflicts", zh: "增量同步，保留冲突" }
 guide.sync.tree-both: { en: "Merkle tree sync, keeping conflicts", zh: "默克尔树同步，保留冲突" }
 guide.sync.price: { en: "One of 1,024 entries changes", zh: "1,024 项中有一项改变" }
-guide.sync.thin: { en: "A small change in a large table is cheap to send", zh: "大表中的小改动开销很小" }
+guide.sync.thin: { en: "A small change in a large table is cheap to send (at most 2,000 bytes)", zh: "大表中的小改动开销很小（至多 2,000 字节）" }
 guide.sync.far: { en: "Replicas converge within two round trips on a slow link", zh: "慢速链路上两个往返内完成同步" }
 guide.sync.conflicts: { en: "Concurrent writes keep both values", zh: "并发写入的两个值都保留" }
 guide.sync.wiped: { en: "A device that has lost its disk catches up", zh: "丢失磁盘的设备能重新追上" }
@@ -109,9 +109,9 @@ guide.placement.jump: { en: "Jump hash", zh: "跳跃哈希" }
 guide.placement.maglev: { en: "Maglev hashing", zh: "Maglev 哈希" }
 guide.placement.rendezvous: { en: "Rendezvous hashing", zh: "最高随机权重哈希（HRW）" }
 guide.placement.price: { en: "2,000 keys on eight servers", zh: "八台服务器上的 2,000 个键" }
-guide.placement.grow: { en: "Few keys move when a server is added", zh: "增加服务器时迁移的键很少" }
-guide.placement.shrink: { en: "Few keys move when any server leaves", zh: "任意一台离开时迁移的键很少" }
-guide.placement.even: { en: "Keys are evenly distributed", zh: "键分布均匀" }
+guide.placement.grow: { en: "Few replicas move when a server is added (at most 600, for 2,000 keys)", zh: "增加服务器时迁移的副本很少（2,000 个键至多迁移 600 个副本）" }
+guide.placement.shrink: { en: "Few replicas move when any server leaves (at most 600, for 2,000 keys)", zh: "任意一台离开时迁移的副本很少（2,000 个键至多迁移 600 个副本）" }
+guide.placement.even: { en: "Keys are evenly distributed (standard deviation at most 20 percent of the mean)", zh: "键分布均匀（标准差至多为均值的 20%）" }
 guide.placement.crash: { en: "A crash loses no keys (needs two replicas, with any scheme)", zh: "崩溃不会丢键（任何方案都需要两个副本）" }
 
 # Storing files on disks that fail
@@ -123,7 +123,7 @@ guide.storage.racks: { en: "Replicas in different racks", zh: "副本跨机架�
 guide.storage.price: { en: "Storing 300 MB", zh: "保存 300 MB 数据" }
 guide.storage.pair: { en: "Tolerates any two simultaneous disk failures (needs three replicas)", zh: "任意两块磁盘同时损坏也不丢数据（需要三个副本）" }
 guide.storage.rack: { en: "Tolerates the loss of a whole rack", zh: "整个机架损毁也不丢数据" }
-guide.storage.quick: { en: "Redundancy is restored quickly after a failure", zh: "故障后很快恢复冗余" }
+guide.storage.quick: { en: "Redundancy is restored within 1.8 s of a failure", zh: "故障后 1.8 秒内恢复冗余" }
 
 # Sharing requests among servers
 guide.load.name: { en: "Balancing requests across servers", zh: "把请求分给多台服务器" }
@@ -133,10 +133,10 @@ guide.load.two: { en: "Power of two choices", zh: "两次随机选择（P2C）" 
 guide.load.hash: { en: "Consistent hashing", zh: "一致性哈希" }
 guide.load.bounded: { en: "Bounded-load hashing", zh: "有界负载哈希" }
 guide.load.price: { en: "Identical servers at 60 percent load", zh: "服务器相同，负载六成" }
-guide.load.slow: { en: "A slow server is not overloaded", zh: "慢服务器不会过载" }
-guide.load.stale: { en: "Works with load information that is half a second old", zh: "负载数据滞后半秒也能工作" }
-guide.load.sticky: { en: "Requests for a key favour one server (cache affinity)", zh: "同一个键的请求倾向于同一台服务器（缓存亲和性）" }
-guide.load.hot: { en: "A hot key does not overload any server", zh: "单个热点键不会使任何服务器过载" }
+guide.load.slow: { en: "A slow server is not overloaded (no queue exceeds 25 requests)", zh: "慢服务器不会过载（队列不超过 25 个请求）" }
+guide.load.stale: { en: "Works with load information that is half a second old (mean response time at most 200 ms)", zh: "负载数据滞后半秒也能工作（平均响应时间至多 200 毫秒）" }
+guide.load.sticky: { en: "At least 25 percent of a key’s requests go to one server (cache affinity)", zh: "同一个键至少 25% 的请求发往同一台服务器（缓存亲和性）" }
+guide.load.hot: { en: "A hot key does not overload any server (no queue exceeds 25 requests)", zh: "单个热点键不会使任何服务器过载（队列不超过 25 个请求）" }
 
 # Knowing who has failed
 guide.members.name: { en: "Detecting failed nodes", zh: "检测故障节点" }
@@ -144,7 +144,7 @@ guide.members.timeout: { en: "Heartbeats with a 150 ms timeout", zh: "心跳加 
 guide.members.phi: { en: "Heartbeats with a φ accrual detector", zh: "心跳加 φ 累积故障检测器" }
 guide.members.swim: { en: "SWIM", zh: "SWIM" }
 guide.members.price: { en: "One of five nodes crashes", zh: "五个节点中有一个崩溃" }
-guide.members.quick: { en: "A crash is detected quickly", zh: "崩溃能很快被发现" }
-guide.members.jitter: { en: "Few false positives when network jitter increases", zh: "网络抖动加大时误报很少" }
+guide.members.quick: { en: "A crash is detected within 300 ms on average", zh: "平均 300 毫秒内发现崩溃" }
+guide.members.jitter: { en: "Few false positives when network jitter increases (at most 15 in five seconds)", zh: "网络抖动加大时误报很少（五秒内至多 15 次）" }
 guide.members.link: { en: "One failed link causes no false positives", zh: "单条链路故障不会导致误报" }
-guide.members.many: { en: "Overhead stays low with many nodes", zh: "节点很多时开销仍然很小" }
+guide.members.many: { en: "Overhead stays low with 20 nodes (at most 1,000 messages per second)", zh: "20 个节点时开销仍然很小（每秒至多 1,000 条消息）" }

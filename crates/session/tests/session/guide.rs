@@ -1,7 +1,9 @@
 //! The guide's stored results are current, and the advice that follows from them agrees with the literature.
 
+use consistory_scene::Arg;
 use consistory_session::comparison::ComparisonRun;
 use consistory_session::guide::{Advice, Rejection, Requirements, SEEDS, TOPICS, WORDS};
+use consistory_session::words::{Language, sentence};
 use consistory_session::{Command, Session, open_scenario};
 
 /// Each test simulates a topic again and compares the result with its file. `UPDATE_EXPECT=1` rewrites the files; the
@@ -74,7 +76,7 @@ fn finished(text: &str) -> ComparisonRun {
 
 #[test]
 fn requirements_admit_the_textbook_candidates() {
-    let cases: [(&str, &[&str]); 19] = [
+    let cases: [(&str, &[&str]); 20] = [
         ("consistency.fresh", &["raft", "abd"]),
         ("consistency.cut", &["quorum", "crdt"]),
         ("consistency.durable", &["raft", "abd"]),
@@ -86,6 +88,7 @@ fn requirements_admit_the_textbook_candidates() {
         ("transactions.cut", &["two", "paxos", "saga"]),
         ("transactions.unlocked", &["saga"]),
         ("transactions.isolated.coordinator.cut", &["paxos"]),
+        ("placement.grow.shrink", &["points", "maglev", "rendezvous"]),
         ("placement.grow.shrink.even", &["points", "maglev", "rendezvous"]),
         ("storage.rack", &["serial", "racks"]),
         ("storage.pair.rack.quick", &["racks"]),
@@ -98,6 +101,29 @@ fn requirements_admit_the_textbook_candidates() {
     for (text, expected) in cases {
         assert_eq!(qualified(parse(text)), expected, "{text}");
     }
+}
+
+/// A user selects a requirement by its text, before seeing the threshold in the table.
+#[test]
+fn a_requirement_states_its_threshold() {
+    let numbers = |text: &str| -> Vec<f64> {
+        let text = text.replace(',', "");
+        text.split(|sign: char| !sign.is_ascii_digit() && sign != '.').filter_map(|word| word.parse().ok()).collect()
+    };
+    let mut stated = 0;
+    for (index, topic) in TOPICS.iter().enumerate() {
+        for (trial, row) in topic.trials.iter().zip(Requirements { topic: index, needs: 0 }.advise().outcomes) {
+            let Some(("value", Arg::Text(limit))) = row[0].bar.args.last() else { continue };
+            let limit = sentence(Language::English, limit, &|id| id.to_string());
+            let Some(limit) = numbers(&limit).pop().filter(|limit| *limit > 0.0) else { continue };
+            for language in ["en", "zh"] {
+                let text = WORDS.template(language, trial.name).expect("it is translated");
+                assert!(numbers(text).contains(&limit), "“{text}” does not state {limit}");
+            }
+            stated += 1;
+        }
+    }
+    assert!(stated >= 13, "only {stated} thresholds were found");
 }
 
 #[test]

@@ -3,7 +3,8 @@
 use crate::guide::measure::{Check, Measure, Threshold};
 use crate::guide::trial::{Topic, Trial};
 
-const MOVED: Check = Check::new("guide.moved", Measure::Own("moved"), Threshold::AtMost(1_000)).provided("placed");
+/// An even share is 250 replicas, or 500 with two replicas of each key.
+const MOVED: Check = Check::new("guide.moved", Measure::Own("moved"), Threshold::AtMost(600)).provided("placed");
 
 pub(super) const TOPIC: Topic = Topic {
     id: "placement",

@@ -8,5 +8,5 @@ use crate::blocks::oracle::{converged, require_linearizable};
 /// Requires that all nodes have the same state, and that a linearization of the operations produces it.
 pub(super) fn check(state: &FinalState<'_, Newcomer>) -> Result<(), OracleError> {
     let store = converged(state.nodes().map(|(_, node)| &node.store))?;
-    require_linearizable(&state.operations(), store)
+    require_linearizable(state, store)
 }

@@ -86,11 +86,11 @@ mod tests {
         let mut recorder = Recorder::default();
         for process in if are_concurrent { [1, 2, 1, 2] } else { [1, 1, 2, 2] } {
             let (key, call) = Op::parse(&format!("write x {process}")).expect("a write").call();
-            let recorded = match recorder.pending(process) {
+            let result = match recorder.pending(process) {
                 None => recorder.invoke(process, key, call, 0),
                 Some(_) => recorder.succeed(process, Op::returned(&Reply::Written).expect("a result"), 0),
             };
-            recorded.expect("the events alternate");
+            result.expect("the events alternate");
         }
         require_ending_in(recorder, Key::parse("x").into_iter(), &store(last))
     }

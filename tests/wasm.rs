@@ -1,10 +1,10 @@
 //! Checks in a browser, with a counting allocator, that painting a frame does not allocate.
 #![cfg(target_family = "wasm")]
 
-use cluster::geometry::ClusterLayout;
 use cluster::painter::{Highlights, Painter};
 use cluster::palette::Palette;
 use consistory_kernel::{MessageId, ProcessId, StepId, Time};
+use consistory_scene::figure::{Layout, Viewport};
 use consistory_scene::{
     Card, Emphasis, Fate, Flight, Health, Scene, Shape, Sign, Status, Text, TimerArc, Tone, layout::Point,
 };
@@ -20,11 +20,8 @@ wasm_bindgen_test_configure!(run_in_browser);
 #[expect(dead_code, reason = "the page uses more of these files than a frame does")]
 mod cluster {
     pub(crate) mod canvas;
-    pub(crate) mod geometry;
     pub(crate) mod painter;
     pub(crate) mod palette;
-    pub(crate) mod placement;
-    pub(crate) mod variant;
 }
 
 const NODES: u16 = 5;
@@ -99,10 +96,11 @@ fn painter() -> Painter {
 /// Paints the flight of all messages twice, and checks that the second pass, with warm caches, does not allocate.
 fn check(flights: u16, reduced_motion: bool) {
     let scene = scene(flights);
-    let layout = ClusterLayout::new(&scene, 832.0, 697.0, 1.0);
+    let layout = Layout::cards_only(&scene, Viewport::new(832.0, 697.0));
     let mut painter = painter();
+    painter.set_labels((0..8).map(|id| (MessageId(id), "AppendEntries(1)".to_owned())));
     let dragged = Some((ProcessId(1), Point { x: 5.0, y: 5.0 }));
-    let highlights = Highlights { message: Some(MessageId(2)), dragged, reduced_motion, cone: None };
+    let highlights = Highlights { message: Some(MessageId(2)), dragged, reduced_motion, cone: None, covered: &[] };
     let mut paint_all = || {
         for frame in 0..=FRAMES {
             painter.paint(&scene, &layout, frame * LATENCY / FRAMES, highlights, 1.5);

@@ -275,8 +275,8 @@ fn send_size(parent: &Window, window: &Window) {
     const HEIGHT_MIN: f64 = 400.0;
     const HEIGHT_MAX: f64 = 720.0;
     const NARROW: f64 = 600.0;
-    const NARROW_RATIO: f64 = 1.4;
-    const WIDE_RATIO: f64 = 0.625;
+    const NARROW_RATIO: f64 = 1.7;
+    const WIDE_RATIO: f64 = 0.77;
     let width = window.inner_width().ok().and_then(|width| width.as_f64()).unwrap_or(HEIGHT_MIN);
     let ratio = if width < NARROW { NARROW_RATIO } else { WIDE_RATIO };
     let height = (width * ratio).clamp(HEIGHT_MIN, HEIGHT_MAX).round();

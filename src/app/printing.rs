@@ -2,12 +2,12 @@
 
 use crate::dialogs::{page_url, theme_colours};
 use crate::i18n::{Names, milliseconds, text};
-use crate::store::Store;
 use crate::store::settings::Theme;
+use crate::store::{Store, View};
 use consistory_scene::Text;
 use consistory_session::Session;
-use consistory_session::export::svg::Colours;
-use consistory_session::export::{Wording, svg};
+use consistory_session::export::Wording;
+use consistory_session::export::svg::{Colours, Snapshot};
 use gloo::events::EventListener;
 use wasm_bindgen::JsCast;
 use web_sys::{Document, Element, HtmlElement};
@@ -109,5 +109,5 @@ fn svg(store: &Store, session: &dyn Session, colours: &Colours) -> String {
     let language = store.settings().language;
     let name = |id| names.iter().find(|(item, _)| *item == id).map(|(_, name)| name.clone()).unwrap_or_default();
     let wording = Wording { sentence: &|item: &Text| text(language, names, item), name: &name };
-    svg::stage(&scene, session.now(), &wording, colours)
+    Snapshot::of(session, store.read_view(View::selected_process)).svg(Snapshot::VIEWPORT, &wording, colours)
 }

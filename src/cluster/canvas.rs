@@ -19,6 +19,10 @@ extern "C" {
     #[wasm_bindgen(method, setter, structural, js_name = strokeStyle)]
     pub(crate) fn set_stroke(this: &RawContext, colour: &JsValue);
 
+    /// Sets the font.
+    #[wasm_bindgen(method, setter, structural, js_name = font)]
+    pub(crate) fn set_font(this: &RawContext, font: &JsValue);
+
     /// Draws text.
     #[wasm_bindgen(method, structural, js_name = fillText)]
     pub(crate) fn write(this: &RawContext, text: &JsValue, x: f64, y: f64);

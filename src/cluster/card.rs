@@ -1,12 +1,12 @@
 //! A node's card.
 
-use super::geometry::style_of;
-use super::variant::{CellMetrics, Variant};
 use crate::browser::focus;
 use crate::i18n::text_width;
 use crate::store::Store;
+use crate::ui::elements::style_of;
 use crate::ui::elements::tone_class;
 use consistory_kernel::ProcessId;
+use consistory_scene::figure::{CardHeading, CellMetrics, Variant};
 use consistory_scene::{
     Arg, Card, Cell, Emphasis, Gauge, Health, QuorumProgress, Rect, Status, Strip, StripKind, Text,
 };
@@ -31,12 +31,14 @@ pub(crate) struct CardState {
     pub(crate) tab_stop: bool,
     /// The width of the cluster view, in CSS pixels.
     pub(crate) view_width: f64,
+    /// The user's font size relative to the default.
+    pub(crate) scale: f64,
 }
 
 /// Renders a node's card with its action buttons. The last button opens the menu of further actions.
 pub(crate) fn node_card(store: &Store, card: &Card, state: &CardState, on_more: &OnMore) -> Html {
     let CardState { rect, variant, .. } = state;
-    let (base_class, content) = content(store, card, *variant);
+    let (base_class, content) = content(store, card, *variant, rect.width / state.scale);
     let class = classes!(
         base_class,
         state.selected.then_some("card-selected"),
@@ -68,13 +70,16 @@ pub(crate) fn static_card(
     geometry: (Rect, Variant),
     extra_class: Option<&'static str>,
 ) -> Html {
-    let (base_class, content) = content(store, card, geometry.1);
+    let (base_class, content) = content(store, card, geometry.1, geometry.1.card_size().0);
     html! { <div key={card.id.0} class={classes!(base_class, extra_class)} ~style={style_of(geometry.0)}>{ content }</div> }
 }
 
-/// Returns a card's classes and content.
-fn content(store: &Store, card: &Card, variant: Variant) -> (Classes, Html) {
-    let (role, badge) = (role(store, card), store.text(&card.badge));
+/// Returns the classes and content of a card that is `width` wide, in unscaled CSS pixels.
+fn content(store: &Store, card: &Card, variant: Variant, width: f64) -> (Classes, Html) {
+    let (mut role, mut badge, mut is_badge_below) = (role(store, card), store.text(&card.badge), false);
+    if variant == Variant::Heading {
+        CardHeading { role, badge, is_badge_below, .. } = CardHeading::fit(card, &role, &badge, width);
+    }
     // Strong roles are bold, and so wider.
     let length = [&card.name, &role, &badge].into_iter().map(|text| text_width(text)).sum::<u32>();
     let length = length + u32::from(card.emphasis == Emphasis::Strong);
@@ -82,6 +87,7 @@ fn content(store: &Store, card: &Card, variant: Variant) -> (Classes, Html) {
         "card",
         (length > HEAD_LENGTH_MAX).then_some("card-wordy"),
         (text_width(&badge) > BADGE_LENGTH_MAX).then_some("card-tagged"),
+        is_badge_below.then_some("card-badge-below"),
         variant.class(),
         tone_class(card.tone),
         emphasis_class(card.emphasis),
@@ -90,7 +96,7 @@ fn content(store: &Store, card: &Card, variant: Variant) -> (Classes, Html) {
     let has_room = match variant {
         Variant::Full | Variant::Medium | Variant::Compact => true,
         Variant::Mini => text_width(&role) <= ROLE_LENGTH_MAX && text_width(&badge) <= BADGE_LENGTH_MAX,
-        Variant::Tiny => false,
+        _ => false,
     };
     let content = html! {
         <>
@@ -102,10 +108,10 @@ fn content(store: &Store, card: &Card, variant: Variant) -> (Classes, Html) {
                     <span class="badge">{ badge }</span>
                 }
             </div>
-            if let Some(cells) = &card.strip {
+            if let Some(cells) = card.strip.as_ref().filter(|_| !matches!(variant, Variant::Heading | Variant::Name)) {
                 { if has_room { strip(store, cells, variant) } else { ribbon(cells) } }
             }
-            if matches!(variant, Variant::Full | Variant::Medium) {
+            if variant.is_roomy() {
                 { footer(store, card) }
             } else if card.health != Health::default() {
                 <div class="card-ill">{ health(store, card.health) }</div>
@@ -269,7 +275,7 @@ fn ribbon(strip: &Strip) -> Html {
 
 /// Returns how many trailing cells fit next to the count of hidden ones.
 fn visible_cell_count(strip: &Strip, before: usize, variant: Variant) -> usize {
-    let CellMetrics { row: width_left, cell_min, character, padding, gap } = variant.cells();
+    let CellMetrics { row: width_left, cell_min, character, padding, gap, .. } = variant.cells();
     let width = |label: &str| cell_min.max(padding + character * text_width(label)) + gap;
     let total: u32 = strip.cells.iter().map(|cell| width(&cell.label)).sum();
     let all = before + strip.cells.len();

@@ -1,10 +1,10 @@
 //! The chip that shows a client and its latest operations.
 
-use super::geometry::{ClusterLayout, style_of};
-use super::variant::Variant;
 use crate::i18n::{milliseconds, text_width};
 use crate::store::{Dialog, Store, ViewChange};
+use crate::ui::elements::style_of;
 use consistory_kernel::Time;
+use consistory_scene::figure::{Layout, Variant};
 use consistory_scene::{Arg, Client, ClientOperation, OperationState, Rect, Text};
 use consistory_session::{EditCommand, Selection};
 use yew::prelude::*;
@@ -20,13 +20,10 @@ const CHARACTER_WIDTH: f64 = 6.2;
 const PADDING: (f64, f64) = (24.0, 32.0);
 
 /// Renders a client with its latest operations and the servers that handle them.
-pub(crate) fn client_chip(store: &Store, client: &Client, rect: Rect, layout: &ClusterLayout, selected: bool) -> Html {
+pub(crate) fn client_chip(store: &Store, client: &Client, rect: Rect, layout: &Layout, selected: bool) -> Html {
     let (variant, now) = (layout.variant, store.read(|session| session.now()));
     let small = rect.height < SMALL_HEIGHT * layout.scale;
-    let rows = match variant {
-        Variant::Full | Variant::Medium => 2,
-        Variant::Compact | Variant::Mini | Variant::Tiny => 1,
-    };
+    let rows = if variant.is_roomy() { 2 } else { 1 };
     let width = rect.width / layout.scale;
     let narrow = width < NARROW_WIDTH;
     let max_width = (width - if narrow { PADDING.0 } else { PADDING.1 }) / CHARACTER_WIDTH;
@@ -101,7 +98,7 @@ fn state_text(store: &Store, operation: &ClientOperation) -> String {
 fn line(store: &Store, operation: &ClientOperation, now: Time, variant: Variant, max_width: f64) -> Html {
     let (label, state) = (store.text(&operation.label), state_text(store, operation));
     let title = format!("{label} · {state}");
-    let is_roomy = matches!(variant, Variant::Full | Variant::Medium);
+    let is_roomy = variant.is_roomy();
     let server = operation.server.map(|server| format!("· {}", store.process_name(server)));
     let waited = || {
         let waited = milliseconds(store.language(), now.saturating_sub(operation.invoked_at));

@@ -1,24 +1,39 @@
-//! The SVG layer below the messages: the ring, links, partitions and the line that the user is drawing.
+//! The SVG layers below the messages: the ring, links, partitions and the line that the user is drawing.
 
-use super::geometry::{ClusterLayout, MARGIN_TOP};
-use super::gesture::Gesture;
-use super::partition::PartitionOverlay;
+use super::diagram::DiagramLayer;
+use super::gesture::{Gesture, Groups};
 use super::partition_button::fingertip;
 use consistory_kernel::ProcessId;
+use consistory_scene::figure::Figure;
+use consistory_scene::figure::PartitionLine;
+use consistory_scene::figure::{Layout, MARGIN_TOP};
 use consistory_scene::layout::Point;
 use consistory_scene::{Route, Scene};
 use consistory_session::Selection;
+use std::rc::Rc;
 use yew::prelude::*;
 
-/// Renders the bottom layer of the cluster view.
+/// The current partition, or a preview of the one that the gesture would create.
+pub(crate) struct PartitionOverlay {
+    /// The lines between the groups.
+    pub(crate) lines: Rc<Vec<PartitionLine>>,
+    pub(crate) groups: Groups,
+    /// Whether this is only a preview.
+    pub(crate) preview: bool,
+}
+
+/// Renders the layers below the cards: the topology, the diagram, and the faults of the network.
 pub(crate) fn edges(
-    layout: &ClusterLayout,
+    figure: &Rc<Figure>,
+    layout: &Layout,
     scene: &Scene,
     partition: &PartitionOverlay,
     gesture: Gesture,
     selection: Option<Selection>,
 ) -> Html {
-    let selected = scene.cards.iter().find(|card| selection == Some(Selection::Process(card.id)));
+    // A diagram that arranges the cards itself also draws their relations.
+    let (cards, neighbours) = if layout.is_cluster { (&scene.cards[..], &scene.links[..]) } else { Default::default() };
+    let selected = cards.iter().find(|card| selection == Some(Selection::Process(card.id)));
     let ties: Vec<_> =
         selected.map(|card| card.ties.iter().map(|other| (card.id, *other)).collect()).unwrap_or_default();
     let line = match gesture {
@@ -27,49 +42,54 @@ pub(crate) fn edges(
     };
     let (ring, cuts) = (layout.ring, &scene.cuts);
     let number = |value: f64| format!("{value:.1}");
-    let keys = keys(layout, scene);
+    let (keys, view_box) = (keys(layout, scene), format!("0 0 {:.1} {:.1}", layout.width, layout.height));
     html! {
-        <svg class="edges" viewBox={format!("0 0 {:.1} {:.1}", layout.width, layout.height)} aria-hidden="true" focusable="false">
-            if let Some(keys) = keys {
-                { keys }
-            } else if layout.cards.len() > 2 && layout.is_ring && scene.links.is_empty() {
-                <ellipse key="ring" class="ring" cx={number(ring.centre.x)} cy={number(ring.centre.y)}
-                    rx={number(ring.width / 2.0)} ry={number(ring.height / 2.0)} />
-            }
-            for (class, d) in [("links", links(layout, &scene.links)), ("links ties", links(layout, &ties)), ("piles", queues(layout, scene))] {
-                if !d.is_empty() { <path {class} {d} /> }
-            }
-            for (from, to) in scene.flapping.iter().copied().filter(|link| !cuts.contains(link)) {
-                if let Some(route) = layout.route(from, to) {
-                    <path key={format!("flap-{}-{}", from.0, to.0)} class="flap-line" d={path(route)} />
+        <>
+            <svg class="edges" viewBox={view_box.clone()} aria-hidden="true" focusable="false">
+                if let Some(keys) = keys {
+                    { keys }
+                } else if layout.cards.len() > 2 && layout.is_ring && scene.links.is_empty() {
+                    <ellipse key="ring" class="ring" cx={number(ring.centre.x)} cy={number(ring.centre.y)}
+                        rx={number(ring.width / 2.0)} ry={number(ring.height / 2.0)} />
                 }
-            }
-            for (from, to, latency) in &scene.late {
-                if let Some(route) = layout.route(*from, *to) {
-                    { latency_link(route, *from, *to, latency) }
+                for (class, d) in [("links", links(layout, neighbours)), ("links ties", links(layout, &ties)), ("piles", queues(layout, scene))] {
+                    if !d.is_empty() { <path {class} {d} /> }
                 }
-            }
-            for (from, to) in cuts.iter().copied() {
-                if let Some(route) = layout.route(from, to) {
-                    { cut(route, from, to, !cuts.contains(&(to, from))) }
+            </svg>
+            <DiagramLayer figure={figure.clone()} />
+            <svg class="edges" viewBox={view_box} aria-hidden="true" focusable="false">
+                for (from, to) in scene.flapping.iter().copied().filter(|link| !cuts.contains(link)) {
+                    if let Some(route) = layout.route(from, to) {
+                        <path key={format!("flap-{}-{}", from.0, to.0)} class="flap-line" d={path(route)} />
+                    }
                 }
-            }
-            for (index, boundary) in partition.lines.iter().enumerate() {
-                <g key={format!("wall-{index}")} class={if partition.preview { "wall wall-preview" } else { "wall" }}>
-                    <path class="wall-band" d={boundary.path()} />
-                    <path class="wall-line" d={boundary.path()} />
-                </g>
-            }
-            if let Some((start, end)) = line {
-                <line key="line" class="drawn-line" x1={number(start.x)} y1={number(start.y)} x2={number(end.x)} y2={number(end.y)} />
-            }
-            { fingertip(gesture) }
-        </svg>
+                for (from, to, latency) in &scene.late {
+                    if let Some(route) = layout.route(*from, *to) {
+                        { latency_link(route, *from, *to, latency) }
+                    }
+                }
+                for (from, to) in cuts.iter().copied() {
+                    if let Some(route) = layout.route(from, to) {
+                        { cut(route, from, to, !cuts.contains(&(to, from))) }
+                    }
+                }
+                for (index, boundary) in partition.lines.iter().enumerate() {
+                    <g key={format!("wall-{index}")} class={if partition.preview { "wall wall-preview" } else { "wall" }}>
+                        <path class="wall-band" d={boundary.path()} />
+                        <path class="wall-line" d={boundary.path()} />
+                    </g>
+                }
+                if let Some((start, end)) = line {
+                    <line key="line" class="drawn-line" x1={number(start.x)} y1={number(start.y)} x2={number(end.x)} y2={number(end.y)} />
+                }
+                { fingertip(gesture) }
+            </svg>
+        </>
     }
 }
 
 /// Renders the hash ring: its keys, and a mark for each node with a line to its card.
-fn keys(layout: &ClusterLayout, scene: &Scene) -> Option<Html> {
+fn keys(layout: &Layout, scene: &Scene) -> Option<Html> {
     let figure = scene.key_ring.as_ref().filter(|_| layout.is_ring)?.geometry(layout.ring, layout.cards.first()?.1)?;
     let number = |value: f64| format!("{value:.1}");
     let circle = |class: &'static str, Point { x, y }: Point, radius: f64| {
@@ -94,7 +114,7 @@ fn keys(layout: &ClusterLayout, scene: &Scene) -> Option<Html> {
 }
 
 /// Returns the path of the links between neighbours, for topologies that are not fully connected.
-fn links(layout: &ClusterLayout, pairs: &[(ProcessId, ProcessId)]) -> String {
+fn links(layout: &Layout, pairs: &[(ProcessId, ProcessId)]) -> String {
     let middle = |id: ProcessId| layout.rect(id).map(|rect| at(rect.centre));
     let line = |(one, other): &(ProcessId, ProcessId)| Some(format!("M{}L{}", middle(*one)?, middle(*other)?));
     pairs.iter().filter_map(line).collect()
@@ -102,7 +122,10 @@ fn links(layout: &ClusterLayout, pairs: &[(ProcessId, ProcessId)]) -> String {
 
 /// Returns the path of the work queued at each node, on a common scale at which no queue reaches the row of cards
 /// above.
-fn queues(layout: &ClusterLayout, scene: &Scene) -> String {
+fn queues(layout: &Layout, scene: &Scene) -> String {
+    if !layout.is_cluster {
+        return String::new();
+    }
     let with_queue = || scene.cards.iter().zip(&layout.cards).filter(|(card, _)| !card.pile.is_empty());
     let mut unit = layout.scale;
     for (card, (_, rect)) in with_queue() {

@@ -1,8 +1,8 @@
 //! Interprets drags: a card onto another card, across a partition or out of the ring, and a line over the background.
 
-use super::geometry::ClusterLayout;
 use consistory_kernel::ProcessId;
 use consistory_scene::Scene;
+use consistory_scene::figure::Layout;
 use consistory_scene::layout::Point;
 use consistory_session::Selection;
 
@@ -112,7 +112,7 @@ impl Gesture {
     }
 
     /// Returns the effect of releasing the pointer now.
-    pub(crate) fn outcome(self, layout: &ClusterLayout, scene: &Scene) -> Outcome {
+    pub(crate) fn outcome(self, layout: &Layout, scene: &Scene) -> Outcome {
         match self {
             Self::None => Outcome::Nothing,
             Self::Finger { on: Some(Selection::Process(id)), .. } => Outcome::Click(id),
@@ -129,7 +129,7 @@ fn distance(a: Point, b: Point) -> f64 {
     (a.x - b.x).hypot(a.y - b.y)
 }
 
-fn drop_card(layout: &ClusterLayout, scene: &Scene, id: ProcessId, now: Point) -> Outcome {
+fn drop_card(layout: &Layout, scene: &Scene, id: ProcessId, now: Point) -> Outcome {
     if let Some(other) = layout.cards.iter().find(|(other, rect)| *other != id && rect.contains(now)) {
         return Outcome::Link(id, other.0);
     }
@@ -165,13 +165,13 @@ fn drop_card(layout: &ClusterLayout, scene: &Scene, id: ProcessId, now: Point) -
     Outcome::Partition(stays.map(|group| if *group == target { joined.clone() } else { without(group) }).collect())
 }
 
-fn is_outside(layout: &ClusterLayout, point: Point) -> bool {
+fn is_outside(layout: &Layout, point: Point) -> bool {
     let x = (point.x - layout.ring.centre.x) / (layout.ring.width / 2.0).max(1.0);
     let y = (point.y - layout.ring.centre.y) / (layout.ring.height / 2.0).max(1.0);
     if layout.is_ring { x.hypot(y) > 1.04 } else { x.abs().max(y.abs()) > 1.1 }
 }
 
-fn isolate(layout: &ClusterLayout, id: ProcessId) -> Outcome {
+fn isolate(layout: &Layout, id: ProcessId) -> Outcome {
     if layout.cards.len() < 2 {
         return Outcome::Nothing;
     }
@@ -180,7 +180,7 @@ fn isolate(layout: &ClusterLayout, id: ProcessId) -> Outcome {
     Outcome::Partition(vec![vec![id], others])
 }
 
-fn all_groups(layout: &ClusterLayout, scene: &Scene) -> Groups {
+fn all_groups(layout: &Layout, scene: &Scene) -> Groups {
     let mut groups = scene.groups.clone();
     for (id, _) in &layout.cards {
         if !groups.iter().any(|group| group.contains(id)) {
@@ -190,7 +190,7 @@ fn all_groups(layout: &ClusterLayout, scene: &Scene) -> Groups {
     groups
 }
 
-fn draw_line(layout: &ClusterLayout, start: Point, end: Point) -> Outcome {
+fn draw_line(layout: &Layout, start: Point, end: Point) -> Outcome {
     if distance(start, end) < LINE_MIN {
         return Outcome::Nothing;
     }

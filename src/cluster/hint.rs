@@ -1,10 +1,11 @@
 //! The hint line that explains the drag gestures, and the badge that warns of disabled protocol rules.
 
-use super::geometry::{ClusterLayout, HINT_HEIGHT_MIN, style_of};
 use super::gesture::Gesture;
 use super::label;
 use crate::i18n;
 use crate::store::Store;
+use crate::ui::elements::style_of;
+use consistory_scene::figure::{HINT_HEIGHT_MIN, Layout};
 use consistory_scene::layout::Point;
 use consistory_scene::{Arg, Rect, Text};
 use yew::prelude::*;
@@ -15,7 +16,7 @@ const EDGE: f64 = 6.0;
 const TOP_BAR_HEIGHT: f64 = 28.0;
 
 /// Renders the hint line, unless the view is too short for it.
-pub(crate) fn hint(store: &Store, layout: &ClusterLayout, gesture: Gesture) -> Html {
+pub(crate) fn hint(store: &Store, layout: &Layout, gesture: Gesture) -> Html {
     if layout.height < HINT_HEIGHT_MIN * layout.scale {
         return Html::default();
     }
@@ -32,7 +33,7 @@ pub(crate) fn hint(store: &Store, layout: &ClusterLayout, gesture: Gesture) -> H
 }
 
 /// Renders the disabled-rules badge, with the longest wording that fits into a free corner.
-pub(crate) fn rules_off(store: &Store, layout: &ClusterLayout, count: usize, occupied: Option<Rect>) -> Html {
+pub(crate) fn rules_off(store: &Store, layout: &Layout, count: usize, occupied: Option<Rect>) -> Html {
     if count == 0 {
         return Html::default();
     }
@@ -46,7 +47,7 @@ pub(crate) fn rules_off(store: &Store, layout: &ClusterLayout, count: usize, occ
 }
 
 /// Returns a box of the given size in the first free corner below the top bar.
-fn free_corner(layout: &ClusterLayout, occupied: Option<Rect>, (width, height): (f64, f64)) -> Option<Rect> {
+fn free_corner(layout: &Layout, occupied: Option<Rect>, (width, height): (f64, f64)) -> Option<Rect> {
     let (left, top) = (EDGE + width / 2.0, EDGE + height / 2.0);
     let (right, bottom) = (layout.width - left, layout.height - top);
     let below = TOP_BAR_HEIGHT * layout.scale + top;

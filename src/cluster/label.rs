@@ -1,10 +1,9 @@
 //! Places the label that lists a partition's groups: on the partition line if possible, and never over a card or a
 //! client.
 
-use super::geometry::{ClusterLayout, MARGIN_TOP};
-use super::partition::PartitionLine;
 use crate::store::Store;
 use consistory_kernel::ProcessId;
+use consistory_scene::figure::{Layout, MARGIN_TOP, PartitionLine};
 use consistory_scene::layout::Point;
 use consistory_scene::{Arg, Rect, Scene, Text};
 
@@ -41,7 +40,7 @@ pub(crate) fn labels(store: &Store, scene: &Scene) -> Vec<String> {
 }
 
 /// Returns the index of the first wording that fits, and its position. A wording may have several lines.
-pub(crate) fn place(layout: &ClusterLayout, lines: &[PartitionLine], labels: &[String]) -> Option<(usize, Point)> {
+pub(crate) fn place(layout: &Layout, lines: &[PartitionLine], labels: &[String]) -> Option<(usize, Point)> {
     let along: Vec<Point> = lines.iter().flat_map(|line| line.points.iter().copied()).step_by(3).collect();
     let tried = labels.iter().enumerate();
     let on_line = tried
@@ -56,7 +55,7 @@ pub(crate) fn place(layout: &ClusterLayout, lines: &[PartitionLine], labels: &[S
 }
 
 /// Estimates the width and height of a label.
-pub(crate) fn size(text: &str, layout: &ClusterLayout) -> (f64, f64) {
+pub(crate) fn size(text: &str, layout: &Layout) -> (f64, f64) {
     let width = |line: &str| {
         line.chars().map(|character| if character.is_ascii() { CHARACTER_WIDTH } else { 2.0 * CHARACTER_WIDTH }).sum()
     };
@@ -65,7 +64,7 @@ pub(crate) fn size(text: &str, layout: &ClusterLayout) -> (f64, f64) {
     ((widest + PADDING.0) * layout.scale, (height + PADDING.1) * layout.scale)
 }
 
-fn grid_points(layout: &ClusterLayout) -> Vec<Point> {
+fn grid_points(layout: &Layout) -> Vec<Point> {
     let mut points = Vec::new();
     let mut point = Point::default();
     while point.y < layout.height {
@@ -80,12 +79,7 @@ fn grid_points(layout: &ClusterLayout) -> Vec<Point> {
 }
 
 /// Returns the best free position: near a partition line and away from message routes.
-fn best_position(
-    layout: &ClusterLayout,
-    lines: &[Point],
-    candidates: &[Point],
-    (width, height): (f64, f64),
-) -> Option<Point> {
+fn best_position(layout: &Layout, lines: &[Point], candidates: &[Point], (width, height): (f64, f64)) -> Option<Point> {
     // The top is reserved for the hint line and the buttons.
     let top = MARGIN_TOP * layout.scale;
     let inside = |point: &Point| {
@@ -107,7 +101,7 @@ fn best_position(
 }
 
 /// Counts the message routes that cross a box.
-fn crossings(layout: &ClusterLayout, label: Rect) -> f64 {
+fn crossings(layout: &Layout, label: Rect) -> f64 {
     let ids = || layout.cards.iter().map(|(id, _)| *id);
     let pairs = ids().flat_map(|from| ids().filter(move |to| *to != from).map(move |to| (from, to)));
     let crossed = pairs

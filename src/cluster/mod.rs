@@ -1,14 +1,15 @@
-//! The cluster view: node cards on a ring, the messages between them, partitions, clients and drag gestures.
+//! The main view: a protocol's diagram with the node cards in it, the messages between them, partitions, clients and drag
+//! gestures.
 //!
-//! There are three layers: SVG for what changes with the topology, HTML for cards and clients, and a canvas on top for
-//! everything that moves. Yew renders the first two. The logic is in [`geometry`], [`partition`] and [`gesture`]; the
+//! There are three layers: SVG for the diagram and the topology, HTML for cards and clients, and a canvas on top for
+//! everything that moves. Yew renders the first two. The logic is in [`consistory_scene::figure`] and [`gesture`]; the
 //! components only render and forward events.
 
 pub(crate) mod canvas;
 mod card;
 mod client;
+mod diagram;
 mod edges;
-mod geometry;
 mod gesture;
 mod hint;
 mod label;
@@ -16,16 +17,13 @@ mod menu;
 mod message_list;
 mod painter;
 pub(crate) mod palette;
-mod partition;
 mod partition_button;
-mod placement;
 mod pointer;
 mod renderer;
 mod roving;
 #[cfg(test)]
 mod tests;
 mod toolbar;
-mod variant;
 
 pub(crate) use card::{cell, gauge, quorum, signs, static_card};
 pub(crate) use client::{mark, state_class};
@@ -33,23 +31,22 @@ pub(crate) use edges::{arrow, path};
 pub(crate) use message_list::MessageList;
 pub(crate) use painter::sample::Sample;
 pub(crate) use renderer::pointer_position;
-pub(crate) use variant::Variant;
 
 use crate::browser::media::on_colour_scheme_change;
-use crate::store::Store;
+use crate::store::{Store, View};
 use crate::ui::hooks::{Watch, use_font_scale, use_size, use_store};
 use crate::ui::lazy::{LazyId, lazy};
 use card::node_card;
 use client::client_chip;
 use consistory_kernel::ProcessId;
+use consistory_scene::figure::{Figure, Layout, Viewport, partition_lines};
 use consistory_scene::layout::Point;
 use consistory_scene::{Rect, Scene};
 use consistory_session::{Selection, Topics};
+use edges::PartitionOverlay;
 use edges::edges;
-use geometry::ClusterLayout;
 use gesture::{Gesture, Outcome};
 use menu::{MenuTarget, NodeMenu};
-use partition::{PartitionOverlay, partition_lines};
 use partition_button::PartitionButton;
 use renderer::Renderer;
 use std::rc::Rc;
@@ -83,12 +80,13 @@ pub(crate) fn ClusterView() -> Html {
     let scene = store.read(|session| session.scene());
     let selection = store.read_view(|view| view.selection);
     let gesture = *gesture_state;
-    let size = use_size(&root);
-    let layout = use_layout(&scene, size);
+    let viewport = use_node_ref();
+    let size = use_size(&viewport);
+    let (figure, layout) = use_figure(store, &scene, size);
     let partition = use_partition_overlay(&layout, &scene, gesture);
     let (label, label_rect) = use_partition_label(store, &scene, &layout, &partition).unzip();
 
-    use_painting(store, &renderer, &canvas, &layout, gesture);
+    use_painting(store, &renderer, &canvas, (&figure, &layout), gesture);
     use_effect_with(root.clone(), {
         let gesture = gesture_state.clone();
         move |root| {
@@ -122,48 +120,74 @@ pub(crate) fn ClusterView() -> Html {
         _ => None,
     };
     html! {
-        <div
-            ref={&root}
-            class={classes!("stage", gesture.is_drag().then_some("stage-dragging"), is_drawing.then_some("stage-divides"))}
-            role="region"
-            aria-label={store.word("stage.title")}
-            onpointerdown={down}
-            onpointermove={moved}
-            onpointerup={up}
-            onpointercancel={cancel}
-            onkeydown={roving::on_key(store, &layout, &root)}
-            onfocusin={roving::on_focus(tab_stop.setter())}
-        >
-            { edges(&layout, &scene, &partition, gesture, selection) }
-            { label.unwrap_or_default() }
-            <div key="clients" class="clients">{ if is_measured { processes.clients() } else { Html::default() } }</div>
-            <div key="cards" class="cards" role="group" aria-label={store.word("stage.nodes")}>{ if is_measured { processes.cards(&menu) } else { Html::default() } }</div>
-            <canvas key="canvas" ref={&canvas} class="canvas" aria-hidden="true"></canvas>
-            if let Some(id) = selected_message {
-                <MessageToolbar {id} renderer={(*renderer).clone()} />
-            }
-            { hint::hint(store, &layout, gesture) }
-            <PartitionButton layout={layout.clone()} {is_drawing} />
-            { hint::rules_off(store, &layout, scene.rules_off, label_rect) }
-            <NodeMenu target={menu.clone()} />
+        <div ref={&viewport} class={classes!("stage-viewport", (layout.height > f64::from(size.1) + 1.0).then_some("stage-scrolls"))}>
+            <div
+                ref={&root}
+                class={classes!("stage", gesture.is_drag().then_some("stage-dragging"), is_drawing.then_some("stage-divides"))}
+                ~style={format!("height:{:.0}px", layout.height)}
+                role="region"
+                aria-label={store.word("stage.title")}
+                onpointerdown={down}
+                onpointermove={moved}
+                onpointerup={up}
+                onpointercancel={cancel}
+                onkeydown={roving::on_key(store, &layout, &root)}
+                onfocusin={roving::on_focus(tab_stop.setter())}
+            >
+                { edges(&figure, &layout, &scene, &partition, gesture, selection) }
+                { label.unwrap_or_default() }
+                <div key="clients" class="clients">{ if is_measured { processes.clients() } else { Html::default() } }</div>
+                <div key="cards" class="cards" role="group" aria-label={store.word("stage.nodes")}>{ if is_measured { processes.cards(&menu) } else { Html::default() } }</div>
+                <canvas key="canvas" ref={&canvas} class="canvas" aria-hidden="true"></canvas>
+                if let Some(id) = selected_message {
+                    <MessageToolbar {id} renderer={(*renderer).clone()} />
+                }
+                { hint::hint(store, &layout, gesture) }
+                <PartitionButton layout={layout.clone()} {is_drawing} />
+                { hint::rules_off(store, &layout, scene.rules_off, label_rect) }
+                <NodeMenu target={menu.clone()} />
+            </div>
         </div>
     }
 }
 
-/// Returns the layout, which is recomputed only when the processes, their positions or the size change.
+/// Returns the figure, which is recomputed only when its inputs change, and its layout, which stays the same `Rc` for as
+/// long as the processes stay in place, and so keeps its routes.
 #[hook]
-fn use_layout(scene: &Scene, size: (i32, i32)) -> Rc<ClusterLayout> {
+fn use_figure(store: &Store, scene: &Scene, size: (i32, i32)) -> (Rc<Figure>, Rc<Layout>) {
     let scale = use_font_scale(size);
-    let cards: Vec<ProcessId> = scene.cards.iter().map(|card| card.id).collect();
+    let selected = store.read_view(View::selected_process);
+    // The runs of a comparison share the window, which leaves room for their cards only.
+    let diagram = store.read(|session| session.diagram(selected)).filter(|_| !store.is_follower() && size.0 > 0);
+    let step = store.read(|session| session.current_step());
+    let cards: Vec<_> = scene.cards.iter().map(|card| (card.id, card.status)).collect();
     let clients: Vec<ProcessId> = scene.clients.iter().map(|client| client.id).collect();
-    use_memo((cards, clients, scene.positions(), size), |_| {
-        ClusterLayout::new(scene, f64::from(size.0), f64::from(size.1), scale)
-    })
+    let inputs = (diagram.clone().map(Shared), step.clone(), cards, clients, scene.positions(), size, store.language());
+    let figure = use_memo((inputs, store.run_id()), |_| {
+        let viewport = Viewport::new(f64::from(size.0), f64::from(size.1)).scaled(scale);
+        let caption = step.map(|step| store.text(&step)).unwrap_or_default();
+        Figure::new(scene, diagram.as_deref(), viewport, &caption, &|text| store.text(text))
+    });
+    let latest = use_mut_ref(|| Rc::new(figure.layout.clone()));
+    if **latest.borrow() != figure.layout {
+        latest.replace(Rc::new(figure.layout.clone()));
+    }
+    let layout = latest.borrow().clone();
+    (figure, layout)
+}
+
+/// An `Rc` that is compared by address, as a cheap dependency of a hook.
+struct Shared<T>(Rc<T>);
+
+impl<T> PartialEq for Shared<T> {
+    fn eq(&self, other: &Self) -> bool {
+        Rc::ptr_eq(&self.0, &other.0)
+    }
 }
 
 /// Returns the current partition, or a preview of the one that ending the gesture would create.
 #[hook]
-fn use_partition_overlay(layout: &Rc<ClusterLayout>, scene: &Scene, gesture: Gesture) -> PartitionOverlay {
+fn use_partition_overlay(layout: &Rc<Layout>, scene: &Scene, gesture: Gesture) -> PartitionOverlay {
     let intended = match gesture.outcome(layout, scene) {
         Outcome::Partition(groups) => Some(groups),
         Outcome::Nothing | Outcome::Click(_) | Outcome::Select(_) | Outcome::Link(..) => None,
@@ -181,7 +205,7 @@ fn use_partition_overlay(layout: &Rc<ClusterLayout>, scene: &Scene, gesture: Ges
 fn use_partition_label(
     store: &Store,
     scene: &Scene,
-    layout: &Rc<ClusterLayout>,
+    layout: &Rc<Layout>,
     partition: &PartitionOverlay,
 ) -> Option<(Html, Rect)> {
     let labels = (!partition.groups.is_empty() && !partition.preview).then(|| label::labels(store, scene));
@@ -199,7 +223,13 @@ fn use_partition_label(
 
 /// Paints the canvas in every animation frame, and keeps the painter's colours and layout up to date.
 #[hook]
-fn use_painting(store: &Store, renderer: &Renderer, canvas: &NodeRef, layout: &Rc<ClusterLayout>, gesture: Gesture) {
+fn use_painting(
+    store: &Store,
+    renderer: &Renderer,
+    canvas: &NodeRef,
+    placed: (&Rc<Figure>, &Rc<Layout>),
+    gesture: Gesture,
+) {
     let handles = || (store.clone(), renderer.clone(), canvas.clone());
     use_effect_with((), {
         let (store, renderer, canvas) = handles();
@@ -219,10 +249,10 @@ fn use_painting(store: &Store, renderer: &Renderer, canvas: &NodeRef, layout: &R
         let (store, renderer, canvas) = handles();
         move |_| recolour(&renderer, &canvas, &store)
     });
-    use_effect_with((layout.clone(), gesture.dragged()), {
+    use_effect_with((Shared(placed.0.clone()), Shared(placed.1.clone()), gesture.dragged()), {
         let (store, renderer) = (store.clone(), renderer.clone());
-        move |(layout, dragged)| {
-            renderer.set_layout(layout.clone(), *dragged);
+        move |(figure, layout, dragged)| {
+            renderer.set_layout(figure.0.clone(), layout.0.clone(), *dragged);
             store.request_frame();
         }
     });
@@ -240,7 +270,7 @@ fn recolour(renderer: &Renderer, canvas: &NodeRef, store: &Store) {
 struct Processes<'a> {
     store: &'a Store,
     scene: &'a Scene,
-    layout: &'a ClusterLayout,
+    layout: &'a Layout,
     selection: Option<Selection>,
     dragged: Option<(ProcessId, Point)>,
     /// The card in the Tab order.
@@ -277,6 +307,7 @@ impl Processes<'_> {
                     dragged: by(card.id).is_some(),
                     tab_stop: self.tab_stop == Some(card.id),
                     view_width: self.layout.width,
+                    scale: self.layout.scale,
                 }, &on_more) }
             }
         }

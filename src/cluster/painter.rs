@@ -3,17 +3,19 @@
 //! A frame is a pure function of the scene, the layout and virtual time. It allocates nothing once the buffers have
 //! grown.
 
+mod labels;
 pub(crate) mod sample;
 mod sprites;
 
 use super::canvas::{RawContext, arc_from_top, circle, outline, set_pixel_ratio};
-use super::geometry::ClusterLayout;
 use super::palette::{Palette, TONES};
 use consistory_kernel::{MessageId, ProcessId, Time};
+use consistory_scene::figure::{Font, Layout};
 use consistory_scene::layout::Point;
 use consistory_scene::{Fate, Flight, Rect, Scene, Shape, Sign, Status, Tone};
 use consistory_session::views::spacetime::{CausalCone, Relation};
 use core::f64::consts::FRAC_1_SQRT_2;
+use labels::Labels;
 use sprites::{Kind, SpriteLayer};
 use wasm_bindgen::{JsCast, JsValue};
 use web_sys::{CanvasRenderingContext2d, HtmlCanvasElement};
@@ -49,6 +51,8 @@ pub(crate) struct Highlights<'c> {
     pub(crate) reduced_motion: bool,
     /// The causal cone of the hovered or selected event.
     pub(crate) cone: Option<&'c CausalCone>,
+    /// The boxes of the diagram's texts, which the labels of messages avoid.
+    pub(crate) covered: &'c [Rect],
 }
 
 /// A message as positioned in the latest frame.
@@ -83,6 +87,7 @@ pub(crate) struct Painter {
     ink: RawContext,
     palette: Palette,
     sprites: SpriteLayer,
+    labels: Labels,
     messages: Vec<PlacedMessage>,
     tones: [usize; TONES],
     texts: Vec<(char, Sign, JsValue)>,
@@ -104,6 +109,7 @@ impl Painter {
             ink,
             palette: Palette::default(),
             sprites: SpriteLayer::default(),
+            labels: Labels::default(),
             messages: Vec::new(),
             tones: [0; TONES],
             texts: Vec::new(),
@@ -137,7 +143,7 @@ impl Painter {
     pub(crate) fn paint(
         &mut self,
         scene: &Scene,
-        layout: &ClusterLayout,
+        layout: &Layout,
         time: Time,
         highlights: Highlights<'_>,
         pixel_ratio: f64,
@@ -153,13 +159,14 @@ impl Painter {
         self.paint_glyphs(detailed);
         if detailed {
             self.paint_texts();
+            self.paint_labels(layout, highlights.covered);
         }
         self.paint_bursts();
         self.paint_rings(highlights.message);
         self.paint_timers(scene, layout, time, highlights);
     }
 
-    fn fit(&mut self, layout: &ClusterLayout, pixel_ratio: f64) {
+    fn fit(&mut self, layout: &Layout, pixel_ratio: f64) {
         #[expect(clippy::cast_possible_truncation, clippy::cast_sign_loss, reason = "a canvas has few pixels")]
         let pixels = |length: f64| (length * pixel_ratio).round().max(1.0) as u32;
         let (width, height) = (pixels(layout.width), pixels(layout.height));
@@ -179,12 +186,13 @@ impl Painter {
         if self.font.is_empty() {
             self.font = format!("600 {:.1}px {}", self.glyph * 1.02, self.palette.font);
             self.context.set_font(&self.font);
+            self.labels.font = format!("{:.1}px {}", Font::REGULAR.size * layout.scale, self.palette.font).into();
             self.context.set_text_align("center");
             self.context.set_text_baseline("middle");
         }
     }
 
-    fn place_flights(&mut self, scene: &Scene, layout: &ClusterLayout, time: Time, highlights: Highlights<'_>) {
+    fn place_flights(&mut self, scene: &Scene, layout: &Layout, time: Time, highlights: Highlights<'_>) {
         let reduced = highlights.reduced_motion;
         self.messages.clear();
         self.tones = [0; TONES];
@@ -359,7 +367,7 @@ impl Painter {
         self.context.stroke();
     }
 
-    fn paint_timers(&self, scene: &Scene, layout: &ClusterLayout, time: Time, highlights: Highlights<'_>) {
+    fn paint_timers(&self, scene: &Scene, layout: &Layout, time: Time, highlights: Highlights<'_>) {
         let (offset, radius) = layout.arc();
         if radius <= 0.0 {
             return;

@@ -1,10 +1,10 @@
 //! The button that makes the next touch drag draw a partition line instead of scrolling the page.
 
-use super::geometry::ClusterLayout;
 use super::gesture::Gesture;
 use crate::store::{Dialog, ViewChange};
 use crate::ui::hooks::{Watch, use_store};
 use consistory_scene::Rect;
+use consistory_scene::figure::Layout;
 use consistory_scene::layout::Point;
 use gloo::events::EventListener;
 use std::rc::Rc;
@@ -19,7 +19,7 @@ const WIDTHS: [(f64, &str); 2] = [(136.0, "stage.divide"), (76.0, "stage.divide-
 /// The properties of [`PartitionButton`].
 #[derive(PartialEq, Properties)]
 pub(crate) struct PartitionButtonProps {
-    pub(crate) layout: Rc<ClusterLayout>,
+    pub(crate) layout: Rc<Layout>,
     /// Whether the next drag draws a partition line.
     pub(crate) is_drawing: UseStateHandle<bool>,
 }

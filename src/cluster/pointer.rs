@@ -1,12 +1,12 @@
 //! Handles mouse, pen and touch input in the cluster view.
 
-use super::geometry::ClusterLayout;
 use super::gesture::{Gesture, Outcome};
 use super::menu::MenuTarget;
 use super::renderer::{Renderer, hit_radius, pointer_position};
 use crate::browser::focus;
 use crate::store::{Store, ViewChange};
 use consistory_kernel::ProcessId;
+use consistory_scene::figure::Layout;
 use consistory_scene::layout::Point;
 use consistory_session::{EditCommand, Selection};
 use gloo::events::{EventListener, EventListenerOptions};
@@ -24,7 +24,7 @@ pub(crate) struct Pointer {
     /// Hit-tests messages.
     pub(crate) renderer: Renderer,
     /// Hit-tests cards.
-    pub(crate) layout: Rc<ClusterLayout>,
+    pub(crate) layout: Rc<Layout>,
     /// The view's root element.
     pub(crate) root: NodeRef,
     /// The gesture in progress.
@@ -166,7 +166,8 @@ pub(crate) fn prevent_scrolling(view: &Element, gesture: &UseStateHandle<Gesture
 }
 
 /// Selects the elements that handle pointer events themselves.
-const CONTROLS: &str = "button, a, input, select, .client, .message-toolbar, .stage-menu, .card-actions";
+const CONTROLS: &str =
+    "button, a, input, select, .client, .message-toolbar, .stage-menu, .card-actions, .drawing-control";
 
 fn is_on(event: &PointerEvent, controls: &str) -> bool {
     let target = event.target().and_then(|target| target.dyn_into::<Element>().ok());

@@ -1,13 +1,15 @@
 //! The painting state that the cluster view's components share outside Yew: the layout, the painter and the dragged
 //! card.
 
-use super::geometry::ClusterLayout;
 use super::painter::{Highlights, Painter};
 use super::palette::Palette;
 use crate::store::Store;
 use consistory_kernel::{MessageId, ProcessId, Time};
+use consistory_scene::Scene;
+use consistory_scene::figure::{Figure, Layout};
 use consistory_scene::layout::Point;
 use consistory_session::Selection;
+use consistory_session::words::Language;
 use std::cell::RefCell;
 use std::rc::Rc;
 use web_sys::{HtmlCanvasElement, HtmlElement, MouseEvent, PointerEvent};
@@ -18,7 +20,10 @@ pub(crate) struct Renderer(Rc<RefCell<Inner>>);
 
 #[derive(Default)]
 struct Inner {
-    layout: Option<Rc<ClusterLayout>>,
+    /// The figure, and its layout with the routes found so far.
+    placed: Option<(Rc<Figure>, Rc<Layout>)>,
+    /// The scene and the language of the painter's message labels.
+    labelled: Option<(Rc<Scene>, Language)>,
     painter: Option<Painter>,
     dragged: Option<(ProcessId, Point)>,
 }
@@ -45,9 +50,9 @@ impl Renderer {
     }
 
     /// Updates the layout and the offset of the dragged card.
-    pub(crate) fn set_layout(&self, layout: Rc<ClusterLayout>, dragged: Option<(ProcessId, Point)>) {
+    pub(crate) fn set_layout(&self, figure: Rc<Figure>, layout: Rc<Layout>, dragged: Option<(ProcessId, Point)>) {
         let mut inner = self.0.borrow_mut();
-        inner.layout = Some(layout);
+        inner.placed = Some((figure, layout));
         inner.dragged = dragged;
     }
 
@@ -59,9 +64,15 @@ impl Renderer {
         let cone = store.cached_cone();
         let mut inner = self.0.borrow_mut();
         let inner = &mut *inner;
-        let (Some(painter), Some(layout)) = (&mut inner.painter, &inner.layout) else {
+        let (Some(painter), Some((figure, layout))) = (&mut inner.painter, &inner.placed) else {
             return;
         };
+        let language = store.language();
+        if !inner.labelled.as_ref().is_some_and(|(last, of)| Rc::ptr_eq(last, &scene) && *of == language) {
+            let labels = if store.is_follower() { Vec::new() } else { store.read(|session| session.message_labels()) };
+            painter.set_labels(labels.into_iter().map(|(id, label)| (id, store.text(&label))));
+            inner.labelled = Some((scene.clone(), language));
+        }
         let highlights = Highlights {
             message: match selection {
                 Some(Selection::Message(id)) => Some(id),
@@ -70,6 +81,7 @@ impl Renderer {
             dragged: inner.dragged,
             reduced_motion: store.settings().reduced_motion,
             cone: cone.as_deref(),
+            covered: &figure.drawing.covered,
         };
         painter.paint(&scene, layout, time, highlights, pixel_ratio);
     }
@@ -82,7 +94,7 @@ impl Renderer {
     /// Returns the position of a message in the latest frame, and the view's width and height.
     pub(crate) fn place(&self, id: MessageId) -> Option<(Point, f64, f64)> {
         let inner = self.0.borrow();
-        let layout = inner.layout.as_ref()?;
+        let (_, layout) = inner.placed.as_ref()?;
         Some((inner.painter.as_ref()?.place(id)?, layout.width, layout.height))
     }
 }

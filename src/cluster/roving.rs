@@ -1,10 +1,10 @@
 //! Keyboard navigation of the cards with a roving tabindex: arrow keys move between cards, and Enter moves to a card's
 //! buttons.
 
-use super::geometry::ClusterLayout;
 use crate::browser::focus;
 use crate::store::{Store, ViewChange};
 use consistory_kernel::ProcessId;
+use consistory_scene::figure::Layout;
 use consistory_session::Selection;
 use std::rc::Rc;
 use wasm_bindgen::JsCast;
@@ -12,7 +12,7 @@ use web_sys::{Element, Event};
 use yew::prelude::*;
 
 /// Returns the key handler for the cards and their buttons.
-pub(crate) fn on_key(store: &Store, layout: &Rc<ClusterLayout>, root: &NodeRef) -> Callback<KeyboardEvent> {
+pub(crate) fn on_key(store: &Store, layout: &Rc<Layout>, root: &NodeRef) -> Callback<KeyboardEvent> {
     let (store, layout, root) = (store.clone(), layout.clone(), root.clone());
     Callback::from(move |event: KeyboardEvent| {
         let Some(card) = card_of(&event) else { return };

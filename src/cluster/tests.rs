@@ -1,11 +1,9 @@
 //! Tests of the cluster view's logic: layout, routes, partition lines and gestures.
 
-use super::geometry::ClusterLayout;
 use super::gesture::{Gesture, Outcome};
 use super::label::{place, size};
-use super::partition::partition_lines;
-use super::variant::Variant;
 use consistory_kernel::ProcessId;
+use consistory_scene::figure::{Layout, Variant, Viewport, partition_lines};
 use consistory_scene::layout::Point;
 use consistory_scene::{Card, Client, Emphasis, Health, Rect, Scene, Status, Text, Tone};
 use consistory_session::Selection;
@@ -60,7 +58,7 @@ fn ids(numbers: &[u16]) -> Vec<ProcessId> {
     numbers.iter().copied().map(ProcessId).collect()
 }
 
-fn centre(layout: &ClusterLayout, number: u16) -> Point {
+fn centre(layout: &Layout, number: u16) -> Point {
     layout.rect(ProcessId(number)).map_or(Point::default(), |rect| rect.centre)
 }
 
@@ -69,7 +67,7 @@ fn cards_and_clients_neither_overlap_nor_leave_the_view() {
     for (width, height) in SIZES {
         for nodes in 1..=9 {
             for (clients, scale) in [(0, 1.0), (1, 1.0), (2, 1.0), (5, 1.0), (2, 1.5), (2, 2.0)] {
-                let layout = ClusterLayout::new(&scene(nodes, clients), width, height, scale);
+                let layout = Layout::cards_only(&scene(nodes, clients), Viewport::new(width, height).scaled(scale));
                 let boxes: Vec<Rect> = layout.cards.iter().chain(&layout.clients).map(|(_, rect)| *rect).collect();
                 for (index, rect) in boxes.iter().enumerate() {
                     let (right, bottom) = (rect.left() + rect.width, rect.top() + rect.height);
@@ -93,7 +91,7 @@ fn cards_and_clients_neither_overlap_nor_leave_the_view() {
 #[test]
 fn wide_rows_wrap() {
     let scene = Scene { rows: vec![1, 5, 2], ..scene(8, 1) };
-    let layout = ClusterLayout::new(&scene, 390.0, 420.0, 1.0);
+    let layout = Layout::cards_only(&scene, Viewport::new(390.0, 420.0));
     let lines = layout.cards.chunk_by(|(_, one), (_, next)| (one.centre.y - next.centre.y).abs() < 1.0);
     assert_eq!(lines.map(<[_]>::len).collect::<Vec<_>>(), [1, 3, 2, 2]);
     assert!(layout.cards.iter().all(|(_, rect)| rect.width >= layout.variant.card_size().0), "roles are legible");
@@ -102,20 +100,20 @@ fn wide_rows_wrap() {
 #[test]
 fn linked_rows_do_not_wrap_on_a_phone() {
     let scene = Scene { rows: vec![5; 5], links: vec![(ProcessId(0), ProcessId(1))], ..scene(25, 1) };
-    let layout = ClusterLayout::new(&scene, 390.0, 460.0, 1.0);
+    let layout = Layout::cards_only(&scene, Viewport::new(390.0, 460.0));
     let lines = layout.cards.chunk_by(|(_, one), (_, next)| (one.centre.y - next.centre.y).abs() < 1.0);
     assert_eq!(lines.map(<[_]>::len).collect::<Vec<_>>(), [5; 5]);
 }
 
 #[test]
 fn a_grid_replaces_a_ring_that_is_too_small_for_roles() {
-    let layout = ClusterLayout::new(&scene(9, 1), 390.0, 260.0, 1.0);
+    let layout = Layout::cards_only(&scene(9, 1), Viewport::new(390.0, 260.0));
     assert!(!layout.is_ring && layout.variant == Variant::Mini);
 }
 
 #[test]
 fn opposite_routes_are_separate_and_end_outside_the_cards() {
-    let layout = ClusterLayout::new(&scene(5, 0), 832.0, 740.0, 1.0);
+    let layout = Layout::cards_only(&scene(5, 0), Viewport::new(832.0, 740.0));
     let there = layout.route(ProcessId(2), ProcessId(3)).copied().unwrap_or_default();
     let back = layout.route(ProcessId(3), ProcessId(2)).copied().unwrap_or_default();
     let (a, b) = (there.at(0.5), back.at(0.5));
@@ -128,7 +126,7 @@ fn opposite_routes_are_separate_and_end_outside_the_cards() {
 #[test]
 fn routes_avoid_cards_in_the_widest_view() {
     for nodes in 2..=5 {
-        let layout = ClusterLayout::new(&scene(nodes, 2), 832.0, 740.0, 1.0);
+        let layout = Layout::cards_only(&scene(nodes, 2), Viewport::new(832.0, 740.0));
         let everyone: Vec<ProcessId> = (0..nodes + 2).map(ProcessId).collect();
         for from in &everyone {
             for to in everyone.iter().filter(|to| *to != from) {
@@ -145,7 +143,7 @@ fn routes_avoid_cards_in_the_widest_view() {
 
 #[test]
 fn partition_lines_avoid_the_cards() {
-    let layout = ClusterLayout::new(&scene(5, 0), 832.0, 740.0, 1.0);
+    let layout = Layout::cards_only(&scene(5, 0), Viewport::new(832.0, 740.0));
     let lines = partition_lines(&layout, &[ids(&[0, 4]), ids(&[1, 2, 3])]);
     assert!(!lines.is_empty());
     for point in lines.iter().flat_map(|line| &line.points) {
@@ -155,7 +153,7 @@ fn partition_lines_avoid_the_cards() {
 
 #[test]
 fn a_drawn_line_partitions_the_cards() {
-    let layout = ClusterLayout::new(&scene(5, 0), 832.0, 740.0, 1.0);
+    let layout = Layout::cards_only(&scene(5, 0), Viewport::new(832.0, 740.0));
     let middle = centre(&layout, 0).x;
     let (start, now) = (Point { x: middle + 90.0, y: 10.0 }, Point { x: middle + 90.0, y: 700.0 });
     let outcome = Gesture::Line { start, now }.outcome(&layout, &scene(5, 0));
@@ -169,7 +167,7 @@ fn a_drawn_line_partitions_the_cards() {
 #[test]
 fn a_drawn_line_partitions_clients_by_position() {
     let scene = scene(5, 2);
-    let layout = ClusterLayout::new(&scene, 832.0, 740.0, 1.0);
+    let layout = Layout::cards_only(&scene, Viewport::new(832.0, 740.0));
     let middle = f64::midpoint(centre(&layout, 5).x, centre(&layout, 6).x);
     let (start, now) = (Point { x: middle + 110.0, y: 10.0 }, Point { x: middle, y: 700.0 });
     let outcome = Gesture::Line { start, now }.outcome(&layout, &scene);
@@ -179,7 +177,7 @@ fn a_drawn_line_partitions_clients_by_position() {
 #[test]
 fn a_line_between_nodes_and_clients_cuts_the_clients_off() {
     let scene = scene(3, 2);
-    let layout = ClusterLayout::new(&scene, 390.0, 562.0, 1.0);
+    let layout = Layout::cards_only(&scene, Viewport::new(390.0, 562.0));
     let y = f64::midpoint(centre(&layout, 1).y, centre(&layout, 3).y);
     let outcome = Gesture::Line { start: Point { x: 5.0, y }, now: Point { x: 380.0, y } }.outcome(&layout, &scene);
     assert_eq!(outcome, Outcome::Partition(vec![ids(&[0, 1, 2]), ids(&[3, 4])]));
@@ -187,7 +185,7 @@ fn a_line_between_nodes_and_clients_cuts_the_clients_off() {
 
 #[test]
 fn a_partition_line_separates_clients_unless_they_reach_both_sides() {
-    let layout = ClusterLayout::new(&scene(5, 2), 390.0, 562.0, 1.0);
+    let layout = Layout::cards_only(&scene(5, 2), Viewport::new(390.0, 562.0));
     let (left, right) = (layout.rect(ProcessId(5)).unwrap_or_default(), layout.rect(ProcessId(6)).unwrap_or_default());
     let between = Rect { centre: left.centre.toward(right.centre, 0.5), width: 12.0, height: left.height };
     let crosses = |groups: &[Vec<ProcessId>]| {
@@ -204,7 +202,7 @@ fn partition_labels_cover_no_process() {
     let mut placed = 0;
     for (width, height) in SIZES {
         for nodes in 2..=9 {
-            let layout = ClusterLayout::new(&scene(nodes, 2), width, height, 1.0);
+            let layout = Layout::cards_only(&scene(nodes, 2), Viewport::new(width, height));
             for first in 1..nodes {
                 let (one, other) = ((0..first).chain([nodes]), (first..nodes).chain([nodes + 1]));
                 let groups = [one.map(ProcessId).collect::<Vec<_>>(), other.map(ProcessId).collect()];
@@ -225,7 +223,7 @@ fn partition_labels_cover_no_process() {
 #[test]
 fn a_finger_that_moves_at_once_scrolls_the_page() {
     let scene = scene(5, 0);
-    let layout = ClusterLayout::new(&scene, 832.0, 740.0, 1.0);
+    let layout = Layout::cards_only(&scene, Viewport::new(832.0, 740.0));
     let at = centre(&layout, 1);
     for on in [None, Some(Selection::Process(ProcessId(1)))] {
         let finger = Gesture::Finger { on, start: at, holds: false };
@@ -242,7 +240,7 @@ fn a_finger_that_moves_at_once_scrolls_the_page() {
 fn clients_follow_the_last_node_of_their_group() {
     let mut scene = scene(5, 2);
     scene.groups = vec![ids(&[0, 5]), ids(&[1, 2]), ids(&[3, 4, 6])];
-    let layout = ClusterLayout::new(&scene, 832.0, 740.0, 1.0);
+    let layout = Layout::cards_only(&scene, Viewport::new(832.0, 740.0));
     let (one, other) = (centre(&layout, 1), centre(&layout, 2));
     let gesture = Gesture::Card { id: ProcessId(0), start: centre(&layout, 0), now: one.toward(other, 0.5) };
     assert_eq!(gesture.outcome(&layout, &scene), Outcome::Partition(vec![ids(&[0, 1, 2, 5]), ids(&[3, 4, 6])]));
@@ -252,7 +250,7 @@ fn clients_follow_the_last_node_of_their_group() {
 fn a_card_dragged_across_the_partition_changes_sides() {
     let mut scene = scene(5, 0);
     scene.groups = vec![ids(&[0, 4]), ids(&[1, 2, 3])];
-    let layout = ClusterLayout::new(&scene, 832.0, 740.0, 1.0);
+    let layout = Layout::cards_only(&scene, Viewport::new(832.0, 740.0));
     let (start, below) = (centre(&layout, 4), centre(&layout, 3));
     let now = Point { x: below.x - 30.0, y: below.y - 60.0 };
     let gesture = Gesture::Card { id: ProcessId(4), start, now };
@@ -263,7 +261,7 @@ fn a_card_dragged_across_the_partition_changes_sides() {
 fn emptying_one_of_two_groups_heals_the_network() {
     let mut scene = scene(3, 0);
     scene.groups = vec![ids(&[0]), ids(&[1, 2])];
-    let layout = ClusterLayout::new(&scene, 832.0, 740.0, 1.0);
+    let layout = Layout::cards_only(&scene, Viewport::new(832.0, 740.0));
     let between = centre(&layout, 1).toward(centre(&layout, 2), 0.5);
     let gesture = Gesture::Card { id: ProcessId(0), start: centre(&layout, 0), now: between };
     assert_eq!(gesture.outcome(&layout, &scene), Outcome::Partition(vec![ids(&[0, 1, 2])]));
@@ -272,7 +270,7 @@ fn emptying_one_of_two_groups_heals_the_network() {
 #[test]
 fn dropping_a_card_on_another_opens_their_link() {
     let scene = scene(5, 0);
-    let layout = ClusterLayout::new(&scene, 832.0, 740.0, 1.0);
+    let layout = Layout::cards_only(&scene, Viewport::new(832.0, 740.0));
     let gesture = Gesture::Card { id: ProcessId(0), start: centre(&layout, 0), now: centre(&layout, 2) };
     assert_eq!(gesture.outcome(&layout, &scene), Outcome::Link(ProcessId(0), ProcessId(2)));
 }
@@ -280,7 +278,7 @@ fn dropping_a_card_on_another_opens_their_link() {
 #[test]
 fn a_pointer_that_does_not_move_clicks() {
     let scene = scene(5, 0);
-    let layout = ClusterLayout::new(&scene, 832.0, 740.0, 1.0);
+    let layout = Layout::cards_only(&scene, Viewport::new(832.0, 740.0));
     let at = centre(&layout, 1);
     let gesture = Gesture::Card { id: ProcessId(1), start: at, now: Point { x: at.x + 3.0, ..at } };
     assert_eq!(gesture.outcome(&layout, &scene), Outcome::Click(ProcessId(1)));

@@ -1,9 +1,10 @@
 //! Exports the run as an image, or as a file for other tools.
 
 use crate::store::Store;
+use crate::store::View;
 use crate::ui::elements::button;
 use consistory_kernel::ProcessId;
-use consistory_session::export::svg::Colours;
+use consistory_session::export::svg::{Colours, Snapshot};
 use consistory_session::export::{Wording, mermaid, shiviz, svg};
 use js_sys::Array;
 use wasm_bindgen::closure::Closure;
@@ -24,6 +25,7 @@ enum Format {
 /// Exports the current branch, or a snapshot of the cluster view, in the user's language and theme.
 fn export(store: &Store, format: Format) -> Option<String> {
     let wording = Wording { sentence: &|text| store.text(text), name: &|id| store.process_name(id) };
+    let selected = store.read_view(View::selected_process);
     store.read(|session| {
         let scene = session.scene();
         let nodes = scene.cards.iter().map(|card| card.id);
@@ -32,7 +34,7 @@ fn export(store: &Store, format: Format) -> Option<String> {
             Format::Jsonl => session.trace(),
             Format::Shiviz => shiviz(&session.events(), &wording),
             Format::Mermaid => mermaid(&session.events(), &processes, &wording),
-            Format::Stage => svg::stage(&scene, session.now(), &wording, &dialog_colours()?),
+            Format::Stage => Snapshot::of(session, selected).svg(Snapshot::VIEWPORT, &wording, &dialog_colours()?),
             Format::Diagram => {
                 let until = session.timeline().until;
                 svg::diagram(&session.events(), &processes, until, &wording, &dialog_colours()?)

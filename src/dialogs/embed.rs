@@ -8,8 +8,8 @@ use crate::ui::hooks::{Watch, use_store};
 use consistory_scene::{Arg, Text};
 use yew::prelude::*;
 
-/// The height of the embedded frame, in CSS pixels. It fits nine cards, the timeline and the controls.
-const HEIGHT: u32 = 480;
+/// The height of the embedded frame, in CSS pixels. It fits a diagram, its caption and the controls.
+const HEIGHT: u32 = 585;
 
 fn iframe(source: &str, title: &str) -> String {
     format!(

@@ -2,10 +2,11 @@
 
 use super::grid::Grid;
 use super::selected;
-use crate::cluster::{Variant, arrow, path, static_card};
+use crate::cluster::{arrow, path, static_card};
 use crate::i18n::number;
 use crate::store::Store;
 use consistory_kernel::ProcessId;
+use consistory_scene::figure::Variant;
 use consistory_scene::{Arg, Rect, Route, Text, Traffic};
 use yew::prelude::*;
 

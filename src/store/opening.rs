@@ -13,6 +13,11 @@ use wasm_bindgen_futures::spawn_local;
 const SLOW_MS: u32 = 400;
 
 impl Store {
+    /// Returns whether this is the store of one run in a comparison.
+    pub(crate) fn is_follower(&self) -> bool {
+        self.0.edit_handler.borrow().is_some()
+    }
+
     /// Opens the run that a URL fragment names. On failure, shows a notice and keeps the current run.
     pub(crate) fn open(&self, fragment: &str) {
         let awaits_library = needs_full_open(fragment) && !self.has_library();

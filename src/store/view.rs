@@ -1,5 +1,6 @@
 //! The view state, which is not part of the run: selection, playback, open panels, dialogs and notices.
 
+use consistory_kernel::ProcessId;
 use consistory_session::views::diff::Instant;
 use consistory_session::{Selection, SessionError};
 
@@ -211,6 +212,14 @@ impl View {
             resumes: false,
             notices: Vec::new(),
             layout,
+        }
+    }
+
+    /// Returns the selected process, or the one whose log entry is selected.
+    pub(crate) fn selected_process(&self) -> Option<ProcessId> {
+        match self.selection? {
+            Selection::Process(id) | Selection::Entry(id, _) => Some(id),
+            Selection::Message(_) | Selection::Step(_) => None,
         }
     }
 

@@ -1,6 +1,7 @@
 //! Small pieces of markup that several components share.
 
 use crate::store::Store;
+use consistory_scene::Rect;
 use consistory_scene::Tone;
 use yew::prelude::*;
 use yew::virtual_dom::VList;
@@ -109,4 +110,12 @@ pub(crate) fn tone_class(tone: Tone) -> &'static str {
 /// Formats the value of a boolean ARIA attribute.
 pub(crate) fn aria_bool(value: bool) -> &'static str {
     if value { "true" } else { "false" }
+}
+
+/// Returns the inline style that positions an element at `rect`.
+pub(crate) fn style_of(rect: Rect) -> String {
+    let (left, top, width, height) = (rect.left(), rect.top(), rect.width, rect.height);
+    // A transform would create a stacking context, and the element's overflowing children could not rise above the
+    // canvas.
+    format!("left:{left:.1}px;top:{top:.1}px;width:{width:.1}px;height:{height:.1}px")
 }

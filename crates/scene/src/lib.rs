@@ -1,7 +1,8 @@
 //! The view model: plain data that describes what to draw, such as node cards, messages, partitions and text.
 //!
 //! A [`Scene`] is built from a world once per step. It contains no protocol types, colours, pixels or translated
-//! strings: a [`Tone`] is a semantic colour, and a [`Text`] is a word key with arguments.
+//! strings: a [`Tone`] is a semantic colour, and a [`Text`] is a word key with arguments. A [`diagram::Diagram`] adds the
+//! protocol's textbook figure, and [`figure::Figure`] lays out both for a viewport.
 //!
 //! # Example
 //!
@@ -27,6 +28,8 @@
 mod card;
 #[doc(hidden)]
 mod compat;
+pub mod diagram;
+pub mod figure;
 mod flight;
 mod large_cluster;
 pub mod layout;

@@ -41,6 +41,40 @@ impl Rect {
         self.centre.y - self.height / 2.0
     }
 
+    /// Returns the x coordinate of the right edge.
+    pub fn right(self) -> f64 {
+        self.centre.x + self.width / 2.0
+    }
+
+    /// Returns the y coordinate of the bottom edge.
+    pub fn bottom(self) -> f64 {
+        self.centre.y + self.height / 2.0
+    }
+
+    /// Returns the bounding box of points; an empty rectangle at the origin if there are none.
+    pub fn around_points(points: &[Point]) -> Self {
+        points.iter().map(|point| Self { centre: *point, ..Self::default() }).reduce(Self::union).unwrap_or_default()
+    }
+
+    /// Returns the bounding box of both rectangles.
+    #[must_use]
+    pub fn union(self, other: Self) -> Self {
+        let (left, top) = (self.left().min(other.left()), self.top().min(other.top()));
+        Self::from_top_left(left, top, self.right().max(other.right()) - left, self.bottom().max(other.bottom()) - top)
+    }
+
+    /// Returns whether all of `other` is inside or on the edge.
+    pub fn encloses(self, other: Self) -> bool {
+        self.contains(other.corner()) && self.contains(Point { x: other.right(), y: other.bottom() })
+    }
+
+    /// Returns where the line from the centre to `point` crosses the edge, or `point` if it is inside.
+    pub(crate) fn edge_toward(self, point: Point) -> Point {
+        let reach = |size: f64, distance: f64| size / 2.0 / distance.abs().max(1e-9);
+        let part = reach(self.width, point.x - self.centre.x).min(reach(self.height, point.y - self.centre.y));
+        self.centre.toward(point, part.min(1.0))
+    }
+
     /// Returns the distance to `point`; 0 if it is inside.
     pub fn distance(self, point: Point) -> f64 {
         let x = ((point.x - self.centre.x).abs() - self.width / 2.0).max(0.0);

@@ -4,7 +4,7 @@ use crate::arguments::{Export, ExportFormat};
 use crate::output::{CliError, Status, print, warn_about_settings};
 use crate::source;
 use consistory_kernel::{ProcessId, StepId};
-use consistory_session::export::svg::{Colours, Theme};
+use consistory_session::export::svg::{Colours, Snapshot, Theme};
 use consistory_session::export::{Wording, mermaid, shiviz, svg};
 use consistory_session::words::{Language, sentence};
 use consistory_session::{Command, LiveRun, Opened, Session, open_run};
@@ -45,7 +45,7 @@ impl Writer {
             ExportFormat::Jsonl => run.trace(),
             ExportFormat::Shiviz => shiviz(&run.events(), &wording),
             ExportFormat::Mermaid => mermaid(&run.events(), &processes, &wording),
-            ExportFormat::Stage => svg::stage(&run.scene(), run.now(), &wording, &self.colours),
+            ExportFormat::Stage => Snapshot::of(run, None).svg(Snapshot::VIEWPORT, &wording, &self.colours),
             ExportFormat::Diagram => svg::diagram(&run.events(), &processes, run.now(), &wording, &self.colours),
         }
     }

@@ -1,6 +1,7 @@
 //! The traits that a protocol implements besides its state machine: [`Render`] draws it, [`Spec`] describes it, and
 //! [`ClientOp`] parses and formats its operations.
 
+use crate::api::diagram::DiagramContext;
 use crate::api::message_style::StyledMessage;
 pub use crate::api::metadata::{ConsensusProperty, MutantInfo, Property};
 pub use crate::api::names::{Group, Names, names_of, parse_process, process_name};
@@ -10,8 +11,9 @@ use crate::api::words::Words;
 use consistory_checks::{Call, Object, Value};
 use consistory_kernel::{
     ClientPolicy, DirectiveOf, FaultsSeen, Limits, MS, MessageId, Network, Never, Operation, ProcessId, Protocol,
-    Recipients, Setup, Time, World,
+    Recipients, Setup, Time, Violation, World,
 };
+use consistory_scene::diagram::{Alert, Diagram};
 use consistory_scene::{
     Board, Card, ColourScheme, Curve, Explanation, Field, Matrix, NodeStyle, Placement, Shape, Sign, Strip, Subject,
     Text, Tone,
@@ -32,6 +34,20 @@ pub trait Render: Protocol<Message: StyledMessage> {
     /// Returns the glyph of a message between nodes.
     fn glyph(message: &Self::Message) -> Glyph {
         message.look().glyph(Sign::None, Tone::Neutral)
+    }
+    /// Returns the figure that the main view shows, with the cards placed in it. The default shows only the cards. It is
+    /// called once per frame in which a step happened, and not for a large cluster.
+    fn diagram(_cx: &DiagramContext<'_, Self>) -> Option<Diagram> {
+        None
+    }
+    /// Returns the label of a message in flight, such as `RequestVote(term 2)`. The default is its name.
+    fn message_label(_world: &World<Self>, _message: &Self::Message) -> Option<Text> {
+        None
+    }
+    /// Says in one sentence what violated a property, and marks the evidence in the diagram. `world` is the one right
+    /// after the violation. By default the diagram names the property; it always marks the violation's nodes.
+    fn violation(_world: &World<Self>, _violation: &Violation) -> Option<Alert> {
+        None
     }
     /// Returns a message's contents for the inspector.
     fn message_fields(_message: &Self::Message) -> Vec<Field> {

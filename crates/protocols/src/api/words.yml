@@ -63,6 +63,13 @@ kernel.limit.effects: { en: "a single step had too many effects", zh: "单个步
 kernel.beyond.disks: { en: "A disk has lost written data. This is outside the protocol's failure model.", zh: "有磁盘丢失了已写入的数据，这超出了协议的故障模型。" }
 
 # Lines of the event feed
+diagram.violated: { en: "%{property} violated at %{time}: %{detail}", zh: "“%{property}”在 %{time} 被违反：%{detail}" }
+diagram.violated_at: { en: "%{property} violated at %{time}.", zh: "“%{property}”在 %{time} 被违反。" }
+diagram.response: { en: "response", zh: "响应" }
+diagram.redirect: { en: "redirect", zh: "重定向" }
+diagram.rejection: { en: "rejected", zh: "被拒绝" }
+diagram.log.committed: { en: "The leader has committed up to index %{index}. That entry is stored on %{nodes}; a quorum is %{quorum}.", zh: "领导者已提交至索引 %{index}。该条目存储在 %{nodes} 上；法定人数为 %{quorum}。" }
+diagram.log.uncommitted: { en: "The leader has not committed entry %{index} yet. It is stored on %{nodes}; a quorum of %{quorum} must acknowledge it.", zh: "领导者尚未提交条目 %{index}。它存储在 %{nodes} 上；需要 %{quorum} 个节点确认。" }
 feed.broken: { en: "%{property} is violated", zh: "“%{property}”被违反" }
 feed.strays: { en: "This run has diverged from the scenario, so the walkthrough ends here.", zh: "此次模拟已偏离场景：讲解到此为止。" }
 feed.booted: { en: "%{node} starts", zh: "%{node} 启动" }

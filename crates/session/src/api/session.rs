@@ -8,7 +8,8 @@ use crate::link::payload::ViewState;
 use crate::views::diff::Instant;
 use crate::views::spacetime::{EventPoints, Selection};
 use consistory_checks::Object;
-use consistory_kernel::{Counters, ProcessId, StepId, Time};
+use consistory_kernel::{Counters, MessageId, ProcessId, StepId, Time};
+use consistory_scene::diagram::Diagram;
 use consistory_scene::{FeedLine, Scene, Text, TimelineView};
 use std::any::Any;
 use std::rc::Rc;
@@ -37,6 +38,15 @@ pub trait Session {
 
     /// Returns the scene at the cursor. The same `Rc` is returned until a step changes the scene.
     fn scene(&self) -> Rc<Scene>;
+    /// Returns the protocol's diagram at the cursor, with the details of the `selected` node if it shows any. The same
+    /// `Rc` is returned for as long as the diagram is the same. A large cluster and a comparison have none.
+    fn diagram(&self, _selected: Option<ProcessId>) -> Option<Rc<Diagram>> {
+        None
+    }
+    /// Returns the labels of the messages in flight, or nothing if there are too many to read.
+    fn message_labels(&self) -> Vec<(MessageId, Text)> {
+        Vec::new()
+    }
     /// Returns the last `limit` feed lines before the cursor, newest first. `details` adds deliveries and timers.
     fn feed(&self, limit: usize, details: bool) -> Vec<FeedLine>;
     /// Returns the timeline of the current branch, and the list of branches.
@@ -51,6 +61,11 @@ pub trait Session {
     fn forms(&self) -> &'static [&'static str];
     /// Returns the run's walkthrough: its title, its narration and a hint on what to try.
     fn story(&self) -> Walkthrough;
+    /// Returns the narration's step at the cursor, whose subjects the diagram highlights. It is cheaper than
+    /// [`Session::story`].
+    fn current_step(&self) -> Option<Text> {
+        None
+    }
     /// Returns the property violations up to the cursor.
     fn findings(&self) -> Vec<Violation>;
     /// Returns the run's seed.

@@ -2,6 +2,7 @@
 
 mod commands;
 mod commits;
+mod diagram;
 mod evidence;
 mod jumps;
 mod panels;

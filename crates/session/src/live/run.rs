@@ -1,5 +1,6 @@
 //! The state of a live run.
 
+use super::diagram::DiagramCache;
 use crate::gallery::GalleryItem;
 use crate::registry;
 use crate::scenario::{CustomText, Narration};
@@ -17,6 +18,7 @@ pub struct LiveRun {
     /// The scenario's narration.
     pub(super) captions: Narration,
     pub(super) scene_cache: RefCell<Option<(BranchId, StepId, Rc<Scene>)>>,
+    pub(super) diagram_cache: RefCell<DiagramCache>,
 }
 
 /// The scenario or link that a run started from.

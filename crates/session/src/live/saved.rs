@@ -69,7 +69,14 @@ impl LiveRun {
             cursor: *cursor,
             end: end.map(|(time, ties)| payload::moment(time, ties)),
         };
-        let session = Self { setup, timeline, origin, captions, scene_cache: RefCell::default() };
+        let session = Self {
+            setup,
+            timeline,
+            origin,
+            captions,
+            scene_cache: RefCell::default(),
+            diagram_cache: RefCell::default(),
+        };
         let view = ViewState { panel: run.view.0, speed: run.view.1 };
         Ok(Opened { session, view, notice: None, unmet: Vec::new() })
     }

@@ -1,7 +1,7 @@
 //! Implements [`Session`] for a live run.
 
 use super::run::LiveRun;
-use super::{commands, panels, walkthrough};
+use super::{commands, diagram, panels, walkthrough};
 use crate::api::{Command, Direction, EditCommand, Session, Topics, Walkthrough, WalkthroughLine};
 use crate::error::SessionError;
 use crate::scenario;
@@ -10,7 +10,8 @@ use crate::views::diff::Instant;
 use crate::views::spacetime::{EventPoints, Selection};
 use crate::views::{diff, feed, spacetime};
 use consistory_checks::Object;
-use consistory_kernel::{BranchId, Counters, MS, Moment, StepId, Time};
+use consistory_kernel::{BranchId, Counters, MS, MessageId, Moment, ProcessId, StepId, Time};
+use consistory_scene::diagram::Diagram;
 use consistory_scene::{FeedLine, Scene, Text, TimelineView};
 use std::any::Any;
 use std::rc::Rc;
@@ -135,6 +136,14 @@ impl Session for LiveRun {
         scene
     }
 
+    fn diagram(&self, selected: Option<ProcessId>) -> Option<Rc<Diagram>> {
+        self.scene().crowd.is_none().then(|| self.cached_diagram(selected))?
+    }
+
+    fn message_labels(&self) -> Vec<(MessageId, Text)> {
+        diagram::message_labels(&self.timeline)
+    }
+
     fn feed(&self, limit: usize, details: bool) -> Vec<FeedLine> {
         let detail = if details { feed::Detail::Everything } else { feed::Detail::Facts };
         feed::lines(&self.timeline, self.timeline.world().steps(), limit, detail)
@@ -185,6 +194,11 @@ impl Session for LiveRun {
             turns,
             is_narrated: !self.captions.is_empty(),
         }
+    }
+
+    fn current_step(&self) -> Option<Text> {
+        let (_, caption) = self.narration().take_while(|(time, _)| *time <= self.now()).last()?;
+        Some(walkthrough::text_of(self.setup.spec, caption))
     }
 
     fn findings(&self) -> Vec<crate::api::Violation> {

@@ -41,7 +41,14 @@ impl LiveRun {
         timeline.seek(cursor);
         let title = script.title.clone();
         let origin = Origin { item, title, overrides: replaced, edits, narrated: edits, cursor: cursor.time, end };
-        let run = Self { setup, timeline, origin, captions: execution.said, scene_cache: RefCell::default() };
+        let run = Self {
+            setup,
+            timeline,
+            origin,
+            captions: execution.said,
+            scene_cache: RefCell::default(),
+            diagram_cache: RefCell::default(),
+        };
         Ok((run, execution.unmet))
     }
 
@@ -88,7 +95,17 @@ impl LiveRun {
         // A run opened from a payload is shared as a payload again, never as a gallery URL.
         let narrated = if item.is_none() { timeline.edits().count() } else { 0 };
         let origin = Origin { item, title, overrides: Vec::new(), edits: usize::MAX, narrated, cursor: 0, end };
-        Ok((Self { setup, timeline, origin, captions, scene_cache: RefCell::default() }, notice.map(SessionError::new)))
+        Ok((
+            Self {
+                setup,
+                timeline,
+                origin,
+                captions,
+                scene_cache: RefCell::default(),
+                diagram_cache: RefCell::default(),
+            },
+            notice.map(SessionError::new),
+        ))
     }
 
     /// Replays a link's payload and restores its view settings.
@@ -113,6 +130,13 @@ impl LiveRun {
             cursor: 0,
             end: None,
         };
-        Self { setup, timeline, origin, captions: Vec::new(), scene_cache: RefCell::default() }
+        Self {
+            setup,
+            timeline,
+            origin,
+            captions: Vec::new(),
+            scene_cache: RefCell::default(),
+            diagram_cache: RefCell::default(),
+        }
     }
 }

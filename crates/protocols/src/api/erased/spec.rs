@@ -1,13 +1,16 @@
 //! [`AnySpec`]: the part of a protocol that is needed to run and draw it.
 
 use super::{AnyParameter, AnySetup, Erased, downcast};
+use crate::api::diagram::DiagramContext;
 use crate::api::message_style::{MessageStyle, StyledMessage};
 use crate::api::words::Words;
 use crate::{ClientOp, EpochName, FailureModel, Glyph, MutantInfo, Names, Property, Spec};
 use consistory_checks::{Call, Object, Value};
 use consistory_kernel::{
-    AnyWorld, Body, Chooser, FaultsSeen, Journal, Opaque, Parameter, ProcessId, Recipients, Setting, SetupError, World,
+    AnyWorld, Body, Chooser, FaultsSeen, Journal, Opaque, Parameter, ProcessId, Recipients, Setting, SetupError,
+    Timeline, Violation, World,
 };
+use consistory_scene::diagram::{Alert, Diagram};
 use consistory_scene::{Card, NodeStyle, Placement, Strip, Text};
 use core::any::Any;
 use core::ops::Deref;
@@ -204,6 +207,18 @@ pub trait DynSpec: Sync {
     fn links(&self, world: &AnyWorld) -> Vec<(ProcessId, ProcessId)>;
     /// Returns the glyph of a message between nodes.
     fn glyph(&self, message: &Opaque) -> Glyph;
+    /// See [`crate::Render::diagram`].
+    fn diagram(&self, _timeline: &Timeline, _selected: Option<ProcessId>) -> Option<Diagram> {
+        None
+    }
+    /// See [`crate::Render::message_label`].
+    fn message_label(&self, _world: &AnyWorld, _message: &Opaque) -> Option<Text> {
+        None
+    }
+    /// See [`crate::Render::violation`].
+    fn violation(&self, _world: &AnyWorld, _violation: &Violation) -> Option<Alert> {
+        None
+    }
     /// See [`ClientOp::parse`].
     fn parse_op(&self, text: &str) -> Option<Opaque>;
     /// See [`ClientOp::text`].
@@ -297,6 +312,18 @@ impl<P: Spec> DynSpec for Erased<P> {
 
     fn glyph(&self, message: &Opaque) -> Glyph {
         P::glyph(message.get())
+    }
+
+    fn diagram(&self, timeline: &Timeline, selected: Option<ProcessId>) -> Option<Diagram> {
+        P::diagram(&DiagramContext::new(timeline, selected))
+    }
+
+    fn message_label(&self, world: &AnyWorld, message: &Opaque) -> Option<Text> {
+        P::message_label(world.typed(), message.get())
+    }
+
+    fn violation(&self, world: &AnyWorld, violation: &Violation) -> Option<Alert> {
+        P::violation(world.typed(), violation)
     }
 
     fn parse_op(&self, text: &str) -> Option<Opaque> {

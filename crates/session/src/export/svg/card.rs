@@ -1,25 +1,24 @@
 //! Draws node cards, and clients with their recent operations.
 
 use super::drawing::Drawing;
-use super::writer::{ALIGN_END, Attributes, BOLD, MIDDLE, MONO, NO_FILL, PathPoint, SERIF, Tenths, truncate, width};
+use super::writer::{
+    ALIGN_END, Attributes, BOLD, MIDDLE, MONO, NO_FILL, PathPoint, SERIF, Tenths, count, truncate, width,
+};
 use crate::export::wording::Wording;
 use consistory_kernel::Time;
+use consistory_scene::figure::{CardHeading, Variant};
 use consistory_scene::layout::Point;
 use consistory_scene::{
     Arg, Card, Cell, Client, ClientOperation, Emphasis, Field, Gauge, Health, OperationState, QuorumProgress, Rect,
     Status, Text, TimerArc, Tone,
 };
 use core::f64::consts::TAU;
-use std::fmt;
 use std::fmt::Write;
-
-/// Width and height of a node's card before it is scaled.
-pub(super) const CARD: (f64, f64) = (208.0, 100.0);
-/// Width and height of a client before it is scaled.
-pub(super) const CLIENT: (f64, f64) = (190.0, 68.0);
 
 /// The padding inside a card.
 const INSET: f64 = 10.0;
+/// The radius of a timer.
+const TIMER_RADIUS: f64 = 5.0;
 /// The gap between two log cells.
 const CELL_GAP: f64 = 3.0;
 /// The height of a cell, and its minimum width.
@@ -29,26 +28,31 @@ const DOTS_MAX: u16 = 9;
 /// The number of operations shown for a client.
 const OPERATIONS: usize = 2;
 
-/// A scale factor, in percent.
+/// The size of a card, and where its parts are.
 #[derive(Clone, Copy)]
-pub(super) struct Scale(u32);
-
-impl Scale {
-    const ALL: [u32; 10] = [100, 90, 80, 70, 60, 50, 40, 30, 20, 10];
-
-    /// Returns the largest scale that fits, or the smallest scale if none does.
-    pub(super) fn largest(fits: impl Fn(Self) -> bool) -> Self {
-        Self::ALL.into_iter().map(Self).find(|scale| fits(*scale)).unwrap_or(Self(10))
-    }
-
-    pub(super) fn factor(self) -> f64 {
-        f64::from(self.0) / 100.0
-    }
+struct Plan {
+    width: f64,
+    height: f64,
+    inset: f64,
+    name_size: f64,
+    /// The middle of the line with the name and the badge.
+    head: f64,
+    /// The baseline of the role, if the card shows it.
+    role: Option<f64>,
+    /// The top of the log, if the card shows it.
+    strip: Option<f64>,
+    has_footer: bool,
 }
 
-impl fmt::Display for Scale {
-    fn fmt(&self, out: &mut fmt::Formatter<'_>) -> fmt::Result {
-        write!(out, "{:.2}", self.factor())
+impl Plan {
+    fn new(Rect { width, height, .. }: Rect, variant: Variant) -> Self {
+        let (inset, name_size, head, role, strip) = match variant {
+            Variant::Full | Variant::Medium => (INSET, 17.0, 17.0, Some(41.0), Some(height - 46.0)),
+            Variant::Compact => (7.0, 14.0, 15.0, Some(41.0), Some(49.0)),
+            Variant::Heading | Variant::Mini => (6.0, 14.0, 14.0, Some(37.0), None),
+            _ => (5.0, 13.0, height / 2.0, None, None),
+        };
+        Self { width, height, inset, name_size, head, role, strip, has_footer: variant.is_roomy() }
     }
 }
 
@@ -82,30 +86,33 @@ fn tone(card: &Card) -> Tone {
     }
 }
 
-/// Opens a scaled group with its origin at the rectangle's corner.
-fn open_box(drawing: &mut Drawing<'_>, class: &str, rect: Rect, scale: Scale) {
-    let position = PathPoint(rect.corner());
-    let transform = format!("translate({position}) scale({scale})");
+/// Opens a group with its origin at the rectangle's corner.
+fn open_box(drawing: &mut Drawing<'_>, class: &str, rect: Rect) {
+    let transform = format!("translate({})", PathPoint(rect.corner()));
     drawing.svg.open("g", &[("class", &class), ("transform", &transform)]);
 }
 
 /// Draws a node's card.
-pub(super) fn draw_card(drawing: &mut Drawing<'_>, card: &Card, now: Time, rect: Rect, scale: Scale) {
+pub(super) fn draw_card(drawing: &mut Drawing<'_>, card: &Card, now: Time, rect: Rect, variant: Variant) {
+    let plan = Plan::new(rect, variant);
     let class = match card.status {
         Status::Up => "card",
         Status::Crashed => "card crashed",
         Status::Paused => "card paused",
         Status::Absent => "card absent",
     };
-    open_box(drawing, class, rect, scale);
+    open_box(drawing, class, rect);
     let title = summary(card, drawing.wording);
     drawing.svg.text_element("title", &[], &title);
-    draw_frame(drawing, card);
-    draw_header(drawing, card, now);
-    draw_strip(drawing, card);
-    draw_footer(drawing, card);
+    draw_frame(drawing, card, plan);
+    draw_header(drawing, card, plan, now);
+    draw_strip(drawing, card, plan);
+    if let Some(gauge) = &card.gauge {
+        draw_gauge(drawing, gauge, plan, tone(card));
+    }
+    draw_footer(drawing, card, plan);
     if card.status == Status::Crashed {
-        let (right, bottom) = (CARD.0 - 3.0, CARD.1 - 3.0);
+        let (right, bottom) = (plan.width - 3.0, plan.height - 3.0);
         let path = format!("M3 3L{} {}M{} 3L3 {}", Tenths(right), Tenths(bottom), Tenths(right), Tenths(bottom));
         let bad = &drawing.colours.tone(Tone::Bad).fill;
         drawing.svg.path(&path, &[NO_FILL, ("stroke", bad), ("stroke-width", &"1.5"), ("stroke-opacity", &"0.5")]);
@@ -114,7 +121,7 @@ pub(super) fn draw_card(drawing: &mut Drawing<'_>, card: &Card, now: Time, rect:
 }
 
 /// Draws a card's background and its border, whose style shows the role.
-fn draw_frame(drawing: &mut Drawing<'_>, card: &Card) {
+fn draw_frame(drawing: &mut Drawing<'_>, card: &Card, plan: Plan) {
     let colours = drawing.colours;
     let fill = &colours.tone(card.tone).fill;
     let is_down = matches!(card.status, Status::Crashed | Status::Absent);
@@ -124,7 +131,7 @@ fn draw_frame(drawing: &mut Drawing<'_>, card: &Card) {
         Emphasis::Plain | Emphasis::Tentative | Emphasis::Strong => (&colours.line_strong, "1", "none"),
     };
     let background = if is_down { &colours.panel } else { &colours.card };
-    let bounds = Rect::from_top_left(0.0, 0.0, CARD.0, CARD.1);
+    let bounds = Rect::from_top_left(0.0, 0.0, plan.width, plan.height);
     drawing.svg.rect(bounds, 8.0, &[("fill", background)]);
     match card.status {
         // Tint the card with the term's colour, as the page does.
@@ -133,9 +140,11 @@ fn draw_frame(drawing: &mut Drawing<'_>, card: &Card) {
         Status::Paused => {
             // Hatch the card, staying clear of the rounded corners.
             let mut hatch = String::new();
-            for left in (4..=104_u16).step_by(10) {
+            let (bottom, run) = (plan.height - 2.0, plan.height - 4.0);
+            let lefts = (4..1_000_u16).step_by(10).map(f64::from);
+            for left in lefts.take_while(|left| left + run < plan.width - 4.0) {
                 // Writing to a string cannot fail.
-                let _ = write!(hatch, "M{left} 98L{} 2", left + 96);
+                let _ = write!(hatch, "M{left} {}l{} -{}", Tenths(bottom), Tenths(run), Tenths(run));
             }
             drawing.svg.path(&hatch, &[NO_FILL, ("stroke", &colours.line), ("stroke-width", &"1")]);
         }
@@ -146,74 +155,76 @@ fn draw_frame(drawing: &mut Drawing<'_>, card: &Card) {
 }
 
 /// Draws a card's timer, name, role and badge.
-fn draw_header(drawing: &mut Drawing<'_>, card: &Card, now: Time) {
+fn draw_header(drawing: &mut Drawing<'_>, card: &Card, plan: Plan, now: Time) {
     let colours = drawing.colours;
     let (ink, soft) = match card.status {
         Status::Up | Status::Paused => (&colours.ink, &colours.ink_soft),
         Status::Crashed | Status::Absent => (&colours.ink_faint, &colours.ink_faint),
     };
-    let mut left = INSET;
-    if let Some(timer) = &card.timer {
-        draw_timer(drawing, timer, tone(card), now);
-        left = 32.0;
+    let mut left = plan.inset;
+    if let Some(timer) = card.timer.as_ref().filter(|_| plan.role.is_some()) {
+        draw_timer(drawing, timer, tone(card), Point { x: left + TIMER_RADIUS, y: plan.head }, now);
+        left += 2.0 * TIMER_RADIUS + 5.0;
     }
-    let name = truncate(&card.name, 80.0, 19.0);
-    drawing.svg.text(Point { x: left, y: 27.5 }, 19.0, &name, &[("fill", ink), ("font-family", &SERIF), BOLD]);
-    left += width(&name, 19.0) + 7.0;
-    let badge = truncate(&drawing.translate(&card.badge), 84.0, 12.0);
-    let mut right = CARD.0 - INSET;
-    if !badge.is_empty() {
+    let name = truncate(&card.name, plan.width - left, plan.name_size);
+    let baseline = Point { x: left, y: plan.head + 0.35 * plan.name_size };
+    drawing.svg.text(baseline, plan.name_size, &name, &[("fill", ink), ("font-family", &SERIF), BOLD]);
+    let (role, badge) = (drawing.translate(&role(card)), drawing.translate(&card.badge));
+    let fitted = CardHeading::fit(card, &role, &badge, plan.width);
+    let (badge, y) = match plan.role {
+        Some(y) if fitted.is_badge_below => (fitted.badge, y - 4.0),
+        Some(_) => (fitted.badge, plan.head),
+        None => (badge, plan.head),
+    };
+    let (right, box_width) = (plan.width - plan.inset, width(&badge, 12.0) + 6.0);
+    // A card of one line has a badge only if it fits beside the name.
+    if !badge.is_empty() && (plan.role.is_some() || left + width(&name, plan.name_size) + box_width < right) {
         let shade = colours.tone(tone(card));
-        let box_width = width(&badge, 12.0) + 12.0;
-        right -= box_width;
-        drawing.svg.rect(Rect::from_top_left(right, 11.0, box_width, 20.0), 4.0, &[("fill", &shade.fill)]);
-        let middle = Point { x: right + box_width / 2.0, y: 25.3 };
-        drawing.svg.text(middle, 12.0, &badge, &[("fill", &shade.on_fill), MIDDLE, BOLD]);
-        right -= 6.0;
+        let pill = Rect::from_top_left(right - box_width, y - 9.0, box_width, 18.0);
+        drawing.svg.rect(pill, 4.0, &[("fill", &shade.fill)]);
+        drawing.svg.text(Point { y: y + 4.3, ..pill.centre }, 12.0, &badge, &[("fill", &shade.on_fill), MIDDLE]);
     }
-    let role = truncate(&drawing.translate(&role(card)), right - left, 13.0);
     let (fill, weight) = match card.emphasis {
         Emphasis::Strong => (ink, "600"),
         Emphasis::Plain | Emphasis::Tentative => (soft, "400"),
     };
-    drawing.svg.text(Point { x: left, y: 27.0 }, 13.0, &role, &[("fill", fill), ("font-weight", &weight)]);
+    if let Some(y) = plan.role {
+        drawing.svg.text(Point { x: plan.inset, y }, 12.0, &fitted.role, &[("fill", fill), ("font-weight", &weight)]);
+    }
 }
 
 /// Draws a timer's remaining time as an arc that starts at 12 o'clock.
-fn draw_timer(drawing: &mut Drawing<'_>, timer: &TimerArc, tone: Tone, now: Time) {
-    const RADIUS: f64 = 7.0;
+fn draw_timer(drawing: &mut Drawing<'_>, timer: &TimerArc, tone: Tone, centre: Point, now: Time) {
     let colours = drawing.colours;
-    let centre = Point { x: 18.0, y: 21.0 };
     let name = drawing.translate(&timer.name);
     drawing.svg.open_group("timer", &name);
-    drawing.svg.circle(centre, RADIUS, &[NO_FILL, ("stroke", &colours.line_strong), ("stroke-width", &"3")]);
-    let left = Tenths(TAU * RADIUS * timer.remaining(now));
-    let dashes = format!("{left} {}", Tenths(TAU * RADIUS + 1.0));
+    drawing.svg.circle(centre, TIMER_RADIUS, &[NO_FILL, ("stroke", &colours.line_strong), ("stroke-width", &"3")]);
+    let left = Tenths(TAU * TIMER_RADIUS * timer.remaining(now));
+    let dashes = format!("{left} {}", Tenths(TAU * TIMER_RADIUS + 1.0));
     let stroke = &colours.tone(tone).fill;
     let arc: &Attributes<'_> = &[NO_FILL, ("stroke", stroke), ("stroke-width", &"3"), ("stroke-dasharray", &dashes)];
-    drawing.svg.open("g", &[("transform", &"rotate(-90 18 21)")]);
-    drawing.svg.circle(centre, RADIUS, arc);
+    drawing.svg.open("g", &[("transform", &format_args!("rotate(-90 {})", PathPoint(centre)))]);
+    drawing.svg.circle(centre, TIMER_RADIUS, arc);
     drawing.svg.close();
     drawing.svg.close();
 }
 
 /// Draws the tail of the log, and the number of earlier entries.
-fn draw_strip(drawing: &mut Drawing<'_>, card: &Card) {
-    const TOP: f64 = 41.0;
+fn draw_strip(drawing: &mut Drawing<'_>, card: &Card, plan: Plan) {
     const SIZE: f64 = 11.0;
-    const ROOM: f64 = CARD.0 - 2.0 * INSET;
+    let room = plan.width - 2.0 * plan.inset;
     let colours = drawing.colours;
-    let Some(strip) = &card.strip else { return };
-    let label = Point { x: INSET, y: TOP + 14.0 };
+    let (Some(strip), Some(top)) = (&card.strip, plan.strip) else { return };
+    let label = Point { x: plan.inset, y: top + 14.0 };
     if card.log().is_some() && strip.cells.is_empty() && strip.hidden == 0 {
         let empty = drawing.translate_key("picture.empty-log");
-        drawing.svg.text(label, SIZE, &truncate(&empty, ROOM, SIZE), &[("fill", &colours.ink_faint)]);
+        drawing.svg.text(label, SIZE, &truncate(&empty, room, SIZE), &[("fill", &colours.ink_faint)]);
         return;
     }
     let widths: Vec<f64> = strip.cells.iter().map(|cell| cell_width(cell, SIZE) + CELL_GAP).collect();
-    let fits_entirely = strip.hidden == 0 && widths.iter().sum::<f64>() <= ROOM;
+    let fits_entirely = strip.hidden == 0 && widths.iter().sum::<f64>() <= room;
     // Leave room on the left for the count of omitted entries.
-    let mut max_width = if fits_entirely { ROOM } else { ROOM - 34.0 };
+    let mut max_width = if fits_entirely { room } else { room - 34.0 };
     let fits = |box_width: &&f64| {
         max_width -= **box_width;
         max_width >= 0.0
@@ -221,7 +232,7 @@ fn draw_strip(drawing: &mut Drawing<'_>, card: &Card) {
     let shown = widths.iter().rev().take_while(fits).count();
     let skipped = strip.cells.len() - shown;
     let hidden = usize::try_from(strip.hidden).unwrap_or(usize::MAX).saturating_add(skipped);
-    let mut left = INSET;
+    let mut left = plan.inset;
     if hidden > 0 {
         let more = format!("+{hidden}");
         drawing.svg.text(label, SIZE, &more, &[("fill", &colours.ink_faint)]);
@@ -229,7 +240,7 @@ fn draw_strip(drawing: &mut Drawing<'_>, card: &Card) {
     }
     for cell in strip.cells.iter().skip(skipped) {
         let box_width = cell_width(cell, SIZE);
-        draw_cell(drawing, cell, Rect::from_top_left(left, TOP, box_width, CELL), card.status);
+        draw_cell(drawing, cell, Rect::from_top_left(left, top, box_width, CELL), card.status);
         left += box_width + CELL_GAP;
     }
 }
@@ -263,36 +274,34 @@ fn draw_cell(drawing: &mut Drawing<'_>, cell: &Cell, rect: Rect, status: Status)
 }
 
 /// Draws a card's stored values, its faults and its progress toward a quorum.
-fn draw_footer(drawing: &mut Drawing<'_>, card: &Card) {
-    const BASELINE: f64 = 86.0;
+fn draw_footer(drawing: &mut Drawing<'_>, card: &Card, plan: Plan) {
+    // A small card has its faults below it.
+    let baseline = plan.height + if plan.has_footer { -9.0 } else { 11.0 };
     let colours = drawing.colours;
-    let mut right = CARD.0 - INSET;
-    if let Some(gauge) = &card.gauge {
-        draw_gauge(drawing, gauge, tone(card));
-    }
-    if let Some(dots) = card.dots {
-        right = draw_dots(drawing, dots, tone(card), Point { x: right, y: BASELINE - 4.0 }) - 8.0;
+    let mut right = plan.width - INSET;
+    if let Some(dots) = card.dots.filter(|_| plan.has_footer) {
+        right = draw_dots(drawing, dots, tone(card), Point { x: right, y: baseline - 4.0 }) - 8.0;
     }
     let faults = health(drawing, card.health);
     if !faults.is_empty() {
-        let faults = truncate(&faults, (right - INSET) * 0.7, 11.0);
+        let faults = truncate(&faults, right - INSET, 11.0);
         let fill = &colours.tone(Tone::Warning).fill;
-        drawing.svg.text(Point { x: right, y: BASELINE }, 11.0, &faults, &[("fill", fill), ALIGN_END]);
+        drawing.svg.text(Point { x: right, y: baseline }, 11.0, &faults, &[("fill", fill), ALIGN_END]);
         right -= width(&faults, 11.0) + 8.0;
     }
     let field = |field: &Field| format!("{} = {}", drawing.translate(&field.name), drawing.translate(&field.value));
     let fields: Vec<String> = card.fields.iter().map(field).collect();
-    if !fields.is_empty() {
+    if !fields.is_empty() && plan.has_footer {
         // The estimated width of a typical character matches this monospace font.
         let fields = truncate(&fields.join(", "), right - INSET, 12.0);
         let paint: &Attributes<'_> = &[("fill", &colours.ink_soft), ("font-family", &MONO)];
-        drawing.svg.text(Point { x: INSET, y: BASELINE }, 12.0, &fields, paint);
+        drawing.svg.text(Point { x: INSET, y: baseline }, 12.0, &fields, paint);
     }
 }
 
 /// Draws a bar along the top edge, with a tick at its limit.
-fn draw_gauge(drawing: &mut Drawing<'_>, gauge: &Gauge, tone: Tone) {
-    let (colours, max_width) = (drawing.colours, CARD.0 - 2.0 * INSET);
+fn draw_gauge(drawing: &mut Drawing<'_>, gauge: &Gauge, plan: Plan, tone: Tone) {
+    let (colours, max_width) = (drawing.colours, plan.width - 2.0 * INSET);
     let [filled, tick] = gauge.percents().map(|percent| max_width * f64::from(percent) / 100.0);
     let tone = if gauge.have > gauge.mark { Tone::Warning } else { tone };
     let title = drawing.translate(&gauge.says);
@@ -368,35 +377,37 @@ fn rate(ppm: i32) -> String {
 }
 
 /// Draws a client with its target node and its recent operations.
-pub(super) fn draw_client(drawing: &mut Drawing<'_>, client: &Client, now: Time, rect: Rect, scale: Scale) {
+pub(super) fn draw_client(drawing: &mut Drawing<'_>, client: &Client, now: Time, rect: Rect) {
     let colours = drawing.colours;
-    open_box(drawing, "client", rect, scale);
+    open_box(drawing, "client", rect);
     drawing.svg.text_element("title", &[], &client.name);
     let edge: &Attributes<'_> = &[("fill", &colours.card), ("stroke", &colours.line_strong)];
-    drawing.svg.rect(Rect::from_top_left(0.0, 0.0, CLIENT.0, CLIENT.1), 8.0, edge);
+    drawing.svg.rect(Rect::from_top_left(0.0, 0.0, rect.width, rect.height), 8.0, edge);
     let fill = &colours.tone(Tone::Client).fill;
     let name = truncate(&client.name, 100.0, 15.0);
     drawing.svg.text(Point { x: INSET, y: 20.0 }, 15.0, &name, &[("fill", fill), ("font-family", &SERIF), BOLD]);
     let target = format!("→ {}", (drawing.wording.name)(client.target));
     let target = truncate(&target, 70.0, 11.0);
-    let end = Point { x: CLIENT.0 - INSET, y: 20.0 };
+    let end = Point { x: rect.width - INSET, y: 20.0 };
     drawing.svg.text(end, 11.0, &target, &[("fill", &colours.ink_faint), ALIGN_END]);
     let mut baseline = 39.0;
-    for operation in client.operations.iter().skip(client.operations.len().saturating_sub(OPERATIONS)) {
-        draw_operation(drawing, operation, now, baseline);
+    let shown = (1..=OPERATIONS).filter(|line| 26.0 + 18.0 * count(*line) <= rect.height).count();
+    for operation in client.operations.iter().skip(client.operations.len().saturating_sub(shown)) {
+        draw_operation(drawing, operation, now, Point { x: rect.width - INSET, y: baseline });
         baseline += 18.0;
     }
-    if client.operations.is_empty() {
+    if client.operations.is_empty() && shown > 0 {
         let none = drawing.translate_key("picture.no-operation");
-        let none = truncate(&none, CLIENT.0 - 2.0 * INSET, 12.0);
+        let none = truncate(&none, rect.width - 2.0 * INSET, 12.0);
         drawing.svg.text(Point { x: INSET, y: baseline }, 12.0, &none, &[("fill", &colours.ink_faint)]);
     }
     drawing.svg.close();
 }
 
 /// Draws an operation's status icon, its label and, unless it succeeded, its status text.
-fn draw_operation(drawing: &mut Drawing<'_>, operation: &ClientOperation, now: Time, baseline: f64) {
+fn draw_operation(drawing: &mut Drawing<'_>, operation: &ClientOperation, now: Time, end: Point) {
     const SIZE: f64 = 12.0;
+    let baseline = end.y;
     let colours = drawing.colours;
     let (mark, fill, state) = match operation.state {
         OperationState::Pending => {
@@ -408,7 +419,7 @@ fn draw_operation(drawing: &mut Drawing<'_>, operation: &ClientOperation, now: T
         OperationState::Unknown => ("?", &colours.tone(Tone::Warning).fill, Some(Text::key("picture.unknown"))),
     };
     drawing.svg.text(Point { x: INSET, y: baseline }, SIZE, mark, &[("fill", fill), BOLD]);
-    let mut right = CLIENT.0 - INSET;
+    let mut right = end.x;
     if let Some(state) = state {
         let state = truncate(&drawing.translate(&state), 92.0, 11.0);
         let end = Point { x: right, y: baseline };

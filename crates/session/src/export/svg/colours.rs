@@ -1,6 +1,7 @@
 //! The palette of a picture, taken from the page's style sheet.
 
 use consistory_scene::Tone;
+use consistory_scene::figure::Ink;
 
 /// A colour theme.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -70,6 +71,21 @@ impl Colours {
             };
             Some(colour.trim().to_owned())
         })
+    }
+
+    pub(super) fn ink(&self, ink: Ink) -> &str {
+        match ink {
+            Ink::Paper => &self.paper,
+            Ink::Panel => &self.panel,
+            Ink::Card => &self.card,
+            Ink::Line => &self.line,
+            Ink::LineStrong => &self.line_strong,
+            Ink::Soft => &self.ink_soft,
+            Ink::Faint => &self.ink_faint,
+            Ink::Tone(tone) => &self.tone(tone).fill,
+            Ink::Upon(tone) => &self.tone(tone).on_fill,
+            _ => &self.ink,
+        }
     }
 
     pub(super) fn tone(&self, tone: Tone) -> &ToneColours {

@@ -7,10 +7,10 @@ mod card;
 mod colours;
 mod diagram;
 mod drawing;
-mod layout;
+mod figure;
 mod stage;
 mod writer;
 
 pub use colours::{Colours, Theme};
 pub use diagram::diagram;
-pub use stage::stage;
+pub use stage::{Snapshot, stage};

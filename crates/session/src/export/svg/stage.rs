@@ -1,62 +1,130 @@
-//! Draws the cluster view at an instant: nodes on their ring, clients beside it, partitions, cut links and messages.
+//! Draws the main view at an instant: the diagram with its cards and clients, partitions, cut links and messages.
 
 use super::card::{draw_card, draw_client, summary};
 use super::colours::Colours;
 use super::drawing::Drawing;
-use super::layout::{BOTTOM, Layout, MARGIN, SIZE, path_of, routes};
+use super::figure::draw_diagram;
 use super::writer::{Attributes, BOLD, MIDDLE, NO_FILL, PathPoint, arrow_head, cross, truncate, width};
+use crate::api::Session;
 use crate::export::wording::Wording;
-use consistory_kernel::{ProcessId, Time};
-use consistory_scene::layout::{Point, ring};
+use consistory_kernel::{MessageId, ProcessId, Time};
+use consistory_scene::diagram::Diagram;
+use consistory_scene::figure::{Figure, Font, Layout, PartitionLine, Viewport, partition_lines, place_message_label};
+use consistory_scene::layout::Point;
 use consistory_scene::{Arg, Fate, Flight, Rect, Route, Scene, Shape, Sign, Text, Tone};
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::BTreeSet;
 use std::fmt::Write;
+use std::rc::Rc;
+
+/// The left and right margin of the header and the legend.
+const MARGIN: f64 = 18.0;
+/// The height of the legend.
+const LEGEND_HEIGHT: f64 = 34.0;
 
 /// The labels of a partition's groups. Messages never use Greek letters.
 const GROUPS: [&str; 12] = ["α", "β", "γ", "δ", "ε", "ζ", "η", "θ", "κ", "λ", "μ", "π"];
 
-/// Renders the cluster view, 960 by 720 units, at a time between the scene's step and the next one.
-///
-/// Each message is drawn where the page shows it at that time, with its letter and shape: filled for a request, hollow
-/// for a reply, red and crossed when about to be lost, and in a dashed ring when held.
+/// Renders a scene's cards and messages without its diagram, 960 by 720 units, at a time between the scene's step and the
+/// next one. [`Snapshot`] includes the diagram.
 pub fn stage(scene: &Scene, now: Time, wording: &Wording<'_>, colours: &Colours) -> String {
-    let layout = Layout::new(scene);
-    let routes = routes(scene, &layout);
-    let title = (wording.sentence)(&Text::key("picture.stage").with("time", Arg::Time(now)));
-    let mut drawing = Drawing::new(SIZE, &title, &description(scene, wording), wording, colours);
-    let max_width = draw_rules_off(&mut drawing, scene);
-    draw_ring(&mut drawing, scene, &layout, max_width);
-    draw_keys(&mut drawing, scene, &layout);
-    draw_cuts(&mut drawing, scene, &routes);
-    for link in scene.flights.iter().map(|flight| (flight.from, flight.to)).collect::<BTreeSet<_>>() {
-        if let Some(route) = routes.get(&link) {
-            drawing.svg.path(&path_of(route), &[NO_FILL, ("stroke", &colours.line_strong), ("stroke-width", &"1")]);
+    let snapshot = Snapshot { scene: Rc::new(scene.clone()), diagram: None, labels: Vec::new(), step: None, now };
+    snapshot.svg(Snapshot::VIEWPORT, wording, colours)
+}
+
+/// What the main view shows of a run at its cursor.
+#[derive(Clone, Debug)]
+pub struct Snapshot {
+    scene: Rc<Scene>,
+    diagram: Option<Rc<Diagram>>,
+    labels: Vec<(MessageId, Text)>,
+    /// The current step of the walkthrough, whose subjects are highlighted.
+    step: Option<Text>,
+    now: Time,
+}
+
+impl Snapshot {
+    /// The viewport that gives a picture of 960 by 720 units.
+    pub const VIEWPORT: Viewport = Viewport::new(960.0, 720.0 - LEGEND_HEIGHT);
+
+    /// Takes a snapshot, with the details of the `selected` node.
+    pub fn of(session: &dyn Session, selected: Option<ProcessId>) -> Self {
+        let (now, step) = (session.now(), session.current_step());
+        Self { scene: session.scene(), diagram: session.diagram(selected), labels: session.message_labels(), step, now }
+    }
+
+    /// Lays out the snapshot exactly as the page does in a view of this size.
+    pub fn figure(&self, viewport: Viewport, wording: &Wording<'_>) -> Figure {
+        let caption = self.step.as_ref().map(wording.sentence).unwrap_or_default();
+        Figure::new(&self.scene, self.diagram.as_deref(), viewport, &caption, wording.sentence)
+    }
+
+    /// Renders the snapshot, with a legend below the viewport.
+    ///
+    /// Each message is drawn where the page shows it, with its letter and shape: filled for a request, hollow for a
+    /// reply, red and crossed when about to be lost, and in a dashed ring when held.
+    pub fn svg(&self, viewport: Viewport, wording: &Wording<'_>, colours: &Colours) -> String {
+        let (scene, now, figure) = (&*self.scene, self.now, self.figure(viewport, wording));
+        let layout = &figure.layout;
+        let title = (wording.sentence)(&Text::key("picture.stage").with("time", Arg::Time(now)));
+        let size = (layout.width, layout.height + LEGEND_HEIGHT);
+        let mut drawing = Drawing::new(size, &title, &description(scene, &figure, wording), wording, colours);
+        let max_width = draw_rules_off(&mut drawing, scene, layout);
+        if layout.is_cluster {
+            draw_links(&mut drawing, scene, layout);
+            draw_keys(&mut drawing, scene, layout);
+        }
+        draw_diagram(&mut drawing, &figure.drawing);
+        draw_partition(&mut drawing, scene, layout, max_width);
+        draw_cuts(&mut drawing, scene, layout);
+        for (from, to) in scene.flights.iter().map(|flight| (flight.from, flight.to)).collect::<BTreeSet<_>>() {
+            if let Some(route) = layout.route(from, to) {
+                drawing.svg.path(&path_of(route), &[NO_FILL, ("stroke", &colours.line_strong), ("stroke-width", &"1")]);
+            }
+        }
+        for (card, (id, rect)) in scene.cards.iter().zip(&layout.cards) {
+            draw_card(&mut drawing, card, now, *rect, layout.variant);
+            draw_groups_of(&mut drawing, scene, *id, *rect);
+        }
+        for (client, (id, rect)) in scene.clients.iter().zip(&layout.clients) {
+            draw_client(&mut drawing, client, now, *rect);
+            draw_groups_of(&mut drawing, scene, *id, *rect);
+        }
+        self.draw_messages(&mut drawing, &figure);
+        draw_legend(&mut drawing, scene, layout, now);
+        drawing.svg.finish()
+    }
+
+    fn draw_messages(&self, drawing: &mut Drawing<'_>, Figure { layout, drawing: diagram, .. }: &Figure) {
+        let position = |flight: &Flight| Some(layout.route(flight.from, flight.to)?.at(flight.progress(self.now)));
+        let placed: Vec<_> = self.scene.flights.iter().filter_map(|flight| Some((flight, position(flight)?))).collect();
+        let side = 2.0 * layout.glyph();
+        let mut taken: Vec<Rect> =
+            placed.iter().map(|(_, at)| Rect { centre: *at, width: side, height: side }).collect();
+        for (flight, position) in placed {
+            draw_flight(drawing, flight, position, layout.glyph(), self.now);
+            let Some((_, label)) = self.labels.iter().find(|(id, _)| *id == flight.id) else { continue };
+            let (text, colours) = (drawing.translate(label), drawing.colours);
+            let width = Font::REGULAR.width(&text) + 8.0;
+            let Some(rect) = place_message_label(layout, position, width, &taken, &diagram.covered) else { continue };
+            let tone = &colours.tone(flight.tone).fill;
+            drawing.svg.rect(rect, 4.0, &[("fill", &colours.paper), ("stroke", tone)]);
+            let baseline = Point { y: rect.centre.y + 4.3, ..rect.centre };
+            drawing.svg.text(baseline, Font::REGULAR.size, &text, &[("fill", tone), MIDDLE]);
+            taken.push(rect);
         }
     }
-    for card in &scene.cards {
-        if let Some(rect) = layout.rect(card.id) {
-            draw_card(&mut drawing, card, now, rect, layout.cards);
-            draw_groups_of(&mut drawing, scene, card.id, rect);
-        }
-    }
-    for client in &scene.clients {
-        if let Some(rect) = layout.rect(client.id) {
-            draw_client(&mut drawing, client, now, rect, layout.clients);
-            draw_groups_of(&mut drawing, scene, client.id, rect);
-        }
-    }
-    for flight in &scene.flights {
-        if let Some(route) = routes.get(&(flight.from, flight.to)) {
-            draw_flight(&mut drawing, flight, route.at(flight.progress(now)), layout.glyph(), now);
-        }
-    }
-    draw_legend(&mut drawing, scene, now);
-    drawing.svg.finish()
+}
+
+/// Returns the SVG path of a route.
+fn path_of(route: &Route) -> String {
+    let [start, control, end] = [route.at(0.0), route.control_between(0.0, 1.0), route.at(1.0)].map(PathPoint);
+    format!("M{start}Q{control} {end}")
 }
 
 /// Returns the picture's accessible description.
-fn description(scene: &Scene, wording: &Wording<'_>) -> String {
+fn description(scene: &Scene, figure: &Figure, wording: &Wording<'_>) -> String {
     let mut lines: Vec<String> = scene.cards.iter().map(|card| summary(card, wording)).collect();
+    lines.extend(figure.drawing.description.iter().cloned());
     let flights = Arg::Number(i64::try_from(scene.flights.len()).unwrap_or(i64::MAX));
     lines.push((wording.sentence)(&Text::key("picture.flights").with("count", flights)));
     lines.extend((scene.rules_off > 0).then(|| (wording.sentence)(&rules_off(scene))));
@@ -69,9 +137,9 @@ fn rules_off(scene: &Scene) -> Text {
 }
 
 /// Draws the number of disabled rules at the top right. Returns the remaining width of the header.
-fn draw_rules_off(drawing: &mut Drawing<'_>, scene: &Scene) -> f64 {
+fn draw_rules_off(drawing: &mut Drawing<'_>, scene: &Scene, layout: &Layout) -> f64 {
     const FONT_SIZE: f64 = 13.0;
-    let max_width = SIZE.0 - 2.0 * MARGIN;
+    let max_width = layout.width - 2.0 * MARGIN;
     if scene.rules_off == 0 {
         return max_width;
     }
@@ -79,7 +147,7 @@ fn draw_rules_off(drawing: &mut Drawing<'_>, scene: &Scene) -> f64 {
     let box_width = width(&caption, FONT_SIZE) + 16.0;
     let colours = drawing.colours;
     let bad = &colours.tone(Tone::Bad).fill;
-    let pill = Rect::from_top_left(SIZE.0 - MARGIN - box_width, 9.0, box_width, 21.0);
+    let pill = Rect::from_top_left(layout.width - MARGIN - box_width, 9.0, box_width, 21.0);
     drawing.svg.open("g", &[("class", &"rules-off")]);
     drawing.svg.rect(pill, 10.5, &[("fill", &colours.card), ("stroke", bad)]);
     drawing.svg.text(Point { x: pill.centre.x, y: 24.0 }, FONT_SIZE, &caption, &[("fill", bad), MIDDLE]);
@@ -89,7 +157,11 @@ fn draw_rules_off(drawing: &mut Drawing<'_>, scene: &Scene) -> f64 {
 
 /// Draws the hash ring: the keys, and a mark for each node with a line to its card.
 fn draw_keys(drawing: &mut Drawing<'_>, scene: &Scene, layout: &Layout) {
-    let figure = scene.key_ring.as_ref().and_then(|ring| ring.geometry(layout.ring, layout.rect(ProcessId(0))?));
+    let figure = scene
+        .key_ring
+        .as_ref()
+        .filter(|_| layout.is_ring)
+        .and_then(|ring| ring.geometry(layout.ring, layout.rect(ProcessId(0))?));
     let (Some(figure), colours) = (figure, drawing.colours) else { return };
     drawing.svg.ellipse(figure.circle, &[NO_FILL, ("stroke", &colours.line_strong)]);
     for (id, mark) in figure.nodes {
@@ -104,43 +176,26 @@ fn draw_keys(drawing: &mut Drawing<'_>, scene: &Scene, layout: &Layout) {
     }
 }
 
-/// Draws the ring or the links between neighbours, and the partition.
-///
-/// The partition line passes through the centre and crosses the ring between neighbours that share no group. The groups
-/// are listed in the header, within `max_width`.
-fn draw_ring(drawing: &mut Drawing<'_>, scene: &Scene, layout: &Layout, max_width: f64) {
+/// Draws the ring, or the links between neighbours.
+fn draw_links(drawing: &mut Drawing<'_>, scene: &Scene, layout: &Layout) {
     let colours = drawing.colours;
-    let node_count = scene.cards.len();
     for (one, other) in &scene.links {
         if let (Some(one), Some(other)) = (layout.rect(*one), layout.rect(*other)) {
             drawing.svg.line(one.centre, other.centre, &[("stroke", &colours.line_strong)]);
         }
     }
-    if node_count > 2 && scene.is_ring() && scene.links.is_empty() && scene.key_ring.is_none() {
+    if scene.cards.len() > 2 && layout.is_ring && scene.links.is_empty() && scene.key_ring.is_none() {
         drawing.svg.ellipse(layout.ring, &[NO_FILL, ("stroke", &colours.line)]);
     }
+}
+
+/// Draws the lines of the partition, and lists its groups in the header, within `max_width`.
+fn draw_partition(drawing: &mut Drawing<'_>, scene: &Scene, layout: &Layout, max_width: f64) {
     if scene.groups.is_empty() {
         return;
     }
-    let is_together = |one: ProcessId, other: ProcessId| {
-        scene.groups.iter().any(|group| group.contains(&one) && group.contains(&other))
-    };
-    let next = scene.cards.iter().cycle().skip(1);
-    let neighbours = scene.cards.iter().zip(next).enumerate();
-    let separated =
-        neighbours.filter(|(_, (card, next))| scene.is_ring() && card.id != next.id && !is_together(card.id, next.id));
-    let ends: Vec<Point> =
-        separated.map(|(position, _)| layout.ring.on_ring(ring(2 * position + 1, 2 * node_count), 1.14)).collect();
-    let middle = PathPoint(layout.ring.centre);
-    let mut path = String::new();
-    // Writing to a string cannot fail, here and below.
-    if let [start, end] = ends[..] {
-        let _ = write!(path, "M{}Q{middle} {}", PathPoint(start), PathPoint(end));
-    } else {
-        for end in ends {
-            let _ = write!(path, "M{}L{middle}", PathPoint(end));
-        }
-    }
+    let colours = drawing.colours;
+    let path: String = partition_lines(layout, &scene.groups).iter().map(PartitionLine::path).collect();
     let bad = &colours.tone(Tone::Bad).fill;
     let broad: &Attributes<'_> = &[NO_FILL, ("stroke", bad), ("stroke-width", &"12"), ("stroke-opacity", &"0.14")];
     let thin: &Attributes<'_> = &[NO_FILL, ("stroke", bad), ("stroke-width", &"2"), ("stroke-dasharray", &"7 5")];
@@ -185,10 +240,10 @@ fn draw_groups_of(drawing: &mut Drawing<'_>, scene: &Scene, id: ProcessId, rect:
 }
 
 /// Draws cut links: grey, with a cross in the middle, and with an arrow if only one direction is cut.
-fn draw_cuts(drawing: &mut Drawing<'_>, scene: &Scene, routes: &BTreeMap<(ProcessId, ProcessId), Route>) {
+fn draw_cuts(drawing: &mut Drawing<'_>, scene: &Scene, layout: &Layout) {
     let colours = drawing.colours;
     for (from, to) in scene.cuts.iter().copied() {
-        let Some(route) = routes.get(&(from, to)) else { continue };
+        let Some(route) = layout.route(from, to) else { continue };
         let bad = &colours.tone(Tone::Bad).fill;
         let grey: &Attributes<'_> = &[NO_FILL, ("stroke", &colours.ink_faint), ("stroke-width", &"1.5")];
         drawing.svg.open("g", &[("class", &"cut")]);
@@ -263,6 +318,7 @@ fn draw_glyph(drawing: &mut Drawing<'_>, flight: &Flight, tone: Tone, position: 
         for (right, down) in corners {
             let verb = if path.is_empty() { 'M' } else { 'L' };
             let corner = Point { x: position.x + right * radius, y: position.y + down * radius };
+            // Writing to a string cannot fail.
             let _ = write!(path, "{verb}{}", PathPoint(corner));
         }
         path.push('Z');
@@ -279,14 +335,14 @@ fn draw_glyph(drawing: &mut Drawing<'_>, flight: &Flight, tone: Tone, position: 
 }
 
 /// Draws the time, and a legend of the message kinds in flight.
-fn draw_legend(drawing: &mut Drawing<'_>, scene: &Scene, now: Time) {
-    const BASELINE: f64 = 706.0;
+fn draw_legend(drawing: &mut Drawing<'_>, scene: &Scene, layout: &Layout, now: Time) {
     const RADIUS: f64 = 9.0;
     let colours = drawing.colours;
-    let (start, end) = (Point { x: MARGIN, y: BOTTOM + 22.0 }, Point { x: SIZE.0 - MARGIN, y: BOTTOM + 22.0 });
+    let baseline = layout.height + 20.0;
+    let (start, end) = (Point { x: MARGIN, y: layout.height }, Point { x: layout.width - MARGIN, y: layout.height });
     drawing.svg.line(start, end, &[("stroke", &colours.line)]);
     let time = drawing.translate(&Text::key("picture.time").with("time", Arg::Time(now)));
-    drawing.svg.text(Point { x: MARGIN, y: BASELINE }, 13.0, &time, &[("fill", &colours.ink), BOLD]);
+    drawing.svg.text(Point { x: MARGIN, y: baseline }, 13.0, &time, &[("fill", &colours.ink), BOLD]);
     let mut left = MARGIN + width(&time, 13.0) + 28.0;
     let mut kinds = Vec::new();
     for flight in &scene.flights {
@@ -295,11 +351,11 @@ fn draw_legend(drawing: &mut Drawing<'_>, scene: &Scene, now: Time) {
             continue;
         }
         let box_width = 2.0 * RADIUS + 6.0 + width(&kind.3, 12.0);
-        if left + box_width > SIZE.0 - MARGIN {
+        if left + box_width > layout.width - MARGIN {
             break;
         }
-        draw_glyph(drawing, flight, flight.tone, Point { x: left + RADIUS, y: BASELINE - 4.5 }, RADIUS, "");
-        let position = Point { x: left + 2.0 * RADIUS + 6.0, y: BASELINE };
+        draw_glyph(drawing, flight, flight.tone, Point { x: left + RADIUS, y: baseline - 4.5 }, RADIUS, "");
+        let position = Point { x: left + 2.0 * RADIUS + 6.0, y: baseline };
         drawing.svg.text(position, 12.0, &kind.3, &[("fill", &colours.ink_soft)]);
         left += box_width + 20.0;
         kinds.push(kind);

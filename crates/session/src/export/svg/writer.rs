@@ -1,5 +1,6 @@
 //! An SVG writer, with the shapes and text measurements that the pictures share.
 
+use consistory_scene::figure::Font;
 use consistory_scene::layout::Point;
 use consistory_scene::{Rect, length};
 use std::fmt::{self, Display, Write};
@@ -224,36 +225,17 @@ pub(super) fn arrow_head(from: Point, tip: Point) -> String {
     format!("M{}L{}L{}", PathPoint(left), PathPoint(tip), PathPoint(right))
 }
 
-/// Estimates a character's width as a fraction of the font size, since the viewer's font is unknown.
+/// Returns a character's width as a fraction of the font size.
 pub(super) fn advance(character: char) -> f64 {
-    match character {
-        ' ' | '.' | ',' | ':' | ';' | '\'' | '|' | '!' | '(' | ')' | 'i' | 'j' | 'l' | 'f' | 't' | 'r' | 'I' => 0.4,
-        'm' | 'w' | 'M' | 'W' => 0.9,
-        character if character >= '\u{1100}' => 1.0,
-        character if character.is_uppercase() => 0.7,
-        _ => 0.6,
-    }
+    Font::sized(1.0).advance(character)
 }
 
-/// Estimates the width of a text at a font size.
+/// Returns the width of a text at a font size.
 pub(super) fn width(text: &str, size: f64) -> f64 {
-    text.chars().map(|character| advance(character) * size).sum()
+    Font::sized(size).width(text)
 }
 
 /// Truncates a text with an ellipsis so that it fits `max_width`.
 pub(super) fn truncate(text: &str, max_width: f64, size: f64) -> String {
-    if width(text, size) <= max_width {
-        return text.to_owned();
-    }
-    let mut truncate = String::new();
-    let mut used = advance('…') * size;
-    for character in text.chars() {
-        used += advance(character) * size;
-        if used > max_width {
-            break;
-        }
-        truncate.push(character);
-    }
-    truncate.push('…');
-    truncate
+    Font::sized(size).truncate(text, max_width)
 }

@@ -1,11 +1,13 @@
 //! Divides the view's space between the clients and the cards, and arranges cards in rows or a grid.
 
-use super::geometry::MARGIN;
+use super::canvas::{as_length, whole};
 use super::variant::{CLIENT_SIZE_MIN, Variant};
+use crate::layout::Point;
+use crate::{Rect, Scene};
 use consistory_kernel::ProcessId;
-use consistory_scene::layout::Point;
-use consistory_scene::{Rect, Scene};
 
+/// The margin at the edges of the view.
+pub(super) const MARGIN: f64 = 18.0;
 /// The gap between two clients.
 const CLIENT_GAP: f64 = 12.0;
 /// The maximum fraction of the view that the clients may take.
@@ -16,7 +18,7 @@ const NAMED_WIDTH_MIN: f64 = 46.0;
 const GRID_GAP: (f64, f64) = (16.0, 10.0);
 
 /// Returns the number of cards in each row from the top, wrapping rows that are too wide. Empty for a ring.
-pub(crate) fn rows(scene: &Scene, variant: Variant, area: &Area) -> Vec<u16> {
+pub(super) fn rows(scene: &Scene, variant: Variant, area: &Area) -> Vec<u16> {
     if scene.is_ring() {
         return Vec::new();
     }
@@ -24,8 +26,8 @@ pub(crate) fn rows(scene: &Scene, variant: Variant, area: &Area) -> Vec<u16> {
     let (width, gap) = (variant.card_size().0, variant.gap());
     let limit = match variant {
         _ if !scene.links.is_empty() => usize::MAX,
-        Variant::Mini | Variant::Tiny => floor_to_count((area.right - area.left + gap) / (width + gap)).max(1),
-        Variant::Full | Variant::Medium | Variant::Compact => usize::MAX,
+        Variant::Mini | Variant::Tiny => whole((area.right - area.left + gap) / (width + gap)).max(1),
+        Variant::Full | Variant::Medium | Variant::Compact | Variant::Heading | Variant::Name => usize::MAX,
     };
     let parts = |count: &u16| {
         let count = usize::from(*count);
@@ -36,7 +38,7 @@ pub(crate) fn rows(scene: &Scene, variant: Variant, area: &Area) -> Vec<u16> {
 }
 
 /// Returns the width of a [`Variant::Mini`] card. In rows, cards grow into the spare space so that roles are legible.
-pub(crate) fn mini_width(rows: &[u16], area: &Area) -> f64 {
+pub(super) fn mini_width(rows: &[u16], area: &Area) -> f64 {
     let default_width = Variant::Mini.card_size().0;
     let Some(longest) = rows.iter().copied().max().map(f64::from) else { return default_width };
     let room = area.right - area.left - Variant::Compact.gap() * (longest - 1.0);
@@ -44,7 +46,7 @@ pub(crate) fn mini_width(rows: &[u16], area: &Area) -> f64 {
 }
 
 /// Returns the width of a [`Variant::Tiny`] card. In a topology with links, the cards of a row share its width.
-pub(crate) fn tiny_width(scene: &Scene, rows: &[u16], area: &Area) -> f64 {
+pub(super) fn tiny_width(scene: &Scene, rows: &[u16], area: &Area) -> f64 {
     let default_width = Variant::Tiny.card_size().0;
     let longest = rows.iter().copied().max().filter(|_| !scene.links.is_empty()).map_or(1.0, f64::from);
     let room = area.right - area.left - GRID_GAP.0 * (longest - 1.0);
@@ -52,18 +54,18 @@ pub(crate) fn tiny_width(scene: &Scene, rows: &[u16], area: &Area) -> f64 {
 }
 
 /// The remaining free area of the view.
-pub(crate) struct Area {
-    pub(crate) left: f64,
-    pub(crate) top: f64,
-    pub(crate) right: f64,
-    pub(crate) bottom: f64,
+pub(super) struct Area {
+    pub(super) left: f64,
+    pub(super) top: f64,
+    pub(super) right: f64,
+    pub(super) bottom: f64,
 }
 
 /// Places the clients and removes their space from `area`.
 ///
 /// They go in columns beside the nodes if `beside` is set and the rows of nodes leave room, and otherwise in rows
 /// below. They wrap into as many rows or columns as needed.
-pub(crate) fn clients(scene: &Scene, variant: Variant, beside: bool, area: &mut Area) -> Vec<(ProcessId, Rect)> {
+pub(super) fn clients(scene: &Scene, variant: Variant, beside: bool, area: &mut Area) -> Vec<(ProcessId, Rect)> {
     let count = scene.clients.len();
     if count == 0 {
         return Vec::new();
@@ -77,24 +79,24 @@ pub(crate) fn clients(scene: &Scene, variant: Variant, beside: bool, area: &mut 
     // Lengths along the main axis.
     let (space, size, size_min) =
         if as_column { (space_y, height, CLIENT_SIZE_MIN.1) } else { (space_x, width, CLIENT_SIZE_MIN.0) };
-    let limit = floor_to_count((space + CLIENT_GAP) / (size_min + CLIENT_GAP)).max(1);
+    let limit = whole((space + CLIENT_GAP) / (size_min + CLIENT_GAP)).max(1);
     let lines = count.div_ceil(limit);
     let in_line = count.div_ceil(lines);
     let gap = if lines > 1 { CLIENT_GAP / 2.0 } else { CLIENT_GAP };
-    let size = size.min((space - gap * (as_float(in_line) - 1.0)) / as_float(in_line));
+    let size = size.min((space - gap * (as_length(in_line) - 1.0)) / as_length(in_line));
     let across = match (lines, as_column) {
         (1, true) => width,
         (1, false) => height,
         (_, true) => CLIENT_SIZE_MIN.0,
         (_, false) => CLIENT_SIZE_MIN.1,
     };
-    let limit = CLIENTS_FRACTION_MAX * if as_column { space_x } else { space_y } - gap * (as_float(lines) - 1.0);
-    let across = across.min(limit.max(1.0) / as_float(lines));
-    let total = size * as_float(in_line) + gap * (as_float(in_line) - 1.0);
-    let deep = across * as_float(lines) + gap * (as_float(lines) - 1.0);
+    let limit = CLIENTS_FRACTION_MAX * if as_column { space_x } else { space_y } - gap * (as_length(lines) - 1.0);
+    let across = across.min(limit.max(1.0) / as_length(lines));
+    let total = size * as_length(in_line) + gap * (as_length(in_line) - 1.0);
+    let deep = across * as_length(lines) + gap * (as_length(lines) - 1.0);
     let rect = |index: usize| {
-        let along = size / 2.0 + as_float(index % in_line) * (size + gap) - total / 2.0;
-        let depth = deep - across / 2.0 - as_float(index / in_line) * (across + gap);
+        let along = size / 2.0 + as_length(index % in_line) * (size + gap) - total / 2.0;
+        let depth = deep - across / 2.0 - as_length(index / in_line) * (across + gap);
         if as_column {
             let centre = Point { x: area.right - depth, y: f64::midpoint(area.top, area.bottom) + along };
             Rect { centre, width: across, height: size }
@@ -112,21 +114,11 @@ pub(crate) fn clients(scene: &Scene, variant: Variant, beside: bool, area: &mut 
     boxes
 }
 
-#[expect(clippy::cast_precision_loss, reason = "counts are far below 2^52")]
-fn as_float(count: usize) -> f64 {
-    count as f64
-}
-
-#[expect(clippy::cast_possible_truncation, clippy::cast_sign_loss, reason = "only a few items fit in a row")]
-fn floor_to_count(number: f64) -> usize {
-    number.max(0.0) as usize
-}
-
 /// Returns `count` non-overlapping boxes in a grid that fills `area`.
-pub(crate) fn grid(count: usize, area: &Area) -> Vec<Rect> {
+pub(super) fn grid(count: usize, area: &Area) -> Vec<Rect> {
     let (space_x, space_y) = (area.right - area.left, area.bottom - area.top);
     let (width_max, height_max) = Variant::Mini.card_size();
-    let cell = |space: f64, gap: f64, cells: usize| ((space + gap) / as_float(cells) - gap).max(1.0);
+    let cell = |space: f64, gap: f64, cells: usize| ((space + gap) / as_length(cells) - gap).max(1.0);
     let size = |columns: usize| {
         let (width, height) = (cell(space_x, GRID_GAP.0, columns), cell(space_y, GRID_GAP.1, count.div_ceil(columns)));
         (width.min(width_max), height.min(height_max))
@@ -139,7 +131,7 @@ pub(crate) fn grid(count: usize, area: &Area) -> Vec<Rect> {
     let columns = (1..=count.max(1)).max_by(|a, b| score(a).total_cmp(&score(b))).unwrap_or(1);
     let (width, height) = size(columns);
     let place =
-        |index: usize, cells: usize, from: f64, space: f64| from + space * (as_float(index) + 0.5) / as_float(cells);
+        |index: usize, cells: usize, from: f64, space: f64| from + space * (as_length(index) + 0.5) / as_length(cells);
     let rows = count.div_ceil(columns);
     let rect = |index: usize| {
         let row = index / columns;

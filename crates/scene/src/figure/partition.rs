@@ -1,13 +1,12 @@
 //! Computes partition lines: smooth curves that are equidistant from the groups that they separate.
 
-use super::geometry::ClusterLayout;
-use super::gesture::Groups;
+use super::canvas::{as_length, whole};
+use super::drawing::Shape;
+use super::layout::Layout;
+use crate::Rect;
+use crate::layout::Point;
 use consistory_kernel::ProcessId;
-use consistory_scene::Rect;
-use consistory_scene::layout::Point;
 use std::collections::BTreeMap;
-use std::fmt::Write;
-use std::rc::Rc;
 
 /// The spacing of the sampling grid, in CSS pixels.
 const GRID: f64 = 12.0;
@@ -16,21 +15,16 @@ const SAMPLE_STEP: usize = 4;
 
 /// One connected piece of a partition's boundary.
 #[derive(Clone, Debug, PartialEq)]
-pub(crate) struct PartitionLine {
+#[non_exhaustive]
+pub struct PartitionLine {
     /// The points of the polyline.
-    pub(crate) points: Vec<Point>,
+    pub points: Vec<Point>,
 }
 
 impl PartitionLine {
     /// Returns the SVG path.
-    pub(crate) fn path(&self) -> String {
-        let mut path = String::new();
-        for (index, point) in self.points.iter().enumerate() {
-            let verb = if index == 0 { 'M' } else { 'L' };
-            // Writing to a `String` cannot fail.
-            let _ = write!(path, "{verb}{:.1} {:.1}", point.x, point.y);
-        }
-        path
+    pub fn path(&self) -> String {
+        Shape::polyline(&self.points).path
     }
 }
 
@@ -38,7 +32,7 @@ impl PartitionLine {
 ///
 /// A node in no group forms its own. A client in no group can reach every node, so no line is drawn where such a client
 /// is nearest.
-pub(crate) fn partition_lines(layout: &ClusterLayout, groups: &[Vec<ProcessId>]) -> Vec<PartitionLine> {
+pub fn partition_lines(layout: &Layout, groups: &[Vec<ProcessId>]) -> Vec<PartitionLine> {
     let open = |(id, _): &&(ProcessId, Rect)| !groups.iter().any(|group| group.contains(id));
     let open: Vec<Rect> = layout.clients.iter().filter(open).map(|(_, rect)| *rect).collect();
     let groups = boxes(layout, groups);
@@ -51,7 +45,7 @@ pub(crate) fn partition_lines(layout: &ClusterLayout, groups: &[Vec<ProcessId>])
     lines
 }
 
-fn boxes(layout: &ClusterLayout, groups: &[Vec<ProcessId>]) -> Vec<Vec<Rect>> {
+fn boxes(layout: &Layout, groups: &[Vec<ProcessId>]) -> Vec<Vec<Rect>> {
     let mut boxes: Vec<Vec<Rect>> = Vec::new();
     for group in groups {
         boxes.push(group.iter().filter_map(|id| layout.rect(*id)).collect());
@@ -71,13 +65,7 @@ fn distance(group: &[Rect], point: Point) -> f64 {
 
 /// Traces the boundary between two groups by marching squares over the difference of their distances, wherever no third
 /// group is nearer.
-fn between(
-    layout: &ClusterLayout,
-    groups: &[Vec<Rect>],
-    open: &[Rect],
-    first: usize,
-    second: usize,
-) -> Vec<PartitionLine> {
+fn between(layout: &Layout, groups: &[Vec<Rect>], open: &[Rect], first: usize, second: usize) -> Vec<PartitionLine> {
     let field = Field::new(layout, &groups[first], &groups[second]);
     let is_boundary = |point: Point| {
         let nearest = distance(&groups[first], point);
@@ -116,22 +104,14 @@ struct Field {
 }
 
 impl Field {
-    fn new(layout: &ClusterLayout, first: &[Rect], second: &[Rect]) -> Self {
-        let cells = |length: f64| {
-            #[expect(
-                clippy::cast_possible_truncation,
-                clippy::cast_sign_loss,
-                reason = "clamped to a small positive range"
-            )]
-            let cells = (length / GRID).ceil().clamp(1.0, 1000.0) as usize;
-            cells
-        };
+    fn new(layout: &Layout, first: &[Rect], second: &[Rect]) -> Self {
+        let cells = |length: f64| whole((length / GRID).ceil()).clamp(1, 1_000);
         let (columns, rows) = (cells(layout.width) + 1, cells(layout.height) + 1);
         let mut field = Self {
             columns,
             rows,
-            step_x: layout.width / as_float(columns - 1),
-            step_y: layout.height / as_float(rows - 1),
+            step_x: layout.width / as_length(columns - 1),
+            step_y: layout.height / as_length(rows - 1),
             values: Vec::with_capacity(columns * rows),
         };
         for row in 0..rows {
@@ -144,7 +124,7 @@ impl Field {
     }
 
     fn point(&self, column: usize, row: usize) -> Point {
-        Point { x: as_float(column) * self.step_x, y: as_float(row) * self.step_y }
+        Point { x: as_length(column) * self.step_x, y: as_length(row) * self.step_y }
     }
 
     fn value(&self, column: usize, row: usize) -> f64 {
@@ -166,12 +146,6 @@ impl Field {
         let part = here / (here - there);
         Some(self.point(column, row).toward(self.point(other_column, other_row), part))
     }
-}
-
-fn as_float(number: usize) -> f64 {
-    #[expect(clippy::cast_precision_loss, reason = "grid lines are far fewer than 2^52")]
-    let float = number as f64;
-    float
 }
 
 /// Joins the crossings into polylines: open ones first, starting at their ends, then closed ones.
@@ -218,13 +192,4 @@ fn smooth(points: &[Point]) -> Vec<Point> {
         line = rounded;
     }
     line
-}
-
-/// The current partition, or a preview of the one that the gesture would create.
-pub(crate) struct PartitionOverlay {
-    /// The lines between the groups.
-    pub(crate) lines: Rc<Vec<PartitionLine>>,
-    pub(crate) groups: Groups,
-    /// Whether this is only a preview.
-    pub(crate) preview: bool,
 }

@@ -1,0 +1,188 @@
+//! [`Block`]: an element together with the space that it reserves.
+
+use super::processes::{Cluster, Processes};
+use super::stack::{Column, Either, Row};
+use crate::Rect;
+use crate::figure::canvas::{CHARACTER, Canvas, ROW, Sizing};
+use consistory_kernel::ProcessId;
+use core::any::Any;
+use core::fmt;
+use std::rc::Rc;
+
+/// The space that a padded block leaves at its sides, and above and below, for the outlines and labels of regions.
+const PADDING: (f64, f64) = (12.0, 26.0);
+
+/// A kind of content. Elements are trait objects, so that the page downloads the code of each with the protocols that
+/// use it.
+///
+/// Sizes must not depend on translated texts, which are truncated or wrapped to fit instead.
+pub(crate) trait Element: DynEq {
+    /// Returns the width at which nothing has to wrap.
+    fn width(&self, sizing: &Sizing<'_>) -> f64;
+    /// Returns the least height at a width.
+    fn height(&self, sizing: &Sizing<'_>, width: f64) -> f64;
+    /// Returns the height that holds a number of the element's lines.
+    fn height_of(&self, lines: f64) -> f64 {
+        lines * ROW
+    }
+    /// Returns whether more height improves the element.
+    fn is_flexible(&self) -> bool {
+        false
+    }
+    /// Lists the processes that the element places.
+    fn processes(&self, _sizing: &Sizing<'_>, _placed: &mut Vec<ProcessId>) {}
+    /// Draws the element and places its processes.
+    fn paint(&self, canvas: &mut Canvas<'_>, rect: Rect);
+}
+
+/// Equality of trait objects.
+pub(crate) trait DynEq: Any {
+    fn dyn_eq(&self, other: &dyn Any) -> bool;
+}
+
+impl<T: Any + PartialEq> DynEq for T {
+    fn dyn_eq(&self, other: &dyn Any) -> bool {
+        other.downcast_ref() == Some(self)
+    }
+}
+
+/// Makes elements convertible to blocks.
+macro_rules! into_block {
+    ($($element:ty),*) => {$(
+        impl From<$element> for $crate::diagram::Block {
+            fn from(element: $element) -> Self {
+                Self::new(element)
+            }
+        }
+    )*};
+}
+pub(super) use into_block;
+
+/// A rectangular part of a diagram. Every element converts into one.
+///
+/// An element's size follows from its structure, such as a table's number of rows. If that changes during a run, reserve
+/// the size with [`Block::width`] and [`Block::height`].
+#[derive(Clone)]
+pub struct Block {
+    element: Rc<dyn Element>,
+    characters: Option<u16>,
+    lines: Option<u16>,
+    pub(super) weight: u16,
+    is_padded: bool,
+}
+
+impl fmt::Debug for Block {
+    /// Omits the element, whose formatting code would otherwise be part of the page's downloads.
+    fn fmt(&self, out: &mut fmt::Formatter<'_>) -> fmt::Result {
+        out.debug_struct("Block")
+            .field("characters", &self.characters)
+            .field("lines", &self.lines)
+            .finish_non_exhaustive()
+    }
+}
+
+impl PartialEq for Block {
+    fn eq(&self, other: &Self) -> bool {
+        let space = |block: &Self| (block.characters, block.lines, block.weight, block.is_padded);
+        space(self) == space(other) && (*self.element).dyn_eq(&*other.element)
+    }
+}
+
+impl Block {
+    pub(super) fn new(element: impl Element) -> Self {
+        Self { element: Rc::new(element), characters: None, lines: None, weight: 1, is_padded: false }
+    }
+
+    /// Converts an element, so that it can be sized or listed with elements of other types.
+    pub fn of(element: impl Into<Self>) -> Self {
+        element.into()
+    }
+
+    /// Places blocks side by side. If they do not fit, they wrap into lines of equal length.
+    pub fn row(blocks: impl IntoIterator<Item = impl Into<Self>>) -> Self {
+        Self::new(Row(blocks.into_iter().map(Into::into).collect()))
+    }
+
+    /// Places blocks from top to bottom.
+    pub fn column(blocks: impl IntoIterator<Item = impl Into<Self>>) -> Self {
+        Self::new(Column(blocks.into_iter().map(Into::into).collect()))
+    }
+
+    /// Uses `wide` if it fits without wrapping, and otherwise `narrow`. Both must place the same processes.
+    pub fn either(wide: impl Into<Self>, narrow: impl Into<Self>) -> Self {
+        Self::new(Either { wide: wide.into(), narrow: narrow.into() })
+    }
+
+    /// Places all nodes as the scene arranges them: on a ring, or in a row per role.
+    pub fn cluster() -> Self {
+        Self::new(Cluster)
+    }
+
+    /// Places nodes or clients in a row, which wraps if necessary.
+    pub fn processes(ids: impl IntoIterator<Item = ProcessId>) -> Self {
+        Self::new(Processes::Listed(ids.into_iter().collect()))
+    }
+
+    /// Places all clients in a row, which wraps if necessary.
+    pub fn clients() -> Self {
+        Self::new(Processes::Clients)
+    }
+
+    /// Leaves space, for example for arrows or messages.
+    pub fn space(characters: u16, lines: u16) -> Self {
+        Self::new(Column(Vec::new())).width(characters).height(lines).weight(0)
+    }
+
+    /// Reserves the width of this many digits, whatever the content.
+    #[must_use]
+    pub fn width(self, characters: u16) -> Self {
+        Self { characters: Some(characters), ..self }
+    }
+
+    /// Reserves this many lines, whatever the content: lines of a label, rows of a table, or otherwise rows of chips.
+    #[must_use]
+    pub fn height(self, lines: u16) -> Self {
+        Self { lines: Some(lines), ..self }
+    }
+
+    /// Sets the block's share of the spare space in its row or column. The default is 1.
+    #[must_use]
+    pub fn weight(self, weight: u16) -> Self {
+        Self { weight, ..self }
+    }
+
+    /// Leaves room around the block for the outlines and labels of regions.
+    #[must_use]
+    pub fn padded(self) -> Self {
+        Self { is_padded: true, ..self }
+    }
+
+    /// Returns the total horizontal and vertical padding.
+    fn padding(&self) -> (f64, f64) {
+        if self.is_padded { (2.0 * PADDING.0, 2.0 * PADDING.1) } else { (0.0, 0.0) }
+    }
+
+    pub(crate) fn preferred_width(&self, sizing: &Sizing<'_>) -> f64 {
+        let reserved = self.characters.map(|characters| f64::from(characters) * CHARACTER);
+        reserved.unwrap_or_else(|| self.element.width(sizing)) + self.padding().0
+    }
+
+    pub(crate) fn least_height(&self, sizing: &Sizing<'_>, width: f64) -> f64 {
+        let (across, down) = self.padding();
+        let reserved = self.lines.map(|lines| self.element.height_of(f64::from(lines)));
+        reserved.unwrap_or_else(|| self.element.height(sizing, width - across)) + down
+    }
+
+    pub(crate) fn is_flexible(&self) -> bool {
+        self.weight > 0 && self.element.is_flexible()
+    }
+
+    pub(crate) fn list_processes(&self, sizing: &Sizing<'_>, placed: &mut Vec<ProcessId>) {
+        self.element.processes(sizing, placed);
+    }
+
+    pub(crate) fn paint(&self, canvas: &mut Canvas<'_>, rect: Rect) {
+        let (across, down) = self.padding();
+        self.element.paint(canvas, Rect { width: rect.width - across, height: rect.height - down, ..rect });
+    }
+}

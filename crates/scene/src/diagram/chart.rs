@@ -1,0 +1,151 @@
+//! [`Chart`]: lines and bars over two labelled axes.
+
+use super::block::{Element, into_block};
+use super::chip::Chip;
+use super::overlay::Stroke;
+use crate::figure::canvas::{CHARACTER, Canvas, Layer, Sizing};
+use crate::figure::drawing::{Align, Font, Ink, Item, Shape};
+use crate::layout::Point;
+use crate::{Rect, Text, Tone};
+
+/// The height of the title, and of the labels below the horizontal axis.
+const TITLE: f64 = 26.0;
+const FOOTER: f64 = 20.0;
+/// The greatest ratio of height to width.
+const ASPECT_MAX: f64 = 0.85;
+
+/// A chart whose axes start at 0. Values beyond their ends are clamped.
+#[derive(Clone, Debug, PartialEq)]
+pub struct Chart {
+    key: String,
+    title: Text,
+    ends: (u64, u64),
+    ticks: [Vec<(u64, Text)>; 2],
+    lines: Vec<(Stroke, Vec<(u64, u64)>)>,
+    bars: Vec<(Tone, [u64; 2], u64)>,
+    dots: Vec<(Tone, (u64, u64))>,
+    labels: Vec<((u64, u64), Chip)>,
+}
+
+impl Chart {
+    /// Creates an empty chart whose axes end at `ends`. `formats` label the start, middle and end of each axis, and should
+    /// include the unit.
+    pub fn new(key: impl Into<String>, title: Text, ends: (u64, u64), formats: [fn(u64) -> Text; 2]) -> Self {
+        let ends = (ends.0.max(1), ends.1.max(1));
+        let ticks = |end: u64, format: fn(u64) -> Text| {
+            let mut values = vec![0, end / 2, end];
+            values.dedup();
+            values.into_iter().map(|value| (value, format(value))).collect()
+        };
+        let ticks = [ticks(ends.0, formats[0]), ticks(ends.1, formats[1])];
+        Self { key: key.into(), title, ends, ticks, lines: vec![], bars: vec![], dots: vec![], labels: vec![] }
+    }
+
+    /// Adds a line. By convention, theory is dashed.
+    pub fn line(&mut self, stroke: Stroke, points: impl IntoIterator<Item = (u64, u64)>) {
+        self.lines.push((stroke, points.into_iter().collect()));
+    }
+
+    /// Adds a bar between two values of the horizontal axis.
+    pub fn bar(&mut self, tone: Tone, between: [u64; 2], height: u64) {
+        self.bars.push((tone, between, height));
+    }
+
+    /// Adds a dot.
+    pub fn dot(&mut self, tone: Tone, point: (u64, u64)) {
+        self.dots.push((tone, point));
+    }
+
+    /// Adds a label beside a point. Lines are labelled directly, since a chart has no legend.
+    pub fn label(&mut self, point: (u64, u64), label: impl Into<Chip>) {
+        self.labels.push((point, label.into()));
+    }
+
+    fn at(&self, plot: Rect, (x, y): (u64, u64)) -> Point {
+        Point {
+            x: plot.left() + plot.width * fraction(x, self.ends.0),
+            y: plot.bottom() - plot.height * fraction(y, self.ends.1),
+        }
+    }
+
+    /// Draws the title and the axes, and returns the area between the axes.
+    fn paint_axes(&self, canvas: &mut Canvas<'_>, rect: Rect) -> Rect {
+        let translated = |axis: usize| self.ticks[axis].iter().map(|(value, text)| (*value, canvas.translate(text)));
+        let (columns, rows): (Vec<_>, Vec<_>) = (translated(0).collect(), translated(1).collect());
+        let gutter = rows.iter().map(|(_, text)| Font::REGULAR.width(text)).fold(0.0, f64::max) + 6.0;
+        let (width, height) = (rect.width - gutter - 4.0, rect.height - TITLE - FOOTER);
+        let plot = Rect::from_top_left(rect.left() + gutter, rect.top() + TITLE, width, height);
+        let (mut item, title) = (Item::new(&self.key, rect), canvas.translate(&self.title));
+        let at = Point { x: rect.left(), y: rect.top() + 8.0 };
+        item.write(canvas.fitted(&title, Font::BOLD, rect.width), at, Font::BOLD, Align::Start, Ink::Text);
+        canvas.describe(title);
+        for (value, text) in rows {
+            let [start, end] = [0, self.ends.0].map(|x| self.at(plot, (x, value)));
+            item.shapes.push(Shape::line(&[start, end], if value == 0 { Ink::Faint } else { Ink::Line }, 1.0));
+            item.write(text, Point { x: start.x - 5.0, ..start }, Font::REGULAR, Align::End, Ink::Faint);
+        }
+        let has_room = columns.iter().map(|(_, text)| Font::REGULAR.width(text)).fold(0.0, f64::max) * 3.2 < width;
+        for (value, text) in columns {
+            let align = match value {
+                0 => Align::Start,
+                _ if value == self.ends.0 => Align::End,
+                _ if has_room => Align::Middle,
+                _ => continue,
+            };
+            let at = self.at(plot, (value, 0));
+            item.shapes.push(Shape::line(&[at, Point { y: at.y + 4.0, ..at }], Ink::Faint, 1.0));
+            item.write(text, Point { y: at.y + 13.0, ..at }, Font::REGULAR, align, Ink::Faint);
+        }
+        canvas.add(Layer::Frames, item);
+        plot
+    }
+}
+
+/// Returns `value / end`, at most 1.
+pub(super) fn fraction(value: u64, end: u64) -> f64 {
+    #[expect(clippy::cast_precision_loss, reason = "the result only positions a point")]
+    let fraction = value.min(end) as f64 / end.max(1) as f64;
+    fraction
+}
+
+impl Element for Chart {
+    fn width(&self, _: &Sizing<'_>) -> f64 {
+        32.0 * CHARACTER
+    }
+
+    fn height(&self, _: &Sizing<'_>, _: f64) -> f64 {
+        TITLE + FOOTER + 76.0
+    }
+
+    fn is_flexible(&self) -> bool {
+        true
+    }
+
+    fn paint(&self, canvas: &mut Canvas<'_>, rect: Rect) {
+        let plot = self.paint_axes(canvas, Rect { height: rect.height.min(rect.width * ASPECT_MAX), ..rect });
+        let mut item = Item::new(&format!("{}/data", self.key), plot);
+        for (tone, [from, to], height) in &self.bars {
+            let bar = Rect::around_points(&[self.at(plot, (*from, 0)), self.at(plot, (*to, *height))]);
+            item.shapes.push(Shape::rounded(bar, 0.0).tinted(*tone).stroked(Ink::Tone(*tone), 1.0));
+        }
+        for (stroke, values) in &self.lines {
+            let points: Vec<Point> = values.iter().map(|value| self.at(plot, *value)).collect();
+            item.shapes.push(stroke.apply(Shape::polyline(&points)));
+        }
+        let dot = |(tone, value): &(Tone, _)| Shape::circle(self.at(plot, *value), 3.5).filled(Ink::Tone(*tone));
+        item.shapes.extend(self.dots.iter().map(dot));
+        canvas.add(Layer::Lines, item);
+        for (index, (value, label)) in self.labels.iter().enumerate() {
+            let (at, half) = (self.at(plot, *value), label.natural_width(canvas) / 2.0 + 4.0);
+            let offsets = [(half, -11.0), (-half, -11.0), (half, 11.0), (-half, 11.0), (half, 29.0), (-half, -29.0)];
+            let inside = |(x, y): (f64, f64)| Point {
+                x: (at.x + x).min(plot.right() - half).max(plot.left() + half),
+                y: (at.y + y).min(plot.bottom() - 9.0).max(plot.top() + 2.0),
+            };
+            canvas.describe(label.describe(canvas));
+            canvas.float(&format!("{}/label/{index}", self.key), label.clone(), offsets.map(inside).into(), true);
+        }
+    }
+}
+
+into_block!(Chart);

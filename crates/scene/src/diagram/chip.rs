@@ -1,0 +1,381 @@
+//! [`Chip`], the labelled box from which the other elements are built, and [`Chips`], a list of them.
+
+use super::block::{Element, into_block};
+use crate::figure::canvas::{CHARACTER, CHIP_HEIGHT, Canvas, Layer, ROW, Sizing, as_length, whole};
+use crate::figure::drawing::{Align, Font, Ink, Item, Shape};
+use crate::layout::Point;
+use crate::{Arg, Cell, Rect, Subject, Text, Tone};
+
+/// The space between a chip's text and its border.
+const INSET: f64 = 5.0;
+/// The gap between two chips in a list.
+const GAP: f64 = 4.0;
+
+/// A short text in a box: a key, a log entry, a state or a table cell. Its style carries meaning besides its tone.
+#[derive(Clone, Debug, PartialEq)]
+pub struct Chip {
+    text: Text,
+    pub(crate) tone: Tone,
+    style: Style,
+    is_strong: bool,
+    key: Option<String>,
+    title: Option<Text>,
+    subject: Option<Subject>,
+    mention: Option<String>,
+}
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+enum Style {
+    Bare,
+    Outlined,
+    Tinted,
+    Solid,
+    Dashed,
+    Faint,
+    Struck,
+    /// Filled to this many thousandths of its width.
+    Bar(u16),
+}
+
+impl Chip {
+    /// Creates an outlined chip.
+    pub fn new(text: Text) -> Self {
+        let (tone, style) = (Tone::Neutral, Style::Outlined);
+        Self { text, tone, style, is_strong: false, key: None, title: None, subject: None, mention: None }
+    }
+
+    /// Creates an outlined chip of data that has no translation.
+    pub fn plain(data: impl core::fmt::Display) -> Self {
+        Self::new(Text::plain(data.to_string()))
+    }
+
+    /// Creates a chip that looks like a cell on a card: solid if committed, and otherwise dashed.
+    pub fn from_cell(cell: &Cell) -> Self {
+        let chip = Self::plain(&cell.label).tone(cell.tone).title(cell.title.clone());
+        if cell.committed { chip.solid() } else { chip.dashed() }
+    }
+
+    /// Sets the tone.
+    #[must_use]
+    pub fn tone(self, tone: Tone) -> Self {
+        Self { tone, ..self }
+    }
+
+    /// Removes the box, as for an ordinary table cell.
+    #[must_use]
+    pub fn bare(self) -> Self {
+        Self { style: Style::Bare, ..self }
+    }
+
+    /// Tints the box: active, or worth a look.
+    #[must_use]
+    pub fn tinted(self) -> Self {
+        Self { style: Style::Tinted, ..self }
+    }
+
+    /// Fills the box: committed, final or current.
+    #[must_use]
+    pub fn solid(self) -> Self {
+        Self { style: Style::Solid, ..self }
+    }
+
+    /// Dashes the border: uncommitted, pending or tentative.
+    #[must_use]
+    pub fn dashed(self) -> Self {
+        Self { style: Style::Dashed, ..self }
+    }
+
+    /// Greys the chip: skipped, or not reached.
+    #[must_use]
+    pub fn faint(self) -> Self {
+        Self { style: Style::Faint, ..self }
+    }
+
+    /// Strikes the text through: deleted, undone or rejected.
+    #[must_use]
+    pub fn struck(self) -> Self {
+        Self { style: Style::Struck, ..self }
+    }
+
+    /// Makes the chip a bar that is filled to `value` out of `full`. In a table it takes the spare width.
+    #[must_use]
+    pub fn bar(self, value: u64, full: u64) -> Self {
+        let thousandths = u128::from(value.min(full)) * 1_000 / u128::from(full.max(1));
+        Self { style: Style::Bar(u16::try_from(thousandths).unwrap_or(1_000)), ..self }
+    }
+
+    /// Makes the text bold and the border thick.
+    #[must_use]
+    pub fn strong(self) -> Self {
+        Self { is_strong: true, ..self }
+    }
+
+    /// Sets a key that is unique in the diagram. Arrows, regions and alerts refer to it, and a chip that keeps its key
+    /// glides to its new position.
+    #[must_use]
+    pub fn key(self, key: impl Into<String>) -> Self {
+        Self { key: Some(key.into()), ..self }
+    }
+
+    /// Sets the description, which is the tooltip and the text alternative.
+    #[must_use]
+    pub fn title(self, title: Text) -> Self {
+        Self { title: Some(title), ..self }
+    }
+
+    /// Sets what a click on the chip selects.
+    #[must_use]
+    pub fn subject(self, subject: Subject) -> Self {
+        Self { subject: Some(subject), ..self }
+    }
+
+    /// Highlights the chip while the walkthrough's current step contains this word, such as the name of a key.
+    #[must_use]
+    pub fn mentioned_as(self, word: impl Into<String>) -> Self {
+        Self { mention: Some(word.into()), ..self }
+    }
+
+    /// Returns the box alone, with the text as its tooltip.
+    pub(super) fn without_text(&self) -> Self {
+        Self { text: Text::plain(""), title: self.title.clone().or(Some(self.text.clone())), ..self.clone() }
+    }
+
+    pub(super) fn is_bar(&self) -> bool {
+        matches!(self.style, Style::Bar(_))
+    }
+
+    pub(crate) fn is_bare(&self) -> bool {
+        self.style == Style::Bare
+    }
+
+    fn font(&self) -> Font {
+        if self.is_strong || self.style == Style::Solid { Font::BOLD } else { Font::REGULAR }
+    }
+
+    /// Returns the width that fits the text.
+    pub(crate) fn natural_width(&self, canvas: &Canvas<'_>) -> f64 {
+        let text = self.font().width(&canvas.translate(&self.text));
+        if self.is_bare() { text } else { (text + 2.0 * INSET).max(CHIP_HEIGHT) }
+    }
+
+    /// Returns the box that fits the text around `centre`, but is at most `width_max` wide.
+    pub(crate) fn rect_at(&self, canvas: &Canvas<'_>, centre: Point, width_max: f64) -> Rect {
+        Rect { centre, width: self.natural_width(canvas).min(width_max), height: CHIP_HEIGHT }
+    }
+
+    /// Returns the text alternative.
+    pub(super) fn describe(&self, canvas: &Canvas<'_>) -> String {
+        let text = canvas.translate(&self.text);
+        match self.title.as_ref().map(|title| canvas.translate(title)) {
+            Some(title) if !text.is_empty() && title != text => format!("{text} ({title})"),
+            Some(title) => title,
+            None => text,
+        }
+    }
+
+    /// Draws the chip. `key` identifies it unless it has its own.
+    pub(crate) fn paint(&self, canvas: &mut Canvas<'_>, key: &str, rect: Rect, align: Align) {
+        let mut item = Item::at(self.key.as_deref().unwrap_or(key), rect);
+        item.title = self.title.as_ref().map(|title| canvas.translate(title));
+        item.subject = self.subject;
+        let local = Rect { centre: Point::default(), ..rect };
+        let inset = if self.is_bare() { 0.0 } else { INSET - 2.0 };
+        let text = canvas.fitted(&canvas.translate(&self.text), self.font(), rect.width - 2.0 * inset);
+        let ink = self.paint_box(&mut item, local);
+        let half = self.font().width(&text) / 2.0;
+        let x = match align {
+            Align::Start => local.left() + if self.is_bare() { 0.0 } else { INSET } + half,
+            Align::Middle | Align::End => 0.0,
+        };
+        if self.style == Style::Struck {
+            item.shapes.push(Shape::line(&[Point { x: x - half, y: 0.0 }, Point { x: x + half, y: 0.0 }], ink, 1.0));
+        }
+        let x = if align == Align::Start { x - half } else { x };
+        item.write(text, Point { x, y: 0.0 }, self.font(), align, ink);
+        if self.mention.as_ref().is_some_and(|word| canvas.is_mentioned(word)) {
+            canvas.highlight(&item.key, rect);
+        }
+        canvas.add(Layer::Content, item);
+    }
+
+    /// Draws the box, and returns the ink of the text.
+    fn paint_box(&self, item: &mut Item, rect: Rect) -> Ink {
+        let is_neutral = self.tone == Tone::Neutral;
+        let tone = Ink::Tone(self.tone);
+        let (border, ink) = if is_neutral && !self.is_strong { (Ink::LineStrong, Ink::Text) } else { (tone, tone) };
+        let ink = if is_neutral { Ink::Text } else { ink };
+        let thickness = if self.is_strong { 2.0 } else { 1.0 };
+        let shape = || Shape::rounded(rect, 4.0);
+        let outlined = || shape().filled(Ink::Card).stroked(border, thickness);
+        let (shapes, ink) = match self.style {
+            Style::Bare => (Vec::new(), ink),
+            Style::Outlined => (vec![outlined()], ink),
+            Style::Struck => (vec![outlined()], if is_neutral { Ink::Faint } else { ink }),
+            Style::Tinted => (vec![outlined(), shape().tinted(self.tone)], Ink::Text),
+            Style::Solid => (vec![shape().filled(tone).stroked(tone, thickness)], Ink::Upon(self.tone)),
+            Style::Dashed if is_neutral => (vec![shape().filled(Ink::Card).stroked(tone, thickness).dashed()], ink),
+            Style::Dashed => (
+                vec![shape().filled(Ink::Card), shape().tinted(self.tone).stroked(tone, thickness).dashed()],
+                Ink::Text,
+            ),
+            Style::Faint => (vec![shape().filled(Ink::Card).stroked(Ink::Line, 1.0)], Ink::Faint),
+            Style::Bar(thousandths) => {
+                let width = rect.width * f64::from(thousandths) / 1_000.0;
+                let bar = Rect::from_top_left(rect.left(), rect.top(), width, rect.height);
+                let track = shape().filled(Ink::Card).stroked(Ink::Line, 1.0);
+                (vec![track, Shape::rounded(bar, 4.0).tinted(self.tone).stroked(tone, thickness)], Ink::Text)
+            }
+        };
+        item.shapes.extend(shapes);
+        ink
+    }
+}
+
+impl Element for Chip {
+    fn width(&self, _: &Sizing<'_>) -> f64 {
+        10.0 * CHARACTER
+    }
+
+    fn height(&self, _: &Sizing<'_>, _: f64) -> f64 {
+        CHIP_HEIGHT
+    }
+
+    fn paint(&self, canvas: &mut Canvas<'_>, rect: Rect) {
+        let width = if self.is_bar() { rect.width } else { self.natural_width(canvas) + 8.0 };
+        canvas.describe(self.describe(canvas));
+        self.paint(canvas, "chip", Rect { width: width.min(rect.width), height: CHIP_HEIGHT, ..rect }, Align::Middle);
+    }
+}
+
+/// A list of chips that wraps. It reserves one line; chips that do not fit are counted instead.
+#[derive(Clone, Debug, PartialEq)]
+pub struct Chips {
+    key: String,
+    chips: Vec<Chip>,
+    heading: Option<Text>,
+    when_empty: Option<Text>,
+    omitted: usize,
+    keeps_last: bool,
+}
+
+impl Chips {
+    /// Creates a list. The chip at index `i` has the key `{key}/{i}` unless it has its own.
+    pub fn new(key: impl Into<String>, chips: impl IntoIterator<Item = Chip>) -> Self {
+        let (key, chips) = (key.into(), chips.into_iter().collect());
+        Self { key, chips, heading: None, when_empty: None, omitted: 0, keeps_last: false }
+    }
+
+    /// Puts a short text before the first chip, and aligns the list to the left.
+    #[must_use]
+    pub fn heading(self, heading: Text) -> Self {
+        Self { heading: Some(heading), ..self }
+    }
+
+    /// Sets the text that an empty list shows.
+    #[must_use]
+    pub fn when_empty(self, text: Text) -> Self {
+        Self { when_empty: Some(text), ..self }
+    }
+
+    /// Counts further chips that the caller has left out.
+    #[must_use]
+    pub fn omitted(self, omitted: usize) -> Self {
+        Self { omitted, ..self }
+    }
+
+    /// Shows the last chips instead of the first if not all fit, as for a log.
+    #[must_use]
+    pub fn keeping_last(self) -> Self {
+        Self { keeps_last: true, ..self }
+    }
+
+    /// Returns the entries to draw when `shown` chips fit, each with its key.
+    fn entries(&self, shown: usize) -> Vec<(String, Chip)> {
+        let named = |name: &str, text: Text| (format!("{}/{name}", self.key), Chip::new(text).bare().tone(Tone::Muted));
+        let hidden = self.chips.len() - shown;
+        let skipped = if self.keeps_last { hidden } else { 0 };
+        let chips = self.chips.iter().enumerate().skip(skipped).take(shown);
+        let mut entries: Vec<_> = chips.map(|(index, chip)| (format!("{}/{index}", self.key), chip.clone())).collect();
+        if hidden + self.omitted > 0 {
+            let more = named("more", Text::plain(format!("+{}", hidden + self.omitted)));
+            entries.insert(if self.keeps_last { 0 } else { shown }, more);
+        } else if self.chips.is_empty() {
+            entries.extend(self.when_empty.clone().map(|text| named("empty", text)));
+        }
+        entries.splice(..0, self.heading.clone().map(|text| named("heading", text)));
+        entries
+    }
+}
+
+/// Returns the index at which each line of boxes with these widths ends.
+fn line_ends(widths: &[f64], width: f64) -> Vec<usize> {
+    let (mut ends, mut used) = (Vec::new(), 0.0);
+    for (index, own) in widths.iter().enumerate() {
+        if used > 0.0 && used + own > width {
+            ends.push(index);
+            used = 0.0;
+        }
+        used += own + GAP;
+    }
+    ends.push(widths.len());
+    ends
+}
+
+impl Element for Chips {
+    fn width(&self, _: &Sizing<'_>) -> f64 {
+        12.0 * CHARACTER
+    }
+
+    fn height(&self, _: &Sizing<'_>, _: f64) -> f64 {
+        CHIP_HEIGHT
+    }
+
+    fn height_of(&self, lines: f64) -> f64 {
+        lines * ROW - GAP
+    }
+
+    fn paint(&self, canvas: &mut Canvas<'_>, rect: Rect) {
+        let lines = whole((rect.height + GAP + 0.5) / ROW).max(1);
+        let measured = |shown: usize| {
+            let entries = self.entries(shown);
+            let widths: Vec<f64> = entries.iter().map(|(_, chip)| chip.natural_width(canvas).min(rect.width)).collect();
+            (line_ends(&widths, rect.width), entries, widths)
+        };
+        // No chip is narrower than a digit, which bounds the search.
+        let most = self.chips.len().min(lines * whole(rect.width / CHARACTER));
+        let candidates: Vec<usize> = (1..=most).collect();
+        let all = Some(measured(most)).filter(|(ends, ..)| ends.len() <= lines);
+        let (ends, entries, widths) =
+            all.unwrap_or_else(|| measured(candidates.partition_point(|shown| measured(*shown).0.len() <= lines)));
+        let mut start = 0;
+        for (line, end) in ends.into_iter().enumerate() {
+            let total = widths[start..end].iter().map(|width| width + GAP).sum::<f64>() - GAP;
+            let mut left = if self.heading.is_some() { rect.left() } else { rect.centre.x - total / 2.0 };
+            for ((key, chip), width) in entries[start..end].iter().zip(&widths[start..end]) {
+                let own = Rect::from_top_left(left, rect.top() + as_length(line) * ROW, *width, CHIP_HEIGHT);
+                chip.paint(canvas, key, own, Align::Middle);
+                left += width + GAP;
+            }
+            start = end;
+        }
+        canvas.anchor(&self.key, rect);
+        let described: Vec<String> = entries.iter().map(|(_, chip)| chip.describe(canvas)).collect();
+        canvas.describe(described.join(", "));
+    }
+}
+
+impl From<Text> for Chip {
+    /// Creates a chip without a box.
+    fn from(text: Text) -> Self {
+        Self::new(text).bare()
+    }
+}
+
+impl From<consistory_kernel::ProcessId> for Chip {
+    /// Creates a chip without a box that names a process.
+    fn from(id: consistory_kernel::ProcessId) -> Self {
+        Text::key("plain").with("text", Arg::Process(id)).into()
+    }
+}
+
+into_block!(Chip, Chips);

@@ -1,0 +1,109 @@
+//! [`Frame`]: a box around other content, headed by a title or by a node's card.
+
+use super::block::{Block, Element, into_block};
+use crate::figure::canvas::{Canvas, Layer, Sizing};
+use crate::figure::drawing::{Align, Font, Ink, Item, Shape};
+use crate::layout::Point;
+use crate::{Rect, Status, Text, Tone};
+use consistory_kernel::ProcessId;
+
+/// The space between the border and the content.
+const INSET: f64 = 7.0;
+/// The height of a title.
+const TITLE_HEIGHT: f64 = 19.0;
+/// A frame grows to at most this multiple of its least height, and to this multiple of its preferred width.
+const GROWTH_MAX: (f64, f64) = (1.7, 2.2);
+
+/// A box that holds a node's state under its card, or any content under a title.
+#[derive(Clone, Debug, PartialEq)]
+pub struct Frame {
+    head: Head,
+    content: Block,
+    tone: Option<Tone>,
+}
+
+#[derive(Clone, Debug, PartialEq)]
+enum Head {
+    Card(ProcessId),
+    Title { key: String, title: Text },
+}
+
+impl Frame {
+    /// Creates a frame that extends a node's card. Messages, arrows and regions treat the whole frame as the node.
+    pub fn card(id: ProcessId, content: impl Into<Block>) -> Self {
+        Self { head: Head::Card(id), content: content.into(), tone: None }
+    }
+
+    /// Creates a frame with a title. Arrows and regions refer to it by `key`.
+    pub fn titled(key: impl Into<String>, title: Text, content: impl Into<Block>) -> Self {
+        Self { head: Head::Title { key: key.into(), title }, content: content.into(), tone: None }
+    }
+
+    /// Colours the border.
+    #[must_use]
+    pub fn tone(self, tone: Tone) -> Self {
+        Self { tone: Some(tone), ..self }
+    }
+
+    fn head_size(&self, sizing: &Sizing<'_>) -> (f64, f64) {
+        match self.head {
+            Head::Card(id) => sizing.size_of(id),
+            Head::Title { .. } => (0.0, TITLE_HEIGHT),
+        }
+    }
+}
+
+impl Element for Frame {
+    fn width(&self, sizing: &Sizing<'_>) -> f64 {
+        self.head_size(sizing).0.max(self.content.preferred_width(sizing) + 2.0 * INSET)
+    }
+
+    fn height(&self, sizing: &Sizing<'_>, width: f64) -> f64 {
+        let width = width.min(self.width(sizing) * GROWTH_MAX.1);
+        self.head_size(sizing).1 + self.content.least_height(sizing, width - 2.0 * INSET) + 2.0 * INSET
+    }
+
+    fn is_flexible(&self) -> bool {
+        self.content.is_flexible()
+    }
+
+    fn processes(&self, sizing: &Sizing<'_>, placed: &mut Vec<ProcessId>) {
+        if let Head::Card(id) = self.head {
+            placed.push(id);
+        }
+        self.content.list_processes(sizing, placed);
+    }
+
+    fn paint(&self, canvas: &mut Canvas<'_>, rect: Rect) {
+        let sizing = canvas.sizing;
+        let growth = if self.is_flexible() { GROWTH_MAX.0 } else { 1.0 };
+        let height = rect.height.min(self.height(&sizing, rect.width) * growth);
+        let rect = Rect { width: rect.width.min(self.width(&sizing) * GROWTH_MAX.1), height, ..rect };
+        let head = Rect::from_top_left(rect.left(), rect.top(), rect.width, self.head_size(&sizing).1);
+        let (mut item, background) = match &self.head {
+            Head::Card(id) => {
+                canvas.place(*id, head);
+                canvas.set_outline(*id, rect);
+                canvas.describe_process(*id);
+                let is_down = matches!(sizing.scene.status(*id), Some(Status::Crashed | Status::Absent));
+                (Item::new(&format!("frame/{}", id.0), rect), if is_down { Ink::Panel } else { Ink::Card })
+            }
+            Head::Title { key, title } => {
+                let (mut item, title) = (Item::new(key, rect), canvas.translate(title));
+                let fitted = canvas.fitted(&title, Font::BOLD, rect.width - 2.0 * INSET);
+                let at = Point { x: rect.left() + INSET, y: head.centre.y + 4.0 };
+                item.write(fitted, at, Font::BOLD, Align::Start, Ink::of_text(self.tone.unwrap_or_default()));
+                canvas.describe(title);
+                (item, Ink::Card)
+            }
+        };
+        let (border, thickness) = self.tone.map_or((Ink::LineStrong, 1.0), |tone| (Ink::Tone(tone), 1.5));
+        item.shapes.push(Shape::rounded(rect.expanded(-0.5), 8.0).filled(background).stroked(border, thickness));
+        canvas.add(Layer::Frames, item);
+        canvas.boxes.push(rect);
+        let body = Rect::from_top_left(rect.left(), head.bottom(), rect.width, rect.height - head.height);
+        self.content.paint(canvas, body.expanded(-INSET));
+    }
+}
+
+into_block!(Frame);

@@ -1,0 +1,83 @@
+//! [`Label`]: text without a box.
+
+use super::block::{Element, into_block};
+use crate::figure::canvas::{CHARACTER, Canvas, Layer, Sizing, as_length, whole};
+use crate::figure::drawing::{Align, Font, Ink, Item};
+use crate::layout::Point;
+use crate::{Rect, Text, Tone};
+
+/// Centred text that wraps. It reserves one line.
+#[derive(Clone, Debug, PartialEq)]
+pub struct Label {
+    text: Text,
+    font: Font,
+    ink: Ink,
+}
+
+impl Label {
+    /// Creates a secondary text, such as a caption.
+    pub fn new(text: Text) -> Self {
+        Self { text, font: Font::REGULAR, ink: Ink::Soft }
+    }
+
+    /// Creates a heading.
+    pub fn heading(text: Text) -> Self {
+        Self { text, font: Font::HEADING, ink: Ink::Text }
+    }
+
+    /// Creates a large text for the value that matters most.
+    pub fn large(text: Text) -> Self {
+        Self { text, font: Font::LARGE, ink: Ink::Text }
+    }
+
+    /// Sets the tone. [`Tone::Neutral`] is the colour of ordinary text.
+    #[must_use]
+    pub fn tone(self, tone: Tone) -> Self {
+        Self { ink: Ink::of_text(tone), ..self }
+    }
+
+    pub(crate) fn with_font(self, font: Font) -> Self {
+        Self { font, ..self }
+    }
+
+    /// Draws the text at the top of `rect`, or in its middle if `is_centred`.
+    pub(crate) fn write(&self, canvas: &mut Canvas<'_>, key: &str, rect: Rect, is_centred: bool) {
+        let text = canvas.translate(&self.text);
+        let mut lines = self.font.wrap(&text, rect.width);
+        let room = whole((rect.height + 0.5) / self.font.line_height()).max(1);
+        if lines.len() > room {
+            let rest = lines.split_off(room - 1).join(" ");
+            lines.push(canvas.fitted(&rest, self.font, rect.width));
+        }
+        let height = as_length(lines.len()) * self.font.line_height();
+        let top = if is_centred { rect.centre.y - height / 2.0 } else { rect.top() };
+        let mut item = Item::new(key, rect);
+        item.title = lines.last().is_some_and(|line| line.ends_with('…')).then(|| text.clone());
+        for (index, line) in lines.into_iter().enumerate() {
+            let at = Point { x: rect.centre.x, y: top + (as_length(index) + 0.5) * self.font.line_height() };
+            item.write(line, at, self.font, Align::Middle, self.ink);
+        }
+        canvas.add(Layer::Content, item);
+        canvas.describe(text);
+    }
+}
+
+impl Element for Label {
+    fn width(&self, _: &Sizing<'_>) -> f64 {
+        8.0 * CHARACTER
+    }
+
+    fn height(&self, _: &Sizing<'_>, _: f64) -> f64 {
+        self.font.line_height()
+    }
+
+    fn height_of(&self, lines: f64) -> f64 {
+        lines * self.font.line_height()
+    }
+
+    fn paint(&self, canvas: &mut Canvas<'_>, rect: Rect) {
+        self.write(canvas, "label", rect, true);
+    }
+}
+
+into_block!(Label);

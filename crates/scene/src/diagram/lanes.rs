@@ -1,0 +1,327 @@
+//! [`Lanes`]: one line per process along a time axis, as in a space-time diagram or a timeline of leases.
+
+use super::block::{Element, into_block};
+use super::chart::fraction;
+use super::chip::Chip;
+use super::overlay::{Stroke, label_curve, straight};
+use crate::figure::canvas::{CHARACTER, CHIP_HEIGHT, Canvas, Layer, Sizing, as_length, whole};
+use crate::figure::drawing::{Align, Font, Ink, Item, Shape};
+use crate::layout::Point;
+use crate::{Rect, Text, Tone, length};
+use consistory_kernel::ProcessId;
+use core::ops::Range;
+
+/// The least and the greatest distance between consecutive positions of a space-time diagram.
+const STEP: (f64, f64) = (22.0, 46.0);
+/// The least and the greatest distance between the lanes of a timeline.
+const LANE: (f64, f64) = (44.0, 84.0);
+/// The height of a timeline's axis labels.
+const AXIS: f64 = 18.0;
+
+/// A lane's index, and a position on the time axis.
+pub type LanePoint = (usize, u64);
+
+/// Lanes with events, intervals and messages. What lies outside the visible time is left out or clipped.
+///
+/// Messages in flight travel between the latest ends of the lanes that are headed by cards.
+#[derive(Clone, Debug, PartialEq)]
+pub struct Lanes {
+    key: String,
+    is_downward: bool,
+    range: Range<u64>,
+    characters: u16,
+    heads: Vec<Head>,
+    ticks: Vec<(u64, Text)>,
+    events: Vec<(LanePoint, Tone, Option<Chip>)>,
+    spans: Vec<(usize, Range<u64>, Chip)>,
+    messages: Vec<([LanePoint; 2], Stroke, Option<Chip>)>,
+    cuts: Vec<(Vec<LanePoint>, Stroke, Option<Chip>)>,
+}
+
+#[derive(Clone, Debug, PartialEq)]
+enum Head {
+    Card(ProcessId),
+    Chip(Chip),
+}
+
+impl Lanes {
+    /// Creates a space-time diagram: a column per process, with time running downward through the positions `0..=last`.
+    /// If not all fit, the latest are shown. `characters` is the room for the labels beside each line.
+    pub fn space_time(key: impl Into<String>, last: u64, characters: u16) -> Self {
+        Self { is_downward: true, ..Self::timeline(key, 0..last, characters) }
+    }
+
+    /// Creates a timeline: a row per lane, with time running to the right through `range`. `characters` is the width of
+    /// the heads that are not cards.
+    pub fn timeline(key: impl Into<String>, range: Range<u64>, characters: u16) -> Self {
+        let (heads, ticks, events, spans, messages, cuts) = Default::default();
+        Self { key: key.into(), is_downward: false, range, characters, heads, ticks, events, spans, messages, cuts }
+    }
+
+    /// Adds a lane headed by a process's card, and returns its index.
+    pub fn card_lane(&mut self, id: ProcessId) -> usize {
+        self.heads.push(Head::Card(id));
+        self.heads.len() - 1
+    }
+
+    /// Adds a lane headed by a label, and returns its index.
+    pub fn lane(&mut self, head: impl Into<Chip>) -> usize {
+        self.heads.push(Head::Chip(head.into()));
+        self.heads.len() - 1
+    }
+
+    /// Labels a position on a timeline's axis, if there is room.
+    pub fn tick(&mut self, position: u64, label: Text) {
+        self.ticks.push((position, label));
+    }
+
+    /// Adds an event. If labels compete for room, those of later events are shown.
+    pub fn event(&mut self, at: LanePoint, tone: Tone, label: Option<Chip>) {
+        self.events.push((at, tone, label));
+    }
+
+    /// Adds an interval, drawn as the chip stretched over it. Its text is shown if it fits.
+    pub fn span(&mut self, lane: usize, during: Range<u64>, chip: Chip) {
+        self.spans.push((lane, during, chip));
+    }
+
+    /// Adds an arrow from a send to its receipt.
+    pub fn message(&mut self, from: LanePoint, to: LanePoint, stroke: Stroke, label: Option<Chip>) {
+        self.messages.push(([from, to], stroke, label));
+    }
+
+    /// Adds a line across the lanes, such as a cut, a recovery line or the present.
+    pub fn cut(&mut self, points: impl IntoIterator<Item = LanePoint>, stroke: Stroke, label: Option<Chip>) {
+        self.cuts.push((points.into_iter().collect(), stroke, label));
+    }
+
+    fn head_size(&self, sizing: &Sizing<'_>) -> (f64, f64) {
+        let size = |head: &Head| match head {
+            Head::Card(id) => sizing.size_of(*id),
+            Head::Chip(_) => (f64::from(self.characters) * CHARACTER, CHIP_HEIGHT),
+        };
+        self.heads.iter().map(size).fold((0.0, 0.0), |one, other| (one.0.max(other.0), one.1.max(other.1)))
+    }
+
+    fn geometry(&self, sizing: &Sizing<'_>, rect: Rect) -> Geometry {
+        let (head, lanes) = (self.head_size(sizing), as_length(self.heads.len().max(1)));
+        if !self.is_downward {
+            let pitch = ((rect.height - AXIS) / lanes).min(LANE.1.max(head.1 + 6.0));
+            let top = rect.centre.y - (pitch * lanes + AXIS) / 2.0;
+            let along = [rect.left() + head.0 + 12.0, rect.right() - 12.0];
+            return Geometry { is_downward: false, first: top + pitch / 2.0, pitch, along, range: self.range.clone() };
+        }
+        let pitch = (rect.width / lanes).min(260.0);
+        let along = [rect.top() + head.1 + 16.0, rect.bottom() - 12.0];
+        let steps = |step: f64| whole((along[1] - along[0]) / step).max(1) as u64;
+        let last = self.range.end.max(steps(STEP.1));
+        let first = rect.centre.x - pitch * (lanes - 1.0) / 2.0;
+        Geometry { is_downward: true, first, pitch, along, range: last.saturating_sub(steps(STEP.0))..last }
+    }
+
+    fn paint_lanes(&self, canvas: &mut Canvas<'_>, geometry: &Geometry, rect: Rect) {
+        let (size, mut item) = (self.head_size(&canvas.sizing), Item::new(&self.key, rect));
+        for (lane, head) in self.heads.iter().enumerate() {
+            let [start, end] = [geometry.range.start, geometry.range.end].map(|time| geometry.at((lane, time)));
+            let centre = if self.is_downward {
+                Point { y: rect.top() + size.1 / 2.0, ..start }
+            } else {
+                Point { x: rect.left() + size.0 / 2.0, ..start }
+            };
+            let head_rect = match head {
+                Head::Card(id) => {
+                    canvas.set_port(*id, geometry.at((lane, self.range.end)));
+                    canvas.place_at(*id, centre)
+                }
+                Head::Chip(chip) => {
+                    let own = chip.rect_at(canvas, centre, if self.is_downward { geometry.pitch } else { size.0 });
+                    chip.paint(canvas, &format!("{}/head/{lane}", self.key), own, Align::Middle);
+                    own.expanded(3.0)
+                }
+            };
+            item.shapes.push(Shape::line(&[head_rect.edge_toward(end), end], Ink::LineStrong, 1.5));
+        }
+        let mut free = rect.left();
+        for (position, label) in self.ticks.iter().filter(|(position, _)| geometry.shows(*position)) {
+            let (top, text) = (geometry.at((0, *position)), canvas.translate(label));
+            let [top, foot] =
+                [-0.5, as_length(self.heads.len()) - 0.5].map(|lane| Point { y: top.y + lane * geometry.pitch, ..top });
+            let half = Font::REGULAR.width(&text) / 2.0;
+            let x = foot.x.min(rect.right() - half);
+            if !self.is_downward && x - half >= free {
+                item.shapes.push(Shape::line(&[top, foot], Ink::Line, 1.0));
+                item.write(text, Point { x, y: foot.y + AXIS / 2.0 }, Font::REGULAR, Align::Middle, Ink::Faint);
+                free = x + half + 10.0;
+            }
+        }
+        canvas.add(Layer::Frames, item);
+    }
+
+    fn paint_spans(&self, canvas: &mut Canvas<'_>, geometry: &Geometry) {
+        for (lane, during, chip) in &self.spans {
+            if during.end <= geometry.range.start || during.start > geometry.range.end {
+                continue;
+            }
+            let rect = Rect::around_points(&[during.start, during.end].map(|time| geometry.at((*lane, time))));
+            let rect = if self.is_downward {
+                Rect { width: 10.0, height: rect.height.max(2.0), ..rect }
+            } else {
+                Rect { width: rect.width.max(2.0), height: CHIP_HEIGHT - 2.0, ..rect }
+            };
+            let key = format!("{}/span/{lane}/{}", self.key, during.start);
+            if chip.natural_width(canvas) <= rect.width {
+                chip.paint(canvas, &key, rect, Align::Middle);
+            } else {
+                chip.without_text().paint(canvas, &key, rect, Align::Middle);
+            }
+        }
+    }
+
+    fn paint_events(&self, canvas: &mut Canvas<'_>, geometry: &Geometry) {
+        for ((lane, time), tone, label) in self.events.iter().rev().filter(|((_, time), ..)| geometry.shows(*time)) {
+            let (at, key) = (geometry.at((*lane, *time)), format!("{}/event/{lane}/{time}", self.key));
+            let mut item = Item::new(&key, Rect { centre: at, width: 9.0, height: 9.0 });
+            item.shapes.push(Shape::circle(at, 4.0).filled(Ink::Tone(*tone)).stroked(Ink::Paper, 1.0));
+            item.title = label.as_ref().map(|label| label.describe(canvas));
+            canvas.add(Layer::Labels, item);
+            let Some(label) = label else { continue };
+            let half = label.natural_width(canvas) / 2.0;
+            let offsets = if self.is_downward {
+                // Messages arrive between the lanes, so the outer side is more often free.
+                let side = if 2 * lane + 1 < self.heads.len() { -half - 8.0 } else { half + 8.0 };
+                vec![(side, 0.0), (-side, 0.0)]
+            } else {
+                [-21.0, 21.0].into_iter().flat_map(|y| [(0.0, y), (-half, y), (half, y)]).collect()
+            };
+            let centres = offsets.into_iter().map(|(x, y)| Point { x: at.x + x, y: at.y + y }).collect();
+            canvas.float(&format!("{key}/label"), label.clone(), centres, self.is_downward);
+        }
+    }
+
+    fn paint_lines(&self, canvas: &mut Canvas<'_>, geometry: &Geometry) {
+        for ([from, to], stroke, label) in self.messages.iter().filter(|([_, to], ..)| geometry.shows(to.1)) {
+            let end = geometry.at(*to);
+            // A message that was sent before the visible time enters at its edge.
+            let hidden = fraction(geometry.range.start.saturating_sub(from.1), to.1.saturating_sub(from.1));
+            let start = geometry.at(*from).toward(geometry.at((to.0, geometry.range.start)), hidden);
+            let distance = length(end.x - start.x, end.y - start.y);
+            if distance < 8.0 {
+                continue;
+            }
+            let (curve, key) =
+                (straight(start, end.toward(start, 5.0 / distance)), format!("{}/message/{from:?}/{}", self.key, to.0));
+            let mut item = Item::new(&key, Rect::around_points(&curve));
+            stroke.draw(&mut item, curve, true);
+            canvas.add(Layer::Lines, item);
+            if let Some(label) = label {
+                label_curve(canvas, &key, curve, label);
+            }
+        }
+        for (index, (points, stroke, label)) in self.cuts.iter().enumerate() {
+            if !points.iter().any(|(_, time)| geometry.shows(*time)) {
+                continue;
+            }
+            let mut line: Vec<Point> = points.iter().map(|point| geometry.at(*point)).collect();
+            let overhang = |point: Point, by: f64| {
+                if self.is_downward { Point { x: point.x + by, ..point } } else { Point { y: point.y + by, ..point } }
+            };
+            let (first, last) = (overhang(line[0], -16.0), overhang(line[line.len() - 1], 16.0));
+            line.insert(0, first);
+            line.push(last);
+            let key = format!("{}/cut/{index}", self.key);
+            let mut item = Item::new(&key, Rect::around_points(&line));
+            item.shapes.push(stroke.apply(Shape::polyline(&line)));
+            canvas.add(Layer::Labels, item);
+            if let Some(label) = label {
+                let half = label.natural_width(canvas) / 2.0 + 4.0;
+                let between = line.windows(2).map(|pair| pair[0].toward(pair[1], 0.5));
+                let around = |at: Point| {
+                    [(half, 0.0), (-half, 0.0), (0.0, -12.0), (0.0, 12.0)]
+                        .map(|(x, y)| Point { x: at.x + x, y: at.y + y })
+                };
+                let centres = [first, last].into_iter().chain(between).flat_map(around).collect();
+                canvas.float(&format!("{key}/label"), label.clone(), centres, true);
+            }
+        }
+    }
+
+    fn describe(&self, canvas: &mut Canvas<'_>, geometry: &Geometry) {
+        for (lane, head) in self.heads.iter().enumerate() {
+            let events = self.events.iter().filter_map(|(at, _, label)| Some((*at, label.as_ref()?)));
+            let spans =
+                self.spans.iter().map(|(lane, during, chip)| ((*lane, during.start.max(geometry.range.start)), chip));
+            let mut entries: Vec<_> =
+                events.chain(spans).filter(|(at, _)| at.0 == lane && geometry.shows(at.1)).collect();
+            entries.sort_by_key(|(at, _)| *at);
+            let entries: Vec<String> = entries.into_iter().map(|(_, chip)| chip.describe(canvas)).collect();
+            let name = match head {
+                Head::Card(id) => canvas.name_of(&(*id).into()),
+                Head::Chip(chip) => chip.describe(canvas),
+            };
+            canvas.describe(format!("{name}: {}", entries.join(", ")));
+        }
+    }
+}
+
+/// Maps lanes and times to points.
+struct Geometry {
+    is_downward: bool,
+    /// The coordinate of the first lane, and the distance between lanes.
+    first: f64,
+    pitch: f64,
+    /// The coordinates of the start and the end of `range`.
+    along: [f64; 2],
+    range: Range<u64>,
+}
+
+impl Geometry {
+    fn shows(&self, time: u64) -> bool {
+        (self.range.start..=self.range.end).contains(&time)
+    }
+
+    fn at(&self, (lane, time): LanePoint) -> Point {
+        let part = fraction(time.saturating_sub(self.range.start), self.range.end.saturating_sub(self.range.start));
+        let (across, along) =
+            (self.first + as_length(lane) * self.pitch, self.along[0] + part * (self.along[1] - self.along[0]));
+        if self.is_downward { Point { x: across, y: along } } else { Point { x: along, y: across } }
+    }
+}
+
+impl Element for Lanes {
+    fn width(&self, sizing: &Sizing<'_>) -> f64 {
+        let head = self.head_size(sizing).0;
+        if self.is_downward {
+            as_length(self.heads.len()) * (head + 6.0).max(f64::from(self.characters) * CHARACTER + 20.0)
+        } else {
+            head + 32.0 * CHARACTER
+        }
+    }
+
+    fn height(&self, sizing: &Sizing<'_>, _: f64) -> f64 {
+        let head = self.head_size(sizing).1;
+        if self.is_downward {
+            head + 28.0 + 8.0 * STEP.0
+        } else {
+            as_length(self.heads.len()) * LANE.0.max(head + 6.0) + AXIS
+        }
+    }
+
+    fn is_flexible(&self) -> bool {
+        true
+    }
+
+    fn processes(&self, _: &Sizing<'_>, placed: &mut Vec<ProcessId>) {
+        placed.extend(self.heads.iter().filter_map(|head| if let Head::Card(id) = head { Some(*id) } else { None }));
+    }
+
+    fn paint(&self, canvas: &mut Canvas<'_>, rect: Rect) {
+        let geometry = self.geometry(&canvas.sizing, rect);
+        self.paint_lanes(canvas, &geometry, rect);
+        self.paint_spans(canvas, &geometry);
+        self.paint_events(canvas, &geometry);
+        self.paint_lines(canvas, &geometry);
+        self.describe(canvas, &geometry);
+    }
+}
+
+into_block!(Lanes);

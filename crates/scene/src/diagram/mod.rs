@@ -1,0 +1,145 @@
+//! A protocol's textbook figure as plain data: nested blocks with the node cards placed in them, and arrows and regions
+//! on top.
+//!
+//! A [`Diagram`] has no pixels. Sizes are given in characters and lines, and never depend on a text, so the cards stay in
+//! place while the content changes. [`crate::figure::Figure`] lays it out for a viewport.
+//!
+//! # Example
+//!
+//! Three replicas in a row, with a region around the two that acknowledged a write.
+//!
+//! ```
+//! use consistory_kernel::ProcessId;
+//! use consistory_scene::diagram::{Block, CardDetail, Diagram, Frame, Label, Region};
+//! use consistory_scene::{Text, Tone};
+//!
+//! let replica = |(id, value): (u16, &str)| Frame::card(ProcessId(id), Label::large(Text::plain(value)));
+//! let replicas = Block::row([(0, "x = 7"), (1, "x = 7"), (2, "x = 3")].map(replica)).padded();
+//! let quorum = Region::new([ProcessId(0), ProcessId(1)], Text::plain("write quorum"), Tone::Good);
+//! let diagram = Diagram::new(replicas).cards(CardDetail::Heading).region(quorum);
+//! ```
+
+mod block;
+mod chart;
+mod chip;
+mod frame;
+mod graph;
+mod label;
+mod lanes;
+mod overlay;
+mod processes;
+mod ring;
+mod stack;
+mod table;
+mod tree;
+
+pub use block::Block;
+pub use chart::Chart;
+pub use chip::{Chip, Chips};
+pub use frame::Frame;
+pub use graph::Graph;
+pub use label::Label;
+pub use lanes::{LanePoint, Lanes};
+pub use overlay::{Anchor, Arrow, Region, Stroke};
+pub use ring::Ring;
+pub use table::Table;
+pub use tree::Tree;
+
+use crate::{Text, Tone};
+
+/// The figure of a protocol at one instant. Nodes and clients that no block places are added below it.
+#[derive(Clone, Debug, PartialEq)]
+pub struct Diagram {
+    pub(crate) root: Block,
+    pub(crate) cards: CardDetail,
+    pub(crate) arrows: Vec<Arrow>,
+    pub(crate) regions: Vec<Region>,
+    pub(crate) note: Option<(Text, Tone)>,
+    pub(crate) alert: Option<Alert>,
+}
+
+/// How much a diagram's cards show.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+#[non_exhaustive]
+pub enum CardDetail {
+    /// As much as fits: at best the log and the fields, at least what [`Self::Heading`] shows.
+    #[default]
+    Full,
+    /// The name, badge, role and timer. The diagram shows the node's state.
+    Heading,
+    /// The name and a badge of up to five characters.
+    Name,
+}
+
+/// A property violation as the diagram shows it: one sentence, and the elements that it is about.
+#[derive(Clone, Debug, PartialEq)]
+pub struct Alert {
+    pub(crate) sentence: Text,
+    pub(crate) marked: Vec<Anchor>,
+}
+
+impl Alert {
+    /// Creates an alert that marks nothing.
+    pub fn new(sentence: Text) -> Self {
+        Self { sentence, marked: Vec::new() }
+    }
+
+    /// Also marks these processes or elements. Those that the diagram no longer has are ignored.
+    #[must_use]
+    pub fn marking(mut self, anchors: impl IntoIterator<Item = impl Into<Anchor>>) -> Self {
+        self.marked.extend(anchors.into_iter().map(Into::into));
+        self
+    }
+
+    /// Replaces the sentence by one that contains it.
+    #[must_use]
+    pub fn reworded(self, reword: impl FnOnce(Text) -> Text) -> Self {
+        Self { sentence: reword(self.sentence), ..self }
+    }
+}
+
+impl Diagram {
+    /// Creates a diagram from its outermost block.
+    pub fn new(root: impl Into<Block>) -> Self {
+        let (root, cards) = (root.into(), CardDetail::default());
+        Self { root, cards, arrows: Vec::new(), regions: Vec::new(), note: None, alert: None }
+    }
+
+    /// Sets how much the cards show.
+    #[must_use]
+    pub fn cards(self, cards: CardDetail) -> Self {
+        Self { cards, ..self }
+    }
+
+    /// Adds arrows between elements.
+    #[must_use]
+    pub fn arrows(mut self, arrows: impl IntoIterator<Item = Arrow>) -> Self {
+        self.arrows.extend(arrows);
+        self
+    }
+
+    /// Adds a region around elements, if there is one.
+    #[must_use]
+    pub fn region(mut self, region: impl Into<Option<Region>>) -> Self {
+        self.regions.extend(region.into());
+        self
+    }
+
+    /// Sets the sentence below the diagram, which says what to read from it. It has room for about 130 characters.
+    #[must_use]
+    pub fn note(self, sentence: Text) -> Self {
+        self.toned_note(sentence, Tone::Neutral)
+    }
+
+    /// Sets the sentence below the diagram and its tone, such as [`Tone::Bad`] for a stale read.
+    #[must_use]
+    pub fn toned_note(self, sentence: Text, tone: Tone) -> Self {
+        Self { note: Some((sentence, tone)), ..self }
+    }
+
+    /// Shows a violation. Its sentence replaces the note.
+    #[must_use]
+    pub fn alert(self, alert: Option<Alert>) -> Self {
+        Self { alert, ..self }
+    }
+}

@@ -1,0 +1,162 @@
+//! The blocks that hold nothing but cards and clients.
+
+use super::block::Element;
+use crate::figure::canvas::{Canvas, Sizing, as_length, whole};
+use crate::layout::Point;
+use crate::{Rect, Scene};
+use consistory_kernel::ProcessId;
+
+/// The least gap between processes in a row, and between rows.
+const GAP: (f64, f64) = (10.0, 8.0);
+/// The gap that processes in a row get if there is room, so that messages between them are visible.
+const GAP_MAX: f64 = 72.0;
+/// The preferred and the greatest ratio of a cluster's horizontal radius to its vertical radius.
+const STRETCH: (f64, f64) = (1.3, 2.4);
+
+/// Nodes or clients in a row that wraps.
+#[derive(Debug, PartialEq)]
+pub(super) enum Processes {
+    Listed(Vec<ProcessId>),
+    Clients,
+}
+
+impl Processes {
+    fn ids(&self, scene: &Scene) -> Vec<ProcessId> {
+        match self {
+            Self::Listed(ids) => ids.clone(),
+            Self::Clients => scene.clients.iter().map(|client| client.id).collect(),
+        }
+    }
+}
+
+/// Returns the size of the largest of these processes, and how many fit into a row of `width`.
+fn cell(ids: &[ProcessId], sizing: &Sizing<'_>, width: f64) -> ((f64, f64), usize) {
+    let sizes = ids.iter().map(|id| sizing.size_of(*id));
+    let size = sizes.fold((0.0, 0.0), |one: (f64, f64), other| (one.0.max(other.0), one.1.max(other.1)));
+    let rows = ids.len().div_ceil(whole((width + GAP.0 + 0.5) / (size.0 + GAP.0)).max(1));
+    (size, ids.len().div_ceil(rows.max(1)).max(1))
+}
+
+fn grid_height(ids: &[ProcessId], sizing: &Sizing<'_>, width: f64) -> f64 {
+    let ((_, height), columns) = cell(ids, sizing, width);
+    (as_length(ids.len().div_ceil(columns)) * (height + GAP.1) - GAP.1).max(0.0)
+}
+
+fn place_in_grid(ids: &[ProcessId], canvas: &mut Canvas<'_>, rect: Rect) {
+    let sizing = canvas.sizing;
+    let ((width, height), columns) = cell(ids, &sizing, rect.width);
+    let rows = as_length(ids.len().div_ceil(columns));
+    let pitch = |space: f64, size: f64, cells: f64| ((space - size) / (cells - 1.0).max(1.0)).min(size + GAP_MAX);
+    let (across, down) = (pitch(rect.width, width, as_length(columns)), pitch(rect.height, height, rows));
+    for (row, ids) in ids.chunks(columns).enumerate() {
+        for (column, id) in ids.iter().enumerate() {
+            let x = rect.centre.x + (as_length(column) - (as_length(ids.len()) - 1.0) / 2.0) * across;
+            canvas.place_at(*id, Point { x, y: rect.centre.y + (as_length(row) - (rows - 1.0) / 2.0) * down });
+        }
+    }
+}
+
+impl Element for Processes {
+    fn width(&self, sizing: &Sizing<'_>) -> f64 {
+        let ids = self.ids(sizing.scene);
+        (as_length(ids.len()) * (cell(&ids, sizing, 0.0).0.0 + GAP.0) - GAP.0).max(0.0)
+    }
+
+    fn height(&self, sizing: &Sizing<'_>, width: f64) -> f64 {
+        grid_height(&self.ids(sizing.scene), sizing, width)
+    }
+
+    fn processes(&self, sizing: &Sizing<'_>, placed: &mut Vec<ProcessId>) {
+        placed.extend(self.ids(sizing.scene));
+    }
+
+    fn paint(&self, canvas: &mut Canvas<'_>, rect: Rect) {
+        place_in_grid(&self.ids(canvas.sizing.scene), canvas, rect);
+    }
+}
+
+/// All nodes in the scene's own arrangement, or in a grid if that is too wide.
+#[derive(Debug, PartialEq)]
+pub(super) struct Cluster;
+
+/// The scene's positions, and the distances that keep its cards apart.
+struct Arrangement {
+    points: Vec<Point>,
+    bounds: Rect,
+    card: (f64, f64),
+    gap: f64,
+}
+
+impl Arrangement {
+    fn new(sizing: &Sizing<'_>) -> Self {
+        let points = sizing.scene.positions();
+        Self { bounds: Rect::around_points(&points), points, card: sizing.card(), gap: sizing.card_gap() }
+    }
+
+    /// Returns, for each pair of cards, the horizontal and the vertical radius of which either separates them.
+    fn separations(&self, gap_across: f64) -> impl Iterator<Item = (f64, f64)> {
+        let radius = |size: f64, distance: f64| size / distance.abs().max(1e-9);
+        let pairs = self.points.iter().enumerate().flat_map(|(at, one)| self.points[..at].iter().zip([one].repeat(at)));
+        pairs.map(move |(one, other)| {
+            (radius(self.card.0 + gap_across, one.x - other.x), radius(self.card.1 + self.gap, one.y - other.y))
+        })
+    }
+
+    fn radius_x(&self, width: f64) -> f64 {
+        (width - self.card.0).max(0.0) / self.bounds.width.max(1e-9)
+    }
+
+    /// Returns the least vertical radius at a width, or `None` if the arrangement would be unrecognisably tall.
+    fn radius_y(&self, width: f64) -> Option<f64> {
+        let radius_x = self.radius_x(width) + 0.5;
+        let least = self.separations(GAP.0 / 2.0).filter(|(x, _)| *x > radius_x).map(|(_, y)| y).fold(0.0, f64::max);
+        (least <= STRETCH.1 * radius_x).then_some(least)
+    }
+}
+
+impl Element for Cluster {
+    fn width(&self, sizing: &Sizing<'_>) -> f64 {
+        let arrangement = Arrangement::new(sizing);
+        let radius_x = arrangement.separations(arrangement.gap).map(|(x, y)| x.min(y * STRETCH.0)).fold(0.0, f64::max);
+        arrangement.card.0 + radius_x * arrangement.bounds.width
+    }
+
+    fn height(&self, sizing: &Sizing<'_>, width: f64) -> f64 {
+        // More width does not flatten the arrangement further.
+        let (arrangement, capped) = (Arrangement::new(sizing), width.min(self.width(sizing) * 1.15));
+        match arrangement.radius_y(capped) {
+            Some(radius_y) => arrangement.card.1 + radius_y * arrangement.bounds.height,
+            None => grid_height(&nodes(sizing.scene), sizing, width),
+        }
+    }
+
+    fn is_flexible(&self) -> bool {
+        true
+    }
+
+    fn processes(&self, sizing: &Sizing<'_>, placed: &mut Vec<ProcessId>) {
+        placed.extend(nodes(sizing.scene));
+    }
+
+    fn paint(&self, canvas: &mut Canvas<'_>, rect: Rect) {
+        let (ids, arrangement) = (nodes(canvas.sizing.scene), Arrangement::new(&canvas.sizing));
+        let Some(least_y) = arrangement.radius_y(rect.width) else { return place_in_grid(&ids, canvas, rect) };
+        let Arrangement { bounds, card, .. } = arrangement;
+        let widest = arrangement.radius_x(rect.width);
+        let tallest = (rect.height - card.1).max(0.0) / bounds.height.max(1e-9);
+        let radius_y = tallest.min(widest * STRETCH.0).max(least_y);
+        let needed_x = arrangement.separations(arrangement.gap).filter(|(_, y)| *y > radius_y + 0.5).map(|(x, _)| x);
+        let radius_x = widest.min(needed_x.fold(radius_y * STRETCH.1, f64::max));
+        let centre =
+            Point { x: rect.centre.x - bounds.centre.x * radius_x, y: rect.centre.y - bounds.centre.y * radius_y };
+        let ring = Rect { centre, width: 2.0 * radius_x, height: 2.0 * radius_y };
+        for (id, point) in ids.into_iter().zip(&arrangement.points) {
+            canvas.place_at(id, ring.on_ring(*point, 1.0));
+        }
+        canvas.cluster = Some(ring);
+    }
+}
+
+fn nodes(scene: &Scene) -> Vec<ProcessId> {
+    scene.cards.iter().map(|card| card.id).collect()
+}

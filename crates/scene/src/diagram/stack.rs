@@ -1,0 +1,187 @@
+//! The containers: rows, columns, and the choice between a wide and a narrow arrangement.
+
+use super::block::{Block, Element};
+use crate::Rect;
+use crate::figure::canvas::{Canvas, Sizing, as_length};
+use consistory_kernel::ProcessId;
+
+/// The least horizontal gap between blocks.
+const GAP_ACROSS: f64 = 12.0;
+/// The vertical gap between blocks, and between the lines of a wrapped row.
+const GAP_DOWN: f64 = 8.0;
+/// The most that a horizontal gap grows into spare space. A vertical one grows half as much.
+const GAP_GROWTH_MAX: f64 = 24.0;
+
+/// Blocks side by side.
+#[derive(Debug, PartialEq)]
+pub(super) struct Row(pub(super) Vec<Block>);
+
+impl Row {
+    /// Splits the blocks into the fewest lines that fit.
+    fn lines(&self, sizing: &Sizing<'_>, width: f64) -> core::slice::Chunks<'_, Block> {
+        let fits = |length: &usize| self.0.chunks(*length).all(|line| line_width(line, sizing) <= width + 0.5);
+        let mut lengths = (1..=self.0.len()).map(|lines| self.0.len().div_ceil(lines));
+        self.0.chunks(lengths.find(fits).unwrap_or(1))
+    }
+}
+
+fn line_width(line: &[Block], sizing: &Sizing<'_>) -> f64 {
+    let blocks: f64 = line.iter().map(|block| block.preferred_width(sizing)).sum();
+    blocks + GAP_ACROSS * as_length(line.len().saturating_sub(1))
+}
+
+/// Returns the width of each block of a line, and the gap between them. `slots` is the length of a full line, so that
+/// the blocks of a shorter last line are no wider than the others.
+fn widths(line: &[Block], sizing: &Sizing<'_>, width: f64, slots: usize) -> (Vec<f64>, f64) {
+    let width = (width + GAP_ACROSS) * as_length(line.len()) / as_length(slots) - GAP_ACROSS;
+    let spare = width - line_width(line, sizing);
+    let gaps = as_length(line.len() - 1);
+    let growth = if spare > 0.0 && gaps > 0.0 { (spare / 3.0 / gaps).min(GAP_GROWTH_MAX) } else { 0.0 };
+    let spare = spare - growth * gaps;
+    let weights: f64 = line.iter().map(|block| f64::from(block.weight)).sum();
+    let share = |block: &Block| match line {
+        [_] => spare,
+        _ => spare.max(0.0) * f64::from(block.weight) / weights.max(1.0),
+    };
+    (line.iter().map(|block| block.preferred_width(sizing) + share(block)).collect(), GAP_ACROSS + growth)
+}
+
+fn line_height(line: &[Block], sizing: &Sizing<'_>, widths: &[f64]) -> f64 {
+    line.iter().zip(widths).map(|(block, width)| block.least_height(sizing, *width)).fold(0.0, f64::max)
+}
+
+/// Divides a rectangle from top to bottom among parts, each given by its least height and its weight, which is 0 if it
+/// is not flexible. If no part is flexible, they are centred.
+fn divide(rect: Rect, parts: &[(f64, f64)]) -> Vec<Rect> {
+    let gaps = as_length(parts.len().saturating_sub(1));
+    let spare = (rect.height - parts.iter().map(|part| part.0).sum::<f64>() - gaps * GAP_DOWN).max(0.0);
+    let weights: f64 = parts.iter().map(|part| part.1).sum();
+    let growth = (spare / if weights > 0.0 { 4.0 } else { 2.0 } / gaps.max(1.0)).min(GAP_GROWTH_MAX / 2.0);
+    let spare = spare - growth * gaps;
+    let mut top = rect.top() + if weights > 0.0 { 0.0 } else { spare / 2.0 };
+    let next = |(least, weight): &(f64, f64)| {
+        let height = least + spare * weight / weights.max(1.0);
+        top += height + GAP_DOWN + growth;
+        Rect::from_top_left(rect.left(), top - height - GAP_DOWN - growth, rect.width, height)
+    };
+    parts.iter().map(next).collect()
+}
+
+fn flexibility(block: &Block) -> f64 {
+    if block.is_flexible() { f64::from(block.weight) } else { 0.0 }
+}
+
+impl Element for Row {
+    fn width(&self, sizing: &Sizing<'_>) -> f64 {
+        line_width(&self.0, sizing)
+    }
+
+    fn height(&self, sizing: &Sizing<'_>, width: f64) -> f64 {
+        let lines = self.lines(sizing, width);
+        let slots = lines.clone().next().map_or(1, <[_]>::len);
+        let heights = lines.map(|line| line_height(line, sizing, &widths(line, sizing, width, slots).0) + GAP_DOWN);
+        (heights.sum::<f64>() - GAP_DOWN).max(0.0)
+    }
+
+    fn is_flexible(&self) -> bool {
+        self.0.iter().any(Block::is_flexible)
+    }
+
+    fn processes(&self, sizing: &Sizing<'_>, placed: &mut Vec<ProcessId>) {
+        self.0.iter().for_each(|block| block.list_processes(sizing, placed));
+    }
+
+    fn paint(&self, canvas: &mut Canvas<'_>, rect: Rect) {
+        let sizing = canvas.sizing;
+        let lines = self.lines(&sizing, rect.width);
+        let slots = lines.clone().next().map_or(1, <[_]>::len);
+        let lines: Vec<_> = lines.map(|line| (line, widths(line, &sizing, rect.width, slots))).collect();
+        let part = |(line, (widths, _)): &(&[Block], (Vec<f64>, f64))| {
+            (line_height(line, &sizing, widths), line.iter().map(flexibility).fold(0.0, f64::max))
+        };
+        let parts: Vec<_> = lines.iter().map(part).collect();
+        for ((line, (widths, gap)), space) in lines.iter().zip(divide(rect, &parts)) {
+            let total = widths.iter().sum::<f64>() + gap * as_length(line.len() - 1);
+            let mut left = space.centre.x - total / 2.0;
+            for (block, width) in line.iter().zip(widths) {
+                block.paint(canvas, Rect::from_top_left(left, space.top(), *width, space.height));
+                left += width + gap;
+            }
+        }
+    }
+}
+
+/// Blocks from top to bottom.
+#[derive(Debug, PartialEq)]
+pub(super) struct Column(pub(super) Vec<Block>);
+
+impl Column {
+    /// Returns the blocks that take space, with their least heights.
+    fn visible(&self, sizing: &Sizing<'_>, width: f64) -> Vec<(&Block, f64)> {
+        let heights = self.0.iter().map(|block| (block, block.least_height(sizing, width)));
+        heights.filter(|(_, height)| *height > 0.0).collect()
+    }
+}
+
+impl Element for Column {
+    fn width(&self, sizing: &Sizing<'_>) -> f64 {
+        self.0.iter().map(|block| block.preferred_width(sizing)).fold(0.0, f64::max)
+    }
+
+    fn height(&self, sizing: &Sizing<'_>, width: f64) -> f64 {
+        (self.visible(sizing, width).iter().map(|(_, height)| height + GAP_DOWN).sum::<f64>() - GAP_DOWN).max(0.0)
+    }
+
+    fn is_flexible(&self) -> bool {
+        self.0.iter().any(Block::is_flexible)
+    }
+
+    fn processes(&self, sizing: &Sizing<'_>, placed: &mut Vec<ProcessId>) {
+        self.0.iter().for_each(|block| block.list_processes(sizing, placed));
+    }
+
+    fn paint(&self, canvas: &mut Canvas<'_>, rect: Rect) {
+        let blocks = self.visible(&canvas.sizing, rect.width);
+        let parts: Vec<_> = blocks.iter().map(|(block, height)| (*height, flexibility(block))).collect();
+        for ((block, _), space) in blocks.into_iter().zip(divide(rect, &parts)) {
+            block.paint(canvas, space);
+        }
+    }
+}
+
+/// Two arrangements of the same content.
+#[derive(Debug, PartialEq)]
+pub(super) struct Either {
+    pub(super) wide: Block,
+    pub(super) narrow: Block,
+}
+
+impl Either {
+    fn chosen(&self, sizing: &Sizing<'_>, width: f64) -> &Block {
+        if self.wide.preferred_width(sizing) <= width + 0.5 { &self.wide } else { &self.narrow }
+    }
+}
+
+impl Element for Either {
+    fn width(&self, sizing: &Sizing<'_>) -> f64 {
+        self.wide.preferred_width(sizing)
+    }
+
+    fn height(&self, sizing: &Sizing<'_>, width: f64) -> f64 {
+        self.chosen(sizing, width).least_height(sizing, width)
+    }
+
+    fn is_flexible(&self) -> bool {
+        self.wide.is_flexible() || self.narrow.is_flexible()
+    }
+
+    fn processes(&self, sizing: &Sizing<'_>, placed: &mut Vec<ProcessId>) {
+        self.wide.list_processes(sizing, placed);
+    }
+
+    fn paint(&self, canvas: &mut Canvas<'_>, rect: Rect) {
+        let chosen = self.chosen(&canvas.sizing, rect.width);
+        canvas.is_narrow |= core::ptr::eq(chosen, &raw const self.narrow);
+        chosen.paint(canvas, rect);
+    }
+}

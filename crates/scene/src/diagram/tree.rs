@@ -1,0 +1,323 @@
+//! [`Tree`]: labelled nodes and edges, such as a Merkle tree or Kademlia's tree of identifiers.
+
+use super::block::{Element, into_block};
+use super::chip::Chip;
+use super::overlay::{Stroke, straight};
+use crate::figure::canvas::{CHARACTER, CHIP_HEIGHT, Canvas, Layer, ROW, Sizing, as_length};
+use crate::figure::drawing::{Align, Ink, Item, Shape};
+use crate::layout::Point;
+use crate::{Rect, Text, Tone};
+use consistory_kernel::ProcessId;
+
+/// The least and the greatest distance between the levels of a tree that grows downward.
+const LEVEL: (f64, f64) = (34.0, 84.0);
+/// The least gap between two leaves, which leaves room for outlines.
+const LEAF_GAP: f64 = 8.0;
+/// The height of a caption.
+const CAPTION: f64 = 20.0;
+/// The width of a leaf that is not a card, unless the root sets another.
+const LEAF_CHARACTERS: u16 = 7;
+
+/// A tree, or one of its subtrees. It grows downward if its leaves fit side by side, and otherwise to the right.
+#[derive(Clone, Debug, PartialEq)]
+pub struct Tree {
+    key: String,
+    content: Content,
+    children: Vec<Tree>,
+    edge: Stroke,
+    edge_label: Option<Text>,
+    caption: Option<Chip>,
+    outline: Option<(Stroke, Text)>,
+    leaf_characters: u16,
+}
+
+#[derive(Clone, Debug, PartialEq)]
+enum Content {
+    Chip(Chip),
+    Card(ProcessId),
+    Dot,
+}
+
+impl Tree {
+    fn with(key: String, content: Content) -> Self {
+        let (children, edge, leaf_characters) = (Vec::new(), Stroke::FAINT, LEAF_CHARACTERS);
+        Self { key, content, children, edge, edge_label: None, caption: None, outline: None, leaf_characters }
+    }
+
+    /// Creates a node that is a chip. While its key stays the same, it glides to new positions.
+    pub fn chip(key: impl Into<String>, chip: Chip) -> Self {
+        Self::with(key.into(), Content::Chip(chip))
+    }
+
+    /// Creates an unlabelled node.
+    pub fn dot(key: impl Into<String>) -> Self {
+        Self::with(key.into(), Content::Dot)
+    }
+
+    /// Creates a leaf that is a node's card. Cards are all on the last level.
+    pub fn card(id: ProcessId) -> Self {
+        Self::with(format!("tree/card/{}", id.0), Content::Card(id))
+    }
+
+    /// Sets the children.
+    #[must_use]
+    pub fn children(self, children: impl IntoIterator<Item = Self>) -> Self {
+        Self { children: children.into_iter().collect(), ..self }
+    }
+
+    /// Sets the line from the parent.
+    #[must_use]
+    pub fn edge(self, edge: Stroke) -> Self {
+        Self { edge, ..self }
+    }
+
+    /// Labels the line from the parent, if there is room.
+    #[must_use]
+    pub fn edge_label(self, label: Text) -> Self {
+        Self { edge_label: Some(label), ..self }
+    }
+
+    /// Sets the text that follows a leaf.
+    #[must_use]
+    pub fn caption(self, caption: impl Into<Chip>) -> Self {
+        Self { caption: Some(caption.into()), ..self }
+    }
+
+    /// Draws a labelled outline around the subtree.
+    #[must_use]
+    pub fn outline(self, stroke: Stroke, label: Text) -> Self {
+        Self { outline: Some((stroke, label)), ..self }
+    }
+
+    /// Sets the width of all leaves and captions, in digits. Only the root's value counts.
+    #[must_use]
+    pub fn leaf_width(self, characters: u16) -> Self {
+        Self { leaf_characters: characters, ..self }
+    }
+
+    fn any(&self, test: fn(&Self) -> bool) -> bool {
+        test(self) || self.children.iter().any(|child| child.any(test))
+    }
+
+    fn leaves(&self) -> usize {
+        self.children.iter().map(Self::leaves).sum::<usize>().max(1)
+    }
+
+    fn depth(&self) -> usize {
+        self.children.iter().map(|child| child.depth() + 1).max().unwrap_or(0)
+    }
+
+    fn has_cards(&self) -> bool {
+        self.any(|tree| matches!(tree.content, Content::Card(_)))
+    }
+
+    /// Returns the size of a leaf.
+    fn leaf(&self, sizing: &Sizing<'_>) -> (f64, f64) {
+        if self.has_cards() { sizing.card() } else { (f64::from(self.leaf_characters) * CHARACTER, CHIP_HEIGHT) }
+    }
+
+    /// Returns the height below the leaves. A tree of cards always has room for both kinds of label, so that its cards
+    /// stay in place.
+    fn footer(&self) -> f64 {
+        let has_outlines = self.has_cards() || self.any(|tree| tree.outline.is_some());
+        CAPTION + if has_outlines { CAPTION + 6.0 } else { 0.0 }
+    }
+
+    fn geometry(&self, sizing: &Sizing<'_>, rect: Rect) -> Geometry {
+        let (leaf, leaves, depth) = (self.leaf(sizing), as_length(self.leaves()), as_length(self.depth()));
+        let is_downward = self.width(sizing) <= rect.width + 0.5;
+        let (origin, slot, level) = if is_downward {
+            let fixed = f64::midpoint(CHIP_HEIGHT, leaf.1) + self.footer();
+            let level = ((rect.height - fixed) / depth.max(1.0)).min(LEVEL.1);
+            let slot = (rect.width / leaves).min(2.2 * leaf.0);
+            let top = rect.centre.y - (fixed + level * depth) / 2.0 + CHIP_HEIGHT / 2.0;
+            (Point { x: rect.centre.x - slot * leaves / 2.0, y: top }, slot, level)
+        } else {
+            let root = if self.content == Content::Dot { 6.0 } else { leaf.0 / 2.0 };
+            let caption = f64::from(self.leaf_characters) * CHARACTER + LEAF_GAP;
+            let level = (rect.width - root - leaf.0 / 2.0 - caption - LEAF_GAP) / depth.max(1.0);
+            let slot = (rect.height / leaves).min(2.0 * leaf.1);
+            (Point { x: rect.left() + root, y: rect.centre.y - slot * leaves / 2.0 }, slot, level)
+        };
+        let caption_width = if is_downward { slot - 2.0 } else { f64::from(self.leaf_characters) * CHARACTER };
+        Geometry { is_downward, origin, slot, level, depth, leaf, caption_width }
+    }
+
+    /// Draws the subtree whose leaves start at slot `first`. Returns the box of its root, and the box of all of it.
+    fn paint_subtree(&self, canvas: &mut Canvas<'_>, geometry: &Geometry, first: f64, level: f64) -> (Rect, Rect) {
+        let mut next = first;
+        let paint_child = |child: &Self| {
+            next += as_length(child.leaves());
+            child.paint_subtree(canvas, geometry, next - as_length(child.leaves()), level + 1.0)
+        };
+        let children: Vec<(Rect, Rect)> = self.children.iter().map(paint_child).collect();
+        let level = if matches!(self.content, Content::Card(_)) { geometry.depth } else { level };
+        let mut centre = geometry.at(first + 0.5, level);
+        if let (Some((one, _)), Some((last, _))) = (children.first(), children.last()) {
+            let middle = one.centre.toward(last.centre, 0.5);
+            *if geometry.is_downward { &mut centre.x } else { &mut centre.y } =
+                if geometry.is_downward { middle.x } else { middle.y };
+        }
+        let own = self.paint_node(canvas, geometry, centre);
+        for (child, (rect, _)) in self.children.iter().zip(&children) {
+            child.paint_edge(canvas, geometry, own, *rect);
+        }
+        let mut bounds = children.iter().fold(own, |bounds, (_, child)| bounds.union(*child));
+        if let Some(caption) = &self.caption {
+            let size = caption.rect_at(canvas, centre, geometry.caption_width);
+            let rect = if geometry.is_downward {
+                Rect {
+                    centre: Point { y: own.bottom() + CAPTION / 2.0 + 2.0, ..centre },
+                    height: CAPTION - 2.0,
+                    ..size
+                }
+            } else {
+                Rect { centre: Point { x: own.right() + 5.0 + size.width / 2.0, ..centre }, ..size }
+            };
+            caption.paint(canvas, &format!("{}/caption", self.key), rect, Align::Middle);
+            bounds = bounds.union(rect);
+        }
+        self.paint_outline(canvas, geometry, bounds);
+        (own, bounds)
+    }
+
+    fn paint_node(&self, canvas: &mut Canvas<'_>, geometry: &Geometry, centre: Point) -> Rect {
+        match &self.content {
+            Content::Card(id) => canvas.place_at(*id, centre),
+            Content::Chip(chip) => {
+                let room = if geometry.is_downward { geometry.slot * as_length(self.leaves()) } else { f64::MAX };
+                let rect = chip.rect_at(canvas, centre, room - 2.0);
+                chip.paint(canvas, &self.key, rect, Align::Middle);
+                rect
+            }
+            Content::Dot => {
+                let mut item = Item::new(&self.key, Rect { centre, width: 6.0, height: 6.0 });
+                item.shapes.push(Shape::circle(centre, 3.0).filled(Ink::Tone(self.edge.tone)));
+                let rect = item.bounds;
+                canvas.add(Layer::Content, item);
+                rect
+            }
+        }
+    }
+
+    fn paint_edge(&self, canvas: &mut Canvas<'_>, geometry: &Geometry, parent: Rect, own: Rect) {
+        let end = if geometry.is_downward {
+            Point { y: own.top(), ..own.centre }
+        } else {
+            Point { x: own.left(), ..own.centre }
+        };
+        // The line to a card that is several levels away bends at the next level, so that it crosses no sibling.
+        let bend = if geometry.is_downward {
+            Point { y: (parent.centre.y + geometry.level).min(end.y), ..end }
+        } else {
+            Point { x: (parent.centre.x + geometry.level).min(end.x), ..end }
+        };
+        let (start, key) = (parent.edge_toward(bend), format!("{}/edge", self.key));
+        let mut item = Item::new(&key, Rect::around_points(&[start, end]));
+        self.edge.draw(&mut item, straight(start, bend), false);
+        self.edge.draw(&mut item, straight(bend, end), false);
+        canvas.add(Layer::Lines, item);
+        if let Some(label) = &self.edge_label {
+            let middle = start.toward(bend, 0.5);
+            let side = |offset: f64| if offset < 0.0 { -8.0 } else { 8.0 };
+            let centre = if geometry.is_downward {
+                Point { x: middle.x + side(bend.x - start.x), y: middle.y - 7.0 }
+            } else {
+                Point { x: middle.x - 6.0, y: middle.y + side(bend.y - start.y) }
+            };
+            canvas.float(&format!("{key}/label"), Chip::from(label.clone()).tone(Tone::Muted), vec![centre], false);
+        }
+    }
+
+    fn paint_outline(&self, canvas: &mut Canvas<'_>, geometry: &Geometry, bounds: Rect) {
+        let Some((stroke, label)) = &self.outline else { return };
+        let (rect, key) = (bounds.expanded(3.0), format!("{}/outline", self.key));
+        let mut item = Item::new(&key, rect);
+        item.shapes.push(stroke.apply(Shape::rounded(rect, 8.0).tinted(stroke.tone)));
+        canvas.add(Layer::Regions, item);
+        let chip = Chip::from(label.clone()).tone(stroke.tone);
+        let half = chip.natural_width(canvas) / 2.0 + 4.0;
+        let centres = if geometry.is_downward {
+            [rect.bottom() + 10.0, rect.top() - 10.0].map(|y| Point { y, ..rect.centre }).into()
+        } else {
+            let inside = [rect.top() + 10.0, rect.bottom() - 10.0].map(|y| Point { x: rect.left() + half, y });
+            [&[Point { x: rect.left() - half, y: rect.centre.y - 9.0 }][..], &inside].concat()
+        };
+        canvas.float(&format!("{key}/label"), chip, centres, true);
+    }
+
+    /// Returns the text alternative: each node followed by its children in brackets.
+    fn describe(&self, canvas: &Canvas<'_>) -> String {
+        let own = match &self.content {
+            Content::Chip(chip) => Some(chip.describe(canvas)),
+            Content::Card(id) => Some(canvas.name_of(&(*id).into())),
+            Content::Dot => None,
+        };
+        let labels = [self.outline.as_ref().map(|(_, label)| label), self.edge_label.as_ref()];
+        let labels = labels.into_iter().flatten().map(|label| canvas.translate(label));
+        let children: Vec<String> = self.children.iter().map(|child| child.describe(canvas)).collect();
+        let children = (!children.is_empty()).then(|| format!("[{}]", children.join(", ")));
+        let caption = self.caption.as_ref().map(|caption| caption.describe(canvas));
+        labels.chain(own).chain(caption).chain(children).collect::<Vec<_>>().join(" ")
+    }
+}
+
+/// Maps leaf slots and levels to points.
+struct Geometry {
+    is_downward: bool,
+    origin: Point,
+    slot: f64,
+    level: f64,
+    depth: f64,
+    leaf: (f64, f64),
+    caption_width: f64,
+}
+
+impl Geometry {
+    fn at(&self, slot: f64, level: f64) -> Point {
+        // Cards are wider than the levels of a sideways tree are apart, so the other levels leave room for them.
+        let is_crowded = !self.is_downward && level < self.depth && self.level < self.leaf.0 / 2.0 + 14.0;
+        let step = if is_crowded {
+            (self.level * self.depth - self.leaf.0 / 2.0 - 14.0) / (self.depth - 1.0).max(1.0)
+        } else {
+            self.level
+        };
+        let (across, along) = (slot * self.slot, level * step);
+        let (x, y) = if self.is_downward { (across, along) } else { (along, across) };
+        Point { x: self.origin.x + x, y: self.origin.y + y }
+    }
+}
+
+impl Element for Tree {
+    fn width(&self, sizing: &Sizing<'_>) -> f64 {
+        as_length(self.leaves()) * (self.leaf(sizing).0 + if self.has_cards() { LEAF_GAP } else { 2.0 })
+    }
+
+    fn height(&self, sizing: &Sizing<'_>, width: f64) -> f64 {
+        let leaf = self.leaf(sizing);
+        if self.width(sizing) > width + 0.5 {
+            return as_length(self.leaves()) * if self.has_cards() { leaf.1 + LEAF_GAP } else { ROW };
+        }
+        let level = if self.content == Content::Dot { LEVEL.0 - 10.0 } else { LEVEL.0 };
+        f64::midpoint(CHIP_HEIGHT, leaf.1) + self.footer() + as_length(self.depth()) * level
+    }
+
+    fn is_flexible(&self) -> bool {
+        true
+    }
+
+    fn processes(&self, sizing: &Sizing<'_>, placed: &mut Vec<ProcessId>) {
+        if let Content::Card(id) = self.content {
+            placed.push(id);
+        }
+        self.children.iter().for_each(|child| child.processes(sizing, placed));
+    }
+
+    fn paint(&self, canvas: &mut Canvas<'_>, rect: Rect) {
+        let geometry = self.geometry(&canvas.sizing, rect);
+        self.paint_subtree(canvas, &geometry, 0.0, 0.0);
+        canvas.describe(self.describe(canvas));
+    }
+}
+
+into_block!(Tree);

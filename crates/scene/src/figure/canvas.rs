@@ -1,0 +1,328 @@
+//! The state that a diagram's elements share while they are drawn.
+
+use super::drawing::{Align, Drawing, Font, Ink, Item, Shape};
+use super::variant::Variant;
+use crate::diagram::{Alert, Anchor, Chip};
+use crate::layout::Point;
+use crate::{Rect, Scene, Text, Tone};
+use consistory_kernel::ProcessId;
+use std::collections::BTreeMap;
+
+/// The width of a digit.
+pub(crate) const CHARACTER: f64 = 7.7;
+/// The height of a chip, and the distance between rows of chips.
+pub(crate) const CHIP_HEIGHT: f64 = 22.0;
+pub(crate) const ROW: f64 = 26.0;
+/// With more clients than this, each is as small as possible.
+const REGULAR_CLIENTS_MAX: usize = 4;
+
+/// Converts a count to a length.
+#[expect(clippy::cast_precision_loss, reason = "counts are far below 2^52")]
+pub(crate) fn as_length(count: usize) -> f64 {
+    count as f64
+}
+
+/// Rounds a length down to a count.
+#[expect(clippy::cast_possible_truncation, clippy::cast_sign_loss, reason = "only a few items fit into a view")]
+pub(crate) fn whole(number: f64) -> usize {
+    number.max(0.0) as usize
+}
+
+/// What the sizes of elements depend on.
+#[derive(Clone, Copy)]
+pub(crate) struct Sizing<'a> {
+    pub(crate) scene: &'a Scene,
+    pub(crate) variant: Variant,
+    /// The enlargement of everything but the cards and clients, which have sizes of their own.
+    pub(crate) zoom: f64,
+}
+
+impl Sizing<'_> {
+    pub(crate) fn card(&self) -> (f64, f64) {
+        let (width, height) = self.variant.card_size();
+        (width / self.zoom, height / self.zoom)
+    }
+
+    pub(crate) fn card_gap(&self) -> f64 {
+        self.variant.gap() / self.zoom
+    }
+
+    /// Returns the size of a node or a client.
+    pub(crate) fn size_of(&self, id: ProcessId) -> (f64, f64) {
+        if self.scene.clients.iter().all(|client| client.id != id) {
+            return self.card();
+        }
+        let variant = if self.scene.clients.len() > REGULAR_CLIENTS_MAX { Variant::Tiny } else { self.variant };
+        let (width, height) = variant.client_size();
+        (width / self.zoom, height / self.zoom)
+    }
+}
+
+/// The stacking order of items.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+pub(crate) enum Layer {
+    Regions,
+    Frames,
+    Lines,
+    Highlights,
+    Content,
+    Labels,
+}
+
+/// Where a process is.
+#[derive(Clone, Copy)]
+pub(super) struct Slot {
+    pub(super) id: ProcessId,
+    pub(super) card: Rect,
+    /// Where its messages start and end.
+    pub(super) port: Rect,
+}
+
+/// The processes of a drawn diagram.
+pub(super) struct Placed {
+    pub(super) slots: Vec<Slot>,
+    /// The ring or rows on which the cards' centres are, if the diagram keeps the scene's own arrangement.
+    pub(super) cluster: Option<Rect>,
+}
+
+/// A label that is placed after everything else, at the first of its positions that is free.
+struct Floating {
+    key: String,
+    chip: Chip,
+    centres: Vec<Point>,
+    is_required: bool,
+    /// The point to which a line leads from the label.
+    leader: Option<Point>,
+}
+
+/// A drawing under construction.
+pub(crate) struct Canvas<'a> {
+    pub(crate) sizing: Sizing<'a>,
+    /// See [`Placed::cluster`].
+    pub(crate) cluster: Option<Rect>,
+    /// The cards and frames, which a region covers only if they are its members.
+    pub(crate) boxes: Vec<Rect>,
+    /// Whether a block has chosen its narrow arrangement.
+    pub(crate) is_narrow: bool,
+    view: Rect,
+    caption: &'a str,
+    translate: &'a dyn Fn(&Text) -> String,
+    slots: Vec<Slot>,
+    ports: Vec<(ProcessId, Point)>,
+    /// The box of each anchor, and the number of items that have used its key.
+    anchors: BTreeMap<Anchor, (Rect, u32)>,
+    items: Vec<(Layer, Item)>,
+    floating: Vec<Floating>,
+    covered: Vec<Rect>,
+    description: Vec<String>,
+    omissions: Vec<String>,
+}
+
+impl<'a> Canvas<'a> {
+    pub(super) fn new(
+        sizing: Sizing<'a>,
+        view: Rect,
+        caption: &'a str,
+        translate: &'a dyn Fn(&Text) -> String,
+    ) -> Self {
+        let (boxes, slots, ports, anchors, items, floating, covered, description, omissions) = Default::default();
+        Self {
+            sizing,
+            cluster: None,
+            boxes,
+            is_narrow: false,
+            view,
+            caption,
+            translate,
+            slots,
+            ports,
+            anchors,
+            items,
+            floating,
+            covered,
+            description,
+            omissions,
+        }
+    }
+
+    pub(crate) fn translate(&self, text: &Text) -> String {
+        (self.translate)(text)
+    }
+
+    /// Returns a text truncated to a width, and records if that was necessary.
+    pub(crate) fn fitted(&mut self, text: &str, font: Font, width: f64) -> String {
+        let fitted = font.truncate(text, width);
+        if fitted != text {
+            self.omissions.push(format!("“{text}” is truncated to “{fitted}”"));
+        }
+        fitted
+    }
+
+    /// Adds an item. Arrows and regions can refer to the first item with each key.
+    pub(crate) fn add(&mut self, layer: Layer, mut item: Item) {
+        let (_, uses) = self.anchors.entry(Anchor::Key(item.key.clone())).or_insert((item.bounds, 0));
+        *uses += 1;
+        if *uses > 1 {
+            item.key = format!("{}#{uses}", item.key);
+        }
+        item.shapes.retain(|shape| !shape.path.is_empty());
+        if layer >= Layer::Content && !item.shapes.is_empty() && item.bounds.height <= CHIP_HEIGHT {
+            self.covered.push(item.bounds);
+        } else {
+            self.covered.extend(item.texts.iter().map(|line| line.bounds().translated(item.origin)));
+        }
+        if !item.shapes.is_empty() || !item.texts.is_empty() {
+            self.items.push((layer, item));
+        }
+    }
+
+    /// Lets arrows and regions refer to an area that is not an item.
+    pub(crate) fn anchor(&mut self, key: &str, rect: Rect) {
+        self.anchors.entry(key.into()).or_insert((rect, 0));
+    }
+
+    pub(crate) fn find(&self, anchor: &Anchor) -> Option<Rect> {
+        self.anchors.get(anchor).map(|(rect, _)| *rect)
+    }
+
+    /// Returns the name of a process, or the first text of an item.
+    pub(crate) fn name_of(&self, anchor: &Anchor) -> String {
+        let scene = self.sizing.scene;
+        let name = match anchor {
+            Anchor::Process(id) => {
+                let client = || scene.clients.iter().find(|client| client.id == *id).map(|client| &client.name);
+                scene.card(*id).map(|card| &card.name).or_else(client)
+            }
+            Anchor::Key(key) => {
+                let item = self.items.iter().find(|(_, item)| item.key == *key);
+                item.and_then(|(_, item)| item.texts.first()).map(|line| &line.text)
+            }
+        };
+        name.cloned().unwrap_or_default()
+    }
+
+    /// Places a node's card or a client.
+    pub(crate) fn place(&mut self, id: ProcessId, card: Rect) {
+        self.slots.push(Slot { id, card, port: card });
+        self.anchors.insert(id.into(), (card, 0));
+        self.boxes.push(card);
+    }
+
+    /// Places a node's card or a client in its usual size, and returns its box.
+    pub(crate) fn place_at(&mut self, id: ProcessId, centre: Point) -> Rect {
+        let (width, height) = self.sizing.size_of(id);
+        self.place(id, Rect { centre, width, height });
+        Rect { centre, width, height }
+    }
+
+    /// Makes the process that was placed last as large as `outline` for messages, arrows and regions.
+    pub(crate) fn set_outline(&mut self, id: ProcessId, outline: Rect) {
+        self.anchors.insert(id.into(), (outline, 0));
+        self.slots.last_mut().into_iter().for_each(|slot| slot.port = outline);
+    }
+
+    /// Makes a process's messages start and end at a point instead of its card.
+    pub(crate) fn set_port(&mut self, id: ProcessId, port: Point) {
+        self.ports.push((id, port));
+    }
+
+    /// Adds a line to the text alternative.
+    pub(crate) fn describe(&mut self, line: String) {
+        self.description.extend(Some(line).filter(|line| !line.is_empty()));
+    }
+
+    pub(crate) fn describe_process(&mut self, id: ProcessId) {
+        self.describe(self.name_of(&id.into()));
+    }
+
+    /// Returns whether the caption contains `word`, not as part of a longer one.
+    pub(crate) fn is_mentioned(&self, word: &str) -> bool {
+        let is_apart = |neighbour: Option<char>| neighbour.is_none_or(|character| !character.is_ascii_alphanumeric());
+        let is_whole = |(at, _): (usize, &str)| {
+            is_apart(self.caption[..at].chars().next_back()) && is_apart(self.caption[at + word.len()..].chars().next())
+        };
+        !word.is_empty() && self.caption.match_indices(word).any(is_whole)
+    }
+
+    /// Highlights something that the caption mentions.
+    pub(crate) fn highlight(&mut self, key: &str, rect: Rect) {
+        let mut item = Item::new(&format!("mentioned/{key}"), rect);
+        let mut shape = Shape::rounded(rect.expanded(5.0), 10.0);
+        shape.fill = Some((Ink::Tone(Tone::Warning), 0.28));
+        item.shapes.push(shape);
+        self.add(Layer::Highlights, item);
+    }
+
+    /// Queues a label. If none of its positions is free it is left out, which is a defect if it `is_required`.
+    pub(crate) fn float(&mut self, key: &str, chip: Chip, centres: Vec<Point>, is_required: bool) {
+        self.floating.push(Floating { key: key.to_owned(), chip, centres, is_required, leader: None });
+    }
+
+    /// Queues an optional label with a line to the point that it labels.
+    pub(crate) fn float_with_leader(&mut self, key: &str, chip: Chip, centres: Vec<Point>, leader: Point) {
+        self.floating.push(Floating { key: key.to_owned(), chip, centres, is_required: false, leader: Some(leader) });
+    }
+
+    fn place_floating(&mut self, label: &Floating) {
+        let size = label.chip.rect_at(self, Point::default(), self.view.width - 4.0);
+        let size = Rect { height: if label.chip.is_bare() { 14.0 } else { size.height - 2.0 }, ..size };
+        let reach = (self.view.width - size.width) / 2.0 - 2.0;
+        let inside = |centre: &Point| {
+            let x = self.view.centre.x + (centre.x - self.view.centre.x).min(reach).max(-reach);
+            Rect { centre: Point { x, ..*centre }, ..size }
+        };
+        let is_free = |rect: &Rect| {
+            let mut others = self.covered.iter().chain(self.slots.iter().map(|slot| &slot.card));
+            self.view.encloses(*rect) && others.all(|other| rect.gap(*other) >= 1.0)
+        };
+        let Some(rect) = label.centres.iter().map(inside).find(is_free) else {
+            self.omissions.extend(label.is_required.then(|| format!("{} has no room", label.key)));
+            return;
+        };
+        if let Some(point) = label.leader {
+            let mut item = Item::new(&format!("{}/leader", label.key), rect);
+            item.shapes.push(Shape::line(&[point, rect.edge_toward(point)], Ink::Tone(label.chip.tone), 1.0));
+            self.add(Layer::Lines, item);
+        }
+        let before = self.items.len();
+        label.chip.paint(self, &label.key, rect, Align::Middle);
+        for (layer, item) in self.items[before..].iter_mut().filter(|(layer, _)| *layer == Layer::Content) {
+            *layer = Layer::Labels;
+            item.texts.iter_mut().for_each(|line| line.has_halo = label.chip.is_bare());
+        }
+    }
+
+    /// Places the floating labels, and marks what the caption and the alert refer to. `scale` is the size of a unit in
+    /// CSS pixels.
+    pub(super) fn finish(mut self, alert: Option<&Alert>, scale: f64) -> (Drawing, Placed) {
+        let mut floating = core::mem::take(&mut self.floating);
+        floating.sort_by_key(|label| !label.is_required && label.leader.is_none());
+        floating.iter().for_each(|label| self.place_floating(label));
+        for slot in self.slots.clone() {
+            if self.is_mentioned(&self.name_of(&slot.id.into())) {
+                self.highlight(&slot.id.0.to_string(), slot.card);
+            }
+        }
+        for (index, anchor) in alert.iter().flat_map(|alert| &alert.marked).enumerate() {
+            if let Some(rect) = self.find(anchor) {
+                let margin = if matches!(anchor, Anchor::Process(_)) { 5.0 } else { 1.5 };
+                let mut item = Item::new(&format!("violation/{index}"), rect.expanded(margin));
+                item.shapes.push(Shape::rounded(item.bounds, 4.0 + 1.5 * margin).stroked(Ink::Tone(Tone::Bad), 2.5));
+                self.items.push((Layer::Labels, item));
+            }
+        }
+        for (id, centre) in &self.ports {
+            let slot = self.slots.iter_mut().find(|slot| slot.id == *id);
+            slot.into_iter().for_each(|slot| slot.port = Rect { centre: *centre, ..Rect::default() });
+        }
+        self.items.sort_by_key(|(layer, _)| *layer);
+        let drawing = Drawing {
+            items: self.items.into_iter().map(|(_, item)| item).collect(),
+            scale,
+            description: self.description,
+            covered: self.covered.into_iter().map(|rect| rect.scaled(scale)).collect(),
+            omissions: self.omissions,
+        };
+        (drawing, Placed { slots: self.slots, cluster: self.cluster })
+    }
+}

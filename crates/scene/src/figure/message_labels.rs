@@ -1,0 +1,36 @@
+//! Places the label of a message in flight beside its glyph.
+
+use super::layout::Layout;
+use crate::Rect;
+use crate::layout::Point;
+
+/// With more messages in flight than this, they show only their letters.
+pub const LABELLED_MESSAGES_MAX: usize = 10;
+/// The height of a message's label, in unscaled CSS pixels.
+pub const MESSAGE_LABEL_HEIGHT: f64 = 18.0;
+
+/// Returns the box of a label of `width` for the glyph at `glyph`, or `None` if there is no room. Does not allocate.
+///
+/// The label covers no process and nothing in `taken`, which holds the other messages and their labels. It covers as few
+/// of the diagram's texts in `covered` as possible.
+pub fn place_message_label(
+    layout: &Layout,
+    glyph: Point,
+    width: f64,
+    taken: &[Rect],
+    covered: &[Rect],
+) -> Option<Rect> {
+    let (height, radius) = (MESSAGE_LABEL_HEIGHT * layout.scale, layout.glyph());
+    let (right, down) = (radius + 4.0 + width / 2.0, radius + 3.0 + height / 2.0);
+    let shift = width / 2.0 - radius;
+    let sideways = [(right, 0.0), (-right, 0.0)];
+    let vertical = [0.0, shift, -shift].map(|x| [(x, -down), (x, down)]);
+    let offsets = sideways.into_iter().chain(vertical.into_iter().flatten());
+    let view = Rect::from_top_left(0.0, 0.0, layout.width, layout.height);
+    let is_free = |rect: &Rect| {
+        let mut others = taken.iter().chain(layout.boxes().map(|(_, rect)| rect));
+        view.encloses(*rect) && others.all(|other| rect.gap(*other) >= 1.0)
+    };
+    let candidates = offsets.map(|(x, y)| Rect { centre: Point { x: glyph.x + x, y: glyph.y + y }, width, height });
+    candidates.filter(is_free).min_by_key(|rect| covered.iter().filter(|other| rect.gap(**other) < 0.0).count())
+}

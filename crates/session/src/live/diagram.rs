@@ -1,0 +1,79 @@
+//! Builds a run's diagram and the labels of its messages.
+
+use super::run::LiveRun;
+use consistory_kernel::{Body, BranchId, Flight, MessageId, ProcessId, Response, StepId, Violation};
+use consistory_protocols::Recording;
+use consistory_scene::diagram::{Alert, Diagram};
+use consistory_scene::figure::LABELLED_MESSAGES_MAX;
+use consistory_scene::{Arg, Text};
+use std::rc::Rc;
+
+/// The last diagram that was built, and the last alert, which takes a replay to build.
+#[derive(Default)]
+pub(super) struct DiagramCache {
+    key: Option<(BranchId, StepId, Option<ProcessId>)>,
+    diagram: Option<Rc<Diagram>>,
+    alert: Option<((BranchId, StepId), Option<Alert>)>,
+}
+
+impl LiveRun {
+    /// Returns the diagram at the cursor. The same `Rc` is returned for as long as the diagram is the same.
+    pub(super) fn cached_diagram(&self, selected: Option<ProcessId>) -> Option<Rc<Diagram>> {
+        let (timeline, mut cache) = (&self.timeline, self.diagram_cache.borrow_mut());
+        let key = Some((timeline.current(), timeline.world().steps(), selected));
+        if cache.key == key {
+            return cache.diagram.clone();
+        }
+        let diagram = timeline.spec.diagram(timeline, selected).map(|diagram| diagram.alert(cache.alert(timeline)));
+        if cache.diagram.as_deref() != diagram.as_ref() {
+            cache.diagram = diagram.map(Rc::new);
+        }
+        cache.key = key;
+        cache.diagram.clone()
+    }
+}
+
+impl DiagramCache {
+    /// Returns the alert of the run's first violation. Later ones are usually its consequences.
+    fn alert(&mut self, timeline: &Recording) -> Option<Alert> {
+        let violation = timeline.world().violations().first()?;
+        let key = (timeline.current(), violation.step);
+        if self.alert.as_ref().is_none_or(|(cached, _)| *cached != key) {
+            self.alert = Some((key, alert(timeline, violation)));
+        }
+        self.alert.as_ref()?.1.clone()
+    }
+}
+
+/// Describes a violation with the state right after it. Returns `None` if the run only reached a limit.
+fn alert(timeline: &Recording, violation: &Violation) -> Option<Alert> {
+    let property = timeline.spec.properties.get(usize::from(violation.property))?;
+    let own = timeline.world_after(violation.step).and_then(|world| timeline.spec.violation(&world, violation));
+    let about = |key| Text::key(key).with("property", Arg::Word(property.name)).with("time", Arg::Time(violation.time));
+    let alert = match own {
+        Some(alert) => alert.reworded(|detail| about("diagram.violated").with("detail", Arg::Text(Box::new(detail)))),
+        None => Alert::new(about("diagram.violated_at")),
+    };
+    Some(alert.marking(violation.nodes.iter().copied()))
+}
+
+/// Returns the label of each message in flight, or nothing if there are too many to read.
+pub(super) fn message_labels(timeline: &Recording) -> Vec<(MessageId, Text)> {
+    let (spec, world) = (timeline.spec, timeline.world());
+    if world.flights().nth(LABELLED_MESSAGES_MAX).is_some() {
+        return Vec::new();
+    }
+    let label = |flight: &Flight| match &flight.body {
+        Body::Peer { kind, message, .. } => {
+            let name = || Text::plain(spec.kind_name(*kind).unwrap_or_default());
+            spec.message_label(world, message).unwrap_or_else(name)
+        }
+        Body::Request { op, .. } => spec.label(op),
+        Body::Response { answer, .. } => Text::key(match answer {
+            Response::Done(_) => "diagram.response",
+            Response::Redirect(_) => "diagram.redirect",
+            Response::Failed => "diagram.rejection",
+        }),
+    };
+    world.flights().map(|flight| (flight.id, label(flight))).collect()
+}

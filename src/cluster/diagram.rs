@@ -1,0 +1,93 @@
+//! The SVG layer that shows a protocol's diagram, and the diagram's text alternative.
+
+use crate::store::{Store, ViewChange};
+use crate::ui::hooks::{Watch, use_store};
+use consistory_scene::Subject;
+use consistory_scene::figure::{Figure, Ink, Item, Shape, TextLine};
+use consistory_session::Selection;
+use std::rc::Rc;
+use yew::prelude::*;
+
+/// The properties of [`DiagramLayer`].
+#[derive(Properties)]
+pub(crate) struct DiagramLayerProps {
+    pub(crate) figure: Rc<Figure>,
+}
+
+impl PartialEq for DiagramLayerProps {
+    /// The cluster view renders at every step, but creates a new figure only if the diagram has changed.
+    fn eq(&self, other: &Self) -> bool {
+        Rc::ptr_eq(&self.figure, &other.figure)
+    }
+}
+
+/// The shapes and texts of a diagram. Style sheets animate the items that move or appear.
+#[component]
+pub(crate) fn DiagramLayer(props: &DiagramLayerProps) -> Html {
+    let store = &use_store(Watch::SETTINGS);
+    let Figure { layout, drawing, .. } = &*props.figure;
+    let view_box = format!("0 0 {:.1} {:.1}", layout.width / drawing.scale, layout.height / drawing.scale);
+    html! {
+        <>
+            // A new size places the items anew, instead of moving them.
+            <svg key={view_box.clone()} class="drawing" viewBox={view_box} aria-hidden="true" focusable="false">
+                { drawing.items.iter().map(|each| item(store, each)).collect::<Html>() }
+            </svg>
+            <p key="text" class="sr-only drawing-text">{ drawing.description.join("\n") }</p>
+        </>
+    }
+}
+
+fn item(store: &Store, item: &Item) -> Html {
+    let selection = item.subject.and_then(|subject| match subject {
+        Subject::Node(id) | Subject::Operation(id) => Some(Selection::Process(id)),
+        Subject::Entry(id, index) => Some(Selection::Entry(id, index.try_into().ok()?)),
+    });
+    let class = selection.map(|_| "drawing-control").or(item.title.as_ref().map(|_| "drawing-described"));
+    let onclick = selection.map(|selection| store.action(ViewChange::Select(Some(selection))));
+    let style = format!("transform:translate({:.1}px,{:.1}px)", item.origin.x, item.origin.y);
+    html! {
+        <g key={item.key.as_str()} {class} ~style={style} {onclick}>
+            if let Some(title) = &item.title {
+                <title>{ title }</title>
+            }
+            { item.shapes.iter().map(shape).collect::<Html>() }
+            { item.texts.iter().map(text).collect::<Html>() }
+        </g>
+    }
+}
+
+fn colour(ink: Ink) -> String {
+    format!("var(--{})", ink.token())
+}
+
+fn shape(shape: &Shape) -> Html {
+    let (fill, opacity) = shape.fill.unzip();
+    let (stroke, width) = shape.stroke.unzip();
+    html! {
+        <path
+            d={shape.path.clone()}
+            fill={fill.map(colour)}
+            fill-opacity={opacity.filter(|opacity| *opacity < 1.0).map(|opacity| format!("{opacity:.2}"))}
+            stroke={stroke.map(colour)}
+            stroke-width={width.map(|width| format!("{width:.1}"))}
+            stroke-dasharray={shape.dashes}
+        />
+    }
+}
+
+fn text(line: &TextLine) -> Html {
+    html! {
+        <text
+            class={line.has_halo.then_some("drawing-halo")}
+            x={format!("{:.1}", line.baseline.x)}
+            y={format!("{:.1}", line.baseline.y)}
+            fill={colour(line.ink)}
+            font-size={format!("{:.0}", line.font.size)}
+            font-weight={line.font.is_bold.then_some("600")}
+            text-anchor={line.align.anchor()}
+        >
+            { &line.text }
+        </text>
+    }
+}

@@ -11,6 +11,7 @@ pub mod counter;
 pub mod deduplication;
 pub mod hashing;
 pub mod kv;
+pub(crate) mod log_diagram;
 pub mod log_view;
 pub mod numbers;
 pub(crate) mod oracle;

@@ -8,6 +8,7 @@ mod comparisons;
 mod counterexamples;
 mod course_page;
 mod custom_comparisons;
+mod diagrams;
 mod dialogs;
 mod embedding;
 mod exports;
@@ -78,6 +79,7 @@ scenarios! {
         comparisons => comparisons::runs_share_clock_and_edits,
         comparison_menu => comparisons::opens_from_scenario_menu,
         counterexample => counterexamples::disabled_rule_yields_a_counterexample,
+        diagram => diagrams::diagram_is_drawn_described_and_selectable,
         exports => exports::files_contain_the_whole_run,
         large_cluster => large_cluster::nodes_are_counted_and_navigable,
         large_cluster_zoom => large_cluster::zoom_switches_between_flows_and_cards,
@@ -137,6 +139,7 @@ scenarios! {
     chromium_only {
         trunk => trunk::unsplit_page_works,
         sizes => layout::nothing_is_clipped_or_overlaps,
+        diagram_sizes => diagrams::texts_are_legible_in_the_real_font,
         gallery_sizes => responsive::gallery_fits_every_size,
         crowded_in_forced_colours => responsive::crowded_runs_fit_in_forced_colours,
         crowded_with_large_font => responsive::crowded_runs_fit_with_large_font,

@@ -8,6 +8,7 @@
 //! at the start of its term and client sessions (§8). Reads go through the log. Membership changes (§6) are not
 //! included. [`properties`] checks Figure 3, [`mutants`] disables rules, and `view` renders the cluster.
 
+pub(crate) mod diagram;
 mod election;
 pub mod log;
 pub mod message;

@@ -168,6 +168,11 @@ impl Observer<Raft> for Monitor {
 }
 
 impl Monitor {
+    /// Returns the index and the prefix digest of each entry that counts as committed.
+    pub(super) fn committed_entries(&self) -> impl Iterator<Item = (u32, u64)> {
+        (0..self.committed.len()).filter_map(|slot| Some((index_of(slot), self.committed.get(slot)?.chain)))
+    }
+
     /// Checks Log Matching and Leader Append-Only.
     fn on_log_change(
         &mut self,

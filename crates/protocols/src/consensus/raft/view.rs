@@ -3,7 +3,8 @@
 use super::log::{Command, Log};
 use super::message::{Message, Outcome};
 use super::node::{Durable, Node, Progress, Role};
-use super::{Raft, Timer, why};
+use super::{Raft, Timer, diagram, why};
+use crate::api::diagram::DiagramContext;
 use crate::api::message_style::{MessageStyle, StyledMessage};
 use crate::api::metadata::messages;
 use crate::api::spec::{ClientOp, EpochName, Glyph, Render, process_name};
@@ -14,7 +15,8 @@ use crate::blocks::log_view;
 use crate::blocks::log_view::LogView;
 use crate::blocks::replicated_log::leader;
 use crate::blocks::why::nodes;
-use consistory_kernel::{ProcessId, World};
+use consistory_kernel::{ProcessId, Violation, World};
+use consistory_scene::diagram::{Alert, Diagram};
 use consistory_scene::{
     Card, Cell, Emphasis, Explanation, Field, Matrix, QuorumProgress, Shape, Sign, Strip, Subject, Text, TimerArc, Tone,
 };
@@ -70,6 +72,18 @@ impl Render for Raft {
         let is_heartbeat = matches!(message, Message::AppendEntries { entries, .. } if entries.is_empty());
         let look = if is_heartbeat { &HEARTBEAT } else { message.look() };
         look.glyph(sign, Tone::epoch(u64::from(message.term())))
+    }
+
+    fn diagram(cx: &DiagramContext<'_, Self>) -> Option<Diagram> {
+        diagram::diagram(cx.world)
+    }
+
+    fn message_label(_: &World<Self>, message: &Message) -> Option<Text> {
+        diagram::message_label(message)
+    }
+
+    fn violation(world: &World<Self>, violation: &Violation) -> Option<Alert> {
+        diagram::violation(world, violation)
     }
 
     fn message_fields(message: &Message) -> Vec<Field> {

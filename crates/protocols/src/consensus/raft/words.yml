@@ -42,6 +42,21 @@ raft.accepted: { en: "accepted", zh: "接受" }
 raft.rejected: { en: "rejected: the previous entry does not match", zh: "拒绝：前一日志条目不匹配" }
 raft.stale: { en: "rejected: the sender's term is stale", zh: "拒绝：发送者的任期已过期" }
 raft.at_time: { en: "fires at %{time}", zh: "%{time} 时到期" }
+raft.diagram.next: { en: "next", zh: "next" }
+raft.diagram.match: { en: "match", zh: "match" }
+raft.diagram.key: { en: "Logs by index. Number: term. Solid: committed.", zh: "各节点的日志。数字：任期；实心：已提交。" }
+raft.diagram.no_leader: { en: "There is no leader. A candidate needs %{quorum} votes, including its own.", zh: "当前没有领导者。候选人需要 %{quorum} 票（含自己的一票）。" }
+raft.diagram.request_vote: { en: "RequestVote(term %{term})", zh: "RequestVote(任期 %{term})" }
+raft.diagram.granted: { en: "vote granted", zh: "同意投票" }
+raft.diagram.denied: { en: "vote denied", zh: "拒绝投票" }
+raft.diagram.heartbeat: { en: "heartbeat", zh: "心跳" }
+raft.diagram.accepted: { en: "match %{index}", zh: "匹配至 %{index}" }
+raft.diagram.rejected: { en: "mismatch at %{index}", zh: "索引 %{index} 不匹配" }
+raft.diagram.stale: { en: "stale term", zh: "任期过期" }
+raft.diagram.two_leaders: { en: "%{node} and %{other} were both elected leader of term %{term}.", zh: "%{node} 和 %{other} 都当选为任期 %{term} 的领导者。" }
+raft.diagram.lost: { en: "%{node} became leader without entry %{index}, which was committed.", zh: "%{node} 缺少已提交的条目 %{index}，却当选为领导者。" }
+raft.diagram.applied_differently: { en: "%{node} and %{other} applied different entries at index %{index}.", zh: "%{node} 和 %{other} 在索引 %{index} 应用了不同的条目。" }
+raft.diagram.logs_differ: { en: "%{node} and %{other} share a later entry but differ at index %{index}.", zh: "%{node} 和 %{other} 有相同的后续条目，却在索引 %{index} 处不同。" }
 raft.next_index: { en: "nextIndex", zh: "nextIndex" }
 raft.match_index: { en: "matchIndex", zh: "matchIndex" }
 

@@ -1,0 +1,211 @@
+//! Every protocol's diagram is legible in the page, in an embed and on a phone, in both languages.
+//!
+//! `PROTOCOL=raft,chord` selects protocols. `PICTURES=folder` also writes each step of their walkthroughs there as SVG.
+
+#![cfg(not(target_family = "wasm"))]
+
+use consistory_kernel::{MS, ProcessId, Time};
+use consistory_protocols::{AnySpec, SPECS};
+use consistory_scene::figure::{Figure, Viewport};
+use consistory_scene::{Arg, Text};
+use consistory_session::export::Wording;
+use consistory_session::export::svg::{Colours, Snapshot, Theme};
+use consistory_session::words::{self, Language};
+use consistory_session::{Command, EditCommand, GalleryItem, Session, gallery, open_scenario};
+use std::cell::RefCell;
+use std::collections::{BTreeMap, BTreeSet};
+
+/// The main view in a window of 1440 × 900, in an embed that is 760 px wide, and on a phone of 390 × 844.
+const VIEWS: [(&str, Viewport); 3] = [
+    ("page", Viewport::new(832.0, 630.0)),
+    ("embed", Viewport::new(760.0, 430.0)),
+    ("phone", Viewport::new(390.0, 520.0)),
+];
+/// The most that a diagram may exceed its viewport's height.
+const SCROLLING_MAX: f64 = 1.6;
+const LANGUAGES: [Language; 2] = [Language::English, Language::Chinese];
+
+fn protocols() -> impl Iterator<Item = &'static AnySpec> {
+    let only = std::env::var("PROTOCOL").ok();
+    SPECS.iter().copied().filter(move |spec| only.as_ref().is_none_or(|ids| ids.split(',').any(|id| id == spec.id)))
+}
+
+fn scenarios(spec: &AnySpec) -> impl Iterator<Item = &'static GalleryItem> {
+    gallery().iter().filter(|item| item.protocol == spec.id)
+}
+
+/// Translates a text, which must have a translation and a value for each placeholder. Times and numbers are written as in
+/// the page, which takes more room than the command line's notation.
+fn translate(language: Language, text: &Text, name: &dyn Fn(ProcessId) -> String) -> String {
+    thread_local! {
+        /// Searching the tables of all protocols would take most of the tests' time.
+        static TEMPLATES: RefCell<BTreeMap<(&'static str, &'static str), &'static str>> = RefCell::default();
+    }
+    let look_up = || words::template(language, text.key).unwrap_or_else(|| panic!("{} is not translated", text.key));
+    let template = TEMPLATES.with_borrow_mut(|known| *known.entry((text.key, language.tag())).or_insert_with(look_up));
+    words::fill(template, |placeholder| {
+        let argument = text.args.iter().find(|(name, _)| *name == placeholder);
+        Some(match &argument.unwrap_or_else(|| panic!("{} lacks %{{{placeholder}}}", text.key)).1 {
+            Arg::Time(time) => {
+                let (tenths, unit) = ((time + 50) / 100, if language == Language::English { " ms" } else { "毫秒" });
+                format!("{}.{}{unit}", grouped(tenths / 10), tenths % 10)
+            }
+            Arg::Number(number) => format!("{}{}", if *number < 0 { "-" } else { "" }, grouped(number.unsigned_abs())),
+            Arg::Process(id) => name(*id),
+            Arg::Plain(plain) => plain.clone(),
+            Arg::Word(key) => translate(language, &Text::key(key), name),
+            Arg::Text(inner) => translate(language, inner, name),
+        })
+    })
+}
+
+fn grouped(value: u64) -> String {
+    if value < 1_000 { value.to_string() } else { format!("{},{:03}", grouped(value / 1_000), value % 1_000) }
+}
+
+fn with_wording<T>(session: &dyn Session, language: Language, draw: impl FnOnce(&Wording<'_>) -> T) -> T {
+    let scene = session.scene();
+    let name = |id: ProcessId| {
+        let client = || scene.clients.iter().find(|client| client.id == id).map(|client| client.name.clone());
+        scene.card(id).map(|card| card.name.clone()).or_else(client).unwrap_or_default()
+    };
+    let sentence = |text: &Text| translate(language, text, &name);
+    for (_, label) in session.message_labels() {
+        assert!(!sentence(&label).is_empty(), "{label:?}");
+    }
+    draw(&Wording { sentence: &sentence, name: &name })
+}
+
+fn figure(session: &dyn Session, selected: Option<ProcessId>, viewport: Viewport, language: Language) -> Figure {
+    with_wording(session, language, |wording| Snapshot::of(session, selected).figure(viewport, wording))
+}
+
+/// Returns the times of a run's walkthrough steps, and others spread over the run.
+fn instants(session: &dyn Session) -> BTreeSet<Time> {
+    let until = session.timeline().until;
+    session.story().lines.iter().map(|line| line.time).chain((0..=6).map(|part| until * part / 6)).collect()
+}
+
+fn seek(session: &mut dyn Session, to: Time) {
+    session.apply(Command::Seek { to }).expect("the time is part of the run");
+}
+
+/// Returns the defects of a scenario's diagram. The first scenario of a protocol must fit without scrolling, except on a
+/// phone.
+fn defects(item: &GalleryItem, is_first: bool) -> BTreeSet<String> {
+    let mut session = open_scenario(item.text()).expect(item.id).session;
+    seek(&mut *session, 0);
+    if session.diagram(None).is_none() {
+        return BTreeSet::new();
+    }
+    let starts = VIEWS.map(|(_, viewport)| figure(&*session, None, viewport, Language::English).layout);
+    let mut found = BTreeSet::new();
+    for (index, time) in instants(&*session).into_iter().enumerate() {
+        seek(&mut *session, time);
+        let cards = session.scene().cards.clone();
+        for selected in [None, Some(cards[index % cards.len()].id)] {
+            for (((view, viewport), start), language) in
+                VIEWS.iter().zip(&starts).flat_map(|view| LANGUAGES.map(|language| (view, language)))
+            {
+                let figure = figure(&*session, selected, *viewport, language);
+                let mut defects = figure.defects();
+                let moved = |(id, rect): &(ProcessId, _)| start.rect(*id) != Some(*rect);
+                defects.extend(figure.layout.boxes().any(moved).then(|| "the cards have moved".to_owned()));
+                let height_max = viewport.height * if is_first && *view != "phone" { 1.0 } else { SCROLLING_MAX };
+                let height = figure.layout.height;
+                defects
+                    .extend((height > height_max + 0.5).then(|| format!("{height:.0} px tall, not {height_max:.0}")));
+                found.extend(defects.into_iter().map(|defect| format!("{} {view}: {defect}", item.id)));
+            }
+        }
+    }
+    found
+}
+
+#[test]
+fn nothing_is_truncated_overlaps_or_moves() {
+    let of_protocol =
+        |spec| scenarios(spec).enumerate().flat_map(|(index, item)| defects(item, index == 0).into_iter().take(8));
+    let found: Vec<String> = protocols().flat_map(of_protocol).collect();
+    assert!(found.is_empty(), "{}", found.join("\n"));
+}
+
+#[test]
+fn every_diagram_has_a_text_alternative() {
+    for spec in protocols() {
+        let item = scenarios(spec).next().expect("every protocol has a scenario");
+        let mut session = open_scenario(item.text()).expect(item.id).session;
+        let until = session.timeline().until;
+        seek(&mut *session, until);
+        let lines = figure(&*session, None, VIEWS[0].1, Language::Chinese).drawing.description;
+        assert!(session.diagram(None).is_none() || lines.len() > 1, "{}: {lines:?}", spec.id);
+    }
+}
+
+/// Diagrams index into the nodes' state, so unusual sizes and faults are where they would panic or lose a card.
+#[test]
+fn every_process_is_placed_in_any_cluster_under_random_faults() {
+    for spec in protocols() {
+        for (seed, nodes) in [1, 2, spec.defaults().nodes, spec.nodes_max.min(24)].into_iter().enumerate() {
+            let text = format!("protocol {}\nset nodes={nodes} seed={seed}\nrun 1ms\n", spec.id);
+            let mut session = open_scenario(&text).expect(&text).session;
+            let workload = spec.has_clients().then_some("workload c1 keys=3");
+            for statement in ["inject-faults"].into_iter().chain(workload) {
+                session.apply(Command::Edit(EditCommand::Statement(statement.to_owned()))).expect(statement);
+            }
+            for index in 0..40 {
+                session.apply(Command::Advance { to: u64::from(index) * 67 * MS }).expect("time passes");
+                let figure = figure(
+                    &*session,
+                    Some(ProcessId(index % nodes)),
+                    VIEWS[usize::from(index % 3)].1,
+                    Language::English,
+                );
+                let boxes: Vec<_> = figure.layout.boxes().map(|(_, rect)| *rect).collect();
+                for (at, rect) in boxes.iter().enumerate() {
+                    assert!(rect.width > 0.0 && rect.centre.x.is_finite() && rect.centre.y.is_finite(), "{text}");
+                    assert!(boxes[..at].iter().all(|other| rect.gap(*other) >= 0.0), "cards overlap: {text}");
+                }
+            }
+        }
+    }
+}
+
+#[test]
+fn a_violation_names_and_marks_its_evidence() {
+    let item = gallery().iter().find(|item| item.id == "raft/figure-8").expect("a scenario of the gallery");
+    let text = item.text().replacen("protocol raft\n", "protocol raft\nmutant count-old-terms\n", 1);
+    let mut session = consistory_session::open_text(&text).expect("a valid scenario").session;
+    let violation = session.timeline().until;
+    seek(&mut *session, violation);
+    let drawing = figure(&*session, None, VIEWS[0].1, Language::English).drawing;
+    let sentence = drawing.description.iter().find(|line| line.starts_with("Leader Completeness violated"));
+    assert!(sentence.is_some_and(|line| line.contains("without entry 2")), "{:?}", drawing.description);
+    let entry = drawing.items.iter().find(|item| item.key == "log/4/2").expect("the new leader's entry");
+    let mut marks = drawing.items.iter().filter(|item| item.key.starts_with("violation/"));
+    assert!(marks.any(|mark| mark.bounds.encloses(entry.bounds)));
+}
+
+#[test]
+fn walkthrough_steps_are_exported() {
+    let colours =
+        Colours::from_style_sheet(include_str!("../../../styles/tokens.css"), Theme::Light).expect("all colours");
+    let folder = std::env::var_os("PICTURES").map(std::path::PathBuf::from);
+    for item in protocols().flat_map(|spec| scenarios(spec).take(if folder.is_some() { usize::MAX } else { 1 })) {
+        let mut session = open_scenario(item.text()).expect(item.id).session;
+        for (step, line) in (1..).zip(session.story().lines) {
+            seek(&mut *session, line.time);
+            for ((view, viewport), language) in
+                VIEWS.into_iter().flat_map(|view| LANGUAGES.map(|language| (view, language)))
+            {
+                let snapshot = Snapshot::of(&*session, None);
+                let picture = with_wording(&*session, language, |wording| snapshot.svg(viewport, wording, &colours));
+                assert!(!picture.contains("NaN") && picture.contains("class=\"diagram\""), "{}", item.id);
+                if let Some(folder) = &folder {
+                    let name = format!("{}.{step}.{view}.{}.svg", item.id.replace('/', "."), language.tag());
+                    std::fs::write(folder.join(name), picture).expect("a writable folder");
+                }
+            }
+        }
+    }
+}

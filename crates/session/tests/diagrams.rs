@@ -146,10 +146,12 @@ fn every_diagram_has_a_text_alternative() {
 #[test]
 fn every_process_is_placed_in_any_cluster_under_random_faults() {
     for spec in protocols() {
-        for (seed, nodes) in [1, 2, spec.defaults().nodes, spec.nodes_max.min(24)].into_iter().enumerate() {
+        for (seed, nodes) in
+            [1 + spec.staff, 2 + spec.staff, spec.defaults().nodes, spec.nodes_max.min(24)].into_iter().enumerate()
+        {
             let text = format!("protocol {}\nset nodes={nodes} seed={seed}\nrun 1ms\n", spec.id);
             let mut session = open_scenario(&text).expect(&text).session;
-            let workload = spec.has_clients().then_some("workload c1 keys=3");
+            let workload = spec.has_clients().then_some("workload c1 write=2 read=1 keys=3");
             for statement in ["inject-faults"].into_iter().chain(workload) {
                 session.apply(Command::Edit(EditCommand::Statement(statement.to_owned()))).expect(statement);
             }

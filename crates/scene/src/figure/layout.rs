@@ -119,17 +119,24 @@ impl Layout {
         let position = |id: ProcessId| self.ports.iter().position(|(other, _)| *other == id);
         let (sender, receiver) = (position(from)?, position(to)?);
         let route = || {
-            let view = self.routing_area();
+            let view = self.network_area();
             let arch = self.arch(self.ports[sender].1, self.ports[receiver].1);
             arch.or_else(|| Route::between(view, &self.ports.iter(), (from, to), self.glyph()))
         };
         self.routes.0.get(sender * self.ports.len() + receiver)?.get_or_init(route).as_ref()
     }
 
-    /// Returns the area that routes stay in. In a diagram they keep near the processes, to leave the rest readable.
-    fn routing_area(&self) -> Rect {
+    /// Returns the area that routes and partition lines stay in. In a diagram they keep near the processes, to leave the
+    /// rest readable.
+    pub(super) fn network_area(&self) -> Rect {
         let view = Rect::from_top_left(0.0, 0.0, self.width, self.height);
-        let ports = self.ports.iter().map(|(_, port)| *port).reduce(Rect::union).filter(|_| self.is_diagram);
+        let ports = self
+            .ports
+            .iter()
+            .chain(self.boxes())
+            .map(|(_, port)| *port)
+            .reduce(Rect::union)
+            .filter(|_| self.is_diagram);
         let Some(near) = ports.map(|ports| ports.expanded(3.0 * self.glyph())) else { return view };
         let (left, top) = (near.left().max(0.0), near.top().max(0.0));
         Rect::from_top_left(left, top, near.right().min(self.width) - left, near.bottom().min(self.height) - top)

@@ -67,10 +67,12 @@ fn distance(group: &[Rect], point: Point) -> f64 {
 /// group is nearer.
 fn between(layout: &Layout, groups: &[Vec<Rect>], open: &[Rect], first: usize, second: usize) -> Vec<PartitionLine> {
     let field = Field::new(layout, &groups[first], &groups[second]);
+    let area = layout.network_area().expanded(0.5);
     let is_boundary = |point: Point| {
         let nearest = distance(&groups[first], point);
         let is_open = distance(open, point) < nearest;
         !is_open
+            && area.contains(point)
             && groups
                 .iter()
                 .enumerate()

@@ -3,16 +3,18 @@
 use super::block::{Element, into_block};
 use super::chip::Chip;
 use super::overlay::Stroke;
-use crate::figure::canvas::{CHARACTER, Canvas, Layer, Sizing};
+use crate::figure::canvas::{CHARACTER, Canvas, Layer, Sizing, as_length, whole};
 use crate::figure::drawing::{Align, Font, Ink, Item, Shape};
 use crate::layout::Point;
-use crate::{Rect, Text, Tone};
+use crate::{Rect, Text, Tone, length};
 
 /// The height of the title, and of the labels below the horizontal axis.
 const TITLE: f64 = 26.0;
 const FOOTER: f64 = 20.0;
 /// The greatest ratio of height to width.
 const ASPECT_MAX: f64 = 0.85;
+/// The distance between the points at which a line is tested against a label.
+const SAMPLE_DISTANCE: f64 = 6.0;
 
 /// A chart whose axes start at 0. Values beyond their ends are clamped.
 #[derive(Clone, Debug, PartialEq)]
@@ -99,6 +101,34 @@ impl Chart {
         canvas.add(Layer::Frames, item);
         plot
     }
+
+    /// Places each label near its point, preferring positions that cover no line or dot.
+    fn paint_labels(&self, canvas: &mut Canvas<'_>, plot: Rect) {
+        let segments = self.lines.iter().flat_map(|(_, values)| values.windows(2));
+        let along = |pair: &[(u64, u64)]| {
+            let (from, to) = (self.at(plot, pair[0]), self.at(plot, pair[1]));
+            let parts = whole(length(to.x - from.x, to.y - from.y) / SAMPLE_DISTANCE) + 1;
+            (0..=parts).map(move |part| from.toward(to, as_length(part) / as_length(parts)))
+        };
+        let dots = self.dots.iter().map(|(_, value)| self.at(plot, *value));
+        let inked: Vec<Point> = segments.flat_map(along).chain(dots).collect();
+        for (index, (value, label)) in self.labels.iter().enumerate() {
+            let (at, width) = (self.at(plot, *value), label.natural_width(canvas));
+            let half = width / 2.0 + 4.0;
+            let inside = |(x, y): (f64, f64)| Point {
+                x: (at.x + x).min(plot.right() - half).max(plot.left() + half),
+                y: (at.y + y).min(plot.bottom() - 9.0).max(plot.top() + 2.0),
+            };
+            let offsets = [-11.0, 11.0, 29.0, -29.0, 47.0, -47.0].into_iter().flat_map(|y| [(half, y), (-half, y)]);
+            let mut centres: Vec<Point> = offsets.map(inside).collect();
+            // A label that is further away would no longer name its point, so those positions stay last.
+            centres[..6].sort_by_cached_key(|centre| {
+                inked.iter().any(|point| Rect { centre: *centre, width, height: 14.0 }.contains(*point))
+            });
+            canvas.describe(label.describe(canvas));
+            canvas.float(&format!("{}/label/{index}", self.key), label.clone(), centres, true);
+        }
+    }
 }
 
 /// Returns `value / end`, at most 1.
@@ -135,16 +165,7 @@ impl Element for Chart {
         let dot = |(tone, value): &(Tone, _)| Shape::circle(self.at(plot, *value), 3.5).filled(Ink::Tone(*tone));
         item.shapes.extend(self.dots.iter().map(dot));
         canvas.add(Layer::Lines, item);
-        for (index, (value, label)) in self.labels.iter().enumerate() {
-            let (at, half) = (self.at(plot, *value), label.natural_width(canvas) / 2.0 + 4.0);
-            let offsets = [(half, -11.0), (-half, -11.0), (half, 11.0), (-half, 11.0), (half, 29.0), (-half, -29.0)];
-            let inside = |(x, y): (f64, f64)| Point {
-                x: (at.x + x).min(plot.right() - half).max(plot.left() + half),
-                y: (at.y + y).min(plot.bottom() - 9.0).max(plot.top() + 2.0),
-            };
-            canvas.describe(label.describe(canvas));
-            canvas.float(&format!("{}/label/{index}", self.key), label.clone(), offsets.map(inside).into(), true);
-        }
+        self.paint_labels(canvas, plot);
     }
 }
 

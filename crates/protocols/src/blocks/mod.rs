@@ -21,5 +21,6 @@ pub mod replicated_log;
 pub mod statistics;
 #[cfg(test)]
 pub(crate) mod testing;
+pub(crate) mod timeline_diagram;
 pub mod versions;
 pub mod why;

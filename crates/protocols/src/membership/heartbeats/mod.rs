@@ -1,6 +1,7 @@
 //! All-to-all heartbeat failure detection. A node declares a peer dead after a fixed timeout, or when the accrual
 //! suspicion level φ reaches a threshold (Hayashibara et al. 2004). `phi` computes φ.
 
+mod diagram;
 mod node;
 mod oracle;
 mod phi;

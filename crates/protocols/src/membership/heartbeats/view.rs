@@ -1,7 +1,8 @@
 //! Renders how close each node is to declaring a peer dead, and the growth of φ.
 
 use super::node::{Message, Node, PeerState, Timer};
-use super::{Heartbeats, Method};
+use super::{Heartbeats, Method, diagram};
+use crate::api::diagram::DiagramContext;
 use crate::api::metadata::messages;
 use crate::api::spec::Render;
 use crate::blocks::cards::timer_arc;
@@ -9,8 +10,9 @@ use crate::blocks::chart::Chart;
 use crate::blocks::numbers::saturating_u32;
 use crate::blocks::why::{alive, local_time, node_text};
 use crate::membership::detection;
-use consistory_kernel::{MS, ProcessId, Time, World};
-use consistory_scene::{Arg, Board, Card, Explanation, Field, Gauge, LineStyle, Subject, Widget};
+use consistory_kernel::{MS, ProcessId, Time, Violation, World};
+use consistory_scene::diagram::{Alert, Diagram};
+use consistory_scene::{Arg, Board, Card, Explanation, Field, Gauge, LineStyle, Subject, Text, Widget};
 
 messages! { Message, bytes |_| 24, {
     Heartbeat = "Heartbeat" filled 'H' Circle "heartbeats.says.beat",
@@ -45,6 +47,18 @@ impl Render for Heartbeats {
             timer: timer_arc(world, id, Timer::Heartbeat, "heartbeats.timer"),
             ..detection::card(world, id, node)
         }
+    }
+
+    fn diagram(cx: &DiagramContext<'_, Self>) -> Option<Diagram> {
+        Some(diagram::diagram(cx))
+    }
+
+    fn message_label(_: &World<Self>, message: &Message) -> Option<Text> {
+        Some(diagram::message_label(message))
+    }
+
+    fn violation(_: &World<Self>, violation: &Violation) -> Option<Alert> {
+        diagram::violation(violation)
     }
 
     fn node_fields(world: &World<Self>, _: ProcessId, node: &Node) -> Vec<Field> {

@@ -37,6 +37,31 @@ heartbeats.why.timeout: { en: "A node is declared dead if no heartbeat from it a
 heartbeats.why.phi: { en: "A node is declared dead if its heartbeat is improbably late, given past inter-arrival times. φ = 3 means a probability of one in a thousand.", zh: "按以往的到达间隔，心跳迟到得极不寻常的节点被判定死亡。φ = 3 表示概率为千分之一。" }
 heartbeats.says.growth: { en: "φ for %{other} at %{node}, against the time since the last heartbeat. Dashed: projected growth and the threshold.", zh: "%{node} 对 %{other} 的 φ 随距上次心跳时间的变化。虚线：此后的走势和阈值。" }
 
+# Diagram
+heartbeats.diagram.heading: { en: "Heartbeats received by %{node}", zh: "%{node} 收到的心跳" }
+heartbeats.diagram.observer: { en: "observer", zh: "观察者" }
+heartbeats.diagram.now: { en: "now", zh: "现在" }
+heartbeats.diagram.arrival: { en: "● heartbeat", zh: "● 心跳" }
+heartbeats.diagram.timeout: { en: "timeout %{time}", zh: "超时 %{time}" }
+heartbeats.diagram.below_threshold: { en: "φ < threshold", zh: "φ < 阈值" }
+heartbeats.diagram.dead: { en: "declared dead", zh: "判定死亡" }
+heartbeats.diagram.lost: { en: "lost", zh: "丢失" }
+heartbeats.diagram.pauses: { en: "pauses", zh: "暂停" }
+heartbeats.diagram.crashes: { en: "crashes", zh: "崩溃" }
+heartbeats.diagram.correct: { en: "correct", zh: "判定正确" }
+heartbeats.diagram.false_positive: { en: "false positive", zh: "误报" }
+heartbeats.diagram.phi: { en: "φ as %{node} stays silent", zh: "φ 与 %{node} 无心跳的时长" }
+heartbeats.diagram.threshold: { en: "threshold", zh: "阈值" }
+heartbeats.diagram.note.timeout: { en: "Each heartbeat restarts its sender's timeout. If a timeout runs out, %{node} declares that node dead.", zh: "每次心跳都会重置发送方的超时。一旦超时，%{node} 就判定该节点死亡。" }
+heartbeats.diagram.note.phi: { en: "φ grows until the next heartbeat arrives. If it reaches the threshold, %{node} declares that node dead.", zh: "下一次心跳到达之前，φ 不断增大。一旦达到阈值，%{node} 就判定该节点死亡。" }
+heartbeats.diagram.note.paused: { en: "False positive: %{node} has declared %{other} dead, but %{other} is only paused. A pause and a crash look the same.", zh: "误报：%{node} 判定 %{other} 死亡，但 %{other} 只是暂停。暂停与崩溃看起来没有区别。" }
+heartbeats.diagram.note.running: { en: "False positive: %{node} has declared %{other} dead, but %{other} is running. Its heartbeat did not arrive in time.", zh: "误报：%{node} 判定 %{other} 死亡，但 %{other} 仍在运行，只是心跳没有按时到达。" }
+heartbeats.diagram.note.correct: { en: "%{node} has declared %{other} dead, and %{other} has indeed crashed. This verdict is not a false positive.", zh: "%{node} 判定 %{other} 死亡，而 %{other} 确实已崩溃。这不是误报。" }
+heartbeats.diagram.note.undetected: { en: "%{other} has crashed, but %{node} considers it alive until the timeout runs out.", zh: "%{other} 已崩溃，但在超时之前，%{node} 仍认为它在线。" }
+heartbeats.diagram.note.down: { en: "%{node} has crashed and monitors no other node.", zh: "%{node} 已崩溃，不再监测其他节点。" }
+heartbeats.diagram.note.alone: { en: "A single node has no peers to monitor.", zh: "只有一个节点，没有可监测的对象。" }
+heartbeats.diagram.violation: { en: "%{node} received a heartbeat from %{other} and still considers it dead.", zh: "%{node} 收到了 %{other} 的心跳，却仍认为它已死亡。" }
+
 # Crash or pause?
 heartbeats.dead-or-asleep.title: { en: "Crash or pause?", zh: "崩溃还是暂停？" }
 heartbeats.dead-or-asleep.summary: { en: "A failure detector cannot distinguish a crash from a long pause.", zh: "故障检测器无法区分崩溃与长时间暂停。" }

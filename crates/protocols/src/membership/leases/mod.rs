@@ -2,6 +2,7 @@
 //! holder increments a counter in a store with a read followed by a write. With fencing, the store rejects tokens lower
 //! than the highest it has seen (Burrows 2006; Kleppmann 2016).
 
+mod diagram;
 mod node;
 mod oracle;
 pub mod properties;

@@ -1,14 +1,16 @@
 //! Renders a lease as a timer arc and a fencing token as a colour.
 
-use super::Leases;
 use super::node::{LOCK, Message, Node, STORE, Timer};
+use super::{Leases, diagram};
+use crate::api::diagram::DiagramContext;
 use crate::api::message_style::StyledMessage;
 use crate::api::metadata::messages;
 use crate::api::metrics;
 use crate::api::spec::{EpochName, Glyph, Render};
 use crate::blocks::cards::{count_badge, field, plain_card, process_text, text_field, timer_arc};
 use crate::blocks::why::{explanation, node_text, obstacles};
-use consistory_kernel::{ProcessId, Time, World};
+use consistory_kernel::{ProcessId, Time, Violation, World};
+use consistory_scene::diagram::{Alert, Diagram};
 use consistory_scene::{Board, Card, Curve, Emphasis, Explanation, Field, Sign, Subject, Text, Tone};
 
 messages! { Message, bytes |_| 32, {
@@ -48,6 +50,18 @@ impl Render for Leases {
         }
     }
 
+    fn diagram(cx: &DiagramContext<'_, Self>) -> Option<Diagram> {
+        Some(diagram::diagram(cx))
+    }
+
+    fn message_label(_: &World<Self>, message: &Message) -> Option<Text> {
+        Some(diagram::message_label(message))
+    }
+
+    fn violation(world: &World<Self>, violation: &Violation) -> Option<Alert> {
+        diagram::violation(world, violation)
+    }
+
     fn glyph(message: &Message) -> Glyph {
         message.look().glyph(Sign::None, Tone::epoch(token_and_value(message).0.into()))
     }
@@ -76,7 +90,7 @@ impl Render for Leases {
     }
 }
 
-fn holder(world: &World<Leases>) -> Option<ProcessId> {
+pub(super) fn holder(world: &World<Leases>) -> Option<ProcessId> {
     let (holder, until) = world.node(LOCK)?.lease?;
     (holder != LOCK && crate::blocks::why::local_time(world, LOCK) < until).then_some(holder)
 }

@@ -32,7 +32,7 @@ pub(super) struct Update {
 #[derive(Clone, Debug, Default, Hash)]
 pub(super) struct Member {
     pub(super) state: MemberState,
-    since: Time,
+    pub(super) since: Time,
     /// The nodes that independently suspect this member.
     suspecters: Vec<ProcessId>,
     /// How often `state` has changed, each time as an event that an application would see. No decision depends on it.

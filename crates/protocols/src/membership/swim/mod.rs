@@ -2,6 +2,7 @@
 //!
 //! `node` runs the probes. `members` maintains the membership list and piggybacks updates on probe messages.
 
+mod diagram;
 mod members;
 mod node;
 mod oracle;

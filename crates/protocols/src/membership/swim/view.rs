@@ -1,14 +1,16 @@
 //! Renders each node's probe target and suspicions, and the dissemination of a crash.
 
-use super::Swim;
 use super::node::{HEALTH_MULTIPLIER_MAX, Message, Node, Timer};
+use super::{Swim, diagram};
+use crate::api::diagram::DiagramContext;
 use crate::api::message_style::StyledMessage;
 use crate::api::metadata::messages;
 use crate::api::spec::{Glyph, Render};
 use crate::blocks::cards::{count_badge, process_text, text_field, timer_arc};
 use crate::blocks::numbers::saturating_u32;
 use crate::membership::detection;
-use consistory_kernel::{ProcessId, Time, World};
+use consistory_kernel::{ProcessId, Time, Violation, World};
+use consistory_scene::diagram::{Alert, Diagram};
 use consistory_scene::{
     Board, Card, Curve, Explanation, Field, Gauge, NodeGlyph, NodeStyle, Sign, Subject, Text, Tone,
 };
@@ -47,6 +49,18 @@ impl Render for Swim {
             fields: Vec::from_iter(probe.map(|probe| text_field("swim.pings", process_text(probe.target)))),
             ..detection::card(world, id, node)
         }
+    }
+
+    fn diagram(cx: &DiagramContext<'_, Self>) -> Option<Diagram> {
+        Some(diagram::diagram(cx))
+    }
+
+    fn message_label(_: &World<Self>, message: &Message) -> Option<Text> {
+        Some(diagram::message_label(message))
+    }
+
+    fn violation(world: &World<Self>, violation: &Violation) -> Option<Alert> {
+        diagram::violation(world, violation)
     }
 
     fn glyph(message: &Message) -> Glyph {

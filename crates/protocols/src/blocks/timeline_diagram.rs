@@ -1,0 +1,123 @@
+//! Shared code for diagrams along a time axis: the recent steps, the visible time, and when nodes were down or paused.
+
+use crate::api::diagram::{DiagramContext, PastNote, PastStep};
+use consistory_kernel::{AnyWorld, MS, ProcessId, ProcessStatus, Protocol, StepId, Time};
+use consistory_scene::Text;
+use consistory_scene::diagram::{Chip, Lanes};
+use core::ops::Range;
+
+/// The greatest number of intervals between the labels of a time axis.
+const TICKS_MAX: u64 = 8;
+/// The greatest number of intervals that fit side by side.
+const SPANS_MAX: u64 = 36;
+
+/// The steps that a diagram can look back on.
+pub(crate) struct History<'a> {
+    /// The steps, the oldest first.
+    pub(crate) steps: Vec<PastStep<'a>>,
+    /// Their notes, the oldest first.
+    pub(crate) notes: Vec<PastNote<'a>>,
+    /// The times of the oldest step and of the latest, which is the diagram's present.
+    pub(crate) since: Time,
+    pub(crate) now: Time,
+}
+
+/// A period in which a node took no steps.
+pub(crate) struct Outage {
+    pub(crate) during: Range<Time>,
+    /// Whether the node was paused rather than crashed.
+    pub(crate) is_pause: bool,
+}
+
+impl<'a> History<'a> {
+    pub(crate) fn new<P: Protocol>(cx: &DiagramContext<'a, P>) -> Self {
+        let mut steps: Vec<PastStep<'a>> = cx.steps().collect();
+        steps.reverse();
+        let notes = steps.iter().flat_map(|step| step.notes()).collect();
+        let [since, now] = [steps.first(), steps.last()].map(|step| step.map_or(0, |step| step.record.time));
+        Self { steps, notes, since, now }
+    }
+
+    /// Returns the step that sent the message, or armed the timer, of `step`.
+    pub(crate) fn cause_of(&self, step: &PastStep<'_>) -> Option<&PastStep<'a>> {
+        self.step(step.record.cause)
+    }
+
+    pub(crate) fn step(&self, id: StepId) -> Option<&PastStep<'a>> {
+        self.steps.get(self.steps.binary_search_by_key(&id, |step| step.id).ok()?)
+    }
+
+    /// Returns the notes with this key, the oldest first.
+    pub(crate) fn noted(&self, key: &'static str) -> impl DoubleEndedIterator<Item = &PastNote<'a>> {
+        self.notes.iter().filter(move |note| note.key == key)
+    }
+
+    /// Returns a period of this length that ends at least `ahead` after the present.
+    pub(crate) fn window(&self, length: Time, ahead: Time) -> Range<Time> {
+        let start = (self.now + ahead).saturating_sub(length).max(self.since);
+        start..start + length
+    }
+
+    /// Returns the outages of a node, the oldest first. One that continues ends at the present.
+    pub(crate) fn outages(&self, world: &AnyWorld, id: ProcessId) -> Vec<Outage> {
+        let mut outages = Vec::new();
+        let mut open = match world.process(id).map(|process| process.status) {
+            Some(ProcessStatus::Up) | None => None,
+            Some(status) => Some((self.now, status == ProcessStatus::Paused)),
+        };
+        for note in self.notes.iter().rev().filter(|note| note.actor() == id) {
+            let before = match note.key {
+                "kernel.restarted" => Some(false),
+                "kernel.resumed" => Some(true),
+                key if key == "kernel.paused" || key.starts_with("kernel.crashed") => None,
+                _ => continue,
+            };
+            // A pause that no resumption ends lasted until the next crash.
+            let next_crash = outages.last().map(|next: &Outage| (next.during.start, true));
+            let ended = open.or(next_crash.filter(|_| note.key == "kernel.paused"));
+            outages.extend(ended.map(|(end, is_pause)| Outage { during: note.time()..end, is_pause }));
+            open = before.map(|is_pause| (note.time(), is_pause));
+        }
+        outages.extend(open.map(|(end, is_pause)| Outage { during: self.since..end, is_pause }));
+        outages.reverse();
+        outages
+    }
+}
+
+/// Lanes along a time axis that is labelled at round times.
+pub(crate) struct TimeAxis {
+    pub(crate) lanes: Lanes,
+    pub(crate) window: Range<Time>,
+}
+
+impl TimeAxis {
+    /// `characters` is the width of the heads that are not cards.
+    pub(crate) fn new(key: &str, window: Range<Time>, characters: u16) -> Self {
+        let mut lanes = Lanes::timeline(key, window.clone(), characters);
+        let step = round_up((window.end - window.start).div_ceil(TICKS_MAX));
+        for time in (window.start.div_ceil(step)..=window.end / step).map(|index| index * step) {
+            lanes.tick(time, duration(time));
+        }
+        Self { lanes, window }
+    }
+
+    /// Adds an interval, unless its visible part would be only a sliver on a phone.
+    pub(crate) fn span(&mut self, lane: usize, during: Range<Time>, chip: Chip) {
+        let visible = during.end.min(self.window.end).saturating_sub(during.start.max(self.window.start));
+        if visible * SPANS_MAX >= self.window.end - self.window.start {
+            self.lanes.span(lane, during, chip);
+        }
+    }
+}
+
+/// Rounds up to 1, 2 or 5 times a power of ten.
+pub(crate) fn round_up(value: u64) -> u64 {
+    let power = 10_u64.pow(value.max(1).ilog10());
+    [power, 2 * power, 5 * power].into_iter().find(|round| *round >= value).unwrap_or(10 * power)
+}
+
+/// Returns a time in milliseconds, with a decimal only if it has one.
+pub(crate) fn duration(time: Time) -> Text {
+    let (whole, tenths) = (time / MS, time % MS / 100);
+    Text::plain(if tenths == 0 { format!("{whole} ms") } else { format!("{whole}.{tenths} ms") })
+}

@@ -1,7 +1,8 @@
 //! Renders each node's step and checkpoints, the job's progress, and efficiency by checkpoint interval.
 
-use super::Checkpoints;
 use super::node::{Durable, Message, Node, Task, Timer};
+use super::{Checkpoints, diagram};
+use crate::api::diagram::DiagramContext;
 use crate::api::message_style::StyledMessage;
 use crate::api::metadata::messages;
 use crate::api::metrics;
@@ -11,7 +12,8 @@ use crate::blocks::chart::Chart;
 use crate::blocks::control_nodes::{MASTER, servers};
 use crate::blocks::numbers::{permille, round_to_u64, to_f64};
 use crate::blocks::why::{explanation, obstacles};
-use consistory_kernel::{ProcessId, Time, World};
+use consistory_kernel::{ProcessId, Time, Violation, World};
+use consistory_scene::diagram::{Alert, Diagram};
 use consistory_scene::{
     Board, Card, Cell, Curve, Emphasis, Explanation, LineStyle, QuorumProgress, Sign, Strip, Subject, Text, Tone,
     Widget,
@@ -54,6 +56,18 @@ impl Render for Checkpoints {
 
     fn stored(disk: &Rc<Durable>) -> Option<Strip> {
         Some(strip(disk, 0))
+    }
+
+    fn diagram(cx: &DiagramContext<'_, Self>) -> Option<Diagram> {
+        Some(diagram::diagram(cx))
+    }
+
+    fn message_label(_: &World<Self>, message: &Message) -> Option<Text> {
+        diagram::message_label(message)
+    }
+
+    fn violation(world: &World<Self>, violation: &Violation) -> Option<Alert> {
+        diagram::violation(world, violation)
     }
 
     fn glyph(message: &Message) -> Glyph {
@@ -121,26 +135,24 @@ pub(super) fn young_interval(world: &World<Checkpoints>) -> Option<u64> {
     )
 }
 
+/// Returns the expected share of useful time, in thousandths, with a checkpoint after every `steps` steps.
+pub(super) fn expected_useful_fraction(world: &World<Checkpoints>, steps: u64) -> Option<u64> {
+    let (work, job_mtbf) = (steps * world.config().work, job_mtbf(world)?);
+    let failures = libm::exp(to_f64(work + world.config().cost) / job_mtbf) - 1.0;
+    Some(round_to_u64(1_000.0 * to_f64(work) / job_mtbf / failures))
+}
+
 fn chart(world: &World<Checkpoints>) -> Option<Widget> {
-    let (config, job_mtbf) = (world.config(), job_mtbf(world)?);
+    let config = world.config();
     let mut chart = Chart::new(
         Text::key("checkpoints.says.chart"),
         ((4 * young_interval(world)?).max(config.every.into()), 1_000),
         [Chart::count, Chart::share],
     );
-    let expected = |steps: u64| {
-        (
-            steps,
-            round_to_u64(
-                1_000.0 * to_f64(steps * config.work)
-                    / job_mtbf
-                    / (libm::exp(to_f64(steps * config.work + config.cost) / job_mtbf) - 1.0),
-            ),
-        )
-    };
+    let expected = |steps: u64| Some((steps, expected_useful_fraction(world, steps)?));
     chart.line(
         LineStyle::Dashed,
-        &(1..=40).map(|part| expected((chart.right() * part).div_ceil(40))).collect::<Vec<_>>(),
+        &(1..=40).filter_map(|part| expected((chart.right() * part).div_ceil(40))).collect::<Vec<_>>(),
     );
     chart.line(LineStyle::Dots, &[(config.every.into(), useful_fraction(world)?)]);
     Some(chart.into_widget())

@@ -48,6 +48,28 @@ checkpoints.role.waits: { en: "Waiting", zh: "等待中" }
 checkpoints.cells: { en: "Checkpoints on this worker's disk. Dashed: tentative, not known to be complete.", zh: "该节点磁盘上的检查点。虚线：暂定，尚不知是否全部完成。" }
 checkpoints.says.chart: { en: "Useful time against checkpoint interval. Dashed: theory, ignoring message latency. Dot: this run.", zh: "有效时间占比随检查点间隔的变化。虚线：不计消息耗时的理论值；圆点：此次模拟。" }
 
+# Diagram
+checkpoints.diagram.step: { en: "step", zh: "计算步骤" }
+checkpoints.diagram.checkpoint: { en: "checkpoint", zh: "检查点" }
+checkpoints.diagram.incomplete: { en: "incomplete", zh: "未完成的检查点" }
+checkpoints.diagram.lost: { en: "lost work", zh: "丢失的计算" }
+checkpoints.diagram.recovery_line: { en: "recovery line", zh: "恢复线" }
+checkpoints.diagram.complete: { en: "checkpoint %{count} complete", zh: "检查点 %{count} 完成" }
+checkpoints.diagram.rollback: { en: "roll back to %{count}", zh: "回滚到第 %{count} 步" }
+checkpoints.diagram.crash: { en: "crash", zh: "故障" }
+checkpoints.diagram.down: { en: "down", zh: "停机" }
+checkpoints.diagram.paused: { en: "paused", zh: "暂停" }
+checkpoints.diagram.chart: { en: "Useful time by interval", zh: "有效时间占比与检查点间隔" }
+checkpoints.diagram.steps: { en: "%{count} steps", zh: "%{count} 步" }
+checkpoints.diagram.young: { en: "Young's optimum: %{count}", zh: "Young 最佳间隔：%{count}" }
+checkpoints.diagram.this_run: { en: "this run: %{count}%", zh: "此次模拟：%{count}%" }
+checkpoints.diagram.note.safe: { en: "The recovery line is at step %{count}. A failure now would lose no completed step.", zh: "恢复线位于第 %{count} 步。若现在发生故障，不会丢失已完成的步骤。" }
+checkpoints.diagram.note.at_risk: { en: "A failure now would roll all workers back to step %{step}, and each would lose %{time} of completed steps.", zh: "若现在发生故障，所有工作节点将回滚到第 %{step} 步，各丢失 %{time} 已完成的计算。" }
+checkpoints.diagram.note.failed: { en: "%{node} has lost its state, so all workers must roll back to step %{step}. Each will lose %{time} of completed steps.", zh: "%{node} 丢失了状态，所有工作节点都必须回滚到第 %{step} 步，各丢失 %{time} 已完成的计算。" }
+checkpoints.diagram.note.rolled_back: { en: "The master rolls all workers back to step %{step}. Each loses %{time} of completed steps, and any work on step %{next}.", zh: "主控节点让所有工作节点回滚到第 %{step} 步，各丢失 %{time} 已完成的计算，以及第 %{next} 步已做的部分。" }
+checkpoints.diagram.violation.missing: { en: "%{node} no longer has the last complete checkpoint, that of step %{count}.", zh: "%{node} 已没有最近一个完整的检查点（第 %{count} 步）。" }
+checkpoints.diagram.violation.result: { en: "The result of step %{count} differs from that of a run without failures.", zh: "第 %{count} 步的结果与没有故障时不同。" }
+
 # Global rollback
 checkpoints.all-go-back.title: { en: "Global rollback", zh: "全局回滚" }
 checkpoints.all-go-back.summary: { en: "One failure discards all work since the last checkpoint, even on healthy workers.", zh: "一个故障会使上个检查点之后的计算全部丢失，正常的工作节点也不例外。" }
@@ -66,5 +88,5 @@ checkpoints.half-written.say.end: { en: "Every worker still has the checkpoint o
 # Optimal checkpoint interval
 checkpoints.how-often.title: { en: "Optimal checkpoint interval", zh: "最佳检查点间隔" }
 checkpoints.how-often.summary: { en: "With random worker failures, Young's formula balances checkpoint overhead against lost work.", zh: "工作节点随机故障时，Young 公式在检查点开销与丢失的计算之间取得平衡。" }
-checkpoints.how-often.hint: { en: "Look at the curve under Progress. Then, in Parameters, apply Young's interval from the start.", zh: "在“进度”中查看曲线，再在“参数”中填入 Young 公式给出的间隔并从头应用。" }
+checkpoints.how-often.hint: { en: "In Parameters, apply Young's interval from the start.", zh: "在“参数”中填入 Young 公式给出的间隔并从头应用。" }
 checkpoints.how-often.say.end: { en: "With a checkpoint after every step, only 44 percent of the time is useful work. Young's formula, √(2 × checkpoint cost × cluster MTBF), gives an interval of 7 steps.", zh: "每一步都写检查点时，只有 44％ 的时间用于有效计算。按 Young 公式 √(2 × 检查点开销 × 集群的平均故障间隔)，间隔应为 7 步。" }

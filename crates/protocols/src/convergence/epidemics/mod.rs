@@ -9,6 +9,7 @@
 //! stopping rules, [`topology`] the topologies, and [`theory`] the analytical model. [`properties`] checks and
 //! measures a run, `oracle` checks its outcome, [`mutants`] lists the deliberate bugs, and `view` renders it.
 
+mod diagram;
 mod gossip;
 pub mod item;
 pub mod message;

@@ -53,7 +53,7 @@ pub struct Update {
 
 impl Update {
     /// Returns whether `node` has ever received the update.
-    fn was_received_by(&self, node: ProcessId) -> bool {
+    pub(super) fn was_received_by(&self, node: ProcessId) -> bool {
         self.count > 0 && (self.receivers == NodeBitSet::default() || self.receivers.contains(node))
     }
 }

@@ -1,10 +1,12 @@
 //! Renders node cards, large-cluster markers, message glyphs, inspector fields and the infection curve.
 
+use super::diagram::State;
 use super::item::{Item, StoredItem};
 use super::message::Message;
 use super::node::Node;
 use super::topology::Topology;
-use super::{Dissemination, Epidemics, Rounds, theory, why};
+use super::{Dissemination, Epidemics, Rounds, diagram, theory, why};
+use crate::api::diagram::DiagramContext;
 use crate::api::message_style::StyledMessage;
 use crate::api::metadata::messages;
 use crate::api::spec::{Glyph, Render, process_name};
@@ -13,10 +15,11 @@ use crate::blocks::kv::Key;
 use crate::blocks::replica_table;
 use crate::blocks::statistics::NodeBitSet;
 use crate::blocks::why::number;
-use consistory_kernel::{ChoiceEnum, ProcessId, Time, World};
+use consistory_kernel::{ChoiceEnum, ProcessId, Time, Violation, World};
+use consistory_scene::diagram::{Alert, Diagram};
 use consistory_scene::{
-    Arg, Board, Card, Cell, ColourScheme, Curve, Emphasis, Explanation, Field, NodeGlyph, NodeStyle, QuorumProgress,
-    Sign, Subject, Text, TimerArc, Tone,
+    Arg, Board, Card, Cell, ColourScheme, Curve, Emphasis, Explanation, Field, LARGE_CLUSTER_MIN, NodeGlyph, NodeStyle,
+    QuorumProgress, Sign, Subject, Text, TimerArc, Tone,
 };
 
 /// Indices into `LOOKS`.
@@ -65,9 +68,11 @@ impl Render for Epidemics {
         let config = world.config();
         let counts = config.spread == Dissemination::Rumour && config.stop == super::StopRule::Counter && config.k > 1;
         let rumour = node.rumours.iter().max_by_key(|rumour| rumour.stamp).filter(|_| counts);
+        // The diagram's cards have no room for the role. A large cluster has no diagram.
+        let state = (world.node_count() < LARGE_CLUSTER_MIN).then(|| State::of(world, id)).flatten();
         Card {
-            tone: newest.map_or(Tone::Neutral, |known| tone(world, &known.item)),
-            badge: heard.unwrap_or_else(|| Text::plain("")),
+            tone: state.map(State::tone).or(newest.map(|known| tone(world, &known.item))).unwrap_or_default(),
+            badge: state.map(|state| Text::plain(state.letter())).or(heard).unwrap_or_else(|| Text::plain("")),
             timer: timer(world, id),
             // The counter's progress towards losing interest.
             dots: rumour.map(|rumour| {
@@ -137,6 +142,18 @@ impl Render for Epidemics {
         }
         thread.reverse();
         thread
+    }
+
+    fn diagram(cx: &DiagramContext<'_, Self>) -> Option<Diagram> {
+        Some(diagram::diagram(cx))
+    }
+
+    fn message_label(_: &World<Self>, message: &Message) -> Option<Text> {
+        diagram::message_label(message)
+    }
+
+    fn violation(world: &World<Self>, violation: &Violation) -> Option<Alert> {
+        diagram::violation(world, violation)
     }
 
     fn glyph(message: &Message) -> Glyph {

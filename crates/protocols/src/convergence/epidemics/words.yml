@@ -112,6 +112,26 @@ epidemics.why.rule.flood: { en: "A node forwards each new update once to all its
 epidemics.why.rule.read: { en: "A node serves a read immediately from its local data.", zh: "节点立即用本地数据响应读请求。" }
 epidemics.why.rule.write: { en: "A node acknowledges a write as soon as it is on its own disk, without waiting for other nodes.", zh: "写入在本节点落盘后立即得到确认，不等待其他节点。" }
 
+# Diagram
+epidemics.diagram.unaware: { en: "Not heard:", zh: "尚未收到：" }
+epidemics.diagram.none: { en: "none", zh: "无" }
+epidemics.diagram.stale: { en: "%{node} (%{value})", zh: "%{node}（%{value}）" }
+epidemics.diagram.deletion: { en: "“delete %{key}”", zh: "“删除 %{key}”" }
+epidemics.diagram.curve: { en: "Nodes that have received %{update}", zh: "已收到 %{update} 的节点数" }
+epidemics.diagram.no_update: { en: "Nodes that have received an update", zh: "已收到更新的节点数" }
+epidemics.diagram.theory: { en: "dashed: theory", zh: "虚线：理论值" }
+epidemics.diagram.this_run: { en: "this run: %{count}", zh: "此次模拟：%{count}" }
+epidemics.diagram.note.idle: { en: "No update has been written yet. A client's write makes one node infective.", zh: "还没有写入任何更新。客户端的写入会使一个节点成为已感染节点。" }
+epidemics.diagram.note.can: { en: "%{update} has not reached %{count} of %{total} nodes. It still can, as long as some node is infective.", zh: "%{total} 个节点中有 %{count} 个尚未收到 %{update}。只要还有已感染节点，它们就仍有机会收到。" }
+epidemics.diagram.note.will: { en: "%{update} has not reached %{count} of %{total} nodes. It will, because anti-entropy never stops.", zh: "%{total} 个节点中有 %{count} 个尚未收到 %{update}。反熵永不停止，因此它们终将收到。" }
+epidemics.diagram.note.cut_off: { en: "%{update} has not reached %{count} of %{total} nodes. For now, %{cut} cannot hear it: crashed, or cut off from every infective node.", zh: "%{total} 个节点中有 %{count} 个尚未收到 %{update}，其中 %{cut} 个暂时收不到：已崩溃，或与所有已感染节点断开。" }
+epidemics.diagram.note.residue: { en: "No node is infective. Without anti-entropy, %{update} will never reach the other %{count} of %{total} nodes: the residue.", zh: "已没有节点在传播。若不使用反熵，%{total} 个节点中剩下的 %{count} 个永远收不到 %{update}：这就是残留。" }
+epidemics.diagram.note.expired: { en: "No live node has the death certificate of %{key} any more, so nothing stops the old value from spreading.", zh: "在线节点都已没有 %{key} 的死亡证明，因此无法阻止旧值再次传播。" }
+epidemics.diagram.note.redundant: { en: "Every node has %{update}. The infective nodes cannot know that, so they keep spreading it.", zh: "所有节点都已收到 %{update}。已感染节点无从得知这一点，因此仍在传播。" }
+epidemics.diagram.note.done: { en: "Every node has received %{update}, and no node spreads it any more.", zh: "所有节点都已收到 %{update}，且都已停止传播。" }
+epidemics.diagram.violation.older: { en: "%{node} replaced a newer version with the older %{update}.", zh: "%{node} 用较旧的 %{update} 替换了较新的版本。" }
+epidemics.diagram.violation.unwritten: { en: "%{node} stored %{update} with the timestamp of a different value.", zh: "%{node} 存储了 %{update}，时间戳却属于另一个值。" }
+
 # Rumour mongering
 epidemics.rumour.title: { en: "Rumour mongering", zh: "谣言传播" }
 epidemics.rumour.summary: { en: "An update spreads through nine nodes as each infective node pushes it to one random peer per round.", zh: "已感染节点每轮把更新推送给一个随机节点，更新由此传遍九个节点。" }

@@ -1,0 +1,272 @@
+//! The latest update as an epidemic: who infected whom, the susceptible, infective and removed nodes, and the curve
+//! against theory.
+
+use super::item::{Item, Timestamp};
+use super::message::Message;
+use super::node::MonitorEvent;
+use super::properties::Update;
+use super::{Dissemination, Epidemics, Rounds, properties, theory};
+use crate::api::diagram::DiagramContext;
+use crate::api::message_style::StyledMessage;
+use crate::blocks::cards::count_badge;
+use crate::blocks::kv::Key;
+use crate::blocks::timeline_diagram::{duration, round_up};
+use crate::blocks::why::{node_text, nodes, number};
+use consistory_kernel::{Body, ProcessId, ProcessStatus, Time, Violation, World};
+use consistory_scene::diagram::{Alert, Arrow, Block, CardDetail, Chart, Chip, Chips, Diagram, Frame, Label, Stroke};
+use consistory_scene::{Arg, Subject, Text, Tone};
+
+/// The least length of the chart's time axis, in rounds.
+const ROUNDS_MIN: u64 = 10;
+
+/// A node's state with respect to the latest update.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub(super) enum State {
+    Susceptible,
+    Infective,
+    Removed,
+}
+
+impl State {
+    /// Returns the state of a node, which may be down, or `None` if it is not a member.
+    pub(super) fn of(world: &World<Epidemics>, id: ProcessId) -> Option<Self> {
+        world.process(id).filter(|process| process.status != ProcessStatus::Absent)?;
+        let Some(((key, stamp), update)) = world.monitor().newest() else { return Some(Self::Susceptible) };
+        let is_spreading = || match world.config().spread {
+            Dissemination::AntiEntropy => world.node(id).is_some(),
+            Dissemination::Rumour => {
+                world.node(id).is_some_and(|node| node.rumours.iter().any(|rumour| rumour.key == key))
+            }
+            Dissemination::DirectMail | Dissemination::Flood => carriers(world, stamp).any(|(from, _)| from == id),
+        };
+        Some(match stored(world, id, key) {
+            Some(item) if item.stamp >= stamp && is_spreading() => Self::Infective,
+            Some(item) if item.stamp >= stamp => Self::Removed,
+            // The node has discarded the death certificate.
+            None if update.value.is_none() && update.was_received_by(id) => Self::Removed,
+            _ => Self::Susceptible,
+        })
+    }
+
+    pub(super) fn letter(self) -> &'static str {
+        ["S", "I", "R"][self as usize]
+    }
+
+    pub(super) fn tone(self) -> Tone {
+        [Tone::Neutral, Tone::Epoch(2), Tone::Epoch(1)][self as usize]
+    }
+}
+
+fn stored(world: &World<Epidemics>, id: ProcessId, key: Key) -> Option<Item> {
+    match world.node(id) {
+        Some(node) => node.get(key).map(|known| known.item),
+        None => world.disk(id)?.items.iter().find(|item| item.key == key).copied(),
+    }
+}
+
+/// Returns the sender and the recipient of each message in flight that carries an update.
+fn carriers(world: &World<Epidemics>, stamp: Timestamp) -> impl Iterator<Item = (ProcessId, ProcessId)> {
+    world.flights().filter_map(move |flight| {
+        let Body::Peer { message, .. } = &flight.body else { return None };
+        message.get::<Message>().items().iter().any(|item| item.stamp == stamp).then_some((flight.from, flight.to))
+    })
+}
+
+fn assignment(key: Key, value: Option<i64>) -> String {
+    value.map_or_else(|| format!("{key} †"), |value| format!("{key} = {value}"))
+}
+
+/// Names an update in a sentence.
+fn update_name(key: Key, update: &Update) -> Arg {
+    if update.value.is_some() {
+        return Arg::Plain(assignment(key, update.value));
+    }
+    Arg::Text(Box::new(Text::key("epidemics.diagram.deletion").with("key", Arg::Plain(key.to_string()))))
+}
+
+/// The members by state.
+struct Population<'a> {
+    world: &'a World<Epidemics>,
+    states: Vec<(ProcessId, State)>,
+}
+
+pub(super) fn diagram(cx: &DiagramContext<'_, Epidemics>) -> Diagram {
+    let world = cx.world;
+    let states = nodes(world).filter_map(|id| Some((id, State::of(world, id)?))).collect();
+    let population = Population { world, states };
+    let compartments = [
+        (State::Susceptible, "epidemics.role.not_heard"),
+        (State::Infective, "epidemics.role.spreads"),
+        (State::Removed, "epidemics.role.knows"),
+    ];
+    let compartment = |(state, title): (State, &'static str)| {
+        let count = Label::large(Text::plain(format!("{} = {}", state.letter(), population.with(state).count())));
+        Frame::titled(state.letter(), Text::key(title), Block::of(count.tone(state.tone())).width(11))
+            .tone(state.tone())
+    };
+    let now = cx.steps().next().map_or(0, |step| step.record.time);
+    let summary = Block::column([
+        Block::row(compartments.map(compartment)),
+        Block::of(population.unaware()),
+        Block::of(chart(world, now)),
+    ]);
+    let root = Block::row([Block::column([Block::cluster(), Block::clients()]), summary.width(44)]);
+    let transitions = [("S", "I"), ("I", "R")].map(|(from, to)| Arrow::new(from, to, Stroke::thin(Tone::Neutral)));
+    let (note, tone) = population.note();
+    Diagram::new(root).cards(CardDetail::Name).arrows(transitions).arrows(infections(world)).toned_note(note, tone)
+}
+
+/// Returns an arrow to each node from the one that gave it the latest update.
+fn infections(world: &World<Epidemics>) -> Vec<Arrow> {
+    let Some(((key, stamp), _)) = world.monitor().newest() else { return Vec::new() };
+    let arrow = |id| {
+        let known = world.node(id)?.get(key).filter(|known| known.item.stamp == stamp)?;
+        Some(Arrow::new(known.from?, id, Stroke::thin(State::Removed.tone())))
+    };
+    nodes(world).filter_map(arrow).collect()
+}
+
+impl Population<'_> {
+    fn with(&self, state: State) -> impl Iterator<Item = ProcessId> {
+        self.states.iter().filter(move |(_, own)| *own == state).map(|(id, _)| *id)
+    }
+
+    /// Lists the susceptible nodes, with the older value that each has.
+    fn unaware(&self) -> Chips {
+        let key = self.world.monitor().newest().map(|((key, _), _)| key);
+        let chip = |id| {
+            let chip = match key.and_then(|key| stored(self.world, id, key)) {
+                Some(item) => {
+                    let value = Arg::Plain(assignment(item.key, item.value));
+                    Chip::new(node_text("epidemics.diagram.stale", id).with("value", value))
+                }
+                None => Chip::new(crate::blocks::cards::process_text(id)),
+            };
+            if self.world.node(id).is_some() { chip } else { chip.faint() }.subject(Subject::Node(id))
+        };
+        let chips = Chips::new("unaware", self.with(State::Susceptible).map(chip));
+        chips.heading(Text::key("epidemics.diagram.unaware")).when_empty(Text::key("epidemics.diagram.none"))
+    }
+
+    /// Counts the susceptible nodes that an infective node or a message in flight can still reach, directly or not.
+    fn count_reachable(&self, stamp: Timestamp) -> usize {
+        let (world, spread) = (self.world, self.world.config().spread);
+        let mut waiting: Vec<ProcessId> =
+            self.with(State::Susceptible).filter(|id| world.node(*id).is_some()).collect();
+        let (total, mut sources) = (waiting.len(), Vec::new());
+        for (from, to) in carriers(world, stamp) {
+            sources.extend(waiting.extract_if(.., |id| *id == to && world.network().can_reach(from, to)));
+        }
+        match spread {
+            Dissemination::Rumour | Dissemination::AntiEntropy => sources.extend(self.with(State::Infective)),
+            Dissemination::DirectMail => sources.clear(),
+            Dissemination::Flood => {}
+        }
+        while let Some(source) = sources.pop() {
+            let peers = world.config().peers.peers_of(source, world.node_count());
+            let peers: Vec<ProcessId> = peers.filter(|peer| world.network().can_reach(source, *peer)).collect();
+            sources.extend(waiting.extract_if(.., |id| peers.binary_search(id).is_ok()));
+        }
+        total - waiting.len()
+    }
+
+    fn note(&self) -> (Text, Tone) {
+        let Some(((key, stamp), update)) = self.world.monitor().newest() else {
+            return (Text::key("epidemics.diagram.note.idle"), Tone::Neutral);
+        };
+        let (unaware, infective) = (self.with(State::Susceptible).count(), self.with(State::Infective).count());
+        let is_anti_entropy = self.world.config().spread == Dissemination::AntiEntropy;
+        let reachable = self.count_reachable(stamp);
+        let (sentence, tone) = match (unaware, infective) {
+            (0, 0) => ("epidemics.diagram.note.done", Tone::Neutral),
+            (0, _) => ("epidemics.diagram.note.redundant", Tone::Neutral),
+            _ if reachable == unaware && is_anti_entropy => ("epidemics.diagram.note.will", Tone::Neutral),
+            _ if reachable == unaware => ("epidemics.diagram.note.can", Tone::Neutral),
+            (_, 0) if update.value.is_none() && is_anti_entropy => ("epidemics.diagram.note.expired", Tone::Bad),
+            (_, 0) if reachable == 0 && !is_anti_entropy => ("epidemics.diagram.note.residue", Tone::Bad),
+            _ => ("epidemics.diagram.note.cut_off", Tone::Neutral),
+        };
+        let text = Text::key(sentence).with("update", update_name(key, update));
+        let text = text.with("key", Arg::Plain(key.to_string())).with("count", number(unaware));
+        (text.with("cut", number(unaware - reachable)).with("total", number(self.states.len())), tone)
+    }
+}
+
+/// Draws the number of nodes that have received the latest update, against the mean-field model if one applies.
+fn chart(world: &World<Epidemics>, now: Time) -> Chart {
+    let (config, newest) = (world.config(), world.monitor().newest());
+    let has_rounds = matches!(config.spread, Dissemination::Rumour | Dissemination::AntiEntropy);
+    let is_synchronous = has_rounds && config.rounds == Rounds::Synchronous;
+    let written_at = newest.map_or(0, |(_, update)| update.written_at);
+    let origin = if is_synchronous { written_at - written_at % config.every } else { written_at };
+    // With rounds, the axis counts thousandths of a round.
+    let along = |time: Time| if has_rounds { time * 1_000 / config.every } else { time };
+    let mut expected: Vec<(u64, u64)> = theory::expected(config, world.members())
+        .into_iter()
+        .map(|(time, count)| (along(time), count.into()))
+        .collect();
+    // The model's counts are rounded, which would show as plateaus.
+    expected.dedup_by_key(|(_, count)| *count);
+    let measured =
+        newest.map_or(Vec::new(), |(_, update)| staircase(update, |time| along(time.saturating_sub(origin))));
+    let last = measured.last().map_or(0, |(x, _)| *x);
+    let (end, format): (u64, fn(u64) -> Text) = if has_rounds {
+        let rounds = last.max(expected.last().map_or(0, |(x, _)| *x)).div_ceil(1_000).next_multiple_of(ROUNDS_MIN);
+        (1_000 * rounds.max(ROUNDS_MIN), |x| Text::key("epidemics.round").with("round", number(x / 1_000)))
+    } else {
+        (round_up(last.max(config.every)), duration)
+    };
+    let title = newest.map_or(Text::key("epidemics.diagram.no_update"), |((key, _), update)| {
+        Text::key("epidemics.diagram.curve").with("update", update_name(key, update))
+    });
+    let ends = (end, u64::from(world.node_count()));
+    let mut chart = Chart::new("curve", title, ends, [format, |count| Text::plain(count.to_string())]);
+    if let Some(&(_, limit)) = expected.last() {
+        // With synchronous rounds, each of the model's counts holds for a whole round, so it is drawn in its middle.
+        let shift = if is_synchronous { 500 } else { 0 };
+        let points = expected.iter().map(|(x, count)| (x + shift, *count)).chain([(end, limit)]);
+        chart.line(Stroke::thin(Tone::Neutral).dashed(), points);
+        chart.label((end, 0), Text::key("epidemics.diagram.theory"));
+    }
+    if let Some(&(_, count)) = measured.last() {
+        let (present, tone) = ((along(now.saturating_sub(origin)).max(last), count), State::Removed.tone());
+        chart.line(Stroke::thick(tone), measured.into_iter().chain([present]));
+        chart.dot(tone, present);
+        chart.label(present, Chip::from(count_badge("epidemics.diagram.this_run", count)).tone(tone).strong());
+    }
+    chart
+}
+
+/// Returns the corners of an update's curve, which is constant between receipts.
+fn staircase(update: &Update, along: impl Fn(Time) -> u64) -> Vec<(u64, u64)> {
+    let (mut corners, mut before) = (Vec::new(), 0);
+    for (time, count) in update.curve.points() {
+        corners.extend([(along(*time), before), (along(*time), u64::from(*count))]);
+        before = u64::from(*count);
+    }
+    corners
+}
+
+pub(super) fn message_label(message: &Message) -> Option<Text> {
+    if let Message::Feedback { heard } = message {
+        let is_new = heard.iter().any(|(.., was_new)| *was_new);
+        return Some(Text::key(if is_new { "epidemics.news" } else { "epidemics.no_news" }));
+    }
+    let (first, rest) = message.items().split_first()?;
+    let more = if rest.is_empty() { "" } else { ", …" };
+    Some(Text::plain(format!("{}({}{more})", message.look().name, assignment(first.key, first.value))))
+}
+
+pub(super) fn violation(world: &World<Epidemics>, violation: &Violation) -> Option<Alert> {
+    let id = *violation.nodes.first()?;
+    world.node(id)?.deeds.iter().find_map(|event| {
+        let MonitorEvent::Heard(item, before) = event else { return None };
+        let written = world.monitor().updates.get(&(item.key, item.stamp)).map(|update| update.value);
+        let key = match violation.property {
+            properties::NEVER_OLDER if *before > Some(item.stamp) => "epidemics.diagram.violation.older",
+            properties::ONLY_WRITTEN if written != Some(item.value) => "epidemics.diagram.violation.unwritten",
+            _ => return None,
+        };
+        Some(Alert::new(node_text(key, id).with("update", Arg::Plain(assignment(item.key, item.value)))))
+    })
+}

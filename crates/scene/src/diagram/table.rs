@@ -26,6 +26,7 @@ pub struct Table {
     rows: Vec<Row>,
     elastic: Range<usize>,
     when_empty: Option<Text>,
+    narrower: Option<Box<Self>>,
 }
 
 #[derive(Clone, Debug, PartialEq)]
@@ -40,7 +41,7 @@ impl Table {
     /// Row `r` has the key `{key}/{r}`, and its cell in column `c` has `{key}/{r}/{c}` unless it has its own.
     pub fn new(key: impl Into<String>, headings: impl IntoIterator<Item = Text>) -> Self {
         let headings = headings.into_iter().map(|text| Chip::from(text).tone(Tone::Muted)).collect();
-        Self { key: key.into(), headings, rows: Vec::new(), elastic: 0..0, when_empty: None }
+        Self { key: key.into(), headings, rows: Vec::new(), elastic: 0..0, when_empty: None, narrower: None }
     }
 
     /// Adds a row. A cell may be `None`.
@@ -67,6 +68,12 @@ impl Table {
         Self { when_empty: Some(text), ..self }
     }
 
+    /// Shows `narrower` instead whenever not all columns fit, such as the same rows with shorter texts.
+    #[must_use]
+    pub fn or_narrower(self, narrower: Self) -> Self {
+        Self { narrower: Some(Box::new(narrower)), ..self }
+    }
+
     fn column_count(&self) -> usize {
         self.rows.iter().map(|row| row.cells.len()).fold(self.headings.len(), usize::max)
     }
@@ -79,19 +86,23 @@ impl Table {
         self.rows.iter().filter_map(move |row| row.cells.get(column)?.as_ref())
     }
 
-    /// Returns the columns that are shown, from left to right.
-    fn columns(&self, canvas: &Canvas<'_>, rect: Rect) -> Vec<Column> {
+    /// Returns all columns at their natural widths.
+    fn measure(&self, canvas: &Canvas<'_>) -> Vec<Column> {
         let measure = |index: usize| {
-            let widths = self.cells(index).chain(self.headings.get(index)).map(|chip| chip.natural_width(canvas));
             let is_boxed = self.elastic.contains(&index) || self.cells(index).any(|chip| !chip.is_bare());
-            let width = widths.fold(if is_boxed { CHIP_HEIGHT } else { 0.0 }, f64::max);
+            let heading = self.headings.get(index).map_or(0.0, |chip| chip.natural_width(canvas));
+            // Columns of boxes almost touch, so their headings need a gap of their own.
+            let least = if self.elastic.contains(&index) { heading + GAP.0 - BOX_GAP } else { heading };
+            let least = if is_boxed { least.max(CHIP_HEIGHT) } else { least };
+            let width = self.cells(index).map(|chip| chip.natural_width(canvas)).fold(least, f64::max);
             Column { index, left: 0.0, width, is_boxed, is_bar: self.cells(index).any(Chip::is_bar) }
         };
-        let mut columns: Vec<Column> = (0..self.column_count()).map(measure).collect();
-        let total = |columns: &[Column], gap: f64| {
-            let gaps: f64 = columns.windows(2).map(|pair| pair[0].gap_to(&pair[1], gap)).sum();
-            gaps + columns.iter().map(|column| column.width).sum::<f64>()
-        };
+        (0..self.column_count()).map(measure).collect()
+    }
+
+    /// Returns the columns that are shown, from left to right.
+    fn columns(&self, canvas: &Canvas<'_>, rect: Rect) -> Vec<Column> {
+        let mut columns = self.measure(canvas);
         let room = rect.width - GAP.0;
         for _ in 1..self.elastic.len() {
             if total(&columns, GAP.0) > room && self.elastic.start < columns.len() {
@@ -149,6 +160,12 @@ struct Column {
     is_bar: bool,
 }
 
+/// Returns the width of columns with this gap between those that are not both boxed.
+fn total(columns: &[Column], gap: f64) -> f64 {
+    let gaps: f64 = columns.windows(2).map(|pair| pair[0].gap_to(&pair[1], gap)).sum();
+    gaps + columns.iter().map(|column| column.width).sum::<f64>()
+}
+
 impl Column {
     fn gap_to(&self, next: &Self, gap: f64) -> f64 {
         if self.is_boxed && next.is_boxed { BOX_GAP } else { gap }
@@ -175,6 +192,11 @@ impl Element for Table {
     }
 
     fn paint(&self, canvas: &mut Canvas<'_>, rect: Rect) {
+        if let Some(narrower) = &self.narrower
+            && total(&self.measure(canvas), GAP.0) > rect.width - GAP.0
+        {
+            return narrower.paint(canvas, rect);
+        }
         let columns = self.columns(canvas, rect);
         let (Some(first), Some(last)) = (columns.first(), columns.last()) else { return };
         let (left, width) = (first.left - GAP.0 / 2.0, last.left + last.width - first.left + GAP.0);

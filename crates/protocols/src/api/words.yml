@@ -68,8 +68,18 @@ diagram.violated_at: { en: "%{property} violated at %{time}.", zh: "“%{propert
 diagram.response: { en: "response", zh: "响应" }
 diagram.redirect: { en: "redirect", zh: "重定向" }
 diagram.rejection: { en: "rejected", zh: "被拒绝" }
+diagram.log.uncommitted: { en: "The leader has committed up to index %{commit}. Entry %{index} is stored on %{nodes}; a quorum of %{quorum} must acknowledge it.", zh: "领导者已提交至索引 %{commit}。条目 %{index} 存储在 %{nodes} 上，需要 %{quorum} 个节点确认。" }
+diagram.log.nothing_committed: { en: "The leader knows of no committed entry. Entry %{index} is stored on %{nodes}; a quorum of %{quorum} must acknowledge it.", zh: "领导者尚不知道任何已提交的条目。条目 %{index} 存储在 %{nodes} 上，需要 %{quorum} 个节点确认。" }
+diagram.log.numbered: { en: "%{number}: %{text}", zh: "%{number}: %{text}" }
+diagram.log.heading: { en: "%{text}:", zh: "%{text}：" }
+diagram.log.tally: { en: "has %{count}, needs %{needed}", zh: "已有 %{count}，需要 %{needed}" }
+diagram.log.none: { en: "none", zh: "无" }
+diagram.log.lease: { en: "Lease", zh: "租约" }
+diagram.log.lease_valid: { en: "%{node}: valid", zh: "%{node}：有效" }
+diagram.log.lease_invalid: { en: "%{node}: not held", zh: "%{node}：未持有" }
+diagram.log.grantors: { en: "granted by %{nodes}", zh: "%{nodes} 已授予" }
+diagram.log.stale_read: { en: "%{node} served a read from its state at index %{index}, which lacks an acknowledged write.", zh: "%{node} 用截至索引 %{index} 的状态响应了读请求，其中缺少已确认的写入。" }
 diagram.log.committed: { en: "The leader has committed up to index %{index}. That entry is stored on %{nodes}; a quorum is %{quorum}.", zh: "领导者已提交至索引 %{index}。该条目存储在 %{nodes} 上；法定人数为 %{quorum}。" }
-diagram.log.uncommitted: { en: "The leader has not committed entry %{index} yet. It is stored on %{nodes}; a quorum of %{quorum} must acknowledge it.", zh: "领导者尚未提交条目 %{index}。它存储在 %{nodes} 上；需要 %{quorum} 个节点确认。" }
 feed.broken: { en: "%{property} is violated", zh: "“%{property}”被违反" }
 feed.strays: { en: "This run has diverged from the scenario, so the walkthrough ends here.", zh: "此次模拟已偏离场景：讲解到此为止。" }
 feed.booted: { en: "%{node} starts", zh: "%{node} 启动" }

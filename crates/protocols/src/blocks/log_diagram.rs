@@ -1,47 +1,91 @@
 //! The diagram of a replicated log: the cluster, and beside it all logs aligned by index.
 
-use crate::blocks::why::{nodes, number};
-use consistory_kernel::{AnyWorld, ProcessId};
-use consistory_scene::diagram::{Block, Chip, Diagram, Label, Table};
+use crate::api::spec::{Spec, names_of};
+use crate::blocks::kv::{Store, Value};
+use crate::blocks::why::{comma_list, node_text, nodes, number};
+use consistory_kernel::{AnyWorld, ProcessId, World};
+use consistory_scene::diagram::{Alert, Block, Chip, Chips, Diagram, Frame, Label, Table};
 use consistory_scene::{Arg, Cell, Matrix, MatrixRow, Subject, Text, Tone};
 
 /// The width that the table reserves, in digits: enough for a phone.
 const WIDTH: u16 = 47;
 /// A ring of more nodes than this is too wide to have the table beside it in an embed, so a grid may replace it.
 const RING_MAX: u16 = 6;
+/// The greatest number of nodes that are named as having granted a lease.
+const GRANTORS_MAX: usize = 4;
+/// The greatest length of a summary of a store, in characters.
+const SUMMARY_MAX: usize = 9;
+
+/// A column to the right of the logs: its heading's key, and a cell per node.
+pub(crate) type Column = (&'static str, Vec<Chip>);
 
 /// Returns the key of a log entry's chip, for alerts.
 pub(crate) fn entry_key(id: ProcessId, index: u32) -> String {
     format!("log/{}/{index}", id.0)
 }
 
-/// Returns the table of the logs, with the leader's row highlighted. `headings` name the matrix's extra columns.
-pub(crate) fn table(matrix: &Matrix, headings: &[&'static str], leader: Option<(ProcessId, Tone)>) -> Block {
+/// Returns one of the matrix's extra columns.
+pub(crate) fn extra_column(matrix: &Matrix, index: usize, heading: &'static str) -> Column {
+    (heading, matrix.rows.iter().map(|row| Chip::plain(&row.extra[index]).bare()).collect())
+}
+
+/// Labels an entry with its term, round or epoch.
+pub(crate) fn epoch_label(cell: &Cell) -> Text {
+    Text::plain(&cell.label)
+}
+
+/// Labels an entry with its term, round or epoch and its command. Gaps and other special entries keep their symbol.
+pub(crate) fn command_label(cell: &Cell) -> Text {
+    match cell.label.parse() {
+        Ok(epoch) => numbered(epoch, cell.title.clone()),
+        Err(_) => epoch_label(cell),
+    }
+}
+
+/// Returns a text such as `2: x ← 1`.
+pub(crate) fn numbered(prefix: u32, text: Text) -> Text {
+    Text::key("diagram.log.numbered").with("number", number(prefix)).with("text", Arg::Text(Box::new(text)))
+}
+
+/// Returns the table of the logs, with the leader's row highlighted.
+pub(crate) fn table(
+    matrix: &Matrix,
+    columns: &[Column],
+    leader: Option<(ProcessId, Tone)>,
+    label: fn(&Cell) -> Text,
+) -> Table {
     // A few empty columns show where entries will appear.
     let indices = matrix.first..matrix.first + matrix.columns.max(4);
     let numbers = indices.clone().map(|index| Text::plain(index.to_string()));
-    let headings = [Text::plain("")].into_iter().chain(numbers).chain(headings.iter().copied().map(Text::key));
+    let headings = [Text::plain("")].into_iter().chain(numbers).chain(columns.iter().map(|(key, _)| Text::key(key)));
     let mut table = Table::new("logs", headings).elastic(1..1 + indices.len());
     for row in &matrix.rows {
+        let stored = |cell: &Cell| {
+            let chip = Chip::new(label(cell)).tone(cell.tone).title(cell.title.clone());
+            if cell.committed { chip.solid() } else { chip.dashed() }.subject(Subject::Entry(row.id, cell.index.into()))
+        };
         let entry = |index: u32| {
-            let cell = row.cells.iter().find(|cell| cell.index == index);
-            let chip = cell.map(|cell| Chip::from_cell(cell).subject(Subject::Entry(row.id, index.into())));
+            let chip = row.cells.iter().find(|cell| cell.index == index).map(stored);
             chip.unwrap_or_else(|| Chip::plain("").faint()).key(entry_key(row.id, index))
         };
         let tone = leader.filter(|(id, _)| *id == row.id).map(|(_, tone)| tone);
         let name = Chip::from(row.id).subject(Subject::Node(row.id));
         let name = if tone.is_some() { name.strong() } else { name };
-        let extra = row.extra.iter().map(|value| Chip::plain(value).bare());
+        let extra = columns.iter().map(|(_, cells)| cells[row.id.index()].clone());
         table.push([name].into_iter().chain(indices.clone().map(entry)).chain(extra));
         table.highlight_last(tone);
     }
-    Block::of(table).width(WIDTH)
+    table
 }
 
-/// Returns the diagram of the cluster and its logs. `key` explains the table in one line.
-pub(crate) fn diagram(world: &AnyWorld, table: Block, key: &'static str) -> Diagram {
-    let logs = Block::column([table, Block::of(Label::new(Text::key(key)))]);
-    let beside = |cards: Block| Block::row([Block::column([cards, Block::clients()]).weight(3), logs.clone()]);
+/// Returns the diagram of the cluster and its logs. `key` explains the table in one line, and `details` go below it.
+pub(crate) fn diagram(world: &AnyWorld, table: Table, key: &'static str, details: Option<Block>) -> Diagram {
+    let parts = [Block::of(table), Block::of(Label::new(Text::key(key)))];
+    let logs = Block::column(parts.into_iter().chain(details)).width(WIDTH);
+    // More than two clients wrap below the cluster, instead of displacing the table.
+    let has_many = world.process_ids().count() > usize::from(world.node_count()) + 2;
+    let clients = || if has_many { Block::clients().width(WIDTH) } else { Block::clients() };
+    let beside = |cards: Block| Block::row([Block::column([cards, clients()]).weight(3), logs.clone()]);
     let mut narrow = Block::column([Block::cluster(), Block::clients(), logs.clone()]);
     if world.node_count() > RING_MAX {
         narrow = Block::either(beside(Block::processes(nodes(world)).width(WIDTH)), narrow);
@@ -49,21 +93,102 @@ pub(crate) fn diagram(world: &AnyWorld, table: Block, key: &'static str) -> Diag
     Diagram::new(Block::either(beside(Block::cluster()), narrow))
 }
 
-/// Returns the names of the nodes whose logs have the same entry as `cell`.
-pub(crate) fn holders(matrix: &Matrix, cell: &Cell) -> Vec<String> {
-    let is_same = |other: &Cell| (other.index, &other.label, &other.title) == (cell.index, &cell.label, &cell.title);
-    matrix.rows.iter().filter(|row| row.cells.iter().any(is_same)).map(|row| row.name.clone()).collect()
+/// Returns a box of lists, each on one line. Their number must not change during a run.
+pub(crate) fn details(title: Text, lines: impl IntoIterator<Item = Chips>) -> Block {
+    Frame::titled("details", title, Block::column(lines).width(WIDTH - 2)).into()
 }
 
-/// Says whether the leader's last entry is committed, and which nodes store it.
-pub(crate) fn commit_note(matrix: &Matrix, leader: &MatrixRow, quorum: usize) -> Option<Text> {
+/// Returns a line of [`details`].
+pub(crate) fn line(heading: Text, chips: impl IntoIterator<Item = Chip>) -> Chips {
+    let chips = Chips::new(heading.key, chips).when_empty(Text::key("diagram.log.none"));
+    chips.heading(Text::key("diagram.log.heading").with("text", Arg::Text(Box::new(heading))))
+}
+
+/// Lists nodes, and fills those that count. With `needed`, it also says whether they are enough.
+pub(crate) fn tally(heading: Text, members: impl Iterator<Item = (ProcessId, bool)>, needed: Option<usize>) -> Chips {
+    let members: Vec<_> = members.collect();
+    let count = members.iter().filter(|(_, counts)| *counts).count();
+    let chip = |(id, counts): (ProcessId, bool)| {
+        if counts { Chip::from(id).solid().tone(Tone::Good) } else { Chip::from(id).faint() }
+    };
+    let verdict = needed.map(|needed| {
+        let text = Text::key("diagram.log.tally").with("count", number(count)).with("needed", number(needed));
+        Chip::from(text).tone(if count >= needed { Tone::Good } else { Tone::Warning })
+    });
+    line(heading, members.into_iter().map(chip).chain(verdict))
+}
+
+/// Lists the leaders with whether their leases are valid, and the nodes that are bound by a lease that they granted.
+pub(crate) fn leases<P: Spec>(
+    world: &World<P>,
+    leaders: impl Iterator<Item = (ProcessId, bool)>,
+    grantors: impl Iterator<Item = ProcessId>,
+) -> Chips {
+    let grantors: Vec<_> = grantors.collect();
+    let lease = |(id, is_valid): (ProcessId, bool)| {
+        if is_valid {
+            Chip::new(node_text("diagram.log.lease_valid", id)).tone(Tone::Good).tinted()
+        } else {
+            Chip::new(node_text("diagram.log.lease_invalid", id)).dashed()
+        }
+    };
+    let granted = (!grantors.is_empty()).then(|| {
+        let names = names_of(world);
+        let listed = grantors.iter().take(GRANTORS_MAX).map(|id| names.name(*id));
+        let listed = comma_list(listed.chain((grantors.len() > GRANTORS_MAX).then(|| "…".to_owned())));
+        Chip::from(Text::key("diagram.log.grantors").with("nodes", listed))
+    });
+    line(Text::key("diagram.log.lease"), leaders.map(lease).chain(granted))
+}
+
+/// Returns as many of a store's values as fit a narrow column, such as `x=1 y=2`, or a dash if there are none.
+pub(crate) fn store_summary(store: Option<&Store>) -> Chip {
+    let mut summary = String::new();
+    for (key, value) in store.into_iter().flat_map(Store::values) {
+        let pair = match value {
+            Value::Number(value) => format!("{key}={value} "),
+            Value::List(_) => format!("{key}=[…] "),
+        };
+        if !summary.is_empty() && summary.len() + pair.len() > SUMMARY_MAX {
+            summary.push('…');
+            break;
+        }
+        summary.push_str(&pair);
+    }
+    Chip::plain(if summary.is_empty() { "–" } else { summary.trim_end() }).bare()
+}
+
+/// Returns the names of the nodes whose logs have the same entry as `cell`.
+pub(crate) fn holders(matrix: &Matrix, cell: &Cell) -> Arg {
+    let is_same = |other: &Cell| (other.index, &other.label, &other.title) == (cell.index, &cell.label, &cell.title);
+    comma_list(matrix.rows.iter().filter(|row| row.cells.iter().any(is_same)).map(|row| row.name.clone()))
+}
+
+/// Says how far the leader has committed its log, and which nodes store its last entry.
+pub(crate) fn commit_note(matrix: &Matrix, leader: &MatrixRow, commit: u32, quorum: usize) -> Option<Text> {
     let cell = leader.cells.last()?;
-    let holders = holders(matrix, cell);
-    let key = if cell.committed { "diagram.log.committed" } else { "diagram.log.uncommitted" };
-    Some(
-        Text::key(key)
-            .with("index", number(cell.index))
-            .with("nodes", Arg::Plain(holders.join(", ")))
-            .with("quorum", number(quorum)),
-    )
+    let key = match (cell.committed, commit) {
+        (true, _) => "diagram.log.committed",
+        (false, 0) => "diagram.log.nothing_committed",
+        (false, _) => "diagram.log.uncommitted",
+    };
+    let note = Text::key(key).with("commit", number(commit)).with("index", number(cell.index));
+    Some(note.with("nodes", holders(matrix, cell)).with("quorum", number(quorum)))
+}
+
+/// Returns a text with the arguments `node` and `other`.
+pub(crate) fn pair_text(key: &'static str, node: ProcessId, other: ProcessId) -> Text {
+    node_text(key, node).with("other", Arg::Process(other))
+}
+
+/// Returns an alert about the entries of two nodes at an index. Its arguments are `node`, `other` and `index`.
+pub(crate) fn entries_alert(key: &'static str, node: ProcessId, other: ProcessId, index: u32) -> Alert {
+    let sentence = pair_text(key, node, other).with("index", number(index));
+    Alert::new(sentence).marking([entry_key(node, index), entry_key(other, index)])
+}
+
+/// Returns the alert of a read from a state to which only the entries up to `applied` were applied.
+pub(crate) fn stale_read_alert(node: ProcessId, applied: u32) -> Alert {
+    let sentence = node_text("diagram.log.stale_read", node).with("index", number(applied));
+    Alert::new(sentence).marking([entry_key(node, applied)])
 }

@@ -16,6 +16,7 @@
 
 pub mod ballot;
 mod clients;
+mod diagram;
 mod election;
 mod learning;
 mod lease;

@@ -4,7 +4,8 @@ use super::ballot::Ballot;
 use super::log::{Command, Entry, Log};
 use super::message::Message;
 use super::node::{Durable, Node, Role};
-use super::{MultiPaxos, Timer, why};
+use super::{MultiPaxos, Timer, diagram, why};
+use crate::api::diagram::DiagramContext;
 use crate::api::message_style::StyledMessage;
 use crate::api::metadata::messages;
 use crate::api::spec::{ClientOp, EpochName, Glyph, Render, names_of};
@@ -15,7 +16,8 @@ use crate::blocks::cards::{
 use crate::blocks::log_view;
 use crate::blocks::log_view::LogView;
 use crate::blocks::why::{alive, nodes, number};
-use consistory_kernel::{ProcessId, Time, World};
+use consistory_kernel::{ProcessId, Time, Violation, World};
+use consistory_scene::diagram::{Alert, Diagram};
 use consistory_scene::{
     Arg, Board, Card, Cell, Emphasis, Explanation, Field, Gauge, Matrix, QuorumProgress, Sign, Strip, Subject, Text,
     TimerArc, Tone,
@@ -78,6 +80,18 @@ impl Render for MultiPaxos {
             }
         };
         message.look().glyph(sign, message.ballot().map_or(Tone::Neutral, tone))
+    }
+
+    fn diagram(cx: &DiagramContext<'_, Self>) -> Option<Diagram> {
+        diagram::diagram(cx.world)
+    }
+
+    fn message_label(_: &World<Self>, message: &Message) -> Option<Text> {
+        Some(diagram::message_label(message))
+    }
+
+    fn violation(world: &World<Self>, violation: &Violation) -> Option<Alert> {
+        diagram::violation(world, violation)
     }
 
     fn message_fields(message: &Message) -> Vec<Field> {
@@ -220,7 +234,7 @@ fn log_cells(log: &Log, applied: u32) -> LogView<impl Fn(u32) -> Cell> {
     LogView { last: log.last(), cell }
 }
 
-fn command_text(command: Command) -> Text {
+pub(super) fn command_text(command: Command) -> Text {
     match command {
         Command::NoOp => Text::key("multi-paxos.no_op"),
         Command::Client { op, .. } | Command::Given(op) => op.label(),
@@ -247,7 +261,7 @@ fn slots_text<'a>(slots: impl Iterator<Item = &'a u32>) -> String {
 }
 
 /// Returns a node's log and applied index, from its disk if the node is down.
-fn log_of(world: &World<MultiPaxos>, id: ProcessId) -> Option<(&Log, u32)> {
+pub(super) fn log_of(world: &World<MultiPaxos>, id: ProcessId) -> Option<(&Log, u32)> {
     let running = world.node(id).map(|node| (&node.log, node.applied));
     running.or_else(|| world.disk(id).map(|disk| (&disk.log, 0)))
 }
@@ -257,7 +271,7 @@ fn tone(ballot: Ballot) -> Tone {
 }
 
 /// Returns the short form of a ballot, for the corner of a card.
-fn badge(ballot: Ballot) -> Text {
+pub(super) fn badge(ballot: Ballot) -> Text {
     if ballot == Ballot::NONE { Text::plain("") } else { ballot_with_key("multi-paxos.badge", ballot) }
 }
 

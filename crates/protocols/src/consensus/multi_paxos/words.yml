@@ -54,6 +54,32 @@ multi-paxos.field.lease_until: { en: "Lease expiry (local clock)", zh: "租约�
 multi-paxos.promised: { en: "promised", zh: "已承诺" }
 multi-paxos.chosen_up_to: { en: "chosen", zh: "已选定" }
 
+# Diagram
+multi-paxos.diagram.key: { en: "Number: round. Solid: chosen. ∅: no-op. Dot: gap.", zh: "数字：轮数；实心：已选定；∅：空操作；点：空洞。" }
+multi-paxos.diagram.no_proposer: { en: "No proposer has started phase 1", zh: "没有提议者开始第一阶段" }
+multi-paxos.diagram.phase_1: { en: "Phase 1: %{node} prepares ballot %{round}.%{node}", zh: "第一阶段：%{node} 准备提案编号 %{round}.%{node}" }
+multi-paxos.diagram.phase_2: { en: "Phase 2: ballot %{round}.%{node}, window of %{window}", zh: "第二阶段：提案编号 %{round}.%{node}，窗口为 %{window}" }
+multi-paxos.diagram.promises: { en: "Promises", zh: "承诺" }
+multi-paxos.diagram.reported: { en: "Reported slots", zh: "报告的槽位" }
+multi-paxos.diagram.in_flight: { en: "In flight", zh: "在途" }
+multi-paxos.diagram.slot: { en: "slot %{slot}: %{count} of %{quorum}", zh: "槽位 %{slot}：%{count}/%{quorum}" }
+multi-paxos.diagram.no_leader: { en: "There is no leader. A proposer needs promises from %{quorum} acceptors before it can propose.", zh: "当前没有领导者。提议者须先得到 %{quorum} 个接受者的承诺才能提议。" }
+multi-paxos.diagram.preparing: { en: "%{node} needs %{quorum} promises for slot %{slot} and all later slots. It must propose again any value that they report.", zh: "%{node} 需要 %{quorum} 个承诺，涵盖槽位 %{slot} 及其后所有槽位；承诺中报告的值必须重新提议。" }
+multi-paxos.diagram.stale_leader: { en: "%{node} leads with a higher ballot. %{other} has not heard of it and still acts as leader, but no majority will accept its proposals.", zh: "%{node} 以更高的提案编号成为领导者。%{other} 尚不知情，仍以领导者自居，但其提案不会再被多数派接受。" }
+multi-paxos.diagram.ready: { en: "%{node} has completed phase 1 for all slots. Each command now needs only phase 2: acceptance by %{quorum} acceptors.", zh: "%{node} 已为所有槽位完成第一阶段。此后每条命令只需第二阶段：被 %{quorum} 个接受者接受。" }
+multi-paxos.diagram.first_pending: { en: "Slot %{slot} is chosen once %{quorum} acceptors accept its proposal. So far the leader has counted %{nodes}.", zh: "槽位 %{slot} 的提案被 %{quorum} 个接受者接受后即选定。领导者目前已计入 %{nodes}。" }
+multi-paxos.diagram.pending: { en: "All slots up to %{prefix} are chosen. Slot %{slot} needs %{quorum} acceptors; so far the leader has counted %{nodes}.", zh: "直到 %{prefix} 的槽位均已选定。槽位 %{slot} 需要 %{quorum} 个接受者，领导者目前已计入 %{nodes}。" }
+multi-paxos.diagram.chosen: { en: "All slots up to %{prefix} are chosen. The value of slot %{slot} is stored on %{nodes}; a majority is %{quorum}.", zh: "直到 %{prefix} 的槽位均已选定。槽位 %{slot} 的值存储在 %{nodes} 上；多数派为 %{quorum} 个节点。" }
+multi-paxos.diagram.prepare: { en: "Prepare(%{round}.%{node})", zh: "Prepare(%{round}.%{node})" }
+multi-paxos.diagram.promise: { en: "Promise(%{round}.%{node})", zh: "Promise(%{round}.%{node})" }
+multi-paxos.diagram.nack: { en: "Nack(%{round}.%{node})", zh: "Nack(%{round}.%{node})" }
+multi-paxos.diagram.accept: { en: "Accept(%{proposal})", zh: "Accept(%{proposal})" }
+multi-paxos.diagram.heartbeat: { en: "heartbeat", zh: "心跳" }
+multi-paxos.diagram.lease_granted: { en: "lease granted", zh: "授予租约" }
+multi-paxos.diagram.conflict: { en: "%{node} and %{other} hold different values in slot %{index}, where a value was chosen.", zh: "槽位 %{index} 已有选定的值，%{node} 和 %{other} 却持有不同的值。" }
+multi-paxos.diagram.applied_differently: { en: "The commands that %{node} and %{other} applied differ from slot %{index} on.", zh: "%{node} 和 %{other} 应用的命令从槽位 %{index} 起不同。" }
+multi-paxos.diagram.broken_promise: { en: "%{node} went along with a lower ballot than it had promised.", zh: "%{node} 接纳了低于其承诺的提案编号。" }
+
 # Parameters
 multi-paxos.parameter.election_timeout: { en: "Election timeout", zh: "选举超时" }
 multi-paxos.parameter.heartbeat: { en: "Heartbeat interval", zh: "心跳间隔" }
@@ -224,8 +250,8 @@ multi-paxos.gaps.summary:
   en: "A new leader knows commands 1–134, 138 and 139, and must recover slots 135–137 and 140 (Paxos Made Simple, §3)."
   zh: "新领导者已知命令 1–134、138 和 139，需要恢复槽位 135–137 和 140（《Paxos Made Simple》§3）。"
 multi-paxos.gaps.hint:
-  en: "Open the log matrix. Then crash n3 as well before n2 starts its election: which slots get no-ops now?"
-  zh: "打开日志矩阵。然后在 n2 竞选之前让 n3 也崩溃：现在哪些槽位会得到空操作？"
+  en: "Crash n3 as well before n2 starts its election: which slots get no-ops now?"
+  zh: "在 n2 竞选之前让 n3 也崩溃：现在哪些槽位会得到空操作？"
 multi-paxos.gaps.say.knows:
   en: "Leader n1 has crashed, and n2 knows the chosen commands in 1–134, 138 and 139. n3 has accepted a proposal in 135, n4 in 140, and only n1 in 136 and 137."
   zh: "领导者 n1 已崩溃，n2 已知 1–134、138 和 139 选定的命令。n3 接受过 135 的提案，n4 接受过 140 的，136 和 137 的只有 n1 接受过。"

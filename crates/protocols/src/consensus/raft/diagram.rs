@@ -3,7 +3,7 @@
 use super::message::{Message, Outcome};
 use super::{Raft, properties};
 use crate::api::spec::Render;
-use crate::blocks::log_diagram::{self, entry_key};
+use crate::blocks::log_diagram::{self, entry_key, extra_column};
 use crate::blocks::replicated_log::leader;
 use crate::blocks::why::number;
 use consistory_kernel::{ProcessId, Violation, World};
@@ -13,11 +13,13 @@ use consistory_scene::{Arg, Text, Tone};
 pub(super) fn diagram(world: &World<Raft>) -> Option<Diagram> {
     let (matrix, leader) = (Raft::matrix(world)?, leader(world));
     let highlighted = leader.map(|(id, node)| (id, Tone::epoch(node.term().into())));
-    let table = log_diagram::table(&matrix, &["raft.diagram.next", "raft.diagram.match"], highlighted);
+    let columns = [extra_column(&matrix, 0, "raft.diagram.next"), extra_column(&matrix, 1, "raft.diagram.match")];
+    let table = log_diagram::table(&matrix, &columns, highlighted, log_diagram::epoch_label);
     let quorum = usize::from(world.node_count() / 2 + 1);
-    let note = leader.and_then(|(id, _)| log_diagram::commit_note(&matrix, matrix.rows.get(id.index())?, quorum));
+    let note =
+        leader.and_then(|(id, node)| log_diagram::commit_note(&matrix, &matrix.rows[id.index()], node.commit, quorum));
     let note = note.unwrap_or_else(|| Text::key("raft.diagram.no_leader").with("quorum", number(quorum)));
-    Some(log_diagram::diagram(world, table, "raft.diagram.key").note(note))
+    Some(log_diagram::diagram(world, table, "raft.diagram.key", None).note(note))
 }
 
 pub(super) fn message_label(message: &Message) -> Option<Text> {

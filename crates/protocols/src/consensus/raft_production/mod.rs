@@ -12,6 +12,7 @@
 //! - `reconfiguration`: learners and membership changes (chapter 4)
 
 mod clients;
+mod diagram;
 mod election;
 pub mod members;
 pub mod message;

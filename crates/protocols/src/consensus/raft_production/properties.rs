@@ -168,6 +168,11 @@ impl Observer<RaftProduction> for Monitor {
 }
 
 impl Monitor {
+    /// Returns the last index that each term's leader committed, with the digest of the log up to there.
+    pub(super) fn committed_prefixes(&self) -> impl Iterator<Item = (u32, u64)> {
+        self.committed.values().copied()
+    }
+
     /// Checks one event of a server whose configuration was `members` at the start of the step.
     fn on_event(
         &mut self,

@@ -4,7 +4,8 @@ use super::members::{Members, format_nodes};
 use super::message::{Campaign, Message};
 use super::node::{Node, Role};
 use super::storage::{Content, Durable};
-use super::{RaftProduction, Timer, why};
+use super::{RaftProduction, Timer, diagram, why};
+use crate::api::diagram::DiagramContext;
 use crate::api::message_style::{MessageStyle, StyledMessage};
 use crate::api::metadata::messages;
 use crate::api::spec::{ClientOp, EpochName, Glyph, Render, names_of};
@@ -18,7 +19,8 @@ use crate::blocks::{log_view, replica_table};
 use crate::consensus::raft::log::{Command, Position};
 use crate::consensus::raft::message::Outcome;
 use crate::consensus::raft::view::{TERM, outcome_fields, position};
-use consistory_kernel::{NodeSet, ProcessId, World};
+use consistory_kernel::{NodeSet, ProcessId, Violation, World};
+use consistory_scene::diagram::{Alert, Diagram};
 use consistory_scene::{
     Arg, Board, Card, Cell, Emphasis, Explanation, Field, Matrix, QuorumProgress, Shape, Sign, Strip, Subject, Text,
     Tone, Widget,
@@ -84,6 +86,18 @@ impl Render for RaftProduction {
             | Message::Order(_) => (message.look(), Sign::None),
         };
         look.glyph(sign, Tone::epoch(u64::from(message.term())))
+    }
+
+    fn diagram(cx: &DiagramContext<'_, Self>) -> Option<Diagram> {
+        diagram::diagram(cx)
+    }
+
+    fn message_label(_: &World<Self>, message: &Message) -> Option<Text> {
+        Some(diagram::message_label(message))
+    }
+
+    fn violation(world: &World<Self>, violation: &Violation) -> Option<Alert> {
+        diagram::violation(world, violation)
     }
 
     fn message_fields(message: &Message) -> Vec<Field> {

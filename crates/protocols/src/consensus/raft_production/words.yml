@@ -76,6 +76,31 @@ raft-production.says.retire: { en: "Remove the leader", zh: "移除领导者" }
 raft-production.says.replace: { en: "Replace all followers", zh: "替换所有跟随者" }
 raft-production.says.finish: { en: "Leave joint configuration", zh: "退出联合配置" }
 
+# Diagram
+raft-production.diagram.key: { en: "Number: term. Solid: committed. C, J: configuration.", zh: "数字：任期；实心：已提交；C、J：配置。" }
+raft-production.diagram.own_voters: { en: "its voters", zh: "它认定的投票者" }
+raft-production.diagram.configuration: { en: "Configuration of %{node}", zh: "%{node} 的配置" }
+raft-production.diagram.with_entry: { en: "Configuration of %{node}. Green: stores entry %{index}", zh: "%{node} 的配置（绿色：存有条目 %{index}）" }
+raft-production.diagram.with_votes: { en: "Configuration of %{node}. Green: votes for it", zh: "%{node} 的配置（绿色：已投票给它）" }
+raft-production.diagram.incoming: { en: "New voters", zh: "新投票者" }
+raft-production.diagram.no_leader: { en: "There is no leader. A candidate needs a majority of the voters in its own configuration.", zh: "当前没有领导者。候选人需要得到自己配置中多数投票者的选票。" }
+raft-production.diagram.read_waits: { en: "%{node} holds back %{other}'s read until a majority confirms that it is the leader and it has committed an entry of its term.", zh: "%{node} 暂缓 %{other} 的读请求，直到多数派确认它仍是领导者，且它已提交本任期的条目。" }
+raft-production.diagram.stale_leader: { en: "%{node} is the leader of term %{term}. %{other} has not heard of that term and still acts as leader.", zh: "%{node} 是任期 %{term} 的领导者。%{other} 尚不知道这个任期，仍以领导者自居。" }
+raft-production.diagram.joint: { en: "The log is committed up to index %{commit}. In the joint configuration, every entry needs a majority of both the old and the new voters.", zh: "日志已提交至索引 %{commit}。在联合配置下，每个条目都需要新旧投票者各自的多数派。" }
+raft-production.diagram.joint_waits: { en: "The log is committed up to index %{commit}. Entry %{index} needs a majority of the old voters and a majority of the new voters.", zh: "日志已提交至索引 %{commit}。条目 %{index} 同时需要旧投票者的多数派和新投票者的多数派。" }
+raft-production.diagram.voters_store: { en: "The leader's commit index is %{commit}. Only voters count: entry %{index} is stored on %{nodes}, and a quorum is %{quorum}.", zh: "领导者的提交索引为 %{commit}。投票者中，条目 %{index} 存储在 %{nodes} 上；法定人数为 %{quorum}，其他服务器不计入。" }
+raft-production.diagram.pre_vote: { en: "PreVote(term %{term})", zh: "PreVote(任期 %{term})" }
+raft-production.diagram.pre_vote_granted: { en: "pre-vote granted", zh: "同意预投票" }
+raft-production.diagram.pre_vote_denied: { en: "pre-vote denied", zh: "拒绝预投票" }
+raft-production.diagram.transfer: { en: "transfer to %{node}", zh: "转移给 %{node}" }
+raft-production.diagram.change: { en: "membership change", zh: "成员变更" }
+raft-production.diagram.forget: { en: "forget leader", zh: "忘记领导者" }
+raft-production.diagram.disjoint: { en: "%{other} committed entry %{index}, but %{node} can win a majority of its own voters without it.", zh: "%{other} 已提交条目 %{index}，但缺少它的 %{node} 仍能赢得自己配置中的多数派。" }
+raft-production.diagram.unready: { en: "%{node} sent TimeoutNow to %{other}, which lacks entry %{index}.", zh: "%{node} 向缺少条目 %{index} 的 %{other} 发送了 TimeoutNow。" }
+raft-production.diagram.kept_lease: { en: "%{node} still held its lease after %{other} became leader.", zh: "%{other} 成为领导者后，%{node} 仍持有租约。" }
+raft-production.diagram.unbacked: { en: "%{node} moved to term %{term} without pre-votes from a quorum.", zh: "%{node} 未获得法定人数的预投票就进入了任期 %{term}。" }
+raft-production.diagram.out_of_touch: { en: "%{node} stayed leader although no quorum had responded since its last check.", zh: "自上次检查以来响应者不足法定人数，%{node} 却仍是领导者。" }
+
 # Parameters
 raft-production.parameter.pre_vote: { en: "Pre-Vote", zh: "预投票（Pre-Vote）" }
 raft-production.parameter.check_quorum: { en: "CheckQuorum", zh: "CheckQuorum" }

@@ -16,6 +16,7 @@
 
 pub mod attempts;
 mod clients;
+mod diagram;
 mod failover;
 mod lease;
 pub mod log;

@@ -155,6 +155,16 @@ impl Observer<PrimaryBackup> for Monitor {
 }
 
 impl Monitor {
+    /// Returns the last acknowledged index, with the digest of the log up to there.
+    pub(super) fn last_acknowledged(&self) -> Option<(u32, u64)> {
+        Some((self.length(), self.acknowledged.last()?.chain))
+    }
+
+    /// Returns each acknowledged index, with the digest of the log up to there.
+    pub(super) fn acknowledged_prefixes(&self) -> impl Iterator<Item = (u32, u64)> {
+        (1..).zip(self.acknowledged.iter().map(|known| known.chain))
+    }
+
     /// Checks a new primary: it must be the only one of its epoch, and must have every guaranteed entry.
     fn on_new_primary(&mut self, world: &Observation<'_, PrimaryBackup>, node: &Node, report: &mut MonitorReport) {
         let (me, epoch) = (world.changed, node.epoch());

@@ -3,7 +3,8 @@
 use super::log::{Command, Entry, Epoch, Log, Position};
 use super::message::{FenceAnswer, Message, Outcome};
 use super::node::{Durable, Node, Progress, Role};
-use super::{PrimaryBackup, Timer, why};
+use super::{PrimaryBackup, Timer, diagram, why};
+use crate::api::diagram::DiagramContext;
 use crate::api::message_style::{MessageStyle, StyledMessage};
 use crate::api::metadata::messages;
 use crate::api::spec::{ClientOp, EpochName, Glyph, Render, process_name};
@@ -15,7 +16,8 @@ use crate::blocks::log_view;
 use crate::blocks::log_view::LogView;
 use crate::blocks::replicated_log::leader;
 use crate::blocks::why::{nodes, number};
-use consistory_kernel::{ProcessId, Time, World};
+use consistory_kernel::{ProcessId, Time, Violation, World};
+use consistory_scene::diagram::{Alert, Diagram};
 use consistory_scene::{
     Arg, Card, Cell, Emphasis, Explanation, Field, Matrix, QuorumProgress, Shape, Sign, Strip, Subject, Text, TimerArc,
     Tone,
@@ -73,6 +75,18 @@ impl Render for PrimaryBackup {
         let is_heartbeat = matches!(message, Message::Replicate(shipped) if shipped.entries.is_empty());
         let look = if is_heartbeat { &HEARTBEAT } else { message.look() };
         look.glyph(sign, Tone::epoch(u64::from(message.epoch().round)))
+    }
+
+    fn diagram(cx: &DiagramContext<'_, Self>) -> Option<Diagram> {
+        diagram::diagram(cx.world)
+    }
+
+    fn message_label(_: &World<Self>, message: &Message) -> Option<Text> {
+        Some(diagram::message_label(message))
+    }
+
+    fn violation(world: &World<Self>, violation: &Violation) -> Option<Alert> {
+        diagram::violation(world, violation)
     }
 
     fn message_fields(message: &Message) -> Vec<Field> {

@@ -3,6 +3,7 @@
 //! `server` forwards updates towards the tail and acknowledgements towards the head. `master` removes servers that miss
 //! their heartbeats, and appends recovered servers after the tail.
 
+mod diagram;
 mod master;
 mod node;
 mod oracle;

@@ -34,6 +34,11 @@ pub struct Monitor {
 }
 
 impl Monitor {
+    /// Returns the longest history that a reply has reflected.
+    pub(super) fn longest_reply(&self) -> &History {
+        &self.longest_reply
+    }
+
     /// Returns the number of acknowledged writes that `history` lacks.
     pub(super) fn lost_writes(&self, history: &History) -> u64 {
         if !self.has_forked && is_prefix(&self.longest_reply, history) {

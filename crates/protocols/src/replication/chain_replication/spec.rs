@@ -87,6 +87,6 @@ impl Spec for ChainReplication {
 }
 
 /// Returns the chain on the master's disk, or the initial one.
-fn chain(world: &World<ChainReplication>) -> Chain {
+pub(super) fn chain(world: &World<ChainReplication>) -> Chain {
     world.disk(MASTER).and_then(|disk| disk.chain.clone()).unwrap_or_else(|| Chain::first(world.node_count()))
 }

@@ -1,7 +1,8 @@
 //! Renders the histories. An update appears from head to tail, and turns solid as its acknowledgement travels back.
 
-use super::ChainReplication;
 use super::node::{Chain, Disk, Message, Node, Role};
+use super::{ChainReplication, diagram};
+use crate::api::diagram::DiagramContext;
 use crate::api::message_style::StyledMessage;
 use crate::api::metadata::messages;
 use crate::api::metrics;
@@ -11,7 +12,8 @@ use crate::blocks::control_nodes::MASTER;
 use crate::blocks::numbers::saturating_u32;
 use crate::blocks::replica_table;
 use crate::blocks::why::{explain_pending, explanation, names, node_text, number, obstacles};
-use consistory_kernel::{ProcessId, World};
+use consistory_kernel::{ProcessId, Violation, World};
+use consistory_scene::diagram::{Alert, Diagram};
 use consistory_scene::{Board, Card, Cell, Emphasis, Explanation, Field, Sign, Strip, Subject, Text, Tone};
 
 messages! { Message, bytes Message::size, {
@@ -94,6 +96,18 @@ impl Render for ChainReplication {
                 | Message::Links { chain: Chain { epoch, .. }, .. } => Tone::epoch((*epoch).into()),
             },
         )
+    }
+
+    fn diagram(cx: &DiagramContext<'_, Self>) -> Option<Diagram> {
+        Some(diagram::diagram(cx))
+    }
+
+    fn message_label(_: &World<Self>, message: &Message) -> Option<Text> {
+        Some(diagram::message_label(message))
+    }
+
+    fn violation(world: &World<Self>, violation: &Violation) -> Option<Alert> {
+        diagram::violation(world, violation)
     }
 
     fn message_fields(message: &Message) -> Vec<Field> {

@@ -43,6 +43,34 @@ chain-replication.cells: { en: "Updates in order. Dashed: not yet acknowledged b
 chain-replication.why.rule: { en: "Only the tail responds. A write passes through every server, so one unresponsive server blocks it until the master removes that server. The master does not detect a cut link between two servers.", zh: "只有链尾响应客户端。写入要经过链上每台服务器，因此只要有一台无响应，写入就会阻塞，直到主控节点将其移除。主控节点检测不到两台服务器之间的链路中断。" }
 chain-replication.why.sent: { en: "Unacknowledged updates in %{node}'s Sent list: %{count}", zh: "%{node} 的 Sent 列表中未确认的更新数：%{count}" }
 
+# Diagram
+chain-replication.diagram.history: { en: "History:", zh: "历史：" }
+chain-replication.diagram.hist: { en: "Hist:", zh: "历史：" }
+chain-replication.diagram.sent: { en: "Sent:", zh: "Sent：" }
+chain-replication.diagram.state: { en: "State:", zh: "状态：" }
+chain-replication.diagram.empty: { en: "empty", zh: "空" }
+chain-replication.diagram.writes: { en: "↑ writes", zh: "↑ 写入" }
+chain-replication.diagram.reads: { en: "↕ reads", zh: "↕ 读取" }
+chain-replication.diagram.all_requests: { en: "↕ all requests", zh: "↕ 所有请求" }
+chain-replication.diagram.removed: { en: "removed", zh: "已移出链" }
+chain-replication.diagram.resend: { en: "resend %{updates}", zh: "重发 %{updates}" }
+chain-replication.diagram.idle: { en: "Writes enter at the head, %{node}, and commit at the tail, %{other}, which sends all responses and serves reads.", zh: "写入从链头 %{node} 进入，在链尾 %{other} 提交；链尾发送所有响应并处理读请求。" }
+chain-replication.diagram.pending: { en: "Update %{index} has reached %{nodes} but not the tail, %{node}. It stays in Sent until the tail acknowledges it, and reads do not see it.", zh: "更新 %{index} 已到达 %{nodes}，但未到达链尾 %{node}。链尾确认之前它保留在 Sent 中，读请求读不到它。" }
+chain-replication.diagram.committed: { en: "The tail, %{node}, has committed up to update %{index}. Its acknowledgement travels back and clears each Sent list.", zh: "链尾 %{node} 已提交至更新 %{index}。确认沿链传回，并清空各服务器的 Sent 列表。" }
+chain-replication.diagram.head_down: { en: "The head, %{node}, is down, and %{other} will take over. Nothing is resent: updates that only %{node} has are lost.", zh: "链头 %{node} 已崩溃，%{other} 将接任。无需重发：只有 %{node} 才有的更新会丢失。" }
+chain-replication.diagram.middle_down: { en: "%{node} is down. Once the master removes it, %{other} must resend its Sent list to %{next}.", zh: "%{node} 已崩溃。主控节点将其移除后，%{other} 须把自己的 Sent 列表重发给 %{next}。" }
+chain-replication.diagram.tail_down: { en: "The tail, %{node}, is down. %{other} will take over and commit its own Sent list, so nothing needs to be resent.", zh: "链尾 %{node} 已崩溃。%{other} 将接任并提交自己 Sent 列表中的更新，因此无需重发。" }
+chain-replication.diagram.all_down: { en: "No server of the chain is running, so no request can complete.", zh: "链上没有在线的服务器，任何请求都无法完成。" }
+chain-replication.diagram.resends: { en: "%{node} must resend its Sent list to %{other}: update %{updates}, which the tail has not acknowledged.", zh: "%{node} 须把 Sent 列表（更新 %{updates}）重发给 %{other}，因为链尾尚未确认。" }
+chain-replication.diagram.joins: { en: "%{node} joins at the end of the chain. It becomes the tail once %{other} has transferred the whole history.", zh: "%{node} 加入链的末端。%{other} 传输完整历史之后，它才成为链尾。" }
+chain-replication.diagram.lost: { en: "Only the removed server %{node} has update %{updates}. No server can resend it, so the client must retry.", zh: "只有已被移除的 %{node} 存有更新 %{updates}。没有服务器能重发它，客户端必须重试。" }
+chain-replication.diagram.update: { en: "Update(%{update})", zh: "Update(%{update})" }
+chain-replication.diagram.heartbeat: { en: "heartbeat", zh: "心跳" }
+chain-replication.diagram.chain: { en: "Chain(epoch %{epoch})", zh: "Chain(纪元 %{epoch})" }
+chain-replication.diagram.diverged: { en: "Update %{index} of %{node} is not update %{index} of its predecessor, %{other}.", zh: "%{node} 的第 %{index} 个更新与其前驱 %{other} 的不同。" }
+chain-replication.diagram.stale: { en: "%{node} responded without update %{index}, which an earlier response reflected.", zh: "%{node} 的响应缺少更新 %{index}，而之前的响应已反映该更新。" }
+chain-replication.diagram.forked: { en: "%{node} responded from a history that contradicts an earlier response.", zh: "%{node} 的响应所依据的历史与之前的响应矛盾。" }
+
 # Scenario: Update propagation
 chain-replication.head-to-tail.title: { en: "Update propagation", zh: "更新传播" }
 chain-replication.head-to-tail.summary: { en: "A write passes through every server, and only the tail responds.", zh: "写入经过每台服务器，只有链尾响应客户端。" }

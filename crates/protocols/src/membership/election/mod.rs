@@ -1,6 +1,8 @@
 //! Leader election without consensus: the bully algorithm (Garcia-Molina 1982) in its three-message textbook form, and
 //! the ring algorithm of Chang and Roberts (1979). Missing leader heartbeats trigger a new election.
 
+mod campaigns;
+mod diagram;
 mod node;
 mod oracle;
 pub mod properties;

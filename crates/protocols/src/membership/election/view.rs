@@ -1,14 +1,16 @@
 //! Renders each node in the colour of the leader that it follows.
 
-use super::Election;
 use super::node::{Message, Node, Timer};
+use super::{Election, diagram};
+use crate::api::diagram::DiagramContext;
 use crate::api::message_style::StyledMessage;
 use crate::api::metadata::messages;
 use crate::api::metrics;
 use crate::api::spec::{Glyph, Render};
 use crate::blocks::cards::{plain_card, process_text, text_field, timer_arc, tone_of};
-use crate::blocks::why::{explanation, node_text, nodes, obstacles};
-use consistory_kernel::{ProcessId, Time, World};
+use crate::blocks::why::{explanation, node_text, nodes, number, obstacles};
+use consistory_kernel::{ProcessId, Time, Violation, World};
+use consistory_scene::diagram::{Alert, Diagram};
 use consistory_scene::{
     Arg, Board, Card, Curve, Emphasis, Explanation, Field, NodeGlyph, NodeStyle, Sign, Subject, Text, Tone,
 };
@@ -39,10 +41,8 @@ impl Render for Election {
         let look = usize::from(Self::look_of(world, id, node));
         Card {
             tone: tone_of(node.leader.unwrap_or(id)),
-            badge: node
-                .leader
-                .filter(|leader| *leader != id)
-                .map_or(Text::plain(""), |leader| node_text("election.badge", leader)),
+            badge: Text::key("election.badge").with("id", number(diagram::id_number(id))),
+            fields: Vec::from_iter(node.leader.map(|leader| text_field("election.role.leader", process_text(leader)))),
             timer: timer_arc(world, id, Timer::Win, "election.timer.win")
                 .or_else(|| timer_arc(world, id, Timer::Campaign, "election.timer.stand")),
             ..plain_card(
@@ -56,6 +56,18 @@ impl Render for Election {
 
     fn glyph(message: &Message) -> Glyph {
         message.look().glyph(Sign::None, candidate_of(message).map_or(Tone::Neutral, tone_of))
+    }
+
+    fn diagram(cx: &DiagramContext<'_, Self>) -> Option<Diagram> {
+        Some(diagram::diagram(cx))
+    }
+
+    fn message_label(world: &World<Self>, message: &Message) -> Option<Text> {
+        diagram::message_label(world, message)
+    }
+
+    fn violation(world: &World<Self>, violation: &Violation) -> Option<Alert> {
+        diagram::violation(world, violation)
     }
 
     fn message_fields(message: &Message) -> Vec<Field> {

@@ -45,7 +45,7 @@ election.held: { en: "Metrics", zh: "指标" }
 election.role.electing: { en: "Candidate", zh: "候选人" }
 election.role.follower: { en: "Follower", zh: "跟随者" }
 election.role.leader: { en: "Leader", zh: "领导者" }
-election.badge: { en: "leader %{node}", zh: "跟随 %{node}" }
+election.badge: { en: "ID %{id}", zh: "编号 %{id}" }
 election.timer.win: { en: "Wins unless a higher ID responds", zh: "无更大编号响应即当选" }
 election.timer.stand: { en: "Starts an election", zh: "发起选举" }
 election.says.candidate: { en: "candidate", zh: "候选人" }
@@ -54,6 +54,34 @@ election.why.none: { en: "%{node} has no known leader", zh: "%{node} 不知道�
 election.why.believes: { en: "%{node} considers %{leader} the leader", zh: "%{node} 认为 %{leader} 是领导者" }
 election.why.rule: { en: "The highest ID that responds in time becomes leader. A timeout is treated as a crash.", zh: "按时响应的节点中，编号最大者成为领导者。超时即视为崩溃。" }
 election.beyond: { en: "This is guaranteed only if every node that times out has really failed.", zh: "只有在超时的节点确已故障时，才有此保证。" }
+
+# Diagram
+election.diagram.id: { en: "ID", zh: "编号" }
+election.diagram.route: { en: "Route", zh: "路线" }
+election.diagram.answered_by: { en: "Answered by", zh: "响应者" }
+election.diagram.outcome: { en: "Outcome", zh: "结果" }
+election.diagram.no_higher: { en: "no higher ID", zh: "没有更大的编号" }
+election.diagram.not_yet: { en: "none yet", zh: "暂无" }
+election.diagram.no_answer: { en: "no answer", zh: "无响应" }
+election.diagram.down: { en: "crashed", zh: "已崩溃" }
+election.diagram.leads: { en: "leader", zh: "领导者" }
+election.diagram.dropped: { en: "dropped: %{id} < %{higher}", zh: "丢弃：%{id} < %{higher}" }
+election.diagram.follows: { en: "follows %{node}", zh: "跟随 %{node}" }
+election.diagram.running: { en: "candidate", zh: "竞选中" }
+election.diagram.withdrawn: { en: "awaits winner", zh: "等待结果" }
+election.diagram.clockwise: { en: "clockwise", zh: "顺时针" }
+election.diagram.ring_key: { en: "A node forwards a higher ID and drops a lower one. Struck out: dropped.", zh: "节点转发更大的编号，丢弃更小的编号。划线表示已丢弃。" }
+election.diagram.bully_key: { en: "Thick arrow: Coordinator, from the leader. Dashed arrow: Election, unanswered.", zh: "粗箭头：领导者发出的 Coordinator。虚线箭头：未获响应的 Election。" }
+election.diagram.no_leader: { en: "There is no leader. A node starts an election when its leader's heartbeats stop.", zh: "当前没有领导者。领导者的心跳停止后，节点会发起选举。" }
+election.diagram.travels: { en: "ID %{id} is the highest still travelling. %{node} wins if it comes back without meeting a higher ID.", zh: "仍在传递的编号中 %{id} 最大。若它没有遇到更大的编号就回到起点，%{node} 即当选。" }
+election.diagram.waits: { en: "%{node} wins unless a higher ID answers before its timeout. A candidate that gets an answer withdraws.", zh: "若超时前没有更大的编号响应，%{node} 即当选。收到响应的候选人退出竞选。" }
+election.diagram.returned: { en: "ID %{id} went around the whole ring without meeting a higher ID, so %{node} is the leader.", zh: "编号 %{id} 绕环一周都没有遇到更大的编号，因此 %{node} 是领导者。" }
+election.diagram.highest: { en: "%{node} has the highest ID, so it wins at once. Every other candidate hears from a higher ID and withdraws.", zh: "%{node} 的编号最大，因此立即当选。其他候选人都会收到更大编号的响应而退出。" }
+election.diagram.unanswered: { en: "No higher ID answered %{node} before its timeout, so %{node} is the leader.", zh: "超时前没有更大的编号响应 %{node}，因此 %{node} 是领导者。" }
+election.diagram.two_leaders: { en: "%{node} and %{other} both act as leader. %{node} steps down only when it hears from the higher ID.", zh: "%{node} 和 %{other} 同时以领导者自居。%{node} 收到更大编号的消息后才会退位。" }
+election.diagram.heartbeat: { en: "heartbeat", zh: "心跳" }
+election.diagram.split_brain: { en: "%{node} won although the higher %{other} was up, and %{leader} is a leader too.", zh: "编号更大的 %{other} 在线，%{node} 却当选了，而 %{leader} 也是领导者。" }
+election.diagram.lower_won: { en: "%{node} won although %{other}, with a higher ID, was up for the whole election.", zh: "编号更大的 %{other} 在整个选举期间都在线，%{node} 却当选了。" }
 
 # Bully algorithm
 election.bully.title: { en: "Bully algorithm", zh: "霸道算法（Bully）" }

@@ -13,6 +13,8 @@ const WIDTH: u16 = 47;
 const RING_MAX: u16 = 6;
 /// The greatest number of nodes that are named as having granted a lease.
 const GRANTORS_MAX: usize = 4;
+/// A tally of more nodes than this may be cut off, so it starts with its result.
+const TALLY_MAX: usize = 5;
 /// The greatest length of a summary of a store, in characters.
 const SUMMARY_MAX: usize = 9;
 
@@ -115,7 +117,8 @@ pub(crate) fn tally(heading: Text, members: impl Iterator<Item = (ProcessId, boo
         let text = Text::key("diagram.log.tally").with("count", number(count)).with("needed", number(needed));
         Chip::from(text).tone(if count >= needed { Tone::Good } else { Tone::Warning })
     });
-    line(heading, members.into_iter().map(chip).chain(verdict))
+    let (before, after) = if members.len() > TALLY_MAX { (verdict, None) } else { (None, verdict) };
+    line(heading, before.into_iter().chain(members.into_iter().map(chip)).chain(after))
 }
 
 /// Lists the leaders with whether their leases are valid, and the nodes that are bound by a lease that they granted.

@@ -101,7 +101,7 @@ impl View<'_> {
         ring
     }
 
-    /// Colours the links that a node's id has crossed, and shows the ids that the node has dropped on the link before it.
+    /// Colours the links that a node's id has crossed, and shows the ids that the node has dropped.
     fn add_route(&self, ring: &mut Ring, id: ProcessId) {
         if let Some(last) = self.campaign(id).and_then(|own| own.route.last()) {
             ring.arc(self.position(id), self.position(*last), Stroke::thin(tone_of(id)));

@@ -174,7 +174,7 @@ impl View<'_> {
         let lines = match from.0.abs_diff(to.0) {
             1 => return arrow,
             2 => 5,
-            _ => 7,
+            _ => 6,
         };
         let arrow = arrow.bent(if from < to { lines } else { -lines });
         let label = Text::key("chain-replication.diagram.resend").with("updates", Arg::Plain(span(&self.sent(from))));

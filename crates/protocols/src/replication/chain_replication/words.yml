@@ -55,7 +55,7 @@ chain-replication.diagram.all_requests: { en: "↕ all requests", zh: "↕ 所�
 chain-replication.diagram.removed: { en: "removed", zh: "已移出链" }
 chain-replication.diagram.resend: { en: "resend %{updates}", zh: "重发 %{updates}" }
 chain-replication.diagram.idle: { en: "Writes enter at the head, %{node}, and commit at the tail, %{other}, which sends all responses and serves reads.", zh: "写入从链头 %{node} 进入，在链尾 %{other} 提交；链尾发送所有响应并处理读请求。" }
-chain-replication.diagram.pending: { en: "Update %{index} has reached %{nodes} but not the tail, %{node}. It stays in Sent until the tail acknowledges it, and reads do not see it.", zh: "更新 %{index} 已到达 %{nodes}，但未到达链尾 %{node}。链尾确认之前它保留在 Sent 中，读请求读不到它。" }
+chain-replication.diagram.pending: { en: "Update %{index} has reached %{nodes} but not the tail, %{node}. It stays in Sent, and reads do not see it yet.", zh: "更新 %{index} 已到达 %{nodes}，但未到达链尾 %{node}。它保留在 Sent 中，读请求还读不到它。" }
 chain-replication.diagram.committed: { en: "The tail, %{node}, has committed up to update %{index}. Its acknowledgement travels back and clears each Sent list.", zh: "链尾 %{node} 已提交至更新 %{index}。确认沿链传回，并清空各服务器的 Sent 列表。" }
 chain-replication.diagram.head_down: { en: "The head, %{node}, is down, and %{other} will take over. Nothing is resent: updates that only %{node} has are lost.", zh: "链头 %{node} 已崩溃，%{other} 将接任。无需重发：只有 %{node} 才有的更新会丢失。" }
 chain-replication.diagram.middle_down: { en: "%{node} is down. Once the master removes it, %{other} must resend its Sent list to %{next}.", zh: "%{node} 已崩溃。主控节点将其移除后，%{other} 须把自己的 Sent 列表重发给 %{next}。" }

@@ -59,7 +59,7 @@ primary-backup.diagram.semi_synchronous: { en: "Semi-synchronous: waits for %{co
 primary-backup.diagram.synchronous: { en: "Synchronous: waits for every backup", zh: "同步：等待所有备份节点" }
 primary-backup.diagram.failover: { en: "Failover: %{node} is a candidate for epoch %{epoch}", zh: "故障切换：%{node} 是纪元 %{epoch} 的候选节点" }
 primary-backup.diagram.backups: { en: "Backups", zh: "备份节点" }
-primary-backup.diagram.confirmed: { en: "Entry %{index} confirmed by", zh: "已报告存储条目 %{index}" }
+primary-backup.diagram.confirmed: { en: "Acks for entry %{index}", zh: "已报告存储条目 %{index}" }
 primary-backup.diagram.no_primary: { en: "There is no primary. To take over, a backup must fence %{quorum} of the nodes, including itself, and adopt their most advanced log.", zh: "当前没有主节点。备份节点须隔离 %{quorum} 个节点（含自己）并采用其中最新的日志，才能接管。" }
 primary-backup.diagram.unavailable: { en: "Entry %{index} was acknowledged, but no running node stores it. If a backup takes over now, the entry is lost.", zh: "条目 %{index} 已确认，但没有在线节点存有它。若备份节点此时接管，该条目就会丢失。" }
 primary-backup.diagram.unfenced: { en: "There is no primary. Without fencing, a backup takes over with its own log.", zh: "当前没有主节点。未启用隔离时，备份节点直接以自己的日志接管。" }

@@ -20,6 +20,7 @@ pub struct Frame {
     head: Head,
     content: Block,
     tone: Option<Tone>,
+    is_linked_at_card: bool,
 }
 
 #[derive(Clone, Debug, PartialEq)]
@@ -31,18 +32,29 @@ enum Head {
 impl Frame {
     /// Creates a frame that extends a node's card. Messages, arrows and regions treat the whole frame as the node.
     pub fn card(id: ProcessId, content: impl Into<Block>) -> Self {
-        Self { head: Head::Card(id), content: content.into(), tone: None }
+        Self { head: Head::Card(id), content: content.into(), tone: None, is_linked_at_card: false }
     }
 
     /// Creates a frame with a title. Arrows and regions refer to it by `key`.
     pub fn titled(key: impl Into<String>, title: Text, content: impl Into<Block>) -> Self {
-        Self { head: Head::Title { key: key.into(), title }, content: content.into(), tone: None }
+        Self {
+            head: Head::Title { key: key.into(), title },
+            content: content.into(),
+            tone: None,
+            is_linked_at_card: false,
+        }
     }
 
     /// Colours the border.
     #[must_use]
     pub fn tone(self, tone: Tone) -> Self {
         Self { tone: Some(tone), ..self }
+    }
+
+    /// Makes messages, arrows and regions refer to the card alone, which suits a tall frame below its peers.
+    #[must_use]
+    pub fn linked_at_card(self) -> Self {
+        Self { is_linked_at_card: true, ..self }
     }
 
     fn head_size(&self, sizing: &Sizing<'_>) -> (f64, f64) {
@@ -83,7 +95,7 @@ impl Element for Frame {
         let (mut item, background) = match &self.head {
             Head::Card(id) => {
                 canvas.place(*id, head);
-                canvas.set_outline(*id, rect);
+                canvas.set_outline(*id, if self.is_linked_at_card { head } else { rect });
                 canvas.describe_process(*id);
                 let is_down = matches!(sizing.scene.status(*id), Some(Status::Crashed | Status::Absent));
                 (Item::new(&format!("frame/{}", id.0), rect), if is_down { Ink::Panel } else { Ink::Card })

@@ -7,25 +7,41 @@ use crate::Rect;
 use crate::figure::canvas::{CHARACTER, CHIP_HEIGHT, Canvas, Sizing};
 use crate::figure::drawing::Align;
 use crate::layout::Point;
+use std::collections::BTreeMap;
 
 /// The least and the greatest distance between rows.
 const LEVEL: (f64, f64) = (40.0, 76.0);
 /// The gap between two columns.
 const GAP: f64 = 6.0;
+/// The least gap between chips that are wider than their columns.
+const GAP_MIN: f64 = 3.0;
+/// How far such chips may extend beyond each side of the graph.
+const OVERHANG_MAX: f64 = 4.0;
+/// See [`Graph::with_headroom`].
+const HEADROOM: f64 = 4.0;
 
 /// Chips at fixed places of a grid. Their size does not depend on which chips are present.
+///
+/// A chip that is wider than its column shifts sideways into the free space of its row.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Graph {
     size: (u16, u16),
     characters: u16,
     nodes: Vec<(String, Chip, (f32, u16))>,
     arrows: Vec<Arrow>,
+    headroom: f64,
 }
 
 impl Graph {
     /// Creates an empty grid whose columns are `characters` digits wide.
     pub fn new(columns: u16, rows: u16, characters: u16) -> Self {
-        Self { size: (columns.max(1), rows.max(1)), characters, nodes: Vec::new(), arrows: Vec::new() }
+        Self { size: (columns.max(1), rows.max(1)), characters, nodes: Vec::new(), arrows: Vec::new(), headroom: 0.0 }
+    }
+
+    /// Leaves room above the first row for the labels of its arrows, as is needed directly below a card.
+    #[must_use]
+    pub fn with_headroom(self) -> Self {
+        Self { headroom: HEADROOM, ..self }
     }
 
     /// Adds a chip, with a key that is unique in the diagram. Column 0.5 is between the first two columns.
@@ -45,7 +61,7 @@ impl Element for Graph {
     }
 
     fn height(&self, _: &Sizing<'_>, _: f64) -> f64 {
-        CHIP_HEIGHT + f64::from(self.size.1 - 1) * LEVEL.0
+        self.headroom + CHIP_HEIGHT + f64::from(self.size.1 - 1) * LEVEL.0
     }
 
     fn is_flexible(&self) -> bool {
@@ -53,19 +69,49 @@ impl Element for Graph {
     }
 
     fn paint(&self, canvas: &mut Canvas<'_>, rect: Rect) {
+        let rect =
+            Rect::from_top_left(rect.left(), rect.top() + self.headroom, rect.width, rect.height - self.headroom);
         let (columns, levels) = (f64::from(self.size.0), f64::from(self.size.1 - 1));
         let across = (rect.width + GAP) / columns;
         let down = ((rect.height - CHIP_HEIGHT) / levels.max(1.0)).min(LEVEL.1);
+        let mut rows: BTreeMap<u16, Vec<(&str, &Chip, Rect)>> = BTreeMap::new();
         for (key, chip, (column, row)) in &self.nodes {
             let x = rect.centre.x + (f64::from(*column) - (columns - 1.0) / 2.0) * across;
             let centre = Point { x, y: rect.centre.y + (f64::from(*row) - levels / 2.0) * down };
-            let is_alone = self.nodes.iter().filter(|(.., (_, other))| other == row).count() == 1;
-            let room = if is_alone { rect.width - 2.0 * (x - rect.centre.x).abs() } else { across - GAP };
-            chip.paint(canvas, key, chip.rect_at(canvas, centre, room), Align::Middle);
+            rows.entry(*row).or_default().push((key, chip, chip.rect_at(canvas, centre, rect.width)));
+        }
+        for mut row in rows.into_values() {
+            row.sort_by(|one, other| one.2.centre.x.total_cmp(&other.2.centre.x));
+            let mut boxes: Vec<Rect> = row.iter().map(|(.., own)| *own).collect();
+            separate(&mut boxes, rect, across - GAP);
+            for ((key, chip, _), own) in row.into_iter().zip(boxes) {
+                chip.paint(canvas, key, own, Align::Middle);
+            }
         }
         let described: Vec<String> = self.nodes.iter().map(|(_, chip, _)| chip.describe(canvas)).collect();
         canvas.describe(described.join(", "));
         self.arrows.iter().for_each(|arrow| arrow.paint(canvas));
+    }
+}
+
+/// Shifts the boxes of a row, which are ordered from left to right, so that they are apart and within `bounds`. If they
+/// are too wide for that, it narrows them to `column_width`.
+fn separate(boxes: &mut [Rect], bounds: Rect, column_width: f64) {
+    let total = boxes.iter().map(|own| own.width + GAP_MIN).sum::<f64>() - GAP_MIN;
+    let overhang = ((total - bounds.width) / 2.0).max(0.0);
+    if overhang > OVERHANG_MAX {
+        boxes.iter_mut().for_each(|own| own.width = own.width.min(column_width));
+        return;
+    }
+    let mut left = bounds.left() - overhang;
+    for own in boxes.iter_mut() {
+        own.centre.x = own.centre.x.max(left + own.width / 2.0);
+        left = own.right() + GAP_MIN;
+    }
+    let mut right = bounds.right() + overhang;
+    for own in boxes.iter_mut().rev() {
+        own.centre.x = own.centre.x.min(right - own.width / 2.0);
+        right = own.left() - GAP_MIN;
     }
 }
 

@@ -207,6 +207,20 @@ impl Checker {
         known.into_iter().find(|(nodes, _)| !nodes.is_empty()).map(|(_, outcome)| outcome)
     }
 
+    /// Returns a transaction that is both committed and aborted, with the nodes that did each.
+    pub(super) fn split_decision(&self) -> Option<(TxnId, NodeSet, NodeSet)> {
+        let mut decisions = self.state.iter().map(|(txn, state)| (*txn, state.committed, state.aborted));
+        decisions.find(|(_, committed, aborted)| !committed.is_empty() && !aborted.is_empty())
+    }
+
+    /// Returns a transaction that is committed without all yes votes, with the nodes that committed it and the
+    /// participants that have not voted yes.
+    pub(super) fn invalid_commit(&self) -> Option<(TxnId, NodeSet, NodeSet)> {
+        let missing = |state: &TxnState| state.members - (state.yes | state.read_only);
+        let mut commits = self.state.iter().map(|(txn, state)| (*txn, state.committed, missing(state)));
+        commits.find(|(_, committed, missing)| !committed.is_empty() && !missing.is_empty())
+    }
+
     fn on_crash(&mut self, me: ProcessId, now: Time) {
         let ended: Time = self
             .in_doubt_since

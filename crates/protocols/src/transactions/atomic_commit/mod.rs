@@ -12,10 +12,12 @@
 //! - [`checker`] checks the common properties: the book's AC1 to AC5, and strictness. `oracle` checks a finished
 //!   run by what its clients saw.
 //! - [`costs`] counts messages, forced writes and message delays, for comparison with the papers' formulas.
-//! - [`spec`], [`view`] and [`why`] provide the shared metadata, rendering and explanations.
+//! - [`spec`], [`view`] and [`why`] provide the shared metadata, rendering and explanations, and `diagram` the
+//!   shared parts of the main view.
 
 pub mod checker;
 pub mod costs;
+pub(crate) mod diagram;
 pub mod execution;
 #[cfg(test)]
 pub(crate) mod harness;

@@ -30,6 +30,47 @@ transaction.timer.next: { en: "Next send", zh: "发送下一条消息" }
 transaction.record.commit: { en: "%{txn}: committed locally", zh: "%{txn}：本地已提交" }
 transaction.record.abort: { en: "%{txn}: aborted locally", zh: "%{txn}：本地已中止" }
 
+# The diagram
+transaction.diagram.message: { en: "%{name}(%{detail})", zh: "%{name}(%{detail})" }
+transaction.diagram.working: { en: "working", zh: "执行中" }
+transaction.diagram.prepared: { en: "prepared", zh: "已准备" }
+transaction.diagram.uncertain: { en: "uncertain", zh: "不确定" }
+transaction.diagram.committable: { en: "committable", zh: "可提交" }
+transaction.diagram.current: { en: "current state", zh: "当前状态" }
+transaction.diagram.idle: { en: "idle", zh: "空闲" }
+transaction.diagram.memory_lost: { en: "memory lost", zh: "内存已丢失" }
+transaction.diagram.no_data: { en: "no data", zh: "无数据" }
+transaction.diagram.lock: { en: "%{mode} lock", zh: "%{mode} 锁" }
+transaction.diagram.lock_of: { en: "%{mode} %{txn}", zh: "%{mode} %{txn}" }
+transaction.diagram.shared: { en: "shared lock held by %{txn}", zh: "%{txn} 持有的共享锁" }
+transaction.diagram.exclusive: { en: "exclusive lock held by %{txn}", zh: "%{txn} 持有的排他锁" }
+transaction.diagram.waits: { en: "%{txn} waits", zh: "%{txn} 等待" }
+transaction.diagram.log: { en: "log:", zh: "日志：" }
+transaction.diagram.start: { en: "start", zh: "开始" }
+transaction.diagram.no_record: { en: "no record", zh: "无记录" }
+transaction.diagram.uninvolved: { en: "not involved", zh: "未参与" }
+transaction.diagram.waits_for: { en: "waits for", zh: "等待" }
+transaction.diagram.decision: { en: "decision:", zh: "决定：" }
+transaction.diagram.undecided: { en: "none", zh: "尚无" }
+transaction.diagram.votes: { en: "%{txn} votes:", zh: "%{txn} 的投票：" }
+transaction.diagram.acks: { en: "%{txn} PreCommit acks:", zh: "%{txn} 的预提交确认：" }
+transaction.diagram.response: { en: "%{node} %{response}", zh: "%{node} %{response}" }
+transaction.diagram.no_votes: { en: "none collected", zh: "未收集" }
+transaction.diagram.no_txn: { en: "no transaction yet", zh: "尚无事务" }
+transaction.diagram.note.empty: { en: "No transaction has started yet.", zh: "尚未开始任何事务。" }
+transaction.diagram.note.working: { en: "No participant is blocked: until it votes yes, each may still abort %{txn} on its own.", zh: "没有参与者阻塞：投赞成票之前，每个参与者都可以单方面中止 %{txn}。" }
+transaction.diagram.note.lock: { en: "%{txn} waits at %{node} for the lock on %{key}, behind %{on}.", zh: "%{txn} 在 %{node} 上等待 %{key} 的锁，排在 %{on} 之后。" }
+transaction.diagram.note.in_doubt: { en: "In doubt about %{txn}: %{nodes}. %{cause}", zh: "%{nodes} 对 %{txn} 存疑。%{cause}" }
+transaction.diagram.note.blocked: { en: "Blocked on %{txn}: %{nodes}. %{cause}", zh: "%{nodes} 阻塞在 %{txn} 上。%{cause}" }
+transaction.diagram.note.crashed: { en: "No running participant is blocked. After a restart, %{nodes} must request the decision on %{txn}.", zh: "运行中的参与者都没有阻塞。%{nodes} 重启后必须查询 %{txn} 的决定。" }
+transaction.diagram.note.decided: { en: "The decision on %{txn} is %{outcome}. Its locks are released, and no participant is blocked.", zh: "%{txn} 的决定是%{outcome}。它的锁已释放，没有参与者阻塞。" }
+transaction.diagram.missing_votes: { en: "To decide, %{node} needs the vote of %{missing}.", zh: "%{node} 还需要 %{missing} 的投票才能决定。" }
+transaction.diagram.uninformed: { en: "%{node} knows the decision, %{outcome}, but it has not arrived yet.", zh: "%{node} 已知决定是%{outcome}，但决定尚未送达。" }
+transaction.diagram.split: { en: "%{committed} committed %{txn}, but %{aborted} aborted it.", zh: "%{committed} 提交了 %{txn}，%{aborted} 却将其中止。" }
+transaction.diagram.invalid: { en: "%{committed} committed %{txn} without a yes vote from %{missing}.", zh: "%{missing} 没有投赞成票，%{committed} 却提交了 %{txn}。" }
+transaction.diagram.reversed: { en: "%{node} reached one decision on a transaction, and later the opposite one.", zh: "%{node} 对同一事务先后作出了相反的决定。" }
+transaction.diagram.dirty: { en: "%{txn} accessed %{key}, which the undecided %{writer} had written.", zh: "%{txn} 访问了 %{key}，而写入它的 %{writer} 尚未决定。" }
+
 # The inspector
 transaction.field.txn: { en: "Transaction", zh: "事务" }
 transaction.field.actions: { en: "Operations", zh: "操作" }

@@ -13,10 +13,11 @@
 //! - `execution` connects the protocol to [`crate::transactions::atomic_commit`], which provides the execution phase,
 //!   locks, logs and cost counting. [`formula`] gives the expected costs.
 //! - [`properties`] and [`instances`] check a run, and [`mutants`] disables rules.
-//! - `view` and `inspector` render, `why` explains, and `spec` describes the protocol to the registry.
+//! - `view`, `diagram` and `inspector` render, `why` explains, and `spec` describes the protocol to the registry.
 
 pub mod acceptor;
 pub mod ballot;
+mod diagram;
 mod execution;
 pub mod formula;
 mod inspector;

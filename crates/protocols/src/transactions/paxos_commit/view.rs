@@ -8,14 +8,16 @@ use super::message::Message;
 use super::node::{Node, ParticipantTxn};
 use super::record::{Durable, Record};
 use super::roles::{Layout, Roles};
-use super::{MANAGER, PaxosCommit, Timer, inspector, why};
+use super::{MANAGER, PaxosCommit, Timer, diagram, inspector, why};
+use crate::api::diagram::DiagramContext;
 use crate::api::metadata::messages;
 use crate::api::spec::{Glyph, Render, names_of};
 use crate::transactions::atomic_commit::costs::{Costs, Formula};
 use crate::transactions::atomic_commit::site::LogRecord;
 use crate::transactions::atomic_commit::view::{CommitView, OUTBOX_TIMER_KEY, RecordStyle, RoleStyle, outcome_tone};
 use crate::transactions::atomic_commit::{Outcome, view};
-use consistory_kernel::{Map, ProcessId, World};
+use consistory_kernel::{Map, ProcessId, Violation, World};
+use consistory_scene::diagram::{Alert, Diagram};
 use consistory_scene::{Arg, Card, Emphasis, Explanation, Field, Matrix, QuorumProgress, Strip, Subject, Text, Tone};
 
 messages! { Message, bytes Message::size, {
@@ -43,6 +45,18 @@ impl Render for PaxosCommit {
 
     fn stored(disk: &Durable) -> Option<Strip> {
         Some(view::stored::<Self>(disk))
+    }
+
+    fn diagram(cx: &DiagramContext<'_, Self>) -> Option<Diagram> {
+        Some(diagram::diagram(cx))
+    }
+
+    fn message_label(_: &World<Self>, message: &Message) -> Option<Text> {
+        diagram::message_label(message)
+    }
+
+    fn violation(world: &World<Self>, violation: &Violation) -> Option<Alert> {
+        diagram::violation(world, violation)
     }
 
     fn glyph(message: &Message) -> Glyph {

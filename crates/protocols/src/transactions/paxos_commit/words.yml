@@ -2,14 +2,14 @@ paxos-commit.title: { en: "Paxos Commit", zh: "Paxos 提交" }
 paxos-commit.summary: { en: "Non-blocking atomic commit: 2F + 1 acceptors run one Paxos instance per resource manager's vote, tolerating F acceptor failures and a coordinator crash.", zh: "非阻塞的原子提交：2F + 1 个接受者为每个资源管理器的投票运行一个 Paxos 实例，可容忍 F 个接受者故障以及协调者崩溃。" }
 
 # Cards
-paxos-commit.role.manager: { en: "Transaction manager", zh: "事务管理器" }
-paxos-commit.role.manager_acceptor: { en: "TM and acceptor", zh: "TM 兼接受者" }
+paxos-commit.role.manager: { en: "Manager", zh: "事务管理器" }
+paxos-commit.role.manager_acceptor: { en: "TM, acceptor", zh: "TM 兼接受者" }
 paxos-commit.role.everything: { en: "TM, RM, acceptor", zh: "TM、RM、接受者" }
 paxos-commit.role.rm: { en: "Resource manager", zh: "资源管理器" }
 paxos-commit.role.rm_acceptor: { en: "RM and acceptor", zh: "RM 兼接受者" }
 paxos-commit.role.acceptor: { en: "Acceptor", zh: "接受者" }
 paxos-commit.role.collecting: { en: "Leader", zh: "领导者" }
-paxos-commit.role.new_leader: { en: "Recovery leader", zh: "领导者（恢复中）" }
+paxos-commit.role.new_leader: { en: "New leader", zh: "领导者（恢复中）" }
 paxos-commit.role.in_doubt: { en: "In doubt", zh: "存疑" }
 paxos-commit.instances: { en: "%{votes}; promised: %{ballot}", zh: "%{votes}；已承诺：%{ballot}" }
 paxos-commit.timer.work: { en: "Execution timeout", zh: "执行超时" }
@@ -37,6 +37,20 @@ paxos-commit.says.phase2a: { en: "Phase 2a: asks an acceptor to accept an RM's v
 paxos-commit.says.phase2b: { en: "Phase 2b: reports the votes that the acceptor has accepted.", zh: "阶段 2b：报告接受者已接受的投票。" }
 paxos-commit.says.nack: { en: "Rejects a request because the acceptor has promised a higher ballot.", zh: "拒绝请求：接受者已承诺更大的提案编号。" }
 paxos-commit.says.decision_req: { en: "Requests the decision on behalf of a prepared RM.", zh: "已准备的 RM 查询事务的决定。" }
+
+# The diagram
+paxos-commit.diagram.instance: { en: "instance", zh: "实例" }
+paxos-commit.diagram.promised: { en: "promised", zh: "已承诺" }
+paxos-commit.diagram.chosen: { en: "chosen", zh: "选定" }
+paxos-commit.diagram.accepted: { en: "%{value}, accepted in %{ballot}", zh: "已接受“%{value}”，%{ballot}" }
+paxos-commit.diagram.pending: { en: "%{value}, proposed in %{ballot} and not accepted yet", zh: "已收到“%{value}”但尚未接受，%{ballot}" }
+paxos-commit.diagram.minority: { en: "Reachable acceptors: %{count} of %{total}, but a decision needs %{quorum}.", zh: "%{total} 个接受者中只有 %{count} 个可达，而决定需要 %{quorum} 个。" }
+paxos-commit.diagram.recovering: { en: "%{node} leads ballot b%{round} and needs only a majority of the acceptors.", zh: "%{node} 正在领导提案 b%{round}，只需多数接受者响应。" }
+paxos-commit.diagram.leaderless: { en: "Not blocked: the leader is unreachable, but an acceptor takes over after a timeout.", zh: "不会阻塞：领导者不可达，但超时后将由接受者接管。" }
+paxos-commit.diagram.unlearned: { en: "The chosen values mean %{outcome}, but they have not learned it yet.", zh: "选定的值意味着%{outcome}，但它们尚未得知。" }
+paxos-commit.diagram.open: { en: "No value is chosen yet for %{missing}.", zh: "%{missing} 的实例尚未选定值。" }
+paxos-commit.diagram.two_values: { en: "In one instance, majorities among %{nodes} chose both prepared and aborted.", zh: "在同一实例中，%{nodes} 中的多数派既选定了“已准备”，又选定了“已中止”。" }
+paxos-commit.diagram.broken_promise: { en: "%{nodes} took part in a ballot below one that it had promised.", zh: "%{nodes} 参与了编号低于其承诺的提案。" }
 
 # The inspector
 paxos-commit.field.earlier: { en: "Earlier execution", zh: "之前的执行" }

@@ -12,9 +12,10 @@
 //! - `execution` connects the protocol to [`crate::transactions::atomic_commit`], which provides the execution phase,
 //!   locks, logs and cost counting.
 //! - [`properties`] checks a run, and [`mutants`] disables rules.
-//! - `view` renders, `why` explains, and `spec` describes the protocol to the registry.
+//! - `view` and `diagram` render, `why` explains, and `spec` describes the protocol to the registry.
 
 mod coordinator;
+mod diagram;
 mod execution;
 pub mod message;
 pub mod mutants;

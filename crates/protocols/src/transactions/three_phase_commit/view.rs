@@ -3,17 +3,20 @@
 use super::message::{Message, State};
 use super::node::{CoordinatorState, Node, SiteTxn, Stage};
 use super::record::{Durable, Record};
-use super::{MANAGER, ThreePhaseCommit, Timer, why};
+use super::{MANAGER, ThreePhaseCommit, Timer, diagram, why};
+use crate::api::diagram::DiagramContext;
 use crate::api::message_style::StyledMessage;
 use crate::api::metadata::messages;
 use crate::api::spec::{Glyph, Render, names_of};
 use crate::blocks::cards::{field, process_text, sign, text_field, word_field};
 use crate::blocks::why::comma_list;
 use crate::transactions::atomic_commit::costs::{Costs, Formula, Term};
+use crate::transactions::atomic_commit::diagram::evidence;
 use crate::transactions::atomic_commit::site::LogRecord;
 use crate::transactions::atomic_commit::view::{CommitView, OUTBOX_TIMER_KEY, RecordStyle, RoleStyle, outcome_tone};
 use crate::transactions::atomic_commit::{Outcome, Vote, view};
-use consistory_kernel::{ProcessId, World};
+use consistory_kernel::{ProcessId, Violation, World};
+use consistory_scene::diagram::{Alert, Diagram};
 use consistory_scene::{
     Arg, Card, Emphasis, Explanation, Field, Matrix, QuorumProgress, Sign, Strip, Subject, Text, Tone,
 };
@@ -40,6 +43,18 @@ impl Render for ThreePhaseCommit {
 
     fn stored(disk: &Durable) -> Option<Strip> {
         Some(view::stored::<Self>(disk))
+    }
+
+    fn diagram(cx: &DiagramContext<'_, Self>) -> Option<Diagram> {
+        Some(diagram::diagram(cx))
+    }
+
+    fn message_label(_: &World<Self>, message: &Message) -> Option<Text> {
+        diagram::message_label(message)
+    }
+
+    fn violation(world: &World<Self>, violation: &Violation) -> Option<Alert> {
+        evidence::violation(world, violation)
     }
 
     fn glyph(message: &Message) -> Glyph {

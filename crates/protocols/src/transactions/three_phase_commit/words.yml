@@ -35,6 +35,15 @@ three-phase-commit.says.state: { en: "Reports the state: + committable or commit
 three-phase-commit.says.decision_req: { en: "Requests the decision for a recovering process.", zh: "恢复中的进程查询决定。" }
 three-phase-commit.says.recovering: { en: "Reports that the sender is also recovering, with its logged state.", zh: "表示发送方也在恢复中，并附上其日志中的状态。" }
 
+# The diagram
+three-phase-commit.diagram.pre_commit: { en: "pre-commit", zh: "预提交" }
+three-phase-commit.diagram.up_set: { en: "UP", zh: "UP" }
+three-phase-commit.diagram.missing_acks: { en: "%{node} commits once PreCommit is acknowledged by %{missing}, or after a timeout.", zh: "%{node} 在 %{missing} 确认 PreCommit 或超时之后提交。" }
+three-phase-commit.diagram.missing_states: { en: "The new coordinator %{node} is waiting for the state of %{missing}.", zh: "新协调者 %{node} 正在等待 %{missing} 的状态。" }
+three-phase-commit.diagram.electing: { en: "Not blocked: if %{node} stays silent, a new coordinator decides without it.", zh: "不会阻塞：若 %{node} 一直没有响应，将由新协调者作出决定。" }
+three-phase-commit.diagram.recovering: { en: "A restarted process must ask the others for the decision.", zh: "重启的进程必须向其他进程查询决定。" }
+three-phase-commit.diagram.last_to_fail: { en: "Restarted processes must wait for %{missing}, which may have decided without them.", zh: "重启的进程必须等待 %{missing}，后者可能已自行作出决定。" }
+
 # The inspector
 three-phase-commit.field.state: { en: "State", zh: "状态" }
 three-phase-commit.field.coordinator: { en: "Coordinator", zh: "协调者" }

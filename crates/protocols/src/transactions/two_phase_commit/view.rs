@@ -4,17 +4,20 @@ use super::formula::formula;
 use super::message::Message;
 use super::node::{CoordinatorTxn, Node, ParticipantTxn, Phase};
 use super::record::{Durable, Record};
-use super::{COORDINATOR, Timer, TwoPhaseCommit, why};
+use super::{COORDINATOR, Timer, TwoPhaseCommit, diagram, why};
+use crate::api::diagram::DiagramContext;
 use crate::api::message_style::StyledMessage;
 use crate::api::metadata::messages;
 use crate::api::spec::{Glyph, Render};
 use crate::blocks::cards::{field, sign, word_field};
 use crate::blocks::why::{names, number};
 use crate::transactions::atomic_commit::costs::{Costs, Formula};
+use crate::transactions::atomic_commit::diagram::evidence;
 use crate::transactions::atomic_commit::site::LogRecord;
 use crate::transactions::atomic_commit::view::{CommitView, OUTBOX_TIMER_KEY, RecordStyle, RoleStyle, outcome_tone};
 use crate::transactions::atomic_commit::{Member, Outcome, Vote, view};
-use consistory_kernel::{ProcessId, World};
+use consistory_kernel::{ProcessId, Violation, World};
+use consistory_scene::diagram::{Alert, Diagram};
 use consistory_scene::{
     Arg, Card, Emphasis, Explanation, Field, Matrix, QuorumProgress, Sign, Strip, Subject, Text, Tone,
 };
@@ -39,6 +42,18 @@ impl Render for TwoPhaseCommit {
 
     fn stored(disk: &Durable) -> Option<Strip> {
         Some(view::stored::<Self>(disk))
+    }
+
+    fn diagram(cx: &DiagramContext<'_, Self>) -> Option<Diagram> {
+        Some(diagram::diagram(cx))
+    }
+
+    fn message_label(_: &World<Self>, message: &Message) -> Option<Text> {
+        diagram::message_label(message)
+    }
+
+    fn violation(world: &World<Self>, violation: &Violation) -> Option<Alert> {
+        evidence::violation(world, violation)
     }
 
     fn glyph(message: &Message) -> Glyph {

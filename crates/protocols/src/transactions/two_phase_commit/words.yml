@@ -22,6 +22,13 @@ two-phase-commit.says.ack: { en: "Acknowledges the decision.", zh: "确认已收
 two-phase-commit.says.decision_req: { en: "Requests the decision for an in-doubt participant.", zh: "存疑的参与者查询决定。" }
 two-phase-commit.says.uncertain: { en: "Reports that the sender does not know the decision either.", zh: "表示发送方也不知道决定。" }
 
+# The diagram
+two-phase-commit.diagram.end: { en: "end", zh: "结束" }
+two-phase-commit.diagram.down: { en: "A yes voter keeps its locks until it learns the decision, and %{node} is down.", zh: "投赞成票后必须持锁等待 %{node} 的决定，而 %{node} 已停机。" }
+two-phase-commit.diagram.cut_off: { en: "A yes voter keeps its locks until it learns the decision, and %{node} is unreachable.", zh: "投赞成票后必须持锁等待 %{node} 的决定，而 %{node} 不可达。" }
+two-phase-commit.diagram.unvoted_peer: { en: "The coordinator is unreachable, but %{node} has not voted and can abort.", zh: "协调者不可达，但 %{node} 尚未投票，可以中止。" }
+two-phase-commit.diagram.unknown: { en: "The decision must come from %{node}, which has no record of the transaction.", zh: "决定必须来自 %{node}，而它没有该事务的记录。" }
+
 # The inspector
 two-phase-commit.state.collecting: { en: "collecting votes; missing: %{missing}", zh: "收集投票中；尚缺：%{missing}" }
 two-phase-commit.state.telling: { en: "decided: %{outcome}; unacknowledged: %{waiting}", zh: "决定：%{outcome}；尚未确认：%{waiting}" }

@@ -1,0 +1,175 @@
+//! The parts that the diagrams of the commit protocols share.
+//!
+//! A diagram follows one transaction at a time, its [`Focus`]. `frames` draws the participants and the coordinator,
+//! `machine` a participant's state machine, and `note` says who is blocked. [`evidence`] describes violations.
+
+pub(crate) mod evidence;
+mod frames;
+pub(crate) mod layout;
+mod machine;
+mod note;
+
+pub(crate) use frames::Tally;
+pub(crate) use machine::State;
+pub(crate) use note::Doubt;
+
+use super::op::{Action, Transaction};
+use super::placement::Placement;
+use super::site::{LogRecord, UndecidedTxn};
+use super::view::{CommitView, log_of};
+use super::{Outcome, TxnId};
+use crate::ClientOp;
+use crate::api::diagram::DiagramContext;
+use crate::blocks::why::{alive, nodes, obstacle};
+use consistory_kernel::{NodeSet, ProcessId, World};
+use consistory_scene::{Arg, Text};
+
+/// The number of records at the end of each log that are searched for those of a transaction.
+const RECORDS_SEARCHED: usize = 256;
+/// The number of recent notes that are searched for no votes.
+const NOTES_SEARCHED: usize = 200;
+
+/// The protocol-specific part of a commit protocol's diagram.
+pub(crate) trait CommitDiagram: CommitView {
+    /// Whether the participants' state machine has the committable state.
+    const HAS_PRE_COMMIT: bool = false;
+    /// The key of the note that a participant records when it votes no.
+    const NO_VOTE_NOTE: &'static str = "transaction.votes.no";
+
+    /// Returns the translation key of a record's short name, or `None` to leave the record out.
+    fn record_name(record: &Self::Record) -> Option<&'static str>;
+    /// Returns the state that a participant enters by writing a record.
+    fn state_after(record: &Self::Record) -> Option<State>;
+}
+
+/// The transaction that a diagram follows, and its progress at each node.
+pub(crate) struct Focus<'a, P: CommitDiagram> {
+    pub(crate) world: &'a World<P>,
+    /// `None` before the first transaction.
+    pub(crate) txn: Option<TxnId>,
+    /// The transaction's participants, as far as they are known.
+    pub(crate) members: NodeSet,
+    pub(crate) placement: Placement,
+    /// Each node's records of the transaction, and whether they are on disk.
+    records: Vec<Vec<(P::Record, bool)>>,
+    /// The states that each participant has passed through.
+    paths: Vec<Vec<State>>,
+    /// The participants that have recently voted no.
+    refusers: NodeSet,
+}
+
+impl<'a, P: CommitDiagram> Focus<'a, P> {
+    pub(crate) fn new(cx: &DiagramContext<'a, P>) -> Self {
+        let world = cx.world;
+        let txn = open_txn(cx).or_else(|| latest_txn(cx));
+        let of_txn = |id| {
+            let Some(log) = log_of(world, id) else { return Vec::new() };
+            let recent = log.iter_from(log.len().saturating_sub(RECORDS_SEARCHED));
+            let own = recent.filter(|(record, _)| Some(record.txn()) == txn);
+            own.map(|(record, is_stable)| (record.clone(), is_stable)).collect()
+        };
+        let records: Vec<Vec<(P::Record, bool)>> = nodes(world).map(of_txn).collect();
+        let placement = P::terms(world.config(), world.node_count()).placement;
+        let costs = txn.and_then(|txn| P::judge(world.monitor()).ledger.costs(txn)).unwrap_or_default();
+        let path_of = |id: ProcessId| match txn {
+            Some(_) if costs.read_only.contains(id) => vec![State::Working, State::ReadOnly],
+            Some(txn) if placement.has(id) => path(world, id, txn, &records[id.index()]),
+            _ => Vec::new(),
+        };
+        let paths: Vec<Vec<State>> = nodes(world).map(path_of).collect();
+        let executions = alive(world).filter_map(|(_, node)| P::site(node).running.get(&txn?));
+        let executing: NodeSet = executions.flat_map(super::execution::Execution::participants).collect();
+        let started: NodeSet = nodes(world).filter(|id| !paths[id.index()].is_empty()).collect();
+        let refusals = cx.notes().take(NOTES_SEARCHED).filter(|note| note.key == P::NO_VOTE_NOTE);
+        let refusers =
+            refusals.filter(|note| note.fact("txn") == txn.map(TxnId::fact)).map(|note| note.actor()).collect();
+        Self { world, txn, members: costs.members | executing | started, placement, records, paths, refusers }
+    }
+
+    /// Returns a node's records of the transaction. A crashed node has only those on its disk.
+    pub(crate) fn records(&self, id: ProcessId) -> impl Iterator<Item = &P::Record> {
+        self.records[id.index()].iter().map(|(record, _)| record)
+    }
+
+    /// Returns the decision in a node's log.
+    pub(crate) fn decision(&self, id: ProcessId) -> Option<Outcome> {
+        self.records(id).filter_map(LogRecord::outcome).last()
+    }
+
+    /// Returns the state of the transaction at a running node that has not decided it.
+    pub(crate) fn part(&self, id: ProcessId) -> Option<&'a P::Part> {
+        P::site(self.world.node(id)?).parts.get(&self.txn?)
+    }
+
+    /// Returns whether `to` is running and can exchange messages with `from`.
+    pub(crate) fn reaches(&self, from: ProcessId, to: ProcessId) -> bool {
+        obstacle(self.world, from, to).is_none()
+    }
+
+    /// Returns a node within reach of `from` that knows the decision.
+    pub(crate) fn informant(&self, from: ProcessId) -> Option<(ProcessId, Outcome)> {
+        nodes(self.world).filter(|id| self.reaches(from, *id)).find_map(|id| Some((id, self.decision(id)?)))
+    }
+
+    fn state(&self, id: ProcessId) -> Option<State> {
+        self.paths[id.index()].last().copied()
+    }
+}
+
+/// Returns the undecided transaction to follow: preferably one of the selected node, and one that is in doubt.
+fn open_txn<P: CommitDiagram>(cx: &DiagramContext<'_, P>) -> Option<TxnId> {
+    let ranked = alive(cx.world).flat_map(|(id, node)| {
+        let site = P::site(node);
+        let parts = site.parts.iter().map(|(txn, part)| (*txn, part.is_in_doubt()));
+        let coordinated = P::coordinated(node).into_iter().filter(|(_, is_undecided)| *is_undecided);
+        let all = parts.chain(coordinated).chain(site.running.keys().map(|txn| (*txn, false)));
+        all.map(move |(txn, is_committing)| (cx.selected != Some(id), !is_committing, txn))
+    });
+    ranked.min().map(|(.., txn)| txn)
+}
+
+/// Returns the most recently active of the transactions with which the logs end.
+fn latest_txn<P: CommitDiagram>(cx: &DiagramContext<'_, P>) -> Option<TxnId> {
+    let last_of = |id| {
+        let log = log_of(cx.world, id)?;
+        log.iter_from(log.len().saturating_sub(1)).next().map(|(record, _)| record.txn())
+    };
+    let mut candidates: Vec<TxnId> = nodes(cx.world).filter_map(last_of).collect();
+    candidates.dedup();
+    if candidates.len() < 2 {
+        return candidates.pop();
+    }
+    let mut mentioned = cx.notes().filter_map(|note| note.fact("txn"));
+    let latest = mentioned.find_map(|name| candidates.iter().find(|txn| txn.fact() == name));
+    latest.or(candidates.first()).copied()
+}
+
+/// Returns the states that a participant has passed through, according to its log and memory.
+fn path<P: CommitDiagram>(world: &World<P>, id: ProcessId, txn: TxnId, records: &[(P::Record, bool)]) -> Vec<State> {
+    let mut path: Vec<State> = records.iter().filter_map(|(record, _)| P::state_after(record)).collect();
+    let part = world.node(id).and_then(|node| P::site(node).parts.get(&txn));
+    if path.is_empty() && part.is_some_and(UndecidedTxn::is_in_doubt) {
+        path.push(State::Prepared);
+    }
+    if part.is_some() || !path.is_empty() {
+        path.insert(0, State::Working);
+    }
+    path.dedup();
+    path
+}
+
+/// Labels a message as `name(detail)`.
+pub(crate) fn label(name: &str, detail: Arg) -> Text {
+    Text::key("transaction.diagram.message").with("name", Arg::Plain(name.to_owned())).with("detail", detail)
+}
+
+/// Labels the request to execute a part of a transaction: with its action, if there is only one.
+pub(crate) fn work_label(txn: TxnId, actions: &[Action]) -> Text {
+    let single = Transaction::new(actions).filter(|_| actions.len() == 1);
+    label("Work", single.map_or_else(|| txn.arg(), |part| Arg::Text(Box::new(part.label()))))
+}
+
+/// Labels the announcement of a decision.
+pub(crate) fn decision_label(outcome: Outcome) -> Text {
+    label("Decision", Arg::Word(outcome.word()))
+}

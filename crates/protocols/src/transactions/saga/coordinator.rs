@@ -61,6 +61,11 @@ impl SagaTxn {
     }
 }
 
+/// Returns the assignment of keys to participants. A single node is its own participant.
+pub(super) fn placement(nodes: u16) -> Placement {
+    Placement::new(ProcessId(u16::from(nodes > 1)), nodes - 1)
+}
+
 impl Node {
     pub(super) fn on_request(&mut self, cx: &mut Cx<'_, Saga>, &Request { client, serial, ref op }: &Request<Saga>) {
         if cx.me() != COORDINATOR {
@@ -74,7 +79,7 @@ impl Node {
             _ if self.durable.txns.len() >= OPEN_MAX => return,
             _ => {}
         }
-        let placement = Placement::new(ProcessId(u16::from(cx.node_count() > 1)), cx.node_count() - 1);
+        let placement = placement(cx.node_count());
         let mut parts = placement.split(op.actions());
         let holders = op.actions().iter().map(|action| placement.holder(action.key()));
         let steps = holders.filter_map(|holder| Some((holder, parts.remove(&holder)?))).collect();

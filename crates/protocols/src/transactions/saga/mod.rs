@@ -1,14 +1,17 @@
 //! Two alternatives to atomic commit. A saga commits each step separately and compensates if a later step fails
 //! (Garcia-Molina and Salem 1987). Try-confirm-cancel (TCC) reserves resources first (Helland 2007).
 //!
-//! `coordinator` drives a transaction, `participant` executes its steps, and `undo` compensates them.
+//! `coordinator` drives a transaction, `participant` executes its steps, and `undo` compensates them. `diagram`
+//! draws the transaction that `trace` reconstructs.
 
 mod coordinator;
+mod diagram;
 mod node;
 mod oracle;
 mod participant;
 pub mod properties;
 mod spec;
+mod trace;
 mod undo;
 mod view;
 

@@ -3,8 +3,9 @@
 use super::coordinator::Phase;
 use super::node::{Durable, Message, Node};
 use super::participant::{Record, StepStatus};
-use super::{COORDINATOR, Saga};
+use super::{COORDINATOR, Saga, diagram};
 use crate::ClientOp;
+use crate::api::diagram::DiagramContext;
 use crate::api::message_style::StyledMessage;
 use crate::api::metadata::messages;
 use crate::api::spec::{Glyph, Render};
@@ -13,7 +14,8 @@ use crate::blocks::kv::Key;
 use crate::blocks::replica_table;
 use crate::blocks::why::{explain_pending, explanation, names, nodes, number, obstacles};
 use crate::transactions::atomic_commit::op::{Action, Transaction, values_text};
-use consistory_kernel::{ProcessId, World};
+use consistory_kernel::{ProcessId, Violation, World};
+use consistory_scene::diagram::{Alert, Diagram};
 use consistory_scene::{Board, Card, Cell, Emphasis, Explanation, Field, Sign, Strip, Subject, Text, Tone, Widget};
 
 messages! { Message, bytes Message::size, {
@@ -79,6 +81,18 @@ impl Render for Saga {
             "saga.cells",
             open.chain(disk.participant.records.iter().map(step)).collect::<Vec<_>>().into_iter(),
         ))
+    }
+
+    fn diagram(cx: &DiagramContext<'_, Self>) -> Option<Diagram> {
+        Some(diagram::diagram(cx))
+    }
+
+    fn message_label(world: &World<Self>, message: &Message) -> Option<Text> {
+        Some(diagram::message_label(world, message))
+    }
+
+    fn violation(world: &World<Self>, violation: &Violation) -> Option<Alert> {
+        diagram::violation(world, violation)
     }
 
     fn glyph(message: &Message) -> Glyph {

@@ -26,6 +26,49 @@ saga.turns_back: { en: "%{node} aborts T%{id} and starts rolling it back", zh: "
 saga.completes: { en: "T%{id} is complete", zh: "T%{id} 已完成" }
 saga.undone: { en: "T%{id} is rolled back", zh: "T%{id} 已回滚" }
 
+# The diagram
+saga.diagram.txn: { en: "T%{id}: %{actions}", zh: "T%{id}：%{actions}" }
+saga.diagram.no_txn: { en: "no transaction yet", zh: "尚无事务" }
+saga.diagram.running: { en: "running", zh: "执行中" }
+saga.diagram.confirming: { en: "confirming", zh: "确认中" }
+saga.diagram.complete: { en: "complete", zh: "已完成" }
+saga.diagram.rolling_back: { en: "rolling back", zh: "回滚中" }
+saga.diagram.marked: { en: "%{text} %{mark}", zh: "%{text} %{mark}" }
+saga.diagram.step: { en: "step %{index}: %{actions}", zh: "步骤 %{index}：%{actions}" }
+saga.diagram.step_brief: { en: "%{index}: %{actions}", zh: "%{index}: %{actions}" }
+saga.diagram.undo: { en: "undo %{index}: %{actions}", zh: "补偿 %{index}：%{actions}" }
+saga.diagram.undo_brief: { en: "undo %{index}", zh: "补偿 %{index}" }
+saga.diagram.undo_nothing: { en: "undo %{index}: no-op", zh: "补偿 %{index}：空回滚" }
+saga.diagram.try: { en: "Try %{actions}", zh: "Try %{actions}" }
+saga.diagram.no_step: { en: "no step", zh: "没有步骤" }
+saga.diagram.no_data: { en: "no data", zh: "无数据" }
+saga.diagram.reserved: { en: "%{change} reserved", zh: "已预留 %{change}" }
+saga.diagram.unreserved: { en: "no reservation", zh: "没有预留" }
+saga.diagram.sum: { en: "Sum of all values: %{sum}", zh: "所有值之和：%{sum}" }
+saga.diagram.alone: { en: "No other transaction has used these keys meanwhile.", zh: "其间没有其他事务使用这些键。" }
+saga.diagram.read: { en: "Meanwhile %{client} read %{actions}", zh: "其间 %{client} 读到 %{actions}" }
+saga.diagram.ran: { en: "Meanwhile %{client} committed %{actions}", zh: "其间 %{client} 提交了 %{actions}" }
+saga.diagram.runs: { en: "Meanwhile %{client} runs %{actions}", zh: "其间 %{client} 在执行 %{actions}" }
+saga.diagram.refused: { en: "Meanwhile %{client} was refused %{actions}", zh: "其间 %{client} 的 %{actions} 被拒绝" }
+saga.diagram.dirty: { en: "%{text}: no isolation", zh: "%{text}：没有隔离" }
+saga.diagram.note.empty: { en: "No transaction has started recently.", zh: "最近没有事务。" }
+saga.diagram.note.starting: { en: "T%{id} has begun, and none of its steps has run yet.", zh: "T%{id} 已开始，尚未执行任何步骤。" }
+saga.diagram.note.visible: { en: "T%{id} is unfinished, but what it has committed at %{nodes} is already visible to other transactions.", zh: "T%{id} 尚未结束，但它在 %{nodes} 上提交的步骤已对其他事务可见。" }
+saga.diagram.note.reserved: { en: "T%{id} has only reserved at %{nodes}. No value changes until every Try has succeeded.", zh: "T%{id} 在 %{nodes} 上只做了预留。所有 Try 成功之前，值不会改变。" }
+saga.diagram.note.confirming: { en: "Every Try of T%{id} has succeeded, so each reservation must now be confirmed.", zh: "T%{id} 的所有 Try 都已成功，每个预留都必须确认。" }
+saga.diagram.note.complete: { en: "Every step of T%{id} has taken effect, and nothing was undone.", zh: "T%{id} 的所有步骤都已生效，没有任何回滚。" }
+saga.diagram.note.undoing: { en: "T%{id} has aborted, but its step at %{nodes} is not undone yet.", zh: "T%{id} 已中止，但它在 %{nodes} 上的步骤尚未撤销。" }
+saga.diagram.note.nothing: { en: "T%{id} aborted before any step took effect, so there is nothing to undo.", zh: "T%{id} 在任何步骤生效之前就已中止，无须撤销。" }
+saga.diagram.note.compensated: { en: "T%{id} has aborted. Its step at %{nodes} is compensated, but was visible to others until then.", zh: "T%{id} 已中止。它在 %{nodes} 上的步骤已补偿，但此前一直对其他事务可见。" }
+saga.diagram.note.cancelled: { en: "T%{id} has aborted. Its reservation at %{nodes} is cancelled, and it never changed a value.", zh: "T%{id} 已中止。它在 %{nodes} 上的预留已取消，从未改变任何值。" }
+saga.diagram.message: { en: "%{name}(%{detail})", zh: "%{name}(%{detail})" }
+saga.diagram.succeeded: { en: "T%{id} ok", zh: "T%{id} 成功" }
+saga.diagram.rejected: { en: "T%{id} rejected", zh: "T%{id} 被拒绝" }
+saga.diagram.undo_failed: { en: "T%{id} undo failed", zh: "T%{id} 回滚失败" }
+saga.diagram.overdrawn: { en: "T%{id} debited more than the balance at %{node}.", zh: "T%{id} 在 %{node} 上的扣款超过了余额。" }
+saga.diagram.partial: { en: "T%{id} ended with its steps neither all applied once nor all undone.", zh: "T%{id} 结束时，各步骤既非都恰好生效一次，也非都已撤销。" }
+saga.diagram.stray: { en: "%{node} applied a step of T%{id} that should not be in effect.", zh: "%{node} 执行了 T%{id} 本不该生效的步骤。" }
+
 # What is explained
 saga.says.do: { en: "Runs a saga step, which commits immediately, or a TCC Try, which only reserves.", zh: "执行 Saga 步骤（立即提交）或 TCC 的 Try（仅预留资源）。" }
 saga.says.done: { en: "Reports whether the step or Try succeeded, with the values read.", zh: "报告步骤或 Try 是否成功，以及读到的值。" }

@@ -114,6 +114,12 @@ impl Layout {
         self.boxes().find(|(other, _)| *other == id).map(|(_, rect)| *rect)
     }
 
+    /// Returns the bounding box of a process together with the frame that extends its card.
+    pub(super) fn outline(&self, id: ProcessId) -> Option<Rect> {
+        let frame = self.ports.iter().find(|(other, port)| *other == id && port.width > 0.0);
+        frame.map(|(_, frame)| *frame).or_else(|| self.rect(id))
+    }
+
     /// Returns the route of messages between two processes.
     pub fn route(&self, from: ProcessId, to: ProcessId) -> Option<&Route> {
         let position = |id: ProcessId| self.ports.iter().position(|(other, _)| *other == id);

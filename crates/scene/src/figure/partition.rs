@@ -48,11 +48,11 @@ pub fn partition_lines(layout: &Layout, groups: &[Vec<ProcessId>]) -> Vec<Partit
 fn boxes(layout: &Layout, groups: &[Vec<ProcessId>]) -> Vec<Vec<Rect>> {
     let mut boxes: Vec<Vec<Rect>> = Vec::new();
     for group in groups {
-        boxes.push(group.iter().filter_map(|id| layout.rect(*id)).collect());
+        boxes.push(group.iter().filter_map(|id| layout.outline(*id)).collect());
     }
     for (id, rect) in &layout.cards {
         if !groups.iter().any(|group| group.contains(id)) {
-            boxes.push(vec![*rect]);
+            boxes.push(vec![layout.outline(*id).unwrap_or(*rect)]);
         }
     }
     boxes.retain(|group| !group.is_empty());

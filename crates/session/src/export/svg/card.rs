@@ -420,14 +420,15 @@ fn draw_operation(drawing: &mut Drawing<'_>, operation: &ClientOperation, now: T
     };
     drawing.svg.text(Point { x: INSET, y: baseline }, SIZE, mark, &[("fill", fill), BOLD]);
     let mut right = end.x;
-    if let Some(state) = state {
-        let state = truncate(&drawing.translate(&state), 92.0, 11.0);
+    let label = drawing.translate(&operation.label);
+    // The operation matters more than its status text.
+    let fits = |state: &String| INSET + 21.0 + width(&label, SIZE) + width(state, 11.0) <= right;
+    if let Some(state) = state.map(|state| drawing.translate(&state)).filter(fits) {
         let end = Point { x: right, y: baseline };
         drawing.svg.text(end, 11.0, &state, &[("fill", &colours.ink_soft), ALIGN_END]);
         right -= width(&state, 11.0) + 6.0;
     }
     let left = INSET + 15.0;
-    let label = drawing.translate(&operation.label);
     let server = operation.server.filter(|_| operation.state != OperationState::Pending);
     let label = match server {
         Some(server) => format!("{label} · {}", (drawing.wording.name)(server)),

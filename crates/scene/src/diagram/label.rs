@@ -12,28 +12,35 @@ pub struct Label {
     text: Text,
     font: Font,
     ink: Ink,
+    key: Option<String>,
 }
 
 impl Label {
     /// Creates a secondary text, such as a caption.
     pub fn new(text: Text) -> Self {
-        Self { text, font: Font::REGULAR, ink: Ink::Soft }
+        Self { text, font: Font::REGULAR, ink: Ink::Soft, key: None }
     }
 
     /// Creates a heading.
     pub fn heading(text: Text) -> Self {
-        Self { text, font: Font::HEADING, ink: Ink::Text }
+        Self { text, font: Font::HEADING, ink: Ink::Text, key: None }
     }
 
     /// Creates a large text for the value that matters most.
     pub fn large(text: Text) -> Self {
-        Self { text, font: Font::LARGE, ink: Ink::Text }
+        Self { text, font: Font::LARGE, ink: Ink::Text, key: None }
     }
 
     /// Sets the tone. [`Tone::Neutral`] is the colour of ordinary text.
     #[must_use]
     pub fn tone(self, tone: Tone) -> Self {
         Self { ink: Ink::of_text(tone), ..self }
+    }
+
+    /// Sets a key that is unique in the diagram. Arrows, regions and alerts refer to it.
+    #[must_use]
+    pub fn key(self, key: impl Into<String>) -> Self {
+        Self { key: Some(key.into()), ..self }
     }
 
     pub(crate) fn with_font(self, font: Font) -> Self {
@@ -76,7 +83,7 @@ impl Element for Label {
     }
 
     fn paint(&self, canvas: &mut Canvas<'_>, rect: Rect) {
-        self.write(canvas, "label", rect, true);
+        self.write(canvas, self.key.as_deref().unwrap_or("label"), rect, true);
     }
 }
 

@@ -89,7 +89,7 @@ impl Node {
     }
 
     pub(super) fn send_entries(&mut self, cx: &mut Cx<'_, DataSync>, to: ProcessId, selection: Selection) {
-        let table = &self.table;
+        let (table, is_found_by_tree) = (&self.table, matches!(selection, Selection::Indices(_)));
         let (indices, mut purpose): (Vec<u32>, _) = match selection {
             Selection::All => ((0..cx.config().entries).collect(), Purpose::Copy),
             Selection::Indices(indices) => {
@@ -117,7 +117,15 @@ impl Node {
                 }
             }
             let encoded = Batch::encode(&entries);
-            cx.send(to, Message::Entries(if cx.config().compression { encoded.deflated() } else { encoded }, purpose));
+            let message = Message::Entries(if cx.config().compression { encoded.deflated() } else { encoded }, purpose);
+            if is_found_by_tree {
+                self.monitor_events.0.push(MonitorEvent::SentDifferences {
+                    to,
+                    count: batch.len(),
+                    bytes: message.size(),
+                });
+            }
+            cx.send(to, message);
         }
         self.monitor_events.0.push(MonitorEvent::Sent(indices.len()));
     }

@@ -4,6 +4,7 @@
 //! `table` is a replica's data, `wire` encodes it, `node` serves clients and repairs corruption, and `exchange`
 //! implements the three methods.
 
+mod diagram;
 mod exchange;
 mod node;
 mod oracle;

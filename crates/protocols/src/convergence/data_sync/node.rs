@@ -55,6 +55,12 @@ pub(super) enum MonitorEvent {
     Discarded(u32),
     Rejected,
     Sent(usize),
+    /// The node sent entries that a tree comparison found to differ.
+    SentDifferences {
+        to: ProcessId,
+        count: usize,
+        bytes: u32,
+    },
     /// The initiator and the responder, and each compared tree node with whether its hashes differ.
     Compared([ProcessId; 2], Vec<(u32, bool)>),
 }

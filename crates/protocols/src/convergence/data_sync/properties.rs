@@ -3,6 +3,7 @@
 use super::DataSync;
 use super::node::MonitorEvent;
 use super::table::index_of;
+use super::view::{HASH_BYTES, HEADER_BYTES};
 use crate::api::metadata::properties;
 use crate::blocks::applied_log::Unhashed;
 use crate::blocks::causality::OriginLog;
@@ -34,14 +35,47 @@ properties! { "data-sync.property." {
 pub(super) struct TreeComparison {
     pub(super) pair: [ProcessId; 2],
     pub(super) branches: Map<u32, bool>,
+    /// The number of differing entries that each of the pair has sent.
+    pub(super) sent: [usize; 2],
+    /// The sizes of the messages that carried the hashes, and of those that carried the entries.
+    pub(super) hash_bytes: u64,
+    pub(super) entry_bytes: u64,
+}
+
+impl TreeComparison {
+    fn new(pair: [ProcessId; 2]) -> Self {
+        Self { pair, branches: Map::new(), sent: [0; 2], hash_bytes: 0, entry_bytes: 0 }
+    }
+
+    /// Records the hashes of one message, unless they belong to another comparison.
+    fn record_hashes(&mut self, branches: &[(u32, bool)]) {
+        let before = self.branches.len();
+        for &(branch, differs) in branches {
+            if before == 0 || self.branches.get(&(branch / 2)) == Some(&true) {
+                self.branches.insert(branch, differs);
+            }
+        }
+        if self.branches.len() > before {
+            self.hash_bytes += (HEADER_BYTES + HASH_BYTES * (self.branches.len() - before)) as u64;
+        }
+    }
+
+    /// Records a message with entries, unless it belongs to another comparison.
+    fn record_entries(&mut self, route: [ProcessId; 2], count: usize, bytes: u32, leaves: u32) {
+        let has_reached_leaves = self.branches.range(leaves..).next().is_some();
+        if has_reached_leaves && route.iter().all(|id| self.pair.contains(id)) {
+            self.sent[usize::from(route[0] != self.pair[0])] += count;
+            self.entry_bytes += u64::from(bytes);
+        }
+    }
 }
 
 /// Checks the properties during a run.
 #[derive(Clone, Debug, Default, Hash)]
 pub struct Monitor {
-    written: OriginLog<Version>,
+    pub(super) written: OriginLog<Version>,
     /// For each entry and node, the result of applying the conflict rule to all versions that the node has received.
-    expected: Map<(u32, ProcessId), Versions>,
+    pub(super) expected: Map<(u32, ProcessId), Versions>,
     pub(super) hashes: Unhashed<u64>,
     pub(super) entries: Unhashed<u64>,
     /// The last comparison in which the root hashes differed.
@@ -100,18 +134,19 @@ impl Observer<DataSync> for Monitor {
                 }
                 MonitorEvent::Rejected => report.reach(DAMAGE_FOUND),
                 MonitorEvent::Sent(count) => self.entries.0 += *count as u64,
+                MonitorEvent::SentDifferences { to, count, bytes } => {
+                    if let Some(comparison) = &mut self.comparison.0 {
+                        let leaves = observation.config.entries.next_power_of_two();
+                        comparison.record_entries([me, *to], *count, *bytes, leaves);
+                    }
+                }
                 MonitorEvent::Compared(pair, branches) => {
                     self.hashes.0 += branches.len() as u64;
                     if branches[..] == [(1, true)] {
-                        self.comparison = Unhashed(Some(TreeComparison { pair: *pair, branches: [(1, true)].into() }));
-                    } else if let Some(comparison) =
-                        self.comparison.0.as_mut().filter(|comparison| comparison.pair == *pair)
-                    {
-                        for (branch, differs) in branches {
-                            if comparison.branches.get(&(branch / 2)) == Some(&true) {
-                                comparison.branches.insert(*branch, *differs);
-                            }
-                        }
+                        self.comparison = Unhashed(Some(TreeComparison::new(*pair)));
+                    }
+                    if let Some(comparison) = self.comparison.0.as_mut().filter(|comparison| comparison.pair == *pair) {
+                        comparison.record_hashes(branches);
                     }
                 }
             }

@@ -1,9 +1,10 @@
 //! Renders the replicas, the visited part of the Merkle tree, and the transfer costs.
 
-use super::DataSync;
 use super::node::{Message, Node, Selection};
 use super::properties::TreeComparison;
 use super::table::{Entry, Table};
+use super::{DataSync, diagram};
+use crate::api::diagram::DiagramContext;
 use crate::api::metadata::messages;
 use crate::api::spec::Render;
 use crate::blocks::cards::{arc, field, first_entries, plain_card, word_field};
@@ -11,7 +12,8 @@ use crate::blocks::kv::Key;
 use crate::blocks::replica_table;
 use crate::blocks::why::{explain_pending, explanation, names, node_text, nodes, number, obstacles};
 use crate::convergence::multi_value;
-use consistory_kernel::{Map, ProcessId, World};
+use consistory_kernel::{Map, ProcessId, Violation, World};
+use consistory_scene::diagram::{Alert, Diagram};
 use consistory_scene::{
     Arg, Board, Card, Cell, Emphasis, Explanation, Field, LineStyle, Plot, Strip, Subject, Text, Tone, Widget,
 };
@@ -23,16 +25,20 @@ messages! { Message, bytes Message::size, {
     Ack = "Ack" | "Got" hollow 'A' Circle "data-sync.says.got",
 } }
 
+/// The wire sizes of a message's header, and of a hash with its position in the tree.
+pub(super) const HEADER_BYTES: usize = 28;
+pub(super) const HASH_BYTES: usize = 12;
+
 impl Message {
-    /// Returns the wire size in bytes: a 28-byte header plus the payload.
-    fn size(&self) -> u32 {
+    /// Returns the wire size in bytes: the header plus the payload.
+    pub(super) fn size(&self) -> u32 {
         let body = match self {
             Self::Request(Selection::Indices(indices)) => 4 * indices.len(),
             Self::Request(_) | Self::Ack(_) => 0,
             Self::Entries(encoded, _) => encoded.bytes.len(),
-            Self::Hashes(hashes, _) => 12 * hashes.len(),
+            Self::Hashes(hashes, _) => HASH_BYTES * hashes.len(),
         };
-        u32::try_from(28 + body).unwrap_or(u32::MAX)
+        u32::try_from(HEADER_BYTES + body).unwrap_or(u32::MAX)
     }
 }
 
@@ -61,6 +67,18 @@ impl Render for DataSync {
 
     fn stored(disk: &Table) -> Option<Strip> {
         Some(Strip::set("data-sync.cells", cells(disk).into_iter().map(|(_, cell)| cell)))
+    }
+
+    fn diagram(cx: &DiagramContext<'_, Self>) -> Option<Diagram> {
+        Some(diagram::diagram(cx))
+    }
+
+    fn message_label(_: &World<Self>, message: &Message) -> Option<Text> {
+        Some(diagram::message_label(message))
+    }
+
+    fn violation(world: &World<Self>, violation: &Violation) -> Option<Alert> {
+        diagram::violation(world, violation)
     }
 
     fn node_fields(world: &World<Self>, id: ProcessId, node: &Node) -> Vec<Field> {
@@ -133,7 +151,7 @@ impl Render for DataSync {
     }
 }
 
-fn short(hash: u64) -> String {
+pub(super) fn short(hash: u64) -> String {
     format!("#{:04x}", hash >> 48)
 }
 
@@ -150,7 +168,7 @@ fn cells(table: &Table) -> Vec<(Key, Cell)> {
 
 /// Plots the visited tree nodes. In a sparse tree each level shifts one step left or right, which keeps a deep path
 /// readable. In a dense tree each node is placed above its entries.
-fn tree(TreeComparison { pair, branches }: &TreeComparison, entries: u32) -> Plot {
+fn tree(TreeComparison { pair, branches, .. }: &TreeComparison, entries: u32) -> Plot {
     let depth = entries.next_power_of_two().ilog2();
     let found = branches.iter().filter(|(branch, differs)| **differs && branch.ilog2() == depth).count();
     let says = node_text("data-sync.says.tree", pair[0])

@@ -23,6 +23,61 @@ data-sync.garbled: { en: "A bit of entry %{entry} flips in transit to %{to}", zh
 data-sync.discards: { en: "Entry %{entry} fails its checksum: %{node} discards it and requests it from its peers", zh: "条目 %{entry} 校验和不符：%{node} 将其丢弃，并向其他副本请求该条目" }
 data-sync.refuses: { en: "%{node} rejects entry %{entry} from %{from}: checksum mismatch", zh: "%{node} 拒收来自 %{from} 的条目 %{entry}：校验和不符" }
 
+# Diagram
+data-sync.diagram.replica: { en: "Replica %{node}", zh: "副本 %{node}" }
+data-sync.diagram.entry: { en: "entry %{entry}", zh: "条目 %{entry}" }
+data-sync.diagram.one_entry: { en: "1 entry", zh: "1 个条目" }
+data-sync.diagram.entries: { en: "%{count} entries", zh: "%{count} 个条目" }
+data-sync.diagram.empty: { en: "empty", zh: "空" }
+data-sync.diagram.discarded: { en: "discarded", zh: "已丢弃" }
+data-sync.diagram.bad_checksum: { en: "fails its checksum", zh: "校验和不符" }
+data-sync.diagram.covers: { en: "hash of entries %{first} to %{last}", zh: "条目 %{first} 至 %{last} 的哈希" }
+data-sync.diagram.equal: { en: "equal: skipped", zh: "一致：跳过" }
+data-sync.diagram.skipped: { en: "skipped", zh: "跳过" }
+data-sync.diagram.skipped_entries: { en: "%{count} skipped", zh: "跳过 %{count} 个" }
+data-sync.diagram.more_differ: { en: "%{count} more ≠", zh: "另 %{count} 个 ≠" }
+data-sync.diagram.more_differed: { en: "%{count} more ✓", zh: "另 %{count} 个 ✓" }
+data-sync.diagram.levels: { en: "⋮ %{levels} more levels", zh: "⋮ 另有 %{levels} 层" }
+data-sync.diagram.levels_skipped: { en: "⋮ %{levels} levels, %{count} entries skipped", zh: "⋮ 另有 %{levels} 层，跳过 %{count} 个条目" }
+data-sync.diagram.rightward: { en: "%{what} →", zh: "%{what} →" }
+data-sync.diagram.leftward: { en: "← %{what}", zh: "← %{what}" }
+data-sync.diagram.compared: { en: "hashes compared", zh: "已比较的哈希" }
+data-sync.diagram.sent: { en: "entries sent", zh: "已发送的条目" }
+data-sync.diagram.share: { en: "%{count} of %{total}", zh: "%{count} / %{total}" }
+data-sync.diagram.both_ways: { en: "%{count}, both ways", zh: "双向共 %{count}" }
+data-sync.diagram.bytes: { en: "%{count} bytes", zh: "%{count} 字节" }
+data-sync.diagram.total_sent: { en: "entries sent in total", zh: "累计发送的条目" }
+data-sync.diagram.total_bytes: { en: "bytes sent in total", zh: "累计发送的字节" }
+data-sync.diagram.index: { en: "entry", zh: "条目" }
+data-sync.diagram.value: { en: "value", zh: "值" }
+data-sync.diagram.change: { en: "change", zh: "变更" }
+data-sync.diagram.unacked: { en: "unacked", zh: "未确认" }
+data-sync.diagram.acknowledged: { en: "acknowledged by all peers", zh: "所有其他副本均已确认" }
+data-sync.diagram.peers: { en: "%{count} peers", zh: "%{count} 个副本" }
+data-sync.diagram.no_changes: { en: "no changes yet", zh: "尚无变更" }
+data-sync.diagram.rest: { en: "%{count} more", zh: "另有 %{count} 个" }
+data-sync.diagram.alone: { en: "A single replica has no peer to synchronise with.", zh: "只有一个副本，没有可同步的对象。" }
+data-sync.diagram.identical: { en: "%{node} and %{other} have the same root hash, so one hash shows that all %{total} entries are equal.", zh: "%{node} 与 %{other} 的根哈希相同，一个哈希即可说明全部 %{total} 个条目一致。" }
+data-sync.diagram.not_compared: { en: "%{node} and %{other} have different root hashes. Their next comparison will find the entries that differ.", zh: "%{node} 与 %{other} 的根哈希不同。下一次比对将找出不同的条目。" }
+data-sync.diagram.descending: { en: "%{node} and %{other} open only the subtrees whose hashes differ (≠). Entries skipped so far: %{skipped} of %{total}.", zh: "%{node} 与 %{other} 只展开哈希不同（≠）的子树。%{total} 个条目中已跳过 %{skipped} 个。" }
+data-sync.diagram.found_one: { en: "The path of differing hashes (≠) ends at entry %{entry}. Entries skipped under equal hashes (=): %{skipped} of %{total}.", zh: "哈希不同（≠）的路径止于条目 %{entry}。%{total} 个条目中有 %{skipped} 个因哈希相同（=）而跳过。" }
+data-sync.diagram.found_many: { en: "%{count} entries differ (≠), starting with entry %{entry}. Entries skipped under equal hashes (=): %{skipped} of %{total}.", zh: "%{count} 个条目不同（≠），第一个是条目 %{entry}。%{total} 个条目中有 %{skipped} 个因哈希相同（=）而跳过。" }
+data-sync.diagram.reconciled_one: { en: "Only entry %{entry} differed. It was copied, so its path now matches (✓). Entries skipped: %{skipped} of %{total}.", zh: "只有条目 %{entry} 不同。复制之后，其上方的哈希均已一致（✓）。%{total} 个条目中跳过了 %{skipped} 个。" }
+data-sync.diagram.reconciled_many: { en: "%{count} entries differed. They were copied, so their paths now match (✓). Entries skipped: %{skipped} of %{total}.", zh: "%{count} 个条目不同。复制之后，其上方的哈希均已一致（✓）。%{total} 个条目中跳过了 %{skipped} 个。" }
+data-sync.diagram.full: { en: "A full transfer sends all %{total} entries at every sync, whether or not they differ. Entries that differ now: %{count}.", zh: "全量传输每次都发送全部 %{total} 个条目，无论是否不同。当前有 %{count} 个条目不同。" }
+data-sync.diagram.delta: { en: "A replica sends only the changes that its peer has not acknowledged. Entries that differ now: %{count}.", zh: "副本只发送对方尚未确认的变更。当前有 %{count} 个条目不同。" }
+data-sync.diagram.corrupt: { en: "Entry %{entry} is corrupt on %{node}'s disk: its value no longer matches its checksum.", zh: "%{node} 磁盘上的条目 %{entry} 已损坏：其值与校验和不符。" }
+data-sync.diagram.repairing: { en: "%{node} has discarded the corrupt entry %{entry}, and waits for a peer's copy.", zh: "%{node} 已丢弃损坏的条目 %{entry}，正在等待其他副本发来该条目。" }
+data-sync.diagram.root: { en: "root hash %{hash}", zh: "根哈希 %{hash}" }
+data-sync.diagram.hashes: { en: "%{count} hashes", zh: "%{count} 个哈希" }
+data-sync.diagram.request_all: { en: "request all entries", zh: "请求全部条目" }
+data-sync.diagram.request_since: { en: "request changes > %{change}", zh: "请求变更 > %{change}" }
+data-sync.diagram.request_one: { en: "request entry %{entry}", zh: "请求条目 %{entry}" }
+data-sync.diagram.request_many: { en: "request %{count} entries", zh: "请求 %{count} 个条目" }
+data-sync.diagram.ack: { en: "Ack(change %{change})", zh: "Ack(变更 %{change})" }
+data-sync.diagram.never_written: { en: "%{node} holds %{stored}, but the client wrote %{written}.", zh: "%{node} 保存的是 %{stored}，而客户端写入的是 %{written}。" }
+data-sync.diagram.overwritten: { en: "%{node} has overwritten %{lost} with a version that does not supersede it.", zh: "%{node} 用一个不能取代 %{lost} 的版本覆盖了它。" }
+
 # Explanations
 data-sync.says.ask: { en: "Requests all entries, changed entries or specific entries.", zh: "请求全部条目、有变更的条目或指定条目。" }
 data-sync.says.entries: { en: "Carries entries, each with its versions and checksum.", zh: "携带若干条目，各带版本与校验和。" }
@@ -77,6 +132,7 @@ data-sync.one-of-1024.summary: { en: "Two replicas use a Merkle tree to find the
 data-sync.one-of-1024.hint: { en: "To see what a full transfer costs, open the comparison of sync methods in the Scenario menu.", zh: "在“场景”菜单中打开同步方式的对比，查看全量传输的开销。" }
 data-sync.one-of-1024.say.root: { en: "The root hash covers the whole table, and the two replicas' root hashes differ.", zh: "根哈希涵盖整张表，而两个副本的根哈希不同。" }
 data-sync.one-of-1024.say.halves: { en: "The replicas take turns comparing child hashes. They descend into the half that differs and skip the other.", zh: "两个副本轮流比较子节点的哈希，只深入不一致的那一半，跳过另一半。" }
+data-sync.one-of-1024.say.leaf: { en: "Ten levels down, the hashes that differ lead to a single leaf: entry 389.", zh: "向下十层之后，不一致的哈希指向唯一的叶子：条目 389。" }
 data-sync.one-of-1024.say.found: { en: "Comparing 21 hashes located entry 389, and only that entry was sent. This took twelve sequential messages.", zh: "比较 21 个哈希后定位到条目 389，只发送了这一个条目，代价是十二条串行的消息。" }
 
 # Merkle tree: many differences
@@ -107,3 +163,12 @@ data-sync.no-checksum.summary: { en: "Without checksums, a Merkle tree shows tha
 data-sync.no-checksum.hint: { en: "Read x from a client, then open History.", zh: "让客户端读取 x，再查看“历史”。" }
 data-sync.no-checksum.say.flips: { en: "A bit flips on n2's disk, turning 1 into 65. The entry's version is unchanged.", zh: "n2 磁盘上的一个比特翻转：1 变成 65，版本却没有变。" }
 data-sync.no-checksum.say.spread: { en: "The replicas have converged on a value that no client wrote.", zh: "副本收敛到了一个任何客户端都没写过的值。" }
+
+# Merkle tree: four entries
+data-sync.four-entries.title: { en: "Merkle tree: four entries", zh: "默克尔树：四个条目" }
+data-sync.four-entries.summary: { en: "An introduction: two small Merkle trees are compared level by level.", zh: "入门示例：逐层比对两棵小的默克尔树。" }
+data-sync.four-entries.hint: { en: "Write to k0 and k3 at n1. How many hashes does the next comparison need?", zh: "在 n1 上写入 k0 和 k3。下一次比对需要比较多少个哈希？" }
+data-sync.four-entries.say.root: { en: "A leaf is the hash of an entry, and a parent is the hash of its two children. The write to k2 has changed n1's root hash.", zh: "叶子是条目的哈希，父节点是两个子节点的哈希。对 k2 的写入改变了 n1 的根哈希。" }
+data-sync.four-entries.say.halves: { en: "The left children are equal, so entries 0 and 1 are skipped. The right children differ.", zh: "左子节点相同，因此跳过条目 0 和 1。右子节点不同。" }
+data-sync.four-entries.say.leaves: { en: "Of the two leaves on the right, only entry 2 differs. n2 requests it.", zh: "右侧的两个叶子中只有条目 2 不同。n2 请求该条目。" }
+data-sync.four-entries.say.sent: { en: "After five hashes and one entry, the replicas are identical again.", zh: "比较五个哈希、发送一个条目之后，两个副本再次一致。" }

@@ -2,8 +2,9 @@
 //! without coordination, and propagates them by state-based, operation-based or delta-state replication.
 //!
 //! Each data type implements [`Datatype`]. `node` replicates its updates, `properties` checks convergence,
-//! `oracle` checks the final values, and `view` renders the replicas.
+//! `oracle` checks the final values, and `view` and `diagram` render the replicas.
 
+mod diagram;
 mod node;
 mod oracle;
 pub mod properties;
@@ -19,6 +20,7 @@ use crate::blocks::causality::VectorClock;
 use crate::blocks::kv::Key;
 use crate::blocks::versions::Version;
 use consistory_kernel::{Cx, Event, MS, Operation, Parameter, ParameterKind, ProcessId, Protocol, Time, choices};
+use consistory_scene::diagram::{Block, Chip, Chips};
 use consistory_scene::{Cell, Tone};
 use core::fmt::Debug;
 use core::hash::Hash;
@@ -64,6 +66,10 @@ pub trait Datatype: Clone + Debug + Default + Hash + PartialEq + 'static {
     const SAYS: &'static str;
     /// The response to a successful update.
     const DONE: <Self::Op as Operation>::Reply;
+    /// The number of [`Datatype::parts`] that fit side by side in the diagram.
+    const PARTS_MAX: usize = 4;
+    /// The gap between the frames of two replicas in the diagram, in digits.
+    const FRAME_GAP: u16 = 16;
 
     /// Returns the result of a read-only operation, or `None` for an update. `updates` is the number of updates that
     /// the replica has applied.
@@ -119,6 +125,19 @@ pub trait Datatype: Clone + Debug + Default + Hash + PartialEq + 'static {
     /// whether the run is deleted.
     fn stretches(&self) -> Option<Vec<(String, Tone, bool)>> {
         None
+    }
+    /// Draws the internal state for the diagram of a cluster of `nodes` replicas. The block's size must not depend on
+    /// the state, and the keys of its elements must start with `key`.
+    fn state_block(&self, _kind: Self::Kind, key: &str, _nodes: u16) -> Block {
+        Block::of(Chips::new(key, self.cells().iter().map(Chip::from_cell))).width(21).height(2)
+    }
+    /// Returns the parts of the state that a merge combines. The diagram aligns those that have the same name.
+    fn parts(&self, _kind: Self::Kind, _nodes: u16) -> Vec<(String, Chip)> {
+        self.cells().iter().enumerate().map(|(index, cell)| (index.to_string(), Chip::from_cell(cell))).collect()
+    }
+    /// Returns the translation keys of the merge rule in a few words, and of a sentence on how the state gives the value.
+    fn rules(_kind: Self::Kind) -> [&'static str; 2] {
+        ["crdt.diagram.join", Self::SAYS]
     }
 }
 

@@ -1,14 +1,16 @@
 //! Renders each replica's state and the last merge, and explains why a replica is behind.
 
 use super::node::{Message, Node};
-use super::{Crdt, Datatype};
+use super::{Crdt, Datatype, diagram};
+use crate::api::diagram::DiagramContext;
 use crate::api::metadata::messages;
 use crate::api::spec::{ClientOp, Render};
 use crate::blocks::actors;
 use crate::blocks::cards::{arc, field, first_entries, plain_card, tone_of};
 use crate::blocks::replica_table;
 use crate::blocks::why::{explain_pending, explanation, names, node_text, nodes, number, obstacle, obstacles};
-use consistory_kernel::{NodeSet, ProcessId, World};
+use consistory_kernel::{NodeSet, ProcessId, Violation, World};
+use consistory_scene::diagram::{Alert, Diagram};
 use consistory_scene::{Board, Card, Cell, Editor, Emphasis, Explanation, Field, Strip, Subject, Text, Widget};
 
 messages! { Message<D: Datatype>, bytes Message::size, {
@@ -53,6 +55,18 @@ impl<D: Datatype> Render for Crdt<D> {
 
     fn stored(disk: &Self::Durable) -> Option<Strip> {
         Some(Strip::last(D::SAYS, disk.state.data.cells().into_iter()))
+    }
+
+    fn diagram(cx: &DiagramContext<'_, Self>) -> Option<Diagram> {
+        Some(diagram::diagram(cx.world))
+    }
+
+    fn message_label(_: &World<Self>, message: &Message<D>) -> Option<Text> {
+        diagram::message_label(message)
+    }
+
+    fn violation(world: &World<Self>, violation: &Violation) -> Option<Alert> {
+        diagram::violation(world, violation)
     }
 
     fn node_fields(world: &World<Self>, _: ProcessId, node: &Node<D>) -> Vec<Field> {
@@ -149,5 +163,5 @@ fn editor<D: Datatype>(world: &World<Crdt<D>>, node: ProcessId) -> Option<Editor
 }
 
 fn truncated(text: &str) -> String {
-    text.char_indices().nth(60).map_or_else(|| text.to_owned(), |(end, _)| format!("{}…", &text[..end]))
+    diagram::shortened(text, 60)
 }

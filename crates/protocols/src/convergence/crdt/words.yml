@@ -13,6 +13,32 @@ crdt.waits: { en: "%{node} buffers update %{number} from %{from}: a causally ear
 crdt.renames: { en: "%{node} has lost its disk, so it numbers its updates under a new replica id", zh: "%{node} 丢失了磁盘数据，因此改用新的副本 ID 为更新编号" }
 crdt.only_grows: { en: "%{node} rejects the update: this type is grow-only", zh: "%{node} 拒绝更新：该类型只增不减" }
 
+# Diagram
+crdt.diagram.vector: { en: "version vector %{vector}", zh: "版本向量 %{vector}" }
+crdt.diagram.buffered: { en: "buffered: %{ops}", zh: "已缓存：%{ops}" }
+crdt.diagram.last_merge: { en: "Last merge", zh: "最近一次合并" }
+crdt.diagram.no_merge: { en: "No replica has merged another's updates yet.", zh: "尚无副本合并其他副本的更新。" }
+crdt.diagram.last_operation: { en: "Last remote operation", zh: "最近一次远程操作" }
+crdt.diagram.no_operation: { en: "No operation from another replica applied yet.", zh: "尚未应用来自其他副本的操作。" }
+crdt.diagram.merge: { en: "Merge at %{node}: %{rule}", zh: "%{node} 上的合并：%{rule}" }
+crdt.diagram.join: { en: "least upper bound", zh: "取最小上界" }
+crdt.diagram.overwrites: { en: "the received state overwrites", zh: "收到的状态直接覆盖" }
+crdt.diagram.longer_wins: { en: "more updates win", zh: "更新较多者胜" }
+crdt.diagram.applied: { en: "%{node} received and applied: %{op}", zh: "%{node} 收到并应用了：%{op}" }
+crdt.diagram.applied_many: { en: "%{node} received and applied %{count} operations", zh: "%{node} 收到并应用了 %{count} 个操作" }
+crdt.diagram.had: { en: "%{node} had", zh: "%{node} 原有" }
+crdt.diagram.sent: { en: "%{node} sent", zh: "%{node} 发来" }
+crdt.diagram.result: { en: "result", zh: "结果" }
+crdt.diagram.no_updates: { en: "No updates yet. %{rule}", zh: "尚无更新。%{rule}" }
+crdt.diagram.complete: { en: "All replicas have all updates. %{rule}", zh: "所有副本都已拥有全部更新。%{rule}" }
+crdt.diagram.one_behind: { en: "%{nodes} is missing updates. %{rule}", zh: "%{nodes} 还缺少更新。%{rule}" }
+crdt.diagram.many_behind: { en: "%{count} replicas are missing updates. %{rule}", zh: "%{count} 个副本还缺少更新。%{rule}" }
+crdt.diagram.naive: { en: "Naive replication ignores the metadata, so the result depends on the order of arrival.", zh: "朴素复制忽略元数据，因此结果取决于到达顺序。" }
+crdt.diagram.waits: { en: "%{node} buffers an operation until the causally earlier ones have arrived.", zh: "%{node} 缓存了一个操作，直到它因果依赖的操作到达。" }
+crdt.diagram.operations: { en: "%{count} operations", zh: "%{count} 个操作" }
+crdt.diagram.diverged: { en: "%{node} and %{other} have the same updates, but read %{value} and %{second}.", zh: "%{node} 与 %{other} 拥有相同的更新，却分别读到 %{value} 和 %{second}。" }
+crdt.diagram.wrong: { en: "%{node} reads %{value}, but the updates it has applied give %{second}.", zh: "%{node} 读到 %{value}，而它已应用的更新应得到 %{second}。" }
+
 # Explanations
 crdt.says.state: { en: "Carries a replica's full state. Merging is idempotent, commutative and associative, so duplicates and reordering are harmless. A later state makes up for a lost one.", zh: "携带副本的完整状态。合并满足幂等律、交换律和结合律，重复或乱序都无妨；丢失的状态可由后续状态弥补。" }
 crdt.says.operations: { en: "Carries operations, each to be applied exactly once and in causal order.", zh: "携带若干操作，每个须按因果顺序恰好应用一次。" }

@@ -1,5 +1,6 @@
 //! G-Counter and PN-Counter (Shapiro et al. 2011). Each replica has its own count, and the value is the sum.
 
+mod diagram;
 mod oracle;
 
 use crate::api::metadata::folder;
@@ -13,6 +14,7 @@ use crate::convergence::crdt;
 use crate::convergence::crdt::{AcceptedUpdate, Config, Crdt, Datatype, Mutant, ReplicationMode, Source};
 use consistory_kernel::{ChoiceEnum, Map, Parameter, ParameterKind, ProcessId, choices, parameters};
 use consistory_scene::Cell;
+use consistory_scene::diagram::{Block, Chip};
 
 /// The replicated counter protocol.
 pub type Registered = Crdt<Counter>;
@@ -131,5 +133,20 @@ impl Datatype for Counter {
         let shares: Vec<String> =
             self.shares().map(|(actor, share)| format!("{}:{share:+}", actors::name(actor))).collect();
         format!("{} ({})", self.sum(), shares.join(" "))
+    }
+
+    fn state_block(&self, kind: Kind, key: &str, nodes: u16) -> Block {
+        diagram::state_block(self, kind, key, nodes)
+    }
+
+    fn parts(&self, _: Kind, _: u16) -> Vec<(String, Chip)> {
+        diagram::parts(self)
+    }
+
+    fn rules(kind: Kind) -> [&'static str; 2] {
+        match kind {
+            Kind::Growing => ["crdt-counter.diagram.maximum", "crdt-counter.diagram.sum"],
+            Kind::Signed => ["crdt-counter.diagram.maximum", "crdt-counter.diagram.difference"],
+        }
     }
 }

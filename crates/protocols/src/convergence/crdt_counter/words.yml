@@ -5,6 +5,13 @@ crdt-counter.cells: { en: "Each cell is one replica's total increments or decrem
 crdt-counter.parameter.kind.g: { en: "G-Counter (grow-only)", zh: "G-Counter：只增" }
 crdt-counter.parameter.kind.pn: { en: "PN-Counter (positive-negative)", zh: "PN-Counter：可增可减" }
 
+# Diagram
+crdt-counter.diagram.increments: { en: "increments", zh: "增加量" }
+crdt-counter.diagram.decrements: { en: "decrements", zh: "减少量" }
+crdt-counter.diagram.maximum: { en: "maximum of each count", zh: "逐项取最大值" }
+crdt-counter.diagram.sum: { en: "The value is the sum of the counts, one per replica.", zh: "每个副本各有一个计数，值是所有计数之和。" }
+crdt-counter.diagram.difference: { en: "The value is all increments minus all decrements.", zh: "值是增加量之和减去减少量之和。" }
+
 # Concurrent increments
 crdt-counter.ten-and-one.title: { en: "Concurrent increments", zh: "并发递增" }
 crdt-counter.ten-and-one.summary: { en: "Both sides of a partition add 1 to 10, and the G-Counter merges them to 12.", zh: "网络分区两侧各给 10 加 1，G-Counter 合并后得到 12。" }

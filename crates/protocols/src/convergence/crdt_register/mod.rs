@@ -1,5 +1,6 @@
 //! A map of last-writer-wins or multi-value registers (Shapiro et al. 2011).
 
+mod diagram;
 mod oracle;
 
 use crate::api::metadata::folder;
@@ -13,6 +14,7 @@ use crate::convergence::crdt::{AcceptedUpdate, Config, Crdt, Datatype, Mutant, R
 use crate::convergence::multi_value;
 use consistory_kernel::{ChoiceEnum, Parameter, ParameterKind, choices, parameters};
 use consistory_scene::Cell;
+use consistory_scene::diagram::{Block, Chip};
 
 /// The replicated register protocol.
 pub type Registered = Crdt<Versions>;
@@ -55,6 +57,7 @@ impl Datatype for Versions {
     const PROPERTIES: &'static [Property] = crdt::properties::ROWS;
     const SAYS: &'static str = "crdt-register.cells";
     const DONE: Reply = Reply::Written;
+    const PARTS_MAX: usize = 3;
 
     fn query(&self, op: &Op, _: u32) -> Option<Reply> {
         (!op.is_write()).then(|| self.read(op.key()))
@@ -117,6 +120,21 @@ impl Datatype for Versions {
             multi_value::list(self.0.iter())
         } else {
             self.text()
+        }
+    }
+
+    fn state_block(&self, kind: Kind, key: &str, nodes: u16) -> Block {
+        diagram::state_block(self, kind, key, nodes)
+    }
+
+    fn parts(&self, kind: Kind, nodes: u16) -> Vec<(String, Chip)> {
+        diagram::parts(self, kind, nodes)
+    }
+
+    fn rules(kind: Kind) -> [&'static str; 2] {
+        match kind {
+            Kind::LastWriter => ["crdt-register.diagram.later_wins", "crdt-register.diagram.last_writer"],
+            Kind::MultiValue => ["crdt-register.diagram.keep_concurrent", "crdt-register.diagram.siblings"],
         }
     }
 }

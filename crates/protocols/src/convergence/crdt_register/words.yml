@@ -6,6 +6,18 @@ crdt-register.version: { en: "%{write}, dot %{dot}, version vector %{vector}", z
 crdt-register.parameter.kind.lww: { en: "last writer wins (LWW)", zh: "最后写入者胜（LWW）" }
 crdt-register.parameter.kind.mv: { en: "multi-value (MV)", zh: "多值（MV）" }
 
+# Diagram
+crdt-register.diagram.value: { en: "value", zh: "值" }
+crdt-register.diagram.timestamp: { en: "timestamp", zh: "时间戳" }
+crdt-register.diagram.vector: { en: "version", zh: "版本向量" }
+crdt-register.diagram.writer: { en: "by", zh: "写入者" }
+crdt-register.diagram.empty: { en: "no writes yet", zh: "尚无写入" }
+crdt-register.diagram.version: { en: "%{write} · %{stamp}", zh: "%{write} · %{stamp}" }
+crdt-register.diagram.later_wins: { en: "the later timestamp wins", zh: "时间戳较晚者胜" }
+crdt-register.diagram.keep_concurrent: { en: "keep concurrent versions", zh: "保留并发版本" }
+crdt-register.diagram.last_writer: { en: "The later timestamp wins, even over a concurrent write.", zh: "时间戳较晚的写入获胜，即使两次写入是并发的。" }
+crdt-register.diagram.siblings: { en: "A value replaces only those that its version vector covers. Concurrent values are all kept.", zh: "一个值只取代其版本向量所涵盖的值，并发的值全部保留。" }
+
 # Last writer wins
 crdt-register.last-writer.title: { en: "Last writer wins", zh: "最后写入者胜" }
 crdt-register.last-writer.summary: { en: "Both sides of a partition write, and the write with the earlier timestamp is silently lost.", zh: "网络分区两侧都写入，时间戳较早的写入被静默丢弃。" }

@@ -3,6 +3,7 @@
 //! Each add creates a tag, and a remove tombstones the tags that it has observed. In a 2P-Set, all adds of an element
 //! share one tag, so removal is permanent. A G-Set does not support removal.
 
+mod diagram;
 mod op;
 mod oracle;
 
@@ -14,6 +15,7 @@ use crate::blocks::kv::Key;
 use crate::convergence::crdt;
 use crate::convergence::crdt::{AcceptedUpdate, Config, Crdt, Datatype, Mutant, ReplicationMode, Source};
 use consistory_kernel::{ChoiceEnum, Map, Parameter, ParameterKind, ProcessId, choices, parameters};
+use consistory_scene::diagram::{Block, Chip};
 use consistory_scene::{Arg, Cell, Text, Tone};
 use op::{Op, Reply, format_elements};
 
@@ -88,6 +90,7 @@ impl Datatype for TaggedSet {
     const READS_TIME: bool = false;
     const SAYS: &'static str = "crdt-set.cells";
     const DONE: Reply = None;
+    const PARTS_MAX: usize = 3;
 
     fn query(&self, op: &Op, _: u32) -> Option<Reply> {
         (*op == Op::Read).then(|| Some(self.present()))
@@ -158,5 +161,21 @@ impl Datatype for TaggedSet {
         first_entries(
             self.0.iter().map(|(member, tags)| format!("{member} {}", if tags.is_present() { '✓' } else { '✗' })),
         )
+    }
+
+    fn state_block(&self, kind: Kind, key: &str, _: u16) -> Block {
+        diagram::state_block(self, kind, key)
+    }
+
+    fn parts(&self, kind: Kind, _: u16) -> Vec<(String, Chip)> {
+        diagram::parts(self, kind)
+    }
+
+    fn rules(kind: Kind) -> [&'static str; 2] {
+        match kind {
+            Kind::Growing => ["crdt-set.diagram.union", "crdt-set.diagram.grow_only"],
+            Kind::TwoPhase => ["crdt-set.diagram.union_with_tombstones", "crdt-set.diagram.two_phase"],
+            Kind::ObservedRemove => ["crdt-set.diagram.union_with_tombstones", "crdt-set.diagram.observed_remove"],
+        }
     }
 }

@@ -7,6 +7,18 @@ crdt-set.parameter.kind.g: { en: "G-Set (grow-only)", zh: "G-Set：只增" }
 crdt-set.parameter.kind.two: { en: "2P-Set (two-phase)", zh: "2P-Set：删除后不可再加" }
 crdt-set.parameter.kind.or: { en: "OR-Set (observed-remove)", zh: "OR-Set：添加优先" }
 
+# Diagram
+crdt-set.diagram.elements: { en: "elements:", zh: "元素：" }
+crdt-set.diagram.tags: { en: "live tags:", zh: "有效标签：" }
+crdt-set.diagram.tombstones: { en: "tombstones:", zh: "墓碑：" }
+crdt-set.diagram.tombstone: { en: "tombstone", zh: "墓碑" }
+crdt-set.diagram.none: { en: "none", zh: "无" }
+crdt-set.diagram.union: { en: "union", zh: "取并集" }
+crdt-set.diagram.union_with_tombstones: { en: "union of adds and tombstones", zh: "添加与墓碑各取并集" }
+crdt-set.diagram.grow_only: { en: "A G-Set only grows: it contains every element that was ever added.", zh: "G-Set 只增不减：它包含添加过的所有元素。" }
+crdt-set.diagram.two_phase: { en: "An element is in the set if it was added and has no tombstone. A tombstone is permanent.", zh: "添加过且没有墓碑的元素属于集合。墓碑是永久的。" }
+crdt-set.diagram.observed_remove: { en: "Each add has a unique tag. An element is in the set while one of its tags has no tombstone.", zh: "每次添加都有唯一的标签。只要还有一个标签没有墓碑，元素就属于集合。" }
+
 # OR-Set: add wins
 crdt-set.add-wins.title: { en: "OR-Set: add wins", zh: "OR-Set：添加优先" }
 crdt-set.add-wins.summary: { en: "In an OR-Set, a remove affects only the adds it has observed.", zh: "在 OR-Set 中，删除只作用于它已观察到的添加。" }

@@ -1,5 +1,6 @@
 //! Collaborative text editing. `rga` is the sequence CRDT and `op` defines the client operations.
 
+mod diagram;
 mod op;
 mod oracle;
 mod rga;
@@ -13,6 +14,7 @@ use crate::blocks::why::node_text;
 use crate::convergence::crdt;
 use crate::convergence::crdt::{AcceptedUpdate, Config, Crdt, Datatype, Mutant, ReplicationMode, Source};
 use consistory_kernel::{ChoiceEnum, Parameter, ParameterKind, parameters};
+use consistory_scene::diagram::{Block, Chip};
 use consistory_scene::{Cell, Tone};
 pub use op::Op;
 use op::Reply;
@@ -48,6 +50,8 @@ impl Datatype for Rga {
     const READS_TIME: bool = false;
     const SAYS: &'static str = "crdt-text.cells";
     const DONE: Reply = None;
+    const PARTS_MAX: usize = 12;
+    const FRAME_GAP: u16 = 3;
 
     fn query(&self, op: &Op, updates: u32) -> Option<Reply> {
         (*op == Op::Read).then(|| Some((self.text(), updates)))
@@ -133,5 +137,17 @@ impl Datatype for Rga {
             }
         }
         Some(stretches)
+    }
+
+    fn state_block(&self, (): (), key: &str, nodes: u16) -> Block {
+        diagram::state_block(self, key, nodes)
+    }
+
+    fn parts(&self, (): (), _: u16) -> Vec<(String, Chip)> {
+        diagram::parts(self)
+    }
+
+    fn rules((): ()) -> [&'static str; 2] {
+        ["crdt-text.diagram.union", "crdt-text.diagram.order"]
     }
 }

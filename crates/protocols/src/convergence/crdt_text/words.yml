@@ -6,6 +6,15 @@ crdt-text.read: { en: "read", zh: "读取" }
 crdt-text.erase: { en: "delete %{count} at %{position}", zh: "在位置 %{position} 删除 %{count} 个" }
 crdt-text.full: { en: "%{node} rejects the edit: the limit is 2,000 characters, including tombstones. Type less, or start a new run", zh: "%{node} 拒绝编辑：最多保存 2,000 个字符（含墓碑）。请减少输入，或开始新的模拟" }
 
+# Diagram
+crdt-text.diagram.character: { en: "char", zh: "字符" }
+crdt-text.diagram.time: { en: "time", zh: "时间" }
+crdt-text.diagram.writer: { en: "by", zh: "作者" }
+crdt-text.diagram.tombstone: { en: "tombstone", zh: "墓碑" }
+crdt-text.diagram.empty: { en: "no characters yet", zh: "尚无字符" }
+crdt-text.diagram.union: { en: "union of characters and tombstones", zh: "字符与墓碑各取并集" }
+crdt-text.diagram.order: { en: "At one position, the higher id (time, then writer) goes first.", zh: "同一位置的插入中，ID（先比时间，再比作者）较大者靠前。" }
+
 # Concurrent inserts
 crdt-text.milk-and-eggs.title: { en: "Concurrent inserts", zh: "并发插入" }
 crdt-text.milk-and-eggs.summary: { en: "Two users insert text at the same position while one of them is offline.", zh: "两个用户在同一位置插入文本，其中一人离线。" }

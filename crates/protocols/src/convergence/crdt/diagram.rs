@@ -1,0 +1,184 @@
+//! The diagram of a CRDT: each replica's value above its internal state, and the latest merge part by part.
+
+use super::node::{Message, State};
+use super::properties::{self, Arrival, Received};
+use super::{Crdt, Datatype, Mutant, ReplicationMode};
+use crate::api::spec::ClientOp;
+use crate::blocks::why::{has_mutant, names, node_text, nodes, number};
+use consistory_kernel::{Map, ProcessId, Set, Violation, World};
+use consistory_scene::diagram::{Alert, Block, CardDetail, Chip, Diagram, Frame, Label, Table};
+use consistory_scene::{Arg, Text, Tone};
+
+/// The longest value that follows a row of the merge, in characters.
+const SHORT_VALUE_MAX: usize = 6;
+
+pub(super) fn diagram<D: Datatype>(world: &World<Crdt<D>>) -> Diagram {
+    let frames: Vec<Block> = nodes(world).map(|id| replica(world, id).into()).collect();
+    let replicas = match &frames[..] {
+        [left, right] => {
+            let apart = Block::row([left.clone(), Block::space(D::FRAME_GAP, 0), right.clone()]);
+            Block::either(apart, Block::row(frames))
+        }
+        _ => Block::row(frames),
+    };
+    let root = Block::column([Block::clients(), replicas, merge(world).into()]);
+    Diagram::new(root).cards(CardDetail::Heading).note(note(world))
+}
+
+fn is_operation_based<D: Datatype>(world: &World<Crdt<D>>) -> bool {
+    world.config().ship == ReplicationMode::Operations
+}
+
+fn value_key(id: ProcessId) -> String {
+    format!("value/{}", id.0)
+}
+
+fn replica<D: Datatype>(world: &World<Crdt<D>>, id: ProcessId) -> Frame {
+    let empty = State::default();
+    let state = world.disk(id).map_or(&empty, |disk| &*disk.state);
+    let value = Label::large(Text::plain(shortened(&state.data.value(), 60))).key(value_key(id));
+    let internals = state.data.state_block(world.config().kind, &format!("state/{}", id.0), world.node_count());
+    let mut parts = vec![value.into(), internals];
+    if is_operation_based(world) {
+        let buffered = world.node(id).map(|node| &node.buffered);
+        let label = match buffered.and_then(|buffered| Some((buffered.values().next()?, buffered.len() - 1))) {
+            Some((update, others)) => {
+                let more = if others > 0 { format!(" +{others}") } else { String::new() };
+                let ops = Arg::Plain(shortened(&update.op.text(), 16) + &more);
+                Label::new(Text::key("crdt.diagram.buffered").with("ops", ops)).tone(Tone::Warning)
+            }
+            None => {
+                let vector = Arg::Plain(state.clock.text(world.node_count()));
+                Label::new(Text::key("crdt.diagram.vector").with("vector", vector))
+            }
+        };
+        parts.push(label.into());
+    }
+    Frame::card(id, Block::column(parts))
+}
+
+/// Draws the latest merge, or the effect of the latest remote operation.
+fn merge<D: Datatype>(world: &World<Crdt<D>>) -> Frame {
+    let (lines, title, none) = if is_operation_based(world) {
+        (2, "crdt.diagram.last_operation", "crdt.diagram.no_operation")
+    } else {
+        (3, "crdt.diagram.last_merge", "crdt.diagram.no_merge")
+    };
+    let frame = |title, table: Table| Frame::titled("merge", title, Block::of(table).width(30).height(lines));
+    let Some(Arrival { at, before, received, after }) = &world.monitor().arrival.0 else {
+        let mut table = Table::new("merge/parts", []);
+        table.push([Chip::from(Text::key(none)).tone(Tone::Muted)]);
+        return frame(Text::key(title), table);
+    };
+    let mut rows = vec![(node_text("crdt.diagram.had", *at), &before.data)];
+    let title = match received {
+        Received::State(from, state) => {
+            rows.push((node_text("crdt.diagram.sent", *from), &state.data));
+            let rule = if has_mutant(world, Mutant::Naive) {
+                "crdt.diagram.overwrites"
+            } else if has_mutant(world, Mutant::LongerWins) {
+                "crdt.diagram.longer_wins"
+            } else {
+                D::rules(world.config().kind)[0]
+            };
+            node_text("crdt.diagram.merge", *at).with("rule", Arg::Word(rule))
+        }
+        Received::Operations(updates) => match &updates[..] {
+            [update] => node_text("crdt.diagram.applied", *at).with("op", Arg::Plain(shortened(&update.op.text(), 20))),
+            _ => node_text("crdt.diagram.applied_many", *at).with("count", number(updates.len())),
+        },
+    };
+    rows.push((Text::key("crdt.diagram.result"), &after.data));
+    frame(title, aligned_parts(world, &rows))
+}
+
+/// Aligns the parts of some states, of which the last is the result. A part that the result does not keep is faint, and
+/// one that is new in it is bold.
+fn aligned_parts<D: Datatype>(world: &World<Crdt<D>>, rows: &[(Text, &D)]) -> Table {
+    let lists: Vec<_> = rows.iter().map(|(_, data)| data.parts(world.config().kind, world.node_count())).collect();
+    let maps: Vec<Map<&String, &Chip>> =
+        lists.iter().map(|parts| parts.iter().map(|(name, chip)| (name, chip)).collect()).collect();
+    let (last, mut seen) = (rows.len() - 1, Set::new());
+    let (before, result) = (&maps[0], &maps[last]);
+    let dropped = lists.iter().flatten().filter(|(name, _)| !result.contains_key(name));
+    let columns: Vec<&String> =
+        dropped.chain(&lists[last]).map(|(name, _)| name).filter(|name| seen.insert(*name)).collect();
+    let changed = columns.iter().position(|name| before.get(name) != result.get(name)).unwrap_or(0);
+    let first = changed.saturating_sub(1).min(columns.len().saturating_sub(D::PARTS_MAX));
+    let shown = first..columns.len().min(first + D::PARTS_MAX);
+    let values: Vec<String> = rows.iter().map(|(_, data)| data.value()).collect();
+    let has_values = values.iter().all(|value| value.chars().count() <= SHORT_VALUE_MAX);
+    let muted = |sign: &str| Chip::plain(sign).bare().tone(Tone::Muted);
+    let mut table = Table::new("merge/parts", []);
+    for (row, (heading, _)) in rows.iter().enumerate() {
+        let cell = |name: &&String| match maps[row].get(name) {
+            None => muted("–"),
+            Some(chip) if result.get(name) != Some(chip) => Chip::clone(chip).faint(),
+            Some(chip) if row == last && before.get(name) != Some(chip) => Chip::clone(chip).strong(),
+            Some(chip) => Chip::clone(chip),
+        };
+        let emphasised = |chip: Chip| if row == last { chip.strong() } else { chip.tone(Tone::Muted) };
+        let mut cells = vec![emphasised(heading.clone().into())];
+        cells.extend((shown.start > 0).then(|| muted("…")));
+        cells.extend(columns[shown.clone()].iter().map(cell));
+        cells.extend((shown.end < columns.len()).then(|| muted("…")));
+        cells.extend(has_values.then(|| emphasised(Chip::plain(format_args!("→ {}", values[row])).bare())));
+        table.push(cells);
+    }
+    table
+}
+
+fn note<D: Datatype>(world: &World<Crdt<D>>) -> Text {
+    if let Some(id) = nodes(world).find(|id| world.node(*id).is_some_and(|node| !node.buffered.is_empty())) {
+        return node_text("crdt.diagram.waits", id);
+    }
+    let all = world.monitor().updates.counts();
+    let is_behind = |id: &ProcessId| world.disk(*id).is_some_and(|disk| !disk.state.clock.covers(all));
+    let behind: Vec<ProcessId> = nodes(world).filter(is_behind).collect();
+    let key = match behind.len() {
+        _ if all.total() == 0 => "crdt.diagram.no_updates",
+        0 => "crdt.diagram.complete",
+        1 => "crdt.diagram.one_behind",
+        _ => "crdt.diagram.many_behind",
+    };
+    let rule = if has_mutant(world, Mutant::Naive) { "crdt.diagram.naive" } else { D::rules(world.config().kind)[1] };
+    Text::key(key)
+        .with("nodes", names(world, &behind))
+        .with("count", number(behind.len()))
+        .with("rule", Arg::Word(rule))
+}
+
+pub(super) fn message_label<D: Datatype>(message: &Message<D>) -> Option<Text> {
+    let label = |name: &str, content: String| Text::plain(format!("{name}({})", shortened(&content, 16)));
+    Some(match message {
+        Message::State(state) => label("State", state.data.value()),
+        Message::Delta(delta, _) => label("Delta", delta.data.kept()),
+        Message::Operations(updates) => match &updates[..] {
+            [update] => label("Op", update.op.text()),
+            _ => Text::key("crdt.diagram.operations").with("count", number(updates.len())),
+        },
+        Message::Ack(..) | Message::SyncRequest(_) => return None,
+    })
+}
+
+pub(super) fn violation<D: Datatype>(world: &World<Crdt<D>>, violation: &Violation) -> Option<Alert> {
+    let value = |id: ProcessId| world.disk(id).map(|disk| disk.state.data.value());
+    let (sentence, own, other) = match (violation.property, &violation.nodes[..]) {
+        (properties::STRONG_CONVERGENCE, &[one, other]) => {
+            (node_text("crdt.diagram.diverged", one).with("other", Arg::Process(other)), value(one)?, value(other)?)
+        }
+        (properties::EVERY_UPDATE_COUNTS, &[id]) => {
+            let (_, expected) = world.monitor().expected.get(id.index())?;
+            (node_text("crdt.diagram.wrong", id), value(id)?, expected.data.value())
+        }
+        _ => return None,
+    };
+    let short = |value: &str| Arg::Plain(shortened(value, 16));
+    let sentence = sentence.with("value", short(&own)).with("second", short(&other));
+    (own != other).then(|| Alert::new(sentence).marking(violation.nodes.iter().map(|id| value_key(*id))))
+}
+
+/// Cuts a text after `length` characters.
+pub(super) fn shortened(text: &str, length: usize) -> String {
+    text.char_indices().nth(length).map_or_else(|| text.to_owned(), |(end, _)| format!("{}…", &text[..end]))
+}

@@ -1,8 +1,9 @@
-//! The containers: rows, columns, and the choice between a wide and a narrow arrangement.
+//! The containers: rows, columns, lists, outlines, and the choice between a wide and a narrow arrangement.
 
 use super::block::{Block, Element};
-use crate::Rect;
-use crate::figure::canvas::{Canvas, Sizing, as_length};
+use crate::figure::canvas::{Canvas, Layer, Sizing, as_length};
+use crate::figure::drawing::{Ink, Item, Shape};
+use crate::{Rect, Tone};
 use consistory_kernel::ProcessId;
 
 /// The least horizontal gap between blocks.
@@ -11,6 +12,25 @@ const GAP_ACROSS: f64 = 12.0;
 const GAP_DOWN: f64 = 8.0;
 /// The most that a horizontal gap grows into spare space. A vertical one grows half as much.
 const GAP_GROWTH_MAX: f64 = 24.0;
+/// The least and the greatest gap between the blocks of a list.
+const LIST_GAP: (f64, f64) = (2.0, 16.0);
+/// The horizontal and vertical space between an outline and its content.
+const OUTLINE_INSET: (f64, f64) = (3.0, 1.5);
+
+impl Block {
+    /// Places blocks from top to bottom, more closely than [`Block::column`] if space is short. Spare height widens the
+    /// gaps, not the blocks.
+    pub fn list(blocks: impl IntoIterator<Item = impl Into<Self>>) -> Self {
+        Self::new(List(blocks.into_iter().map(Into::into).collect()))
+    }
+
+    /// Draws a close outline around the block, where a [`super::Frame`] would be too tall. Arrows and regions refer to it
+    /// by `key`.
+    #[must_use]
+    pub fn outlined(self, key: impl Into<String>, tone: Option<Tone>) -> Self {
+        Self::new(Outline { key: key.into(), tone, content: self })
+    }
+}
 
 /// Blocks side by side.
 #[derive(Debug, PartialEq)]
@@ -146,6 +166,72 @@ impl Element for Column {
         for ((block, _), space) in blocks.into_iter().zip(divide(rect, &parts)) {
             block.paint(canvas, space);
         }
+    }
+}
+
+/// Blocks from top to bottom, each in its least height.
+#[derive(Debug, PartialEq)]
+struct List(Vec<Block>);
+
+impl Element for List {
+    fn width(&self, sizing: &Sizing<'_>) -> f64 {
+        self.0.iter().map(|block| block.preferred_width(sizing)).fold(0.0, f64::max)
+    }
+
+    fn height(&self, sizing: &Sizing<'_>, width: f64) -> f64 {
+        (self.0.iter().map(|block| block.least_height(sizing, width) + LIST_GAP.0).sum::<f64>() - LIST_GAP.0).max(0.0)
+    }
+
+    fn is_flexible(&self) -> bool {
+        self.0.len() > 1
+    }
+
+    fn processes(&self, sizing: &Sizing<'_>, placed: &mut Vec<ProcessId>) {
+        self.0.iter().for_each(|block| block.list_processes(sizing, placed));
+    }
+
+    fn paint(&self, canvas: &mut Canvas<'_>, rect: Rect) {
+        let (sizing, gaps) = (canvas.sizing, as_length(self.0.len().saturating_sub(1)));
+        let spare = (rect.height - self.height(&sizing, rect.width)).max(0.0);
+        let growth = (spare / gaps.max(1.0)).min(LIST_GAP.1 - LIST_GAP.0);
+        let mut top = rect.top() + (spare - growth * gaps) / 2.0;
+        for block in &self.0 {
+            let height = block.least_height(&sizing, rect.width);
+            block.paint(canvas, Rect::from_top_left(rect.left(), top, rect.width, height));
+            top += height + LIST_GAP.0 + growth;
+        }
+    }
+}
+
+/// A block with a line around it.
+#[derive(Debug, PartialEq)]
+struct Outline {
+    key: String,
+    tone: Option<Tone>,
+    content: Block,
+}
+
+impl Element for Outline {
+    fn width(&self, sizing: &Sizing<'_>) -> f64 {
+        self.content.preferred_width(sizing) + 2.0 * OUTLINE_INSET.0
+    }
+
+    fn height(&self, sizing: &Sizing<'_>, width: f64) -> f64 {
+        self.content.least_height(sizing, width - 2.0 * OUTLINE_INSET.0) + 2.0 * OUTLINE_INSET.1
+    }
+
+    fn processes(&self, sizing: &Sizing<'_>, placed: &mut Vec<ProcessId>) {
+        self.content.list_processes(sizing, placed);
+    }
+
+    fn paint(&self, canvas: &mut Canvas<'_>, rect: Rect) {
+        let rect = Rect { height: self.height(&canvas.sizing, rect.width), ..rect };
+        let (border, thickness) = self.tone.map_or((Ink::Line, 1.0), |tone| (Ink::Tone(tone), 1.5));
+        let mut item = Item::new(&self.key, rect);
+        item.shapes.push(Shape::rounded(rect, 6.0).filled(Ink::Card).stroked(border, thickness));
+        canvas.add(Layer::Frames, item);
+        let (width, height) = (rect.width - 2.0 * OUTLINE_INSET.0, rect.height - 2.0 * OUTLINE_INSET.1);
+        self.content.paint(canvas, Rect { width, height, ..rect });
     }
 }
 

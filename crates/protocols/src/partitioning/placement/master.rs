@@ -1,6 +1,7 @@
 //! The master. It publishes a new view whenever a server joins, leaves or restarts, or a parameter changes. It also
 //! keeps the keys of a server that has left until their owners have confirmed them.
 
+use super::diagram::Change;
 use super::node::{Message, MonitorEvent, Timer};
 use super::schemes::{Layout, Owners};
 use super::store::Store;
@@ -22,11 +23,21 @@ pub struct View {
     pub(super) owners: Unhashed<Vec<Owners>>,
     /// The result of [`Layout::compare`] for each scheme, computed on first use.
     pub(super) compared: Unhashed<OnceCell<Vec<[u64; 2]>>>,
+    /// The layout of the view that this one replaced. Only the diagram uses it.
+    pub(super) previous: Unhashed<Option<Layout>>,
+    /// The difference from `previous`, computed on first use.
+    pub(super) change: Unhashed<OnceCell<Change>>,
 }
 
 impl View {
     pub(super) fn new(config: &Config, epoch: u32, layout: Layout, before: NodeSet) -> Rc<Self> {
-        Rc::new(Self { epoch, layout, before, owners: Unhashed(layout.owners(config)), compared: Unhashed::default() })
+        Self::replacing(None, config, epoch, layout, before)
+    }
+
+    fn replacing(previous: Option<Layout>, config: &Config, epoch: u32, layout: Layout, before: NodeSet) -> Rc<Self> {
+        let (owners, previous) = (Unhashed(layout.owners(config)), Unhashed(previous));
+        let (compared, change) = Default::default();
+        Rc::new(Self { epoch, layout, before, owners, compared, previous, change })
     }
 }
 
@@ -109,7 +120,8 @@ impl Master {
         let before = self.store.view.as_ref().map_or(layout.members, |view| {
             if view.layout.members == layout.members { view.before } else { view.layout.members }
         });
-        let view = View::new(cx.config(), self.epoch, layout, before);
+        let previous = self.store.view.as_ref().map(|view| view.layout);
+        let view = View::replacing(previous, cx.config(), self.epoch, layout, before);
         cx.mark(MarkKind::Milestone, "placement.announces", &[("count", Fact::count(layout.members.count()))]);
         for member in layout.members.nodes() {
             cx.send(member, Message::Members(Rc::clone(&view)));

@@ -3,6 +3,7 @@
 //!
 //! `schemes` implements the six schemes, `master` the membership, and `store` the migration.
 
+mod diagram;
 mod master;
 mod node;
 mod oracle;

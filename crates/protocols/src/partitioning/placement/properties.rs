@@ -43,8 +43,13 @@ impl Copies {
         }
     }
 
+    /// Returns whether no node holds the key and no message carries it.
+    pub(super) fn is_lost(&self) -> bool {
+        self.holders.is_empty() && self.transfers == 0
+    }
+
     fn report_loss(&self, report: &mut MonitorReport) {
-        if self.holders.is_empty() && self.transfers == 0 {
+        if self.is_lost() {
             report.reach(KEY_LOST);
         }
     }

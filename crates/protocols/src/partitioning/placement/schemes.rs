@@ -7,7 +7,7 @@ use crate::blocks::numbers::{index, saturating_u32};
 use consistory_kernel::{NodeSet, ProcessId};
 
 /// The size of the Maglev lookup table: a prime greater than 100 times the maximum number of servers.
-const MAGLEV_TABLE_SIZE: usize = 6_421;
+pub(super) const MAGLEV_TABLE_SIZE: usize = 6_421;
 
 /// The inputs that determine key placement. There is at least one member.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
@@ -102,13 +102,18 @@ impl Layout {
 }
 
 /// Returns the position of a hash on the ring.
-fn position(hash: u64) -> u32 {
+pub(super) fn position(hash: u64) -> u32 {
     saturating_u32(hash >> 32)
 }
 
 /// Rendezvous hashing (Thaler and Ravishankar 1998).
 fn highest_score(servers: NodeSet, hash: u64) -> ProcessId {
-    servers.nodes().max_by_key(|id| hash_of(hash, id.0.into(), 0)).expect("there is a server for each replica")
+    servers.nodes().max_by_key(|id| score(hash, *id)).expect("there is a server for each replica")
+}
+
+/// Returns a server's score for a key in rendezvous hashing.
+pub(super) fn score(hash: u64, server: ProcessId) -> u64 {
+    hash_of(hash, server.0.into(), 0)
 }
 
 /// Consistent hashing with bounded loads (Mirrokni et al. 2018), where the bound counts every replica.

@@ -172,6 +172,10 @@ impl Store {
         self.view.as_ref().map_or(0, |view| view.epoch)
     }
 
+    pub(super) fn holds(&self, key: u32) -> bool {
+        self.held.get(key as usize).is_some_and(Option::is_some)
+    }
+
     pub(super) fn keys(&self) -> impl Iterator<Item = u32> {
         (0..).zip(&self.held).filter(|(_, held)| held.is_some()).map(|(key, _)| key)
     }

@@ -3,17 +3,19 @@
 use super::master::View;
 use super::node::{Message, Node};
 use super::schemes::Layout;
-use super::{Placement, Scheme, schemes};
+use super::{Placement, Scheme, diagram, schemes};
+use crate::api::diagram::DiagramContext;
 use crate::api::message_style::StyledMessage;
 use crate::api::metadata::messages;
 use crate::api::metrics;
 use crate::api::spec::{Glyph, Render, names_of};
-use crate::blocks::cards::{count_badge, field, plain_card, tone_of};
+use crate::blocks::cards::{count_badge, field, plain_card};
 use crate::blocks::chart::Chart;
 use crate::blocks::control_nodes::{MASTER, servers};
 use crate::blocks::numbers::saturating_u32;
 use crate::blocks::why::{explanation, node_text, number, obstacles};
-use consistory_kernel::{ChoiceEnum, ProcessId, World};
+use consistory_kernel::{ChoiceEnum, ProcessId, Violation, World};
+use consistory_scene::diagram::{Alert, Diagram};
 use consistory_scene::{
     Board, Card, Emphasis, Explanation, Field, Gauge, LineStyle, Plot, Sign, Subject, Table, Text, Tone, Widget,
 };
@@ -58,7 +60,7 @@ impl Render for Placement {
         .min(config.keys);
         let says = count_badge("placement.share", even);
         Card {
-            tone: tone_of(id),
+            tone: diagram::tone(id),
             badge: count_badge("placement.keys", have),
             gauge: Some(Gauge { says, have, mark: even, of: 2 * even }),
             ..plain_card(world, id, "placement.role.server", Emphasis::Plain)
@@ -74,6 +76,18 @@ impl Render for Placement {
                 _ => Tone::Neutral,
             },
         )
+    }
+
+    fn diagram(cx: &DiagramContext<'_, Self>) -> Option<Diagram> {
+        diagram::diagram(cx.world)
+    }
+
+    fn message_label(_: &World<Self>, message: &Message) -> Option<Text> {
+        diagram::message_label(message)
+    }
+
+    fn violation(world: &World<Self>, violation: &Violation) -> Option<Alert> {
+        diagram::violation(world, violation)
     }
 
     fn message_fields(message: &Message) -> Vec<Field> {
@@ -140,7 +154,7 @@ fn key_plot(world: &World<Placement>) -> Widget {
     {
         let x = ((schemes::hash(config, key) >> 32) * Plot::SIDE) >> 32;
         for id in copies.holders.without(MASTER).nodes() {
-            plot.line(LineStyle::Thick, tone_of(initial.first), &[(x, lane(id).0), (x, lane(id).1)]);
+            plot.line(LineStyle::Thick, diagram::tone(initial.first), &[(x, lane(id).0), (x, lane(id).1)]);
         }
     }
     Widget::Plot(plot)

@@ -61,6 +61,37 @@ placement.why.bounded: { en: "A key goes to the next server on the ring whose lo
 placement.says.band: { en: "Each tick is a key, positioned by its hash and coloured by its original server.", zh: "每条短线是一个键，位置由哈希决定，颜色沿用最初持有它的服务器。" }
 placement.says.compared: { en: "The last membership change under each scheme", zh: "各方案下最近一次服务器变动的代价" }
 
+# Diagram
+placement.diagram.server: { en: "server", zh: "服务器" }
+placement.diagram.stored: { en: "keys stored", zh: "已存键数" }
+placement.diagram.gained: { en: "in", zh: "迁入" }
+placement.diagram.given: { en: "out", zh: "迁出" }
+placement.diagram.points: { en: "virtual nodes per server: %{count}", zh: "每台服务器的虚拟节点：%{count}" }
+placement.diagram.sample: { en: "The first %{count} of %{keys} keys are shown.", zh: "显示 %{keys} 个键中的前 %{count} 个。" }
+placement.diagram.marks: { en: "Dot: virtual node. Diamond: key.", zh: "圆点：虚拟节点；菱形：键。" }
+placement.diagram.thick: { en: "Thick arcs have a new owner.", zh: "加粗的弧段更换了所有者。" }
+placement.diagram.only_to: { en: "%{node} joined: %{moved} of %{keys} keys move, all to %{node}. The others stay where they are.", zh: "%{node} 加入：%{keys} 个键中有 %{moved} 个迁移，全部迁往 %{node}，其余保持不动。" }
+placement.diagram.only_from: { en: "%{node} is gone: only its %{moved} of the %{keys} keys change owner.", zh: "%{node} 退出：%{keys} 个键中只有它的 %{moved} 个更换所有者。" }
+placement.diagram.move: { en: "%{key}: %{from}→%{to}", zh: "%{key}: %{from}→%{to}" }
+placement.diagram.owned: { en: "%{key} belongs to %{node}", zh: "%{key} 属于 %{node}" }
+placement.diagram.key: { en: "key", zh: "键" }
+placement.diagram.modulo: { en: "hash mod %{count}", zh: "哈希 mod %{count}" }
+placement.diagram.jump: { en: "bucket of %{count}", zh: "桶（共 %{count}）" }
+placement.diagram.slot: { en: "table slot", zh: "表项" }
+placement.diagram.score: { en: "%{node} score", zh: "%{node} 得分" }
+placement.diagram.before: { en: "was on", zh: "原属" }
+placement.diagram.moves_to: { en: "moves to", zh: "迁往" }
+placement.diagram.bucket: { en: "bucket %{count}", zh: "桶 %{count}" }
+placement.diagram.outside: { en: "not in view", zh: "不在视图中" }
+placement.diagram.joined: { en: "%{node} joined: %{moved} of %{keys} keys move, %{own} to %{node} and %{others} between the other servers.", zh: "%{node} 加入：%{keys} 个键中有 %{moved} 个迁移，%{own} 个迁往 %{node}，%{others} 个在其他服务器之间迁移。" }
+placement.diagram.gone: { en: "%{node} is gone: %{moved} of %{keys} keys change owner, %{own} from %{node} and %{others} between the other servers.", zh: "%{node} 退出：%{keys} 个键中有 %{moved} 个更换所有者，%{own} 个来自 %{node}，%{others} 个在其他服务器之间迁移。" }
+placement.diagram.changed: { en: "In the new view, %{moved} of %{keys} keys change owner.", zh: "在新视图中，%{keys} 个键中有 %{moved} 个更换所有者。" }
+placement.diagram.clockwise: { en: "A key belongs to the next virtual node clockwise, so each server owns the arcs in its colour.", zh: "键属于顺时针方向的下一个虚拟节点，因此每台服务器拥有与其同色的弧段。" }
+placement.diagram.lost: { en: "%{count} of %{keys} keys are lost: no server has a replica to send to their new owners.", zh: "%{keys} 个键中有 %{count} 个丢失：没有服务器留有可发给新所有者的副本。" }
+placement.diagram.dropped: { en: "%{node} gave up %{key} before its owner had stored it.", zh: "%{node} 在所有者保存 %{key} 之前就放弃了它的最后一个副本。" }
+placement.diagram.view: { en: "View(%{count} servers)", zh: "View(%{count} 台服务器)" }
+placement.diagram.keys: { en: "%{name}(%{count} keys)", zh: "%{name}(%{count} 个键)" }
+
 # Modulo hashing
 placement.one-more.title: { en: "Modulo hashing", zh: "取模哈希" }
 placement.one-more.summary: { en: "Five servers share 1,000 keys by modulo hashing, and most keys move when a sixth joins.", zh: "五台服务器按取模哈希分担 1,000 个键，第六台加入时大多数键都要迁移。" }
@@ -92,3 +123,11 @@ placement.says.bequest: { en: "Hands off the keys of a server that is leaving.",
 # Settings that do not take effect as written
 placement.setting.replicas: { en: "While there are fewer members than replicas, each member stores one replica of every key. A spare server counts once it has joined.", zh: "成员数少于副本数时，每个成员保存每个键的一个副本。备用服务器加入后才计入成员。" }
 placement.setting.points: { en: "Affects only the table that compares the schemes: this scheme has no virtual nodes.", zh: "只影响各方案的对比表：该方案没有虚拟节点。" }
+
+# A small hash ring
+placement.hash-ring.title: { en: "A small hash ring", zh: "小型哈希环" }
+placement.hash-ring.summary: { en: "Eight keys on a ring of three servers. When a fourth joins, only the keys on its arc move.", zh: "三台服务器的哈希环上有八个键。第四台加入时，只有它那段弧上的键需要迁移。" }
+placement.hash-ring.hint: { en: "In Parameters, choose “modulo hashing” or more virtual nodes, and press “Apply from the start”.", zh: "在“参数”中改选“取模哈希”或增加虚拟节点，再点“从头应用”。" }
+placement.hash-ring.say.start: { en: "Servers and keys are hashed onto the same ring. A key belongs to the next server clockwise, so k5 is stored on n1.", zh: "服务器和键被哈希到同一个环上。键属于顺时针方向的下一台服务器，因此 k5 保存在 n1 上。" }
+placement.hash-ring.say.joined: { en: "n4 joins and takes over the arc before it. k5 and k8 are on that arc, so they must move from n1.", zh: "n4 加入并接管它之前的那段弧。k5 和 k8 在这段弧上，因此要从 n1 迁出。" }
+placement.hash-ring.say.end: { en: "k5 and k8 have moved to n4. The other six keys have stayed where they were.", zh: "k5 和 k8 已迁到 n4，其余六个键留在原处。" }

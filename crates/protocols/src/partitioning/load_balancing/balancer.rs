@@ -3,6 +3,7 @@
 
 use super::ewma::PeakEwma;
 use super::node::{Attempt, Command, FIRST_SERVER, Message, MonitorEvent, Timer, USERS};
+use super::policy::Decision;
 use super::{Config, LoadBalancing};
 use crate::blocks::applied_log::Unhashed;
 use crate::blocks::hashing::HashRing;
@@ -52,6 +53,8 @@ pub(super) struct Balancer {
     pub(super) idle: VecDeque<ProcessId>,
     pub(super) turn: u64,
     pub(super) circle: Unhashed<Option<Rc<HashRing>>>,
+    /// The last selection of a server. Only the diagram uses it.
+    pub(super) decision: Unhashed<Option<Decision>>,
     check: u32,
     /// The total number of outstanding requests at the last refresh of the load data.
     pub(super) reported: usize,

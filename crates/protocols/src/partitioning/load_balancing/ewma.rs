@@ -7,9 +7,9 @@ use consistory_kernel::{MS, Time};
 /// The time constant of the decay: Finagle's default.
 const DECAY: Time = 10_000 * MS;
 /// The estimate is kept in picoseconds, because its decay between two requests is often less than a microsecond.
-const PICOSECONDS_PER_MICROSECOND: u64 = 1_000_000;
+pub(super) const PICOSECONDS_PER_MICROSECOND: u64 = 1_000_000;
 /// The cost of a server that has outstanding requests but no estimate. It exceeds every other cost.
-const PENALTY: u128 = 1 << 100;
+pub(super) const PENALTY: u128 = 1 << 100;
 
 #[derive(Clone, Copy, Debug, Default, Hash)]
 pub(super) struct PeakEwma {

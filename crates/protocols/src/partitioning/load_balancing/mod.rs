@@ -7,6 +7,7 @@
 
 mod balancer;
 mod breaker;
+mod diagram;
 mod ewma;
 mod node;
 mod oracle;

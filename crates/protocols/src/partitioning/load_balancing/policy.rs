@@ -11,6 +11,20 @@ use std::rc::Rc;
 
 /// The number of virtual nodes on the hash ring for a server whose weight is 100 percent.
 const VIRTUAL_NODES: u32 = 40;
+/// The number of servers whose numbers a [`Decision`] keeps, which bounds its cost in a large cluster.
+const RECORDED_MAX: usize = 16;
+
+/// The selection of a server, with the numbers that the policy compared.
+#[derive(Clone, Debug)]
+pub(super) struct Decision {
+    pub(super) policy: Policy,
+    /// The server that the policy selected.
+    pub(super) preferred: ProcessId,
+    /// The server that received the request.
+    pub(super) server: ProcessId,
+    /// Loads, credits, costs or positions in the idle queue, depending on the policy.
+    pub(super) compared: Vec<(ProcessId, i128)>,
+}
 
 /// A server with the cost of sending it a request.
 #[derive(Clone, Copy)]
@@ -25,6 +39,10 @@ impl Candidate {
     fn compare(&self, other: &Self) -> Ordering {
         (self.cost * u128::from(other.weight)).cmp(&(other.cost * u128::from(self.weight)))
     }
+
+    fn record(&self, compared: &mut Vec<(ProcessId, i128)>) {
+        compared.push((self.server, self.cost.cast_signed()));
+    }
 }
 
 impl Backend {
@@ -38,22 +56,52 @@ impl Balancer {
     /// Selects a server by the policy. Falls back to a random server if the selected one already has an attempt of this
     /// request or, with decreasing probability, is in slow start.
     pub(super) fn choose(&mut self, cx: &mut Cx<'_, LoadBalancing>, job: Job) -> Option<ProcessId> {
+        self.decision.0 = None;
         if self.usable.is_empty() {
             return None;
         }
-        let chosen = self.by_policy(cx, job.key)?;
+        let (policy, mut compared) = (cx.config().policy, self.inputs(cx.config()));
+        let preferred = self.by_policy(cx, job.key, &mut compared)?;
+        let server = self.confirm_or_divert(cx, job, preferred);
+        self.decision.0 = Some(Decision { policy, preferred, server, compared });
+        Some(server)
+    }
+
+    /// Returns the numbers that the policy is about to compare, unless it samples them.
+    fn inputs(&self, config: &Config) -> Vec<(ProcessId, i128)> {
+        let backends = self.usable.iter().take(RECORDED_MAX).map(|id| (*id, &self.backends[id.index()]));
+        match config.policy {
+            Policy::LeastConnections | Policy::BoundedLoads => {
+                backends.map(|(id, backend)| (id, backend.load(config).into())).collect()
+            }
+            Policy::Weighted => {
+                backends.map(|(id, backend)| (id, i128::from(backend.credit) + i128::from(backend.weight))).collect()
+            }
+            Policy::IdleQueue => self.idle.iter().copied().zip(1..).take(RECORDED_MAX).collect(),
+            Policy::Random | Policy::RoundRobin | Policy::ConsistentHash | Policy::Choices | Policy::LeastLatency => {
+                Vec::new()
+            }
+        }
+    }
+
+    fn confirm_or_divert(&self, cx: &mut Cx<'_, LoadBalancing>, job: Job, chosen: ProcessId) -> ProcessId {
         let has_attempt = self.open.range((job.attempt.0, 0)..job.attempt).any(|(_, (server, _))| *server == chosen);
         let ramp = self.backends[chosen.index()]
             .recovered_at
             .and_then(|since| permille(cx.now().saturating_sub(since), cx.config().slow_start));
         if !has_attempt && ramp.is_none_or(|ramp| (cx.random_index(1_000) as u64) < ramp) {
-            return Some(chosen);
+            return chosen;
         }
         let position = self.usable.partition_point(|id| *id <= chosen) + cx.random_index(self.usable.len() - 1);
-        Some(self.usable[position % self.usable.len()])
+        self.usable[position % self.usable.len()]
     }
 
-    fn by_policy(&mut self, cx: &mut Cx<'_, LoadBalancing>, key: u32) -> Option<ProcessId> {
+    fn by_policy(
+        &mut self,
+        cx: &mut Cx<'_, LoadBalancing>,
+        key: u32,
+        compared: &mut Vec<(ProcessId, i128)>,
+    ) -> Option<ProcessId> {
         match cx.config().policy {
             Policy::Random => Some(self.draw_by_weight(cx)),
             Policy::RoundRobin => {
@@ -62,10 +110,10 @@ impl Balancer {
             }
             Policy::Weighted => self.weighted_round_robin(),
             Policy::LeastConnections => self.least_connections(cx),
-            Policy::LeastLatency => self.least_latency(cx),
+            Policy::LeastLatency => self.least_latency(cx, compared),
             Policy::Choices => {
                 let sample = (0..cx.config().choices).map(|_| self.by_load(self.draw_by_weight(cx), cx.config()));
-                Some(sample.min_by(Candidate::compare)?.server)
+                Some(sample.inspect(|candidate| candidate.record(compared)).min_by(Candidate::compare)?.server)
             }
             Policy::IdleQueue => Some(self.take_idle().unwrap_or_else(|| self.draw(cx))),
             Policy::ConsistentHash | Policy::BoundedLoads => self.by_hash(cx, key),
@@ -87,7 +135,11 @@ impl Balancer {
     }
 
     /// Selects the lowest cost among distinct random servers, as Finagle does with two.
-    fn least_latency(&mut self, cx: &mut Cx<'_, LoadBalancing>) -> Option<ProcessId> {
+    fn least_latency(
+        &mut self,
+        cx: &mut Cx<'_, LoadBalancing>,
+        compared: &mut Vec<(ProcessId, i128)>,
+    ) -> Option<ProcessId> {
         let mut drawn: Vec<usize> = Vec::new();
         let sample = (0..self.usable.len().min(cx.config().choices as usize)).map(|count| {
             let rank = cx.random_index(self.usable.len() - count);
@@ -98,7 +150,7 @@ impl Balancer {
             let load = backend.load(cx.config());
             Candidate { server, cost: backend.latency.cost(cx.now(), load), weight: backend.weight }
         });
-        Some(sample.min_by(Candidate::compare)?.server)
+        Some(sample.inspect(|candidate| candidate.record(compared)).min_by(Candidate::compare)?.server)
     }
 
     fn take_idle(&mut self) -> Option<ProcessId> {

@@ -4,7 +4,8 @@ use super::balancer::Backend;
 use super::breaker::BreakerState;
 use super::node::{BALANCER, Job, Message, Node, Role};
 use super::server::Server;
-use super::{LoadBalancing, theory};
+use super::{LoadBalancing, diagram, theory};
+use crate::api::diagram::DiagramContext;
 use crate::api::message_style::StyledMessage;
 use crate::api::metadata::messages;
 use crate::api::metrics;
@@ -13,7 +14,8 @@ use crate::blocks::cards::{arc, count_badge, field, plain_card, text_field};
 use crate::blocks::chart::Chart;
 use crate::blocks::numbers::{permille, saturating_u32};
 use crate::blocks::why::{explanation, node_text, obstacles};
-use consistory_kernel::{MS, ProcessId, Time, World};
+use consistory_kernel::{MS, ProcessId, Time, Violation, World};
+use consistory_scene::diagram::{Alert, Diagram};
 use consistory_scene::{
     Arg, Board, Card, Cell, Curve, Emphasis, Explanation, Field, LineStyle, NodeGlyph, NodeStyle, Sign, Strip, Subject,
     Text, Tone, Widget,
@@ -75,6 +77,18 @@ impl Render for LoadBalancing {
             _ => (Sign::None, Tone::Muted),
         };
         message.look().glyph(sign, tone)
+    }
+
+    fn diagram(cx: &DiagramContext<'_, Self>) -> Option<Diagram> {
+        Some(diagram::diagram(cx.world))
+    }
+
+    fn message_label(_: &World<Self>, message: &Message) -> Option<Text> {
+        diagram::message_label(message)
+    }
+
+    fn violation(world: &World<Self>, violation: &Violation) -> Option<Alert> {
+        diagram::violation(world, violation)
     }
 
     fn message_fields(message: &Message) -> Vec<Field> {

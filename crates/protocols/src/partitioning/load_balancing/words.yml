@@ -93,7 +93,7 @@ load-balancing.says.burst: { en: "Burst of 50 requests", zh: "突发 50 个请�
 load-balancing.says.halve: { en: "n1 at half speed", zh: "n1 半速" }
 load-balancing.says.restore: { en: "n1 at full speed", zh: "n1 全速" }
 load-balancing.says.weight: { en: "n1 at half weight", zh: "n1 权重减半" }
-load-balancing.says.board: { en: "Blocks above a server are queued requests; height shows service time. Latencies cover all responses since the start. Theoretical values exist for “random” and “power of two (d) choices”.", zh: "服务器上方的方块是排队的请求，高度表示服务时间。延迟统计涵盖开始以来的全部响应。“随机”和“两次（d 次）随机选择”有理论值。" }
+load-balancing.says.board: { en: "Latencies cover all responses since the start. Theoretical values exist for “random” and “power of two (d) choices”.", zh: "延迟统计涵盖开始以来的全部响应。“随机”和“两次（d 次）随机选择”有理论值。" }
 load-balancing.why.waits: { en: "The queue of %{node} holds %{time} of work", zh: "%{node} 的队列中有 %{time} 的工作量" }
 load-balancing.why.sick: { en: "A server that fails two health checks receives no requests until it passes one.", zh: "两次健康检查未通过的服务器，在再次通过之前不会分到请求。" }
 load-balancing.why.ejected: { en: "A server whose requests keep failing is ejected temporarily, for longer each time.", zh: "请求连续失败的服务器会被暂时剔除，剔除时间逐次增加。" }
@@ -107,6 +107,49 @@ load-balancing.timer: { en: "Finishes a request", zh: "完成请求" }
 load-balancing.sent: { en: "assigned", zh: "已分配" }
 load-balancing.says.chart_theory: { en: "Share of requests completed within a given time. Dashed: theory for many servers without faults.", zh: "在给定时间内得到响应的请求比例。虚线：服务器很多且无故障时的理论值。" }
 load-balancing.says.chart: { en: "Share of requests completed within a given time.", zh: "在给定时间内得到响应的请求比例。" }
+
+# Diagram
+load-balancing.diagram.outstanding: { en: "outstanding", zh: "未完成数" }
+load-balancing.diagram.reported: { en: "last report", zh: "上次报告" }
+load-balancing.diagram.credit: { en: "credit", zh: "当前权重" }
+load-balancing.diagram.cost: { en: "cost", zh: "代价" }
+load-balancing.diagram.idle_order: { en: "idle order", zh: "空闲次序" }
+load-balancing.diagram.out: { en: "out", zh: "已摘除" }
+load-balancing.diagram.server: { en: "server", zh: "服务器" }
+load-balancing.diagram.queue: { en: "requests (service time, ms)", zh: "请求（服务时间，毫秒）" }
+load-balancing.diagram.struck: { en: "requests (struck: no longer awaited)", zh: "请求（删除线：用户已不再等待）" }
+load-balancing.diagram.empty: { en: "no requests", zh: "没有请求" }
+load-balancing.diagram.speed: { en: "%{count}% speed", zh: "速度 %{count}%" }
+load-balancing.diagram.abandoned: { en: "This request has already ended for the user.", zh: "该请求对用户而言已经结束。" }
+load-balancing.diagram.latency: { en: "latency", zh: "延迟" }
+load-balancing.diagram.no_responses: { en: "no responses yet", zh: "尚无响应" }
+load-balancing.diagram.percentile: { en: "p%{percent}: %{count} ms", zh: "p%{percent}：%{count} 毫秒" }
+load-balancing.diagram.ms: { en: "%{count} ms", zh: "%{count} 毫秒" }
+load-balancing.diagram.failed: { en: "failed: %{count}", zh: "失败：%{count}" }
+load-balancing.diagram.retried: { en: "retries, hedges: %{count}", zh: "重试与对冲：%{count}" }
+load-balancing.diagram.pending: { en: "pending: %{count}", zh: "未完成：%{count}" }
+load-balancing.diagram.closed: { en: "breaker closed", zh: "熔断器闭合" }
+load-balancing.diagram.down: { en: "The balancer is down, so no request reaches a server.", zh: "均衡器已停机，请求无法到达服务器。" }
+load-balancing.diagram.none_usable: { en: "No server is in service, so the balancer rejects every request.", zh: "没有服务器在服务中，均衡器拒绝所有请求。" }
+load-balancing.diagram.undecided: { en: "The balancer is waiting for a request.", zh: "均衡器正在等待请求。" }
+load-balancing.diagram.diverted: { en: "The policy picked %{other}, but it is in slow start or already has this request, so %{node} got it.", zh: "策略选中了 %{other}，但它处于慢启动或已有该请求，因此改发给 %{node}。" }
+load-balancing.diagram.random: { en: "The last request went to %{node}, picked at random without looking at any queue.", zh: "上一个请求发给了随机选中的 %{node}，没有考虑任何队列。" }
+load-balancing.diagram.turn: { en: "The last request went to %{node} because it was next in turn. Round robin does not look at the queues.", zh: "上一个请求发给了 %{node}，因为正好轮到它。轮询不考虑队列。" }
+load-balancing.diagram.most_credit: { en: "The last request went to %{node}, which had the most credit. Each request adds a server's weight to its credit.", zh: "上一个请求发给了当前权重最高的 %{node}。每来一个请求，各服务器的当前权重都加上其权重。" }
+load-balancing.diagram.fewest: { en: "The last request went to %{node}: no server had fewer outstanding requests for its weight.", zh: "上一个请求发给了 %{node}：按权重计，没有服务器的未完成请求比它更少。" }
+load-balancing.diagram.fewest_stale: { en: "The last request went to %{node}, which had the lowest load in the last report, whatever its queue is now.", zh: "上一个请求发给了上次报告中负载最低的 %{node}，而不论它现在的队列有多长。" }
+load-balancing.diagram.cheapest: { en: "The last request went to %{node}, the sampled server with the lowest cost: latency × (outstanding + 1).", zh: "上一个请求发给了采样中代价最低的 %{node}。代价 = 延迟 ×（未完成数 + 1）。" }
+load-balancing.diagram.sampled: { en: "The last request went to %{node}, the least loaded of the servers sampled at random.", zh: "上一个请求发给了随机采样的服务器中负载最低的 %{node}。" }
+load-balancing.diagram.first_idle: { en: "The last request went to %{node}, the first usable server in the idle queue.", zh: "上一个请求发给了空闲队列中第一台可用的服务器 %{node}。" }
+load-balancing.diagram.none_idle: { en: "No usable server was in the idle queue, so the last request went to %{node} at random.", zh: "空闲队列中没有可用的服务器，因此上一个请求随机发给了 %{node}。" }
+load-balancing.diagram.hashed: { en: "The last request went to %{node}, the next server on the hash ring after its key.", zh: "上一个请求发给了哈希环上其键之后的下一台服务器 %{node}。" }
+load-balancing.diagram.bounded: { en: "The last request went to %{node}, the first server after its key on the ring with under 1.25 times the mean load.", zh: "上一个请求发给了 %{node}：它是环上该键之后第一台负载低于均值 1.25 倍的服务器。" }
+load-balancing.diagram.answered_twice: { en: "The users accepted a second outcome for a request that had already ended.", zh: "用户接受了一个已结束请求的第二个结果。" }
+load-balancing.diagram.over_budget: { en: "The users have sent %{count} retries and hedges, more than the budget allows.", zh: "用户已发送 %{count} 次重试与对冲，超出了预算。" }
+load-balancing.diagram.unhealthy: { en: "The balancer sent a request to %{node}, which is out of service.", zh: "均衡器把请求发给了已被摘除的 %{node}。" }
+load-balancing.diagram.overfull: { en: "%{node} has queued %{count} requests, but its limit is %{limit}.", zh: "%{node} 的队列中有 %{count} 个请求，而上限是 %{limit}。" }
+load-balancing.diagram.attempt: { en: "Request(attempt %{count})", zh: "Request(第 %{count} 次)" }
+load-balancing.diagram.rejected: { en: "Rejected", zh: "已拒绝" }
 
 # Round robin with a slow server
 load-balancing.equal-shares.title: { en: "Round robin with a slow server", zh: "轮询与慢服务器" }

@@ -3,6 +3,7 @@
 //! `master` learns chunk locations from heartbeats and schedules re-replication, `server` copies chunks at a limited
 //! rate, and `racks` places the replicas.
 
+mod diagram;
 mod master;
 mod node;
 mod oracle;

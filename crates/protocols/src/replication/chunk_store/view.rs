@@ -1,7 +1,8 @@
 //! Renders each server's chunks, under-replicated ones last, and a count of chunks by number of replicas.
 
 use super::node::{ChunkSet, Message, Node, Role, Timer};
-use super::{ChunkStore, racks};
+use super::{ChunkStore, diagram, racks};
+use crate::api::diagram::DiagramContext;
 use crate::api::message_style::StyledMessage;
 use crate::api::metadata::messages;
 use crate::api::metrics;
@@ -12,7 +13,8 @@ use crate::blocks::control_nodes;
 use crate::blocks::control_nodes::{MASTER, servers};
 use crate::blocks::numbers::saturating_u32;
 use crate::blocks::why::{alive, explanation, obstacles};
-use consistory_kernel::{ProcessId, Time, World};
+use consistory_kernel::{ProcessId, Time, Violation, World};
+use consistory_scene::diagram::{Alert, Diagram};
 use consistory_scene::{
     Board, Card, Cell, Curve, Emphasis, Explanation, Field, NodeGlyph, NodeStyle, Sign, Strip, Subject, Text, Tone,
     Widget,
@@ -60,7 +62,11 @@ impl Render for ChunkStore {
                 let rack = racks::rack(world.config(), id);
                 Card {
                     tone: Tone::epoch(rack.into()),
-                    badge: count_badge("chunk-store.rack", rack),
+                    badge: if diagram::shows_racks(world) {
+                        count_badge("chunk-store.diagram.held", server.held.len())
+                    } else {
+                        count_badge("chunk-store.rack", rack)
+                    },
                     strip: Some(Strip::last(CELLS, chunks.into_iter().map(cell))),
                     timer: timer_arc(world, id, Timer::Sent, "chunk-store.timer"),
                     ..plain_card(
@@ -83,6 +89,18 @@ impl Render for ChunkStore {
 
     fn glyph(message: &Message) -> Glyph {
         message.look().glyph(Sign::None, if let Message::Report(_) = message { Tone::Muted } else { Tone::Warning })
+    }
+
+    fn diagram(cx: &DiagramContext<'_, Self>) -> Option<Diagram> {
+        Some(diagram::diagram(cx.world))
+    }
+
+    fn message_label(_: &World<Self>, message: &Message) -> Option<Text> {
+        diagram::message_label(message)
+    }
+
+    fn violation(world: &World<Self>, violation: &Violation) -> Option<Alert> {
+        diagram::violation(world, violation)
     }
 
     fn message_fields(message: &Message) -> Vec<Field> {

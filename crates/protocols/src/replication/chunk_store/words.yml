@@ -54,6 +54,25 @@ chunk-store.says.board: { en: "Recovery time is measured from the failure, so it
 chunk-store.why.repairs: { en: "Repairs in progress: %{count}", zh: "正在进行的修复：%{count}" }
 chunk-store.why.rule: { en: "After four missed heartbeats, the master re-replicates a server's chunks, starting with those that have the fewest replicas. Each server sends one chunk at a time.", zh: "连续四次未收到心跳后，主控节点重新复制该服务器的数据块，副本最少的优先。每台服务器一次发送一块。" }
 
+# Diagram
+chunk-store.diagram.replicas: { en: "%{count} replicas", zh: "%{count} 个副本" }
+chunk-store.diagram.range: { en: "2–%{count} replicas", zh: "2–%{count} 个副本" }
+chunk-store.diagram.last: { en: "1 replica: at risk", zh: "1 个副本：有风险" }
+chunk-store.diagram.held: { en: "chunks: %{count}", zh: "%{count} 块" }
+chunk-store.diagram.none: { en: "no replica", zh: "没有副本" }
+chunk-store.diagram.no_chunks: { en: "no chunks", zh: "没有数据块" }
+chunk-store.diagram.empty: { en: "disk lost", zh: "磁盘损坏" }
+chunk-store.diagram.chunk: { en: "chunk %{chunk}, available replicas: %{count}", zh: "数据块 %{chunk}，可用副本数：%{count}" }
+chunk-store.diagram.incoming: { en: "chunk %{chunk} is being copied from %{node}", zh: "正在从 %{node} 复制数据块 %{chunk}" }
+chunk-store.diagram.lost: { en: "Chunks lost for good: %{count}. One failure from loss: %{last}.", zh: "永久丢失的数据块：%{count} 个。再有一次故障就会丢失的：%{last} 个。" }
+chunk-store.diagram.unreachable: { en: "Chunks whose replicas are all on servers that are down: %{count}.", zh: "所有副本都在已停机服务器上的数据块：%{count} 个。" }
+chunk-store.diagram.at_risk: { en: "One failure from loss: chunk %{chunk}, whose last replica is on %{node}. Chunks with one replica: %{count}.", zh: "数据块 %{chunk} 的最后一个副本在 %{node} 上，再有一次故障就会丢失。只剩一个副本的数据块：%{count} 个。" }
+chunk-store.diagram.short: { en: "Under-replicated chunks: %{count}. Each still survives one more server failure. Copies in progress: %{copies}.", zh: "副本不足的数据块：%{count} 个，都还能承受一次服务器故障。正在复制：%{copies} 个。" }
+chunk-store.diagram.one_rack: { en: "%{count} of %{chunks} chunks have all replicas in one rack, so they are one rack failure from loss.", zh: "%{chunks} 个数据块中有 %{count} 个的副本全在同一机架，一次机架故障就会丢失。" }
+chunk-store.diagram.safe: { en: "Every chunk has at least %{count} replicas, in more than one rack. No single failure loses data.", zh: "每个数据块至少有 %{count} 个副本，且分布在多个机架上。任何单一故障都不会丢失数据。" }
+chunk-store.diagram.deleted: { en: "%{node} deleted a replica that was needed: chunk %{chunk} has %{count} of %{target}.", zh: "%{node} 删除了仍然需要的副本：数据块 %{chunk} 只剩 %{count} 个，应有 %{target} 个。" }
+chunk-store.diagram.repair: { en: "Repair(%{chunk} → %{node})", zh: "Repair(%{chunk} → %{node})" }
+
 # Scenario: Re-replication
 chunk-store.all-help.title: { en: "Re-replication", zh: "重新复制" }
 chunk-store.all-help.summary: { en: "Instead of rebuilding onto a spare disk, the surviving servers copy the missing replicas among themselves.", zh: "不使用备用磁盘重建，而是由其余服务器互相复制，补齐缺失的副本（re-replication）。" }

@@ -21,7 +21,7 @@ pub struct Durable {
 pub(super) struct Master {
     pub(super) durable: Durable,
     /// The workers that hold the output of each completed map task.
-    mapped: Map<u32, Vec<ProcessId>>,
+    pub(super) mapped: Map<u32, Vec<ProcessId>>,
     /// The last attempt that each worker reported as finished.
     last_reported: Map<ProcessId, Attempt>,
     /// Each worker's assigned attempt, and its age in ticks.

@@ -3,6 +3,7 @@
 //! `job` splits the input and defines the map and reduce functions, `master` schedules tasks, and `worker` executes
 //! them.
 
+mod diagram;
 mod job;
 mod master;
 mod node;

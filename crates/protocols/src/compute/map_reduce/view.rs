@@ -4,7 +4,8 @@ use super::job::CHARS_MAX;
 use super::node::{Input, Message, Node, Outcome, Role, Timer};
 use super::properties::Monitor;
 use super::worker::Stage;
-use super::{Config, MapReduce};
+use super::{Config, MapReduce, diagram};
+use crate::api::diagram::DiagramContext;
 use crate::api::message_style::StyledMessage;
 use crate::api::metadata::messages;
 use crate::api::metrics;
@@ -15,7 +16,8 @@ use crate::blocks::control_nodes;
 use crate::blocks::control_nodes::{MASTER, servers};
 use crate::blocks::numbers::saturating_u32;
 use crate::blocks::why::{explanation, names, obstacles};
-use consistory_kernel::{MS, ProcessId, Time, World};
+use consistory_kernel::{MS, ProcessId, Time, Violation, World};
+use consistory_scene::diagram::{Alert, Diagram};
 use consistory_scene::{
     Board, Card, Cell, Curve, Emphasis, Explanation, Field, LineStyle, Plot, Sign, Strip, Subject, Table, Text, Tone,
     Widget,
@@ -83,7 +85,7 @@ impl Render for MapReduce {
                 };
                 let task = worker.current_attempt().map(|attempt| attempt.task);
                 Card {
-                    tone: task.map_or(Tone::Neutral, |task| tone(config, task)),
+                    tone: task.map_or(Tone::Neutral, |task| diagram::task_tone(config, task)),
                     badge: Text::plain(task.map(|task| config.name(task).to_string()).unwrap_or_default()),
                     timer: timer_arc(world, id, Timer::Finish, "map-reduce.timer"),
                     strip: Some(Strip::last(
@@ -108,6 +110,18 @@ impl Render for MapReduce {
                 _ => Tone::Epoch(3),
             },
         )
+    }
+
+    fn diagram(cx: &DiagramContext<'_, Self>) -> Option<Diagram> {
+        diagram::diagram(cx)
+    }
+
+    fn message_label(world: &World<Self>, message: &Message) -> Option<Text> {
+        diagram::message_label(world.config(), message)
+    }
+
+    fn violation(world: &World<Self>, violation: &Violation) -> Option<Alert> {
+        diagram::violation(world, violation)
     }
 
     fn message_fields(message: &Message) -> Vec<Field> {

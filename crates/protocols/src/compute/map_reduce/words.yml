@@ -62,6 +62,32 @@ map-reduce.says.output: { en: "Most frequent words so far", zh: "目前出现最
 map-reduce.says.word: { en: "Word", zh: "词" }
 map-reduce.says.count: { en: "Count", zh: "次数" }
 
+# Diagram
+map-reduce.diagram.splits: { en: "input splits", zh: "输入分片" }
+map-reduce.diagram.map: { en: "map: word, count", zh: "Map：词, 次数" }
+map-reduce.diagram.shuffle: { en: "shuffle", zh: "Shuffle" }
+map-reduce.diagram.shuffled: { en: "reduce, after the shuffle", zh: "Shuffle 之后的 Reduce" }
+map-reduce.diagram.reduce: { en: "reduce", zh: "Reduce" }
+map-reduce.diagram.some: { en: "%{heading} (%{count} of %{total})", zh: "%{heading}（%{count}/%{total}）" }
+map-reduce.diagram.task: { en: "%{task} · %{node}", zh: "%{task} · %{node}" }
+map-reduce.diagram.again: { en: "re-executing", zh: "重新执行中" }
+map-reduce.diagram.backup: { en: "%{task} again", zh: "重做 %{task}" }
+map-reduce.diagram.slow: { en: "%{task} at %{count}% speed", zh: "%{task}（速度 %{count}%）" }
+map-reduce.diagram.attempt: { en: "%{task} on %{node}", zh: "%{node} 上的 %{task}" }
+map-reduce.diagram.output_lost: { en: "output lost", zh: "输出丢失" }
+map-reduce.diagram.failed: { en: "marked failed", zh: "判定故障" }
+map-reduce.diagram.waits: { en: "waits for the maps", zh: "等待 Map 完成" }
+map-reduce.diagram.no_words: { en: "no words", zh: "没有词" }
+map-reduce.diagram.ms: { en: "%{count} ms", zh: "%{count} 毫秒" }
+map-reduce.diagram.no_job: { en: "No job has been submitted. Enter a text to count its words.", zh: "尚未提交作业。请输入一段文本以统计词频。" }
+map-reduce.diagram.master_down: { en: "The master is down. After a restart it reruns the job and keeps the committed output.", zh: "主控节点已停机。重启后它会重新运行作业，并保留已提交的输出。" }
+map-reduce.diagram.mapping: { en: "%{count} of %{total} map tasks are complete. Reduce tasks start when all are.", zh: "%{total} 个 Map 任务已完成 %{count} 个。全部完成后才开始 Reduce。" }
+map-reduce.diagram.reducing: { en: "The hash of a word selects its reduce task (colour), which fetches that word's counts from every map task.", zh: "词的哈希决定由哪个 Reduce 任务处理（颜色），该任务从每个 Map 任务拉取这个词的次数。" }
+map-reduce.diagram.lost: { en: "The map output on %{node} is lost. To be re-executed: %{tasks}.", zh: "%{node} 上的 Map 输出已丢失。需要重新执行：%{tasks}。" }
+map-reduce.diagram.finished: { en: "The job is complete. Each word was summed by one reduce task, selected by its hash (colour).", zh: "作业完成。每个词由其哈希选定的一个 Reduce 任务求和（颜色）。" }
+map-reduce.diagram.repeated: { en: "The job is complete. Executed more than once, but counted once: %{tasks}.", zh: "作业完成。执行了多次但只计一次的任务：%{tasks}。" }
+map-reduce.diagram.miscounted: { en: "%{task} counts “%{word}” %{count} times; the correct count is %{expected}.", zh: "%{task} 统计“%{word}”为 %{count} 次，正确的次数是 %{expected}。" }
+
 # Word count
 map-reduce.count-words.title: { en: "Word count", zh: "词频统计" }
 map-reduce.count-words.summary: { en: "Three workers count the words in a sentence by Dickens: map, shuffle, reduce.", zh: "三个工作节点统计狄更斯一句话的词频：Map、Shuffle、Reduce。" }
@@ -95,6 +121,15 @@ map-reduce.late.summary: { en: "A worker that was marked as failed still deliver
 map-reduce.late.hint: { en: "In Rules, make reduce tasks append to the output from the start, then keep running.", zh: "在“规则”中从头让 Reduce 任务向输出追加，并继续运行。" }
 map-reduce.late.say.without: { en: "n1 was partitioned during its reduce task. The master had another worker re-execute it.", zh: "n1 在执行 Reduce 任务时被网络分区隔离。主控节点已让另一个工作节点重新执行该任务。" }
 map-reduce.late.say.end: { en: "n1 reports the same result, and the master ignores it. The task counts once, but a side effect such as an email would have happened twice.", zh: "n1 报告了同样的结果，主控节点将其忽略。任务只计一次，但发邮件之类的副作用会发生两次。" }
+
+# Six words
+map-reduce.six-words.title: { en: "Map, shuffle, reduce", zh: "Map、Shuffle、Reduce" }
+map-reduce.six-words.summary: { en: "A word count that is small enough to check by hand: three map tasks and two reduce tasks.", zh: "一个可以手工验证的词频统计：三个 Map 任务和两个 Reduce 任务。" }
+map-reduce.six-words.hint: { en: "Crash n3 just after its map task completes. Which task is re-executed?", zh: "在 n3 的 Map 任务刚完成时让它崩溃。哪个任务会重新执行？" }
+map-reduce.six-words.say.split: { en: "The text is cut into three input splits. The master assigns one map task to each worker.", zh: "文本被切成三个输入分片。主控节点给每个工作节点分配一个 Map 任务。" }
+map-reduce.six-words.say.mapped: { en: "Each map task has emitted a key–value pair per word. The hash of the word selects the reduce task.", zh: "每个 Map 任务为每个词输出了一个键值对。词的哈希决定它由哪个 Reduce 任务处理。" }
+map-reduce.six-words.say.shuffled: { en: "In the shuffle, each reduce task has fetched its pairs from all map tasks. Both pairs for “to” are now at R2.", zh: "在 Shuffle 阶段，每个 Reduce 任务从所有 Map 任务拉取了自己的键值对。“to”的两个键值对现在都在 R2。" }
+map-reduce.six-words.say.end: { en: "Each reduce task has added up the values of its words: “to” and “be” occur twice.", zh: "每个 Reduce 任务把各词的值相加：“to”和“be”各出现两次。" }
 
 # Statements
 map-reduce.order.speed: { en: "The speed of %{first} is set to %{rest}", zh: "%{first} 的速度设为 %{rest}" }

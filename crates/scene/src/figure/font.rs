@@ -57,7 +57,7 @@ impl Font {
 
     /// Returns a text, truncated with an ellipsis if it is wider than `width`.
     pub fn truncate(self, text: &str, width: f64) -> String {
-        if self.width(text) <= width + 0.01 {
+        if text.is_empty() || self.width(text) <= width + 0.01 {
             return text.to_owned();
         }
         let mut used = self.advance('…');
@@ -109,5 +109,6 @@ mod tests {
     fn truncated_text_fits() {
         assert_eq!(FONT.truncate("12345", 32.0), "12345");
         assert_eq!(FONT.truncate("123456", 32.0), "123…");
+        assert_eq!(FONT.truncate("", -1.0), "", "a box too small for any text may still be empty");
     }
 }

@@ -32,7 +32,7 @@ impl CardHeading {
         let beside = |used: f64| room - used - GAP - BADGE_PADDING;
         let (above, below) = (beside(timer + NAME_FONT.width(&card.name)), beside(font.width(role)));
         let is_badge_below = font.width(badge) > above && below > above;
-        let badge = if badge.is_empty() { String::new() } else { font.truncate(badge, above.max(below)) };
+        let badge = font.truncate(badge, above.max(below));
         Self { role: font.truncate(role, room), badge, is_badge_below }
     }
 }

@@ -107,7 +107,7 @@ pub(super) fn draw_card(drawing: &mut Drawing<'_>, card: &Card, now: Time, rect:
     draw_frame(drawing, card, plan);
     draw_header(drawing, card, plan, now);
     draw_strip(drawing, card, plan);
-    if let Some(gauge) = &card.gauge {
+    if let Some(gauge) = card.gauge.as_ref().filter(|_| variant != Variant::Name) {
         draw_gauge(drawing, gauge, plan, tone(card));
     }
     draw_footer(drawing, card, plan);

@@ -3,7 +3,7 @@
 use super::block::{Element, into_block};
 use super::chart::fraction;
 use super::chip::Chip;
-use super::overlay::{Stroke, label_curve, straight};
+use super::overlay::{Stroke, label_curve, quadratic};
 use crate::figure::canvas::{CHARACTER, CHIP_HEIGHT, Canvas, Layer, Sizing, as_length, whole};
 use crate::figure::drawing::{Align, Font, Ink, Item, Shape};
 use crate::layout::Point;
@@ -12,11 +12,17 @@ use consistory_kernel::ProcessId;
 use core::ops::Range;
 
 /// The least and the greatest distance between consecutive positions of a space-time diagram.
-const STEP: (f64, f64) = (22.0, 46.0);
+const STEP: (f64, f64) = (22.0, 52.0);
 /// The least and the greatest distance between the lanes of a timeline.
 const LANE: (f64, f64) = (44.0, 84.0);
 /// The height of a timeline's axis labels.
 const AXIS: f64 = 18.0;
+/// The greatest distance between the lanes of a space-time diagram.
+const COLUMN_MAX: f64 = 200.0;
+/// The thickness of an interval in a space-time diagram, and in a timeline.
+const SPAN: (f64, f64) = (10.0, CHIP_HEIGHT - 2.0);
+/// The part of its way that a lost message covers.
+const LOST_AFTER: f64 = 0.85;
 
 /// A lane's index, and a position on the time axis.
 pub type LanePoint = (usize, u64);
@@ -33,8 +39,10 @@ pub struct Lanes {
     heads: Vec<Head>,
     ticks: Vec<(u64, Text)>,
     events: Vec<(LanePoint, Tone, Option<Chip>)>,
+    remarks: Vec<(LanePoint, Chip)>,
     spans: Vec<(usize, Range<u64>, Chip)>,
     messages: Vec<([LanePoint; 2], Stroke, Option<Chip>)>,
+    lost: Vec<[LanePoint; 2]>,
     cuts: Vec<(Vec<LanePoint>, Stroke, Option<Chip>)>,
 }
 
@@ -54,8 +62,9 @@ impl Lanes {
     /// Creates a timeline: a row per lane, with time running to the right through `range`. `characters` is the width of
     /// the heads that are not cards.
     pub fn timeline(key: impl Into<String>, range: Range<u64>, characters: u16) -> Self {
-        let (heads, ticks, events, spans, messages, cuts) = Default::default();
-        Self { key: key.into(), is_downward: false, range, characters, heads, ticks, events, spans, messages, cuts }
+        let (heads, ticks, events, remarks, spans, messages, lost, cuts) = Default::default();
+        let key = key.into();
+        Self { key, is_downward: false, range, characters, heads, ticks, events, remarks, spans, messages, lost, cuts }
     }
 
     /// Adds a lane headed by a process's card, and returns its index.
@@ -80,6 +89,11 @@ impl Lanes {
         self.events.push((at, tone, label));
     }
 
+    /// Adds a second label to an event, on its other side. It is left out if there is no room.
+    pub fn remark(&mut self, at: LanePoint, label: Chip) {
+        self.remarks.push((at, label));
+    }
+
     /// Adds an interval, drawn as the chip stretched over it. Its text is shown if it fits.
     pub fn span(&mut self, lane: usize, during: Range<u64>, chip: Chip) {
         self.spans.push((lane, during, chip));
@@ -90,7 +104,13 @@ impl Lanes {
         self.messages.push(([from, to], stroke, label));
     }
 
-    /// Adds a line across the lanes, such as a cut, a recovery line or the present.
+    /// Adds a message that ends in a cross before it reaches `toward`.
+    pub fn lost_message(&mut self, from: LanePoint, toward: LanePoint) {
+        self.lost.push([from, toward]);
+    }
+
+    /// Adds a line across the lanes, such as a cut, a recovery line or the present. In a space-time diagram it crosses
+    /// each lane at a right angle, which distinguishes it from messages, and its past is tinted.
     pub fn cut(&mut self, points: impl IntoIterator<Item = LanePoint>, stroke: Stroke, label: Option<Chip>) {
         self.cuts.push((points.into_iter().collect(), stroke, label));
     }
@@ -111,8 +131,9 @@ impl Lanes {
             let along = [rect.left() + head.0 + 12.0, rect.right() - 12.0];
             return Geometry { is_downward: false, first: top + pitch / 2.0, pitch, along, range: self.range.clone() };
         }
-        let pitch = (rect.width / lanes).min(260.0);
-        let along = [rect.top() + head.1 + 16.0, rect.bottom() - 12.0];
+        // The outer lanes get as much room for their labels as the inner ones, unless the heads need it.
+        let pitch = (rect.width / (lanes + 1.0)).max(head.0 + 6.0).min(rect.width / lanes).min(COLUMN_MAX);
+        let along = [rect.top() + head.1 + 24.0, rect.bottom() - 12.0];
         let steps = |step: f64| whole((along[1] - along[0]) / step).max(1) as u64;
         let last = self.range.end.max(steps(STEP.1));
         let first = rect.centre.x - pitch * (lanes - 1.0) / 2.0;
@@ -130,7 +151,7 @@ impl Lanes {
             };
             let head_rect = match head {
                 Head::Card(id) => {
-                    canvas.set_port(*id, geometry.at((lane, self.range.end)));
+                    canvas.set_port(*id, end);
                     canvas.place_at(*id, centre)
                 }
                 Head::Chip(chip) => {
@@ -140,6 +161,9 @@ impl Lanes {
                 }
             };
             item.shapes.push(Shape::line(&[head_rect.edge_toward(end), end], Ink::LineStrong, 1.5));
+            if self.is_downward {
+                item.shapes.push(Shape::arrowhead(end, Point { y: end.y + 8.0, ..end }, 8.0).filled(Ink::LineStrong));
+            }
         }
         let mut free = rect.left();
         for (position, label) in self.ticks.iter().filter(|(position, _)| geometry.shows(*position)) {
@@ -164,9 +188,9 @@ impl Lanes {
             }
             let rect = Rect::around_points(&[during.start, during.end].map(|time| geometry.at((*lane, time))));
             let rect = if self.is_downward {
-                Rect { width: 10.0, height: rect.height.max(2.0), ..rect }
+                Rect { width: SPAN.0, height: rect.height.max(2.0), ..rect }
             } else {
-                Rect { width: rect.width.max(2.0), height: CHIP_HEIGHT - 2.0, ..rect }
+                Rect { width: rect.width.max(2.0), height: SPAN.1, ..rect }
             };
             let key = format!("{}/span/{lane}/{}", self.key, during.start);
             if chip.natural_width(canvas) <= rect.width {
@@ -185,20 +209,62 @@ impl Lanes {
             item.title = label.as_ref().map(|label| label.describe(canvas));
             canvas.add(Layer::Labels, item);
             let Some(label) = label else { continue };
-            let half = label.natural_width(canvas) / 2.0;
-            let offsets = if self.is_downward {
-                // Messages arrive between the lanes, so the outer side is more often free.
-                let side = if 2 * lane + 1 < self.heads.len() { -half - 8.0 } else { half + 8.0 };
-                vec![(side, 0.0), (-side, 0.0)]
-            } else {
-                [-21.0, 21.0].into_iter().flat_map(|y| [(0.0, y), (-half, y), (half, y)]).collect()
-            };
-            let centres = offsets.into_iter().map(|(x, y)| Point { x: at.x + x, y: at.y + y }).collect();
+            let centres = self.label_centres(geometry, (*lane, *time), label.natural_width(canvas));
             canvas.float(&format!("{key}/label"), label.clone(), centres, self.is_downward);
+        }
+        for ((lane, time), label) in self.remarks.iter().rev().filter(|((_, time), _)| geometry.shows(*time)) {
+            let centres = self.label_centres(geometry, (*lane, *time), label.natural_width(canvas));
+            canvas.float(&format!("{}/remark/{lane}/{time}", self.key), label.clone(), centres, false);
         }
     }
 
-    fn paint_lines(&self, canvas: &mut Canvas<'_>, geometry: &Geometry) {
+    /// Returns the positions for an event's label of `width`, the best first.
+    fn label_centres(&self, geometry: &Geometry, event: LanePoint, width: f64) -> Vec<Point> {
+        let (at, half) = (geometry.at(event), width / 2.0);
+        let offsets = if self.is_downward {
+            let side = if self.is_clearer_on_the_left(event) { -half - 9.0 } else { half + 9.0 };
+            vec![(side, 0.0), (-side, 0.0)]
+        } else {
+            [-21.0, 21.0].into_iter().flat_map(|y| [(0.0, y), (-half, y), (half, y)]).collect()
+        };
+        offsets.into_iter().map(|(x, y)| Point { x: at.x + x, y: at.y + y }).collect()
+    }
+
+    /// Returns whether fewer messages pass to the left of an event than to its right.
+    fn is_clearer_on_the_left(&self, (lane, time): LanePoint) -> bool {
+        if lane == 0 || lane + 1 >= self.heads.len() {
+            return lane == 0;
+        }
+        let passing = |left: usize| {
+            let messages = self.messages.iter().map(|(ends, ..)| ends).chain(&self.lost);
+            let near = messages.filter(|[from, to]| {
+                (from.0.min(to.0)..from.0.max(to.0)).contains(&left) && (from.1..=to.1).contains(&time)
+            });
+            near.map(|ends| if ends.contains(&(lane, time)) { 2 } else { 1 }).sum::<usize>()
+        };
+        passing(lane - 1) < passing(lane)
+    }
+
+    /// Returns whether a straight message would touch an event of a lane that it only crosses.
+    fn passes_through_event(&self, from: LanePoint, to: LanePoint) -> bool {
+        self.events.iter().any(|((lane, time), ..)| {
+            let is_between = from.0.min(to.0) < *lane && *lane < from.0.max(to.0) && (from.1..=to.1).contains(time);
+            is_between
+                && (time - from.1) * to.0.abs_diff(from.0) as u64 == (to.1 - from.1) * lane.abs_diff(from.0) as u64
+        })
+    }
+
+    /// Returns how far before its lane an arrow ends, so that neither an event nor an interval hides its head.
+    fn clearance(&self, (lane, time): LanePoint, start: Point, end: Point) -> f64 {
+        if !self.spans.iter().any(|(own, during, _)| *own == lane && (during.start..=during.end).contains(&time)) {
+            return 5.0;
+        }
+        let (x, y) = (end.x - start.x, end.y - start.y);
+        let (thickness, across) = if self.is_downward { (SPAN.0, x) } else { (SPAN.1, y) };
+        if 2.0 * across.abs() < thickness { 5.0 } else { thickness / 2.0 * length(x, y) / across.abs() }
+    }
+
+    fn paint_messages(&self, canvas: &mut Canvas<'_>, geometry: &Geometry) {
         for ([from, to], stroke, label) in self.messages.iter().filter(|([_, to], ..)| geometry.shows(to.1)) {
             let end = geometry.at(*to);
             // A message that was sent before the visible time enters at its edge.
@@ -208,8 +274,14 @@ impl Lanes {
             if distance < 8.0 {
                 continue;
             }
-            let (curve, key) =
-                (straight(start, end.toward(start, 5.0 / distance)), format!("{}/message/{from:?}/{}", self.key, to.0));
+            let mut control = start.toward(end, 0.5);
+            if self.is_downward && self.passes_through_event(*from, *to) {
+                control.y += geometry.at((0, to.1)).y - geometry.at((0, to.1.saturating_sub(1))).y;
+            }
+            let last_leg = length(end.x - control.x, end.y - control.y).max(1.0);
+            let tip = end.toward(control, (self.clearance(*to, control, end) / last_leg).min(0.9));
+            let curve = quadratic(start, control, tip);
+            let key = format!("{}/message/{from:?}/{}", self.key, to.0);
             let mut item = Item::new(&key, Rect::around_points(&curve));
             stroke.draw(&mut item, curve, true);
             canvas.add(Layer::Lines, item);
@@ -217,6 +289,19 @@ impl Lanes {
                 label_curve(canvas, &key, curve, label);
             }
         }
+        for [from, toward] in self.lost.iter().filter(|[from, _]| geometry.shows(from.1)) {
+            let start = geometry.at(*from);
+            let end = start.toward(geometry.at(*toward), LOST_AFTER);
+            let key = format!("{}/lost/{from:?}/{}", self.key, toward.0);
+            let mut item = Item::new(&key, Rect::around_points(&[start, end]));
+            let diagonal = |slope: f64| [-4.0, 4.0].map(|by| Point { x: end.x + by, y: end.y + slope * by });
+            item.shapes.push(Stroke::thin(Tone::Bad).apply(Shape::polyline(&[start, end])));
+            item.shapes.push(Stroke::thick(Tone::Bad).apply(Shape::segments([1.0, -1.0].into_iter().map(diagonal))));
+            canvas.add(Layer::Lines, item);
+        }
+    }
+
+    fn paint_cuts(&self, canvas: &mut Canvas<'_>, geometry: &Geometry, rect: Rect) {
         for (index, (points, stroke, label)) in self.cuts.iter().enumerate() {
             if !points.iter().any(|(_, time)| geometry.shows(*time)) {
                 continue;
@@ -225,13 +310,24 @@ impl Lanes {
             let overhang = |point: Point, by: f64| {
                 if self.is_downward { Point { x: point.x + by, ..point } } else { Point { y: point.y + by, ..point } }
             };
-            let (first, last) = (overhang(line[0], -16.0), overhang(line[line.len() - 1], 16.0));
+            let key = format!("{}/cut/{index}", self.key);
+            let (mut first, mut last) = (overhang(line[0], -16.0), overhang(line[line.len() - 1], 16.0));
+            if self.is_downward {
+                (first.x, last.x) = (rect.left(), rect.right());
+                line = line.iter().flat_map(|at| [-0.4, 0.4].map(|by| overhang(*at, by * geometry.pitch))).collect();
+            }
             line.insert(0, first);
             line.push(last);
-            let key = format!("{}/cut/{index}", self.key);
+            if self.is_downward {
+                let top = [last, first].map(|end| Point { y: geometry.along[0] - 14.0, ..end });
+                let past: Vec<Point> = line.iter().copied().chain(top).collect();
+                let mut item = Item::new(&format!("{key}/past"), Rect::around_points(&past));
+                item.shapes.push(Shape::polygon(&past).tinted(stroke.tone));
+                canvas.add(Layer::Regions, item);
+            }
             let mut item = Item::new(&key, Rect::around_points(&line));
             item.shapes.push(stroke.apply(Shape::polyline(&line)));
-            canvas.add(Layer::Labels, item);
+            canvas.add(if self.is_downward { Layer::Lines } else { Layer::Labels }, item);
             if let Some(label) = label {
                 let half = label.natural_width(canvas) / 2.0 + 4.0;
                 let between = line.windows(2).map(|pair| pair[0].toward(pair[1], 0.5));
@@ -239,7 +335,9 @@ impl Lanes {
                     [(half, 0.0), (-half, 0.0), (0.0, -12.0), (0.0, 12.0)]
                         .map(|(x, y)| Point { x: at.x + x, y: at.y + y })
                 };
-                let centres = [first, last].into_iter().chain(between).flat_map(around).collect();
+                let corners = [(first, half), (last, -half)].into_iter().filter(|_| self.is_downward);
+                let corners = corners.flat_map(|(at, x)| [-20.0, 20.0].map(|y| Point { x: at.x + x, y: at.y + y }));
+                let centres = corners.chain([first, last].into_iter().chain(between).flat_map(around)).collect();
                 canvas.float(&format!("{key}/label"), label.clone(), centres, true);
             }
         }
@@ -248,8 +346,9 @@ impl Lanes {
     fn describe(&self, canvas: &mut Canvas<'_>, geometry: &Geometry) {
         for (lane, head) in self.heads.iter().enumerate() {
             let events = self.events.iter().filter_map(|(at, _, label)| Some((*at, label.as_ref()?)));
-            let spans =
-                self.spans.iter().map(|(lane, during, chip)| ((*lane, during.start.max(geometry.range.start)), chip));
+            let events = events.chain(self.remarks.iter().map(|(at, label)| (*at, label)));
+            let spans = self.spans.iter().filter(|(_, during, _)| during.end > geometry.range.start);
+            let spans = spans.map(|(lane, during, chip)| ((*lane, during.start.max(geometry.range.start)), chip));
             let mut entries: Vec<_> =
                 events.chain(spans).filter(|(at, _)| at.0 == lane && geometry.shows(at.1)).collect();
             entries.sort_by_key(|(at, _)| *at);
@@ -319,7 +418,8 @@ impl Element for Lanes {
         self.paint_lanes(canvas, &geometry, rect);
         self.paint_spans(canvas, &geometry);
         self.paint_events(canvas, &geometry);
-        self.paint_lines(canvas, &geometry);
+        self.paint_messages(canvas, &geometry);
+        self.paint_cuts(canvas, &geometry, rect);
         self.describe(canvas, &geometry);
     }
 }

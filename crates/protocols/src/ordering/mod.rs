@@ -3,3 +3,4 @@
 pub mod broadcast;
 pub mod chandy_lamport;
 pub mod clocks;
+mod space_time;

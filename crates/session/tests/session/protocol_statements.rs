@@ -44,6 +44,10 @@ fn an_invalid_statement_reports_the_expected_form() {
     for text in [
         "chord\nlookups 0",
         "chord\nlookups many",
+        "clocks\nsend n1 n1",
+        "clocks\nevent n4",
+        "broadcast\nbroadcast c1",
+        "chandy-lamport\nsend n1 n2 0",
         "load-balancing\nspeed lb 50%",
         "load-balancing\nspeed n1 0%",
         "map-reduce\njob \"…\"",
@@ -51,6 +55,19 @@ fn an_invalid_statement_reports_the_expected_form() {
     ] {
         let error = open_scenario(&format!("protocol {text}")).err().expect(text);
         assert_eq!((error.text.key, error.line), ("problem.scenario.order", Some(2)));
+    }
+}
+
+#[test]
+fn scripted_nodes_send_only_the_chosen_messages() {
+    for (protocol, script, messages) in [
+        ("clocks", "event n1; send n1 n2; run 9s; expect vector n1 [2 0 0]; expect vector n2 [2 1 0]", 1),
+        ("broadcast", "drop n1 -> n3 Post; broadcast n1; run 9s; expect delivered n2 1; expect delivered n3 0", 2),
+        // One payment, six markers and two reports.
+        ("chandy-lamport", "deposit n1 9; send n1 n2 4; snapshot n2; run 9s; expect counted 9", 9),
+    ] {
+        let session = run(&format!("protocol {protocol}\nset scripted=on\n{}", script.replace("; ", "\n")));
+        assert_eq!(session.counters().messages, messages, "{protocol}");
     }
 }
 

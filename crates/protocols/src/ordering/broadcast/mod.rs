@@ -2,6 +2,8 @@
 //! timestamps (Lamport 1978). Each broadcast message, called a post, is an update to a key-value store. Reads are
 //! local.
 
+mod diagram;
+mod history;
 mod node;
 mod oracle;
 pub mod properties;
@@ -24,6 +26,8 @@ pub struct Config {
     /// Whether a node retransmits posts from other senders.
     relay: bool,
     retry: Time,
+    /// Whether nodes never retransmit, and acknowledge only where the delivery order needs it.
+    scripted: bool,
 }
 
 /// The delivery order. Each variant implies the preceding ones.
@@ -67,6 +71,7 @@ impl Protocol for Broadcast {
         fixed order: ParameterKind::Choice(Order::CHOICES),
         live relay: ParameterKind::SWITCH,
         live retry: ParameterKind::Duration(MS, 600_000 * MS),
+        fixed scripted: ParameterKind::SWITCH,
     } };
 
     fn start(cx: &mut Cx<'_, Self>, durable: &Self::Durable) -> Self::Node {

@@ -1,9 +1,10 @@
 //! A node receives posts in network order and holds them back until the delivery order allows them.
 
 use super::{Broadcast, Mutant, Order};
+use crate::blocks::applied_log::Unhashed;
 use crate::blocks::causality::{OriginLog, VectorClock};
 use crate::blocks::deduplication::DedupTable;
-use crate::blocks::kv::{Op, Reply, Store};
+use crate::blocks::kv::{Key, Op, Reply, Store};
 use consistory_kernel::{Chunks, Cx, Event, Fact, Map, MarkKind, Never, ProcessId, Request, Response, Storage};
 use std::rc::Rc;
 
@@ -12,6 +13,8 @@ const RETRANSMIT_MAX: usize = 32;
 /// The maximum number of undelivered posts per sender. Beyond it, a node rejects client writes and drops received
 /// posts, which their senders retransmit.
 const WAITING_MAX: usize = 64;
+/// The list to which a post that no client has requested appends its sequence number.
+const SCRIPTED_LIST: Key = Key(*b"l\0\0\0\0\0\0\0");
 
 /// A broadcast message.
 #[derive(Debug, Hash)]
@@ -24,7 +27,30 @@ pub struct Post {
     /// The Lamport timestamp.
     pub(super) time: u32,
     pub(super) op: Op,
+    /// The client and its serial number, or the sender itself for a `broadcast` statement.
     request: (ProcessId, u32),
+}
+
+/// A post's sender and sequence number.
+pub(super) type PostId = (ProcessId, u32);
+
+impl Post {
+    pub(super) fn id(&self) -> PostId {
+        (self.sender, self.number)
+    }
+}
+
+/// An event that a step reports to the monitor.
+#[derive(Clone, Debug)]
+pub(super) enum MonitorEvent {
+    Posted(Rc<Post>),
+    /// A retransmission to a peer.
+    Resent(ProcessId, Rc<Post>),
+    /// The first copy of a post from a peer, and a later one.
+    Received(ProcessId, Rc<Post>),
+    Ignored(ProcessId, PostId),
+    /// A delivery, and the node's vector after it.
+    Delivered(Rc<Post>, VectorClock),
 }
 
 /// Messages between nodes.
@@ -33,6 +59,8 @@ pub enum Message {
     Post(Rc<Post>),
     /// The posts that the sender has received, and its Lamport time. All its future posts have later timestamps.
     Ack(VectorClock, u32),
+    /// The `broadcast` statement, which a node receives from itself.
+    Command,
 }
 
 /// Durable state, which survives a crash.
@@ -97,17 +125,28 @@ pub struct Node {
     /// The posts received as of the last timer tick. A peer that has not acknowledged one by the next tick is sent it
     /// again.
     overdue: VectorClock,
+    pub(super) monitor_events: Unhashed<Vec<MonitorEvent>>,
 }
 
 impl Node {
     pub(super) fn start(cx: &mut Cx<'_, Broadcast>, durable: &Durable) -> Self {
         Self::schedule_retransmit(cx);
         let acks = vec![(VectorClock::default(), 0); usize::from(cx.node_count())];
-        Self { durable: durable.clone(), acks, overdue: durable.received.counts().clone() }
+        Self {
+            durable: durable.clone(),
+            acks,
+            overdue: durable.received.counts().clone(),
+            monitor_events: Unhashed::default(),
+        }
     }
 
     pub(super) fn step(&mut self, cx: &mut Cx<'_, Broadcast>, event: Event<Broadcast>) {
+        self.monitor_events.0.clear();
         match event {
+            Event::Message { from, message: Message::Command } => {
+                let number = self.durable.received.counts().get(from) + 1;
+                self.post(cx, Op::Append(SCRIPTED_LIST, number.into()), (from, number));
+            }
             Event::Client(request) => self.on_request(cx, &request),
             Event::Timer(()) => self.retransmit(cx),
             Event::Message { from, message: Message::Post(post) } => self.on_post(cx, from, &post),
@@ -119,10 +158,13 @@ impl Node {
         }
         while let Some(post) = self.next_deliverable(cx) {
             cx.apply_and_persist(&mut self.durable, Write::Deliver(Rc::clone(&post)));
+            self.monitor_events.0.push(MonitorEvent::Delivered(Rc::clone(&post), self.durable.delivered_up_to.clone()));
             match self.durable.result.clone().filter(|_| post.sender == cx.me()) {
                 Some(reply) => {
                     cx.mark(MarkKind::Commit, "broadcast.delivers", &facts(&post));
-                    cx.reply(post.request.0, post.request.1, Response::Done(reply));
+                    if post.request.0 != post.sender {
+                        cx.reply(post.request.0, post.request.1, Response::Done(reply));
+                    }
                 }
                 None => cx.note("broadcast.delivers", &facts(&post)),
             }
@@ -141,18 +183,25 @@ impl Node {
         if number.saturating_sub(durable.delivered_up_to.get(sender)) as usize > WAITING_MAX {
             return cx.reply(client, serial, Response::Failed);
         }
+        self.post(cx, op, (client, serial));
+    }
+
+    fn post(&mut self, cx: &mut Cx<'_, Broadcast>, op: Op, request: (ProcessId, u32)) {
+        let (durable, sender) = (&mut self.durable, cx.me());
+        let number = durable.received.counts().get(sender) + 1;
         let post = Rc::new(Post {
             sender,
             number,
             dependencies: durable.delivered_up_to.clone(),
             time: durable.time + 1,
             op,
-            request: (client, serial),
+            request,
         });
         for peer in cx.peers() {
             cx.send(peer, Message::Post(Rc::clone(&post)));
         }
         cx.note("broadcast.posts", &[("number", Fact::count(number))]);
+        self.monitor_events.0.push(MonitorEvent::Posted(Rc::clone(&post)));
         cx.apply_and_persist(durable, Write::Receive(post));
     }
 
@@ -166,9 +215,15 @@ impl Node {
             && !self.durable.out_of_order.contains_key(&(post.sender, post.number));
         if is_new || cx.has_mutant(Mutant::DeliverTwice) {
             cx.apply_and_persist(&mut self.durable, Write::Receive(Rc::clone(post)));
+            self.monitor_events.0.push(MonitorEvent::Received(from, Rc::clone(post)));
             if !self.may_deliver(cx, post) {
                 cx.note("broadcast.holds", &facts(post));
             }
+        } else {
+            self.monitor_events.0.push(MonitorEvent::Ignored(from, post.id()));
+        }
+        if cx.config().scripted && cx.config().order != Order::Total {
+            return;
         }
         for peer in cx.peers().filter(|peer| is_new || *peer == from) {
             cx.send(peer, Message::Ack(self.durable.received.counts().clone(), self.durable.time));
@@ -182,6 +237,7 @@ impl Node {
         for peer in cx.peers() {
             for post in self.durable.received.between(&self.acks[peer.index()].0, &self.overdue, RETRANSMIT_MAX) {
                 if post.sender != peer && (relays || post.sender == cx.me()) {
+                    self.monitor_events.0.push(MonitorEvent::Resent(peer, Rc::clone(&post)));
                     cx.send(peer, Message::Post(post));
                 }
             }
@@ -222,7 +278,9 @@ impl Node {
 
     fn schedule_retransmit(cx: &mut Cx<'_, Broadcast>) {
         let retry = cx.config().retry;
-        cx.set_timer((), retry..=retry);
+        if !cx.config().scripted {
+            cx.set_timer((), retry..=retry);
+        }
     }
 }
 

@@ -1,21 +1,17 @@
 //! Checks the final delivery sequences against the clients' requests and each other, without using any timestamp.
 
-use super::node::Post;
+use super::node::PostId;
 use super::{Broadcast, Order};
 use crate::api::oracle::{FinalState, OracleError, require};
 use crate::blocks::kv::{Op, Store};
 use consistory_kernel::{Map, Outcome, ProcessId};
 
-/// A post's sender and sequence number.
-type PostId = (ProcessId, u32);
-
 pub(super) fn check(state: &FinalState<'_, Broadcast>) -> Result<(), OracleError> {
     let order = state.config().order;
     let mut updates = state.operations();
     updates.retain(|operation| !matches!(operation.op, Op::Read(_)));
-    let id = |post: &Post| (post.sender, post.number);
     let sequences: Map<ProcessId, Vec<PostId>> =
-        state.nodes().map(|(me, node)| (me, node.durable.delivered.iter().map(|post| id(post)).collect())).collect();
+        state.nodes().map(|(me, node)| (me, node.durable.delivered.iter().map(|post| post.id()).collect())).collect();
     for (me, node) in state.nodes() {
         let ops: Vec<Op> = node.durable.delivered.iter().map(|post| post.op).collect();
         let mut acknowledged = updates.iter().filter(|update| matches!(update.outcome, Outcome::Ok(_)));

@@ -1,28 +1,41 @@
 //! The [`Spec`] implementation: metadata, default setup and scenario conditions.
 
+use super::node::Message;
 use super::{Broadcast, Config, Mutant, Order, oracle, properties};
 use crate::api::metadata::folder;
 use crate::api::oracle::{FinalState, OracleError};
 use crate::api::settings::SettingNotes;
-use crate::api::spec::{MutantInfo, Property, Spec, names_of, sticky_setup};
+use crate::api::spec::{MutantInfo, Names, Property, Spec, names_of, sticky_setup};
 use crate::blocks::why::alive;
-use consistory_kernel::{MS, Setup, World};
+use consistory_kernel::{MS, Recipients, Setup, World};
 
 impl Spec for Broadcast {
     folder!("broadcast");
     const PROPERTIES: &'static [Property] = properties::ROWS;
     const MUTANTS: &'static [MutantInfo] = Mutant::ROWS;
+    const ORDERS: &'static [(&'static str, &'static str)] = &[("broadcast n1", "broadcast.order.broadcast")];
     const NODES_MAX: u16 = 9;
 
     fn defaults() -> Setup<Self> {
-        sticky_setup(3, Config { order: Order::Causal, relay: true, retry: 150 * MS })
+        sticky_setup(3, Config { order: Order::Causal, relay: true, retry: 150 * MS, scripted: false })
+    }
+
+    /// Scripted nodes do not retransmit lost messages.
+    fn promises(setup: &Setup<Self>) -> bool {
+        !setup.config.scripted
     }
 
     fn setting_notes(node_count: u16, config: &Config, notes: &mut SettingNotes) {
         notes.ignore_clock_jumps();
         notes.ignore_if(node_count < 2, &["order", "retry"], "nodes");
         notes.ignore_if(node_count < 3, &["relay"], "nodes");
+        notes.ignore_if(config.scripted, &["relay", "retry", "skew"], "scripted");
         notes.ignore_if(config.order == Order::Total, &["relay"], "order");
+    }
+
+    fn order(words: &[&str], names: Names) -> Option<(Recipients, Message)> {
+        let ["broadcast", node] = words else { return None };
+        Some((Recipients::Node(names.parse(0, node)?), Message::Command))
     }
 
     /// Supports `agreed`, and `delivered n1 2` and `waiting n1 1` for a node's numbers of posts.

@@ -1,8 +1,9 @@
 //! Renders each node's delivered and held-back posts, and explains what it is waiting for.
 
 use super::node::{Durable, Message, Node, Post};
-use super::{Broadcast, Order};
+use super::{Broadcast, Order, diagram};
 use crate::ClientOp;
+use crate::api::diagram::DiagramContext;
 use crate::api::message_style::StyledMessage;
 use crate::api::metadata::messages;
 use crate::api::spec::{Glyph, Render};
@@ -10,12 +11,14 @@ use crate::blocks::cards::{field, plain_card, store_fields, text_field, tone_of}
 use crate::blocks::kv::Op;
 use crate::blocks::replica_table;
 use crate::blocks::why::{explain_pending, explanation, names, node_text, nodes, obstacles};
-use consistory_kernel::{ProcessId, World};
+use consistory_kernel::{ProcessId, Violation, World};
+use consistory_scene::diagram::{Alert, Diagram};
 use consistory_scene::{Arg, Board, Card, Cell, Emphasis, Explanation, Field, Sign, Strip, Subject, Text, Tone};
 
 messages! { Message, bytes Message::size, {
     Post = "Post" filled 'P' Square "broadcast.says.post",
     Ack = "Ack" hollow 'A' Circle "broadcast.says.ack",
+    Command = "Command" filled 'O' Hexagon "broadcast.says.command",
 } }
 
 impl Message {
@@ -23,6 +26,7 @@ impl Message {
         u32::try_from(match self {
             Self::Post(post) => 54 + post.dependencies.bytes(),
             Self::Ack(received, _) => 24 + received.bytes(),
+            Self::Command => 0,
         })
         .unwrap_or(u32::MAX)
     }
@@ -42,12 +46,24 @@ impl Render for Broadcast {
             badge: Text::plain(if world.config().order == Order::Total {
                 format!("L {}", node.durable.time)
             } else {
-                String::new()
+                last_written(&node.durable).unwrap_or_default()
             }),
             strip: Self::stored(&node.durable),
             fields: store_fields(&node.durable.store),
             ..plain_card(world, id, role, emphasis)
         }
+    }
+
+    fn diagram(cx: &DiagramContext<'_, Self>) -> Option<Diagram> {
+        Some(diagram::diagram(cx.world, cx.selected))
+    }
+
+    fn message_label(world: &World<Self>, message: &Message) -> Option<Text> {
+        diagram::message_label(world, message)
+    }
+
+    fn violation(world: &World<Self>, violation: &Violation) -> Option<Alert> {
+        diagram::violation(world, violation)
     }
 
     fn stored(disk: &Durable) -> Option<Strip> {
@@ -74,6 +90,7 @@ impl Render for Broadcast {
             Message::Ack(received, time) => {
                 vec![field("broadcast.field.has", received.text(1)), field("broadcast.field.time", time)]
             }
+            Message::Command => Vec::new(),
         }
     }
 
@@ -109,6 +126,12 @@ impl Render for Broadcast {
             }
         }
     }
+}
+
+/// Formats the write that a node has delivered last, unless it has delivered another kind of update since.
+fn last_written(disk: &Durable) -> Option<String> {
+    let Op::Write(key, value) = disk.delivered.last()?.op else { return None };
+    Some(format!("{key}={value}"))
 }
 
 fn cell(post: &Post) -> Cell {

@@ -33,6 +33,36 @@ broadcast.parameter.order.total: { en: "total", zh: "全序" }
 broadcast.parameter.relay: { en: "Relay other nodes' messages", zh: "转发其他节点的消息" }
 broadcast.parameter.retry: { en: "Retransmission timeout", zh: "重传超时" }
 
+# Diagram
+broadcast.diagram.crash: { en: "crash", zh: "崩溃" }
+broadcast.diagram.restart: { en: "restart", zh: "重启" }
+broadcast.diagram.legend.plain: { en: "Time runs downward. A filled label is a broadcast; a dashed arrow is in flight.", zh: "时间自上而下。实心标签表示广播，虚线箭头表示在途。" }
+broadcast.diagram.legend.fifo: { en: "Time runs downward. A filled label is a broadcast; a dashed arrow is in flight. # is the sender's sequence number.", zh: "时间自上而下。实心标签表示广播，虚线箭头表示在途，# 是发送者的序列号。" }
+broadcast.diagram.legend.causal: { en: "Time runs downward. A filled label is a broadcast; a dashed arrow is in flight. Vectors count the messages from each node.", zh: "时间自上而下。实心标签表示广播，虚线箭头表示在途，向量记录来自各节点的消息数。" }
+broadcast.diagram.legend.total: { en: "Time runs downward. A filled label is a broadcast; a dashed arrow is in flight. L is the Lamport timestamp.", zh: "时间自上而下。实心标签表示广播，虚线箭头表示在途，L 是 Lamport 时间戳。" }
+broadcast.diagram.deliver: { en: "deliver %{post}", zh: "交付 %{post}" }
+broadcast.diagram.hold: { en: "hold %{post}", zh: "暂缓 %{post}" }
+broadcast.diagram.resend: { en: "resend %{post}", zh: "重传 %{post}" }
+broadcast.diagram.held: { en: "held back", zh: "暂缓交付" }
+broadcast.diagram.delivered: { en: "delivered", zh: "已交付" }
+broadcast.diagram.queue: { en: "held back", zh: "暂缓队列" }
+broadcast.diagram.awaited: { en: "waits for", zh: "等待" }
+broadcast.diagram.waits.fifo: { en: "%{node} holds back %{post} because %{sender} sent %{missing} first, and %{missing} has not reached %{node} yet.", zh: "%{node} 暂缓交付 %{post}：%{sender} 先发送了 %{missing}，而 %{missing} 尚未到达 %{node}。" }
+broadcast.diagram.waits.causal: { en: "%{node} holds back %{post} because %{sender} had delivered %{missing} before sending it, and %{node} has not delivered %{missing} yet.", zh: "%{node} 暂缓交付 %{post}：%{sender} 在发送它之前已交付 %{missing}，而 %{node} 尚未交付 %{missing}。" }
+broadcast.diagram.waits.total: { en: "%{node} holds back %{post} until it has a timestamp of at least %{stamp} from %{nodes}: an earlier message could still arrive.", zh: "%{node} 暂缓交付 %{post}，直到收到 %{nodes} 不小于 %{stamp} 的时间戳：更早的消息仍可能到达。" }
+broadcast.diagram.differ: { en: "%{node} delivered %{first} before %{second}, and %{peer} delivered %{second} before %{first}. Only total order rules this out for concurrent messages.", zh: "%{node} 先交付 %{first} 再交付 %{second}，%{peer} 则相反。对于并发消息，只有全序能排除这种情况。" }
+broadcast.diagram.outstanding: { en: "%{post} has not reached %{node} yet. No running node is holding a message back.", zh: "%{post} 尚未到达 %{node}。没有在线节点在暂缓交付消息。" }
+broadcast.diagram.agreed: { en: "Every running node has delivered all messages, so its hold-back queue is empty.", zh: "每个在线节点都已交付全部消息，暂缓队列均为空。" }
+broadcast.diagram.idle: { en: "No message has been broadcast yet.", zh: "尚未广播任何消息。" }
+broadcast.diagram.twice: { en: "%{node} delivers %{post} a second time.", zh: "%{node} 第二次交付了 %{post}。" }
+broadcast.diagram.premature: { en: "%{node} delivers %{post} before %{skipped}, on which it depends.", zh: "%{node} 先交付了 %{post}，而它依赖的 %{skipped} 尚未交付。" }
+broadcast.diagram.diverges: { en: "%{node} delivers %{post} at the position where another node delivered %{skipped}.", zh: "%{node} 交付了 %{post}，而另一节点在同一位置交付的是 %{skipped}。" }
+
+# Statements
+broadcast.parameter.scripted: { en: "Scripted (no retransmissions)", zh: "脚本模式（不重传）" }
+broadcast.says.command: { en: "A statement of the scenario, which the node carries out.", zh: "场景中的语句，由该节点执行。" }
+broadcast.order.broadcast: { en: "%{first} broadcasts a message", zh: "%{first} 广播一条消息" }
+
 # Properties and mutants
 broadcast.property.at-most-once: { en: "No duplication", zh: "不重复交付" }
 broadcast.property.at-most-once.says: { en: "No node delivers a message twice.", zh: "任何节点都不会重复交付一条消息。" }
@@ -55,8 +85,8 @@ broadcast.mutant.ignore-silence: { en: "In total order, nodes do not wait for ti
 broadcast.answer-first.title: { en: "Causal broadcast", zh: "因果广播" }
 broadcast.answer-first.summary: { en: "n3 receives a reply before the question, and the vector timestamp makes it hold the reply back.", zh: "回复比问题先到达 n3，n3 根据向量时间戳暂缓交付该回复。" }
 broadcast.answer-first.hint: { en: "In Parameters, choose FIFO order. Which message does n3 deliver first?", zh: "在“参数”中选择 FIFO 序。n3 先交付哪条消息？" }
-broadcast.answer-first.say.asked: { en: "n1 broadcasts a question, message 1. It reaches n2 but is delayed on the link to n3.", zh: "n1 广播一个问题，即消息 1。它已到达 n2，但在发往 n3 的链路上被延迟。" }
-broadcast.answer-first.say.held: { en: "n2's reply, message 2, depends on one message from n1. n3 has not received that message, so it holds the reply back.", zh: "n2 的回复（消息 2）依赖 n1 的一条消息。n3 尚未收到该消息，于是暂缓交付回复。" }
+broadcast.answer-first.say.asked: { en: "n1 broadcasts a question, m1. It reaches n2 but is delayed on the link to n3.", zh: "n1 广播一个问题，即 m1。它已到达 n2，但在发往 n3 的链路上被延迟。" }
+broadcast.answer-first.say.held: { en: "n2's reply, m2, depends on one message from n1. n3 has not received that message, so it holds the reply back.", zh: "n2 的回复（m2）依赖 n1 的一条消息。n3 尚未收到该消息，于是暂缓交付回复。" }
 broadcast.answer-first.say.both: { en: "The question arrives, and n3 delivers both messages in causal order.", zh: "问题到达，n3 按因果序交付两条消息。" }
 
 # Causal order vs total order
@@ -69,7 +99,7 @@ broadcast.causal-is-not-total.say.differ: { en: "The two writes are concurrent, 
 broadcast.total.title: { en: "Total order broadcast", zh: "全序广播" }
 broadcast.total.summary: { en: "Lamport timestamps give all nodes the same delivery order, but only while every node responds.", zh: "Lamport 时间戳使所有节点的交付顺序相同，但要求每个节点都能响应。" }
 broadcast.total.hint: { en: "Click n1 while it is blocked. Compare with Raft, which needs only a majority for total order.", zh: "在 n1 阻塞时点击它。对比 Raft：它只需多数派就能实现全序。" }
-broadcast.total.say.same: { en: "Each node waits for a timestamp from every other node. All deliver 1, then 2.", zh: "每个节点都等待其他所有节点的时间戳，然后都先交付 1，再交付 2。" }
+broadcast.total.say.same: { en: "Each node waits for a timestamp from every other node. All deliver m1, then m2.", zh: "每个节点都等待其他所有节点的时间戳，然后都先交付 m1，再交付 m2。" }
 broadcast.total.say.stuck: { en: "n3 is down and might have sent a message with an earlier timestamp. The other nodes cannot deliver.", zh: "n3 已停机，而它可能发过时间戳更早的消息。其他节点都无法交付。" }
 broadcast.total.say.on: { en: "Delivery resumes only when n3 restarts.", zh: "n3 重启之后，交付才能继续。" }
 
@@ -79,3 +109,11 @@ broadcast.sender-crashes.summary: { en: "The sender crashes mid-broadcast, and r
 broadcast.sender-crashes.hint: { en: "In Parameters, turn off relaying.", zh: "在“参数”中关闭转发。" }
 broadcast.sender-crashes.say.half: { en: "n2 receives the message, but the copy to n3 is lost and the sender, n1, crashes.", zh: "n2 收到了消息，但发往 n3 的那份丢失，发送者 n1 随后崩溃。" }
 broadcast.sender-crashes.say.relayed: { en: "n2 has no acknowledgement from n3, so it relays the message.", zh: "n2 没有收到 n3 的确认，于是代为转发。" }
+
+# FIFO broadcast and the hold-back queue
+broadcast.hold-back-queue.title: { en: "FIFO broadcast and the hold-back queue", zh: "FIFO 广播与暂缓队列" }
+broadcast.hold-back-queue.summary: { en: "A sender's second message overtakes its first, and waits in the receiver's hold-back queue.", zh: "发送者的第二条消息先于第一条到达，于是在接收方的暂缓队列中等待。" }
+broadcast.hold-back-queue.hint: { en: "Add a message with the statement “broadcast n2”, or choose unordered delivery in Parameters.", zh: "用语句“broadcast n2”添加一条消息，或在“参数”中选择无序交付。" }
+broadcast.hold-back-queue.say.sent: { en: "n1 broadcasts m1, and n2 delivers it. The copy to n3 is delayed.", zh: "n1 广播 m1，n2 将其交付。发往 n3 的那份被延迟。" }
+broadcast.hold-back-queue.say.held: { en: "m2 reaches n3 first. Its sequence number is 2, but n3 expects 1, so it holds m2 back.", zh: "m2 先到达 n3。它的序列号是 2，而 n3 期待的是 1，于是暂缓交付 m2。" }
+broadcast.hold-back-queue.say.released: { en: "m1 arrives. n3 delivers it, and then m2 from its hold-back queue.", zh: "m1 到达。n3 先交付它，再交付暂缓队列中的 m2。" }

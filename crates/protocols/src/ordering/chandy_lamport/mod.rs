@@ -4,6 +4,8 @@
 //! `channel` provides the reliable FIFO channels that the paper assumes, and `node` implements the two marker rules.
 
 mod channel;
+mod diagram;
+mod ledger;
 mod node;
 mod oracle;
 pub mod properties;
@@ -24,6 +26,8 @@ pub struct ChandyLamport;
 pub struct Config {
     every: Time,
     retry: Time,
+    /// Whether branches pay only when a statement tells them to, and never acknowledge or retransmit.
+    scripted: bool,
 }
 
 mutants! { "chandy-lamport.mutant." {
@@ -46,6 +50,7 @@ impl Protocol for ChandyLamport {
     const PARAMETERS: &'static [Parameter<Config>] = parameters! { "chandy-lamport.parameter." {
         live every: ParameterKind::Duration(MS, 600_000 * MS),
         live retry: ParameterKind::Duration(MS, 600_000 * MS),
+        fixed scripted: ParameterKind::SWITCH,
     } };
 
     fn start(cx: &mut Cx<'_, Self>, durable: &Self::Durable) -> Self::Node {

@@ -22,12 +22,23 @@ pub enum Message {
     /// Reports the sender's recorded total to the initiator.
     Report(u32, SnapshotId, i64),
     Ack(u32),
+    Command(Command),
+}
+
+/// A scenario statement, which a branch receives from itself.
+#[derive(Clone, Copy, Debug, Hash)]
+pub enum Command {
+    Deposit(i64),
+    Send(ProcessId, i64),
+    Snapshot,
 }
 
 impl Message {
     pub(super) fn number(self) -> u32 {
-        let (Self::Money(number, _) | Self::Marker(number, _) | Self::Report(number, ..) | Self::Ack(number)) = self;
-        number
+        match self {
+            Self::Money(number, _) | Self::Marker(number, _) | Self::Report(number, ..) | Self::Ack(number) => number,
+            Self::Command(_) => 0,
+        }
     }
 }
 
@@ -51,6 +62,7 @@ pub(super) struct LocalSnapshot {
 /// The initiator's state while it collects the reports of a snapshot.
 #[derive(Clone, Copy, Debug, Hash)]
 pub(super) struct Collection {
+    /// The client and its serial number, or the initiator itself for a `snapshot` statement.
     request: (ProcessId, u32),
     sum: i64,
     pub(super) missing: NodeSet,
@@ -71,9 +83,13 @@ pub struct State {
 #[derive(Clone, Copy, Debug)]
 pub(super) enum MonitorEvent {
     Deposited(i64),
-    /// The peer and the sequence number of the payment.
-    Paid(ProcessId, u32),
-    Received(ProcessId, u32),
+    /// The peer, and the sequence number and amount of the payment.
+    Paid(ProcessId, u32, i64),
+    Received(ProcessId, u32, i64),
+    /// A payment from a peer was added to the state of its channel.
+    Caught(SnapshotId, ProcessId, i64),
+    /// A marker arrived, from the branch itself if it is the initiator. If it is the first, `Recorded` follows.
+    Marked(SnapshotId, ProcessId),
     Recorded(SnapshotId),
     Closed(SnapshotId, LocalSnapshot),
     Counted(SnapshotId, i64),
@@ -113,12 +129,23 @@ impl Node {
             Event::Message { from, message: Message::Ack(last) } => {
                 return self.channel(from).unacknowledged.retain(|number, _| *number > last);
             }
+            Event::Message { message: Message::Command(command), .. } => match command {
+                Command::Deposit(amount) => self.deposit(amount),
+                Command::Send(peer, amount) => self.transfer(cx, peer, amount),
+                Command::Snapshot if self.state.count.is_some() => cx.note("chandy-lamport.busy", &[]),
+                Command::Snapshot => self.initiate(cx, (cx.me(), 0)),
+            },
             Event::Message { from, message } => {
                 for message in self.channel(from).receive(message, !cx.has_mutant(Mutant::NoFifo)) {
                     self.on_message(cx, from, message);
                 }
-                cx.send(from, Message::Ack(self.channel(from).received));
+                if !cx.config().scripted {
+                    cx.send(from, Message::Ack(self.channel(from).received));
+                }
             }
+        }
+        if cx.config().scripted {
+            self.state.channels.values_mut().for_each(|channel| channel.unacknowledged.clear());
         }
         cx.persist(self.state.clone().into());
     }
@@ -130,24 +157,26 @@ impl Node {
         self.state.served.remember(client, serial);
         match op {
             Op::Add(amount) => {
-                self.state.balance += i64::from(amount);
-                self.monitor_events.0.push(MonitorEvent::Deposited(amount.into()));
+                self.deposit(amount.into());
                 cx.reply(client, serial, Response::Done(Reply::Written));
             }
             Op::Read if self.state.count.is_some() => {
                 cx.note("chandy-lamport.busy", &[]);
                 cx.reply(client, serial, Response::Failed);
             }
-            Op::Read => {
-                self.state.snapshots_started += 1;
-                self.state.count = Some(Collection {
-                    request: (client, serial),
-                    sum: 0,
-                    missing: cx.peers().chain([cx.me()]).collect(),
-                });
-                self.on_marker(cx, cx.me(), (cx.me(), self.state.snapshots_started));
-            }
+            Op::Read => self.initiate(cx, (client, serial)),
         }
+    }
+
+    fn deposit(&mut self, amount: i64) {
+        self.state.balance += amount;
+        self.monitor_events.0.push(MonitorEvent::Deposited(amount));
+    }
+
+    fn initiate(&mut self, cx: &mut Cx<'_, ChandyLamport>, request: (ProcessId, u32)) {
+        self.state.snapshots_started += 1;
+        self.state.count = Some(Collection { request, sum: 0, missing: cx.peers().chain([cx.me()]).collect() });
+        self.on_marker(cx, cx.me(), (cx.me(), self.state.snapshots_started));
     }
 
     /// Sends half of the balance to the next peer. Returns whether a payment was made.
@@ -158,22 +187,27 @@ impl Node {
         if amount <= 0 || self.channel(peer).unacknowledged.len() >= WINDOW {
             return false;
         }
+        self.transfer(cx, peer, amount);
+        true
+    }
+
+    fn transfer(&mut self, cx: &mut Cx<'_, ChandyLamport>, peer: ProcessId, amount: i64) {
         self.state.balance -= amount;
         let money = self.channel(peer).enqueue(|number| Message::Money(number, amount));
         cx.send(peer, money);
         cx.note("chandy-lamport.pays", &[("amount", Fact::Number(amount)), ("to", Fact::Process(peer))]);
-        self.monitor_events.0.push(MonitorEvent::Paid(peer, money.number()));
-        true
+        self.monitor_events.0.push(MonitorEvent::Paid(peer, money.number(), amount));
     }
 
     fn on_message(&mut self, cx: &mut Cx<'_, ChandyLamport>, from: ProcessId, message: Message) {
         match message {
             Message::Money(number, amount) => {
                 self.state.balance += amount;
-                self.monitor_events.0.push(MonitorEvent::Received(from, number));
-                for record in self.state.records.values_mut() {
+                self.monitor_events.0.push(MonitorEvent::Received(from, number, amount));
+                for (snapshot, record) in self.state.records.iter_mut() {
                     if record.open.contains(from) && !cx.has_mutant(Mutant::IgnoreChannels) {
                         record.in_flight += amount;
+                        self.monitor_events.0.push(MonitorEvent::Caught(*snapshot, from, amount));
                         cx.note(
                             "chandy-lamport.catches",
                             &[("amount", Fact::Number(amount)), ("from", Fact::Process(from))],
@@ -183,13 +217,14 @@ impl Node {
             }
             Message::Marker(_, snapshot) => self.on_marker(cx, from, snapshot),
             Message::Report(_, snapshot, amount) => self.on_report(cx, from, snapshot, amount),
-            Message::Ack(_) => {}
+            Message::Ack(_) | Message::Command(_) => {}
         }
     }
 
     /// Handles a marker. On the first one, the branch records its balance and sends markers before any other message.
     /// Each marker ends the recording of its channel.
     fn on_marker(&mut self, cx: &mut Cx<'_, ChandyLamport>, from: ProcessId, snapshot: SnapshotId) {
+        self.monitor_events.0.push(MonitorEvent::Marked(snapshot, from));
         let mut record = self.state.records.remove(&snapshot).unwrap_or_else(|| {
             cx.mark(MarkKind::Milestone, "chandy-lamport.records", &[("amount", Fact::Number(self.state.balance))]);
             self.monitor_events.0.push(MonitorEvent::Recorded(snapshot));
@@ -220,7 +255,9 @@ impl Node {
             self.state.count.take_if(|count| count.missing.is_empty())
         {
             cx.mark(MarkKind::Commit, "chandy-lamport.counts", &[("amount", Fact::Number(sum))]);
-            cx.reply(client, serial, Response::Done(Reply::Read(Some(sum))));
+            if client != cx.me() {
+                cx.reply(client, serial, Response::Done(Reply::Read(Some(sum))));
+            }
             self.monitor_events.0.push(MonitorEvent::Counted(snapshot, sum));
         }
     }
@@ -231,6 +268,9 @@ impl Node {
 
     fn schedule(cx: &mut Cx<'_, ChandyLamport>, timer: Timer) {
         let config = cx.config();
+        if config.scripted {
+            return;
+        }
         cx.set_timer(
             timer,
             match timer {

@@ -1,6 +1,7 @@
 //! Checks that each snapshot is a consistent cut and has the correct total.
 
 use super::ChandyLamport;
+use super::ledger::Ledger;
 use super::node::{LocalSnapshot, MonitorEvent, SnapshotId};
 use crate::api::metadata::properties;
 use crate::blocks::applied_log::Unhashed;
@@ -28,7 +29,7 @@ properties! { "chandy-lamport.property." {
 #[derive(Clone, Debug, Default, Hash)]
 pub(super) struct History {
     pub(super) time: Unhashed<Time>,
-    deposited: i64,
+    pub(super) deposited: i64,
     /// The sequence number of the last payment sent to each peer, and the highest received from each.
     pub(super) sent: VectorClock,
     pub(super) received: VectorClock,
@@ -55,26 +56,28 @@ pub struct Monitor {
     pub(super) payments: Unhashed<VecDeque<Payment>>,
     /// The last completed snapshot: its cut, the surrounding payments, its total and its completion time.
     pub(super) last: Unhashed<Option<CompletedSnapshot>>,
+    pub(super) ledger: Unhashed<Ledger>,
 }
 
 pub(super) type CompletedSnapshot = (Cut, VecDeque<Payment>, i64, Time);
 
 impl Observer<ChandyLamport> for Monitor {
     fn observe(&mut self, observation: &Observation<'_, ChandyLamport>, report: &mut MonitorReport) {
+        self.ledger.0.observe(observation);
         let (me, Some(node)) = (observation.changed, observation.node()) else { return };
         let (history, payments) = (self.now.entry(me).or_default(), &mut self.payments.0);
         history.time = Unhashed(observation.time);
         for event in &node.monitor_events.0 {
             match *event {
                 MonitorEvent::Deposited(amount) => history.deposited += amount,
-                MonitorEvent::Paid(to, number) => {
+                MonitorEvent::Paid(to, number, _) => {
                     history.sent.raise(to, number);
                     if payments.len() == PAYMENTS_SHOWN_MAX {
                         payments.pop_front();
                     }
                     payments.push_back(Payment { from: me, to, number, sent_at: observation.time, arrived_at: None });
                 }
-                MonitorEvent::Received(from, number) => {
+                MonitorEvent::Received(from, number, _) => {
                     history.received.raise(from, number);
                     if let Some(payment) =
                         payments.iter_mut().rfind(|one| (one.from, one.to, one.number) == (from, me, number))
@@ -82,6 +85,7 @@ impl Observer<ChandyLamport> for Monitor {
                         payment.arrived_at = Some(observation.time);
                     }
                 }
+                MonitorEvent::Caught(..) | MonitorEvent::Marked(..) => {}
                 MonitorEvent::Recorded(snapshot) => {
                     let cut = self.open.entry(snapshot).or_default();
                     for (id, other) in cut.iter().filter(|(id, _)| history.received.get(**id) > 0) {

@@ -1,30 +1,53 @@
 //! The [`Spec`] implementation: metadata, default setup and scenario conditions.
 
+use super::node::{Command, Message};
 use super::{ChandyLamport, Config, Mutant, oracle, properties};
 use crate::api::metadata::folder;
 use crate::api::oracle::{FinalState, OracleError};
 use crate::api::settings::SettingNotes;
-use crate::api::spec::{MutantInfo, Property, Spec, names_of, sticky_setup};
-use consistory_kernel::{MS, Setup, World};
+use crate::api::spec::{MutantInfo, Names, Property, Spec, names_of, sticky_setup};
+use consistory_kernel::{MS, Recipients, Setup, World};
+
+/// The greatest amount in a statement.
+const AMOUNT_MAX: i64 = 1_000_000;
 
 impl Spec for ChandyLamport {
     folder!("chandy-lamport");
     const PROPERTIES: &'static [Property] = properties::ROWS;
     const MUTANTS: &'static [MutantInfo] = Mutant::ROWS;
+    const ORDERS: &'static [(&'static str, &'static str)] = &[
+        ("deposit n1 100", "chandy-lamport.order.deposit"),
+        ("send n1 n2 30", "chandy-lamport.order.send"),
+        ("snapshot n1", "chandy-lamport.order.snapshot"),
+    ];
     const NODES_MAX: u16 = 9;
 
     fn defaults() -> Setup<Self> {
-        sticky_setup(3, Config { every: 100 * MS, retry: 150 * MS })
+        sticky_setup(3, Config { every: 100 * MS, retry: 150 * MS, scripted: false })
     }
 
-    /// A deposit counts once only if its client does not retry it at another branch.
+    /// A deposit counts once only if its client does not retry it at another branch. Scripted channels do not
+    /// retransmit lost messages.
     fn promises(setup: &Setup<Self>) -> bool {
-        setup.policy.retry_after > setup.policy.give_up_after
+        setup.policy.retry_after > setup.policy.give_up_after && !setup.config.scripted
     }
 
-    fn setting_notes(node_count: u16, _: &Config, notes: &mut SettingNotes) {
+    fn setting_notes(node_count: u16, config: &Config, notes: &mut SettingNotes) {
         notes.ignore_clock_jumps();
         notes.ignore_if(node_count < 2, &["every", "retry"], "nodes");
+        notes.ignore_if(config.scripted, &["every", "retry", "skew"], "scripted");
+    }
+
+    fn order(words: &[&str], names: Names) -> Option<(Recipients, Message)> {
+        let node = names.parse(0, words.get(1)?)?;
+        let amount = |word: &str| word.parse().ok().filter(|amount| (1..=AMOUNT_MAX).contains(amount));
+        let command = match words {
+            ["deposit", _, sum] => Command::Deposit(amount(sum)?),
+            ["send", _, peer, sum] => Command::Send(names.parse(0, peer).filter(|peer| *peer != node)?, amount(sum)?),
+            ["snapshot", _] => Command::Snapshot,
+            _ => return None,
+        };
+        Some((Recipients::Node(node), Message::Command(command)))
     }
 
     /// Supports `recording n1`, and `counted 100` for the total of the last snapshot.

@@ -1,15 +1,17 @@
 //! Renders balances, local snapshots, and the cut through the payments.
 
-use super::ChandyLamport;
 use super::node::{LocalSnapshot, Message, Node, State, Timer};
 use super::properties::{Cut, Payment};
+use super::{ChandyLamport, diagram};
+use crate::api::diagram::DiagramContext;
 use crate::api::message_style::StyledMessage;
 use crate::api::metadata::messages;
 use crate::api::spec::{Glyph, Render};
 use crate::blocks::cards::{arc, field, plain_card, process_text};
 use crate::blocks::replica_table;
 use crate::blocks::why::{armed_timer, explain_pending, explanation, names, node_text, number, obstacles};
-use consistory_kernel::{MS, ProcessId, Time, World};
+use consistory_kernel::{MS, ProcessId, Time, Violation, World};
+use consistory_scene::diagram::{Alert, Diagram};
 use consistory_scene::{
     Board, Card, Cell, Emphasis, Explanation, Field, LineStyle, Plot, QuorumProgress, Sign, Strip, Subject, Text, Tone,
     Widget,
@@ -21,6 +23,7 @@ messages! { Message, bytes |message| if matches!(message, Message::Ack(_)) { 24 
     Marker = "Marker" filled 'M' Diamond "chandy-lamport.says.marker",
     Report = "Report" hollow 'R' Square "chandy-lamport.says.report",
     Ack = "Ack" hollow 'A' Circle "chandy-lamport.says.ack",
+    Command = "Command" filled 'O' Hexagon "chandy-lamport.says.command",
 } }
 
 const PARTS: [&str; 2] = ["chandy-lamport.balance", "chandy-lamport.in_flight"];
@@ -47,13 +50,25 @@ impl Render for ChandyLamport {
         }
     }
 
+    fn diagram(cx: &DiagramContext<'_, Self>) -> Option<Diagram> {
+        Some(diagram::diagram(cx.world))
+    }
+
+    fn message_label(_: &World<Self>, message: &Message) -> Option<Text> {
+        diagram::message_label(message)
+    }
+
+    fn violation(world: &World<Self>, violation: &Violation) -> Option<Alert> {
+        diagram::violation(world, violation)
+    }
+
     fn glyph(message: &Message) -> Glyph {
         message.look().glyph(
             Sign::None,
             match message {
                 Message::Money(..) => Tone::Good,
                 Message::Marker(..) | Message::Report(..) => Tone::epoch(1),
-                Message::Ack(_) => Tone::Muted,
+                Message::Ack(_) | Message::Command(_) => Tone::Muted,
             },
         )
     }

@@ -33,6 +33,36 @@ chandy-lamport.why.rule: { en: "On its first marker, a branch records its balanc
 chandy-lamport.parameter.every: { en: "Maximum payment interval", zh: "最大转账间隔" }
 chandy-lamport.parameter.retry: { en: "Retransmission timeout", zh: "重传超时" }
 
+# Diagram
+chandy-lamport.diagram.crash: { en: "crash", zh: "崩溃" }
+chandy-lamport.diagram.restart: { en: "restart", zh: "重启" }
+chandy-lamport.diagram.legend: { en: "Time runs downward. Arrows with an amount are payments, the others are markers. Dashed arrows are in flight.", zh: "时间自上而下。标有金额的箭头是转账，其余是标记。虚线箭头表示在途。" }
+chandy-lamport.diagram.balance: { en: "has %{amount}", zh: "余额 %{amount}" }
+chandy-lamport.diagram.records: { en: "records %{amount}", zh: "记录 %{amount}" }
+chandy-lamport.diagram.cut: { en: "cut", zh: "割" }
+chandy-lamport.diagram.process_state: { en: "process state", zh: "进程状态" }
+chandy-lamport.diagram.channel_state: { en: "channel state", zh: "通道状态" }
+chandy-lamport.diagram.no_snapshot: { en: "No snapshot yet", zh: "尚无快照" }
+chandy-lamport.diagram.not_yet: { en: "not yet", zh: "未记录" }
+chandy-lamport.diagram.recording: { en: "recording", zh: "记录中" }
+chandy-lamport.diagram.empty: { en: "empty", zh: "空" }
+chandy-lamport.diagram.channels: { en: "%{amount} in %{count} channels", zh: "%{count} 条通道共 %{amount}" }
+chandy-lamport.diagram.total: { en: "Total: %{sum}", zh: "总额：%{sum}" }
+chandy-lamport.diagram.so_far: { en: "So far: %{sum}", zh: "目前：%{sum}" }
+chandy-lamport.diagram.idle: { en: "No snapshot has started. One starts when a branch records its balance and sends a marker on each channel.", zh: "快照尚未开始。某个分行记录余额并向每条通道发出标记时，快照即开始。" }
+chandy-lamport.diagram.forward: { en: "The %{amount} leaves %{from} before the cut and reaches %{to} after it, so it belongs to the state of the channel %{from} → %{to}.", zh: "这 %{amount} 在割之前离开 %{from}，在割之后到达 %{to}，因此属于通道 %{from} → %{to} 的状态。" }
+chandy-lamport.diagram.backward: { en: "The %{amount} leaves %{from} after the cut but reaches %{to} before it, so it is counted twice.", zh: "这 %{amount} 在割之后离开 %{from}，却在割之前到达 %{to}，因此被计入两次。" }
+chandy-lamport.diagram.open: { en: "%{node} has recorded its balance, and records payments from %{nodes} as channel state until each channel's marker arrives.", zh: "%{node} 已记录余额，并把来自 %{nodes} 的转账记为通道状态，直到各通道的标记到达。" }
+chandy-lamport.diagram.no_crossing: { en: "No payment crosses the cut, so every channel state is empty and the recorded balances hold all the money.", zh: "没有转账穿过割，因此所有通道状态均为空，记录的余额即为全部资金。" }
+chandy-lamport.diagram.wrong_total: { en: "The snapshot totals %{amount}, but %{deposited} was deposited before the cut.", zh: "快照总额为 %{amount}，但割之前存入的是 %{deposited}。" }
+
+# Statements
+chandy-lamport.parameter.scripted: { en: "Scripted (no automatic messages)", zh: "脚本模式（不自动发送消息）" }
+chandy-lamport.says.command: { en: "A statement of the scenario, which the node carries out.", zh: "场景中的语句，由该节点执行。" }
+chandy-lamport.order.deposit: { en: "%{rest} is deposited at %{first}", zh: "在 %{first} 存入 %{rest}" }
+chandy-lamport.order.send: { en: "%{first} sends a payment (receiver and amount: %{rest})", zh: "%{first} 发起转账（收款方和金额：%{rest}）" }
+chandy-lamport.order.snapshot: { en: "%{first} initiates a snapshot", zh: "%{first} 发起快照" }
+
 # Properties and mutants
 chandy-lamport.property.consistent-cut: { en: "Consistent cut", zh: "一致割" }
 chandy-lamport.property.consistent-cut.says: { en: "No payment between branches is received before the cut and sent after it. Clients are outside the cut: a snapshot can include a client's deposit and miss its earlier one at another branch.", zh: "没有一笔分行间的转账在割之前收到，却在割之后发出。客户端不在割之内：快照可能包含某客户端的一笔存款，却不含它此前在另一分行的存款。" }
@@ -59,3 +89,11 @@ chandy-lamport.counted-twice.summary: { en: "A payment overtakes the marker, so 
 chandy-lamport.counted-twice.hint: { en: "In Rules, restore FIFO channels and rerun from the start.", zh: "在“规则”中恢复 FIFO 通道，并从头运行。" }
 chandy-lamport.counted-twice.say.passes: { en: "n1 records 100, then sends 50. The payment overtakes the marker.", zh: "n1 记录 100，随后转出 50。这笔转账先于标记到达。" }
 chandy-lamport.counted-twice.say.sum: { en: "n2's recorded state includes 50 that n1's state shows as not yet sent. The payment is counted twice, for a total of 150.", zh: "n2 记录的状态包含这 50，而在 n1 的状态中它尚未发出。这笔钱被计入两次，总额成了 150。" }
+
+# Channel state
+chandy-lamport.channel-state.title: { en: "Channel state", zh: "通道状态" }
+chandy-lamport.channel-state.summary: { en: "Two branches and two payments: only the one that crosses the cut belongs to a channel's state.", zh: "两个分行、两笔转账：只有穿过割的那一笔属于通道状态。" }
+chandy-lamport.channel-state.hint: { en: "Continue with the statements “send n1 n2 5” and “snapshot n2”, and predict the recorded state.", zh: "用语句“send n1 n2 5”和“snapshot n2”继续，并预测记录到的状态。" }
+chandy-lamport.channel-state.say.before: { en: "The branches start with 100 and 50. A payment of 30 arrives before the snapshot, so it is part of a balance.", zh: "两个分行起初各有 100 和 50。一笔 30 的转账在快照之前到达，因此已计入余额。" }
+chandy-lamport.channel-state.say.marker: { en: "n1 records 70 and sends a marker. n2 has not received the marker yet, and has just sent 20.", zh: "n1 记录 70 并发出标记。n2 尚未收到标记，且刚刚转出 20。" }
+chandy-lamport.channel-state.say.sum: { en: "The 20 reaches n1 after n1 has recorded its state and before n2's marker, so it is channel state: 70 + 60 + 20 = 150.", zh: "这 20 在 n1 记录状态之后、n2 的标记之前到达 n1，因此属于通道状态：70 + 60 + 20 = 150。" }

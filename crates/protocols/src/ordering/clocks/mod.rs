@@ -1,6 +1,7 @@
 //! Compares four clocks on every node: physical, Lamport (1978), vector (Mattern 1989) and hybrid logical (Kulkarni et
 //! al. 2014). The nodes replicate registers, and one of the clocks orders the writes.
 
+mod diagram;
 mod lost_updates;
 mod node;
 mod oracle;
@@ -22,6 +23,8 @@ pub struct Clocks;
 pub struct Config {
     decides: ClockKind,
     every: Time,
+    /// Whether nodes send only when a statement tells them to.
+    scripted: bool,
 }
 
 /// The clock that orders writes.
@@ -62,6 +65,7 @@ impl Protocol for Clocks {
     const PARAMETERS: &'static [Parameter<Config>] = parameters! { "clocks.parameter." {
         fixed decides: ParameterKind::Choice(ClockKind::CHOICES),
         live every: ParameterKind::Duration(MS, 600_000 * MS),
+        fixed scripted: ParameterKind::SWITCH,
     } };
 
     fn start(cx: &mut Cx<'_, Self>, durable: &Self::Durable) -> Self::Node {

@@ -1,12 +1,14 @@
-//! A node timestamps three kinds of events: a write, sending its registers, and receiving a peer's.
+//! A node timestamps three kinds of events: a local event such as a write, sending its registers, and receiving a peer's.
 
 use super::{ClockKind, Clocks, Mutant};
 use crate::blocks::applied_log::Unhashed;
 use crate::blocks::causality::{HybridClock, VectorClock};
 use crate::blocks::deduplication::DedupTable;
+use crate::blocks::kv::Key;
 use crate::blocks::register::{Op, Reply};
 use crate::blocks::versions::{Version, Versions};
 use consistory_kernel::{Cx, Event, Fact, MS, MarkKind, ProcessId, Request, Response};
+use core::hash::{Hash, Hasher};
 
 /// An event's timestamps from all four clocks.
 #[derive(Clone, Debug, Default, Hash)]
@@ -19,6 +21,11 @@ pub struct Timestamps {
 }
 
 impl Timestamps {
+    /// Returns whether all three logical clocks are later than those of `cause`.
+    pub(super) fn follows(&self, cause: &Self) -> bool {
+        self.lamport > cause.lamport && self.hybrid > cause.hybrid && self.vector.is_after(&cause.vector)
+    }
+
     /// Returns the hybrid timestamp as one number. The counter fits in 24 bits because a run has fewer events than that.
     pub(super) fn hybrid_timestamp(&self) -> u64 {
         self.hybrid.time << 24 | u64::from(self.hybrid.count)
@@ -26,9 +33,27 @@ impl Timestamps {
 }
 
 /// Messages between nodes.
-#[derive(Clone, Debug, Hash)]
+#[derive(Clone, Debug)]
 pub enum Message {
     Sync(Timestamps, Versions),
+    Command(Command),
+}
+
+/// A scenario statement, which a node receives from itself.
+#[derive(Clone, Copy, Debug, Hash)]
+pub enum Command {
+    Event,
+    Send(ProcessId),
+}
+
+impl Hash for Message {
+    /// Omits the discriminant, because the digests of released links date from when `Sync` was the only variant.
+    fn hash<H: Hasher>(&self, state: &mut H) {
+        match self {
+            Self::Sync(stamps, values) => (stamps, values).hash(state),
+            Self::Command(command) => command.hash(state),
+        }
+    }
 }
 
 /// Durable state. Each write replaces all of it.
@@ -42,9 +67,10 @@ pub struct State {
 /// An event that a step reports to the monitor.
 #[derive(Clone, Debug)]
 pub(super) enum MonitorEvent {
-    Wrote { wins: bool },
-    Sent,
-    Received(Timestamps),
+    Local,
+    Wrote { key: Key, value: i64, wins: bool },
+    Sent(ProcessId),
+    Received(ProcessId, Timestamps),
 }
 
 /// A client's read or write that a step reports to the monitor.
@@ -85,10 +111,13 @@ impl Node {
                 Self::schedule_sync(cx);
                 cx.peer_after(self.last_peer).map(|peer| {
                     self.last_peer = peer;
-                    self.tick(cx);
-                    cx.send(peer, Message::Sync(self.state.last.clone(), self.state.values.clone()));
-                    MonitorEvent::Sent
+                    self.sync(cx, peer)
                 })
+            }
+            Event::Message { message: Message::Command(Command::Send(peer)), .. } => Some(self.sync(cx, peer)),
+            Event::Message { message: Message::Command(Command::Event), .. } => {
+                self.tick(cx);
+                Some(MonitorEvent::Local)
             }
             Event::Message { from, message: Message::Sync(stamps, values) } => {
                 let last = &mut self.state.last;
@@ -109,7 +138,7 @@ impl Node {
                         ("mine", Fact::count(self.state.last.lamport)),
                     ],
                 );
-                Some(MonitorEvent::Received(stamps))
+                Some(MonitorEvent::Received(from, stamps))
             }
         });
         if self.monitor_event.0.is_some() {
@@ -149,7 +178,13 @@ impl Node {
         self.access = Unhashed(Some(Access { client, serial, found, written: Some(version) }));
         let (mark, word) = if wins { (MarkKind::Commit, "clocks.writes") } else { (MarkKind::Loss, "clocks.loses") };
         cx.mark(mark, word, &[("key", key.fact()), ("value", Fact::Number(value))]);
-        Some(MonitorEvent::Wrote { wins })
+        Some(MonitorEvent::Wrote { key, value, wins })
+    }
+
+    fn sync(&mut self, cx: &mut Cx<'_, Clocks>, peer: ProcessId) -> MonitorEvent {
+        self.tick(cx);
+        cx.send(peer, Message::Sync(self.state.last.clone(), self.state.values.clone()));
+        MonitorEvent::Sent(peer)
     }
 
     /// Advances all four clocks for a new event.
@@ -164,6 +199,8 @@ impl Node {
 
     fn schedule_sync(cx: &mut Cx<'_, Clocks>) {
         let every = cx.config().every;
-        cx.set_timer((), every / 2..=every);
+        if !cx.config().scripted {
+            cx.set_timer((), every / 2..=every);
+        }
     }
 }

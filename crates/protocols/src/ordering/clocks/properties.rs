@@ -1,6 +1,7 @@
 //! The guarantees of logical clocks, and the anomalies of physical clocks.
 
 use super::Clocks;
+use super::diagram::History;
 use super::lost_updates::LostUpdates;
 use super::node::{MonitorEvent, Timestamps};
 use crate::api::metadata::properties;
@@ -31,21 +32,21 @@ pub struct Monitor {
     last: Map<ProcessId, Timestamps>,
     highest: u64,
     pub(super) lost_updates: Unhashed<LostUpdates>,
+    pub(super) history: Unhashed<History>,
 }
 
 impl Observer<Clocks> for Monitor {
     fn observe(&mut self, observation: &Observation<'_, Clocks>, report: &mut MonitorReport) {
+        self.history.0.observe(observation);
         let (me, Some(node)) = (observation.changed, observation.node()) else { return };
         if let Some(access) = &node.access.0 {
             self.lost_updates.0.observe(observation, access);
         }
         let (now, Some(event)) = (&node.state.last, &node.monitor_event.0) else { return };
-        let sent = if let MonitorEvent::Received(stamps) = event { Some(stamps) } else { None };
+        let sent = if let MonitorEvent::Received(_, stamps) = event { Some(stamps) } else { None };
         // Happened-before is the transitive closure of program order and message order, so checking these two suffices.
         for cause in self.last.insert(me, now.clone()).iter().chain(sent) {
-            let is_later =
-                now.lamport > cause.lamport && now.hybrid > cause.hybrid && now.vector.is_after(&cause.vector);
-            report.check(CLOCK_CONDITION, is_later, &[me]);
+            report.check(CLOCK_CONDITION, now.follows(cause), &[me]);
             if now.physical < cause.physical {
                 report.reach(BACKWARDS);
             }
@@ -55,7 +56,7 @@ impl Observer<Clocks> for Monitor {
         if self.last.values().any(|other| other.lamport != now.lamport && !now.vector.covers(&other.vector)) {
             report.reach(FALSE_CAUSALITY);
         }
-        if matches!(event, MonitorEvent::Wrote { wins: false }) {
+        if matches!(event, MonitorEvent::Wrote { wins: false, .. }) {
             report.reach(LATER_LOSES);
         }
     }

@@ -1,25 +1,44 @@
 //! The [`Spec`] implementation: metadata, default setup and scenario conditions.
 
+use super::node::{Command, Message};
 use super::{ClockKind, Clocks, Config, Mutant, oracle, properties};
 use crate::api::metadata::folder;
 use crate::api::oracle::{FinalState, OracleError};
 use crate::api::settings::SettingNotes;
-use crate::api::spec::{MutantInfo, Property, Spec, names_of, sticky_setup};
+use crate::api::spec::{MutantInfo, Names, Property, Spec, names_of, sticky_setup};
 use crate::blocks::why::alive;
-use consistory_kernel::{MS, Setup, World};
+use consistory_kernel::{MS, Recipients, Setup, World};
 
 impl Spec for Clocks {
     folder!("clocks");
     const PROPERTIES: &'static [Property] = properties::ROWS;
     const MUTANTS: &'static [MutantInfo] = Mutant::ROWS;
+    const ORDERS: &'static [(&'static str, &'static str)] =
+        &[("event n1", "clocks.order.event"), ("send n1 n2", "clocks.order.send")];
     const NODES_MAX: u16 = 9;
 
     fn defaults() -> Setup<Self> {
-        sticky_setup(3, Config { decides: ClockKind::Lamport, every: 150 * MS })
+        sticky_setup(3, Config { decides: ClockKind::Lamport, every: 150 * MS, scripted: false })
     }
 
-    fn setting_notes(node_count: u16, _: &Config, notes: &mut SettingNotes) {
+    /// Scripted nodes do not converge by themselves.
+    fn promises(setup: &Setup<Self>) -> bool {
+        !setup.config.scripted
+    }
+
+    fn setting_notes(node_count: u16, config: &Config, notes: &mut SettingNotes) {
         notes.ignore_if(node_count < 2, &["every"], "nodes");
+        notes.ignore_if(config.scripted, &["every"], "scripted");
+    }
+
+    fn order(words: &[&str], names: Names) -> Option<(Recipients, Message)> {
+        let node = names.parse(0, words.get(1)?)?;
+        let command = match words {
+            ["event", _] => Command::Event,
+            ["send", _, peer] => Command::Send(names.parse(0, peer).filter(|peer| *peer != node)?),
+            _ => return None,
+        };
+        Some((Recipients::Node(node), Message::Command(command)))
     }
 
     /// Supports `agreed`, `shows n1 x=1`, and for a node's last event `lamport n1 3`, `hybrid n1 200+2` and `vector n1

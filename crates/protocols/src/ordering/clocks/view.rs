@@ -1,22 +1,25 @@
 //! Renders the timestamps of each node's last event, and the causal relations between those events.
 
 use super::node::{Message, Node, State, Timestamps};
-use super::{ClockKind, Clocks};
+use super::{ClockKind, Clocks, diagram};
+use crate::api::diagram::DiagramContext;
 use crate::api::metadata::messages;
 use crate::api::spec::Render;
 use crate::blocks::cards::{arc, data_field, field, plain_card, process_text, tone_of};
 use crate::blocks::replica_table;
 use crate::blocks::why::{explain_pending, explanation, node_text, nodes, number};
-use consistory_kernel::{MS, ProcessId, World};
-use consistory_scene::{Arg, Board, Card, Cell, Emphasis, Explanation, Field, Strip, Subject, Text, Widget};
+use consistory_kernel::{ProcessId, Violation, World};
+use consistory_scene::diagram::{Alert, Diagram};
+use consistory_scene::{Board, Card, Cell, Emphasis, Explanation, Field, Strip, Subject, Text, Widget};
 
 messages! { Message, bytes Message::size, {
     Sync = "Sync" | "Tell" filled 'T' Circle "clocks.says.tell",
+    Command = "Command" filled 'O' Hexagon "clocks.says.command",
 } }
 
 impl Message {
     fn size(&self) -> u32 {
-        let Self::Sync(stamps, values) = self;
+        let Self::Sync(stamps, values) = self else { return 0 };
         u32::try_from(48 + stamps.vector.bytes() + 30 * values.0.len()).unwrap_or(u32::MAX)
     }
 }
@@ -30,7 +33,7 @@ impl Render for Clocks {
         Card {
             tone: tone_of(id),
             badge: match world.config().decides {
-                ClockKind::Physical => Text::key("plain").with("text", Arg::Time(last.physical * MS)),
+                ClockKind::Physical => Text::key("clocks.diagram.milliseconds").with("number", number(last.physical)),
                 ClockKind::Hybrid => Text::plain(last.hybrid.to_string()),
                 ClockKind::Lamport | ClockKind::Vector => Text::plain(format!("L {}", last.lamport)),
             },
@@ -41,11 +44,24 @@ impl Render for Clocks {
         }
     }
 
+    fn diagram(cx: &DiagramContext<'_, Self>) -> Option<Diagram> {
+        Some(diagram::diagram(cx.world, cx.selected))
+    }
+
+    fn message_label(world: &World<Self>, message: &Message) -> Option<Text> {
+        diagram::message_label(world, message)
+    }
+
+    fn violation(world: &World<Self>, violation: &Violation) -> Option<Alert> {
+        diagram::violation(world, violation)
+    }
+
     fn node_fields(world: &World<Self>, _: ProcessId, node: &Node) -> Vec<Field> {
         readings(&node.state.last, world.node_count()).map(|(name, value)| field(name, value)).into()
     }
 
-    fn message_fields(Message::Sync(stamps, _): &Message) -> Vec<Field> {
+    fn message_fields(message: &Message) -> Vec<Field> {
+        let Message::Sync(stamps, _) = message else { return Vec::new() };
         readings(stamps, 1).map(|(name, value)| field(name, value)).into()
     }
 
@@ -92,7 +108,7 @@ impl Render for Clocks {
     }
 }
 
-fn readings(stamps: &Timestamps, nodes: u16) -> [(&'static str, String); 4] {
+pub(super) fn readings(stamps: &Timestamps, nodes: u16) -> [(&'static str, String); 4] {
     [
         ("clocks.physical", stamps.physical.to_string()),
         ("clocks.lamport", stamps.lamport.to_string()),

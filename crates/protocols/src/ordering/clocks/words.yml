@@ -28,6 +28,32 @@ clocks.why.rule: { en: "An event happened before another if and only if its vect
 clocks.parameter.decides: { en: "Clock for ordering writes", zh: "为写入排序的时钟" }
 clocks.parameter.every: { en: "Maximum sync interval", zh: "最大同步间隔" }
 
+# Diagram
+clocks.diagram.crash: { en: "crash", zh: "崩溃" }
+clocks.diagram.restart: { en: "restart", zh: "重启" }
+clocks.diagram.legend.lamport: { en: "Time runs downward. Each event shows its name, Lamport timestamp and, if it fits, [vector clock].", zh: "时间自上而下。每个事件标有名称、Lamport 时间戳和 [向量时钟]（若空间足够）。" }
+clocks.diagram.legend.physical: { en: "Time runs downward. Each event shows its name, physical time in ms and, if it fits, [vector clock].", zh: "时间自上而下。每个事件标有名称、物理时间（毫秒）和 [向量时钟]（若空间足够）。" }
+clocks.diagram.legend.hybrid: { en: "Time runs downward. Each event shows its name, hybrid timestamp (ms+counter) and, if it fits, [vector clock].", zh: "时间自上而下。每个事件标有名称、混合时间戳（毫秒+计数器）和 [向量时钟]（若空间足够）。" }
+clocks.diagram.event: { en: "%{event} at %{node}", zh: "%{node} 的 %{event}" }
+clocks.diagram.physical: { en: "physical, ms", zh: "物理（毫秒）" }
+clocks.diagram.milliseconds: { en: "%{number} ms", zh: "%{number}毫秒" }
+clocks.diagram.stored: { en: "stored", zh: "存储的值" }
+clocks.diagram.discarded: { en: "Discarded: the stored value has a later timestamp", zh: "被丢弃：已存储的值时间戳更晚" }
+clocks.diagram.nothing: { en: "No events to compare yet", zh: "尚无可比较的事件" }
+clocks.diagram.no_pair: { en: "Once two nodes have had an event, the vector clocks show whether their latest events are ordered or concurrent.", zh: "两个节点都有事件之后，向量时钟即可表明它们最近的事件是有先后还是并发。" }
+clocks.diagram.concurrent: { en: "%{first} and %{second} are concurrent: %{first}'s vector is larger in the entry for %{node} (%{counts}), and %{second}'s in the entry for %{peer} (%{peer_counts}).", zh: "%{first} 与 %{second} 并发：%{first} 的向量在 %{node} 一项上更大（%{counts}），而 %{second} 的在 %{peer} 一项上更大（%{peer_counts}）。" }
+clocks.diagram.ordered: { en: "%{first} happened before %{second}: messages lead from %{first} to %{second}, so no entry of %{first}'s vector is larger than %{second}'s.", zh: "%{first} 先于 %{second} 发生：有消息从 %{first} 通向 %{second}，因此 %{first} 的向量每一项都不大于 %{second} 的。" }
+clocks.diagram.backwards: { en: "%{first} happened before %{second}: no entry of its vector is larger. Yet its physical timestamp is later (%{later} ms > %{earlier} ms).", zh: "%{first} 先于 %{second} 发生：它的向量每一项都不大于对方。但它的物理时间戳反而更晚（%{later} 毫秒 > %{earlier} 毫秒）。" }
+clocks.diagram.reset: { en: "%{second} occurred after %{first} but has the smaller vector, because its node has lost its clocks.", zh: "%{second} 在 %{first} 之后出现，向量却更小，因为它的节点丢失了时钟。" }
+clocks.diagram.not_later: { en: "%{cause} happened before %{event}, but a logical clock does not give %{event} the larger timestamp.", zh: "%{cause} 先于 %{event} 发生，但有逻辑时钟没有给 %{event} 更大的时间戳。" }
+clocks.diagram.drifted: { en: "%{event}'s hybrid time of %{hybrid} ms is ahead of every physical clock.", zh: "%{event} 的混合时间为 %{hybrid} 毫秒，超过了所有物理时钟。" }
+
+# Statements
+clocks.parameter.scripted: { en: "Scripted (no automatic messages)", zh: "脚本模式（不自动发送消息）" }
+clocks.says.command: { en: "A statement of the scenario, which the node carries out.", zh: "场景中的语句，由该节点执行。" }
+clocks.order.event: { en: "A local event occurs at %{first}", zh: "%{first} 发生一个本地事件" }
+clocks.order.send: { en: "%{first} sends a message to %{rest}", zh: "%{first} 向 %{rest} 发送消息" }
+
 # Properties and mutants
 clocks.property.clock-condition: { en: "Clock condition", zh: "时钟条件" }
 clocks.property.clock-condition.says: { en: "If one event happened before another, it has the smaller timestamp on all three logical clocks.", zh: "若一个事件先于另一个发生，三种逻辑时钟都给它较小的时间戳。" }
@@ -65,3 +91,11 @@ clocks.hybrid.summary: { en: "With the same clock skew, a hybrid logical clock (
 clocks.hybrid.hint: { en: "In Parameters, choose a different clock for ordering writes.", zh: "在“参数”中换一种时钟为写入排序。" }
 clocks.hybrid.say.ahead: { en: "n1's clock is 200 ms ahead. By physical timestamps, its message arrives before it was sent.", zh: "n1 的时钟快了 200 毫秒。按物理时钟，它的消息在发出之前就到了。" }
 clocks.hybrid.say.end: { en: "n2 keeps the highest physical time it has seen and increments the counter: 230+2. It uses its own clock again once that catches up.", zh: "n2 沿用见过的最大物理时间并递增计数器：230+2。等本地时钟赶上后，再改用本地时间。" }
+
+# Computing logical timestamps
+clocks.timestamps-by-hand.title: { en: "Computing logical timestamps", zh: "计算逻辑时间戳" }
+clocks.timestamps-by-hand.summary: { en: "Three processes, two messages and six events, whose Lamport and vector timestamps can be checked by hand.", zh: "三个进程、两条消息、六个事件，其 Lamport 时间戳和向量时间戳都可以手算验证。" }
+clocks.timestamps-by-hand.hint: { en: "Add your own events with the statements “event n2” and “send n3 n1”, and predict their timestamps.", zh: "用语句“event n2”和“send n3 n1”添加事件，并预测它们的时间戳。" }
+clocks.timestamps-by-hand.say.local: { en: "A local event adds 1 to the node's Lamport clock and to its own entry of the vector. No message links a and b, so they are concurrent.", zh: "本地事件使节点的 Lamport 时钟加 1，向量中自己的一项也加 1。a 与 b 之间没有消息相连，因此并发。" }
+clocks.timestamps-by-hand.say.receive: { en: "n1 sends with timestamp 2. n2 takes the maximum of its own clocks and the message's, then ticks: 3 and [2 1 0].", zh: "n1 发送时间戳为 2 的消息。n2 对自己的时钟和消息的时间戳取最大值，再加 1，得到 3 和 [2 1 0]。" }
+clocks.timestamps-by-hand.say.chain: { en: "n3's vector [2 2 2] counts two events of n1, although n1 never sent to n3: happened-before is transitive.", zh: "n3 的向量 [2 2 2] 包含 n1 的两个事件，尽管 n1 从未向 n3 发送消息：先发生关系具有传递性。" }

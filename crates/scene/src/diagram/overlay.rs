@@ -2,7 +2,7 @@
 
 use super::chip::Chip;
 use crate::figure::canvas::{Canvas, Layer, as_length};
-use crate::figure::drawing::{Font, Ink, Item, Shape};
+use crate::figure::drawing::{Align, Font, Ink, Item, Shape};
 use crate::layout::Point;
 use crate::{Rect, Text, Tone, length};
 use consistory_kernel::ProcessId;
@@ -208,12 +208,30 @@ pub struct Region {
     members: Vec<Anchor>,
     label: Text,
     stroke: Stroke,
+    band: Option<Side>,
 }
+
+/// The side of a row on which a region has its band.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+enum Side {
+    Above,
+    Below,
+}
+
+/// The distance of a band from the members, and the height of its label.
+const BAND_GAP: f64 = 8.0;
+const BAND_HEIGHT: f64 = 18.0;
+/// The additional height of a band above a row, where messages between the members pass below the label.
+const MESSAGE_LANE: f64 = 22.0;
+/// The space between the end of a band and its label.
+const BAND_INSET: f64 = 9.0;
+/// How far a banded outline reaches past its members on the side opposite the band.
+const OVERHANG: f64 = 4.0;
 
 impl Region {
     /// Creates a region with a solid outline.
     pub fn new(members: impl IntoIterator<Item = impl Into<Anchor>>, label: Text, tone: Tone) -> Self {
-        Self { members: members.into_iter().map(Into::into).collect(), label, stroke: Stroke::thick(tone) }
+        Self { members: members.into_iter().map(Into::into).collect(), label, stroke: Stroke::thick(tone), band: None }
     }
 
     /// Dashes the outline, which distinguishes it from another region without relying on colour.
@@ -222,11 +240,28 @@ impl Region {
         Self { stroke: self.stroke.dashed(), ..self }
     }
 
+    /// Joins the members in each row by a band above them, which holds the label. They then have one outline even if
+    /// they are not adjacent. Each row must be [padded](super::Block::padded), and have an empty line above it,
+    /// because the band is tall enough for messages to pass below the label.
+    #[must_use]
+    pub fn banded_above(self) -> Self {
+        Self { band: Some(Side::Above), ..self }
+    }
+
+    /// Like [`Self::banded_above`], with the band in the padding below. One region of each kind makes a Venn diagram.
+    #[must_use]
+    pub fn banded_below(self) -> Self {
+        Self { band: Some(Side::Below), ..self }
+    }
+
     /// Draws the region with this index. Later regions are wider, so that outlines do not coincide.
     pub(crate) fn paint(&self, canvas: &mut Canvas<'_>, index: usize) {
         let members: Vec<Rect> = self.members.iter().filter_map(|member| canvas.find(member)).collect();
         let is_outsider = |rect: &&Rect| members.iter().all(|member| member.gap(**rect) >= 0.0);
         let outsiders: Vec<Rect> = canvas.boxes.iter().filter(is_outsider).copied().collect();
+        if let Some(side) = self.band {
+            return self.paint_banded(canvas, side, members, &outsiders);
+        }
         let margin = 3.0 + 3.0 * as_length(index.min(2));
         let mut parts: Vec<Rect> = merged(members, &outsiders).into_iter().map(|part| part.expanded(margin)).collect();
         let (label, is_above) = (canvas.translate(&self.label), index.is_multiple_of(2));
@@ -255,9 +290,69 @@ impl Region {
         let outline = |part: &Rect| self.stroke.apply(Shape::rounded(*part, 8.0 + margin).tinted(self.stroke.tone));
         item.shapes.extend(parts.iter().map(outline));
         canvas.add(Layer::Regions, item);
+        self.describe(canvas, &label);
+    }
+
+    fn paint_banded(&self, canvas: &mut Canvas<'_>, side: Side, mut members: Vec<Rect>, outsiders: &[Rect]) {
+        let Some(first) = members.first().copied() else { return };
+        let is_level = |one: &Rect, other: &Rect| (one.top() - other.top()).abs() < 1.0;
+        let gaps = canvas.boxes.iter().filter(|other| is_level(&first, other)).map(|other| first.gap(*other));
+        let gap = gaps.filter(|gap| *gap > 0.0).fold(22.0, f64::min);
+        // The two sides differ in width, so that their outlines neither coincide nor touch in a gap.
+        let margin = gap * if side == Side::Above { 0.22 } else { 0.48 };
+        let room = canvas.boxes.iter().fold(first, |all, other| all.union(*other)).expanded(margin);
+        let label = canvas.translate(&self.label);
+        let fitted = canvas.fitted(&label, Font::BOLD, room.width - 2.0 * BAND_INSET);
+        let width = Font::BOLD.width(&fitted) + 2.0 * BAND_INSET;
+        members.sort_by(|one, other| one.top().total_cmp(&other.top()));
+        for (index, row) in members.chunk_by(is_level).enumerate() {
+            let mut parts = merged(row.to_vec(), outsiders);
+            parts.sort_by(|one, other| other.left().total_cmp(&one.left()));
+            let all = row.iter().fold(row[0], |all, member| all.union(*member));
+            let (near, far, outward, height) = match side {
+                Side::Above => (all.top(), all.bottom(), -1.0, BAND_HEIGHT + MESSAGE_LANE),
+                Side::Below => (all.bottom(), all.top(), 1.0, BAND_HEIGHT),
+            };
+            let (inner, tip) = (near + outward * BAND_GAP, far - outward * OVERHANG);
+            let outer = inner + outward * height;
+            // A band that is too short for its label grows to the right, and then to the left.
+            let right = (all.right() + margin).max((all.left() - margin + width).min(room.right()));
+            let left = (all.left() - margin).min(right - width);
+            let mut corners = vec![(left, inner), (left, outer), (right, outer), (right, inner)];
+            for part in &parts {
+                let (start, end) = (part.right() + margin, part.left() - margin);
+                corners.extend([(start, inner), (start, tip), (end, tip), (end, inner)]);
+            }
+            let corners: Vec<Point> = corners.into_iter().map(|(x, y)| Point { x, y }).collect();
+            let mut item = Item::new(&format!("region/{side:?}/{index}"), Rect::around_points(&corners));
+            item.shapes.push(self.stroke.apply(rounded_polygon(corners).tinted(self.stroke.tone)).thickened(0.8));
+            let x = if side == Side::Above { left + BAND_INSET } else { right - width + BAND_INSET };
+            let at = Point { x, y: outer - outward * (BAND_HEIGHT / 2.0 + 0.5) };
+            item.write(fitted.clone(), at, Font::BOLD, Align::Start, Ink::of_text(self.stroke.tone));
+            canvas.add(Layer::Regions, item);
+        }
+        self.describe(canvas, &label);
+    }
+
+    fn describe(&self, canvas: &mut Canvas<'_>, label: &str) {
         let names: Vec<String> = self.members.iter().map(|member| canvas.name_of(member)).collect();
         canvas.describe(format!("{label}: {}", names.join(", ")));
     }
+}
+
+/// Returns a polygon with rounded corners.
+fn rounded_polygon(mut corners: Vec<Point>) -> Shape {
+    const RADIUS: f64 = 11.0;
+    let distance = |one: Point, other: Point| length(one.x - other.x, one.y - other.y);
+    corners.dedup_by(|one, other| distance(*one, *other) < 0.1);
+    let count = corners.len();
+    let rounded = |(index, corner): (usize, &Point)| {
+        let toward = |other: Point| corner.toward(other, (RADIUS / distance(*corner, other).max(0.1)).min(0.5));
+        let (before, after) = (corners[(index + count - 1) % count], corners[(index + 1) % count]);
+        let curve = quadratic(toward(before), *corner, toward(after));
+        [0.0, 0.2, 0.4, 0.6, 0.8, 1.0].map(|t| on_curve(curve, t))
+    };
+    Shape::polygon(&corners.iter().enumerate().flat_map(rounded).collect::<Vec<_>>())
 }
 
 /// Merges boxes into their bounding boxes, as far as those cover no outsider.

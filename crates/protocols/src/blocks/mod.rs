@@ -15,6 +15,7 @@ pub(crate) mod log_diagram;
 pub mod log_view;
 pub mod numbers;
 pub(crate) mod oracle;
+pub(crate) mod quorum_diagram;
 pub mod register;
 pub mod replica_table;
 pub mod replicated_log;

@@ -14,6 +14,7 @@
 //! messages. It omits bounded tags (the second half of the paper) and reconfiguration.
 
 mod coordinator;
+mod diagram;
 pub mod message;
 pub mod mutants;
 pub mod node;

@@ -112,6 +112,11 @@ impl Observer<Abd> for Monitor {
 }
 
 impl Monitor {
+    /// Returns the greatest tag of an operation that had completed when a client's last operation began.
+    pub(super) fn floor(&self, client: ProcessId) -> Option<Tag> {
+        self.last.get(&client).map(|operation| operation.floor)
+    }
+
     /// Checks atomicity for the operation that the step completed.
     fn on_completed(&mut self, me: ProcessId, done: Completed, report: &mut MonitorReport) {
         let Completed { asked: request, version } = done;

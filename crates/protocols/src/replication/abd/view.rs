@@ -2,7 +2,8 @@
 
 use super::message::{Cause, Message, Tag, Version};
 use super::node::{Node, Phase};
-use super::{Abd, why};
+use super::{Abd, diagram, why};
+use crate::api::diagram::DiagramContext;
 use crate::api::message_style::{MessageStyle, StyledMessage};
 use crate::api::metadata::messages;
 use crate::api::spec::{Glyph, Render, process_name};
@@ -10,7 +11,8 @@ use crate::blocks::cards::{arc, data_field, field, majority_progress, plain_card
 use crate::blocks::kv::Key;
 use crate::blocks::replica_table;
 use crate::blocks::why::number;
-use consistory_kernel::{ProcessId, World};
+use consistory_kernel::{ProcessId, Violation, World};
+use consistory_scene::diagram::{Alert, Diagram};
 use consistory_scene::{
     Arg, Board, Card, Cell, Emphasis, Explanation, Field, Shape, Sign, Subject, Text, TimerArc, Tone,
 };
@@ -53,6 +55,18 @@ impl Render for Abd {
         let is_write_back = matches!(message, Message::Update { cause: Cause::Read, .. });
         let look = if is_write_back { &WRITE_BACK } else { message.look() };
         look.glyph(Sign::None, tone)
+    }
+
+    fn diagram(cx: &DiagramContext<'_, Self>) -> Option<Diagram> {
+        Some(diagram::diagram(cx))
+    }
+
+    fn message_label(_: &World<Self>, message: &Message) -> Option<Text> {
+        Some(diagram::message_label(message))
+    }
+
+    fn violation(world: &World<Self>, violation: &Violation) -> Option<Alert> {
+        diagram::violation(world, violation)
     }
 
     fn message_fields(message: &Message) -> Vec<Field> {
@@ -117,19 +131,19 @@ fn replica_table(node: &Node) -> impl Iterator<Item = (String, String)> {
 }
 
 /// Returns a tag's colour. Equal tags have equal colours, so a version can be followed across replicas.
-fn tone(tag: Tag) -> Tone {
+pub(super) fn tone(tag: Tag) -> Tone {
     Tone::epoch(u64::from(tag.number))
 }
 
-fn tag(tag: Tag) -> Text {
+pub(super) fn tag(tag: Tag) -> Text {
     Text::key("abd.tag").with("number", number(tag.number)).with("writer", Arg::Process(tag.writer))
 }
 
-fn version_text(version: Version) -> String {
+pub(super) fn version_text(version: Version) -> String {
     format!("{} {}", value_text(version), tag_text(version.tag))
 }
 
-fn value_text(version: Version) -> String {
+pub(super) fn value_text(version: Version) -> String {
     version.value.map_or("∅".to_owned(), |value| value.to_string())
 }
 

@@ -9,6 +9,36 @@ abd.tag: { en: "tag (%{number}, %{writer})", zh: "标签 (%{number}, %{writer})"
 abd.timer.retry: { en: "Retry", zh: "重试" }
 abd.nothing: { en: "nothing", zh: "无" }
 
+# The diagram
+abd.diagram.intersect: { en: "%{quorum} + %{quorum} > %{total}: any two quorums share a replica", zh: "%{quorum} + %{quorum} > %{total}：任意两个法定人数都有共同的副本" }
+abd.diagram.disjoint: { en: "%{quorum} + %{quorum} ≤ %{total}: two quorums can miss each other", zh: "%{quorum} + %{quorum} ≤ %{total}：两个法定人数可能不相交" }
+abd.diagram.write: { en: "Write quorum for %{write}: %{count} of %{quorum} acks", zh: "写法定人数（%{write}）：%{count}/%{quorum} 个确认" }
+abd.diagram.write_back: { en: "Write-back of %{write}: %{count} of %{quorum} acks", zh: "写回 %{write}：%{count}/%{quorum} 个确认" }
+abd.diagram.read: { en: "Read quorum: %{count} of %{quorum} replies", zh: "读法定人数：%{count}/%{quorum} 个响应" }
+abd.diagram.query: { en: "Tag query for %{write}: %{count} of %{quorum} replies", zh: "为 %{write} 查询标签：%{count}/%{quorum} 个响应" }
+abd.diagram.unwritten: { en: "not written", zh: "尚未写入" }
+abd.diagram.in_both: { en: "in both", zh: "交集" }
+abd.diagram.behind: { en: "out of date", zh: "陈旧" }
+abd.diagram.writes_back: { en: "write back %{write}", zh: "写回 %{write}" }
+abd.diagram.ack: { en: "ack", zh: "确认" }
+abd.diagram.idle: { en: "An operation first queries %{quorum} replicas for the greatest tag, then stores a value on %{quorum} replicas.", zh: "每个操作先向 %{quorum} 个副本查询最大的标签，再把值存到 %{quorum} 个副本上。" }
+abd.diagram.tagging: { en: "%{node} needs the tags of %{quorum} replicas, so that it can give %{client}'s write a greater one.", zh: "%{node} 需要 %{quorum} 个副本的标签，才能给 %{client} 的写入分配更大的标签。" }
+abd.diagram.writing: { en: "The write of %{written} with %{tag} is not complete until %{quorum} replicas have acknowledged it.", zh: "在 %{quorum} 个副本确认之前，%{written} 的写入（%{tag}）尚未完成。" }
+abd.diagram.written: { en: "The write of %{written} is complete: %{quorum} replicas have acknowledged %{tag}.", zh: "%{written} 的写入已完成：%{quorum} 个副本确认了%{tag}。" }
+abd.diagram.reading: { en: "%{client}'s read needs replies from %{quorum} replicas, and takes the value with the greatest tag.", zh: "%{client} 的读取需要 %{quorum} 个副本的响应，并取标签最大的值。" }
+abd.diagram.no_write: { en: "%{client} reads %{value}: no replica in the read quorum had a greater tag.", zh: "%{client} 读到 %{value}：读法定人数中没有副本持有更大的标签。" }
+abd.diagram.fresh: { en: "Fresh: the quorums share %{nodes}, so %{client}'s read finds the greatest tag and returns %{value}.", zh: "读到最新值：两个法定人数相交于 %{nodes}，因此 %{client} 的读取找到最大的标签并返回 %{value}。" }
+abd.diagram.lucky: { en: "The quorums share no replica. %{client} reads %{value} only because the write spread beyond its quorum.", zh: "两个法定人数不相交。%{client} 读到 %{value}，只是因为写入传到了其法定人数之外。" }
+abd.diagram.stale: { en: "Stale: the quorums share no replica, so %{client} reads %{value} and misses the write of %{written}.", zh: "读到陈旧值：两个法定人数不相交，因此 %{client} 读到 %{value}，错过了 %{written} 的写入。" }
+abd.diagram.lost: { en: "Stale: %{client} reads %{value}, because %{nodes} acknowledged %{written} but no longer stored it.", zh: "读到陈旧值：%{nodes} 确认过 %{written} 却不再存有它，因此 %{client} 读到 %{value}。" }
+abd.diagram.early: { en: "The write of %{value} was unfinished, so the read writes it back to %{quorum} replicas before returning it.", zh: "%{value} 的写入尚未完成，因此读取先把它写回 %{quorum} 个副本再返回。" }
+abd.diagram.not_written_back: { en: "%{client} reads %{value} from an unfinished write. Without a write-back, a later read can miss it.", zh: "%{client} 读到了尚未写完的 %{value}。没有写回，之后的读取可能错过它。" }
+abd.diagram.concurrent: { en: "%{client} reads %{value}. It may miss %{written}, because that write was not complete when the read began.", zh: "%{client} 读到 %{value}。读取开始时 %{written} 的写入尚未完成，因此允许错过它。" }
+abd.diagram.old_read: { en: "%{client} read %{value} with %{tag} after an operation with %{floor} had completed.", zh: "带有%{floor} 的操作完成之后，%{client} 却读到了带有%{tag} 的 %{value}。" }
+abd.diagram.old_write: { en: "%{client} wrote %{value} with %{tag} after an operation with %{floor} had completed.", zh: "带有%{floor} 的操作完成之后，%{client} 却以%{tag} 写入了 %{value}。" }
+abd.diagram.reused_tag: { en: "%{node} gave the same tag to two different values.", zh: "%{node} 给两个不同的值分配了同一个标签。" }
+abd.diagram.went_back: { en: "%{node} replaced its value by one with a smaller tag.", zh: "%{node} 用标签更小的值替换了自己的值。" }
+
 # Message descriptions
 abd.says.query: { en: "Asks a replica for its value and tag.", zh: "向副本查询值和标签。" }
 abd.says.query_reply: { en: "Returns the replica's value and tag.", zh: "返回副本的值和标签。" }

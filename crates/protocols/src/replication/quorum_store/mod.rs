@@ -13,6 +13,7 @@
 
 pub mod anti_entropy;
 mod coordinator;
+mod diagram;
 pub mod message;
 pub mod mutants;
 pub mod node;

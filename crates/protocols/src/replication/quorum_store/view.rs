@@ -5,14 +5,16 @@ use super::message::Message;
 use super::node::{Durable, Node};
 use super::op::{Op, content, contents};
 use super::version::{Actor, Context, Version, VersionSet};
-use super::{QuorumStore, Timer, Versioning, why};
+use super::{QuorumStore, Timer, Versioning, diagram, why};
+use crate::api::diagram::DiagramContext;
 use crate::api::message_style::StyledMessage;
 use crate::api::metadata::messages;
 use crate::api::spec::{ClientOp, Glyph, Render, process_name};
 use crate::blocks::cards::{arc, data_field, field, plain_card, process_text, text_field, time_field};
 use crate::blocks::kv::Key;
 use crate::blocks::replica_table;
-use consistory_kernel::{ProcessId, World};
+use consistory_kernel::{ProcessId, Violation, World};
+use consistory_scene::diagram::{Alert, Diagram};
 use consistory_scene::{
     Arg, Board, Card, Cell, Emphasis, Explanation, Field, QuorumProgress, Sign, Strip, Subject, Text, TimerArc, Tone,
 };
@@ -68,6 +70,18 @@ impl Render for QuorumStore {
     fn glyph(message: &Message) -> Glyph {
         let newest = message.kept().and_then(|(_, version_set)| version_set.newest());
         message.look().glyph(Sign::None, newest.map_or(Tone::Neutral, tone))
+    }
+
+    fn diagram(cx: &DiagramContext<'_, Self>) -> Option<Diagram> {
+        Some(diagram::diagram(cx))
+    }
+
+    fn message_label(_: &World<Self>, message: &Message) -> Option<Text> {
+        diagram::message_label(message)
+    }
+
+    fn violation(world: &World<Self>, violation: &Violation) -> Option<Alert> {
+        diagram::violation(world, violation)
     }
 
     fn message_fields(message: &Message) -> Vec<Field> {
@@ -209,7 +223,7 @@ fn replica_table(node: &Node) -> impl Iterator<Item = (Key, &VersionSet)> {
 }
 
 /// Returns a version's colour. Equal values have equal colours, so a value can be followed across nodes.
-fn tone(version: &Version) -> Tone {
+pub(super) fn tone(version: &Version) -> Tone {
     if version.is_tombstone() { Tone::Muted } else { Tone::epoch(version.value.unsigned_abs()) }
 }
 
@@ -235,7 +249,7 @@ fn written(version: &Version) -> Text {
 }
 
 /// Formats the entries of a version vector, as in `n1:2`. There are none under last-writer-wins, which ignores them.
-fn vector_entries(world: &World<QuorumStore>, version_set: &VersionSet) -> Vec<String> {
+pub(super) fn vector_entries(world: &World<QuorumStore>, version_set: &VersionSet) -> Vec<String> {
     if world.config().versions == Versioning::LastWriterWins {
         return Vec::new();
     }

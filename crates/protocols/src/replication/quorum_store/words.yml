@@ -17,6 +17,46 @@ quorum-store.vector.entry: { en: "%{node}:%{number}", zh: "%{node}:%{number}" }
 quorum-store.vector.list: { en: "%{first}, %{second}", zh: "%{first}，%{second}" }
 quorum-store.vector.cell: { en: "Entry in the version vector of %{key}", zh: "%{key} 的版本向量中的一项" }
 
+# The diagram
+quorum-store.diagram.strict: { en: "N = %{n}, R = %{r}, W = %{w}: R + W > N", zh: "N = %{n}，R = %{r}，W = %{w}：R + W > N" }
+quorum-store.diagram.partial: { en: "N = %{n}, R = %{r}, W = %{w}: R + W ≤ N", zh: "N = %{n}，R = %{r}，W = %{w}：R + W ≤ N" }
+quorum-store.diagram.preference: { en: "Preference list of “%{key}”: %{nodes}", zh: "“%{key}”的偏好列表：%{nodes}" }
+quorum-store.diagram.no_key: { en: "No key is stored.", zh: "尚未存储任何键。" }
+quorum-store.diagram.write: { en: "Write quorum for %{key} = %{written}: %{count} of %{w} acks", zh: "写法定人数（%{key} = %{written}）：%{count}/%{w} 个确认" }
+quorum-store.diagram.sloppy: { en: "Sloppy quorum for %{key} = %{written}: %{count} of %{w} acks", zh: "宽松法定人数（%{key} = %{written}）：%{count}/%{w} 个确认" }
+quorum-store.diagram.read: { en: "Read quorum: %{count} of %{r} replies", zh: "读法定人数：%{count}/%{r} 个响应" }
+quorum-store.diagram.not_owner: { en: "not a replica", zh: "非副本节点" }
+quorum-store.diagram.empty: { en: "no value", zh: "无值" }
+quorum-store.diagram.timestamp: { en: "at %{time}", zh: "%{time}" }
+quorum-store.diagram.hint_for: { en: "hint for %{node}", zh: "给 %{node} 的提示" }
+quorum-store.diagram.in_both: { en: "in both", zh: "交集" }
+quorum-store.diagram.behind: { en: "out of date", zh: "陈旧" }
+quorum-store.diagram.siblings: { en: "siblings", zh: "并发版本" }
+quorum-store.diagram.replied: { en: "replied %{value}", zh: "响应了 %{value}" }
+quorum-store.diagram.idle: { en: "A key is stored on N = %{n} replicas. A write waits for W = %{w} of them, and a read for R = %{r}.", zh: "每个键存放在 N = %{n} 个副本上。写入等待其中 W = %{w} 个，读取等待 R = %{r} 个。" }
+quorum-store.diagram.writing: { en: "%{node} coordinates %{client}'s write, and acknowledges it once W = %{w} nodes have stored it.", zh: "%{node} 协调 %{client} 的写入，等 W = %{w} 个节点存储之后才确认。" }
+quorum-store.diagram.interrupted: { en: "%{node} crashed before the write had a quorum. A read may or may not find it.", zh: "写入达到法定人数之前 %{node} 就崩溃了。读取可能读到它，也可能读不到。" }
+quorum-store.diagram.written: { en: "%{client}'s write is acknowledged. Any R = %{r} of the %{n} replicas include one from its quorum.", zh: "%{client} 的写入已确认。%{n} 个副本中任取 R = %{r} 个，必有一个属于它的法定人数。" }
+quorum-store.diagram.written_partially: { en: "%{client}'s write is acknowledged, but a read of R = %{r} of the %{n} replicas can miss its quorum.", zh: "%{client} 的写入已确认，但从 %{n} 个副本中读取 R = %{r} 个，可能与它的法定人数不相交。" }
+quorum-store.diagram.written_sloppily: { en: "%{client}'s write is acknowledged with the help of fallback nodes. A read can miss it until the hints are handed off.", zh: "%{client} 的写入借助后备节点得到确认。在提示移交之前，读取可能错过它。" }
+quorum-store.diagram.reading: { en: "%{node} coordinates %{client}'s read, and returns the newest versions among the first R = %{r} replies.", zh: "%{node} 协调 %{client} 的读取，返回最先到达的 R = %{r} 个响应中最新的版本。" }
+quorum-store.diagram.no_write: { en: "%{client} read %{value}: no node in the read quorum had a newer version.", zh: "%{client} 读到 %{value}：读法定人数中没有节点持有更新的版本。" }
+quorum-store.diagram.fresh: { en: "Fresh: the quorums share %{nodes}, so the read found the last write and %{client} got %{value}.", zh: "读到最新值：两个法定人数相交于 %{nodes}，因此读取找到了最近的写入，%{client} 得到 %{value}。" }
+quorum-store.diagram.read_siblings: { en: "The quorums share %{nodes}. No version supersedes the others, so %{client} got the siblings %{value}.", zh: "两个法定人数相交于 %{nodes}。各版本互不取代，因此 %{client} 得到并发版本 %{value}。" }
+quorum-store.diagram.lucky: { en: "The quorums share no node. %{client} got %{value} only because the write had spread beyond its quorum.", zh: "两个法定人数不相交。%{client} 得到 %{value}，只是因为写入已传到其法定人数之外。" }
+quorum-store.diagram.stale: { en: "Stale: the quorums share no node, so %{client} got %{value} and missed the acknowledged write of %{written}.", zh: "读到陈旧值：两个法定人数不相交，因此 %{client} 得到 %{value}，错过了已确认的写入 %{written}。" }
+quorum-store.diagram.stale_sloppy: { en: "Stale: the write quorum used fallback nodes and shares none with the read quorum, so %{client} got %{value}, not %{written}.", zh: "读到陈旧值：写法定人数使用了后备节点，与读法定人数不相交，因此 %{client} 得到 %{value} 而不是 %{written}。" }
+quorum-store.diagram.overruled: { en: "The quorums share %{nodes}, yet %{client} got %{value}: its timestamp is later, so the write of %{written} was discarded.", zh: "两个法定人数相交于 %{nodes}，%{client} 却得到 %{value}：它的时间戳更晚，写入 %{written} 被丢弃了。" }
+quorum-store.diagram.resurrected: { en: "The quorums share %{nodes}, but the tombstone is gone, so %{client} got the deleted value %{value}.", zh: "两个法定人数相交于 %{nodes}，但墓碑已不存在，因此 %{client} 得到了已删除的值 %{value}。" }
+quorum-store.diagram.lost: { en: "Stale: %{client} got %{value}, because %{nodes} acknowledged %{written} but no longer stored it.", zh: "读到陈旧值：%{nodes} 确认过 %{written} 却不再存有它，因此 %{client} 得到 %{value}。" }
+quorum-store.diagram.early: { en: "%{client} got %{value} from a write that had no quorum when the read began. Another read could miss it.", zh: "%{client} 得到 %{value}，而读取开始时该写入尚未达到法定人数。另一次读取可能错过它。" }
+quorum-store.diagram.concurrent: { en: "%{client} got %{value}, not %{written}: that write had no quorum when the read began, so the read could miss it.", zh: "%{client} 得到 %{value} 而不是 %{written}：读取开始时该写入尚未达到法定人数，因此可能被错过。" }
+quorum-store.diagram.missed: { en: "%{node} returned %{key} = %{value} and missed an acknowledged write.", zh: "%{node} 返回了 %{key} = %{value}，错过了一次已确认的写入。" }
+quorum-store.diagram.too_few: { en: "%{node} acknowledged a write of %{key} that fewer than W = %{w} nodes store.", zh: "%{node} 确认了对 %{key} 的写入，但存储它的节点少于 W = %{w} 个。" }
+quorum-store.diagram.went_back: { en: "%{node} replaced its version of %{key} by one that does not supersede it.", zh: "%{node} 用一个不能取代原版本的版本替换了 %{key}。" }
+quorum-store.diagram.dropped_hint: { en: "%{node} dropped its hint for %{key} before %{owner} had stored it.", zh: "%{owner} 尚未存储，%{node} 就丢弃了 %{key} 的提示。" }
+quorum-store.diagram.false_sibling: { en: "%{node} keeps %{key} = %{value} beside a sibling whose writer had seen it.", zh: "%{node} 仍保留 %{key} = %{value}，而另一并发版本的写者已见过它。" }
+
 # Message descriptions
 quorum-store.says.write: { en: "Asks a replica to store a value.", zh: "协调者请求副本存储一个值。" }
 quorum-store.says.ack: { en: "Confirms that the value is on disk.", zh: "确认该值已写入磁盘。" }

@@ -10,6 +10,7 @@
 //! Additions: stable storage for the vote, and retransmission, since links may lose votes. [`node`] has the state
 //! machine, [`properties`] checks it, [`mutants`] disables rules, and `view` renders the cluster.
 
+mod diagram;
 pub mod mutants;
 pub mod node;
 mod oracle;

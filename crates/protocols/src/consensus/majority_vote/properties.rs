@@ -80,6 +80,11 @@ impl Observer<MajorityVote> for Monitor {
 }
 
 impl Monitor {
+    /// Returns the first vote of a process, even if it has forgotten it.
+    pub(super) fn first_vote(&self, id: ProcessId) -> Option<i64> {
+        self.votes.get(&id).copied()
+    }
+
     /// Checks One Vote for the process's own vote and for the votes it has received.
     fn on_votes(&mut self, me: ProcessId, node: &Node, pending: Option<i64>, report: &mut MonitorReport) {
         let others = node.votes.iter().filter(|(id, _)| **id != me).map(|(id, vote)| (*id, vote.value));

@@ -1,7 +1,8 @@
 //! Rendering: process cards, message glyphs and inspector fields.
 
 use super::node::{Durable, Node};
-use super::{MajorityVote, Message, why};
+use super::{MajorityVote, Message, diagram, why};
+use crate::api::diagram::DiagramContext;
 use crate::api::message_style::StyledMessage;
 use crate::api::metadata::messages;
 use crate::api::spec::{Glyph, Render, process_name};
@@ -9,7 +10,8 @@ use crate::blocks::cards::{
     arc, data_field, field, majority_progress, or_dash, plain_card, process_text, text_field, time_field, value_strip,
 };
 use crate::consensus::single_value::Proposal;
-use consistory_kernel::{ProcessId, World};
+use consistory_kernel::{ProcessId, Violation, World};
+use consistory_scene::diagram::{Alert, Diagram};
 use consistory_scene::{Arg, Card, Emphasis, Explanation, Field, Sign, Strip, Subject, Text, TimerArc, Tone};
 
 messages! { Message, bytes |_| super::BYTES, {
@@ -45,6 +47,18 @@ impl Render for MajorityVote {
         message.look().glyph(Sign::None, tone(message.vote().value))
     }
 
+    fn diagram(cx: &DiagramContext<'_, Self>) -> Option<Diagram> {
+        Some(diagram::diagram(cx))
+    }
+
+    fn message_label(_: &World<Self>, message: &Message) -> Option<Text> {
+        Some(diagram::message_label(message))
+    }
+
+    fn violation(world: &World<Self>, violation: &Violation) -> Option<Alert> {
+        diagram::violation(world, violation)
+    }
+
     fn message_fields(message: &Message) -> Vec<Field> {
         let vote = message.vote();
         vec![
@@ -73,7 +87,7 @@ impl Render for MajorityVote {
 }
 
 /// Returns a value's colour. Equal values have equal colours, so that votes can be followed between processes.
-fn tone(value: i64) -> Tone {
+pub(super) fn tone(value: i64) -> Tone {
     Tone::epoch(value.unsigned_abs().saturating_add(1))
 }
 

@@ -8,6 +8,27 @@ majority-vote.role.decided: { en: "Decided", zh: "已决定" }
 majority-vote.vote: { en: "vote for %{value}", zh: "投给 %{value}" }
 majority-vote.timer.remind: { en: "Retransmission", zh: "重传" }
 
+# The diagram
+majority-vote.diagram.voted: { en: "voted for %{value}", zh: "投给 %{value}" }
+majority-vote.diagram.voted_again: { en: "voted %{first}, %{value}", zh: "投给 %{first}、%{value}" }
+majority-vote.diagram.no_vote: { en: "no vote", zh: "未投票" }
+majority-vote.diagram.tally: { en: "Its tally:", zh: "它的计票：" }
+majority-vote.diagram.empty: { en: "empty", zh: "空" }
+majority-vote.diagram.lost: { en: "lost", zh: "已丢失" }
+majority-vote.diagram.one: { en: "%{value}: 1 vote", zh: "%{value}：1 票" }
+majority-vote.diagram.several: { en: "%{value}: %{count} votes", zh: "%{value}：%{count} 票" }
+majority-vote.diagram.votes: { en: "Votes for %{value}: %{count} of %{quorum} needed", zh: "投给 %{value}：%{count} 票，需要 %{quorum} 票" }
+majority-vote.diagram.majority: { en: "Majority for %{value}: %{count} votes", zh: "%{value} 获得多数：%{count} 票" }
+majority-vote.diagram.idle: { en: "Each process votes once, for the first value it receives. A value needs %{quorum} of the %{total} votes.", zh: "每个进程只投一次票，投给最先收到的值。一个值需要 %{total} 票中的 %{quorum} 票。" }
+majority-vote.diagram.open: { en: "No value has %{quorum} votes yet. The processes that have not voted can still make a majority.", zh: "还没有值得到 %{quorum} 票。尚未投票的进程仍可能凑成多数派。" }
+majority-vote.diagram.split: { en: "The vote is split: no value can reach %{quorum} votes, and no process may vote again.", zh: "选票分散：任何值都无法得到 %{quorum} 票，而进程不能再次投票。" }
+majority-vote.diagram.won: { en: "Only %{value} can be decided: any other majority would need a second vote from one of its %{count} voters.", zh: "只有 %{value} 可能被决定：其他值要获得多数，它的 %{count} 个投票者中必须有进程再投一票。" }
+majority-vote.diagram.in_doubt: { en: "%{value} has a majority, but no running process knows how %{nodes} voted, so they must wait.", zh: "%{value} 已获得多数，但运行中的进程都不知道 %{nodes} 投给了谁，只能等待。" }
+majority-vote.diagram.disagree: { en: "%{node} decided %{value}, but %{other} decided %{second}.", zh: "%{node} 决定了 %{value}，而 %{other} 决定了 %{second}。" }
+majority-vote.diagram.changed: { en: "%{node} decided %{value} and then %{second}.", zh: "%{node} 先决定了 %{value}，又决定了 %{second}。" }
+majority-vote.diagram.voted_twice: { en: "%{node} voted for %{value} and then for %{second}, so it counts for both.", zh: "%{node} 先投给 %{value}，又投给 %{second}，两边都计入了它的票。" }
+majority-vote.diagram.invented: { en: "%{node} decided %{value}, which no client proposed.", zh: "%{node} 决定了 %{value}，但没有客户端提议过它。" }
+
 # Message descriptions
 majority-vote.says.vote: { en: "Announces the sender's vote.", zh: "通告发送方的投票。" }
 majority-vote.says.reminder: { en: "Resends the sender's vote and requests the receiver's.", zh: "重传发送方的投票，并请求接收方的投票。" }

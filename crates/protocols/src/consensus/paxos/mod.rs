@@ -11,6 +11,7 @@
 //! chosen value announces it until the others acknowledge it. The sequence of instances of §3 is not included.
 
 mod acceptor;
+mod diagram;
 mod election;
 pub mod learner;
 pub mod message;

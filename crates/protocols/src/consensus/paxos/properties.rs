@@ -312,6 +312,12 @@ impl Monitor {
         self.tallies.get(&ballot).map_or(NodeSet::EMPTY, |tally| tally.confirmed | tally.unconfirmed)
     }
 
+    /// Returns the highest-numbered proposal that any acceptor has accepted.
+    pub(super) fn highest(&self) -> Option<Vote> {
+        let highest = self.tallies.iter().rev().find(|(_, tally)| tally.count() > 0);
+        highest.map(|(ballot, tally)| Vote { ballot: *ballot, value: tally.value })
+    }
+
     /// Returns the proposal with the most acceptances.
     pub(super) fn leading(&self) -> Option<Vote> {
         let leading = self.tallies.iter().filter(|(_, tally)| tally.count() > 0);

@@ -3,14 +3,16 @@
 use super::message::{Ballot, Message, Vote};
 use super::node::{Durable, Node};
 use super::proposer::Phase;
-use super::{Paxos, Timer, why};
+use super::{Paxos, Timer, diagram, why};
+use crate::api::diagram::DiagramContext;
 use crate::api::message_style::StyledMessage;
 use crate::api::metadata::messages;
 use crate::api::spec::{EpochName, Glyph, Render, names_of};
 use crate::blocks::cards::{arc, field, plain_card, process_text, text_field, timer_fields, value_strip};
 use crate::blocks::why::number;
 use crate::consensus::single_value::Proposal;
-use consistory_kernel::{NodeSet, ProcessId, World};
+use consistory_kernel::{NodeSet, ProcessId, Violation, World};
+use consistory_scene::diagram::{Alert, Diagram};
 use consistory_scene::{
     Arg, Card, Emphasis, Explanation, Field, QuorumProgress, Sign, Strip, Subject, Text, TimerArc, Tone,
 };
@@ -63,6 +65,18 @@ impl Render for Paxos {
             | Message::Alive => Sign::None,
         };
         message.look().glyph(sign, message.ballot().map_or(Tone::Neutral, tone))
+    }
+
+    fn diagram(cx: &DiagramContext<'_, Self>) -> Option<Diagram> {
+        Some(diagram::diagram(cx))
+    }
+
+    fn message_label(world: &World<Self>, message: &Message) -> Option<Text> {
+        diagram::message_label(world, message)
+    }
+
+    fn violation(world: &World<Self>, violation: &Violation) -> Option<Alert> {
+        diagram::violation(world, violation)
     }
 
     fn message_fields(message: &Message) -> Vec<Field> {
@@ -153,7 +167,7 @@ fn ballot_of(node: &Node) -> Ballot {
 }
 
 /// Returns a ballot's colour, which is that of its round.
-fn tone(ballot: Ballot) -> Tone {
+pub(super) fn tone(ballot: Ballot) -> Tone {
     Tone::epoch(u64::from(ballot.round))
 }
 
@@ -163,12 +177,12 @@ fn ballot_text(ballot: Ballot) -> Text {
 }
 
 /// Returns the short form of a ballot, for the corner of a card.
-fn badge(ballot: Ballot) -> Text {
+pub(super) fn badge(ballot: Ballot) -> Text {
     let text = Text::key("paxos.badge").with("round", number(ballot.round));
     text.with("proposer", Arg::Process(ballot.proposer))
 }
 
-fn vote_text(vote: Vote) -> Text {
+pub(super) fn vote_text(vote: Vote) -> Text {
     let text = Text::key("paxos.vote").with("value", Arg::Number(vote.value.value));
     let text = text.with("round", number(vote.ballot.round));
     text.with("proposer", Arg::Process(vote.ballot.proposer))

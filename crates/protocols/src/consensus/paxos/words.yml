@@ -23,6 +23,39 @@ paxos.timer.alive: { en: "Heartbeat", zh: "心跳" }
 paxos.chosen_unknown: { en: "%{value}, not yet learned", zh: "%{value}，尚无节点获知" }
 paxos.chosen_known: { en: "%{value}, learned by %{nodes}", zh: "%{value}，%{nodes} 已获知" }
 
+# The diagram
+paxos.diagram.promised: { en: "promised %{ballot}", zh: "已承诺 %{ballot}" }
+paxos.diagram.accepted: { en: "accepted %{ballot}", zh: "已接受 %{ballot}" }
+paxos.diagram.value: { en: "value %{value}", zh: "值 %{value}" }
+paxos.diagram.no_value: { en: "no value", zh: "无值" }
+paxos.diagram.phase1: { en: "Phase 1 of %{ballot}: %{count} of %{quorum} promises", zh: "%{ballot} 的阶段 1：%{count}/%{quorum} 个承诺" }
+paxos.diagram.phase2: { en: "Phase 2 of %{accepted}: %{count} of %{quorum} accepted %{value}", zh: "%{accepted} 的阶段 2：%{count}/%{quorum} 个接受了 %{value}" }
+paxos.diagram.chosen: { en: "Phase 2 of %{accepted}: %{value} is chosen", zh: "%{accepted} 的阶段 2：%{value} 已选定" }
+paxos.diagram.choice: { en: "Proposer %{node}, ballot %{ballot}", zh: "提议者 %{node}，提案编号 %{ballot}" }
+paxos.diagram.reports: { en: "Promises:", zh: "承诺：" }
+paxos.diagram.no_promises: { en: "none received", zh: "尚未收到" }
+paxos.diagram.report: { en: "%{node}: %{vote}", zh: "%{node}：%{vote}" }
+paxos.diagram.proposes: { en: "Proposes:", zh: "提议：" }
+paxos.diagram.own: { en: "its own %{value}", zh: "自己的值 %{value}" }
+paxos.diagram.not_yet: { en: "nothing yet", zh: "暂无" }
+paxos.diagram.promise: { en: "Promise(%{ballot}, %{vote})", zh: "Promise(%{ballot}, %{vote})" }
+paxos.diagram.idle: { en: "No value is chosen. A proposer needs %{first} promises in phase 1, then %{second} acceptances in phase 2.", zh: "尚未选定任何值。提议者需要在阶段 1 得到 %{first} 个承诺，再在阶段 2 得到 %{second} 个接受。" }
+paxos.diagram.settled: { en: "%{value} was chosen in ballot %{accepted}, so every higher ballot must propose %{value}.", zh: "%{value} 已在提案编号 %{accepted} 中被选定，因此编号更大的提案都必须提议 %{value}。" }
+paxos.diagram.waits: { en: "%{node} cannot pick a value until %{quorum} acceptors have promised %{ballot} and reported what they accepted.", zh: "在 %{quorum} 个接受者承诺 %{ballot} 并报告已接受的提案之前，%{node} 不能确定要提议的值。" }
+paxos.diagram.abandoned: { en: "%{node} left ballot %{ballot} without proposing a value.", zh: "%{node} 没有提议任何值就放弃了提案编号 %{ballot}。" }
+paxos.diagram.preempted: { en: "An acceptor has promised %{other} and rejected %{ballot}, so %{node} must retry with a higher ballot.", zh: "有接受者已承诺 %{other} 并拒绝了 %{ballot}，%{node} 必须用更大的编号重试。" }
+paxos.diagram.free: { en: "%{node} was free to propose %{proposed}: no acceptor in its phase 1 quorum had accepted a value.", zh: "%{node} 可以自由提议 %{proposed}：其阶段 1 的法定人数中，没有接受者接受过任何值。" }
+paxos.diagram.adopts: { en: "%{node} must propose %{value}: %{acceptor} had accepted it in %{accepted}, the highest ballot reported, so it may have been chosen.", zh: "%{node} 必须提议 %{value}：%{acceptor} 曾在 %{accepted} 中接受它，这是所报告的最大编号，该值可能已被选定。" }
+paxos.diagram.ignores: { en: "%{node} proposed %{proposed}, but had to propose %{value}, which a promise reported for ballot %{accepted}.", zh: "%{node} 提议了 %{proposed}，但承诺报告了编号为 %{accepted} 的提案，它本应提议 %{value}。" }
+paxos.diagram.misses: { en: "The quorums share no acceptor, so %{node} did not hear of the chosen value %{value} and proposed %{proposed}.", zh: "两个法定人数没有共同的接受者，因此 %{node} 不知道 %{value} 已被选定，提议了 %{proposed}。" }
+paxos.diagram.two_chosen: { en: "two values are chosen, %{one} and %{other}.", zh: "有两个值被选定：%{one}和 %{other}。" }
+paxos.diagram.not_kept: { en: "%{one} is chosen, yet %{other} is proposed.", zh: "%{one}已被选定，却又提议了 %{other}。" }
+paxos.diagram.shared_ballot: { en: "one ballot has two values, %{one} and %{other}.", zh: "同一个提案编号有两个值：%{one}和 %{other}。" }
+paxos.diagram.broken_promise: { en: "%{node} accepted %{value} in %{accepted} after promising a higher ballot.", zh: "%{node} 承诺了更大的编号之后，仍接受了编号为 %{accepted} 的值 %{value}。" }
+paxos.diagram.not_chosen: { en: "%{node} learned %{value}, which no quorum accepted in one ballot.", zh: "%{node} 获知了 %{value}，但没有法定人数在同一编号下接受它。" }
+paxos.diagram.changed: { en: "%{node} had learned another value and changed it to %{value}.", zh: "%{node} 已获知另一个值，却改成了 %{value}。" }
+paxos.diagram.invented: { en: "%{value} is chosen, but no client proposed it.", zh: "%{value} 被选定，但没有客户端提议过它。" }
+
 # Message descriptions
 paxos.says.prepare: { en: "Phase 1a: asks the acceptors to promise a ballot (proposal number).", zh: "阶段 1a：请求接受者对一个提案编号（ballot）作出承诺。" }
 paxos.says.promise: { en: "Phase 1b: promises to reject lower ballots; + if it reports an accepted proposal.", zh: "阶段 1b：承诺拒绝编号更小的提案；+ 表示附带已接受的提案。" }

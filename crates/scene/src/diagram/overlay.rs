@@ -300,7 +300,7 @@ impl Region {
         let gap = gaps.filter(|gap| *gap > 0.0).fold(22.0, f64::min);
         // The two sides differ in width, so that their outlines neither coincide nor touch in a gap.
         let margin = gap * if side == Side::Above { 0.22 } else { 0.48 };
-        let room = canvas.boxes.iter().fold(first, |all, other| all.union(*other)).expanded(margin);
+        let room = canvas.boxes.iter().fold(first, |all, other| all.union(*other)).expanded(OVERHANG);
         let label = canvas.translate(&self.label);
         let fitted = canvas.fitted(&label, Font::BOLD, room.width - 2.0 * BAND_INSET);
         let width = Font::BOLD.width(&fitted) + 2.0 * BAND_INSET;

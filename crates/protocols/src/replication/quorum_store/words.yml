@@ -40,7 +40,7 @@ quorum-store.diagram.written: { en: "%{client}'s write is acknowledged. Any R = 
 quorum-store.diagram.written_partially: { en: "%{client}'s write is acknowledged, but a read of R = %{r} of the %{n} replicas can miss its quorum.", zh: "%{client} 的写入已确认，但从 %{n} 个副本中读取 R = %{r} 个，可能与它的法定人数不相交。" }
 quorum-store.diagram.written_sloppily: { en: "%{client}'s write is acknowledged with the help of fallback nodes. A read can miss it until the hints are handed off.", zh: "%{client} 的写入借助后备节点得到确认。在提示移交之前，读取可能错过它。" }
 quorum-store.diagram.reading: { en: "%{node} coordinates %{client}'s read, and returns the newest versions among the first R = %{r} replies.", zh: "%{node} 协调 %{client} 的读取，返回最先到达的 R = %{r} 个响应中最新的版本。" }
-quorum-store.diagram.no_write: { en: "%{client} read %{value}: no node in the read quorum had a newer version.", zh: "%{client} 读到 %{value}：读法定人数中没有节点持有更新的版本。" }
+quorum-store.diagram.no_write: { en: "%{client} read %{value}: no node in the read quorum had a newer version.", zh: "%{client} 读到 %{value}：读法定人数中没有节点持有较新的版本。" }
 quorum-store.diagram.fresh: { en: "Fresh: the quorums share %{nodes}, so the read found the last write and %{client} got %{value}.", zh: "读到最新值：两个法定人数相交于 %{nodes}，因此读取找到了最近的写入，%{client} 得到 %{value}。" }
 quorum-store.diagram.read_siblings: { en: "The quorums share %{nodes}. No version supersedes the others, so %{client} got the siblings %{value}.", zh: "两个法定人数相交于 %{nodes}。各版本互不取代，因此 %{client} 得到并发版本 %{value}。" }
 quorum-store.diagram.lucky: { en: "The quorums share no node. %{client} got %{value} only because the write had spread beyond its quorum.", zh: "两个法定人数不相交。%{client} 得到 %{value}，只是因为写入已传到其法定人数之外。" }

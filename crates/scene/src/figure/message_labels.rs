@@ -11,8 +11,8 @@ pub const MESSAGE_LABEL_HEIGHT: f64 = 18.0;
 
 /// Returns the box of a label of `width` for the glyph at `glyph`, or `None` if there is no room. Does not allocate.
 ///
-/// The label covers no process and nothing in `taken`, which holds the other messages and their labels. It covers as few
-/// of the diagram's texts in `covered` as possible.
+/// The label covers no process, none of the diagram's texts in `covered`, and nothing in `taken`, which holds the other
+/// messages and their labels.
 pub fn place_message_label(
     layout: &Layout,
     glyph: Point,
@@ -28,9 +28,8 @@ pub fn place_message_label(
     let offsets = sideways.into_iter().chain(vertical.into_iter().flatten());
     let view = Rect::from_top_left(0.0, 0.0, layout.width, layout.height);
     let is_free = |rect: &Rect| {
-        let mut others = taken.iter().chain(layout.boxes().map(|(_, rect)| rect));
+        let mut others = taken.iter().chain(covered).chain(layout.boxes().map(|(_, rect)| rect));
         view.encloses(*rect) && others.all(|other| rect.gap(*other) >= 1.0)
     };
-    let candidates = offsets.map(|(x, y)| Rect { centre: Point { x: glyph.x + x, y: glyph.y + y }, width, height });
-    candidates.filter(is_free).min_by_key(|rect| covered.iter().filter(|other| rect.gap(**other) < 0.0).count())
+    offsets.map(|(x, y)| Rect { centre: Point { x: glyph.x + x, y: glyph.y + y }, width, height }).find(is_free)
 }

@@ -14,8 +14,8 @@ use consistory_kernel::ProcessId;
 const RADIUS_MIN: f64 = 92.0;
 /// The gap between the circle and the cards.
 const CARD_GAP: f64 = 11.0;
-/// With more nodes than this, the cards are placed below the diagram.
-const CARDS_MAX: usize = 20;
+/// With more nodes than this, the cards are placed below the diagram: they would not fit around a ring on a phone.
+const CARDS_MAX: usize = 16;
 
 /// A circle of 2³² positions, clockwise from 12 o'clock. Cards are outside it, and messages travel between their dots.
 ///
@@ -95,10 +95,12 @@ impl Ring {
         let mut order: Vec<usize> = (0..self.nodes.len()).collect();
         order.sort_by_key(|index| self.nodes[*index].1);
         let mut turns: Vec<f64> = self.nodes.iter().map(|node| turn(node.1)).collect();
-        for _ in 0..400 {
+        for _ in 0..2_000 {
             let mut is_settled = true;
             for (one, next) in order.iter().zip(order.iter().cycle().skip(1)).filter(|(one, next)| one != next) {
-                if rect(turns[*one]).gap(rect(turns[*next])) < 4.0 {
+                // Cards must not pass each other, and the two ends of a tight group must not push each other inward.
+                let ahead = turns[*next] - turns[*one] + if *next == order[0] { 1.0 } else { 0.0 };
+                if ahead < 0.0 || ahead < 0.5 && rect(turns[*one]).gap(rect(turns[*next])) < 4.0 {
                     turns[*one] -= STEP;
                     turns[*next] += STEP;
                     is_settled = false;
@@ -130,10 +132,10 @@ impl Ring {
             let (at, key) = (circle.at(*position, 0.0), format!("ring/node/{}", id.0));
             let mut item = Item::new(&key, Rect { centre: at, width: 12.0, height: 12.0 });
             item.subject = Some(Subject::Node(*id));
+            canvas.set_port(*id, at);
             if let Some(card) = cards.get(index) {
                 item.shapes.push(Shape::line(&[at, card.edge_toward(at)], Ink::LineStrong, 1.0));
                 canvas.place(*id, *card);
-                canvas.set_port(*id, at);
             } else {
                 let centres = [18.0, -18.0].map(|out| circle.at(*position, out)).into();
                 canvas.float(&format!("{key}/label"), (*id).into(), centres, false);
@@ -154,6 +156,8 @@ impl Ring {
     }
 
     fn paint_keys(&self, canvas: &mut Canvas<'_>, circle: Circle) {
+        // A single key leaves room for an arrow between the nodes around it.
+        let clearance = if self.keys.len() == 1 && !self.chords.is_empty() { 26.0 } else { 10.0 };
         for (index, (position, chip)) in self.keys.iter().enumerate() {
             let (at, key) = (circle.at(*position, 0.0), format!("ring/key/{index}"));
             let mut item = Item::new(&format!("{key}/dot"), Rect { centre: at, width: 8.0, height: 8.0 });
@@ -163,7 +167,7 @@ impl Ring {
             item.title = Some(chip.describe(canvas));
             canvas.add(Layer::Content, item);
             let (size, direction) = (chip.rect_at(canvas, at, f64::MAX), on_circle(turn(*position)));
-            let depth = (direction.x * size.width).abs() / 2.0 + (direction.y * size.height).abs() / 2.0 + 10.0;
+            let depth = (direction.x * size.width).abs() / 2.0 + (direction.y * size.height).abs() / 2.0 + clearance;
             let shifts = [(0.0, 0.0), (0.0, 14.0), (0.0, -14.0), (25.0, 0.0), (0.0, 28.0), (0.0, -28.0), (50.0, 0.0)];
             let centre = |(inward, along): (f64, f64)| {
                 circle.at_turn(turn(*position) + along / circle.radius / core::f64::consts::TAU, -depth - inward)
@@ -178,7 +182,7 @@ impl Ring {
         for (from, to, stroke, label) in self.chords.iter().filter(|(from, to, ..)| from != to) {
             let (start, end) = (circle.at(*from, 0.0), circle.at(*to, 0.0));
             let span = length(end.x - start.x, end.y - start.y);
-            let control = start.toward(end, 0.5).toward(circle.centre, (0.9 * span / circle.radius).min(0.45));
+            let control = start.toward(end, 0.5).toward(circle.centre, (0.5 * span / circle.radius).min(0.45));
             let clear =
                 |point: Point| point.toward(control, 7.0 / length(control.x - point.x, control.y - point.y).max(7.0));
             let (curve, key) = (quadratic(clear(start), control, clear(end)), format!("ring/chord/{from}/{to}"));

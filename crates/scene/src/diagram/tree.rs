@@ -241,7 +241,8 @@ impl Tree {
             [rect.bottom() + 10.0, rect.top() - 10.0].map(|y| Point { y, ..rect.centre }).into()
         } else {
             let inside = [rect.top() + 10.0, rect.bottom() - 10.0].map(|y| Point { x: rect.left() + half, y });
-            [&[Point { x: rect.left() - half, y: rect.centre.y - 9.0 }][..], &inside].concat()
+            let before = |away: f64| [-9.0, 9.0].map(|y| Point { x: rect.left() - half - away, y: rect.centre.y + y });
+            [inside, before(0.0), before(20.0), before(40.0), before(60.0)].concat()
         };
         canvas.float(&format!("{key}/label"), chip, centres, true);
     }

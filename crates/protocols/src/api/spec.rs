@@ -6,7 +6,7 @@ use crate::api::message_style::StyledMessage;
 pub use crate::api::metadata::{ConsensusProperty, MutantInfo, Property};
 pub use crate::api::names::{Group, Names, names_of, parse_process, process_name};
 use crate::api::oracle::{FinalState, OracleError};
-use crate::api::settings::SettingNotes;
+use crate::api::settings::{ChosenIds, SettingNotes};
 use crate::api::words::Words;
 use consistory_checks::{Call, Object, Value};
 use consistory_kernel::{
@@ -155,6 +155,14 @@ pub trait Spec: Render + Protocol<Op: ClientOp> {
 
     /// Records the directives of a setup that have no effect, or whose value is replaced by another.
     fn directive_notes(_setup: &Setup<Self>, _notes: &mut SettingNotes) {}
+
+    /// Returns the identifiers that the user has chosen for the nodes, if the protocol allows that. It then has the
+    /// parameter `ids`, a list that also determines the number of nodes.
+    fn chosen_ids(_config: &Self::Config) -> Option<ChosenIds> {
+        None
+    }
+    /// Stores the value of the parameter `ids`: distinct identifiers, or none.
+    fn choose_ids(_config: &mut Self::Config, _ids: Vec<u32>) {}
 
     /// Returns the names of the nodes. Each role is a row of the cluster view.
     fn names(nodes: u16, _config: &Self::Config) -> Names {

@@ -1,7 +1,7 @@
 //! Reads and sets parameters by name: those common to all runs, and the protocol's own.
 
 use crate::error::SessionError;
-use crate::scenario::rules;
+use crate::scenario::{node_ids, rules};
 use consistory_kernel::{AnyWorld, Choice, Edit, Latency, MS, PPM, ParameterKind, Ppm, Setting, Time};
 use consistory_protocols::api::notation::{
     duration_text, latency_text, parse_duration, parse_latency, parse_latency_override, parse_range, parse_ratio,
@@ -112,6 +112,7 @@ pub fn set(setup: &mut AnySetup, name: &str, value: &str) -> Result<(), SessionE
         "loss" => setup.network.loss = parse_ratio(value).ok_or_else(|| bad("expected.ratio"))?,
         "duplicate" => setup.network.duplicate = parse_ratio(value).ok_or_else(|| bad("expected.ratio"))?,
         "reorder" => setup.network.reorder = parse_ratio(value).ok_or_else(|| bad("expected.ratio"))?,
+        node_ids::NAME if has_ids(setup.spec) => node_ids::set(setup, value)?,
         "mutant" => rules::set(setup, value)?,
         "client_retry" => setup.policy.retry_after = parse_timeout(value).ok_or_else(|| bad("expected.duration"))?,
         "client_give_up" => {
@@ -129,10 +130,15 @@ pub fn set(setup: &mut AnySetup, name: &str, value: &str) -> Result<(), SessionE
 pub(crate) fn has_parameter(spec: &'static AnySpec, name: &str) -> bool {
     COMMON.contains(&name)
         || counts_nodes(spec, name)
+        || name == node_ids::NAME && has_ids(spec)
         || spec.parameters().iter().any(|parameter| parameter.name == name)
 }
 
-/// Applies overrides to the parameters and rules before the run starts.
+fn has_ids(spec: &'static AnySpec) -> bool {
+    node_ids::text(&spec.defaults()).is_some()
+}
+
+/// Applies overrides to the parameters and rules before the run starts, and checks that the parameters fit together.
 pub(crate) fn replace(setup: &mut AnySetup, overrides: &Overrides) -> Result<(), SessionError> {
     for (name, value) in &overrides.settings {
         set(setup, name, value)?;
@@ -140,7 +146,7 @@ pub(crate) fn replace(setup: &mut AnySetup, overrides: &Overrides) -> Result<(),
     for id in &overrides.mutants {
         rules::set(setup, id)?;
     }
-    Ok(())
+    node_ids::check(setup)
 }
 
 /// Returns the edit that changes a parameter while the run is in progress.
@@ -152,6 +158,7 @@ pub fn live_edit(spec: &'static AnySpec, name: &str, value: &str) -> Result<Edit
         "duplicate" => Ok(Edit::Duplication(parse_ratio(value).ok_or_else(|| bad("expected.ratio"))?)),
         "reorder" => Ok(Edit::Reordering(parse_ratio(value).ok_or_else(|| bad("expected.ratio"))?)),
         _ if counts_nodes(spec, name) => Err(fixed_parameter(name)),
+        node_ids::NAME if has_ids(spec) => Err(fixed_parameter(name)),
         "clients" | "seed" | "client_retry" | "client_give_up" => Err(fixed_parameter(name)),
         _ => {
             let (number, setting) = parse_protocol_parameter(spec, name, value)?;
@@ -215,6 +222,7 @@ fn known_names(spec: &'static AnySpec) -> String {
         .into_iter()
         .chain((spec.staff > 0).then_some("servers"))
         .chain(protocol_parameters)
+        .chain(has_ids(spec).then_some(node_ids::NAME))
         .collect::<Vec<_>>()
         .join(", ")
 }
@@ -258,6 +266,7 @@ pub(crate) fn values(setup: &AnySetup) -> Vec<(&'static str, String)> {
         protocol_parameters
             .map(|parameter| (parameter.name, value_text(parameter.kind, &parameter.get(&setup.config)))),
     );
+    values.extend(node_ids::text(setup).map(|text| (node_ids::NAME, text)));
     values
 }
 
@@ -301,6 +310,12 @@ pub fn describe(setup: &AnySetup, world: &AnyWorld) -> Vec<ParameterInfo> {
         fixed("client_retry", "parameter.client_retry", timeout_type.clone()),
         fixed("client_give_up", "parameter.client_give_up", timeout_type),
     ]);
+    // A list is entered as free text, like a distribution. It follows the number of nodes, which it overrides.
+    if has_ids(setup.spec) {
+        let after_size = infos.iter().position(|info| info.name == size).map_or(0, |index| index + 1);
+        infos.insert(after_size, fixed(node_ids::NAME, "parameter.ids", ParameterType::Latency));
+        infos.retain(|info| info.name != size || !node_ids::are_chosen(setup));
+    }
     infos.retain(|info| setup.spec.has_clients() || !info.name.starts_with("client"));
     infos
 }
@@ -352,7 +367,7 @@ fn out_of_range(name: &str, value: &str, low: u16, high: u16) -> SessionError {
     SessionError::new(text.with("limits", Arg::Plain(format!("{low} – {high}"))))
 }
 
-fn bad_value(name: &str, value: &str, expected: &'static str) -> SessionError {
+pub(super) fn bad_value(name: &str, value: &str, expected: &'static str) -> SessionError {
     let text = Text::key("problem.parameter.value").with("name", Arg::Plain(name.to_owned()));
     let text = text.with("value", Arg::Plain(value.to_owned()));
     SessionError::new(text.with("expected", Arg::Word(expected)))

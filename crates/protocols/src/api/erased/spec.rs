@@ -3,6 +3,7 @@
 use super::{AnyParameter, AnySetup, Erased, downcast};
 use crate::api::diagram::DiagramContext;
 use crate::api::message_style::{MessageStyle, StyledMessage};
+use crate::api::settings::ChosenIds;
 use crate::api::words::Words;
 use crate::{ClientOp, EpochName, FailureModel, Glyph, MutantInfo, Names, Property, Spec};
 use consistory_checks::{Call, Object, Value};
@@ -181,6 +182,14 @@ pub trait DynSpec: Sync {
     fn setting(&self, config: &dyn Any, number: u8) -> Setting;
     /// See [`AnyParameter::set`].
     fn with_setting(&self, config: &dyn Any, number: u8, setting: &Setting) -> Option<Rc<dyn Any>>;
+    /// See [`Spec::chosen_ids`].
+    fn chosen_ids(&self, _config: &dyn Any) -> Option<ChosenIds> {
+        None
+    }
+    /// Returns the configuration after [`Spec::choose_ids`].
+    fn with_chosen_ids(&self, _config: &dyn Any, _ids: Vec<u32>) -> Option<Rc<dyn Any>> {
+        None
+    }
     /// See [`Spec::names`].
     fn names(&self, nodes: u16, config: &dyn Any) -> Names;
     /// See [`Spec::parse_directive`].
@@ -258,6 +267,16 @@ impl<P: Spec> DynSpec for Erased<P> {
     fn with_setting(&self, config: &dyn Any, number: u8, setting: &Setting) -> Option<Rc<dyn Any>> {
         let mut config = downcast::<P::Config>(config).clone();
         if P::PARAMETERS[usize::from(number)].set(&mut config, setting) { Some(Rc::new(config)) } else { None }
+    }
+
+    fn chosen_ids(&self, config: &dyn Any) -> Option<ChosenIds> {
+        P::chosen_ids(downcast(config))
+    }
+
+    fn with_chosen_ids(&self, config: &dyn Any, ids: Vec<u32>) -> Option<Rc<dyn Any>> {
+        let mut config = downcast::<P::Config>(config).clone();
+        P::choose_ids(&mut config, ids);
+        Some(Rc::new(config))
     }
 
     fn names(&self, nodes: u16, config: &dyn Any) -> Names {

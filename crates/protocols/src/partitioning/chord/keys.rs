@@ -27,10 +27,8 @@ impl Node {
         if !self.is_member() {
             return cx.reply(client, serial, Response::Redirect(None));
         }
-        cx.note(
-            "chord.hashes",
-            &[("key", op.key().fact()), ("place", Fact::count(super::degrees(dht::key_position(op.key()))))],
-        );
+        let (note, place) = cx.config().note_at(dht::key_position(op.key()), "chord.hashes", "chord.hashes_id");
+        cx.note(note, &[("key", op.key().fact()), place]);
         let purpose = match op {
             Op::Read(key) => Purpose::Get(key, (client, serial)),
             Op::Write(key, value) => Purpose::Put(key, Item { written: cx.now(), value }, Some((client, serial))),

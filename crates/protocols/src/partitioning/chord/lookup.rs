@@ -16,8 +16,10 @@ const ATTEMPTS_MAX: u8 = 4;
 /// A lookup query in flight.
 #[derive(Clone, Debug, Hash)]
 pub struct Query {
-    number: u32,
+    pub(super) number: u32,
     pub(super) position: u32,
+    /// The position as the user sees it.
+    pub(super) shown: Unhashed<u32>,
     /// The originator, followed by each node that has handled the query.
     pub(super) path: SmallVec<[ProcessId; 8]>,
     /// A join query ends at the predecessor, because the joining node needs its successor list.
@@ -27,8 +29,8 @@ pub struct Query {
 /// A forwarded query that has not been acknowledged.
 #[derive(Clone, Debug, Hash)]
 pub(super) struct Hop {
-    query: Query,
-    to: ProcessId,
+    pub(super) query: Query,
+    pub(super) to: ProcessId,
     /// The next hops that have already timed out.
     unresponsive: Vec<ProcessId>,
     deadline: Time,
@@ -57,13 +59,22 @@ impl Purpose {
     pub(super) fn is_requested(self) -> bool {
         matches!(self, Self::Place(_) | Self::Get(..) | Self::Put(_, _, Some(_)))
     }
+
+    /// Returns the position that is looked up, unless it depends on the originator.
+    pub(super) fn target(self) -> Option<u32> {
+        match self {
+            Self::Join | Self::Finger { .. } => None,
+            Self::Place(position) => Some(position),
+            Self::Get(key, _) | Self::Put(key, ..) => Some(dht::key_position(key)),
+        }
+    }
 }
 
 /// The originator's state for a pending lookup.
 #[derive(Clone, Copy, Debug, Hash)]
 pub(super) struct PendingLookup {
     pub(super) purpose: Purpose,
-    started_at: Time,
+    pub(super) started_at: Time,
     attempts: u8,
     deadline: Time,
 }
@@ -86,7 +97,8 @@ impl Node {
             cx.set_timer_after(Timer::PendingLookup, timeout);
         }
         self.pending_lookups.insert(number, PendingLookup { deadline: cx.now() + timeout, ..lookup });
-        let query = Query { number, position, path: smallvec![me], is_join: purpose == Purpose::Join };
+        let shown = Unhashed(cx.config().space.shown(position));
+        let query = Query { number, position, shown, path: smallvec![me], is_join: purpose == Purpose::Join };
         if purpose != Purpose::Join {
             return self.route(cx, query, Vec::new());
         }
@@ -212,14 +224,8 @@ impl Node {
             took: cx.now().saturating_sub(started_at),
         });
         if purpose.is_requested() {
-            cx.note(
-                "chord.found",
-                &[
-                    ("place", Fact::count(super::degrees(position))),
-                    ("owner", Fact::Process(owner)),
-                    ("count", Fact::count(result.path.len() - 1)),
-                ],
-            );
+            let (key, place) = cx.config().note_at(position, "chord.found", "chord.found_id");
+            cx.note(key, &[place, ("owner", Fact::Process(owner)), ("count", Fact::count(result.path.len() - 1))]);
             self.last = Unhashed(Some(Rc::clone(&result)));
         }
         if purpose != Purpose::Join {

@@ -2,8 +2,10 @@
 //!
 //! `ring` implements join, stabilise and rectify. `lookup` routes queries and maintains the finger table. `keys`
 //! stores, replicates and transfers keys. `audit` and `principals` inspect the whole ring for the property checks.
+//! `diagram` draws the identifier circle, with the lookup that `trace` reconstructs.
 
 mod audit;
+mod diagram;
 mod keys;
 mod lookup;
 mod node;
@@ -12,12 +14,13 @@ mod principals;
 pub mod properties;
 mod ring;
 mod spec;
+mod trace;
 mod view;
 
 use crate::api::metadata::mutants;
 use crate::blocks::kv::Key;
 use crate::partitioning::dht;
-use consistory_kernel::{Cx, Event, MS, Parameter, ParameterKind, ProcessId, Protocol, Time, parameters};
+use consistory_kernel::{Cx, Event, Fact, MS, Parameter, ParameterKind, ProcessId, Protocol, Time, parameters};
 use std::rc::Rc;
 
 pub use Chord as Registered;
@@ -47,6 +50,12 @@ pub struct Config {
     timeout: Time,
     /// The ring identifiers of the nodes.
     ids: Rc<dht::NodeIds>,
+    /// The length of identifiers, as set.
+    bits: u32,
+    /// The identifiers that the user chose for the nodes. Empty if they are hashed.
+    chosen_ids: Rc<[u32]>,
+    /// The identifier space in use.
+    space: dht::IdSpace,
     /// The keys that each node starts with, indexed by node id.
     initial_keys: Rc<Vec<Vec<(Key, dht::Item)>>>,
 }
@@ -63,6 +72,9 @@ impl Default for Config {
             fix_fingers: 5_000 * MS,
             timeout: 60 * MS,
             ids: Rc::default(),
+            bits: u32::BITS,
+            chosen_ids: Rc::default(),
+            space: dht::IdSpace::default(),
             initial_keys: Rc::default(),
         }
     }
@@ -92,11 +104,21 @@ impl Config {
     fn is_between(&self, from: ProcessId, node: ProcessId, to: ProcessId) -> bool {
         node != to && self.is_within(from, self.position(node), to)
     }
-}
 
-/// Converts a ring position to degrees for display.
-fn degrees(position: u32) -> u64 {
-    (u64::from(position) * 360) >> 32
+    /// Returns the key of a note about a position, and the fact for that position: `with_id` and the identifier if the
+    /// user sees it in full, and otherwise `released` and the angle in degrees, which released transcripts record.
+    fn note_at(
+        &self,
+        position: u32,
+        released: &'static str,
+        with_id: &'static str,
+    ) -> (&'static str, (&'static str, Fact)) {
+        if self.space.is_shown_in_full() {
+            (with_id, ("id", Fact::count(self.space.id(position))))
+        } else {
+            (released, ("place", Fact::count((u64::from(position) * 360) >> 32)))
+        }
+    }
 }
 
 mutants! { "chord.mutant." {
@@ -130,6 +152,7 @@ impl Protocol for Chord {
         fixed stabilise: ParameterKind::Duration(10 * MS, 600_000 * MS),
         live fix_fingers: ParameterKind::Duration(10 * MS, 600_000 * MS),
         fixed timeout: ParameterKind::Duration(MS, 60_000 * MS),
+        fixed bits in "dht.parameter.": ParameterKind::Number(1, 32),
     } };
     const IS_OPEN: bool = true;
     const FAREWELL: Option<node::Timer> = Some(node::Timer::Leave);
@@ -139,7 +162,9 @@ impl Protocol for Chord {
     }
 
     fn derive(config: &mut Config, nodes: u16, seed: u64) {
-        config.ids = Rc::new(dht::NodeIds::new(nodes, config.spare, seed));
+        let mut ids = dht::NodeIds::new(nodes, config.spare, seed);
+        config.space = ids.assign(config.bits, &config.chosen_ids);
+        config.ids = Rc::new(ids);
         let mut initial_keys = vec![Vec::new(); nodes.into()];
         for (value, key) in (1..).zip((1..=config.keys).filter_map(|number| Key::parse(&format!("k{number}")))) {
             for holder in config

@@ -63,6 +63,8 @@ pub enum Message {
         /// Whether the receiver is not the successor, and keeps the keys only in case that node leaves too.
         is_backup: bool,
     },
+    /// A scenario command to look up this identifier.
+    LookupId(u32),
 }
 
 /// The timers of a node.
@@ -200,6 +202,10 @@ impl Node {
     fn on_message(&mut self, cx: &mut Cx<'_, Chord>, from: ProcessId, message: Message) {
         match message {
             Message::Lookup => self.queued_lookups += 1,
+            Message::LookupId(id) => {
+                let position = cx.config().space.target(cx, id);
+                self.start_lookup(cx, Purpose::Place(position));
+            }
             Message::Ack { hop } => {
                 self.hops.remove(&hop);
                 if self.hops.is_empty() {

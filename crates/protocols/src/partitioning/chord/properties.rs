@@ -7,6 +7,7 @@ use super::node::MonitorEvent;
 use super::principals::Principals;
 use super::{Chord, Config, audit};
 use crate::api::metadata::properties;
+use crate::blocks::applied_log::Unhashed;
 use crate::blocks::kv::Key;
 use crate::blocks::numbers::saturating_u32;
 use crate::blocks::statistics::TimeSeries;
@@ -66,6 +67,7 @@ pub struct Monitor {
     /// The acknowledged keys, each with the interval in which its last replica vanished. It may still be in flight.
     pub(super) acknowledged: Map<Key, (Item, Option<Interval>)>,
     pub(super) lost: u64,
+    pub(super) last_lost: Unhashed<Option<Key>>,
     pub(super) moved: u64,
     pub(super) lookups: LookupStats,
     pub(super) incorrect_nodes: TimeSeries,
@@ -225,6 +227,9 @@ impl Monitor {
             lost_since.extend(lost.map(|(earliest, _)| earliest));
             if missing.is_some() {
                 self.unaudited = Some((observation.time, 0));
+            }
+            if lost.is_some() {
+                self.last_lost = Unhashed(Some(*key));
             }
             lost.is_none()
         });

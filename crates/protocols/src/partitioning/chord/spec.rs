@@ -5,7 +5,7 @@ use super::{Chord, Config, Mutant, oracle, properties};
 use crate::api::metadata::folder;
 use crate::api::metrics::LiveMetric;
 use crate::api::oracle::{FinalState, OracleError};
-use crate::api::settings::SettingNotes;
+use crate::api::settings::{ChosenIds, SettingNotes};
 use crate::api::spec::{FailureModel, MetricInfo, MutantInfo, Names, Property, Spec, names_of};
 use crate::blocks::kv::Key;
 use crate::blocks::why::{alive, is_timely};
@@ -49,10 +49,20 @@ impl Spec for Chord {
             notes.adjust("successors", "chord.setting.successors");
         }
         dht::note_spare_limit(node_count, config.spare, notes);
+        dht::note_id_limits(node_count, config.bits, &config.chosen_ids, notes);
     }
 
-    fn order(words: &[&str], _: Names) -> Option<(Recipients, Message)> {
-        Some((dht::parse_command(words)?, Message::Lookup))
+    fn chosen_ids(config: &Config) -> Option<ChosenIds> {
+        Some(ChosenIds::new(config.chosen_ids.to_vec(), config.bits))
+    }
+
+    fn choose_ids(config: &mut Config, ids: Vec<u32>) {
+        config.chosen_ids = ids.into();
+    }
+
+    fn order(words: &[&str], names: Names) -> Option<(Recipients, Message)> {
+        let chosen = dht::parse_lookup(words, names).map(|(node, id)| (node, Message::LookupId(id)));
+        chosen.or_else(|| Some((dht::parse_command(words)?, Message::Lookup)))
     }
 
     fn place(world: &World<Self>) -> Placement {
@@ -70,13 +80,21 @@ impl Spec for Chord {
         alive(world).filter_map(|(id, node)| Some((id, *node.successors.first()?))).collect()
     }
 
-    /// Supports `ideal`, `successor n1 n4` and `stores n1 x`.
+    /// Supports `ideal`, `successor n1 n4`, `fingers n2 14 14 14 21 32 42` and `stores n1 x`.
     fn condition(world: &World<Self>, words: &[&str]) -> Option<bool> {
         let id = |name| names_of(world).parse(0, name);
         Some(match *words {
             ["ideal"] => world.monitor().ideal_since.is_some(),
             ["successor", name, next] => {
                 world.node(id(name)?).and_then(|node| node.successors.first()) == Some(&id(next)?)
+            }
+            ["fingers", name, ref expected @ ..] if !expected.is_empty() => {
+                let expected: Vec<u32> = expected.iter().map(|id| id.parse().ok()).collect::<Option<_>>()?;
+                let (config, space) = (world.config(), world.config().space);
+                world.node(id(name)?).is_some_and(|node| {
+                    let fingers = &node.fingers[(u32::BITS - space.bits) as usize..];
+                    fingers.iter().map(|finger| space.id(config.position(*finger))).eq(expected)
+                })
             }
             ["stores", name, key] => {
                 let key = Key::parse(key)?;

@@ -2,7 +2,8 @@
 
 use super::keys::Replica;
 use super::node::{Message, Node, Timer};
-use super::{Chord, degrees};
+use super::{Chord, diagram};
+use crate::api::diagram::DiagramContext;
 use crate::api::message_style::StyledMessage;
 use crate::api::metadata::messages;
 use crate::api::metrics;
@@ -12,7 +13,8 @@ use crate::blocks::kv::Key;
 use crate::blocks::numbers::{round_to_u64, saturating_u32};
 use crate::blocks::why::{explain_pending, explanation, names, node_text, number, obstacles};
 use crate::partitioning::dht;
-use consistory_kernel::{ProcessId, Time, World};
+use consistory_kernel::{ProcessId, Time, Violation, World};
+use consistory_scene::diagram::{Alert, Diagram};
 use consistory_scene::{
     Arg, Board, Card, Cell, Curve, Emphasis, Explanation, Field, LineStyle, Metric, NodeStyle, Plot, Sign, Strip,
     Subject, Text, Tone, Widget,
@@ -32,6 +34,7 @@ messages! { Message, bytes Message::size, {
     Done = "Done" hollow 'D' Square "chord.says.done",
     Keys = "Keys" filled 'K' Square "chord.says.keys",
     HandOver = "HandOver" filled 'H' Square "chord.says.hand_over",
+    LookupId = "LookupId" filled 'I' Hexagon "dht.says.lookup_id",
 } }
 
 impl Message {
@@ -66,7 +69,7 @@ impl Render for Chord {
         };
         let role = dht::LOOKS[usize::from(Self::look_of(world, id, node))].says;
         Card {
-            badge: Text::plain(format!("{}°", degrees(world.config().position(id)))),
+            badge: Text::plain(shown_id(world, id).to_string()),
             timer: timer_arc(world, id, Timer::Stabilise, "chord.timer"),
             strip: Some(Strip::set("chord.cells", node.keys.iter().map(cell))),
             ties: fingers(id, node),
@@ -94,12 +97,23 @@ impl Render for Chord {
         )
     }
 
+    fn diagram(cx: &DiagramContext<'_, Self>) -> Option<Diagram> {
+        Some(diagram::diagram(cx))
+    }
+
+    fn message_label(_: &World<Self>, message: &Message) -> Option<Text> {
+        diagram::message_label(message)
+    }
+
+    fn violation(world: &World<Self>, violation: &Violation) -> Option<Alert> {
+        diagram::violation(world, violation)
+    }
+
     fn message_fields(message: &Message) -> Vec<Field> {
         match message {
-            Message::FindSuccessor { query, .. } | Message::Found { query, .. } => vec![
-                field("chord.says.place", format!("{}°", degrees(query.position))),
-                listed("chord.says.path", &query.path),
-            ],
+            Message::FindSuccessor { query, .. } | Message::Found { query, .. } => {
+                vec![field("chord.says.place", query.shown.0), listed("chord.says.path", &query.path)]
+            }
             Message::Neighbours { predecessor, successors } | Message::Goodbye { predecessor, successors } => {
                 vec![listed("chord.says.before", predecessor.as_slice()), listed("chord.next", successors)]
             }
@@ -140,7 +154,7 @@ impl Render for Chord {
             Subject::Entry(..) => Vec::new(),
             Subject::Node(id) => {
                 let Some(node) = world.node(id) else { return Vec::new() };
-                let at = |id| number(degrees(world.config().position(id)));
+                let at = |id| number(shown_id(world, id));
                 let claim = match node.predecessor {
                     Some(before) => node_text("chord.why.owns", id).with("from", at(before)).with("to", at(id)),
                     None => node_text("chord.why.owns_none", id),
@@ -154,6 +168,10 @@ impl Render for Chord {
             }
         }
     }
+}
+
+fn shown_id(world: &World<Chord>, id: ProcessId) -> u32 {
+    world.config().space.shown(world.config().position(id))
 }
 
 fn fingers(id: ProcessId, node: &Node) -> Vec<ProcessId> {
@@ -176,7 +194,7 @@ fn lookup_plot(world: &World<Chord>) -> Option<Widget> {
         (round_to_u64(500.0 + 480.0 * at.x), round_to_u64(500.0 + 480.0 * at.y))
     };
     let says = node_text("chord.says.chords", last.found?)
-        .with("place", number(degrees(last.place)))
+        .with("place", number(world.config().space.shown(last.place)))
         .with("nodes", names(world, &last.path));
     let mut plot = Plot { is_square: true, ..Plot::new(says) };
     plot.lines.push((LineStyle::Thin, Tone::Muted, (0..=64_u32).map(|step| point(step << 26)).collect()));

@@ -38,8 +38,10 @@ chord.creates: { en: "%{node} finds no ring and creates one", zh: "%{node} 找�
 chord.adopts: { en: "%{node} adopts a closer successor: %{next}", zh: "%{node} 有了更近的后继：%{next}" }
 chord.drops: { en: "%{node} drops its successor %{next}", zh: "%{node} 移除后继 %{next}" }
 chord.stranded: { en: "%{node} has no successor left and must rejoin", zh: "%{node} 已没有后继，只能重新加入" }
-chord.found: { en: "%{node} learns that %{place}° belongs to %{owner}; hops: %{count}", zh: "%{node} 得知 %{place}° 属于 %{owner}；跳数：%{count}" }
-chord.hashes: { en: "%{node} hashes %{key} to %{place}° on the ring", zh: "%{node} 把 %{key} 哈希到环上的 %{place}°" }
+chord.found: { en: "%{node} learns that the key belongs to %{owner}; hops: %{count}", zh: "%{node} 得知该键属于 %{owner}；跳数：%{count}" }
+chord.hashes: { en: "%{node} hashes %{key} to an identifier on the ring", zh: "%{node} 把 %{key} 哈希为环上的标识符" }
+chord.found_id: { en: "%{node} learns that key %{id} belongs to %{owner}; hops: %{count}", zh: "%{node} 得知键 %{id} 属于 %{owner}；跳数：%{count}" }
+chord.hashes_id: { en: "%{node} hashes %{key} to the identifier %{id}", zh: "%{node} 把 %{key} 哈希为标识符 %{id}" }
 chord.stored: { en: "%{node} learns that all replicas of %{key} are stored", zh: "%{node} 得知 %{key} 的所有副本都已保存" }
 chord.receives: { en: "%{node} receives keys from %{from}: %{count}", zh: "%{node} 从 %{from} 接收了 %{count} 个键" }
 chord.says.moved: { en: "Replicas moved", zh: "迁移的副本数" }
@@ -62,21 +64,54 @@ chord.cells: { en: "The keys on this node. Solid: it is the owner. Dashed: a rep
 chord.next: { en: "successor", zh: "后继" }
 chord.says.before: { en: "predecessor", zh: "前驱" }
 chord.says.fingers: { en: "finger table", zh: "指针表" }
-chord.says.place: { en: "position", zh: "位置" }
+chord.says.place: { en: "identifier", zh: "标识符" }
 chord.says.path: { en: "route so far", zh: "已走过的路径" }
 chord.says.curve: { en: "Nodes with incorrect neighbours", zh: "邻居信息有误的节点" }
 chord.says.chart: { en: "Lookups by hop count. Dashed: ½ log₂ N = %{mean}, the approximate mean predicted by the paper.", zh: "各跳数的查找次数。虚线：½ log₂ N = %{mean}，即论文预期的大致均值。" }
 chord.says.board: { en: "A key belongs to its successor, the next node clockwise. Select a node to see its finger table.", zh: "键属于它的后继，即顺时针方向的下一个节点。选中节点可查看它的指针表。" }
-chord.why.owns: { en: "%{node} owns the keys from %{from}° to %{to}°", zh: "%{node} 拥有 %{from}° 到 %{to}° 的键" }
+chord.why.owns: { en: "%{node} owns the keys in (%{from}, %{to}]", zh: "%{node} 拥有 区间 (%{from}, %{to}] 内的键" }
 chord.why.owns_none: { en: "%{node} has no known predecessor and owns no keys", zh: "%{node} 不知道前驱，不拥有任何键" }
 chord.why.rule: { en: "A node owns the range from its predecessor up to itself.", zh: "节点拥有环上从前驱到自己的区间。" }
-chord.says.chords: { en: "The last lookup, for %{place}° (green), was routed via %{nodes}. The owner is %{node}.", zh: "最近一次查找的目标是 %{place}°（绿色），途经 %{nodes}。所有者是 %{node}。" }
+chord.says.chords: { en: "The last lookup, for key %{place} (green), was routed via %{nodes}. The owner is %{node}.", zh: "最近一次查找的目标是键 %{place}（绿色），途经 %{nodes}。所有者是 %{node}。" }
+
+# Diagram
+chord.diagram.named: { en: "%{node} (%{id})", zh: "%{node} (%{id})" }
+chord.diagram.table: { en: "Finger table of %{node}", zh: "%{node} 的指针表" }
+chord.diagram.start: { en: "start", zh: "起点" }
+chord.diagram.node: { en: "node (id)", zh: "节点 (ID)" }
+chord.diagram.no_table: { en: "not in the ring", zh: "不在环上" }
+chord.diagram.successors: { en: "successors:", zh: "后继：" }
+chord.diagram.keys: { en: "stores:", zh: "保存的键：" }
+chord.diagram.stored_on: { en: "replicas of %{key}:", zh: "%{key} 的副本：" }
+chord.diagram.predecessor: { en: "predecessor:", zh: "前驱：" }
+chord.diagram.unknown: { en: "unknown", zh: "未知" }
+chord.diagram.none: { en: "none", zh: "无" }
+chord.diagram.scarce: { en: "%{key}: %{count}/%{wanted} replicas", zh: "%{key}：%{count}/%{wanted} 副本" }
+chord.diagram.replicas: { en: "%{key} has the identifier %{id}; replicas: %{count}", zh: "%{key} 的标识符为 %{id}；副本数：%{count}" }
+chord.diagram.owns: { en: "%{node} owns the keys in (%{from}, %{to}], the green arc. The dashed arrows are its fingers.", zh: "%{node} 拥有区间 (%{from}, %{to}]（绿色弧）内的键，虚线箭头是它的指针。" }
+chord.diagram.owns_replicated: { en: "%{node} owns the keys in (%{from}, %{to}], the green arc. The dashed arrows are its fingers. Replicas of every key: %{count}.", zh: "%{node} 拥有区间 (%{from}, %{to}]（绿色弧）内的键，虚线箭头是它的指针。每个键的副本数：%{count}。" }
+chord.diagram.repairing: { en: "All successor pointers (arrows) are correct, such as %{node} → %{successor}. Other neighbours or replicas are still being repaired.", zh: "所有后继指针（箭头）都已正确，例如 %{node} → %{successor}。其他邻居信息或副本仍在修复中。" }
+chord.diagram.outside: { en: "%{node} is not in the ring, so it owns no keys.", zh: "%{node} 不在环上，因此不拥有任何键。" }
+chord.diagram.forwards: { en: "Of the fingers of %{node}, %{next} is the closest before key %{key}, so it is the next hop.", zh: "在 %{node} 的指针中，%{next} 位于键 %{key} 之前且离它最近，因此是下一跳。" }
+chord.diagram.forwards_to_successor: { en: "%{node} knows no node closer before key %{key} than %{next}, so that is the next hop.", zh: "在 %{node} 已知的节点中，%{next} 位于键 %{key} 之前且离它最近，因此是下一跳。" }
+chord.diagram.concludes: { en: "Key %{key} lies between %{node} and its successor %{next}, so that successor owns it.", zh: "键 %{key} 位于 %{node} 与其后继 %{next} 之间，因此属于该后继。" }
+chord.diagram.found: { en: "Key %{key} belongs to %{next}, the first node clockwise. Hops to its predecessor: %{hops}.", zh: "键 %{key} 属于顺时针方向的第一个节点 %{next}。到达其前驱的跳数：%{hops}。" }
+chord.diagram.outdated: { en: "The lookup for key %{key} ended at %{node}, but the first live node clockwise is now %{next}.", zh: "对键 %{key} 的查找终止于 %{node}，但现在顺时针方向的第一个在线节点是 %{next}。" }
+chord.diagram.waits: { en: "%{node} has no result for key %{key} yet, and will retry after a timeout.", zh: "%{node} 尚未得到键 %{key} 的查找结果，超时后将重试。" }
+chord.diagram.skips: { en: "Arrows are successor pointers. That of %{node} leads to %{successor} and skips %{next}, until stabilisation corrects it.", zh: "箭头是后继指针。%{node} 的指针指向 %{successor}，跳过了 %{next}，有待稳定化纠正。" }
+chord.diagram.dead_successor: { en: "Arrows are successor pointers. That of %{node} leads to %{successor}, which is not in the ring; the next live node is %{next}.", zh: "箭头是后继指针。%{node} 的指针指向已不在环上的 %{successor}；下一个在线节点是 %{next}。" }
+chord.diagram.found_label: { en: "Found(%{node})", zh: "Found(%{node})" }
+chord.diagram.neighbours_label: { en: "predecessor = %{node}", zh: "前驱 = %{node}" }
+chord.diagram.split: { en: "the successor pointers from %{node} form a second ring, or circle the ring twice.", zh: "从 %{node} 出发的后继指针形成了第二个环，或绕环两圈。" }
+chord.diagram.dead_end: { en: "%{node} is cut off: its successor list (%{successors}) has no live node.", zh: "%{node} 脱离了环：其后继列表（%{successors}）中没有在线节点。" }
+chord.diagram.wrong_owner: { en: "a lookup for key %{key} ended at %{found}, but %{owner} owns it.", zh: "对键 %{key} 的查找终止于 %{found}，但它属于 %{owner}。" }
+chord.diagram.lost: { en: "%{key} was acknowledged, but neither its owner %{node} nor any other node has it.", zh: "%{key} 已被确认，但其所有者 %{node} 和其他节点都没有它。" }
 
 # Key lookup and replication
 chord.path-of-a-key.title: { en: "Key lookup and replication", zh: "键的查找与复制" }
 chord.path-of-a-key.summary: { en: "A key is hashed, stored on its successor, replicated and then looked up from another node.", zh: "键经哈希后保存到其后继上并被复制，随后由另一个节点查找。" }
 chord.path-of-a-key.hint: { en: "Select a node to see its finger table. Crash the owner of pear, and read it again.", zh: "选中节点查看它的指针表。让 pear 的所有者崩溃，再读一次。" }
-chord.path-of-a-key.say.hash: { en: "n5 hashes pear to 237° on the ring. It does not know the owner, so it asks the closest preceding node in its finger table.", zh: "n5 把 pear 哈希到环上的 237°。它不知道所有者是谁，于是询问指针表（finger table）中位于该位置之前的最近节点。" }
+chord.path-of-a-key.say.hash: { en: "n5 hashes pear to the identifier 168. It does not know the owner, so it asks the closest preceding node in its finger table.", zh: "n5 把 pear 哈希为标识符 168。它不知道所有者是谁，于是询问指针表（finger table）中位于该位置之前的最近节点。" }
 chord.path-of-a-key.say.owner: { en: "A key belongs to its successor, the next node clockwise. For pear, that is n2.", zh: "键属于它的后继，即顺时针方向的下一个节点。pear 的后继是 n2。" }
 chord.path-of-a-key.say.store: { en: "n2 stores pear, and its successors n5 and n6 store replicas.", zh: "n2 保存 pear，它的后继 n5 和 n6 保存副本。" }
 chord.path-of-a-key.say.query: { en: "n4 has never seen pear. It computes the same hash and finds the same owner.", zh: "n4 从未见过 pear。它算出同样的哈希，找到同一个所有者。" }
@@ -114,3 +149,12 @@ chord.churn.summary: { en: "A quarter of the nodes fail at once, and lookups slo
 chord.churn.hint: { en: "In Parameters, shorten the successor list to 2.", zh: "在“参数”中把后继列表缩短为 2。" }
 chord.churn.say.limp: { en: "All 200 lookups during the repair found the live owner, in 3.3 hops on average. Each failed node on the route cost a timeout.", zh: "修复期间的 200 次查找都找到了在线的所有者，平均 3.3 跳。但途中每遇到一个故障节点，就要等待一次超时。" }
 chord.churn.say.end: { en: "The ring is repaired and no key is lost, because every list of six successors contained a live node.", zh: "环已修复，没有键丢失，因为每个含六个后继的列表中都有在线节点。" }
+
+# The paper's example
+chord.finger-table.title: { en: "Finger table: the paper's example", zh: "指针表：论文中的例子" }
+chord.finger-table.summary: { en: "On a ring of ten nodes with 6-bit identifiers, node 8 looks up key 54.", zh: "在标识符为 6 位的十节点环上，节点 8 查找键 54。" }
+chord.finger-table.hint: { en: "Select a node and check its finger table by hand. In Parameters, enter your own identifiers.", zh: "选中一个节点，手工验算它的指针表。在“参数”中输入自己的标识符。" }
+chord.finger-table.say.first: { en: "n2 has the identifier 8 and looks up key 54. Its fingers are the successors of 8 + 1, 8 + 2, …, 8 + 32. The last one before 54 is 42.", zh: "n2 的标识符是 8，它要查找键 54。它的指针是 8 + 1、8 + 2……8 + 32 的后继，其中 54 之前的最后一个是 42。" }
+chord.finger-table.say.second: { en: "n7 (42) applies the same rule. Its fingers 1 and 14 lie beyond the key, so it forwards the query to 51.", zh: "n7（42）采用同样的规则。它的指针 1 和 14 已越过该键，于是把查询转发给 51。" }
+chord.finger-table.say.last: { en: "Key 54 lies between n9 (51) and its successor n10 (56), so the search is over.", zh: "键 54 位于 n9（51）与其后继 n10（56）之间，查找到此结束。" }
+chord.finger-table.say.end: { en: "n10 owns key 54. The fingers reached its predecessor in two hops, where successor pointers alone would need seven.", zh: "键 54 属于 n10。借助指针表，两跳就到达了它的前驱；只用后继指针则需要七跳。" }

@@ -1,18 +1,23 @@
 //! Code shared by the distributed hash tables, Chord and Kademlia: identifiers, stored items and lookup statistics.
 
+pub(crate) mod diagram;
+mod ids;
 pub(crate) mod oracle;
 pub(crate) mod uptime;
 
 use crate::api::settings::SettingNotes;
-use crate::api::spec::{Spec, default_setup};
+use crate::api::spec::{Names, Spec, default_setup};
 use crate::blocks::chart::Chart;
-use crate::blocks::hashing::{HashRing, hash_of};
+use crate::blocks::hashing::hash_of;
 use crate::blocks::kv::Key;
 use crate::blocks::numbers::saturating_u32;
 use crate::blocks::statistics::Histogram;
 use consistory_kernel::{ClientPolicy, Cx, Latency, Limits, MS, ProcessId, Protocol, Recipients, Setup, Time};
 use consistory_scene::{Cell, LineStyle, NodeGlyph, NodeStyle, Text, Tone, Widget};
 use std::rc::Rc;
+
+pub use ids::NodeIds;
+pub(crate) use ids::{IdSpace, note_id_limits};
 
 /// The translations needed to display a run.
 pub const WORDS: crate::api::words::Words = crate::api::words::words!("dht");
@@ -28,8 +33,8 @@ pub const HELD: Option<&str> = Some("dht.held");
 pub const CAVEAT: Option<&str> = Some("dht.beyond");
 /// The translation key that explains why a client is waiting.
 pub const WAIT_REASON: &str = "dht.why.waits";
-/// The scenario command that both protocols support, with the translation key of its description.
-pub const ORDERS: &[(&str, &str)] = &[("lookups 2000", "dht.order.lookups")];
+/// The scenario commands that both protocols support, with the translation keys of their descriptions.
+pub const ORDERS: &[(&str, &str)] = &[("lookups 2000", "dht.order.lookups"), ("lookup n2 54", "dht.order.lookup")];
 /// The translation keys of the metrics: lookups, failed or misrouted lookups, mean hops and mean latency.
 pub const FIGURES: [&str; 4] =
     ["dht.says.lookups", "dht.says.missed", "dht.says.mean_hops_milli", "dht.says.lookup_ms"];
@@ -39,29 +44,6 @@ pub const LOOKS: &[NodeStyle] = &[
     NodeStyle { says: "dht.role.joins", tone: Tone::Warning, sign: NodeGlyph::Hollow },
     NodeStyle { says: "dht.role.seeks", tone: Tone::Epoch(1), sign: NodeGlyph::Full },
 ];
-
-/// The identifiers of all possible nodes. Each is a hash of the node's name, so any node can compute it.
-#[derive(Debug, Default)]
-pub struct NodeIds {
-    /// The nodes sorted by identifier.
-    pub circle: HashRing,
-    /// The identifiers, indexed by node id.
-    pub of: Vec<u32>,
-    /// The number of initial members.
-    pub founders: u16,
-}
-
-impl NodeIds {
-    /// Computes the identifiers of `nodes` nodes, of which the last `spare` are not initial members.
-    pub fn new(nodes: u16, spare: u32, seed: u64) -> Self {
-        let circle = HashRing::new(seed, &(0..nodes).map(ProcessId).collect::<Vec<_>>(), 1);
-        let mut of = vec![0; nodes.into()];
-        for (position, node) in &circle.points {
-            of[node.index()] = *position;
-        }
-        Self { circle, of, founders: initial_members(nodes, spare) }
-    }
-}
 
 /// Returns the number of initial members, which is at least 1.
 pub fn initial_members(nodes: u16, spare: u32) -> u16 {
@@ -104,6 +86,12 @@ pub fn random_position<P: Protocol>(cx: &mut Cx<'_, P>) -> u32 {
 pub fn parse_command(words: &[&str]) -> Option<Recipients> {
     let ["lookups", count] = words else { return None };
     count.parse().ok().filter(|count| (1..=200_000).contains(count)).map(Recipients::Any)
+}
+
+/// Parses a command such as `lookup n2 54`, and returns its recipient and the identifier.
+pub(crate) fn parse_lookup(words: &[&str], names: Names) -> Option<(Recipients, u32)> {
+    let ["lookup", node, id] = words else { return None };
+    Some((Recipients::Node(names.parse(0, node)?), id.parse().ok()?))
 }
 
 /// Returns the default setup, with limits high enough for the maintenance traffic of a large cluster.

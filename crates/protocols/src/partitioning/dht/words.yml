@@ -12,3 +12,12 @@ dht.role.seeks: { en: "Looking up", zh: "正在查找" }
 dht.says.one: { en: "Look up a random key", zh: "查找一个随机键" }
 dht.says.many: { en: "Look up 100 keys", zh: "查找 100 个键" }
 dht.order.lookups: { en: "Random lookups started: %{all}", zh: "开始 %{all} 次随机查找" }
+dht.order.lookup: { en: "%{first} looks up the identifier %{rest}", zh: "%{first} 查找标识符 %{rest}" }
+dht.says.lookup_id: { en: "A command to look up a given identifier.", zh: "查找指定标识符的指令。" }
+dht.wraps: { en: "%{given} does not fit into %{bits} bits, so %{node} looks up its remainder, %{id}", zh: "%{given} 超出了 %{bits} 位，因此 %{node} 查找其余数 %{id}" }
+dht.parameter.bits: { en: "Identifier length in bits (m)", zh: "标识符位数（m）" }
+dht.setting.bits: { en: "More bits are used, because a node identifier does not fit. Raise bits, or choose smaller ids.", zh: "有节点标识符超出范围，因此实际使用更多位数。请增大 bits，或选用更小的 ids。" }
+dht.setting.lookup: { en: "The statement takes a whole identifier, but the diagram shows only the leading bits. Set bits to 16 or less to see whole identifiers.", zh: "该语句使用完整的标识符，而图中只显示前几位。将 bits 设为 16 或更小即可看到完整的标识符。" }
+dht.diagram.key: { en: "key %{id}", zh: "键 %{id}" }
+dht.diagram.space: { en: "%{bits}-bit identifiers: 0 to %{last}", zh: "%{bits} 位标识符：0 至 %{last}" }
+dht.diagram.leading_bits: { en: "Identifiers: first %{shown} of %{bits} bits, 0 to %{last}", zh: "标识符：%{bits} 位中的前 %{shown} 位，0 至 %{last}" }

@@ -7,6 +7,7 @@ use crate::blocks::kv::Key;
 use crate::blocks::register::Reply;
 use crate::partitioning::dht::{Item, LookupResult};
 use consistory_kernel::{Cx, Fact, Map, ProcessId, Response, Time};
+use consistory_scene::LARGE_CLUSTER_MIN;
 use std::rc::Rc;
 
 /// The purpose of a lookup. A client request is identified by the client and its serial number.
@@ -27,7 +28,7 @@ impl Purpose {
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
-enum QueryState {
+pub(super) enum QueryState {
     Unqueried,
     InFlight,
     Responded,
@@ -35,9 +36,9 @@ enum QueryState {
 }
 
 #[derive(Clone, Debug, Hash)]
-struct Candidate {
-    id: ProcessId,
-    state: QueryState,
+pub(super) struct Candidate {
+    pub(super) id: ProcessId,
+    pub(super) state: QueryState,
     returned_by: Option<ProcessId>,
 }
 
@@ -45,10 +46,10 @@ struct Candidate {
 #[derive(Clone, Debug, Hash)]
 pub(super) struct PendingLookup {
     pub(super) purpose: Purpose,
-    position: u32,
-    started_at: Time,
+    pub(super) position: u32,
+    pub(super) started_at: Time,
     /// The shortlist, keyed by XOR distance to the target.
-    candidates: Map<u32, Candidate>,
+    pub(super) candidates: Map<u32, Candidate>,
     /// The number of responses and timeouts since a response last returned a closer node.
     without_progress: u32,
 }
@@ -134,7 +135,7 @@ impl Node {
         let query = if let Purpose::Get(key, _) = lookup.purpose {
             Message::FindValue { number, key }
         } else {
-            Message::FindNode { number, position: lookup.position }
+            Message::FindNode { number, position: lookup.position, shown_bits: Unhashed(cx.config().space.shown_bits) }
         };
         for candidate in lookup.closest_k(k).filter(|candidate| candidate.state == QueryState::Unqueried).take(room) {
             candidate.state = QueryState::InFlight;
@@ -168,6 +169,7 @@ impl Node {
                 &[("other", Fact::Process(found)), ("count", Fact::count(result.path.len() - 1))],
             );
             self.last = Unhashed(Some(Rc::clone(&result)));
+            self.last_lookup = Unhashed((cx.node_count() < LARGE_CLUSTER_MIN).then(|| Rc::new(lookup.clone())));
             let failed = lookup.candidates.values().filter(|candidate| candidate.state == QueryState::Failed);
             let timed_out = failed.map(|candidate| candidate.id).collect();
             self.monitor_events.0.push(MonitorEvent::LookupResult { result, has_value: value.is_some(), timed_out });

@@ -1,9 +1,10 @@
-//! Kademlia (Maymounkov and Mazières 2002), with 32-bit identifiers.
+//! Kademlia (Maymounkov and Mazières 2002), with identifiers of up to 32 bits.
 //!
 //! `buckets` is the routing table, `lookup` implements the iterative lookup and the operations built on it, and `keys`
 //! maintains the stored values.
 
 mod buckets;
+mod diagram;
 mod keys;
 mod lookup;
 mod node;
@@ -38,11 +39,27 @@ pub struct Config {
     timeout: Time,
     /// The identifiers of the nodes.
     ids: Rc<dht::NodeIds>,
+    /// The length of identifiers, as set.
+    bits: u32,
+    /// The identifiers that the user chose for the nodes. Empty if they are hashed.
+    chosen_ids: Rc<[u32]>,
+    /// The identifier space in use.
+    space: dht::IdSpace,
 }
 
 impl Default for Config {
     fn default() -> Self {
-        Self { k: 3, alpha: 2, spare: 0, refresh: 10_000 * MS, timeout: 60 * MS, ids: Rc::default() }
+        Self {
+            k: 3,
+            alpha: 2,
+            spare: 0,
+            refresh: 10_000 * MS,
+            timeout: 60 * MS,
+            ids: Rc::default(),
+            bits: u32::BITS,
+            chosen_ids: Rc::default(),
+            space: dht::IdSpace::default(),
+        }
     }
 }
 
@@ -87,6 +104,7 @@ impl Protocol for Kademlia {
         fixed spare: ParameterKind::Number(0, 1_000),
         live refresh: ParameterKind::Duration(100 * MS, 3_600_000 * MS),
         fixed timeout: ParameterKind::Duration(MS, 60_000 * MS),
+        fixed bits in "dht.parameter.": ParameterKind::Number(1, 32),
     } };
     const IS_OPEN: bool = true;
     const FAREWELL: Option<node::Timer> = Some(node::Timer::Leave);
@@ -96,7 +114,9 @@ impl Protocol for Kademlia {
     }
 
     fn derive(config: &mut Config, nodes: u16, seed: u64) {
-        config.ids = Rc::new(dht::NodeIds::new(nodes, config.spare, seed));
+        let mut ids = dht::NodeIds::new(nodes, config.spare, seed);
+        config.space = ids.assign(config.bits, &config.chosen_ids);
+        config.ids = Rc::new(ids);
     }
 
     fn start(cx: &mut Cx<'_, Self>, (): &()) -> Self::Node {

@@ -23,6 +23,8 @@ pub enum Message {
     FindNode {
         number: u32,
         position: u32,
+        /// How many bits of the position the user sees.
+        shown_bits: Unhashed<u32>,
     },
     FindValue {
         number: u32,
@@ -47,6 +49,8 @@ pub enum Message {
     },
     /// The keys of a leaving node.
     HandOver(Vec<(Key, Item)>),
+    /// A scenario command to look up this identifier.
+    LookupId(u32),
 }
 
 /// The timers of a node.
@@ -98,6 +102,8 @@ pub struct Node {
     /// When a contact was last added or removed, or stopped or resumed responding.
     pub(super) table_changed_at: Unhashed<Time>,
     pub(super) last: Unhashed<Option<Rc<LookupResult>>>,
+    /// The final state of that lookup, for the diagram. A large cluster does not keep it.
+    pub(super) last_lookup: Unhashed<Option<Rc<PendingLookup>>>,
     pub(super) monitor_events: Unhashed<Vec<MonitorEvent>>,
 }
 
@@ -171,6 +177,10 @@ impl Node {
     pub(super) fn on_message(&mut self, cx: &mut Cx<'_, Kademlia>, from: ProcessId, message: Message) {
         match message {
             Message::Lookup => self.queued_lookups += 1,
+            Message::LookupId(id) => {
+                let position = cx.config().space.target(cx, id);
+                self.start_lookup(cx, position, Purpose::Scenario);
+            }
             Message::Ping => cx.send(from, Message::Pong),
             Message::Pong => {
                 if self.bootstrap.take().is_some() {
@@ -178,12 +188,12 @@ impl Node {
                     self.start_lookup(cx, cx.config().position(cx.me()), Purpose::Join);
                 }
             }
-            Message::FindNode { number, position } => {
+            Message::FindNode { number, position, .. } => {
                 cx.send(from, Message::Nodes { number, nodes: self.closest(cx, position) });
             }
             Message::FindValue { number, key } => match self.stored(key) {
                 Some(item) => cx.send(from, Message::Found { number, value: item.value }),
-                None => self.on_message(cx, from, Message::FindNode { number, position: dht::key_position(key) }),
+                None => cx.send(from, Message::Nodes { number, nodes: self.closest(cx, dht::key_position(key)) }),
             },
             Message::Nodes { number, nodes } => self.on_response(cx, number, from, Some(&nodes)),
             Message::Found { number, value } => {

@@ -105,7 +105,7 @@ impl Monitor {
 }
 
 /// Returns the live node closest to `position`.
-fn closest(observation: &Observation<'_, Kademlia>, position: u32) -> Option<ProcessId> {
+pub(super) fn closest(observation: &Observation<'_, Kademlia>, position: u32) -> Option<ProcessId> {
     let within = |bits| {
         observation
             .config

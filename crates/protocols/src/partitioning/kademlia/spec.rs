@@ -5,7 +5,7 @@ use super::{Config, Kademlia, Mutant, oracle, properties};
 use crate::api::metadata::folder;
 use crate::api::metrics::LiveMetric;
 use crate::api::oracle::{FinalState, OracleError};
-use crate::api::settings::SettingNotes;
+use crate::api::settings::{ChosenIds, SettingNotes};
 use crate::api::spec::{FailureModel, MetricInfo, MutantInfo, Names, Property, Spec, names_of};
 use crate::blocks::kv::Key;
 use crate::blocks::why::is_timely;
@@ -46,10 +46,20 @@ impl Spec for Kademlia {
             notes.adjust("alpha", "kademlia.setting.alpha");
         }
         dht::note_spare_limit(node_count, config.spare, notes);
+        dht::note_id_limits(node_count, config.bits, &config.chosen_ids, notes);
     }
 
-    fn order(words: &[&str], _: Names) -> Option<(Recipients, Message)> {
-        Some((dht::parse_command(words)?, Message::Lookup))
+    fn chosen_ids(config: &Config) -> Option<ChosenIds> {
+        Some(ChosenIds::new(config.chosen_ids.to_vec(), config.bits))
+    }
+
+    fn choose_ids(config: &mut Config, ids: Vec<u32>) {
+        config.chosen_ids = ids.into();
+    }
+
+    fn order(words: &[&str], names: Names) -> Option<(Recipients, Message)> {
+        let chosen = dht::parse_lookup(words, names).map(|(node, id)| (node, Message::LookupId(id)));
+        chosen.or_else(|| Some((dht::parse_command(words)?, Message::Lookup)))
     }
 
     /// Supports `knows n1 n4`, `stale n1 n4` and `stores n1 x`.

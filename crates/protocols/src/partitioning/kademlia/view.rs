@@ -1,8 +1,9 @@
 //! Renders identifiers in binary, the buckets, and the identifier tree with the last lookup.
 
-use super::Kademlia;
 use super::keys::Replica;
 use super::node::{Message, Node};
+use super::{Kademlia, diagram};
+use crate::api::diagram::DiagramContext;
 use crate::api::metadata::messages;
 use crate::api::metrics;
 use crate::api::spec::{Names, Render};
@@ -12,7 +13,8 @@ use crate::blocks::kv::Key;
 use crate::blocks::numbers::saturating_u32;
 use crate::blocks::why::{explain_pending, explanation, names, node_text, number, obstacles};
 use crate::partitioning::dht;
-use consistory_kernel::{ProcessId, Time, World};
+use consistory_kernel::{ProcessId, Time, Violation, World};
+use consistory_scene::diagram::{Alert, Diagram};
 use consistory_scene::{
     Arg, Board, Card, Cell, Emphasis, Explanation, Field, LineStyle, NodeStyle, Plot, Strip, Subject, Table, Text,
     Tone, Widget,
@@ -29,6 +31,7 @@ messages! { Message, bytes Message::size, {
     Store = "Store" filled 'S' Square "kademlia.says.store",
     Stored = "Stored" hollow 'S' Square "kademlia.says.stored",
     HandOver = "HandOver" filled 'H' Square "kademlia.says.hand_over",
+    LookupId = "LookupId" filled 'I' Hexagon "dht.says.lookup_id",
 } }
 
 impl Message {
@@ -41,7 +44,7 @@ impl Message {
     }
 }
 
-/// The number of tree levels drawn, and of identifier bits shown.
+/// The number of tree levels drawn on the board.
 const LEVELS: u32 = 6;
 
 impl Render for Kademlia {
@@ -60,7 +63,7 @@ impl Render for Kademlia {
         let cell =
             |(key, replica): (&Key, &Replica)| Cell { committed: !replica.is_backup, ..dht::cell(*key, replica.item) };
         Card {
-            badge: Text::plain(bits(world.config().position(id), LEVELS)),
+            badge: Text::plain(world.config().space.shown(world.config().position(id)).to_string()),
             ties: node.contacts.clone(),
             strip: Some(Strip::set("kademlia.cells", node.keys.iter().map(cell))),
             fields: vec![field("kademlia.contacts", node.contacts.len())],
@@ -82,9 +85,23 @@ impl Render for Kademlia {
         (0..32).filter_map(bucket_field).chain(stale).collect()
     }
 
+    fn diagram(cx: &DiagramContext<'_, Self>) -> Option<Diagram> {
+        Some(diagram::diagram(cx))
+    }
+
+    fn message_label(world: &World<Self>, message: &Message) -> Option<Text> {
+        diagram::message_label(world, message)
+    }
+
+    fn violation(world: &World<Self>, violation: &Violation) -> Option<Alert> {
+        diagram::violation(world, violation)
+    }
+
     fn message_fields(message: &Message) -> Vec<Field> {
         match message {
-            Message::FindNode { position, .. } => vec![field("kademlia.says.place", bits(*position, 16))],
+            Message::FindNode { position, shown_bits, .. } => {
+                vec![field("kademlia.says.place", bits(*position, shown_bits.0))]
+            }
             Message::FindValue { key, .. } => vec![data_field(key, bits(dht::key_position(*key), 16))],
             Message::Nodes { nodes, .. } => {
                 vec![field("kademlia.contacts", first_entries(nodes.iter().map(|id| Names::plain(u16::MAX).name(*id))))]
@@ -118,7 +135,7 @@ impl Render for Kademlia {
 }
 
 /// Formats the first `count` bits of an identifier.
-fn bits(position: u32, count: u32) -> String {
+pub(super) fn bits(position: u32, count: u32) -> String {
     (0..count).map(|bit| if position << bit >> 31 == 1 { '1' } else { '0' }).collect()
 }
 
@@ -148,13 +165,13 @@ fn tree(world: &World<Kademlia>) -> Widget {
 }
 
 fn path_table(world: &World<Kademlia>) -> Option<Widget> {
-    let (last, shown) = (world.monitor().lookups.last.as_ref()?, (world.node_count().ilog2() + 2).max(LEVELS));
+    let (last, shown) = (world.monitor().lookups.last.as_ref()?, world.config().space.shown_bits);
     let row = |id: &ProcessId| {
         let position = world.config().position(*id);
         vec![
             process_text(*id),
             Text::plain(bits(position, shown)),
-            Chart::count((position ^ last.place).leading_zeros().into()),
+            Chart::count((position ^ last.place).leading_zeros().min(world.config().space.bits).into()),
         ]
     };
     Some(Widget::Table(Table {

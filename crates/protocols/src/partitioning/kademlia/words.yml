@@ -51,10 +51,41 @@ kademlia.says.node: { en: "Node", zh: "节点" }
 kademlia.says.id: { en: "ID", zh: "ID" }
 kademlia.says.shared: { en: "Common prefix", zh: "公共前缀" }
 
+# Diagram
+kademlia.diagram.looks_up: { en: "Lookup by %{node}", zh: "%{node} 的查找" }
+kademlia.diagram.buckets: { en: "k-buckets of %{node}", zh: "%{node} 的 k 桶" }
+kademlia.diagram.legend: { en: "Each outlined subtree is a k-bucket of %{node}. Boxed IDs are its contacts.", zh: "每棵虚线框内的子树是 %{node} 的一个 k 桶，带框的 ID 是它的联系人。" }
+kademlia.diagram.table_legend: { en: "%{node} has one k-bucket for each length of common prefix.", zh: "%{node} 为每种公共前缀长度维护一个 k 桶。" }
+kademlia.diagram.bucket: { en: "k-bucket", zh: "k 桶" }
+kademlia.diagram.contact: { en: "contact", zh: "联系人" }
+kademlia.diagram.stale: { en: "stale contact", zh: "失效的联系人" }
+kademlia.diagram.no_contacts: { en: "no contacts", zh: "没有联系人" }
+kademlia.diagram.shortlist: { en: "Shortlist", zh: "候选列表" }
+kademlia.diagram.xor: { en: "ID XOR key", zh: "ID 异或键" }
+kademlia.diagram.state: { en: "State", zh: "状态" }
+kademlia.diagram.no_lookup: { en: "empty until the node starts a lookup", zh: "节点开始查找之前为空" }
+kademlia.diagram.stores: { en: "stores it", zh: "存有该键" }
+kademlia.diagram.itself: { en: "itself", zh: "自身" }
+kademlia.diagram.responded: { en: "responded", zh: "已响应" }
+kademlia.diagram.failed: { en: "timed out", zh: "已超时" }
+kademlia.diagram.queried: { en: "querying", zh: "查询中" }
+kademlia.diagram.next: { en: "next", zh: "下一个" }
+kademlia.diagram.unqueried: { en: "not queried", zh: "未查询" }
+kademlia.diagram.more: { en: "%{nodes} +%{count}", zh: "%{nodes} +%{count}" }
+kademlia.diagram.nodes_label: { en: "Nodes(%{nodes})", zh: "Nodes(%{nodes})" }
+kademlia.diagram.down: { en: "%{node} is down, and has no k-buckets until it joins.", zh: "%{node} 不在线，加入之前没有 k 桶。" }
+kademlia.diagram.idle: { en: "%{node} knows up to k = %{k} nodes in each subtree that does not contain it.", zh: "在每棵不含自身的子树中，%{node} 最多知道 k = %{k} 个节点。" }
+kademlia.diagram.awaits: { en: "%{node} queries the k = %{k} closest nodes that it knows (green rows), and now waits for %{nodes}.", zh: "%{node} 查询已知最近的 k = %{k} 个节点（绿色行），正在等待 %{nodes} 的响应。" }
+kademlia.diagram.continues: { en: "%{node} queries the k = %{k} closest nodes that it knows (green rows). Next: %{nodes}, unless it learns of closer ones.", zh: "%{node} 查询已知最近的 k = %{k} 个节点（绿色行）。除非得知更近的节点，否则接下来查询 %{nodes}。" }
+kademlia.diagram.done: { en: "The lookup has ended: the k = %{k} closest nodes that %{node} knows (%{nodes}) have all responded.", zh: "查找已结束：%{node} 已知最近的 k = %{k} 个节点（%{nodes}）都已响应。" }
+kademlia.diagram.value: { en: "The lookup of %{node} ended early, because %{nodes} had the value.", zh: "%{nodes} 存有该值，因此 %{node} 的查找提前结束。" }
+kademlia.diagram.missed: { en: "the lookup of %{node} ended at %{found}, but %{closest} is closer to the key.", zh: "%{node} 的查找终止于 %{found}，但 %{closest} 离键更近。" }
+kademlia.diagram.evicted: { en: "%{node} evicted %{other} from a k-bucket, although %{other} is alive.", zh: "%{node} 把仍然在线的 %{other} 移出了 k 桶。" }
+
 # Lookup by XOR distance
 kademlia.closer-by-bits.title: { en: "Lookup by XOR distance", zh: "按异或距离查找" }
 kademlia.closer-by-bits.summary: { en: "A key is stored on the nodes whose IDs are closest to its hash by XOR distance.", zh: "键保存在 ID 与其哈希的异或距离最近的节点上。" }
-kademlia.closer-by-bits.hint: { en: "Open Lookups to see the tree. Crash n2, and read pear again.", zh: "在“查找”中查看这棵树。让 n2 崩溃，再读一次 pear。" }
+kademlia.closer-by-bits.hint: { en: "Select a node to see its k-buckets. Crash n2, and read pear again.", zh: "选中节点查看它的 k 桶。让 n2 崩溃，再读一次 pear。" }
 kademlia.closer-by-bits.say.ask: { en: "The hash of pear begins with 101010. n1 queries its two contacts closest to that hash, in parallel.", zh: "pear 的哈希以 101010 开头。n1 并行查询距该哈希最近的两个联系人。" }
 kademlia.closer-by-bits.say.store: { en: "The lookup finds no nodes closer than n2 and n3, so they store pear. Compare their IDs with 101010.", zh: "查找没有发现比 n2 和 n3 更近的节点，于是由它们保存 pear。可将它们的 ID 与 101010 比较。" }
 kademlia.closer-by-bits.say.end: { en: "A read performs the same lookup and stops at the first node that has the value.", zh: "读取执行同样的查找，遇到第一个持有该值的节点即结束。" }
@@ -70,3 +101,12 @@ kademlia.dead-contacts.title: { en: "Parallel lookups with failed nodes", zh: "�
 kademlia.dead-contacts.summary: { en: "A quarter of the nodes fail, and parallel queries route around them.", zh: "四分之一的节点故障，并行查询可以绕过它们。" }
 kademlia.dead-contacts.hint: { en: "In Parameters, set the lookup concurrency to 1, and press “Apply from the start”.", zh: "在“参数”中把查找并发度设为 1，再点“从头应用”。" }
 kademlia.dead-contacts.say.end: { en: "No routing table was repaired beforehand. Of 100 lookups, 0 missed the closest node, and they took 131 ms on average.", zh: "路由表事先未经修复。100 次查找中有 0 次未找到最近的节点，平均用时 131 毫秒。" }
+
+# k-buckets and the shortlist
+kademlia.k-buckets.title: { en: "k-buckets and the shortlist", zh: "k 桶与候选列表" }
+kademlia.k-buckets.summary: { en: "With 4-bit identifiers, node 0011 looks up key 1110, one query at a time.", zh: "标识符为 4 位，节点 0011 查找键 1110，每次只发出一个查询。" }
+kademlia.k-buckets.hint: { en: "Compute the XOR distances by hand. In Parameters, enter your own identifiers.", zh: "手工计算异或距离。在“参数”中输入自己的标识符。" }
+kademlia.k-buckets.say.buckets: { en: "n1 (0011) divides the tree into the subtrees that do not contain it, and knows at most k = 2 nodes in each.", zh: "n1（0011）把树划分为不含自身的若干子树，在每棵子树中最多知道 k = 2 个节点。" }
+kademlia.k-buckets.say.first: { en: "n1 looks up key 1110 and sorts its contacts by XOR distance. It queries the closest, n5: 1010 XOR 1110 = 0100.", zh: "n1 查找键 1110，把联系人按异或距离排序，先查询最近的 n5：1010 异或 1110 = 0100。" }
+kademlia.k-buckets.say.closer: { en: "n5 knows its own half of the tree better, and returns n7 and n6. Both are closer, so they move to the top of the shortlist.", zh: "n5 更了解自己所在的半棵树，返回了 n7 和 n6。两者都更近，于是排到候选列表的最前面。" }
+kademlia.k-buckets.say.end: { en: "n7 and n6 have responded and know no closer node, so they are the two closest to the key.", zh: "n7 和 n6 都已响应，且不知道更近的节点，因此它们就是离键最近的两个节点。" }

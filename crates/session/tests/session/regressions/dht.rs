@@ -1,6 +1,6 @@
 //! Distributed hash tables and the chunk store.
 
-use consistory_session::Session;
+use consistory_session::{Session, ViewState, codec, open, open_scenario};
 
 /// Runs a script whose lines are separated by `; `.
 #[track_caller]
@@ -146,4 +146,64 @@ fn only_corrected_chord_reconnects_the_member_in_zaves_counterexample() {
         "chord; mutant original; {script}; expect one-ring violated; expect successor n7 n4; expect not ideal"
     ));
     run(&format!("chord; {script}; expect one-ring holds; expect ideal"));
+}
+
+/// The ring of the Chord paper.
+const EXERCISE: &str = "set bits=6 ids=1,8,14,21,32,38,42,48,51,56";
+
+#[test]
+fn a_lookup_in_an_exercise_ends_at_the_node_that_one_finds_by_hand() {
+    for (protocol, key, result) in [
+        ("chord", 54, "id=54 owner=n10 count=2"),
+        ("chord", 14, "id=14 owner=n3 count=0"),
+        ("chord", 57, "id=57 owner=n1 "),
+        ("chord", 64 + 8, "id=8 owner=n2 "),
+        ("kademlia", 54, "other=n9 "),
+        ("kademlia", 9, "other=n2 "),
+    ] {
+        let transcript = run(&format!("{protocol}; {EXERCISE}; lookup n2 {key}; run 1s; expect missed 0")).transcript();
+        assert!(transcript.contains(result), "{transcript}");
+        assert_eq!(transcript.contains("dht.wraps"), key >= 64);
+    }
+}
+
+#[test]
+fn chord_fingers_follow_a_join() {
+    run("chord; set ids=1,8,21,32,42,14 bits=6 spare=1 fix_fingers=100ms; expect fingers n2 21 21 21 21 32 42; \
+         expect not fingers n2 21 21; join n6; run 5s; expect fingers n2 14 14 14 21 32 42");
+}
+
+#[test]
+fn chosen_identifiers_survive_links_and_scenario_texts() {
+    for protocol in ["chord", "kademlia"] {
+        let session = run(&format!("{protocol}; {EXERCISE}; lookup n2 54; run 1s"));
+        let linked = open(&session.link(ViewState::default(), codec())).expect("a valid link");
+        assert_eq!((linked.notice, linked.session.transcript()), (None, session.transcript()));
+        assert_eq!(super::run(&session.scenario_text()).transcript(), session.transcript());
+    }
+    let changed = open("#/p/chord/finger-table?bits=4&ids=0,2,3,5,6,8,9,11,14").expect("a valid address").session;
+    assert_eq!(changed.scene().cards.len(), 9);
+}
+
+#[test]
+fn bad_identifiers_are_refused_with_a_remedy() {
+    for (settings, remedy) in [
+        ("ids=1,8,8", "lists 8 twice"),
+        ("bits=6 ids=1,64", "from 0 to 63, or set bits=7"),
+        ("ids=1,64 bits=6", "from 0 to 63, or set bits=7"),
+        ("ids=1,,2", "separated by commas"),
+        ("ids=1,2 nodes=3", "Leave out nodes"),
+    ] {
+        let error = open_scenario(&format!("protocol chord\nset {settings}\n")).err().expect(settings);
+        assert!(error.to_string().contains(remedy), "{error}");
+    }
+}
+
+#[test]
+fn lookups_are_correct_when_every_identifier_is_taken() {
+    for protocol in ["chord", "kademlia"] {
+        run(&format!(
+            "{protocol}; set nodes=8 bits=1; client c1 write x 1; lookups 100; run 12s; expect lookups 101; expect missed 0"
+        ));
+    }
 }

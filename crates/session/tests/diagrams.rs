@@ -95,7 +95,8 @@ fn seek(session: &mut dyn Session, to: Time) {
 fn defects(item: &GalleryItem, is_first: bool) -> BTreeSet<String> {
     let mut session = open_scenario(item.text()).expect(item.id).session;
     seek(&mut *session, 0);
-    if session.diagram(None).is_none() {
+    // A large cluster has its own view.
+    if session.scene().crowd.is_some() {
         return BTreeSet::new();
     }
     let starts = VIEWS.map(|(_, viewport)| figure(&*session, None, viewport, Language::English).layout);
@@ -131,14 +132,16 @@ fn nothing_is_truncated_overlaps_or_moves() {
 }
 
 #[test]
-fn every_diagram_has_a_text_alternative() {
+fn every_protocol_has_a_diagram_with_a_text_alternative() {
     for spec in protocols() {
-        let item = scenarios(spec).next().expect("every protocol has a scenario");
+        let has_cards =
+            |item: &&GalleryItem| open_scenario(item.text()).expect(item.id).session.scene().crowd.is_none();
+        let item = scenarios(spec).find(has_cards).expect("every protocol has a scenario that is not a large cluster");
         let mut session = open_scenario(item.text()).expect(item.id).session;
         let until = session.timeline().until;
         seek(&mut *session, until);
         let lines = figure(&*session, None, VIEWS[0].1, Language::Chinese).drawing.description;
-        assert!(session.diagram(None).is_none() || lines.len() > 1, "{}: {lines:?}", spec.id);
+        assert!(lines.len() > 1, "{}: {lines:?}", spec.id);
     }
 }
 

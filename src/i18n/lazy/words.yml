@@ -50,6 +50,7 @@ dials.from: { en: "%{label}, minimum", zh: "%{label}，下限" }
 dials.latency-hint: { en: "For example 10ms, or 10ms..20ms for a range.", zh: "例如 10ms；范围写作 10ms..20ms。" }
 dials.live: { en: "Runtime parameters", zh: "运行时参数" }
 dials.new-seed: { en: "New seed", zh: "换一个种子" }
+dials.list-hint: { en: "One number per node, for example 1,8,14.", zh: "每个节点一个数字，例如 1,8,14。" }
 dials.number-hint: { en: "%{min} to %{max}", zh: "%{min} 至 %{max}" }
 dials.range-join: { en: "to", zh: "至" }
 dials.start-note: { en: "Changing one of these starts a new run.", zh: "修改其中任何一项都会开始新的模拟。" }

@@ -52,8 +52,9 @@ fn unit(kind: &ParameterType) -> Option<&'static str> {
     }
 }
 
-fn hint(store: &Store, kind: &ParameterType) -> Option<String> {
-    match kind {
+fn hint(store: &Store, parameter: &ParameterInfo) -> Option<String> {
+    match &parameter.kind {
+        ParameterType::Latency if parameter.is_list() => Some(store.word("dials.list-hint")),
         ParameterType::Latency => Some(store.word("dials.latency-hint")),
         // An unbounded number needs no hint about its range.
         ParameterType::Number { max, .. } if *max == u32::MAX => None,
@@ -217,7 +218,7 @@ fn ParameterRow(ParameterRowProps { list, parameter, effect, on_set }: &Paramete
     let id = format!("{list}-{name}");
     let note_id = format!("{id}-note");
     let error = row.problem.as_ref().map(|problem| store.text(&problem.text));
-    let hint = effect.as_ref().map(|effect| store.text(effect)).or_else(|| hint(store, kind));
+    let hint = effect.as_ref().map(|effect| store.text(effect)).or_else(|| hint(store, &row.parameter));
     let described = (error.is_some() || hint.is_some()).then_some(note_id.as_str());
     let seed_button = (*name == SEED).then(|| {
         let row = row.clone();

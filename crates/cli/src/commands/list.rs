@@ -62,6 +62,7 @@ fn parameter(info: &ParameterInfo) -> Value {
         ParameterType::Ratio { .. } => ("ratio", "%"),
         ParameterType::Duration { .. } => ("duration", "ms"),
         ParameterType::Range { .. } => ("range", "ms"),
+        ParameterType::Latency if info.is_list() => ("list", ""),
         ParameterType::Latency => ("distribution", "ms"),
         ParameterType::Choice { .. } => ("choice", ""),
     };

@@ -27,6 +27,14 @@ pub struct ParameterInfo {
     pub live: bool,
 }
 
+impl ParameterInfo {
+    /// Returns whether the value is a comma-separated list. Its kind is then [`ParameterType::Latency`], the only one
+    /// that is free text.
+    pub fn is_list(&self) -> bool {
+        self.name == node_ids::NAME
+    }
+}
+
 /// The type of a parameter's values, with their range.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum ParameterType {

@@ -11,8 +11,9 @@ pub struct Attempt(u32);
 
 /// A primary's sliding window over its messages to one backup.
 ///
-/// A restart resets it. At worst a response to an earlier message is then taken for a duplicate, and the next heartbeat
-/// repeats the request.
+/// A restart resets it but keeps the epoch, so a response to a message from before the crash can move the window far
+/// ahead of the numbers in use. The numbering then skips ahead too. Such a response can still make responses to
+/// messages in flight, or to one with the same number, look like duplicates; the next heartbeat repeats the request.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct Attempts {
     sent: u32,
@@ -23,9 +24,12 @@ pub struct Attempts {
 }
 
 impl Attempts {
-    /// Returns the sequence number of the next message.
+    /// Returns the sequence number of the next message, which is never behind the window.
     pub(super) fn begin(&mut self) -> Attempt {
         self.sent = self.sent.wrapping_add(1);
+        if self.highest.saturating_sub(self.sent) >= u64::BITS {
+            self.sent = self.highest.wrapping_add(1);
+        }
         Attempt(self.sent)
     }
 

@@ -152,3 +152,24 @@ fn no_voter_is_dispensable_while_a_membership_change_is_in_flight() {
     world.apply(&Edit::Order(Rc::new(command)), journal).expect("a valid edit");
     assert_eq!(RaftProduction::dispensable(&world), []);
 }
+
+/// n3's mismatch response to about the 200th message reaches n1 after its restart, and the retransmission is lost. n1
+/// must not take the responses to its new messages, which it numbers from 1, for duplicates.
+#[test]
+fn a_response_from_before_a_restart_does_not_stop_a_backup_from_catching_up() {
+    run("protocol primary-backup
+        set latency=const:10ms
+        crash n3
+        client c1 via n1 write x 1
+        run 10s
+        restart n3
+        run 15ms
+        crash n1
+        restart n1
+        cut n1 -> n3
+        run 20ms
+        heal
+        run 200ms
+        expect logs equal
+        expect primary n1");
+}

@@ -213,7 +213,7 @@ fn ParameterRow(ParameterRowProps { list, parameter, effect, on_set }: &Paramete
     });
 
     let row = &Rc::new(Row { parameter: parameter.clone(), on_set: on_set.clone(), texts, problem });
-    let ParameterInfo { name, label, kind, .. } = &row.parameter;
+    let ParameterInfo { name, label, .. } = &row.parameter;
     let label = store.text(label);
     let id = format!("{list}-{name}");
     let note_id = format!("{id}-note");

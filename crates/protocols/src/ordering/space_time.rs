@@ -126,7 +126,7 @@ impl<E, M: Copy + PartialEq> Trace<E, M> {
         match self.messages.iter_mut().find(is_same) {
             Some(old) => old.sent_at = self.now,
             None => {
-                retain(&mut self.messages, TraceMessage { from, to, data, sent, received: None, sent_at: self.now })
+                retain(&mut self.messages, TraceMessage { from, to, data, sent, received: None, sent_at: self.now });
             }
         }
     }
@@ -236,7 +236,7 @@ impl<E, M: Copy + PartialEq> Trace<E, M> {
 
 /// Places `state`, the legend and the clients beside the lanes, or below them in a narrow view. `lanes` draws them for a
 /// wide view or a narrow one. A view without room for the lanes shows the cluster instead.
-pub(super) fn arrange(world: &AnyWorld, lanes: impl Fn(bool) -> Lanes, state: Block, legend: Text) -> Diagram {
+pub(super) fn arrange(world: &AnyWorld, lanes: impl Fn(bool) -> Lanes, state: Block, legend: &Text) -> Diagram {
     let count = world.node_count();
     let legend = |lines| Block::of(Label::new(legend.clone())).height(lines);
     let side = Block::column([state.clone(), legend(4), Block::clients()]).width(SIDE_WIDTH).weight(0);

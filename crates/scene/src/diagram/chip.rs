@@ -251,7 +251,7 @@ impl Element for Chip {
 #[derive(Clone, Debug, PartialEq)]
 pub struct Chips {
     key: String,
-    chips: Vec<Chip>,
+    items: Vec<Chip>,
     heading: Option<Text>,
     when_empty: Option<Text>,
     omitted: usize,
@@ -261,8 +261,8 @@ pub struct Chips {
 impl Chips {
     /// Creates a list. The chip at index `i` has the key `{key}/{i}` unless it has its own.
     pub fn new(key: impl Into<String>, chips: impl IntoIterator<Item = Chip>) -> Self {
-        let (key, chips) = (key.into(), chips.into_iter().collect());
-        Self { key, chips, heading: None, when_empty: None, omitted: 0, keeps_last: false }
+        let (key, items) = (key.into(), chips.into_iter().collect());
+        Self { key, items, heading: None, when_empty: None, omitted: 0, keeps_last: false }
     }
 
     /// Puts a short text before the first chip, and aligns the list to the left.
@@ -292,14 +292,14 @@ impl Chips {
     /// Returns the entries to draw when `shown` chips fit, each with its key.
     fn entries(&self, shown: usize) -> Vec<(String, Chip)> {
         let named = |name: &str, text: Text| (format!("{}/{name}", self.key), Chip::new(text).bare().tone(Tone::Muted));
-        let hidden = self.chips.len() - shown;
+        let hidden = self.items.len() - shown;
         let skipped = if self.keeps_last { hidden } else { 0 };
-        let chips = self.chips.iter().enumerate().skip(skipped).take(shown);
+        let chips = self.items.iter().enumerate().skip(skipped).take(shown);
         let mut entries: Vec<_> = chips.map(|(index, chip)| (format!("{}/{index}", self.key), chip.clone())).collect();
         if hidden + self.omitted > 0 {
             let more = named("more", Text::plain(format!("+{}", hidden + self.omitted)));
             entries.insert(if self.keeps_last { 0 } else { shown }, more);
-        } else if self.chips.is_empty() {
+        } else if self.items.is_empty() {
             entries.extend(self.when_empty.clone().map(|text| named("empty", text)));
         }
         entries.splice(..0, self.heading.clone().map(|text| named("heading", text)));
@@ -342,7 +342,7 @@ impl Element for Chips {
             (line_ends(&widths, rect.width), entries, widths)
         };
         // No chip is narrower than a digit, which bounds the search.
-        let most = self.chips.len().min(lines * whole(rect.width / CHARACTER));
+        let most = self.items.len().min(lines * whole(rect.width / CHARACTER));
         let candidates: Vec<usize> = (1..=most).collect();
         let all = Some(measured(most)).filter(|(ends, ..)| ends.len() <= lines);
         let (ends, entries, widths) =

@@ -100,7 +100,9 @@ fn separate(boxes: &mut [Rect], bounds: Rect, column_width: f64) {
     let total = boxes.iter().map(|own| own.width + GAP_MIN).sum::<f64>() - GAP_MIN;
     let overhang = ((total - bounds.width) / 2.0).max(0.0);
     if overhang > OVERHANG_MAX {
-        boxes.iter_mut().for_each(|own| own.width = own.width.min(column_width));
+        for own in boxes {
+            own.width = own.width.min(column_width);
+        }
         return;
     }
     let mut left = bounds.left() - overhang;

@@ -53,8 +53,8 @@ impl Label {
         let mut lines = self.font.wrap(&text, rect.width);
         let room = whole((rect.height + 0.5) / self.font.line_height()).max(1);
         if lines.len() > room {
-            let rest = lines.split_off(room - 1).join(" ");
-            lines.push(canvas.fitted(&rest, self.font, rect.width));
+            let overflow = lines.split_off(room - 1).join(" ");
+            lines.push(canvas.fitted(&overflow, self.font, rect.width));
         }
         let height = as_length(lines.len()) * self.font.line_height();
         let top = if is_centred { rect.centre.y - height / 2.0 } else { rect.top() };

@@ -127,7 +127,7 @@ impl Lanes {
         let (head, lanes) = (self.head_size(sizing), as_length(self.heads.len().max(1)));
         if !self.is_downward {
             let pitch = ((rect.height - AXIS) / lanes).min(LANE.1.max(head.1 + 6.0));
-            let top = rect.centre.y - (pitch * lanes + AXIS) / 2.0;
+            let top = rect.centre.y - f64::midpoint(pitch * lanes, AXIS);
             let along = [rect.left() + head.0 + 12.0, rect.right() - 12.0];
             return Geometry { is_downward: false, first: top + pitch / 2.0, pitch, along, range: self.range.clone() };
         }

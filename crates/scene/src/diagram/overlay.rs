@@ -80,9 +80,9 @@ impl Stroke {
 }
 
 /// Returns the point at parameter `t` of a cubic Bézier curve.
-fn on_curve([a, b, c, d]: [Point; 4], t: f64) -> Point {
-    let (ab, bc, cd) = (a.toward(b, t), b.toward(c, t), c.toward(d, t));
-    ab.toward(bc, t).toward(bc.toward(cd, t), t)
+fn on_curve(curve: [Point; 4], t: f64) -> Point {
+    let [first, second, third] = [0, 1, 2].map(|index| curve[index].toward(curve[index + 1], t));
+    first.toward(second, t).toward(second.toward(third, t), t)
 }
 
 /// Returns the cubic form of the quadratic curve with these control points.

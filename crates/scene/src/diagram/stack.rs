@@ -59,11 +59,11 @@ fn widths(line: &[Block], sizing: &Sizing<'_>, width: f64, slots: usize) -> (Vec
     let growth = if spare > 0.0 && gaps > 0.0 { (spare / 3.0 / gaps).min(GAP_GROWTH_MAX) } else { 0.0 };
     let spare = spare - growth * gaps;
     let weights: f64 = line.iter().map(|block| f64::from(block.weight)).sum();
-    let share = |block: &Block| match line {
+    let extra = |block: &Block| match line {
         [_] => spare,
         _ => spare.max(0.0) * f64::from(block.weight) / weights.max(1.0),
     };
-    (line.iter().map(|block| block.preferred_width(sizing) + share(block)).collect(), GAP_ACROSS + growth)
+    (line.iter().map(|block| block.preferred_width(sizing) + extra(block)).collect(), GAP_ACROSS + growth)
 }
 
 fn line_height(line: &[Block], sizing: &Sizing<'_>, widths: &[f64]) -> f64 {

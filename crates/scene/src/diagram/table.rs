@@ -112,7 +112,9 @@ impl Table {
         let spare = room - total(&columns, GAP.0);
         if spare < 0.0 {
             let widest = columns.iter_mut().max_by(|one, other| one.width.total_cmp(&other.width));
-            widest.into_iter().for_each(|column| column.width = (column.width + spare).max(CHIP_HEIGHT));
+            if let Some(column) = widest {
+                column.width = (column.width + spare).max(CHIP_HEIGHT);
+            }
         }
         let bars = as_length(columns.iter().filter(|column| column.is_bar).count());
         for column in columns.iter_mut().filter(|column| column.is_bar) {

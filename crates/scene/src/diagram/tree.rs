@@ -107,6 +107,13 @@ impl Tree {
         self.children.iter().map(|child| child.depth() + 1).max().unwrap_or(0)
     }
 
+    fn list_cards(&self, cards: &mut Vec<ProcessId>) {
+        if let Content::Card(id) = self.content {
+            cards.push(id);
+        }
+        self.children.iter().for_each(|child| child.list_cards(cards));
+    }
+
     fn has_cards(&self) -> bool {
         self.any(|tree| matches!(tree.content, Content::Card(_)))
     }
@@ -130,7 +137,7 @@ impl Tree {
             let fixed = f64::midpoint(CHIP_HEIGHT, leaf.1) + self.footer();
             let level = ((rect.height - fixed) / depth.max(1.0)).min(LEVEL.1);
             let slot = (rect.width / leaves).min(2.2 * leaf.0);
-            let top = rect.centre.y - (fixed + level * depth) / 2.0 + CHIP_HEIGHT / 2.0;
+            let top = rect.centre.y - f64::midpoint(fixed, level * depth) + CHIP_HEIGHT / 2.0;
             (Point { x: rect.centre.x - slot * leaves / 2.0, y: top }, slot, level)
         } else {
             let root = if self.content == Content::Dot { 6.0 } else { leaf.0 / 2.0 };
@@ -307,11 +314,8 @@ impl Element for Tree {
         true
     }
 
-    fn processes(&self, sizing: &Sizing<'_>, placed: &mut Vec<ProcessId>) {
-        if let Content::Card(id) = self.content {
-            placed.push(id);
-        }
-        self.children.iter().for_each(|child| child.processes(sizing, placed));
+    fn processes(&self, _: &Sizing<'_>, placed: &mut Vec<ProcessId>) {
+        self.list_cards(placed);
     }
 
     fn paint(&self, canvas: &mut Canvas<'_>, rect: Rect) {

@@ -297,7 +297,9 @@ impl<'a> Canvas<'a> {
     pub(super) fn finish(mut self, alert: Option<&Alert>, scale: f64) -> (Drawing, Placed) {
         let mut floating = core::mem::take(&mut self.floating);
         floating.sort_by_key(|label| !label.is_required && label.leader.is_none());
-        floating.iter().for_each(|label| self.place_floating(label));
+        for label in &floating {
+            self.place_floating(label);
+        }
         for slot in self.slots.clone() {
             if self.is_mentioned(&self.name_of(&slot.id.into())) {
                 self.highlight(&slot.id.0.to_string(), slot.card);
@@ -312,8 +314,9 @@ impl<'a> Canvas<'a> {
             }
         }
         for (id, centre) in &self.ports {
-            let slot = self.slots.iter_mut().find(|slot| slot.id == *id);
-            slot.into_iter().for_each(|slot| slot.port = Rect { centre: *centre, ..Rect::default() });
+            if let Some(slot) = self.slots.iter_mut().find(|slot| slot.id == *id) {
+                slot.port = Rect { centre: *centre, ..Rect::default() };
+            }
         }
         self.items.sort_by_key(|(layer, _)| *layer);
         let drawing = Drawing {

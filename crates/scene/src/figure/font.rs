@@ -1,6 +1,6 @@
 //! Fonts, and the measurement of text without a font engine.
 
-/// The advances of the printable ASCII characters in DejaVu Sans, in hundredths of an em. It is the widest of the system
+/// The advances of the printable ASCII characters in `DejaVu Sans`, in hundredths of an em. It is the widest of the system
 /// fonts that the page uses, so a text that fits in it fits in all.
 #[rustfmt::skip]
 const ADVANCES: [u8; 95] = [

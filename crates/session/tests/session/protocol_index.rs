@@ -25,8 +25,8 @@ fn english(text: &Text) -> String {
     sentence(Language::English, text, &|id| id.to_string())
 }
 
-fn values(kind: &ParameterType) -> String {
-    match kind {
+fn values(info: &ParameterInfo) -> String {
+    match &info.kind {
         ParameterType::Choice { choices } => {
             choices.iter().map(|choice| format!("`{}`", choice.name)).collect::<Vec<_>>().join(", ")
         }
@@ -34,12 +34,13 @@ fn values(kind: &ParameterType) -> String {
         ParameterType::Ratio { max } => format!("0% to {}", percent_text(*max)),
         ParameterType::Duration { min, max } => format!("{} to {}", duration_text(*min), duration_text(*max)),
         ParameterType::Range { min, max } => format!("range within {}..{}", duration_text(*min), duration_text(*max)),
+        ParameterType::Latency if info.is_list() => "list".to_owned(),
         ParameterType::Latency => "distribution".to_owned(),
     }
 }
 
 fn row(info: &ParameterInfo) -> String {
-    let (label, values, live) = (english(&info.label), values(&info.kind), if info.live { "yes" } else { "no" });
+    let (label, values, live) = (english(&info.label), values(info), if info.live { "yes" } else { "no" });
     format!("| `{}` | {label} | {values} | `{}` | {live} |\n", info.name, info.value)
 }
 

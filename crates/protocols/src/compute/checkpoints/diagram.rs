@@ -182,7 +182,7 @@ impl Job<'_> {
             let label = Chip::from(count_badge("checkpoints.diagram.complete", note.number("step").unwrap_or(0)));
             axis.lanes.event((master, note.time()), Tone::Good, Some(label.tone(Tone::Good)));
         }
-        let mut line = Vec::new();
+        let mut recovery = Vec::new();
         for worker in servers(self.world.node_count()).take(WORKERS_MAX) {
             let (lane, tasks) = (axis.lanes.card_lane(worker), self.tasks(worker));
             self.draw_failures(&mut axis, lane, worker);
@@ -195,10 +195,10 @@ impl Job<'_> {
             }
             let checkpoint = tasks.iter().rfind(|(_, phase, _)| phase.kind == Kind::Save && phase.is_complete);
             let time = checkpoint.map(|(during, ..)| during.end).or((self.saved == 0).then_some(0));
-            line.extend(time.map(|time| (lane, time)));
+            recovery.extend(time.map(|time| (lane, time)));
         }
         let label = Chip::from(Text::key("checkpoints.diagram.recovery_line")).tone(Tone::Good).strong();
-        axis.lanes.cut(line, Stroke::thick(Tone::Good), Some(label));
+        axis.lanes.cut(recovery, Stroke::thick(Tone::Good), Some(label));
         axis.lanes
     }
 

@@ -41,16 +41,14 @@ fn replica<D: Datatype>(world: &World<Crdt<D>>, id: ProcessId) -> Frame {
     let mut parts = vec![value.into(), internals];
     if is_operation_based(world) {
         let buffered = world.node(id).map(|node| &node.buffered);
-        let label = match buffered.and_then(|buffered| Some((buffered.values().next()?, buffered.len() - 1))) {
-            Some((update, others)) => {
-                let more = if others > 0 { format!(" +{others}") } else { String::new() };
-                let ops = Arg::Plain(shortened(&update.op.text(), 16) + &more);
-                Label::new(Text::key("crdt.diagram.buffered").with("ops", ops)).tone(Tone::Warning)
-            }
-            None => {
-                let vector = Arg::Plain(state.clock.text(world.node_count()));
-                Label::new(Text::key("crdt.diagram.vector").with("vector", vector))
-            }
+        let first = buffered.and_then(|buffered| Some((buffered.values().next()?, buffered.len() - 1)));
+        let label = if let Some((update, others)) = first {
+            let more = if others > 0 { format!(" +{others}") } else { String::new() };
+            let ops = Arg::Plain(shortened(&update.op.text(), 16) + &more);
+            Label::new(Text::key("crdt.diagram.buffered").with("ops", ops)).tone(Tone::Warning)
+        } else {
+            let vector = Arg::Plain(state.clock.text(world.node_count()));
+            Label::new(Text::key("crdt.diagram.vector").with("vector", vector))
         };
         parts.push(label.into());
     }

@@ -3,6 +3,7 @@
 use super::node::{Message, Node, PeerState, Timer};
 use super::{Config, Heartbeats, Method, properties};
 use crate::api::diagram::DiagramContext;
+use crate::api::diagram::PastNote;
 use crate::blocks::timeline_diagram::{History, TimeAxis, duration, round_up};
 use crate::blocks::why::{alive, is_paused, local_time, node_text, nodes};
 use consistory_kernel::{Fact, MS, ProcessId, StepKind, Time, Violation, World};
@@ -65,7 +66,7 @@ fn declared(node: &Node) -> impl Iterator<Item = ProcessId> {
 
 /// Returns the first running node with a false positive, or else with a verdict, or else the last to withdraw one.
 fn default_observer(world: &World<Heartbeats>, history: &History<'_>) -> ProcessId {
-    let last = history.noted("heartbeats.forgives").next_back().map(|note| note.actor());
+    let last = history.noted("heartbeats.forgives").next_back().map(PastNote::actor);
     let rank = |(id, node): &(ProcessId, &Node)| {
         let is_right = declared(node).all(|peer| world.node(peer).is_none());
         (is_paused(world, *id), is_right, declared(node).next().is_none(), Some(*id) != last)

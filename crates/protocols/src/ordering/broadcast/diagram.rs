@@ -41,7 +41,7 @@ pub(super) fn diagram(world: &World<Broadcast>, selected: Option<ProcessId>) -> 
     });
     let note = selected.into_iter().chain(nodes(world)).find_map(|id| waiting_note(world, id));
     let note = note.or_else(|| order_note(world)).unwrap_or_else(|| progress_note(world));
-    arrange(world, |is_wide| lanes(world, is_wide), queues(world), legend).note(note)
+    arrange(world, |is_wide| lanes(world, is_wide), queues(world), &legend).note(note)
 }
 
 /// Formats a post's name and the timestamp by which it is ordered.

@@ -31,7 +31,7 @@ pub(super) fn diagram(world: &World<ChandyLamport>) -> Diagram {
     let snapshot = ledger(world).snapshot.as_ref();
     let legend = Text::key("chandy-lamport.diagram.legend");
     let note = snapshot.map_or_else(|| Text::key("chandy-lamport.diagram.idle"), |snapshot| note(world, snapshot));
-    arrange(world, |is_wide| lanes(world, is_wide), recorded_state(world, snapshot), legend).note(note)
+    arrange(world, |is_wide| lanes(world, is_wide), recorded_state(world, snapshot), &legend).note(note)
 }
 
 fn lanes(world: &World<ChandyLamport>, is_wide: bool) -> Lanes {

@@ -66,7 +66,7 @@ pub(super) fn diagram(world: &World<Clocks>, selected: Option<ProcessId>) -> Dia
         ClockKind::Lamport | ClockKind::Vector => "clocks.diagram.legend.lamport",
     });
     let (note, tone) = pair.map_or((Text::key("clocks.diagram.no_pair"), Tone::Neutral), |pair| note(world, pair));
-    arrange(world, |is_wide| lanes(world, pair, is_wide), table(world, pair), legend).toned_note(note, tone)
+    arrange(world, |is_wide| lanes(world, pair, is_wide), table(world, pair), &legend).toned_note(note, tone)
 }
 
 /// Returns the latest event, or that of the selected node, and the latest at another node, in the order of the run.

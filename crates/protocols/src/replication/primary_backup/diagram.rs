@@ -71,11 +71,11 @@ fn details(world: &World<PrimaryBackup>) -> Block {
         _ => (mode, log_diagram::tally(backups, alive(world).map(|(id, _)| (id, false)), None)),
     };
     let has_leases = config.lease_length() > 0;
-    let leased = || alive(world).filter(move |_| has_leases).map(|(id, node)| (id, node, local_time(world, id)));
+    let holders = || alive(world).filter(move |_| has_leases).map(|(id, node)| (id, node, local_time(world, id)));
     let leases = log_diagram::leases(
         world,
-        leased().filter_map(|(id, node, now)| Some((id, now < node.lease_until(config)?))),
-        leased().filter(|(_, node, now)| !node.is_primary() && *now < node.promised_until).map(|(id, ..)| id),
+        holders().filter_map(|(id, node, now)| Some((id, now < node.lease_until(config)?))),
+        holders().filter(|(_, node, now)| !node.is_primary() && *now < node.promised_until).map(|(id, ..)| id),
     );
     log_diagram::details(title, [tally, leases])
 }
@@ -96,20 +96,20 @@ fn note(world: &World<PrimaryBackup>) -> (Text, Tone) {
         let text = pair_text("primary-backup.diagram.two_primaries", id, old);
         return (text.with("epoch", number(node.epoch().round)), Tone::Warning);
     }
-    let (last, lost) = (node.durable.log.last_index(), world.monitor().writes.lost());
+    let (last, lost_writes) = (node.durable.log.last_index(), world.monitor().writes.lost());
     let digest = node.durable.log.prefix_digest(last);
     let stores = |other: &ProcessId| world.disk(*other).is_some_and(|disk| disk.log.prefix_digest(last) == digest);
     let holders: Vec<_> = nodes(world).filter(stores).collect();
     let (key, tone) = match (last > node.acknowledged, node.acknowledged) {
         (true, 0) => ("primary-backup.diagram.first_pending", Tone::Neutral),
         (true, _) => ("primary-backup.diagram.pending", Tone::Neutral),
-        _ if lost > 0 => ("primary-backup.diagram.lost", Tone::Bad),
+        _ if lost_writes > 0 => ("primary-backup.diagram.lost", Tone::Bad),
         (false, 0) => ("primary-backup.diagram.empty", Tone::Neutral),
         _ if holders.len() == 1 => ("primary-backup.diagram.only_copy", Tone::Warning),
         _ => ("primary-backup.diagram.acknowledged", Tone::Neutral),
     };
     let text = node_text(key, id).with("index", number(last)).with("acknowledged", number(node.acknowledged));
-    (text.with("nodes", names(world, &holders)).with("lost", number(lost)), tone)
+    (text.with("nodes", names(world, &holders)).with("lost", number(lost_writes)), tone)
 }
 
 pub(super) fn message_label(message: &Message) -> Text {

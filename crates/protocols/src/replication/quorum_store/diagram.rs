@@ -162,11 +162,11 @@ fn replica(cx: &DiagramContext<'_, QuorumStore>, shown: &Shown<'_>, id: ProcessI
         }
         (key, _) => {
             let is_spare = key.is_some() && !is_owner;
-            let word = if is_spare { "quorum-store.diagram.not_owner" } else { "quorum-store.diagram.empty" };
-            (quorum_diagram::value(if is_spare { "–" } else { "∅" }.to_owned(), Tone::Muted), Text::key(word))
+            let reason = if is_spare { "quorum-store.diagram.not_owner" } else { "quorum-store.diagram.empty" };
+            (quorum_diagram::value(if is_spare { "–" } else { "∅" }.to_owned(), Tone::Muted), Text::key(reason))
         }
     };
-    let word = |key| Chip::from(Text::key(key));
+    let remark = |key| Chip::from(Text::key(key));
     let status = if !hints.is_empty() {
         let hint = |(owner, _): &(ProcessId, _)| Chip::new(node_text("quorum-store.diagram.hint_for", *owner)).dashed();
         hints.iter().map(hint).collect()
@@ -175,11 +175,11 @@ fn replica(cx: &DiagramContext<'_, QuorumStore>, shown: &Shown<'_>, id: ProcessI
     } else if let Some(value) = outdated_reply(cx, shown, id) {
         vec![Chip::new(Text::key("quorum-store.diagram.replied").with("value", Arg::Number(value))).tone(Tone::Warning)]
     } else if is_owner && !world.config().versions.knows(&own.cloned().unwrap_or_default(), newest) {
-        vec![word("quorum-store.diagram.behind").tone(Tone::Warning)]
+        vec![remark("quorum-store.diagram.behind").tone(Tone::Warning)]
     } else if held.is_some_and(|held| held.versions.len() > 1) {
-        vec![word("quorum-store.diagram.siblings")]
+        vec![remark("quorum-store.diagram.siblings")]
     } else if held.is_some_and(|held| held.is_deleted()) {
-        vec![word("quorum-store.tombstone")]
+        vec![remark("quorum-store.tombstone")]
     } else {
         Vec::new()
     };
@@ -272,15 +272,15 @@ pub(super) fn message_label(message: &Message) -> Option<Text> {
 pub(super) fn violation(world: &World<QuorumStore>, violation: &Violation) -> Option<Alert> {
     let id = *violation.nodes.first()?;
     let node = world.node(id)?;
-    let about = |word, key: Key| node_text(word, id).with("key", Arg::Plain(key.to_string()));
+    let about = |sentence, key: Key| node_text(sentence, id).with("key", Arg::Plain(key.to_string()));
     Some(Alert::new(match violation.property {
         properties::QUORUMS_MEET => {
             let done = node.last.done.as_ref()?;
-            let word = match done.asked.op {
+            let sentence = match done.asked.op {
                 Op::Read(_) => "quorum-store.diagram.missed",
                 Op::Write(..) => "quorum-store.diagram.too_few",
             };
-            with_sizes(about(word, done.asked.op.key()), world).with("value", Arg::Plain(values(&done.kept)))
+            with_sizes(about(sentence, done.asked.op.key()), world).with("value", Arg::Plain(values(&done.kept)))
         }
         properties::COPIES_GROW => about("quorum-store.diagram.went_back", *node.last.stored.first()?),
         properties::HINTS_ARRIVE => {

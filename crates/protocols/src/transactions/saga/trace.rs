@@ -62,6 +62,7 @@ pub(super) struct Step {
 }
 
 /// Another transaction that used the followed one's keys while that was open.
+#[derive(Clone, Copy)]
 pub(super) struct Bystander<'a> {
     pub(super) request: Request<'a>,
     /// Whether it saw a step of a transaction that was partly applied, or later compensated.

@@ -165,7 +165,7 @@ impl Flow<'_> {
     }
 
     fn reduce(&self, part: u32, state: &ReduceState<'_>, lines: u16) -> Block {
-        let mut counts: Vec<_> = state.sum.into_iter().flat_map(|sum| sum.iter()).collect();
+        let mut counts: Vec<_> = state.sum.into_iter().flat_map(consistory_kernel::Map::iter).collect();
         counts.sort_by_key(|(_, count)| Reverse(**count));
         let chips = counts.iter().take(CHIPS_MAX).map(|(word, count)| {
             let chip = Chip::plain(self.total(part, state, word, **count)).tone(partition_tone(part));

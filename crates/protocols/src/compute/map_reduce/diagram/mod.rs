@@ -152,11 +152,12 @@ pub(super) fn violation(world: &World<MapReduce>, violation: &Violation) -> Opti
     let disk = world.disk(MASTER).filter(|_| violation.property == properties::COUNTED_ONCE)?;
     let (config, expected) = (world.config(), job::map(&disk.job.words, world.config().reduces));
     disk.output.iter().find_map(|(part, counts)| {
-        let mut compared = expected[*part as usize].iter().map(|(word, due)| (word, *due, counts.get(word).copied()));
-        let (word, due, count) = compared.find(|(_, due, count)| Some(*due) != *count)?;
+        let mut compared =
+            expected[*part as usize].iter().map(|(token, due)| (token, *due, counts.get(token).copied()));
+        let (token, due, count) = compared.find(|(_, due, count)| Some(*due) != *count)?;
         let sentence = count_badge("map-reduce.diagram.miscounted", count.unwrap_or(0))
             .with("task", task_name(config, config.maps + part))
-            .with("word", Arg::Plain(tasks::clipped(word, 16)))
+            .with("word", Arg::Plain(tasks::clipped(token, 16)))
             .with("expected", number(due));
         Some(Alert::new(sentence).marking([flow::reduce_key(*part)]))
     })

@@ -9,7 +9,7 @@ use std::collections::{BTreeMap, BTreeSet, BinaryHeap};
 use super::{PROTOCOL_PREFIX, TOOLS};
 
 /// The cost of one more request, in uncompressed bytes. A larger value gives fewer and larger files.
-const REQUEST_COST_BYTES: usize = 60_000;
+const REQUEST_COST_BYTES: usize = 30_000;
 
 /// One or more of the splitter's modules.
 pub(super) struct Chunk<'a> {

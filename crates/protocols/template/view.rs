@@ -1,12 +1,15 @@
-//! The view: node cards, message glyphs and inspector fields.
+//! The view: node cards, the diagram, message glyphs and inspector fields.
 
 use super::node::Node;
 use super::{Message, Newcomer, PRIMARY, Timer};
+use crate::api::diagram::DiagramContext;
 use crate::api::metadata::messages;
 use crate::api::spec::{ClientOp, Render};
-use crate::blocks::cards::{arc, field, plain_card, store_fields, text_field};
+use crate::blocks::cards::{arc, field, or_dash, plain_card, store_fields, text_field};
 use crate::blocks::log_view::LogView;
+use crate::blocks::why::nodes;
 use consistory_kernel::{ProcessId, World};
+use consistory_scene::diagram::{Block, Chip, Diagram, Table};
 use consistory_scene::{Card, Cell, Emphasis, Field, Text, TimerArc, Tone};
 
 messages! { Message, bytes Message::size, {
@@ -35,6 +38,15 @@ impl Render for Newcomer {
             fields: store_fields(&node.store),
             ..plain_card(world, id, role, emphasis)
         }
+    }
+
+    /// Shows the length of each log beside the cluster. `docs/diagrams.md` lists the other elements.
+    fn diagram(cx: &DiagramContext<'_, Self>) -> Option<Diagram> {
+        let mut table = Table::new("lengths", [Text::plain(""), Text::key("newcomer.field.have")]);
+        for id in nodes(cx.world) {
+            table.push([Chip::from(id), Chip::plain(or_dash(cx.world.node(id).map(Node::log_len))).bare()]);
+        }
+        Some(Diagram::new(Block::row([Block::cluster(), Block::of(table).width(14).weight(0)])))
     }
 
     fn message_fields(message: &Message) -> Vec<Field> {

@@ -127,6 +127,7 @@ fn a_new_protocol_passes_the_generic_tests_and_the_lints() {
     ))
     .unwrap();
     process::run(test("--test=session -- gallery::").env("UPDATE_EXPECT", "1")).unwrap();
+    process::run(&mut test("--test=diagrams")).unwrap();
     let scenario = read(copy.path(), "crates/protocols/src/replication/zero_phase/scenarios/01-first.scn");
     assert!(scenario.contains(" end events="), "the transcript was not written:\n{scenario}");
     process::run(&mut cargo("clippy --offline --package=consistory-protocols -- --deny=warnings")).unwrap();

@@ -57,6 +57,11 @@ pub fn count_badge(key: &'static str, count: impl TryInto<i64>) -> Text {
     Text::key(key).with("count", crate::blocks::why::number(count))
 }
 
+/// Returns a text with the argument `percent`, which includes the sign.
+pub(crate) fn percent_text(key: &'static str, percent: impl Display) -> Text {
+    Text::key(key).with("percent", Arg::Plain(format!("{percent}%")))
+}
+
 /// Returns the progress of `have` votes towards a majority.
 pub fn majority_progress<P: Protocol>(world: &World<P>, have: impl TryInto<u16>) -> QuorumProgress {
     let total = world.node_count();

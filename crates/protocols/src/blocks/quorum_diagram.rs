@@ -55,7 +55,7 @@ pub(crate) fn row(frames: impl IntoIterator<Item = Frame>) -> Block {
     } else {
         line(&frames.iter().map(|frame| frame.clone().width(ROOMY_WIDTH)).collect::<Vec<_>>(), 0)
     };
-    Block::either(wide, Block::either(rows_of(5), rows_of(3)))
+    Block::either(wide, Block::either(rows_of(5), Block::either(rows_of(3), rows_of(2))))
 }
 
 /// Returns the value that a node stores, in large type if it is short.

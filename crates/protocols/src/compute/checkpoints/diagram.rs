@@ -3,7 +3,7 @@
 use super::node::{Message, Task, Timer};
 use super::{Checkpoints, properties, view};
 use crate::api::diagram::{DiagramContext, PastStep};
-use crate::blocks::cards::count_badge;
+use crate::blocks::cards::{count_badge, percent_text};
 use crate::blocks::control_nodes::{MASTER, servers};
 use crate::blocks::timeline_diagram::{History, TimeAxis, duration};
 use crate::blocks::why::{node_text, number};
@@ -256,7 +256,7 @@ fn efficiency_chart(world: &World<Checkpoints>) -> Option<Chart> {
     chart.label(optimum, Chip::from(count_badge("checkpoints.diagram.young", young)).tone(Tone::Good));
     if let Some(useful) = view::useful_fraction(world) {
         chart.dot(COMPUTED, (every, useful));
-        let label = count_badge("checkpoints.diagram.this_run", (useful + 5) / 10);
+        let label = percent_text("checkpoints.diagram.this_run", (useful + 5) / 10);
         chart.label((every, useful), Chip::from(label).tone(COMPUTED));
     }
     Some(chart)

@@ -62,7 +62,7 @@ checkpoints.diagram.paused: { en: "paused", zh: "暂停" }
 checkpoints.diagram.chart: { en: "Useful time by interval", zh: "有效时间占比与检查点间隔" }
 checkpoints.diagram.steps: { en: "%{count} steps", zh: "%{count} 步" }
 checkpoints.diagram.young: { en: "Young's optimum: %{count}", zh: "Young 最佳间隔：%{count}" }
-checkpoints.diagram.this_run: { en: "this run: %{count}%", zh: "此次模拟：%{count}%" }
+checkpoints.diagram.this_run: { en: "this run: %{percent}", zh: "此次模拟：%{percent}" }
 checkpoints.diagram.note.safe: { en: "The recovery line is at step %{count}. A failure now would lose no completed step.", zh: "恢复线位于第 %{count} 步。若现在发生故障，不会丢失已完成的步骤。" }
 checkpoints.diagram.note.at_risk: { en: "A failure now would roll all workers back to step %{step}, and each would lose %{time} of completed steps.", zh: "若现在发生故障，所有工作节点将回滚到第 %{step} 步，各丢失 %{time} 已完成的计算。" }
 checkpoints.diagram.note.failed: { en: "%{node} has lost its state, so all workers must roll back to step %{step}. Each will lose %{time} of completed steps.", zh: "%{node} 丢失了状态，所有工作节点都必须回滚到第 %{step} 步，各丢失 %{time} 已完成的计算。" }

@@ -72,7 +72,7 @@ map-reduce.diagram.some: { en: "%{heading} (%{count} of %{total})", zh: "%{headi
 map-reduce.diagram.task: { en: "%{task} · %{node}", zh: "%{task} · %{node}" }
 map-reduce.diagram.again: { en: "re-executing", zh: "重新执行中" }
 map-reduce.diagram.backup: { en: "%{task} again", zh: "重做 %{task}" }
-map-reduce.diagram.slow: { en: "%{task} at %{count}% speed", zh: "%{task}（速度 %{count}%）" }
+map-reduce.diagram.slow: { en: "%{task} at %{percent} speed", zh: "%{task}（速度 %{percent}）" }
 map-reduce.diagram.attempt: { en: "%{task} on %{node}", zh: "%{node} 上的 %{task}" }
 map-reduce.diagram.output_lost: { en: "output lost", zh: "输出丢失" }
 map-reduce.diagram.failed: { en: "marked failed", zh: "判定故障" }

@@ -6,7 +6,7 @@ use super::ewma::{PENALTY, PICOSECONDS_PER_MICROSECOND};
 use super::node::{BALANCER, FIRST_SERVER, Job, Message, Node, USERS};
 use super::policy::Decision;
 use super::{LoadBalancing, Policy, properties};
-use crate::blocks::cards::count_badge;
+use crate::blocks::cards::{count_badge, percent_text};
 use crate::blocks::why::{node_text, number};
 use consistory_kernel::{ChoiceEnum, MS, ProcessId, Violation, World};
 use consistory_scene::diagram::{Alert, Arrow, Block, CardDetail, Chip, Chips, Diagram, Frame, Label, Stroke};
@@ -169,7 +169,7 @@ impl State<'_> {
         let speed = if server.speed == 100 {
             Text::plain("")
         } else {
-            count_badge("load-balancing.diagram.speed", server.speed)
+            percent_text("load-balancing.diagram.speed", server.speed)
         };
         Chips::new(queue_key(id), self.jobs(id).map(chip))
             .omitted((server.serving.len() + server.queue.len()).saturating_sub(REQUESTS_MAX))

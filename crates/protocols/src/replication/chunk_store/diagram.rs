@@ -47,7 +47,7 @@ pub(super) fn diagram(world: &World<ChunkStore>) -> Diagram {
     diagram.cards(CardDetail::Name).arrows(arrows).toned_note(sentence, tone)
 }
 
-pub(super) fn shows_racks(world: &World<ChunkStore>) -> bool {
+fn shows_racks(world: &World<ChunkStore>) -> bool {
     world.node_count() - 1 <= SERVERS_MAX
 }
 

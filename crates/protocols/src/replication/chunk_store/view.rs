@@ -62,11 +62,7 @@ impl Render for ChunkStore {
                 let rack = racks::rack(world.config(), id);
                 Card {
                     tone: Tone::epoch(rack.into()),
-                    badge: if diagram::shows_racks(world) {
-                        count_badge("chunk-store.diagram.held", server.held.len())
-                    } else {
-                        count_badge("chunk-store.rack", rack)
-                    },
+                    badge: count_badge("chunk-store.rack", rack),
                     strip: Some(Strip::last(CELLS, chunks.into_iter().map(cell))),
                     timer: timer_arc(world, id, Timer::Sent, "chunk-store.timer"),
                     ..plain_card(

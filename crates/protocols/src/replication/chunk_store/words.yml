@@ -58,7 +58,6 @@ chunk-store.why.rule: { en: "After four missed heartbeats, the master re-replica
 chunk-store.diagram.replicas: { en: "%{count} replicas", zh: "%{count} 个副本" }
 chunk-store.diagram.range: { en: "2–%{count} replicas", zh: "2–%{count} 个副本" }
 chunk-store.diagram.last: { en: "1 replica: at risk", zh: "1 个副本：有风险" }
-chunk-store.diagram.held: { en: "chunks: %{count}", zh: "%{count} 块" }
 chunk-store.diagram.none: { en: "no replica", zh: "没有副本" }
 chunk-store.diagram.no_chunks: { en: "no chunks", zh: "没有数据块" }
 chunk-store.diagram.empty: { en: "disk lost", zh: "磁盘损坏" }

@@ -9,7 +9,7 @@ use super::node::{Attempt, Message, Node, Outcome};
 use super::properties::{self, AttemptSpan, Monitor};
 use super::{Config, MapReduce, job};
 use crate::api::diagram::DiagramContext;
-use crate::blocks::cards::count_badge;
+use crate::blocks::cards::{count_badge, percent_text};
 use crate::blocks::control_nodes::{MASTER, servers};
 use crate::blocks::why::{comma_list, node_text, number};
 use consistory_kernel::{MS, Violation, World};
@@ -79,7 +79,7 @@ fn span_chip(world: &World<MapReduce>, span: &AttemptSpan, is_long: bool) -> Chi
     let (config, task) = (world.config(), span.attempt.task);
     let worker = world.node(span.worker).and_then(Node::worker);
     let text = match worker.map(|worker| worker.speed) {
-        Some(speed) if is_long && speed != 100 => count_badge("map-reduce.diagram.slow", speed),
+        Some(speed) if is_long && speed != 100 => percent_text("map-reduce.diagram.slow", speed),
         _ if is_long && span.is_repeated => Text::key("map-reduce.diagram.backup"),
         _ => Text::plain(config.name(task).to_string()),
     };

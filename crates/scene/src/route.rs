@@ -61,13 +61,15 @@ impl Route {
         best
     }
 
-    /// Returns the route over a row, from the top of one box to the top of another. Messages to the right fly higher.
+    /// Returns the route over a row, from the top of one box to the top of another. It stays low, to keep clear of
+    /// what is above the row. Messages to the right fly higher.
     pub(crate) fn arch(sender: Rect, receiver: Rect, glyph: f64) -> Self {
         let y = sender.top() - glyph;
         let direction = (receiver.centre.x - sender.centre.x).signum();
         let start = Point { x: sender.centre.x + direction * sender.width / 6.0, y };
         let end = Point { x: receiver.centre.x - direction * receiver.width / 6.0, y };
-        let rise = ((end.x - start.x).abs() / if direction > 0.0 { 7.0 } else { 24.0 }).min(y - glyph).max(0.0);
+        let rise =
+            ((end.x - start.x).abs() / if direction > 0.0 { 12.0 } else { 120.0 }).min(glyph).min(y - glyph).max(0.0);
         Self {
             start,
             control: Point { x: f64::midpoint(start.x, end.x), y: y - 2.0 * rise },

@@ -1,6 +1,6 @@
 //! Places the label of a message in flight beside its glyph.
 
-use super::layout::Layout;
+use super::layout::{Layout, MARGIN_TOP};
 use crate::Rect;
 use crate::layout::Point;
 
@@ -8,6 +8,9 @@ use crate::layout::Point;
 pub const LABELLED_MESSAGES_MAX: usize = 10;
 /// The height of a message's label, in unscaled CSS pixels.
 pub const MESSAGE_LABEL_HEIGHT: f64 = 18.0;
+
+/// The width of the buttons in the view's top right corner, in unscaled CSS pixels.
+const BUTTONS_WIDTH: f64 = 170.0;
 
 /// Returns the box of a label of `width` for the glyph at `glyph`, or `None` if there is no room. Does not allocate.
 ///
@@ -27,8 +30,10 @@ pub fn place_message_label(
     let vertical = [0.0, shift, -shift].map(|x| [(x, -down), (x, down)]);
     let offsets = sideways.into_iter().chain(vertical.into_iter().flatten());
     let view = Rect::from_top_left(0.0, 0.0, layout.width, layout.height);
+    let corner = Rect::from_top_left(0.0, 0.0, BUTTONS_WIDTH, MARGIN_TOP).scaled(layout.scale);
+    let buttons = corner.translated(Point { x: layout.width - corner.width, y: 0.0 });
     let is_free = |rect: &Rect| {
-        let mut others = taken.iter().chain(covered).chain(layout.boxes().map(|(_, rect)| rect));
+        let mut others = taken.iter().chain(covered).chain([&buttons]).chain(layout.boxes().map(|(_, rect)| rect));
         view.encloses(*rect) && others.all(|other| rect.gap(*other) >= 1.0)
     };
     offsets.map(|(x, y)| Rect { centre: Point { x: glyph.x + x, y: glyph.y + y }, width, height }).find(is_free)

@@ -13,6 +13,8 @@ mod heading;
 mod layout;
 mod message_labels;
 mod partition;
+#[cfg(test)]
+mod tests;
 mod variant;
 
 pub use drawing::{Align, Drawing, Ink, Item, Shape, TextLine};

@@ -61,7 +61,9 @@ impl Variant {
     pub(super) fn client_size(self) -> (f64, f64) {
         match self {
             Self::Full | Self::Medium => (190.0, 68.0),
-            Self::Compact | Self::Mini | Self::Heading | Self::Name => (168.0, 52.0),
+            Self::Compact | Self::Mini => (168.0, 52.0),
+            // Two fit side by side on a phone of 360 px.
+            Self::Heading | Self::Name => (166.0, 52.0),
             Self::Tiny => CLIENT_SIZE_MIN,
         }
     }

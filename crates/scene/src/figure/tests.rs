@@ -1,0 +1,70 @@
+//! Tests of the layout's own rules. The diagrams of the protocols are tested in `consistory-session`.
+
+use super::{Figure, Viewport};
+use crate::diagram::{Block, Chip, Chips, Diagram, Frame, Label, Table};
+use crate::{Arg, Rect, Scene, Text};
+
+fn figure(root: impl Into<Block>, (width, height): (f64, f64), caption: &str) -> Figure {
+    let translate = |text: &Text| match &text.args[..] {
+        [(_, Arg::Plain(plain))] => plain.clone(),
+        _ => text.key.to_owned(),
+    };
+    Figure::new(&Scene::default(), Some(&Diagram::new(root)), Viewport::new(width, height), caption, &translate)
+}
+
+fn bounds(figure: &Figure, key: &str) -> Option<Rect> {
+    figure.drawing.items.iter().find(|item| item.key == key).map(|item| item.bounds)
+}
+
+fn texts(figure: &Figure) -> Vec<&str> {
+    figure.drawing.items.iter().flat_map(|item| &item.texts).map(|line| line.text.as_str()).collect()
+}
+
+#[test]
+fn a_truncated_text_is_a_defect() {
+    let defects = |text: &str| figure(Label::new(Text::plain(text)), (200.0, 400.0), "").defects();
+    assert_eq!(defects("fits"), [""; 0]);
+    assert!(defects(&"does not fit ".repeat(9))[0].contains("is truncated"));
+}
+
+#[test]
+fn a_row_wraps_in_a_narrow_view() {
+    let frame = |key| Block::of(Frame::titled(key, Text::plain(key), Chip::plain(1))).width(30);
+    let is_one_line = |width| {
+        let figure = figure(Block::row(["one", "other"].map(frame)), (width, 400.0), "");
+        let [one, other] = ["one", "other"].map(|key| bounds(&figure, key).expect("both frames are drawn"));
+        (one.top() - other.top()).abs() < 1.0
+    };
+    assert!(is_one_line(760.0) && !is_one_line(390.0));
+}
+
+#[test]
+fn a_tall_diagram_scrolls_unless_the_view_is_very_short() {
+    let tall = || Block::of(Chip::plain(1)).height(30);
+    assert!(figure(tall(), (390.0, 400.0), "").layout.height > 700.0);
+    assert_eq!(texts(&figure(tall(), (390.0, 200.0), "")), [""; 0]);
+}
+
+#[test]
+fn what_does_not_fit_is_counted() {
+    let chips = figure(Chips::new("keys", (100..150).map(Chip::plain)), (200.0, 400.0), "");
+    let shown = texts(&chips);
+    assert_eq!(shown.last().copied(), Some(&*format!("+{}", 51 - shown.len())));
+
+    let mut table = Table::new("rows", []);
+    for row in 0..10 {
+        table.push([Chip::plain(row)]);
+        table.highlight_last((row == 7).then_some(crate::Tone::Good));
+    }
+    let rows = figure(Block::of(table).height(4), (200.0, 400.0), "");
+    assert_eq!(texts(&rows), ["6", "7", "8", "+7"], "the highlighted row stays visible");
+}
+
+#[test]
+fn only_a_whole_word_of_the_caption_highlights_a_chip() {
+    let is_highlighted = |caption| {
+        let chip = Chip::plain("k1").key("key").mentioned_as("k1");
+        bounds(&figure(chip, (390.0, 400.0), caption), "mentioned/key").is_some()
+    };
+    assert!(is_highlighted("n2 stores k1.") && is_highlighted("把k1移走") && !is_highlighted("n2 stores k12."));
+}

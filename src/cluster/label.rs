@@ -1,5 +1,5 @@
-//! Places the label that lists a partition's groups: on the partition line if possible, and never over a card or a
-//! client.
+//! Places the label that lists a partition's groups: on the partition line if possible, and never over a card, a
+//! client or the diagram's text.
 
 use crate::store::Store;
 use consistory_kernel::ProcessId;
@@ -40,17 +40,22 @@ pub(crate) fn labels(store: &Store, scene: &Scene) -> Vec<String> {
 }
 
 /// Returns the index of the first wording that fits, and its position. A wording may have several lines.
-pub(crate) fn place(layout: &Layout, lines: &[PartitionLine], labels: &[String]) -> Option<(usize, Point)> {
+pub(crate) fn place(
+    layout: &Layout,
+    covered: &[Rect],
+    lines: &[PartitionLine],
+    labels: &[String],
+) -> Option<(usize, Point)> {
     let along: Vec<Point> = lines.iter().flat_map(|line| line.points.iter().copied()).step_by(3).collect();
     let tried = labels.iter().enumerate();
     let on_line = tried
         .clone()
-        .find_map(|(index, text)| Some((index, best_position(layout, &along, &along, size(text, layout))?)));
+        .find_map(|(index, text)| Some((index, best_position(layout, covered, &along, &along, size(text, layout))?)));
     on_line.or_else(|| {
         let grid_points = grid_points(layout);
-        tried
-            .into_iter()
-            .find_map(|(index, text)| Some((index, best_position(layout, &along, &grid_points, size(text, layout))?)))
+        tried.into_iter().find_map(|(index, text)| {
+            Some((index, best_position(layout, covered, &along, &grid_points, size(text, layout))?))
+        })
     })
 }
 
@@ -79,7 +84,13 @@ fn grid_points(layout: &Layout) -> Vec<Point> {
 }
 
 /// Returns the best free position: near a partition line and away from message routes.
-fn best_position(layout: &Layout, lines: &[Point], candidates: &[Point], (width, height): (f64, f64)) -> Option<Point> {
+fn best_position(
+    layout: &Layout,
+    covered: &[Rect],
+    lines: &[Point],
+    candidates: &[Point],
+    (width, height): (f64, f64),
+) -> Option<Point> {
     // The top is reserved for the hint line and the buttons.
     let top = MARGIN_TOP * layout.scale;
     let inside = |point: &Point| {
@@ -91,7 +102,8 @@ fn best_position(layout: &Layout, lines: &[Point], candidates: &[Point], (width,
     let free = candidates
         .iter()
         .filter_map(inside)
-        .filter(|label| layout.boxes().all(|(_, rect)| label.gap(*rect) >= CLEARANCE));
+        .filter(|label| layout.boxes().all(|(_, rect)| label.gap(*rect) >= CLEARANCE))
+        .filter(|label| covered.iter().all(|text| label.gap(*text) >= 0.0));
     let cost = |label: &Rect| {
         let away = lines.iter().map(|point| label.distance(*point)).fold(f64::INFINITY, f64::min);
         away + CROSSING_COST * crossings(layout, *label)

@@ -33,7 +33,7 @@ pub(crate) use painter::sample::Sample;
 pub(crate) use renderer::pointer_position;
 
 use crate::browser::media::on_colour_scheme_change;
-use crate::store::{Store, View};
+use crate::store::{Drawer, Store, View};
 use crate::ui::hooks::{Watch, use_font_scale, use_size, use_store};
 use crate::ui::lazy::{LazyId, lazy};
 use card::node_card;
@@ -84,7 +84,7 @@ pub(crate) fn ClusterView() -> Html {
     let size = use_size(&viewport);
     let (figure, layout) = use_figure(store, &scene, size);
     let partition = use_partition_overlay(&layout, &scene, gesture);
-    let (label, label_rect) = use_partition_label(store, &scene, &layout, &partition).unzip();
+    let (label, label_rect) = use_partition_label(store, &scene, &layout, &figure.drawing.covered, &partition).unzip();
 
     use_painting(store, &renderer, &canvas, (&figure, &layout), gesture);
     use_effect_with(root.clone(), {
@@ -120,32 +120,35 @@ pub(crate) fn ClusterView() -> Html {
         _ => None,
     };
     html! {
-        <div ref={&viewport} class={classes!("stage-viewport", (layout.height > f64::from(size.1) + 1.0).then_some("stage-scrolls"))}>
-            <div
-                ref={&root}
-                class={classes!("stage", gesture.is_drag().then_some("stage-dragging"), is_drawing.then_some("stage-divides"))}
-                ~style={format!("height:{:.0}px", layout.height)}
-                role="region"
-                aria-label={store.word("stage.title")}
-                onpointerdown={down}
-                onpointermove={moved}
-                onpointerup={up}
-                onpointercancel={cancel}
-                onkeydown={roving::on_key(store, &layout, &root)}
-                onfocusin={roving::on_focus(tab_stop.setter())}
-            >
-                { edges(&figure, &layout, &scene, &partition, gesture, selection) }
-                { label.unwrap_or_default() }
-                <div key="clients" class="clients">{ if is_measured { processes.clients() } else { Html::default() } }</div>
-                <div key="cards" class="cards" role="group" aria-label={store.word("stage.nodes")}>{ if is_measured { processes.cards(&menu) } else { Html::default() } }</div>
-                <canvas key="canvas" ref={&canvas} class="canvas" aria-hidden="true"></canvas>
-                if let Some(id) = selected_message {
-                    <MessageToolbar {id} renderer={(*renderer).clone()} />
-                }
-                { hint::hint(store, &layout, gesture) }
-                <PartitionButton layout={layout.clone()} {is_drawing} />
-                { hint::rules_off(store, &layout, scene.rules_off, label_rect) }
-                <NodeMenu target={menu.clone()} />
+        // The scrollbar is inside the measured element, so that its appearance does not change the layout again.
+        <div ref={&viewport} class="stage-viewport">
+            <div class={(layout.height > f64::from(size.1) + 1.0).then_some("stage-scrolls")}>
+                <div
+                    ref={&root}
+                    class={classes!("stage", gesture.is_drag().then_some("stage-dragging"), is_drawing.then_some("stage-divides"))}
+                    ~style={format!("width:{:.0}px;height:{:.0}px", layout.width, layout.height)}
+                    role="region"
+                    aria-label={store.word("stage.title")}
+                    onpointerdown={down}
+                    onpointermove={moved}
+                    onpointerup={up}
+                    onpointercancel={cancel}
+                    onkeydown={roving::on_key(store, &layout, &root)}
+                    onfocusin={roving::on_focus(tab_stop.setter())}
+                >
+                    { edges(&figure, &layout, &scene, &partition, gesture, selection) }
+                    { label.unwrap_or_default() }
+                    <div key="clients" class="clients">{ if is_measured { processes.clients() } else { Html::default() } }</div>
+                    <div key="cards" class="cards" role="group" aria-label={store.word("stage.nodes")}>{ if is_measured { processes.cards(&menu) } else { Html::default() } }</div>
+                    <canvas key="canvas" ref={&canvas} class="canvas" aria-hidden="true"></canvas>
+                    if let Some(id) = selected_message {
+                        <MessageToolbar {id} renderer={(*renderer).clone()} />
+                    }
+                    { hint::hint(store, &layout, gesture) }
+                    <PartitionButton layout={layout.clone()} {is_drawing} />
+                    { hint::rules_off(store, &layout, scene.rules_off, label_rect) }
+                    <NodeMenu target={menu.clone()} />
+                </div>
             </div>
         </div>
     }
@@ -163,10 +166,13 @@ fn use_figure(store: &Store, scene: &Scene, size: (i32, i32)) -> (Rc<Figure>, Rc
     let cards: Vec<_> = scene.cards.iter().map(|card| (card.id, card.status)).collect();
     let clients: Vec<ProcessId> = scene.clients.iter().map(|client| client.id).collect();
     let inputs = (diagram.clone().map(Shared), step.clone(), cards, clients, scene.positions(), size, store.language());
-    let figure = use_memo((inputs, store.run_id()), |_| {
+    let may_scroll = may_scroll(store, f64::from(size.1) / scale);
+    let figure = use_memo((inputs, store.run_id(), may_scroll), |_| {
         let viewport = Viewport::new(f64::from(size.0), f64::from(size.1)).scaled(scale);
         let caption = step.map(|step| store.text(&step)).unwrap_or_default();
-        Figure::new(scene, diagram.as_deref(), viewport, &caption, &|text| store.text(text))
+        let lay_out = |diagram| Figure::new(scene, diagram, viewport, &caption, &|text| store.text(text));
+        let figure = lay_out(diagram.as_deref());
+        if may_scroll || figure.layout.height <= viewport.height + 1.0 { figure } else { lay_out(None) }
     });
     let latest = use_mut_ref(|| Rc::new(figure.layout.clone()));
     if **latest.borrow() != figure.layout {
@@ -174,6 +180,15 @@ fn use_figure(store: &Store, scene: &Scene, size: (i32, i32)) -> (Rc<Figure>, Rc
     }
     let layout = latest.borrow().clone();
     (figure, layout)
+}
+
+/// Returns whether a diagram that is too tall scrolls, instead of giving way to the cards alone.
+///
+/// Above a phone's open sheet every node must stay in sight, and a short embed must not catch the host page's swipes.
+fn may_scroll(store: &Store, height: f64) -> bool {
+    const EMBED_HEIGHT_MIN: f64 = 390.0;
+    let is_covered = store.read_view(|view| view.drawer == Some(Drawer::Sheet));
+    !is_covered && (!store.settings().embedded || height >= EMBED_HEIGHT_MIN)
 }
 
 /// An `Rc` that is compared by address, as a cheap dependency of a hook.
@@ -200,18 +215,20 @@ fn use_partition_overlay(layout: &Rc<Layout>, scene: &Scene, gesture: Gesture) -
     PartitionOverlay { lines, groups, preview }
 }
 
-/// Returns the label of the current partition and its bounding box, if there is room for it.
+/// Returns the label of the current partition and its bounding box, if there is room for it. It avoids the texts
+/// that the diagram has when the partition begins, and then stays in place.
 #[hook]
 fn use_partition_label(
     store: &Store,
     scene: &Scene,
     layout: &Rc<Layout>,
+    covered: &[Rect],
     partition: &PartitionOverlay,
 ) -> Option<(Html, Rect)> {
     let labels = (!partition.groups.is_empty() && !partition.preview).then(|| label::labels(store, scene));
     let placed = use_memo((partition.lines.clone(), layout.clone(), labels), |(lines, layout, labels)| {
         let labels = labels.as_ref()?;
-        let (index, centre) = label::place(layout, lines, labels)?;
+        let (index, centre) = label::place(layout, covered, lines, labels)?;
         Some((labels.get(index)?.clone(), centre))
     });
     let (text, centre) = Option::as_ref(&placed)?;

@@ -208,7 +208,7 @@ fn partition_labels_cover_no_process() {
                 let groups = [one.map(ProcessId).collect::<Vec<_>>(), other.map(ProcessId).collect()];
                 let lines = partition_lines(&layout, &groups);
                 let labels = labels_of(["{n1 n2 n3 n4 c1}", "{n5 n6 n7 n8 n9 c2}"]);
-                let Some((label_index, centre)) = place(&layout, &lines, &labels) else { continue };
+                let Some((label_index, centre)) = place(&layout, &[], &lines, &labels) else { continue };
                 placed += 1;
                 let (width, height) = size(&labels[label_index], &layout);
                 let label = Rect { centre, width, height };

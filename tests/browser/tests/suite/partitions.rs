@@ -14,7 +14,7 @@ pub(crate) fn drawn_partition_includes_clients(engine: Engine) {
     let page = Page::open(&browser, &format!("{}{LED_BY_N4}", site.address()));
     page.position();
     // Drag from the right of n1 down to between the two clients.
-    browser.drag_over("region", "Cluster view", [0.66, 0.03], [0.5, 0.97]);
+    browser.drag_over("region", "Cluster view", [0.36, 0.03], [0.26, 0.97]);
     browser.wait_until("a partition between the clients", || {
         let label = partition_label(&browser)?;
         (label.contains("{n1 n4 n5 c1}") && label.contains("{n2 n3 c2}")).then_some(())

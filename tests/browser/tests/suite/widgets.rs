@@ -14,13 +14,13 @@ pub(crate) fn guide_recommends_and_opens_comparison(engine: Engine) {
     let (site, browser) = (sites::strict(), Browser::start(engine));
     let page = Page::open(&browser, &format!("{}?lang=en&autoplay=0&guide=members.many", site.address()));
     wait_for_text(&browser, ".guide-advice h3", "Recommended: SWIM");
-    browser.focus("checkbox", "A crash is detected quickly");
+    browser.focus("checkbox", "A crash is detected within 300 ms on average");
     browser.send_keys(" ");
     wait_for_text(&browser, ".guide-advice h3", "No candidate meets all the requirements");
     wait_for_condition(&browser, "location.search.endsWith('guide=members.quick.many')");
     assert_eq!(violations(&browser), [""; 0], "{engine:?}");
     browser.call_on(".guide-advice button", "click()");
-    wait_for_text(&browser, ".versus-head h1", "A crash is detected quickly");
+    wait_for_text(&browser, ".versus-head h1", "A crash is detected within 300 ms on average");
     wait_for_text(&browser, ".versus-table", "False positives");
     wait_for_condition(&browser, "!location.search.includes('guide')");
     browser.execute("history.back()", &[]);
@@ -58,7 +58,7 @@ pub(crate) fn widgets_show_counts_queues_and_fingers(engine: Engine) {
 
     page.set_fragment("#/p/load-balancing/old-news?t=1s");
     wait_for_text(&browser, ".figures", "p99");
-    wait_for_condition(&browser, "document.querySelector('.piles').getBBox().height > 50");
+    wait_for_text(&browser, ".drawing", "p99");
     assert_eq!(violations(&browser), [""; 0], "{engine:?}");
 
     page.set_fragment("#/p/chord/path-of-a-key?t=200ms");
@@ -67,10 +67,11 @@ pub(crate) fn widgets_show_counts_queues_and_fingers(engine: Engine) {
     browser.click("button", "Look up 100 keys");
     wait_for_text(&browser, ".figures", "Lookups102");
     page.pause();
-    wait_for_condition(&browser, "!document.querySelector('.ties')");
-    browser.call_on(".card", "focus()");
-    browser.press_key(&Key::Enter);
-    wait_for_condition(&browser, "document.querySelector('.ties')");
+    for (process, node) in [(0, "n1"), (3, "n4")] {
+        browser.call_on(&format!(".card[data-process='{process}']"), "focus()");
+        browser.press_key(&Key::Enter);
+        wait_for_text(&browser, ".drawing", &format!("Finger table of {node}"));
+    }
     page.assert_no_errors();
 }
 

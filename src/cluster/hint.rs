@@ -15,6 +15,9 @@ const EDGE: f64 = 6.0;
 /// The height of the top bar with the hint line and the buttons.
 const TOP_BAR_HEIGHT: f64 = 28.0;
 
+/// The room for the buttons at each end of the top bar.
+const BUTTONS_WIDTH: f64 = 125.0;
+
 /// Renders the hint line, unless the view is too short for it.
 pub(crate) fn hint(store: &Store, layout: &Layout, gesture: Gesture) -> Html {
     if layout.height < HINT_HEIGHT_MIN * layout.scale {
@@ -33,7 +36,7 @@ pub(crate) fn hint(store: &Store, layout: &Layout, gesture: Gesture) -> Html {
 }
 
 /// Renders the disabled-rules badge, with the longest wording that fits into a free corner.
-pub(crate) fn rules_off(store: &Store, layout: &Layout, count: usize, occupied: Option<Rect>) -> Html {
+pub(crate) fn rules_off(store: &Store, layout: &Layout, count: usize, occupied: &[Rect]) -> Html {
     if count == 0 {
         return Html::default();
     }
@@ -46,14 +49,16 @@ pub(crate) fn rules_off(store: &Store, layout: &Layout, count: usize, occupied: 
     })
 }
 
-/// Returns a box of the given size in the first free corner below the top bar.
-fn free_corner(layout: &Layout, occupied: Option<Rect>, (width, height): (f64, f64)) -> Option<Rect> {
+/// Returns a box of the given size in the first free corner below the top bar, or else between the bar's buttons.
+fn free_corner(layout: &Layout, occupied: &[Rect], (width, height): (f64, f64)) -> Option<Rect> {
     let (left, top) = (EDGE + width / 2.0, EDGE + height / 2.0);
     let (right, bottom) = (layout.width - left, layout.height - top);
     let below = TOP_BAR_HEIGHT * layout.scale + top;
     let corners = [(left, below), (left, bottom), (right, below), (right, bottom)];
     let is_free = |rect: &Rect| {
-        layout.boxes().all(|(_, other)| rect.gap(*other) >= EDGE) && occupied.is_none_or(|other| rect.gap(other) > 0.0)
+        layout.boxes().all(|(_, other)| rect.gap(*other) >= EDGE) && occupied.iter().all(|other| rect.gap(*other) > 0.0)
     };
-    corners.into_iter().map(|(x, y)| Rect { centre: Point { x, y }, width, height }).find(is_free)
+    let has_room = width + 2.0 * BUTTONS_WIDTH * layout.scale <= layout.width;
+    let in_bar = has_room.then_some((layout.width / 2.0, 1.0 + height / 2.0));
+    corners.into_iter().chain(in_bar).map(|(x, y)| Rect { centre: Point { x, y }, width, height }).find(is_free)
 }

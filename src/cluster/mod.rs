@@ -105,6 +105,11 @@ pub(crate) fn ClusterView() -> Html {
         long_press,
         menu: menu.clone(),
     }));
+    // Only the badge of disabled rules needs these, and most runs have none.
+    let occupied: Vec<Rect> = match scene.rules_off {
+        0 => Vec::new(),
+        _ => figure.drawing.covered.iter().copied().chain(label_rect).collect(),
+    };
     let processes = Processes {
         store,
         scene: &scene,
@@ -146,7 +151,7 @@ pub(crate) fn ClusterView() -> Html {
                     }
                     { hint::hint(store, &layout, gesture) }
                     <PartitionButton layout={layout.clone()} {is_drawing} />
-                    { hint::rules_off(store, &layout, scene.rules_off, label_rect) }
+                    { hint::rules_off(store, &layout, scene.rules_off, &occupied) }
                     <NodeMenu target={menu.clone()} />
                 </div>
             </div>

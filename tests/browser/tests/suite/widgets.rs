@@ -59,6 +59,8 @@ pub(crate) fn widgets_show_counts_queues_and_fingers(engine: Engine) {
     page.set_fragment("#/p/load-balancing/old-news?t=1s");
     wait_for_text(&browser, ".figures", "p99");
     wait_for_text(&browser, ".drawing", "p99");
+    // Queued requests are dashed.
+    wait_for_condition(&browser, "document.querySelectorAll('.drawing path[stroke-dasharray]').length >= 5");
     assert_eq!(violations(&browser), [""; 0], "{engine:?}");
 
     page.set_fragment("#/p/chord/path-of-a-key?t=200ms");

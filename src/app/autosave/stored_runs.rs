@@ -58,7 +58,14 @@ fn prepend_run(saved: &str, newest: &str, previous_key: Option<&str>) -> String 
 
 #[cfg(test)]
 mod tests {
-    use super::{CHARACTERS_MAX, RUNS_MAX, prepend_run};
+    use super::{CHARACTERS_MAX, RUNS_MAX, key_of, prepend_run};
+
+    /// Commit ff659a0 stored the run of this link under this key, and a bookmark must still find it.
+    #[test]
+    fn a_released_link_keeps_its_key() {
+        let link = "#/s/1AARyYWZ0AAEEc2VlZAE0AAACocQNAAADAMLaBAAFAQCSh1wAgLSVjuWLj_XHAQcGR";
+        assert_eq!(key_of(link), "77612fcfbdddcad5");
+    }
 
     #[test]
     fn a_run_replaces_its_previous_version() {

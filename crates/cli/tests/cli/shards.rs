@@ -161,6 +161,15 @@ fn released_json_shards_merge_with_a_note() {
 }
 
 #[test]
+fn released_shards_that_name_their_sweep_give_the_whole_sweep() {
+    let shards = [include_str!("shards/shard-ff659a0-1of2.json"), include_str!("shards/shard-ff659a0-2of2.json")];
+    let merged = merge("released-named", &shards);
+    let whole = run_cli("sweep raft/wide-area --seeds 1..20 --metric time_to_leader_ms --json");
+    assert_eq!((merged.status, merged.json()), (0, whole.json()));
+    assert_refused(&merge("released-named", &shards[..1]), "shard 2/2 is missing");
+}
+
+#[test]
 fn released_csv_shards_merge_if_their_seeds_are_complete() {
     let (odd, even) = ("seed,latency_ms\n1,2.5;4\n3,\n5,7\n", "seed,latency_ms\n2,11\n4,12.25\n");
     let merged = merge("released-csv", &[utf16(even), odd.into()]);

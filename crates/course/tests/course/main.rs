@@ -7,6 +7,7 @@ mod exercises;
 mod lessons;
 mod outputs;
 mod progress;
+mod released;
 
 use consistory_course::{Challenge, Document, Lesson, WORDS};
 use consistory_scene::Text;

@@ -50,6 +50,18 @@ fn every_branch_is_restored() {
     assert_round_trips(&mut *session);
 }
 
+#[test]
+fn every_released_saved_run_is_restored() {
+    let lines: Vec<&str> = include_str!("golden-saved.txt").lines().filter(|line| !line.starts_with('%')).collect();
+    assert!(!lines.is_empty(), "there are released runs");
+    for line in lines {
+        let (expected, text) = line.rsplit_once(' ').expect("a digest, a number of branches and a run");
+        let mut session = open_saved(text).unwrap_or_else(|error| panic!("{text}: {error:?}")).session;
+        assert_eq!(format!("{:016x} {}", session.digest(), session.timeline().branches.len()), expected);
+        assert_round_trips(&mut *session);
+    }
+}
+
 /// A branch may fork between two events of the same time.
 #[test]
 fn a_branch_between_simultaneous_events_is_restored() {

@@ -1,0 +1,121 @@
+//! The links, progress and drafts that a release wrote keep their meaning. The files in `released/` never change.
+
+use crate::{challenge, lesson, problems};
+use consistory_course::exercise::Exercise;
+use consistory_course::{Address, Challenge, Document, Progress};
+use consistory_session::words::Language;
+use consistory_session::{Session, ViewState, codec};
+use std::collections::BTreeMap;
+
+/// An exported file, with a built-in lesson, two built-in challenges and the quiz of [`Links`].
+const EXPORTED: &str = include_str!("released/progress-ff659a0.json");
+
+/// The links that an author and a learner shared.
+struct Links {
+    lesson: &'static str,
+    challenge: &'static str,
+    /// A run that solves the challenge.
+    solution: &'static str,
+    quiz: &'static str,
+}
+
+fn links() -> Links {
+    let lines: Vec<&str> = include_str!("released/course-links-ff659a0.txt").lines().collect();
+    let [lesson, challenge, solution, quiz] = lines.try_into().expect("four links");
+    Links { lesson, challenge, solution, quiz }
+}
+
+/// Returns a value from the local storage of the browser in which the links were made and used.
+fn stored(key: &str) -> String {
+    let json = include_str!("released/browser-storage-ff659a0.json");
+    let mut storage: BTreeMap<String, String> = serde_json::from_str(json).expect("an object of strings");
+    storage.remove(key).expect(key)
+}
+
+fn stored_progress() -> Progress {
+    Progress::from_json(stored("consistory.course.progress").as_bytes()).expect("it was valid when released")
+}
+
+fn address(link: &str) -> Address {
+    Address::parse(link).expect(link)
+}
+
+fn document_text(link: &str) -> String {
+    let Address::Document(origin, _) = address(link) else { panic!("not a document: {link}") };
+    origin.text(Language::English).expect("it needs no download").expect(link)
+}
+
+/// Returns whether a run solves a challenge, and its number of actions.
+fn grade(challenge: &Challenge, link: &str) -> (bool, usize) {
+    let outcome = challenge.assess(&challenge.grader().unwrap(), link).unwrap().outcome;
+    (outcome.is_met(), outcome.actions)
+}
+
+#[test]
+fn a_lesson_link_opens_the_whole_lesson() {
+    let text = document_text(links().lesson);
+    assert_eq!(text, stored("consistory.course.previous-draft"));
+    assert_eq!(problems(&text), []);
+    let lesson = lesson(&text);
+    let titles: Vec<&str> = lesson.steps.iter().map(|step| step.title.as_str()).collect();
+    assert_eq!((titles, lesson.questions()), (vec!["Three servers", "One crash", "Summary"], 1));
+}
+
+#[test]
+fn a_challenge_link_opens_the_whole_challenge_and_accepts_its_solution() {
+    let (text, draft) = (document_text(links().challenge), stored("consistory.course.draft"));
+    assert_eq!(text, Document::without_solutions(&draft));
+    assert_eq!(problems(&draft), []);
+    let challenge = challenge(&text);
+    assert_eq!((challenge.goals.len(), challenge.hints.len(), challenge.par), (1, 1, Some(1)));
+    assert_eq!(grade(&challenge, links().solution), (true, 1));
+}
+
+/// The recorded responses were all right, so they are the answers of the released exercises.
+#[test]
+fn a_quiz_link_keeps_its_exercises() {
+    let address = address(links().quiz);
+    let Address::Quiz(quiz) = &address else { panic!("not a quiz: {address}") };
+    let plan = quiz.plan().unwrap();
+    let exercises: Vec<Exercise> =
+        plan.iter().enumerate().map(|(index, topic)| quiz.exercise(index, *topic).unwrap()).collect();
+    let record = &stored_progress().quizzes[&address.key()];
+    assert_eq!(plan.iter().map(|topic| topic.id()).collect::<Vec<_>>(), record.solved);
+    for (index, exercise) in exercises.iter().enumerate() {
+        let answers: Vec<_> = exercise.parts.iter().map(|part| part.input.answer()).collect();
+        assert_eq!(answers.len(), record.responses[index].len(), "{}", exercise.topic.id());
+        assert_eq!(answers, record.responses(index, exercise), "{}", exercise.topic.id());
+    }
+    let score = record.score(&exercises);
+    assert_eq!((score.points, score.max, score.is_complete), (40, 40, true));
+}
+
+#[test]
+fn progress_is_read_and_written_whole() {
+    let mut imported = Progress::from_json(EXPORTED.as_bytes()).expect("it was valid when released");
+    assert_eq!(imported.to_json(), EXPORTED.trim_end());
+    assert_eq!(stored_progress().to_json(), stored("consistory.course.progress"));
+    // The browser has the exported records too, so the tests of its records cover both.
+    imported.merge(stored_progress());
+    assert_eq!(imported, stored_progress());
+}
+
+#[test]
+fn completed_lessons_keep_their_scores() {
+    let progress = stored_progress();
+    for (link, points, max) in [("#/course/lesson/raft-elections", 6, 7), (links().lesson, 1, 1)] {
+        let score = progress.lessons[&address(link).key()].score(&lesson(&document_text(link)));
+        assert_eq!((score.points, score.max, score.is_complete), (points, max, true), "{link}");
+    }
+}
+
+#[test]
+fn stored_attempts_still_solve_their_challenges() {
+    let progress = stored_progress();
+    for link in ["#/course/challenge/block-2pc", "#/course/challenge/split-vote", links().challenge] {
+        let (record, challenge) = (&progress.challenges[&address(link).key()], challenge(&document_text(link)));
+        let run = challenge.attempt(&challenge.grader().unwrap(), &record.attempt).expect(link);
+        let shared = (&run as &dyn Session).link(ViewState::default(), codec());
+        assert_eq!(grade(&challenge, &shared), (true, record.best.expect("it was solved")), "{link}");
+    }
+}

@@ -18,7 +18,7 @@ macro_rules! methods {
 
 /// Reads fields of a struct.
 macro_rules! fields {
-    ($type:ty: $($field:ident)+) => {
+    ($type:ty: $($field:tt)+) => {
         let _ = |value: &$type| {
             $(let _ = &value.$field;)+
         };
@@ -53,9 +53,26 @@ macro_rules! all_variants {
     }};
 }
 
+/// Imports variants of an enum, and destructures each without `..`. The fields of a tuple variant are numbers.
+macro_rules! variants {
+    ($first:ident $(::$segment:ident)+ $(<$($argument:ty),+>)?: $($variant:ident $(($($field:tt)+))?)+) => {{
+        use $first$(::$segment)+ as Enum;
+        paths!(Enum: $($variant)+);
+        let _ = |value: &Enum$(<$($argument),+>)?| [$(matches!(value, Enum::$variant { $($($field: _),+)? })),+];
+    }};
+}
+
+/// Combines `variants!` and `all_variants!`.
+macro_rules! exact_variants {
+    ($first:ident $(::$segment:ident)+ $(<$($argument:ty),+>)?: $($variant:ident $(($($field:tt)+))?)+) => {
+        variants!($first$(::$segment)+ $(<$($argument),+>)?: $($variant $(($($field)+))?)+);
+        all_variants!($first$(::$segment)+ $(<$($argument),+>)?: $($variant)+);
+    };
+}
+
 /// Destructures a struct without `..`.
 macro_rules! all_fields {
-    ($first:ident $(::$segment:ident)+ $(<$($argument:ty),+>)?: $($field:ident)+) => {{
+    ($first:ident $(::$segment:ident)+ $(<$($argument:ty),+>)?: $($field:tt)+) => {{
         use $first$(::$segment)+ as Struct;
         let _ = |Struct { $($field: _),+ }: &Struct$(<$($argument),+>)?| ();
     }};

@@ -15,10 +15,22 @@ const TEMPLATE_ID: &str = "newcomer";
 /// The translations that all protocols share.
 const SHARED_WORDS: &str = "src/api/words.yml";
 
-/// The translations of the protocol that is part of the page's first load. They go into the shared table, whose two
-/// languages the page loads separately.
-const FIRST_WORDS: &str = "src/consensus/raft/words.yml";
-const FIRST_ID: &str = "raft";
+#[path = "src/protocol_list.rs"]
+mod protocol_list;
+
+macro_rules! first_folder {
+    ($title:literal for $($family:ident)+ { $first:ident $($other:ident)* } $($rest:tt)*) => {
+        /// The folder of the protocol that is part of the page's first load. Its translations go into the shared table,
+        /// whose two languages the page loads separately.
+        const FIRST_FOLDER: &str = stringify!($first);
+    };
+}
+protocol_list!(first_folder);
+
+/// Whether a key belongs to the protocol of the first load.
+fn is_first_key(key: &str) -> bool {
+    key.split('.').next() == Some(&id_of(Path::new(FIRST_FOLDER)))
+}
 
 /// Whether a key is the title or summary of a protocol or scenario. The gallery shows those before the protocol is loaded.
 fn is_gallery_key(key: &str) -> bool {
@@ -27,7 +39,7 @@ fn is_gallery_key(key: &str) -> bool {
 
 /// Whether a key is an explanation that only lazily loaded panels show, and belongs to the protocol of the first load.
 fn is_deferred_key(key: &str) -> bool {
-    matches!(key.split('.').collect::<Vec<_>>()[..], [FIRST_ID, "why", ..] | [FIRST_ID, "property", _, "says"])
+    is_first_key(key) && matches!(key.split('.').collect::<Vec<_>>()[..], [_, "why", ..] | [_, "property", _, "says"])
 }
 
 /// Whether a key is the statement of the rule that a mutant disables. Only the page's Rules panel shows those.
@@ -36,8 +48,7 @@ fn is_rule_key(key: &str) -> bool {
 }
 
 fn main() -> Result<(), Box<dyn Error>> {
-    // A new protocol is added to the registry, which makes this script look for its folder.
-    println!("cargo::rerun-if-changed=src/registry.rs");
+    // A new protocol changes `protocol_list.rs`. That is part of this script, which then runs again and finds the folder.
     println!("cargo::metadata=sources={}", std::env::current_dir()?.join("src").display());
     let out = PathBuf::from(std::env::var("OUT_DIR")?);
     let mut folders = Vec::new();
@@ -46,8 +57,11 @@ fn main() -> Result<(), Box<dyn Error>> {
     }
     folders.sort_by(|one, other| one.file_name().cmp(&other.file_name()));
 
+    let first =
+        folders.iter().find(|folder| folder.ends_with(FIRST_FOLDER)).ok_or("the first protocol has no folder")?;
+    let first_words = first.join("words.yml").to_string_lossy().into_owned();
     let is_in_first_load = |key: &str| !is_rule_key(key) && !is_deferred_key(key);
-    consistory_words::compile_where(&[SHARED_WORDS, FIRST_WORDS], &out.join("words.rs"), &is_in_first_load)?;
+    consistory_words::compile_where(&[SHARED_WORDS, &first_words], &out.join("words.rs"), &is_in_first_load)?;
     consistory_words::compile(&["template/words.yml"], &out.join(format!("{TEMPLATE_ID}.words.rs")))?;
     // The template's scenario is bundled only once the template has been copied to a protocol.
     std::fs::write(out.join(format!("{TEMPLATE_ID}.rs")), "&[]")?;
@@ -57,7 +71,7 @@ fn main() -> Result<(), Box<dyn Error>> {
     for folder in &folders {
         let id = id_of(folder);
         let words = folder.join("words.yml");
-        let is_first = words == Path::new(FIRST_WORDS);
+        let is_first = folder == first;
         let words = words.to_string_lossy().into_owned();
         let is_own = |key: &str| !is_first && !is_rule_key(key);
         consistory_words::compile_where(&[&words], &out.join(format!("{id}.words.rs")), &is_own)?;
@@ -71,8 +85,7 @@ fn main() -> Result<(), Box<dyn Error>> {
     scenario_names.push_str("]\n");
     std::fs::write(out.join("scenarios.rs"), scenario_names)?;
     let gallery_files: Vec<&str> = gallery_files.iter().map(String::as_str).collect();
-    let is_first = |key: &str| key.split('.').next() == Some(FIRST_ID);
-    let is_in_gallery = |key: &str| if is_first(key) { is_deferred_key(key) } else { is_gallery_key(key) };
+    let is_in_gallery = |key: &str| if is_first_key(key) { is_deferred_key(key) } else { is_gallery_key(key) };
     consistory_words::compile_where(&gallery_files, &out.join("gallery.rs"), &is_in_gallery)?;
     let all_files: Vec<&str> = all_files.iter().map(String::as_str).collect();
     consistory_words::compile_where(&all_files, &out.join("rules.rs"), &is_rule_key)?;

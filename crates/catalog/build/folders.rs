@@ -19,7 +19,7 @@ pub(crate) fn sources() -> Result<PathBuf> {
 pub(crate) fn protocols() -> Result<Vec<Folder>> {
     let sources = sources()?;
     // A new protocol is added to the registry.
-    watch(&sources.join("registry.rs"));
+    watch(&sources.join("protocol_list.rs"));
     let mut folders = Vec::new();
     for family in entries(&sources)?.iter().filter(|path| path.is_dir()) {
         // A folder without scenarios holds code that several protocols share.

@@ -70,9 +70,9 @@ fn choices(words: &Words, parameter: &str) -> String {
     labels.flat_map(|(_, label)| [label.en.as_str(), label.zh.as_str()]).collect::<Vec<_>>().join(SEPARATOR)
 }
 
-/// Returns all scenarios in teaching order, which is that of the registry's lines.
+/// Returns all scenarios in teaching order, which is that of the lines of the protocol list.
 fn scenarios<'a>(protocols: &'a [Folder], sources: &Path) -> Result<Vec<Scenario<'a>>> {
-    let registry = folders::read(&sources.join("registry.rs"))?;
+    let registry = folders::read(&sources.join("protocol_list.rs"))?;
     let registered = registry.lines().map(|line| folders::id_of(line.trim()));
     let mut scenarios = Vec::new();
     for protocol in registered.filter_map(|id| protocols.iter().find(|protocol| protocol.id == id)) {

@@ -1,7 +1,6 @@
 //! What the catalog lists: the protocols by family, their thumbnails, and the real systems that use them.
 
-use consistory_protocols::IDS;
-use consistory_session::family_of;
+use consistory_protocols::GROUPS;
 use consistory_session::words::Language;
 
 /// The id of each protocol, and its systems in English and in Chinese.
@@ -20,8 +19,7 @@ pub struct Family {
 
 /// Returns all families, in teaching order.
 pub fn families() -> impl Iterator<Item = Family> {
-    let groups = IDS.chunk_by(|_, next| family_of(next).is_none());
-    groups.filter_map(|protocols| Some(Family { title: family_of(protocols.first()?)?, protocols }))
+    GROUPS.iter().map(|&(title, protocols)| Family { title, protocols })
 }
 
 /// Returns the real systems that use a protocol, as its article names them.

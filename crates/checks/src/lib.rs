@@ -35,6 +35,7 @@ mod budget;
 mod check;
 #[doc(hidden)]
 mod compat;
+mod consistency_model;
 mod dependencies;
 mod eventual;
 mod fast;
@@ -48,6 +49,7 @@ pub use budget::Budget;
 pub use check::{check_all_models, check_model, check_next_model, decide_model};
 #[doc(hidden)]
 pub use compat::*;
+pub use consistency_model::ConsistencyModel;
 pub use dependencies::{anomalies, anomalies_within};
 pub use eventual::{Divergence, find_divergence};
 pub use history::case::Case;

@@ -5,7 +5,7 @@ use crate::commands::lesson::LessonCommand;
 use crate::seeds::{Seeds, Shard};
 use clap::builder::{StringValueParser, TypedValueParser};
 use clap::{Args, Parser, Subcommand, ValueEnum};
-use consistory_checks::Model;
+use consistory_checks::ConsistencyModel;
 use consistory_histories::Workload;
 use consistory_kernel::Time;
 use consistory_lab::explore::STATES_MAX;
@@ -297,7 +297,7 @@ pub(crate) struct Check {
     /// snapshot-isolation, read-committed or read-uncommitted. Optional for a bank, whose total is checked regardless,
     /// and for generated ids, which are checked for duplicates
     #[arg(long, value_parser = model)]
-    pub(crate) model: Option<Model>,
+    pub(crate) model: Option<ConsistencyModel>,
     /// Object type: register, cas-register, kv, list-append, set, counter, queue, lock, transactions or bank
     /// [default: detected from the operations]
     #[arg(long, value_parser = subject)]
@@ -404,9 +404,9 @@ fn duration(text: &str) -> Result<Time, String> {
     parse_duration(&standard_value(text)).ok_or_else(|| "expected a duration, such as 500us, 20ms or 1.5s".to_owned())
 }
 
-fn model(text: &str) -> Result<Model, String> {
-    let known = || Model::ALL.into_iter().chain(Model::TRANSACTIONAL).map(Model::id).collect::<Vec<_>>();
-    Model::from_id(text).ok_or_else(|| format!("possible values: {}", known().join(", ")))
+fn model(text: &str) -> Result<ConsistencyModel, String> {
+    let known = || ConsistencyModel::all().map(ConsistencyModel::id).collect::<Vec<_>>();
+    ConsistencyModel::from_id(text).ok_or_else(|| format!("possible values: {}", known().join(", ")))
 }
 
 fn subject(text: &str) -> Result<Workload, String> {

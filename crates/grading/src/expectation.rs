@@ -2,7 +2,7 @@
 //!
 //! These need the run's history, which the conditions of the scenario language cannot see.
 
-use consistory_checks::{Budget, Case, Model, check_model};
+use consistory_checks::{Budget, Case, ConsistencyModel};
 use consistory_kernel::ProcessStatus;
 use consistory_lab::{Pool, Summary};
 use consistory_protocols::Recording;
@@ -99,11 +99,11 @@ fn crashed(timeline: &Recording, arguments: &[&str]) -> Option<Observation> {
 
 fn history(timeline: &Recording, arguments: &[&str]) -> Option<Observation> {
     let [verb @ ("satisfies" | "violates"), model] = arguments else { return None };
-    let model = Model::from_id(model)?;
+    let model = ConsistencyModel::from_id(model)?;
     let events = operation_events(timeline, timeline.world().steps());
     let ClientHistory { history, object, initial, .. } = ClientHistory::from_events(events, timeline.spec.object, &[]);
     let case = Case { history: &history, object, initial: &initial };
-    let is_valid = check_model(case, model, &mut Budget::new(SEARCH_BUDGET)).is_valid();
+    let is_valid = model.check(case, &mut Budget::new(SEARCH_BUDGET)).is_valid();
     let key = match is_valid {
         Some(true) => "grading.expect.satisfied",
         Some(false) => "grading.expect.violated",

@@ -1,6 +1,6 @@
 //! A copy-on-write chunked vector that is cheap to clone.
 
-use crate::Meter;
+use crate::meter::{Meter, Sizes};
 use core::hash::{Hash, Hasher};
 use core::mem::needs_drop;
 use std::rc::Rc;
@@ -29,16 +29,23 @@ pub struct Chunks<T> {
 
 impl<T: Hash> Hash for Chunks<T> {
     fn hash<H: Hasher>(&self, state: &mut H) {
-        if Meter::is(state) {
-            // Elements that own heap memory are references to entries that all nodes share.
-            let sample = self.groups.first().and_then(|group| group.first()?.first()).filter(|_| !needs_drop::<T>());
-            let element = sample.map_or(REFERENCE_BYTES, Meter::size_of);
-            let (length, last) = (self.len as u64, (self.len % CHUNK) as u64);
-            let references = 8 * (self.groups.len() + self.len % GROUP / CHUNK) as u64;
-            return Meter::report(state, references + element * last, element * (length - last));
+        if Meter::report(|| self.sizes()) {
+            return;
         }
         self.len.hash(state);
         self.groups.iter().for_each(|group| Hash::hash_slice(group, state));
+    }
+}
+
+impl<T: Hash> Chunks<T> {
+    /// Estimates the memory in constant time, from the size of the first element.
+    fn sizes(&self) -> Sizes {
+        // Elements that own heap memory are references to entries that all nodes share.
+        let sample = self.groups.first().and_then(|group| group.first()?.first()).filter(|_| !needs_drop::<T>());
+        let element = sample.map_or(REFERENCE_BYTES, Meter::size_of);
+        let (length, last) = (self.len as u64, (self.len % CHUNK) as u64);
+        let references = 8 * (self.groups.len() + self.len % GROUP / CHUNK) as u64;
+        Sizes { owned: references + element * last, shared: element * (length - last) }
     }
 }
 

@@ -3,7 +3,7 @@
 use crate::process::{Process, Processes};
 use crate::queue::Queue;
 use crate::random_faults::InjectionState;
-use crate::{Chooser, Digest, Fate, Latency, Network, ProcessId, Purpose, StepId, Time};
+use crate::{Chooser, Digest, Fate, FaultSet, FaultsSeen, Latency, Network, ProcessId, Purpose, StepId, Time};
 use std::rc::Rc;
 
 /// Resource limits of a run. Reaching a [`Limit`] halts the run and marks the timeline.
@@ -34,17 +34,6 @@ pub enum Limit {
     Scheduled,
     /// [`Limits::effects`].
     Effects,
-}
-
-/// The kinds of faults that have occurred in a run.
-#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-pub struct FaultsSeen {
-    /// A node has crashed.
-    pub crashes: bool,
-    /// A message between nodes was lost or delayed, or a node, disk, clock or timer broke its timing assumptions.
-    pub delays: bool,
-    /// A disk has lost completed writes.
-    pub amnesia: bool,
 }
 
 /// A violation of a safety property.
@@ -126,7 +115,9 @@ pub(crate) struct Core {
     pub(crate) changes: u64,
     /// Message delays on the causal chain that led to the current step.
     pub(crate) delays: u16,
-    pub(crate) suffered: FaultsSeen,
+    pub(crate) suffered: FaultSet,
+    /// The value of `suffered` at each of the violations.
+    pub(crate) suffered_before: Vec<FaultSet>,
     pub(crate) limits: Limits,
     pub(crate) halted: Option<Limit>,
 }
@@ -162,7 +153,8 @@ impl Core {
             adversary: false,
             changes: 0,
             delays: 0,
-            suffered: FaultsSeen::default(),
+            suffered: FaultSet::NONE,
+            suffered_before: Vec::new(),
             limits,
             halted: None,
         }
@@ -251,7 +243,9 @@ impl Core {
         if self.violations.iter().any(|violation| violation.property == property) {
             return false;
         }
-        let violation = Violation { property, step: self.current(), time: self.time, nodes, suffered: self.suffered };
+        self.suffered_before.push(self.suffered);
+        let suffered = self.suffered.into();
+        let violation = Violation { property, step: self.current(), time: self.time, nodes, suffered };
         Rc::make_mut(&mut self.violations).push(violation);
         true
     }

@@ -3,7 +3,10 @@
 use crate::core::Core;
 use crate::facts::Fact;
 use crate::journal::{Journal, MarkKind};
-use crate::{Body, Opaque, ProcessId, ProcessStatus, Protocol, Purpose, ReplyOf, Response, Time, TraceValue, WriteOf};
+use crate::{
+    Attributes, Body, MutantId, Opaque, ProcessId, ProcessStatus, Protocol, Purpose, ReplyOf, Response, Time,
+    TraceValue, WriteOf,
+};
 use core::any::Any;
 use core::ops::RangeInclusive;
 
@@ -19,6 +22,8 @@ pub struct Cx<'a, P: Protocol> {
     pub(crate) timers: &'a mut Vec<(P::Timer, Option<Time>)>,
     pub(crate) outbox: &'a mut Outbox,
     pub(crate) journal: &'a mut Journal,
+    /// The attributes of the request that this step handles.
+    pub(crate) attributes: Option<&'a Attributes>,
 }
 
 /// The messages that a step sends, with their recipients. The buffers are reused across steps.
@@ -52,11 +57,21 @@ impl<P: Protocol> Cx<'_, P> {
         self.queue_response(client, serial, response);
     }
 
-    /// Queues a successful response like [`Cx::reply`], with data that the reply type has no room for. See
-    /// [`Opaque::extension`].
+    /// Returns the attributes of the client request that this step handles, if it has any.
+    pub fn request_attributes(&self) -> Option<&Attributes> {
+        self.attributes
+    }
+
+    /// Queues a successful response like [`Cx::reply`], with attributes.
     ///
     /// # Panics
     /// If `client` is not a client id.
+    pub fn reply_with(&mut self, client: ProcessId, serial: u32, reply: ReplyOf<P>, attributes: Attributes) {
+        self.queue_response(client, serial, Response::Done(Opaque::with_attributes(reply, attributes)));
+    }
+
+    /// Like [`Cx::reply_with`], with data that no digest, fingerprint or memory estimate includes.
+    #[doc(hidden)]
     pub fn reply_extended(&mut self, client: ProcessId, serial: u32, reply: ReplyOf<P>, extension: impl Any) {
         self.queue_response(client, serial, Response::Done(Opaque::new(reply).extended(extension)));
     }
@@ -224,7 +239,12 @@ impl<P: Protocol> Cx<'_, P> {
     /// Returns whether `mutant` is active, that is, whether the rule that it names is disabled.
     #[inline]
     pub fn has_mutant(&self, mutant: P::Mutant) -> bool {
-        let bit: u8 = mutant.into();
-        self.core.mutants >> bit & 1 == 1
+        self.has_mutant_id(MutantId::from(mutant))
+    }
+
+    /// Like [`Cx::has_mutant`], for any of the protocol's mutants.
+    #[inline]
+    pub fn has_mutant_id(&self, mutant: MutantId<P::Mutant>) -> bool {
+        mutant.is_in(self.core.mutants)
     }
 }

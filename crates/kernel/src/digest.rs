@@ -4,6 +4,10 @@ use core::hash::Hasher;
 
 /// A 64-bit hash that folds in one word at a time, by multiplication and xor-shift.
 ///
+/// A run's digest folds in every edit, message, timer and write, as their `Hash` implementations give them. Share links
+/// store it, so those implementations must not change. See also [`Fingerprint`](crate::Fingerprint) and
+/// [`Meter`](crate::Meter).
+///
 /// It implements [`Hasher`], so it works with `derive(Hash)`. Unlike the standard hashers it widens `usize` to 64 bits,
 /// so a run has the same digest natively and in wasm.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

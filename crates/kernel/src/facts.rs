@@ -3,7 +3,7 @@
 use crate::{ProcessId, Time};
 
 /// An argument of a note.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub enum Fact {
     /// A number.
     Number(i64),

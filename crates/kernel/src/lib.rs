@@ -74,6 +74,7 @@
 
 #![forbid(unsafe_code)]
 
+mod attributes;
 mod chooser;
 mod chunks;
 mod client;
@@ -85,12 +86,15 @@ mod digest;
 mod disk;
 mod edit;
 mod facts;
+mod fault;
+mod fingerprint;
 mod flight;
 mod ids;
 mod journal;
 mod latency;
 mod machines;
 mod meter;
+mod mutant;
 mod network;
 mod node_set;
 mod opaque;
@@ -106,14 +110,17 @@ mod traits;
 mod workload;
 mod world;
 
+pub use attributes::Attributes;
 pub use chooser::{Chooser, PendingChoice, Purpose, ScriptedChoice};
 pub use chunks::Chunks;
 pub use client::{ClientPolicy, ClientState, Outcome, PendingOperation};
-pub use core::{Counters, FaultsSeen, Limit, Limits, Violation};
+pub use core::{Counters, Limit, Limits, Violation};
 pub use cx::Cx;
 pub use digest::Digest;
 pub use edit::{DiskOutcome, Edit, MessageAction, NodeCommand, Recipients, RuleState, Setting};
 pub use facts::Fact;
+pub use fault::{Fault, FaultSet, FaultsSeen};
+pub use fingerprint::Fingerprint;
 pub use flight::{Body, Fate, Flight};
 pub use ids::{MS, MessageId, Moment, PPM, Ppm, ProcessId, StepId, Time};
 pub use journal::{
@@ -123,6 +130,7 @@ pub use journal::{
 pub use latency::Latency;
 pub use machines::{AnyTimer, ArmedTimer};
 pub use meter::Meter;
+pub use mutant::MutantId;
 pub use network::Network;
 pub use node_set::NodeSet;
 pub use opaque::Opaque;

@@ -9,9 +9,9 @@ use crate::opaque::WRONG_TYPE;
 use crate::queue::EventKind;
 use crate::traits::MemoryOf;
 use crate::{
-    Body, ClientState, Cx, Digest, DiskOutcome, Event, Journal, Latency, Meter, MonitorReport, Observation, Observer,
-    OpKind, Opaque, Operation, ParameterKind, Payload, ProcessId, Protocol, ReplyOf, Request, Response, Setting, Setup,
-    StepId, Storage, Time, WriteOf,
+    Body, ClientState, Cx, DiskOutcome, Event, Fingerprint, Journal, Latency, Meter, MonitorReport, Observation,
+    Observer, OpKind, Opaque, Operation, ParameterKind, Payload, ProcessId, Protocol, ReplyOf, Request, Response,
+    Setting, Setup, StepId, Storage, Time, WriteOf,
 };
 use core::any::Any;
 use core::hash::Hash;
@@ -125,6 +125,8 @@ pub(crate) trait Machines: Any {
     fn recall(&self, client: usize, op: Opaque) -> Opaque;
     fn remember(&mut self, client: usize, op: &Opaque, reply: &Opaque);
 
+    fn fingerprint_message(&self, message: &Opaque, fingerprint: &mut Fingerprint);
+
     /// Counts the memory of the nodes, disks, timers, monitor and client sessions.
     fn measure(&self, meter: &mut Meter);
     /// Counts the memory of a message in flight.
@@ -180,7 +182,9 @@ impl<P: Protocol> TypedMachines<P> {
             Input::Boot => return None,
             Input::Farewell => Event::Timer(P::FAREWELL?),
             Input::Message { from, message } => Event::Message { from, message: message.take() },
-            Input::Request { client, serial, op } => Event::Client(Request { client, serial, op: op.take() }),
+            Input::Request { client, serial, op } => {
+                Event::Client(Request { client, serial, op: op.get::<P::Op>().clone() })
+            }
             Input::Timer(sequence) => {
                 let armed = &mut self.timers[id.index()];
                 let index = armed.iter().position(|armed| armed.sequence == sequence);
@@ -250,9 +254,10 @@ impl<P: Protocol> Machines for TypedMachines<P> {
     }
 
     fn run(&mut self, StepEnv { core, outbox, journal }: StepEnv<'_>, id: ProcessId, input: Input) {
+        let attributes = if let Input::Request { op, .. } = &input { op.attributes().cloned() } else { None };
         let event = self.event(core, id, input);
         let (config, writes, timers) = (&*self.config, &mut self.writes, &mut self.timer_updates);
-        let mut cx = Cx { me: id, config, core, writes, timers, outbox, journal };
+        let mut cx = Cx { me: id, config, core, writes, timers, outbox, journal, attributes: attributes.as_ref() };
         let node = &mut self.nodes[id.index()];
         match event {
             Some(event) => {
@@ -331,20 +336,24 @@ impl<P: Protocol> Machines for TypedMachines<P> {
         if size_of::<MemoryOf<P>>() == 0 {
             return op;
         }
-        let mut op: P::Op = op.take();
-        op.recall(&self.memories[client]);
-        Opaque::new(op)
+        let mut recalled = op.get::<P::Op>().clone();
+        recalled.recall(&self.memories[client]);
+        Opaque::with_attributes(recalled, op.attributes().cloned().unwrap_or_default())
     }
 
     fn remember(&mut self, client: usize, op: &Opaque, reply: &Opaque) {
         op.get::<P::Op>().remember(reply.get(), &mut self.memories[client]);
     }
 
+    fn fingerprint_message(&self, message: &Opaque, fingerprint: &mut Fingerprint) {
+        message.get::<P::Message>().fingerprint(fingerprint);
+    }
+
     fn measure(&self, meter: &mut Meter) {
-        self.nodes.iter().flatten().for_each(|node| meter.add::<P::Node>(node));
+        self.nodes.iter().flatten().for_each(|node| P::measure_node(node, meter));
         self.disks.iter().for_each(|disk| disk.measure(meter));
         meter.add_bytes(self.timers.iter().map(|armed| TIMER_BYTES * armed.len() as u64).sum());
-        meter.add::<P::Monitor>(&self.monitor);
+        P::Monitor::measure(&self.monitor, meter);
         meter.add(&self.memories);
     }
 
@@ -358,26 +367,29 @@ impl<P: Protocol> Machines for TypedMachines<P> {
     }
 
     fn reply_size(&self, reply: &Opaque) -> u64 {
-        Meter::size_of(reply.get::<ReplyOf<P>>())
+        Meter::size_of(reply.get::<ReplyOf<P>>()) + reply.attributes().map_or(0, Meter::size_of)
     }
 
     fn is_same_reply(&self, one: &Opaque, other: &Opaque) -> bool {
-        one.get::<ReplyOf<P>>() == other.get::<ReplyOf<P>>()
+        one.get::<ReplyOf<P>>() == other.get::<ReplyOf<P>>() && one.attributes() == other.attributes()
     }
 }
 
 impl<P: Protocol> TypedMachines<P> {
     /// Hashes all state that determines future behaviour, except time. This is not part of [`Machines`], so it is
     /// compiled only for protocols that are model-checked.
-    pub(crate) fn fingerprint(&self, digest: &mut Digest) {
+    pub(crate) fn fingerprint(&self, fingerprint: &mut Fingerprint) {
         for (index, node) in self.nodes.iter().enumerate() {
-            node.as_deref().hash(digest);
-            self.disks[index].contents().hash(digest);
+            fingerprint.add(&node.is_some());
+            if let Some(node) = node {
+                P::fingerprint_node(node, fingerprint);
+            }
+            fingerprint.add(self.disks[index].contents());
             let mut timers: Vec<P::Timer> = self.timers[index].iter().map(|armed| armed.timer).collect();
             timers.sort_unstable();
-            timers.hash(digest);
+            fingerprint.add(&timers);
         }
-        self.memories.hash(digest);
-        self.monitor.hash(digest);
+        fingerprint.add(&self.memories);
+        P::Monitor::fingerprint(&self.monitor, fingerprint);
     }
 }

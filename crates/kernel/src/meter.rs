@@ -1,21 +1,40 @@
 //! [`Meter`]: an estimate of the memory that values take, which is the same on every target.
 
 use crate::Set;
+use core::cell::Cell;
 use core::hash::{Hash, Hasher};
 use std::rc::Rc;
 
-/// What a meter returns from [`Hasher::finish`]. It is how a `Hash` implementation recognises one.
-const SIGNATURE: u64 = 0x6D65_7465_7269_6E67;
+thread_local! {
+    /// While [`Meter::add`] runs, the sizes that collections have [reported](Meter::report). `Hash` gives a value no
+    /// way to ask for its hasher's type, or to call anything but the methods of `Hasher`.
+    static REPORTED: Cell<Option<Sizes>> = const { Cell::new(None) };
+}
 
-/// The top 48 bits of a [report](Meter::report), and the width of each of its two sizes.
-const REPORT_TAG: u128 = 0x7265_706F_7274;
-const SIZE_BITS: u32 = 40;
+/// The size of a collection whose clones share most of its contents, in bytes.
+#[derive(Clone, Copy, Debug, Default)]
+pub(crate) struct Sizes {
+    /// What a clone copies.
+    pub(crate) owned: u64,
+    /// What a clone shares.
+    pub(crate) shared: u64,
+}
+
+/// Puts the earlier value of [`REPORTED`] back when it is dropped, also during a panic.
+struct Restore(Option<Sizes>);
+
+impl Drop for Restore {
+    fn drop(&mut self) {
+        REPORTED.set(self.0);
+    }
+}
 
 /// Adds up the sizes of values.
 ///
 /// It implements [`Hasher`], so it reaches the heap contents of any type with `derive(Hash)`. An integer counts with
-/// its width; a length or an enum's discriminant counts as 8 bytes. Whatever hashing skips is not counted. A slice of
-/// `usize` is hashed as raw bytes, so a state must not hash one.
+/// its width; a length or an enum's discriminant counts as 8 bytes. A slice of `usize` is hashed as raw bytes, so a
+/// state must not hash one. What hashing skips is counted only if a `measure` method adds it: see
+/// [`Protocol::measure_node`](crate::Protocol::measure_node).
 #[derive(Debug, Default)]
 pub struct Meter {
     bytes: u64,
@@ -28,7 +47,11 @@ pub struct Meter {
 impl Meter {
     /// Counts a value and its heap contents.
     pub fn add<T: Hash + ?Sized>(&mut self, value: &T) {
+        let _outer = Restore(REPORTED.replace(Some(Sizes::default())));
         value.hash(self);
+        let Sizes { owned, shared } = REPORTED.get().unwrap_or_default();
+        self.bytes += owned;
+        self.chunked += shared;
     }
 
     /// Counts a number of bytes. It must not depend on the target, as `size_of` does.
@@ -68,24 +91,22 @@ impl Meter {
         self.chunked
     }
 
-    /// Returns whether `hasher` is a meter. `Hash` offers no way to ask for the hasher's type. A digest is mistaken for
-    /// a meter once in 2⁶⁴ states, and then on every target alike.
+    /// Called by a collection's `Hash` implementation. If a meter is measuring it, reports its sizes and returns `true`:
+    /// the collection must then not hash its elements.
     #[inline]
-    pub(crate) fn is<H: Hasher>(hasher: &H) -> bool {
-        hasher.finish() == SIGNATURE
-    }
-
-    /// Passes sizes to a hasher for which [`Meter::is`] holds, as one `u128` that starts with [`REPORT_TAG`].
-    #[inline]
-    pub(crate) fn report<H: Hasher>(meter: &mut H, bytes: u64, chunked: u64) {
-        meter.write_u128(REPORT_TAG << (2 * SIZE_BITS) | u128::from(chunked) << SIZE_BITS | u128::from(bytes));
+    pub(crate) fn report(sizes: impl FnOnce() -> Sizes) -> bool {
+        let Some(total) = REPORTED.get() else { return false };
+        let Sizes { owned, shared } = sizes();
+        REPORTED.set(Some(Sizes { owned: total.owned + owned, shared: total.shared + shared }));
+        true
     }
 }
 
 impl Hasher for Meter {
+    /// Returns the bytes counted so far.
     #[inline]
     fn finish(&self) -> u64 {
-        SIGNATURE
+        self.bytes + self.chunked
     }
 
     #[inline]
@@ -97,23 +118,13 @@ impl Hasher for Meter {
     fn write_usize(&mut self, _: usize) {
         self.bytes += 8;
     }
-
-    #[inline]
-    fn write_u128(&mut self, value: u128) {
-        let size = |bits: u128| u64::try_from(bits & ((1 << SIZE_BITS) - 1)).unwrap_or(0);
-        if value >> (2 * SIZE_BITS) == REPORT_TAG {
-            self.bytes += size(value);
-            self.chunked += size(value >> SIZE_BITS);
-        } else {
-            self.bytes += 16;
-        }
-    }
 }
 
 #[cfg(test)]
 mod tests {
     use super::Meter;
-    use crate::Chunks;
+    use crate::{Chunks, Digest};
+    use core::hash::Hash;
     use std::rc::Rc;
 
     #[test]
@@ -136,5 +147,17 @@ mod tests {
         (0..6_410_u32).for_each(|entry| log.push(entry));
         meter.add(&log);
         assert_eq!((meter.bytes(), meter.chunked()), ((2 + 36) * 8 + 10 * 4, 6_400 * 4));
+    }
+
+    #[test]
+    fn measuring_does_not_affect_a_later_digest() {
+        let digest = |entry: u32| {
+            let (mut log, mut digest) = (Chunks::default(), Digest::default());
+            log.push(entry);
+            Meter::default().add(&log);
+            log.hash(&mut digest);
+            digest
+        };
+        assert_ne!(digest(1), digest(2));
     }
 }

@@ -1,6 +1,6 @@
 //! [`Opaque`]: a type-erased message, operation or reply.
 
-use crate::Digest;
+use crate::{Attributes, Digest};
 use core::any::Any;
 use core::fmt;
 use core::hash::Hash;
@@ -26,12 +26,22 @@ impl<T: Hash + 'static> Value for T {
 /// A value with an attachment.
 struct Extended {
     value: Opaque,
-    extension: Rc<dyn Any>,
+    attachment: Attachment,
+}
+
+enum Attachment {
+    Attributes(Attributes),
+    /// See [`Cx::reply_extended`](crate::Cx::reply_extended).
+    Unhashed(Box<dyn Any>),
 }
 
 impl Value for Extended {
     fn hash_into(&self, digest: &mut Digest) {
         self.value.hash_into(digest);
+        match &self.attachment {
+            Attachment::Attributes(attributes) => attributes.hash(digest),
+            Attachment::Unhashed(_) => {}
+        }
     }
 }
 
@@ -42,14 +52,35 @@ impl Opaque {
         Self(Rc::new(value))
     }
 
-    /// Attaches data that the value's type has no room for. It is not hashed.
+    /// Erases the type of an operation or reply, and attaches attributes to it.
+    pub fn with_attributes<T: Hash + 'static>(value: T, attributes: Attributes) -> Self {
+        let value = Self::new(value);
+        if attributes.is_empty() { value } else { value.attach(Attachment::Attributes(attributes)) }
+    }
+
+    /// Returns the value's attributes, or `None` if it has none.
+    pub fn attributes(&self) -> Option<&Attributes> {
+        match &self.as_extended()?.attachment {
+            Attachment::Attributes(attributes) => Some(attributes),
+            Attachment::Unhashed(_) => None,
+        }
+    }
+
     pub(crate) fn extended(self, extension: impl Any) -> Self {
-        Self(Rc::new(Extended { value: self, extension: Rc::new(extension) }))
+        self.attach(Attachment::Unhashed(Box::new(extension)))
     }
 
     /// Returns the data attached by [`Cx::reply_extended`](crate::Cx::reply_extended), if there is any.
+    #[doc(hidden)]
     pub fn extension(&self) -> Option<&dyn Any> {
-        Some(&*self.as_extended()?.extension)
+        match &self.as_extended()?.attachment {
+            Attachment::Unhashed(extension) => Some(&**extension),
+            Attachment::Attributes(_) => None,
+        }
+    }
+
+    fn attach(self, attachment: Attachment) -> Self {
+        Self(Rc::new(Extended { value: self, attachment }))
     }
 
     fn as_extended(&self) -> Option<&Extended> {
@@ -66,7 +97,7 @@ impl Opaque {
         value.or_else(|| (&*self.as_extended()?.value.0 as &dyn Any).downcast_ref()).expect(WRONG_TYPE)
     }
 
-    /// Unwraps the value, cloning it only if it is shared.
+    /// Unwraps a value without an attachment, cloning it only if it is shared.
     #[inline]
     pub(crate) fn take<T: Clone + 'static>(self) -> T {
         Rc::unwrap_or_clone((self.0 as Rc<dyn Any>).downcast().expect(WRONG_TYPE))

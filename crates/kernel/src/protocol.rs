@@ -2,7 +2,8 @@
 
 use crate::process::Processes;
 use crate::{
-    ClientState, Cx, Latency, Observer, Operation, Parameter, Payload, ProcessId, ProcessStatus, Storage, Time,
+    ClientState, Cx, Fingerprint, Latency, Meter, Observer, Operation, Parameter, Payload, ProcessId, ProcessStatus,
+    Storage, Time,
 };
 use core::fmt::Debug;
 use core::hash::Hash;
@@ -71,6 +72,18 @@ pub trait Protocol: Copy + Debug + 'static {
     /// prefers timeouts.
     fn times_out(_timer: Self::Timer) -> bool {
         true
+    }
+
+    /// Adds a node's state to a [`Fingerprint`]. The default adds what is hashed, which is too little if a step branches
+    /// on more.
+    fn fingerprint_node(node: &Self::Node, fingerprint: &mut Fingerprint) {
+        fingerprint.add(node);
+    }
+
+    /// Counts the memory of a node's state. The default counts what is hashed, which is too little if anything else
+    /// grows with the run.
+    fn measure_node(node: &Self::Node, meter: &mut Meter) {
+        meter.add(node);
     }
 }
 

@@ -1,7 +1,7 @@
 //! The traits of a [`Protocol`]'s associated types, and placeholders for unused ones: `()` for no storage or monitor,
 //! and [`Never`] for no operations, timers or mutants.
 
-use crate::{Meter, MonitorReport, Observation, OpKind, Protocol};
+use crate::{Fingerprint, Meter, MonitorReport, Observation, OpKind, Protocol};
 use core::fmt::Debug;
 use core::hash::Hash;
 
@@ -65,6 +65,12 @@ pub trait Payload: Clone + Debug + Hash + 'static {
     fn measure(&self, meter: &mut Meter) {
         meter.add(self);
     }
+
+    /// Adds it to a [`Fingerprint`]. The default adds what the run's digest takes, which is too little if the receiver
+    /// branches on a field that `Hash` skips.
+    fn fingerprint(&self, fingerprint: &mut Fingerprint) {
+        fingerprint.add(self);
+    }
 }
 
 /// A client operation.
@@ -96,6 +102,16 @@ impl Operation for Never {
 pub trait Observer<P: Protocol>: Clone + Default + Hash {
     /// Checks the world after a step, and records the results in `report`.
     fn observe(&mut self, observation: &Observation<'_, P>, report: &mut MonitorReport);
+
+    /// Adds it to a [`Fingerprint`]. The default adds what is hashed, which is too little if a verdict depends on more.
+    fn fingerprint(&self, fingerprint: &mut Fingerprint) {
+        fingerprint.add(self);
+    }
+
+    /// Counts its memory. The default counts what is hashed, which is too little if anything else grows with the run.
+    fn measure(&self, meter: &mut Meter) {
+        meter.add(self);
+    }
 }
 
 impl<P: Protocol> Observer<P> for () {

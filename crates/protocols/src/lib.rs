@@ -45,6 +45,7 @@ pub mod convergence;
 pub mod membership;
 pub mod ordering;
 pub mod partitioning;
+mod protocol_list;
 mod registry;
 pub mod replication;
 pub mod transactions;
@@ -55,10 +56,11 @@ pub mod transactions;
 pub mod newcomer;
 
 pub use api::erased::{AnyInspector, AnyParameter, AnySetup, AnySpec, DynInspector, DynSpec, Instruments, Recording};
+pub use api::operations::AttributedOps;
 pub use api::spec::{
     ClientOp, ConsensusProperty, EpochName, FailureModel, Glyph, Group, MetricInfo, MutantInfo, Names, Property,
     Render, Spec, message_name, names_of, parse_process, process_name,
 };
 #[doc(hidden)]
 pub use compat::*;
-pub use registry::{FIRST, IDS, SPECS, TITLES, descriptors, spec_of};
+pub use registry::{FIRST, GROUPS, IDS, SPECS, TITLES, descriptors, spec_of};

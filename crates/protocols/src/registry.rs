@@ -1,19 +1,7 @@
-//! The list of all protocols, and lookup by id.
+//! The tables of all protocols, generated from `protocol_list.rs`, and lookup by id.
 
 use crate::api::erased::Erased;
 use crate::{AnyInspector, AnySpec, Instruments, Spec};
-
-/// The folders of all families, in one namespace.
-mod folder {
-    pub(super) use crate::compute::*;
-    pub(super) use crate::consensus::*;
-    pub(super) use crate::convergence::*;
-    pub(super) use crate::membership::*;
-    pub(super) use crate::ordering::*;
-    pub(super) use crate::partitioning::*;
-    pub(super) use crate::replication::*;
-    pub(super) use crate::transactions::*;
-}
 
 /// Registers the protocol folders. Each folder exports its protocol as `Registered`.
 ///
@@ -88,41 +76,29 @@ impl AnySpec {
 #[macro_export]
 macro_rules! folders {
     ($to:ident) => {
-        $to! {
-            raft
-            primary_backup
-            abd
-            quorum_store
-            majority_vote
-            paxos
-            multi_paxos
-            raft_production
-            two_phase_commit
-            three_phase_commit
-            paxos_commit
-            saga
-            clocks
-            broadcast
-            chandy_lamport
-            epidemics
-            data_sync
-            crdt_counter
-            crdt_register
-            crdt_set
-            crdt_text
-            placement
-            chord
-            kademlia
-            load_balancing
-            heartbeats
-            swim
-            election
-            leases
-            chain_replication
-            chunk_store
-            checkpoints
-            map_reduce
-        }
+        $crate::protocol_list! { $crate::folders_of_groups, $to }
     };
 }
+
+#[doc(hidden)]
+#[macro_export]
+macro_rules! folders_of_groups {
+    ($to:ident $($title:literal for $($family:ident)+ { $($folder:ident)+ })+) => {
+        $to! { $($($folder)+)+ }
+    };
+}
+
+macro_rules! groups {
+    ($($title:literal for $($family:ident)+ { $($folder:ident)+ })+) => {
+        /// The folders of all families, in one namespace.
+        pub(crate) mod folder {
+            $($(pub(crate) use crate::$family::*;)+)+
+        }
+
+        /// The groups of the page's menu and catalog: the translation key of each title, and the protocols' ids.
+        pub const GROUPS: &[(&str, &[&str])] = &[$(($title, &[$(descriptors::$folder::ID),+])),+];
+    };
+}
+
+crate::protocol_list!(groups);
 folders!(registry);

@@ -2,7 +2,7 @@
 
 use crate::api::metadata::mutants;
 
-mutants! { "newcomer.mutant." {
+mutants! { #[non_exhaustive] "newcomer.mutant." {
     /// The primary responds without persisting the entry.
     AnswerBeforePersisting = "answer-before-persisting" breaks "copies-follow",
 } }

@@ -26,7 +26,7 @@ fn every_folder_is_a_registered_protocol() {
     registered.sort_unstable();
     assert_eq!(
         folders, registered,
-        "`folders!` in src/registry.rs names every folder, and a folder's name is its id with underscores"
+        "src/protocol_list.rs names every folder, and a folder's name is its id with underscores"
     );
 }
 
@@ -42,10 +42,9 @@ fn scenarios_are_bundled_in_order_and_without_their_transcripts() {
         assert_eq!(bundled.len(), files.len(), "{id}");
         for (file, (ScenarioFile { protocol, name }, text)) in files.iter().zip(bundled) {
             let contents = std::fs::read_to_string(file).expect("a text file");
-            let (script, transcript) = contents.split_once("----\n").unwrap_or_else(|| {
-                let write = "UPDATE_EXPECT=1 cargo test -p consistory-session --test session gallery::";
-                panic!("{} has no transcript; `{write}` writes it", file.display())
-            });
+            let (script, transcript) = contents
+                .split_once("----\n")
+                .unwrap_or_else(|| panic!("{} has no transcript; `cargo xtask bless {id}` writes it", file.display()));
             assert_eq!((protocol, text), (*id, script), "{}", file.display());
             assert!(transcript.contains(" end events="), "{}", file.display());
             let stem = file.file_stem().expect("a file has a name").to_string_lossy();

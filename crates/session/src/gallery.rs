@@ -3,7 +3,7 @@
 use crate::registry;
 use consistory_protocols::api::scenarios;
 use consistory_protocols::api::scenarios::ScenarioFile;
-use consistory_protocols::{AnySpec, IDS, TITLES};
+use consistory_protocols::{AnySpec, GROUPS, IDS, TITLES};
 use consistory_scene::Text;
 use std::sync::OnceLock;
 
@@ -56,16 +56,7 @@ pub fn summary_of(protocol: &str) -> Option<Text> {
 
 /// Returns the translation key of a family's name if `protocol` is the first of that family in teaching order.
 pub fn family_of(protocol: &str) -> Option<&'static str> {
-    Some(match protocol {
-        "raft" => "family.copies",
-        "two-phase-commit" => "family.transactions",
-        "clocks" => "family.time",
-        "epidemics" => "family.sync",
-        "placement" => "family.load",
-        "heartbeats" => "family.failures",
-        "chain-replication" => "family.recovery",
-        _ => return None,
-    })
+    GROUPS.iter().find(|(_, protocols)| protocols.first() == Some(&protocol)).map(|(title, _)| *title)
 }
 
 fn item(file: ScenarioFile, protocol_title: &'static str) -> GalleryItem {

@@ -11,7 +11,7 @@ use super::AnyWorld;
 use crate::flight::Slab;
 use crate::journal::{Journal, StepKind};
 use crate::queue::{EventKind, Scheduled};
-use crate::{Body, Fact, Fate, Flight, MS, StepId, Time};
+use crate::{Body, Fact, Fate, Fault, Flight, MS, StepId, Time};
 
 /// The delay that is added each time a message is postponed.
 const POSTPONEMENT: Time = 20 * MS;
@@ -41,7 +41,7 @@ impl AnyWorld {
         }
         let Some(flight) = self.flights.get(slot) else { return false };
         let (id, from, to) = (flight.id, flight.from, flight.to);
-        self.core.suffered.delays = true;
+        self.core.suffered.add(Fault::Message);
         self.begin(journal, StepKind::Fault, StepId::NONE, to, from, id.0, 0);
         let facts = [("from", Fact::Process(from)), ("to", Fact::Process(to))];
         journal.note(self.core.current(), to, None, "kernel.adversary.delays", &facts);

@@ -4,7 +4,7 @@ use super::AnyWorld;
 use crate::journal::{Journal, MarkKind};
 use crate::machines::Input;
 use crate::queue::{EventKind, Scheduled};
-use crate::{DiskOutcome, Fact, Fate, ProcessId, ProcessStatus, Time};
+use crate::{DiskOutcome, Fact, Fate, Fault, ProcessId, ProcessStatus, Time};
 use std::rc::Rc;
 
 impl AnyWorld {
@@ -12,8 +12,10 @@ impl AnyWorld {
     pub(super) fn crash(&mut self, node: ProcessId, disk: DiskOutcome, journal: &mut Journal) {
         self.stop(node, ProcessStatus::Crashed, disk);
         self.core.process_mut(node).has_lost_disk |= disk == DiskOutcome::Lost;
-        self.core.suffered.crashes = true;
-        self.core.suffered.amnesia |= disk != DiskOutcome::Kept;
+        self.core.suffered.add(Fault::Crash);
+        if disk != DiskOutcome::Kept {
+            self.core.suffered.add(Fault::DiskLoss);
+        }
         let key = match disk {
             DiskOutcome::Kept => "kernel.crashed",
             DiskOutcome::Lost => "kernel.crashed.disk_lost",
@@ -82,7 +84,9 @@ impl AnyWorld {
 
     /// Sets a node's clock drift, and reschedules its armed timers so that they keep their remaining local durations.
     pub(super) fn skew(&mut self, node: ProcessId, ppm: i32, journal: &mut Journal) {
-        self.core.suffered.delays |= ppm != 0;
+        if ppm != 0 {
+            self.core.suffered.add(Fault::Clock);
+        }
         let now = self.core.time;
         let process = self.core.process_mut(node);
         let before = process.clone();
@@ -108,7 +112,7 @@ impl AnyWorld {
 
     pub(super) fn rearm(&mut self, node: ProcessId, after: Time, journal: &mut Journal) {
         let Some(position) = self.leading_timer(node) else { return };
-        self.core.suffered.delays = true;
+        self.core.suffered.add(Fault::Clock);
         let fires_at = self.core.time + after;
         let sequence = self.core.queue.push(fires_at, EventKind::Timer(node));
         let cause = self.core.current();
@@ -138,13 +142,15 @@ impl AnyWorld {
     }
 
     pub(super) fn pause(&mut self, node: ProcessId, journal: &mut Journal) {
-        self.core.suffered.delays = true;
+        self.core.suffered.add(Fault::Pause);
         self.core.process_mut(node).status = ProcessStatus::Paused;
         self.note_process(journal, MarkKind::Fault, "kernel.paused", node);
     }
 
     pub(super) fn slow(&mut self, node: ProcessId, time: Time, journal: &mut Journal) {
-        self.core.suffered.delays |= time > 0;
+        if time > 0 {
+            self.core.suffered.add(Fault::Slow);
+        }
         self.core.process_mut(node).slow = time;
         self.note_duration(journal, if time == 0 { "kernel.slow.ended" } else { "kernel.slow" }, node, time);
     }
@@ -179,13 +185,15 @@ impl AnyWorld {
     }
 
     pub(super) fn slow_disk(&mut self, node: ProcessId, time: Time, journal: &mut Journal) {
-        self.core.suffered.delays |= time > 0;
+        if time > 0 {
+            self.core.suffered.add(Fault::SlowDisk);
+        }
         self.core.process_mut(node).disk_delay = time;
         self.note_duration(journal, if time == 0 { "kernel.slow_disk.ended" } else { "kernel.slow_disk" }, node, time);
     }
 
     pub(super) fn jump(&mut self, node: ProcessId, by: i64, journal: &mut Journal) {
-        self.core.suffered.delays = true;
+        self.core.suffered.add(Fault::Clock);
         let now = self.core.time;
         self.core.process_mut(node).jump(now, by);
         let key = if by < 0 { "kernel.jumped.back" } else { "kernel.jumped" };

@@ -1,8 +1,7 @@
 //! [`World::fingerprint`]: a 64-bit hash of the state that determines a run's future, ignoring time.
 
 use super::{AnyWorld, World};
-use crate::{Body, Digest, Fate, Flight, Protocol};
-use core::hash::{Hash, Hasher};
+use crate::{Body, Fate, Fingerprint, Flight, Protocol};
 
 impl<P: Protocol> World<P> {
     /// Hashes the nodes, their disks and armed timers, the unordered messages in flight, the clients and the monitor.
@@ -10,58 +9,69 @@ impl<P: Protocol> World<P> {
     /// Times, counters and random streams are excluded. Two worlds with the same fingerprint behave identically under a
     /// scheduler that picks every event and lets no time pass, such as a model checker.
     pub fn fingerprint(&self) -> u64 {
-        let mut digest = Digest::default();
-        self.machines().fingerprint(&mut digest);
-        self.finish_fingerprint(digest)
+        let mut fingerprint = Fingerprint::default();
+        self.machines().fingerprint(&mut fingerprint);
+        self.finish_fingerprint(fingerprint)
     }
 }
 
 impl AnyWorld {
-    /// Completes a fingerprint, given the digest of the nodes.
-    fn finish_fingerprint(&self, mut digest: Digest) -> u64 {
+    /// Returns a hash that is equal for messages in flight that no process can tell apart.
+    pub fn flight_fingerprint(&self, flight: &Flight) -> u64 {
+        let mut fingerprint = flight.envelope();
+        match flight.body.message() {
+            Some(message) => self.machines.fingerprint_message(message, &mut fingerprint),
+            None => flight.body.hash_into(&mut fingerprint.0),
+        }
+        fingerprint.value()
+    }
+
+    /// Completes the fingerprint of the nodes.
+    fn finish_fingerprint(&self, mut fingerprint: Fingerprint) -> u64 {
         for step in &self.unsynced {
-            digest.word(u64::from(step.node.0));
+            fingerprint.add(&step.node);
         }
         for process in self.core.processes.iter() {
-            digest.word(process.status as u64 | u64::from(process.has_lost_disk) << 8);
+            fingerprint.add(&(process.status as u64 | u64::from(process.has_lost_disk) << 8));
         }
         for client in &self.clients {
-            (client.serial, client.target).hash(&mut digest);
-            (client.pending.as_ref().map(|pending| pending.redirects), client.queue.len()).hash(&mut digest);
+            fingerprint.add(&(client.serial, client.target));
+            fingerprint.add(&(client.pending.as_ref().map(|pending| pending.redirects), client.queue.len()));
             if let Some(pending) = &client.pending {
-                pending.op.hash_into(&mut digest);
+                pending.op.hash_into(&mut fingerprint.0);
             }
             for (op, target) in &client.queue {
-                op.hash_into(&mut digest);
-                target.hash(&mut digest);
+                op.hash_into(&mut fingerprint.0);
+                fingerprint.add(target);
             }
         }
-        let flights = self.flights.iter().map(fingerprint_of).fold(0_u64, u64::wrapping_add);
-        digest.word(flights);
+        let flights = self.flights.iter().map(|flight| self.flight_fingerprint(flight));
+        fingerprint.add(&flights.fold(0_u64, u64::wrapping_add));
         for violation in self.core.violations.iter() {
-            digest.word(u64::from(violation.property));
+            fingerprint.add(&violation.property);
         }
-        digest.finish()
+        fingerprint.value()
     }
-}
-
-/// Hashes a message in flight. Indistinguishable messages have the same hash.
-fn fingerprint_of(flight: &Flight) -> u64 {
-    let mut digest = Digest::default();
-    let is_doomed = matches!(flight.fate, Fate::Doomed { .. });
-    (flight.from, flight.to, is_doomed).hash(&mut digest);
-    match &flight.body {
-        Body::Peer { .. } => {}
-        Body::Request { serial, .. } => (flight.from, serial).hash(&mut digest),
-        Body::Response { serial, .. } => serial.hash(&mut digest),
-    }
-    flight.body.hash_into(&mut digest);
-    digest.finish()
 }
 
 impl Flight {
-    /// Returns a hash that is equal for indistinguishable messages.
+    /// Like [`AnyWorld::flight_fingerprint`], without what [`Payload::fingerprint`](crate::Payload::fingerprint) adds.
+    #[doc(hidden)]
     pub fn fingerprint(&self) -> u64 {
-        fingerprint_of(self)
+        let mut fingerprint = self.envelope();
+        self.body.hash_into(&mut fingerprint.0);
+        fingerprint.value()
+    }
+
+    /// Returns the fingerprint of everything but the contents.
+    fn envelope(&self) -> Fingerprint {
+        let mut fingerprint = Fingerprint::default();
+        fingerprint.add(&(self.from, self.to, matches!(self.fate, Fate::Doomed { .. })));
+        match &self.body {
+            Body::Peer { .. } => {}
+            Body::Request { serial, .. } => fingerprint.add(&(self.from, serial)),
+            Body::Response { serial, .. } => fingerprint.add(serial),
+        }
+        fingerprint
     }
 }

@@ -3,7 +3,7 @@
 use super::AnyWorld;
 use crate::core::Transit;
 use crate::queue::EventKind;
-use crate::{Fate, MessageAction, NodeCommand, ProcessId, Purpose, Recipients, Time};
+use crate::{Fate, Fault, MessageAction, NodeCommand, ProcessId, Purpose, Recipients, Time};
 use std::rc::Rc;
 
 impl AnyWorld {
@@ -55,7 +55,9 @@ impl AnyWorld {
         let now = self.core.time;
         let Some(flight) = self.flights.get_mut(slot) else { return };
         let is_late = matches!(act, MessageAction::Drop | MessageAction::Hold | MessageAction::Delay(_));
-        self.core.suffered.delays |= is_late && flight.from.0.max(flight.to.0) < self.core.nodes;
+        if is_late && flight.from.0.max(flight.to.0) < self.core.nodes {
+            self.core.suffered.add(Fault::Message);
+        }
         match act {
             MessageAction::Drop => {
                 flight.fate = Fate::Doomed { at: now, wall: false };

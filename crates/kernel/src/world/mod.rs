@@ -19,7 +19,7 @@ mod workload;
 
 use crate::Map;
 use crate::client::ClientState;
-use crate::core::{Core, Counters, FaultsSeen, Limit, Violation};
+use crate::core::{Core, Counters, Limit, Violation};
 use crate::cx::Outbox;
 use crate::flight::{Flight, Slab};
 use crate::journal::{Journal, MarkKind};
@@ -32,8 +32,8 @@ pub use typed::World;
 
 use crate::machines::{Machines, UnsyncedStep};
 use crate::{
-    AnyTimer, Chooser, ClientPolicy, Evaluations, Fact, Moment, MonitorReport, Network, OpKind, Opaque, PendingChoice,
-    ProcessId, StepId, Time,
+    AnyTimer, Chooser, ClientPolicy, Evaluations, Fact, FaultSet, FaultsSeen, Moment, MonitorReport, Network, OpKind,
+    Opaque, PendingChoice, ProcessId, StepId, Time,
 };
 use core::any::Any;
 use std::rc::Rc;
@@ -219,7 +219,18 @@ impl AnyWorld {
 
     /// Returns the kinds of faults that have occurred so far.
     pub fn faults_seen(&self) -> FaultsSeen {
+        self.core.suffered.into()
+    }
+
+    /// Returns the kinds of faults that the run has suffered so far.
+    pub fn faults(&self) -> FaultSet {
         self.core.suffered
+    }
+
+    /// Returns the kinds of faults that the run had suffered when it first violated a property, if it has.
+    pub fn faults_before_violation(&self, property: u8) -> Option<FaultSet> {
+        let index = self.core.violations.iter().position(|violation| violation.property == property)?;
+        Some(self.core.suffered_before[index])
     }
 
     /// Returns the limit that halted the run, if any.

@@ -5,7 +5,7 @@ use crate::core::Transit;
 use crate::journal::{Journal, MarkKind, StepHeader, StepKind};
 use crate::machines::{Input, MonitorInput, StepEnv, UnsyncedStep};
 use crate::queue::EventKind;
-use crate::{ArmedTimer, Body, Fact, Fate, Flight, MessageId, ProcessId, ProcessStatus, Response, StepId};
+use crate::{ArmedTimer, Body, Fact, Fate, Fault, Flight, MessageId, ProcessId, ProcessStatus, Response, StepId};
 use std::rc::Rc;
 
 impl AnyWorld {
@@ -105,7 +105,9 @@ impl AnyWorld {
     pub(super) fn lose(&mut self, flight: &Flight, reason: &'static str, journal: &mut Journal) {
         let (from, to) = (flight.from, flight.to);
         let is_down = matches!(self.core.processes[to].status, ProcessStatus::Crashed | ProcessStatus::Absent);
-        self.core.suffered.delays |= !is_down && from.0.max(to.0) < self.core.nodes;
+        if !is_down && from.0.max(to.0) < self.core.nodes {
+            self.core.suffered.add(Fault::Message);
+        }
         self.begin(journal, StepKind::Lose, flight.cause, to, from, flight.id.0, flight.body.kind());
         self.core.counters.dropped += 1;
         let step = self.core.current();

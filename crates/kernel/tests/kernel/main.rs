@@ -12,6 +12,7 @@ mod choices;
 mod clients;
 mod determinism;
 mod effects;
+mod extensions;
 mod faults;
 mod interactive;
 mod limits;

@@ -58,7 +58,7 @@ pub struct ProtocolExploration {
 
 /// Describes, in English, the interleavings that are left out because they are outside a protocol's failure model.
 pub fn restriction(spec: &AnySpec) -> Option<&'static str> {
-    match spec.bears {
+    match spec.failure_model() {
         FailureModel::Everything => None,
         FailureModel::Crashes => {
             Some("The protocol assumes a synchronous network, so a timeout fires only while no message is in flight.")
@@ -71,29 +71,12 @@ pub fn restriction(spec: &AnySpec) -> Option<&'static str> {
 
 /// Explores a protocol from `setup` within `bounds`. The other arguments are those of [`explore()`].
 pub fn explore_protocol(
-    mut setup: AnySetup,
+    setup: AnySetup,
     bounds: Bounds,
     max_states: u32,
     should_continue: &mut dyn FnMut(Progress) -> bool,
 ) -> ProtocolExploration {
-    setup.network.latency = Latency::Constant(FOREVER);
-    setup.policy = ClientPolicy { retry_after: FOREVER, give_up_after: FOREVER };
-    slow_timers(&mut setup);
-    let property = |property: &consistory_protocols::Property| match property.expectation {
-        Expectation::Always => Some(Property { id: property.id, kind: Kind::Always }),
-        Expectation::Sometimes => Some(Property { id: property.id, kind: Kind::Reachable }),
-        Expectation::Eventually => None,
-    };
-    let known = (0_u8..).zip(setup.spec.properties);
-    let (numbers, properties) = known.filter_map(|(number, items)| Some((number, property(items)?))).unzip();
-    let space = Interleavings {
-        instruments: setup.spec.instruments(),
-        setup,
-        bounds,
-        properties,
-        numbers,
-        reached: Cell::new(0),
-    };
+    let space = Interleavings::new(setup, bounds);
     let mut explored = explore(&space, max_states, should_continue);
     space.merge_reached(&mut explored);
     let scenario = explored.findings.first().map(|violation| space.scenario(violation));
@@ -149,6 +132,20 @@ impl State {
 }
 
 impl Interleavings {
+    fn new(mut setup: AnySetup, bounds: Bounds) -> Self {
+        setup.network.latency = Latency::Constant(FOREVER);
+        setup.policy = ClientPolicy { retry_after: FOREVER, give_up_after: FOREVER };
+        slow_timers(&mut setup);
+        let property = |property: &consistory_protocols::Property| match property.expectation {
+            Expectation::Always => Some(Property { id: property.id, kind: Kind::Always }),
+            Expectation::Sometimes => Some(Property { id: property.id, kind: Kind::Reachable }),
+            Expectation::Eventually => None,
+        };
+        let known = (0_u8..).zip(setup.spec.properties);
+        let (numbers, properties) = known.filter_map(|(number, items)| Some((number, property(items)?))).unzip();
+        Self { instruments: setup.spec.instruments(), setup, bounds, properties, numbers, reached: Cell::new(0) }
+    }
+
     /// Applies an edit and runs all immediately due events. Returns `None` if the edit is rejected.
     fn after(&self, mut state: State, edit: &Edit) -> Option<State> {
         let mut journal = Journal::disabled();
@@ -170,7 +167,7 @@ impl Interleavings {
         let mut known = Vec::new();
         let mut deliveries = Vec::new();
         for flight in &flights {
-            let fingerprint = flight.fingerprint();
+            let fingerprint = world.flight_fingerprint(flight);
             if known.contains(&fingerprint) {
                 continue;
             }
@@ -252,7 +249,7 @@ impl Space for Interleavings {
         for delivery in Self::deliveries(&state.world) {
             go(delivery, |_| {});
         }
-        let model = self.setup.spec.bears;
+        let model = self.setup.spec.failure_model();
         let may_time_out = model == FailureModel::Everything || state.world.flights().next().is_none();
         for node in (0..self.setup.nodes).map(ProcessId) {
             match state.world.process(node).map(|process| process.status) {
@@ -297,5 +294,50 @@ impl Space for Interleavings {
 
     fn describe(&self, edit: &Edit) -> String {
         scenario::statement(&self.setup, edit)
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use consistory_kernel::Chooser;
+    use consistory_protocols::SPECS;
+    use std::collections::{BTreeMap, BTreeSet, VecDeque};
+
+    /// The number of states to expand for each protocol.
+    const STATES: usize = 2_500;
+
+    /// The search keeps one of the states with a fingerprint, so the others must not lead anywhere else.
+    #[test]
+    fn states_with_the_same_fingerprint_have_the_same_successors() {
+        let mut failures = Vec::new();
+        for spec in SPECS {
+            let setup = AnySetup { nodes: 3.max(spec.control_nodes() + 2), clients: 1, ..spec.defaults() };
+            let space = Interleavings::new(setup, Bounds { crashes: 1, ..Bounds::default() });
+            // A fingerprint leaves out the random streams. With this tape, every draw gives its lowest value.
+            let chooser = Chooser::tape(0, vec![0; 100_000].into());
+            let world = spec.boot(&space.setup, chooser, &mut Journal::disabled()).unwrap();
+            let mut queue = VecDeque::from([(State { world, timeouts: 0, crashes: 0, operations: 0 }, String::new())]);
+            let (mut known, mut repeated) = (BTreeMap::new(), 0);
+            for _ in 0..STATES {
+                let Some((state, path)) = queue.pop_front() else { break };
+                let mut successors = Vec::new();
+                space.successors(&state, &mut |edit, next| successors.push((edit, next)));
+                let after: BTreeSet<_> = successors.iter().map(|(_, next)| space.fingerprint(next)).collect();
+                if let Some((expected, other_path)) = known.get(&space.fingerprint(&state)) {
+                    repeated += 1;
+                    if *expected != after {
+                        failures.push(format!("{}:\n  {path}\n  {other_path}", spec.id));
+                        break;
+                    }
+                    continue;
+                }
+                let successors = successors.into_iter().take(STATES.saturating_sub(queue.len()));
+                queue.extend(successors.map(|(edit, next)| (next, format!("{path}{}; ", space.describe(&edit)))));
+                known.insert(space.fingerprint(&state), (after, path));
+            }
+            assert!(repeated > 0, "{}: no two states were compared", spec.id);
+        }
+        assert!(failures.is_empty(), "these paths lead to one fingerprint:\n{}", failures.join("\n"));
     }
 }

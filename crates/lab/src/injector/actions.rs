@@ -10,7 +10,9 @@ impl FaultInjector {
     /// Performs an action, or its substitute within the protocol's failure model.
     pub(super) fn act(&mut self, act: Action) {
         match within_failure_model(self.setup.spec, act) {
-            Action::Invoke if !self.spec().tried.is_empty() && (self.setup.clients == 0 || self.rng.percent(50)) => {
+            Action::Invoke
+                if !self.spec().random_commands().is_empty() && (self.setup.clients == 0 || self.rng.percent(50)) =>
+            {
                 self.run_statement();
             }
             Action::Invoke => self.invoke(),
@@ -103,7 +105,7 @@ impl FaultInjector {
 
     /// Runs one of the scenario statements that the protocol lists for fault injection.
     fn run_statement(&mut self) {
-        let mut text = self.rng.pick(self.setup.spec.tried).to_owned();
+        let mut text = self.rng.pick(self.setup.spec.random_commands()).to_owned();
         while text.contains('?') {
             let node = self.any_node();
             text = text.replacen('?', &self.setup.names().name(node), 1);
@@ -274,7 +276,7 @@ impl FaultInjector {
 
 /// Returns `action`, or its closest substitute within the protocol's failure model.
 fn within_failure_model(spec: &'static AnySpec, act: Action) -> Action {
-    match (spec.bears, act) {
+    match (spec.failure_model(), act) {
         (FailureModel::Everything, _)
         | (_, Action::Invoke)
         | (FailureModel::Crashes, Action::Crash | Action::Restart | Action::CrashRestart | Action::CrashAll) => act,

@@ -24,7 +24,7 @@ fn run(spec: &'static AnySpec, seed: u64) -> u32 {
     let mut draw =
         |count: usize| usize::try_from(rng.range(Purpose::Faults, 1, count as u64)).expect("it is small") - 1;
     let mut setup = spec.defaults();
-    (setup.seed, setup.nodes, setup.limits.steps) = (seed, spec.staff + [1, 2, 3, 6][draw(4)], 5_000);
+    (setup.seed, setup.nodes, setup.limits.steps) = (seed, spec.control_nodes() + [1, 2, 3, 6][draw(4)], 5_000);
     setup.mutants = 1 << draw(2 * spec.mutants.len());
     for parameter in spec.parameters() {
         let end = match parameter.kind {
@@ -41,7 +41,7 @@ fn run(spec: &'static AnySpec, seed: u64) -> u32 {
             parameter.set(&mut setup.config, &end);
         }
     }
-    let (mut journal, statements) = (Journal::disabled(), [FAULTS, MORE_STATEMENTS, spec.tried].concat());
+    let (mut journal, statements) = (Journal::disabled(), [FAULTS, MORE_STATEMENTS, spec.random_commands()].concat());
     let mut world = setup.world(&mut journal).expect("it can run");
     for _ in 0..40 {
         let node = ProcessId(draw(setup.nodes.into()).try_into().expect("they are few"));

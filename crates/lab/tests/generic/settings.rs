@@ -79,7 +79,7 @@ impl<'a> RandomRun<'a> {
             .orders
             .iter()
             .map(|(form, _)| *form)
-            .chain(spec.tried.iter().copied())
+            .chain(spec.random_commands().iter().copied())
             .filter(|statement| !statement.starts_with("set "))
             .collect();
         match self.draw(4) {

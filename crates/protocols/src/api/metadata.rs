@@ -153,24 +153,42 @@ pub struct MutantInfo {
 ///
 /// The first argument is the prefix of the translation keys. Each row is `Variant = "id" breaks "property"`. Share
 /// links store the row indices, so rows must not be reordered.
+///
+/// A new protocol starts with `#[non_exhaustive]`, and can always append rows. Programs match on the enums without that
+/// attribute, so their further rows go into a second list, `added { … }`. Each becomes a constant of the enum with the
+/// type [`MutantId`](consistory_kernel::MutantId), for `Cx::has_mutant_id`.
 macro_rules! mutants {
-    ($words:literal {
+    ($(#[$attribute:meta])? $words:literal {
         $($(#[doc = $doc:literal])+ $rule:ident = $id:literal $(in $own:literal)? breaks $property:literal,)+
-    }) => {
+    } $(added {
+        $($(#[doc = $added_doc:literal])+ $added:ident = $added_id:literal breaks $added_property:literal,)+
+    })?) => {
         /// A deliberate bug that disables one rule of the protocol.
         #[derive(Clone, Copy, Debug, PartialEq, Eq)]
         #[repr(u8)]
+        $(#[$attribute])?
         pub enum Mutant {
             $($(#[doc = $doc])+ $rule,)+
         }
 
         impl Mutant {
             /// The mutants, in index order.
-            pub const ROWS: &'static [$crate::MutantInfo] = &[$($crate::MutantInfo {
-                id: $id,
-                says: $crate::api::metadata::mutants!(@key $words $($own)? ; $id),
-                breaks: $property,
-            }),+];
+            pub const ROWS: &'static [$crate::MutantInfo] = &[
+                $($crate::MutantInfo {
+                    id: $id,
+                    says: $crate::api::metadata::mutants!(@key $words $($own)? ; $id),
+                    breaks: $property,
+                },)+
+                $($($crate::MutantInfo { id: $added_id, says: concat!($words, $added_id), breaks: $added_property },)+)?
+            ];
+
+            #[doc(hidden)]
+            pub const NAMES: &'static [&'static str] = &[$(stringify!($rule),)+ $($(stringify!($added),)+)?];
+
+            $($(
+                $(#[doc = $added_doc])+
+                pub const $added: consistory_kernel::MutantId<Self> = consistory_kernel::MutantId::new($crate::api::metadata::index(Self::NAMES, stringify!($added)));
+            )+)?
         }
 
         impl From<Mutant> for u8 {
@@ -188,12 +206,13 @@ pub(crate) use mutants;
 /// for a protocol's message enum.
 ///
 /// `bytes` is a function that returns a message's size on the wire, and the optional `memory` one that counts its
-/// memory if messages share contents. Each row gives a variant's name in the paper, its glyph (`filled` for requests
+/// memory if messages share contents. The optional `fingerprint` adds what `Hash` skips, if a receiver branches on it.
+/// Each row gives a variant's name in the paper, its glyph (`filled` for requests
 /// and notifications, `hollow` for responses) and the translation key of its description. `and` adds an alternative
 /// style. Share links store the row indices, and scenarios the names, so a renamed message keeps its released name as
 /// an alias: `Urge = "Reminder" | "Urge"`.
 macro_rules! messages {
-    ($message:ident $(<$param:ident: $bound:path>)?, bytes $bytes:expr, $(memory $memory:path,)? {
+    ($message:ident $(<$param:ident: $bound:path>)?, bytes $bytes:expr, $(memory $memory:path,)? $(fingerprint $fingerprint:path,)? {
         $($kind:ident = $name:literal $(| $alias:literal)? $fill:ident $letter:literal $shape:ident $says:literal,)+
     } $(and $other:expr)?) => {
         impl$(<$param: $bound>)? $crate::api::message_style::StyledMessage for $message$(<$param>)? {
@@ -222,6 +241,11 @@ macro_rules! messages {
             $(fn measure(&self, meter: &mut consistory_kernel::Meter) {
                 $memory(self, meter);
             })?
+
+            $(fn fingerprint(&self, fingerprint: &mut consistory_kernel::Fingerprint) {
+                fingerprint.add(self);
+                $fingerprint(self, fingerprint);
+            })?
         }
     };
 }
@@ -239,3 +263,23 @@ macro_rules! folder {
     };
 }
 pub(crate) use folder;
+
+#[cfg(test)]
+mod tests {
+    mutants! { "test.mutant." {
+        /// A released mutant.
+        First = "first" breaks "safety",
+    } added {
+        /// A later one.
+        SECOND = "second" breaks "liveness",
+    }}
+
+    #[test]
+    fn an_added_mutant_follows_the_released_ones() {
+        let rows: Vec<_> = Mutant::ROWS.iter().map(|row| (row.id, row.says, row.breaks)).collect();
+        assert_eq!(rows, [("first", "test.mutant.first", "safety"), ("second", "test.mutant.second", "liveness")]);
+        assert!(Mutant::SECOND.is_in(0b10) && !Mutant::SECOND.is_in(0b01));
+        // A match without a wildcard still compiles.
+        let Mutant::First = Mutant::First;
+    }
+}

@@ -1,9 +1,8 @@
 //! Live metrics, which a protocol reports while it runs. See [`Spec::FIGURES`].
 
 use crate::api::spec::Spec;
-use crate::blocks::cards::text_field;
 use consistory_kernel::{MS, World};
-use consistory_scene::{Board, Metric, Widget};
+use consistory_scene::{Board, Field, Metric, Text, Widget};
 
 /// The translation key of a [`Metric`], and the function that reads its value from a run.
 pub type LiveMetric<P> = (&'static str, fn(&World<P>) -> Option<u64>);
@@ -19,7 +18,7 @@ pub fn widget<P: Spec>(world: &World<P>) -> Widget {
         collect(world)
             .iter()
             .filter(|metric| metric.value.is_some())
-            .map(|metric| text_field(metric.name, metric.formatted()))
+            .map(|metric| Field { name: Text::key(metric.name), value: metric.formatted() })
             .collect(),
     )
 }

@@ -9,6 +9,7 @@ pub(crate) mod metadata;
 pub mod metrics;
 pub(crate) mod names;
 pub mod notation;
+pub(crate) mod operations;
 pub mod oracle;
 pub mod references;
 pub mod scenarios;

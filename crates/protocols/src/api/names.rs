@@ -1,7 +1,6 @@
 //! Process names, which are derived from the nodes' roles.
 
-use crate::api::spec::Spec;
-use consistory_kernel::{ProcessId, World};
+use consistory_kernel::ProcessId;
 
 /// Consecutive nodes that have the same role and name prefix.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
@@ -98,11 +97,6 @@ impl Names {
 fn ordinal(number: &str) -> Option<u16> {
     let is_canonical = !number.starts_with('0') && !number.starts_with('+');
     number.parse::<u16>().ok().filter(|_| is_canonical)?.checked_sub(1)
-}
-
-/// Returns the names of a world's processes.
-pub fn names_of<P: Spec>(world: &World<P>) -> Names {
-    P::names(world.node_count(), world.config())
 }
 
 /// Returns the name of a process in a protocol whose nodes all have the same role.

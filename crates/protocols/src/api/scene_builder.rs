@@ -2,14 +2,34 @@
 
 use crate::api::message_style::{REQUEST, RESPONSE};
 use crate::api::notation::latency_label;
-use crate::blocks::cards::named_card;
-use crate::{AnyInspector, AnySpec, Glyph};
+use crate::{AnyInspector, AnySpec, Glyph, Names};
 use consistory_kernel::{AnyWorld, Body, Fate, Flight, ProcessId, ProcessStatus, Set};
 use consistory_scene as scene;
 use consistory_scene::{
     Card, Emphasis, Health, LARGE_CLUSTER_MIN, LargeCluster, NodeGlyph, NodeStyle, Scene, Sign, Status, Text, Tone,
     Traffic, grid_width,
 };
+
+/// Returns a card that shows only the node's name, looked up in `names`, and its role.
+pub(crate) fn named_card(names: Names, id: ProcessId, role: &'static str, emphasis: Emphasis) -> Card {
+    Card {
+        id,
+        name: names.name(id),
+        status: Status::Up,
+        role: Text::key(role),
+        emphasis,
+        tone: Tone::Neutral,
+        badge: Text::plain(""),
+        timer: None,
+        dots: None,
+        gauge: None,
+        ties: Vec::new(),
+        pile: Vec::new(),
+        strip: None,
+        fields: Vec::new(),
+        health: Health::default(),
+    }
+}
 
 /// The maximum number of stopped nodes that get a card in a large cluster.
 const STOPPED_CARDS_MAX: usize = 12;

@@ -1,25 +1,23 @@
-//! The traits that a protocol implements besides its state machine: [`Render`] draws it, [`Spec`] describes it, and
-//! [`ClientOp`] parses and formats its operations.
+//! The traits that a protocol implements besides its state machine: [`Render`] draws it, and [`Spec`] describes it.
 
 use crate::api::diagram::DiagramContext;
 use crate::api::lists::ListParameter;
 use crate::api::message_style::StyledMessage;
 pub use crate::api::metadata::{ConsensusProperty, MutantInfo, Property};
-pub use crate::api::names::{Group, Names, names_of, parse_process, process_name};
+pub use crate::api::names::{Group, Names, parse_process, process_name};
+pub use crate::api::operations::ClientOp;
 use crate::api::oracle::{FinalState, OracleError};
 use crate::api::settings::SettingNotes;
 use crate::api::words::Words;
-use consistory_checks::{Call, Object, Value};
 use consistory_kernel::{
-    ClientPolicy, DirectiveOf, FaultsSeen, Limits, MS, MessageId, Network, Never, Operation, ProcessId, Protocol,
+    ClientPolicy, DirectiveOf, Fault, FaultSet, FaultsSeen, Limits, MS, MessageId, Network, ProcessId, Protocol,
     Recipients, Setup, Time, Violation, World,
 };
 use consistory_scene::diagram::{Alert, Diagram};
 use consistory_scene::{
-    Board, Card, ColourScheme, Curve, Explanation, FeaturedPath, Field, Matrix, NodeStyle, Placement, Shape, Sign,
+    Arg, Board, Card, ColourScheme, Curve, Explanation, FeaturedPath, Field, Matrix, NodeStyle, Placement, Shape, Sign,
     Strip, Subject, Text, Tone,
 };
-use core::any::Any;
 
 /// How a protocol is drawn and explained. Only [`Render::card`] is required.
 pub trait Render: Protocol<Message: StyledMessage> {
@@ -91,6 +89,8 @@ pub trait Render: Protocol<Message: StyledMessage> {
     }
     /// The translation key of the title of the panel that shows the board, for protocols whose nodes do not store a
     /// log.
+    const BOARD_TITLE: Option<&'static str> = Self::HELD;
+    #[doc(hidden)]
     const HELD: Option<&'static str> = None;
     /// Returns an overview of the data that the nodes store, shown beside or instead of the logs.
     fn board(_world: &World<Self>) -> Option<Board> {
@@ -123,20 +123,30 @@ pub trait Spec: Render + Protocol<Op: ClientOp> {
     /// of that) and `rest`.
     const ORDERS: &'static [(&'static str, &'static str)] = &[];
     /// Commands that random fault injection issues occasionally. `?` stands for the name of a random node.
+    const RANDOM_COMMANDS: &'static [&'static str] = Self::TRIED;
+    #[doc(hidden)]
     const TRIED: &'static [&'static str] = &[];
     /// The live metrics. They appear above the board and in comparisons, and can be used in sweeps and scenario
     /// conditions.
     const FIGURES: &'static [crate::api::metrics::LiveMetric<Self>] = &[];
     /// The number of control nodes, such as a master, which have the lowest ids. The parameter `servers` counts the
     /// other nodes.
+    const CONTROL_NODES: u16 = Self::STAFF;
+    #[doc(hidden)]
     const STAFF: u16 = 0;
     /// How many speed steps faster than the default the page plays this protocol. Use it when aggregate behaviour
     /// matters more than single messages.
+    const SPEED_STEPS: u8 = Self::HASTE;
+    #[doc(hidden)]
     const HASTE: u8 = 0;
     /// The maximum number of nodes.
     const NODES_MAX: u16;
     /// The failure model: the faults under which the safety properties hold.
+    const FAILURE_MODEL: FailureModel = Self::BEARS;
+    #[doc(hidden)]
     const BEARS: FailureModel = FailureModel::Everything;
+    /// The extensible form of [`Spec::FAILURE_MODEL`]. Override it to tolerate a kind of fault that no model includes.
+    const TOLERATED_FAULTS: FaultSet = Self::FAILURE_MODEL.tolerated();
     /// The texts of the scenarios, in the order of [`crate::api::scenarios::for_protocol`].
     const SCENARIOS: &'static [&'static str];
     /// The translations of the protocol's folder and of the shared modules that it uses.
@@ -249,65 +259,6 @@ pub trait Spec: Render + Protocol<Op: ClientOp> {
     }
 }
 
-/// A client operation, with its representations in scenarios, views and histories.
-pub trait ClientOp: Operation {
-    /// The kind of object that clients operate on.
-    const OBJECT: Object;
-    /// An example of each operation, in the scenario language.
-    const FORMS: &'static [&'static str];
-
-    /// Parses an operation in the scenario language.
-    fn parse(text: &str) -> Option<Self>;
-    /// Formats the operation in the scenario language.
-    fn text(&self) -> String;
-    /// Returns the label of the pending operation: `x ← 1`.
-    fn label(&self) -> Text;
-    /// Returns the label of the completed operation: `x → 1`.
-    fn answered(&self, reply: &Self::Reply) -> Text;
-    /// Returns the operation as an invocation in a history: the object's key, and the call.
-    fn call(&self) -> (Value, Call);
-    /// Returns the reply as a return value in a history, or `None` if the operation was rejected and had no effect.
-    fn returned(reply: &Self::Reply) -> Option<Value>;
-    /// Formats a reply for the inspector.
-    fn reply_text(reply: &Self::Reply) -> String;
-
-    /// Like [`ClientOp::answered`], for a reply with an [extension](consistory_kernel::Cx::reply_extended).
-    fn answered_extended(&self, reply: &Self::Reply, _extension: &dyn Any) -> Text {
-        self.answered(reply)
-    }
-    /// Like [`ClientOp::reply_text`], for a reply with an extension.
-    fn reply_text_extended(reply: &Self::Reply, _extension: &dyn Any) -> String {
-        Self::reply_text(reply)
-    }
-}
-
-impl ClientOp for Never {
-    const OBJECT: Object = Object::Register;
-    const FORMS: &'static [&'static str] = &[];
-
-    fn parse(_: &str) -> Option<Self> {
-        None
-    }
-    fn text(&self) -> String {
-        match *self {}
-    }
-    fn label(&self) -> Text {
-        match *self {}
-    }
-    fn answered(&self, _: &Self) -> Text {
-        match *self {}
-    }
-    fn call(&self) -> (Value, Call) {
-        match *self {}
-    }
-    fn returned(reply: &Self) -> Option<Value> {
-        match *reply {}
-    }
-    fn reply_text(reply: &Self) -> String {
-        match *reply {}
-    }
-}
-
 /// A protocol's name for its epochs, as in "term 2".
 #[derive(Clone, Copy, Debug)]
 pub struct EpochName {
@@ -320,7 +271,7 @@ pub struct EpochName {
 impl EpochName {
     /// Returns the label of an epoch.
     pub fn of(self, epoch: u64) -> Text {
-        Text::key(self.word).with(self.number, crate::blocks::why::number(epoch))
+        Text::key(self.word).with(self.number, Arg::Number(epoch.try_into().unwrap_or(i64::MAX)))
     }
 }
 
@@ -336,14 +287,18 @@ pub enum FailureModel {
 }
 
 impl FailureModel {
+    /// Returns the kinds of faults that the model includes.
+    pub const fn tolerated(self) -> FaultSet {
+        match self {
+            Self::Everything => FaultSet::TIMING.with(Fault::Crash),
+            Self::Crashes => FaultSet::NONE.with(Fault::Crash),
+            Self::Nothing => FaultSet::NONE,
+        }
+    }
+
     /// Returns whether the model includes all of these faults.
     pub fn covers(self, faults: FaultsSeen) -> bool {
-        let FaultsSeen { crashes, delays, amnesia } = faults;
-        match self {
-            Self::Everything => !amnesia,
-            Self::Crashes => !amnesia && !delays,
-            Self::Nothing => !amnesia && !delays && !crashes,
-        }
+        FaultSet::from(faults).is_subset(self.tolerated())
     }
 }
 
@@ -367,6 +322,11 @@ pub struct Glyph {
     pub sign: Sign,
     /// The colour, usually that of the message's term.
     pub tone: Tone,
+}
+
+/// Returns the names of a world's processes.
+pub fn names_of<P: Spec>(world: &World<P>) -> Names {
+    P::names(world.node_count(), world.config())
 }
 
 /// Returns the name of a message, as used in scenarios and the UI.

@@ -4,8 +4,11 @@
 use consistory_kernel::{Chunks, Digest, Map, ProcessId};
 use core::hash::{Hash, Hasher};
 
-/// A value that hashing ignores, because it is not protocol state. Nodes use it for data that serves only the monitor
-/// or saves messages.
+/// A value that `Hash` skips, such as a cache or data for the diagram.
+///
+/// It is therefore in no digest, and by default in no fingerprint and no memory estimate. If a step or a verdict depends
+/// on it, add it in a `fingerprint` method: see [`Fingerprint`](consistory_kernel::Fingerprint). If it grows with the
+/// run, add it in a `measure` method: see [`Meter`](consistory_kernel::Meter).
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct Unhashed<T>(pub T);
 

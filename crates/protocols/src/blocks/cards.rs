@@ -1,10 +1,11 @@
 //! Constructors for the parts of a view: cards, timer arcs, quorum progress and inspector fields.
 
-use crate::api::spec::{Names, Spec, names_of};
+use crate::api::scene_builder::named_card;
+use crate::api::spec::{Spec, names_of};
 use crate::blocks::kv::Store;
 use consistory_kernel::{ArmedTimer, ProcessId, Protocol, Time, World};
 use consistory_scene::{
-    Arg, Card, Cell, Emphasis, Field, Health, QuorumProgress, Sign, Status, Strip, StripKind, Text, TimerArc, Tone,
+    Arg, Card, Cell, Emphasis, Field, QuorumProgress, Sign, Strip, StripKind, Text, TimerArc, Tone,
 };
 use core::fmt::Display;
 
@@ -14,27 +15,6 @@ pub const LISTED_ENTRIES_MAX: usize = 6;
 /// Returns a card that shows only the node's name and role.
 pub fn plain_card<P: Spec>(world: &World<P>, id: ProcessId, role: &'static str, emphasis: Emphasis) -> Card {
     named_card(names_of(world), id, role, emphasis)
-}
-
-/// Returns a card that shows only the node's name, looked up in `names`, and its role.
-pub(crate) fn named_card(names: Names, id: ProcessId, role: &'static str, emphasis: Emphasis) -> Card {
-    Card {
-        id,
-        name: names.name(id),
-        status: Status::Up,
-        role: Text::key(role),
-        emphasis,
-        tone: Tone::Neutral,
-        badge: Text::plain(""),
-        timer: None,
-        dots: None,
-        gauge: None,
-        ties: Vec::new(),
-        pile: Vec::new(),
-        strip: None,
-        fields: Vec::new(),
-        health: Health::default(),
-    }
 }
 
 /// Returns the arc of a timer. `name` is the translation key of what happens when it fires.

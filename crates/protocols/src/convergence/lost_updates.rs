@@ -20,14 +20,14 @@ pub(super) struct Access {
 }
 
 /// A response to a client.
-#[derive(Clone, Copy, Debug)]
+#[derive(Clone, Copy, Debug, Hash)]
 struct SentResponse {
     serial: u32,
     has_arrived: bool,
 }
 
 /// A write that no other write has followed yet.
-#[derive(Clone, Debug)]
+#[derive(Clone, Debug, Hash)]
 struct OpenWrite {
     key: Key,
     client: ProcessId,
@@ -40,7 +40,7 @@ struct OpenWrite {
 }
 
 /// The writes that may still become lost updates.
-#[derive(Clone, Debug, Default)]
+#[derive(Clone, Debug, Default, Hash)]
 pub(super) struct LostUpdates(Vec<OpenWrite>);
 
 impl LostUpdates {

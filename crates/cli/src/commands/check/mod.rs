@@ -10,9 +10,7 @@ mod unique_ids;
 
 use crate::arguments::Check;
 use crate::output::{CliError, Status, print};
-use consistory_checks::{
-    Case, Model, Object, Reason, Verdict, anomalies_within, check_model, decide_model, first_unexplained,
-};
+use consistory_checks::{Case, ConsistencyModel, Model, Object, Reason, Verdict};
 use consistory_histories::{ParsedHistory, Workload};
 use deadline::Output;
 use report::{Report, render};
@@ -43,41 +41,41 @@ pub(crate) fn execute(arguments: &Check) -> Result<Status, CliError> {
 }
 
 /// Checks the history and explains the verdict, within the budget.
-fn check(arguments: &Check, parsed: &ParsedHistory, model: Model) -> Output {
+fn check(arguments: &Check, parsed: &ParsedHistory, model: ConsistencyModel) -> Output {
     let case = Case { history: &parsed.history, object: parsed.subject.object(), initial: &parsed.initial };
     let output = |report: Report<'_>| render(arguments, parsed, &report);
     let undecided = output(Report::new(model.id(), &Verdict::Undecided { reason: Reason::Budget }));
     let allowed = Duration::from_micros(arguments.budget);
     let (verdict, why, anomalies, unexplained) = deadline::run_within(allowed, undecided, |budget, update| {
         if arguments.no_explain {
-            return (decide_model(case, model, budget), None, Vec::new(), None);
+            return (model.decide(case, budget), None, Vec::new(), None);
         }
-        if model == Model::Eventual {
+        if model == Model::Eventual.into() {
             let (verdict, why) = eventual::check(case, budget);
             return (verdict, why, Vec::new(), None);
         }
-        let verdict = check_model(case, model, budget);
+        let verdict = model.check(case, budget);
         let mut anomalies = Vec::new();
         if verdict.is_valid() == Some(false) {
             update(output(Report::new(model.id(), &verdict)));
             if case.object == Object::Transactions {
-                anomalies = anomalies_within(case, model, &verdict, budget);
+                anomalies = model.anomalies(case, &verdict, budget);
                 update(output(Report { anomalies: &anomalies, ..Report::new(model.id(), &verdict) }));
             }
         }
-        let unexplained = first_unexplained(case, model, &verdict, budget);
+        let unexplained = model.first_unexplained(case, &verdict, budget);
         (verdict, None, anomalies, unexplained)
     });
     let (why, unexplained) = (why.as_deref(), unexplained.as_ref());
     output(Report { why, anomalies: &anomalies, unexplained, ..Report::new(model.id(), &verdict) })
 }
 
-fn require_applicable_model(subject: Workload, model: Option<Model>) -> Result<(), CliError> {
-    let models = Model::for_object(subject.object());
+fn require_applicable_model(subject: Workload, model: Option<ConsistencyModel>) -> Result<(), CliError> {
+    let models: Vec<_> = ConsistencyModel::for_object(subject.object()).collect();
     if model.is_none_or(|model| models.contains(&model)) {
         return Ok(());
     }
-    let known = models.iter().copied().map(Model::id).collect::<Vec<_>>().join(", ");
-    let (model, object) = (model.map_or("", Model::id), subject.id());
+    let known = models.iter().copied().map(ConsistencyModel::id).collect::<Vec<_>>().join(", ");
+    let (model, object) = (model.map_or("", ConsistencyModel::id), subject.id());
     Err(CliError::new(format!("--model {model}: does not apply to --object {object}; choose one of {known}.")))
 }

@@ -1,9 +1,10 @@
 //! [`AnyInspector`]: the part of a protocol that is needed only when the user inspects a run.
 
 use super::{AnySetup, Erased, downcast};
+use crate::Spec;
+use crate::api::operations::ErasedOps;
 use crate::api::settings::SettingNotes;
 use crate::api::words::Words;
-use crate::{ClientOp, Spec};
 use consistory_kernel::{AnyWorld, Opaque, ProcessId, ReplyOf, Time};
 use consistory_scene::{Board, ColourScheme, Curve, Explanation, FeaturedPath, Field, Matrix, Metric, Subject};
 use core::any::Any;
@@ -93,14 +94,12 @@ impl<P: Spec> DynInspector for Erased<P> {
     }
 
     fn reply_text(&self, reply: &Opaque) -> String {
-        match reply.extension() {
-            Some(extension) => P::Op::reply_text_extended(reply.get(), extension),
-            None => P::Op::reply_text(reply.get()),
-        }
+        P::Op::reply_text_of(reply)
     }
 
     fn reply_fact(&self, reply: &Opaque) -> String {
-        format!("{:?}", reply.get::<ReplyOf<P>>())
+        let attributes = reply.attributes().map(|attributes| format!(" {attributes:?}"));
+        format!("{:?}{}", reply.get::<ReplyOf<P>>(), attributes.unwrap_or_default())
     }
 
     fn why(&self, world: &AnyWorld, subject: Subject) -> Vec<Explanation> {

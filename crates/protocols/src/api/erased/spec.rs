@@ -4,12 +4,13 @@ use super::{AnyParameter, AnySetup, Erased, downcast};
 use crate::api::diagram::DiagramContext;
 use crate::api::lists::ListParameter;
 use crate::api::message_style::{MessageStyle, StyledMessage};
+use crate::api::operations::ErasedOps;
 use crate::api::words::Words;
 use crate::{ClientOp, EpochName, FailureModel, Glyph, MutantInfo, Names, Property, Spec};
 use consistory_checks::{Call, Object, Value};
 use consistory_kernel::{
-    AnyWorld, Body, Chooser, FaultsSeen, Journal, Opaque, Parameter, ProcessId, Recipients, Setting, SetupError,
-    Timeline, Violation, World,
+    AnyWorld, Body, Chooser, Fault, FaultSet, FaultsSeen, Journal, Opaque, Parameter, ProcessId, Recipients, Setting,
+    SetupError, Timeline, Violation, World,
 };
 use consistory_scene::diagram::{Alert, Diagram};
 use consistory_scene::{Card, NodeStyle, Placement, Strip, Text};
@@ -33,15 +34,15 @@ pub struct AnySpec {
     pub directives: &'static [&'static str],
     /// See [`Spec::ORDERS`].
     pub orders: &'static [(&'static str, &'static str)],
-    /// See [`Spec::TRIED`].
+    #[doc(hidden)]
     pub tried: &'static [&'static str],
-    /// See [`Spec::HASTE`].
+    #[doc(hidden)]
     pub haste: u8,
-    /// See [`Spec::STAFF`].
+    #[doc(hidden)]
     pub staff: u16,
     /// See [`Spec::NODES_MAX`].
     pub nodes_max: u16,
-    /// See [`Spec::BEARS`].
+    #[doc(hidden)]
     pub bears: FailureModel,
     /// See [`Spec::SCENARIOS`].
     pub scenarios: &'static [&'static str],
@@ -49,7 +50,7 @@ pub struct AnySpec {
     pub words: &'static [Words],
     /// See [`crate::Render::EPOCHS`].
     pub epoch: Option<EpochName>,
-    /// See [`crate::Render::HELD`].
+    #[doc(hidden)]
     pub held: Option<&'static str>,
     /// See [`StyledMessage::LOOKS`].
     pub messages: &'static [MessageStyle],
@@ -60,6 +61,7 @@ pub struct AnySpec {
     /// See [`ClientOp::FORMS`].
     pub forms: &'static [&'static str],
     lists: &'static [ListParameter],
+    tolerated_faults: FaultSet,
     message_aliases: &'static [(&'static str, &'static str)],
     vtable: &'static dyn DynSpec,
 }
@@ -75,20 +77,21 @@ impl AnySpec {
             mutants: P::MUTANTS,
             directives: P::DIRECTIVES,
             orders: P::ORDERS,
-            tried: P::TRIED,
-            haste: P::HASTE,
-            staff: P::STAFF,
+            tried: P::RANDOM_COMMANDS,
+            haste: P::SPEED_STEPS,
+            staff: P::CONTROL_NODES,
             nodes_max: P::NODES_MAX,
-            bears: P::BEARS,
+            bears: P::FAILURE_MODEL,
             scenarios: P::SCENARIOS,
             words: P::WORDS,
             messages: P::Message::LOOKS,
             epoch: P::EPOCHS,
-            held: P::HELD,
+            held: P::BOARD_TITLE,
             looks: P::LOOKS,
             object: P::Op::OBJECT,
             forms: P::Op::FORMS,
             lists: P::LISTS,
+            tolerated_faults: P::TOLERATED_FAULTS,
             message_aliases: P::Message::ALIASES,
             vtable: &Erased::<P>::INSTANCE,
         }
@@ -97,6 +100,31 @@ impl AnySpec {
     /// Returns the setup that the page opens with.
     pub fn defaults(&'static self) -> AnySetup {
         self.defaults_of(self)
+    }
+
+    /// See [`Spec::RANDOM_COMMANDS`].
+    pub fn random_commands(&self) -> &'static [&'static str] {
+        self.tried
+    }
+
+    /// See [`Spec::SPEED_STEPS`].
+    pub fn speed_steps(&self) -> u8 {
+        self.haste
+    }
+
+    /// See [`Spec::CONTROL_NODES`].
+    pub fn control_nodes(&self) -> u16 {
+        self.staff
+    }
+
+    /// See [`Spec::FAILURE_MODEL`].
+    pub fn failure_model(&self) -> FailureModel {
+        self.bears
+    }
+
+    /// See [`crate::Render::BOARD_TITLE`].
+    pub fn board_title(&self) -> Option<&'static str> {
+        self.held
     }
 
     /// Returns whether the protocol has client operations.
@@ -151,7 +179,17 @@ impl AnySpec {
     /// Returns the translation key of the reason why a property need not hold in a run: its parameters or faults are
     /// outside the protocol's guarantees. Returns `None` if a violation would be a bug.
     pub fn caveat(&'static self, world: &AnyWorld, property: &Property, faults: FaultsSeen) -> Option<&'static str> {
-        if faults.amnesia {
+        self.caveat_under(world, property, faults.into())
+    }
+
+    /// Like [`AnySpec::caveat`], for any kinds of faults.
+    pub fn caveat_under(
+        &'static self,
+        world: &AnyWorld,
+        property: &Property,
+        faults: FaultSet,
+    ) -> Option<&'static str> {
+        if faults.contains(Fault::DiskLoss) && !self.tolerated_faults.contains(Fault::DiskLoss) {
             return Some("kernel.beyond.disks");
         }
         let defaults = self.defaults();
@@ -163,7 +201,7 @@ impl AnySpec {
             network: world.network().clone(),
             ..defaults
         };
-        property.beyond.filter(|_| !self.bears.covers(faults) || !self.promises(&setup))
+        property.beyond.filter(|_| !faults.is_subset(self.tolerated_faults) || !self.promises(&setup))
     }
 }
 
@@ -370,29 +408,26 @@ impl<P: Spec> DynSpec for Erased<P> {
     }
 
     fn parse_op(&self, text: &str) -> Option<Opaque> {
-        P::Op::parse(text).map(Opaque::new)
+        P::Op::parse_erased(text)
     }
 
     fn op_text(&self, op: &Opaque) -> String {
-        P::Op::text(op.get())
+        P::Op::text_of(op)
     }
 
     fn label(&self, op: &Opaque) -> Text {
-        P::Op::label(op.get())
+        P::Op::label_of(op)
     }
 
     fn answered(&self, op: &Opaque, reply: &Opaque) -> Text {
-        match reply.extension() {
-            Some(extension) => P::Op::answered_extended(op.get(), reply.get(), extension),
-            None => P::Op::answered(op.get(), reply.get()),
-        }
+        P::Op::answered_of(op, reply)
     }
 
     fn call(&self, op: &Opaque) -> (Value, Call) {
-        P::Op::call(op.get())
+        P::Op::call_of(op)
     }
 
     fn returned(&self, reply: &Opaque) -> Option<Value> {
-        P::Op::returned(reply.get())
+        P::Op::returned_of(reply)
     }
 }

@@ -15,9 +15,9 @@ impl Spec for Checkpoints {
     folder!("checkpoints");
     const PROPERTIES: &'static [Property] = properties::ROWS;
     const MUTANTS: &'static [MutantInfo] = Mutant::ROWS;
-    const HASTE: u8 = 2;
+    const SPEED_STEPS: u8 = 2;
     const NODES_MAX: u16 = 33;
-    const TRIED: &'static [&'static str] = &["set every=1", "set every=4"];
+    const RANDOM_COMMANDS: &'static [&'static str] = &["set every=1", "set every=4"];
     const FIGURES: &'static [LiveMetric<Self>] = &[
         ("checkpoints.says.steps", |world| Some(world.monitor().step.into())),
         ("checkpoints.says.lost_steps", |world| Some(world.monitor().lost)),
@@ -25,7 +25,8 @@ impl Spec for Checkpoints {
         ("checkpoints.says.useful_permille", view::useful_fraction),
         ("checkpoints.says.young", view::young_interval),
     ];
-    const STAFF: u16 = 1;
+    const CONTROL_NODES: u16 = 1;
+    crate::compat::released_names!(SPEED_STEPS, RANDOM_COMMANDS, CONTROL_NODES);
 
     fn names(count: u16, _: &Config) -> Names {
         control_nodes::names(count)

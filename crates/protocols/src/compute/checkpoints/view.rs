@@ -27,7 +27,8 @@ messages! { Message, bytes |_| 40, {
 } }
 
 impl Render for Checkpoints {
-    const HELD: Option<&'static str> = Some("checkpoints.held");
+    const BOARD_TITLE: Option<&'static str> = Some("checkpoints.held");
+    crate::compat::released_names!(BOARD_TITLE);
 
     fn card(world: &World<Self>, id: ProcessId, node: &Node) -> Card {
         let (role, tone) = if node.state.is_none() && node.task.is_none() {

@@ -18,11 +18,11 @@ impl Spec for MapReduce {
     folder!("map-reduce");
     const PROPERTIES: &'static [Property] = properties::ROWS;
     const MUTANTS: &'static [MutantInfo] = Mutant::ROWS;
-    const HASTE: u8 = 2;
+    const SPEED_STEPS: u8 = 2;
     const NODES_MAX: u16 = 64;
     const ORDERS: &'static [(&'static str, &'static str)] =
         &[("job \"to be or not to be\"", "map-reduce.order.job"), ("speed n1 25%", "map-reduce.order.speed")];
-    const TRIED: &'static [&'static str] = &[
+    const RANDOM_COMMANDS: &'static [&'static str] = &[
         "job \"to be or not to be\"",
         "job \"a b a\"",
         "speed ? 25%",
@@ -35,7 +35,8 @@ impl Spec for MapReduce {
         ("map-reduce.says.executions", |world| Some(world.monitor().spans.len() as u64)),
         ("map-reduce.says.twice", |world| Some(world.monitor().duplicates)),
     ];
-    const STAFF: u16 = 1;
+    const CONTROL_NODES: u16 = 1;
+    crate::compat::released_names!(SPEED_STEPS, RANDOM_COMMANDS, CONTROL_NODES);
 
     fn names(count: u16, _: &Config) -> Names {
         control_nodes::names(count)
@@ -50,7 +51,7 @@ impl Spec for MapReduce {
     }
 
     fn setting_notes(count: u16, _: &Config, notes: &mut SettingNotes) {
-        notes.ignore_if(count - Self::STAFF == 1, &["backups"], "nodes");
+        notes.ignore_if(count - Self::CONTROL_NODES == 1, &["backups"], "nodes");
         notes.ignore_clock_jumps();
     }
 

@@ -53,7 +53,8 @@ impl Message {
 }
 
 impl Render for MapReduce {
-    const HELD: Option<&'static str> = Some("map-reduce.held");
+    const BOARD_TITLE: Option<&'static str> = Some("map-reduce.held");
+    crate::compat::released_names!(BOARD_TITLE);
 
     fn card(world: &World<Self>, id: ProcessId, node: &Node) -> Card {
         let config = world.config();

@@ -28,7 +28,7 @@ mod why;
 mod why_tests;
 
 use crate::blocks::kv;
-use consistory_kernel::{Cx, Event, MS, Parameter, ParameterKind, ProcessId, Protocol, Time, parameters};
+use consistory_kernel::{Cx, Event, Fingerprint, MS, Parameter, ParameterKind, ProcessId, Protocol, Time, parameters};
 use message::Message;
 use mutants::Mutant;
 use node::{Durable, Node};
@@ -100,5 +100,14 @@ impl Protocol for Raft {
 
     fn times_out(timer: Timer) -> bool {
         timer == Timer::Election
+    }
+
+    fn fingerprint_node(node: &Self::Node, fingerprint: &mut Fingerprint) {
+        fingerprint.add(node);
+        if let node::Role::Leader { progress } = &node.role {
+            for server in progress {
+                fingerprint.add(&server.stalled_responses.0);
+            }
+        }
     }
 }

@@ -28,7 +28,7 @@ impl Spec for RaftProduction {
         ("forget n2", "raft-production.order.forget"),
     ];
     // Most transfers find no leader, or name a server that is not another voter, so they are tried most often.
-    const TRIED: &'static [&'static str] = &[
+    const RANDOM_COMMANDS: &'static [&'static str] = &[
         "transfer ?",
         "transfer ?",
         "transfer ?",
@@ -50,6 +50,7 @@ impl Spec for RaftProduction {
         "finish",
         "forget ?",
     ];
+    crate::compat::released_names!(RANDOM_COMMANDS);
 
     fn defaults() -> Setup<Self> {
         let crate::consensus::raft::Config { election_timeout, heartbeat, batch, .. } =

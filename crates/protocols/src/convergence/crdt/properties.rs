@@ -6,7 +6,7 @@ use crate::api::metadata::properties;
 use crate::blocks::applied_log::Unhashed;
 use crate::blocks::causality::OriginLog;
 use crate::convergence::lost_updates::LostUpdates;
-use consistory_kernel::{Map, MonitorReport, Observation, Observer, ProcessId, Time};
+use consistory_kernel::{Fingerprint, Map, MonitorReport, Observation, Observer, ProcessId, Time};
 use consistory_scene::Severity;
 use std::rc::Rc;
 
@@ -144,5 +144,9 @@ impl<D: Datatype> Observer<Crdt<D>> for Monitor<D> {
             }
         }
         self.record_arrival(me, observation.time, node, observation.config.ship);
+    }
+
+    fn fingerprint(&self, fingerprint: &mut Fingerprint) {
+        fingerprint.add(&(self, &self.lost_updates.0));
     }
 }

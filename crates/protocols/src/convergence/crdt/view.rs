@@ -45,7 +45,8 @@ impl<D: Datatype> Message<D> {
 }
 
 impl<D: Datatype> Render for Crdt<D> {
-    const HELD: Option<&'static str> = replica_table::TITLE;
+    const BOARD_TITLE: Option<&'static str> = replica_table::TITLE;
+    crate::compat::released_names!(BOARD_TITLE);
 
     fn card(world: &World<Self>, id: ProcessId, node: &Node<D>) -> Card {
         let (role, emphasis) = if missing_sources(world, node).is_empty() {

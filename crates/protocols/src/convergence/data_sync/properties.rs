@@ -9,7 +9,7 @@ use crate::blocks::applied_log::Unhashed;
 use crate::blocks::causality::OriginLog;
 use crate::blocks::versions::{Version, Versions};
 use crate::convergence::lost_updates::LostUpdates;
-use consistory_kernel::{Map, MonitorReport, Observation, Observer, ProcessId};
+use consistory_kernel::{Fingerprint, Map, MonitorReport, Observation, Observer, ProcessId};
 use consistory_scene::Severity;
 
 const DEMERS: &str = "Demers et al. 1987";
@@ -151,5 +151,9 @@ impl Observer<DataSync> for Monitor {
                 }
             }
         }
+    }
+
+    fn fingerprint(&self, fingerprint: &mut Fingerprint) {
+        fingerprint.add(&(self, &self.lost_updates.0));
     }
 }

@@ -43,7 +43,8 @@ impl Message {
 }
 
 impl Render for DataSync {
-    const HELD: Option<&'static str> = replica_table::TITLE;
+    const BOARD_TITLE: Option<&'static str> = replica_table::TITLE;
+    crate::compat::released_names!(BOARD_TITLE);
 
     fn card(world: &World<Self>, id: ProcessId, node: &Node) -> Card {
         let root = node.table.hash_of(1, world.config().entries.next_power_of_two());

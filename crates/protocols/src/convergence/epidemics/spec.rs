@@ -15,7 +15,8 @@ impl Spec for Epidemics {
     folder!("epidemics");
     const PROPERTIES: &'static [Property] = properties::ROWS;
     const MUTANTS: &'static [MutantInfo] = Mutant::ROWS;
-    const TRIED: &'static [&'static str] = &["client c1 via ? delete x", "client c1 via ? read x"];
+    const RANDOM_COMMANDS: &'static [&'static str] = &["client c1 via ? delete x", "client c1 via ? read x"];
+    crate::compat::released_names!(RANDOM_COMMANDS);
     const NODES_MAX: u16 = 10_000;
     const METRICS: &'static [MetricInfo] =
         &[MetricInfo { name: "susceptible" }, MetricInfo { name: "updates" }, MetricInfo { name: "last_round" }];

@@ -219,7 +219,8 @@ impl Render for Epidemics {
         fields
     }
 
-    const HELD: Option<&'static str> = replica_table::TITLE;
+    const BOARD_TITLE: Option<&'static str> = replica_table::TITLE;
+    crate::compat::released_names!(BOARD_TITLE);
 
     fn board(world: &World<Self>) -> Option<Board> {
         let cell =

@@ -16,7 +16,9 @@ use consistory_scene::{Board, Card, Cell, Emphasis, Explanation, Strip, Subject,
 pub const WORDS: crate::api::words::Words = crate::api::words::words!("detection");
 
 /// The translation key of the board panel's title.
-pub const HELD: Option<&str> = Some("detection.held");
+pub const BOARD_TITLE: Option<&str> = Some("detection.held");
+#[doc(hidden)]
+pub use BOARD_TITLE as HELD;
 
 /// A node's status as seen by another node. A later variant overrides an earlier one.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash)]

@@ -15,10 +15,11 @@ impl Spec for Election {
     folder!("election");
     const PROPERTIES: &'static [Property] = properties::ROWS;
     const MUTANTS: &'static [MutantInfo] = Mutant::ROWS;
-    const HASTE: u8 = 1;
+    const SPEED_STEPS: u8 = 1;
     const NODES_MAX: u16 = 256;
-    const BEARS: FailureModel = FailureModel::Crashes;
-    const TRIED: &'static [&'static str] = &["set heartbeat=50ms", "set heartbeat=100ms"];
+    const FAILURE_MODEL: FailureModel = FailureModel::Crashes;
+    const RANDOM_COMMANDS: &'static [&'static str] = &["set heartbeat=50ms", "set heartbeat=100ms"];
+    crate::compat::released_names!(SPEED_STEPS, FAILURE_MODEL, RANDOM_COMMANDS);
     const FIGURES: &'static [LiveMetric<Self>] = &[
         ("election.says.leaders", |world| Some(world.monitor().leaders.len() as u64)),
         ("election.says.elections", |world| Some(world.monitor().wins)),

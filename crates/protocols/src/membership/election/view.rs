@@ -26,7 +26,8 @@ messages! { Message, bytes |_| 24, {
 } }
 
 impl Render for Election {
-    const HELD: Option<&'static str> = Some("election.held");
+    const BOARD_TITLE: Option<&'static str> = Some("election.held");
+    crate::compat::released_names!(BOARD_TITLE);
     const LOOKS: &'static [NodeStyle] = &[
         NodeStyle { says: "election.role.electing", tone: Tone::Warning, sign: NodeGlyph::Hollow },
         NodeStyle { says: "election.role.follower", tone: Tone::Epoch(1), sign: NodeGlyph::Small },

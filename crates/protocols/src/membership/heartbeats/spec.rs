@@ -16,7 +16,8 @@ impl Spec for Heartbeats {
     folder!("heartbeats" and detection);
     const PROPERTIES: &'static [Property] = properties::ROWS;
     const MUTANTS: &'static [MutantInfo] = Mutant::ROWS;
-    const HASTE: u8 = 2;
+    const SPEED_STEPS: u8 = 2;
+    crate::compat::released_names!(SPEED_STEPS);
     const NODES_MAX: u16 = 64;
     const FIGURES: &'static [LiveMetric<Self>] = &[
         Self::COMPLETENESS,

@@ -19,7 +19,8 @@ messages! { Message, bytes |_| 24, {
 } }
 
 impl Render for Heartbeats {
-    const HELD: Option<&'static str> = detection::HELD;
+    const BOARD_TITLE: Option<&'static str> = detection::BOARD_TITLE;
+    crate::compat::released_names!(BOARD_TITLE);
 
     fn card(world: &World<Self>, id: ProcessId, node: &Node) -> Card {
         let gauge = |(peer, state): (&ProcessId, &PeerState)| {

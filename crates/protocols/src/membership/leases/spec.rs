@@ -15,9 +15,10 @@ impl Spec for Leases {
     folder!("leases");
     const PROPERTIES: &'static [Property] = properties::ROWS;
     const MUTANTS: &'static [MutantInfo] = Mutant::ROWS;
-    const HASTE: u8 = 2;
+    const SPEED_STEPS: u8 = 2;
     const NODES_MAX: u16 = 11;
-    const STAFF: u16 = 2;
+    const CONTROL_NODES: u16 = 2;
+    crate::compat::released_names!(SPEED_STEPS, CONTROL_NODES);
     const FIGURES: &'static [LiveMetric<Self>] = &[
         ("leases.says.holders", |world| Some(world.monitor().holders.count().into())),
         ("leases.says.counter", |world| Some(world.disk(STORE)?.counter.into())),

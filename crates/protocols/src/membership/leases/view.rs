@@ -25,7 +25,8 @@ messages! { Message, bytes |_| 32, {
 const TOKEN: EpochName = EpochName { word: "leases.token", number: "token" };
 
 impl Render for Leases {
-    const HELD: Option<&'static str> = Some("leases.held");
+    const BOARD_TITLE: Option<&'static str> = Some("leases.held");
+    crate::compat::released_names!(BOARD_TITLE);
     const EPOCHS: Option<EpochName> = Some(TOKEN);
 
     fn card(world: &World<Self>, id: ProcessId, node: &Node) -> Card {

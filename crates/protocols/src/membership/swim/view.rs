@@ -23,7 +23,8 @@ messages! { Message, bytes |message| 30 + 9 * saturating_u32(message.packet().up
 } }
 
 impl Render for Swim {
-    const HELD: Option<&'static str> = detection::HELD;
+    const BOARD_TITLE: Option<&'static str> = detection::BOARD_TITLE;
+    crate::compat::released_names!(BOARD_TITLE);
     const LOOKS: &'static [NodeStyle] = &[
         NodeStyle { says: "swim.look.unaware", tone: Tone::Muted, sign: NodeGlyph::Point },
         NodeStyle { says: "swim.look.suspects", tone: Tone::Warning, sign: NodeGlyph::Hollow },

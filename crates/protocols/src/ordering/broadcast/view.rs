@@ -33,7 +33,8 @@ impl Message {
 }
 
 impl Render for Broadcast {
-    const HELD: Option<&'static str> = Some("broadcast.held");
+    const BOARD_TITLE: Option<&'static str> = Some("broadcast.held");
+    crate::compat::released_names!(BOARD_TITLE);
 
     fn card(world: &World<Self>, id: ProcessId, node: &Node) -> Card {
         let (role, emphasis) = if node.durable.waiting.is_empty() {

@@ -29,7 +29,8 @@ messages! { Message, bytes |message| if matches!(message, Message::Ack(_)) { 24 
 const PARTS: [&str; 2] = ["chandy-lamport.balance", "chandy-lamport.in_flight"];
 
 impl Render for ChandyLamport {
-    const HELD: Option<&'static str> = Some("chandy-lamport.held");
+    const BOARD_TITLE: Option<&'static str> = Some("chandy-lamport.held");
+    crate::compat::released_names!(BOARD_TITLE);
 
     fn card(world: &World<Self>, id: ProcessId, node: &Node) -> Card {
         let record = node.state.records.values().next();

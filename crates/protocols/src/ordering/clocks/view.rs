@@ -25,7 +25,8 @@ impl Message {
 }
 
 impl Render for Clocks {
-    const HELD: Option<&'static str> = Some("clocks.held");
+    const BOARD_TITLE: Option<&'static str> = Some("clocks.held");
+    crate::compat::released_names!(BOARD_TITLE);
 
     fn card(world: &World<Self>, id: ProcessId, node: &Node) -> Card {
         let State { last, values, .. } = &node.state;

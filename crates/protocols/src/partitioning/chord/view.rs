@@ -52,7 +52,8 @@ impl Message {
 }
 
 impl Render for Chord {
-    const HELD: Option<&'static str> = dht::HELD;
+    const BOARD_TITLE: Option<&'static str> = dht::BOARD_TITLE;
+    crate::compat::released_names!(BOARD_TITLE);
     const LOOKS: &'static [NodeStyle] = dht::LOOKS;
 
     fn look_of(_: &World<Self>, _: ProcessId, node: &Node) -> u8 {

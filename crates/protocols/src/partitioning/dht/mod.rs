@@ -29,7 +29,9 @@ pub const CONCURRENT_LOOKUPS_MAX: usize = 16;
 /// recipient may be about to leave too.
 pub(crate) const HAND_OVER_RECIPIENTS: usize = 8;
 /// The translation key of the board panel's title.
-pub const HELD: Option<&str> = Some("dht.held");
+pub const BOARD_TITLE: Option<&str> = Some("dht.held");
+#[doc(hidden)]
+pub use BOARD_TITLE as HELD;
 /// The translation key that explains when a property is not guaranteed.
 pub const CAVEAT: Option<&str> = Some("dht.beyond");
 /// The translation key that explains why a client is waiting.

@@ -18,13 +18,14 @@ impl Spec for Kademlia {
     folder!("kademlia" and dht);
     const PROPERTIES: &'static [Property] = properties::ROWS;
     const MUTANTS: &'static [MutantInfo] = Mutant::ROWS;
-    const HASTE: u8 = 1;
+    const SPEED_STEPS: u8 = 1;
     const NODES_MAX: u16 = 10_000;
-    const BEARS: FailureModel = FailureModel::Crashes;
+    const FAILURE_MODEL: FailureModel = FailureModel::Crashes;
     const LISTS: &'static [ListParameter] = dht::LISTS;
     const ORDERS: &'static [(&'static str, &'static str)] = dht::ORDERS;
-    const TRIED: &'static [&'static str] =
+    const RANDOM_COMMANDS: &'static [&'static str] =
         &["lookups 2", "lookups 1", "lookups 1", "leave ?", "join ?", "join ?", "join ?"];
+    crate::compat::released_names!(SPEED_STEPS, FAILURE_MODEL, RANDOM_COMMANDS);
     const METRICS: &'static [MetricInfo] = &[MetricInfo { name: "hops" }];
     const FIGURES: &'static [LiveMetric<Self>] = &[
         (dht::FIGURES[0], |world| Some(world.monitor().lookups.count)),

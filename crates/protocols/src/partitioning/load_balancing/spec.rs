@@ -18,15 +18,15 @@ impl Spec for LoadBalancing {
     folder!("load-balancing");
     const PROPERTIES: &'static [Property] = properties::ROWS;
     const MUTANTS: &'static [MutantInfo] = Mutant::ROWS;
-    const HASTE: u8 = 2;
+    const SPEED_STEPS: u8 = 2;
     const NODES_MAX: u16 = 10_000 + FIRST_SERVER;
-    const STAFF: u16 = FIRST_SERVER;
+    const CONTROL_NODES: u16 = FIRST_SERVER;
     const ORDERS: &'static [(&'static str, &'static str)] = &[
         ("burst 50", "load-balancing.order.burst"),
         ("speed n1 50%", "load-balancing.order.speed"),
         ("weight n1 50%", "load-balancing.order.weight"),
     ];
-    const TRIED: &'static [&'static str] = &[
+    const RANDOM_COMMANDS: &'static [&'static str] = &[
         "burst 8",
         "speed ? 50%",
         "speed ? 200%",
@@ -40,6 +40,7 @@ impl Spec for LoadBalancing {
         "set policy=bounded-loads",
         "set utilisation=50%",
     ];
+    crate::compat::released_names!(SPEED_STEPS, CONTROL_NODES, RANDOM_COMMANDS);
     const METRICS: &'static [MetricInfo] = &[MetricInfo { name: "service_times_permille" }];
     const FIGURES: &'static [LiveMetric<Self>] = &[
         ("load-balancing.says.mean_ms", |world| world.monitor().times.mean(1)),

@@ -34,7 +34,8 @@ messages! { Message, bytes |_| 64, {
 } }
 
 impl Render for LoadBalancing {
-    const HELD: Option<&'static str> = Some("load-balancing.held");
+    const BOARD_TITLE: Option<&'static str> = Some("load-balancing.held");
+    crate::compat::released_names!(BOARD_TITLE);
     const LOOKS: &'static [NodeStyle] = &[
         NodeStyle { says: "load-balancing.role.idle", tone: Tone::Muted, sign: NodeGlyph::Point },
         NodeStyle { says: "load-balancing.role.busy", tone: Tone::Epoch(1), sign: NodeGlyph::Small },

@@ -23,9 +23,9 @@ impl Spec for Placement {
     const PROPERTIES: &'static [Property] = properties::ROWS;
     const MUTANTS: &'static [MutantInfo] = Mutant::ROWS;
     const LISTS: &'static [ListParameter] = exercise::LISTS;
-    const HASTE: u8 = 1;
+    const SPEED_STEPS: u8 = 1;
     const NODES_MAX: u16 = NodeSet::CAPACITY;
-    const TRIED: &'static [&'static str] = &[
+    const RANDOM_COMMANDS: &'static [&'static str] = &[
         "leave n1",
         "leave n3",
         "join ?",
@@ -44,7 +44,8 @@ impl Spec for Placement {
         ("placement.says.spread_permille", load_variation),
         ("placement.says.theory_permille", expected_load_variation),
     ];
-    const STAFF: u16 = 1;
+    const CONTROL_NODES: u16 = 1;
+    crate::compat::released_names!(SPEED_STEPS, RANDOM_COMMANDS, CONTROL_NODES);
 
     fn setting_notes(count: u16, config: &Config, notes: &mut SettingNotes) {
         let servers = u32::from(count.saturating_sub(1));

@@ -55,7 +55,8 @@ impl Message {
 }
 
 impl Render for Placement {
-    const HELD: Option<&'static str> = Some("placement.held");
+    const BOARD_TITLE: Option<&'static str> = Some("placement.held");
+    crate::compat::released_names!(BOARD_TITLE);
 
     fn card(world: &World<Self>, id: ProcessId, node: &Node) -> Card {
         let Some(server) = node.server() else {

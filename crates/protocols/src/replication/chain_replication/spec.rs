@@ -18,14 +18,15 @@ impl Spec for ChainReplication {
     folder!("chain-replication");
     const PROPERTIES: &'static [Property] = properties::ROWS;
     const MUTANTS: &'static [MutantInfo] = Mutant::ROWS;
-    const HASTE: u8 = 1;
+    const SPEED_STEPS: u8 = 1;
     const NODES_MAX: u16 = 8;
-    const BEARS: FailureModel = FailureModel::Crashes;
+    const FAILURE_MODEL: FailureModel = FailureModel::Crashes;
     const FIGURES: &'static [LiveMetric<Self>] = &[
         ("chain-replication.says.recovery_ms", |world| world.monitor().recovery),
         ("chain-replication.says.lost_updates", Self::lost_writes),
     ];
-    const STAFF: u16 = 1;
+    const CONTROL_NODES: u16 = 1;
+    crate::compat::released_names!(SPEED_STEPS, FAILURE_MODEL, CONTROL_NODES);
 
     fn names(count: u16, _: &Config) -> Names {
         control_nodes::names(count)

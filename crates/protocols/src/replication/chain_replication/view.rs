@@ -41,7 +41,8 @@ impl Message {
 const CHAIN: EpochName = EpochName { word: "chain-replication.epoch", number: "epoch" };
 
 impl Render for ChainReplication {
-    const HELD: Option<&'static str> = Some("chain-replication.held");
+    const BOARD_TITLE: Option<&'static str> = Some("chain-replication.held");
+    crate::compat::released_names!(BOARD_TITLE);
     const EPOCHS: Option<EpochName> = Some(CHAIN);
 
     fn card(world: &World<Self>, id: ProcessId, node: &Node) -> Card {

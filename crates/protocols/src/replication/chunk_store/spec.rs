@@ -14,7 +14,7 @@ impl Spec for ChunkStore {
     folder!("chunk-store");
     const PROPERTIES: &'static [Property] = properties::ROWS;
     const MUTANTS: &'static [MutantInfo] = Mutant::ROWS;
-    const HASTE: u8 = 2;
+    const SPEED_STEPS: u8 = 2;
     const NODES_MAX: u16 = 501;
     const FIGURES: &'static [LiveMetric<Self>] = &[
         ("chunk-store.says.stored_mb", |world| {
@@ -24,7 +24,8 @@ impl Spec for ChunkStore {
         ("chunk-store.says.lost_chunks", |world| Some(world.monitor().lost)),
         ("chunk-store.says.recovery_ms", |world| world.monitor().recovery),
     ];
-    const STAFF: u16 = 1;
+    const CONTROL_NODES: u16 = 1;
+    crate::compat::released_names!(SPEED_STEPS, CONTROL_NODES);
 
     fn names(count: u16, _: &Config) -> Names {
         control_nodes::names(count)
@@ -40,7 +41,7 @@ impl Spec for ChunkStore {
 
     fn setting_notes(node_count: u16, config: &Config, notes: &mut SettingNotes) {
         const REPLICATION: &[&str] = &["racks", "placement", "bandwidth", "repairs"];
-        let servers = u32::from(node_count.saturating_sub(Self::STAFF));
+        let servers = u32::from(node_count.saturating_sub(Self::CONTROL_NODES));
         notes.ignore_clock_jumps();
         // A single replica has no source to be repaired from, and no other replica to be placed apart from.
         notes.ignore_if(config.copies == 1, REPLICATION, "copies");

@@ -45,7 +45,8 @@ impl Message {
 const CELLS: &str = "chunk-store.cells";
 
 impl Render for ChunkStore {
-    const HELD: Option<&'static str> = Some("chunk-store.held");
+    const BOARD_TITLE: Option<&'static str> = Some("chunk-store.held");
+    crate::compat::released_names!(BOARD_TITLE);
     const LOOKS: &'static [NodeStyle] = &[
         NodeStyle { says: "chunk-store.role.server", tone: Tone::Muted, sign: NodeGlyph::Small },
         NodeStyle { says: "chunk-store.role.copies", tone: Tone::Epoch(1), sign: NodeGlyph::Full },

@@ -3,6 +3,7 @@
 //! A primary retransmits at once after a mismatch. If it did so for every duplicate response, and the network
 //! duplicated those messages too, they would multiply without bound.
 
+use consistory_kernel::Fingerprint;
 use core::hash::{Hash, Hasher};
 
 /// The sequence number of a message from a primary to a backup.
@@ -44,21 +45,62 @@ impl Attempts {
         self.known |= bit;
         is_first
     }
+
+    pub(super) fn fingerprint(&self, fingerprint: &mut Fingerprint) {
+        fingerprint.add(&(self.sent, self.highest, self.known));
+    }
+}
+
+impl Attempt {
+    pub(super) fn fingerprint(self, fingerprint: &mut Fingerprint) {
+        fingerprint.add(&self.0);
+    }
 }
 
 impl Hash for Attempt {
-    /// Excluded from digests and state hashes, because the number of messages sent affects nothing else.
+    /// The digests of released links do not include it.
     fn hash<H: Hasher>(&self, _: &mut H) {}
 }
 
 impl Hash for Attempts {
-    /// Excluded from digests and state hashes, like [`Attempt`].
+    /// The memory estimate of released links, which decides where a run halts, does not include it.
     fn hash<H: Hasher>(&self, _: &mut H) {}
 }
 
 #[cfg(test)]
 mod tests {
+    use super::super::PrimaryBackup;
+    use super::super::message::{Message, Outcome};
+    use super::super::node::Role;
     use super::*;
+    use crate::Spec;
+    use consistory_kernel::{Journal, MS, Moment, Payload, ProcessId, Protocol, World};
+
+    fn fingerprint_of(add: impl FnOnce(&mut Fingerprint)) -> Fingerprint {
+        let mut fingerprint = Fingerprint::default();
+        add(&mut fingerprint);
+        fingerprint
+    }
+
+    #[test]
+    fn the_model_checker_tells_attempts_apart_although_the_digest_does_not() {
+        let mut journal = Journal::disabled();
+        let mut world = World::new(&PrimaryBackup::defaults(), &mut journal).unwrap();
+        world.run_to(Moment::after(500 * MS), &mut journal);
+        let primary = world.node(ProcessId(0)).unwrap();
+        let mut other = primary.clone();
+        let Role::Primary { peers, .. } = &mut other.role else { panic!("n1 is the primary") };
+        assert!(peers[1].attempts.is_first(Attempt(1)));
+        let [one, other] = [primary, &other].map(|node| fingerprint_of(|to| PrimaryBackup::fingerprint_node(node, to)));
+        assert_ne!(one, other);
+
+        let epoch = primary.durable.epoch;
+        let response =
+            |number| Message::Stored { epoch, outcome: Outcome::Refused, granted: 0, attempt: Attempt(number) };
+        let (one, other) = (response(1), response(2));
+        assert_ne!(fingerprint_of(|to| one.fingerprint(to)), fingerprint_of(|to| other.fingerprint(to)));
+        assert_eq!(fingerprint_of(|to| to.add(&one)), fingerprint_of(|to| to.add(&other)));
+    }
 
     #[test]
     fn duplicates_are_detected_in_any_order() {

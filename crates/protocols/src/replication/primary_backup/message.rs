@@ -2,7 +2,7 @@
 
 use super::attempts::Attempt;
 use super::log::{Entry, Epoch, Position};
-use consistory_kernel::Time;
+use consistory_kernel::{Fingerprint, Time};
 
 /// A message between nodes.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
@@ -100,6 +100,16 @@ fn bytes(entries: &[Entry]) -> u32 {
 }
 
 impl Message {
+    /// Adds the message's [`Attempt`], which `Hash` skips.
+    pub(super) fn fingerprint_attempt(&self, fingerprint: &mut Fingerprint) {
+        match self {
+            Self::Replicate(Replicate { attempt, .. }) | Self::Stored { attempt, .. } => {
+                attempt.fingerprint(fingerprint);
+            }
+            Self::Fence { .. } | Self::Fenced { .. } => {}
+        }
+    }
+
     /// Returns the message's epoch.
     pub fn epoch(&self) -> Epoch {
         match self {

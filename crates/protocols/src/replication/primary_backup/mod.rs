@@ -35,7 +35,7 @@ mod why;
 mod why_tests;
 
 use crate::blocks::kv;
-use consistory_kernel::{Choice, Cx, Event, MS, Parameter, ParameterKind, Protocol, Time, parameters};
+use consistory_kernel::{Choice, Cx, Event, Fingerprint, MS, Parameter, ParameterKind, Protocol, Time, parameters};
 use message::Message;
 use mutants::Mutant;
 use node::{Durable, Node};
@@ -165,5 +165,14 @@ impl Protocol for PrimaryBackup {
 
     fn times_out(timer: Timer) -> bool {
         timer == Timer::Suspect
+    }
+
+    fn fingerprint_node(node: &Self::Node, fingerprint: &mut Fingerprint) {
+        fingerprint.add(node);
+        if let node::Role::Primary { peers, .. } = &node.role {
+            for peer in peers {
+                peer.attempts.fingerprint(fingerprint);
+            }
+        }
     }
 }

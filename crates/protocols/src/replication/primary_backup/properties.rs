@@ -10,7 +10,7 @@ use super::node::Node;
 use crate::api::metadata::properties;
 use crate::blocks::acknowledged_writes::{AcknowledgedWrites as Writes, Effect};
 use crate::blocks::applied_log::Unhashed;
-use consistory_kernel::{Chunks, Map, MonitorReport, Observation, Observer, ProcessId, Time};
+use consistory_kernel::{Chunks, Fingerprint, Map, MonitorReport, Observation, Observer, ProcessId, Time};
 use consistory_scene::Severity;
 use core::ops::Bound;
 
@@ -156,6 +156,10 @@ impl Observer<PrimaryBackup> for Monitor {
             holds: self.counted(log, self.agreed(log, self.guaranteed_in(node.epoch()))),
             reads: node.reads,
         };
+    }
+
+    fn fingerprint(&self, fingerprint: &mut Fingerprint) {
+        fingerprint.add(&(self, self.lost.0));
     }
 }
 

@@ -29,7 +29,7 @@ const TIME: &str = "primary-backup.time";
 /// The style of a `Replicate` without entries.
 const HEARTBEAT: MessageStyle = MessageStyle::filled("Replicate", 'H', Shape::Circle, "primary-backup.says.heartbeat");
 
-messages! { Message, bytes Message::size, {
+messages! { Message, bytes Message::size, fingerprint Message::fingerprint_attempt, {
     Replicate = "Replicate" filled 'R' Circle "primary-backup.says.replicate",
     Stored = "ReplicateAck" | "Stored" hollow 'R' Circle "primary-backup.says.stored",
     Fence = "Fence" filled 'F' Square "primary-backup.says.fence",

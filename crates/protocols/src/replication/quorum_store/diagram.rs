@@ -272,7 +272,7 @@ fn note(world: &World<QuorumStore>, shown: &Shown<'_>) -> (Text, Tone) {
     let about = |key| about(key, read).with("value", Arg::Plain(value.clone()));
     let Some(write) = &shown.write else { return (about("quorum-store.diagram.no_write"), Tone::Neutral) };
     let wanted = write.start.number("value");
-    let is_wanted = |version: &Version| (!version.is_tombstone()).then_some(version.value) == wanted;
+    let is_wanted = |version: &Version| version.value() == wanted;
     let is_returned = last == wanted || result.is_some_and(|it| it.versions.iter().any(|(it, _)| is_wanted(it)));
     let is_overruled = world.config().versions == Versioning::LastWriterWins
         && result.and_then(|it| it.newest()).is_some_and(|newest| newest.at > write.start.time());

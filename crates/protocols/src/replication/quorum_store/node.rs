@@ -339,10 +339,10 @@ impl Node {
 
 /// Returns the facts of a note: `first`, followed by a key and the value of one of its versions.
 pub(super) fn about(first: (&'static str, Fact), key: Key, version: Option<&Version>) -> [(&'static str, Fact); 3] {
-    let value = match version {
+    let value = match version.map(Version::value) {
         None => Fact::Word("quorum-store.nothing"),
-        Some(version) if version.is_tombstone() => Fact::Word("quorum-store.tombstone"),
-        Some(version) => Fact::Number(version.value),
+        Some(None) => Fact::Word("quorum-store.tombstone"),
+        Some(Some(value)) => Fact::Number(value),
     };
     [first, ("key", key.fact()), ("value", value)]
 }

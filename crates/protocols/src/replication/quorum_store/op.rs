@@ -94,7 +94,7 @@ pub(super) fn contents(version_set: &VersionSet) -> String {
 
 /// Formats a version's value, or `†` for a tombstone.
 pub(super) fn content(version: &Version) -> String {
-    if version.is_tombstone() { "†".to_owned() } else { version.value.to_string() }
+    version.value().map_or_else(|| "†".to_owned(), |value| value.to_string())
 }
 
 fn join<'a>(versions: impl Iterator<Item = &'a Version>) -> String {
@@ -173,7 +173,7 @@ impl ClientOp for Op {
 
     fn returned(reply: &Reply) -> Option<checks::Value> {
         let newest = match reply {
-            Reply::Read(version_set) => version_set.live().next_back().map(|version| version.value),
+            Reply::Read(version_set) => version_set.live().next_back().and_then(Version::value),
             Reply::Written(_) => None,
         };
         Some(newest.map_or(checks::Value::Nil, checks::Value::Number))

@@ -30,9 +30,8 @@ fn check_key(state: &FinalState<'_, QuorumStore>, key: Key, history: &[&Operatio
     let Some(stored) = replicas.first() else { return Ok(()) };
 
     for (read, result) in reads(history) {
-        let is_written = |version: &Version| {
-            history.iter().any(|write| written(write) == Some(version.value) && !read.precedes(write))
-        };
+        let is_written =
+            |version: &Version| history.iter().any(|write| written(write) == version.value() && !read.precedes(write));
         require(result.live().all(is_written), "the origin of read values in earlier writes")?;
     }
 
@@ -67,7 +66,7 @@ fn keeps_a_write(history: &[&Operation], outcome: &VersionSet) -> bool {
 /// Returns whether every acknowledged value is present, unless a client that knew it wrote or deleted afterwards.
 fn keeps_unseen_writes(history: &[&Operation], outcome: &VersionSet) -> bool {
     acknowledged(history).all(|(write, value)| {
-        let is_value = |version: &Version| version.value == value;
+        let is_value = |version: &Version| version.value() == Some(value);
         let replaces = |later: &&Operation| {
             let is_own = later.client == write.client && write.precedes(later);
             !matches!(later.op, Op::Read(_)) && (is_own || read_before(history, later).any(is_value))
@@ -78,8 +77,7 @@ fn keeps_unseen_writes(history: &[&Operation], outcome: &VersionSet) -> bool {
 
 /// Returns whether no sibling was written by a client that had read another.
 fn are_concurrent(history: &[&Operation], siblings: &VersionSet) -> bool {
-    let mut writes =
-        history.iter().filter(|write| siblings.live().any(|version| written(write) == Some(version.value)));
+    let mut writes = history.iter().filter(|write| siblings.live().any(|version| written(write) == version.value()));
     writes.all(|write| read_before(history, write).all(|read| siblings.live().all(|sibling| sibling.dot != read.dot)))
 }
 

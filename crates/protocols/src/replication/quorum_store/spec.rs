@@ -15,8 +15,9 @@ impl Spec for QuorumStore {
     folder!("quorum-store");
     const PROPERTIES: &'static [Property] = properties::ROWS;
     const MUTANTS: &'static [MutantInfo] = Mutant::ROWS;
-    const TRIED: &'static [&'static str] =
+    const RANDOM_COMMANDS: &'static [&'static str] =
         &["client c1 via ? delete x", "client c1 via ? read x", "client c1 via ? read y"];
+    crate::compat::released_names!(RANDOM_COMMANDS);
     const NODES_MAX: u16 = 9;
     const METRICS: &'static [MetricInfo] = &[
         MetricInfo { name: "stale_reads" },
@@ -99,7 +100,9 @@ impl Spec for QuorumStore {
             }
             ["stores", place, key, values @ ..] if !values.is_empty() => {
                 let values = values.iter().map(|value| value.parse::<i64>().ok()).collect::<Option<Vec<_>>>()?;
-                replicas_satisfy(place, key, &|copy| copy.live().map(|version| &version.value).eq(&values))?
+                replicas_satisfy(place, key, &|copy| {
+                    copy.live().filter_map(super::version::Version::value).eq(values.iter().copied())
+                })?
             }
             ["tombstone", place, key] => replicas_satisfy(place, key, &VersionSet::is_deleted)?,
             ["absent", place, key] => replicas_satisfy(place, key, &|copy| copy.versions.is_empty())?,

@@ -96,7 +96,7 @@ fn a_write_of_the_number_in_a_tombstone_is_not_a_tombstone() {
     let tombstone = Version::new(10 * MS, dot, None);
     let written = Version::new(10 * MS, dot, Some(tombstone.value));
     assert!(tombstone.is_tombstone() && !written.is_tombstone());
-    assert_eq!(written.value, tombstone.value);
+    assert_eq!((written.value(), tombstone.value()), (Some(tombstone.value), None));
 }
 
 #[test]

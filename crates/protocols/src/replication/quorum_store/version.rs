@@ -90,7 +90,8 @@ pub struct Version {
     pub at: Time,
     /// The id of the write.
     pub dot: Dot,
-    /// The value. In a [tombstone](Version::is_tombstone), a hash of the timestamp and id.
+    /// Read it with [`Version::value()`]: in a tombstone, it is a hash of the timestamp and id.
+    #[doc(hidden)]
     pub value: i64,
 }
 
@@ -106,9 +107,14 @@ impl Version {
         Self { at, dot, value: value.unwrap_or_else(|| tombstone_value(at, dot)) }
     }
 
+    /// Returns the written value, or `None` for a tombstone.
+    pub fn value(&self) -> Option<i64> {
+        (self.value != tombstone_value(self.at, self.dot)).then_some(self.value)
+    }
+
     /// Returns whether the write is a deletion.
     pub fn is_tombstone(&self) -> bool {
-        self.value == tombstone_value(self.at, self.dot)
+        self.value().is_none()
     }
 }
 

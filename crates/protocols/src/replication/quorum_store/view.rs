@@ -132,7 +132,8 @@ impl Render for QuorumStore {
         fields
     }
 
-    const HELD: Option<&'static str> = replica_table::TITLE;
+    const BOARD_TITLE: Option<&'static str> = replica_table::TITLE;
+    crate::compat::released_names!(BOARD_TITLE);
 
     fn board(world: &World<Self>) -> Option<Board> {
         let held = |id| {
@@ -224,7 +225,7 @@ fn replica_table(node: &Node) -> impl Iterator<Item = (Key, &VersionSet)> {
 
 /// Returns a version's colour. Equal values have equal colours, so a value can be followed across nodes.
 pub(super) fn tone(version: &Version) -> Tone {
-    if version.is_tombstone() { Tone::Muted } else { Tone::epoch(version.value.unsigned_abs()) }
+    version.value().map_or(Tone::Muted, |value| Tone::epoch(value.unsigned_abs()))
 }
 
 /// Returns the fields for a key's values and their version vector.

@@ -49,7 +49,7 @@ struct WriteRecord {
 impl WriteRecord {
     fn is_in(&self, version_set: &VersionSet) -> bool {
         // A node whose disk lost its last writes may reuse a dot, so the contents are compared too.
-        let id = |version: &Version| (version.dot, version.value);
+        let id = |version: &Version| (version.dot, version.value(), version.is_tombstone().then_some(version.at));
         version_set.versions.iter().any(|(stored, _)| self.versions.iter().any(|own| id(own) == id(stored)))
     }
 

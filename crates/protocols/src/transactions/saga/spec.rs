@@ -19,12 +19,13 @@ impl Spec for Saga {
     const MUTANTS: &'static [MutantInfo] = Mutant::ROWS;
     const LISTS: &'static [ListParameter] = step_names::LISTS;
     /// Generated transactions rarely have the funds for a debit, and are never rejected after their first step.
-    const TRIED: &'static [&'static str] = &[
+    const RANDOM_COMMANDS: &'static [&'static str] = &[
         "client c1 txn add x 20, add y 20",
         "client c1 txn add x -5, add y 5",
         "client c2 txn add y 30, add x -30",
         "client c2 txn write x 7, add y -100",
     ];
+    crate::compat::released_names!(RANDOM_COMMANDS);
     const NODES_MAX: u16 = 9;
 
     fn defaults() -> Setup<Self> {

@@ -43,7 +43,8 @@ impl Message {
 }
 
 impl Render for Saga {
-    const HELD: Option<&'static str> = Some("saga.held");
+    const BOARD_TITLE: Option<&'static str> = Some("saga.held");
+    crate::compat::released_names!(BOARD_TITLE);
 
     fn card(world: &World<Self>, id: ProcessId, node: &Node) -> Card {
         let Durable { txns, participant, .. } = &node.durable;

@@ -19,7 +19,8 @@ impl Spec for ThreePhaseCommit {
     const MUTANTS: &'static [MutantInfo] = Mutant::ROWS;
     const DIRECTIVES: &'static [&'static str] = &["vote"];
     const NODES_MAX: u16 = 8;
-    const BEARS: FailureModel = FailureModel::Crashes;
+    const FAILURE_MODEL: FailureModel = FailureModel::Crashes;
+    crate::compat::released_names!(FAILURE_MODEL);
     const METRICS: &'static [MetricInfo] = spec::METRICS;
     const FIGURES: &'static [LiveMetric<Self>] = &[spec::blocked()];
 

@@ -19,7 +19,8 @@ impl Spec for TwoPhaseCommit {
     const MUTANTS: &'static [MutantInfo] = Mutant::ROWS;
     const DIRECTIVES: &'static [&'static str] = &["vote"];
     /// Generated transactions have at most two participants, of which one may be the coordinator.
-    const TRIED: &'static [&'static str] = &["client c1 txn read z, add x -2, add y 1, add z 1"];
+    const RANDOM_COMMANDS: &'static [&'static str] = &["client c1 txn read z, add x -2, add y 1, add z 1"];
+    crate::compat::released_names!(RANDOM_COMMANDS);
     const NODES_MAX: u16 = 8;
     const METRICS: &'static [MetricInfo] = spec::METRICS;
     const FIGURES: &'static [LiveMetric<Self>] = &[spec::blocked()];

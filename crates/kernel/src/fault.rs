@@ -1,0 +1,115 @@
+//! The kinds of faults, and sets of them.
+
+/// A kind of fault.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[non_exhaustive]
+pub enum Fault {
+    /// A node crashes.
+    Crash,
+    /// A disk loses completed writes.
+    DiskLoss,
+    /// A node is paused.
+    Pause,
+    /// A node processes events slowly.
+    Slow,
+    /// A node's forced writes are slow.
+    SlowDisk,
+    /// A clock drifts or jumps, or a timeout fires early or late.
+    Clock,
+    /// A message between nodes is lost or delayed.
+    Message,
+    /// The network is partitioned. A run suffers from it only as [`Fault::Message`], when a message is lost.
+    Partition,
+    /// A link is cut in at least one direction. A run suffers from it as from a partition.
+    Cut,
+}
+
+impl Fault {
+    /// Returns the lasting fault that one of the kernel's notes reports, and whether it starts rather than ends.
+    pub fn of_note(key: &str) -> Option<(Self, bool)> {
+        Some(match key {
+            "kernel.crashed" | "kernel.crashed.disk_lost" | "kernel.crashed.disk_torn" => (Self::Crash, true),
+            "kernel.restarted" => (Self::Crash, false),
+            "kernel.paused" => (Self::Pause, true),
+            "kernel.resumed" => (Self::Pause, false),
+            "kernel.partitioned" => (Self::Partition, true),
+            "kernel.healed" | "kernel.united" => (Self::Partition, false),
+            "kernel.cut" => (Self::Cut, true),
+            "kernel.mended" => (Self::Cut, false),
+            "kernel.slow" => (Self::Slow, true),
+            "kernel.slow.ended" => (Self::Slow, false),
+            "kernel.slow_disk" => (Self::SlowDisk, true),
+            "kernel.slow_disk.ended" => (Self::SlowDisk, false),
+            _ => return None,
+        })
+    }
+}
+
+/// A set of kinds of faults: those that a run has suffered, or those that a protocol tolerates.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+pub struct FaultSet(u32);
+
+impl FaultSet {
+    /// No faults.
+    pub const NONE: Self = Self(0);
+    /// The faults that only affect timing, which an asynchronous system allows.
+    pub const TIMING: Self = Self::NONE
+        .with(Fault::Pause)
+        .with(Fault::Slow)
+        .with(Fault::SlowDisk)
+        .with(Fault::Clock)
+        .with(Fault::Message)
+        .with(Fault::Partition)
+        .with(Fault::Cut);
+
+    /// Returns the set with one more kind.
+    #[must_use]
+    pub const fn with(self, fault: Fault) -> Self {
+        Self(self.0 | 1 << fault as u32)
+    }
+
+    /// Returns whether the set has this kind.
+    pub const fn contains(self, fault: Fault) -> bool {
+        Self::NONE.with(fault).is_subset(self)
+    }
+
+    /// Returns whether `other` has every kind in this set.
+    pub const fn is_subset(self, other: Self) -> bool {
+        self.0 & !other.0 == 0
+    }
+
+    #[inline]
+    pub(crate) fn add(&mut self, fault: Fault) {
+        *self = self.with(fault);
+    }
+}
+
+/// A summary of a [`FaultSet`].
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+pub struct FaultsSeen {
+    /// A node has crashed.
+    pub crashes: bool,
+    /// A message between nodes was lost or delayed, or a node, disk, clock or timer broke its timing assumptions.
+    pub delays: bool,
+    /// A disk has lost completed writes.
+    pub amnesia: bool,
+}
+
+impl From<FaultSet> for FaultsSeen {
+    fn from(faults: FaultSet) -> Self {
+        Self {
+            crashes: faults.contains(Fault::Crash),
+            delays: faults.0 & FaultSet::TIMING.0 != 0,
+            amnesia: faults.contains(Fault::DiskLoss),
+        }
+    }
+}
+
+impl From<FaultsSeen> for FaultSet {
+    /// Returns the set of all faults that the summary may stand for.
+    fn from(FaultsSeen { crashes, delays, amnesia }: FaultsSeen) -> Self {
+        let timing = if delays { Self::TIMING } else { Self::NONE };
+        let others = [(crashes, Fault::Crash), (amnesia, Fault::DiskLoss)];
+        others.into_iter().filter(|(is_seen, _)| *is_seen).fold(timing, |set, (_, fault)| set.with(fault))
+    }
+}

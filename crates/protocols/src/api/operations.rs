@@ -1,0 +1,239 @@
+//! How a protocol's client operations are parsed, shown and recorded in a history.
+
+use consistory_checks::{Call, Object, Value};
+use consistory_kernel::{Attributes, Never, Opaque, Operation};
+use consistory_scene::Text;
+use core::any::Any;
+
+/// A client operation, with its representations in scenarios, views and histories.
+pub trait ClientOp: Operation {
+    /// The kind of object that clients operate on.
+    const OBJECT: Object;
+    /// An example of each operation, in the scenario language.
+    const FORMS: &'static [&'static str];
+    /// The operations and replies that have [`Attributes`], if the protocol has any.
+    const ATTRIBUTED: Option<&'static dyn AttributedOps<Self>> = None;
+
+    /// Parses an operation in the scenario language.
+    fn parse(text: &str) -> Option<Self>;
+    /// Formats the operation in the scenario language.
+    fn text(&self) -> String;
+    /// Returns the label of the pending operation: `x ← 1`.
+    fn label(&self) -> Text;
+    /// Returns the label of the completed operation: `x → 1`.
+    fn answered(&self, reply: &Self::Reply) -> Text;
+    /// Returns the operation as an invocation in a history: the object's key, and the call.
+    fn call(&self) -> (Value, Call);
+    /// Returns the reply as a return value in a history, or `None` if the operation was rejected and had no effect.
+    fn returned(reply: &Self::Reply) -> Option<Value>;
+    /// Formats a reply for the inspector.
+    fn reply_text(reply: &Self::Reply) -> String;
+
+    /// Like [`ClientOp::answered`], for a reply with an [extension](consistory_kernel::Cx::reply_extended).
+    #[doc(hidden)]
+    fn answered_extended(&self, reply: &Self::Reply, _extension: &dyn Any) -> Text {
+        self.answered(reply)
+    }
+    /// Like [`ClientOp::reply_text`], for a reply with an extension.
+    #[doc(hidden)]
+    fn reply_text_extended(reply: &Self::Reply, _extension: &dyn Any) -> String {
+        Self::reply_text(reply)
+    }
+}
+
+impl ClientOp for Never {
+    const OBJECT: Object = Object::Register;
+    const FORMS: &'static [&'static str] = &[];
+
+    fn parse(_: &str) -> Option<Self> {
+        None
+    }
+    fn text(&self) -> String {
+        match *self {}
+    }
+    fn label(&self) -> Text {
+        match *self {}
+    }
+    fn answered(&self, _: &Self) -> Text {
+        match *self {}
+    }
+    fn call(&self) -> (Value, Call) {
+        match *self {}
+    }
+    fn returned(reply: &Self) -> Option<Value> {
+        match *reply {}
+    }
+    fn reply_text(reply: &Self) -> String {
+        match *reply {}
+    }
+}
+
+/// The extensible form of [`ClientOp`]: its methods, for operations and replies with [`Attributes`].
+pub trait AttributedOps<Op: Operation> {
+    /// Parses an operation that [`ClientOp::parse`] does not know.
+    fn parse(&self, text: &str) -> Option<(Op, Attributes)>;
+    /// See [`ClientOp::text`].
+    fn text(&self, op: &Op, attributes: &Attributes) -> String;
+    /// See [`ClientOp::label`].
+    fn label(&self, op: &Op, attributes: &Attributes) -> Text;
+    /// See [`ClientOp::answered`]. At least one of the two has attributes.
+    fn answered(&self, op: (&Op, Option<&Attributes>), reply: (&Op::Reply, Option<&Attributes>)) -> Text;
+    /// See [`ClientOp::call`].
+    fn call(&self, op: &Op, attributes: &Attributes) -> (Value, Call);
+    /// See [`ClientOp::returned`].
+    fn returned(&self, reply: &Op::Reply, attributes: &Attributes) -> Option<Value>;
+    /// See [`ClientOp::reply_text`].
+    fn reply_text(&self, reply: &Op::Reply, attributes: &Attributes) -> String;
+}
+
+/// The methods of [`ClientOp`] for type-erased values, which go to [`AttributedOps`] if they have attributes.
+pub(crate) trait ErasedOps: ClientOp {
+    fn parse_erased(text: &str) -> Option<Opaque> {
+        Self::parse(text).map(Opaque::new).or_else(|| {
+            let (op, attributes) = Self::ATTRIBUTED?.parse(text)?;
+            Some(Opaque::with_attributes(op, attributes))
+        })
+    }
+
+    fn text_of(op: &Opaque) -> String {
+        match Self::ATTRIBUTED.zip(op.attributes()) {
+            Some((ops, attributes)) => ops.text(op.get(), attributes),
+            None => Self::text(op.get()),
+        }
+    }
+
+    fn label_of(op: &Opaque) -> Text {
+        match Self::ATTRIBUTED.zip(op.attributes()) {
+            Some((ops, attributes)) => ops.label(op.get(), attributes),
+            None => Self::label(op.get()),
+        }
+    }
+
+    fn answered_of(op: &Opaque, reply: &Opaque) -> Text {
+        match (Self::ATTRIBUTED.zip(op.attributes().or(reply.attributes())), reply.extension()) {
+            (Some((ops, _)), _) => ops.answered((op.get(), op.attributes()), (reply.get(), reply.attributes())),
+            (None, Some(extension)) => Self::answered_extended(op.get(), reply.get(), extension),
+            (None, None) => Self::answered(op.get(), reply.get()),
+        }
+    }
+
+    fn call_of(op: &Opaque) -> (Value, Call) {
+        match Self::ATTRIBUTED.zip(op.attributes()) {
+            Some((ops, attributes)) => ops.call(op.get(), attributes),
+            None => Self::call(op.get()),
+        }
+    }
+
+    fn returned_of(reply: &Opaque) -> Option<Value> {
+        match Self::ATTRIBUTED.zip(reply.attributes()) {
+            Some((ops, attributes)) => ops.returned(reply.get(), attributes),
+            None => Self::returned(reply.get()),
+        }
+    }
+
+    fn reply_text_of(reply: &Opaque) -> String {
+        match (Self::ATTRIBUTED.zip(reply.attributes()), reply.extension()) {
+            (Some((ops, attributes)), _) => ops.reply_text(reply.get(), attributes),
+            (None, Some(extension)) => Self::reply_text_extended(reply.get(), extension),
+            (None, None) => Self::reply_text(reply.get()),
+        }
+    }
+}
+
+impl<Op: ClientOp> ErasedOps for Op {}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use consistory_kernel::Fact;
+
+    /// A counter whose operation `add` has gained an amount, and whose reply has gained the previous value.
+    #[derive(Clone, Debug, PartialEq, Hash)]
+    struct Add;
+
+    impl Operation for Add {
+        type Reply = i64;
+        type Memory = ();
+    }
+
+    impl ClientOp for Add {
+        const OBJECT: Object = Object::Counter;
+        const FORMS: &'static [&'static str] = &["add"];
+        const ATTRIBUTED: Option<&'static dyn AttributedOps<Self>> = Some(&WithAmount);
+
+        fn parse(text: &str) -> Option<Self> {
+            (text == "add").then_some(Self)
+        }
+        fn text(&self) -> String {
+            "add".to_owned()
+        }
+        fn label(&self) -> Text {
+            Text::key("plain")
+        }
+        fn answered(&self, _: &i64) -> Text {
+            Text::key("plain")
+        }
+        fn call(&self) -> (Value, Call) {
+            (Value::Nil, Call::Write(Value::Number(1)))
+        }
+        fn returned(reply: &i64) -> Option<Value> {
+            Some(Value::Number(*reply))
+        }
+        fn reply_text(reply: &i64) -> String {
+            reply.to_string()
+        }
+    }
+
+    struct WithAmount;
+
+    fn number(attributes: &Attributes) -> i64 {
+        let Some(Fact::Number(number)) = attributes.values("number").next() else { panic!("{attributes:?}") };
+        number
+    }
+
+    impl AttributedOps<Add> for WithAmount {
+        fn parse(&self, text: &str) -> Option<(Add, Attributes)> {
+            Some((Add, Attributes::default().with("number", Fact::Number(text.strip_prefix("add ")?.parse().ok()?))))
+        }
+        fn text(&self, _: &Add, attributes: &Attributes) -> String {
+            format!("add {}", number(attributes))
+        }
+        fn label(&self, _: &Add, _: &Attributes) -> Text {
+            Text::key("attributed")
+        }
+        fn answered(&self, _: (&Add, Option<&Attributes>), _: (&i64, Option<&Attributes>)) -> Text {
+            Text::key("attributed")
+        }
+        fn call(&self, _: &Add, attributes: &Attributes) -> (Value, Call) {
+            (Value::Nil, Call::Write(Value::Number(number(attributes))))
+        }
+        fn returned(&self, _: &i64, attributes: &Attributes) -> Option<Value> {
+            Some(Value::Number(number(attributes)))
+        }
+        fn reply_text(&self, reply: &i64, attributes: &Attributes) -> String {
+            format!("{reply}, was {}", number(attributes))
+        }
+    }
+
+    #[test]
+    fn an_operation_with_attributes_has_its_own_text_label_and_call() {
+        for (text, label, amount) in [("add", "plain", 1), ("add 5", "attributed", 5)] {
+            let op = Add::parse_erased(text).unwrap();
+            assert_eq!(*op.get::<Add>(), Add, "programs that know only the released type can read it");
+            assert_eq!((Add::text_of(&op).as_str(), Add::label_of(&op)), (text, Text::key(label)));
+            assert_eq!(Add::answered_of(&op, &Opaque::new(7_i64)), Text::key(label));
+            assert_eq!(Add::call_of(&op).1, Call::Write(Value::Number(amount)));
+        }
+        assert!(Add::parse_erased("add much").is_none());
+    }
+
+    #[test]
+    fn a_reply_with_attributes_has_its_own_text_and_value() {
+        let reply = Opaque::with_attributes(7_i64, Attributes::default().with("number", Fact::Number(2)));
+        assert_eq!(
+            (Add::reply_text_of(&reply).as_str(), Add::returned_of(&reply)),
+            ("7, was 2", Some(Value::Number(2)))
+        );
+        assert_eq!(Add::answered_of(&Opaque::new(Add), &reply), Text::key("attributed"));
+    }
+}

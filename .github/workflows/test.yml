@@ -13,9 +13,9 @@ concurrency:
   cancel-in-progress: true
 
 jobs:
-  test:
+  full:
     runs-on: ubuntu-latest
-    # As root on Debian, `cargo xtask test` installs the three browsers and their drivers itself.
+    # As root on Debian, `cargo xtask test --full` installs the three browsers and their drivers itself.
     container:
       image: rust:1.95-bookworm
       # Browsers need more shared memory than a container has by default, and an init process that reaps their children.
@@ -24,28 +24,52 @@ jobs:
     env:
       CONSISTORY_TOOLS: /opt/consistory-tools
     steps:
-      - uses: actions/checkout@v4
-      - uses: actions/setup-node@v4
+      - uses: actions/checkout@v6
+      - uses: actions/setup-node@v6
         with:
           node-version: 22
-      - uses: actions/setup-go@v5
+      # With micromamba on PATH, the tools come prebuilt from conda-forge.
+      - uses: mamba-org/setup-micromamba@v3
         with:
-          go-version: stable
-          cache: false
-      - name: Install rustfmt, clippy and the linters
-        run: |
-          rustup component add rustfmt clippy
-          GOBIN=/usr/local/bin go install github.com/rhysd/actionlint/cmd/actionlint@v1.7.12
-          cargo install --locked typos-cli@1.47.0 lychee@0.23.0
-      - uses: actions/cache@v4
+          init-shell: none
+      - run: rustup component add rustfmt clippy
+      - uses: actions/cache@v5
         with:
           path: /opt/consistory-tools
-          key: test-tools-${{ hashFiles('xtask/src/tools/mod.rs') }}
+          key: test-tools-${{ hashFiles('xtask/src/tools/mod.rs', 'xtask/src/release/mod.rs') }}
       - run: .ci/run
       - name: Keep the screenshots and console output of failed browser tests
         if: failure()
-        uses: actions/upload-artifact@v4
+        uses: actions/upload-artifact@v7
         with:
           name: browser-failures
+          path: target/browser-failures
+          if-no-files-found: ignore
+
+  # What a contributor runs. These runners come with Chrome and its driver.
+  default:
+    strategy:
+      fail-fast: false
+      matrix:
+        os: [ubuntu-latest, macos-latest, windows-latest]
+    runs-on: ${{ matrix.os }}
+    timeout-minutes: 60
+    env:
+      CARGO_INCREMENTAL: 0
+    steps:
+      - uses: actions/checkout@v6
+      - uses: actions/setup-node@v6
+        with:
+          node-version: 22
+      - name: Install Rust
+        run: |
+          rustup toolchain install 1.95 --profile minimal --component rustfmt --component clippy
+          rustup default 1.95
+      - run: cargo xtask test
+      - name: Keep the screenshots and console output of failed browser tests
+        if: failure()
+        uses: actions/upload-artifact@v7
+        with:
+          name: browser-failures-${{ matrix.os }}
           path: target/browser-failures
           if-no-files-found: ignore

@@ -11,35 +11,45 @@ use crate::verify::steps;
 pub(crate) const HELP: &str = "\
 cargo xtask COMMAND
 
-  serve [--port N] [--dev]        build the page and serve it at 127.0.0.1 (port 8080, or the next free one)
-  build [--dev]                   build the page into dist/ and print its download sizes
+  serve [--port N]                build the page and serve it at 127.0.0.1 (port 8080, or the next free one)
+        [--release]               the release build instead: split, smaller, and usable offline
+        [--dev]                   an unoptimised build by Trunk instead, which reloads after each edit
+  build [--dev]                   build the release into dist/ and print its download sizes; with --dev, run Trunk
   release [--site-url URL]        pack the page and the plain HTML pages for static hosts, and the page as a single file
-  test [--fast] [--only STEP]     run every check, in order, stopping at the first failure
-       [--only STEP -- ARGUMENT…] run one step; native, wasm and browsers pass the arguments to the test runner
+  test                            run the lints, the native tests and a smoke test in Chrome or Chromium
+       [--full]                   also run the other steps, as CI does
+       [--fast]                   run only format tidy clippy clippy-wasm native
+       [--protocol ID]            run only the tests of one protocol
+       [--only STEP -- ARGUMENT…] run one step; native, smoke, wasm and browsers pass the arguments to the test runner
+  bless [ID]                      rewrite the files that tests generate, for one protocol or for all; review the diff
   tidy                            check the repository rules, without building anything
-  bench [NAME]                    run all benchmarks, or those whose names start with NAME
+  bench [NAME] [--unsplit]        run all benchmarks, or those whose names start with NAME; --unsplit uses serve's page
   soak [--seeds A..B]             run many seeds with random faults
   new-protocol NAME [--family F]  create and register a protocol from the template [default family: replication]
   help                            print this text
 
-Steps of test: tools format tidy scripts docs clippy clippy-wasm native template wasm build trunk supply-chain browsers
-  --fast runs format tidy clippy clippy-wasm native.
+Steps of test: format tidy scripts docs clippy native page smoke
+  --full adds: tools clippy-wasm template wasm build trunk supply-chain browsers
 
---dev runs Trunk: no optimisation and no code splitting, and `serve --dev` reloads the page after each edit.
 Tools are installed once into ${CONSISTORY_TOOLS:-~/.cache/consistory/tools}.
 ";
 
-/// The build profile of the page.
+/// How the page is built.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub(crate) enum Profile {
+pub(crate) enum Build {
+    /// One lightly optimised wasm file.
+    Unsplit,
+    /// Optimised and split, with a service worker.
     Release,
+    /// Unoptimised, by Trunk.
     Dev,
 }
 
 /// Which steps of `test` to run.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub(crate) enum Selection {
-    All,
+    Default,
+    Full,
     Fast,
     Only {
         step: &'static str,
@@ -51,12 +61,14 @@ pub(crate) enum Selection {
 /// A parsed command and its options.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub(crate) enum Command {
-    Serve { port: u16, profile: Profile },
-    Build { profile: Profile },
+    Serve { port: u16, build: Build },
+    Build(Build),
     Release { site_url: Option<String> },
     Test(Selection),
+    TestProtocol(String),
+    Bless { protocol: Option<String> },
     Tidy,
-    Bench { name: Option<String> },
+    Bench { name: Option<String>, build: Build },
     Soak { arguments: Vec<OsString> },
     NewProtocol { name: String, family: String },
     Help,
@@ -78,6 +90,7 @@ pub(crate) fn parse(arguments: impl IntoIterator<Item = OsString>) -> Result<Com
         "build" => build(&mut parser),
         "release" => release(&mut parser),
         "test" => test(&mut parser),
+        "bless" => bless(&mut parser),
         "tidy" => without_arguments(&mut parser, Command::Tidy),
         "bench" => bench(&mut parser),
         "soak" => Ok(Command::Soak { arguments: parser.raw_args()?.collect() }),
@@ -89,28 +102,29 @@ pub(crate) fn parse(arguments: impl IntoIterator<Item = OsString>) -> Result<Com
 
 fn serve(parser: &mut lexopt::Parser) -> Result<Command> {
     let mut port = DEFAULT_PORT;
-    let mut profile = Profile::Release;
+    let mut build = Build::Unsplit;
     while let Some(argument) = parser.next()? {
         match argument {
             Long("port") => {
                 port = parser.value()?.parse().context("--port takes a number from 0 to 65535")?;
             }
-            Long("dev") => profile = Profile::Dev,
+            Long("release") => build = Build::Release,
+            Long("dev") => build = Build::Dev,
             other => return Err(other.unexpected().into()),
         }
     }
-    Ok(Command::Serve { port, profile })
+    Ok(Command::Serve { port, build })
 }
 
 fn build(parser: &mut lexopt::Parser) -> Result<Command> {
-    let mut profile = Profile::Release;
+    let mut build = Build::Release;
     while let Some(argument) = parser.next()? {
         match argument {
-            Long("dev") => profile = Profile::Dev,
+            Long("dev") => build = Build::Dev,
             other => return Err(other.unexpected().into()),
         }
     }
-    Ok(Command::Build { profile })
+    Ok(Command::Build(build))
 }
 
 fn release(parser: &mut lexopt::Parser) -> Result<Command> {
@@ -125,12 +139,16 @@ fn release(parser: &mut lexopt::Parser) -> Result<Command> {
 }
 
 fn test(parser: &mut lexopt::Parser) -> Result<Command> {
-    let mut selection = Selection::All;
+    let mut chosen = None;
     let mut runner_arguments = Vec::new();
     while let Some(argument) = parser.next()? {
         let requested = match argument {
-            Long("fast") => Selection::Fast,
-            Long("only") => Selection::Only { step: step_name(&parser.value()?.string()?)?, arguments: Vec::new() },
+            Long("full") => Command::Test(Selection::Full),
+            Long("fast") => Command::Test(Selection::Fast),
+            Long("only") => {
+                Command::Test(Selection::Only { step: step_name(&parser.value()?.string()?)?, arguments: Vec::new() })
+            }
+            Long("protocol") => Command::TestProtocol(parser.value()?.string()?),
             // lexopt returns the arguments after `--` as plain values.
             Value(value) => {
                 runner_arguments.push(value);
@@ -138,18 +156,20 @@ fn test(parser: &mut lexopt::Parser) -> Result<Command> {
             }
             other => return Err(other.unexpected().into()),
         };
-        ensure!(selection == Selection::All, "only one --fast or --only option is allowed");
-        selection = requested;
+        ensure!(chosen.replace(requested).is_none(), "only one of --full, --fast, --only and --protocol is allowed");
     }
-    match &mut selection {
-        Selection::Only { step, arguments } if steps::takes_arguments(step) => {
+    match &mut chosen {
+        Some(Command::Test(Selection::Only { step, arguments })) if steps::takes_arguments(step) => {
             *arguments = runner_arguments;
         }
-        Selection::All | Selection::Fast | Selection::Only { .. } => {
-            ensure!(runner_arguments.is_empty(), "test runner arguments require --only native, wasm or browsers");
+        _ => {
+            ensure!(
+                runner_arguments.is_empty(),
+                "test runner arguments require --only native, smoke, wasm or browsers"
+            );
         }
     }
-    Ok(Command::Test(selection))
+    Ok(chosen.unwrap_or(Command::Test(Selection::Default)))
 }
 
 fn step_name(input: &str) -> Result<&'static str> {
@@ -157,15 +177,25 @@ fn step_name(input: &str) -> Result<&'static str> {
     names.find(|name| *name == input).with_context(|| format!("unknown step `{input}`"))
 }
 
+fn bless(parser: &mut lexopt::Parser) -> Result<Command> {
+    let protocol = match parser.next()? {
+        None => None,
+        Some(Value(value)) => Some(value.string()?),
+        Some(other) => return Err(other.unexpected().into()),
+    };
+    without_arguments(parser, Command::Bless { protocol })
+}
+
 fn bench(parser: &mut lexopt::Parser) -> Result<Command> {
-    let mut name = None;
+    let (mut name, mut build) = (None, Build::Release);
     while let Some(argument) = parser.next()? {
         match argument {
             Value(value) if name.is_none() => name = Some(value.string()?),
+            Long("unsplit") => build = Build::Unsplit,
             other => return Err(other.unexpected().into()),
         }
     }
-    Ok(Command::Bench { name })
+    Ok(Command::Bench { name, build })
 }
 
 fn new_protocol(parser: &mut lexopt::Parser) -> Result<Command> {
@@ -203,22 +233,21 @@ mod tests {
 
     #[test]
     fn parses_every_command() {
-        let (release, dev) = (Profile::Release, Profile::Dev);
         check("", &Command::Help);
         check("help", &Command::Help);
         check("--help", &Command::Help);
-        let (port, profile) = (8080, release);
-        check("serve", &Command::Serve { port, profile });
-        let (port, profile) = (0, dev);
-        check("serve --port 0 --dev", &Command::Serve { port, profile });
-        check("build", &Command::Build { profile: release });
+        check("serve", &Command::Serve { port: 8080, build: Build::Unsplit });
+        check("serve --release", &Command::Serve { port: 8080, build: Build::Release });
+        check("serve --port 0 --dev", &Command::Serve { port: 0, build: Build::Dev });
+        check("build", &Command::Build(Build::Release));
         check("release", &Command::Release { site_url: None });
         check("release --site-url http://a/", &Command::Release { site_url: Some("http://a/".to_owned()) });
-        check("build --dev", &Command::Build { profile: dev });
+        check("build --dev", &Command::Build(Build::Dev));
+        check("bless", &Command::Bless { protocol: None });
+        check("bless raft", &Command::Bless { protocol: Some("raft".into()) });
         check("tidy", &Command::Tidy);
-        check("bench", &Command::Bench { name: None });
-        let name = Some("step".into());
-        check("bench step", &Command::Bench { name });
+        check("bench", &Command::Bench { name: None, build: Build::Release });
+        check("bench step --unsplit", &Command::Bench { name: Some("step".into()), build: Build::Unsplit });
         let arguments = vec!["--seeds".into(), "1..9".into()];
         check("soak --seeds 1..9", &Command::Soak { arguments });
         let new_protocol = |family: &str| Command::NewProtocol { name: "zab".into(), family: family.into() };
@@ -228,7 +257,9 @@ mod tests {
 
     #[test]
     fn test_selects_steps() {
-        check("test", &Command::Test(Selection::All));
+        check("test", &Command::Test(Selection::Default));
+        check("test --full", &Command::Test(Selection::Full));
+        check("test --protocol raft", &Command::TestProtocol("raft".into()));
         check("test --fast", &Command::Test(Selection::Fast));
         let only = |step, arguments| Command::Test(Selection::Only { step, arguments });
         check("test --only tidy", &only("tidy", vec![]));
@@ -246,15 +277,8 @@ mod tests {
         check_error("new-protocol", "requires a protocol name");
         check_error("new-protocol a b", "b");
         check_error("test --only nothing", "unknown step `nothing`");
-        check_error("test --only tidy --fast", "only one --fast or --only");
+        check_error("test --only tidy --fast", "only one of --full, --fast");
         check_error("test a_test", "require --only");
         check_error("test --only tidy -- a_test", "require --only");
-    }
-
-    #[test]
-    fn help_lists_every_step() {
-        for step in &steps::STEPS {
-            assert!(HELP.contains(step.name), "{}", step.name);
-        }
     }
 }

@@ -2,15 +2,16 @@
 
 use std::collections::BTreeMap;
 use std::fmt::Write;
+use std::path::Path;
 use std::process::Command;
 
 use anyhow::{Context, Result, ensure};
 use serde_json::Value;
 
+use crate::arguments::Build;
 use crate::tools::browsers;
-use crate::tools::browsers::Browsers;
 use crate::verify::steps;
-use crate::{lighthouse, page, process, progress, repository};
+use crate::{page, process, progress, repository};
 
 /// The source file of the page benchmarks. Each benchmark is an ignored test.
 const PAGE_BENCHMARKS: &str = "tests/browser/tests/bench/main.rs";
@@ -30,10 +31,11 @@ struct Selection<'a> {
 }
 
 /// Runs all benchmarks, or those whose names start with `name`.
-pub(crate) fn run(name: Option<&str>) -> Result<()> {
-    let core = core_names()?;
+pub(crate) fn run(name: Option<&str>, build: Build) -> Result<()> {
     let source = std::fs::read_to_string(repository::root().join(PAGE_BENCHMARKS));
     let page = source.as_deref().map(ignored_tests).unwrap_or_default();
+    // Listing the core benchmarks compiles the command line.
+    let core = if name.is_some_and(|name| page.contains(&name)) { String::new() } else { core_names()? };
     let selection = select(name.unwrap_or_default(), &core.lines().collect::<Vec<_>>(), &page)?;
     if selection.has_core {
         let results = progress::step("benchmark the core", || run_native(name))?;
@@ -45,15 +47,16 @@ pub(crate) fn run(name: Option<&str>) -> Result<()> {
     if page.is_empty() {
         progress::note(&format!("skipping the page benchmarks: none found in {PAGE_BENCHMARKS}."));
     }
-    if selection.page.is_empty() && !selection.has_lighthouse {
-        return Ok(());
+    let is_unsplit = build == Build::Unsplit;
+    if selection.has_lighthouse || !(selection.page.is_empty() || is_unsplit) {
+        process::release_task(["build"])?;
     }
-    page::run()?;
     if !selection.page.is_empty() {
-        progress::step("benchmark the page", || run_in_browsers(&selection.page))?;
+        let folder = if is_unsplit { page::build().map(|()| page::folder())? } else { repository::dist() };
+        progress::step("benchmark the page", || run_in_browsers(&selection.page, &folder))?;
     }
     if selection.has_lighthouse {
-        progress::step("audit the page with Lighthouse", lighthouse::run)?;
+        progress::step("audit the page with Lighthouse", || process::release_task(["lighthouse"]))?;
     }
     Ok(())
 }
@@ -107,13 +110,19 @@ fn run_wasm() -> Result<()> {
     process::run(&mut command)
 }
 
-fn run_in_browsers(names: &[&str]) -> Result<()> {
-    let browsers = Browsers::locate()?;
+fn run_in_browsers(names: &[&str], page: &Path) -> Result<()> {
     // The measured work happens in the browser, so the suite needs no optimisation. It runs on one thread because
     // concurrent benchmarks disturb each other.
-    let mut command = process::cargo(["test", "--test=bench", "--package", browsers::PACKAGE]);
-    browsers.set_env(&mut command);
-    command.env("CONSISTORY_BENCH", "1").args(["--", "--ignored", "--nocapture", "--test-threads=1", "--exact"]);
+    let mut command = browsers::suite(page)?;
+    browsers::add_engines(&mut command)?;
+    command.env("CONSISTORY_BENCH", "1").args([
+        "--test=bench",
+        "--",
+        "--ignored",
+        "--nocapture",
+        "--test-threads=1",
+        "--exact",
+    ]);
     process::run(command.args(names))
 }
 

@@ -2,11 +2,13 @@
 
 mod arguments;
 mod bench;
-mod lighthouse;
+mod bless;
+mod native_tests;
 mod new_protocol;
 mod page;
 mod process;
 mod progress;
+#[cfg(feature = "release")]
 mod release;
 mod serve;
 mod soak;
@@ -19,7 +21,10 @@ mod workspace;
 use std::ffi::OsString;
 use std::process::ExitCode;
 
-use arguments::{Command, Profile};
+use anyhow::Result;
+
+use arguments::{Build, Command};
+use native_tests::Checkout;
 
 use consistory_site::{repository, server};
 
@@ -32,21 +37,35 @@ pub fn run(arguments: impl IntoIterator<Item = OsString>) -> ExitCode {
             return ExitCode::from(2);
         }
     };
-    let outcome = match command {
-        Command::Serve { port, profile } => serve::run(port, profile),
-        Command::Build { profile: Profile::Release } => page::run(),
-        Command::Build { profile: Profile::Dev } => trunk::build(&repository::dist()),
-        Command::Release { site_url } => release::run(site_url.as_deref()),
+    exit_code(match command {
+        Command::Serve { port, build } => serve::run(port, build),
+        Command::Build(Build::Release) => process::release_task(["build"]),
+        Command::Build(Build::Unsplit) => page::build(),
+        Command::Build(Build::Dev) => trunk::build(&repository::dist(), &[]),
+        Command::Release { site_url } => process::release_task(["pack"].into_iter().chain(site_url.as_deref())),
         Command::Test(selection) => verify::run(&selection),
+        Command::TestProtocol(name) => Checkout::this().test_protocol(&name),
+        Command::Bless { protocol } => bless::run(&Checkout::this(), protocol.as_deref()),
         Command::Tidy => tidy::run(),
-        Command::Bench { name } => bench::run(name.as_deref()),
+        Command::Bench { name, build } => bench::run(name.as_deref(), build),
         Command::Soak { arguments } => soak::run(&arguments),
         Command::NewProtocol { name, family } => new_protocol::run(&name, &family),
         Command::Help => {
             print!("{}", arguments::HELP);
             Ok(())
         }
-    };
+    })
+}
+
+/// Runs a task of the binary `xtask-release`.
+#[cfg(feature = "release")]
+#[doc(hidden)]
+pub fn run_release_task(arguments: impl IntoIterator<Item = OsString>) -> ExitCode {
+    let arguments: Vec<String> = arguments.into_iter().map(|argument| argument.display().to_string()).collect();
+    exit_code(release::run(&arguments.iter().map(String::as_str).collect::<Vec<_>>()))
+}
+
+fn exit_code(outcome: Result<()>) -> ExitCode {
     match outcome {
         Ok(()) => ExitCode::SUCCESS,
         Err(error) => {

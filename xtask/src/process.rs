@@ -15,6 +15,11 @@ pub(crate) fn cargo<S: AsRef<OsStr>>(arguments: impl IntoIterator<Item = S>) -> 
     command
 }
 
+/// Compiles the binary `xtask-release` if necessary, and runs one of its tasks.
+pub(crate) fn release_task<'a>(arguments: impl IntoIterator<Item = &'a str>) -> Result<()> {
+    run(cargo(["run", "--package=xtask", "--features=release", "--bin=xtask-release", "--"]).args(arguments))
+}
+
 /// Runs the command with inherited output. Fails if it exits unsuccessfully.
 pub(crate) fn run(command: &mut Command) -> Result<()> {
     let status = command.stdin(Stdio::null()).status().with_context(|| spawn_error(command))?;
@@ -40,10 +45,14 @@ pub(crate) fn try_capture(command: &mut Command) -> Option<String> {
 
 /// Searches `PATH` for a program, as a shell does.
 pub(crate) fn find_on_path(program: &str) -> Option<PathBuf> {
-    let path = std::env::var_os("PATH")?;
+    find_in(std::env::split_paths(&std::env::var_os("PATH")?), program)
+}
+
+/// Returns the program's file in the first of the folders that has one.
+pub(crate) fn find_in(folders: impl IntoIterator<Item = PathBuf>, program: &str) -> Option<PathBuf> {
     let names = file_names(program, cfg!(windows));
-    let files = std::env::split_paths(&path).flat_map(|folder| names.iter().map(move |name| folder.join(name)));
-    files.into_iter().find(|file| is_executable(file))
+    let mut files = folders.into_iter().flat_map(|folder| names.iter().map(move |name| folder.join(name)));
+    files.find(|file| is_executable(file))
 }
 
 /// Returns the possible file names of a program. On Windows, npm and the programs it installs are `.cmd` scripts, which

@@ -1,26 +1,33 @@
 //! `cargo xtask serve`: builds the page and serves it on the loopback interface.
 
 use std::net::{Ipv4Addr, TcpListener};
+use std::path::Path;
 
 use anyhow::{Result, bail};
 
-use crate::arguments::Profile;
+use crate::arguments::Build;
 use crate::server::Site;
-use crate::trunk;
-use crate::{page, repository};
+use crate::{page, process, trunk};
 
 /// How many consecutive ports to try, starting with the requested one.
 const PORT_ATTEMPTS: u16 = 20;
 
 /// Builds and serves until interrupted.
-pub(crate) fn run(port: u16, profile: Profile) -> Result<()> {
-    if profile == Profile::Dev {
-        // The listener only finds a free port, and is dropped before Trunk starts.
-        let free = on_free_port(port, |port| TcpListener::bind((Ipv4Addr::LOCALHOST, port))?.local_addr())?;
-        return trunk::serve(free.port());
+pub(crate) fn run(port: u16, build: Build) -> Result<()> {
+    match build {
+        Build::Unsplit => page::build().and_then(|()| folder(&page::folder(), port)),
+        Build::Release => process::release_task(["serve", &port.to_string()]),
+        Build::Dev => {
+            // The listener only finds a free port, and is dropped before Trunk starts.
+            let free = on_free_port(port, |port| TcpListener::bind((Ipv4Addr::LOCALHOST, port))?.local_addr())?;
+            trunk::serve(free.port())
+        }
     }
-    page::build()?;
-    let server = on_free_port(port, |port| Site::new(repository::dist()).start_at(port))?;
+}
+
+/// Serves a built page until interrupted.
+pub(crate) fn folder(folder: &Path, port: u16) -> Result<()> {
+    let server = on_free_port(port, |port| Site::new(folder).start_at(port))?;
     println!("Serving Consistory at {} (press Ctrl-C to stop)", server.address());
     server.wait();
     Ok(())

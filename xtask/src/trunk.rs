@@ -14,9 +14,9 @@ pub(crate) fn ensure_tools() -> Result<()> {
     tools::WASM_BINDGEN.ensure()
 }
 
-/// Builds the unoptimised page into `dist`.
-pub(crate) fn build(dist: &Path) -> Result<()> {
-    process::run(trunk("build")?.arg("--dist").arg(dist))
+/// Builds the page into `dist`. Without options, it is unoptimised.
+pub(crate) fn build(dist: &Path, options: &[&str]) -> Result<()> {
+    process::run(trunk("build")?.arg("--dist").arg(dist).args(options))
 }
 
 /// Serves the unoptimised page until interrupted, and reloads it whenever a source file changes.
@@ -28,7 +28,7 @@ fn trunk(subcommand: &str) -> Result<Command> {
     ensure_tools()?;
     // Trunk downloads wasm-bindgen only if it does not find the right version on the PATH.
     let inherited = std::env::var_os("PATH").unwrap_or_default();
-    let folders = std::iter::once(tools::WASM_BINDGEN.bin_dir()).chain(std::env::split_paths(&inherited));
+    let folders = tools::WASM_BINDGEN.bin_dirs().into_iter().chain(std::env::split_paths(&inherited));
     let path = std::env::join_paths(folders).context("the path of the tools folder contains a path separator")?;
     let mut command = Command::new(tools::TRUNK.program("trunk"));
     command.args(["--skip-version-check", subcommand]).env("PATH", path).current_dir(repository::root());

@@ -26,6 +26,8 @@
 
 pub mod repository;
 pub mod server;
+#[cfg(feature = "compression")]
 mod single_file;
 
+#[cfg(feature = "compression")]
 pub use single_file::{gzip, page_in_one_file};

@@ -18,6 +18,7 @@ mod instance;
 mod layout;
 mod memory;
 mod page;
+mod process_group;
 mod session;
 pub mod sites;
 mod stopwatch;

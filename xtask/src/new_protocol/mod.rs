@@ -21,28 +21,23 @@ use names::Name;
 const SOURCES: &str = "crates/protocols/src";
 /// The folder of the template.
 const TEMPLATE: &str = "crates/protocols/template";
-/// The line that opens the list of protocols in `registry.rs`.
-const REGISTRY_LIST_START: &str = "        $to! {";
+/// The list of protocols, in that folder.
+const LIST: &str = "protocol_list.rs";
 
 /// Creates the protocol and prints the next steps.
 pub(crate) fn run(name: &str, family: &str) -> Result<()> {
     let folder = create(repository::root(), name, family)?;
-    let folder = folder.strip_prefix(repository::root()).unwrap_or(&folder);
+    let folder = folder.strip_prefix(repository::root()).unwrap_or(&folder).display();
+    let id = Name::parse(name)?.id();
     println!(
         "Created and registered {folder}, a working primary-backup protocol. Next steps:
 
-  UPDATE_EXPECT=1 cargo test -p consistory-protocols --lib bibliography
-                              adds the references of its documentation to the bibliography
-  UPDATE_EXPECT=1 cargo test -p consistory-session --test session gallery::
-                              writes the transcript of its scenario, for you to review
-  UPDATE_EXPECT=1 cargo test -p consistory-session --test session protocol_index
-                              adds it to docs/protocols.md
-  UPDATE_EXPECT=1 cargo test -p consistory-pages thumbnails
-                              draws its thumbnail for the catalog
-  cargo test -p consistory-protocols -p consistory-session -p consistory-lab
-                              runs the generic tests, which now include the new protocol
-  docs/adding-a-protocol.md   explains each file; replace the template code one file at a time",
-        folder = folder.display()
+  cargo xtask bless {id}
+      writes its transcript, thumbnail, references and entry in docs/protocols.md
+  cargo xtask test --protocol {id}
+      runs its own tests and the generic ones
+  docs/adding-a-protocol.md
+      explains each file; replace the template code one file at a time"
     );
     Ok(())
 }
@@ -52,11 +47,12 @@ pub(crate) fn run(name: &str, family: &str) -> Result<()> {
 fn create(root: &Path, name: &str, family: &str) -> Result<PathBuf> {
     let name = Name::parse(name)?;
     let sources = root.join(SOURCES);
-    let registry = sources.join("registry.rs");
+    let registry = sources.join(LIST);
     let registry_text = read(&registry)?;
-    let families = families(&registry_text);
+    let mut families: Vec<_> = registry_text.lines().flat_map(families).collect();
+    families.sort_unstable();
     ensure!(families.contains(&family), "unknown family `{family}`; choose one of {}", families.join(", "));
-    let registered = register(&registry_text, &name)
+    let registered = register(&registry_text, &name, family)
         .with_context(|| format!("could not find the list of protocols in {}", registry.display()))?;
     let family_module = sources.join(family).join("mod.rs");
     let declared = declare(&read(&family_module)?, &name)
@@ -85,19 +81,19 @@ fn read_template(root: &Path) -> Result<Vec<(String, String)>> {
     paths.into_iter().map(|path| Ok((path.clone(), read(&folder.join(path))?))).collect()
 }
 
-/// Returns the families that the registry imports.
-fn families(registry: &str) -> Vec<&str> {
-    registry
-        .lines()
-        .filter_map(|line| line.trim().strip_prefix("pub(super) use crate::")?.strip_suffix("::*;"))
-        .collect()
+/// Returns the families that a line names if it opens a group: `"title" for consensus replication {`.
+fn families(line: &str) -> Vec<&str> {
+    let families = line.strip_suffix(" {").and_then(|line| line.split_once("\" for "));
+    families.map_or_else(Vec::new, |(_, families)| families.split(' ').collect())
 }
 
-/// Appends the protocol to the registry's list. Returns `None` if the list is not found.
-fn register(registry: &str, name: &Name) -> Option<String> {
-    let (before, list) = registry.split_once(&format!("\n{REGISTRY_LIST_START}"))?;
-    let (list, after) = list.split_once("\n        }")?;
-    Some(format!("{before}\n{REGISTRY_LIST_START}{list}\n            {}\n        }}{after}", name.module()))
+/// Appends the protocol to its family's group. Returns `None` if the group is not found.
+fn register(list: &str, name: &Name, family: &str) -> Option<String> {
+    let mut lines: Vec<String> = list.lines().map(str::to_owned).collect();
+    let start = lines.iter().position(|line| families(line).contains(&family))?;
+    let end = start + lines[start..].iter().position(|line| line.trim() == "}")?;
+    lines.insert(end, format!("    {}", lines[end].replace('}', name.module())));
+    Some(lines.join("\n") + "\n")
 }
 
 /// Declares the protocol's module in its family. The position does not matter, since rustfmt sorts modules.

@@ -3,7 +3,9 @@
 use std::path::Path;
 use std::process::Command;
 
-use super::{SOURCES, TEMPLATE, create};
+use super::{LIST, Name, SOURCES, TEMPLATE, create, register};
+use crate::bless;
+use crate::native_tests::Checkout;
 use crate::process;
 use crate::repository;
 use crate::tidy;
@@ -56,10 +58,19 @@ fn copies_and_registers_the_template() {
     }
     let family = read(root, "crates/protocols/src/replication/mod.rs");
     assert!(family.contains("\npub mod zero_phase;\n") && family.contains("\npub mod abd2;\n"), "{family}");
-    let library = read(root, "crates/protocols/src/registry.rs");
-    let (_, registry) = library.rsplit_once("$to! {\n").expect("the registry has a list of protocols");
-    let new = "\n            zero_phase\n            abd2\n        }\n";
-    assert!(registry.starts_with("            raft\n") && registry.contains(new), "{library}");
+}
+
+#[test]
+fn a_protocol_joins_the_group_of_its_family() {
+    let list = read(repository::root(), &format!("{SOURCES}/{LIST}"));
+    for (family, title) in
+        [("consensus", "copies"), ("replication", "copies"), ("ordering", "time"), ("compute", "recovery")]
+    {
+        let list = register(&list, &Name::parse("zero_phase").unwrap(), family).unwrap();
+        let (_, group) = list.split_once(&format!("\"family.{title}\"")).unwrap();
+        let (group, _) = group.split_once('}').unwrap();
+        assert_eq!(group.split_whitespace().last(), Some("zero_phase"), "{family}: {group}");
+    }
 }
 
 #[test]
@@ -97,40 +108,32 @@ fn rejects_invalid_or_used_names_without_writing() {
     assert!(error.starts_with("unknown family `blocks`; choose one of compute, consensus, "), "{error}");
     assert_eq!(tidy::paths_below(copy.path()).unwrap(), before);
     assert_eq!(
-        read(copy.path(), "crates/protocols/src/registry.rs"),
-        read(repository::root(), "crates/protocols/src/registry.rs")
+        read(copy.path(), "crates/protocols/src/protocol_list.rs"),
+        read(repository::root(), "crates/protocols/src/protocol_list.rs")
     );
 }
 
-/// Runs the generic tests for the new protocol only, and lints it.
+/// Follows the steps that the command prints, and lints the result.
 #[test]
-#[ignore = "compiles a copy of the checkout; `cargo xtask test` runs it as its step `template`"]
+#[ignore = "compiles a copy of the checkout; `cargo xtask test --full` runs it as its step `template`"]
 fn a_new_protocol_passes_the_generic_tests_and_the_lints() {
     let copy = copy_checkout(|_| true);
-    create(copy.path(), "zero_phase", "replication").unwrap();
+    create(copy.path(), "zero_phase", "transactions").unwrap();
     let target = std::env::var_os("CARGO_TARGET_DIR").unwrap_or_else(|| repository::root().join("target").into());
-    let cargo = |arguments: &str| {
-        let mut command = Command::new("cargo");
-        command.args(arguments.split(' ')).current_dir(copy.path()).env("CARGO_TARGET_DIR", &target);
-        // One small protocol needs no optimisation. These settings also keep the copy's artifacts apart from the
-        // checkout's in the shared target folder, while the dependencies are reused.
-        command.envs([("CARGO_PROFILE_TEST_OPT_LEVEL", "0"), ("CARGO_PROFILE_TEST_DEBUG", "0")]);
-        command.envs([("CARGO_PROFILE_DEV_DEBUG", "0"), ("CARGO_INCREMENTAL", "0"), ("PROTOCOL", "zero-phase")]);
-        command
-    };
-    // The same packages in every command, so that they are compiled once.
-    let packages = "--offline --package=consistory-protocols --package=consistory-session --package=consistory-lab \
-                    --package=consistory-catalog";
-    let test = |arguments: &str| cargo(&format!("test {packages} {arguments}"));
-    process::run(&mut test("--test=words")).unwrap();
-    process::run(&mut test(
-        "--test=folders --test=generic -- every_folder random_faults:: oracles:: settings:: replays:: extremes::",
-    ))
-    .unwrap();
-    process::run(test("--test=session -- gallery::").env("UPDATE_EXPECT", "1")).unwrap();
-    process::run(&mut test("--test=diagrams")).unwrap();
-    process::run(&mut test("--test=catalog -- articles:: markers::")).unwrap();
-    let scenario = read(copy.path(), "crates/protocols/src/replication/zero_phase/scenarios/01-first.scn");
-    assert!(scenario.contains(" end events="), "the transcript was not written:\n{scenario}");
-    process::run(&mut cargo("clippy --offline --package=consistory-protocols -- --deny=warnings")).unwrap();
+    // One small protocol needs no optimisation. These settings also keep the copy's artifacts apart from the checkout's
+    // in the shared target folder, while the dependencies are reused. `bless` changes files that are compiled in, and
+    // incremental compilation makes that cheap.
+    let settings =
+        [("CARGO_PROFILE_TEST_OPT_LEVEL", "0"), ("CARGO_PROFILE_DEV_DEBUG", "0"), ("CARGO_INCREMENTAL", "1")];
+    let mut environment = settings.map(|(name, value)| (name, value.into())).to_vec();
+    environment.push(("CARGO_TARGET_DIR", target));
+    let checkout = Checkout { root: copy.path().to_owned(), environment };
+    bless::run(&checkout, Some("zero-phase")).unwrap();
+    checkout.test_protocol("zero-phase").unwrap();
+    let index = read(copy.path(), "docs/protocols.md");
+    let position = |id: &str| index.find(&format!("`{id}`")).unwrap_or_else(|| panic!("{id} is not in the index"));
+    assert!((position("saga")..position("clocks")).contains(&position("zero-phase")), "it is among the transactions");
+    assert!(copy.path().join("crates/catalog/thumbnails/zero-phase.svg").is_file());
+    let clippy = ["clippy", "--package=consistory-protocols", "--", "--deny=warnings"];
+    process::run(&mut checkout.cargo(&clippy)).unwrap();
 }

@@ -1,13 +1,13 @@
 //! Writes `index.html` and the files beside it, following the same `data-trunk` links and `Trunk.toml` patterns as Trunk.
 //!
-//! Unlike Trunk, it concatenates the style sheets into one file and enables the service worker.
+//! Unlike Trunk, it concatenates the style sheets into one file.
 
 use std::path::Path;
 
 use anyhow::{Context, Result, bail};
 use toml::Table;
 
-use crate::page::bundle::content_hash;
+use crate::page::files::content_hash;
 use crate::repository;
 use crate::repository::{read_text, write};
 
@@ -29,6 +29,12 @@ impl HtmlTemplate {
     pub(crate) fn read() -> Result<Self> {
         let path = repository::root().join("Trunk.toml");
         Self::parse(&read_text(&path)?).with_context(|| format!("could not parse {}", path.display()))
+    }
+
+    /// Makes the page register its service worker. `src/boot.js` does so only if its own element has this attribute.
+    #[cfg(any(feature = "release", test))]
+    pub(crate) fn with_service_worker(self) -> Self {
+        Self { script: self.script.replacen("></script>", " data-offline></script>", 1), ..self }
     }
 
     fn parse(text: &str) -> Result<Self> {
@@ -69,8 +75,7 @@ impl HtmlTemplate {
                     copy(root, folder, attribute(link, "href")?)?;
                     continue;
                 }
-                // `src/boot.js` registers a service worker only if its own element has this attribute.
-                "rust" => self.fill(&self.script, script, wasm).replacen("></script>", " data-offline></script>", 1),
+                "rust" => self.fill(&self.script, script, wasm),
                 other => bail!("unsupported rel=\"{other}\" in index.html: {line}"),
             };
             page.push_str(indent);
@@ -137,8 +142,14 @@ mod tests {
         assert!(!page.contains("boot.js"), "{page}");
 
         let (page, _) = assemble_with("<link data-trunk rel=\"rust\">").unwrap();
-        let script = "<script src=\"./boot.js\" data-js=\"./a.js\" data-wasm=\"./a.wasm\" data-offline></script>";
+        let script = "<script src=\"./boot.js\" data-js=\"./a.js\" data-wasm=\"./a.wasm\"></script>";
         assert!(page.contains(script), "{page}");
+    }
+
+    #[test]
+    fn the_service_worker_is_enabled_on_request() {
+        let template = HtmlTemplate::parse(TRUNK_TOML).unwrap().with_service_worker();
+        assert!(template.script.ends_with("\"{base}{wasm}\" data-offline></script>"), "{}", template.script);
     }
 
     #[test]

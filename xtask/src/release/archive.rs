@@ -10,10 +10,7 @@ use consistory_site::{gzip, page_in_one_file};
 use zip::write::SimpleFileOptions;
 use zip::{CompressionMethod, ZipWriter};
 
-use crate::{page, process, progress, repository};
-
-/// The package that writes the plain HTML pages.
-pub(crate) const PAGES: &str = "consistory-pages";
+use crate::{process, progress, repository};
 
 /// The name of the single-file page in the archive.
 const SINGLE_FILE_PAGE: &str = "consistory.html";
@@ -31,9 +28,9 @@ pub(crate) fn run(site_url: Option<&str>) -> Result<()> {
     let (site, archive, page) = (target.join("site"), target.join("consistory.zip"), target.join(SINGLE_FILE_PAGE));
     repository::empty(&site)?;
     progress::step("write the plain HTML pages", || {
-        process::run(process::cargo(["run", "--package", PAGES, "--"]).arg(&site).args(site_url))
+        process::run(process::cargo(["run", "--package=consistory-pages", "--"]).arg(&site).args(site_url))
     })?;
-    page::run()?;
+    super::build_and_measure()?;
     progress::step("pack the release", || {
         copy_page(&repository::dist(), &site)?;
         let single = page_in_one_file(&repository::dist())?;

@@ -1,27 +1,24 @@
 //! Turns the compiled wasm into the files of `dist/`: split, optimised, minified, and named by their content.
 
 use std::collections::{BTreeMap, BTreeSet};
-use std::hash::{DefaultHasher, Hasher};
 use std::path::Path;
 use std::process::Command;
 
 use anyhow::{Context, Result, ensure};
 
-use crate::page::PROTOCOL_PREFIX;
+use crate::page::SERVICE_WORKER;
+use crate::page::files::{content_hash, publish};
 use crate::page::html::HtmlTemplate;
-use crate::page::loader::ChunkUsers;
 use crate::page::webkit::pad_results;
-use crate::page::{bindgen, split};
+use crate::release::loader::ChunkUsers;
+use crate::release::{ESBUILD, PROTOCOL_PREFIX, optimise, split};
 use crate::repository::{read_text, write};
-use crate::{process, repository, tools};
-
-/// The service worker, in `src/` and in `dist/`.
-pub(super) const SERVICE_WORKER: &str = "offline.js";
+use crate::{process, repository};
 
 /// Builds the page's files from the compiled wasm into `dist/`. Returns the split points that load each chunk.
 pub(crate) fn run(compiled: &Path) -> Result<ChunkUsers> {
     let chunk_users = split::run(compiled)?;
-    let bindgen::Output { script, wasm, mut chunks } = bindgen::run()?;
+    let optimise::Output { script, wasm, mut chunks } = optimise::run()?;
     let wasm = pad_results(&wasm)?;
     for (_, bytes) in &mut chunks {
         *bytes = pad_results(bytes)?;
@@ -41,35 +38,15 @@ pub(crate) fn run(compiled: &Path) -> Result<ChunkUsers> {
     write(&folder.join(&wasm_name), &wasm)?;
     write(&folder.join(&script_name), bundle.script.as_bytes())?;
     write(&folder.join(&link_name), bundle.link.as_bytes())?;
-    HtmlTemplate::read()?.assemble(repository::root(), &folder, &script_name, &wasm_name)?;
+    HtmlTemplate::read()?.with_service_worker().assemble(repository::root(), &folder, &script_name, &wasm_name)?;
     write(&folder.join(SERVICE_WORKER), read_text(&repository::root().join("src").join(SERVICE_WORKER))?.as_bytes())?;
-    if tools::ESBUILD.is_obtainable() {
+    if ESBUILD.is_obtainable() {
         minify(&folder, &script_name, &link_name)?;
     }
     let chunk_users = chunk_users.into_iter().map(|(old, users)| (name(&format!("-{old}")), users)).collect();
     write_precache_list(&folder, &chunk_users)?;
     publish(&folder, &repository::dist())?;
     Ok(chunk_users)
-}
-
-/// Replaces the contents of `dist`. Writes the new assets before `index.html`, and removes the stale files last.
-fn publish(folder: &Path, dist: &Path) -> Result<()> {
-    std::fs::create_dir_all(dist).with_context(|| format!("could not create {}", dist.display()))?;
-    let mut files = repository::files(folder)?;
-    files.sort_by_key(|(name, _)| name == "index.html");
-    for (name, bytes) in &files {
-        write(&dist.join(name), bytes)?;
-    }
-    let entries = std::fs::read_dir(dist).with_context(|| format!("could not read {}", dist.display()))?;
-    for entry in entries {
-        let entry = entry?;
-        if !files.iter().any(|(name, _)| entry.file_name() == name.as_str()) {
-            let path = entry.path();
-            let removed = if path.is_dir() { std::fs::remove_dir_all(&path) } else { std::fs::remove_file(&path) };
-            removed.with_context(|| format!("could not remove {}", path.display()))?;
-        }
-    }
-    Ok(())
 }
 
 /// Returns whether a chunk is loaded only when the user opens a protocol.
@@ -132,23 +109,13 @@ impl Bundle {
     }
 }
 
-/// Returns a content hash for use in file names and cache versions.
-pub(crate) fn content_hash(parts: &[&[u8]], chunks: &[(String, Vec<u8>)]) -> u64 {
-    // The hash is used only for cache busting. `DefaultHasher::new` always starts from the same state.
-    let mut hasher = DefaultHasher::new();
-    for part in parts.iter().copied().chain(chunks.iter().map(|(_, bytes)| bytes.as_slice())) {
-        hasher.write(part);
-    }
-    hasher.finish()
-}
-
 /// The esbuild target for scripts and style sheets. `src/boot.js` reports the same minimum versions to older browsers.
 const ESBUILD_TARGET: &str = "--target=chrome111,firefox115,safari16.4";
 
 /// Bundles the two scripts into one, and minifies every script and style sheet.
 fn minify(dist: &Path, script: &str, link: &str) -> Result<()> {
     let esbuild = |arguments: &[&str], input: &Path| {
-        let mut command = Command::new(tools::ESBUILD.program("esbuild"));
+        let mut command = Command::new(ESBUILD.program("esbuild"));
         // Each loader function is a separate import from the same script, which causes the duplicate key warning.
         let options =
             ["--log-override:duplicate-object-key=silent", "--log-level=warning", "--minify", "--allow-overwrite"];
@@ -169,24 +136,6 @@ fn minify(dist: &Path, script: &str, link: &str) -> Result<()> {
     Ok(())
 }
 
-fn file_name(path: &Path) -> String {
+pub(super) fn file_name(path: &Path) -> String {
     path.file_name().unwrap_or_default().to_string_lossy().into_owned()
-}
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-
-    #[test]
-    fn publishing_removes_stale_files() {
-        let (folder, dist) = (tempfile::tempdir().unwrap(), tempfile::tempdir().unwrap());
-        std::fs::create_dir(dist.path().join("old")).unwrap();
-        for (parent, name, text) in
-            [(&dist, "old/a.js", "1"), (&dist, "index.html", "old"), (&folder, "index.html", "new")]
-        {
-            std::fs::write(parent.path().join(name), text).unwrap();
-        }
-        publish(folder.path(), dist.path()).unwrap();
-        assert_eq!(repository::files(dist.path()).unwrap(), [("index.html".to_owned(), b"new".to_vec())]);
-    }
 }

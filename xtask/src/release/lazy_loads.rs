@@ -6,8 +6,8 @@ use std::path::Path;
 
 use anyhow::{Context, Result, anyhow};
 
-use crate::page::first_load::brotli_size;
-use crate::page::loader::ChunkUsers;
+use crate::release::first_load::brotli_size;
+use crate::release::loader::ChunkUsers;
 
 /// The download of each split point, keyed by its name.
 #[derive(Debug, Default)]

@@ -8,12 +8,15 @@ use anyhow::{Context, Result};
 use serde_json::Value;
 
 use crate::server::Site;
-use crate::tools::browsers;
-use crate::{process, repository, tools};
+use crate::tools::{Source, Tool, browsers};
+use crate::{process, repository};
+
+/// Google's page quality audit.
+const LIGHTHOUSE: Tool = Tool::new("lighthouse", "12.8.2", &[Source::Npm]);
 
 /// Prints the score of each category, and each weighted audit that scores below 90.
 pub(crate) fn run() -> Result<()> {
-    tools::LIGHTHOUSE.ensure()?;
+    LIGHTHOUSE.ensure()?;
     let server = Site::new(repository::dist()).start().context("could not serve the page")?;
     let address = format!("{}?lang=en", server.address());
     // The first run only measures this machine's speed and warms up the server, which compresses each file on first
@@ -44,12 +47,12 @@ fn slowdown(benchmark_index: f64) -> f64 {
 
 /// Runs Lighthouse and returns its JSON report.
 fn run_lighthouse(address: &str, slowdown: f64) -> Result<Value> {
-    let mut command = Command::new(tools::LIGHTHOUSE.program("lighthouse"));
+    let mut command = Command::new(LIGHTHOUSE.program("lighthouse"));
     command
         .arg(address)
         .args(["--quiet", "--output=json", "--output-path=stdout", "--chrome-flags=--headless --no-sandbox"])
         .arg(format!("--throttling.cpuSlowdownMultiplier={slowdown}"))
-        .env("CHROME_PATH", browsers::chromium()?);
+        .env("CHROME_PATH", browsers::Chromium::find()?.browser);
     let report = process::capture(&mut command)?;
     serde_json::from_str(&report).context("Lighthouse printed invalid JSON")
 }

@@ -6,9 +6,9 @@ use std::path::Path;
 
 use anyhow::{Context, Result, ensure};
 
-use crate::page::chunks::{self, Chunk};
-use crate::page::merge::{self, merge};
-use crate::page::split::LINK_SCRIPT;
+use crate::release::chunks::{self, Chunk};
+use crate::release::merge::{self, merge};
+use crate::release::split::LINK_SCRIPT;
 use crate::repository::{read_text, write};
 
 /// The modules that each split point needs, as reported by the splitter, keyed by split point.
@@ -74,7 +74,7 @@ fn rewrite_link_script(script: &str, dependencies: &Dependencies, files: &BTreeM
     for function in ["makeLoad(fetcher, deps)", "wrapAsyncCb(callee)", "getSharedImports()"] {
         ensure!(
             prelude.contains(function),
-            "the link script no longer defines {function}; update xtask/src/page/loader.rs"
+            "the link script no longer defines {function}; update xtask/src/release/loader.rs"
         );
     }
     let mut text = format!("{prelude}\n{FETCH_CHUNK}");

@@ -28,7 +28,7 @@ pub(crate) fn payload_size(module: &[u8]) -> Result<usize> {
             _ => 0,
         };
     }
-    Ok(usize::try_from(size)?)
+    Ok(size)
 }
 
 #[derive(Default)]
@@ -88,7 +88,7 @@ impl Merged {
             match payload.context("could not parse a split module")? {
                 Payload::TypeSection(section) => {
                     let range = section.range();
-                    let raw = &module[usize::try_from(range.start)?..usize::try_from(range.end)?];
+                    let raw = &module[range.start..range.end];
                     if self.raw_types.is_empty() {
                         raw.clone_into(&mut self.raw_types);
                         offsets.parse_type_section(types, section).map_err(|error| reencode_error(&error))?;

@@ -3,14 +3,12 @@
 use std::path::{Path, PathBuf};
 use std::process::Command;
 
-use anyhow::{Context, Result, anyhow};
-use wasm_bindgen_cli_support::Bindgen;
+use anyhow::{Result, anyhow};
 
-use crate::page::split;
-use crate::{process, repository, tools};
-
-/// The file stem of the script and the wasm file until they get content-hashed names.
-const NAME: &str = "page";
+use crate::page::{bindgen, read};
+use crate::release::bundle::file_name;
+use crate::release::{BINARYEN, split};
+use crate::{process, repository};
 
 /// The output of wasm-bindgen and `wasm-opt`.
 pub(crate) struct Output {
@@ -24,15 +22,9 @@ pub(crate) struct Output {
 
 /// Generates bindings for the output of [`split::run`] and optimises it.
 pub(crate) fn run() -> Result<Output> {
-    let folder = repository::root().join("target/page-bound");
-    let mut bindgen = Bindgen::new();
-    bindgen.web(true)?.out_name(NAME).typescript(false).input_path(split::main());
-    // The chunks share the main module's function table, so it must stay exported.
-    bindgen.keep_lld_exports(true).generate(&folder)?;
-    let script = repository::read_text(&folder.join(format!("{NAME}.js")))?;
-    let main = folder.join(format!("{NAME}_bg.wasm"));
+    let (script, main) = bindgen::run(&split::main(), &repository::root().join("target/page-bound"))?;
     let chunks = split::chunks()?;
-    let main = if tools::BINARYEN.is_obtainable() { optimise(&main, &chunks)? } else { main };
+    let main = if BINARYEN.is_obtainable() { optimise(&main, &chunks)? } else { main };
     let chunk = |path: &PathBuf| Ok((file_name(path), read(path)?));
     let chunks = chunks.iter().map(chunk).collect::<Result<_>>()?;
     Ok(Output { script, wasm: read(&main)?, chunks })
@@ -41,25 +33,14 @@ pub(crate) fn run() -> Result<Output> {
 /// Optimises the main module and, in parallel, the chunks in place. Returns the path of the optimised main module.
 fn optimise(main: &Path, chunks: &[PathBuf]) -> Result<PathBuf> {
     let optimised = main.with_extension("small");
-    let mut main_command = Command::new(tools::BINARYEN.program("wasm-opt"));
+    let mut main_command = Command::new(BINARYEN.program("wasm-opt"));
     main_command.arg("-O3").arg(main).arg("-o").arg(&optimised);
     let mut chunks_command = Command::new("node");
-    chunks_command
-        .arg(repository::root().join("xtask/src/optimise.js"))
-        .arg(tools::BINARYEN.file("index.js"))
-        .args(chunks);
+    chunks_command.arg(repository::root().join("xtask/src/optimise.js")).arg(BINARYEN.file("index.js")).args(chunks);
     std::thread::scope(|threads| {
         let main = threads.spawn(|| process::run(&mut main_command));
         process::run(&mut chunks_command)?;
         main.join().map_err(|_| anyhow!("the wasm-opt thread panicked"))?
     })?;
     Ok(optimised)
-}
-
-fn read(wasm: &Path) -> Result<Vec<u8>> {
-    std::fs::read(wasm).with_context(|| format!("could not read {}", wasm.display()))
-}
-
-fn file_name(path: &Path) -> String {
-    path.file_name().unwrap_or_default().to_string_lossy().into_owned()
 }

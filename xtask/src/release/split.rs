@@ -6,8 +6,8 @@ use std::path::{Path, PathBuf};
 
 use anyhow::{Context, Result, anyhow};
 
-use crate::page::loader;
-use crate::page::loader::ChunkUsers;
+use crate::release::loader;
+use crate::release::loader::ChunkUsers;
 use crate::repository;
 
 /// The file name of the main module, which is part of the first load.

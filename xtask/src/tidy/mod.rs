@@ -4,6 +4,7 @@ mod architecture;
 mod browser_support;
 mod colours;
 mod dependency_order;
+mod import_cycles;
 mod lexer;
 mod manifests;
 mod packaging;
@@ -54,6 +55,7 @@ pub(crate) fn run() -> Result<()> {
     let root = repository::root();
     let Listing { files: paths, symlinks } = list(root)?;
     let mut violations = check_symlinks(&symlinks);
+    let mut imports = import_cycles::Imports::default();
     for path in &paths {
         if !is_text(path) {
             continue;
@@ -61,8 +63,12 @@ pub(crate) fn run() -> Result<()> {
         // Skips a file that was deleted after it was listed, or that is not UTF-8.
         if let Ok(text) = std::fs::read_to_string(root.join(path)) {
             violations.extend(check_text(path, &text));
+            if extension(path) == "rs" {
+                imports.add(path, &text);
+            }
         }
     }
+    violations.extend(imports.check());
     if let Ok(text) = std::fs::read_to_string(root.join(architecture::PATH)) {
         violations.extend(architecture::check(&text, &paths));
     }

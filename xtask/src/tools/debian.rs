@@ -1,10 +1,8 @@
-//! Installs the system packages that the browser tests need: browsers, drivers, a virtual display and fonts.
+//! Installs the system packages that the browser tests need, when running as root on Debian.
 
-use std::fmt::Write;
-use std::path::Path;
 use std::process::Command;
 
-use anyhow::{Result, bail, ensure};
+use anyhow::Result;
 
 use crate::process;
 use crate::progress;
@@ -19,14 +17,17 @@ enum Probe {
 
 /// A Debian package, and a probe that detects its contents however they were installed.
 #[derive(Debug)]
-struct Package {
+pub(crate) struct Package {
     name: &'static str,
     probe: Probe,
 }
 
-const PACKAGES: [Package; 9] = [
-    package("chromium", Probe::Program("chromium")),
-    package("chromium-driver", Probe::Program("chromedriver")),
+/// What the smoke test needs.
+pub(crate) const CHROMIUM: &[Package] =
+    &[package("chromium", Probe::Program("chromium")), package("chromium-driver", Probe::Program("chromedriver"))];
+
+/// What the rest of the suite needs: two more engines, a virtual display, and the fonts of the layout tests.
+pub(crate) const ENGINES_AND_FONTS: &[Package] = &[
     package("firefox-esr", Probe::Program("firefox-esr")),
     package("webkit2gtk-driver", Probe::Program("WebKitWebDriver")),
     package("xvfb", Probe::Program("Xvfb")),
@@ -41,20 +42,18 @@ const fn package(name: &'static str, probe: Probe) -> Package {
     Package { name, probe }
 }
 
-/// Installs the missing packages when running as root on Debian. Otherwise fails with installation instructions.
-pub(crate) fn ensure() -> Result<()> {
-    let missing = missing();
-    if missing.is_empty() {
+/// Installs those of the packages that are missing. Does nothing for another user than root, or on another system.
+pub(crate) fn install_if_possible(packages: &[Package]) -> Result<()> {
+    let is_debian = std::fs::read_to_string("/etc/os-release").is_ok_and(|text| names_debian(&text));
+    if !(is_debian && is_root()) {
         return Ok(());
     }
-    if !(is_debian() && is_root()) {
-        bail!("{}", install_instructions(&missing));
+    let missing = packages.iter().filter(|package| !is_present(&package.probe));
+    let names: Vec<&str> = missing.map(|package| package.name).collect();
+    if names.is_empty() {
+        return Ok(());
     }
-    let title = format!("install Debian packages: {}", missing.join(" "));
-    progress::step(&title, || install(&missing))?;
-    let still_missing = self::missing();
-    ensure!(still_missing.is_empty(), "apt-get succeeded, but these are still missing: {}", still_missing.join(" "));
-    Ok(())
+    progress::step(&format!("install Debian packages: {}", names.join(" ")), || install(&names))
 }
 
 fn install(names: &[&str]) -> Result<()> {
@@ -70,10 +69,6 @@ fn apt_get() -> Command {
     command
 }
 
-fn missing() -> Vec<&'static str> {
-    PACKAGES.iter().filter(|package| !is_present(&package.probe)).map(|package| package.name).collect()
-}
-
 fn is_present(probe: &Probe) -> bool {
     match probe {
         Probe::Program(name) => process::find_on_path(name).is_some(),
@@ -84,27 +79,13 @@ fn is_present(probe: &Probe) -> bool {
     }
 }
 
-fn is_debian() -> bool {
-    Path::new("/etc/debian_version").is_file() && process::find_on_path("apt-get").is_some()
+/// Returns whether an `os-release` file is Debian's own. Its derivatives have other packages: Ubuntu's are snaps.
+fn names_debian(os_release: &str) -> bool {
+    os_release.lines().any(|line| line == "ID=debian")
 }
 
 fn is_root() -> bool {
     process::try_capture(Command::new("id").arg("-u")).is_some_and(|user| user.trim() == "0")
-}
-
-fn install_instructions(missing: &[&str]) -> String {
-    let mut text = String::from("missing dependencies of the browser tests:");
-    for package in PACKAGES.iter().filter(|package| missing.contains(&package.name)) {
-        let (Probe::Program(what) | Probe::Font(what)) = package.probe;
-        // Writing to a `String` cannot fail.
-        let _ = write!(text, " {what} (Debian package {}),", package.name);
-    }
-    text.pop();
-    let names = missing.join(" ");
-    text + &format!(
-        ". On Debian: sudo apt-get install --no-install-recommends {names}. \
-         `cargo xtask test --fast` needs none of them"
-    )
 }
 
 #[cfg(test)]
@@ -112,12 +93,9 @@ mod tests {
     use super::*;
 
     #[test]
-    fn missing_packages_come_with_an_install_command() {
-        let text = install_instructions(&["xvfb", "fonts-noto-cjk"]);
-        assert!(text.contains("Xvfb (Debian package xvfb)"), "{text}");
-        assert!(text.contains("Noto Sans CJK SC (Debian package fonts-noto-cjk)."), "{text}");
-        assert!(text.contains("apt-get install --no-install-recommends xvfb fonts-noto-cjk."), "{text}");
-        assert!(!text.contains("chromium"), "{text}");
+    fn ubuntu_is_not_debian() {
+        assert!(names_debian("NAME=\"Debian GNU/Linux\"\nID=debian\n"));
+        assert!(!names_debian("NAME=\"Ubuntu\"\nID=ubuntu\nID_LIKE=debian\n"));
     }
 
     #[test]

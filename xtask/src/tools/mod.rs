@@ -1,37 +1,42 @@
 //! Pins, installs and locates the external tools that the build and the checks need.
 //!
-//! Tools are cached outside the checkout and `target/`, so that a fresh clone or `cargo clean` does not cost ten
-//! minutes.
+//! Tools are cached outside the checkout and `target/`, so that a fresh clone or `cargo clean` does not install them
+//! again.
 
 pub(crate) mod browsers;
-mod debian;
+pub(crate) mod debian;
 
 use std::ffi::OsString;
 use std::path::{Path, PathBuf};
 use std::process::Command;
 
-use anyhow::{Context, Result, ensure};
+use anyhow::{Context, Result, anyhow, ensure};
 
 use crate::process;
 use crate::progress;
+
+/// The Rust target of the page.
+pub(crate) const WASM_TARGET: &str = "wasm32-unknown-unknown";
 
 /// An external tool at a pinned version.
 #[derive(Debug)]
 pub(crate) struct Tool {
     name: &'static str,
     version: &'static str,
-    source: Source,
+    /// In order of preference: prebuilt packages come first.
+    sources: &'static [Source],
     install_check: InstallCheck,
 }
 
+/// Where a tool comes from.
 #[derive(Debug)]
-enum Source {
-    /// `cargo install` with these extra arguments.
-    Cargo(&'static [&'static str]),
-    /// `npm install`.
-    Npm,
+pub(crate) enum Source {
     /// `micromamba create`, from conda-forge.
     Conda,
+    /// `npm install`.
+    Npm,
+    /// `cargo install` with these extra arguments.
+    Cargo(&'static [&'static str]),
 }
 
 /// How to verify that an installation is complete and has the pinned version.
@@ -43,150 +48,101 @@ enum InstallCheck {
     PackageFile { file: &'static str },
 }
 
-/// Must match the version of the `wasm-bindgen` crate exactly. Not `--locked`, because a dependency in its lock file is
-/// no longer available. It is optimised because Trunk runs it on the 30 MB development build after every edit.
-pub(crate) const WASM_BINDGEN: Tool = Tool {
-    name: "wasm-bindgen-cli",
-    version: "0.2.130",
-    source: Source::Cargo(&["--config=profile.dev.opt-level=1", "--config=profile.dev.debug-assertions=false"]),
-    install_check: InstallCheck::VersionOutput { program: "wasm-bindgen", text: "wasm-bindgen 0.2.130" },
-};
+const CONDA_OR_CARGO: &[Source] = &[Source::Conda, Source::Cargo(&["--locked"])];
+
+/// Must match the version of the `wasm-bindgen` crate exactly, which no registry has prebuilt. Not `--locked`, because a
+/// dependency in its lock file is no longer available. It is optimised because Trunk runs it on the 30 MB development
+/// build after every edit.
+pub(crate) const WASM_BINDGEN: Tool = Tool::new(
+    "wasm-bindgen-cli",
+    "0.2.130",
+    &[Source::Cargo(&["--config=profile.dev.opt-level=1", "--config=profile.dev.debug-assertions=false"])],
+)
+.printing("wasm-bindgen", "wasm-bindgen 0.2.130");
 
 /// Builds the unsplit page and serves it with live reload. 0.22 needs a newer Rust.
-pub(crate) const TRUNK: Tool = Tool {
-    name: "trunk",
-    version: "0.21.14",
-    source: Source::Cargo(&["--locked", "--no-default-features", "--features=rustls"]),
-    install_check: InstallCheck::VersionOutput { program: "trunk", text: "trunk 0.21.14" },
-};
-
+pub(crate) const TRUNK: Tool = Tool::new(
+    "trunk",
+    "0.21.14",
+    &[Source::Conda, Source::Cargo(&["--locked", "--no-default-features", "--features=rustls"])],
+);
 /// Checks the GitHub workflows.
-pub(crate) const ACTIONLINT: Tool = Tool {
-    name: "actionlint",
-    version: "1.7.12",
-    source: Source::Conda,
-    install_check: InstallCheck::VersionOutput { program: "actionlint", text: "1.7.12" },
-};
-
+pub(crate) const ACTIONLINT: Tool = Tool::new("actionlint", "1.7.12", &[Source::Conda]);
 /// Checks the spelling of all files.
-pub(crate) const TYPOS: Tool = Tool {
-    name: "typos",
-    version: "1.47.0",
-    source: Source::Conda,
-    install_check: InstallCheck::VersionOutput { program: "typos", text: "1.47.0" },
-};
-
+pub(crate) const TYPOS: Tool = Tool::new("typos", "1.47.0", &[Source::Conda]);
 /// Checks the links between Markdown files.
-pub(crate) const LYCHEE: Tool = Tool {
-    name: "lychee",
-    version: "0.23.0",
-    source: Source::Conda,
-    install_check: InstallCheck::VersionOutput { program: "lychee", text: "0.23.0" },
-};
-
-/// Provides `wasm-opt`. Debian's version is too old to read the current compiler's output.
-pub(crate) const BINARYEN: Tool = Tool {
-    name: "binaryen",
-    version: "132.0.0",
-    source: Source::Npm,
-    install_check: InstallCheck::VersionOutput { program: "wasm-opt", text: "wasm-opt version 132" },
-};
-
-/// Minifies scripts and style sheets.
-pub(crate) const ESBUILD: Tool = Tool {
-    name: "esbuild",
-    version: "0.28.2",
-    source: Source::Npm,
-    install_check: InstallCheck::VersionOutput { program: "esbuild", text: "0.28.2" },
-};
-
+pub(crate) const LYCHEE: Tool = Tool::new("lychee", "0.23.0", &[Source::Conda]);
 /// Firefox's driver, which Debian does not package.
-pub(crate) const GECKODRIVER: Tool = Tool {
-    name: "geckodriver",
-    version: "0.37.1",
-    source: Source::Cargo(&["--locked"]),
-    install_check: InstallCheck::VersionOutput { program: "geckodriver", text: "geckodriver 0.37.1" },
-};
-
-/// The accessibility checker that the browser suite runs in each page.
-pub(crate) const AXE: Tool = Tool {
-    name: "axe-core",
-    version: "4.14.1",
-    source: Source::Npm,
-    install_check: InstallCheck::PackageFile { file: "axe.min.js" },
-};
-
-/// The SCORM runtime against which the browser suite tests the course's packages.
-pub(crate) const SCORM: Tool = Tool {
-    name: "scorm-again",
-    version: "3.4.3",
-    source: Source::Npm,
-    install_check: InstallCheck::PackageFile { file: "dist/scorm12.min.js" },
-};
-
-/// Google's page quality audit.
-pub(crate) const LIGHTHOUSE: Tool = Tool {
-    name: "lighthouse",
-    version: "12.8.2",
-    source: Source::Npm,
-    install_check: InstallCheck::VersionOutput { program: "lighthouse", text: "12.8.2" },
-};
-
+pub(crate) const GECKODRIVER: Tool = Tool::new("geckodriver", "0.37.1", CONDA_OR_CARGO);
 /// Checks the licences, bans and sources of dependencies.
-pub(crate) const CARGO_DENY: Tool = Tool {
-    name: "cargo-deny",
-    version: "0.20.2",
-    source: Source::Cargo(&["--locked"]),
-    install_check: InstallCheck::VersionOutput { program: "cargo-deny", text: "cargo-deny 0.20.2" },
-};
-
+pub(crate) const CARGO_DENY: Tool = Tool::new("cargo-deny", "0.19.0", CONDA_OR_CARGO);
 /// Finds unused dependencies.
-pub(crate) const CARGO_MACHETE: Tool = Tool {
-    name: "cargo-machete",
-    version: "0.9.2",
-    source: Source::Cargo(&["--locked"]),
-    install_check: InstallCheck::VersionOutput { program: "cargo-machete", text: "0.9.2" },
-};
+pub(crate) const CARGO_MACHETE: Tool = Tool::new("cargo-machete", "0.9.1", CONDA_OR_CARGO);
+/// The accessibility checker that the browser suite runs in each page.
+pub(crate) const AXE: Tool = Tool::script("axe-core", "4.14.1", "axe.min.js");
+/// The SCORM runtime against which the browser suite tests the course's packages.
+pub(crate) const SCORM: Tool = Tool::script("scorm-again", "3.4.3", "dist/scorm12.min.js");
 
-impl Tool {
-    /// Installs the tool unless this version is already in the cache or on `PATH`.
-    pub(crate) fn ensure(&self) -> Result<()> {
-        if self.is_installed() || self.is_on_path() {
-            return Ok(());
-        }
-        progress::step(&format!("install {} {}", self.name, self.version), || self.install())
+impl Source {
+    fn installer(&self) -> Option<PathBuf> {
+        process::find_on_path(self.installer_name())
     }
 
-    /// Returns the folder that holds the tool's executables.
-    pub(crate) fn bin_dir(&self) -> PathBuf {
-        match self.source {
-            Source::Cargo(_) | Source::Conda => self.folder().join("bin"),
-            Source::Npm => self.folder().join("node_modules/.bin"),
+    fn installer_name(&self) -> &'static str {
+        match self {
+            Self::Conda => "micromamba",
+            Self::Npm => "npm",
+            Self::Cargo(_) => "cargo",
         }
+    }
+}
+
+impl Tool {
+    /// Describes a program that has the name of its package and prints that version.
+    pub(crate) const fn new(name: &'static str, version: &'static str, sources: &'static [Source]) -> Self {
+        Self { name, version, sources, install_check: InstallCheck::VersionOutput { program: name, text: version } }
+    }
+
+    /// Sets the program that proves the installation, and what it prints for `--version`.
+    pub(crate) const fn printing(self, program: &'static str, text: &'static str) -> Self {
+        Self { install_check: InstallCheck::VersionOutput { program, text }, ..self }
+    }
+
+    /// Describes a file of an npm package.
+    const fn script(name: &'static str, version: &'static str, file: &'static str) -> Self {
+        Self { name, version, sources: &[Source::Npm], install_check: InstallCheck::PackageFile { file } }
+    }
+
+    /// Installs the tool from the first source that works, unless this version is already in the cache or on `PATH`.
+    pub(crate) fn ensure(&self) -> Result<()> {
+        if self.is_present() {
+            return Ok(());
+        }
+        let installers: Vec<_> = self.sources.iter().map(Source::installer_name).collect();
+        let mut outcome = Err(anyhow!("install {} {}, or {}", self.name, self.version, installers.join(" or ")));
+        for (source, installer) in self.sources.iter().filter_map(|source| Some((source, source.installer()?))) {
+            let title = format!("install {} {} with {}", self.name, self.version, source.installer_name());
+            outcome = progress::step(&title, || self.install(source, &installer));
+            if outcome.is_ok() {
+                break;
+            }
+        }
+        outcome
+    }
+
+    /// Returns whether the tool is present or an installer is available. Unlike cargo, npm and micromamba may be missing.
+    pub(crate) fn is_obtainable(&self) -> bool {
+        self.sources.iter().any(|source| source.installer().is_some()) || self.is_present()
+    }
+
+    /// Returns the folders in which the installers put executables. conda uses two more on Windows.
+    pub(crate) fn bin_dirs(&self) -> [PathBuf; 4] {
+        ["bin", "node_modules/.bin", "Library/bin", "Scripts"].map(|folder| self.folder().join(folder))
     }
 
     /// Returns the path with which to run one of the tool's executables.
     pub(crate) fn program(&self, name: &str) -> PathBuf {
-        match self.source {
-            Source::Cargo(_) | Source::Conda if self.is_on_path() => name.into(),
-            Source::Cargo(_) | Source::Conda | Source::Npm => self.installed_path(name),
-        }
-    }
-
-    /// Returns the path at which [`Tool::install`] puts an executable.
-    fn installed_path(&self, name: &str) -> PathBuf {
-        let is_script = cfg!(windows) && matches!(self.source, Source::Npm);
-        self.bin_dir().join(if is_script { format!("{name}.cmd") } else { name.to_owned() })
-    }
-
-    /// Returns whether this exact version is on `PATH`, which saves minutes of compilation.
-    fn is_on_path(&self) -> bool {
-        match (&self.source, &self.install_check) {
-            (Source::Cargo(_) | Source::Conda, InstallCheck::VersionOutput { program, text }) => {
-                process::try_capture(Command::new(program).arg("--version")).is_some_and(|output| output.contains(text))
-            }
-            _ => false,
-        }
+        process::find_in(self.bin_dirs(), name).or_else(|| process::find_on_path(name)).unwrap_or_else(|| name.into())
     }
 
     /// Returns the path of a file in the tool's npm package.
@@ -194,25 +150,18 @@ impl Tool {
         self.folder().join("node_modules").join(self.name).join(name)
     }
 
-    /// Returns whether the tool is installed or its installer is available. Unlike cargo, npm and micromamba may be
-    /// missing.
-    pub(crate) fn is_obtainable(&self) -> bool {
-        let installer = match self.source {
-            Source::Cargo(_) => "cargo",
-            Source::Npm => "npm",
-            Source::Conda => "micromamba",
-        };
-        process::find_on_path(installer).is_some() || self.is_installed() || self.is_on_path()
-    }
-
     fn folder(&self) -> PathBuf {
         cache_dir().join(format!("{}-{}", self.name, self.version))
     }
 
-    fn is_installed(&self) -> bool {
+    fn is_present(&self) -> bool {
+        // The other files of an npm package are needed too, so its program on `PATH` is not enough.
+        if matches!(self.sources, [Source::Npm]) && !self.file("package.json").is_file() {
+            return false;
+        }
         match self.install_check {
             InstallCheck::VersionOutput { program, text } => {
-                let mut command = Command::new(self.installed_path(program));
+                let mut command = Command::new(self.program(program));
                 process::try_capture(command.arg("--version")).is_some_and(|output| output.contains(text))
             }
             InstallCheck::PackageFile { file } => {
@@ -223,68 +172,45 @@ impl Tool {
         }
     }
 
-    fn install(&self) -> Result<()> {
+    fn install(&self, source: &Source, installer: &Path) -> Result<()> {
+        // The installers take an interrupted installation for a complete one, or refuse its folder.
         let folder = self.folder();
-        std::fs::create_dir_all(&folder).with_context(|| format!("could not create {}", folder.display()))?;
-        match self.source {
-            Source::Cargo(arguments) => self.install_with_cargo(arguments, &folder)?,
-            Source::Npm => self.install_with_npm(&folder)?,
-            Source::Conda => self.install_with_micromamba(&folder)?,
+        if folder.is_dir() {
+            std::fs::remove_dir_all(&folder).with_context(|| format!("could not remove {}", folder.display()))?;
         }
-        ensure!(
-            self.is_installed(),
-            "{} {} was installed but failed its version check; remove {} and try again",
-            self.name,
-            self.version,
-            folder.display()
-        );
+        let mut command = Command::new(installer);
+        match source {
+            Source::Conda => {
+                command.args(["create", "--yes", "--quiet", "--override-channels", "--channel=conda-forge"]);
+                command.arg("--prefix").arg(&folder).arg(format!("{}={}", self.name, self.version));
+            }
+            Source::Npm => {
+                std::fs::create_dir_all(&folder).with_context(|| format!("could not create {}", folder.display()))?;
+                command.args(["install", "--no-audit", "--no-fund", "--ignore-scripts"]).current_dir(&folder);
+                command.arg("--prefix").arg(&folder).arg(format!("{}@{}", self.name, self.version));
+            }
+            Source::Cargo(arguments) => {
+                // A debug build compiles in half the time, and these tools run about as fast.
+                command.args(["install", self.name, "--version", self.version, "--debug"]).args(*arguments);
+                command.arg("--root").arg(&folder).env("CARGO_PROFILE_DEV_DEBUG", "0");
+            }
+        }
+        process::run(&mut command)?;
+        ensure!(self.is_present(), "{} {} was installed but failed its version check", self.name, self.version);
         Ok(())
-    }
-
-    fn install_with_cargo(&self, arguments: &[&str], folder: &Path) -> Result<()> {
-        // A debug build compiles in half the time, and these tools run about as fast. `--force` is needed because cargo
-        // may already list an interrupted installation.
-        let mut command = process::cargo(["install", self.name, "--version", self.version]);
-        command.args(["--debug", "--force", "--root"]).arg(folder).args(arguments).env("CARGO_PROFILE_DEV_DEBUG", "0");
-        process::run(&mut command)
-    }
-
-    fn install_with_micromamba(&self, folder: &Path) -> Result<()> {
-        // micromamba refuses a folder that exists and is not one of its environments.
-        std::fs::remove_dir_all(folder).with_context(|| format!("could not remove {}", folder.display()))?;
-        let mut command = Command::new("micromamba");
-        command.args(["create", "--yes", "--quiet", "--override-channels", "--channel=conda-forge", "--prefix"]);
-        process::run(command.arg(folder).arg(format!("{}={}", self.name, self.version)))
-    }
-
-    fn install_with_npm(&self, folder: &Path) -> Result<()> {
-        // npm treats an interrupted installation as complete.
-        let modules = folder.join("node_modules");
-        if modules.is_dir() {
-            std::fs::remove_dir_all(&modules).with_context(|| format!("could not remove {}", modules.display()))?;
-        }
-        let mut command = Command::new(process::find_on_path("npm").context("npm is not on PATH")?);
-        command
-            .args(["install", "--no-audit", "--no-fund", "--ignore-scripts"])
-            .arg("--prefix")
-            .arg(folder)
-            .arg(format!("{}@{}", self.name, self.version))
-            .current_dir(folder);
-        process::run(&mut command)
     }
 }
 
 /// Installs Rust's wasm32 target if it is missing.
 pub(crate) fn ensure_wasm_target() -> Result<()> {
-    const TARGET: &str = "wasm32-unknown-unknown";
     let mut rustc = Command::new("rustc");
-    let libraries = process::try_capture(rustc.args(["--print=target-libdir", "--target", TARGET]));
+    let libraries = process::try_capture(rustc.args(["--print=target-libdir", "--target", WASM_TARGET]));
     if libraries.is_some_and(|folder| Path::new(folder.trim()).is_dir()) {
         return Ok(());
     }
-    progress::step(&format!("install the Rust target {TARGET}"), || {
-        process::run(Command::new("rustup").args(["target", "add", TARGET]))
-            .with_context(|| format!("without rustup, install Rust's standard library for {TARGET} and try again"))
+    progress::step(&format!("install the Rust target {WASM_TARGET}"), || {
+        process::run(Command::new("rustup").args(["target", "add", WASM_TARGET]))
+            .with_context(|| format!("without rustup, install Rust's standard library for {WASM_TARGET} and try again"))
     })
 }
 
@@ -327,13 +253,14 @@ mod tests {
 
     #[test]
     fn a_folder_without_a_working_program_is_not_an_installation() {
-        let tool = Tool {
-            name: "no-such-tool",
-            version: "1.0.0",
-            source: Source::Cargo(&[]),
-            install_check: InstallCheck::VersionOutput { program: "no-such-tool", text: "1.0.0" },
-        };
-        assert!(!tool.is_installed());
+        assert!(!Tool::new("no-such-tool", "1.0.0", CONDA_OR_CARGO).is_present());
+    }
+
+    #[test]
+    fn a_program_on_the_path_counts_only_with_the_pinned_version() {
+        let cargo = |text| Tool::new("no-such-tool", "1.0.0", CONDA_OR_CARGO).printing("cargo", text);
+        assert!(cargo("cargo 1.").is_present());
+        assert!(!cargo("cargo 0.").is_present());
     }
 
     #[test]

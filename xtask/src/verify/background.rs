@@ -6,7 +6,7 @@ use std::process::{Child, Command, Stdio};
 
 use anyhow::{Context, Result, ensure};
 
-use crate::repository;
+use crate::{progress, repository};
 
 /// A step that has been started early. Dropping it ends its process.
 pub(super) struct Background {
@@ -24,6 +24,7 @@ impl Background {
         let output = File::create(&log).with_context(|| format!("could not create {}", log.display()))?;
         let mut command = Command::new(std::env::current_exe()?);
         command.args(["test", "--only", step]).stdin(Stdio::null()).stdout(output.try_clone()?).stderr(output);
+        progress::note(&format!("step {step} runs in the background; its time below is only the wait for it."));
         Ok(Self { child: command.spawn().context("could not start a second xtask")?, log })
     }
 

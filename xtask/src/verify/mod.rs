@@ -3,27 +3,36 @@
 mod background;
 pub(crate) mod steps;
 
+use std::collections::BTreeMap;
 use std::time::{Duration, Instant};
 
 use anyhow::{Result, bail};
 
 use crate::arguments::Selection;
-use crate::progress;
 use crate::verify::background::Background;
-use crate::verify::steps::{Action, STEPS, Step};
+use crate::verify::steps::{Action, STEPS, Step, Tier};
+use crate::{progress, tools};
 
-/// The step that a full run starts as soon as the tools are installed. It uses a single core for most of its minutes.
-const EARLY_STEP: &str = "build";
+/// The first step that takes minutes. The builds of the page start beside it, because each of them leaves cores idle.
+const FIRST_LONG_STEP: &str = "clippy";
+const BACKGROUND_STEPS: [&str; 2] = ["page", "build"];
 
 /// Runs the selected steps.
 pub(crate) fn run(selection: &Selection) -> Result<()> {
     let steps: Vec<&Step> = STEPS.iter().filter(|step| is_selected(step, selection)).collect();
     let started = Instant::now();
-    let (mut times, mut early) = (Vec::new(), None::<Background>);
+    let (mut times, mut background) = (Vec::new(), BTreeMap::new());
     for (index, step) in steps.iter().enumerate() {
+        if step.name == FIRST_LONG_STEP {
+            for early in steps.iter().filter(|step| BACKGROUND_STEPS.contains(&step.name)) {
+                // Two processes must not install it at once.
+                tools::ensure_wasm_target()?;
+                background.insert(early.name, Background::start(early.name)?);
+            }
+        }
         let step_started = Instant::now();
         let title = format!("[{}/{}] {}: {}", index + 1, steps.len(), step.name, step.title);
-        let outcome = progress::step(&title, || match early.take_if(|_| step.name == EARLY_STEP) {
+        let outcome = progress::step(&title, || match background.remove(step.name) {
             Some(early) => early.finish(),
             None => run_step(step, selection),
         });
@@ -32,19 +41,18 @@ pub(crate) fn run(selection: &Selection) -> Result<()> {
             print_timings(&times);
             bail!("step {} failed: {error:#}. To rerun it: cargo xtask test --only {}", step.name, step.name);
         }
-        if index == 0 && matches!(selection, Selection::All) {
-            early = Some(Background::start(EARLY_STEP)?);
-        }
     }
     print_timings(&times);
+    progress::repeat_skipped();
     println!("xtask test: {} steps passed in {}", steps.len(), progress::seconds(started.elapsed()));
     Ok(())
 }
 
 fn is_selected(step: &Step, selection: &Selection) -> bool {
     match selection {
-        Selection::All => true,
-        Selection::Fast => step.is_fast,
+        Selection::Default => step.tier == Tier::Default,
+        Selection::Full => true,
+        Selection::Fast => steps::FAST.contains(&step.name),
         Selection::Only { step: name, .. } => step.name == *name,
     }
 }
@@ -53,7 +61,7 @@ fn run_step(step: &Step, selection: &Selection) -> Result<()> {
     match (&step.action, selection) {
         (Action::Plain(action), _) => action(),
         (Action::Runner(action), Selection::Only { arguments, .. }) => action(arguments),
-        (Action::Runner(action), Selection::All | Selection::Fast) => action(&[]),
+        (Action::Runner(action), Selection::Default | Selection::Full | Selection::Fast) => action(&[]),
     }
 }
 
@@ -74,8 +82,13 @@ mod tests {
 
     #[test]
     fn selections_match_the_help_text() {
-        assert_eq!(names(&Selection::All).len(), STEPS.len());
-        assert_eq!(names(&Selection::Fast), ["format", "tidy", "clippy", "clippy-wasm", "native"]);
+        let (default, full) = (names(&Selection::Default), names(&Selection::Full));
+        let added: Vec<_> = full.into_iter().filter(|name| !default.contains(name)).collect();
+        for (label, steps) in [("Steps of test:", default), ("--full adds:", added), ("only", names(&Selection::Fast))]
+        {
+            let line = format!("{label} {}\n", steps.join(" "));
+            assert!(crate::arguments::HELP.contains(&line), "{line}");
+        }
         let only = Selection::Only { step: "tidy", arguments: Vec::new() };
         assert_eq!(names(&only), ["tidy"]);
     }

@@ -1,47 +1,33 @@
 //! The steps of `cargo xtask test`. Steps that are cheap and fail often come first.
 
 use std::ffi::OsString;
+use std::path::PathBuf;
 use std::process::Command;
 
-use anyhow::{Context, Result, ensure};
+use anyhow::{Context, Result};
 
-use crate::page::lazy_loads::{LazyLoads, Load};
-use crate::page::{PROTOCOL_PREFIX, TOOLS};
-use crate::tools::browsers;
-use crate::tools::browsers::Browsers;
-use crate::trunk;
+use crate::tools::browsers::{self, Chromium};
 use crate::workspace::Package;
-use crate::{page, process, progress, release, repository, tidy, tools, workspace};
+use crate::{native_tests, page, process, progress, repository, tidy, tools, trunk, workspace};
 
-/// The size limit of the first load.
-const FIRST_LOAD_BROTLI_BYTES_MAX: usize = 450_000;
-/// The size limit of the tools, which every visitor downloads after the first load.
-const TOOLS_BROTLI_BYTES_MAX: usize = 350_000;
-/// The size limit of opening a protocol, shared files included.
-const PROTOCOL_BROTLI_BYTES_MAX: usize = 150_000;
 /// The name of the test target that runs in a browser.
 const WASM_TEST: &str = "wasm";
-const WASM_TARGET: &str = "--target=wasm32-unknown-unknown";
-/// Packages that are never compiled to wasm.
-const NATIVE_ONLY: [&str; 7] = [
-    "consistory-cli",
-    "consistory-compat-tests",
-    "consistory-fuzz",
-    release::PAGES,
-    "consistory-site",
-    browsers::PACKAGE,
-    XTASK,
-];
-/// The name of this package.
-const XTASK: &str = "xtask";
 
 /// One step of `test`.
 pub(crate) struct Step {
     pub(crate) name: &'static str,
     pub(crate) title: &'static str,
-    /// Whether `test --fast` includes the step.
-    pub(crate) is_fast: bool,
+    pub(crate) tier: Tier,
     pub(crate) action: Action,
+}
+
+/// When a step runs.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub(crate) enum Tier {
+    /// Always. These steps work on Linux, macOS and Windows.
+    Default,
+    /// With `--full`.
+    Full,
 }
 
 /// What a step does.
@@ -52,29 +38,34 @@ pub(crate) enum Action {
 }
 
 /// All steps, in order.
-pub(crate) const STEPS: [Step; 14] = [
-    slow("tools", "install the tools that later steps need", Action::Plain(install_tools)),
-    fast("format", "formatting", Action::Plain(format)),
-    fast("tidy", "repository rules", Action::Plain(tidy::run)),
-    slow("scripts", "lints and types of JavaScript, lints of workflows", Action::Plain(scripts)),
-    slow("docs", "spelling, and links between documents", Action::Plain(docs)),
-    fast("clippy", "lints, native", Action::Plain(clippy)),
-    fast("clippy-wasm", "lints, wasm32", Action::Plain(clippy_wasm)),
-    fast("native", "native tests", Action::Runner(native_tests)),
-    slow("template", "a protocol made by new-protocol passes its tests", Action::Plain(template)),
-    slow("wasm", "tests inside headless Chromium", Action::Runner(wasm_tests)),
-    slow("build", "release build and download size limits", Action::Plain(build_within_budget)),
-    slow("trunk", "development build with Trunk", Action::Plain(trunk_build)),
-    slow("supply-chain", "licences, bans, sources, unused dependencies, packages", Action::Plain(supply_chain)),
-    slow("browsers", "the built page in three browsers", Action::Runner(browser_tests)),
+pub(crate) const STEPS: [Step; 16] = [
+    default("format", "formatting", Action::Plain(format)),
+    default("tidy", "repository rules", Action::Plain(tidy::run)),
+    default("scripts", "lints and types of JavaScript, lints of workflows", Action::Plain(scripts)),
+    default("docs", "spelling, and links between documents", Action::Plain(docs)),
+    full("tools", "install the tools that later steps need", Action::Plain(install_tools)),
+    default("clippy", "lints, native", Action::Plain(clippy)),
+    full("clippy-wasm", "lints, wasm32", Action::Plain(clippy_wasm)),
+    default("native", "native tests", Action::Runner(native_tests::run)),
+    full("template", "a protocol made by new-protocol and bless passes its tests", Action::Plain(template)),
+    default("page", "the page that `serve` builds", Action::Plain(page::build)),
+    default("smoke", "that page in Chrome or Chromium", Action::Runner(smoke_tests)),
+    full("wasm", "tests inside headless Chromium", Action::Runner(wasm_tests)),
+    full("build", "release build and download size limits", Action::Plain(release_build)),
+    full("trunk", "build with Trunk", Action::Plain(trunk_build)),
+    full("supply-chain", "licences, bans, sources, unused dependencies, packages", Action::Plain(supply_chain)),
+    full("browsers", "the release build in three browsers", Action::Runner(browser_tests)),
 ];
 
-const fn fast(name: &'static str, title: &'static str, action: Action) -> Step {
-    Step { name, title, is_fast: true, action }
+/// The steps of `test --fast`, which need nothing but Rust.
+pub(crate) const FAST: [&str; 5] = ["format", "tidy", "clippy", "clippy-wasm", "native"];
+
+const fn default(name: &'static str, title: &'static str, action: Action) -> Step {
+    Step { name, title, tier: Tier::Default, action }
 }
 
-const fn slow(name: &'static str, title: &'static str, action: Action) -> Step {
-    Step { name, title, is_fast: false, action }
+const fn full(name: &'static str, title: &'static str, action: Action) -> Step {
+    Step { name, title, tier: Tier::Full, action }
 }
 
 /// Returns whether the named step forwards arguments to a test runner.
@@ -83,11 +74,10 @@ pub(crate) fn takes_arguments(name: &str) -> bool {
     steps.any(|step| matches!(step.action, Action::Runner(_)))
 }
 
-/// Installs the tools, which takes ten minutes on two cores the first time and seconds afterwards. This is the first
-/// step so that a missing browser is reported before any tests run.
+/// Installs the tools of the full tier, so that a failure to do so is reported before the long steps. Each step also
+/// installs what it needs.
 fn install_tools() -> Result<()> {
     browsers::ensure_tools()?;
-    page::ensure_tools()?;
     trunk::ensure_tools()?;
     supply_chain_tools()
 }
@@ -102,7 +92,7 @@ fn scripts() -> Result<()> {
         process::run(Command::new(&npm).args(arguments).current_dir(repository::root()))?;
     }
     if !tools::ACTIONLINT.is_obtainable() {
-        progress::note("the workflows are not checked: install actionlint 1.7.12, or micromamba, which fetches it.");
+        progress::skipped("the lints of the workflows: install actionlint 1.7.12, or micromamba, which fetches it");
         return Ok(());
     }
     tools::ACTIONLINT.ensure()?;
@@ -121,94 +111,73 @@ fn docs() -> Result<()> {
             tool.ensure()?;
             process::run(Command::new(tool.program(name)).args(arguments).current_dir(repository::root()))?;
         } else {
-            progress::note(&format!("{name} is skipped: install it, or micromamba, which fetches it."));
+            progress::skipped(&format!("{name}: install it, or micromamba, which fetches it"));
         }
     }
     Ok(())
 }
 
 fn template() -> Result<()> {
-    process::run(&mut process::cargo(["test", "--package", XTASK, "--lib", "--", "--ignored", "new_protocol::"]))
+    let test = ["test", "--package=xtask", "--features=release", "--lib", "--", "--ignored", "new_protocol::"];
+    process::run(&mut process::cargo(test))
 }
 
+fn trunk_dist() -> PathBuf {
+    repository::root().join("target/trunk-dist")
+}
+
+/// Builds with the profile of the step `page`, so that nothing is compiled again.
 fn trunk_build() -> Result<()> {
-    trunk::build(&browsers::trunk_dist())
+    trunk::build(&trunk_dist(), &["--cargo-profile", page::PROFILE])
 }
 
 fn clippy() -> Result<()> {
-    process::run(&mut process::cargo(["clippy", "--workspace", "--all-targets", "--", "-D", "warnings"]))
-}
-
-fn clippy_wasm() -> Result<()> {
-    tools::ensure_wasm_target()?;
-    let packages = workspace::packages()?;
-    let wasm_packages = packages.iter().filter(|package| !NATIVE_ONLY.contains(&package.name.as_str()));
-    let mut command = process::cargo(["clippy", WASM_TARGET]);
-    select(&mut command, wasm_packages);
-    // The native lints cover the page without this feature.
-    command.arg("--features=consistory-web/split");
-    process::run(command.args(["--", "-D", "warnings"]))?;
-    if !packages.iter().any(has_wasm_test) {
-        return Ok(());
-    }
-    let mut command = process::cargo(["clippy", WASM_TARGET, "--test", WASM_TEST]);
-    select(&mut command, packages.iter().filter(|package| has_wasm_test(package)));
+    let mut command = process::cargo(["clippy", "--workspace", "--all-targets", "--features=xtask/release"]);
     process::run(command.args(["--", "-D", "warnings"]))
 }
 
-fn native_tests(arguments: &[OsString]) -> Result<()> {
-    // The page is included: its logic below the components is tested natively.
-    let all = ["--workspace", "--exclude", browsers::PACKAGE];
-    if !arguments.is_empty() {
-        return native_tests_of(&all, arguments);
-    }
-    // Tested on its own, xtask reuses the dependencies that were compiled to run it. With other packages, feature
-    // unification would rebuild them.
-    native_tests_of(&["--package", XTASK], &[])?;
-    native_tests_of(&[&all[..], &["--exclude", XTASK]].concat(), &[])
+/// Lints the page and the wasm tests, and with them every workspace package that they depend on.
+fn clippy_wasm() -> Result<()> {
+    tools::ensure_wasm_target()?;
+    let mut command = process::cargo(["clippy", "--target", tools::WASM_TARGET, "--bins"]);
+    select_wasm_tests(&mut command)?;
+    // The native lints cover the page without this feature.
+    process::run(command.args(["--features=consistory-web/split", "--", "-D", "warnings"]))
 }
 
-fn native_tests_of(packages: &[&str], arguments: &[OsString]) -> Result<()> {
-    if process::try_capture(&mut process::cargo(["nextest", "--version"])).is_none() {
-        return process::run(process::cargo(["test"]).args(packages).args(arguments));
+fn smoke_tests(arguments: &[OsString]) -> Result<()> {
+    if Chromium::obtain()?.is_none() {
+        return Ok(());
     }
-    process::run(process::cargo(["nextest", "run"]).args(packages).args(arguments))?;
-    // nextest does not run doctests.
-    if arguments.is_empty() {
-        process::run(process::cargo(["test", "--doc"]).args(packages))?;
+    if !page::folder().join("index.html").is_file() {
+        page::build()?;
     }
-    Ok(())
+    process::run(browsers::suite(&page::folder())?.args(["--test=suite", "--", "smoke::"]).args(arguments))
 }
 
 fn wasm_tests(arguments: &[OsString]) -> Result<()> {
-    let packages = workspace::packages()?;
-    if !packages.iter().any(has_wasm_test) {
-        progress::note("no package has a tests/wasm.rs.");
+    if Chromium::obtain()?.is_none() {
         return Ok(());
     }
     let mut command = wasm_test_command()?;
-    command.args(["--test", WASM_TEST]);
-    select(&mut command, packages.iter().filter(|package| has_wasm_test(package)));
-    process::run(command.arg("--").args(arguments))
+    select_wasm_tests(&mut command)?;
+    process::run(command.args(["--profile", page::PROFILE, "--"]).args(arguments))
 }
 
 /// Returns a `cargo test` command for wasm32 that runs the tests in headless Chromium.
 pub(crate) fn wasm_test_command() -> Result<Command> {
-    page::ensure_tools()?;
-    browsers::ensure_tools()?;
+    tools::ensure_wasm_target()?;
     tools::WASM_BINDGEN.ensure()?;
     let runner = tools::WASM_BINDGEN.program("wasm-bindgen-test-runner");
-    let mut command = process::cargo(["test", WASM_TARGET]);
+    let mut command = process::cargo(["test", "--target", tools::WASM_TARGET]);
     command
         .env("CARGO_TARGET_WASM32_UNKNOWN_UNKNOWN_RUNNER", runner)
         // The runner prefers Firefox if this is set.
         .env_remove("GECKODRIVER")
-        .env("CHROMEDRIVER", browsers::chromedriver()?)
+        .env("CHROMEDRIVER", Chromium::find()?.driver)
         .env("WASM_BINDGEN_TEST_WEBDRIVER_JSON", repository::root().join("xtask/webdriver.json"))
         // The default for test files that do not configure where they run.
         .env("WASM_BINDGEN_USE_BROWSER", "1")
-        // With debug info, wasm-bindgen takes half a minute per test file.
-        .env("CARGO_PROFILE_TEST_DEBUG", "0")
         // The runner's own backtrace would only obscure the test's failure message.
         .env("RUST_BACKTRACE", "0")
         // The defaults, 20 s for all tests of a file and 5 s for the driver, are short for a loaded machine.
@@ -217,31 +186,10 @@ pub(crate) fn wasm_test_command() -> Result<Command> {
     Ok(command)
 }
 
-fn build_within_budget() -> Result<()> {
-    let (load, LazyLoads(lazy)) = page::build_and_measure()?;
-    print!("{load}\n{}", LazyLoads(lazy.clone()));
-    let brotli = load.total().brotli;
-    ensure!(
-        brotli <= FIRST_LOAD_BROTLI_BYTES_MAX,
-        "the first load is {brotli} bytes after brotli, over the limit of {FIRST_LOAD_BROTLI_BYTES_MAX}; \
-         move code behind a split point, or remove it"
-    );
-    for (split_point, Load { bytes, .. }) in lazy {
-        let limit = match split_point.as_str() {
-            TOOLS => TOOLS_BROTLI_BYTES_MAX,
-            _ if split_point.starts_with(PROTOCOL_PREFIX) => PROTOCOL_BROTLI_BYTES_MAX,
-            _ => continue,
-        };
-        ensure!(
-            bytes <= limit,
-            "{split_point} is {bytes} bytes after brotli, over the limit of {limit}; split it further"
-        );
-    }
-    Ok(())
+fn release_build() -> Result<()> {
+    process::release_task(["check-sizes"])
 }
 
-/// Installs cargo-deny and cargo-machete. On two cores that takes 1.7 minutes and half a minute, which does not justify
-/// a separate command.
 fn supply_chain_tools() -> Result<()> {
     tools::CARGO_DENY.ensure()?;
     tools::CARGO_MACHETE.ensure()
@@ -263,28 +211,36 @@ fn supply_chain() -> Result<()> {
 }
 
 fn browser_tests(arguments: &[OsString]) -> Result<()> {
-    if page::is_built() {
+    if Chromium::obtain()?.is_none() {
+        return Ok(());
+    }
+    // Trunk writes to the same folder, but without a service worker.
+    if repository::dist().join(page::SERVICE_WORKER).is_file() {
         progress::note("testing the existing dist/; run `cargo xtask build` to rebuild it.");
     } else {
-        page::run()?;
+        process::release_task(["build"])?;
     }
-    if !browsers::trunk_dist().join("index.html").is_file() {
+    if !trunk_dist().join("index.html").is_file() {
         trunk_build()?;
     }
-    let browsers = Browsers::locate()?;
-    let mut command = process::cargo(["test", "--package", browsers::PACKAGE]);
-    browsers.set_env(&mut command);
-    process::run(command.args(arguments))
+    let mut command = browsers::suite(&repository::dist())?;
+    let missing = browsers::add_engines(&mut command)?;
+    command.env("CONSISTORY_TRUNK_DIST", trunk_dist()).args(arguments);
+    if !arguments.iter().any(|argument| argument == "--") {
+        command.arg("--");
+    }
+    let skipped = missing.iter().map(|engine| format!("--skip=::{engine}"));
+    process::run(command.arg("--skip=smoke::").args(skipped))
 }
 
-fn select<'a>(command: &mut Command, packages: impl Iterator<Item = &'a Package>) {
-    for package in packages {
+/// Selects the test target that runs in a browser, in every package that has one.
+fn select_wasm_tests(command: &mut Command) -> Result<()> {
+    let has_wasm_test = |package: &Package| package.tests.iter().any(|test| test == WASM_TEST);
+    for package in workspace::packages()?.into_iter().filter(has_wasm_test) {
         command.args(["--package", &package.name]);
     }
-}
-
-fn has_wasm_test(package: &Package) -> bool {
-    package.tests.iter().any(|test| test == WASM_TEST)
+    command.args(["--test", WASM_TEST]);
+    Ok(())
 }
 
 #[cfg(test)]

@@ -1,10 +1,7 @@
-//! Maps a request to a response: path resolution, media types and compression.
+//! Maps a request to a response: path resolution and media types.
 
-use std::collections::BTreeMap;
-use std::io::{self, Cursor};
+use std::io;
 use std::path::{Path, PathBuf};
-use std::sync::{Mutex, PoisonError};
-use std::time::SystemTime;
 
 use http_body_util::Full;
 use hyper::body::Bytes;
@@ -15,13 +12,7 @@ use percent_encoding::percent_decode_str;
 
 use super::Site;
 
-/// Gives most of the size reduction in little time. Real hosts compress harder, ahead of time.
-const BROTLI_QUALITY: i32 = 5;
-
 const WASM: &str = "application/wasm";
-
-/// Compressed files by path and modification time. All servers share the cache, because tests serve the same page repeatedly.
-static COMPRESSED: Mutex<BTreeMap<(PathBuf, SystemTime), Bytes>> = Mutex::new(BTreeMap::new());
 
 type Response = hyper::Response<Full<Bytes>>;
 
@@ -92,6 +83,7 @@ impl Files {
         resolved.starts_with(&self.root).then_some(resolved)
     }
 
+    #[cfg_attr(not(feature = "compression"), expect(unused_variables, reason = "the request selects the encoding"))]
     fn file(&self, request: &Parts, path: &Path) -> Option<Response> {
         let (media_type, is_compressible) = media_type(path);
         let media_type = if media_type == WASM { self.wasm_type.clone() } else { HeaderValue::from_static(media_type) };
@@ -103,13 +95,12 @@ impl Files {
         if is_compressible {
             response = response.header(header::VARY, "Accept-Encoding");
         }
-        let body = if is_compressible && accepts_brotli(request) {
-            response = response.header(header::CONTENT_ENCODING, "br");
-            read_compressed(path).ok()?
-        } else {
-            std::fs::read(path).ok()?.into()
-        };
-        response.body(Full::new(body)).ok()
+        #[cfg(feature = "compression")]
+        if is_compressible && super::compression::accepts_brotli(request) {
+            let body = super::compression::read_compressed(path).ok()?;
+            return response.header(header::CONTENT_ENCODING, "br").body(Full::new(body)).ok();
+        }
+        response.body(std::fs::read(path).ok()?.into()).ok()
     }
 }
 
@@ -117,24 +108,6 @@ impl Files {
 fn parse<T: std::str::FromStr>(text: &str) -> io::Result<T> {
     text.parse()
         .map_err(|_| io::Error::new(io::ErrorKind::InvalidInput, format!("{text:?} is not valid in an HTTP header")))
-}
-
-fn accepts_brotli(request: &Parts) -> bool {
-    let lists = request.headers.get_all(header::ACCEPT_ENCODING).iter().filter_map(|list| list.to_str().ok());
-    lists.flat_map(|list| list.split(',')).any(|coding| coding.trim() == "br")
-}
-
-fn read_compressed(path: &Path) -> io::Result<Bytes> {
-    // A panic cannot leave the cache half updated.
-    let cache = || COMPRESSED.lock().unwrap_or_else(PoisonError::into_inner);
-    let key = (path.to_owned(), path.metadata()?.modified()?);
-    if let Some(body) = cache().get(&key) {
-        return Ok(body.clone());
-    }
-    let parameters = brotli::enc::BrotliEncoderParams { quality: BROTLI_QUALITY, ..Default::default() };
-    let mut body = Vec::new();
-    brotli::BrotliCompress(&mut Cursor::new(std::fs::read(path)?), &mut body, &parameters)?;
-    Ok(cache().entry(key).or_insert(body.into()).clone())
 }
 
 /// Redirects to the requested URL with a slash appended to its path.

@@ -3,6 +3,8 @@
 //! It can imitate the hosts that the page is deployed to: under a sub-path, with a content security policy, with or without
 //! `Access-Control-Allow-Origin`. Two ports, or the names `127.0.0.1` and `localhost`, give two origins.
 
+#[cfg(feature = "compression")]
+mod compression;
 mod files;
 
 use std::io;

@@ -142,6 +142,7 @@ fn an_invalid_header_is_rejected() {
     assert_eq!(error.kind(), std::io::ErrorKind::InvalidInput);
 }
 
+#[cfg(feature = "compression")]
 #[test]
 fn brotli_is_used_if_accepted() {
     let folder = folder();

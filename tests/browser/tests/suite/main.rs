@@ -1,6 +1,7 @@
 //! End-to-end tests of the built page: one test per scenario and engine.
 //!
 //! `cargo xtask test --only browsers` runs them. A filter after `--` selects some: `keyboard`, `::webkit`.
+//! `cargo xtask test --only smoke` runs the module [`smoke`].
 
 mod accessibility;
 mod algorithm;
@@ -85,41 +86,25 @@ macro_rules! scenarios {
 }
 
 scenarios! {
+    // These use what engines implement differently: input, focus, dialogs, menus, canvas, files, storage, frames, loading.
     all_engines {
         pointer => pointer::works_with_a_pointer,
-        verdicts => verdicts::conflicting_operations_are_named,
         uploaded_histories => uploaded_histories::uploaded_histories_are_checked,
-        compare_panel => compare_panel::instants_and_branches_are_compared,
         comparisons => comparisons::runs_share_clock_and_edits,
         comparison_pictures => comparison_results::results_are_highlighted_printed_and_exported,
-        comparison_menu => comparisons::opens_from_scenario_menu,
-        counterexample => counterexamples::disabled_rule_yields_a_counterexample,
         algorithm => algorithm::pseudocode_follows_and_controls_the_run,
-        algorithm_embed => algorithm::embed_shows_the_pseudocode,
-        catalog => catalog::catalog_lists_everything_and_keeps_the_run,
         search => catalog::search_opens_a_run_from_the_keyboard,
         course => course::lesson_challenge_and_exercise_are_completed,
-        course_editor => teaching::editor_previews_checks_and_links,
         glossary => glossary::terms_show_their_definitions,
         diagram => diagrams::diagram_is_drawn_described_and_selectable,
-        exercise_lists => exercises::lists_and_statements_are_typed_in,
         exercise_lanes => exercises::dragging_between_lanes_sends_a_message,
         exports => exports::files_contain_the_whole_run,
         slides => lecture_exports::walkthrough_exports_one_image_per_step,
         animation => lecture_exports::range_exports_as_a_gif,
-        large_cluster => large_cluster::nodes_are_counted_and_navigable,
         large_cluster_zoom => large_cluster::zoom_switches_between_flows_and_cards,
-        collaborative_editing => weak_consistency::concurrent_edits_converge,
-        plots => weak_consistency::plots_show_measurements,
-        guide => widgets::guide_recommends_and_opens_comparison,
-        parameter_change => widgets::changed_parameter_restarts_scenario,
-        slow_protocol_load => widgets::old_run_does_not_overwrite_url_of_loading_run,
-        widgets => widgets::widgets_show_counts_queues_and_fingers,
         editors => widgets::replicas_are_edited_in_the_diagram,
-        model_map => weak_consistency::model_map_shows_separating_histories,
         partition => partitions::drawn_partition_includes_clients,
         faults => faults::forms_inject_faults_and_workloads,
-        fault_defaults => faults::forms_start_with_the_protocols_own_nodes,
         causes => faults::selected_event_highlights_its_causes,
         fatal_error => fatal_errors::trap_preserves_the_run,
         keyboard => keyboard::workflow_needs_no_pointer,
@@ -127,30 +112,21 @@ scenarios! {
         dialog_closing => dialogs::input_right_after_closing_is_not_lost,
         focus => keyboard::focus_is_never_lost,
         tutorial => onboarding::first_visit_shows_tutorial,
-        tutorial_on_shared_link => onboarding::shared_link_shows_no_tutorial,
-        legend => onboarding::legend_explains_visible_symbols,
-        announcements => onboarding::key_events_are_announced,
         gallery => gallery::digests_match_transcripts,
-        links => links::invalid_links_show_one_error,
         reload => persistence::reload_keeps_all_branches,
         history => persistence::back_returns_to_previous_run,
         no_storage => persistence::works_without_storage_or_history,
         two_tabs => persistence::two_tabs_keep_their_branches,
         long_run => persistence::very_long_run_is_stored_locally,
-        custom_comparison => custom_comparisons::user_builds_a_comparison,
         menu_keys => custom_comparisons::menus_support_keyboard_navigation,
         polyfill_menus => popover_polyfill::menus_open_without_popovers,
         polyfill_keys => popover_polyfill::menus_support_keyboard_navigation,
         embedding => embedding::works_in_cross_origin_frame,
         sandbox => embedding::works_in_sandbox_without_storage,
         element => embedding::works_as_custom_element,
-        element_with_scenario => embedding::custom_element_accepts_inline_scenario,
         embed_origins => embed_hosts::only_the_host_origin_is_obeyed,
         element_without_cors => embed_hosts::element_works_without_cors,
         sandbox_link => embed_hosts::full_page_opens_from_a_sandbox,
-        embed_loop => looping::element_loops_until_the_run_is_edited,
-        narration => narration::custom_title_and_story_are_shown,
-        caption => narration::embed_shows_caption_and_goal,
         full_screen => narration::embed_toggles_full_screen,
         page_translation => page_translation::translated_page_keeps_updating,
         printing => printing::print_view_has_picture_and_link,
@@ -162,23 +138,50 @@ scenarios! {
         offline => startup::works_offline,
         update => startup::open_page_survives_an_update,
         offline_update => startup::offline_use_survives_an_update,
-        language => preferences::language_is_switched_and_remembered,
         theme => preferences::theme_is_switched_and_remembered,
+        panel_hiding => side_panel::panel_can_be_hidden_with_its_menu,
+        branch_hiding => side_panel::branch_button_can_be_hidden_with_its_menu,
+        idle => idle::paused_page_requests_no_frames,
+    }
+
+    // What these test is the same in every engine, or needs the emulation that only Chromium offers.
+    chromium_only {
+        verdicts => verdicts::conflicting_operations_are_named,
+        compare_panel => compare_panel::instants_and_branches_are_compared,
+        comparison_menu => comparisons::opens_from_scenario_menu,
+        counterexample => counterexamples::disabled_rule_yields_a_counterexample,
+        algorithm_embed => algorithm::embed_shows_the_pseudocode,
+        catalog => catalog::catalog_lists_everything_and_keeps_the_run,
+        course_editor => teaching::editor_previews_checks_and_links,
+        exercise_lists => exercises::lists_and_statements_are_typed_in,
+        large_cluster => large_cluster::nodes_are_counted_and_navigable,
+        collaborative_editing => weak_consistency::concurrent_edits_converge,
+        plots => weak_consistency::plots_show_measurements,
+        guide => widgets::guide_recommends_and_opens_comparison,
+        parameter_change => widgets::changed_parameter_restarts_scenario,
+        slow_protocol_load => widgets::old_run_does_not_overwrite_url_of_loading_run,
+        widgets => widgets::widgets_show_counts_queues_and_fingers,
+        model_map => weak_consistency::model_map_shows_separating_histories,
+        fault_defaults => faults::forms_start_with_the_protocols_own_nodes,
+        tutorial_on_shared_link => onboarding::shared_link_shows_no_tutorial,
+        legend => onboarding::legend_explains_visible_symbols,
+        announcements => onboarding::key_events_are_announced,
+        links => links::invalid_links_show_one_error,
+        custom_comparison => custom_comparisons::user_builds_a_comparison,
+        element_with_scenario => embedding::custom_element_accepts_inline_scenario,
+        embed_loop => looping::element_loops_until_the_run_is_edited,
+        narration => narration::custom_title_and_story_are_shown,
+        caption => narration::embed_shows_caption_and_goal,
+        language => preferences::language_is_switched_and_remembered,
         translations => preferences::every_word_is_translated,
         accessibility => accessibility::main_view_has_no_violations,
         steps => walkthrough::steps_go_back_and_on,
         interference => walkthrough::interfering_replaces_the_step,
-        panel_hiding => side_panel::panel_can_be_hidden_with_its_menu,
-        branch_hiding => side_panel::branch_button_can_be_hidden_with_its_menu,
         panel_state => side_panel::panels_keep_their_state,
         story_pauses => playback::playback_pauses_at_story_lines,
         fast_forward => playback::idle_periods_are_fast_forwarded,
         unattended_playback => playback::unattended_embed_keeps_playing,
-        idle => idle::paused_page_requests_no_frames,
         end_of_time => idle::playback_stops_at_the_end_of_virtual_time,
-    }
-
-    chromium_only {
         challenge_actions => course::earlier_action_reports_the_removal_of_later_ones,
         course_sizes => course::every_page_fits_and_is_accessible,
         course_progress => course::progress_moves_between_devices_and_works_offline,
@@ -236,5 +239,32 @@ scenarios! {
     chromium_and_firefox {
         reduced_motion => idle::reduced_motion_disables_autoplay,
         loop_range => looping::loop_is_validated_and_respects_reduced_motion,
+    }
+}
+
+/// The smoke test: the main workflows in Chromium, on the page of `cargo xtask serve`. It needs no tool but the browser.
+mod smoke {
+    macro_rules! in_chromium {
+        ($($name:ident => $file:ident::$scenario:ident,)+) => {
+            $(scenarios! { @test $name, Chromium, $file::$scenario })+
+        };
+    }
+
+    in_chromium! {
+        pointer => pointer::works_with_a_pointer,
+        keyboard => keyboard::workflow_needs_no_pointer,
+        faults => faults::forms_inject_faults_and_workloads,
+        partition => partitions::drawn_partition_includes_clients,
+        diagram => diagrams::diagram_is_drawn_described_and_selectable,
+        algorithm => algorithm::pseudocode_follows_and_controls_the_run,
+        search => catalog::search_opens_a_run_from_the_keyboard,
+        course => course::lesson_challenge_and_exercise_are_completed,
+        comparisons => comparisons::runs_share_clock_and_edits,
+        counterexample => counterexamples::disabled_rule_yields_a_counterexample,
+        uploaded_histories => uploaded_histories::uploaded_histories_are_checked,
+        exports => exports::files_contain_the_whole_run,
+        reload => persistence::reload_keeps_all_branches,
+        element => embedding::works_as_custom_element,
+        language => preferences::language_is_switched_and_remembered,
     }
 }

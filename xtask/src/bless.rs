@@ -1,0 +1,29 @@
+//! `cargo xtask bless`: rewrites the files that tests generate and compare.
+//!
+//! The stored exercises of the quiz and the golden links are not among them, because they must not change.
+
+use anyhow::Result;
+
+use crate::native_tests::Checkout;
+use crate::{process, progress};
+
+/// Makes a test write its file instead of comparing it.
+const UPDATE: (&str, &str) = ("UPDATE_EXPECT", "1");
+
+/// Rewrites the bibliography, the transcripts, the protocol index and the thumbnails. For all protocols, it also
+/// rewrites the results that the guide cites.
+pub(crate) fn run(checkout: &Checkout, protocol: Option<&str>) -> Result<()> {
+    let id = protocol.map(|name| checkout.find_protocol(name)).transpose()?.map(|(id, _)| id);
+    let variables: Vec<_> = [UPDATE].into_iter().chain(id.as_deref().map(|id| ("PROTOCOL", id))).collect();
+    let guide = id.is_none().then_some("guide::stored");
+    let of_session: Vec<_> = ["gallery::", "protocol_index"].into_iter().chain(guide).collect();
+    // The bibliography comes first, because the other tests are compiled with it.
+    progress::step("rewrite the bibliography", || {
+        process::run(checkout.protocol_unit_tests().arg("bibliography").envs([UPDATE]))
+    })?;
+    progress::step("rewrite the transcripts, the protocol index and the thumbnails", || {
+        checkout.run_targets(&[("session", &of_session), ("pages", &["thumbnails"])], &variables)
+    })?;
+    progress::note("review the changes with `git diff`: a changed transcript means that links replay differently.");
+    Ok(())
+}

@@ -1,0 +1,113 @@
+//! Runs the native tests: all of them, or those of one protocol.
+
+use std::ffi::OsString;
+use std::path::PathBuf;
+use std::process::Command;
+
+use anyhow::{Result, ensure};
+
+use crate::tools::browsers;
+use crate::{process, progress, repository, tidy};
+
+/// The packages of the product. Selecting the same ones each time gives the same features, so cargo reuses artifacts.
+const PRODUCT: [&str; 5] = ["--workspace", "--exclude", browsers::PACKAGE, "--exclude", "xtask"];
+/// Tested on its own, xtask reuses the dependencies that were compiled to run it.
+const XTASK: [&str; 2] = ["--package=xtask", "--features=release"];
+
+/// The test targets and name filters of the generic tests that `PROTOCOL` restricts to one protocol.
+const GENERIC_TESTS: [(&str, &[&str]); 6] = [
+    ("words", &[]),
+    ("folders", &[]),
+    ("session", &["gallery::"]),
+    ("diagrams", &[]),
+    ("generic", &["random_faults::", "oracles::", "settings::", "replays::", "extremes::"]),
+    ("catalog", &["articles::", "markers::"]),
+];
+
+/// Runs all native tests, or passes `arguments` to the test runner.
+pub(crate) fn run(arguments: &[OsString]) -> Result<()> {
+    run_packages(&PRODUCT, arguments)?;
+    if arguments.is_empty() {
+        run_packages(&XTASK, &[])?;
+        process::run(process::cargo(["test", "--doc"]).args(PRODUCT))?;
+    }
+    Ok(())
+}
+
+fn run_packages(packages: &[&str], arguments: &[OsString]) -> Result<()> {
+    let has_nextest = process::try_capture(&mut process::cargo(["nextest", "--version"])).is_some();
+    let mut command = process::cargo(if has_nextest { ["nextest", "run"] } else { ["test", "--tests"] });
+    process::run(command.args(packages).args(arguments))
+}
+
+/// A checkout in which tests run.
+pub(crate) struct Checkout {
+    pub(crate) root: PathBuf,
+    /// Environment variables for cargo.
+    pub(crate) environment: Vec<(&'static str, OsString)>,
+}
+
+impl Checkout {
+    /// Returns the checkout that xtask was built from.
+    pub(crate) fn this() -> Self {
+        Self { root: repository::root().to_owned(), environment: Vec::new() }
+    }
+
+    /// Runs a protocol's unit tests, and the generic tests for it alone.
+    pub(crate) fn test_protocol(&self, name: &str) -> Result<()> {
+        let (id, module) = self.find_protocol(name)?;
+        progress::step(&format!("the tests of {id}"), || {
+            process::run(self.protocol_unit_tests().arg(module))?;
+            self.run_targets(&GENERIC_TESTS, &[("PROTOCOL", &id)])
+        })
+    }
+
+    /// Returns the id and the module path of the protocol with this id or folder name.
+    pub(crate) fn find_protocol(&self, name: &str) -> Result<(String, String)> {
+        let folder = name.replace('-', "_");
+        let paths = tidy::paths_below(&self.root.join("crates/protocols/src"))?;
+        let is_scenario = |path: &&String| path.split('/').skip(1).take(2).eq([folder.as_str(), "scenarios"]);
+        let family = paths.iter().find(is_scenario).and_then(|path| path.split('/').next()).unwrap_or_default();
+        ensure!(!family.is_empty(), "unknown protocol `{name}`; docs/protocols.md lists the ids");
+        Ok((name.replace('_', "-"), format!("{family}::{folder}::")))
+    }
+
+    /// Returns a command that runs the unit tests of the protocols. Further arguments filter them by name.
+    pub(crate) fn protocol_unit_tests(&self) -> Command {
+        self.cargo(&["test", "--package=consistory-protocols", "--lib", "--"])
+    }
+
+    /// Builds the test targets together, then runs the tests of each whose names match one of its filters.
+    pub(crate) fn run_targets(&self, targets: &[(&str, &[&str])], variables: &[(&str, &str)]) -> Result<()> {
+        let test = || self.cargo(&[&["test"], &PRODUCT[..]].concat());
+        process::run(test().arg("--no-run").args(targets.iter().flat_map(|(target, _)| ["--test", target])))?;
+        for (target, filters) in targets {
+            process::run(test().args(["--test", target, "--"]).args(*filters).envs(variables.iter().copied()))?;
+        }
+        Ok(())
+    }
+
+    /// Returns a cargo command that runs in this checkout.
+    pub(crate) fn cargo(&self, arguments: &[&str]) -> Command {
+        let mut command = process::cargo(arguments);
+        command.current_dir(&self.root).envs(self.environment.iter().cloned());
+        command
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_protocol_is_found_by_its_id_or_folder() {
+        let expected = ("multi-paxos".to_owned(), "consensus::multi_paxos::".to_owned());
+        for name in ["multi-paxos", "multi_paxos"] {
+            assert_eq!(Checkout::this().find_protocol(name).unwrap(), expected);
+        }
+        for name in ["multi", "consensus", "kv", ""] {
+            let error = Checkout::this().find_protocol(name).unwrap_err().to_string();
+            assert!(error.starts_with("unknown protocol"), "{name}: {error}");
+        }
+    }
+}

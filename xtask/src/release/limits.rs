@@ -1,0 +1,37 @@
+//! The size limits of the page's downloads, after Brotli.
+//!
+//! They catch accidents, such as a reference that pulls every protocol into the first load. Each is about a quarter
+//! above the size that it limits. Raise one rather than complicate the code to meet it.
+
+use anyhow::{Result, ensure};
+
+use crate::release::first_load::FirstLoad;
+use crate::release::lazy_loads::LazyLoads;
+use crate::release::{PROTOCOL_PREFIX, TOOLS};
+
+const FIRST_LOAD_BYTES_MAX: usize = 550_000;
+/// For the tools, which every visitor downloads after the first load.
+const TOOLS_BYTES_MAX: usize = 400_000;
+/// For opening a protocol, shared files included.
+const PROTOCOL_BYTES_MAX: usize = 190_000;
+
+/// Fails if a download is over its limit.
+pub(super) fn check(first: &FirstLoad, LazyLoads(lazy): &LazyLoads) -> Result<()> {
+    check_one("the first load", first.total().brotli, FIRST_LOAD_BYTES_MAX)?;
+    for (split_point, load) in lazy {
+        if split_point == TOOLS {
+            check_one(split_point, load.bytes, TOOLS_BYTES_MAX)?;
+        } else if split_point.starts_with(PROTOCOL_PREFIX) {
+            check_one(split_point, load.bytes, PROTOCOL_BYTES_MAX)?;
+        }
+    }
+    Ok(())
+}
+
+fn check_one(name: &str, bytes: usize, limit: usize) -> Result<()> {
+    ensure!(
+        bytes <= limit,
+        "{name} is {bytes} bytes after Brotli, over the limit of {limit}; look for a reference to lazily loaded code"
+    );
+    Ok(())
+}

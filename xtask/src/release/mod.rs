@@ -1,0 +1,81 @@
+//! The release build: the optimised, split page in `dist/`, which any static host can serve under any path.
+//!
+//! The splitter, Brotli and zip take longer to compile than the rest of xtask, so this module needs the feature
+//! `release`. It runs as a second binary, which [`process::release_task`](crate::process::release_task) starts.
+//!
+//! Trunk cannot split a wasm file, so this module runs the steps itself: cargo, [`split`], [`optimise`], [`bundle`].
+
+mod archive;
+mod bundle;
+mod chunks;
+mod first_load;
+mod lazy_loads;
+mod lighthouse;
+mod limits;
+mod loader;
+mod merge;
+mod optimise;
+mod split;
+
+use anyhow::{Context, Result, bail};
+
+use crate::tools::{Source, Tool};
+use crate::{page, progress, repository, serve, tools};
+use first_load::FirstLoad;
+use lazy_loads::LazyLoads;
+use loader::ChunkUsers;
+
+/// The split point that every visitor loads shortly after the start.
+const TOOLS: &str = "tools";
+/// The name of a protocol's split point is this prefix followed by the protocol's folder.
+const PROTOCOL_PREFIX: &str = "protocol_";
+
+/// Provides `wasm-opt`. The versions of Debian and conda-forge are older.
+const BINARYEN: Tool = Tool::new("binaryen", "132.0.0", &[Source::Npm]).printing("wasm-opt", "wasm-opt version 132");
+/// Minifies scripts and style sheets.
+const ESBUILD: Tool = Tool::new("esbuild", "0.28.2", &[Source::Npm]);
+
+/// Runs one task.
+pub(crate) fn run(arguments: &[&str]) -> Result<()> {
+    match *arguments {
+        ["build"] => build_and_measure().map(drop),
+        ["check-sizes"] => build_and_measure().and_then(|(first, lazy)| limits::check(&first, &lazy)),
+        ["pack"] => archive::run(None),
+        ["pack", site_url] => archive::run(Some(site_url)),
+        ["serve", port] => build().and_then(|_| serve::folder(&repository::dist(), port.parse()?)),
+        ["lighthouse"] => lighthouse::run(),
+        _ => bail!("unknown task {arguments:?}; use this program through `cargo xtask`"),
+    }
+}
+
+/// Builds the page, and prints and returns the sizes of its downloads.
+fn build_and_measure() -> Result<(FirstLoad, LazyLoads)> {
+    let chunk_users = build()?;
+    let dist = repository::dist();
+    let first = first_load::measure(&dist).context("could not measure the first load")?;
+    let lazy = lazy_loads::measure(&dist, &chunk_users).context("could not measure the lazily loaded files")?;
+    print!("{first}\n{lazy}");
+    Ok((first, lazy))
+}
+
+/// Builds the page into `dist/`. Returns the split points that load each lazily loaded file.
+fn build() -> Result<ChunkUsers> {
+    ensure_tools()?;
+    let title = "compile the release (the first time 4 to 9 minutes on two cores)";
+    let compiled = progress::step(title, || page::compile(&["--features=split", "--profile=page"]))?;
+    progress::step("split, optimise and bundle the page (1 to 5 minutes)", || bundle::run(&compiled))
+}
+
+fn ensure_tools() -> Result<()> {
+    tools::ensure_wasm_target()?;
+    for (tool, program) in [(&BINARYEN, "wasm-opt"), (&ESBUILD, "esbuild")] {
+        if tool.is_obtainable() {
+            tool.ensure()?;
+        } else {
+            progress::note(&format!(
+                "npm is not installed, so {program} is skipped: the page will work but be somewhat larger."
+            ));
+        }
+    }
+    Ok(())
+}

@@ -1,0 +1,123 @@
+//! Checks that the folders of `crates/protocols` do not import each other in a cycle.
+//!
+//! The files of one folder are one unit, and may: a protocol's `mod.rs` names its node, whose steps name the protocol.
+
+use std::collections::{BTreeMap, BTreeSet};
+
+use super::{Violation, lexer};
+
+const SOURCES: &str = "crates/protocols/src/";
+/// The top-level folders that are a unit each. The others are families, whose entries are the units.
+const UNITS: [&str; 2] = ["api", "blocks"];
+
+/// For each unit, the units that it imports, each with a file that does so.
+#[derive(Default)]
+pub(super) struct Imports(BTreeMap<String, BTreeMap<String, String>>);
+
+impl Imports {
+    /// Records the imports of a Rust file, except those of its tests.
+    pub(super) fn add(&mut self, path: &str, text: &str) {
+        let Some(module) = path.strip_prefix(SOURCES).filter(|path| !path.ends_with("tests.rs")) else { return };
+        let module: Vec<&str> = module.trim_end_matches(".rs").trim_end_matches("/mod").split('/').collect();
+        let Some(from) = unit(&module) else { return };
+        let code = lexer::classify(text).code;
+        for imported in paths(code.split("#[cfg(test)]").next().unwrap_or_default()) {
+            let up = imported.iter().take_while(|segment| **segment == "super").count();
+            let absolute = match imported[..] {
+                ["crate", ..] => imported[1..].to_vec(),
+                ["super", ..] => [&module[..module.len().saturating_sub(up)], &imported[up..]].concat(),
+                _ => continue,
+            };
+            if let Some(to) = unit(&absolute).filter(|to| *to != from) {
+                self.0.entry(from.clone()).or_default().insert(to, path.to_owned());
+            }
+        }
+    }
+
+    /// Reports every import that is part of a cycle.
+    pub(super) fn check(&self) -> Vec<Violation> {
+        let imports = self.0.iter().flat_map(|(from, all)| all.iter().map(move |(to, path)| (from, to, path)));
+        let cyclic = imports.filter(|(from, to, _)| self.reaches(to, from));
+        cyclic
+            .map(|(from, to, path)| Violation::new(path, 0, format!("imports {to}, which depends on {from}")))
+            .collect()
+    }
+
+    fn reaches(&self, start: &str, goal: &str) -> bool {
+        let (mut pending, mut seen) = (vec![start], BTreeSet::new());
+        while let Some(unit) = pending.pop() {
+            if seen.insert(unit) {
+                pending.extend(self.0.get(unit).into_iter().flat_map(BTreeMap::keys).map(String::as_str));
+            }
+        }
+        seen.contains(goal)
+    }
+}
+
+/// Returns the unit that a module belongs to, or `None` for the crate's root and a family's own module.
+fn unit(module: &[&str]) -> Option<String> {
+    match module {
+        [first, ..] if UNITS.contains(first) => Some((*first).to_owned()),
+        [family, entry, ..] => Some(format!("{family}::{entry}")),
+        _ => None,
+    }
+}
+
+/// Returns the segments of every path in the code. A group, `a::{b, c}`, gives one path for each member.
+fn paths(code: &str) -> Vec<Vec<&str>> {
+    let is_in_word = |ch: char| ch.is_alphanumeric() || ch == '_';
+    let (mut paths, mut prefixes, mut current) = (Vec::new(), Vec::<Vec<&str>>::new(), Vec::new());
+    let mut rest = code;
+    while let Some(first) = rest.chars().next() {
+        let word = rest.find(|ch| !is_in_word(ch)).unwrap_or(rest.len());
+        let length = if word > 0 {
+            current.push(&rest[..word]);
+            word
+        } else if rest.starts_with("::{") {
+            prefixes.push(current.clone());
+            3
+        } else if rest.starts_with("::") {
+            2
+        } else {
+            paths.push(current);
+            prefixes.pop_if(|_| first == '}');
+            current = prefixes.last().cloned().unwrap_or_default();
+            first.len_utf8()
+        };
+        rest = &rest[length..];
+    }
+    paths
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    fn cyclic_files(files: &[(&str, &str)]) -> Vec<String> {
+        let mut imports = Imports::default();
+        for (path, text) in files {
+            imports.add(&format!("{SOURCES}{path}"), text);
+        }
+        imports.check().iter().map(|violation| violation.path.replace(SOURCES, "")).collect()
+    }
+
+    #[test]
+    fn reports_cycles_between_folders() {
+        let blocks = ("blocks/cards.rs", "use crate::api::spec::Spec;");
+        let api = ("api/metrics.rs", "fn f() { crate::blocks::cards::field(); }");
+        assert_eq!(cyclic_files(&[blocks, api]), ["api/metrics.rs", "blocks/cards.rs"]);
+        let raft = ("consensus/raft/node.rs", "use super::super::{single_value, paxos::Ballot};");
+        let paxos = ("consensus/paxos/mod.rs", "use super::raft::Log;");
+        assert_eq!(cyclic_files(&[raft, paxos]), ["consensus/paxos/mod.rs", "consensus/raft/node.rs"]);
+    }
+
+    #[test]
+    fn accepts_cycles_within_a_folder_in_tests_and_in_comments() {
+        let files = [
+            ("consensus/raft/mod.rs", "use crate::consensus::raft::node::Node; use crate::blocks::kv;"),
+            ("consensus/raft/node.rs", "use super::Raft;"),
+            ("blocks/kv.rs", "/// See [`crate::consensus::raft`].\n#[cfg(test)]\nuse crate::consensus::raft;"),
+        ];
+        assert_eq!(cyclic_files(&files), [""; 0]);
+    }
+}

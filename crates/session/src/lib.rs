@@ -53,6 +53,7 @@ pub mod typing;
 mod utf16;
 pub mod views;
 pub mod words;
+mod wrapped;
 
 pub use api::{
     Command, Direction, Disk, EditCommand, Opened, ResponseOrigin, Session, Topics, Violation, Walkthrough,

@@ -36,8 +36,7 @@ pub struct RunSummary {
 }
 
 impl RunSummary {
-    /// Summarises a run. This is not a method of [`Session`], so that a page that shows no summary does not load the
-    /// code.
+    /// Summarises a run.
     pub fn from_session(session: &dyn Session) -> Self {
         let (events, counters) = (session.operation_events(), session.counters());
         let SuccessfulOperations { mut delays, mut latencies } = SuccessfulOperations::from_events(&events);

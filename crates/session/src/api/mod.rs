@@ -2,13 +2,11 @@
 
 mod command;
 mod comparison;
-mod queries;
 mod session;
 mod walkthrough;
 
 pub use command::{Command, Direction, Disk, EditCommand, Topics};
 pub(crate) use comparison::Origin;
 pub use comparison::{Comparison, ComparisonRun, Entry, Participant, ScriptStep, SharedSession};
-pub(crate) use queries::Queries;
 pub use session::{Opened, ResponseOrigin, Session, Violation};
 pub use walkthrough::{Walkthrough, WalkthroughLine};

@@ -2,21 +2,41 @@
 
 use super::command::{Command, Topics};
 use super::comparison::ComparisonRun;
-use super::walkthrough::Walkthrough;
+use super::walkthrough::{Walkthrough, WalkthroughLine};
+use crate::analysis::availability::PartitionAvailability;
 use crate::error::SessionError;
+use crate::link::codec::Codec;
 use crate::link::payload::ViewState;
-use crate::views::diff::Instant;
+use crate::scenario::SettingNotice;
+use crate::scenario::lists::ListInfo;
+use crate::scenario::parameters::ParameterInfo;
+use crate::scenario::rules::Rule;
+use crate::views::diff::{BranchDiff, Instant, NodeState};
+use crate::views::events::Event;
+use crate::views::halt::Halt;
+use crate::views::history::{FaultEvent, OperationEvent};
 use crate::views::spacetime::{EventPoints, Selection};
+use crate::wrapped::wrapped;
 use consistory_checks::Object;
 use consistory_kernel::{Counters, MessageId, ProcessId, StepId, Time};
+use consistory_protocols::Names;
 use consistory_scene::diagram::Diagram;
-use consistory_scene::{FeedLine, Scene, Text, TimelineView};
+use consistory_scene::{
+    Board, Card, Check, ColourScheme, Curve, Explanation, FeaturedPath, FeedLine, Inspection, LargeCluster, Matrix,
+    Metric, Scene, Subject, Text, TimelineView,
+};
 use std::any::Any;
 use std::rc::Rc;
 
 /// A live run, as seen and controlled by the page, the command line, tests and embedding hosts.
 ///
 /// A session changes only in [`Session::apply`], [`Session::seek_to_step`] and [`Session::return_to_walkthrough`].
+///
+/// # Implementing
+///
+/// By default, the queries from [`Session::link`] on are answered by the comparison that [`Session::as_contest`]
+/// returns, or else by the [`LiveRun`](crate::LiveRun) that [`Session::as_any`] returns. A session that wraps neither
+/// must implement those that are called on it, because their defaults then panic.
 pub trait Session {
     /// Returns the protocol's id, for example `raft`.
     fn protocol(&self) -> &'static str;
@@ -120,6 +140,146 @@ pub trait Session {
     /// Returns the comparison, if this session is several runs on one clock.
     fn as_contest(&self) -> Option<&ComparisonRun> {
         None
+    }
+
+    /// Returns the URL fragment that shares the current branch, with its edits, cursor and digest: `#/s/…`, or `#/v/…`
+    /// for a comparison. A very large run gives a link that cannot be opened, so use `checked_link` for one that is
+    /// handed to the user.
+    fn link(&self, view: ViewState, codec: Codec) -> String {
+        wrapped(self).link(view, codec)
+    }
+    /// Serialises the run with all its branches, for [`open_saved`](crate::open_saved). Returns `None` for a
+    /// comparison, whose link is already complete, and for a run that is too large to be opened again.
+    fn save(&self, view: ViewState, codec: Codec) -> Option<String> {
+        wrapped(self).save(view, codec)
+    }
+    /// Returns the current branch in the scenario language.
+    fn scenario_text(&self) -> String {
+        wrapped(self).scenario_text()
+    }
+    /// Returns the steps of the walkthrough in time order. Unlike [`Session::story`], it includes the violations after
+    /// the cursor.
+    fn all_steps(&self) -> Vec<WalkthroughLine> {
+        wrapped(self).all_steps()
+    }
+    /// Returns every property with its state at the cursor.
+    fn checks(&self) -> Vec<Check> {
+        wrapped(self).checks()
+    }
+    /// Returns the log matrix at the cursor, or `None` for a protocol without logs.
+    fn matrix(&self) -> Option<Matrix> {
+        wrapped(self).matrix()
+    }
+    /// Returns the table of node state at the cursor that is shown beside the logs, or instead of them.
+    fn board(&self) -> Option<Board> {
+        wrapped(self).board()
+    }
+    /// Returns the protocol's own metrics at the cursor.
+    fn figures(&self) -> Vec<Metric> {
+        wrapped(self).figures()
+    }
+    /// Returns a node's card at the cursor, even in a large cluster, whose scene omits cards.
+    fn card(&self, id: ProcessId) -> Option<Card> {
+        wrapped(self).card(id)
+    }
+    /// Returns the names of a run's processes, including the nodes of a large cluster. A comparison has none.
+    fn names(&self) -> Names {
+        wrapped(self).names()
+    }
+    /// Returns the protocol's time series over the simulated part of the branch, if it has one. A long series is
+    /// thinned, but its value at the cursor is exact.
+    fn curve(&self) -> Option<Curve> {
+        wrapped(self).curve()
+    }
+    /// Returns the hops by which information reached a node, each with its time, earliest first.
+    fn propagation_path(&self, id: ProcessId) -> Vec<(ProcessId, Time)> {
+        wrapped(self).propagation_path(id)
+    }
+    /// Returns the route that the large-cluster view draws at the cursor, such as that of the current lookup.
+    fn featured_path(&self) -> Option<FeaturedPath> {
+        wrapped(self).featured_path()
+    }
+    /// Returns the limit at which the run has stopped, if the cursor has reached it. A comparison lists one for each
+    /// system that has stopped.
+    fn halts(&self) -> Vec<Halt> {
+        wrapped(self).halts()
+    }
+    /// Returns the node attributes that the large-cluster view can display.
+    fn aspects(&self) -> &'static [ColourScheme] {
+        wrapped(self).aspects()
+    }
+    /// Returns the large-cluster view at the cursor, displaying the attribute with the given index.
+    fn large_cluster_by(&self, aspect: usize) -> Option<LargeCluster> {
+        wrapped(self).large_cluster_by(aspect)
+    }
+    /// Returns the invocations and completions of client operations up to the cursor. [`ClientHistory`] is built from
+    /// them.
+    ///
+    /// [`ClientHistory`]: crate::views::history::ClientHistory
+    fn operation_events(&self) -> Vec<OperationEvent> {
+        wrapped(self).operation_events()
+    }
+    /// Returns the events of the current branch with their causes.
+    fn events(&self) -> Vec<Event> {
+        wrapped(self).events()
+    }
+    /// Returns the starts and ends of faults before the cursor.
+    fn fault_events(&self) -> Vec<FaultEvent> {
+        wrapped(self).fault_events()
+    }
+    /// Returns the availability during the partitions before the cursor, or `None` if there was none or the
+    /// protocol runs transactions.
+    fn availability(&self) -> Option<PartitionAvailability> {
+        wrapped(self).availability()
+    }
+    /// Returns the parameters and statements that do not take effect as written, given the parameters at the cursor.
+    fn setting_notices(&self) -> Vec<SettingNotice> {
+        wrapped(self).setting_notices()
+    }
+    /// Returns each node's state at an instant, or `None` if the branch does not exist or has not been simulated that
+    /// far.
+    fn states(&self, at: Instant) -> Option<Vec<NodeState>> {
+        wrapped(self).states(at)
+    }
+    /// Compares two branches up to the end of the shorter one. Returns `None` if either does not exist.
+    fn diff_branches(&self, one: u32, other: u32) -> Option<BranchDiff> {
+        wrapped(self).diff_branches(one, other)
+    }
+    /// Returns the details of a selection, or `None` if it no longer exists.
+    fn inspect(&self, selection: Selection) -> Option<Inspection> {
+        wrapped(self).inspect(selection)
+    }
+    /// Explains the state of `subject` at the cursor.
+    fn explain(&self, subject: Subject) -> Vec<Explanation> {
+        wrapped(self).explain(subject)
+    }
+    /// Explains each property violation that `step` caused.
+    fn explain_violations(&self, step: StepId) -> Vec<Explanation> {
+        wrapped(self).explain_violations(step)
+    }
+    /// Returns the origin of the response that `step` delivered to a client, if it delivered one.
+    fn response_origin(&self, step: StepId) -> Option<ResponseOrigin> {
+        wrapped(self).response_origin(step)
+    }
+    /// Returns every parameter with its value at the cursor, including those fixed at the start.
+    fn parameters(&self) -> Vec<ParameterInfo> {
+        wrapped(self).parameters()
+    }
+    /// Returns the parameters whose value is a list, which `parameters` leaves out. Empty for a comparison.
+    fn lists(&self) -> Vec<ListInfo> {
+        wrapped(self).lists()
+    }
+    /// Returns the protocol rules that can be disabled.
+    fn rules(&self) -> Vec<Rule> {
+        wrapped(self).rules()
+    }
+    /// Returns the events of the current branch as JSON Lines.
+    fn trace(&self) -> String {
+        wrapped(self).trace()
+    }
+    /// Returns the transcript of the current branch, one fact per line.
+    fn transcript(&self) -> String {
+        wrapped(self).transcript()
     }
 }
 

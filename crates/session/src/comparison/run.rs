@@ -4,7 +4,7 @@ use super::parse::{parse_draft, standard_text};
 use super::{merge, navigation, start, statement};
 use crate::analysis::availability::PartitionAvailability;
 use crate::api::{
-    Command, Comparison, ComparisonRun, Direction, EditCommand, Entry, Origin, Queries, ResponseOrigin, Session,
+    Command, Comparison, ComparisonRun, Direction, EditCommand, Entry, Origin, ResponseOrigin, Session,
     Topics, Violation, Walkthrough, WalkthroughLine,
 };
 use crate::error::SessionError;
@@ -13,6 +13,7 @@ use crate::link::codec::Codec;
 use crate::link::payload::{ComparisonV1, ViewState};
 use crate::scenario::CustomText;
 use crate::scenario::SettingNotice;
+use crate::scenario::lists::ListInfo;
 use crate::scenario::parameters::ParameterInfo;
 use crate::scenario::rules::Rule;
 use crate::views::diff::{BranchDiff, Instant, NodeState};
@@ -24,7 +25,7 @@ use consistory_checks::Object;
 use consistory_kernel::{Counters, Digest, ProcessId, StepId, Time};
 use consistory_protocols::api::notation::duration_text;
 use consistory_scene::{
-    Arg, Board, Card, Check, ColourScheme, Curve, Explanation, FeedLine, Inspection, LargeCluster, Matrix, Metric,
+    Arg, Board, Card, Check, ColourScheme, Curve, Explanation, FeaturedPath, FeedLine, Inspection, LargeCluster, Matrix, Metric,
     Scene, Subject, Text, TimelineView,
 };
 use std::any::Any;
@@ -299,9 +300,7 @@ impl Session for ComparisonRun {
     fn as_any(&self) -> &dyn Any {
         self
     }
-}
 
-impl Queries for ComparisonRun {
     fn link(&self, _: ViewState, _: Codec) -> String {
         let Some(origin) = self.origin.as_ref().filter(|_| self.interruption.is_none()) else {
             let has_custom_text = self.comparison.title.is_some() || self.comparison.captions().next().is_some();
@@ -366,6 +365,10 @@ impl Queries for ComparisonRun {
         Vec::new()
     }
 
+    fn featured_path(&self) -> Option<FeaturedPath> {
+        None
+    }
+
     fn aspects(&self) -> &'static [ColourScheme] {
         &[]
     }
@@ -412,6 +415,10 @@ impl Queries for ComparisonRun {
 
     fn parameters(&self) -> Vec<ParameterInfo> {
         self.first().parameters()
+    }
+
+    fn lists(&self) -> Vec<ListInfo> {
+        Vec::new()
     }
 
     fn setting_notices(&self) -> Vec<SettingNotice> {

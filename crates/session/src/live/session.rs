@@ -1,18 +1,34 @@
 //! Implements [`Session`] for a live run.
 
+use super::panel_cache::cursor;
 use super::run::LiveRun;
-use super::{diagram, panels, walkthrough};
-use crate::api::{Command, Direction, EditCommand, Session, Topics, Walkthrough, WalkthroughLine};
+use super::{commits, diagram, evidence, panels, queries, walkthrough};
+use crate::analysis::availability::PartitionAvailability;
+use crate::api::{Command, Direction, EditCommand, ResponseOrigin, Session, Topics, Walkthrough, WalkthroughLine};
 use crate::error::SessionError;
+use crate::export::trace;
+use crate::link::codec::Codec;
+use crate::link::payload::ViewState;
 use crate::scenario;
-use crate::scenario::{CustomText, edits};
-use crate::views::diff::Instant;
+use crate::scenario::lists::{self, ListInfo};
+use crate::scenario::parameters::{self, ParameterInfo};
+use crate::scenario::rules::{self, Rule};
+use crate::scenario::{CustomText, Narration, SettingNotice, edits};
+use crate::views::diff::{BranchDiff, Instant, NodeState};
+use crate::views::events::Event;
+use crate::views::halt::Halt;
+use crate::views::history::{FaultEvent, OperationEvent};
 use crate::views::spacetime::{EventPoints, Selection};
-use crate::views::{diff, feed, spacetime};
+use crate::views::{diff, feed, history, spacetime};
 use consistory_checks::Object;
 use consistory_kernel::{BranchId, Counters, MS, MessageId, Moment, ProcessId, StepId, Time};
+use consistory_protocols::Names;
+use consistory_protocols::api::scene_builder;
 use consistory_scene::diagram::Diagram;
-use consistory_scene::{FeedLine, Scene, Text, TimelineView};
+use consistory_scene::{
+    Board, Card, Check, ColourScheme, Curve, Explanation, FeaturedPath, FeedLine, Inspection, LargeCluster, Matrix,
+    Metric, Scene, Subject, Text, TimelineView,
+};
 use std::any::Any;
 use std::rc::Rc;
 
@@ -272,5 +288,144 @@ impl Session for LiveRun {
 
     fn as_any(&self) -> &dyn Any {
         self
+    }
+
+    fn link(&self, view: ViewState, codec: Codec) -> String {
+        self.share_link(view, codec)
+    }
+
+    fn save(&self, view: ViewState, codec: Codec) -> Option<String> {
+        codec.encode_saved(&self.to_saved(view))
+    }
+
+    fn scenario_text(&self) -> String {
+        let captions: Narration = self.narration().cloned().collect();
+        scenario::print(&self.setup, &self.timeline, self.origin.title.as_ref(), &captions)
+    }
+
+    fn checks(&self) -> Vec<Check> {
+        self.panel_cache.checks.get(cursor(&self.timeline), || panels::checks(&self.timeline))
+    }
+
+    fn halts(&self) -> Vec<Halt> {
+        self.timeline.world().halted().and_then(|_| Halt::of(&self.timeline)).into_iter().collect()
+    }
+
+    fn matrix(&self) -> Option<Matrix> {
+        // Nothing is cached before the protocol's queries are loaded.
+        self.answers()?;
+        self.panel_cache.matrix.get(cursor(&self.timeline), || commits::matrix(&self.timeline))
+    }
+
+    fn figures(&self) -> Vec<Metric> {
+        self.answers().map(|answers| answers.figures(self.timeline.world())).unwrap_or_default()
+    }
+
+    fn board(&self) -> Option<Board> {
+        let answers = self.answers()?;
+        self.panel_cache.board.get(cursor(&self.timeline), || answers.board(self.timeline.world()))
+    }
+
+    fn card(&self, id: ProcessId) -> Option<Card> {
+        (id.0 < self.setup.nodes).then(|| scene_builder::draw_card(self.setup.spec, self.timeline.world(), id))
+    }
+
+    fn all_steps(&self) -> Vec<WalkthroughLine> {
+        let mut story = self.story();
+        if self.lists_edits() {
+            story.lines = walkthrough::edit_lines(&self.setup, &self.timeline, self.timeline.tip());
+        }
+        story.merged_lines()
+    }
+
+    fn names(&self) -> Names {
+        self.setup.names()
+    }
+
+    fn curve(&self) -> Option<Curve> {
+        let (answers, tip) = (self.answers()?, self.timeline.tip());
+        let key = (cursor(&self.timeline), tip.steps(), tip.time());
+        self.panel_cache.curve.get(key, || queries::curve(answers, &self.timeline))
+    }
+
+    fn featured_path(&self) -> Option<FeaturedPath> {
+        let answers = self.answers()?;
+        self.panel_cache.featured_path.get(cursor(&self.timeline), || answers.featured_path(self.timeline.world()))
+    }
+
+    fn propagation_path(&self, id: ProcessId) -> Vec<(ProcessId, Time)> {
+        self.answers().map(|answers| answers.thread(self.timeline.world(), id)).unwrap_or_default()
+    }
+
+    fn aspects(&self) -> &'static [ColourScheme] {
+        self.answers().map_or(&[], |answers| answers.aspects)
+    }
+
+    fn large_cluster_by(&self, aspect: usize) -> Option<LargeCluster> {
+        scene_builder::large_cluster_by(self.answers()?, self.timeline.world(), aspect)
+    }
+
+    fn operation_events(&self) -> Vec<OperationEvent> {
+        history::operation_events(&self.timeline, self.step())
+    }
+
+    fn events(&self) -> Vec<Event> {
+        self.narrated_events()
+    }
+
+    fn fault_events(&self) -> Vec<FaultEvent> {
+        history::fault_events(&self.timeline)
+    }
+
+    fn states(&self, at: Instant) -> Option<Vec<NodeState>> {
+        diff::states(&self.timeline, at)
+    }
+
+    fn diff_branches(&self, one: u32, other: u32) -> Option<BranchDiff> {
+        diff::diff_branches(&self.timeline, BranchId(one), BranchId(other))
+    }
+
+    fn inspect(&self, selection: Selection) -> Option<Inspection> {
+        panels::inspect(&self.timeline, selection)
+    }
+
+    fn explain(&self, subject: Subject) -> Vec<Explanation> {
+        self.answers().map(|answers| answers.why(self.timeline.world(), subject)).unwrap_or_default()
+    }
+
+    fn explain_violations(&self, step: StepId) -> Vec<Explanation> {
+        evidence::explain_violations(&self.timeline, step)
+    }
+
+    fn response_origin(&self, step: StepId) -> Option<ResponseOrigin> {
+        evidence::response_origin(&self.timeline, step)
+    }
+
+    fn parameters(&self) -> Vec<ParameterInfo> {
+        parameters::describe(&self.setup, self.timeline.world())
+    }
+
+    fn lists(&self) -> Vec<ListInfo> {
+        lists::describe(&self.setup)
+    }
+
+    fn setting_notices(&self) -> Vec<SettingNotice> {
+        self.notices_at_cursor()
+    }
+
+    fn availability(&self) -> Option<PartitionAvailability> {
+        PartitionAvailability::measure(&self.timeline)
+    }
+
+    fn rules(&self) -> Vec<Rule> {
+        rules::rules(&self.setup, self.timeline.world())
+    }
+
+    fn trace(&self) -> String {
+        trace::lines(&self.setup, &self.timeline)
+    }
+
+    fn transcript(&self) -> String {
+        scenario::transcript(&self.setup, &self.timeline)
     }
 }

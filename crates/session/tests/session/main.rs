@@ -36,3 +36,4 @@ mod spelling;
 mod statements;
 mod topics;
 mod verdicts;
+mod wrappers;

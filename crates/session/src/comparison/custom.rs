@@ -4,6 +4,7 @@ use super::gallery::{ComparisonItem, comparisons, find};
 use crate::api::{Comparison, Participant};
 use crate::error::SessionError;
 use crate::registry;
+use crate::scenario::Keyword;
 use crate::scenario::parameters;
 use crate::scenario::parameters::ParameterInfo;
 use crate::scenario::parse::Tokens;
@@ -48,7 +49,7 @@ pub fn shared_settings(script: &str) -> Vec<(String, String)> {
     // Parse only the leading `set` lines, so that an error further down does not matter.
     let lines = script.lines().map(standard_statement);
     let head: Vec<_> =
-        lines.take_while(|line| Tokens::new(line, 1).peek().is_none_or(|first| first.text == "set")).collect();
+        lines.take_while(|line| Tokens::new(line, 1).peek().is_none_or(|first| first.text == Keyword::Set.text())).collect();
     let placeholder = "versus raft, raft\n".to_owned() + &head.join("\n");
     Comparison::parse(&placeholder).map(|comparison| comparison.settings).unwrap_or_default()
 }

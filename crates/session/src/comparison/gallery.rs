@@ -5,6 +5,7 @@ use crate::api::{Comparison, ComparisonRun, Origin};
 use crate::error::SessionError;
 use crate::link::address::{check_length, path_of};
 use crate::link::codec;
+use crate::scenario::Keyword;
 use crate::scenario::spelling::opening_keyword;
 use consistory_kernel::Time;
 use consistory_protocols::IDS;
@@ -92,5 +93,5 @@ pub fn open_text(text: &str) -> Option<Result<ComparisonRun, SessionError>> {
 
 /// Returns whether a text is a comparison rather than a scenario.
 pub(crate) fn is_text(text: &str) -> bool {
-    opening_keyword(text) == Some("versus")
+    opening_keyword(text) == Some(Keyword::Versus)
 }

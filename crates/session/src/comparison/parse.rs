@@ -3,7 +3,7 @@
 use crate::error::SessionError;
 use crate::scenario::parse::{Line, Setting, Statement, Token, Tokens, line, read_title, setting};
 use crate::scenario::spelling::StandardText;
-use crate::scenario::{Caption, ClampedTimes, CustomText, TIME_MAX};
+use crate::scenario::{Caption, ClampedTimes, CustomText, Keyword, TIME_MAX};
 use consistory_kernel::{Moment, Time};
 use consistory_scene::{Arg, Text};
 use core::ops::RangeInclusive;
@@ -84,7 +84,7 @@ impl<'a> Draft<'a> {
     /// Parses the first line, such as `versus raft, primary-backup acks=1`.
     fn parse_versus(tokens: &mut Tokens<'a>) -> Result<Self, SessionError> {
         let keyword = tokens.require("contest.expected.versus")?;
-        if keyword.text != "versus" {
+        if keyword.text != Keyword::Versus.text() {
             return Err(keyword.unexpected("contest.expected.versus"));
         }
         let mut participants = Vec::new();

@@ -2,6 +2,7 @@
 //!
 //! The text is untrusted. Code that displays it must escape it for its output format.
 
+use super::keyword::{CHINESE, ENGLISH};
 use super::token::{Token, Tokens};
 use crate::error::SessionError;
 use consistory_kernel::Time;
@@ -43,8 +44,8 @@ impl CustomText {
         loop {
             let language = tokens.require("expected.own")?;
             let slot = match language.text {
-                "en" => &mut custom.en,
-                "zh" => &mut custom.zh,
+                ENGLISH => &mut custom.en,
+                CHINESE => &mut custom.zh,
                 _ => return Err(language.unexpected("expected.own")),
             };
             if slot.is_some() {
@@ -74,7 +75,7 @@ impl CustomText {
 /// Formats the text as it is written after `title` or `say`.
 impl fmt::Display for CustomText {
     fn fmt(&self, formatter: &mut fmt::Formatter<'_>) -> fmt::Result {
-        let parts = [("en", &self.en), ("zh", &self.zh)];
+        let parts = [(ENGLISH, &self.en), (CHINESE, &self.zh)];
         let parts = parts.into_iter().filter_map(|(language, text)| Some((language, text.as_ref()?)));
         for (slot, (language, text)) in parts.enumerate() {
             formatter.write_str(if slot == 0 { "" } else { " " })?;

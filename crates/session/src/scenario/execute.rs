@@ -1,6 +1,7 @@
 //! Executes a script on a timeline.
 
 use super::custom_text::Narration;
+use super::keyword::{IDLE, OPERATIONS, REQUEST, RESPONSE};
 use super::parse::{Action, Condition, Expected, Line, Script, Setting, Statement, Token, Tokens, line};
 use crate::error::SessionError;
 use crate::scenario::parameters::Overrides;
@@ -225,8 +226,8 @@ fn wait(timeline: &mut Recording, condition: &Condition<'_>, deadline: Time) -> 
 fn evaluate(spec: &'static AnySpec, world: &AnyWorld, condition: &Condition<'_>) -> Result<bool, SessionError> {
     let words: Vec<&str> = condition.iter().map(|token| token.text).collect();
     let holds = any_case::read(&words, |words| match words {
-        ["idle"] => Some(world.process_ids().all(|id| world.client(id).is_none_or(|client| client.pending.is_none()))),
-        ["operations", "ok", count] => count.parse().ok().map(|count: u64| world.counters().operations_ok >= count),
+        [IDLE] => Some(world.process_ids().all(|id| world.client(id).is_none_or(|client| client.pending.is_none()))),
+        [OPERATIONS, "ok", count] => count.parse().ok().map(|count: u64| world.counters().operations_ok >= count),
         _ => spec.condition(world, words),
     });
     let first = condition.first().copied();
@@ -401,7 +402,7 @@ fn next_message(
     act: MessageAction,
 ) -> Result<Edit, SessionError> {
     let number = |token: Token<'_>| match token.text {
-        "request" | "response" => Ok(Body::CLIENT_KIND),
+        REQUEST | RESPONSE => Ok(Body::CLIENT_KIND),
         name => message_kind(setup.spec, name).ok_or_else(|| token.unexpected("expected.kind")),
     };
     let kind = kind.map(number).transpose()?;
@@ -413,7 +414,7 @@ fn message_kind(spec: &AnySpec, name: &str) -> Option<u8> {
     spec.find_kind(name).or_else(|| {
         let is_named = |known: &str| known.eq_ignore_ascii_case(name);
         let has_name = |kind: &u8| spec.kind_name(*kind).into_iter().chain(spec.stable_kind_name(*kind)).any(is_named);
-        let client = (is_named("request") || is_named("response")).then_some(Body::CLIENT_KIND);
+        let client = (is_named(REQUEST) || is_named(RESPONSE)).then_some(Body::CLIENT_KIND);
         let mut kinds = (0..=u8::MAX).filter(has_name).chain(client);
         kinds.next().filter(|_| kinds.next().is_none())
     })

@@ -10,6 +10,25 @@ const NEVER: Time = 86_400_000_000;
 /// The names of the weights, in the order of [`Workload::weights`].
 pub const WEIGHT_NAMES: [&str; 4] = ["read", "write", "cas", "append"];
 
+const KEYS: &str = "keys";
+const THINK: &str = "think";
+const EVERY: &str = "every";
+const COUNT: &str = "count";
+const ASK: &str = "ask";
+/// The options of a workload, besides its weights.
+pub(super) const WORKLOAD_OPTIONS: [&str; 5] = [KEYS, THINK, EVERY, COUNT, ASK];
+
+const FAULTS: &str = "faults";
+const LASTING: &str = "lasting";
+const SPARE: &str = "spare";
+/// The options of random fault injection.
+pub(super) const FAULT_INJECTION_OPTIONS: [&str; 4] = [FAULTS, EVERY, LASTING, SPARE];
+
+const RETRY: &str = "retry";
+const GIVE_UP: &str = "give_up";
+/// The timeouts of a client.
+pub(super) const TIMEOUT_OPTIONS: [&str; 2] = [RETRY, GIVE_UP];
+
 /// Returns the workload that a `workload` statement starts from.
 pub fn default_workload() -> Workload {
     Workload {
@@ -24,11 +43,11 @@ pub fn default_workload() -> Workload {
 /// Sets one option of a workload. Returns `None` if the name or the value is invalid.
 pub fn set_workload(workload: &mut Workload, names: Names, name: &str, value: &str) -> Option<()> {
     match name {
-        "keys" => workload.keys = value.parse().ok().filter(|keys| (1..=Workload::KEYS_MAX).contains(keys))?,
-        "think" => workload.pace = Pace::Think(parse_latency(value)?),
-        "every" => workload.pace = Pace::Every(parse_latency(value)?),
-        "count" => workload.operations = Some(value.parse().ok()?),
-        "ask" => {
+        KEYS => workload.keys = value.parse().ok().filter(|keys| (1..=Workload::KEYS_MAX).contains(keys))?,
+        THINK => workload.pace = Pace::Think(parse_latency(value)?),
+        EVERY => workload.pace = Pace::Every(parse_latency(value)?),
+        COUNT => workload.operations = Some(value.parse().ok()?),
+        ASK => {
             workload.target = match value {
                 "last" => Target::Last,
                 "any" => Target::Any,
@@ -71,11 +90,11 @@ pub fn workload_text(workload: &Workload, names: Names) -> String {
 /// Sets one option of random fault injection. Returns `None` if the name or the value is invalid.
 pub fn set_fault_injection(options: &mut RandomFaults, name: &str, value: &str) -> Option<()> {
     match (name, value) {
-        ("faults", count) => options.faults = count.parse().ok()?,
-        ("every", range) => options.every = parse_range(range)?,
-        ("lasting", range) => options.lasting = parse_range(range)?,
-        ("spare", "majority") => options.spares_majority = true,
-        ("spare", "none" | "nobody") => options.spares_majority = false,
+        (FAULTS, count) => options.faults = count.parse().ok()?,
+        (EVERY, range) => options.every = parse_range(range)?,
+        (LASTING, range) => options.lasting = parse_range(range)?,
+        (SPARE, "majority") => options.spares_majority = true,
+        (SPARE, "none" | "nobody") => options.spares_majority = false,
         _ => return None,
     }
     Some(())
@@ -94,8 +113,8 @@ pub fn set_timeout(policy: &mut ClientPolicy, name: &str, value: &str) -> Option
     let time =
         if value == "never" { NEVER } else { parse_duration(value).filter(|time| (1..=NEVER).contains(time))? };
     match name {
-        "retry" => policy.retry_after = time,
-        "give_up" => policy.give_up_after = time,
+        RETRY => policy.retry_after = time,
+        GIVE_UP => policy.give_up_after = time,
         _ => return None,
     }
     Some(())

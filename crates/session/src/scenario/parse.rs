@@ -1,6 +1,11 @@
 //! Parses text into a [`Script`]. Process names, message kinds and conditions are resolved when the script is executed.
 
 use super::custom_text::{CAPTION_MAX, Caption, CustomText, TITLE_MAX};
+use super::keyword::{
+    ALL, AT, CHINESE, DOWN, ENGLISH, HOLDS, Keyword, LOSE_DISK, NOT, OFF, ON, REACHED, TEAR_DISK, UP, VIA, VIOLATED,
+    WITHIN,
+};
+pub use super::script::{Action, Condition, Expected, Line, Script, Setting, Statement};
 pub use super::token::Token;
 pub(crate) use super::token::Tokens;
 use crate::error::SessionError;
@@ -12,160 +17,6 @@ use consistory_scene::Text;
 /// The maximum size of a text, in bytes and in lines.
 pub const BYTES_MAX: usize = 256 * 1024;
 const LINES_MAX: usize = 20_000;
-
-/// A parsed scenario.
-#[derive(Clone, Debug)]
-pub struct Script<'a> {
-    /// The protocol's id.
-    pub protocol: Token<'a>,
-    /// The lines after it, in order.
-    pub lines: Vec<Line<'a>>,
-    /// The custom title, if any.
-    pub title: Option<CustomText>,
-    /// The comment lines at the top of the text.
-    pub about: Vec<&'a str>,
-}
-
-/// One line.
-#[derive(Clone, Debug)]
-pub struct Line<'a> {
-    /// Its first token, for error positions.
-    pub token: Token<'a>,
-    /// When it happens; `None` means now.
-    pub at: Option<Moment>,
-    /// Its statement.
-    pub statement: Statement<'a>,
-}
-
-/// A statement of the scenario language.
-#[derive(Clone, Debug)]
-pub enum Statement<'a> {
-    /// `set nodes=5 loss=2%`: names and values.
-    Set(Vec<Setting<'a>>),
-    /// An action on the run, such as a fault or a client request.
-    Act(Action<'a>),
-    /// `run 300ms`.
-    Run(Time),
-    /// `await leader within 2s`.
-    Await(Condition<'a>, Time),
-    /// `expect election-safety holds`, `expect leader n3`, `expect not leader`.
-    Expect(Expected<'a>),
-    /// `say raft.split-vote.why`, `say en "No candidate has a majority."`.
-    Say(Caption),
-    /// `cursor 300ms`, `cursor 300ms/2`: where the page opens the run.
-    Cursor(Moment),
-    /// A directive or a statement of the protocol: its keyword and arguments.
-    Directive(Token<'a>, Vec<Token<'a>>),
-}
-
-/// A condition: a keyword and its arguments, either built in or defined by the protocol.
-pub type Condition<'a> = Vec<Token<'a>>;
-
-/// The subject of an `expect` statement.
-#[derive(Clone, Debug)]
-pub enum Expected<'a> {
-    /// A property holds.
-    Holds(Token<'a>),
-    /// A property was violated.
-    Violated(Token<'a>),
-    /// A reachability or liveness property was satisfied.
-    Reached(Token<'a>),
-    /// A condition holds.
-    So(Condition<'a>),
-    /// A condition does not hold.
-    Not(Condition<'a>),
-}
-
-/// An action on the run.
-#[derive(Clone, Debug)]
-pub enum Action<'a> {
-    /// `crash n1`, `crash n1 lose-disk`, `crash n1 tear-disk 2`.
-    Crash(Token<'a>, DiskOutcome),
-    /// `restart n1`.
-    Restart(Token<'a>),
-    /// `leave n1`.
-    Leave(Token<'a>),
-    /// `join n1`.
-    Join(Token<'a>),
-    /// `pause n1`.
-    Pause(Token<'a>),
-    /// `resume n1`.
-    Resume(Token<'a>),
-    /// `timeout n1`, or `rearm n1 40ms`.
-    Rearm(Token<'a>, Time),
-    /// `spread`.
-    Spread,
-    /// `align`.
-    Align,
-    /// `skew n1 +15%`, in parts per million.
-    Skew(Token<'a>, i32),
-    /// `cut n1 -> n2`, or `cut n1 -- n2` for both directions, which sets the flag.
-    Cut(Token<'a>, Token<'a>, bool),
-    /// `restore n1 -> n2`, `restore n1 -- n2`.
-    Mend(Token<'a>, Token<'a>, bool),
-    /// `partition {n1 n2} {n3 n4 n5}`.
-    Partition(Vec<Vec<Token<'a>>>),
-    /// `heal`.
-    Heal,
-    /// `latency n1 -> n2 40ms`: a distribution for one direction of a link.
-    LinkLatency(Token<'a>, Token<'a>, Token<'a>),
-    /// `drop m17`, `delay m17 40ms`.
-    Message(Token<'a>, MessageAction),
-    /// `drop n1 -> n2 AppendEntries`: the next such message.
-    Next {
-        /// Sender.
-        from: Token<'a>,
-        /// Receiver.
-        to: Token<'a>,
-        /// Kind; any if not given.
-        kind: Option<Token<'a>>,
-        /// The action on the message.
-        act: MessageAction,
-    },
-    /// `client c1 write x 1`, `client c1 via n2 read x`.
-    Client {
-        /// The client.
-        client: Token<'a>,
-        /// The node to contact first.
-        via: Option<Token<'a>>,
-        /// The operation's tokens.
-        operation: Vec<Token<'a>>,
-    },
-    /// `slow n1 20ms`; `slow n1 0ms` ends it.
-    Slow(Token<'a>, Time),
-    /// `slow-disk n1 20ms`.
-    SlowDisk(Token<'a>, Time),
-    /// `jump n1 +200ms`, in microseconds.
-    Jump(Token<'a>, i64),
-    /// `flap n1 -> n2 up 200ms down 100ms`.
-    Flap {
-        /// The sending end.
-        from: Token<'a>,
-        /// The receiving end.
-        to: Token<'a>,
-        /// Whether the link flaps in both directions.
-        both: bool,
-        /// How long the link stays up, in microseconds.
-        up: Time,
-        /// How long the link stays down, in microseconds.
-        down: Time,
-    },
-    /// `heal all`.
-    Calm,
-    /// `inject-faults faults=20 every=200ms..600ms lasting=200ms..900ms spare=majority`, `inject-faults off`.
-    Storm(Option<RandomFaults>),
-    /// `adversary on`, `adversary off`.
-    Adversary(bool),
-    /// `mutant count-old-terms` disables the rule; `mutant count-old-terms off` enables it again.
-    Mutant(Token<'a>, RuleState),
-    /// `workload c1 read=6 write=3 cas=1 keys=2 think=20ms..60ms ask=any`, `workload c1 off`.
-    Workload(Token<'a>, Vec<Setting<'a>>),
-    /// `client-timeouts c1 retry=250ms give_up=2s`.
-    Patience(Token<'a>, Vec<Setting<'a>>),
-}
-
-/// A name and its value.
-pub type Setting<'a> = (Token<'a>, Token<'a>);
 
 /// Parses a scenario in the standard spelling. The transcript, which follows a line of four hyphens, is ignored.
 pub fn parse(text: &str) -> Result<Script<'_>, SessionError> {
@@ -189,7 +40,7 @@ pub fn parse(text: &str) -> Result<Script<'_>, SessionError> {
             if !read_title(&mut tokens, &mut title)? {
                 lines.push(line(&mut tokens)?);
             }
-        } else if tokens.take_if("protocol") {
+        } else if tokens.take_if(Keyword::Protocol.text()) {
             protocol = Some(tokens.require("expected.protocol")?);
         } else {
             return Err(first.unexpected("expected.protocol_line"));
@@ -203,7 +54,7 @@ pub fn parse(text: &str) -> Result<Script<'_>, SessionError> {
 /// Parses a line such as `title en "A split vote"`. Returns `false` for any other statement, and an error for a second
 /// title.
 pub(crate) fn read_title(tokens: &mut Tokens<'_>, title: &mut Option<CustomText>) -> Result<bool, SessionError> {
-    let Some(keyword) = tokens.peek().filter(|first| first.text == "title") else { return Ok(false) };
+    let Some(keyword) = tokens.peek().filter(|first| first.text == Keyword::Title.text()) else { return Ok(false) };
     if title.is_some() {
         return Err(keyword.error(Text::key("problem.own.titles")));
     }
@@ -214,7 +65,7 @@ pub(crate) fn read_title(tokens: &mut Tokens<'_>, title: &mut Option<CustomText>
 
 /// Parses `raft.split-vote.why` or `en "…" zh "…"`.
 fn caption(tokens: &mut Tokens<'_>) -> Result<Caption, SessionError> {
-    let is_custom = |first: Token<'_>| matches!(first.text, "en" | "zh") || first.text.starts_with('"');
+    let is_custom = |first: Token<'_>| matches!(first.text, ENGLISH | CHINESE) || first.text.starts_with('"');
     if tokens.peek().is_some_and(is_custom) {
         return Ok(Caption::Own(CustomText::parse(tokens, CAPTION_MAX)?));
     }
@@ -225,21 +76,22 @@ fn caption(tokens: &mut Tokens<'_>) -> Result<Caption, SessionError> {
 pub(crate) fn line<'a>(tokens: &mut Tokens<'a>) -> Result<Line<'a>, SessionError> {
     let mut token = tokens.require("expected.statement")?;
     let mut at = None;
-    if token.text == "at" {
+    if token.text == AT {
         at = Some(moment(tokens)?);
         token = tokens.require("expected.statement")?;
     }
-    let statement = match token.text {
-        "set" => Statement::Set(settings(tokens, "expected.setting")?),
-        "run" => Statement::Run(duration(tokens)?),
-        "cursor" => Statement::Cursor(moment(tokens)?),
-        "say" => Statement::Say(caption(tokens)?),
-        "await" => await_statement(tokens)?,
-        "expect" => Statement::Expect(expected(tokens)?),
-        _ => match action(token, tokens)? {
+    let statement = match Keyword::find(token.text) {
+        Some(Keyword::Set) => Statement::Set(settings(tokens, "expected.setting")?),
+        Some(Keyword::Run) => Statement::Run(duration(tokens)?),
+        Some(Keyword::Cursor) => Statement::Cursor(moment(tokens)?),
+        Some(Keyword::Say) => Statement::Say(caption(tokens)?),
+        Some(Keyword::Await) => await_statement(tokens)?,
+        Some(Keyword::Expect) => Statement::Expect(expected(tokens)?),
+        Some(keyword) => match action(keyword, tokens)? {
             Some(action) => Statement::Act(action),
             None => Statement::Directive(token, tokens.rest()),
         },
+        None => Statement::Directive(token, tokens.rest()),
     };
     Ok(Line { token, at, statement })
 }
@@ -283,10 +135,10 @@ fn named_duration(tokens: &mut Tokens<'_>, name: &str) -> Result<Time, SessionEr
 
 /// Parses the optional suffix of `crash` that says what happens to the disk.
 fn disk(tokens: &mut Tokens<'_>) -> Result<DiskOutcome, SessionError> {
-    if tokens.take_if("lose-disk") {
+    if tokens.take_if(LOSE_DISK) {
         return Ok(DiskOutcome::Lost);
     }
-    if !tokens.take_if("tear-disk") {
+    if !tokens.take_if(TEAR_DISK) {
         return Ok(DiskOutcome::Kept);
     }
     let token = tokens.require("expected.writes")?;
@@ -307,111 +159,129 @@ fn fault_injection(tokens: &mut Tokens<'_>) -> Result<RandomFaults, SessionError
 
 fn await_statement<'a>(tokens: &mut Tokens<'a>) -> Result<Statement<'a>, SessionError> {
     let mut condition = vec![tokens.require("expected.condition")?];
-    while let Some(token) = tokens.peek().filter(|token| token.text != "within") {
+    while let Some(token) = tokens.peek().filter(|token| token.text != WITHIN) {
         condition.push(token);
         tokens.take();
     }
     let within = tokens.require("expected.within")?;
-    debug_assert_eq!(within.text, "within");
+    debug_assert_eq!(within.text, WITHIN);
     Ok(Statement::Await(condition, duration(tokens)?))
 }
 
 fn expected<'a>(tokens: &mut Tokens<'a>) -> Result<Expected<'a>, SessionError> {
-    if tokens.take_if("not") {
+    if tokens.take_if(NOT) {
         let first = tokens.require("expected.condition")?;
         return Ok(Expected::Not(std::iter::once(first).chain(tokens.rest()).collect()));
     }
     let subject = tokens.require("expected.property_or_condition")?;
-    if tokens.take_if("holds") {
+    if tokens.take_if(HOLDS) {
         return Ok(Expected::Holds(subject));
     }
-    if tokens.take_if("violated") {
+    if tokens.take_if(VIOLATED) {
         return Ok(Expected::Violated(subject));
     }
-    if tokens.take_if("reached") {
+    if tokens.take_if(REACHED) {
         return Ok(Expected::Reached(subject));
     }
     Ok(Expected::So(std::iter::once(subject).chain(tokens.rest()).collect()))
 }
 
-fn action<'a>(keyword: Token<'a>, tokens: &mut Tokens<'a>) -> Result<Option<Action<'a>>, SessionError> {
-    let action = match keyword.text {
-        "crash" => {
+/// Parses the arguments of an action. Returns `None` if the keyword is not that of an action.
+fn action<'a>(keyword: Keyword, tokens: &mut Tokens<'a>) -> Result<Option<Action<'a>>, SessionError> {
+    let action = match keyword {
+        Keyword::Crash => {
             let node = tokens.require("expected.node")?;
             Action::Crash(node, disk(tokens)?)
         }
-        "restart" => Action::Restart(tokens.require("expected.node")?),
-        "leave" => Action::Leave(tokens.require("expected.node")?),
-        "join" => Action::Join(tokens.require("expected.node")?),
-        "pause" => Action::Pause(tokens.require("expected.node")?),
-        "resume" => Action::Resume(tokens.require("expected.node")?),
-        "timeout" => Action::Rearm(tokens.require("expected.node")?, 0),
-        "rearm" => Action::Rearm(tokens.require("expected.node")?, duration(tokens)?),
-        "spread" => Action::Spread,
-        "align" => Action::Align,
-        "skew" => {
+        Keyword::Restart => Action::Restart(tokens.require("expected.node")?),
+        Keyword::Leave => Action::Leave(tokens.require("expected.node")?),
+        Keyword::Join => Action::Join(tokens.require("expected.node")?),
+        Keyword::Pause => Action::Pause(tokens.require("expected.node")?),
+        Keyword::Resume => Action::Resume(tokens.require("expected.node")?),
+        Keyword::Timeout => Action::Rearm(tokens.require("expected.node")?, 0),
+        Keyword::Rearm => Action::Rearm(tokens.require("expected.node")?, duration(tokens)?),
+        Keyword::Spread => Action::Spread,
+        Keyword::Align => Action::Align,
+        Keyword::Skew => {
             let node = tokens.require("expected.node")?;
             let token = tokens.require("expected.skew")?;
             Action::Skew(node, parse_skew(token.text).ok_or_else(|| token.unexpected("expected.skew"))?)
         }
-        "cut" | "restore" | "mend" => {
+        Keyword::Cut | Keyword::Restore => {
             let (from, to, both) = link(tokens)?;
-            if keyword.text == "cut" { Action::Cut(from, to, both) } else { Action::Mend(from, to, both) }
+            if keyword == Keyword::Cut { Action::Cut(from, to, both) } else { Action::Mend(from, to, both) }
         }
-        "partition" => Action::Partition(groups(tokens)?),
-        "heal" if tokens.take_if("all") => Action::Calm,
-        "heal" => Action::Heal,
-        "slow" => Action::Slow(tokens.require("expected.node")?, duration(tokens)?),
-        "slow-disk" => Action::SlowDisk(tokens.require("expected.node")?, duration(tokens)?),
-        "jump" => {
+        Keyword::Partition => Action::Partition(groups(tokens)?),
+        Keyword::Heal if tokens.take_if(ALL) => Action::Calm,
+        Keyword::Heal => Action::Heal,
+        Keyword::Slow => Action::Slow(tokens.require("expected.node")?, duration(tokens)?),
+        Keyword::SlowDisk => Action::SlowDisk(tokens.require("expected.node")?, duration(tokens)?),
+        Keyword::Jump => {
             let node = tokens.require("expected.node")?;
             let token = tokens.require("expected.jump")?;
             Action::Jump(node, notation::parse_signed(token.text).ok_or_else(|| token.unexpected("expected.jump"))?)
         }
-        "flap" => {
+        Keyword::Flap => {
             let (from, to, both) = link(tokens)?;
-            let up = named_duration(tokens, "up")?;
-            Action::Flap { from, to, both, up, down: named_duration(tokens, "down")? }
+            let up = named_duration(tokens, UP)?;
+            Action::Flap { from, to, both, up, down: named_duration(tokens, DOWN)? }
         }
-        "inject-faults" | "storm" if tokens.take_if("off") => Action::Storm(None),
-        "inject-faults" | "storm" => Action::Storm(Some(fault_injection(tokens)?)),
-        "adversary" => {
+        Keyword::InjectFaults if tokens.take_if(OFF) => Action::Storm(None),
+        Keyword::InjectFaults => Action::Storm(Some(fault_injection(tokens)?)),
+        Keyword::Adversary => {
             let token = tokens.require("expected.switch")?;
             match token.text {
-                "on" => Action::Adversary(true),
-                "off" => Action::Adversary(false),
+                ON => Action::Adversary(true),
+                OFF => Action::Adversary(false),
                 _ => return Err(token.unexpected("expected.switch")),
             }
         }
-        "mutant" => {
+        Keyword::Mutant => {
             let token = tokens.require("expected.mutant")?;
-            Action::Mutant(token, if tokens.take_if("off") { RuleState::On } else { RuleState::Off })
+            Action::Mutant(token, if tokens.take_if(OFF) { RuleState::On } else { RuleState::Off })
         }
-        "workload" => {
+        Keyword::Workload => {
             let client = tokens.require("expected.client")?;
-            let off = tokens.take_if("off");
+            let off = tokens.take_if(OFF);
             Action::Workload(client, if off { Vec::new() } else { settings(tokens, "expected.workload")? })
         }
-        "client-timeouts" | "patience" => {
+        Keyword::ClientTimeouts => {
             Action::Patience(tokens.require("expected.client")?, settings(tokens, "expected.patience")?)
         }
-        "latency" => {
+        Keyword::Latency => {
             let (from, to) = arrow(tokens)?;
             Action::LinkLatency(from, to, tokens.require("expected.latency")?)
         }
-        "drop" | "hold" | "release" | "deliver" | "delay" | "duplicate" => message_action(keyword, tokens)?,
-        "client" => {
+        Keyword::Drop => message_action(tokens, |_| Ok(MessageAction::Drop))?,
+        Keyword::Hold => message_action(tokens, |_| Ok(MessageAction::Hold))?,
+        Keyword::Release => message_action(tokens, |_| Ok(MessageAction::Release))?,
+        Keyword::Deliver => message_action(tokens, |_| Ok(MessageAction::Deliver))?,
+        Keyword::Duplicate => message_action(tokens, |_| Ok(MessageAction::Duplicate))?,
+        Keyword::Delay => message_action(tokens, |tokens| duration(tokens).map(MessageAction::Delay))?,
+        Keyword::Client => {
             let client = tokens.require("expected.client")?;
-            let via = if tokens.take_if("via") { Some(tokens.require("expected.node")?) } else { None };
+            let via = if tokens.take_if(VIA) { Some(tokens.require("expected.node")?) } else { None };
             let first = tokens.require("expected.operation")?;
             Action::Client { client, via, operation: std::iter::once(first).chain(tokens.rest()).collect() }
         }
-        _ => return Ok(None),
+        Keyword::Protocol
+        | Keyword::Versus
+        | Keyword::Title
+        | Keyword::Set
+        | Keyword::Run
+        | Keyword::Cursor
+        | Keyword::Say
+        | Keyword::Await
+        | Keyword::Expect => return Ok(None),
     };
     Ok(Some(action))
 }
 
-fn message_action<'a>(keyword: Token<'a>, tokens: &mut Tokens<'a>) -> Result<Action<'a>, SessionError> {
+/// Parses a message, and then calls `act` for the rest of the statement.
+fn message_action<'a>(
+    tokens: &mut Tokens<'a>,
+    act: fn(&mut Tokens<'_>) -> Result<MessageAction, SessionError>,
+) -> Result<Action<'a>, SessionError> {
     let subject = tokens.require("expected.message")?;
     let numbered = subject.text.strip_prefix('m').is_some_and(|number| number.parse::<u32>().is_ok());
     let (from, to, kind) = if numbered {
@@ -424,14 +294,7 @@ fn message_action<'a>(keyword: Token<'a>, tokens: &mut Tokens<'a>) -> Result<Act
         }
         (subject, to, kind)
     };
-    let act = match keyword.text {
-        "drop" => MessageAction::Drop,
-        "hold" => MessageAction::Hold,
-        "release" => MessageAction::Release,
-        "deliver" => MessageAction::Deliver,
-        "duplicate" => MessageAction::Duplicate,
-        _ => MessageAction::Delay(duration(tokens)?),
-    };
+    let act = act(tokens)?;
     Ok(if numbered { Action::Message(subject, act) } else { Action::Next { from, to, kind, act } })
 }
 

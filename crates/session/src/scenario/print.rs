@@ -1,15 +1,15 @@
 //! Prints a run in the scenario language.
 
 use super::custom_text::{Caption, CustomText};
+use super::keyword::Keyword;
 use crate::scenario::{notation, parameters};
 use consistory_kernel::{Body, Edit, MessageAction, Moment, ProcessId, RuleState, Time};
 use consistory_protocols::api::notation::{duration_text, latency_text, percent_text};
 use consistory_protocols::{AnySetup, Recording};
 use std::fmt::Write;
 
-/// The renamed words of the language, as pairs of the standard and the released spelling.
-pub(super) const ALIASES: [(&str, &str); 4] =
-    [("restore", "mend"), ("inject-faults", "storm"), ("client-timeouts", "patience"), ("spare=none", "spare=nobody")];
+/// The standard and the released spelling of a renamed option.
+const RENAMED_OPTION: (&str, &str) = ("spare=none", "spare=nobody");
 
 /// Returns a scenario that reproduces the current branch, with the same end time and narration. It runs on to the
 /// last scheduled edit that will apply, if there is one.
@@ -176,7 +176,8 @@ pub(crate) fn stable_statement(setup: &AnySetup, edit: &Edit) -> String {
     } else {
         None
     };
-    let alias = |word| ALIASES.into_iter().chain(message).find(|(standard, _)| *standard == word);
+    let renamed = || Keyword::RENAMED.iter().copied().chain([RENAMED_OPTION]).chain(message);
+    let alias = |word| renamed().find(|(standard, _)| *standard == word);
     text.split(' ').map(|word| alias(word).map_or(word, |(_, released)| released)).collect::<Vec<_>>().join(" ")
 }
 

@@ -1,5 +1,7 @@
 //! Splits a line into tokens with their positions.
 
+use super::keyword::Keyword;
+use super::scanner::{Punctuation, Quotation, scan, straight_end};
 use crate::error::SessionError;
 use consistory_scene::{Arg, Text};
 
@@ -22,56 +24,44 @@ pub(crate) struct Tokens<'a> {
     end: (u32, u32),
 }
 
+/// The punctuation of the standard spelling.
+struct Standard {
+    /// Whether a quoted text may follow an equals sign.
+    has_quoted_values: bool,
+}
+
+impl Punctuation for Standard {
+    const COMMENT_SIGNS: &[char] = &['#'];
+    const JOINS_QUOTED_VALUE: bool = true;
+
+    fn is_ignored(_: char) -> bool {
+        false
+    }
+
+    fn quotation(&mut self, token: &str, rest: &str) -> Option<Quotation> {
+        let is_quoted = rest.starts_with('"') && (token.is_empty() || self.has_quoted_values && token.ends_with('='));
+        is_quoted.then(|| straight_end(rest).map_or(Quotation::Open, Quotation::Closed))
+    }
+}
+
 impl<'a> Tokens<'a> {
     /// Splits a line at whitespace and braces, and drops its comment. A quoted string is one token, or the
     /// value in a setting such as `steps="book flight"`.
     pub(crate) fn new(text: &'a str, line: u32) -> Self {
-        let has_settings = matches!(text.split_whitespace().next(), Some("set" | "versus"));
-        let mut tokens = Vec::new();
-        let mut start = None;
-        let mut column = 0;
-        let mut characters = text.char_indices();
-        let mut push = |start: &mut Option<(usize, u32)>, end: usize| {
-            if let Some((from, column)) = start.take() {
-                tokens.push(Token { text: &text[from..end], line, column });
-            }
+        let first = text.split_whitespace().next().and_then(Keyword::find);
+        let punctuation = Standard { has_quoted_values: matches!(first, Some(Keyword::Set | Keyword::Versus)) };
+        // Offsets only grow, so each character is counted once.
+        let (mut counted, mut column) = (0, 1);
+        let mut column_at = |offset: usize| {
+            column = text[counted..offset].chars().fold(column, |column, _| column + 1);
+            counted = offset;
+            column
         };
-        while let Some((offset, character)) = characters.next() {
-            column += 1;
-            match character {
-                // Whitespace, braces and `#` have no special meaning inside quotes.
-                '"' if start.is_none() || has_settings && text[..offset].ends_with('=') => {
-                    let is_whole_token = start.is_none();
-                    start.get_or_insert((offset, column));
-                    let (mut end, mut is_escaped) = (text.len(), false);
-                    for (offset, character) in characters.by_ref() {
-                        column += 1;
-                        if character == '"' && !is_escaped {
-                            end = offset + 1;
-                            break;
-                        }
-                        is_escaped = character == '\\' && !is_escaped;
-                    }
-                    if is_whole_token {
-                        push(&mut start, end);
-                    }
-                }
-                '#' if start.is_none() => {
-                    push(&mut start, offset);
-                    return Self { words: tokens, next: 0, end: (line, column) };
-                }
-                '{' | '}' => {
-                    push(&mut start, offset);
-                    push(&mut Some((offset, column)), offset + 1);
-                }
-                _ if character.is_whitespace() => push(&mut start, offset),
-                _ => {
-                    start.get_or_insert((offset, column));
-                }
-            }
-        }
-        push(&mut start, text.len());
-        Self { words: tokens, next: 0, end: (line, column + 1) }
+        let mut words = Vec::new();
+        let end = scan(text, punctuation, |bytes, _| {
+            words.push(Token { column: column_at(bytes.start), text: &text[bytes], line });
+        });
+        Self { words, next: 0, end: (line, column_at(end)) }
     }
 
     pub(crate) fn is_empty(&self) -> bool {
@@ -133,5 +123,29 @@ impl Token<'_> {
     /// Returns an error at this token's position.
     pub fn error(self, text: Text) -> SessionError {
         SessionError::new(text).at(self.line, self.column)
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::Tokens;
+
+    fn check(line: &str, expect: &[(&str, u32)], end: u32) {
+        let mut tokens = Tokens::new(line, 1);
+        let found: Vec<_> = tokens.rest().iter().map(|token| (token.text, token.column)).collect();
+        assert_eq!((found.as_slice(), tokens.end.1), (expect, end), "{line}");
+    }
+
+    #[test]
+    fn columns_count_characters_up_to_the_comment() {
+        check("{苹果 a#b}# c", &[("{", 1), ("苹果", 2), ("a#b", 5), ("}", 8)], 9);
+        check(" a ", &[("a", 2)], 4);
+    }
+
+    #[test]
+    fn a_quoted_text_is_one_token_or_the_value_of_a_setting() {
+        check(r#""a \" {#"b "c d"#, &[(r#""a \" {#""#, 1), ("b", 10), (r#""c d"#, 12)], 16);
+        check(r#"set a="b c"d"#, &[("set", 1), (r#"a="b c"d"#, 5)], 13);
+        check(r#"say a="b c""#, &[("say", 1), (r#"a="b"#, 5), (r#"c""#, 10)], 12);
     }
 }

@@ -2,14 +2,15 @@
 //!
 //! Keywords and node names may be in any case, characters full-width and quotes typographic, and values may contain
 //! spaces: `SET Loss ＝ 2 ％` is `set loss=2%`. The user's own texts and names are never changed. Opening a text does
-//! this by itself; a form calls the functions here. It is separate from the parser so that the page's first download,
-//! which reads only bundled scenarios, does not contain it.
+//! this by itself; a form calls the functions here. It has the parser's scanner and keywords, but is a pass of its
+//! own, because the parser's tokens borrow from a text, and comparisons store their statements in this spelling.
 
 mod settings;
 mod statement;
 mod suggestion;
 mod word;
 
+use super::keyword::Keyword;
 use super::parse::{BYTES_MAX, Tokens, parse};
 use crate::error::SessionError;
 use crate::registry;
@@ -56,10 +57,10 @@ pub fn with_suggestion(error: SessionError, protocol: &str) -> SessionError {
 }
 
 /// Returns the keyword that a scenario or a comparison starts with, or `None` for any other text.
-pub(crate) fn opening_keyword(text: &str) -> Option<&'static str> {
+pub(crate) fn opening_keyword(text: &str) -> Option<Keyword> {
     let keyword = |line: &str| {
         let first = word::first(line)?;
-        Some(statement::OPENING_KEYWORDS.into_iter().find(|keyword| first.is(keyword)))
+        Some(Keyword::OPENING.into_iter().find(|keyword| first.is(keyword.text())))
     };
     // As in `split_lines`, the other line breaks count only if the text makes no sense without them.
     text.lines().find_map(keyword).flatten().or_else(|| text.split(is_line_break).find_map(keyword).flatten())

@@ -2,9 +2,8 @@
 
 use super::settings::{self, Comma};
 use super::word::{EQUALS, Quotes, Word, continues_value, ends_with_number, merge, split, standard_values};
+use crate::scenario::keyword::{AT, Arguments, Keyword, NOT, UP, VIA, WITHIN};
 
-/// The keywords of the first statement.
-pub(super) const OPENING_KEYWORDS: [&str; 2] = ["protocol", "versus"];
 /// The conditions that take a name of the user's choice, with its position among their arguments. The arguments of the
 /// others are folded, because a protocol may take `leader N1` for a condition that does not hold.
 const NAMING_CONDITIONS: [(&str, Name); 9] = [
@@ -30,60 +29,6 @@ enum Name {
     From(usize),
 }
 
-/// What follows a keyword.
-#[derive(Clone, Copy, PartialEq, Eq)]
-pub(super) enum Arguments {
-    /// Processes, ids and values.
-    Values,
-    /// Two processes with an arrow between them, or a message.
-    Link,
-    Groups,
-    Settings(Comma),
-    /// Languages and quoted texts.
-    Texts,
-    /// A client and its operation.
-    Request,
-    Condition,
-}
-
-/// The statements of the language, without their older aliases.
-pub(super) const STATEMENTS: [(&[&str], Arguments); 9] = [
-    (&["protocol", "run", "cursor", "mutant", "adversary", "heal", "spread", "align"], Arguments::Values),
-    (
-        &[
-            "crash",
-            "restart",
-            "leave",
-            "join",
-            "pause",
-            "resume",
-            "timeout",
-            "rearm",
-            "skew",
-            "jump",
-            "slow",
-            "slow-disk",
-        ],
-        Arguments::Values,
-    ),
-    (
-        &["cut", "restore", "flap", "latency", "drop", "hold", "release", "deliver", "delay", "duplicate"],
-        Arguments::Link,
-    ),
-    (&["partition"], Arguments::Groups),
-    (&["set", "workload", "inject-faults", "client-timeouts"], Arguments::Settings(Comma::Optional)),
-    (&["versus"], Arguments::Settings(Comma::Separator)),
-    (&["say", "title"], Arguments::Texts),
-    (&["client"], Arguments::Request),
-    (&["await", "expect"], Arguments::Condition),
-];
-
-fn arguments_of(keyword: &str) -> Option<Arguments> {
-    let aliases = crate::scenario::print::ALIASES;
-    let keyword = aliases.iter().find(|(_, alias)| *alias == keyword).map_or(keyword, |(standard, _)| standard);
-    STATEMENTS.iter().find(|(keywords, _)| keywords.contains(&keyword)).map(|(_, arguments)| *arguments)
-}
-
 /// Returns the words of a line in the standard spelling, without its comment.
 pub(super) fn standard_words(line: &str) -> Vec<Word> {
     let words = split(line, Quotes::Any);
@@ -91,17 +36,19 @@ pub(super) fn standard_words(line: &str) -> Vec<Word> {
     let mut standard = standard_values(&words[..start]);
     let Some((keyword, rest)) = words[start..].split_first() else { return standard };
     let split_again = |quotes, from: usize| split(line, quotes).into_iter().skip(from).collect::<Vec<_>>();
+    let pairs = |from, comma| settings::standard_words(&split_again(Quotes::Settings, from), comma);
     if is_setting(keyword, rest) {
-        standard.push(keyword.replaced_by("set"));
-        standard.extend(settings::standard_words(&split_again(Quotes::Settings, start), Comma::Optional));
+        standard.push(keyword.replaced_by(Keyword::Set.text()));
+        standard.extend(pairs(start, Comma::Optional));
         return standard;
     }
     let keyword = keyword.folded();
-    let arguments = match arguments_of(&keyword.text) {
+    let arguments = match Keyword::find(&keyword.text).map(Keyword::arguments) {
         Some(Arguments::Values) => standard_values(rest),
         Some(Arguments::Link) => link(rest),
         Some(Arguments::Groups) => groups(rest),
-        Some(Arguments::Settings(comma)) => settings::standard_words(&split_again(Quotes::Settings, start + 1), comma),
+        Some(Arguments::Settings) => pairs(start + 1, Comma::Optional),
+        Some(Arguments::Systems) => pairs(start + 1, Comma::Separator),
         Some(Arguments::Texts) => match split_again(Quotes::Straight, start + 1) {
             // The key of a built-in text.
             key if key.len() == 1 => key,
@@ -121,7 +68,7 @@ pub(super) fn standard_words(line: &str) -> Vec<Word> {
 
 /// Returns the number of words in a leading `at 150 ms`.
 fn time_length(words: &[Word]) -> usize {
-    if !words.first().is_some_and(|first| first.is("at")) {
+    if !words.first().is_some_and(|first| first.is(AT)) {
         return 0;
     }
     let continues = |pair: &&[Word]| continues_value(&pair[0].folded().text, &pair[1].folded().text);
@@ -136,7 +83,11 @@ fn is_setting(first: &Word, rest: &[Word]) -> bool {
         None if rest.first().is_some_and(|next| next.text.starts_with(EQUALS)) => &first,
         None => return false,
     };
-    !["", "protocol", "versus", "title", "say", "set"].contains(&name)
+    let is_reserved = matches!(
+        Keyword::find(name),
+        Some(Keyword::Protocol | Keyword::Versus | Keyword::Title | Keyword::Say | Keyword::Set)
+    );
+    !name.is_empty() && !is_reserved
 }
 
 /// Rewrites `N1→N2 AppendEntries 40 ms`. The kind of message keeps its case.
@@ -156,7 +107,7 @@ fn link(words: &[Word]) -> Vec<Word> {
     parts.retain(|part| !part.text.is_empty());
     let mut standard = standard_values(&parts);
     let is_kind = |word: &&Word| {
-        word.text.chars().all(char::is_alphanumeric) && !word.is("up") && word.text.starts_with(char::is_alphabetic)
+        word.text.chars().all(char::is_alphanumeric) && !word.is(UP) && word.text.starts_with(char::is_alphabetic)
     };
     if let (Some(kind), Some(slot)) = (parts.get(3).filter(is_kind), standard.get_mut(3))
         && kind.is(&slot.text)
@@ -176,7 +127,7 @@ fn groups(words: &[Word]) -> Vec<Word> {
 
 /// Rewrites `C1 VIA N2 WRITE Key 1`.
 fn request(words: &[Word]) -> Vec<Word> {
-    let length = if words.get(1).is_some_and(|word| word.is("via")) { 3 } else { 1 };
+    let length = if words.get(1).is_some_and(|word| word.is(VIA)) { 3 } else { 1 };
     let (route, operation) = words.split_at(length.min(words.len()));
     route.iter().map(Word::folded).chain(protocol_words(operation)).collect()
 }
@@ -205,16 +156,16 @@ fn protocol_statement(words: &[Word]) -> Vec<Word> {
 
 /// Returns where a condition, or its negation, has a name of the user's choice.
 fn name_in(words: &[Word]) -> Option<Name> {
-    let keyword = words.iter().find(|word| !word.is("not"))?;
+    let keyword = words.iter().find(|word| !word.is(NOT))?;
     NAMING_CONDITIONS.iter().find(|(known, _)| keyword.is(known)).map(|(_, name)| *name)
 }
 
 /// Rewrites what follows `await` or `expect`.
 fn condition(keyword: &Word, words: &[Word]) -> Vec<Word> {
-    let deadline = words.iter().rposition(|word| keyword.text == "await" && word.is("within"));
+    let deadline = words.iter().rposition(|word| keyword.text == Keyword::Await.text() && word.is(WITHIN));
     let (subject, deadline) = words.split_at(deadline.unwrap_or(words.len()));
     let name = name_in(subject);
-    let first_argument = if subject.first().is_some_and(|first| first.is("not")) { 2 } else { 1 };
+    let first_argument = if subject.first().is_some_and(|first| first.is(NOT)) { 2 } else { 1 };
     let rewrite = |(index, word): (usize, &Word)| match name {
         Some(Name::AnyScript(position)) if index == first_argument + position => word.clone(),
         Some(Name::Key(position)) if index == first_argument + position => word.narrowed(),

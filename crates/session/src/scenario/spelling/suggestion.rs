@@ -1,8 +1,11 @@
 //! Adds the nearest valid word to an error about an unknown one.
 
-use super::statement::{OPENING_KEYWORDS, STATEMENTS};
 use crate::error::SessionError;
-use crate::scenario::notation::WEIGHT_NAMES;
+use crate::scenario::keyword::{
+    ALL, AT, Arguments, DOWN, HOLDS, IDLE, Keyword, LOSE_DISK, NOT, OFF, ON, OPERATIONS, REACHED, REQUEST, RESPONSE, TEAR_DISK,
+    UP, VIOLATED, WITHIN,
+};
+use crate::scenario::notation::{FAULT_INJECTION_OPTIONS, TIMEOUT_OPTIONS, WEIGHT_NAMES, WORKLOAD_OPTIONS};
 use crate::scenario::parameters;
 use consistory_protocols::{AnySpec, IDS};
 use consistory_scene::{Arg, Expectation, Text};
@@ -22,9 +25,12 @@ pub(crate) fn suggest(error: SessionError, line: &str, specs: &[&'static AnySpec
 /// Adds the missing last word to `expect stale-read`, where the property is taken for a condition.
 fn completed_expectation(problem: &Text, line: &str, specs: &[&'static AnySpec]) -> Option<String> {
     let words: Vec<&str> = line.split_whitespace().take_while(|word| !word.starts_with('#')).collect();
-    let ("problem.scenario.unexpected", [.., "expect", id]) = (problem.key, words.as_slice()) else { return None };
+    let ("problem.scenario.unexpected", [.., keyword, id]) = (problem.key, words.as_slice()) else { return None };
+    if Keyword::find(keyword) != Some(Keyword::Expect) {
+        return None;
+    }
     let property = specs.iter().flat_map(|spec| spec.properties).find(|property| property.id == *id)?;
-    Some(format!("{id} {}", if property.expectation == Expectation::Always { "holds" } else { "reached" }))
+    Some(format!("{id} {}", if property.expectation == Expectation::Always { HOLDS } else { REACHED }))
 }
 
 fn suggestion<'a>(problem: &'a Text, line: &str, specs: &[&'static AnySpec]) -> Option<&'a str> {
@@ -42,16 +48,16 @@ fn suggestion<'a>(problem: &'a Text, line: &str, specs: &[&'static AnySpec]) -> 
             nearest(argument("name")?, of_protocols("expected.setting"))
         }
         "problem.operation" => nearest(argument("operation")?.split(' ').next()?, of_protocols("expected.operation")),
-        "problem.scenario.surplus" => nearest(argument("found")?, ["lose-disk", "tear-disk", "all", "off"]),
+        "problem.scenario.surplus" => nearest(argument("found")?, [LOSE_DISK, TEAR_DISK, ALL, OFF]),
         "problem.scenario.missing" if argument("expected")? == "expected.within" => {
-            line.split_whitespace().find_map(|word| nearest(word, ["within"]))
+            line.split_whitespace().find_map(|word| nearest(word, [WITHIN]))
         }
         "problem.scenario.unexpected" => {
             let (found, expected) = (argument("found")?, argument("expected")?);
             // In `expect election-safety hold`, the property is taken for a condition.
             let is_property = of_protocols("expected.property").any(|property| property == found);
             match line.split_whitespace().skip_while(|word| *word != found).nth(1) {
-                Some(next) if is_property => nearest(next, ["holds", "violated", "reached"]),
+                Some(next) if is_property => nearest(next, [HOLDS, VIOLATED, REACHED]),
                 _ => nearest(found, language_words(expected).into_iter().chain(of_protocols(expected))),
             }
         }
@@ -63,17 +69,17 @@ fn suggestion<'a>(problem: &'a Text, line: &str, specs: &[&'static AnySpec]) -> 
 fn language_words(expected: &str) -> Vec<&'static str> {
     match expected {
         "expected.statement" => {
-            let keywords = STATEMENTS.iter().flat_map(|(keywords, _)| keywords.iter().copied());
-            keywords.chain(["at"]).filter(|keyword| !OPENING_KEYWORDS.contains(keyword)).collect()
+            let keywords = Keyword::ALL.iter().copied().filter(|keyword| !Keyword::OPENING.contains(keyword));
+            keywords.map(Keyword::text).chain([AT]).collect()
         }
-        "expected.protocol_line" | "contest.expected.versus" => OPENING_KEYWORDS.to_vec(),
-        "expected.condition" => vec!["idle", "operations", "not"],
-        "expected.kind" => vec!["request", "response"],
-        "expected.switch" => vec!["on", "off"],
-        "expected.flap" => vec!["up", "down"],
-        "expected.storm" => vec!["faults", "every", "lasting", "spare", "off"],
-        "expected.patience" => vec!["retry", "give_up"],
-        "expected.workload" => [&WEIGHT_NAMES[..], &["keys", "think", "every", "count", "ask", "off"]].concat(),
+        "expected.protocol_line" | "contest.expected.versus" => Keyword::OPENING.map(Keyword::text).to_vec(),
+        "expected.condition" => vec![IDLE, OPERATIONS, NOT],
+        "expected.kind" => vec![REQUEST, RESPONSE],
+        "expected.switch" => vec![ON, OFF],
+        "expected.flap" => vec![UP, DOWN],
+        "expected.storm" => [&FAULT_INJECTION_OPTIONS[..], &[OFF]].concat(),
+        "expected.patience" => TIMEOUT_OPTIONS.to_vec(),
+        "expected.workload" => [&WEIGHT_NAMES[..], &WORKLOAD_OPTIONS, &[OFF]].concat(),
         _ => Vec::new(),
     }
 }
@@ -95,8 +101,9 @@ fn protocol_words(spec: &'static AnySpec, expected: &str) -> Vec<&'static str> {
         "expected.condition" => {
             let lines = spec.scenarios.iter().flat_map(|text| text.lines());
             let condition = |line: &'static str| {
-                let mut words = line.split(' ').skip_while(|word| !["await", "expect"].contains(word)).skip(1);
-                words.find(|word| *word != "not").filter(|_| !line.starts_with('#'))
+                let takes_condition = |word| Keyword::find(word).map(Keyword::arguments) == Some(Arguments::Condition);
+                let mut words = line.split(' ').skip_while(|word| !takes_condition(*word)).skip(1);
+                words.find(|word| *word != NOT).filter(|_| !line.starts_with('#'))
             };
             lines.filter_map(condition).collect()
         }

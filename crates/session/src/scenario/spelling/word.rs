@@ -1,6 +1,8 @@
 //! Splits a typed line into words, and rewrites their characters while keeping track of their columns.
 
 use crate::scenario::any_case::narrow;
+use crate::scenario::keyword::{CHINESE, ENGLISH, WITHIN};
+use crate::scenario::scanner::{Punctuation, Quotation, scan, straight_end, unescaped};
 use std::cell::LazyCell;
 
 /// The equals sign, also as a Chinese input method writes it.
@@ -198,59 +200,50 @@ pub(super) fn first(line: &str) -> Option<Word> {
 /// Splits a line at white space and braces, and drops its comment. A quoted text is one word, in straight quotes.
 pub(super) fn split(line: &str, quotes: Quotes) -> Vec<Word> {
     let line: Word = line.chars().zip(1..).collect();
-    let (mut words, mut word) = (Vec::new(), Word::default());
-    let mut quotes_left = quotes;
-    let mut offset = 0;
-    while let Some(character) = line.text[offset..].chars().next() {
-        let is_start = word.text.is_empty();
-        if QUOTES.contains(&character) && (is_start || quotes == Quotes::Settings && word.text.ends_with(EQUALS)) {
-            let rest = &line.text[offset..];
-            let is_value = quotes == Quotes::Settings;
-            let straight = || straight_end(rest);
-            let typographic = || (quotes_left != Quotes::Straight).then(|| typographic_end(rest, is_value))?;
-            let end = if character == '"' { straight().or_else(typographic) } else { typographic() };
-            let is_text = character == '"'
-                || quotes == Quotes::Any
-                || end.is_some_and(|end| rest[..end].contains(char::is_whitespace));
-            if is_text {
-                let length = end.unwrap_or(rest.len());
-                let text = straightened(&line.slice(offset, offset + length), end.is_some());
-                words.extend([std::mem::take(&mut word), text]);
-                offset += length;
-                continue;
-            }
-            // Otherwise later quotation marks would search the same characters again, in quadratic time.
-            if end.is_none_or(|end| rest[..end].contains(EQUALS)) {
-                quotes_left = Quotes::Straight;
-            }
-        }
-        match character {
-            _ if is_start && COMMENT_SIGNS.contains(&character) => break,
-            '{' | '}' => words.extend([std::mem::take(&mut word), line.slice(offset, offset + 1)]),
-            _ if character.is_whitespace() => words.push(std::mem::take(&mut word)),
-            _ if is_start && is_invisible(character) => {}
-            _ => word.push(character, line.columns[offset]),
-        }
-        offset += character.len_utf8();
-    }
-    words.push(word);
-    words.retain(|word| !word.text.is_empty());
+    let mut words = Vec::new();
+    scan(&line.text, Typed { quotes, quotes_left: quotes }, |bytes, quotation| {
+        let word = line.slice(bytes.start, bytes.end);
+        words.push(match quotation {
+            Some(quotation) => straightened(&word, quotation != Quotation::Open),
+            None => word,
+        });
+    });
     words
 }
 
-/// Returns the unescaped characters after the opening quotation mark, each with the offset after it.
-fn unescaped(text: &str) -> impl Iterator<Item = (usize, char)> {
-    let mut is_escaped = false;
-    text.char_indices().skip(1).filter_map(move |(offset, character)| {
-        let was_escaped = is_escaped;
-        is_escaped = character == '\\' && !was_escaped;
-        (!was_escaped).then_some((offset + character.len_utf8(), character))
-    })
+/// The punctuation of typed text.
+struct Typed {
+    quotes: Quotes,
+    /// The quotation marks that can still be closed in the rest of the line.
+    quotes_left: Quotes,
 }
 
-/// Returns the length of the text in straight quotes at the start of `rest`.
-fn straight_end(rest: &str) -> Option<usize> {
-    unescaped(rest).find(|(_, character)| *character == '"').map(|(end, _)| end)
+impl Punctuation for Typed {
+    const COMMENT_SIGNS: &[char] = &COMMENT_SIGNS;
+    const JOINS_QUOTED_VALUE: bool = false;
+
+    fn is_ignored(character: char) -> bool {
+        is_invisible(character)
+    }
+
+    fn quotation(&mut self, token: &str, rest: &str) -> Option<Quotation> {
+        let is_value = self.quotes == Quotes::Settings;
+        if !(rest.starts_with(QUOTES) && (token.is_empty() || is_value && token.ends_with(EQUALS))) {
+            return None;
+        }
+        let is_straight = rest.starts_with('"');
+        let typographic = || (self.quotes_left != Quotes::Straight).then(|| typographic_end(rest, is_value))?;
+        let end = if is_straight { straight_end(rest).or_else(typographic) } else { typographic() };
+        if is_straight || self.quotes == Quotes::Any || end.is_some_and(|end| rest[..end].contains(char::is_whitespace))
+        {
+            return Some(end.map_or(Quotation::Open, Quotation::Closed));
+        }
+        // Otherwise later quotation marks would search the same characters again, in quadratic time.
+        if end.is_none_or(|end| rest[..end].contains(EQUALS)) {
+            self.quotes_left = Quotes::Straight;
+        }
+        None
+    }
 }
 
 /// Returns the length of the text in any quotes at the start of `rest`. The text may itself contain quotation marks, so
@@ -265,7 +258,7 @@ fn typographic_end(rest: &str, is_value: bool) -> Option<usize> {
         // A `#` starts a comment, unless the proper closing mark is still to come.
         let Some(next) = first(after) else { return *last_closing < Some(end) };
         let after_next = || after.trim_start_matches(is_blank)[next.text.len()..].trim_start();
-        next.is("within") || (next.is("en") || next.is("zh")) && after_next().starts_with(QUOTES)
+        next.is(WITHIN) || (next.is(ENGLISH) || next.is(CHINESE)) && after_next().starts_with(QUOTES)
     };
     let mut depth = 0_u32;
     for (end, character) in unescaped(rest).filter(|(_, character)| QUOTES.contains(character)) {

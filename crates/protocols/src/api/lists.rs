@@ -1,7 +1,8 @@
 //! Parameters whose value is a list that the user types, such as the identifiers or names of an exercise.
 //!
 //! A [`Setting`](consistory_kernel::Setting) holds only numbers, so a protocol declares these separately, in
-//! [`Spec::LISTS`](crate::Spec::LISTS). They are fixed during a run, and travel in links by name.
+//! [`Spec::LISTS`](crate::Spec::LISTS). They are fixed during a run, and travel in links by name. They are read like
+//! any other parameter, through its [`Description`](crate::api::parameter::Description).
 
 use crate::api::notation::is_control;
 use consistory_scene::{Arg, Text};

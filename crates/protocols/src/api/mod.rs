@@ -11,6 +11,7 @@ pub(crate) mod names;
 pub mod notation;
 pub(crate) mod operations;
 pub mod oracle;
+pub mod parameter;
 pub mod references;
 pub mod scenarios;
 pub mod scene_builder;

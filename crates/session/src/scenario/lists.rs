@@ -1,16 +1,11 @@
 //! Reads and sets the parameters whose value is a list: `ids=1,8,14`, or `steps="book flight,book hotel"`.
-//!
-//! This module handles the commas and quotes, and the protocol the entries.
 
 use super::parameters;
 use crate::error::SessionError;
 use consistory_protocols::api::lists::ListParameter;
-use consistory_protocols::api::notation::{quoted, unquoted};
+use consistory_protocols::api::notation::quoted;
 use consistory_protocols::{AnySetup, AnySpec};
 use consistory_scene::{Arg, Text};
-
-/// What separates entries: a comma, also as a Chinese input method writes it.
-const SEPARATORS: [char; 3] = [',', '，', '、'];
 
 /// A list parameter with its value.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -72,14 +67,10 @@ pub(super) fn find(spec: &AnySpec, name: &str) -> Option<&'static ListParameter>
 }
 
 /// Sets a list, and the parameter that it determines.
-pub(super) fn set(setup: &mut AnySetup, parameter: &'static ListParameter, value: &str) -> Result<(), SessionError> {
-    let text = if value.starts_with('"') { unquoted(value) } else { Some(value.to_owned()) };
-    let text = text.ok_or_else(|| parameters::bad_value(parameter.name, value, "expected.list"))?;
-    let text = text.trim().trim_end_matches(SEPARATORS);
-    let is_empty = text.is_empty() || text == parameter.when_empty;
-    let entries: Vec<&str> = text.split(SEPARATORS).map(str::trim).filter(|_| !is_empty).collect();
-    setup.spec.set_list(&mut setup.config, parameter.name, &entries).map_err(SessionError::new)?;
-    let list = info(setup, parameter);
+pub(super) fn set(setup: &mut AnySetup, list_name: &str, entries: &[String]) -> Result<(), SessionError> {
+    let entries: Vec<&str> = entries.iter().map(String::as_str).collect();
+    setup.spec.set_list(&mut setup.config, list_name, &entries).map_err(SessionError::new)?;
+    let Some(list) = find(setup.spec, list_name).map(|parameter| info(setup, parameter)) else { return Ok(()) };
     let Some((name, value)) = list.determined() else { return Ok(()) };
     parameters::set(setup, name, &value).map_err(|cause| {
         let problem = list.problem("problem.list.long", (name, value));

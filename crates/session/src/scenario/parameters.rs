@@ -2,11 +2,11 @@
 
 use crate::error::SessionError;
 use crate::scenario::{lists, rules};
-use consistory_kernel::{AnyWorld, Choice, Edit, Latency, MS, PPM, ParameterKind, Ppm, Setting, Time};
+use consistory_kernel::{AnyWorld, Choice, Edit, MS, PPM, ParameterKind, Ppm, Setting, Time};
 use consistory_protocols::api::notation::{
-    duration_text, latency_text, parse_duration, parse_latency, parse_latency_override, parse_range, parse_ratio,
-    percent_text, setting_text,
+    duration_text, latency_text, parse_latency, parse_ratio, percent_text, setting_text,
 };
+use consistory_protocols::api::parameter::{Description, Domain, Value, ValueError, limits_text};
 use consistory_protocols::{AnySetup, AnySpec};
 use consistory_scene::{Arg, Text};
 
@@ -90,26 +90,18 @@ pub const CLIENTS_MAX: u16 = 64;
 const COMMON: [&str; 9] =
     ["nodes", "clients", "seed", "latency", "loss", "duplicate", "reorder", "client_retry", "client_give_up"];
 
-/// The range of client timeouts, in microseconds.
-const CLIENT_TIMEOUT_RANGE: (Time, Time) = (MS, 600_000 * MS);
+/// The range of client timeouts.
+const CLIENT_TIMEOUT: ParameterKind = ParameterKind::Duration(MS, 600_000 * MS);
 
 /// Sets a parameter before the run starts.
 pub fn set(setup: &mut AnySetup, name: &str, value: &str) -> Result<(), SessionError> {
-    if let Some(list) = lists::find(setup.spec, name) {
-        return lists::set(setup, list, value);
-    }
     let bad = |expected| bad_value(name, value, expected);
     match name {
         _ if counts_nodes(setup.spec, name) => {
             let others = if name == "nodes" { 0 } else { setup.spec.staff };
-            let (min_value, max_value) = (setup.spec.staff + 1 - others, setup.spec.nodes_max - others);
-            setup.nodes = others
-                + count(value, min_value, max_value).ok_or_else(|| out_of_range(name, value, min_value, max_value))?;
+            setup.nodes = others + count(name, value, setup.spec.staff + 1 - others, setup.spec.nodes_max - others)?;
         }
-        "clients" => {
-            let max_value = clients_max(setup.spec);
-            setup.clients = count(value, 0, max_value).ok_or_else(|| out_of_range(name, value, 0, max_value))?;
-        }
+        "clients" => setup.clients = count(name, value, 0, clients_max(setup.spec))?,
         "seed" => setup.seed = value.parse().map_err(|_| bad("expected.seed"))?,
         "latency" => setup.network.latency = parse_latency(value).ok_or_else(|| bad("expected.latency"))?,
         "loss" => setup.network.loss = parse_ratio(value).ok_or_else(|| bad("expected.ratio"))?,
@@ -121,8 +113,13 @@ pub fn set(setup: &mut AnySetup, name: &str, value: &str) -> Result<(), SessionE
             setup.policy.give_up_after = parse_timeout(value).ok_or_else(|| bad("expected.duration"))?;
         }
         _ => {
-            let (number, setting) = parse_protocol_parameter(setup.spec, name, value)?;
-            setup.spec.parameters()[usize::from(number)].set(&mut setup.config, &setting);
+            let (index, parameter) = find(setup.spec, name)?;
+            match parse(parameter, value)? {
+                Value::Setting(setting) => {
+                    setup.spec.parameters()[usize::from(index)].set(&mut setup.config, &setting);
+                }
+                Value::List(entries) => lists::set(setup, name, &entries)?,
+            }
         }
     }
     Ok(())
@@ -130,10 +127,7 @@ pub fn set(setup: &mut AnySetup, name: &str, value: &str) -> Result<(), SessionE
 
 /// Returns whether a protocol's runs have a parameter of this name.
 pub(crate) fn has_parameter(spec: &'static AnySpec, name: &str) -> bool {
-    COMMON.contains(&name)
-        || counts_nodes(spec, name)
-        || lists::find(spec, name).is_some()
-        || spec.parameters().iter().any(|parameter| parameter.name == name)
+    COMMON.contains(&name) || counts_nodes(spec, name) || spec.descriptions().any(|parameter| parameter.name == name)
 }
 
 /// Applies overrides to the parameters and rules before the run starts, and checks that the parameters fit together.
@@ -158,11 +152,11 @@ pub fn live_edit(spec: &'static AnySpec, name: &str, value: &str) -> Result<Edit
         _ if counts_nodes(spec, name) || lists::find(spec, name).is_some() => Err(fixed_parameter(name)),
         "clients" | "seed" | "client_retry" | "client_give_up" => Err(fixed_parameter(name)),
         _ => {
-            let (number, setting) = parse_protocol_parameter(spec, name, value)?;
-            if !spec.parameters()[usize::from(number)].live {
-                return Err(fixed_parameter(name));
+            let (index, parameter) = find(spec, name)?;
+            match parse(parameter, value)? {
+                Value::Setting(setting) if parameter.is_live => Ok(Edit::Tune(index, setting)),
+                Value::Setting(_) | Value::List(_) => Err(fixed_parameter(name)),
             }
-            Ok(Edit::Tune(number, setting))
         }
     }
 }
@@ -184,56 +178,28 @@ fn fixed_parameter(name: &str) -> SessionError {
     SessionError::new(Text::key("problem.parameter.fixed").with("name", Arg::Plain(name.to_owned())))
 }
 
-/// Finds one of the protocol's own parameters by name, and returns its index and the parsed value.
-fn parse_protocol_parameter(spec: &'static AnySpec, name: &str, value: &str) -> Result<(u8, Setting), SessionError> {
-    let found = (0_u8..).zip(spec.parameters()).find(|(_, parameter)| parameter.name == name);
-    let Some((number, parameter)) = found else {
+/// Finds one of the protocol's own parameters by name, and returns it with its index.
+fn find(spec: &'static AnySpec, name: &str) -> Result<(u8, Description), SessionError> {
+    (0..=u8::MAX).zip(spec.descriptions()).find(|(_, parameter)| parameter.name == name).ok_or_else(|| {
         let text = Text::key("problem.parameter.unknown").with("name", Arg::Plain(name.to_owned()));
-        return Err(SessionError::new(text.with("known", Arg::Plain(known_names(spec)))));
-    };
-    let (setting, expected) = match parameter.kind {
-        ParameterKind::Number(..) => (value.parse().ok().map(Setting::Number), "expected.number"),
-        ParameterKind::Duration(..) => (parse_duration(value).map(Setting::Duration), "expected.duration"),
-        ParameterKind::Range(..) => (parse_range(value).map(|(low, high)| Setting::Range(low, high)), "expected.range"),
-        ParameterKind::Ratio(..) => (parse_ratio(value).map(Setting::Ratio), "expected.ratio"),
-        ParameterKind::Choice(choices) => (parse_choice(choices, value).map(Setting::Number), "expected.choice"),
-        ParameterKind::Latency => (parse_latency_override(value).map(Setting::Latency), "expected.latency"),
-    };
-    let setting = setting.ok_or_else(|| match parameter.kind {
-        ParameterKind::Choice(_) => out_of_limits(name, value, parameter.kind),
-        ParameterKind::Number(..)
-        | ParameterKind::Duration(..)
-        | ParameterKind::Range(..)
-        | ParameterKind::Ratio(_)
-        | ParameterKind::Latency => bad_value(name, value, expected),
-    })?;
-    if !parameter.kind.accepts(&setting) {
-        return Err(out_of_limits(name, value, parameter.kind));
-    }
-    Ok((number, setting))
+        SessionError::new(text.with("known", Arg::Plain(known_names(spec))))
+    })
+}
+
+fn parse(parameter: Description, value: &str) -> Result<Value, SessionError> {
+    parameter.domain.parse(value).map_err(|error| match error {
+        ValueError::Malformed { expected } => bad_value(parameter.name, value, expected),
+        ValueError::OutOfRange { limits } => out_of_range(parameter.name, value, limits),
+    })
 }
 
 fn known_names(spec: &'static AnySpec) -> String {
-    let protocol_parameters = spec.parameters().into_iter().map(|parameter| parameter.name);
     COMMON
         .into_iter()
         .chain((spec.staff > 0).then_some("servers"))
-        .chain(protocol_parameters)
-        .chain(spec.lists().iter().map(|list| list.name))
+        .chain(spec.descriptions().map(|parameter| parameter.name))
         .collect::<Vec<_>>()
         .join(", ")
-}
-
-fn limits_text(kind: ParameterKind) -> String {
-    match kind {
-        ParameterKind::Number(low, high) => format!("{low} – {high}"),
-        ParameterKind::Duration(low, high) | ParameterKind::Range(low, high) => {
-            format!("{} – {}", duration_text(low), duration_text(high))
-        }
-        ParameterKind::Ratio(high) => format!("0% – {}", percent_text(high)),
-        ParameterKind::Choice(choices) => choices.iter().map(|choice| choice.name).collect::<Vec<_>>().join(", "),
-        ParameterKind::Latency => duration_text(Latency::MAX),
-    }
 }
 
 /// Returns the names and values of the parameters that differ from the protocol's defaults, and always the seed.
@@ -286,7 +252,6 @@ pub fn describe(setup: &AnySetup, world: &AnyWorld) -> Vec<ParameterInfo> {
     let fixed = |name, label, kind| info(name, label, kind, None);
     let live = |name, label, now, kind| info(name, label, kind, Some(now));
     let network = world.network();
-    let (min_value, max_value) = CLIENT_TIMEOUT_RANGE;
     let mut infos = vec![
         live("latency", "parameter.latency", latency_text(&network.latency), ParameterType::Latency),
         live("loss", "parameter.loss", percent_text(network.loss), ParameterType::Ratio { max: PPM }),
@@ -300,7 +265,7 @@ pub fn describe(setup: &AnySetup, world: &AnyWorld) -> Vec<ParameterInfo> {
     let nodes = ParameterType::Number { min: 1, max: u32::from(setup.spec.nodes_max - setup.spec.staff) };
     let (size, size_label) = size_name(setup.spec);
     let clients = ParameterType::Number { min: 0, max: u32::from(clients_max(setup.spec)) };
-    let timeout_type = ParameterType::Duration { min: min_value, max: max_value };
+    let timeout_type = parameter_type(CLIENT_TIMEOUT);
     infos.extend([
         fixed(size, size_label, nodes),
         fixed("clients", "parameter.clients", clients),
@@ -336,33 +301,25 @@ pub fn value_text(kind: ParameterKind, setting: &Setting) -> String {
     }
 }
 
-/// Returns the index of a choice given by name, or by number as in older links.
-fn parse_choice(choices: &[Choice], value: &str) -> Option<u32> {
-    let named = (0..).zip(choices).find(|(_, choice)| choice.name == value).map(|(index, _)| index);
-    named.or_else(|| value.parse().ok().filter(|index| (*index as usize) < choices.len()))
-}
-
-fn out_of_limits(name: &str, value: &str, kind: ParameterKind) -> SessionError {
-    let text = Text::key("problem.parameter.range").with("name", Arg::Plain(name.to_owned()));
-    let text = text.with("value", Arg::Plain(value.to_owned()));
-    SessionError::new(text.with("limits", Arg::Plain(limits_text(kind))))
-}
-
-fn count(value: &str, low: u16, high: u16) -> Option<u16> {
-    value.parse().ok().filter(|number| (low..=high).contains(number))
+/// Parses a number of processes. The error gives the limits, even for a value that is not a number.
+fn count(name: &str, value: &str, min: u16, max: u16) -> Result<u16, SessionError> {
+    let kind = ParameterKind::Number(min.into(), max.into());
+    let count = Domain::Setting(kind).parse(value).ok().and_then(|count| u16::try_from(count.number()?).ok());
+    count.ok_or_else(|| out_of_range(name, value, limits_text(kind)))
 }
 
 fn parse_timeout(value: &str) -> Option<Time> {
-    parse_duration(value).filter(|time| (CLIENT_TIMEOUT_RANGE.0..=CLIENT_TIMEOUT_RANGE.1).contains(time))
+    let Ok(Value::Setting(Setting::Duration(time))) = Domain::Setting(CLIENT_TIMEOUT).parse(value) else { return None };
+    Some(time)
 }
 
-fn out_of_range(name: &str, value: &str, low: u16, high: u16) -> SessionError {
+fn out_of_range(name: &str, value: &str, limits: String) -> SessionError {
     let text = Text::key("problem.parameter.range").with("name", Arg::Plain(name.to_owned()));
     let text = text.with("value", Arg::Plain(value.to_owned()));
-    SessionError::new(text.with("limits", Arg::Plain(format!("{low} – {high}"))))
+    SessionError::new(text.with("limits", Arg::Plain(limits)))
 }
 
-pub(super) fn bad_value(name: &str, value: &str, expected: &'static str) -> SessionError {
+fn bad_value(name: &str, value: &str, expected: &'static str) -> SessionError {
     let text = Text::key("problem.parameter.value").with("name", Arg::Plain(name.to_owned()));
     let text = text.with("value", Arg::Plain(value.to_owned()));
     SessionError::new(text.with("expected", Arg::Word(expected)))

@@ -1,6 +1,8 @@
 //! Model registry entries and their named parameters.
 
 use super::super::{Exploration, Progress};
+use consistory_kernel::ParameterKind;
+use consistory_protocols::api::parameter::{Description, Domain};
 use core::fmt;
 
 /// Explores a model with the given settings. The other arguments are those of [`explore`](super::super::explore()).
@@ -61,6 +63,16 @@ pub enum SettingError {
     Choice(&'static [&'static str]),
 }
 
+impl From<Parameter> for Description {
+    fn from(parameter: Parameter) -> Self {
+        let domain = match parameter.values {
+            Values::Number { min, max, .. } => Domain::Setting(ParameterKind::Number(min, max)),
+            Values::Choice(words) => Domain::Words(words),
+        };
+        Self::fixed(parameter.name, domain)
+    }
+}
+
 impl ModelInfo {
     /// Returns the default settings.
     pub fn defaults(&self) -> Settings {
@@ -88,16 +100,12 @@ impl Settings {
         let found = self.parameters.iter().position(|parameter| parameter.name == name);
         let index = found
             .ok_or_else(|| SettingError::Unknown(self.parameters.iter().map(|parameter| parameter.name).collect()))?;
-        self.values[index] = match self.parameters[index].values {
-            Values::Number { min, max, .. } => {
-                let number = value.parse::<u32>().ok().filter(|number| (min..=max).contains(number));
-                number.ok_or(SettingError::Number(min, max))?
-            }
-            Values::Choice(words) => {
-                let number = (0_u32..).zip(words).find(|(_, word)| **word == value);
-                number.ok_or(SettingError::Choice(words))?.0
-            }
-        };
+        let parameter = self.parameters[index];
+        let number = Description::from(parameter).domain.parse(value).ok().and_then(|value| value.number());
+        self.values[index] = number.ok_or(match parameter.values {
+            Values::Number { min, max, .. } => SettingError::Number(min, max),
+            Values::Choice(words) => SettingError::Choice(words),
+        })?;
         Ok(())
     }
 

@@ -48,8 +48,9 @@ pub fn check_setting(protocol: &str, name: &str, value: &str) -> Result<(), Sess
 pub fn shared_settings(script: &str) -> Vec<(String, String)> {
     // Parse only the leading `set` lines, so that an error further down does not matter.
     let lines = script.lines().map(standard_statement);
-    let head: Vec<_> =
-        lines.take_while(|line| Tokens::new(line, 1).peek().is_none_or(|first| first.text == Keyword::Set.text())).collect();
+    let head: Vec<_> = lines
+        .take_while(|line| Tokens::new(line, 1).peek().is_none_or(|first| first.text == Keyword::Set.text()))
+        .collect();
     let placeholder = "versus raft, raft\n".to_owned() + &head.join("\n");
     Comparison::parse(&placeholder).map(|comparison| comparison.settings).unwrap_or_default()
 }

@@ -4,8 +4,8 @@ use super::parse::{parse_draft, standard_text};
 use super::{merge, navigation, start, statement};
 use crate::analysis::availability::PartitionAvailability;
 use crate::api::{
-    Command, Comparison, ComparisonRun, Direction, EditCommand, Entry, Origin, ResponseOrigin, Session,
-    Topics, Violation, Walkthrough, WalkthroughLine,
+    Command, Comparison, ComparisonRun, Direction, EditCommand, Entry, Origin, ResponseOrigin, Session, Topics,
+    Violation, Walkthrough, WalkthroughLine,
 };
 use crate::error::SessionError;
 use crate::link::codec;
@@ -25,8 +25,8 @@ use consistory_checks::Object;
 use consistory_kernel::{Counters, Digest, ProcessId, StepId, Time};
 use consistory_protocols::api::notation::duration_text;
 use consistory_scene::{
-    Arg, Board, Card, Check, ColourScheme, Curve, Explanation, FeaturedPath, FeedLine, Inspection, LargeCluster, Matrix, Metric,
-    Scene, Subject, Text, TimelineView,
+    Arg, Board, Card, Check, ColourScheme, Curve, Explanation, FeaturedPath, FeedLine, Inspection, LargeCluster,
+    Matrix, Metric, Scene, Subject, Text, TimelineView,
 };
 use std::any::Any;
 use std::cell::Ref;

@@ -2,8 +2,8 @@
 
 use crate::error::SessionError;
 use crate::scenario::keyword::{
-    ALL, AT, Arguments, DOWN, HOLDS, IDLE, Keyword, LOSE_DISK, NOT, OFF, ON, OPERATIONS, REACHED, REQUEST, RESPONSE, TEAR_DISK,
-    UP, VIOLATED, WITHIN,
+    ALL, AT, Arguments, DOWN, HOLDS, IDLE, Keyword, LOSE_DISK, NOT, OFF, ON, OPERATIONS, REACHED, REQUEST, RESPONSE,
+    TEAR_DISK, UP, VIOLATED, WITHIN,
 };
 use crate::scenario::notation::{FAULT_INJECTION_OPTIONS, TIMEOUT_OPTIONS, WEIGHT_NAMES, WORKLOAD_OPTIONS};
 use crate::scenario::parameters;

@@ -29,7 +29,11 @@ const PREFIXES: [&str; 12] = [
 ];
 
 /// The crates whose sources use these keys.
-const CRATES: [&str; 4] = ["kernel", "scene", "protocols", "session"];
+const CRATES: [&str; 11] =
+    ["kernel", "scene", "protocols", "resources", "views", "scenario", "links", "analysis", "runs", "export", "guide"];
+
+/// The crates that hold the texts of a session.
+const SESSION_CRATES: [&str; 2] = ["resources", "guide"];
 
 /// The key suffixes that every scenario defines.
 const SCENARIO_SUFFIXES: [&str; 3] = ["title", "summary", "hint"];
@@ -258,7 +262,7 @@ fn all_languages_have_the_same_placeholders() {
 
 #[test]
 fn no_key_is_defined_twice() {
-    let files: Named<_> = ["protocols", "session"].into_iter().flat_map(word_files).collect();
+    let files: Named<_> = once("protocols").chain(SESSION_CRATES).flat_map(word_files).collect();
     assert_eq!(repeated(&files), [""; 0]);
 }
 
@@ -270,7 +274,7 @@ fn every_key_is_used() {
 #[test]
 fn every_key_that_is_used_is_defined() {
     // The session defines the keys that its own sources use.
-    let session_words = word_files("session").into_iter().flat_map(|(_, words)| words);
+    let session_words = SESSION_CRATES.into_iter().flat_map(word_files).flat_map(|(_, words)| words);
     let words = all_words().into_iter().chain(session_words).collect();
     assert_eq!(undefined(&words, &literals(&sources()), &indirect_keys()), [""; 0]);
 }

@@ -26,58 +26,52 @@
 //! ```
 //!
 //! The page, the command line and the tests use a run only through [`Session`]. [`open()`] creates one from a URL
-//! fragment, and [`open_scenario`] from a text in the [`scenario`] language. Only this crate knows the link format.
+//! fragment, and [`open_scenario`] from a text in the [`scenario`] language.
 //!
 //! A session returns the data in [`views`]. [`analysis`] checks and explains that data, and [`export`] writes it in
 //! other formats. A [`comparison`] runs several protocols on one script, and the [`guide`] uses comparisons to
 //! recommend one.
+//!
+//! Each of these jobs has a crate of its own, and this one re-exports what programs may rely on. Items that are hidden
+//! from the documentation are either former names, or public only so that those crates can call each other.
 
 #![forbid(unsafe_code)]
 
 pub mod analysis;
-mod api;
-pub mod comparison;
 #[doc(hidden)]
 mod compat;
-mod error;
-pub mod export;
-mod gallery;
-pub mod guide;
-mod link;
-mod live;
-mod open;
-mod queries;
-mod registry;
-pub mod scenario;
-pub mod typing;
 mod utf16;
-pub mod views;
-pub mod words;
-mod wrapped;
 
-pub use api::{
-    Command, Direction, Disk, EditCommand, Opened, ResponseOrigin, Session, Topics, Violation, Walkthrough,
-    WalkthroughLine,
-};
 #[doc(hidden)]
 pub use compat::*;
-pub use error::{MissingCode, SessionError};
-pub use gallery::{GalleryItem, family_of, find, gallery, summary_of};
-pub use link::address::{extract_fragment, is_script};
-pub use link::check::check_link;
-pub use link::codec::{Codec, codec, link_from_bytes, link_from_versioned_bytes};
-pub use link::payload::ViewState;
-pub use live::{LiveRun, TracedStep};
-pub use open::{
-    Source, check_operation, needs_full_open, open, open_gallery, open_run, open_run_within, open_saved, open_scenario,
-    open_text, open_with, statement_examples,
-};
-pub use registry::{loaded_spec, loaded_template, messages, register_answers, register_spec, register_words};
-pub use scenario::lists::ListInfo;
-pub use scenario::parameters::{Overrides, ParameterInfo, ParameterType};
-pub use scenario::rules::Rule;
 pub use utf16::decode_utf16;
-pub use views::spacetime::Selection;
+
+#[doc(inline)]
+pub use {
+    consistory_export as export, consistory_guide as guide, consistory_resources::words, consistory_runs::comparison,
+    consistory_runs::typing, consistory_scenario as scenario, consistory_views as views,
+};
+
+#[doc(inline)]
+pub use {
+    consistory_links::address::{extract_fragment, is_script},
+    consistory_links::codec::{Codec, codec, link_from_bytes, link_from_versioned_bytes},
+    consistory_links::payload::ViewState,
+    consistory_resources::gallery::{GalleryItem, family_of, find, gallery, summary_of},
+    consistory_resources::registry::{
+        loaded_spec, loaded_template, messages, register_answers, register_spec, register_words,
+    },
+    consistory_resources::{MissingCode, SessionError},
+    consistory_runs::{
+        Command, Direction, Disk, EditCommand, LiveRun, Opened, ResponseOrigin, Session, Source, Topics, TracedStep,
+        Violation, Walkthrough, WalkthroughLine, check_link, check_operation, needs_full_open, open, open_gallery,
+        open_run, open_run_within, open_saved, open_scenario, open_text, open_with, statement_examples,
+    },
+    consistory_scenario::lists::ListInfo,
+    consistory_scenario::parameters::{Overrides, ParameterInfo, ParameterType},
+    consistory_scenario::rules::Rule,
+    consistory_views::spacetime::Selection,
+};
 
 pub use consistory_kernel::RuleState;
 

@@ -2,16 +2,28 @@
 
 use super::Violation;
 use crate::workspace::Package;
+use std::ops::Range;
 
 /// The layers from the bottom up. A package may depend on those before it.
-const ORDER: [&str; 6] = [
+const ORDER: [&str; 14] = [
     "consistory-kernel",
     "consistory-scene",
     "consistory-protocols",
+    "consistory-resources",
+    "consistory-views",
+    "consistory-scenario",
+    "consistory-links",
+    "consistory-analysis",
+    "consistory-runs",
+    "consistory-export",
+    "consistory-guide",
     "consistory-session",
     "consistory-lab",
     "consistory-cli",
 ];
+/// The crates that `consistory-session` re-exports. Other packages use them only through it.
+const SESSION_PARTS: Range<usize> = 3..11;
+const SESSION: &str = ORDER[SESSION_PARTS.end];
 /// Depends on no workspace package, and the kernel does not depend on it.
 const CHECKS: &str = "consistory-checks";
 /// Depends only on the checks crate. Packages that display or check a recorded history may depend on it.
@@ -37,6 +49,10 @@ pub(super) fn check(packages: &[Package]) -> Vec<Violation> {
 
 fn is_forbidden(from: &str, to: &str) -> bool {
     let rank = |name: &str| ORDER.iter().position(|ordered| *ordered == name);
+    let is_session_part = |name: &str| ORDER[SESSION_PARTS].contains(&name);
+    if is_session_part(to) && !is_session_part(from) {
+        return from != SESSION;
+    }
     match (rank(from), rank(to)) {
         (Some(below), Some(above)) => above >= below,
         (Some(_), None) => {
@@ -64,7 +80,9 @@ mod tests {
         check_dependency("consistory-protocols", "consistory-checks", true);
         check_dependency("consistory-web", "consistory-session", true);
         check_dependency("consistory-histories", "consistory-checks", true);
-        check_dependency("consistory-session", "consistory-histories", true);
+        check_dependency("consistory-analysis", "consistory-histories", true);
+        check_dependency("consistory-links", "consistory-scenario", true);
+        check_dependency("consistory-session", "consistory-resources", true);
         check_dependency("consistory-browser-tests", "consistory-site", true);
     }
 
@@ -72,6 +90,10 @@ mod tests {
     fn reports_forbidden_dependencies() {
         check_dependency("consistory-kernel", "consistory-scene", false);
         check_dependency("consistory-session", "consistory-lab", false);
+        check_dependency("consistory-scenario", "consistory-runs", false);
+        check_dependency("consistory-guide", "consistory-session", false);
+        check_dependency("consistory-lab", "consistory-guide", false);
+        check_dependency("consistory-web", "consistory-resources", false);
         check_dependency("consistory-kernel", "consistory-checks", false);
         check_dependency("consistory-checks", "consistory-kernel", false);
         check_dependency("consistory-web", "consistory-protocols", false);

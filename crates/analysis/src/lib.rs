@@ -1,0 +1,15 @@
+//! Analyses of a client history: consistency verdicts, anomalies and availability, also for imported histories.
+//!
+//! Programs use this crate as `consistory_session::analysis`.
+
+#![forbid(unsafe_code)]
+
+pub mod anomalies;
+pub mod availability;
+pub mod cap;
+#[doc(hidden)]
+mod compat;
+pub mod imported;
+pub mod models;
+pub mod statistics;
+pub mod verdicts;

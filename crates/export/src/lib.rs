@@ -1,0 +1,18 @@
+//! Exports of a run: SVG pictures, JSON Lines traces, `ShiViz` logs and Mermaid diagrams.
+//!
+//! Programs use this crate as `consistory_session::export`.
+
+#![forbid(unsafe_code)]
+
+#[doc(hidden)]
+mod compat;
+mod limits;
+pub mod svg;
+mod text;
+mod wording;
+
+#[doc(inline)]
+pub use consistory_runs::trace;
+pub use limits::Format;
+pub use text::{mermaid, shiviz};
+pub use wording::Wording;

@@ -1,0 +1,10 @@
+//! Share links and saved runs: their URL forms, their versioned payloads, and the encoding between the two.
+//!
+//! Programs use this crate through `consistory-session`.
+
+#![forbid(unsafe_code)]
+
+pub mod address;
+pub mod codec;
+pub mod payload;
+pub mod saved;

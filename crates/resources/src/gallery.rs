@@ -1,0 +1,92 @@
+//! The gallery: the scenarios of every protocol.
+
+use crate::registry;
+use consistory_protocols::api::scenarios;
+use consistory_protocols::api::scenarios::ScenarioFile;
+use consistory_protocols::{AnySpec, GROUPS, IDS, TITLES};
+use consistory_scene::Text;
+use std::sync::OnceLock;
+
+/// One scenario of the gallery.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct GalleryItem {
+    /// For example `raft/split-vote`.
+    pub id: &'static str,
+    /// The protocol's id.
+    pub protocol: &'static str,
+    /// The protocol's name.
+    pub protocol_title: Text,
+    /// The scenario's title.
+    pub title: Text,
+    /// A one-sentence summary.
+    pub summary: Text,
+    /// A suggestion of what to try.
+    pub hint: Text,
+    /// The file's name.
+    name: &'static str,
+}
+
+impl GalleryItem {
+    /// Returns the name of the scenario's file.
+    #[doc(hidden)]
+    pub fn name(&self) -> &'static str {
+        self.name
+    }
+
+    /// Returns the scenario's text without its transcript, or an empty string if the protocol is not loaded.
+    pub fn text(&self) -> &'static str {
+        registry::runnable_spec(self.protocol).ok().and_then(|spec| spec.scenario(self.name)).unwrap_or_default()
+    }
+}
+
+/// Returns every scenario of every protocol, in teaching order.
+pub fn gallery() -> &'static [GalleryItem] {
+    static GALLERY: OnceLock<Vec<GalleryItem>> = OnceLock::new();
+    GALLERY.get_or_init(|| {
+        IDS.iter()
+            .zip(TITLES)
+            .flat_map(|(id, (title, _))| scenarios::for_protocol(id).map(|file| item(*file, title)))
+            .collect()
+    })
+}
+
+/// Finds a scenario by id. A protocol's id selects its first scenario.
+pub fn find(id: &str) -> Option<&'static GalleryItem> {
+    gallery().iter().find(|item| item.id == id || item.protocol == id)
+}
+
+/// Returns a one-sentence summary of a protocol.
+pub fn summary_of(protocol: &str) -> Option<Text> {
+    IDS.iter().zip(TITLES).find(|(id, _)| **id == protocol).map(|(_, (_, summary))| Text::key(summary))
+}
+
+/// Returns the translation key of a family's name if `protocol` is the first of that family in teaching order.
+pub fn family_of(protocol: &str) -> Option<&'static str> {
+    GROUPS.iter().find(|(_, protocols)| protocols.first() == Some(&protocol)).map(|(title, _)| *title)
+}
+
+fn item(file: ScenarioFile, protocol_title: &'static str) -> GalleryItem {
+    let ScenarioFile { protocol, name } = file;
+    GalleryItem {
+        id: leak(format!("{protocol}/{name}")),
+        protocol,
+        protocol_title: Text::key(protocol_title),
+        title: Text::key(leak(format!("{protocol}.{name}.title"))),
+        summary: Text::key(leak(format!("{protocol}.{name}.summary"))),
+        hint: Text::key(leak(format!("{protocol}.{name}.hint"))),
+        name,
+    }
+}
+
+/// Leaks a string. The gallery is built once and lives as long as the program.
+fn leak(text: String) -> &'static str {
+    Box::leak(text.into_boxed_str())
+}
+
+/// Returns `key` as a static string if one of the protocol's scenarios uses it, so that untrusted text cannot select
+/// any other translation.
+pub fn narration(spec: &AnySpec, key: &str) -> Option<&'static str> {
+    let lines = spec.scenarios.iter().flat_map(|text| text.lines());
+    let keys = lines.filter_map(|line| line.split_once("say ").map(|(_, key)| key.trim()));
+    keys.into_iter().find(|candidate| *candidate == key)
+}

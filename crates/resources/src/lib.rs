@@ -1,0 +1,17 @@
+//! What every part of a session looks up: the loaded protocols, their scenarios, and the translations.
+//!
+//! [`SessionError`] is here because it displays as a translated message and lists the protocol code that is missing. For
+//! the same reason this crate holds the texts of the crates above it.
+//!
+//! Programs use this crate through `consistory-session`.
+
+#![forbid(unsafe_code)]
+
+#[doc(hidden)]
+mod compat;
+mod error;
+pub mod gallery;
+pub mod registry;
+pub mod words;
+
+pub use error::{MissingCode, SessionError};

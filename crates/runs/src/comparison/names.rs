@@ -1,0 +1,72 @@
+//! Display names for the systems in a comparison.
+
+use super::text::assignments;
+use consistory_protocols::AnySpec;
+use consistory_scenario::parameters::{ParameterInfo, ParameterType};
+use consistory_scene::{Arg, Text};
+
+/// Configurations that have an established name: the protocol, its settings and the translation key.
+const NAMED: &[(&str, &str, &str)] = &[
+    ("primary-backup", "acks=0", "system.async"),
+    ("primary-backup", "acks=1", "system.semi_sync"),
+    ("primary-backup", "acks=4", "system.four_acks"),
+    ("primary-backup", "acks=2 failover=manual", "system.two_acks"),
+    ("primary-backup", "acks=0 reads=anywhere failover=manual", "system.backup_reads"),
+    ("quorum-store", "hinted_handoff=off", "system.strict_quorum"),
+    ("quorum-store", "read_quorum=1 write_quorum=1", "system.one_one"),
+    ("quorum-store", "read_quorum=1 write_quorum=3 hinted_handoff=off", "system.one_three"),
+    ("saga", "style=saga", "system.saga"),
+    ("saga", "style=tcc", "system.tcc"),
+    ("data-sync", "method=full compression=on", "system.compressed"),
+    ("load-balancing", "budget=0%", "system.no_budget"),
+    ("load-balancing", "budget=10%", "system.retry_budget"),
+    ("load-balancing", "breaker=5", "system.circuit_breaker"),
+    ("load-balancing", "queue=3", "system.load_shedding"),
+    ("load-balancing", "hedge=0ms", "system.no_hedging"),
+    ("load-balancing", "hedge=60ms", "system.hedging"),
+    ("swim", "suspicion=1", "system.swim"),
+    ("swim", "suspicion=1 lifeguard=on", "system.lifeguard"),
+];
+
+/// Returns a participant's name: an established one, or else its protocol followed by its settings in words. The
+/// protocol is omitted if all participants share it.
+pub(super) fn participant_name(
+    spec: &AnySpec,
+    parameters: &[ParameterInfo],
+    settings: &[(String, String)],
+    all_same_protocol: bool,
+) -> Text {
+    let text = assignments(settings);
+    if let Some((.., key)) = NAMED.iter().find(|(protocol, named, _)| *protocol == spec.id && *named == text) {
+        return Text::key(key);
+    }
+    let title = (!all_same_protocol).then(|| Text::key(spec.title));
+    let parts = title.into_iter().chain(settings.iter().map(|(name, value)| setting(parameters, name, value)));
+    let join = |first, second| Text::key("system.list").with("first", nested(first)).with("second", nested(second));
+    parts.reduce(join).unwrap_or_else(|| Text::key(spec.title))
+}
+
+/// Describes one setting with the labels of the Parameters panel.
+fn setting(parameters: &[ParameterInfo], name: &str, value: &str) -> Text {
+    let parameter = parameters.iter().find(|parameter| parameter.name == name);
+    let choices = match parameter.map(|parameter| &parameter.kind) {
+        Some(ParameterType::Choice { choices }) => *choices,
+        _ => &[],
+    };
+    let value = match choices.iter().find(|choice| choice.name == value) {
+        // Only the label of a two-way switch, such as "on", needs the parameter's name.
+        Some(choice) if choices.len() > 2 => return Text::key(choice.label),
+        Some(choice) => Arg::Word(choice.label),
+        None => Arg::Plain(value.to_owned()),
+    };
+    let label = match parameter {
+        Some(parameter) => parameter.label.clone(),
+        None if name == "mutant" => Text::key("system.mutant"),
+        None => Text::plain(name),
+    };
+    Text::key("system.setting").with("name", nested(label)).with("value", value)
+}
+
+fn nested(text: Text) -> Arg {
+    Arg::Text(Box::new(text))
+}

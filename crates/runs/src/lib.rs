@@ -1,0 +1,32 @@
+//! Live runs and comparisons behind [`Session`], and the functions that open them.
+//!
+//! Comparisons are in this crate because [`Session::as_contest`] returns one, and a comparison is itself a session made
+//! of runs.
+//!
+//! Programs use this crate through `consistory-session`.
+
+#![forbid(unsafe_code)]
+
+pub mod analysis;
+mod api;
+pub mod comparison;
+#[doc(hidden)]
+mod compat;
+mod link_check;
+mod live;
+mod open;
+mod queries;
+pub mod trace;
+pub mod typing;
+mod wrapped;
+
+pub use api::{
+    Command, Direction, Disk, EditCommand, Opened, ResponseOrigin, Session, Topics, Violation, Walkthrough,
+    WalkthroughLine,
+};
+pub use link_check::check_link;
+pub use live::{LiveRun, TracedStep};
+pub use open::{
+    Source, check_operation, needs_full_open, open, open_gallery, open_run, open_run_within, open_saved, open_scenario,
+    open_text, open_with, statement_examples,
+};

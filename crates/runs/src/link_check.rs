@@ -1,0 +1,34 @@
+//! Checks that a link which a session has made can be opened.
+
+use crate::api::Comparison;
+use consistory_links::address::check_length;
+use consistory_links::codec::{codec, decode_comparison};
+use consistory_links::payload::{self, RunV2};
+use consistory_resources::SessionError;
+use consistory_resources::registry;
+use consistory_scenario::TIME_MAX;
+use consistory_scene::Text;
+
+/// Checks that the result of `Session::link` can be opened, by reading it back without replaying it.
+///
+/// # Errors
+///
+/// If the run exceeds a limit of links. The message offers the scenario file instead.
+pub fn check_link(fragment: &str) -> Result<(), SessionError> {
+    let is_readable = if let Some(text) = fragment.strip_prefix("#/s/") {
+        codec().decode(text).and_then(|link| is_within_limits(&link)).unwrap_or(false)
+    } else if let Some(text) = fragment.strip_prefix("#/v/") {
+        decode_comparison(text).and_then(|link| Comparison::parse(&link.text)).is_ok()
+    } else {
+        check_length(fragment).is_ok()
+    };
+    if is_readable { Ok(()) } else { Err(SessionError::new(Text::key("problem.link.too_large"))) }
+}
+
+fn is_within_limits(link: &RunV2) -> Result<bool, SessionError> {
+    let RunV2 { run, words } = link;
+    payload::decode_narration(words)?;
+    let setup = payload::decode_setup(registry::runnable_spec(&run.protocol)?, run)?;
+    let edits = payload::decode_edits(&setup, &run.edits)?;
+    Ok(edits.last().map_or(0, |(moment, _)| moment.time).max(run.cursor.0) <= TIME_MAX)
+}

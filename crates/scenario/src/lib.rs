@@ -1,0 +1,52 @@
+//! The scenario language: one text form for everything that can be done to a run.
+//!
+//! [`parse`] reads a text into a [`Script`], [`execute()`] runs it on a timeline, [`print`](print()) writes a run back as
+//! text, and [`transcript`](transcript()) lists its events. [`spelling`] first rewrites what people type
+//! into the form that the parser reads. The language is described in `docs/scenario-language.md`.
+//!
+//! Programs use this crate as `consistory_session::scenario`.
+
+#![forbid(unsafe_code)]
+
+mod any_case;
+mod clamped;
+#[doc(hidden)]
+mod compat;
+mod custom_text;
+#[doc(hidden)]
+pub mod edits;
+mod execute;
+mod expectations;
+mod keyword;
+pub mod lists;
+pub mod notation;
+pub mod parameters;
+pub mod parse;
+mod print;
+#[doc(hidden)]
+pub mod rules;
+mod scanner;
+mod script;
+mod setting_notices;
+pub mod spelling;
+mod token;
+mod transcript;
+
+#[doc(hidden)]
+pub use clamped::ClampedTimes;
+#[doc(hidden)]
+pub use compat::*;
+pub use custom_text::{Caption, CustomText, Narration};
+pub use execute::edits_of_statement;
+pub use execute::{Execution, TIME_MAX, execute, expect, start};
+#[doc(hidden)]
+pub use execute::{at_token, edits_of, execute_counting, order};
+pub use expectations::Expectations;
+#[doc(hidden)]
+pub use keyword::Keyword;
+pub use parse::{Action, Condition, Expected, Line, Script, Statement};
+#[doc(hidden)]
+pub use print::stable_statement;
+pub use print::{moment_text, print, statement};
+pub use setting_notices::{SettingNotice, setting_notices};
+pub use transcript::transcript;

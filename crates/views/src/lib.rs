@@ -1,0 +1,22 @@
+//! Views of a recorded timeline as plain data: the feed, the client history, events, metrics and differences.
+//!
+//! These are the values that a `Session` returns, so nothing here depends on that trait.
+//!
+//! Programs use this crate as `consistory_session::views`.
+
+#![forbid(unsafe_code)]
+
+#[doc(hidden)]
+mod compat;
+pub mod diff;
+pub mod events;
+#[doc(hidden)]
+pub mod feed;
+pub mod halt;
+pub mod history;
+pub mod metrics;
+pub mod plot;
+pub mod repeats;
+#[doc(hidden)]
+pub mod routing;
+pub mod spacetime;

@@ -190,9 +190,22 @@ fn find(spec: &'static AnySpec, name: &str) -> Result<(u8, Description), Session
 
 fn parse(parameter: Description, value: &str) -> Result<Value, SessionError> {
     parameter.domain.parse(value).map_err(|error| match error {
-        ValueError::Malformed { expected } => bad_value(parameter.name, value, expected),
+        ValueError::Malformed => bad_value(parameter.name, value, expected(parameter.domain)),
         ValueError::OutOfRange { limits } => out_of_range(parameter.name, value, limits),
     })
+}
+
+/// Returns the translation key that describes the form of a domain's values.
+fn expected(domain: Domain) -> &'static str {
+    match domain {
+        Domain::Setting(ParameterKind::Number(..)) => "expected.number",
+        Domain::Setting(ParameterKind::Duration(..)) => "expected.duration",
+        Domain::Setting(ParameterKind::Range(..)) => "expected.range",
+        Domain::Setting(ParameterKind::Ratio(_)) => "expected.ratio",
+        Domain::Setting(ParameterKind::Latency) => "expected.latency",
+        Domain::List(_) => "expected.list",
+        _ => "expected.choice",
+    }
 }
 
 fn known_names(spec: &'static AnySpec) -> String {

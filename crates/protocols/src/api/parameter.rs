@@ -39,7 +39,7 @@ pub enum Domain {
 }
 
 /// The value of a parameter.
-#[derive(Clone, Debug, PartialEq)]
+#[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Value {
     /// A value that the kernel can store and change.
     Setting(Setting),
@@ -51,10 +51,7 @@ pub enum Value {
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum ValueError {
     /// It does not have the form of one.
-    Malformed {
-        /// The translation key that describes the form.
-        expected: &'static str,
-    },
+    Malformed,
     /// It is beyond the limits, or not one of the choices.
     OutOfRange {
         /// The limits or the choices, such as `1 – 9` or `off, on`.
@@ -125,25 +122,20 @@ pub fn limits_text(kind: ParameterKind) -> String {
 }
 
 fn parse_setting(kind: ParameterKind, text: &str) -> Result<Setting, ValueError> {
-    let malformed = |expected| ValueError::Malformed { expected };
     let out_of_range = || ValueError::OutOfRange { limits: limits_text(kind) };
     let setting = match kind {
-        ParameterKind::Number(..) => Setting::Number(text.parse().map_err(|_| malformed("expected.number"))?),
-        ParameterKind::Duration(..) => {
-            Setting::Duration(parse_duration(text).ok_or_else(|| malformed("expected.duration"))?)
-        }
+        ParameterKind::Number(..) => Setting::Number(text.parse().map_err(|_| ValueError::Malformed)?),
+        ParameterKind::Duration(..) => Setting::Duration(parse_duration(text).ok_or(ValueError::Malformed)?),
         ParameterKind::Range(..) => {
-            let (low, high) = parse_range(text).ok_or_else(|| malformed("expected.range"))?;
+            let (low, high) = parse_range(text).ok_or(ValueError::Malformed)?;
             Setting::Range(low, high)
         }
-        ParameterKind::Ratio(_) => Setting::Ratio(parse_ratio(text).ok_or_else(|| malformed("expected.ratio"))?),
+        ParameterKind::Ratio(_) => Setting::Ratio(parse_ratio(text).ok_or(ValueError::Malformed)?),
         ParameterKind::Choice(choices) => {
             let named = index_of(text, choices.iter().map(|choice| choice.name));
             Setting::Number(named.or_else(|| text.parse().ok()).ok_or_else(out_of_range)?)
         }
-        ParameterKind::Latency => {
-            Setting::Latency(parse_latency_override(text).ok_or_else(|| malformed("expected.latency"))?)
-        }
+        ParameterKind::Latency => Setting::Latency(parse_latency_override(text).ok_or(ValueError::Malformed)?),
     };
     if kind.accepts(&setting) { Ok(setting) } else { Err(out_of_range()) }
 }
@@ -154,7 +146,7 @@ fn index_of(text: &str, names: impl Iterator<Item = &'static str>) -> Option<u32
 
 fn parse_list(list: &ListParameter, text: &str) -> Result<Vec<String>, ValueError> {
     let text = if text.starts_with('"') { unquoted(text) } else { Some(text.to_owned()) };
-    let text = text.ok_or(ValueError::Malformed { expected: "expected.list" })?;
+    let text = text.ok_or(ValueError::Malformed)?;
     let text = text.trim().trim_end_matches(SEPARATORS);
     if text.is_empty() || text == list.when_empty {
         return Ok(Vec::new());
@@ -175,7 +167,7 @@ mod tests {
     fn a_setting_is_checked_for_its_form_and_then_for_its_limits() {
         let domain = Domain::Setting(ParameterKind::Range(MS, 5 * MS));
         assert!(domain.parse("1ms..5ms").is_ok());
-        assert_eq!(domain.parse("1..5"), Err(ValueError::Malformed { expected: "expected.range" }));
+        assert_eq!(domain.parse("1..5"), Err(ValueError::Malformed));
         assert_eq!(domain.parse("1ms..6ms"), Err(out_of_range("1ms – 5ms")));
     }
 
@@ -195,6 +187,6 @@ mod tests {
         const STEPS: Domain = Domain::List(&ListParameter::new("steps", "label", "hint", "numbered"));
         assert_eq!(STEPS.parse("\"a b， c,\""), Ok(Value::List(vec!["a b".to_owned(), "c".to_owned()])));
         assert_eq!(STEPS.parse("numbered"), Ok(Value::List(Vec::new())));
-        assert_eq!(STEPS.parse("\"a"), Err(ValueError::Malformed { expected: "expected.list" }));
+        assert_eq!(STEPS.parse("\"a"), Err(ValueError::Malformed));
     }
 }

@@ -212,14 +212,6 @@ why.answers_alone: { en: "A node responds from its local replica without contact
 parameter.servers: { en: "Servers", zh: "服务器数" }
 kernel.ordered: { en: "A command is issued", zh: "发出了一条命令" }
 
-# The forms of a parameter's value
-expected.duration: { en: "a duration, such as 500us, 20ms or 1.5s", zh: "时长，例如 500us、20ms 或 1.5s" }
-expected.range: { en: "a range of durations, such as 150ms..300ms", zh: "时长范围，例如 150ms..300ms" }
-expected.ratio: { en: "a percentage from 0% to 100%, such as 2%", zh: "0% 到 100% 的百分比，例如 2%" }
-expected.number: { en: "a whole number", zh: "整数" }
-expected.latency: { en: "a latency, such as 10ms..20ms, const:10ms, exp:10ms or pareto:1ms,1.5", zh: "延迟，例如 10ms..20ms、const:10ms、exp:10ms 或 pareto:1ms,1.5" }
-expected.list: { en: "entries separated by commas, with a closing quotation mark and no control characters", zh: "以逗号分隔的各项，引号须成对，且不含控制字符" }
-
 # Statements without an effect
 setting.no_clock: { en: "No effect: the nodes use timers but never read the time.", zh: "不起作用：节点只使用计时器，从不读取时间。" }
 setting.no_disk: { en: "No effect: the nodes write nothing to stable storage.", zh: "不起作用：节点不写入稳定存储。" }

@@ -173,7 +173,12 @@ problem.own.backslash: { en: "A backslash can only escape a quotation mark or an
 problem.own.titles: { en: "Duplicate title. Remove one of them.", zh: "标题重复。请删去其中一个。" }
 expected.word_key: { en: "walkthrough text, such as en \"No leader yet.\"", zh: "讲解，例如 zh \"尚无领导者。\"" }
 expected.time: { en: "a time, such as 150ms or 1.5s", zh: "时刻，例如 150ms 或 1.5s" }
+expected.duration: { en: "a duration, such as 500us, 20ms or 1.5s", zh: "时长，例如 500us、20ms 或 1.5s" }
+expected.range: { en: "a range of durations, such as 150ms..300ms", zh: "时长范围，例如 150ms..300ms" }
+expected.ratio: { en: "a percentage from 0% to 100%, such as 2%", zh: "0% 到 100% 的百分比，例如 2%" }
+expected.number: { en: "a whole number", zh: "整数" }
 expected.seed: { en: "a whole number from 0 to 18446744073709551615", zh: "0 到 18446744073709551615 的整数" }
+expected.latency: { en: "a latency, such as 10ms..20ms, const:10ms, exp:10ms or pareto:1ms,1.5", zh: "延迟，例如 10ms..20ms、const:10ms、exp:10ms 或 pareto:1ms,1.5" }
 expected.setting: { en: "a setting, such as nodes=5", zh: "设置，例如 nodes=5" }
 expected.node: { en: "a node, such as n1", zh: "节点，例如 n1" }
 expected.client: { en: "a client, such as c1", zh: "客户端，例如 c1" }
@@ -189,6 +194,8 @@ expected.workload: { en: "a workload option: read=6, write=3, cas=1, append=1 (e
 expected.patience: { en: "retry=250ms, give_up=2s or retry=never", zh: "retry=250ms、give_up=2s 或 retry=never" }
 expected.writes: { en: "the number of lost writes, from 1 to 16", zh: "丢失的写入次数，1 至 16" }
 expected.switch: { en: "on or off", zh: "on 或 off" }
+expected.choice: { en: "one of its allowed values", zh: "可选值之一" }
+expected.list: { en: "entries separated by commas, with a closing quotation mark and no control characters", zh: "以逗号分隔的各项，引号须成对，且不含控制字符" }
 expected.skew: { en: "a signed percentage, such as +15%", zh: "带符号的百分比，例如 +15%" }
 expected.group: { en: "a group in braces, such as {n1 n2}", zh: "花括号中的分组，例如 {n1 n2}" }
 expected.group_end: { en: "a node, or } to end the group", zh: "节点，或以 } 结束分组" }

@@ -21,12 +21,13 @@ impl dyn Session + '_ {
 
     /// Returns how many speed levels faster than usual the protocol plays by default.
     pub fn speed_offset(&self) -> u8 {
-        consistory_resources::registry::runnable_spec(self.protocol()).map_or(0, |spec| spec.haste)
+        consistory_resources::registry::runnable_spec(self.protocol())
+            .map_or(0, consistory_protocols::AnySpec::speed_steps)
     }
 
     /// Returns the translation key that labels the nodes' state, for a protocol whose state is not a log.
     pub fn state_label(&self) -> Option<&'static str> {
-        consistory_resources::registry::runnable_spec(self.protocol()).ok()?.held
+        consistory_resources::registry::runnable_spec(self.protocol()).ok()?.board_title()
     }
 
     /// Returns the protocol rules that are disabled at the cursor.

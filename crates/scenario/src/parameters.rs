@@ -98,8 +98,9 @@ pub fn set(setup: &mut AnySetup, name: &str, value: &str) -> Result<(), SessionE
     let bad = |expected| bad_value(name, value, expected);
     match name {
         _ if counts_nodes(setup.spec, name) => {
-            let others = if name == "nodes" { 0 } else { setup.spec.staff };
-            setup.nodes = others + count(name, value, setup.spec.staff + 1 - others, setup.spec.nodes_max - others)?;
+            let others = if name == "nodes" { 0 } else { setup.spec.control_nodes() };
+            setup.nodes =
+                others + count(name, value, setup.spec.control_nodes() + 1 - others, setup.spec.nodes_max - others)?;
         }
         "clients" => setup.clients = count(name, value, 0, clients_max(setup.spec))?,
         "seed" => setup.seed = value.parse().map_err(|_| bad("expected.seed"))?,
@@ -165,7 +166,7 @@ pub fn live_edit(spec: &'static AnySpec, name: &str, value: &str) -> Result<Edit
 
 /// Returns the name and the translation key of the cluster-size parameter. `servers` excludes control nodes.
 pub(super) fn size_name(spec: &AnySpec) -> (&'static str, &'static str) {
-    if spec.staff == 0 { ("nodes", "parameter.nodes") } else { ("servers", "parameter.servers") }
+    if spec.control_nodes() == 0 { ("nodes", "parameter.nodes") } else { ("servers", "parameter.servers") }
 }
 
 fn counts_nodes(spec: &AnySpec, name: &str) -> bool {
@@ -211,7 +212,7 @@ fn expected(domain: Domain) -> &'static str {
 fn known_names(spec: &'static AnySpec) -> String {
     COMMON
         .into_iter()
-        .chain((spec.staff > 0).then_some("servers"))
+        .chain((spec.control_nodes() > 0).then_some("servers"))
         .chain(spec.descriptions().map(|parameter| parameter.name))
         .collect::<Vec<_>>()
         .join(", ")
@@ -230,7 +231,7 @@ pub fn differences(setup: &AnySetup) -> Vec<(&'static str, String)> {
 #[doc(hidden)]
 pub fn values(setup: &AnySetup) -> Vec<(&'static str, String)> {
     let mut values = vec![
-        (size_name(setup.spec).0, (setup.nodes - setup.spec.staff).to_string()),
+        (size_name(setup.spec).0, (setup.nodes - setup.spec.control_nodes()).to_string()),
         ("clients", setup.clients.to_string()),
         ("seed", setup.seed.to_string()),
         ("latency", latency_text(&setup.network.latency)),
@@ -278,7 +279,7 @@ pub fn describe(setup: &AnySetup, world: &AnyWorld) -> Vec<ParameterInfo> {
         let now = parameter.live.then(|| value_text(parameter.kind, &parameter.get(&world.any_config())));
         info(parameter.name, parameter.label, parameter_type(parameter.kind), now)
     }));
-    let nodes = ParameterType::Number { min: 1, max: u32::from(setup.spec.nodes_max - setup.spec.staff) };
+    let nodes = ParameterType::Number { min: 1, max: u32::from(setup.spec.nodes_max - setup.spec.control_nodes()) };
     let (size, size_label) = size_name(setup.spec);
     let clients = ParameterType::Number { min: 0, max: u32::from(clients_max(setup.spec)) };
     let timeout_type = parameter_type(CLIENT_TIMEOUT);

@@ -91,7 +91,7 @@ fn with_cause(text: Text, setup: &AnySetup, cause: &str) -> Text {
             }
             (kind, setting) => (parameter.label, Arg::Plain(value_text(kind, &setting))),
         },
-        None => (size_name(setup.spec).1, Arg::Number((setup.nodes - setup.spec.staff).into())),
+        None => (size_name(setup.spec).1, Arg::Number((setup.nodes - setup.spec.control_nodes()).into())),
     };
     text.with("cause", Arg::Word(label)).with("value", value)
 }

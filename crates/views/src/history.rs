@@ -1,7 +1,7 @@
 //! A run's client history, in the form that the consistency checkers and the panels use.
 
 use consistory_checks::{Call, History, Object, Recorder, Value};
-use consistory_kernel::{BranchId, Opaque, OperationStage, Outcome, ProcessId, StepId, Time};
+use consistory_kernel::{BranchId, Fault, Opaque, OperationStage, Outcome, ProcessId, StepId, Time};
 use consistory_protocols::Recording;
 use consistory_scene::{OperationState, Text};
 use std::collections::BTreeMap;
@@ -133,7 +133,7 @@ pub struct FaultSpan {
     pub until: Option<Time>,
 }
 
-/// The kind of a fault.
+/// The kinds of [`Fault`] whose intervals a history shows.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum FaultKind {
     /// A node was down.
@@ -192,21 +192,17 @@ pub fn fault_events(timeline: &Recording) -> Vec<FaultEvent> {
 
 /// Returns the kind of fault that a note reports, and whether the fault starts.
 fn fault_of(key: &str) -> Option<(FaultKind, bool)> {
-    Some(match key {
-        "kernel.crashed" | "kernel.crashed.disk_lost" | "kernel.crashed.disk_torn" => (FaultKind::Crash, true),
-        "kernel.restarted" => (FaultKind::Crash, false),
-        "kernel.paused" => (FaultKind::Pause, true),
-        "kernel.resumed" => (FaultKind::Pause, false),
-        "kernel.partitioned" => (FaultKind::Partition, true),
-        "kernel.healed" | "kernel.united" => (FaultKind::Partition, false),
-        "kernel.cut" => (FaultKind::Cut, true),
-        "kernel.mended" => (FaultKind::Cut, false),
-        "kernel.slow" => (FaultKind::Slow, true),
-        "kernel.slow.ended" => (FaultKind::Slow, false),
-        "kernel.slow_disk" => (FaultKind::SlowDisk, true),
-        "kernel.slow_disk.ended" => (FaultKind::SlowDisk, false),
+    let (fault, begins) = Fault::of_note(key)?;
+    let kind = match fault {
+        Fault::Crash => FaultKind::Crash,
+        Fault::Pause => FaultKind::Pause,
+        Fault::Partition => FaultKind::Partition,
+        Fault::Cut => FaultKind::Cut,
+        Fault::Slow => FaultKind::Slow,
+        Fault::SlowDisk => FaultKind::SlowDisk,
         _ => return None,
-    })
+    };
+    Some((kind, begins))
 }
 
 impl ClientHistory {

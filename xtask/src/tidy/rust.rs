@@ -4,7 +4,22 @@ use super::{Violation, lexer, numbered};
 
 const LINES_MAX: usize = 500;
 /// Crates that compile the same source for native and wasm targets.
-const PORTABLE_CRATES: [&str; 6] = ["checks", "kernel", "lab", "protocols", "scene", "session"];
+const PORTABLE_CRATES: [&str; 14] = [
+    "analysis",
+    "checks",
+    "export",
+    "guide",
+    "kernel",
+    "lab",
+    "links",
+    "protocols",
+    "resources",
+    "runs",
+    "scenario",
+    "scene",
+    "session",
+    "views",
+];
 
 /// A forbidden code pattern, and what to do instead.
 struct Forbidden {

@@ -237,7 +237,11 @@ pub(super) fn beyond(timeline: &Recording, property: &Property, number: usize) -
     let Some(finding) = finding else { return property.beyond };
     let is_tuned = timeline.edits().any(|(_, _, edit)| matches!(edit, Edit::Tune(..)));
     let then = if is_tuned { timeline.world_after(finding.step) } else { None };
-    timeline.spec.caveat(then.as_ref().unwrap_or(world), property, finding.suffered)
+    timeline.spec.caveat_under(
+        then.as_ref().unwrap_or(world),
+        property,
+        world.faults_before_violation(finding.property)?,
+    )
 }
 
 pub(super) fn findings(timeline: &Recording) -> Vec<Violation> {

@@ -314,8 +314,9 @@ mod tests {
         for spec in SPECS {
             let setup = AnySetup { nodes: 3.max(spec.control_nodes() + 2), clients: 1, ..spec.defaults() };
             let space = Interleavings::new(setup, Bounds { crashes: 1, ..Bounds::default() });
-            // A fingerprint leaves out the random streams. With this tape, every draw gives its lowest value.
-            let chooser = Chooser::tape(0, vec![0; 100_000].into());
+            // A fingerprint leaves out the random streams. With this tape, every draw but a latency is out of range,
+            // and gives its lowest value.
+            let chooser = Chooser::tape(0, vec![FOREVER; 10_000].into());
             let world = spec.boot(&space.setup, chooser, &mut Journal::disabled()).unwrap();
             let mut queue = VecDeque::from([(State { world, timeouts: 0, crashes: 0, operations: 0 }, String::new())]);
             let (mut known, mut repeated) = (BTreeMap::new(), 0);

@@ -10,7 +10,7 @@ use crate::blocks::applied_log::{AppliedLog, Unhashed};
 use crate::consensus::raft::log::Position;
 use crate::consensus::raft::properties as basic;
 use crate::consensus::raft::rules::is_behind;
-use consistory_kernel::{Fingerprint, Map, MonitorReport, NodeSet, Observation, Observer, ProcessId, Time};
+use consistory_kernel::{Map, MonitorReport, NodeSet, Observation, Observer, ProcessId, Time};
 use consistory_scene::Severity;
 
 /// Returns a property of basic Raft, citing a section of the dissertation instead of the paper.
@@ -168,10 +168,6 @@ impl Observer<RaftProduction> for Monitor {
             let is_superseded = self.won.0 > node.term() && self.won.1.0 <= world.made_at;
             self.check_lease(me, node.term(), !is_superseded, report);
         }
-    }
-
-    fn fingerprint(&self, fingerprint: &mut Fingerprint) {
-        fingerprint.add(&(self, self.drift_term.0));
     }
 }
 

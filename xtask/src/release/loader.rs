@@ -6,6 +6,7 @@ use std::path::Path;
 
 use anyhow::{Context, Result, ensure};
 
+use crate::progress;
 use crate::release::chunks::{self, Chunk};
 use crate::release::merge::{self, merge};
 use crate::release::split::LINK_SCRIPT;
@@ -33,6 +34,12 @@ pub(crate) fn run(folder: &Path, dependencies: &Dependencies) -> Result<ChunkUse
         contents.insert(module, bytes);
     }
     let files = chunks::group(unmerged);
+    let most = dependencies.values().map(Vec::len).max().unwrap_or(0);
+    progress::note(&format!(
+        "merging {} modules into {} files; one split point has {most} modules.",
+        contents.len(),
+        files.len()
+    ));
     let mut file_by_module = BTreeMap::new();
     for (file, names) in &files {
         let bytes: Vec<Vec<u8>> = names.iter().filter_map(|name| contents.remove(name)).collect();

@@ -5,10 +5,17 @@ use super::{Violation, lexer, numbered};
 /// Macros that include a file.
 const INCLUDES: [&str; 3] = ["include_str!(", "include_bytes!(", "include!("];
 
-/// Reports path dependencies without a version, which resolve only in this checkout.
+/// Reports path dependencies without a version, which resolve only in this checkout. Development dependencies are
+/// exempt, because `cargo package` leaves those out.
 pub(super) fn check_manifest(path: &str, text: &str) -> Vec<Violation> {
     let is_unversioned = |line: &str| line.contains("{ path = \"") && !line.contains("version = \"");
-    let lines = numbered(text).filter(|(_, line)| is_unversioned(line));
+    let mut table = "";
+    let lines = numbered(text).filter(|(_, line)| {
+        if line.starts_with('[') {
+            table = line;
+        }
+        table != "[dev-dependencies]" && is_unversioned(line)
+    });
     lines
         .map(|(number, _)| {
             Violation::new(path, number, "add a version to this path dependency; `cargo package` requires one")
@@ -49,6 +56,8 @@ mod tests {
     fn path_dependencies_need_a_version() {
         let text = "[dependencies]\na = { path = \"a\" }\nb = { path = \"b\", version = \"1\" }\nc = \"1\"\n[[bin]]\npath = \"x\"";
         assert_eq!(lines(&check_manifest("Cargo.toml", text)), [2]);
+        let text = "[dev-dependencies]\na = { path = \"a\" }\n[build-dependencies]\na = { path = \"a\" }";
+        assert_eq!(lines(&check_manifest("Cargo.toml", text)), [4]);
     }
 
     #[test]

@@ -115,6 +115,8 @@ pub(crate) struct Core {
     pub(crate) changes: u64,
     /// Message delays on the causal chain that led to the current step.
     pub(crate) delays: u16,
+    /// Whether a message adds to `delays`.
+    pub(crate) counts_delays: bool,
     pub(crate) suffered: FaultSet,
     /// The value of `suffered` at each of the violations.
     pub(crate) suffered_before: Vec<FaultSet>,
@@ -153,6 +155,7 @@ impl Core {
             adversary: false,
             changes: 0,
             delays: 0,
+            counts_delays: true,
             suffered: FaultSet::NONE,
             suffered_before: Vec::new(),
             limits,

@@ -225,7 +225,7 @@ impl<P: Protocol> Cx<'_, P> {
     /// Returns the number of node-to-node messages on the causal chain from a client's request to this step.
     ///
     /// It is 0 when a request arrives, one more than at the sender when a message arrives, and the same as in the
-    /// arming step when a timer fires.
+    /// arming step when a timer fires. It is a statistic, which the model checker keeps at 0: do not branch on it.
     pub fn message_delays(&self) -> u16 {
         self.core.delays
     }

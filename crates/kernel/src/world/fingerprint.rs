@@ -7,7 +7,8 @@ impl<P: Protocol> World<P> {
     /// Hashes the nodes, their disks and armed timers, the unordered messages in flight, the clients and the monitor.
     ///
     /// Times, counters and random streams are excluded. Two worlds with the same fingerprint behave identically under a
-    /// scheduler that picks every event and lets no time pass, such as a model checker.
+    /// scheduler that picks every event, lets no time pass and [counts no delays](AnyWorld::stop_counting_delays), such
+    /// as a model checker.
     pub fn fingerprint(&self) -> u64 {
         let mut fingerprint = Fingerprint::default();
         self.machines().fingerprint(&mut fingerprint);
@@ -16,6 +17,14 @@ impl<P: Protocol> World<P> {
 }
 
 impl AnyWorld {
+    /// Keeps [`Cx::message_delays`](crate::Cx::message_delays) from growing.
+    ///
+    /// The count depends on the path to a state. Nodes and monitors store it for their statistics, which would give
+    /// different fingerprints to states that behave alike.
+    pub fn stop_counting_delays(&mut self) {
+        self.core.counts_delays = false;
+    }
+
     /// Returns a hash that is equal for messages in flight that no process can tell apart.
     pub fn flight_fingerprint(&self, flight: &Flight) -> u64 {
         let mut fingerprint = flight.envelope();
@@ -56,6 +65,8 @@ impl AnyWorld {
 
 impl Flight {
     /// Like [`AnyWorld::flight_fingerprint`], without what [`Payload::fingerprint`](crate::Payload::fingerprint) adds.
+    ///
+    /// This value must never change: the adversary orders withheld messages by it, so its runs and links depend on it.
     #[doc(hidden)]
     pub fn fingerprint(&self) -> u64 {
         let mut fingerprint = self.envelope();
@@ -63,7 +74,7 @@ impl Flight {
         fingerprint.value()
     }
 
-    /// Returns the fingerprint of everything but the contents.
+    /// Returns the fingerprint of everything but the contents. [`Flight::fingerprint`] needs it unchanged.
     fn envelope(&self) -> Fingerprint {
         let mut fingerprint = Fingerprint::default();
         fingerprint.add(&(self.from, self.to, matches!(self.fate, Fate::Doomed { .. })));

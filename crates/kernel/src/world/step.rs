@@ -76,7 +76,7 @@ impl AnyWorld {
         self.core.counters.delivered += 1;
         match body {
             Body::Peer { message, .. } => {
-                self.core.delays = delays.saturating_add(1);
+                self.core.delays = delays.saturating_add(u16::from(self.core.counts_delays));
                 self.handle(to, Input::Message { from, message }, journal);
             }
             Body::Request { serial, op } => {

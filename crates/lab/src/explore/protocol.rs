@@ -126,6 +126,11 @@ struct State {
 }
 
 impl State {
+    fn initial(mut world: AnyWorld) -> Self {
+        world.stop_counting_delays();
+        Self { world, timeouts: 0, crashes: 0, operations: 0 }
+    }
+
     fn copy(&self) -> Self {
         Self { world: self.world.clone(), ..*self }
     }
@@ -235,7 +240,7 @@ impl Space for Interleavings {
 
     fn initial(&self, visit: &mut impl FnMut(State)) {
         let world = self.setup.world(&mut Journal::disabled()).expect("the explored setup is valid");
-        visit(State { world, timeouts: 0, crashes: 0, operations: 0 });
+        visit(State::initial(world));
     }
 
     fn successors(&self, state: &State, visit: &mut impl FnMut(Edit, State)) {
@@ -307,9 +312,6 @@ mod tests {
     /// The number of states to expand for each protocol.
     const STATES: usize = 2_500;
 
-    /// A known gap: these protocols store how many message delays led to a step, which no fingerprint of a message has.
-    const KNOWN_GAPS: [&str; 1] = ["majority-vote"];
-
     /// The search keeps one of the states with a fingerprint, so the others must not lead anywhere else.
     #[test]
     fn states_with_the_same_fingerprint_have_the_same_successors() {
@@ -321,7 +323,7 @@ mod tests {
             // and gives its lowest value.
             let chooser = Chooser::tape(0, vec![FOREVER; 10_000].into());
             let world = spec.boot(&space.setup, chooser, &mut Journal::disabled()).unwrap();
-            let mut queue = VecDeque::from([(State { world, timeouts: 0, crashes: 0, operations: 0 }, String::new())]);
+            let mut queue = VecDeque::from([(State::initial(world), String::new())]);
             let (mut known, mut repeated) = (BTreeMap::<u64, (BTreeSet<u64>, String)>::new(), 0);
             for _ in 0..STATES {
                 let Some((state, path)) = queue.pop_front() else { break };
@@ -342,7 +344,6 @@ mod tests {
             }
             assert!(repeated > 0, "{}: no two states were compared", spec.id);
         }
-        let failed: Vec<_> = failures.iter().map(|(id, ..)| *id).collect();
-        assert_eq!(failed, KNOWN_GAPS, "these paths lead to one fingerprint: {failures:#?}");
+        assert!(failures.is_empty(), "these paths lead to one fingerprint: {failures:#?}");
     }
 }

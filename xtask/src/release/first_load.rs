@@ -74,7 +74,7 @@ pub(crate) fn measure(dist: &Path) -> Result<FirstLoad> {
     let has_wasm = load.files.keys().any(|path| extension(path) == "wasm");
     ensure!(
         has_wasm,
-        "index.html references no .wasm file, so the measured size would be wrong; update xtask/src/page/first_load.rs"
+        "index.html references no .wasm file, so the measured size would be wrong; update xtask/src/release/first_load.rs"
     );
     Ok(load)
 }
@@ -221,9 +221,9 @@ mod tests {
             write(unreferenced, "");
         }
         let load = measure(dist.path()).unwrap();
-        let paths: Vec<_> = load.files.keys().map(|path| path.to_str().unwrap()).collect();
+        let paths: Vec<_> = load.files.keys().collect();
         let expect = ["a.css", "a_bg.wasm", "b.css", "b.js", "index.html", "picture.svg", "snippets/a.js"];
-        assert_eq!(paths, expect);
+        assert_eq!(paths, expect.map(Path::new));
         let wasm = load.files[Path::new("a_bg.wasm")];
         assert_eq!(wasm.raw, 1000);
         assert!(wasm.gzip < 50 && wasm.brotli < 30, "{wasm:?}");

@@ -15,6 +15,8 @@ mod exports;
 mod grades;
 mod halts;
 mod lessons;
+#[cfg(unix)]
+mod many_machines;
 mod progress;
 mod readme;
 mod runs;

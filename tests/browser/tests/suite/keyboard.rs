@@ -176,7 +176,8 @@ fn partition(keyboard: &Keyboard, node: &str) {
     keyboard.wait_for_focus("Partition");
     let list = format!("Group of {node}");
     keyboard.tab_to(&list);
-    keyboard.press_key(&Key::Down);
+    // The initial selects the next option that starts with it. On macOS an arrow key would only open the list.
+    keyboard.press("g");
     browser.wait_until("the group", || (browser.value("combobox", &list) == "2").then_some(()));
     keyboard.tab_to("Partition network");
     keyboard.press_key(&Key::Enter);
@@ -295,10 +296,12 @@ fn deliver_focused_message(keyboard: &Keyboard) {
     show_panel(keyboard, "Messages");
     // The button's name starts with the message's one-letter symbol.
     press(keyboard, "button", "VRequestVote*");
+    // The toolbar is hidden, and cannot be focused, until a frame has placed it.
+    let focus = "const button = document.querySelector('.message-toolbar button');
+        button?.focus();
+        return document.activeElement === button";
+    browser.wait_until("the focus on the toolbar", || (browser.execute(focus, &[]) == true).then_some(()));
     let buttons = "return document.querySelectorAll('.message-toolbar').length";
-    browser
-        .wait_until("the message's buttons", || (browser.execute(buttons, &[]) == serde_json::json!(1)).then_some(()));
-    browser.call_on(".message-toolbar button", "focus()");
     browser.call_on(".play", "click()");
     browser.wait_until("the buttons to disappear", || {
         (browser.execute(buttons, &[]) == serde_json::json!(0)).then_some(())

@@ -21,7 +21,7 @@ impl Imports {
         let module: Vec<&str> = module.trim_end_matches(".rs").trim_end_matches("/mod").split('/').collect();
         let Some(from) = unit(&module) else { return };
         let code = lexer::classify(text).code;
-        for imported in paths(code.split("#[cfg(test)]").next().unwrap_or_default()) {
+        for imported in without_tests(&code).flat_map(paths) {
             let up = imported.iter().take_while(|segment| **segment == "super").count();
             let absolute = match imported[..] {
                 ["crate", ..] => imported[1..].to_vec(),
@@ -61,6 +61,22 @@ fn unit(module: &[&str]) -> Option<String> {
         [family, entry, ..] => Some(format!("{family}::{entry}")),
         _ => None,
     }
+}
+
+/// Returns the parts of the code around the items that are compiled only for tests.
+fn without_tests(code: &str) -> impl Iterator<Item = &str> {
+    let mut parts = code.split("#[cfg(test)]");
+    parts.next().into_iter().chain(parts.map(after_item))
+}
+
+/// Skips the item at the start of the code, which ends with a semicolon or a closing brace.
+fn after_item(code: &str) -> &str {
+    let mut depth = 0;
+    let end = code.find(|ch| {
+        depth += i32::from(ch == '{') - i32::from(ch == '}');
+        depth == 0 && matches!(ch, ';' | '}')
+    });
+    end.map_or("", |end| &code[end + 1..])
 }
 
 /// Returns the segments of every path in the code. A group, `a::{b, c}`, gives one path for each member.
@@ -107,7 +123,7 @@ mod tests {
         let api = ("api/metrics.rs", "fn f() { crate::blocks::cards::field(); }");
         assert_eq!(cyclic_files(&[blocks, api]), ["api/metrics.rs", "blocks/cards.rs"]);
         let raft = ("consensus/raft/node.rs", "use super::super::{single_value, paxos::Ballot};");
-        let paxos = ("consensus/paxos/mod.rs", "use super::raft::Log;");
+        let paxos = ("consensus/paxos/mod.rs", "#[cfg(test)]\nmod tests;\nuse super::raft::Log;");
         assert_eq!(cyclic_files(&[raft, paxos]), ["consensus/paxos/mod.rs", "consensus/raft/node.rs"]);
     }
 
@@ -117,6 +133,7 @@ mod tests {
             ("consensus/raft/mod.rs", "use crate::consensus::raft::node::Node; use crate::blocks::kv;"),
             ("consensus/raft/node.rs", "use super::Raft;"),
             ("blocks/kv.rs", "/// See [`crate::consensus::raft`].\n#[cfg(test)]\nuse crate::consensus::raft;"),
+            ("blocks/log.rs", "#[cfg(test)]\nmod tests { use super::*; fn f() {} use crate::consensus::raft; }"),
         ];
         assert_eq!(cyclic_files(&files), [""; 0]);
     }

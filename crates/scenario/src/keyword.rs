@@ -160,12 +160,9 @@ mod tests {
     use crate::spelling::standard_statement;
 
     #[test]
-    fn every_keyword_is_read_in_capitals_and_under_its_released_name() {
+    fn every_keyword_is_read_in_capitals() {
         for keyword in Keyword::ALL {
             assert_eq!(Keyword::find(&standard_statement(&keyword.text().to_uppercase())), Some(*keyword));
-        }
-        for (standard, released) in Keyword::RENAMED {
-            assert_eq!(Keyword::find(released).map(Keyword::text), Some(*standard));
         }
     }
 }

@@ -13,6 +13,18 @@ use crate::process_group::ProcessGroup;
 /// The file that receives the output of the driver and its browser.
 const OUTPUT: &str = "output.log";
 
+/// The environment of `WebKitGTK`.
+const WEBKIT_SETTINGS: [(&str, &str); 4] = [
+    // Running as root in a virtual display, it has no GPU and cannot use its sandbox.
+    ("WEBKIT_DISABLE_COMPOSITING_MODE", "1"),
+    ("WEBKIT_DISABLE_SANDBOX_THIS_IS_DANGEROUS", "1"),
+    // In compiled wasm, version 2.50 on x86-64 moves the stack pointer above a function's locals for one instruction after
+    // each call. A signal at that moment, such as those that its own threads send, overwrites them, and the page then
+    // stops or misbehaves. So it only interprets wasm: the build works around the interpreter's form of this bug.
+    ("JSC_useBBQJIT", "0"),
+    ("JSC_useOMGJIT", "0"),
+];
+
 /// A running `WebDriver` server.
 pub(crate) struct Driver {
     _processes: ProcessGroup,
@@ -42,7 +54,7 @@ impl Driver {
         }
         let mut processes = ProcessGroup::new(&directory);
         if engine == Engine::WebKit {
-            command.env("DISPLAY", start_display(&mut processes));
+            command.env("DISPLAY", start_display(&mut processes)).envs(WEBKIT_SETTINGS);
         }
         if let Err(error) = processes.spawn(&mut command) {
             panic!("could not start {}: {error}", program.display());

@@ -125,12 +125,6 @@ fn add_webkit(suite: &mut Command) -> Result<()> {
     let missing = "WebKitGTK's driver or Xvfb was not found; they need Linux (Debian: webkit2gtk-driver and xvfb)";
     let driver = process::find_on_path("Xvfb").and(process::find_on_path("WebKitWebDriver")).context(missing)?;
     suite.env("WEBKITDRIVER", driver).env("CONSISTORY_MINIBROWSER", mini_browser()?);
-    // Running as root in a virtual display, WebKit has no GPU and cannot use its sandbox.
-    suite.env("WEBKIT_DISABLE_COMPOSITING_MODE", "1").env("WEBKIT_DISABLE_SANDBOX_THIS_IS_DANGEROUS", "1");
-    // In compiled wasm, WebKitGTK 2.50 on x86-64 moves the stack pointer above a function's locals for one instruction
-    // after each call, and a signal at that moment overwrites them. The JIT sends a signal for each compiled function.
-    // Without concurrent JIT, the signals arrive only while the page is waiting for the compiler.
-    suite.env("JSC_useConcurrentJIT", "0");
     Ok(())
 }
 

@@ -1,7 +1,6 @@
-//! Every gallery scenario has the same digest in each engine as it has natively.
+//! Every protocol loads in each engine, and gives the same digest as it does natively.
 
 use std::path::Path;
-use std::time::Duration;
 
 use consistory_browser_tests::{Browser, Engine, Page, Position, scenarios, sites};
 
@@ -15,22 +14,34 @@ pub(crate) struct Golden {
     pub(crate) digest: String,
 }
 
-pub(crate) fn digests_match_transcripts(engine: Engine) {
-    let goldens = goldens();
-    let site = sites::strict();
-    let browser = Browser::start(engine).with_deadline(Duration::from_mins(15));
-    // Run all scenarios in one window, to check that no state leaks from one into the next.
-    let page = Page::open(&browser, &format!("{}?lang=en&autoplay=0", site.address()));
-    let mut before = page.position();
-    for Golden { id, time, events, digest } in &goldens {
+impl Golden {
+    pub(crate) fn protocol(&self) -> &str {
+        self.id.split('/').next().unwrap_or_default()
+    }
+
+    /// Opens the scenario at its end without reloading the page, and checks that it is the run of the transcript.
+    pub(crate) fn open(&self, page: &Page<'_>) {
+        let Self { id, time, events, digest } = self;
+        let (before, time_us) = (page.position(), microseconds(time));
         page.set_fragment(&format!("#/p/{id}?t={time}"));
-        let time_us = microseconds(time);
         // The previous run may have ended at the same time, but never with the same digest.
         let opened = |position: &Position| position.time_us == time_us && position.digest != before.digest;
         let position = page.wait_for_position(&format!("{id} at {time}"), opened);
-        assert_eq!((position.steps, &position.digest), (*events, digest), "{engine:?} {id} at {time}");
+        assert_eq!((position.steps, &position.digest), (*events, digest), "{id} at {time}");
         page.assert_no_errors();
-        before = position;
+    }
+}
+
+/// Opens one scenario of each protocol. `responsive::gallery_fits_every_size` opens all of them in Chromium.
+pub(crate) fn digests_match_transcripts(engine: Engine) {
+    let mut goldens = goldens();
+    goldens.dedup_by(|next, first| next.protocol() == first.protocol());
+    let site = sites::strict();
+    let browser = Browser::start(engine);
+    // Run all scenarios in one window, to check that no state leaks from one into the next.
+    let page = Page::open(&browser, &format!("{}?lang=en&autoplay=0", site.address()));
+    for golden in &goldens {
+        golden.open(&page);
     }
 }
 

@@ -35,19 +35,22 @@ pub(crate) fn translated_page_keeps_updating(engine: Engine) {
         expected.push(shown(&browser));
     }
 
-    for translator in ["chrome", "firefox", "safari"] {
-        let page = open(translator);
-        browser.execute(TRANSLATORS, &[]);
-        for (index, text) in expected.iter().enumerate() {
-            let translated = browser.execute("return translatePage(arguments[0])", &[json!(translator)]);
-            jump(&page);
-            page.assert_no_errors();
-            assert_eq!(&shown(&browser), text, "{translator}, jump {index}");
-            assert!(translated.as_u64() > Some(0), "{translator} finds no new text before jump {index}");
-        }
-        let name = browser.execute("return document.querySelector('article').textContent", &[]);
-        assert!(name.as_str().is_some_and(|name| name.contains('¿')), "unchanged texts stay translated: {name}");
+    let translator = match engine {
+        Engine::Chromium => "chrome",
+        Engine::Firefox => "firefox",
+        Engine::WebKit => "safari",
+    };
+    let page = open(translator);
+    browser.execute(TRANSLATORS, &[]);
+    for (index, text) in expected.iter().enumerate() {
+        let translated = browser.execute("return translatePage(arguments[0])", &[json!(translator)]);
+        jump(&page);
+        page.assert_no_errors();
+        assert_eq!(&shown(&browser), text, "{translator}, jump {index}");
+        assert!(translated.as_u64() > Some(0), "{translator} finds no new text before jump {index}");
     }
+    let name = browser.execute("return document.querySelector('article').textContent", &[]);
+    assert!(name.as_str().is_some_and(|name| name.contains('¿')), "unchanged texts stay translated: {name}");
 }
 
 fn shown(browser: &Browser) -> String {

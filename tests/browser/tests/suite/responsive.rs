@@ -20,7 +20,7 @@ const EVERY_SIZE: &str = "CONSISTORY_EVERY_SIZE";
 /// A run with nine nodes, and a run that is a minute long.
 const CROWDED: [&str; 2] = ["raft/cluster-of-nine?t=500ms", "raft/start?t=60s"];
 
-/// Checks the final state of each gallery scenario.
+/// Checks the final state of each gallery scenario: its digest and its layout.
 pub(crate) fn gallery_fits_every_size(engine: Engine) {
     let site = sites::strict();
     let every_size = std::env::var_os(EVERY_SIZE).is_some();
@@ -28,7 +28,7 @@ pub(crate) fn gallery_fits_every_size(engine: Engine) {
     let mut found = Vec::new();
     for (language, lang) in LANGUAGES.into_iter().enumerate() {
         let page = Page::open(&browser, &format!("{}?lang={lang}&autoplay=0", site.address()));
-        for (Golden { id, time, digest, .. }, first) in goldens().iter().zip(rotation_offsets()) {
+        for (golden, first) in goldens().iter().zip(rotation_offsets()) {
             let sizes = if every_size {
                 SIZES.to_vec()
             } else if first / SIZES.len() % LANGUAGES.len() == language {
@@ -36,9 +36,8 @@ pub(crate) fn gallery_fits_every_size(engine: Engine) {
             } else {
                 continue;
             };
-            page.set_fragment(&format!("#/p/{id}?t={time}"));
-            page.wait_for_position(id, |position| position.digest == *digest);
-            found.extend(problems_at_sizes(&browser, &sizes, &format!("{lang} {id}")));
+            golden.open(&page);
+            found.extend(problems_at_sizes(&browser, &sizes, &format!("{lang} {}", golden.id)));
         }
     }
     assert!(found.is_empty(), "{} findings\n{}", found.len(), found.join("\n"));
@@ -49,7 +48,7 @@ fn rotation_offsets() -> Vec<usize> {
     let mut protocol = String::new();
     let mut offset = 0;
     let offset_of = |golden: &Golden| {
-        let own = golden.id.split('/').next().unwrap_or_default();
+        let own = golden.protocol();
         offset = if own == protocol { offset + SIZES_PER_SCENARIO } else { 0 };
         own.clone_into(&mut protocol);
         offset

@@ -120,9 +120,14 @@ fn a_new_protocol_passes_the_generic_tests_and_the_lints() {
     let copy = copy_checkout(|_| true);
     create(copy.path(), "zero_phase", "transactions").unwrap();
     let target = std::env::var_os("CARGO_TARGET_DIR").unwrap_or_else(|| repository::root().join("target").into());
-    // One small protocol needs no optimisation. These settings also keep the copy's artifacts apart from the checkout's
-    // in the shared target folder, while the dependencies are reused. `bless` changes files that are compiled in, and
-    // incremental compilation makes that cheap.
+    // The target folder is shared, so that the dependencies are reused. With another version, the copy's artifacts do not
+    // replace the checkout's, which would then look for their files in a deleted folder.
+    let version = concat!("\nversion = \"", env!("CARGO_PKG_VERSION"));
+    let manifest = read(copy.path(), "Cargo.toml");
+    assert!(manifest.contains(version));
+    std::fs::write(copy.path().join("Cargo.toml"), manifest.replacen(version, &format!("{version}+copy"), 1)).unwrap();
+    // One small protocol needs no optimisation. `bless` changes files that are compiled in, and incremental compilation
+    // makes that cheap.
     let settings =
         [("CARGO_PROFILE_TEST_OPT_LEVEL", "0"), ("CARGO_PROFILE_DEV_DEBUG", "0"), ("CARGO_INCREMENTAL", "1")];
     let mut environment = settings.map(|(name, value)| (name, value.into())).to_vec();

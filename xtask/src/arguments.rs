@@ -29,7 +29,7 @@ cargo xtask COMMAND
   help                            print this text
 
 Steps of test: format tidy scripts docs clippy native page smoke
-  --full adds: tools clippy-wasm template wasm build trunk supply-chain browsers
+  --full adds: tools clippy-wasm wasm build trunk supply-chain template browsers
 
 Tools are installed once into ${CONSISTORY_TOOLS:-~/.cache/consistory/tools}.
 ";

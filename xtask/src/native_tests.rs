@@ -27,8 +27,11 @@ const GENERIC_TESTS: [(&str, &[&str]); 6] = [
 /// Runs all native tests, or passes `arguments` to the test runner.
 pub(crate) fn run(arguments: &[OsString]) -> Result<()> {
     run_packages(&PRODUCT, arguments)?;
+    // Options such as `--test` name the product's targets.
+    if !arguments.iter().any(|argument| argument.as_encoded_bytes().starts_with(b"-")) {
+        run_packages(&XTASK, arguments)?;
+    }
     if arguments.is_empty() {
-        run_packages(&XTASK, &[])?;
         process::run(process::cargo(["test", "--doc"]).args(PRODUCT))?;
     }
     Ok(())
@@ -36,7 +39,8 @@ pub(crate) fn run(arguments: &[OsString]) -> Result<()> {
 
 fn run_packages(packages: &[&str], arguments: &[OsString]) -> Result<()> {
     let has_nextest = process::try_capture(&mut process::cargo(["nextest", "--version"])).is_some();
-    let mut command = process::cargo(if has_nextest { ["nextest", "run"] } else { ["test", "--tests"] });
+    let runner: &[&str] = if has_nextest { &["nextest", "run", "--no-tests=warn"] } else { &["test", "--tests"] };
+    let mut command = process::cargo(runner);
     process::run(command.args(packages).args(arguments))
 }
 

@@ -51,12 +51,23 @@ enum InstallCheck {
 const CONDA_OR_CARGO: &[Source] = &[Source::Conda, Source::Cargo(&["--locked"])];
 
 /// Must match the version of the `wasm-bindgen` crate exactly, which no registry has prebuilt. Not `--locked`, because a
-/// dependency in its lock file is no longer available. It is optimised because Trunk runs it on the 30 MB development
-/// build after every edit.
+/// dependency in its lock file is no longer available.
 pub(crate) const WASM_BINDGEN: Tool = Tool::new(
     "wasm-bindgen-cli",
     "0.2.130",
-    &[Source::Cargo(&["--config=profile.dev.opt-level=1", "--config=profile.dev.debug-assertions=false"])],
+    &[Source::Cargo(&[
+        "--bin=wasm-bindgen",
+        "--bin=wasm-bindgen-test-runner",
+        // The default feature is TLS, for remote drivers.
+        "--no-default-features",
+        // Trunk runs it on the whole page after every edit, and these crates do the work.
+        "--config=profile.dev.package.walrus.opt-level=1",
+        "--config=profile.dev.package.wasm-bindgen-cli-support.opt-level=1",
+        "--config=profile.dev.package.wasm-encoder.opt-level=1",
+        "--config=profile.dev.package.wasmparser.opt-level=1",
+        "--config=profile.dev.debug-assertions=false",
+        "--config=profile.dev.lto='off'",
+    ])],
 )
 .printing("wasm-bindgen", "wasm-bindgen 0.2.130");
 
@@ -234,12 +245,12 @@ mod tests {
     use super::*;
     use crate::repository;
 
-    fn check_cache(variables: &[(&str, &str)], expect: &str) {
+    fn check_cache(variables: &[(&str, &str)], expect: impl AsRef<Path>) {
         let folder = cache_dir_from(|name| {
             let found = variables.iter().find(|(key, _)| *key == name);
             found.map(|(_, value)| (*value).into())
         });
-        assert_eq!(folder, Path::new(expect), "{variables:?}");
+        assert_eq!(folder, expect.as_ref(), "{variables:?}");
     }
 
     #[test]
@@ -247,7 +258,7 @@ mod tests {
         check_cache(&[("HOME", "/h")], "/h/.cache/consistory/tools");
         let with_base = [("HOME", "/h"), ("XDG_CACHE_HOME", "/x")];
         check_cache(&with_base, "/x/consistory/tools");
-        check_cache(&[("CONSISTORY_TOOLS", "/t"), ("XDG_CACHE_HOME", "/x")], "/t");
+        check_cache(&[("CONSISTORY_TOOLS", "t"), ("XDG_CACHE_HOME", "/x")], std::env::current_dir().unwrap().join("t"));
         check_cache(&[("LOCALAPPDATA", "/l")], "/l/consistory/tools");
     }
 

@@ -13,9 +13,8 @@ use crate::verify::background::Background;
 use crate::verify::steps::{Action, STEPS, Step, Tier};
 use crate::{progress, tools};
 
-/// The first step that takes minutes. The builds of the page start beside it, because each of them leaves cores idle.
-const FIRST_LONG_STEP: &str = "clippy";
-const BACKGROUND_STEPS: [&str; 2] = ["page", "build"];
+/// Steps that leave cores idle, each with the earlier step beside which it starts.
+const BACKGROUND_STEPS: [(&str, &str); 3] = [("page", "clippy"), ("build", "clippy"), ("template", "wasm")];
 
 /// Runs the selected steps.
 pub(crate) fn run(selection: &Selection) -> Result<()> {
@@ -23,12 +22,10 @@ pub(crate) fn run(selection: &Selection) -> Result<()> {
     let started = Instant::now();
     let (mut times, mut background) = (Vec::new(), BTreeMap::new());
     for (index, step) in steps.iter().enumerate() {
-        if step.name == FIRST_LONG_STEP {
-            for early in steps.iter().filter(|step| BACKGROUND_STEPS.contains(&step.name)) {
-                // Two processes must not install it at once.
-                tools::ensure_wasm_target()?;
-                background.insert(early.name, Background::start(early.name)?);
-            }
+        for early in steps.iter().filter(|early| BACKGROUND_STEPS.contains(&(early.name, step.name))) {
+            // Two processes must not install it at once.
+            tools::ensure_wasm_target()?;
+            background.insert(early.name, Background::start(early.name)?);
         }
         let step_started = Instant::now();
         let title = format!("[{}/{}] {}: {}", index + 1, steps.len(), step.name, step.title);

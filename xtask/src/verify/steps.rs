@@ -47,13 +47,13 @@ pub(crate) const STEPS: [Step; 16] = [
     default("clippy", "lints, native", Action::Plain(clippy)),
     full("clippy-wasm", "lints, wasm32", Action::Plain(clippy_wasm)),
     default("native", "native tests", Action::Runner(native_tests::run)),
-    full("template", "a protocol made by new-protocol and bless passes its tests", Action::Plain(template)),
     default("page", "the page that `serve` builds", Action::Plain(page::build)),
     default("smoke", "that page in Chrome or Chromium", Action::Runner(smoke_tests)),
     full("wasm", "tests inside headless Chromium", Action::Runner(wasm_tests)),
     full("build", "release build and download size limits", Action::Plain(release_build)),
     full("trunk", "build with Trunk", Action::Plain(trunk_build)),
     full("supply-chain", "licences, bans, sources, unused dependencies, packages", Action::Plain(supply_chain)),
+    full("template", "a protocol made by new-protocol and bless passes its tests", Action::Plain(template)),
     full("browsers", "the release build in three browsers", Action::Runner(browser_tests)),
 ];
 
@@ -152,7 +152,8 @@ fn smoke_tests(arguments: &[OsString]) -> Result<()> {
     if !page::folder().join("index.html").is_file() {
         page::build()?;
     }
-    process::run(browsers::suite(&page::folder())?.args(["--test=suite", "--", "smoke::"]).args(arguments))
+    // Every other test is in the module `page`. A filter would not do, because the runner takes what matches any filter.
+    process::run(browsers::suite(&page::folder())?.args(["--test=suite", "--", "--skip=page::"]).args(arguments))
 }
 
 fn wasm_tests(arguments: &[OsString]) -> Result<()> {

@@ -28,9 +28,9 @@ pub(crate) fn folder() -> PathBuf {
 /// Builds the unsplit page into [`folder`].
 pub(crate) fn build() -> Result<()> {
     tools::ensure_wasm_target()?;
-    let title = "compile the page (the first time 3 to 6 minutes on two cores)";
+    let title = "compile the page (the first time 2 to 5 minutes on two cores)";
     let compiled = progress::step(title, || compile(&["--profile", PROFILE]))?;
-    progress::step("generate the page's scripts (about half a minute)", || bundle(&compiled))
+    progress::step("generate the page's scripts (about 20 s)", || bundle(&compiled))
 }
 
 /// Compiles the page with these cargo options, and returns the path of its wasm file.

@@ -13,6 +13,8 @@ use crate::{process, progress, repository, tidy};
 const PRODUCT: [&str; 5] = ["--workspace", "--exclude", browsers::PACKAGE, "--exclude", "xtask"];
 /// Tested on its own, xtask reuses the dependencies that were compiled to run it.
 const XTASK: [&str; 2] = ["--package=xtask", "--features=release"];
+/// Both in one run, so that a filter may match in either.
+const EVERYTHING: [&str; 4] = ["--workspace", "--exclude", browsers::PACKAGE, "--features=xtask/release"];
 
 /// The test targets and name filters of the generic tests that `PROTOCOL` restricts to one protocol.
 const GENERIC_TESTS: [(&str, &[&str]); 6] = [
@@ -26,21 +28,17 @@ const GENERIC_TESTS: [(&str, &[&str]); 6] = [
 
 /// Runs all native tests, or passes `arguments` to the test runner.
 pub(crate) fn run(arguments: &[OsString]) -> Result<()> {
-    run_packages(&PRODUCT, arguments)?;
-    // Options such as `--test` name the product's targets.
-    if !arguments.iter().any(|argument| argument.as_encoded_bytes().starts_with(b"-")) {
-        run_packages(&XTASK, arguments)?;
+    if !arguments.is_empty() {
+        return run_packages(&EVERYTHING, arguments);
     }
-    if arguments.is_empty() {
-        process::run(process::cargo(["test", "--doc"]).args(PRODUCT))?;
-    }
-    Ok(())
+    run_packages(&PRODUCT, &[])?;
+    run_packages(&XTASK, &[])?;
+    process::run(process::cargo(["test", "--doc"]).args(PRODUCT))
 }
 
 fn run_packages(packages: &[&str], arguments: &[OsString]) -> Result<()> {
     let has_nextest = process::try_capture(&mut process::cargo(["nextest", "--version"])).is_some();
-    let runner: &[&str] = if has_nextest { &["nextest", "run", "--no-tests=warn"] } else { &["test", "--tests"] };
-    let mut command = process::cargo(runner);
+    let mut command = process::cargo(if has_nextest { ["nextest", "run"] } else { ["test", "--tests"] });
     process::run(command.args(packages).args(arguments))
 }
 

@@ -55,9 +55,9 @@ pub(crate) const ZOOM_OUT: &str = "
 pub(crate) const OPEN_FILE: &str = "
     const [text, done] = arguments;
     let longest = 0;
-    new PerformanceObserver((list) => {
-      for (const task of list.getEntries()) longest = Math.max(longest, task.duration);
-    }).observe({ type: 'longtask' });
+    const record = (tasks) => { for (const task of tasks) longest = Math.max(longest, task.duration); };
+    const observer = new PerformanceObserver((list) => record(list.getEntries()));
+    observer.observe({ type: 'longtask' });
     const files = new DataTransfer();
     files.items.add(new File([text], 'history.edn'));
     const field = document.getElementById('own-file');
@@ -66,8 +66,12 @@ pub(crate) const OPEN_FILE: &str = "
     field.dispatchEvent(new Event('change', { bubbles: true }));
     const look = () => {
       const now = performance.now();
-      if (document.querySelector('#own-history .verdicts')) setTimeout(() => done([longest, now - begun]), 100);
-      else requestAnimationFrame(look);
+      if (!document.querySelector('#own-history .verdicts')) return requestAnimationFrame(look);
+      // By the next frame, the one that lays out the verdicts has been recorded too.
+      requestAnimationFrame(() => {
+        record(observer.takeRecords());
+        done([longest, now - begun]);
+      });
     };
     look();";
 

@@ -6,7 +6,7 @@ use std::time::Duration;
 use consistory_browser_tests::{Browser, Engine, Page, sites, strings};
 use serde_json::json;
 
-use crate::gallery::{Golden, goldens};
+use crate::gallery::goldens;
 
 /// Reports the diagram's texts that are smaller than 12 px, leave the view, or overlap each other or a card.
 const ILLEGIBLE: &str = r"
@@ -42,13 +42,12 @@ pub(crate) fn texts_are_legible_in_the_real_font(engine: Engine) {
         browser.resize(width, height);
         let page = Page::open(&browser, &format!("{}?{query}&autoplay=0", site.address()));
         let mut checked = String::new();
-        for Golden { id, time, digest, .. } in goldens() {
-            let protocol = id.split('/').next().unwrap_or_default();
+        for golden in goldens() {
+            let (id, protocol) = (&golden.id, golden.protocol());
             if protocol == checked {
                 continue;
             }
-            page.set_fragment(&format!("#/p/{id}?t={time}"));
-            page.wait_for_position(&id, |position| position.digest == digest);
+            golden.open(&page);
             browser.settle();
             // A large cluster has its own view.
             if browser.execute("return document.querySelector('.drawing') !== null", &[]) == json!(true) {

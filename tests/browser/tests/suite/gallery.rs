@@ -9,9 +9,9 @@ pub(crate) struct Golden {
     /// The scenario's id, such as `raft/split-vote`.
     pub(crate) id: String,
     /// The end time as the transcript spells it, such as `281.729ms`.
-    pub(crate) time: String,
+    time: String,
     events: u64,
-    pub(crate) digest: String,
+    digest: String,
 }
 
 impl Golden {
@@ -27,7 +27,12 @@ impl Golden {
         // The previous run may have ended at the same time, but never with the same digest.
         let opened = |position: &Position| position.time_us == time_us && position.digest != before.digest;
         let position = page.wait_for_position(&format!("{id} at {time}"), opened);
-        assert_eq!((position.steps, &position.digest), (*events, digest), "{id} at {time}");
+        assert_eq!(
+            (position.steps, &position.digest),
+            (*events, digest),
+            "{:?} {id} at {time}",
+            page.browser().engine()
+        );
         page.assert_no_errors();
     }
 }
@@ -38,7 +43,7 @@ pub(crate) fn digests_match_transcripts(engine: Engine) {
     goldens.dedup_by(|next, first| next.protocol() == first.protocol());
     let site = sites::strict();
     let browser = Browser::start(engine);
-    // Run all scenarios in one window, to check that no state leaks from one into the next.
+    // Open them in one window, to check that no state leaks from one into the next.
     let page = Page::open(&browser, &format!("{}?lang=en&autoplay=0", site.address()));
     for golden in &goldens {
         golden.open(&page);

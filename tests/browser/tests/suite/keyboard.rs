@@ -176,7 +176,7 @@ fn partition(keyboard: &Keyboard, node: &str) {
     keyboard.wait_for_focus("Partition");
     let list = format!("Group of {node}");
     keyboard.tab_to(&list);
-    // The initial selects the next option that starts with it. On macOS an arrow key would only open the list.
+    // A letter selects the next option that starts with it. On macOS an arrow key would only open the list.
     keyboard.press("g");
     browser.wait_until("the group", || (browser.value("combobox", &list) == "2").then_some(()));
     keyboard.tab_to("Partition network");

@@ -181,7 +181,8 @@ pub(crate) fn wasm_test_command() -> Result<Command> {
         .env("WASM_BINDGEN_USE_BROWSER", "1")
         // The runner's own backtrace would only obscure the test's failure message.
         .env("RUST_BACKTRACE", "0")
-        // The defaults, 20 s for all tests of a file and 5 s for the driver, are short for a loaded machine.
+        // The defaults, 20 s for all tests of a file and 5 s for the driver, are short for a loaded machine. The
+        // runner polls with a script, which has to wait for the running test, so `webdriver.json` allows it as long.
         .env("WASM_BINDGEN_TEST_TIMEOUT", "300")
         .env("WASM_BINDGEN_TEST_DRIVER_TIMEOUT", "30");
     Ok(command)

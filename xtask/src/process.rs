@@ -8,10 +8,17 @@ use anyhow::{Context, Result, bail, ensure};
 
 use crate::repository;
 
+/// The variable that configures jemalloc, the allocator of rustc and Clippy.
+const ALLOCATOR_OPTIONS: &str = "MALLOC_CONF";
+
 /// Returns a `cargo` command with these arguments that runs in the workspace root.
 pub(crate) fn cargo<S: AsRef<OsStr>>(arguments: impl IntoIterator<Item = S>) -> Command {
     let mut command = Command::new("cargo");
     command.args(arguments).current_dir(repository::root());
+    if cfg!(target_os = "linux") && std::env::var_os(ALLOCATOR_OPTIONS).is_none() {
+        // Huge pages make the compiler faster, above all in a virtual machine. Many systems provide them only on request.
+        command.env(ALLOCATOR_OPTIONS, "thp:always,metadata_thp:always");
+    }
     command
 }
 
@@ -66,8 +73,9 @@ fn file_names(program: &str, is_windows: bool) -> Vec<String> {
 pub(crate) fn describe(command: &Command) -> String {
     let mut words = Vec::new();
     for (name, value) in command.get_envs() {
-        // `PATH` is omitted: it is long, and differs from the inherited value only by a prepended folder.
-        if let Some(value) = value.filter(|_| name != "PATH") {
+        // `PATH` is omitted: it is long, and differs from the inherited value only by a prepended folder. The
+        // allocator's options change no result.
+        if let Some(value) = value.filter(|_| name != "PATH" && name != ALLOCATOR_OPTIONS) {
             words.push(format!("{}={}", name.display(), shell_quote(value)));
         }
     }

@@ -1,7 +1,8 @@
 //! Keeps the keyboard focus from falling back to the document body.
 //!
-//! When the focused element is removed, for example because a dialog closes or a message arrives, the focus moves to
-//! its neighbour, to a previously focused element or to the main region.
+//! When the focused element is removed or hidden, for example because a dialog closes or a message arrives, the focus
+//! moves to its neighbour, to a previously focused element or to the main region. A component's own effect may come too
+//! late for that: after a long render, Yew lets the browser paint and handle keys before it runs the effects.
 
 use gloo::events::EventListener;
 use js_sys::{Array, Reflect};
@@ -43,7 +44,7 @@ impl Drop for FocusKeeper {
     }
 }
 
-/// Starts to record the focus history and to watch for removed elements.
+/// Starts to record the focus history and to watch for removed and hidden elements.
 pub(crate) fn listen() -> Option<FocusKeeper> {
     let document = web_sys::window()?.document()?;
     // Restore the focus before the next paint, because rendering may go on for longer.
@@ -51,6 +52,7 @@ pub(crate) fn listen() -> Option<FocusKeeper> {
     let observer = MutationObserver::new(callback.as_ref().unchecked_ref()).ok()?;
     let options = MutationObserverInit::new();
     options.set_child_list(true);
+    options.set_attribute_filter(&Array::of1(&JsValue::from_str("hidden")));
     options.set_subtree(true);
     observer.observe_with_options(&document, &options).ok()?;
     if let Some(element) = document.active_element().filter(|_| !is_focus_lost(&document)) {
@@ -96,12 +98,12 @@ fn remember(element: Element) {
 }
 
 /// Gives the focus back to an element that lost it by being moved, as a row of a list is. If the element has been
-/// removed, moves the focus to a fallback.
+/// removed or hidden, moves the focus to a fallback.
 fn restore(mutations: &Array) {
     let Some(last) = HISTORY.with_borrow(|history| Some(history.last()?.element.clone())) else { return };
     let Some(document) = web_sys::window().and_then(|window| window.document()).filter(is_focus_lost) else { return };
     // The body also has the focus while the user is moving it.
-    if last.is_connected() && !mutations.iter().any(|mutation| has_removed(&mutation, &last)) {
+    if last.is_connected() && !is_hidden(&last) && !mutations.iter().any(|mutation| has_removed(&mutation, &last)) {
         return;
     }
     set(Some(last));
@@ -132,9 +134,14 @@ fn has_removed(mutation: &JsValue, element: &Element) -> bool {
     (0..nodes.length()).filter_map(|index| nodes.get(index)).any(|node| node.contains(Some(element)))
 }
 
-/// Returns whether no element has the focus.
+/// Returns whether no element has the focus, or only a hidden one, which loses it in the next frame.
 fn is_focus_lost(document: &Document) -> bool {
-    document.active_element().is_none_or(|element| element.dyn_ref::<HtmlElement>() == document.body().as_ref())
+    let is_body = |element: &Element| element.dyn_ref::<HtmlElement>() == document.body().as_ref();
+    document.active_element().is_none_or(|element| is_body(&element) || is_hidden(&element))
+}
+
+fn is_hidden(element: &Element) -> bool {
+    element.closest("[hidden]").is_ok_and(|ancestor| ancestor.is_some())
 }
 
 /// Returns the tab stop that now occupies a removed element's position, or the one before it.

@@ -246,7 +246,15 @@ const RECORD_LOST_FOCUS: &str = r"
     };
     look();";
 
-/// Removes the focused element in several ways, by user action and by the passage of time.
+/// Imitates a slow device. Once Yew has rendered for 16 ms, it runs the effects in a later task, so the browser may paint
+/// frames between a change of the document and the effect that moves the focus.
+const DELAY_EFFECTS: &str = r"
+    const [now, schedule] = [Date.now, window.setTimeout.bind(window)];
+    let lead = 0;
+    Date.now = () => now() + (lead += 16);
+    window.setTimeout = (callback, delay, ...values) => schedule(callback, delay || 60, ...values);";
+
+/// Removes or hides the focused element in several ways, by user action and by the passage of time.
 pub(crate) fn focus_is_never_lost(engine: Engine) {
     let site = sites::strict();
     let browser = Browser::start(engine);
@@ -256,6 +264,7 @@ pub(crate) fn focus_is_never_lost(engine: Engine) {
     let keyboard = Keyboard { page: &page };
     move_focused_element(&keyboard);
     browser.execute_with_queries(RECORD_LOST_FOCUS, &[]);
+    browser.execute(DELAY_EFFECTS, &[]);
 
     finish_story(&keyboard);
     deliver_focused_message(&keyboard);
@@ -313,9 +322,11 @@ fn deliver_focused_message(keyboard: &Keyboard) {
 fn finish_story(keyboard: &Keyboard) {
     let browser = keyboard.browser();
     while browser.has("button", "Next") {
-        let before = keyboard.page.position();
+        let (before, text) = (keyboard.page.position(), keyboard.page.step_text());
         press(keyboard, "button", "Next");
         keyboard.page.wait_for_position("the next step", |position| position.time_us > before.time_us);
+        // The position is published before the step and its button are rendered.
+        browser.wait_until("the next step's text", || (keyboard.page.step_text() != text).then_some(()));
     }
     keyboard.wait_for_focus("Continue");
 }

@@ -37,7 +37,7 @@ pub(crate) fn font_scale() -> f64 {
     let root = window.as_ref().and_then(|window| window.document()?.document_element());
     let style = root.and_then(|root| window?.get_computed_style(&root).ok().flatten());
     let size = style.and_then(|style| style.get_property_value("font-size").ok());
-    // Rust's own parser would add its tables, which do not compress, to the first load.
+    // `parseFloat` ignores the unit, which is always `px`.
     let size = size.map(|size| js_sys::parse_float(&size)).filter(|size| size.is_finite());
     size.map_or(1.0, |size| (size / DEFAULT_PX).clamp(0.75, 3.0))
 }

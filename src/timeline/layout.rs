@@ -2,7 +2,7 @@
 //! browser.
 
 use consistory_kernel::{MS, Time};
-use consistory_scene::{MarkKind, TimelineMark, sort_by_number};
+use consistory_scene::{MarkKind, TimelineMark};
 
 /// The minimum span of the track, which keeps the first events of a run from jumping around.
 const SPAN_MIN: Time = 400 * MS;
@@ -94,8 +94,7 @@ impl Cluster {
 
 /// Sorts items by the time of their mark, and then by its step.
 fn sort_by_time<T>(items: &mut [T], mark: fn(&T) -> &TimelineMark) {
-    sort_by_number(items, |item| mark(item).step.0.into());
-    sort_by_number(items, |item| mark(item).time);
+    items.sort_by_key(|item| (mark(item).time, mark(item).step));
 }
 
 /// Returns the priority of a kind of mark. The lowest value leads a cluster.
@@ -127,7 +126,7 @@ pub(crate) fn cluster(
 ) -> Vec<Cluster> {
     let mut order: Vec<&TimelineMark> = marks.iter().collect();
     sort_by_time(&mut order, |mark| mark);
-    sort_by_number(&mut order, |mark| rank(mark.kind).into());
+    order.sort_by_key(|mark| rank(mark.kind));
     let mut clusters: Vec<Cluster> = Vec::new();
     for mark in order {
         let here = x_of(mark.time, span, width);

@@ -21,6 +21,10 @@ pub use crate::StripKind as Holds;
 pub use crate::Widget as Exhibit;
 pub use crate::grid_width as crowd_row;
 
+pub fn sort_by_number<T>(items: &mut [T], key: impl FnMut(&T) -> u64) {
+    items.sort_by_cached_key(key);
+}
+
 pub(crate) mod layout_aliases {
     pub use crate::layout::on_circle as around;
 }

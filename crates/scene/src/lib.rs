@@ -37,7 +37,6 @@ mod metric;
 mod placement;
 mod rect;
 mod route;
-mod sort;
 mod text;
 mod views;
 mod widget;
@@ -54,7 +53,6 @@ pub use metric::Metric;
 pub use placement::{KeyRing, KeyRingGeometry, Placement};
 pub use rect::{Rect, length};
 pub use route::Route;
-pub use sort::sort_by_number;
 pub use text::{Arg, Text, Tone};
 pub use views::{
     Band, Board, BranchLine, Check, CheckState, Expectation, Explanation, FeedLine, Inspection, LogKind, MarkKind,
@@ -125,8 +123,7 @@ impl Scene {
         match placement {
             Placement::Rows(rows) => self.rows = rows,
             Placement::Ring(ring) => {
-                let position = |card: &Card| ring.nodes.get(card.id.index()).map_or(0, |at| u64::from(*at) + 1);
-                sort_by_number(&mut self.cards, position);
+                self.cards.sort_by_key(|card| ring.nodes.get(card.id.index()));
                 self.key_ring = Some(ring);
             }
             Placement::At(points) => {

@@ -41,7 +41,7 @@ pub fn scene(spec: &AnySpec, world: &AnyWorld) -> Scene {
     let is_drawn = |flight: &&Flight| !is_large || flight.from.0.max(flight.to.0) >= nodes;
     let mut flights: Vec<scene::Flight> =
         world.flights().filter(is_drawn).map(|flight| draw_flight(spec, flight)).collect();
-    consistory_scene::sort_by_number(&mut flights, |flight| flight.id.0.into());
+    flights.sort_by_key(|flight| flight.id);
     let shown = if is_large { nodes_with_cards(world) } else { (0..nodes).map(ProcessId).collect() };
     let mut scene = Scene {
         built_at: world.time(),

@@ -18,7 +18,7 @@ const PADDING_DOWN: f64 = 26.0;
 /// use it.
 ///
 /// Sizes must not depend on translated texts, which are truncated or wrapped to fit instead.
-pub(crate) trait Element: DynEq {
+pub(crate) trait Element: DynEq + fmt::Debug {
     /// Returns the width at which nothing has to wrap.
     fn width(&self, sizing: &Sizing<'_>) -> f64;
     /// Returns the least height at a width.
@@ -68,23 +68,13 @@ pub(super) use into_block;
 ///
 /// An element's size follows from its structure, such as a table's number of rows. If that changes during a run, reserve
 /// the size with [`Block::width`] and [`Block::height`].
-#[derive(Clone)]
+#[derive(Clone, Debug)]
 pub struct Block {
     element: Rc<dyn Element>,
     characters: Option<u16>,
     lines: Option<u16>,
     pub(super) weight: u16,
     is_padded: bool,
-}
-
-impl fmt::Debug for Block {
-    /// Omits the element, whose formatting code would otherwise be part of the page's downloads.
-    fn fmt(&self, out: &mut fmt::Formatter<'_>) -> fmt::Result {
-        out.debug_struct("Block")
-            .field("characters", &self.characters)
-            .field("lines", &self.lines)
-            .finish_non_exhaustive()
-    }
 }
 
 impl PartialEq for Block {

@@ -7,7 +7,6 @@ use crate::Rect;
 use crate::figure::canvas::{CHARACTER, CHIP_HEIGHT, Canvas, Sizing};
 use crate::figure::drawing::Align;
 use crate::layout::Point;
-use crate::sort::{ordinal, sort_by_number};
 use std::collections::BTreeMap;
 
 /// The least and the greatest distance between rows.
@@ -86,7 +85,7 @@ impl Element for Graph {
             rows.entry(*row).or_default().push((key, chip, chip.rect_at(canvas, centre, rect.width)));
         }
         for mut row in rows.into_values() {
-            sort_by_number(&mut row, |(.., own)| ordinal(own.centre.x));
+            row.sort_by(|(.., one), (.., other)| one.centre.x.total_cmp(&other.centre.x));
             let mut boxes: Vec<Rect> = row.iter().map(|(.., own)| *own).collect();
             separate(&mut boxes, rect, across - GAP);
             for ((key, chip, _), own) in row.into_iter().zip(boxes) {

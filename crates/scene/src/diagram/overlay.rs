@@ -4,7 +4,6 @@ use super::chip::Chip;
 use crate::figure::canvas::{Canvas, Layer, as_length};
 use crate::figure::drawing::{Align, Font, Ink, Item, Shape};
 use crate::layout::Point;
-use crate::sort::{ordinal, sort_by_number};
 use crate::{Rect, Text, Tone, length};
 use consistory_kernel::ProcessId;
 
@@ -309,10 +308,10 @@ impl Region {
         let label = canvas.translate(&self.label);
         let fitted = canvas.fitted(&label, Font::BOLD, room.width - 2.0 * BAND_INSET);
         let width = Font::BOLD.width(&fitted) + 2.0 * BAND_INSET;
-        sort_by_number(&mut members, |member| ordinal(member.top()));
+        members.sort_by(|one, other| one.top().total_cmp(&other.top()));
         for (index, row) in members.chunk_by(is_level).enumerate() {
             let mut parts = merged(row.to_vec(), outsiders);
-            sort_by_number(&mut parts, |part| ordinal(-part.left()));
+            parts.sort_by(|one, other| other.left().total_cmp(&one.left()));
             let all = row.iter().fold(row[0], |all, member| all.union(*member));
             let (near, far, outward, height) = match side {
                 Side::Above => (all.top(), all.bottom(), -1.0, BAND_HEIGHT + MESSAGE_LANE),

@@ -4,7 +4,7 @@ use super::drawing::{Align, Drawing, Font, Ink, Item, LaneControl, Shape};
 use super::variant::Variant;
 use crate::diagram::{Alert, Anchor, Chip};
 use crate::layout::Point;
-use crate::{Rect, Scene, Text, Tone, sort_by_number};
+use crate::{Rect, Scene, Text, Tone};
 use consistory_kernel::ProcessId;
 use std::collections::BTreeMap;
 
@@ -326,7 +326,7 @@ impl<'a> Canvas<'a> {
     /// CSS pixels.
     pub(super) fn finish(mut self, alert: Option<&Alert>, scale: f64) -> (Drawing, Placed) {
         let mut floating = core::mem::take(&mut self.floating);
-        sort_by_number(&mut floating, |label| u64::from(!label.is_required && label.leader.is_none()));
+        floating.sort_by_key(|label| !label.is_required && label.leader.is_none());
         for label in &floating {
             self.place_floating(label);
         }
@@ -348,7 +348,7 @@ impl<'a> Canvas<'a> {
                 slot.port = Rect { centre: *centre, ..Rect::default() };
             }
         }
-        sort_by_number(&mut self.items, |(layer, _)| *layer as u64);
+        self.items.sort_by_key(|(layer, _)| *layer);
         for control in &mut self.controls {
             control.area = control.area.scaled(scale);
         }

@@ -11,7 +11,7 @@ use super::overlay::{Stroke, label_positions, quadratic};
 use crate::figure::canvas::{CHARACTER, CHIP_HEIGHT, Canvas, Layer, Sizing, as_length};
 use crate::figure::drawing::{Align, Font, Ink, Item, Shape};
 use crate::layout::Point;
-use crate::{Rect, Text, Tone, length, sort_by_number};
+use crate::{Rect, Text, Tone, length};
 use consistory_kernel::ProcessId;
 use core::ops::Range;
 use geometry::Geometry;
@@ -397,7 +397,7 @@ impl Lanes {
                 let mut centres: Vec<Point> =
                     corners.chain([first, last].into_iter().chain(between).flat_map(around)).collect();
                 // The view's buttons may be just above the lanes.
-                sort_by_number(&mut centres, |centre| u64::from(centre.y < rect.top()));
+                centres.sort_by_key(|centre| centre.y < rect.top());
                 canvas.float(&format!("{key}/label"), label.clone(), centres, true);
             }
         }

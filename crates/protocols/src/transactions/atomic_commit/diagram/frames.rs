@@ -95,7 +95,7 @@ impl<P: CommitDiagram> Focus<'_, P> {
             return Chips::new(key, []).when_empty(Text::key("transaction.diagram.memory_lost")).into();
         };
         let mut entries: Vec<_> = P::site(node).store.entries().collect();
-        consistory_scene::sort_by_number(&mut entries, |(.., lock)| lock.is_none().into());
+        entries.sort_by_key(|(.., lock)| lock.is_none());
         let omitted = entries.len().saturating_sub(LISTED_MAX);
         let chips = entries.into_iter().take(LISTED_MAX).flat_map(|(key, value, lock)| self.entry(key, value, lock));
         Chips::new(key, chips).omitted(omitted).when_empty(Text::key("transaction.diagram.no_data")).into()

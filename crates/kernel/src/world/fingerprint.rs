@@ -44,7 +44,8 @@ impl AnyWorld {
             fingerprint.add(&(process.status as u64 | u64::from(process.has_lost_disk) << 8));
         }
         for client in &self.clients {
-            fingerprint.add(&(client.serial, client.target));
+            // The state that selects the node for a retry is left out: without time, no request times out.
+            fingerprint.add(&(client.serial, client.answered, client.target));
             fingerprint.add(&(client.pending.as_ref().map(|pending| pending.redirects), client.queue.len()));
             if let Some(pending) = &client.pending {
                 pending.op.hash_into(&mut fingerprint.0);

@@ -8,7 +8,8 @@ use consistory_kernel::{
 };
 use core::hash::{Hash, Hasher};
 
-/// One node adds up the attribute `amount` of its requests, and returns the total as an attribute.
+/// One node adds up the attribute `amount` of its requests, and returns the total as an attribute. A request
+/// without an amount fails.
 #[derive(Clone, Copy, Debug)]
 struct Adder;
 
@@ -55,9 +56,10 @@ impl Protocol for Adder {
 
     fn step(cx: &mut Cx<'_, Self>, total: &mut Total, event: Event<Self>) {
         let Event::Client(request) = event else { return };
-        if let Some(Fact::Number(amount)) = cx.request_attributes().and_then(|all| all.values("amount").next()) {
-            total.0 += amount;
-        }
+        let Some(Fact::Number(amount)) = cx.request_attributes().and_then(|all| all.values("amount").next()) else {
+            return cx.reply(request.client, request.serial, Response::Failed);
+        };
+        total.0 += amount;
         cx.reply_with(request.client, request.serial, (), number("total", total.0));
     }
 
@@ -128,6 +130,12 @@ fn the_fingerprint_takes_what_the_protocol_adds() {
     let fingerprint = |one, other| after(&[add(one), add(other)]).fingerprint();
     assert_eq!(fingerprint(1, 2), fingerprint(2, 1));
     assert_ne!(fingerprint(1, 2), fingerprint(2, 2));
+}
+
+/// Monitors ask which operation of a client was acknowledged last.
+#[test]
+fn the_fingerprint_tells_a_failed_operation_from_an_acknowledged_one() {
+    assert_ne!(after(&[add(0)]).fingerprint(), after(&[Edit::invoke(id(1), Add, None)]).fingerprint());
 }
 
 #[test]

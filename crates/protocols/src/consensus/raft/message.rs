@@ -2,7 +2,7 @@
 
 use super::log::{Entry, Position};
 use super::snapshot::Chunk;
-use consistory_kernel::Meter;
+use consistory_kernel::{Fingerprint, Meter};
 use std::rc::Rc;
 
 /// A message between servers. The sender is `candidateId`, `leaderId` or the responding server.
@@ -86,6 +86,13 @@ impl Message {
             Self::AppendEntries { entries, .. } => meter.add_references(entries),
             Self::InstallSnapshot { chunk, .. } => chunk.measure(meter),
             Self::RequestVote { .. } | Self::Vote { .. } | Self::Appended { .. } | Self::Installed { .. } => {}
+        }
+    }
+
+    /// Adds the entries that a snapshot replaces, which become the receiver's log and so decide the monitor's verdicts.
+    pub(super) fn fingerprint_replaced(&self, fingerprint: &mut Fingerprint) {
+        if let Self::InstallSnapshot { chunk, .. } = self {
+            fingerprint.add(&chunk.replaced.0);
         }
     }
 

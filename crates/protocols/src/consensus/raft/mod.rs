@@ -104,6 +104,9 @@ impl Protocol for Raft {
 
     fn fingerprint_node(node: &Self::Node, fingerprint: &mut Fingerprint) {
         fingerprint.add(node);
+        for transfer in &node.outgoing {
+            fingerprint.add(&transfer.replaced.0);
+        }
         if let node::Role::Leader { progress } = &node.role {
             for server in progress {
                 fingerprint.add(&server.stalled_responses.0);

@@ -43,7 +43,7 @@ pub(super) struct Transfer {
     store: Rc<Store>,
     offset: u32,
     /// See [`Chunk::replaced`]. All chunks of the transfer share it.
-    replaced: Unhashed<Rc<Log>>,
+    pub(super) replaced: Unhashed<Rc<Log>>,
 }
 
 impl Node {
@@ -148,5 +148,30 @@ impl Node {
         {
             self.send_next(cx, Transfer { offset, ..transfer });
         }
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::super::log::{Command, Entry};
+    use super::*;
+    use consistory_kernel::{Fingerprint, Payload};
+
+    /// With a rule disabled, logs that end with the same entry can differ before it.
+    #[test]
+    fn snapshots_of_different_logs_have_different_fingerprints() {
+        let fingerprint = |terms: [u32; 2]| {
+            let mut log = Log::default();
+            for term in terms {
+                log.append(Rc::new(Entry { term, command: Command::NoOp }));
+            }
+            let (last, replaced) = (log.last(), Unhashed(Rc::new(log)));
+            let chunk = Rc::new(Chunk { last, offset: 0, data: Store::default(), done: true, replaced });
+            let mut fingerprint = Fingerprint::default();
+            Message::InstallSnapshot { term: 3, chunk }.fingerprint(&mut fingerprint);
+            fingerprint
+        };
+        assert_eq!(fingerprint([1, 3]), fingerprint([1, 3]));
+        assert_ne!(fingerprint([1, 3]), fingerprint([2, 3]));
     }
 }

@@ -24,7 +24,7 @@ use consistory_scene::{
 /// An `AppendEntries` without entries.
 const HEARTBEAT: MessageStyle = MessageStyle::filled("AppendEntries", 'H', Shape::Circle, "raft.says.heartbeat");
 
-messages! { Message, bytes Message::size, memory Message::measure_shared, {
+messages! { Message, bytes Message::size, memory Message::measure_shared, fingerprint Message::fingerprint_replaced, {
     RequestVote = "RequestVote" filled 'V' Square "raft.says.request_vote",
     Vote = "RequestVoteReply" hollow 'V' Square "raft.says.vote",
     AppendEntries = "AppendEntries" filled 'A' Circle "raft.says.append",

@@ -96,7 +96,7 @@ impl Files {
             response = response.header(header::VARY, "Accept-Encoding");
         }
         #[cfg(feature = "compression")]
-        if is_compressible && super::compression::accepts_brotli(request) {
+        if is_compressible && super::compression::applies(request, path) {
             let body = super::compression::read_compressed(path).ok()?;
             return response.header(header::CONTENT_ENCODING, "br").body(Full::new(body)).ok();
         }

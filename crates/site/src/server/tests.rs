@@ -165,6 +165,14 @@ fn brotli_is_used_if_accepted() {
 }
 
 #[test]
+fn a_very_large_file_is_sent_as_it_is() {
+    let folder = folder();
+    std::fs::write(folder.path().join("site/large.wasm"), vec![0; 9 << 20]).unwrap();
+    let response = send(&site(&folder).start().unwrap(), "HEAD /large.wasm HTTP/1.1\r\naccept-encoding: br\r\n\r\n");
+    assert!(response.contains("Content-Length: 9437184\r\n"), "{response}");
+}
+
+#[test]
 fn only_get_and_head_are_allowed() {
     let folder = folder();
     let server = site(&folder).start().unwrap();

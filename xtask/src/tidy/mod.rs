@@ -112,6 +112,9 @@ fn check_symlinks(symlinks: &BTreeSet<String>) -> Vec<Violation> {
 }
 
 fn check_todo_markers(path: &str, text: &str) -> Vec<Violation> {
+    if !TODO_MARKERS.iter().any(|marker| text.contains(marker)) {
+        return Vec::new();
+    }
     let views;
     // In Rust only comments are searched, so that a string literal may contain a marker.
     let searched = if extension(path) == "rs" {

@@ -30,6 +30,9 @@ pub(super) fn check_rust(path: &str, text: &str) -> Vec<Violation> {
     else {
         return Vec::new();
     };
+    if !INCLUDES.iter().any(|include| text.contains(include)) {
+        return Vec::new();
+    }
     let folders = 1 + below.matches('/').count();
     let views = lexer::classify(text);
     let mut violations = Vec::new();

@@ -14,7 +14,7 @@ use crate::verify::steps::{Action, STEPS, Step, Tier};
 use crate::{progress, tools};
 
 /// Steps that leave cores idle, each with the earlier step beside which it starts.
-const BACKGROUND_STEPS: [(&str, &str); 3] = [("page", "clippy"), ("build", "clippy"), ("template", "wasm")];
+const BACKGROUND_STEPS: [(&str, &str); 3] = [("page", "clippy"), ("build", "tidy"), ("template", "wasm")];
 
 /// Runs the selected steps.
 pub(crate) fn run(selection: &Selection) -> Result<()> {

@@ -128,5 +128,5 @@ fn thumbnails_match_the_diagrams() {
         stored.map(|(name, bytes)| (name, String::from_utf8(bytes).unwrap().replace("\r\n", "\n"))).collect();
     let names: BTreeSet<_> = drawn.keys().chain(stored.keys()).collect();
     let stale: Vec<_> = names.into_iter().filter(|name| drawn.get(*name) != stored.get(*name)).collect();
-    assert!(stale.is_empty(), "{stale:?}: run `UPDATE_EXPECT=1 cargo test -p consistory-pages thumbnails`");
+    assert!(stale.is_empty(), "{stale:?}: run `cargo xtask bless`");
 }

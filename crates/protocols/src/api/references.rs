@@ -118,7 +118,7 @@ mod tests {
         }
         assert!(
             expected.lines().eq(super::BIBLIOGRAPHY.lines()),
-            "references.tsv is out of date; run `UPDATE_EXPECT=1 cargo test -p consistory-protocols --lib bibliography`"
+            "references.tsv is out of date; run `cargo xtask bless`"
         );
     }
 

@@ -1,5 +1,5 @@
 //! Every scenario of the gallery meets its expectations, and its transcript is the golden one after `----`.
-//! `UPDATE_EXPECT=1 cargo test -p consistory-session` rewrites the transcripts; read the diff.
+//! `cargo xtask bless` rewrites the transcripts; read the diff.
 
 use consistory_session::words::{Language, sentence};
 use consistory_session::{GalleryItem, gallery, open_scenario};

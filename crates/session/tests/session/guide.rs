@@ -19,7 +19,7 @@ mod stored {
             std::fs::write(&file, &simulated).expect("a writable checkout");
         }
         let stored = std::fs::read_to_string(&file).unwrap_or_default().replace("\r\n", "\n");
-        assert!(stored == simulated, "{} is out of date; rerun this test with UPDATE_EXPECT=1", file.display());
+        assert!(stored == simulated, "{} is out of date; run `cargo xtask bless`", file.display());
     }
 
     macro_rules! topics {

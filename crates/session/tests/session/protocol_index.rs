@@ -81,5 +81,5 @@ fn the_protocol_index_is_current() {
         std::fs::write(&file, &index).expect("a writable checkout");
     }
     let saved = std::fs::read_to_string(&file).unwrap_or_default().replace("\r\n", "\n");
-    assert!(saved == index, "docs/protocols.md is out of date; rerun this test with UPDATE_EXPECT=1");
+    assert!(saved == index, "docs/protocols.md is out of date; run `cargo xtask bless`");
 }

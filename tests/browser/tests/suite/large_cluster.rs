@@ -14,14 +14,26 @@ fn counts(browser: &Browser) -> Option<(u64, u64)> {
     Some((counts.iter().sum(), *counts.first()?))
 }
 
+fn count_visible(browser: &Browser, selector: &str) -> u64 {
+    let script =
+        "return [...document.querySelectorAll(arguments[0])].filter((one) => one.getClientRects().length).length";
+    browser.execute(script, &[selector.into()]).as_u64().unwrap_or(0)
+}
+
 pub(crate) fn nodes_are_counted_and_navigable(engine: Engine) {
     let site = sites::strict();
     let browser = Browser::start(engine);
     let page =
-        Page::open(&browser, &format!("{}?lang=en&autoplay=0&stops=0#/p/epidemics/crowd?t=1250ms", site.address()));
+        Page::open(&browser, &format!("{}?lang=en&autoplay=0&stops=0#/p/epidemics/crowd?t=1205ms", site.address()));
     let (all, before) = browser.wait_until("the large-cluster view", || counts(&browser).filter(|(all, _)| *all > 0));
     assert_eq!(all, 10_000);
     assert!((5_000..9_000).contains(&before), "{before} have not heard after eleven rounds");
+
+    browser.click("button", "Flows");
+    browser.wait_until("a flow between each pair of the nine regions", || {
+        (count_visible(&browser, ".crowd-flow") == 72).then_some(())
+    });
+    browser.click("button", "Flows");
 
     browser.select("Colour by", "Round infected");
     let script = "return document.querySelector('.crowd-legend').textContent";
@@ -68,23 +80,16 @@ pub(crate) fn last_lookup_is_drawn_and_explained(engine: Engine) {
     page.assert_no_errors();
 }
 
-pub(crate) fn zoom_switches_between_flows_and_cards(engine: Engine) {
+/// Uses a short run: `WebKit` only interprets wasm in these tests, and needs a minute to execute the gallery's.
+pub(crate) fn zoom_switches_to_cards(engine: Engine) {
     let site = sites::strict();
     let browser = Browser::start(engine);
-    let page =
-        Page::open(&browser, &format!("{}?lang=en&autoplay=0&stops=0#/p/epidemics/crowd?t=1205ms", site.address()));
-    let count_visible = |selector: &str| {
-        let script =
-            "return [...document.querySelectorAll(arguments[0])].filter((one) => one.getClientRects().length).length";
-        browser.execute(script, &[selector.into()]).as_u64().unwrap_or(0)
-    };
+    let page = Page::open(&browser, &format!("{}?lang=en&autoplay=0&stops=0", site.address()));
+    page.open_scenario(
+        "protocol epidemics\nset nodes=10000 clients=1\nclient c1 via n1 write x 1\nrun 50ms\ncursor 50ms",
+    );
     browser.wait_until("the large-cluster view", || counts(&browser).filter(|(all, _)| *all > 0));
-    assert_eq!(count_visible(".crowd-flow, .crowd-overview, .crowd-cards .card"), 0);
-    browser.click("button", "Flows");
-    browser.wait_until("a flow between each pair of the nine regions", || {
-        (count_visible(".crowd-flow") == 72).then_some(())
-    });
-    browser.click("button", "Flows");
+    assert_eq!(count_visible(&browser, ".crowd-flow, .crowd-overview, .crowd-cards .card"), 0);
 
     browser.fill(FIND, "n467");
     browser.press_key(&Key::Enter);
@@ -93,10 +98,10 @@ pub(crate) fn zoom_switches_between_flows_and_cards(engine: Engine) {
         let card = browser.execute("return document.querySelector('.crowd-cards .card-selected')?.textContent", &[]);
         card.as_str()?.contains("n467").then_some(())
     });
-    assert_eq!(count_visible(".crowd-overview"), 1);
-    assert!(count_visible(".crowd-cards .card") < 100, "{engine:?}: only visible nodes have cards");
+    assert_eq!(count_visible(&browser, ".crowd-overview"), 1);
+    assert!(count_visible(&browser, ".crowd-cards .card") < 100, "{engine:?}: only visible nodes have cards");
 
     browser.click("tab", "Replicas");
-    browser.wait_until("the board", || (count_visible(".board tbody tr") == 12).then_some(()));
+    browser.wait_until("the board", || (count_visible(&browser, ".board tbody tr") == 12).then_some(()));
     page.assert_no_errors();
 }

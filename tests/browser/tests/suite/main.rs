@@ -101,7 +101,7 @@ scenarios! {
         exports => exports::files_contain_the_whole_run,
         slides => lecture_exports::walkthrough_exports_one_image_per_step,
         animation => lecture_exports::range_exports_as_a_gif,
-        large_cluster_zoom => large_cluster::zoom_switches_between_flows_and_cards,
+        large_cluster_zoom => large_cluster::zoom_switches_to_cards,
         editors => widgets::replicas_are_edited_in_the_diagram,
         partition => partitions::drawn_partition_includes_clients,
         faults => faults::forms_inject_faults_and_workloads,

@@ -4,9 +4,9 @@
 use cluster::painter::{Highlights, Painter};
 use cluster::palette::Palette;
 use consistory_kernel::{MessageId, ProcessId, StepId, Time};
-use consistory_scene::figure::{Layout, Viewport};
+use consistory_scene::figure::{Drawing, Layout, MessageContext, MessageLayer, Viewport};
 use consistory_scene::{
-    Card, Emphasis, Fate, Flight, Health, Scene, Shape, Sign, Status, Text, TimerArc, Tone, layout::Point,
+    Card, Emphasis, Fate, Flight, Health, Message, Scene, Shape, Sign, Status, Text, TimerArc, Tone, layout::Point,
 };
 use wasm_bindgen::JsCast;
 use wasm_bindgen_test::{wasm_bindgen_test, wasm_bindgen_test_configure};
@@ -27,7 +27,7 @@ mod cluster {
 const NODES: u16 = 5;
 /// The flight time of a message, in virtual microseconds.
 const LATENCY: Time = 100_000;
-const FRAMES: Time = 100;
+const FRAMES: Time = 40;
 
 fn card(number: u16) -> Card {
     let timer = TimerArc { name: Text::plain("election"), armed_at: 0, fires_at: 2 * LATENCY };
@@ -98,16 +98,11 @@ fn check(flights: u16, reduced_motion: bool) {
     let scene = scene(flights);
     let layout = Layout::cards_only(&scene, Viewport::new(832.0, 697.0));
     let mut painter = painter();
-    painter.set_labels((0..8).map(|id| (MessageId(id), "AppendEntries(1)".to_owned())));
+    let messages: Vec<Message> = scene.flights.iter().cloned().map(Message::new).collect();
+    let translate = |_: &Text| "AppendEntries".to_owned();
+    painter.set_layer(MessageLayer::new(&messages, &MessageContext::new(&layout, &Drawing::default(), &translate)));
     let dragged = Some((ProcessId(1), Point { x: 5.0, y: 5.0 }));
-    let highlights = Highlights {
-        message: Some(MessageId(2)),
-        dragged,
-        reduced_motion,
-        cone: None,
-        covered: &[],
-        partition_label: None,
-    };
+    let highlights = Highlights { message: Some(MessageId(2)), dragged, reduced_motion, cone: None };
     let mut paint_all = || {
         for frame in 0..=FRAMES {
             painter.paint(&scene, &layout, frame * LATENCY / FRAMES, highlights, 1.5);
@@ -126,6 +121,7 @@ fn a_frame_of_a_few_messages_allocates_nothing() {
 
 #[wasm_bindgen_test]
 fn a_frame_of_many_messages_allocates_nothing() {
+    check(150, false);
     check(1_000, false);
     check(1_000, true);
 }

@@ -4,12 +4,12 @@ use crate::i18n::{milliseconds, text_width};
 use crate::store::{Dialog, Store, ViewChange};
 use crate::ui::elements::style_of;
 use consistory_kernel::Time;
-use consistory_scene::figure::{Layout, Variant};
+use consistory_scene::figure::{Font, Layout, Variant};
 use consistory_scene::{Arg, Client, ClientOperation, OperationState, Rect, Text};
 use consistory_session::{EditCommand, Selection};
 use yew::prelude::*;
 
-/// A chip below this height shows only the name and the state of the last operation. In unscaled CSS pixels.
+/// A chip below this height has one line, for the name and the last operation. In unscaled CSS pixels.
 const SMALL_HEIGHT: f64 = 50.0;
 
 /// A chip below this width has less padding. In unscaled CSS pixels.
@@ -18,6 +18,8 @@ const NARROW_WIDTH: f64 = 130.0;
 /// unscaled CSS pixels.
 const CHARACTER_WIDTH: f64 = 6.2;
 const PADDING: (f64, f64) = (24.0, 32.0);
+/// The width of the name and the button on a chip of one line, in characters.
+const HEAD_CHARACTERS: f64 = 9.0;
 
 /// Renders a client with its latest operations and the servers that handle them.
 pub(crate) fn client_chip(store: &Store, client: &Client, rect: Rect, layout: &Layout, selected: bool) -> Html {
@@ -27,6 +29,10 @@ pub(crate) fn client_chip(store: &Store, client: &Client, rect: Rect, layout: &L
     let width = rect.width / layout.scale;
     let narrow = width < NARROW_WIDTH;
     let max_width = (width - if narrow { PADDING.0 } else { PADDING.1 }) / CHARACTER_WIDTH;
+    let fits_one_line = |operation: &ClientOperation| {
+        let room = (max_width - HEAD_CHARACTERS) * CHARACTER_WIDTH;
+        width >= Client::ONE_LINE_WIDTH_MIN && Font::REGULAR.width(&store.text(&operation.label)) <= room
+    };
     let id = client.id;
     let select = store.action(ViewChange::Select((!selected).then_some(Selection::Process(id))));
     let request = {
@@ -49,7 +55,13 @@ pub(crate) fn client_chip(store: &Store, client: &Client, rect: Rect, layout: &L
                 <button type="button" class="client-name" onclick={select} aria-pressed={selected.to_string()}>{ client.name.clone() }</button>
                 if small {
                     if let Some(last) = client.operations.last() {
-                        <span class={classes!("operation", state_class(last.state))} title={store.text(&last.label)}>{ mark(last.state) }{ " " }{ last.server.map(|server| store.process_name(server)) }</span>
+                        <span class={classes!("operation", state_class(last.state))} title={store.text(&last.label)}>
+                            if fits_one_line(last) {
+                                { line(store, last, now, variant, max_width - HEAD_CHARACTERS) }
+                            } else {
+                                { mark(last.state) }{ " " }{ last.server.map(|server| store.process_name(server)) }
+                            }
+                        </span>
                     }
                 }
                 <button type="button" class="client-request" onclick={request} aria-label={request_label.clone()} title={request_label}>{ "+" }</button>

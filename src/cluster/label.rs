@@ -33,7 +33,7 @@ pub(crate) fn labels(store: &Store, scene: &Scene) -> Vec<String> {
     let full = store.text(&Text::key("stage.partition").with("groups", Arg::Plain(joined(" | "))));
     let is_open = |id: &ProcessId| !scene.groups.iter().any(|group| group.contains(id));
     let open = names(&mut scene.clients.iter().map(|client| client.id).filter(is_open));
-    let mut labels = vec![full.clone(), joined(" | "), joined("\n")];
+    let mut labels = vec![full.clone(), joined(" | "), joined("\n"), store.word("stage.partition-short")];
     if !open.is_empty() {
         let open = store.text(&Text::key("stage.open").with("clients", Arg::Plain(open)));
         labels.insert(0, format!("{full}\n{open}"));
@@ -52,8 +52,8 @@ pub(crate) fn place(
     let (candidates, traffic) = ([along.clone(), grid_points(layout)].concat(), traffic(layout));
     let distance = |label: Rect| along.iter().map(|point| label.distance(*point)).fold(f64::INFINITY, f64::min);
     let is_quiet = |label: &Rect| traffic.iter().all(|point| label.distance(*point) > layout.glyph());
-    let search = |is_good: &dyn Fn(&Rect) -> bool| {
-        labels.iter().enumerate().find_map(|(index, text)| {
+    let search = |skipped: usize, is_good: &dyn Fn(&Rect) -> bool| {
+        labels.iter().enumerate().skip(skipped).find_map(|(index, text)| {
             let free = candidates.iter().filter_map(|point| free_box(layout, covered, *point, size(text, layout)));
             let nearest = free.fold(None, |best: Option<(f64, Point)>, label| {
                 let away = distance(label);
@@ -63,11 +63,13 @@ pub(crate) fn place(
             Some((index, nearest?.1))
         })
     };
-    let (index, centre) = search(&is_quiet).or_else(|| search(&|_| true))?;
+    // Among messages, the label is as short as possible.
+    let shortest = labels.len().saturating_sub(1);
+    let (index, centre) = search(0, &is_quiet).or_else(|| search(shortest, &|_| true))?;
     let (width, height) = size(&labels[index], layout);
     // Covering a frame or a table is worse than being passed by messages.
     let is_clear = |label: &Rect| !layout.overlaps_content(*label) && distance(*label) <= NEAR * layout.scale;
-    let clear = layout.overlaps_content(Rect { centre, width, height }).then(|| search(&is_clear));
+    let clear = layout.overlaps_content(Rect { centre, width, height }).then(|| search(shortest, &is_clear));
     clear.flatten().or(Some((index, centre)))
 }
 

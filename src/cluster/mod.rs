@@ -15,6 +15,7 @@ mod gesture;
 mod hint;
 mod label;
 mod lanes;
+mod lasso;
 mod menu;
 mod message_list;
 mod painter;
@@ -45,7 +46,7 @@ use card::node_card;
 use client::client_chip;
 use consistory_kernel::ProcessId;
 use consistory_scene::diagram::Diagram;
-use consistory_scene::figure::{Figure, Layout, Viewport, partition_lines};
+use consistory_scene::figure::{Drawing, Figure, Layout, Partition, Viewport};
 use consistory_scene::layout::Point;
 use consistory_scene::{Rect, Scene, Text};
 use consistory_session::{Selection, Topics};
@@ -54,9 +55,11 @@ use edges::edges;
 use editors::{editors, use_size_while_typing};
 use gesture::{Gesture, Outcome};
 use lanes::LaneGesture;
+use lasso::Lasso;
 use menu::{MenuTarget, NodeMenu};
 use partition_button::PartitionButton;
 use renderer::Renderer;
+use std::cell::Cell;
 use std::rc::Rc;
 use toolbar::MessageToolbar;
 use web_sys::{Element, HtmlCanvasElement, HtmlElement};
@@ -96,6 +99,7 @@ pub(crate) fn ClusterView(props: &ClusterViewProps) -> Html {
     let canvas = use_node_ref();
     let renderer = use_ref(Renderer::default);
     let gesture_state = use_state_eq(Gesture::default);
+    let lasso = use_mut_ref(Lasso::default);
     let long_press = use_mut_ref(|| None);
     let is_drawing = use_state_eq(|| false);
     // The card in the tab order.
@@ -113,10 +117,10 @@ pub(crate) fn ClusterView(props: &ClusterViewProps) -> Html {
     let on_lane =
         LaneGesture::of(&figure.drawing.controls, gesture).filter(|lane| lane.arrow.is_some() && !*is_drawing);
     let gesture = if on_lane.is_some() { Gesture::None } else { gesture };
-    let partition = use_partition_overlay(&layout, &scene, gesture);
+    let partition = use_partition_overlay(&layout, &scene, gesture, &lasso.borrow());
     let (label, label_rect) = use_partition_label(store, &scene, &layout, &figure.drawing.covered, &partition).unzip();
 
-    use_painting(store, &renderer, &canvas, (&figure, &layout), gesture, label_rect);
+    use_painting(store, &renderer, &canvas, (&figure, &layout), gesture, &partition, label_rect);
     use_effect_with(root.clone(), {
         let gesture = gesture_state.clone();
         move |root| {
@@ -133,6 +137,7 @@ pub(crate) fn ClusterView(props: &ClusterViewProps) -> Html {
         root: root.clone(),
         gesture: gesture_state,
         is_drawing: is_drawing.clone(),
+        lasso,
         long_press,
         menu: menu.clone(),
     }));
@@ -146,6 +151,7 @@ pub(crate) fn ClusterView(props: &ClusterViewProps) -> Html {
     };
     // Nothing is placed until the view has been measured: moving it afterwards would be a layout shift.
     let is_measured = layout.width > 0.0;
+    let scrolls = layout.height > f64::from(size.1) + 1.0;
     let selected_message = match selection {
         Some(Selection::Message(id)) if is_measured && scene.flight(id).is_some() => Some(id),
         _ => None,
@@ -154,7 +160,7 @@ pub(crate) fn ClusterView(props: &ClusterViewProps) -> Html {
         <div class="stage-viewport">
             // The scrollbar is inside the measured element, so that its appearance does not change the layout again.
             <div ref={&viewport} class="stage-room">
-                <div class={(layout.height > f64::from(size.1) + 1.0).then_some("stage-scrolls")}>
+                <div class={scrolls.then_some("stage-scrolls")}>
                     <div
                         ref={&root}
                         class={classes!("stage", gesture.is_drag().then_some("stage-dragging"), is_drawing.then_some("stage-divides"))}
@@ -183,6 +189,8 @@ pub(crate) fn ClusterView(props: &ClusterViewProps) -> Html {
                         <NodeMenu target={menu.clone()} />
                     </div>
                 </div>
+                // Above a phone's keyboard there is room only for the editor.
+                { (scrolls && kept_size == size).then(|| diagram::pinned_note(&figure)).flatten().unwrap_or_default() }
             </div>
             { rules_off(store) }
         </div>
@@ -258,21 +266,25 @@ impl<T> PartialEq for Shared<T> {
 
 /// Returns the current partition, or a preview of the one that ending the gesture would create.
 #[hook]
-fn use_partition_overlay(layout: &Rc<Layout>, scene: &Scene, gesture: Gesture) -> PartitionOverlay {
-    let intended = match gesture.outcome(layout, scene) {
+fn use_partition_overlay(layout: &Rc<Layout>, scene: &Scene, gesture: Gesture, lasso: &Lasso) -> PartitionOverlay {
+    let lasso = matches!(gesture, Gesture::Line { .. }).then_some(lasso);
+    let intended = match lasso.and_then(|lasso| lasso.outcome(layout)).unwrap_or_else(|| gesture.outcome(layout, scene))
+    {
         Outcome::Partition(groups) => Some(groups),
         Outcome::Nothing | Outcome::Click(_) | Outcome::Select(_) | Outcome::Link(..) => None,
     };
     let preview = intended.is_some();
     let groups = intended.unwrap_or_else(|| scene.groups.clone());
-    let lines = use_memo((layout.clone(), groups.clone()), |(layout, groups)| {
-        if groups.is_empty() { Vec::new() } else { partition_lines(layout, groups) }
+    let placed = use_memo((layout.clone(), groups.clone()), |(layout, groups)| {
+        let partition = Partition::new(layout, groups);
+        let sides = Drawing::of_sides(&partition, layout);
+        (partition, sides)
     });
-    PartitionOverlay { lines, groups, preview }
+    PartitionOverlay { placed, groups, preview, drawn: lasso.map(Lasso::points) }
 }
 
-/// Returns the label of the current partition and its bounding box, if there is room for it. It avoids the texts
-/// that the diagram has when the partition begins, and then stays in place.
+/// Returns the label of the current partition and its bounding box, if there is room for it. It stays in place
+/// until the diagram draws a text there.
 #[hook]
 fn use_partition_label(
     store: &Store,
@@ -282,16 +294,24 @@ fn use_partition_label(
     partition: &PartitionOverlay,
 ) -> Option<(Html, Rect)> {
     let labels = (!partition.groups.is_empty() && !partition.preview).then(|| label::labels(store, scene));
-    let placed = use_memo((partition.lines.clone(), layout.clone(), labels), |(lines, layout, labels)| {
-        let labels = labels.as_ref()?;
-        let (index, centre) = label::place(layout, covered, lines, labels)?;
-        Some((labels.get(index)?.clone(), centre))
-    });
+    let (last, moves) = &*use_ref(<(Cell<Option<Rect>>, Cell<u32>)>::default);
+    if last.take().is_some_and(|label| covered.iter().any(|text| label.gap(*text) < 0.0)) {
+        moves.set(moves.get().wrapping_add(1));
+    }
+    let placed = use_memo(
+        (Shared(partition.placed.clone()), layout.clone(), labels, moves.get()),
+        |(Shared(placed), layout, labels, _)| {
+            let labels = labels.as_ref()?;
+            let (index, centre) = label::place(layout, covered, &placed.0.lines, labels)?;
+            Some((labels.get(index)?.clone(), centre))
+        },
+    );
     let (text, centre) = Option::as_ref(&placed)?;
     let (width, height) = label::size(text, layout);
     let style = format!("transform:translate({:.1}px,{:.1}px) translate(-50%,-50%)", centre.x, centre.y);
     let label = html! { <div key="wall-label" class="wall-label" ~style={style}>{ text }</div> };
-    Some((label, Rect { centre: *centre, width, height }))
+    last.set(Some(Rect { centre: *centre, width, height }));
+    Some((label, last.get()?))
 }
 
 /// Paints the canvas in every animation frame, and keeps the painter's colours and layout up to date.
@@ -302,6 +322,7 @@ fn use_painting(
     canvas: &NodeRef,
     placed: (&Rc<Figure>, &Rc<Layout>),
     gesture: Gesture,
+    partition: &PartitionOverlay,
     partition_label: Option<Rect>,
 ) {
     let handles = || (store.clone(), renderer.clone(), canvas.clone());
@@ -323,13 +344,22 @@ fn use_painting(
         let (store, renderer, canvas) = handles();
         move |_| recolour(&renderer, &canvas, &store)
     });
-    use_effect_with((Shared(placed.0.clone()), Shared(placed.1.clone()), gesture.dragged(), partition_label), {
-        let (store, renderer) = (store.clone(), renderer.clone());
-        move |(figure, layout, dragged, label)| {
-            renderer.set_layout(figure.0.clone(), layout.0.clone(), *dragged, *label);
-            store.request_frame();
-        }
-    });
+    use_effect_with(
+        (
+            Shared(placed.0.clone()),
+            Shared(placed.1.clone()),
+            gesture.dragged(),
+            Shared(partition.placed.clone()),
+            partition_label,
+        ),
+        {
+            let (store, renderer) = (store.clone(), renderer.clone());
+            move |(figure, layout, dragged, Shared(partition), label)| {
+                renderer.set_layout(figure.0.clone(), layout.0.clone(), *dragged, (partition.0.lines.clone(), *label));
+                store.request_frame();
+            }
+        },
+    );
 }
 
 /// Reads the current colours and paints again.

@@ -1,21 +1,21 @@
-//! Paints everything that moves: messages, their trails and timers.
+//! Paints everything that moves: messages, their arrows, and timers.
 //!
 //! A frame is a pure function of the scene, the layout and virtual time. It allocates nothing once the buffers have
 //! grown.
 
-mod labels;
+mod arrows;
 pub(crate) mod sample;
 mod sprites;
 
 use super::canvas::{RawContext, arc_from_top, circle, outline, resize};
 use super::palette::{Palette, TONES};
+use arrows::Converted;
 use consistory_kernel::{MessageId, ProcessId, Time};
-use consistory_scene::figure::{Font, Layout};
+use consistory_scene::figure::{Font, Layout, MessageLayer};
 use consistory_scene::layout::Point;
-use consistory_scene::{Fate, Flight, Rect, Scene, Shape, Sign, Status, Tone};
+use consistory_scene::{Fate, Flight, Rect, Scene, Shape, Status, Tone};
 use consistory_session::views::spacetime::{CausalCone, Relation};
 use core::f64::consts::FRAC_1_SQRT_2;
-use labels::Labels;
 use sprites::{Kind, SpriteLayer};
 use wasm_bindgen::{JsCast, JsValue};
 use web_sys::{CanvasRenderingContext2d, HtmlCanvasElement};
@@ -51,10 +51,6 @@ pub(crate) struct Highlights<'c> {
     pub(crate) reduced_motion: bool,
     /// The causal cone of the hovered or selected event.
     pub(crate) cone: Option<&'c CausalCone>,
-    /// The boxes of the diagram's texts, which the labels of messages avoid.
-    pub(crate) covered: &'c [Rect],
-    /// The box of the partition's label, which they also avoid.
-    pub(crate) partition_label: Option<Rect>,
 }
 
 /// A message as positioned in the latest frame.
@@ -62,8 +58,7 @@ pub(crate) struct Highlights<'c> {
 struct PlacedMessage {
     id: MessageId,
     place: Point,
-    tail: Point,
-    control: Point,
+    radius: f64,
     tone: usize,
     shape: Shape,
     filled: bool,
@@ -72,7 +67,8 @@ struct PlacedMessage {
     highlight: Option<Tone>,
     /// The progress of the burst animation, from 0 to 1.
     burst: f64,
-    text: usize,
+    /// The index of its symbol in the cache, unless it is a dot.
+    text: Option<usize>,
 }
 
 impl PlacedMessage {
@@ -89,10 +85,11 @@ pub(crate) struct Painter {
     ink: RawContext,
     palette: Palette,
     sprites: SpriteLayer,
-    labels: Labels,
+    layer: MessageLayer,
+    converted: Converted,
     messages: Vec<PlacedMessage>,
     tones: [usize; TONES],
-    texts: Vec<(char, Sign, JsValue)>,
+    texts: Vec<(char, JsValue)>,
     dash: JsValue,
     no_dash: JsValue,
     font: String,
@@ -113,7 +110,8 @@ impl Painter {
             ink,
             palette: Palette::default(),
             sprites: SpriteLayer::default(),
-            labels: Labels::default(),
+            layer: MessageLayer::default(),
+            converted: Converted::default(),
             messages: Vec::new(),
             tones: [0; TONES],
             texts: Vec::new(),
@@ -158,13 +156,13 @@ impl Painter {
         let detailed = self.messages.len() <= DETAILS_MAX;
         if !detailed {
             self.show_sprites();
-        } else if !highlights.reduced_motion {
-            self.paint_trails();
+        } else if self.layer.tracks.is_empty() && !highlights.reduced_motion {
+            self.paint_trails(scene, layout, time);
         }
+        self.paint_arrows();
         self.paint_glyphs(detailed);
         if detailed {
             self.paint_texts();
-            self.paint_labels(layout, highlights);
         }
         self.paint_bursts();
         self.paint_rings(highlights.message);
@@ -181,9 +179,8 @@ impl Painter {
         (self.glyph, self.scale) = (layout.glyph(), layout.scale);
         self.sprites.fit(self.glyph / self.scale - STROKE_WIDTH / 2.0, pixel_ratio * self.scale);
         if self.font.is_empty() {
-            self.font = format!("600 {:.1}px {}", self.glyph * 1.02, self.palette.font);
+            self.font = format!("600 {:.1}px {}", Font::REGULAR.size * self.scale, self.palette.font);
             self.context.set_font(&self.font);
-            self.labels.font = format!("{:.1}px {}", Font::REGULAR.size * layout.scale, self.palette.font).into();
             self.context.set_text_align("center");
             self.context.set_text_baseline("middle");
         }
@@ -194,20 +191,17 @@ impl Painter {
         self.messages.clear();
         self.tones = [0; TONES];
         for flight in &scene.flights {
-            let Some(route) = layout.route(flight.from, flight.to) else {
-                continue;
-            };
             let exact = flight.progress(time);
             let progress = if reduced { if exact < 0.5 { 0.0 } else { 0.5 } } else { exact };
+            let Some(glyph) = self.layer.glyph(flight, progress, layout) else { continue };
             let life_left = life_left(flight, time);
             let tone = if life_left < RED_FRACTION { Tone::Bad.index() } else { flight.tone.index() };
-            let text = self.text(flight.letter, flight.sign);
+            let text = glyph.symbol.map(|symbol| self.text(symbol));
             self.tones[tone] += 1;
             self.messages.push(PlacedMessage {
                 id: flight.id,
-                place: route.at(progress),
-                tail: route.at(0.0),
-                control: route.control_between(0.0, progress),
+                place: glyph.centre,
+                radius: glyph.radius,
                 tone,
                 shape: flight.shape,
                 filled: flight.filled,
@@ -220,20 +214,15 @@ impl Painter {
     }
 
     /// Returns the index of a glyph's text in the cache, and adds it if necessary.
-    fn text(&mut self, letter: char, sign: Sign) -> usize {
-        let cached = self.texts.iter().position(|(other, other_sign, _)| *other == letter && *other_sign == sign);
-        cached.unwrap_or_else(|| {
-            let mark = match sign {
-                Sign::None => "",
-                Sign::Plus => "+",
-                Sign::Minus => "−",
-            };
-            self.texts.push((letter, sign, JsValue::from_str(&format!("{letter}{mark}"))));
+    fn text(&mut self, symbol: char) -> usize {
+        self.texts.iter().position(|(other, _)| *other == symbol).unwrap_or_else(|| {
+            self.texts.push((symbol, symbol.to_string().into()));
             self.texts.len() - 1
         })
     }
 
-    fn paint_trails(&self) {
+    /// Paints the part of its route that each message has covered, where there are too many for arrows.
+    fn paint_trails(&self, scene: &Scene, layout: &Layout, time: Time) {
         self.context.set_global_alpha(0.32);
         self.set_stroke_width(1.5);
         for tone in 0..TONES {
@@ -242,9 +231,12 @@ impl Painter {
             }
             self.stroke_with(tone);
             self.context.begin_path();
-            for placed in self.messages.iter().filter(|placed| placed.tone == tone) {
-                self.context.move_to(placed.tail.x, placed.tail.y);
-                self.context.quadratic_curve_to(placed.control.x, placed.control.y, placed.place.x, placed.place.y);
+            for flight in scene.flights.iter().filter(|flight| flight.tone.index() == tone) {
+                let Some(route) = layout.route(flight.from, flight.to) else { continue };
+                let progress = flight.progress(time);
+                let (start, control, end) = (route.at(0.0), route.control_between(0.0, progress), route.at(progress));
+                self.context.move_to(start.x, start.y);
+                self.context.quadratic_curve_to(control.x, control.y, end.x, end.y);
             }
             self.context.stroke();
         }
@@ -290,7 +282,7 @@ impl Painter {
         for placed in self.messages.iter().filter(|placed| placed.tone == tone && placed.filled == filled) {
             if all || !placed.is_intact() {
                 is_any = true;
-                let radius = (self.glyph - STROKE_WIDTH / 2.0 * self.scale) * (1.0 - placed.burst);
+                let radius = (placed.radius - STROKE_WIDTH / 2.0 * self.scale) * (1.0 - placed.burst);
                 outline(&self.context, placed.shape, placed.place.x, placed.place.y, radius);
             }
         }
@@ -314,7 +306,7 @@ impl Painter {
                     if !placed.is_intact() {
                         continue;
                     }
-                    if let Some((_, _, text)) = self.texts.get(placed.text) {
+                    if let Some((_, text)) = placed.text.and_then(|index| self.texts.get(index)) {
                         let lower = if placed.shape == Shape::Triangle { 2.5 } else { 0.5 };
                         self.ink.write(text, placed.place.x, placed.place.y + lower * self.scale);
                     }
@@ -343,19 +335,19 @@ impl Painter {
             self.stroke_with(placed.tone);
             // The dash pattern is a valid constant.
             let _ = self.context.set_line_dash(&self.dash);
-            self.ring(placed.place, self.glyph + 3.5 * self.scale);
+            self.ring(placed.place, placed.radius + 3.5 * self.scale);
             let _ = self.context.set_line_dash(&self.no_dash);
         }
         for placed in &self.messages {
             if let Some(tone) = placed.highlight {
                 self.stroke_with(tone.index());
-                self.ring(placed.place, self.glyph + 5.0 * self.scale);
+                self.ring(placed.place, placed.radius + 5.0 * self.scale);
             }
         }
         if let Some(placed) = self.messages.iter().find(|placed| Some(placed.id) == selected) {
             self.ink.set_stroke(&self.palette.focus);
             self.set_stroke_width(2.5);
-            self.ring(placed.place, self.glyph + 5.0 * self.scale);
+            self.ring(placed.place, placed.radius + 5.0 * self.scale);
         }
     }
 

@@ -1,6 +1,7 @@
 //! The colours of the canvas, read from the style sheet once per theme.
 
 use consistory_scene::Tone;
+use consistory_scene::figure::Ink;
 use wasm_bindgen::JsValue;
 use web_sys::{HtmlElement, Window};
 
@@ -27,6 +28,15 @@ pub(crate) struct Palette {
 }
 
 impl Palette {
+    /// Returns the colour of a tone or of the paper. Any other ink gets the colour of text.
+    pub(crate) fn colour(&self, ink: Ink) -> &JsValue {
+        match ink {
+            Ink::Tone(tone) => self.fill.get(tone.index()).unwrap_or(&self.ink),
+            Ink::Paper => &self.paper,
+            _ => &self.ink,
+        }
+    }
+
     /// Reads the colours that apply to `probe`. Each is assigned to its `color`, because only a colour property
     /// resolves mixed colours.
     pub(crate) fn read(window: &Window, probe: &HtmlElement) -> Self {

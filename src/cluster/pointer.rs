@@ -2,6 +2,7 @@
 
 use super::gesture::{Gesture, Outcome};
 use super::lanes::LaneGesture;
+use super::lasso::Lasso;
 use super::menu::MenuTarget;
 use super::renderer::{Renderer, hit_radius, pointer_position};
 use crate::browser::focus;
@@ -32,6 +33,8 @@ pub(crate) struct Pointer {
     pub(crate) root: NodeRef,
     /// The gesture in progress.
     pub(crate) gesture: UseStateHandle<Gesture>,
+    /// The path of the gesture, if that is a line.
+    pub(crate) lasso: Rc<RefCell<Lasso>>,
     /// Whether the partition button is on, so that any drag draws a line.
     pub(crate) is_drawing: UseStateHandle<bool>,
     /// The pending long-press timer.
@@ -59,6 +62,7 @@ pub(crate) fn callbacks(pointer: &Rc<Pointer>) -> (OnPointer, OnPointer, OnPoint
 impl Pointer {
     /// Selects a message, or starts a gesture on a card or on the background.
     fn on_down(&self, event: &PointerEvent) {
+        self.lasso.take();
         if !event.is_primary() {
             // A second finger starts a pinch zoom.
             self.gesture.set(Gesture::None);
@@ -118,7 +122,11 @@ impl Pointer {
             // An empty value removes the property.
             let _ = view.style().set_property("cursor", cursor);
         } else {
-            self.gesture.set(gesture.moved(point));
+            let moved = gesture.moved(point);
+            if let Gesture::Line { start, now } = moved {
+                self.lasso.borrow_mut().extend(start, now);
+            }
+            self.gesture.set(moved);
         }
     }
 
@@ -137,7 +145,7 @@ impl Pointer {
             return;
         }
         let scene = self.store.read(|session| session.scene());
-        let outcome = gesture.outcome(&self.layout, &scene);
+        let outcome = self.lasso.take().outcome(&self.layout).unwrap_or_else(|| gesture.outcome(&self.layout, &scene));
         let place = Point { x: f64::from(event.client_x()), y: f64::from(event.client_y()) };
         // Drawing mode stays on after a line that was too short.
         if matches!(outcome, Outcome::Partition(_)) {

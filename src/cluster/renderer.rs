@@ -5,9 +5,9 @@ use super::painter::{Highlights, Painter};
 use super::palette::Palette;
 use crate::store::Store;
 use consistory_kernel::{MessageId, ProcessId, Time};
-use consistory_scene::figure::{Figure, Layout};
+use consistory_scene::figure::{Figure, Layout, MessageContext, MessageLayer, PartitionLine};
 use consistory_scene::layout::Point;
-use consistory_scene::{Rect, Scene};
+use consistory_scene::{Rect, Scene, Text};
 use consistory_session::Selection;
 use consistory_session::words::Language;
 use std::cell::RefCell;
@@ -22,12 +22,13 @@ pub(crate) struct Renderer(Rc<RefCell<Inner>>);
 struct Inner {
     /// The figure, and its layout with the routes found so far.
     placed: Option<(Rc<Figure>, Rc<Layout>)>,
-    /// The scene and the language of the painter's message labels.
-    labelled: Option<(Rc<Scene>, Language)>,
+    /// The scene, the language and the time of the pause for which the painter's messages are laid out.
+    laid_out: Option<(Rc<Scene>, Language, Option<Time>)>,
     painter: Option<Painter>,
     /// The time that the canvas shows, unless anything but the time has changed since.
     painted_at: Option<Time>,
     dragged: Option<(ProcessId, Point)>,
+    partition_lines: Vec<PartitionLine>,
     partition_label: Option<Rect>,
 }
 
@@ -48,26 +49,25 @@ impl Renderer {
         let Some(window) = web_sys::window() else { return };
         let palette = Palette::read(&window, probe);
         let mut inner = self.0.borrow_mut();
-        inner.painted_at = None;
+        inner.laid_out = None;
         if let Some(painter) = &mut inner.painter {
             painter.recolour(palette);
         }
     }
 
-    /// Updates the layout, the offset of the dragged card and the box of the partition's label.
+    /// Updates the layout, the offset of the dragged card, and the partition's lines and label.
     pub(crate) fn set_layout(
         &self,
         figure: Rc<Figure>,
         layout: Rc<Layout>,
         dragged: Option<(ProcessId, Point)>,
-        partition_label: Option<Rect>,
+        partition: (Vec<PartitionLine>, Option<Rect>),
     ) {
         let mut inner = self.0.borrow_mut();
         inner.placed = Some((figure, layout));
         inner.dragged = dragged;
-        inner.partition_label = partition_label;
-        // Whether messages have labels depends on the figure.
-        inner.labelled = None;
+        (inner.partition_lines, inner.partition_label) = partition;
+        inner.laid_out = None;
         inner.painted_at = None;
     }
 
@@ -82,17 +82,25 @@ impl Renderer {
         let (Some(painter), Some((figure, layout))) = (&mut inner.painter, &inner.placed) else {
             return;
         };
-        let language = store.language();
-        if !inner.labelled.as_ref().is_some_and(|(last, of)| Rc::ptr_eq(last, &scene) && *of == language) {
-            // A run of a comparison that has no room for its diagram has none for labels either.
-            let has_room = !store.is_follower() || !figure.drawing.items.is_empty();
-            let labels = if has_room { store.read(|session| session.message_labels()) } else { Vec::new() };
-            painter.set_labels(labels.into_iter().map(|(id, label)| (id, store.text(&label))));
-            inner.labelled = Some((scene.clone(), language));
+        let (language, is_playing) = (store.language(), store.clock().is_playing(store));
+        let paused_at = (!is_playing).then_some(time);
+        if !inner
+            .laid_out
+            .as_ref()
+            .is_some_and(|(last, of, at)| Rc::ptr_eq(last, &scene) && (*of, *at) == (language, paused_at))
+        {
+            let (messages, step) = store.read(|session| (session.messages(!is_playing), session.current_step()));
+            let translate = |text: &Text| store.text(text);
+            let caption = step.as_ref().map(translate).unwrap_or_default();
+            let mut cx = MessageContext::new(layout, &figure.drawing, &translate);
+            (cx.caption, cx.paused_at, cx.overlay, cx.previous) =
+                (&caption, paused_at, inner.partition_label, &painter.layer().labels);
+            cx.partition = &inner.partition_lines;
+            painter.set_layer(MessageLayer::new(&messages, &cx));
+            inner.laid_out = Some((scene.clone(), language, paused_at));
             inner.painted_at = None;
         }
         // Without a GPU, repainting the canvas is most of a frame's work.
-        let is_playing = store.read_view(|view| view.playing);
         if is_playing && inner.painted_at.is_some_and(|since| !has_moved(&scene, layout, since, time)) {
             return;
         }
@@ -105,8 +113,6 @@ impl Renderer {
             dragged: inner.dragged,
             reduced_motion: store.settings().reduced_motion,
             cone: cone.as_deref(),
-            covered: &figure.drawing.covered,
-            partition_label: inner.partition_label,
         };
         painter.paint(&scene, layout, time, highlights, pixel_ratio);
     }

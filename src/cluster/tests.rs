@@ -306,3 +306,31 @@ fn a_pointer_that_does_not_move_clicks() {
     let gesture = Gesture::Card { id: ProcessId(1), start: at, now: Point { x: at.x + 3.0, ..at } };
     assert_eq!(gesture.outcome(&layout, &scene), Outcome::Click(ProcessId(1)));
 }
+
+#[test]
+fn a_loop_isolates_the_nodes_in_it() {
+    let layout = Layout::cards_only(&scene(5, 1), Viewport::new(832.0, 740.0));
+    let circle = |centre: Point, turns: f64| {
+        let around = Rect { centre, width: 240.0, height: 140.0 };
+        let at = |step: i32| around.on_ring(consistory_scene::layout::on_circle(turns * f64::from(step) / 60.0), 1.0);
+        let mut lasso = super::Lasso::default();
+        (1..=60).for_each(|step| lasso.extend(at(0), at(step)));
+        lasso.outcome(&layout)
+    };
+    for turns in [1.0, -1.0, 0.85, 1.2, 2.0] {
+        let isolated = Outcome::Partition(vec![ids(&[4]), ids(&[0, 1, 2, 3, 5])]);
+        assert_eq!(circle(centre(&layout, 4), turns), Some(isolated), "{turns}");
+    }
+    assert_eq!(circle(centre(&layout, 4), 0.4), None, "an arc is a line");
+    assert_eq!(circle(layout.ring.centre, 1.0), Some(Outcome::Nothing));
+}
+
+#[test]
+fn a_corridor_joins_the_members_of_a_side_where_there_is_room() {
+    let layout = Layout::cards_only(&scene(5, 0), Viewport::new(1600.0, 740.0));
+    // In each case the majority reaches across the ring, so the minority has to pass around n2 or n5.
+    for (minority, majority) in [([0, 2], [1, 3, 4]), ([0, 3], [1, 2, 4])] {
+        let sides = super::Partition::new(&layout, &[ids(&minority), ids(&majority)]).sides;
+        assert_eq!(sides.iter().map(Vec::len).collect::<Vec<_>>(), [1, 1], "{minority:?}");
+    }
+}

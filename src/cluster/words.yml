@@ -44,6 +44,7 @@ stage.client: { en: "%{client}, %{operation}, %{state}", zh: "%{client}，%{oper
 stage.answered: { en: "response from %{server}", zh: "%{server} 已响应" }
 stage.unknown: { en: "unknown", zh: "结果未知" }
 stage.failed: { en: "failed", zh: "失败" }
+stage.partition-short: { en: "partition", zh: "分区" }
 stage.partition: { en: "partition · %{groups}", zh: "网络分区 · %{groups}" }
 stage.open: { en: "%{clients}: on both sides", zh: "%{clients}：两侧均可达" }
 stage.menu: { en: "Node %{node}", zh: "节点 %{node}" }
@@ -61,7 +62,7 @@ stage.delay: { en: "Delay 10 ms", zh: "延迟 10 毫秒" }
 stage.deliver: { en: "Deliver now", zh: "立即送达" }
 stage.duplicate: { en: "Duplicate", zh: "复制" }
 stage.hint-card: { en: "Drop on another card to cut its link to %{node}. Drop outside the ring or across a partition to move %{node} there.", zh: "拖到另一张卡片上可切断它与 %{node} 的链路；拖到圆环外或分区另一侧可把 %{node} 移到该侧。" }
-stage.hint-line: { en: "Release to partition the network along this line.", zh: "松手后，网络将沿这条线分区。" }
+stage.hint-line: { en: "Release to partition here, or close a loop to isolate nodes.", zh: "松手即在此处分区；画一个圈可隔离圈内的节点。" }
 stage.rule-off: { en: "Rule disabled: %{effect}", zh: "规则已禁用：%{effect}" }
 stage.divide: { en: "Partition network", zh: "制造网络分区" }
 stage.divide-short: { en: "Partition", zh: "分区" }

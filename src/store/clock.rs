@@ -71,6 +71,12 @@ impl Clock {
         playing && (speed > SPEED_LONG || self.budget.get().is_in_debt())
     }
 
+    /// Returns whether time is passing, which for a run of a comparison is up to the comparison.
+    pub(crate) fn is_playing(&self, store: &Store) -> bool {
+        let leader = self.leader.borrow().as_ref().and_then(WeakStore::upgrade);
+        leader.as_ref().unwrap_or(store).read_view(|view| view.playing)
+    }
+
     /// Forwards a frame of the leader's clock.
     pub(crate) fn notify_frame(&self, now: Time) {
         self.frames.notify(now);

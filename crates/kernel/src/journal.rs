@@ -45,6 +45,13 @@ pub struct StepRecord {
     has_notes: bool,
 }
 
+impl StepRecord {
+    /// Returns whether the step recorded a note.
+    pub fn has_notes(&self) -> bool {
+        self.has_notes
+    }
+}
+
 /// A note: the word key of a sentence, and the facts that fill its placeholders.
 #[derive(Clone, Copy, Debug)]
 pub struct NoteRecord {

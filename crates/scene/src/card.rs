@@ -234,6 +234,11 @@ pub struct Client {
     pub operations: Vec<ClientOperation>,
 }
 
+impl Client {
+    /// The least width at which a client of one line shows its last operation, in unscaled CSS pixels.
+    pub const ONE_LINE_WIDTH_MIN: f64 = 160.0;
+}
+
 /// One operation of a client.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct ClientOperation {

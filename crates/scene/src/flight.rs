@@ -110,6 +110,15 @@ pub enum Sign {
 }
 
 impl Flight {
+    /// Returns the character on its glyph: the outcome of a reply, or else the kind's letter.
+    pub fn symbol(&self) -> char {
+        match self.sign {
+            Sign::None => self.letter,
+            Sign::Plus => '✓',
+            Sign::Minus => '✗',
+        }
+    }
+
     /// Returns the fraction of its route covered at `time`, from 0 at the sender to 1 at the receiver.
     pub fn progress(&self, time: Time) -> f64 {
         let now = match self.fate {

@@ -33,6 +33,7 @@ pub mod figure;
 mod flight;
 mod large_cluster;
 pub mod layout;
+mod message;
 mod metric;
 mod placement;
 mod rect;
@@ -49,6 +50,7 @@ pub use flight::{Fate, Flight, LegendEntry, Shape, Sign};
 pub use large_cluster::{
     ColourScheme, Curve, FeaturedPath, LARGE_CLUSTER_MIN, LargeCluster, NodeGlyph, NodeStyle, Traffic, grid_width,
 };
+pub use message::{Delivery, Message};
 pub use metric::Metric;
 pub use placement::{KeyRing, KeyRingGeometry, Placement};
 pub use rect::{Rect, length};

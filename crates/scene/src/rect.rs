@@ -19,6 +19,21 @@ impl Rect {
         Self { centre: Point { x: left + width / 2.0, y: top + height / 2.0 }, width, height }
     }
 
+    /// Creates the square around a circle.
+    pub(crate) fn square(centre: Point, radius: f64) -> Self {
+        Self { centre, width: 2.0 * radius, height: 2.0 * radius }
+    }
+
+    /// Returns whether all of `others` are at least `gap` away.
+    pub(crate) fn is_clear_of(self, others: &[Self], gap: f64) -> bool {
+        others.iter().all(|other| self.gap(*other) >= gap)
+    }
+
+    /// Returns the rectangle's point that is nearest to `point`.
+    pub(crate) fn nearest(self, point: Point) -> Point {
+        Point { x: point.x.max(self.left()).min(self.right()), y: point.y.max(self.top()).min(self.bottom()) }
+    }
+
     /// Returns the top left corner.
     pub fn corner(self) -> Point {
         Point { x: self.left(), y: self.top() }

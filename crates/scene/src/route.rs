@@ -16,12 +16,10 @@ const BENDS: [f64; 23] = [
 /// The number of intervals at which a route is tested for collisions.
 const SAMPLES: u32 = 32;
 
-/// A quadratic Bézier curve, clipped at the cards' edges.
+/// A cubic Bézier curve, clipped at the cards' edges.
 #[derive(Clone, Copy, Debug, Default, PartialEq)]
 pub struct Route {
-    start: Point,
-    control: Point,
-    end: Point,
+    curve: [Point; 4],
     first: f64,
     last: f64,
 }
@@ -38,7 +36,7 @@ impl Route {
         let rect = |process: ProcessId| boxes.clone().find(|(id, _)| *id == process).map(|(_, rect)| *rect);
         let (sender, receiver) = (rect(from)?, rect(to)?);
         if from == to {
-            return Some(loop_above(sender, glyph));
+            return Some(Self::loop_above(sender, glyph));
         }
         let is_hidden = |point: &Point| {
             let mut others = boxes.clone().filter(|(id, _)| *id != from && *id != to);
@@ -49,7 +47,7 @@ impl Route {
         // straightest.
         let (mut best, mut fewest_hidden) = (None, usize::MAX);
         for bend in BENDS {
-            let route = curve(sender, receiver, bend, glyph);
+            let route = Self::bent(sender, receiver, bend, glyph);
             let points = (0..=SAMPLES).map(|sample| route.at(f64::from(sample) / f64::from(SAMPLES)));
             let hidden = points.filter(is_hidden).take(fewest_hidden).count();
             if hidden == 0 {
@@ -61,65 +59,113 @@ impl Route {
         best
     }
 
-    /// Returns the route over a row, from the top of one box to the top of another. It stays low, to keep clear of
-    /// what is above the row. Messages to the right fly higher.
-    pub(crate) fn arch(sender: Rect, receiver: Rect, glyph: f64) -> Self {
-        let y = sender.top() - glyph;
-        let direction = (receiver.centre.x - sender.centre.x).signum();
-        let start = Point { x: sender.centre.x + direction * sender.width / 6.0, y };
-        let end = Point { x: receiver.centre.x - direction * receiver.width / 6.0, y };
-        let rise =
-            ((end.x - start.x).abs() / if direction > 0.0 { 12.0 } else { 120.0 }).min(glyph).min(y - glyph).max(0.0);
-        Self {
-            start,
-            control: Point { x: f64::midpoint(start.x, end.x), y: y - 2.0 * rise },
-            end,
-            first: 0.0,
-            last: 1.0,
-        }
+    /// Creates the route along the whole of a cubic curve.
+    pub(crate) fn along(curve: [Point; 4]) -> Self {
+        Self { curve, first: 0.0, last: 1.0 }
     }
 
-    /// Returns the start, control and end points of the unclipped curve.
+    /// Creates a curve from centre to centre that bends sideways, and ends `gap` from each box.
+    pub(crate) fn bent(sender: Rect, receiver: Rect, bend: f64, gap: f64) -> Self {
+        let (start, end) = (sender.centre, receiver.centre);
+        let (x, y) = (end.x - start.x, end.y - start.y);
+        let length = length(x, y).max(1.0);
+        let side = Point { x: -y / length, y: x / length };
+        let shift = |point: Point, by: f64| Point { x: point.x + side.x * by, y: point.y + side.y * by };
+        // A route ends at a point, not beside it.
+        let lane = |rect: Rect| if rect.width > 0.0 { LANE } else { 0.0 };
+        let control = shift(start.toward(end, 0.5), bend + 3.0 * LANE - lane(sender) - lane(receiver));
+        let mut route = Self::along(quadratic(shift(start, lane(sender)), control, shift(end, lane(receiver))));
+        route.first = edge(&route, sender.expanded(gap), 0.0, 1.0);
+        route.last = edge(&route, receiver.expanded(gap), 1.0, 0.0);
+        if route.first >= route.last {
+            // The cards touch, so the message is shown midway between them.
+            (route.first, route.last) = (0.5, 0.5);
+        }
+        route
+    }
+
+    /// Creates the route of a message from a process to itself: a small arch that ends `gap` above its card.
+    pub(crate) fn loop_above(rect: Rect, gap: f64) -> Self {
+        let reach = (rect.width / 4.0).clamp(14.0, 28.0);
+        let point = |x: f64, y: f64| Point { x: rect.centre.x + x * reach, y: rect.top() - gap - y * reach };
+        Self::along(quadratic(point(-1.0, 0.0), point(0.0, 2.0), point(1.0, 0.0)))
+    }
+
+    pub(crate) fn scaled(self, by: f64) -> Self {
+        Self { curve: self.curve.map(|Point { x, y }| Point { x: x * by, y: y * by }), ..self }
+    }
+
+    /// Returns the start, control and end points of the quadratic curve with the same ends and middle as the unclipped one.
     pub fn control_points(&self) -> [Point; 3] {
-        [self.start, self.control, self.end]
+        [self.curve[0], quadratic_control(self.curve), self.curve[3]]
     }
 
     /// Returns the position at `progress`, from 0 to 1.
     pub fn at(&self, progress: f64) -> Point {
-        self.on_curve(self.first + (self.last - self.first) * progress)
+        self.on_curve(self.parameter(progress))
     }
 
-    /// Returns the control point of the sub-curve between two progress values.
+    /// Returns the control point of the quadratic curve with the same ends and middle as a [piece](Self::piece).
     pub fn control_between(&self, from: f64, to: f64) -> Point {
-        let span = self.last - self.first;
-        let (from, to) = (self.first + span * from, self.first + span * to);
-        let near = self.start.toward(self.control, from);
-        let far = self.control.toward(self.end, from);
-        near.toward(far, to)
+        quadratic_control(self.piece(from, to))
+    }
+
+    /// Returns the cubic curve between two progress values.
+    pub fn piece(&self, from: f64, to: f64) -> [Point; 4] {
+        let (a, b) = (self.parameter(from), self.parameter(to));
+        [[a, a, a], [a, a, b], [a, b, b], [b, b, b]].map(|parameters| blossom(self.curve, parameters))
+    }
+
+    /// Returns the length, measured along a dozen chords.
+    pub fn length(&self) -> f64 {
+        let (mut total, mut last) = (0.0, self.at(0.0));
+        for next in (1..=12).map(|chord| self.at(f64::from(chord) / 12.0)) {
+            (total, last) = (total + length(next.x - last.x, next.y - last.y), next);
+        }
+        total
+    }
+
+    /// Returns the distance from the start by way of the middle to the end. Unlike the length, it does not count a part
+    /// on which the curve doubles back.
+    pub fn extent(&self) -> f64 {
+        let middle = self.at(0.5);
+        [0.0, 1.0].map(|end| self.at(end)).iter().map(|end| length(end.x - middle.x, end.y - middle.y)).sum()
+    }
+
+    /// Returns the progress at about a short distance before the end.
+    pub(crate) fn part_before_end(&self, distance: f64) -> f64 {
+        let (near, end) = (self.at(0.95), self.at(1.0));
+        (1.0 - 0.05 * distance / length(end.x - near.x, end.y - near.y).max(0.1)).max(0.5)
+    }
+
+    fn parameter(&self, progress: f64) -> f64 {
+        self.first + (self.last - self.first) * progress
     }
 
     fn on_curve(&self, part: f64) -> Point {
-        let near = self.start.toward(self.control, part);
-        let far = self.control.toward(self.end, part);
-        near.toward(far, part)
+        on_curve(self.curve, part)
     }
 }
 
-fn curve(sender: Rect, receiver: Rect, bend: f64, glyph: f64) -> Route {
-    let (start, end) = (sender.centre, receiver.centre);
-    let (x, y) = (end.x - start.x, end.y - start.y);
-    let length = length(x, y).max(1.0);
-    let side = Point { x: -y / length, y: x / length };
-    let shift = |point: Point, by: f64| Point { x: point.x + side.x * by, y: point.y + side.y * by };
-    let control = shift(start.toward(end, 0.5), bend + LANE);
-    let mut route = Route { start: shift(start, LANE), control, end: shift(end, LANE), first: 0.0, last: 1.0 };
-    route.first = edge(&route, sender.expanded(glyph), 0.0, 1.0);
-    route.last = edge(&route, receiver.expanded(glyph), 1.0, 0.0);
-    if route.first >= route.last {
-        // The cards touch, so the message is shown midway between them.
-        (route.first, route.last) = (0.5, 0.5);
-    }
-    route
+/// Evaluates a cubic curve by De Casteljau's algorithm, with a parameter of its own for each round.
+fn blossom([a, b, c, d]: [Point; 4], [first, second, third]: [f64; 3]) -> Point {
+    let (a, b, c) = (a.toward(b, first), b.toward(c, first), c.toward(d, first));
+    a.toward(b, second).toward(b.toward(c, second), third)
+}
+
+/// Returns the point at parameter `t` of a cubic Bézier curve.
+pub(crate) fn on_curve(curve: [Point; 4], t: f64) -> Point {
+    blossom(curve, [t; 3])
+}
+
+/// Returns the cubic form of the quadratic curve with these control points.
+pub(crate) fn quadratic(start: Point, control: Point, end: Point) -> [Point; 4] {
+    [start, start.toward(control, 2.0 / 3.0), end.toward(control, 2.0 / 3.0), end]
+}
+
+/// The inverse of [`quadratic`].
+fn quadratic_control([a, b, c, d]: [Point; 4]) -> Point {
+    a.toward(d, 0.5).toward(b.toward(c, 0.5), 1.5)
 }
 
 /// Finds by bisection the curve parameter at which the route leaves `rect`.
@@ -134,17 +180,4 @@ fn edge(route: &Route, rect: Rect, inside: f64, outside: f64) -> f64 {
         }
     }
     outside
-}
-
-/// Returns the route of a message from a process to itself: a small arch over its card.
-fn loop_above(rect: Rect, glyph: f64) -> Route {
-    let top = rect.top() - glyph;
-    let reach = rect.width / 4.0;
-    Route {
-        start: Point { x: rect.centre.x - reach, y: top },
-        control: Point { x: rect.centre.x, y: top - 2.0 * reach },
-        end: Point { x: rect.centre.x + reach, y: top },
-        first: 0.0,
-        last: 1.0,
-    }
 }

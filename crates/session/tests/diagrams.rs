@@ -5,11 +5,13 @@
 #![cfg(not(target_family = "wasm"))]
 
 mod figures;
+#[path = "figures/readability.rs"]
+mod readability;
 
 use consistory_kernel::{MS, ProcessId, Time};
 use consistory_protocols::{AnySpec, SPECS};
 use consistory_scene::Rect;
-use consistory_scene::figure::{Figure, Ink, Item, partition_lines, place_message_label};
+use consistory_scene::figure::{Figure, Ink, Item, partition_lines};
 use consistory_session::export::svg::{Colours, Snapshot, Theme};
 use consistory_session::words::Language;
 use consistory_session::{Command, EditCommand, GalleryItem, Session, gallery, open_scenario};
@@ -32,6 +34,10 @@ fn scenarios(spec: &AnySpec) -> impl Iterator<Item = &'static GalleryItem> {
 fn instants(session: &dyn Session) -> BTreeSet<Time> {
     let until = session.timeline().until;
     session.story().lines.iter().map(|line| line.time).chain((0..=6).map(|part| until * part / 6)).collect()
+}
+
+fn colours() -> Colours {
+    Colours::from_style_sheet(include_str!("../../../styles/tokens.css"), Theme::Light).expect("all colours")
 }
 
 fn seek(session: &mut dyn Session, to: Time) {
@@ -172,7 +178,7 @@ fn statements_agree_with_the_state_beside_them() {
         ("crdt-text/milk-and-eggs", 66_260, "writer, n1, n1, n1, n1, n2, n2, n2, n2, n1", "n1 had"),
         ("map-reduce/done-and-lost", 420_100, "R1 · n1: partial counts", "uncommitted"),
         ("crdt-counter/naive", 80_060, "An earlier merge", "If merged now"),
-        ("raft-production/check-quorum", 947_060, "Configuration of n3", "needs 2"),
+        ("raft-production/check-quorum", 947_060, "Configuration of n3", "2 needed"),
         ("multi-paxos/ladder", 2_469_360, "n4: valid, granted by n3, n5", "granted by n1"),
         ("chunk-store/same-rack", 110_060, "One rack failure from loss: 10.", "One failure from loss: 0"),
         ("chord/path-of-a-key", 90_060, "n5 (230) forwarded to n3 (157)", "Hops"),
@@ -206,18 +212,21 @@ fn messages_in_flight_stay_off_a_time_axis() {
 fn labels_on_a_timeline_do_not_read_as_other_times() {
     let session = paused_at("leases/fenced", 475_900);
     for (view, viewport) in VIEWS {
-        let Figure { layout, drawing, .. } = figure(&*session, None, viewport, Language::English);
+        let figure = figure(&*session, None, viewport, Language::English);
+        let drawing = &figure.drawing;
         let bounds = |key: &str| drawing.items.iter().find(|item| item.key.starts_with(key)).expect(key).bounds;
         let is_label = |item: &&Item| item.key.ends_with("/label") && !item.key.contains("/cut/");
         for label in drawing.items.iter().filter(is_label).map(|item| item.bounds).chain([bounds("stale")]) {
             assert!(label.right() <= bounds("leases/cut/0").left(), "{view}: {label:?} is in the future");
         }
-        let route = layout.route(ProcessId(0), ProcessId(1)).expect("a route");
-        let place = |part| place_message_label(&layout, route.at(f64::from(part) / 10.0), 116.0, &[], &drawing.covered);
-        let labels: Vec<Rect> = (1..10).filter_map(place).collect();
+        let layer = with_wording(&*session, Language::English, |wording| {
+            Snapshot::of(&*session, None).messages(&figure, wording)
+        });
+        let labels: Vec<Rect> = layer.labels.iter().map(|label| label.rect).collect();
         let earliest = bounds("leases/span/0").left() * drawing.scale;
         assert!(labels.iter().all(|label| label.right() < earliest), "{view}: {labels:?}");
-        assert!(view.ends_with("phone") || labels.len() == 9, "{view}: only {} labels have room", labels.len());
+        let prominent = layer.tracks.iter().filter(|track| !track.is_background).count();
+        assert!(labels.len() == prominent && !labels.is_empty(), "{view}: {labels:?}");
     }
 }
 
@@ -298,8 +307,7 @@ fn a_large_cluster_agrees_with_its_curve_and_its_scenario() {
 
 #[test]
 fn walkthrough_steps_are_exported() {
-    let colours =
-        Colours::from_style_sheet(include_str!("../../../styles/tokens.css"), Theme::Light).expect("all colours");
+    let colours = colours();
     let folder = std::env::var_os("PICTURES").map(std::path::PathBuf::from);
     for item in protocols().flat_map(|spec| scenarios(spec).take(if folder.is_some() { usize::MAX } else { 1 })) {
         let mut session = open_scenario(item.text()).expect(item.id).session;

@@ -4,6 +4,7 @@ use super::{BURST_FRACTION, Painter, PlacedMessage, STROKE_WIDTH, life_left};
 use crate::cluster::canvas::resize;
 use crate::cluster::palette::Palette;
 use consistory_kernel::Time;
+use consistory_scene::figure::Font;
 use consistory_scene::layout::Point;
 use consistory_scene::{Fate, Flight, Tone};
 use web_sys::{HtmlCanvasElement, Window};
@@ -43,7 +44,7 @@ impl Painter {
     fn prepare(&mut self, pixel_ratio: f64) {
         resize(&self.canvas, &self.context, (SIDE, SIDE), pixel_ratio);
         self.glyph = GLYPH;
-        self.context.set_font(&format!("600 {:.1}px {}", GLYPH * 1.02, self.palette.font));
+        self.context.set_font(&format!("600 {:.1}px {}", Font::REGULAR.size, self.palette.font));
         self.context.set_text_align("center");
         self.context.set_text_baseline("middle");
         self.context.set_line_width(STROKE_WIDTH);
@@ -52,13 +53,12 @@ impl Painter {
     fn show(&mut self, flight: &Flight, time: Time, place: Point) {
         let life_left = life_left(flight, time);
         let tone = if life_left < 1.0 { Tone::Bad } else { flight.tone }.index();
-        let text = self.text(flight.letter, flight.sign);
+        let text = Some(self.text(flight.symbol()));
         self.tones[tone] = 1;
         self.messages.push(PlacedMessage {
             id: flight.id,
             place,
-            tail: place,
-            control: place,
+            radius: GLYPH,
             tone,
             shape: flight.shape,
             filled: flight.filled,

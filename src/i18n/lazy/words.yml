@@ -198,6 +198,7 @@ code.not-reached: { en: "No node executes this line in the next %{seconds} s or 
 code.procedure: { en: "Lines of “%{name}”", zh: "“%{name}”的各行" }
 code.step: { en: "Last step of %{node}, at %{time}", zh: "%{node} 的最近一步（%{time}）" }
 code.title: { en: "Pseudocode", zh: "伪代码" }
+code.runs: { en: "(ran %{count} times)", zh: "（执行了 %{count} 次）" }
 code.yes: { en: "yes", zh: "是" }
 rules.breaks: { en: "For “%{property}”", zh: "用于保证“%{property}”" }
 rules.cancel: { en: "Cancel", zh: "取消" }
@@ -704,7 +705,7 @@ legend.failed: { en: "Failed: the operation had no effect.", zh: "失败：操�
 legend.flapping: { en: "A flapping link: alternately up and down.", zh: "链路震荡：时断时通。" }
 legend.held: { en: "Held until released.", zh: "被扣留在原处，直到放行。" }
 legend.here: { en: "Currently shown", zh: "当前显示的符号" }
-legend.intro: { en: "Filled messages are requests or notifications; hollow ones are responses: + yes, − no.", zh: "实心消息是请求或通知，空心消息是响应：+ 表示是，− 表示否。" }
+legend.intro: { en: "Requests and notifications are filled, on solid arrows. Responses are hollow, on dashed arrows: ✓ yes, ✗ no. A grey arrow has just arrived.", zh: "请求和通知是实心的，沿实线箭头传递；响应是空心的，沿虚线箭头传递：✓ 表示是，✗ 表示否。灰色箭头表示消息刚刚到达。" }
 legend.late: { en: "A link with custom latency.", zh: "单独设置了延迟的链路。" }
 legend.links: { en: "Neighbours. Only linked nodes exchange messages.", zh: "两者是邻居；没有连线的节点之间不互发消息。" }
 legend.lost: { en: "Lost here.", zh: "在此丢失。" }

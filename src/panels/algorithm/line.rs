@@ -85,7 +85,8 @@ fn outcome(store: &Store, line: &Line<'_>, execution: &Execution<'_>) -> String 
         None => values,
     };
     if execution.count > 1 && (line.depth == 0 || execution.has_held.is_some()) {
-        format!("{text} ×{}", execution.count)
+        let runs = Text::key("code.runs").with("count", Arg::Plain(execution.count.to_string()));
+        format!("{text} {}", store.text(&runs))
     } else {
         text
     }

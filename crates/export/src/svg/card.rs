@@ -390,14 +390,18 @@ pub(super) fn draw_client(drawing: &mut Drawing<'_>, client: &Client, now: Time,
     let fill = &colours.tone(Tone::Client).fill;
     let name = truncate(&client.name, 100.0, 15.0);
     drawing.svg.text(Point { x: INSET, y: 20.0 }, 15.0, &name, &[("fill", fill), ("font-family", &SERIF), BOLD]);
+    let shown = (1..=OPERATIONS).filter(|line| 26.0 + 18.0 * count(*line) <= rect.height).count();
+    if let Some(last) = client.operations.last().filter(|_| shown == 0 && rect.width >= Client::ONE_LINE_WIDTH_MIN) {
+        draw_operation(drawing, last, now, INSET + width(&name, 15.0) + 8.0, Point { x: rect.width - INSET, y: 19.0 });
+        return drawing.svg.close();
+    }
     let target = format!("→ {}", (drawing.wording.name)(client.target));
     let target = truncate(&target, 70.0, 12.0);
     let end = Point { x: rect.width - INSET, y: 20.0 };
     drawing.svg.text(end, 12.0, &target, &[("fill", &colours.ink_faint), ALIGN_END]);
     let mut baseline = 39.0;
-    let shown = (1..=OPERATIONS).filter(|line| 26.0 + 18.0 * count(*line) <= rect.height).count();
     for operation in client.operations.iter().skip(client.operations.len().saturating_sub(shown)) {
-        draw_operation(drawing, operation, now, Point { x: rect.width - INSET, y: baseline });
+        draw_operation(drawing, operation, now, INSET, Point { x: rect.width - INSET, y: baseline });
         baseline += 18.0;
     }
     if client.operations.is_empty() && shown > 0 {
@@ -409,7 +413,7 @@ pub(super) fn draw_client(drawing: &mut Drawing<'_>, client: &Client, now: Time,
 }
 
 /// Draws an operation's status icon, its label and, unless it succeeded, its status text.
-fn draw_operation(drawing: &mut Drawing<'_>, operation: &ClientOperation, now: Time, end: Point) {
+fn draw_operation(drawing: &mut Drawing<'_>, operation: &ClientOperation, now: Time, start: f64, end: Point) {
     const SIZE: f64 = 12.0;
     let baseline = end.y;
     let colours = drawing.colours;
@@ -422,17 +426,17 @@ fn draw_operation(drawing: &mut Drawing<'_>, operation: &ClientOperation, now: T
         OperationState::Failed => ("✗", &colours.tone(Tone::Bad).fill, Some(Text::key("picture.failed"))),
         OperationState::Unknown => ("?", &colours.tone(Tone::Warning).fill, Some(Text::key("picture.unknown"))),
     };
-    drawing.svg.text(Point { x: INSET, y: baseline }, SIZE, mark, &[("fill", fill), BOLD]);
+    drawing.svg.text(Point { x: start, y: baseline }, SIZE, mark, &[("fill", fill), BOLD]);
     let mut right = end.x;
     let label = drawing.translate(&operation.label);
     // The operation matters more than its status text.
-    let fits = |state: &String| INSET + 21.0 + width(&label, SIZE) + width(state, 12.0) <= right;
+    let fits = |state: &String| start + 21.0 + width(&label, SIZE) + width(state, 12.0) <= right;
     if let Some(state) = state.map(|state| drawing.translate(&state)).filter(fits) {
         let end = Point { x: right, y: baseline };
         drawing.svg.text(end, 12.0, &state, &[("fill", &colours.ink_soft), ALIGN_END]);
         right -= width(&state, 12.0) + 6.0;
     }
-    let left = INSET + 15.0;
+    let left = start + 15.0;
     let server = operation.server.filter(|_| operation.state != OperationState::Pending);
     let label = match server {
         Some(server) => format!("{label} · {}", (drawing.wording.name)(server)),

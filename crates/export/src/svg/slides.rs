@@ -97,6 +97,8 @@ impl<'a> Slides<'a> {
         let top = height - self.caption_height;
         let step = index.and_then(|index| Some((index, &self.steps.get(index)?.text)));
         let snapshot = Snapshot::of(session, self.selected).with_step(step.map(|(_, text)| text.clone()));
+        let is_at_step = self.steps.iter().any(|step| step.time == session.now());
+        let snapshot = if is_at_step { snapshot } else { snapshot.moving() };
         let figure = snapshot.figure(Viewport::new(width, top - LEGEND_HEIGHT), self.wording);
         let sentence = step.map(|(_, text)| (self.wording.sentence)(text)).unwrap_or_default();
 

@@ -6,14 +6,13 @@ use super::drawing::Drawing;
 use super::figure::draw_layer;
 use super::writer::{Attributes, BOLD, MIDDLE, NO_FILL, PathPoint, Svg, cross, truncate, width};
 use crate::wording::Wording;
-use consistory_kernel::{MessageId, ProcessId, Time};
+use consistory_kernel::{ProcessId, Time};
 use consistory_runs::Session;
 use consistory_scenario::rules::Rule;
 use consistory_scene::diagram::Diagram;
-use consistory_scene::figure::{self, Figure, Font, Layout, Viewport, partition_lines, place_message_label};
+use consistory_scene::figure::{self, Figure, Font, Glyph, Layout, MessageContext, MessageLayer, Partition, Viewport};
 use consistory_scene::layout::Point;
-use consistory_scene::{Arg, Fate, Flight, Rect, Scene, Shape, Sign, Text, Tone};
-use std::collections::BTreeSet;
+use consistory_scene::{Arg, Delivery, Fate, Flight, Message, Rect, Scene, Shape, Text, Tone};
 use std::fmt::Write;
 use std::rc::Rc;
 
@@ -31,8 +30,10 @@ pub fn stage(scene: &Scene, now: Time, wording: &Wording<'_>, colours: &Colours)
     // A scene has only the number of disabled rules.
     let count = Arg::Number(i64::try_from(scene.rules_off).unwrap_or(i64::MAX));
     let rules_off = (scene.rules_off > 0).then(|| Text::key("stage.rules-off").with("count", count));
+    let messages = scene.flights.iter().cloned().map(Message::new).collect();
     let scene = Rc::new(scene.clone());
-    let snapshot = Snapshot { scene, diagram: None, labels: Vec::new(), selected: None, step: None, rules_off, now };
+    let snapshot =
+        Snapshot { scene, diagram: None, messages, selected: None, step: None, rules_off, now, is_moving: false };
     snapshot.svg(Snapshot::VIEWPORT, wording, colours)
 }
 
@@ -41,13 +42,15 @@ pub fn stage(scene: &Scene, now: Time, wording: &Wording<'_>, colours: &Colours)
 pub struct Snapshot {
     scene: Rc<Scene>,
     diagram: Option<Rc<Diagram>>,
-    labels: Vec<(MessageId, Text)>,
+    messages: Vec<Message>,
     selected: Option<ProcessId>,
     /// The current step of the walkthrough, whose subjects are highlighted.
     step: Option<Text>,
     /// The warning about disabled rules.
     rules_off: Option<Text>,
     now: Time,
+    /// Whether it is a frame of an animation, in which glyphs do not move aside.
+    is_moving: bool,
 }
 
 impl Snapshot {
@@ -61,17 +64,24 @@ impl Snapshot {
         Self {
             scene: session.scene(),
             diagram: session.diagram(selected),
-            labels: session.message_labels(),
+            messages: session.messages(true),
             selected,
             step,
             rules_off: (!disabled.is_empty()).then(|| Rule::list_disabled(&disabled)),
             now,
+            is_moving: false,
         }
     }
 
     /// Highlights the subjects of another step.
     pub(super) fn with_step(self, step: Option<Text>) -> Self {
         Self { step, ..self }
+    }
+
+    /// Shows the messages as the page does during playback.
+    pub(super) fn moving(mut self) -> Self {
+        self.messages.retain(|message| message.delivery == Delivery::Pending);
+        Self { is_moving: true, ..self }
     }
 
     /// Returns the accessible description of the snapshot's picture.
@@ -88,6 +98,19 @@ impl Snapshot {
     pub fn figure(&self, viewport: Viewport, wording: &Wording<'_>) -> Figure {
         let caption = self.step.as_ref().map(wording.sentence).unwrap_or_default();
         Figure::new(&self.scene, self.diagram.as_deref(), viewport, &caption, wording.sentence)
+    }
+
+    /// Lays out the messages over the snapshot's figure, as the page does while it is paused.
+    pub fn messages(&self, figure: &Figure, wording: &Wording<'_>) -> MessageLayer {
+        self.messages_across(&Partition::new(&figure.layout, &self.scene.groups), figure, wording)
+    }
+
+    fn messages_across(&self, partition: &Partition, figure: &Figure, wording: &Wording<'_>) -> MessageLayer {
+        let caption = self.step.as_ref().map(wording.sentence).unwrap_or_default();
+        let mut cx = MessageContext::new(&figure.layout, &figure.drawing, wording.sentence);
+        (cx.caption, cx.paused_at) = (&caption, (!self.is_moving).then_some(self.now));
+        cx.partition = &partition.lines;
+        MessageLayer::new(&self.messages, &cx)
     }
 
     /// Renders the snapshot, with a legend below the viewport.
@@ -124,18 +147,18 @@ impl Snapshot {
     }
 
     fn draw(&self, drawing: &mut Drawing<'_>, figure: &Figure) {
-        let (scene, now, layout, colours) = (&*self.scene, self.now, &figure.layout, drawing.colours);
+        let (scene, now, layout) = (&*self.scene, self.now, &figure.layout);
         let max_width = draw_rules_off(drawing, self.rules_off.as_ref(), layout);
+        let partition = Partition::new(layout, &scene.groups);
+        drawing.svg.open("g", &[("fill-rule", &"evenodd")]);
+        draw_layer(drawing, "sides", &figure::Drawing::of_sides(&partition, layout));
+        drawing.svg.close();
         draw_layer(drawing, "topology", &figure::Drawing::of_topology(scene, layout, self.selected));
         draw_layer(drawing, "diagram", &figure.drawing);
-        draw_partition(drawing, scene, layout, max_width);
+        let lines = partition.lines_between(&figure.drawing.covered, layout);
+        draw_layer(drawing, "wall", &figure::Drawing::of_partition(&lines, layout));
+        list_groups(drawing, scene, max_width);
         draw_layer(drawing, "cut", &figure::Drawing::of_link_faults(scene, layout));
-        for (from, to) in scene.flights.iter().map(|flight| (flight.from, flight.to)).collect::<BTreeSet<_>>() {
-            if let Some(route) = layout.route(from, to) {
-                let path = figure::Shape::route(route, 1.0).path;
-                drawing.svg.path(&path, &[NO_FILL, ("stroke", &colours.line_strong), ("stroke-width", &"1")]);
-            }
-        }
         for (card, (id, rect)) in scene.cards.iter().zip(&layout.cards) {
             draw_card(drawing, card, now, *rect, layout.variant);
             draw_groups_of(drawing, scene, *id, *rect);
@@ -144,26 +167,16 @@ impl Snapshot {
             draw_client(drawing, client, now, *rect);
             draw_groups_of(drawing, scene, *id, *rect);
         }
-        self.draw_messages(drawing, figure);
+        self.draw_messages(drawing, figure, &partition);
     }
 
-    fn draw_messages(&self, drawing: &mut Drawing<'_>, Figure { layout, drawing: diagram, .. }: &Figure) {
-        let position = |flight: &Flight| Some(layout.route(flight.from, flight.to)?.at(flight.progress(self.now)));
-        let placed: Vec<_> = self.scene.flights.iter().filter_map(|flight| Some((flight, position(flight)?))).collect();
-        let side = 2.0 * layout.glyph();
-        let mut taken: Vec<Rect> =
-            placed.iter().map(|(_, at)| Rect { centre: *at, width: side, height: side }).collect();
-        for (flight, position) in placed {
-            draw_flight(drawing, flight, position, layout.glyph(), self.now);
-            let Some((_, label)) = self.labels.iter().find(|(id, _)| *id == flight.id) else { continue };
-            let (text, colours) = (drawing.translate(label), drawing.colours);
-            let width = Font::REGULAR.width(&text) + 8.0;
-            let Some(rect) = place_message_label(layout, position, width, &taken, &diagram.covered) else { continue };
-            let tone = &colours.tone(flight.tone).fill;
-            drawing.svg.rect(rect, 4.0, &[("fill", &colours.paper), ("stroke", tone)]);
-            let baseline = Point { y: rect.centre.y + 4.3, ..rect.centre };
-            drawing.svg.text(baseline, Font::REGULAR.size, &text, &[("fill", tone), MIDDLE]);
-            taken.push(rect);
+    fn draw_messages(&self, drawing: &mut Drawing<'_>, figure: &Figure, partition: &Partition) {
+        let (layer, layout) = (self.messages_across(partition, figure, drawing.wording), &figure.layout);
+        draw_layer(drawing, "arrows", &layer.drawing);
+        for flight in &self.scene.flights {
+            if let Some(glyph) = layer.glyph(flight, flight.progress(self.now), layout) {
+                draw_flight(drawing, flight, glyph, self.now);
+            }
         }
     }
 }
@@ -186,12 +199,11 @@ fn draw_rules_off(drawing: &mut Drawing<'_>, warning: Option<&Text>, layout: &La
     max_width - box_width - 12.0
 }
 
-/// Draws the lines of the partition, and lists its groups in the header, within `max_width`.
-fn draw_partition(drawing: &mut Drawing<'_>, scene: &Scene, layout: &Layout, max_width: f64) {
+/// Lists the partition's groups in the header, within `max_width`.
+fn list_groups(drawing: &mut Drawing<'_>, scene: &Scene, max_width: f64) {
     if scene.groups.is_empty() {
         return;
     }
-    draw_layer(drawing, "wall", &figure::Drawing::of_partition(&partition_lines(layout, &scene.groups), layout));
     let bad = &drawing.colours.tone(Tone::Bad).fill;
     let groups: Vec<String> =
         scene.groups.iter().enumerate().map(|(position, group)| group_text(drawing.wording, position, group)).collect();
@@ -228,7 +240,8 @@ fn draw_groups_of(drawing: &mut Drawing<'_>, scene: &Scene, id: ProcessId, rect:
 }
 
 /// Draws a message in flight, marked if it is held or about to be lost.
-fn draw_flight(drawing: &mut Drawing<'_>, flight: &Flight, position: Point, radius: f64, now: Time) {
+fn draw_flight(drawing: &mut Drawing<'_>, flight: &Flight, glyph: Glyph, now: Time) {
+    let (position, radius) = (glyph.centre, glyph.radius);
     let colours = drawing.colours;
     let is_about_to_be_lost = is_about_to_be_lost(flight, now);
     let is_held = matches!(flight.fate, Fate::Held { .. });
@@ -249,12 +262,7 @@ fn draw_flight(drawing: &mut Drawing<'_>, flight: &Flight, position: Point, radi
         // The glyph hides the middle of the cross, and its ends stick out.
         drawing.svg.path(&cross(position, radius * 1.25), &[NO_FILL, ("stroke", stroke), ("stroke-width", &"2")]);
     }
-    let sign = match flight.sign {
-        Sign::None => "",
-        Sign::Plus => "+",
-        Sign::Minus => "−",
-    };
-    draw_glyph(drawing, flight, tone, position, radius, sign);
+    draw_glyph(drawing, flight, tone, position, radius, glyph.symbol);
     if is_held {
         let dashed: &Attributes<'_> =
             &[NO_FILL, ("stroke", stroke), ("stroke-width", &"1.5"), ("stroke-dasharray", &"3 3")];
@@ -274,8 +282,15 @@ fn is_about_to_be_lost(flight: &Flight, now: Time) -> bool {
     }
 }
 
-/// Draws a message's glyph: a shape that contains its letter followed by `sign`.
-fn draw_glyph(drawing: &mut Drawing<'_>, flight: &Flight, tone: Tone, position: Point, radius: f64, sign: &str) {
+/// Draws a message's glyph: a shape that contains `symbol`.
+fn draw_glyph(
+    drawing: &mut Drawing<'_>,
+    flight: &Flight,
+    tone: Tone,
+    position: Point,
+    radius: f64,
+    symbol: Option<char>,
+) {
     let colours = drawing.colours;
     let shade = colours.tone(tone);
     let (background, foreground) =
@@ -295,14 +310,11 @@ fn draw_glyph(drawing: &mut Drawing<'_>, flight: &Flight, tone: Tone, position: 
         path.push('Z');
         drawing.svg.path(&path, outline);
     }
+    let Some(symbol) = symbol else { return };
     // A triangle has room for a letter below its middle only.
-    let lower = match flight.shape {
-        Shape::Triangle => radius * 0.56,
-        Shape::Circle | Shape::Square | Shape::Diamond | Shape::Hexagon => radius * 0.37,
-    };
-    let baseline = Point { x: position.x, y: position.y + lower };
-    let letter = format!("{}{sign}", flight.letter);
-    drawing.svg.text(baseline, radius * 1.02, &letter, &[("fill", foreground), MIDDLE, BOLD]);
+    let lower = if flight.shape == Shape::Triangle { 2.0 } else { 0.0 };
+    let baseline = Font::REGULAR.baseline(Point { y: position.y + lower, ..position });
+    drawing.svg.text(baseline, Font::REGULAR.size, &symbol.to_string(), &[("fill", foreground), MIDDLE, BOLD]);
 }
 
 /// Draws the time, and a legend of the message kinds in flight.
@@ -325,7 +337,14 @@ fn draw_legend(drawing: &mut Drawing<'_>, scene: &Scene, layout: &Layout, now: T
         if left + box_width > layout.width - MARGIN {
             break;
         }
-        draw_glyph(drawing, flight, flight.tone, Point { x: left + RADIUS, y: baseline - 4.5 }, RADIUS, "");
+        draw_glyph(
+            drawing,
+            flight,
+            flight.tone,
+            Point { x: left + RADIUS, y: baseline - 4.5 },
+            RADIUS,
+            Some(flight.letter),
+        );
         let position = Point { x: left + 2.0 * RADIUS + 6.0, y: baseline };
         drawing.svg.text(position, 12.0, &kind.3, &[("fill", &colours.ink_soft)]);
         left += box_width + 20.0;

@@ -161,7 +161,8 @@ fn draw_client(spec: &AnySpec, world: &AnyWorld, id: ProcessId) -> scene::Client
     scene::Client { id, name: spec.names_of(world).name(id), is_absent, target, operations: Vec::new() }
 }
 
-fn draw_flight(spec: &AnySpec, flight: &Flight) -> scene::Flight {
+/// Returns the appearance of a message in flight.
+pub fn draw_flight(spec: &AnySpec, flight: &Flight) -> scene::Flight {
     let (glyph, name) = match &flight.body {
         Body::Peer { kind, message, .. } => {
             let name = spec.kind_name(*kind).unwrap_or_default();

@@ -43,6 +43,11 @@ pub trait Render: Protocol<Message: StyledMessage> {
     fn message_label(_world: &World<Self>, _message: &Self::Message) -> Option<Text> {
         None
     }
+    /// Returns whether a request is sent periodically even if nothing happens, so that it recedes behind other messages.
+    /// The default is true for a message named `Heartbeat`.
+    fn is_periodic(message: &Self::Message) -> bool {
+        message.look().name == "Heartbeat"
+    }
     /// Says in one sentence what violated a property, and marks the evidence in the diagram. `world` is the one right
     /// after the violation. By default the diagram names the property; it always marks the violation's nodes.
     fn violation(_world: &World<Self>, _violation: &Violation) -> Option<Alert> {

@@ -67,13 +67,17 @@ kernel.beyond.disks: { en: "A disk has lost written data. This is outside the pr
 diagram.violated: { en: "“%{property}” violated at %{time}: %{detail}", zh: "“%{property}”在 %{time} 被违反：%{detail}" }
 diagram.violated_at: { en: "“%{property}” violated at %{time}.", zh: "“%{property}”在 %{time} 被违反。" }
 diagram.response: { en: "response", zh: "响应" }
+diagram.arrived: { en: "received: %{message}", zh: "已收到：%{message}" }
+diagram.lost: { en: "lost: %{message}", zh: "已丢失：%{message}" }
+diagram.quorum.first: { en: "first %{count}", zh: "前 %{count}" }
+diagram.quorum.so_far: { en: "%{count} of %{needed}", zh: "%{count}/%{needed}" }
 diagram.redirect: { en: "redirect", zh: "重定向" }
 diagram.rejection: { en: "rejected", zh: "被拒绝" }
 diagram.log.uncommitted: { en: "The leader has committed up to index %{commit}. Entry %{index} is stored on %{nodes}; a quorum of %{quorum} must acknowledge it.", zh: "领导者已提交至索引 %{commit}。条目 %{index} 存储在 %{nodes} 上，需要 %{quorum} 个节点确认。" }
 diagram.log.nothing_committed: { en: "The leader knows of no committed entry. Entry %{index} is stored on %{nodes}; a quorum of %{quorum} must acknowledge it.", zh: "领导者尚不知道任何已提交的条目。条目 %{index} 存储在 %{nodes} 上，需要 %{quorum} 个节点确认。" }
 diagram.log.numbered: { en: "%{number}: %{text}", zh: "%{number}: %{text}" }
 diagram.log.heading: { en: "%{text}:", zh: "%{text}：" }
-diagram.log.tally: { en: "has %{count}, needs %{needed}", zh: "已有 %{count}，需要 %{needed}" }
+diagram.log.tally: { en: "%{count} (%{needed} needed)", zh: "已有 %{count}，需要 %{needed}" }
 diagram.log.none: { en: "none", zh: "无" }
 diagram.log.lease: { en: "Lease", zh: "租约" }
 diagram.log.lease_valid: { en: "%{node}: valid", zh: "%{node}：有效" }

@@ -5,7 +5,7 @@ use crate::blocks::applied_log::AppliedLog;
 use crate::blocks::kv::{Store, Value};
 use crate::blocks::why::{comma_list, node_text, nodes, number};
 use consistory_kernel::{AnyWorld, ProcessId, Time, World};
-use consistory_scene::diagram::{Alert, Block, Chip, Chips, Diagram, Frame, Label, Table};
+use consistory_scene::diagram::{Alert, Block, Chip, Chips, Diagram, Frame, Label, Priority, Table};
 use consistory_scene::{Arg, Cell, Matrix, MatrixRow, Subject, Text, Tone};
 
 /// The width that the table reserves, in digits: enough for a phone.
@@ -88,7 +88,7 @@ pub(crate) fn table(
 
 /// Returns the diagram of the cluster and its logs. `key` explains the table in one line, and `details` go below it.
 pub(crate) fn diagram(world: &AnyWorld, table: Table, key: &'static str, details: Option<Block>) -> Diagram {
-    let parts = [Block::of(table), Block::of(Label::new(Text::key(key)))];
+    let parts = [Block::of(table), Block::of(Label::new(Text::key(key))).priority(Priority::Legend)];
     let logs = Block::column(parts.into_iter().chain(details)).width(WIDTH);
     // More than two clients wrap below the cluster, instead of displacing the table.
     let has_many = world.process_ids().count() > usize::from(world.node_count()) + 2;

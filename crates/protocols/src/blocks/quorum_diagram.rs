@@ -4,6 +4,7 @@
 
 use crate::api::diagram::{DiagramContext, PastNote, PastStep};
 use crate::blocks::kv::Key;
+use crate::blocks::why::number;
 use consistory_kernel::{Fact, NodeSet, Protocol, StepId, StepKind};
 use consistory_scene::diagram::{Block, CardDetail, Diagram, Frame, Label, Region};
 use consistory_scene::{Arg, Text, Tone};
@@ -38,12 +39,13 @@ pub(crate) fn diagram(root: Block, upper: Option<Quorum>, lower: Option<Quorum>)
         .region(lower.map(|quorum| quorum.region(Tone::Good).banded_below()))
 }
 
-/// Places the nodes' frames in one row, or in several if the view is narrow. Each row has room for the quorums.
+/// Places the nodes' frames in one row, or in several if the view is narrow. Each row has room for the quorums,
+/// and above it for messages.
 pub(crate) fn row(frames: impl IntoIterator<Item = Frame>) -> Block {
     let frames: Vec<Block> = frames.into_iter().map(Block::of).collect();
     let line = |frames: &[Block], weight: u16| {
         let row = Block::row(frames.iter().map(|frame| frame.clone().weight(weight))).padded();
-        Block::column([Block::of(Label::new(Text::plain(""))), row])
+        Block::column([Block::message_room(0), row])
     };
     // Without a weight, the frames of a short row are not stretched.
     let rows_of = |most: usize| {
@@ -62,6 +64,13 @@ pub(crate) fn row(frames: impl IntoIterator<Item = Frame>) -> Block {
 pub(crate) fn value(text: String, tone: Tone) -> Block {
     let label = if text.chars().count() <= LARGE_VALUE_MAX { Label::large } else { Label::heading };
     Block::of(label(Text::plain(text)).tone(tone)).height(1)
+}
+
+/// Counts the responses to a request. A complete quorum is "the first three", because other nodes may respond later.
+pub(crate) fn responses(members: NodeSet, needed: usize) -> Arg {
+    let count = usize::from(members.count());
+    let key = if count >= needed && count > 1 { "diagram.quorum.first" } else { "diagram.quorum.so_far" };
+    nested(Text::key(key).with("count", number(count)).with("needed", number(needed)))
 }
 
 /// Wraps a text as the argument of another.

@@ -5,8 +5,8 @@
 //! earlier event, so that a pause takes no room and a burst stays legible.
 
 use crate::blocks::why::nodes;
-use consistory_kernel::{AnyWorld, Map, NodeSet, Observation, ProcessId, Protocol, Time};
-use consistory_scene::diagram::{Block, CardDetail, Chip, Diagram, Label, LanePoint, Lanes, Stroke};
+use consistory_kernel::{AnyWorld, Flight, Map, NodeSet, Observation, ProcessId, Protocol, Time};
+use consistory_scene::diagram::{Block, CardDetail, Chip, Diagram, Label, LanePoint, Lanes, Priority, Stroke};
 use consistory_scene::{Text, Tone};
 use std::collections::VecDeque;
 use std::rc::Rc;
@@ -48,6 +48,14 @@ pub(super) struct TraceMessage<M> {
     pub(super) sent: u64,
     pub(super) received: Option<u64>,
     sent_at: Time,
+}
+
+impl<M> TraceMessage<M> {
+    /// Returns the messages in flight that were sent at the same time on the same channel.
+    fn flights<'w>(&self, world: &'w AnyWorld) -> impl Iterator<Item = &'w Flight> {
+        let sent = (self.from, self.to, self.sent_at);
+        world.flights().filter(move |flight| (flight.from, flight.to, flight.sent_at) == sent)
+    }
 }
 
 /// What is known about a message that is neither in flight nor received.
@@ -183,8 +191,7 @@ impl<E, M: Copy + PartialEq> Trace<E, M> {
     /// end below all events, and on each channel the one that arrives first ends highest.
     fn arrows(&self, world: &AnyWorld, missing: Missing) -> Vec<(&TraceMessage<M>, Option<u64>)> {
         let arrival = |message: &TraceMessage<M>| {
-            let sent = (message.from, message.to, message.sent_at);
-            let flight = || world.flights().find(|flight| (flight.from, flight.to, flight.sent_at) == sent);
+            let flight = || message.flights(world).next();
             match missing {
                 Missing::Lost => flight().map(|flight| flight.arrives_at),
                 Missing::Buffered { is_fifo: true } => Some(message.sent_at),
@@ -217,6 +224,7 @@ impl<E, M: Copy + PartialEq> Trace<E, M> {
         for id in nodes(world) {
             lanes.card_lane(id);
         }
+        let mut carried = Vec::new();
         for (message, end) in arrows {
             let (from, lane) = ((message.from.index(), message.sent), message.to.index());
             let Some(end) = end else {
@@ -225,6 +233,13 @@ impl<E, M: Copy + PartialEq> Trace<E, M> {
             };
             let (stroke, label) = style(message);
             lanes.message(from, (lane, end), if message.received.is_some() { stroke } else { stroke.dashed() }, label);
+            if message.received.is_none()
+                && let Some(id) =
+                    message.flights(world).map(|flight| flight.id).filter(|id| !carried.contains(id)).min()
+            {
+                lanes.carry(id);
+                carried.push(id);
+            }
         }
         for (point, is_up) in &self.outages {
             let tone = if *is_up { Tone::Muted } else { Tone::Bad };
@@ -238,7 +253,7 @@ impl<E, M: Copy + PartialEq> Trace<E, M> {
 /// wide view or a narrow one. A view without room for the lanes shows the cluster instead.
 pub(super) fn arrange(world: &AnyWorld, lanes: impl Fn(bool) -> Lanes, state: Block, legend: &Text) -> Diagram {
     let count = world.node_count();
-    let legend = |lines| Block::of(Label::new(legend.clone())).height(lines);
+    let legend = |lines| Block::of(Label::new(legend.clone())).height(lines).priority(Priority::Legend);
     let side = Block::column([state.clone(), legend(4), Block::clients()]).width(SIDE_WIDTH).weight(0);
     let wide = Block::row([Block::of(lanes(true)).width(LANES_WIDTH.max(10 * count)), side]);
     // The clients come first, so that their messages do not cross the text.

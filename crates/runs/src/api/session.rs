@@ -18,7 +18,7 @@ use consistory_scenario::rules::Rule;
 use consistory_scene::diagram::Diagram;
 use consistory_scene::{
     Board, Card, Check, ColourScheme, Curve, Explanation, FeaturedPath, FeedLine, Inspection, LargeCluster, Matrix,
-    Metric, Scene, Subject, Text, TimelineView,
+    Message, Metric, Scene, Subject, Text, TimelineView,
 };
 use consistory_views::diff::{BranchDiff, Instant, NodeState};
 use consistory_views::events::Event;
@@ -66,6 +66,20 @@ pub trait Session {
     /// Returns the labels of the messages in flight, or nothing if there are too many to read.
     fn message_labels(&self) -> Vec<(MessageId, Text)> {
         Vec::new()
+    }
+    /// Returns the messages in flight as the main view describes them, or nothing if there are more than
+    /// [`Message::DESCRIBED_MAX`]. `with_ended` adds those that arrived or were lost at this instant, which costs as much
+    /// as a seek.
+    fn messages(&self, _with_ended: bool) -> Vec<Message> {
+        let (scene, labels) = (self.scene(), self.message_labels());
+        let flights = scene.flights.iter().filter(|_| scene.flights.len() <= Message::DESCRIBED_MAX);
+        let mut messages: Vec<Message> = flights.cloned().map(Message::new).collect();
+        for (id, label) in labels {
+            if let Some(message) = messages.iter_mut().find(|message| message.flight.id == id) {
+                message.label = label;
+            }
+        }
+        messages
     }
     /// Returns the last `limit` feed lines before the cursor, newest first. `details` adds deliveries and timers.
     fn feed(&self, limit: usize, details: bool) -> Vec<FeedLine>;

@@ -1,10 +1,9 @@
-//! Builds a run's diagram and the labels of its messages.
+//! Builds a run's diagram.
 
 use super::run::LiveRun;
-use consistory_kernel::{Body, BranchId, Flight, MessageId, ProcessId, Response, StepId, Violation};
+use consistory_kernel::{BranchId, ProcessId, StepId, Violation};
 use consistory_protocols::Recording;
 use consistory_scene::diagram::{Alert, Diagram};
-use consistory_scene::figure::LABELLED_MESSAGES_MAX;
 use consistory_scene::{Arg, Text};
 use std::rc::Rc;
 
@@ -66,25 +65,4 @@ fn alert(timeline: &Recording, violation: &Violation) -> Option<Alert> {
         None => Alert::new(about("diagram.violated_at")),
     };
     Some(alert.marking(violation.nodes.iter().copied()))
-}
-
-/// Returns the label of each message in flight, or nothing if there are too many to read.
-pub(super) fn message_labels(timeline: &Recording) -> Vec<(MessageId, Text)> {
-    let (spec, world) = (timeline.spec, timeline.world());
-    if world.flights().nth(LABELLED_MESSAGES_MAX).is_some() {
-        return Vec::new();
-    }
-    let label = |flight: &Flight| match &flight.body {
-        Body::Peer { kind, message, .. } => {
-            let name = || Text::plain(spec.kind_name(*kind).unwrap_or_default());
-            spec.message_label(world, message).unwrap_or_else(name)
-        }
-        Body::Request { op, .. } => spec.label(op),
-        Body::Response { answer, .. } => Text::key(match answer {
-            Response::Done(_) => "diagram.response",
-            Response::Redirect(_) => "diagram.redirect",
-            Response::Failed => "diagram.rejection",
-        }),
-    };
-    world.flights().map(|flight| (flight.id, label(flight))).collect()
 }

@@ -6,6 +6,7 @@ mod commits;
 mod diagram;
 mod evidence;
 mod jumps;
+mod messages;
 mod panel_cache;
 mod panels;
 mod queries;

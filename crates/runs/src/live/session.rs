@@ -2,7 +2,7 @@
 
 use super::panel_cache::cursor;
 use super::run::LiveRun;
-use super::{commits, diagram, evidence, panels, queries, walkthrough};
+use super::{commits, evidence, messages, panels, queries, walkthrough};
 use crate::api::{Command, Direction, EditCommand, ResponseOrigin, Session, Topics, Walkthrough, WalkthroughLine};
 use crate::trace;
 use consistory_analysis::availability::PartitionAvailability;
@@ -21,7 +21,7 @@ use consistory_scenario::{CustomText, Narration, SettingNotice, edits};
 use consistory_scene::diagram::Diagram;
 use consistory_scene::{
     Board, Card, Check, ColourScheme, Curve, Explanation, FeaturedPath, FeedLine, Inspection, LargeCluster, Matrix,
-    Metric, Scene, Subject, Text, TimelineView,
+    Message, Metric, Scene, Subject, Text, TimelineView,
 };
 use consistory_views::diff::{BranchDiff, Instant, NodeState};
 use consistory_views::events::Event;
@@ -170,7 +170,16 @@ impl Session for LiveRun {
     }
 
     fn message_labels(&self) -> Vec<(MessageId, Text)> {
-        diagram::message_labels(&self.timeline)
+        messages::labels(&self.timeline)
+    }
+
+    fn messages(&self, with_ended: bool) -> Vec<Message> {
+        let scene = self.scene();
+        let room = Message::DESCRIBED_MAX.checked_sub(scene.flights.len()).filter(|_| scene.crowd.is_none());
+        let Some(room) = room else { return Vec::new() };
+        let mut all = messages::in_flight(&self.timeline);
+        all.extend(messages::just_ended(&self.timeline, if with_ended { room } else { 0 }));
+        all
     }
 
     fn feed(&self, limit: usize, details: bool) -> Vec<FeedLine> {

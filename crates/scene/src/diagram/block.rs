@@ -1,7 +1,7 @@
 //! [`Block`]: an element together with the space that it reserves.
 
 use super::processes::{Cluster, Processes};
-use super::stack::{Column, Either, Row};
+use super::stack::{Column, Either, MessageRoom, Row};
 use crate::Rect;
 use crate::figure::canvas::{CHARACTER, Canvas, ROW, Sizing};
 use consistory_kernel::ProcessId;
@@ -64,6 +64,18 @@ macro_rules! into_block {
 }
 pub(super) use into_block;
 
+/// How long a block stays in view when space is short. The lowest priority collapses first.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+#[non_exhaustive]
+pub enum Priority {
+    /// It explains the notation.
+    Legend,
+    /// It shows state that the diagram's note does not depend on.
+    Detail,
+    /// It never collapses.
+    Essential,
+}
+
 /// A rectangular part of a diagram. Every element converts into one.
 ///
 /// An element's size follows from its structure, such as a table's number of rows. If that changes during a run, reserve
@@ -73,20 +85,28 @@ pub struct Block {
     element: Rc<dyn Element>,
     characters: Option<u16>,
     lines: Option<u16>,
-    pub(super) weight: u16,
+    weight: u16,
+    priority: Priority,
     is_padded: bool,
 }
 
 impl PartialEq for Block {
     fn eq(&self, other: &Self) -> bool {
-        let space = |block: &Self| (block.characters, block.lines, block.weight, block.is_padded);
+        let space = |block: &Self| (block.characters, block.lines, block.weight, block.priority, block.is_padded);
         space(self) == space(other) && (*self.element).dyn_eq(&*other.element)
     }
 }
 
 impl Block {
     pub(super) fn new(element: impl Element) -> Self {
-        Self { element: Rc::new(element), characters: None, lines: None, weight: 1, is_padded: false }
+        Self {
+            element: Rc::new(element),
+            characters: None,
+            lines: None,
+            weight: 1,
+            priority: Priority::Essential,
+            is_padded: false,
+        }
     }
 
     /// Converts an element, so that it can be sized or listed with elements of other types.
@@ -129,6 +149,18 @@ impl Block {
         Self::new(Column(Vec::new())).width(characters).height(lines).weight(0)
     }
 
+    /// Leaves room for routes between the blocks above and below it: at least `lines` lines. It gets spare height before
+    /// other blocks do, and legends collapse before it shrinks to its least.
+    pub fn message_room(lines: u16) -> Self {
+        Self::new(MessageRoom(lines))
+    }
+
+    /// Lets the block collapse when space is short. Processes in it are then placed below the diagram.
+    #[must_use]
+    pub fn priority(self, priority: Priority) -> Self {
+        Self { priority, ..self }
+    }
+
     /// Reserves the width of this many digits, whatever the content.
     #[must_use]
     pub fn width(self, characters: u16) -> Self {
@@ -153,17 +185,32 @@ impl Block {
         Self { is_padded: true, ..self }
     }
 
+    fn is_collapsed(&self, sizing: &Sizing<'_>) -> bool {
+        self.priority < sizing.shown
+    }
+
+    /// Returns the block's share of the spare space.
+    pub(super) fn share(&self, sizing: &Sizing<'_>) -> f64 {
+        if self.is_collapsed(sizing) { 0.0 } else { f64::from(self.weight) }
+    }
+
     /// Returns the total horizontal and vertical padding.
     fn padding(&self, sizing: &Sizing<'_>) -> (f64, f64) {
         if self.is_padded { (2.0 * sizing.spacing(PADDING_ACROSS), 2.0 * PADDING_DOWN) } else { (0.0, 0.0) }
     }
 
     pub(crate) fn preferred_width(&self, sizing: &Sizing<'_>) -> f64 {
+        if self.is_collapsed(sizing) {
+            return 0.0;
+        }
         let reserved = self.characters.map(|characters| f64::from(characters) * CHARACTER);
         reserved.unwrap_or_else(|| self.element.width(sizing)) + self.padding(sizing).0
     }
 
     pub(crate) fn least_height(&self, sizing: &Sizing<'_>, width: f64) -> f64 {
+        if self.is_collapsed(sizing) {
+            return 0.0;
+        }
         let (across, down) = self.padding(sizing);
         let reserved = self.lines.map(|lines| self.element.height_of(f64::from(lines)));
         reserved.unwrap_or_else(|| self.element.height(sizing, width - across)) + down
@@ -174,7 +221,9 @@ impl Block {
     }
 
     pub(crate) fn list_processes(&self, sizing: &Sizing<'_>, placed: &mut Vec<ProcessId>) {
-        self.element.processes(sizing, placed);
+        if !self.is_collapsed(sizing) {
+            self.element.processes(sizing, placed);
+        }
     }
 
     /// Returns whether the block places a process. A partition line may then have to pass through it.
@@ -185,6 +234,9 @@ impl Block {
     }
 
     pub(crate) fn paint(&self, canvas: &mut Canvas<'_>, rect: Rect) {
+        if self.is_collapsed(&canvas.sizing) {
+            return;
+        }
         let (across, down) = self.padding(&canvas.sizing);
         let rect = Rect { width: rect.width - across, height: rect.height - down, ..rect };
         canvas.reserved.content.extend(self.element.is_content().then_some(rect));

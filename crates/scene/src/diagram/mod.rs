@@ -28,14 +28,17 @@ mod graph;
 mod input;
 mod label;
 mod lanes;
+mod outline;
 mod overlay;
 mod processes;
+mod region;
 mod ring;
+mod role;
 mod stack;
 mod table;
 mod tree;
 
-pub use block::Block;
+pub use block::{Block, Priority};
 pub use chart::Chart;
 pub use chip::{Chip, Chips};
 pub use frame::Frame;
@@ -44,8 +47,10 @@ pub use graph::Graph;
 pub use input::Input;
 pub use label::Label;
 pub use lanes::{LanePoint, Lanes};
-pub use overlay::{Anchor, Arrow, Region, Stroke};
+pub use overlay::{Anchor, Arrow, Stroke};
+pub use region::Region;
 pub use ring::Ring;
+pub use role::Role;
 pub use table::Table;
 pub use tree::Tree;
 
@@ -58,6 +63,7 @@ pub struct Diagram {
     pub(crate) cards: CardDetail,
     pub(crate) arrows: Vec<Arrow>,
     pub(crate) regions: Vec<Region>,
+    pub(crate) roles: Vec<Role>,
     pub(crate) note: Option<(Text, Tone)>,
     pub(crate) alert: Option<Alert>,
 }
@@ -106,7 +112,7 @@ impl Diagram {
     /// Creates a diagram from its outermost block.
     pub fn new(root: impl Into<Block>) -> Self {
         let (root, cards) = (root.into(), CardDetail::default());
-        Self { root, cards, arrows: Vec::new(), regions: Vec::new(), note: None, alert: None }
+        Self { root, cards, arrows: Vec::new(), regions: Vec::new(), roles: Vec::new(), note: None, alert: None }
     }
 
     /// Sets how much the cards show.
@@ -126,6 +132,13 @@ impl Diagram {
     #[must_use]
     pub fn region(mut self, region: impl Into<Option<Region>>) -> Self {
         self.regions.extend(region.into());
+        self
+    }
+
+    /// Adds roles that are drawn apart from their nodes' cards.
+    #[must_use]
+    pub fn roles(mut self, roles: impl IntoIterator<Item = Role>) -> Self {
+        self.roles.extend(roles);
         self
     }
 

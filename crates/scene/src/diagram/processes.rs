@@ -1,7 +1,8 @@
 //! The blocks that hold nothing but cards and clients.
 
 use super::block::Element;
-use crate::figure::canvas::{Canvas, Sizing, as_length, whole};
+use crate::figure::Variant;
+use crate::figure::canvas::{Canvas, MESSAGE_ROOM, Sizing, as_length, whole};
 use crate::layout::Point;
 use crate::{Rect, Scene};
 use consistory_kernel::ProcessId;
@@ -124,7 +125,9 @@ impl Element for Cluster {
     fn height(&self, sizing: &Sizing<'_>, width: f64) -> f64 {
         // More width does not flatten the arrangement further.
         let (arrangement, capped) = (Arrangement::new(sizing), width.min(self.width(sizing) * 1.15));
-        match arrangement.radius_y(capped) {
+        // Small cards can be packed so closely that no label fits between them.
+        let room = if sizing.variant == Variant::Heading { sizing.message_room.min(MESSAGE_ROOM) } else { 0.0 };
+        room + match arrangement.radius_y(capped) {
             Some(radius_y) => arrangement.card.1 + radius_y * arrangement.bounds.height,
             None => grid_height(&nodes(sizing.scene), sizing, width),
         }

@@ -3,15 +3,19 @@
 use super::block::{Element, into_block};
 use super::chip::Chip;
 use super::label::Label;
-use super::overlay::{Stroke, label_curve, on_curve, quadratic};
+use super::overlay::{Stroke, label_curve};
 use crate::figure::canvas::{Canvas, Layer, Sizing, as_length};
 use crate::figure::drawing::{Ink, Item, Shape};
+use crate::figure::messages::{Carried, Carrier};
 use crate::layout::{Point, on_circle};
+use crate::route::{on_curve, quadratic};
 use crate::{Rect, Subject, Text, Tone, length};
 use consistory_kernel::ProcessId;
 
-/// The least radius of a ring with few nodes.
-const RADIUS_MIN: f64 = 92.0;
+/// The least radius of a ring with few nodes, regular and abridged.
+const RADIUS_MIN: (f64, f64) = (92.0, 72.0);
+/// The distance below which two positions count as close.
+const NEAR: f64 = 72.0;
 /// The gap between the circle and the cards.
 const CARD_GAP: f64 = 11.0;
 /// With more nodes than this, the cards are placed below the diagram: they would not fit around a ring on a phone.
@@ -57,7 +61,8 @@ impl Ring {
         self.arcs.push((from, to, stroke));
     }
 
-    /// Adds an arrow through the circle, such as a finger or a hop.
+    /// Adds an arrow through the circle, such as a finger or a hop. Unless it is faint, the messages between the nodes at
+    /// its ends travel on it.
     pub fn chord(&mut self, from: u32, to: u32, stroke: Stroke, label: Option<Chip>) {
         self.chords.push((from, to, stroke, label));
     }
@@ -79,7 +84,7 @@ impl Ring {
 
     fn least_radius(&self, sizing: &Sizing<'_>) -> f64 {
         let cards = if self.has_cards() { as_length(self.nodes.len()) } else { 0.0 };
-        RADIUS_MIN.max(cards * (sizing.card().1 + 4.0) / 5.0)
+        sizing.abridge(RADIUS_MIN).max(cards * (sizing.card().1 + 4.0) / 5.0)
     }
 
     /// Returns the cards' boxes in the order of `nodes`: each at its node's angle, pushed along the circle until none
@@ -192,6 +197,10 @@ impl Ring {
             let (curve, key) = (circle.chord(*from, *to), format!("ring/chord/{from}/{to}"));
             let mut item = Item::new(&key, Rect::around_points(&curve));
             stroke.draw(&mut item, curve, true);
+            let node = |position: u32| self.nodes.iter().find(|node| node.1 == position).map(|node| node.0);
+            if let Some((from, to)) = node(*from).zip(node(*to)).filter(|_| stroke.tone != Tone::Muted) {
+                canvas.paths.carriers.push(Carrier { carries: Carried::Link(from, to), curve, is_labelled: false });
+            }
             canvas.add(Layer::Lines, item);
             if let Some(label) = label {
                 canvas.describe(label.describe(canvas));
@@ -226,7 +235,10 @@ impl Circle {
     fn chord(self, from: u32, to: u32) -> [Point; 4] {
         let (start, end) = (self.at(from, 0.0), self.at(to, 0.0));
         let span = length(end.x - start.x, end.y - start.y);
-        let control = start.toward(end, 0.5).toward(self.centre, (0.5 * span / self.radius).min(0.45));
+        // Between close nodes the curve bends further, so that a message on it can be followed.
+        let depth = (0.5 * span).max(NEAR - 0.5 * span);
+        let control =
+            start.toward(end, 0.5).toward(self.centre, (depth / self.radius).min(if span < NEAR { 0.9 } else { 0.45 }));
         let clear =
             |point: Point| point.toward(control, 7.0 / length(control.x - point.x, control.y - point.y).max(7.0));
         quadratic(clear(start), control, clear(end))

@@ -1,7 +1,7 @@
 //! The containers: rows, columns, lists, outlines, and the choice between a wide and a narrow arrangement.
 
 use super::block::{Block, Element};
-use crate::figure::canvas::{Canvas, Layer, Sizing, as_length};
+use crate::figure::canvas::{Canvas, Layer, ROW, Sizing, as_length};
 use crate::figure::drawing::{Ink, Item, Shape};
 use crate::{Rect, Tone};
 use consistory_kernel::ProcessId;
@@ -22,6 +22,13 @@ impl Block {
     /// gaps, not the blocks.
     pub fn list(blocks: impl IntoIterator<Item = impl Into<Self>>) -> Self {
         Self::new(List(blocks.into_iter().map(Into::into).collect()))
+    }
+
+    /// Gives the block a shorter form, for a view in which the diagram would scroll even without its details. Both must
+    /// place the same processes.
+    #[must_use]
+    pub fn or_abridged(self, short: impl Into<Self>) -> Self {
+        Self::new(Abridgeable(self, short.into()))
     }
 
     /// Draws a close outline around the block, where a [`super::Frame`] would be too tall. Arrows and regions refer to it
@@ -59,10 +66,10 @@ fn widths(line: &[Block], sizing: &Sizing<'_>, width: f64, slots: usize) -> (Vec
     let gaps = as_length(line.len() - 1);
     let growth = if spare > 0.0 && gaps > 0.0 { (spare / 3.0 / gaps).min(GAP_GROWTH_MAX) } else { 0.0 };
     let spare = spare - growth * gaps;
-    let weights: f64 = line.iter().map(|block| f64::from(block.weight)).sum();
+    let weights: f64 = line.iter().map(|block| block.share(sizing)).sum();
     let extra = |block: &Block| match line {
         [_] => spare,
-        _ => spare.max(0.0) * f64::from(block.weight) / weights.max(1.0),
+        _ => spare.max(0.0) * block.share(sizing) / weights.max(1.0),
     };
     (line.iter().map(|block| block.preferred_width(sizing) + extra(block)).collect(), gap + growth)
 }
@@ -88,8 +95,8 @@ fn divide(rect: Rect, parts: &[(f64, f64)], sizing: &Sizing<'_>) -> Vec<Rect> {
     parts.iter().map(next).collect()
 }
 
-fn flexibility(block: &Block) -> f64 {
-    if block.is_flexible() { f64::from(block.weight) } else { 0.0 }
+fn flexibility(block: &Block, sizing: &Sizing<'_>) -> f64 {
+    if block.is_flexible() { block.share(sizing) } else { 0.0 }
 }
 
 impl Element for Row {
@@ -119,7 +126,10 @@ impl Element for Row {
         let slots = lines.clone().next().map_or(1, <[_]>::len);
         let lines: Vec<_> = lines.map(|line| (line, widths(line, &sizing, rect.width, slots))).collect();
         let part = |(line, (widths, _)): &(&[Block], (Vec<f64>, f64))| {
-            (line_height(line, &sizing, widths), line.iter().map(flexibility).fold(0.0, f64::max))
+            (
+                line_height(line, &sizing, widths),
+                line.iter().map(|block| flexibility(block, &sizing)).fold(0.0, f64::max),
+            )
         };
         let parts: Vec<_> = lines.iter().map(part).collect();
         for ((line, (widths, gap)), space) in lines.iter().zip(divide(rect, &parts, &sizing)) {
@@ -165,7 +175,8 @@ impl Element for Column {
 
     fn paint(&self, canvas: &mut Canvas<'_>, rect: Rect) {
         let blocks = self.visible(&canvas.sizing, rect.width);
-        let parts: Vec<_> = blocks.iter().map(|(block, height)| (*height, flexibility(block))).collect();
+        let parts: Vec<_> =
+            blocks.iter().map(|(block, height)| (*height, flexibility(block, &canvas.sizing))).collect();
         for ((block, _), space) in blocks.into_iter().zip(divide(rect, &parts, &canvas.sizing)) {
             block.paint(canvas, space);
         }
@@ -203,6 +214,25 @@ impl Element for List {
             block.paint(canvas, Rect::from_top_left(rect.left(), top, rect.width, height));
             top += height + LIST_GAP.0 + growth;
         }
+    }
+}
+
+/// Empty space for routes, with its least number of lines.
+#[derive(Debug, PartialEq)]
+pub(super) struct MessageRoom(pub(super) u16);
+
+impl Element for MessageRoom {
+    fn width(&self, _: &Sizing<'_>) -> f64 {
+        0.0
+    }
+
+    fn height(&self, sizing: &Sizing<'_>, _: f64) -> f64 {
+        // A column leaves out a block without height, and the gap after it, so the height would jump as it grows.
+        (f64::from(self.0) * ROW).max(0.1) + sizing.message_room
+    }
+
+    fn paint(&self, canvas: &mut Canvas<'_>, rect: Rect) {
+        canvas.reserved.rooms.push(rect.expanded(canvas.sizing.spacing(GAP_DOWN)));
     }
 }
 
@@ -273,5 +303,37 @@ impl Element for Either {
         let chosen = self.chosen(&canvas.sizing, rect.width);
         canvas.is_narrow |= core::ptr::eq(chosen, &raw const self.narrow);
         chosen.paint(canvas, rect);
+    }
+}
+
+/// A block and its shorter form.
+#[derive(Debug, PartialEq)]
+struct Abridgeable(Block, Block);
+
+impl Abridgeable {
+    fn chosen(&self, sizing: &Sizing<'_>) -> &Block {
+        sizing.abridge((&self.0, &self.1))
+    }
+}
+
+impl Element for Abridgeable {
+    fn width(&self, sizing: &Sizing<'_>) -> f64 {
+        self.chosen(sizing).preferred_width(sizing)
+    }
+
+    fn height(&self, sizing: &Sizing<'_>, width: f64) -> f64 {
+        self.chosen(sizing).least_height(sizing, width)
+    }
+
+    fn is_flexible(&self) -> bool {
+        self.0.is_flexible()
+    }
+
+    fn processes(&self, sizing: &Sizing<'_>, placed: &mut Vec<ProcessId>) {
+        self.chosen(sizing).list_processes(sizing, placed);
+    }
+
+    fn paint(&self, canvas: &mut Canvas<'_>, rect: Rect) {
+        self.chosen(&canvas.sizing).paint(canvas, rect);
     }
 }

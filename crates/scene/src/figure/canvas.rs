@@ -1,8 +1,10 @@
 //! The state that a diagram's elements share while they are drawn.
 
 use super::drawing::{Align, Drawing, Font, Ink, Item, LaneControl, Shape};
-use super::variant::Variant;
-use crate::diagram::{Alert, Anchor, Chip};
+use super::messages::Paths;
+use super::router::Port;
+use super::variant::{CLIENT_LINE_HEIGHT, Variant};
+use crate::diagram::{Alert, Anchor, Chip, Priority};
 use crate::layout::Point;
 use crate::{Rect, Scene, Text, Tone};
 use consistory_kernel::ProcessId;
@@ -13,6 +15,8 @@ pub(crate) const CHARACTER: f64 = 7.7;
 /// The height of a chip, and the distance between rows of chips.
 pub(crate) const CHIP_HEIGHT: f64 = 22.0;
 pub(crate) const ROW: f64 = 26.0;
+/// The height that a room for messages keeps beyond its least until the legends have collapsed.
+pub(crate) const MESSAGE_ROOM: f64 = 30.0;
 /// With more clients than this, each is as small as possible.
 const REGULAR_CLIENTS_MAX: usize = 4;
 
@@ -28,6 +32,15 @@ pub(crate) fn whole(number: f64) -> usize {
     number.max(0.0) as usize
 }
 
+/// Returns whether a caption contains `word`, not as part of a longer one.
+pub(super) fn mentions(caption: &str, word: &str) -> bool {
+    let is_apart = |neighbour: Option<char>| neighbour.is_none_or(|character| !character.is_ascii_alphanumeric());
+    let is_whole = |(at, _): (usize, &str)| {
+        is_apart(caption[..at].chars().next_back()) && is_apart(caption[at + word.len()..].chars().next())
+    };
+    !word.is_empty() && caption.match_indices(word).any(is_whole)
+}
+
 /// What the sizes of elements depend on.
 #[derive(Clone, Copy)]
 pub(crate) struct Sizing<'a> {
@@ -37,12 +50,36 @@ pub(crate) struct Sizing<'a> {
     pub(crate) zoom: f64,
     /// Whether margins and gaps are at their least, because the diagram would otherwise scroll.
     pub(crate) is_tight: bool,
+    /// The lowest priority of the blocks that are shown. Without legends, clients also have one line.
+    pub(crate) shown: Priority,
+    /// Whether blocks take their short forms, which is the last resort before scrolling.
+    pub(crate) is_abridged: bool,
+    /// The height that each room for messages has beyond its least.
+    pub(crate) message_room: f64,
 }
 
-impl Sizing<'_> {
+impl<'a> Sizing<'a> {
+    /// Creates a sizing that shows everything, with regular margins.
+    pub(super) fn new(scene: &'a Scene, variant: Variant, zoom: f64) -> Self {
+        Self {
+            scene,
+            variant,
+            zoom,
+            is_tight: false,
+            shown: Priority::Legend,
+            is_abridged: false,
+            message_room: MESSAGE_ROOM,
+        }
+    }
+
     /// Chooses between the regular and the tight size of a margin or a gap.
     pub(crate) fn spacing(&self, (regular, tight): (f64, f64)) -> f64 {
         if self.is_tight { tight } else { regular }
+    }
+
+    /// Chooses between the regular and the abridged form of something.
+    pub(crate) fn abridge<T>(&self, (regular, abridged): (T, T)) -> T {
+        if self.is_abridged { abridged } else { regular }
     }
 
     pub(crate) fn card(&self) -> (f64, f64) {
@@ -61,6 +98,7 @@ impl Sizing<'_> {
         }
         let variant = if self.scene.clients.len() > REGULAR_CLIENTS_MAX { Variant::Tiny } else { self.variant };
         let (width, height) = variant.client_size();
+        let height = if self.shown > Priority::Legend { CLIENT_LINE_HEIGHT } else { height };
         (width / self.zoom, height / self.zoom)
     }
 }
@@ -82,7 +120,7 @@ pub(super) struct Slot {
     pub(super) id: ProcessId,
     pub(super) card: Rect,
     /// Where its messages start and end.
-    pub(super) port: Rect,
+    pub(super) port: Port,
 }
 
 /// The processes of a drawn diagram.
@@ -100,6 +138,8 @@ pub(crate) struct Reserved {
     pub(crate) content: Vec<Rect>,
     /// The areas in which a position means a time, which the labels of messages in flight do not enter.
     pub(crate) timelines: Vec<Rect>,
+    /// The areas that are left empty for messages.
+    pub(crate) rooms: Vec<Rect>,
 }
 
 /// A label that is placed after everything else, at the first of its positions that is free.
@@ -124,6 +164,7 @@ pub(crate) struct Canvas<'a> {
     pub(crate) is_narrow: bool,
     /// See [`Drawing::controls`]. Their areas are in the diagram's units.
     pub(crate) controls: Vec<LaneControl>,
+    pub(crate) paths: Paths,
     view: Rect,
     caption: &'a str,
     translate: &'a dyn Fn(&Text) -> String,
@@ -154,6 +195,7 @@ impl<'a> Canvas<'a> {
             reserved: Reserved::default(),
             is_narrow: false,
             controls: Vec::new(),
+            paths: Paths::default(),
             view,
             caption,
             translate,
@@ -227,7 +269,7 @@ impl<'a> Canvas<'a> {
 
     /// Places a node's card or a client.
     pub(crate) fn place(&mut self, id: ProcessId, card: Rect) {
-        self.slots.push(Slot { id, card, port: card });
+        self.slots.push(Slot { id, card, port: card.into() });
         self.anchors.insert(id.into(), (card, 0));
         self.boxes.push(card);
     }
@@ -242,7 +284,12 @@ impl<'a> Canvas<'a> {
     /// Makes the process that was placed last as large as `outline` for messages, arrows and regions.
     pub(crate) fn set_outline(&mut self, id: ProcessId, outline: Rect) {
         self.anchors.insert(id.into(), (outline, 0));
-        self.slots.last_mut().into_iter().for_each(|slot| slot.port = outline);
+        self.slots.last_mut().into_iter().for_each(|slot| slot.port = outline.into());
+    }
+
+    /// Makes the messages of the process that was placed last use only the side with this outward direction.
+    pub(crate) fn set_side(&mut self, side: Point) {
+        self.slots.last_mut().into_iter().for_each(|slot| slot.port.side = Some(side));
     }
 
     /// Makes a process's messages start and end at a point instead of its card.
@@ -265,13 +312,8 @@ impl<'a> Canvas<'a> {
         self.describe(self.name_of(&id.into()));
     }
 
-    /// Returns whether the caption contains `word`, not as part of a longer one.
     pub(crate) fn is_mentioned(&self, word: &str) -> bool {
-        let is_apart = |neighbour: Option<char>| neighbour.is_none_or(|character| !character.is_ascii_alphanumeric());
-        let is_whole = |(at, _): (usize, &str)| {
-            is_apart(self.caption[..at].chars().next_back()) && is_apart(self.caption[at + word.len()..].chars().next())
-        };
-        !word.is_empty() && self.caption.match_indices(word).any(is_whole)
+        mentions(self.caption, word)
     }
 
     /// Highlights something that the caption mentions.
@@ -345,7 +387,7 @@ impl<'a> Canvas<'a> {
         }
         for (id, centre) in &self.ports {
             if let Some(slot) = self.slots.iter_mut().find(|slot| slot.id == *id) {
-                slot.port = Rect { centre: *centre, ..Rect::default() };
+                slot.port = Rect::square(*centre, 0.0).into();
             }
         }
         self.items.sort_by_key(|(layer, _)| *layer);
@@ -360,6 +402,7 @@ impl<'a> Canvas<'a> {
             controls: self.controls,
             inputs: self.inputs.into_iter().map(|(id, rect)| (id, rect.scaled(scale))).collect(),
             omissions: self.omissions,
+            paths: self.paths,
         };
         (drawing, Placed { slots: self.slots, cluster: self.cluster, reserved: self.reserved })
     }

@@ -12,8 +12,6 @@ use consistory_kernel::ProcessId;
 const GAP: f64 = 6.0;
 /// The narrowest view for which diagrams are designed.
 const DIAGRAM_WIDTH_MIN: f64 = 340.0;
-/// In a view of at least this height, a diagram may be taller by this factor, and scrolls.
-const SCROLLING: (f64, f64) = (420.0, 1.35);
 /// The variants of a card in order of preference, each with its possible widths and the gap that goes with each.
 const CARDS: [(Variant, &[(f64, f64)]); 2] = [
     (Variant::Heading, &[(148.0, 24.0), (124.0, 16.0), (108.0, GAP)]),
@@ -41,9 +39,7 @@ impl Figure {
     ) -> Self {
         let Viewport { width, height, scale, .. } = viewport;
         let viewport = Viewport { is_shared: true, ..viewport };
-        let room =
-            Viewport { height: if height >= SCROLLING.0 * scale { height * SCROLLING.1 } else { height }, ..viewport };
-        let fits = |diagram: &Diagram| width >= DIAGRAM_WIDTH_MIN * scale && Plan::best(scene, diagram, room).fits;
+        let fits = |diagram: &Diagram| width >= DIAGRAM_WIDTH_MIN * scale && Plan::best(scene, diagram, viewport).fits;
         if diagram.is_some_and(fits) {
             return Self::new(scene, diagram, viewport, caption, translate);
         }

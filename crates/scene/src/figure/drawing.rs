@@ -1,6 +1,7 @@
 //! A diagram as vector shapes and text, which back ends only have to copy.
 
 pub(crate) use super::font::Font;
+use super::messages::Paths;
 use crate::layout::Point;
 use crate::{Rect, Route, Subject, Text, Tone, length};
 use consistory_kernel::ProcessId;
@@ -23,6 +24,7 @@ pub struct Drawing {
     /// The boxes in CSS pixels that are reserved for the editors of nodes.
     pub inputs: Vec<(ProcessId, Rect)>,
     pub(super) omissions: Vec<String>,
+    pub(super) paths: Paths,
 }
 
 /// A process's lane in a space-time diagram, with the scenario statements that gestures on it issue.
@@ -263,9 +265,7 @@ impl Shape {
 
     /// Creates the unpainted curve of a route, with its coordinates multiplied by `scale`.
     pub fn route(route: &Route, scale: f64) -> Self {
-        let points = [route.at(0.0), route.control_between(0.0, 1.0), route.at(1.0)];
-        let [a, b, c] = points.map(|Point { x, y }| Point { x: x * scale, y: y * scale });
-        Self::of(&[("M", &[a.x, a.y]), ("Q", &[b.x, b.y, c.x, c.y])])
+        Self::curve(route.scaled(scale).piece(0.0, 1.0))
     }
 
     /// Creates a clockwise arc through three points, of which each is at most half a turn from the one before.

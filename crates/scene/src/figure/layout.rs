@@ -1,6 +1,7 @@
 //! [`Layout`]: the boxes of nodes and clients, and the routes of the messages between them.
 
 use super::canvas::{Placed, Reserved, Sizing};
+use super::router::{Port, Router};
 use super::variant::Variant;
 use crate::layout::Point;
 use crate::{Rect, Route};
@@ -11,8 +12,8 @@ use std::cell::OnceCell;
 pub const MARGIN_TOP: f64 = 34.0;
 /// The minimum height of a view with a hint line.
 pub const HINT_HEIGHT_MIN: f64 = 420.0;
-/// Messages between neighbours in a row that are closer than this travel above the row.
-const DIRECT_GAP_MIN: f64 = 56.0;
+/// The width of the buttons in the view's top right corner, in unscaled CSS pixels.
+const BUTTONS_WIDTH: f64 = 170.0;
 
 /// The bounding boxes of processes.
 pub(super) type Boxes = Vec<(ProcessId, Rect)>;
@@ -41,15 +42,18 @@ pub struct Layout {
     /// Clients in the scene's order.
     pub clients: Vec<(ProcessId, Rect)>,
     /// Where the messages of each process start and end: nodes, then clients.
-    ports: Boxes,
+    ports: Vec<(ProcessId, Port)>,
+    pub(super) router: Router,
     pub(super) reserved: Reserved,
     is_diagram: bool,
+    /// The enlargement of the diagram relative to the cards.
+    zoom: f64,
     routes: Routes,
 }
 
 /// Lazily computed routes, indexed by the positions of sender and receiver in `ports`.
 #[derive(Clone, Debug, Default)]
-struct Routes(Vec<OnceCell<Option<Route>>>);
+struct Routes(Vec<OnceCell<Route>>);
 
 impl PartialEq for Routes {
     /// Routes are derived from the rest of the layout, so they never affect equality.
@@ -67,7 +71,8 @@ impl Layout {
         cards: Boxes,
         clients: Boxes,
     ) -> Self {
-        let (ports, routes) = (cards.iter().chain(&clients).copied().collect(), Routes::default());
+        let (ports, routes) =
+            (cards.iter().chain(&clients).map(|(id, rect)| (*id, (*rect).into())).collect(), Routes::default());
         let (note_top, scale, is_cluster, is_diagram) = (height, 1.0, true, false);
         Self {
             width,
@@ -81,14 +86,16 @@ impl Layout {
             cards,
             clients,
             ports,
+            router: Router::default(),
             reserved: Reserved::default(),
             is_diagram,
+            zoom: 1.0,
             routes,
         }
     }
 
     /// Creates the layout of a drawn diagram, whose unit has the size `unit`.
-    pub(super) fn of_diagram(sizing: &Sizing<'_>, view: Rect, placed: &Placed, unit: f64) -> Self {
+    pub(super) fn of_diagram(sizing: &Sizing<'_>, view: Rect, note_top: f64, placed: &Placed, unit: f64) -> Self {
         let scene = sizing.scene;
         let slot = |id: ProcessId| placed.slots.iter().find(|slot| slot.id == id);
         let card = |id: ProcessId| (id, slot(id).map(|slot| slot.card).unwrap_or_default());
@@ -102,21 +109,44 @@ impl Layout {
             *port = slot(*id).map_or(*port, |slot| slot.port);
         }
         layout.reserved.clone_from(&placed.reserved);
-        let layout = layout.scaled(unit);
-        Self { scale: unit / sizing.zoom, is_cluster: placed.cluster.is_some(), is_diagram: true, ..layout }
+        Self { note_top, zoom: sizing.zoom, is_cluster: placed.cluster.is_some(), is_diagram: true, ..layout }
+            .scaled(unit)
     }
 
     pub(super) fn scaled(mut self, by: f64) -> Self {
-        (self.scale, self.width, self.height) = (by, self.width * by, self.height * by);
+        (self.scale, self.width, self.height) = (by / self.zoom, self.width * by, self.height * by);
         (self.ring, self.note_top) = (self.ring.scaled(by), self.note_top * by);
-        for (_, rect) in self.cards.iter_mut().chain(&mut self.clients).chain(&mut self.ports) {
+        for (_, rect) in self.cards.iter_mut().chain(&mut self.clients) {
             *rect = rect.scaled(by);
         }
-        for rect in self.reserved.content.iter_mut().chain(&mut self.reserved.timelines) {
+        for (_, port) in &mut self.ports {
+            port.rect = port.rect.scaled(by);
+        }
+        for rect in self.reserved.content.iter_mut().chain(&mut self.reserved.timelines).chain(&mut self.reserved.rooms)
+        {
             *rect = rect.scaled(by);
         }
         self.routes.0.resize(self.ports.len().pow(2), OnceCell::new());
+        self.router = Router {
+            area: Rect::from_top_left(0.0, 0.0, self.width, self.note_top).expanded(-2.0),
+            cards: self.boxes().map(|(_, rect)| *rect).collect(),
+            content: [&self.reserved.content[..], &self.reserved.timelines, &[self.buttons()]].concat(),
+            rooms: self.reserved.rooms.clone(),
+            glyph: self.glyph(),
+            scale: self.scale,
+        };
         self
+    }
+
+    /// Returns the box of the view's buttons. Above a diagram with a note, it includes the hint line.
+    pub(super) fn buttons(&self) -> Rect {
+        let width =
+            if self.note_top < self.height - 12.0 * self.scale { self.width } else { BUTTONS_WIDTH * self.scale };
+        Rect::from_top_left(self.width - width, 0.0, width, MARGIN_TOP * self.scale)
+    }
+
+    pub(super) fn port(&self, id: ProcessId) -> Option<Port> {
+        self.ports.iter().find(|(other, _)| *other == id).map(|(_, port)| *port)
     }
 
     /// Returns the radius of a message glyph.
@@ -138,8 +168,7 @@ impl Layout {
 
     /// Returns the bounding box of a process together with the frame that extends its card.
     pub(super) fn outline(&self, id: ProcessId) -> Option<Rect> {
-        let frame = self.ports.iter().find(|(other, port)| *other == id && port.width > 0.0);
-        frame.map(|(_, frame)| *frame).or_else(|| self.rect(id))
+        self.port(id).map(|port| port.rect).filter(|frame| frame.width > 0.0).or_else(|| self.rect(id))
     }
 
     /// Returns the route of messages between two processes.
@@ -147,42 +176,26 @@ impl Layout {
         let position = |id: ProcessId| self.ports.iter().position(|(other, _)| *other == id);
         let (sender, receiver) = (position(from)?, position(to)?);
         let route = || {
-            let view = self.network_area();
-            let ends = [self.ports[sender], self.ports[receiver]];
-            // The lanes of a timeline share a straight path beside their cards.
-            if ends.iter().all(|(_, port)| port.width <= 0.0 && (port.centre.x - ends[0].1.centre.x).abs() < 0.5) {
-                return Route::between(view, &ends.iter(), (from, to), self.glyph());
-            }
-            let arch = self.arch(ends[0].1, ends[1].1);
-            arch.or_else(|| Route::between(view, &self.ports.iter(), (from, to), self.glyph()))
+            let (start, end) = (self.ports[sender].1, self.ports[receiver].1);
+            if from == to { Route::loop_above(start.rect, self.glyph() / 2.0) } else { self.router.route(start, end) }
         };
-        self.routes.0.get(sender * self.ports.len() + receiver)?.get_or_init(route).as_ref()
+        Some(self.routes.0.get(sender * self.ports.len() + receiver)?.get_or_init(route))
     }
 
-    /// Returns the area that routes and partition lines stay in. In a diagram they keep near the processes, to leave the
+    /// Returns the area that partition lines stay in. In a diagram they keep near the processes, to leave the
     /// rest readable.
     pub(super) fn network_area(&self) -> Rect {
         let view = Rect::from_top_left(0.0, 0.0, self.width, self.height);
         let ports = self
             .ports
             .iter()
-            .chain(self.boxes())
-            .map(|(_, port)| *port)
+            .map(|(_, port)| port.rect)
+            .chain(self.boxes().map(|(_, rect)| *rect))
             .reduce(Rect::union)
             .filter(|_| self.is_diagram);
         let Some(near) = ports.map(|ports| ports.expanded(3.0 * self.glyph())) else { return view };
         let (left, top) = (near.left().max(0.0), near.top().max(0.0));
         Rect::from_top_left(left, top, near.right().min(self.width) - left, near.bottom().min(self.height) - top)
-    }
-
-    /// Returns the route above a row, if both boxes are in one and the direct route would be hidden or too short to see.
-    fn arch(&self, sender: Rect, receiver: Rect) -> Option<Route> {
-        let is_row = sender != receiver && sender.width > 0.0 && (sender.top() - receiver.top()).abs() < 1.0;
-        let middle = Rect::around_points(&[sender.centre, receiver.centre]);
-        let is_between =
-            |(_, other): &(ProcessId, Rect)| ![sender, receiver].contains(other) && other.gap(middle) < 0.0;
-        let is_blocked = sender.gap(receiver) < DIRECT_GAP_MIN * self.scale || self.ports.iter().any(is_between);
-        (self.is_diagram && !self.is_ring && is_row && is_blocked).then(|| Route::arch(sender, receiver, self.glyph()))
     }
 
     /// Returns the bounding boxes of all cards and clients.

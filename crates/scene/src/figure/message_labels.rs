@@ -1,16 +1,13 @@
-//! Places the label of a message in flight beside its glyph.
+//! Places a label beside a moving glyph, for programs that draw messages without a [`super::MessageLayer`].
 
-use super::layout::{Layout, MARGIN_TOP};
+use super::layout::Layout;
 use crate::Rect;
 use crate::layout::Point;
 
-/// With more messages in flight than this, they show only their letters.
+/// With more messages in flight than this, a label for each is unreadable.
 pub const LABELLED_MESSAGES_MAX: usize = 10;
 /// The height of a message's label, in unscaled CSS pixels.
 pub const MESSAGE_LABEL_HEIGHT: f64 = 18.0;
-
-/// The width of the buttons in the view's top right corner, in unscaled CSS pixels.
-const BUTTONS_WIDTH: f64 = 170.0;
 
 /// Returns the box of a label of `width` for the glyph at `glyph`, or `None` if there is no room. Does not allocate.
 ///
@@ -30,8 +27,7 @@ pub fn place_message_label(
     let vertical = [0.0, shift, -shift, radius, -radius].map(|x| [(x, -down), (x, down)]);
     let offsets = sideways.into_iter().chain(vertical.into_iter().flatten());
     let view = Rect::from_top_left(0.0, 0.0, layout.width, layout.height);
-    let corner = Rect::from_top_left(0.0, 0.0, BUTTONS_WIDTH, MARGIN_TOP).scaled(layout.scale);
-    let buttons = corner.translated(Point { x: layout.width - corner.width, y: 0.0 });
+    let buttons = layout.buttons();
     let is_free = |rect: &Rect| {
         let fixed = layout.boxes().map(|(_, rect)| rect).chain(&layout.reserved.timelines).chain([&buttons]);
         let mut others = taken.iter().chain(covered).chain(fixed);

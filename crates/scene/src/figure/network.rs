@@ -2,13 +2,15 @@
 
 use super::drawing::{Align, Drawing, Font, Ink, Item, Shape};
 use super::layout::{Layout, MARGIN_TOP};
-use super::partition::PartitionLine;
+use super::partition::{Partition, PartitionLine};
 use crate::layout::Point;
 use crate::{KeyRingGeometry, Rect, Route, Scene, Tone};
 use consistory_kernel::ProcessId;
 
 /// The width of the band around a partition line.
 pub(super) const PARTITION_WIDTH: f64 = 12.0;
+/// The opacity of the tint of a partition's side.
+const SIDE_OPACITY: f64 = 0.08;
 /// The width of the blocks of queued work above a card.
 const QUEUE_WIDTH: f64 = 40.0;
 
@@ -122,6 +124,22 @@ impl Drawing {
             all.path += &Shape::polyline(&points).path;
         }
         drawing.add("wall", LinkKind::Partition.shapes(all, Point::default()));
+        drawing
+    }
+
+    /// Tints the sides of a partition. It goes below the diagram, and is filled by the even-odd rule.
+    pub fn of_sides(partition: &Partition, layout: &Layout) -> Self {
+        let mut drawing = Self::over(layout);
+        let tones =
+            [Tone::Muted].into_iter().chain([Tone::Bad, Tone::Warning, Tone::Client, Tone::Good].into_iter().cycle());
+        for (index, (outlines, tone)) in partition.sides.iter().zip(tones).enumerate() {
+            let mut side = Shape { fill: Some((Ink::Tone(tone), SIDE_OPACITY)), ..Shape::polyline(&[]) };
+            for outline in outlines {
+                side.path +=
+                    &Shape::polygon(&outline.iter().map(|point| shrunk(*point, layout)).collect::<Vec<_>>()).path;
+            }
+            drawing.add(&format!("side/{index}"), vec![side]);
+        }
         drawing
     }
 

@@ -1,7 +1,7 @@
 //! Tests of the layout's own rules. The diagrams of the protocols are tested in `consistory-session`.
 
 use super::{Figure, Viewport};
-use crate::diagram::{Block, Chip, Chips, Diagram, Frame, Label, Table};
+use crate::diagram::{Block, Chip, Chips, Diagram, Frame, Label, Priority, Table};
 use crate::{Arg, Rect, Scene, Text};
 
 fn figure(root: impl Into<Block>, (width, height): (f64, f64), caption: &str) -> Figure {
@@ -77,4 +77,19 @@ fn only_a_whole_word_of_the_caption_highlights_a_chip() {
         bounds(&figure(chip, (390.0, 400.0), caption), "mentioned/key").is_some()
     };
     assert!(is_highlighted("n2 stores k1.") && is_highlighted("把k1移走") && !is_highlighted("n2 stores k12."));
+}
+
+#[test]
+fn blocks_collapse_in_the_order_of_their_priorities() {
+    let block = |(name, priority)| Block::of(Chip::plain(name)).height(4).priority(priority);
+    let blocks = [("legend", Priority::Legend), ("state", Priority::Essential), ("detail", Priority::Detail)];
+    let shown = |height| texts(&figure(Block::column(blocks.map(block)), (390.0, height), "")).join(" ");
+    assert_eq!([450.0, 350.0, 280.0].map(shown), ["legend state detail", "state detail", "state"]);
+}
+
+#[test]
+fn the_note_stays_next_to_a_small_diagram() {
+    let figure = figure(Chip::plain(1).key("chip"), (1000.0, 900.0), "");
+    let chip = bounds(&figure, "chip").expect("the chip").scaled(figure.drawing.scale);
+    assert!(figure.layout.note_top - chip.bottom() < 50.0, "{chip:?}");
 }

@@ -143,3 +143,5 @@ pub struct CellMetrics {
 
 /// The minimum size of a client, used when there are many.
 pub(super) const CLIENT_SIZE_MIN: (f64, f64) = (96.0, 34.0);
+/// The height of a client whose name and last operation share one line.
+pub(super) const CLIENT_LINE_HEIGHT: f64 = 28.0;

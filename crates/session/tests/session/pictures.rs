@@ -150,12 +150,12 @@ fn the_cluster_view_shows_messages_in_flight() {
     check(&picture);
     assert_eq!(occurrences(&picture, "class=\"flight"), scene.flights.len());
     for flight in &scene.flights {
-        let sign = match flight.sign {
-            Sign::None => "",
-            Sign::Plus => "+",
-            Sign::Minus => "−",
+        let symbol = match flight.sign {
+            Sign::None => flight.letter,
+            Sign::Plus => '✓',
+            Sign::Minus => '✗',
         };
-        assert!(picture.contains(&format!(">{}{sign}</text>", flight.letter)), "{flight:?}");
+        assert!(picture.contains(&format!(">{symbol}</text>")), "{flight:?}");
     }
     // From the first message to the line above the legend.
     let flying = |picture: &str| {

@@ -204,6 +204,7 @@ scenarios! {
         crowded_in_forced_colours => responsive::crowded_runs_fit_in_forced_colours,
         crowded_with_large_font => responsive::crowded_runs_fit_with_large_font,
         story_and_stage => responsive::story_sheet_leaves_nodes_visible,
+        partition_loop => partitions::loop_isolates_a_node,
         single_server => partitions::form_separates_a_client_from_the_only_server,
         swiping => partitions::swipe_scrolls_the_host_page,
         editor_sizes => widgets::editors_fit_and_survive_the_keyboard,

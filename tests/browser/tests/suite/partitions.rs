@@ -39,6 +39,27 @@ pub(crate) fn drawn_partition_includes_clients(engine: Engine) {
     page.assert_no_errors();
 }
 
+pub(crate) fn loop_isolates_a_node(engine: Engine) {
+    let (site, browser) = (sites::strict(), Browser::start(engine));
+    let page = Page::open(&browser, &format!("{}{LED_BY_N4}", site.address()));
+    page.position();
+    browser.settle();
+    let script =
+        "const { left, top, right, bottom } = document.querySelectorAll('.cards .card')[1].getBoundingClientRect();
+        return [[left - 9, top - 9], [right + 9, top - 9], [right + 9, bottom + 9], [left - 9, bottom + 9]];";
+    let corners = browser.execute(script, &[]);
+    let moves = [1, 2, 3, 0].map(|corner| ("mouseMoved", corner));
+    for (kind, corner) in [("mousePressed", 0)].into_iter().chain(moves).chain([("mouseReleased", 0)]) {
+        let at = &corners[corner];
+        browser.cdp(
+            "Input.dispatchMouseEvent",
+            json!({ "type": kind, "x": at[0], "y": at[1], "button": "left", "clickCount": 1 }),
+        );
+    }
+    browser.wait_until("n2 to be isolated", || partition_label(&browser).filter(|label| label.contains("{n2}")));
+    page.assert_no_errors();
+}
+
 pub(crate) fn form_separates_a_client_from_the_only_server(engine: Engine) {
     let site = sites::strict();
     let browser = Browser::start(engine);

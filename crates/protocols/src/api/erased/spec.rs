@@ -281,6 +281,10 @@ pub trait DynSpec: Sync {
     fn message_label(&self, _world: &AnyWorld, _message: &Opaque) -> Option<Text> {
         None
     }
+    /// See [`crate::Render::is_periodic`].
+    fn is_periodic(&self, _message: &Opaque) -> bool {
+        false
+    }
     /// See [`crate::Render::violation`].
     fn violation(&self, _world: &AnyWorld, _violation: &Violation) -> Option<Alert> {
         None
@@ -401,6 +405,10 @@ impl<P: Spec> DynSpec for Erased<P> {
 
     fn message_label(&self, world: &AnyWorld, message: &Opaque) -> Option<Text> {
         P::message_label(world.typed(), message.get())
+    }
+
+    fn is_periodic(&self, message: &Opaque) -> bool {
+        P::is_periodic(message.get())
     }
 
     fn violation(&self, world: &AnyWorld, violation: &Violation) -> Option<Alert> {

@@ -8,7 +8,7 @@ use crate::blocks::control_nodes::{MASTER, servers};
 use crate::blocks::timeline_diagram::{History, TimeAxis, duration};
 use crate::blocks::why::{has_mutant, node_text, number};
 use consistory_kernel::{MS, ProcessId, Set, StepId, StepKind, Time, Violation, World};
-use consistory_scene::diagram::{Alert, Block, CardDetail, Chart, Chip, Chips, Diagram, Lanes, Stroke};
+use consistory_scene::diagram::{Alert, Block, CardDetail, Chart, Chip, Chips, Diagram, Lanes, Priority, Stroke};
 use consistory_scene::{Arg, Text, Tone};
 use core::ops::Range;
 
@@ -66,9 +66,9 @@ pub(super) fn diagram(cx: &DiagramContext<'_, Checkpoints>) -> Diagram {
         Chip::new(Text::key("checkpoints.diagram.down")).faint(),
     ];
     let lanes = Block::either(Block::of(job.lanes(VISIBLE_STEPS.0)).width(WIDE), job.lanes(VISIBLE_STEPS.1));
-    let timelines = Block::column([lanes, Block::of(Chips::new("legend", legend))]);
+    let timelines = Block::column([lanes, Block::of(Chips::new("legend", legend)).priority(Priority::Legend)]);
     let root = match efficiency_chart(cx.world) {
-        Some(chart) => Block::row([timelines.width(48).weight(2), Block::of(chart)]),
+        Some(chart) => Block::row([timelines.width(48).weight(2), Block::of(chart).priority(Priority::Detail)]),
         None => timelines,
     };
     Diagram::new(root).cards(CardDetail::Name).note(job.note())

@@ -12,12 +12,15 @@ use crate::blocks::quorum_diagram::{self, Phase, Quorum, Trace, nested};
 use crate::blocks::why::{alive, names, node_text, nodes, number};
 use crate::consensus::single_value::Proposal;
 use consistory_kernel::{NodeSet, Payload, ProcessId, Violation, World};
-use consistory_scene::diagram::{Alert, Block, Chip, Chips, Diagram, Frame, Label};
+use consistory_scene::diagram::{Alert, Block, Chip, Chips, Diagram, Frame, Label, Priority, Role};
 use consistory_scene::{Arg, Text, Tone};
 use core::cmp::Reverse;
 
 /// The notes that end phase 1.
 const ENDS: &[&str] = &["paxos.adopts", "paxos.is_free", "paxos.ignores", "paxos.has_no_value", "paxos.gives_up"];
+
+/// The key of the proposer's frame, where that is opposite the acceptors.
+const PROPOSER: &str = "proposer";
 
 /// Phase 1 of a ballot, as its proposer saw it.
 struct Preparation {
@@ -76,26 +79,34 @@ pub(super) fn diagram(cx: &DiagramContext<'_, Paxos>) -> Diagram {
     let quorums = alive(world).next().map_or_else(|| Quorums::new(roles, world.config()), |(_, node)| node.quorums);
     let preparation = Preparation::latest(cx);
     let acceptors = quorum_diagram::row(roles.acceptors().map(|id| acceptor(world, id)));
-    let choice = choice(world, preparation.as_ref());
+    let choice = |key| choice(world, key, preparation.as_ref());
     let root = if roles.are_colocated() {
-        Block::column([Block::clients(), acceptors, choice])
+        // Where the acceptors wrap, the first row would hide the second from a proposer above them.
+        let opposite = Block::column([Block::clients(), Block::space(0, 1), choice(PROPOSER), acceptors.clone()]);
+        Block::either(opposite, Block::column([Block::clients(), acceptors, choice("choice")]))
     } else {
         // Between the clients, the proposers are right above the acceptors.
         let (clients, proposers) = (cx.clients().collect::<Vec<_>>(), Block::processes(roles.proposers()));
         let (left, right) = clients.split_at(clients.len().div_ceil(2));
         let [left, right] = [left, right].map(|ids| Block::processes(ids.iter().copied()));
         let between = Block::row([left, proposers.clone(), right]);
-        let proposers = Block::either(between, Block::column([Block::clients(), proposers]));
-        Block::column([proposers, acceptors, Block::row([choice, Block::processes(roles.learners())])])
+        let proposers = Block::either(between, Block::column([Block::clients(), Block::message_room(0), proposers]));
+        Block::column([proposers, acceptors, Block::row([choice("choice"), Block::processes(roles.learners())])])
     };
     let first = preparation.as_ref().map(|preparation| {
         let members = preparation.members();
-        let label = preparation.text("paxos.diagram.phase1").with("count", number(members.count()));
+        let is_reached = members.count() >= quorums.phase1;
+        let label = preparation
+            .text(if is_reached { "paxos.diagram.phase1_done" } else { "paxos.diagram.phase1" })
+            .with("count", number(members.count()));
         let label = label.with("quorum", number(quorums.phase1));
-        Quorum { members, label, is_reached: members.count() >= quorums.phase1, tone: None }
+        Quorum { members, label, is_reached, tone: None }
     });
     let (sentence, tone) = note(world, preparation.as_ref(), quorums);
-    quorum_diagram::diagram(root, first, second_quorum(world, quorums)).toned_note(sentence, tone)
+    let proposer = preparation.filter(|_| roles.are_colocated()).map(|preparation| {
+        Role::new(preparation.proposer, PROPOSER).sending(&["Prepare", "Accept"]).receiving(&["Promise", "Nack"])
+    });
+    quorum_diagram::diagram(root, first, second_quorum(world, quorums)).roles(proposer).toned_note(sentence, tone)
 }
 
 fn chosen(world: &World<Paxos>) -> Option<Vote> {
@@ -146,11 +157,11 @@ fn acceptor(world: &World<Paxos>, id: ProcessId) -> Frame {
         line("paxos.diagram.accepted", accepted.map(|vote| vote.ballot)),
         Block::of(value.key(value_key(id))),
     ];
-    Frame::card(id, Block::column(lines).width(12))
+    Frame::card(id, Block::list(lines).weight(0).width(12))
 }
 
 /// Shows what the promises reported, and the value that follows. The acceptors may have moved on since.
-fn choice(world: &World<Paxos>, preparation: Option<&Preparation>) -> Block {
+fn choice(world: &World<Paxos>, key: &str, preparation: Option<&Preparation>) -> Block {
     let highest = preparation.and_then(Preparation::highest).map(|(_, vote)| vote);
     let report = |&(id, vote): &(ProcessId, Option<Vote>)| {
         let reported = vote.map_or_else(|| Text::key("paxos.nothing"), vote_text);
@@ -173,8 +184,9 @@ fn choice(world: &World<Paxos>, preparation: Option<&Preparation>) -> Block {
     let values = Chips::new("proposed", values).heading(Text::key("paxos.diagram.proposes"));
     let values = values.when_empty(Text::key("paxos.diagram.not_yet"));
     let title = preparation.map_or_else(|| Text::key("paxos.role.proposer"), |it| it.text("paxos.diagram.choice"));
-    let content = Block::row([Block::of(reports).width(42).weight(4), Block::of(values).width(20)]);
-    Block::of(Frame::titled("choice", title, content)).weight(4)
+    let content =
+        Block::row([Block::of(reports).width(42).weight(4), Block::of(values).width(20).priority(Priority::Detail)]);
+    Block::of(Frame::titled(key, title, content)).weight(4)
 }
 
 /// Says why the proposer uses its value, or what it is waiting for.

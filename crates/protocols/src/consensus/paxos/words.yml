@@ -28,8 +28,9 @@ paxos.diagram.promised: { en: "promised %{ballot}", zh: "已承诺 %{ballot}" }
 paxos.diagram.accepted: { en: "accepted %{ballot}", zh: "已接受 %{ballot}" }
 paxos.diagram.value: { en: "value %{value}", zh: "值 %{value}" }
 paxos.diagram.no_value: { en: "no value", zh: "无值" }
-paxos.diagram.phase1: { en: "Phase 1 (%{ballot}): %{count} of %{quorum} promises", zh: "%{ballot} 的阶段 1：%{count}/%{quorum} 个承诺" }
-paxos.diagram.phase2: { en: "Phase 2 (%{accepted}): %{count} of %{quorum} accept value %{value}", zh: "%{accepted} 的阶段 2：%{count}/%{quorum} 个接受了 %{value}" }
+paxos.diagram.phase1: { en: "Phase 1 (%{ballot}): %{count} promised, %{quorum} needed", zh: "%{ballot} 的阶段 1：%{count} 个承诺，需要 %{quorum} 个" }
+paxos.diagram.phase1_done: { en: "Phase 1 (%{ballot}): the first %{count} to promise", zh: "%{ballot} 的阶段 1：最先承诺的 %{count} 个" }
+paxos.diagram.phase2: { en: "Phase 2 (%{accepted}): %{count} accepted %{value}, %{quorum} needed", zh: "%{accepted} 的阶段 2：%{count} 个接受了 %{value}，需要 %{quorum} 个" }
 paxos.diagram.chosen: { en: "Phase 2 (%{accepted}): value %{value} is chosen", zh: "%{accepted} 的阶段 2：%{value} 已选定" }
 paxos.diagram.choice: { en: "Proposer %{node}, ballot %{ballot}", zh: "提议者 %{node}，提案编号 %{ballot}" }
 paxos.diagram.reports: { en: "Reported:", zh: "报告的值：" }
@@ -59,7 +60,7 @@ paxos.diagram.invented: { en: "%{value} is chosen, but no client proposed it.", 
 
 # Message descriptions
 paxos.says.prepare: { en: "Phase 1a: asks the acceptors to promise a ballot (proposal number).", zh: "阶段 1a：请求接受者对一个提案编号（ballot）作出承诺。" }
-paxos.says.promise: { en: "Phase 1b: promises to reject lower ballots; + if it reports an accepted proposal.", zh: "阶段 1b：承诺拒绝编号更小的提案；+ 表示附带已接受的提案。" }
+paxos.says.promise: { en: "Phase 1b: promises to reject lower ballots; ✓ if it reports an accepted proposal.", zh: "阶段 1b：承诺拒绝编号更小的提案；✓ 表示附带已接受的提案。" }
 paxos.says.accept: { en: "Phase 2a: asks the acceptors to accept a proposal.", zh: "阶段 2a：请求接受者接受提案。" }
 paxos.says.accepted: { en: "Phase 2b: reports that the acceptor has accepted the proposal.", zh: "阶段 2b：报告接受者已接受该提案。" }
 paxos.says.nack: { en: "Rejects a request because the acceptor has promised a higher ballot.", zh: "拒绝请求：接受者已承诺更大的提案编号。" }

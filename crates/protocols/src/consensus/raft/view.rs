@@ -78,6 +78,10 @@ impl Render for Raft {
         diagram::diagram(cx.world)
     }
 
+    fn is_periodic(message: &Message) -> bool {
+        Self::glyph(message).letter == HEARTBEAT.letter
+    }
+
     fn message_label(_: &World<Self>, message: &Message) -> Option<Text> {
         diagram::message_label(message)
     }

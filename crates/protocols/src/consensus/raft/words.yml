@@ -15,9 +15,9 @@ raft.nobody: { en: "none", zh: "无" }
 
 # Message descriptions
 raft.says.request_vote: { en: "Requests a vote for the candidate.", zh: "候选人请求投票。" }
-raft.says.vote: { en: "Response to RequestVote: + vote granted, − vote denied.", zh: "RequestVote 的响应：+ 同意，− 拒绝。" }
+raft.says.vote: { en: "Response to RequestVote: ✓ vote granted, ✗ vote denied.", zh: "RequestVote 的响应：✓ 同意，✗ 拒绝。" }
 raft.says.append: { en: "Replicates log entries from the leader to a follower.", zh: "将领导者的日志条目复制到跟随者。" }
-raft.says.appended: { en: "Response to AppendEntries or a heartbeat: + the logs match, − they do not, or the leader's term is stale.", zh: "AppendEntries 或心跳的响应：+ 日志匹配，− 不匹配或领导者的任期已过期。" }
+raft.says.appended: { en: "Response to AppendEntries or a heartbeat: ✓ the logs match, ✗ they do not, or the leader's term is stale.", zh: "AppendEntries 或心跳的响应：✓ 日志匹配，✗ 不匹配或领导者的任期已过期。" }
 raft.says.heartbeat: { en: "Heartbeat: an AppendEntries with no entries, which shows that the leader is alive.", zh: "心跳：不含日志条目的 AppendEntries，表明领导者仍然存活。" }
 
 # The inspector and the log matrix

@@ -11,7 +11,7 @@ use crate::blocks::replicated_log::leader;
 use crate::blocks::why::{alive, names, node_text, nodes, number};
 use crate::consensus::raft::diagram::{append_label, conflict_alert, outcome_label};
 use consistory_kernel::{NodeSet, ProcessId, Violation, World};
-use consistory_scene::diagram::{Alert, Block, Chip, Diagram};
+use consistory_scene::diagram::{Alert, Block, Chip, Diagram, Label};
 use consistory_scene::{Matrix, Text, Tone};
 
 /// With more servers than this, the table lists voters by their numbers alone.
@@ -33,6 +33,12 @@ pub(super) fn diagram(cx: &DiagramContext<'_, RaftProduction>) -> Option<Diagram
     let details = configuration(world, shown);
     let has_changes = log_diagram::has_label(&matrix, &["C", "J"]);
     let key = if has_changes { "raft-production.diagram.key" } else { "raft.diagram.key" };
+    let (switch, tone) = if world.config().pre_vote {
+        ("raft-production.diagram.pre_vote_on", Tone::Muted)
+    } else {
+        ("raft-production.diagram.pre_vote_off", Tone::Warning)
+    };
+    let details = Block::list([details, Label::new(Text::key(switch)).tone(tone).into()]).weight(0);
     Some(log_diagram::diagram(world, table, key, Some(details)).note(note(world, &matrix)))
 }
 

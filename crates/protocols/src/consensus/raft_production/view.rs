@@ -92,6 +92,10 @@ impl Render for RaftProduction {
         diagram::diagram(cx)
     }
 
+    fn is_periodic(message: &Message) -> bool {
+        Self::glyph(message).letter == HEARTBEAT.letter
+    }
+
     fn message_label(_: &World<Self>, message: &Message) -> Option<Text> {
         Some(diagram::message_label(message))
     }

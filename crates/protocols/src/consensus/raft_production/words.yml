@@ -55,11 +55,11 @@ raft-production.waits.learner: { en: "a learner has not yet confirmed that it is
 
 # Messages and the board
 raft-production.says.pre_vote: { en: "Asks whether the server would grant its vote in the next term.", zh: "询问服务器是否会在下一个任期投票给发送者。" }
-raft-production.says.pre_voted: { en: "Non-binding response to PreVote: + granted, − denied.", zh: "PreVote 的响应，没有约束力：+ 同意，− 拒绝。" }
+raft-production.says.pre_voted: { en: "Non-binding response to PreVote: ✓ granted, ✗ denied.", zh: "PreVote 的响应，没有约束力：✓ 同意，✗ 拒绝。" }
 raft-production.says.request_vote: { en: "Requests a vote for the candidate.", zh: "候选人请求投票。" }
-raft-production.says.vote: { en: "Response to RequestVote: + vote granted, − vote denied.", zh: "RequestVote 的响应：+ 同意，− 拒绝。" }
+raft-production.says.vote: { en: "Response to RequestVote: ✓ vote granted, ✗ vote denied.", zh: "RequestVote 的响应：✓ 同意，✗ 拒绝。" }
 raft-production.says.append: { en: "Replicates log entries from the leader to a follower.", zh: "将领导者的日志条目复制到跟随者。" }
-raft-production.says.appended: { en: "Response to AppendEntries: + the logs match, − they do not, or the term is stale.", zh: "AppendEntries 的响应：+ 日志匹配，− 不匹配或任期已过期。" }
+raft-production.says.appended: { en: "Response to AppendEntries: ✓ the logs match, ✗ they do not, or the term is stale.", zh: "AppendEntries 的响应：✓ 日志匹配，✗ 不匹配或任期已过期。" }
 raft-production.says.heartbeat: { en: "Heartbeat: carries the commit index, confirms leadership for reads and renews the lease.", zh: "心跳：携带提交索引、为读请求确认领导权并续约。" }
 raft-production.says.timeout_now: { en: "Tells the transfer target to start an election immediately.", zh: "通知转移目标立即发起选举。" }
 raft-production.says.order: { en: "An administrative request from the operator.", zh: "运维人员发出的管理请求。" }
@@ -83,6 +83,8 @@ raft-production.diagram.configuration: { en: "Configuration of %{node}", zh: "%{
 raft-production.diagram.with_entry: { en: "Leader %{node}: who has acknowledged entry %{index}", zh: "领导者 %{node}：谁已确认条目 %{index}" }
 raft-production.diagram.with_votes: { en: "Candidate %{node}: who has voted for it", zh: "候选人 %{node}：谁已投票给它" }
 raft-production.diagram.incoming: { en: "New voters", zh: "新投票者" }
+raft-production.diagram.pre_vote_on: { en: "Pre-Vote is on", zh: "预投票已启用" }
+raft-production.diagram.pre_vote_off: { en: "Pre-Vote is off", zh: "预投票已关闭" }
 raft-production.diagram.no_leader: { en: "There is no leader. A candidate needs a majority of the voters in its own configuration.", zh: "当前没有领导者。候选人需要得到自己配置中多数投票者的选票。" }
 raft-production.diagram.read_waits: { en: "%{node} holds back %{other}'s read until a majority confirms that it is the leader and it has committed an entry of its term.", zh: "%{node} 暂缓 %{other} 的读请求，直到多数派确认它仍是领导者，且它已提交本任期的条目。" }
 raft-production.diagram.stale_leader: { en: "%{node} is the leader of term %{term}. %{other} has not heard of that term and still acts as leader.", zh: "%{node} 是任期 %{term} 的领导者。%{other} 尚不知道这个任期，仍以领导者自居。" }

@@ -28,7 +28,7 @@ pub(super) fn diagram<D: Datatype>(world: &World<Crdt<D>>) -> Diagram {
     let lines = 3 + u16::try_from(D::ID_FIELDS.len()).unwrap_or(0);
     let frame =
         |width| Block::of(Frame::titled("merge", title.clone(), Block::of(table.clone()).width(width).height(lines)));
-    let mut root = Block::column([Block::clients(), replicas.clone(), frame(30)]);
+    let mut root = Block::column([Block::clients(), Block::message_room(0), replicas.clone(), frame(30)]);
     let client = |index| Some(ProcessId(world.node_count() + index)).filter(|id| world.client(*id).is_some());
     if let ([Some(left), Some(right), None], [_, ..]) = ([0, 1, 2].map(client), D::ID_FIELDS) {
         // The rows of ids get the height that the clients would take above the replicas.
@@ -58,6 +58,8 @@ fn replica<D: Datatype>(world: &World<Crdt<D>>, id: ProcessId) -> Frame {
     let value = Label::large(Text::plain(shortened(&state.data.value(), 60))).key(value_key(id));
     let internals = state.data.state_block(world.config().kind, &format!("state/{}", id.0), world.node_count());
     let value: Block = if typist(world, id).is_some() { Input::new(id, value).into() } else { value.into() };
+    // The merge repeats the ids that decide it.
+    let internals = if D::ID_FIELDS.is_empty() { internals } else { internals.or_abridged(Block::space(20, 0)) };
     let mut parts = vec![value, internals];
     if is_operation_based(world) {
         let buffered = world.node(id).map(|node| &node.buffered);

@@ -31,6 +31,7 @@ data-sync.diagram.entries: { en: "%{count} entries", zh: "%{count} 个条目" }
 data-sync.diagram.empty: { en: "empty", zh: "空" }
 data-sync.diagram.discarded: { en: "discarded", zh: "已丢弃" }
 data-sync.diagram.bad_checksum: { en: "fails its checksum", zh: "校验和不符" }
+data-sync.diagram.no_hash: { en: "empty", zh: "空" }
 data-sync.diagram.covers: { en: "hash of entries %{first} to %{last}", zh: "条目 %{first} 至 %{last} 的哈希" }
 data-sync.diagram.equal: { en: "equal: skipped", zh: "一致：跳过" }
 data-sync.diagram.skipped: { en: "skipped", zh: "跳过" }

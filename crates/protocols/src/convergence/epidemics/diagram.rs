@@ -13,7 +13,9 @@ use crate::blocks::kv::Key;
 use crate::blocks::timeline_diagram::{duration, round_up};
 use crate::blocks::why::{node_text, nodes, number};
 use consistory_kernel::{Body, ProcessId, ProcessStatus, Time, Violation, World};
-use consistory_scene::diagram::{Alert, Arrow, Block, CardDetail, Chart, Chip, Chips, Diagram, Frame, Label, Stroke};
+use consistory_scene::diagram::{
+    Alert, Arrow, Block, CardDetail, Chart, Chip, Chips, Diagram, Frame, Label, Priority, Stroke,
+};
 use consistory_scene::{Arg, Subject, Text, Tone};
 
 /// The least length of the chart's time axis, in rounds.
@@ -110,10 +112,10 @@ pub(super) fn diagram(cx: &DiagramContext<'_, Epidemics>) -> Diagram {
         [sample("epidemics.diagram.key.new").dashed(), sample("epidemics.diagram.key.earlier").tinted().strong()];
     let summary = Block::column([
         Block::row(compartments.map(compartment)),
-        Block::of(Chips::new("legend", borders)),
-        Block::of(Label::new(Text::key("epidemics.diagram.arrows"))),
+        Block::of(Chips::new("legend", borders)).priority(Priority::Legend),
+        Block::of(Label::new(Text::key("epidemics.diagram.arrows"))).priority(Priority::Legend),
         Block::of(population.unaware()),
-        Block::of(chart(world, now)),
+        Block::of(chart(world, now)).priority(Priority::Detail),
     ]);
     let root = Block::row([Block::column([Block::cluster(), Block::clients()]), summary.width(44)]);
     let transitions = [("S", "I"), ("I", "R")].map(|(from, to)| Arrow::new(from, to, Stroke::thin(Tone::Neutral)));
@@ -126,7 +128,7 @@ fn infections(world: &World<Epidemics>) -> Vec<Arrow> {
     let Some(((key, stamp), _)) = world.monitor().newest() else { return Vec::new() };
     let arrow = |id| {
         let known = world.node(id)?.get(key).filter(|known| known.item.stamp == stamp)?;
-        Some(Arrow::new(known.from?, id, Stroke::thin(State::Removed.tone())))
+        Some(Arrow::new(known.from?, id, Stroke::thin(State::Infective.tone())).carrying(known.from?, id))
     };
     nodes(world).filter_map(arrow).collect()
 }

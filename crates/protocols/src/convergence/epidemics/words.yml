@@ -30,7 +30,7 @@ epidemics.no_news: { en: "already known", zh: "已经收到过" }
 epidemics.says.tell: { en: "Pushes the sender's hot rumours to a peer.", zh: "把发送方正在传播的谣言推送给对方。" }
 epidemics.says.ask: { en: "Asks a peer for its hot rumours.", zh: "向对方拉取它正在传播的谣言。" }
 epidemics.says.answer: { en: "Returns rumours in response to a pull.", zh: "响应拉取请求，返回谣言。" }
-epidemics.says.feedback: { en: "Reports whether each rumour was new (+) or already known (−).", zh: "反馈每条谣言是首次收到（+）还是已经收到过（−）。" }
+epidemics.says.feedback: { en: "Reports whether each rumour was new (✓) or already known (✗).", zh: "反馈每条谣言是首次收到（✓）还是已经收到过（✗）。" }
 epidemics.says.busy: { en: "Rejects a contact because the connection limit is reached.", zh: "已达到连接数上限，拒绝此次连接。" }
 epidemics.says.compare: { en: "Lists the timestamps of the sender's items for anti-entropy.", zh: "列出发送方各数据项的时间戳，用于反熵。" }
 epidemics.says.want: { en: "Requests the items for which the peer has a newer version.", zh: "请求对方版本较新的数据项。" }

@@ -9,7 +9,7 @@ use crate::blocks::log_diagram::pair_text;
 use crate::blocks::numbers::saturating_u32;
 use crate::blocks::why::{alive, node_text, nodes, number};
 use consistory_kernel::{Body, Map, ProcessId, Violation, World};
-use consistory_scene::diagram::{Alert, Block, CardDetail, Chip, Diagram, Label, Ring, Stroke, Table};
+use consistory_scene::diagram::{Alert, Block, CardDetail, Chip, Diagram, Label, Priority, Ring, Stroke, Table};
 use consistory_scene::{Arg, Subject, Text, Tone};
 
 /// The greatest number of nodes whose cards show their role.
@@ -41,7 +41,8 @@ pub(super) fn diagram(cx: &DiagramContext<'_, Election>) -> Diagram {
         Block::column([Block::cluster(), table])
     } else {
         let key = if view.is_ring { "election.diagram.ring_key" } else { "election.diagram.bully_key" };
-        let outcomes = Block::column([table, Block::of(Label::new(Text::key(key))).height(2)]);
+        let outcomes =
+            Block::column([table, Block::of(Label::new(Text::key(key))).height(2).priority(Priority::Legend)]);
         Block::row([Block::of(view.circle()).weight(3), outcomes.width(WIDTH)])
     };
     let (note, tone) = view.note();

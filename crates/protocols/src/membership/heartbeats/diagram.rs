@@ -7,7 +7,9 @@ use crate::api::diagram::PastNote;
 use crate::blocks::timeline_diagram::{History, TimeAxis, duration, round_up};
 use crate::blocks::why::{alive, is_paused, local_time, node_text, nodes};
 use consistory_kernel::{Fact, MS, ProcessId, StepKind, Time, Violation, World};
-use consistory_scene::diagram::{Alert, Block, CardDetail, Chart, Chip, Chips, Diagram, Label, Lanes, Stroke};
+use consistory_scene::diagram::{
+    Alert, Block, CardDetail, Chart, Chip, Chips, Diagram, Label, Lanes, Priority, Stroke,
+};
 use consistory_scene::{Arg, Text, Tone};
 use core::ops::Range;
 
@@ -48,7 +50,7 @@ pub(super) fn diagram(cx: &DiagramContext<'_, Heartbeats>) -> Diagram {
     let arrivals = Block::column([
         Block::of(Label::heading(node_text("heartbeats.diagram.heading", id))),
         Block::of(observer.lanes(&window)),
-        Block::of(Chips::new("legend", legend)),
+        Block::of(Chips::new("legend", legend)).priority(Priority::Legend),
     ]);
     let detector = match config.detector {
         Method::Timeout => arrivals,

@@ -8,7 +8,7 @@ use crate::blocks::numbers::{round_to_u64, to_f64};
 use crate::blocks::timeline_diagram::{History, TimeAxis};
 use crate::blocks::why::{alive, has_mutant, node_text, nodes, number};
 use consistory_kernel::{Payload, ProcessId, StepKind, Time, Violation, World};
-use consistory_scene::diagram::{Alert, Block, CardDetail, Chip, Chips, Diagram, Lanes, Stroke};
+use consistory_scene::diagram::{Alert, Block, CardDetail, Chip, Chips, Diagram, Lanes, Priority, Stroke};
 use consistory_scene::{Arg, Text, Tone};
 use core::ops::Range;
 
@@ -65,7 +65,7 @@ pub(super) fn diagram(cx: &DiagramContext<'_, Leases>) -> Diagram {
         token_chip(Text::key("leases.diagram.key.remaining"), 1).dashed(),
         Chip::from(Text::key("leases.diagram.key.write")),
     ];
-    Diagram::new(Block::column([lanes, Chips::new("legend", legend).into()]))
+    Diagram::new(Block::column([lanes, Block::of(Chips::new("legend", legend)).priority(Priority::Legend)]))
         .cards(CardDetail::Heading)
         .toned_note(note, tone)
 }
@@ -224,7 +224,13 @@ impl<'a> Timeline<'a> {
             axis.span(lane, start..expiry.unwrap_or(end), Chip::new(Text::key("leases.diagram.paused")));
             if let Some(expiry) = expiry {
                 let is_long = is_wide && 3 * (end - expiry) > self.window.end - self.window.start;
-                let key = if is_long { "leases.diagram.paused_expired" } else { "leases.diagram.expired" };
+                let key = if is_long {
+                    "leases.diagram.paused_expired"
+                } else if is_wide {
+                    "leases.diagram.still_paused"
+                } else {
+                    "leases.diagram.paused"
+                };
                 axis.span(lane, expiry..end, Chip::new(Text::key(key)).tone(Tone::Bad).tinted());
             }
         }

@@ -10,7 +10,9 @@ use crate::blocks::timeline_diagram::History;
 use crate::blocks::why::{alive, is_paused, node_text, nodes, number};
 use crate::membership::detection::{Status, status_text};
 use consistory_kernel::{Body, ProcessId, StepId, StepKind, Violation, World};
-use consistory_scene::diagram::{Alert, Arrow, Block, CardDetail, Chip, Chips, Diagram, Label, Stroke, Table};
+use consistory_scene::diagram::{
+    Alert, Arrow, Block, CardDetail, Chip, Chips, Diagram, Label, Priority, Stroke, Table,
+};
 use consistory_scene::{Arg, Subject, Text, Tone};
 
 /// The greatest number of rows, and of columns, in the matrix.
@@ -59,8 +61,8 @@ pub(super) fn diagram(cx: &DiagramContext<'_, Swim>) -> Diagram {
     let lists = Block::column([
         Block::of(Label::heading(Text::key("swim.diagram.matrix"))),
         Block::of(matrix(world, cx.selected)).width(40),
-        Block::of(Chips::new("legend", legend)),
-        Block::of(Label::new(Text::key("swim.diagram.key"))),
+        Block::of(Chips::new("legend", legend)).priority(Priority::Detail),
+        Block::of(Label::new(Text::key("swim.diagram.key"))).priority(Priority::Legend),
     ]);
     let arrows = probe.map(|probe| probe.arrows(world.node_count() <= LABELLED_NODES_MAX)).unwrap_or_default();
     let (note, tone) = note(world, &history);
@@ -153,6 +155,7 @@ impl Probe {
             let stroke = if hop.fate == Fate::Delivered { Stroke::thick(tone) } else { Stroke::thick(tone).dashed() };
             let has_reverse = main.iter().any(|other| (other.from, other.to) == (hop.to, hop.from));
             let arrow = Arrow::new(hop.from, hop.to, stroke).bent(has_reverse.into());
+            let arrow = if hop.fate == Fate::InFlight { arrow.carrying(hop.from, hop.to) } else { arrow };
             let key = if hop.fate == Fate::Lost { "swim.diagram.hop.lost" } else { "swim.diagram.hop.sent" };
             let label = Text::key(key).with("order", number(drawn.len())).with("name", Arg::Plain(hop.name.to_owned()));
             arrows.push(if is_labelled { arrow.label(Chip::new(label).tone(tone)) } else { arrow });

@@ -56,6 +56,10 @@ impl Render for Swim {
         Some(diagram::diagram(cx))
     }
 
+    fn is_periodic(message: &Message) -> bool {
+        matches!(message, Message::Ping { .. })
+    }
+
     fn message_label(_: &World<Self>, message: &Message) -> Option<Text> {
         Some(diagram::message_label(message))
     }

@@ -10,7 +10,9 @@ use crate::blocks::why::{alive, names, node_text, nodes, number};
 use crate::partitioning::dht;
 use crate::partitioning::dht::diagram::{ROUTE, TARGET, key_at, target_chip};
 use consistory_kernel::{ProcessId, Violation, World};
-use consistory_scene::diagram::{Alert, Block, CardDetail, Chip, Chips, Diagram, Frame, Label, Ring, Stroke, Table};
+use consistory_scene::diagram::{
+    Alert, Block, CardDetail, Chip, Chips, Diagram, Frame, Label, Priority, Ring, Stroke, Table,
+};
 use consistory_scene::{Arg, Subject, Text, Tone};
 
 /// The most rows that the finger table reserves.
@@ -45,9 +47,12 @@ pub(super) fn diagram(cx: &DiagramContext<'_, Chord>) -> Diagram {
             view.draw_range(&mut ring, focus)
         }
     };
-    let (state, caption) = (view.state(focus, taken, key), Block::of(Label::new(cx.world.config().space.caption())));
+    let (state, caption) = (
+        view.state(focus, taken, key),
+        Block::of(Label::new(cx.world.config().space.caption())).priority(Priority::Legend),
+    );
     let legend = trace.as_ref().map_or(Text::plain(""), |_| node_text("chord.diagram.legend", focus));
-    let legend = Block::of(Label::new(legend));
+    let legend = Block::of(Label::new(legend)).priority(Priority::Legend);
     // An embed has room for either the clients or the caption below the table.
     let (circle, side) = if cx.clients().next().is_some() {
         (

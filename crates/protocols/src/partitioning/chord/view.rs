@@ -103,6 +103,10 @@ impl Render for Chord {
         Some(diagram::diagram(cx))
     }
 
+    fn is_periodic(message: &Message) -> bool {
+        matches!(message, Message::GetNeighbours { .. } | Message::Notify | Message::Keys { .. })
+    }
+
     fn message_label(_: &World<Self>, message: &Message) -> Option<Text> {
         diagram::message_label(message)
     }

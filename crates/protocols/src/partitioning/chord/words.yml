@@ -88,7 +88,7 @@ chord.diagram.node: { en: "node (id)", zh: "节点 (ID)" }
 chord.diagram.no_table: { en: "not in the ring", zh: "不在环上" }
 chord.diagram.successors: { en: "successors:", zh: "后继：" }
 chord.diagram.keys: { en: "stores:", zh: "保存的键：" }
-chord.diagram.stored_on: { en: "%{key} is on:", zh: "%{key} 存于：" }
+chord.diagram.stored_on: { en: "copies of %{key}:", zh: "%{key} 的副本：" }
 chord.diagram.predecessor: { en: "predecessor:", zh: "前驱：" }
 chord.diagram.unknown: { en: "unknown", zh: "未知" }
 chord.diagram.none: { en: "none", zh: "无" }

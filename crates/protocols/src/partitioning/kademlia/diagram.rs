@@ -10,7 +10,7 @@ use crate::blocks::kv::Key;
 use crate::blocks::why::{alive, names, node_text, number};
 use crate::partitioning::dht::diagram::{ROUTE, TARGET, target_chip};
 use consistory_kernel::{ProcessId, Violation, World};
-use consistory_scene::diagram::{Alert, Block, CardDetail, Chip, Chips, Diagram, Label, Stroke, Table, Tree};
+use consistory_scene::diagram::{Alert, Block, CardDetail, Chip, Chips, Diagram, Label, Priority, Stroke, Table, Tree};
 use consistory_scene::{Arg, Subject, Text, Tone};
 
 /// With more nodes than this, a table of buckets replaces the tree.
@@ -41,9 +41,9 @@ pub(super) fn diagram(cx: &DiagramContext<'_, Kademlia>) -> Diagram {
     };
     let target = view.lookup.map(|lookup| target_chip(key_of(lookup), view.binary(lookup.position)));
     let heading = Block::column([
-        Block::of(Label::heading(node_text(view.heading(), view.focus))),
+        Block::of(Label::heading(node_text(view.heading(), view.focus))).priority(Priority::Detail),
         Block::of(Chips::new("target", target)),
-        Block::of(Label::new(node_text(legend, view.focus))).height(3),
+        Block::of(Label::new(node_text(legend, view.focus))).height(3).priority(Priority::Legend),
     ]);
     let (heading, shortlist) = (heading.width(25), Block::of(view.shortlist()).width(39).height(ROWS));
     let below = Block::row([heading.clone(), shortlist.clone(), Block::clients().weight(0)]);

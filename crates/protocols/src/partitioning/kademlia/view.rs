@@ -90,6 +90,10 @@ impl Render for Kademlia {
         Some(diagram::diagram(cx))
     }
 
+    fn is_periodic(message: &Message) -> bool {
+        matches!(message, Message::Ping)
+    }
+
     fn message_label(world: &World<Self>, message: &Message) -> Option<Text> {
         diagram::message_label(world, message)
     }

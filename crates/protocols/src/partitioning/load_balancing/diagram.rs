@@ -9,7 +9,9 @@ use super::{LoadBalancing, Policy, properties};
 use crate::blocks::cards::{count_badge, percent_text};
 use crate::blocks::why::{node_text, number};
 use consistory_kernel::{ChoiceEnum, MS, ProcessId, Violation, World};
-use consistory_scene::diagram::{Alert, Arrow, Block, CardDetail, Chip, Chips, Diagram, Frame, Label, Stroke};
+use consistory_scene::diagram::{
+    Alert, Arrow, Block, CardDetail, Chip, Chips, Diagram, Frame, Label, Priority, Stroke,
+};
 use consistory_scene::{Arg, Text, Tone};
 
 /// The greatest number of servers that have a line with their queue.
@@ -43,11 +45,11 @@ pub(super) fn diagram(world: &World<LoadBalancing>) -> Diagram {
     let arrows = state.servers().filter_map(|id| {
         let is_usable = balancer.is_some_and(|balancer| balancer.usable.contains(&id));
         let stroke = if state.is_selected(id) { Stroke::thick(ACCENT) } else { is_usable.then_some(Stroke::FAINT)? };
-        Some(Arrow::new(BALANCER, format!("choice/{}", id.0), stroke).flowing())
+        Some(Arrow::new(BALANCER, format!("choice/{}", id.0), stroke).flowing().carrying(BALANCER, id))
     });
-    Diagram::new(Block::column([Block::either(wide, narrow), state.results()]))
+    Diagram::new(Block::column([Block::either(wide, narrow), state.results().priority(Priority::Detail)]))
         .cards(CardDetail::Heading)
-        .arrows(arrows.chain([Arrow::new(USERS, BALANCER, Stroke::FAINT)]))
+        .arrows(arrows.chain([Arrow::new(USERS, BALANCER, Stroke::FAINT).carrying(USERS, BALANCER)]))
         .toned_note(sentence, tone)
 }
 

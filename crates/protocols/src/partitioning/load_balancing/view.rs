@@ -84,6 +84,10 @@ impl Render for LoadBalancing {
         Some(diagram::diagram(cx.world))
     }
 
+    fn is_periodic(message: &Message) -> bool {
+        matches!(message, Message::Check { .. })
+    }
+
     fn message_label(_: &World<Self>, message: &Message) -> Option<Text> {
         diagram::message_label(message)
     }

@@ -122,7 +122,7 @@ load-balancing.diagram.out: { en: "out", zh: "已摘除" }
 load-balancing.diagram.server: { en: "server", zh: "服务器" }
 load-balancing.diagram.queue: { en: "requests (service time, ms)", zh: "请求（服务时间，毫秒）" }
 load-balancing.diagram.struck: { en: "requests (struck: no longer awaited)", zh: "请求（删除线：用户已不再等待）" }
-load-balancing.diagram.empty: { en: "no requests", zh: "没有请求" }
+load-balancing.diagram.empty: { en: "empty queue", zh: "队列为空" }
 load-balancing.diagram.speed: { en: "%{percent} speed", zh: "速度 %{percent}" }
 load-balancing.diagram.abandoned: { en: "This request has already ended for the user.", zh: "该请求对用户而言已经结束。" }
 load-balancing.diagram.latency: { en: "latency", zh: "延迟" }

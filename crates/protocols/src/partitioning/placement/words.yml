@@ -99,6 +99,7 @@ placement.diagram.score: { en: "%{node} score", zh: "%{node} 得分" }
 placement.diagram.before: { en: "was on", zh: "原属" }
 placement.diagram.moves_to: { en: "moves to", zh: "迁往" }
 placement.diagram.bucket: { en: "bucket %{count}", zh: "桶 %{count}" }
+placement.diagram.traffic: { en: "%{gained} in, %{given} out", zh: "入 %{gained}，出 %{given}" }
 placement.diagram.outside: { en: "not in view", zh: "不在视图中" }
 placement.diagram.joined: { en: "%{node} joined: %{moved} of %{keys} keys move, %{own} to %{node} and %{others} between the other servers.", zh: "%{node} 加入：%{keys} 个键中有 %{moved} 个迁移，%{own} 个迁往 %{node}，%{others} 个在其他服务器之间迁移。" }
 placement.diagram.gone: { en: "%{node} is gone: %{moved} of %{keys} keys change owner, %{own} from %{node} and %{others} between the other servers.", zh: "%{node} 退出：%{keys} 个键中有 %{moved} 个更换所有者，%{own} 个来自 %{node}，%{others} 个在其他服务器之间迁移。" }

@@ -9,7 +9,7 @@ use crate::blocks::kv::Key;
 use crate::blocks::quorum_diagram::{self, Freshness, Phase, Trace, key_of, nested};
 use crate::blocks::why::{has_mutant, names, node_text, nodes, number};
 use consistory_kernel::{NodeSet, Payload, ProcessId, Violation, World};
-use consistory_scene::diagram::{Alert, Block, Chip, Chips, Diagram, Frame, Label};
+use consistory_scene::diagram::{Alert, Block, Chip, Chips, Diagram, Frame, Label, Priority};
 use consistory_scene::{Arg, Text, Tone};
 
 /// The notes that start a query phase, a write's update phase, and a read's write-back.
@@ -102,12 +102,13 @@ pub(super) fn diagram(cx: &DiagramContext<'_, Abd>) -> Diagram {
     let frames = nodes(world).map(|id| replica(id, key, version(id), newest, shown.intersection().contains(id)));
     let rule = Text::key(if 2 * needed > total { "abd.diagram.intersect" } else { "abd.diagram.disjoint" });
     let rule = Label::new(rule.with("quorum", number(needed)).with("total", number(total)));
-    let root = Block::column([Block::clients(), quorum_diagram::row(frames), Block::of(rule)]);
+    let root =
+        Block::column([Block::clients(), quorum_diagram::row(frames), Block::of(rule).priority(Priority::Legend)]);
 
     let about = |word, phase: &Phase<'_>| {
         let written = key.map(|key| assignment(key, version_in(&phase.start))).unwrap_or_default();
-        let text = Text::key(word).with("write", Arg::Plain(written)).with("count", number(phase.members.count()));
-        phase.quorum(text.with("quorum", number(needed)))
+        let text = Text::key(word).with("write", Arg::Plain(written));
+        phase.quorum(text.with("count", quorum_diagram::responses(phase.members, needed.into())))
     };
     let update = shown.update.as_ref().map(|update| {
         about(if WRITES.contains(&update.start.key) { "abd.diagram.write" } else { "abd.diagram.write_back" }, update)
@@ -130,7 +131,7 @@ fn replica(id: ProcessId, key: Option<Key>, version: Version, newest: Tag, is_in
         (version.tag < newest).then(|| Chip::from(Text::key("abd.diagram.behind")).tone(Tone::Warning))
     };
     let status = Chips::new(format!("status/{}", id.0), status);
-    Frame::card(id, Block::column([value, Block::of(stamp), Block::of(status)]))
+    Frame::card(id, Block::column([value, Block::of(stamp).priority(Priority::Detail), Block::of(status)]))
 }
 
 /// Says why the read returns its value, or what the operation is waiting for.

@@ -12,10 +12,10 @@ abd.nothing: { en: "nothing", zh: "无" }
 # The diagram
 abd.diagram.intersect: { en: "%{quorum} + %{quorum} > %{total}: any two quorums share a replica", zh: "%{quorum} + %{quorum} > %{total}：任意两个法定人数都有共同的副本" }
 abd.diagram.disjoint: { en: "%{quorum} + %{quorum} ≤ %{total}: two quorums can miss each other", zh: "%{quorum} + %{quorum} ≤ %{total}：两个法定人数可能不相交" }
-abd.diagram.write: { en: "Write quorum for %{write}: %{count} of %{quorum} acks", zh: "写法定人数（%{write}）：%{count}/%{quorum} 个确认" }
-abd.diagram.write_back: { en: "Write-back of %{write}: %{count} of %{quorum} acks", zh: "写回 %{write}：%{count}/%{quorum} 个确认" }
-abd.diagram.read: { en: "Read quorum: %{count} of %{quorum} replies", zh: "读法定人数：%{count}/%{quorum} 个响应" }
-abd.diagram.query: { en: "Tag query for %{write}: %{count} of %{quorum} replies", zh: "为 %{write} 查询标签：%{count}/%{quorum} 个响应" }
+abd.diagram.write: { en: "Write quorum for %{write}: %{count} acks", zh: "写法定人数（%{write}）：%{count} 个确认" }
+abd.diagram.write_back: { en: "Write-back of %{write}: %{count} acks", zh: "写回 %{write}：%{count} 个确认" }
+abd.diagram.read: { en: "Read quorum: %{count} replies", zh: "读法定人数：%{count} 个响应" }
+abd.diagram.query: { en: "Tag query for %{write}: %{count} replies", zh: "为 %{write} 查询标签：%{count} 个响应" }
 abd.diagram.unwritten: { en: "not written", zh: "尚未写入" }
 abd.diagram.in_both: { en: "in both", zh: "交集" }
 abd.diagram.behind: { en: "out of date", zh: "陈旧" }

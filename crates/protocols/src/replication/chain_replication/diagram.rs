@@ -29,7 +29,13 @@ pub(super) fn diagram(cx: &DiagramContext<'_, ChainReplication>) -> Diagram {
     let in_a_row = |is_wide: bool| {
         let gap = || Block::space(if is_wide { 3 } else { 0 }, 0);
         let blocks = servers().flat_map(|id| [gap(), view.column(id, is_wide)]).skip(1);
-        Block::column([Block::processes([MASTER]), Block::space(0, 1), Block::row(blocks), Block::clients()])
+        Block::column([
+            Block::processes([MASTER]),
+            Block::message_room(1),
+            Block::row(blocks),
+            Block::message_room(0),
+            Block::clients(),
+        ])
     };
     let lines = [Block::processes([MASTER])].into_iter().chain(servers().map(|id| view.line(id)));
     let downward = Block::column(lines.chain([Block::clients()]));
@@ -170,7 +176,8 @@ impl View<'_> {
         let stroke = Stroke::thick(if is_resent { Tone::Warning } else { Tone::Neutral });
         let is_joining = self.chain.is_growing && self.chain.links.last() == Some(&to);
         let is_broken = self.world.node(from).is_none() || self.world.node(to).is_none();
-        let arrow = Arrow::new(from, to, if is_joining || is_broken { stroke.dashed() } else { stroke });
+        let arrow =
+            Arrow::new(from, to, if is_joining || is_broken { stroke.dashed() } else { stroke }).carrying(from, to);
         let lines = match from.0.abs_diff(to.0) {
             1 => return arrow,
             2 => 5,

@@ -42,7 +42,8 @@ pub(super) fn diagram(world: &World<ChunkStore>) -> Diagram {
         Chips::new("legend", [Chip::plain(1), Chip::from(Text::key("chunk-store.diagram.key")).tone(Tone::Muted)]);
     let master = Label::new(Text::key("chunk-store.diagram.master"));
     let top = [Block::of(legend).width(17), Block::processes([MASTER]), Block::of(master).width(15)];
-    let racks = shows_racks(world).then(|| [Block::row(top), Block::either(wide, state.racks(10, 3))]);
+    let racks =
+        shows_racks(world).then(|| [Block::row(top), Block::message_room(0), Block::either(wide, state.racks(10, 3))]);
     let arrows =
         state.transfers.iter().map(|Transfer { chunk, from, to }| {
             let is_rightward = racks::rack(world.config(), *from) < racks::rack(world.config(), *to);
@@ -124,7 +125,8 @@ impl State<'_> {
         let last = |size| Some(self.level(1..=1, Text::key("chunk-store.diagram.last"), Some(Tone::Bad), size));
         let none = Some(self.level(0..=0, Text::key("chunk-store.diagram.none"), Some(Tone::Bad), LEVEL));
         if target >= 3 || self.world.config().chunks <= LEVEL_CHUNKS_MAX {
-            return Block::row([all, some, last(LEVEL), none].into_iter().flatten());
+            let at_risk = Block::row([last(LEVEL), none.clone()].into_iter().flatten());
+            return Block::row([all, some, last(LEVEL), none].into_iter().flatten()).or_abridged(at_risk);
         }
         // A single failure can put many chunks at risk, so their list gets most of the room.
         let wide = Block::row([all.clone(), last((50, 2)), none.clone()].into_iter().flatten());

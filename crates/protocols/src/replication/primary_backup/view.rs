@@ -81,6 +81,10 @@ impl Render for PrimaryBackup {
         diagram::diagram(cx.world)
     }
 
+    fn is_periodic(message: &Message) -> bool {
+        Self::glyph(message).letter == HEARTBEAT.letter
+    }
+
     fn message_label(_: &World<Self>, message: &Message) -> Option<Text> {
         Some(diagram::message_label(message))
     }

@@ -19,9 +19,9 @@ primary-backup.at_time: { en: "fires at %{time}", zh: "%{time} 时到期" }
 
 # Message descriptions
 primary-backup.says.replicate: { en: "Replicates log entries from the primary to a backup.", zh: "将日志条目从主节点复制到备份节点。" }
-primary-backup.says.stored: { en: "Response to Replicate or a heartbeat: + the logs match, − they do not or the primary's epoch is stale.", zh: "对 Replicate 或心跳的响应：+ 日志匹配，− 日志不匹配或主节点的纪元已过期。" }
+primary-backup.says.stored: { en: "Response to Replicate or a heartbeat: ✓ the logs match, ✗ they do not or the primary's epoch is stale.", zh: "对 Replicate 或心跳的响应：✓ 日志匹配，✗ 日志不匹配或主节点的纪元已过期。" }
 primary-backup.says.fence: { en: "Asks a node to reject the old primary from now on. Sent by a candidate.", zh: "候选节点请求对方从此拒绝旧主节点。" }
-primary-backup.says.fenced: { en: "Response to Fence: + promised, − rejected.", zh: "对 Fence 的响应：+ 已承诺，− 已拒绝。" }
+primary-backup.says.fenced: { en: "Response to Fence: ✓ promised, ✗ rejected.", zh: "对 Fence 的响应：✓ 已承诺，✗ 已拒绝。" }
 primary-backup.says.heartbeat: { en: "Heartbeat: the primary is alive and has no new entries.", zh: "心跳：主节点存活，且没有新的日志条目。" }
 
 # The inspector and the log matrix

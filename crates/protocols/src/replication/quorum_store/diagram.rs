@@ -11,7 +11,7 @@ use crate::blocks::kv::Key;
 use crate::blocks::quorum_diagram::{self, Freshness, Phase, Trace, key_of};
 use crate::blocks::why::{names, node_text, nodes, number};
 use consistory_kernel::{NodeSet, Payload, ProcessId, Violation, World};
-use consistory_scene::diagram::{Alert, Block, Chip, Chips, Diagram, Frame, Label, Ring, Stroke};
+use consistory_scene::diagram::{Alert, Block, Chip, Chips, Diagram, Frame, Label, Priority, Ring, Stroke};
 use consistory_scene::{Arg, Text, Tone};
 use std::rc::Rc;
 
@@ -105,12 +105,13 @@ fn written(start: &PastNote<'_>) -> Arg {
 pub(super) fn diagram(cx: &DiagramContext<'_, QuorumStore>) -> Diagram {
     let (world, shown) = (cx.world, Shown::new(cx));
     let name = || Arg::Plain(shown.key.map(|key| key.to_string()).unwrap_or_default());
-    let [copies, read, write] = sizes(world);
-    let rule = if read + write > copies { "quorum-store.diagram.strict" } else { "quorum-store.diagram.partial" };
+    let [copies, readers, writers] = sizes(world);
+    let rule = if readers + writers > copies { "quorum-store.diagram.strict" } else { "quorum-store.diagram.partial" };
     let list = if shown.key.is_some() { "quorum-store.diagram.preference" } else { "quorum-store.diagram.no_key" };
     let summary = Block::column([
         Block::of(Label::heading(with_sizes(Text::key(rule), world))).width(34),
-        Block::of(Label::new(Text::key(list).with("key", name()).with("nodes", names(world, &shown.owners)))),
+        Block::of(Label::new(Text::key(list).with("key", name()).with("nodes", names(world, &shown.owners))))
+            .priority(Priority::Detail),
         Block::clients(),
     ]);
     let beside = Block::row([summary.clone().weight(2), Block::of(hash_ring(world, &shown)).width(26).height(4)]);
@@ -118,15 +119,19 @@ pub(super) fn diagram(cx: &DiagramContext<'_, QuorumStore>) -> Diagram {
     let replicas = quorum_diagram::row(nodes(world).map(|id| replica(cx, &shown, id, &newest)));
     let root = Block::column([Block::either(beside, summary), replicas]);
 
-    let quorum = |key, phase: &Phase<'_>| {
-        let text = with_sizes(Text::key(key), world).with("count", number(phase.members.count()));
+    let quorum = |key, phase: &Phase<'_>, needed| {
+        let text = Text::key(key).with("count", quorum_diagram::responses(phase.members, needed));
         let write = shown.key.zip(phase.start.number("value")).map(|(key, value)| format!("{key} = {value}"));
         phase.quorum(text.with("write", write.map_or(Arg::Word("quorum-store.diagram.deletion"), Arg::Plain)))
     };
     let upper = shown.write.as_ref().map(|write| {
-        quorum(if shown.is_sloppy(write) { "quorum-store.diagram.sloppy" } else { "quorum-store.diagram.write" }, write)
+        quorum(
+            if shown.is_sloppy(write) { "quorum-store.diagram.sloppy" } else { "quorum-store.diagram.write" },
+            write,
+            writers,
+        )
     });
-    let lower = shown.read.as_ref().map(|read| quorum("quorum-store.diagram.read", read));
+    let lower = shown.read.as_ref().map(|read| quorum("quorum-store.diagram.read", read, readers));
     let (sentence, tone) = note(world, &shown);
     let mut sentence = with_sizes(sentence, world);
     if shown.read.as_ref().is_some_and(|read| is_followed(cx, read)) {
@@ -216,7 +221,10 @@ fn replica(cx: &DiagramContext<'_, QuorumStore>, shown: &Shown<'_>, id: ProcessI
         Vec::new()
     };
     let status = Chips::new(format!("status/{}", id.0), status);
-    Frame::card(id, Block::column([value, Block::of(Label::new(stamp)), Block::of(status)]))
+    Frame::card(
+        id,
+        Block::column([value, Block::of(Label::new(stamp)).or_abridged(Block::space(0, 0)), Block::of(status)]),
+    )
 }
 
 /// Returns what orders a replica's versions: the timestamp, each sibling's dot, or the version vector.

@@ -76,6 +76,10 @@ impl Render for QuorumStore {
         Some(diagram::diagram(cx))
     }
 
+    fn is_periodic(message: &Message) -> bool {
+        matches!(message, Message::Compare { .. } | Message::Exchange { .. })
+    }
+
     fn message_label(_: &World<Self>, message: &Message) -> Option<Text> {
         diagram::message_label(message)
     }

@@ -22,11 +22,11 @@ quorum-store.diagram.strict: { en: "N = %{n}, R = %{r}, W = %{w}: R + W > N", zh
 quorum-store.diagram.partial: { en: "N = %{n}, R = %{r}, W = %{w}: R + W ≤ N", zh: "N = %{n}，R = %{r}，W = %{w}：R + W ≤ N" }
 quorum-store.diagram.preference: { en: "Preference list of “%{key}”: %{nodes}", zh: "“%{key}”的偏好列表：%{nodes}" }
 quorum-store.diagram.no_key: { en: "No key is stored.", zh: "尚未存储任何键。" }
-quorum-store.diagram.write: { en: "Write quorum for %{write}: %{count} of %{w} acks", zh: "写法定人数（%{write}）：%{count}/%{w} 个确认" }
-quorum-store.diagram.sloppy: { en: "Sloppy quorum for %{write}: %{count} of %{w} acks", zh: "宽松法定人数（%{write}）：%{count}/%{w} 个确认" }
+quorum-store.diagram.write: { en: "Write quorum for %{write}: %{count} acks", zh: "写法定人数（%{write}）：%{count} 个确认" }
+quorum-store.diagram.sloppy: { en: "Sloppy quorum for %{write}: %{count} acks", zh: "宽松法定人数（%{write}）：%{count} 个确认" }
 quorum-store.diagram.deletion: { en: "the deletion", zh: "删除" }
 quorum-store.diagram.a_tombstone: { en: "a tombstone", zh: "墓碑" }
-quorum-store.diagram.read: { en: "Read quorum: %{count} of %{r} replies", zh: "读法定人数：%{count}/%{r} 个响应" }
+quorum-store.diagram.read: { en: "Read quorum: %{count} replies", zh: "读法定人数：%{count} 个响应" }
 quorum-store.diagram.not_owner: { en: "not a replica", zh: "非副本节点" }
 quorum-store.diagram.empty: { en: "no value", zh: "无值" }
 quorum-store.diagram.timestamp: { en: "at %{time}", zh: "%{time}" }

@@ -1,9 +1,9 @@
 # Message descriptions
 transaction.says.work: { en: "Asks a participant to execute its part of a transaction.", zh: "请求参与者执行事务中属于它的部分。" }
-transaction.says.worked: { en: "Reports the result of execution: + done, − aborted.", zh: "报告执行结果：+ 已执行，− 已中止。" }
+transaction.says.worked: { en: "Reports the result of execution: ✓ done, ✗ aborted.", zh: "报告执行结果：✓ 已执行，✗ 已中止。" }
 transaction.says.vote_req: { en: "Asks a participant to prepare and vote.", zh: "请求参与者准备并投票。" }
-transaction.says.vote: { en: "Carries a participant's vote: + yes, − no.", zh: "投票：+ 赞成，− 反对。" }
-transaction.says.decision: { en: "Announces the decision: + commit, − abort.", zh: "决定：+ 提交，− 中止。" }
+transaction.says.vote: { en: "Carries a participant's vote: ✓ yes, ✗ no.", zh: "投票：✓ 赞成，✗ 反对。" }
+transaction.says.decision: { en: "Announces the decision: ✓ commit, ✗ abort.", zh: "决定：✓ 提交，✗ 中止。" }
 
 # What clients, votes and decisions are called
 transaction.outcome.commit: { en: "commit", zh: "提交" }
@@ -64,7 +64,7 @@ transaction.diagram.no_txn: { en: "no transaction yet", zh: "尚无事务" }
 transaction.diagram.note.empty: { en: "No transaction has started yet.", zh: "尚未开始任何事务。" }
 transaction.diagram.note.working: { en: "No participant is blocked: until it votes yes, each may still abort %{txn} on its own.", zh: "没有参与者阻塞：投赞成票之前，每个参与者都可以单方面中止 %{txn}。" }
 transaction.diagram.note.lock: { en: "%{txn} waits at %{node} for the lock on %{key}, behind %{on}.", zh: "%{txn} 在 %{node} 上等待 %{key} 的锁，排在 %{on} 之后。" }
-transaction.diagram.note.in_doubt: { en: "In doubt about %{txn}: %{nodes}. %{cause}", zh: "%{nodes} 对 %{txn} 存疑。%{cause}" }
+transaction.diagram.note.in_doubt: { en: "Undecided on %{txn}: %{nodes}. %{cause}", zh: "%{nodes} 尚未决定 %{txn}。%{cause}" }
 transaction.diagram.note.blocked: { en: "Blocked on %{txn}: %{nodes}. %{cause}", zh: "%{nodes} 阻塞在 %{txn} 上。%{cause}" }
 transaction.diagram.note.crashed: { en: "No running participant is blocked. After a restart, %{nodes} must request the decision on %{txn}.", zh: "运行中的参与者都没有阻塞。%{nodes} 重启后必须查询 %{txn} 的决定。" }
 transaction.diagram.note.decided: { en: "The decision on %{txn} is %{outcome}. Its locks are released, and no participant is blocked.", zh: "%{txn} 的决定是%{outcome}。它的锁已释放，没有参与者阻塞。" }

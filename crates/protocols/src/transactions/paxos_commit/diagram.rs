@@ -10,12 +10,12 @@ use crate::api::diagram::DiagramContext;
 use crate::api::spec::names_of;
 use crate::blocks::why::{names, node_text, nodes, number};
 use crate::transactions::atomic_commit::Outcome;
-use crate::transactions::atomic_commit::diagram::layout::{CLIENT_WIDTH, CLIENTS_BESIDE_MAX, message_gap, short_gap};
+use crate::transactions::atomic_commit::diagram::layout::{CLIENT_WIDTH, CLIENTS_BESIDE_MAX};
 use crate::transactions::atomic_commit::diagram::{
     CommitDiagram, Doubt, Focus, State, decision_label, evidence, label, work_label,
 };
 use consistory_kernel::{Map, NodeSet, ProcessId, Violation, World};
-use consistory_scene::diagram::{Alert, Block, CardDetail, Chip, Diagram, Label, Table};
+use consistory_scene::diagram::{Alert, Block, CardDetail, Chip, Diagram, Label, Priority, Table};
 use consistory_scene::{Arg, Text, Tone};
 
 /// The key of the table of instances.
@@ -52,7 +52,7 @@ pub(super) fn diagram(cx: &DiagramContext<'_, PaxosCommit>) -> Diagram {
     let chosen = chosen(&focus, roles);
     let rms: Vec<ProcessId> = focus.placement.holders().collect();
     let key = Block::of(Label::new(Text::key("paxos-commit.diagram.key"))).height(2);
-    let table = Block::list([table(&focus, roles, &chosen).into(), key]).width(46);
+    let table = Block::list([table(&focus, roles, &chosen).into(), key.priority(Priority::Legend)]).width(46);
     let acceptors: Vec<ProcessId> = roles.acceptors().filter(|id| *id != MANAGER && !rms.contains(id)).collect();
     let manager = Some(MANAGER).filter(|id| !rms.contains(id));
     let all_leaders = Block::processes(manager.into_iter().chain(acceptors.iter().copied()));
@@ -64,18 +64,21 @@ pub(super) fn diagram(cx: &DiagramContext<'_, PaxosCommit>) -> Diagram {
     let above = |leaders: Block| Block::row([table.clone(), leaders.width(46)]);
     let wide = if manager.is_some() && rms.len() <= FEW_RMS && cx.clients().count() <= CLIENTS_BESIDE_MAX {
         let bottom = Block::row([Block::clients().width(CLIENT_WIDTH).weight(0), participants.clone()]);
-        Block::column([above(Block::column([acceptors.clone(), short_gap(), aside.clone(), short_gap()])), bottom])
+        Block::column([
+            above(Block::column([acceptors.clone(), Block::message_room(0), aside.clone(), Block::message_room(0)])),
+            bottom,
+        ])
     } else {
         Block::column([
             above(Block::column([Block::clients(), all_leaders.clone()])),
-            message_gap(),
+            Block::message_room(1),
             participants.clone(),
         ])
     };
     let beside = Block::row([table.clone(), all_leaders.width(30)]);
-    let medium = Block::column([Block::clients(), beside, short_gap(), participants.clone()]);
-    let leaders = together.unwrap_or_else(|| Block::column([acceptors, aside]));
-    let narrow = Block::column([Block::clients(), table, leaders, message_gap(), participants]);
+    let medium = Block::column([Block::clients(), beside, Block::message_room(0), participants.clone()]);
+    let leaders = together.unwrap_or_else(|| Block::column([acceptors, Block::message_room(0), aside]));
+    let narrow = Block::column([Block::clients(), table, leaders, Block::message_room(1), participants]);
     // The RMs adapt to any width, so the choice of arrangement must not depend on them.
     let diagram =
         Diagram::new(Block::either(wide.width(96), Block::either(medium.width(78), narrow))).cards(CardDetail::Heading);

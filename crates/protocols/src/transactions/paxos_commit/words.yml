@@ -34,7 +34,7 @@ paxos-commit.says.begin_commit: { en: "Asks the leader to start committing a tra
 paxos-commit.says.prepare: { en: "Asks an RM to prepare.", zh: "请求 RM 准备提交。" }
 paxos-commit.says.phase1a: { en: "Phase 1a: a new leader asks the acceptors to promise its ballot.", zh: "阶段 1a：新领导者请求接受者对其提案编号作出承诺。" }
 paxos-commit.says.phase1b: { en: "Phase 1b: the acceptor promises the ballot and reports the values it has accepted.", zh: "阶段 1b：接受者承诺该提案编号，并报告已接受的值。" }
-paxos-commit.says.phase2a: { en: "Phase 2a: asks an acceptor to accept an RM's vote (+ prepared, − aborted).", zh: "阶段 2a：请求接受者接受 RM 的投票（+ 已准备，− 已中止）。" }
+paxos-commit.says.phase2a: { en: "Phase 2a: asks an acceptor to accept an RM's vote (✓ prepared, ✗ aborted).", zh: "阶段 2a：请求接受者接受 RM 的投票（✓ 已准备，✗ 已中止）。" }
 paxos-commit.says.phase2b: { en: "Phase 2b: reports the votes that the acceptor has accepted.", zh: "阶段 2b：报告接受者已接受的投票。" }
 paxos-commit.says.nack: { en: "Rejects a request because the acceptor has promised a higher ballot.", zh: "拒绝请求：接受者已承诺更大的提案编号。" }
 paxos-commit.says.decision_req: { en: "Requests the decision on behalf of a prepared RM.", zh: "已准备的 RM 查询事务的决定。" }

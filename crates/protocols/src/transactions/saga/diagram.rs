@@ -11,10 +11,12 @@ use crate::api::diagram::DiagramContext;
 use crate::blocks::kv::Key;
 use crate::blocks::numbers::round_to_u64;
 use crate::blocks::why::{names, nodes, number};
-use crate::transactions::atomic_commit::diagram::layout::{NARROW_WIDTH, among_clients, message_gap};
+use crate::transactions::atomic_commit::diagram::layout::{NARROW_WIDTH, among_clients};
 use crate::transactions::atomic_commit::op::{Action, Reply, Transaction};
 use consistory_kernel::{ProcessId, Violation, World};
-use consistory_scene::diagram::{Alert, Arrow, Block, CardDetail, Chip, Chips, Diagram, Frame, Graph, Label, Stroke};
+use consistory_scene::diagram::{
+    Alert, Arrow, Block, CardDetail, Chip, Chips, Diagram, Frame, Graph, Label, Priority, Stroke,
+};
 use consistory_scene::figure::Font;
 use consistory_scene::{Arg, Text, Tone};
 
@@ -42,9 +44,9 @@ pub(super) fn diagram(cx: &DiagramContext<'_, Saga>) -> Diagram {
     let clients: Vec<ProcessId> = cx.clients().collect();
     let root = Block::column([
         among_clients(coordinator.into(), &clients),
-        message_gap(),
+        Block::message_room(1),
         Block::either(row(false), row(true)),
-        Block::row([meanwhile, Block::of(Label::new(sum)).width(24)]),
+        Block::row([meanwhile, Block::of(Label::new(sum)).width(24).priority(Priority::Detail)]),
     ]);
     let diagram = Diagram::new(root).cards(CardDetail::Heading);
     let Some(trace) = trace else { return diagram.note(Text::key("saga.diagram.note.empty")) };

@@ -31,7 +31,7 @@ three-phase-commit.says.pre_commit: { en: "Announces that every participant vote
 three-phase-commit.says.ack: { en: "Acknowledges the PreCommit.", zh: "确认已收到 PreCommit。" }
 three-phase-commit.says.elected: { en: "Notifies the receiver that it is the new coordinator.", zh: "通知接收方已当选新协调者。" }
 three-phase-commit.says.state_req: { en: "Requests a participant's state for the new coordinator.", zh: "新协调者查询参与者的状态。" }
-three-phase-commit.says.state: { en: "Reports the state: + committable or committed, − aborted.", zh: "报告状态：+ 可提交或已提交，− 已中止。" }
+three-phase-commit.says.state: { en: "Reports the state: ✓ committable or committed, ✗ aborted.", zh: "报告状态：✓ 可提交或已提交，✗ 已中止。" }
 three-phase-commit.says.decision_req: { en: "Requests the decision for a recovering process.", zh: "恢复中的进程查询决定。" }
 three-phase-commit.says.recovering: { en: "Reports that the sender is also recovering, with its logged state.", zh: "表示发送方也在恢复中，并附上其日志中的状态。" }
 

@@ -7,12 +7,15 @@ use super::block::{Element, into_block};
 use super::chart::fraction;
 use super::chip::Chip;
 use super::gestures::Gestures;
-use super::overlay::{Stroke, label_positions, quadratic};
+use super::overlay::{Stroke, label_positions};
 use crate::figure::canvas::{CHARACTER, CHIP_HEIGHT, Canvas, Layer, Sizing, as_length};
 use crate::figure::drawing::{Align, Font, Ink, Item, Shape};
+use crate::figure::messages::{Carried, Carrier};
+use crate::figure::router::RIGHT;
 use crate::layout::Point;
+use crate::route::quadratic;
 use crate::{Rect, Text, Tone, length};
-use consistory_kernel::ProcessId;
+use consistory_kernel::{MessageId, ProcessId};
 use core::ops::Range;
 use geometry::Geometry;
 
@@ -32,6 +35,9 @@ const CONTROL_WIDTH: f64 = 36.0;
 /// A lane's index, and a position on the time axis.
 pub type LanePoint = (usize, u64);
 
+/// The ends, stroke and label of a message's arrow, and the message in flight that travels on it.
+type MessageArrow = ([LanePoint; 2], Stroke, Option<Chip>, Option<MessageId>);
+
 /// Lanes with events, intervals and messages. What lies outside the visible time is left out or clipped.
 ///
 /// Messages in flight travel between the lanes that are headed by cards: in a space-time diagram at their latest ends,
@@ -48,7 +54,7 @@ pub struct Lanes {
     events: Vec<(LanePoint, Tone, Option<Chip>)>,
     remarks: Vec<(LanePoint, Chip)>,
     spans: Vec<(usize, Range<u64>, Chip)>,
-    messages: Vec<([LanePoint; 2], Stroke, Option<Chip>)>,
+    messages: Vec<MessageArrow>,
     lost: Vec<[LanePoint; 2]>,
     cuts: Vec<(Vec<LanePoint>, Stroke, Option<Chip>)>,
     gestures: Option<Gestures>,
@@ -144,7 +150,12 @@ impl Lanes {
 
     /// Adds an arrow from a send to its receipt.
     pub fn message(&mut self, from: LanePoint, to: LanePoint, stroke: Stroke, label: Option<Chip>) {
-        self.messages.push(([from, to], stroke, label));
+        self.messages.push(([from, to], stroke, label, None));
+    }
+
+    /// Makes a message in flight travel on the arrow that was added last.
+    pub fn carry(&mut self, id: MessageId) {
+        self.messages.last_mut().into_iter().for_each(|(.., carried)| *carried = Some(id));
     }
 
     /// Adds a message that ends in a cross before it reaches `toward`.
@@ -193,13 +204,14 @@ impl Lanes {
             };
             let head_rect = match head {
                 Head::Card(id) => {
-                    if !self.is_linked_at_cards {
-                        canvas.set_port(
-                            *id,
-                            if self.is_downward { end } else { Point { x: start.x - geometry.gutter / 2.0, ..start } },
-                        );
+                    let card = canvas.place_at(*id, centre);
+                    if self.is_downward && !self.is_linked_at_cards {
+                        canvas.set_port(*id, end);
+                        canvas.paths.lanes.push(*id);
+                    } else if !self.is_linked_at_cards {
+                        canvas.set_side(RIGHT);
                     }
-                    canvas.place_at(*id, centre)
+                    card
                 }
                 Head::Chip(chip) => {
                     let own = chip.rect_at(canvas, centre, if self.is_downward { geometry.pitch } else { size.0 });
@@ -318,7 +330,7 @@ impl Lanes {
     }
 
     fn paint_messages(&self, canvas: &mut Canvas<'_>, geometry: &Geometry) {
-        for ([from, to], stroke, label) in self.messages.iter().filter(|([_, to], ..)| geometry.shows(to.1)) {
+        for ([from, to], stroke, label, id) in self.messages.iter().filter(|([_, to], ..)| geometry.shows(to.1)) {
             let end = geometry.at(*to);
             // A message that was sent before the visible time enters at its edge.
             let hidden = fraction(geometry.range.start.saturating_sub(from.1), to.1.saturating_sub(from.1));
@@ -337,6 +349,11 @@ impl Lanes {
             let key = format!("{}/message/{from:?}/{}", self.key, to.0);
             let mut item = Item::new(&key, Rect::around_points(&curve));
             stroke.draw(&mut item, curve, true);
+            canvas.paths.carriers.extend(id.map(|id| Carrier {
+                carries: Carried::One(id),
+                curve,
+                is_labelled: label.is_some(),
+            }));
             canvas.add(Layer::Lines, item);
             if let Some(label) = label {
                 let (width, centres) = (label.natural_width(canvas), label_positions(canvas, curve, label));
@@ -435,7 +452,7 @@ impl Element for Lanes {
     fn height(&self, sizing: &Sizing<'_>, _: f64) -> f64 {
         let head = self.head_size(sizing).1;
         if self.is_downward {
-            head + 28.0 + 8.0 * STEP.0
+            head + 28.0 + sizing.abridge((8.0, 5.0)) * STEP.0
         } else {
             as_length(self.heads.len()) * LANE.0.max(head + 6.0) + AXIS
         }

@@ -8,7 +8,7 @@ use crate::compute::map_reduce::MapReduce;
 use crate::compute::map_reduce::job::{self, Counts};
 use crate::compute::map_reduce::master::Durable;
 use consistory_kernel::{ProcessId, World};
-use consistory_scene::diagram::{Arrow, Block, Chip, Chips, Frame, Label, Stroke};
+use consistory_scene::diagram::{Arrow, Block, Chip, Chips, Frame, Label, Priority, Stroke};
 use consistory_scene::{Arg, Text, Tone};
 use core::cmp::Reverse;
 use core::ops::Range;
@@ -106,7 +106,13 @@ impl Flow<'_> {
         let reduces = Block::row(self.reduces.iter().map(|(part, state)| self.reduce(*part, state, lines).width(22)));
         let title = heading("map-reduce.diagram.map", self.maps.len(), self.world.config().maps);
         let footer = heading("map-reduce.diagram.shuffled", self.reduces.len(), self.world.config().reduces);
-        Block::list([title, maps, Block::space(0, if is_broad { 1 } else { 2 }), reduces, footer])
+        Block::list([
+            title,
+            maps,
+            Block::space(0, if is_broad { 1 } else { 2 }),
+            reduces,
+            footer.priority(Priority::Legend),
+        ])
     }
 
     fn words(&self, task: u32, letters: usize) -> String {

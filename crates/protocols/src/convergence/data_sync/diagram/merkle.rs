@@ -252,7 +252,10 @@ impl Drawing<'_> {
     /// Draws a branch with the edge from its parent, and a leaf with its entry.
     fn branch(&mut self, branch: u32, parent: Option<String>, (x, row): (f32, u16)) {
         let (verdict, span) = (self.verdict(branch), self.comparison.span(branch));
-        let hash = |sign: &str| Chip::plain(format_args!("{sign}{:04x}", self.comparison.hash(self.id, branch) >> 48));
+        let hash = |sign: &str| match self.comparison.hash(self.id, branch) {
+            0 => Chip::new(Text::key("data-sync.diagram.no_hash")),
+            hash => Chip::plain(format_args!("{sign}{:04x}", hash >> 48)),
+        };
         let chip = match verdict {
             Verdict::Unknown if branch == 1 => hash(""),
             Verdict::Unknown => hash("").faint(),

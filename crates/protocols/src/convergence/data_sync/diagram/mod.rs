@@ -68,7 +68,9 @@ fn arrange(
     };
     let cards = (count > FRAMES_MAX).then(|| Block::processes(nodes(world)));
     let footer = Block::row([Block::clients(), cost.width(42)]);
-    Block::column(cards.into_iter().chain([Block::either(wide, row(2)), footer]))
+    Block::column(
+        cards.into_iter().chain([Block::either(wide, Block::column([Block::message_room(0), row(2)])), footer]),
+    )
 }
 
 /// Returns the key of the chip that shows a replica's entry.

@@ -4,7 +4,7 @@ use super::{CARDS_MAX, ROWS_MAX, State, tone};
 use crate::blocks::cards::{count_badge, process_text};
 use crate::blocks::control_nodes::{MASTER, servers};
 use crate::blocks::numbers::index;
-use crate::blocks::why::node_text;
+use crate::blocks::why::{node_text, number};
 use crate::partitioning::placement::Scheme;
 use crate::partitioning::placement::schemes::{self, Layout, MAGLEV_TABLE_SIZE, Owners};
 use consistory_kernel::ProcessId;
@@ -23,7 +23,7 @@ pub(super) fn figure(state: &State<'_>) -> Block {
     }
     let buckets = Block::row(servers(state.world.node_count()).map(|id| bucket(state, id, shown)));
     // Messages between the servers pass above them.
-    Block::column([Block::processes([MASTER]), Block::space(0, 1), buckets, derivation])
+    Block::column([Block::processes([MASTER]), Block::message_room(1), buckets, derivation])
 }
 
 /// Returns a table with a column per key: what the scheme computes for it, and where it moves.
@@ -104,9 +104,9 @@ fn bucket(state: &State<'_>, id: ProcessId, shown: u32) -> Frame {
     let keys = Chips::new(format!("keys/{}", id.0), (0..shown).filter(|key| state.holds(id, *key)).map(chip));
     let traffic = match state.change.traffic[id.index()] {
         [0, 0] => Text::plain(""),
-        [gained, 0] => Text::plain(format!("+{gained}")),
-        [0, given] => Text::plain(format!("−{given}")),
-        [gained, given] => Text::plain(format!("+{gained} −{given}")),
+        [gained, given] => {
+            Text::key("placement.diagram.traffic").with("gained", number(gained)).with("given", number(given))
+        }
     };
     let lines = [Label::new(label).into(), Block::of(keys).height(2), Label::new(traffic).into()];
     Frame::card(id, Block::list(lines).weight(0))

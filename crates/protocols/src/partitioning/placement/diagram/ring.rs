@@ -7,7 +7,7 @@ use crate::blocks::why::{node_text, number};
 use crate::partitioning::placement::schemes::Layout;
 use crate::partitioning::placement::{Config, Scheme};
 use consistory_kernel::ProcessId;
-use consistory_scene::diagram::{Block, Chip, Label, Ring, Stroke};
+use consistory_scene::diagram::{Block, Chip, Label, Priority, Ring, Stroke};
 use consistory_scene::{Arg, Text, Tone};
 
 /// The greatest number of virtual nodes that have a label, and that have a dot.
@@ -89,7 +89,7 @@ pub(super) fn figure(state: &State<'_>) -> Block {
     let top = Block::row([Block::processes([MASTER]).weight(0), heading]).weight(0);
     let legend = if state.has_new_members() { "placement.diagram.thick" } else { "placement.diagram.marks" };
     let legend = Block::list([Block::of(Label::new(Text::key(legend)))].into_iter().chain(state.sample_label(shown)));
-    let side = Block::column([top, state.load_table(), legend.weight(0)]);
+    let side = Block::column([top, state.load_table(), legend.weight(0).priority(Priority::Legend)]);
     // A fuller ring needs a longer circle rather than larger labels.
     let width = if config.keys <= KEYS_SHOWN.1 { 48 } else { 56 };
     Block::row([Block::of(ring).width(width).weight(4), side.width(37)])

@@ -1,6 +1,6 @@
 //! The frames of the participants and of the coordinator.
 
-use super::layout::{NARROW_WIDTH, among_clients, message_gap};
+use super::layout::{NARROW_WIDTH, among_clients};
 use super::machine::Machine;
 use super::{CommitDiagram, Doubt, Focus};
 use crate::blocks::kv::Key;
@@ -8,7 +8,7 @@ use crate::transactions::atomic_commit::store::{Lock, Mode};
 use crate::transactions::atomic_commit::view::outcome_tone;
 use crate::transactions::atomic_commit::{MANAGER, Vote};
 use consistory_kernel::{Map, ProcessId};
-use consistory_scene::diagram::{Arrow, Block, CardDetail, Chip, Chips, Diagram, Frame, Stroke};
+use consistory_scene::diagram::{Arrow, Block, CardDetail, Chip, Chips, Diagram, Frame, Priority, Stroke};
 use consistory_scene::{Arg, Text, Tone};
 
 /// The greatest number of participants that fit side by side in any view.
@@ -47,7 +47,7 @@ impl<P: CommitDiagram> Focus<'_, P> {
             let label = Chip::from(Text::key("transaction.diagram.waits_for")).tone(Tone::Warning);
             Some(if index == 0 { arrow.label(label) } else { arrow })
         });
-        let diagram = Diagram::new(Block::column([top, message_gap(), self.participants(&others)]));
+        let diagram = Diagram::new(Block::column([top, Block::message_room(1), self.participants(&others)]));
         self.noted(diagram.cards(CardDetail::Heading).arrows(waiting), doubt)
     }
 
@@ -60,11 +60,14 @@ impl<P: CommitDiagram> Focus<'_, P> {
 
     fn participant(&self, id: ProcessId, room: Room) -> Frame {
         let state = match room {
-            Room::Wide | Room::Medium | Room::Narrow => Block::of(self.machine(id).graph(room)),
+            Room::Wide | Room::Medium | Room::Narrow => {
+                Block::of(self.machine(id).graph(room)).or_abridged(self.current_state(id))
+            }
             Room::Least => self.current_state(id),
         };
         let lines = if room == Room::Narrow { 2 } else { 1 };
-        let content = Block::column([state, self.data(id).height(lines), self.log(id).height(lines)]);
+        let content =
+            Block::column([state, self.data(id).height(lines), self.log(id).height(lines).priority(Priority::Detail)]);
         let width = match room {
             Room::Wide if P::HAS_PRE_COMMIT => 29,
             Room::Medium if P::HAS_PRE_COMMIT => 25,

@@ -1,8 +1,7 @@
 //! The arrangement of a coordinator above its participants.
 
 use consistory_kernel::ProcessId;
-use consistory_scene::Text;
-use consistory_scene::diagram::{Block, Graph, Label};
+use consistory_scene::diagram::Block;
 
 /// The width of a client, in digits.
 pub(crate) const CLIENT_WIDTH: u16 = 22;
@@ -20,14 +19,4 @@ pub(crate) fn among_clients(coordinator: Block, clients: &[ProcessId]) -> Block 
     let side = |ids: &[ProcessId]| Block::processes(ids.iter().copied()).width(CLIENT_WIDTH).weight(0);
     let (left, right) = clients.split_at(clients.len().div_ceil(2));
     Block::either(Block::row([side(left), coordinator, side(right)]), stacked)
-}
-
-/// Leaves room for messages. Unlike [`Block::space`], an empty graph takes a share of the spare height.
-pub(crate) fn message_gap() -> Block {
-    Block::of(Graph::new(1, 2, 0)).height(1).weight(2)
-}
-
-/// Leaves less room than [`message_gap`]: at least a line of text.
-pub(crate) fn short_gap() -> Block {
-    Block::column([Label::new(Text::plain("")).into(), message_gap().height(0)])
 }

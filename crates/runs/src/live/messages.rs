@@ -1,0 +1,87 @@
+//! Describes the messages that the main view shows: their labels, which are routine, and which have just arrived.
+
+use consistory_kernel::{AnyWorld, Body, Flight, MessageId, Response, StepId, StepKind, StepRecord};
+use consistory_protocols::api::scene_builder::draw_flight;
+use consistory_protocols::{AnySpec, Recording};
+use consistory_scene::figure::LABELLED_MESSAGES_MAX;
+use consistory_scene::{Delivery, Fate, Message, Text};
+
+/// The longest exchange that counts as routine, in steps from its timer.
+const ROUTINE_STEPS_MAX: usize = 4;
+
+/// Returns the label of each message in flight, or nothing if there are too many to read.
+pub(super) fn labels(timeline: &Recording) -> Vec<(MessageId, Text)> {
+    let world = timeline.world();
+    if world.flights().nth(LABELLED_MESSAGES_MAX).is_some() {
+        return Vec::new();
+    }
+    world.flights().map(|flight| (flight.id, label(timeline.spec, world, flight))).collect()
+}
+
+/// Returns the messages in flight, oldest first.
+pub(super) fn in_flight(timeline: &Recording) -> Vec<Message> {
+    let world = timeline.world();
+    let mut messages: Vec<Message> =
+        world.flights().map(|flight| describe(timeline, world, flight, flight.cause)).collect();
+    messages.sort_by_key(|message| message.flight.id);
+    messages
+}
+
+/// Returns the latest messages that were delivered or lost at the cursor's time, at most `limit`. The journal does not
+/// keep their contents, so this replays the run from a keyframe.
+pub(super) fn just_ended(timeline: &Recording, limit: usize) -> Vec<Message> {
+    let now = timeline.world().time();
+    let steps = (0..timeline.world().steps().0).rev().map(StepId);
+    let steps = steps.map_while(|step| Some((step, *timeline.record(step).filter(|record| record.time == now)?)));
+    let ends: Vec<(StepId, StepRecord)> =
+        steps.filter(|(_, record)| matches!(record.kind, StepKind::Deliver | StepKind::Lose)).take(limit).collect();
+    let before = ends.last().and_then(|(first, _)| timeline.world_after(StepId(first.0.checked_sub(1)?)));
+    let Some(before) = before else { return Vec::new() };
+    let ended = |(step, record): &(StepId, StepRecord)| {
+        let flight = before.flights().find(|flight| flight.id == MessageId(record.item))?;
+        let mut message = describe(timeline, &before, flight, *step);
+        message.delivery = Delivery::Arrived;
+        if record.kind == StepKind::Lose {
+            (message.delivery, message.flight.fate) = (Delivery::Lost, Fate::Doomed { at: now });
+        }
+        Some(message)
+    };
+    ends.iter().rev().filter_map(ended).collect()
+}
+
+/// Describes a message. `latest` is the last step that involved it.
+fn describe(timeline: &Recording, world: &AnyWorld, flight: &Flight, latest: StepId) -> Message {
+    let mut message = Message::new(draw_flight(timeline.spec, flight));
+    message.label = label(timeline.spec, world, flight);
+    let may_be_routine = |content| !message.flight.filled || timeline.spec.is_periodic(content);
+    message.is_routine = flight.body.message().is_some_and(may_be_routine) && is_routine(timeline, latest);
+    message
+}
+
+/// Returns whether a step goes back to a timer, with nothing in between that the protocol has noted.
+fn is_routine(timeline: &Recording, mut step: StepId) -> bool {
+    for _ in 0..ROUTINE_STEPS_MAX {
+        let Some(record) = timeline.record(step).filter(|record| !record.has_notes()) else { return false };
+        match record.kind {
+            StepKind::Timer | StepKind::Boot => return true,
+            StepKind::Deliver | StepKind::Lose | StepKind::Disk => step = record.cause,
+            StepKind::Client | StepKind::Edit | StepKind::Fault => return false,
+        }
+    }
+    false
+}
+
+fn label(spec: &AnySpec, world: &AnyWorld, flight: &Flight) -> Text {
+    match &flight.body {
+        Body::Peer { kind, message, .. } => {
+            let name = || Text::plain(spec.kind_name(*kind).unwrap_or_default());
+            spec.message_label(world, message).unwrap_or_else(name)
+        }
+        Body::Request { op, .. } => spec.label(op),
+        Body::Response { answer, .. } => Text::key(match answer {
+            Response::Done(_) => "diagram.response",
+            Response::Redirect(_) => "diagram.redirect",
+            Response::Failed => "diagram.rejection",
+        }),
+    }
+}

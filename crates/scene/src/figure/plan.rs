@@ -1,0 +1,148 @@
+//! Fits a diagram to its viewport: chooses the sizes, what collapses, and how much room messages get.
+
+use super::canvas::{Canvas, Sizing};
+use super::{Figure, Font, Layout, MARGIN_TOP, Variant, Viewport};
+use crate::diagram::{Block, CardDetail, Diagram, Label, Priority};
+use crate::{Rect, Scene, Text, Tone};
+
+/// The regular and the tight margin at the sides and the bottom of a diagram. With the tight one, three cards fit side
+/// by side on a phone of 360 px.
+const MARGIN: (f64, f64) = (8.0, 3.0);
+/// The total length of the lines that are reserved for a diagram's note.
+const NOTE_LENGTH: f64 = 1_000.0;
+/// The font of a diagram's note.
+const NOTE_FONT: Font = Font { size: 13.0, is_bold: false };
+/// The greatest number of nodes for which cards keep their role.
+const HEADINGS_MAX: usize = 12;
+/// The most that a room for messages exceeds its least height.
+const MESSAGE_ROOM_MAX: f64 = 150.0;
+/// The spare height that a diagram of fixed size takes for its gaps. The rest goes above it and below its note.
+const GAPS_MAX: f64 = 48.0;
+
+/// A choice of sizes for a diagram, in the diagram's own units.
+pub(super) struct Plan<'a> {
+    sizing: Sizing<'a>,
+    /// The diagram's root, followed by the processes that it does not place.
+    root: Block,
+    view: Rect,
+    content: Rect,
+    note: Rect,
+    /// The height that the viewport has beyond what is needed.
+    spare: f64,
+    pub(super) fits: bool,
+    wraps: bool,
+}
+
+impl<'a> Plan<'a> {
+    /// Returns the plan that shows the most and fits, or else the one with the least height.
+    pub(super) fn best(scene: &'a Scene, diagram: &Diagram, viewport: Viewport) -> Self {
+        let mut plan = Self::complete(scene, diagram, viewport);
+        for (shown, is_abridged) in
+            [(Priority::Detail, false), (Priority::Essential, false), (Priority::Essential, true)]
+        {
+            if !plan.fits {
+                plan = Self::new(Sizing { shown, is_abridged, message_room: 0.0, ..plan.sizing }, diagram, viewport);
+            }
+        }
+        plan.with_more_message_room(diagram, viewport)
+    }
+
+    /// Gives spare height to the rooms for messages: all of it, or half if other blocks can use it too.
+    fn with_more_message_room(self, diagram: &Diagram, viewport: Viewport) -> Self {
+        let height = |message_room| self.root.least_height(&Sizing { message_room, ..self.sizing }, self.content.width);
+        let now = self.sizing.message_room;
+        let wanted = height(MESSAGE_ROOM_MAX) - height(now);
+        if wanted <= 0.0 || self.spare < 1.0 {
+            return self;
+        }
+        let share = if self.root.is_flexible() && !self.sizing.is_tight { self.spare / 2.0 } else { self.spare - 0.5 };
+        let message_room = now + (MESSAGE_ROOM_MAX - now) * (share / wanted).min(1.0);
+        Some(Self::new(Sizing { message_room, ..self.sizing }, diagram, viewport))
+            .filter(|plan| plan.fits)
+            .unwrap_or(self)
+    }
+
+    /// Of the plans that show everything, returns the largest that fits without wrapping, or else with wrapping, or else
+    /// the one with the least height.
+    fn complete(scene: &'a Scene, diagram: &Diagram, viewport: Viewport) -> Self {
+        use Variant::{Compact, Full, Heading, Medium, Name};
+        let sizes: &[(f64, Variant)] = match diagram.cards {
+            CardDetail::Full => {
+                &[(1.2, Full), (1.1, Full), (1.1, Medium), (1.0, Medium), (1.0, Compact), (1.0, Heading)]
+            }
+            CardDetail::Heading => &[(1.3, Heading), (1.2, Heading), (1.1, Heading), (1.0, Heading)],
+            CardDetail::Name => &[(1.3, Name), (1.2, Name), (1.1, Name), (1.0, Name)],
+        };
+        let sizes = sizes.iter().copied().chain((scene.cards.len() > HEADINGS_MAX).then_some((1.0, Name)));
+        let sizings = sizes.map(|(zoom, variant)| Sizing::new(scene, variant, zoom));
+        let tightest = sizings.clone().next_back().map(|least| Sizing { is_tight: true, ..least });
+        let mut plans: Vec<Self> = sizings.chain(tightest).map(|sizing| Self::new(sizing, diagram, viewport)).collect();
+        // Wrapping is better than cards that show less than the protocol asks for.
+        let is_reduced =
+            |plan: &Self| diagram.cards == CardDetail::Full && matches!(plan.sizing.variant, Heading | Name);
+        let unwrapped = plans.iter().position(|plan| plan.fits && !plan.wraps && !is_reduced(plan));
+        let wrapped = || plans.iter().position(|plan| plan.fits && (plan.sizing.zoom <= 1.0 || !plan.wraps));
+        let index = unwrapped.or_else(wrapped).unwrap_or(plans.len() - 1);
+        plans.swap_remove(index)
+    }
+
+    fn new(sizing: Sizing<'a>, diagram: &Diagram, viewport: Viewport) -> Self {
+        let unit = sizing.zoom * viewport.scale;
+        let (width, height) = (viewport.width / unit, viewport.height / unit);
+        let margin = sizing.spacing(MARGIN);
+        let (top, note_length) = if viewport.is_shared { (margin, 0.0) } else { (MARGIN_TOP, NOTE_LENGTH) };
+        let (inner_width, top) = (width - 2.0 * margin, top / sizing.zoom);
+        let root = with_remaining_processes(&diagram.root, &sizing);
+        let note = (note_length / inner_width.max(100.0)).ceil() * NOTE_FONT.line_height();
+        let needed = top + root.least_height(&sizing, inner_width) + note + 2.0 * margin;
+        let (spare, height) = (height - needed, height.max(needed));
+        let unused = if root.is_flexible() || viewport.is_shared { 0.0 } else { (spare - GAPS_MAX).max(0.0) };
+        let content =
+            Rect::from_top_left(margin, top + unused / 2.0, inner_width, height - top - note - 2.0 * margin - unused);
+        Self {
+            view: Rect::from_top_left(0.0, 0.0, width, height),
+            note: Rect::from_top_left(margin, content.bottom() + margin, inner_width, note),
+            content,
+            spare,
+            fits: spare >= 0.0,
+            wraps: root.preferred_width(&sizing) > inner_width,
+            sizing,
+            root,
+        }
+    }
+
+    pub(super) fn draw(
+        &self,
+        diagram: &Diagram,
+        scale: f64,
+        caption: &str,
+        translate: &dyn Fn(&Text) -> String,
+    ) -> Figure {
+        let mut canvas = Canvas::new(self.sizing, self.view, caption, translate);
+        self.root.paint(&mut canvas, self.content);
+        let alert = diagram.alert.as_ref().map(|alert| (alert.sentence.clone(), Tone::Bad));
+        if let Some((sentence, tone)) = alert.or_else(|| diagram.note.clone()).filter(|_| self.note.height > 0.0) {
+            Label::new(sentence).tone(tone).with_font(NOTE_FONT).write(&mut canvas, "note", self.note, true);
+        }
+        diagram.regions.iter().enumerate().for_each(|(index, region)| region.paint(&mut canvas, index));
+        diagram.arrows.iter().for_each(|arrow| arrow.paint(&mut canvas));
+        let scene = self.sizing.scene;
+        if scene.groups.is_empty() && scene.cuts.is_empty() && scene.flapping.is_empty() && scene.late.is_empty() {
+            let placed =
+                diagram.roles.iter().filter_map(|role| Some((role.clone(), canvas.find(&role.key.as_str().into())?)));
+            canvas.paths.roles = placed.collect();
+        }
+        let unit = self.sizing.zoom * scale;
+        let (drawing, placed) = canvas.finish(diagram.alert.as_ref(), unit);
+        Figure { layout: Layout::of_diagram(&self.sizing, self.view, self.note.top(), &placed, unit), drawing }
+    }
+}
+
+/// Returns a block followed by the nodes and clients that it does not place.
+fn with_remaining_processes(root: &Block, sizing: &Sizing<'_>) -> Block {
+    let mut placed = Vec::new();
+    root.list_processes(sizing, &mut placed);
+    let nodes = sizing.scene.cards.iter().map(|card| card.id).filter(|id| !placed.contains(id));
+    let clients = sizing.scene.clients.iter().map(|client| client.id).filter(|id| !placed.contains(id));
+    Block::column([root.clone(), Block::processes(nodes), Block::processes(clients)])
+}

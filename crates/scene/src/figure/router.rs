@@ -1,0 +1,163 @@
+//! Chooses the route between two boxes: long enough to follow, and clear of cards and content.
+
+use crate::layout::Point;
+use crate::route::quadratic;
+use crate::{Rect, Route, length};
+
+/// The least length of a route on which a message's direction can be read, in unscaled CSS pixels.
+pub const ROUTE_LENGTH_MIN: f64 = 48.0;
+/// The gap between a box and the end of a route.
+const END_GAP: f64 = 5.5;
+/// Half the distance between the two directions of a link.
+const LANE: f64 = 7.0;
+/// The sideways offsets of the curves from centre to centre.
+const BENDS: [f64; 11] = [0.0, 30.0, -45.0, 60.0, -75.0, 100.0, -115.0, 160.0, -175.0, 260.0, -275.0];
+/// How far a curve from side to side reaches out, relative to the usual, with the cost of each choice. 0 is straight.
+const REACHES: [(f64, f64); 6] = [(0.0, 20.0), (1.0, 40.0), (0.7, 70.0), (1.5, 70.0), (0.45, 100.0), (0.25, 130.0)];
+/// The cost of a pixel outside the view, behind a card, behind other content, and too near to either for a glyph.
+const OUTSIDE_COST: f64 = 30.0;
+const CARD_COST: f64 = 9.0;
+const CONTENT_COST: f64 = 3.0;
+const NEAR_COST: f64 = 0.8;
+/// The cost of each pixel by which the visible part of a route is too short.
+const SHORT_COST: f64 = 40.0;
+/// The cost of not using a room for messages, in a diagram that has one.
+const ASTRAY_COST: f64 = 120.0;
+/// The number of points at which a route is tested.
+const SAMPLES: u32 = 24;
+
+/// The outward direction of a box's right side.
+pub(crate) const RIGHT: Point = Point { x: 1.0, y: 0.0 };
+const SIDES: [Point; 4] = [Point { x: 0.0, y: -1.0 }, RIGHT, Point { x: 0.0, y: 1.0 }, Point { x: -1.0, y: 0.0 }];
+
+/// Where the messages of a process start and end.
+#[derive(Clone, Copy, Debug, PartialEq)]
+pub(crate) struct Port {
+    /// A card, a frame, or a point.
+    pub(crate) rect: Rect,
+    /// The outward direction of the only side that messages use, if the others are closed.
+    pub(crate) side: Option<Point>,
+}
+
+impl From<Rect> for Port {
+    fn from(rect: Rect) -> Self {
+        Self { rect, side: None }
+    }
+}
+
+impl Port {
+    fn sides(self) -> impl Iterator<Item = Point> {
+        SIDES.into_iter().filter(move |side| self.side.is_none_or(|only| only == *side))
+    }
+}
+
+/// What routes keep inside and out of, in CSS pixels.
+#[derive(Clone, Debug, Default, PartialEq)]
+pub(super) struct Router {
+    pub(super) area: Rect,
+    /// The cards and clients.
+    pub(super) cards: Vec<Rect>,
+    /// Frames, tables, texts and time axes.
+    pub(super) content: Vec<Rect>,
+    /// The areas that are left empty for messages.
+    pub(super) rooms: Vec<Rect>,
+    pub(super) glyph: f64,
+    pub(super) scale: f64,
+}
+
+impl Router {
+    /// Returns the cheapest of a fixed set of curves.
+    pub(super) fn route(&self, from: Port, to: Port) -> Route {
+        let is_open = from.side.is_none() && to.side.is_none();
+        let centred = BENDS
+            .into_iter()
+            .filter(|_| is_open)
+            .map(|bend| (Route::bent(from.rect, to.rect, bend * self.scale, END_GAP * self.scale), 0.7 * bend.abs()));
+        let sides = from.sides().flat_map(|out| to.sides().map(move |into| (out, into)));
+        let square = sides.flat_map(|(out, into)| {
+            REACHES.into_iter().filter_map(move |(reach, cost)| {
+                Some((self.between_sides((from.rect, out), (to.rect, into), reach)?, cost))
+            })
+        });
+        let mut best = (Route::loop_above(from.rect, END_GAP), f64::INFINITY);
+        for (index, (route, own)) in centred.chain(square).enumerate() {
+            // A detour costs less than its length, because a longer route is also easier to follow.
+            let length = route.length();
+            let is_astray = !self.rooms.is_empty() && Rect::square(route.at(0.5), 0.0).is_clear_of(&self.rooms, 0.0);
+            let base = (own + if is_astray { ASTRAY_COST } else { 0.0 }) * self.scale + length / 2.0;
+            let obstruction = self.obstruction(&route, length, best.1 - base);
+            if index == 0 && is_open && obstruction <= 0.0 {
+                return route;
+            } else if base + obstruction < best.1 {
+                best = (route, base + obstruction);
+            }
+        }
+        best.0
+    }
+
+    /// Returns the curve that leaves one side and enters another at right angles, or a straight line unless that
+    /// would run along a side.
+    fn between_sides(&self, (from, out): (Rect, Point), (to, into): (Rect, Point), reach: f64) -> Option<Route> {
+        let is_arch = out == into;
+        let start = self.on_side(from, out, to.centre, 1.0, is_arch);
+        let end = self.on_side(to, into, from.centre, -1.0, is_arch);
+        let (x, y) = (end.x - start.x, end.y - start.y);
+        let (distance, ahead) = (length(x, y), f64::min(x * out.x + y * out.y, -x * into.x - y * into.y));
+        if reach <= 0.0 {
+            return (ahead > 0.3 * distance).then(|| Route::along(quadratic(start, start.toward(end, 0.5), end)));
+        }
+        // Longer arches are higher, so that those of a broadcast nest. The outer direction of a link is higher too.
+        let is_outer = x * out.y - y * out.x < 0.0;
+        let least = if is_outer && is_arch { 48.0 } else { 30.0 };
+        let reach = reach * (least * self.scale + 0.2 * distance);
+        // Between sides that face each other, more would make the curve double back.
+        let is_facing = out.x * into.x + out.y * into.y < 0.0;
+        let reach = if is_facing { reach.min(ahead.max(END_GAP)) } else { reach };
+        let control = |at: Point, side: Point| Point { x: at.x + side.x * reach, y: at.y + side.y * reach };
+        Some(Route::along([start, control(start, out), control(end, into), end]))
+    }
+
+    /// Returns the point of a side from which a route goes toward `other`. `lane` is 1 to leave and -1 to enter.
+    fn on_side(&self, rect: Rect, side: Point, other: Point, lane: f64, is_arch: bool) -> Point {
+        let along = Point { x: side.y, y: -side.x };
+        let extent = |axis: Point| f64::midpoint(axis.x.abs() * rect.width, axis.y.abs() * rect.height);
+        let away = (other.x - rect.centre.x) * along.x + (other.y - rect.centre.y) * along.y;
+        // Routes to different boxes get different points, in an order in which they do not cross.
+        let spread = away / (away.abs() + 250.0 * self.scale);
+        let spread = if is_arch { away.signum() * 0.8 - 1.4 * spread } else { spread };
+        let room = (extent(along) - 2.0 * LANE * self.scale).max(0.0);
+        let (across, out) = (spread * room + lane * LANE * self.scale, extent(side) + END_GAP * self.scale);
+        Point { x: rect.centre.x + side.x * out + along.x * across, y: rect.centre.y + side.y * out + along.y * across }
+    }
+
+    /// Returns the cost of what hides a route or makes it too short, or any cost of at least `limit`.
+    fn obstruction(&self, route: &Route, total: f64, limit: f64) -> f64 {
+        let (mut cost, mut visible, mut covered, mut last) = (0.0, 0.0, 0.0, route.at(0.0));
+        for sample in 1..=SAMPLES {
+            if cost >= limit {
+                break;
+            }
+            let next = route.at(f64::from(sample) / f64::from(SAMPLES));
+            let (step, point) = (length(next.x - last.x, next.y - last.y), Rect::square(last.toward(next, 0.5), 0.0));
+            let nearest = |boxes: &[Rect]| boxes.iter().map(|rect| rect.gap(point)).fold(f64::INFINITY, f64::min);
+            let (card, content) = (nearest(&self.cards), nearest(&self.content));
+            let is_end = f64::min(covered, total - covered - step) < 1.5 * self.glyph;
+            cost += step
+                * if self.area.gap(point) > 0.0 {
+                    OUTSIDE_COST
+                } else if card < 2.0 {
+                    CARD_COST
+                } else if content < 0.0 {
+                    CONTENT_COST
+                } else if card.min(content) < self.glyph && !is_end {
+                    NEAR_COST
+                } else {
+                    0.0
+                };
+            visible += if card < 2.0 { 0.0 } else { step };
+            (covered, last) = (covered + step, next);
+        }
+        let shortest = ROUTE_LENGTH_MIN * self.scale;
+        if route.extent() < shortest { f64::INFINITY } else { cost + SHORT_COST * (shortest - visible).max(0.0) }
+    }
+}

@@ -174,14 +174,21 @@ fn help_button(store: &Store) -> Html {
     symbol_button(store, "button button-icon", title, None, symbol, onclick)
 }
 
-/// Renders the buttons that open the catalog, its search and the course. A narrow window has room for only one.
+/// Renders the buttons that open the catalog, which has the search, and the course. A narrow window has room for only one.
 fn catalog_buttons(store: &Store, layout: Layout) -> Html {
     if layout != Layout::Wide {
         return icon_button(store, Icon::Browse, "header.browse", Entry::Catalog.onclick(store));
     }
-    let search = icon_button(store, Icon::Search, "header.search", store.action(ViewChange::Search(String::new())));
     let course = button(store, "button header-course", Entry::Course.title(), Entry::Course.onclick(store));
-    row(vec![entry_button(store, Entry::Catalog), search, course])
+    html! {
+        <>
+            <button type="button" class="button" title={store.word("header.search")} onclick={Entry::Catalog.onclick(store)}>
+                { icon(Icon::Search) }
+                <span>{ store.word(Entry::Catalog.title()) }</span>
+            </button>
+            { course }
+        </>
+    }
 }
 
 /// Returns the current theme's icon and title key, and the next theme in the cycle.
@@ -199,11 +206,11 @@ fn page_buttons(store: &Store) -> Html {
     row(vec![icon_button(store, symbol, title, store.action(SettingChange::Theme(next))), help_button(store)])
 }
 
-/// Renders the commands as buttons, with an overflow menu for those that do not fit.
+/// Renders the commands that a first visit needs as buttons, as far as they fit, and the others in a menu.
 fn commands(store: &Store, layout: Layout, is_comparison: bool) -> Html {
     use Entry::{Catalog, Course, Embed, Faults, Help, Language, Request, Share};
     let (buttons, overflow): (&[Entry], &[Entry]) = match layout {
-        Layout::Wide => (&[Faults, Request, Embed, Share, Language], &[]),
+        Layout::Wide => (&[Faults, Request, Share, Language], &[Course, Embed, Help]),
         Layout::Medium => (&[Faults, Request, Share], &[Course, Embed, Catalog, Help, Language]),
         Layout::Phone => (&[], &[Share, Faults, Request, Embed, Course, Catalog, Help, Language]),
     };
@@ -215,7 +222,7 @@ fn commands(store: &Store, layout: Layout, is_comparison: bool) -> Html {
             for entry in buttons.iter().filter(is_offered) {
                 { entry_button(store, *entry) }
             }
-            { if overflow.is_empty() { page_buttons(store) } else { more_menu(store, &overflow) } }
+            { more_menu(store, &overflow) }
         </>
     }
 }
@@ -234,6 +241,16 @@ fn brand(store: &Store) -> Html {
         store.open("");
     });
     html! { <a class="brand" href="./" aria-label={store.word("header.home")} {onclick}>{ "Consistory" }</a> }
+}
+
+/// Renders the product's name and the way to the course, for which a phone's header has no room.
+pub(crate) fn phone_title(store: &Store) -> Html {
+    html! {
+        <div class="welcome-title">
+            <strong>{ "Consistory" }</strong>
+            { button(store, "button button-small", Entry::Course.title(), Entry::Course.onclick(store)) }
+        </div>
+    }
 }
 
 /// Renders a header that has `navigation` instead of the menus and commands of a run.

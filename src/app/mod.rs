@@ -228,6 +228,9 @@ fn welcome(store: &Store) -> Html {
     let hidden = store.read_view(View::is_sheet_open);
     html! {
         <div key="welcome" class={classes!("welcome", kind, in_bar)} {hidden}>
+            if kind.is_some() && store.read_view(|view| view.layout) == Layout::Phone {
+                { header::phone_title(store) }
+            }
             { lazy(LazyId::Welcome) }
             <p class="welcome-tagline">{ store.word("app.what") }</p>
         </div>

@@ -1,5 +1,6 @@
 //! The frame of every dialog.
 
+use crate::browser::focus;
 use crate::store::{Store, ViewChange};
 use crate::ui::hooks::{Watch, use_store};
 use crate::ui::icons::{Icon, icon_button};
@@ -26,6 +27,11 @@ pub(super) fn Modal(props: &ModalProps) -> Html {
 
     use_effect_with((store.clone(), node.clone()), |(store, node)| {
         let listeners = node.cast::<HtmlDialogElement>().map(|dialog| {
+            // A menu closes with the click on its item, so the focus has to return to the menu's button.
+            let menu = || dialog.owner_document()?.active_element()?.closest(".menu-anchor").ok()?;
+            if let Some(menu) = menu() {
+                focus::set(menu.first_element_child());
+            }
             // This fails only if the dialog is already open or has been removed.
             let _ = dialog.show_modal();
             let own = store.read_view(|view| view.dialog);

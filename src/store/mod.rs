@@ -173,7 +173,12 @@ impl Store {
 
     /// Edits the run at the cursor. A problem becomes a notice.
     pub(crate) fn edit(&self, edit: EditCommand) {
-        self.apply(Command::Edit(edit));
+        let is_tutorial_step = matches!(edit, EditCommand::Crash(..) | EditCommand::Partition(_));
+        match self.try_apply(Command::Edit(edit)) {
+            Ok(()) if is_tutorial_step && self.tutorial_plays() => self.update_view(ViewChange::Play(true)),
+            Ok(()) => {}
+            Err(problem) => self.show_problem(problem),
+        }
     }
 
     /// Applies a command and returns the problem, for a form that shows it itself.

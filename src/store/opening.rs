@@ -1,6 +1,7 @@
 //! Opening runs, and saving the current one to links and to the URL.
 
 use super::loader::{Library, download_failed, open_fragment, restore_fragment};
+use super::settings::Welcome;
 use super::{Dialog, Notice, NoticeKind, Store, ViewChange};
 use crate::browser::url;
 use crate::browser::url::AddressBar;
@@ -181,8 +182,17 @@ impl Store {
     pub(crate) fn should_autoplay(&self, fragment: &str) -> bool {
         (!url::is_shared(fragment) || self.clock().pace().is_looping())
             && url::history_state().is_none()
-            && !self.settings().reduced_motion
-            && !url::is_autoplay_off()
+            && self.may_start_playing()
+    }
+
+    /// Returns whether playback continues after a fault that the tutorial suggests, so that its effect is seen.
+    pub(super) fn tutorial_plays(&self) -> bool {
+        let is_main_run = !self.is_follower() && self.read_view(|view| view.course.is_none());
+        self.settings().welcome == Welcome::Start && is_main_run && self.may_start_playing()
+    }
+
+    fn may_start_playing(&self) -> bool {
+        !self.settings().reduced_motion && !url::is_autoplay_off()
     }
 
     /// Starts a run or a comparison from scenario text. Its protocols must already be loaded.

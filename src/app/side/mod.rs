@@ -94,12 +94,12 @@ fn toggle(store: &Store, layout: Layout, is_open: bool) -> Html {
 
 /// Renders the details of the selection and the status of the properties, unless their own panel is active.
 ///
-/// They are below the panel, so that a row that is clicked in it does not move.
+/// They are below the panel, so that a row that is clicked in it does not move. The pseudocode needs the whole height.
 fn footer(store: &Store) -> Html {
     let (panel, has_selection) = store.read_view(|view| (view.panel, view.selection.is_some()));
     html! {
         <>
-            if has_selection && panel != Panel::Inspector {
+            if has_selection && !matches!(panel, Panel::Inspector | Panel::Algorithm) {
                 <div class="side-details">{ lazy(LazyId::Inspector) }</div>
             }
             <div class="side-status" hidden={panel == Panel::Safety}>{ lazy(LazyId::CheckStatus) }</div>

@@ -41,14 +41,14 @@ pub(crate) fn Algorithm(props: &AlgorithmProps) -> Html {
     html! {
         <article key={protocol} class="algorithm">
             <h2 class="algorithm-title">{ article.title }</h2>
-            { summary }
             { pseudocode }
+            { summary }
             { body }
         </article>
     }
 }
 
-/// Renders what stands above and below the pseudocode.
+/// Renders the summary and the rest of the article.
 fn text(store: &Store, article: &'static Article) -> (Html, Html) {
     let mut linker = TermLinker::new(glossary::terms(store.language()), article);
     // The build has made this HTML from the repository's own documents.

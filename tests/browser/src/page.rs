@@ -105,6 +105,21 @@ impl<'browser> Page<'browser> {
         self.browser.click_within("button", name, menu);
     }
 
+    /// Ends the tutorial, during which a crash or a partition starts playback. The focus stays where it is.
+    pub fn skip_tutorial(&self) {
+        self.browser.call_on(".welcome > button", "click()");
+    }
+
+    /// Clicks a command of the header, in its menu if it has no button.
+    pub fn command(&self, name: &str) {
+        let menu = if self.attribute("lang").is_some_and(|lang| lang == "en") { "More" } else { "更多" };
+        self.browser.wait_until("the header", || self.browser.has("button", menu).then_some(()));
+        if !self.browser.has("button", name) {
+            self.browser.click("button", menu);
+        }
+        self.browser.click("button", name);
+    }
+
     /// Shows the panel of the protocol's own state, whose name depends on the protocol.
     pub fn show_state_panel(&self) {
         self.browser.call_on("#side-tab-2", "click()");

@@ -100,7 +100,7 @@ fn capture_dialogs(browser: &Browser, query: &str, lang: &str, folder: &Path, th
     let language = usize::from(lang == "zh");
     let page = Page::open(browser, &format!("{query}#/p/raft/stale-leader?t=600ms"));
     for name in names {
-        browser.click("button", name[language]);
+        page.command(name[language]);
         capture(&page, folder, &format!("dialog-{}-{lang}-{theme}", name[0].to_lowercase().replace(' ', "-")));
         browser.click("button", ["Close", "关闭"][language]);
     }

@@ -63,7 +63,7 @@ pub(crate) fn dialogs_and_sizes_have_no_violations(engine: Engine) {
             browser.press_key(&Key::Escape);
         }
         for dialog in DIALOGS {
-            browser.click("button", dialog[language]);
+            page.command(dialog[language]);
             audit(&page, &format!("{query} {}", dialog[language]), &mut found);
             if dialog[0] == "Faults" {
                 for section in SECTIONS {

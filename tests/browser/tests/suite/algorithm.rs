@@ -64,3 +64,17 @@ pub(crate) fn embed_shows_the_pseudocode(engine: Engine) {
         page.assert_no_errors();
     }
 }
+
+pub(crate) fn fifteen_lines_stay_in_view(engine: Engine) {
+    let (site, browser) = (sites::strict(), Browser::start(engine));
+    browser.resize(1280, 720);
+    let page = Page::open(&browser, &format!("{}?lang=en&autoplay=0#/p/raft/start?t=900ms", site.address()));
+    page.show_panel("Algorithm");
+    browser.click("article", "n1, *");
+    let script = "const list = document.querySelector('.code-procedures'), row = list?.querySelector('.code-toggle');
+        if (!row) return null;
+        const [own, panel] = [list, list.closest('.tab-panel')].map((element) => element.getBoundingClientRect());
+        return (Math.min(own.bottom, panel.bottom) - Math.max(own.top, panel.top)) / parseFloat(getComputedStyle(row).minHeight);";
+    let lines = browser.wait_until("the pseudocode", || browser.execute(script, &[]).as_f64());
+    assert!(lines >= 15.0, "{lines} lines");
+}

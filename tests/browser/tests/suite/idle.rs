@@ -49,6 +49,7 @@ pub(crate) fn paused_page_requests_no_frames(engine: Engine) {
     let site = sites::plain();
     let browser = Browser::start(engine);
     let page = Page::open(&browser, &format!("{}?lang=en&stops=0", site.address()));
+    page.skip_tutorial();
     inject(&browser, COUNTER);
     // Wait for the lazily loaded tools, which also request frames and timers.
     let has_tools = "return Boolean(document.querySelector('div.sr-only[role=status]'))";

@@ -102,6 +102,7 @@ pub(crate) fn workflow_needs_no_pointer(engine: Engine) {
     let site = sites::strict();
     let browser = Browser::start(engine);
     let page = Page::open(&browser, &format!("{}?lang=en&stops=0", site.address()));
+    page.skip_tutorial();
     let keyboard = Keyboard { page: &page };
 
     // Space toggles playback while no control has the focus.
@@ -252,7 +253,14 @@ const DELAY_EFFECTS: &str = r"
     const [now, schedule] = [Date.now, window.setTimeout.bind(window)];
     let lead = 0;
     Date.now = () => now() + (lead += 16);
-    window.setTimeout = (callback, delay, ...values) => schedule(callback, delay || 60, ...values);";
+    window.delayed = 0;
+    window.setTimeout = (callback, delay, ...values) => {
+      if (delay) return schedule(callback, delay, ...values);
+      window.delayed++;
+      const id = schedule(callback, 60, ...values);
+      schedule(() => window.delayed--, 60);
+      return id;
+    };";
 
 /// Removes or hides the focused element in several ways, by user action and by the passage of time.
 pub(crate) fn focus_is_never_lost(engine: Engine) {
@@ -334,11 +342,14 @@ fn finish_story(keyboard: &Keyboard) {
 fn open_and_close_dialogs(keyboard: &Keyboard) {
     let browser = keyboard.browser();
     for dialog in ["Legend", "Help and shortcuts", "Faults", "Request", "Share link"] {
-        press(keyboard, "button", dialog);
+        let menu = dialog.starts_with("Help").then_some("More");
+        for button in menu.into_iter().chain([dialog]) {
+            press(keyboard, "button", button);
+        }
         browser.wait_until(dialog, || browser.has("dialog", "*").then_some(()));
         keyboard.press_key(&Key::Escape);
         browser.wait_until(format!("{dialog} to close"), || (!browser.has("dialog", "*")).then_some(()));
-        keyboard.wait_for_focus(dialog);
+        keyboard.wait_for_focus(menu.unwrap_or(dialog));
     }
     browser.resize(900, 900);
     browser.wait_until("the panel to become a drawer", || (!browser.has("tab", "*")).then_some(()));
@@ -346,6 +357,8 @@ fn open_and_close_dialogs(keyboard: &Keyboard) {
     keyboard.wait_for_focus("Messages");
     press(keyboard, "button", "Close");
     keyboard.wait_for_focus("Side panel");
+    // The drawer's delayed effect puts the focus there once more, and would take it from the next control.
+    browser.wait_until("the delayed effects", || (browser.execute("return window.delayed", &[]) == 0).then_some(()));
     browser.resize(1440, 900);
 }
 

@@ -71,8 +71,8 @@ pub(crate) fn loop_is_validated_and_respects_reduced_motion(engine: Engine) {
 pub(crate) fn embed_dialog_offers_a_loop(engine: Engine) {
     let site = sites::strict();
     let browser = Browser::start(engine);
-    Page::open(&browser, &format!("{}?lang=en&autoplay=0#/p/raft/start", site.address()));
-    browser.click("button", "Embed");
+    let page = Page::open(&browser, &format!("{}?lang=en&autoplay=0#/p/raft/start", site.address()));
+    page.command("Embed");
     browser.click("switch", "Loop a time range");
     let wait_for_snippet = |id: &str, part: &str| {
         browser.wait_until(part, || {

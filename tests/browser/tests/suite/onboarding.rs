@@ -40,9 +40,20 @@ pub(crate) fn first_visit_shows_tutorial(engine: Engine) {
     browser.reload();
     let page = Page::attach(&browser);
     assert_eq!(welcome(&browser), "", "skipping is remembered");
-    browser.click("button", "Help and shortcuts");
+    page.command("Help and shortcuts");
     browser.click("button", "Restart tutorial");
     browser.wait_until("the tutorial to reappear", || browser.has("button", "Skip").then_some(()));
+    page.assert_no_errors();
+}
+
+/// After the crash that the tutorial suggests, the election is seen without another click.
+pub(crate) fn tutorial_plays_on_after_a_fault(engine: Engine) {
+    let (site, browser) = (sites::strict(), Browser::start(engine));
+    let page = Page::open(&browser, &format!("{}?lang=en&stops=0", site.address()));
+    let leader = page.wait_for_leader_except(&[]);
+    page.pause();
+    page.click_on_card(&leader, "Crash");
+    assert_ne!(page.wait_for_leader_except(&[&leader]), leader);
     page.assert_no_errors();
 }
 

@@ -27,7 +27,7 @@ pub(crate) fn playback_pauses_at_story_lines(engine: Engine) {
     browser.click("switch", "Pause at each step");
     page.play();
     browser.wait_until("playback to pass the last step", || text().starts_with("Step 5 of 5").then_some(()));
-    browser.click("button", "Help and shortcuts");
+    page.command("Help and shortcuts");
     let held = page.position();
     browser.execute_async("setTimeout(arguments[0], 300)", &[]);
     assert_eq!(page.position(), held);

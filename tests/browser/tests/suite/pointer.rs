@@ -6,6 +6,7 @@ pub(crate) fn works_with_a_pointer(engine: Engine) {
     let site = sites::strict();
     let browser = Browser::start(engine);
     let page = Page::open(&browser, &format!("{}?lang=en&stops=0", site.address()));
+    page.skip_tutorial();
     assert!(page.is_playing(), "the page opens straight into a live run");
     browser.select("Speed", "1/10×");
 

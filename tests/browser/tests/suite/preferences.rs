@@ -38,10 +38,10 @@ pub(crate) fn theme_is_switched_and_remembered(engine: Engine) {
     let page = Page::open(&browser, &address);
     let background = || browser.execute("return getComputedStyle(document.body).backgroundColor", &[]);
     assert_eq!(page.attribute("data-theme").as_deref(), Some("auto"));
-    browser.click("button", "Theme: system. Switch to light.");
+    page.command("Theme: system. Switch to light.");
     browser.wait_until("the light theme", || (page.attribute("data-theme")? == "light").then_some(()));
     let light = background();
-    browser.click("button", "Theme: light. Switch to dark.");
+    page.command("Theme: light. Switch to dark.");
     browser.wait_until("the dark theme", || (page.attribute("data-theme")? == "dark").then_some(()));
     browser.wait_until("other colours", || (background() != light).then_some(()));
     browser.reload();
@@ -85,7 +85,7 @@ pub(crate) fn every_word_is_translated(engine: Engine) {
         browser.click_within("button", "*", events);
         assert_translated(&page, lang, "an event");
         for dialog in DIALOGS {
-            browser.click("button", dialog[language]);
+            page.command(dialog[language]);
             assert_translated(&page, lang, dialog[language]);
             if dialog[0] == "Faults" {
                 for section in SECTIONS {

@@ -120,7 +120,7 @@ pub(crate) fn ClusterView(props: &ClusterViewProps) -> Html {
     let partition = use_partition_overlay(&layout, &scene, gesture, &lasso.borrow());
     let (label, label_rect) = use_partition_label(store, &scene, &layout, &figure.drawing.covered, &partition).unzip();
 
-    use_painting(store, &renderer, &canvas, (&figure, &layout), gesture, &partition, label_rect);
+    use_painting(store, &renderer, &canvas, (&figure, &layout), gesture, (&partition, label_rect));
     use_effect_with(root.clone(), {
         let gesture = gesture_state.clone();
         move |root| {
@@ -322,9 +322,9 @@ fn use_painting(
     canvas: &NodeRef,
     placed: (&Rc<Figure>, &Rc<Layout>),
     gesture: Gesture,
-    partition: &PartitionOverlay,
-    partition_label: Option<Rect>,
+    overlay: (&PartitionOverlay, Option<Rect>),
 ) {
+    let (partition, partition_label) = overlay;
     let handles = || (store.clone(), renderer.clone(), canvas.clone());
     use_effect_with((), {
         let (store, renderer, canvas) = handles();

@@ -104,7 +104,7 @@ impl Render for Chord {
     }
 
     fn is_periodic(message: &Message) -> bool {
-        matches!(message, Message::GetNeighbours { .. } | Message::Notify | Message::Keys { .. })
+        matches!(message, Message::GetNeighbours | Message::Notify | Message::Keys { .. })
     }
 
     fn message_label(_: &World<Self>, message: &Message) -> Option<Text> {

@@ -27,7 +27,7 @@ mod cluster {
 const NODES: u16 = 5;
 /// The flight time of a message, in virtual microseconds.
 const LATENCY: Time = 100_000;
-const FRAMES: Time = 40;
+const FRAMES: Time = 100;
 
 fn card(number: u16) -> Card {
     let timer = TimerArc { name: Text::plain("election"), armed_at: 0, fires_at: 2 * LATENCY };

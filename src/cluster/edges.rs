@@ -28,20 +28,20 @@ pub(crate) fn edges(
     partition: &PartitionOverlay,
     gesture: Gesture,
 ) -> Html {
-    let layer = |drawing: Drawing, class: Option<&'static str>| {
-        html! { <g {class} transform={format!("scale({:.4})", drawing.scale)}>{ items(store, &drawing) }</g> }
+    let layer = |drawing: &Drawing, class: Option<&'static str>| {
+        html! { <g {class} transform={format!("scale({:.4})", drawing.scale)}>{ items(store, drawing) }</g> }
     };
     let view_box = format!("0 0 {:.1} {:.1}", layout.width, layout.height);
     html! {
         <>
             <svg class="edges" viewBox={view_box.clone()} aria-hidden="true" focusable="false">
-                { layer(partition.placed.1.clone(), Some("partition-sides")) }
-                { layer(Drawing::of_topology(scene, layout, store.read_view(View::selected_process)), None) }
+                { layer(&partition.placed.1, Some("partition-sides")) }
+                { layer(&Drawing::of_topology(scene, layout, store.read_view(View::selected_process)), None) }
             </svg>
             <DiagramLayer figure={figure.clone()} />
             <svg class="edges" viewBox={view_box} aria-hidden="true" focusable="false">
-                { layer(Drawing::of_link_faults(scene, layout), None) }
-                { layer(Drawing::of_partition(&partition.placed.0.lines_between(&figure.drawing.covered, layout), layout), partition.preview.then_some("wall-preview")) }
+                { layer(&Drawing::of_link_faults(scene, layout), None) }
+                { layer(&Drawing::of_partition(&partition.placed.0.lines_between(&figure.drawing.covered, layout), layout), partition.preview.then_some("wall-preview")) }
                 if let Some(points) = &partition.drawn {
                     <polyline class="drawn-line" points={points.clone()} />
                 }

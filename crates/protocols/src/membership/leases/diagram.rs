@@ -224,13 +224,7 @@ impl<'a> Timeline<'a> {
             axis.span(lane, start..expiry.unwrap_or(end), Chip::new(Text::key("leases.diagram.paused")));
             if let Some(expiry) = expiry {
                 let is_long = is_wide && 3 * (end - expiry) > self.window.end - self.window.start;
-                let key = if is_long {
-                    "leases.diagram.paused_expired"
-                } else if is_wide {
-                    "leases.diagram.still_paused"
-                } else {
-                    "leases.diagram.paused"
-                };
+                let key = if is_long { "leases.diagram.paused_expired" } else { "leases.diagram.paused" };
                 axis.span(lane, expiry..end, Chip::new(Text::key(key)).tone(Tone::Bad).tinted());
             }
         }

@@ -61,7 +61,6 @@ leases.beyond: { en: "This is not guaranteed without fencing tokens: a holder's 
 leases.diagram.lease: { en: "%{node}, token %{token}", zh: "%{node}，令牌 %{token}" }
 leases.diagram.remaining: { en: "Remaining lease time", zh: "租约剩余时间" }
 leases.diagram.paused: { en: "paused", zh: "暂停" }
-leases.diagram.still_paused: { en: "still paused", zh: "仍在暂停" }
 leases.diagram.paused_expired: { en: "paused, expired", zh: "暂停，已过期" }
 leases.diagram.crashed: { en: "crashed", zh: "崩溃" }
 leases.diagram.write: { en: "write %{text}", zh: "写入 %{text}" }

@@ -7,7 +7,7 @@ use crate::ui::elements::{empty, row};
 use crate::ui::hooks::{Watch, use_store};
 use crate::ui::menu::{item_content, menu_group, menu_item};
 use consistory_session::comparison::comparisons;
-use consistory_session::{GalleryItem, Topics, family_of, gallery, summary_of};
+use consistory_session::{GalleryItem, Topics, family_of, gallery, scenarios_of, summary_of};
 use std::slice::from_ref;
 use yew::prelude::*;
 
@@ -41,7 +41,7 @@ pub(crate) fn ProtocolMenu() -> Html {
     let mut items = Vec::new();
     let content = item_content(store.word("header.guide").into(), Some(store.word("header.guide-says")));
     items.push(menu_item(store, id, "guide", false, store.action(ViewChange::Open(Dialog::Guide)), content, &[]));
-    for item in protocols {
+    for item in protocols.iter().filter_map(|item| scenarios_of(item.protocol).next()) {
         items.extend(family_of(item.protocol).map(|family| menu_group(store, family)));
         items.push(render_item(item));
     }
@@ -74,7 +74,7 @@ pub(crate) fn ScenarioMenu() -> Html {
             from_ref(&item.protocol),
         )
     };
-    let scenarios = gallery().iter().filter(|item| !is_comparison && item.protocol == protocol);
+    let scenarios = scenarios_of(protocol).filter(|_| !is_comparison);
     let mut items: Vec<Html> = scenarios.map(render_item).collect();
     items.push(menu_group(store, "header.side-by-side"));
     items.extend(comparisons().map(|item| {

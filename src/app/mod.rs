@@ -182,7 +182,7 @@ fn full_layout(store: &Store, layout: Layout, is_filled: bool) -> Html {
         Layout::Wide => "app app-wide",
         Layout::Medium => "app app-medium",
         Layout::Phone if store.read_view(View::is_sheet_open) => "app app-phone app-covered",
-        Layout::Phone => "app app-phone",
+        Layout::Phone => "app app-phone app-folded",
     };
     html! {
         <div {class}>

@@ -10,7 +10,7 @@ use crate::ui::hooks::{Watch, use_store};
 use consistory_catalog::{Term, families, systems_of, thumbnail_of};
 use consistory_scene::{Arg, Text};
 use consistory_session::comparison::{ComparisonItem, comparisons};
-use consistory_session::{find, summary_of};
+use consistory_session::{find, introduction_address, summary_of};
 use yew::prelude::*;
 
 /// The comparison that is listed among the guides, since courses treat it as a topic of its own.
@@ -89,7 +89,12 @@ fn protocol(store: &Store, id: &str) -> Html {
     let systems = systems_of(id, store.language()).collect::<Vec<_>>().join(&store.word("catalog.separator"));
     let systems =
         (!systems.is_empty()).then(|| store.text(&Text::key("catalog.used-in").with("systems", Arg::Plain(systems))));
-    entry(link(format!("#/p/{id}"), store.text(&first.protocol_title)), store.text(&summary), thumbnail_of(id), systems)
+    entry(
+        link(introduction_address(id), store.text(&first.protocol_title)),
+        store.text(&summary),
+        thumbnail_of(id),
+        systems,
+    )
 }
 
 fn comparison(store: &Store, item: &ComparisonItem) -> Html {

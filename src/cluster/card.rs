@@ -6,10 +6,8 @@ use crate::store::Store;
 use crate::ui::elements::style_of;
 use crate::ui::elements::tone_class;
 use consistory_kernel::ProcessId;
-use consistory_scene::figure::{BadgePlace, CardHeading, CellMetrics, Variant};
-use consistory_scene::{
-    Arg, Card, Cell, Emphasis, Gauge, Health, QuorumProgress, Rect, Status, Strip, StripKind, Text,
-};
+use consistory_scene::figure::{BadgePlace, CardContent, FaultLabel, StripContent, Variant};
+use consistory_scene::{Arg, Card, Cell, Emphasis, Gauge, QuorumProgress, Rect, Status, Strip, Text};
 use consistory_session::{Disk, EditCommand};
 use web_sys::Element;
 use yew::prelude::*;
@@ -76,14 +74,14 @@ pub(crate) fn static_card(
 
 /// Returns the classes and content of a card that is `width` wide, in unscaled CSS pixels.
 fn content(store: &Store, card: &Card, variant: Variant, width: f64) -> (Classes, Html) {
-    let (mut role, mut badge) = (role(store, card), store.text(&card.badge));
+    let shown = CardContent::new(card, variant, width, &|text| store.text(text));
+    let heading = &shown.heading;
+    let (role, badge) = (heading.role.join("\n"), heading.badge.clone());
     let (mut class, mut has_room) = (classes!("card", variant.class()), variant.is_roomy());
     if matches!(variant, Variant::Compact | Variant::Mini | Variant::Heading) {
-        let heading = CardHeading::fit(card, &role, &badge, variant, width);
         class.extend(["card-small", badge_class(heading.badge_place)]);
         class.push(heading.is_role_raised.then_some("card-role-raised"));
         has_room = variant == Variant::Compact || heading.lines() <= 2;
-        (role, badge) = (heading.role.join("\n"), heading.badge);
     } else if variant == Variant::Full {
         // Strong roles are bold, and so wider.
         let length = [&card.name, &role, &badge].into_iter().map(|text| text_width(text)).sum::<u32>();
@@ -100,13 +98,13 @@ fn content(store: &Store, card: &Card, variant: Variant, width: f64) -> (Classes
                     <span class="badge">{ badge }</span>
                 }
             </div>
-            if let Some(cells) = card.strip.as_ref().filter(|_| !matches!(variant, Variant::Heading | Variant::Name)) {
-                { if has_room { strip(store, cells, variant) } else { ribbon(cells) } }
+            if let Some((fitted, all)) = shown.strip.as_ref().zip(card.strip.as_ref()) {
+                { if has_room { strip(store, fitted) } else { ribbon(all) } }
             }
             if variant.is_roomy() {
-                { footer(store, card) }
-            } else if card.health != Health::default() {
-                <div class="card-ill">{ health(store, card.health) }</div>
+                { footer(store, &shown) }
+            } else if !shown.faults.is_empty() {
+                <div class="card-ill">{ faults(store, &shown.faults) }</div>
             }
             if card.status == Status::Crashed {
                 <svg class="card-cross" viewBox="0 0 100 100" preserveAspectRatio="none" aria-hidden="true">
@@ -137,7 +135,9 @@ fn actions_class(rect: Rect, view_width: f64) -> Classes {
     } else {
         ""
     };
-    classes!("card-actions", (rect.top() < 60.0).then_some("card-actions-below"), side)
+    // A wide card heads a frame, whose content they would cover.
+    let top_min = if rect.width > 2.0 * ACTIONS_HALF_WIDTH { 32.0 } else { 60.0 };
+    classes!("card-actions", (rect.top() < top_min).then_some("card-actions-below"), side)
 }
 
 /// Returns a click handler that applies an edit. It focuses the card first, because the edit may replace the button.
@@ -190,23 +190,14 @@ fn summary(store: &Store, card: &Card) -> String {
     let key = if badge.is_empty() { "stage.card-down" } else { "stage.card" };
     let summary = Text::key(key)
         .with("node", Arg::Plain(card.name.clone()))
-        .with("role", Arg::Plain(role(store, card)))
+        .with("role", Arg::Plain(store.text(&card.shown_role())))
         .with("badge", Arg::Plain(badge));
     let mut summary = store.text(&summary);
-    for (_, _, sign) in signs(store, card.health) {
+    for fault in card.health.labels() {
         summary.push_str(", ");
-        summary.push_str(&sign);
+        summary.push_str(&store.text(&fault.text));
     }
     summary
-}
-
-/// Returns the node's role, or its status if it is crashed or paused.
-fn role(store: &Store, card: &Card) -> String {
-    match card.status {
-        Status::Up | Status::Absent => store.text(&card.role),
-        Status::Crashed => store.word("stage.crashed"),
-        Status::Paused => store.word("stage.paused"),
-    }
 }
 
 fn badge_class(place: BadgePlace) -> &'static str {
@@ -240,11 +231,8 @@ fn status_class(status: Status) -> &'static str {
     }
 }
 
-fn strip(store: &Store, strip: &Strip, variant: Variant) -> Html {
-    let is_empty = strip.holds == StripKind::Log && strip.cells.is_empty() && strip.hidden == 0;
-    let before = usize::try_from(strip.hidden).unwrap_or(0);
-    let skipped = strip.cells.len() - visible_cell_count(strip, before, variant);
-    let hidden = before + skipped;
+fn strip(store: &Store, strip: &StripContent<'_>) -> Html {
+    let hidden = strip.hidden;
     html! {
         <div class="card-strip">
             if hidden > 0 {
@@ -252,11 +240,11 @@ fn strip(store: &Store, strip: &Strip, variant: Variant) -> Html {
                     { format!("+{hidden}") }
                 </span>
             }
-            for entry in strip.cells.iter().skip(skipped) {
+            for (entry, _) in &strip.cells {
                 { cell(store, entry) }
             }
-            if is_empty {
-                <span class="strip-empty">{ store.word("stage.empty-log") }</span>
+            if let Some(text) = &strip.placeholder {
+                <span class="strip-empty">{ store.text(text) }</span>
             }
         </div>
     }
@@ -271,25 +259,6 @@ fn ribbon(strip: &Strip) -> Html {
             }
         </div>
     }
-}
-
-/// Returns how many trailing cells fit next to the count of hidden ones.
-fn visible_cell_count(strip: &Strip, before: usize, variant: Variant) -> usize {
-    let CellMetrics { row: width_left, cell_min, character, padding, gap, .. } = variant.cells();
-    let width = |label: &str| cell_min.max(padding + character * text_width(label)) + gap;
-    let total: u32 = strip.cells.iter().map(|cell| width(&cell.label)).sum();
-    let all = before + strip.cells.len();
-    let mut width_left = width_left + gap;
-    if before == 0 && total <= width_left {
-        return all;
-    }
-    width_left = width_left.saturating_sub(character * text_width(&format!("+{all}")) + gap);
-    let fits = |cell: &&Cell| {
-        let left = width_left.checked_sub(width(&cell.label));
-        width_left = left.unwrap_or(0);
-        left.is_some()
-    };
-    strip.cells.iter().rev().take_while(fits).count()
 }
 
 fn count(number: usize) -> Arg {
@@ -308,19 +277,19 @@ pub(crate) fn cell(store: &Store, cell: &Cell) -> Html {
     html! { <span key={cell.index} {class} {title}>{ cell.label.clone() }</span> }
 }
 
-fn footer(store: &Store, card: &Card) -> Html {
+fn footer(store: &Store, card: &CardContent<'_>) -> Html {
     html! {
         <div class="card-foot">
             <span class="card-fields">
-                for field in &card.fields {
+                for [name, value] in &card.fields {
                     <span class="card-field">
-                        <span class="field-name">{ store.text(&field.name) }</span>
+                        <span class="field-name">{ name.clone() }</span>
                         <span class="field-equals">{ "=" }</span>
-                        <span class="field-value">{ store.text(&field.value) }</span>
+                        <span class="field-value">{ value.clone() }</span>
                     </span>
                 }
             </span>
-            { health(store, card.health) }
+            { faults(store, &card.faults) }
             if let Some(dots) = card.dots {
                 { quorum(store, dots) }
             }
@@ -328,39 +297,12 @@ fn footer(store: &Store, card: &Card) -> Html {
     }
 }
 
-/// Returns the node's clock, processor and disk faults, each as an element key, the key of its explanation and a label.
-pub(crate) fn signs(store: &Store, health: Health) -> Vec<(&'static str, &'static str, String)> {
-    let Health { skew_ppm, jumped, slow, slow_disk } = health;
-    let set = if jumped < 0 { "stage.set-back" } else { "stage.set-forward" };
-    let time = |key, time| store.text(&Text::key(key).with("time", Arg::Time(time)));
-    let mut signs = Vec::new();
-    if skew_ppm != 0 {
-        signs.push(("skew", "stage.skewed", skew(skew_ppm)));
+fn faults(store: &Store, faults: &[FaultLabel]) -> Html {
+    html! {
+        for fault in faults {
+            <span key={fault.explanation} class="card-skew" title={store.word(fault.explanation)}>{ store.text(&fault.text) }</span>
+        }
     }
-    if jumped != 0 {
-        signs.push(("jump", "stage.jumped", time(set, jumped.unsigned_abs())));
-    }
-    if slow > 0 {
-        signs.push(("slow", "stage.slow", time("stage.slow-by", slow)));
-    }
-    if slow_disk > 0 {
-        signs.push(("disk", "stage.slow-disk", time("stage.slow-disk-by", slow_disk)));
-    }
-    signs
-}
-
-fn health(store: &Store, health: Health) -> Html {
-    let sign = |(key, title, label): (&'static str, &'static str, String)| {
-        html! { <span {key} class="card-skew" title={store.word(title)}>{ label }</span> }
-    };
-    signs(store, health).into_iter().map(sign).collect()
-}
-
-fn skew(ppm: i32) -> String {
-    // Only links and scenarios can set a fractional percentage.
-    let (sign, ppm) = (if ppm < 0 { '-' } else { '+' }, ppm.unsigned_abs());
-    let (percent, rest) = (ppm / 10_000, ppm % 10_000);
-    if rest == 0 { format!("{sign}{percent}%") } else { format!("{sign}{percent}.{rest:04}%") }
 }
 
 /// Renders a bar with a tick at its limit. Without a `tone` class, it inherits its colour.
@@ -370,15 +312,10 @@ pub(crate) fn gauge(store: &Store, gauge: &Gauge, tone: Option<&'static str>) ->
     html! { <span class={classes!("gauge", tone)} ~style={style} role="img" aria-label={title.clone()} {title}></span> }
 }
 
-/// The maximum number of dots. Larger totals are shown as a gauge.
-const DOTS_MAX: u16 = 9;
-
 /// Renders progress towards a quorum as dots, with a mark after the quorum size.
 pub(crate) fn quorum(store: &Store, dots: QuorumProgress) -> Html {
-    let title = Text::key("stage.dots")
-        .with("have", Arg::Number(i64::from(dots.have)))
-        .with("quorum", Arg::Number(i64::from(dots.quorum)));
-    if dots.total > DOTS_MAX {
+    let title = dots.title();
+    if dots.total > QuorumProgress::DOTS_MAX {
         let [have, mark, of] = [dots.have, dots.quorum, dots.total].map(u32::from);
         return gauge(store, &Gauge { says: title, have, mark, of }, None);
     }

@@ -30,8 +30,8 @@ pub(crate) fn client_chip(store: &Store, client: &Client, rect: Rect, layout: &L
     let narrow = width < NARROW_WIDTH;
     let max_width = (width - if narrow { PADDING.0 } else { PADDING.1 }) / CHARACTER_WIDTH;
     let fits_one_line = |operation: &ClientOperation| {
-        let room = (max_width - HEAD_CHARACTERS) * CHARACTER_WIDTH;
-        width >= Client::ONE_LINE_WIDTH_MIN && Font::REGULAR.width(&store.text(&operation.label)) <= room
+        let room = max_width - HEAD_CHARACTERS;
+        Font::REGULAR.width(&truncate_list(&store.text(&operation.label), room)) <= room * CHARACTER_WIDTH
     };
     let id = client.id;
     let select = store.action(ViewChange::Select((!selected).then_some(Selection::Process(id))));
@@ -59,7 +59,7 @@ pub(crate) fn client_chip(store: &Store, client: &Client, rect: Rect, layout: &L
                             if fits_one_line(last) {
                                 { line(store, last, now, variant, max_width - HEAD_CHARACTERS) }
                             } else {
-                                { mark(last.state) }{ " " }{ last.server.map(|server| store.process_name(server)) }
+                                { mark(last.state) }{ " " }{ Some(state_text(store, last)).filter(|state| Font::REGULAR.width(state) <= (max_width - HEAD_CHARACTERS) * CHARACTER_WIDTH).unwrap_or_default() }
                             }
                         </span>
                     }

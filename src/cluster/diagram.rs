@@ -40,12 +40,12 @@ pub(crate) fn DiagramLayer(props: &DiagramLayerProps) -> Html {
 }
 
 /// Renders the note of a diagram that scrolls, so that it stays in view. At the end of the diagram it hides the original.
-pub(super) fn pinned_note(Figure { layout, drawing, .. }: &Figure) -> Option<Html> {
+pub(super) fn pinned_note(Figure { layout, drawing, .. }: &Figure, zoom: f64) -> Option<Html> {
     let sentence = drawing.items.iter().find(|item| item.key == "note")?;
     let height = layout.height - layout.note_top;
     let [top, width, extent] = [layout.note_top, layout.width, height].map(|length| length / drawing.scale);
     Some(html! {
-        <svg class="stage-note" viewBox={format!("0 {top:.1} {width:.1} {extent:.1}")} height={format!("{height:.0}")} aria-hidden="true" focusable="false">
+        <svg class="stage-note" viewBox={format!("0 {top:.1} {width:.1} {extent:.1}")} height={format!("{:.0}", height * zoom)} aria-hidden="true" focusable="false">
             { sentence.texts.iter().map(text).collect::<Html>() }
         </svg>
     })

@@ -35,17 +35,9 @@ impl Lasso {
             return None;
         }
         let ids = |is_inside: bool| -> Vec<_> {
-            layout.boxes().filter(|(_, rect)| self.encloses(rect.centre) == is_inside).map(|(id, _)| *id).collect()
+            layout.boxes().filter(|(_, rect)| rect.centre.is_inside(&self.0) == is_inside).map(|(id, _)| *id).collect()
         };
         let groups = vec![ids(true), ids(false)];
         Some(if groups.iter().any(Vec::is_empty) { Outcome::Nothing } else { Outcome::Partition(groups) })
-    }
-
-    /// Returns whether the closed path winds around a point, so that circling twice is the same as once.
-    fn encloses(&self, point: Point) -> bool {
-        let edges = self.0.iter().zip(self.0.iter().cycle().skip(1));
-        let level = edges.filter(|(a, b)| (a.y > point.y) != (b.y > point.y));
-        let right = level.filter(|(a, b)| a.toward(**b, (point.y - a.y) / (b.y - a.y)).x > point.x);
-        right.map(|(a, b)| if a.y < b.y { 1 } else { -1 }).sum::<i32>() != 0
     }
 }

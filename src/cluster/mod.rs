@@ -28,7 +28,7 @@ mod roving;
 mod tests;
 mod toolbar;
 
-pub(crate) use card::{cell, gauge, quorum, signs, static_card, status_classes};
+pub(crate) use card::{cell, gauge, quorum, static_card, status_classes};
 pub(crate) use client::{mark, state_class};
 pub(crate) use diagram::shape;
 pub(crate) use editors::EditorBoxes;
@@ -112,7 +112,8 @@ pub(crate) fn ClusterView(props: &ClusterViewProps) -> Html {
     let viewport = use_node_ref();
     let size = use_viewport(store, &viewport);
     let kept_size = use_size_while_typing(size);
-    let (figure, layout) = use_figure(store, &scene, kept_size, props.arrange);
+    let (figure, layout, zoom) = use_figure(store, &scene, kept_size, props.arrange);
+    renderer.magnify(zoom);
     // A gesture on a lane draws no partition, unless the partition button is on.
     let on_lane =
         LaneGesture::of(&figure.drawing.controls, gesture).filter(|lane| lane.arrow.is_some() && !*is_drawing);
@@ -151,7 +152,7 @@ pub(crate) fn ClusterView(props: &ClusterViewProps) -> Html {
     };
     // Nothing is placed until the view has been measured: moving it afterwards would be a layout shift.
     let is_measured = layout.width > 0.0;
-    let scrolls = layout.height > f64::from(size.1) + 1.0;
+    let scrolls = layout.height * zoom > f64::from(size.1) + 1.0;
     let selected_message = match selection {
         Some(Selection::Message(id)) if is_measured && scene.flight(id).is_some() => Some(id),
         _ => None,
@@ -164,7 +165,7 @@ pub(crate) fn ClusterView(props: &ClusterViewProps) -> Html {
                     <div
                         ref={&root}
                         class={classes!("stage", gesture.is_drag().then_some("stage-dragging"), is_drawing.then_some("stage-divides"))}
-                        ~style={format!("width:{:.0}px;height:{:.0}px", layout.width, layout.height)}
+                        ~style={stage_style(&layout, zoom)}
                         role="region"
                         aria-label={store.word("stage.title")}
                         onpointerdown={down}
@@ -190,11 +191,16 @@ pub(crate) fn ClusterView(props: &ClusterViewProps) -> Html {
                     </div>
                 </div>
                 // Above a phone's keyboard there is room only for the editor.
-                { (scrolls && kept_size == size).then(|| diagram::pinned_note(&figure)).flatten().unwrap_or_default() }
+                { (scrolls && kept_size == size).then(|| diagram::pinned_note(&figure, zoom)).flatten().unwrap_or_default() }
             </div>
             { rules_off(store) }
         </div>
     }
+}
+
+fn stage_style(layout: &Layout, zoom: f64) -> String {
+    let size = format!("width:{:.0}px;height:{:.0}px", layout.width, layout.height);
+    if zoom > 1.0 { format!("{size};transform:scale({zoom:.4});transform-origin:0 0") } else { size }
 }
 
 /// Returns the protocol's diagram, unless the view leaves it out.
@@ -223,18 +229,20 @@ fn use_viewport(store: &Store, viewport: &NodeRef) -> (i32, i32) {
 }
 
 /// Returns the figure, which is recomputed only when its inputs change, and its layout, which stays the same `Rc` for as
-/// long as the processes stay in place, and so keeps its routes.
+/// long as the processes stay in place, and so keeps its routes. The third value is its magnification.
 #[hook]
-fn use_figure(store: &Store, scene: &Scene, size: (i32, i32), arrange: Arrange) -> (Rc<Figure>, Rc<Layout>) {
+fn use_figure(store: &Store, scene: &Scene, size: (i32, i32), arrange: Arrange) -> (Rc<Figure>, Rc<Layout>, f64) {
     let scale = use_font_scale(size);
+    let (width, height) = (f64::from(size.0), f64::from(size.1));
+    let zoom = Viewport::new(width, height).scaled(scale).magnification();
     let diagram = shown_diagram(store).filter(|_| size.0 > 0);
     let step = store.read(|session| session.current_step());
     let cards: Vec<_> = scene.cards.iter().map(|card| (card.id, card.status)).collect();
     let clients: Vec<ProcessId> = scene.clients.iter().map(|client| client.id).collect();
     let inputs = (diagram.clone().map(Shared), step.clone(), cards, clients, scene.positions(), size, store.language());
-    let may_scroll = may_scroll(store, f64::from(size.1) / scale);
+    let may_scroll = may_scroll(store, height / scale);
     let figure = use_memo((inputs, store.run_id(), may_scroll), |_| {
-        let viewport = Viewport::new(f64::from(size.0), f64::from(size.1)).scaled(scale).scrolling(may_scroll);
+        let viewport = Viewport::new(width / zoom, height / zoom).scaled(scale).scrolling(may_scroll);
         let caption = step.map(|step| store.text(&step)).unwrap_or_default();
         arrange(scene, diagram.as_deref(), viewport, &caption, &|text| store.text(text))
     });
@@ -243,7 +251,7 @@ fn use_figure(store: &Store, scene: &Scene, size: (i32, i32), arrange: Arrange) 
         latest.replace(Rc::new(figure.layout.clone()));
     }
     let layout = latest.borrow().clone();
-    (figure, layout)
+    (figure, layout, zoom)
 }
 
 /// Returns whether a diagram that is too tall scrolls, instead of giving way to the cards alone.

@@ -93,6 +93,8 @@ pub(crate) struct Painter {
     dash: JsValue,
     no_dash: JsValue,
     font: String,
+    /// The width of the canvas, in CSS pixels.
+    width: f64,
     glyph: f64,
     /// The font size relative to the default, with which strokes grow.
     scale: f64,
@@ -118,6 +120,7 @@ impl Painter {
             dash: js_sys::Array::of2(&JsValue::from(3), &JsValue::from(3)).into(),
             no_dash: js_sys::Array::new().into(),
             font: String::new(),
+            width: 0.0,
             glyph: 0.0,
             scale: 1.0,
         })
@@ -151,6 +154,7 @@ impl Painter {
         highlights: Highlights<'_>,
         pixel_ratio: f64,
     ) {
+        self.widen(scene, layout, highlights);
         self.fit(layout, pixel_ratio);
         self.place_flights(scene, layout, time, highlights);
         let detailed = self.messages.len() <= DETAILS_MAX;
@@ -169,8 +173,22 @@ impl Painter {
         self.paint_timers(scene, layout, time, highlights);
     }
 
+    /// Makes the canvas as wide as what is painted on it. Without a GPU, each frame copies all of its pixels.
+    fn widen(&mut self, scene: &Scene, layout: &Layout, highlights: Highlights<'_>) {
+        let is_unbounded = highlights.dragged.is_some() || self.layer.tracks.len() < scene.flights.len();
+        let right = layout.boxes().map(|(_, rect)| rect.right()).fold(self.layer.right(), f64::max);
+        let needed = if is_unbounded { layout.width } else { (right + 3.0 * layout.glyph()).ceil() };
+        // Resizing is slow too, so the canvas shrinks only with the view.
+        let width = self.width.max(needed).min(layout.width);
+        if width.to_bits() != self.width.to_bits() {
+            self.width = width;
+            // The value is always valid.
+            let _ = self.canvas.style().set_property("width", &format!("{width:.2}px"));
+        }
+    }
+
     fn fit(&mut self, layout: &Layout, pixel_ratio: f64) {
-        let is_resized = resize(&self.canvas, &self.context, (layout.width, layout.height), pixel_ratio);
+        let is_resized = resize(&self.canvas, &self.context, (self.width, layout.height), pixel_ratio);
         self.context.clear_rect(0.0, 0.0, layout.width, layout.height);
         // Resizing a canvas resets its font.
         if is_resized || self.glyph.to_bits() != layout.glyph().to_bits() {

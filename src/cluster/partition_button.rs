@@ -47,7 +47,8 @@ pub(crate) fn PartitionButton(PartitionButtonProps { layout, is_drawing }: &Part
 
     let is_free = |(width, _): &&(f64, &str)| {
         let room = Rect { centre: Point { x: width / 2.0, y: HEIGHT / 2.0 }, width: *width, height: HEIGHT };
-        layout.boxes().all(|(_, rect)| rect.gap(room.scaled(layout.scale)) >= 0.0)
+        !layout.overlaps_content(room.scaled(layout.scale))
+            && layout.boxes().all(|(_, rect)| rect.gap(room.scaled(layout.scale)) >= 0.0)
     };
     let word = if is_on { Some("stage.divide-now") } else { WIDTHS.iter().find(is_free).map(|(_, word)| *word) };
     let Some(word) = word.filter(|_| layout.boxes().count() > 1) else { return Html::default() };

@@ -30,6 +30,7 @@ struct Inner {
     dragged: Option<(ProcessId, Point)>,
     partition_lines: Vec<PartitionLine>,
     partition_label: Option<Rect>,
+    magnification: f64,
 }
 
 impl PartialEq for Renderer {
@@ -69,6 +70,11 @@ impl Renderer {
         (inner.partition_lines, inner.partition_label) = partition;
         inner.laid_out = None;
         inner.painted_at = None;
+    }
+
+    /// Sets the factor by which the view is enlarged, so that the canvas stays sharp.
+    pub(crate) fn magnify(&self, factor: f64) {
+        self.0.borrow_mut().magnification = factor;
     }
 
     /// Paints a frame.
@@ -114,7 +120,7 @@ impl Renderer {
             reduced_motion: store.settings().reduced_motion,
             cone: cone.as_deref(),
         };
-        painter.paint(&scene, layout, time, highlights, pixel_ratio);
+        painter.paint(&scene, layout, time, highlights, pixel_ratio * inner.magnification);
     }
 
     /// Returns the message nearest to a point, if it is within `reach`.

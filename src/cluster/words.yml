@@ -22,19 +22,7 @@ stage.restart: { en: "Restart", zh: "重启" }
 stage.pause: { en: "Pause", zh: "暂停" }
 stage.resume: { en: "Resume", zh: "恢复" }
 stage.time-out: { en: "Time out", zh: "触发超时" }
-stage.crashed: { en: "Crashed", zh: "已崩溃" }
-stage.paused: { en: "Paused", zh: "已暂停" }
 stage.hidden-cells: { en: "%{count} older entries", zh: "另有 %{count} 条较早的日志条目" }
-stage.empty-log: { en: "log empty", zh: "日志为空" }
-stage.dots: { en: "%{have} of %{quorum} needed", zh: "已得 %{have}，需要 %{quorum}" }
-stage.skewed: { en: "Clock drift: this clock runs faster or slower than real time", zh: "时钟漂移：此时钟比真实时间走得快或慢" }
-stage.jumped: { en: "Clock jump: this clock was set forward or back", zh: "时钟跳变：此时钟被拨快或拨慢" }
-stage.set-back: { en: "clock −%{time}", zh: "时钟 −%{time}" }
-stage.set-forward: { en: "clock +%{time}", zh: "时钟 +%{time}" }
-stage.slow-by: { en: "slow %{time}", zh: "缓慢 %{time}" }
-stage.slow-disk-by: { en: "disk %{time}", zh: "磁盘 %{time}" }
-stage.slow-disk: { en: "Latency of each forced write", zh: "每次强制写入的延迟" }
-stage.slow: { en: "Processing time for each event", zh: "每个事件的处理时间" }
 stage.client-joins: { en: "Add client %{client}", zh: "添加客户端 %{client}" }
 stage.request: { en: "Send a request as %{client}", zh: "让 %{client} 发送请求" }
 stage.no-operation: { en: "no request yet", zh: "尚无请求" }

@@ -7,6 +7,7 @@
 mod cap;
 mod command_form;
 mod metrics;
+mod picker;
 mod results;
 mod sides;
 
@@ -20,7 +21,7 @@ use crate::ui::hooks::{Watch, use_font_scale, use_size, use_store};
 use command_form::CommandForm;
 use consistory_kernel::Time;
 use consistory_scene::Text;
-use consistory_session::comparison::{ComparisonRun, SharedSession};
+use consistory_session::comparison::{ComparisonRun, Measurement, ResultRow, SharedSession};
 use consistory_session::{Command, Topics};
 use metrics::{is_checking, metrics_table, use_measurements};
 use sides::Side;
@@ -33,6 +34,10 @@ const COLUMN_WIDTH_MIN: f64 = 184.0;
 const COLUMNS_HEIGHT_MIN: f64 = 380.0;
 /// A column below this width is too narrow for a card's buttons in one line. In unscaled CSS pixels.
 const NARROW_WIDTH: f64 = 256.0;
+/// A view below this width shows one system at a time. In unscaled CSS pixels.
+const SINGLE_WIDTH: f64 = 550.0;
+/// The most systems whose results have a column each in such a view.
+const SINGLE_COLUMNS_MAX: usize = 4;
 /// The most systems whose rows in the table of results have room for their trade-offs.
 const TABLE_TRADE_OFFS_MAX: usize = 3;
 
@@ -64,6 +69,7 @@ pub(crate) fn ComparisonView() -> Html {
     let size = use_size(&root);
     let scale = use_font_scale(size);
     let is_expanded = use_state(|| false);
+    let picked = use_state_eq(|| (store.run_id(), 0));
     let (measurements, checked) = use_measurements(store);
     let entries = entry_infos(store);
     let sides = use_memo(store.run_id(), |_| {
@@ -114,7 +120,13 @@ pub(crate) fn ComparisonView() -> Html {
         }
     };
     let head = if is_embedded { embedded_head(store, (!has_columns).then_some(&is_expanded)) } else { head(store) };
-    let overview = if has_columns {
+    let shown = if picked.0 == store.run_id() { picked.1 } else { 0 };
+    let is_single = f64::from(size.0) < SINGLE_WIDTH * scale && is_high;
+    let overview = if let Some(side) = sides.get(shown).filter(|_| is_single) {
+        let on_pick = store.callback(move |store, index| picked.set((store.run_id(), index)));
+        let run = side.view(store, shown, entries[shown].left_out, trade_offs.get(shown));
+        single(store, [run, picker::picker(store, &measurements, shown, &on_pick)], &measurements, &results, is_busy)
+    } else if has_columns {
         html! { <div class="versus-columns">{ head }{ stages() }{ results::in_columns(store, &measurements, &results, is_busy) }</div> }
     } else {
         let stages = if is_embedded && !*is_expanded { Html::default() } else { stages() };
@@ -123,7 +135,7 @@ pub(crate) fn ComparisonView() -> Html {
     html! {
         // The scrollbar is inside the measured element, so that its appearance does not change the arrangement.
         <div ref={&root} class="versus-viewport">
-            <div class="versus" {onkeydown}>
+            <div class={classes!("versus", is_single.then_some("versus-one"))} {onkeydown}>
                 if size.0 > 0 && !sides.is_empty() {
                     { overview }
                     if !is_embedded {
@@ -138,6 +150,26 @@ pub(crate) fn ComparisonView() -> Html {
                     }
                 }
             </div>
+        </div>
+    }
+}
+
+/// Renders one system's cluster view and the buttons that choose it, above the results of all.
+fn single(store: &Store, [run, picker]: [Html; 2], systems: &[Measurement], rows: &[ResultRow], is_busy: bool) -> Html {
+    let discussed = rows.iter().filter(|row| row.is_discussed).count().max(1);
+    let has_columns = systems.len() <= SINGLE_COLUMNS_MAX;
+    let results = if has_columns {
+        results::in_columns(store, systems, rows, is_busy)
+    } else {
+        results::in_rows(store, systems, &[], rows, is_busy)
+    };
+    let head = if store.settings().embedded { embedded_head(store, None) } else { head(store) };
+    html! {
+        <div class={classes!("versus-single", (!has_columns).then_some("versus-single-many"))} ~style={format!("--discussed:{discussed}")}>
+            { head }
+            <div class="versus-stages">{ run }</div>
+            { picker }
+            { results }
         </div>
     }
 }

@@ -78,7 +78,7 @@ pub(super) fn Shapes() -> Html {
         Field::list("shape-kind", "shape.kind", keyword_options(store, &SHAPES)),
         Field::list("shape-node", "shape.node", nodes),
     ];
-    form.view(store, "shape.title", fields, &[("faults.divide", partition_statements)])
+    form.view(store, "shape.title", fields, &[("shape.apply", partition_statements)])
 }
 
 #[cfg(test)]

@@ -12,12 +12,15 @@ use yew::prelude::*;
 /// The height of the SVG view box, whose width is 100,000.
 const HEIGHT: u64 = 1_000;
 
-/// The curve above the timeline. Renders nothing if the protocol counts nothing.
+/// The curve above the timeline. Renders nothing if the protocol counts nothing, or if its diagram has the curve.
 #[component]
 pub(crate) fn ProgressCurve() -> Html {
     let store = &use_store(Watch::topics(Topics::TIMELINE).and_view().and_clock());
     let (curve, until, now) = store.read(|session| (session.curve(), session.timeline_outline().until, session.now()));
-    let Some(curve) = curve else { return Html::default() };
+    let selected = store.read_view(crate::store::View::selected_process);
+    let is_in_diagram =
+        || store.read(|session| session.diagram(selected)).is_some_and(|diagram| diagram.has_progress_curve());
+    let Some(curve) = curve.filter(|_| !is_in_diagram()) else { return Html::default() };
     let span = span(until);
     let (class, style) = cursor(store, "curve-cursor", span);
     let text = store.text(&progress_text(&curve, now));

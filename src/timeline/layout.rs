@@ -22,7 +22,7 @@ const TICK_GAP_PX: u32 = 84;
 /// It grows in steps, so that the track does not creep during playback.
 pub(crate) fn span(until: Time) -> Time {
     let minimum = (until + until / 16).max(SPAN_MIN);
-    round_up(minimum, &[10, 15, 20, 25, 30, 40, 50, 60, 80])
+    round_up(minimum, &[10, 12, 15, 20, 25, 30, 40, 50, 60, 80])
 }
 
 /// Returns the smallest of `steps` × a power of ten that is at least `minimum`. The steps are between 10 and 99.
@@ -169,7 +169,7 @@ mod tests {
         assert_eq!(span(0), 400 * MS);
         assert_eq!(span(380 * MS), 500 * MS);
         assert_eq!(span(734 * MS), 800 * MS);
-        assert_eq!(span(1_000 * MS), 1_500 * MS);
+        assert_eq!(span(1_000 * MS), 1_200 * MS);
     }
 
     #[test]

@@ -6,7 +6,7 @@ use crate::pictures::{Painter, Showcase};
 use anyhow::{Context, Result};
 use consistory_catalog::{Article, Listing, Term, TermLinker};
 use consistory_session::export::svg::Theme;
-use consistory_session::{gallery, summary_of};
+use consistory_session::{introduction_address, scenarios_of, summary_of};
 use maud::{Markup, PreEscaped, html};
 
 /// Returns the page and its pictures.
@@ -20,7 +20,7 @@ pub(crate) fn files(frame: &Frame<'_>, article: &Article, painter: &Painter) -> 
     let pseudocode = pseudocode(article)?;
     let body = html! {
         (prose(article.summary))
-        p { a.run href=(frame.simulator(&format!("#/p/{id}"))) { (edition.open_run) } }
+        p { a.run href=(frame.simulator(&introduction_address(id))) { (edition.open_run) } }
         figure {
             a href=(frame.simulator(&showcase.address)) {
                 picture {
@@ -82,7 +82,7 @@ fn scenarios(frame: &Frame<'_>, protocol: &str) -> Markup {
     let edition = frame.edition;
     html! {
         ul {
-            @for item in gallery().iter().filter(|item| item.protocol == protocol) {
+            @for item in scenarios_of(protocol) {
                 li {
                     a href=(frame.simulator(&format!("#/p/{}", item.id))) { (edition.translate(&item.title)) }
                     (edition.colon) (edition.translate(&item.summary))

@@ -57,7 +57,10 @@ fn every_protocol_has_a_complete_page_in_each_language() {
             assert_eq!(select(&page, "script, [style]").count(), 0, "{id}");
             assert_eq!(values(&page, "[property='og:title']", "content"), [article.title]);
             assert_ne!(values(&page, "[property='og:description']", "content")[0], "", "{id}");
-            assert_eq!(values(&page, ".run", "href"), [format!("../../?lang={language}#/p/{id}")]);
+            assert_eq!(
+                values(&page, ".run", "href"),
+                [format!("../../?lang={language}{}", consistory_session::introduction_address(id))]
+            );
             assert_eq!(values(&page, "img", "src"), [format!("{id}.svg")]);
             assert!(text(&page, "h2").starts_with(&article.sections.iter().map(|part| part.title).collect::<String>()));
             let listing = Listing::parse(article.pseudocode).unwrap();

@@ -55,6 +55,22 @@ pub fn find(id: &str) -> Option<&'static GalleryItem> {
     gallery().iter().find(|item| item.id == id || item.protocol == id)
 }
 
+/// Returns a protocol's scenarios as menus list them: its introduction first, which need not be what [`find`] selects.
+pub fn scenarios_of(protocol: &str) -> impl Iterator<Item = &'static GalleryItem> {
+    let having = move |is_introduction| {
+        gallery().iter().filter(move |item| {
+            item.protocol == protocol && scenarios::INTRODUCTIONS.contains(&item.id) == is_introduction
+        })
+    };
+    having(true).chain(having(false))
+}
+
+/// Returns the address of a protocol's introduction.
+pub fn introduction_address(protocol: &str) -> String {
+    let first = scenarios_of(protocol).next().map(|item| item.id).filter(|id| scenarios::INTRODUCTIONS.contains(id));
+    format!("#/p/{}", first.unwrap_or(protocol))
+}
+
 /// Returns a one-sentence summary of a protocol.
 pub fn summary_of(protocol: &str) -> Option<Text> {
     IDS.iter().zip(TITLES).find(|(id, _)| **id == protocol).map(|(_, (_, summary))| Text::key(summary))

@@ -20,6 +20,14 @@ impl Point {
     pub fn toward(self, other: Self, fraction: f64) -> Self {
         Self { x: self.x + (other.x - self.x) * fraction, y: self.y + (other.y - self.y) * fraction }
     }
+
+    /// Returns whether a closed path winds around the point, however many times.
+    pub fn is_inside(self, path: &[Self]) -> bool {
+        let edges = path.iter().zip(path.iter().cycle().skip(1));
+        let level = edges.filter(|(a, b)| (a.y > self.y) != (b.y > self.y));
+        let right = level.filter(|(a, b)| a.toward(**b, (self.y - a.y) / (b.y - a.y)).x > self.x);
+        right.map(|(a, b)| if a.y < b.y { 1 } else { -1 }).sum::<i32>() != 0
+    }
 }
 
 /// Returns the position of card `index` of `count` on a ring, clockwise from 12 o'clock. Two cards are placed side by

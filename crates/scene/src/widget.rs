@@ -29,7 +29,7 @@ pub enum Widget {
     },
 }
 
-/// A table of metrics.
+/// A table as a board shows it. Build it with [`crate::diagram::Table`].
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Table {
     /// Its caption.
@@ -84,7 +84,7 @@ pub enum LineStyle {
     Dots,
 }
 
-/// Lines and labels.
+/// Lines and labels. Build a chart with [`crate::diagram::Chart`].
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Plot {
     /// Its caption, including the numbers. This is also its only text for screen readers.

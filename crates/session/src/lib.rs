@@ -57,7 +57,9 @@ pub use {
     consistory_links::address::{extract_fragment, is_script},
     consistory_links::codec::{Codec, codec, link_from_bytes, link_from_versioned_bytes},
     consistory_links::payload::ViewState,
-    consistory_resources::gallery::{GalleryItem, family_of, find, gallery, summary_of},
+    consistory_resources::gallery::{
+        GalleryItem, family_of, find, gallery, introduction_address, scenarios_of, summary_of,
+    },
     consistory_resources::registry::{
         loaded_spec, loaded_template, messages, register_answers, register_spec, register_words,
     },

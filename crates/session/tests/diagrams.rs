@@ -27,7 +27,7 @@ fn protocols() -> impl Iterator<Item = &'static AnySpec> {
 }
 
 fn scenarios(spec: &AnySpec) -> impl Iterator<Item = &'static GalleryItem> {
-    gallery().iter().filter(|item| item.protocol == spec.id)
+    consistory_session::scenarios_of(spec.id)
 }
 
 /// Returns the times of a run's walkthrough steps, and others spread over the run.

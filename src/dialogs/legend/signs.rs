@@ -1,7 +1,7 @@
 //! Lists the legend's symbols, and determines which of them the run currently shows.
 
 use super::{Entry, Rendering};
-use crate::cluster::{Sample, cell, gauge, mark, quorum, shape, signs, state_class};
+use crate::cluster::{Sample, cell, gauge, mark, quorum, shape, state_class};
 use crate::panels::matrix::legend;
 use crate::store::Store;
 use crate::timeline::marks::mark_style;
@@ -229,8 +229,9 @@ fn node_entries(store: &Store, observed: &Observed) -> Vec<Entry> {
         entries.push(entry(Rendering::Elements(card(class_names)), store.word(word), selection));
     }
     let degraded = Health { skew_ppm: 100_000, jumped: 10_000, slow: 10_000, slow_disk: 10_000 };
-    for (key, title, shown) in signs(store, degraded) {
-        let has = |card: &Card| signs(store, card.health).iter().any(|(other, ..)| *other == key);
+    for fault in degraded.labels() {
+        let (title, shown) = (fault.explanation, store.text(&fault.text));
+        let has = |card: &Card| card.health.labels().iter().any(|other| other.explanation == title);
         let sign = html! { <span class="card-skew">{ shown }</span> };
         entries.push(entry(Rendering::Elements(sign), store.word(title), observed.cards().any(has)));
     }

@@ -360,6 +360,7 @@ link.way: { en: "Direction", zh: "方向" }
 request.by-hand: { en: "Single request", zh: "单个请求" }
 request.by-themselves: { en: "Workload", zh: "工作负载" }
 shape.alone: { en: "Isolate one node", zh: "隔离一个节点" }
+shape.apply: { en: "Apply preset", zh: "应用预设" }
 shape.bridge: { en: "Bridge: one node connects two sides", zh: "桥接：两侧由一个节点相连" }
 shape.chain: { en: "Chain: only neighbours connect", zh: "链式：仅相邻节点连通" }
 shape.halves: { en: "Majority and minority", zh: "多数派与少数派" }

@@ -5,7 +5,7 @@ use crate::{CHINESE_GLOSSARY, ENGLISH_GLOSSARY, items, systems_of};
 use consistory_protocols::{IDS, TITLES};
 use consistory_session::comparison::comparisons;
 use consistory_session::words::{Language, Table, chinese_tables, english_tables, lazy_english_tables};
-use consistory_session::{GalleryItem, find, gallery};
+use consistory_session::{GalleryItem, find, gallery, introduction_address};
 
 /// The keywords of each term, in the order of the glossary.
 static KEYWORDS: &[&str] = include!(concat!(env!("OUT_DIR"), "/keywords.rs"));
@@ -92,7 +92,7 @@ pub(super) fn all() -> Vec<Entry> {
 fn protocols() -> impl Iterator<Item = Entry> {
     IDS.iter().zip(TITLES).map(|(&id, (title, summary))| {
         let systems = systems_of(id, Language::English).chain(systems_of(id, Language::Chinese));
-        Entry::new(HitKind::Protocol, id, translate(title), translate(summary), format!("#/p/{id}"))
+        Entry::new(HitKind::Protocol, id, translate(title), translate(summary), introduction_address(id))
             .described()
             .with(Role::Alias, glossary_names(id).chain([id]))
             .with(Role::System, systems)

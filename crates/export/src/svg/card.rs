@@ -6,11 +6,11 @@ use super::writer::{
 };
 use crate::wording::Wording;
 use consistory_kernel::Time;
-use consistory_scene::figure::{BadgePlace, CardHeading, Font, Variant};
+use consistory_scene::figure::{BadgePlace, CardContent, CardHeading, Font, StripContent, Variant};
 use consistory_scene::layout::Point;
 use consistory_scene::{
-    Arg, Card, Cell, Client, ClientOperation, Emphasis, Field, Gauge, Health, OperationState, QuorumProgress, Rect,
-    Status, Text, TimerArc, Tone,
+    Arg, Card, Cell, Client, ClientOperation, Emphasis, Gauge, OperationState, QuorumProgress, Rect, Status, Text,
+    TimerArc, Tone,
 };
 use core::f64::consts::TAU;
 use std::fmt::Write;
@@ -21,17 +21,14 @@ const INSET: f64 = 10.0;
 const TIMER_RADIUS: f64 = 5.0;
 /// The gap between two log cells.
 const CELL_GAP: f64 = 3.0;
-/// The height of a cell, and its minimum width.
+/// The height of a cell.
 const CELL: f64 = 20.0;
-/// The maximum number of quorum dots. Larger counts are shown as a fraction.
-const DOTS_MAX: u16 = 9;
 /// The number of operations shown for a client.
 const OPERATIONS: usize = 2;
 
 /// The size of a card, and where its parts are.
 #[derive(Clone, Copy)]
 struct Plan {
-    variant: Variant,
     width: f64,
     height: f64,
     inset: f64,
@@ -55,7 +52,7 @@ impl Plan {
             _ => (13.0, height / 2.0, None, None),
         };
         let (inset, has_footer) = (variant.inset(), variant.is_roomy());
-        Self { variant, width, height, inset, name_size, head, line, strip, has_footer }
+        Self { width, height, inset, name_size, head, line, strip, has_footer }
     }
 }
 
@@ -66,19 +63,9 @@ pub(super) fn summary(card: &Card, wording: &Wording<'_>) -> String {
     let key = if badge.is_empty() { "picture.card-down" } else { "picture.card" };
     let summary = Text::key(key)
         .with("node", Arg::Plain(card.name.clone()))
-        .with("role", Arg::Text(Box::new(role(card))))
+        .with("role", Arg::Text(Box::new(card.shown_role())))
         .with("badge", Arg::Plain(badge));
     (wording.sentence)(&summary)
-}
-
-/// Returns a node's role, or its status if it is not running.
-fn role(card: &Card) -> Text {
-    match card.status {
-        Status::Up => card.role.clone(),
-        Status::Crashed => Text::key("picture.crashed"),
-        Status::Paused => Text::key("picture.paused"),
-        Status::Absent => Text::key("kernel.status.absent"),
-    }
 }
 
 /// Returns the tone of a card's contents.
@@ -108,12 +95,15 @@ pub(super) fn draw_card(drawing: &mut Drawing<'_>, card: &Card, now: Time, rect:
     let title = summary(card, drawing.wording);
     drawing.svg.text_element("title", &[], &title);
     draw_frame(drawing, card, plan);
-    draw_header(drawing, card, plan, now);
-    draw_strip(drawing, card, plan);
+    let content = CardContent::new(card, variant, rect.width, drawing.wording.sentence);
+    draw_header(drawing, card, &content.heading, plan, now);
+    if let Some((strip, top)) = content.strip.as_ref().zip(plan.strip) {
+        draw_strip(drawing, strip, Point { x: plan.inset, y: top }, card.status);
+    }
     if let Some(gauge) = card.gauge.as_ref().filter(|_| variant != Variant::Name) {
         draw_gauge(drawing, gauge, plan, tone(card));
     }
-    draw_footer(drawing, card, plan);
+    draw_footer(drawing, &content, tone(card), plan);
     if card.status == Status::Crashed {
         let (right, bottom) = (plan.width - 3.0, plan.height - 3.0);
         let path = format!("M3 3L{} {}M{} 3L3 {}", Tenths(right), Tenths(bottom), Tenths(right), Tenths(bottom));
@@ -158,7 +148,7 @@ fn draw_frame(drawing: &mut Drawing<'_>, card: &Card, plan: Plan) {
 }
 
 /// Draws a card's timer, name, role and badge.
-fn draw_header(drawing: &mut Drawing<'_>, card: &Card, plan: Plan, now: Time) {
+fn draw_header(drawing: &mut Drawing<'_>, card: &Card, fitted: &CardHeading, plan: Plan, now: Time) {
     let colours = drawing.colours;
     let (ink, soft) = match card.status {
         Status::Up | Status::Paused => (&colours.ink, &colours.ink_soft),
@@ -172,8 +162,6 @@ fn draw_header(drawing: &mut Drawing<'_>, card: &Card, plan: Plan, now: Time) {
     let name = truncate(&card.name, plan.width - left, plan.name_size);
     let baseline = Point { x: left, y: plan.head + 0.35 * plan.name_size };
     drawing.svg.text(baseline, plan.name_size, &name, &[("fill", ink), ("font-family", &SERIF), BOLD]);
-    let (role, badge) = (drawing.translate(&role(card)), drawing.translate(&card.badge));
-    let fitted = CardHeading::fit(card, &role, &badge, plan.variant, plan.width);
     let middle = |index: usize| plan.head + count(index) * plan.line.unwrap_or(0.0);
     let y = match fitted.badge_place {
         BadgePlace::Edge if plan.line.is_some() => -2.0,
@@ -214,43 +202,17 @@ fn draw_timer(drawing: &mut Drawing<'_>, timer: &TimerArc, tone: Tone, centre: P
 }
 
 /// Draws the tail of the log, and the number of earlier entries.
-fn draw_strip(drawing: &mut Drawing<'_>, card: &Card, plan: Plan) {
-    const SIZE: f64 = 12.0;
-    let room = plan.width - 2.0 * plan.inset;
-    let colours = drawing.colours;
-    let (Some(strip), Some(top)) = (&card.strip, plan.strip) else { return };
-    let label = Point { x: plan.inset, y: top + 14.0 };
-    if card.log().is_some() && strip.cells.is_empty() && strip.hidden == 0 {
-        let empty = drawing.translate_key("picture.empty-log");
-        drawing.svg.text(label, SIZE, &truncate(&empty, room, SIZE), &[("fill", &colours.ink_faint)]);
-        return;
+fn draw_strip(drawing: &mut Drawing<'_>, strip: &StripContent<'_>, corner: Point, status: Status) {
+    let (colours, mut left) = (drawing.colours, corner.x);
+    let count = (strip.hidden > 0).then(|| format!("+{}", strip.hidden));
+    if let Some(text) = count.or_else(|| strip.placeholder.as_ref().map(drawing.wording.sentence)) {
+        drawing.svg.text(Point { y: corner.y + 14.0, ..corner }, 12.0, &text, &[("fill", &colours.ink_faint)]);
+        left += width(&text, 12.0) + CELL_GAP;
     }
-    let widths: Vec<f64> = strip.cells.iter().map(|cell| cell_width(cell, SIZE) + CELL_GAP).collect();
-    let fits_entirely = strip.hidden == 0 && widths.iter().sum::<f64>() <= room;
-    // Leave room on the left for the count of omitted entries.
-    let mut max_width = if fits_entirely { room } else { room - 34.0 };
-    let fits = |box_width: &&f64| {
-        max_width -= **box_width;
-        max_width >= 0.0
-    };
-    let shown = widths.iter().rev().take_while(fits).count();
-    let skipped = strip.cells.len() - shown;
-    let hidden = usize::try_from(strip.hidden).unwrap_or(usize::MAX).saturating_add(skipped);
-    let mut left = plan.inset;
-    if hidden > 0 {
-        let more = format!("+{hidden}");
-        drawing.svg.text(label, SIZE, &more, &[("fill", &colours.ink_faint)]);
-        left += width(&more, SIZE) + 5.0;
+    for (cell, width) in &strip.cells {
+        draw_cell(drawing, cell, Rect::from_top_left(left, corner.y, *width, CELL), status);
+        left += width + CELL_GAP;
     }
-    for cell in strip.cells.iter().skip(skipped) {
-        let box_width = cell_width(cell, SIZE);
-        draw_cell(drawing, cell, Rect::from_top_left(left, top, box_width, CELL), card.status);
-        left += box_width + CELL_GAP;
-    }
-}
-
-fn cell_width(cell: &Cell, size: f64) -> f64 {
-    (width(&cell.label, size) + 6.0).max(CELL)
 }
 
 /// Draws a log entry: solid if committed, dashed if not, and ticked if applied.
@@ -278,24 +240,23 @@ fn draw_cell(drawing: &mut Drawing<'_>, cell: &Cell, rect: Rect, status: Status)
 }
 
 /// Draws a card's stored values, its faults and its progress toward a quorum.
-fn draw_footer(drawing: &mut Drawing<'_>, card: &Card, plan: Plan) {
+fn draw_footer(drawing: &mut Drawing<'_>, card: &CardContent<'_>, tone: Tone, plan: Plan) {
     // A small card has its faults below it.
     let baseline = plan.height + if plan.has_footer { -9.0 } else { 11.0 };
     let colours = drawing.colours;
     let mut right = plan.width - INSET;
-    if let Some(dots) = card.dots.filter(|_| plan.has_footer) {
-        right = draw_dots(drawing, dots, tone(card), Point { x: right, y: baseline - 4.0 }) - 8.0;
+    if let Some(dots) = card.dots {
+        right = draw_dots(drawing, dots, tone, Point { x: right, y: baseline - 4.0 }) - 8.0;
     }
-    let faults = health(drawing, card.health);
+    let faults = card.faults.iter().map(|fault| drawing.translate(&fault.text)).collect::<Vec<_>>().join(", ");
     if !faults.is_empty() {
         let faults = truncate(&faults, right - INSET, 12.0);
         let fill = &colours.tone(Tone::Warning).fill;
         drawing.svg.text(Point { x: right, y: baseline }, 12.0, &faults, &[("fill", fill), ALIGN_END]);
         right -= width(&faults, 12.0) + 8.0;
     }
-    let field = |field: &Field| format!("{} = {}", drawing.translate(&field.name), drawing.translate(&field.value));
-    let fields: Vec<String> = card.fields.iter().map(field).collect();
-    if !fields.is_empty() && plan.has_footer {
+    let fields: Vec<String> = card.fields.iter().map(|field| field.join(" = ")).collect();
+    if !fields.is_empty() {
         // The estimated width of a typical character matches this monospace font.
         let fields = truncate(&fields.join(", "), right - INSET, 12.0);
         let paint: &Attributes<'_> = &[("fill", &colours.ink_soft), ("font-family", &MONO)];
@@ -325,10 +286,9 @@ fn draw_dots(drawing: &mut Drawing<'_>, dots: QuorumProgress, tone: Tone, end: P
     const STEP: f64 = 11.0;
     let colours = drawing.colours;
     let fill = &colours.tone(tone).fill;
-    let (have, quorum) = (Arg::Number(i64::from(dots.have)), Arg::Number(i64::from(dots.quorum)));
-    let title = drawing.translate(&Text::key("picture.dots").with("have", have).with("quorum", quorum));
+    let title = drawing.translate(&dots.title());
     drawing.svg.open_group("dots", &title);
-    let left = if dots.total > DOTS_MAX {
+    let left = if dots.total > QuorumProgress::DOTS_MAX {
         let caption = format!("{}/{}", dots.have, dots.quorum);
         let position = Point { x: end.x, y: end.y + 4.0 };
         drawing.svg.text(position, 12.0, &caption, &[("fill", fill), ALIGN_END, BOLD]);
@@ -350,34 +310,6 @@ fn draw_dots(drawing: &mut Drawing<'_>, dots: QuorumProgress, tone: Tone, end: P
     };
     drawing.svg.close();
     left
-}
-
-/// Describes the faults of a node's clock, processor and disk. Empty if there are none.
-fn health(drawing: &Drawing<'_>, health: Health) -> String {
-    let Health { skew_ppm, jumped, slow, slow_disk } = health;
-    let mut labels = Vec::new();
-    if skew_ppm != 0 {
-        labels.push(Text::key("picture.clock-rate").with("rate", Arg::Plain(rate(skew_ppm))));
-    }
-    if jumped != 0 {
-        let key = if jumped < 0 { "picture.clock-back" } else { "picture.clock-forward" };
-        labels.push(Text::key(key).with("time", Arg::Time(jumped.unsigned_abs())));
-    }
-    if slow > 0 {
-        labels.push(Text::key("picture.slow").with("time", Arg::Time(slow)));
-    }
-    if slow_disk > 0 {
-        labels.push(Text::key("picture.slow-disk").with("time", Arg::Time(slow_disk)));
-    }
-    let labels: Vec<String> = labels.iter().map(|sign| drawing.translate(sign)).collect();
-    labels.join(", ")
-}
-
-/// Formats parts per million as a signed percentage.
-fn rate(ppm: i32) -> String {
-    let (sign, ppm) = (if ppm < 0 { '−' } else { '+' }, ppm.unsigned_abs());
-    let (percent, rest) = (ppm / 10_000, ppm % 10_000);
-    if rest == 0 { format!("{sign}{percent}%") } else { format!("{sign}{percent}.{rest:04}%") }
 }
 
 /// Draws a client with its target node and its recent operations.

@@ -20,6 +20,10 @@ pub trait ClientOp: Operation {
     fn text(&self) -> String;
     /// Returns the label of the pending operation: `x ← 1`.
     fn label(&self) -> Text;
+    /// Returns the label that the main view shows, which has words where [`ClientOp::label`] has uncommon symbols.
+    fn caption(&self) -> Text {
+        in_words(self.label())
+    }
     /// Returns the label of the completed operation: `x → 1`.
     fn answered(&self, reply: &Self::Reply) -> Text;
     /// Returns the operation as an invocation in a history: the object's key, and the call.
@@ -39,6 +43,16 @@ pub trait ClientOp: Operation {
     fn reply_text_extended(reply: &Self::Reply, _extension: &dyn Any) -> String {
         Self::reply_text(reply)
     }
+}
+
+/// Replaces the label of a key-value operation by its caption. Any other text stays.
+pub(crate) fn in_words(label: Text) -> Text {
+    let key = match label.key {
+        "kv.read" => "diagram.operation.read",
+        "kv.append" => "diagram.operation.append",
+        other => other,
+    };
+    Text { key, ..label }
 }
 
 impl ClientOp for Never {
@@ -107,6 +121,10 @@ pub(crate) trait ErasedOps: ClientOp {
             Some((ops, attributes)) => ops.label(op.get(), attributes),
             None => Self::label(op.get()),
         }
+    }
+
+    fn caption_of(op: &Opaque) -> Text {
+        if op.attributes().is_some() { Self::label_of(op) } else { Self::caption(op.get()) }
     }
 
     fn answered_of(op: &Opaque, reply: &Opaque) -> Text {

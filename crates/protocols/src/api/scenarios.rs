@@ -26,3 +26,15 @@ const FILES: &[ScenarioFile] = include!(concat!(env!("OUT_DIR"), "/scenarios.rs"
 pub fn for_protocol(protocol: &str) -> impl Iterator<Item = &'static ScenarioFile> {
     FILES.iter().filter(move |file| file.protocol == protocol)
 }
+
+/// The scenarios that menus list before their protocol's first file, because they show better what its diagram is for.
+pub const INTRODUCTIONS: &[&str] = &[
+    "chain-replication/middle",
+    "chunk-store/last-replica",
+    "data-sync/four-entries",
+    "leases/fenced",
+    "map-reduce/done-and-lost",
+    "paxos/forced-value",
+    "placement/hash-ring",
+    "saga/seen-and-undone",
+];

@@ -23,6 +23,9 @@ use consistory_scene::{
 pub trait Render: Protocol<Message: StyledMessage> {
     /// The name of the protocol's terms, ballots or epochs, if it has any. The timeline draws them as bands.
     const EPOCHS: Option<EpochName> = None;
+    /// The leader and commit marks that the diagram points out at their node: the key of each note, and that of a few
+    /// words, which can use the note's numbers. Lost writes are always pointed out.
+    const CALLOUTS: &'static [(&'static str, &'static str)] = &[];
 
     /// Returns the card of a node that is up. The caller fills in its status and health.
     fn card(world: &World<Self>, id: ProcessId, node: &Self::Node) -> Card;

@@ -83,11 +83,24 @@ diagram.log.lease: { en: "Lease", zh: "租约" }
 diagram.log.lease_valid: { en: "%{node}: valid", zh: "%{node}：有效" }
 diagram.log.lease_invalid: { en: "%{node}: not held", zh: "%{node}：未持有" }
 diagram.log.grantors: { en: "granted by %{nodes}", zh: "%{nodes} 已授予" }
-diagram.log.bound: { en: "still binds %{nodes}", zh: "仍约束 %{nodes}" }
+diagram.log.bound: { en: "(promised by %{nodes})", zh: "（%{nodes} 仍有承诺）" }
 diagram.log.stale_read: { en: "%{node} served a read from its state at index %{index}, without the write acknowledged at index %{missing}.", zh: "%{node} 用截至索引 %{index} 的状态响应了读请求，其中缺少索引 %{missing} 处已确认的写入。" }
 diagram.in_flight: { en: "in flight", zh: "在途消息" }
 diagram.now: { en: "now", zh: "现在" }
 diagram.log.committed: { en: "The leader has committed up to index %{index}. That entry is stored on %{nodes}; a quorum is %{quorum}.", zh: "领导者已提交至索引 %{index}。该条目存储在 %{nodes} 上；法定人数为 %{quorum}。" }
+diagram.log.commit: { en: "commit %{index}", zh: "提交至 %{index}" }
+diagram.callout.lost: { en: "✗ writes lost: %{count}", zh: "✗ 丢失 %{count} 个写入" }
+diagram.callout.lost_briefly: { en: "✗ %{count} lost", zh: "✗ 丢失 %{count}" }
+diagram.callout.leader: { en: "★ new leader", zh: "★ 新领导者" }
+diagram.callout.primary: { en: "★ new primary", zh: "★ 新主节点" }
+diagram.callout.coordinator: { en: "★ takes over", zh: "★ 接管" }
+diagram.callout.entry: { en: "✓ entry %{index} committed", zh: "✓ 条目 %{index} 已提交" }
+diagram.callout.acknowledged: { en: "✓ entry %{index} acked", zh: "✓ 条目 %{index} 已确认" }
+diagram.callout.slot: { en: "✓ slot %{slot} chosen", zh: "✓ 槽位 %{slot} 已选定" }
+diagram.operation.read: { en: "read %{key}", zh: "读 %{key}" }
+diagram.operation.read_all: { en: "read", zh: "读取" }
+diagram.operation.append: { en: "append %{value} to %{key}", zh: "向 %{key} 追加 %{value}" }
+diagram.operation.both: { en: "%{first}, %{rest}", zh: "%{first}, %{rest}" }
 feed.broken: { en: "%{property} is violated", zh: "“%{property}”被违反" }
 feed.strays: { en: "This run has diverged from the scenario, so the walkthrough ends here.", zh: "此次模拟已偏离场景：讲解到此为止。" }
 feed.skipped: { en: "The scenario's action “%{action}” no longer applies and is skipped", zh: "场景中的操作“%{action}”已不适用，被跳过" }
@@ -219,3 +232,18 @@ kernel.ordered: { en: "A command is issued", zh: "发出了一条命令" }
 # Statements without an effect
 setting.no_clock: { en: "No effect: the nodes use timers but never read the time.", zh: "不起作用：节点只使用计时器，从不读取时间。" }
 setting.no_disk: { en: "No effect: the nodes write nothing to stable storage.", zh: "不起作用：节点不写入稳定存储。" }
+
+# Node cards
+stage.crashed: { en: "Crashed", zh: "已崩溃" }
+stage.paused: { en: "Paused", zh: "已暂停" }
+stage.empty-log: { en: "log empty", zh: "日志为空" }
+stage.dots: { en: "%{have} of %{quorum} needed", zh: "已得 %{have}，需要 %{quorum}" }
+stage.skewed: { en: "Clock drift: this clock runs faster or slower than real time", zh: "时钟漂移：此时钟比真实时间走得快或慢" }
+stage.jumped: { en: "Clock jump: this clock was set forward or back", zh: "时钟跳变：此时钟被拨快或拨慢" }
+stage.set-back: { en: "clock −%{time}", zh: "时钟 −%{time}" }
+stage.set-forward: { en: "clock +%{time}", zh: "时钟 +%{time}" }
+stage.slow: { en: "Processing time for each event", zh: "每个事件的处理时间" }
+stage.slow-by: { en: "slow %{time}", zh: "缓慢 %{time}" }
+stage.slow-disk: { en: "Latency of each forced write", zh: "每次强制写入的延迟" }
+stage.slow-disk-by: { en: "disk %{time}", zh: "磁盘 %{time}" }
+stage.drift: { en: "clock %{rate}", zh: "时钟 %{rate}" }

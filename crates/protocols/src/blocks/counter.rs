@@ -55,6 +55,10 @@ impl ClientOp for Op {
         })
     }
 
+    fn caption(&self) -> Text {
+        if *self == Self::Read { Text::key("diagram.operation.read_all") } else { self.label() }
+    }
+
     fn answered(&self, reply: &Reply) -> Text {
         if *self == Self::Read { Text::plain(format!("Σ → {reply}")) } else { self.label() }
     }

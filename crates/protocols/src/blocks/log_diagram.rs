@@ -1,5 +1,6 @@
 //! The diagram of a replicated log: the cluster, and beside it all logs aligned by index.
 
+use crate::api::operations::in_words;
 use crate::api::spec::{Spec, names_of};
 use crate::blocks::applied_log::AppliedLog;
 use crate::blocks::kv::{Store, Value};
@@ -10,8 +11,12 @@ use consistory_scene::{Arg, Cell, Matrix, MatrixRow, Subject, Text, Tone};
 
 /// The width that the table reserves, in digits: enough for a phone.
 const WIDTH: u16 = 47;
-/// A ring of more nodes than this is too wide to have the table beside it in an embed, so a grid may replace it.
+/// A ring of more nodes than this is too wide to have the table beside it in an embed, so its cards may be slim.
 const RING_MAX: u16 = 6;
+/// The width that a ring of regular cards needs for each node, in digits.
+const RING_WIDTH_PER_NODE: u16 = 8;
+/// The number of logs that a short view has room for.
+const LOGS_MAX: u16 = 7;
 /// The greatest number of nodes that are named as having granted a lease.
 const GRANTORS_MAX: usize = 4;
 /// A tally of more nodes than this may be cut off, so it starts with its result.
@@ -43,9 +48,9 @@ pub(crate) fn epoch_label(cell: &Cell) -> Text {
 }
 
 /// Labels an entry with its term, round or epoch and its command. Gaps and other special entries keep their symbol.
-pub(crate) fn command_label(cell: &Cell) -> Text {
+fn command_label(cell: &Cell) -> Text {
     match cell.label.parse() {
-        Ok(epoch) => numbered(epoch, cell.title.clone()),
+        Ok(epoch) => numbered(epoch, in_words(cell.title.clone())),
         Err(_) => epoch_label(cell),
     }
 }
@@ -55,12 +60,14 @@ pub(crate) fn numbered(prefix: u32, text: Text) -> Text {
     Text::key("diagram.log.numbered").with("number", number(prefix)).with("text", Arg::Text(Box::new(text)))
 }
 
-/// Returns the table of the logs, with the leader's row highlighted.
+/// Returns the table of the logs, with the leader's row highlighted and a line after what it has committed. `committed`
+/// is the key of that column's heading. Entries without room for their commands get the `short` label.
 pub(crate) fn table(
     matrix: &Matrix,
     columns: &[Column],
     leader: Option<(ProcessId, Tone)>,
-    label: fn(&Cell) -> Text,
+    committed: &'static str,
+    short: fn(&Cell) -> Text,
 ) -> Table {
     // A few empty columns show where entries will appear.
     let indices = matrix.first..matrix.first + matrix.columns.max(4);
@@ -69,7 +76,7 @@ pub(crate) fn table(
     let mut table = Table::new("logs", headings).elastic(1..1 + indices.len());
     for row in &matrix.rows {
         let stored = |cell: &Cell| {
-            let chip = Chip::new(label(cell)).tone(cell.tone).title(cell.title.clone());
+            let chip = Chip::new(command_label(cell)).or_shorter(short(cell)).tone(cell.tone).title(cell.title.clone());
             if cell.committed { chip.solid() } else { chip.dashed() }.subject(Subject::Entry(row.id, cell.index.into()))
         };
         let entry = |index: u32| {
@@ -83,27 +90,65 @@ pub(crate) fn table(
         table.push([name].into_iter().chain(indices.clone().map(entry)).chain(extra));
         table.highlight_last(tone);
     }
+    if let Some(Cell { index, .. }) = leader.and_then(|(id, _)| last_committed(&matrix.rows[id.index()])) {
+        let heading =
+            Chip::from(Text::key(committed).with("index", number(*index))).or_shorter(Text::plain(index.to_string()));
+        table.mark_boundary(1 + (index - matrix.first) as usize, heading.tone(Tone::Good).strong());
+    }
     table
 }
 
-/// Returns the diagram of the cluster and its logs. `key` explains the table in one line, and `details` go below it.
-pub(crate) fn diagram(world: &AnyWorld, table: Table, key: &'static str, details: Option<Block>) -> Diagram {
-    let parts = [Block::of(table), Block::of(Label::new(Text::key(key))).priority(Priority::Legend)];
-    let logs = Block::column(parts.into_iter().chain(details)).width(WIDTH);
-    // More than two clients wrap below the cluster, instead of displacing the table.
-    let has_many = world.process_ids().count() > usize::from(world.node_count()) + 2;
-    let clients = || if has_many { Block::clients().width(WIDTH) } else { Block::clients() };
-    let beside = |cards: Block| Block::row([Block::column([cards, clients()]).weight(3), logs.clone()]);
-    let mut narrow = Block::column([Block::cluster(), Block::clients(), logs.clone()]);
-    if world.node_count() > RING_MAX {
-        narrow = Block::either(beside(Block::processes(nodes(world)).width(WIDTH)), narrow);
-    }
-    Diagram::new(Block::either(beside(Block::cluster()), narrow))
+/// Returns the last entry of a log's committed prefix.
+fn last_committed(row: &MatrixRow) -> Option<&Cell> {
+    row.cells.iter().take_while(|cell| cell.committed).last()
 }
 
-/// Returns a box of lists, each on one line. Their number must not change during a run.
+/// Returns a line with the nodes that store the leader's last committed entry. `heading` has its index as an argument.
+pub(crate) fn commit_quorum(matrix: &Matrix, leader: Option<ProcessId>, heading: &'static str, quorum: usize) -> Block {
+    let Some(cell) = leader.and_then(|id| last_committed(&matrix.rows[id.index()])) else {
+        return Chips::new(heading, []).into();
+    };
+    let members = matrix.rows.iter().map(|row| (row.id, stores(row, cell)));
+    tally(Text::key(heading).with("index", number(cell.index)), members, Some(quorum)).into()
+}
+
+fn stores(row: &MatrixRow, cell: &Cell) -> bool {
+    row.cells.iter().any(|other| (other.index, &other.label, &other.title) == (cell.index, &cell.label, &cell.title))
+}
+
+/// Returns the diagram of the cluster and its logs. `key` explains the table in one line, and `details` go below it.
+pub(crate) fn diagram(world: &AnyWorld, table: Table, key: &'static str, details: Block) -> Diagram {
+    let parts = [
+        Block::of(table).heights(world.node_count(), LOGS_MAX),
+        Block::of(Label::new(Text::key(key))).priority(Priority::Legend),
+    ];
+    let logs = Block::column(parts.into_iter().chain([details])).width(WIDTH);
+    // The first client is on the right, above the first nodes, so that one line can part them from the others.
+    let ids: Vec<ProcessId> = world.process_ids().skip(world.node_count().into()).collect();
+    let ordered = if world.node_count() > 2 { Block::processes(ids.iter().copied().rev()) } else { Block::clients() };
+    let apart = |left, right| {
+        let [left, right] = [left, right].map(|id| Block::processes([id]).weight(0));
+        Block::row([left, Block::space(0, 0).weight(1), right])
+    };
+    let clients = match ids[..] {
+        [first, second] if world.node_count() > 2 => apart(second, first),
+        // More than two clients wrap above the cluster, instead of displacing the table.
+        [_, _, _, ..] => ordered.clone().width(WIDTH),
+        _ => ordered.clone(),
+    };
+    let callouts = Block::space(0, 1).priority(Priority::Legend);
+    let wide = Block::row([Block::column([clients, Block::cluster(), callouts]).weight(3), logs.clone()]);
+    let narrow = Block::column([ordered, Block::cluster(), logs]);
+    let slim_width = if world.node_count() > RING_MAX { WIDTH + RING_WIDTH_PER_NODE * world.node_count() } else { 0 };
+    Diagram::new(Block::either(wide, narrow)).slim_below(slim_width)
+}
+
+/// Returns a box of lists, each on one line. Their number must not change during a run. The slim form has no box
+/// and no title.
 pub(crate) fn details(title: Text, lines: impl IntoIterator<Item = Chips>) -> Block {
-    Frame::titled("details", title, Block::list(lines).width(WIDTH - 2).weight(0)).into()
+    let lines = Block::list(lines).width(WIDTH - 2).weight(0);
+    let plain = Block::list([Label::heading(title.clone()).into(), lines.clone()]).weight(0);
+    Block::of(Frame::titled("details", title, lines.clone())).or_abridged(plain).or_slim(lines)
 }
 
 /// Returns a line of [`details`].
@@ -179,8 +224,7 @@ pub(crate) fn store_summary(store: Option<&Store>) -> Chip {
 
 /// Returns the names of the nodes whose logs have the same entry as `cell`.
 pub(crate) fn holders(matrix: &Matrix, cell: &Cell) -> Arg {
-    let is_same = |other: &Cell| (other.index, &other.label, &other.title) == (cell.index, &cell.label, &cell.title);
-    comma_list(matrix.rows.iter().filter(|row| row.cells.iter().any(is_same)).map(|row| row.name.clone()))
+    comma_list(matrix.rows.iter().filter(|row| stores(row, cell)).map(|row| row.name.clone()))
 }
 
 /// Says how far the leader has committed its log, and which nodes store its last entry.

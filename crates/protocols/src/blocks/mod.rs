@@ -3,8 +3,10 @@
 pub mod acknowledged_writes;
 pub(crate) mod actors;
 pub mod applied_log;
+pub(crate) mod axes;
 pub mod cards;
 pub mod causality;
+#[doc(hidden)]
 pub mod chart;
 pub mod control_nodes;
 pub mod counter;

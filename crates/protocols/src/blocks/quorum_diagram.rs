@@ -9,10 +9,13 @@ use consistory_kernel::{Fact, NodeSet, Protocol, StepId, StepKind};
 use consistory_scene::diagram::{Block, CardDetail, Diagram, Frame, Label, Region};
 use consistory_scene::{Arg, Text, Tone};
 
-/// The most characters of a value that fit a node's frame in large type.
-const LARGE_VALUE_MAX: usize = 9;
 /// The width of a node's frame, in digits, if there are so few that they need not share the row's width.
 const ROOMY_WIDTH: u16 = 18;
+/// The width that a node takes in a row, in digits, and that of a slim frame. Five of those fit on a phone.
+const REGULAR_WIDTH: u16 = 16;
+const SLIM_WIDTH: u16 = 8;
+/// The greatest number of regular frames that fit on a phone.
+pub(crate) const ABREAST_MAX: u16 = 3;
 
 /// The nodes that have responded to a request.
 pub(crate) struct Quorum {
@@ -31,10 +34,12 @@ impl Quorum {
     }
 }
 
-/// Returns the diagram of `root`, which contains [`row`], with one quorum labelled above the row and one below it.
-pub(crate) fn diagram(root: Block, upper: Option<Quorum>, lower: Option<Quorum>) -> Diagram {
+/// Returns the diagram of `root`, which contains a [`row`] of `count` nodes, with one quorum labelled above the row and
+/// one below it. Frames become slim before they wrap, because messages between two rows are hard to follow.
+pub(crate) fn diagram(root: Block, count: u16, upper: Option<Quorum>, lower: Option<Quorum>) -> Diagram {
     Diagram::new(root)
         .cards(CardDetail::Heading)
+        .slim_below(if count > ABREAST_MAX { count.saturating_mul(REGULAR_WIDTH) } else { 0 })
         .region(upper.map(|quorum| quorum.region(Tone::Client).banded_above()))
         .region(lower.map(|quorum| quorum.region(Tone::Good).banded_below()))
 }
@@ -45,25 +50,26 @@ pub(crate) fn row(frames: impl IntoIterator<Item = Frame>) -> Block {
     let frames: Vec<Block> = frames.into_iter().map(Block::of).collect();
     let line = |frames: &[Block], weight: u16| {
         let row = Block::row(frames.iter().map(|frame| frame.clone().weight(weight))).padded();
-        Block::column([Block::message_room(0), row])
+        Block::column([Block::message_room(1).or_abridged(Block::message_room(0)), row])
     };
-    // Without a weight, the frames of a short row are not stretched.
+    let sized = |width| frames.iter().map(|frame| frame.clone().width(width)).collect::<Vec<_>>();
+    if frames.len() <= ABREAST_MAX.into() {
+        // Without a weight, the frames of a short row are not stretched.
+        return Block::either(line(&sized(ROOMY_WIDTH), 0), line(&frames, 1));
+    }
+    let slim = sized(SLIM_WIDTH);
     let rows_of = |most: usize| {
-        let length = frames.len().div_ceil(frames.len().div_ceil(most).max(1)).max(1);
-        Block::column(frames.chunks(length).map(|frames| line(frames, 0)))
+        let length = slim.len().div_ceil(slim.len().div_ceil(most));
+        Block::column(slim.chunks(length).map(|frames| line(frames, 1)))
     };
-    let wide = if frames.len() > 3 {
-        line(&frames, 1)
-    } else {
-        line(&frames.iter().map(|frame| frame.clone().width(ROOMY_WIDTH)).collect::<Vec<_>>(), 0)
-    };
-    Block::either(wide, Block::either(rows_of(5), Block::either(rows_of(3), rows_of(2))))
+    let wrapped = [5, 9, slim.len()].into_iter().fold(rows_of(3), |narrow, most| Block::either(rows_of(most), narrow));
+    line(&frames, 1).or_slim(wrapped)
 }
 
-/// Returns the value that a node stores, in large type if it is short.
-pub(crate) fn value(text: String, tone: Tone) -> Block {
-    let label = if text.chars().count() <= LARGE_VALUE_MAX { Label::large } else { Label::heading };
-    Block::of(label(Text::plain(text)).tone(tone)).height(1)
+/// Returns the value that a node stores, with its key if there is one and room for it.
+pub(crate) fn value(key: Option<Key>, value: String, tone: Tone) -> Block {
+    let full = key.map_or_else(|| value.clone(), |key| format!("{key} = {value}"));
+    Label::large(Text::plain(full)).or_shorter(Text::plain(value)).tone(tone).into()
 }
 
 /// Counts the responses to a request. A complete quorum is "the first three", because other nodes may respond later.

@@ -23,6 +23,12 @@ pub(super) fn in_flight(timeline: &Recording) -> Vec<Message> {
     let world = timeline.world();
     let mut messages: Vec<Message> =
         world.flights().map(|flight| describe(timeline, world, flight, flight.cause)).collect();
+    // A message that was sent before a partition is lost when it is due, unless the partition has healed by then.
+    for Message { flight, .. } in &mut messages {
+        if flight.fate == Fate::Travelling && !world.network().can_reach(flight.from, flight.to) {
+            flight.fate = Fate::Doomed { at: flight.arrives_at };
+        }
+    }
     messages.sort_by_key(|message| message.flight.id);
     messages
 }
@@ -43,6 +49,9 @@ pub(super) fn just_ended(timeline: &Recording, limit: usize) -> Vec<Message> {
         message.delivery = Delivery::Arrived;
         if record.kind == StepKind::Lose {
             (message.delivery, message.flight.fate) = (Delivery::Lost, Fate::Doomed { at: now });
+        } else if !timeline.world().network().can_reach(flight.from, flight.to) {
+            // It arrived just before the partition, which its arrow would seem to pass.
+            return None;
         }
         Some(message)
     };
@@ -77,7 +86,7 @@ fn label(spec: &AnySpec, world: &AnyWorld, flight: &Flight) -> Text {
             let name = || Text::plain(spec.kind_name(*kind).unwrap_or_default());
             spec.message_label(world, message).unwrap_or_else(name)
         }
-        Body::Request { op, .. } => spec.label(op),
+        Body::Request { op, .. } => spec.caption(op),
         Body::Response { answer, .. } => Text::key(match answer {
             Response::Done(_) => "diagram.response",
             Response::Redirect(_) => "diagram.redirect",

@@ -70,6 +70,7 @@ fn operations(timeline: &Recording, client: ProcessId) -> Vec<ClientOperation> {
                     Some((_, _, Outcome::Failed, _)) => (OperationState::Failed, timeline.spec.label(op)),
                     Some((_, _, Outcome::Unknown, _)) => (OperationState::Unknown, timeline.spec.label(op)),
                 };
+                let label = if label == timeline.spec.label(op) { timeline.spec.caption(op) } else { label };
                 let ended_at = end.map(|(_, time, ..)| *time);
                 let server = end.map_or_else(target, |(.., server)| *server);
                 operations.push(ClientOperation { label, invoked_at: event.time, ended_at, state, server });
@@ -148,7 +149,7 @@ fn mark(spec: &'static AnySpec, journal: &Journal, note: &NoteRecord, more: u32)
             let invoked = journal.operations().get(journal.operations_before(note.step).len());
             let invoked = invoked.filter(|event| event.step == note.step);
             match invoked.map(|event| &event.stage) {
-                Some(OperationStage::Invoked(op)) => spec.label(op),
+                Some(OperationStage::Invoked(op)) => spec.caption(op),
                 Some(OperationStage::Ended(_)) | None => process_label(note.actor),
             }
         }

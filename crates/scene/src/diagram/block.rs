@@ -12,7 +12,7 @@ use std::rc::Rc;
 /// The space that a padded block leaves for the outlines and labels of regions: at its sides, regular and tight, and
 /// above and below.
 const PADDING_ACROSS: (f64, f64) = (12.0, 9.0);
-const PADDING_DOWN: f64 = 26.0;
+const PADDING_DOWN: (f64, f64) = (34.0, 26.0);
 
 /// A kind of content. Elements are trait objects, so that the page downloads the code of each with the protocols that
 /// use it.
@@ -24,7 +24,7 @@ pub(crate) trait Element: DynEq + fmt::Debug {
     /// Returns the least height at a width.
     fn height(&self, sizing: &Sizing<'_>, width: f64) -> f64;
     /// Returns the height that holds a number of the element's lines.
-    fn height_of(&self, lines: f64) -> f64 {
+    fn height_of(&self, _: &Sizing<'_>, lines: f64) -> f64 {
         lines * ROW
     }
     /// Returns whether more height improves the element.
@@ -150,7 +150,7 @@ impl Block {
     }
 
     /// Leaves room for routes between the blocks above and below it: at least `lines` lines. It gets spare height before
-    /// other blocks do, and legends collapse before it shrinks to its least.
+    /// other blocks do, and they collapse before it shrinks to its least.
     pub fn message_room(lines: u16) -> Self {
         Self::new(MessageRoom(lines))
     }
@@ -196,7 +196,11 @@ impl Block {
 
     /// Returns the total horizontal and vertical padding.
     fn padding(&self, sizing: &Sizing<'_>) -> (f64, f64) {
-        if self.is_padded { (2.0 * sizing.spacing(PADDING_ACROSS), 2.0 * PADDING_DOWN) } else { (0.0, 0.0) }
+        if self.is_padded {
+            (2.0 * sizing.spacing(PADDING_ACROSS), PADDING_DOWN.0 + PADDING_DOWN.1)
+        } else {
+            (0.0, 0.0)
+        }
     }
 
     pub(crate) fn preferred_width(&self, sizing: &Sizing<'_>) -> f64 {
@@ -212,7 +216,7 @@ impl Block {
             return 0.0;
         }
         let (across, down) = self.padding(sizing);
-        let reserved = self.lines.map(|lines| self.element.height_of(f64::from(lines)));
+        let reserved = self.lines.map(|lines| self.element.height_of(sizing, f64::from(lines)));
         reserved.unwrap_or_else(|| self.element.height(sizing, width - across)) + down
     }
 
@@ -238,7 +242,15 @@ impl Block {
             return;
         }
         let (across, down) = self.padding(&canvas.sizing);
-        let rect = Rect { width: rect.width - across, height: rect.height - down, ..rect };
+        let top = rect.top() + if self.is_padded { PADDING_DOWN.0 } else { 0.0 };
+        if self.is_padded {
+            let strips = [(rect.top(), PADDING_DOWN.0 / 2.0), (rect.bottom() - PADDING_DOWN.1, PADDING_DOWN.1)];
+            canvas
+                .reserved
+                .captions
+                .extend(strips.map(|(top, height)| Rect::from_top_left(rect.left(), top, rect.width, height)));
+        }
+        let rect = Rect::from_top_left(rect.left() + across / 2.0, top, rect.width - across, rect.height - down);
         canvas.reserved.content.extend(self.element.is_content().then_some(rect));
         self.element.paint(canvas, rect);
     }

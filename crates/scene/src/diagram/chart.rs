@@ -6,7 +6,7 @@ use super::overlay::Stroke;
 use crate::figure::canvas::{CHARACTER, Canvas, Layer, Sizing, as_length, whole};
 use crate::figure::drawing::{Align, Font, Ink, Item, Shape};
 use crate::layout::Point;
-use crate::{Rect, Text, Tone, length};
+use crate::{LineStyle, Plot, Rect, Text, Tone, Widget, length};
 
 /// The height of the title, and of the labels below the horizontal axis.
 const TITLE: f64 = 26.0;
@@ -61,6 +61,34 @@ impl Chart {
     /// Adds a label beside a point. Lines are labelled directly, since a chart has no legend.
     pub fn label(&mut self, point: (u64, u64), label: impl Into<Chip>) {
         self.labels.push((point, label.into()));
+    }
+
+    /// Replaces the labels of the horizontal axis, as for values that the caller has scaled logarithmically.
+    pub fn label_columns(&mut self, labels: impl IntoIterator<Item = (u64, Text)>) {
+        self.ticks[0] = labels.into_iter().collect();
+    }
+
+    /// Converts the chart for a board, where its title is the caption and its lines have no labels.
+    pub fn into_widget(self) -> Widget {
+        let share = |value: u64, end: u64| value.min(end).saturating_mul(Plot::SIDE) / end;
+        let at = |(x, y): (u64, u64)| (share(x, self.ends.0), Plot::SIDE - share(y, self.ends.1));
+        let mut plot = Plot::new(self.title);
+        plot.line(LineStyle::Thin, Tone::Muted, &[(0, self.ends.1), (0, 0), (self.ends.0, 0)].map(at));
+        for (tone, [from, to], height) in self.bars {
+            plot.line(LineStyle::Thick, tone, &[(from, 0), (from, height), (to, height), (to, 0)].map(at));
+        }
+        for (stroke, values) in self.lines {
+            let solid = if stroke == Stroke::thick(stroke.tone) { LineStyle::Thick } else { LineStyle::Thin };
+            let style = if stroke == stroke.dashed() { LineStyle::Dashed } else { solid };
+            plot.lines.push((style, stroke.tone, values.into_iter().map(at).collect()));
+        }
+        for dots in self.dots.chunk_by(|one, other| one.0 == other.0) {
+            plot.lines.push((LineStyle::Dots, dots[0].0, dots.iter().map(|(_, value)| at(*value)).collect()));
+        }
+        let [columns, rows] = self.ticks;
+        plot.columns = columns.into_iter().map(|(x, text)| (at((x, 0)).0, text)).collect();
+        plot.rows = rows.into_iter().map(|(y, text)| (at((0, y)).1, text)).collect();
+        Widget::Plot(plot)
     }
 
     fn at(&self, plot: Rect, (x, y): (u64, u64)) -> Point {

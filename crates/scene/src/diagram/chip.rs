@@ -14,7 +14,8 @@ const GAP: f64 = 4.0;
 /// A short text in a box: a key, a log entry, a state or a table cell. Its style carries meaning besides its tone.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Chip {
-    text: Text,
+    pub(super) text: Text,
+    shorter: Option<Text>,
     pub(crate) tone: Tone,
     style: Style,
     is_strong: bool,
@@ -41,7 +42,17 @@ impl Chip {
     /// Creates an outlined chip.
     pub fn new(text: Text) -> Self {
         let (tone, style) = (Tone::Neutral, Style::Outlined);
-        Self { text, tone, style, is_strong: false, key: None, title: None, subject: None, mention: None }
+        Self {
+            text,
+            shorter: None,
+            tone,
+            style,
+            is_strong: false,
+            key: None,
+            title: None,
+            subject: None,
+            mention: None,
+        }
     }
 
     /// Creates an outlined chip of data that has no translation.
@@ -135,9 +146,20 @@ impl Chip {
         Self { mention: Some(word.into()), ..self }
     }
 
+    /// Sets a text that is shown where the full one does not fit.
+    #[must_use]
+    pub fn or_shorter(self, text: Text) -> Self {
+        Self { shorter: Some(text), ..self }
+    }
+
     /// Returns the box alone, with the text as its tooltip.
     pub(super) fn without_text(&self) -> Self {
-        Self { text: Text::plain(""), title: self.title.clone().or(Some(self.text.clone())), ..self.clone() }
+        Self {
+            text: Text::plain(""),
+            shorter: None,
+            title: self.title.clone().or(Some(self.text.clone())),
+            ..self.clone()
+        }
     }
 
     pub(super) fn is_bar(&self) -> bool {
@@ -154,13 +176,22 @@ impl Chip {
 
     /// Returns the width that fits the text.
     pub(crate) fn natural_width(&self, canvas: &Canvas<'_>) -> f64 {
-        let text = self.font().width(&canvas.translate(&self.text));
+        self.width_for(canvas, &self.text)
+    }
+
+    /// Returns the width that fits the shorter text.
+    pub(super) fn short_width(&self, canvas: &Canvas<'_>) -> f64 {
+        self.width_for(canvas, self.shorter.as_ref().unwrap_or(&self.text))
+    }
+
+    fn width_for(&self, canvas: &Canvas<'_>, text: &Text) -> f64 {
+        let text = self.font().width(&canvas.translate(text));
         if self.is_bare() { text } else { (text + 2.0 * INSET).max(CHIP_HEIGHT) }
     }
 
     /// Returns the least width at which the text is not truncated.
     pub(super) fn least_width(&self, canvas: &Canvas<'_>) -> f64 {
-        self.font().width(&canvas.translate(&self.text)) + 2.0 * INSET - 3.0
+        self.font().width(&canvas.translate(self.shorter.as_ref().unwrap_or(&self.text))) + 2.0 * INSET - 3.0
     }
 
     /// Returns the box that fits the text around `centre`, but is at most `width_max` wide.
@@ -185,7 +216,9 @@ impl Chip {
         item.subject = self.subject;
         let local = Rect { centre: Point::default(), ..rect };
         let inset = if self.is_bare() { 0.0 } else { INSET - 2.0 };
-        let text = canvas.fitted(&canvas.translate(&self.text), self.font(), rect.width - 2.0 * inset);
+        let (full, room) = (canvas.translate(&self.text), rect.width - 2.0 * inset);
+        let shorter = self.shorter.as_ref().filter(|_| self.font().width(&full) > room + 0.01);
+        let text = canvas.fitted(&shorter.map_or(full, |text| canvas.translate(text)), self.font(), room);
         let ink = self.paint_box(&mut item, local);
         let half = self.font().width(&text) / 2.0;
         let x = match align {
@@ -337,7 +370,7 @@ impl Element for Chips {
         CHIP_HEIGHT
     }
 
-    fn height_of(&self, lines: f64) -> f64 {
+    fn height_of(&self, _: &Sizing<'_>, lines: f64) -> f64 {
         lines * ROW - GAP
     }
 

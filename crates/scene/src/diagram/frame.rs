@@ -7,8 +7,8 @@ use crate::layout::Point;
 use crate::{Rect, Status, Text, Tone};
 use consistory_kernel::ProcessId;
 
-/// The space between the border and the content.
-const INSET: f64 = 7.0;
+/// The space between the border and the content, regular and slim.
+const INSET: (f64, f64) = (7.0, 2.0);
 /// The height of a title.
 const TITLE_HEIGHT: f64 = 19.0;
 /// A frame grows to at most this multiple of its least height, and to this multiple of its preferred width.
@@ -65,14 +65,18 @@ impl Frame {
     }
 }
 
+fn inset(sizing: &Sizing<'_>) -> f64 {
+    if sizing.is_slim { INSET.1 } else { INSET.0 }
+}
+
 impl Element for Frame {
     fn width(&self, sizing: &Sizing<'_>) -> f64 {
-        self.head_size(sizing).0.max(self.content.preferred_width(sizing) + 2.0 * INSET)
+        self.head_size(sizing).0.max(self.content.preferred_width(sizing) + 2.0 * inset(sizing))
     }
 
     fn height(&self, sizing: &Sizing<'_>, width: f64) -> f64 {
         let width = width.min(self.width(sizing) * GROWTH_MAX.1);
-        self.head_size(sizing).1 + self.content.least_height(sizing, width - 2.0 * INSET) + 2.0 * INSET
+        self.head_size(sizing).1 + self.content.least_height(sizing, width - 2.0 * inset(sizing)) + 2.0 * inset(sizing)
     }
 
     fn is_flexible(&self) -> bool {
@@ -102,8 +106,8 @@ impl Element for Frame {
             }
             Head::Title { key, title } => {
                 let (mut item, title) = (Item::new(key, rect), canvas.translate(title));
-                let fitted = canvas.fitted(&title, Font::BOLD, rect.width - 2.0 * INSET);
-                let at = Point { x: rect.left() + INSET, y: head.centre.y + 4.0 };
+                let fitted = canvas.fitted(&title, Font::BOLD, rect.width - 2.0 * INSET.0);
+                let at = Point { x: rect.left() + INSET.0, y: head.centre.y + 4.0 };
                 item.write(fitted, at, Font::BOLD, Align::Start, Ink::of_text(self.tone.unwrap_or_default()));
                 canvas.describe(title);
                 (item, Ink::Card)
@@ -115,7 +119,7 @@ impl Element for Frame {
         canvas.boxes.push(rect);
         canvas.reserved.content.push(if self.content.has_processes(&sizing) { head } else { rect });
         let body = Rect::from_top_left(rect.left(), head.bottom(), rect.width, rect.height - head.height);
-        self.content.paint(canvas, body.expanded(-INSET));
+        self.content.paint(canvas, body.expanded(-inset(&sizing)));
     }
 }
 

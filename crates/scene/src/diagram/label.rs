@@ -6,10 +6,11 @@ use crate::figure::drawing::{Align, Font, Ink, Item};
 use crate::layout::Point;
 use crate::{Rect, Text, Tone};
 
-/// Centred text that wraps. It reserves one line.
+/// Centred text that wraps. It reserves one line. Large and bold text that does not fit gets a smaller font.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Label {
     text: Text,
+    shorter: Option<Text>,
     font: Font,
     ink: Ink,
     key: Option<String>,
@@ -18,17 +19,17 @@ pub struct Label {
 impl Label {
     /// Creates a secondary text, such as a caption.
     pub fn new(text: Text) -> Self {
-        Self { text, font: Font::REGULAR, ink: Ink::Soft, key: None }
+        Self { text, shorter: None, font: Font::REGULAR, ink: Ink::Soft, key: None }
     }
 
     /// Creates a heading.
     pub fn heading(text: Text) -> Self {
-        Self { text, font: Font::HEADING, ink: Ink::Text, key: None }
+        Self { text, shorter: None, font: Font::HEADING, ink: Ink::Text, key: None }
     }
 
     /// Creates a large text for the value that matters most.
     pub fn large(text: Text) -> Self {
-        Self { text, font: Font::LARGE, ink: Ink::Text, key: None }
+        Self { text, shorter: None, font: Font::LARGE, ink: Ink::Text, key: None }
     }
 
     /// Sets the tone. [`Tone::Neutral`] is the colour of ordinary text.
@@ -43,6 +44,12 @@ impl Label {
         Self { key: Some(key.into()), ..self }
     }
 
+    /// Sets a text that is shown where the full one does not fit, even in the regular font.
+    #[must_use]
+    pub fn or_shorter(self, text: Text) -> Self {
+        Self { shorter: Some(text), ..self }
+    }
+
     pub(crate) fn with_font(self, font: Font) -> Self {
         Self { font, ..self }
     }
@@ -52,6 +59,14 @@ impl Label {
         let text = canvas.translate(&self.text);
         let mut lines = self.font.wrap(&text, rect.width);
         let room = whole((rect.height + 0.5) / self.font.line_height()).max(1);
+        if lines.len() > room || lines.iter().any(|line| self.font.width(line) > rect.width) {
+            if self.font.is_bold || self.font == Font::LARGE {
+                let font = if self.font == Font::LARGE { Font::HEADING } else { Font::REGULAR };
+                return self.clone().with_font(font).write(canvas, key, rect, is_centred);
+            } else if let Some(text) = self.shorter.clone() {
+                return Self { text, shorter: None, ..self.clone() }.write(canvas, key, rect, is_centred);
+            }
+        }
         if lines.len() > room {
             let overflow = lines.split_off(room - 1).join(" ");
             lines.push(canvas.fitted(&overflow, self.font, rect.width));
@@ -78,7 +93,7 @@ impl Element for Label {
         self.font.line_height()
     }
 
-    fn height_of(&self, lines: f64) -> f64 {
+    fn height_of(&self, _: &Sizing<'_>, lines: f64) -> f64 {
         lines * self.font.line_height()
     }
 

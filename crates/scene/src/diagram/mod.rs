@@ -20,6 +20,7 @@
 //! ```
 
 mod block;
+mod callout;
 mod chart;
 mod chip;
 mod frame;
@@ -39,6 +40,7 @@ mod table;
 mod tree;
 
 pub use block::{Block, Priority};
+pub use callout::Callout;
 pub use chart::Chart;
 pub use chip::{Chip, Chips};
 pub use frame::Frame;
@@ -61,6 +63,10 @@ use crate::{Text, Tone};
 pub struct Diagram {
     pub(crate) root: Block,
     pub(crate) cards: CardDetail,
+    /// See [`Self::slim_below`].
+    pub(crate) slim_width: u16,
+    has_progress_curve: bool,
+    pub(crate) callouts: Vec<Callout>,
     pub(crate) arrows: Vec<Arrow>,
     pub(crate) regions: Vec<Region>,
     pub(crate) roles: Vec<Role>,
@@ -85,7 +91,7 @@ pub enum CardDetail {
 #[derive(Clone, Debug, PartialEq)]
 pub struct Alert {
     pub(crate) sentence: Text,
-    pub(crate) marked: Vec<Anchor>,
+    pub(crate) marked: Vec<(Anchor, Tone)>,
 }
 
 impl Alert {
@@ -97,7 +103,14 @@ impl Alert {
     /// Also marks these processes or elements. Those that the diagram no longer has are ignored.
     #[must_use]
     pub fn marking(mut self, anchors: impl IntoIterator<Item = impl Into<Anchor>>) -> Self {
-        self.marked.extend(anchors.into_iter().map(Into::into));
+        self.marked.extend(anchors.into_iter().map(|anchor| (anchor.into(), Tone::Bad)));
+        self
+    }
+
+    /// Also marks correct elements with which the wrong ones should agree, in another colour and with a thinner outline.
+    #[must_use]
+    pub fn contrasting(mut self, anchors: impl IntoIterator<Item = impl Into<Anchor>>) -> Self {
+        self.marked.extend(anchors.into_iter().map(|anchor| (anchor.into(), Tone::Good)));
         self
     }
 
@@ -111,8 +124,32 @@ impl Alert {
 impl Diagram {
     /// Creates a diagram from its outermost block.
     pub fn new(root: impl Into<Block>) -> Self {
-        let (root, cards) = (root.into(), CardDetail::default());
-        Self { root, cards, arrows: Vec::new(), regions: Vec::new(), roles: Vec::new(), note: None, alert: None }
+        let (cards, slim_width, has_progress_curve, callouts, arrows, regions, roles, note, alert) = Default::default();
+        Self { root: root.into(), cards, slim_width, has_progress_curve, callouts, arrows, regions, roles, note, alert }
+    }
+
+    /// Uses the [slim forms](Block::or_slim) in any view that is narrower than this many digits.
+    #[must_use]
+    pub fn slim_below(self, characters: u16) -> Self {
+        Self { slim_width: characters, ..self }
+    }
+
+    /// Declares that the diagram plots the run's [`crate::Curve`], so that the timeline does not repeat it.
+    #[must_use]
+    pub fn with_progress_curve(self) -> Self {
+        Self { has_progress_curve: true, ..self }
+    }
+
+    /// See [`Self::with_progress_curve`].
+    pub fn has_progress_curve(&self) -> bool {
+        self.has_progress_curve
+    }
+
+    /// Adds events at nodes.
+    #[must_use]
+    pub fn callouts(mut self, callouts: impl IntoIterator<Item = Callout>) -> Self {
+        self.callouts.extend(callouts);
+        self
     }
 
     /// Sets how much the cards show.

@@ -2,7 +2,8 @@
 
 use super::block::Element;
 use crate::figure::Variant;
-use crate::figure::canvas::{Canvas, MESSAGE_ROOM, Sizing, as_length, whole};
+use crate::figure::canvas::{Canvas, as_length, whole};
+use crate::figure::sizing::{MESSAGE_ROOM, Sizing};
 use crate::layout::Point;
 use crate::{Rect, Scene};
 use consistory_kernel::ProcessId;
@@ -14,7 +15,7 @@ const GAP_MAX: f64 = 72.0;
 /// The preferred and the greatest ratio of a cluster's horizontal radius to its vertical radius.
 const STRETCH: (f64, f64) = (1.3, 2.4);
 
-/// Nodes or clients in a row that wraps.
+/// Nodes or clients in a row that wraps. A client shrinks to fit a narrow block.
 #[derive(Debug, PartialEq)]
 pub(super) enum Processes {
     Listed(Vec<ProcessId>),
@@ -52,7 +53,9 @@ fn place_in_grid(ids: &[ProcessId], canvas: &mut Canvas<'_>, rect: Rect) {
     for (row, ids) in ids.chunks(columns).enumerate() {
         for (column, id) in ids.iter().enumerate() {
             let x = rect.centre.x + (as_length(column) - (as_length(ids.len()) - 1.0) / 2.0) * across;
-            canvas.place_at(*id, Point { x, y: rect.centre.y + (as_length(row) - (rows - 1.0) / 2.0) * down });
+            let centre = Point { x, y: rect.centre.y + (as_length(row) - (rows - 1.0) / 2.0) * down };
+            let (width, height) = sizing.size_of(*id);
+            canvas.place(*id, Rect { centre, width: width.min(rect.width.max(sizing.card().0)), height });
         }
     }
 }
@@ -126,7 +129,11 @@ impl Element for Cluster {
         // More width does not flatten the arrangement further.
         let (arrangement, capped) = (Arrangement::new(sizing), width.min(self.width(sizing) * 1.15));
         // Small cards can be packed so closely that no label fits between them.
-        let room = if sizing.variant == Variant::Heading { sizing.message_room.min(MESSAGE_ROOM) } else { 0.0 };
+        let room = if sizing.variant == Variant::Heading || sizing.is_slim {
+            sizing.message_room.min(MESSAGE_ROOM)
+        } else {
+            0.0
+        };
         room + match arrangement.radius_y(capped) {
             Some(radius_y) => arrangement.card.1 + radius_y * arrangement.bounds.height,
             None => grid_height(&nodes(sizing.scene), sizing, width),
@@ -156,7 +163,7 @@ impl Element for Cluster {
         for (id, point) in ids.into_iter().zip(&arrangement.points) {
             canvas.place_at(id, ring.on_ring(*point, 1.0));
         }
-        canvas.cluster = Some(ring);
+        (canvas.cluster, canvas.traffic) = (Some(ring), Some(ring));
     }
 }
 

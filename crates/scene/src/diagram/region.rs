@@ -29,8 +29,9 @@ enum Side {
     Below,
 }
 
-/// The distance of a band from the members, and the height of its label.
-const BAND_GAP: f64 = 8.0;
+/// The distance of a band from the members, above and below, and the height of its label. Arrowheads fit under
+/// the one above.
+const BAND_GAP: (f64, f64) = (16.0, 8.0);
 const BAND_HEIGHT: f64 = 18.0;
 /// The height of a band without the label.
 const LINK_HEIGHT: f64 = 12.0;
@@ -109,8 +110,12 @@ impl Region {
         let gaps = canvas.boxes.iter().filter(|other| is_level(&first, other)).map(|other| first.gap(*other));
         let gap = gaps.filter(|gap| *gap > 0.0).fold(22.0, f64::min);
         // The two sides differ in width, so that their outlines neither coincide nor touch in a gap.
-        let margin = gap * if side == Side::Above { 0.22 } else { 0.48 };
-        let room = canvas.boxes.iter().fold(first, |all, other| all.union(*other)).expanded(OVERHANG);
+        let (margin, band_gap) = if side == Side::Above { (0.22 * gap, BAND_GAP.0) } else { (0.48 * gap, BAND_GAP.1) };
+        let room = canvas
+            .boxes
+            .iter()
+            .fold(first, |all, other| all.union(*other))
+            .expanded(canvas.sizing.spacing((OVERHANG, 2.0)));
         let label = canvas.translate(&self.label);
         let fitted = canvas.fitted(&label, Font::BOLD, room.width - 2.0 * BAND_INSET);
         let width = Font::BOLD.width(&fitted) + 2.0 * BAND_INSET;
@@ -123,7 +128,8 @@ impl Region {
             (members.iter().map(flip).collect(), outsiders.iter().map(flip).collect());
         members.sort_by(|one, other| one.top().total_cmp(&other.top()));
         let rows: Vec<Vec<Rect>> = members.chunk_by(is_level).map(|row| merged(row.to_vec(), &outsiders)).collect();
-        let areas: Vec<Rect> = banded(&rows, &outsiders, flip(&room), margin, width).iter().map(flip).collect();
+        let areas: Vec<Rect> =
+            banded(&rows, &outsiders, flip(&room), (margin, band_gap), width).iter().map(flip).collect();
         let band = areas[0];
         let mut item = Item::new(&format!("region/{side:?}"), areas.iter().fold(band, |all, area| all.union(*area)));
         let path = outline(&areas).into_iter().map(|corners| rounded_polygon(corners).path).collect();
@@ -143,13 +149,19 @@ impl Region {
 
 /// Returns rectangles that form one area around rows of members, with a band above each row. The first is the band of
 /// the label, which is at least `label_width` wide and inside `room`.
-fn banded(rows: &[Vec<Rect>], outsiders: &[Rect], room: Rect, margin: f64, label_width: f64) -> Vec<Rect> {
+fn banded(
+    rows: &[Vec<Rect>],
+    outsiders: &[Rect],
+    room: Rect,
+    (margin, gap): (f64, f64),
+    label_width: f64,
+) -> Vec<Rect> {
     let edges =
         |left: f64, top: f64, right: f64, bottom: f64| Rect::from_top_left(left, top, right - left, bottom - top);
     let (mut areas, mut above) = (Vec::new(), None::<(Rect, Vec<Rect>)>);
     for row in rows {
         let around = |part: &Rect| {
-            edges(part.left() - margin, part.top() - BAND_GAP, part.right() + margin, part.bottom() + OVERHANG)
+            edges(part.left() - margin, part.top() - gap, part.right() + margin, part.bottom() + OVERHANG)
         };
         let parts: Vec<Rect> = row.iter().map(around).collect();
         let all = parts.iter().fold(parts[0], |all, part| all.union(*part));

@@ -13,7 +13,9 @@ use crate::{Rect, Subject, Text, Tone, length};
 use consistory_kernel::ProcessId;
 
 /// The least radius of a ring with few nodes, regular and abridged.
-const RADIUS_MIN: (f64, f64) = (92.0, 72.0);
+const RADIUS_MIN: (f64, f64) = (92.0, 68.0);
+/// The radius in a block that is too small for the ring.
+const RADIUS_LEAST: f64 = 24.0;
 /// The distance below which two positions count as close.
 const NEAR: f64 = 72.0;
 /// The gap between the circle and the cards.
@@ -79,7 +81,7 @@ impl Ring {
     /// Returns the horizontal and vertical space that the cards take on each side of the circle.
     fn border(&self, sizing: &Sizing<'_>) -> (f64, f64) {
         let (width, height) = sizing.card();
-        if self.has_cards() { (width + CARD_GAP, height + CARD_GAP) } else { (30.0, 22.0) }
+        if self.has_cards() { (width + CARD_GAP, height + CARD_GAP) } else { (30.0, 25.0) }
     }
 
     fn least_radius(&self, sizing: &Sizing<'_>) -> f64 {
@@ -254,8 +256,9 @@ impl Element for Ring {
         2.0 * (self.least_radius(sizing) + self.border(sizing).0)
     }
 
-    fn height(&self, sizing: &Sizing<'_>, _: f64) -> f64 {
-        2.0 * (self.least_radius(sizing) + self.border(sizing).1)
+    fn height(&self, sizing: &Sizing<'_>, width: f64) -> f64 {
+        let (across, down) = self.border(sizing);
+        2.0 * (self.least_radius(sizing).min(width / 2.0 - across).max(RADIUS_LEAST) + down)
     }
 
     fn is_flexible(&self) -> bool {
@@ -270,8 +273,9 @@ impl Element for Ring {
 
     fn paint(&self, canvas: &mut Canvas<'_>, rect: Rect) {
         let border = self.border(&canvas.sizing);
-        let radius = (rect.width / 2.0 - border.0).min(rect.height / 2.0 - border.1).max(24.0);
+        let radius = (rect.width / 2.0 - border.0).min(rect.height / 2.0 - border.1).max(RADIUS_LEAST);
         let circle = Circle { centre: rect.centre, radius };
+        canvas.traffic = Some(circle.bounds());
         self.paint_circle(canvas, circle);
         if let Some(text) = &self.centre {
             let room = Rect { centre: circle.centre, width: 1.2 * radius, height: 51.0 };

@@ -28,7 +28,20 @@ impl Block {
     /// place the same processes.
     #[must_use]
     pub fn or_abridged(self, short: impl Into<Self>) -> Self {
-        Self::new(Abridgeable(self, short.into()))
+        Self::new(Abridgeable { full: self, short: short.into(), is_slim: false })
+    }
+
+    /// Gives the block a form for cards of one line. They are the last resort before scrolling, and the first choice in
+    /// a [narrow view](super::Diagram::slim_below). Both forms must place the same processes.
+    #[must_use]
+    pub fn or_slim(self, slim: impl Into<Self>) -> Self {
+        Self::new(Abridgeable { full: self, short: slim.into(), is_slim: true })
+    }
+
+    /// Reserves `lines` lines, or `least` in the [shorter form](Self::or_abridged).
+    #[must_use]
+    pub fn heights(self, lines: u16, least: u16) -> Self {
+        self.clone().height(lines).or_abridged(self.height(least.min(lines)))
     }
 
     /// Draws a close outline around the block, where a [`super::Frame`] would be too tall. Arrows and regions refer to it
@@ -308,11 +321,17 @@ impl Element for Either {
 
 /// A block and its shorter form.
 #[derive(Debug, PartialEq)]
-struct Abridgeable(Block, Block);
+struct Abridgeable {
+    full: Block,
+    short: Block,
+    /// Whether the shorter form is the slim one.
+    is_slim: bool,
+}
 
 impl Abridgeable {
     fn chosen(&self, sizing: &Sizing<'_>) -> &Block {
-        sizing.abridge((&self.0, &self.1))
+        let is_short = if self.is_slim { sizing.is_slim } else { sizing.is_abridged };
+        if is_short { &self.short } else { &self.full }
     }
 }
 
@@ -326,7 +345,7 @@ impl Element for Abridgeable {
     }
 
     fn is_flexible(&self) -> bool {
-        self.0.is_flexible()
+        self.full.is_flexible()
     }
 
     fn processes(&self, sizing: &Sizing<'_>, placed: &mut Vec<ProcessId>) {

@@ -3,22 +3,26 @@
 use super::block::{Element, into_block};
 use super::chip::Chip;
 use crate::figure::canvas::{CHARACTER, CHIP_HEIGHT, Canvas, Layer, Sizing, as_length, whole};
-use crate::figure::drawing::{Align, Item, Shape};
-use crate::{Rect, Text, Tone};
+use crate::figure::drawing::{Align, Ink, Item, Shape};
+use crate::layout::Point;
+use crate::{Rect, Text, Tone, Widget};
 use core::ops::Range;
 
-/// The height of a row, and of the headings.
-const ROW: f64 = 24.0;
+/// The height of a row, regular and abridged, and of the headings.
+const ROW: (f64, f64) = (24.0, 20.0);
 const HEAD: f64 = 20.0;
 /// The least and the greatest gap between columns. Columns of boxes always have the least.
 const GAP: (f64, f64) = (6.0, 22.0);
 const BOX_GAP: f64 = 2.0;
+/// The most rows of an abridged table that does not count the others.
+const BRIEF_ROWS_MAX: usize = 4;
 /// The greatest width of a column of bars.
 const BAR_WIDTH_MAX: f64 = 260.0;
 
 /// Rows of cells under headings. It reserves one line per row, and six digits per column.
 ///
-/// If there are more rows than fit, it shows those around the first highlighted one and counts the others.
+/// If there are more rows than fit, it shows those around the first highlighted one and counts the others. If it is too
+/// wide, columns take their [shorter texts](Chip::or_shorter), from the left.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Table {
     key: String,
@@ -27,6 +31,7 @@ pub struct Table {
     elastic: Range<usize>,
     when_empty: Option<Text>,
     narrower: Option<Box<Self>>,
+    boundary: Option<usize>,
 }
 
 #[derive(Clone, Debug, PartialEq)]
@@ -41,7 +46,15 @@ impl Table {
     /// Row `r` has the key `{key}/{r}`, and its cell in column `c` has `{key}/{r}/{c}` unless it has its own.
     pub fn new(key: impl Into<String>, headings: impl IntoIterator<Item = Text>) -> Self {
         let headings = headings.into_iter().map(|text| Chip::from(text).tone(Tone::Muted)).collect();
-        Self { key: key.into(), headings, rows: Vec::new(), elastic: 0..0, when_empty: None, narrower: None }
+        Self {
+            key: key.into(),
+            headings,
+            rows: Vec::new(),
+            elastic: 0..0,
+            when_empty: None,
+            narrower: None,
+            boundary: None,
+        }
     }
 
     /// Adds a row. A cell may be `None`.
@@ -53,6 +66,13 @@ impl Table {
     pub fn highlight_last(&mut self, tone: impl Into<Option<Tone>>) {
         if let Some(row) = self.rows.last_mut() {
             row.highlight = tone.into();
+        }
+    }
+
+    /// Replaces the heading of a column, and draws a line in its tone after the column, as for a commit index.
+    pub fn mark_boundary(&mut self, column: usize, heading: Chip) {
+        if let Some(own) = self.headings.get_mut(column) {
+            (*own, self.boundary) = (heading, Some(column));
         }
     }
 
@@ -74,6 +94,20 @@ impl Table {
         Self { narrower: Some(Box::new(narrower)), ..self }
     }
 
+    /// Converts the rows for a board, which shows their texts and the first highlight. `headings` are word keys.
+    pub fn into_widget(self, caption: Text, headings: &'static [&'static str]) -> Widget {
+        let present = self.rows.iter().position(|row| row.highlight.is_some());
+        let texts = |row: Row| {
+            row.cells.into_iter().map(|cell| cell.map_or_else(|| Text::plain(""), |chip| chip.text)).collect()
+        };
+        Widget::Table(crate::Table {
+            says: caption,
+            columns: headings,
+            rows: self.rows.into_iter().map(texts).collect(),
+            present,
+        })
+    }
+
     fn column_count(&self) -> usize {
         self.rows.iter().map(|row| row.cells.len()).fold(self.headings.len(), usize::max)
     }
@@ -88,22 +122,28 @@ impl Table {
 
     /// Returns all columns at their natural widths.
     fn measure(&self, canvas: &Canvas<'_>) -> Vec<Column> {
-        let measure = |index: usize| {
-            let is_boxed = self.elastic.contains(&index) || self.cells(index).any(|chip| !chip.is_bare());
-            let heading = self.headings.get(index).map_or(0.0, |chip| chip.natural_width(canvas));
-            // Columns of boxes almost touch, so their headings need a gap of their own.
-            let least = if self.elastic.contains(&index) { heading + GAP.0 - BOX_GAP } else { heading };
-            let least = if is_boxed { least.max(CHIP_HEIGHT) } else { least };
-            let width = self.cells(index).map(|chip| chip.natural_width(canvas)).fold(least, f64::max);
-            Column { index, left: 0.0, width, is_boxed, is_bar: self.cells(index).any(Chip::is_bar) }
-        };
-        (0..self.column_count()).map(measure).collect()
+        (0..self.column_count()).map(|index| self.column(index, &|chip| chip.natural_width(canvas))).collect()
+    }
+
+    fn column(&self, index: usize, width_of: &dyn Fn(&Chip) -> f64) -> Column {
+        let is_boxed = self.elastic.contains(&index) || self.cells(index).any(|chip| !chip.is_bare());
+        let heading = self.headings.get(index).map_or(0.0, width_of);
+        // Columns of boxes almost touch, so their headings need a gap of their own.
+        let least = if self.elastic.contains(&index) { heading + GAP.0 - BOX_GAP } else { heading };
+        let least = if is_boxed { least.max(CHIP_HEIGHT) } else { least };
+        let width = self.cells(index).map(width_of).fold(least, f64::max);
+        Column { index, left: 0.0, width, is_boxed, is_bar: self.cells(index).any(Chip::is_bar) }
     }
 
     /// Returns the columns that are shown, from left to right.
     fn columns(&self, canvas: &Canvas<'_>, rect: Rect) -> Vec<Column> {
         let mut columns = self.measure(canvas);
         let room = rect.width - GAP.0;
+        for index in 0..columns.len() {
+            if total(&columns, GAP.0) > room {
+                columns[index] = self.column(index, &|chip| chip.short_width(canvas));
+            }
+        }
         for _ in 1..self.elastic.len() {
             if total(&columns, GAP.0) > room && self.elastic.start < columns.len() {
                 columns.remove(self.elastic.start);
@@ -131,12 +171,13 @@ impl Table {
     }
 
     /// Returns the rows that are shown in a height.
-    fn visible_rows(&self, height: f64) -> Range<usize> {
-        let room = whole((height - self.head_height() + 0.5) / ROW).max(1);
+    fn visible_rows(&self, sizing: &Sizing<'_>, height: f64) -> Range<usize> {
+        let room = whole((height - self.head_height() + 0.5) / sizing.abridge(ROW)).max(1);
         if self.rows.len() <= room {
             return 0..self.rows.len();
         }
-        let shown = (room - 1).max(1);
+        // A very short table has no line to spare for the count.
+        let shown = if sizing.is_abridged && room <= BRIEF_ROWS_MAX { room } else { (room - 1).max(1) };
         let highlighted = self.rows.iter().position(|row| row.highlight.is_some()).unwrap_or(0);
         let first = highlighted.saturating_sub(shown / 2).min(self.rows.len() - shown);
         first..first + shown
@@ -176,7 +217,7 @@ impl Column {
     fn paint(&self, canvas: &mut Canvas<'_>, chip: &Chip, key: &str, top: f64, height: f64) {
         let align = if self.is_bar || self.index == 0 && !self.is_boxed { Align::Start } else { Align::Middle };
         let rect = Rect::from_top_left(self.left, top, self.width, height);
-        chip.paint(canvas, &format!("{key}/{}", self.index), Rect { height: height.min(CHIP_HEIGHT), ..rect }, align);
+        chip.paint(canvas, &format!("{key}/{}", self.index), Rect { height: height - BOX_GAP, ..rect }, align);
     }
 }
 
@@ -185,12 +226,12 @@ impl Element for Table {
         as_length(self.column_count()) * 6.0 * CHARACTER
     }
 
-    fn height(&self, _: &Sizing<'_>, _: f64) -> f64 {
-        self.height_of(as_length(self.rows.len().max(1)))
+    fn height(&self, sizing: &Sizing<'_>, _: f64) -> f64 {
+        self.height_of(sizing, as_length(self.rows.len().max(1)))
     }
 
-    fn height_of(&self, lines: f64) -> f64 {
-        self.head_height() + lines * ROW
+    fn height_of(&self, sizing: &Sizing<'_>, lines: f64) -> f64 {
+        self.head_height() + lines * sizing.abridge(ROW)
     }
 
     fn is_content(&self) -> bool {
@@ -206,7 +247,8 @@ impl Element for Table {
         let columns = self.columns(canvas, rect);
         let (Some(first), Some(last)) = (columns.first(), columns.last()) else { return };
         let (left, width) = (first.left - GAP.0 / 2.0, last.left + last.width - first.left + GAP.0);
-        let (visible, mut top) = (self.visible_rows(rect.height), rect.top());
+        let (visible, mut top) = (self.visible_rows(&canvas.sizing, rect.height), rect.top());
+        let pitch = canvas.sizing.abridge(ROW);
         for column in &columns {
             if let Some(heading) = self.headings.get(column.index) {
                 column.paint(canvas, heading, &format!("{}/heading", self.key), top, HEAD);
@@ -215,21 +257,27 @@ impl Element for Table {
         top += self.head_height();
         for (index, row) in self.rows.iter().enumerate().skip(visible.start).take(visible.len()) {
             let key = format!("{}/{index}", self.key);
-            let mut band = Item::new(&key, Rect::from_top_left(left, top, width, ROW));
+            let mut band = Item::new(&key, Rect::from_top_left(left, top, width, pitch));
             band.shapes.extend(row.highlight.map(|tone| Shape::rounded(band.bounds, 4.0).tinted(tone)));
             canvas.add(Layer::Lines, band);
             for column in &columns {
                 if let Some(Some(chip)) = row.cells.get(column.index) {
-                    column.paint(canvas, chip, &key, top, ROW);
+                    column.paint(canvas, chip, &key, top, pitch);
                 }
             }
             self.describe(canvas, row);
-            top += ROW;
+            top += pitch;
+        }
+        if let Some(column) = columns.iter().find(|column| Some(column.index) == self.boundary) {
+            let ends = [rect.top() + 3.0, top].map(|y| Point { x: column.left + column.width + BOX_GAP / 2.0, y });
+            let mut line = Item::new(&format!("{}/boundary", self.key), Rect::around_points(&ends));
+            line.shapes.push(Shape::line(&ends, Ink::Tone(self.headings[column.index].tone), 2.5));
+            canvas.add(Layer::Labels, line);
         }
         let hidden = self.rows.len() - visible.len();
         let footer = match hidden {
             0 => self.when_empty.clone().filter(|_| self.rows.is_empty()),
-            _ => Some(Text::plain(format!("+{hidden}"))),
+            _ => (top + pitch <= rect.bottom() + 0.5).then(|| Text::plain(format!("+{hidden}"))),
         };
         if let Some(text) = footer {
             let (chip, line) = (Chip::from(text), Rect::from_top_left(rect.left(), top, rect.width, CHIP_HEIGHT));

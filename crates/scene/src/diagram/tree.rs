@@ -181,6 +181,7 @@ impl Tree {
             } else {
                 Rect { centre: Point { x: own.right() + 5.0 + size.width / 2.0, ..centre }, ..size }
             };
+            canvas.reserved.captions.extend(self.has_cards().then_some(Rect { width: geometry.caption_width, ..rect }));
             caption.paint(canvas, &format!("{}/caption", self.key), rect, Align::Middle);
             bounds = bounds.union(rect);
         }
@@ -304,7 +305,8 @@ impl Element for Tree {
     fn height(&self, sizing: &Sizing<'_>, width: f64) -> f64 {
         let leaf = self.leaf(sizing);
         if self.width(sizing) > width + 0.5 {
-            return as_length(self.leaves()) * if self.has_cards() { leaf.1 + LEAF_GAP } else { ROW };
+            return as_length(self.leaves())
+                * if self.has_cards() { leaf.1 + sizing.abridge((LEAF_GAP, LEAF_GAP - 2.0)) } else { ROW };
         }
         let level = if self.content == Content::Dot { LEVEL.0 - 10.0 } else { LEVEL.0 };
         f64::midpoint(CHIP_HEIGHT, leaf.1) + self.footer() + as_length(self.depth()) * level

@@ -3,10 +3,10 @@
 use super::drawing::{Align, Drawing, Font, Ink, Item, LaneControl, Shape};
 use super::messages::Paths;
 use super::router::Port;
-use super::variant::{CLIENT_LINE_HEIGHT, Variant};
-use crate::diagram::{Alert, Anchor, Chip, Priority};
+pub(crate) use super::sizing::Sizing;
+use crate::diagram::{Anchor, Chip, Diagram};
 use crate::layout::Point;
-use crate::{Rect, Scene, Text, Tone};
+use crate::{Rect, Text, Tone};
 use consistory_kernel::ProcessId;
 use std::collections::BTreeMap;
 
@@ -15,10 +15,6 @@ pub(crate) const CHARACTER: f64 = 7.7;
 /// The height of a chip, and the distance between rows of chips.
 pub(crate) const CHIP_HEIGHT: f64 = 22.0;
 pub(crate) const ROW: f64 = 26.0;
-/// The height that a room for messages keeps beyond its least until the legends have collapsed.
-pub(crate) const MESSAGE_ROOM: f64 = 30.0;
-/// With more clients than this, each is as small as possible.
-const REGULAR_CLIENTS_MAX: usize = 4;
 
 /// Converts a count to a length.
 #[expect(clippy::cast_precision_loss, reason = "counts are far below 2^52")]
@@ -39,68 +35,6 @@ pub(super) fn mentions(caption: &str, word: &str) -> bool {
         is_apart(caption[..at].chars().next_back()) && is_apart(caption[at + word.len()..].chars().next())
     };
     !word.is_empty() && caption.match_indices(word).any(is_whole)
-}
-
-/// What the sizes of elements depend on.
-#[derive(Clone, Copy)]
-pub(crate) struct Sizing<'a> {
-    pub(crate) scene: &'a Scene,
-    pub(crate) variant: Variant,
-    /// The enlargement of everything but the cards and clients, which have sizes of their own.
-    pub(crate) zoom: f64,
-    /// Whether margins and gaps are at their least, because the diagram would otherwise scroll.
-    pub(crate) is_tight: bool,
-    /// The lowest priority of the blocks that are shown. Without legends, clients also have one line.
-    pub(crate) shown: Priority,
-    /// Whether blocks take their short forms, which is the last resort before scrolling.
-    pub(crate) is_abridged: bool,
-    /// The height that each room for messages has beyond its least.
-    pub(crate) message_room: f64,
-}
-
-impl<'a> Sizing<'a> {
-    /// Creates a sizing that shows everything, with regular margins.
-    pub(super) fn new(scene: &'a Scene, variant: Variant, zoom: f64) -> Self {
-        Self {
-            scene,
-            variant,
-            zoom,
-            is_tight: false,
-            shown: Priority::Legend,
-            is_abridged: false,
-            message_room: MESSAGE_ROOM,
-        }
-    }
-
-    /// Chooses between the regular and the tight size of a margin or a gap.
-    pub(crate) fn spacing(&self, (regular, tight): (f64, f64)) -> f64 {
-        if self.is_tight { tight } else { regular }
-    }
-
-    /// Chooses between the regular and the abridged form of something.
-    pub(crate) fn abridge<T>(&self, (regular, abridged): (T, T)) -> T {
-        if self.is_abridged { abridged } else { regular }
-    }
-
-    pub(crate) fn card(&self) -> (f64, f64) {
-        let (width, height) = self.variant.card_size();
-        (width / self.zoom, height / self.zoom)
-    }
-
-    pub(crate) fn card_gap(&self) -> f64 {
-        self.variant.gap() / self.zoom
-    }
-
-    /// Returns the size of a node or a client.
-    pub(crate) fn size_of(&self, id: ProcessId) -> (f64, f64) {
-        if self.scene.clients.iter().all(|client| client.id != id) {
-            return self.card();
-        }
-        let variant = if self.scene.clients.len() > REGULAR_CLIENTS_MAX { Variant::Tiny } else { self.variant };
-        let (width, height) = variant.client_size();
-        let height = if self.shown > Priority::Legend { CLIENT_LINE_HEIGHT } else { height };
-        (width / self.zoom, height / self.zoom)
-    }
 }
 
 /// The stacking order of items.
@@ -140,6 +74,8 @@ pub(crate) struct Reserved {
     pub(crate) timelines: Vec<Rect>,
     /// The areas that are left empty for messages.
     pub(crate) rooms: Vec<Rect>,
+    /// The areas of labels outside any content, which routes cross by the shortest way or not at all.
+    pub(crate) captions: Vec<Rect>,
 }
 
 /// A label that is placed after everything else, at the first of its positions that is free.
@@ -157,6 +93,8 @@ pub(crate) struct Canvas<'a> {
     pub(crate) sizing: Sizing<'a>,
     /// See [`Placed::cluster`].
     pub(crate) cluster: Option<Rect>,
+    /// The ellipse within which messages travel, if the nodes are on a ring.
+    pub(crate) traffic: Option<Rect>,
     /// The cards and frames, which a region covers only if they are its members.
     pub(crate) boxes: Vec<Rect>,
     pub(crate) reserved: Reserved,
@@ -191,6 +129,7 @@ impl<'a> Canvas<'a> {
         Self {
             sizing,
             cluster: None,
+            traffic: None,
             boxes,
             reserved: Reserved::default(),
             is_narrow: false,
@@ -265,6 +204,11 @@ impl<'a> Canvas<'a> {
             }
         };
         name.cloned().unwrap_or_default()
+    }
+
+    /// Returns the box of a process without its frame.
+    pub(crate) fn card(&self, id: ProcessId) -> Option<Rect> {
+        self.slots.iter().find(|slot| slot.id == id).map(|slot| slot.card)
     }
 
     /// Places a node's card or a client.
@@ -343,45 +287,62 @@ impl<'a> Canvas<'a> {
             let x = self.view.centre.x + (centre.x - self.view.centre.x).min(reach).max(-reach);
             Rect { centre: Point { x, ..*centre }, ..size }
         };
-        let is_free = |rect: &Rect| {
-            let mut others = self.covered.iter().chain(self.slots.iter().map(|slot| &slot.card));
-            self.view.encloses(*rect) && others.all(|other| rect.gap(*other) >= 1.0)
-        };
-        let Some(rect) = label.centres.iter().map(inside).find(is_free) else {
-            self.omissions.extend(label.is_required.then(|| format!("{} has no room", label.key)));
-            return;
-        };
-        if let Some(point) = label.leader {
-            let mut item = Item::new(&format!("{}/leader", label.key), rect);
-            item.shapes.push(Shape::line(&[point, rect.edge_toward(point)], Ink::Tone(label.chip.tone), 1.0));
-            self.add(Layer::Lines, item);
-        }
-        let before = self.items.len();
-        label.chip.paint(self, &label.key, rect, Align::Middle);
-        for (layer, item) in self.items[before..].iter_mut().filter(|(layer, _)| *layer == Layer::Content) {
-            *layer = Layer::Labels;
-            item.texts.iter_mut().for_each(|line| line.has_halo = label.chip.is_bare());
+        match label.centres.iter().map(inside).find(|rect| self.is_free(*rect)) {
+            Some(rect) => self.paint_label(&label.key, &label.chip, rect, label.leader),
+            None if label.is_required => self.omit(&label.key),
+            None => {}
         }
     }
 
-    /// Places the floating labels, and marks what the caption and the alert refer to. `scale` is the size of a unit in
-    /// CSS pixels.
-    pub(super) fn finish(mut self, alert: Option<&Alert>, scale: f64) -> (Drawing, Placed) {
+    /// Returns whether a box is inside the view, and covers no text and no card.
+    pub(crate) fn is_free(&self, rect: Rect) -> bool {
+        let mut others = self.covered.iter().chain(self.slots.iter().map(|slot| &slot.card));
+        self.view.encloses(rect) && others.all(|other| rect.gap(*other) >= 1.0)
+    }
+
+    /// Records that a label was left out.
+    pub(crate) fn omit(&mut self, key: &str) {
+        self.omissions.push(format!("{key} has no room"));
+    }
+
+    /// Draws a chip above everything else, with a line to `leader`.
+    pub(crate) fn paint_label(&mut self, key: &str, chip: &Chip, rect: Rect, leader: Option<Point>) {
+        if let Some(point) = leader {
+            let mut item = Item::new(&format!("{key}/leader"), rect);
+            item.shapes.push(Shape::line(&[point, rect.edge_toward(point)], Ink::Tone(chip.tone), 1.0));
+            self.add(Layer::Lines, item);
+        }
+        let before = self.items.len();
+        chip.paint(self, key, rect, Align::Middle);
+        for (layer, item) in self.items[before..].iter_mut().filter(|(layer, _)| *layer == Layer::Content) {
+            *layer = Layer::Labels;
+            item.texts.iter_mut().for_each(|line| line.has_halo = chip.is_bare());
+        }
+    }
+
+    /// Places the floating labels, and the diagram's callouts within `area`, and marks what the caption and the alert
+    /// refer to. `scale` is the size of a unit in CSS pixels.
+    pub(super) fn finish(mut self, diagram: Option<&Diagram>, area: Rect, scale: f64) -> (Drawing, Placed) {
         let mut floating = core::mem::take(&mut self.floating);
         floating.sort_by_key(|label| !label.is_required && label.leader.is_none());
         for label in &floating {
             self.place_floating(label);
         }
+        for callout in diagram.iter().flat_map(|diagram| &diagram.callouts) {
+            callout.paint(&mut self, area);
+        }
+        let alert = diagram.and_then(|diagram| diagram.alert.as_ref());
         for slot in self.slots.clone() {
             if self.is_mentioned(&self.name_of(&slot.id.into())) {
                 self.highlight(&slot.id.0.to_string(), slot.card);
             }
         }
-        for (index, anchor) in alert.iter().flat_map(|alert| &alert.marked).enumerate() {
+        for (index, (anchor, tone)) in alert.iter().flat_map(|alert| &alert.marked).enumerate() {
             if let Some(rect) = self.find(anchor) {
                 let margin = if matches!(anchor, Anchor::Process(_)) { 5.0 } else { 1.5 };
                 let mut item = Item::new(&format!("violation/{index}"), rect.expanded(margin));
-                item.shapes.push(Shape::rounded(item.bounds, 4.0 + 1.5 * margin).stroked(Ink::Tone(Tone::Bad), 2.5));
+                let thickness = if *tone == Tone::Bad { 2.5 } else { 1.5 };
+                item.shapes.push(Shape::rounded(item.bounds, 4.0 + 1.5 * margin).stroked(Ink::Tone(*tone), thickness));
                 self.items.push((Layer::Labels, item));
             }
         }

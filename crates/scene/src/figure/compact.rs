@@ -2,16 +2,19 @@
 
 use super::canvas::{as_length, whole};
 use super::layout::Boxes;
-use super::{Drawing, Figure, Layout, Plan, Variant, Viewport};
+use super::plan::note_height;
+use super::{Figure, Layout, Plan, Variant, Viewport};
 use crate::diagram::Diagram;
 use crate::layout::{self, Point};
 use crate::{Rect, Scene, Text};
 use consistory_kernel::ProcessId;
 
 /// The margin at the edges of the view, and the least gap between two boxes.
-const GAP: f64 = 6.0;
+pub(super) const GAP: f64 = 6.0;
 /// The narrowest view for which diagrams are designed.
 const DIAGRAM_WIDTH_MIN: f64 = 340.0;
+/// The least height that a note must leave to the cards.
+const CARDS_HEIGHT_MIN: f64 = 200.0;
 /// The variants of a card in order of preference, each with its possible widths and the gap that goes with each.
 const CARDS: [(Variant, &[(f64, f64)]); 2] = [
     (Variant::Heading, &[(148.0, 24.0), (124.0, 16.0), (108.0, GAP)]),
@@ -21,15 +24,15 @@ const CARDS: [(Variant, &[(f64, f64)]); 2] = [
 const CLIENT: (f64, f64) = (166.0, 52.0);
 const SMALL_CLIENT: (f64, f64) = (80.0, 28.0);
 /// The width of a small client if there is room.
-const SMALL_CLIENT_WIDTH_MAX: f64 = 120.0;
+const SMALL_CLIENT_WIDTH_MAX: f64 = CLIENT.0;
 /// The least height of a view whose clients show their last operation.
 const CLIENT_VIEW_HEIGHT_MIN: f64 = 280.0;
 /// The greatest ratio between the horizontal and the vertical extent of the cards' centres.
 const STRETCH_MAX: f64 = 2.2;
 
 impl Figure {
-    /// Lays out a scene like [`Figure::new`] but without the note, if there is room for its diagram, and otherwise as
-    /// small cards alone.
+    /// Lays out a scene like [`Figure::new`] if there is room for its diagram, at least without the note, and otherwise as
+    /// small cards, with the note if there is room.
     pub fn compact(
         scene: &Scene,
         diagram: Option<&Diagram>,
@@ -39,13 +42,23 @@ impl Figure {
     ) -> Self {
         let Viewport { width, height, scale, .. } = viewport;
         let viewport = Viewport { is_shared: true, ..viewport };
-        let fits = |diagram: &Diagram| width >= DIAGRAM_WIDTH_MIN * scale && Plan::best(scene, diagram, viewport).fits;
-        if diagram.is_some_and(fits) {
-            return Self::new(scene, diagram, viewport, caption, translate);
+        if let Some(diagram) = diagram.filter(|_| width >= DIAGRAM_WIDTH_MIN * scale) {
+            let plan = |has_note| Plan::best(scene, diagram, Viewport { has_note, ..viewport });
+            if let Some(plan) = [true, false].into_iter().map(plan).find(|plan| plan.fits) {
+                return plan.draw(diagram, scale, caption, translate);
+            }
         }
-        let layout = small_cards(scene, width / scale, height / scale).map(|layout| layout.scaled(scale));
+        let (width, height) = (width / scale, height / scale);
+        let above_note =
+            Some(height - note_height(width - GAP) - GAP).filter(|rest| diagram.is_some() && *rest >= CARDS_HEIGHT_MIN);
+        let layout =
+            above_note.and_then(|rest| small_cards(scene, width, rest)).or_else(|| small_cards(scene, width, height));
+        let layout = layout.map(|mut layout| {
+            layout.height = height;
+            layout.scaled(scale)
+        });
         let layout = layout.unwrap_or_else(|| Layout::cards_only(scene, viewport));
-        Self { layout, drawing: Drawing { scale, ..Drawing::default() } }
+        Self::of_cards(scene, diagram, layout, caption, translate)
     }
 }
 
@@ -80,6 +93,8 @@ fn clients(scene: &Scene, width: f64, height: f64) -> Boxes {
     };
     let place = |(index, id): (usize, ProcessId)| {
         let x = GAP / 2.0 + pitch * (as_length(index % columns) + 0.5);
+        // The first client is on the side of a ring's first nodes.
+        let x = if scene.is_ring() && scene.cards.len() > 2 { width - x } else { x };
         let y = height - as_length(rows - index / columns) * (client_height + GAP) + client_height / 2.0;
         (id, Rect { centre: Point { x, y }, width: client_width, height: client_height })
     };

@@ -67,7 +67,10 @@ impl CardHeading {
         } else {
             BadgePlace::Edge
         };
-        Self { role: lines, is_role_raised, badge: FONT.truncate(badge, room - Self::BADGE_PADDING), badge_place }
+        // A card of one line shows its badge whole or not at all.
+        let is_one_line = matches!(variant, Variant::Name | Variant::Tiny);
+        let badge = if is_one_line { badge.to_owned() } else { FONT.truncate(badge, room - Self::BADGE_PADDING) };
+        Self { role: lines, is_role_raised, badge, badge_place }
     }
 
     /// Returns the number of lines inside the card, including the name's.

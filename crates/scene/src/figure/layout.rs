@@ -46,6 +46,8 @@ pub struct Layout {
     pub(super) router: Router,
     pub(super) reserved: Reserved,
     is_diagram: bool,
+    /// The height above a diagram that belongs to the hint line and the buttons.
+    bar_height: f64,
     /// The enlargement of the diagram relative to the cards.
     zoom: f64,
     routes: Routes,
@@ -89,13 +91,14 @@ impl Layout {
             router: Router::default(),
             reserved: Reserved::default(),
             is_diagram,
+            bar_height: 0.0,
             zoom: 1.0,
             routes,
         }
     }
 
-    /// Creates the layout of a drawn diagram, whose unit has the size `unit`.
-    pub(super) fn of_diagram(sizing: &Sizing<'_>, view: Rect, note_top: f64, placed: &Placed, unit: f64) -> Self {
+    /// Creates the layout of a drawn diagram, whose unit has the size `unit`. `area` is between the buttons and the note.
+    pub(super) fn of_diagram(sizing: &Sizing<'_>, view: Rect, area: Rect, placed: &Placed, unit: f64) -> Self {
         let scene = sizing.scene;
         let slot = |id: ProcessId| placed.slots.iter().find(|slot| slot.id == id);
         let card = |id: ProcessId| (id, slot(id).map(|slot| slot.card).unwrap_or_default());
@@ -109,8 +112,8 @@ impl Layout {
             *port = slot(*id).map_or(*port, |slot| slot.port);
         }
         layout.reserved.clone_from(&placed.reserved);
-        Self { note_top, zoom: sizing.zoom, is_cluster: placed.cluster.is_some(), is_diagram: true, ..layout }
-            .scaled(unit)
+        (layout.bar_height, layout.note_top) = (area.top() * unit, area.bottom());
+        Self { zoom: sizing.zoom, is_cluster: placed.cluster.is_some(), is_diagram: true, ..layout }.scaled(unit)
     }
 
     pub(super) fn scaled(mut self, by: f64) -> Self {
@@ -122,15 +125,16 @@ impl Layout {
         for (_, port) in &mut self.ports {
             port.rect = port.rect.scaled(by);
         }
-        for rect in self.reserved.content.iter_mut().chain(&mut self.reserved.timelines).chain(&mut self.reserved.rooms)
-        {
+        let Reserved { content, timelines, rooms, captions } = &mut self.reserved;
+        for rect in [content, timelines, rooms, captions].into_iter().flatten() {
             *rect = rect.scaled(by);
         }
         self.routes.0.resize(self.ports.len().pow(2), OnceCell::new());
         self.router = Router {
             area: Rect::from_top_left(0.0, 0.0, self.width, self.note_top).expanded(-2.0),
-            cards: self.boxes().map(|(_, rect)| *rect).collect(),
-            content: [&self.reserved.content[..], &self.reserved.timelines, &[self.buttons()]].concat(),
+            cards: self.boxes().filter_map(|(id, _)| self.outline(*id)).collect(),
+            content: [&self.reserved.content[..], &self.reserved.timelines, &self.reserved.captions, &[self.buttons()]]
+                .concat(),
             rooms: self.reserved.rooms.clone(),
             glyph: self.glyph(),
             scale: self.scale,
@@ -138,10 +142,12 @@ impl Layout {
         self
     }
 
-    /// Returns the box of the view's buttons. Above a diagram with a note, it includes the hint line.
+    /// Returns the box of the view's buttons. Above a diagram, it includes the hint line.
     pub(super) fn buttons(&self) -> Rect {
-        let width =
-            if self.note_top < self.height - 12.0 * self.scale { self.width } else { BUTTONS_WIDTH * self.scale };
+        if self.is_diagram {
+            return Rect::from_top_left(0.0, 0.0, self.width, self.bar_height);
+        }
+        let width = BUTTONS_WIDTH * self.scale;
         Rect::from_top_left(self.width - width, 0.0, width, MARGIN_TOP * self.scale)
     }
 

@@ -6,6 +6,7 @@
 
 mod areas;
 pub(crate) mod canvas;
+mod card_content;
 mod cards_only;
 mod compact;
 pub(crate) mod drawing;
@@ -18,10 +19,12 @@ mod network;
 mod partition;
 mod plan;
 pub(crate) mod router;
+pub(crate) mod sizing;
 #[cfg(test)]
 mod tests;
 mod variant;
 
+pub use card_content::{CardContent, FaultLabel, StripContent};
 pub use drawing::{Align, Drawing, Ink, Item, LaneControl, Shape, TextLine};
 pub use font::Font;
 pub use heading::{BadgePlace, CardHeading};
@@ -40,6 +43,8 @@ use plan::Plan;
 
 /// A viewport below this height shows only the cards if the diagram does not fit.
 const SCROLLING_HEIGHT_MIN: f64 = 270.0;
+/// The size of a view in which every diagram has its largest cards and text.
+const ROOMY: (f64, f64) = (1_100.0, 700.0);
 
 /// The space available for a figure.
 #[derive(Clone, Copy, Debug, PartialEq)]
@@ -53,20 +58,27 @@ pub struct Viewport {
     pub scale: f64,
     /// Whether a diagram that is too tall may scroll, instead of giving way to the cards alone.
     pub may_scroll: bool,
-    /// Whether the view is one of several, and so has neither buttons above its diagram nor a note below it.
+    /// Whether the view is one of several, and so has no buttons above its diagram.
     is_shared: bool,
+    has_note: bool,
 }
 
 impl Viewport {
     /// Creates a viewport with the default font size.
     pub const fn new(width: f64, height: f64) -> Self {
-        Self { width, height, scale: 1.0, may_scroll: true, is_shared: false }
+        Self { width, height, scale: 1.0, may_scroll: true, is_shared: false, has_note: true }
     }
 
     /// Sets the font scale.
     #[must_use]
     pub const fn scaled(self, scale: f64) -> Self {
         Self { scale, ..self }
+    }
+
+    /// Returns the factor by which a view this large enlarges its whole figure, cards included. The figure is then laid
+    /// out for a view that is smaller by that factor.
+    pub fn magnification(self) -> f64 {
+        ((self.width / ROOMY.0).min(self.height / ROOMY.1) / self.scale).max(1.0)
     }
 
     /// Sets whether a diagram may scroll.
@@ -102,12 +114,32 @@ impl Figure {
         if let Some((diagram, plan)) = plan.filter(|(_, plan)| plan.fits || may_scroll) {
             return plan.draw(diagram, viewport.scale, caption, translate);
         }
-        let layout = Layout::cards_only(scene, viewport);
+        Self::of_cards(scene, diagram, Layout::cards_only(scene, viewport), caption, translate)
+    }
+
+    /// Returns a figure that has only the diagram's marks and callouts, and its note if the layout has room for one.
+    fn of_cards(
+        scene: &Scene,
+        diagram: Option<&Diagram>,
+        layout: Layout,
+        caption: &str,
+        translate: &dyn Fn(&Text) -> String,
+    ) -> Self {
         let sizing = Sizing::new(scene, layout.variant, 1.0);
-        let bounds = Rect::from_top_left(0.0, 0.0, layout.width, layout.height);
-        let mut canvas = Canvas::new(sizing, bounds.scaled(1.0 / layout.scale), caption, translate);
+        let bounds = Rect::from_top_left(0.0, 0.0, layout.width, layout.height).scaled(1.0 / layout.scale);
+        let mut canvas = Canvas::new(sizing, bounds, caption, translate);
+        canvas.traffic = Some(layout.ring.scaled(1.0 / layout.scale));
         layout.boxes().for_each(|(id, rect)| canvas.place(*id, rect.scaled(1.0 / layout.scale)));
-        let (drawing, _) = canvas.finish(diagram.and_then(|diagram| diagram.alert.as_ref()), layout.scale);
+        let area = Rect::from_top_left(0.0, 0.0, bounds.width, layout.note_top / layout.scale);
+        if let Some(diagram) = diagram.filter(|_| layout.note_top < layout.height) {
+            plan::write_note(
+                &mut canvas,
+                diagram,
+                Rect::from_top_left(0.0, area.height, area.width, bounds.height - area.height)
+                    .expanded(-compact::GAP / 2.0),
+            );
+        }
+        let (drawing, _) = canvas.finish(diagram, area, layout.scale);
         Self { layout, drawing }
     }
 

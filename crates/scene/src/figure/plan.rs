@@ -1,6 +1,7 @@
 //! Fits a diagram to its viewport: chooses the sizes, what collapses, and how much room messages get.
 
-use super::canvas::{Canvas, Sizing};
+use super::canvas::{CHARACTER, Canvas};
+use super::sizing::Sizing;
 use super::{Figure, Font, Layout, MARGIN_TOP, Variant, Viewport};
 use crate::diagram::{Block, CardDetail, Diagram, Label, Priority};
 use crate::{Rect, Scene, Text, Tone};
@@ -16,6 +17,8 @@ const NOTE_FONT: Font = Font { size: 13.0, is_bold: false };
 const HEADINGS_MAX: usize = 12;
 /// The most that a room for messages exceeds its least height.
 const MESSAGE_ROOM_MAX: f64 = 150.0;
+/// The least that it does so before the cards lose their roles.
+const CROWDED_ROOM: f64 = 12.0;
 /// The spare height that a diagram of fixed size takes for its gaps. The rest goes above it and below its note.
 const GAPS_MAX: f64 = 48.0;
 
@@ -25,6 +28,8 @@ pub(super) struct Plan<'a> {
     /// The diagram's root, followed by the processes that it does not place.
     root: Block,
     view: Rect,
+    /// The height of the bar with the buttons, or of the margin if there is none.
+    top: f64,
     content: Rect,
     note: Rect,
     /// The height that the viewport has beyond what is needed.
@@ -37,11 +42,25 @@ impl<'a> Plan<'a> {
     /// Returns the plan that shows the most and fits, or else the one with the least height.
     pub(super) fn best(scene: &'a Scene, diagram: &Diagram, viewport: Viewport) -> Self {
         let mut plan = Self::complete(scene, diagram, viewport);
-        for (shown, is_abridged) in
-            [(Priority::Detail, false), (Priority::Essential, false), (Priority::Essential, true)]
-        {
+        let detailed = Sizing { shown: Priority::Detail, ..plan.sizing };
+        let essential = Sizing { shown: Priority::Essential, ..detailed };
+        let abridged = Sizing { is_abridged: true, ..essential };
+        // Messages give up their room last.
+        // A ring of full cards has some in its middle anyway.
+        let crowded =
+            Sizing { message_room: if diagram.cards == CardDetail::Full { 0.0 } else { CROWDED_ROOM }, ..abridged };
+        // Where cards alone are the alternative to scrolling, they are better than a diagram without that room.
+        let least_room = if viewport.is_shared || !viewport.may_scroll { abridged.message_room } else { 0.0 };
+        for sizing in [
+            detailed,
+            essential,
+            abridged,
+            crowded,
+            essential.slim(diagram.cards),
+            Sizing { message_room: least_room, ..abridged.slim(diagram.cards) },
+        ] {
             if !plan.fits {
-                plan = Self::new(Sizing { shown, is_abridged, message_room: 0.0, ..plan.sizing }, diagram, viewport);
+                plan = Self::new(sizing, diagram, viewport);
             }
         }
         plan.with_more_message_room(diagram, viewport)
@@ -66,6 +85,9 @@ impl<'a> Plan<'a> {
     /// the one with the least height.
     fn complete(scene: &'a Scene, diagram: &Diagram, viewport: Viewport) -> Self {
         use Variant::{Compact, Full, Heading, Medium, Name};
+        if viewport.width < f64::from(diagram.slim_width) * CHARACTER * viewport.scale {
+            return Self::new(Sizing::new(scene, Name, 1.0).slim(diagram.cards), diagram, viewport);
+        }
         let sizes: &[(f64, Variant)] = match diagram.cards {
             CardDetail::Full => {
                 &[(1.2, Full), (1.1, Full), (1.1, Medium), (1.0, Medium), (1.0, Compact), (1.0, Heading)]
@@ -76,24 +98,28 @@ impl<'a> Plan<'a> {
         let sizes = sizes.iter().copied().chain((scene.cards.len() > HEADINGS_MAX).then_some((1.0, Name)));
         let sizings = sizes.map(|(zoom, variant)| Sizing::new(scene, variant, zoom));
         let tightest = sizings.clone().next_back().map(|least| Sizing { is_tight: true, ..least });
-        let mut plans: Vec<Self> = sizings.chain(tightest).map(|sizing| Self::new(sizing, diagram, viewport)).collect();
         // Wrapping is better than cards that show less than the protocol asks for.
         let is_reduced =
             |plan: &Self| diagram.cards == CardDetail::Full && matches!(plan.sizing.variant, Heading | Name);
-        let unwrapped = plans.iter().position(|plan| plan.fits && !plan.wraps && !is_reduced(plan));
-        let wrapped = || plans.iter().position(|plan| plan.fits && (plan.sizing.zoom <= 1.0 || !plan.wraps));
-        let index = unwrapped.or_else(wrapped).unwrap_or(plans.len() - 1);
-        plans.swap_remove(index)
+        let mut plans = Vec::new();
+        for plan in sizings.chain(tightest).map(|sizing| Self::new(sizing, diagram, viewport)) {
+            if plan.fits && !plan.wraps && !is_reduced(&plan) {
+                return plan;
+            }
+            plans.push(plan);
+        }
+        let wrapped = plans.iter().position(|plan| plan.fits && (plan.sizing.zoom <= 1.0 || !plan.wraps));
+        plans.swap_remove(wrapped.unwrap_or(plans.len() - 1))
     }
 
     fn new(sizing: Sizing<'a>, diagram: &Diagram, viewport: Viewport) -> Self {
         let unit = sizing.zoom * viewport.scale;
         let (width, height) = (viewport.width / unit, viewport.height / unit);
         let margin = sizing.spacing(MARGIN);
-        let (top, note_length) = if viewport.is_shared { (margin, 0.0) } else { (MARGIN_TOP, NOTE_LENGTH) };
+        let top = if viewport.is_shared { margin } else { MARGIN_TOP };
         let (inner_width, top) = (width - 2.0 * margin, top / sizing.zoom);
         let root = with_remaining_processes(&diagram.root, &sizing);
-        let note = (note_length / inner_width.max(100.0)).ceil() * NOTE_FONT.line_height();
+        let note = if viewport.has_note { note_height(inner_width) } else { 0.0 };
         let needed = top + root.least_height(&sizing, inner_width) + note + 2.0 * margin;
         let (spare, height) = (height - needed, height.max(needed));
         let unused = if root.is_flexible() || viewport.is_shared { 0.0 } else { (spare - GAPS_MAX).max(0.0) };
@@ -102,6 +128,7 @@ impl<'a> Plan<'a> {
         Self {
             view: Rect::from_top_left(0.0, 0.0, width, height),
             note: Rect::from_top_left(margin, content.bottom() + margin, inner_width, note),
+            top,
             content,
             spare,
             fits: spare >= 0.0,
@@ -120,10 +147,7 @@ impl<'a> Plan<'a> {
     ) -> Figure {
         let mut canvas = Canvas::new(self.sizing, self.view, caption, translate);
         self.root.paint(&mut canvas, self.content);
-        let alert = diagram.alert.as_ref().map(|alert| (alert.sentence.clone(), Tone::Bad));
-        if let Some((sentence, tone)) = alert.or_else(|| diagram.note.clone()).filter(|_| self.note.height > 0.0) {
-            Label::new(sentence).tone(tone).with_font(NOTE_FONT).write(&mut canvas, "note", self.note, true);
-        }
+        write_note(&mut canvas, diagram, self.note);
         diagram.regions.iter().enumerate().for_each(|(index, region)| region.paint(&mut canvas, index));
         diagram.arrows.iter().for_each(|arrow| arrow.paint(&mut canvas));
         let scene = self.sizing.scene;
@@ -133,8 +157,22 @@ impl<'a> Plan<'a> {
             canvas.paths.roles = placed.collect();
         }
         let unit = self.sizing.zoom * scale;
-        let (drawing, placed) = canvas.finish(diagram.alert.as_ref(), unit);
-        Figure { layout: Layout::of_diagram(&self.sizing, self.view, self.note.top(), &placed, unit), drawing }
+        let area = Rect::from_top_left(0.0, self.top, self.view.width, self.note.top() - self.top);
+        let (drawing, placed) = canvas.finish(Some(diagram), area, unit);
+        Figure { layout: Layout::of_diagram(&self.sizing, self.view, area, &placed, unit), drawing }
+    }
+}
+
+/// Returns the height that is reserved for a note.
+pub(super) fn note_height(width: f64) -> f64 {
+    (NOTE_LENGTH / width.max(100.0)).ceil() * NOTE_FONT.line_height()
+}
+
+/// Writes the sentence of a diagram's alert or else its note, unless `rect` is empty.
+pub(super) fn write_note(canvas: &mut Canvas<'_>, diagram: &Diagram, rect: Rect) {
+    let alert = diagram.alert.as_ref().map(|alert| (alert.sentence.clone(), Tone::Bad));
+    if let Some((sentence, tone)) = alert.or_else(|| diagram.note.clone()).filter(|_| rect.height > 0.0) {
+        Label::new(sentence).tone(tone).with_font(NOTE_FONT).write(canvas, "note", rect, true);
     }
 }
 

@@ -13,7 +13,8 @@ const LANE: f64 = 7.0;
 /// The sideways offsets of the curves from centre to centre.
 const BENDS: [f64; 11] = [0.0, 30.0, -45.0, 60.0, -75.0, 100.0, -115.0, 160.0, -175.0, 260.0, -275.0];
 /// How far a curve from side to side reaches out, relative to the usual, with the cost of each choice. 0 is straight.
-const REACHES: [(f64, f64); 6] = [(0.0, 20.0), (1.0, 40.0), (0.7, 70.0), (1.5, 70.0), (0.45, 100.0), (0.25, 130.0)];
+const REACHES: [(f64, f64); 7] =
+    [(0.0, 20.0), (1.0, 40.0), (0.7, 70.0), (1.5, 70.0), (2.0, 80.0), (0.45, 100.0), (0.25, 130.0)];
 /// The cost of a pixel outside the view, behind a card, behind other content, and too near to either for a glyph.
 const OUTSIDE_COST: f64 = 30.0;
 const CARD_COST: f64 = 9.0;
@@ -22,7 +23,11 @@ const NEAR_COST: f64 = 0.8;
 /// The cost of each pixel by which the visible part of a route is too short.
 const SHORT_COST: f64 = 40.0;
 /// The cost of not using a room for messages, in a diagram that has one.
-const ASTRAY_COST: f64 = 120.0;
+const ASTRAY_COST: f64 = 170.0;
+/// The distance within which an end seems to belong to a card, and the cost of one that seems to belong to two.
+const AMBIGUOUS: (f64, f64) = (18.0, 90.0);
+/// The cost of ends that do not lean toward each other.
+const LEAN_COST: f64 = 25.0;
 /// The number of points at which a route is tested.
 const SAMPLES: u32 = 24;
 
@@ -55,7 +60,7 @@ impl Port {
 #[derive(Clone, Debug, Default, PartialEq)]
 pub(super) struct Router {
     pub(super) area: Rect,
-    /// The cards and clients.
+    /// The clients, and the cards with their frames.
     pub(super) cards: Vec<Rect>,
     /// Frames, tables, texts and time axes.
     pub(super) content: Vec<Rect>,
@@ -74,16 +79,28 @@ impl Router {
             .filter(|_| is_open)
             .map(|bend| (Route::bent(from.rect, to.rect, bend * self.scale, END_GAP * self.scale), 0.7 * bend.abs()));
         let sides = from.sides().flat_map(|out| to.sides().map(move |into| (out, into)));
+        // Between close boxes, a route is long enough only if its ends lean away from each other.
+        let leans: &[f64] =
+            if from.rect.gap(to.rect) < ROUTE_LENGTH_MIN * self.scale { &[1.0, 0.0, -1.0] } else { &[1.0] };
         let square = sides.flat_map(|(out, into)| {
-            REACHES.into_iter().filter_map(move |(reach, cost)| {
-                Some((self.between_sides((from.rect, out), (to.rect, into), reach)?, cost))
-            })
+            REACHES.into_iter().flat_map(move |reach| leans.iter().map(move |lean| (reach, *lean))).filter_map(
+                move |((reach, cost), lean)| {
+                    Some((
+                        self.between_sides((from.rect, out), (to.rect, into), reach, lean)?,
+                        cost + LEAN_COST * (1.0 - lean),
+                    ))
+                },
+            )
         });
         let mut best = (Route::loop_above(from.rect, END_GAP), f64::INFINITY);
         for (index, (route, own)) in centred.chain(square).enumerate() {
             // A detour costs less than its length, because a longer route is also easier to follow.
             let length = route.length();
             let is_astray = !self.rooms.is_empty() && Rect::square(route.at(0.5), 0.0).is_clear_of(&self.rooms, 0.0);
+            let near = |part| {
+                self.cards.iter().filter(|card| card.distance(route.at(part)) < AMBIGUOUS.0 * self.scale).count()
+            };
+            let own = own + if near(0.0) > 1 || near(1.0) > 1 { AMBIGUOUS.1 } else { 0.0 };
             let base = (own + if is_astray { ASTRAY_COST } else { 0.0 }) * self.scale + length / 2.0;
             let obstruction = self.obstruction(&route, length, best.1 - base);
             if index == 0 && is_open && obstruction <= 0.0 {
@@ -96,11 +113,17 @@ impl Router {
     }
 
     /// Returns the curve that leaves one side and enters another at right angles, or a straight line unless that
-    /// would run along a side.
-    fn between_sides(&self, (from, out): (Rect, Point), (to, into): (Rect, Point), reach: f64) -> Option<Route> {
+    /// would run along a side. Its ends move toward the other box if `lean` is positive, and else away.
+    fn between_sides(
+        &self,
+        (from, out): (Rect, Point),
+        (to, into): (Rect, Point),
+        reach: f64,
+        lean: f64,
+    ) -> Option<Route> {
         let is_arch = out == into;
-        let start = self.on_side(from, out, to.centre, 1.0, is_arch);
-        let end = self.on_side(to, into, from.centre, -1.0, is_arch);
+        let start = self.on_side(from, out, from.centre.toward(to.centre, lean), 1.0, is_arch);
+        let end = self.on_side(to, into, to.centre.toward(from.centre, lean), -1.0, is_arch);
         let (x, y) = (end.x - start.x, end.y - start.y);
         let (distance, ahead) = (length(x, y), f64::min(x * out.x + y * out.y, -x * into.x - y * into.y));
         if reach <= 0.0 {

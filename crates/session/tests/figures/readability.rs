@@ -1,18 +1,18 @@
 //! Every step of every walkthrough shows who sends what to whom, on five screens and in both languages.
 //!
-//! `VIOLATIONS=1` prints each violation, and `PICTURES=folder` writes the steps of each protocol's first scenario there.
+//! `VIOLATIONS=1` prints each violation, and `PICTURES=folder` writes the pictures there.
 
 use crate::figures::{LANGUAGES, with_wording};
 use crate::{colours, protocols, scenarios};
-use consistory_scene::figure::{Figure, MessageLayer, ROUTE_LENGTH_MIN, Track, Viewport};
-use consistory_scene::{Delivery, Rect};
+use consistory_scene::figure::{Figure, MessageLayer, Partition, ROUTE_LENGTH_MIN, Track, Viewport};
+use consistory_scene::{Delivery, Fate, Rect};
 use consistory_session::export::svg::Snapshot;
 use consistory_session::{Session, open_scenario};
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 
 /// The size of a window, and that of the main view in it. The third is an embed.
 const SCREENS: [(&str, Viewport); 5] = [
-    ("360x640", Viewport::new(360.0, 365.0)),
+    ("360x640", Viewport::new(360.0, 456.0)),
     ("390x844", Viewport::new(390.0, 560.0)),
     ("760x585", Viewport::new(760.0, 433.0)),
     ("1280x720", Viewport::new(880.0, 556.0)),
@@ -36,15 +36,22 @@ enum Violation {
     SmallText,
     /// The figure is taller than the view.
     Scrolls,
+    /// Something that the step mentions is highlighted in a large view, but not in this one.
+    NoSubject,
+    /// A side of a partition is not one region.
+    SplitSide,
+    /// See [`Figure::defects`].
+    Defect,
 }
 
-/// The number of pictures that are known to have a violation; it is 0 for the others. These numbers may only fall.
-const KNOWN: [(Violation, usize); 3] =
-    [(Violation::NoLabel, 78), (Violation::DotOnText, 24), (Violation::Scrolls, 1_586)];
+/// The scenario and the screens in which a side of a partition is two regions. Each client there is above the other
+/// side's nodes, so the sides would have to cross, and a phone has no margin in which one could pass around the other.
+const CROSSED: (&str, [&str; 2]) = ("quorum-store/stand-ins", ["360x640", "390x844"]);
 
 fn violations(
     session: &dyn Session,
     viewport: Viewport,
+    expected: &BTreeSet<String>,
     figure: &Figure,
     layer: &MessageLayer,
 ) -> BTreeMap<Violation, String> {
@@ -96,7 +103,17 @@ fn violations(
     }
     let excess = layout.height - viewport.height;
     report(Violation::Scrolls, (excess > 0.5).then(|| format!("{excess:.0} px")));
+    report(Violation::NoSubject, expected.difference(&subjects(figure)).next().cloned());
+    let groups = &session.scene().groups;
+    report(Violation::SplitSide, (!Partition::new(layout, groups).is_contiguous()).then(|| format!("{groups:?}")));
+    report(Violation::Defect, figure.defects().pop());
     found
+}
+
+/// Returns the keys of the note, and of what the step mentions.
+fn subjects(figure: &Figure) -> BTreeSet<String> {
+    let keys = figure.drawing.items.iter().map(|item| &item.key);
+    keys.filter(|key| *key == "note" || key.starts_with("mentioned/")).cloned().collect()
 }
 
 #[test]
@@ -104,7 +121,7 @@ fn every_step_is_readable() {
     let (folder, is_verbose) =
         (std::env::var_os("PICTURES").map(std::path::PathBuf::from), std::env::var_os("VIOLATIONS").is_some());
     let (mut pictures, mut counts) = (0, BTreeMap::<Violation, usize>::new());
-    for (index, item) in protocols().flat_map(|spec| scenarios(spec).enumerate()) {
+    for item in protocols().flat_map(scenarios) {
         let mut session = open_scenario(item.text()).expect(item.id).session;
         // A large cluster has its own view.
         if session.scene().crowd.is_some() {
@@ -113,22 +130,29 @@ fn every_step_is_readable() {
         for (step, line) in (1..).zip(session.story().lines) {
             session.seek_to_step(line.time).expect("the step is part of the run");
             let snapshot = Snapshot::of(&*session, None);
-            for ((screen, viewport), language) in
-                SCREENS.into_iter().flat_map(|screen| LANGUAGES.map(|language| (screen, language)))
+            let expected = LANGUAGES.map(|language| {
+                with_wording(&*session, language, |wording| subjects(&snapshot.figure(SCREENS[4].1, wording)))
+            });
+            for ((screen, viewport), (language, expected)) in SCREENS
+                .into_iter()
+                .flat_map(|screen| LANGUAGES.into_iter().zip(&expected).map(move |language| (screen, language)))
             {
                 let name = format!("{}.{step}.{screen}.{}", item.id.replace('/', "."), language.tag());
                 pictures += 1;
                 with_wording(&*session, language, |wording| {
                     let figure = snapshot.figure(viewport, wording);
                     for (violation, example) in
-                        violations(&*session, viewport, &figure, &snapshot.messages(&figure, wording))
+                        violations(&*session, viewport, expected, &figure, &snapshot.messages(&figure, wording))
                     {
+                        if violation == Violation::SplitSide && item.id == CROSSED.0 && CROSSED.1.contains(&screen) {
+                            continue;
+                        }
                         *counts.entry(violation).or_default() += 1;
                         if is_verbose {
                             println!("{violation:?} {name}: {example}");
                         }
                     }
-                    if let Some(folder) = folder.as_ref().filter(|_| index == 0) {
+                    if let Some(folder) = folder.as_ref() {
                         std::fs::write(folder.join(name + ".svg"), snapshot.svg(viewport, wording, &colours()))
                             .expect("a writable folder");
                     }
@@ -137,9 +161,7 @@ fn every_step_is_readable() {
         }
     }
     println!("Of {pictures} pictures: {counts:?}");
-    let known = BTreeMap::from(KNOWN);
-    counts.retain(|violation, count| *count > known.get(violation).copied().unwrap_or(0));
-    assert!(counts.is_empty(), "{counts:?} exceeds {known:?}; VIOLATIONS=1 lists them");
+    assert!(counts.is_empty(), "{counts:?}; VIOLATIONS=1 lists them");
 }
 
 /// Lays out a step of a walkthrough, counted from 1.
@@ -179,7 +201,7 @@ fn a_message_uses_the_arrow_of_the_diagram() {
 
 #[test]
 fn heartbeats_are_routine_and_an_election_is_not() {
-    let (mut session, mut seen) = (crate::paused_at("raft/start", 0), std::collections::BTreeSet::new());
+    let (mut session, mut seen) = (crate::paused_at("raft/start", 0), BTreeSet::new());
     for time in (0..1_000_000).step_by(5_000) {
         session.apply(consistory_session::Command::Advance { to: time }).expect("time passes");
         let requests = session.messages(false).into_iter().filter(|message| message.flight.filled);
@@ -190,10 +212,70 @@ fn heartbeats_are_routine_and_an_election_is_not() {
 
 #[test]
 fn a_quorum_in_two_rows_is_one_shape_with_one_label() {
-    let (figure, _) = step("paxos/one-round", 4, SCREENS[1].1);
+    let (figure, _) = step("paxos/one-round", 4, Viewport::new(300.0, 700.0));
     let regions: Vec<_> = figure.drawing.items.iter().filter(|item| item.key.starts_with("region/Below")).collect();
     let [region] = regions[..] else { panic!("{regions:?}") };
     assert_eq!((region.shapes[0].path.matches('M').count(), region.texts.len()), (1, 1));
     let cards = &figure.layout.cards;
     assert!(cards[0].1.bottom() < cards[4].1.top() && cards.iter().all(|(_, card)| region.bounds.encloses(*card)));
+}
+
+fn texts(figure: &Figure, prefix: &str) -> Vec<String> {
+    let items = figure.drawing.items.iter().filter(|item| item.key.starts_with(prefix));
+    items.flat_map(|item| &item.texts).map(|line| line.text.clone()).collect()
+}
+
+#[test]
+fn a_new_leader_a_commit_and_a_lost_write_are_pointed_out() {
+    let callouts = |id, number| texts(&step(id, number, SCREENS[4].1).0, "callout/");
+    let expected = [&[][..], &["★ new leader"], &["✓ entry 1 committed"], &[]];
+    assert_eq!([2, 3, 4, 5].map(|number| callouts("raft/start", number)), expected);
+    assert_eq!(callouts("primary-backup/lost-write", 4)[0], "✗ writes lost: 1");
+}
+
+#[test]
+fn the_logs_show_commands_the_commit_index_and_its_quorum() {
+    let (figure, _) = step("raft/stale-leader", 5, SCREENS[4].1);
+    assert_eq!(texts(&figure, "log/2/4"), ["2: x ← 2"]);
+    assert!(texts(&figure, "logs/heading").iter().any(|heading| heading.starts_with("commit ")));
+    assert!(texts(&figure, "raft.diagram.holders").concat().ends_with("(3 needed)"));
+}
+
+#[test]
+fn no_arrow_passes_a_partition() {
+    // Both partitions begin at the instant at which messages are sent or arrive.
+    for id in ["paxos/next-adopts", "crdt-counter/ten-and-one"] {
+        for Track { message, .. } in step(id, 1, SCREENS[4].1).1.tracks {
+            let is_from_client = message.flight.letter == 'C';
+            assert!(is_from_client || matches!(message.flight.fate, Fate::Doomed { .. }), "{id}: {message:?}");
+        }
+    }
+}
+
+#[test]
+fn an_introduction_is_listed_first_and_leaves_the_protocols_address_alone() {
+    for id in consistory_protocols::api::scenarios::INTRODUCTIONS {
+        let (protocol, _) = id.split_once('/').expect("a scenario's id");
+        assert_eq!(consistory_session::introduction_address(protocol), format!("#/p/{id}"));
+        assert_ne!(consistory_session::find(protocol).expect(protocol).id, *id);
+    }
+}
+
+#[test]
+fn operations_are_in_words_in_the_picture_only() {
+    let session = crate::paused_at("abd/write-and-read", 170_000);
+    assert_eq!(session.scene().clients[1].operations[0].label.key, "diagram.operation.read");
+    assert!(format!("{:?}", session.feed(50, false)).contains("\"kv.read\""));
+}
+
+#[test]
+fn messages_pass_above_a_row_of_replicas() {
+    for (id, number) in [("abd/write-and-read", 5), ("paxos/forced-value", 4), ("majority-vote/decides", 2)] {
+        for (screen, viewport) in SCREENS {
+            let (figure, layer) = step(id, number, viewport);
+            let top = figure.layout.cards[0].1.top();
+            let lowest = layer.tracks.iter().map(|track| track.route.at(0.5).y).reduce(f64::max).expect("a message");
+            assert!(lowest < top, "{id} at {screen}: {lowest} is below {top}");
+        }
+    }
 }

@@ -16,7 +16,7 @@ const TIMES_MS: [u64; 2] = [1_500, 6_000];
 const VIEWS: [(u32, u32, &str, &str); 4] = [
     (760, 585, "lang=en&theme=light&embed=1&story=1", ".versus-run, .results"),
     (760, 585, "lang=zh&theme=dark&embed=1&story=1", ".versus-run, .results"),
-    (390, 844, "lang=en&theme=dark", ".results tbody tr:nth-child(-n + 4)"),
+    (390, 844, "lang=en&theme=dark", ".versus-run, .versus-picker, tr.result-discussed"),
     (1440, 900, "lang=zh&theme=light", ".versus-columns .versus-run, .results"),
 ];
 

@@ -158,8 +158,17 @@ pub(crate) fn fits_every_size_and_theme(engine: Engine) {
                 browser.wait_until("the button for the stages", || is_shown().then_some(()));
                 browser.execute(&format!("{toggle}.click()"), &[]);
             }
-            wait_for_stages(&browser);
-            wait_for_common_time(&page);
+            if width == 390 {
+                // A phone shows one system at a time.
+                browser.click("button", "Raft");
+                let titles = "return [...document.querySelectorAll('.versus-run-title')].map((one) => one.textContent)";
+                browser.wait_until("Raft alone", || {
+                    (list(&browser, titles) == ["Raft"] && browser.execute(CARDS, &[]) == json!([5])).then_some(())
+                });
+            } else {
+                wait_for_stages(&browser);
+                wait_for_common_time(&page);
+            }
             browser.settle();
             let context = format!("{query} {width}×{height}");
             found.extend(violations(&browser).into_iter().map(|line| format!("{context}: {line}")));

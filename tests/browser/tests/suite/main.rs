@@ -202,6 +202,7 @@ scenarios! {
         disabled_rules => counterexamples::disabled_rules_are_named,
         large_lookup => large_cluster::last_lookup_is_drawn_and_explained,
         diagram_sizes => diagrams::texts_are_legible_in_the_real_font,
+        stage_size => responsive::stage_has_the_assumed_size,
         gallery_sizes => responsive::gallery_fits_every_size,
         crowded_in_forced_colours => responsive::crowded_runs_fit_in_forced_colours,
         crowded_with_large_font => responsive::crowded_runs_fit_with_large_font,

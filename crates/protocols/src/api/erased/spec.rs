@@ -1,6 +1,7 @@
 //! [`AnySpec`]: the part of a protocol that is needed to run and draw it.
 
 use super::{AnyParameter, AnySetup, Erased, downcast};
+use crate::api::callouts;
 use crate::api::diagram::DiagramContext;
 use crate::api::lists::ListParameter;
 use crate::api::message_style::{MessageStyle, StyledMessage};
@@ -295,6 +296,10 @@ pub trait DynSpec: Sync {
     fn op_text(&self, op: &Opaque) -> String;
     /// See [`ClientOp::label`].
     fn label(&self, op: &Opaque) -> Text;
+    /// See [`ClientOp::caption`].
+    fn caption(&self, op: &Opaque) -> Text {
+        self.label(op)
+    }
     /// See [`ClientOp::answered`].
     fn answered(&self, op: &Opaque, reply: &Opaque) -> Text;
     /// See [`ClientOp::call`].
@@ -400,7 +405,7 @@ impl<P: Spec> DynSpec for Erased<P> {
     }
 
     fn diagram(&self, timeline: &Timeline, selected: Option<ProcessId>) -> Option<Diagram> {
-        P::diagram(&DiagramContext::new(timeline, selected))
+        Some(P::diagram(&DiagramContext::new(timeline, selected))?.callouts(callouts::recent(timeline, P::CALLOUTS)))
     }
 
     fn message_label(&self, world: &AnyWorld, message: &Opaque) -> Option<Text> {
@@ -421,6 +426,10 @@ impl<P: Spec> DynSpec for Erased<P> {
 
     fn op_text(&self, op: &Opaque) -> String {
         P::Op::text_of(op)
+    }
+
+    fn caption(&self, op: &Opaque) -> Text {
+        P::Op::caption_of(op)
     }
 
     fn label(&self, op: &Opaque) -> Text {

@@ -288,7 +288,7 @@ fn efficiency_chart(world: &World<Checkpoints>) -> Option<Chart> {
     let (young, every) = (view::young_interval(world)?, u64::from(world.config().every));
     let ends = ((4 * young).max(every), 1_000);
     let formats: [fn(u64) -> Text; 2] =
-        [|steps| count_badge("checkpoints.diagram.steps", steps), crate::blocks::chart::Chart::share];
+        [|steps| count_badge("checkpoints.diagram.steps", steps), crate::blocks::axes::share];
     let mut chart = Chart::new("efficiency", Text::key("checkpoints.diagram.chart"), ends, formats);
     let expected = |steps| Some((steps, view::expected_useful_fraction(world, steps)?));
     chart

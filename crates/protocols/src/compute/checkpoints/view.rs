@@ -7,16 +7,16 @@ use crate::api::message_style::StyledMessage;
 use crate::api::metadata::messages;
 use crate::api::metrics;
 use crate::api::spec::{Glyph, Render};
+use crate::blocks::axes;
 use crate::blocks::cards::{count_badge, plain_card, timer_arc};
-use crate::blocks::chart::Chart;
 use crate::blocks::control_nodes::{MASTER, servers};
 use crate::blocks::numbers::{permille, round_to_u64, to_f64};
 use crate::blocks::why::{explanation, obstacles};
 use consistory_kernel::{ProcessId, Time, Violation, World};
+use consistory_scene::diagram::Chart;
 use consistory_scene::diagram::{Alert, Diagram};
 use consistory_scene::{
-    Board, Card, Cell, Curve, Emphasis, Explanation, LineStyle, QuorumProgress, Sign, Strip, Subject, Text, Tone,
-    Widget,
+    Board, Card, Cell, Curve, Emphasis, Explanation, QuorumProgress, Sign, Strip, Subject, Text, Tone, Widget,
 };
 use std::rc::Rc;
 
@@ -145,16 +145,11 @@ pub(super) fn expected_useful_fraction(world: &World<Checkpoints>, steps: u64) -
 
 fn chart(world: &World<Checkpoints>) -> Option<Widget> {
     let config = world.config();
-    let mut chart = Chart::new(
-        Text::key("checkpoints.says.chart"),
-        ((4 * young_interval(world)?).max(config.every.into()), 1_000),
-        [Chart::count, Chart::share],
-    );
+    let right = axes::end((4 * young_interval(world)?).max(config.every.into()));
+    let mut chart =
+        Chart::new("chart", Text::key("checkpoints.says.chart"), (right, 1_000), [axes::count, axes::share]);
     let expected = |steps: u64| Some((steps, expected_useful_fraction(world, steps)?));
-    chart.line(
-        LineStyle::Dashed,
-        &(1..=40).filter_map(|part| expected((chart.right() * part).div_ceil(40))).collect::<Vec<_>>(),
-    );
-    chart.line(LineStyle::Dots, &[(config.every.into(), useful_fraction(world)?)]);
+    chart.line(axes::theory(), (1..=40).filter_map(|part| expected((right * part).div_ceil(40))));
+    chart.dot(axes::MEASURED, (config.every.into(), useful_fraction(world)?));
     Some(chart.into_widget())
 }

@@ -10,17 +10,17 @@ use crate::api::message_style::StyledMessage;
 use crate::api::metadata::messages;
 use crate::api::metrics;
 use crate::api::spec::{Glyph, Render};
+use crate::blocks::axes;
 use crate::blocks::cards::{count_badge, data_field, field, plain_card, timer_arc};
-use crate::blocks::chart::Chart;
 use crate::blocks::control_nodes;
 use crate::blocks::control_nodes::{MASTER, servers};
 use crate::blocks::numbers::saturating_u32;
 use crate::blocks::why::{explanation, names, obstacles};
 use consistory_kernel::{MS, ProcessId, Time, Violation, World};
 use consistory_scene::diagram::{Alert, Diagram};
+use consistory_scene::diagram::{Chip, Table};
 use consistory_scene::{
-    Board, Card, Cell, Curve, Emphasis, Explanation, Field, LineStyle, Plot, Sign, Strip, Subject, Table, Text, Tone,
-    Widget,
+    Board, Card, Cell, Curve, Emphasis, Explanation, Field, LineStyle, Plot, Sign, Strip, Subject, Text, Tone, Widget,
 };
 use core::cmp::Reverse;
 use std::rc::Rc;
@@ -178,7 +178,7 @@ fn lanes(world: &World<MapReduce>) -> Widget {
     let span = took.unwrap_or(world.time() - started).max(1).next_multiple_of(100 * MS);
     let mut plot = Plot::new(Text::key("map-reduce.says.lanes"));
     let lane = control_nodes::lanes(&mut plot, world.node_count());
-    plot.columns = (0..=2).map(|half| (half * Plot::SIDE / 2, Chart::time(span * half / 2))).collect();
+    plot.columns = (0..=2).map(|half| (half * Plot::SIDE / 2, axes::time(span * half / 2))).collect();
     for attempt_span in spans {
         let ([left, right], (top, bottom)) = (
             [attempt_span.from, attempt_span.to.unwrap_or(world.time())]
@@ -198,16 +198,10 @@ fn output(world: &World<MapReduce>) -> Option<Widget> {
     let mut most_frequent: Vec<_> = world.disk(MASTER)?.output.values().flat_map(|counts| counts.iter()).collect();
     most_frequent.sort_by_key(|(_, count)| Reverse(**count));
     most_frequent.truncate(10);
-    let rows: Vec<_> = most_frequent
-        .iter()
-        .map(|(word, count)| vec![Text::plain(word.to_string()), Chart::count((**count).into())])
-        .collect();
-    (!rows.is_empty()).then(|| {
-        Widget::Table(Table {
-            says: Text::key("map-reduce.says.output"),
-            columns: &["map-reduce.says.word", "map-reduce.says.count"],
-            rows,
-            present: None,
-        })
-    })
+    let mut table = Table::new("output", []);
+    for (word, count) in &most_frequent {
+        table.push([Chip::plain(word), Chip::plain(count)]);
+    }
+    let headings = &["map-reduce.says.word", "map-reduce.says.count"];
+    (!most_frequent.is_empty()).then(|| table.into_widget(Text::key("map-reduce.says.output"), headings))
 }

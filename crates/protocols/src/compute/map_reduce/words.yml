@@ -87,7 +87,7 @@ map-reduce.diagram.no_job: { en: "No job has been submitted. Enter a text to cou
 map-reduce.diagram.master_down: { en: "The master is down. After a restart it reruns the job and keeps the committed output.", zh: "主控节点已停机。重启后它会重新运行作业，并保留已提交的输出。" }
 map-reduce.diagram.mapping: { en: "%{count} of %{total} map tasks are complete. Reduce tasks start when all are.", zh: "%{total} 个 Map 任务已完成 %{count} 个。全部完成后才开始 Reduce。" }
 map-reduce.diagram.reducing: { en: "A word's hash selects its reduce task (colour), which fetches its counts from every map task. Dashed: not finished.", zh: "词的哈希决定由哪个 Reduce 任务处理（颜色），该任务从每个 Map 任务拉取它的次数。虚线：尚未完成。" }
-map-reduce.diagram.lost: { en: "%{node} has failed, and map output is stored only on its worker. To be re-executed: %{tasks}.", zh: "%{node} 已故障，而 Map 输出只保存在本地。需要重新执行：%{tasks}。" }
+map-reduce.diagram.lost: { en: "%{node} has failed, and its map output is lost. To be re-executed: %{tasks}, and any reduce task that still needs that output.", zh: "%{node} 已故障，它的 Map 输出随之丢失。需要重新执行：%{tasks}，以及仍需要这些输出的 Reduce 任务。" }
 map-reduce.diagram.finished: { en: "The job is complete. Each word was summed by one reduce task, selected by its hash (colour).", zh: "作业完成。每个词由其哈希选定的一个 Reduce 任务求和（颜色）。" }
 map-reduce.diagram.repeated: { en: "The job is complete. Executed more than once, but counted once: %{tasks}.", zh: "作业完成。执行了多次但只计一次的任务：%{tasks}。" }
 map-reduce.diagram.miscounted: { en: "%{task} counts “%{word}” %{count} times; the correct count is %{expected}.", zh: "%{task} 统计“%{word}”为 %{count} 次，正确的次数是 %{expected}。" }

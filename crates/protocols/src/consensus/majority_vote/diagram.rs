@@ -28,7 +28,7 @@ pub(super) fn diagram(cx: &DiagramContext<'_, MajorityVote>) -> Diagram {
     });
     let (sentence, tone) = note(world, &ranking);
     let root = Block::column([Block::clients(), processes]);
-    quorum_diagram::diagram(root, quorums.next(), quorums.next()).toned_note(sentence, tone)
+    quorum_diagram::diagram(root, world.node_count(), quorums.next(), quorums.next()).toned_note(sentence, tone)
 }
 
 /// Returns a process's vote, which is on its disk while it is down.
@@ -66,7 +66,8 @@ fn process(world: &World<MajorityVote>, id: ProcessId, lines: u16) -> Frame {
     tally.sort_by_key(|(_, count)| Reverse(*count));
     let count = |(value, count): (i64, usize)| {
         let key = if count == 1 { "majority-vote.diagram.one" } else { "majority-vote.diagram.several" };
-        let chip = Chip::new(Text::key(key).with("value", Arg::Number(value)).with("count", number(count)));
+        let text = |key| Text::key(key).with("value", Arg::Number(value)).with("count", number(count));
+        let chip = Chip::new(text(key)).or_shorter(text("majority-vote.diagram.brief"));
         if decided == Some(value) { chip.tone(tone(value)).solid() } else { chip.tone(tone(value)).dashed() }
     };
     let tally =
@@ -76,7 +77,14 @@ fn process(world: &World<MajorityVote>, id: ProcessId, lines: u16) -> Frame {
             "majority-vote.diagram.lost"
         }));
     let heading = Label::new(Text::key("majority-vote.diagram.tally"));
-    Frame::card(id, Block::column([Block::of(own), Block::of(heading), Block::of(tally).height(lines)]))
+    Frame::card(
+        id,
+        Block::column([
+            Block::of(own.clone()).or_slim(Block::of(own).height(2)),
+            Block::of(heading),
+            Block::of(tally).height(lines),
+        ]),
+    )
 }
 
 /// Says which value must be decided, or why none can be.

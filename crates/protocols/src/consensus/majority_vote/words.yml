@@ -12,7 +12,7 @@ majority-vote.timer.remind: { en: "Retransmission", zh: "重传" }
 majority-vote.diagram.voted: { en: "voted for %{value}", zh: "投给 %{value}" }
 majority-vote.diagram.voted_again: { en: "voted %{first}, %{value}", zh: "投给 %{first}、%{value}" }
 majority-vote.diagram.no_vote: { en: "no vote", zh: "未投票" }
-majority-vote.diagram.tally: { en: "Its tally:", zh: "它的计票：" }
+majority-vote.diagram.tally: { en: "Its tally:", zh: "计票：" }
 majority-vote.diagram.empty: { en: "empty", zh: "空" }
 majority-vote.diagram.lost: { en: "lost", zh: "已丢失" }
 majority-vote.diagram.one: { en: "1 vote for %{value}", zh: "%{value}：1 票" }
@@ -28,6 +28,7 @@ majority-vote.diagram.disagree: { en: "%{node} decided %{value}, but %{other} de
 majority-vote.diagram.changed: { en: "%{node} decided %{value} and then %{second}.", zh: "%{node} 先决定了 %{value}，又决定了 %{second}。" }
 majority-vote.diagram.voted_twice: { en: "%{node} voted for %{value} and then for %{second}, so it counts for both.", zh: "%{node} 先投给 %{value}，又投给 %{second}，两边都计入了它的票。" }
 majority-vote.diagram.invented: { en: "%{node} decided %{value}, which no client proposed.", zh: "%{node} 决定了 %{value}，但没有客户端提议过它。" }
+majority-vote.diagram.brief: { en: "%{count} for %{value}", zh: "%{value}：%{count} 票" }
 
 # Message descriptions
 majority-vote.says.vote: { en: "Announces the sender's vote.", zh: "通告发送方的投票。" }

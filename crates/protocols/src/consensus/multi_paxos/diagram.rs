@@ -11,7 +11,7 @@ use crate::blocks::log_diagram::{self, applied_alert, entry_alert, entry_key, nu
 use crate::blocks::replicated_log::{leader, quorum};
 use crate::blocks::why::{alive, local_time, names, node_text, nodes, number};
 use consistory_kernel::{NodeSet, ProcessId, Violation, World};
-use consistory_scene::diagram::{Alert, Block, Chip, Chips, Diagram};
+use consistory_scene::diagram::{Alert, Block, Chip, Chips, Diagram, Priority};
 use consistory_scene::{Arg, Cell, Text, Tone};
 
 /// The greatest number of slots or commands that a line lists.
@@ -25,12 +25,17 @@ pub(super) fn diagram(world: &World<MultiPaxos>) -> Option<Diagram> {
     };
     let columns = [("multi-paxos.promised", nodes(world).map(promised).collect())];
     let highlighted = leader(world).map(|(id, node)| (id, Tone::epoch(node.promised.round.into())));
-    let table = |label| log_diagram::table(&matrix, &columns, highlighted, label);
-    let table = table(log_diagram::command_label).or_narrower(table(round_label));
+    let table = log_diagram::table(&matrix, &columns, highlighted, "multi-paxos.diagram.prefix", round_label);
+    let holders = log_diagram::commit_quorum(
+        &matrix,
+        highlighted.map(|(id, _)| id),
+        "multi-paxos.diagram.holders",
+        quorum(world),
+    );
     let proposers = alive(world).filter(|(_, node)| node.role != Role::Follower);
     let proposer = proposers.max_by_key(|(_, node)| node.promised);
-    let details = details(world, proposer);
-    Some(log_diagram::diagram(world, table, "multi-paxos.diagram.key", Some(details)).note(note(world, proposer)))
+    let details = Block::column([holders.priority(Priority::Detail), details(world, proposer)]);
+    Some(log_diagram::diagram(world, table, "multi-paxos.diagram.key", details).note(note(world, proposer)))
 }
 
 /// Labels a proposal with its round, and marks no-ops.

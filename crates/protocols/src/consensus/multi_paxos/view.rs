@@ -44,6 +44,8 @@ messages! { Message, bytes Message::size, {
 } }
 
 impl Render for MultiPaxos {
+    const CALLOUTS: &'static [(&'static str, &'static str)] =
+        &[("multi-paxos.leader", "diagram.callout.leader"), ("multi-paxos.chosen", "diagram.callout.slot")];
     const EPOCHS: Option<EpochName> = Some(EpochName { word: "multi-paxos.round", number: "round" });
 
     fn card(world: &World<Self>, id: ProcessId, node: &Node) -> Card {
@@ -237,7 +239,7 @@ fn log_cells(log: &Log, applied: u32) -> LogView<impl Fn(u32) -> Cell> {
 pub(super) fn command_text(command: Command) -> Text {
     match command {
         Command::NoOp => Text::key("multi-paxos.no_op"),
-        Command::Client { op, .. } | Command::Given(op) => op.label(),
+        Command::Client { op, .. } | Command::Given(op) => op.caption(),
     }
 }
 

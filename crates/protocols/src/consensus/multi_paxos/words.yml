@@ -61,7 +61,7 @@ multi-paxos.diagram.phase_1: { en: "Phase 1: ballot %{round}.%{node} (round %{ro
 multi-paxos.diagram.phase_2: { en: "Phase 2 of %{node}, round %{round}: up to %{window} slots at once", zh: "%{node} 的第二阶段（第 %{round} 轮）：最多 %{window} 个槽位并行" }
 multi-paxos.diagram.promises: { en: "Promises", zh: "承诺" }
 multi-paxos.diagram.reported: { en: "Reported slots", zh: "报告的槽位" }
-multi-paxos.diagram.in_flight: { en: "In flight", zh: "在途" }
+multi-paxos.diagram.in_flight: { en: "Open slots", zh: "待定槽位" }
 multi-paxos.diagram.slot: { en: "slot %{slot}: %{count} of %{quorum}", zh: "槽位 %{slot}：%{count}/%{quorum}" }
 multi-paxos.diagram.no_leader: { en: "There is no leader. A proposer needs promises from %{quorum} acceptors before it can propose.", zh: "当前没有领导者。提议者须先得到 %{quorum} 个接受者的承诺才能提议。" }
 multi-paxos.diagram.preparing: { en: "%{node} needs %{quorum} promises for slot %{slot} and all later slots. It must propose again any value that they report.", zh: "%{node} 需要 %{quorum} 个承诺，涵盖槽位 %{slot} 及其后所有槽位；承诺中报告的值必须重新提议。" }
@@ -71,10 +71,12 @@ multi-paxos.diagram.first_pending: { en: "Slot %{slot} is chosen once %{quorum} 
 multi-paxos.diagram.pending: { en: "All slots up to %{prefix} are chosen. Slot %{slot} needs %{quorum} acceptors; so far the leader has counted %{nodes}.", zh: "直到 %{prefix} 的槽位均已选定。槽位 %{slot} 需要 %{quorum} 个接受者，领导者目前已计入 %{nodes}。" }
 multi-paxos.diagram.chosen: { en: "All slots up to %{prefix} are chosen. The value of slot %{slot} is stored on %{nodes}; the quorum is %{quorum}.", zh: "直到 %{prefix} 的槽位均已选定。槽位 %{slot} 的值存储在 %{nodes} 上；法定人数为 %{quorum}。" }
 multi-paxos.diagram.prepare: { en: "Prepare(%{round}.%{node})", zh: "Prepare(%{round}.%{node})" }
+multi-paxos.diagram.prefix: { en: "chosen %{index}", zh: "选定至 %{index}" }
 multi-paxos.diagram.promise: { en: "Promise(%{round}.%{node})", zh: "Promise(%{round}.%{node})" }
 multi-paxos.diagram.nack: { en: "Nack(%{round}.%{node})", zh: "Nack(%{round}.%{node})" }
 multi-paxos.diagram.accept: { en: "Accept(%{proposal})", zh: "Accept(%{proposal})" }
 multi-paxos.diagram.heartbeat: { en: "heartbeat", zh: "心跳" }
+multi-paxos.diagram.holders: { en: "Slot %{index} is on", zh: "存有槽位 %{index}" }
 multi-paxos.diagram.lease_granted: { en: "lease granted", zh: "授予租约" }
 multi-paxos.diagram.conflict: { en: "in slot %{index}, the different values of ballots %{one} and %{other} both count as chosen.", zh: "在槽位 %{index}，提案 %{one} 和 %{other} 的不同值都被当作选定。" }
 multi-paxos.diagram.unstable: { en: "slot %{index} was chosen in ballot %{one}, but %{node} accepted another value in ballot %{other}.", zh: "槽位 %{index} 已由提案 %{one} 选定，%{node} 却接受了提案 %{other} 的另一个值。" }

@@ -78,12 +78,17 @@ pub(super) fn diagram(cx: &DiagramContext<'_, Paxos>) -> Diagram {
     let roles = Roles::new(world.node_count(), world.config());
     let quorums = alive(world).next().map_or_else(|| Quorums::new(roles, world.config()), |(_, node)| node.quorums);
     let preparation = Preparation::latest(cx);
-    let acceptors = quorum_diagram::row(roles.acceptors().map(|id| acceptor(world, id)));
+    let count = roles.acceptors().collect::<NodeSet>().count();
+    let acceptors =
+        quorum_diagram::row(roles.acceptors().map(|id| acceptor(world, id, count > quorum_diagram::ABREAST_MAX)));
     let choice = |key| choice(world, key, preparation.as_ref());
     let root = if roles.are_colocated() {
-        // Where the acceptors wrap, the first row would hide the second from a proposer above them.
-        let opposite = Block::column([Block::clients(), Block::space(0, 1), choice(PROPOSER), acceptors.clone()]);
-        Block::either(opposite, Block::column([Block::clients(), acceptors, choice("choice")]))
+        Block::column([
+            Block::clients(),
+            Block::space(0, 1).or_abridged(Block::space(0, 0)),
+            choice(PROPOSER),
+            acceptors,
+        ])
     } else {
         // Between the clients, the proposers are right above the acceptors.
         let (clients, proposers) = (cx.clients().collect::<Vec<_>>(), Block::processes(roles.proposers()));
@@ -106,7 +111,9 @@ pub(super) fn diagram(cx: &DiagramContext<'_, Paxos>) -> Diagram {
     let proposer = preparation.filter(|_| roles.are_colocated()).map(|preparation| {
         Role::new(preparation.proposer, PROPOSER).sending(&["Prepare", "Accept"]).receiving(&["Promise", "Nack"])
     });
-    quorum_diagram::diagram(root, first, second_quorum(world, quorums)).roles(proposer).toned_note(sentence, tone)
+    quorum_diagram::diagram(root, count, first, second_quorum(world, quorums))
+        .roles(proposer)
+        .toned_note(sentence, tone)
 }
 
 fn chosen(world: &World<Paxos>) -> Option<Vote> {
@@ -136,19 +143,23 @@ fn value_key(id: ProcessId) -> String {
     format!("accepted/{}", id.0)
 }
 
-fn acceptor(world: &World<Paxos>, id: ProcessId) -> Frame {
+fn acceptor(world: &World<Paxos>, id: ProcessId, is_narrow: bool) -> Frame {
     let state = durable(world, id);
     let promised = state.map(|state| state.promised).filter(|ballot| *ballot > Ballot::NONE);
     let accepted = state.and_then(|state| state.accepted);
     let line = |key, ballot: Option<Ballot>| {
         let label = Label::new(Text::key(key).with("ballot", nested(ballot.map_or_else(|| Text::plain("–"), badge))));
-        Block::of(label.tone(ballot.map_or(Tone::Muted, tone)))
+        let line = Block::of(label.tone(ballot.map_or(Tone::Muted, tone)));
+        if is_narrow { line.clone().or_slim(line.height(2)) } else { line }
     };
     let value = accepted.map_or_else(
-        || Chip::new(Text::key("paxos.diagram.no_value")).faint(),
+        || Chip::new(Text::key("paxos.diagram.no_value")).or_shorter(Text::key("paxos.nothing")).faint(),
         |vote| {
             let text = Text::key("paxos.diagram.value").with("value", Arg::Number(vote.value.value));
-            let chip = Chip::new(text).tone(tone(vote.ballot)).title(vote_text(vote));
+            let chip = Chip::new(text)
+                .or_shorter(Text::plain(vote.value.value.to_string()))
+                .tone(tone(vote.ballot))
+                .title(vote_text(vote));
             if chosen(world).is_some_and(|chosen| chosen.value == vote.value) { chip.solid() } else { chip.dashed() }
         },
     );
@@ -184,8 +195,9 @@ fn choice(world: &World<Paxos>, key: &str, preparation: Option<&Preparation>) ->
     let values = Chips::new("proposed", values).heading(Text::key("paxos.diagram.proposes"));
     let values = values.when_empty(Text::key("paxos.diagram.not_yet"));
     let title = preparation.map_or_else(|| Text::key("paxos.role.proposer"), |it| it.text("paxos.diagram.choice"));
-    let content =
-        Block::row([Block::of(reports).width(42).weight(4), Block::of(values).width(20).priority(Priority::Detail)]);
+    // Separate proposers and learners need the height.
+    let priority = if key == PROPOSER { Priority::Essential } else { Priority::Detail };
+    let content = Block::row([Block::of(reports).width(42).weight(4), Block::of(values).width(20).priority(priority)]);
     Block::of(Frame::titled(key, title, content)).weight(4)
 }
 

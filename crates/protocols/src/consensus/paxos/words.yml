@@ -28,7 +28,7 @@ paxos.diagram.promised: { en: "promised %{ballot}", zh: "已承诺 %{ballot}" }
 paxos.diagram.accepted: { en: "accepted %{ballot}", zh: "已接受 %{ballot}" }
 paxos.diagram.value: { en: "value %{value}", zh: "值 %{value}" }
 paxos.diagram.no_value: { en: "no value", zh: "无值" }
-paxos.diagram.phase1: { en: "Phase 1 (%{ballot}): %{count} promised, %{quorum} needed", zh: "%{ballot} 的阶段 1：%{count} 个承诺，需要 %{quorum} 个" }
+paxos.diagram.phase1: { en: "Phase 1 (%{ballot}): has %{count} of %{quorum} promises", zh: "%{ballot} 的阶段 1：已收到 %{count}/%{quorum} 个承诺" }
 paxos.diagram.phase1_done: { en: "Phase 1 (%{ballot}): the first %{count} to promise", zh: "%{ballot} 的阶段 1：最先承诺的 %{count} 个" }
 paxos.diagram.phase2: { en: "Phase 2 (%{accepted}): %{count} accepted %{value}, %{quorum} needed", zh: "%{accepted} 的阶段 2：%{count} 个接受了 %{value}，需要 %{quorum} 个" }
 paxos.diagram.chosen: { en: "Phase 2 (%{accepted}): value %{value} is chosen", zh: "%{accepted} 的阶段 2：%{value} 已选定" }
@@ -621,3 +621,12 @@ paxos.adversary.say.again:
 paxos.adversary.say.chosen:
   en: "The adversary stops, and the next proposal is chosen. Paxos always guarantees agreement, but terminates only when messages are timely."
   zh: "敌手停止干预，下一个提案即被选定。Paxos 始终保证协定性，但只有消息及时送达时才能保证终止。"
+
+paxos.forced-value.title: { en: "Two proposers, one value", zh: "两个提议者，一个值" }
+paxos.forced-value.summary: { en: "An introduction with three nodes: the second proposer must propose the first one's value.", zh: "三节点入门：第二个提议者必须提议第一个提议者的值。" }
+paxos.forced-value.hint: { en: "Crash n1 at step 2. Which value is chosen then?", zh: "在第 2 步让 n1 崩溃。这时选定的是哪个值？" }
+paxos.forced-value.say.prepare: { en: "c1 wants 7. n1 starts ballot 1.n1, and asks the acceptors to promise that they will reject lower ballots.", zh: "c1 想要 7。n1 发起提案 1.n1，请接受者承诺拒绝编号更小的提案。" }
+paxos.forced-value.say.lost: { en: "With two promises, n1 has proposed 7 and accepted it itself. Its messages to n2 and n3 were lost.", zh: "得到两个承诺后，n1 提议了 7，并且自己已接受。它发给 n2 和 n3 的消息丢失了。" }
+paxos.forced-value.say.reported: { en: "c2 wants 9, so n3 has started ballot 2.n3. n1's promise reports that it has accepted 7.", zh: "c2 想要 9，于是 n3 发起了提案 2.n3。n1 在承诺中报告自己已接受 7。" }
+paxos.forced-value.say.adopted: { en: "n1's promise completes the quorum. If n2 had accepted 7 too, 7 would be chosen, so n3 proposes 7 instead of 9.", zh: "n1 的承诺凑齐了法定人数。假如 n2 也接受过 7，7 就已被选定，所以 n3 提议 7 而不是 9。" }
+paxos.forced-value.say.end: { en: "7 is chosen, and both clients receive it.", zh: "7 被选定，两个客户端都得到这个结果。" }

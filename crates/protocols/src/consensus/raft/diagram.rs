@@ -2,28 +2,43 @@
 
 use super::log::Command;
 use super::message::{Message, Outcome};
+use super::node::Role;
 use super::{Raft, properties};
 use crate::api::spec::Render;
 use crate::blocks::applied_log::AppliedLog;
 use crate::blocks::log_diagram::{self, applied_alert, entries_alert, entry_alert, entry_key, extra_column, pair_text};
 use crate::blocks::replicated_log::{leader, quorum};
-use crate::blocks::why::{node_text, nodes, number};
+use crate::blocks::why::{alive, node_text, nodes, number};
 use consistory_kernel::{ProcessId, Violation, World};
-use consistory_scene::diagram::{Alert, Diagram};
+use consistory_scene::diagram::{Alert, Block, Diagram, Priority};
 use consistory_scene::{Arg, Text, Tone};
 
 pub(super) fn diagram(world: &World<Raft>) -> Option<Diagram> {
     let (matrix, leader) = (Raft::matrix(world)?, leader(world));
     let highlighted = leader.map(|(id, node)| (id, Tone::epoch(node.term().into())));
     let columns = [extra_column(&matrix, 0, "raft.diagram.next"), extra_column(&matrix, 1, "raft.diagram.match")];
-    let table = log_diagram::table(&matrix, &columns, highlighted, log_diagram::epoch_label);
+    let table = log_diagram::table(&matrix, &columns, highlighted, "diagram.log.commit", log_diagram::epoch_label);
     let quorum = quorum(world);
     let note =
         leader.and_then(|(id, node)| log_diagram::commit_note(&matrix, &matrix.rows[id.index()], node.commit, quorum));
     let note = note.unwrap_or_else(|| Text::key("raft.diagram.no_leader").with("quorum", number(quorum)));
     let has_snapshot = log_diagram::has_label(&matrix, &["S", "·"]);
     let key = if has_snapshot { "raft.diagram.snapshot_key" } else { "raft.diagram.key" };
-    Some(log_diagram::diagram(world, table, key, None).note(note))
+    let holders = log_diagram::commit_quorum(&matrix, leader.map(|(id, _)| id), "raft.diagram.holders", quorum);
+    let holders = votes(world).unwrap_or(holders);
+    Some(log_diagram::diagram(world, table, key, holders.priority(Priority::Detail)).note(note))
+}
+
+/// Lists who has voted for the latest candidate, until it has committed an entry of its term as leader.
+fn votes(world: &World<Raft>) -> Option<Block> {
+    let vote = |id| world.disk(id).map(|disk| (disk.term, disk.vote));
+    let latest = alive(world).map(|(_, node)| node.term()).max()?;
+    let voters = |candidate| nodes(world).map(move |id| (id, vote(id) == Some((latest, Some(candidate)))));
+    let candidates = alive(world).filter(|(_, node)| node.term() == latest && !matches!(node.role, Role::Follower));
+    let (id, node) = candidates.max_by_key(|(id, _)| voters(*id).filter(|(_, has_voted)| *has_voted).count())?;
+    let is_established = node.durable.log.entry(node.commit).is_some_and(|entry| entry.term == latest);
+    (!is_established)
+        .then(|| log_diagram::tally(node_text("raft.diagram.voters", id), voters(id), Some(quorum(world))).into())
 }
 
 pub(super) fn message_label(message: &Message) -> Option<Text> {
@@ -70,7 +85,8 @@ pub(super) fn violation(world: &World<Raft>, violation: &Violation) -> Option<Al
             let is_known = index as usize <= monitor.commit_latencies.len();
             let sentence = node_text(if is_known { "raft.diagram.lost" } else { "raft.diagram.lost_early" }, leader);
             Alert::new(sentence.with("index", number(index)).with("term", number(monitor.term_of(index, chain)?)))
-                .marking(holders.chain([leader]).map(|id| entry_key(id, index)))
+                .marking([entry_key(leader, index)])
+                .contrasting(holders.map(|id| entry_key(id, index)))
         }
         (properties::LOG_MATCHING, &[one, other]) => {
             let (mine, theirs) = (log(one)?, log(other)?);

@@ -36,6 +36,8 @@ messages! { Message, bytes Message::size, memory Message::measure_shared, finger
 pub(crate) const TERM: EpochName = EpochName { word: "raft.term", number: "term" };
 
 impl Render for Raft {
+    const CALLOUTS: &'static [(&'static str, &'static str)] =
+        &[("raft.leader", "diagram.callout.leader"), ("raft.committed", "diagram.callout.entry")];
     const EPOCHS: Option<EpochName> = Some(TERM);
 
     fn card(world: &World<Self>, id: ProcessId, node: &Node) -> Card {

@@ -44,25 +44,27 @@ raft.stale: { en: "rejected: the sender's term is stale", zh: "拒绝：发送�
 raft.at_time: { en: "fires at %{time}", zh: "%{time} 时到期" }
 raft.diagram.next: { en: "next", zh: "next" }
 raft.diagram.match: { en: "match", zh: "match" }
-raft.diagram.key: { en: "Column: index. Number: term. Solid: committed.", zh: "列：索引；数字：任期；实心：已提交。" }
+raft.diagram.key: { en: "Cell: term, command. Solid: known to be committed.", zh: "单元格：任期、命令；实心：该节点已知其提交。" }
 raft.diagram.snapshot_key: { en: "Number: term. Solid: committed. · and S: snapshot.", zh: "数字：任期；实心：已提交；· 和 S：快照。" }
 raft.diagram.no_leader: { en: "There is no leader. A candidate needs a quorum of %{quorum}, counting its own vote.", zh: "当前没有领导者。候选人需要 %{quorum} 票（含自己的一票）。" }
 raft.diagram.request_vote: { en: "RequestVote(term %{term})", zh: "RequestVote(任期 %{term})" }
 raft.diagram.granted: { en: "vote granted", zh: "同意投票" }
 raft.diagram.denied: { en: "vote denied", zh: "拒绝投票" }
 raft.diagram.heartbeat: { en: "heartbeat", zh: "心跳" }
-raft.diagram.accepted: { en: "match %{index}", zh: "匹配至 %{index}" }
+raft.diagram.accepted: { en: "ack up to %{index}", zh: "确认至 %{index}" }
 raft.diagram.rejected: { en: "mismatch at %{index}", zh: "索引 %{index} 不匹配" }
 raft.diagram.stale: { en: "stale term", zh: "任期过期" }
 raft.diagram.two_leaders: { en: "%{node} and %{other} were both elected leader of term %{term}.", zh: "%{node} 和 %{other} 都当选为任期 %{term} 的领导者。" }
 raft.diagram.lost: { en: "%{node} is leader without the committed entry %{index} of term %{term}.", zh: "领导者 %{node} 缺少已提交的条目 %{index}（任期 %{term}）。" }
-raft.diagram.lost_early: { en: "%{node} is leader without entry %{index} of term %{term}, committed when a majority stored it.", zh: "领导者 %{node} 缺少条目 %{index}（任期 %{term}），而该条目在多数派存储时即已提交。" }
+raft.diagram.lost_early: { en: "%{node} is leader without entry %{index} of term %{term}, which a majority stored in that term.", zh: "领导者 %{node} 缺少条目 %{index}（任期 %{term}），而多数派已在该任期内存储了它。" }
 raft.diagram.deleted: { en: "the leader %{node} deleted entry %{index} from its own log.", zh: "领导者 %{node} 删除了自己日志中的条目 %{index}。" }
 raft.diagram.applied_differently: { en: "%{node} and %{other} applied different entries at index %{index}.", zh: "%{node} 和 %{other} 在索引 %{index} 应用了不同的条目。" }
 raft.diagram.applied_twice: { en: "%{node} applied one entry at index %{index}, and later a different one.", zh: "%{node} 在索引 %{index} 先后应用了两个不同的条目。" }
 raft.diagram.logs_differ: { en: "%{node} and %{other} share a later entry but differ at index %{index}.", zh: "%{node} 和 %{other} 有相同的后续条目，却在索引 %{index} 处不同。" }
 raft.diagram.unrequested: { en: "%{node} applied entry %{index}, a command that %{client} never sent as its request %{serial}.", zh: "%{node} 应用了条目 %{index}，但 %{client} 从未把该命令作为第 %{serial} 个请求发出。" }
 raft.diagram.no_session: { en: "%{node}'s snapshot covers entry %{index} from %{client}, but lacks that client's session.", zh: "%{node} 的快照涵盖了来自 %{client} 的条目 %{index}，却缺少该客户端的会话。" }
+raft.diagram.holders: { en: "Entry %{index} is on", zh: "存有条目 %{index}" }
+raft.diagram.voters: { en: "Voted for %{node}", zh: "已投给 %{node}" }
 raft.next_index: { en: "nextIndex", zh: "nextIndex" }
 raft.match_index: { en: "matchIndex", zh: "matchIndex" }
 

@@ -28,8 +28,7 @@ pub(super) fn diagram(cx: &DiagramContext<'_, RaftProduction>) -> Option<Diagram
         None => [log_diagram::extra_column(&matrix, 0, "raft.diagram.next"), matched],
     };
     let highlighted = leader.map(|(id, node)| (id, Tone::epoch(node.term().into())));
-    let table = |label| log_diagram::table(&matrix, &columns, highlighted, label);
-    let table = table(log_diagram::command_label).or_narrower(table(log_diagram::epoch_label));
+    let table = log_diagram::table(&matrix, &columns, highlighted, "diagram.log.commit", log_diagram::epoch_label);
     let details = configuration(world, shown);
     let has_changes = log_diagram::has_label(&matrix, &["C", "J"]);
     let key = if has_changes { "raft-production.diagram.key" } else { "raft.diagram.key" };
@@ -39,7 +38,7 @@ pub(super) fn diagram(cx: &DiagramContext<'_, RaftProduction>) -> Option<Diagram
         ("raft-production.diagram.pre_vote_off", Tone::Warning)
     };
     let details = Block::list([details, Label::new(Text::key(switch)).tone(tone).into()]).weight(0);
-    Some(log_diagram::diagram(world, table, key, Some(details)).note(note(world, &matrix)))
+    Some(log_diagram::diagram(world, table, key, details).note(note(world, &matrix)))
 }
 
 /// Returns the configuration that a server uses, or will use after its restart.
@@ -159,7 +158,9 @@ pub(super) fn violation(world: &World<RaftProduction>, violation: &Violation) ->
             let (term, index, chain) =
                 world.monitor().committed_prefixes().find(|(_, index, chain)| own.chain(*index) != *chain)?;
             let sentence = node_text("raft.diagram.lost", id).with("index", number(index)).with("term", number(term));
-            Alert::new(sentence).marking(holders(index, chain).chain([id]).map(|id| entry_key(id, index)))
+            Alert::new(sentence)
+                .marking([entry_key(id, index)])
+                .contrasting(holders(index, chain).map(|id| entry_key(id, index)))
         }
         (properties::STATE_MACHINE_SAFETY, _) => conflict_alert(&world.monitor().applied)?,
         (properties::QUORUMS_OVERLAP, &[one, other]) => {

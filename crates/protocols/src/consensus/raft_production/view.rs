@@ -42,6 +42,8 @@ messages! { Message, bytes Message::size, memory Message::measure_shared, {
 } and HEARTBEAT }
 
 impl Render for RaftProduction {
+    const CALLOUTS: &'static [(&'static str, &'static str)] =
+        &[("raft.leader", "diagram.callout.leader"), ("raft.committed", "diagram.callout.entry")];
     const EPOCHS: Option<EpochName> = Some(TERM);
 
     fn card(world: &World<Self>, id: ProcessId, node: &Node) -> Card {

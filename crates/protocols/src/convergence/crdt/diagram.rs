@@ -28,12 +28,16 @@ pub(super) fn diagram<D: Datatype>(world: &World<Crdt<D>>) -> Diagram {
     let lines = 3 + u16::try_from(D::ID_FIELDS.len()).unwrap_or(0);
     let frame =
         |width| Block::of(Frame::titled("merge", title.clone(), Block::of(table.clone()).width(width).height(lines)));
-    let mut root = Block::column([Block::clients(), Block::message_room(0), replicas.clone(), frame(30)]);
+    let parts = [Block::clients(), Block::message_room(0), replicas.clone(), frame(30)];
+    let mut root = Block::column(parts.clone()).or_slim(Block::list(parts));
     let client = |index| Some(ProcessId(world.node_count() + index)).filter(|id| world.client(*id).is_some());
     if let ([Some(left), Some(right), None], [_, ..]) = ([0, 1, 2].map(client), D::ID_FIELDS) {
         // The rows of ids get the height that the clients would take above the replicas.
         let [left, right] = [left, right].map(|id| Block::processes([id]).weight(0));
-        root = Block::either(Block::column([replicas, Block::row([left, frame(47), right])]), root);
+        root = Block::either(
+            Block::column([Block::message_room(0), replicas, Block::row([left, frame(47), right])]),
+            root,
+        );
     }
     Diagram::new(root).cards(CardDetail::Heading).note(note(world, compared.map(|(_, sentence)| sentence)))
 }
@@ -66,15 +70,19 @@ fn replica<D: Datatype>(world: &World<Crdt<D>>, id: ProcessId) -> Frame {
         let first = buffered.and_then(|buffered| Some((buffered.values().next()?, buffered.len() - 1)));
         let label = if let Some((update, others)) = first {
             let more = if others > 0 { format!(" +{others}") } else { String::new() };
-            let ops = Arg::Plain(shortened(&update.op.text(), 16) + &more);
-            Label::new(Text::key("crdt.diagram.buffered").with("ops", ops)).tone(Tone::Warning)
+            Label::new(
+                Text::key("crdt.diagram.buffered")
+                    .with("ops", operation(&update.op, 16))
+                    .with("more", Arg::Plain(more)),
+            )
+            .tone(Tone::Warning)
         } else {
             let vector = Arg::Plain(state.clock.text(world.node_count()));
             Label::new(Text::key("crdt.diagram.vector").with("vector", vector))
         };
         parts.push(label.into());
     }
-    Frame::card(id, Block::column(parts))
+    Frame::card(id, Block::column(parts.clone()).or_slim(Block::list(parts).weight(0)))
 }
 
 /// The states of a merge with their headings: first the one merged into, last the result. Empty if there is no merge.
@@ -150,7 +158,7 @@ fn past_merge<'a, D: Datatype>(world: &World<Crdt<D>>, arrival: &'a Arrival<D>) 
             node_text("crdt.diagram.merge", *at).with("rule", Arg::Word(rule))
         }
         Received::Operations(updates) => match &updates[..] {
-            [update] => node_text("crdt.diagram.applied", *at).with("op", Arg::Plain(shortened(&update.op.text(), 20))),
+            [update] => node_text("crdt.diagram.applied", *at).with("op", operation(&update.op, 20)),
             _ => node_text("crdt.diagram.applied_many", *at).with("count", number(updates.len())),
         },
     };
@@ -254,13 +262,23 @@ fn note<D: Datatype>(world: &World<Crdt<D>>, comparison: Option<Text>) -> Text {
         .with("rule", comparison.map_or(Arg::Word(rule), |sentence| Arg::Text(Box::new(sentence))))
 }
 
+/// Returns an operation's caption, or the start of its statement if that has more than `length` characters.
+fn operation(op: &impl ClientOp, length: usize) -> Arg {
+    let statement = op.text();
+    if statement.chars().count() > length {
+        Arg::Plain(shortened(&statement, length))
+    } else {
+        Arg::Text(Box::new(op.caption()))
+    }
+}
+
 pub(super) fn message_label<D: Datatype>(message: &Message<D>) -> Option<Text> {
     let label = |name: &str, content: String| Text::plain(format!("{name}({})", shortened(&content, 16)));
     Some(match message {
         Message::State(state) => label("State", state.data.value()),
         Message::Delta(delta, _) => label("Delta", delta.data.kept()),
         Message::Operations(updates) => match &updates[..] {
-            [update] => label("Op", update.op.text()),
+            [update] => Text::key("plain").with("text", operation(&update.op, 16)),
             _ => Text::key("crdt.diagram.operations").with("count", number(updates.len())),
         },
         Message::Ack(..) | Message::SyncRequest(_) => return None,

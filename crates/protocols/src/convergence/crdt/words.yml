@@ -15,12 +15,12 @@ crdt.only_grows: { en: "%{node} rejects the update: this type is grow-only", zh:
 
 # Diagram
 crdt.diagram.vector: { en: "version vector %{vector}", zh: "版本向量 %{vector}" }
-crdt.diagram.buffered: { en: "buffered: %{ops}", zh: "已缓存：%{ops}" }
+crdt.diagram.buffered: { en: "buffered: %{ops}%{more}", zh: "已缓存：%{ops}%{more}" }
 crdt.diagram.last_merge: { en: "Last merge", zh: "最近一次合并" }
 crdt.diagram.no_merge: { en: "No replica has merged another's updates yet.", zh: "尚无副本合并其他副本的更新。" }
 crdt.diagram.last_operation: { en: "Last remote operation", zh: "最近一次远程操作" }
 crdt.diagram.no_operation: { en: "No operation from another replica applied yet.", zh: "尚未应用来自其他副本的操作。" }
-crdt.diagram.merge: { en: "Merge at %{node}: %{rule}", zh: "%{node} 上的合并：%{rule}" }
+crdt.diagram.merge: { en: "%{node}'s last merge: %{rule}", zh: "%{node} 的上次合并：%{rule}" }
 crdt.diagram.earlier: { en: "An earlier merge: at %{node}, %{time}", zh: "较早的一次合并：%{node}，%{time}" }
 crdt.diagram.preview: { en: "If merged now: %{rule}", zh: "若现在合并：%{rule}" }
 crdt.diagram.join: { en: "least upper bound", zh: "取最小上界" }

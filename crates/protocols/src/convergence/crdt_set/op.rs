@@ -59,6 +59,10 @@ impl ClientOp for Op {
         })
     }
 
+    fn caption(&self) -> Text {
+        if *self == Self::Read { Text::key("diagram.operation.read_all") } else { self.label() }
+    }
+
     fn answered(&self, reply: &Reply) -> Text {
         reply.as_ref().map_or_else(|| self.label(), |members| Text::plain(format!("→ {}", format_elements(members))))
     }

@@ -70,6 +70,11 @@ impl ClientOp for Op {
         }
     }
 
+    fn caption(&self) -> Text {
+        let Self::Type(_, string) = self else { return self.label() };
+        Text::key("crdt-text.insert").with("text", consistory_scene::Arg::Plain(quoted(string)))
+    }
+
     fn answered(&self, reply: &Reply) -> Text {
         reply.as_ref().map_or_else(|| self.label(), |(text, _)| Text::plain(format!("→ {}", quoted(text))))
     }

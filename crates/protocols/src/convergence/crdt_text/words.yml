@@ -44,3 +44,4 @@ crdt-text.naive.summary: { en: "With naive editing, “the fourth character” m
 crdt-text.naive.hint: { en: "In Rules, turn the rule back on from the start and compare the results.", zh: "在“规则”中从头恢复这条规则，再作比较。" }
 crdt-text.naive.say.cross: { en: "c2 deletes the fourth character while c1's insert shifts every character one place right.", zh: "c2 删除第四个字符，同时 c1 的插入使所有字符右移一位。" }
 crdt-text.naive.say.apart: { en: "Both replicas have applied every update, but in different orders. They have diverged, with nothing left to send.", zh: "两个副本都应用了全部更新，但顺序不同。状态不一致，且已没有更新可发送。" }
+crdt-text.insert: { en: "insert %{text}", zh: "插入 %{text}" }

@@ -55,7 +55,7 @@ impl Render for DataSync {
         };
         Card {
             tone: Tone::epoch(root),
-            badge: Text::plain(short(root)),
+            badge: if root == 0 { Text::key("data-sync.diagram.empty") } else { Text::plain(short(root)) },
             timer: world.timers(id).first().map(|armed| arc("data-sync.timer", armed)),
             strip: Self::stored(&node.table),
             fields: vec![field(

@@ -18,6 +18,8 @@ use consistory_scene::diagram::{
 };
 use consistory_scene::{Arg, Subject, Text, Tone};
 
+/// With more nodes than this, the shortest views have no room for the curve.
+const SLIM_CURVE_NODES_MAX: u16 = 12;
 /// The least length of the chart's time axis, in rounds.
 const ROUNDS_MIN: u64 = 10;
 
@@ -106,21 +108,31 @@ pub(super) fn diagram(cx: &DiagramContext<'_, Epidemics>) -> Diagram {
         Frame::titled(state.letter(), Text::key(title), Block::of(count.tone(state.tone())).width(11))
             .tone(state.tone())
     };
+    let brief = |(state, title): (State, &'static str)| {
+        let text = Text::key("epidemics.diagram.compartment").with("name", Arg::Word(title));
+        Chip::new(text.with("count", number(population.with(state).count()))).tone(state.tone())
+    };
     let now = cx.steps().next().map_or(0, |step| step.record.time);
     let sample = |key| Chip::new(Text::key(key)).tone(State::Infective.tone());
     let borders =
         [sample("epidemics.diagram.key.new").dashed(), sample("epidemics.diagram.key.earlier").tinted().strong()];
+    let curve = Block::of(chart(world, now));
     let summary = Block::column([
-        Block::row(compartments.map(compartment)),
+        Block::row(compartments.map(compartment)).or_abridged(Chips::new("compartments", compartments.map(brief))),
         Block::of(Chips::new("legend", borders)).priority(Priority::Legend),
         Block::of(Label::new(Text::key("epidemics.diagram.arrows"))).priority(Priority::Legend),
-        Block::of(population.unaware()),
-        Block::of(chart(world, now)).priority(Priority::Detail),
+        Block::of(population.unaware()).priority(Priority::Detail),
+        curve.clone().or_slim(curve.height(if world.node_count() > SLIM_CURVE_NODES_MAX { 0 } else { 4 })),
     ]);
     let root = Block::row([Block::column([Block::cluster(), Block::clients()]), summary.width(44)]);
     let transitions = [("S", "I"), ("I", "R")].map(|(from, to)| Arrow::new(from, to, Stroke::thin(Tone::Neutral)));
     let (note, tone) = population.note();
-    Diagram::new(root).cards(CardDetail::Name).arrows(transitions).arrows(infections(world)).toned_note(note, tone)
+    Diagram::new(root)
+        .cards(CardDetail::Name)
+        .with_progress_curve()
+        .arrows(transitions)
+        .arrows(infections(world))
+        .toned_note(note, tone)
 }
 
 /// Returns an arrow to each node from the one that gave it the latest update.

@@ -5,14 +5,15 @@ use super::{Heartbeats, Method, diagram};
 use crate::api::diagram::DiagramContext;
 use crate::api::metadata::messages;
 use crate::api::spec::Render;
+use crate::blocks::axes;
 use crate::blocks::cards::timer_arc;
-use crate::blocks::chart::Chart;
 use crate::blocks::numbers::saturating_u32;
 use crate::blocks::why::{alive, local_time, node_text};
 use crate::membership::detection;
 use consistory_kernel::{MS, ProcessId, Time, Violation, World};
 use consistory_scene::diagram::{Alert, Diagram};
-use consistory_scene::{Arg, Board, Card, Explanation, Field, Gauge, LineStyle, Subject, Text, Widget};
+use consistory_scene::diagram::{Chart, Stroke};
+use consistory_scene::{Arg, Board, Card, Explanation, Field, Gauge, Subject, Text, Widget};
 
 messages! { Message, bytes |_| 24, {
     Heartbeat = "Heartbeat" filled 'H' Circle "heartbeats.says.beat",
@@ -67,7 +68,7 @@ impl Render for Heartbeats {
             .iter()
             .map(|(peer, state)| Field {
                 name: node_text("heartbeats.says.patience", *peer),
-                value: Chart::time(state.timeout(world.config())),
+                value: axes::time(state.timeout(world.config())),
             })
             .collect()
     }
@@ -99,19 +100,14 @@ fn phi_chart(world: &World<Heartbeats>) -> Option<Widget> {
     let (end, threshold) = (state.timeout(config), 1_000 * u64::from(config.threshold));
     let says = node_text("heartbeats.says.growth", id).with("other", Arg::Process(peer));
     let mut chart = Chart::new(
+        "chart",
         says,
-        (end, (threshold + 2_000).next_multiple_of(2_000)),
-        [Chart::time, |phi| Chart::count(phi / 1_000)],
+        (axes::end(end), axes::end((threshold + 2_000).next_multiple_of(2_000))),
+        [axes::time, |phi| axes::count(phi / 1_000)],
     );
-    chart.line(LineStyle::Dashed, &[(0, threshold), (u64::MAX, threshold)]);
-    for (style, until) in [(LineStyle::Dashed, end), (LineStyle::Thick, silence.min(end))] {
-        chart.line(
-            style,
-            &(0..=40)
-                .map(|step| until * step / 40)
-                .map(|time| (time, state.arrivals.phi(config, time)))
-                .collect::<Vec<_>>(),
-        );
+    chart.line(axes::theory(), [(0, threshold), (u64::MAX, threshold)]);
+    for (style, until) in [(axes::theory(), end), (Stroke::thick(axes::MEASURED), silence.min(end))] {
+        chart.line(style, (0..=40).map(|step| until * step / 40).map(|time| (time, state.arrivals.phi(config, time))));
     }
     Some(chart.into_widget())
 }

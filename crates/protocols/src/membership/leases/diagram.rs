@@ -67,6 +67,7 @@ pub(super) fn diagram(cx: &DiagramContext<'_, Leases>) -> Diagram {
     ];
     Diagram::new(Block::column([lanes, Block::of(Chips::new("legend", legend)).priority(Priority::Legend)]))
         .cards(CardDetail::Heading)
+        .slim_below(WIDE)
         .toned_note(note, tone)
 }
 
@@ -178,14 +179,14 @@ impl<'a> Timeline<'a> {
 
     /// Draws the lock service at the top, the workers, and the store at the bottom.
     fn lanes(&self, is_wide: bool) -> Lanes {
-        let mut axis = TimeAxis::new("leases", self.window.clone(), 14);
+        let mut axis = TimeAxis::new("leases", self.window.clone(), if is_wide { 14 } else { 9 });
         let order = [LOCK].into_iter().chain(nodes(self.world).skip(2)).chain([STORE]);
         for id in order {
             let lane = axis.lanes.card_lane(id);
             let leases = if id > STORE { self.held(id) } else { Vec::new() };
             self.draw_node(&mut axis, lane, id, if id == LOCK { &self.granted } else { &leases }, is_wide);
         }
-        self.draw_requests(&mut axis, is_wide);
+        self.draw_requests(&mut axis);
         self.draw_highest_token(&mut axis, is_wide);
         axis.mark_present(usize::from(self.world.node_count()) + 1, self.history.now);
         axis.lanes
@@ -243,17 +244,23 @@ impl<'a> Timeline<'a> {
         let percent = visible * if is_wide { 80 } else { 45 } / (self.window.end - self.window.start);
         let text = match (holder, percent) {
             (Some(holder), 20..) => with_token("leases.diagram.lease", token).with("node", Arg::Process(holder)),
-            (_, 13..) => with_token("leases.token", token),
-            _ => Text::plain(token.to_string()),
+            _ => with_token("leases.token", token),
         };
-        axis.span(lane, during, token_chip(text, token).tinted().title(with_token("leases.token", token)));
+        axis.span(
+            lane,
+            during,
+            token_chip(text, token)
+                .or_shorter(Text::plain(format!("#{token}")))
+                .tinted()
+                .title(with_token("leases.token", token)),
+        );
     }
 
     fn latest_stale(&self) -> Option<&Request> {
         self.requests.iter().rfind(|request| request.is_stale() && request.during.end >= self.window.start)
     }
 
-    fn draw_requests(&self, axis: &mut TimeAxis, is_wide: bool) {
+    fn draw_requests(&self, axis: &mut TimeAxis) {
         let store = usize::from(self.world.node_count()) - 1;
         let latest = self.latest_stale().map(|request| request.during.end);
         let visible = self.requests.iter().filter(|request| request.during.end >= self.window.start);
@@ -262,7 +269,7 @@ impl<'a> Timeline<'a> {
             let value = request.change.map_or(0, |(_, new)| new);
             if !request.is_stale() {
                 let tone = Tone::epoch(request.token.into());
-                let text = Text::key(if is_wide { "leases.diagram.write" } else { "leases.diagram.counter" });
+                let text = Text::key("leases.diagram.write");
                 axis.lanes.message(from, to, Stroke::thin(tone), None);
                 axis.lanes.event(to, tone, Some(Chip::from(text.with("text", number(value))).tone(tone)));
                 continue;
@@ -283,7 +290,11 @@ impl<'a> Timeline<'a> {
 
     /// Draws a lane with the token against which the store checks requests.
     fn draw_highest_token(&self, axis: &mut TimeAxis, is_wide: bool) {
-        let lane = axis.lanes.lane(Chip::from(Text::key("leases.diagram.highest")).tone(Tone::Muted));
+        let lane = axis.lanes.lane(
+            Chip::from(Text::key("leases.diagram.highest"))
+                .or_shorter(Text::key("leases.diagram.max"))
+                .tone(Tone::Muted),
+        );
         if !self.world.config().fencing {
             axis.span(lane, self.window.clone(), Chip::new(Text::key("leases.diagram.no_fencing")).faint());
             return;

@@ -64,14 +64,13 @@ leases.diagram.paused: { en: "paused", zh: "暂停" }
 leases.diagram.paused_expired: { en: "paused, expired", zh: "暂停，已过期" }
 leases.diagram.crashed: { en: "crashed", zh: "崩溃" }
 leases.diagram.write: { en: "write %{text}", zh: "写入 %{text}" }
-leases.diagram.counter: { en: "=%{text}", zh: "=%{text}" }
 leases.diagram.stale_write: { en: "stale write %{value}", zh: "过期写入 %{value}" }
 leases.diagram.rejected: { en: "rejected: %{token} < %{highest}", zh: "拒绝：%{token} < %{highest}" }
 leases.diagram.highest: { en: "highest token", zh: "已见最大令牌" }
 leases.diagram.no_fencing: { en: "no fencing: tokens are ignored", zh: "未启用防护：不检查令牌" }
-leases.diagram.key.held: { en: "lease held", zh: "持有租约" }
+leases.diagram.key.held: { en: "lease, # token", zh: "租约，# 令牌" }
 leases.diagram.key.remaining: { en: "time left", zh: "剩余时间" }
-leases.diagram.key.write: { en: "● counter written", zh: "● 写入计数器" }
+leases.diagram.key.write: { en: "● at the store", zh: "● 到达存储" }
 leases.diagram.note.free: { en: "No worker holds the lease. The next one to request it gets a higher token.", zh: "当前没有节点持有租约。下一个申请者将得到更大的令牌。" }
 leases.diagram.note.recovering: { en: "After a crash, the lock service grants no lease until the previous one must have expired.", zh: "锁服务崩溃后，要等上一个租约必定过期才会再授予租约。" }
 leases.diagram.note.holder: { en: "%{node} holds the lease with token %{token}. Unless it renews, the lease expires at the end of the dashed bar.", zh: "%{node} 持有租约，令牌为 %{token}。若不续约，租约将在虚线条的末端过期。" }
@@ -84,6 +83,7 @@ leases.diagram.message.granted: { en: "Granted(token %{token})", zh: "Granted(�
 leases.diagram.message.read: { en: "Read(token %{token})", zh: "Read(令牌 %{token})" }
 leases.diagram.message.write: { en: "Write(%{value}, token %{token})", zh: "Write(%{value}, 令牌 %{token})" }
 leases.diagram.message.rejected: { en: "Rejected(token %{token})", zh: "Rejected(令牌 %{token})" }
+leases.diagram.max: { en: "max token", zh: "最大令牌" }
 leases.diagram.violation.lost: { en: "the store accepted a stale write of %{new} when the counter was already %{old}, so an increment is lost.", zh: "计数器已是 %{old}，存储却接受了值为 %{new} 的过期写入，一次递增因此丢失。" }
 leases.diagram.violation.token: { en: "%{node} was granted token %{token}, which is no higher than an earlier one.", zh: "%{node} 得到的令牌 %{token} 不大于之前发放的令牌。" }
 leases.diagram.violation.early: { en: "%{node} was granted token %{token} before the previous lease had expired.", zh: "上一个租约尚未过期，%{node} 就得到了令牌 %{token}。" }

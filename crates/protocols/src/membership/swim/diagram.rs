@@ -59,7 +59,7 @@ pub(super) fn diagram(cx: &DiagramContext<'_, Swim>) -> Diagram {
         styled(Text::key("swim.diagram.dead"), Status::Dead),
     ];
     let lists = Block::column([
-        Block::of(Label::heading(Text::key("swim.diagram.matrix"))),
+        Block::of(Label::heading(Text::key("swim.diagram.matrix"))).priority(Priority::Detail),
         Block::of(matrix(world, cx.selected)).width(40),
         Block::of(Chips::new("legend", legend)).priority(Priority::Detail),
         Block::of(Label::new(Text::key("swim.diagram.key"))).priority(Priority::Legend),

@@ -37,7 +37,7 @@ chandy-lamport.parameter.retry: { en: "Retransmission timeout", zh: "重传超�
 chandy-lamport.diagram.gestures: { en: "Drag from one line to another to pay 10; click a line to start a snapshot.", zh: "从一条线拖到另一条线可转账 10；点击一条线可发起快照。" }
 chandy-lamport.diagram.crash: { en: "crash", zh: "崩溃" }
 chandy-lamport.diagram.restart: { en: "restart", zh: "重启" }
-chandy-lamport.diagram.legend: { en: "Time runs downward. Arrows with an amount are payments, the others are markers. Dashed arrows are in flight.", zh: "时间自上而下。标有金额的箭头是转账，其余是标记。虚线箭头表示在途。" }
+chandy-lamport.diagram.legend: { en: "Time runs downward. Arrows with an amount are payments, the others are markers. Dashed ones are in flight.", zh: "时间自上而下。标有金额的箭头是转账，其余是标记。虚线箭头表示在途。" }
 chandy-lamport.diagram.balance: { en: "has %{amount}", zh: "余额 %{amount}" }
 chandy-lamport.diagram.records: { en: "records %{amount}", zh: "记录 %{amount}" }
 chandy-lamport.diagram.cut: { en: "cut", zh: "割" }

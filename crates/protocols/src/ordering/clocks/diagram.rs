@@ -4,6 +4,7 @@ use super::node::{Message, MonitorEvent, Timestamps};
 use super::view::readings;
 use super::{ClockKind, Clocks, properties};
 use crate::blocks::cards::process_text;
+use crate::blocks::causality::HybridClock;
 use crate::blocks::why::{nodes, number};
 use crate::ordering::space_time::{Missing, Trace, TraceEvent, TraceMessage, arrange};
 use consistory_kernel::{Observation, ProcessId, Violation, World};
@@ -83,7 +84,7 @@ fn compared(world: &World<Clocks>, selected: Option<ProcessId>) -> Option<[&Even
 fn timestamp(world: &World<Clocks>, stamps: &Timestamps, vectors_max: u16) -> String {
     let scalar = match world.config().decides {
         ClockKind::Physical => stamps.physical.to_string(),
-        ClockKind::Hybrid => stamps.hybrid.to_string(),
+        ClockKind::Hybrid => hybrid(stamps.hybrid),
         ClockKind::Lamport | ClockKind::Vector => stamps.lamport.to_string(),
     };
     let count = world.node_count();
@@ -140,8 +141,16 @@ fn table(world: &World<Clocks>, pair: Option<[&Event; 2]>) -> Block {
         let [left, right] = pair.map(|event| readings(&event.data.stamps, count));
         let rows = if count <= COLUMNS_MAX { 4 } else { 3 };
         for ((key, one), (_, other)) in left.into_iter().zip(right).take(rows) {
-            let key = if key == "clocks.physical" { "clocks.diagram.physical" } else { key };
-            table.push([muted(Text::key(key)), Chip::plain(one).bare(), Chip::plain(other).bare()]);
+            let (full, [one, other]) = match key {
+                "clocks.physical" => ("clocks.diagram.physical", [one, other]),
+                "clocks.hybrid" => ("clocks.diagram.hybrid", pair.map(|event| hybrid(event.data.stamps.hybrid))),
+                _ => (key, [one, other]),
+            };
+            table.push([
+                muted(Text::key(full)).or_shorter(Text::key(key)),
+                Chip::plain(one).bare(),
+                Chip::plain(other).bare(),
+            ]);
         }
         let [one, other] = pair.map(|event| {
             let values = world.disk(event.node).map(|state| state.values.text()).unwrap_or_default();
@@ -152,6 +161,11 @@ fn table(world: &World<Clocks>, pair: Option<[&Event; 2]>) -> Block {
         }
     }
     Block::of(table).height(6)
+}
+
+/// Formats a hybrid timestamp as the pair of its time and its counter.
+fn hybrid(stamp: HybridClock) -> String {
+    format!("({}, {})", stamp.time, stamp.count)
 }
 
 /// Says whether two events are ordered or concurrent, and why.
@@ -197,7 +211,7 @@ pub(super) fn violation(world: &World<Clocks>, violation: &Violation) -> Option<
             let (key, before, after) = if stamps.lamport <= earlier.lamport {
                 ("clocks.diagram.not_later", earlier.lamport.to_string(), stamps.lamport.to_string())
             } else if stamps.hybrid <= earlier.hybrid {
-                ("clocks.diagram.not_later.hybrid", earlier.hybrid.to_string(), stamps.hybrid.to_string())
+                ("clocks.diagram.not_later.hybrid", hybrid(earlier.hybrid), hybrid(stamps.hybrid))
             } else {
                 ("clocks.diagram.not_later.vector", earlier.vector.text(count), stamps.vector.text(count))
             };

@@ -34,7 +34,7 @@ clocks.diagram.crash: { en: "crash", zh: "崩溃" }
 clocks.diagram.restart: { en: "restart", zh: "重启" }
 clocks.diagram.legend.lamport: { en: "Time runs downward. Each event shows its name, Lamport timestamp and, if it fits, [vector clock].", zh: "时间自上而下。每个事件标有名称、Lamport 时间戳和 [向量时钟]（若空间足够）。" }
 clocks.diagram.legend.physical: { en: "Time runs downward. Each event shows its name, physical time in ms and, if it fits, [vector clock].", zh: "时间自上而下。每个事件标有名称、物理时间（毫秒）和 [向量时钟]（若空间足够）。" }
-clocks.diagram.legend.hybrid: { en: "Time runs downward. Each event shows its name, hybrid timestamp (ms+counter) and, if it fits, [vector clock].", zh: "时间自上而下。每个事件标有名称、混合时间戳（毫秒+计数器）和 [向量时钟]（若空间足够）。" }
+clocks.diagram.legend.hybrid: { en: "Time runs downward. Each event shows its name, hybrid timestamp (ms, counter) and, if it fits, [vector clock].", zh: "时间自上而下。每个事件标有名称、混合时间戳（毫秒, 计数器）和 [向量时钟]（若空间足够）。" }
 clocks.diagram.event: { en: "%{event} at %{node}", zh: "%{node} 的 %{event}" }
 clocks.diagram.physical: { en: "physical, ms", zh: "物理（毫秒）" }
 clocks.diagram.milliseconds: { en: "%{number} ms", zh: "%{number}毫秒" }
@@ -50,6 +50,7 @@ clocks.diagram.not_later: { en: "event %{cause} happened before %{event}, but th
 clocks.diagram.not_later.hybrid: { en: "event %{cause} happened before %{event}, but their hybrid timestamps are %{before} and %{after}.", zh: "事件 %{cause} 先于 %{event} 发生，但它们的混合时间戳分别是 %{before} 和 %{after}。" }
 clocks.diagram.not_later.vector: { en: "event %{cause} happened before %{event}, but their vectors are %{before} and %{after}.", zh: "事件 %{cause} 先于 %{event} 发生，但它们的向量时间戳分别是 %{before} 和 %{after}。" }
 clocks.diagram.drifted: { en: "event %{event} has a hybrid time of %{hybrid} ms, ahead of every physical clock.", zh: "事件 %{event} 的混合时间为 %{hybrid} 毫秒，超过了所有物理时钟。" }
+clocks.diagram.hybrid: { en: "hybrid (ms, count)", zh: "混合（毫秒, 计数）" }
 
 # Statements
 clocks.parameter.scripted: { en: "Scripted (no automatic messages)", zh: "脚本模式（不自动发送消息）" }

@@ -17,6 +17,8 @@ use consistory_scene::{Arg, Subject, Text, Tone};
 
 /// The most rows that the finger table reserves.
 const ROWS_MAX: u16 = 6;
+/// The rows that a short view keeps, around the finger that a lookup takes.
+const BRIEF_ROWS: u16 = 4;
 /// The most keys that are drawn on the circle, or listed for a node.
 const KEYS_MAX: usize = 12;
 
@@ -53,14 +55,16 @@ pub(super) fn diagram(cx: &DiagramContext<'_, Chord>) -> Diagram {
     );
     let legend = trace.as_ref().map_or(Text::plain(""), |_| node_text("chord.diagram.legend", focus));
     let legend = Block::of(Label::new(legend)).priority(Priority::Legend);
+    let brief = view.framed(focus, Block::of(view.finger_table(focus, taken)).height(BRIEF_ROWS).width(27));
     // An embed has room for either the clients or the caption below the table.
     let (circle, side) = if cx.clients().next().is_some() {
         (
             Block::column([ring.into(), Block::list([legend, caption]).weight(0)]),
-            Block::column([state, Block::clients()]),
+            Block::column([state, Block::clients()])
+                .or_abridged(Block::row([Block::clients().width(16).weight(9), brief])),
         )
     } else {
-        (Block::column([ring.into(), legend]), Block::column([state, caption.height(2)]))
+        (Block::column([ring.into(), legend]), Block::column([state.or_abridged(brief), caption.height(2)]))
     };
     Diagram::new(Block::row([circle.width(50), side.weight(0)])).cards(CardDetail::Name).note(note)
 }
@@ -280,8 +284,12 @@ impl<'a> View<'a> {
         let below = Block::column([table.clone(), successors.clone(), keys.clone()]);
         let lists = Block::column([successors, keys].map(|list| list.height(3)));
         let content = Block::either(Block::row([table.width(26), lists.width(15)]), below);
+        self.framed(id, content.width(28))
+    }
+
+    fn framed(&self, id: ProcessId, content: Block) -> Block {
         let title = Text::key("chord.diagram.table").with("node", self.named(id));
-        Frame::titled("state", title, content.width(28)).tone(ROUTE).into()
+        Frame::titled("state", title, content).tone(ROUTE).into()
     }
 
     fn stored_keys(&self, id: ProcessId) -> Chips {

@@ -7,14 +7,15 @@ pub(crate) mod uptime;
 
 use crate::api::settings::SettingNotes;
 use crate::api::spec::{Names, Spec, default_setup};
-use crate::blocks::chart::Chart;
+use crate::blocks::axes;
 use crate::blocks::hashing::hash_of;
 use crate::blocks::kv::Key;
 use crate::blocks::numbers::saturating_u32;
 use crate::blocks::statistics::Histogram;
 use crate::blocks::why::number;
 use consistory_kernel::{ClientPolicy, Cx, Latency, Limits, MS, ProcessId, Protocol, Recipients, Setup, Time};
-use consistory_scene::{Arg, Cell, FeaturedPath, LineStyle, Metric, NodeGlyph, NodeStyle, Text, Tone, Widget};
+use consistory_scene::diagram::Chart;
+use consistory_scene::{Arg, Cell, FeaturedPath, Metric, NodeGlyph, NodeStyle, Text, Tone, Widget};
 use std::rc::Rc;
 
 pub use ids::NodeIds;
@@ -161,13 +162,18 @@ impl LookupStats {
     pub fn chart(&self, says: Text, expected: Option<u64>) -> Option<Widget> {
         let highest = self.hops.buckets().map(|(_, count)| count).max().filter(|_| self.count >= 10)?;
         let right = (self.hops.percentile(100)? + 1).next_multiple_of(2) * 1_000;
-        let mut chart = Chart::new(says, (right, highest), [|hops| Chart::count(hops / 1_000), Chart::count]);
+        let mut chart = Chart::new(
+            "chart",
+            says,
+            (axes::end(right), axes::end(highest)),
+            [|hops| axes::count(hops / 1_000), axes::count],
+        );
         for (hops, count) in self.hops.buckets() {
             let (left, right) = ((hops * 1_000).saturating_sub(350), hops * 1_000 + 350);
-            chart.line(LineStyle::Thick, &[(left, 0), (left, count), (right, count), (right, 0)]);
+            chart.bar(axes::MEASURED, [left, right], count);
         }
         if let Some(mean) = expected {
-            chart.line(LineStyle::Dashed, &[(mean, 0), (mean, u64::MAX)]);
+            chart.line(axes::theory(), [(mean, 0), (mean, u64::MAX)]);
         }
         Some(chart.into_widget())
     }

@@ -40,15 +40,23 @@ pub(super) fn diagram(cx: &DiagramContext<'_, Kademlia>) -> Diagram {
         (Block::of(view.bucket_table()).height(ROWS), "kademlia.diagram.table_legend")
     };
     let target = view.lookup.map(|lookup| target_chip(key_of(lookup), view.binary(lookup.position)));
+    let target = Block::of(Chips::new("target", target));
     let heading = Block::column([
         Block::of(Label::heading(node_text(view.heading(), view.focus))).priority(Priority::Detail),
-        Block::of(Chips::new("target", target)),
+        target.clone(),
         Block::of(Label::new(node_text(legend, view.focus))).height(3).priority(Priority::Legend),
     ]);
     let (heading, shortlist) = (heading.width(25), Block::of(view.shortlist()).width(39).height(ROWS));
     let below = Block::row([heading.clone(), shortlist.clone(), Block::clients().weight(0)]);
-    let beside = Block::column([heading, shortlist, Block::clients()]).weight(0);
-    let root = Block::either(Block::column([figure.clone(), below]), Block::row([figure.width(44), beside]));
+    let brief = Block::column([
+        Block::row([Block::clients(), target.width(18)]),
+        shortlist.clone().or_slim(shortlist.clone().height(3)),
+    ]);
+    let beside = Block::column([Block::clients(), heading, shortlist]).or_abridged(brief).weight(0);
+    let root = Block::either(
+        Block::column([figure.clone(), Block::message_room(0), below]),
+        Block::row([figure.width(44), beside]),
+    );
     Diagram::new(root).cards(CardDetail::Name).note(view.note())
 }
 

@@ -8,16 +8,16 @@ use crate::api::metadata::messages;
 use crate::api::metrics;
 use crate::api::spec::{Names, Render};
 use crate::blocks::cards::{data_field, field, first_entries, plain_card, process_text, text_field};
-use crate::blocks::chart::Chart;
 use crate::blocks::kv::Key;
 use crate::blocks::numbers::saturating_u32;
 use crate::blocks::why::{alive, explain_pending, explanation, names, node_text, number, obstacles};
 use crate::partitioning::dht;
 use consistory_kernel::{ProcessId, Time, Violation, World};
 use consistory_scene::diagram::{Alert, Diagram};
+use consistory_scene::diagram::{Chip, Table};
 use consistory_scene::{
     Arg, Board, Card, Cell, Emphasis, Explanation, FeaturedPath, Field, LineStyle, NodeStyle, Plot, Strip, Subject,
-    Table, Text, Tone, Widget,
+    Text, Tone, Widget,
 };
 
 messages! { Message, bytes Message::size, {
@@ -181,18 +181,12 @@ fn tree(world: &World<Kademlia>) -> Widget {
 
 fn path_table(world: &World<Kademlia>) -> Option<Widget> {
     let (last, shown) = (world.monitor().lookups.last.as_ref()?, world.config().space.shown_bits);
-    let row = |id: &ProcessId| {
+    let mut table = Table::new("path", []);
+    for id in &last.path {
         let position = world.config().position(*id);
-        vec![
-            process_text(*id),
-            Text::plain(bits(position, shown)),
-            Chart::count((position ^ last.place).leading_zeros().min(world.config().space.bits).into()),
-        ]
-    };
-    Some(Widget::Table(Table {
-        says: Text::key("kademlia.says.way").with("bits", Arg::Plain(bits(last.place, shown))),
-        columns: &["kademlia.says.node", "kademlia.says.id", "kademlia.says.shared"],
-        rows: last.path.iter().map(row).collect(),
-        present: None,
-    }))
+        let shared = (position ^ last.place).leading_zeros().min(world.config().space.bits);
+        table.push([process_text(*id).into(), Chip::plain(bits(position, shown)), Chip::plain(shared)]);
+    }
+    let caption = Text::key("kademlia.says.way").with("bits", Arg::Plain(bits(last.place, shown)));
+    Some(table.into_widget(caption, &["kademlia.says.node", "kademlia.says.id", "kademlia.says.shared"]))
 }

@@ -92,6 +92,7 @@ kademlia.closer-by-bits.hint: { en: "Select a node to see its k-buckets. Crash n
 kademlia.closer-by-bits.say.ask: { en: "The hash of pear begins with 101010. n1 queries its two contacts closest to that hash, in parallel.", zh: "pear 的哈希以 101010 开头。n1 并行查询距该哈希最近的两个联系人。" }
 kademlia.closer-by-bits.say.store: { en: "The lookup finds no nodes closer than n2 and n3, so they store pear. Compare their IDs with 101010.", zh: "查找没有发现比 n2 和 n3 更近的节点，于是由它们保存 pear。可将它们的 ID 与 101010 比较。" }
 kademlia.closer-by-bits.say.end: { en: "A read performs the same lookup and stops at the first node that has the value.", zh: "读取执行同样的查找，遇到第一个持有该值的节点即结束。" }
+kademlia.closer-by-bits.say.closer: { en: "A response has named n3, which is closer to the hash than n6. n1 queries it next.", zh: "响应中提到了 n3，它比 n6 更接近该哈希。n1 接着查询它。" }
 
 # Logarithmic lookup in 10,000 nodes
 kademlia.ten-thousand.title: { en: "Logarithmic lookup in 10,000 nodes", zh: "一万个节点中的对数级查找" }

@@ -16,6 +16,9 @@ use consistory_scene::{Arg, Text, Tone};
 
 /// The greatest number of servers that have a line with their queue.
 const LINES_MAX: u16 = 12;
+/// The greatest number of servers that stand side by side on a phone, and the width in digits below which they do.
+const COLUMNS_MAX: u16 = 5;
+const NARROW: u16 = 84;
 /// The greatest number of requests that are listed for a server.
 const REQUESTS_MAX: usize = 24;
 /// The tone of the selected server and of first attempts.
@@ -40,17 +43,22 @@ pub(super) fn diagram(world: &World<LoadBalancing>) -> Diagram {
     }
     let front = Block::column([state.users(), Block::space(0, 2), state.balancer()]).weight(0);
     let wide = Block::row([front, Block::space(4, 0), state.lines("choice", 36).weight(4)]);
-    let narrow =
-        Block::column([Block::row([state.users(), Block::space(5, 0), state.balancer()]), state.lines("number", 18)]);
+    let servers =
+        if world.node_count() <= FIRST_SERVER + COLUMNS_MAX { state.columns() } else { state.lines("number", 18) };
+    let narrow = Block::column([Block::row([state.users(), Block::space(6, 0), state.balancer()]), servers]);
     let arrows = state.servers().filter_map(|id| {
         let is_usable = balancer.is_some_and(|balancer| balancer.usable.contains(&id));
         let stroke = if state.is_selected(id) { Stroke::thick(ACCENT) } else { is_usable.then_some(Stroke::FAINT)? };
         Some(Arrow::new(BALANCER, format!("choice/{}", id.0), stroke).flowing().carrying(BALANCER, id))
     });
-    Diagram::new(Block::column([Block::either(wide, narrow), state.results().priority(Priority::Detail)]))
-        .cards(CardDetail::Heading)
-        .arrows(arrows.chain([Arrow::new(USERS, BALANCER, Stroke::FAINT).carrying(USERS, BALANCER)]))
-        .toned_note(sentence, tone)
+    Diagram::new(Block::column([
+        Block::either(wide, narrow.clone()).or_slim(narrow),
+        state.results().priority(Priority::Detail),
+    ]))
+    .cards(CardDetail::Heading)
+    .slim_below(NARROW)
+    .arrows(arrows.chain([Arrow::new(USERS, BALANCER, Stroke::FAINT).carrying(USERS, BALANCER)]))
+    .toned_note(sentence, tone)
 }
 
 fn queue_key(id: ProcessId) -> String {
@@ -105,9 +113,26 @@ impl State<'_> {
         let headings = line(caption(self.quantity()), caption("load-balancing.diagram.server"), requests);
         let lines = self.servers().map(|id| {
             let value = self.value(id).key(format!("{prefix}/{}", id.0));
-            line(value.into(), Block::processes([id]), Block::list([self.requests(id)]))
+            line(value.into(), Block::processes([id]), Block::list([self.requests(id).heading(self.speed(id))]))
         });
         Block::list([headings].into_iter().chain(lines))
+    }
+
+    /// Returns a column per server, with the same parts as a line.
+    fn columns(&self) -> Block {
+        let column = |id: ProcessId| {
+            let speed = Block::of(Label::new(self.speed(id))).height(2);
+            let frame = Frame::card(id, Block::list([Block::of(self.requests(id)).heights(4, 2), speed]).weight(0));
+            Block::column([Block::of(self.value(id).key(format!("choice/{}", id.0))), frame.into()]).width(8)
+        };
+        let key = Text::key("load-balancing.diagram.above").with("quantity", Arg::Word(self.quantity()));
+        Block::column([Block::message_room(1), Block::row(self.servers().map(column)), Label::new(key).into()])
+    }
+
+    /// Returns a server's speed, unless it is the usual one.
+    fn speed(&self, id: ProcessId) -> Text {
+        let unusual = self.world.node(id).and_then(Node::server).filter(|server| server.speed != 100);
+        unusual.map_or(Text::plain(""), |server| percent_text("load-balancing.diagram.speed", server.speed))
     }
 
     /// Returns the heading of the numbers that the policy compares. One that compares none shows its assignments.
@@ -160,22 +185,17 @@ impl State<'_> {
         let Some(server) = self.world.node(id).and_then(Node::server) else { return Chips::new(queue_key(id), []) };
         let chip = |(job, is_served): (&Job, bool)| {
             let tone = if job.attempt.1 > 1 { Tone::Warning } else { ACCENT };
-            let chip =
-                Chip::plain(job.work / MS).tone(tone).key(format!("request/{}/{}", job.attempt.0, job.attempt.1));
+            let chip = Chip::new(count_badge("load-balancing.diagram.ms", job.work / MS))
+                .tone(tone)
+                .key(format!("request/{}/{}", job.attempt.0, job.attempt.1));
             match (self.is_abandoned(job), is_served) {
                 (true, _) => chip.tone(Tone::Bad).struck().title(Text::key("load-balancing.diagram.abandoned")),
                 (false, true) => chip.tinted().strong(),
                 (false, false) => chip.dashed(),
             }
         };
-        let speed = if server.speed == 100 {
-            Text::plain("")
-        } else {
-            percent_text("load-balancing.diagram.speed", server.speed)
-        };
         Chips::new(queue_key(id), self.jobs(id).map(chip))
             .omitted((server.serving.len() + server.queue.len()).saturating_sub(REQUESTS_MAX))
-            .heading(speed)
             .when_empty(Text::key("load-balancing.diagram.empty"))
     }
 

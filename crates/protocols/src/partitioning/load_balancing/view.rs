@@ -10,15 +10,16 @@ use crate::api::message_style::StyledMessage;
 use crate::api::metadata::messages;
 use crate::api::metrics;
 use crate::api::spec::{Glyph, Render};
+use crate::blocks::axes;
 use crate::blocks::cards::{arc, count_badge, field, plain_card, text_field};
-use crate::blocks::chart::Chart;
 use crate::blocks::numbers::{permille, saturating_u32};
 use crate::blocks::why::{explanation, node_text, obstacles};
 use consistory_kernel::{MS, ProcessId, Time, Violation, World};
 use consistory_scene::diagram::{Alert, Diagram};
+use consistory_scene::diagram::{Chart, Stroke};
 use consistory_scene::{
-    Arg, Board, Card, Cell, Curve, Emphasis, Explanation, Field, LineStyle, NodeGlyph, NodeStyle, Sign, Strip, Subject,
-    Text, Tone, Widget,
+    Arg, Board, Card, Cell, Curve, Emphasis, Explanation, Field, NodeGlyph, NodeStyle, Sign, Strip, Subject, Text,
+    Tone, Widget,
 };
 
 messages! { Message, bytes |_| 64, {
@@ -99,7 +100,7 @@ impl Render for LoadBalancing {
     fn message_fields(message: &Message) -> Vec<Field> {
         if let Message::Request(job) = message {
             vec![
-                text_field("load-balancing.parameter.service", Chart::time(job.work)),
+                text_field("load-balancing.parameter.service", axes::time(job.work)),
                 field("load-balancing.says.attempt", job.attempt.1),
             ]
         } else {
@@ -163,7 +164,7 @@ fn tone(job: &Job) -> Tone {
 }
 
 fn server_card(world: &World<LoadBalancing>, id: ProcessId, server: &Server) -> Card {
-    let cell = |job: &Job| Cell::new((job.work / MS).to_string(), tone(job), Chart::time(job.work));
+    let cell = |job: &Job| Cell::new((job.work / MS).to_string(), tone(job), axes::time(job.work));
     let cells = server
         .serving
         .values()
@@ -209,25 +210,20 @@ fn times(world: &World<LoadBalancing>) -> Option<Widget> {
     } else {
         "load-balancing.says.chart"
     };
-    let mut chart = Chart::new(Text::key(says), (times.percentile(99)?, 1_000), [Chart::time, Chart::share]);
+    let right = axes::end(times.percentile(99)?);
+    let mut chart = Chart::new("chart", Text::key(says), (right, 1_000), [axes::time, axes::share]);
     chart.line(
-        LineStyle::Dashed,
-        &(0..=40)
-            .map(|step| chart.right() * step / 40)
-            .filter_map(|time| Some((time, theory::response_time_cdf(world, time)?)))
-            .collect::<Vec<_>>(),
+        axes::theory(),
+        (0..=40).map(|step| right * step / 40).filter_map(|time| Some((time, theory::response_time_cdf(world, time)?))),
     );
     let all = times.count() + world.monitor().failed + world.monitor().open.len() as u64;
     let first = times.buckets().take(1).map(|(time, _)| (time, 0));
     chart.line(
-        LineStyle::Thick,
-        &first
-            .chain(times.buckets())
-            .scan(0, |below, (time, count)| {
-                *below += count;
-                Some((time, permille(*below, all)?))
-            })
-            .collect::<Vec<_>>(),
+        Stroke::thick(axes::MEASURED),
+        first.chain(times.buckets()).scan(0, |below, (time, count)| {
+            *below += count;
+            Some((time, permille(*below, all)?))
+        }),
     );
     Some(chart.into_widget())
 }

@@ -120,12 +120,13 @@ load-balancing.diagram.cost: { en: "cost", zh: "代价" }
 load-balancing.diagram.idle_order: { en: "idle order", zh: "空闲次序" }
 load-balancing.diagram.out: { en: "out", zh: "已摘除" }
 load-balancing.diagram.server: { en: "server", zh: "服务器" }
-load-balancing.diagram.queue: { en: "requests (service time, ms)", zh: "请求（服务时间，毫秒）" }
+load-balancing.diagram.queue: { en: "queue (work per request)", zh: "队列（各请求的工作量）" }
 load-balancing.diagram.struck: { en: "requests (struck: no longer awaited)", zh: "请求（删除线：用户已不再等待）" }
-load-balancing.diagram.empty: { en: "empty queue", zh: "队列为空" }
+load-balancing.diagram.empty: { en: "empty", zh: "空" }
 load-balancing.diagram.speed: { en: "%{percent} speed", zh: "速度 %{percent}" }
 load-balancing.diagram.abandoned: { en: "This request has already ended for the user.", zh: "该请求对用户而言已经结束。" }
-load-balancing.diagram.latency: { en: "latency", zh: "延迟" }
+load-balancing.diagram.above: { en: "Number above each server: %{quantity}", zh: "服务器上方的数字：%{quantity}" }
+load-balancing.diagram.latency: { en: "whole run", zh: "全程延迟" }
 load-balancing.diagram.no_responses: { en: "no responses yet", zh: "尚无响应" }
 load-balancing.diagram.percentile: { en: "p%{percent}: %{count} ms", zh: "p%{percent}：%{count} 毫秒" }
 load-balancing.diagram.ms: { en: "%{count} ms", zh: "%{count} 毫秒" }

@@ -10,14 +10,14 @@ use crate::api::metadata::messages;
 use crate::api::metrics;
 use crate::api::spec::{Glyph, Render, names_of};
 use crate::blocks::cards::{count_badge, field, plain_card};
-use crate::blocks::chart::Chart;
 use crate::blocks::control_nodes::{MASTER, servers};
 use crate::blocks::numbers::saturating_u32;
 use crate::blocks::why::{explanation, node_text, number, obstacles};
 use consistory_kernel::{ChoiceEnum, Meter, ProcessId, Violation, World};
 use consistory_scene::diagram::{Alert, Diagram};
+use consistory_scene::diagram::{Chip, Table};
 use consistory_scene::{
-    Board, Card, Emphasis, Explanation, Field, Gauge, LineStyle, Plot, Sign, Subject, Table, Text, Tone, Widget,
+    Board, Card, Emphasis, Explanation, Field, Gauge, LineStyle, Plot, Sign, Subject, Text, Tone, Widget,
 };
 use std::rc::Rc;
 
@@ -181,15 +181,11 @@ fn compared(world: &World<Placement>) -> Option<Widget> {
             .map(|scheme| Layout { scheme: *scheme, ..view.layout }.compare(world.config(), view.before))
             .collect()
     });
-    let rows = Scheme::CHOICES
-        .iter()
-        .zip(all)
-        .map(|(scheme, [moved, fullest])| vec![Text::key(scheme.label), Chart::count(*moved), Chart::count(*fullest)])
-        .collect();
-    Some(Widget::Table(Table {
-        says: Text::key("placement.says.compared"),
-        columns: &["placement.parameter.scheme", "placement.says.moved", "placement.says.fullest"],
-        rows,
-        present: Some(view.layout.scheme as usize),
-    }))
+    let mut table = Table::new("schemes", []);
+    for (index, (scheme, [moved, fullest])) in Scheme::CHOICES.iter().zip(all).enumerate() {
+        table.push([Text::key(scheme.label).into(), Chip::plain(moved), Chip::plain(fullest)]);
+        table.highlight_last((index == view.layout.scheme as usize).then_some(Tone::Neutral));
+    }
+    let headings = &["placement.parameter.scheme", "placement.says.moved", "placement.says.fullest"];
+    Some(table.into_widget(Text::key("placement.says.compared"), headings))
 }

@@ -78,13 +78,14 @@ placement.says.compared: { en: "The last membership change under each scheme", z
 # Diagram
 placement.diagram.server: { en: "server", zh: "服务器" }
 placement.diagram.stored: { en: "keys stored", zh: "已存键数" }
+placement.diagram.stays: { en: "stays", zh: "不动" }
 placement.diagram.gained: { en: "in", zh: "迁入" }
 placement.diagram.given: { en: "out", zh: "迁出" }
 placement.diagram.points: { en: "virtual nodes per server: %{count}", zh: "每台服务器的虚拟节点：%{count}" }
 placement.diagram.positions: { en: "positions 0 to %{last}", zh: "位置 0 至 %{last}" }
 placement.diagram.virtual: { en: "%{node}: %{position}", zh: "%{node}: %{position}" }
 placement.diagram.hash: { en: "hash", zh: "哈希值" }
-placement.diagram.sample: { en: "The first %{count} of %{keys} keys are shown.", zh: "显示 %{keys} 个键中的前 %{count} 个。" }
+placement.diagram.sample: { en: "%{count} of %{keys} keys are shown.", zh: "显示 %{keys} 个键中的 %{count} 个。" }
 placement.diagram.marks: { en: "Dot: virtual node. Diamond: key.", zh: "圆点：虚拟节点；菱形：键。" }
 placement.diagram.thick: { en: "Thick arcs have a new owner.", zh: "加粗的弧段更换了所有者。" }
 placement.diagram.only_to: { en: "%{node} joined: %{moved} of %{keys} keys move, all to %{node}. The others stay where they are.", zh: "%{node} 加入：%{keys} 个键中有 %{moved} 个迁移，全部迁往 %{node}，其余保持不动。" }
@@ -99,7 +100,7 @@ placement.diagram.score: { en: "%{node} score", zh: "%{node} 得分" }
 placement.diagram.before: { en: "was on", zh: "原属" }
 placement.diagram.moves_to: { en: "moves to", zh: "迁往" }
 placement.diagram.bucket: { en: "bucket %{count}", zh: "桶 %{count}" }
-placement.diagram.traffic: { en: "%{gained} in, %{given} out", zh: "入 %{gained}，出 %{given}" }
+placement.diagram.traffic: { en: "%{gained} in, %{given} out", zh: "入%{gained} 出%{given}" }
 placement.diagram.outside: { en: "not in view", zh: "不在视图中" }
 placement.diagram.joined: { en: "%{node} joined: %{moved} of %{keys} keys move, %{own} to %{node} and %{others} between the other servers.", zh: "%{node} 加入：%{keys} 个键中有 %{moved} 个迁移，%{own} 个迁往 %{node}，%{others} 个在其他服务器之间迁移。" }
 placement.diagram.gone: { en: "%{node} is gone: %{moved} of %{keys} keys change owner, %{own} from %{node} and %{others} between the other servers.", zh: "%{node} 退出：%{keys} 个键中有 %{moved} 个更换所有者，%{own} 个来自 %{node}，%{others} 个在其他服务器之间迁移。" }

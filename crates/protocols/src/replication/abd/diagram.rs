@@ -2,7 +2,7 @@
 
 use super::message::{Cause, Message, Round, Tag, Version};
 use super::mutants::Mutant;
-use super::view::{tag, tone, value_text, version_text};
+use super::view::{tag, tag_text, tone, value_text, version_text};
 use super::{Abd, properties};
 use crate::api::diagram::{DiagramContext, PastNote};
 use crate::blocks::kv::Key;
@@ -117,13 +117,12 @@ pub(super) fn diagram(cx: &DiagramContext<'_, Abd>) -> Diagram {
         about(if query.start.key == "abd.read.begun" { "abd.diagram.read" } else { "abd.diagram.query" }, query)
     });
     let (sentence, tone) = note(world, &shown);
-    quorum_diagram::diagram(root, update, query).toned_note(sentence.with("quorum", number(needed)), tone)
+    quorum_diagram::diagram(root, total, update, query).toned_note(sentence.with("quorum", number(needed)), tone)
 }
 
 fn replica(id: ProcessId, key: Option<Key>, version: Version, newest: Tag, is_in_both: bool) -> Frame {
     let is_empty = version.value.is_none();
-    let value = key.map_or_else(|| value_text(version), |key| assignment(key, version));
-    let value = quorum_diagram::value(value, if is_empty { Tone::Muted } else { tone(version.tag) });
+    let value = quorum_diagram::value(key, value_text(version), if is_empty { Tone::Muted } else { tone(version.tag) });
     let stamp = Label::new(if is_empty { Text::key("abd.diagram.unwritten") } else { tag(version.tag) });
     let status = if is_in_both {
         Some(Chip::new(Text::key("abd.diagram.in_both")).strong())
@@ -131,7 +130,14 @@ fn replica(id: ProcessId, key: Option<Key>, version: Version, newest: Tag, is_in
         (version.tag < newest).then(|| Chip::from(Text::key("abd.diagram.behind")).tone(Tone::Warning))
     };
     let status = Chips::new(format!("status/{}", id.0), status);
-    Frame::card(id, Block::column([value, Block::of(stamp).priority(Priority::Detail), Block::of(status)]))
+    Frame::card(
+        id,
+        Block::column([
+            value,
+            Block::of(stamp.or_shorter(Text::plain(tag_text(version.tag)))).priority(Priority::Detail),
+            Block::of(status),
+        ]),
+    )
 }
 
 /// Says why the read returns its value, or what the operation is waiting for.
@@ -171,8 +177,10 @@ fn note(world: &World<Abd>, shown: &Shown<'_>) -> (Text, Tone) {
 pub(super) fn message_label(message: &Message) -> Text {
     Text::plain(match message {
         Message::Query { key, .. } => format!("Query({key})"),
-        Message::QueryReply { key, version, .. } if version.value.is_none() => assignment(*key, *version),
-        Message::QueryReply { key, version, .. } => format!("{key} = {}", version_text(*version)),
+        Message::QueryReply { key, version, .. } if version.value.is_none() => {
+            format!("Reply({})", assignment(*key, *version))
+        }
+        Message::QueryReply { key, version, .. } => format!("Reply({key} = {})", version_text(*version)),
         Message::Update { key, version, cause: Cause::Write, .. } => format!("Update({})", assignment(*key, *version)),
         Message::Update { key, version, cause: Cause::Read, .. } => {
             return Text::key("abd.diagram.writes_back").with("write", Arg::Plain(assignment(*key, *version)));

@@ -149,7 +149,7 @@ pub(super) fn value_text(version: Version) -> String {
 }
 
 /// Formats a tag as `(3, n2)`. A writer is a node, so its name does not depend on the cluster size.
-fn tag_text(tag: Tag) -> String {
+pub(super) fn tag_text(tag: Tag) -> String {
     if tag == Tag::INITIAL {
         return "–".to_owned();
     }

@@ -102,7 +102,7 @@ impl View<'_> {
 
     fn command(&self, id: ProcessId, position: u32) -> Text {
         let update = self.history(id).and_then(|history| history.get(position as usize));
-        update.map_or(Text::plain(""), |(update, _)| update.op.label())
+        update.map_or(Text::plain(""), |(update, _)| update.op.caption())
     }
 
     /// Returns whether a server has an update that the head lacks, so that no server will propagate it.
@@ -249,7 +249,7 @@ pub(super) fn message_label(message: &Message) -> Text {
     match message {
         Message::Updates { after, updates, .. } => match &updates[..] {
             [update] => Text::key("chain-replication.diagram.update")
-                .with("update", Arg::Text(Box::new(numbered(after + 1, update.op.label())))),
+                .with("update", Arg::Text(Box::new(numbered(after + 1, update.op.caption())))),
             _ => Text::plain(format!("Update({})", span(&(*after..after + saturating_u32(updates.len()))))),
         },
         Message::Ack { length, .. } => Text::plain(format!("Ack({length})")),

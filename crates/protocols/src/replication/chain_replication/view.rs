@@ -41,6 +41,7 @@ impl Message {
 const CHAIN: EpochName = EpochName { word: "chain-replication.epoch", number: "epoch" };
 
 impl Render for ChainReplication {
+    const CALLOUTS: &'static [(&'static str, &'static str)] = &[("chain-replication.commits", "diagram.callout.entry")];
     const BOARD_TITLE: Option<&'static str> = Some("chain-replication.held");
     crate::compat::released_names!(BOARD_TITLE);
     const EPOCHS: Option<EpochName> = Some(CHAIN);

@@ -17,6 +17,8 @@ const CHIPS_MAX: usize = 40;
 /// The usual size of the list of chunks that have one number of replicas, in digits and lines, and how many fit in it.
 const LEVEL: (u16, u16) = (18, 2);
 const LEVEL_CHUNKS_MAX: u32 = 8;
+/// The width, in digits, below which racks have no frames.
+const NARROW: u16 = 64;
 /// The tone of a copy in progress.
 const COPYING: Tone = Tone::Epoch(1);
 
@@ -42,8 +44,9 @@ pub(super) fn diagram(world: &World<ChunkStore>) -> Diagram {
         Chips::new("legend", [Chip::plain(1), Chip::from(Text::key("chunk-store.diagram.key")).tone(Tone::Muted)]);
     let master = Label::new(Text::key("chunk-store.diagram.master"));
     let top = [Block::of(legend).width(17), Block::processes([MASTER]), Block::of(master).width(15)];
-    let racks =
-        shows_racks(world).then(|| [Block::row(top), Block::message_room(0), Block::either(wide, state.racks(10, 3))]);
+    let racks = shows_racks(world).then(|| {
+        [Block::row(top), Block::message_room(0), Block::either(wide, state.racks(10, 3)).or_slim(state.slim_racks())]
+    });
     let arrows =
         state.transfers.iter().map(|Transfer { chunk, from, to }| {
             let is_rightward = racks::rack(world.config(), *from) < racks::rack(world.config(), *to);
@@ -51,8 +54,8 @@ pub(super) fn diagram(world: &World<ChunkStore>) -> Diagram {
                 .bent(if is_rightward { -2 } else { 2 })
         });
     let (sentence, tone) = state.note();
-    let diagram = Diagram::new(Block::list(racks.into_iter().flatten().chain([state.levels()])));
-    diagram.cards(CardDetail::Name).arrows(arrows).toned_note(sentence, tone)
+    let diagram = Diagram::new(Block::list(racks.into_iter().flatten().chain([state.levels().or_slim(state.risks())])));
+    diagram.cards(CardDetail::Name).slim_below(NARROW).arrows(arrows).toned_note(sentence, tone)
 }
 
 fn shows_racks(world: &World<ChunkStore>) -> bool {
@@ -159,6 +162,31 @@ impl State<'_> {
             });
             Frame::titled(format!("rack/{rack}"), count_badge("chunk-store.rack", rack), Block::list(members).weight(0))
         }))
+    }
+
+    /// Draws each rack as a column of servers below its name.
+    fn slim_racks(&self) -> Block {
+        let (config, count) = (self.world.config(), u32::from(self.world.node_count() - 1));
+        let (lines, least) = if count > self.rack_count() { (2, 1) } else { (5, 4) };
+        Block::row((1..=self.rack_count()).map(|rack| {
+            let members = servers(self.world.node_count()).filter(|id| racks::rack(config, *id) == rack);
+            let frames =
+                members.map(|id| Frame::card(id, Block::of(self.replicas(id, 0)).heights(lines, least)).into());
+            let name = Label::heading(count_badge("chunk-store.rack", rack)).key(format!("rack/{rack}"));
+            Block::list(frames.chain([Block::of(name)])).width(8)
+        }))
+    }
+
+    /// Lists the chunks with one replica, and those with none, without frames.
+    fn risks(&self) -> Block {
+        let line = |count: u32, heading| {
+            let chips = list(format!("level/{count}"), &self.with_replicas(count..=count), |chunk| {
+                self.chip(chunk).key(chunk_key(chunk))
+            });
+            Block::of(chips.heading(Text::key(heading)).when_empty(Text::plain("–")))
+        };
+        let lines = if self.target >= 3 { 2 } else { 3 };
+        Block::list([line(0, "chunk-store.diagram.none"), line(1, "chunk-store.diagram.last").height(lines)]).weight(0)
     }
 
     /// Lists a server's replicas, and those that it is about to receive. If not all fit, the urgent ones come first.

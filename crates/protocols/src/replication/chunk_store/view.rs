@@ -7,8 +7,8 @@ use crate::api::message_style::StyledMessage;
 use crate::api::metadata::messages;
 use crate::api::metrics;
 use crate::api::spec::{Glyph, Render, names_of};
+use crate::blocks::axes;
 use crate::blocks::cards::{count_badge, field, first_entries, plain_card, timer_arc};
-use crate::blocks::chart::Chart;
 use crate::blocks::control_nodes;
 use crate::blocks::control_nodes::{MASTER, servers};
 use crate::blocks::numbers::saturating_u32;
@@ -147,7 +147,7 @@ impl Render for ChunkStore {
         let counts = &world.monitor().counts;
         let with = |served: u32| Field {
             name: count_badge("chunk-store.says.with", served),
-            value: Chart::count(
+            value: axes::count(
                 counts.iter().filter(|count| count[1].min(world.config().target_replicas()) == served).count() as u64,
             ),
         };

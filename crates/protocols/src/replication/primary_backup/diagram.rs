@@ -24,14 +24,13 @@ pub(super) fn diagram(world: &World<PrimaryBackup>) -> Option<Diagram> {
         })
     };
     let columns = [
-        log_diagram::extra_column(&matrix, 1, "primary-backup.stored_up_to"),
+        log_diagram::extra_column(&matrix, 1, "primary-backup.diagram.last_ack"),
         ("primary-backup.diagram.state", nodes(world).map(state).collect()),
     ];
     let highlighted = primary.map(|(id, node)| (id, Tone::epoch(node.epoch().round.into())));
-    let table = |label| log_diagram::table(&matrix, &columns, highlighted, label);
-    let table = table(log_diagram::command_label).or_narrower(table(log_diagram::epoch_label));
+    let table = log_diagram::table(&matrix, &columns, highlighted, "diagram.log.commit", log_diagram::epoch_label);
     let (note, tone) = note(world);
-    Some(log_diagram::diagram(world, table, "primary-backup.diagram.key", Some(details(world))).toned_note(note, tone))
+    Some(log_diagram::diagram(world, table, "primary-backup.diagram.key", details(world)).toned_note(note, tone))
 }
 
 /// Returns the primary or candidate with the highest epoch.

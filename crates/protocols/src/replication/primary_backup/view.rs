@@ -39,6 +39,11 @@ messages! { Message, bytes Message::size, fingerprint Message::fingerprint_attem
 const EPOCH: EpochName = EpochName { word: "primary-backup.epoch", number: "epoch" };
 
 impl Render for PrimaryBackup {
+    const CALLOUTS: &'static [(&'static str, &'static str)] = &[
+        ("primary-backup.office", "diagram.callout.primary"),
+        ("primary-backup.office.unfenced", "diagram.callout.primary"),
+        ("primary-backup.acknowledged", "diagram.callout.acknowledged"),
+    ];
     const EPOCHS: Option<EpochName> = Some(EPOCH);
 
     fn card(world: &World<Self>, id: ProcessId, node: &Node) -> Card {

@@ -79,6 +79,7 @@ primary-backup.diagram.stale: { en: "stale epoch", zh: "纪元过期" }
 primary-backup.diagram.same_epoch: { en: "%{node} and %{other} both became the primary of the same epoch.", zh: "%{node} 和 %{other} 都成为了同一纪元的主节点。" }
 primary-backup.diagram.lacks: { en: "%{node} lacks entry %{index}, which was acknowledged.", zh: "%{node} 缺少已确认的条目 %{index}。" }
 primary-backup.diagram.lacks_command: { en: "%{node} lacks %{other}'s entry %{index} (%{command}), which was acknowledged.", zh: "%{node} 缺少 %{other} 追加且已确认的条目 %{index}（%{command}）。" }
+primary-backup.diagram.last_ack: { en: "last ack", zh: "最新确认" }
 primary-backup.diagram.logs_differ: { en: "%{node} and %{other} differ at index %{index}, which is acknowledged.", zh: "%{node} 和 %{other} 在已确认的索引 %{index} 处不同。" }
 
 # Parameters

@@ -108,16 +108,20 @@ pub(super) fn diagram(cx: &DiagramContext<'_, QuorumStore>) -> Diagram {
     let [copies, readers, writers] = sizes(world);
     let rule = if readers + writers > copies { "quorum-store.diagram.strict" } else { "quorum-store.diagram.partial" };
     let list = if shown.key.is_some() { "quorum-store.diagram.preference" } else { "quorum-store.diagram.no_key" };
-    let summary = Block::column([
-        Block::of(Label::heading(with_sizes(Text::key(rule), world))).width(34),
-        Block::of(Label::new(Text::key(list).with("key", name()).with("nodes", names(world, &shown.owners))))
-            .priority(Priority::Detail),
-        Block::clients(),
-    ]);
-    let beside = Block::row([summary.clone().weight(2), Block::of(hash_ring(world, &shown)).width(26).height(4)]);
+    let rule = Block::of(Label::heading(with_sizes(Text::key(rule), world)));
+    let list = Block::of(Label::new(Text::key(list).with("key", name()).with("nodes", names(world, &shown.owners))));
+    let list = match world.monitor().lost_writes {
+        0 => list,
+        count => Label::new(Text::key("diagram.callout.lost").with("count", number(count))).tone(Tone::Bad).into(),
+    };
+    let summary = Block::column([rule.clone().width(34), list.clone().priority(Priority::Detail), Block::clients()]);
+    let circle = Block::of(hash_ring(world, &shown)).height(4);
+    let beside = Block::row([summary.weight(2), circle.clone().width(26)]);
+    let above = Block::row([Block::column([rule.height(2), list.height(3)]).width(22), circle.width(18)]);
+    let narrow = Block::column([above, Block::clients()]).weight(0);
     let newest = newest(world, shown.key);
     let replicas = quorum_diagram::row(nodes(world).map(|id| replica(cx, &shown, id, &newest)));
-    let root = Block::column([Block::either(beside, summary), replicas]);
+    let root = Block::column([Block::either(beside, narrow), replicas]);
 
     let quorum = |key, phase: &Phase<'_>, needed| {
         let text = Text::key(key).with("count", quorum_diagram::responses(phase.members, needed));
@@ -137,7 +141,7 @@ pub(super) fn diagram(cx: &DiagramContext<'_, QuorumStore>) -> Diagram {
     if shown.read.as_ref().is_some_and(|read| is_followed(cx, read)) {
         sentence = Text::key("quorum-store.diagram.previous").with("text", quorum_diagram::nested(sentence));
     }
-    quorum_diagram::diagram(root, upper, lower).toned_note(sentence, tone)
+    quorum_diagram::diagram(root, world.node_count(), upper, lower).toned_note(sentence, tone)
 }
 
 /// Returns whether a client has invoked another read since this one ended. No coordinator has begun it yet.
@@ -193,37 +197,52 @@ fn replica(cx: &DiagramContext<'_, QuorumStore>, shown: &Shown<'_>, id: ProcessI
     let own = shown.key.zip(disk).and_then(|(key, disk)| disk.copies.get(&key));
     let held = hints.first().map(|(_, hint)| *hint).or(own);
     let (value, stamp) = match (shown.key, held) {
-        (Some(key), Some(held)) => {
-            let value = if held.versions.len() > 1 { contents(held) } else { format!("{key} = {}", contents(held)) };
-            (quorum_diagram::value(value, held.newest().map_or(Tone::Neutral, tone)), stamp(world, held))
-        }
+        (Some(key), Some(held)) => (
+            quorum_diagram::value(
+                (held.versions.len() <= 1).then_some(key),
+                contents(held),
+                held.newest().map_or(Tone::Neutral, tone),
+            ),
+            stamp(world, held),
+        ),
         (key, _) => {
             let is_spare = key.is_some() && !is_owner;
             let reason = if is_spare { "quorum-store.diagram.not_owner" } else { "quorum-store.diagram.empty" };
-            (quorum_diagram::value(if is_spare { "–" } else { "∅" }.to_owned(), Tone::Muted), Text::key(reason))
+            (quorum_diagram::value(None, if is_spare { "–" } else { "∅" }.to_owned(), Tone::Muted), Text::key(reason))
         }
     };
     let remark = |key| Chip::from(Text::key(key));
     let status = if !hints.is_empty() {
-        let hint = |(owner, _): &(ProcessId, _)| Chip::new(node_text("quorum-store.diagram.hint_for", *owner)).dashed();
+        let hint = |(owner, _): &(ProcessId, _)| {
+            Chip::new(node_text("quorum-store.diagram.hint_for", *owner))
+                .or_shorter(node_text("quorum-store.diagram.hint", *owner))
+                .dashed()
+        };
         hints.iter().map(hint).collect()
     } else if shown.intersection().contains(id) {
         vec![Chip::new(Text::key("quorum-store.diagram.in_both")).strong()]
     } else if let Some(value) = outdated_reply(cx, shown, id) {
-        vec![Chip::new(Text::key("quorum-store.diagram.replied").with("value", Arg::Number(value))).tone(Tone::Warning)]
+        let [full, short] = ["quorum-store.diagram.replied", "quorum-store.diagram.sent"]
+            .map(|key| Text::key(key).with("value", Arg::Number(value)));
+        vec![Chip::new(full).or_shorter(short).tone(Tone::Warning)]
     } else if is_owner && !world.config().versions.knows(&own.cloned().unwrap_or_default(), newest) {
         vec![remark("quorum-store.diagram.behind").tone(Tone::Warning)]
     } else if held.is_some_and(|held| held.versions.len() > 1) {
         vec![remark("quorum-store.diagram.siblings")]
     } else if held.is_some_and(|held| held.is_deleted()) {
-        vec![remark("quorum-store.tombstone")]
+        vec![remark("quorum-store.tombstone").or_shorter(Text::key("quorum-store.diagram.deleted"))]
     } else {
         Vec::new()
     };
     let status = Chips::new(format!("status/{}", id.0), status);
+    let stamp = Block::of(Label::new(stamp));
     Frame::card(
         id,
-        Block::column([value, Block::of(Label::new(stamp)).or_abridged(Block::space(0, 0)), Block::of(status)]),
+        Block::column([
+            value,
+            stamp.clone().or_slim(stamp.height(2)).or_abridged(Block::space(0, 0)),
+            Block::of(status),
+        ]),
     )
 }
 
@@ -305,7 +324,7 @@ pub(super) fn message_label(message: &Message) -> Option<Text> {
     Some(Text::plain(match message {
         Message::Write { key, kept, .. } => format!("Write({key} = {})", contents(kept)),
         Message::Read { key, .. } => format!("Read({key})"),
-        Message::Response { key, kept, .. } => format!("{key} = {}", contents(kept)),
+        Message::Response { key, kept, .. } => format!("Reply({key} = {})", contents(kept)),
         Message::Repair { key, kept } => format!("Repair({key} = {})", contents(kept)),
         Message::Handoff { key, kept } => format!("Handoff({key} = {})", contents(kept)),
         Message::Exchange { entries, .. } => {

@@ -1,10 +1,12 @@
 //! The probability of a stale read: measured in the run, and as predicted by Bailis et al. 2012.
 
 use super::{Config, Fanout, QuorumStore, ring};
+use crate::blocks::axes;
 use crate::blocks::memo::Memo;
 use crate::blocks::why::number;
 use consistory_kernel::{Chooser, Latency, MS, Map, Purpose, Time, World};
-use consistory_scene::{Arg, Field, LineStyle, Plot, Text, Tone, Widget};
+use consistory_scene::diagram::{Chart, Stroke};
+use consistory_scene::{Arg, Field, Text, Widget};
 
 /// The number of Monte Carlo trials, each a write and a read.
 const TRIALS: u64 = 2_000;
@@ -96,10 +98,12 @@ pub(super) fn widgets(world: &World<QuorumStore>) -> Vec<Widget> {
             format!("set write_latency={write} ack_latency={other} request_latency={other} response_latency={other}"),
         )
     };
-    vec![Widget::Plot(chart(world, copies)), Widget::Offers(FITS.map(offer).into())]
+    vec![chart(world, copies).into_widget(), Widget::Offers(FITS.map(offer).into())]
 }
 
-fn chart(world: &World<QuorumStore>, copies: usize) -> Plot {
+fn chart(world: &World<QuorumStore>, copies: usize) -> Chart {
+    /// The number of positions on the logarithmic axis.
+    const SIDE: u64 = 1_000;
     let (config, network) = (world.config(), &world.network().latency);
     let theory =
         world.monitor().predictions.get((config.clone(), network.clone()), || predicted_curve(config, network, copies));
@@ -112,31 +116,22 @@ fn chart(world: &World<QuorumStore>, copies: usize) -> Plot {
     let top = theory.iter().chain(&measured).map(|(_, permille)| *permille).fold(1, u64::max).next_multiple_of(20);
     let across = |age: Time| {
         let power = (age / FIRST_BUCKET_WIDTH + 1).ilog2();
-        ((Plot::SIDE * u64::from(power) + Plot::SIDE * (age + FIRST_BUCKET_WIDTH) / (FIRST_BUCKET_WIDTH << power)
-            - Plot::SIDE)
+        ((SIDE * u64::from(power) + SIDE * (age + FIRST_BUCKET_WIDTH) / (FIRST_BUCKET_WIDTH << power) - SIDE)
             / DOUBLINGS)
-            .min(Plot::SIDE)
+            .min(SIDE)
     };
-    let at = |&(age, permille): &(Time, u64)| (across(age), Plot::SIDE - Plot::SIDE * permille / top);
+    let at = |&(age, permille): &(Time, u64)| (across(age), permille);
     let [reads, stale] = [0, 1].map(|index| number(counted().map(|counts| counts[index]).sum::<u64>()));
-    let mut plot = Plot::new(
-        Text::key("quorum-store.says.chart")
-            .with("reads", reads)
-            .with("stale", stale)
-            .with("chance", percent(theory[0].1)),
-    );
-    plot.line(LineStyle::Thin, Tone::Muted, &[(0, 0), (0, Plot::SIDE), (Plot::SIDE, Plot::SIDE)]);
-    for (style, tone, points) in [
-        (LineStyle::Dashed, Tone::Neutral, &theory),
-        (LineStyle::Thick, Tone::epoch(1), &measured),
-        (LineStyle::Dots, Tone::epoch(1), &measured),
-    ] {
-        plot.lines.push((style, tone, points.iter().map(at).collect()));
+    let title = Text::key("quorum-store.says.chart").with("reads", reads).with("stale", stale);
+    let mut chart =
+        Chart::new("chart", title.with("chance", percent(theory[0].1)), (SIDE, top), [axes::count, axes::share]);
+    chart.label_columns([0, 1, 10, 100, 1_000].map(|age: u64| (across(age * MS), axes::count(age))));
+    chart.line(axes::theory(), theory.iter().map(at));
+    chart.line(Stroke::thick(axes::MEASURED), measured.iter().map(at));
+    for point in &measured {
+        chart.dot(axes::MEASURED, at(point));
     }
-    plot.rows =
-        [0, top / 2, top].map(|permille| (at(&(0, permille)).1, Text::plain(format!("{}%", permille / 10)))).into();
-    plot.columns = [0, 1, 10, 100, 1_000].map(|age: u64| (across(age * MS), Text::plain(age.to_string()))).into();
-    plot
+    chart
 }
 
 /// Compares the measured k-staleness with the predicted (C(N−W, R) / C(N, R))^k.

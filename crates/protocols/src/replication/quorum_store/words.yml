@@ -18,21 +18,23 @@ quorum-store.vector.list: { en: "%{first}, %{second}", zh: "%{first}，%{second}
 quorum-store.vector.cell: { en: "Entry in the version vector of %{key}", zh: "%{key} 的版本向量中的一项" }
 
 # The diagram
-quorum-store.diagram.strict: { en: "N = %{n}, R = %{r}, W = %{w}: R + W > N", zh: "N = %{n}，R = %{r}，W = %{w}：R + W > N" }
-quorum-store.diagram.partial: { en: "N = %{n}, R = %{r}, W = %{w}: R + W ≤ N", zh: "N = %{n}，R = %{r}，W = %{w}：R + W ≤ N" }
+quorum-store.diagram.strict: { en: "N = %{n}, R = %{r}, W = %{w}: R + W > N", zh: "N = %{n}，R = %{r}，W = %{w}：R + W > N" }
+quorum-store.diagram.partial: { en: "N = %{n}, R = %{r}, W = %{w}: R + W ≤ N", zh: "N = %{n}，R = %{r}，W = %{w}：R + W ≤ N" }
 quorum-store.diagram.preference: { en: "Preference list of “%{key}”: %{nodes}", zh: "“%{key}”的偏好列表：%{nodes}" }
 quorum-store.diagram.no_key: { en: "No key is stored.", zh: "尚未存储任何键。" }
 quorum-store.diagram.write: { en: "Write quorum for %{write}: %{count} acks", zh: "写法定人数（%{write}）：%{count} 个确认" }
 quorum-store.diagram.sloppy: { en: "Sloppy quorum for %{write}: %{count} acks", zh: "宽松法定人数（%{write}）：%{count} 个确认" }
 quorum-store.diagram.deletion: { en: "the deletion", zh: "删除" }
+quorum-store.diagram.deleted: { en: "deleted", zh: "已删除" }
 quorum-store.diagram.a_tombstone: { en: "a tombstone", zh: "墓碑" }
 quorum-store.diagram.read: { en: "Read quorum: %{count} replies", zh: "读法定人数：%{count} 个响应" }
 quorum-store.diagram.not_owner: { en: "not a replica", zh: "非副本节点" }
 quorum-store.diagram.empty: { en: "no value", zh: "无值" }
 quorum-store.diagram.timestamp: { en: "at %{time}", zh: "%{time}" }
 quorum-store.diagram.hint_for: { en: "hint for %{node}", zh: "给 %{node} 的提示" }
+quorum-store.diagram.hint: { en: "for %{node}", zh: "给 %{node}" }
 quorum-store.diagram.in_both: { en: "in both", zh: "交集" }
-quorum-store.diagram.behind: { en: "out of date", zh: "陈旧" }
+quorum-store.diagram.behind: { en: "stale", zh: "陈旧" }
 quorum-store.diagram.siblings: { en: "siblings", zh: "并发版本" }
 quorum-store.diagram.replied: { en: "replied %{value}", zh: "响应了 %{value}" }
 quorum-store.diagram.idle: { en: "A key is stored on N = %{n} replicas. A write waits for W = %{w} of them, and a read for R = %{r}.", zh: "每个键存放在 N = %{n} 个副本上。写入等待其中 W = %{w} 个，读取等待 R = %{r} 个。" }
@@ -50,6 +52,7 @@ quorum-store.diagram.read_siblings: { en: "The quorums share %{nodes}. No versio
 quorum-store.diagram.lucky: { en: "The quorums share no node. %{client} got %{value} only because the write had spread beyond its quorum.", zh: "两个法定人数不相交。%{client} 得到 %{value}，只是因为写入已传到其法定人数之外。" }
 quorum-store.diagram.stale: { en: "Stale: the quorums share no node, so %{client} got %{value} and missed the acknowledged write of %{written}.", zh: "读到陈旧值：两个法定人数不相交，因此 %{client} 得到 %{value}，错过了已确认的写入 %{written}。" }
 quorum-store.diagram.stale_sloppy: { en: "Stale: the write quorum used fallback nodes and shares none with the read quorum, so %{client} got %{value}, not %{written}.", zh: "读到陈旧值：写法定人数使用了后备节点，与读法定人数不相交，因此 %{client} 得到 %{value} 而不是 %{written}。" }
+quorum-store.diagram.sent: { en: "sent %{value}", zh: "发出 %{value}" }
 quorum-store.diagram.overruled: { en: "The quorums share %{nodes}, yet %{client} got %{value}: its timestamp is later, so the write of %{written} was discarded.", zh: "两个法定人数相交于 %{nodes}，%{client} 却得到 %{value}：它的时间戳更晚，写入 %{written} 被丢弃了。" }
 quorum-store.diagram.resurrected: { en: "The quorums share %{nodes}, but the tombstone is gone, so %{client} got the deleted value %{value}.", zh: "两个法定人数相交于 %{nodes}，但墓碑已不存在，因此 %{client} 得到了已删除的值 %{value}。" }
 quorum-store.diagram.lost: { en: "Stale: %{client} got %{value}, because %{nodes} acknowledged %{written} but no longer stored it.", zh: "读到陈旧值：%{nodes} 确认过 %{written} 却不再存有它，因此 %{client} 得到 %{value}。" }

@@ -176,6 +176,19 @@ impl ClientOp for Transaction {
         Text::plain(self.symbols(&[]))
     }
 
+    fn caption(&self) -> Text {
+        let captions = self.0.iter().map(|action| match action {
+            Action::Read(key) => Text::key("diagram.operation.read").with("key", Arg::Plain(key.to_string())),
+            Action::Write(..) | Action::Add(..) => Text::plain(action.symbol()),
+        });
+        let both = |first, rest| {
+            Text::key("diagram.operation.both")
+                .with("first", Arg::Text(Box::new(first)))
+                .with("rest", Arg::Text(Box::new(rest)))
+        };
+        captions.reduce(both).unwrap_or_else(|| self.label())
+    }
+
     fn answered(&self, reply: &Reply) -> Text {
         match reply {
             Reply::Committed(reads) => Text::plain(self.symbols(reads)),

@@ -64,10 +64,11 @@ transaction.diagram.no_txn: { en: "no transaction yet", zh: "尚无事务" }
 transaction.diagram.note.empty: { en: "No transaction has started yet.", zh: "尚未开始任何事务。" }
 transaction.diagram.note.working: { en: "No participant is blocked: until it votes yes, each may still abort %{txn} on its own.", zh: "没有参与者阻塞：投赞成票之前，每个参与者都可以单方面中止 %{txn}。" }
 transaction.diagram.note.lock: { en: "%{txn} waits at %{node} for the lock on %{key}, behind %{on}.", zh: "%{txn} 在 %{node} 上等待 %{key} 的锁，排在 %{on} 之后。" }
-transaction.diagram.note.in_doubt: { en: "Undecided on %{txn}: %{nodes}. %{cause}", zh: "%{nodes} 尚未决定 %{txn}。%{cause}" }
+transaction.diagram.note.in_doubt: { en: "In doubt about %{txn}: %{nodes}. %{cause}", zh: "%{nodes} 对 %{txn} 存疑。%{cause}" }
 transaction.diagram.note.blocked: { en: "Blocked on %{txn}: %{nodes}. %{cause}", zh: "%{nodes} 阻塞在 %{txn} 上。%{cause}" }
 transaction.diagram.note.crashed: { en: "No running participant is blocked. After a restart, %{nodes} must request the decision on %{txn}.", zh: "运行中的参与者都没有阻塞。%{nodes} 重启后必须查询 %{txn} 的决定。" }
-transaction.diagram.note.decided: { en: "The decision on %{txn} is %{outcome}. Its locks are released, and no participant is blocked.", zh: "%{txn} 的决定是%{outcome}。它的锁已释放，没有参与者阻塞。" }
+transaction.diagram.note.decided: { en: "%{txn} has ended in %{outcome} at its participants. Its locks are released, and none of them is blocked.", zh: "%{txn} 已在各参与者上%{outcome}。它的锁已释放，没有参与者阻塞。" }
+transaction.diagram.note.undecided: { en: "Undecided on %{txn}: %{nodes}. %{cause}", zh: "%{nodes} 尚未决定 %{txn}。%{cause}" }
 transaction.diagram.missing_votes: { en: "To decide, %{node} needs the vote of %{missing}.", zh: "%{node} 还需要 %{missing} 的投票才能决定。" }
 transaction.diagram.uninformed: { en: "%{node} knows the decision, %{outcome}, but it has not arrived yet.", zh: "%{node} 已知决定是%{outcome}，但决定尚未送达。" }
 transaction.diagram.split: { en: "%{committed} committed %{txn}, but %{aborted} aborted it.", zh: "%{committed} 提交了 %{txn}，%{aborted} 却将其中止。" }

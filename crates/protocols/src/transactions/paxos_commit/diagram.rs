@@ -52,12 +52,13 @@ pub(super) fn diagram(cx: &DiagramContext<'_, PaxosCommit>) -> Diagram {
     let chosen = chosen(&focus, roles);
     let rms: Vec<ProcessId> = focus.placement.holders().collect();
     let key = Block::of(Label::new(Text::key("paxos-commit.diagram.key"))).height(2);
-    let table = Block::list([table(&focus, roles, &chosen).into(), key.priority(Priority::Legend)]).width(46);
+    let table = Block::of(table(&focus, roles.acceptors(), &chosen)).or_slim(table(&focus, [], &chosen));
+    let table = Block::list([table, key.priority(Priority::Legend)]).width(46);
     let acceptors: Vec<ProcessId> = roles.acceptors().filter(|id| *id != MANAGER && !rms.contains(id)).collect();
     let manager = Some(MANAGER).filter(|id| !rms.contains(id));
     let all_leaders = Block::processes(manager.into_iter().chain(acceptors.iter().copied()));
     // The manager stands aside, so that the votes pass it on their way to the acceptors.
-    let aside = Block::row([Block::space(1, 0).weight(1), Block::processes(manager).weight(0)]);
+    let aside = Block::row([Block::space(1, 0).weight(1), Block::processes(manager).weight(0), Block::space(4, 0)]);
     // It shares a row with the acceptors if they need a second one on a phone anyway.
     let together = (acceptors.len() > ABREAST_MAX).then(|| Block::processes(acceptors.iter().copied().chain(manager)));
     let (acceptors, participants) = (Block::processes(acceptors), focus.participants(&rms));
@@ -116,17 +117,18 @@ fn acceptor_state(focus: &Focus<'_, PaxosCommit>, id: ProcessId) -> (Ballot, Acc
 }
 
 /// Draws a column per instance and a row per acceptor, and below them the chosen values.
-fn table(focus: &Focus<'_, PaxosCommit>, roles: Roles, chosen: &Votes) -> Table {
+fn table(focus: &Focus<'_, PaxosCommit>, acceptors: impl IntoIterator<Item = ProcessId>, chosen: &Votes) -> Table {
     let all = if focus.members.is_empty() { focus.placement.holders().collect() } else { focus.members.to_vec() };
     let instances = &all[..all.len().min(INSTANCES_MAX)];
     let names = names_of(focus.world);
     let mut headings = vec![Text::key("paxos-commit.diagram.instance")];
     headings.extend(instances.iter().map(|id| Text::plain(names.name(*id))));
-    headings.push(Text::key("paxos-commit.diagram.promised"));
+    let mut acceptors = acceptors.into_iter().peekable();
+    headings.extend(acceptors.peek().map(|_| Text::key("paxos-commit.diagram.promised")));
     let mut table = Table::new(TABLE, headings);
     // The padding keeps an empty column as wide as a filled one.
     let nothing = || Chip::plain("\u{a0}\u{a0}\u{a0}–\u{a0}\u{a0}\u{a0}").faint();
-    for id in roles.acceptors() {
+    for id in acceptors {
         let (promised, accepted, pending) = acceptor_state(focus, id);
         let cell = |rm: &ProcessId| match (accepted.get(rm), pending.get(rm)) {
             (Some(&(ballot, value)), _) => vote_chip("paxos-commit.diagram.accepted", ballot, value).tinted(),
@@ -135,7 +137,7 @@ fn table(focus: &Focus<'_, PaxosCommit>, roles: Roles, chosen: &Votes) -> Table 
         };
         let promise = match promised {
             Ballot::ZERO => Chip::plain("–").tone(Tone::Muted),
-            ballot => Chip::plain(format!("b{}", ballot.round)).title(ballot_text(ballot)),
+            ballot => Chip::new(round_text(ballot)).title(ballot_text(ballot)),
         };
         let name = if focus.world.node(id).is_some() { Chip::from(id) } else { Chip::from(id).tone(Tone::Muted) };
         table.push([name].into_iter().chain(instances.iter().map(cell)).chain([promise.bare()]));
@@ -166,7 +168,14 @@ fn vote_chip(title: &'static str, ballot: Ballot, value: Value) -> Chip {
     let (sign, tone) = look(value);
     let title = Text::key(title).with("value", Arg::Word(value.word()));
     let title = title.with("ballot", Arg::Text(Box::new(ballot_text(ballot))));
-    Chip::plain(format!("{sign} b{}", ballot.round)).tone(tone).title(title)
+    let text = Text::key("paxos-commit.diagram.vote")
+        .with("sign", Arg::Plain(sign.to_owned()))
+        .with("round", number(ballot.round));
+    Chip::new(text).or_shorter(Text::plain(format!("{sign} {}", ballot.round))).tone(tone).title(title)
+}
+
+fn round_text(ballot: Ballot) -> Text {
+    Text::key("paxos-commit.diagram.ballot").with("round", number(ballot.round))
 }
 
 fn doubt(focus: &Focus<'_, PaxosCommit>, roles: Roles, chosen: &Votes) -> Option<Doubt> {
@@ -200,10 +209,17 @@ fn doubt(focus: &Focus<'_, PaxosCommit>, roles: Roles, chosen: &Votes) -> Option
 }
 
 pub(super) fn message_label(message: &Message) -> Option<Text> {
-    let in_ballot = |name, ballot: &Ballot| label(name, Arg::Plain(format!("b{}", ballot.round)));
+    let in_ballot = |name, ballot: &Ballot| label(name, Arg::Text(Box::new(round_text(*ballot))));
     let with_votes = |name, ballot: &Ballot, votes: &Votes| {
-        let signs: String = votes.values().take(INSTANCES_MAX).map(|value| look(*value).0).collect();
-        label(name, Arg::Plain(format!("{signs} b{}", ballot.round)))
+        // One vote to abort decides the transaction, so the others need no mention.
+        let value = if votes.values().any(|value| *value == Value::Aborted) { Value::Aborted } else { Value::Prepared };
+        let text =
+            Text::key(if votes.len() > 1 { "paxos-commit.diagram.votes" } else { "paxos-commit.diagram.one_vote" });
+        let text = text.with("count", number(votes.values().filter(|other| **other == value).count()));
+        label(
+            name,
+            Arg::Text(Box::new(text.with("round", number(ballot.round)).with("value", Arg::Word(value.word())))),
+        )
     };
     Some(match message {
         Message::Work { txn, actions } => work_label(*txn, actions),

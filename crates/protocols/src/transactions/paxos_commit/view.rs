@@ -36,6 +36,8 @@ messages! { Message, bytes Message::size, {
 } }
 
 impl Render for PaxosCommit {
+    const CALLOUTS: &'static [(&'static str, &'static str)] = &[("paxos-commit.takes_over", "diagram.callout.leader")];
+
     fn card(world: &World<Self>, id: ProcessId, node: &Node) -> Card {
         let roles = world.config().roles(world.node_count());
         let mut card = view::card(world, id, node, role(roles, id, node), dots(roles, node));

@@ -44,7 +44,7 @@ paxos-commit.diagram.instance: { en: "vote of", zh: "投票者" }
 paxos-commit.diagram.promised: { en: "promised", zh: "已承诺" }
 paxos-commit.diagram.chosen: { en: "chosen", zh: "选定" }
 paxos-commit.diagram.unchosen: { en: "none", zh: "尚无" }
-paxos-commit.diagram.key: { en: "One Paxos instance per RM chooses its vote. Rows: what each acceptor accepted. ✓ prepared, b0: ballot 0.", zh: "每个 RM 的投票由一个 Paxos 实例选定。各行是接受者已接受的值。✓：已准备；b0：0 号提案。" }
+paxos-commit.diagram.key: { en: "One Paxos instance per RM chooses its vote. Rows: what each acceptor accepted. ✓ prepared, ✗ aborted.", zh: "每个 RM 的投票由一个 Paxos 实例选定。各行是接受者已接受的值。✓：已准备；✗：已中止。" }
 paxos-commit.diagram.accepted: { en: "%{value}, accepted in %{ballot}", zh: "已接受“%{value}”，%{ballot}" }
 paxos-commit.diagram.pending: { en: "%{value}, proposed in %{ballot} and not accepted yet", zh: "已收到“%{value}”但尚未接受，%{ballot}" }
 paxos-commit.diagram.minority: { en: "Reachable acceptors: %{count} of %{total}, but a decision needs %{quorum}.", zh: "%{total} 个接受者中只有 %{count} 个可达，而决定需要 %{quorum} 个。" }
@@ -53,8 +53,12 @@ paxos-commit.diagram.choosing: { en: "No vote is chosen for %{missing}, so %{nod
 paxos-commit.diagram.leaderless: { en: "Not blocked: the leader is unreachable, but an acceptor takes over after a timeout.", zh: "不会阻塞：领导者不可达，但超时后将由接受者接管。" }
 paxos-commit.diagram.unlearned: { en: "The chosen values mean %{outcome}, but they have not learned it yet.", zh: "选定的值意味着%{outcome}，但它们尚未得知。" }
 paxos-commit.diagram.open: { en: "No value is chosen yet for %{missing}.", zh: "%{missing} 的实例尚未选定值。" }
+paxos-commit.diagram.one_vote: { en: "ballot %{round}, %{value}", zh: "提案 %{round}，%{value}" }
 paxos-commit.diagram.two_values: { en: "in %{node}'s instance, {%{prepared}} chose prepared and {%{aborted}} chose aborted.", zh: "在 %{node} 的实例中，{%{prepared}} 选定了“已准备”，{%{aborted}} 却选定了“已中止”。" }
 paxos-commit.diagram.broken_promise: { en: "%{node} took part in %{ballot} after promising %{promised}.", zh: "%{node} 承诺了%{promised} 之后，仍参与了%{ballot}。" }
+paxos-commit.diagram.ballot: { en: "ballot %{round}", zh: "提案 %{round}" }
+paxos-commit.diagram.vote: { en: "%{sign} ballot %{round}", zh: "%{sign} 提案 %{round}" }
+paxos-commit.diagram.votes: { en: "ballot %{round}, %{count} %{value}", zh: "提案 %{round}，%{count} 个%{value}" }
 
 # The inspector
 paxos-commit.field.earlier: { en: "Earlier execution", zh: "之前的执行" }

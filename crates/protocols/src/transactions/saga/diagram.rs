@@ -69,7 +69,7 @@ fn signed(value: i64) -> String {
 /// Formats as many actions as fit into `length` characters.
 fn actions_text(actions: &[Action], length: usize) -> Arg {
     let texts = actions.iter().map(|action| match *action {
-        Action::Read(key) => format!("{key} ?"),
+        Action::Read(key) => format!("read {key}"),
         Action::Write(key, value) => format!("{key} ← {}", signed(value)),
         Action::Add(key, by) => format!("{key} {} {}", if by < 0 { '−' } else { '+' }, by.unsigned_abs()),
     });

@@ -55,7 +55,7 @@ impl Render for Saga {
         };
         Card {
             badge: Text::plain(
-                participant.values.first_key_value().map(|(key, value)| format!("{key} {value}")).unwrap_or_default(),
+                participant.values.first_key_value().map(|(key, value)| format!("{key}={value}")).unwrap_or_default(),
             ),
             timer: world.timers(id).first().map(|armed| arc("saga.timer", armed)),
             strip: Self::stored(&node.durable),

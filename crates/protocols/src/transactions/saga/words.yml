@@ -156,3 +156,11 @@ saga.trip.say.stock: { en: "There are 3 free seats (x) and 2 free rooms (y), but
 saga.trip.say.rejected: { en: "The flight and the hotel are booked, and both steps have committed. rm3 rejects the last step, because no car is left.", zh: "机票和酒店都已订好，两个步骤均已提交。由于无车可租，rm3 拒绝了最后一步。" }
 saga.trip.say.hotel: { en: "The coordinator compensates in reverse order: rm2 cancels the hotel first.", zh: "协调者按相反顺序补偿：rm2 先取消酒店。" }
 saga.trip.say.end: { en: "rm1 has cancelled the flight too. The rejected step changed nothing, so it needs no compensation.", zh: "rm1 也已取消机票。被拒绝的步骤没有改变任何值，因此无须补偿。" }
+
+saga.seen-and-undone.title: { en: "Seen, then undone", zh: "先被读到，后被撤销" }
+saga.seen-and-undone.summary: { en: "An introduction: a reader sees the first step of a transfer, which is later compensated.", zh: "入门：读者看到了转账的第一步，而这一步随后被补偿。" }
+saga.seen-and-undone.hint: { en: "In Parameters, switch to TCC and choose “Apply from the start”. What does c2 read?", zh: "在“参数”中改用 TCC，并从头运行。c2 读到了什么？" }
+saga.seen-and-undone.say.first: { en: "c1 transfers 50 from x to y. The first step adds 50 to y, and commits at once.", zh: "c1 从 x 向 y 转账 50。第一步给 y 加 50，并立即提交。" }
+saga.seen-and-undone.say.read: { en: "While the second step is delayed, c2 reads y = 50.", zh: "第二步被延迟期间，c2 读到 y = 50。" }
+saga.seen-and-undone.say.rejected: { en: "x has less than 50, so rm1 has rejected the second step. tm tells rm2 to compensate the first.", zh: "x 不足 50，rm1 拒绝了第二步。tm 通知 rm2 补偿第一步。" }
+saga.seen-and-undone.say.end: { en: "y is 0 again. c2 has read a value from a transfer that was aborted.", zh: "y 回到 0。c2 读到的值来自一笔已中止的转账。" }

@@ -17,15 +17,6 @@ picture.step: { en: "Step %{number} of %{count}", zh: "第 %{number} 步，共 %
 picture.large-cluster: { en: "A cluster of more than 64 nodes cannot be exported as slides or as an animation. Use fewer nodes.", zh: "超过 64 个节点的集群无法导出为幻灯片或动画。请减少节点数。" }
 picture.message: { en: "%{name} %{from} → %{to}", zh: "%{name} %{from} → %{to}" }
 picture.partition: { en: "Partition: %{groups}", zh: "网络分区：%{groups}" }
-picture.crashed: { en: "Crashed", zh: "已崩溃" }
-picture.paused: { en: "Paused", zh: "已暂停" }
-picture.empty-log: { en: "log empty", zh: "日志为空" }
-picture.dots: { en: "%{have} of %{quorum} needed", zh: "已得 %{have}，需要 %{quorum}" }
-picture.clock-rate: { en: "clock %{rate}", zh: "时钟 %{rate}" }
-picture.clock-forward: { en: "clock +%{time}", zh: "时钟 +%{time}" }
-picture.clock-back: { en: "clock −%{time}", zh: "时钟 −%{time}" }
-picture.slow: { en: "slow %{time}", zh: "缓慢 %{time}" }
-picture.slow-disk: { en: "disk %{time}", zh: "磁盘 %{time}" }
 picture.no-operation: { en: "no request yet", zh: "尚无请求" }
 picture.waiting: { en: "waiting %{time}", zh: "已等待 %{time}" }
 picture.unknown: { en: "unknown", zh: "结果未知" }

@@ -17,14 +17,18 @@ pub(super) struct Group<'a> {
     pub(super) wordings: Vec<String>,
 }
 
-/// Returns the groups of the messages that need a label, in the order of `tracks`.
-pub(super) fn of<'a>(tracks: &'a [Track], cx: &MessageContext<'_>) -> Vec<Group<'a>> {
+/// Returns the groups of the messages that need a label, in the order of `tracks`. If `is_brief`, there is one for
+/// each kind, with its shortest wording.
+pub(super) fn of<'a>(tracks: &'a [Track], is_brief: bool, cx: &MessageContext<'_>) -> Vec<Group<'a>> {
     let contents_max = if cx.layout.width < NARROW * cx.layout.scale { NARROW_CONTENTS_MAX } else { CONTENTS_MAX };
     let kind = |track: &'a Track| (track.message.delivery, track.message.flight.letter, &track.name);
     let mut groups = Vec::new();
     for alike in split(tracks.iter().filter(|track| !track.is_background && !track.is_labelled_by_diagram()), kind) {
         let equal = split(alike.iter().copied(), |track| &track.label);
-        if equal.len() > if alike[0].is_pending() { contents_max } else { contents_max - 1 } {
+        if is_brief {
+            let (name, label) = (&alike[0].name, &alike[0].label);
+            groups.push(group(if equal.len() == 1 && label.len() < name.len() { label } else { name }, alike, cx));
+        } else if equal.len() > if alike[0].is_pending() { contents_max } else { contents_max - 1 } {
             groups.push(group(&alike[0].name, alike, cx));
         } else {
             groups.extend(equal.into_iter().map(|tracks| group(&tracks[0].label, tracks, cx)));

@@ -1,6 +1,6 @@
 //! Places the label of each group of messages at its arrows, where it covers nothing.
 
-use super::groups::Group;
+use super::groups::{self, Group};
 use super::{MessageContext, Track};
 use crate::figure::{Align, Font, Ink, Item, MESSAGE_LABEL_HEIGHT, Shape};
 use crate::layout::Point;
@@ -16,6 +16,8 @@ const PARTS: [f64; 7] = [0.5, 0.62, 0.38, 0.74, 0.26, 0.86, 0.14];
 /// The directions from such a point in which it is tried.
 const DIRECTIONS: [(f64, f64); 9] =
     [(0.0, -1.0), (1.0, 0.0), (-1.0, 0.0), (0.0, 1.0), (0.9, -0.8), (-0.9, -0.8), (0.9, 0.8), (-0.9, 0.8), (0.0, 0.0)];
+/// The number of parts into which a route is divided to test what a label covers, during playback and while paused.
+const SAMPLES: (u32, u32) = (8, 20);
 /// The greatest number of a group's routes at which its label is tried.
 const ROUTES_MAX: usize = 4;
 /// The spacing of the places that are tried away from the routes, and their greatest distance, in unscaled CSS pixels.
@@ -25,6 +27,8 @@ const DISTANCE_MAX: f64 = 130.0;
 const OWN_COST: f64 = 6.0;
 const OTHER_COST: f64 = 16.0;
 const CONTENT_COST: f64 = 45.0;
+/// The cost of seeming to name another route.
+const CONFUSION_COST: f64 = 40.0;
 
 /// The label of one message, or of several of one kind.
 #[derive(Clone, Debug, PartialEq)]
@@ -60,24 +64,38 @@ struct Room<'a> {
     cx: &'a MessageContext<'a>,
     /// What a label must not cover.
     taken: Vec<Rect>,
+    /// The greatest distance of a label from its routes, in unscaled CSS pixels.
+    reach: f64,
     /// Points along the prominent routes, which a label covers as few of as it can.
     points: Vec<(MessageId, Point)>,
 }
 
-/// Returns the labels that have room. Earlier groups choose first.
-pub(super) fn place(
-    groups: &[Group<'_>],
-    tracks: &[Track],
-    texts: &[Rect],
-    cx: &MessageContext<'_>,
-) -> Vec<MessageLabel> {
+/// Returns the labels that have room. Earlier groups choose first. If a message in a still picture would go without,
+/// all labels are brief.
+pub(super) fn place(tracks: &[Track], texts: &[Rect], cx: &MessageContext<'_>) -> Vec<MessageLabel> {
     let (layout, prominent) = (cx.layout, || tracks.iter().filter(|track| !track.is_background));
     let mut taken = [texts, &layout.reserved.timelines, &[layout.buttons()]].concat();
     taken.extend(tracks.iter().filter_map(|track| track.glyph(cx.paused_at?)));
     taken.extend(prominent().map(|track| Rect::square(track.route.at(0.98), 5.0 * layout.scale)));
-    let points = prominent().flat_map(|track| PARTS.map(|part| (track.message.flight.id, track.route.at(part))));
-    let mut room = Room { cx, taken, points: points.collect() };
-    groups.iter().filter_map(|group| room.take(group)).collect()
+    let samples = if cx.paused_at.is_some() { SAMPLES.1 } else { SAMPLES.0 };
+    let parts = || (1..samples).map(|sample| f64::from(sample) / f64::from(samples));
+    let points = prominent().flat_map(|track| parts().map(|part| (track.message.flight.id, track.route.at(part))));
+    let (fixed, mut room) = (taken.len(), Room { cx, taken, reach: DISTANCE_MAX, points: points.collect() });
+    let mut labels = Vec::new();
+    for group in groups::of(tracks, false, cx) {
+        match room.take(&group) {
+            None if cx.paused_at.is_some() && group.tracks[0].is_pending() => {
+                room.taken.truncate(fixed);
+                room.reach *= 2.0;
+                // The longest labels have the fewest places.
+                let mut brief = groups::of(tracks, true, cx);
+                brief.sort_by_key(|group| (!group.tracks[0].is_pending(), core::cmp::Reverse(group.wordings[0].len())));
+                return brief.iter().filter_map(|group| room.take(group)).collect();
+            }
+            label => labels.extend(label),
+        }
+    }
+    labels
 }
 
 impl Room<'_> {
@@ -97,9 +115,10 @@ impl Room<'_> {
         };
         let near =
             search(&|size| self.kept(size, &messages, &anchors).or_else(|| self.beside(size, &messages, &anchors)));
-        // The wider search is too slow for every step of playback.
+        // The wider search is too slow for every step of playback. Far from its arrow, the label of a past message misleads.
+        let reach = if group.tracks[0].is_pending() { self.reach } else { DISTANCE_MAX / 3.0 };
         let (text, rect) =
-            near.or_else(|| self.cx.paused_at.and_then(|_| search(&|size| self.apart(size, &anchors))))?;
+            near.or_else(|| self.cx.paused_at.and_then(|_| search(&|size| self.apart(size, &anchors, reach * scale))))?;
         self.taken.push(rect);
         let (first, anchor) = (group.tracks[0], nearest(rect, &anchors).0);
         Some(MessageLabel {
@@ -141,7 +160,7 @@ impl Room<'_> {
             }
             let covered = self.points.iter().filter(|(_, point)| rect.gap(Rect::square(*point, gap / 2.0)) < 0.0);
             let routes: f64 = covered.map(|(id, _)| if messages.contains(id) { OWN_COST } else { OTHER_COST }).sum();
-            let cost = distance + routes + self.content_cost(rect);
+            let cost = distance + routes + self.content_cost(rect) + self.confusion_cost(rect, messages);
             if cost < best.1 {
                 best = (Some(rect), cost);
             }
@@ -150,9 +169,8 @@ impl Room<'_> {
     }
 
     /// Returns the nearest free place anywhere around the routes.
-    fn apart(&self, size: Rect, anchors: &[Point]) -> Option<Rect> {
+    fn apart(&self, size: Rect, anchors: &[Point], reach: f64) -> Option<Rect> {
         let layout = self.cx.layout;
-        let reach = DISTANCE_MAX * layout.scale;
         let steps = |first: f64, step: f64, end: f64| {
             (0..).map(move |index| first + f64::from(index) * step * layout.scale).take_while(move |at| *at < end)
         };
@@ -167,6 +185,15 @@ impl Room<'_> {
             }
         }
         best.0
+    }
+
+    /// Returns the cost of a label in a still picture that is nearer to another route than to its own.
+    fn confusion_cost(&self, rect: Rect, messages: &[MessageId]) -> f64 {
+        let distance = |is_own: bool| {
+            let points = self.points.iter().filter(|(id, _)| messages.contains(id) == is_own);
+            points.map(|(_, point)| rect.distance(*point)).fold(f64::INFINITY, f64::min)
+        };
+        if self.cx.paused_at.is_some() && distance(false) < distance(true) { CONFUSION_COST } else { 0.0 }
     }
 
     fn content_cost(&self, rect: Rect) -> f64 {

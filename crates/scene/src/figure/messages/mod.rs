@@ -78,7 +78,7 @@ impl MessageLayer {
         if let Some(time) = cx.paused_at {
             tracks::settle(&mut tracks, time, &texts);
         }
-        let labels = labels::place(&groups::of(&tracks, cx), &tracks, &texts, cx);
+        let labels = labels::place(&tracks, &texts, cx);
         let mut items = vec![arrows::draw(&tracks, &texts, cx.layout.scale)];
         items.extend(labels.iter().map(MessageLabel::item));
         tracks.sort_by_key(|track| track.message.flight.id);
@@ -98,6 +98,12 @@ impl MessageLayer {
                 Glyph { centre: layout.route(flight.from, flight.to)?.at(progress), radius: layout.glyph(), symbol }
             }
         })
+    }
+
+    /// Returns an x coordinate that no route and no label passes.
+    pub fn right(&self) -> f64 {
+        let routes = self.tracks.iter().map(|track| Rect::around_points(&track.route.piece(0.0, 1.0)));
+        routes.chain(self.labels.iter().map(|label| label.rect)).map(Rect::right).fold(0.0, f64::max)
     }
 
     /// Returns the track of a message.

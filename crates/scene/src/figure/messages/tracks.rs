@@ -4,7 +4,7 @@ use super::MessageContext;
 use crate::diagram::Role;
 use crate::figure::canvas::mentions;
 use crate::figure::{PartitionLine, ROUTE_LENGTH_MIN};
-use crate::layout::Point;
+use crate::layout::{Point, on_circle};
 use crate::{Delivery, Fate, Flight, Message, Rect, Route, Tone};
 use consistory_kernel::{MessageId, ProcessId, Time};
 
@@ -16,6 +16,8 @@ const LETTERS_MAX: usize = 14;
 const START: f64 = 0.2;
 /// The number of places along its route that a glyph tries in a still picture.
 const PLACES: u32 = 40;
+/// How far from its route a dot may stand, in its radii.
+const ASIDE_MAX: u32 = 8;
 
 /// What a diagram decides about the routes of messages, in its own units.
 #[derive(Clone, Debug, Default, PartialEq)]
@@ -63,6 +65,8 @@ pub struct Track {
     radii: (f64, f64),
     /// The parts of the route at which the glyph starts and ends.
     span: (f64, f64),
+    /// Where a dot stands in a still picture if its route has no room for it.
+    aside: Option<Point>,
     /// The part of the route at which the message is lost, or will be.
     pub(super) loss: Option<f64>,
 }
@@ -80,7 +84,7 @@ impl Track {
 
     /// Returns the position of the glyph when the message has covered a fraction of its way.
     pub fn position(&self, progress: f64) -> Point {
-        self.route.at(self.part(progress))
+        self.aside.unwrap_or_else(|| self.route.at(self.part(progress)))
     }
 
     /// Returns the radius of the glyph.
@@ -146,6 +150,7 @@ impl Track {
             label,
             radii: (layout.glyph(), DOT * layout.scale),
             span,
+            aside: None,
             loss,
         })
     }
@@ -198,7 +203,7 @@ pub(super) fn of(messages: &[Message], cx: &MessageContext<'_>) -> Vec<Track> {
 }
 
 /// Moves each glyph to the nearest place on its route at which it covers no text and no other glyph. If there is none,
-/// the glyph becomes a dot. Dots may touch each other.
+/// the glyph becomes a dot. Dots may touch each other, and stand beside a route that is full.
 pub(super) fn settle(tracks: &mut [Track], time: Time, texts: &[Rect]) {
     let mut taken = texts.to_vec();
     for is_dot in [false, true] {
@@ -212,6 +217,17 @@ pub(super) fn settle(tracks: &mut [Track], time: Time, texts: &[Rect]) {
                 Some(part) => {
                     taken.extend((!is_dot).then(|| glyph(part)));
                     track.span = (part, part);
+                }
+                None if is_dot => {
+                    let at = track.route.at(exact);
+                    let around = |steps: u32| {
+                        (0..PLACES).map(move |turn| (f64::from(steps), on_circle(f64::from(turn) / f64::from(PLACES))))
+                    };
+                    let mut places = (1..=ASIDE_MAX).flat_map(around).map(|(steps, direction)| Point {
+                        x: at.x + direction.x * steps * track.radius(),
+                        y: at.y + direction.y * steps * track.radius(),
+                    });
+                    track.aside = places.find(|place| Rect::square(*place, track.radius()).is_clear_of(&taken, 0.5));
                 }
                 None => track.is_dot = true,
             }

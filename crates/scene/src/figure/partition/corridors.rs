@@ -18,17 +18,38 @@ const FOREIGN_COST: f64 = 100.0;
 /// Adds points to the groups that join their members within `area`, as far as there is room. Groups whose sides are
 /// connected anyway stay as they are.
 pub(super) fn connect(layout: &Layout, area: Rect, groups: &mut Vec<Vec<Rect>>) {
-    let (mut joined, mut is_needed) = (groups.clone(), false);
-    for index in (0..groups.len()).filter(|index| groups[*index].len() > 1) {
-        let points = corridors(layout, area, &groups[index], &others(&joined, index));
+    // One group's corridor may block another's, which the opposite order often avoids.
+    let mut best = join(layout, area, groups, &mut (0..groups.len()));
+    if !best.is_complete {
+        best = Some(join(layout, area, groups, &mut (0..groups.len()).rev()))
+            .filter(|other| other.is_complete)
+            .unwrap_or(best);
+    }
+    if best.is_needed {
+        *groups = best.groups;
+    }
+}
+
+/// The groups with their corridors.
+struct Joined {
+    groups: Vec<Vec<Rect>>,
+    /// Whether a corridor takes space from another side.
+    is_needed: bool,
+    /// Whether every member is reached.
+    is_complete: bool,
+}
+
+fn join(layout: &Layout, area: Rect, groups: &[Vec<Rect>], order: &mut dyn Iterator<Item = usize>) -> Joined {
+    let mut joined = Joined { groups: groups.to_vec(), is_needed: false, is_complete: true };
+    for index in order.filter(|index| groups[*index].len() > 1) {
+        let (points, is_complete) = corridors(layout, area, &groups[index], &others(&joined.groups, index));
         let foreign = others(groups, index);
-        is_needed |=
+        joined.is_complete &= is_complete;
+        joined.is_needed |=
             points.iter().any(|point| distance(&foreign, point.centre) < distance(&groups[index], point.centre));
-        joined[index].extend(points);
+        joined.groups[index].extend(points);
     }
-    if is_needed {
-        *groups = joined;
-    }
+    joined
 }
 
 /// Returns the boxes of all groups but one.
@@ -36,8 +57,9 @@ pub(super) fn others(groups: &[Vec<Rect>], own: usize) -> Vec<Rect> {
     [groups[..own].concat(), groups[own + 1..].concat()].concat()
 }
 
-/// Returns the grid points on the cheapest paths from a group's first member to the others, by Dijkstra's algorithm.
-fn corridors(layout: &Layout, area: Rect, own: &[Rect], foreign: &[Rect]) -> Vec<Rect> {
+/// Returns the grid points on the cheapest paths from a group's first member to the others, by Dijkstra's algorithm,
+/// and whether there is a path to each.
+fn corridors(layout: &Layout, area: Rect, own: &[Rect], foreign: &[Rect]) -> (Vec<Rect>, bool) {
     let costs = Field::new(layout, &|point| {
         let (near, least) = (distance(foreign, point), CLEARANCE * layout.scale);
         if near < least || !area.contains(point) {
@@ -56,6 +78,7 @@ fn corridors(layout: &Layout, area: Rect, own: &[Rect], foreign: &[Rect]) -> Vec
             }
         }
     }
+    let is_complete = own[1..].iter().all(|member| previous[costs.index_of(member.centre)].is_some());
     let mut points = Vec::new();
     for mut at in own.iter().map(|member| costs.index_of(member.centre)) {
         while let Some(before) = previous[at].take() {
@@ -63,5 +86,5 @@ fn corridors(layout: &Layout, area: Rect, own: &[Rect], foreign: &[Rect]) -> Vec
             at = before;
         }
     }
-    points.into_iter().map(|point| Rect::square(point, 0.0)).collect()
+    (points.into_iter().map(|point| Rect::square(point, 0.0)).collect(), is_complete)
 }

@@ -49,6 +49,14 @@ impl Partition {
         Self { sides: groups[..groups.len() - 1].iter().enumerate().map(side).collect(), lines }
     }
 
+    /// Returns whether each side is one region: one outline, and perhaps others inside it.
+    pub fn is_contiguous(&self) -> bool {
+        self.sides.iter().all(|outlines| {
+            let holds = |outer: &Vec<Point>| outlines.iter().all(|other| other == outer || other[0].is_inside(outer));
+            outlines.iter().any(holds)
+        })
+    }
+
     /// Returns the lines, interrupted where they would cross one of `texts`.
     pub fn lines_between(&self, texts: &[Rect], layout: &Layout) -> Vec<PartitionLine> {
         outside(texts, PARTITION_WIDTH / 3.0, layout, &self.lines)

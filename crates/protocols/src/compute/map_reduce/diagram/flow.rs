@@ -75,7 +75,7 @@ impl Flow<'_> {
             Block::row([left.width(split + map + 2), middle.width(shuffle), right.width(reduce)])
         };
         let task = |index: usize| {
-            let task = if self.has_frames() { self.map_frame(index, 1) } else { self.map_line(index, "map") };
+            let task = if self.has_frames() { self.map_frame(index, 1) } else { self.map_line(index, true) };
             pair(self.split(index, usize::from(split)), task)
         };
         let config = self.world.config();
@@ -100,16 +100,16 @@ impl Flow<'_> {
                 tasks.map(|index| Block::list([self.split(index, 12), Block::space(0, 1), self.map_frame(index, 2)])),
             )
         } else {
-            Block::list(tasks.map(|index| self.map_line(index, "line"))).outlined(ALL_MAPS, None)
+            Block::list(tasks.map(|index| self.map_line(index, false))).outlined(ALL_MAPS, None)
         };
         let lines = if self.has_frames() || is_broad { 2 } else { 3 };
         let reduces = Block::row(self.reduces.iter().map(|(part, state)| self.reduce(*part, state, lines).width(22)));
         let title = heading("map-reduce.diagram.map", self.maps.len(), self.world.config().maps);
         let footer = heading("map-reduce.diagram.shuffled", self.reduces.len(), self.world.config().reduces);
         Block::list([
-            title,
+            title.priority(Priority::Legend),
             maps,
-            Block::space(0, if is_broad { 1 } else { 2 }),
+            Block::space(0, 0).heights(if is_broad { 1 } else { 2 }, 1),
             reduces,
             footer.priority(Priority::Legend),
         ])
@@ -163,13 +163,17 @@ impl Flow<'_> {
         tone.into_iter().fold(frame, Frame::tone).into()
     }
 
-    fn map_line(&self, index: usize, prefix: &str) -> Block {
-        let (name, tone, chips) = self.map(index);
+    fn map_line(&self, index: usize, has_split: bool) -> Block {
+        let ((name, tone, mut chips), (task, state, _)) = (self.map(index), &self.maps[index]);
+        // Without a column for the splits, a task shows its split until it has output.
+        if !has_split && tone.is_none() && !matches!(state, MapState::Done(_)) {
+            chips = chips.when_empty(Text::plain(format!("“{}”", self.words(*task, 26))));
+        }
         let name = Block::of(Chip::from(name).tone(tone.unwrap_or_default()).strong());
         let width = if self.world.config().maps > 9 || self.world.node_count() > 10 { 11 } else { 8 };
         let line =
             Block::row([name.width(width).weight(0), Block::of(chips.heading(Text::plain(""))).width(38 - width)]);
-        line.outlined(format!("{prefix}/{}", self.maps[index].0), tone)
+        line.outlined(format!("{}/{task}", if has_split { "map" } else { "line" }), tone)
     }
 
     fn reduce(&self, part: u32, state: &ReduceState<'_>, lines: u16) -> Block {
@@ -187,7 +191,7 @@ impl Flow<'_> {
             Some(_) => "map-reduce.role.fetches",
         };
         let chips = Chips::new(format!("sums/{part}"), chips).omitted(counts.len().saturating_sub(CHIPS_MAX));
-        let content = Block::of(chips.when_empty(Text::key(status))).width(20).height(lines);
+        let content = Block::of(chips.when_empty(Text::key(status))).width(20).heights(lines, 2);
         let name = self.name(self.world.config().maps + part, state.worker);
         let qualified = |key| Text::key(key).with("task", Arg::Text(Box::new(name.clone())));
         let title = match (state.is_committed || counts.is_empty(), state.missing.is_empty()) {

@@ -30,7 +30,13 @@ pub(super) fn diagram(cx: &DiagramContext<'_, MapReduce>) -> Option<Diagram> {
     let timeline = (2..=LANES_MAX + 1).contains(&world.node_count()).then(|| {
         let master = Block::list([Block::processes([MASTER]), Label::new(Text::key("map-reduce.role.master")).into()]);
         let workers = Block::of(timeline(cx, false).linked_at_cards()).width(50);
+        let cards = Block::column([
+            Block::processes(servers(world.node_count())),
+            Block::message_room(0),
+            Block::processes([MASTER]),
+        ]);
         Block::either(Block::row([master.weight(0), Block::space(8, 0).weight(1), workers]), timeline(cx, true))
+            .or_abridged(cards)
     });
     let (sentence, tone) = note(world, &maps);
     let diagram = Diagram::new(Block::column([flow.weight(2)].into_iter().chain(timeline)));

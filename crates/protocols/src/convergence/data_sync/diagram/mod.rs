@@ -13,7 +13,7 @@ use crate::api::diagram::DiagramContext;
 use crate::blocks::versions::Version;
 use crate::blocks::why::{node_text, nodes, number};
 use consistory_kernel::{ProcessId, Violation, World};
-use consistory_scene::diagram::{Alert, Block, CardDetail, Chip, Diagram, Frame};
+use consistory_scene::diagram::{Alert, Block, CardDetail, Chip, Diagram, Frame, Priority};
 use consistory_scene::{Arg, Text, Tone};
 use merkle::Comparison;
 
@@ -52,7 +52,9 @@ fn arrange(
 ) -> Block {
     let count = world.node_count();
     let frame = |id: ProcessId, columns: u16| {
-        let content = content(id, columns).width(columns * COLUMN_WIDTH + 2).height(LINES);
+        // Three tables take two rows on a phone.
+        let least = if count == FRAMES_MAX && world.config().method != Method::Tree { LINES / 2 } else { LINES };
+        let content = content(id, columns).width(columns * COLUMN_WIDTH + 2).heights(LINES, least);
         Block::of(if count <= FRAMES_MAX {
             Frame::card(id, content)
         } else {
@@ -64,10 +66,10 @@ fn arrange(
     let row = |columns| Block::row(shown.iter().map(|id| frame(*id, columns)));
     let wide = match shown[..] {
         [left, right] => Block::row([frame(left, 4), between.width(GAP_WIDTH).height(1).weight(0), frame(right, 4)]),
-        _ => row(3),
+        _ => Block::column([Block::message_room(0), row(3)]),
     };
     let cards = (count > FRAMES_MAX).then(|| Block::processes(nodes(world)));
-    let footer = Block::row([Block::clients(), cost.width(42)]);
+    let footer = Block::row([Block::clients(), cost.width(42).priority(Priority::Detail)]);
     Block::column(
         cards.into_iter().chain([Block::either(wide, Block::column([Block::message_room(0), row(2)])), footer]),
     )

@@ -1,4 +1,4 @@
-//! The schemes without a ring: a table that derives the owners of the first keys, below the servers that store them.
+//! The schemes without a ring: a table that derives the owners of some keys, below the servers that store them.
 
 use super::{CARDS_MAX, ROWS_MAX, State, tone};
 use crate::blocks::cards::{count_badge, process_text};
@@ -8,38 +8,58 @@ use crate::blocks::why::{node_text, number};
 use crate::partitioning::placement::Scheme;
 use crate::partitioning::placement::schemes::{self, Layout, MAGLEV_TABLE_SIZE, Owners};
 use consistory_kernel::ProcessId;
-use consistory_scene::diagram::{Block, Chip, Chips, Frame, Label, Table};
-use consistory_scene::{Text, Tone};
+use consistory_scene::Text;
+use consistory_scene::diagram::{Block, Chip, Chips, Frame, Label, Priority, Table};
 
 /// The greatest number of keys that are shown.
-const KEYS_SHOWN: u32 = 10;
+const KEYS_SHOWN: usize = 8;
 
 pub(super) fn figure(state: &State<'_>) -> Block {
-    let shown = state.world.config().keys.min(KEYS_SHOWN);
-    let parts = [state.scheme_label(), derivation(state, shown)].into_iter().chain(state.sample_label(shown));
+    let shown = &sample(state);
+    let sample =
+        state.sample_label(u32::try_from(shown.len()).unwrap_or(0)).map(|label| label.priority(Priority::Legend));
+    let parts = [state.scheme_label().priority(Priority::Detail), derivation(state, shown)].into_iter().chain(sample);
     let derivation = Block::list(parts).weight(0);
     if state.server_count() > CARDS_MAX {
         return Block::row([derivation.width(48), state.load_table()]);
     }
-    let buckets = Block::row(servers(state.world.node_count()).map(|id| bucket(state, id, shown)));
+    let row = |is_narrow| Block::row(servers(state.world.node_count()).map(|id| bucket(state, id, shown, is_narrow)));
+    let buckets = Block::either(row(false), row(true));
     // Messages between the servers pass above them.
     Block::column([Block::processes([MASTER]), Block::message_room(1), buckets, derivation])
 }
 
+/// Returns the first keys that move and the first that stay, in about the ratio of all keys.
+fn sample(state: &State<'_>) -> Vec<u32> {
+    let (count, moved) = (state.world.config().keys, state.change.moved);
+    let staying =
+        ((count as usize - moved) * KEYS_SHOWN).div_ceil(count.max(1) as usize).min(KEYS_SHOWN - moved.min(1));
+    let first = |moves: bool, most| (0..count).filter(move |key| state.movement(*key).is_some() == moves).take(most);
+    let mut keys: Vec<u32> = first(false, staying).collect();
+    keys.extend(first(true, (KEYS_SHOWN - keys.len()).min(moved)));
+    keys.sort_unstable();
+    keys
+}
+
 /// Returns a table with a column per key: what the scheme computes for it, and where it moves.
-fn derivation(state: &State<'_>, shown: u32) -> Block {
+fn derivation(state: &State<'_>, shown: &[u32]) -> Block {
     let (layout, previous) = (state.view.layout, state.change.from);
     let hash = |key| state.world.config().hash(key);
-    let names = (0..shown).map(|key| Text::plain(state.key_name(key)));
+    let names = shown.iter().copied().map(|key| Text::plain(state.key_name(key)));
     let mut table = Table::new("derivation", [Text::key("placement.diagram.key")].into_iter().chain(names));
     let mut row = |heading: Text, cell: &dyn Fn(u32) -> Chip| {
-        table.push([Chip::from(heading)].into_iter().chain((0..shown).map(cell)));
+        table.push([Chip::from(heading)].into_iter().chain(shown.iter().copied().map(cell)));
     };
     let server = |id| Chip::new(process_text(id)).tone(tone(id));
     let old = |key: u32| state.change.owners[key as usize];
     let has_hashes = state.world.config().small_ring().is_some();
     if has_hashes {
         row(Text::key("placement.diagram.hash"), &|key| Chip::plain(hash(key)).bare());
+    } else if layout.scheme == Scheme::Modulo {
+        // A hash has 20 digits. This remainder of it decides both the old and the new bucket.
+        let [old, new] = [previous, layout].map(|of| u64::from(of.members.count().max(1)));
+        let modulus = new * if old == new { new + 1 } else { old };
+        row(count_badge("placement.diagram.modulo", modulus), &|key| Chip::plain(hash(key) % modulus).bare());
     }
     let mut lines = 3;
     match layout.scheme {
@@ -75,10 +95,11 @@ fn derivation(state: &State<'_>, shown: u32) -> Block {
         row(Text::key("placement.diagram.moves_to"), &|key| match state.movement(key) {
             Some((_, to)) if state.holds(to, key) => server(to).solid(),
             Some((_, to)) => server(to).dashed(),
-            None => Chip::plain("–").bare().tone(Tone::Muted),
+            None => Chip::from(Text::key("placement.diagram.stays")).or_shorter(Text::plain("–")).faint(),
         });
     }
-    Block::of(table.elastic(1..1 + shown as usize)).height(lines + u16::from(has_hashes))
+    Block::of(table.elastic(1..1 + shown.len()))
+        .height(lines + u16::from(has_hashes || layout.scheme == Scheme::Modulo))
 }
 
 fn bucket_number(layout: Layout, id: ProcessId) -> usize {
@@ -87,7 +108,7 @@ fn bucket_number(layout: Layout, id: ProcessId) -> usize {
 
 /// Returns a server with the shown keys that it stores, and the numbers that it gains and gives up. A key that belongs
 /// elsewhere is dashed.
-fn bucket(state: &State<'_>, id: ProcessId, shown: u32) -> Frame {
+fn bucket(state: &State<'_>, id: ProcessId, shown: &[u32], is_narrow: bool) -> Block {
     let chip = |key: u32| {
         let chip = state.key_chip(key, Text::plain(state.key_name(key)));
         match state.movement(key) {
@@ -101,13 +122,19 @@ fn bucket(state: &State<'_>, id: ProcessId, shown: u32) -> Frame {
         Scheme::Modulo | Scheme::Jump => count_badge("placement.diagram.bucket", bucket_number(state.view.layout, id)),
         _ => Text::plain(""),
     };
-    let keys = Chips::new(format!("keys/{}", id.0), (0..shown).filter(|key| state.holds(id, *key)).map(chip));
+    let keys =
+        Chips::new(format!("keys/{}", id.0), shown.iter().copied().filter(|key| state.holds(id, *key)).map(chip));
     let traffic = match state.change.traffic[id.index()] {
         [0, 0] => Text::plain(""),
         [gained, given] => {
             Text::key("placement.diagram.traffic").with("gained", number(gained)).with("given", number(given))
         }
     };
-    let lines = [Label::new(label).into(), Block::of(keys).height(2), Label::new(traffic).into()];
-    Frame::card(id, Block::list(lines).weight(0))
+    let label_lines = 1 + u16::from(is_narrow);
+    let [label, traffic] = [label, traffic].map(|text| Block::of(Label::new(text)).height(label_lines));
+    let frame = Block::of(Frame::card(
+        id,
+        Block::list([label, Block::of(keys).height(2).or_abridged(Block::space(0, 0)), traffic]).weight(0),
+    ));
+    if is_narrow { frame.width(7) } else { frame }
 }

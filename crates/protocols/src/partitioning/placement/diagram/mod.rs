@@ -20,6 +20,8 @@ use consistory_scene::{Arg, Text, Tone};
 
 /// With more servers than this, the cards are placed below the figure.
 const CARDS_MAX: u16 = 12;
+/// The width, in digits, below which the servers need slim frames to stay in one row.
+const SLIM_WIDTH: u16 = 64;
 /// The greatest number of rows in a table of servers.
 const ROWS_MAX: u16 = 8;
 
@@ -198,7 +200,7 @@ pub(super) fn diagram(world: &World<Placement>) -> Option<Diagram> {
     let state = State { world, view, change, loads: (0..world.node_count()).map(load).collect() };
     let figure = if ring::is_used_by(view.layout) { ring::figure(&state) } else { buckets::figure(&state) };
     let (sentence, note_tone) = state.note();
-    Some(Diagram::new(figure).cards(CardDetail::Name).toned_note(sentence, note_tone))
+    Some(Diagram::new(figure).cards(CardDetail::Name).slim_below(SLIM_WIDTH).toned_note(sentence, note_tone))
 }
 
 pub(super) fn message_label(config: &Config, message: &Message) -> Option<Text> {

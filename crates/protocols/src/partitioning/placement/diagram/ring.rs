@@ -86,13 +86,16 @@ pub(super) fn figure(state: &State<'_>) -> Block {
         None => count_badge("placement.diagram.points", state.view.layout.points),
     });
     let heading = Block::list([state.scheme_label(), points.into()]).width(25);
-    let top = Block::row([Block::processes([MASTER]).weight(0), heading]).weight(0);
+    let master =
+        Block::list([Block::processes([MASTER]), Label::new(Text::key("placement.role.master")).into()]).weight(0);
+    let top = Block::row([master.clone(), heading]).weight(0);
     let legend = if state.has_new_members() { "placement.diagram.thick" } else { "placement.diagram.marks" };
     let legend = Block::list([Block::of(Label::new(Text::key(legend)))].into_iter().chain(state.sample_label(shown)));
     let side = Block::column([top, state.load_table(), legend.weight(0).priority(Priority::Legend)]);
+    let brief = Block::row([master, state.load_table()]);
     // A fuller ring needs a longer circle rather than larger labels.
     let width = if config.keys <= KEYS_SHOWN.1 { 48 } else { 56 };
-    Block::row([Block::of(ring).width(width).weight(4), side.width(37)])
+    Block::row([Block::of(ring).width(width).weight(4), side.width(37).or_abridged(brief)])
 }
 
 /// After a change of members, the arcs with a new owner stand out. Among very many, only they are coloured.

@@ -2,7 +2,7 @@
 
 use super::layout::{NARROW_WIDTH, among_clients};
 use super::machine::Machine;
-use super::{CommitDiagram, Doubt, Focus};
+use super::{CommitDiagram, Doubt, Focus, Outcome};
 use crate::blocks::kv::Key;
 use crate::transactions::atomic_commit::store::{Lock, Mode};
 use crate::transactions::atomic_commit::view::outcome_tone;
@@ -47,7 +47,11 @@ impl<P: CommitDiagram> Focus<'_, P> {
             let label = Chip::from(Text::key("transaction.diagram.waits_for")).tone(Tone::Warning);
             Some(if index == 0 { arrow.label(label) } else { arrow })
         });
-        let diagram = Diagram::new(Block::column([top, Block::message_room(1), self.participants(&others)]));
+        let diagram = Diagram::new(Block::column([
+            top,
+            Block::message_room(1).or_abridged(Block::message_room(0)),
+            self.participants(&others),
+        ]));
         self.noted(diagram.cards(CardDetail::Heading).arrows(waiting), doubt)
     }
 
@@ -141,6 +145,9 @@ impl<P: CommitDiagram> Focus<'_, P> {
     fn coordinator(&self, tally: Option<&Tally>) -> Frame {
         let decision = match self.decision(MANAGER) {
             Some(outcome) => Chip::new(Text::key(outcome.word())).tone(outcome_tone(outcome)).solid(),
+            None if tally.is_none() && self.presumes_abort() => {
+                Chip::new(Text::key(Outcome::Abort.word())).tone(outcome_tone(Outcome::Abort)).dashed()
+            }
             None => Chip::new(Text::key("transaction.diagram.undecided")).faint(),
         };
         let decision = Chips::new("decision", [decision.key("decision/value")]);
@@ -150,6 +157,12 @@ impl<P: CommitDiagram> Focus<'_, P> {
             lines.push(Block::row([self.current_state(MANAGER), self.data(MANAGER).width(27)]));
         }
         Frame::card(MANAGER, Block::column(lines))
+    }
+
+    /// Returns whether a participant has aborted a transaction of which the running 2PC coordinator has no record.
+    fn presumes_abort(&self) -> bool {
+        let has_no_record = self.world.node(MANAGER).is_some() && self.records(MANAGER).next().is_none();
+        !P::HAS_PRE_COMMIT && has_no_record && self.members.nodes().any(|id| self.decision(id) == Some(Outcome::Abort))
     }
 
     fn responses(&self, tally: Option<&Tally>) -> Chips {

@@ -12,7 +12,7 @@ pub(crate) const CLIENTS_BESIDE_MAX: usize = 4;
 
 /// Places the coordinator between its clients, or below them if there is no room for that.
 pub(crate) fn among_clients(coordinator: Block, clients: &[ProcessId]) -> Block {
-    let stacked = Block::column([Block::clients(), coordinator.clone()]);
+    let stacked = Block::column([Block::clients(), Block::space(0, 1), coordinator.clone()]);
     if clients.len() > CLIENTS_BESIDE_MAX {
         return stacked;
     }

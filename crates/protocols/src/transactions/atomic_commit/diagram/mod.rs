@@ -166,7 +166,7 @@ pub(crate) fn label(name: &str, detail: Arg) -> Text {
 /// Labels the request to execute a part of a transaction: with its action, if there is only one.
 pub(crate) fn work_label(txn: TxnId, actions: &[Action]) -> Text {
     let single = Transaction::new(actions).filter(|_| actions.len() == 1);
-    label("Work", single.map_or_else(|| txn.arg(), |part| Arg::Text(Box::new(part.label()))))
+    label("Work", single.map_or_else(|| txn.arg(), |part| Arg::Text(Box::new(part.caption()))))
 }
 
 /// Labels the announcement of a decision.

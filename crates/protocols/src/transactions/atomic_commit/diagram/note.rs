@@ -48,6 +48,9 @@ impl<P: CommitDiagram> Focus<'_, P> {
         if let Some(Doubt { cause, is_blocked, .. }) = doubt {
             let (key, tone) = if is_blocked {
                 ("transaction.diagram.note.blocked", Tone::Bad)
+            } else if P::HAS_PRE_COMMIT {
+                // A committable participant is not in doubt.
+                ("transaction.diagram.note.undecided", Tone::Neutral)
             } else {
                 ("transaction.diagram.note.in_doubt", Tone::Neutral)
             };

@@ -1,0 +1,84 @@
+//! [`Callout`]: a label that points at the node where something important has just happened.
+
+use super::Chip;
+use crate::figure::canvas::{Canvas, Layer};
+use crate::figure::{Ink, Item, Shape};
+use crate::layout::Point;
+use crate::{Rect, Text, Tone, length};
+use consistory_kernel::ProcessId;
+
+/// The distance of the outline from the card.
+const OUTLINE: f64 = 3.5;
+/// The spacing of the places that are tried, and their number on each side of the card.
+const GRID: (f64, f64) = (10.0, 6.0);
+const REACH: (i32, i32) = (24, 24);
+/// The greatest distance of the full text from the card.
+const NEAR: f64 = 16.0;
+/// How much farther a label goes to keep off frames, tables and the space between the cards, where messages travel.
+const DETOUR: f64 = 40.0;
+/// The part of a ring's radius within which messages travel.
+const TRAFFIC_RADIUS: f64 = 0.9;
+
+/// An event at a node, such as its election. It takes no space of its own.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Callout {
+    node: ProcessId,
+    text: Text,
+    short: Text,
+    tone: Tone,
+}
+
+impl Callout {
+    /// Creates a callout of a few words, with a symbol or a `short` text for where they would be in the way.
+    pub fn new(node: ProcessId, text: Text, short: Text, tone: Tone) -> Self {
+        Self { node, text, short, tone }
+    }
+
+    /// Outlines the node's card, and places the label at the nearest free place within `area`.
+    pub(crate) fn paint(&self, canvas: &mut Canvas<'_>, area: Rect) {
+        let Some(card) = canvas.card(self.node).map(|card| card.expanded(OUTLINE)) else { return };
+        let key = format!("callout/{}/{}", self.text.key, self.node.0);
+        let mut outline = Item::new(&format!("{key}/outline"), card);
+        outline.shapes.push(Shape::rounded(card, 10.0).stroked(Ink::Tone(self.tone), 2.0));
+        canvas.add(Layer::Highlights, outline);
+
+        canvas.describe(format!("{}: {}", canvas.name_of(&self.node.into()), canvas.translate(&self.text)));
+        // A partition line and its lost messages need the space more than routine progress does.
+        let near = if self.tone == Tone::Good && !canvas.sizing.scene.groups.is_empty() { 0.0 } else { NEAR };
+        for (text, cost_max) in [(&self.text, near), (&self.short, f64::INFINITY)] {
+            let chip = Chip::new(text.clone()).title(self.text.clone()).tone(self.tone).solid();
+            if let Some(rect) = place(canvas, chip.rect_at(canvas, card.centre, area.width), card, area, cost_max) {
+                return canvas.paint_label(&key, &chip, rect, Some(card.nearest(rect.centre)));
+            }
+        }
+        canvas.omit(&key);
+    }
+}
+
+/// Returns the free place for a box of `size` that is nearest to a card.
+fn place(canvas: &Canvas<'_>, size: Rect, card: Rect, area: Rect, cost_max: f64) -> Option<Rect> {
+    let (left, right) = (area.left() + size.width / 2.0 + 1.0, area.right() - size.width / 2.0 - 1.0);
+    let is_in_traffic = |rect: Rect| {
+        canvas.traffic.is_some_and(|ring| {
+            let at = rect.nearest(ring.centre);
+            length((at.x - ring.centre.x) / ring.width, (at.y - ring.centre.y) / ring.height) < TRAFFIC_RADIUS / 2.0
+        })
+    };
+    let mut best = (None, cost_max);
+    for (column, row) in outward(REACH.0).flat_map(|column| outward(REACH.1).map(move |row| (column, row))) {
+        let x = (card.centre.x + column * GRID.0).min(right).max(left);
+        let rect = Rect { centre: Point { x, y: card.centre.y + row * GRID.1 }, ..size };
+        let gap = rect.gap(card);
+        if (0.0..best.1).contains(&gap) && area.encloses(rect) && canvas.is_free(rect) {
+            let is_quiet = rect.is_clear_of(&canvas.reserved.content, 0.0) && !is_in_traffic(rect);
+            let cost = gap + rect.distance(card.centre) / 20.0 + if is_quiet { 0.0 } else { DETOUR };
+            best = if cost < best.1 { (Some(rect), cost) } else { best };
+        }
+    }
+    best.0
+}
+
+/// Returns 0, −1, 1, −2, 2 and so on, up to `reach`.
+fn outward(reach: i32) -> impl Iterator<Item = f64> {
+    (0..=reach).flat_map(|step| [-step, step]).skip(1).map(f64::from)
+}

@@ -1,0 +1,94 @@
+//! [`Sizing`]: the choices that decide how large a diagram's elements are.
+
+use super::variant::{CLIENT_LINE_HEIGHT, Variant};
+use crate::Scene;
+use crate::diagram::{CardDetail, Priority};
+use consistory_kernel::ProcessId;
+
+/// The height that a room for messages keeps beyond its least until everything else has collapsed.
+pub(crate) const MESSAGE_ROOM: f64 = 30.0;
+/// The gap between the cards of a ring as a last resort.
+const SLIM_GAP: f64 = 2.0;
+/// The width of a client as a last resort, at which four fit side by side on a phone.
+const CLIENT_WIDTH_MIN: f64 = 80.0;
+/// The width of a slim card with room for its term, and the number of them that fit a ring on a phone.
+const BADGE_CARD_WIDTH: f64 = 92.0;
+const BADGES_MAX: usize = 7;
+/// With more clients than this, each is as small as possible.
+const REGULAR_CLIENTS_MAX: usize = 4;
+
+/// What the sizes of elements depend on.
+#[derive(Clone, Copy)]
+pub(crate) struct Sizing<'a> {
+    pub(crate) scene: &'a Scene,
+    pub(crate) variant: Variant,
+    /// The width of a card, in unscaled CSS pixels.
+    pub(super) card_width: f64,
+    /// The enlargement of everything but the cards and clients, which have sizes of their own.
+    pub(crate) zoom: f64,
+    /// Whether margins and gaps are at their least, because the diagram would otherwise scroll.
+    pub(crate) is_tight: bool,
+    /// The lowest priority of the blocks that are shown. Without legends, clients also have one line.
+    pub(crate) shown: Priority,
+    /// Whether blocks take their short forms.
+    pub(crate) is_abridged: bool,
+    /// Whether cards have one line and blocks take their slim forms.
+    pub(crate) is_slim: bool,
+    /// The height that each room for messages has beyond its least.
+    pub(crate) message_room: f64,
+}
+
+impl<'a> Sizing<'a> {
+    /// Creates a sizing that shows everything, with regular margins.
+    pub(super) fn new(scene: &'a Scene, variant: Variant, zoom: f64) -> Self {
+        Self {
+            scene,
+            variant,
+            card_width: variant.card_size().0,
+            zoom,
+            is_tight: false,
+            shown: Priority::Legend,
+            is_abridged: false,
+            is_slim: false,
+            message_room: MESSAGE_ROOM,
+        }
+    }
+
+    /// Returns the sizing with the smallest cards and the slim forms.
+    pub(super) fn slim(self, wanted: CardDetail) -> Self {
+        let keeps_badge = wanted == CardDetail::Full && self.scene.cards.len() <= BADGES_MAX;
+        let card_width = if keeps_badge { BADGE_CARD_WIDTH } else { Variant::Name.card_size().0 };
+        Self { variant: Variant::Name, card_width, zoom: 1.0, is_tight: true, is_slim: true, ..self }
+    }
+
+    /// Chooses between the regular and the tight size of a margin or a gap.
+    pub(crate) fn spacing(&self, (regular, tight): (f64, f64)) -> f64 {
+        if self.is_tight { tight } else { regular }
+    }
+
+    /// Chooses between the regular and the abridged form of something.
+    pub(crate) fn abridge<T>(&self, (regular, abridged): (T, T)) -> T {
+        if self.is_abridged { abridged } else { regular }
+    }
+
+    pub(crate) fn card(&self) -> (f64, f64) {
+        (self.card_width / self.zoom, self.variant.card_size().1 / self.zoom)
+    }
+
+    pub(crate) fn card_gap(&self) -> f64 {
+        if self.is_slim && self.is_abridged { SLIM_GAP } else { self.variant.gap() / self.zoom }
+    }
+
+    /// Returns the size of a node or a client.
+    pub(crate) fn size_of(&self, id: ProcessId) -> (f64, f64) {
+        if self.scene.clients.iter().all(|client| client.id != id) {
+            return self.card();
+        }
+        let variant = if self.scene.clients.len() > REGULAR_CLIENTS_MAX { Variant::Tiny } else { self.variant };
+        let (width, height) = variant.client_size();
+        let is_crowded = self.is_slim && self.is_abridged && self.scene.clients.len() > 2;
+        let width = if is_crowded { CLIENT_WIDTH_MIN } else { width };
+        let height = if self.shown > Priority::Legend { CLIENT_LINE_HEIGHT } else { height };
+        (width / self.zoom, height / self.zoom)
+    }
+}

@@ -114,7 +114,7 @@ pub(crate) fn ComparisonView() -> Html {
         html! {
             <div class={classes!("versus-stages", (has_columns && column_width < NARROW_WIDTH).then_some("versus-narrow"))}>
                 for (index, (side, entry)) in sides.iter().zip(&entries).enumerate() {
-                    { side.view(store, index, entry.left_out, in_heads.get(index)) }
+                    { side.view(store, index, entry.left_out, in_heads.get(index), false) }
                 }
             </div>
         }
@@ -124,7 +124,7 @@ pub(crate) fn ComparisonView() -> Html {
     let is_single = f64::from(size.0) < SINGLE_WIDTH * scale && is_high;
     let overview = if let Some(side) = sides.get(shown).filter(|_| is_single) {
         let on_pick = store.callback(move |store, index| picked.set((store.run_id(), index)));
-        let run = side.view(store, shown, entries[shown].left_out, trade_offs.get(shown));
+        let run = side.view(store, shown, entries[shown].left_out, trade_offs.get(shown), true);
         single(store, [run, picker::picker(store, &measurements, shown, &on_pick)], &measurements, &results, is_busy)
     } else if has_columns {
         html! { <div class="versus-columns">{ head }{ stages() }{ results::in_columns(store, &measurements, &results, is_busy) }</div> }

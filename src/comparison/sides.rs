@@ -48,15 +48,25 @@ impl Side {
         &self.store
     }
 
-    /// Renders the side. `skipped` is the number of scripted commands that the run could not apply.
-    pub(super) fn view(&self, leader: &Store, index: usize, skipped: usize, trade_off: Option<&TradeOff>) -> Html {
+    /// Renders the side. `skipped` is the number of scripted commands that the run could not apply. A side that
+    /// `is_picked` has its name on the picker's button, and a heading for screen readers only.
+    pub(super) fn view(
+        &self,
+        leader: &Store,
+        index: usize,
+        skipped: usize,
+        trade_off: Option<&TradeOff>,
+        is_picked: bool,
+    ) -> Html {
         let heading = format!("versus-run-{index}");
         let missing = Text::key("versus.left-out").with("count", count(skipped));
         html! {
             // A new key remounts the cluster view with the new store.
             <section key={format!("{}-{index}", leader.run_id())} class="versus-run" aria-labelledby={heading.clone()}>
                 <div class="versus-run-head">
-                    <h2 id={heading.clone()} class="versus-run-title">{ leader.text(&self.name) }</h2>
+                    <h2 id={heading.clone()} class={if is_picked { "sr-only" } else { "versus-run-title" }}>
+                        { leader.text(&self.name) }
+                    </h2>
                     if skipped > 0 {
                         <span class="versus-left-out">{ leader.text(&missing) }</span>
                     }

@@ -31,7 +31,7 @@ pub(crate) fn forms_inject_faults_and_workloads(engine: Engine) {
 
     browser.click("tab", "Partition");
     browser.select("Topology", "Chain: only neighbours connect");
-    browser.click_within("button", "Partition network", "Partition presets");
+    browser.click_within("button", "Apply preset", "Partition presets");
     wait_for_text(&browser, ".event", "{n1 n2} {n2 n3} {n3 n4} {n4 n5}");
     browser.click("tab", "Random faults");
     browser.click("button", "Start fault injection");

@@ -9,31 +9,31 @@ const LED_BY_N4: &str = "?lang=en&autoplay=false#/p/raft/start?t=400ms";
 pub(crate) fn drawn_partition_includes_clients(engine: Engine) {
     let site = sites::strict();
     let browser = Browser::start(engine);
-    // Tall enough for the clients to be placed below the ring.
+    // Tall enough for the clients to be placed above the ring.
     browser.resize(1440, 1000);
     let page = Page::open(&browser, &format!("{}{LED_BY_N4}", site.address()));
     page.position();
     // The hint for new users is loaded late, and then covers the start of the drag.
     browser.call_on(".welcome button", "click()");
     browser.settle();
-    // Drag from the right of n1 down to between the two clients.
+    // Drag from between the two clients down to between n4 and n3.
     browser.drag_over("region", "Cluster view", [0.36, 0.03], [0.26, 0.97]);
     browser.wait_until("a partition between the clients", || {
         let label = partition_label(&browser)?;
-        (label.contains("{n1 n4 n5 c1}") && label.contains("{n2 n3 c2}")).then_some(())
+        (label.contains("{n1 n4 n5 c2}") && label.contains("{n2 n3 c1}")).then_some(())
     });
 
-    write(&browser, "c1");
     write(&browser, "c2");
+    write(&browser, "c1");
     browser.select("Speed", "1/10×");
     page.play();
-    page.wait_for_operation("c1", "✓", "x ← 1· n4");
-    assert!(browser.has("region", "c1, x ← 1, response from n4"), "{:?}", browser.names("region"));
-    browser.wait_until("c2 to retry at n2", || {
-        page.operations("c2").iter().any(|shown| shown.contains("sent to n2")).then_some(())
+    page.wait_for_operation("c2", "✓", "x ← 1· n4");
+    assert!(browser.has("region", "c2, x ← 1, response from n4"), "{:?}", browser.names("region"));
+    browser.wait_until("c1 to retry at n2", || {
+        page.operations("c1").iter().any(|shown| shown.contains("sent to n2")).then_some(())
     });
     browser.wait_until("the event", || {
-        let is_shown = "return document.body.textContent.includes('c2 has no response yet and retries at n2')";
+        let is_shown = "return document.body.textContent.includes('c1 has no response yet and retries at n2')";
         browser.execute(is_shown, &[]).as_bool().filter(|is_shown| *is_shown)
     });
     page.assert_no_errors();

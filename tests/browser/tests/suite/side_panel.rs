@@ -87,7 +87,7 @@ pub(crate) fn branch_button_can_be_hidden_with_its_menu(engine: Engine) {
     let is_shown = |selector: &str| {
         browser.execute("return document.querySelector(arguments[0]).offsetHeight > 0", &[selector.into()]) == true
     };
-    for (query, before, after) in [("", (500, 640), (640, 360)), ("&embed=1", (760, 585), (500, 585))] {
+    for (query, before, after) in [("", (500, 800), (800, 360)), ("&embed=1", (760, 585), (500, 585))] {
         browser.resize(before.0, before.1);
         let page = Page::open(&browser, &format!("{}?lang=en&autoplay=0{query}", site.address()));
         browser.call_on(".branch-button", "click()");
@@ -117,7 +117,7 @@ pub(crate) fn status_line_expands_on_a_violation(engine: Engine) {
     page.assert_no_errors();
 }
 
-/// On a small phone the diagram scrolls, and the sentence is at its end, also if the view shrinks after the violation.
+/// In a very low window the diagram scrolls, and the sentence is at its end, also if the view shrinks after the violation.
 pub(crate) fn violation_is_scrolled_into_sight(engine: Engine) {
     let (site, browser) = (sites::strict(), Browser::start(engine));
     let address = format!("{}?lang=en&autoplay=0#/p/raft/figure-8?mutant=count-old-terms&t=490ms", site.address());
@@ -129,10 +129,10 @@ pub(crate) fn violation_is_scrolled_into_sight(engine: Engine) {
     browser.resize(390, 844);
     Page::open(&browser, &address);
     wait_for_text(&browser, ".drawing", "violated");
-    browser.resize(390, 700);
+    browser.resize(390, 540);
     browser.wait_until("the sentence after a resize", is_in_sight);
 
-    browser.resize(360, 640);
+    browser.resize(360, 540);
     Page::open(&browser, &address);
     browser.wait_until("the sentence", is_in_sight);
 }

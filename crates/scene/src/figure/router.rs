@@ -30,6 +30,8 @@ const AMBIGUOUS: (f64, f64) = (18.0, 90.0);
 const LEAN_COST: f64 = 25.0;
 /// The number of points at which a route is tested.
 const SAMPLES: u32 = 24;
+/// The number of points that replace one of those near a card.
+const FINE_SAMPLES: u32 = 8;
 
 /// The outward direction of a box's right side.
 pub(crate) const RIGHT: Point = Point { x: 1.0, y: 0.0 };
@@ -164,11 +166,17 @@ impl Router {
             let (step, point) = (length(next.x - last.x, next.y - last.y), Rect::square(last.toward(next, 0.5), 0.0));
             let nearest = |boxes: &[Rect]| boxes.iter().map(|rect| rect.gap(point)).fold(f64::INFINITY, f64::min);
             let (card, content) = (nearest(&self.cards), nearest(&self.content));
+            // A corner of a card can lie between two samples.
+            let cuts_corner = (2.0..step / 2.0).contains(&card)
+                && (0..FINE_SAMPLES).any(|fine| {
+                    let at = route.at(f64::from(sample * FINE_SAMPLES - fine) / f64::from(SAMPLES * FINE_SAMPLES));
+                    self.cards.iter().any(|rect| rect.gap(Rect::square(at, 0.0)) < 0.0)
+                });
             let is_end = f64::min(covered, total - covered - step) < 1.5 * self.glyph;
             cost += step
                 * if self.area.gap(point) > 0.0 {
                     OUTSIDE_COST
-                } else if card < 2.0 {
+                } else if card < 2.0 || cuts_corner {
                     CARD_COST
                 } else if content < 0.0 {
                     CONTENT_COST

@@ -104,5 +104,24 @@
     workers.register(addressOf("offline.js")).then(() => workers.ready).then(({ active }) => active.postMessage(loaded()), () => {});
   }
 
+  // Stores the page and all that it has loaded. Resolves to whether the cache has confirmed it.
+  self.consistoryKeep = async () => {
+    if (held.size > 0) return location.protocol === "file:";
+    if (!("offline" in element.dataset)) return false;
+    if (navigator.storage && navigator.storage.persist) navigator.storage.persist().catch(() => {});
+    const registration = await navigator.serviceWorker.register(addressOf("offline.js"));
+    if (!registration.installing) await registration.update();
+    const worker = registration.installing || registration.waiting || registration.active;
+    if (worker.state === "installing") await new Promise((done) => worker.addEventListener("statechange", done));
+    if (worker.state === "redundant") return false;
+    await navigator.serviceWorker.ready;
+    const { port1, port2 } = new MessageChannel();
+    worker.postMessage(performance.getEntriesByType("resource").map((entry) => entry.name), [port2]);
+    return new Promise((done) => {
+      port1.onmessage = (event) => done(event.data);
+      setTimeout(done, 120000, false);
+    });
+  };
+
   start().then(() => setTimeout(keep, 8000), async (error) => fail(String(error), await reason(error)));
 })();

@@ -47,8 +47,21 @@ addEventListener("activate", (event) => event.waitUntil(activate()));
 
 // A page tells what it had loaded before this script could see it.
 addEventListener("message", (event) => {
-  event.waitUntil(caches.open(now).then((cache) => cache.addAll(new Set(event.data.filter(isFixed)))));
+  const store = async () => {
+    const stored = new Set(await cachedUrls(now));
+    const wanted = new Set([...files.map(absolute), ...event.data.filter(isFixed)]);
+    await (await caches.open(now)).addAll([...wanted].filter((url) => !stored.has(url)));
+  };
+  const confirm = (isStored) => () => event.ports.forEach((port) => port.postMessage(isStored));
+  event.waitUntil(store().then(confirm(true), confirm(false)));
 });
+
+function offlineNotice() {
+  const page = `<!doctype html><html lang="en"><meta name="viewport" content="width=device-width"><title>Consistory</title>
+    <p>This page is not available offline. <a href="${registration.scope}">Open the simulator</a>
+    <p lang="zh-Hans">此页面无法离线访问。<a href="${registration.scope}?lang=zh">打开模拟器</a>`;
+  return new Response(page, { status: 503, headers: { "Content-Type": "text/html; charset=utf-8" } });
+}
 
 addEventListener("fetch", (event) => {
   const { request } = event;
@@ -67,6 +80,8 @@ addEventListener("fetch", (event) => {
       // The request is a new one, because a browser may have answered the original from that cache already.
       return await fetch(request.url, { cache: "no-cache", redirect: request.redirect });
     } catch (error) {
+      const isOtherPage = ![absolute("./"), absolute("index.html")].includes(request.url.split(/[?#]/)[0]);
+      if (request.mode === "navigate" && isOtherPage) return offlineNotice();
       const copy = await kept();
       if (copy) return copy;
       throw error;

@@ -31,7 +31,7 @@ use crate::panels::rules::Rules;
 use crate::panels::why::Explanations;
 use crate::panels::widgets::Editors;
 use crate::store::Store;
-use crate::store::loader::{Download, Library, Loader};
+use crate::store::loader::{Download, Library, Loader, Typeset};
 use crate::timeline::curve::ProgressCurve;
 use crate::ui::lazy::{ComponentLoader, LazyId, PRELOAD_DELAY_MS, Render};
 use consistory_catalog::{CHINESE_ARTICLES, CHINESE_GLOSSARY, ENGLISH_ARTICLES};
@@ -65,7 +65,8 @@ macro_rules! split_point {
 }
 
 /// Downloads the code that the store needs.
-pub(crate) const LOADER: Loader = Loader { library: || download(library()), chinese: || download(chinese()), protocol };
+pub(crate) const LOADER: Loader =
+    Loader { library: || download(library()), chinese: || download(chinese()), protocol, math: || download(math()) };
 
 /// Downloads lazily loaded components.
 pub(crate) const COMPONENT_LOADER: ComponentLoader = ComponentLoader(load_component);
@@ -224,6 +225,12 @@ split_point! {
 split_point! {
     course: fn course() -> Render {
         || html! { <Course /> }
+    }
+}
+
+split_point! {
+    math: fn math() -> Typeset {
+        consistory_course::math::typeset
     }
 }
 

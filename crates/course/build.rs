@@ -7,15 +7,17 @@ use std::path::{Path, PathBuf};
 fn main() -> Result<(), Box<dyn Error>> {
     let out = PathBuf::from(std::env::var("OUT_DIR")?);
     consistory_words::compile(&["src/words.yml", "src/exercise/words.yml"], &out.join("words.rs"))?;
+    let mut outlines = String::from("&[\n");
     for kind in ["lessons", "challenges", "examples"] {
-        std::fs::write(out.join(format!("{kind}.rs")), entries(&Path::new("content").join(kind))?)?;
+        std::fs::write(out.join(format!("{kind}.rs")), entries(&Path::new("content").join(kind), &mut outlines)?)?;
     }
+    std::fs::write(out.join("outlines.rs"), outlines + "]\n")?;
     Ok(())
 }
 
 /// Returns a Rust expression for the documents in `folder`, whose files are named like `09-id.en.md`. The first two
-/// digits are the lesson's number, and a third one orders its challenges.
-fn entries(folder: &Path) -> Result<String, Box<dyn Error>> {
+/// digits are the lesson's number, and a third one orders its challenges. Adds those with an address to `outlines`.
+fn entries(folder: &Path, outlines: &mut String) -> Result<String, Box<dyn Error>> {
     println!("cargo::rerun-if-changed={}", folder.display());
     let mut stems = Vec::new();
     for file in std::fs::read_dir(folder).map_err(|error| format!("{}: {error}", folder.display()))? {
@@ -30,11 +32,20 @@ fn entries(folder: &Path) -> Result<String, Box<dyn Error>> {
             let path = folder.join(format!("{stem}.{language}.md"));
             std::fs::read_to_string(&path).map_err(|error| format!("{}: {error}", path.display()))
         });
-        writeln!(
-            list,
-            "    Entry {{ id: {id:?}, lesson: {lesson}, english: {:?}, chinese: {:?} }},",
-            english?, chinese?
-        )?;
+        let (english, chinese) = (english?, chinese?);
+        writeln!(list, "    Entry {{ id: {id:?}, lesson: {lesson}, english: {english:?}, chinese: {chinese:?} }},")?;
+        if let Some(kind) = ["lesson", "challenge"].into_iter().find(|kind| folder.ends_with(format!("{kind}s"))) {
+            writeln!(outlines, "    (\"#/course/{kind}/{id}\", [{:?}, {:?}]),", outline(&english), outline(&chinese))?;
+        }
     }
     Ok(list + "]\n")
+}
+
+/// Returns a document's title, the last sentence of its first paragraph, and the terms that it puts in bold.
+fn outline(text: &str) -> [String; 3] {
+    let mut lines = text.lines().filter(|line| !line.is_empty()).map(|line| line.replace(['#', '*', '`'], ""));
+    let [title, paragraph] = [(); 2].map(|()| lines.next().unwrap_or_default());
+    let sentence =
+        paragraph.split_inclusive(". ").flat_map(|part| part.split_inclusive('。')).last().unwrap_or_default();
+    [title.trim().to_owned(), sentence.to_owned(), text.split("**").skip(1).step_by(2).collect::<Vec<_>>().join("|")]
 }

@@ -261,8 +261,9 @@ pub(crate) fn plain_header(store: &Store, navigation: Html, has_side_panel: bool
             { brand(store) }
             { navigation }
             <span class="header-space"></span>
+            { entry_button(store, Entry::Catalog) }
             { entry_button(store, Entry::Language) }
-            { if is_phone { more_menu(store, &[Entry::Catalog, Entry::Help]) } else { page_buttons(store) } }
+            { if is_phone { more_menu(store, &[Entry::Help]) } else { page_buttons(store) } }
             if has_side_panel {
                 { side_button(store) }
             }

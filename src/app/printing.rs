@@ -146,6 +146,17 @@ pub(crate) fn svg(
     viewport: Viewport,
     colours: &Colours,
 ) -> String {
+    draw(store, session, &Snapshot::of(session, selected), viewport, colours)
+}
+
+/// Draws a snapshot of a run in the user's language.
+pub(crate) fn draw(
+    store: &Store,
+    session: &dyn Session,
+    snapshot: &Snapshot,
+    viewport: Viewport,
+    colours: &Colours,
+) -> String {
     let scene = session.scene();
     let cards = scene.cards.iter().map(|card| (card.id, card.name.clone()));
     let clients = scene.clients.iter().map(|client| (client.id, client.name.clone()));
@@ -154,5 +165,5 @@ pub(crate) fn svg(
     let language = store.settings().language;
     let name = |id| names.iter().find(|(item, _)| *item == id).map(|(_, name)| name.clone()).unwrap_or_default();
     let wording = Wording { sentence: &|item: &Text| text(language, names, item), name: &name };
-    Snapshot::of(session, selected).svg(viewport, &wording, colours)
+    snapshot.svg(viewport, &wording, colours)
 }

@@ -12,7 +12,7 @@ use yew::prelude::*;
 /// The number of results that are listed.
 const SHOWN_MAX: usize = 30;
 
-static INDEX: LazyLock<Index> = LazyLock::new(Index::new);
+static INDEX: LazyLock<Index> = LazyLock::new(|| Index::with_course(consistory_course::OUTLINES));
 
 /// Builds the index once the catalog has been rendered, so that the first keystroke does not wait for it.
 #[hook]
@@ -47,6 +47,8 @@ fn result(store: &Store, hit: &Hit<'_>) -> Html {
         HitKind::Term => "catalog.kind-term",
         HitKind::Comparison => "catalog.kind-comparison",
         HitKind::Parameter => "catalog.kind-parameter",
+        HitKind::Lesson => "catalog.kind-lesson",
+        HitKind::Challenge => "catalog.kind-challenge",
         _ => "catalog.kind-scenario",
     });
     let kind = hit.protocol.map_or_else(|| kind.clone(), |protocol| format!("{kind} · {protocol}"));

@@ -5,6 +5,7 @@ use crate::i18n::text_width;
 use crate::store::Store;
 use crate::ui::elements::style_of;
 use crate::ui::elements::tone_class;
+use consistory_grading::Kind;
 use consistory_kernel::ProcessId;
 use consistory_scene::figure::{BadgePlace, CardContent, FaultLabel, StripContent, Variant};
 use consistory_scene::{Arg, Card, Cell, Emphasis, Gauge, QuorumProgress, Rect, Status, Strip, Text};
@@ -172,14 +173,16 @@ fn actions(store: &Store, id: ProcessId, status: Status, on_more: &OnMore) -> Ht
     let label = store.text(&Text::key("stage.more").with("node", Arg::Process(id)));
     html! {
         <>
-            for (title, edit) in edits.iter().cloned() {
+            for (title, edit) in edits.iter().filter(|(_, edit)| store.offers_edit(edit)).cloned() {
                 <button key={title} type="button" class="card-button" onclick={edit_callback(store, edit)}>
                     { store.word(title) }
                 </button>
             }
-            <button key="more" type="button" class="card-button" onclick={more} aria-haspopup="dialog" aria-label={label}>
-                { "…" }
-            </button>
+            if store.offers(&[Kind::DiskLoss, Kind::Membership, Kind::Clock, Kind::Network]) {
+                <button key="more" type="button" class="card-button" onclick={more} aria-haspopup="dialog" aria-label={label}>
+                    { "…" }
+                </button>
+            }
         </>
     }
 }

@@ -3,6 +3,7 @@
 use crate::i18n::{milliseconds, text_width};
 use crate::store::{Dialog, Store, ViewChange};
 use crate::ui::elements::style_of;
+use consistory_grading::Kind;
 use consistory_kernel::Time;
 use consistory_scene::figure::{Font, Layout, Variant};
 use consistory_scene::{Arg, Client, ClientOperation, OperationState, Rect, Text};
@@ -64,7 +65,9 @@ pub(crate) fn client_chip(store: &Store, client: &Client, rect: Rect, layout: &L
                         </span>
                     }
                 }
-                <button type="button" class="client-request" onclick={request} aria-label={request_label.clone()} title={request_label}>{ "+" }</button>
+                if store.offers(if client.is_absent { &[Kind::Membership] } else { &[Kind::Client, Kind::Protocol] }) {
+                    <button type="button" class="client-request" onclick={request} aria-label={request_label.clone()} title={request_label}>{ "+" }</button>
+                }
             </div>
             if !small {
             <ul class="client-operations">

@@ -4,6 +4,7 @@ use crate::browser::focus;
 use crate::browser::menus::is_opening;
 use crate::store::Store;
 use crate::ui::hooks::{Watch, use_store};
+use consistory_grading::Kind;
 use consistory_kernel::ProcessId;
 use consistory_scene::layout::Point;
 use consistory_scene::{Arg, Scene, Status, Text};
@@ -107,6 +108,9 @@ fn show(element: &HtmlElement, place: Point) {
 }
 
 fn button(store: &Store, label: String, pressed: Option<bool>, edit: EditCommand, accessible: Option<String>) -> Html {
+    if !store.offers_edit(&edit) {
+        return Html::default();
+    }
     let key = accessible.clone().unwrap_or_else(|| label.clone());
     html! {
         <button key={key} type="button" class="button button-small" aria-label={accessible.clone()} title={accessible}
@@ -132,18 +136,22 @@ fn node_content(store: &Store, scene: &Scene, id: ProcessId) -> Html {
                     }
                 </div>
             }
-            <div class="stage-menu-row" role="group" aria-label={store.word("stage.clock")}>
-                <span class="stage-menu-label">{ store.word("stage.clock") }</span>
-                for ppm in SKEWS {
-                    { skew(store, card.health.skew_ppm, ppm, id) }
-                }
-            </div>
-            <p class="stage-menu-label">{ store.word("stage.cut") }</p>
-            <div class="stage-menu-links">
-                for other in others {
-                    { link_row(store, scene, id, other) }
-                }
-            </div>
+            if store.offers(&[Kind::Clock]) {
+                <div class="stage-menu-row" role="group" aria-label={store.word("stage.clock")}>
+                    <span class="stage-menu-label">{ store.word("stage.clock") }</span>
+                    for ppm in SKEWS {
+                        { skew(store, card.health.skew_ppm, ppm, id) }
+                    }
+                </div>
+            }
+            if store.offers(&[Kind::Network]) {
+                <p class="stage-menu-label">{ store.word("stage.cut") }</p>
+                <div class="stage-menu-links">
+                    for other in others {
+                        { link_row(store, scene, id, other) }
+                    }
+                </div>
+            }
         </>
     }
 }

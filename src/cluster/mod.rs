@@ -44,6 +44,7 @@ use crate::ui::hooks::{Watch, use_font_scale, use_size, use_store};
 use crate::ui::lazy::{LazyId, lazy};
 use card::node_card;
 use client::client_chip;
+use consistory_grading::Kind;
 use consistory_kernel::ProcessId;
 use consistory_scene::diagram::Diagram;
 use consistory_scene::figure::{Drawing, Figure, Layout, Partition, Viewport};
@@ -154,7 +155,9 @@ pub(crate) fn ClusterView(props: &ClusterViewProps) -> Html {
     let is_measured = layout.width > 0.0;
     let scrolls = layout.height * zoom > f64::from(size.1) + 1.0;
     let selected_message = match selection {
-        Some(Selection::Message(id)) if is_measured && scene.flight(id).is_some() => Some(id),
+        Some(Selection::Message(id)) if is_measured && store.offers(&[Kind::Message]) && scene.flight(id).is_some() => {
+            Some(id)
+        }
         _ => None,
     };
     html! {
@@ -186,7 +189,9 @@ pub(crate) fn ClusterView(props: &ClusterViewProps) -> Html {
                         }
                         { on_lane.as_ref().map(LaneGesture::preview) }
                         { hint::hint(store, &figure, gesture) }
-                        <PartitionButton layout={layout.clone()} {is_drawing} />
+                        if store.offers(&[Kind::Network]) {
+                            <PartitionButton layout={layout.clone()} {is_drawing} />
+                        }
                         <NodeMenu target={menu.clone()} />
                     </div>
                 </div>

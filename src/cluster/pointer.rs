@@ -159,6 +159,7 @@ impl Pointer {
             Outcome::Nothing => {}
             Outcome::Click(id) => self.click(id),
             Outcome::Select(selection) => self.store.update_view(ViewChange::Select(selection)),
+            Outcome::Link(a, b) if !self.store.offers_edit(&EditCommand::Cut(a, b)) => {}
             Outcome::Link(a, b) => self.menu.set(Some(MenuTarget { node: a, other: Some(b), place })),
             Outcome::Partition(groups) if groups.len() < 2 => self.store.edit(EditCommand::Heal),
             Outcome::Partition(groups) => self.store.edit(EditCommand::Partition(groups)),

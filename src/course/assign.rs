@@ -1,16 +1,13 @@
 //! The ways to hand out a lesson, challenge or quiz: as a link, in a frame, as a SCORM package or on paper.
 
+use super::package::Package;
 use super::print::print;
-use crate::browser::archive::Archive;
-use crate::browser::files::download;
-use crate::browser::url::{full_page, page_url};
+use crate::browser::url::{full_page, page_url, param};
 use crate::dialogs::clipboard::{CopyField, CopyFieldProps};
 use crate::dialogs::iframe;
 use crate::store::Store;
 use crate::ui::elements::button;
-use consistory_course::{Address, scorm};
-use consistory_scene::Text;
-use consistory_session::SessionError;
+use consistory_course::Address;
 use yew::prelude::*;
 
 /// The length above which some applications cut a link off.
@@ -21,24 +18,22 @@ pub(super) fn fields(store: &Store, title: &str, address: &Address, printing: Ht
     let url = format!("{}{address}", page_url());
     let remark = store.word(if url.len() > LINK_LONG { "course.assign.long" } else { "course.assign.link-note" });
     let frame = iframe(&format!("{}?embed=1&lang={}{address}", page_url(), store.language().tag()), title);
-    let (title, address) = (title.to_owned(), address.clone());
-    let package = store.callback(move |store, _| {
-        if download_package(store, &title, &address).is_none() {
-            store.show_problem(SessionError::new(Text::key("course.assign.failed")));
-        }
-    });
     html! {
         <>
             { copy_field("course-link", ["share.link", "share.copy-link"], remark, url) }
             { copy_field("course-frame", ["embed.iframe", "embed.copy-iframe"], store.word("course.assign.frame-note"), frame) }
-            <div class="actions">{ button(store, "button", "course.assign.scorm", package) }{ printing }</div>
+            <Package title={title.to_owned()} address={address.clone()}>{ printing }</Package>
             <p class="note">{ store.word("course.assign.scorm-note") }</p>
         </>
     }
 }
 
-/// Renders [`fields`] collapsed, below what a learner reads. An embed has a link to the full page instead.
+/// Renders [`fields`] collapsed, below what a learner reads. An embed has a link to the full page instead, unless
+/// its host grades it.
 pub(super) fn details(store: &Store, title: &str, address: &Address, printing: Html) -> Html {
+    if param("graded").is_some() {
+        return Html::default();
+    }
     if store.settings().embedded {
         let href = full_page(&store.course().unwrap_or_default());
         return html! { <p class="note"><a {href} target="_blank" rel="noopener">{ store.word("app.full-page") }{ " ↗" }</a></p> };
@@ -60,14 +55,6 @@ pub(super) fn copy_field(id: &'static str, [label, button]: [&'static str; 2], n
 /// Renders the button that prints the page.
 pub(super) fn print_button(store: &Store) -> Html {
     button(store, "button", "course.print", Callback::from(|_| print()))
-}
-
-fn download_package(store: &Store, title: &str, address: &Address) -> Option<()> {
-    let mut archive = Archive::new();
-    for (name, content) in scorm::files(title, &page_url(), store.language().tag(), address) {
-        archive.add(name, content.as_bytes()).ok()?;
-    }
-    download(&format!("{}-scorm.zip", file_stem(title)), &archive.finish().ok()?, "application/zip")
 }
 
 /// Returns a file name without its extension, made of the words of a title.

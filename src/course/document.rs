@@ -3,6 +3,7 @@
 use super::challenge::ChallengeView;
 use super::layout::{Study, loading_page, problem_page};
 use super::lesson::LessonView;
+use super::math::use_typesetter;
 use super::progress;
 use crate::store::Store;
 use crate::ui::hooks::{Watch, use_store};
@@ -35,9 +36,11 @@ pub(super) fn DocumentPage(props: &DocumentProps) -> Html {
     });
     let waiting =
         use_protocols(store, Result::as_ref(&parsed).map(|parsed| parsed.protocols.clone()).unwrap_or_default());
+    let lacks_typesetter = use_typesetter(store, Result::as_ref(&parsed).is_ok_and(|parsed| parsed.has_formulas));
     let parsed = match (Result::as_ref(&parsed), waiting) {
         (Err(problems), _) => return problem_page(store, problems, None),
         (_, Some(page)) => return page,
+        _ if lacks_typesetter => return loading_page(store),
         (Ok(parsed), None) => parsed,
     };
     let origin = props.origin.clone();
@@ -66,6 +69,7 @@ pub(super) fn DocumentPage(props: &DocumentProps) -> Html {
 pub(super) struct Parsed {
     pub(super) title: String,
     pub(super) protocols: Vec<&'static str>,
+    has_formulas: bool,
     pub(super) view: View,
 }
 
@@ -78,12 +82,13 @@ pub(super) enum View {
 
 impl From<Document> for Parsed {
     fn from(document: Document) -> Self {
-        let (title, protocols) = (document.title().to_owned(), document.protocols());
+        let (title, protocols, has_formulas) =
+            (document.title().to_owned(), document.protocols(), document.has_formulas());
         let view = match document {
             Document::Lesson(lesson) => View::Lesson(Rc::new(lesson)),
             Document::Challenge(challenge) => View::Challenge(Rc::new(challenge)),
         };
-        Self { title, protocols, view }
+        Self { title, protocols, has_formulas, view }
     }
 }
 

@@ -6,6 +6,8 @@ use crate::app::side::SidePanel;
 use crate::app::stage_corner;
 use crate::browser::focus;
 use crate::cluster::cluster_view;
+use crate::panels::history::Operations;
+use crate::store::view::Detail;
 use crate::store::{Layout, Store, ViewChange};
 use crate::timeline::timeline_bar;
 use crate::ui::elements::{button, empty, text_button};
@@ -39,7 +41,9 @@ pub(super) fn Study(props: &LayoutProps) -> Html {
     let store = &use_store(Watch::topics(Topics::PARAMETERS).and_view());
     use_title(&props.title);
     let is_embedded = store.settings().embedded;
-    let has_side_panel = !is_embedded && store.read_view(|view| view.layout) != Layout::Phone;
+    let (is_asking, has_history) = store.read_view(|view| (view.question.is_some(), view.detail == Detail::History));
+    // The panels have verdicts and explanations, which would answer the question.
+    let has_side_panel = !is_embedded && !is_asking && store.read_view(|view| view.layout) != Layout::Phone;
     // A comparison is still open until the course has replaced it.
     let has_run = store.read(|session| session.as_contest().is_none());
     let is_enlarged = use_state_eq(|| false);
@@ -54,13 +58,15 @@ pub(super) fn Study(props: &LayoutProps) -> Html {
             { props.source.clone() }
             <main class="course-panel">{ props.children.clone() }</main>
             <section class="app-stage" id="stage" aria-label={store.word("course.run")}>
-                if has_run {
+                if has_history {
+                    <div class="course-history"><Operations /></div>
+                } else if has_run {
                     { cluster_view(store) }
                 }
-                { stage_corner(store) }
+                { if has_history { Html::default() } else { stage_corner(store) } }
                 { text_button("button button-small course-resize", "resize", store.word(size), enlarge) }
             </section>
-            { timeline_bar(store) }
+            { if has_history { Html::default() } else { timeline_bar(store) } }
             if has_side_panel && has_run {
                 <SidePanel />
             }

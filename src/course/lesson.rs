@@ -40,7 +40,8 @@ pub(super) fn LessonView(props: &LessonProps) -> Html {
     let chosen = known.answer(lesson, index);
     let outcome = step.question.as_ref().and_then(|question| question.outcome.as_ref()).filter(|_| chosen.is_some());
     let is_known = chosen.is_some() && *fresh != Some(index);
-    let player = use_player(store, index, outcome.unwrap_or(&step.clip), &step.staging, is_known);
+    let is_open = step.question.is_some() && chosen.is_none();
+    let player = use_player(store, index, outcome.unwrap_or(&step.clip), &step.staging, is_known, is_open);
     let is_watching = outcome.is_some() && !is_known && player.phase == Phase::Playing;
     let asked = explained.filter(|(step, _)| *step == index && chosen.is_some());
     let shown = asked.map(|(_, option)| option).or(chosen).filter(|_| !is_watching);
@@ -71,7 +72,8 @@ pub(super) fn LessonView(props: &LessonProps) -> Html {
         }
     });
     let go = on_step.reform(|index| (index, true));
-    let steps = lesson.steps.iter().enumerate().map(|(index, step)| (step.title.clone(), known.is_done(lesson, index)));
+    let steps =
+        lesson.steps.iter().enumerate().map(|(index, step)| (step.title.clone(), step_result(lesson, &known, index)));
     let is_settled = step.question.is_none() || shown.is_some();
     html! {
         <>
@@ -108,7 +110,7 @@ pub(super) fn LessonView(props: &LessonProps) -> Html {
                 if is_settled && index + 1 == lesson.steps.len() {
                     { ending(store, props, &record) }
                 }
-                { free_play(store) }
+                { if is_open { Html::default() } else { free_play(store) } }
                 { address.as_ref().map(|address| assign::details(store, &lesson.title, address, assign::print_button(store))) }
             </article>
             <div class="course-footer">
@@ -123,6 +125,12 @@ pub(super) fn LessonView(props: &LessonProps) -> Html {
             </div>
         </>
     }
+}
+
+/// Returns whether a step was done without a mistake, or `None` if it is not done.
+fn step_result(lesson: &Lesson, record: &LessonRecord, index: usize) -> Option<bool> {
+    let answered = lesson.steps[index].question.as_ref().zip(record.answer(lesson, index));
+    record.is_done(lesson, index).then(|| answered.is_none_or(|(question, chosen)| question.answers[chosen].is_correct))
 }
 
 /// Renders the answers. Once the outcome has been seen, the chosen one, the explained one and the right one are marked.

@@ -42,7 +42,7 @@ pub(super) fn inline(markup: &consistory_course::Html) -> Html {
 fn safe_html(markup: &str) -> Html {
     // Following a link to another site must not replace the lesson, or the host page's frame.
     let markup = markup.replace("<a href=\"http", "<a target=\"_blank\" rel=\"noopener noreferrer\" href=\"http");
-    Html::from_html_unchecked(markup.into())
+    Html::from_html_unchecked(super::math::typeset(markup).into())
 }
 
 /// Renders a document's paragraphs, in which the first mention of each term shows its definition.
@@ -146,16 +146,26 @@ pub(super) fn out_of(store: &Store, key: &'static str, number: usize, total: usi
     store.text(&Text::key(key).with("number", count(number)).with("total", count(total)))
 }
 
-/// Renders a row of numbered buttons, one for each step or exercise. Each has its name and whether it is done.
-pub(super) fn stepper(store: &Store, items: Vec<(String, bool)>, current: usize, on_select: &Callback<usize>) -> Html {
-    let item = |(index, (name, is_done)): (usize, (String, bool))| {
-        let key = if is_done { "course.numbered-done" } else { "course.numbered" };
+/// Renders a row of numbered buttons, one for each step or exercise. Each has its name and, once it is done, whether
+/// it was right.
+pub(super) fn stepper(
+    store: &Store,
+    items: Vec<(String, Option<bool>)>,
+    current: usize,
+    on_select: &Callback<usize>,
+) -> Html {
+    let item = |(index, (name, result)): (usize, (String, Option<bool>))| {
+        let (key, class) = match result {
+            Some(true) => ("course.numbered-done", Some("course-done")),
+            Some(false) => ("course.numbered-wrong", Some("course-missed")),
+            None => ("course.numbered", None),
+        };
         let name = Text::key(key).with("number", count(index + 1)).with("name", consistory_scene::Arg::Plain(name));
         let name = store.text(&name);
         html! {
             <button
                 type="button"
-                class={is_done.then_some("course-done")}
+                {class}
                 aria-label={name.clone()}
                 title={name}
                 aria-current={(index == current).then_some("step")}

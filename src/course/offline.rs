@@ -7,7 +7,9 @@ use consistory_course::exercise::Topic;
 use consistory_course::{CHALLENGES, LESSONS};
 use consistory_scene::Text;
 use consistory_session::words::Language;
-use wasm_bindgen_futures::spawn_local;
+use js_sys::{Function, Promise, Reflect};
+use wasm_bindgen::{JsCast, JsValue};
+use wasm_bindgen_futures::{JsFuture, spawn_local};
 use yew::prelude::*;
 
 /// Returns the handler that downloads every protocol of the course. The service worker keeps them.
@@ -21,8 +23,14 @@ pub(super) fn prefetch(store: &Store, status: UseStateSetter<Option<Text>>) -> C
         let (store, status) = (store.clone(), status.clone());
         status.set(Some(Text::key("app.loading")));
         spawn_local(async move {
-            let loaded = load_protocols(&store, &protocols).await;
-            status.set(Some(loaded.map_or_else(|problem| problem.text, |()| Text::key("course.offline.done"))));
+            let is_stored = load_protocols(&store, &protocols).await.is_ok() && keep().await == Some(true);
+            status.set(Some(Text::key(if is_stored { "course.offline.done" } else { "course.offline.failed" })));
         });
     })
+}
+
+/// Has `boot.js` store all that the page has loaded. Returns whether the service worker has confirmed that.
+async fn keep() -> Option<bool> {
+    let keep: Function = Reflect::get(&js_sys::global(), &"consistoryKeep".into()).ok()?.dyn_into().ok()?;
+    JsFuture::from(keep.call0(&JsValue::NULL).ok()?.dyn_into::<Promise>().ok()?).await.ok()?.as_bool()
 }

@@ -88,10 +88,17 @@ pub(super) struct Player {
     pub(super) finish: Callback<MouseEvent>,
 }
 
-/// Plays `clip` whenever it or the step changes. It starts at its end if it `is_known`, as the outcome of an
-/// earlier answer is.
+/// Plays `clip` whenever it, its staging or the step changes. It starts at its end if it `is_known`, as the outcome of an
+/// earlier answer is. While a question `is_open`, the run cannot be changed or played beyond that end.
 #[hook]
-pub(super) fn use_player(store: &Store, step: usize, clip: &Clip, staging: &Staging, is_known: bool) -> Player {
+pub(super) fn use_player(
+    store: &Store,
+    step: usize,
+    clip: &Clip,
+    staging: &Staging,
+    is_known: bool,
+    is_open: bool,
+) -> Player {
     let shown = use_mut_ref(|| None::<Shown>);
     let phase = use_state_eq(|| None::<(Clip, Phase)>);
     let open = store.callback({
@@ -107,12 +114,17 @@ pub(super) fn use_player(store: &Store, step: usize, clip: &Clip, staging: &Stag
                 }))),
                 Err(problem) => phase.set(Some((clip.clone(), Phase::Failed(problem)))),
             }
+            wait_for_answer(store, &shown, is_open);
             observe(store, &shown, &phase);
         }
     });
-    use_effect_with((step, clip.clone()), {
+    use_effect_with((step, clip.clone(), staging.clone()), {
         let open = open.clone();
         move |_| open.emit(is_known)
+    });
+    use_effect_with(is_open, {
+        let (store, shown) = (store.clone(), shown.clone());
+        move |is_open| wait_for_answer(&store, &shown, *is_open)
     });
     use_effect_with((), {
         let (store, phase) = (store.clone(), phase.setter());
@@ -126,6 +138,11 @@ pub(super) fn use_player(store: &Store, step: usize, clip: &Clip, staging: &Stag
     Player { phase, replay: open.reform(|_| false), finish: open.reform(|_| true) }
 }
 
+fn wait_for_answer(store: &Store, shown: &RefCell<Option<Shown>>, is_open: bool) {
+    let end = shown.borrow().as_ref().map(|shown| shown.end);
+    store.update_view(ViewChange::Question(end.filter(|_| is_open)));
+}
+
 fn open(store: &Store, clip: &Clip, staging: &Staging, is_at_end: bool) -> Result<End, SessionError> {
     // A reader who prefers reduced motion can still rewind and play.
     let start = (!is_at_end && !store.settings().reduced_motion).then(|| clip.open()).transpose()?;
@@ -134,7 +151,9 @@ fn open(store: &Store, clip: &Clip, staging: &Staging, is_at_end: bool) -> Resul
     let (run, end) = start.map_or_else(|| clip.open_at_end(), Ok)?;
     let selected = staging.selected_in(&run);
     show(store, run, end.time, CLIP_MAX);
-    store.update_view(ViewChange::Detail(if staging.has_cards_only {
+    store.update_view(ViewChange::Detail(if staging.has_history_only {
+        Detail::History
+    } else if staging.has_cards_only {
         Detail::Cards
     } else {
         Detail::Diagram(selected)

@@ -8,7 +8,7 @@ use consistory_kernel::ProcessId;
 use consistory_scene::Text;
 use consistory_scene::figure::Viewport;
 use consistory_session::Session;
-use consistory_session::export::svg::Colours;
+use consistory_session::export::svg::{Colours, Snapshot};
 use std::rc::Rc;
 use yew::prelude::*;
 
@@ -27,10 +27,20 @@ impl Printer for PagePrinter<'_> {
     }
 
     fn picture(&self, run: &dyn Session, selected: Option<ProcessId>) -> String {
-        printing::svg(
+        self.draw(run, &Snapshot::of(run, selected))
+    }
+
+    fn cards(&self, run: &dyn Session) -> String {
+        self.draw(run, &Snapshot::of(run, None).without_diagram())
+    }
+}
+
+impl PagePrinter<'_> {
+    fn draw(&self, run: &dyn Session, snapshot: &Snapshot) -> String {
+        printing::draw(
             self.store,
             run,
-            selected,
+            snapshot,
             Viewport::new(PICTURE_WIDTH, PICTURE_HEIGHT).scrolling(true),
             self.colours,
         )
@@ -46,7 +56,9 @@ pub(super) fn use_handout<F: Fn(&Store, &dyn Printer) -> String + 'static>(store
     }
     let store = store.clone();
     use_effect(move || {
-        set_handout(Some(Rc::new(move |colours| handout(&store, &PagePrinter { store: &store, colours }))));
+        set_handout(Some(Rc::new(move |colours| {
+            super::math::typeset(handout(&store, &PagePrinter { store: &store, colours }))
+        })));
         SERIAL.set(SERIAL.get().wrapping_add(1));
         let serial = SERIAL.get();
         move || {

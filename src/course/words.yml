@@ -46,6 +46,7 @@ course.numbered:
 course.numbered-done:
   en: "%{number}. %{name} (done)"
   zh: "%{number}. %{name}（已完成）"
+course.numbered-wrong: { en: "%{number}. %{name} (answered wrongly)", zh: "%{number}. %{name}（答错）" }
 course.unknown:
   en: "The course has no page at this address. Check that the link is complete."
   zh: "课程中没有这个地址对应的页面。请检查链接是否完整。"
@@ -194,6 +195,8 @@ course.unsolved.idle:
 course.unsolved.advice:
   en: "Drag the timeline back to see what happened. You can act again at any earlier time, or undo an action."
   zh: "把时间轴往回拖，看看发生了什么。你可以在任何更早的时刻重新操作，也可以撤销操作。"
+course.unsolved.events: { en: "What happened instead:", zh: "实际发生的情况：" }
+course.unsolved.hand-in: { en: "Hand in this attempt anyway", zh: "仍然提交这次尝试" }
 course.par:
   en: "Par (fewest known): %{par}"
   zh: "标准操作数（已知最少）：%{par}"
@@ -257,9 +260,7 @@ course.check-run:
 course.submission:
   en: "Link to hand in"
   zh: "用于提交的链接"
-course.submission-note:
-  en: "It contains your solution."
-  zh: "其中包含你的解法。"
+course.submission-note: { en: "It contains your actions.", zh: "其中包含你的操作。" }
 course.next-challenge:
   en: "Next challenge"
   zh: "下一个挑战"
@@ -319,6 +320,7 @@ course.quiz.for-class-says:
 course.quiz.next:
   en: "Next exercise"
   zh: "下一题"
+course.quiz.next-question: { en: "Next question", zh: "下一问" }
 course.quiz.complete:
   en: "Quiz completed"
   zh: "测验已完成"
@@ -375,9 +377,13 @@ course.assign.scorm:
 course.assign.scorm-note:
   en: "A SCORM 1.2 package sends the score to a gradebook such as Moodle’s. It loads the content from this site."
   zh: "SCORM 1.2 包可把得分写入 Moodle 等系统的成绩册，其内容从本网站加载。"
+course.assign.site: { en: "Public address of Consistory", zh: "Consistory 的公开网址" }
 course.assign.failed:
   en: "Could not create the package. Reload the page and try again."
   zh: "无法生成 SCORM 包。请重新加载页面后再试。"
+course.assign.no-site:
+  en: "Students cannot reach this page on your computer. Enter the address at which you host Consistory, beginning with https://."
+  zh: "学生无法访问你本机上的这个页面。请输入你部署 Consistory 的网址，以 https:// 开头。"
 course.print:
   en: "Print"
   zh: "打印"
@@ -422,6 +428,9 @@ course.offline:
 course.offline.done:
   en: "The whole course has been downloaded."
   zh: "整个课程已下载完毕。"
+course.offline.failed:
+  en: "The course could not be stored for offline use. That needs a connection, a site with HTTPS, free storage, and a window that is not private."
+  zh: "未能保存课程以供离线使用。这需要网络连接、使用 HTTPS 的网站、足够的存储空间，并且不能是无痕窗口。"
 
 # The editor
 course.editor:
@@ -511,8 +520,8 @@ course.grading.submissions:
   en: "Submissions"
   zh: "学生提交"
 course.grading.drop:
-  en: "Drop a CSV file here, with one row and one link for each student."
-  zh: "把 CSV 文件拖到这里，每位学生一行，每行一个链接。"
+  en: "Drop a spreadsheet of links here (CSV, .xlsx or .ods), or the ZIP of submissions from Moodle, Canvas or Blackboard."
+  zh: "把链接表格（CSV、.xlsx 或 .ods）或从 Moodle、Canvas、Blackboard 下载的作业 ZIP 拖到这里。"
 course.grading.choose:
   en: "Choose file"
   zh: "选择文件"
@@ -522,6 +531,7 @@ course.grading.running:
 course.grading.cancelled:
   en: "Grading was cancelled."
   zh: "批改已取消。"
+course.grading.canvas: { en: "Download for Canvas", zh: "下载 Canvas 格式" }
 course.grading.encoding:
   en: "The file is read as %{encoding}. If names look wrong, save it as “CSV UTF-8”."
   zh: "文件按 %{encoding} 编码读取。如果姓名显示有误，请另存为“CSV UTF-8”。"
@@ -531,6 +541,7 @@ course.grading.column:
 course.grading.no-header:
   en: "The first row is a submission, not a header"
   zh: "第一行是提交记录，不是表头"
+course.grading.no-points: { en: "Enter the points as a whole number above 0.", zh: "得分须为大于 0 的整数。" }
 course.grading.results:
   en: "Results"
   zh: "结果"
@@ -546,6 +557,7 @@ course.grading.filter:
 course.grading.result:
   en: "Result"
   zh: "结果"
+course.grading.review: { en: "Passed, but flagged", zh: "通过，但需复核" }
 course.grading.student:
   en: "Student"
   zh: "学生"
@@ -567,15 +579,17 @@ course.grading.truncated:
 course.grading.to-table:
   en: "All results"
   zh: "全部结果"
+course.grading.title: { en: "Name in the gradebook", zh: "成绩册中的名称" }
 course.grading.previous:
   en: "Previous"
   zh: "上一个"
+course.grading.points: { en: "Points for passing", zh: "通过得分" }
 course.grading.following:
   en: "Next"
   zh: "下一个"
-course.quiz.rewind:
-  en: "Initial state"
-  zh: "初始状态"
+course.grading.folder: { en: "Choose folder", zh: "选择文件夹" }
+course.grading.gradebook: { en: "Export grades to Moodle or Canvas", zh: "把成绩导出到 Moodle 或 Canvas" }
+course.grading.moodle: { en: "Download for Moodle", zh: "下载 Moodle 格式" }
 course.actions.next:
   en: "Press Play to see the effect, or Check to go straight to the end."
   zh: "点击播放可以观察效果，点击“检查”则直接跳到结尾。"

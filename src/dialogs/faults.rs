@@ -5,12 +5,12 @@ use super::links::Links;
 use super::partition::Partition;
 use super::shapes::Shapes;
 use super::slowness::{LinkForm, NodeForm};
-use crate::panels::action::{clock_rate, process_actions};
+use crate::panels::action::{clock_rate, edit_button, process_actions};
 use crate::panels::parameters::ParameterList;
 use crate::store::Store;
-use crate::ui::elements::button;
 use crate::ui::hooks::{Watch, use_store};
 use crate::ui::tabs::{TabRow, tabs};
+use consistory_grading::Kind;
 use consistory_scene::{Card, Status};
 use consistory_session::{EditCommand, Topics};
 use yew::prelude::*;
@@ -22,10 +22,6 @@ fn status_word(status: Status) -> &'static str {
         Status::Paused => "status.paused",
         Status::Absent => "kernel.status.absent",
     }
-}
-
-fn edit_button(store: &Store, title: &'static str, edit: EditCommand) -> Html {
-    button(store, "button", title, store.action(edit))
 }
 
 fn node(store: &Store, card: &Card) -> Html {
@@ -64,23 +60,34 @@ fn Nodes() -> Html {
     }
 }
 
-/// The sections of the dialog.
-const SECTIONS: [&str; 5] = ["faults.nodes", "faults.links", "faults.partition", "faults.storm", "faults.network"];
+/// The sections of the dialog, with their kinds of action.
+const SECTIONS: [(&str, &[Kind]); 5] = [
+    ("faults.nodes", &[Kind::Node, Kind::DiskLoss, Kind::Clock, Kind::Membership]),
+    ("faults.links", &[Kind::Network]),
+    ("faults.partition", &[Kind::Network]),
+    ("faults.storm", &[Kind::FaultInjection]),
+    ("faults.network", &[Kind::Parameter]),
+];
 
 /// The fault dialog. Each section is a separate component, so that a step of the run does not disturb input elsewhere.
 #[component]
 pub(crate) fn Faults() -> Html {
     let store = &use_store(Watch::SETTINGS);
     let tab = use_state_eq(|| 0);
-    let selected = *tab;
-    let titles = SECTIONS.iter().map(|title| store.word(title)).collect();
+    let offered: Vec<usize> = (0..SECTIONS.len()).filter(|index| store.offers(SECTIONS[*index].1)).collect();
+    let Some(selected) = offered.len().checked_sub(1).map(|last| last.min(*tab)) else {
+        return html! { <p class="empty">{ store.word("faults.not-allowed") }</p> };
+    };
+    let titles = offered.iter().map(|index| store.word(SECTIONS[*index].0)).collect();
     let row = TabRow { id: "faults", label: store.word("faults.sections"), titles, selected };
     let on_select = Callback::from(move |index| tab.set(index));
-    let content = match selected {
+    let content = match offered[selected] {
         0 => html! {
             <>
                 <Nodes />
-                <NodeForm />
+                if store.offers(&[Kind::Node]) {
+                    <NodeForm />
+                }
             </>
         },
         1 => html! {

@@ -3,6 +3,7 @@
 use crate::store::{Dialog, Store, ViewChange};
 use crate::ui::elements::{button, row};
 use crate::ui::form::{choices, input_value};
+use consistory_grading::Kind;
 use consistory_kernel::{MS, MessageId, Ppm, ProcessId, Time};
 use consistory_scene::{Arg, Fate, Status, Text};
 use consistory_session::{Disk, EditCommand};
@@ -11,8 +12,9 @@ use yew::prelude::*;
 /// The delay that the "Delay" button adds to a message.
 const DELAY: Time = 10 * MS;
 
-fn edit_button(store: &Store, title: &'static str, edit: EditCommand) -> Html {
-    button(store, "button", title, store.action(edit))
+/// Renders the button for an edit, if the page offers it.
+pub(crate) fn edit_button(store: &Store, title: &'static str, edit: EditCommand) -> Html {
+    if store.offers_edit(&edit) { button(store, "button", title, store.action(edit)) } else { Html::default() }
 }
 
 /// Renders the actions that a node's status permits, or those of a client.
@@ -40,7 +42,8 @@ pub(crate) fn process_actions(store: &Store, id: ProcessId) -> Html {
             }
             let request = store.action(ViewChange::Open(Dialog::Request));
             let leave = edit("action.leave", EditCommand::Leave(id));
-            return row(vec![button(store, "button", "action.request", request), leave]);
+            let request = store.offers(&[Kind::Client]).then(|| button(store, "button", "action.request", request));
+            return row(request.into_iter().chain([leave]).collect());
         }
     };
     buttons.extend(leave);
@@ -89,7 +92,10 @@ fn rate_text(ppm: i32) -> Text {
 /// Renders the selector of a node's clock rate, or nothing for a client, whose clock is never read. `id_prefix` makes
 /// the element id unique.
 pub(crate) fn clock_rate(store: &Store, id: ProcessId, id_prefix: &'static str) -> Html {
-    let Some(current) = store.read(|session| session.scene().card(id).map(|card| card.health.skew_ppm)) else {
+    let Some(current) = store
+        .read(|session| session.scene().card(id).map(|card| card.health.skew_ppm))
+        .filter(|_| store.offers(&[Kind::Clock]))
+    else {
         return Html::default();
     };
     let mut rates = RATES_PPM.to_vec();

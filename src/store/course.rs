@@ -2,12 +2,18 @@
 
 use super::view::SPEED_DEFAULT;
 use super::{Dialog, Store, ViewChange};
+use consistory_grading::Kind;
 use consistory_scene::Text;
-use consistory_session::{EditCommand, Opened, Session, SessionError, open_text};
+use consistory_session::{Command, Direction, EditCommand, Opened, Session, SessionError, Topics, open_text};
 use std::rc::Rc;
 
 /// Returns why an edit of the run is not allowed, if it is not. Without an edit, it is asked about restarting the run.
 pub(crate) type Guard = Rc<dyn Fn(&dyn Session, Option<&EditCommand>) -> Option<Text>>;
+
+/// Returns the reason why a run with an open question does not continue.
+pub(super) fn answer_first() -> SessionError {
+    SessionError::new(Text::key("notice.answer-first"))
+}
 
 impl Store {
     /// Returns the URL fragment of the course's page, if the course is shown.
@@ -59,12 +65,53 @@ impl Store {
         Ok(())
     }
 
-    /// Sets or removes the guard of the run.
-    pub(crate) fn set_guard(&self, guard: Option<Guard>) {
+    /// Sets or removes the guard of the run, with the kinds of action that it may let through.
+    pub(crate) fn set_guard(&self, guard: Option<(Guard, Vec<Kind>)>) {
+        let (guard, allowed) = guard.unzip();
         self.0.guard.replace(guard);
+        self.update_view(ViewChange::Allowed(allowed));
+    }
+
+    /// Returns whether the page shows the controls for any of these kinds of action.
+    pub(crate) fn offers(&self, kinds: &[Kind]) -> bool {
+        self.read_view(|view| {
+            view.question.is_none()
+                && view.allowed.as_ref().is_none_or(|allowed| kinds.iter().any(|kind| allowed.contains(kind)))
+        })
+    }
+
+    /// Returns whether the page shows the control for an edit.
+    pub(crate) fn offers_edit(&self, edit: &EditCommand) -> bool {
+        Kind::of_command(edit).is_none_or(|kind| self.offers(&[kind]))
+    }
+
+    /// Applies a command, but simulates nothing after the time of an open question: the timeline would show it.
+    pub(super) fn apply_up_to_question(&self, command: Command) -> Result<Topics, SessionError> {
+        let mut session = self.0.session.borrow_mut();
+        let Some(end) = self.read_view(|view| view.question) else { return session.apply(command) };
+        let goes_beyond = match command {
+            Command::Advance { to } | Command::Play { to, .. } | Command::Seek { to } => to > end.time,
+            Command::SeekStep { step } => step >= end.steps,
+            Command::Step(Direction::Forward) => session.step() >= end.steps,
+            Command::Jump(direction) => direction == Direction::Forward,
+            _ => false,
+        };
+        if goes_beyond && session.now() == end.time && session.step() >= end.steps {
+            return Err(answer_first());
+        }
+        // Playback asks again until no event of its time is left. Its pause at the question then corrects the cursor.
+        let is_playback = matches!(command, Command::Play { .. }) && !goes_beyond && session.now() < end.time;
+        let topics = session.apply(if goes_beyond { Command::Seek { to: end.time } } else { command })?;
+        match end.correction(session.as_ref()).filter(|_| !is_playback) {
+            Some(correction) => Ok(topics.and(session.apply(correction)?)),
+            None => Ok(topics),
+        }
     }
 
     pub(super) fn check_guard(&self, edit: Option<&EditCommand>) -> Result<(), SessionError> {
+        if self.read_view(|view| view.question.is_some()) {
+            return Err(answer_first());
+        }
         let guard = self.0.guard.borrow().clone();
         guard.and_then(|guard| self.read(|session| guard(session, edit))).map(SessionError::new).map_or(Ok(()), Err)
     }

@@ -31,7 +31,12 @@ pub(crate) struct Loader {
     pub(crate) chinese: fn() -> Download<Tables>,
     /// Downloads the protocol with the given id.
     pub(crate) protocol: fn(&str) -> Download<(&'static AnySpec, &'static AnyInspector)>,
+    /// Downloads the function that typesets the formulas in a lesson's markup.
+    pub(crate) math: fn() -> Download<Typeset>,
 }
+
+/// Turns markup with TeX into markup with `MathML`.
+pub(crate) type Typeset = fn(&str) -> String;
 
 /// The lazily loaded functions that the first screen calls: mostly those that encode, decode and save runs.
 #[derive(Clone, Copy)]

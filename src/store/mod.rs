@@ -159,7 +159,10 @@ impl Store {
     /// Applies a command to the run or its cursor. A problem becomes a notice. Seeking to the time of a walkthrough
     /// step shows the state that the step describes.
     pub(crate) fn apply(&self, command: Command) {
-        let result = if let Command::Seek { to } = command { self.seek_to_step(to) } else { self.try_apply(command) };
+        let result = match command {
+            Command::Seek { to } if self.read_view(|view| view.question.is_none()) => self.seek_to_step(to),
+            other => self.try_apply(other),
+        };
         if let Err(problem) = result {
             self.show_problem(problem);
         }
@@ -193,7 +196,7 @@ impl Store {
             self.check_guard(Some(edit))?;
         }
         let known = is_edit.then(|| self.read(|session| session.setting_notices()));
-        let topics = self.0.session.borrow_mut().apply(command)?;
+        let topics = self.apply_up_to_question(command)?;
         if let Some(known) = known {
             // The effect of a parameter is shown beside it, in the parameters panel.
             self.warn_about_settings(|notice| notice.is_statement && !known.contains(notice));
@@ -213,7 +216,7 @@ impl Store {
 
     /// Moves the cursor without notifying subscribers. The clock collects a frame's topics and notifies them once.
     pub(crate) fn advance(&self, to: Time, events: u32) -> Result<Topics, SessionError> {
-        self.0.session.borrow_mut().apply(Command::Play { to, events })
+        self.apply_up_to_question(Command::Play { to, events })
     }
 
     /// Reads the view.
@@ -376,7 +379,8 @@ impl Store {
 
     /// Shows a problem as a notice.
     pub(crate) fn show_problem(&self, problem: SessionError) {
-        self.update_view(ViewChange::Notice(NoticeKind::Error, problem));
+        let kind = if problem == course::answer_first() { NoticeKind::Info } else { NoticeKind::Error };
+        self.update_view(ViewChange::Notice(kind, problem));
     }
 
     fn replace(&self, opened: Opened) {
@@ -386,6 +390,7 @@ impl Store {
         self.clear_caches();
         self.update_view(ViewChange::Select(None));
         self.update_view(ViewChange::Pin(None));
+        self.update_view(ViewChange::Question(None));
         self.update_view(ViewChange::Detail(view::Detail::Diagram(None)));
         self.update_view(ViewChange::Play(false));
         self.init_view(opened.view, opened.notice, time_scale);

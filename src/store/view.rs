@@ -1,5 +1,7 @@
 //! The view state, which is not part of the run: selection, playback, open panels, dialogs and notices.
 
+use consistory_course::End;
+use consistory_grading::Kind;
 use consistory_kernel::ProcessId;
 use consistory_session::views::diff::Instant;
 use consistory_session::{Selection, SessionError};
@@ -46,6 +48,10 @@ pub(crate) struct View {
     pub(crate) course: Option<String>,
     /// What the cluster view shows.
     pub(crate) detail: Detail,
+    /// The kinds of action that a challenge allows.
+    pub(crate) allowed: Option<Vec<Kind>>,
+    /// Where the run waits for the answer to a question.
+    pub(crate) question: Option<End>,
 }
 
 /// What the cluster view shows of a run.
@@ -55,6 +61,8 @@ pub(crate) enum Detail {
     Diagram(Option<ProcessId>),
     /// Only the cards and the messages.
     Cards,
+    /// Only the clients' operations, in the course.
+    History,
 }
 
 /// A panel that can be made active.
@@ -207,6 +215,10 @@ pub(crate) enum ViewChange {
     Course(Option<String>),
     /// Sets what the cluster view shows, until another run is opened.
     Detail(Detail),
+    /// Sets or lifts the restriction to some kinds of action.
+    Allowed(Option<Vec<Kind>>),
+    /// Sets where the run waits for an answer, until another run is opened.
+    Question(Option<End>),
 }
 
 /// The maximum number of notices. The oldest is dropped first.
@@ -230,6 +242,8 @@ impl View {
             layout,
             course: None,
             detail: Detail::Diagram(None),
+            allowed: None,
+            question: None,
         }
     }
 
@@ -281,6 +295,8 @@ impl View {
                 view.is_side_open = view.has_room_for_side();
             }
             ViewChange::Detail(detail) => view.detail = detail,
+            ViewChange::Allowed(allowed) => view.allowed = allowed,
+            ViewChange::Question(question) => view.question = question,
             ViewChange::Course(course) => {
                 view.course = course;
                 if view.course.is_some() != self.course.is_some() {

@@ -1,5 +1,6 @@
 //! [`ConsistencyModel`]: the extensible form of [`Model`].
 
+use crate::dependencies::sessions;
 use crate::{Anomaly, Budget, Case, Model, Object, Unexplained, Verdict};
 
 /// Any consistency model that can be checked.
@@ -11,6 +12,10 @@ use crate::{Anomaly, Budget, Case, Model, Object, Unexplained, Verdict};
 pub enum ConsistencyModel {
     /// One of the models in the hierarchy of [`Model::implies`].
     Basic(Model),
+    /// Serializability in an order that keeps each process's transactions in theirs.
+    StrongSessionSerializable,
+    /// Snapshot isolation in which each snapshot has the earlier transactions of its process.
+    StrongSessionSnapshotIsolation,
 }
 
 impl From<Model> for ConsistencyModel {
@@ -22,7 +27,11 @@ impl From<Model> for ConsistencyModel {
 impl ConsistencyModel {
     /// Returns every model.
     pub fn all() -> impl Iterator<Item = Self> {
-        Model::ALL.into_iter().chain(Model::TRANSACTIONAL).map(Self::Basic)
+        Model::ALL
+            .into_iter()
+            .chain(Model::TRANSACTIONAL)
+            .map(Self::Basic)
+            .chain([Self::StrongSessionSerializable, Self::StrongSessionSnapshotIsolation])
     }
 
     /// Returns the models that apply to an object type.
@@ -39,6 +48,8 @@ impl ConsistencyModel {
     pub fn id(self) -> &'static str {
         match self {
             Self::Basic(model) => model.id(),
+            Self::StrongSessionSerializable => "strong-session-serializable",
+            Self::StrongSessionSnapshotIsolation => "strong-session-snapshot-isolation",
         }
     }
 
@@ -46,34 +57,41 @@ impl ConsistencyModel {
     pub fn basic(self) -> Model {
         match self {
             Self::Basic(model) => model,
+            Self::StrongSessionSerializable => Model::Serializable,
+            Self::StrongSessionSnapshotIsolation => Model::SnapshotIsolation,
         }
     }
 
     /// Checks a history, like [`check_model`](crate::check_model).
     pub fn check(self, case: Case<'_>, budget: &mut Budget<'_>) -> Verdict {
-        match self {
-            Self::Basic(model) => crate::check_model(case, model, budget),
-        }
+        self.reduced(case, |case, model| crate::check_model(case, model, budget))
     }
 
     /// Checks a history without explaining a violation, like [`decide_model`](crate::decide_model).
     pub fn decide(self, case: Case<'_>, budget: &mut Budget<'_>) -> Verdict {
-        match self {
-            Self::Basic(model) => crate::decide_model(case, model, budget),
-        }
+        self.reduced(case, |case, model| crate::decide_model(case, model, budget))
     }
 
     /// Names the anomalies behind a verdict, like [`anomalies_within`](crate::anomalies_within).
     pub fn anomalies(self, case: Case<'_>, verdict: &Verdict, budget: &Budget<'_>) -> Vec<Anomaly> {
-        match self {
-            Self::Basic(model) => crate::anomalies_within(case, model, verdict, budget),
-        }
+        self.reduced(case, |case, model| crate::anomalies_within(case, model, verdict, budget))
+            .into_iter()
+            .map(sessions::explain)
+            .collect()
     }
 
     /// Finds the first result that cannot be explained, like [`first_unexplained`](crate::first_unexplained).
     pub fn first_unexplained(self, case: Case<'_>, verdict: &Verdict, budget: &mut Budget<'_>) -> Option<Unexplained> {
+        self.reduced(case, |case, model| crate::first_unexplained(case, model, verdict, budget))
+    }
+
+    /// Calls `check` with a history and a basic model that have the same verdict.
+    fn reduced<T>(self, case: Case<'_>, check: impl FnOnce(Case<'_>, Model) -> T) -> T {
         match self {
-            Self::Basic(model) => crate::first_unexplained(case, model, verdict, budget),
+            Self::Basic(model) => check(case, model),
+            Self::StrongSessionSerializable | Self::StrongSessionSnapshotIsolation => {
+                check(Case { history: &sessions::with_session_order(case.history), ..case }, self.basic())
+            }
         }
     }
 }

@@ -1,6 +1,6 @@
 //! The command-line arguments and their parsers. Doc comments on the clap items are the help text.
 
-use crate::commands::grade::Grading;
+use crate::commands::grade::{Grade, Grading};
 use crate::commands::lesson::LessonCommand;
 use crate::seeds::{Seeds, Shard};
 use clap::builder::{StringValueParser, TypedValueParser};
@@ -11,7 +11,6 @@ use consistory_kernel::Time;
 use consistory_lab::explore::STATES_MAX;
 use consistory_protocols::api::notation::parse_duration;
 use consistory_session::scenario::spelling::{standard_setting, standard_value};
-use std::ffi::OsString;
 use std::path::PathBuf;
 
 /// Simulate distributed protocols, inject faults and check consistency
@@ -26,10 +25,12 @@ pub(crate) struct Arguments {
 pub(crate) enum Command {
     /// List the protocols with their parameters, properties, mutants, scenarios and metrics
     List(List),
-    /// Search the protocols, scenarios, comparisons, parameters and glossary
+    /// Search the protocols, scenarios, comparisons, lessons, challenges, parameters and glossary
     Search(Search),
     /// Run a scenario and print the result
     Run(Run),
+    /// Grade submitted links against an assignment
+    Grade(Grade),
     /// Run a scenario and print a line-by-line transcript
     Transcript(Scenario),
     /// Run a scenario with many seeds and summarise its metrics
@@ -58,11 +59,6 @@ pub(crate) enum Command {
     Lesson(LessonCommand),
     /// Benchmark the simulator
     Bench(Bench),
-    #[command(hide = true)]
-    Grade {
-        #[arg(trailing_var_arg = true, allow_hyphen_values = true)]
-        rest: Vec<OsString>,
-    },
 }
 
 #[derive(Args)]
@@ -414,7 +410,7 @@ fn subject(text: &str) -> Result<Workload, String> {
     Workload::from_id(text).ok_or_else(|| format!("possible values: {}", known().join(", ")))
 }
 
-fn virtual_time(text: &str) -> Result<Time, String> {
+pub(crate) fn virtual_time(text: &str) -> Result<Time, String> {
     let time = duration(text)?;
     let longest = consistory_session::scenario::TIME_MAX;
     if time > longest {

@@ -14,7 +14,7 @@ mod tally;
 
 use arguments::{Arguments, Command, LinkCommand};
 use clap::Parser;
-use commands::{bench, check, explore, export, hunt, lesson, link, list, run, search, soak, sweep, versus};
+use commands::{bench, check, explore, export, grade, hunt, lesson, link, list, run, search, soak, sweep, versus};
 use output::{CliError, Status};
 use std::process::ExitCode;
 
@@ -47,12 +47,6 @@ fn execute(command: &Command) -> Result<Status, CliError> {
         Command::Link(LinkCommand::Decode { link }) => link::decode(link),
         Command::Lesson(command) => lesson::execute(command),
         Command::Bench(arguments) => bench::execute(arguments),
-        Command::Grade { .. } => Err(not_implemented("grade")),
+        Command::Grade(arguments) => grade::execute(arguments),
     }
-}
-
-fn not_implemented(command: &str) -> CliError {
-    CliError::new(format!(
-        "{command}: this command is not implemented in this version; to grade links, see `consistory run --help`."
-    ))
 }

@@ -33,6 +33,8 @@ pub struct Staging {
     pub selected: Option<String>,
     /// Whether the protocol's diagram is left out, so that only the cards and messages are shown.
     pub has_cards_only: bool,
+    /// Whether the clients' operations are shown in place of the nodes.
+    pub has_history_only: bool,
 }
 
 /// A view of a run besides its diagram.

@@ -10,6 +10,10 @@ pub const CHALLENGES: &[Entry] = include!(concat!(env!("OUT_DIR"), "/challenges.
 /// A short lesson and a challenge, from which authors start.
 pub const EXAMPLES: &[Entry] = include!(concat!(env!("OUT_DIR"), "/examples.rs"));
 
+/// What a search needs of each lesson and challenge, without their texts: the address, and in English and Chinese the
+/// title, a sentence, and terms with `|` between them.
+pub const OUTLINES: &[(&str, [[&str; 3]; 2])] = include!(concat!(env!("OUT_DIR"), "/outlines.rs"));
+
 /// A built-in document in both languages.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Entry {

@@ -2,7 +2,7 @@
 
 use crate::challenge::Challenge;
 use crate::lesson::Lesson;
-use crate::markdown::{self, Block, problem};
+use crate::markdown::{self, Block, Remarks, Syntax, problem};
 use consistory_grading::spreadsheet;
 use consistory_protocols::AnySetup;
 use consistory_scene::{Arg, Text};
@@ -53,8 +53,18 @@ impl Document {
         if text.len() > BYTES_MAX {
             return Err(vec![Self::too_large()]);
         }
-        let (text, mut problems) = (normalised(text), Vec::new());
-        let blocks = markdown::blocks(&text, &mut problems);
+        let text = normalised(text);
+        Self::parse_as(&text, Syntax::Extended).or_else(|problems| {
+            let Ok(mut document) = Self::parse_as(&text, Syntax::Basic) else { return Err(problems) };
+            let (Self::Lesson(Lesson { remarks, .. }) | Self::Challenge(Challenge { remarks, .. })) = &mut document;
+            remarks.problems = problems;
+            Ok(document)
+        })
+    }
+
+    fn parse_as(text: &str, syntax: Syntax) -> Result<Self, Vec<SessionError>> {
+        let (text, mut problems, mut remarks) = (syntax.prepare(text), Vec::new(), Remarks::default());
+        let blocks = markdown::blocks(&text, syntax, &mut problems, &mut remarks);
         if blocks.is_empty() && !problems.is_empty() {
             return Err(problems);
         }
@@ -74,9 +84,9 @@ impl Document {
         }
         let title = title_of(heading);
         let document = if is_challenge {
-            Self::Challenge(Challenge::parse(title, body, &mut problems))
+            Self::Challenge(Challenge::parse(title, body, syntax, remarks, &mut problems))
         } else {
-            Self::Lesson(Lesson::parse(title, body, &mut problems))
+            Self::Lesson(Lesson::parse(title, body, remarks, &mut problems))
         };
         if problems.is_empty() { Ok(document) } else { Err(sorted(problems)) }
     }
@@ -85,10 +95,26 @@ impl Document {
     ///
     /// A problem that [lacks](SessionError::lacks) a protocol goes away once that is loaded.
     pub fn check(&self) -> Vec<SessionError> {
-        sorted(match self {
+        let runs = match self {
             Self::Lesson(lesson) => lesson.check(),
             Self::Challenge(challenge) => with_names(challenge.script(), challenge.check()),
-        })
+        };
+        sorted([runs, self.check_markup()].concat())
+    }
+
+    /// Returns where the text is not displayed as its author probably meant it. [`Self::check`] includes these problems.
+    pub fn check_markup(&self) -> Vec<SessionError> {
+        sorted(self.remarks().check().collect())
+    }
+
+    /// Returns whether its markup needs to be [typeset](crate::math::typeset).
+    pub fn has_formulas(&self) -> bool {
+        !self.remarks().formulas.is_empty()
+    }
+
+    fn remarks(&self) -> &Remarks {
+        let (Self::Lesson(Lesson { remarks, .. }) | Self::Challenge(Challenge { remarks, .. })) = self;
+        remarks
     }
 
     /// Returns the title.
@@ -113,17 +139,9 @@ impl Document {
         ids.collect()
     }
 
-    /// Returns a text without the solutions and near misses of a challenge, for handing it out.
+    /// Returns a text without its solutions, near misses, comments and front matter, for handing it out.
     pub fn without_solutions(text: &str) -> String {
-        let text = normalised(text);
-        let (mut kept, mut copied) = (String::new(), 0);
-        for block in markdown::blocks(&text, &mut Vec::new()) {
-            if block.fence("solution").is_some() || block.fence("near-miss").is_some() {
-                kept.push_str(&text[copied..block.range.start]);
-                copied = block.range.end;
-            }
-        }
-        kept + &text[copied..]
+        markdown::public(&normalised(text))
     }
 }
 

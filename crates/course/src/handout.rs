@@ -17,6 +17,11 @@ pub trait Printer {
     fn text(&self, run: Option<&dyn Session>, text: &Text) -> String;
     /// Returns the SVG picture of a run at its cursor.
     fn picture(&self, run: &dyn Session, selected: Option<ProcessId>) -> String;
+
+    /// Returns that picture without the protocol's diagram: only the cards and the messages.
+    fn cards(&self, run: &dyn Session) -> String {
+        self.picture(run, None)
+    }
 }
 
 impl Render for Html {
@@ -139,7 +144,11 @@ fn figure(clip: &Clip, staging: &Staging, printer: &dyn Printer) -> Markup {
     let Ok((run, _)) = clip.open_at_end() else { return Markup::default() };
     html! {
         figure {
-            (PreEscaped(printer.picture(&run, staging.selected_in(&run))))
+            @if staging.has_cards_only {
+                (PreEscaped(printer.cards(&run)))
+            } @else if !staging.has_history_only {
+                (PreEscaped(printer.picture(&run, staging.selected_in(&run))))
+            }
             @if staging.panel == Some(Panel::History) { (operations(&run, printer)) }
         }
     }

@@ -34,6 +34,9 @@ course.problem.too-many:
 course.problem.id:
   en: "A step's id has up to 60 ASCII letters, digits and hyphens, as in “## Votes {#votes}”."
   zh: "步骤的标识由至多 60 个 ASCII 字母、数字和连字符组成，例如“## 投票 {#votes}”。"
+course.problem.indented:
+  en: "This code block is indented too far to be run. Remove the spaces before its lines."
+  zh: "这个代码块缩进过多，不会被运行。请删去各行前面的空格。"
 course.problem.same-id:
   en: "Another step has the id “%{id}”."
   zh: "另一个步骤已经使用了标识“%{id}”。"
@@ -105,6 +108,9 @@ course.problem.action:
 course.problem.setting:
   en: "Expected settings, such as “set read_quorum=2 write_quorum=2”."
   zh: "此处应为参数设置，例如“set read_quorum=2 write_quorum=2”。"
+course.problem.syntax:
+  en: "“%{syntax}” is not supported, and would be displayed as typed. Rewrite it, or put it between backticks."
+  zh: "不支持“%{syntax}”，它会按原样显示。请改写，或把它放在反引号之间。"
 course.problem.trivial:
   en: "Doing nothing meets the goals. Change the scenario or the goals."
   zh: "什么都不做就能达成目标。请修改场景或目标。"
@@ -117,6 +123,9 @@ course.problem.no-miss:
 course.problem.par:
   en: "The number of actions in the first solution is %{count}, but par is %{par}."
   zh: "第一个解法有 %{count} 个操作，但标准操作数是 %{par}。"
+course.problem.plain-title:
+  en: "A title cannot contain a formula or a footnote. Move it to the text below."
+  zh: "标题不能包含公式或脚注。请把它移到下方的正文中。"
 
 # A challenge made from a run
 course.template.title:
@@ -182,9 +191,21 @@ course.problem.heading:
 course.problem.fence:
   en: "Write one of these after the opening backticks of a code block: %{labels}."
   zh: "请在代码块开头的反引号之后写上其中之一：%{labels}。"
+course.problem.formula:
+  en: "The formula is not valid TeX at “%{text}”. For a plain dollar sign, put a backslash before it."
+  zh: "公式在“%{text}”处不是有效的 TeX。如需普通的美元符号，请在它前面加反斜杠。"
 course.problem.unclosed:
   en: "This code block is not closed. End it with a line of three backticks."
   zh: "这个代码块没有结束。请用单独一行的三个反引号结束它。"
 course.problem.lines:
   en: "A lesson or challenge has at most %{lines} lines, and at most %{bars} table cells in a line. Split it."
   zh: "课文或挑战最多有 %{lines} 行，每行最多有 %{bars} 个表格单元。请拆分。"
+course.problem.long-formula:
+  en: "The formula has more than %{max} commands, groups, subscripts and superscripts. Split it."
+  zh: "公式中的命令、分组和上下标超过 %{max} 个。请把它拆开。"
+course.scorm.unsaved:
+  en: "Your score is not saved, because the learning platform is not responding. Keep this page open: it tries again, and this notice disappears once it succeeds."
+  zh: "学习平台没有响应，你的得分尚未保存。请不要关闭本页：系统会自动重试，保存成功后此提示会消失。"
+course.scorm.review: { en: "This visit is for review. It does not change your grade.", zh: "本次访问仅供复习，不会改变你的成绩。" }
+course.attempt.finding: { en: "Goal %{number}: %{facts}.", zh: "目标 %{number}：%{facts}。" }
+course.attempt.event: { en: "%{time}: %{event}", zh: "%{time}：%{event}" }

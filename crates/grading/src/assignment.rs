@@ -2,7 +2,7 @@
 
 use crate::actions::{self, Action, actions_of};
 use crate::criteria::{Criteria, CriteriaError, Limits, RunSource};
-use crate::expectation::expect;
+use crate::expect;
 use crate::grader::{limit_reached, play_until};
 use crate::kind::Kind;
 use crate::settings::Settings;

@@ -2,7 +2,7 @@
 
 use crate::assignment::Assignment;
 use crate::criteria::Design;
-use crate::expectation::expect;
+use crate::expect;
 use crate::grader::{limit_reached, play_until};
 use crate::settings::Settings;
 use consistory_protocols::AnySetup;

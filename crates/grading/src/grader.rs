@@ -4,7 +4,7 @@ use crate::actions::{self, Action, actions_of};
 use crate::assignment::{Assignment, Expectation, Plan};
 use crate::criteria::{Criteria, CriteriaError, Design, RunSource, unsupported};
 use crate::design::Trial;
-use crate::expectation::expect;
+use crate::expect;
 use crate::kind::Kind;
 use crate::originality;
 use crate::report::Row;
@@ -45,6 +45,8 @@ pub struct Outcome {
     pub digest: String,
     /// What duplicates have in common, if they are looked for.
     fingerprint: Option<u64>,
+    /// Whether a later row of another student is a duplicate of it.
+    pub(crate) is_repeated: bool,
 }
 
 impl Outcome {
@@ -100,16 +102,26 @@ impl Grader {
         Row { submission: submission.clone(), outcome, is_assigned, is_reached }
     }
 
-    /// Flags each run that repeats an earlier one, and fails the flagged runs if the criteria are strict.
+    /// Flags each run that repeats an earlier one of another student, notes that on the earlier one, and fails the
+    /// flagged runs if the criteria are strict.
     pub fn finish(&self, rows: &mut [Row]) {
         let mut first = HashMap::new();
-        for (index, Row { submission, outcome, .. }) in rows.iter_mut().enumerate() {
-            let Ok(outcome) = outcome else { continue };
-            if let Some(fingerprint) = outcome.fingerprint {
-                let (earlier, place) = *first.entry(fingerprint).or_insert((index, &submission.place));
-                let duplicate = Text::key("grading.duplicate").with("place", plain(place));
-                outcome.flags.extend((earlier != index).then_some(duplicate));
+        for index in 0..rows.len() {
+            let Ok(Outcome { fingerprint: Some(fingerprint), .. }) = rows[index].outcome else { continue };
+            let Ok([original, copy]) = rows.get_disjoint_mut([*first.entry(fingerprint).or_insert(index), index])
+            else {
+                continue;
+            };
+            let is_own =
+                copy.submission.student.key().is_some_and(|key| original.submission.student.key() == Some(key));
+            if let (false, Ok(earlier), Ok(later)) = (is_own, &mut original.outcome, &mut copy.outcome) {
+                later.flags.push(Text::key("grading.duplicate").with("place", plain(original.submission.describe())));
+                if !std::mem::replace(&mut earlier.is_repeated, true) {
+                    earlier.notes.push(Text::key("grading.repeated").with("place", plain(copy.submission.describe())));
+                }
             }
+        }
+        for outcome in rows.iter_mut().flat_map(|row| &mut row.outcome) {
             let fails = self.criteria.is_strict && !outcome.flags.is_empty();
             outcome.objections.extend(fails.then(|| Text::key("grading.strict")));
         }

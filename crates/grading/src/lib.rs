@@ -15,14 +15,16 @@
 //! # Ok::<(), consistory_session::SessionError>(())
 //! ```
 //!
-//! [`spreadsheet`] reads a list of links, [`Grader::row`] grades one of its [`Submission`]s, and [`report`] writes the
-//! results. Reasons are translatable texts, whose templates are in [`WORDS`].
+//! [`upload`] reads a file or a folder, [`Grader::row`] grades one of its [`Submission`]s, and [`report`] and
+//! [`gradebook`] write the results. Reasons are translatable texts, whose templates are in [`WORDS`].
 
 mod actions;
 mod assignment;
 mod criteria;
 mod design;
-mod expectation;
+#[cfg(test)]
+mod expectation_tests;
+pub mod gradebook;
 mod grader;
 mod kind;
 mod links;
@@ -32,12 +34,14 @@ mod settings;
 pub mod spreadsheet;
 #[cfg(test)]
 mod spreadsheet_tests;
+mod student;
 mod submissions;
+pub mod upload;
 
 pub use actions::Action;
+pub use consistory_session::scenario::expect;
 pub use criteria::{Criteria, CriteriaError, Design, Limits, RunSource};
 pub use design::Trial;
-pub use expectation::expect;
 pub use grader::{Grader, Outcome};
 pub use kind::Kind;
 pub use links::unwrapped;

@@ -39,6 +39,11 @@ impl Row {
         self.outcome.as_ref().map_or(&[], |outcome| &outcome.flags)
     }
 
+    /// Returns whether the run is flagged, or another student has handed it in too.
+    pub fn needs_review(&self) -> bool {
+        !self.flags().is_empty() || self.outcome.as_ref().is_ok_and(|outcome| outcome.is_repeated)
+    }
+
     /// Returns why the submission could not be graded, with the line if it is a scenario file.
     pub fn error(&self) -> Option<Text> {
         let SessionError { text, line, .. } = self.outcome.as_ref().err()?.clone();
@@ -91,11 +96,14 @@ pub fn header(count: usize, titles: &[&str]) -> Vec<String> {
 
 /// Formats the rows as CSV, with the input columns of these titles and optionally a byte-order mark.
 pub fn csv(rows: &[Row], titles: &[&str], has_bom: bool, render: Render<'_>) -> String {
-    let mut writer = csv::Writer::from_writer(Vec::from(if has_bom { "\u{FEFF}" } else { "" }));
     let body = rows.iter().map(|row| row.cells(COLUMNS.len(), titles, render));
-    let written = std::iter::once(header(COLUMNS.len(), titles))
-        .chain(body)
-        .try_for_each(|cells| writer.write_record(cells.iter().map(|cell| escape_formulas(cell))));
+    write_csv(std::iter::once(header(COLUMNS.len(), titles)).chain(body), has_bom)
+}
+
+/// Formats rows of equal length as CSV in which no cell is a formula.
+pub(crate) fn write_csv(mut rows: impl Iterator<Item = Vec<String>>, has_bom: bool) -> String {
+    let mut writer = csv::Writer::from_writer(Vec::from(if has_bom { "\u{FEFF}" } else { "" }));
+    let written = rows.try_for_each(|cells| writer.write_record(cells.iter().map(|cell| escape_formulas(cell))));
     let bytes = written.ok().and_then(|()| writer.into_inner().ok());
     String::from_utf8(bytes.expect("writing to memory cannot fail")).expect("all cells are UTF-8")
 }

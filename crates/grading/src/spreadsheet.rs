@@ -1,6 +1,7 @@
 //! Reads a list of links as spreadsheets and learning platforms save it: bytes in, rows and the link column out.
 
 use crate::links::evidence;
+use crate::upload;
 use chardetng::{EncodingDetector, Iso2022JpDetection, Utf8Detection};
 use consistory_scene::Text;
 use consistory_session::words::args::{self, count, nested, plain};
@@ -114,6 +115,10 @@ pub enum SheetError {
     Malformed(&'static str),
     /// The requested column is missing or ambiguous. Holds a description of those with links.
     NoColumn(Text),
+    /// An archive or a folder with too many files or bytes.
+    ArchiveTooLarge,
+    /// An archive or a workbook that is incomplete or encrypted.
+    Damaged,
 }
 
 impl SheetError {
@@ -125,6 +130,11 @@ impl SheetError {
             Self::TooManyColumns(line) => {
                 Text::key("grading.sheet.columns").with("line", count(*line)).with("max", count(COLUMNS_MAX))
             }
+            Self::ArchiveTooLarge => Text::key("grading.sheet.archive")
+                .with("files", count(upload::FILES_MAX))
+                .with("packed", count(upload::BYTES_MAX >> 20))
+                .with("unpacked", count(upload::UNPACKED_MAX >> 20)),
+            Self::Damaged => Text::key("grading.sheet.damaged"),
             Self::Binary => Text::key("grading.sheet.binary"),
             Self::Malformed(name) => Text::key("grading.sheet.malformed").with("encoding", plain(name)),
             Self::NoColumn(found) => Text::key("grading.sheet.no-column").with("found", nested(found.clone())),
@@ -172,6 +182,11 @@ impl Sheet {
 }
 
 impl Row {
+    pub(crate) fn new(line: usize, cells: StringRecord, width: usize) -> Self {
+        let links = cells.iter().map(evidence).enumerate().filter(|(_, found)| *found != Evidence::None).collect();
+        Self { line, cells, width, links }
+    }
+
     /// Returns the indices of the cells that certainly contain links.
     pub(crate) fn link_cells(&self) -> impl Iterator<Item = usize> {
         self.links.iter().filter(|(_, evidence)| *evidence == Evidence::Strong).map(|(column, _)| *column)
@@ -191,8 +206,19 @@ pub fn read(bytes: &[u8], options: Options<'_>) -> Result<Sheet, SheetError> {
     let text = text.replace("\r\n", "\n").replace('\r', "\n");
     let (declared, body) = declared_delimiter(&text);
     let delimiter = declared.unwrap_or_else(|| detect_delimiter(body));
-    let mut rows = parse_rows(body, delimiter)?;
+    from_rows(
+        parse_rows(body, delimiter)?,
+        Some(encoding).filter(|encoding| encoding.output_encoding() != UTF_8),
+        options,
+    )
+}
 
+/// Finds the header and the link column of a list.
+pub(crate) fn from_rows(
+    mut rows: Vec<Row>,
+    legacy_encoding: Option<&'static Encoding>,
+    options: Options<'_>,
+) -> Result<Sheet, SheetError> {
     let best = rows.iter().flat_map(|row| &row.links).map(|(_, evidence)| *evidence).max();
     let is_link = |(_, evidence): &&(usize, Evidence)| Some(*evidence) == best;
     let mut counts = BTreeMap::<usize, usize>::new();
@@ -212,7 +238,7 @@ pub fn read(bytes: &[u8], options: Options<'_>) -> Result<Sheet, SheetError> {
 
     let is_typed = header.is_none() && options.column.is_none() && is_ragged(&rows);
     let mut sheet = Sheet {
-        legacy_encoding: Some(encoding).filter(|encoding| encoding.output_encoding() != UTF_8),
+        legacy_encoding,
         header,
         is_header_uncertain: found.is_some_and(|(_, is_certain)| !is_certain),
         rows,
@@ -350,9 +376,7 @@ fn parse_rows(text: &str, delimiter: u8) -> Result<Vec<Row>, SheetError> {
         if rows.len() == ROWS_MAX {
             return Err(SheetError::TooManyRows);
         }
-        let cells: StringRecord = record.iter().take(last + 1).map(str::trim).collect();
-        let links = cells.iter().map(evidence).enumerate().filter(|(_, found)| *found != Evidence::None).collect();
-        rows.push(Row { line, cells, width: record.len(), links });
+        rows.push(Row::new(line, record.iter().take(last + 1).map(str::trim).collect(), record.len()));
     }
     Ok(rows)
 }

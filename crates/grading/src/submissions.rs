@@ -3,6 +3,7 @@
 use crate::criteria::RunSource;
 use crate::links::fragments;
 use crate::spreadsheet::{Row, Sheet};
+use crate::student::Student;
 use consistory_scene::Text;
 use consistory_session::words::args::nested;
 use csv::StringRecord;
@@ -23,13 +24,26 @@ pub struct Submission {
     pub(crate) titles: Arc<[String]>,
     /// The cells of its row.
     cells: StringRecord,
+    pub(crate) student: Student,
 }
 
 impl Submission {
     /// Creates a submission that is not part of a list.
     pub fn new(place: String, link: &str, source: Result<RunSource, Text>) -> Self {
-        let (name, titles, cells) = Default::default();
-        Self { place, name, link: link.to_owned(), source, titles, cells }
+        let (name, titles, cells, student) = Default::default();
+        Self { place, name, link: link.to_owned(), source, titles, cells, student }
+    }
+
+    pub(crate) fn by(self, student: Student) -> Self {
+        Self { name: student.label(), student, ..self }
+    }
+
+    /// Returns its author and its place, for a message.
+    pub(crate) fn describe(&self) -> String {
+        match self.student.label().as_str() {
+            "" => self.place.clone(),
+            author => format!("{author:.80} ({})", self.place),
+        }
     }
 
     /// Returns the titles and cells of its row.
@@ -45,7 +59,8 @@ impl Sheet {
             return vec![Submission::new(file.to_owned(), "", Err(Text::key("grading.sheet.empty")))];
         }
         let titles = titles(self);
-        self.rows.iter().map(|row| submission(file, self, row, &titles)).collect()
+        let lower: Vec<String> = titles.iter().map(|title| title.to_lowercase()).collect();
+        self.rows.iter().map(|row| submission(file, self, row, &titles, &lower)).collect()
     }
 }
 
@@ -63,23 +78,34 @@ fn titles(sheet: &Sheet) -> Arc<[String]> {
     titles.into()
 }
 
-fn submission(file: &str, sheet: &Sheet, row: &Row, titles: &Arc<[String]>) -> Submission {
+/// Returns the run that a text links to, or `None` if it has no link.
+pub(crate) fn source_of(text: &str) -> Option<Result<RunSource, Text>> {
+    let mut links = fragments(text);
+    links.retain(|link| !link.starts_with("#/course"));
+    Some(match links.as_slice() {
+        [] if text.contains("#/course") => Err(Text::key("grading.link.course")),
+        [] => return None,
+        [fragment] => Ok(RunSource::Address(fragment.clone())),
+        [_, _] => Err(Text::key("grading.link.two")),
+        _ => Err(Text::key("grading.link.several")),
+    })
+}
+
+fn submission(file: &str, sheet: &Sheet, row: &Row, titles: &Arc<[String]>, lower_titles: &[String]) -> Submission {
     let graded = row.graded_cell(sheet);
     let link = row.cells.get(graded).unwrap_or_default();
     let others: Vec<usize> = row.link_cells().filter(|column| *column != graded).collect();
-    let source = match fragments(link).as_slice() {
-        [] | [_] if link.contains("#/course") => Err(Text::key("grading.link.course")),
-        [fragment] => Ok(RunSource::Address(fragment.clone())),
-        [] if !others.is_empty() => Err(Text::key("grading.link.elsewhere")
+    let source = match source_of(link) {
+        Some(source) => source,
+        None if !others.is_empty() => Err(Text::key("grading.link.elsewhere")
             .with("graded", nested(sheet.describe(&[graded])))
             .with("others", nested(sheet.describe(&others)))),
-        [] if link.is_empty() => Err(Text::key("grading.link.none")),
-        [] => Err(Text::key("grading.link.invalid")),
-        [_, _] => Err(Text::key("grading.link.two")),
-        _ => Err(Text::key("grading.link.several")),
+        None if link.is_empty() => Err(Text::key("grading.link.none")),
+        None => Err(Text::key("grading.link.invalid")),
     };
     let is_name = |(column, cell): &(usize, &str)| *column != graded && !others.contains(column) && !cell.is_empty();
-    let name: Vec<&str> = row.cells.iter().enumerate().filter(is_name).map(|(_, cell)| cell).collect();
+    let named: Vec<(usize, &str)> = row.cells.iter().enumerate().filter(is_name).collect();
+    let name: Vec<&str> = named.iter().map(|(_, cell)| *cell).collect();
     Submission {
         place: format!("{file}:{}", row.line),
         name: name.join(", "),
@@ -87,5 +113,6 @@ fn submission(file: &str, sheet: &Sheet, row: &Row, titles: &Arc<[String]>) -> S
         source,
         titles: Arc::clone(titles),
         cells: row.cells.clone(),
+        student: Student::of_row(lower_titles, &named),
     }
 }

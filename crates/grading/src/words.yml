@@ -93,6 +93,7 @@ grading.refused.late:
 grading.refused.design:
   en: "This is a design task: choose its parameters instead of acting on the run."
   zh: "这是设计任务：请选择参数，而不是干预模拟。"
+grading.repeated: { en: "also handed in by %{place}", zh: "%{place} 也提交了相同的内容" }
 
 # Expectations
 grading.at:
@@ -113,45 +114,6 @@ grading.always-met:
 grading.never-met:
   en: "no run meets “%{expected}”, so it tests nothing; did you mean “%{remedy}”?"
   zh: "没有模拟能满足“%{expected}”，因此它检验不了什么；是否应为“%{remedy}”？"
-grading.expect.form:
-  en: "Expected the form “%{form}”, with a client, model or range that exists in this run."
-  zh: "应写成“%{form}”的形式，其中的客户端、模型或范围须在此次模拟中存在。"
-grading.expect.metric:
-  en: "There is no metric “%{name}”. This protocol has: %{known}."
-  zh: "没有名为“%{name}”的指标。此协议的指标有：%{known}。"
-grading.expect.unmet:
-  en: "“%{expected}” is not met: %{facts}."
-  zh: "未满足“%{expected}”：%{facts}。"
-grading.expect.no-operation:
-  en: "the client has invoked no operation"
-  zh: "该客户端尚未发起操作"
-grading.expect.pending:
-  en: "the client's last operation is pending"
-  zh: "该客户端的最后一个操作尚未完成"
-grading.expect.failed:
-  en: "the client's last operation failed"
-  zh: "该客户端的最后一个操作失败了"
-grading.expect.unknown:
-  en: "the outcome of the client's last operation is unknown"
-  zh: "该客户端最后一个操作的结果未知"
-grading.expect.returned:
-  en: "the client's last operation succeeded and returned %{value}"
-  zh: "该客户端的最后一个操作成功并返回 %{value}"
-grading.expect.satisfied:
-  en: "the history satisfies the model (%{model})"
-  zh: "历史满足该模型（%{model}）"
-grading.expect.violated:
-  en: "the history violates the model (%{model})"
-  zh: "历史违反该模型（%{model}）"
-grading.expect.undecided:
-  en: "the checker cannot decide the model (%{model})"
-  zh: "检查器无法判定该模型（%{model}）"
-grading.expect.value:
-  en: "the value is %{value}"
-  zh: "实际值为 %{value}"
-grading.expect.no-value:
-  en: "the run does not define the metric"
-  zh: "此次模拟中该指标没有定义"
 
 # Flags and notes
 grading.separator:
@@ -207,8 +169,8 @@ grading.sheet.columns:
   en: "line %{line} has more than %{max} columns; delete those that grading does not need."
   zh: "第 %{line} 行超过 %{max} 列；请删除评分用不到的列。"
 grading.sheet.binary:
-  en: "not a text file; save the spreadsheet as CSV."
-  zh: "这不是文本文件；请把表格另存为 CSV。"
+  en: "not a text file, a ZIP archive or a known workbook; save the spreadsheet as CSV, .xlsx or .ods, without a password."
+  zh: "这不是文本文件、ZIP 压缩包或可识别的工作簿；请把表格另存为不带密码的 CSV、.xlsx 或 .ods。"
 grading.sheet.malformed:
   en: "not valid %{encoding}; save the file as UTF-8."
   zh: "不是有效的 %{encoding} 文本；请把文件另存为 UTF-8。"
@@ -227,6 +189,12 @@ grading.sheet.titled:
 grading.sheet.none:
   en: "no column"
   zh: "无"
+grading.sheet.archive:
+  en: "more than %{files} files, %{packed} MiB, or %{unpacked} MiB of unpacked text; grade it in parts."
+  zh: "超过 %{files} 个文件、%{packed} MiB，或解压后的文本超过 %{unpacked} MiB；请分批批改。"
+grading.sheet.damaged:
+  en: "the archive or workbook is damaged or has a password; download or save it again."
+  zh: "压缩包或工作簿已损坏或带有密码；请重新下载或保存。"
 grading.link.elsewhere:
   en: "no link in %{graded}, only in %{others}"
   zh: "%{graded}中没有链接，链接只出现在%{others}"
@@ -242,15 +210,22 @@ grading.link.two:
 grading.link.several:
   en: "several different links in one cell; keep the one to grade"
   zh: "一个单元格中有多个不同的链接；请只保留要评分的那个"
-grading.expect.crashed:
-  en: "%{node} has crashed"
-  zh: "%{node} 已崩溃"
-grading.expect.not-crashed:
-  en: "%{node} has not crashed"
-  zh: "%{node} 没有崩溃"
 grading.link.course:
-  en: "this is the address of the task, not a solution; ask for the “Link to hand in” that appears once it is solved"
-  zh: "这是题目的地址，不是解法；请让学生提交解出后显示的“用于提交的链接”"
-grading.expect.opposite:
-  en: "the opposite is true"
-  zh: "实际情况相反"
+  en: "this is the address of the task, not a solution; ask for the “Link to hand in” that appears after “Check”"
+  zh: "这是题目的地址，不是解答；请让学生提交点击“检查”后出现的“用于提交的链接”"
+grading.link.unread:
+  en: "no link outside of “%{file}”, which is too large or not text; open it and copy the link"
+  zh: "“%{file}”过大或不是文本文件，其他文件中也没有链接；请打开它并复制链接"
+grading.gradebook.nobody:
+  en: "No graded row identifies its student. Add a column titled “Email address”, “ID number” or “Username”."
+  zh: "已批改的行都无法确定学生身份。请添加标题为“邮箱”“学号”或“用户名”的列。"
+grading.gradebook.canvas: { en: "Import this file in the gradebook of Canvas.", zh: "请在 Canvas 的评分册中导入此文件。" }
+grading.gradebook.moodle:
+  en: "Import this file in Moodle’s gradebook, and identify users by “%{column}”."
+  zh: "请在 Moodle 的成绩册中导入此文件，并按“%{column}”列识别用户。"
+grading.gradebook.worksheet:
+  en: "Upload this file as the assignment’s grading worksheet, with Moodle set to English. Allow it to update more recently modified records."
+  zh: "请把 Moodle 切换为英文，将此文件作为该作业的评分工作表上传，并允许更新较新的记录。"
+grading.gradebook.omitted:
+  en: "Left out because they could not be graded or identified (%{count} in all): %{rows}. Enter their grades yourself."
+  zh: "以下提交无法批改或无法确定身份，未写入文件（共 %{count} 份）：%{rows}。请手动录入其成绩。"

@@ -4,7 +4,8 @@ use crate::assemble::assemble;
 use crate::parse::detect::detect_format;
 use crate::parse::document::Document;
 use crate::parse::text;
-use crate::{Format, ParseError, ParsedHistory, ReadOptions};
+use crate::parse::textbook::{self, Textbook};
+use crate::{Format, Message, ParseError, ParsedHistory, ReadOptions};
 use std::borrow::Cow;
 
 /// Parses a whole history file.
@@ -19,15 +20,23 @@ pub struct Reader<'t> {
     text: Cow<'t, str>,
     format: Format,
     document: Document,
+    /// What a textbook's notation implies besides its records.
+    textbook: Textbook,
 }
 
 impl<'t> Reader<'t> {
     /// Decodes the bytes of a file and prepares to parse them.
     pub fn new(bytes: Cow<'t, [u8]>, options: &ReadOptions<'_>) -> Result<Self, ParseError> {
         let text = text::decode(bytes, options.most_bytes)?;
+        if let Some(mut textbook) = options.format.is_none().then(|| textbook::read(&text)).flatten().transpose()? {
+            // All records are known, so what remains to be parsed is an empty file.
+            let mut document = Document::new("", Format::Json, options.most)?;
+            textbook.records.drain(..).try_for_each(|record| document.push(record))?;
+            return Ok(Self { text: Cow::default(), format: Format::Json, document, textbook });
+        }
         let format = options.format.unwrap_or_else(|| detect_format(&text, options.name));
         let document = Document::new(&text, format, options.most)?;
-        Ok(Self { text, format, document })
+        Ok(Self { text, format, document, textbook: Textbook::default() })
     }
 
     /// Parses up to `records` more records. Returns `false` at the end of the file.
@@ -42,10 +51,13 @@ impl<'t> Reader<'t> {
 
     /// Builds the history from the records parsed so far. Pass the same [`ReadOptions`] as to [`Self::new`].
     pub fn finish(self, options: &ReadOptions<'_>) -> Result<ParsedHistory, ParseError> {
-        let Self { format, mut document, .. } = self;
+        let Self { format, mut document, textbook, .. } = self;
         if format == Format::Json {
             document.sort_by_time();
         }
-        assemble(document, format, options)
+        let implied = textbook.initial.as_ref().filter(|_| options.initial.is_none());
+        let mut parsed = assemble(document, format, &ReadOptions { initial: options.initial.or(implied), ..*options })?;
+        parsed.notes.extend(textbook.note.into_iter().chain(implied.map(|_| Message::new("note.zero"))));
+        Ok(parsed)
     }
 }

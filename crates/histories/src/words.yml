@@ -43,6 +43,13 @@ note.old-nil: { en: "Reads of nil after a write (%{count}) are treated as reads 
 note.texts: { en: "The history appends strings, so each key starts as the empty string.", zh: "历史中的操作是追加字符串，因此每个键的初始值为空字符串。" }
 note.ties: { en: "Records of different processes with equal times are treated as concurrent. If their order is known, number all records in a field named index.", zh: "不同进程中时间相同的记录按并发处理。若已知其先后顺序，请用 index 字段为所有记录编号。" }
 note.unique-ids: { en: "The operations generate ids, so the history is checked for duplicate ids instead of a consistency model.", zh: "这些操作用于生成 ID，因此检查的是 ID 是否重复，而非一致性模型。" }
+note.columns:
+  en: "Time runs from left to right: operations whose columns overlap are concurrent."
+  zh: "时间从左向右推进：所占列有重叠的操作是并发的。"
+note.zero: { en: "Every item starts at 0, because a read returns a 0 that nobody wrote.", zh: "所有数据项的初始值为 0，因为有读操作返回了无人写入的 0。" }
+note.schedule:
+  en: "Each item is shown as the list of its writes, and “final” reads their order. Serializable therefore means conflict-serializable."
+  zh: "每个数据项显示为对它的写入列表，“final”读出这些写入的顺序。因此，可串行化指的是冲突可串行化。"
 
 operation.add: { en: "The value added to a counter must be an integer.", zh: "计数器的增量必须是整数。" }
 operation.another: { en: "Process %{process} completes a different operation from the one it invoked; use the same f in both records.", zh: "进程 %{process} 完成的操作与其调用的操作不同；两条记录的 f 必须相同。" }
@@ -78,6 +85,18 @@ txn.key: { en: "A txn must not have a key; each micro-operation names its own.",
 txn.repeat: { en: "The completed transaction differs from the invoked one; repeat the micro-operations, with the values that were read.", zh: "完成的事务与调用的事务不一致；请重复相同的微操作，并填入读到的值。" }
 txn.unknown: { en: "Unknown function %{name} in micro-operation %{number}; expected r, w, append or add.", zh: "第 %{number} 个微操作的函数 %{name} 未知；应为 r、w、append 或 add。" }
 txn.value: { en: "The value of a txn must be a list of micro-operations, such as [[\"r\",\"x\",null],[\"w\",\"y\",2]].", zh: "txn 的值必须是微操作列表，例如 [[\"r\",\"x\",null],[\"w\",\"y\",2]]。" }
+textbook.step:
+  en: "Cannot read “%{found}”; write a line such as “P1: W(x)1 R(x)2” for each process, or one schedule such as “r1[x] w2[x] c1 a2”."
+  zh: "无法读取“%{found}”；请为每个进程写一行，如“P1: W(x)1 R(x)2”，或写一个调度，如“r1[x] w2[x] c1 a2”。"
+textbook.ended:
+  en: "The transaction of “%{found}” has already ended; give a new transaction a new number."
+  zh: "“%{found}”所属的事务已经结束；请为新事务使用新的编号。"
+textbook.unwritten:
+  en: "No earlier step writes what “%{found}” returns; correct its value or version."
+  zh: "之前没有任何步骤写入“%{found}”返回的内容；请更正其值或版本。"
+textbook.too-long:
+  en: "This notation is limited to %{steps} steps and %{size} KiB; write a longer history as JSON."
+  zh: "这种记法最多支持 %{steps} 个步骤和 %{size} KiB；更长的历史请写成 JSON。"
 
 value.fraction: { en: "%{number} is not an integer from -9223372036854775808 to 9223372036854775807; write it as a string.", zh: "%{number} 不是 -9223372036854775808 到 9223372036854775807 之间的整数；请写成字符串。" }
 value.map: { en: "A value must be nil, a number, a string, a boolean, or a list or set of these; maps are allowed only in bank histories.", zh: "值必须是 nil、数值、字符串、布尔值，或由它们组成的列表或集合；只有银行历史可以使用映射。" }

@@ -35,10 +35,10 @@ mod run;
 mod search;
 mod shrink;
 mod soak;
-mod statistics;
 mod sweep;
 pub mod workload;
 
+pub use consistory_session::views::statistics::{Pool, Summary};
 pub use coverage::{Coverage, ORACLE, PropertyCoverage};
 pub use incremental::{IncrementalSearch, Progress};
 pub use injector::{DiskFaults, FaultInjector};
@@ -46,7 +46,6 @@ pub use run::{Run, share_link};
 pub use search::{Counterexample, Search, SearchOutcome, SearchTarget, find_counterexample};
 pub use shrink::shrink;
 pub use soak::{SoakError, SoakErrorKind, SoakReport, run_oracle, soak, soak_with_coverage};
-pub use statistics::{Pool, Summary};
 pub use sweep::{Sample, SeedOutcome, Sweep, metric_names, run_seed, sample};
 
 #[doc(hidden)]

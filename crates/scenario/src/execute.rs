@@ -2,16 +2,18 @@
 
 use super::custom_text::Narration;
 use super::keyword::{IDLE, OPERATIONS, REQUEST, RESPONSE};
-use super::parse::{Action, Condition, Expected, Line, Script, Setting, Statement, Token, Tokens, line};
+use super::parse::{Action, Condition, Line, Script, Setting, Statement, Token, Tokens, line};
+use crate::expect::{self, unmet};
+use crate::observations::{Observe, observe};
 use crate::parameters::Overrides;
-use crate::{ClampedTimes, any_case, edits, notation, parameters, rules, spelling};
+use crate::{ClampedTimes, any_case, edits, notation, parameters, rules};
 use consistory_kernel::{
     AnyWorld, Body, Edit, MessageAction, MessageId, Moment, NodeCommand, ProcessId, RuleState, Time, Workload,
 };
 use consistory_protocols::api::notation::parse_latency;
 use consistory_protocols::{AnySetup, AnySpec, Recording};
 use consistory_resources::SessionError;
-use consistory_scene::{Arg, Expectation, Text};
+use consistory_scene::{Arg, Text};
 use std::rc::Rc;
 
 /// The maximum virtual time of a run, in microseconds.
@@ -87,17 +89,20 @@ pub fn execute(
     until: Option<Time>,
     timeline: &mut Recording,
 ) -> Result<Execution, SessionError> {
-    execute_counting(setup, lines, until, timeline, &mut ClampedTimes::default()).map(|(execution, ..)| execution)
+    execute_counting(setup, lines, until, timeline, &mut ClampedTimes::default(), Some(observe))
+        .map(|(execution, ..)| execution)
 }
 
 /// Does the same as [`execute`], and also returns the number of edits before each line of the narration, and the number
-/// of lines that were executed. Adds the statements that [`TIME_MAX`] cut short to `clamped`.
+/// of lines that were executed. Adds the statements that [`TIME_MAX`] cut short to `clamped`. Without `observe`, it skips
+/// the expectations about the whole run.
 pub fn execute_counting(
     setup: &AnySetup,
     lines: &[Line<'_>],
     until: Option<Time>,
     timeline: &mut Recording,
     clamped: &mut ClampedTimes,
+    observe: Option<Observe>,
 ) -> Result<(Execution, Vec<u32>, usize), SessionError> {
     let (mut execution, mut edit_counts) = (Execution::default(), Vec::new());
     let limit = until.unwrap_or(TIME_MAX).min(TIME_MAX);
@@ -118,7 +123,7 @@ pub fn execute_counting(
             break;
         }
         let start = timeline.world().time();
-        statement(setup, line, limit, timeline, &mut execution)?;
+        statement(setup, line, limit, timeline, &mut execution, observe)?;
         if until.is_none() && timeline.world().time() >= TIME_MAX {
             match line.statement {
                 Statement::Run(duration) => _ = clamped.clamp("run", start + duration),
@@ -150,6 +155,7 @@ fn statement(
     limit: Time,
     timeline: &mut Recording,
     execution: &mut Execution,
+    observe: Option<Observe>,
 ) -> Result<(), SessionError> {
     let now = timeline.world().time();
     match &line.statement {
@@ -181,7 +187,7 @@ fn statement(
             }
         }
         Statement::Expect(expected) => {
-            if let Some(error) = check_expectation(timeline, expected, line)? {
+            if let Some(error) = expect::check(timeline, expected, line, observe)? {
                 execution.unmet.push(error);
             }
         }
@@ -223,7 +229,11 @@ fn wait(timeline: &mut Recording, condition: &Condition<'_>, deadline: Time) -> 
 }
 
 /// Evaluates a built-in or protocol-specific condition.
-fn evaluate(spec: &'static AnySpec, world: &AnyWorld, condition: &Condition<'_>) -> Result<bool, SessionError> {
+pub(crate) fn evaluate(
+    spec: &'static AnySpec,
+    world: &AnyWorld,
+    condition: &Condition<'_>,
+) -> Result<bool, SessionError> {
     let words: Vec<&str> = condition.iter().map(|token| token.text).collect();
     let holds = any_case::read(&words, |words| match words {
         [IDLE] => Some(world.process_ids().all(|id| world.client(id).is_none_or(|client| client.pending.is_none()))),
@@ -235,56 +245,6 @@ fn evaluate(spec: &'static AnySpec, world: &AnyWorld, condition: &Condition<'_>)
         Some(token) => token.unexpected("expected.condition"),
         None => SessionError::new(Text::key("problem.scenario.no_protocol")),
     })
-}
-
-/// Evaluates the argument of an `expect` statement, such as `stale-read reached`, at the cursor.
-///
-/// Returns `None` if the expectation is met, and an error if the protocol has no such property or condition.
-pub fn expect(timeline: &Recording, expectation: &str) -> Result<Option<SessionError>, SessionError> {
-    let typed = format!("expect {expectation}");
-    let text = spelling::standard_statement(&typed);
-    // The user never sees this text, so positions in it are meaningless.
-    let explain = |error: SessionError| spelling::suggest(error.without_position(), &text, &[timeline.spec]);
-    let mut tokens = Tokens::new(&text, 1);
-    let read = line(&mut tokens).and_then(|line| tokens.finish().map(|()| line)).map_err(explain)?;
-    let Statement::Expect(expected) = &read.statement else { return Ok(None) };
-    check_expectation(timeline, expected, &read).map(|error| error.map(SessionError::without_position)).map_err(explain)
-}
-
-fn check_expectation(
-    timeline: &Recording,
-    expected: &Expected<'_>,
-    line: &Line<'_>,
-) -> Result<Option<SessionError>, SessionError> {
-    let world = timeline.world();
-    let violated = |property: u8| world.violations().iter().any(|finding| finding.property == property);
-    let (met, key, subject) = match expected {
-        Expected::Holds(token) => {
-            (!violated(property(timeline.spec, *token)?), "problem.scenario.expect_holds", vec![*token])
-        }
-        Expected::Violated(token) => {
-            (violated(property(timeline.spec, *token)?), "problem.scenario.expect_violated", vec![*token])
-        }
-        Expected::Reached(token) => {
-            let number = property(timeline.spec, *token)?;
-            let is_eventual = timeline.spec.properties[usize::from(number)].expectation == Expectation::Eventually;
-            let reached = world.reached() >> number & 1 == 1
-                || is_eventual && timeline.spec.eventually(world, usize::from(number));
-            (reached, "problem.scenario.expect_reached", vec![*token])
-        }
-        Expected::So(condition) => {
-            (evaluate(timeline.spec, world, condition)?, "problem.scenario.expect_so", condition.clone())
-        }
-        Expected::Not(condition) => {
-            (!evaluate(timeline.spec, world, condition)?, "problem.scenario.expect_not", condition.clone())
-        }
-    };
-    Ok((!met).then(|| unmet(key, &subject, line)))
-}
-
-fn unmet(key: &'static str, subject: &[Token<'_>], line: &Line<'_>) -> SessionError {
-    let words: Vec<&str> = subject.iter().map(|token| token.text).collect();
-    line.token.error(Text::key(key).with("subject", Arg::Plain(words.join(" "))))
 }
 
 /// Converts an action into edits, given the current world.
@@ -438,7 +398,7 @@ fn mutant(spec: &'static AnySpec, token: Token<'_>) -> Result<u8, SessionError> 
     rules::number(spec, token.text).ok_or_else(|| token.unexpected("expected.mutant"))
 }
 
-fn property(spec: &'static AnySpec, token: Token<'_>) -> Result<u8, SessionError> {
+pub(crate) fn property(spec: &'static AnySpec, token: Token<'_>) -> Result<u8, SessionError> {
     let found = (0..).zip(spec.properties).find(|(_, property)| property.id == token.text);
     found.map(|(number, _)| number).ok_or_else(|| token.unexpected("expected.property"))
 }

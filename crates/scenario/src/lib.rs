@@ -16,10 +16,12 @@ mod custom_text;
 #[doc(hidden)]
 pub mod edits;
 mod execute;
+mod expect;
 mod expectations;
 mod keyword;
 pub mod lists;
 pub mod notation;
+mod observations;
 pub mod parameters;
 pub mod parse;
 mod print;
@@ -38,12 +40,15 @@ pub use clamped::ClampedTimes;
 pub use compat::*;
 pub use custom_text::{Caption, CustomText, Narration};
 pub use execute::edits_of_statement;
-pub use execute::{Execution, TIME_MAX, execute, expect, start};
+pub use execute::{Execution, TIME_MAX, execute, start};
 #[doc(hidden)]
 pub use execute::{at_token, edits_of, execute_counting, order};
+pub use expect::expect;
 pub use expectations::Expectations;
 #[doc(hidden)]
 pub use keyword::Keyword;
+#[doc(hidden)]
+pub use observations::{Observe, observe};
 pub use parse::{Action, Condition, Expected, Line, Script, Statement};
 #[doc(hidden)]
 pub use print::stable_statement;

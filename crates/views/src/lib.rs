@@ -20,3 +20,4 @@ pub mod repeats;
 #[doc(hidden)]
 pub mod routing;
 pub mod spacetime;
+pub mod statistics;

@@ -5,6 +5,7 @@ use crate::course::layout::use_reveal;
 use crate::course::markup::{action_list, dialog_button, feedback, out_of};
 use crate::course::player::{self, Version, version, with_run};
 use crate::i18n::count;
+use crate::store::course::Guard;
 use crate::store::{Dialog, NoticeKind, Store, ViewChange};
 use crate::ui::elements::button;
 use crate::ui::hooks::{Watch, use_store};
@@ -118,10 +119,14 @@ fn open(store: &Store, task: &Task, actions: &str, cursor: Option<Moment>) {
         Err(problem) => store.show_problem(problem),
     }
     let grader = task.grader.clone();
-    store.set_guard(Some(Rc::new(move |session: &dyn Session, edit| match edit {
+    let guard: Guard = Rc::new(move |session: &dyn Session, edit| match edit {
         Some(edit) => grader.objection(session.as_any().downcast_ref()?, edit),
         None => Some(Text::key("course.no-restart")),
-    })));
+    });
+    store.set_guard(Some((
+        guard,
+        Kind::ALL.iter().copied().filter(|kind| task.challenge.limits.allows(*kind)).collect(),
+    )));
 }
 
 /// Returns actions in the form that opens them again.
@@ -137,14 +142,24 @@ fn assess(store: &Store, task: &Task) -> Result<(String, Assessment), SessionErr
 }
 
 fn verdict(store: &Store, task: &Task, grade: &Result<(String, Assessment), SessionError>) -> Html {
-    let (link, Assessment { outcome, .. }) = match grade {
+    let (link, Assessment { outcome, events, .. }) = match grade {
         Ok(grade) => grade,
         Err(problem) => return feedback(false, store.problem_text(problem), Html::default()),
     };
     if !outcome.is_met() {
         let reasons = outcome.deviations.iter().chain(&outcome.objections);
         let advice = if outcome.actions == 0 { "course.unsolved.idle" } else { "course.unsolved.advice" };
-        let text = html! { <>{ for reasons.map(|reason| html! { <p>{ store.text(reason) }</p> }) }<p>{ store.word(advice) }</p></> };
+        let text = html! {
+            <>
+                { for reasons.map(|reason| html! { <p>{ store.text(reason) }</p> }) }
+                if !events.is_empty() {
+                    <p>{ store.word("course.unsolved.events") }</p>
+                    <ul class="course-allowed">{ for events.iter().map(|event| html! { <li>{ store.text(event) }</li> }) }</ul>
+                }
+                <p>{ store.word(advice) }</p>
+                { submission(store, link, false) }
+            </>
+        };
         return feedback(false, store.word("course.unsolved"), text);
     }
     let rating = task.challenge.par.map(|par| {
@@ -158,7 +173,7 @@ fn verdict(store: &Store, task: &Task, grade: &Result<(String, Assessment), Sess
     feedback(
         true,
         store.word("course.solved"),
-        html! { <><p>{ rating }</p>{ submission(store, link) }{ task.onward.clone() }</> },
+        html! { <><p>{ rating }</p>{ submission(store, link, true) }{ task.onward.clone() }</> },
     )
 }
 

@@ -35,7 +35,7 @@ pub(super) fn Design(task: &Task) -> Html {
         move |(_, choice)| {
             trials.set(None);
             watch(&store, &task, choice, seed);
-            store.set_guard(Some(Rc::new(|_, _| Some(Text::key("grading.refused.design")))));
+            store.set_guard(Some((Rc::new(|_, _| Some(Text::key("grading.refused.design"))), Vec::new())));
             move || store.set_guard(None)
         }
     });
@@ -123,10 +123,11 @@ fn parameters(store: &Store, task: &Task, choice: &UseStateHandle<Choice>) -> Ht
 fn verdict(store: &Store, task: &Task, trials: &[Trial]) -> Html {
     let passed = trials.iter().filter(|trial| trial.is_met()).count();
     let summary = html! { <p>{ out_of(store, "course.design.passed", passed, trials.len()) }</p> };
-    if passed < trials.len() {
-        return feedback(false, store.word("course.unsolved"), summary);
+    let is_solved = passed == trials.len();
+    let link = store.checked_link().and_then(Result::ok).map(|link| submission(store, &link, is_solved));
+    if !is_solved {
+        return feedback(false, store.word("course.unsolved"), html! { <>{ summary }{ link }</> });
     }
-    let link = store.checked_link().and_then(Result::ok).map(|link| submission(store, &link));
     feedback(true, store.word("course.solved"), html! { <>{ summary }{ link }{ task.onward.clone() }</> })
 }
 

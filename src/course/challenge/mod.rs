@@ -146,10 +146,19 @@ fn hints(store: &Store, challenge: &Challenge, record: &Record<ChallengeRecord>)
     }
 }
 
-/// Renders the field with the link that is handed in.
-fn submission(store: &Store, fragment: &str) -> Html {
-    let (value, note) = (format!("{}{fragment}", page_url()), store.word("course.submission-note"));
-    assign::copy_field("course-submission", ["course.submission", "share.copy-link"], note, value)
+/// Renders the field with the link that is handed in. That of an unsolved attempt is collapsed.
+fn submission(store: &Store, fragment: &str, is_solved: bool) -> Html {
+    let (value, advice) = (format!("{}{fragment}", page_url()), store.word("course.submission-note"));
+    let field = assign::copy_field("course-submission", ["course.submission", "share.copy-link"], advice, value);
+    if is_solved {
+        return field;
+    }
+    html! {
+        <details class="course-details">
+            <summary>{ store.word("course.unsolved.hand-in") }</summary>
+            { field }
+        </details>
+    }
 }
 
 /// Renders the link to the next challenge of the course.

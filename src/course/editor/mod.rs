@@ -19,6 +19,7 @@ use consistory_session::SessionError;
 use draft::{Draft, use_draft};
 use gloo_timers::future::TimeoutFuture;
 use std::cell::Cell;
+use std::collections::BTreeSet;
 use std::rc::Rc;
 use wasm_bindgen_futures::spawn_local;
 use web_sys::HtmlTextAreaElement;
@@ -26,6 +27,8 @@ use yew::prelude::*;
 
 /// The pause in typing after which the text is checked, in milliseconds.
 const PAUSE_MS: u32 = 400;
+/// The number of lines that get a number, which is more than a document may have.
+const NUMBERED_MAX: usize = 6_000;
 
 /// The result of checking a text.
 #[derive(Clone, Default, PartialEq)]
@@ -113,6 +116,9 @@ async fn check(store: &Store, text: Rc<str>, last: Checked) -> Checked {
     if let Err(problem) = load_protocols(store, &document.protocols()).await {
         return Checked { text, problems: vec![problem], ..last };
     }
+    if document.has_formulas() {
+        super::math::load(store).await;
+    }
     let (problems, preview) = (document.check(), Some(Parsed::from(document)));
     Checked { text, problems, revision: last.revision + u32::from(preview != last.preview), preview }
 }
@@ -145,19 +151,21 @@ fn source(store: &Store, draft: &Draft, checked: &Checked, field: &NodeRef, step
     let content = html! {
         <>
             { tools::bar(store, draft, &picker, checked.preview.as_ref()) }
-            <textarea
-                ref={field}
-                class="input course-text-field"
-                aria-label={store.word("course.editor.field")}
-                aria-describedby="course-editor-status"
-                aria-invalid={(!checked.problems.is_empty()).then_some("true")}
-                spellcheck="false"
-                autocapitalize="off"
-                value={AttrValue::from(text.clone())}
-                {oninput}
-                onclick={follow.reform(|_| ())}
-                onkeyup={follow.reform(|_| ())}
-            />
+            <div class="course-numbered">
+                { line_numbers(&text, &checked.problems) }
+                <textarea
+                    ref={field}
+                    aria-label={store.word("course.editor.field")}
+                    aria-describedby="course-editor-status"
+                    aria-invalid={(!checked.problems.is_empty()).then_some("true")}
+                    spellcheck="false"
+                    autocapitalize="off"
+                    value={AttrValue::from(text.clone())}
+                    {oninput}
+                    onclick={follow.reform(|_| ())}
+                    onkeyup={follow.reform(|_| ())}
+                />
+            </div>
             <div id="course-editor-status" class="course-source-status" role="status">
                 if checked.problems.is_empty() {
                     <p class="note">{ store.word(status) }</p>
@@ -169,6 +177,13 @@ fn source(store: &Store, draft: &Draft, checked: &Checked, field: &NodeRef, step
         </>
     };
     picker.drop_zone("course-source-body", content)
+}
+
+/// Renders the copy of the text by which the style sheet numbers its lines and sizes the field.
+fn line_numbers(text: &str, problems: &[SessionError]) -> Html {
+    let faulty: BTreeSet<u32> = problems.iter().filter_map(|problem| problem.line).collect();
+    let line = |(number, text): (u32, &str)| html! { <div class={faulty.contains(&number).then_some("course-faulty")}>{ text }</div> };
+    html! { <div class="course-lines" aria-hidden="true">{ for (1..).zip(text.splitn(NUMBERED_MAX, '\n')).map(line) }</div> }
 }
 
 /// Returns the callback that previews the step in which the caret is.

@@ -4,7 +4,8 @@ use super::assignment::Assignment;
 use crate::store::Store;
 use consistory_grading::Grader;
 use consistory_grading::report::Row;
-use consistory_grading::spreadsheet::{self, Options, Sheet};
+use consistory_grading::spreadsheet::{Options, Sheet};
+use consistory_grading::upload::{self, File, Upload};
 use consistory_session::SessionError;
 use gloo_timers::future::TimeoutFuture;
 use std::cell::Cell;
@@ -21,16 +22,23 @@ const PAUSE_MS: u32 = 200;
 #[derive(Clone, PartialEq, Eq)]
 pub(super) struct Input {
     pub(super) name: String,
-    pub(super) bytes: Rc<Vec<u8>>,
+    pub(super) content: Rc<Content>,
     /// The 1-based number of the column with the links, if the user has chosen it.
     pub(super) column: Option<String>,
     pub(super) has_no_header: bool,
 }
 
+/// What the user has chosen.
+#[derive(PartialEq, Eq)]
+pub(super) enum Content {
+    File(Vec<u8>),
+    Folder(Vec<File>),
+}
+
 /// A graded file.
 pub(super) struct Graded {
     pub(super) name: String,
-    pub(super) sheet: Sheet,
+    pub(super) sheet: Option<Sheet>,
     pub(super) grader: Grader,
     pub(super) rows: Vec<Row>,
 }
@@ -100,8 +108,13 @@ async fn grade(
     }
     let mut options = Options::default();
     (options.column, options.has_no_header) = (input.column.as_deref(), input.has_no_header);
-    let sheet = spreadsheet::read(&input.bytes, options).map_err(|error| SessionError::new(error.text()))?;
-    let (grader, submissions) = (assignment.grader(store).await?, sheet.submissions(&input.name));
+    let Upload { submissions, sheet, .. } = match &*input.content {
+        Content::File(bytes) => {
+            upload::read(&input.name, bytes, options).map_err(|error| SessionError::new(error.text()))?
+        }
+        Content::Folder(files) => upload::read_folder(&input.name, files, options),
+    };
+    let grader = assignment.grader(store).await?;
     let (mut rows, mut slice_start) = (Vec::with_capacity(submissions.len()), 0.0);
     for submission in &submissions {
         if js_sys::Date::now() - slice_start > SLICE_MS {

@@ -1,6 +1,8 @@
 //! Grades a spreadsheet of submitted links in the page, with the command line's grader.
 
 mod assignment;
+mod folder;
+mod gradebook;
 mod job;
 mod results;
 
@@ -13,11 +15,12 @@ use crate::ui::form::{choices, input_value, is_checked, label};
 use crate::ui::hooks::{Watch, use_store};
 use assignment::{Assignment, assignment_form};
 use consistory_course::Address;
-use consistory_grading::spreadsheet::{BYTES_MAX, Sheet, SheetError};
+use consistory_grading::spreadsheet::{Sheet, SheetError};
+use consistory_grading::upload::BYTES_MAX;
 use consistory_scene::Text;
 use consistory_session::SessionError;
 use consistory_session::words::args::plain;
-use job::{Input, Status, use_job};
+use job::{Content, Input, Status, use_job};
 use results::{Results, Watching};
 use std::rc::Rc;
 use yew::prelude::*;
@@ -43,20 +46,22 @@ pub(crate) fn Grading() -> Html {
     {
         return html! { <Watching graded={graded.clone()} {index} {on_watch} /> };
     }
-    let on_file = store.callback({
+    let on_chosen = store.callback({
         let (input, refusal) = (input.setter(), refusal.setter());
-        move |store, picked: Picked| {
+        move |store, picked: folder::Chosen| {
             store.open_course(&Address::Grading.to_string(), false);
             refusal.set(picked.as_ref().err().cloned());
-            input.set(picked.ok().map(|(name, bytes)| Input {
+            input.set(picked.ok().map(|(name, content)| Input {
                 name,
-                bytes: Rc::new(bytes),
+                content: Rc::new(content),
                 column: None,
                 has_no_header: false,
             }));
         }
     });
-    let picker = Picker { bytes_max: BYTES_MAX, too_large: || SessionError::new(SheetError::TooLarge.text()), on_file };
+    let on_file = on_chosen.reform(|picked: Picked| picked.map(|(name, bytes)| (name, Content::File(bytes))));
+    let picker =
+        Picker { bytes_max: BYTES_MAX, too_large: || SessionError::new(SheetError::ArchiveTooLarge.text()), on_file };
     let outcome = match (&*refusal, &status) {
         (Some(problem), _) | (_, Status::Failed(problem)) => {
             html! { <div role="alert">{ problem_list(store, std::slice::from_ref(problem), None) }</div> }
@@ -76,7 +81,8 @@ pub(crate) fn Grading() -> Html {
             </div>
         },
         (_, Status::Done(graded)) => {
-            html! { <>{ guesses(store, &graded.sheet, &input) }<Results graded={graded.clone()} {on_watch} /></> }
+            let guesses = graded.sheet.as_ref().map(|sheet| guesses(store, sheet, &input)).unwrap_or_default();
+            html! { <>{ guesses }<Results graded={graded.clone()} {on_watch} /></> }
         }
     };
     let content = html! {
@@ -87,7 +93,7 @@ pub(crate) fn Grading() -> Html {
             <h2>{ store.word("course.grading.submissions") }</h2>
             <div class="course-drop">
                 <p>{ store.word("course.grading.drop") }</p>
-                { picker.button(store, "course.grading.choose") }
+                <div class="actions">{ picker.button(store, "course.grading.choose") }{ folder::button(store, on_chosen) }</div>
                 { input.as_ref().map(|input| html! { <p class="note">{ &input.name }</p> }) }
             </div>
             { outcome }

@@ -1,5 +1,6 @@
 //! The table of grades, and the run of one of its rows.
 
+use super::gradebook::Gradebook;
 use super::job::Graded;
 use crate::browser::files::download;
 use crate::browser::focus;
@@ -53,7 +54,7 @@ pub(super) fn Results(ResultsProps { graded, on_watch }: &ResultsProps) -> Html 
             download(&format!("{stem}-graded.csv"), csv.as_bytes(), "text/csv");
         }
     });
-    let needs_look = |row: &Row| !row.is_met() || !row.flags().is_empty();
+    let needs_look = |row: &Row| !row.is_met() || row.needs_review();
     let listed: Vec<_> = graded.rows.iter().enumerate().filter(|(_, row)| !*is_filtered || needs_look(row)).collect();
     let passed = graded.rows.iter().filter(|row| row.is_met()).count();
     let (checked, is_filtered) = (*is_filtered, is_filtered.setter());
@@ -69,6 +70,7 @@ pub(super) fn Results(ResultsProps { graded, on_watch }: &ResultsProps) -> Html 
                     <span>{ store.word("course.grading.filter") }</span>
                 </label>
             </div>
+            <Gradebook graded={graded.clone()} />
             <table class="course-grades">
                 <thead>
                     <tr>
@@ -95,7 +97,13 @@ fn table_row(store: &Store, index: usize, row: &Row, on_watch: &Callback<Option<
     let onclick = row.outcome.is_ok().then(|| on_watch.reform(move |_: MouseEvent| Some(index)));
     html! {
         <tr key={index} class={onclick.is_some().then_some("course-watchable")} onclick={onclick.clone()}>
-            <td>{ mark(store, row.is_met(), ["course.grading.pass", "course.grading.fail"]) }</td>
+            <td>
+                if row.is_met() && row.needs_review() {
+                    <span class="course-mark tone-warning" role="img" aria-label={store.word("course.grading.review")}>{ "⚑" }</span>
+                } else {
+                    { mark(store, row.is_met(), ["course.grading.pass", "course.grading.fail"]) }
+                }
+            </td>
             <th scope="row">
                 if onclick.is_some() {
                     // The click reaches the row.

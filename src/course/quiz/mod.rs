@@ -1,12 +1,13 @@
 //! A quiz: generated exercises, one at a time, beside their runs.
 
 mod form;
+mod given;
 mod part;
 
 use super::assign;
 use super::document::use_protocols;
-use super::layout::{Study, problem_page, use_heading_focus, use_reveal};
-use super::markup::{link, out_of, question_button, second_view, stepper};
+use super::layout::{Study, problem_page, use_heading_focus};
+use super::markup::{link, out_of, stepper};
 use super::player::use_player;
 use super::print::{print, use_handout};
 use super::progress::use_record;
@@ -14,11 +15,12 @@ use super::score::use_score_report;
 use crate::store::Store;
 use crate::ui::elements::{button, with_terms};
 use crate::ui::hooks::{Watch, use_store};
-use consistory_course::exercise::{Exercise, Response, Table, Topic};
+use consistory_course::exercise::{Exercise, Response, Topic};
 use consistory_course::{Address, Quiz, Score, handout};
 use consistory_scene::{Arg, Text};
 use consistory_session::Topics;
 use form::QuizForm;
+use given::Given;
 use part::{Answered, Question};
 use std::cell::RefCell;
 use std::rc::Rc;
@@ -51,7 +53,7 @@ pub(super) fn QuizPage(QuizProps { quiz }: &QuizProps) -> Html {
         _ if quiz.seed.is_none() => html! { <QuizForm quiz={quiz.clone()} /> },
         (_, Some(page)) => page,
         (Ok(exercises), None) => {
-            html! { <Study title={title(store, quiz)} class={Some("course-guided")}><Exercises quiz={quiz.clone()} {exercises} /></Study> }
+            html! { <Study title={title(store, quiz)} class={Some("course-guided course-quiz")}><Exercises quiz={quiz.clone()} {exercises} /></Study> }
         }
     }
 }
@@ -76,7 +78,17 @@ struct ExercisesProps {
     exercises: Rc<[Exercise]>,
 }
 
-/// The panel of a quiz.
+/// What the learner has last done in an exercise.
+#[derive(Clone, Copy, PartialEq, Eq)]
+enum Stage {
+    Opened,
+    /// Answered a question, whose correction is shown.
+    Corrected,
+    /// Gone on to the next question.
+    Continued,
+}
+
+/// The panel of a quiz. The question stays in view below the data and the rules, which scroll.
 #[component]
 fn Exercises(ExercisesProps { quiz, exercises }: &ExercisesProps) -> Html {
     let store = &use_store(Watch::topics(Topics::PARAMETERS));
@@ -85,19 +97,16 @@ fn Exercises(ExercisesProps { quiz, exercises }: &ExercisesProps) -> Html {
     let known = record.get();
     let is_done = |index: usize| known.exercise_score(index, &exercises[index]).is_complete;
     let open = (0..exercises.len()).find(|index| !is_done(*index));
-    // The exercise, and whether one of its parts has been answered since it was shown.
-    let position = use_state_eq(|| (open.unwrap_or(0), false));
-    let (index, is_fresh) = *position;
+    let position = use_state_eq(|| (open.unwrap_or(0), Stage::Opened));
+    let (index, stage) = *position;
     let (exercise, responses) = (&exercises[index], known.responses(index, &exercises[index]));
-    // The exercise and the number of responses at which the learner has asked for the initial state again.
-    let rewound = use_state_eq(|| None);
-    let played = responses.len().checked_sub(1).filter(|_| *rewound != Some((index, responses.len())));
-    let clip = played.map_or(&exercise.clip, |last| &exercise.parts[last].solution);
-    let staging = if played.is_some() { exercise.solution_staging() } else { exercise.staging.clone() };
-    let player = use_player(store, index, clip, &staging, !responses.is_empty() && (!is_fresh || played.is_none()));
-    let rewind =
-        played.filter(|_| !is_done(index)).map(|last| Callback::from(move |_| rewound.set(Some((index, last + 1)))));
-    let (heading, latest) = (use_heading_focus(store, index), use_reveal(is_fresh.then_some(responses.len())));
+    let corrected = responses.len().checked_sub(1).filter(|_| stage == Stage::Corrected || is_done(index));
+    let (current, posed) = (corrected.unwrap_or(responses.len()), exercise.posed(responses.len()));
+    let (clip, staging) = corrected
+        .map_or((&posed.clip, posed.staging), |last| (&exercise.parts[last].solution, exercise.solution_staging()));
+    let player =
+        use_player(store, index, clip, &staging, !responses.is_empty() && stage != Stage::Corrected, !is_done(index));
+    let heading = use_heading_focus(store, index);
     let (result, has_key) = (known.score(exercises), use_mut_ref(|| false));
     use_score_report(store, Some(address.clone()), result);
     use_handout(store, {
@@ -108,65 +117,58 @@ fn Exercises(ExercisesProps { quiz, exercises }: &ExercisesProps) -> Html {
     let on_response = Callback::from({
         let (exercises, position) = (exercises.clone(), position.setter());
         move |response: Response| {
-            position.set((index, true));
+            position.set((index, Stage::Corrected));
             record.update(|record| record.respond(index, &exercises[index], response));
         }
     });
-    let go = Callback::from(move |index| position.set((index, false)));
-    let steps = exercises.iter().enumerate().map(|(index, one)| (store.text(&one.topic.title()), is_done(index)));
-    let answered = exercise.parts.iter().zip(&responses).enumerate().map(|(number, (part, response))| {
-        let node = if number + 1 == responses.len() { latest.clone() } else { NodeRef::default() };
-        html! { <div key={number} ref={node}><Answered part={part.clone()} response={response.clone()} /></div> }
+    let go = Callback::from(move |to| position.set(to));
+    let steps = exercises.iter().enumerate().map(|(index, one)| {
+        let score = known.exercise_score(index, one);
+        (store.text(&one.topic.title()), score.is_complete.then_some(score.points == score.max))
     });
+    let answered = |number: usize| {
+        let is_fresh = stage == Stage::Corrected && number == current;
+        html! { <Answered part={exercise.parts[number].clone()} response={responses[number].clone()} {is_fresh} /> }
+    };
     let next = (index + 1 < exercises.len()).then_some(index + 1).or(open.filter(|open| *open != index));
+    let onward = if is_done(index) {
+        next.map(|next| ("course.quiz.next", (next, Stage::Opened)))
+    } else {
+        Some(("course.quiz.next-question", (index, Stage::Continued)))
+    };
     html! {
         <>
             <article class="course-article">
-                <h1 class="course-kicker">{ seeded_title(store, quiz) }</h1>
-                { stepper(store, steps.collect(), index, &go) }
-                <h2 ref={heading} tabindex="-1">{ store.text(&exercise.topic.title()) }</h2>
-                <div class="prose">
-                    { for exercise.situation.iter().map(|text| html! { <p>{ with_terms(store, store.text(text)) }</p> }) }
-                    { table(store, &exercise.given) }
+                <div class="course-quiz-head">
+                    <h1 class="course-kicker">{ seeded_title(store, quiz) }</h1>
+                    { stepper(store, steps.collect(), index, &go.reform(|index| (index, Stage::Opened))) }
                 </div>
-                { second_view(&exercise.staging) }
-                <div key={format!("answered-{index}")} aria-live="polite">{ for answered }</div>
-                if let Some(part) = exercise.parts.get(responses.len()) {
-                    <Question key={format!("{index}-{}", responses.len())} part={part.clone()} {is_fresh} {on_response} />
-                } else if result.is_complete {
-                    { ending(store, quiz, result) }
-                }
+                <h2 ref={heading} tabindex="-1" class="sr-only">{ store.text(&exercise.topic.title()) }</h2>
+                <div class="prose">
+                    <Given table={posed.given} row={exercise.posed(current).row} />
+                    { for exercise.situation.iter().map(|text| html! { <p>{ with_terms(store, store.text(text)) }</p> }) }
+                </div>
+                <div>{ for (0..current).map(answered) }</div>
                 { assign::details(store, &title(store, quiz), &address, print_buttons(store, &has_key)) }
             </article>
-            <div class="course-footer">
-                { player.banner(store, "course.back-to-exercise") }
-                <div class="course-navigation">
-                    { player.replay_button(store) }
-                    { rewind.map(|rewind| button(store, "button", "course.quiz.rewind", rewind)) }
-                    if !is_done(index) {
-                        { question_button(store) }
-                    } else if let Some(next) = next {
-                        { button(store, "button button-primary course-next", "course.quiz.next", go.reform(move |_| next)) }
-                    }
-                </div>
+            <div key={format!("{index}-{current}-{}", responses.len())} class="course-article course-task" tabindex="0">
+                if corrected.is_some() {
+                    { answered(current) }
+                    { result.is_complete.then(|| ending(store, quiz, result)) }
+                } else {
+                    <Question part={exercise.parts[current].clone()} is_fresh={stage == Stage::Continued} {on_response} />
+                }
             </div>
+            if corrected.is_some() {
+                <div class="course-footer">
+                    { player.banner(store, "course.back-to-exercise") }
+                    <div class="course-navigation">
+                        { player.replay_button(store) }
+                        { onward.map(|(title, to)| button(store, "button button-primary course-next", title, go.reform(move |_| to))) }
+                    </div>
+                </div>
+            }
         </>
-    }
-}
-
-fn table(store: &Store, table: &Table) -> Html {
-    let cell = |(column, text): (usize, &Text)| {
-        if column == 0 {
-            html! { <th scope="row">{ store.text(text) }</th> }
-        } else {
-            html! { <td>{ store.text(text) }</td> }
-        }
-    };
-    html! {
-        <table class="course-given">
-            <thead><tr>{ for table.header.iter().map(|title| html! { <th scope="col">{ store.text(title) }</th> }) }</tr></thead>
-            <tbody>{ for table.rows.iter().map(|row| html! { <tr>{ for row.iter().enumerate().map(cell) }</tr> }) }</tbody>
-        </table>
     }
 }
 

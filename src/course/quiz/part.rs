@@ -67,7 +67,7 @@ pub(super) fn Question(QuestionProps { part, is_fresh, on_response }: &QuestionP
                     if is_node {
                         <p class="note">{ store.word("course.part.click") }</p>
                     }
-                    <div class={classes!("course-options", is_node.then_some("course-options-row"))}>{ for options }</div>
+                    <div class="course-options">{ for options }</div>
                 </>
             }
         }
@@ -102,8 +102,10 @@ fn Several(SeveralProps { choices, on_response }: &SeveralProps) -> Html {
     html! {
         <>
             <p class="note">{ store.word("course.part.several") }</p>
-            <div class="course-options">{ for choices.iter().enumerate().map(checkbox) }</div>
-            { button(store, "button button-primary", "course.part.check", on_response.reform(move |_| response.clone())) }
+            <div class="course-options">
+                { for choices.iter().enumerate().map(checkbox) }
+                { button(store, "button button-primary", "course.part.check", on_response.reform(move |_| response.clone())) }
+            </div>
         </>
     }
 }
@@ -161,9 +163,11 @@ fn Numbers(NumbersProps { fields, on_response }: &NumbersProps) -> Html {
     };
     html! {
         <>
-            <div ref={group} class="course-numbers">{ for fields.iter().enumerate().map(field) }</div>
+            <div ref={group} class="course-numbers">
+                { for fields.iter().enumerate().map(field) }
+                { button(store, "button button-primary", "course.part.check", submit.reform(|_| ())) }
+            </div>
             <p class="field-problem" role="alert">{ invalid.map(|_| store.word("course.part.number")) }</p>
-            { button(store, "button button-primary", "course.part.check", submit.reform(|_| ())) }
         </>
     }
 }
@@ -173,12 +177,18 @@ fn Numbers(NumbersProps { fields, on_response }: &NumbersProps) -> Html {
 pub(super) struct AnsweredProps {
     pub(super) part: Part,
     pub(super) response: Response,
+    /// Whether the learner has just responded, so that the correction takes over the focus.
+    pub(super) is_fresh: bool,
 }
 
 /// A part with the learner's response and its correction.
 #[component]
-pub(super) fn Answered(AnsweredProps { part, response }: &AnsweredProps) -> Html {
+pub(super) fn Answered(AnsweredProps { part, response, is_fresh }: &AnsweredProps) -> Html {
     let store = &use_store(Watch::topics(Topics::PARAMETERS));
+    let group = use_node_ref();
+    use_effect_with((group.clone(), *is_fresh), |(group, is_fresh)| {
+        focus::set_in_place(group.cast().filter(|_| *is_fresh));
+    });
     let answer = part.input.answer();
     let (is_right, is_several) = (*response == answer, matches!(part.input, Input::Several(_)));
     let sentence = |key, response| store.text(&Text::key(key).with("answer", nested(part.input.describe(response))));
@@ -212,5 +222,5 @@ pub(super) fn Answered(AnsweredProps { part, response }: &AnsweredProps) -> Html
         </>
     };
     let verdict = sentence(if is_right { "course.part.right" } else { "course.part.wrong" }, response);
-    html! { <><h3>{ store.text(&part.question) }</h3>{ feedback(is_right, verdict, explanation) }</> }
+    html! { <div ref={group} class="course-answered" tabindex="-1"><h3>{ store.text(&part.question) }</h3>{ feedback(is_right, verdict, explanation) }</div> }
 }

@@ -111,6 +111,7 @@ faults.no-dials: { en: "This run has no network parameters.", zh: "此次模拟�
 
 faults.no-nodes: { en: "This run has no nodes.", zh: "此次模拟没有节点。" }
 faults.nodes: { en: "Nodes", zh: "节点" }
+faults.not-allowed: { en: "This task allows no faults.", zh: "此任务不允许注入故障。" }
 faults.only-one: { en: "A single node has no links to cut.", zh: "只有一个节点，没有可切断的链路。" }
 faults.partition-why: { en: "Assign each node and client to a group. Messages are delivered only within a group.", zh: "为每个节点和客户端指定分组。消息只能在组内传递。" }
 faults.partition: { en: "Partition", zh: "分区" }
@@ -646,7 +647,7 @@ own.final: { en: "Treat each process's last read as final (for eventual consiste
 own.first: { en: "First operation shown", zh: "所显示的第一个操作" }
 own.guess: { en: "Detect automatically", zh: "自动检测" }
 own.initial: { en: "Initial value (optional)", zh: "初始值（可选）" }
-own.intro: { en: "Supports Jepsen (EDN or text), Elle, Knossos, Maelstrom, Porcupine and JSON Lines histories of up to 10,000 operations. The data stays in your browser.", zh: "支持 Jepsen（EDN 或文本）、Elle、Knossos、Maelstrom、Porcupine 和 JSON Lines 格式的历史记录，最多 10,000 个操作。数据只留在浏览器中。" }
+own.intro: { en: "Supports Jepsen (EDN or text), Elle, Knossos, Maelstrom, Porcupine and JSON Lines histories of up to 10,000 operations, and the notations “P1: W(x)1 R(x)2” and “r1[x] w2[x] c1 c2”. The data stays in your browser.", zh: "支持 Jepsen（EDN 或文本）、Elle、Knossos、Maelstrom、Porcupine 和 JSON Lines 格式的历史记录，最多 10,000 个操作；也支持“P1: W(x)1 R(x)2”和“r1[x] w2[x] c1 c2”两种记法。数据只留在浏览器中。" }
 own.judge: { en: "Check", zh: "检查" }
 own.paste: { en: "Or paste it", zh: "或将其粘贴到这里" }
 own.pasted: { en: "Pasted history", zh: "粘贴的历史记录" }
@@ -855,8 +856,10 @@ catalog.browse: { en: "Browse the catalog", zh: "浏览目录" }
 catalog.kind-protocol: { en: "Protocol", zh: "协议" }
 catalog.kind-term: { en: "Term", zh: "术语" }
 catalog.kind-comparison: { en: "Comparison", zh: "协议对比" }
+catalog.kind-challenge: { en: "Challenge", zh: "挑战" }
 catalog.kind-scenario: { en: "Scenario", zh: "场景" }
 catalog.kind-parameter: { en: "Parameter", zh: "参数" }
+catalog.kind-lesson: { en: "Lesson", zh: "课文" }
 catalog.parameter-says: { en: "Opens this scenario with its parameters: %{summary}", zh: "打开以下场景及其参数：%{summary}" }
 glossary.show: { en: "Show it in a run", zh: "在模拟中查看" }
 glossary.related: { en: "Related topics", zh: "相关主题" }

@@ -14,7 +14,7 @@ const selectors = {
   status: "[role=status]",
   switch: "[role=switch]",
   tab: "[role=tab]",
-  textbox: "input:not([type]), input[type=text], textarea",
+  textbox: "input:not([type]), input[type=text], input[type=url], textarea",
 };
 
 function tidy(text) {

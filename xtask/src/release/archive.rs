@@ -32,7 +32,7 @@ pub(crate) fn run(site_url: Option<&str>) -> Result<()> {
     })?;
     super::build_and_measure()?;
     progress::step("pack the release", || {
-        copy_page(&repository::dist(), &site)?;
+        copy_page(&repository::dist(), &site, site_url)?;
         let single = page_in_one_file(&repository::dist())?;
         repository::write(&page, single.as_bytes())?;
         pack(&site, &single, &archive)
@@ -42,12 +42,22 @@ pub(crate) fn run(site_url: Option<&str>) -> Result<()> {
 }
 
 /// Copies the built page into the site, and links its `index.html` to the plain pages.
-fn copy_page(dist: &Path, site: &Path) -> Result<()> {
+fn copy_page(dist: &Path, site: &Path, site_url: Option<&str>) -> Result<()> {
     for (name, bytes) in repository::files(dist)? {
         repository::write(&site.join(name), &bytes)?;
     }
     let index = site.join("index.html");
-    repository::write(&index, with_page_links(&repository::read_text(&index)?)?.as_bytes())
+    let head_end = site_url.map(preview_tags).unwrap_or_default() + "</head>";
+    repository::write(
+        &index,
+        with_page_links(&repository::read_text(&index)?)?.replacen("</head>", &head_end, 1).as_bytes(),
+    )
+}
+
+/// Returns the tags of the front page that need an absolute URL. Its preview is that of the protocol that it opens.
+fn preview_tags(site_url: &str) -> String {
+    let site = site_url.trim_end_matches('/').replace('&', "&amp;").replace('"', "&quot;");
+    format!(r#"<link rel="canonical" href="{site}/"><meta property="og:image" content="{site}/protocols/en/raft.png">"#)
 }
 
 fn with_page_links(index: &str) -> Result<String> {
@@ -113,7 +123,7 @@ mod tests {
         std::fs::copy(repository::root().join("index.html"), dist.path().join("index.html")).unwrap();
         std::fs::create_dir_all(site.path().join("protocols/en")).unwrap();
         std::fs::write(site.path().join("protocols/en/raft.png"), "image").unwrap();
-        copy_page(dist.path(), site.path()).unwrap();
+        copy_page(dist.path(), site.path(), Some("https://example.org/c")).unwrap();
         let archive = output.path().join("release.zip");
         pack(site.path(), "single", &archive).unwrap();
 
@@ -122,6 +132,8 @@ mod tests {
             assert!(zip.by_name(name).is_ok(), "{name}");
         }
         let index = std::io::read_to_string(zip.by_name("index.html").unwrap()).unwrap();
+        assert!(index.contains(r#"rel="canonical" href="https://example.org/c/""#), "{index}");
+        assert!(index.contains(r#"content="https://example.org/c/protocols/en/raft.png"></head>"#), "{index}");
         let (_, noscript) = index.split_once("</noscript>").unwrap().0.split_once("<noscript>").unwrap();
         assert!(noscript.contains("href=\"protocols/en/index.html\""), "{noscript}");
     }

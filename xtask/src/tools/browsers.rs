@@ -69,6 +69,8 @@ pub(crate) fn ensure_tools() -> Result<()> {
     debian::install_if_possible(debian::ENGINES_AND_FONTS)?;
     tools::GECKODRIVER.ensure()?;
     tools::SCORM.ensure()?;
+    tools::SCORM_SCHEMAS.ensure()?;
+    tools::XMLLINT.ensure()?;
     tools::AXE.ensure()
 }
 
@@ -86,6 +88,8 @@ pub(crate) fn add_engines(suite: &mut Command) -> Result<Vec<&'static str>> {
     ensure_tools()?;
     suite.env("CONSISTORY_AXE", tools::AXE.file("axe.min.js"));
     suite.env("CONSISTORY_SCORM", tools::SCORM.file("dist/scorm12.min.js"));
+    suite.env("CONSISTORY_SCORM_SCHEMAS", tools::SCORM_SCHEMAS.file("lib/schemas/definitionFiles/scorm12edition"));
+    suite.env("CONSISTORY_XMLLINT", tools::XMLLINT.file("index-node.js"));
     let mut missing = Vec::new();
     for (engine, outcome) in [("firefox", add_firefox(suite)), ("webkit", add_webkit(suite))] {
         if optional(&format!("the tests in {engine}"), outcome)?.is_none() {

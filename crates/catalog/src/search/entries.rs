@@ -89,6 +89,13 @@ pub(super) fn all() -> Vec<Entry> {
     protocols().chain(terms()).chain(comparisons).chain(scenarios).chain(parameters()).collect()
 }
 
+pub(super) fn document(address: &'static str, [en, zh]: [[&'static str; 3]; 2]) -> Entry {
+    let (path, id) = address.rsplit_once('/').unwrap_or_default();
+    let kind = if path.ends_with("lesson") { HitKind::Lesson } else { HitKind::Challenge };
+    let entry = Entry::new(kind, id, [en[0], zh[0]], [en[1], zh[1]], address.to_owned()).described();
+    entry.with(Role::Keyword, items(en[2]).chain(items(zh[2])).chain(glossary_names(id)).chain([id]))
+}
+
 fn protocols() -> impl Iterator<Item = Entry> {
     IDS.iter().zip(TITLES).map(|(&id, (title, summary))| {
         let systems = systems_of(id, Language::English).chain(systems_of(id, Language::Chinese));

@@ -28,6 +28,10 @@ pub enum HitKind {
     Scenario,
     /// A parameter of one or more protocols.
     Parameter,
+    /// A lesson of the course.
+    Lesson,
+    /// A challenge of the course.
+    Challenge,
 }
 
 impl HitKind {
@@ -39,6 +43,8 @@ impl HitKind {
             Self::Comparison => "comparison",
             Self::Scenario => "scenario",
             Self::Parameter => "parameter",
+            Self::Lesson => "lesson",
+            Self::Challenge => "challenge",
         }
     }
 }
@@ -99,7 +105,13 @@ impl Default for Index {
 impl Index {
     /// Builds the index.
     pub fn new() -> Self {
-        let entries = entries::all();
+        Self::with_course(&[])
+    }
+
+    /// Builds an index that also has the lessons and challenges of `consistory_course::OUTLINES`.
+    pub fn with_course(outlines: &[(&'static str, [[&'static str; 3]; 2])]) -> Self {
+        let mut entries = entries::all();
+        entries.extend(outlines.iter().map(|(address, texts)| entries::document(address, *texts)));
         Self { ranking: Ranking::new(&entries), entries }
     }
 

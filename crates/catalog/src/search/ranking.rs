@@ -221,7 +221,7 @@ fn role_weight(role: Role) -> f64 {
 fn kind_weight(kind: HitKind) -> f64 {
     match kind {
         HitKind::Protocol | HitKind::Term => 1.0,
-        HitKind::Comparison | HitKind::Scenario => 0.92,
+        HitKind::Lesson | HitKind::Challenge | HitKind::Comparison | HitKind::Scenario => 0.92,
         HitKind::Parameter => 0.75,
     }
 }

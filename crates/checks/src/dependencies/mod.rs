@@ -7,12 +7,14 @@
 mod accesses;
 mod closure;
 mod cycles;
+mod executions;
 mod findings;
 mod graph;
 mod infer;
 mod lists;
 mod proofs;
 mod registers;
+pub(crate) mod sessions;
 mod topo_order;
 mod verdict;
 mod version_order;

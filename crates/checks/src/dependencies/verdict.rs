@@ -1,13 +1,14 @@
 //! Derives a verdict from the dependency graph, and falls back on search when the graph cannot decide.
 
 use super::cycles::weakest;
+use super::executions;
 use super::graph::{Edge, Kind, Shape};
 use super::infer::Dependencies;
 use super::version_order::{Completion, complete};
 use crate::anomaly::{Anomaly, Phenomenon, TransactionId};
 use crate::model::Witness;
 use crate::search::models::total;
-use crate::{Action, Budget, Call, Case, Model, Operation, Reason, Value, Verdict};
+use crate::{Action, Budget, Call, Case, Model, Operation, Value, Verdict};
 use std::collections::BTreeSet;
 
 /// Search steps allowed for transactions. Each state holds all keys, so this takes a few hundred megabytes.
@@ -50,10 +51,10 @@ fn search(case: Case<'_>, model: Model, budget: &mut Budget<'_>) -> Verdict {
     match model {
         Model::StrictSerializable => total::linearizable(case, budget),
         Model::Serializable => total::serializable(case, budget),
-        _ => match total::serializable(case, budget) {
+        _ => match budget.without_conflict(|budget| total::serializable(case, budget)) {
             // A serializable history satisfies the weaker models. A non-serializable one still might.
             Verdict::Valid { .. } => Verdict::Valid { witness: Vec::new() },
-            Verdict::Invalid { .. } => Verdict::Undecided { reason: Reason::Ambiguous },
+            Verdict::Invalid { .. } => executions::check(case, model, budget),
             Verdict::Undecided { reason } => Verdict::Undecided { reason },
         },
     }
@@ -74,7 +75,9 @@ pub fn anomalies_within(case: Case<'_>, model: Model, verdict: &Verdict, budget:
     let found = dependencies.map(|dependencies| dependencies.anomalies(model)).unwrap_or_default();
     match verdict {
         Verdict::Invalid { conflict } if found.is_empty() => {
-            in_every_order(case, model, conflict, budget).into_iter().collect()
+            let lost_update =
+                || executions::lost_update(case, conflict).filter(|one| model.is_at_least(one.forbidden_by()));
+            in_every_order(case, model, conflict, budget).or_else(lost_update).into_iter().collect()
         }
         Verdict::Invalid { .. } | Verdict::Valid { .. } | Verdict::Undecided { .. } => found,
     }
@@ -207,7 +210,11 @@ fn conflict(case: Case<'_>, model: Model, candidates: Vec<usize>, budget: &Budge
 }
 
 /// Shrinks `strict` to a minimal subset for which `contradicts` still holds.
-fn shrink(mut strict: Vec<usize>, budget: &Budget<'_>, contradicts: impl Fn(&[usize]) -> bool) -> Vec<usize> {
+pub(super) fn shrink(
+    mut strict: Vec<usize>,
+    budget: &Budget<'_>,
+    contradicts: impl Fn(&[usize]) -> bool,
+) -> Vec<usize> {
     let mut size = strict.len().div_ceil(2);
     while size > 0 {
         let mut end = strict.len();
@@ -254,7 +261,7 @@ fn relevant(operations: &[Operation], candidates: &[usize], with_sums: bool) -> 
 }
 
 /// Returns the actions of a transaction, in order.
-fn actions(operation: &Operation) -> &[Action] {
+pub(super) fn actions(operation: &Operation) -> &[Action] {
     match &operation.call {
         Call::Transaction(actions) => actions,
         _ => &[],

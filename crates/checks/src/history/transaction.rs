@@ -94,7 +94,8 @@ pub(crate) fn is_empty_value(value: &Value) -> bool {
     }
 }
 
-fn is_value(current: Option<&Value>, value: &Value) -> bool {
+/// Returns whether a read of a key that holds `current` returns `value`.
+pub(crate) fn is_value(current: Option<&Value>, value: &Value) -> bool {
     current
         .map_or(is_empty_value(value), |current| current == value || is_empty_value(current) && is_empty_value(value))
 }

@@ -5,6 +5,7 @@ mod brute;
 mod budgets;
 mod conflicts;
 mod eventual;
+mod isolation;
 mod large;
 mod notation;
 mod objects;

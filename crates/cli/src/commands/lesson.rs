@@ -1,6 +1,6 @@
 //! `consistory lesson`: checks lessons and challenges, and packs them into links.
 
-use crate::output::{CliError, Status, escape_line, print};
+use crate::output::{CliError, Status, escape_line, note, print};
 use crate::source::{is_file, read_at_most};
 use clap::Subcommand;
 use consistory_course::{Address, Document, Origin, WORDS};
@@ -17,7 +17,7 @@ pub(crate) enum LessonCommand {
         #[arg(value_name = "FILE", required = true)]
         files: Vec<String>,
     },
-    /// Print the URL fragment that contains a lesson or challenge, without its solutions
+    /// Print the URL fragment that contains a lesson or challenge, without its solutions and comments
     Link {
         /// A Markdown file, or - for standard input
         #[arg(value_name = "FILE")]
@@ -35,7 +35,9 @@ pub(crate) fn execute(command: &LessonCommand) -> Result<Status, CliError> {
         }
         LessonCommand::Link { file } => {
             let (name, text) = read(file)?;
-            parse(&name, &text)?;
+            for problem in parse(&name, &text)?.check_markup() {
+                note(&describe(&name, &problem));
+            }
             print(&format!("{}\n", Address::Document(Origin::pack(&text), None)))?;
             Ok(Status::Success)
         }

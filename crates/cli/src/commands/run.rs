@@ -23,7 +23,7 @@ pub(super) const NO_EXPECTATIONS: &str = "The scenario has no `expect` statement
 
 pub(crate) fn execute(arguments: &Run) -> Result<Status, CliError> {
     if grade::is_requested(arguments) {
-        return grade::execute(arguments);
+        return grade::execute_run(arguments);
     }
     let loaded = source::load(&arguments.course.scenario.name)?;
     let overrides = source::run_overrides(&arguments.course);
@@ -46,7 +46,7 @@ pub(crate) fn execute(arguments: &Run) -> Result<Status, CliError> {
     if arguments.json {
         print_json(&report.value)?;
     } else {
-        print(&format_text(&report.value))?;
+        print(&report.text)?;
     }
     Ok(if report.is_success { Status::Success } else { Status::Violated })
 }
@@ -81,6 +81,7 @@ struct ReportOptions {
 
 struct Report {
     value: Value,
+    text: String,
     trace: String,
     history: String,
     is_success: bool,
@@ -105,7 +106,8 @@ impl ReportOptions {
         let link = link.inspect_err(|problem| notes.push(describe_problem(problem))).ok();
         let is_met = !is_enforced || expectations.unmet.is_empty() && expectations.unreached.is_empty();
         let is_success = run.findings().is_empty() && is_met && halt.is_none();
-        Report { value: summary(&run, halt, link.as_deref(), &notes), trace, history, is_success }
+        let value = summary(&run, halt, link.as_deref(), &notes);
+        Report { text: format_text(&value, &run), value, trace, history, is_success }
     }
 }
 
@@ -215,7 +217,7 @@ fn field_value(field: &Field, name: &dyn Fn(ProcessId) -> String) -> Value {
     }
 }
 
-fn format_text(value: &Value) -> String {
+fn format_text(value: &Value, run: &LiveRun) -> String {
     let plain = |value: &Value| value.as_str().map_or_else(|| value.to_string(), str::to_owned);
     let mut output = String::new();
     // Writing to a string cannot fail.
@@ -228,11 +230,18 @@ fn format_text(value: &Value) -> String {
     for name in ["protocol", "seed", "until_us", "events", "sent", "delivered", "dropped", "digest"] {
         line(format!("{name:<10} {}", plain(&value[name])));
     }
-    for node in value["nodes"].as_array().into_iter().flatten() {
-        let fields = node["fields"].as_object().into_iter().flatten();
-        let fields: Vec<String> = fields.map(|(name, value)| format!("{name}={}", plain(value))).collect();
-        let state = if node["up"] == json!(true) { fields.join("  ") } else { "down".to_owned() };
-        line(format!("{:<10} {state}", plain(&node["id"])));
+    let (spec, world) = (run.setup().spec, run.timeline().world());
+    let named = |id: ProcessId| spec.names_of(world).name(id);
+    for (id, node) in world.process_ids().zip(value["nodes"].as_array().into_iter().flatten()) {
+        // The names are those in the page, since the keys of the JSON cannot be reworded.
+        let text = |field: &Field| {
+            format!("{}={}", sentence(Language::English, &field.name, &named), plain(&field_value(field, &named)))
+        };
+        let state = spec
+            .inspector()
+            .node_fields(world, id)
+            .map(|fields| fields.iter().map(text).collect::<Vec<_>>().join("  "));
+        line(format!("{:<10} {}", plain(&node["id"]), state.as_deref().unwrap_or("down")));
     }
     for (name, metric) in value["metrics"].as_object().into_iter().flatten() {
         line(format!("{name:<20} {}", if metric.is_null() { "undefined".to_owned() } else { plain(metric) }));

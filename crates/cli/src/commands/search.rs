@@ -1,4 +1,4 @@
-//! `consistory search`: finds protocols, scenarios, comparisons, parameters and glossary terms.
+//! `consistory search`: finds protocols, scenarios, comparisons, lessons, challenges, parameters and glossary terms.
 
 use crate::arguments::{LanguageTag, Search};
 use crate::output::{CliError, Status, escape_line, print, print_json};
@@ -13,7 +13,7 @@ pub(crate) fn execute(arguments: &Search) -> Result<Status, CliError> {
         LanguageTag::En => Language::English,
         LanguageTag::Zh => Language::Chinese,
     };
-    let index = Index::new();
+    let index = Index::with_course(consistory_course::OUTLINES);
     let mut hits = index.search(&query, language).map_err(|error| CliError::new(format!("TEXT: {error}.")))?;
     hits.truncate(arguments.limit);
     if arguments.json {

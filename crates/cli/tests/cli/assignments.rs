@@ -84,10 +84,9 @@ fn a_step_that_no_longer_applies_is_skipped() {
     let early = [(300, "crash n2")];
     let exported = temp_file("exported.scn", &play(&link(FAULTS), &early, 900).scenario_text());
     let rows = grade("skip", FAULTS, &[&solve(FAULTS, &early, 310), &solve(FAULTS, &early, 900), &exported], &[]);
-    for row in rows {
-        assert_eq!(row["met"], true, "{row}");
-        assert_eq!(row["notes"], json!(["skipped steps that no longer applied: “crash n2” at 400 ms"]));
-    }
+    let skipped = "skipped steps that no longer applied: “crash n2” at 400 ms";
+    assert_eq!(column(&rows, "met"), json!([true, true, true]));
+    assert_eq!(column(&rows, "notes"), json!([[skipped, "also handed in by 2"], [skipped], [skipped]]));
 }
 
 #[test]

@@ -56,3 +56,16 @@ fn invalid_arguments_name_the_fix() {
         assert!(output.err.contains(fix), "{line}: {}", output.err);
     }
 }
+
+#[test]
+fn lessons_and_challenges_are_among_the_first_results() {
+    for (query, address) in [
+        ("Raft elections", "lesson/raft-elections"),
+        ("脑裂", "challenge/split-brain"),
+        ("脑裂", "lesson/"),
+        ("block 2PC", "challenge/block-2pc"),
+    ] {
+        let output = run_cli(&format!("search {query}")).out;
+        assert!(output.contains(&format!("#/course/{address}")), "{query}: {output}");
+    }
+}

@@ -195,7 +195,7 @@ fn the_model_must_apply_to_the_object() {
     rejects(
         "linearizable",
         "transactions",
-        "strict-serializable, serializable, snapshot-isolation, read-committed, read-uncommitted.",
+        "strict-serializable, serializable, snapshot-isolation, read-committed, read-uncommitted, strong-session-serializable, strong-session-snapshot-isolation.",
     );
     rejects("serializable", "kv", "linearizable, sequential, ");
     rejects("strict-serializable", "register", "linearizable, sequential, ");

@@ -84,7 +84,7 @@ fn damaged_links() {
 
 #[test]
 fn unimplemented_commands_are_rejected() {
-    check("grade x y", &["not implemented in this version"]);
+    check("grade raft --gradebook moodle", &["Email address"]);
 }
 
 #[test]

@@ -109,3 +109,22 @@ fn a_single_scenario_is_not_graded() {
     assert_eq!(keys(&run_cli("run raft/start --json").json())[0], "protocol");
     assert!(run_cli("run raft/start").out.starts_with("protocol   raft\n"));
 }
+
+#[test]
+fn grade_reads_a_folder_and_writes_a_gradebook() {
+    let folder = std::path::Path::new(env!("CARGO_TARGET_TMPDIR")).join("handed-in");
+    std::fs::create_dir_all(folder.join("task")).expect("a writable folder");
+    for (name, link) in [("a_1_link.html", "#/p/raft"), ("b_2_link.html", "#/p/raft?latency=const:9s")] {
+        std::fs::write(folder.join("task").join(name), link).expect("a writable folder");
+    }
+    for command in ["grade", "run"] {
+        let output = crate::command::consistory([
+            command,
+            folder.to_str().unwrap(),
+            "--expect=leader",
+            "--gradebook=canvas",
+            "--points=3",
+        ]);
+        assert!(output.status == 1 && output.out.ends_with("\na,1,,,,3\nb,2,,,,0\n"), "{}{}", output.out, output.err);
+    }
+}

@@ -213,3 +213,10 @@ fn a_link_goes_as_far_as_its_text() {
 fn a_scenario_may_come_from_a_named_pipe() {
     assert_eq!(run_cli_with_input("run /dev/stdin --json", "protocol abd\nrun 1ms\n").json()["protocol"], "abd");
 }
+
+#[test]
+fn text_has_plain_names_and_json_its_released_keys() {
+    let text = run_cli("run crdt-counter").out;
+    assert!(text.contains(" value=12") && !text.contains("field"), "{text}");
+    assert!(run_cli("run crdt-counter --json").json()["nodes"][0]["fields"].get("crdt_field_value").is_some());
+}

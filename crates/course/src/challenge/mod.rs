@@ -5,7 +5,7 @@ mod check;
 mod parse;
 mod template;
 
-use crate::markdown::Html;
+use crate::markdown::{Html, Remarks};
 use consistory_grading::{Criteria, Design, Grader, Limits, RunSource};
 use consistory_session::{LiveRun, Overrides, SessionError, Source, open_run};
 
@@ -35,6 +35,7 @@ pub struct Challenge {
     /// The line of the `challenge` block.
     line: u32,
     examples: Vec<Example>,
+    pub(crate) remarks: Remarks,
 }
 
 /// How hard a challenge is.

@@ -2,7 +2,7 @@
 
 use super::{Challenge, Example, Goal, Level};
 use crate::clip::append_at_line;
-use crate::markdown::{self, Block, Html, problem};
+use crate::markdown::{self, Block, Html, Remarks, Syntax, problem};
 use consistory_grading::{Kind, Limits};
 use consistory_scene::Text;
 use consistory_session::SessionError;
@@ -15,13 +15,31 @@ const ITEMS_MAX: usize = 20;
 
 impl Challenge {
     /// Reads the blocks after the title. The challenge is incomplete if this adds a problem.
-    pub(crate) fn parse(title: String, blocks: &[Block<'_>], problems: &mut Vec<SessionError>) -> Self {
+    pub(crate) fn parse(
+        title: String,
+        blocks: &[Block<'_>],
+        syntax: Syntax,
+        remarks: Remarks,
+        problems: &mut Vec<SessionError>,
+    ) -> Self {
         let (text, level, goals, hints, script, examples) = Default::default();
         let limits = Limits::default();
-        let mut challenge =
-            Self { title, text, level, goals, hints, limits, par: None, design: None, script, line: 1, examples };
+        let mut challenge = Self {
+            title,
+            text,
+            level,
+            goals,
+            hints,
+            limits,
+            par: None,
+            design: None,
+            script,
+            line: 1,
+            examples,
+            remarks,
+        };
         for block in blocks {
-            challenge.read(block, problems);
+            challenge.read(block, syntax, problems);
         }
         let is_incomplete =
             |design: &consistory_grading::Design| design.parameters.is_empty() || design.seeds.is_empty();
@@ -38,7 +56,7 @@ impl Challenge {
         challenge
     }
 
-    fn read(&mut self, block: &Block<'_>, problems: &mut Vec<SessionError>) {
+    fn read(&mut self, block: &Block<'_>, syntax: Syntax, problems: &mut Vec<SessionError>) {
         let is = |name| block.fence(name).is_some();
         let items = block.items();
         if is("scenario") {
@@ -51,12 +69,7 @@ impl Challenge {
         } else if is("solution") || is("near-miss") {
             self.examples.push(Example { line: block.line, code: block.plain(), is_solution: is("solution") });
         } else if is("hint") {
-            let (text, mut own, mut hint) = (block.plain(), Vec::new(), Html::default());
-            for block in markdown::blocks(&text, &mut own) {
-                hint.push(&block.events);
-            }
-            problems.extend(own.into_iter().map(|own| problem(block.line + own.line.unwrap_or(0), own.text)));
-            self.hints.push(hint);
+            self.read_hint(block, syntax, problems);
         } else if items.iter().any(|item| item.expectation.is_some()) {
             for item in items {
                 match item.expectation {
@@ -67,6 +80,20 @@ impl Challenge {
         } else {
             self.text.push(&block.events);
         }
+    }
+
+    fn read_hint(&mut self, block: &Block<'_>, syntax: Syntax, problems: &mut Vec<SessionError>) {
+        // The empty lines give the hint's problems their lines in the document.
+        let text = "\n".repeat(block.line as usize) + &syntax.prepare(&block.plain());
+        let mut hint = Html::default();
+        for inner in markdown::blocks(&text, syntax, problems, &mut self.remarks) {
+            if inner.fence("solution").is_some() || inner.fence("near-miss").is_some() {
+                self.read(&inner, syntax, problems);
+            } else {
+                hint.push(&inner.events);
+            }
+        }
+        self.hints.push(hint);
     }
 
     /// Reads a line of the `challenge` block.

@@ -82,9 +82,9 @@ impl Hop<'_> {
         let option = |node| (node, choice(self.ring.named(node), node == self.to, self.about(node)));
         // These are called steps, because the hop count in the event feed leaves out the one to the owner.
         let question = if number == 1 {
-            text!("exercise.lookup.question.first", node = self.from)
+            text!("exercise.lookup.question.first", node = self.from, key = self.key)
         } else {
-            text!("exercise.lookup.question.next", step = number)
+            text!("exercise.lookup.question.next", step = number, key = self.key)
         };
         Part {
             question,

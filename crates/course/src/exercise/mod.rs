@@ -9,6 +9,7 @@ mod key_movement;
 mod lookup;
 mod models;
 mod paxos_value;
+mod posed;
 mod raft_election;
 mod rng;
 mod script;
@@ -21,6 +22,7 @@ use consistory_kernel::ProcessId;
 use consistory_scene::Text;
 use std::collections::BTreeSet;
 
+pub use posed::Posed;
 pub use topic::Topic;
 
 /// An instance of a kind of exercise.

@@ -7,7 +7,7 @@ use super::rng::{Rng, require};
 use super::script::{Run, Script, joined};
 use super::wording::{choice, letter, list, paragraph, shown, table, text};
 use super::{Choice, Exercise, Input, Part, Table, Topic};
-use crate::clip::{Panel, Staging};
+use crate::clip::Staging;
 use consistory_checks::{Budget, Call, Case, History, Model, Object, Recorder, Value, Verdict, Witness, check_model};
 use consistory_kernel::MS;
 use consistory_scene::Text;
@@ -132,8 +132,6 @@ fn exercise(plan: &[Operation], level: usize) -> Option<Exercise> {
     );
     let mut script = Script::new(Topic::Models, &parameters);
     script.push("partition {n1} {n2} {n3}\nrun 1ms");
-    // The diagram and the panel point out stale reads, so the operations are only played as the solution.
-    let clip = script.still();
     let statements = plan.iter().map(statement).chain([format!("run {}ms", DURATION + 1)]);
     let solution = script.play(&joined(statements, "\n"));
 
@@ -150,8 +148,9 @@ fn exercise(plan: &[Operation], level: usize) -> Option<Exercise> {
         topic: Topic::Models,
         situation: vec![text!("exercise.models.situation"), text!("exercise.models.rules")],
         given: given(&observed)?,
-        clip,
-        staging: Staging { panel: Some(Panel::History), ..Staging::default() },
+        clip: script.still(),
+        // The replicas only produce the history, and their diagram would point out the stale reads.
+        staging: Staging { has_history_only: true, ..Staging::default() },
         parts: vec![Part {
             question: text!("exercise.models.question"),
             input: Input::Several(options),

@@ -109,7 +109,7 @@ exercise.models.situation:
   zh: "客户端读写一个多副本存储中的键，各键初始为空（∅）。表中给出每个操作及其调用和响应的时刻。x ← 1 表示向 x 写入 1，x → 1 表示读取 x 并得到 1。"
 exercise.models.rules:
   en: "An order of operations is legal if every read returns the last value written to its key before it. Sequential consistency requires one legal order of all operations that keeps each client's own order. Linearizability also requires that an operation that ends before another begins comes first. Causal consistency allows each client its own legal order of its operations and all writes, which must respect causality: each client's own order, each write before the reads that return it, and chains of these."
-  zh: "若每次读取都返回排在它之前、对同一键最后写入的值，就称这个操作顺序是合法的。顺序一致性要求所有操作有一个合法的顺序，且保持每个客户端的程序顺序。线性一致性还要求：若一个操作在另一个开始之前结束，它就排在前面。因果一致性允许每个客户端为自己的操作和所有写入各取一个合法的顺序，但须符合因果关系：每个客户端的程序顺序、写入先于读到它的读取，以及由此传递得到的先后关系。"
+  zh: "若每次读取都返回排在它之前、对同一键最后写入的值，就称这个操作顺序是合法的。顺序一致性要求所有操作有一个合法的顺序，且保持每个客户端的程序顺序。线性一致性还要求：若一个操作在另一个开始之前结束，它就排在前面。因果一致性允许每个客户端有自己的合法顺序，其中包含它的操作和所有写入，但须符合因果关系：每个客户端的程序顺序、写入先于读到它的读取，以及由此传递得到的先后关系。"
 exercise.models.question:
   en: "Which consistency models does this history satisfy? It may satisfy none."
   zh: "这段历史满足哪些一致性模型？也可能一个都不满足。"
@@ -334,11 +334,11 @@ exercise.lookup.rules:
   zh: "表中给出每个节点各指针（finger）的标识符，指针 1 就是它的后继。若键位于顺时针区间 (节点, 后继] 内（不含节点，含其后继），该节点就把查找发给后继，即键的所有者；否则发给位于键之前（不含键本身）且离键最近的指针。"
 exercise.lookup.situation: { en: "%{node} looks up the key %{key}.", zh: "%{node} 查找键 %{key}。" }
 exercise.lookup.question.first:
-  en: "Step 1: to which node does %{node} send the lookup?"
-  zh: "第 1 步：%{node} 把查找发给哪个节点？"
+  en: "Step 1: to which node does %{node} send the lookup for key %{key}?"
+  zh: "第 1 步：%{node} 把对键 %{key} 的查找发给哪个节点？"
 exercise.lookup.question.next:
-  en: "Step %{step}: to which node does the lookup go next?"
-  zh: "第 %{step} 步：查找接下来发给哪个节点？"
+  en: "Step %{step}: to which node does the lookup for key %{key} go next?"
+  zh: "第 %{step} 步：对键 %{key} 的查找接下来发给哪个节点？"
 exercise.lookup.closest:
   en: "Key %{key} is not in (%{own}, %{successor}], so %{from} uses its fingers: %{fingers}. The closest one before the key is %{to}."
   zh: "键 %{key} 不在 (%{own}, %{successor}] 内，因此 %{from} 查看自己的指针：%{fingers}。其中位于键之前且最近的是 %{to}。"

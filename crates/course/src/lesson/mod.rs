@@ -4,7 +4,7 @@ mod check;
 mod parse;
 
 use crate::clip::{Clip, Staging};
-use crate::markdown::Html;
+use crate::markdown::{Html, Remarks};
 use std::rc::Rc;
 
 /// A lesson.
@@ -17,6 +17,7 @@ pub struct Lesson {
     /// The steps. There is at least one.
     pub steps: Vec<Step>,
     runs: Vec<Run>,
+    pub(crate) remarks: Remarks,
 }
 
 /// A step of a lesson.

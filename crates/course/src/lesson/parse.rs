@@ -3,7 +3,7 @@
 use super::{Answer, Claim, Lesson, Question, Run, Step};
 use crate::clip::{Clip, Panel, Staging, append_at_line};
 use crate::document::title_of;
-use crate::markdown::{Block, Html, Item, problem};
+use crate::markdown::{Block, Html, Item, Remarks, problem};
 use consistory_scene::Text;
 use consistory_session::scenario::spelling::standard_statement;
 use consistory_session::words::args::{count, plain};
@@ -40,7 +40,12 @@ struct Reader<'p> {
 
 impl Lesson {
     /// Reads the blocks after the title. The lesson is incomplete if this adds a problem.
-    pub(crate) fn parse(title: String, blocks: &[Block<'_>], problems: &mut Vec<SessionError>) -> Self {
+    pub(crate) fn parse(
+        title: String,
+        blocks: &[Block<'_>],
+        remarks: Remarks,
+        problems: &mut Vec<SessionError>,
+    ) -> Self {
         let is_step = |block: &Block<'_>| matches!(block.heading(), Some((HeadingLevel::H2, _)));
         let (introduction, body) = blocks.split_at(blocks.iter().position(is_step).unwrap_or(blocks.len()));
         let mut reader = Reader { runs: Vec::new(), has_cards_only: false, problems };
@@ -75,7 +80,7 @@ impl Lesson {
             let question = question.map(|(question, cut)| Question { outcome: cut.map(clip), ..question });
             Some(Step { id, title, line, text, clip: clip(cut?), staging, question })
         });
-        Self { title, summary, steps: steps.collect(), runs }
+        Self { title, summary, steps: steps.collect(), runs, remarks }
     }
 }
 

@@ -27,52 +27,111 @@ function findRuntime(start) {
   return undefined;
 }
 
-/**
- * Records a result. A learner who comes back keeps the best score, and a completed activity stays completed.
- * @param {Runtime} runtime
- * @param {{score: number, max: number, complete: boolean}} result
- */
-function report(runtime, { score, max, complete }) {
-  const percent = Math.round(100 * (max > 0 ? score / max : Number(complete)));
-  runtime.LMSSetValue("cmi.core.score.min", "0");
-  runtime.LMSSetValue("cmi.core.score.max", "100");
-  runtime.LMSSetValue("cmi.core.score.raw", String(Math.max(percent, Number(runtime.LMSGetValue("cmi.core.score.raw")) || 0)));
-  if (complete && runtime.LMSGetValue("cmi.core.lesson_status") !== "passed") {
-    runtime.LMSSetValue("cmi.core.lesson_status", "completed");
-  }
-  runtime.LMSCommit("");
-}
+/** The pause before a failed call is repeated, in milliseconds. */
+const RETRY_MS = 3000;
 
 /**
- * Connects the frame to a runtime that has been initialised.
- * @param {Runtime} runtime
- * @param {HTMLIFrameElement} frame
- * @param {string} origin The origin of the embedded page.
+ * Formats a duration as SCORM's `HH:MM:SS`.
+ * @param {number} milliseconds
  */
-function connect(runtime, frame, origin) {
-  if (["", "not attempted"].includes(runtime.LMSGetValue("cmi.core.lesson_status"))) {
-    runtime.LMSSetValue("cmi.core.lesson_status", "incomplete");
-    runtime.LMSCommit("");
+function timespan(milliseconds) {
+  const seconds = Math.round(milliseconds / 1000);
+  const parts = [Math.min(seconds / 3600, 9999), (seconds / 60) % 60, seconds % 60];
+  return parts.map((part) => String(Math.floor(part)).padStart(2, "0")).join(":");
+}
+
+/** A learner's visit. It keeps the best result itself, because some runtimes return a stale or empty score. */
+class Visit {
+  /** @type {Runtime | undefined} The runtime, once it has been initialised. */
+  runtime;
+  /** The best score in percent, or -1 before the first. */
+  best = -1;
+  isComplete = false;
+  /** Whether the runtime allows results to be recorded. */
+  counts = true;
+  /** @type {number | undefined} */
+  retry;
+
+  /** Initialises the runtime, and adopts the result of earlier visits. */
+  connect() {
+    const runtime = findRuntime(window) ?? findRuntime(window.opener);
+    if (!runtime || String(runtime.LMSInitialize("")) !== "true") return;
+    this.runtime = runtime;
+    this.counts = this.get("core.credit") !== "no-credit" && !["review", "browse"].includes(this.get("core.lesson_mode"));
+    const [score, status] = this.get("suspend_data").split(" ");
+    this.best = Math.max(this.best, ...[score, this.get("core.score.raw")].map(parseFloat).filter(Number.isFinite));
+    this.isComplete ||= status === "completed" || ["completed", "passed"].includes(this.get("core.lesson_status"));
   }
-  addEventListener("message", (event) => {
-    const isOurs = event.source === frame.contentWindow && event.origin === origin && event.data?.context === "consistory";
-    // A link in a lesson may lead to another one, whose score does not count.
-    if (isOurs && event.data.event === "score" && event.data.value.assigned) report(runtime, event.data.value);
-  });
-  addEventListener("pagehide", () => runtime.LMSFinish(""), { once: true });
+
+  /** @param {string} element The name after `cmi.`. */
+  get(element) {
+    return String(this.runtime?.LMSGetValue(`cmi.${element}`) ?? "");
+  }
+
+  /** @param {{score: number, max: number, complete: boolean}} result */
+  record({ score, max, complete }) {
+    this.best = Math.max(this.best, Math.round(100 * (max > 0 ? score / max : Number(complete))));
+    this.isComplete ||= complete;
+    this.save();
+  }
+
+  /** Saves the result. While that fails, it tells the learner and tries again. */
+  save() {
+    let state = "unsaved";
+    try {
+      if (!this.runtime) this.connect();
+      if (!this.counts) state = "review";
+      else if (this.runtime && this.write(this.runtime)) state = "saved";
+    } catch {
+      // A runtime may throw when its server is unreachable.
+    }
+    for (const notice of document.querySelectorAll("p")) notice.hidden = notice.id !== state;
+    clearTimeout(this.retry);
+    if (state === "unsaved") this.retry = setTimeout(() => this.save(), RETRY_MS);
+  }
+
+  /**
+   * Returns whether the score and the status were committed. A runtime need not support the other elements.
+   * @param {Runtime} runtime
+   */
+  write(runtime) {
+    /** @type {(element: string, value: string | number) => boolean} */
+    const set = (element, value) => String(runtime.LMSSetValue(`cmi.${element}`, String(value))) === "true";
+    const status = this.isComplete ? "completed" : "incomplete";
+    // These are set every time, since a closing window may not get its last calls through.
+    set("core.exit", "suspend");
+    set("core.session_time", timespan(performance.now()));
+    set("suspend_data", `${this.best} ${status}`);
+    set("core.score.min", 0);
+    set("core.score.max", 100);
+    const hasScore = this.best < 0 || set("core.score.raw", this.best);
+    const hasStatus = this.get("core.lesson_status") === "passed" || set("core.lesson_status", status);
+    return String(runtime.LMSCommit("")) === "true" && hasScore && hasStatus;
+  }
+
+  finish() {
+    this.save();
+    this.runtime?.LMSFinish("");
+  }
 }
 
 /** @param {HTMLIFrameElement} frame */
 function launch(frame) {
   const url = new URL(frame.dataset.url ?? "");
-  const runtime = findRuntime(window) ?? findRuntime(window.opener);
-  if (runtime && String(runtime.LMSInitialize("")) === "true") {
-    connect(runtime, frame, url.origin);
-    const student = runtime.LMSGetValue("cmi.core.student_id");
-    if (student && "needsSeed" in frame.dataset) {
-      url.hash += `${url.hash.includes("?") ? "&" : "?"}seed=${encodeURIComponent(student)}`;
-    }
+  const visit = new Visit();
+  visit.save();
+  addEventListener("message", (event) => {
+    const isOurs = event.source === frame.contentWindow && event.origin === url.origin && event.data?.context === "consistory";
+    // A link in a lesson may lead to another one, whose score does not count.
+    if (isOurs && event.data.event === "score" && event.data.value.assigned) visit.record(event.data.value);
+  });
+  addEventListener("pagehide", () => visit.finish(), { once: true });
+  const student = visit.get("core.student_id");
+  if (student && "needsSeed" in frame.dataset) {
+    url.hash += `${url.hash.includes("?") ? "&" : "?"}seed=${encodeURIComponent(student)}`;
   }
+  // Work in the full page would not be graded.
+  url.searchParams.set("graded", "1");
   frame.src = url.href;
 }
 

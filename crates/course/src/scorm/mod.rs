@@ -15,6 +15,7 @@ pub fn files(title: &str, page: &str, language: &str, address: &Address) -> [(&'
     let title: String = title.chars().filter(is_allowed).take(TITLE_MAX).collect();
     let url = format!("{page}?embed=1&lang={language}{address}");
     let needs_seed = matches!(address, Address::Quiz(quiz) if quiz.seed.is_none());
+    let words = if language.starts_with("zh") { crate::WORDS[0].zh } else { crate::WORDS[0].en };
     let launcher = html! {
         (DOCTYPE)
         html lang=(language) {
@@ -25,7 +26,11 @@ pub fn files(title: &str, page: &str, language: &str, address: &Address) -> [(&'
                 link rel="stylesheet" href="launcher.css";
                 script defer src="launcher.js" {}
             }
-            body { iframe title=(title) data-url=(url) data-needs-seed[needs_seed] allow="fullscreen; clipboard-write" {} }
+            body {
+                p #unsaved role="alert" hidden { (words.template("course.scorm.unsaved").unwrap_or_default()) }
+                p #review hidden { (words.template("course.scorm.review").unwrap_or_default()) }
+                iframe title=(title) data-url=(url) data-needs-seed[needs_seed] allow="fullscreen; clipboard-write" {}
+            }
         }
     };
     // The title is inserted last, since it may contain a placeholder.

@@ -5,6 +5,7 @@ mod challenges;
 mod content;
 mod exercises;
 mod lessons;
+mod markdown;
 mod outputs;
 mod progress;
 mod released;

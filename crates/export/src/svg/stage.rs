@@ -73,6 +73,12 @@ impl Snapshot {
         }
     }
 
+    /// Leaves out the protocol's diagram, so that only the cards and the messages are drawn.
+    #[must_use]
+    pub fn without_diagram(self) -> Self {
+        Self { diagram: None, ..self }
+    }
+
     /// Highlights the subjects of another step.
     pub(super) fn with_step(self, step: Option<Text>) -> Self {
         Self { step, ..self }

@@ -102,7 +102,7 @@ impl Document {
         self.records.iter().all(|record| record.actor == Actor::Nemesis || record.index.is_some())
     }
 
-    fn push(&mut self, record: Record) -> Result<(), ParseError> {
+    pub(crate) fn push(&mut self, record: Record) -> Result<(), ParseError> {
         self.invoked += usize::from(record.kind == Kind::Invoke);
         if self.invoked > self.operations_max {
             let message = Message::new("document.too-long").with("limit", self.operations_max);

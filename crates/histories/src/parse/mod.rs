@@ -10,3 +10,4 @@ mod limits;
 pub(crate) mod record;
 mod table;
 pub(crate) mod text;
+pub(crate) mod textbook;

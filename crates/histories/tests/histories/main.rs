@@ -8,6 +8,7 @@ mod formats;
 mod limits;
 mod mutations;
 mod operations;
+mod textbook;
 mod workloads;
 
 use consistory_checks::{Budget, Case, Model, check_model};

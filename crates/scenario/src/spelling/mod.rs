@@ -18,6 +18,7 @@ use consistory_resources::registry;
 use std::borrow::Cow;
 #[doc(hidden)]
 pub use suggestion::suggest;
+pub use word::without_comment;
 use word::{Quotes, Word};
 
 /// Returns a whole scenario in the standard spelling, line for line.

@@ -73,7 +73,7 @@ fn language_words(expected: &str) -> Vec<&'static str> {
             keywords.map(Keyword::text).chain([AT]).collect()
         }
         "expected.protocol_line" | "contest.expected.versus" => Keyword::OPENING.map(Keyword::text).to_vec(),
-        "expected.condition" => vec![IDLE, OPERATIONS, NOT],
+        "expected.condition" => [&[IDLE, OPERATIONS, NOT][..], &crate::observations::KEYWORDS].concat(),
         "expected.kind" => vec![REQUEST, RESPONSE],
         "expected.switch" => vec![ON, OFF],
         "expected.flap" => vec![UP, DOWN],

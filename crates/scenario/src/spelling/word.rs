@@ -197,6 +197,11 @@ pub(super) fn first(line: &str) -> Option<Word> {
     (!word.text.is_empty() && !word.text.starts_with(COMMENT_SIGNS)).then_some(word)
 }
 
+/// Returns a line without its comment.
+pub fn without_comment(line: &str) -> &str {
+    &line[..scan(line, Typed { quotes: Quotes::Any, quotes_left: Quotes::Any }, |_, _| {})]
+}
+
 /// Splits a line at white space and braces, and drops its comment. A quoted text is one word, in straight quotes.
 pub(super) fn split(line: &str, quotes: Quotes) -> Vec<Word> {
     let line: Word = line.chars().zip(1..).collect();

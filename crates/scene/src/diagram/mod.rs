@@ -122,6 +122,11 @@ impl Alert {
 }
 
 impl Diagram {
+    /// Returns the sentence below the diagram.
+    pub fn conclusion(&self) -> Option<&Text> {
+        self.alert.as_ref().map(|alert| &alert.sentence).or(self.note.as_ref().map(|(note, _)| note))
+    }
+
     /// Creates a diagram from its outermost block.
     pub fn new(root: impl Into<Block>) -> Self {
         let (cards, slim_width, has_progress_curve, callouts, arrows, regions, roles, note, alert) = Default::default();

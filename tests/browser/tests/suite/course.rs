@@ -1,6 +1,5 @@
 //! A learner takes a lesson, solves a challenge and does an exercise, and keeps the progress.
 
-use crate::startup::REGISTER;
 use crate::weak_consistency::wait_for_text;
 use consistory_browser_tests::{
     Browser, Downloads, Engine, Key, Page, Settings, layout_problems, sites, strings, untranslated, violations,
@@ -83,6 +82,7 @@ fn take_lesson(page: &Page) {
     browser.press_key(&Key::Enter);
     wait_for_text(browser, ".course-feedback.tone-bad", "n1 may never restart");
     assert_eq!(page.nodes("Leader"), ["n3"]);
+    wait_for_text(browser, ".course-missed", "2");
 
     for (step, label) in (3..).zip(&ANSWERS[1..]) {
         browser.click("button", "Next");
@@ -96,21 +96,25 @@ fn take_lesson(page: &Page) {
 
     let print = "dispatchEvent(new Event('beforeprint'));
         const counts = ['section svg', '.key > h3'].map((one) => document.querySelectorAll(`#still ${one}`).length);
+        counts.push(document.querySelectorAll('#still svg')[2].textContent.includes('quorum'));
         dispatchEvent(new Event('afterprint'));
         return counts";
-    assert_eq!(browser.execute(print, &[]), json!([10, 7]), "a picture for each step, and the key");
+    assert_eq!(browser.execute(print, &[]), json!([10, 7, false]), "each step's picture as on screen, and the key");
 }
 
 fn solve_challenge(page: &Page) {
     let browser = page.browser();
     browser.click("button", "Check");
     wait_for_text(browser, ".course-verdict", "Not solved yet");
+    wait_for_text(browser, ".course-feedback li", "n4");
+    browser.click("disclosure", "Hand in this attempt anyway");
+    assert!(browser.value("textbox", "Link to hand in").contains("#/s/1"));
     browser.click("button", "Start over");
     page.wait_for_position("the start", |position| position.time_us == 0);
 
-    page.click_on_card("n4", "Crash");
-    browser.wait_until("the refusal", || page.error_notices().first()?.contains("does not allow").then_some(()));
-    browser.call_on(".notice button", "click()");
+    let offered =
+        "return [...document.querySelectorAll('.card:first-child .card-button')].map((one) => one.textContent)";
+    assert_eq!(strings(&browser.execute(offered, &[])), ["Time out", "…"]);
     page.click_on_card("n3", "Time out");
     wait_for_text(browser, ".course-actions", "timeout n3");
     // The attempt survives a reload.
@@ -163,6 +167,10 @@ fn do_lookup(page: &Page) {
     let hops = strings(&browser.execute(key, &[]));
     assert!(hops.len() >= 2, "{hops:?}");
     for (index, hop) in hops.iter().enumerate() {
+        if index > 0 {
+            browser.click("button", "Next question");
+            wait_for_text(browser, ".course-given [aria-current]", &hops[index - 1]);
+        }
         wait_for_text(browser, "#course-question", &format!("Step {}", index + 1));
         page.position();
         browser.click("article", &format!("{},*", if index == 0 { &hops[1] } else { hop }));
@@ -221,7 +229,6 @@ pub(crate) fn progress_moves_between_devices_and_works_offline(engine: Engine) {
     let exported = String::from_utf8(downloads.wait_for("consistory-progress.json")).unwrap();
     assert_eq!(stored(), json!(null));
 
-    browser.execute_async(REGISTER, &[]);
     browser.reload();
     drop_file(&browser, ".course-transfer", "grades.csv", "name,link");
     wait_for_text(&browser, ".course-transfer", "This is not a progress file.");
@@ -252,4 +259,20 @@ pub(crate) fn progress_moves_between_devices_and_works_offline(engine: Engine) {
     browser.call_on(".course-given", "tagName");
     assert_eq!(stored(), json!(later));
     page.assert_no_errors();
+    browser.load(&address.replace("?lang=en", "protocols/en/raft.html"));
+    wait_for_text(&browser, "body", "This page is not available offline.");
+}
+
+pub(crate) fn missing_files_are_reported(engine: Engine) {
+    let (site, browser) = (sites::plain(), Browser::start(engine));
+    let page = Page::open(&browser, &format!("{}?lang=en#/course", site.address()));
+    browser.execute("navigator.serviceWorker.register = () => Promise.reject(new Error('no'))", &[]);
+    browser.click("button", "Download for offline use");
+    wait_for_text(&browser, ".course-transfer", "could not be stored");
+
+    // A deployment has removed this version's files.
+    browser.execute("window.fetch = async () => new Response('', { status: 404 })", &[]);
+    page.set_fragment("#/course/grade");
+    browser.click("button", "Reload");
+    wait_for_text(&browser, ".course-drop", "Choose folder");
 }

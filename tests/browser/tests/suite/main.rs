@@ -43,7 +43,9 @@ mod pointer;
 mod popover_polyfill;
 mod preferences;
 mod printing;
+mod questions;
 mod responsive;
+mod scorm;
 mod side_panel;
 mod startup;
 mod teaching;
@@ -189,7 +191,9 @@ scenarios! {
         course_progress => course::progress_moves_between_devices_and_works_offline,
         course_remote => teaching::lessons_from_other_sites_are_untrusted,
         course_grading => teaching::spreadsheet_is_graded_and_watched,
-        course_scorm => teaching::scorm_package_reports_the_score,
+        course_scorm => scorm::scorm_package_reports_the_score,
+        course_questions => questions::open_question_is_in_view_and_not_played,
+        course_deployment => course::missing_files_are_reported,
         projector => full_screen::full_screen_enlarges_the_run,
         catalog_sizes => catalog::addresses_open_the_catalog_at_every_size,
         glossary_sizes => glossary::definitions_fit_a_phone_and_an_embed,

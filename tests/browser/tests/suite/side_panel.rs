@@ -87,7 +87,7 @@ pub(crate) fn branch_button_can_be_hidden_with_its_menu(engine: Engine) {
     let is_shown = |selector: &str| {
         browser.execute("return document.querySelector(arguments[0]).offsetHeight > 0", &[selector.into()]) == true
     };
-    for (query, before, after) in [("", (500, 800), (800, 360)), ("&embed=1", (760, 585), (500, 585))] {
+    for (query, before, after) in [("", (500, 800), (640, 360)), ("&embed=1", (760, 585), (500, 585))] {
         browser.resize(before.0, before.1);
         let page = Page::open(&browser, &format!("{}?lang=en&autoplay=0{query}", site.address()));
         browser.call_on(".branch-button", "click()");

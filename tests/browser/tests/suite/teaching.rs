@@ -3,13 +3,12 @@
 use crate::course::{answer, drop_file};
 use crate::weak_consistency::wait_for_text;
 use consistory_browser_tests::sites::{self, Host};
-use consistory_browser_tests::{Browser, Downloads, Engine, Page, Settings};
+use consistory_browser_tests::{Browser, Downloads, Engine, Page};
 use serde_json::json;
 use std::fmt::Write;
-use std::io::{Cursor, Read};
 
 /// Returns the manual's first lesson.
-fn lesson() -> &'static str {
+pub(crate) fn lesson() -> &'static str {
     let manual = include_str!("../../../../docs/teaching.md");
     manual.split("````markdown\n").nth(1).and_then(|rest| rest.split("````").next()).expect("the manual has a lesson")
 }
@@ -23,9 +22,10 @@ pub(crate) fn editor_previews_checks_and_links(engine: Engine) {
     wait_for_text(&browser, ".course-source-status", "No errors");
     assert!(browser.value("textbox", "Markdown text").contains("at 120ms timeout n2"));
 
-    let wrong = lesson().replace("crash n3", "crash n1").replace('\n', "\r\n");
+    let wrong = lesson().replace("crash n3", "crash n1").replace("n3 crashes,", "$n_3$ crashes,").replace('\n', "\r\n");
     drop_file(&browser, ".course-source-body", "lesson.md", &wrong);
     browser.click("button", "Line 29: This answer is marked as right*");
+    wait_for_text(&browser, ".course-faulty:nth-child(29)", "- [x] Yes");
     let selected =
         "const field = document.activeElement; return field.value.slice(field.selectionStart, field.selectionEnd)";
     assert_eq!(browser.execute(selected, &[]), json!("- [x] Yes `expect outcome c1 ok`"));
@@ -47,6 +47,7 @@ pub(crate) fn editor_previews_checks_and_links(engine: Engine) {
     let link = browser.value("textbox", "Link");
     browser.load(&format!("{link}&step=2").replace("/#", "/?lang=en#"));
     wait_for_text(&browser, ".course-origin", "From the link that you opened.");
+    wait_for_text(&browser, ".prose math msub", "n3");
     answer(&browser, "Yes", "Right.");
     page.assert_no_errors();
 }
@@ -119,6 +120,12 @@ pub(crate) fn spreadsheet_is_graded_and_watched(engine: Engine) {
     for (row, start) in ["2,李娜,yes,", "3,Damaged,no,", "4,Endless,no,", "5,'=1+1,no,"].iter().enumerate() {
         assert!(rows[row + 1].starts_with(&format!("class.csv:{start}")), "{}", rows[row + 1]);
     }
+    wait_for_text(&browser, ".course-grades tbody tr:first-child", "⚑李娜class.csv:2");
+    wait_for_text(&browser, ".course-grades", "duplicate of 李娜");
+    browser.click("disclosure", "Export grades*");
+    browser.click("button", "Download for Canvas");
+    assert!(String::from_utf8(downloads.wait_for("consistory-canvas.csv")).unwrap().contains("\n李娜,,,,,100\n"));
+    wait_for_text(&browser, ".course-details", "Damaged (class.csv:3)");
     let requests =
         "return performance.getEntriesByType('resource').every((one) => one.name.startsWith(location.origin))";
     assert_eq!(browser.execute(requests, &[]), json!(true));
@@ -129,70 +136,4 @@ pub(crate) fn spreadsheet_is_graded_and_watched(engine: Engine) {
     browser.click("button", "All results");
     wait_for_text(&browser, "button:focus", "李娜");
     page.assert_no_errors();
-}
-
-pub(crate) fn scorm_package_reports_the_score(engine: Engine) {
-    let (site, browser) = (sites::embeddable(), Browser::start_with(engine, Settings::ReducedMotion));
-    let page = Page::open(&browser, &format!("{}?lang=en#/course/editor", site.address()));
-    drop_file(&browser, ".course-source-body", "lesson.md", lesson());
-    wait_for_text(&browser, ".course-panel h1", "Surviving a crash");
-    let downloads = Downloads::capture(&browser);
-    browser.click("disclosure", "Share, embed or print");
-    browser.click("button", "Download SCORM package");
-    let lesson = system(downloads.wait_for("surviving-a-crash-scorm.zip"));
-    page.set_fragment("#/course/quiz");
-    browser.call_on(".course-topics", "tagName");
-    browser.click("button", "Download SCORM package");
-    let quiz = system(downloads.wait_for("quiz-scorm.zip"));
-
-    let launch = |system: &Host| {
-        browser.load(&format!("{}system.html", system.address()));
-        browser.enter_frame();
-        browser.enter_frame();
-        Page::attach(&browser)
-    };
-    let wait_for_result = |expected| {
-        browser.leave_frame();
-        let result =
-            "const { lesson_status, score } = API.cmi.core; return [lesson_status, score.raw, score.max, errors]";
-        browser.wait_until(format!("{expected}"), || (browser.execute(result, &[]) == expected).then_some(()));
-    };
-    launch(&quiz);
-    wait_for_text(&browser, ".course-kicker", "Quiz · seed s 1024");
-    wait_for_result(json!(["incomplete", "", "100", []]));
-
-    launch(&lesson);
-    browser.click("button", "Next");
-    answer(&browser, "Yes", "Right.");
-    browser.click("button", "Next");
-    wait_for_text(&browser, ".course-ending", "Lesson completed");
-    // A second attempt does not lower the score.
-    browser.click("button", "Take it again");
-    browser.click("button", "Next");
-    wait_for_text(&browser, "#course-question", "Does the write succeed?");
-    assert_eq!(browser.execute("return document.querySelector('.course-option.tone-good')", &[]), json!(null));
-    answer(&browser, "No", "Your answer is wrong.");
-    assert_eq!(browser.execute("return localStorage.getItem('consistory.course.progress')", &[]), json!(null));
-    wait_for_result(json!(["completed", "100", "100", []]));
-    browser.execute("document.querySelector('iframe').src = 'about:blank'", &[]);
-    browser
-        .wait_until("LMSFinish", || (browser.execute("return API.isTerminated()", &[]) == json!(true)).then_some(()));
-}
-
-/// Serves a package, and a page that launches it with a SCORM runtime and records that runtime's errors.
-fn system(package: Vec<u8>) -> Host {
-    let page = "<!doctype html><html lang=en><title>Course</title><script src=runtime.js></script><script>
-        var errors = [], API = new Scorm12API({});
-        API.loadFromJSON({ cmi: { core: { student_id: 's 1024' } } });
-        const report = API.throwSCORMError.bind(API);
-        API.throwSCORMError = (...details) => { errors.push(details); report(...details); };
-        </script><iframe src=index.html width=1200 height=700></iframe>";
-    let mut files = vec![("system.html".to_owned(), page.into()), ("runtime.js".to_owned(), sites::scorm_runtime())];
-    let mut archive = zip::ZipArchive::new(Cursor::new(package)).unwrap();
-    for name in ["imsmanifest.xml", "index.html", "launcher.js", "launcher.css"] {
-        let mut content = Vec::new();
-        archive.by_name(name).unwrap().read_to_end(&mut content).unwrap();
-        files.push((name.to_owned(), content));
-    }
-    Host::with_files(&files, false)
 }

@@ -2,7 +2,7 @@
 
 pub(crate) mod causal;
 pub(crate) mod convergence;
-mod program_order;
+pub(crate) mod program_order;
 pub(crate) mod readable;
 mod reads_from;
 pub(crate) mod sessions;

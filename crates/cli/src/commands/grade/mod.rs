@@ -1,10 +1,10 @@
-//! `consistory run` with many links: grades whether each run matches the assignment and meets the expectations.
+//! `consistory grade`: grades whether each run matches the assignment and meets the expectations.
 
 mod options;
 mod report;
 mod submissions;
 
-pub(crate) use options::Grading;
+pub(crate) use options::{Grade, Grading};
 
 use super::lesson;
 use crate::arguments::Run;
@@ -23,11 +23,23 @@ pub(crate) fn is_requested(arguments: &Run) -> bool {
     has_criteria || arguments.csv || !arguments.more.is_empty() || arguments.grading != Grading::default()
 }
 
-pub(crate) fn execute(arguments: &Run) -> Result<Status, CliError> {
+/// Grades with the arguments of `consistory run`.
+pub(crate) fn execute_run(arguments: &Run) -> Result<Status, CliError> {
     reject_overrides(arguments)?;
+    execute(&Grade {
+        links: std::iter::once(&arguments.course.scenario.name).chain(&arguments.more).cloned().collect(),
+        from: arguments.from.clone(),
+        expect: arguments.expect.clone(),
+        until: arguments.course.until,
+        csv: arguments.csv,
+        json: arguments.json,
+        grading: arguments.grading.clone(),
+    })
+}
+
+pub(crate) fn execute(arguments: &Grade) -> Result<Status, CliError> {
     let (grader, options) = (grader(arguments)?, &arguments.grading);
-    let names = std::iter::once(&arguments.course.scenario.name).chain(&arguments.more);
-    let submissions = submissions(names, options.input.options())?;
+    let submissions = submissions(arguments.links.iter(), options.input.options())?;
     let mut rows = Vec::with_capacity(submissions.all.len());
     let indices = 0..submissions.all.len() as u64;
     let submission = |index: u64| usize::try_from(index).ok().and_then(|index| submissions.all.get(index));
@@ -48,7 +60,7 @@ pub(crate) fn execute(arguments: &Run) -> Result<Status, CliError> {
 }
 
 /// Builds the grader from `--from`, which is a scenario or a challenge, and the options that add to it.
-fn grader(arguments: &Run) -> Result<Grader, CliError> {
+fn grader(arguments: &Grade) -> Result<Grader, CliError> {
     let name = arguments.from.as_deref().unwrap_or_default();
     let challenge = arguments.from.as_deref().map(lesson::challenge_criteria).transpose()?.flatten();
     let scenario = arguments.from.as_deref().filter(|_| challenge.is_none()).map(source::load).transpose()?;
@@ -56,7 +68,7 @@ fn grader(arguments: &Run) -> Result<Grader, CliError> {
     let Grading { limits, strict, .. } = &arguments.grading;
     criteria.assignment = criteria.assignment.or(scenario.as_ref().map(source::Loaded::to_run_source));
     criteria.expected.extend_from_slice(&arguments.expect);
-    criteria.until = arguments.course.until.or(criteria.until);
+    criteria.until = arguments.until.or(criteria.until);
     criteria.limits.max_actions = limits.max_actions.or(criteria.limits.max_actions);
     criteria.is_strict = *strict;
     if !limits.allow.is_empty() {

@@ -1,11 +1,38 @@
 //! The command-line options that apply only to grading. Doc comments on the clap items are the help text.
 
+use crate::arguments::virtual_time;
 use clap::Args;
 use clap::builder::{PossibleValue, PossibleValuesParser, TypedValueParser};
+use consistory_grading::gradebook::Platform;
 use consistory_grading::spreadsheet::{Encoding, Options};
 use consistory_grading::{Kind, english};
+use consistory_kernel::Time;
 
-#[derive(Args, Default, PartialEq)]
+#[derive(Args)]
+pub(crate) struct Grade {
+    /// Links, lists of links (text, CSV, .xlsx, .ods), ZIP archives or folders with each student's files, or - for standard input
+    #[arg(value_name = "LINK", required = true)]
+    pub(crate) links: Vec<String>,
+    /// The scenario whose settings, steps and expectations each run must have, or the challenge that it must solve
+    #[arg(long, value_name = "SCENARIO")]
+    pub(crate) from: Option<String>,
+    /// An expectation for the end of each run, for example "stale-read reached"
+    #[arg(long, value_name = "EXPECTATION")]
+    pub(crate) expect: Vec<String>,
+    /// Virtual time at which each run ends, for example 1.5s
+    #[arg(long, value_name = "DURATION", value_parser = virtual_time)]
+    pub(crate) until: Option<Time>,
+    /// Print CSV, one row per link
+    #[arg(long, conflicts_with = "json")]
+    pub(crate) csv: bool,
+    /// Print the results as a JSON array
+    #[arg(long)]
+    pub(crate) json: bool,
+    #[command(flatten)]
+    pub(crate) grading: Grading,
+}
+
+#[derive(Args, Clone, Default, PartialEq)]
 #[command(next_help_heading = "Grading")]
 pub(crate) struct Grading {
     #[command(flatten)]
@@ -21,10 +48,19 @@ pub(crate) struct Grading {
     /// Start the CSV output with a byte-order mark, which Excel needs to read UTF-8
     #[arg(long, requires = "csv")]
     pub(crate) bom: bool,
+    /// Print a file that this platform imports as grades, one row per student
+    #[arg(long, value_name = "PLATFORM", value_parser = platform(), ignore_case = true, conflicts_with_all = ["csv", "json", "keep_columns"])]
+    pub(crate) gradebook: Option<Platform>,
+    /// Points for a passing submission [default: 100]
+    #[arg(long, value_name = "N", requires = "gradebook", value_parser = clap::value_parser!(u32).range(1..))]
+    pub(crate) points: Option<u32>,
+    /// Name of the assignment in the gradebook [default: Consistory]
+    #[arg(long, value_name = "TEXT", requires = "gradebook")]
+    pub(crate) title: Option<String>,
 }
 
 /// The limits on the actions that a run adds to the assignment.
-#[derive(Args, Default, PartialEq)]
+#[derive(Args, Clone, Default, PartialEq)]
 pub(crate) struct Limits {
     /// Kinds of action that a run may add to the --from scenario [default: all but parameter and mutant]
     #[arg(long, value_name = "KIND", value_delimiter = ',', value_parser = kind(), requires = "from")]
@@ -35,7 +71,7 @@ pub(crate) struct Limits {
 }
 
 /// How to read a list of links.
-#[derive(Args, Default, PartialEq)]
+#[derive(Args, Clone, Default, PartialEq)]
 pub(crate) struct Input {
     /// Title or number of the column to grade [default: the first column of links]
     #[arg(long, value_name = "COLUMN")]
@@ -56,6 +92,11 @@ impl Input {
         options.has_no_header = self.no_header;
         options
     }
+}
+
+fn platform() -> impl TypedValueParser<Value = Platform> {
+    PossibleValuesParser::new(["moodle", "canvas"])
+        .map(|id| if id.eq_ignore_ascii_case("moodle") { Platform::Moodle } else { Platform::Canvas })
 }
 
 fn kind() -> impl TypedValueParser<Value = Kind> {

@@ -1,8 +1,9 @@
-//! Prints the grades as a table, as CSV or as JSON.
+//! Prints the grades as a table, as CSV, as JSON or for a gradebook.
 
-use crate::arguments::Run;
+use super::{Grade, Grading};
 use crate::output::{CliError, note, print, print_data, print_json};
 use crate::table::{Line, aligned};
+use consistory_grading::gradebook::{self, POINTS_DEFAULT, TITLE_DEFAULT};
 use consistory_grading::report::{Row, csv, header, input_titles};
 use consistory_grading::{Outcome, Submission, english};
 use serde_json::{Map, Value, json};
@@ -13,13 +14,19 @@ const SHOWN: usize = 6;
 const CELL_MAX: usize = 200;
 
 /// Prints the rows in the requested format. `has_bom` applies to CSV.
-pub(crate) fn print_rows(rows: &[Row], arguments: &Run, has_bom: bool) -> Result<(), CliError> {
+pub(crate) fn print_rows(rows: &[Row], arguments: &Grade, has_bom: bool) -> Result<(), CliError> {
     let keeps_columns = arguments.grading.keep_columns;
     if arguments.json {
         return print_json(&rows.iter().map(|row| to_json(row, keeps_columns)).collect());
     }
     let titles = if keeps_columns { input_titles(rows) } else { Vec::new() };
-    if arguments.csv {
+    if let Grading { gradebook: Some(platform), title, points, .. } = &arguments.grading {
+        let (title, points) = (title.as_deref().unwrap_or(TITLE_DEFAULT), points.unwrap_or(POINTS_DEFAULT));
+        let file = gradebook::export(rows, *platform, title, points, &english)
+            .map_err(|problem| CliError::new(format!("--gradebook: {}", english(&problem))))?;
+        print_data(&file.csv)?;
+        file.notes.iter().for_each(|text| note(&english(text)));
+    } else if arguments.csv {
         print_data(&csv(rows, &titles, has_bom, &english))?;
     } else {
         print(&format_table(rows, &titles))?;

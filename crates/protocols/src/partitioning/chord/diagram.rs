@@ -55,7 +55,9 @@ pub(super) fn diagram(cx: &DiagramContext<'_, Chord>) -> Diagram {
     );
     let legend = trace.as_ref().map_or(Text::plain(""), |_| node_text("chord.diagram.legend", focus));
     let legend = Block::of(Label::new(legend)).priority(Priority::Legend);
-    let brief = view.framed(focus, Block::of(view.finger_table(focus, taken)).height(BRIEF_ROWS).width(27));
+    // Without a finger to scroll to, the first rows would pass for the whole table.
+    let fingers = if taken.is_some() { view.finger_table(focus, taken) } else { view.finger_list(focus) };
+    let brief = view.framed(focus, Block::of(fingers).height(BRIEF_ROWS).width(27));
     // An embed has room for either the clients or the caption below the table.
     let (circle, side) = if cx.clients().next().is_some() {
         (
@@ -155,6 +157,20 @@ impl<'a> View<'a> {
             ring.node(id, self.dot(id), tone);
         }
         ring
+    }
+
+    /// Lists the different nodes in a finger table, in two columns.
+    fn finger_list(&self, id: ProcessId) -> Table {
+        let mut fingers = self.member(id).map_or_else(Vec::new, |node| node.fingers.to_vec());
+        fingers.dedup();
+        let mut table = Table::new("fingers", ["chord.diagram.node"; 2].map(Text::key))
+            .when_empty(Text::key("chord.diagram.no_table"));
+        for pair in fingers.chunks(2) {
+            table.push(
+                [0, 1].map(|column| Some(Chip::from(Text::key("plain").with("text", self.named(*pair.get(column)?))))),
+            );
+        }
+        table
     }
 
     /// Draws a node's fingers, except the one that a lookup has taken.

@@ -25,3 +25,50 @@ halt.sentence:
 list.pair:
   en: "%{one}, %{other}"
   zh: "%{one}、%{other}"
+
+# Expectations about a whole run
+observation.form:
+  en: "Expected the form “%{form}”, with a client, model or range that exists in this run."
+  zh: "应写成“%{form}”的形式，其中的客户端、模型或范围须在此次模拟中存在。"
+observation.metric:
+  en: "There is no metric “%{name}”. This protocol has: %{known}."
+  zh: "没有名为“%{name}”的指标。此协议的指标有：%{known}。"
+observation.unmet:
+  en: "“%{expected}” is not met: %{facts}."
+  zh: "未满足“%{expected}”：%{facts}。"
+observation.no-operation:
+  en: "the client has invoked no operation"
+  zh: "该客户端尚未发起操作"
+observation.pending:
+  en: "the client's last operation is pending"
+  zh: "该客户端的最后一个操作尚未完成"
+observation.failed:
+  en: "the client's last operation failed"
+  zh: "该客户端的最后一个操作失败了"
+observation.unknown:
+  en: "the outcome of the client's last operation is unknown"
+  zh: "该客户端最后一个操作的结果未知"
+observation.returned:
+  en: "the client's last operation succeeded and returned %{value}"
+  zh: "该客户端的最后一个操作成功并返回 %{value}"
+observation.satisfied:
+  en: "the history satisfies the model (%{model})"
+  zh: "历史满足该模型（%{model}）"
+observation.violated:
+  en: "the history violates the model (%{model})"
+  zh: "历史违反该模型（%{model}）"
+observation.undecided:
+  en: "the checker cannot decide the model (%{model})"
+  zh: "检查器无法判定该模型（%{model}）"
+observation.value:
+  en: "the value is %{value}"
+  zh: "实际值为 %{value}"
+observation.no-value:
+  en: "the run does not define the metric"
+  zh: "此次模拟中该指标没有定义"
+observation.crashed:
+  en: "%{node} has crashed"
+  zh: "%{node} 已崩溃"
+observation.not-crashed:
+  en: "%{node} has not crashed"
+  zh: "%{node} 没有崩溃"

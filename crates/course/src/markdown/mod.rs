@@ -1,10 +1,20 @@
 //! Splits Markdown into top-level blocks, and renders them as HTML that is safe whoever wrote them.
 
+mod dialects;
+mod footnotes;
+mod read;
+mod secrets;
+mod unsupported;
+
+pub(crate) use read::blocks;
+pub(crate) use secrets::public;
+
+use crate::math;
 use consistory_scene::Text;
 use consistory_session::SessionError;
 use consistory_session::words::args::plain;
-use pulldown_cmark::{CodeBlockKind, Event, HeadingLevel, LinkType, Options, Parser, Tag, TagEnd, html};
-use std::ops::Range;
+use pulldown_cmark::{CodeBlockKind, Event, HeadingLevel, LinkType, Options, Tag, TagEnd, html};
+use std::collections::BTreeSet;
 
 /// How a link may begin. Anything else could run a script, or depend on where the page is hosted.
 const LINK_PREFIXES: [&str; 4] = ["https://", "http://", "mailto:", "#/"];
@@ -30,9 +40,21 @@ impl Html {
         self.0.is_empty()
     }
 
-    /// Appends the markup of events that [`blocks`] has returned.
+    /// Appends the markup of events that [`blocks`] has returned, followed by their footnotes.
     pub(crate) fn push(&mut self, events: &[Event<'_>]) {
-        html::push_html(&mut self.0, events.iter().cloned());
+        let mut notes = Vec::new();
+        let body = events.iter().filter_map(|event| match event {
+            Event::InlineMath(formula) => Some(Event::InlineHtml(math::placeholder(formula, "$").into())),
+            Event::DisplayMath(formula) => Some(Event::InlineHtml(math::placeholder(formula, "$$").into())),
+            Event::Html(note) => {
+                notes.push(&**note);
+                None
+            }
+            other => Some(other.clone()),
+        });
+        html::push_html(&mut self.0, body);
+        let mut written = BTreeSet::new();
+        self.0.extend(notes.into_iter().filter(|note| written.insert(*note)));
     }
 
     pub(crate) fn of(events: &[Event<'_>]) -> Self {
@@ -42,12 +64,48 @@ impl Html {
     }
 }
 
+/// The Markdown that is understood.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub(crate) enum Syntax {
+    /// With front matter, admonitions, footnotes, mathematics and nested code blocks.
+    Extended,
+    /// Without them. A link that opens in this syntax must open even if one of its nested blocks has an error.
+    Basic,
+}
+
+impl Syntax {
+    /// Rewrites a text with LF line endings for [`blocks`].
+    pub(crate) fn prepare(self, text: &str) -> String {
+        if self == Self::Extended && excess(text).is_none() { dialects::common(text) } else { text.to_owned() }
+    }
+
+    fn options(self) -> Options {
+        let mut options = Options::ENABLE_TABLES | Options::ENABLE_TASKLISTS | Options::ENABLE_HEADING_ATTRIBUTES;
+        options.set(Options::ENABLE_FOOTNOTES | Options::ENABLE_MATH, self == Self::Extended);
+        options
+    }
+}
+
+/// What the checker reports or examines, although it does not keep a document from opening.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub(crate) struct Remarks {
+    pub(crate) problems: Vec<SessionError>,
+    /// Each formula, with its line.
+    pub(crate) formulas: Vec<(u32, String)>,
+}
+
+impl Remarks {
+    /// Returns the problems, with those of the formulas.
+    pub(crate) fn check(&self) -> impl Iterator<Item = SessionError> {
+        let formulas = self.formulas.iter().filter_map(|(line, formula)| Some(problem(*line, math::check(formula)?)));
+        self.problems.iter().cloned().chain(formulas)
+    }
+}
+
 /// A top-level block.
 pub(crate) struct Block<'a> {
     /// The 1-based line on which it starts.
     pub(crate) line: u32,
-    /// Its bytes in the text.
-    pub(crate) range: Range<usize>,
     pub(crate) events: Vec<Event<'a>>,
     /// The line of each event.
     lines: Vec<u32>,
@@ -71,52 +129,16 @@ pub(crate) fn problem(line: u32, text: Text) -> SessionError {
     SessionError::new(text).at(line, 1)
 }
 
-/// Splits a text with LF line endings into blocks. What is not allowed becomes plain text, and adds a problem.
-pub(crate) fn blocks<'a>(text: &'a str, problems: &mut Vec<SessionError>) -> Vec<Block<'a>> {
-    // The parser fills in the missing cells of a table's rows, so a few bytes could become millions of cells.
-    if let Some((_, line)) =
-        text.lines().zip(1..).find(|(one, line)| *line > LINES_MAX || one.matches('|').count() > BARS_MAX)
-    {
-        let text = Text::key("course.problem.lines").with("lines", plain(LINES_MAX)).with("bars", plain(BARS_MAX));
-        problems.push(problem(line, text));
-        return Vec::new();
-    }
-    let options = Options::ENABLE_TABLES | Options::ENABLE_TASKLISTS | Options::ENABLE_HEADING_ATTRIBUTES;
-    let breaks: Vec<usize> = text.match_indices('\n').map(|(offset, _)| offset).collect();
-    let (mut blocks, mut kept) = (Vec::<Block<'a>>::new(), Vec::new());
-    for (event, range) in Parser::new_ext(text, options).into_offset_iter() {
-        let line = u32::try_from(breaks.partition_point(|offset| *offset < range.start) + 1).unwrap_or(u32::MAX);
-        if kept.is_empty() {
-            blocks.push(Block { line, range, events: Vec::new(), lines: Vec::new() });
-        }
-        let mut refuse = |text| problems.push(problem(line, text));
-        let event = match event {
-            Event::Start(tag) => {
-                let tag = safe_tag(tag, &mut refuse).filter(|_| kept.len() < DEPTH_MAX);
-                kept.push(tag.as_ref().map(Tag::to_end));
-                tag.map(Event::Start)
-            }
-            Event::End(_) => kept.pop().flatten().map(Event::End),
-            Event::InlineHtml(markup) if markup.starts_with("<!--") => None,
-            Event::InlineHtml(markup) => {
-                refuse(Text::key("course.problem.html"));
-                Some(Event::Text(markup))
-            }
-            Event::Html(_) => None,
-            other => Some(other),
-        };
-        if let Some((block, event)) = blocks.last_mut().zip(event) {
-            block.events.push(event);
-            block.lines.push(line);
-        }
-    }
-    for block in blocks.iter().filter(|block| block.events.is_empty()) {
-        let markup = text[block.range.clone()].trim();
-        let is_comment = markup.starts_with("<!--") && markup.ends_with("-->");
-        problems.extend((!is_comment).then(|| problem(block.line, Text::key("course.problem.html"))));
-    }
-    blocks.retain(|block| !block.events.is_empty());
-    blocks
+/// Returns the problem if a text has too many lines or cells. The parser fills in the missing cells of a table's rows, so
+/// a few bytes could become millions of them.
+fn excess(text: &str) -> Option<SessionError> {
+    let (_, line) =
+        text.lines().zip(1..).find(|(one, line)| *line > LINES_MAX || one.matches('|').count() > BARS_MAX)?;
+    Some(problem(line, Text::key("course.problem.lines").with("lines", plain(LINES_MAX)).with("bars", plain(BARS_MAX))))
+}
+
+fn is_quote(event: &Event<'_>) -> bool {
+    matches!(event, Event::Start(Tag::BlockQuote(_)) | Event::End(TagEnd::BlockQuote(_)))
 }
 
 /// Returns a tag without what its author must not control, or `None` if only its content is kept.
@@ -148,6 +170,11 @@ fn safe_tag<'a>(tag: Tag<'a>, refuse: &mut impl FnMut(Text)) -> Option<Tag<'a>> 
 }
 
 impl<'a> Block<'a> {
+    fn push(&mut self, event: Event<'a>, line: u32) {
+        self.events.push(event);
+        self.lines.push(line);
+    }
+
     /// Returns the level and the id of a heading.
     pub(crate) fn heading(&self) -> Option<(HeadingLevel, Option<&str>)> {
         let Some(Event::Start(Tag::Heading { level, id, .. })) = self.events.first() else { return None };
@@ -174,6 +201,7 @@ impl<'a> Block<'a> {
     pub(crate) fn plain(&self) -> String {
         let part = |event: &'_ Event<'a>| match event {
             Event::Text(text) | Event::Code(text) => text.to_string(),
+            Event::InlineMath(formula) | Event::DisplayMath(formula) => format!("${formula}$"),
             Event::SoftBreak | Event::HardBreak => " ".to_owned(),
             _ => String::new(),
         };
@@ -229,8 +257,6 @@ fn item(line: u32, events: &[Event<'_>]) -> Item {
     let (before, after) =
         label.split_at(label.iter().position(|event| expected(event).is_some()).unwrap_or(label.len()));
     let label = [Html::of(before).0.trim(), Html::of(after.get(1..).unwrap_or_default()).0.trim_end()].concat();
-    let is_quote =
-        |event: &&Event<'_>| matches!(event, Event::Start(Tag::BlockQuote(_)) | Event::End(TagEnd::BlockQuote(_)));
     let rest = rest.strip_prefix(&[Event::End(TagEnd::Paragraph)]).unwrap_or(rest);
     let rest: Vec<Event<'_>> = rest.iter().filter(|event| !is_quote(event)).cloned().collect();
     Item { line, is_ticked, label: Html(label), expectation, rest: Html::of(&rest) }
@@ -238,7 +264,11 @@ fn item(line: u32, events: &[Event<'_>]) -> Item {
 
 #[cfg(test)]
 mod tests {
-    use super::{Html, blocks};
+    use super::{Block, Html, Remarks, SessionError, Syntax};
+
+    fn blocks<'a>(text: &'a str, problems: &mut Vec<SessionError>) -> Vec<Block<'a>> {
+        super::blocks(text, Syntax::Extended, problems, &mut Remarks::default())
+    }
 
     fn render(text: &str) -> (String, Vec<(Option<u32>, &'static str)>) {
         let mut problems = Vec::new();
@@ -266,7 +296,7 @@ mod tests {
             assert!(["<script", "<img", "<a "].iter().all(|tag| !html.contains(tag)), "{html}");
         }
         assert_eq!(render("### a {#app .dialog onclick=alert(1)}"), ("<h3>a</h3>\n".to_owned(), Vec::new()));
-        assert_eq!(render("> <script>alert(1)</script>").0, "<blockquote>\n</blockquote>\n");
+        assert_eq!(render("> <script>alert(1)</script>").0, "");
         assert!(!render("|a|\n|:-:|\n|b|").0.contains("style"));
     }
 

@@ -1,0 +1,53 @@
+//! What is shown with a question, once those before it have been answered.
+
+use super::execution::vector_text;
+use super::script::plain_name;
+use super::{Exercise, Input, Table, Topic};
+use crate::clip::{Clip, Staging};
+
+/// The picture and the data for one part of an exercise.
+#[derive(Clone, Debug, PartialEq)]
+#[non_exhaustive]
+pub struct Posed {
+    /// The run, of which the end is shown.
+    pub clip: Clip,
+    /// What is shown with it.
+    pub staging: Staging,
+    /// The exercise's data, with the earlier answers filled in.
+    pub given: Table,
+    /// The row that the question is about.
+    pub row: Option<usize>,
+}
+
+impl Exercise {
+    /// Returns what is shown after this many parts have been answered.
+    pub fn posed(&self, answered: usize) -> Posed {
+        let earlier = &self.parts[..answered.min(self.parts.len())];
+        let (mut staging, mut given) = (self.staging.clone(), self.given.clone());
+        let row = match self.topic {
+            Topic::VectorClocks => {
+                let first = given.rows.len() - self.parts.len();
+                for (row, part) in given.rows[first..].iter_mut().zip(earlier) {
+                    if let (Some(cell), Input::Numbers(fields)) = (row.last_mut(), &part.input) {
+                        *cell = vector_text(std::array::from_fn(|node| fields[node].value));
+                    }
+                }
+                Some(first + earlier.len())
+            }
+            Topic::Lookup => {
+                let Input::Node(nodes) = &earlier.last().unwrap_or(&self.parts[0]).input else {
+                    unreachable!("a hop is a node")
+                };
+                let current = nodes.iter().position(|(node, choice)| {
+                    if earlier.is_empty() { staging.selected == Some(plain_name(*node)) } else { choice.is_correct }
+                });
+                staging.selected = current.map(|index| plain_name(nodes[index].0));
+                current
+            }
+            _ => None,
+        };
+        // Elsewhere every part is about the initial state, and a solution may show the answer to the next.
+        let clip = earlier.last().filter(|_| row.is_some()).map_or(&self.clip, |part| &part.solution).clone();
+        Posed { clip, staging, given, row }
+    }
+}

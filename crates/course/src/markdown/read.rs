@@ -1,0 +1,170 @@
+//! Splits a text into blocks, and leaves out what its author must not control.
+
+use super::footnotes::{self, Definitions};
+use super::{Block, DEPTH_MAX, Remarks, Syntax, dialects, excess, problem, safe_tag, unsupported};
+use consistory_scene::Text;
+use consistory_session::SessionError;
+use consistory_session::words::args::plain;
+use pulldown_cmark::{CodeBlockKind, Event, HeadingLevel, Parser, Tag, TagEnd};
+use std::ops::Range;
+
+/// Where the events of an element go.
+#[derive(Clone)]
+enum Target {
+    /// To the block with this index.
+    Block(usize),
+    /// To the footnote with this label.
+    Footnote(String),
+}
+
+struct Reader<'a, 'p> {
+    text: &'a str,
+    syntax: Syntax,
+    blocks: Vec<Block<'a>>,
+    footnotes: Definitions<'a>,
+    /// For each open element, its target and the events that end it.
+    open: Vec<(Target, Vec<Event<'a>>)>,
+    /// The text, with spaces for everything that is not displayed as prose.
+    prose: Vec<u8>,
+    problems: &'p mut Vec<SessionError>,
+    remarks: &'p mut Remarks,
+}
+
+/// Splits a text with LF line endings into blocks. A code block with a label other than `text` follows the list or quote
+/// that contains it. What is not allowed becomes plain text, and adds a problem.
+pub(crate) fn blocks<'a>(
+    text: &'a str,
+    syntax: Syntax,
+    problems: &mut Vec<SessionError>,
+    remarks: &mut Remarks,
+) -> Vec<Block<'a>> {
+    if let Some(excess) = excess(text) {
+        problems.push(excess);
+        return Vec::new();
+    }
+    let breaks: Vec<usize> = text.match_indices('\n').map(|(offset, _)| offset).collect();
+    let (blocks, footnotes, open) = Default::default();
+    let mut reader = Reader { text, syntax, blocks, footnotes, open, prose: text.into(), problems, remarks };
+    for (event, range) in Parser::new_ext(text, syntax.options()).into_offset_iter() {
+        let line = u32::try_from(breaks.partition_point(|offset| *offset < range.start) + 1).unwrap_or(u32::MAX);
+        reader.inspect(&event, range.clone(), line);
+        reader.read(event, &text[range], line);
+    }
+    let Reader { mut blocks, footnotes, prose, .. } = reader;
+    for (source, line) in String::from_utf8_lossy(&prose).lines().zip(1..) {
+        let text =
+            unsupported::find(source).map(|found| Text::key("course.problem.syntax").with("syntax", plain(found)));
+        remarks.problems.extend(text.map(|text| problem(line, text)));
+    }
+    // A quote that held only a solution is empty now.
+    blocks.retain(|block| !block.events.iter().all(super::is_quote));
+    footnotes::resolve(&mut blocks, &footnotes);
+    blocks
+}
+
+impl<'a> Reader<'a, '_> {
+    /// Notes what the checker has to report or to examine.
+    fn inspect(&mut self, event: &Event<'a>, range: Range<usize>, line: u32) {
+        let source = &self.text[range.clone()];
+        let is_in_title =
+            self.blocks.last().and_then(Block::heading).is_some_and(|(level, _)| level <= HeadingLevel::H2);
+        let mut remark = |key| self.remarks.problems.push(problem(line, Text::key(key)));
+        let mut length = source.len();
+        match event {
+            Event::InlineMath(_) | Event::DisplayMath(_) | Event::FootnoteReference(_)
+                if is_in_title && matches!(self.open.last(), Some((Target::Block(_), _))) =>
+            {
+                remark("course.problem.plain-title");
+            }
+            Event::InlineMath(formula) | Event::DisplayMath(formula) => {
+                self.remarks.formulas.push((line, formula.to_string()));
+            }
+            Event::Start(Tag::CodeBlock(CodeBlockKind::Indented)) | Event::Code(_)
+                if source.lines().any(|one| dialects::fence(one).is_some()) =>
+            {
+                remark("course.problem.indented");
+            }
+            Event::Start(Tag::HtmlBlock) if !(source.trim().starts_with("<!--") && source.trim().ends_with("-->")) => {
+                if self.open.is_empty() {
+                    self.problems.push(problem(line, Text::key("course.problem.html")));
+                } else {
+                    remark("course.problem.html");
+                }
+            }
+            Event::Start(Tag::FootnoteDefinition(_)) => length = source.find(']').unwrap_or(0),
+            Event::Start(Tag::CodeBlock(_) | Tag::HtmlBlock | Tag::Link { .. })
+            | Event::Code(_)
+            | Event::InlineHtml(_)
+            | Event::FootnoteReference(_) => {}
+            _ => return,
+        }
+        self.prose[range][..length].iter_mut().filter(|byte| **byte != b'\n').for_each(|byte| *byte = b' ');
+    }
+
+    fn read(&mut self, event: Event<'a>, source: &'a str, line: u32) {
+        let target = self.target_of(&event, line);
+        let events = match event {
+            Event::Start(tag) => {
+                let (start, end) = self.element(tag, source, line).unzip();
+                self.open.push((target.clone(), end.unwrap_or_default()));
+                Vec::from_iter(start)
+            }
+            Event::End(_) => self.open.pop().map(|(_, end)| end).unwrap_or_default(),
+            Event::InlineHtml(markup) if !markup.starts_with("<!--") => {
+                self.problems.push(problem(line, Text::key("course.problem.html")));
+                vec![Event::Text(markup)]
+            }
+            Event::InlineHtml(_) | Event::Html(_) => Vec::new(),
+            other => vec![other],
+        };
+        match target {
+            Target::Block(index) => events.into_iter().for_each(|event| self.blocks[index].push(event, line)),
+            Target::Footnote(label) => self.footnotes.entry(label).or_default().extend(events),
+        }
+    }
+
+    /// Returns where an event goes. It may start a block.
+    fn target_of(&mut self, event: &Event<'a>, line: u32) -> Target {
+        let is_own_block = match event {
+            Event::Start(Tag::FootnoteDefinition(label)) => return Target::Footnote(label.to_lowercase()),
+            Event::Start(Tag::CodeBlock(CodeBlockKind::Fenced(label))) if self.syntax == Syntax::Extended => {
+                label.split_whitespace().next().is_some_and(|label| !label.eq_ignore_ascii_case("text"))
+            }
+            _ => false,
+        };
+        if let Some((target, _)) = self.open.last().filter(|_| !is_own_block) {
+            return target.clone();
+        }
+        self.blocks.push(Block { line, events: Vec::new(), lines: Vec::new() });
+        Target::Block(self.blocks.len() - 1)
+    }
+
+    /// Returns the events that start and end an element, or `None` if only its content is kept.
+    fn element(&mut self, tag: Tag<'a>, source: &'a str, line: u32) -> Option<(Event<'a>, Vec<Event<'a>>)> {
+        let is_in_quote =
+            matches!(self.open.last(), Some((_, end)) if matches!(end[..], [Event::End(TagEnd::BlockQuote(_))]));
+        let braces = match &tag {
+            Tag::Heading { level: HeadingLevel::H6, .. } if is_in_quote => {
+                let start = Event::InlineHtml("<p class=\"admonition-title\">".into());
+                return Some((start, vec![Event::InlineHtml("</p>\n".into())]));
+            }
+            Tag::Heading { id: None, classes, attrs, .. }
+                if classes.is_empty() && (!attrs.is_empty() || source.trim_end().ends_with("{}")) =>
+            {
+                last_braces(source)
+            }
+            Tag::FootnoteDefinition(_) => return None,
+            _ => None,
+        };
+        let has_room = self.open.len() < DEPTH_MAX || matches!(tag, Tag::CodeBlock(_));
+        let tag = safe_tag(tag, &mut |text| self.problems.push(problem(line, text))).filter(|_| has_room)?;
+        let end =
+            braces.map(|braces| Event::Text(braces.into())).into_iter().chain([Event::End(tag.to_end())]).collect();
+        Some((Event::Start(tag), end))
+    }
+}
+
+/// Returns the end of a heading such as `Quorum {n1, n2}`, which the parser takes for attributes.
+fn last_braces(heading: &str) -> Option<&str> {
+    heading.get(heading[..heading.rfind('{')?].trim_end().len()..=heading.rfind('}')?)
+}

@@ -1,0 +1,127 @@
+//! Removes what students must not receive: solutions, near misses, comments, and whatever else is never displayed.
+
+use super::{Syntax, dialects, excess};
+use consistory_session::scenario::spelling::without_comment;
+use pulldown_cmark::{CodeBlockKind, Event, Parser, Tag, TagEnd};
+use std::collections::BTreeSet;
+use std::ops::Range;
+
+/// The delimiters of comments in HTML, Obsidian, Liquid and MDX.
+const COMMENTS: [(&str, &str); 4] =
+    [("<!--", "-->"), ("%%", "%%"), ("{% comment %}", "{% endcomment %}"), ("{/*", "*/}")];
+/// A block that displays nothing. Without one between them, two lists are one.
+const SEPARATOR: &str = "\n[//]: #\n\n";
+
+/// The bytes to remove, and what replaces them.
+type Cut = (Range<usize>, &'static str);
+
+/// Returns whether the label of a code block marks a solution or a near miss, in any tool's spelling.
+pub(super) fn is_secret(label: &str) -> bool {
+    let label = label.to_ascii_lowercase();
+    label.contains("solution") || label.contains("near-miss")
+}
+
+/// Returns a text with LF line endings as students may receive it. One that is too large to parse becomes empty.
+pub(crate) fn public(text: &str) -> String {
+    if excess(text).is_some() {
+        return String::new();
+    }
+    let text = dialects::common(text);
+    let mut cuts = find(&text, false);
+    cuts.sort_by_key(|(range, _)| range.start);
+    let (mut kept, mut copied) = (String::new(), 0);
+    for (range, replacement) in cuts {
+        if range.start >= copied {
+            kept.extend([&text[copied..range.start], replacement]);
+        }
+        copied = copied.max(range.end);
+    }
+    kept + &text[copied..]
+}
+
+fn find(text: &str, is_hint: bool) -> Vec<Cut> {
+    let (mut cuts, mut code) = (Vec::new(), Vec::new());
+    let parser = Parser::new_ext(text, Syntax::Extended.options());
+    let links = parser.reference_definitions().iter();
+    let mut defined: Vec<_> = links.map(|(label, link)| (label.to_lowercase(), link.span.clone())).collect();
+    let (mut used, mut follows_list) = (BTreeSet::new(), false);
+    for (event, range) in parser.into_offset_iter() {
+        let source = &text[range.clone()];
+        let whole = (range.clone(), if follows_list && text[..range.start].ends_with('\n') { SEPARATOR } else { "" });
+        follows_list = matches!(event, Event::End(TagEnd::List(_)));
+        match event {
+            Event::Start(Tag::CodeBlock(CodeBlockKind::Fenced(label))) => {
+                let start = range.start + source.find('\n').unwrap_or(source.len());
+                let shifted = |(inner, new): Cut| (start + inner.start..start + inner.end, new);
+                match label.split_whitespace().next().unwrap_or_default().to_ascii_lowercase().as_str() {
+                    _ if is_secret(&label) => cuts.push(whole),
+                    "hint" if !is_hint => cuts.extend(find(&text[start..range.end], true).into_iter().map(shifted)),
+                    "scenario" | "challenge" => {
+                        cuts.extend(line_ends(&text[start..range.end], without_comment).map(shifted));
+                    }
+                    "text" => {}
+                    _ => cuts.extend(has_secret(source).then_some(whole)),
+                }
+                code.push(range);
+            }
+            Event::Start(Tag::HtmlBlock) => cuts.push((range.start..range.start + source.trim_end().len(), whole.1)),
+            Event::Code(_) if !has_secret(source) => code.push(range),
+            Event::Start(Tag::FootnoteDefinition(label)) => defined.push((format!("^{}", label.to_lowercase()), range)),
+            Event::FootnoteReference(label) => drop(used.insert(format!("^{}", label.to_lowercase()))),
+            Event::Start(Tag::Link { id, .. }) => drop(used.insert(id.to_lowercase())),
+            _ => {}
+        }
+    }
+    let is_prose = |offset: usize| {
+        code.get(code.partition_point(|range| range.end <= offset)).is_none_or(|range| offset < range.start)
+    };
+    let unused =
+        defined.into_iter().filter(|(label, range)| !used.contains(label) && text[range.clone()] != *SEPARATOR.trim());
+    cuts.extend(unused.map(|(_, range)| (range, "\n")));
+    cuts.extend(line_ends(text, without_empty_link).filter(|(range, _)| is_prose(range.start)));
+    cuts.extend(stray_secrets(text, is_prose));
+    for (opening, closing) in COMMENTS {
+        let mut end = 0;
+        for (start, _) in text.match_indices(opening).filter(|(start, _)| is_prose(*start)) {
+            if start >= end {
+                let Some(length) = text[start + opening.len()..].find(closing) else { break };
+                end = start + opening.len() + length + closing.len();
+                cuts.push((start..end, ""));
+            }
+        }
+    }
+    cuts
+}
+
+/// Finds the solutions that the parser takes for text, because they are indented too far.
+fn stray_secrets(text: &str, is_prose: impl Fn(usize) -> bool) -> Vec<Cut> {
+    let (mut cuts, mut start, mut end) = (Vec::new(), None, 0);
+    for line in text.split_inclusive('\n') {
+        end += line.len();
+        if start.is_none() && has_secret(line) && is_prose(end - 1) {
+            start = Some(end - line.len());
+        } else if dialects::fence(line).is_some() || end == text.len() {
+            cuts.extend(start.take().map(|start| (start..end, "")));
+        }
+    }
+    cuts
+}
+
+fn has_secret(source: &str) -> bool {
+    source.lines().filter_map(dialects::fence).any(|(_, label)| is_secret(label))
+}
+
+/// Cuts from each line what `keep` does not return.
+fn line_ends(text: &str, keep: fn(&str) -> &str) -> impl Iterator<Item = Cut> {
+    let ends = text.split('\n').scan(0, move |next, line| {
+        let start = std::mem::replace(next, *next + line.len() + 1);
+        Some(start + keep(line).len()..start + line.len())
+    });
+    ends.filter(|range| !range.is_empty()).map(|range| (range, ""))
+}
+
+/// Removes a comment of the form `[//]: # (text)`. The parser reports only the first definition with each label.
+fn without_empty_link(line: &str) -> &str {
+    let label = line.split_once("]: # ").or(line.split_once("]: <> ")).and_then(|(label, _)| label.rsplit_once('['));
+    label.map_or(line, |(before, _)| before)
+}

@@ -1,0 +1,192 @@
+//! Markdown as other tools write it: nested blocks, front matter, admonitions, footnotes, formulas and comments.
+
+use crate::lessons::LESSON;
+use crate::{challenge, lesson, problems};
+use consistory_course::{Document, math};
+use proptest::prelude::*;
+use proptest::test_runner::RngSeed;
+
+const TASK: &str = "# Elect n3
+
+- n3 leads. `expect leader n3`
+
+```scenario
+protocol raft
+set nodes=3 clients=0 seed=1
+run 100ms
+```
+
+```challenge
+allow clock
+```
+
+";
+const SOLUTION: &str = "```solution\nat 17ms timeout n3\n```";
+/// The first lines of each container, the prefix of its content, and its last line.
+const CONTAINERS: [(&str, &str, &str); 8] = [
+    ("1. First\n\n", "   ", ""),
+    ("- First\n", "  ", ""),
+    ("> Quoted\n>\n", "> ", ""),
+    ("> [!TIP]\n", "> ", ""),
+    ("!!! example \"Try it\"\n\n", "    ", ""),
+    ("??? note\n", "\t", ""),
+    (":::tip\n", "", ":::\n"),
+    ("See[^a].\n\n[^a]: A note.\n\n", "    ", ""),
+];
+
+fn nested(content: &str, (first, prefix, last): (&str, &str, &str)) -> String {
+    [first].into_iter().chain(content.lines().flat_map(|line| [prefix, line, "\n"])).chain([last]).collect()
+}
+
+/// Returns the markup of a lesson's summary, which is at line 3, and the lesson's problems.
+fn summary(text: &str) -> (String, Vec<(u32, &'static str)>) {
+    let text = LESSON.replace("A summary.", text);
+    (math::typeset(lesson(&text).summary.as_str()), problems(&text))
+}
+
+#[test]
+fn nested_blocks_are_run() {
+    for container in CONTAINERS {
+        let text = format!("{LESSON}\n## More\n\n{}", nested("```scenario\nexpect leader n3\n```", container));
+        let line = (1..).zip(text.lines()).find(|(_, line)| line.ends_with("leader n3")).unwrap().0;
+        assert_eq!(problems(&text).iter().map(|(line, _)| *line).collect::<Vec<_>>(), [line], "{text}");
+
+        let text = TASK.to_owned() + &nested(SOLUTION, container);
+        assert_eq!((challenge(&text).examples(true).count(), problems(&text)), (1, Vec::new()), "{text}");
+        assert!(!challenge(&text).text.as_str().contains("17ms"), "{text}");
+    }
+}
+
+#[test]
+fn a_lesson_opens_although_a_nested_block_has_an_error() {
+    let (markup, problems) = summary("> ```python\n> pass\n> ```");
+    assert!(markup.contains("pass"));
+    assert_eq!(problems, [(3, "course.problem.fence")]);
+}
+
+#[test]
+fn nothing_secret_reaches_a_link() {
+    let secrets = [
+        "<!-- 17ms -->",
+        "Text <!-- 17ms --> text",
+        "Text <!-- a\n\n17ms --> text",
+        "%% 17ms %%",
+        "{% comment %}17ms{% endcomment %}",
+        "[//]: # (a)\n[//]: # (17ms)",
+        "[unused]: https://example.org/17ms",
+        "[^unused]: 17ms",
+        "!!! solution\n    Act at 17ms.\n\n    ```\n    at 17ms timeout n3\n    ```",
+        "> [!solution]- Answer\n> 17ms",
+        "```scenario\nsay en \"a # b\" # 17ms\n```",
+        "```hint\nThink. <!-- 17ms -->\n```",
+        "````hint\n```solution\nat 17ms timeout n3\n```\n````",
+        "Text\n\n    ```solution\n    at 17ms timeout n3\n    ```",
+        "> <details>\n> ```solution\n> at 17ms timeout n3\n> ```",
+    ];
+    for secret in secrets {
+        let text =
+            Document::without_solutions(&format!("---\nanswer: 17ms\n---\n{TASK}{secret}\n\nLast `<!-- code -->`."));
+        assert!(!text.contains("17ms"), "{text}");
+        assert_eq!(problems(&text), [], "{text}");
+        assert!(challenge(&text).text.as_str().ends_with("<p>Last <code>&lt;!-- code --&gt;</code>.</p>\n"), "{text}");
+    }
+    let lists = TASK.replace("- n3 leads", "- A remark\n<!-- 17ms -->\n- n3 leads");
+    assert_eq!(challenge(&Document::without_solutions(&lists)).text, challenge(&lists).text);
+}
+
+#[test]
+fn front_matter_is_skipped_or_gives_the_title() {
+    for front in ["---\ntitle: \"Other\"\n---\n", "+++\ntitle = 'Other'\n+++\n"] {
+        let titled = lesson(&format!("{front}{LESSON}"));
+        assert_eq!((titled.title.as_str(), titled.steps[0].line), ("Votes", 8));
+        let untitled = LESSON.replace("# Votes\n", front);
+        assert_eq!(lesson(&Document::without_solutions(&untitled)).title, "Other");
+    }
+}
+
+#[test]
+fn admonitions_of_all_dialects_look_the_same() {
+    let expected = "<blockquote>\n<p class=\"admonition-title\">Note</p>\n<p>Text</p>\n</blockquote>\n".repeat(2);
+    for text in [
+        "!!! note\n    Text",
+        "!!! tip \"Note\"\n    Text",
+        "> [!NOTE]\n> Text",
+        "> [!tip]- Note\n> Text",
+        ":::tip[Note]\nText\n:::",
+        "::: {.callout-note}\nText\n:::",
+    ] {
+        assert_eq!(summary(&format!("{text}\n\n{text}")), (expected.clone(), Vec::new()), "{text}");
+    }
+    assert!(summary("```text\n!!! note\n```").0.contains("!!! note"));
+}
+
+#[test]
+fn a_footnote_stands_below_its_paragraph() {
+    let text = LESSON.replace("A summary.", "Once[^V], twice[^v].") + "\n[^v]: On *disk*.\n";
+    let expected =
+        "<p>Once<sup>1</sup>, twice<sup>1</sup>.</p>\n<small class=\"footnote\"><sup>1</sup> On <em>disk</em>.</small>";
+    assert_eq!(lesson(&Document::without_solutions(&text)).summary.as_str(), expected);
+    assert_eq!(problems(&text), []);
+}
+
+#[test]
+fn formulas_become_mathml() {
+    assert_eq!(summary("$f<n$").0, "<p><math><mi>f</mi><mo>&lt;</mo><mi>n</mi></math></p>\n");
+    assert!(summary("$$\\frac{n}{2}$$").0.starts_with("<p><math display=\"block\"><mfrac>"));
+    assert_eq!(summary("From $5 to $10."), ("<p>From $5 to $10.</p>\n".to_owned(), Vec::new()));
+    for text in [
+        r"$\text{<img src=x>}$",
+        r"$\operatorname{<img>}$",
+        r"$\color{red} x$",
+        r"$\operatorname{<mi\ style=a>}$",
+        r#"$\eqref{"><img>}$"#,
+    ] {
+        let (markup, _) = summary(text);
+        assert!(["<img", "<mi style", "style=\"", "href="].iter().all(|active| !markup.contains(active)), "{markup}");
+    }
+    assert!(summary(&format!("${}x{}$", "{".repeat(100), "}".repeat(100))).0.contains("<math>"));
+}
+
+#[test]
+fn only_an_id_is_taken_from_a_heading() {
+    for (heading, title) in
+        [("Quorum {n1, n2}", "Quorum {n1, n2}"), ("Set {}", "Set {}"), ("Quorum {n1} {#q}", "Quorum {n1}")]
+    {
+        assert_eq!(lesson(&LESSON.replace("Election", heading)).steps[1].title, title);
+    }
+    assert_eq!(problems(&LESSON.replace("Election", "$n$ votes")), [(18, "course.problem.plain-title")]);
+}
+
+#[test]
+fn unsupported_syntax_is_reported_at_its_line() {
+    for text in ["See [[Quorums]].", "{% include a %}", "==marked==", "~~old~~", "Missing[^1]", r"\(n\)", "[@lamport]"]
+    {
+        assert_eq!(summary(text).1, [(3, "course.problem.syntax")], "{text}");
+        assert_eq!(summary(&format!("`{text}`")).1, [], "{text}");
+    }
+    assert_eq!(summary("a == b and b == c, [[1], [2]], {{n1}, {n2}}").1, []);
+    assert_eq!(summary(r"$\unknown$").1, [(3, "course.problem.formula")]);
+    assert_eq!(summary(&format!("${}x$", r"\hat ".repeat(5_000))).1, [(3, "course.problem.long-formula")]);
+    assert_eq!(summary("    ```scenario\n    run 1s\n    ```").1, [(3, "course.problem.indented")]);
+}
+
+proptest! {
+    #![proptest_config(ProptestConfig { rng_seed: RngSeed::Fixed(1), failure_persistence: None, ..ProptestConfig::default() })]
+
+    #[test]
+    fn a_solution_is_removed_at_any_depth(containers in prop::collection::vec(prop::sample::select(&CONTAINERS[..]), 0..12)) {
+        let text = containers.into_iter().fold(SOLUTION.to_owned(), |content, container| nested(&content, container));
+        let public = Document::without_solutions(&format!("{TASK}{text}"));
+        prop_assert!(!public.contains("17ms"), "{public}");
+    }
+
+    #[test]
+    fn no_text_becomes_active_content(text in r"(\n|\n\n|    |> |- |## |!!! |:::|\[!|\[\^|\]|: |```|hint|<!--|-->|<img>|%%|\$|\\text|\\frac|[{}_^#a注]){0,60}") {
+        let text = format!("{TASK}{text}");
+        for text in [Document::without_solutions(&text), text] {
+            if let Ok(Document::Challenge(challenge)) = Document::parse(&text) {
+                prop_assert!(!math::typeset(challenge.text.as_str()).contains("<img"));
+            }
+        }
+    }
+}

@@ -1,0 +1,148 @@
+//! Expectations about a whole run: what its clients saw, its consistency and its metrics.
+//!
+//! These need the run's history, which conditions cannot see.
+
+use consistory_checks::{Budget, Case, ConsistencyModel};
+use consistory_kernel::ProcessStatus;
+use consistory_protocols::Recording;
+use consistory_resources::SessionError;
+use consistory_resources::words::args::{nested, plain};
+use consistory_scene::Text;
+use consistory_views::history::{ClientHistory, OperationEvent, Stage, operation_events};
+use consistory_views::metrics::measure_loaded;
+use consistory_views::statistics::{Pool, Summary};
+
+/// The words with which these expectations begin.
+pub(crate) const KEYWORDS: [&str; 5] = ["returned", "outcome", "history", "crashed", "metric"];
+/// The number of search states within which a history must be decided.
+const SEARCH_BUDGET: u64 = 200_000;
+
+/// Whether an expectation holds, and a sentence that states the facts.
+type Observation = (bool, Text);
+
+/// The type of [`observe`]. Callers pass it in, so that the page's first load need not contain the checkers.
+pub type Observe = fn(&Recording, &[&str]) -> Result<Option<SessionError>, SessionError>;
+
+/// Splits off the `not` and the keyword of an expectation about the whole run. Returns `None` for any other.
+pub(crate) fn split<'a, 'w>(words: &'a [&'w str]) -> Option<(bool, &'static str, &'a [&'w str])> {
+    let is_negated = words.first()?.eq_ignore_ascii_case("not");
+    let (keyword, arguments) = words[usize::from(is_negated)..].split_first()?;
+    Some((is_negated, KEYWORDS.into_iter().find(|known| known.eq_ignore_ascii_case(keyword))?, arguments))
+}
+
+/// Evaluates an expectation about the whole run at the cursor, and returns why it is not met, if it is not.
+pub fn observe(timeline: &Recording, words: &[&str]) -> Result<Option<SessionError>, SessionError> {
+    let (is_negated, keyword, arguments) = split(words).unwrap_or_default();
+    let (observation, form) = match keyword {
+        "returned" => (returned(timeline, arguments), "returned c1 5"),
+        "outcome" => (outcome(timeline, arguments), "outcome c1 ok|failed|unknown|pending"),
+        "history" => (history(timeline, arguments), "history satisfies|violates linearizable"),
+        "crashed" => (crashed(timeline, arguments), "crashed n1"),
+        _ => (metric(timeline, arguments)?, "metric [mean|min|p50|p90|p99|max] latency_ms 10..50"),
+    };
+    let malformed = || SessionError::new(Text::key("observation.form").with("form", plain(form)));
+    let (holds, facts) = observation.ok_or_else(malformed)?;
+    let unmet = Text::key("observation.unmet").with("expected", plain(words.join(" ")));
+    Ok((holds == is_negated).then(|| SessionError::new(unmet.with("facts", nested(facts)))))
+}
+
+/// Returns the last event of a client's operations, if it has any. Returns `None` if there is no such client.
+#[expect(clippy::option_option, reason = "an unknown client is an error, and an idle one is not")]
+fn last_event(timeline: &Recording, client: &str) -> Option<Option<OperationEvent>> {
+    let world = timeline.world();
+    let index = client.strip_prefix(['c', 'C'])?.parse::<usize>().ok()?.checked_sub(1)?;
+    let id = world.process_ids().filter(|id| world.client(*id).is_some()).nth(index)?;
+    Some(operation_events(timeline, world.steps()).into_iter().rfind(|event| event.client == id))
+}
+
+/// Returns a stage's name in an expectation, and a sentence about it.
+fn describe_stage(stage: Option<&Stage>) -> (&'static str, Text) {
+    match stage {
+        None => ("", Text::key("observation.no-operation")),
+        Some(Stage::Invoked) => ("pending", Text::key("observation.pending")),
+        Some(Stage::Failed) => ("failed", Text::key("observation.failed")),
+        Some(Stage::Unknown) => ("unknown", Text::key("observation.unknown")),
+        Some(Stage::Ok(value)) => ("ok", Text::key("observation.returned").with("value", plain(value))),
+    }
+}
+
+fn returned(timeline: &Recording, arguments: &[&str]) -> Option<Observation> {
+    let (client, expected) = arguments.split_first().filter(|(_, value)| !value.is_empty())?;
+    let stage = last_event(timeline, client)?.map(|event| event.stage);
+    // A scenario's braces are words of their own, and its `#` would start a comment. Quotes are optional.
+    let standard = |text: String| text.replace("#{", "{").replace("{ ", "{").replace(" }", "}").replace('"', "");
+    let holds = matches!(&stage, Some(Stage::Ok(value)) if standard(value.to_string()) == standard(expected.join(" ")));
+    Some((holds, describe_stage(stage.as_ref()).1))
+}
+
+fn outcome(timeline: &Recording, arguments: &[&str]) -> Option<Observation> {
+    let [client, expected @ ("ok" | "failed" | "unknown" | "pending")] = arguments else { return None };
+    let (name, facts) = describe_stage(last_event(timeline, client)?.map(|event| event.stage).as_ref());
+    Some((name == *expected, facts))
+}
+
+fn crashed(timeline: &Recording, arguments: &[&str]) -> Option<Observation> {
+    let [node] = arguments else { return None };
+    let process = timeline.world().process(timeline.names().parse(0, &node.to_ascii_lowercase())?)?;
+    let is_crashed = process.status == ProcessStatus::Crashed;
+    let key = if is_crashed { "observation.crashed" } else { "observation.not-crashed" };
+    Some((is_crashed, Text::key(key).with("node", plain(node))))
+}
+
+fn history(timeline: &Recording, arguments: &[&str]) -> Option<Observation> {
+    let [verb @ ("satisfies" | "violates"), model] = arguments else { return None };
+    let model = ConsistencyModel::from_id(model)?;
+    let events = operation_events(timeline, timeline.world().steps());
+    let ClientHistory { history, object, initial, .. } = ClientHistory::from_events(events, timeline.spec.object, &[]);
+    let case = Case { history: &history, object, initial: &initial };
+    let is_valid = model.check(case, &mut Budget::new(SEARCH_BUDGET)).is_valid();
+    let key = match is_valid {
+        Some(true) => "observation.satisfied",
+        Some(false) => "observation.violated",
+        None => "observation.undecided",
+    };
+    Some((is_valid == Some(*verb == "satisfies"), Text::key(key).with("model", plain(model.id()))))
+}
+
+fn metric(timeline: &Recording, arguments: &[&str]) -> Result<Option<Observation>, SessionError> {
+    let (statistic, name, range) = match arguments {
+        [name, range] => ("mean", name, range),
+        [statistic, name, range] => (*statistic, name, range),
+        _ => return Ok(None),
+    };
+    let (Some(statistic), Some((low, high))) = (statistic_of(statistic), range_of(range)) else { return Ok(None) };
+    let measurements = measure_loaded(timeline).unwrap_or_default();
+    let Some(measurement) = measurements.iter().find(|measurement| measurement.name == *name) else {
+        let known: Vec<&str> = measurements.iter().map(|measurement| measurement.name).collect();
+        let text = Text::key("observation.metric").with("name", plain(name));
+        return Err(SessionError::new(text.with("known", plain(known.join(", ")))));
+    };
+    let mut pool = Pool::default();
+    pool.add(&measurement.values);
+    Ok(Some(match pool.summary().as_ref().map(statistic) {
+        Some(value) => {
+            let rounded = (value * 1_000.0).round() / 1_000.0;
+            ((low..=high).contains(&rounded), Text::key("observation.value").with("value", plain(rounded)))
+        }
+        None => (false, Text::key("observation.no-value")),
+    }))
+}
+
+fn statistic_of(name: &str) -> Option<fn(&Summary) -> f64> {
+    Some(match name {
+        "mean" => |summary| summary.mean,
+        "min" => |summary| summary.min,
+        "p50" => |summary| summary.p50,
+        "p90" => |summary| summary.p90,
+        "p99" => |summary| summary.p99,
+        "max" => |summary| summary.max,
+        _ => return None,
+    })
+}
+
+/// Parses `5`, `..5`, `5..` or `5..7.5`. Both ends are included.
+fn range_of(text: &str) -> Option<(f64, f64)> {
+    let (low, high) = text.split_once("..").unwrap_or((text, text));
+    let end = |text: &str, open| if text.is_empty() { Some(open) } else { text.parse().ok() };
+    Some((end(low, f64::NEG_INFINITY)?, end(high, f64::INFINITY)?)).filter(|(low, high)| low <= high)
+}

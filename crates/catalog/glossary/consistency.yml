@@ -49,13 +49,22 @@ eventual-consistency:
     definition: "如果写入停止，所有副本最终会持有相同的值。在此之前可能读到陈旧的值。"
   keywords: ["BASE", "soft state", "convergence", "optimistic replication", "BASE 理论", "软状态", "基本可用", "收敛"]
 
+strong-convergence:
+  run: "#/p/crdt-counter/ten-and-one?t=260.966ms"
+  en:
+    names: ["Strong convergence"]
+    definition: "Replicas that have received the same updates, in any order, have the same state. It does not say that updates arrive."
+  zh:
+    names: ["强收敛"]
+    definition: "收到相同更新的副本状态相同，与收到的顺序无关。它并不保证更新一定到达。"
+
 strong-eventual-consistency:
   run: "#/p/crdt-counter/ten-and-one?t=260.966ms"
   en:
-    names: ["Strong eventual consistency", "strong convergence", "SEC"]
+    names: ["Strong eventual consistency", "SEC"]
     definition: "Every update eventually reaches every replica, and replicas that have received the same updates, in any order, have the same state."
   zh:
-    names: ["强最终一致性", "强收敛", "SEC"]
+    names: ["强最终一致性", "SEC"]
     definition: "每个更新最终都到达所有副本，且收到相同更新的副本状态相同，与收到的顺序无关。"
 
 read-your-writes:

@@ -1,4 +1,4 @@
-# Eight stores run the same workload and partition, and are classified by what their clients observed. One run can exceed the guarantee: overlapping quorums do not ensure linearizability, even with read repair, and a last-writer-wins register ensures causal convergence, not causal memory.
+# Eight stores run the same workload and partition, and are classified by what their clients observed. One run can exceed the guarantee: overlapping quorums do not ensure linearizability, even with read repair, and a last-writer-wins register ensures only causal delivery and convergence.
 versus raft, primary-backup acks=4, primary-backup acks=1, primary-backup acks=0, quorum-store hinted_handoff=off, quorum-store read_quorum=1 write_quorum=3 hinted_handoff=off, quorum-store read_quorum=1 write_quorum=1, crdt-register
 set nodes=5 clients=2 seed=3 client_give_up=800ms
 at 400ms workload c1 read=1 write=1 keys=1 think=40ms..80ms ask=n1

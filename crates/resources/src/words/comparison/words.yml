@@ -52,7 +52,7 @@ problem.contest.parameter: { en: "None of the compared protocols has a parameter
 problem.contest.ties: { en: "Simultaneous events differ between runs; remove the “/” and what follows it.", zh: "同一时刻的事件在各个模拟中并不相同；请删去“/”及其后的部分。" }
 problem.contest.message: { en: "A message belongs to a single run. Open that run on its own to act on its messages.", zh: "消息只属于某一个模拟。请单独打开该模拟后再操作其消息。" }
 contest.strong-and-weak.title: { en: "Consistency models: eight stores in a partition", zh: "一致性模型：网络分区下的八种存储" }
-contest.strong-and-weak.summary: { en: "Eight stores run the same workload and partition, and are classified by what their clients observed. One run can exceed the guarantee: overlapping quorums do not ensure linearizability, even with read repair, and a last-writer-wins register ensures causal convergence, not causal memory.", zh: "八种存储经历同一工作负载和网络分区，并按客户端观察到的结果归类。一次模拟的结果可能强于协议的保证：即使有读修复，相交的法定人数也不保证线性一致性；最后写入者胜寄存器保证因果收敛，而不是因果内存。" }
+contest.strong-and-weak.summary: { en: "Eight stores run the same workload and partition, and are classified by what their clients observed. One run can exceed the guarantee: overlapping quorums do not ensure linearizability, even with read repair, and a last-writer-wins register ensures only causal delivery and convergence.", zh: "八种存储经历同一工作负载和网络分区，并按客户端观察到的结果归类。一次模拟的结果可能强于协议的保证：即使有读修复，相交的法定人数也不保证线性一致性；最后写入者胜寄存器只保证因果交付和收敛。" }
 contest.two-of-three.title: { en: "CAP misconception: “pick two of three”", zh: "CAP 误区：“三选二”" }
 contest.two-of-three.summary: { en: "Partitions are not optional: a store that is not designed for them loses availability, and possibly consistency too.", zh: "网络分区无法避免：未考虑分区的存储会失去可用性，甚至连一致性也失去。" }
 contest.majority-side.title: { en: "CAP misconception: “consistent means unavailable”", zh: "CAP 误区：“一致就意味着不可用”" }

@@ -82,6 +82,7 @@ pub(super) fn set(setup: &mut AnySetup, list_name: &str, entries: &[String]) -> 
 #[doc(hidden)]
 pub fn check(setup: &AnySetup) -> Result<(), SessionError> {
     setup.spec.check_lists(&*setup.config).map_err(SessionError::new)?;
+    setup.spec.check_listed_nodes(setup.nodes, &*setup.config).map_err(SessionError::new)?;
     for list in describe(setup) {
         let Some((name, expected)) = list.determined() else { continue };
         let mut values = parameters::values(setup).into_iter();

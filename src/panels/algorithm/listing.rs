@@ -92,7 +92,10 @@ pub(super) fn Pseudocode(&PseudocodeProps { source }: &PseudocodeProps) -> Html 
     html! {
         <section class="code" aria-label={store.word("code.title")}>
             <p class="code-step">{ store.text(&heading(Option::as_ref(&latest), node)) }</p>
-            <ul class="code-procedures" ref={scroller}>{ in_order(listing, &executions).map(procedure).collect::<Html>() }</ul>
+            <ul class="code-procedures" ref={scroller}>
+                { in_order(listing, &executions).map(procedure).collect::<Html>() }
+                <li class="note code-conventions">{ store.word("code.conventions") }</li>
+            </ul>
             <p class="note code-hint">{ store.word("code.hint") }</p>
         </section>
     }

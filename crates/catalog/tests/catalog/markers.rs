@@ -2,7 +2,7 @@
 
 use crate::{articles_of, check_protocols, listing_of, sources};
 use consistory_catalog::{ENGLISH_ARTICLES, LineKind, Listing};
-use consistory_kernel::{Journal, StepId, Trace};
+use consistory_kernel::{Journal, StepId, StepKind, Trace};
 use consistory_lab::{DiskFaults, FaultInjector};
 use consistory_protocols::{AnySetup, AnySpec, Recording};
 use consistory_session::{Overrides, Source, open_run};
@@ -13,17 +13,39 @@ const FAULT_SEEDS: std::ops::RangeInclusive<u64> = 1..=10;
 /// The number of steps traced per run. The runs of large clusters repeat the same lines after that.
 const STEPS_MAX: u32 = 30_000;
 
+/// A timer, or a message from a node. Scenario commands have no pseudocode, and one rule covers all retries of clients.
+struct Input {
+    name: &'static str,
+    /// Whether the node sent anything in response.
+    has_sent: bool,
+}
+
+/// Takes the traces of a step, and its input.
+type Visit<'a> = dyn FnMut(&[Trace], Option<Input>) + 'a;
+
 /// Calls `visit` with the traces of each node's boot and of each later step.
-fn trace_run(setup: &AnySetup, timeline: &Recording, visit: &mut dyn FnMut(&[Trace])) {
+fn trace_run(setup: &AnySetup, timeline: &Recording, visit: &mut Visit<'_>) {
     let mut journal = Journal::tracing();
-    let booted = setup.world(&mut journal).expect("it has run before").steps();
-    journal.take_traces().chunk_by(|one, next| one.node == next.node).for_each(&mut *visit);
+    let booted = setup.world(&mut journal).expect("it has run before");
+    let mut sent = booted.counters().sent;
+    journal.take_traces().chunk_by(|one, next| one.node == next.node).for_each(|traces| visit(traces, None));
     let tip = timeline.tip();
-    if booted == tip.steps() {
+    if booted.steps() == tip.steps() {
         return;
     }
     timeline.trace_from(StepId(0), &mut |world, traces| {
-        visit(&traces);
+        let record = timeline.record(StepId(world.steps().0 - 1)).filter(|record| world.client(record.actor).is_none());
+        let name = record.and_then(|record| {
+            let is_edit = || timeline.record(record.cause).is_some_and(|cause| cause.kind == StepKind::Edit);
+            match record.kind {
+                StepKind::Deliver if record.peer == record.actor && is_edit() => None,
+                StepKind::Deliver => setup.spec.kind_name(record.detail),
+                StepKind::Timer => Some("a timer"),
+                _ => None,
+            }
+        });
+        let has_sent = std::mem::replace(&mut sent, world.counters().sent) < sent;
+        visit(&traces, name.map(|name| Input { name, has_sent }));
         if world.steps() == tip.steps() {
             assert_eq!(world.digest(), tip.digest(), "{}: tracing changes the run", setup.spec.id);
         }
@@ -32,7 +54,7 @@ fn trace_run(setup: &AnySetup, timeline: &Recording, visit: &mut dyn FnMut(&[Tra
 }
 
 /// Traces a protocol's scenarios, the files in its `coverage` folder, and runs with random faults.
-fn trace_protocol(spec: &'static AnySpec, visit: &mut dyn FnMut(&[Trace])) {
+fn trace_protocol(spec: &'static AnySpec, visit: &mut Visit<'_>) {
     let folder = format!("{}/coverage", spec.id.replace('-', "_"));
     let files = sources().into_iter().filter(|path| path.parent().is_some_and(|parent| parent.ends_with(&folder)));
     let coverage = files.map(|path| std::fs::read_to_string(path).expect("a text file"));
@@ -77,12 +99,36 @@ fn check_step(listing: &Listing<'_>, traces: &[Trace], defects: &mut BTreeSet<St
     }
 }
 
+/// Returns the markers that tell what became of a message or a timer. That of a heading does so only if it also stands
+/// for a condition, or if the node has responded. A procedure that runs first does so only where it ends the handling.
+fn deciding_markers<'a>(listing: &Listing<'a>, has_sent: bool) -> BTreeSet<&'a str> {
+    let procedures = listing.procedures().filter_map(|range| listing.lines()[range].split_first());
+    let lines = procedures.flat_map(|(heading, body)| {
+        let is_preliminary = [", first:", ", first,", ", first on"].iter().any(|mark| heading.code.contains(mark));
+        body.iter().filter(move |line| {
+            let ends =
+                line.code.starts_with("ignore") || line.code.contains("return if") || line.code.ends_with("; stop");
+            let is_below = line.marker != heading.marker || line.kind != LineKind::Statement;
+            ends || (is_below || has_sent) && !is_preliminary
+        })
+    });
+    lines.map(|line| line.marker).collect()
+}
+
+/// Every passed marker has a line, every line is reached, and nothing is ignored for a reason that is not printed.
 #[test]
-fn every_passed_marker_has_a_line_and_every_line_is_reached() {
+fn the_code_and_the_pseudocode_take_the_same_paths() {
     check_protocols(|spec, defects| {
         let Some(listing) = listing_of(articles_of(spec.id)[0], defects) else { return };
         let (mut reached, mut wrong) = (BTreeSet::new(), BTreeSet::new());
-        trace_protocol(spec, &mut |traces| {
+        let deciding = [false, true].map(|has_sent| deciding_markers(&listing, has_sent));
+        trace_protocol(spec, &mut |traces, input| {
+            if let Some(Input { name, has_sent }) = input
+                && !traces.iter().any(|trace| deciding[usize::from(has_sent)].contains(trace.marker))
+            {
+                let passed: BTreeSet<_> = traces.iter().map(|trace| trace.marker).collect();
+                wrong.insert(format!("{name} passes no marker below a heading, only {passed:?}"));
+            }
             check_step(&listing, traces, &mut wrong);
             reached.extend(traces.iter().map(|trace| trace.marker));
         });

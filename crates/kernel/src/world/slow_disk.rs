@@ -1,6 +1,6 @@
 //! Steps that are waiting for a slow disk. They are invisible to other processes, and a crash undoes them.
 //!
-//! A node does nothing else while it waits for its disk, and the step's messages leave only when the writes complete.
+//! A node goes on handling events meanwhile, but the step's messages leave only when the writes complete.
 //! Until then the monitor sees the node's previous state. It checks the new state in a separate step,
 //! [`StepKind::Disk`], which precedes all other events at that time.
 

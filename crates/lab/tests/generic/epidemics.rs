@@ -46,3 +46,11 @@ fn blind_coin_push_matches_table_2() {
 fn feedback_counter_pull_matches_table_3() {
     check("direction=pull feedback=on stop=counter k=1", [0.031, 2.7, 17.6], [0.15, 0.05], 16);
 }
+
+/// In this run, the root of a tree loses interest before one leaf has heard. The other leaf has a slow clock, and still
+/// spreads the rumour when the run ends.
+#[test]
+fn a_rumour_that_cannot_reach_a_node_has_died_out() {
+    let spec = crate::specs().into_iter().find(|spec| spec.id == "epidemics").expect("a protocol");
+    assert!(consistory_lab::soak(spec, 9_100_978, 0).is_ok());
+}

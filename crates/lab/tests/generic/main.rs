@@ -1,5 +1,6 @@
 //! Tests that apply to every registered protocol, and sweeps that reproduce published results.
 
+mod chains;
 mod convergence;
 mod elections;
 mod epidemics;

@@ -4,7 +4,9 @@
 //! [`Spec::LISTS`](crate::Spec::LISTS). They are fixed during a run, and travel in links by name. They are read like
 //! any other parameter, through its [`Description`](crate::api::parameter::Description).
 
+use crate::api::names::{parse_process, process_name};
 use crate::api::notation::is_control;
+use consistory_kernel::ProcessId;
 use consistory_scene::{Arg, Text};
 
 /// The description of a list parameter.
@@ -40,6 +42,16 @@ impl ListParameter {
 /// Returns a problem with an entry of a list. The text's placeholder `entry` stands for it.
 pub(crate) fn entry_problem(key: &'static str, entry: &(impl ToString + ?Sized)) -> Text {
     Text::key(key).with("entry", Arg::Plain(entry.to_string()))
+}
+
+/// Parses the name of a node, in any case, before the number of nodes is known.
+pub(crate) fn parse_node(name: &str) -> Option<ProcessId> {
+    parse_process(u16::MAX, 0, &name.trim().to_ascii_lowercase())
+}
+
+/// Returns the name that [`parse_node`] reads.
+pub(crate) fn node_name(node: ProcessId) -> String {
+    process_name(u16::MAX, node)
 }
 
 /// Returns the first item that equals an earlier one.

@@ -201,6 +201,14 @@ pub trait Spec: Render + Protocol<Op: ClientOp> {
     fn check_lists(_config: &Self::Config) -> Result<(), Text> {
         Ok(())
     }
+    /// Checks the lists that name nodes against the number of nodes.
+    ///
+    /// # Errors
+    ///
+    /// Says which entry does not fit, and what to change.
+    fn check_listed_nodes(_nodes: u16, _config: &Self::Config) -> Result<(), Text> {
+        Ok(())
+    }
 
     /// Returns the names of the nodes. Each role is a row of the cluster view.
     fn names(nodes: u16, _config: &Self::Config) -> Names {

@@ -2,8 +2,8 @@
 
 use super::word::{COMMAS, EQUALS, Word, continues_value, merge};
 
-/// The parameters whose values are the user's names, in any case and script.
-pub(super) const NAME_LISTS: [&str; 2] = ["key_names", "steps"];
+/// The parameters whose values are lists of names, in any case and script.
+pub(super) const NAME_LISTS: [&str; 4] = ["channels", "initiators", "key_names", "steps"];
 
 /// What a comma after a word means.
 #[derive(Clone, Copy, PartialEq, Eq)]

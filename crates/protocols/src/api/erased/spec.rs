@@ -248,6 +248,14 @@ pub trait DynSpec: Sync {
     fn check_lists(&self, _config: &dyn Any) -> Result<(), Text> {
         Ok(())
     }
+    /// See [`Spec::check_listed_nodes`].
+    ///
+    /// # Errors
+    ///
+    /// Returns the protocol's objection.
+    fn check_listed_nodes(&self, _nodes: u16, _config: &dyn Any) -> Result<(), Text> {
+        Ok(())
+    }
     /// See [`Spec::names`].
     fn names(&self, nodes: u16, config: &dyn Any) -> Names;
     /// See [`Spec::parse_directive`].
@@ -348,6 +356,10 @@ impl<P: Spec> DynSpec for Erased<P> {
 
     fn check_lists(&self, config: &dyn Any) -> Result<(), Text> {
         P::check_lists(downcast(config))
+    }
+
+    fn check_listed_nodes(&self, nodes: u16, config: &dyn Any) -> Result<(), Text> {
+        P::check_listed_nodes(nodes, downcast(config))
     }
 
     fn names(&self, nodes: u16, config: &dyn Any) -> Names {

@@ -119,7 +119,10 @@ impl Node {
                         self.report(cx);
                     }
                 }
-                Message::Assign(task_id, _) if task_id == self.task_id && self.task.is_none() => self.report(cx),
+                Message::Assign(task_id, _) if task_id == self.task_id && self.task.is_none() => {
+                    trace!(cx, "repeated");
+                    self.report(cx);
+                }
                 Message::Done(task_id, state) if task_id == self.task_id => {
                     self.done.insert(from, state);
                     trace!(cx, "done", from);
@@ -130,7 +133,7 @@ impl Node {
                     }
                 }
                 Message::Lost(task_id) if task_id == self.task_id => self.roll_back(cx),
-                _ => {}
+                _ => trace!(cx, "outdated"),
             },
         }
     }
@@ -154,7 +157,10 @@ impl Node {
     }
 
     fn finish(&mut self, cx: &mut Cx<'_, Checkpoints>) {
-        let Some(task) = self.task.take() else { return };
+        let Some(task) = self.task.take() else {
+            trace!(cx, "abandoned");
+            return;
+        };
         match task {
             Task::Compute((after, sum)) => {
                 trace!(cx, "compute", after + 1);

@@ -100,6 +100,7 @@ impl Master {
 
     /// Releases an old assignment that the worker is not running, because the message was lost or the worker restarted.
     fn check_assignment(&mut self, cx: &mut Cx<'_, MapReduce>, worker: ProcessId, current_attempt: Option<Attempt>) {
+        trace!(cx, "on-heartbeat");
         // The master has lost its disk. Move to a later epoch so that workers do not ignore new tasks as stale.
         if let Some(newer) =
             current_attempt.filter(|attempt| (attempt.start, attempt.number) > (self.durable.start, self.number))
@@ -113,6 +114,7 @@ impl Master {
             .is_some_and(|(attempt, ticks)| Some(*attempt) != current_attempt && *ticks >= self.timeout_ticks())
         {
             self.failures += 1;
+            trace!(cx, "cancel");
             self.running.remove(&worker);
         }
     }
@@ -123,6 +125,7 @@ impl Master {
     }
 
     fn tick(&mut self, cx: &mut Cx<'_, MapReduce>) {
+        trace!(cx, "check");
         cx.set_timer_after(Timer::Tick, cx.config().heartbeat);
         for (_, ticks) in self.running.values_mut() {
             *ticks += 1;
@@ -155,6 +158,7 @@ impl Master {
         attempt @ Attempt { start, task, .. }: Attempt,
         outcome: Outcome,
     ) {
+        trace!(cx, "done", cx.config().name(task).fact(), from);
         if start != self.durable.start || self.last_reported.insert(from, attempt) == Some(attempt) {
             return;
         }
@@ -168,7 +172,7 @@ impl Master {
             !self.is_done(cx.config(), task),
             [("worker", Fact::Process(from)), ("task", cx.config().name(task).fact())],
         );
-        trace!(cx, "done", cx.config().name(task).fact(), from);
+        trace!(cx, "is-completed");
         match outcome {
             Outcome::Mapped if is_new || cx.has_mutant(Mutant::CountEveryMap) => {
                 trace!(cx, "is-map");

@@ -59,6 +59,9 @@ mutants! { "map-reduce.mutant." {
     CountEveryMap = "count-every-map" breaks "counted-once",
     /// A reduce task appends to the output instead of replacing it.
     AppendOutput = "append-output" breaks "counted-once",
+} added {
+    /// A reduce task adds a map output again when it arrives twice.
+    COUNT_DUPLICATES = "count-duplicates" breaks "counted-once",
 } }
 
 impl Protocol for MapReduce {

@@ -12,6 +12,12 @@ map-reduce.parameter.heartbeat: { en: "Heartbeat interval", zh: "心跳间隔" }
 # Properties and mutants
 map-reduce.mutant.count-every-map: { en: "Reducers read the output of every execution of a map task.", zh: "Reduce 读取 Map 任务每一次执行的输出。" }
 map-reduce.mutant.count-every-map.rule: { en: "Reducers read the output of only one execution of each map task.", zh: "对每个 Map 任务，Reduce 只读取其中一次执行的输出。" }
+map-reduce.mutant.count-duplicates:
+  en: "A reduce task adds a map output again when it arrives twice."
+  zh: "同一份 Map 输出到达两次时，Reduce 任务再次累加它。"
+map-reduce.mutant.count-duplicates.rule:
+  en: "A reduce task takes only the map outputs that it still lacks."
+  zh: "Reduce 任务只接收它尚缺少的 Map 输出。"
 map-reduce.mutant.append-output: { en: "A reduce task appends to the output instead of replacing it.", zh: "Reduce 任务向输出追加，而不是整体替换。" }
 map-reduce.mutant.append-output.rule: { en: "The output of a reduce task is committed only once.", zh: "每个 Reduce 任务的输出只提交一次。" }
 map-reduce.property.counted-once: { en: "Each result counts once", zh: "每个结果只计一次" }

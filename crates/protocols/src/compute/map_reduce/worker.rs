@@ -2,7 +2,7 @@
 
 use super::job::Counts;
 use super::node::{Attempt, Input, Message, MonitorEvent, Outcome, Timer};
-use super::{MapReduce, job};
+use super::{MapReduce, Mutant, job};
 use crate::blocks::control_nodes::MASTER;
 use crate::blocks::numbers::permille;
 use consistory_kernel::{Cx, Event, Map, ProcessId, trace};
@@ -51,6 +51,9 @@ impl Worker {
         event: Event<MapReduce>,
         monitor_events: &mut Vec<MonitorEvent>,
     ) {
+        if matches!(event, Event::Timer(Timer::Tick)) {
+            trace!(cx, "heartbeat");
+        }
         match (event, self.last, &mut self.stage) {
             (Event::Message { from, message }, ..) => return self.on_message(cx, from, message),
             (Event::Timer(Timer::Finish), Some(attempt), Some(Stage::Mapping(words))) => {
@@ -89,7 +92,11 @@ impl Worker {
         let is_current = |attempt: Attempt| self.last.is_some_and(|last| last.start == attempt.start);
         match message {
             Message::Speed(speed) => self.speed = speed,
-            Message::Release(attempt) if self.last == Some(attempt) => self.stage = None,
+            Message::Release(attempt) if self.last == Some(attempt) => {
+                trace!(cx, "release");
+                trace!(cx, "released");
+                self.stage = None;
+            }
             Message::Assign(attempt, input) if Some(attempt) > self.last => {
                 if !is_current(attempt) {
                     self.outputs.clear();
@@ -100,6 +107,7 @@ impl Worker {
                     Input::Words(words) => {
                         trace!(cx, "map-task", cx.config().name(attempt.task).fact());
                         self.work(cx, Stage::Mapping(words), 1_000);
+                        trace!(cx, "start-map");
                     }
                     Input::Sources { from: mut missing, words, timeout_ticks } => {
                         trace!(cx, "reduce-task", cx.config().name(attempt.task).fact());
@@ -121,11 +129,14 @@ impl Worker {
                 self.send_or_handle(cx, from, Message::Part(attempt, parts));
             }
             Message::Part(attempt, parts) if self.last == Some(attempt) => {
-                let Some(Stage::Fetching { missing, sum, words, .. }) = &mut self.stage else { return };
                 trace!(cx, "part", from);
+                let Some(Stage::Fetching { missing, sum, words, .. }) = &mut self.stage else { return };
+                trace!(cx, "take-missing");
                 for (task, counts) in parts {
                     if let Some(index) = missing.iter().position(|source| *source == (from, task)) {
                         missing.remove(index);
+                        job::reduce(sum, &counts);
+                    } else if cx.has_mutant_id(Mutant::COUNT_DUPLICATES) {
                         job::reduce(sum, &counts);
                     }
                 }
@@ -137,7 +148,7 @@ impl Worker {
                     self.work(cx, stage, share.unwrap_or(0));
                 }
             }
-            _ => {}
+            _ => trace!(cx, "outdated"),
         }
     }
 

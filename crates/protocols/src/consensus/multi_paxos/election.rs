@@ -35,7 +35,12 @@ impl Node {
         self.promise(cx, ballot);
         let from = self.log.prefix() + 1;
         trace!(cx, "campaign", ballot.round, me, from);
-        let reported = self.log.entries_from(from).iter().map(|entry| (entry.slot, entry.proposal())).collect();
+        let own = self.log.entries_from(from);
+        let reported = own
+            .iter()
+            .filter(|_| !cx.has_mutant_id(Mutant::SKIP_OWN_LOG))
+            .map(|entry| (entry.slot, entry.proposal()))
+            .collect();
         self.role = Role::Candidate { from, promises: NodeSet::single(me), reported };
         Self::reset_election_timer(cx);
         let facts = [("round", number(ballot.round)), ("slot", number(from))];
@@ -98,13 +103,14 @@ impl Node {
         chosen: u32,
         accepted: &[Entry],
     ) {
+        trace!(cx, "on-promise", from);
         let current = self.promised;
         let Role::Candidate { promises, reported, .. } = &mut self.role else { return };
         if ballot != current || promises.contains(from) {
             return;
         }
         promises.insert(from);
-        trace!(cx, "on-promise", from);
+        trace!(cx, "keep-highest");
         trace!(cx, "count-promises", promises.count(), Self::quorum(cx));
         let has_quorum = usize::from(promises.count()) >= Self::quorum(cx);
         for entry in accepted {
@@ -126,9 +132,10 @@ impl Node {
 
     /// Handles a `Nack`: an acceptor has promised a higher ballot, so this node abandons its own.
     pub(super) fn on_nack(&mut self, cx: &mut Cx<'_, MultiPaxos>, from: ProcessId, refused: Ballot, promised: Ballot) {
+        trace!(cx, "nack", promised.round, promised.node);
         self.highest = self.highest.max(promised);
         if refused == self.promised && refused.node == cx.me() && promised > refused {
-            trace!(cx, "nack", promised.round, promised.node);
+            trace!(cx, "preempted");
             self.step_down(cx, from, promised);
             if self.leader == Some(cx.me()) {
                 self.leader = None;

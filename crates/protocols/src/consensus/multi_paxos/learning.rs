@@ -45,6 +45,7 @@ impl Node {
 
     /// Requests the missing chosen entries from the leader, one batch at a time.
     fn maybe_catch_up(&mut self, cx: &mut Cx<'_, MultiPaxos>) {
+        trace!(cx, "may-catch-up");
         let first = self.log.prefix() + 1;
         let Some(leader) = self.leader.filter(|leader| *leader != cx.me()) else { return };
         if self.fetching || first > self.heard {
@@ -67,9 +68,10 @@ impl Node {
 
     /// Responds to a catch-up request with up to one batch of chosen entries.
     pub(super) fn on_catch_up(&self, cx: &mut Cx<'_, MultiPaxos>, from: ProcessId, first: u32, last: u32) {
+        trace!(cx, "on-catch-up");
         let entries = self.log.chosen_between(first, last, cx.config().batch);
         if !entries.is_empty() {
-            trace!(cx, "on-catch-up", entries.len());
+            trace!(cx, "send-chosen", entries.len());
             cx.send(from, Message::Chosen { entries });
         }
     }
@@ -77,10 +79,11 @@ impl Node {
     /// Handles a catch-up response. Chosen values are final, so any sender will do. Leaders and candidates ignore the
     /// response, because they recover through phase 1.
     pub(super) fn on_chosen(&mut self, cx: &mut Cx<'_, MultiPaxos>, from: ProcessId, entries: &[Entry]) {
+        trace!(cx, "on-chosen", entries.len());
         if self.is_leader() || self.candidate_ballot().is_some() {
             return;
         }
-        trace!(cx, "on-chosen", entries.len());
+        trace!(cx, "store-chosen");
         let before = self.log.prefix();
         for entry in entries {
             self.learn(*entry);

@@ -55,7 +55,9 @@ impl Node {
 
     /// Handles the expiry of the granted lease, and starts any campaign that it postponed.
     pub(super) fn on_grant_expired(&mut self, cx: &mut Cx<'_, MultiPaxos>) {
+        trace!(cx, "lease-timeout");
         self.bound = false;
+        trace!(cx, "lease-over");
         if self.eager && !self.is_leader() {
             self.campaign(cx);
         }
@@ -69,6 +71,7 @@ impl Node {
         ballot: Ballot,
         stamp: Time,
     ) {
+        trace!(cx, "lease");
         let (clock, current, quorum) = (self.clock, self.promised, Self::quorum(cx));
         let granted = stamp.saturating_add(usable_lease(cx.config().lease));
         let Some(state) = self.leader_state_mut().filter(|_| ballot == current) else { return };
@@ -81,15 +84,17 @@ impl Node {
         if !core::mem::replace(&mut state.leased, true) {
             cx.note("multi-paxos.lease.held", &[("until", Fact::Time(until))]);
         }
-        trace!(cx, "lease", Fact::Time(until));
+        trace!(cx, "extend-lease", Fact::Time(until));
         let left = until - clock;
         cx.set_timer(Timer::Lease, left..=left);
     }
 
     /// Handles the expiry of a lease that was not renewed in time.
     pub(super) fn on_lease_expired(&mut self, cx: &mut Cx<'_, MultiPaxos>) {
+        trace!(cx, "lease-timeout");
         if let Some(state) = self.leader_state_mut() {
             state.leased = false;
+            trace!(cx, "lease-over");
             cx.note("multi-paxos.lease.over", &[]);
         }
     }

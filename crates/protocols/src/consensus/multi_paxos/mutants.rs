@@ -25,4 +25,7 @@ mutants! { "multi-paxos.mutant." {
     IgnoreLeaseExpiry = "ignore-lease-expiry" breaks "fresh-reads",
     /// A replica applies accepted commands without waiting for them to be chosen.
     ApplyAccepted = "apply-accepted" breaks "integrity",
+} added {
+    /// A candidate counts its own promise, but not the proposals in its own log.
+    SKIP_OWN_LOG = "skip-own-log" breaks "chosen-is-stable",
 } }

@@ -104,11 +104,11 @@ impl Node {
 
     /// Counts an acceptor's `Accepted` for the current ballot.
     pub(super) fn on_accepted(&mut self, cx: &mut Cx<'_, MultiPaxos>, from: ProcessId, ballot: Ballot, slot: u32) {
+        trace!(cx, "on-accepted", from, slot);
         let current = self.promised;
         let Role::Leader(state) = &mut self.role else { return };
         let Some(nodes) = state.flight.get_mut(&slot).filter(|_| ballot == current) else { return };
         nodes.insert(from);
-        trace!(cx, "on-accepted", from, slot);
         trace!(cx, "count-accepted", nodes.count(), Self::quorum(cx));
         if usize::from(nodes.count()) >= Self::quorum(cx) {
             trace!(cx, "chosen");

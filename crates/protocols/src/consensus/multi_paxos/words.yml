@@ -174,6 +174,12 @@ multi-paxos.mutant.learn-any-ballot: { en: "A replica treats every proposal it a
 multi-paxos.mutant.learn-any-ballot.rule: { en: "Within the leader's chosen prefix, a replica treats only proposals of that leader's ballot as chosen.", zh: "在领导者已连续选定的槽位中，副本只把该领导者编号下的提案当作选定。" }
 multi-paxos.mutant.skip-gap: { en: "Replicas apply chosen commands past a gap, and a new leader leaves gaps for later commands, so replicas apply commands in different orders.", zh: "较早的槽位尚未选定，副本就应用之后的命令；新领导者还把空洞留给以后的命令：各副本的应用顺序因此不同。" }
 multi-paxos.mutant.skip-gap.rule: { en: "Replicas apply slots in order, and a new leader fills gaps with no-ops.", zh: "副本按槽位顺序应用命令，新领导者用空操作填补空洞。" }
+multi-paxos.mutant.skip-own-log:
+  en: "A candidate counts its own promise, but not the proposals in its own log."
+  zh: "候选人计入自己的承诺，却不计自己日志中的提案。"
+multi-paxos.mutant.skip-own-log.rule:
+  en: "A candidate's own log counts as one of the reports."
+  zh: "候选人自己的日志也算一份报告。"
 multi-paxos.mutant.apply-accepted: { en: "A replica applies accepted commands before they are chosen, so it may apply two different commands in one slot.", zh: "副本不等命令被选定就应用它已接受的提案，因此可能在同一槽位先后执行两条不同的命令。" }
 multi-paxos.mutant.apply-accepted.rule: { en: "A replica applies only chosen commands.", zh: "副本只应用已选定的命令。" }
 multi-paxos.mutant.renumber-adopted: { en: "A new leader re-proposes an adopted command with the next serial number, as if the client had sent a new request.", zh: "新领导者以下一个序列号提议它沿用的命令，仿佛客户端又请求了一次。" }

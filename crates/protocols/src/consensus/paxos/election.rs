@@ -8,7 +8,7 @@
 use super::message::Message;
 use super::node::Node;
 use super::{Paxos, Timer};
-use consistory_kernel::{Cx, Map, ProcessId, Time};
+use consistory_kernel::{Cx, Map, ProcessId, Time, trace};
 
 /// Tracks which proposers appear to be up.
 #[derive(Clone, Debug, Default, Hash)]
@@ -36,6 +36,7 @@ impl Node {
     }
 
     pub(super) fn on_heartbeat_timer(&self, cx: &mut Cx<'_, Paxos>) {
+        trace!(cx, "heartbeat");
         for proposer in self.failure_detector.last_heartbeat.keys() {
             cx.send(*proposer, Message::Alive);
         }

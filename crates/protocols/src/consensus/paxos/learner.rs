@@ -109,12 +109,14 @@ impl Node {
 
     /// Handles another node's announcement of the chosen value.
     pub(super) fn on_chosen(&mut self, cx: &mut Cx<'_, Paxos>, from: ProcessId, value: Proposal, known: NodeSet) {
+        trace!(cx, "on-chosen", from);
         if self.learner.decided.is_none() {
-            trace!(cx, "on-chosen", from);
+            trace!(cx, "told");
             let facts = [("value", Fact::Number(value.value)), ("from", Fact::Process(from))];
             cx.mark(MarkKind::Milestone, "paxos.is_told", &facts);
             self.decide(cx, value);
         }
+        trace!(cx, "confirm");
         let before = self.learner.known;
         self.learner.known |= known.with(from);
         let sender_knows = known.contains(cx.me());

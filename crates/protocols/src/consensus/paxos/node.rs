@@ -154,11 +154,19 @@ impl Node {
             Message::Accepted(vote) => self.on_accepted(cx, from, vote),
             Message::Nack { ballot, promised } => self.on_nack(cx, from, ballot, promised),
             Message::Ask => self.on_ask(cx, from),
-            Message::Nothing => self.learner.on_nothing(from),
+            Message::Nothing => {
+                trace!(cx, "on-none", from);
+                trace!(cx, "count-none");
+                self.learner.on_nothing(from);
+            }
             Message::Urge => self.on_urge(cx, from),
             Message::Chosen { value, known } => self.on_chosen(cx, from, value, known),
             Message::Forward { value } => self.on_forward(cx, from, value),
-            Message::Alive => self.on_alive(cx, from),
+            Message::Alive => {
+                trace!(cx, "on-heartbeat", from);
+                trace!(cx, "distinguish");
+                self.on_alive(cx, from);
+            }
         }
     }
 

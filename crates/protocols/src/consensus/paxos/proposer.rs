@@ -168,9 +168,10 @@ impl Node {
 
     /// Retries with a higher ballot after the backoff has elapsed.
     pub(super) fn on_retry(&mut self, cx: &mut Cx<'_, Paxos>) {
+        trace!(cx, "retry");
         let has_proposal = self.proposer.own.is_some() || self.proposer.attempt.is_some();
         if has_proposal && self.learner.decided.is_none() {
-            trace!(cx, "retry");
+            trace!(cx, "propose-again");
             self.propose_or_forward(cx);
         }
     }
@@ -183,13 +184,13 @@ impl Node {
         ballot: Ballot,
         accepted: Option<Vote>,
     ) {
+        trace!(cx, "on-promise", from);
         let quorum = self.quorums.phase1;
         let Some(attempt) = self.proposer.attempt.as_mut().filter(|attempt| attempt.ballot == ballot) else { return };
         let Phase::Prepare { promises, highest } = &mut attempt.phase else { return };
         promises.insert(from);
         *highest = (*highest).max(accepted);
         let (promises, highest) = (*promises, *highest);
-        trace!(cx, "on-promise", from);
         trace!(cx, "count-promises", promises.count(), quorum);
         if promises.count() >= quorum {
             self.begin_accept(cx, ballot, highest);
@@ -254,13 +255,14 @@ impl Node {
 
     /// Handles a `Nack`: abandons the ballot, and makes the next one higher than the acceptor's promise.
     pub(super) fn on_nack(&mut self, cx: &mut Cx<'_, Paxos>, from: ProcessId, ballot: Ballot, promised: Ballot) {
+        trace!(cx, "nack", promised.round, promised.proposer);
         self.proposer.highest = self.proposer.highest.max(promised.round);
         let Some(attempt) = self.proposer.attempt.as_mut().filter(|attempt| attempt.ballot == ballot) else { return };
         self.did.push(MonitorEvent::Nacked);
         if matches!(attempt.phase, Phase::Preempted { .. }) {
             return;
         }
-        trace!(cx, "nack", promised.round, promised.proposer);
+        trace!(cx, "abandon");
         attempt.phase = Phase::Preempted { by: promised };
         let [round, proposer] = ballot_facts(ballot);
         let [other_round, other_proposer] = other_ballot_facts(promised);

@@ -29,6 +29,11 @@ impl Node {
     /// Resends `RequestVote`: "servers retry RPCs if they do not receive a response in a timely manner" (§5.1).
     pub(super) fn on_vote_retry(&mut self, cx: &mut Cx<'_, Raft>) {
         trace!(cx, "vote-retry");
+        if let Role::Candidate { answered, .. } = self.role {
+            for silent in cx.peers().filter(|peer| !answered.contains(*peer)) {
+                trace!(cx, "resend-request", silent);
+            }
+        }
         self.request_votes(cx);
     }
 
@@ -72,9 +77,10 @@ impl Node {
 
     /// Handles a `RequestVote` response: counts the vote if it is for the current term.
     pub(super) fn on_vote(&mut self, cx: &mut Cx<'_, Raft>, from: ProcessId, term: u32, granted: bool) {
+        trace!(cx, "vote", from);
         let current = self.durable.term;
         let Role::Candidate { votes, answered } = &mut self.role else { return };
-        if term != current {
+        if term != current && !cx.has_mutant_id(Mutant::COUNT_OLD_RESPONSES) {
             return;
         }
         answered.insert(from);
@@ -82,7 +88,6 @@ impl Node {
             return;
         }
         votes.insert(from);
-        trace!(cx, "vote", from);
         trace!(cx, "count-votes", votes.count(), Self::quorum(cx));
         if usize::from(votes.count()) >= Self::quorum(cx) {
             trace!(cx, "majority");

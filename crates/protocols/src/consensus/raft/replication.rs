@@ -29,6 +29,7 @@ impl Node {
     pub(super) fn on_heartbeat(&mut self, cx: &mut Cx<'_, Raft>) {
         trace!(cx, "heartbeat");
         for peer in cx.peers() {
+            trace!(cx, "heartbeat-to");
             self.send_entries(cx, peer, SendPolicy::Always);
         }
         let heartbeat = cx.config().heartbeat;
@@ -119,12 +120,14 @@ impl Node {
 
     /// Handles an `AppendEntries` response: updates nextIndex and matchIndex, or decrements nextIndex and retries.
     pub(super) fn on_appended(&mut self, cx: &mut Cx<'_, Raft>, from: ProcessId, term: u32, outcome: Outcome) {
+        trace!(cx, "response", from);
         let log = &self.durable.log;
         let Role::Leader { progress } = &mut self.role else { return };
-        if term != self.durable.term {
+        if term != self.durable.term && !cx.has_mutant_id(Mutant::COUNT_OLD_RESPONSES) {
             return;
         }
         let replica = &mut progress[from.index()];
+        trace!(cx, "is-success");
         match outcome {
             Outcome::Accepted { matched } => {
                 let has_advanced = matched > replica.matched;
@@ -146,6 +149,7 @@ impl Node {
                 }
             }
             Outcome::Rejected { previous, conflict, first } => {
+                trace!(cx, "is-latest");
                 // A response to an older request says nothing about the current nextIndex.
                 if previous + 1 != replica.next {
                     return;

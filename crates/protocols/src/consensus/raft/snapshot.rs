@@ -97,6 +97,7 @@ impl Node {
             self.follow(cx, from, term);
             wanted = self.receive(cx, chunk);
         }
+        trace!(cx, "snapshot-response");
         cx.send(from, Message::Installed { term: self.term(), index, wanted });
     }
 
@@ -140,12 +141,14 @@ impl Node {
         let Some(offset) = wanted else {
             return self.on_appended(cx, from, term, Outcome::Accepted { matched: index });
         };
+        trace!(cx, "on-offset", from);
         let has_new_offset =
             |transfer: &Transfer| (transfer.to, transfer.last.index) == (from, index) && transfer.offset != offset;
         if term == self.term()
             && self.outgoing.iter().any(has_new_offset)
             && let Some(transfer) = self.take_transfer(from)
         {
+            trace!(cx, "next-chunk");
             self.send_next(cx, Transfer { offset, ..transfer });
         }
     }

@@ -135,6 +135,12 @@ raft.mutant.skip-log-check: { en: "Servers vote without comparing logs, so a can
 raft.mutant.skip-log-check.rule: { en: "A server votes only for a candidate whose log is at least as up to date as its own.", zh: "服务器只投票给日志至少和自己一样新的候选人。" }
 raft.mutant.count-old-terms: { en: "The leader commits entries from earlier terms by counting replicas; a later leader may still overwrite them (Figure 8).", zh: "领导者通过计算副本数来提交之前任期的条目；后来的领导者仍可能覆盖它们（图 8）。" }
 raft.mutant.count-old-terms.rule: { en: "A leader commits by counting replicas only for entries of its own term.", zh: "领导者只对本任期的条目通过计算副本数来提交。" }
+raft.mutant.count-old-responses:
+  en: "Votes and other responses from earlier terms count."
+  zh: "较早任期的选票和其他响应也被计入。"
+raft.mutant.count-old-responses.rule:
+  en: "A server ignores votes and other responses from earlier terms."
+  zh: "服务器忽略较早任期的选票和其他响应。"
 raft.mutant.small-quorum: { en: "A quorum is one server short of a majority, so two quorums may not intersect.", zh: "法定人数比多数派少一台服务器，因此两个法定人数集合可能没有交集。" }
 raft.mutant.small-quorum.rule: { en: "A quorum is a majority of the servers.", zh: "法定人数是服务器的多数派。" }
 raft.mutant.truncate-always: { en: "A follower truncates its log on every AppendEntries, even without a conflict, so a delayed message erases acknowledged entries.", zh: "跟随者每次收到 AppendEntries 都截断日志，即使没有冲突，因此延迟到达的消息会删除已确认的条目。" }

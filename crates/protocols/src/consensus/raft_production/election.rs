@@ -192,7 +192,7 @@ impl Node {
         config.sticky && knows_leader || self.has_granted_lease(config)
     }
 
-    fn has_granted_lease(&self, config: &Config) -> bool {
+    pub(super) fn has_granted_lease(&self, config: &Config) -> bool {
         self.is_sticky && config.reads == Reads::Lease
     }
 

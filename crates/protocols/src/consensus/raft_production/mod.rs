@@ -142,6 +142,9 @@ mutants! { "raft-production.mutant." {
     /// A leader changes the membership before it has committed an entry of its term: §4.1 as printed, corrected in
     /// 2015.
     ChangeBeforeCommit = "change-before-commit" breaks "quorums-overlap",
+} added {
+    /// Votes and other responses from earlier terms count.
+    COUNT_OLD_RESPONSES = "count-old-responses" breaks "election-safety",
 } }
 
 impl Protocol for RaftProduction {

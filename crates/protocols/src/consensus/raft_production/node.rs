@@ -144,9 +144,17 @@ impl Node {
             Event::Message { from, message } => self.on_message(cx, from, message),
             Event::Timer(Timer::Election) => self.on_election_timeout(cx),
             Event::Timer(Timer::Heartbeat) => self.on_heartbeat(cx),
-            Event::Timer(Timer::Loyalty) => self.is_sticky = false,
+            Event::Timer(Timer::Loyalty) => {
+                trace!(cx, "sticky-timeout");
+                trace!(cx, "unstick");
+                self.is_sticky = false;
+            }
             Event::Timer(Timer::Check) => self.check_quorum(cx),
-            Event::Timer(Timer::Transfer) => self.abandon_transfer(cx),
+            Event::Timer(Timer::Transfer) => {
+                trace!(cx, "transfer-timeout");
+                trace!(cx, "abandon-transfer");
+                self.abandon_transfer(cx);
+            }
         }
         self.serve_reads(cx);
         self.advance_change(cx);
@@ -177,17 +185,34 @@ impl Node {
                 self.set_term(cx, term, None);
             }
         }
+        if matches!(message, Message::PreVoted(..) | Message::Vote(..) | Message::Appended(..) | Message::TimeoutNow(_))
+        {
+            trace!(cx, "response");
+        }
         match message {
             Message::PreVote(_, last) => self.on_pre_vote(cx, from, term, last),
+            // A response can raise the term while the lease is in effect.
+            Message::RequestVote(_, _, Campaign::Election)
+                if term == self.term()
+                    && self.leader.or(self.durable.vote).is_none()
+                    && self.has_granted_lease(cx.config()) =>
+            {
+                trace!(cx, "vote-lease");
+            }
             Message::RequestVote(_, last, _) => self.on_request_vote(cx, from, term, last),
             Message::PreVoted(_, granted) if self.is_pre_candidate() && (!granted || term == self.term() + 1) => {
                 self.record_vote(cx, from, granted);
             }
-            Message::Vote(_, granted) if !self.is_pre_candidate() && term == self.term() => {
+            Message::Vote(_, granted)
+                if !self.is_pre_candidate()
+                    && (term == self.term() || cx.has_mutant_id(Mutant::COUNT_OLD_RESPONSES)) =>
+            {
                 self.record_vote(cx, from, granted);
             }
             Message::AppendEntries(_, append) => self.on_append_entries(cx, from, term, &append),
-            Message::Appended(_, outcome, context) if term == self.term() => {
+            Message::Appended(_, outcome, context)
+                if term == self.term() || cx.has_mutant_id(Mutant::COUNT_OLD_RESPONSES) =>
+            {
                 self.on_appended(cx, from, outcome, context);
             }
             Message::TimeoutNow(_) if term == self.term() && self.may_campaign(cx.me()) => {

@@ -25,6 +25,8 @@ impl Node {
     }
 
     pub(super) fn on_heartbeat(&mut self, cx: &mut Cx<'_, RaftProduction>) {
+        trace!(cx, "heartbeat");
+        trace!(cx, "send-heartbeats");
         self.broadcast(cx);
         cx.set_timer_after(Timer::Heartbeat, cx.config().heartbeat);
     }

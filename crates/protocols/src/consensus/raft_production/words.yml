@@ -155,6 +155,12 @@ raft-production.mutant.adopt-pre-vote-term: { en: "A server adopts the term in a
 raft-production.mutant.adopt-pre-vote-term.rule: { en: "A PreVote request does not change the receiver's term.", zh: "PreVote 请求不改变接收方的任期。" }
 raft-production.mutant.count-old-contact: { en: "One response counts in every later quorum check, so a leader that receives no responses never steps down.", zh: "一次响应被计入此后的每次法定人数检查，因此收不到响应的领导者永不退位。" }
 raft-production.mutant.count-old-contact.rule: { en: "A quorum check counts only responses received since the previous check.", zh: "法定人数检查只计入上一次检查之后收到的响应。" }
+raft-production.mutant.count-old-responses:
+  en: "Votes and other responses from earlier terms count."
+  zh: "较早任期的选票和其他响应也被计入。"
+raft-production.mutant.count-old-responses.rule:
+  en: "A server ignores votes and other responses from earlier terms."
+  zh: "服务器忽略较早任期的选票和其他响应。"
 raft-production.mutant.skip-read-round: { en: "Reads skip the heartbeat round, so a deposed leader can serve stale reads.", zh: "读请求跳过心跳确认，因此已被取代的领导者可能返回旧值。" }
 raft-production.mutant.skip-read-round.rule: { en: "A leader confirms its leadership with a heartbeat round before a ReadIndex read.", zh: "领导者在执行 ReadIndex 读之前，先用一轮心跳确认自己的领导权。" }
 raft-production.mutant.read-before-commit: { en: "A new leader serves reads before committing an entry of its term, when its commit index may be stale.", zh: "新领导者尚未提交本任期的条目就处理读请求，而它的提交索引可能落后。" }

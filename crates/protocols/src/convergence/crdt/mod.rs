@@ -214,6 +214,9 @@ mutants! { "crdt.mutant." {
     LongerWins = "longer-wins" breaks "every-update-counts",
     /// Operations are applied on arrival, without deduplication or causal ordering.
     AnyDelivery = "any-delivery" breaks "every-update-counts",
+} added {
+    /// Delta-based: a replica forwards the version vector of a received delta, but not its data.
+    OWN_DELTAS_ONLY = "own-deltas-only" breaks "every-update-counts",
 } }
 
 impl<D: Datatype> Protocol for Crdt<D> {

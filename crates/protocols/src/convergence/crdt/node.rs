@@ -187,6 +187,7 @@ impl<D: Datatype> Node<D> {
                     let acked = &mut self.acks[from.index()];
                     acked.0.join(&clock);
                     acked.1 = number.max(acked.1);
+                    trace!(cx, "note-ack");
                 }
                 Message::SyncRequest(clock) => self.on_sync_request(cx, from, &clock),
             },
@@ -268,9 +269,14 @@ impl<D: Datatype> Node<D> {
 
     /// Sends the next peer the updates that it may be missing.
     fn on_sync_timer(&mut self, cx: &mut Cx<'_, Crdt<D>>) {
+        trace!(cx, "sync");
         Self::schedule_sync(cx);
         let Some(peer) = cx.peer_after(self.last_peer) else { return };
         self.last_peer = peer;
+        trace!(cx, "is-state-based");
+        if cx.config().ship != ReplicationMode::States {
+            trace!(cx, "resends-operations");
+        }
         match cx.config().ship {
             ReplicationMode::States => trace!(cx, "sync-state", peer),
             ReplicationMode::Operations => trace!(cx, "sync-operations", peer),
@@ -344,7 +350,13 @@ impl<D: Datatype> Node<D> {
         cx.note("crdt.merges", &[("from", Fact::Process(from)), ("count", Fact::count(new_updates))]);
         cx.apply_and_persist(&mut self.durable, Record::Data(Write::Merged(Rc::new(merged))));
         if cx.config().ship == ReplicationMode::Deltas {
-            self.buffer_delta(Rc::clone(&remote));
+            trace!(cx, "forward-delta");
+            let without_data = || Rc::new(State { clock: remote.clock.clone(), ..State::default() });
+            self.buffer_delta(if cx.has_mutant_id(Mutant::OWN_DELTAS_ONLY) {
+                without_data()
+            } else {
+                Rc::clone(&remote)
+            });
         }
         self.monitor_event = Unhashed(Some(MonitorEvent::Merged { from, local, remote }));
     }

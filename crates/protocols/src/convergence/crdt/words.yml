@@ -79,3 +79,9 @@ crdt.mutant.longer-wins: { en: "State- or delta-based: instead of merging, a rep
 crdt.mutant.longer-wins.rule: { en: "State- or delta-based: a merge keeps the updates of both states.", zh: "基于状态或增量时：合并保留两个状态的全部更新。" }
 crdt.mutant.any-delivery: { en: "Operation-based: a replica applies each operation on arrival, even if it is a duplicate or out of causal order.", zh: "基于操作时：操作一到达就应用，即使重复或违反因果顺序。" }
 crdt.mutant.any-delivery.rule: { en: "Operation-based: a replica applies each operation once, in causal order.", zh: "基于操作时：副本按因果顺序应用每个操作，且只应用一次。" }
+crdt.mutant.own-deltas-only:
+  en: "Delta-based: a replica forwards the version vector of a received delta, but not its data."
+  zh: "基于增量时：副本转发所收增量的版本向量，却不转发其数据。"
+crdt.mutant.own-deltas-only.rule:
+  en: "Delta-based: a replica forwards the deltas that it has merged."
+  zh: "基于增量时：副本转发自己合并过的增量。"

@@ -147,6 +147,7 @@ impl Node {
                     bytes: message.size(),
                 });
             }
+            trace!(cx, "send-batch");
             cx.send(to, message);
         }
         self.monitor_events.0.push(MonitorEvent::Sent(indices.len()));

@@ -126,6 +126,7 @@ impl Node {
                 Message::Ack(change) => {
                     trace!(cx, "ack", from, change);
                     self.acked_up_to[from.index()] = change;
+                    trace!(cx, "note-ack");
                 }
             },
         }

@@ -152,6 +152,7 @@ impl Node {
             Message::Ask { before } => self.respond_to_pull(cx, from, before),
             Message::Answer { rumours, before } => self.receive_rumours(cx, from, &rumours, before),
             Message::Feedback { heard } => {
+                trace!(cx, "on-feedback");
                 for (key, stamp, was_new) in heard.iter() {
                     if let Some(rumour) = self.rumour(*key, *stamp) {
                         trace!(cx, "feedback", key.fact(), *was_new);
@@ -225,6 +226,7 @@ impl Node {
         let rumours = self.take_hot_rumours(before);
         trace!(cx, "pull", to, rumours.len());
         if !rumours.is_empty() {
+            trace!(cx, "send-rumours");
             cx.send(to, Message::Answer { rumours, before });
         }
     }

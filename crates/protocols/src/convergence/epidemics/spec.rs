@@ -8,6 +8,7 @@ use crate::api::metadata::folder;
 use crate::api::oracle::{FinalState, OracleError};
 use crate::api::settings::SettingNotes;
 use crate::api::spec::{MetricInfo, MutantInfo, Property, Spec, default_setup, parse_process};
+use crate::blocks::why::alive;
 use consistory_kernel::{ClientPolicy, MS, ProcessId, Setup, World};
 use consistory_scene::Placement;
 
@@ -98,7 +99,7 @@ impl Spec for Epidemics {
         let monitor = world.monitor();
         let excuse = match world.config().spread {
             Dissemination::AntiEntropy => return None,
-            Dissemination::Rumour if monitor.spreading() > 0 => return None,
+            Dissemination::Rumour if can_spread(world) => return None,
             Dissemination::Rumour => "a rumour died out early, and there is no anti-entropy",
             Dissemination::DirectMail | Dissemination::Flood => "mail missed a node, and there is no anti-entropy",
         };
@@ -121,6 +122,19 @@ impl Spec for Epidemics {
         };
         world.monitor().updates.values().map(value_of).collect()
     }
+}
+
+/// Returns whether a node with a hot rumour has a peer that lacks it. Nodes that have lost interest pass nothing on.
+fn can_spread(world: &World<Epidemics>) -> bool {
+    alive(world).any(|(id, node)| {
+        let mut peers = world.config().peers.peers_of(id, world.node_count()).filter_map(|peer| world.node(peer));
+        !node.rumours.is_empty()
+            && peers.any(|peer| {
+                node.rumours
+                    .iter()
+                    .any(|rumour| peer.get(rumour.key).is_none_or(|known| known.item.stamp < rumour.stamp))
+            })
+    })
 }
 
 /// Returns whether all live nodes have the same items, of those that `is_compared` selects.

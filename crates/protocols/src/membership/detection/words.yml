@@ -1,6 +1,6 @@
 # What several protocols show
 detection.held: { en: "Suspicions", zh: "怀疑" }
-detection.says.completeness_permille: { en: "Completeness: crashes detected", zh: "完整性：已检测到的崩溃" }
+detection.says.completeness_permille: { en: "Completeness: crashes detected", zh: "完备性：已检测到的崩溃" }
 detection.says.accuracy_permille: { en: "Accuracy: live nodes considered alive", zh: "准确性：未被误判的在线节点" }
 detection.says.detection_ms: { en: "Mean detection time", zh: "平均检测时间" }
 detection.says.false_alarms: { en: "False positives", zh: "误报次数" }

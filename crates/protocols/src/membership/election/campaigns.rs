@@ -32,7 +32,7 @@ pub(super) fn campaigns(cx: &DiagramContext<'_, Election>) -> Map<ProcessId, Cam
         let (me, delivered) = (step.record.actor, step.delivered());
         match carried.get(&step.record.cause).copied() {
             Some((candidate, started)) if delivered == Some(token) => {
-                let is_dropped = candidate < me && drops_lower;
+                let is_dropped = cx.world.config().is_higher(me, candidate) && drops_lower;
                 if let Some(campaign) = campaigns.get_mut(&candidate).filter(|own| own.started == started) {
                     campaign.route.push(me);
                     campaign.is_dropped = is_dropped;

@@ -23,16 +23,6 @@ const LISTED_MAX: usize = 7;
 /// The width of the table, in digits.
 const WIDTH: u16 = 39;
 
-/// Returns a node's id in the election, which is the number in its name.
-pub(super) fn id_number(id: ProcessId) -> u32 {
-    u32::from(id.0) + 1
-}
-
-/// Returns a text with the arguments `node` and `id`.
-fn id_text(key: &'static str, id: ProcessId) -> Text {
-    node_text(key, id).with("id", number(id_number(id)))
-}
-
 pub(super) fn diagram(cx: &DiagramContext<'_, Election>) -> Diagram {
     let (world, count) = (cx.world, cx.world.node_count());
     let view = View { world, campaigns: campaigns(cx), is_ring: world.config().algorithm == Algorithm::Ring };
@@ -50,15 +40,6 @@ pub(super) fn diagram(cx: &DiagramContext<'_, Election>) -> Diagram {
     Diagram::new(root).cards(cards).toned_note(note, tone)
 }
 
-/// Joins ids, leaving out the middle of a long list.
-fn joined(ids: impl Iterator<Item = ProcessId>, separator: &str) -> Chip {
-    let mut ids: Vec<String> = ids.map(|id| id_number(id).to_string()).collect();
-    if ids.len() > LISTED_MAX {
-        ids.splice(2..ids.len() - 2, ["…".to_owned()]);
-    }
-    Chip::plain(ids.join(separator)).bare()
-}
-
 /// The world, with the campaigns of the latest election.
 struct View<'a> {
     world: &'a World<Election>,
@@ -67,6 +48,31 @@ struct View<'a> {
 }
 
 impl View<'_> {
+    fn id_number(&self, id: ProcessId) -> u32 {
+        self.world.config().id(id)
+    }
+
+    /// Returns the nodes, from the lowest id to the highest.
+    fn by_id(&self) -> impl DoubleEndedIterator<Item = ProcessId> {
+        let mut all: Vec<_> = nodes(self.world).collect();
+        all.sort_by_key(|id| self.id_number(*id));
+        all.into_iter()
+    }
+
+    /// Returns a text with the arguments `node` and `id`.
+    fn id_text(&self, key: &'static str, id: ProcessId) -> Text {
+        node_text(key, id).with("id", number(self.id_number(id)))
+    }
+
+    /// Joins ids, leaving out the middle of a long list.
+    fn joined(&self, ids: impl Iterator<Item = ProcessId>, separator: &str) -> Chip {
+        let mut ids: Vec<String> = ids.map(|id| self.id_number(id).to_string()).collect();
+        if ids.len() > LISTED_MAX {
+            ids.splice(2..ids.len() - 2, ["…".to_owned()]);
+        }
+        Chip::plain(ids.join(separator)).bare()
+    }
+
     fn leads(&self, id: ProcessId) -> bool {
         self.world.node(id).is_some_and(|node| node.leads(id))
     }
@@ -110,7 +116,7 @@ impl View<'_> {
         let dropped: Vec<_> = nodes(self.world).filter(|other| self.dropped_by(*other) == Some(id)).collect();
         if !dropped.is_empty() {
             let position = self.position(id).wrapping_sub(u32::MAX / u32::from(self.world.node_count()) / 3);
-            ring.key(position, joined(dropped.into_iter(), ", ").struck().tone(Tone::Muted));
+            ring.key(position, self.joined(dropped.into_iter(), ", ").struck().tone(Tone::Muted));
         }
     }
 
@@ -125,14 +131,14 @@ impl View<'_> {
             ring.chord(self.position(leader), self.position(id), Stroke::thick(tone_of(leader)), None);
         }
         if self.is_running(id) || self.leads(id) && self.campaign(id).is_some() {
-            for higher in nodes(self.world).filter(|other| *other > id) {
+            for higher in nodes(self.world).filter(|other| self.world.config().is_higher(*other, id)) {
                 ring.chord(self.position(id), self.position(higher), Stroke::thin(tone_of(id)).dashed(), None);
             }
         }
     }
 
     fn id_chip(&self, id: ProcessId) -> Chip {
-        let chip = Chip::plain(id_number(id)).tone(tone_of(id)).subject(Subject::Node(id));
+        let chip = Chip::plain(self.id_number(id)).tone(tone_of(id)).subject(Subject::Node(id));
         match self.campaign(id) {
             _ if self.leads(id) => chip.solid(),
             _ if self.is_running(id) => chip.dashed(),
@@ -144,7 +150,7 @@ impl View<'_> {
     fn table(&self) -> Table {
         let evidence = if self.is_ring { "election.diagram.route" } else { "election.diagram.answered_by" };
         let mut table = Table::new("ids", ["election.diagram.id", evidence, "election.diagram.outcome"].map(Text::key));
-        for id in (0..self.world.node_count()).rev().map(ProcessId) {
+        for id in self.by_id().rev() {
             table.push([self.id_chip(id).key(row_key(id)), self.evidence(id), self.outcome(id)]);
             table.highlight_last(self.leads(id).then(|| tone_of(id)));
         }
@@ -156,9 +162,9 @@ impl View<'_> {
         let word = |key| Chip::from(Text::key(key));
         match self.campaign(id) {
             None => Chip::plain("–").bare(),
-            Some(own) if self.is_ring => joined([id].into_iter().chain(own.route.iter().copied()), "→"),
-            Some(_) if id.0 + 1 == self.world.node_count() => word("election.diagram.no_higher"),
-            Some(own) if !own.answered_by.is_empty() => joined(own.answered_by.iter().copied(), ", "),
+            Some(own) if self.is_ring => self.joined([id].into_iter().chain(own.route.iter().copied()), "→"),
+            Some(_) if self.world.config().is_highest(id) => word("election.diagram.no_higher"),
+            Some(own) if !own.answered_by.is_empty() => self.joined(own.answered_by.iter().copied(), ", "),
             Some(_) if self.is_running(id) => word("election.diagram.not_yet"),
             Some(_) => word("election.diagram.no_answer"),
         }
@@ -170,7 +176,7 @@ impl View<'_> {
         match (node.leader, self.dropped_by(id)) {
             _ if node.leads(id) => word("election.diagram.leads").strong(),
             (_, Some(higher)) => {
-                id_text("election.diagram.dropped", id).with("higher", number(id_number(higher))).into()
+                self.id_text("election.diagram.dropped", id).with("higher", number(self.id_number(higher))).into()
             }
             (Some(leader), _) => node_text("election.diagram.follows", leader).into(),
             _ if self.is_running(id) => word("election.diagram.running"),
@@ -179,20 +185,21 @@ impl View<'_> {
     }
 
     fn note(&self) -> (Text, Tone) {
-        let leaders: Vec<_> = nodes(self.world).filter(|id| self.leads(*id)).collect();
+        let leaders: Vec<_> = self.by_id().filter(|id| self.leads(*id)).collect();
         if let [.., lower, higher] = leaders[..] {
             return (pair_text("election.diagram.two_leaders", lower, higher), Tone::Bad);
         }
-        let candidate = alive(self.world).map(|(id, _)| id).filter(|id| self.is_running(*id)).last();
+        let candidate = self.by_id().rfind(|id| self.is_running(*id));
+        let beats = |id, leader: Option<_>| leader.is_none_or(|leader| self.world.config().is_higher(id, leader));
         let (key, id) = match (leaders.first().copied(), candidate) {
-            (leader, Some(id)) if leader < Some(id) && self.is_ring => ("election.diagram.travels", id),
-            (leader, Some(id)) if leader < Some(id) => ("election.diagram.waits", id),
+            (leader, Some(id)) if beats(id, leader) && self.is_ring => ("election.diagram.travels", id),
+            (leader, Some(id)) if beats(id, leader) => ("election.diagram.waits", id),
             (Some(id), _) if self.is_ring => ("election.diagram.returned", id),
-            (Some(id), _) if id.0 + 1 == self.world.node_count() => ("election.diagram.highest", id),
+            (Some(id), _) if self.world.config().is_highest(id) => ("election.diagram.highest", id),
             (Some(id), _) => ("election.diagram.unanswered", id),
             (None, _) => return (Text::key("election.diagram.no_leader"), Tone::Neutral),
         };
-        (id_text(key, id), Tone::Neutral)
+        (self.id_text(key, id), Tone::Neutral)
     }
 }
 
@@ -218,12 +225,13 @@ pub(super) fn message_label(world: &World<Election>, message: &Message) -> Optio
         Message::Heartbeat => return Some(Text::key("election.diagram.heartbeat")),
         Message::Ack(_) => return None,
     };
-    Some(Text::plain(format!("{name}({})", id_number(id))))
+    Some(Text::plain(format!("{name}({})", world.config().id(id))))
 }
 
 pub(super) fn violation(world: &World<Election>, violation: &Violation) -> Option<Alert> {
     let (properties::HIGHEST_WINS, &[winner, higher]) = (violation.property, &violation.nodes[..]) else { return None };
-    let rival = alive(world).find(|(id, node)| *id > higher && node.leads(*id)).map(|(id, _)| id);
+    let rival =
+        alive(world).find(|(id, node)| world.config().is_higher(*id, higher) && node.leads(*id)).map(|(id, _)| id);
     let alert = match rival {
         Some(rival) => {
             Alert::new(pair_text("election.diagram.split_brain", winner, higher).with("leader", Arg::Process(rival)))

@@ -12,6 +12,7 @@ mod view;
 
 use crate::api::metadata::mutants;
 use crate::blocks::hashing;
+use crate::blocks::numbers::saturating_u32;
 use consistory_kernel::{
     ChoiceEnum, Cx, Event, MS, Never, Parameter, ParameterKind, ProcessId, Protocol, Time, choices, parameters,
 };
@@ -36,6 +37,10 @@ pub struct Config {
     heartbeat: Time,
     /// The nodes in ring order.
     ring: Rc<[ProcessId]>,
+    /// The ids of the nodes, unless they are the numbers in their names.
+    ids: Rc<[u32]>,
+    /// The nodes that start the first election, unless all do.
+    initiators: Rc<[ProcessId]>,
 }
 
 impl Default for Config {
@@ -46,11 +51,30 @@ impl Default for Config {
             timeout: 60 * MS,
             heartbeat: 100 * MS,
             ring: Rc::default(),
+            ids: Rc::default(),
+            initiators: Rc::default(),
         }
     }
 }
 
 impl Config {
+    /// Returns a node's id in the election.
+    fn id(&self, node: ProcessId) -> u32 {
+        self.ids.get(node.index()).copied().unwrap_or(u32::from(node.0) + 1)
+    }
+
+    fn is_higher(&self, node: ProcessId, other: ProcessId) -> bool {
+        self.id(node) > self.id(other)
+    }
+
+    fn highest_id(&self) -> u32 {
+        self.ids.iter().copied().max().unwrap_or(saturating_u32(self.ring.len()))
+    }
+
+    fn is_highest(&self, node: ProcessId) -> bool {
+        self.id(node) == self.highest_id()
+    }
+
     fn ring_index(&self, node: ProcessId) -> usize {
         self.ring.iter().position(|id| *id == node).unwrap_or(0)
     }
@@ -89,6 +113,9 @@ mutants! { "election.mutant." {
     NoAnswer = "no-answer" breaks "highest-wins",
     /// Ring: a node forwards candidates with lower ids than its own.
     PassAll = "pass-all" breaks "highest-wins",
+} added {
+    /// Bully: a node that accepts a leader leaves its response timer running.
+    KEEP_RESPONSE_TIMER = "keep-response-timer" breaks "highest-wins",
 } }
 
 impl Protocol for Election {
@@ -110,7 +137,7 @@ impl Protocol for Election {
 
     fn derive(config: &mut Config, count: u16, seed: u64) {
         let all: Vec<_> = (0..count).map(ProcessId).collect();
-        config.ring = match config.order {
+        config.ring = match if config.ids.is_empty() { config.order } else { Order::Ascending } {
             Order::Ascending => all.into(),
             Order::Descending => all.into_iter().rev().collect(),
             Order::Random => hashing::HashRing::new(seed, &all, 1).successors(0).collect(),

@@ -74,20 +74,22 @@ impl Node {
     pub(super) fn start(cx: &mut Cx<'_, Election>) -> Self {
         let mut node = Self { hop: saturating_u32(cx.random_index(1 << 30)), ..Self::default() };
         node.record.0.booted_at = cx.now();
-        trace!(cx, "no-leader");
-        node.campaign(cx);
+        let initiators = &cx.config().initiators;
+        if initiators.is_empty() || initiators.contains(&cx.me()) || !cx.is_initial_boot() {
+            node.on_no_leader(cx);
+        } else {
+            Self::await_winner(cx);
+        }
         node
     }
 
     pub(super) fn step(&mut self, cx: &mut Cx<'_, Election>, event: Event<Election>) {
         self.step_report = Unhashed::default();
         match event {
-            Event::Timer(Timer::Campaign) => {
-                trace!(cx, "no-leader");
-                self.campaign(cx);
-            }
+            Event::Timer(Timer::Campaign) => self.on_no_leader(cx),
             Event::Timer(Timer::Win) => {
                 trace!(cx, "unanswered");
+                trace!(cx, "win-unanswered");
                 self.win(cx, self.started_at.unwrap_or(0));
             }
             Event::Timer(Timer::Heartbeat) => {
@@ -107,6 +109,7 @@ impl Node {
                 Message::Call => self.on_call(cx, from),
                 Message::Reply => {
                     trace!(cx, "answered", from);
+                    trace!(cx, "await-winner");
                     cx.cancel_timer(Timer::Win);
                 }
                 Message::Coordinator => {
@@ -119,6 +122,8 @@ impl Node {
                     self.follow(cx, from);
                 }
                 Message::Ack(hop) => {
+                    trace!(cx, "ack");
+                    trace!(cx, "acked");
                     self.hops.remove(&hop);
                     cx.cancel_timer(Timer::Hop(hop));
                 }
@@ -169,11 +174,21 @@ impl Node {
     pub(super) fn participate(&mut self, cx: &mut Cx<'_, Election>) {
         (self.leader, self.started_at) = (None, Some(cx.now()));
         cx.cancel_timer(Timer::Heartbeat);
+        Self::await_winner(cx);
+    }
+
+    fn await_winner(cx: &mut Cx<'_, Election>) {
         let timeouts = match cx.config().algorithm {
             Algorithm::Bully => 4,
             Algorithm::Ring => 2 * u64::from(cx.node_count()),
         };
         cx.set_timer_after(Timer::Campaign, timeouts * cx.config().timeout);
+    }
+
+    fn on_no_leader(&mut self, cx: &mut Cx<'_, Election>) {
+        trace!(cx, "no-leader");
+        trace!(cx, "campaign");
+        self.campaign(cx);
     }
 
     fn campaign(&mut self, cx: &mut Cx<'_, Election>) {
@@ -188,13 +203,14 @@ impl Node {
             }
             Algorithm::Bully => {
                 trace!(cx, "bully-start");
-                trace!(cx, "is-highest", me.0 + 1, cx.node_count());
-                if me.0 + 1 == cx.node_count() {
+                trace!(cx, "is-highest", cx.config().id(me), cx.config().highest_id());
+                if cx.config().is_highest(me) {
                     trace!(cx, "highest");
                     return self.win(cx, cx.now());
                 }
                 trace!(cx, "call-higher");
-                for higher in cx.peers().filter(|peer| *peer > me) {
+                let config = cx.config().clone();
+                for higher in cx.peers().filter(|peer| config.is_higher(*peer, me)) {
                     self.send(cx, higher, Message::Call);
                 }
                 cx.set_timer_after(Timer::Win, cx.config().timeout);
@@ -216,7 +232,8 @@ impl Node {
             }
             Algorithm::Bully => {
                 trace!(cx, "bully-win");
-                for lower in (0..me.0).map(ProcessId) {
+                let config = cx.config().clone();
+                for lower in (0..cx.node_count()).map(ProcessId).filter(|node| config.is_higher(me, *node)) {
                     self.send(cx, lower, Message::Coordinator);
                 }
             }
@@ -225,8 +242,8 @@ impl Node {
 
     pub(super) fn follow(&mut self, cx: &mut Cx<'_, Election>, leader: ProcessId) {
         trace!(cx, "follow");
-        trace!(cx, "is-lower-leader", leader, cx.me());
-        if leader < cx.me() {
+        trace!(cx, "is-lower-leader", cx.config().id(leader), cx.config().id(cx.me()));
+        if cx.config().is_higher(cx.me(), leader) {
             trace!(cx, "lower-leader");
             return self.challenge(cx);
         }
@@ -235,7 +252,9 @@ impl Node {
             cx.note("election.follows", &[("leader", Fact::Process(leader))]);
         }
         self.started_at = None;
-        cx.cancel_timer(Timer::Win);
+        if !cx.has_mutant_id(Mutant::KEEP_RESPONSE_TIMER) {
+            cx.cancel_timer(Timer::Win);
+        }
         cx.cancel_timer(Timer::Heartbeat);
         cx.set_timer_after(Timer::Campaign, 2 * cx.config().heartbeat + cx.config().timeout);
     }

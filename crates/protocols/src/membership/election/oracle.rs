@@ -5,7 +5,7 @@ use crate::api::oracle::{FinalState, OracleError, require};
 
 /// Requires that all live nodes follow the highest, and that no other has won an election that began while it was up.
 pub(super) fn check(state: &FinalState<'_, Election>) -> Result<(), OracleError> {
-    let Some((highest, leader)) = state.nodes().max_by_key(|(id, _)| *id) else {
+    let Some((highest, leader)) = state.nodes().max_by_key(|(id, _)| state.config().id(*id)) else {
         return Err(OracleError::Excused("all nodes are down"));
     };
     for (_, node) in state.nodes() {

@@ -53,14 +53,16 @@ impl Observer<Election> for Monitor {
         }
         let Some(won) = won else { return };
         self.wins += 1;
-        if me.index() + 1 == observation.nodes.len() {
+        if observation.config.is_highest(me) {
             return;
         }
         // The winner's clock may be wrong, and on the ring the election that it wins may precede its last one.
         let (local, actual) = self.last_start.0.get(&me).copied().unwrap_or_default();
         let started_at = (won + actual).saturating_sub(local);
         report.evaluate(HIGHEST_WINS);
-        if let Some((higher, _)) = self.up_since.iter().find(|(id, since)| **id > me && **since <= started_at) {
+        if let Some((higher, _)) =
+            self.up_since.iter().find(|(id, since)| observation.config.is_higher(**id, me) && **since <= started_at)
+        {
             report.violate(HIGHEST_WINS, &[me, *higher]);
         }
     }

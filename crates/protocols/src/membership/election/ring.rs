@@ -19,8 +19,8 @@ impl Node {
                     }
                     return;
                 }
-                trace!(cx, "is-lower", candidate, me);
-                if candidate < me && !cx.has_mutant(Mutant::PassAll) {
+                trace!(cx, "is-lower", cx.config().id(candidate), cx.config().id(me));
+                if cx.config().is_higher(me, candidate) && !cx.has_mutant(Mutant::PassAll) {
                     trace!(cx, "drop");
                     self.challenge(cx);
                 } else {
@@ -36,7 +36,7 @@ impl Node {
                     trace!(cx, "ring-follow");
                     self.follow(cx, leader);
                 }
-                if leader > me {
+                if cx.config().is_higher(leader, me) {
                     self.forward_after(cx, me, message);
                 }
             }
@@ -53,6 +53,9 @@ impl Node {
         };
         if *about == last && last != cx.me() {
             return;
+        }
+        if last != cx.me() {
+            trace!(cx, "resend");
         }
         let next = cx.config().successor(last);
         if next == cx.me() {

@@ -33,17 +33,22 @@ impl Render for Election {
         NodeStyle { says: "election.role.electing", tone: Tone::Warning, sign: NodeGlyph::Hollow },
         NodeStyle { says: "election.role.follower", tone: Tone::Epoch(1), sign: NodeGlyph::Small },
         NodeStyle { says: "election.role.leader", tone: Tone::Epoch(1), sign: NodeGlyph::Full },
+        NodeStyle { says: "election.role.idle", tone: Tone::Muted, sign: NodeGlyph::Small },
     ];
 
     fn look_of(_: &World<Self>, id: ProcessId, node: &Node) -> u8 {
-        u8::from(node.leader.is_some()) + u8::from(node.leads(id))
+        match (node.leader, node.started_at) {
+            (None, Some(_)) => 0,
+            (Some(leader), _) => 1 + u8::from(leader == id),
+            (None, None) => 3,
+        }
     }
 
     fn card(world: &World<Self>, id: ProcessId, node: &Node) -> Card {
         let look = usize::from(Self::look_of(world, id, node));
         Card {
             tone: tone_of(node.leader.unwrap_or(id)),
-            badge: Text::key("election.badge").with("id", number(diagram::id_number(id))),
+            badge: Text::key("election.badge").with("id", number(world.config().id(id))),
             fields: Vec::from_iter(node.leader.map(|leader| text_field("election.role.leader", process_text(leader)))),
             timer: timer_arc(world, id, Timer::Win, "election.timer.win")
                 .or_else(|| timer_arc(world, id, Timer::Campaign, "election.timer.stand")),
@@ -51,7 +56,7 @@ impl Render for Election {
                 world,
                 id,
                 <Self as Render>::LOOKS[look].says,
-                [Emphasis::Tentative, Emphasis::Plain, Emphasis::Strong][look],
+                [Emphasis::Tentative, Emphasis::Plain, Emphasis::Strong, Emphasis::Plain][look],
             )
         }
     }
@@ -90,7 +95,8 @@ impl Render for Election {
         let claim = node.leader.map_or(node_text("election.why.none", id), |leader| {
             node_text("election.why.believes", id).with("leader", Arg::Process(leader))
         });
-        let higher: Vec<_> = nodes(world).filter(|other| *other > node.leader.unwrap_or(id)).collect();
+        let higher: Vec<_> =
+            nodes(world).filter(|other| world.config().is_higher(*other, node.leader.unwrap_or(id))).collect();
         vec![explanation(claim, Text::key("election.why.rule"), "Garcia-Molina 1982", obstacles(world, id, &higher))]
     }
 }

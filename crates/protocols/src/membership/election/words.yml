@@ -12,6 +12,8 @@ election.parameter.order.rising: { en: "ascending (best case)", zh: "递增：�
 election.parameter.order.falling: { en: "descending (worst case)", zh: "递减：最坏情况" }
 election.parameter.timeout: { en: "Response timeout", zh: "响应超时" }
 election.parameter.heartbeat: { en: "Heartbeat interval", zh: "心跳间隔" }
+election.parameter.ids: { en: "Node IDs", zh: "节点编号" }
+election.parameter.initiators: { en: "Initiators", zh: "发起者" }
 
 # Settings that do not take effect as written
 election.setting.jump: { en: "The ring algorithm uses only timers, so a clock jump changes only the timestamps in its messages.", zh: "环算法只使用计时器，因此时钟跳变只会改变消息中的时间戳。" }
@@ -21,12 +23,24 @@ election.mutant.no-answer: { en: "Bully: a node does not respond to Election mes
 election.mutant.no-answer.rule: { en: "Bully: a node responds to Election messages from lower IDs.", zh: "霸道算法：节点响应编号更小的节点发来的 Election 消息。" }
 election.mutant.pass-all: { en: "Ring: a node forwards IDs lower than its own.", zh: "环算法：节点照样转发比自己小的编号。" }
 election.mutant.pass-all.rule: { en: "Ring: a node forwards only IDs higher than its own.", zh: "环算法：节点只转发比自己大的编号。" }
+election.mutant.keep-response-timer:
+  en: "Bully: a node that accepts a leader leaves its response timer running."
+  zh: "霸道算法：节点接受领导者之后，仍让响应计时器运行。"
+election.mutant.keep-response-timer.rule:
+  en: "Bully: accepting a leader stops the response timer."
+  zh: "霸道算法：接受领导者时停止响应计时器。"
 election.property.highest-wins: { en: "Highest ID wins", zh: "编号最大者当选" }
 election.property.highest-wins.says: { en: "No node wins if a node with a higher ID was up for the whole election.", zh: "若整个选举期间有编号更大的节点在线，其他节点就不会当选。" }
 election.property.two-leaders: { en: "Two leaders", zh: "两个领导者" }
 election.property.two-leaders.says: { en: "Two nodes consider themselves leader at the same time.", zh: "两个节点同时认为自己是领导者。" }
 election.property.agreed: { en: "Agreement on the leader", zh: "就领导者达成一致" }
 election.property.agreed.says: { en: "Every live node follows the live node with the highest ID.", zh: "所有在线节点都跟随其中编号最大者。" }
+election.problem.id:
+  en: "“%{entry}” is not valid in ids. Enter different numbers from 0 to 9999, such as 17,3,42."
+  zh: "ids 中的“%{entry}”无效。请输入 0 至 9999 之间互不相同的整数，例如 17,3,42。"
+election.problem.node:
+  en: "The initiator “%{entry}” is not a node of this run. Enter node names, such as n1,n4."
+  zh: "发起者“%{entry}”不是本次模拟中的节点。请输入节点名，例如 n1,n4。"
 
 # Cards, events and explanations
 election.stands: { en: "%{node} starts an election", zh: "%{node} 发起选举" }
@@ -44,9 +58,16 @@ election.says.elected: { en: "Announces the winner around the ring.", zh: "沿�
 election.says.taken: { en: "Acknowledges a ring message so that the receiving node is not skipped.", zh: "确认收到环上的消息，以免本节点被跳过。" }
 election.says.beat: { en: "Signals that the leader is still alive.", zh: "表明领导者仍然在线。" }
 election.held: { en: "Metrics", zh: "指标" }
+election.hint.ids:
+  en: "One number per node, in ring order, for example 17, 3, 42. Leave empty to use the numbers in the nodes' names."
+  zh: "每个节点一个数字，按环的顺序排列，例如 17, 3, 42。留空则使用节点名中的数字。"
+election.hint.initiators:
+  en: "The nodes that start the first election, for example n1, n4. Leave empty for all."
+  zh: "发起第一次选举的节点，例如 n1, n4。留空表示全部。"
 election.role.electing: { en: "Candidate", zh: "候选人" }
 election.role.follower: { en: "Follower", zh: "跟随者" }
 election.role.leader: { en: "Leader", zh: "领导者" }
+election.role.idle: { en: "Not started", zh: "尚未参与" }
 election.badge: { en: "ID %{id}", zh: "编号 %{id}" }
 election.timer.win: { en: "Wins unless a higher ID responds", zh: "无更大编号响应即当选" }
 election.timer.stand: { en: "Starts an election", zh: "发起选举" }

@@ -99,6 +99,7 @@ impl Node {
                 let state = self.peers.entry(peer).or_default();
                 state.is_dead = true;
                 trace!(cx, "declare", peer);
+                trace!(cx, "dead");
                 cx.mark(
                     MarkKind::Milestone,
                     "heartbeats.declares",

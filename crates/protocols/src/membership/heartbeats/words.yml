@@ -22,7 +22,7 @@ heartbeats.property.forgives: { en: "False positives are corrected", zh: "误报
 heartbeats.property.forgives.says: { en: "A node whose heartbeat has just arrived is considered alive.", zh: "刚收到其心跳的节点会被认为在线。" }
 heartbeats.property.false-alarm: { en: "False positive", zh: "误报" }
 heartbeats.property.false-alarm.says: { en: "A live node is declared dead.", zh: "仍在运行的节点被判定死亡。" }
-heartbeats.property.exact: { en: "Completeness and accuracy", zh: "完整性与准确性" }
+heartbeats.property.exact: { en: "Completeness and accuracy", zh: "完备性与准确性" }
 heartbeats.property.exact.says: { en: "Every node has declared all crashed nodes dead, and no others.", zh: "每个节点判定死亡的恰好是那些已崩溃的节点。" }
 
 # Cards, events and explanations

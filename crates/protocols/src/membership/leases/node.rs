@@ -106,6 +106,7 @@ impl Node {
                 );
             }
             Event::Timer(Timer::Expiry) => {
+                trace!(cx, "lease-timeout");
                 if self.current_update.take().is_some() {
                     trace!(cx, "expired");
                     cx.note("leases.ends", &[]);
@@ -140,6 +141,7 @@ impl Node {
                 Message::Rejected(token) => {
                     trace!(cx, "rejected", token);
                     self.current_update.take_if(|update| update.0 == token);
+                    trace!(cx, "give-up");
                 }
                 Message::Read(update) => self.serve(cx, from, update, None),
                 Message::Write(update, value) => self.serve(cx, from, update, Some(value)),

@@ -147,7 +147,7 @@ impl Node {
                 trace!(cx, "nack", from);
                 helpers.retain(|helper| *helper != from);
             }
-            (Message::Ack(_) | Message::Nack(_), _) => {}
+            (Message::Ack(_) | Message::Nack(_), _) => trace!(cx, "late"),
         }
     }
 
@@ -181,7 +181,10 @@ impl Node {
         }
         // This is not a probe. It tells the member that it is considered dead, so that the sides of a healed partition
         // reconnect.
+        trace!(cx, "has-skipped");
         if let Some(dead) = dead {
+            trace!(cx, "ping-dead", dead);
+
             self.send(cx, dead, (cx.me(), 0), Message::Ping);
         }
     }

@@ -32,7 +32,7 @@ swim.property.refuted: { en: "Suspicion refuted", zh: "怀疑被反驳" }
 swim.property.refuted.says: { en: "A member learns that it is suspected and increments its incarnation number.", zh: "成员得知自己受到怀疑，于是提高化身编号。" }
 swim.property.false-alarm: { en: "False positive", zh: "误报" }
 swim.property.false-alarm.says: { en: "A live node is declared dead.", zh: "仍在运行的节点被判定死亡。" }
-swim.property.exact: { en: "Completeness and accuracy", zh: "完整性与准确性" }
+swim.property.exact: { en: "Completeness and accuracy", zh: "完备性与准确性" }
 swim.property.exact.says: { en: "Every node has declared all crashed nodes dead, and no others.", zh: "每个节点判定死亡的恰好是那些已崩溃的节点。" }
 
 # Cards, events and explanations

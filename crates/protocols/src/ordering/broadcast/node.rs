@@ -156,6 +156,7 @@ impl Node {
                 let acked = &mut self.acks[from.index()];
                 acked.0.join(&received);
                 acked.1 = time.max(acked.1);
+                trace!(cx, "note-ack");
             }
         }
         while let Some(post) = self.next_deliverable(cx) {

@@ -151,7 +151,7 @@ fn note(world: &World<ChandyLamport>, snapshot: &Snapshot) -> Text {
 pub(super) fn message_label(message: &Message) -> Option<Text> {
     match message {
         Message::Money(_, amount) => Some(Text::plain(format!("Payment({amount})"))),
-        Message::Report(.., amount) => Some(Text::plain(format!("Report({amount})"))),
+        Message::Report(.., amount) | Message::Relay(.., amount) => Some(Text::plain(format!("Report({amount})"))),
         Message::Marker(..) | Message::Ack(_) | Message::Command(_) => None,
     }
 }

@@ -110,7 +110,9 @@ impl Ledger {
     fn record(&mut self, observation: &Observation<'_, ChandyLamport>, id: SnapshotId, from: ProcessId, balance: i64) {
         let me = observation.changed;
         let row = self.trace.receive(from, me, Sent::Marker(id), Entry::Recorded(id, balance));
-        for peer in (0..).map(ProcessId).take(observation.nodes.len()).filter(|peer| *peer != me) {
+        for peer in
+            (0..).map(ProcessId).take(observation.nodes.len()).filter(|peer| observation.config.channels.has(me, *peer))
+        {
             self.trace.send(me, peer, Sent::Marker(id));
         }
         // An initiator starts another snapshot before its last is complete only if it has lost its disk.

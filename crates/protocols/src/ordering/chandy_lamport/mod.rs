@@ -10,6 +10,7 @@ mod node;
 mod oracle;
 pub mod properties;
 mod spec;
+mod topology;
 mod view;
 
 use crate::api::metadata::mutants;
@@ -28,6 +29,7 @@ pub struct Config {
     retry: Time,
     /// Whether branches pay only when a statement tells them to, and never acknowledge or retransmit.
     scripted: bool,
+    channels: topology::Topology,
 }
 
 mutants! { "chandy-lamport.mutant." {

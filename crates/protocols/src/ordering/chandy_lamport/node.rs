@@ -23,6 +23,8 @@ pub enum Message {
     Report(u32, SnapshotId, i64),
     Ack(u32),
     Command(Command),
+    /// Passes on the report of another branch, which has no channel to the initiator.
+    Relay(u32, SnapshotId, ProcessId, i64),
 }
 
 /// A scenario statement, which a branch receives from itself.
@@ -36,7 +38,11 @@ pub enum Command {
 impl Message {
     pub(super) fn number(self) -> u32 {
         match self {
-            Self::Money(number, _) | Self::Marker(number, _) | Self::Report(number, ..) | Self::Ack(number) => number,
+            Self::Money(number, _)
+            | Self::Marker(number, _)
+            | Self::Report(number, ..)
+            | Self::Relay(number, ..)
+            | Self::Ack(number) => number,
             Self::Command(_) => 0,
         }
     }
@@ -123,16 +129,23 @@ impl Node {
             Event::Timer(Timer::Retransmit) => {
                 trace!(cx, "retry");
                 for peer in cx.peers() {
-                    self.channel(peer).overdue().for_each(|message| cx.send(peer, message));
+                    for message in self.channel(peer).overdue() {
+                        trace!(cx, "resend");
+                        cx.send(peer, message);
+                    }
                 }
                 return Self::schedule(cx, Timer::Retransmit);
             }
             Event::Message { from, message: Message::Ack(last) } => {
                 trace!(cx, "ack", from, last);
+                trace!(cx, "acked");
                 return self.channel(from).unacknowledged.retain(|number, _| *number > last);
             }
             Event::Message { message: Message::Command(command), .. } => match command {
                 Command::Deposit(amount) => self.deposit(cx, amount),
+                Command::Send(peer, _) if !cx.config().channels.has(cx.me(), peer) => {
+                    cx.note("chandy-lamport.no_channel", &[("to", Fact::Process(peer))]);
+                }
                 Command::Send(peer, amount) => self.transfer(cx, peer, amount),
                 Command::Snapshot if self.state.count.is_some() => cx.note("chandy-lamport.busy", &[]),
                 Command::Snapshot => self.initiate(cx, (cx.me(), 0)),
@@ -191,12 +204,16 @@ impl Node {
 
     /// Sends half of the balance to the next peer. Returns whether a payment was made.
     fn pay(&mut self, cx: &mut Cx<'_, ChandyLamport>) -> bool {
+        trace!(cx, "may-pay");
         Self::schedule(cx, Timer::Pay);
-        let (amount, Some(peer)) = ((self.state.balance + 1) / 2, cx.peer_after(self.last_peer)) else { return false };
+        let in_turn = core::iter::successors(cx.peer_after(self.last_peer), |peer| cx.peer_after(*peer));
+        let next = in_turn.take(cx.node_count().into()).find(|peer| cx.config().channels.has(cx.me(), *peer));
+        let (amount, Some(peer)) = ((self.state.balance + 1) / 2, next) else { return false };
         self.last_peer = peer;
         if amount <= 0 || self.channel(peer).unacknowledged.len() >= WINDOW {
             return false;
         }
+        trace!(cx, "pay-half");
         self.transfer(cx, peer, amount);
         true
     }
@@ -231,6 +248,7 @@ impl Node {
             }
             Message::Marker(_, snapshot) => self.on_marker(cx, from, snapshot),
             Message::Report(_, snapshot, amount) => self.on_report(cx, from, snapshot, amount),
+            Message::Relay(_, snapshot, origin, amount) => self.on_report(cx, origin, snapshot, amount),
             Message::Ack(_) | Message::Command(_) => {}
         }
     }
@@ -252,10 +270,15 @@ impl Node {
             trace!(cx, "record", self.state.balance);
             cx.mark(MarkKind::Milestone, "chandy-lamport.records", &[("amount", Fact::Number(self.state.balance))]);
             self.monitor_events.0.push(MonitorEvent::Recorded(snapshot));
-            for peer in cx.peers() {
+            let (channels, me) = (cx.config().channels.clone(), cx.me());
+            for peer in cx.peers().filter(|peer| channels.has(me, *peer)) {
                 cx.send(peer, self.channel(peer).enqueue(|number| Message::Marker(number, snapshot)));
             }
-            LocalSnapshot { balance: self.state.balance, in_flight: 0, open: cx.peers().collect() }
+            LocalSnapshot {
+                balance: self.state.balance,
+                in_flight: 0,
+                open: cx.peers().filter(|peer| channels.has(*peer, me)).collect(),
+            }
         });
         record.open.remove(from);
         if is_from_peer {
@@ -268,14 +291,23 @@ impl Node {
         self.monitor_events.0.push(MonitorEvent::Closed(snapshot, record));
         let amount = record.balance + record.in_flight;
         trace!(cx, "complete", record.balance, record.in_flight);
-        if snapshot.0 == cx.me() {
-            self.on_report(cx, snapshot.0, snapshot, amount);
-        } else {
-            cx.send(snapshot.0, self.channel(snapshot.0).enqueue(|number| Message::Report(number, snapshot, amount)));
-        }
+        self.on_report(cx, cx.me(), snapshot, amount);
     }
 
+    /// Counts the report of the branch `from`, or sends it toward the initiator.
     fn on_report(&mut self, cx: &mut Cx<'_, ChandyLamport>, from: ProcessId, snapshot: SnapshotId, amount: i64) {
+        let me = cx.me();
+        if snapshot.0 != me {
+            let Some(next) = cx.config().channels.next_hop(me, snapshot.0) else { return };
+            let report = |number| {
+                if from == me {
+                    Message::Report(number, snapshot, amount)
+                } else {
+                    Message::Relay(number, snapshot, from, amount)
+                }
+            };
+            return cx.send(next, self.channel(next).enqueue(report));
+        }
         let Some(count) = &mut self.state.count else { return };
         trace!(cx, "report", count.sum, amount);
         count.sum += amount;

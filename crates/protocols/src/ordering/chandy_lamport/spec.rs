@@ -1,12 +1,15 @@
 //! The [`Spec`] implementation: metadata, default setup and scenario conditions.
 
 use super::node::{Command, Message};
+use super::topology::Topology;
 use super::{ChandyLamport, Config, Mutant, oracle, properties};
+use crate::api::lists::ListParameter;
 use crate::api::metadata::folder;
 use crate::api::oracle::{FinalState, OracleError};
 use crate::api::settings::SettingNotes;
 use crate::api::spec::{MutantInfo, Names, Property, Spec, names_of, sticky_setup};
-use consistory_kernel::{MS, Recipients, Setup, World};
+use consistory_kernel::{MS, ProcessId, Recipients, Setup, World};
+use consistory_scene::Text;
 
 /// The greatest amount in a statement.
 const AMOUNT_MAX: i64 = 1_000_000;
@@ -20,10 +23,12 @@ impl Spec for ChandyLamport {
         ("send n1 n2 30", "chandy-lamport.order.send"),
         ("snapshot n1", "chandy-lamport.order.snapshot"),
     ];
+    const LISTS: &'static [ListParameter] =
+        &[ListParameter::new("channels", "chandy-lamport.parameter.channels", "chandy-lamport.hint.channels", "all")];
     const NODES_MAX: u16 = 9;
 
     fn defaults() -> Setup<Self> {
-        sticky_setup(3, Config { every: 100 * MS, retry: 150 * MS, scripted: false })
+        sticky_setup(3, Config { every: 100 * MS, retry: 150 * MS, scripted: false, channels: Topology::default() })
     }
 
     /// A deposit counts once only if its client does not retry it at another branch. Scripted channels do not
@@ -36,6 +41,23 @@ impl Spec for ChandyLamport {
         notes.ignore_clock_jumps();
         notes.ignore_if(node_count < 2, &["every", "retry"], "nodes");
         notes.ignore_if(config.scripted, &["every", "retry", "skew"], "scripted");
+    }
+
+    fn list(config: &Config, _: &str) -> Vec<String> {
+        config.channels.entries()
+    }
+
+    fn set_list(config: &mut Config, _: &str, entries: &[&str]) -> Result<(), Text> {
+        config.channels = Topology::parse(entries)?;
+        Ok(())
+    }
+
+    fn check_listed_nodes(count: u16, config: &Config) -> Result<(), Text> {
+        config.channels.check(count)
+    }
+
+    fn links(world: &World<Self>) -> Vec<(ProcessId, ProcessId)> {
+        world.config().channels.links().collect()
     }
 
     fn order(words: &[&str], names: Names) -> Option<(Recipients, Message)> {

@@ -24,6 +24,7 @@ messages! { Message, bytes |message| if matches!(message, Message::Ack(_)) { 24 
     Report = "Report" hollow 'R' Square "chandy-lamport.says.report",
     Ack = "Ack" hollow 'A' Circle "chandy-lamport.says.ack",
     Command = "Command" filled 'O' Hexagon "chandy-lamport.says.command",
+    Relay = "Relay" hollow 'F' Square "chandy-lamport.says.relay",
 } }
 
 const PARTS: [&str; 2] = ["chandy-lamport.balance", "chandy-lamport.in_flight"];
@@ -39,7 +40,9 @@ impl Render for ChandyLamport {
             (None, Some(_)) => ("chandy-lamport.role.counting", Emphasis::Strong),
             (None, None) => ("chandy-lamport.role.branch", Emphasis::Plain),
         };
-        let total = world.node_count() - 1;
+        let total = (0..world.node_count())
+            .map(|peer| u16::from(world.config().channels.has(ProcessId(peer), id)))
+            .sum::<u16>();
         Card {
             tone: if record.is_some() { Tone::epoch(1) } else { Tone::Neutral },
             badge: Text::plain(node.state.balance.to_string()),
@@ -68,7 +71,7 @@ impl Render for ChandyLamport {
             Sign::None,
             match message {
                 Message::Money(..) => Tone::Good,
-                Message::Marker(..) | Message::Report(..) => Tone::epoch(1),
+                Message::Marker(..) | Message::Report(..) | Message::Relay(..) => Tone::epoch(1),
                 Message::Ack(_) | Message::Command(_) => Tone::Muted,
             },
         )
@@ -76,7 +79,7 @@ impl Render for ChandyLamport {
 
     fn message_fields(message: &Message) -> Vec<Field> {
         let mut fields = vec![field("chandy-lamport.field.number", message.number())];
-        if let Message::Money(_, amount) | Message::Report(.., amount) = message {
+        if let Message::Money(_, amount) | Message::Report(.., amount) | Message::Relay(.., amount) = message {
             fields.push(field("chandy-lamport.field.amount", amount));
         }
         fields

@@ -7,6 +7,9 @@ chandy-lamport.role.branch: { en: "Branch", zh: "分行" }
 chandy-lamport.role.recording: { en: "Recording", zh: "记录中" }
 chandy-lamport.role.counting: { en: "Collecting", zh: "汇总中" }
 chandy-lamport.held: { en: "Snapshot", zh: "快照" }
+chandy-lamport.hint.channels:
+  en: "For example n1-n2 for both directions, or n2->n3 for one. Leave empty to connect all branches."
+  zh: "例如 n1-n2 表示双向，n2->n3 表示单向。留空则所有分行两两相连。"
 chandy-lamport.timer: { en: "Next payment", zh: "下一笔转账" }
 chandy-lamport.balance: { en: "balance", zh: "余额" }
 chandy-lamport.in_flight: { en: "in flight", zh: "在途" }
@@ -23,6 +26,9 @@ chandy-lamport.busy: { en: "%{node} rejects the request: its previous snapshot i
 chandy-lamport.says.money: { en: "A payment, debited from the sender and not yet credited to the receiver.", zh: "一笔转账：已从发送方扣除，尚未计入接收方。" }
 chandy-lamport.says.marker: { en: "Separates the messages sent on a channel before the sender recorded its state from those sent after.", zh: "分隔通道中发送方记录状态之前和之后发出的消息。" }
 chandy-lamport.says.report: { en: "Sends a branch's recorded state to the snapshot's initiator.", zh: "将分行记录的状态发给快照的发起者。" }
+chandy-lamport.says.relay:
+  en: "Passes another branch's report on toward the initiator."
+  zh: "把其他分行的报告继续传向发起者。"
 chandy-lamport.says.ack: { en: "Acknowledges receipt, so the sender stops retransmitting.", zh: "确认收到消息，使发送方停止重传。" }
 chandy-lamport.says.take: { en: "Take a snapshot", zh: "生成快照" }
 chandy-lamport.says.cut: { en: "Time runs left to right; the dashed cut joins the points where the branches recorded their state. Payments crossing it forwards (green): %{forward}. Backwards (red, a violation): %{backward}.", zh: "时间从左向右，虚线表示的割（cut）连接各分行记录状态的时刻。正向穿过的转账（绿色）：%{forward} 笔；反向穿过的（红色，违反性质）：%{backward} 笔。" }
@@ -59,6 +65,7 @@ chandy-lamport.diagram.wrong_total: { en: "the snapshot totals %{amount}, but %{
 
 # Statements
 chandy-lamport.parameter.scripted: { en: "Scripted (no automatic messages)", zh: "脚本模式（不自动发送消息）" }
+chandy-lamport.parameter.channels: { en: "Channels", zh: "通道" }
 chandy-lamport.says.command: { en: "A statement of the scenario, which the node carries out.", zh: "场景中的语句，由该节点执行。" }
 chandy-lamport.order.deposit: { en: "%{rest} is deposited at %{first}", zh: "在 %{first} 存入 %{rest}" }
 chandy-lamport.order.send: { en: "%{first} sends a payment (receiver and amount: %{rest})", zh: "%{first} 发起转账（收款方和金额：%{rest}）" }
@@ -73,6 +80,15 @@ chandy-lamport.property.in-flight: { en: "In-flight payment recorded", zh: "记�
 chandy-lamport.property.in-flight.says: { en: "A snapshot includes money in a channel's state.", zh: "快照的通道状态中包含款项。" }
 chandy-lamport.property.complete: { en: "Termination", zh: "终止性" }
 chandy-lamport.property.complete.says: { en: "Once faults stop, every initiated snapshot completes.", zh: "故障停止后，每个已发起的快照都会完成。" }
+chandy-lamport.problem.channel:
+  en: "“%{entry}” is not a channel. Name two different branches, as in n1-n2 or n2->n3."
+  zh: "“%{entry}”不是通道。请指定两个不同的分行，例如 n1-n2 或 n2->n3。"
+chandy-lamport.problem.branch:
+  en: "channels names %{entry}, which is not in this run. Raise nodes, or remove its channels."
+  zh: "channels 中的 %{entry} 不在本次模拟中。请增大 nodes，或删除它的通道。"
+chandy-lamport.problem.path:
+  en: "No path of channels leads from %{entry} to %{to}, so a snapshot could not end. Add a channel."
+  zh: "没有从 %{entry} 到 %{to} 的通道路径，快照将无法结束。请添加通道。"
 chandy-lamport.mutant.no-fifo: { en: "Channels are not FIFO, so a payment can overtake a marker.", zh: "通道不是 FIFO 的，在标记之后发出的转账可能先于标记到达。" }
 chandy-lamport.mutant.no-fifo.rule: { en: "Channels deliver messages in FIFO order.", zh: "通道按 FIFO 顺序交付消息。" }
 chandy-lamport.mutant.ignore-channels: { en: "Branches record only their balances, not channel state.", zh: "分行只记录余额，不记录通道状态。" }
@@ -100,3 +116,4 @@ chandy-lamport.channel-state.hint: { en: "Drag from one line to the other to pay
 chandy-lamport.channel-state.say.before: { en: "The branches start with 100 and 50. A payment of 30 arrives before the snapshot, so it is part of a balance.", zh: "两个分行起初各有 100 和 50。一笔 30 的转账在快照之前到达，因此已计入余额。" }
 chandy-lamport.channel-state.say.marker: { en: "n1 records 70 and sends a marker. n2 has not received the marker yet, and has just sent 20.", zh: "n1 记录 70 并发出标记。n2 尚未收到标记，且刚刚转出 20。" }
 chandy-lamport.channel-state.say.sum: { en: "The 20 reaches n1 after n1 has recorded its state and before n2's marker, so it is channel state: 70 + 60 + 20 = 150.", zh: "这 20 在 n1 记录状态之后、n2 的标记之前到达 n1，因此属于通道状态：70 + 60 + 20 = 150。" }
+chandy-lamport.no_channel: { en: "%{node} has no channel to %{to}, and pays nothing", zh: "%{node} 没有通往 %{to} 的通道，未转账" }

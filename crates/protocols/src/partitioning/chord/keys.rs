@@ -8,7 +8,7 @@ use crate::blocks::kv::Key;
 use crate::blocks::register::{Op, Reply};
 use crate::partitioning::dht;
 use crate::partitioning::dht::Item;
-use consistory_kernel::{Cx, Fact, MarkKind, ProcessId, Request, Response};
+use consistory_kernel::{Cx, Fact, MarkKind, ProcessId, Request, Response, trace};
 
 /// The number of stabilisation rounds without a refresh after which a replica counts as misplaced.
 const MISPLACED_AFTER_ROUNDS: u8 = 3;
@@ -37,7 +37,9 @@ impl Node {
     }
 
     pub(super) fn on_done(&mut self, cx: &mut Cx<'_, Chord>, number: u32, value: Option<i64>) {
-        match self.finish_lookup(cx, number).map(|lookup| lookup.purpose) {
+        trace!(cx, "done");
+        let finished = self.finish_lookup(cx, number).inspect(|_| trace!(cx, "finish"));
+        match finished.map(|lookup| lookup.purpose) {
             Some(Purpose::Get(_, (client, serial))) => cx.reply(client, serial, Response::Done(Reply::Read(value))),
             Some(Purpose::Put(key, item, Some((client, serial)))) => {
                 cx.mark(MarkKind::Commit, "chord.stored", &[("key", key.fact())]);
@@ -81,6 +83,8 @@ impl Node {
     }
 
     pub(super) fn receive_keys(&mut self, cx: &mut Cx<'_, Chord>, from: ProcessId, keys: &[(Key, Item)]) {
+        trace!(cx, "keys");
+        trace!(cx, "store-keys");
         let new = keys.iter().filter(|(key, _)| self.lacks(*key)).count();
         for (key, item) in keys {
             self.store_replica(*key, *item);

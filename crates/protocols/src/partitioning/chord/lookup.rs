@@ -124,10 +124,12 @@ impl Node {
     }
 
     pub(super) fn on_lookup_timeout(&mut self, cx: &mut Cx<'_, Chord>) {
+        trace!(cx, "lookup-timeout");
         while let Some((&number, &PendingLookup { deadline, .. })) = self.pending_lookups.first_key_value() {
             if deadline > cx.now() {
                 return cx.set_timer_after(Timer::PendingLookup, deadline - cx.now());
             }
+            trace!(cx, "retry");
             self.retry_lookup(cx, number);
         }
     }
@@ -192,6 +194,7 @@ impl Node {
     }
 
     pub(super) fn on_hop_timeout(&mut self, cx: &mut Cx<'_, Chord>) {
+        trace!(cx, "ack-timeout");
         while let Some((&hop, &Hop { deadline, .. })) = self.hops.first_key_value() {
             if deadline > cx.now() {
                 return cx.set_timer_after(Timer::Hop, deadline - cx.now());
@@ -225,6 +228,7 @@ impl Node {
         Query { number, position, path, .. }: Query,
         successors: &[ProcessId],
     ) {
+        trace!(cx, "found");
         let Some(&PendingLookup { purpose, started_at, .. }) = self.pending_lookups.get(&number) else { return };
         let owner = successors[0];
         let result = Rc::new(LookupResult {
@@ -240,7 +244,7 @@ impl Node {
         }
         if purpose != Purpose::Join {
             self.monitor_events.0.push(MonitorEvent::LookupResult { result, is_counted: purpose.is_requested() });
-            trace!(cx, "found", cx.config().space.shown(position), owner);
+            trace!(cx, "result", cx.config().space.shown(position), owner);
         }
         if !matches!(purpose, Purpose::Get(..) | Purpose::Put(..)) {
             self.finish_lookup(cx, number);
@@ -272,7 +276,10 @@ impl Node {
 
     /// Refreshes the next finger, from the farthest down. Fingers that the successor covers need no lookup.
     pub(super) fn fix_finger(&mut self, cx: &mut Cx<'_, Chord>, all: bool) {
-        let (bit, Some(&next)) = (self.next_finger, self.successors.first()) else { return };
+        let (bit, Some(&next)) = (self.next_finger, self.successors.first()) else {
+            trace!(cx, "joining");
+            return;
+        };
         let start = cx.config().position(cx.me()).wrapping_add(1 << bit);
         trace!(cx, "fix-finger", cx.config().space.shown(start));
         if cx.config().is_within(cx.me(), start, next) {

@@ -176,6 +176,8 @@ impl Node {
                     trace!(cx, "period");
                     self.maintain_keys(cx);
                     self.stabilise(cx);
+                } else {
+                    trace!(cx, "joining");
                 }
             }
             Event::Timer(Timer::FixFinger) => {
@@ -185,7 +187,9 @@ impl Node {
             Event::Timer(Timer::Join) => self.start_lookup(cx, Purpose::Join),
             Event::Timer(Timer::Successor) => self.on_successor_timeout(cx),
             Event::Timer(Timer::Predecessor) => {
+                trace!(cx, "probe-timeout");
                 if let Some(candidate_predecessor) = self.candidate_predecessor {
+                    trace!(cx, "replace-predecessor");
                     self.set_predecessor(cx, candidate_predecessor);
                 }
             }
@@ -208,6 +212,8 @@ impl Node {
                 self.start_lookup(cx, Purpose::Place(position));
             }
             Message::Ack { hop } => {
+                trace!(cx, "ack");
+                trace!(cx, "acked");
                 self.hops.remove(&hop);
                 if self.hops.is_empty() {
                     cx.cancel_timer(Timer::Hop);
@@ -216,8 +222,12 @@ impl Node {
             Message::Found { query, successors } => self.on_found(cx, from, query, &successors),
             Message::Done { number, value } => self.on_done(cx, number, value),
             Message::HandOver { keys, is_backup: false } => self.receive_keys(cx, from, &keys),
-            Message::HandOver { keys, is_backup: true } => self.store_backups(&keys),
-            _ if !self.is_member() => {}
+            Message::HandOver { keys, is_backup: true } => {
+                trace!(cx, "keys");
+                trace!(cx, "store-keys");
+                self.store_backups(&keys);
+            }
+            _ if !self.is_member() => trace!(cx, "joining"),
             Message::FindSuccessor { hop, mut query, is_last } => {
                 trace!(cx, "find", query.shown.0);
                 cx.send(from, Message::Ack { hop });

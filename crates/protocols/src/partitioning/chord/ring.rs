@@ -75,6 +75,7 @@ impl Node {
     }
 
     pub(super) fn stabilise(&mut self, cx: &mut Cx<'_, Chord>) {
+        trace!(cx, "may-stabilise");
         if self.awaited_successor.is_none() && !cx.has_mutant(Mutant::NoStabilise) {
             trace!(cx, "stabilise", self.successors[0]);
             self.request_neighbours(cx, self.successors[0]);
@@ -94,6 +95,7 @@ impl Node {
         predecessor: Option<ProcessId>,
         successors: &[ProcessId],
     ) {
+        trace!(cx, "neighbours", from);
         if self.predecessor == Some(from) && self.candidate_predecessor.take().is_some() {
             cx.cancel_timer(Timer::Predecessor);
         }
@@ -101,7 +103,7 @@ impl Node {
             return;
         }
         cx.cancel_timer(Timer::Successor);
-        trace!(cx, "neighbours", from);
+        trace!(cx, "take-successor");
         if from != self.successors[0] {
             cx.note("chord.adopts", &[("next", Fact::Process(from))]);
         }
@@ -127,6 +129,8 @@ impl Node {
     pub(super) fn on_successor_timeout(&mut self, cx: &mut Cx<'_, Chord>) {
         let Some(unresponsive) = self.awaited_successor.take() else { return };
         if unresponsive != self.successors[0] {
+            trace!(cx, "closer-timeout");
+            trace!(cx, "keep-successor");
             return self.send_or_handle(cx, self.successors[0], Message::Notify);
         }
         trace!(cx, "successor-timeout", unresponsive);
@@ -212,6 +216,8 @@ impl Node {
         predecessor: Option<ProcessId>,
         successors: &[ProcessId],
     ) {
+        trace!(cx, "on-leave", from);
+        trace!(cx, "splice");
         if self.predecessor == Some(from) {
             self.predecessor = predecessor;
             self.on_neighbours_changed(cx);

@@ -161,6 +161,6 @@ chord.finger-table.title: { en: "Finger table: the paper's example", zh: "指针
 chord.finger-table.summary: { en: "On a ring of ten nodes with 6-bit identifiers, node 8 looks up key 54.", zh: "在标识符为 6 位的十节点环上，节点 8 查找键 54。" }
 chord.finger-table.hint: { en: "Select a node and check its finger table by hand. Enter your own identifiers in Parameters, and “lookup n3 5” under Request.", zh: "选中一个节点，手工验算它的指针表。可在“参数”中输入自己的标识符，在“请求”中输入“lookup n3 5”。" }
 chord.finger-table.say.first: { en: "n2 has the identifier 8 and looks up key 54. Its fingers are the successors of 8 + 1, 8 + 2, …, 8 + 32. The last one before 54 is 42.", zh: "n2 的标识符是 8，它要查找键 54。它的指针是 8 + 1、8 + 2……8 + 32 的后继，其中 54 之前的最后一个是 42。" }
-chord.finger-table.say.second: { en: "n7 (42) applies the same rule. Its fingers 1 and 14 lie beyond the key, so it forwards the query to 51.", zh: "n7（42）采用同样的规则。它的指针 1 和 14 已越过该键，于是把查询转发给 51。" }
+chord.finger-table.say.second: { en: "n7 (42) applies the same rule. Its last two fingers point to 1 and 14, beyond the key, so it forwards the query to 51.", zh: "n7（42）采用同样的规则。它的最后两个指针指向 1 和 14，已越过该键，于是把查询转发给 51。" }
 chord.finger-table.say.last: { en: "Key 54 lies between n9 (51) and its successor n10 (56), so the search is over.", zh: "键 54 位于 n9（51）与其后继 n10（56）之间，查找到此结束。" }
 chord.finger-table.say.end: { en: "n10 owns key 54. The fingers reached its predecessor in two hops, where successor pointers alone would need seven.", zh: "键 54 属于 n10。借助指针表，两跳就到达了它的前驱；只用后继指针则需要七跳。" }

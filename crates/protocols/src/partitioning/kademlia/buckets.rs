@@ -82,12 +82,12 @@ impl Node {
 
     /// Pings a contact again until it is stale, and then replaces it.
     pub(super) fn on_ping_timeout(&mut self, cx: &mut Cx<'_, Kademlia>, contact: ProcessId) {
+        trace!(cx, "ping-timeout", contact);
         self.record_timeout(cx, contact);
         let Some(replacement) = self.pinged.remove(&contact) else { return };
         if self.contacts.contains(&replacement) || !self.contacts.contains(&contact) {
             return;
         }
-        trace!(cx, "ping-timeout", contact);
         trace!(cx, "is-stale", self.timeouts.get(&contact).copied(), STALE_AFTER_TIMEOUTS);
         if self.is_stale(contact) {
             trace!(cx, "evict", replacement);

@@ -113,17 +113,19 @@ impl Node {
         from: ProcessId,
         contacts: Option<&[ProcessId]>,
     ) {
+        trace!(cx, "response", from);
         cx.cancel_timer(Timer::Query(number, from));
         let Some(PendingLookup { position, candidates, without_progress, .. }) = self.pending_lookups.get_mut(&number)
         else {
             return;
         };
         let Some(sender) = candidates.get_mut(&(cx.config().position(from) ^ *position)) else { return };
+        trace!(cx, "has-responded");
         sender.state = if contacts.is_some() { QueryState::Responded } else { QueryState::Failed };
         if contacts.is_some() {
-            trace!(cx, "nodes", from);
+            trace!(cx, "nodes");
         } else {
-            trace!(cx, "query-timeout", from);
+            trace!(cx, "query-timeout");
         }
         *without_progress += 1;
         for id in contacts.filter(|_| !cx.has_mutant(Mutant::OneRound)).unwrap_or_default() {
@@ -137,6 +139,7 @@ impl Node {
                 returned_by: Some(from),
             });
         }
+        trace!(cx, "continue");
         self.advance_lookup(cx, number);
     }
 

@@ -183,8 +183,12 @@ impl Node {
                 let position = cx.config().space.target(cx, id);
                 self.start_lookup(cx, position, Purpose::Scenario);
             }
-            Message::Ping => cx.send(from, Message::Pong),
+            Message::Ping => {
+                trace!(cx, "ping");
+                cx.send(from, Message::Pong);
+            }
             Message::Pong => {
+                trace!(cx, "pong");
                 if self.bootstrap.take().is_some() {
                     trace!(cx, "join");
                     cx.cancel_timer(Timer::Join);
@@ -207,18 +211,23 @@ impl Node {
             }
             Message::Nodes { number, nodes } => self.on_response(cx, number, from, Some(&nodes)),
             Message::Found { number, value } => {
+                trace!(cx, "found");
+                trace!(cx, "end-lookup");
                 cx.cancel_timer(Timer::Query(number, from));
                 self.finish_lookup(cx, number, from, Some(value));
             }
             Message::Store { key, item, request } => {
                 trace!(cx, "store", key.fact(), item.value);
                 self.store(key, item);
+                trace!(cx, "keep-newer");
                 if let Some(request) = request {
                     self.send_or_handle(cx, from, Message::Stored { key, request });
                 }
             }
             Message::Stored { key, request: (client, serial) } => {
+                trace!(cx, "stored");
                 if self.served.last(client) < serial {
+                    trace!(cx, "written");
                     self.served.remember(client, serial);
                     cx.mark(MarkKind::Commit, "kademlia.stored", &[("key", key.fact()), ("from", Fact::Process(from))]);
                     cx.reply(client, serial, Response::Done(Reply::Written));

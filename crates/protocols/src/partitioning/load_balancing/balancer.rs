@@ -108,10 +108,12 @@ impl Balancer {
                     backend.reported = backend.open;
                 }
                 self.reported = self.open.len();
+                trace!(cx, "copy-loads");
                 cx.set_timer_after(Timer::Loads, cx.config().stale);
             }
             Event::Timer(Timer::Checks) if cx.config().checks > 0 => self.check_all(cx),
             Event::Timer(Timer::Return(server)) => {
+                trace!(cx, "healthy");
                 self.backends[server.index()].is_ejected = false;
                 self.restore(cx, server);
             }
@@ -148,22 +150,29 @@ impl Balancer {
                 self.finish_attempt(cx, attempt, false);
             }
             Message::Abort(attempt) => {
+                trace!(cx, "abort");
+                trace!(cx, "end-aborted");
                 if let Some(server) = self.close_attempt(cx, attempt) {
                     cx.send(server, Message::Abort(attempt));
                 }
             }
             Message::Healthy(check) if check == self.check => {
+                trace!(cx, "healthy");
                 backend.checked = check;
                 if core::mem::take(&mut backend.is_unhealthy) {
                     self.restore(cx, from);
                 }
             }
             Message::Idle if !backend.is_listed_idle => {
+                trace!(cx, "idle");
+                trace!(cx, "list-idle");
                 backend.is_listed_idle = true;
                 self.idle.push_back(from);
             }
             // The server restarted, so its outstanding requests have failed.
             Message::Hello => {
+                trace!(cx, "hello");
+                trace!(cx, "fail-open");
                 (backend.open, backend.recovered_at) = (0, Some(cx.now()));
                 self.open.retain(|attempt, (server, _)| {
                     if *server == from {
@@ -178,7 +187,7 @@ impl Balancer {
                 self.circle.0 = None;
                 self.update_usable(cx);
             }
-            _ => {}
+            _ => trace!(cx, "late"),
         }
     }
 
@@ -193,11 +202,12 @@ impl Balancer {
 
     /// Records the outcome of an attempt, which serves as a passive health check.
     fn finish_attempt(&mut self, cx: &mut Cx<'_, LoadBalancing>, attempt: Attempt, is_success: bool) {
+        trace!(cx, "outcome");
         let Some(server) = self.close_attempt(cx, attempt) else { return };
         let backend = &mut self.backends[server.index()];
         (backend.failures, backend.ejections) =
             if is_success { (0, 0) } else { (backend.failures + u32::from(!backend.is_ejected), backend.ejections) };
-        trace!(cx, "outcome", server);
+        trace!(cx, "close-attempt", server);
         trace!(cx, "keeps-failing", backend.failures, Some(cx.config().eject_after).filter(|limit| *limit > 0));
         if (1..=backend.failures).contains(&cx.config().eject_after) {
             trace!(cx, "eject");

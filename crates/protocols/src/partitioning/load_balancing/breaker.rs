@@ -42,13 +42,17 @@ impl Breaker {
     }
 
     pub(super) fn on_timer(&mut self, cx: &mut Cx<'_, LoadBalancing>) {
+        trace!(cx, "cooled-down");
         match self.state {
             BreakerState::Open => {
                 trace!(cx, "half-open");
                 self.state = BreakerState::HalfOpen;
                 cx.note("load-balancing.half_opens", &[]);
             }
-            BreakerState::AwaitingTrial => self.state = BreakerState::HalfOpen,
+            BreakerState::AwaitingTrial => {
+                trace!(cx, "half-open");
+                self.state = BreakerState::HalfOpen;
+            }
             BreakerState::Closed | BreakerState::HalfOpen => {}
         }
     }

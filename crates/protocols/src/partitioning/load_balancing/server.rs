@@ -55,10 +55,14 @@ impl Server {
                 self.queue.push_back((job, None));
                 monitor_events.push(MonitorEvent::Queued);
             }
-            Event::Message { message: Message::Check(check), .. } => match self.queue.back_mut() {
-                Some((_, behind)) => *behind = Some(check),
-                None => cx.send(BALANCER, Message::Healthy(check)),
-            },
+            Event::Message { message: Message::Check(check), .. } => {
+                trace!(cx, "on-check");
+                trace!(cx, "queue-check");
+                match self.queue.back_mut() {
+                    Some((_, behind)) => *behind = Some(check),
+                    None => cx.send(BALANCER, Message::Healthy(check)),
+                }
+            }
             Event::Message { message: Message::Order(Command::Speed(speed)), .. } => self.speed = speed,
             Event::Timer(Timer::Finish(number)) => {
                 let Some(RunningJob { job, takes, .. }) = self.serving.remove(&number) else { return };
@@ -92,6 +96,8 @@ impl Server {
 
     /// Drops an attempt, whether it is waiting or running.
     fn abort(&mut self, cx: &mut Cx<'_, LoadBalancing>, attempt: Attempt, monitor_events: &mut Vec<MonitorEvent>) {
+        trace!(cx, "abort");
+        trace!(cx, "end-aborted");
         if let Some(position) = self.queue.iter().position(|(job, _)| job.attempt == attempt) {
             // A health check that waited behind the job moves up.
             if let Some((_, Some(check))) = self.queue.remove(position) {

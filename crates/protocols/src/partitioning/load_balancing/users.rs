@@ -73,6 +73,8 @@ impl Users {
             Event::Timer(Timer::Arrival) => {
                 if cx.config().utilisation > 0 {
                     self.start_request(cx, monitor_events);
+                } else {
+                    trace!(cx, "arrival");
                 }
                 self.schedule_arrival(cx);
             }
@@ -129,6 +131,7 @@ impl Users {
         monitor_events.push(MonitorEvent::Started(request));
         self.results.started += 1;
         trace!(cx, "arrival");
+        trace!(cx, "earn");
         if !self.breaker.admit(cx) {
             trace!(cx, "fail-fast");
             return self.complete(request, None, monitor_events);
@@ -207,6 +210,7 @@ impl Users {
         monitor_events: &mut Vec<MonitorEvent>,
     ) {
         if !self.awaits(attempt) {
+            trace!(cx, "ended");
             return;
         }
         let Some(open) = self.open.get_mut(&request) else { return };
@@ -217,6 +221,7 @@ impl Users {
         let (losers, work, rounds) = (open.awaited, open.job.work, open.retries);
         if is_success {
             trace!(cx, "success", took.map(Fact::Time));
+            trace!(cx, "complete");
         } else {
             trace!(cx, "failure", number);
             if !is_last {

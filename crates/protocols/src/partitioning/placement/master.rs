@@ -81,6 +81,8 @@ impl Master {
             Event::Message { from, message: Message::Heartbeat { incarnation, epoch } }
                 if self.departed.get(&from) != Some(&incarnation) =>
             {
+                trace!(cx, "heartbeat");
+                trace!(cx, "is-new");
                 self.silence.reset(from);
                 if self.incarnations.insert(from, incarnation) != Some(incarnation) {
                     trace!(cx, "add", from);
@@ -89,16 +91,19 @@ impl Master {
                 self.is_changed |= epoch > self.epoch;
                 self.epoch = self.epoch.max(epoch);
                 if let Some(view) = self.store.view.clone().filter(|view| view.epoch > epoch && !self.is_changed) {
+                    trace!(cx, "resend-view");
                     cx.send(from, Message::Members(view));
                 }
             }
             Event::Message { from, message: Message::Goodbye { incarnation } } => {
+                trace!(cx, "check");
                 trace!(cx, "remove", from);
                 self.departed.insert(from, incarnation);
                 self.incarnations.remove(&from);
                 self.announce(cx);
             }
             Event::Timer(Timer::Tick) => {
+                trace!(cx, "check");
                 for dead in self.silence.tick() {
                     trace!(cx, "remove", dead);
                     self.incarnations.remove(&dead);
@@ -106,6 +111,7 @@ impl Master {
                 self.recovery_ticks = self.recovery_ticks.saturating_sub(1);
                 self.announce(cx);
             }
+            Event::Message { message: Message::Heartbeat { .. }, .. } => trace!(cx, "heartbeat"),
             Event::Message { .. } | Event::Timer(Timer::Leave) => {}
         }
         self.store.step(cx, event, monitor_events);

@@ -65,6 +65,7 @@ impl Store {
         let own = self.epoch();
         match message {
             Message::Members(view) if view.epoch > own => {
+                trace!(cx, "view");
                 trace!(cx, "install", view.epoch);
                 self.install(view);
             }
@@ -83,12 +84,15 @@ impl Store {
                 trace!(cx, "handoff", from, keys.len());
                 let departed = self.departed.entry(from).or_default();
                 *departed = epoch.max(*departed);
+                trace!(cx, "take-over");
                 for known in self.held.iter_mut().flatten() {
                     known.remove(from);
                 }
                 self.insert(cx, Transfer { from, to: cx.me(), handoff: Some(epoch), keys }, monitor_events);
             }
-            Message::Receipt { epoch, .. } if self.departed.get(&from).is_some_and(|left| epoch <= *left) => {}
+            Message::Receipt { epoch, .. } if self.departed.get(&from).is_some_and(|left| epoch <= *left) => {
+                trace!(cx, "receipt", from);
+            }
             Message::Receipt { epoch, has, lacks } => {
                 trace!(cx, "receipt", from);
                 trace!(cx, "other-view", epoch, own);
@@ -99,7 +103,8 @@ impl Store {
                 }
                 self.on_receipt(cx, from, has, lacks, monitor_events);
             }
-            Message::Members(_) | Message::Heartbeat { .. } | Message::Goodbye { .. } => {}
+            Message::Members(_) => trace!(cx, "view"),
+            Message::Heartbeat { .. } | Message::Goodbye { .. } => {}
         }
     }
 
@@ -152,6 +157,7 @@ impl Store {
 
     /// Offers each owner the keys that it is not known to hold.
     fn offer(&self, cx: &mut Cx<'_, Placement>) {
+        trace!(cx, "tick");
         let Some(view) = &self.view else { return };
         let mut batches = self.unconfirmed(cx.me(), view);
         while let Some((owner, keys)) = batches.pop_first() {

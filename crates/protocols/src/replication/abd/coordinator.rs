@@ -133,10 +133,10 @@ impl Node {
 
     /// Counts a response to the current query, and keeps the version with the greatest tag.
     pub(super) fn on_query_reply(&mut self, cx: &mut Cx<'_, Abd>, from: ProcessId, round: Round, version: Version) {
+        trace!(cx, "query-reply", from);
         let Some(operation) = self.running.values_mut().find(|operation| operation.round == round) else { return };
         let Phase::Query { greatest, agreed } = &mut operation.phase else { return };
         *agreed &= version.tag == greatest.tag;
-        trace!(cx, "query-reply", from);
         trace!(cx, "compare-reply", version.tag.number, version.tag.writer, greatest.tag.number, greatest.tag.writer);
         if version.tag > greatest.tag {
             trace!(cx, "raise-max");
@@ -153,11 +153,14 @@ impl Node {
 
     /// Counts an acknowledgement of the current update.
     pub(super) fn on_update_reply(&mut self, cx: &mut Cx<'_, Abd>, from: ProcessId, round: Round) {
-        let Some(operation) = self.running.values_mut().find(|operation| operation.round == round) else { return };
+        trace!(cx, "update-reply", from);
+        let takes_any = cx.has_mutant_id(Mutant::COUNT_OLD_RESPONSES);
+        let Some(operation) = self.running.values_mut().find(|operation| operation.round == round || takes_any) else {
+            return;
+        };
         let Phase::Update { .. } = operation.phase else { return };
         operation.answered.insert(from);
         let client = operation.asked.client;
-        trace!(cx, "update-reply", from);
         trace!(cx, "count-acks", operation.answered.count(), Self::quorum(cx));
         if u32::from(operation.answered.count()) >= Self::quorum(cx) {
             trace!(cx, "respond", client);

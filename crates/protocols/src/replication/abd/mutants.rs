@@ -12,4 +12,7 @@ mutants! { "abd.mutant." {
     ForgetNumber = "forget-number" breaks "unique-tags",
     /// A replica stores every update, even if its own copy has a greater tag.
     AcceptOlder = "accept-older" breaks "monotone-replicas",
+} added {
+    /// A coordinator counts acknowledgements of an earlier phase.
+    COUNT_OLD_RESPONSES = "count-old-responses" breaks "atomicity",
 } }

@@ -116,6 +116,12 @@ abd.mutant.forget-number: { en: "A writer loses track of its tag numbers after a
 abd.mutant.forget-number.rule: { en: "A writer never reuses a tag, even after a restart.", zh: "写者从不重复使用标签，重启之后也不会。" }
 abd.mutant.accept-older: { en: "A replica applies every update regardless of its tag, so a delayed update overwrites a newer version.", zh: "副本不比较标签就应用每个更新，因此迟到的更新会覆盖较新的版本。" }
 abd.mutant.accept-older.rule: { en: "A replica stores an update only if its tag is higher than its own.", zh: "副本只存储标签比自己的更大的更新。" }
+abd.mutant.count-old-responses:
+  en: "A coordinator counts acknowledgements of an earlier phase."
+  zh: "协调者计入较早阶段的确认。"
+abd.mutant.count-old-responses.rule:
+  en: "An acknowledgement counts only for the phase that it names."
+  zh: "确认只计入它所属的阶段。"
 
 # Scenario: Quorum write and read
 abd.write-and-read.title: { en: "Quorum write and read", zh: "多数派写入与读取" }

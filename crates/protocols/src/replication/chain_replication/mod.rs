@@ -9,6 +9,7 @@ mod node;
 mod oracle;
 pub mod properties;
 mod server;
+mod service;
 mod spec;
 mod view;
 
@@ -27,11 +28,17 @@ pub struct ChainReplication;
 pub struct Config {
     /// The heartbeat interval, in microseconds.
     heartbeat: Time,
+    /// The service time of a read at the tail.
+    query_time: Time,
+    /// The service time of an update at the head.
+    update_time: Time,
+    /// The service time of an update at any other server.
+    apply_time: Time,
 }
 
 impl Default for Config {
     fn default() -> Self {
-        Self { heartbeat: 60 * MS }
+        Self { heartbeat: 60 * MS, query_time: 0, update_time: 0, apply_time: 0 }
     }
 }
 
@@ -58,6 +65,9 @@ impl Protocol for ChainReplication {
 
     const PARAMETERS: &'static [Parameter<Config>] = parameters! { "chain-replication.parameter." {
         fixed heartbeat: ParameterKind::Duration(5 * MS, 60_000 * MS),
+        fixed query_time: ParameterKind::Duration(0, 1_000 * MS),
+        fixed update_time: ParameterKind::Duration(0, 1_000 * MS),
+        fixed apply_time: ParameterKind::Duration(0, 1_000 * MS),
     } };
 
     fn start(cx: &mut Cx<'_, Self>, disk: &Self::Durable) -> Self::Node {

@@ -7,7 +7,7 @@ use crate::blocks::applied_log::{ReceivedRequest, Unhashed};
 use crate::blocks::control_nodes::{MASTER, servers};
 use crate::blocks::kv;
 use consistory_kernel::{Chunks, Cx, Digest, Event, Never, ProcessId, Storage};
-use core::hash::Hash;
+use core::hash::{Hash, Hasher};
 
 /// A configuration of the chain: the servers from head to tail.
 #[derive(Clone, Debug, Default, Hash)]
@@ -109,9 +109,20 @@ pub enum Message {
 }
 
 /// The timers of a node.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum Timer {
     Tick,
+    /// The service time of the first job in the queue has passed.
+    Served,
+}
+
+impl Hash for Timer {
+    /// `Tick` adds nothing to the digests of released links.
+    fn hash<H: Hasher>(&self, state: &mut H) {
+        if *self == Self::Served {
+            state.write_u8(1);
+        }
+    }
 }
 
 /// An event that a server reports to the monitor.

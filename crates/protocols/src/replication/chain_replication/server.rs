@@ -1,11 +1,13 @@
 //! A chain server (§3). The paper assumes reliable FIFO links; here updates are numbered and retransmitted.
 
 use super::node::{Chain, Disk, History, Message, ServerEvent, Timer, Update, Write};
+use super::service::Job;
 use super::{ChainReplication, Mutant};
 use crate::blocks::control_nodes::MASTER;
 use crate::blocks::kv;
 use crate::blocks::numbers::saturating_u32;
 use consistory_kernel::{Cx, Event, Fact, Map, MarkKind, ProcessId, Request, Response, trace};
+use std::collections::VecDeque;
 
 /// Returns the server that handles an operation: the tail for a read, otherwise the head.
 pub(super) fn server_for(chain: &Chain, op: kv::Op) -> Option<ProcessId> {
@@ -24,6 +26,8 @@ pub(super) struct Server {
     stalled_ticks: u32,
     /// Updates that arrived out of order, by index.
     out_of_order: Map<u32, Update>,
+    /// The job in service, and those that wait for it.
+    pub(super) queue: VecDeque<Job>,
 }
 
 impl Server {
@@ -67,9 +71,12 @@ impl Server {
     ) {
         let before = self.acked;
         match event {
-            Event::Client(request) => self.on_request(cx, &request, events),
-            Event::Message { from, message } => self.on_message(cx, from, message),
-            Event::Timer(_) => {
+            Event::Client(Request { client, serial, op }) => {
+                self.receive(cx, Job::Request(Update { client, serial, op }), events);
+            }
+            Event::Message { from, message } => self.receive(cx, Job::Message(from, message), events),
+            Event::Timer(Timer::Served) => self.on_served(cx, events),
+            Event::Timer(Timer::Tick) => {
                 trace!(cx, "heartbeat");
                 self.send_heartbeat(cx);
                 self.stalled_ticks =
@@ -96,6 +103,13 @@ impl Server {
         }
     }
 
+    pub(super) fn handle(&mut self, cx: &mut Cx<'_, ChainReplication>, job: Job, events: &mut Vec<ServerEvent>) {
+        match job {
+            Job::Request(request) => self.on_request(cx, request, events),
+            Job::Message(from, message) => self.on_message(cx, from, message),
+        }
+    }
+
     fn send_heartbeat(&self, cx: &mut Cx<'_, ChainReplication>) {
         cx.set_timer_after(Timer::Tick, cx.config().heartbeat);
         cx.send(MASTER, Message::Beat { life: self.life, epoch: self.chain.epoch, since: self.disk.since });
@@ -104,7 +118,7 @@ impl Server {
     fn on_request(
         &mut self,
         cx: &mut Cx<'_, ChainReplication>,
-        &Request { client, serial, op }: &Request<ChainReplication>,
+        Update { client, serial, op }: Update,
         events: &mut Vec<ServerEvent>,
     ) {
         let (is_read, server) = (matches!(op, kv::Op::Read(_)), server_for(&self.chain, op));
@@ -173,8 +187,9 @@ impl Server {
             Message::Ack { epoch, length: acked } if epoch == own => {
                 trace!(cx, "ack", acked);
                 self.acked = self.acked.max(acked.min(length));
+                trace!(cx, "trim-sent");
             }
-            _ => {}
+            _ => trace!(cx, "outdated"),
         }
     }
 

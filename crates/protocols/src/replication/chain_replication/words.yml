@@ -4,6 +4,9 @@ chain-replication.summary: { en: "Writes enter at the head and commit at the tai
 
 # Parameters
 chain-replication.parameter.heartbeat: { en: "Heartbeat interval", zh: "心跳间隔" }
+chain-replication.parameter.query_time: { en: "Service time of a read", zh: "读请求的服务时间" }
+chain-replication.parameter.update_time: { en: "Service time of a write at the head", zh: "写请求在链头的服务时间" }
+chain-replication.parameter.apply_time: { en: "Service time of a write at the others", zh: "写请求在其他服务器的服务时间" }
 
 # Properties and mutants
 chain-replication.mutant.head-replies: { en: "The head acknowledges a write immediately.", zh: "链头立即确认写入。" }

@@ -153,13 +153,14 @@ impl Node {
             }
             FenceAnswer::Promised { last, previous, entries } => (*last, *previous, entries),
         };
+        trace!(cx, "on-fenced", from);
         let Role::Candidate { answers } = &mut self.role else { return };
-        if epoch != self.durable.epoch {
+        if epoch != self.durable.epoch && !cx.has_mutant_id(Mutant::COUNT_OLD_RESPONSES) {
             return;
         }
         let last = if cx.has_mutant(Mutant::IgnoreLongerLog) { Position::default() } else { last };
         answers[from.index()] = Some(last);
-        trace!(cx, "on-fenced", from);
+        trace!(cx, "is-newer");
         if last > self.durable.log.last() {
             trace!(cx, "adopt");
             let next = self.adopt_entries(cx, from, previous, entries);
@@ -222,10 +223,11 @@ impl Node {
 
     /// Steps down after a peer reports a higher epoch.
     pub(super) fn on_refused(&mut self, cx: &mut Cx<'_, PrimaryBackup>, from: ProcessId, epoch: Epoch) {
+        trace!(cx, "step-down", epoch.round, epoch.node);
         if self.is_backup() || epoch <= self.durable.epoch || !cx.config().fencing {
             return;
         }
-        trace!(cx, "step-down", epoch.round, epoch.node);
+        trace!(cx, "follow-epoch");
         self.set_epoch(cx, epoch, false);
         self.primary = None;
         self.become_backup(cx, from);

@@ -28,6 +28,7 @@ impl Node {
     /// Sends every backup its missing entries, or an empty heartbeat, and so renews the lease.
     pub(super) fn on_heartbeat(&mut self, cx: &mut Cx<'_, PrimaryBackup>) {
         trace!(cx, "heartbeat");
+        trace!(cx, "ship");
         self.ship(cx);
         let heartbeat = cx.config().heartbeat;
         cx.set_timer(Timer::Heartbeat, heartbeat..=heartbeat);
@@ -171,13 +172,15 @@ impl Node {
             self.on_refused(cx, from, epoch);
             return;
         }
+        trace!(cx, "on-response", from);
         let Role::Primary { peers, .. } = &mut self.role else { return };
-        if epoch != self.durable.epoch {
+        if epoch != self.durable.epoch && !cx.has_mutant_id(Mutant::COUNT_OLD_RESPONSES) {
             return;
         }
         let log = &self.durable.log;
         let progress = &mut peers[from.index()];
         progress.granted = progress.granted.max(granted);
+        trace!(cx, "is-stored");
         match outcome {
             Outcome::Stored { last } => {
                 trace!(cx, "on-stored", from, last);

@@ -172,6 +172,12 @@ primary-backup.mutant.no-consistency-check: { en: "A backup appends entries with
 primary-backup.mutant.no-consistency-check.rule: { en: "A backup appends entries only if the preceding entry matches the primary's.", zh: "只有前一条目与主节点的一致时，备份节点才追加条目。" }
 primary-backup.mutant.ignore-lease: { en: "The primary serves reads after its lease has expired, when another node may already be the primary.", zh: "主节点在租约过期后仍处理读请求，而此时其他节点可能已成为主节点。" }
 primary-backup.mutant.ignore-lease.rule: { en: "The primary serves reads only while its lease is valid.", zh: "主节点只在租约有效期内处理读请求。" }
+primary-backup.mutant.count-old-responses:
+  en: "A primary counts responses that backups sent in an earlier epoch."
+  zh: "主节点计入备份节点在较早纪元发出的响应。"
+primary-backup.mutant.count-old-responses.rule:
+  en: "A primary ignores responses from other epochs."
+  zh: "主节点忽略其他纪元的响应。"
 
 # Scenario: one write
 primary-backup.first-write.title: { en: "Replicating a write", zh: "写操作的复制" }

@@ -5,7 +5,8 @@ use super::message::{Message, Round};
 use super::mutants::Mutant;
 use super::node::{Node, Write, about};
 use super::op::{Op, Reply};
-use super::version::{Actor, Context, Dot, NewVersion, Version, VersionSet};
+use super::value;
+use super::version::{Actor, Context, Dot, NewVersion, RETURNING, Version, VersionSet};
 use super::{Config, Fanout, QuorumStore, Timer, Versioning, ring};
 use consistory_kernel::{Cx, Fact, MarkKind, ProcessId, Request, Response, trace};
 use std::rc::Rc;
@@ -125,10 +126,10 @@ impl Node {
                 if asked.op.is_delete() {
                     cx.note("quorum-store.delete.begun", &facts);
                 } else {
-                    cx.note("quorum-store.write.begun", &[facts[0], facts[1], ("value", Fact::Number(*value))]);
+                    cx.note("quorum-store.write.begun", &[facts[0], facts[1], ("value", value::fact(*value))]);
                 }
                 let value = (!asked.op.is_delete()).then_some(*value);
-                let (version, version_set) = self.new_version(cx, &asked, value, context.clone().with_deletion(false));
+                let (version, version_set) = self.new_version(cx, &asked, value, context.clone().unmarked());
                 trace!(cx, "send-write");
                 (Some(version), version_set)
             }
@@ -217,6 +218,7 @@ impl Node {
         owner: ProcessId,
         returned: Option<Rc<VersionSet>>,
     ) {
+        trace!(cx, "response", from);
         let versioning = Self::versioning(cx);
         let is_current = round == self.round(round.number);
         let Some(operation) = self.running.get_mut(&round.number).filter(|_| is_current) else { return };
@@ -226,7 +228,7 @@ impl Node {
         }
         let replica = operation.places.iter_mut().find(|replica| replica.owner == owner && replica.answer.is_none());
         let Some(replica) = replica else { return };
-        trace!(cx, "response", from);
+        trace!(cx, "merge-response");
         replica.answer = Some(from);
         if let Some(returned) = returned {
             operation.kept = Rc::new(versioning.merge(&operation.kept, &returned));
@@ -276,9 +278,13 @@ impl Node {
                 } else {
                     cx.mark(MarkKind::Commit, "quorum-store.write.done", &facts);
                 }
-                // The client has not seen any siblings, so its context must not cover them.
-                let seen = if version_set.versions.len() == 1 { &version_set.seen } else { context };
-                Reply::Written(seen.clone().with_deletion(false))
+                if context.has_mark(RETURNING) {
+                    Reply::Read(Rc::clone(&version_set))
+                } else {
+                    // The client has not seen any siblings, so its context must not cover them.
+                    let seen = if version_set.versions.len() == 1 { &version_set.seen } else { context };
+                    Reply::Written(seen.clone().unmarked())
+                }
             }
         };
         self.answered.insert(client, (serial, reply.clone()));

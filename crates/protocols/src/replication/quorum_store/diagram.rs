@@ -2,6 +2,7 @@
 
 use super::message::{Message, Round};
 use super::op::{Op, Reply, contents, values};
+use super::value;
 use super::version::{Version, VersionSet};
 use super::view::{tone, vector_entries};
 use super::{QuorumStore, Versioning, properties, ring};
@@ -55,7 +56,8 @@ impl<'a> Shown<'a> {
         let owners = ring::owners(key, world.config().replicas, world.node_count()).collect();
         let undeleted = write.as_ref().map_or_else(Vec::new, |write| undeleted(world, key, write));
         // A read that still found the tombstone says nothing about the value that is left.
-        let found_nothing = |read: &Phase<'_>| read.end.is_some_and(|end| end.number("value").is_none());
+        let found_nothing =
+            |read: &Phase<'_>| read.end.is_some_and(|end| end.fact("value").and_then(value::of_fact).is_none());
         let read = read.filter(|read| undeleted.is_empty() || !found_nothing(read));
         Self { key: Some(key), owners, write, read, undeleted }
     }
@@ -73,7 +75,7 @@ impl<'a> Shown<'a> {
 
 /// If `write` is an acknowledged deletion whose tombstones are all gone, returns the nodes that still store a value.
 fn undeleted(world: &World<QuorumStore>, key: Key, write: &Phase<'_>) -> Vec<ProcessId> {
-    let is_deleted = write.end.is_some() && write.start.number("value").is_none();
+    let is_deleted = write.end.is_some() && write.start.fact("value").and_then(value::of_fact).is_none();
     let has_tombstone = || newest(world, Some(key)).versions.iter().any(|(version, _)| version.is_tombstone());
     if !is_deleted || has_tombstone() {
         return Vec::new();
@@ -99,7 +101,10 @@ fn with_sizes(text: Text, world: &World<QuorumStore>) -> Text {
 
 /// Names the value of a write, or a tombstone.
 fn written(start: &PastNote<'_>) -> Arg {
-    start.number("value").map_or(Arg::Word("quorum-store.diagram.a_tombstone"), |value| Arg::Plain(value.to_string()))
+    start
+        .fact("value")
+        .and_then(value::of_fact)
+        .map_or(Arg::Word("quorum-store.diagram.a_tombstone"), |value| Arg::Plain(value::text(value)))
 }
 
 pub(super) fn diagram(cx: &DiagramContext<'_, QuorumStore>) -> Diagram {
@@ -125,7 +130,10 @@ pub(super) fn diagram(cx: &DiagramContext<'_, QuorumStore>) -> Diagram {
 
     let quorum = |key, phase: &Phase<'_>, needed| {
         let text = Text::key(key).with("count", quorum_diagram::responses(phase.members, needed));
-        let write = shown.key.zip(phase.start.number("value")).map(|(key, value)| format!("{key} = {value}"));
+        let write = shown
+            .key
+            .zip(phase.start.fact("value").and_then(value::of_fact))
+            .map(|(key, value)| format!("{key} = {}", value::text(value)));
         phase.quorum(text.with("write", write.map_or(Arg::Word("quorum-store.diagram.deletion"), Arg::Plain)))
     };
     let upper = shown.write.as_ref().map(|write| {
@@ -182,11 +190,18 @@ fn newest(world: &World<QuorumStore>, key: Option<Key>) -> VersionSet {
 /// Returns the value that the read returned, if it came from this node and the node has replaced it since.
 fn outdated_reply(cx: &DiagramContext<'_, QuorumStore>, shown: &Shown<'_>, id: ProcessId) -> Option<i64> {
     let read = shown.read.as_ref()?;
-    let (returned, response) = (read.end?.number("value")?, read.responses.iter().find(|it| it.record.actor == id)?);
+    let (returned, response) =
+        (read.end?.fact("value").and_then(value::of_fact)?, read.responses.iter().find(|it| it.record.actor == id)?);
     let is_store = |note: &PastNote<'_>| note.actor() == id && note.fact("from").is_some() && key_of(note) == shown.key;
     let mut stores = cx.notes().filter(is_store);
-    stores.next().filter(|last| last.step.id > response.id && last.number("value") != Some(returned))?;
-    stores.find(|note| note.step.id < response.id)?.number("value").filter(|value| *value == returned)
+    stores
+        .next()
+        .filter(|last| last.step.id > response.id && last.fact("value").and_then(value::of_fact) != Some(returned))?;
+    stores
+        .find(|note| note.step.id < response.id)?
+        .fact("value")
+        .and_then(value::of_fact)
+        .filter(|value| *value == returned)
 }
 
 fn replica(cx: &DiagramContext<'_, QuorumStore>, shown: &Shown<'_>, id: ProcessId, newest: &VersionSet) -> Frame {
@@ -223,7 +238,7 @@ fn replica(cx: &DiagramContext<'_, QuorumStore>, shown: &Shown<'_>, id: ProcessI
         vec![Chip::new(Text::key("quorum-store.diagram.in_both")).strong()]
     } else if let Some(value) = outdated_reply(cx, shown, id) {
         let [full, short] = ["quorum-store.diagram.replied", "quorum-store.diagram.sent"]
-            .map(|key| Text::key(key).with("value", Arg::Number(value)));
+            .map(|key| Text::key(key).with("value", value::arg(value)));
         vec![Chip::new(full).or_shorter(short).tone(Tone::Warning)]
     } else if is_owner && !world.config().versions.knows(&own.cloned().unwrap_or_default(), newest) {
         vec![remark("quorum-store.diagram.behind").tone(Tone::Warning)]
@@ -294,11 +309,11 @@ fn note(world: &World<QuorumStore>, shown: &Shown<'_>) -> (Text, Tone) {
         Some((_, Reply::Read(result))) => Some(result),
         Some((_, Reply::Written(_))) | None => None,
     };
-    let last = end.number("value");
-    let value = result.map_or_else(|| last.map_or_else(|| "∅".to_owned(), |last| last.to_string()), |it| values(it));
+    let last = end.fact("value").and_then(value::of_fact);
+    let value = result.map_or_else(|| last.map_or_else(|| "∅".to_owned(), value::text), |it| values(it));
     let about = |key| about(key, read).with("value", Arg::Plain(value.clone()));
     let Some(write) = &shown.write else { return (about("quorum-store.diagram.no_write"), Tone::Neutral) };
-    let wanted = write.start.number("value");
+    let wanted = write.start.fact("value").and_then(value::of_fact);
     let is_wanted = |version: &Version| version.value() == wanted;
     let is_returned = last == wanted || result.is_some_and(|it| it.versions.iter().any(|(it, _)| is_wanted(it)));
     let is_overruled = world.config().versions == Versioning::LastWriterWins

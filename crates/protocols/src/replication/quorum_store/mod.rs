@@ -26,6 +26,7 @@ mod staleness;
 #[cfg(test)]
 mod tests;
 mod tombstones;
+mod value;
 pub mod version;
 mod view;
 mod why;

@@ -4,6 +4,7 @@ use super::coordinator::{Completed, Operation};
 use super::message::{Message, Round};
 use super::mutants::Mutant;
 use super::op::Reply;
+use super::value;
 use super::version::{Actor, Version, VersionSet};
 use super::{QuorumStore, Timer, Versioning};
 use crate::blocks::kv::Key;
@@ -295,8 +296,9 @@ impl Node {
 
     /// Deletes a hint that its owner has acknowledged, unless newer versions were added in the meantime.
     fn on_taken(&mut self, cx: &mut Cx<'_, QuorumStore>, owner: ProcessId, key: Key, version_set: &VersionSet) {
-        let Some(hint) = self.durable.hints.get(&(key, owner)) else { return };
         trace!(cx, "on-taken", owner);
+        let Some(hint) = self.durable.hints.get(&(key, owner)) else { return };
+        trace!(cx, "covers-hint");
         if Self::versioning(cx).covers(version_set, hint) {
             trace!(cx, "delete-hint");
             self.last.hinted = Some((key, owner));
@@ -342,7 +344,7 @@ pub(super) fn about(first: (&'static str, Fact), key: Key, version: Option<&Vers
     let value = match version.map(Version::value) {
         None => Fact::Word("quorum-store.nothing"),
         Some(None) => Fact::Word("quorum-store.tombstone"),
-        Some(Some(value)) => Fact::Number(value),
+        Some(Some(value)) => value::fact(value),
     };
     [first, ("key", key.fact()), ("value", value)]
 }

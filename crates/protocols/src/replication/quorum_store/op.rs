@@ -1,6 +1,7 @@
 //! Client operations, their replies, and the contexts that a client keeps for its next write.
 
-use super::version::{Context, Version, VersionSet};
+use super::value;
+use super::version::{Context, DELETION, RETURNING, Version, VersionSet};
 use crate::api::spec::ClientOp;
 use crate::blocks::kv::Key;
 use consistory_checks as checks;
@@ -38,7 +39,8 @@ impl Operation for Op {
 
     fn recall(&mut self, memory: &ClientContexts) {
         if let Self::Write(key, _, context) = self {
-            *context = memory.context(*key).with_deletion(context.is_deletion());
+            let marks = [DELETION, RETURNING].into_iter().filter(|mark| context.has_mark(*mark));
+            *context = marks.fold(memory.context(*key), Context::marked);
         }
     }
 }
@@ -47,7 +49,7 @@ impl Op {
     /// Returns the operation that deletes a key by writing a tombstone: a `Write` whose context carries a mark, and
     /// whose value is unused.
     pub fn delete(key: Key, context: Context) -> Self {
-        Self::Write(key, 0, context.with_deletion(true))
+        Self::Write(key, 0, context.marked(DELETION))
     }
 
     /// Returns the key that the operation accesses.
@@ -59,14 +61,15 @@ impl Op {
 
     /// Returns whether the operation is a deletion.
     pub fn is_delete(&self) -> bool {
-        matches!(self, Self::Write(_, _, context) if context.is_deletion())
+        matches!(self, Self::Write(_, _, context) if context.has_mark(DELETION))
     }
 }
 
 /// The reply to a client.
 #[derive(Clone, PartialEq, Eq, Hash)]
 pub enum Reply {
-    /// All siblings. The client sees their values, and its context also covers the tombstones.
+    /// All siblings, for a read or a write that is `returning` them. The client sees their values, and its context also
+    /// covers the tombstones.
     Read(Rc<VersionSet>),
     /// The write succeeded. Holds the client's new context.
     Written(Context),
@@ -94,7 +97,7 @@ pub(super) fn contents(version_set: &VersionSet) -> String {
 
 /// Formats a version's value, or `†` for a tombstone.
 pub(super) fn content(version: &Version) -> String {
-    version.value().map_or_else(|| "†".to_owned(), |value| value.to_string())
+    version.value().map_or_else(|| "†".to_owned(), value::text)
 }
 
 fn join<'a>(versions: impl Iterator<Item = &'a Version>) -> String {
@@ -124,13 +127,16 @@ impl ClientContexts {
 
 impl ClientOp for Op {
     const OBJECT: Object = Object::KeyValue;
-    const FORMS: &'static [&'static str] = &["read x", "write x 1", "delete x"];
+    const FORMS: &'static [&'static str] = &["read x", "write x 1", "delete x", "write cart milk returning"];
 
     fn parse(text: &str) -> Option<Self> {
         let words: Vec<&str> = text.split_whitespace().collect();
         match words.as_slice() {
             ["read", key] => Some(Self::Read(Key::parse(key)?)),
-            ["write", key, value] => Some(Self::Write(Key::parse(key)?, value.parse().ok()?, Context::default())),
+            ["write", key, value] => Some(Self::Write(Key::parse(key)?, value::parse(value)?, Context::default())),
+            ["write", key, value, "returning"] => {
+                Some(Self::Write(Key::parse(key)?, value::parse(value)?, Context::default().marked(RETURNING)))
+            }
             ["delete", key] => Some(Self::delete(Key::parse(key)?, Context::default())),
             _ => None,
         }
@@ -140,7 +146,10 @@ impl ClientOp for Op {
         match self {
             Self::Read(key) => format!("read {key}"),
             Self::Write(key, ..) if self.is_delete() => format!("delete {key}"),
-            Self::Write(key, value, _) => format!("write {key} {value}"),
+            Self::Write(key, value, context) => {
+                let option = if context.has_mark(RETURNING) { " returning" } else { "" };
+                format!("write {key} {}{option}", value::text(*value))
+            }
         }
     }
 
@@ -149,12 +158,17 @@ impl ClientOp for Op {
         match self {
             Self::Read(_) => Text::key("kv.read").with("key", name),
             Self::Write(..) if self.is_delete() => Text::key("quorum-store.delete").with("key", name),
-            Self::Write(_, value, _) => Text::key("kv.write").with("key", name).with("value", Arg::Number(*value)),
+            Self::Write(_, value, _) => Text::key("kv.write").with("key", name).with("value", value::arg(*value)),
         }
     }
 
     fn answered(&self, reply: &Reply) -> Text {
         let Reply::Read(version_set) = reply else { return self.label() };
+        if let Self::Write(..) = self {
+            return Text::key("quorum-store.write.returned")
+                .with("write", Arg::Text(Box::new(self.label())))
+                .with("values", Arg::Plain(values(version_set)));
+        }
         let name = Arg::Plain(self.key().to_string());
         if version_set.live().next().is_none() {
             return Text::key("kv.read.nothing").with("key", name);
@@ -166,7 +180,7 @@ impl ClientOp for Op {
         let call = match self {
             Self::Read(_) => Call::Read,
             Self::Write(..) if self.is_delete() => Call::Write(checks::Value::Nil),
-            Self::Write(_, value, _) => Call::Write(checks::Value::Number(*value)),
+            Self::Write(_, value, _) => Call::Write(value::in_history(*value)),
         };
         (checks::Value::text(&self.key().to_string()), call)
     }
@@ -176,7 +190,7 @@ impl ClientOp for Op {
             Reply::Read(version_set) => version_set.live().next_back().and_then(Version::value),
             Reply::Written(_) => None,
         };
-        Some(newest.map_or(checks::Value::Nil, checks::Value::Number))
+        Some(newest.map_or(checks::Value::Nil, value::in_history))
     }
 
     fn reply_text(reply: &Reply) -> String {

@@ -1,6 +1,7 @@
 //! Describes the quorum store to the registry: defaults, notes on settings, conditions and metrics.
 
 use super::mutants::Mutant;
+use super::value;
 use super::version::VersionSet;
 use super::{Config, Fanout, QuorumStore, Versioning, oracle, properties, ring};
 use crate::api::metadata::folder;
@@ -99,7 +100,7 @@ impl Spec for QuorumStore {
                 disks.any(|disk| disk.replica(key).versions.len() == count)
             }
             ["stores", place, key, values @ ..] if !values.is_empty() => {
-                let values = values.iter().map(|value| value.parse::<i64>().ok()).collect::<Option<Vec<_>>>()?;
+                let values = values.iter().map(|value| value::parse(value)).collect::<Option<Vec<_>>>()?;
                 replicas_satisfy(place, key, &|copy| {
                     copy.live().filter_map(super::version::Version::value).eq(values.iter().copied())
                 })?

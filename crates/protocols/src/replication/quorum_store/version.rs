@@ -31,7 +31,9 @@ pub struct Dot {
 pub struct Context(Map<Actor, u32>);
 
 /// The entry that marks the context of a deletion request. No process has its id, and a counter of 0 covers no write.
-const DELETION: Dot = Dot { actor: Actor { process: ProcessId(u16::MAX), life: u32::MAX }, number: 0 };
+pub(super) const DELETION: Actor = Actor { process: ProcessId(u16::MAX), life: u32::MAX };
+/// Likewise marks a write whose response holds the siblings.
+pub(super) const RETURNING: Actor = Actor { life: u32::MAX - 1, ..DELETION };
 
 impl Context {
     /// Returns whether the context covers a write.
@@ -67,18 +69,18 @@ impl Context {
         self.0.iter().map(|(actor, number)| (*actor, *number))
     }
 
-    /// Returns whether this is the context of a deletion request.
-    pub(super) fn is_deletion(&self) -> bool {
-        self.0.contains_key(&DELETION.actor)
+    pub(super) fn has_mark(&self, mark: Actor) -> bool {
+        self.0.contains_key(&mark)
     }
 
-    /// Returns this context with or without the mark of a deletion request.
-    pub(super) fn with_deletion(mut self, is_deletion: bool) -> Self {
-        if is_deletion {
-            self.add(DELETION);
-        } else {
-            self.0.remove(&DELETION.actor);
-        }
+    pub(super) fn marked(mut self, mark: Actor) -> Self {
+        self.0.insert(mark, 0);
+        self
+    }
+
+    /// Returns this context without the marks of a request.
+    pub(super) fn unmarked(mut self) -> Self {
+        self.0.retain(|actor, _| actor.process != DELETION.process);
         self
     }
 }

@@ -4,6 +4,7 @@ use super::coordinator::Operation;
 use super::message::Message;
 use super::node::{Durable, Node};
 use super::op::{Op, content, contents};
+use super::value;
 use super::version::{Actor, Context, Version, VersionSet};
 use super::{QuorumStore, Timer, Versioning, diagram, why};
 use crate::api::diagram::DiagramContext;
@@ -229,7 +230,7 @@ fn replica_table(node: &Node) -> impl Iterator<Item = (Key, &VersionSet)> {
 
 /// Returns a version's colour. Equal values have equal colours, so a value can be followed across nodes.
 pub(super) fn tone(version: &Version) -> Tone {
-    version.value().map_or(Tone::Muted, |value| Tone::epoch(value.unsigned_abs()))
+    version.value().map_or(Tone::Muted, value::tone)
 }
 
 /// Returns the fields for a key's values and their version vector.

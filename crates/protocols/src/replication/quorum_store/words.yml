@@ -125,6 +125,7 @@ quorum-store.waited: { en: "%{node} retries the request for %{client}; missing r
 quorum-store.read.done: { en: "%{node} responds to %{client}: %{key} = %{value}, the newest value among R replicas", zh: "%{node} 响应 %{client}：%{key} = %{value}，这是 R 个副本中最新的值" }
 quorum-store.read.siblings: { en: "%{node} returns siblings of %{key} to %{client}; %{value} was written last", zh: "%{node} 向 %{client} 返回 %{key} 的多个并发版本；最后写入的是 %{value}" }
 quorum-store.write.done: { en: "%{node} responds to %{client}: W nodes have stored %{key} = %{value} or a version that supersedes it", zh: "%{node} 响应 %{client}：已有 W 个节点存储了 %{key} = %{value} 或取代它的版本" }
+quorum-store.write.returned: { en: "%{write}, returned %{values}", zh: "%{write}，返回 %{values}" }
 quorum-store.delete.done: { en: "%{node} responds to %{client}: W nodes have accepted the tombstone of %{key}", zh: "%{node} 响应 %{client}：已有 W 个节点接受了 %{key} 的墓碑" }
 quorum-store.purged: { en: "%{node} purges %{key}: its tombstone has expired", zh: "%{node} 清除 %{key}：其墓碑已过期" }
 quorum-store.new_actor: { en: "%{node} starts with an empty disk and takes a new actor id, so that it cannot reuse a dot", zh: "%{node} 以空磁盘启动，改用新的参与者标识（actor id），以免重复使用点（dot）" }

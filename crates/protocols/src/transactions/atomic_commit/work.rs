@@ -66,6 +66,7 @@ pub fn on_work<P: CommitProtocol>(
     txn: TxnId,
     actions: &[Action],
 ) {
+    trace!(cx, "work");
     let site = P::site(node);
     if site.parts.contains_key(&txn) {
         // The request is a duplicate, and the response may have been lost.
@@ -84,7 +85,7 @@ pub fn on_work<P: CommitProtocol>(
         report(node, cx, home, txn, None);
         return;
     }
-    trace!(cx, "work");
+    trace!(cx, "lock");
     site.parts.insert(txn, P::Part::begun(home));
     if site.store.begin(txn, actions) {
         on_done(node, cx, txn);
@@ -142,7 +143,9 @@ pub fn on_worked<P: CommitProtocol>(
     life: u32,
     reads: Option<Vec<Option<i64>>>,
 ) {
+    trace!(cx, "work-done");
     let Some(execution) = P::site_mut(node).running.get_mut(&txn) else { return };
+    trace!(cx, "collect-work");
     let Some(reads) = reads else {
         cx.note("transaction.refused", &[fact(txn), ("participant", Fact::Process(from))]);
         abort_execution(node, cx, txn);
@@ -183,8 +186,10 @@ pub fn abort_execution<P: CommitProtocol>(node: &mut P::Node, cx: &mut Cx<'_, P>
 
 /// Aborts a transaction whose participants did not respond in time.
 pub fn on_work_timeout<P: CommitProtocol>(node: &mut P::Node, cx: &mut Cx<'_, P>, txn: TxnId) {
+    trace!(cx, "request-timeout");
     let Some(execution) = P::site(node).running.get(&txn) else { return };
     cx.note("transaction.work_timeout", &[fact(txn), number("missing", execution.missing().count())]);
+    trace!(cx, "abort-alone");
     let is_certain = P::is_certain(node, txn);
     abort_execution(node, cx, txn);
     if is_certain {
@@ -194,11 +199,13 @@ pub fn on_work_timeout<P: CommitProtocol>(node: &mut P::Node, cx: &mut Cx<'_, P>
 
 /// Aborts a transaction whose lock wait timed out, because it may be deadlocked.
 pub fn on_lock_timeout<P: CommitProtocol>(node: &mut P::Node, cx: &mut Cx<'_, P>, txn: TxnId) {
+    trace!(cx, "request-timeout");
     let site = P::site(node);
     let Some(part) = site.parts.get(&txn).filter(|part| !part.is_in_doubt()) else { return };
     if site.store.is_done(txn) {
         return;
     }
+    trace!(cx, "abort-alone");
     let home = part.home();
     cx.note("transaction.lock_timeout", &[fact(txn), ("home", Fact::Process(home))]);
     abort_work(node, cx, txn);
@@ -208,8 +215,9 @@ pub fn on_lock_timeout<P: CommitProtocol>(node: &mut P::Node, cx: &mut Cx<'_, P>
 /// Aborts a transaction whose prepare request did not arrive in time. A participant that has not voted yes may abort
 /// unilaterally (Bernstein, Hadzilacos and Goodman 1987, §7.4).
 pub fn on_request_timeout<P: CommitProtocol>(node: &mut P::Node, cx: &mut Cx<'_, P>, txn: TxnId) {
+    trace!(cx, "request-timeout");
     if P::site(node).is_working(txn) {
-        trace!(cx, "request-timeout");
+        trace!(cx, "abort-alone");
         cx.note("transaction.request_timeout", &[fact(txn)]);
         abort_work(node, cx, txn);
     }

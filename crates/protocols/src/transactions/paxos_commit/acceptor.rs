@@ -122,6 +122,7 @@ impl Node {
 
     /// Handles an RM's ballot 0 proposal in its own instance.
     pub(super) fn on_vote(&mut self, cx: &mut Cx<'_, PaxosCommit>, head: &Rc<TxnHeader>, rm: ProcessId, value: Value) {
+        trace!(cx, "collect");
         if !cx.config().roles(cx.node_count()).is_acceptor(cx.me()) || !head.has(rm) {
             return;
         }
@@ -139,7 +140,7 @@ impl Node {
         }
         acceptance.pending.entry(rm).or_insert(value);
         let missing = acceptance.missing();
-        trace!(cx, "collect", missing);
+        trace!(cx, "hold", missing);
         if missing > 0 && value == Value::Prepared {
             cx.note("paxos-commit.collects", &[facts[0], facts[1], facts[2], number("missing", missing)]);
             return;
@@ -190,6 +191,8 @@ impl Node {
             return;
         }
         if let Some(outcome) = self.known_outcome(txn) {
+            trace!(cx, "phase-1a");
+            trace!(cx, "tell-leader");
             self.send(cx, from, Message::Decision { txn, outcome });
             return;
         }
@@ -197,6 +200,7 @@ impl Node {
         if self.refuse_if_stale(cx, from, txn, ballot, promised) {
             return;
         }
+        trace!(cx, "phase-1a");
         trace!(cx, "promise");
         if ballot > promised {
             self.promise(cx, head, ballot);

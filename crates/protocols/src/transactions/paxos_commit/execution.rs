@@ -18,7 +18,7 @@ use crate::transactions::atomic_commit::site::{
 };
 use crate::transactions::atomic_commit::work::{abort_execution, abort_work};
 use crate::transactions::atomic_commit::{Member, Outcome, TxnId, fact};
-use consistory_kernel::{Cx, Fact, ProcessId};
+use consistory_kernel::{Cx, Fact, ProcessId, trace};
 use std::rc::Rc;
 
 impl CommitProtocol for PaxosCommit {
@@ -140,11 +140,13 @@ impl Node {
         head: &Rc<TxnHeader>,
         outcome: Option<Outcome>,
     ) {
+        trace!(cx, "duplicate");
         if !self.site.running.contains_key(&txn) {
             return;
         }
         let facts = [fact(txn), ("earlier", head.txn.fact()), ("participant", Fact::Process(from))];
         cx.note("paxos-commit.hears_earlier", &facts);
+        trace!(cx, "finish-earlier");
         abort_execution(self, cx, txn);
         self.reexecuted_as.insert(head.txn, txn);
         match outcome.or_else(|| self.known_outcome(head.txn)) {

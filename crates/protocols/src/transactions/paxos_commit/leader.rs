@@ -90,13 +90,14 @@ impl Node {
         head: &Rc<TxnHeader>,
         begun_by: Option<ProcessId>,
     ) {
+        trace!(cx, "begin");
         let (me, txn) = (cx.me(), head.txn);
         // A request from another node may be a duplicate. A transaction that this node executed gets here only once,
         // and is led even if a later transaction of the same client has overtaken it.
         if !self.led.begin(txn) && begun_by.is_some() {
             return;
         }
-        trace!(cx, "begin");
+        trace!(cx, "send-prepare");
         cx.note("paxos-commit.orders", &[fact(txn), number("participants", head.members.len())]);
         if !cx.config().fast || head.home == me {
             self.leading.insert(txn, LeaderState::new(head));
@@ -107,6 +108,7 @@ impl Node {
             self.send_staggered(cx, id, Message::Prepare { head: Rc::clone(head) });
         }
         if head.has(me) && begun_by != Some(me) {
+            trace!(cx, "on-prepare");
             let value = self.vote(cx, head);
             self.propose(cx, head, value);
         }
@@ -168,13 +170,18 @@ impl Node {
         ballot: Ballot,
         accepted: Accepted,
     ) {
+        trace!(cx, "phase-1b");
         let quorum = usize::from(Self::quorum(cx));
         let free = if cx.has_mutant(Mutant::SilenceIsYes) { Value::Prepared } else { Value::Aborted };
         let Some(lead) = self.leading.get_mut(&txn).filter(|lead| lead.ballot == ballot) else { return };
+        let proposes_again = matches!(lead.stage, Stage::Acceptances { .. }) && cx.has_mutant_id(Mutant::PROPOSE_TWICE);
+        if proposes_again {
+            lead.stage = Stage::Promises { reports: Map::new() };
+        }
         let Stage::Promises { reports } = &mut lead.stage else { return };
         reports.insert(from, accepted);
-        trace!(cx, "phase-1b", reports.len(), quorum);
-        if reports.len() < quorum {
+        trace!(cx, "count-promises", reports.len(), quorum);
+        if reports.len() < quorum && !proposes_again {
             return;
         }
         trace!(cx, "choose");
@@ -202,12 +209,13 @@ impl Node {
         ballot: Ballot,
         votes: &Votes,
     ) {
+        trace!(cx, "phase-2b");
         let quorum = Self::quorum(cx);
         if let Some(lead) = self.leading.get_mut(&txn).filter(|lead| lead.ballot == ballot)
             && let Stage::Acceptances { told: accepted_by } = &mut lead.stage
         {
             accepted_by.entry(from).or_default().extend(votes);
-            trace!(cx, "phase-2b", accepted_by.len(), quorum);
+            trace!(cx, "is-chosen", accepted_by.len(), quorum);
             if let Some(outcome) = chosen(&lead.head.members, accepted_by, quorum) {
                 trace!(cx, "decide");
                 self.decide(cx, txn, outcome);
@@ -228,7 +236,9 @@ impl Node {
         ballot: Ballot,
         promised: Ballot,
     ) {
+        trace!(cx, "on-nack");
         let Some(lead) = self.leading.get_mut(&txn) else { return };
+        trace!(cx, "note-ballot");
         lead.highest = lead.highest.max(promised.round);
         if lead.ballot == ballot {
             let [round, leader] = ballot_facts(promised);
@@ -289,6 +299,7 @@ impl Node {
 
     /// Handles a decision from another leader, or in response to a decision request.
     pub(super) fn on_decision(&mut self, cx: &mut Cx<'_, PaxosCommit>, from: ProcessId, txn: TxnId, outcome: Outcome) {
+        trace!(cx, "on-decision");
         self.follow(cx, from);
         if let Some(lead) = self.leading.remove(&txn) {
             let facts = [("from", Fact::Process(from)), ("outcome", Fact::Word(outcome.word()))];

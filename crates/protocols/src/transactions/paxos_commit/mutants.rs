@@ -17,4 +17,7 @@ mutants! { "paxos-commit.mutant." {
     IgnoreAccepted = "ignore-accepted" breaks "instance-agreement",
     /// A leader treats F acceptors as a majority.
     DecideOnMinority = "decide-on-minority" breaks "atomicity",
+} added {
+    /// A late promise makes the leader propose again in the same ballot.
+    PROPOSE_TWICE = "propose-twice" breaks "instance-agreement",
 } }

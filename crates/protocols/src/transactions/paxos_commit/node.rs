@@ -12,7 +12,7 @@ use crate::transactions::atomic_commit::op::Reply;
 use crate::transactions::atomic_commit::outbox::Outbox;
 use crate::transactions::atomic_commit::site::{CommitProtocol, Site, UndecidedTxn};
 use crate::transactions::atomic_commit::{Outcome, TxnId, work};
-use consistory_kernel::{Cx, Event, Map, ProcessId};
+use consistory_kernel::{Cx, Event, Map, ProcessId, trace};
 use std::rc::Rc;
 
 /// A running node. The fields of roles that it does not have stay empty.
@@ -172,6 +172,8 @@ impl Node {
 
     /// Sends the next message in the outbox.
     fn send_next(&mut self, cx: &mut Cx<'_, PaxosCommit>) {
+        trace!(cx, "stagger");
+        trace!(cx, "send-next");
         if let Some((to, message)) = self.outbox.pop() {
             self.send(cx, to, message);
         }

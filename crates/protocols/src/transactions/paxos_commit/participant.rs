@@ -24,6 +24,7 @@ impl Node {
             self.send(cx, head.leader, Message::BeginCommit { head: Rc::clone(head), vote: None });
             return;
         }
+        trace!(cx, "on-prepare");
         match self.vote(cx, head) {
             Value::Prepared => {
                 cx.note("paxos-commit.begins", &[fact(txn), ("leader", Fact::Process(head.leader))]);
@@ -69,6 +70,7 @@ impl Node {
     /// Handles a prepare request. An RM proposes only one value in ballot 0; if a crash made it forget the transaction,
     /// it cannot have been prepared.
     pub(super) fn on_prepare(&mut self, cx: &mut Cx<'_, PaxosCommit>, from: ProcessId, head: &Rc<TxnHeader>) {
+        trace!(cx, "on-prepare");
         self.follow(cx, from);
         let txn = head.txn;
         let is_lost = !head.members.contains(&Member { id: cx.me(), life: self.site.life });
@@ -180,6 +182,7 @@ impl Node {
 
     /// Ends this RM's part of a transaction whose outcome is known.
     pub(super) fn end_part(&mut self, cx: &mut Cx<'_, PaxosCommit>, txn: TxnId, outcome: Outcome) {
+        trace!(cx, "on-decision");
         match self.site.parts.get(&txn) {
             Some(part) if !part.is_in_doubt() && outcome == Outcome::Abort => abort_work(self, cx, txn),
             Some(_) => self.learn(cx, txn, outcome),

@@ -162,6 +162,10 @@ paxos-commit.mutant.ignore-accepted: { en: "A leader proposes aborted, ignoring 
 paxos-commit.mutant.ignore-accepted.rule: { en: "A leader proposes the accepted values that phase 1 reports.", zh: "领导者提议阶段 1 报告的已接受值。" }
 paxos-commit.mutant.decide-on-minority: { en: "A leader treats F acceptors as a majority", zh: "领导者将 F 个接受者当作多数派" }
 paxos-commit.mutant.decide-on-minority.rule: { en: "A quorum is F + 1 of the 2F + 1 acceptors.", zh: "法定人数是 2F + 1 个接受者中的 F + 1 个。" }
+paxos-commit.mutant.propose-twice:
+  en: "A late promise makes the leader propose again in the same ballot."
+  zh: "迟到的承诺使领导者在同一提案中再次提议。"
+paxos-commit.mutant.propose-twice.rule: { en: "A leader proposes once per ballot.", zh: "领导者在每个提案中只提议一次。" }
 
 # Why, and why not: what is so
 paxos-commit.why.in_doubt: { en: "%{node} has prepared %{txn} and does not know the decision", zh: "%{node} 已为 %{txn} 做好准备，但不知道决定" }

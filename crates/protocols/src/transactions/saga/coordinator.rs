@@ -101,8 +101,11 @@ impl Node {
     }
 
     pub(super) fn on_done(&mut self, cx: &mut Cx<'_, Saga>, from: ProcessId, id: u32, reads: Option<Vec<Option<i64>>>) {
-        let Some(mut txn) = self.awaiting(cx, id, from).filter(|txn| txn.phase == Phase::Forward) else { return };
         trace!(cx, "step-reply", id, from);
+        let accepts =
+            |phase| phase == Phase::Forward || phase == Phase::Backward && cx.has_mutant_id(Mutant::ACCEPT_LATE_REPLY);
+        let Some(mut txn) = self.awaiting(cx, id, from).filter(|txn| accepts(txn.phase)) else { return };
+        trace!(cx, "is-rejected");
         if let Some(reads) = reads {
             txn.reads.push(reads);
             trace!(cx, "is-last", txn.reads.len(), txn.steps.len());
@@ -120,8 +123,9 @@ impl Node {
     }
 
     pub(super) fn on_settled(&mut self, cx: &mut Cx<'_, Saga>, from: ProcessId, id: u32, is_done: bool) {
-        let Some(mut txn) = self.awaiting(cx, id, from) else { return };
         trace!(cx, "ack", id, from);
+        let Some(mut txn) = self.awaiting(cx, id, from) else { return };
+        trace!(cx, "is-failure");
         if !is_done && !cx.has_mutant(Mutant::GiveUp) {
             trace!(cx, "ack-failed");
             return;

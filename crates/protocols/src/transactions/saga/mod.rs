@@ -64,6 +64,9 @@ mutants! { "saga.mutant." {
     GiveUp = "give-up" breaks "all-or-nothing",
     /// A try ignores the reservations of other transactions.
     IgnoreReservations = "ignore-reservations" breaks "covered",
+} added {
+    /// The coordinator accepts a step's response after it has begun to undo.
+    ACCEPT_LATE_REPLY = "accept-late-reply" breaks "all-or-nothing",
 } }
 
 impl Protocol for Saga {

@@ -70,11 +70,12 @@ impl ParticipantState {
 
 impl Node {
     pub(super) fn on_do(&mut self, cx: &mut Cx<'_, Saga>, id: u32, actions: Vec<Action>, floor: u32) {
+        trace!(cx, "step", id);
         let participant = &self.durable.participant;
         if id < participant.floor {
             return;
         }
-        trace!(cx, "step", id);
+        trace!(cx, "is-recorded");
         if participant
             .records
             .get(&id)

@@ -117,6 +117,12 @@ saga.mutant.give-up: { en: "A failed Undo is not retried.", zh: "失败的 Undo 
 saga.mutant.give-up.rule: { en: "A failed Undo is retried until it succeeds.", zh: "失败的 Undo 会一直重试，直到成功。" }
 saga.mutant.ignore-reservations: { en: "In TCC, a Try ignores other transactions' reservations.", zh: "TCC 中，Try 忽略其他事务的预留。" }
 saga.mutant.ignore-reservations.rule: { en: "In TCC, a Try uses only what other transactions have not reserved.", zh: "TCC 中，Try 只使用未被其他事务预留的部分。" }
+saga.mutant.accept-late-reply:
+  en: "The coordinator accepts a step's response after it has begun to undo."
+  zh: "协调者开始撤销之后，仍接受步骤的响应。"
+saga.mutant.accept-late-reply.rule:
+  en: "A step's response counts only in the forward phase."
+  zh: "步骤的响应只在向前阶段有效。"
 
 # Scenario: Lack of isolation
 saga.half-seen.title: { en: "Lack of isolation", zh: "缺乏隔离性" }

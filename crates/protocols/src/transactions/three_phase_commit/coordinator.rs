@@ -59,10 +59,11 @@ impl Node {
 
     /// Handles a participant's vote.
     pub(super) fn on_vote(&mut self, cx: &mut Cx<'_, ThreePhaseCommit>, from: ProcessId, txn: TxnId, vote: Vote) {
+        trace!(cx, "on-vote", from, Fact::Word(vote.word()));
         let Some(part) = self.site.parts.get_mut(&txn) else { return };
         let members = part.group().without(MANAGER);
         let Some(CoordinatorState::Votes(yes)) = &mut part.lead else { return };
-        trace!(cx, "on-vote", from, Fact::Word(vote.word()));
+        trace!(cx, "is-no");
         if vote == Vote::No {
             trace!(cx, "decide-no");
             let facts = [fact(txn), ("participant", Fact::Process(from))];
@@ -118,10 +119,11 @@ impl Node {
 
     /// Handles the acknowledgement of a PRE-COMMIT.
     pub(super) fn on_ack(&mut self, cx: &mut Cx<'_, ThreePhaseCommit>, from: ProcessId, txn: TxnId) {
+        trace!(cx, "on-ack");
         let Some(part) = self.site.parts.get_mut(&txn) else { return };
         let Some(CoordinatorState::Acks { waiting }) = &mut part.lead else { return };
         waiting.remove(from);
-        trace!(cx, "on-ack", from, waiting.count());
+        trace!(cx, "acked", from, waiting.count());
         if waiting.is_empty() {
             self.on_all_acknowledged(cx, txn);
         }
@@ -176,6 +178,7 @@ impl Node {
         let Some(part) = self.site.parts.get(&txn) else { return };
         let others = part.others(cx.me());
         trace!(cx, "decide", Fact::Word(outcome.word()));
+        trace!(cx, "force-decision");
         self.finish(cx, txn, outcome);
         for id in others {
             self.send_staggered(cx, id, Message::Decision { txn, outcome });

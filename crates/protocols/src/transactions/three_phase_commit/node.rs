@@ -7,7 +7,7 @@ use crate::transactions::atomic_commit::checker::{MonitorEvent, Role};
 use crate::transactions::atomic_commit::outbox::Outbox;
 use crate::transactions::atomic_commit::site::{Site, UndecidedTxn};
 use crate::transactions::atomic_commit::{Member, Outcome, TxnId, work};
-use consistory_kernel::{Cx, Event, Map, NodeSet, ProcessId};
+use consistory_kernel::{Cx, Event, Map, NodeSet, ProcessId, trace};
 
 /// A running node.
 #[derive(Clone, Debug, Hash)]
@@ -229,6 +229,8 @@ impl Node {
 
     /// Sends the next message in the outbox.
     fn send_next(&mut self, cx: &mut Cx<'_, ThreePhaseCommit>, txn: TxnId) {
+        trace!(cx, "stagger");
+        trace!(cx, "send-next");
         let Some(outbox) = self.outboxes.get_mut(&txn) else { return };
         let next = outbox.pop();
         if outbox.is_empty() {

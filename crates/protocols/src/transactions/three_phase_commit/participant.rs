@@ -13,6 +13,7 @@ use consistory_kernel::{Cx, Fact, ProcessId, trace};
 impl Node {
     /// Handles the manager's vote request.
     pub(super) fn on_vote_req(&mut self, cx: &mut Cx<'_, ThreePhaseCommit>, txn: TxnId, members: Vec<Member>) {
+        trace!(cx, "vote-req");
         let me = Member { id: cx.me(), life: self.site.life };
         let is_ready = members.contains(&me) && self.site.store.is_done(txn);
         match self.site.parts.get(&txn).map(|part| part.stage) {
@@ -74,6 +75,7 @@ impl Node {
     /// Handles PRE-COMMIT. It is ignored if this process has failed or the sender is not its current coordinator. The
     /// committable state is forced before the acknowledgement, because recovery from a total failure needs it.
     pub(super) fn on_pre_commit(&mut self, cx: &mut Cx<'_, ThreePhaseCommit>, from: ProcessId, txn: TxnId) {
+        trace!(cx, "committable", from);
         let Some(part) = self.site.parts.get_mut(&txn) else { return };
         if part.has_failed || from != part.coordinator || part.lead.is_some() {
             return;
@@ -87,7 +89,7 @@ impl Node {
             }
             Stage::Committable => {}
         }
-        trace!(cx, "committable", from);
+        trace!(cx, "become-committable");
         self.send(cx, from, Message::Ack { txn });
         Self::wait_for_coordinator(cx, txn);
     }
@@ -100,6 +102,7 @@ impl Node {
         txn: TxnId,
         outcome: Outcome,
     ) {
+        trace!(cx, "learn", Fact::Word(outcome.word()));
         let Some(part) = self.site.parts.get(&txn) else {
             // A transaction that has not begun here must not begin later.
             if self.site.past.begin(txn) {
@@ -108,7 +111,7 @@ impl Node {
             return;
         };
         let word = ("outcome", Fact::Word(outcome.word()));
-        trace!(cx, "learn", Fact::Word(outcome.word()));
+        trace!(cx, "apply-decision");
         cx.note("transaction.learns", &[fact(txn), ("from", Fact::Process(from)), word]);
         if part.stage == Stage::Working && outcome == Outcome::Abort && cx.me() != MANAGER {
             abort_work(self, cx, txn);

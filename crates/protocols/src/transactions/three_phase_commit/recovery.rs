@@ -147,6 +147,7 @@ impl Node {
         txn: TxnId,
         report: Report,
     ) {
+        trace!(cx, "on-report");
         let Some(part) = self.site.parts.get_mut(&txn).filter(|part| part.has_failed) else { return };
         part.reports.insert(from, report);
         self.maybe_terminate(cx, txn);
@@ -169,17 +170,25 @@ impl Node {
     }
 }
 
+/// Returns the latest coordinator that a recovered process followed, and the processes that may have failed last.
+///
+/// Once these have reported, no other report changes either result, so all processes reach the same decision. The
+/// intersection of the UP sets would shrink with further reports.
+pub(super) fn last_to_fail(me: ProcessId, part: &SiteTxn) -> (ProcessId, NodeSet) {
+    let latest = part.reports.values().map(|report| report.coordinator).fold(part.coordinator, Ord::max);
+    let up = report_of(latest, me, part).map_or(part.up, |report| report.up);
+    (latest, (up - NodeSet::below(latest)).with(latest))
+}
+
+fn report_of(id: ProcessId, me: ProcessId, part: &SiteTxn) -> Option<Report> {
+    if id == me { Some(part.report()) } else { part.reports.get(&id).copied() }
+}
+
 /// Returns the decision of the recovered processes, or `None` while the last process to fail may still be missing.
 pub(super) fn total_failure_outcome(me: ProcessId, part: &SiteTxn) -> Option<Outcome> {
-    let others = part.reports.iter().map(|(id, report)| (*id, *report));
-    let all: Vec<(ProcessId, Report)> = others.chain([(me, part.report())]).collect();
-    let recovered = all.iter().fold(NodeSet::EMPTY, |set, (id, _)| set.with(*id));
-    let last = all.iter().fold(NodeSet::ALL, |set, (_, report)| set & report.up);
-    if !(last - recovered).is_empty() {
-        return None;
-    }
-    let latest = all.iter().map(|(_, report)| report.coordinator).max()?;
-    let mut latest = all.iter().filter(|(_, report)| report.coordinator == latest);
-    let is_committable = latest.any(|(_, report)| report.stage == Stage::Committable);
+    let (latest, last) = last_to_fail(me, part);
+    let reports = last.nodes().map(|id| report_of(id, me, part)).collect::<Option<Vec<_>>>()?;
+    let is_committable =
+        reports.iter().any(|report| report.coordinator == latest && report.stage == Stage::Committable);
     Some(if is_committable { Outcome::Commit } else { Outcome::Abort })
 }

@@ -21,6 +21,7 @@ impl Node {
             return;
         };
         trace!(cx, "doubt-timeout", txn.fact());
+        trace!(cx, "stay-undecided");
         if cx.has_mutant(Mutant::CommitWhenUncertain) && part.stage == Stage::Uncertain {
             cx.mark(MarkKind::Milestone, "three-phase-commit.decides.uncertain", &[fact(txn)]);
             self.finish(cx, txn, Outcome::Commit);
@@ -48,7 +49,9 @@ impl Node {
 
     /// Handles UR-ELECTED: the sender has found that all processes before this one have failed.
     pub(super) fn on_elected(&mut self, cx: &mut Cx<'_, ThreePhaseCommit>, from: ProcessId, txn: TxnId) {
+        trace!(cx, "on-elected");
         let Some(part) = self.site.parts.get(&txn) else {
+            trace!(cx, "tell-elector");
             let outcome = self.outcome_or_abort(txn);
             self.send(cx, from, Message::Decision { txn, outcome });
             return;
@@ -56,9 +59,11 @@ impl Node {
         if part.has_failed {
             self.send(cx, from, Message::State { txn, state: State::Failed });
         } else if part.stage == Stage::Working {
+            trace!(cx, "tell-elector");
             self.abort_unvoted(cx, txn);
             self.send(cx, from, Message::Decision { txn, outcome: Outcome::Abort });
         } else if part.lead.is_none() {
+            trace!(cx, "accept-election");
             self.take_over(cx, txn);
         }
     }
@@ -98,6 +103,7 @@ impl Node {
 
     /// Handles STATE-REQ. A process that already follows a later coordinator ignores it, because the sender has failed.
     pub(super) fn on_state_req(&mut self, cx: &mut Cx<'_, ThreePhaseCommit>, from: ProcessId, txn: TxnId) {
+        trace!(cx, "on-state-req", from);
         let Some(part) = self.site.parts.get_mut(&txn) else {
             let state = State::from(self.outcome_or_abort(txn));
             trace!(cx, "state-req", Fact::Word(state.word()));
@@ -132,12 +138,14 @@ impl Node {
 
     /// Handles a state report. Outside a round of STATE-REQs, `Failed` is the response to UR-ELECTED.
     pub(super) fn on_state(&mut self, cx: &mut Cx<'_, ThreePhaseCommit>, from: ProcessId, txn: TxnId, state: State) {
+        trace!(cx, "on-state", from);
         let Some(part) = self.site.parts.get_mut(&txn) else { return };
         let has_failed = state == State::Failed;
         match &mut part.lead {
             Some(CoordinatorState::States { told: states, waiting }) => {
                 waiting.remove(from);
                 states.insert(from, state);
+                trace!(cx, "record-state");
                 let is_settled = matches!(state, State::Aborted | State::Committed) || waiting.is_empty();
                 if has_failed {
                     part.up.remove(from);

@@ -4,7 +4,7 @@
 //! both directions; random loss and latency are ignored.
 
 use super::node::{CoordinatorState, Node, SiteTxn, Stage};
-use super::recovery::total_failure_outcome;
+use super::recovery::{last_to_fail, total_failure_outcome};
 use super::view::stage_key;
 use super::{MANAGER, ThreePhaseCommit, Timer};
 use crate::blocks::why::{explanation, names, node_text, obstacles};
@@ -132,7 +132,7 @@ fn recovering(world: &World<ThreePhaseCommit>, id: ProcessId, txn: TxnId, part: 
     }
     let reporters: Vec<ProcessId> = part.reports.keys().copied().collect();
     facts.push(node_text("three-phase-commit.why.failed_too", id).with("nodes", names(world, &reporters)));
-    let last = part.reports.values().fold(part.up, |set, report| set & report.up);
+    let (_, last) = last_to_fail(id, part);
     let recovered = reporters.iter().fold(NodeSet::single(id), |set, other| set.with(*other));
     let needed = (last - recovered).to_vec();
     if total_failure_outcome(id, part).is_none() {

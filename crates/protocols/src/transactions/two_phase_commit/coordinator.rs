@@ -39,6 +39,7 @@ impl Node {
             let vote = self.vote(cx, txn, members);
             self.on_vote(cx, me, txn, vote);
         } else {
+            trace!(cx, "on-vote");
             self.maybe_decide(cx, txn);
         }
     }
@@ -50,6 +51,7 @@ impl Node {
         match cx.config().presume {
             Presume::Nothing => self.site.log.write(record),
             Presume::Abort => {}
+            Presume::Commit if cx.has_mutant_id(Mutant::UNFORCED_START) => self.site.log.write(record),
             Presume::Commit => self.force(cx, record),
         }
     }
@@ -66,6 +68,7 @@ impl Node {
         vote: Option<Vote>,
         life: u32,
     ) {
+        trace!(cx, "begin-commit");
         if life != self.site.life {
             let facts = [fact(txn), ("from", Fact::Process(from)), ("life", Fact::Number(i64::from(self.site.life)))];
             cx.note("two-phase-commit.earlier_life", &facts);
@@ -73,15 +76,18 @@ impl Node {
             return;
         }
         if self.begun.begin(txn) {
+            trace!(cx, "initiated");
             self.coordinate(cx, txn, members, Vec::new(), vote.map(|vote| (from, vote)));
         }
     }
 
     /// Handles a participant's vote.
     pub(super) fn on_vote(&mut self, cx: &mut Cx<'_, TwoPhaseCommit>, from: ProcessId, txn: TxnId, vote: Vote) {
+        trace!(cx, "on-vote");
         let Some(coordination) = self.coordinated.get_mut(&txn) else { return };
         let is_member = coordination.members.iter().any(|member| member.id == from);
-        if !is_member || coordination.decided.is_some() || coordination.votes.contains_key(&from) {
+        let is_late = coordination.decided.is_some() && !cx.has_mutant_id(Mutant::COUNT_LATE_VOTES);
+        if !is_member || is_late || coordination.votes.contains_key(&from) {
             return;
         }
         coordination.votes.insert(from, vote);
@@ -93,7 +99,7 @@ impl Node {
 
     /// Decides once a participant has voted no, or all have voted.
     fn maybe_decide(&mut self, cx: &mut Cx<'_, TwoPhaseCommit>, txn: TxnId) {
-        let Some(coordination) = self.coordinated.get(&txn).filter(|state| state.decided.is_none()) else { return };
+        let Some(coordination) = self.coordinated.get(&txn) else { return };
         let against = coordination.votes.values().any(|vote| *vote == Vote::No);
         let all = coordination.votes.len() == coordination.members.len();
         trace!(cx, "tally", txn.fact());
@@ -114,9 +120,10 @@ impl Node {
 
     /// Aborts because a vote did not arrive in time (§7.4).
     pub(super) fn on_vote_timeout(&mut self, cx: &mut Cx<'_, TwoPhaseCommit>, txn: TxnId) {
+        trace!(cx, "vote-timeout");
         let Some(coordination) = self.coordinated.get(&txn).filter(|state| state.decided.is_none()) else { return };
         let missing = number("missing", coordination.members.len() - coordination.votes.len());
-        trace!(cx, "vote-timeout", coordination.votes.len(), coordination.members.len());
+        trace!(cx, "abort-silent", coordination.votes.len(), coordination.members.len());
         if cx.has_mutant(Mutant::SilenceIsYes) {
             cx.mark(MarkKind::Milestone, "two-phase-commit.decides.silence_is_yes", &[fact(txn), missing]);
             self.decide(cx, txn, Outcome::Commit);
@@ -212,11 +219,11 @@ impl Node {
 
     /// Handles a participant's acknowledgement that the decision is on its disk.
     pub(super) fn on_ack(&mut self, cx: &mut Cx<'_, TwoPhaseCommit>, from: ProcessId, txn: TxnId) {
+        trace!(cx, "on-ack", from);
         let Some((_, waiting)) = self.coordinated.get_mut(&txn).and_then(|state| state.decided.as_mut()) else {
             return;
         };
         waiting.retain(|id| *id != from);
-        trace!(cx, "on-ack", from);
         trace!(cx, "all-acked", waiting.len());
         if waiting.is_empty() {
             trace!(cx, "end");

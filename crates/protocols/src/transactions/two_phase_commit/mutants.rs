@@ -13,4 +13,9 @@ mutants! { "two-phase-commit.mutant." {
     UnlockAtVote = "unlock-at-vote" in "transaction.mutant." breaks "strictness",
     /// The coordinator counts a missing vote as yes.
     SilenceIsYes = "silence-is-yes" in "transaction.mutant." breaks "validity",
+} added {
+    /// In presumed commit, the coordinator does not force its start record.
+    UNFORCED_START = "unforced-start" breaks "atomicity",
+    /// The coordinator goes on counting votes after it has decided.
+    COUNT_LATE_VOTES = "count-late-votes" breaks "stable-decision",
 } }

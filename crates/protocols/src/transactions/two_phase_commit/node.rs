@@ -9,7 +9,7 @@ use crate::transactions::atomic_commit::log::LogWrite;
 use crate::transactions::atomic_commit::outbox::Outbox;
 use crate::transactions::atomic_commit::site::{Site, UndecidedTxn};
 use crate::transactions::atomic_commit::{Member, Outcome, TxnId, Vote, work};
-use consistory_kernel::{Cx, Event, Map, ProcessId};
+use consistory_kernel::{Cx, Event, Map, ProcessId, trace};
 
 /// A running node. A pure coordinator has an empty store, and a pure participant coordinates nothing.
 #[derive(Clone, Debug, Hash)]
@@ -129,7 +129,11 @@ impl Node {
             Message::BeginCommit { txn, members, vote, life } => {
                 self.on_begin_commit(cx, from, txn, members, vote, life);
             }
-            Message::Hello { life } => self.coordinator_incarnation = life,
+            Message::Hello { life } => {
+                trace!(cx, "hello");
+                trace!(cx, "note-restart");
+                self.coordinator_incarnation = life;
+            }
             Message::VoteReq { txn, members } => self.on_vote_req(cx, txn, members),
             Message::Vote { txn, vote } => self.on_vote(cx, from, txn, vote),
             Message::Decision { txn, outcome } => self.on_decision(cx, from, txn, outcome),
@@ -195,6 +199,8 @@ impl Node {
 
     /// Sends the next message in the outbox.
     fn send_next(&mut self, cx: &mut Cx<'_, TwoPhaseCommit>) {
+        trace!(cx, "stagger");
+        trace!(cx, "send-next");
         if let Some((to, message)) = self.outbox.pop() {
             self.send(cx, to, message);
         }

@@ -47,6 +47,7 @@ impl Node {
 
     /// Handles the coordinator's vote request.
     pub(super) fn on_vote_req(&mut self, cx: &mut Cx<'_, TwoPhaseCommit>, txn: TxnId, members: Vec<Member>) {
+        trace!(cx, "vote-req");
         let me = Member { id: cx.me(), life: self.site.life };
         let is_lost = !members.contains(&me);
         let vote = match self.site.parts.get(&txn) {
@@ -86,6 +87,7 @@ impl Node {
     /// Votes on the executed part. A yes commits the participant to follow the decision, so it first forces a record
     /// with everything needed to do so.
     pub(super) fn vote(&mut self, cx: &mut Cx<'_, TwoPhaseCommit>, txn: TxnId, members: Vec<Member>) -> Vote {
+        trace!(cx, "vote-req");
         let Some(part) = self.site.parts.get_mut(&txn) else { return Vote::No };
         let changes = self.site.store.changes(txn);
         trace!(cx, "vote", txn.fact());
@@ -150,6 +152,7 @@ impl Node {
         txn: TxnId,
         outcome: Outcome,
     ) {
+        trace!(cx, "learn", Fact::Word(outcome.word()));
         let Some(part) = self.site.parts.get(&txn) else {
             self.on_repeated_decision(cx, from, txn, outcome);
             return;
@@ -158,7 +161,7 @@ impl Node {
         let facts = [("from", Fact::Process(from)), ("outcome", Fact::Word(outcome.word()))];
         let key = if is_from_peer { "two-phase-commit.learns.peer" } else { "transaction.learns" };
         cx.note(key, &[fact(txn), facts[0], facts[1]]);
-        trace!(cx, "learn", Fact::Word(outcome.word()));
+        trace!(cx, "apply-decision");
         let is_stable = if !part.is_in_doubt() && outcome == Outcome::Abort {
             abort_work(self, cx, txn);
             true

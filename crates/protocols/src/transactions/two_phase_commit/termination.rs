@@ -19,6 +19,7 @@ impl Node {
             return;
         }
         trace!(cx, "doubt-timeout", txn.fact());
+        trace!(cx, "stay-in-doubt");
         if cx.has_mutant(Mutant::AbortInDoubt) {
             cx.mark(MarkKind::Milestone, "two-phase-commit.aborts_in_doubt", &[fact(txn)]);
             self.learn(cx, txn, Outcome::Abort);
@@ -109,6 +110,7 @@ impl Node {
 
     /// Records that another participant does not know the decision either.
     pub(super) fn on_uncertain(&mut self, cx: &mut Cx<'_, TwoPhaseCommit>, from: ProcessId, txn: TxnId) {
+        trace!(cx, "on-uncertain");
         let Some(part) = self.site.parts.get_mut(&txn) else { return };
         let Phase::Prepared { helpless, .. } = &mut part.phase else { return };
         if !helpless.contains(&from) {

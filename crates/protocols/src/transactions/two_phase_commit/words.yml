@@ -90,6 +90,18 @@ two-phase-commit.mutant.forget-decision: { en: "The coordinator sends its decisi
 two-phase-commit.mutant.forget-decision.rule: { en: "The coordinator forces its decision to disk before it sends it.", zh: "协调者先把决定强制写入磁盘，再告知参与者。" }
 two-phase-commit.mutant.abort-in-doubt: { en: "An in-doubt participant aborts unilaterally on timeout", zh: "存疑的参与者超时后单方面中止" }
 two-phase-commit.mutant.abort-in-doubt.rule: { en: "An in-doubt participant waits for the decision.", zh: "存疑的参与者必须等待决定。" }
+two-phase-commit.mutant.unforced-start:
+  en: "In presumed commit, the coordinator does not force its start record."
+  zh: "假定提交时，协调者不强制写入开始记录。"
+two-phase-commit.mutant.unforced-start.rule:
+  en: "In presumed commit, the coordinator forces a start record before it requests votes."
+  zh: "假定提交时，协调者先强制写入开始记录，再请求投票。"
+two-phase-commit.mutant.count-late-votes:
+  en: "The coordinator goes on counting votes after it has decided."
+  zh: "协调者作出决定之后仍继续计票。"
+two-phase-commit.mutant.count-late-votes.rule:
+  en: "The coordinator counts votes only while it is undecided."
+  zh: "协调者只在尚未决定时计票。"
 
 # Why, and why not: what is so
 two-phase-commit.why.in_doubt: { en: "%{node} has voted yes on %{txn} and does not know the decision", zh: "%{node} 对 %{txn} 投了赞成票，但不知道决定是什么" }

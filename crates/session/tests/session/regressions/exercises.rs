@@ -141,3 +141,66 @@ fn the_gestures_of_scripted_lanes_are_statements_of_the_protocol() {
         }
     }
 }
+
+#[test]
+fn chosen_ids_and_initiators_decide_an_election() {
+    for (settings, messages) in [
+        ("algorithm=ring initiators=n4", 14),
+        ("algorithm=ring initiators=N3", 10),
+        ("algorithm=ring", 17),
+        ("initiators=n3", 4),
+        ("initiators=n5", 6),
+    ] {
+        let session = run(&format!(
+            "election; set ids=17,3,42,8,25 latency=const:10ms {settings}; run 1s; expect agreed; expect leader n3; \
+             expect election_messages {messages}; crash n3; run 3s; expect agreed; expect leader n5"
+        ));
+        assert!(session.findings().is_empty(), "{settings}");
+        assert!(texts(&*session, 832.0).contains(&"25".to_owned()));
+    }
+}
+
+#[test]
+fn a_snapshot_uses_only_the_listed_channels() {
+    let start = "chandy-lamport; set nodes=4 clients=0 latency=const:20ms";
+    for channels in ["n1-n2,n2-n3,n3-n4", "n1->n2,n2->n3,n3->n4,n4->n1"] {
+        for scripted in ["on", "off"] {
+            let session = run(&format!(
+                "{start} scripted={scripted} channels={channels}; cut n1 -- n3; cut n2 -- n4; deposit n1 60; \
+                 deposit n3 40; at 300ms snapshot n1; send n3 n4 5; send n3 n1 5; await counted 100 within 1s"
+            ));
+            assert!(session.findings().is_empty(), "{channels}");
+            assert!(session.scenario_text().contains(channels));
+        }
+    }
+}
+
+#[test]
+fn lists_of_nodes_must_fit_the_run() {
+    for (script, cause) in [
+        ("election\nset initiators=n6", "“n6” is not a node"),
+        ("election\nset ids=4,4", "“4” is not valid"),
+        ("chandy-lamport\nset channels=n1-n2,n2->n3", "from n3 to n1"),
+        ("chandy-lamport\nset channels=n1-n900", "names n900"),
+        ("chandy-lamport\nset channels=n1-n1", "not a channel"),
+    ] {
+        let error = open_scenario(&format!("protocol {script}")).err().expect(script);
+        let message = sentence(Language::English, &error.text, &|id| id.to_string());
+        assert!(message.contains(cause), "{message}");
+    }
+}
+
+#[test]
+fn a_write_that_returns_siblings_lets_the_next_replace_them() {
+    let steps =
+        [("c1", "tea", ""), ("c2", "rice", "tea"), ("c1", "jam", "rice"), ("c2", "oil", "jam"), ("c1", "5", "oil")];
+    let writes = steps.map(|(client, value, sibling)| {
+        format!("client {client} write cart {value} returning; run 200ms; expect stores all cart {sibling} {value}")
+    });
+    let session = run(&format!(
+        "quorum-store; set nodes=1 versions=dotted; {}; expect history satisfies linearizable",
+        writes.join("; ")
+    ));
+    assert!(texts(&*session, 832.0).iter().any(|text| text.contains("oil | 5")));
+    assert!(session.scenario_text().contains("write cart oil returning"));
+}

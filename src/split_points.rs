@@ -35,6 +35,7 @@ use crate::store::loader::{Download, Library, Loader, Typeset};
 use crate::timeline::curve::ProgressCurve;
 use crate::ui::lazy::{ComponentLoader, LazyId, PRELOAD_DELAY_MS, Render};
 use consistory_catalog::{CHINESE_ARTICLES, CHINESE_GLOSSARY, ENGLISH_ARTICLES};
+use consistory_session::scenario::register_observations;
 use consistory_session::{AnyInspector, AnySpec, codec, descriptors};
 use gloo::timers::callback::Timeout;
 use wasm_bindgen_futures::spawn_local;
@@ -65,8 +66,13 @@ macro_rules! split_point {
 }
 
 /// Downloads the code that the store needs.
-pub(crate) const LOADER: Loader =
-    Loader { library: || download(library()), chinese: || download(chinese()), protocol, math: || download(math()) };
+pub(crate) const LOADER: Loader = Loader {
+    library: || download(library()),
+    chinese: || download(chinese()),
+    protocol,
+    math: || download(math()),
+    observations: || download(observations()),
+};
 
 /// Downloads lazily loaded components.
 pub(crate) const COMPONENT_LOADER: ComponentLoader = ComponentLoader(load_component);
@@ -224,7 +230,14 @@ split_point! {
 
 split_point! {
     course: fn course() -> Render {
+        register_observations();
         || html! { <Course /> }
+    }
+}
+
+split_point! {
+    observations: fn observations() -> () {
+        register_observations();
     }
 }
 

@@ -4,6 +4,7 @@ use super::Store;
 use crate::i18n;
 use crate::i18n::{LazyTables, Tables};
 use consistory_scene::Text;
+use consistory_session::scenario::OBSERVATIONS;
 use consistory_session::words::Language;
 use consistory_session::{
     AnyInspector, AnySpec, MissingCode, Opened, Session, SessionError, ViewState, loaded_spec, needs_full_open,
@@ -33,6 +34,8 @@ pub(crate) struct Loader {
     pub(crate) protocol: fn(&str) -> Download<(&'static AnySpec, &'static AnyInspector)>,
     /// Downloads the function that typesets the formulas in a lesson's markup.
     pub(crate) math: fn() -> Download<Typeset>,
+    /// Downloads and registers what a scenario needs for `expect history` and the like.
+    pub(crate) observations: fn() -> Download<()>,
 }
 
 /// Turns markup with TeX into markup with `MathML`.
@@ -115,8 +118,11 @@ impl Loader {
         }
     }
 
-    /// Loads and registers a protocol. Returns false if the download fails.
+    /// Loads and registers a protocol, or the observations. Returns false if the download fails.
     async fn load_protocol(self, lack: MissingCode) -> bool {
+        if lack == OBSERVATIONS {
+            return (self.observations)().await.is_some();
+        }
         let (MissingCode::Spec(id) | MissingCode::Answers(id)) = lack;
         let Some((spec, answers)) = (self.protocol)(id).await else { return false };
         register_spec(spec);

@@ -13,10 +13,10 @@ use consistory_resources::SessionError;
 use consistory_resources::gallery::GalleryItem;
 use consistory_resources::registry::no_protocol;
 use consistory_resources::{gallery, registry};
+use consistory_scenario::Script;
 use consistory_scenario::parameters::Overrides;
 use consistory_scenario::parse::parse;
 use consistory_scenario::spelling::{StandardText, suggest};
-use consistory_scenario::{Observe, Script, observe};
 use consistory_scene::{Arg, Text};
 use consistory_views::feed::protocol_statement_text;
 
@@ -36,7 +36,7 @@ pub fn open(fragment: &str) -> Result<Opened, SessionError> {
     if comparison::is_address(fragment) {
         return comparison::open(fragment).map(opened_comparison);
     }
-    open_address(fragment, &Overrides::default(), u32::MAX).map(Opened::boxed)
+    open_with(Source::Address(fragment), &Overrides::default())
 }
 
 fn opened_comparison(run: comparison::ComparisonRun) -> Opened {
@@ -121,8 +121,7 @@ fn open_script(typed: &str, overrides: &Overrides, events_max: u32) -> Result<Op
     }
     let standard = StandardText::scenario(typed);
     let script = parse(standard.text()).map_err(|error| standard.explain(error, &[]))?;
-    let source =
-        ScriptSource { script, item: None, cursor: None, overrides: overrides.clone(), observe: Some(observe) };
+    let source = ScriptSource { script, item: None, cursor: None, overrides: overrides.clone() };
     let spec = source.spec().map_err(|error| standard.explain(error, &[]))?;
     let mut opened = source.start(spec, events_max).map_err(|error| standard.explain(error, &[spec]))?;
     opened.unmet = opened.unmet.into_iter().map(|error| standard.explain(error, &[])).collect();
@@ -155,8 +154,6 @@ struct ScriptSource<'a> {
     /// The initial cursor, if it overrides the script's.
     cursor: Option<Moment>,
     overrides: Overrides,
-    /// `None` for a gallery scenario, whose expectations the tests check.
-    observe: Option<Observe>,
 }
 
 impl ScriptSource<'_> {
@@ -172,7 +169,7 @@ impl ScriptSource<'_> {
 
     fn start(&self, spec: &'static AnySpec, events_max: u32) -> Result<Opened<LiveRun>, SessionError> {
         let (mut session, mut unmet) =
-            LiveRun::from_script(spec, &self.script, self.item, &self.overrides, events_max, self.observe)?;
+            LiveRun::from_script(spec, &self.script, self.item, &self.overrides, events_max)?;
         if !self.overrides.is_empty() {
             // The scenario's expectations need not hold with another seed or other parameters.
             unmet.clear();
@@ -268,7 +265,6 @@ impl GallerySource {
             item: Some(item),
             cursor,
             overrides,
-            observe: None,
         })
     }
 }

@@ -4,7 +4,6 @@ use super::custom_text::Narration;
 use super::keyword::{IDLE, OPERATIONS, REQUEST, RESPONSE};
 use super::parse::{Action, Condition, Line, Script, Setting, Statement, Token, Tokens, line};
 use crate::expect::{self, unmet};
-use crate::observations::{Observe, observe};
 use crate::parameters::Overrides;
 use crate::{ClampedTimes, any_case, edits, notation, parameters, rules};
 use consistory_kernel::{
@@ -89,20 +88,17 @@ pub fn execute(
     until: Option<Time>,
     timeline: &mut Recording,
 ) -> Result<Execution, SessionError> {
-    execute_counting(setup, lines, until, timeline, &mut ClampedTimes::default(), Some(observe))
-        .map(|(execution, ..)| execution)
+    execute_counting(setup, lines, until, timeline, &mut ClampedTimes::default()).map(|(execution, ..)| execution)
 }
 
 /// Does the same as [`execute`], and also returns the number of edits before each line of the narration, and the number
-/// of lines that were executed. Adds the statements that [`TIME_MAX`] cut short to `clamped`. Without `observe`, it skips
-/// the expectations about the whole run.
+/// of lines that were executed. Adds the statements that [`TIME_MAX`] cut short to `clamped`.
 pub fn execute_counting(
     setup: &AnySetup,
     lines: &[Line<'_>],
     until: Option<Time>,
     timeline: &mut Recording,
     clamped: &mut ClampedTimes,
-    observe: Option<Observe>,
 ) -> Result<(Execution, Vec<u32>, usize), SessionError> {
     let (mut execution, mut edit_counts) = (Execution::default(), Vec::new());
     let limit = until.unwrap_or(TIME_MAX).min(TIME_MAX);
@@ -123,7 +119,7 @@ pub fn execute_counting(
             break;
         }
         let start = timeline.world().time();
-        statement(setup, line, limit, timeline, &mut execution, observe)?;
+        statement(setup, line, limit, timeline, &mut execution)?;
         if until.is_none() && timeline.world().time() >= TIME_MAX {
             match line.statement {
                 Statement::Run(duration) => _ = clamped.clamp("run", start + duration),
@@ -155,7 +151,6 @@ fn statement(
     limit: Time,
     timeline: &mut Recording,
     execution: &mut Execution,
-    observe: Option<Observe>,
 ) -> Result<(), SessionError> {
     let now = timeline.world().time();
     match &line.statement {
@@ -187,7 +182,7 @@ fn statement(
             }
         }
         Statement::Expect(expected) => {
-            if let Some(error) = expect::check(timeline, expected, line, observe)? {
+            if let Some(error) = expect::check(timeline, expected, line)? {
                 execution.unmet.push(error);
             }
         }

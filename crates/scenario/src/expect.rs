@@ -2,7 +2,7 @@
 
 use crate::execute::{evaluate, property};
 use crate::keyword::{HOLDS, NOT, REACHED, VIOLATED};
-use crate::observations::{self, Observe, observe};
+use crate::observations::{self, observe, register_observations};
 use crate::parse::{Condition, Expected, Line, Statement, Token, Tokens, line};
 use crate::spelling;
 use consistory_protocols::Recording;
@@ -13,6 +13,7 @@ use consistory_scene::{Arg, Expectation, Text};
 ///
 /// Returns `None` if the expectation is met, and an error if the run has no such property, condition, client or metric.
 pub fn expect(timeline: &Recording, expectation: &str) -> Result<Option<SessionError>, SessionError> {
+    register_observations();
     // Outside of a scenario, a returned value may contain a comment sign.
     let words: Vec<&str> = expectation.split_whitespace().collect();
     if let Some(Ok(unmet)) = observations::split(&words).map(|_| observe(timeline, &words)) {
@@ -25,24 +26,21 @@ pub fn expect(timeline: &Recording, expectation: &str) -> Result<Option<SessionE
     let mut tokens = Tokens::new(&text, 1);
     let read = line(&mut tokens).and_then(|line| tokens.finish().map(|()| line)).map_err(explain)?;
     let Statement::Expect(expected) = &read.statement else { return Ok(None) };
-    check(timeline, expected, &read, Some(observe))
-        .map(|error| error.map(SessionError::without_position))
-        .map_err(explain)
+    check(timeline, expected, &read).map(|error| error.map(SessionError::without_position)).map_err(explain)
 }
 
-/// Returns why an expectation is not met, if it is not. Without `observe`, those about the whole run are skipped.
+/// Returns why an expectation is not met, if it is not.
 pub(crate) fn check(
     timeline: &Recording,
     expected: &Expected<'_>,
     line: &Line<'_>,
-    observe: Option<Observe>,
 ) -> Result<Option<SessionError>, SessionError> {
     let (subject, verb, key) = match expected {
         Expected::Holds(subject) => (*subject, HOLDS, "problem.scenario.expect_holds"),
         Expected::Violated(subject) => (*subject, VIOLATED, "problem.scenario.expect_violated"),
         Expected::Reached(subject) => (*subject, REACHED, "problem.scenario.expect_reached"),
-        Expected::So(condition) => return check_condition(timeline, condition, false, line, observe),
-        Expected::Not(condition) => return check_condition(timeline, condition, true, line, observe),
+        Expected::So(condition) => return check_condition(timeline, condition, false, line),
+        Expected::Not(condition) => return check_condition(timeline, condition, true, line),
     };
     Ok((!is_true_of(timeline, subject, verb)?).then(|| unmet(key, &[subject], line)))
 }
@@ -52,18 +50,14 @@ fn check_condition(
     condition: &Condition<'_>,
     is_negated: bool,
     line: &Line<'_>,
-    observe: Option<Observe>,
 ) -> Result<Option<SessionError>, SessionError> {
     let words: Vec<&str> =
         is_negated.then_some(NOT).into_iter().chain(condition.iter().map(|token| token.text)).collect();
     let holds = match (evaluate(timeline.spec, timeline.world(), condition), words.as_slice()) {
         (Err(_), [NOT, _, verb @ (HOLDS | VIOLATED | REACHED)]) => is_true_of(timeline, condition[0], verb)?,
         (Err(_), _) if observations::split(&words).is_some() => {
-            let placed = |error: SessionError| line.token.error(error.text);
-            return observe
-                .map_or(Ok(None), |observe| observe(timeline, &words))
-                .map(|unmet| unmet.map(placed))
-                .map_err(placed);
+            let placed = |error: SessionError| SessionError { lacks: error.lacks, ..line.token.error(error.text) };
+            return observe(timeline, &words).map(|unmet| unmet.map(placed)).map_err(placed);
         }
         (holds, _) => holds?,
     };

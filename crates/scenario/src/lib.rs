@@ -48,7 +48,7 @@ pub use expectations::Expectations;
 #[doc(hidden)]
 pub use keyword::Keyword;
 #[doc(hidden)]
-pub use observations::{Observe, observe};
+pub use observations::{OBSERVATIONS, register_observations};
 pub use parse::{Action, Condition, Expected, Line, Script, Statement};
 #[doc(hidden)]
 pub use print::stable_statement;

@@ -5,12 +5,13 @@
 use consistory_checks::{Budget, Case, ConsistencyModel};
 use consistory_kernel::ProcessStatus;
 use consistory_protocols::Recording;
-use consistory_resources::SessionError;
 use consistory_resources::words::args::{nested, plain};
+use consistory_resources::{MissingCode, SessionError};
 use consistory_scene::Text;
 use consistory_views::history::{ClientHistory, OperationEvent, Stage, operation_events};
 use consistory_views::metrics::measure_loaded;
 use consistory_views::statistics::{Pool, Summary};
+use std::cell::Cell;
 
 /// The words with which these expectations begin.
 pub(crate) const KEYWORDS: [&str; 5] = ["returned", "outcome", "history", "crashed", "metric"];
@@ -20,8 +21,19 @@ const SEARCH_BUDGET: u64 = 200_000;
 /// Whether an expectation holds, and a sentence that states the facts.
 type Observation = (bool, Text);
 
-/// The type of [`observe`]. Callers pass it in, so that the page's first load need not contain the checkers.
-pub type Observe = fn(&Recording, &[&str]) -> Result<Option<SessionError>, SessionError>;
+type Observe = fn(&Recording, &[&str]) -> Result<Option<SessionError>, SessionError>;
+
+/// What a scenario with such an expectation lacks in WebAssembly, until [`register_observations`] is called.
+pub const OBSERVATIONS: MissingCode = MissingCode::Answers("observations");
+
+thread_local! {
+static OBSERVE: Cell<Option<Observe>> = const { Cell::new(if cfg!(target_family = "wasm") { None } else { Some(evaluate) }) };
+}
+
+/// Links the expectations about a whole run. They include the checkers, so the page loads them on demand.
+pub fn register_observations() {
+    OBSERVE.set(Some(evaluate));
+}
 
 /// Splits off the `not` and the keyword of an expectation about the whole run. Returns `None` for any other.
 pub(crate) fn split<'a, 'w>(words: &'a [&'w str]) -> Option<(bool, &'static str, &'a [&'w str])> {
@@ -31,7 +43,11 @@ pub(crate) fn split<'a, 'w>(words: &'a [&'w str]) -> Option<(bool, &'static str,
 }
 
 /// Evaluates an expectation about the whole run at the cursor, and returns why it is not met, if it is not.
-pub fn observe(timeline: &Recording, words: &[&str]) -> Result<Option<SessionError>, SessionError> {
+pub(crate) fn observe(timeline: &Recording, words: &[&str]) -> Result<Option<SessionError>, SessionError> {
+    OBSERVE.get().ok_or_else(|| SessionError::not_loaded(vec![OBSERVATIONS]))?(timeline, words)
+}
+
+fn evaluate(timeline: &Recording, words: &[&str]) -> Result<Option<SessionError>, SessionError> {
     let (is_negated, keyword, arguments) = split(words).unwrap_or_default();
     let (observation, form) = match keyword {
         "returned" => (returned(timeline, arguments), "returned c1 5"),

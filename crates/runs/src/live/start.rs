@@ -25,20 +25,13 @@ impl LiveRun {
         item: Option<&'static GalleryItem>,
         overrides: &Overrides,
         events_max: u32,
-        observe: Option<scenario::Observe>,
     ) -> Result<(Self, Vec<SessionError>), SessionError> {
         let (mut setup, used) = scenario::start(spec, script, overrides)?;
         setup.limits.steps = setup.limits.steps.min(events_max);
         let mut timeline = setup.record().map_err(edits::setup_error)?;
         let mut clamped = ClampedTimes::default();
-        let (mut execution, edit_counts, executed) = scenario::execute_counting(
-            &setup,
-            &script.lines[used..],
-            overrides.until,
-            &mut timeline,
-            &mut clamped,
-            observe,
-        )?;
+        let (mut execution, edit_counts, executed) =
+            scenario::execute_counting(&setup, &script.lines[used..], overrides.until, &mut timeline, &mut clamped)?;
         // The narration of custom scenarios is often written before the action that it announces.
         let stops = item.map_or_else(Vec::new, |_| stops::place(&mut execution.said, &edit_counts, &timeline));
         // A gallery scenario's narration describes its expected outcome, which other parameters may not produce.

@@ -164,5 +164,5 @@ fn scenario_run(item: &'static GalleryItem, setup: &AnySetup) -> Option<LiveRun>
     let script = scenario::parse::parse(setup.spec.scenario(item.name())?).ok()?;
     let settings = parameters::values(setup).into_iter().map(|(name, value)| (name.to_owned(), value)).collect();
     let overrides = Overrides { settings, ..Overrides::default() };
-    LiveRun::from_script(setup.spec, &script, Some(item), &overrides, u32::MAX, None).ok().map(|(run, _)| run)
+    LiveRun::from_script(setup.spec, &script, Some(item), &overrides, u32::MAX).ok().map(|(run, _)| run)
 }

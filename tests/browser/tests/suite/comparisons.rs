@@ -161,7 +161,7 @@ pub(crate) fn fits_every_size_and_theme(engine: Engine) {
             if width == 390 {
                 // A phone shows one system at a time.
                 browser.click("button", "Raft");
-                let titles = "return [...document.querySelectorAll('.versus-run-title')].map((one) => one.textContent)";
+                let titles = "return [...document.querySelectorAll('.versus-run h2')].map((one) => one.textContent)";
                 browser.wait_until("Raft alone", || {
                     (list(&browser, titles) == ["Raft"] && browser.execute(CARDS, &[]) == json!([5])).then_some(())
                 });

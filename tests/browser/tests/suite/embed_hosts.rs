@@ -114,7 +114,7 @@ pub(crate) fn inline_scenario_never_shows_the_default_run(engine: Engine) {
         visibility
     };
     assert_eq!(visibility(), json!("hidden"));
-    request(&browser, "scenario", json!("protocol paxos"));
+    request(&browser, "scenario", json!("protocol paxos\nexpect not outcome c1 ok"));
     assert_eq!(visibility(), json!("visible"));
 }
 

@@ -12,6 +12,9 @@ use consistory_protocols::{AnyInspector, AnySpec, FIRST, IDS};
 use consistory_scene::{Arg, Text};
 use std::cell::RefCell;
 
+/// Whether all code is linked, so that nothing needs to be registered.
+pub const IS_COMPLETE: bool = cfg!(feature = "every-protocol");
+
 thread_local! {
     static SPECS: RefCell<Vec<&'static AnySpec>> = RefCell::new(vec![FIRST]);
     static WORDS: RefCell<Vec<Words>> = const { RefCell::new(Vec::new()) };

@@ -5,6 +5,7 @@
 use consistory_checks::{Budget, Case, ConsistencyModel};
 use consistory_kernel::ProcessStatus;
 use consistory_protocols::Recording;
+use consistory_resources::registry::IS_COMPLETE;
 use consistory_resources::words::args::{nested, plain};
 use consistory_resources::{MissingCode, SessionError};
 use consistory_scene::Text;
@@ -23,11 +24,11 @@ type Observation = (bool, Text);
 
 type Observe = fn(&Recording, &[&str]) -> Result<Option<SessionError>, SessionError>;
 
-/// What a scenario with such an expectation lacks in WebAssembly, until [`register_observations`] is called.
+/// What a scenario with such an expectation lacks until [`register_observations`] is called, unless all code is linked.
 pub const OBSERVATIONS: MissingCode = MissingCode::Answers("observations");
 
 thread_local! {
-static OBSERVE: Cell<Option<Observe>> = const { Cell::new(if cfg!(target_family = "wasm") { None } else { Some(evaluate) }) };
+static OBSERVE: Cell<Option<Observe>> = const { Cell::new(if IS_COMPLETE { Some(evaluate) } else { None }) };
 }
 
 /// Links the expectations about a whole run. They include the checkers, so the page loads them on demand.

@@ -19,9 +19,7 @@ use crate::api::words::{Words, words};
 use crate::blocks::causality::VectorClock;
 use crate::blocks::kv::Key;
 use crate::blocks::versions::Version;
-use consistory_kernel::{
-    Cx, Event, MS, MutantId, Operation, Parameter, ParameterKind, ProcessId, Protocol, Time, choices,
-};
+use consistory_kernel::{Cx, Event, MS, Operation, Parameter, ParameterKind, ProcessId, Protocol, Time, choices};
 use consistory_scene::diagram::{Block, Chip, Chips};
 use consistory_scene::{Cell, Text, Tone};
 use core::fmt::Debug;
@@ -220,16 +218,6 @@ mutants! { "crdt.mutant." {
     /// Delta-based: a replica forwards the version vector of a received delta, but not its data.
     OWN_DELTAS_ONLY = "own-deltas-only" breaks "every-update-counts",
 } }
-
-/// The mutants of the data types that do not offer [`Mutant::AnyDelivery`]. The later ones have other indices here.
-pub(crate) const MUTANTS_WITHOUT_DELIVERY: &[MutantInfo] = &[Mutant::ROWS[0], Mutant::ROWS[1], Mutant::ROWS[3]];
-
-/// Returns whether a mutant is enabled, whichever index it has in [`Datatype::MUTANTS`].
-fn has_listed_mutant<D: Datatype>(cx: &Cx<'_, Crdt<D>>, mutant: impl Into<MutantId<Mutant>>) -> bool {
-    let mutant = mutant.into();
-    let is_named = |id: &str| (0..).zip(Mutant::ROWS).any(|(index, row)| mutant.is_in(1_u32 << index) && row.id == id);
-    (0..).zip(D::MUTANTS).any(|(index, row)| cx.has_mutant_id(MutantId::new(index)) && is_named(row.id))
-}
 
 impl<D: Datatype> Protocol for Crdt<D> {
     type Config = Config<D::Kind>;

@@ -1,6 +1,6 @@
 //! A replica. It serves clients locally and propagates updates asynchronously.
 
-use super::{Crdt, Datatype, Mutant, ReplicationMode, Source, has_listed_mutant};
+use super::{Crdt, Datatype, Mutant, ReplicationMode, Source};
 use crate::blocks::actors;
 use crate::blocks::applied_log::Unhashed;
 use crate::blocks::causality::{OriginLog, VectorClock};
@@ -352,7 +352,7 @@ impl<D: Datatype> Node<D> {
         if cx.config().ship == ReplicationMode::Deltas {
             trace!(cx, "forward-delta");
             let without_data = || Rc::new(State { clock: remote.clock.clone(), ..State::default() });
-            self.buffer_delta(if has_listed_mutant(cx, Mutant::OWN_DELTAS_ONLY) {
+            self.buffer_delta(if cx.has_mutant_id(Mutant::OWN_DELTAS_ONLY) {
                 without_data()
             } else {
                 Rc::clone(&remote)
@@ -367,7 +367,7 @@ impl<D: Datatype> Node<D> {
             [("from", Fact::Process(actors::node_of(update.source))), ("number", Fact::count(update.number()))]
         };
         let (number, applied) = (update.number(), self.clock().get(update.source));
-        let is_checked = !has_listed_mutant(cx, Mutant::AnyDelivery);
+        let is_checked = !cx.has_mutant(Mutant::AnyDelivery);
         trace!(cx, "operation", tracing::actor(update.source), number);
         trace!(cx, "is-duplicate", number, applied);
         if is_checked && number <= applied {

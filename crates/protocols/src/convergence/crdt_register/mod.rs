@@ -11,7 +11,7 @@ use crate::blocks::kv::Key;
 use crate::blocks::register::{Op, Reply};
 use crate::blocks::versions::{Version, Versions};
 use crate::convergence::crdt;
-use crate::convergence::crdt::{AcceptedUpdate, Config, Crdt, Datatype, ReplicationMode, Source};
+use crate::convergence::crdt::{AcceptedUpdate, Config, Crdt, Datatype, Mutant, ReplicationMode, Source};
 use crate::convergence::{multi_value, tracing};
 use consistory_kernel::{ChoiceEnum, Cx, Parameter, ParameterKind, choices, parameters};
 use consistory_scene::Cell;
@@ -54,7 +54,7 @@ impl Datatype for Versions {
         fixed ship: ParameterKind::Choice(ReplicationMode::CHOICES),
         live every: crdt::SYNC_INTERVAL,
     } };
-    const MUTANTS: &'static [MutantInfo] = crdt::MUTANTS_WITHOUT_DELIVERY;
+    const MUTANTS: &'static [MutantInfo] = Mutant::ROWS.split_at(2).0;
     const PROPERTIES: &'static [Property] = crdt::properties::ROWS;
     const SAYS: &'static str = "crdt-register.cells";
     const DONE: Reply = Reply::Written;

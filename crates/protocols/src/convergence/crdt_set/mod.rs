@@ -14,7 +14,7 @@ use crate::blocks::cards::first_entries;
 use crate::blocks::causality::VectorClock;
 use crate::blocks::kv::Key;
 use crate::convergence::crdt;
-use crate::convergence::crdt::{AcceptedUpdate, Config, Crdt, Datatype, ReplicationMode, Source};
+use crate::convergence::crdt::{AcceptedUpdate, Config, Crdt, Datatype, Mutant, ReplicationMode, Source};
 use consistory_kernel::{ChoiceEnum, Cx, Map, Parameter, ParameterKind, ProcessId, choices, parameters};
 use consistory_scene::diagram::{Block, Chip};
 use consistory_scene::{Arg, Cell, Text, Tone};
@@ -87,7 +87,7 @@ impl Datatype for TaggedSet {
         fixed ship: ParameterKind::Choice(ReplicationMode::CHOICES),
         live every: crdt::SYNC_INTERVAL,
     } };
-    const MUTANTS: &'static [MutantInfo] = crdt::MUTANTS_WITHOUT_DELIVERY;
+    const MUTANTS: &'static [MutantInfo] = Mutant::ROWS.split_at(2).0;
     const READS_TIME: bool = false;
     const SAYS: &'static str = "crdt-set.cells";
     const DONE: Reply = None;

@@ -145,7 +145,7 @@ mutants! { "raft-production.mutant." {
 } added {
     /// Votes and other responses from earlier terms count.
     COUNT_OLD_RESPONSES = "count-old-responses" breaks "election-safety",
-    /// A server votes although a lease that it granted is in effect.
+    /// A server votes despite leader stickiness, and although a lease that it granted is in effect.
     VOTE_DURING_LEASE = "vote-during-lease" breaks "exclusive-lease",
 } }
 

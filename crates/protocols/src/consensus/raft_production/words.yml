@@ -178,11 +178,11 @@ raft-production.mutant.overlap-changes.rule: { en: "A membership change starts o
 raft-production.mutant.change-before-commit: { en: "The 2015 bug: a leader changes membership before committing an entry of its term, so a competing uncommitted change can later take effect.", zh: "2015 年的缺陷：领导者尚未提交本任期的条目就变更成员，因此与之竞争的未提交变更之后仍可能生效。" }
 raft-production.mutant.change-before-commit.rule: { en: "A leader changes membership only after committing an entry of its term.", zh: "领导者提交本任期的条目之后才变更成员。" }
 raft-production.mutant.vote-during-lease:
-  en: "A server votes although a lease that it granted is in effect."
-  zh: "服务器在自己授予的租约仍然有效时投票。"
+  en: "A server votes despite leader stickiness, and although a lease that it granted is in effect."
+  zh: "服务器不顾领导者粘性，并在自己授予的租约仍然有效时投票。"
 raft-production.mutant.vote-during-lease.rule:
-  en: "A server does not vote while a lease that it granted is in effect."
-  zh: "服务器在自己授予的租约有效期间不投票。"
+  en: "A server does not vote while leader stickiness or a lease that it granted is in effect."
+  zh: "领导者粘性或自己授予的租约有效期间，服务器不投票。"
 
 # Explanations
 raft-production.why.not_leader: { en: "%{node} is not the leader", zh: "%{node} 不是领导者" }

@@ -37,12 +37,14 @@ fn check_gallery(engine: Engine, checks_per_protocol: usize) {
     let mut found = Vec::new();
     for (language, lang) in LANGUAGES.into_iter().enumerate() {
         let page = Page::open(&browser, &format!("{}?lang={lang}&autoplay=0", site.address()));
+        let mut protocols = 0;
         for (golden, first) in
             goldens().iter().zip(rotation_offsets()).filter(|(_, first)| *first < checks_per_protocol)
         {
+            protocols += usize::from(first == 0);
             let sizes = if every_size {
                 SIZES.to_vec()
-            } else if first / SIZES.len() % LANGUAGES.len() == language {
+            } else if (protocols + first / SIZES.len()) % LANGUAGES.len() == language {
                 (first..first + SIZES_PER_SCENARIO).map(|offset| SIZES[offset % SIZES.len()]).collect()
             } else {
                 continue;

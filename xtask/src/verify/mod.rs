@@ -59,13 +59,10 @@ fn run_step(step: &Step, selection: &Selection) -> Result<()> {
     match (&step.action, selection) {
         (Action::Plain(action), _) => action(),
         (Action::Runner(action), Selection::Only { arguments, .. }) => action(arguments),
-        // The step `browsers` repeats every smoke test, so these only show that the page of `serve` works too.
-        (Action::Runner(action), Selection::Full) if step.name == "smoke" => {
-            action(&["pointer", "element", "language"].map(Into::into))
+        (Action::Runner(action), Selection::Full) => {
+            action(&step.full_filter.iter().map(Into::into).collect::<Vec<_>>())
         }
-        (Action::Runner(action), Selection::Default | Selection::Full | Selection::Extended | Selection::Fast) => {
-            action(&[])
-        }
+        (Action::Runner(action), Selection::Default | Selection::Extended | Selection::Fast) => action(&[]),
     }
 }
 

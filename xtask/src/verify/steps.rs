@@ -19,6 +19,8 @@ pub(crate) struct Step {
     pub(crate) title: &'static str,
     pub(crate) tier: Tier,
     pub(crate) action: Action,
+    /// The tests that its runner is limited to with `--full`.
+    pub(crate) full_filter: &'static [&'static str],
 }
 
 /// When a step runs.
@@ -50,7 +52,11 @@ pub(crate) const STEPS: [Step; 17] = [
     full("clippy-wasm", "lints, wasm32", Action::Plain(clippy_wasm)),
     default("native", "native tests", Action::Runner(native_tests::run)),
     default("page", "the page that `serve` builds", Action::Plain(page::build)),
-    default("smoke", "that page in Chrome or Chromium", Action::Runner(smoke_tests)),
+    Step {
+        // The step `browsers` repeats every smoke test, so these only show that the page of `serve` works too.
+        full_filter: &["pointer", "element", "language"],
+        ..default("smoke", "that page in Chrome or Chromium", Action::Runner(smoke_tests))
+    },
     full("wasm", "tests inside headless Chromium", Action::Runner(wasm_tests)),
     full("build", "release build and download size limits", Action::Plain(release_build)),
     full("trunk", "build with Trunk", Action::Plain(trunk_build)),
@@ -64,15 +70,15 @@ pub(crate) const STEPS: [Step; 17] = [
 pub(crate) const FAST: [&str; 5] = ["format", "tidy", "clippy", "clippy-wasm", "native"];
 
 const fn default(name: &'static str, title: &'static str, action: Action) -> Step {
-    Step { name, title, tier: Tier::Default, action }
+    Step { name, title, tier: Tier::Default, action, full_filter: &[] }
 }
 
 const fn full(name: &'static str, title: &'static str, action: Action) -> Step {
-    Step { name, title, tier: Tier::Full, action }
+    Step { name, title, tier: Tier::Full, action, full_filter: &[] }
 }
 
 const fn extended(name: &'static str, title: &'static str, action: Action) -> Step {
-    Step { name, title, tier: Tier::Extended, action }
+    Step { name, title, tier: Tier::Extended, action, full_filter: &[] }
 }
 
 /// Returns whether the named step forwards arguments to a test runner.

@@ -116,6 +116,7 @@ impl Kind {
             Edit::Rearm(..) | Edit::Skew(..) | Edit::Jump(..) => Self::Clock,
             Edit::Leave(_) | Edit::Join(_) => Self::Membership,
             Edit::Storm(_) | Edit::Adversary(_) => Self::FaultInjection,
+            Edit::Answer(_) if edit.new_seed().is_some() => Self::Parameter,
             Edit::Order(_) | Edit::Answer(_) => Self::Protocol,
             Edit::Latency(_) | Edit::Loss(_) | Edit::Duplication(_) | Edit::Reordering(_) | Edit::Tune(..) => {
                 Self::Parameter

@@ -145,6 +145,11 @@ impl Chooser {
         self.begin_step();
     }
 
+    /// Replaces the streams with those of another seed.
+    pub(crate) fn reseed(&mut self, seed: u64) {
+        self.streams = Self::seeded(seed).streams;
+    }
+
     /// Clears the pending choice of the previous step.
     pub(crate) fn begin_step(&mut self) {
         if let Mode::Human { pending } = &mut self.mode {

@@ -8,6 +8,9 @@ use crate::{
 };
 use std::rc::Rc;
 
+/// The key of the choice that [`Edit::reseed`] answers.
+const SEED_CHOICE: &str = "kernel.reseeded";
+
 /// An external input that is applied to a world at some moment of its run. Durations are in microseconds.
 #[derive(Clone, Debug)]
 pub enum Edit {
@@ -64,7 +67,7 @@ pub enum Edit {
         /// The node to contact first; `None` for the one contacted last.
         target: Option<ProcessId>,
     },
-    /// Scripts the result of a protocol choice.
+    /// Scripts the result of a protocol choice, or the seed of all later draws: see [`Edit::reseed`].
     Answer(ScriptedChoice),
     /// Makes a node slow: its messages and timers queue up, and each takes the given service time. 0 ends the fault.
     Slow(ProcessId, Time),
@@ -146,6 +149,20 @@ impl Edit {
     /// Creates an [`Edit::Invoke`] from a typed operation.
     pub fn invoke<Op: Hash + 'static>(client: ProcessId, op: Op, target: Option<ProcessId>) -> Self {
         Self::Invoke { client, op: Opaque::new(op), target }
+    }
+
+    /// Creates the edit after which everything is drawn from another seed. Messages in flight and armed timers keep
+    /// their times.
+    pub fn reseed(seed: u32) -> Self {
+        Self::Answer(ScriptedChoice { process: ProcessId(0), key: SEED_CHOICE, option: seed })
+    }
+
+    /// Returns the seed of an edit that [`Edit::reseed`] created.
+    pub fn new_seed(&self) -> Option<u32> {
+        match self {
+            Self::Answer(ScriptedChoice { key: SEED_CHOICE, option, .. }) => Some(*option),
+            _ => None,
+        }
     }
 
     /// Returns a digest of this edit, by which edits can be compared.

@@ -330,6 +330,7 @@ fn encode_action(setup: &AnySetup, edit: &Edit) -> Option<ActionV1> {
         | Edit::Workload(..)
         | Edit::Patience(..) => ActionV1::Statement(scenario::stable_statement(setup, edit)),
         Edit::Reordering(ratio) => ActionV1::Reordering(*ratio),
+        Edit::Answer(_) if edit.new_seed().is_some() => ActionV1::Statement(scenario::stable_statement(setup, edit)),
         // No protocol with such choices is released yet; version 1 has no code for them.
         Edit::Answer(ScriptedChoice { .. }) => return None,
     })

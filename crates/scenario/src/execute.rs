@@ -5,7 +5,7 @@ use super::keyword::{IDLE, OPERATIONS, REQUEST, RESPONSE};
 use super::parse::{Action, Condition, Line, Script, Setting, Statement, Token, Tokens, line};
 use crate::expect::{self, unmet};
 use crate::parameters::Overrides;
-use crate::{ClampedTimes, any_case, edits, notation, parameters, rules};
+use crate::{ClampedTimes, Keyword, any_case, edits, notation, parameters, rules};
 use consistory_kernel::{
     AnyWorld, Body, Edit, MessageAction, MessageId, Moment, NodeCommand, ProcessId, RuleState, Time, Workload,
 };
@@ -230,16 +230,21 @@ pub(crate) fn evaluate(
     condition: &Condition<'_>,
 ) -> Result<bool, SessionError> {
     let words: Vec<&str> = condition.iter().map(|token| token.text).collect();
-    let holds = any_case::read(&words, |words| match words {
-        [IDLE] => Some(world.process_ids().all(|id| world.client(id).is_none_or(|client| client.pending.is_none()))),
-        [OPERATIONS, "ok", count] => count.parse().ok().map(|count: u64| world.counters().operations_ok >= count),
-        _ => spec.condition(world, words),
-    });
+    let holds = any_case::read(&words, |words| condition_holds(spec, world, words));
     let first = condition.first().copied();
     holds.ok_or_else(|| match first {
         Some(token) => token.unexpected("expected.condition"),
         None => SessionError::new(Text::key("problem.scenario.no_protocol")),
     })
+}
+
+/// Evaluates a condition in its exact spelling. Returns `None` if there is no such condition.
+pub(crate) fn condition_holds(spec: &'static AnySpec, world: &AnyWorld, words: &[&str]) -> Option<bool> {
+    match words {
+        [IDLE] => Some(world.process_ids().all(|id| world.client(id).is_none_or(|client| client.pending.is_none()))),
+        [OPERATIONS, "ok", count] => count.parse().ok().map(|count: u64| world.counters().operations_ok >= count),
+        _ => spec.condition(world, words),
+    }
 }
 
 /// Converts an action into edits, given the current world.
@@ -266,8 +271,12 @@ pub fn edits_of_statement(setup: &AnySetup, text: &str) -> Result<Vec<Edit>, Ses
     }
 }
 
-/// Converts a protocol-specific statement into an edit.
+/// Converts a statement that is no [`Action`] into an edit: `reseed`, or one of the protocol's own.
 pub fn order(setup: &AnySetup, keyword: Token<'_>, arguments: &[Token<'_>]) -> Result<Edit, SessionError> {
+    if keyword.text == Keyword::Reseed.text() {
+        let seed = arguments.first().filter(|_| arguments.len() == 1).and_then(|seed| seed.text.parse().ok());
+        return seed.map(Edit::reseed).ok_or_else(|| keyword.error(Text::key("problem.scenario.reseed")));
+    }
     let mut words = vec![keyword.text];
     words.extend(arguments.iter().map(|token| token.text));
     let read = |words: &[&str]| {

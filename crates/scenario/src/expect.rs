@@ -5,7 +5,8 @@ use crate::keyword::{HOLDS, NOT, REACHED, VIOLATED};
 use crate::observations::{self, observe, register_observations};
 use crate::parse::{Condition, Expected, Line, Statement, Token, Tokens, line};
 use crate::spelling;
-use consistory_protocols::Recording;
+use consistory_kernel::AnyWorld;
+use consistory_protocols::{AnySpec, Recording};
 use consistory_resources::SessionError;
 use consistory_scene::{Arg, Expectation, Text};
 
@@ -67,12 +68,15 @@ fn check_condition(
 
 /// Returns whether a property holds, is violated or has been reached, as `verb` says.
 fn is_true_of(timeline: &Recording, subject: Token<'_>, verb: &str) -> Result<bool, SessionError> {
-    let (world, number) = (timeline.world(), property(timeline.spec, subject)?);
+    Ok(is_true_of_property(timeline.spec, timeline.world(), property(timeline.spec, subject)?, verb))
+}
+
+pub(crate) fn is_true_of_property(spec: &'static AnySpec, world: &AnyWorld, number: u8, verb: &str) -> bool {
     if verb != REACHED {
-        return Ok(world.violations().iter().any(|finding| finding.property == number) == (verb == VIOLATED));
+        return world.violations().iter().any(|finding| finding.property == number) == (verb == VIOLATED);
     }
-    let is_eventual = timeline.spec.properties[usize::from(number)].expectation == Expectation::Eventually;
-    Ok(world.reached() >> number & 1 == 1 || is_eventual && timeline.spec.eventually(world, usize::from(number)))
+    let is_eventual = spec.properties[usize::from(number)].expectation == Expectation::Eventually;
+    world.reached() >> number & 1 == 1 || is_eventual && spec.eventually(world, usize::from(number))
 }
 
 pub(crate) fn unmet(key: &'static str, subject: &[Token<'_>], line: &Line<'_>) -> SessionError {

@@ -106,6 +106,7 @@ keywords! {
     Client = "client", Request;
     Await = "await", Condition;
     Expect = "expect", Condition;
+    Reseed = "reseed", Values;
 }
 
 impl Keyword {

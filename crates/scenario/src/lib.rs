@@ -18,6 +18,7 @@ pub mod edits;
 mod execute;
 mod expect;
 mod expectations;
+mod goal;
 mod keyword;
 pub mod lists;
 pub mod notation;
@@ -45,6 +46,7 @@ pub use execute::{Execution, TIME_MAX, execute, start};
 pub use execute::{at_token, edits_of, execute_counting, order};
 pub use expect::expect;
 pub use expectations::Expectations;
+pub use goal::Goal;
 #[doc(hidden)]
 pub use keyword::Keyword;
 #[doc(hidden)]

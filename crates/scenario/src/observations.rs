@@ -3,19 +3,21 @@
 //! These need the run's history, which conditions cannot see.
 
 use consistory_checks::{Budget, Case, ConsistencyModel};
-use consistory_kernel::ProcessStatus;
+use consistory_kernel::{OperationStage, ProcessStatus};
 use consistory_protocols::Recording;
+use consistory_protocols::api::notation::parse_duration;
 use consistory_resources::registry::IS_COMPLETE;
 use consistory_resources::words::args::{nested, plain};
 use consistory_resources::{MissingCode, SessionError};
-use consistory_scene::Text;
+use consistory_scene::{Arg, Text};
 use consistory_views::history::{ClientHistory, OperationEvent, Stage, operation_events};
 use consistory_views::metrics::measure_loaded;
 use consistory_views::statistics::{Pool, Summary};
 use std::cell::Cell;
+use std::collections::BTreeMap;
 
 /// The words with which these expectations begin.
-pub(crate) const KEYWORDS: [&str; 5] = ["returned", "outcome", "history", "crashed", "metric"];
+pub(crate) const KEYWORDS: [&str; 6] = ["returned", "outcome", "took", "history", "crashed", "metric"];
 /// The number of search states within which a history must be decided.
 const SEARCH_BUDGET: u64 = 200_000;
 
@@ -53,6 +55,7 @@ fn evaluate(timeline: &Recording, words: &[&str]) -> Result<Option<SessionError>
     let (observation, form) = match keyword {
         "returned" => (returned(timeline, arguments), "returned c1 5"),
         "outcome" => (outcome(timeline, arguments), "outcome c1 ok|failed|unknown|pending"),
+        "took" => (took(timeline, arguments), "took write 2s"),
         "history" => (history(timeline, arguments), "history satisfies|violates linearizable"),
         "crashed" => (crashed(timeline, arguments), "crashed n1"),
         _ => (metric(timeline, arguments)?, "metric [mean|min|p50|p90|p99|max] latency_ms 10..50"),
@@ -96,6 +99,26 @@ fn outcome(timeline: &Recording, arguments: &[&str]) -> Option<Observation> {
     let [client, expected @ ("ok" | "failed" | "unknown" | "pending")] = arguments else { return None };
     let (name, facts) = describe_stage(last_event(timeline, client)?.map(|event| event.stage).as_ref());
     Some((name == *expected, facts))
+}
+
+fn took(timeline: &Recording, arguments: &[&str]) -> Option<Observation> {
+    let [kind, duration] = arguments else { return None };
+    let is_of_kind = |operation: &str| operation.split(' ').next().is_some_and(|own| own.eq_ignore_ascii_case(kind));
+    let duration = parse_duration(duration).filter(|_| timeline.spec.forms.iter().any(|form| is_of_kind(form)))?;
+    let (mut invoked, mut longest) = (BTreeMap::new(), None);
+    for segment in timeline.path() {
+        for event in segment.journal.operations_before(segment.until.min(timeline.world().steps())) {
+            let id = (event.client, event.serial);
+            match &event.stage {
+                OperationStage::Invoked(op) => {
+                    invoked.extend(is_of_kind(&timeline.spec.op_text(op)).then_some((id, event.time)));
+                }
+                OperationStage::Ended(_) => longest = longest.max(invoked.remove(&id).map(|start| event.time - start)),
+            }
+        }
+    }
+    let facts = longest.map(|time| Text::key("observation.longest").with("time", Arg::Time(time)));
+    Some((longest >= Some(duration), facts.unwrap_or_else(|| Text::key("observation.none-ended"))))
 }
 
 fn crashed(timeline: &Recording, arguments: &[&str]) -> Option<Observation> {

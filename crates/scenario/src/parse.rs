@@ -269,6 +269,7 @@ fn action<'a>(keyword: Keyword, tokens: &mut Tokens<'a>) -> Result<Option<Action
             Action::Client { client, via, operation: std::iter::once(first).chain(tokens.rest()).collect() }
         }
         Keyword::Protocol
+        | Keyword::Reseed
         | Keyword::Versus
         | Keyword::Title
         | Keyword::Set

@@ -134,6 +134,7 @@ pub fn statement(setup: &AnySetup, edit: &Edit) -> String {
             let via = target.as_ref().map(|node| format!(" via {}", name(node))).unwrap_or_default();
             format!("client {}{via} {}", name(client), setup.spec.op_text(op))
         }
+        Edit::Answer(_) if let Some(seed) = edit.new_seed() => format!("reseed {seed}"),
         Edit::Answer(choice) => format!("# answer {} {} {}", name(&choice.process), choice.key, choice.option),
         Edit::Slow(node, time) => format!("slow {} {}", name(node), duration_text(*time)),
         Edit::SlowDisk(node, time) => format!("slow-disk {} {}", name(node), duration_text(*time)),

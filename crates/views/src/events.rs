@@ -115,8 +115,8 @@ fn is_local_edit(edit: &Edit) -> bool {
         | Edit::Jump(..)
         | Edit::Workload(..)
         | Edit::Patience(..)
-        | Edit::Invoke { .. }
-        | Edit::Answer(_) => true,
+        | Edit::Invoke { .. } => true,
+        Edit::Answer(_) => edit.new_seed().is_none(),
         Edit::Cut(..)
         | Edit::Mend(..)
         | Edit::Partition(_)

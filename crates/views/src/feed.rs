@@ -250,6 +250,7 @@ pub fn edit_text(spec: &'static AnySpec, edit: &Edit, names: Names) -> Text {
             let label = Arg::Text(Box::new(spec.label(op)));
             Text::key("feed.invoked").with("client", Arg::Process(*client)).with("operation", label)
         }
+        Edit::Answer(_) if edit.new_seed().is_some() => Text::key("kernel.reseeded"),
         Edit::Answer(choice) => process("edit.answer", choice.process),
         Edit::Crash(node, DiskOutcome::Torn(writes)) => {
             process("edit.crash.tear_disk", *node).with("writes", Arg::Number(i64::from(*writes)))

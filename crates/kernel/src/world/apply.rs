@@ -305,6 +305,10 @@ impl AnyWorld {
                 self.note_message_action(journal, *act, *id);
             }
             Edit::NextMessage { from, to, kind, act } => self.apply_action_to_next(*from, *to, *kind, *act),
+            Edit::Answer(_) if let Some(seed) = edit.new_seed() => {
+                self.core.chooser.reseed(seed.into());
+                self.note_process(journal, MarkKind::Network, "kernel.reseeded", ProcessId(0));
+            }
             Edit::Answer(choice) => self.core.chooser.answer(*choice),
             Edit::Partition(_) => {
                 self.change_network(edit, journal);

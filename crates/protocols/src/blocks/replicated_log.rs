@@ -40,8 +40,8 @@ pub fn dispensable<P: ReplicatedLog>(world: &World<P>) -> Vec<ProcessId> {
     (0..(nodes - 1) / 2).map(|step| ProcessId((leader.0 + step) % nodes)).collect()
 }
 
-/// Evaluates a scenario condition on the nodes that are up: `leader`, `leader n1`, `not-leader n1`, `term 3`,
-/// `committed 4`, `committed 4 everywhere` or `logs equal`, with the protocol's keywords.
+/// Evaluates a scenario condition on the nodes that are up: `leader`, `leader n1`, `not-leader n1`, `leaders 2`,
+/// `term 3`, `committed 4`, `committed 4 everywhere` or `logs equal`, with the protocol's keywords.
 pub fn condition<P: ReplicatedLog>(world: &World<P>, words: &[&str]) -> Option<bool> {
     let observation = world.observation(ProcessId(0));
     let leads = |name: &str| {
@@ -52,6 +52,7 @@ pub fn condition<P: ReplicatedLog>(world: &World<P>, words: &[&str]) -> Option<b
     let holds = match *words {
         [keyword] if keyword == P::LEADER => observation.up().any(|(_, node)| P::is_leader(node)),
         [keyword, name] if keyword == P::LEADER => leads(name)?,
+        ["leaders", count] => observation.up().filter(|(_, node)| P::is_leader(node)).count() >= count.parse().ok()?,
         ["not-leader", name] => !leads(name)?,
         [keyword, epoch] if keyword == P::EPOCH => {
             let epoch = number(epoch)?;

@@ -229,6 +229,7 @@ range.storm: { en: "fault injection needs 1 to 10000 faults, and durations betwe
 range.torn: { en: "a disk can lose its last 1 to 16 writes", zh: "磁盘丢失最后 1 至 16 次写入" }
 range.workload: { en: "a workload needs 1 to 6 keys, at least one operation with a non-zero weight, and pauses of at most 24 hours", zh: "工作负载须使用 1 至 6 个键，至少有一种操作的权重不为 0，间隔至多 24 小时" }
 problem.scenario.order: { en: "A name, number or text here is invalid or too large. Use this form: %{form}", zh: "这里的名称、数字或文本有误或过大。请这样写：%{form}" }
+problem.scenario.reseed: { en: "“reseed” takes one number from 0 to 4294967295.", zh: "“reseed”需要一个 0 至 4294967295 之间的整数。" }
 
 # Families of protocols
 family.copies: { en: "Replication and consensus", zh: "复制与共识" }

@@ -72,3 +72,40 @@ observation.crashed:
 observation.not-crashed:
   en: "%{node} has not crashed"
   zh: "%{node} 没有崩溃"
+observation.none-ended: { en: "no such operation has ended", zh: "还没有这类操作结束" }
+observation.longest: { en: "the longest took %{time}", zh: "最长的一次用时 %{time}" }
+problem.vary.form: { en: "Give a parameter and its values, such as loss=0%,5%,10%.", zh: "请给出一个参数及其取值，例如 loss=0%,5%,10%。" }
+problem.vary.repeated: { en: "“%{text}” is listed twice. Remove one.", zh: "“%{text}”出现了两次，请删去一个。" }
+problem.vary.seed: { en: "A sweep always varies the seed. Give a range of seeds instead.", zh: "批量模拟总会改变种子，请改为指定种子的范围。" }
+problem.vary.size:
+  en: "A sweep varies at most %{parameters} parameters, with at most %{values} values each."
+  zh: "批量模拟最多改变 %{parameters} 个参数，每个参数最多 %{values} 个取值。"
+problem.lab.number: { en: "“%{text}” is not a whole number from %{min} to %{max}.", zh: "“%{text}”不是 %{min} 到 %{max} 之间的整数。" }
+problem.lab.no-goal: { en: "Add a goal to search for.", zh: "请添加要搜索的目标。" }
+problem.lab.no-violation:
+  en: "This run violates no property. Disable a rule and find a counterexample in the Rules panel first."
+  zh: "此次模拟没有违反任何性质。请先在“规则”面板中禁用一条规则并搜索反例。"
+problem.lab.duration:
+  en: "“%{text}” is not a duration of at most one hour, such as 500ms or 2s."
+  zh: "“%{text}”不是一小时以内的时长，应形如 500ms 或 2s。"
+problem.lab.seeds: { en: "“%{text}” is not a range of seeds, such as 1..1000.", zh: "“%{text}”不是种子的范围，应形如 1..1000。" }
+problem.lab.unknown: { en: "“%{text}” is unknown here. Choose one of: %{known}.", zh: "无法识别“%{text}”。可选：%{known}。" }
+problem.lab.runs:
+  en: "This experiment has %{count} runs, and the page allows %{max}. Use fewer seeds or values, or the command line."
+  zh: "该实验需要 %{count} 次模拟，而网页最多允许 %{max} 次。请减少种子或取值，或改用命令行。"
+problem.lab.values:
+  en: "A chart has room for %{max} values of a parameter. Remove some, or use the command line."
+  zh: "图表最多容纳一个参数的 %{max} 个取值。请删去一些，或改用命令行。"
+problem.lab.memory:
+  en: "The results would take at least %{count} MB, and the page allows %{max} MB. Use fewer seeds or shorter runs, or the command line."
+  zh: "结果至少将占用 %{count} MB，而网页最多允许 %{max} MB。请减少种子、缩短模拟，或改用命令行。"
+problem.lab.met:
+  en: "This already holds where the search would start. Add another goal, or start from another moment."
+  zh: "该目标在搜索起点就已成立。请再添加一个目标，或换一个起点。"
+problem.lab.block:
+  en: "A sweep needs a “metric” line, and after its options a scenario that begins with “protocol”."
+  zh: "批量模拟需要一行“metric”，并在各选项之后给出以“protocol”开头的场景。"
+problem.lab.worker:
+  en: "A background thread stopped, probably for lack of memory. Try shorter runs or fewer nodes."
+  zh: "后台线程已停止，可能是内存不足。请缩短模拟或减少节点后重试。"
+problem.lab.point: { en: "The run is not possible with %{settings}. %{problem}", zh: "无法以 %{settings} 进行模拟。%{problem}" }

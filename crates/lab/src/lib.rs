@@ -27,6 +27,10 @@
 mod compat;
 mod coverage;
 pub mod explore;
+mod fork;
+mod futures;
+mod goal_search;
+mod grid;
 mod incremental;
 mod injector;
 mod profile;
@@ -40,13 +44,16 @@ pub mod workload;
 
 pub use consistory_session::views::statistics::{Pool, Summary};
 pub use coverage::{Coverage, ORACLE, PropertyCoverage};
+pub use futures::{Curve, Futures, FuturesOfStep, Jump};
+pub use goal_search::{Bounds, Example, GoalSearch, Minimiser, Trial};
+pub use grid::{Axis, Grid};
 pub use incremental::{IncrementalSearch, Progress};
 pub use injector::{DiskFaults, FaultInjector};
 pub use run::{Run, share_link};
 pub use search::{Counterexample, Search, SearchOutcome, SearchTarget, find_counterexample};
 pub use shrink::shrink;
 pub use soak::{SoakError, SoakErrorKind, SoakReport, run_oracle, soak, soak_with_coverage};
-pub use sweep::{Sample, SeedOutcome, Sweep, metric_names, run_seed, sample};
+pub use sweep::{Sample, SeedOutcome, Sweep, metric_names, property_metrics, run_seed, sample};
 
 #[doc(hidden)]
 pub use compat::*;

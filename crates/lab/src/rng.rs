@@ -1,6 +1,6 @@
 //! Random draws for fault plans, taken from the kernel's fault stream.
 
-use consistory_kernel::{Chooser, Purpose};
+use consistory_kernel::{Chooser, Latency, Purpose};
 
 /// A random number generator over a seed's fault stream, which the run with that seed does not use.
 #[derive(Clone, Debug)]
@@ -41,6 +41,11 @@ impl Rng {
     pub(crate) fn magnitude(&mut self, low: u64, high: u64) -> u64 {
         let bits = self.between(u64::from(low.ilog2()), u64::from(high.max(low).ilog2()));
         self.between(1 << bits, (2 << bits) - 1).clamp(low, high.max(low))
+    }
+
+    /// Returns an exponentially distributed number.
+    pub(crate) fn exponential(&mut self, mean: u64) -> u64 {
+        self.0.latency(Purpose::Faults, &Latency::Exponential(mean))
     }
 
     /// Returns an index with probability proportional to its weight; the last one if all weights are 0.

@@ -67,6 +67,23 @@ impl Run {
         timeline
     }
 
+    /// Records the run to its end, or until `stop` returns `true` at its start or after a step.
+    pub(crate) fn record_until(&self, mut stop: impl FnMut(&Recording) -> bool) -> Recording {
+        let mut timeline = self.setup.record().expect(CAN_RUN);
+        let mut edits = self.edits.iter().peekable();
+        while !stop(&timeline) {
+            let next = edits.peek().map_or(Moment::after(self.until), |(moment, _)| *moment);
+            if !(timeline.world().is_due(next) && timeline.step_forward()) {
+                let now = timeline.moment();
+                timeline.seek(next.max(now));
+                let Some((_, edit)) = edits.next() else { break };
+                // A rejected edit changes nothing, as in `execute`.
+                let _ = timeline.edit(edit.clone());
+            }
+        }
+        timeline
+    }
+
     /// Returns the run in the scenario language.
     pub fn text(&self) -> String {
         scenario::print(&self.setup, &self.timeline(), None, &[])

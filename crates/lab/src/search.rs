@@ -1,6 +1,6 @@
 //! Searches for a run that violates a property, and shrinks it.
 
-use crate::shrink::{Shrinker, is_violated};
+use crate::shrink::{Shrinker, is_violated, until_violation};
 use crate::{DiskFaults, FaultInjector, Run};
 use consistory_kernel::AnyWorld;
 use consistory_protocols::AnySpec;
@@ -80,6 +80,7 @@ pub fn find_counterexample(
 pub struct Search {
     spec: &'static AnySpec,
     target: SearchTarget,
+    first_seed: u32,
     runs: u64,
     found: Option<Found>,
     halts: Vec<(u64, Halt)>,
@@ -95,7 +96,18 @@ struct Found {
 impl Search {
     /// Creates a search that has not tried any seed.
     pub fn new(spec: &'static AnySpec, target: SearchTarget) -> Self {
-        Self { spec, target, runs: 0, found: None, halts: Vec::new() }
+        Self { spec, target, first_seed: 1, runs: 0, found: None, halts: Vec::new() }
+    }
+
+    /// Makes the search begin with another seed than 1.
+    #[must_use]
+    pub fn starting_at(self, seed: u32) -> Self {
+        Self { first_seed: seed, ..self }
+    }
+
+    /// Returns the seed of the latest run.
+    fn seed(&self) -> u64 {
+        u64::from(self.first_seed) + self.runs - 1
     }
 
     /// Returns the number of seeds tried.
@@ -129,16 +141,16 @@ impl Search {
     pub fn step(&mut self) -> Option<Counterexample> {
         let Some(mut found) = self.found.take() else {
             self.runs += 1;
-            self.try_run(FaultInjector::new(self.spec, self.runs, self.target.mutants, self.target.disks));
+            self.try_run(FaultInjector::new(self.spec, self.seed(), self.target.mutants, self.target.disks));
             return None;
         };
-        if found.shrinker.step() {
+        if found.shrinker.step(|run| until_violation(run, found.property)) {
             self.found = Some(found);
             return None;
         }
         let (property, run) = (found.property, found.shrinker.best);
         let (world, _) = run.execute(|world| is_violated(world, property));
-        Some(Counterexample { property, seed: self.runs, run, steps: world.steps().0, edits_before: found.edits })
+        Some(Counterexample { property, seed: self.seed(), run, steps: world.steps().0, edits_before: found.edits })
     }
 
     /// Injects the faults of the current seed, and records a violation or a halt.
@@ -153,12 +165,12 @@ impl Search {
             let run = injector.into_run();
             self.found = Some(Found { property, edits: run.edits.len(), shrinker: Shrinker::new(&run, property) });
         } else if let Some(halt) = injector.halt() {
-            self.halts.push((self.runs, halt));
+            self.halts.push((self.seed(), halt));
         }
     }
 }
 
-fn first_violated(spec: &'static AnySpec, world: &AnyWorld) -> Option<u8> {
+pub(crate) fn first_violated(spec: &'static AnySpec, world: &AnyWorld) -> Option<u8> {
     let always = |property: u8| {
         let known = spec.properties.get(usize::from(property));
         known.is_some_and(|property| property.expectation == Expectation::Always)

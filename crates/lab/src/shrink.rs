@@ -1,14 +1,14 @@
-//! Shrinks a violating run to fewer edits, a simpler setup and an earlier end.
+//! Shrinks a run that violates a property or meets a goal to fewer edits, a simpler setup and an earlier end.
 
 use crate::Run;
-use consistory_kernel::{AnyWorld, Latency, MS, Moment, Time};
+use consistory_kernel::{AnyWorld, Edit, Latency, MS, Moment, Time};
 
 /// The maximum number of candidate runs. Each takes about a millisecond.
 const ATTEMPTS_MAX: u32 = 3_000;
 
 /// The number of seeds to try per candidate. Removing an edit shifts every later random draw, so the violation may
 /// vanish by chance and reappear with another seed.
-const SEEDS: u64 = 4;
+const SEEDS: u32 = 4;
 
 /// The minimum gap between edits in microseconds, which keeps them distinguishable to a reader.
 const GAP_MIN: Time = MS;
@@ -21,8 +21,14 @@ pub(crate) fn is_violated(world: &AnyWorld, property: u8) -> bool {
 /// Returns the smallest run found that still violates `property`. It ends at the violation.
 pub fn shrink(run: &Run, property: u8) -> Run {
     let mut shrinker = Shrinker::new(run, property);
-    while shrinker.step() {}
+    while shrinker.step(|run| until_violation(run, property)) {}
     shrinker.best
+}
+
+/// Returns a run as executed up to its violation of `property`, if it has one.
+pub(crate) fn until_violation(run: &Run, property: u8) -> Option<Run> {
+    let (world, executed) = run.execute(|world| is_violated(world, property));
+    is_violated(&world, property).then_some(executed)
 }
 
 /// Returns whether the first run is an improvement over the second.
@@ -30,13 +36,14 @@ type IsBetter = fn(&Run, &Run) -> bool;
 
 /// An incremental shrinker that tries one candidate per step.
 pub(crate) struct Shrinker {
-    /// The smallest violating run so far.
+    /// The smallest run so far.
     pub(crate) best: Run,
-    property: u8,
+    /// The number of leading edits that must stay as they are, as the setup then must too.
+    kept: Option<usize>,
     attempts_left: u32,
     reduction: Reduction,
     /// The number of seeds tried for the current reduction.
-    seeds: u64,
+    seeds: u32,
     /// The best run's edit count and end time at the start of the current pass.
     before: (usize, Time),
 }
@@ -58,13 +65,18 @@ const SETUP_PARTS: usize = 5;
 impl Shrinker {
     /// Starts from a run that violates `property`, truncated at the violation.
     pub(crate) fn new(run: &Run, property: u8) -> Self {
-        let (_, best) = run.execute(|world| is_violated(world, property));
-        let before = (best.edits.len(), best.until);
-        Self { best, property, attempts_left: ATTEMPTS_MAX - 1, reduction: Reduction::Setup(0), seeds: 0, before }
+        Self::keeping(run.execute(|world| is_violated(world, property)).1, None)
     }
 
-    /// Tries one candidate. Returns `false` when there is nothing left to try.
-    pub(crate) fn step(&mut self) -> bool {
+    /// Starts from an executed run. If `kept` is given, its parameters and that many edits stay.
+    pub(crate) fn keeping(best: Run, kept: Option<usize>) -> Self {
+        let before = (best.edits.len(), best.until);
+        Self { best, kept, attempts_left: ATTEMPTS_MAX - 1, reduction: Reduction::Setup(0), seeds: 0, before }
+    }
+
+    /// Tries one candidate, which `execute` returns as executed if it is still of interest. Returns `false` when there
+    /// is nothing left to try.
+    pub(crate) fn step(&mut self, execute: impl FnOnce(&Run) -> Option<Run>) -> bool {
         let (mut run, is_better) = loop {
             match self.candidate() {
                 Some(candidate) => break candidate,
@@ -73,21 +85,30 @@ impl Shrinker {
             }
         };
         self.attempts_left -= 1;
-        run.setup.seed = run.setup.seed.saturating_add(self.seeds);
+        self.vary_seed(&mut run);
         self.seeds += 1;
-        let (world, executed) = run.execute(|world| is_violated(world, self.property));
-        let is_accepted = is_violated(&world, self.property) && is_better(&executed, &self.best);
-        if is_accepted {
-            self.best = executed;
-        }
+        let better = execute(&run).filter(|executed| is_better(executed, &self.best));
+        let is_accepted = better.map(|better| self.best = better).is_some();
         (!is_accepted && self.seeds < SEEDS || self.advance(is_accepted)) && self.attempts_left > 0
+    }
+
+    /// Changes the seed of what follows the kept edits.
+    fn vary_seed(&self, run: &mut Run) {
+        match run.edits[..self.kept.unwrap_or(0)].last_mut() {
+            Some((_, last)) if let Some(seed) = last.new_seed() => {
+                *last = Edit::reseed(seed.saturating_add(self.seeds));
+            }
+            _ => run.setup.seed = run.setup.seed.saturating_add(self.seeds.into()),
+        }
     }
 
     /// Applies the current reduction to the best run, if it is applicable.
     fn candidate(&self) -> Option<(Run, IsBetter)> {
         let mut run = self.best.clone();
         match self.reduction {
-            Reduction::Setup(part) => simplify(&mut run, part).then_some((run, has_no_more_edits)),
+            Reduction::Setup(part) => {
+                (self.kept.is_none() && simplify(&mut run, part)).then_some((run, has_no_more_edits))
+            }
             Reduction::Edits { size, from } => {
                 let to = (from + size).min(run.edits.len());
                 (from < to).then(|| run.edits.drain(from..to))?;
@@ -110,12 +131,12 @@ impl Shrinker {
     /// when shrinking is finished.
     fn advance(&mut self, is_accepted: bool) -> bool {
         self.seeds = 0;
-        let edits = self.best.edits.len();
+        let (first, edits) = (self.kept.unwrap_or(0), self.best.edits.len());
         self.reduction = match self.reduction {
             Reduction::Setup(part) if part + 1 < SETUP_PARTS + self.best.setup.spec.parameters().len() => {
                 Reduction::Setup(part + 1)
             }
-            Reduction::Setup(_) => Reduction::Edits { size: edits.div_ceil(2), from: 0 },
+            Reduction::Setup(_) => Reduction::Edits { size: (edits - first).div_ceil(2), from: first },
             Reduction::Edits { size, from } => {
                 Reduction::Edits { size, from: if is_accepted { from } else { from + size } }
             }
@@ -123,9 +144,9 @@ impl Shrinker {
         };
         match self.reduction {
             Reduction::Edits { size, from } if from >= edits && size > 1 => {
-                self.reduction = Reduction::Edits { size: size / 2, from: 0 };
+                self.reduction = Reduction::Edits { size: size / 2, from: first };
             }
-            Reduction::Edits { from, .. } if from >= edits => self.reduction = Reduction::Gap(0),
+            Reduction::Edits { from, .. } if from >= edits => self.reduction = Reduction::Gap(first),
             Reduction::Setup(_) | Reduction::Edits { .. } | Reduction::Gap(_) => {}
         }
         if !matches!(self.reduction, Reduction::Gap(index) if index >= edits) {

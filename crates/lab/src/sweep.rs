@@ -1,8 +1,12 @@
 //! Runs a scenario over a range of seeds and pools its metrics.
 
 use crate::Pool;
+use crate::search::first_violated;
+use crate::shrink::is_violated;
+use consistory_protocols::{AnySpec, Recording};
+use consistory_scene::Expectation;
 use consistory_session::views::halt::Halt;
-use consistory_session::views::metrics::{Measurement, measure};
+use consistory_session::views::metrics::measure_loaded;
 use consistory_session::{LiveRun, Overrides, SessionError, Source, open_run};
 
 /// The values of the requested metrics in one run, in request order.
@@ -26,6 +30,8 @@ pub struct SeedOutcome {
     pub unmet_line: Option<u32>,
     /// The number of a link's actions that did not apply with this seed.
     pub skipped_actions: usize,
+    /// Its estimated memory, in bytes.
+    pub memory: u64,
 }
 
 /// The pooled metrics of many runs.
@@ -60,7 +66,7 @@ pub fn sample(
     seed: u64,
     metrics: &[String],
 ) -> Result<Sample, SessionError> {
-    Ok(select(seed, &measure(open_seed(source, overrides, seed)?.timeline()), metrics))
+    Ok(select(seed, open_seed(source, overrides, seed)?.timeline(), metrics))
 }
 
 /// Runs a scenario with the given seed, and returns its metrics and how it ended.
@@ -76,17 +82,19 @@ pub fn run_seed(
     let run = open_seed(source, overrides, seed)?;
     // The cursor may be at the start, so `skipped` would not find them.
     let skipped_actions = run.timeline().attempts().iter().filter(|attempt| attempt.is_skipped).count();
+    let memory = run.timeline().tip().memory();
     if let Some(halt) = Halt::of(run.timeline()) {
         return Ok(SeedOutcome {
-            sample: select(seed, &[], metrics),
+            sample: Sample { seed, values: vec![Vec::new(); metrics.len()] },
             halt: Some(halt),
             unmet_line: None,
             skipped_actions,
+            memory,
         });
     }
     let expectations = run.expectations();
     let unmet_line = expectations.unmet.iter().find_map(|unmet| unmet.line).or(expectations.unreached.first().copied());
-    Ok(SeedOutcome { sample: select(seed, &measure(run.timeline()), metrics), halt: None, unmet_line, skipped_actions })
+    Ok(SeedOutcome { sample: select(seed, run.timeline(), metrics), halt: None, unmet_line, skipped_actions, memory })
 }
 
 fn open_seed(source: Source<'_>, overrides: &Overrides, seed: u64) -> Result<LiveRun, SessionError> {
@@ -95,17 +103,44 @@ fn open_seed(source: Source<'_>, overrides: &Overrides, seed: u64) -> Result<Liv
     Ok(open_run(source, &overrides)?.session)
 }
 
-fn select(seed: u64, measured: &[Measurement], metrics: &[String]) -> Sample {
+fn select(seed: u64, timeline: &Recording, metrics: &[String]) -> Sample {
+    let measured = measure_loaded(timeline).unwrap_or_default();
     let values = |name: &String| {
         let found = measured.iter().find(|measured| measured.name == name);
-        found.map(|measured| measured.values.clone()).unwrap_or_default()
+        found.map_or_else(
+            || Vec::from_iter(indicator(timeline, name).map(f64::from)),
+            |measured| measured.values.clone(),
+        )
     };
     Sample { seed, values: metrics.iter().map(values).collect() }
 }
 
+/// Returns the names of the metrics that are 1 or 0 in each run, so that their mean is a share of the runs: `violated`
+/// for any safety property, `violated:ID` for one, and `reached:ID` for a reachability property.
+pub fn property_metrics(spec: &AnySpec) -> Vec<String> {
+    let named = spec.properties.iter().filter_map(|property| match property.expectation {
+        Expectation::Always => Some(format!("violated:{}", property.id)),
+        Expectation::Sometimes => Some(format!("reached:{}", property.id)),
+        Expectation::Eventually => None,
+    });
+    ["violated".to_owned()].into_iter().chain(named).collect()
+}
+
+/// Evaluates one of the [`property_metrics`].
+fn indicator(timeline: &Recording, name: &str) -> Option<bool> {
+    let world = timeline.tip();
+    let index = |id| (0_u8..).zip(timeline.spec.properties).find(|(_, one)| one.id == id).map(|(index, _)| index);
+    match name.split_once(':') {
+        None if name == "violated" => Some(first_violated(timeline.spec, world).is_some()),
+        Some(("violated", id)) => Some(is_violated(world, index(id)?)),
+        Some(("reached", id)) => Some(world.reached() >> index(id)? & 1 == 1),
+        _ => None,
+    }
+}
+
 /// Returns the names of the metrics that are available for a scenario.
 pub fn metric_names(source: Source<'_>, overrides: &Overrides) -> Result<Vec<&'static str>, SessionError> {
-    let measured = measure(open_run(source, overrides)?.session.timeline());
+    let measured = measure_loaded(open_run(source, overrides)?.session.timeline()).unwrap_or_default();
     Ok(measured.into_iter().map(|measured| measured.name).collect())
 }
 

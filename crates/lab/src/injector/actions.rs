@@ -275,7 +275,7 @@ impl FaultInjector {
 }
 
 /// Returns `action`, or its closest substitute within the protocol's failure model.
-fn within_failure_model(spec: &'static AnySpec, act: Action) -> Action {
+pub(super) fn within_failure_model(spec: &'static AnySpec, act: Action) -> Action {
     match (spec.failure_model(), act) {
         (FailureModel::Everything, _)
         | (_, Action::Invoke)

@@ -5,6 +5,7 @@
 //! an ordinary [`Run`].
 
 mod actions;
+mod continuation;
 
 use crate::profile::FaultProfile;
 use crate::rng::Rng;
@@ -15,6 +16,7 @@ use consistory_kernel::{
 use consistory_protocols::api::oracle::RunRecord;
 use consistory_protocols::{AnySetup, AnySpec};
 use consistory_session::views::halt::Halt;
+use continuation::Continuation;
 
 /// What crashes do to disks.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -44,6 +46,7 @@ pub struct FaultInjector {
     value: i64,
     /// The last two nodes that were made to time out together.
     candidates: [ProcessId; 2],
+    continuation: Continuation,
 }
 
 impl FaultInjector {
@@ -55,7 +58,18 @@ impl FaultInjector {
         let mut journal = Journal::from_step(StepId(0));
         let mut world = setup.world(&mut journal).expect("the generated setup is valid");
         world.count_evaluations(spec.properties.len());
-        Self { setup, world, journal, edits: Vec::new(), rng, profile, disks, value: 0, candidates: [ProcessId(0); 2] }
+        Self {
+            setup,
+            world,
+            journal,
+            edits: Vec::new(),
+            rng,
+            profile,
+            disks,
+            value: 0,
+            candidates: [ProcessId(0); 2],
+            continuation: Continuation::default(),
+        }
     }
 
     /// Restarts the run with lower resource limits, which the generated clusters do not otherwise reach.
@@ -194,8 +208,8 @@ impl FaultInjector {
         self.advance_to(self.world.time() + gap, stop, |_| false)
     }
 
-    /// Advances to time `to`, or until `is_done` holds. Returns `false` if `stop` ended the run.
-    fn advance_to(&mut self, to: Time, stop: &impl Fn(&AnyWorld) -> bool, is_done: impl Fn(&Self) -> bool) -> bool {
+    /// Processes the events up to time `to`, or until `is_done` holds. Returns `false` if `stop` ended the run.
+    fn step_to(&mut self, to: Time, stop: &impl Fn(&AnyWorld) -> bool, is_done: impl Fn(&Self) -> bool) -> bool {
         while self.world.next_time().is_some_and(|next| next <= to) && self.world.step(&mut self.journal) {
             if stop(&self.world) {
                 return false;
@@ -211,8 +225,9 @@ impl FaultInjector {
     /// Applies and records an edit. Returns `false` and skips it if it is rejected.
     fn apply(&mut self, edit: Edit) -> bool {
         let moment = self.world.moment();
-        let applied = self.world.apply(&edit, &mut self.journal).is_ok();
+        let applied = self.continuation.allows(&edit) && self.world.apply(&edit, &mut self.journal).is_ok();
         if applied {
+            self.continuation.count(&edit);
             self.edits.push((moment, edit));
         }
         applied
@@ -235,6 +250,9 @@ impl FaultInjector {
     /// Returns the node that was last marked as leader, with the step of that mark.
     fn last_leader(&self) -> Option<(StepId, ProcessId)> {
         let mut marked = self.journal.marked().rev();
-        marked.find(|note| note.mark == Some(MarkKind::Leader)).map(|note| (note.step, note.actor))
+        marked
+            .find(|note| note.mark == Some(MarkKind::Leader))
+            .map(|note| (note.step, note.actor))
+            .or(self.continuation.leader)
     }
 }

@@ -7,6 +7,8 @@ mod epidemics;
 mod extremes;
 #[path = "../../../session/tests/figures/mod.rs"]
 mod figures;
+mod futures;
+mod goals;
 mod load;
 mod oracles;
 mod quorums;

@@ -1,13 +1,16 @@
 //! The command-line arguments and their parsers. Doc comments on the clap items are the help text.
 
 use crate::commands::grade::{Grade, Grading};
+use crate::commands::hunt::Hunt;
 use crate::commands::lesson::LessonCommand;
+use crate::output::describe_problem;
 use crate::seeds::{Seeds, Shard};
 use clap::builder::{StringValueParser, TypedValueParser};
 use clap::{Args, Parser, Subcommand, ValueEnum};
 use consistory_checks::ConsistencyModel;
 use consistory_histories::Workload;
 use consistory_kernel::Time;
+use consistory_lab::Axis;
 use consistory_lab::explore::STATES_MAX;
 use consistory_protocols::api::notation::parse_duration;
 use consistory_session::scenario::spelling::{standard_setting, standard_value};
@@ -39,7 +42,7 @@ pub(crate) enum Command {
     SweepMerge(SweepMerge),
     /// Run several protocols on the same script and compare their metrics
     Versus(Versus),
-    /// Find and minimise a counterexample to a property
+    /// Find and minimise a counterexample to a property, or a run that meets a goal
     #[command(name = "counterexample", alias = "hunt")]
     Hunt(Hunt),
     /// Run protocols under random fault injection and report any violation
@@ -191,7 +194,10 @@ pub(crate) struct Sweep {
     /// Inclusive range of seeds
     #[arg(long, value_name = "A..B")]
     pub(crate) seeds: Seeds,
-    /// Metrics to summarise; see `consistory list`
+    /// Repeat the sweep for each value of a parameter, for example loss=0%,5%,10%; at most twice
+    #[arg(long, value_name = "NAME=A,B,C", value_parser = axis)]
+    pub(crate) vary: Vec<Axis>,
+    /// Metrics to summarise; see `consistory list`. The mean of `violated` is the share of runs with a violation
     #[arg(long = "metric", value_name = "NAME", value_delimiter = ',', required = true)]
     pub(crate) metrics: Vec<String>,
     /// Virtual time at which each run ends
@@ -226,30 +232,6 @@ pub(crate) struct Versus {
     /// A file, a comparison id such as partition, a share link, or - for standard input
     #[arg(value_name = "COMPARISON")]
     pub(crate) contest: String,
-    /// Print the result as JSON
-    #[arg(long)]
-    pub(crate) json: bool,
-}
-
-#[derive(Args)]
-pub(crate) struct Hunt {
-    /// Protocol id; see `consistory list`
-    pub(crate) protocol: String,
-    /// Enable a mutant, which disables one rule of the protocol
-    #[arg(long = "mutant", value_name = "M", value_parser = id())]
-    pub(crate) mutants: Vec<String>,
-    /// Property to violate [default: the one the mutant is expected to violate, otherwise any]
-    #[arg(long, value_name = "P")]
-    pub(crate) property: Option<String>,
-    /// Maximum number of runs [default: 10000, or unlimited with --budget]
-    #[arg(long, value_name = "N", conflicts_with = "budget")]
-    pub(crate) runs: Option<u64>,
-    /// Time limit for the search
-    #[arg(long, value_name = "DURATION", value_parser = duration)]
-    pub(crate) budget: Option<Time>,
-    /// Also inject crashes that lose the node's disk
-    #[arg(long)]
-    pub(crate) lose_disk: bool,
     /// Print the result as JSON
     #[arg(long)]
     pub(crate) json: bool,
@@ -365,7 +347,7 @@ pub(crate) struct Bench {
     pub(crate) list: bool,
 }
 
-fn setting(text: &str) -> Result<(String, String), String> {
+pub(crate) fn setting(text: &str) -> Result<(String, String), String> {
     let (name, value) = standard_setting(text).ok_or("expected NAME=VALUE, such as loss=2%")?;
     if name == "seed" {
         return Err("set the seed with --seed N, or with --seeds A..B in a sweep".to_owned());
@@ -373,8 +355,12 @@ fn setting(text: &str) -> Result<(String, String), String> {
     Ok((name, value))
 }
 
-fn id() -> impl TypedValueParser {
+pub(crate) fn id() -> impl TypedValueParser {
     StringValueParser::new().map(|text| standard_value(&text))
+}
+
+fn axis(text: &str) -> Result<Axis, String> {
+    Axis::parse(text).map_err(|problem| describe_problem(&problem))
 }
 
 fn assignment(text: &str) -> Result<(String, String), String> {
@@ -396,7 +382,7 @@ fn bound(text: &str) -> Result<(String, f64), String> {
     bound.ok_or_else(|| "expected METRIC=NUMBER, such as time_to_leader_ms=650".to_owned())
 }
 
-fn duration(text: &str) -> Result<Time, String> {
+pub(crate) fn duration(text: &str) -> Result<Time, String> {
     parse_duration(&standard_value(text)).ok_or_else(|| "expected a duration, such as 500us, 20ms or 1.5s".to_owned())
 }
 

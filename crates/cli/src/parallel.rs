@@ -6,20 +6,19 @@ use std::thread;
 const BATCH: u64 = 512;
 
 /// Runs `work` for every seed, and passes the results to `take` in seed order. Stops at the first error from `take`.
-pub(crate) fn for_each_in_order<T: Send, E>(
-    seeds: impl Iterator<Item = u64>,
-    work: impl Fn(u64) -> T + Sync,
+pub(crate) fn for_each_in_order<S: Copy + Sync, T: Send, E>(
+    seeds: impl Iterator<Item = S>,
+    work: impl Fn(S) -> T + Sync,
     mut take: impl FnMut(T) -> Result<(), E>,
 ) -> Result<(), E> {
     let cores = thread::available_parallelism().map_or(1, usize::from);
     let mut seeds = seeds.peekable();
     while seeds.peek().is_some() {
-        let batch: Vec<u64> = (0..BATCH).map_while(|_| seeds.next()).collect();
+        let batch: Vec<S> = (0..BATCH).map_while(|_| seeds.next()).collect();
         let share = batch.len().div_ceil(cores);
         let results: Vec<T> = thread::scope(|scope| {
             let work = &work;
-            let begin =
-                |seeds| scope.spawn(move || -> Vec<T> { <[u64]>::iter(seeds).map(|seed| work(*seed)).collect() });
+            let begin = |seeds| scope.spawn(move || -> Vec<T> { <[S]>::iter(seeds).map(|seed| work(*seed)).collect() });
             let workers: Vec<_> = batch.chunks(share.max(1)).map(begin).collect();
             let join = |worker: thread::ScopedJoinHandle<'_, Vec<T>>| {
                 worker.join().unwrap_or_else(|panic| std::panic::resume_unwind(panic))

@@ -90,6 +90,9 @@ fn json_has_the_documented_fields() {
     check("run LINK…", "run raft/start #/s/1abc abd --expect idle");
     check("sweep", "sweep raft --seeds 1..3 --metric messages,time_to_leader_ms --at-most messages=5");
     check("sweep", "sweep raft/split-vote --seeds 1..3 --metric messages --until 1ms --enforce-expectations");
+    check("sweep --vary", "sweep raft --seeds 1..2 --metric messages --vary nodes=3,5 --at-most messages=5");
+    check("counterexample", "hunt raft --goal leader");
+    check("counterexample", "hunt raft --faults 1 --runs 1");
     check("versus", "versus partition");
     check("counterexample", "hunt raft --mutant vote-twice --runs 200");
     check("counterexample", "hunt raft --runs 1");

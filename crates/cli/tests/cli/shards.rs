@@ -19,7 +19,7 @@ fn shards(format: &str) -> [String; 3] {
 }
 
 /// Saves the contents as files whose names start with `test`, and merges them.
-fn merge(test: &str, contents: &[impl AsRef<[u8]>]) -> CliOutput {
+pub(crate) fn merge(test: &str, contents: &[impl AsRef<[u8]>]) -> CliOutput {
     let save = |(index, content): (usize, &_)| {
         let path = temp_file(&format!("merge-{test}-{index}"), "");
         std::fs::write(&path, content).expect("a writable folder");
@@ -29,13 +29,13 @@ fn merge(test: &str, contents: &[impl AsRef<[u8]>]) -> CliOutput {
 }
 
 #[track_caller]
-fn assert_refused(output: &CliOutput, cause: &str) {
+pub(crate) fn assert_refused(output: &CliOutput, cause: &str) {
     assert_eq!((output.status, output.out.as_str()), (2, ""), "{cause}: {}", output.err);
     assert!(output.err.contains(cause), "{cause}: {}", output.err);
 }
 
 /// Encodes a text as the `>` of Windows PowerShell does.
-fn utf16(text: &str) -> Vec<u8> {
+pub(crate) fn utf16(text: &str) -> Vec<u8> {
     format!("\u{FEFF}{}", text.replace('\n', "\r\n")).encode_utf16().flat_map(u16::to_le_bytes).collect()
 }
 

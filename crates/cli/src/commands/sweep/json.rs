@@ -3,6 +3,7 @@
 //! It includes every value, so merged percentiles and means are bit-identical to those of an unsharded sweep.
 
 use super::label::Label;
+use super::points::Points;
 use super::totals::Totals;
 use crate::output::{self, CliError, number};
 use crate::seeds::Shard;
@@ -35,8 +36,18 @@ pub(super) fn write(totals: &Totals, label: &Label) -> Value {
 }
 
 /// Reads the shard in the file `name`, and checks that it is complete.
-pub(super) fn read(name: &str, text: &str) -> Result<(Label, Totals), CliError> {
-    let file: ShardFile = serde_json::from_str(text).map_err(|error| {
+pub(super) fn read(name: &str, text: &str) -> Result<(Label, Points), CliError> {
+    // No metric or value has this name in quotes.
+    let shard = if text.contains("\"vary\"") {
+        parse::<VariedFile>(name, text)?.validate()
+    } else {
+        parse::<ShardFile>(name, text)?.validate().map(|(label, totals)| (label, Points(vec![(Vec::new(), totals)])))
+    };
+    shard.map_err(|cause| CliError::new(format!("{name}: the shard is damaged: {cause}; rerun it.")))
+}
+
+fn parse<'a, T: Deserialize<'a>>(name: &str, text: &'a str) -> Result<T, CliError> {
+    serde_json::from_str(text).map_err(|error| {
         let cause = match error.classify() {
             _ if !text.trim_start().starts_with('{') => {
                 "not a valid shard file; expected the JSON or CSV as `sweep --shard` wrote it"
@@ -46,12 +57,38 @@ pub(super) fn read(name: &str, text: &str) -> Result<(Label, Totals), CliError> 
             Category::Syntax | Category::Io => "invalid JSON; expected the output of one `sweep --shard`, and no more",
         };
         CliError::new(format!("{name}:{}:{}: {cause}.", error.line(), error.column()))
-    })?;
-    file.validate().map_err(|cause| CliError::new(format!("{name}: the shard is damaged: {cause}; rerun it.")))
+    })
+}
+
+/// A shard of a sweep with `--vary`. Each point is a shard of its own, with the same label.
+#[derive(Deserialize)]
+struct VariedFile {
+    runs: u64,
+    vary: Vec<String>,
+    points: Vec<ShardFile>,
+}
+
+impl VariedFile {
+    fn validate(self) -> Result<(Label, Points), String> {
+        let (mut labels, mut points) = (Vec::new(), Points(Vec::new()));
+        for mut point in self.points {
+            let settings = self.vary.iter().map(|name| point.settings.remove_entry(name)).collect::<Option<_>>();
+            let (label, totals) = point.validate()?;
+            labels.push(label);
+            points.0.push((settings.ok_or("a point lacks its settings")?, totals));
+        }
+        labels.dedup();
+        match <[Label; 1]>::try_from(labels) {
+            Ok([label]) if points.runs() == self.runs && !self.vary.is_empty() => Ok((label, points)),
+            _ => Err("points are missing, or from another shard".to_owned()),
+        }
+    }
 }
 
 #[derive(Deserialize)]
 struct ShardFile {
+    #[serde(default)]
+    settings: BTreeMap<String, String>,
     runs: u64,
     metrics: Map<String, Value>,
     undefined: BTreeMap<String, u64>,
@@ -80,7 +117,7 @@ struct Bound {
 impl ShardFile {
     /// Checks the counts against the label, and the values against the statistics that were written with them.
     fn validate(self) -> Result<(Label, Totals), String> {
-        let Self { runs, metrics, undefined, halted, unmet, shard } = self;
+        let Self { runs, metrics, undefined, halted, unmet, shard, .. } = self;
         let ShardData { number, of, seeds, sweep, mut values, at_most } = shard;
         let label = Label { shard: Shard::new(number, of)?, seeds: seeds.parse()?, sweep };
         if runs != label.runs() {

@@ -53,6 +53,9 @@ pub(super) fn sweep_name(arguments: &Arguments, source: Source<'_>, trial: &Live
     let bound = arguments.at_most.as_ref().map(|(name, value)| (name, value.to_bits()));
     (settings, mutants, arguments.until, arguments.seeds, &arguments.metrics, bound).hash(&mut digest);
     (arguments.enforce_expectations, env!("CARGO_PKG_VERSION"), trial.timeline().tip().digest()).hash(&mut digest);
+    for axis in &arguments.vary {
+        axis.hash(&mut digest);
+    }
     format!("{}@{:016x}", trial.scenario().unwrap_or(trial.protocol()), digest.value())
 }
 

@@ -23,8 +23,8 @@ impl ValueLimit {
 
     /// Refuses a sweep that is too large even with one value per run and metric. Returns the limit to check while its
     /// values are collected.
-    pub(super) fn for_sweep(arguments: &Arguments, metrics: usize) -> Result<Self, CliError> {
-        let values = |runs: u64| runs.saturating_mul(metrics as u64);
+    pub(super) fn for_sweep(arguments: &Arguments, values_per_seed: usize) -> Result<Self, CliError> {
+        let values = |seeds: u64| seeds.saturating_mul(values_per_seed as u64);
         let whole = if arguments.csv { Self::CSV } else { Self::SUMMARY };
         whole.check(values(arguments.seeds.count()))?;
         let Some(shard) = arguments.shard else { return Ok(whole) };

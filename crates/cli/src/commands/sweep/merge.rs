@@ -3,6 +3,7 @@
 use super::json;
 use super::label::{Label, SAME_SWEEP, ShardSet};
 use super::limits::ValueLimit;
+use super::points::Points;
 use super::rows::{self, CsvFile, Row, Rows};
 use super::totals::Totals;
 use crate::arguments::SweepMerge;
@@ -57,7 +58,7 @@ struct Merged {
 }
 
 enum Content {
-    Json(Totals),
+    Json(Points),
     Csv { rows: Rows, is_shard: bool },
 }
 
@@ -79,7 +80,7 @@ impl Merged {
         match (merged, content) {
             (Content::Json(totals), Content::Json(more)) if totals.is_like(&more) => totals.merge(more),
             (Content::Csv { rows, is_shard }, Content::Csv { rows: more, is_shard: is_also_shard })
-                if *is_shard == is_also_shard && rows.metrics == more.metrics =>
+                if *is_shard == is_also_shard && (&rows.varied, &rows.metrics) == (&more.varied, &more.metrics) =>
             {
                 rows.runs.extend(more.runs);
             }
@@ -104,7 +105,7 @@ impl Merged {
         }
         ValueLimit::SUMMARY.check(text.matches(',').count() as u64)?;
         let (label, totals) = json::read(name, text)?;
-        self.values += totals.sweep.pools.iter().map(|(_, pool)| pool.values.len() as u64).sum::<u64>();
+        self.values += totals.value_count();
         ValueLimit::SUMMARY.check(self.values)?;
         Ok((Some(label), Content::Json(totals)))
     }
@@ -114,11 +115,11 @@ impl Merged {
         let has_failed_runs = match self.content.map(|(_, content)| content) {
             Some(Content::Json(totals)) => {
                 self.shards.require_all()?;
-                print_json(&totals.to_json())?;
+                print_json(&totals.to_json(Totals::to_json))?;
                 !totals.notes().is_empty()
             }
             Some(Content::Csv { mut rows, is_shard }) => {
-                rows.runs.sort_unstable_by_key(|row| row.seed);
+                rows.runs.sort_unstable_by_key(Row::position);
                 if is_shard || rows.runs.is_empty() {
                     self.shards.require_all()?;
                 } else {

@@ -4,6 +4,7 @@ mod json;
 mod label;
 mod limits;
 mod merge;
+mod points;
 mod rows;
 mod totals;
 
@@ -17,12 +18,13 @@ use crate::progress::Progress;
 use crate::seeds::Shard;
 use crate::source::{self, Loaded};
 use crate::tally::Tally;
-use consistory_lab::{SeedOutcome, run_seed};
+use consistory_lab::{Grid, SeedOutcome, property_metrics, run_seed};
 use consistory_session::views::metrics::measure;
 use consistory_session::{LiveRun, Opened, Overrides, open_run};
 use label::Label;
 use limits::ValueLimit;
-use rows::Rows;
+use points::{Points, Settings};
+use rows::{Point, Rows};
 use totals::Totals;
 
 const SKIPPED_EXPECTATIONS: &str =
@@ -34,20 +36,23 @@ pub(crate) fn execute(arguments: &Arguments) -> Result<Status, CliError> {
         if arguments.at_most.is_some() {
             note("--at-most has no effect on the rows of --csv; use --json to get the fraction.");
         }
-        let mut rows = Rows::new(plan.metrics.clone());
-        plan.run(|outcome| rows.add(outcome))?;
+        let mut rows =
+            Rows::new(arguments.vary.iter().map(|axis| axis.name().to_owned()).collect(), plan.metrics.clone());
+        let points = Point::all(&plan.points);
+        plan.run(|point, outcome| rows.add(&points[point], outcome))?;
         print(&rows.to_csv(plan.label.as_ref()))?;
         return Ok(plan.status(rows.report_failed_runs()));
     }
-    let mut totals = Totals::new(&plan.metrics, arguments.at_most.clone());
-    plan.run(|outcome| totals.add(outcome))?;
+    let empty = |settings: &Settings| (settings.clone(), Totals::new(&plan.metrics, arguments.at_most.clone()));
+    let mut totals = Points(plan.points.iter().map(empty).collect());
+    plan.run(|point, outcome| totals.0[point].1.add(outcome))?;
     if let Some(label) = &plan.label {
-        print_json(&json::write(&totals, label))?;
+        print_json(&totals.to_json(|point| json::write(point, label)))?;
         for text in totals.notes() {
             note(&text);
         }
     } else if arguments.json {
-        print_json(&totals.to_json())?;
+        print_json(&totals.to_json(Totals::to_json))?;
     } else {
         print(&totals.to_text())?;
     }
@@ -58,7 +63,8 @@ pub(crate) fn execute(arguments: &Arguments) -> Result<Status, CliError> {
 struct Plan<'a> {
     arguments: &'a Arguments,
     loaded: Loaded,
-    overrides: Overrides,
+    /// The combinations of the varied parameters. There is at least one.
+    points: Vec<Settings>,
     metrics: Vec<String>,
     limit: ValueLimit,
     /// Whether it is a scenario text with no `expect`, which therefore gets no note that its expectations are skipped.
@@ -76,12 +82,25 @@ impl<'a> Plan<'a> {
             }
             metrics
         });
-        let limit = ValueLimit::for_sweep(arguments, metrics.len())?;
+        let points = grid(arguments)?.points();
+        let limit = ValueLimit::for_sweep(arguments, metrics.len() * points.len())?;
         let loaded = source::load(&arguments.scenario.name)?;
-        let overrides = Overrides { until: arguments.until, ..source::overrides(&arguments.scenario) };
         let progress = Progress::spinner("checking the scenario");
-        let Opened { session: trial, notice, .. } =
-            open_run(loaded.source(), &overrides).map_err(|problem| loaded.error_for(&problem, &overrides))?;
+        let open = |point: &Settings, until| {
+            let overrides = Overrides { until, ..overrides(arguments, point) };
+            open_run(loaded.source(), &overrides).map_err(|problem| {
+                let message = loaded.error_for(&problem, &overrides).message().to_owned();
+                let rename = |message: String, (name, _): &(String, String)| {
+                    message.replacen(&format!("--set {name}="), &format!("--vary {name}="), 1)
+                };
+                CliError::new(point.iter().fold(message, rename))
+            })
+        };
+        // A wrong value is reported before the runs of the others. The last point is the least likely to have defaults,
+        // which get no warnings.
+        let (last, others) = points.split_last().expect("a grid has a point");
+        others.iter().try_for_each(|point| open(point, Some(0)).map(drop))?;
+        let Opened { session: trial, notice, .. } = open(last, arguments.until)?;
         require_known_metrics(arguments, &trial)?;
         drop(progress);
         let label = arguments.shard.map(|shard| Label {
@@ -100,26 +119,34 @@ impl<'a> Plan<'a> {
         }
         let has_only_awaits = matches!(loaded, Loaded::Text { .. }) && trial.expectations().count == 0;
         source::warn_about_run(Box::new(trial));
-        Ok(Self { arguments, loaded, overrides, metrics, limit, has_only_awaits, label })
+        Ok(Self { arguments, loaded, points, metrics, limit, has_only_awaits, label })
     }
 
-    /// Runs the seeds on all cores, and passes their outcomes to `take` in order. Prints a note if runs that count
-    /// did not go as the scenario describes.
-    fn run(&self, mut take: impl FnMut(&SeedOutcome)) -> Result<(), CliError> {
-        let Self { arguments, loaded, overrides, metrics, limit, .. } = self;
+    /// Runs the seeds on all cores, and passes their outcomes to `take` in order, each with the index of its point.
+    /// Prints a note if runs that count did not go as the scenario describes.
+    fn run(&self, mut take: impl FnMut(usize, &SeedOutcome)) -> Result<(), CliError> {
+        let Self { arguments, loaded, points, metrics, limit, .. } = self;
         let shard = arguments.shard.unwrap_or(Shard::WHOLE);
-        let progress = Progress::runs("sweep", shard.count(arguments.seeds));
-        let work = |seed| {
-            let outcome = run_seed(loaded.source(), overrides, seed, metrics);
+        let runs = shard.count(arguments.seeds) * points.len() as u64;
+        let progress = Progress::runs("sweep", runs);
+        let overrides: Vec<_> = points.iter().map(|point| overrides(arguments, point)).collect();
+        let work = |(point, seed): (usize, u64)| {
+            let outcome = run_seed(loaded.source(), &overrides[point], seed, metrics);
             progress.advance();
-            outcome.map_err(|problem| (seed, problem))
+            (point, seed, outcome)
         };
         let (mut values, mut timed_out, mut skipped) = (0, None, None);
-        for_each_in_order(shard.select(arguments.seeds), work, |result| {
-            let mut outcome = result.map_err(|(seed, problem)| {
-                CliError::new(format!("{} (with seed {seed})", loaded.error_for(&problem, overrides).message()))
+        let all = (0..points.len()).flat_map(|point| shard.select(arguments.seeds).map(move |seed| (point, seed)));
+        for_each_in_order(all, work, |(point, seed, result)| {
+            let mut outcome = result.map_err(|problem| {
+                let run = format!("{} seed {seed}", points::describe(&points[point]));
+                CliError::new(format!(
+                    "{} (with {})",
+                    loaded.error_for(&problem, &overrides[point]).message(),
+                    run.trim_start()
+                ))
             })?;
-            let (seed, actions) = (outcome.sample.seed, outcome.skipped_actions);
+            let actions = outcome.skipped_actions;
             let unenforced = outcome.unmet_line.take_if(|_| !arguments.enforce_expectations);
             let awaited = unenforced.filter(|_| self.has_only_awaits).map(|line| Tally::unmet(seed, line));
             timed_out = Tally::sum(timed_out.take().into_iter().chain(awaited));
@@ -127,7 +154,7 @@ impl<'a> Plan<'a> {
                 Tally::sum(skipped.take().into_iter().chain((actions > 0).then(|| Tally::skipped(seed, actions))));
             values += outcome.sample.values.iter().map(|values| values.len().max(1) as u64).sum::<u64>();
             limit.check(values)?;
-            take(&outcome);
+            take(point, &outcome);
             Ok::<(), CliError>(())
         })?;
         drop(progress);
@@ -136,7 +163,7 @@ impl<'a> Plan<'a> {
             (skipped, "skipped actions of the link that did not apply"),
         ] {
             if let Some(tally) = tally {
-                note(&tally.describe(shard.count(arguments.seeds), what));
+                note(&tally.describe(runs, what));
             }
         }
         Ok(())
@@ -149,6 +176,21 @@ impl<'a> Plan<'a> {
     }
 }
 
+fn grid(arguments: &Arguments) -> Result<Grid, CliError> {
+    let is_varied = |name: &str| arguments.vary.iter().any(|axis| axis.name() == name);
+    if let Some((name, _)) = arguments.scenario.settings.iter().find(|(name, _)| is_varied(name)) {
+        return Err(CliError::new(format!("--vary {name}: this parameter is also given with --set; remove one.")));
+    }
+    Grid::new(arguments.vary.clone())
+        .map_err(|problem| CliError::new(format!("--vary: {}", describe_problem(&problem))))
+}
+
+fn overrides(arguments: &Arguments, point: &Settings) -> Overrides {
+    let mut overrides = Overrides { until: arguments.until, ..source::overrides(&arguments.scenario) };
+    overrides.settings.extend_from_slice(point);
+    overrides
+}
+
 /// Iterates over the requested metrics, each with the argument that names it.
 fn requested(arguments: &Arguments) -> impl Iterator<Item = (&'static str, &String)> {
     let bounded = arguments.at_most.iter().map(|(name, _)| ("--at-most", name));
@@ -156,8 +198,9 @@ fn requested(arguments: &Arguments) -> impl Iterator<Item = (&'static str, &Stri
 }
 
 fn require_known_metrics(arguments: &Arguments, trial: &LiveRun) -> Result<(), CliError> {
-    let known: Vec<&str> = measure(trial.timeline()).into_iter().map(|measured| measured.name).collect();
-    match requested(arguments).find(|(_, name)| !known.contains(&name.as_str())) {
+    let measured = measure(trial.timeline()).into_iter().map(|measured| measured.name.to_owned());
+    let known: Vec<String> = measured.chain(property_metrics(trial.setup().spec)).collect();
+    match requested(arguments).find(|(_, name)| !known.contains(name)) {
         None => Ok(()),
         Some((argument, name)) => {
             Err(CliError::new(format!("{argument} {name}: unknown metric; available: {}.", known.join(", "))))

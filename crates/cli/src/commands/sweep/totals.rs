@@ -6,6 +6,18 @@ use consistory_lab::{SeedOutcome, Sweep};
 use serde_json::{Map, Value, json};
 use std::fmt::Write;
 
+/// The statistics of a metric.
+pub(super) const COLUMNS: [&str; 7] = ["n", "mean", "min", "p50", "p90", "p99", "max"];
+
+/// Formats a statistic for a table.
+pub(super) fn cell(value: &Value) -> String {
+    match value.as_f64() {
+        Some(number) if number.fract() != 0.0 => format!("{number:.3}"),
+        Some(number) => number.to_string(),
+        None => "-".to_owned(),
+    }
+}
+
 /// The metrics of a sweep, the number of runs within the `--at-most` bound, and the runs that failed.
 pub(super) struct Totals {
     pub(super) sweep: Sweep,
@@ -100,22 +112,16 @@ impl Totals {
 
     pub(super) fn to_text(&self) -> String {
         let value = self.to_json();
-        let columns = ["n", "mean", "min", "p50", "p90", "p99", "max"];
         let mut output = format!("{} runs\n{:<20}", value["runs"], "");
         // Writing to a string cannot fail.
-        for column in columns {
+        for column in COLUMNS {
             let _ = write!(output, " {column:>12}");
         }
         output.push_str("    undefined\n");
         for (name, summary) in value["metrics"].as_object().into_iter().flatten() {
             let _ = write!(output, "{name:<20}");
-            for column in columns {
-                let cell = match summary[column].as_f64() {
-                    Some(cell) if cell.fract() != 0.0 => format!("{cell:.3}"),
-                    Some(cell) => format!("{cell}"),
-                    None => "-".to_owned(),
-                };
-                let _ = write!(output, " {cell:>12}");
+            for column in COLUMNS {
+                let _ = write!(output, " {:>12}", cell(&summary[column]));
             }
             let _ = writeln!(output, " {:>12}", value["undefined"][name].to_string());
         }

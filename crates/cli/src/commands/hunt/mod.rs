@@ -1,60 +1,58 @@
 //! `consistory counterexample`: searches for a counterexample to a property and minimises it.
 
-use crate::arguments::Hunt as Arguments;
+mod budget;
+mod goal;
+mod options;
+
+pub(crate) use options::Hunt;
+
 use crate::output::{CliError, Status, note, print, print_json};
-use crate::progress::Progress;
 use crate::tally::Tally;
+use budget::Budget;
 use consistory_lab::{DiskFaults, Search, SearchOutcome, SearchTarget, share_link};
 use consistory_protocols::{AnySpec, IDS, spec_of};
 use serde_json::{Value, json};
-use std::time::{Duration, Instant};
 
-/// The default limit on the number of runs.
-const DEFAULT_RUNS_MAX: u64 = 10_000;
-
-pub(crate) fn execute(arguments: &Arguments) -> Result<Status, CliError> {
-    let id = arguments.protocol.as_str();
-    search(spec_of(id).ok_or_else(|| unknown_protocol("PROTOCOL", id))?, arguments)
+pub(crate) fn execute(arguments: &Hunt) -> Result<Status, CliError> {
+    let find = |id| spec_of(id).ok_or_else(|| unknown_protocol("PROTOCOL", id));
+    match arguments.protocol.as_deref().map(find).transpose()? {
+        Some(spec) if !arguments.has_given_cluster() => search(spec, arguments),
+        _ => goal::search(arguments),
+    }
 }
 
 pub(crate) fn unknown_protocol(argument: &str, id: &str) -> CliError {
     CliError::new(format!("{argument} {id}: unknown protocol; available: {}.", IDS.join(", ")))
 }
 
-fn search(spec: &'static AnySpec, arguments: &Arguments) -> Result<Status, CliError> {
-    let target = search_target(spec, arguments)?;
-    let started = Instant::now();
-    let budget = arguments.budget.map(Duration::from_micros);
-    let runs_max = arguments.runs.unwrap_or(if budget.is_some() { u64::MAX } else { DEFAULT_RUNS_MAX });
-    let progress =
-        if budget.is_some() { Progress::spinner("searching") } else { Progress::runs("searching", runs_max) };
-    let mut search = Search::new(spec, target);
-    let hunted = search.run(|runs| {
-        if runs > 0 {
-            progress.advance();
-            progress.describe(format!("{runs} runs"));
-        }
-        runs < runs_max && budget.is_none_or(|budget| started.elapsed() < budget)
-    });
-    drop(progress);
+fn search(spec: &'static AnySpec, arguments: &Hunt) -> Result<Status, CliError> {
+    let target = search_target(spec, 0, arguments)?;
+    let budget = Budget::start(arguments);
+    let mut search = Search::new(spec, target).starting_at(arguments.seed);
+    let hunted = search.run(move |runs| budget.allows(runs));
     let halted = Tally::sum(search.halts().iter().map(|(seed, halt)| Tally::halted(*seed, *halt)));
-    let mut report = to_json(spec, &hunted, target);
+    let report = to_json(spec, &hunted, target);
+    print_report(&format_text(&report), report, halted, arguments)
+}
+
+/// Prints the result in the requested form, and returns the exit status for it.
+fn print_report(text: &str, mut report: Value, halted: Option<Tally>, arguments: &Hunt) -> Result<Status, CliError> {
     if arguments.json {
         if let Some(halted) = halted {
             report["halted"] = json!(halted);
         }
         print_json(&report)?;
     } else {
-        print(&format_text(&report))?;
-        if let Some(halted) = halted {
-            note(&halted.describe(hunted.runs, "stopped at a limit, and were searched only that far"));
+        print(text)?;
+        if let Some((halted, runs)) = halted.zip(report["runs"].as_u64()) {
+            note(&halted.describe(runs, "stopped at a limit, and were searched only that far"));
         }
     }
-    Ok(if hunted.catch.is_some() { Status::Violated } else { Status::Undecided })
+    Ok(if report["found"] == true { Status::Violated } else { Status::Undecided })
 }
 
-fn search_target(spec: &'static AnySpec, arguments: &Arguments) -> Result<SearchTarget, CliError> {
-    let mut mutants = 0;
+/// Returns the target for the given mutants and those of the arguments.
+fn search_target(spec: &'static AnySpec, mut mutants: u32, arguments: &Hunt) -> Result<SearchTarget, CliError> {
     for id in &arguments.mutants {
         let index = spec.mutants.iter().position(|mutant| mutant.id == id).ok_or_else(|| {
             let known: Vec<&str> = spec.mutants.iter().map(|mutant| mutant.id).collect();

@@ -9,12 +9,14 @@ mod course;
 mod dialogs;
 mod glossary;
 mod i18n;
+mod lab;
 mod large_cluster;
 mod panels;
 mod split_points;
 mod store;
 mod timeline;
 mod ui;
+mod workers;
 
 use crate::app::AppProps;
 use crate::browser::url;
@@ -31,7 +33,7 @@ fn main() {
     // Yew would otherwise replace a hook set through `std::panic` with its own.
     yew::set_custom_panic_hook(Box::new(|info| report(&info.to_string())));
     let Some(window) = web_sys::window() else {
-        return;
+        return spawn_local(split_points::become_worker());
     };
     let settings = Settings::load(&window);
     settings.apply(&window);

@@ -17,6 +17,7 @@ use crate::dialogs::{ComparisonDownloads, Dialogs, Guide, LectureExports};
 use crate::glossary::{self, Definition};
 use crate::i18n;
 use crate::i18n::{LazyTables, Tables};
+use crate::lab::{self, FuturesStrip, Laboratory, LessonSweep};
 use crate::large_cluster::LargeClusterView;
 use crate::panels::algorithm::Algorithm;
 use crate::panels::checks::{CheckStatus, Checks};
@@ -31,9 +32,10 @@ use crate::panels::rules::Rules;
 use crate::panels::why::Explanations;
 use crate::panels::widgets::Editors;
 use crate::store::Store;
-use crate::store::loader::{Download, Library, Loader, Typeset};
+use crate::store::loader::{Download, Library, Loader, Plan, Typeset};
 use crate::timeline::curve::ProgressCurve;
 use crate::ui::lazy::{ComponentLoader, LazyId, PRELOAD_DELAY_MS, Render};
+use crate::workers;
 use consistory_catalog::{CHINESE_ARTICLES, CHINESE_GLOSSARY, ENGLISH_ARTICLES};
 use consistory_session::scenario::register_observations;
 use consistory_session::{AnyInspector, AnySpec, codec, descriptors};
@@ -72,6 +74,7 @@ pub(crate) const LOADER: Loader = Loader {
     protocol,
     math: || download(math()),
     observations: || download(observations()),
+    experiments: || download(experiments()),
 };
 
 /// Downloads lazily loaded components.
@@ -83,6 +86,14 @@ pub(crate) async fn connect_to_host(store: Store) {
     store.load_library().await;
     // If the download fails, the run still plays; only the host cannot control it.
     let _ = embedding(store).await;
+}
+
+/// Executes experiments for the page that has started this worker.
+pub(crate) async fn become_worker() {
+    if worker(LOADER).await.is_err() {
+        // The page then executes them itself.
+        wasm_bindgen::throw_str("the worker's code could not be downloaded");
+    }
 }
 
 /// Loads the `tools` chunk once the first screen has had time to settle.
@@ -123,6 +134,7 @@ fn load_component(id: LazyId) -> Download<Render> {
         LazyId::Catalog => download(catalog()),
         LazyId::Course => download(course()),
         LazyId::CourseDownload | LazyId::CourseEditor | LazyId::CourseGrading => download(teaching(id)),
+        LazyId::Futures | LazyId::Lab | LazyId::LessonSweep => download(laboratory(id)),
         LazyId::Diagram => download(diagram()),
         LazyId::LargeDiagram => download(large_diagram()),
         LazyId::Why => download(why()),
@@ -255,6 +267,29 @@ split_point! {
             LazyId::CourseGrading => || html! { <Grading /> },
             _ => || html! { <RemoteDocument /> },
         }
+    }
+}
+
+split_point! {
+    lab: fn laboratory(id: LazyId) -> Render {
+        lab::install();
+        match id {
+            LazyId::Futures => || html! { <FuturesStrip /> },
+            LazyId::LessonSweep => || html! { <LessonSweep /> },
+            _ => || html! { <Laboratory /> },
+        }
+    }
+}
+
+split_point! {
+    experiments: fn experiments() -> Plan {
+        consistory_experiments::Work::plan
+    }
+}
+
+split_point! {
+    experiments: fn worker(loader: Loader) -> () {
+        workers::serve(loader);
     }
 }
 

@@ -1,6 +1,6 @@
 //! The header: the current protocol and scenario, navigation menus and page-wide commands.
 
-use crate::browser::url::COURSE;
+use crate::browser::url::{COURSE, LAB};
 use crate::store::action::Action;
 use crate::store::settings::{SettingChange, Theme};
 use crate::store::{Dialog, Layout, Store, ViewChange};
@@ -95,6 +95,7 @@ fn gallery_menu(store: &Store, lazy_id: LazyId, name: Option<String>) -> Html {
 enum Entry {
     Catalog,
     Course,
+    Lab,
     Faults,
     Request,
     Embed,
@@ -108,6 +109,7 @@ impl Entry {
         match self {
             Self::Catalog => "header.catalog",
             Self::Course => "header.course",
+            Self::Lab => "header.lab",
             Self::Faults => "header.faults",
             Self::Request => "header.request",
             Self::Embed => "header.embed",
@@ -121,6 +123,7 @@ impl Entry {
         let dialog = match self {
             Self::Catalog => Dialog::Catalog,
             Self::Course => return store.action(Action::Open(COURSE.to_owned())),
+            Self::Lab => return store.action(ViewChange::Lab(LAB.to_owned())),
             Self::Faults => Dialog::Faults,
             Self::Request => Dialog::Request,
             Self::Embed => Dialog::Embed,
@@ -208,11 +211,11 @@ fn page_buttons(store: &Store) -> Html {
 
 /// Renders the commands that a first visit needs as buttons, as far as they fit, and the others in a menu.
 fn commands(store: &Store, layout: Layout, is_comparison: bool) -> Html {
-    use Entry::{Catalog, Course, Embed, Faults, Help, Language, Request, Share};
+    use Entry::{Catalog, Course, Embed, Faults, Help, Lab, Language, Request, Share};
     let (buttons, overflow): (&[Entry], &[Entry]) = match layout {
-        Layout::Wide => (&[Faults, Request, Share, Language], &[Course, Embed, Help]),
-        Layout::Medium => (&[Faults, Request, Share], &[Course, Embed, Catalog, Help, Language]),
-        Layout::Phone => (&[], &[Share, Faults, Request, Embed, Course, Catalog, Help, Language]),
+        Layout::Wide => (&[Faults, Request, Share, Language], &[Lab, Course, Embed, Help]),
+        Layout::Medium => (&[Faults, Request, Share], &[Lab, Course, Embed, Catalog, Help, Language]),
+        Layout::Phone => (&[], &[Share, Faults, Request, Lab, Embed, Course, Catalog, Help, Language]),
     };
     // A comparison has its own fault controls next to the runs.
     let is_offered = |entry: &&Entry| !is_comparison || **entry != Faults;

@@ -7,6 +7,9 @@ use web_sys::{UrlSearchParams, Window};
 /// The fragment of the catalog, which is shown over the open run. A query may follow it.
 const CATALOG: &str = "#/catalog";
 
+/// The fragment of the laboratory, with which those of its experiments begin.
+pub(crate) const LAB: &str = "#/lab";
+
 /// The fragment of the course's overview, with which those of its other pages begin.
 pub(crate) const COURSE: &str = "#/course";
 
@@ -32,9 +35,14 @@ pub(crate) fn is_course(fragment: &str) -> bool {
     is_within(fragment, COURSE)
 }
 
-/// Returns whether the URL names a run, rather than the catalog or the course.
+/// Returns whether a fragment names the laboratory.
+pub(crate) fn is_lab(fragment: &str) -> bool {
+    is_within(fragment, LAB)
+}
+
+/// Returns whether the URL names a run, rather than the catalog, the laboratory or the course.
 pub(crate) fn names_run() -> bool {
-    !is_catalog() && !is_course(&hash())
+    !is_catalog() && !is_lab(&hash()) && !is_course(&hash())
 }
 
 fn is_within(fragment: &str, prefix: &str) -> bool {

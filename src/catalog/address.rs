@@ -17,14 +17,8 @@ pub(super) fn query() -> String {
     parameters.and_then(|(_, text)| UrlSearchParams::new_with_str(text).ok()?.get("q")).unwrap_or_default()
 }
 
-/// Writes the query to the URL. If that still names the run, the catalog gets its own history entry.
 fn write(store: &Store, query: &str) {
-    let is_new = !url::is_catalog();
-    if is_new {
-        store.save();
-    }
-    // The catalog works without its URL, as in a sandbox.
-    let _ = store.address().write(&url::catalog(query.trim()), None, is_new);
+    store.write_dialog_url(&url::catalog(query.trim()));
 }
 
 /// Keeps the query and the URL in sync. Returns a callback that writes the query at once, before a link is followed.

@@ -10,7 +10,9 @@ use super::{assign, overview};
 use crate::store::Store;
 use crate::ui::elements::button;
 use crate::ui::hooks::{Watch, use_store};
+use crate::ui::lazy::{LazyId, lazy};
 use consistory_course::{Address, Lesson, LessonRecord, Origin, Question, handout};
+use consistory_experiments::Address as Sweep;
 use consistory_session::Topics;
 use std::rc::Rc;
 use yew::prelude::*;
@@ -107,6 +109,9 @@ pub(super) fn LessonView(props: &LessonProps) -> Html {
                         { step.question.as_ref().map(|question| explanation(store, question, chosen, shown)) }
                     </div>
                 </div>
+                for (number, sweep) in step.sweeps.iter().enumerate().filter(|_| is_settled) {
+                    <ContextProvider<Sweep> key={format!("{index}.{number}")} context={sweep.clone()}>{ lazy(LazyId::LessonSweep) }</ContextProvider<Sweep>>
+                }
                 if is_settled && index + 1 == lesson.steps.len() {
                     { ending(store, props, &record) }
                 }

@@ -55,16 +55,9 @@ pub(super) fn with_run<R>(store: &Store, read: impl FnOnce(&LiveRun) -> R) -> Op
 pub(super) fn show(store: &Store, run: LiveRun, end: Time, real_max: Time) {
     let speed = speed_for(end.saturating_sub(run.now()), real_max, (&run as &dyn Session).speed_offset());
     store.show_in_course(Opened { session: run, view: ViewState::default(), notice: None, unmet: Vec::new() }.boxed());
-    dismiss_notices(store);
+    store.dismiss_notices();
     store.clock().pace().set_stop(Some(end));
     store.update_view(ViewChange::Speed(speed));
-}
-
-/// Dismisses all notices, such as those about refused actions.
-pub(super) fn dismiss_notices(store: &Store) {
-    for id in store.read_view(|view| view.notices.iter().map(|notice| notice.id).collect::<Vec<_>>()) {
-        store.update_view(ViewChange::DismissNotice(id));
-    }
 }
 
 /// Returns the slowest speed, from the protocol's usual one up, at which `duration` takes at most `real_max`.

@@ -56,22 +56,24 @@ fn comparison_picture(store: &Store) -> Option<String> {
 
 /// Returns the dialog's current colours.
 pub(super) fn dialog_colours() -> Option<Colours> {
-    theme_colours(&web_sys::window()?.document()?.query_selector(".dialog-body").ok()??.dyn_into().ok()?)
+    Colours::read(&dialog_colour)
+}
+
+/// Returns one of them by its name in the style sheet.
+pub(crate) fn dialog_colour(name: &str) -> Option<String> {
+    colour(&web_sys::window()?.document()?.query_selector(".dialog-body").ok()??.dyn_into().ok()?, name)
 }
 
 /// Returns the theme's colours as they are resolved for `probe`.
 pub(crate) fn theme_colours(probe: &HtmlElement) -> Option<Colours> {
-    let window = web_sys::window()?;
-    let read = |name: &str| {
-        // The browser resolves mixed colours only in a property that takes a colour.
-        probe.style().set_property("outline-color", &format!("var(--{name})")).ok()?;
-        let style = window.get_computed_style(probe).ok()??;
-        style.get_property_value("outline-color").ok()
-    };
-    let colours = Colours::read(&read);
-    // The property was set only to be read back.
-    let _ = probe.style().remove_property("outline-color");
-    colours
+    Colours::read(&|name| colour(probe, name))
+}
+
+fn colour(probe: &HtmlElement, name: &str) -> Option<String> {
+    // The browser resolves mixed colours only in a property that takes a colour.
+    probe.style().set_property("outline-color", &format!("var(--{name})")).ok()?;
+    let resolved = web_sys::window()?.get_computed_style(probe).ok()??.get_property_value("outline-color");
+    probe.style().remove_property("outline-color").and(resolved).ok()
 }
 
 /// Rasterises an SVG image and downloads it. Downloads the SVG instead, and says so, if the page's host forbids
@@ -94,7 +96,7 @@ fn download_text(name: &str, text: &str) -> Option<()> {
 }
 
 /// Renders a button that downloads what `content` returns, rasterised if `name` is that of a PNG file.
-fn download_button(
+pub(crate) fn download_button(
     store: &Store,
     word: &'static str,
     name: &'static str,

@@ -24,7 +24,7 @@ mod slowness;
 mod statement;
 mod workload;
 
-pub(crate) use download::{ComparisonDownloads, theme_colours};
+pub(crate) use download::{ComparisonDownloads, dialog_colour, download_button, theme_colours};
 pub(crate) use embed::iframe;
 pub(crate) use guide::Guide;
 pub(crate) use lecture::LectureExports;
@@ -64,6 +64,7 @@ pub(crate) fn Dialogs() -> Html {
         Dialog::Atlas => ("atlas.title", Some("dialog-wide"), lazy(LazyId::Atlas)),
         Dialog::Guide => ("header.guide", Some("dialog-wide"), lazy(LazyId::Guide)),
         Dialog::Catalog => ("header.catalog", Some("dialog-page"), lazy(LazyId::Catalog)),
+        Dialog::Lab => ("header.lab", Some("dialog-page"), lazy(LazyId::Lab)),
         Dialog::Request => (request_title(store), Some("dialog-narrow"), html! { <ClientTabs /> }),
     };
     html! { <Modal key={title} {title} class={classes!(class)}>{ content }</Modal> }

@@ -7,7 +7,7 @@ use super::no_link::{checked_link, scenario_instead};
 use crate::browser::url::{COURSE, EDITOR_FROM_RUN, page_url};
 use crate::i18n::count;
 use crate::store::action::Action;
-use crate::store::{Store, ViewChange};
+use crate::store::{Dialog, Store, ViewChange};
 use crate::ui::elements::button;
 use crate::ui::form::label;
 use crate::ui::hooks::{Watch, use_store};
@@ -57,6 +57,7 @@ fn OpenForm() -> Html {
             store.open_when_loaded(
                 move |store| open(store, &text),
                 move |store, opened| match opened {
+                    Ok(()) if store.read_view(|view| view.dialog == Some(Dialog::Lab)) => {}
                     Ok(()) => store.update_view(ViewChange::CloseDialog),
                     Err(error) => problem.set(Some(error)),
                 },

@@ -1,6 +1,7 @@
 //! The checked properties, each with its state, its source and a link to the step that violated it, and their summary.
 
 use super::sources::works;
+use crate::browser::url;
 use crate::i18n::count;
 use crate::store::action::Action;
 use crate::store::{Panel, Store, ViewChange};
@@ -26,19 +27,29 @@ fn state_style(check: &Check) -> (&'static str, &'static str, &'static str) {
     }
 }
 
-/// Renders which nodes violated a property and when, with a button that goes to that step.
-fn violation(store: &Store, state: &CheckState) -> Html {
-    let CheckState::Violated { step, time, nodes } = state else { return Html::default() };
+/// Renders which nodes violated a property and when, with buttons that go to that step and plot its causes.
+fn violation(store: &Store, check: &Check) -> Html {
+    let CheckState::Violated { step, time, nodes } = &check.state else { return Html::default() };
     let names: Vec<String> = nodes.iter().map(|id| store.process_name(*id)).collect();
     let sentence = if names.is_empty() {
         Text::key("safety.broken")
     } else {
         Text::key("safety.broken-at").with("nodes", Arg::Plain(names.join(", ")))
     };
+    let experiment = format!("{}/causes?property={}", url::LAB, check.id);
+    let plot_causes = store.callback(move |store, _| {
+        store.uncover_diagram();
+        store.update_view(ViewChange::Futures(Some(experiment.clone())));
+    });
     html! {
         <>
             <p class="check-broken">{ store.text(&sentence.with("time", Arg::Time(*time))) }</p>
-            { button(store, "button", "safety.go", store.action(Action::Show(*step))) }
+            <div class="actions">
+                { button(store, "button", "safety.go", store.action(Action::Show(*step))) }
+                if store.course().is_none() && !store.is_follower() {
+                    { button(store, "button", "safety.causes", plot_causes) }
+                }
+            </div>
         </>
     }
 }
@@ -76,7 +87,7 @@ fn check_line(store: &Store, check: &Check) -> Html {
                 if let Some(beyond) = &check.beyond {
                     <p class="check-beyond">{ store.text(beyond) }</p>
                 }
-                { violation(store, &check.state) }
+                { violation(store, check) }
             </div>
         </details>
     }

@@ -91,6 +91,20 @@ impl Store {
         self.update_view(ViewChange::SideOpen(true));
     }
 
+    /// Dismisses all notices, such as those about refused actions.
+    pub(crate) fn dismiss_notices(&self) {
+        for id in self.read_view(|view| view.notices.iter().map(|notice| notice.id).collect::<Vec<_>>()) {
+            self.update_view(ViewChange::DismissNotice(id));
+        }
+    }
+
+    /// Closes the side panel if it is a drawer or a sheet, which hides the diagram.
+    pub(crate) fn uncover_diagram(&self) {
+        if self.read_view(|view| view.layout) != Layout::Wide {
+            self.update_view(ViewChange::SideOpen(false));
+        }
+    }
+
     /// Returns a mouse event callback that applies `action`.
     pub(crate) fn action(&self, action: impl Into<Action>) -> Callback<MouseEvent> {
         let action = action.into();

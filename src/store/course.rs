@@ -31,7 +31,7 @@ impl Store {
 
     /// Shows a page of the course, without changing the URL.
     pub(super) fn show_course(&self, fragment: &str) {
-        if self.read_view(|view| matches!(view.dialog, Some(Dialog::Catalog | Dialog::Share))) {
+        if self.read_view(|view| matches!(view.dialog, Some(Dialog::Catalog | Dialog::Lab | Dialog::Share))) {
             self.update_view(ViewChange::CloseDialog);
         }
         if self.course().is_none() {
@@ -57,11 +57,17 @@ impl Store {
     /// Starts a variant of the current run, such as one with another parameter, from scenario text. This does not leave
     /// the course.
     pub(crate) fn try_variant(&self, text: &str) -> Result<(), SessionError> {
+        self.show_variant(open_text(text)?)
+    }
+
+    /// Does the same with a run that has been opened.
+    pub(crate) fn show_variant(&self, opened: Opened) -> Result<(), SessionError> {
         if self.course().is_none() {
-            return self.try_scenario(text);
+            self.show_run(opened);
+        } else {
+            self.check_guard(None)?;
+            self.show_in_course(opened);
         }
-        self.check_guard(None)?;
-        self.show_in_course(open_text(text)?);
         Ok(())
     }
 

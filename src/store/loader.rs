@@ -3,6 +3,7 @@
 use super::Store;
 use crate::i18n;
 use crate::i18n::{LazyTables, Tables};
+use consistory_experiments::{Experiment, Work};
 use consistory_scene::Text;
 use consistory_session::scenario::OBSERVATIONS;
 use consistory_session::words::Language;
@@ -36,7 +37,12 @@ pub(crate) struct Loader {
     pub(crate) math: fn() -> Download<Typeset>,
     /// Downloads and registers what a scenario needs for `expect history` and the like.
     pub(crate) observations: fn() -> Download<()>,
+    /// Downloads the code of sweeps and searches.
+    pub(crate) experiments: fn() -> Download<Plan>,
 }
+
+/// Checks the description of an experiment, and creates it.
+pub(crate) type Plan = fn(&Work) -> Result<Box<dyn Experiment>, SessionError>;
 
 /// Turns markup with TeX into markup with `MathML`.
 pub(crate) type Typeset = fn(&str) -> String;

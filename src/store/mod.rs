@@ -390,6 +390,7 @@ impl Store {
         self.clear_caches();
         self.update_view(ViewChange::Select(None));
         self.update_view(ViewChange::Pin(None));
+        self.update_view(ViewChange::Futures(None));
         self.update_view(ViewChange::Question(None));
         self.update_view(ViewChange::Detail(view::Detail::Diagram(None)));
         self.update_view(ViewChange::Play(false));

@@ -94,6 +94,10 @@ impl Store {
             self.open_course(fragment, true);
             return Ok(());
         }
+        if url::is_lab(fragment) {
+            self.update_view(ViewChange::Lab(fragment.to_owned()));
+            return Ok(());
+        }
         self.push_run(open_fragment(fragment, self.library())?, fragment);
         self.update_view(ViewChange::Play(self.should_autoplay(fragment)));
         Ok(())
@@ -121,7 +125,7 @@ impl Store {
             }
             // Any earlier, and autosave would overwrite the URL with the run that is still shown.
             store.0.address.read();
-            if store.read_view(|view| view.dialog == Some(Dialog::Catalog)) {
+            if store.read_view(|view| matches!(view.dialog, Some(Dialog::Catalog | Dialog::Lab))) {
                 store.update_view(ViewChange::CloseDialog);
             }
             store.open_requested_dialog();
@@ -139,10 +143,12 @@ impl Store {
         });
     }
 
-    /// Opens the catalog or the course if the URL names it, or else the guide if the URL contains answers for it.
+    /// Opens the catalog, the laboratory or the course if the URL names it, or else the guide if the URL has its answers.
     pub(crate) fn open_requested_dialog(&self) {
         if url::is_catalog() {
             self.update_view(ViewChange::Open(Dialog::Catalog));
+        } else if url::is_lab(&url::hash()) {
+            self.update_view(ViewChange::Lab(url::hash()));
         } else if url::is_course(&url::hash()) {
             self.show_course(&url::hash());
         } else if url::param("guide").is_some() {
@@ -150,9 +156,19 @@ impl Store {
         }
     }
 
-    /// Returns whether the URL belongs to the open catalog, so that the run must not be written into it.
+    /// Returns whether the URL belongs to the open dialog, so that the run must not be written into it.
     pub(crate) fn is_url_in_use(&self) -> bool {
-        url::is_catalog() && self.read_view(|view| view.dialog == Some(Dialog::Catalog))
+        Dialog::in_url().is_some_and(|dialog| self.read_view(|view| view.dialog == Some(dialog)))
+    }
+
+    /// Writes the address of the open dialog. If the URL is not yet its own, it gets an entry in the browser history.
+    pub(crate) fn write_dialog_url(&self, fragment: &str) {
+        let is_new = !self.is_url_in_use();
+        if Dialog::in_url().is_none() {
+            self.save();
+        }
+        // The dialog works without its URL, as in a sandbox.
+        let _ = self.0.address.write(fragment, None, is_new);
     }
 
     /// Replaces the current run and adds an entry to the browser history.

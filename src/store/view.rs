@@ -1,5 +1,6 @@
 //! The view state, which is not part of the run: selection, playback, open panels, dialogs and notices.
 
+use crate::browser::url;
 use consistory_course::End;
 use consistory_grading::Kind;
 use consistory_kernel::ProcessId;
@@ -46,6 +47,10 @@ pub(crate) struct View {
     pub(crate) layout: Layout,
     /// The URL fragment of the course's page, if the course is shown.
     pub(crate) course: Option<String>,
+    /// The URL fragment of the laboratory's experiment.
+    pub(crate) lab: String,
+    /// That of the experiment whose curve is above the timeline.
+    pub(crate) futures: Option<String>,
     /// What the cluster view shows.
     pub(crate) detail: Detail,
     /// The kinds of action that a challenge allows.
@@ -148,6 +153,15 @@ pub(crate) enum Dialog {
     Legend,
     /// The catalog, with search and the glossary.
     Catalog,
+    /// The laboratory.
+    Lab,
+}
+
+impl Dialog {
+    /// Returns the dialog that the URL names, if it names one instead of a run.
+    pub(crate) fn in_url() -> Option<Self> {
+        url::is_catalog().then_some(Self::Catalog).or(url::is_lab(&url::hash()).then_some(Self::Lab))
+    }
 }
 
 /// The page layout, which depends on the window's width.
@@ -203,6 +217,10 @@ pub(crate) enum ViewChange {
     Open(Dialog),
     /// Opens the catalog with the focus in its search field, which starts with this text.
     Search(String),
+    /// Opens the laboratory at a URL fragment.
+    Lab(String),
+    /// Starts an experiment and plots it above the timeline, or removes it.
+    Futures(Option<String>),
     /// Closes the dialog.
     CloseDialog,
     /// Shows a notice.
@@ -241,6 +259,8 @@ impl View {
             notices: Vec::new(),
             layout,
             course: None,
+            lab: String::new(),
+            futures: None,
             detail: Detail::Diagram(None),
             allowed: None,
             question: None,
@@ -282,6 +302,8 @@ impl View {
                 view = view.changed(ViewChange::Open(Dialog::Catalog));
                 view.typed_query = Some(typed);
             }
+            ViewChange::Lab(lab) => view = Self { lab, ..view.changed(ViewChange::Open(Dialog::Lab)) },
+            ViewChange::Futures(futures) => view.futures = futures,
             ViewChange::CloseDialog => {
                 view.playing |= view.resumes;
                 view.resumes = false;

@@ -11,10 +11,11 @@ mod track;
 
 pub(crate) use controls::speed_choices;
 pub(crate) use layout::{scaled_position, span};
-pub(crate) use track::cursor;
+pub(crate) use track::{TRACK_SLOT, cursor};
 
 use crate::store::Store;
 use crate::ui::hooks::{Watch, use_store};
+use crate::ui::lazy::{LazyId, lazy};
 use branches::branches;
 use consistory_scene::{Arg, Text};
 use consistory_session::Topics;
@@ -27,7 +28,11 @@ use yew::prelude::*;
 pub(crate) fn timeline_bar(store: &Store) -> Html {
     html! {
         <footer class="timeline" aria-label={store.word("timeline.label")}>
-            <Narration />
+            if store.read_view(|view| view.futures.is_some()) {
+                <div class="timeline-futures">{ lazy(LazyId::Futures) }</div>
+            } else {
+                <Narration />
+            }
             <div class="timeline-controls" role="group" aria-label={store.word("timeline.controls")}>
                 <Playback />
                 <Readout />

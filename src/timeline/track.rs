@@ -13,6 +13,8 @@ use consistory_scene::TimelineView;
 use consistory_session::Topics;
 use yew::prelude::*;
 
+/// The id of the element above the track, into which another component may draw along the same axis.
+pub(crate) const TRACK_SLOT: &str = "track-slot";
 /// The width of a character in a band's label, in pixels.
 const CHARACTER_PX: u32 = 8;
 /// Narrower bands would be invisible, and are not drawn.
@@ -57,6 +59,7 @@ pub(crate) fn Track() -> Html {
     html! {
         <div class="track">
             { lazy(LazyId::Curve) }
+            <div id={TRACK_SLOT}></div>
             <div class="track-inner" ref={&inner}>
                 { layers.below.clone() }
                 { playhead(store, span) }

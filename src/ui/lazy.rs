@@ -59,18 +59,24 @@ pub(crate) enum LazyId {
     Editors,
     /// The event feed.
     Feed,
+    /// The share of violating futures, above the timeline.
+    Futures,
     /// The guide to choosing a protocol.
     Guide,
     /// The client history.
     History,
     /// The details of the selection.
     Inspector,
+    /// The laboratory.
+    Lab,
     /// The view of a cluster that is too large for cards.
     LargeCluster,
     /// The space-time diagram in a dialog.
     LargeDiagram,
     /// The exports of slides and animations.
     LectureExports,
+    /// A sweep within a lesson.
+    LessonSweep,
     /// The logs of all nodes.
     Log,
     /// The messages in flight.
@@ -106,7 +112,7 @@ impl LazyId {
     }
 
     fn is_in_dialog(self) -> bool {
-        matches!(self, Self::Dialogs | Self::Atlas | Self::Catalog | Self::Guide | Self::LargeDiagram)
+        matches!(self, Self::Dialogs | Self::Atlas | Self::Catalog | Self::Guide | Self::Lab | Self::LargeDiagram)
     }
 
     fn has_placeholder(self) -> bool {

@@ -18,7 +18,7 @@ pub const BYTES_MAX: usize = 128 * 1024;
 const TITLE_MAX: usize = 200;
 
 /// The labels of the code blocks of a lesson, and of a challenge.
-const LESSON_LABELS: [&str; 2] = ["scenario", "text"];
+const LESSON_LABELS: [&str; 3] = ["scenario", "sweep", "text"];
 const CHALLENGE_LABELS: [&str; 6] = ["scenario", "challenge", "hint", "solution", "near-miss", "text"];
 
 /// A parsed document.
@@ -128,7 +128,10 @@ impl Document {
     /// Returns the ids of the protocols that it runs, as far as they exist.
     pub fn protocols(&self) -> Vec<&'static str> {
         let scripts = match self {
-            Self::Lesson(lesson) => lesson.scripts().collect(),
+            Self::Lesson(lesson) => {
+                let sweeps = lesson.steps.iter().flat_map(|step| &step.sweeps);
+                lesson.scripts().chain(sweeps.map(|sweep| sweep.get("run"))).collect()
+            }
             Self::Challenge(challenge) => vec![challenge.script()],
         };
         let ids = scripts.into_iter().filter_map(|script| {

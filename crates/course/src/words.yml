@@ -111,6 +111,9 @@ course.problem.setting:
 course.problem.syntax:
   en: "“%{syntax}” is not supported, and would be displayed as typed. Rewrite it, or put it between backticks."
   zh: "不支持“%{syntax}”，它会按原样显示。请改写，或把它放在反引号之间。"
+course.problem.sweep:
+  en: "A lesson may have ten sweeps, and each must be within a step."
+  zh: "一节课最多可有十个批量模拟，且都必须放在某一步之内。"
 course.problem.trivial:
   en: "Doing nothing meets the goals. Change the scenario or the goals."
   zh: "什么都不做就能达成目标。请修改场景或目标。"

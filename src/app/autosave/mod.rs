@@ -9,7 +9,7 @@ pub(crate) use entry::restore;
 
 use crate::browser::url::{self, WriteError};
 use crate::i18n::count;
-use crate::store::{NoticeKind, Store, ViewChange, WeakStore};
+use crate::store::{Dialog, NoticeKind, Store, ViewChange, WeakStore};
 use consistory_scene::Text;
 use consistory_session::{SessionError, Topics};
 use entry::Entry;
@@ -147,8 +147,8 @@ impl Autosave {
     fn write(&self) {
         let Some(store) = self.store.upgrade().filter(|store| !store.is_url_in_use()) else { return };
         if let Some(course) = store.course() {
-            // The catalog may have left its own address behind.
-            let _ = url::is_catalog().then(|| store.address().write(&course, None, false));
+            // A dialog may have left its own address behind.
+            let _ = Dialog::in_url().map(|_| store.address().write(&course, None, false));
             return;
         }
         let Some(link) = store.link() else { return };

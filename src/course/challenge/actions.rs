@@ -227,7 +227,7 @@ fn how_key(kind: Kind) -> &'static str {
 fn buttons(store: &Store, task: &Task, actions: &[Action], start: &Callback<(String, Option<Moment>)>) -> Html {
     let until = task.until();
     let check = store.callback(move |store, _| {
-        player::dismiss_notices(store);
+        store.dismiss_notices();
         store.navigate(Command::Seek { to: until });
     });
     // One action may be the two directions of a link.

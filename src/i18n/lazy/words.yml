@@ -803,6 +803,7 @@ safety.source: { en: "Source: %{source}", zh: "出处：%{source}" }
 safety.status: { en: "Status of the properties", zh: "性质的状态" }
 safety.title: { en: "Properties", zh: "性质" }
 safety.violated: { en: "violated", zh: "被违反" }
+safety.causes: { en: "When did it become inevitable?", zh: "何时变得不可避免？" }
 
 # Replicated text editor
 editor.label: { en: "Type at %{node}", zh: "在 %{node} 输入" }

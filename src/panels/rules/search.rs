@@ -1,59 +1,36 @@
-//! The counterexample search. It runs in slices of a few milliseconds, so that the page stays responsive.
+//! The counterexample search.
 
-use crate::store::{Layout, Store, ViewChange};
+use crate::i18n::count;
+use crate::store::Store;
+use crate::store::listeners::Subscription;
 use crate::ui::hooks::{Watch, use_store};
-use consistory_lab::{IncrementalSearch, Progress};
-use consistory_scene::{Arg, Text};
-use consistory_session::{Command, RuleState, Session, loaded_spec};
-use gloo::timers::callback::Timeout;
-use js_sys::Date;
-use std::cell::Cell;
+use crate::workers::{self, Job};
+use consistory_experiments::{RunId, Work};
+use consistory_scene::Text;
+use consistory_session::words::args::nested;
+use consistory_session::{Command, RuleState, Session};
+use std::cell::{OnceCell, RefCell};
 use std::rc::{Rc, Weak};
+use wasm_bindgen_futures::spawn_local;
 use yew::prelude::*;
 
-/// The length of a time slice, in milliseconds.
-const SLICE_MS: f64 = 6.0;
-/// The pause between time slices, in milliseconds.
-const PAUSE_MS: u32 = 4;
+/// Holds the one search that may run. Dropping this cancels it.
+#[derive(Clone, Default)]
+pub(in crate::panels) struct Turn(Rc<RefCell<Option<Rc<Attempt>>>>);
 
-/// The number of the one search that may run. Taking the next number cancels that search, and so does dropping this.
-#[derive(Clone, Default, PartialEq)]
-pub(in crate::panels) struct Turn(Rc<Cell<u32>>);
-
-impl Turn {
-    fn take_next(&self) -> u32 {
-        self.0.set(self.0.get().wrapping_add(1));
-        self.0.get()
+impl PartialEq for Turn {
+    fn eq(&self, other: &Self) -> bool {
+        Rc::ptr_eq(&self.0, &other.0)
     }
 }
 
-/// The status of a search.
-#[derive(Clone, Debug, PartialEq, Eq)]
-enum Status {
-    /// It has not been started, or was cancelled.
-    Idle,
-    /// It is running.
-    Running(Progress),
-    /// It gave up after this many runs.
-    NotFound(u64),
-    /// It has opened a counterexample to this property.
-    Found(Text),
-}
-
-impl Status {
-    fn text(&self) -> Option<Text> {
-        let number = |count: u64| Arg::Number(i64::try_from(count).unwrap_or(i64::MAX));
-        let with_count = |key, count| Text::key(key).with("count", number(count));
-        Some(match self {
-            Self::Idle | Self::Running(Progress::Caught(_)) => return None,
-            Self::Running(Progress::Searching(runs)) => {
-                with_count("rules.searching", *runs).with("limit", number(IncrementalSearch::RUNS_MAX))
-            }
-            Self::Running(Progress::Shrinking(edits)) => with_count("rules.shrinking", *edits as u64),
-            Self::NotFound(runs) => with_count("rules.nothing", *runs),
-            Self::Found(property) => Text::key("rules.caught").with("property", Arg::Text(Box::new(property.clone()))),
-        })
-    }
+/// What a search shows.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+struct Status {
+    /// The id of the run that it belongs to.
+    run: u32,
+    is_running: bool,
+    text: Option<Text>,
 }
 
 #[derive(PartialEq, Properties)]
@@ -70,17 +47,25 @@ pub(in crate::panels) struct SearchProps {
 #[component]
 pub(in crate::panels) fn Search(props: &SearchProps) -> Html {
     let store = &use_store(Watch::SETTINGS);
-    let state = use_state_eq(|| (props.run, Status::Idle));
-    let status = if state.0 == props.run { &state.1 } else { &Status::Idle };
-    let is_running = matches!(status, Status::Running(_));
+    let state = use_state_eq(Status::default);
+    let Status { is_running, text, .. } =
+        if state.run == props.run { Status::clone(&state) } else { Status::default() };
     let (turn, mutant, report) = (props.turn.clone(), props.mutant, state.setter());
     let onclick = store.callback(move |store, _: MouseEvent| {
-        let (number, run) = (turn.take_next(), store.run_id());
-        let search = if is_running { None } else { store.read(|session| new_search(session, mutant)) };
-        let Some(search) = search else { return report.set((run, Status::Idle)) };
-        report.set((run, Status::Running(Progress::Searching(0))));
-        Job { store: store.clone(), report: report.clone(), turn: Rc::downgrade(&turn.0), number, run, search }
-            .schedule();
+        if let Some(previous) = turn.0.take() {
+            previous.show(false, None);
+        }
+        if !is_running {
+            let attempt = Rc::new(Attempt {
+                store: store.clone(),
+                run: store.run_id(),
+                report: report.clone(),
+                job: OnceCell::new(),
+            });
+            attempt.show(true, None);
+            spawn_local(start(store.clone(), Rc::downgrade(&attempt), store.read(|session| work(session, mutant))));
+            turn.0.replace(Some(attempt));
+        }
     });
     let (class, title) = match mutant {
         Some(_) => ("rule-search", "rules.find-short"),
@@ -91,66 +76,69 @@ pub(in crate::panels) fn Search(props: &SearchProps) -> Html {
             <button type="button" {class} {onclick}>{ store.word(if is_running { "rules.cancel" } else { title }) }</button>
             // A live region with a constantly changing count would monopolise a screen reader.
             <p class="search-status" role="status" aria-live={is_running.then_some("off")}>
-                { status.text().map(|text| store.text(&text)) }
+                { text.map(|text| store.text(&text)) }
             </p>
         </>
     }
 }
 
 /// Returns a search with one mutant, or else with the rules that are disabled at the cursor.
-fn new_search(session: &dyn Session, mutant: Option<&'static str>) -> Option<IncrementalSearch> {
-    let disabled = || session.rules().iter().filter(|rule| rule.now == RuleState::Off).map(|rule| rule.id).collect();
-    let mutants: Vec<&str> = mutant.map_or_else(disabled, |mutant| vec![mutant]);
-    Some(IncrementalSearch::new(loaded_spec(session.protocol()).ok()?, &mutants))
+fn work(session: &dyn Session, mutant: Option<&'static str>) -> Work {
+    let disabled =
+        || session.rules().iter().filter(|rule| rule.now == RuleState::Off).map(|rule| rule.id.into()).collect();
+    Work::Counterexample {
+        protocol: session.protocol().into(),
+        mutants: mutant.map_or_else(disabled, |id| vec![id.into()]),
+    }
 }
 
-/// A running search.
-struct Job {
+/// A search that the user has asked for.
+struct Attempt {
     store: Store,
-    /// Sets the status, with the id of the run that it belongs to.
-    report: UseStateSetter<(u32, Status)>,
-    turn: Weak<Cell<u32>>,
-    number: u32,
     run: u32,
-    search: IncrementalSearch,
+    report: UseStateSetter<Status>,
+    job: OnceCell<(Rc<Job>, Subscription)>,
 }
 
-impl Job {
-    fn schedule(self) {
-        Timeout::new(PAUSE_MS, || self.slice()).forget();
+/// Loads and starts a search, unless it is cancelled first.
+async fn start(store: Store, handle: Weak<Attempt>, work: Work) {
+    let loaded = Job::load(store.loader(), work).await;
+    let Some(attempt) = handle.upgrade() else { return };
+    let Ok(job) = loaded.map_err(|problem| store.show_problem(problem)) else { return attempt.show(false, None) };
+    let subscription = job.subscribe(move || _ = handle.upgrade().inspect(|attempt| attempt.update()));
+    attempt.job.get_or_init(|| (job, subscription)).0.start();
+}
+
+impl Attempt {
+    fn show(&self, is_running: bool, text: Option<Text>) {
+        self.report.set(Status { run: self.store.run_id(), is_running, text });
     }
 
-    /// Searches for one time slice, unless the search has been cancelled.
-    fn slice(mut self) {
-        if self.store.run_id() != self.run || self.turn.upgrade().is_none_or(|turn| turn.get() != self.number) {
-            return self.report.set((self.run, Status::Idle));
+    fn update(&self) {
+        let Some((job, _)) = self.job.get() else { return };
+        if self.store.run_id() != self.run {
+            return job.stop();
         }
-        let end = Date::now() + SLICE_MS;
-        let status = loop {
-            match self.search.step() {
-                Progress::Caught(text) => {
-                    break open_counterexample(&self.store, &text).map_or(Status::Idle, Status::Found);
-                }
-                Progress::Searching(runs) if runs >= IncrementalSearch::RUNS_MAX => break Status::NotFound(runs),
-                progress if Date::now() >= end => break Status::Running(progress),
-                _ => {}
-            }
+        let (runs, shrinking) = (count(job.schedule().added() as usize), job.schedule().shrinking());
+        let limit = count(job.experiment().planned() as usize);
+        let found = job.experiment().found();
+        let text = match (job.status(), found, shrinking) {
+            (workers::Status::Failed(problem), ..) => Some(problem.text),
+            (_, Some(run), _) => open_counterexample(&self.store, job, run)
+                .map(|name| Text::key("rules.caught").with("property", nested(name))),
+            (workers::Status::Finished, ..) => Some(Text::key("rules.nothing").with("count", runs)),
+            (.., Some(edits)) => Some(Text::key("rules.shrinking").with("count", count(edits))),
+            _ => Some(Text::key("rules.searching").with("count", runs).with("limit", limit)),
         };
-        let is_running = matches!(status, Status::Running(_));
-        self.report.set((self.store.run_id(), status));
-        if is_running {
-            self.schedule();
-        }
+        self.show(job.status() == workers::Status::Running, text);
     }
 }
 
 /// Opens a counterexample at the violation that the diagram shows, and returns the name of the violated property.
-fn open_counterexample(store: &Store, text: &str) -> Option<Text> {
-    store.try_variant(text).map_err(|problem| store.show_problem(problem)).ok()?;
-    // An open drawer or sheet would hide the diagram.
-    if store.read_view(|view| view.layout) != Layout::Wide {
-        store.update_view(ViewChange::SideOpen(false));
-    }
+fn open_counterexample(store: &Store, job: &Job, run: RunId) -> Option<Text> {
+    let opened = job.experiment().open(run);
+    opened.and_then(|opened| store.show_variant(opened.boxed())).map_err(|problem| store.show_problem(problem)).ok()?;
+    store.uncover_diagram();
     let (step, property) = store.read(|session| {
         let finding = session.main_finding()?;
         let check = session.checks().into_iter().find(|check| check.id == finding.property)?;

@@ -9,7 +9,8 @@ const CAPTURE: &str = "
     let latest;
     URL.createObjectURL = (blob) => create(latest = blob);
     HTMLAnchorElement.prototype.click = async function () {
-        const bytes = new Uint8Array(await latest.arrayBuffer());
+        const inline = this.href.startsWith('data:') && atob(this.href.split(',')[1]);
+        const bytes = inline ? Array.from(inline, (one) => one.charCodeAt(0)) : new Uint8Array(await latest.arrayBuffer());
         window.downloads.push([this.download, Array.from(bytes, (byte) => byte.toString(16).padStart(2, '0')).join('')]);
     };";
 

@@ -16,7 +16,7 @@ export function fetchChunk(name) {
     return async (imports) => {
       const response = await pending;
       // The host has replaced this version. The page then offers to reload.
-      if (response.status === 404) document.documentElement.dataset.outdated = "";
+      if (response.status === 404 && globalThis.document) document.documentElement.dataset.outdated = "";
       if (!response.ok) throw new Error(`${response.status} ${response.statusText}: ${response.url}`);
       // Streaming compilation requires this content type, which not every host sends.
       if (response.headers.get("Content-Type") === "application/wasm") {

@@ -5,7 +5,7 @@ use crate::workspace::Package;
 use std::ops::Range;
 
 /// The layers from the bottom up. A package may depend on those before it.
-const ORDER: [&str; 14] = [
+const ORDER: [&str; 15] = [
     "consistory-kernel",
     "consistory-scene",
     "consistory-protocols",
@@ -19,6 +19,7 @@ const ORDER: [&str; 14] = [
     "consistory-guide",
     "consistory-session",
     "consistory-lab",
+    "consistory-experiments",
     "consistory-cli",
 ];
 /// The crates that `consistory-session` re-exports. Other packages use them only through it.

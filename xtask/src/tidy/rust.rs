@@ -4,13 +4,14 @@ use super::{Violation, lexer, numbered};
 
 const LINES_MAX: usize = 500;
 /// Crates that compile the same source for native and wasm targets.
-const PORTABLE_CRATES: [&str; 14] = [
+const PORTABLE_CRATES: [&str; 15] = [
     "analysis",
     "checks",
     "export",
     "guide",
     "kernel",
     "lab",
+    "experiments",
     "links",
     "protocols",
     "resources",

@@ -15,6 +15,7 @@ mod exports;
 mod goals;
 mod grades;
 mod halts;
+mod laboratory;
 mod lessons;
 #[cfg(unix)]
 mod many_machines;

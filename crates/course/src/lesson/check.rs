@@ -19,6 +19,9 @@ impl Lesson {
             .iter()
             .flat_map(|run| with_names(&run.script, run.check().unwrap_or_else(|problem| vec![problem])))
             .collect();
+        for (line, sweep) in &self.sweeps {
+            problems.extend(sweep.check_sweep().err().map(|error| error.at(*line, 1)));
+        }
         for step in &self.steps {
             let Some(name) = &step.staging.selected else { continue };
             let Ok((run, _)) = step.clip.open_at_end() else { continue };

@@ -5,6 +5,7 @@ mod parse;
 
 use crate::clip::{Clip, Staging};
 use crate::markdown::{Html, Remarks};
+use consistory_experiments::Address;
 use std::rc::Rc;
 
 /// A lesson.
@@ -17,6 +18,8 @@ pub struct Lesson {
     /// The steps. There is at least one.
     pub steps: Vec<Step>,
     runs: Vec<Run>,
+    /// The sweep blocks with their lines.
+    sweeps: Vec<(u32, Address)>,
     pub(crate) remarks: Remarks,
 }
 
@@ -38,6 +41,8 @@ pub struct Step {
     pub staging: Staging,
     /// The question, if there is one.
     pub question: Option<Question>,
+    /// The sweeps at its end, which are offered once the question is answered.
+    pub sweeps: Vec<Address>,
 }
 
 /// A question with one right answer.

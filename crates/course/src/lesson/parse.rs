@@ -4,6 +4,7 @@ use super::{Answer, Claim, Lesson, Question, Run, Step};
 use crate::clip::{Clip, Panel, Staging, append_at_line};
 use crate::document::title_of;
 use crate::markdown::{Block, Html, Item, Remarks, problem};
+use consistory_experiments::Address;
 use consistory_scene::Text;
 use consistory_session::scenario::spelling::standard_statement;
 use consistory_session::words::args::{count, plain};
@@ -13,6 +14,8 @@ use std::ops::Range;
 
 /// The maximum number of steps, and of runs.
 const STEPS_MAX: usize = 100;
+/// The maximum number of sweeps, which the text `course.problem.sweep` repeats.
+const SWEEPS_MAX: usize = 10;
 /// The maximum length of a step's id.
 const ID_MAX: usize = 60;
 
@@ -28,11 +31,13 @@ struct Draft {
     cut: Option<Cut>,
     staging: Staging,
     question: Option<(Question, Option<Cut>)>,
+    sweeps: Vec<Address>,
 }
 
 struct Reader<'p> {
     /// The script and the claims of each run.
     runs: Vec<(String, Vec<Claim>)>,
+    sweeps: Vec<(u32, Address)>,
     /// Whether the current run is shown without its diagram.
     has_cards_only: bool,
     problems: &'p mut Vec<SessionError>,
@@ -48,11 +53,14 @@ impl Lesson {
     ) -> Self {
         let is_step = |block: &Block<'_>| matches!(block.heading(), Some((HeadingLevel::H2, _)));
         let (introduction, body) = blocks.split_at(blocks.iter().position(is_step).unwrap_or(blocks.len()));
-        let mut reader = Reader { runs: Vec::new(), has_cards_only: false, problems };
+        let mut reader = Reader { runs: Vec::new(), sweeps: Vec::new(), has_cards_only: false, problems };
         let mut summary = Html::default();
         for block in introduction {
             if block.fence("scenario").is_some() || answers_of(block).is_some() {
                 reader.refuse(block.line, "course.problem.outside-step");
+            }
+            if block.fence("sweep").is_some() {
+                reader.refuse(block.line, "course.problem.sweep");
             }
             summary.push(&block.events);
         }
@@ -76,11 +84,11 @@ impl Lesson {
         let runs: Vec<Run> =
             reader.runs.into_iter().map(|(script, claims)| Run { script: script.into(), claims }).collect();
         let clip = |(run, played): Cut| Clip::new(runs[run].script.clone(), played);
-        let steps = drafts.into_iter().filter_map(|Draft { id, title, line, text, cut, staging, question }| {
+        let steps = drafts.into_iter().filter_map(|Draft { id, title, line, text, cut, staging, question, sweeps }| {
             let question = question.map(|(question, cut)| Question { outcome: cut.map(clip), ..question });
-            Some(Step { id, title, line, text, clip: clip(cut?), staging, question })
+            Some(Step { id, title, line, text, clip: clip(cut?), staging, question, sweeps })
         });
-        Self { title, summary, steps: steps.collect(), runs, remarks }
+        Self { title, summary, steps: steps.collect(), runs, sweeps: reader.sweeps, remarks }
     }
 }
 
@@ -110,7 +118,7 @@ impl Reader<'_> {
         let found = blocks.iter().enumerate().find_map(|(index, block)| Some((index, answers_of(block)?)));
         let (before, after) = blocks.split_at(found.as_ref().map_or(blocks.len(), |(index, _)| *index));
         let prompt = before.last().filter(|block| found.is_some() && block.heading().is_some());
-        let mut staging = Staging::default();
+        let (mut staging, earlier_sweeps) = (Staging::default(), self.sweeps.len());
         let (text, cut) = self.part(&before[..before.len() - usize::from(prompt.is_some())], &mut staging);
         let cut = cut.or_else(|| self.end());
         if cut.is_none() {
@@ -126,7 +134,8 @@ impl Reader<'_> {
             (Question { prompt, answers, outcome: None, conclusion }, outcome)
         });
         staging.has_cards_only = self.has_cards_only;
-        Draft { id, title: title_of(heading), line: heading.line, text, cut, staging, question }
+        let sweeps = self.sweeps[earlier_sweeps..].iter().map(|(_, sweep)| sweep.clone()).collect();
+        Draft { id, title: title_of(heading), line: heading.line, text, cut, staging, question, sweeps }
     }
 
     /// Returns the empty clip at the end of the current run.
@@ -143,7 +152,11 @@ impl Reader<'_> {
                 if answers_of(block).is_some() {
                     self.refuse(block.line, "course.problem.two-questions");
                 }
-                text.push(&block.events);
+                if block.fence("sweep").is_some() {
+                    self.sweep(block);
+                } else {
+                    text.push(&block.events);
+                }
                 continue;
             };
             let mut is_skipped = false;
@@ -168,6 +181,14 @@ impl Reader<'_> {
             cut = Some((run, start.min(added.end)..added.end));
         }
         (text, cut)
+    }
+
+    fn sweep(&mut self, block: &Block<'_>) {
+        match Address::from_block(&block.plain()) {
+            Ok(_) if self.sweeps.len() == SWEEPS_MAX => self.refuse(block.line, "course.problem.sweep"),
+            Ok(sweep) => self.sweeps.push((block.line, sweep)),
+            Err(error) => self.problems.push(problem(block.line, error.text)),
+        }
     }
 
     /// Adds a scenario block to the current run, or starts a run with it.

@@ -9,6 +9,7 @@ mod markdown;
 mod outputs;
 mod progress;
 mod released;
+mod sweeps;
 
 use consistory_course::{Challenge, Document, Lesson, WORDS};
 use consistory_scene::Text;

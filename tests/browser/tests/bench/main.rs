@@ -2,6 +2,7 @@
 //!
 //! They assert nothing about the results, which depend on the machine.
 
+mod laboratory;
 mod scripts;
 
 use std::time::Duration;
@@ -434,4 +435,22 @@ fn grading_ms() {
     times.sort_by(|one, other| one.0.total_cmp(&other.0));
     print("grading_ms_median", times[times.len() / 2].0, "ms");
     print("grading_ms_max", times[times.len() - 1].0, &format!("ms ({})", times[times.len() - 1].1));
+}
+
+/// The speed of a sweep against the command, its first points, its frame rate, its memory and its time to stop.
+#[test]
+#[ignore = "a benchmark; `cargo xtask bench` runs it"]
+fn lab_sweep() {
+    if is_enabled() {
+        laboratory::sweep();
+    }
+}
+
+/// The time from a click to the counterexample of each mutant. The targets are a median of 2 s and at most 30 s.
+#[test]
+#[ignore = "a benchmark; `cargo xtask bench` runs it"]
+fn lab_counterexamples() {
+    if is_enabled() {
+        laboratory::counterexamples();
+    }
 }

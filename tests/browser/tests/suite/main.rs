@@ -26,6 +26,7 @@ mod gallery;
 mod glossary;
 mod idle;
 mod keyboard;
+mod laboratory;
 mod large_cluster;
 mod layout;
 mod lazy_loading;
@@ -147,6 +148,7 @@ scenarios! {
         theme => preferences::theme_is_switched_and_remembered,
         panel_hiding => side_panel::panel_can_be_hidden_with_its_menu,
         branch_hiding => side_panel::branch_button_can_be_hidden_with_its_menu,
+        lab_workers => laboratory::result_is_the_same_with_and_without_workers,
         idle => idle::paused_page_requests_no_frames,
     }
 
@@ -167,6 +169,10 @@ scenarios! {
         compare_panel => compare_panel::instants_and_branches_are_compared,
         comparison_menu => comparisons::opens_from_scenario_menu,
         counterexample => counterexamples::disabled_rule_yields_a_counterexample,
+        lab_sweep => laboratory::sweep_is_stopped_opened_and_exported,
+        lab_search => laboratory::search_and_futures_open_their_runs,
+        lab_phone => laboratory::papers_and_lessons_fit_a_phone,
+        lab_single_file => laboratory::works_as_a_single_file,
         algorithm_lines => algorithm::fifteen_lines_stay_in_view,
         algorithm_embed => algorithm::embed_shows_the_pseudocode,
         catalog => catalog::catalog_lists_everything_and_keeps_the_run,

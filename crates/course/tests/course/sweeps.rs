@@ -1,0 +1,49 @@
+//! Sweeps in lessons.
+
+use consistory_course::{Document, Lesson};
+use consistory_experiments::{Work, complete};
+
+fn lesson(text: &str) -> Lesson {
+    match Document::parse(text) {
+        Ok(Document::Lesson(lesson)) => lesson,
+        other => panic!("not a lesson: {other:?}"),
+    }
+}
+
+/// Returns the mean at each point of a lesson's sweep.
+fn means(text: &str) -> Vec<f64> {
+    let address = lesson(text).steps.into_iter().flat_map(|step| step.sweeps).next().expect("it has a sweep");
+    let mut sweep = Work::at(&address).plan().expect("a valid sweep");
+    complete(sweep.as_mut()).expect("valid runs");
+    let rows = sweep.report("", &|text| text.key.to_owned()).tables.remove(0).rows;
+    rows.iter().map(|row| row[3].text.trim_end_matches('%').parse().expect("a number")).collect()
+}
+
+#[test]
+fn the_sweeps_of_the_course_show_what_their_lessons_teach() {
+    let split = means(include_str!("../../content/lessons/09-raft-elections.en.md"));
+    assert!(split.is_sorted_by(|narrow, wide| narrow > wide) && split[0] > 90.0 && split[2] < 20.0, "{split:?}");
+    let stale = means(include_str!("../../content/lessons/06-quorums.en.md"));
+    let are_disjoint = (1..=3).flat_map(|read| (1..=3).map(move |write| read + write <= 3));
+    assert!(stale.iter().map(|share| *share > 0.0).eq(are_disjoint), "{stale:?}");
+    let tail = means(include_str!("../../content/lessons/14-load-and-recovery.en.md"));
+    assert!(tail[2] < 0.7 * tail[0].min(tail[1]), "{tail:?}");
+}
+
+#[test]
+fn a_wrong_sweep_is_reported_at_its_block() {
+    for (block, part) in [
+        ("metric messages", "begins with “protocol”"),
+        ("metrik messages\nprotocol raft", "metric, vary"),
+        ("metric speed\nprotocol raft", "time_to_leader_ms"),
+        ("metric messages\nchart heat-map\nprotocol raft", "histogram, cdf, mean"),
+        ("metric messages\nvary nodes=5,3\nprotocol raft\nat 1s crash n5", "with nodes=3 seed=1"),
+    ] {
+        let text = format!("# Title\n## Step\n```scenario\nprotocol raft\n```\n```sweep\n{block}\n```\n");
+        let problems = Document::parse(&text).map_or_else(|problems| problems, |document| document.check());
+        assert!(
+            matches!(&problems[..], [one] if one.line == Some(6) && one.to_string().contains(part)),
+            "{problems:?}"
+        );
+    }
+}

@@ -1,0 +1,87 @@
+//! Published experiments. The page and the tables of `docs/experiments.md` are both made from [`PUBLICATIONS`].
+
+mod definitions;
+mod reproduction;
+mod scenarios;
+
+pub use definitions::PUBLICATIONS;
+pub(crate) use reproduction::Reproduction;
+
+use crate::address::choose;
+use crate::command::command;
+use crate::report::float;
+use crate::{Address, Tool};
+use consistory_session::{SessionError, Source};
+
+/// A table of published values, and the sweep that reproduces each of its rows.
+pub struct Publication {
+    /// Its value of the field `id`.
+    pub id: &'static str,
+    /// The key of its title.
+    pub title: &'static str,
+    /// The key of its description, which ends with the citation.
+    pub summary: &'static str,
+    /// The key of what the rows differ in.
+    varied: &'static str,
+    /// The number of seeds of each row.
+    pub seeds: u32,
+    /// Returns the scenario of the row with this name.
+    scenario: fn(&str) -> String,
+    measures: &'static [Measure],
+    /// The name of each row, and its published value of each measure.
+    rows: &'static [(&'static str, &'static [f64])],
+}
+
+/// A column of the table: the key of its name, a metric, and what is computed from its values.
+struct Measure(&'static str, &'static str, Statistic);
+
+#[derive(Clone, Copy)]
+enum Statistic {
+    /// The mean, divided by this.
+    Mean(f64),
+    /// The percentage of runs in which the metric is defined and at most this.
+    AtMost(f64),
+    /// The percentage of the other runs.
+    Above(f64),
+}
+
+impl Statistic {
+    /// Returns what a run's values add to the statistic's numerator and denominator.
+    fn fraction(self, values: &[f64]) -> [f64; 2] {
+        let is_at_most = |bound| !values.is_empty() && values.iter().all(|value| *value <= bound);
+        match self {
+            Self::Mean(unit) => [values.iter().sum(), unit * float(values.len())],
+            Self::AtMost(bound) => [100.0 * f64::from(is_at_most(bound)), 1.0],
+            Self::Above(bound) => [100.0 * f64::from(!is_at_most(bound)), 1.0],
+        }
+    }
+}
+
+impl Publication {
+    /// Returns its address in the page.
+    pub fn address(&self) -> Address {
+        Address::new(Tool::Published).with("id", [self.id])
+    }
+
+    /// Returns the experiment that an address names. Its link may have taken the punctuation of a sentence along.
+    pub fn at(address: &Address) -> Result<&'static Self, SessionError> {
+        let id = address.get("id").trim_end_matches(|character: char| !character.is_ascii_alphanumeric());
+        choose(id, PUBLICATIONS, |publication| publication.id)
+    }
+
+    /// Iterates over the command of each row.
+    pub fn commands(&self) -> impl Iterator<Item = String> {
+        let mut metrics = self.metrics();
+        metrics.dedup();
+        let mut options = vec![("seeds", format!("1..{}", self.seeds)), ("metric", metrics.join(","))];
+        options.extend(self.measures.iter().find_map(|Measure(_, metric, statistic)| match statistic {
+            Statistic::AtMost(bound) | Statistic::Above(bound) => Some(("at-most", format!("{metric}={bound}"))),
+            Statistic::Mean(_) => None,
+        }));
+        self.rows.iter().map(move |(name, _)| command("sweep", Source::Text(&(self.scenario)(name)), &options))
+    }
+
+    fn metrics(&self) -> Vec<String> {
+        self.measures.iter().map(|Measure(_, metric, _)| (*metric).to_owned()).collect()
+    }
+}

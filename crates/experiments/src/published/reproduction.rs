@@ -1,0 +1,134 @@
+//! Runs a published experiment, and presents its values beside the published ones.
+
+use super::{Measure, Publication};
+use crate::chart::{Mark, Scale, Series, Style};
+use crate::report::{csv, float, named, rounded, tally};
+use crate::sweep::open_seed;
+use crate::{Address, Cell, Choice, Experiment, Figure, Outcome, Report, RunId, Table, Translate};
+use consistory_lab::run_seed;
+use consistory_scene::Text;
+use consistory_session::scenario::parse::parse;
+use consistory_session::{LiveRun, Opened, Overrides, SessionError, Source, loaded_spec};
+
+pub(crate) struct Reproduction {
+    publication: &'static Publication,
+    scenarios: Vec<String>,
+    /// For each row, the numerator and the denominator of each measure.
+    sums: Vec<Vec<f64>>,
+    halted: usize,
+}
+
+impl Reproduction {
+    pub(crate) fn new(address: &Address) -> Result<Self, SessionError> {
+        let publication = Publication::at(address)?;
+        let scenarios: Vec<_> = publication.rows.iter().map(|(name, _)| (publication.scenario)(name)).collect();
+        for scenario in &scenarios {
+            loaded_spec(parse(scenario)?.protocol.text)?;
+        }
+        let sums = vec![vec![0.0; 2 * publication.measures.len()]; scenarios.len()];
+        Ok(Self { publication, scenarios, sums, halted: 0 })
+    }
+
+    fn rows(&self) -> u32 {
+        u32::try_from(self.scenarios.len()).expect("a table is small")
+    }
+
+    /// Iterates over the rows: the name, a run, and the published and the measured value of a measure.
+    fn values(&self, measure: usize) -> impl Iterator<Item = (&'static str, RunId, f64, Option<f64>)> {
+        (0..).zip(self.publication.rows).zip(&self.sums).map(move |((point, (name, published)), sums)| {
+            let measured = Some(sums[2 * measure] / sums[2 * measure + 1]).filter(|value| value.is_finite());
+            (*name, RunId { point, seed: 1 }, published[measure], measured)
+        })
+    }
+}
+
+impl Experiment for Reproduction {
+    fn planned(&self) -> u32 {
+        self.rows() * self.publication.seeds
+    }
+
+    fn run(&self, index: u32) -> RunId {
+        RunId::interleaved(index, self.rows(), 1)
+    }
+
+    fn execute(&mut self, run: RunId) -> Result<Option<Outcome>, SessionError> {
+        let scenario = Source::Text(&self.scenarios[run.point as usize]);
+        let outcome = run_seed(scenario, &Overrides::default(), run.seed.into(), &self.publication.metrics())?;
+        let measures = self.publication.measures.iter().zip(&outcome.sample.values);
+        let values = measures.flat_map(|(Measure(.., statistic), values)| statistic.fraction(values)).collect();
+        Ok(Some(Outcome { values, is_halted: outcome.halt.is_some(), memory: outcome.memory, ..Outcome::default() }))
+    }
+
+    fn add(&mut self, run: RunId, outcome: Outcome) -> Result<(), SessionError> {
+        if outcome.is_halted {
+            self.halted += 1;
+        } else {
+            self.sums[run.point as usize].iter_mut().zip(outcome.values).for_each(|(sum, value)| *sum += value);
+        }
+        Ok(())
+    }
+
+    fn report(&mut self, chart: &str, translate: Translate<'_>) -> Report {
+        let word = |key| translate(&Text::key(key));
+        let Publication { title, varied, measures, rows, .. } = self.publication;
+        let kinds = ["lab.published", "lab.measured"].map(word);
+        let names: Vec<String> = rows.iter().map(|(name, _)| (*name).to_owned()).collect();
+
+        let rows = names.iter().map(|name| vec![Cell::plain(name)]).collect();
+        let mut table = Table { caption: word(title), head: vec![word(varied)], rows };
+        for (index, Measure(name, ..)) in measures.iter().enumerate() {
+            table.head.extend(kinds.iter().map(|kind| named(translate, &word(name), kind)));
+            for (row, (_, run, published, measured)) in table.rows.iter_mut().zip(self.values(index)) {
+                let measured = measured.map_or_else(Cell::empty, |value| Cell { text: rounded(value), run: Some(run) });
+                row.extend([Cell::plain(rounded(published)), measured]);
+            }
+        }
+
+        let shown = self.charts().iter().position(|choice| choice.id == chart).unwrap_or(0);
+        let (mut theirs, mut ours) = (Vec::new(), Vec::new());
+        for (row, (name, run, published, measured)) in self.values(shown).enumerate() {
+            let bar = |value, top: f64| {
+                Mark::area([0.0, value], [top, top + 0.37].map(|y| float(row) + y)).labelled(rounded(value))
+            };
+            theirs.push(bar(published, -0.39));
+            ours.extend(
+                measured.map(|value| bar(value, 0.02).opening(Some(run), named(translate, name, &rounded(value)))),
+            );
+        }
+        let [published, measured] = kinds;
+        let figure = Figure {
+            x: Scale::numbers(word(measures[shown].0)),
+            y: Scale::categories(word(varied), names),
+            series: vec![
+                Series::new(Style::Bars, 1, theirs).named(published),
+                Series::new(Style::Bars, 0, ours).named(measured),
+            ],
+        };
+        let sentences = tally("lab.halted", self.halted).iter().map(translate).collect();
+        Report { sentences, figure: Some(figure), tables: vec![table], ..Report::default() }
+    }
+
+    fn open(&self, run: RunId) -> Result<Opened<LiveRun>, SessionError> {
+        open_seed(&self.scenarios[run.point as usize], Overrides::default(), run.seed)
+    }
+
+    fn charts(&self) -> Vec<Choice> {
+        let choice =
+            |Measure(name, ..): &Measure| Choice::new(name.rsplit('.').next().unwrap_or(name), Text::key(name));
+        self.publication.measures.iter().map(choice).collect()
+    }
+
+    fn csv(&self) -> Option<String> {
+        let rows = self.charts().into_iter().enumerate().flat_map(|(index, measure)| {
+            self.values(index).map(move |(name, _, published, measured)| {
+                let measured = measured.map(|value| value.to_string()).unwrap_or_default();
+                vec![measure.id.clone(), name.to_owned(), published.to_string(), measured]
+            })
+        });
+        csv(&["measure", "row", "published", "measured"], rows)
+    }
+
+    fn command(&self) -> Option<String> {
+        Some(self.publication.commands().collect::<Vec<_>>().join("\n\n"))
+    }
+}

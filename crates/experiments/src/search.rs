@@ -1,0 +1,195 @@
+//! A search tries seeds in order. Its result is the first that succeeds, shrunk.
+
+use crate::address::{choose, source};
+use crate::command::command;
+use crate::experiment::RUNS_MAX;
+use crate::report::{float, rounded, tally};
+use crate::sweep::without_cursor;
+use crate::{Address, Experiment, Outcome, Report, RunId, Translate};
+use consistory_kernel::{Moment, Time};
+use consistory_lab::{Bounds, DiskFaults, GoalSearch, Minimiser, SearchTarget};
+use consistory_protocols::api::notation::duration_text;
+use consistory_scene::{Arg, Text};
+use consistory_session::scenario::Goal;
+use consistory_session::views::halt::Halt;
+use consistory_session::words::args::plain;
+use consistory_session::{AnySpec, LiveRun, Opened, Overrides, SessionError, Source, loaded_spec, open_run};
+
+/// The default number of runs. Every mutant's counterexample takes fewer.
+pub(crate) const RUNS: u32 = 10_000;
+
+pub(crate) struct Search {
+    method: Method,
+    first_seed: u32,
+    runs_max: u32,
+    /// The run that is being shrunk.
+    current: Option<(RunId, Shrinking)>,
+    runs: u32,
+    faults: f64,
+    halted: usize,
+    found: Option<(RunId, String)>,
+}
+
+enum Method {
+    Goal { search: Box<GoalSearch>, start: Time, within: Time, command: String },
+    Mutants(&'static AnySpec, SearchTarget),
+}
+
+enum Shrinking {
+    Example(Box<Minimiser>),
+    Counterexample(Box<consistory_lab::Search>),
+}
+
+impl Search {
+    fn new(method: Method, first_seed: u32, runs_max: u32) -> Self {
+        Self { method, first_seed, runs_max, current: None, runs: 0, faults: 0.0, halted: 0, found: None }
+    }
+
+    pub(crate) fn for_mutants(protocol: &str, ids: &[String]) -> Result<Self, SessionError> {
+        let spec = loaded_spec(protocol)?;
+        let chosen = spec.mutants.iter().enumerate().filter(|(_, mutant)| ids.iter().any(|id| id == mutant.id));
+        let target = SearchTarget::for_mutants(spec, chosen.map(|(index, _)| 1 << index).sum(), DiskFaults::Kept);
+        Ok(Self::new(Method::Mutants(spec, target), 1, RUNS))
+    }
+
+    pub(crate) fn for_goal(address: &Address) -> Result<Self, SessionError> {
+        let first_seed = address.number("seed", 0..=1_000_000_000)?.unwrap_or(1);
+        let runs_max = address.number("runs", 1..=RUNS_MAX)?.unwrap_or(RUNS);
+        let mut bounds = Bounds::default();
+        bounds.faults = address.number("faults", 0..=1_000)?;
+        bounds.within = address.duration("within")?.unwrap_or(bounds.within);
+
+        let origin = source(address.get("run"));
+        let mut run = open_run(origin, &Overrides::default())?.session;
+        let from = address.all("from").pop().unwrap_or("start");
+        let is_from_start =
+            *choose(from, &["start", "cursor"], |name| name)? == "start" || run.timeline().world().time() == 0;
+        if is_from_start {
+            run.seek(Moment::after(0));
+        }
+        let start = run.timeline().world().time();
+        if let Some(halt) = Halt::of(run.timeline()).filter(|halt| halt.time <= start) {
+            return Err(SessionError::new(halt.sentence()));
+        }
+
+        let (mut goal, mut options) = (Goal::new(run.setup().spec), Vec::new());
+        for expectation in address.all("goal").into_iter().filter(|goal| !goal.trim().is_empty()) {
+            goal.require(expectation, run.timeline())?;
+            options.push(("goal", expectation.to_owned()));
+        }
+        if options.is_empty() {
+            return Err(SessionError::new(Text::key("problem.lab.no-goal")));
+        }
+        let now = Overrides { until: Some(start), ..Overrides::default() };
+        if goal.admits(run.timeline().world())
+            && goal.is_met(open_run(source(&without_cursor(address.get("run"))), &now)?.session.timeline())
+        {
+            return Err(SessionError::new(Text::key("problem.lab.met")));
+        }
+        options.extend(is_from_start.then(|| ("at", duration_text(0))));
+        options.extend(bounds.faults.map(|faults| ("faults", faults.to_string())));
+        options.extend([
+            ("within", duration_text(bounds.within)),
+            ("seed", first_seed.to_string()),
+            ("runs", runs_max.to_string()),
+        ]);
+        let command = command("counterexample --from", origin, &options);
+        let search = Box::new(GoalSearch::new(run.setup(), run.timeline(), goal, bounds));
+        Ok(Self::new(Method::Goal { search, start, within: bounds.within, command }, first_seed, runs_max))
+    }
+
+    /// Tries a seed. Returns the run to shrink, or else the outcome.
+    fn try_seed(&self, seed: u32) -> Result<Shrinking, Outcome> {
+        match &self.method {
+            Method::Goal { search, .. } => {
+                let trial = search.trial(seed);
+                let missed = Outcome {
+                    values: vec![float(trial.faults)],
+                    is_halted: trial.halt.is_some(),
+                    memory: trial.memory,
+                    ..Outcome::default()
+                };
+                trial.found.map(|found| Shrinking::Example(Box::new(found))).ok_or(missed)
+            }
+            Method::Mutants(spec, target) => {
+                let mut search = consistory_lab::Search::new(spec, *target).starting_at(seed);
+                search.step();
+                let missed = Outcome { is_halted: !search.halts().is_empty(), ..Outcome::default() };
+                search.edits().map(|_| Shrinking::Counterexample(Box::new(search))).ok_or(missed)
+            }
+        }
+    }
+}
+
+impl Experiment for Search {
+    fn planned(&self) -> u32 {
+        if self.found.is_some() { self.runs } else { self.runs_max }
+    }
+
+    fn run(&self, index: u32) -> RunId {
+        RunId::interleaved(index, 1, self.first_seed)
+    }
+
+    fn execute(&mut self, run: RunId) -> Result<Option<Outcome>, SessionError> {
+        let resumed = self.current.take().filter(|(current, _)| *current == run);
+        let mut shrinking = match resumed.map_or_else(|| self.try_seed(run.seed), |(_, shrinking)| Ok(shrinking)) {
+            Ok(shrinking) => shrinking,
+            Err(missed) => return Ok(Some(missed)),
+        };
+        let found = match &mut shrinking {
+            Shrinking::Example(minimiser) => (!minimiser.step()).then(|| minimiser.example().scenario),
+            Shrinking::Counterexample(search) => search.step().map(|counterexample| counterexample.text()),
+        };
+        self.current = found.is_none().then_some((run, shrinking));
+        Ok(found.is_some().then(|| Outcome { found, ..Outcome::default() }))
+    }
+
+    fn add(&mut self, run: RunId, outcome: Outcome) -> Result<(), SessionError> {
+        self.runs += 1;
+        self.faults += outcome.values.iter().sum::<f64>();
+        self.halted += usize::from(outcome.is_halted);
+        self.found = outcome.found.map(|scenario| (run, scenario));
+        Ok(())
+    }
+
+    fn report(&mut self, _: &str, translate: Translate<'_>) -> Report {
+        let runs = Arg::Number(self.runs.into());
+        let conclusion = match (&self.found, &self.method) {
+            (Some((run, _)), _) => Some(Text::key("lab.found").with("count", runs).with("seed", plain(run.seed))),
+            (None, Method::Goal { start, within, .. }) if self.runs > 0 => Some(
+                Text::key("lab.not-found")
+                    .with("count", runs)
+                    .with("first", plain(self.first_seed))
+                    .with("last", plain(self.first_seed + self.runs - 1))
+                    .with("start", Arg::Time(*start))
+                    .with("within", Arg::Time(*within))
+                    .with("faults", plain(rounded(self.faults / f64::from(self.runs)))),
+            ),
+            (None, _) => None,
+        };
+        let sentences = conclusion.into_iter().chain(tally("lab.search-halted", self.halted));
+        Report { sentences: sentences.map(|text| translate(&text)).collect(), ..Report::default() }
+    }
+
+    fn open(&self, _: RunId) -> Result<Opened<LiveRun>, SessionError> {
+        open_run(Source::Text(self.found.as_ref().map_or("", |(_, scenario)| scenario)), &Overrides::default())
+    }
+
+    fn shrinking(&self) -> Option<usize> {
+        match &self.current.as_ref()?.1 {
+            Shrinking::Example(minimiser) => Some(minimiser.edits()),
+            Shrinking::Counterexample(search) => search.edits(),
+        }
+    }
+
+    fn found(&self) -> Option<RunId> {
+        self.found.as_ref().map(|(run, _)| *run)
+    }
+
+    fn command(&self) -> Option<String> {
+        match &self.method {
+            Method::Goal { command, .. } => Some(command.clone()),
+            Method::Mutants(..) => None,
+        }
+    }
+}

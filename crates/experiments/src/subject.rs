@@ -1,0 +1,153 @@
+//! [`Subject`]: the run that an experiment starts from, and the choices that it offers.
+
+use crate::address::source;
+use crate::{Address, causes, metrics, search, sweep};
+use consistory_kernel::{MS, Moment, Time};
+use consistory_protocols::api::notation::duration_text;
+use consistory_scene::Text;
+use consistory_session::scenario::TIME_MAX;
+use consistory_session::{
+    LiveRun, Overrides, ParameterInfo, ParameterType, Session, SessionError, open_run, parse_duration,
+};
+
+/// An option of a form.
+#[derive(Clone, Debug, PartialEq, Eq)]
+#[non_exhaustive]
+pub struct Choice {
+    /// Its value in an [`Address`].
+    pub id: String,
+    /// What the reader sees.
+    pub name: Text,
+}
+
+impl Choice {
+    /// Creates an option.
+    pub fn new(id: impl Into<String>, name: Text) -> Self {
+        Self { id: id.into(), name }
+    }
+}
+
+/// The run in the field `run` of an address.
+pub struct Subject {
+    /// The run with its own cursor, simulated at least until the time in the field `end`.
+    pub run: LiveRun,
+    /// The same run at time 0, on which an expectation is cheap to evaluate.
+    pub(crate) start: LiveRun,
+}
+
+impl Subject {
+    /// Opens the run.
+    pub fn open(address: &Address) -> Result<Self, SessionError> {
+        let open = |run: &str, until| open_run(source(run), &Overrides { until, ..Overrides::default() });
+        let mut run = open(address.get("run"), None)?.session;
+        if let Some(end) = address.duration("end")?.filter(|end| *end > run.timeline().tip().time()) {
+            let cursor = run.timeline().moment();
+            run.seek(Moment::after(end));
+            run.seek(cursor);
+        }
+        Ok(Self { run, start: open(&sweep::without_cursor(address.get("run")), Some(0))?.session })
+    }
+
+    /// Returns an address whose subject is the run with this link, as far as it has been simulated.
+    pub fn address_of(mut address: Address, link: String, end: Time) -> Address {
+        if address.duration("end").is_ok_and(|earlier| earlier.is_some_and(|earlier| earlier != end)) {
+            // These were chosen for another part of the run.
+            address = address.with("until", None::<&str>).with("property", None::<&str>);
+        }
+        // With other seeds, the same events may take longer.
+        let until = end.next_multiple_of(500 * MS).clamp(1_000 * MS, TIME_MAX);
+        address.or("until", duration_text(until)).with("end", [duration_text(end)]).with("run", [link])
+    }
+
+    /// Gives the missing fields of every tool the values that suit this run.
+    pub fn complete(&self, address: Address) -> Address {
+        let violated = self.violations().into_iter().next().map(|property| property.id);
+        let broken = violated.clone().or_else(|| {
+            let mut mutants = self.run.setup().spec.mutants.iter().enumerate();
+            mutants
+                .find(|(index, _)| self.run.setup().mutants >> index & 1 == 1)
+                .map(|(_, mutant)| mutant.breaks.to_owned())
+        });
+        let measured =
+            metrics::quantities(&self.run).into_iter().find(|(_, values)| values.iter().any(|value| *value > 0.0));
+        let metric = violated.as_ref().map(|id| format!("violated:{id}")).or(measured.map(|(metric, _)| metric.id));
+        let goals = self.named_goals();
+        let goal = goals.iter().find(|goal| goal.id.strip_suffix(" violated") == broken.as_deref()).or(goals.first());
+        address
+            .or("metric", metric.unwrap_or_else(|| "messages".to_owned()))
+            .or("seeds", format!("1..{}", sweep::SEEDS))
+            .or("goal", goal.map_or("", |goal| &goal.id))
+            .or("from", "start")
+            .or("within", duration_text(consistory_lab::Bounds::default().within))
+            .or("seed", "1")
+            .or("runs", search::RUNS.to_string())
+            .or("property", violated.unwrap_or_default())
+            .or("futures", causes::FUTURES.to_string())
+    }
+
+    /// Returns the numeric metrics.
+    pub fn quantities(&self) -> Vec<Choice> {
+        metrics::quantities(&self.start).into_iter().map(|(metric, _)| metric).collect()
+    }
+
+    /// Returns the metrics that tell whether a run violates or reaches a property.
+    pub fn indicators(&self) -> Vec<Choice> {
+        metrics::indicators(&self.start)
+    }
+
+    /// Returns the violated properties, the earliest first.
+    pub fn violations(&self) -> Vec<Choice> {
+        let (checks, timeline) = (self.start.checks(), self.run.timeline());
+        let ids = timeline
+            .tip()
+            .violations()
+            .iter()
+            .filter_map(|one| timeline.spec.properties.get(usize::from(one.property)));
+        let checks = ids.filter_map(|property| checks.iter().find(|check| check.id == property.id));
+        checks.map(|check| Choice::new(check.id, check.name.clone())).collect()
+    }
+
+    /// Returns the parameters that a sweep can vary, each with some values to start from.
+    pub fn parameters(&self) -> Vec<(Choice, String)> {
+        let parameters = self.start.parameters().into_iter().filter(|parameter| parameter.name != "seed");
+        parameters.map(|one| (Choice::new(one.name, one.label.clone()), suggested_values(&one).join(", "))).collect()
+    }
+}
+
+fn suggested_values(parameter: &ParameterInfo) -> Vec<String> {
+    let scaled = |text: &str, min: Time, max: Time| {
+        let time = parse_duration(text).filter(|time| *time > 0).unwrap_or(10 * MS);
+        [time / 2, time, time * 2, time * 4].map(|time| duration_text(time.clamp(min, max)))
+    };
+    let own = parameter.at_start.as_str();
+    let mut values: Vec<String> = match parameter.kind {
+        ParameterType::Choice { choices } => choices.iter().map(|choice| choice.name.to_owned()).collect(),
+        ParameterType::Number { min, max } => {
+            let own = own.parse().unwrap_or(min);
+            let numbers = match own {
+                // The run's actions may name every process.
+                _ if ["nodes", "servers", "clients"].contains(&parameter.name) => [own, own + 2, own + 4],
+                ..=3 => [1, 2, 3],
+                _ => [own / 2, own, own.saturating_mul(2)],
+            };
+            numbers.map(|number| number.clamp(min, max).to_string()).into()
+        }
+        ParameterType::Ratio { max } => {
+            let is_small = own.trim_end_matches('%').parse().is_ok_and(|own: f64| own <= 20.0);
+            let values = if is_small { [0, 5, 10, 20] } else { [30, 50, 70, 90] };
+            values.map(|percent: u32| format!("{}%", percent.min(max / 10_000))).into()
+        }
+        ParameterType::Duration { min, max } => scaled(own, min, max).into(),
+        ParameterType::Range { min, max } => {
+            let (low, high) = own.split_once("..").unwrap_or((own, own));
+            scaled(low, min, max)
+                .iter()
+                .zip(scaled(high, min, max))
+                .map(|(low, high)| format!("{low}..{high}"))
+                .collect()
+        }
+        ParameterType::Latency => [5, 10, 20, 40].map(|low| format!("{low}ms..{}ms", 2 * low)).into(),
+    };
+    values.dedup();
+    values
+}

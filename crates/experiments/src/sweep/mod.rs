@@ -1,0 +1,278 @@
+//! A sweep repeats a run with other seeds and parameters, and measures one metric.
+
+mod charts;
+mod samples;
+
+use crate::address::{choose, source};
+use crate::command::command;
+use crate::experiment::RUNS_MAX;
+use crate::report::{csv, tally};
+use crate::{Address, Choice, Experiment, Outcome, Report, RunId, Translate, metrics};
+use charts::{Chart, Charts};
+use consistory_kernel::{Moment, Time};
+use consistory_lab::{Axis, Grid, run_seed};
+use consistory_protocols::api::notation::duration_text;
+use consistory_scene::{Arg, Text};
+use consistory_session::words::args::{count, nested, plain};
+use consistory_session::{
+    Command, LiveRun, Opened, Overrides, ParameterInfo, ParameterType, Session, SessionError, open_run,
+};
+use samples::{Sample, Samples};
+use std::ops::RangeInclusive;
+
+/// The default number of seeds.
+pub(crate) const SEEDS: u32 = 200;
+/// The maximum number of values of a parameter.
+const AXIS_MAX: usize = 20;
+/// The maximum size of the results, in megabytes.
+const MEGABYTES_MAX: u32 = 64;
+
+pub(crate) struct Sweep {
+    run: String,
+    metric: Choice,
+    /// Whether the metric is 1 or 0 in each run.
+    is_indicator: bool,
+    seeds: RangeInclusive<u32>,
+    until: Option<Time>,
+    grid: Grid,
+    /// The name of each axis, and those of its values.
+    names: Vec<(Text, Vec<Text>)>,
+    points: Vec<Point>,
+    runs_max: u32,
+    runs: u32,
+    values: u64,
+    skipping: usize,
+}
+
+/// A combination of parameters, and its results.
+struct Point {
+    overrides: Overrides,
+    samples: Samples,
+    runs: usize,
+    undefined: usize,
+    /// The seeds whose runs stopped at a limit, in order.
+    halted: Vec<u32>,
+}
+
+impl Sweep {
+    pub(crate) fn new(address: &Address) -> Result<Self, SessionError> {
+        let (seeds, until) = (address.seeds()?.unwrap_or(1..=SEEDS), address.duration("until")?);
+        let grid = Grid::new(
+            address
+                .all("vary")
+                .into_iter()
+                .filter(|axis| !axis.is_empty())
+                .map(Axis::parse)
+                .collect::<Result<_, _>>()?,
+        )?;
+        if grid.axes().iter().any(|axis| axis.values().len() > AXIS_MAX) {
+            return Err(SessionError::new(Text::key("problem.lab.values").with("max", count(AXIS_MAX))));
+        }
+        let points = grid.points();
+        let runs = (u64::from(seeds.end() - seeds.start()) + 1) * points.len() as u64;
+        let runs_max = within("problem.lab.runs", runs, RUNS_MAX)?;
+
+        let run = without_cursor(address.get("run"));
+        let overrides = |settings, until| Overrides { settings, until, mutants: Vec::new() };
+        let start = open_run(source(&run), &overrides(Vec::new(), Some(0)))?.session;
+        for settings in &points {
+            consistory_session::scenario::parameters::replace(
+                &mut start.setup().clone(),
+                &overrides(settings.clone(), None),
+            )?;
+        }
+        let indicators = metrics::indicators(&start);
+        let known: Vec<_> =
+            metrics::quantities(&start).into_iter().map(|(metric, _)| metric).chain(indicators.clone()).collect();
+        let metric = choose(address.get("metric"), &known, |metric| &metric.id)?.clone();
+        let names = grid.axes().iter().map(|axis| names(axis, &start.parameters())).collect();
+        let point = |(index, settings)| Point {
+            overrides: overrides(settings, until),
+            samples: Samples::new(index),
+            runs: 0,
+            undefined: 0,
+            halted: Vec::new(),
+        };
+        let (points, is_indicator) = ((0..).zip(points).map(point).collect(), indicators.contains(&metric));
+        Ok(Self {
+            run,
+            metric,
+            is_indicator,
+            seeds,
+            until,
+            grid,
+            names,
+            points,
+            runs_max,
+            runs: 0,
+            values: 0,
+            skipping: 0,
+        })
+    }
+
+    /// Checks that it offers a chart, if one is named, and that the first seed works for every point.
+    pub(crate) fn check(mut self, chart: &str) -> Result<(), SessionError> {
+        if !chart.is_empty() {
+            choose(chart, &self.charts(), |chart| &chart.id)?;
+        }
+        for index in 0..self.point_count() {
+            let run = self.run(index);
+            let outcome = self.execute(run)?.unwrap_or_default();
+            self.add(run, outcome)?;
+        }
+        Ok(())
+    }
+
+    fn point_count(&self) -> u32 {
+        self.runs_max / (self.seeds.end() - self.seeds.start() + 1)
+    }
+
+    /// Returns the CSV rows of a point, by seed.
+    fn rows<'a>(&self, point: &'a Point, has_notes: bool) -> impl Iterator<Item = Vec<String>> + use<'a> {
+        let mut samples = point.samples.in_run_order().into_iter().peekable();
+        self.seeds.clone().take(point.runs).map(move |seed| {
+            let values = std::iter::from_fn(|| samples.next_if(|sample| sample.seed == seed));
+            let values: Vec<_> = values.map(|sample| sample.value.to_string()).collect();
+            let note = if point.halted.binary_search(&seed).is_ok() { "The run stopped at a limit." } else { "" };
+            let settings = point.overrides.settings.iter().map(|(_, value)| value.clone());
+            settings.chain([seed.to_string(), values.join(";")]).chain(has_notes.then(|| note.to_owned())).collect()
+        })
+    }
+}
+
+impl Experiment for Sweep {
+    /// The first seed of each point runs before the others, and tells how much memory they need.
+    fn planned(&self) -> u32 {
+        if self.runs < self.point_count() { self.point_count() } else { self.runs_max }
+    }
+
+    fn expected(&self) -> u32 {
+        self.runs_max
+    }
+
+    fn run(&self, index: u32) -> RunId {
+        RunId::interleaved(index, self.point_count(), *self.seeds.start())
+    }
+
+    fn execute(&mut self, run: RunId) -> Result<Option<Outcome>, SessionError> {
+        let (overrides, metrics) = (&self.points[run.point as usize].overrides, std::slice::from_ref(&self.metric.id));
+        let outcome = run_seed(source(&self.run), overrides, run.seed.into(), metrics).map_err(|error| {
+            let settings = overrides.settings.iter().map(|(name, value)| format!("{name}={value}"));
+            let settings = settings.chain([format!("seed={}", run.seed)]).collect::<Vec<_>>().join(" ");
+            SessionError::new(
+                Text::key("problem.lab.point").with("settings", plain(settings)).with("problem", nested(error.text)),
+            )
+        })?;
+        let (is_halted, has_skipped) = (outcome.halt.is_some(), outcome.skipped_actions > 0);
+        Ok(Some(Outcome {
+            values: outcome.sample.values.concat(),
+            is_halted,
+            has_skipped,
+            memory: outcome.memory,
+            found: None,
+        }))
+    }
+
+    fn add(&mut self, run: RunId, outcome: Outcome) -> Result<(), SessionError> {
+        let values = self.values + outcome.values.len() as u64;
+        let repetitions = if self.runs < self.point_count() { self.runs_max / self.point_count() } else { 1 };
+        let bytes = values * u64::from(repetitions) * size_of::<Sample>() as u64;
+        within("problem.lab.memory", bytes.div_ceil(1_000_000), MEGABYTES_MAX)?;
+        (self.runs, self.values) = (self.runs + 1, values);
+        self.skipping += usize::from(outcome.has_skipped);
+        let point = &mut self.points[run.point as usize];
+        point.runs += 1;
+        point.undefined += usize::from(outcome.values.is_empty() && !outcome.is_halted);
+        point.halted.extend(outcome.is_halted.then_some(run.seed));
+        point.samples.add(run.seed, &outcome.values);
+        Ok(())
+    }
+
+    fn report(&mut self, chart: &str, translate: Translate<'_>) -> Report {
+        self.points.iter_mut().for_each(|point| point.samples.sort());
+        let offered = Chart::offered(self);
+        let chart = offered.iter().find(|other| other.id().eq_ignore_ascii_case(chart)).unwrap_or(&offered[0]);
+        let notes = [
+            tally("lab.undefined", self.points.iter().map(|point| point.undefined).sum()),
+            tally("lab.halted", self.points.iter().map(|point| point.halted.len()).sum()),
+            tally("lab.skipping", self.skipping),
+        ];
+        Report {
+            sentences: notes.iter().flatten().map(translate).collect(),
+            ..Charts { sweep: self, translate }.report(*chart)
+        }
+    }
+
+    /// Opens the run at the violation that the metric counts, or else at its start.
+    fn open(&self, run: RunId) -> Result<Opened<LiveRun>, SessionError> {
+        let mut opened = open_seed(&self.run, self.points[run.point as usize].overrides.clone(), run.seed)?;
+        let timeline = opened.session.timeline();
+        let violation = timeline.tip().violations().iter().find(|violation| {
+            let id = timeline.spec.properties[usize::from(violation.property)].id;
+            self.metric.id == "violated" || self.metric.id.strip_prefix("violated:") == Some(id)
+        });
+        if let Some(step) = violation.map(|violation| violation.step) {
+            opened.session.apply(Command::SeekStep { step })?;
+        }
+        Ok(opened)
+    }
+
+    fn charts(&self) -> Vec<Choice> {
+        Chart::offered(self).iter().map(|chart| Choice::new(chart.id(), chart.name(self))).collect()
+    }
+
+    fn csv(&self) -> Option<String> {
+        let has_notes = self.points.iter().any(|point| !point.halted.is_empty());
+        let head =
+            self.grid.axes().iter().map(Axis::name).chain(["seed", &self.metric.id]).chain(has_notes.then_some("note"));
+        csv(&head.collect::<Vec<_>>(), self.points.iter().flat_map(|point| self.rows(point, has_notes)))
+    }
+
+    fn command(&self) -> Option<String> {
+        let mut options = vec![("seeds", format!("{}..{}", self.seeds.start(), self.seeds.end()))];
+        options.extend(self.grid.axes().iter().map(|axis| ("vary", axis.to_string())));
+        options.push(("metric", self.metric.id.clone()));
+        options.extend(self.until.map(|until| ("until", duration_text(until))));
+        Some(command("sweep", source(&self.run), &options))
+    }
+}
+
+/// Opens one run of a sweep at its start.
+pub(crate) fn open_seed(run: &str, mut overrides: Overrides, seed: u32) -> Result<Opened<LiveRun>, SessionError> {
+    overrides.settings.push(("seed".to_owned(), seed.to_string()));
+    let mut opened = open_run(source(run), &overrides)?;
+    opened.session.seek(Moment::after(0));
+    Ok(opened)
+}
+
+/// Removes the time from a scenario's address. Every run would otherwise seek there, and last at least that long.
+pub(crate) fn without_cursor(run: &str) -> String {
+    let Some((path, query)) = run.split_once('?').filter(|_| run.starts_with("#/p/")) else { return run.to_owned() };
+    let kept: Vec<&str> = query.split('&').filter(|pair| !pair.starts_with("t=")).collect();
+    if kept.is_empty() { path.to_owned() } else { format!("{path}?{}", kept.join("&")) }
+}
+
+/// Returns an amount, or the error with this key if it is over its limit.
+fn within(key: &'static str, amount: u64, max: u32) -> Result<u32, SessionError> {
+    u32::try_from(amount).ok().filter(|amount| *amount <= max).ok_or_else(|| {
+        SessionError::new(
+            Text::key(key).with("count", Arg::Number(amount.cast_signed())).with("max", Arg::Number(max.into())),
+        )
+    })
+}
+
+fn names(axis: &Axis, parameters: &[ParameterInfo]) -> (Text, Vec<Text>) {
+    let parameter = parameters.iter().find(|parameter| parameter.name == axis.name());
+    let choices = match parameter.map(|parameter| &parameter.kind) {
+        Some(ParameterType::Choice { choices }) => *choices,
+        _ => &[],
+    };
+    let name = |value: &String| {
+        choices
+            .iter()
+            .find(|choice| choice.name == value)
+            .map_or_else(|| Text::plain(value), |choice| Text::key(choice.label))
+    };
+    let label = parameter.map_or_else(|| Text::plain(axis.name()), |parameter| parameter.label.clone());
+    (label, axis.values().iter().map(name).collect())
+}

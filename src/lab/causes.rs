@@ -1,0 +1,52 @@
+//! The form that asks when a violation became inevitable.
+
+use super::form::Form;
+use crate::store::{Panel, Store, ViewChange};
+use crate::ui::elements::button;
+use crate::ui::form::is_checked;
+use consistory_experiments::{Address, Subject};
+use consistory_session::{Opened, ViewState};
+use yew::prelude::*;
+
+pub(super) fn fields(form: &Form<'_>, subject: &Subject) -> Html {
+    let onchange = form.on(|address, event| address.with("inject", (!is_checked(&event)).then_some("off")));
+    let address = form.address.clone();
+    html! {
+        <>
+            { form.list("lab.field.property", "property", &[("", subject.violations())]) }
+            { form.text("lab.field.futures", "futures", None) }
+            <label class="switch">
+                <input type="checkbox" role="switch" checked={address.get("inject") != "off"} {onchange} />
+                { form.store.word("lab.field.inject") }
+            </label>
+            { button(form.store, "button", "lab.above-timeline", form.store.callback(move |store, _| plot(store, &address))) }
+        </>
+    }
+}
+
+/// Shows the experiment's run, with the curve above its timeline.
+fn plot(store: &Store, address: &Address) {
+    let is_open = store.link().as_deref() == Some(address.get("run")) && store.course().is_none();
+    if !is_open && let Ok(Subject { run, .. }) = Subject::open(address) {
+        store.show_run(Opened { session: Box::new(run), view: ViewState::default(), notice: None, unmet: Vec::new() });
+    }
+    store.update_view(ViewChange::CloseDialog);
+    store.update_view(ViewChange::Futures(Some(address.to_string())));
+}
+
+/// Tells how to get a run with a violation.
+pub(super) fn without_violation(store: &Store) -> Html {
+    let show_rules = store.callback(|store, _| {
+        store.update_view(ViewChange::CloseDialog);
+        store.show_panel(Panel::Rules);
+    });
+    html! {
+        <>
+            <p>{ store.word("problem.lab.no-violation") }</p>
+            <div class="actions">
+                { button(store, "button button-primary", "lab.example", store.action(super::show(&Address::example_of_causes()))) }
+                { button(store, "button", "rules.title", show_rules) }
+            </div>
+        </>
+    }
+}

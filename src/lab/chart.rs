@@ -1,0 +1,83 @@
+//! A chart whose marks open their runs. The table beside it offers the same to a keyboard and a screen reader.
+
+use crate::ui::hooks::{Watch, use_font_scale, use_size, use_store};
+use consistory_experiments::{Figure, Report, RunId, Target};
+use consistory_scene::Text;
+use consistory_session::words::args::plain;
+use std::rc::Rc;
+use web_sys::Element;
+use yew::prelude::*;
+
+/// How far the frame around the mark under the pointer extends, in pixels.
+const FRAME: f64 = 5.0;
+
+/// The properties of [`Chart`].
+#[derive(PartialEq, Properties)]
+pub(super) struct ChartProps {
+    pub(super) report: Rc<Report>,
+    pub(super) on_open: Callback<RunId>,
+}
+
+/// The figure of a report.
+#[component]
+#[expect(clippy::cast_possible_truncation, clippy::cast_sign_loss, reason = "a chart is never larger than a window")]
+pub(super) fn Chart(ChartProps { report, on_open }: &ChartProps) -> Html {
+    let store = &use_store(Watch::SETTINGS);
+    let node = use_node_ref();
+    let size = use_size(&node);
+    // A narrower picture, stretched to fit, has larger text.
+    let width = ((f64::from(size.0) / use_font_scale(size)) as u16).max(200);
+    let scale = f64::from(size.0.max(1)) / f64::from(width);
+    let drawn = use_memo((report.clone(), (size.0 > 0).then_some(width)), |(report, width)| {
+        let picture = report.figure.as_ref().zip(*width).map(|(figure, width)| figure.draw(width)).unwrap_or_default();
+        // Plotters escapes every text.
+        let svg = Html::from_html_unchecked(picture.svg(&|name| format!("var(--{name})")).into());
+        (picture, svg)
+    });
+    let pointer = use_state_eq(|| None);
+
+    let position = Callback::from({
+        let node = node.clone();
+        move |event: MouseEvent| {
+            let area = node.cast::<Element>()?.get_bounding_client_rect();
+            let within = |position: i32, start: f64| ((f64::from(position) - start) / scale).round() as i32;
+            Some((within(event.client_x(), area.left()), within(event.client_y(), area.top())))
+        }
+    });
+    let onclick = Callback::from({
+        let (position, drawn, on_open) = (position.clone(), drawn.clone(), on_open.clone());
+        move |event| {
+            if let Some(target) = position.emit(event).and_then(|(x, y)| drawn.0.target_at(x, y)) {
+                on_open.emit(target.run);
+            }
+        }
+    });
+    let target = pointer.and_then(|(x, y)| drawn.0.target_at(x, y));
+    let point = Callback::from(move |position| pointer.set(position));
+    let (onmousemove, onmouseleave) = (point.reform(move |event| position.emit(event)), point.reform(|_| None));
+
+    let [down, across] = report.figure.as_ref().map(Figure::titles).unwrap_or_default();
+    let label = Text::key("lab.chart-label").with("down", plain(down)).with("across", plain(across));
+    let caption = target.map_or_else(
+        || Text::key("lab.chart-hint"),
+        |target| Text::key("lab.chart-target").with("value", plain(&target.text)).with("seed", plain(target.run.seed)),
+    );
+    let class = classes!("lab-chart", target.map(|_| "lab-chart-pointed"));
+    html! {
+        <figure class="lab-figure">
+            <div ref={node} {class} role="img" aria-label={store.text(&label)} {onclick} {onmousemove} {onmouseleave}>
+                <div>{ drawn.1.clone() }</div>
+                { target.map(|target| frame(target, scale)) }
+            </div>
+            <figcaption class="note">{ store.text(&caption) }</figcaption>
+        </figure>
+    }
+}
+
+fn frame(target: &Target, scale: f64) -> Html {
+    let [(left, top), (right, bottom)] = target.corners.map(|(x, y)| (scale * f64::from(x), scale * f64::from(y)));
+    let (width, height) = (right - left + 2.0 * FRAME, bottom - top + 2.0 * FRAME);
+    let style =
+        crate::ui::elements::style_of(consistory_scene::Rect::from_top_left(left - FRAME, top - FRAME, width, height));
+    html! { <div class="lab-frame" ~style={style}></div> }
+}

@@ -1,0 +1,121 @@
+//! Controls that edit the fields of the laboratory's address.
+
+use crate::store::Store;
+use crate::ui::form::input_value;
+use crate::ui::icons::{Icon, icon_button};
+use consistory_experiments::{Address, Choice};
+use yew::prelude::*;
+
+/// Options, under the heading with this key unless it is empty.
+pub(super) type Group = (&'static str, Vec<Choice>);
+
+pub(super) struct Form<'a> {
+    pub(super) store: &'a Store,
+    pub(super) address: &'a Address,
+}
+
+impl Form<'_> {
+    /// Returns a callback that changes the address.
+    pub(super) fn on<T>(&self, change: impl Fn(Address, T) -> Address + 'static) -> Callback<T> {
+        let address = self.address.clone();
+        self.store.callback(move |store, input| store.update_view(super::show(&change(address.clone(), input))))
+    }
+
+    /// Returns a callback that sets a field to the value of a control.
+    pub(super) fn set(&self, field: &'static str) -> Callback<Event> {
+        self.on(move |address, event| address.with(field, [input_value(&event)]))
+    }
+
+    /// Renders a control below the label with this key.
+    pub(super) fn labelled(&self, label: &'static str, id: &str, control: Html) -> Html {
+        html! { <div class="lab-field"><label for={element_id(id)}>{ self.store.word(label) }</label>{ control }</div> }
+    }
+
+    /// Renders the text box of a field. `if_empty` is the key of what it means without a value.
+    pub(super) fn text(&self, label: &'static str, field: &'static str, if_empty: Option<&'static str>) -> Html {
+        let (value, placeholder) = (self.address.get(field).to_owned(), if_empty.map(|key| self.store.word(key)));
+        let input = html! {
+            <input id={element_id(field)} class="input" {value} {placeholder} autocapitalize="none" autocomplete="off" onchange={self.set(field)} />
+        };
+        self.labelled(label, field, input)
+    }
+
+    /// Renders the list of a field.
+    pub(super) fn list(&self, label: &'static str, field: &'static str, groups: &[Group]) -> Html {
+        let chosen = self.address.get(field);
+        let list = html! {
+            <select id={element_id(field)} class="select" ~value={chosen.to_owned()} onchange={self.set(field)}>
+                { self.options(groups, chosen) }
+            </select>
+        };
+        self.labelled(label, field, list)
+    }
+
+    /// Renders a list whose choice is added to the values of a field.
+    pub(super) fn adder(&self, label: &'static str, field: &'static str, groups: &[Group]) -> Html {
+        let add = self.replace(field, usize::MAX);
+        let onchange = Callback::from(move |event: Event| {
+            let Some(list) = event.target_dyn_into::<web_sys::HtmlSelectElement>() else { return };
+            let value = list.value();
+            list.set_value("");
+            add.emit(value);
+        });
+        html! {
+            <select key="adder" class="select" aria-label={self.store.word(label)} {onchange}>
+                <option value="" selected=true>{ self.store.word(label) }</option>
+                { self.options(groups, "") }
+            </select>
+        }
+    }
+
+    /// Returns a callback that replaces one of the values of a field, or adds one. An empty value removes it.
+    pub(super) fn replace(&self, field: &'static str, index: usize) -> Callback<String> {
+        self.on(move |address, value: String| {
+            let mut values = address.all(field);
+            match values.get_mut(index) {
+                Some(old) => *old = &value,
+                None => values.push(&value),
+            }
+            values.retain(|value| !value.is_empty());
+            // Without any value, the default would return.
+            values.extend(values.is_empty().then_some(""));
+            address.clone().with(field, values)
+        })
+    }
+
+    /// Renders one of the values of a field, with the button that removes it.
+    pub(super) fn item(&self, field: &'static str, index: usize, name: String, controls: Html) -> Html {
+        html! {
+            <div key={index} class="lab-item" role="group" aria-label={name.clone()}>
+                <span>{ name }</span>
+                { icon_button(self.store, Icon::Close, "lab.remove", self.replace(field, index).reform(|_| String::new())) }
+                <div class="lab-item-controls">{ controls }</div>
+            </div>
+        }
+    }
+
+    /// Renders a text box within an item.
+    pub(super) fn item_text(&self, label: &'static str, value: &str, on_edit: &Callback<String>) -> Html {
+        let (value, onchange) = (value.to_owned(), on_edit.reform(|event| input_value(&event)));
+        html! { <input class="input" aria-label={self.store.word(label)} {value} autocapitalize="none" spellcheck="false" {onchange} /> }
+    }
+
+    fn options(&self, groups: &[Group], chosen: &str) -> Html {
+        let option = |Choice { id, name, .. }: &Choice| {
+            html! { <option value={id.clone()} selected={id == chosen}>{ self.store.text(name) }</option> }
+        };
+        html! {
+            for (heading, choices) in groups.iter().filter(|(_, choices)| !choices.is_empty()) {
+                if heading.is_empty() {
+                    { for choices.iter().map(option) }
+                } else {
+                    <optgroup label={self.store.word(heading)}>{ for choices.iter().map(option) }</optgroup>
+                }
+            }
+        }
+    }
+}
+
+fn element_id(field: &str) -> String {
+    format!("lab-{field}")
+}

@@ -1,0 +1,138 @@
+//! The laboratory: sweeps, searches, the causes of a violation and published experiments.
+//!
+//! It is a dialog over the open run, with its own address. That address is the whole state of its forms.
+
+mod causes;
+mod chart;
+mod exports;
+mod find;
+mod form;
+mod hooks;
+mod lesson;
+mod published;
+mod results;
+mod strip;
+mod sweep;
+
+pub(crate) use lesson::LessonSweep;
+pub(crate) use strip::FuturesStrip;
+
+use crate::browser::{stylesheets, url};
+use crate::store::{Store, ViewChange};
+use crate::ui::elements::empty;
+use crate::ui::hooks::{Watch, use_store};
+use crate::ui::tabs::{TabRow, tabs};
+use crate::{i18n, workers};
+use consistory_experiments::{Address, Subject, Tool};
+use consistory_scene::Text;
+use consistory_session::words::args::nested;
+use consistory_session::{Session, SessionError, gallery, register_words};
+use form::Form;
+use hooks::{use_subject, with_open_run};
+use results::Results;
+use std::cell::RefCell;
+use std::sync::Once;
+use yew::prelude::*;
+
+const WORDS: consistory_words::Words = include!(concat!(env!("OUT_DIR"), "/lab_words.rs"));
+
+thread_local! {
+    /// The forms as they were last shown, and the id of the run that they were about.
+    static PREVIOUS: RefCell<Option<(u32, Address)>> = const { RefCell::new(None) };
+}
+
+/// Adds the laboratory's strings and style sheet to the page, once.
+pub(crate) fn install() {
+    static INSTALL: Once = Once::new();
+    INSTALL.call_once(|| {
+        [consistory_experiments::WORDS, WORDS].into_iter().for_each(register_words);
+        // Fails only in browsers that are too old to start the page.
+        let _ = stylesheets::adopt(include_str!("../../styles/lab.css"));
+    });
+}
+
+/// The laboratory at the address that the view names.
+#[component]
+pub(crate) fn Laboratory() -> Html {
+    let store = &use_store(Watch::VIEW);
+    let parsed = use_memo(store.read_view(|view| view.lab.clone()), |fragment| {
+        let previous = PREVIOUS.take().filter(|(run, _)| *run == store.run_id() && fragment == url::LAB);
+        let parsed = previous.map_or_else(|| Address::parse(fragment), |(_, address)| Ok(address.with("run", [""])));
+        (with_open_run(store, parsed.clone().unwrap_or_default()), parsed.err())
+    });
+    let (address, subject) = use_subject(store, &parsed.0);
+    let address = published::with_default(address);
+    use_effect_with((), |()| workers::prepare());
+    use_effect_with(address.clone(), {
+        let store = store.clone();
+        move |address| {
+            store.write_dialog_url(&address.canonical().to_string());
+            let is_about_open_run = store.link().as_deref() == Some(address.get("run"));
+            PREVIOUS.set(is_about_open_run.then(|| (store.run_id(), address.clone())));
+        }
+    });
+
+    let form = &Form { store, address: &address };
+    let content = match (address.tool, &subject) {
+        (Tool::Published, _) => page(form, published::fields(form), None),
+        (_, None) => empty(store, "app.loading"),
+        (_, Some(Err(error))) => problem(store, Some(error)),
+        (Tool::Find, Some(Ok(subject))) => page(form, find::fields(form, subject), Some(subject)),
+        (Tool::Causes, Some(Ok(subject))) if subject.violations().is_empty() => causes::without_violation(store),
+        (Tool::Causes, Some(Ok(subject))) => page(form, causes::fields(form, subject), Some(subject)),
+        (_, Some(Ok(subject))) => page(form, sweep::fields(form, subject), Some(subject)),
+    };
+    let row = TabRow {
+        id: "lab",
+        label: store.word("header.lab"),
+        titles: Tool::ALL.iter().map(|tool| store.word(words(*tool).0)).collect(),
+        selected: Tool::ALL.iter().position(|tool| *tool == address.tool).unwrap_or(0),
+    };
+    let on_select = form.on(|mut address, index: usize| {
+        address.tool = Tool::ALL[index];
+        address
+    });
+    let panel = html! { <><p class="lab-lead">{ store.word(words(address.tool).1) }</p>{ content }</> };
+    html! { <div class="lab">{ problem(store, parsed.1.as_ref()) }{ tabs(&row, &on_select, panel) }</div> }
+}
+
+/// Returns the keys of a tool's name and of its introduction.
+fn words(tool: Tool) -> (&'static str, &'static str) {
+    match tool {
+        Tool::Find => ("lab.tab.find", "lab.lead.find"),
+        Tool::Causes => ("lab.tab.causes", "lab.lead.causes"),
+        Tool::Published => ("lab.tab.published", "lab.lead.published"),
+        _ => ("lab.tab.sweep", "lab.lead.sweep"),
+    }
+}
+
+fn page(form: &Form<'_>, fields: Html, subject: Option<&Subject>) -> Html {
+    let names = subject.map(|subject| i18n::process_names(&subject.run)).unwrap_or_default();
+    html! {
+        <div class="lab-page">
+            <div class="lab-form">
+                if let Some(subject) = subject {
+                    <h3 class="lab-subject">{ form.store.text(&title(subject)) }</h3>
+                }
+                { fields }
+            </div>
+            <Results address={form.address.canonical()} {names} on_chart={form.on(|address, chart: String| address.with("chart", [chart]))} />
+        </div>
+    }
+}
+
+fn title(Subject { run, .. }: &Subject) -> Text {
+    let protocol = gallery().iter().find(|item| item.protocol == run.protocol());
+    let protocol = protocol.map_or_else(|| Text::plain(run.protocol()), |item| item.protocol_title.clone());
+    let scenario = run.story().title.unwrap_or_else(|| Text::key("header.own-run"));
+    Text::key("lab.subject").with("protocol", nested(protocol)).with("scenario", nested(scenario))
+}
+
+fn problem(store: &Store, problem: Option<&SessionError>) -> Html {
+    html! { <p class="field-problem" role="alert">{ problem.map(|problem| store.problem_text(problem)) }</p> }
+}
+
+/// Returns the change that shows an address in the laboratory.
+fn show(address: &Address) -> ViewChange {
+    ViewChange::Lab(address.to_string())
+}

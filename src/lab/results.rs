@@ -1,0 +1,204 @@
+//! An experiment's start button, its progress and its result.
+
+use super::chart::Chart;
+use super::hooks::use_job;
+use super::{exports, problem};
+use crate::i18n::{self, count};
+use crate::store::{NoticeKind, Store, ViewChange};
+use crate::ui::elements::{aria_bool, button};
+use crate::ui::form::primary_button;
+use crate::ui::hooks::{Watch, use_store};
+use crate::workers::{Job, Status};
+use consistory_experiments::{Address, Cell, Report, RunId, Table, Tool};
+use consistory_kernel::ProcessId;
+use consistory_scene::{Arg, Text};
+use consistory_session::SessionError;
+use std::rc::Rc;
+use yew::prelude::*;
+
+/// The properties of [`Results`].
+#[derive(PartialEq, Properties)]
+pub(super) struct ResultsProps {
+    pub(super) address: Address,
+    /// The names of the processes of the experiment's run.
+    #[prop_or_default]
+    pub(super) names: Vec<(ProcessId, String)>,
+    #[prop_or_default]
+    pub(super) is_in_lesson: bool,
+    /// Receives the id of the chart that the user chooses.
+    pub(super) on_chart: Callback<String>,
+}
+
+/// The experiment at an address. It starts only on a click.
+#[component]
+pub(super) fn Results(props: &ResultsProps) -> Html {
+    let store = &use_store(Watch::SETTINGS);
+    let ResultsProps { address, names, is_in_lesson, on_chart } = props;
+    let loaded = use_job(store, address);
+    let job = loaded.clone().and_then(Result::ok);
+    let (status, added) = job.as_ref().map(|job| (job.status(), job.schedule().added())).unzip();
+    let report = use_memo(
+        (job.clone(), added, address.get("chart").to_owned(), store.language()),
+        |(job, _, chart, language)| {
+            job.as_ref()
+                .map(|job| job.experiment().report(chart, &|text| i18n::text(*language, names, text)))
+                .unwrap_or_default()
+        },
+    );
+    let (has_table, refusal) = (use_state_eq(|| false), use_state_eq(|| None));
+    let on_open = store.callback({
+        let (job, tool, is_in_lesson, refusal) = (job.clone(), address.tool, *is_in_lesson, refusal.setter());
+        move |store, run| refusal.set(job.as_ref().and_then(|job| open(store, job, tool, run, is_in_lesson).err()))
+    });
+    let is_running = status == Some(Status::Running);
+    let found = job.as_ref().and_then(|job| job.experiment().found());
+    let was_running = use_mut_ref(|| None);
+    use_effect({
+        let (on_open, job) = (on_open.clone(), job.clone());
+        move || {
+            // A search that ends while it is shown opens its run.
+            let has_ended = was_running.replace(job.clone().filter(|_| is_running)) == job;
+            if let Some(run) = found.filter(|_| has_ended) {
+                on_open.emit(run);
+            }
+        }
+    });
+
+    let error = match (loaded, status) {
+        (Some(Err(error)), _) | (_, Some(Status::Failed(error))) => Some(error),
+        _ => Option::clone(&refusal),
+    };
+    let has_chart = report.figure.is_some() && (added > Some(0) || address.tool == Tool::Published);
+    let ontoggle = Callback::from({
+        let has_table = has_table.setter();
+        move |event: Event| has_table.set(event.target_unchecked_into::<web_sys::Element>().has_attribute("open"))
+    });
+    html! {
+        <div class="lab-results">
+            <div class="lab-progress">
+                { start_button(store, job.clone()) }
+                { job.as_ref().map(|job| progress(store, job)) }
+            </div>
+            { problem(store, error.as_ref()) }
+            if let Some(job) = job.as_ref().filter(|_| has_chart) {
+                { chart_buttons(store, job, address.get("chart"), on_chart) }
+                <Chart report={report.clone()} on_open={on_open.clone()} />
+            } else if report.figure.is_some() && !is_in_lesson {
+                <p class="lab-placeholder">{ store.word("lab.placeholder") }</p>
+            }
+            <div class="lab-sentences" role="status">
+                for sentence in report.sentences.iter().filter(|_| !is_running) {
+                    <p>{ sentence }</p>
+                }
+            </div>
+            if let Some(run) = found {
+                <div>{ button(store, "button", "lab.open-run", on_open.reform(move |_| run)) }</div>
+            }
+            if has_chart {
+                <details open={*has_table} {ontoggle}>
+                    <summary>{ store.word("lab.table") }</summary>
+                    { has_table.then(|| tables(store, &report, &on_open)) }
+                </details>
+            }
+            if let Some(job) = job.as_ref().filter(|_| !is_in_lesson) {
+                { has_chart.then(|| exports::buttons(store, job, &report)) }
+                <exports::Sharing job={job.clone()} address={address.clone()} />
+            }
+        </div>
+    }
+}
+
+/// Opens the run behind a result.
+fn open(store: &Store, job: &Job, tool: Tool, run: RunId, is_in_lesson: bool) -> Result<(), SessionError> {
+    let opened = job.experiment().open(run)?.boxed();
+    if is_in_lesson {
+        return store.show_variant(opened);
+    }
+    let key = match tool {
+        Tool::Find => "lab.opened-found",
+        Tool::Causes => "lab.opened-future",
+        _ => "lab.opened",
+    };
+    let notice = Text::key(key).with("seed", Arg::Plain(run.seed.to_string()));
+    store.dismiss_notices();
+    store.show_run(opened);
+    store.update_view(ViewChange::CloseDialog);
+    if store.address().is_writable() {
+        store.update_view(ViewChange::Notice(NoticeKind::Info, SessionError::new(notice)));
+    }
+    Ok(())
+}
+
+/// Renders the button that starts, stops or continues a job. It is always there, so that it keeps the focus.
+fn start_button(store: &Store, job: Option<Rc<Job>>) -> Html {
+    let (title, is_enabled) = match job.as_ref().map(|job| (job.status(), job.schedule().added())) {
+        Some((Status::Running, _)) => ("lab.stop", true),
+        Some((Status::Finished, _)) => ("lab.finished", false),
+        Some((Status::Paused, 1..)) => ("lab.continue", true),
+        other => ("lab.start", other.is_some()),
+    };
+    primary_button(store, title, is_enabled, None, job.map(toggle).unwrap_or_default())
+}
+
+/// Returns a callback that stops a running job, and starts any other.
+pub(super) fn toggle(job: Rc<Job>) -> Callback<MouseEvent> {
+    Callback::from(move |_| if job.status() == Status::Running { job.stop() } else { job.start() })
+}
+
+/// Renders how many runs are done.
+pub(super) fn progress(store: &Store, job: &Job) -> Html {
+    let (added, expected) = (job.schedule().added(), job.experiment().expected());
+    let text = match job.schedule().shrinking() {
+        Some(edits) => Text::key("lab.shrinking").with("count", count(edits)),
+        None => Text::key("lab.progress")
+            .with("count", Arg::Number(added.into()))
+            .with("total", Arg::Number(expected.into())),
+    };
+    let is_running = job.status() == Status::Running;
+    html! {
+        <>
+            // A live region with a constantly changing count would monopolise a screen reader.
+            <span class="lab-count" role="status" aria-live={is_running.then_some("off")}>{ store.text(&text) }</span>
+            if is_running {
+                <progress max={expected.to_string()} value={added.to_string()} aria-label={store.word("lab.runs")} />
+            }
+        </>
+    }
+}
+
+fn chart_buttons(store: &Store, job: &Job, chosen: &str, on_chart: &Callback<String>) -> Html {
+    let charts = job.experiment().charts();
+    let chosen = charts.iter().position(|chart| chart.id.eq_ignore_ascii_case(chosen)).unwrap_or(0);
+    html! {
+        if charts.len() > 1 {
+            <div class="actions" role="group" aria-label={store.word("lab.chart")}>
+                for (index, (name, id)) in charts.into_iter().map(|chart| (store.text(&chart.name), chart.id)).enumerate() {
+                    <button type="button" class="button button-small" aria-pressed={aria_bool(index == chosen)} onclick={on_chart.reform(move |_| id.clone())}>
+                        { name }
+                    </button>
+                }
+            </div>
+        }
+    }
+}
+
+fn tables(store: &Store, report: &Report, on_open: &Callback<RunId>) -> Html {
+    let cell = |(column, Cell { text, run, .. }): (usize, &Cell)| match (column, *run) {
+        (0, _) => html! { <th scope="row">{ text }</th> },
+        (_, None) => html! { <td>{ text }</td> },
+        (_, Some(run)) => {
+            html! { <td><button type="button" title={store.word("lab.open-run")} onclick={on_open.reform(move |_| run)}>{ text }</button></td> }
+        }
+    };
+    html! {
+        for Table { caption, head, rows, .. } in &report.tables {
+            <div class="lab-table" role="group" aria-label={caption.clone()} tabindex="0">
+                <table>
+                    <caption>{ caption }</caption>
+                    <thead><tr>for name in head { <th scope="col">{ name }</th> }</tr></thead>
+                    <tbody>for row in rows { <tr>{ for row.iter().enumerate().map(cell) }</tr> }</tbody>
+                </table>
+            </div>
+        }
+    }
+}

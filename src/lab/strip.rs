@@ -1,0 +1,114 @@
+//! The share of violating futures as a curve above the timeline, with the sentence that names its jumps.
+
+use super::hooks::{use_job, use_subject, with_open_run};
+use super::problem;
+use super::results::{progress, toggle};
+use crate::i18n::count;
+use crate::store::action::Action;
+use crate::store::{Store, ViewChange};
+use crate::timeline::{TRACK_SLOT, cursor, scaled_position, span};
+use crate::ui::elements::{button, empty};
+use crate::ui::hooks::{Watch, use_store};
+use crate::ui::icons::{Icon, icon_button};
+use crate::workers::Status;
+use consistory_experiments::{Address, Report};
+use consistory_kernel::Time;
+use consistory_scene::{Arg, Text};
+use consistory_session::Topics;
+use yew::prelude::*;
+
+/// The experiment that the user has asked to see above the timeline. It closes when another branch is shown.
+#[component]
+pub(crate) fn FuturesStrip() -> Html {
+    let store = &use_store(Watch::topics(Topics::PARAMETERS).and_view());
+    let branch = store.read(|session| session.here().branch);
+    let asked = use_memo(store.read_view(|view| view.futures.clone()), |fragment| {
+        (with_open_run(store, fragment.as_deref().and_then(|url| Address::parse(url).ok()).unwrap_or_default()), branch)
+    });
+    let close = store.callback(|store, ()| store.update_view(ViewChange::Futures(None)));
+    use_effect_with(asked.1 == branch, {
+        let close = close.clone();
+        move |is_same| {
+            if !is_same {
+                close.emit(());
+            }
+        }
+    });
+    let content = match use_subject(store, &asked.0) {
+        (address, Some(Ok(_))) => html! { <Curve {address} /> },
+        (_, Some(Err(error))) => problem(store, Some(&error)),
+        (_, None) => empty(store, "app.loading"),
+    };
+    html! {
+        <section class="lab-strip" aria-label={store.word("safety.causes")}>
+            { content }
+            { icon_button(store, Icon::Close, "dialog.close", close.reform(|_| ())) }
+        </section>
+    }
+}
+
+#[derive(PartialEq, Properties)]
+struct CurveProps {
+    address: Address,
+}
+
+#[component]
+fn Curve(CurveProps { address }: &CurveProps) -> Html {
+    let store = &use_store(Watch::topics(Topics::TIMELINE).and_view().and_clock());
+    let loaded = use_job(store, address);
+    let job = loaded.clone().and_then(Result::ok);
+    use_effect_with(job.clone(), |job| job.iter().for_each(crate::workers::Job::start));
+    let report =
+        use_memo((job.clone(), job.as_ref().map(|job| job.schedule().added()), store.language()), |(job, ..)| {
+            job.as_ref().map(|job| job.experiment().report("", &|text| store.text(text))).unwrap_or_default()
+        });
+    let Some(job) = job else { return problem(store, loaded.and_then(Result::err).as_ref()) };
+    let small = "button button-small";
+    let state = match job.status() {
+        Status::Running => {
+            html! { <>{ button(store, small, "lab.stop", toggle(job.clone())) }{ progress(store, &job) }</> }
+        }
+        Status::Paused => button(store, small, "lab.continue", toggle(job)),
+        Status::Failed(error) => problem(store, Some(&error)),
+        Status::Finished => cause_buttons(store, &report),
+    };
+    let span = span(store.read(|session| session.timeline_outline().until));
+    let (class, style) = cursor(store, "curve-cursor", span);
+    let curve = html! {
+        <div class="curve" aria-hidden="true">
+            <svg viewBox="0 0 100000 100" preserveAspectRatio="none" focusable="false">
+                <path class="curve-theory" d="M0 0H100000M0 100H100000" />
+                <path class="curve-run" d={path(&report.shares, span)} />
+            </svg>
+            <div class="lab-strip-scale"><span>{ "100%" }</span><span>{ "0%" }</span></div>
+            <div {class} ~style={style}></div>
+        </div>
+    };
+    let slot = web_sys::window().and_then(|window| window.document()?.get_element_by_id(TRACK_SLOT));
+    let title = || report.figure.as_ref().map(|figure| figure.titles()[0].to_owned());
+    html! {
+        <>
+            <p class="lab-strip-text" role="status">{ if report.sentences.is_empty() { title() } else { Some(report.sentences.join(" ")) } }</p>
+            <div class="lab-progress">{ state }{ button(store, small, "lab.open-futures", store.action(super::show(address))) }</div>
+            { slot.map(|slot| create_portal(curve, slot)) }
+        </>
+    }
+}
+
+fn cause_buttons(store: &Store, report: &Report) -> Html {
+    let cause = |(number, &(step, time))| {
+        let label = Text::key("lab.go-to-cause").with("number", count(number));
+        let title = store.text(&Text::key("lab.go-to-time").with("time", Arg::Time(time)));
+        html! { <button type="button" class="button button-small" {title} onclick={store.action(Action::Show(step))}>{ store.text(&label) }</button> }
+    };
+    (1..).zip(&report.causes).map(cause).collect()
+}
+
+/// Returns the SVG path of a step function.
+fn path(shares: &[(Time, f64)], span: Time) -> String {
+    let segment = |(index, (time, share)): (usize, &(Time, f64))| {
+        let (x, y) = (scaled_position(*time, span), 100.0 - 100.0 * share);
+        if index == 0 { format!("M{x} {y}") } else { format!("H{x}V{y}") }
+    };
+    shares.iter().enumerate().map(segment).collect()
+}

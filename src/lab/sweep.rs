@@ -1,0 +1,41 @@
+//! The form of a sweep.
+
+use super::form::Form;
+use consistory_experiments::{Choice, Subject};
+use web_sys::HtmlTextAreaElement;
+use yew::prelude::*;
+
+/// The maximum number of varied parameters.
+const VARIED_MAX: usize = 2;
+
+pub(super) fn fields(form: &Form<'_>, subject: &Subject) -> Html {
+    let metrics = [("lab.group.metrics", subject.quantities()), ("lab.group.share", subject.indicators())];
+    let parameters = subject.parameters();
+    let varied: Vec<_> =
+        form.address.all("vary").into_iter().map(|axis| axis.split_once('=').unwrap_or((axis, ""))).collect();
+    let item = |(index, (id, values)): (usize, &(&str, &str))| {
+        let known = parameters.iter().find(|(parameter, _)| parameter.id == *id);
+        let name = known.map_or_else(|| (*id).to_owned(), |(parameter, _)| form.store.text(&parameter.name));
+        let id = (*id).to_owned();
+        let read = move |event: Event| format!("{id}={}", event.target_unchecked_into::<HtmlTextAreaElement>().value());
+        let (value, onchange) = ((*values).to_owned(), form.replace("vary", index).reform(read));
+        let label = form.store.word("lab.field.values");
+        let field = html! { <textarea class="input" rows="2" aria-label={label} {value} autocapitalize="none" spellcheck="false" {onchange} /> };
+        form.item("vary", index, name, field)
+    };
+    let others = parameters.iter().filter(|(parameter, _)| varied.iter().all(|(id, _)| parameter.id != *id));
+    let others = others.map(|(Choice { id, name, .. }, values)| Choice::new(format!("{id}={values}"), name.clone()));
+    html! {
+        <>
+            { form.list("lab.field.metric", "metric", &metrics) }
+            { for varied.iter().enumerate().filter(|(_, (id, _))| !id.is_empty()).map(item) }
+            if varied.len() < VARIED_MAX {
+                { form.adder("lab.add-parameter", "vary", &[("", others.collect())]) }
+            }
+            <div class="lab-pair">
+                { form.text("lab.field.seeds", "seeds", None) }
+                { form.text("lab.field.until", "until", Some("lab.as-scripted")) }
+            </div>
+        </>
+    }
+}

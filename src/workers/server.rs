@@ -1,0 +1,56 @@
+//! The code that runs inside a worker.
+
+use super::{Request, Response, deadline, decode, encode};
+use crate::store::loader::Loader;
+use consistory_experiments::{Experiment, Work};
+use gloo::events::EventListener;
+use std::cell::Cell;
+use wasm_bindgen::JsCast;
+use wasm_bindgen_futures::spawn_local;
+use web_sys::DedicatedWorkerGlobalScope;
+
+/// The interval between the replies to a long batch, in milliseconds.
+const REPLY_MS: f64 = 100.0;
+
+thread_local! {
+    /// The experiment of the previous request.
+    static PREVIOUS: Cell<Option<(Work, Box<dyn Experiment>)>> = const { Cell::new(None) };
+}
+
+/// Serves the page's requests, which come one at a time, until it terminates the worker.
+pub(crate) fn serve(loader: Loader) {
+    let listener = EventListener::new(&scope(), "message", move |event| {
+        let Some(request) = decode(event) else { return };
+        spawn_local(async move {
+            if execute(loader, request).await.is_none() {
+                respond(&Response::Unable);
+            }
+        });
+    });
+    listener.forget();
+    respond(&Response::Ready);
+}
+
+async fn execute(loader: Loader, (work, mut batch): Request) -> Option<()> {
+    let mut experiment = match PREVIOUS.take() {
+        Some((previous, experiment)) if previous == work => experiment,
+        _ => loader.with_protocols(|| work.plan()).await.ok()?,
+    };
+    let mut is_finished = false;
+    while !is_finished {
+        let reply = batch.execute(experiment.as_mut(), &deadline(REPLY_MS)).ok()?;
+        is_finished = reply.is_last;
+        respond(&Response::Progress(reply));
+    }
+    PREVIOUS.set(Some((work, experiment)));
+    Some(())
+}
+
+fn scope() -> DedicatedWorkerGlobalScope {
+    js_sys::global().unchecked_into()
+}
+
+fn respond(response: &Response) {
+    // Bytes can always be sent.
+    let _ = scope().post_message(&encode(response));
+}

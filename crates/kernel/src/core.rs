@@ -32,7 +32,7 @@ pub enum Limit {
     Steps,
     /// [`Limits::scheduled`].
     Scheduled,
-    /// [`Limits::effects`].
+    /// [`Limits::effects`], or a step that could not be completed: see [`crate::Cx::halt`].
     Effects,
 }
 
@@ -122,6 +122,8 @@ pub(crate) struct Core {
     pub(crate) suffered_before: Vec<FaultSet>,
     pub(crate) limits: Limits,
     pub(crate) halted: Option<Limit>,
+    /// The word key that a node gave to [`crate::Cx::halt`].
+    pub(crate) halt_reason: Option<&'static str>,
 }
 
 impl Core {
@@ -160,6 +162,7 @@ impl Core {
             suffered_before: Vec::new(),
             limits,
             halted: None,
+            halt_reason: None,
         }
     }
 

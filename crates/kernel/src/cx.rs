@@ -17,6 +17,7 @@ pub struct Cx<'a, P: Protocol> {
     pub(crate) me: ProcessId,
     pub(crate) config: &'a P::Config,
     pub(crate) core: &'a mut Core,
+    pub(crate) clients: &'a [crate::ClientState],
     pub(crate) writes: &'a mut Vec<WriteOf<P>>,
     /// Timers to arm, each with its deadline; `None` cancels the timer.
     pub(crate) timers: &'a mut Vec<(P::Timer, Option<Time>)>,
@@ -118,6 +119,18 @@ impl<P: Protocol> Cx<'_, P> {
         let local = self.core.chooser.range(Purpose::Timers, *after.start(), *after.end());
         let real = self.core.processes[self.me].real_duration(local);
         self.timers.push((timer, Some(self.core.time.saturating_add(real))));
+    }
+
+    /// Returns the serial number and the operation for which a client waits. No real node knows this: it is for an adapter
+    /// that decodes a response on the client's behalf.
+    pub fn pending_request(&self, client: ProcessId) -> Option<(u32, P::Op)> {
+        let state = self.clients.get(client.index().checked_sub(self.core.nodes.into())?)?;
+        Some((state.serial, state.pending.as_ref()?.op.get::<P::Op>().clone()))
+    }
+
+    /// Halts the run after this step, which could not be completed. `reason` is the word key of a clause.
+    pub fn halt(&mut self, reason: &'static str) {
+        (self.core.halted, self.core.halt_reason) = (Some(crate::Limit::Effects), Some(reason));
     }
 
     /// Cancels `timer`. Does nothing if it is not armed.

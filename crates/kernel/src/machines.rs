@@ -66,6 +66,7 @@ pub(crate) enum Input {
 /// The world state that a step uses besides its node.
 pub(crate) struct StepEnv<'a> {
     pub(crate) core: &'a mut Core,
+    pub(crate) clients: &'a [crate::ClientState],
     pub(crate) outbox: &'a mut Outbox,
     pub(crate) journal: &'a mut Journal,
 }
@@ -255,11 +256,12 @@ impl<P: Protocol> Machines for TypedMachines<P> {
         })
     }
 
-    fn run(&mut self, StepEnv { core, outbox, journal }: StepEnv<'_>, id: ProcessId, input: Input) {
+    fn run(&mut self, StepEnv { core, clients, outbox, journal }: StepEnv<'_>, id: ProcessId, input: Input) {
         let attributes = if let Input::Request { op, .. } = &input { op.attributes().cloned() } else { None };
         let event = self.event(core, id, input);
         let (config, writes, timers) = (&*self.config, &mut self.writes, &mut self.timer_updates);
-        let mut cx = Cx { me: id, config, core, writes, timers, outbox, journal, attributes: attributes.as_ref() };
+        let mut cx =
+            Cx { me: id, config, core, clients, writes, timers, outbox, journal, attributes: attributes.as_ref() };
         let node = &mut self.nodes[id.index()];
         match event {
             Some(event) => {

@@ -51,7 +51,7 @@ pub use incremental::{IncrementalSearch, Progress};
 pub use injector::{DiskFaults, FaultInjector};
 pub use run::{Run, share_link};
 pub use search::{Counterexample, Search, SearchOutcome, SearchTarget, find_counterexample};
-pub use shrink::shrink;
+pub use shrink::{EditShrinker, shrink};
 pub use soak::{SoakError, SoakErrorKind, SoakReport, run_oracle, soak, soak_with_coverage};
 pub use sweep::{Sample, SeedOutcome, Sweep, metric_names, property_metrics, run_seed, sample};
 

@@ -77,19 +77,22 @@ impl Shrinker {
     /// Tries one candidate, which `execute` returns as executed if it is still of interest. Returns `false` when there
     /// is nothing left to try.
     pub(crate) fn step(&mut self, execute: impl FnOnce(&Run) -> Option<Run>) -> bool {
-        let (mut run, is_better) = loop {
-            match self.candidate() {
-                Some(candidate) => break candidate,
-                None if self.advance(false) => {}
-                None => return false,
-            }
-        };
+        let Some((mut run, is_better)) = self.next_candidate() else { return false };
         self.attempts_left -= 1;
         self.vary_seed(&mut run);
         self.seeds += 1;
         let better = execute(&run).filter(|executed| is_better(executed, &self.best));
         let is_accepted = better.map(|better| self.best = better).is_some();
         (!is_accepted && self.seeds < SEEDS || self.advance(is_accepted)) && self.attempts_left > 0
+    }
+
+    fn next_candidate(&mut self) -> Option<(Run, IsBetter)> {
+        loop {
+            match self.candidate() {
+                None if self.advance(false) => {}
+                candidate => return candidate,
+            }
+        }
     }
 
     /// Changes the seed of what follows the kept edits.
@@ -156,6 +159,32 @@ impl Shrinker {
         let before = std::mem::replace(&mut self.before, (edits, self.best.until));
         self.reduction = Reduction::Setup(0);
         before != self.before
+    }
+}
+
+/// Shrinks the edits of a run that is expensive to execute: it keeps the setup and the seed, and the caller executes each
+/// candidate at its own pace.
+pub struct EditShrinker(Option<Shrinker>);
+
+impl EditShrinker {
+    /// Starts from a run that is of interest.
+    pub fn new(run: Run) -> Self {
+        Self(Some(Shrinker::keeping(run, Some(0))))
+    }
+
+    /// Returns the run to try, or `None` when there is none left.
+    pub fn candidate(&mut self) -> Option<Run> {
+        Some(self.0.as_mut()?.next_candidate()?.0)
+    }
+
+    /// Takes the candidate as executed, if it is still of interest. Returns whether it is the smallest run so far.
+    pub fn report(&mut self, executed: Option<Run>) -> bool {
+        let Some(shrinker) = &mut self.0 else { return false };
+        let Some((_, is_better)) = shrinker.candidate() else { return false };
+        let better = executed.filter(|executed| is_better(executed, &shrinker.best));
+        let is_accepted = better.map(|better| shrinker.best = better).is_some();
+        self.0.take_if(|shrinker| !shrinker.advance(is_accepted));
+        is_accepted
     }
 }
 

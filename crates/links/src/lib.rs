@@ -8,3 +8,4 @@ pub mod address;
 pub mod codec;
 pub mod payload;
 pub mod saved;
+pub mod text;

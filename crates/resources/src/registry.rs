@@ -85,7 +85,9 @@ pub fn messages(protocol: &str) -> Vec<consistory_scene::LegendEntry> {
 }
 
 fn id_of(protocol: &str) -> Result<&'static str, SessionError> {
-    IDS.iter().find(|id| **id == protocol).copied().ok_or_else(|| no_protocol(protocol))
+    // The hosts of users' programs are registered, but not listed.
+    let registered = || SPECS.with_borrow(|specs| specs.iter().map(|spec| spec.id).find(|id| *id == protocol));
+    IDS.iter().find(|id| **id == protocol).copied().or_else(registered).ok_or_else(|| no_protocol(protocol))
 }
 
 /// Returns a statically linked protocol, which needs no registration.

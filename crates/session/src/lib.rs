@@ -58,6 +58,7 @@ pub use {
     consistory_links::address::{extract_fragment, is_script},
     consistory_links::codec::{Codec, codec, link_from_bytes, link_from_versioned_bytes},
     consistory_links::payload::ViewState,
+    consistory_links::text::{pack_text, unpack_text},
     consistory_resources::gallery::{
         GalleryItem, family_of, find, gallery, introduction_address, scenarios_of, summary_of,
     },

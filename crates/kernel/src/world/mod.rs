@@ -375,7 +375,7 @@ impl AnyWorld {
                 Limit::Steps if self.is_out_of_memory() => "kernel.limit.memory",
                 Limit::Steps => "kernel.limit.steps",
                 Limit::Scheduled => "kernel.limit.scheduled",
-                Limit::Effects => "kernel.limit.effects",
+                Limit::Effects => self.core.halt_reason.unwrap_or("kernel.limit.effects"),
             };
             let facts = [("limit", Fact::Word(word))];
             journal.note(self.core.current(), ProcessId(0), Some(MarkKind::Finding), "kernel.halted", &facts);

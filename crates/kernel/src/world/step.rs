@@ -126,7 +126,11 @@ impl AnyWorld {
     /// once the writes are complete.
     pub(super) fn handle(&mut self, id: ProcessId, input: Input, journal: &mut Journal) {
         let before = self.snapshot_if_slow_disk(id);
-        self.machines.run(StepEnv { core: &mut self.core, outbox: &mut self.outbox, journal }, id, input);
+        self.machines.run(
+            StepEnv { core: &mut self.core, clients: &self.clients, outbox: &mut self.outbox, journal },
+            id,
+            input,
+        );
         if !self.outbox.sends.is_empty() {
             let mut sends = core::mem::take(&mut self.outbox.sends);
             self.core.counters.messages += sends.len() as u64;

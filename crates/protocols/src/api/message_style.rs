@@ -19,6 +19,9 @@ pub struct MessageStyle {
     pub says: &'static str,
 }
 
+/// Returns the name of a kind of message.
+pub type KindNames = fn(u8) -> Option<&'static str>;
+
 /// A message type with a style for each kind. Implement it with the `messages!` macro.
 pub trait StyledMessage: Payload {
     /// One style per kind, indexed by [`Payload::kind`], followed by any alternative style.
@@ -26,6 +29,9 @@ pub trait StyledMessage: Payload {
 
     /// The renamed messages, as pairs of the current name and the released name.
     const ALIASES: &'static [(&'static str, &'static str)] = &[];
+
+    /// Names the kinds, if they are known only at run time. [`StyledMessage::look`] must then be overridden.
+    const KIND_NAMES: Option<KindNames> = None;
 
     /// Returns the style of this message's kind.
     fn look(&self) -> &'static MessageStyle {

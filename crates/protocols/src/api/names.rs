@@ -7,18 +7,24 @@ use consistory_kernel::ProcessId;
 pub struct Group {
     prefix: &'static str,
     count: u16,
-    is_numbered: bool,
+    /// The number of the first node, if they are numbered.
+    first: Option<u16>,
 }
 
 impl Group {
     /// Creates a group of one node, whose name has no number: `tm`.
     pub const fn single(prefix: &'static str) -> Self {
-        Self { prefix, count: 1, is_numbered: false }
+        Self { prefix, count: 1, first: None }
     }
 
     /// Creates a group of `count` nodes, numbered from 1: `rm1`, `rm2`, ….
     pub const fn numbered(prefix: &'static str, count: u16) -> Self {
-        Self { prefix, count, is_numbered: true }
+        Self { prefix, count, first: Some(1) }
+    }
+
+    /// Creates a group of `count` nodes, numbered from 0: `n0`, `n1`, ….
+    pub const fn zero_based(prefix: &'static str, count: u16) -> Self {
+        Self { prefix, count, first: Some(0) }
     }
 }
 
@@ -57,8 +63,8 @@ impl Names {
         let mut number = id.0;
         for group in &self.groups {
             if number < group.count {
-                return if group.is_numbered {
-                    format!("{}{}", group.prefix, number + 1)
+                return if let Some(first) = group.first {
+                    format!("{}{}", group.prefix, number + first)
                 } else {
                     group.prefix.to_owned()
                 };
@@ -73,9 +79,9 @@ impl Names {
         let mut first = 0;
         for group in self.groups {
             match name.strip_prefix(group.prefix).filter(|_| group.count > 0) {
-                Some("") if !group.is_numbered => return Some(ProcessId(first)),
-                Some(number) if group.is_numbered => {
-                    if let Some(index) = ordinal(number).filter(|index| *index < group.count) {
+                Some("") if group.first.is_none() => return Some(ProcessId(first)),
+                Some(number) if let Some(base) = group.first => {
+                    if let Some(index) = ordinal(number, base).filter(|index| *index < group.count) {
                         return Some(ProcessId(first + index));
                     }
                 }
@@ -83,7 +89,7 @@ impl Names {
             }
             first += group.count;
         }
-        let client = ordinal(name.strip_prefix('c')?).filter(|index| *index < clients)?;
+        let client = ordinal(name.strip_prefix('c')?, 1).filter(|index| *index < clients)?;
         Some(ProcessId(first + client))
     }
 
@@ -93,10 +99,10 @@ impl Names {
     }
 }
 
-/// Parses a 1-based number into a 0-based index. Rejects a sign and leading zeros.
-fn ordinal(number: &str) -> Option<u16> {
-    let is_canonical = !number.starts_with('0') && !number.starts_with('+');
-    number.parse::<u16>().ok().filter(|_| is_canonical)?.checked_sub(1)
+/// Parses a number that counts from `base` into an index. Rejects a sign and leading zeros.
+fn ordinal(number: &str, base: u16) -> Option<u16> {
+    let is_canonical = number == "0" || !number.starts_with(['0', '+']);
+    number.parse::<u16>().ok().filter(|_| is_canonical)?.checked_sub(base)
 }
 
 /// Returns the name of a process in a protocol whose nodes all have the same role.

@@ -5,7 +5,8 @@ use super::replay::{self, Replay};
 use super::run::{LiveRun, Origin};
 use super::{stops, walkthrough};
 use crate::api::Opened;
-use consistory_kernel::{Moment, Time};
+use consistory_kernel::{Edit, Moment, Time};
+use consistory_links::codec::codec;
 use consistory_links::payload;
 use consistory_links::payload::{RunV2, ViewState};
 use consistory_protocols::{AnySetup, AnySpec, Recording};
@@ -67,11 +68,19 @@ impl LiveRun {
         overrides: &Overrides,
         events_max: u32,
     ) -> Result<(Self, Option<SessionError>), SessionError> {
-        let RunV2 { run, words } = link;
-        let (title, custom) = payload::decode_narration(words)?;
-        let mut setup = payload::decode_setup(spec, run)?;
+        let mut setup = payload::decode_setup(spec, &link.run)?;
         parameters::replace(&mut setup, overrides)?;
         setup.limits.steps = setup.limits.steps.min(events_max);
+        Self::replay_on(setup, link, overrides)
+    }
+
+    fn replay_on(
+        setup: AnySetup,
+        link: &RunV2,
+        overrides: &Overrides,
+    ) -> Result<(Self, Option<SessionError>), SessionError> {
+        let RunV2 { run, words } = link;
+        let (title, custom) = payload::decode_narration(words)?;
         let mut edits = payload::decode_edits(&setup, &run.edits)?;
         let mut cursor = payload::moment(run.cursor.0, run.cursor.1);
         if let Some(until) = overrides.until {
@@ -115,6 +124,22 @@ impl LiveRun {
         let (session, notice) = Self::from_payload(spec, link, overrides, events_max)?;
         let (panel, speed) = link.run.view;
         Ok(Opened { session, view: ViewState { panel, speed }, notice, unmet: Vec::new() })
+    }
+
+    /// Replays the edits and the cursor of a link's payload on a setup that a link cannot describe.
+    pub fn from_setup_and_link(setup: AnySetup, payload: &str) -> Result<Opened<Self>, SessionError> {
+        let (session, notice) = Self::replay_on(setup, &codec().decode(payload)?, &Overrides::default())?;
+        Ok(Opened { session, view: ViewState::default(), notice, unmet: Vec::new() })
+    }
+
+    /// Starts a run whose edits are applied when they are due, on every branch. Nothing is simulated yet.
+    pub fn from_setup_and_edits(setup: AnySetup, edits: Vec<(Moment, Edit)>) -> Result<Opened<Self>, SessionError> {
+        let mut timeline = setup.record().map_err(edits::setup_error)?;
+        let branch = timeline.current();
+        timeline.schedule(branch, edits.clone());
+        let baseline = Baseline { edits, ..Baseline::default() };
+        let session = Self::new(setup, timeline, Origin::default(), Narration::new(), baseline);
+        Ok(Opened { session, view: ViewState::default(), notice: None, unmet: Vec::new() })
     }
 
     /// Wraps an existing timeline, leaving its cursor in place.

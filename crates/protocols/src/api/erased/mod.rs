@@ -4,15 +4,17 @@
 //! can load each one separately or not at all: [`AnySpec`] runs and draws a protocol, [`AnyInspector`] explains it, and
 //! [`Instruments`] measures and model-checks it.
 
+mod dynamic;
 mod inspector;
 mod instruments;
 mod setup;
 mod spec;
 
+pub use dynamic::DynSpec;
 pub use inspector::{AnyInspector, DynInspector};
 pub use instruments::Instruments;
 pub use setup::{AnyParameter, AnySetup, Recording};
-pub use spec::{AnySpec, DynSpec};
+pub use spec::AnySpec;
 
 use core::any::Any;
 use core::marker::PhantomData;

@@ -13,5 +13,6 @@ fn main() -> Result<(), Box<dyn Error>> {
     consistory_words::compile(&["src/i18n/lazy/words.yml"], &out.join("lazy_words.rs"))?;
     consistory_words::compile(&["src/course/words.yml"], &out.join("course_words.rs"))?;
     consistory_words::compile(&["src/lab/words.yml"], &out.join("lab_words.rs"))?;
+    consistory_words::compile(&["src/code/words.yml"], &out.join("code_words.rs"))?;
     Ok(())
 }

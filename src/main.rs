@@ -4,6 +4,7 @@ mod app;
 mod browser;
 mod catalog;
 mod cluster;
+mod code;
 mod comparison;
 mod course;
 mod dialogs;

@@ -11,6 +11,7 @@ use crate::app::{autosave, embed, printing};
 use crate::browser::{menus, stylesheets};
 use crate::catalog::Catalog;
 use crate::cluster::MessageList;
+use crate::code::Code;
 use crate::comparison::ComparisonView;
 use crate::course::{AssignmentForm, Course, Editor, Grading, RemoteDocument};
 use crate::dialogs::{ComparisonDownloads, Dialogs, Guide, LectureExports};
@@ -134,6 +135,7 @@ fn load_component(id: LazyId) -> Download<Render> {
         LazyId::AlgorithmEnglish => download(algorithm_english()),
         LazyId::Anomalies => download(anomalies()),
         LazyId::Catalog => download(catalog()),
+        LazyId::Code => download(code()),
         LazyId::Course => download(course()),
         LazyId::CourseAssigning | LazyId::CourseDownload | LazyId::CourseEditor | LazyId::CourseGrading => {
             download(teaching(id))
@@ -248,6 +250,12 @@ split_point! {
     course: fn course() -> Render {
         register_observations();
         || html! { <Course /> }
+    }
+}
+
+split_point! {
+    code: fn code() -> Render {
+        || html! { <Code /> }
     }
 }
 

@@ -1,6 +1,6 @@
 //! The header: the current protocol and scenario, navigation menus and page-wide commands.
 
-use crate::browser::url::{COURSE, LAB};
+use crate::browser::url::{CODE, COURSE, LAB};
 use crate::store::action::Action;
 use crate::store::settings::{SettingChange, Theme};
 use crate::store::{Dialog, Layout, Store, ViewChange};
@@ -96,6 +96,7 @@ enum Entry {
     Catalog,
     Course,
     Lab,
+    Code,
     Faults,
     Request,
     Embed,
@@ -109,6 +110,7 @@ impl Entry {
         match self {
             Self::Catalog => "header.catalog",
             Self::Course => "header.course",
+            Self::Code => "header.code",
             Self::Lab => "header.lab",
             Self::Faults => "header.faults",
             Self::Request => "header.request",
@@ -123,6 +125,7 @@ impl Entry {
         let dialog = match self {
             Self::Catalog => Dialog::Catalog,
             Self::Course => return store.action(Action::Open(COURSE.to_owned())),
+            Self::Code => return store.action(Action::Open(CODE.to_owned())),
             Self::Lab => return store.action(ViewChange::Lab(LAB.to_owned())),
             Self::Faults => Dialog::Faults,
             Self::Request => Dialog::Request,
@@ -211,11 +214,11 @@ fn page_buttons(store: &Store) -> Html {
 
 /// Renders the commands that a first visit needs as buttons, as far as they fit, and the others in a menu.
 fn commands(store: &Store, layout: Layout, is_comparison: bool) -> Html {
-    use Entry::{Catalog, Course, Embed, Faults, Help, Lab, Language, Request, Share};
+    use Entry::{Catalog, Code, Course, Embed, Faults, Help, Lab, Language, Request, Share};
     let (buttons, overflow): (&[Entry], &[Entry]) = match layout {
-        Layout::Wide => (&[Faults, Request, Share, Language], &[Lab, Course, Embed, Help]),
-        Layout::Medium => (&[Faults, Request, Share], &[Lab, Course, Embed, Catalog, Help, Language]),
-        Layout::Phone => (&[], &[Share, Faults, Request, Lab, Embed, Course, Catalog, Help, Language]),
+        Layout::Wide => (&[Faults, Request, Share, Language], &[Lab, Code, Course, Embed, Help]),
+        Layout::Medium => (&[Faults, Request, Share], &[Lab, Code, Course, Embed, Catalog, Help, Language]),
+        Layout::Phone => (&[], &[Share, Faults, Request, Lab, Code, Embed, Course, Catalog, Help, Language]),
     };
     // A comparison has its own fault controls next to the runs.
     let is_offered = |entry: &&Entry| !is_comparison || **entry != Faults;

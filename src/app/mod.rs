@@ -15,7 +15,7 @@ pub(crate) mod side;
 pub(crate) mod welcome;
 
 use crate::browser::media::matches_media;
-use crate::browser::url::param;
+use crate::browser::url::{is_code, param};
 use crate::browser::{focus, fullscreen};
 use crate::cluster::cluster_view;
 use crate::store::listeners::Subscription;
@@ -115,7 +115,8 @@ fn Shell(props: &ShellProps) -> Html {
     });
 
     if is_course {
-        return html! { <>{ lazy(LazyId::Course) }{ overlays() }</> };
+        let is_code = store.read_view(|view| view.course.as_deref().is_some_and(is_code));
+        return html! { <>{ lazy(if is_code { LazyId::Code } else { LazyId::Course }) }{ overlays() }</> };
     }
     let layout = store.read_view(|view| view.layout);
     let is_comparison = store.read(|session| session.as_contest().is_some());

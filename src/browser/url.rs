@@ -13,6 +13,8 @@ pub(crate) const LAB: &str = "#/lab";
 /// The fragment of the course's overview, with which those of its other pages begin.
 pub(crate) const COURSE: &str = "#/course";
 
+/// The fragment of the editor for programs, with which those of its other pages begin.
+pub(crate) const CODE: &str = "#/code";
 /// The fragment that opens the course's editor with a challenge made from the open run.
 pub(crate) const EDITOR_FROM_RUN: &str = "#/course/editor?from=run";
 
@@ -30,9 +32,14 @@ pub(crate) fn is_catalog() -> bool {
     is_within(&hash(), CATALOG)
 }
 
-/// Returns whether a fragment names a page of the course.
+/// Returns whether a fragment names a page of the course. The editor for programs counts as one.
 pub(crate) fn is_course(fragment: &str) -> bool {
-    is_within(fragment, COURSE)
+    is_within(fragment, COURSE) || is_code(fragment)
+}
+
+/// Returns whether a fragment names the editor for programs.
+pub(crate) fn is_code(fragment: &str) -> bool {
+    is_within(fragment, CODE)
 }
 
 /// Returns whether a fragment names the laboratory.

@@ -10,20 +10,20 @@ use web_sys::{FileList, HtmlInputElement};
 use yew::prelude::*;
 
 /// A file's name and content, or the reason why it was not read.
-pub(super) type Picked = Result<(String, Vec<u8>), SessionError>;
+pub(crate) type Picked = Result<(String, Vec<u8>), SessionError>;
 
 /// Reads files up to a size, and passes them on.
 #[derive(Clone)]
-pub(super) struct Picker {
-    pub(super) bytes_max: usize,
+pub(crate) struct Picker {
+    pub(crate) bytes_max: usize,
     /// Returns the error for a larger file.
-    pub(super) too_large: fn() -> SessionError,
-    pub(super) on_file: Callback<Picked>,
+    pub(crate) too_large: fn() -> SessionError,
+    pub(crate) on_file: Callback<Picked>,
 }
 
 impl Picker {
     /// Returns a picker that passes on the text of a lesson or a challenge, or shows why the file has none.
-    pub(super) fn for_document(store: &Store, on_text: impl Fn(String) + 'static) -> Self {
+    pub(crate) fn for_document(store: &Store, on_text: impl Fn(String) + 'static) -> Self {
         let on_file =
             store.callback(move |store, picked: Picked| match picked.and_then(|(_, bytes)| Document::decode(&bytes)) {
                 Ok(text) => on_text(text),
@@ -33,7 +33,7 @@ impl Picker {
     }
 
     /// Renders a button that opens the browser's file dialog.
-    pub(super) fn button(&self, store: &Store, title: &'static str) -> Html {
+    pub(crate) fn button(&self, store: &Store, title: &'static str) -> Html {
         let this = self.clone();
         let onchange = Callback::from(move |event: Event| {
             let Some(input) = event.target_dyn_into::<HtmlInputElement>() else { return };
@@ -45,7 +45,7 @@ impl Picker {
     }
 
     /// Renders `content` as an area on which a file can be dropped.
-    pub(super) fn drop_zone(&self, class: &'static str, content: Html) -> Html {
+    pub(crate) fn drop_zone(&self, class: &'static str, content: Html) -> Html {
         let has_files =
             |event: &DragEvent| event.data_transfer().is_some_and(|data| data.types().includes(&"Files".into(), 0));
         let ondragover = move |event: DragEvent| {

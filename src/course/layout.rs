@@ -114,7 +114,8 @@ pub(super) fn problem_page(store: &Store, problems: &[SessionError], retry: Opti
     }
 }
 
-fn layout_classes(store: &Store) -> Classes {
+/// Returns the classes of a layout's root element.
+pub(crate) fn layout_classes(store: &Store) -> Classes {
     let layout = match store.read_view(|view| view.layout) {
         Layout::Wide => "app-wide",
         Layout::Medium => "app-medium",
@@ -139,8 +140,9 @@ fn header(store: &Store, title: &str, has_side_panel: bool) -> Html {
     plain_header(store, navigation, has_side_panel)
 }
 
+/// Sets the title of the document.
 #[hook]
-fn use_title(title: &str) {
+pub(crate) fn use_title(title: &str) {
     use_effect_with(title.to_owned(), |title| {
         if let Some(document) = web_sys::window().and_then(|window| window.document()) {
             document.set_title(&format!("{title} – Consistory"));

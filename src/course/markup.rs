@@ -21,7 +21,11 @@ const PROBLEMS_MAX: usize = 20;
 
 /// Renders a link to a page of the course. It also works in an embed, which has no history of its own.
 pub(super) fn link(store: &Store, class: &'static str, address: &Address, content: Html) -> Html {
-    let href = address.to_string();
+    link_to(store, class, address.to_string(), content)
+}
+
+/// Does the same for a URL fragment.
+pub(crate) fn link_to(store: &Store, class: &'static str, href: String, content: Html) -> Html {
     let onclick = store.callback({
         let href = href.clone();
         move |store, event: MouseEvent| {

@@ -7,18 +7,19 @@ mod assignment;
 mod challenge;
 mod document;
 mod editor;
-mod files;
+pub(crate) mod files;
 mod grading;
-mod layout;
+pub(crate) mod layout;
 mod lesson;
-mod markup;
+pub(crate) mod markup;
 mod math;
 mod offline;
 mod overview;
 mod package;
 mod player;
 mod print;
-mod progress;
+mod programming;
+pub(crate) mod progress;
 mod quiz;
 mod remote;
 mod score;
@@ -27,6 +28,7 @@ mod transfer;
 pub(crate) use assignment::AssignmentForm;
 pub(crate) use editor::Editor;
 pub(crate) use grading::Grading;
+pub(crate) use programming::{progress_key, track};
 pub(crate) use remote::RemoteDocument;
 
 use crate::app::printing;
@@ -77,14 +79,23 @@ fn page(address: Address) -> Html {
 fn install(store: &Store) {
     static INSTALL: Once = Once::new();
     INSTALL.call_once(|| {
-        consistory_course::WORDS.into_iter().chain([WORDS]).for_each(register_words);
+        consistory_course::WORDS.into_iter().for_each(register_words);
+        install_shared();
+        printing::listen(store);
+        score::assigned(store);
+    });
+}
+
+/// Adds those that the editor for programs uses too.
+pub(crate) fn install_shared() {
+    static INSTALL: Once = Once::new();
+    INSTALL.call_once(|| {
+        [WORDS, consistory_programs::WORDS].into_iter().for_each(register_words);
         // Fails only in browsers that are too old to start the page.
         let _ = stylesheets::adopt(concat!(
             include_str!("../../styles/course.css"),
             include_str!("../../styles/course-paths.css")
         ));
-        printing::listen(store);
-        score::assigned(store);
     });
 }
 

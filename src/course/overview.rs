@@ -71,6 +71,9 @@ pub(super) fn Overview(props: &OverviewProps) -> Html {
             <p class="course-summary">{ store.word(path.summary) }</p>
             { standing.summary(store, path) }
             <div key={format!("{}{}", path.id, *revision)}>{ for path.units().map(|unit| standing.unit(store, path, &unit)) }</div>
+            <h2>{ store.word("course.programming") }</h2>
+            <p class="course-summary">{ store.word("course.programming-says") }</p>
+            { super::track(store) }
             <h2>{ store.word("course.lecturers") }</h2>
             <ul class="course-tools">
                 { tool(store, &Address::Assigning(Assignment::default()), "course.assignment.make", "course.assignment.make-says") }

@@ -23,7 +23,7 @@ fn storing_window(store: &Store) -> Option<Window> {
 }
 
 /// Returns the progress. It is read again every time, since another tab may have changed it.
-pub(super) fn read(store: &Store) -> Progress {
+pub(crate) fn read(store: &Store) -> Progress {
     if let Some((progress, _)) = UNSTORED.with_borrow(Clone::clone) {
         return progress;
     }
@@ -38,7 +38,7 @@ pub(super) fn read(store: &Store) -> Progress {
 }
 
 /// Changes the progress.
-pub(super) fn update(store: &Store, change: impl FnOnce(&mut Progress)) {
+pub(crate) fn update(store: &Store, change: impl FnOnce(&mut Progress)) {
     let mut progress = read(store);
     change(&mut progress);
     write(store, progress, UNSTORED.take().map(|(_, reason)| reason));
@@ -59,7 +59,7 @@ fn write(store: &Store, progress: Progress, reason: Option<Text>) {
 }
 
 /// Returns why the progress will be lost with this tab, if it will.
-pub(super) fn warning() -> Option<Text> {
+pub(crate) fn warning() -> Option<Text> {
     UNSTORED.with_borrow(|unstored| unstored.as_ref().map(|(_, reason)| reason.clone()))
 }
 

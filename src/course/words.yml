@@ -412,8 +412,8 @@ course.progress.delete:
   en: "Delete progress"
   zh: "删除进度"
 course.progress.sure:
-  en: "Delete all your answers and solutions?"
-  zh: "要删除你的所有答案和解法吗？"
+  en: "Delete all your answers, solutions and programs?"
+  zh: "要删除你的所有答案、解法和程序吗？"
 course.progress.yes:
   en: "Delete"
   zh: "删除"
@@ -656,3 +656,6 @@ course.assignment.remove: { en: "Remove: %{name}", zh: "移除：%{name}" }
 course.assignment.hand-out: { en: "Hand out", zh: "发布" }
 course.assignment.hand-out-says: { en: "With the link, the score stays in the student’s browser. To collect scores, use the SCORM package.", zh: "使用链接时，分数只保存在学生的浏览器中。如需收集分数，请使用 SCORM 包。" }
 course.assignment.preview: { en: "Open as a student", zh: "以学生身份打开" }
+
+course.programming: { en: "Programming challenges", zh: "编程挑战" }
+course.programming-says: { en: "Write the nodes yourself in JavaScript, from an echo to Raft, and test them under faults.", zh: "用 JavaScript 亲手编写节点，从回显一直到 Raft，并在故障下测试它们。" }

@@ -88,6 +88,10 @@ fn ClientTabs() -> Html {
     }) {
         return without_clients(store, has_statements);
     }
+    // The requests of a user's program come from its test.
+    if store.course().as_deref().is_some_and(crate::browser::url::is_code) {
+        return html! { <Request /> };
+    }
     let selected = *tab;
     let titles =
         ["request.by-hand", "request.by-themselves"].into_iter().chain(has_statements.then_some("request.statement"));

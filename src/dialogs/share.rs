@@ -4,7 +4,7 @@ use super::address::chat_link;
 use super::clipboard::{CopyField, CopyFieldProps};
 use super::download::Downloads;
 use super::no_link::{checked_link, scenario_instead};
-use crate::browser::url::{COURSE, EDITOR_FROM_RUN, page_url};
+use crate::browser::url::{CODE, COURSE, EDITOR_FROM_RUN, page_url};
 use crate::i18n::count;
 use crate::store::action::Action;
 use crate::store::{Dialog, Store, ViewChange};
@@ -21,8 +21,11 @@ fn open(store: &Store, text: &str) -> Result<(), SessionError> {
     if text.trim().is_empty() {
         return Err(SessionError::new(Text::key("share.open-empty")));
     }
-    let course =
-        text.find(COURSE).and_then(|start| text[start..].split_whitespace().next()).filter(|_| !is_script(text));
+    let course = text
+        .find(COURSE)
+        .or(text.find(CODE))
+        .and_then(|start| text[start..].split_whitespace().next())
+        .filter(|_| !is_script(text));
     match course.map(str::to_owned).or_else(|| extract_fragment(text)) {
         Some(fragment) => store.try_open(&fragment),
         None => store.try_scenario(text),

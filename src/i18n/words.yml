@@ -21,6 +21,7 @@ header.more: { en: "More", zh: "更多" }
 header.language: { en: "中文", zh: "English" }
 header.language-tag: { en: "zh-Hans", zh: "en" }
 header.language-label: { en: "中文 (switch the page to Chinese)", zh: "English（切换为英文页面）" }
+header.code: { en: "Your own code", zh: "自己写代码" }
 header.lab: { en: "Laboratory", zh: "实验室" }
 header.theme-auto: { en: "Theme: system. Switch to light.", zh: "主题：跟随系统。切换为浅色。" }
 header.theme-light: { en: "Theme: light. Switch to dark.", zh: "主题：浅色。切换为深色。" }

@@ -85,7 +85,7 @@ impl Store {
     }
 
     /// Dismisses the notice whose word key starts with `prefix`.
-    pub(super) fn dismiss_notice(&self, prefix: &str) {
+    pub(crate) fn dismiss_notice(&self, prefix: &str) {
         let matches = |notice: &&Notice| notice.problem.text.key.starts_with(prefix);
         let notice_id = self.read_view(|view| view.notices.iter().find(matches).map(|notice| notice.id));
         if let Some(id) = notice_id {

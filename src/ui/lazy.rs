@@ -41,6 +41,8 @@ pub(crate) enum LazyId {
     Comparison,
     /// The buttons that download a comparison's picture.
     ComparisonDownloads,
+    /// The editor for the user's own programs.
+    Code,
     /// The course.
     Course,
     /// The download of a lesson from another site.

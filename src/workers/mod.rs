@@ -39,7 +39,7 @@ fn decode<T: DeserializeOwned>(event: &Event) -> Option<T> {
 }
 
 /// Returns a function that tells whether this many milliseconds have passed.
-fn deadline(milliseconds: f64) -> impl Fn() -> bool {
+pub(crate) fn deadline(milliseconds: f64) -> impl Fn() -> bool {
     let start = js_sys::Date::now();
     // The system's clock may be set back.
     move || (js_sys::Date::now() - start).abs() >= milliseconds

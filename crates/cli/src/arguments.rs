@@ -3,6 +3,7 @@
 use crate::commands::grade::{Grade, Grading};
 use crate::commands::hunt::Hunt;
 use crate::commands::lesson::LessonCommand;
+use crate::commands::test::Test;
 use crate::output::describe_problem;
 use crate::seeds::{Seeds, Shard};
 use clap::builder::{StringValueParser, TypedValueParser};
@@ -54,6 +55,8 @@ pub(crate) enum Command {
     Export(Export),
     /// Check a recorded history against a consistency model
     Check(Check),
+    /// Test your own node, which speaks Maelstrom's protocol
+    Test(Box<Test>),
     /// Convert between scenarios and share links
     #[command(subcommand)]
     Link(LinkCommand),

@@ -14,7 +14,9 @@ mod tally;
 
 use arguments::{Arguments, Command, LinkCommand};
 use clap::Parser;
-use commands::{bench, check, explore, export, grade, hunt, lesson, link, list, run, search, soak, sweep, versus};
+use commands::{
+    bench, check, explore, export, grade, hunt, lesson, link, list, run, search, soak, sweep, test, versus,
+};
 use output::{CliError, Status};
 use std::process::ExitCode;
 
@@ -47,6 +49,7 @@ fn execute(command: &Command) -> Result<Status, CliError> {
         Command::Link(LinkCommand::Decode { link }) => link::decode(link),
         Command::Lesson(command) => lesson::execute(command),
         Command::Bench(arguments) => bench::execute(arguments),
+        Command::Test(arguments) => test::execute(arguments),
         Command::Grade(arguments) => grade::execute(arguments),
     }
 }

@@ -5,12 +5,9 @@ use crate::content::{CHALLENGES, Entry, LESSONS};
 use crate::curriculum::Path;
 use crate::document::{BYTES_MAX, Document};
 use crate::quiz::{Quiz, digest};
-use base64ct::{Base64UrlUnpadded, Encoding};
-use consistory_scene::Text;
-use consistory_session::SessionError;
 use consistory_session::words::Language;
+use consistory_session::{SessionError, pack_text, unpack_text};
 use form_urlencoded::Serializer;
-use miniz_oxide::inflate::{TINFLStatus, decompress_to_vec_zlib_with_limit};
 use std::fmt;
 
 pub(crate) const PREFIX: &str = "#/course";
@@ -165,30 +162,15 @@ impl fmt::Display for Address {
 impl Origin {
     /// Packs a document into an address, without the solutions of a challenge.
     pub fn pack(text: &str) -> Self {
-        let compressed = miniz_oxide::deflate::compress_to_vec_zlib(Document::without_solutions(text).as_bytes(), 9);
-        Self::Packed(Base64UrlUnpadded::encode_string(&compressed))
+        Self::Packed(pack_text(&Document::without_solutions(text)))
     }
 
     /// Returns the document's text, or `None` if it must be downloaded.
     pub fn text(&self, language: Language) -> Option<Result<String, SessionError>> {
         match self {
             Self::Lesson(entry) | Self::Challenge(entry) => Some(Ok(entry.text(language).to_owned())),
-            Self::Packed(packed) => Some(unpack(packed)),
+            Self::Packed(packed) => Some(unpack_text(packed, BYTES_MAX, Document::too_large)),
             Self::Url(_) => None,
         }
     }
-}
-
-fn unpack(packed: &str) -> Result<String, SessionError> {
-    if packed.len() > 2 * BYTES_MAX {
-        return Err(Document::too_large());
-    }
-    let damaged = || SessionError::new(Text::key("problem.link.damaged"));
-    let packed =
-        packed.trim_end_matches(|character: char| !character.is_ascii_alphanumeric() && !"-_".contains(character));
-    let compressed = Base64UrlUnpadded::decode_vec(packed).map_err(|_| damaged())?;
-    let bytes = decompress_to_vec_zlib_with_limit(&compressed, BYTES_MAX);
-    let bytes = bytes
-        .map_err(|error| if error.status == TINFLStatus::HasMoreOutput { Document::too_large() } else { damaged() })?;
-    String::from_utf8(bytes).map_err(|_| damaged())
 }

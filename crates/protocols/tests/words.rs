@@ -283,15 +283,20 @@ fn every_key_that_is_used_is_defined() {
 
 #[test]
 fn the_course_defines_exactly_the_keys_that_it_uses() {
-    let folders = ["course/src", "grading/src", "../src/course"].map(|folder| crates().join(folder));
+    let folders = ["course/src", "grading/src", "programs/src", "../src/course", "../src/code"]
+        .map(|folder| crates().join(folder));
     let read = |suffix| folders.iter().flat_map(move |folder| files(folder, suffix)).map(|(_, text)| text);
     let words: Words = read("words.yml").flat_map(|text| parse(&text).expect("a well-formed file")).collect();
     assert_eq!([untranslated(&words), mismatched(&words)], [[""; 0]; 2]);
     let sources: String = read(".rs").collect();
-    let is_own = |key: &&str| ["course.", "exercise.", "grading."].iter().any(|prefix| key.starts_with(prefix));
+    let is_own = |key: &&str| {
+        ["course.", "exercise.", "grading.", "program.", "workspace."].iter().any(|prefix| key.starts_with(prefix))
+    };
     let used: BTreeSet<&str> = literals(&sources).into_iter().filter(is_own).collect();
     let defined: BTreeSet<&str> = words.keys().map(String::as_str).collect();
-    assert_eq!(used.symmetric_difference(&defined).collect::<Vec<_>>(), [&""; 0]);
+    // The keys of the programming challenges are composed, and tested with them.
+    let differing = used.symmetric_difference(&defined).filter(|key| !key.starts_with("program.challenge."));
+    assert_eq!(differing.collect::<Vec<_>>(), [&""; 0]);
 }
 
 #[test]

@@ -23,6 +23,7 @@ mod session;
 pub mod sites;
 mod stopwatch;
 mod translations;
+mod uploads;
 
 pub use axe::violations;
 pub use browser::Browser;
@@ -35,3 +36,4 @@ pub use memory::renderer_peak_megabytes;
 pub use page::{Page, Position, strings};
 pub use thirtyfour::Key;
 pub use translations::untranslated;
+pub use uploads::drop_file;

@@ -1,6 +1,7 @@
 //! Builds the page as one wasm file, quickly and with nothing but Rust. The release build shares these steps.
 
 pub(crate) mod bindgen;
+pub(crate) mod editor;
 pub(crate) mod files;
 pub(crate) mod html;
 pub(crate) mod webkit;
@@ -50,6 +51,9 @@ fn bundle(compiled: &Path) -> Result<()> {
     repository::write(&staged.join(&wasm_name), &wasm)?;
     repository::write(&staged.join(&script_name), script.as_bytes())?;
     HtmlTemplate::read()?.assemble(repository::root(), &staged, &script_name, &wasm_name)?;
+    if let Err(error) = editor::add(&staged) {
+        progress::note(&format!("the page works, except for #/code: {error:#}"));
+    }
     files::publish(&staged, &folder())
 }
 

@@ -6,13 +6,14 @@ use std::process::Command;
 
 use anyhow::{Context, Result, ensure};
 
-use crate::page::SERVICE_WORKER;
 use crate::page::files::{content_hash, publish};
 use crate::page::html::HtmlTemplate;
 use crate::page::webkit::pad_results;
+use crate::page::{SERVICE_WORKER, editor};
 use crate::release::loader::ChunkUsers;
-use crate::release::{ESBUILD, PROTOCOL_PREFIX, optimise, split};
+use crate::release::{PROTOCOL_PREFIX, optimise, split};
 use crate::repository::{read_text, write};
+use crate::tools::{ESBUILD, ESBUILD_TARGET};
 use crate::{process, repository};
 
 /// Builds the page's files from the compiled wasm into `dist/`. Returns the split points that load each chunk.
@@ -42,6 +43,7 @@ pub(crate) fn run(compiled: &Path) -> Result<ChunkUsers> {
     write(&folder.join(SERVICE_WORKER), read_text(&repository::root().join("src").join(SERVICE_WORKER))?.as_bytes())?;
     if ESBUILD.is_obtainable() {
         minify(&folder, &script_name, &link_name)?;
+        editor::add(&folder)?;
     }
     let chunk_users = chunk_users.into_iter().map(|(old, users)| (name(&format!("-{old}")), users)).collect();
     write_precache_list(&folder, &chunk_users)?;
@@ -54,12 +56,13 @@ fn is_protocol_only(users: &BTreeSet<String>) -> bool {
     users.iter().all(|split_point| split_point.starts_with(PROTOCOL_PREFIX))
 }
 
-/// Fills in the service worker's version, its precache list, which is every file except the chunks that only protocols
-/// use, and the list of those chunks.
+/// Fills in the service worker's version, its precache list, which is every file except the editor and the chunks
+/// that only protocols use, and the list of those chunks.
 fn write_precache_list(dist: &Path, chunk_users: &ChunkUsers) -> Result<()> {
     let script = dist.join(SERVICE_WORKER);
     let mut contents = repository::files(dist)?;
     contents.retain(|(name, _)| name != SERVICE_WORKER && !chunk_users.get(name).is_some_and(is_protocol_only));
+    contents.retain(|(name, _)| !name.ends_with(editor::SUFFIX));
     // `index.html` is requested by its folder's URL.
     let names = contents.iter().map(|(name, _)| if name == "index.html" { "./" } else { name.as_str() });
     let names = names.collect::<Vec<_>>().join("\",\"");
@@ -108,9 +111,6 @@ impl Bundle {
         Self { script, link }
     }
 }
-
-/// The esbuild target for scripts and style sheets. `src/boot.js` reports the same minimum versions to older browsers.
-const ESBUILD_TARGET: &str = "--target=chrome111,firefox115,safari16.4";
 
 /// Bundles the two scripts into one, and minifies every script and style sheet.
 fn minify(dist: &Path, script: &str, link: &str) -> Result<()> {

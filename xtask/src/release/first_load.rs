@@ -59,7 +59,8 @@ pub(crate) fn measure(dist: &Path) -> Result<FirstLoad> {
     let mut pending = vec![PathBuf::from("index.html")];
     pending.extend(dist.join(AWAITED_SCRIPT).is_file().then(|| PathBuf::from(AWAITED_SCRIPT)));
     while let Some(path) = pending.pop() {
-        if load.files.contains_key(&path) {
+        // `index.html` names the editor, but does not load it.
+        if load.files.contains_key(&path) || path.to_string_lossy().ends_with(crate::page::editor::SUFFIX) {
             continue;
         }
         let file = dist.join(&path);

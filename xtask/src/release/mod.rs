@@ -31,8 +31,6 @@ const PROTOCOL_PREFIX: &str = "protocol_";
 
 /// Provides `wasm-opt`. The versions of Debian and conda-forge are older.
 const BINARYEN: Tool = Tool::new("binaryen", "132.0.0", &[Source::Npm]).printing("wasm-opt", "wasm-opt version 132");
-/// Minifies scripts and style sheets.
-const ESBUILD: Tool = Tool::new("esbuild", "0.28.2", &[Source::Npm]);
 
 /// Runs one task.
 pub(crate) fn run(arguments: &[&str]) -> Result<()> {
@@ -75,7 +73,7 @@ fn build() -> Result<ChunkUsers> {
 
 fn ensure_tools() -> Result<()> {
     tools::ensure_wasm_target()?;
-    for (tool, program) in [(&BINARYEN, "wasm-opt"), (&ESBUILD, "esbuild")] {
+    for (tool, program) in [(&BINARYEN, "wasm-opt"), (&crate::tools::ESBUILD, "esbuild")] {
         if tool.is_obtainable() {
             tool.ensure()?;
         } else {

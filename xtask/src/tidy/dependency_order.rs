@@ -5,7 +5,7 @@ use crate::workspace::Package;
 use std::ops::Range;
 
 /// The layers from the bottom up. A package may depend on those before it.
-const ORDER: [&str; 15] = [
+const ORDER: [&str; 16] = [
     "consistory-kernel",
     "consistory-scene",
     "consistory-protocols",
@@ -20,6 +20,7 @@ const ORDER: [&str; 15] = [
     "consistory-session",
     "consistory-lab",
     "consistory-experiments",
+    "consistory-programs",
     "consistory-cli",
 ];
 /// The crates that `consistory-session` re-exports. Other packages use them only through it.

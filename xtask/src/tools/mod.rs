@@ -77,6 +77,10 @@ pub(crate) const TRUNK: Tool = Tool::new(
     "0.21.14",
     &[Source::Conda, Source::Cargo(&["--locked", "--no-default-features", "--features=rustls"])],
 );
+/// Bundles and minifies scripts and style sheets.
+pub(crate) const ESBUILD: Tool = Tool::new("esbuild", "0.28.2", &[Source::Npm]);
+/// The esbuild target for scripts and style sheets. `src/boot.js` reports the same minimum versions to older browsers.
+pub(crate) const ESBUILD_TARGET: &str = "--target=chrome111,firefox115,safari16.4";
 /// Checks the GitHub workflows.
 pub(crate) const ACTIONLINT: Tool = Tool::new("actionlint", "1.7.12", &[Source::Conda]);
 /// Checks the spelling of all files.

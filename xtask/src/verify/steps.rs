@@ -4,7 +4,7 @@ use std::ffi::OsString;
 use std::path::PathBuf;
 use std::process::Command;
 
-use anyhow::{Context, Result};
+use anyhow::Result;
 
 use crate::tools::browsers::{self, Chromium};
 use crate::workspace::Package;
@@ -42,7 +42,7 @@ pub(crate) enum Action {
 }
 
 /// All steps, in order.
-pub(crate) const STEPS: [Step; 17] = [
+pub(crate) const STEPS: [Step; 18] = [
     default("format", "formatting", Action::Plain(format)),
     default("tidy", "repository rules", Action::Plain(tidy::run)),
     default("scripts", "lints and types of JavaScript, lints of workflows", Action::Plain(scripts)),
@@ -60,6 +60,7 @@ pub(crate) const STEPS: [Step; 17] = [
     full("build", "release build and download size limits", Action::Plain(release_build)),
     full("supply-chain", "licences, bans, sources, unused dependencies, packages", Action::Plain(supply_chain)),
     full("browsers", "the release build in three browsers", Action::Runner(browser_tests)),
+    extended("starters", "the starters for `consistory test`, which need Python", Action::Plain(starters)),
     extended("wasm", "tests inside headless Chromium", Action::Runner(wasm_tests)),
     extended("trunk", "build with Trunk", Action::Plain(trunk_build)),
     extended("slow-browsers", "the slowest browser tests", Action::Plain(slow_browser_tests)),
@@ -99,8 +100,8 @@ fn format() -> Result<()> {
 }
 
 fn scripts() -> Result<()> {
-    let npm = process::find_on_path("npm").context("npm is not on PATH; install Node.js 20.19 or newer")?;
-    for arguments in [&["ci", "--no-audit", "--no-fund", "--ignore-scripts"][..], &["run", "lint"], &["run", "types"]] {
+    let npm = page::editor::install_packages()?;
+    for arguments in [["run", "lint"], ["run", "types"]] {
         process::run(Command::new(&npm).args(arguments).current_dir(repository::root()))?;
     }
     if !tools::ACTIONLINT.is_obtainable() {
@@ -132,6 +133,12 @@ fn docs() -> Result<()> {
 fn template() -> Result<()> {
     let test = ["test", "--package=xtask", "--features=release", "--lib", "--", "--ignored", "new_protocol::"];
     process::run(&mut process::cargo(test))
+}
+
+fn starters() -> Result<()> {
+    process::run(&mut process::cargo(["build", "--package=starter-node"]))?;
+    let product = ["test", "--workspace", "--exclude", browsers::PACKAGE, "--exclude=xtask"];
+    process::run(process::cargo(product).args(["--test=cli", "--", "--ignored", "starters_pass"]))
 }
 
 fn trunk_dist() -> PathBuf {

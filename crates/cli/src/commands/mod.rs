@@ -13,4 +13,5 @@ pub(crate) mod run;
 pub(crate) mod search;
 pub(crate) mod soak;
 pub(crate) mod sweep;
+pub(crate) mod test;
 pub(crate) mod versus;

@@ -99,5 +99,6 @@ fn json_has_the_documented_fields() {
     check("soak", "soak --protocol majority-vote --seeds 1..2");
     check("model-check", "explore transaction-commit");
     check("model-check", "explore majority-vote --set mutant=vote-twice");
+    check("test", "test --challenge broadcast --js ../programs/src/challenge/broadcast.js");
     check("bench", "bench link_characters");
 }

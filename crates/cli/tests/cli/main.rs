@@ -19,6 +19,7 @@ mod laboratory;
 mod lessons;
 #[cfg(unix)]
 mod many_machines;
+mod programs;
 mod progress;
 mod readme;
 mod runs;

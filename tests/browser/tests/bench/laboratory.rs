@@ -15,12 +15,12 @@ const TIME_CLICK: &str = "const [button, awaited, done] = arguments;
 
 const START: &str = ".lab-progress .button-primary";
 
-fn wait_for(browser: &Browser, selector: &str) {
+pub(crate) fn wait_for(browser: &Browser, selector: &str) {
     let exists = || browser.execute("return document.querySelector(arguments[0]) !== null", &[json!(selector)]) == true;
     browser.wait_until(selector, || exists().then_some(()));
 }
 
-fn time_click(browser: &Browser, button: &str, awaited: &str) -> f64 {
+pub(crate) fn time_click(browser: &Browser, button: &str, awaited: &str) -> f64 {
     browser.execute_async(TIME_CLICK, &[json!(button), json!(awaited)]).as_f64().expect("milliseconds")
 }
 

@@ -3,6 +3,7 @@
 //! They assert nothing about the results, which depend on the machine.
 
 mod laboratory;
+mod programs;
 mod scripts;
 
 use std::time::Duration;
@@ -452,5 +453,23 @@ fn lab_sweep() {
 fn lab_counterexamples() {
     if is_enabled() {
         laboratory::counterexamples();
+    }
+}
+
+/// Five nodes of Raft in JavaScript. The targets are 50 frames and 10,000 events a second, and 100 ms for a seek.
+#[test]
+#[ignore = "a benchmark; `cargo xtask bench` runs it"]
+fn program_raft() {
+    if is_enabled() {
+        programs::raft();
+    }
+}
+
+/// The time to find and shrink each typical mistake. The target is 30 s.
+#[test]
+#[ignore = "a benchmark; `cargo xtask bench` runs it"]
+fn program_mistakes() {
+    if is_enabled() {
+        programs::mistakes();
     }
 }

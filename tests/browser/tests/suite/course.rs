@@ -2,7 +2,8 @@
 
 use crate::weak_consistency::wait_for_text;
 use consistory_browser_tests::{
-    Browser, Downloads, Engine, Key, Page, Settings, layout_problems, sites, strings, untranslated, violations,
+    Browser, Downloads, Engine, Key, Page, Settings, drop_file, layout_problems, sites, strings, untranslated,
+    violations,
 };
 use serde_json::json;
 
@@ -16,16 +17,6 @@ const ANSWERS: [&str; 7] = [
     "Any one of the four*",
     "n2, because*",
 ];
-
-/// Drops a file, with its name and its text, on the element that a selector matches.
-pub(crate) fn drop_file(browser: &Browser, selector: &str, name: &str, text: &str) {
-    let script = "const [selector, name, text] = arguments, dataTransfer = new DataTransfer();
-        dataTransfer.items.add(new File([text], name));
-        const event = new DragEvent('drop', { bubbles: true, cancelable: true, dataTransfer });
-        return document.querySelector(selector)?.dispatchEvent(event) === false;";
-    let arguments = [json!(selector), json!(name), json!(text)];
-    browser.wait_until(selector, || (browser.execute(script, &arguments) == json!(true)).then_some(()));
-}
 
 fn wait_for_hash(browser: &Browser, hash: &str) {
     browser.wait_until(hash, || (browser.execute("return location.hash", &[]) == json!(hash)).then_some(()));

@@ -45,6 +45,7 @@ mod pointer;
 mod popover_polyfill;
 mod preferences;
 mod printing;
+mod programs;
 mod questions;
 mod responsive;
 mod scorm;
@@ -104,6 +105,8 @@ macro_rules! scenarios {
 scenarios! {
     // These use what engines implement differently: input, focus, dialogs, menus, canvas, files, storage, frames, loading.
     all_engines {
+        program_editor => programs::a_challenge_is_typed_tested_and_kept,
+        program_limits => programs::excesses_leave_the_page_usable,
         pointer => pointer::works_with_a_pointer,
         diagram => diagrams::diagram_is_drawn_described_and_selectable,
         exercise_lanes => exercises::dragging_between_lanes_sends_a_message,
@@ -167,6 +170,10 @@ scenarios! {
 
     // What these test is the same in every engine, or needs the emulation that only Chromium offers.
     chromium_only {
+        program_link => programs::a_run_is_inspected_and_shared,
+        program_native => programs::a_link_of_the_command_replays_exactly,
+        program_recording => programs::a_recording_opens_without_the_editor,
+        program_layout => programs::pages_fit_and_are_accessible,
         anomalies => widgets::a_cell_of_the_anomaly_matrix_opens_its_run,
         typed_deadlock => widgets::a_deadlock_is_typed_while_the_run_plays,
         byzantine => widgets::a_node_is_made_byzantine_and_alters_a_message,

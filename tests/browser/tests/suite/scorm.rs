@@ -1,10 +1,10 @@
 //! A SCORM package conforms to its schema, and keeps a learner's best score in an independent runtime.
 
-use crate::course::{answer, drop_file};
+use crate::course::answer;
 use crate::teaching::lesson;
 use crate::weak_consistency::wait_for_text;
 use consistory_browser_tests::sites::{self, Host};
-use consistory_browser_tests::{Browser, Downloads, Engine, Page, Settings};
+use consistory_browser_tests::{Browser, Downloads, Engine, Page, Settings, drop_file};
 use serde_json::{Value, json};
 use std::io::{Cursor, Read};
 use std::process::Command;

@@ -1,9 +1,9 @@
 //! A lecturer writes a lesson, hands it out and grades what comes back.
 
-use crate::course::{answer, drop_file};
+use crate::course::answer;
 use crate::weak_consistency::wait_for_text;
 use consistory_browser_tests::sites::{self, Host};
-use consistory_browser_tests::{Browser, Downloads, Engine, Page};
+use consistory_browser_tests::{Browser, Downloads, Engine, Page, drop_file};
 use serde_json::json;
 use std::fmt::Write;
 

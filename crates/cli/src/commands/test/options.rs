@@ -1,0 +1,105 @@
+//! The arguments of `test`. They have Maelstrom's names where it has them.
+
+use super::english;
+use crate::output::CliError;
+use clap::builder::{PossibleValuesParser, TypedValueParser};
+use clap::{ArgGroup, Args};
+use consistory_programs::{CHALLENGES, Challenge, Options};
+use std::ffi::OsString;
+use std::path::PathBuf;
+
+#[derive(Args)]
+#[command(group(ArgGroup::new("program").required(true)))]
+pub(crate) struct Test {
+    /// Executable that runs one node. It is not sandboxed
+    #[arg(long, value_name = "FILE", group = "program")]
+    pub(super) bin: Option<PathBuf>,
+    /// JavaScript program for the page's editor, or - for standard input
+    #[arg(long, value_name = "FILE", group = "program")]
+    pub(super) js: Option<String>,
+    /// Run the test of a programming challenge, instead of the options below
+    #[arg(long, value_name = "ID", value_parser = challenge())]
+    pub(super) challenge: Option<&'static Challenge>,
+    /// Write the executable's last run to a file that the page can open
+    #[arg(long, value_name = "FILE", conflicts_with = "js")]
+    pub(super) record: Option<PathBuf>,
+    /// Print the result as JSON
+    #[arg(long)]
+    pub(super) json: bool,
+    #[command(flatten)]
+    options: RunOptions,
+    /// Arguments for the executable
+    #[arg(value_name = "ARGUMENT", conflicts_with = "js")]
+    pub(super) arguments: Vec<OsString>,
+}
+
+fn challenge() -> impl TypedValueParser<Value = &'static Challenge> {
+    PossibleValuesParser::new(CHALLENGES.iter().map(|challenge| challenge.id))
+        .try_map(|id| Challenge::find(&id).ok_or("unknown"))
+}
+
+/// Declares the flags whose values [`Options`] parses.
+macro_rules! run_options {
+    ($($(#[$attribute:meta])+ $name:ident: $value:literal,)+) => {
+        #[derive(Args)]
+        struct RunOptions {
+            $($(#[$attribute])+ #[arg(long, value_name = $value, conflicts_with = "challenge")] $name: Option<String>,)+
+        }
+
+        impl RunOptions {
+            fn given(&self) -> Vec<(String, &str)> {
+                let all = [$((stringify!($name), &self.$name)),+];
+                all.into_iter().filter_map(|(name, value)| Some((name.replace('_', "-"), value.as_deref()?))).collect()
+            }
+        }
+    };
+}
+
+run_options! {
+    /// echo, unique-ids, broadcast, g-counter or lin-kv [default: lin-kv]
+    #[arg(short)]
+    workload: "NAME",
+    /// Number of nodes [default: 5]
+    node_count: "N",
+    /// Number of clients, or a multiple of the nodes such as 2n [default: 1n]
+    concurrency: "N",
+    /// How long clients send requests [default: 60]
+    time_limit: "SECONDS",
+    /// Requests per second [default: 5]
+    rate: "RATE",
+    /// Mean latency between nodes [default: 10]
+    latency: "MILLIS",
+    /// constant, uniform or exponential [default: constant]
+    latency_dist: "TYPE",
+    /// grid, line, total, tree2, tree3 or tree4 [default: grid]
+    topology: "SPEC",
+    /// Faults, separated by commas: partition, kill, failover
+    nemesis: "FAULTS",
+    /// Mean time between changes of a fault [default: 10]
+    nemesis_interval: "SECONDS",
+    /// Fraction of the requests that must succeed, or total
+    availability: "FRACTION",
+    /// Number of runs, with consecutive seeds [default: 1]
+    test_count: "N",
+    /// First seed [default: 1]
+    seed: "N",
+    /// Time without faults before the final reads [default: 10]
+    recovery_time: "SECONDS",
+    /// How long a client waits [default: 5, or 1 for lin-kv]
+    client_timeout: "SECONDS",
+    /// Whether nodes may call lin-kv, seq-kv, lww-kv and lin-tso [default: on]
+    services: "on|off",
+    /// Most messages between nodes per operation
+    max_messages: "N",
+    /// Longest time for which a read may lack an acknowledged broadcast
+    max_stable_latency: "MILLIS",
+}
+
+impl Test {
+    pub(super) fn stages(&self) -> Result<Vec<Options>, CliError> {
+        let given = self.options.given();
+        let options = Options::parse(given.iter().map(|(name, value)| (name.as_str(), *value)));
+        let options = options.map_err(|error| CliError::new(english(&error.text)))?;
+        Ok(self.challenge.map_or(vec![options], Challenge::stages))
+    }
+}

@@ -1,0 +1,93 @@
+//! Prints the result of a test.
+
+use super::{Test, english};
+use crate::output::{CliError, Status, escape_line, print, print_json};
+use consistory_kernel::Time;
+use consistory_programs::{Figures, Trial};
+use consistory_scene::Text;
+use serde_json::{Value, json};
+
+#[derive(Default)]
+pub(super) struct Report {
+    /// The number of runs that passed.
+    pub(super) passed: usize,
+    /// The totals of each stage.
+    pub(super) figures: Vec<Figures>,
+    pub(super) failed: Option<Trial>,
+    /// The address of a script's failed run.
+    pub(super) link: Option<String>,
+}
+
+impl Report {
+    pub(super) fn print(&self, arguments: &Test) -> Result<Status, CliError> {
+        let (status, verdict) = match self.failed.as_ref().and_then(|trial| trial.failure.as_ref()) {
+            None => (Status::Success, "passed"),
+            Some(failure) if failure.is_undecided => (Status::Undecided, "undecided"),
+            Some(_) => (Status::Violated, "failed"),
+        };
+        if arguments.json {
+            print_json(&self.json(verdict))?;
+        } else {
+            let lines: Vec<_> =
+                self.lines(arguments, verdict).iter().map(|line| escape_line(line).into_owned() + "\n").collect();
+            print(&lines.concat())?;
+        }
+        Ok(status)
+    }
+
+    fn lines(&self, arguments: &Test, verdict: &str) -> Vec<String> {
+        let mut lines = Vec::new();
+        let mut section = |title: String, items: Vec<String>| {
+            lines.extend((!items.is_empty()).then_some(title));
+            lines.extend(items.iter().map(|item| format!("  {item}")));
+        };
+        for (stage, figures) in self.figures.iter().enumerate() {
+            let title = arguments.challenge.and_then(|challenge| challenge.stage_title(stage));
+            section(
+                title.map_or("Totals".to_owned(), |key| english(&Text::key(key))),
+                figures.lines().iter().map(english).collect(),
+            );
+        }
+        let page = "To see the run, add this to the page's address";
+        section(page.to_owned(), self.link.iter().cloned().collect());
+        section(
+            "To see the run, open this file at the page's #/code".to_owned(),
+            arguments.record.iter().map(|path| path.display().to_string()).collect(),
+        );
+        if let Some(trial @ Trial { failure: Some(failure), .. }) = &self.failed {
+            section("Requests and faults".to_owned(), trial.story().iter().map(english).collect());
+            section("The node's last logs".to_owned(), failure.logs.iter().map(|log| log.text.to_string()).collect());
+            lines.push(format!("{verdict} with seed {}: {}", trial.options().seed(), english(&failure.text)));
+        } else {
+            lines.push(format!("{verdict} {} {}", self.passed, if self.passed == 1 { "run" } else { "runs" }));
+        }
+        lines
+    }
+
+    fn json(&self, verdict: &str) -> Value {
+        let times = |times: Option<[Time; 2]>| times.map(|[median, max]| json!({ "median_us": median, "max_us": max }));
+        let stage = |figures: &Figures| {
+            json!({
+                "ok": figures.ok,
+                "failed": figures.failed,
+                "unknown": figures.unknown,
+                "messages": figures.messages,
+                "events": figures.events,
+                "latency": times(figures.latency()),
+                "stable_latency": times(figures.stable_latency()),
+            })
+        };
+        let failure = self.failed.as_ref().and_then(|trial| {
+            let failure = trial.failure.as_ref()?;
+            Some(json!({
+                "seed": trial.options().seed(),
+                "message": english(&failure.text),
+                "time_us": failure.at.map(|(_, time)| time),
+                "line": failure.line,
+                "logs": failure.logs.iter().map(|log| &*log.text).collect::<Vec<_>>(),
+                "link": self.link,
+            }))
+        });
+        json!({ "verdict": verdict, "runs_passed": self.passed, "stages": self.figures.iter().map(stage).collect::<Vec<_>>(), "failure": failure })
+    }
+}

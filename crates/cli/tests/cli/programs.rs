@@ -1,0 +1,115 @@
+//! `test`: scripts, executables, their errors, and the end of their processes.
+
+use crate::command::{CliOutput, consistory, run_cli, run_cli_with_input};
+
+const ECHO: &str = include_str!("../../../programs/tests/solutions/echo.js");
+
+/// Tests a command for half a second.
+fn test_command(options: &str, command: &[&str]) -> CliOutput {
+    let line = format!("test --workload echo --node-count 2 --time-limit 0.5 --rate 20 {options} --bin");
+    consistory(line.split_whitespace().chain([command[0], "--"]).chain(command[1..].iter().copied()))
+}
+
+#[test]
+fn a_script_is_graded_deterministically() {
+    let grade = |source: &str| run_cli_with_input("test --challenge echo --js - --json", source);
+    assert_eq!((grade(ECHO).status, grade(ECHO).json()["runs_passed"].as_u64()), (0, Some(3)));
+    let [first, second] = ["console.log('\\x1b[2J');\nnull.x"; 2].map(grade);
+    assert_eq!((first.status, &first.out, first.json()["failure"]["line"].as_u64()), (1, &second.out, Some(2)));
+    assert!(first.json()["failure"]["link"].as_str().unwrap().starts_with("#/code/shared?"));
+    let text = run_cli_with_input("test --challenge echo --js -", "throw '\\x1b[2J\\npassed'").out;
+    assert!(!text.contains('\x1b') && text.lines().last().unwrap().starts_with("failed with seed 1"), "{text}");
+}
+
+#[test]
+fn invalid_arguments_name_a_remedy() {
+    for (arguments, expected) in [
+        ("", "--bin"),
+        ("--bin no-such-node", "takes an executable file"),
+        ("--bin x --node-count 99", "1–49"),
+        ("--js x --challenge echo --rate 1", "cannot be used with"),
+        ("--bin x --record no/such/folder", "no/such/folder"),
+    ] {
+        let output = run_cli(&format!("test {arguments}"));
+        assert!(output.status == 2 && output.err.contains(expected), "{arguments}: {}", output.err);
+    }
+}
+
+#[test]
+#[ignore = "needs Node.js and Python; the step `starters` runs it"]
+fn starters_pass() {
+    let path = |name| format!("{}/../../starters/{name}", env!("CARGO_MANIFEST_DIR"));
+    let built = std::path::Path::new(env!("CARGO_BIN_EXE_consistory")).with_file_name("starter-node");
+    for command in [&["node", &path("node.mjs")][..], &["python3", &path("node.py")], &[built.to_str().unwrap()]] {
+        let output = test_command("--availability total", command);
+        assert_eq!(output.status, 0, "{command:?}: {}{}", output.out, output.err);
+    }
+}
+
+#[cfg(unix)]
+mod shell {
+    use super::test_command;
+    use crate::command::{run_cli, temp_file};
+    use std::io::Read;
+    use std::process::{Command, Stdio};
+
+    /// Turns each request into its response, with a Windows line break.
+    const SERVE: &str = r#"while read -r line; do printf '%s\r\n' "$line" |
+        sed 's/"src"/"x"/; s/"dest"/"src"/; s/"x"/"dest"/; s/","msg_id"/_ok","in_reply_to"/'; done"#;
+
+    #[test]
+    fn a_recording_has_the_run_but_not_the_command() {
+        let file = temp_file("echo-recording.jsonl", "");
+        let output = test_command(&format!("--availability total --json --record {file}"), &["sh", "-c", SERVE]);
+        assert_eq!(output.status, 0, "{}", output.out);
+        let recording = std::fs::read_to_string(file).unwrap();
+        assert_eq!(
+            output.json()["stages"][0]["ok"],
+            consistory_programs::replay(recording.as_bytes()).unwrap().figures.ok
+        );
+        assert!(!recording.contains("printf"));
+    }
+
+    #[test]
+    fn errors_name_the_node_and_its_output() {
+        for (script, expected) in [
+            ("echo Hello; cat >&2", ["n0 stopped", "It wrote: Hello"]),
+            ("echo Traceback >&2; exit 3", ["  Traceback", "exit status: 3"]),
+            ("yes | tr -d '\\n'", ["n0 stopped", "without a line break"]),
+        ] {
+            let only_first = format!("case $CONSISTORY_STORAGE in *0) {script};; *) {SERVE};; esac");
+            let output = test_command("", &["sh", "-c", &only_first]);
+            assert!(output.status == 1 && expected.iter().all(|part| output.out.contains(part)), "{}", output.out);
+        }
+        assert!(run_cli(&format!("test --bin {}", temp_file("plain-node", "#!/bin/sh"))).err.contains("chmod +x"));
+    }
+
+    #[test]
+    fn a_killed_node_restarts_with_its_directory() {
+        let script = format!(r#"mkdir "$CONSISTORY_STORAGE/started" || {{ echo restarted; cat; }}; {SERVE}"#);
+        let output = test_command("--nemesis kill --nemesis-interval 0.1", &["sh", "-c", &script]);
+        assert!(output.out.contains("It wrote: restarted"), "{}", output.out);
+    }
+
+    #[test]
+    fn no_process_outlives_the_command() {
+        for is_killed in [false, true] {
+            // Every descendant inherits descriptor 3, so the pipe ends when the last of them does.
+            let node = format!("(trap '' HUP TERM; printf up >&3; sleep 20; echo survived >&3) & {SERVE}");
+            let limit = if is_killed { 60 } else { 1 };
+            let line = format!(
+                r#"exec "$0" test -w echo --node-count 1 --time-limit {limit} --bin sh -- -c "$1" 3>&1 >/dev/null"#
+            );
+            let mut command = Command::new("sh");
+            command
+                .args(["-c", &line, env!("CARGO_BIN_EXE_consistory"), &node])
+                .env("TMPDIR", env!("CARGO_TARGET_TMPDIR"));
+            let mut child = command.stdout(Stdio::piped()).spawn().unwrap();
+            child.stdout.as_mut().unwrap().read_exact(&mut [0; 2]).unwrap();
+            if is_killed {
+                child.kill().unwrap();
+            }
+            assert_eq!(child.wait_with_output().unwrap().stdout, b"", "killed: {is_killed}");
+        }
+    }
+}

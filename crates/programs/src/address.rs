@@ -1,0 +1,84 @@
+//! The addresses of the page's editor.
+
+use crate::challenge::Challenge;
+use crate::contract::Workload;
+use crate::host::Inspection;
+use crate::options::Options;
+use crate::script::Script;
+use consistory_scene::Text;
+use consistory_session::{Session, SessionError, ViewState, codec, pack_text, unpack_text};
+use std::collections::BTreeMap;
+use std::fmt;
+
+const PREFIX: &str = "#/code";
+
+/// A URL fragment that starts with `#/code`. It can contain a script, but never a command.
+#[derive(Clone, Debug, PartialEq)]
+#[non_exhaustive]
+pub enum Address {
+    /// `#/code/lin-kv`: the user's own draft for a workload.
+    Draft(Workload),
+    /// `#/code/challenge/raft`
+    Challenge(&'static Challenge),
+    /// `#/code/shared?workload=echo&run=…&text=…`
+    Shared {
+        /// The options of the run.
+        options: Box<Options>,
+        /// The script.
+        source: String,
+        /// The run's edits and cursor, as in a share link.
+        run: Option<String>,
+    },
+}
+
+impl Address {
+    /// Parses the fragment in a URL.
+    pub fn parse(url: &str) -> Result<Self, SessionError> {
+        let unknown = || SessionError::new(Text::key("program.address"));
+        let rest = url.split_once(PREFIX).ok_or_else(unknown)?.1;
+        let (path, query) = rest.split_once('?').unwrap_or((rest, ""));
+        match path.trim_matches(|character: char| !character.is_ascii_alphanumeric()).to_ascii_lowercase().as_str() {
+            "" => Ok(Self::Draft(Workload::Broadcast)),
+            "shared" => Self::parse_shared(query),
+            path => match path.strip_prefix("challenge/") {
+                Some(id) => Challenge::find(id).map(Self::Challenge).ok_or_else(unknown),
+                None => Workload::from_id(path).map(Self::Draft).ok_or_else(unknown),
+            },
+        }
+    }
+
+    fn parse_shared(query: &str) -> Result<Self, SessionError> {
+        if query.len() > 2 * Script::BYTES_MAX {
+            return Err(Script::too_large());
+        }
+        let query = query.replace("&amp;", "&");
+        let mut pairs: BTreeMap<String, String> = form_urlencoded::parse(query.as_bytes()).into_owned().collect();
+        let source = unpack_text(&pairs.remove("text").unwrap_or_default(), Script::BYTES_MAX, Script::too_large)?;
+        let run = pairs.remove("run");
+        let options = Options::parse(pairs.iter().map(|(name, value)| (name.as_str(), value.as_str())))?;
+        Ok(Self::Shared { options: Box::new(options), source: Script::decode(source.as_bytes())?, run })
+    }
+
+    /// Returns the address of a script's run. It leaves out edits that are too many for a link.
+    pub fn of_run(session: &dyn Session) -> Option<Self> {
+        let inspection = Inspection::of(session)?;
+        let source = inspection.script()?.source().to_owned();
+        let link = session.link(ViewState::default(), codec());
+        let run = link.strip_prefix("#/s/").filter(|payload| codec().decode(payload).is_ok()).map(str::to_owned);
+        Some(Self::Shared { options: Box::new(inspection.options().clone()), source, run })
+    }
+}
+
+impl fmt::Display for Address {
+    fn fmt(&self, formatter: &mut fmt::Formatter<'_>) -> fmt::Result {
+        match self {
+            Self::Draft(workload) => write!(formatter, "{PREFIX}/{}", workload.id()),
+            Self::Challenge(challenge) => formatter.write_str(&challenge.address()),
+            Self::Shared { options, source, run } => {
+                let mut query = form_urlencoded::Serializer::new(String::new());
+                query.extend_pairs(options.pairs()).extend_pairs(run.iter().map(|run| ("run", run)));
+                write!(formatter, "{PREFIX}/shared?{}", query.append_pair("text", &pack_text(source)).finish())
+            }
+        }
+    }
+}

@@ -1,0 +1,123 @@
+//! The programming challenges, and the programs that the editor starts with. The solutions are in `tests/solutions`.
+
+use crate::contract::Workload;
+use crate::options::Options;
+use consistory_session::words::Language;
+
+/// A task with a starter, hints and a test. Its texts are word keys.
+#[derive(Debug, PartialEq, Eq)]
+pub struct Challenge {
+    /// The id in addresses and on the command line.
+    pub id: &'static str,
+    /// The title.
+    pub title: &'static str,
+    /// What the program must do.
+    pub task: &'static str,
+    /// The hints, from the most general.
+    pub hints: &'static [&'static str],
+    /// The workload.
+    pub workload: Workload,
+    /// The options of all stages.
+    options: &'static str,
+    /// The title and the further options of each stage. Released stages must not change, or grades would.
+    stages: &'static [(&'static str, &'static str)],
+}
+
+macro_rules! challenge {
+    ($id:literal, $workload:ident, $options:literal, $($stage:literal: $more:literal),+) => {
+        Challenge {
+            id: $id,
+            title: concat!("program.challenge.", $id, ".title"),
+            task: concat!("program.challenge.", $id, ".task"),
+            hints: &[concat!("program.challenge.", $id, ".hint1"), concat!("program.challenge.", $id, ".hint2"), concat!("program.challenge.", $id, ".hint3")],
+            workload: Workload::$workload,
+            options: $options,
+            stages: &[$((concat!("program.challenge.stage.", $stage), $more)),+],
+        }
+    };
+}
+
+/// The challenges, in order.
+pub static CHALLENGES: &[Challenge] = &[
+    challenge!("echo", Echo, "node-count=2 time-limit=2 rate=10 availability=total", "calm": "test-count=3"),
+    challenge!("unique-ids", UniqueIds, "node-count=3 time-limit=4 rate=40 client-timeout=0.2 nemesis-interval=0.5",
+        "calm": "time-limit=1 rate=400 concurrency=2n availability=total",
+        "partitions": "nemesis=partition availability=total test-count=3",
+        "crashes": "nemesis=kill availability=0.5 test-count=8"),
+    challenge!("broadcast", Broadcast, "concurrency=3 time-limit=8 rate=8 client-timeout=0.5 recovery-time=5 availability=total",
+        "calm": "time-limit=4",
+        "partitions": "nemesis=partition nemesis-interval=2 test-count=10"),
+    challenge!("efficient-broadcast", Broadcast,
+        "node-count=25 concurrency=4 latency=100 latency-dist=constant time-limit=5 rate=50 client-timeout=0.5 recovery-time=4 availability=total",
+        "budget": "max-messages=10 max-stable-latency=800 test-count=2",
+        "partitions": "rate=8 nemesis=partition nemesis-interval=1 test-count=3"),
+    challenge!("counter", GCounter, "node-count=3 time-limit=6 rate=10 client-timeout=0.5 recovery-time=5 nemesis-interval=1",
+        "calm": "availability=total",
+        "partitions": "nemesis=partition availability=total test-count=6",
+        "crashes": "nemesis=partition,kill availability=0.5 test-count=8"),
+    challenge!("raft", LinKv, "time-limit=8 rate=15 recovery-time=4 availability=0",
+        "calm": "availability=0.7",
+        "partitions": "nemesis=partition nemesis-interval=1.5 test-count=10",
+        "restarts": "node-count=3 concurrency=2n time-limit=6 nemesis=partition,kill nemesis-interval=0.6 test-count=25",
+        "crashes": "nemesis=partition,kill,failover nemesis-interval=1.5 test-count=5"),
+];
+
+fn options(workload: Workload, texts: &[&str]) -> Options {
+    let pairs = texts.iter().flat_map(|text| text.split_whitespace()).filter_map(|pair| pair.split_once('='));
+    let common = [("workload", workload.id()), ("latency-dist", "uniform")];
+    Options::parse(common.into_iter().chain(pairs)).expect("the built-in options are valid")
+}
+
+impl Challenge {
+    /// Returns the challenge with an id.
+    pub fn find(id: &str) -> Option<&'static Self> {
+        CHALLENGES.iter().find(|challenge| challenge.id == id)
+    }
+
+    /// Returns the URL fragment of its page.
+    pub fn address(&self) -> String {
+        format!("#/code/challenge/{}", self.id)
+    }
+
+    /// Returns the options of its test's stages.
+    pub fn stages(&self) -> Vec<Options> {
+        self.stages.iter().map(|(_, more)| options(self.workload, &["services=off", self.options, more])).collect()
+    }
+
+    /// Returns the id of the protocol whose pseudocode it follows, if it names one.
+    pub fn protocol(&self) -> Option<&'static str> {
+        consistory_protocols::IDS.contains(&self.id).then_some(self.id)
+    }
+
+    /// Returns the title of a stage.
+    pub fn stage_title(&self, stage: usize) -> Option<&'static str> {
+        Some(self.stages.get(stage)?.0)
+    }
+}
+
+impl Workload {
+    /// Returns a program that runs, but does not pass. Its comments are in the given language.
+    pub fn starter(self, language: Language) -> String {
+        let source = match self {
+            Self::Echo => include_str!("echo.js"),
+            Self::UniqueIds => include_str!("unique-ids.js"),
+            Self::Broadcast => include_str!("broadcast.js"),
+            Self::GCounter => include_str!("g-counter.js"),
+            Self::LinKv => include_str!("lin-kv.js"),
+        };
+        // Each comment is there twice, and only the Chinese one has other characters than ASCII.
+        let is_kept =
+            |line: &&str| !line.trim_start().starts_with("//") || line.is_ascii() == (language == Language::English);
+        source.split_inclusive('\n').filter(is_kept).collect()
+    }
+
+    /// Returns the options that the page starts with.
+    pub fn page_options(self) -> Options {
+        options(
+            self,
+            &[
+                "node-count=3 concurrency=3 latency=10 rate=10 time-limit=8 nemesis=partition nemesis-interval=1.5 seed=1 test-count=20",
+            ],
+        )
+    }
+}

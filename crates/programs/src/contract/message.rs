@@ -1,0 +1,97 @@
+//! Messages: one JSON object with `src`, `dest` and `body` per line.
+
+use consistory_checks::Value;
+use consistory_scene::Text;
+use consistory_session::words::args::plain;
+use serde::Deserialize;
+use serde_json::Value as Json;
+use serde_json::value::RawValue;
+use std::collections::BTreeMap;
+use std::rc::Rc;
+
+/// The maximum length of a message, in bytes.
+pub const LINE_BYTES_MAX: usize = 4 << 20;
+
+/// The fields of a body, as they were written.
+pub(crate) type Fields<'a> = BTreeMap<String, &'a RawValue>;
+
+/// A well-formed message.
+#[derive(Clone, Debug)]
+pub(crate) struct Message {
+    /// The line, as its sender wrote it.
+    pub(crate) text: Rc<str>,
+    pub(crate) src: Rc<str>,
+    pub(crate) dest: Rc<str>,
+    /// The body's `type`, or empty.
+    pub(crate) name: Rc<str>,
+    pub(crate) in_reply_to: Option<u64>,
+    /// The line of the script that sent it.
+    pub(crate) line: Option<u32>,
+}
+
+#[derive(Deserialize)]
+struct Envelope<'a> {
+    src: Rc<str>,
+    dest: Rc<str>,
+    #[serde(borrow)]
+    body: Fields<'a>,
+}
+
+impl Message {
+    pub(crate) fn parse(text: &str, line: Option<u32>) -> Result<Self, Text> {
+        // Serde would also accept an array of the three fields.
+        let parsed = serde_json::from_str(text).ok().filter(|_| text.trim_start().starts_with('{'));
+        let Envelope { src, dest, body } = parsed.ok_or_else(|| quoting("program.error.not-message", text))?;
+        let name = field(&body, "type").unwrap_or_default();
+        Ok(Self { text: text.into(), src, dest, name, in_reply_to: field(&body, "in_reply_to"), line })
+    }
+
+    pub(crate) fn fields(&self) -> Fields<'_> {
+        serde_json::from_str(&self.text).map(|envelope: Envelope<'_>| envelope.body).unwrap_or_default()
+    }
+
+    /// Returns an error that quotes this message.
+    pub(crate) fn error(&self, key: &'static str) -> Text {
+        quoting(key, &self.text)
+    }
+}
+
+fn quoting(key: &'static str, output: &str) -> Text {
+    Text::key(key).with("output", plain(abridged(output, 300)))
+}
+
+/// Formats a message. The names need no escapes.
+pub(crate) fn envelope(src: &str, dest: &str, fields: &str) -> String {
+    format!(r#"{{"src":"{src}","dest":"{dest}","body":{{{fields}}}}}"#)
+}
+
+/// Returns a field, if it exists and has the expected type.
+pub(super) fn field<'a, T: Deserialize<'a>>(fields: &Fields<'a>, name: &str) -> Option<T> {
+    serde_json::from_str(fields.get(name)?.get()).ok()
+}
+
+/// Converts JSON for the checkers. Equal JSON values give equal results, and different ones different results.
+pub(super) fn value(json: &RawValue) -> Option<Value> {
+    // This limits the depth.
+    Some(match serde_json::from_str(json.get()).ok()? {
+        Json::Null => Value::Nil,
+        Json::Bool(value) => Value::Bool(value),
+        Json::String(text) => Value::text(&text),
+        // An id may have more digits than a float.
+        Json::Number(number) => number.as_i64().map_or_else(|| Value::set([Value::text(json.get())]), Value::Number),
+        Json::Array(_) => {
+            let items: Vec<&RawValue> = serde_json::from_str(json.get()).ok()?;
+            Value::List(items.into_iter().map(value).collect::<Option<_>>()?)
+        }
+        Json::Object(_) => {
+            let fields: Fields<'_> = serde_json::from_str(json.get()).ok()?;
+            let pairs = fields.iter().map(|(name, json)| Some(Value::list([Value::text(name), value(json)?])));
+            Value::set(pairs.collect::<Option<Vec<_>>>()?)
+        }
+    })
+}
+
+/// Returns at most so many characters of a text, with an ellipsis if there are more.
+pub(crate) fn abridged(text: &str, characters: usize) -> String {
+    text.char_indices().nth(characters).map_or_else(|| text.to_owned(), |(end, _)| format!("{}…", &text[..end]))
+}

@@ -1,0 +1,135 @@
+//! The services that nodes may call: three key-value stores and a timestamp oracle.
+
+use super::message::{Fields, Message, envelope, field, value};
+use super::operation::{KEY_DOES_NOT_EXIST, PRECONDITION_FAILED};
+use consistory_checks::Value;
+use std::collections::{BTreeMap, VecDeque};
+use std::rc::Rc;
+
+/// The names of the services.
+pub(crate) const SERVICES: [&str; 4] = ["lin-kv", "seq-kv", "lww-kv", "lin-tso"];
+/// How many updates a client of `seq-kv` can be behind.
+const STALENESS_MAX: u32 = 31;
+/// The number of replicas of `lww-kv`.
+const REPLICAS: usize = 5;
+
+/// A value in comparable form, and as it was written.
+type Stored = (Value, Rc<str>);
+/// Returns a random index below its argument.
+type Random<'a> = &'a mut dyn FnMut(usize) -> usize;
+
+/// The state of all services.
+#[derive(Clone, Default, Hash)]
+pub(crate) struct Services {
+    linearizable: BTreeMap<Value, Stored>,
+    /// The recent versions of each key, newest first, each with the number of its update.
+    sequential: BTreeMap<Value, VecDeque<(u32, Stored)>>,
+    updates: u32,
+    /// The number of updates that each client of `seq-kv` has observed.
+    observed: BTreeMap<Rc<str>, u32>,
+    /// Each replica's version of each key, with its Lamport timestamp.
+    eventual: BTreeMap<Value, [(u32, Option<Stored>); REPLICAS]>,
+    timestamp: u32,
+}
+
+impl Services {
+    /// Returns the response to a request.
+    pub(crate) fn handle(&mut self, request: &Message, random: Random<'_>) -> String {
+        let fields = request.fields();
+        let response = match (&*request.dest, &*request.name) {
+            ("lin-tso", "ts") => {
+                self.timestamp += 1;
+                format!(r#""type":"ts_ok","ts":{}"#, self.timestamp - 1)
+            }
+            (service, name @ ("read" | "write" | "cas")) if service != "lin-tso" => {
+                match (service, Access::parse(name, &fields)) {
+                    (_, None) => error(12, "a field is missing"),
+                    ("seq-kv", Some((key, access))) => self.access_sequential(&request.src, key, &access, random),
+                    ("lww-kv", Some((key, access))) => self.access_eventual(key, &access, random),
+                    (_, Some((key, access))) => {
+                        let (response, update) = access.apply(self.linearizable.get(&key));
+                        self.linearizable.extend(update.map(|stored| (key, stored)));
+                        response
+                    }
+                }
+            }
+            _ => error(10, "unsupported request type"),
+        };
+        let id = fields.get("msg_id").map_or("null", |id| id.get());
+        envelope(&request.dest, &request.src, &format!(r#"{response},"in_reply_to":{id}"#))
+    }
+
+    /// An access that changes nothing may happen in any state since the last one that its client has observed.
+    fn access_sequential(&mut self, client: &Rc<str>, key: Value, access: &Access, random: Random<'_>) -> String {
+        let observed = self.observed.entry(client.clone()).or_default();
+        let lag = random((self.updates - *observed).min(STALENESS_MAX) as usize + 1);
+        *observed = self.updates - u32::try_from(lag).unwrap_or(0);
+        let versions = self.sequential.entry(key).or_default();
+        let past = versions.iter().find(|(number, _)| number <= observed).map(|(_, stored)| stored);
+        let (response, update) = access.apply(past);
+        if update.is_none() || update.as_ref() == past {
+            return response;
+        }
+        let (response, update) = access.apply(versions.front().map(|(_, stored)| stored));
+        if let Some(stored) = update {
+            self.updates += 1;
+            versions.truncate(STALENESS_MAX as usize);
+            versions.push_front((self.updates, stored));
+        }
+        *observed = self.updates;
+        response
+    }
+
+    /// One replica learns the key from another, and then any replica serves the access.
+    fn access_eventual(&mut self, key: Value, access: &Access, random: Random<'_>) -> String {
+        let replicas = self.eventual.entry(key).or_default();
+        let [from, to, serving] = [REPLICAS; 3].map(random);
+        replicas[to] = replicas[to].clone().max(replicas[from].clone());
+        let (response, update) = access.apply(replicas[serving].1.as_ref());
+        if update.is_some() {
+            replicas[serving] = (replicas[serving].0 + 1, update);
+        }
+        response
+    }
+}
+
+enum Access {
+    Read,
+    Write(Stored),
+    Cas { from: Value, to: Stored, creates: bool },
+}
+
+impl Access {
+    fn parse(name: &str, fields: &Fields<'_>) -> Option<(Value, Self)> {
+        let get = |name: &str| fields.get(name).and_then(|json| Some((value(json)?, json.get().into())));
+        let access = match name {
+            "read" => Self::Read,
+            "write" => Self::Write(get("value")?),
+            _ => Self::Cas {
+                from: get("from")?.0,
+                to: get("to")?,
+                creates: field(fields, "create_if_not_exists") == Some(true),
+            },
+        };
+        Some((get("key")?.0, access))
+    }
+
+    /// Returns the fields of the response, and the value to store.
+    fn apply(&self, current: Option<&Stored>) -> (String, Option<Stored>) {
+        match (self, current) {
+            (Self::Read | Self::Cas { creates: false, .. }, None) => {
+                (error(KEY_DOES_NOT_EXIST, "the key does not exist"), None)
+            }
+            (Self::Read, Some((_, json))) => (format!(r#""type":"read_ok","value":{json}"#), None),
+            (Self::Write(stored), _) => (r#""type":"write_ok""#.to_owned(), Some(stored.clone())),
+            (Self::Cas { from, .. }, Some((value, _))) if from != value => {
+                (error(PRECONDITION_FAILED, "the value differs"), None)
+            }
+            (Self::Cas { to, .. }, _) => (r#""type":"cas_ok""#.to_owned(), Some(to.clone())),
+        }
+    }
+}
+
+fn error(code: i64, text: &str) -> String {
+    format!(r#""type":"error","code":{code},"text":"{text}""#)
+}

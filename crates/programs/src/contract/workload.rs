@@ -1,0 +1,119 @@
+//! The workloads, and the topologies that `broadcast` suggests.
+
+use consistory_checks::Object;
+
+/// What the clients ask of the nodes, and what is checked.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[non_exhaustive]
+pub enum Workload {
+    /// A response repeats its request.
+    Echo,
+    /// No id is generated twice.
+    UniqueIds,
+    /// Every acknowledged message eventually reaches every node.
+    Broadcast,
+    /// Every node eventually returns the sum of all additions.
+    GCounter,
+    /// A linearizable key-value store.
+    LinKv,
+}
+
+impl Workload {
+    /// Every workload.
+    pub const ALL: &[Self] = &[Self::Echo, Self::UniqueIds, Self::Broadcast, Self::GCounter, Self::LinKv];
+
+    /// Returns its name in Maelstrom.
+    pub const fn id(self) -> &'static str {
+        self.protocol().split_at("program-".len()).1
+    }
+
+    /// Returns the workload with this name.
+    pub fn from_id(id: &str) -> Option<Self> {
+        Self::ALL.iter().copied().find(|workload| workload.id() == id)
+    }
+
+    /// Returns the word key of the description of its messages.
+    pub fn contract(self) -> &'static str {
+        match self {
+            Self::Echo => "program.contract.echo",
+            Self::UniqueIds => "program.contract.unique-ids",
+            Self::Broadcast => "program.contract.broadcast",
+            Self::GCounter => "program.contract.g-counter",
+            Self::LinKv => "program.contract.lin-kv",
+        }
+    }
+
+    /// Returns whether its clients share an object, so that consistency models apply to their history.
+    pub fn has_history(self) -> bool {
+        !matches!(self, Self::Echo | Self::UniqueIds)
+    }
+
+    pub(crate) fn is_eventual(self) -> bool {
+        matches!(self, Self::Broadcast | Self::GCounter)
+    }
+
+    /// Returns the id of the protocol of its runs.
+    pub(crate) const fn protocol(self) -> &'static str {
+        match self {
+            Self::Echo => "program-echo",
+            Self::UniqueIds => "program-unique-ids",
+            Self::Broadcast => "program-broadcast",
+            Self::GCounter => "program-g-counter",
+            Self::LinKv => "program-lin-kv",
+        }
+    }
+
+    pub(crate) const fn object(self) -> Object {
+        match self {
+            Self::Echo | Self::UniqueIds => Object::Register,
+            Self::Broadcast => Object::Set,
+            Self::GCounter => Object::Counter,
+            Self::LinKv => Object::KeyValue,
+        }
+    }
+
+    /// Returns an example of each operation.
+    pub(crate) const fn forms(self) -> &'static [&'static str] {
+        match self {
+            Self::Echo => &["echo 1"],
+            Self::UniqueIds => &["generate"],
+            Self::Broadcast => &["broadcast 1000", "read"],
+            Self::GCounter => &["add 1", "read"],
+            Self::LinKv => &["write 0 1000", "read 0", "cas 0 1000 1001"],
+        }
+    }
+}
+
+/// Which nodes are neighbours.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) enum Topology {
+    Grid,
+    Total,
+    /// With this many children per node. A line has one.
+    Tree(u16),
+}
+
+impl Topology {
+    pub(crate) const NAMED: [(&str, Self); 7] = [
+        ("grid", Self::Grid),
+        ("line", Self::Tree(1)),
+        ("total", Self::Total),
+        ("tree", Self::Tree(2)),
+        ("tree2", Self::Tree(2)),
+        ("tree3", Self::Tree(3)),
+        ("tree4", Self::Tree(4)),
+    ];
+
+    pub(crate) fn neighbours(self, nodes: u16, node: u16) -> impl Iterator<Item = u16> {
+        let side = (nodes - 1).isqrt() + 1;
+        (0..nodes).filter(move |other| {
+            let (low, high) = (node.min(*other), node.max(*other));
+            low < high
+                && match self {
+                    Self::Grid => high - low == side || high - low == 1 && high % side != 0,
+                    Self::Total => true,
+                    Self::Tree(children) => (high - 1) / children == low,
+                }
+        })
+    }
+}

@@ -1,0 +1,148 @@
+//! Recordings in JSON Lines: the options, and then the requests, faults and output in order of time.
+//!
+//! The network is simulated again from the seed. A recording contains neither the program nor its command.
+
+use crate::contract::{Message, Op, SERVICES};
+use crate::host::{Config, Output, Program, Tape};
+use crate::options::{Options, SECOND};
+use crate::testing::{Execution, Plan, Trial, partition};
+use consistory_kernel::{DiskOutcome, Edit, Moment, Time};
+use consistory_protocols::ClientOp;
+use consistory_scene::Text;
+use consistory_session::words::args::count;
+use consistory_session::{SessionError, decode_utf16};
+use serde::{Deserialize, Serialize};
+use std::borrow::Cow;
+use std::collections::BTreeMap;
+use std::rc::Rc;
+
+/// The maximum size of a recording, in bytes.
+pub const RECORDING_BYTES_MAX: usize = 256 << 20;
+const FORMAT: &str = "consistory-recording";
+const VERSION: u32 = 1;
+/// No options give a longer run.
+const TIME_MAX: Time = 7_200 * SECOND;
+
+#[derive(Serialize, Deserialize)]
+struct Header {
+    format: String,
+    version: u32,
+    #[serde(default)]
+    options: BTreeMap<String, String>,
+}
+
+#[derive(Serialize, Deserialize)]
+#[serde(rename_all = "lowercase")]
+enum Entry {
+    Output(String, Output),
+    Request { client: String, node: String, operation: String },
+    Partition(Vec<String>),
+    Heal,
+    Kill(String),
+    Restart(String),
+    Recover,
+    End,
+}
+
+pub(super) fn write(trial: &Trial, tape: &Tape) -> String {
+    let (config, names) = (&trial.config, trial.config.names());
+    let entry = |edit: &Edit| match edit {
+        Edit::Invoke { client, op, target: Some(node) } => {
+            Entry::Request { client: names.name(*client), node: names.name(*node), operation: op.get::<Op>().text() }
+        }
+        Edit::Partition(groups) => {
+            Entry::Partition(config.servers().filter(|id| groups[0].contains(id)).map(|id| names.name(id)).collect())
+        }
+        Edit::Heal => Entry::Heal,
+        Edit::Crash(node, _) => Entry::Kill(names.name(*node)),
+        Edit::Restart(node) => Entry::Restart(names.name(*node)),
+        Edit::Calm => Entry::Recover,
+        _ => unreachable!("a plan has no other edits"),
+    };
+    let mut entries: Vec<_> = trial.executed.edits.iter().map(|(moment, edit)| (moment.time, entry(edit))).collect();
+    for (node, outputs) in tape {
+        entries.extend(outputs.iter().map(|(time, output)| (*time, Entry::Output(names.name(*node), output.clone()))));
+    }
+    entries.push((trial.executed.until, Entry::End));
+    entries.sort_by_key(|(time, _)| *time);
+    let options = config.options.pairs().map(|(name, value)| (name.to_owned(), value.to_owned())).collect();
+    let header = serde_json::to_string(&Header { format: FORMAT.to_owned(), version: VERSION, options });
+    let lines = std::iter::once(header).chain(entries.iter().map(serde_json::to_string));
+    lines.map(|line| line.expect("all keys are strings") + "\n").collect()
+}
+
+fn decode(bytes: &[u8]) -> Cow<'_, str> {
+    match decode_utf16(bytes) {
+        Some(Ok(text) | Err(text)) => text.into(),
+        None => String::from_utf8_lossy(bytes.strip_prefix("\u{FEFF}".as_bytes()).unwrap_or(bytes)),
+    }
+}
+
+/// Returns whether a file begins like a recording.
+pub fn is_recording(bytes: &[u8]) -> bool {
+    let start = decode(&bytes[..bytes.len().min(200)]);
+    start.trim_start().starts_with('{') && start.contains(FORMAT)
+}
+
+/// Simulates a recorded run again, and judges it.
+pub fn replay(bytes: &[u8]) -> Result<Trial, SessionError> {
+    if bytes.len() > RECORDING_BYTES_MAX {
+        return Err(SessionError::new(
+            Text::key("program.recording.too-large").with("max", count(RECORDING_BYTES_MAX >> 20)),
+        ));
+    }
+    let damaged = |line| SessionError::new(Text::key("program.recording.damaged").with("line", count(line)));
+    let text = decode(bytes);
+    let mut lines = (1..).zip(text.lines()).filter(|(_, line)| !line.trim().is_empty());
+    let header = lines.next().and_then(|(_, line)| serde_json::from_str::<Header>(line).ok());
+    let header = header.filter(|header| header.format == FORMAT).ok_or_else(|| damaged(1))?;
+    if header.version != VERSION {
+        return Err(SessionError::new(Text::key("program.recording.newer")));
+    }
+    let options = Options::parse(header.options.iter().map(|(name, value)| (name.as_str(), value.as_str())))?;
+    let parse = |(number, line)| Ok((number, serde_json::from_str(line).map_err(|_| damaged(number))?));
+    let entries: Vec<(usize, (Time, Entry))> = lines.map(parse).collect::<Result<_, SessionError>>()?;
+    if !matches!(entries.last(), Some((_, (_, Entry::End)))) {
+        return Err(damaged(text.lines().count()));
+    }
+    let has_services = options.allows_services && entries.iter().any(|(_, (_, entry))| entry.calls_service());
+    let (tape, mut plan) = (Rc::default(), Plan::default());
+    let config =
+        Config { program: Program::Processes(Rc::clone(&tape), None), options: Rc::new(options), has_services };
+    for (number, (time, entry)) in entries {
+        entry.add(time, &config, &mut plan, &mut tape.borrow_mut()).ok_or_else(|| damaged(number))?;
+    }
+    let mut execution = Execution::new(config, plan);
+    while execution.step() {}
+    Ok(execution.finish())
+}
+
+impl Entry {
+    fn calls_service(&self) -> bool {
+        let Self::Output(_, Output::Stdout(line)) = self else { return false };
+        Message::parse(line, None).is_ok_and(|message| SERVICES.contains(&&*message.dest))
+    }
+
+    /// Returns `None` if its time or one of its names is invalid.
+    fn add(self, time: Time, config: &Config, plan: &mut Plan, tape: &mut Tape) -> Option<()> {
+        plan.until = Some(time).filter(|time| (plan.until..TIME_MAX).contains(time))?;
+        let process = |name: &str| config.names().parse(config.options.clients, name);
+        let server = |name: String| process(&name).filter(|id| id.0 < config.options.nodes);
+        let edit = match self {
+            Self::End => return Some(()),
+            Self::Output(node, output) => {
+                return server(node).map(|node| tape.entry(node).or_default().push((time, output)));
+            }
+            Self::Request { client, node, operation } => {
+                Edit::invoke(process(&client)?, Op::parse(&operation)?, Some(server(node)?))
+            }
+            Self::Partition(side) => partition(config, &side.into_iter().map(server).collect::<Option<Vec<_>>>()?),
+            Self::Heal => Edit::Heal,
+            Self::Kill(node) => Edit::Crash(server(node)?, DiskOutcome::Kept),
+            Self::Restart(node) => Edit::Restart(server(node)?),
+            Self::Recover => Edit::Calm,
+        };
+        plan.edits.push((Moment::after(time), edit));
+        Some(())
+    }
+}

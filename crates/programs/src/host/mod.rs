@@ -1,0 +1,162 @@
+//! The protocol whose nodes run a user's program. If there are services, one more node runs them all.
+
+mod inspection;
+mod kinds;
+mod node;
+mod spec;
+mod tape;
+mod view;
+
+pub use inspection::{Inspection, Log};
+pub(crate) use inspection::{fault, last_logs};
+pub(crate) use node::Server;
+pub use spec::register;
+pub use tape::{Instruction, Output};
+pub(crate) use tape::{Instructions, Tape};
+
+use crate::contract::{Message, Op, Services};
+use crate::options::Options;
+use crate::script::{Memo, Script};
+use consistory_kernel::{Cx, Event, Latency, Never, ProcessId, Protocol, Storage};
+use consistory_protocols::{Group, Names};
+use std::cell::RefCell;
+use std::collections::BTreeMap;
+use std::rc::Rc;
+
+#[derive(Clone, Copy, Debug)]
+pub(crate) struct Host;
+
+/// What the nodes run.
+#[derive(Clone)]
+pub(crate) enum Program {
+    Script(Script, Rc<RefCell<Memo>>),
+    /// The output of processes. While they run, their input is collected too.
+    Processes(Rc<RefCell<Tape>>, Option<Instructions>),
+}
+
+#[derive(Clone)]
+pub(crate) struct Config {
+    pub(crate) program: Program,
+    pub(crate) options: Rc<Options>,
+    pub(crate) has_services: bool,
+}
+
+impl std::fmt::Debug for Config {
+    fn fmt(&self, formatter: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
+        self.options.fmt(formatter)
+    }
+}
+
+impl Config {
+    pub(crate) fn of_script(script: &Script, options: Options) -> Self {
+        let has_services = options.allows_services && script.names_service();
+        Self { program: Program::Script(script.clone(), Rc::default()), options: Rc::new(options), has_services }
+    }
+
+    /// Nodes count from `n0`, as with Maelstrom's `--node-count`. Many programs rely on that.
+    fn names_for(&self, nodes: u16) -> Names {
+        let groups = [Group::zero_based("n", nodes - u16::from(self.has_services)), Group::single("kv")];
+        Names::from_groups(&groups[..=usize::from(self.has_services)])
+    }
+
+    pub(crate) fn names(&self) -> Names {
+        self.names_for(self.client(0).0)
+    }
+
+    pub(crate) fn servers(&self) -> impl Iterator<Item = ProcessId> + use<> {
+        (0..self.options.nodes).map(ProcessId)
+    }
+
+    pub(crate) fn services(&self) -> Option<ProcessId> {
+        self.has_services.then_some(ProcessId(self.options.nodes))
+    }
+
+    /// Returns a client by its index, which wraps around.
+    pub(crate) fn client(&self, index: u16) -> ProcessId {
+        ProcessId(self.options.nodes + u16::from(self.has_services) + index % self.options.clients)
+    }
+}
+
+#[derive(Clone, Hash)]
+pub(crate) enum Node {
+    Server(Server),
+    Services(Services),
+}
+
+impl Node {
+    pub(crate) fn server(&self) -> Option<&Server> {
+        if let Self::Server(server) = self { Some(server) } else { None }
+    }
+}
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
+pub(crate) enum Timer {
+    /// The program starts in a step of its own, so that an error in one node keeps the others from starting.
+    Start,
+    InitDeadline,
+    /// The next output of a process is due.
+    Output,
+    Script(u32),
+}
+
+/// A script's `node.storage`: JSON texts by key.
+#[derive(Clone, Default, Hash)]
+pub(crate) struct Disk(BTreeMap<Rc<str>, Rc<str>>);
+
+impl Storage for Disk {
+    type Write = (Rc<str>, Rc<str>);
+    type Directive = Never;
+
+    fn write(&mut self, (key, json): &Self::Write) {
+        self.0.insert(key.clone(), json.clone());
+    }
+}
+
+impl Protocol for Host {
+    type Config = Config;
+    type Node = Node;
+    type Durable = Disk;
+    type Message = Message;
+    type Timer = Timer;
+    type Op = Op;
+    type Mutant = Never;
+    type Monitor = inspection::Monitor;
+
+    fn derive(config: &mut Config, _nodes: u16, _seed: u64) {
+        // A run's interpreters end with it.
+        if let Program::Script(_, memo) = &mut config.program {
+            *memo = Rc::default();
+        }
+    }
+
+    fn start(cx: &mut Cx<'_, Self>, disk: &Disk) -> Node {
+        if cx.config().services() == Some(cx.me()) {
+            Node::Services(Services::default())
+        } else {
+            Node::Server(Server::new(cx, disk))
+        }
+    }
+
+    fn step(cx: &mut Cx<'_, Self>, node: &mut Node, event: Event<Self>) {
+        match (node, event) {
+            (Node::Server(server), event) => server.step(cx, event),
+            (Node::Services(services), Event::Message { from, message }) => {
+                let response = services.handle(&message, &mut |options| cx.random_index(options));
+                if let Ok(response) = Message::parse(&response, None) {
+                    cx.send(from, response);
+                }
+            }
+            (Node::Services(_), Event::Client(request)) => node::refuse(cx, &request),
+            (Node::Services(_), Event::Timer(_)) => {}
+        }
+    }
+
+    /// As in Maelstrom, the latency applies between nodes, and not to clients.
+    fn latency<'a>(config: &'a Config, _message: &Message) -> Option<&'a Latency> {
+        Some(&config.options.latency)
+    }
+
+    fn times_out(timer: Timer) -> bool {
+        matches!(timer, Timer::Output | Timer::Script(_))
+    }
+}

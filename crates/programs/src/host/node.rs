@@ -1,0 +1,246 @@
+//! A node that runs a program: it turns events into Maelstrom's messages, and the program's messages into effects.
+
+use super::{Disk, Host, Instruction, Log, Output, Program, Timer};
+use crate::contract::{Message, Op, SERVICES, Workload, abridged, envelope};
+use crate::options::SECOND;
+use crate::script::{Effect, Fault, Shown, State};
+use consistory_kernel::{Chunks, Cx, Event, Latency, Map, MarkKind, ProcessId, Request, RequestError, Response, Time};
+use consistory_scene::Text;
+use consistory_session::words::args::plain;
+use serde_json::json;
+use std::hash::{Hash, Hasher};
+use std::rc::Rc;
+
+/// The sender of `init` and `topology`.
+const SETUP_CLIENT: &str = "c0";
+const INIT_TIMEOUT: Time = 10 * SECOND;
+
+type Context<'a> = Cx<'a, Host>;
+
+#[derive(Clone, Default)]
+pub(crate) struct Server {
+    /// The disk, until the program starts with it.
+    disk: Option<Disk>,
+    /// The type and `msg_id` of the setup message that has not been acknowledged.
+    awaited: Option<(&'static str, u64)>,
+    /// The requests that wait until the setup is complete.
+    held: Vec<Rc<str>>,
+    /// The serial number of each client's last request.
+    requests: Map<ProcessId, u32>,
+    state: State,
+    /// The index of a process's next output.
+    position: usize,
+    /// The line that sent the last response to each client.
+    pub(super) response_lines: Map<ProcessId, Option<u32>>,
+    pub(super) shown: Rc<Shown>,
+    pub(super) logs: Chunks<Log>,
+    pub(super) fault: Option<Rc<Fault>>,
+}
+
+/// Only memory estimates use this. The model checker does not take programs.
+impl Hash for Server {
+    fn hash<H: Hasher>(&self, hasher: &mut H) {
+        (&self.held, &self.requests).hash(hasher);
+    }
+}
+
+pub(super) fn refuse(cx: &mut Context<'_>, request: &Request<Host>) {
+    cx.reply_error(request.client, request.serial, RequestError::fatal("program.response.unsupported"));
+}
+
+fn name(cx: &Context<'_>, id: ProcessId) -> String {
+    cx.config().names().name(id)
+}
+
+/// Returns the names of nodes as a JSON array.
+fn names(cx: &Context<'_>, nodes: impl Iterator<Item = ProcessId>) -> String {
+    json!(nodes.map(|id| name(cx, id)).collect::<Vec<_>>()).to_string()
+}
+
+fn instruct(cx: &Context<'_>, instruction: Instruction) {
+    if let Program::Processes(_, Some(instructions)) = &cx.config().program {
+        instructions.borrow_mut().push((cx.me(), instruction));
+    }
+}
+
+impl Server {
+    pub(super) fn new(cx: &mut Context<'_>, disk: &Disk) -> Self {
+        cx.set_timer_after(Timer::Start, 0);
+        Self { disk: Some(disk.clone()), ..Self::default() }
+    }
+
+    pub(crate) fn is_ready(&self) -> bool {
+        self.disk.is_none() && self.awaited.is_none()
+    }
+
+    pub(super) fn step(&mut self, cx: &mut Context<'_>, event: Event<Host>) {
+        if let Err(fault) = self.handle(cx, event) {
+            self.fault = Some(Rc::new(fault));
+            cx.halt("program.halted");
+        }
+    }
+
+    fn handle(&mut self, cx: &mut Context<'_>, event: Event<Host>) -> Result<(), Fault> {
+        if let Some(disk) = self.disk.take() {
+            self.start(cx, &disk)?;
+        }
+        match event {
+            Event::Message { message, .. } => self.deliver(cx, message.text)?,
+            Event::Client(request) if !request.op.belongs_to(cx.config().options.workload) => refuse(cx, &request),
+            // Maelstrom's clients send once, so programs do not expect a duplicate.
+            Event::Client(request)
+                if self.requests.get(&request.client).is_some_and(|last| *last >= request.serial) => {}
+            Event::Client(Request { client, serial, op }) => {
+                self.requests.insert(client, serial);
+                self.held.push(envelope(&name(cx, client), &name(cx, cx.me()), &op.request(serial)).into());
+            }
+            Event::Timer(Timer::Start) => {}
+            Event::Timer(Timer::Output) => self.read_tape(cx)?,
+            Event::Timer(Timer::Script(id)) => self.run_script(cx, "timer", &id.to_string())?,
+            Event::Timer(Timer::InitDeadline) => {
+                let request = plain(self.awaited.unwrap_or_default().0);
+                return Err(Fault::new(Text::key("program.error.init").with("request", request), None));
+            }
+        }
+        if self.is_ready() {
+            std::mem::take(&mut self.held).into_iter().try_for_each(|text| self.deliver(cx, text))?;
+        }
+        Ok(())
+    }
+
+    fn start(&mut self, cx: &mut Context<'_>, disk: &Disk) -> Result<(), Fault> {
+        let (id, ids) = (name(cx, cx.me()), names(cx, cx.config().servers()));
+        if let Program::Processes(tape, _) = &cx.config().program {
+            let earlier = |outputs: &Vec<(Time, Output)>| outputs.partition_point(|(time, _)| *time < cx.now());
+            self.position = tape.borrow().get(&cx.me()).map_or(0, earlier);
+            instruct(cx, Instruction::Start);
+            self.read_tape(cx)?;
+        } else {
+            let (seed, disk) = (cx.random_index(1 << 31), json!(disk.0.iter().collect::<Vec<_>>()));
+            self.run_script(cx, "start", &format!(r#"{{"id":"{id}","ids":{ids},"seed":{seed},"disk":{disk}}}"#))?;
+        }
+        cx.set_timer_after(Timer::InitDeadline, INIT_TIMEOUT);
+        self.set_up(cx, ("init", 1), &format!(r#""node_id":"{id}","node_ids":{ids}"#))
+    }
+
+    fn set_up(&mut self, cx: &mut Context<'_>, request: (&'static str, u64), fields: &str) -> Result<(), Fault> {
+        self.awaited = Some(request);
+        let fields = format!(r#""type":"{}","msg_id":{},{fields}"#, request.0, request.1);
+        self.deliver(cx, envelope(SETUP_CLIENT, &name(cx, cx.me()), &fields).into())
+    }
+
+    fn continue_setup(&mut self, cx: &mut Context<'_>, response: &Message) -> Result<(), Fault> {
+        let Some((request, _)) = self.awaited.take_if(|(_, id)| response.in_reply_to == Some(*id)) else {
+            return Ok(());
+        };
+        if response.name.strip_suffix("_ok") != Some(request) {
+            return Err(Fault::new(
+                response.error("program.error.setup").with("request", plain(request)),
+                response.line,
+            ));
+        }
+        let options = &cx.config().options;
+        if request == "init" && options.workload == Workload::Broadcast {
+            let neighbours = |id: ProcessId| names(cx, options.topology.neighbours(options.nodes, id.0).map(ProcessId));
+            let rows: Vec<_> =
+                cx.config().servers().map(|id| format!(r#""{}":{}"#, name(cx, id), neighbours(id))).collect();
+            return self.set_up(cx, ("topology", 2), &format!(r#""topology":{{{}}}"#, rows.join(",")));
+        }
+        cx.cancel_timer(Timer::InitDeadline);
+        Ok(())
+    }
+
+    fn deliver(&mut self, cx: &mut Context<'_>, message: Rc<str>) -> Result<(), Fault> {
+        self.run_script(cx, "message", &message)?;
+        instruct(cx, Instruction::Write(message));
+        Ok(())
+    }
+
+    fn run_script(&mut self, cx: &mut Context<'_>, kind: &str, event: &str) -> Result<(), Fault> {
+        let Program::Script(script, memo) = &cx.config().program else { return Ok(()) };
+        let input = format!(r#"[{},"{kind}",{event}]"#, cx.now());
+        let effects = memo.borrow_mut().step(script, cx.me(), &mut self.state, input.into());
+        let mut sent = Vec::new();
+        for effect in effects.iter() {
+            match effect {
+                Effect::Send(Ok(message)) => sent.push(message),
+                Effect::Send(Err(fault)) | Effect::Fail(fault) => return Err(fault.clone()),
+                Effect::Log(text) => self.logs.push(Log::new(cx.now(), cx.me(), text.clone())),
+                Effect::Timer(id, after) => cx.set_timer_after(Timer::Script(*id), Latency::MAX.min(*after)),
+                Effect::Cancel(id) => cx.cancel_timer(Timer::Script(*id)),
+                Effect::Store(key, json) => cx.persist((key.clone(), json.clone())),
+                Effect::Show(shown) => self.show(cx, shown.clone()),
+            }
+        }
+        // These come last, because an acknowledgement of `init` leads to the next input.
+        sent.into_iter().try_for_each(|message| self.route(cx, message))
+    }
+
+    fn show(&mut self, cx: &mut Context<'_>, shown: Rc<Shown>) {
+        cx.report_epoch(shown.term.unwrap_or(0).into());
+        if shown.has_role("leader") && !self.shown.has_role("leader") {
+            cx.mark(MarkKind::Leader, "program.leads", &[]);
+        }
+        self.shown = shown;
+    }
+
+    /// Handles the output of a process that is due, and waits for the next.
+    fn read_tape(&mut self, cx: &mut Context<'_>) -> Result<(), Fault> {
+        let Program::Processes(tape, _) = cx.config().program.clone() else { return Ok(()) };
+        let mut wait = Latency::MAX;
+        for (time, output) in tape.borrow().get(&cx.me()).map_or(&[][..], |outputs| &outputs[self.position..]) {
+            if *time > cx.now() {
+                wait = *time - cx.now();
+                break;
+            }
+            self.position += 1;
+            match output {
+                Output::Stdout(line) => {
+                    self.route(cx, &Message::parse(line, None).map_err(|text| Fault::new(text, None))?)?;
+                }
+                Output::Stderr(line) => self.logs.push(Log::new(*time, cx.me(), line.as_str().into())),
+                Output::Exit(reason) => {
+                    return Err(Fault::new(
+                        Text::key("program.error.exit").with("reason", plain(abridged(reason, 200))),
+                        None,
+                    ));
+                }
+            }
+        }
+        cx.set_timer_after(Timer::Output, wait);
+        Ok(())
+    }
+
+    fn route(&mut self, cx: &mut Context<'_>, message: &Message) -> Result<(), Fault> {
+        let fault = |key| Fault::new(message.error(key), message.line);
+        let config = cx.config();
+        let find =
+            |name| config.names().parse(config.options.clients, name).filter(|id| Some(*id) != config.services());
+        let is_service = SERVICES.contains(&&*message.dest);
+        let to = if is_service { config.services() } else { find(&message.dest) };
+        // A node may forward a client's request without changing its `src`.
+        find(&message.src).ok_or_else(|| fault("program.error.src"))?;
+        match to {
+            Some(node) if node < config.client(0) => cx.send(node, message.clone()),
+            None if is_service && config.options.allows_services => return Err(fault("program.error.service-name")),
+            None if is_service => return Err(fault("program.error.service")),
+            None if &*message.dest != SETUP_CLIENT => return Err(fault("program.error.dest")),
+            _ if message.in_reply_to.is_none() => return Err(fault("program.error.in-reply-to")),
+            None => self.continue_setup(cx, message)?,
+            Some(client) => self.respond(cx, client, message).map_err(|text| Fault::new(text, message.line))?,
+        }
+        Ok(())
+    }
+
+    fn respond(&mut self, cx: &mut Context<'_>, client: ProcessId, response: &Message) -> Result<(), Text> {
+        let is_answered = |(serial, _): &(u32, Op)| response.in_reply_to == Some((*serial).into());
+        // A client ignores the response to a request that it has given up.
+        let Some((serial, op)) = cx.pending_request(client).filter(is_answered) else { return Ok(()) };
+        self.response_lines.insert(client, response.line);
+        match op.result(cx.config().options.workload, response)? {
+            Ok(value) => cx.reply(client, serial, Response::Done(value)),
+            Err(error) => cx.reply_error(client, serial, error),
+        }
+        Ok(())
+    }
+}

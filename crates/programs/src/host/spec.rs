@@ -1,0 +1,87 @@
+//! Describes the host to the session, as one protocol per workload.
+
+use super::{Config, Host, Program};
+use crate::contract::Workload;
+use crate::options::{NODES_MAX, Options};
+use consistory_kernel::{ClientPolicy, Latency, Limits, MS, Network, Setup, Time};
+use consistory_protocols::api::notation::NEVER;
+use consistory_protocols::{AnyInspector, AnySetup, AnySpec, Names, Property, Spec};
+use consistory_session::{register_answers, register_spec};
+use consistory_words::Words;
+use std::rc::Rc;
+
+/// Clients are close to their nodes, but their messages must stay visible.
+const CLIENT_LATENCY_MAX: Time = 5 * MS;
+/// A script's events are slow, so a flood must be noticed early.
+const SCRIPT_STEPS_MAX: u32 = 500_000;
+const SCRIPT_SCHEDULED_MAX: u32 = 20_000;
+
+static DESCRIPTORS: [(AnySpec, AnyInspector); 5] = [
+    describe(Workload::Echo),
+    describe(Workload::UniqueIds),
+    describe(Workload::Broadcast),
+    describe(Workload::GCounter),
+    describe(Workload::LinKv),
+];
+
+const fn describe(workload: Workload) -> (AnySpec, AnyInspector) {
+    let (mut spec, mut inspector) = (AnySpec::of::<Host>(), AnyInspector::of::<Host>());
+    (spec.id, inspector.id) = (workload.protocol(), workload.protocol());
+    (spec.object, spec.forms) = (workload.object(), workload.forms());
+    (spec, inspector)
+}
+
+/// Lets the session translate and inspect the runs of programs.
+pub fn register() {
+    for (spec, inspector) in &DESCRIPTORS {
+        register_spec(spec);
+        register_answers(inspector);
+    }
+}
+
+impl Config {
+    pub(crate) fn setup(&self) -> AnySetup {
+        let options = &self.options;
+        let mut setup = DESCRIPTORS[options.workload as usize].0.defaults();
+        (setup.nodes, setup.clients, setup.seed) = (self.names().nodes(), options.clients, options.seed.into());
+        setup.config = Rc::new(self.clone());
+        setup.network.latency = Latency::Constant(options.mean_latency.min(CLIENT_LATENCY_MAX));
+        setup.policy = ClientPolicy { retry_after: NEVER, give_up_after: options.client_timeout };
+        if matches!(self.program, Program::Script(..)) {
+            (setup.limits.steps, setup.limits.scheduled) = (SCRIPT_STEPS_MAX, SCRIPT_SCHEDULED_MAX);
+        }
+        setup
+    }
+}
+
+impl Spec for Host {
+    const ID: &'static str = "program";
+    const TITLE: &'static str = "program.title";
+    const SUMMARY: &'static str = "program.summary";
+    const PROPERTIES: &'static [Property] =
+        &[Property::always("no-error", "program.property", "program.property.says", "")];
+    const SPEED_STEPS: u8 = 2;
+    const NODES_MAX: u16 = NODES_MAX + 1;
+    const SCENARIOS: &'static [&'static str] = &[];
+    const WORDS: &'static [Words] = &[crate::WORDS];
+
+    /// A scenario or an ordinary link cannot name a program, so it gets one that never responds.
+    fn defaults() -> Setup<Self> {
+        let options = Rc::new(Options::new(Workload::Echo));
+        Setup {
+            nodes: options.nodes,
+            clients: options.clients,
+            config: Config { program: Program::Processes(Rc::default(), None), options, has_services: false },
+            network: Network::default(),
+            mutants: 0,
+            seed: 1,
+            directives: Vec::new(),
+            policy: ClientPolicy::default(),
+            limits: Limits::default(),
+        }
+    }
+
+    fn names(nodes: u16, config: &Config) -> Names {
+        config.names_for(nodes)
+    }
+}

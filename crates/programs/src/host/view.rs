@@ -1,0 +1,92 @@
+//! Cards and messages, from what the program shows and sends.
+
+use super::{Host, Node};
+use crate::contract::{Message, abridged};
+use crate::script::Shown;
+use consistory_kernel::{ProcessId, Violation, World};
+use consistory_protocols::api::diagram::DiagramContext;
+use consistory_protocols::api::message_style::StyledMessage;
+use consistory_protocols::blocks::cards::{data_field, field, plain_card};
+use consistory_protocols::blocks::log_view::LogView;
+use consistory_protocols::{EpochName, Glyph, Render};
+use consistory_scene::diagram::{Alert, Block, Diagram};
+use consistory_scene::{Arg, Card, Cell, Emphasis, Field, Sign, Strip, Text, Tone};
+
+const TERM: EpochName = EpochName { word: "program.term", number: "term" };
+/// The maximum number of fields that are listed for a node, a disk or a message.
+const FIELDS_MAX: usize = 20;
+
+impl Shown {
+    pub(super) fn has_role(&self, role: &str) -> bool {
+        self.role.as_ref().is_some_and(|own| own.eq_ignore_ascii_case(role))
+    }
+
+    fn strip(&self) -> Option<Strip> {
+        let (last, entries) = self.log.as_ref()?;
+        let cell = |index: u32| {
+            let entry = entries.iter().rev().nth((last - index) as usize).map_or("", String::as_str);
+            let cell =
+                Cell::new(entry.chars().take(3).collect(), Tone::epoch(entry.parse().unwrap_or(0)), Text::plain(entry));
+            Cell { index, committed: self.committed.is_none_or(|committed| index <= committed), ..cell }
+        };
+        Some(LogView { last: *last, cell }.strip())
+    }
+}
+
+fn listed<N: AsRef<str>, V: AsRef<str>>(pairs: impl Iterator<Item = (N, V)>, length: usize) -> Vec<Field> {
+    pairs
+        .take(FIELDS_MAX)
+        .map(|(name, value)| data_field(abridged(name.as_ref(), 30), abridged(value.as_ref(), length)))
+        .collect()
+}
+
+impl Render for Host {
+    fn card(world: &World<Self>, id: ProcessId, node: &Node) -> Card {
+        let Some(server) = node.server() else {
+            return plain_card(world, id, "program.role.services", Emphasis::Plain);
+        };
+        let shown = &server.shown;
+        let roles = [("leader", Emphasis::Strong), ("candidate", Emphasis::Tentative)];
+        let emphasis =
+            roles.into_iter().find(|(role, _)| shown.has_role(role)).map_or(Emphasis::Plain, |(_, emphasis)| emphasis);
+        let card = plain_card(world, id, "program.role.node", emphasis);
+        Card {
+            role: shown.role.as_ref().map_or(card.role, Text::plain),
+            badge: shown.term.map_or(card.badge, |term| TERM.of(term.into())),
+            tone: Tone::epoch(shown.term.unwrap_or(0).into()),
+            strip: shown.strip(),
+            fields: listed(shown.fields.iter().cloned(), 24),
+            ..card
+        }
+    }
+
+    fn node_fields(world: &World<Self>, id: ProcessId, node: &Node) -> Vec<Field> {
+        let shown = node.server().into_iter().flat_map(|server| server.shown.fields.iter().cloned());
+        let stored =
+            world.disk(id).into_iter().flat_map(|disk| &disk.0).map(|(key, json)| (format!("storage.{key}"), json));
+        [listed(shown, 200), listed(stored, 200)].concat()
+    }
+
+    fn diagram(_cx: &DiagramContext<'_, Self>) -> Option<Diagram> {
+        Some(Diagram::new(Block::cluster()))
+    }
+
+    fn violation(_world: &World<Self>, violation: &Violation) -> Option<Alert> {
+        Some(Alert::new(Text::key("program.stopped").with("node", Arg::Process(*violation.nodes.first()?))))
+    }
+
+    fn glyph(message: &Message) -> Glyph {
+        let letter = message.name.chars().find(char::is_ascii_alphanumeric).unwrap_or('?').to_ascii_uppercase();
+        let sign = if &*message.name == "error" { Sign::Minus } else { Sign::None };
+        Glyph { letter, ..message.look().glyph(sign, Tone::Neutral) }
+    }
+
+    fn message_label(_world: &World<Self>, message: &Message) -> Option<Text> {
+        Some(Text::plain(message.short_name()))
+    }
+
+    fn message_fields(message: &Message) -> Vec<Field> {
+        let fields = listed(message.fields().into_iter().map(|(name, json)| (name, json.get())), 400);
+        message.line.map(|line| field("program.field.line", line)).into_iter().chain(fields).collect()
+    }
+}

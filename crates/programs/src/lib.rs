@@ -1,0 +1,38 @@
+//! Runs and tests users' own nodes, which speak [Maelstrom](https://github.com/jepsen-io/maelstrom)'s protocol.
+//!
+//! One protocol of the kernel hosts them all. A [`Script`] runs inside its steps, so that its runs are deterministic. A
+//! [`Bridge`] connects processes instead, and records their output for [`replay`]. Either way the [`Options`] generate
+//! requests and faults, and a run ends as a [`Trial`]. A [`Test`] tries many seeds and shrinks a failure.
+//!
+//! ```
+//! use consistory_programs::{Options, QuickJs, Script, Test, Workload};
+//!
+//! let source = r#"node.on("generate", (request) => node.reply(request, { type: "generate_ok", id: 7 }));"#;
+//! let mut test = Test::new(&Script::new(source, QuickJs)?, &[Options::new(Workload::UniqueIds)]);
+//! test.advance(&|| false);
+//! assert_eq!(test.failed().map(|trial| trial.figures.operations()), Some(2));
+//! # Ok::<(), consistory_session::SessionError>(())
+//! ```
+
+mod address;
+mod challenge;
+mod contract;
+mod external;
+mod host;
+mod options;
+mod script;
+mod testing;
+
+pub use address::Address;
+pub use challenge::{CHALLENGES, Challenge};
+pub use contract::{LINE_BYTES_MAX, Workload};
+pub use external::{Bridge, RECORDING_BYTES_MAX, is_recording, replay};
+pub use host::{Inspection, Instruction, Log, Output, register};
+pub use options::Options;
+#[cfg(feature = "quickjs")]
+pub use script::QuickJs;
+pub use script::{Engine, EngineLimits, Interpreter, Script, Stop};
+pub use testing::{Failure, Figures, Test, Trial};
+
+/// The templates of this crate's texts.
+pub const WORDS: consistory_words::Words = include!(concat!(env!("OUT_DIR"), "/words.rs"));

@@ -1,0 +1,196 @@
+//! [`Options`]: the cluster, the load, the faults and the goals of a test.
+
+use crate::contract::{Topology, Workload, abridged};
+use consistory_kernel::{Latency, MS, PPM, Time};
+use consistory_protocols::api::notation::parse_duration;
+use consistory_scene::Text;
+use consistory_session::SessionError;
+use consistory_session::scenario::parameters::CLIENTS_MAX;
+use consistory_session::words::args::plain;
+use std::collections::BTreeMap;
+use std::ops::RangeInclusive;
+
+pub(crate) const SECOND: Time = 1_000 * MS;
+pub(crate) const NODES_MAX: u16 = 49;
+/// The maximum number of requests in a run.
+const REQUESTS_MAX: u64 = 100_000;
+
+/// The options of a test. They have the same names on the command line, in addresses and in recordings.
+#[derive(Clone, Debug, PartialEq)]
+pub struct Options {
+    given: BTreeMap<String, String>,
+    pub(crate) workload: Workload,
+    pub(crate) nodes: u16,
+    pub(crate) clients: u16,
+    pub(crate) seed: u32,
+    pub(crate) test_count: u32,
+    pub(crate) time_limit: Time,
+    /// The mean time between requests, if there are any.
+    pub(crate) gap: Option<Time>,
+    pub(crate) mean_latency: Time,
+    pub(crate) latency: Latency,
+    pub(crate) topology: Topology,
+    pub(crate) nemeses: Vec<Nemesis>,
+    pub(crate) nemesis_interval: Time,
+    pub(crate) recovery: Time,
+    pub(crate) client_timeout: Time,
+    pub(crate) allows_services: bool,
+    /// In parts per million.
+    pub(crate) availability: Option<u64>,
+    pub(crate) messages_max: Option<u32>,
+    pub(crate) spread_max: Option<u32>,
+}
+
+/// A kind of fault.
+#[derive(Clone, Copy, Debug, PartialEq)]
+pub(crate) enum Nemesis {
+    Partition,
+    Kill,
+    /// One node stays down during the final reads.
+    Failover,
+}
+
+impl Options {
+    /// Returns the defaults for a workload.
+    pub fn new(workload: Workload) -> Self {
+        Self::parse([("workload", workload.id())]).expect("the defaults are valid")
+    }
+
+    /// Reads options from their names and values. Of two with the same name, the later one counts.
+    pub fn parse<'a>(pairs: impl IntoIterator<Item = (&'a str, &'a str)>) -> Result<Self, SessionError> {
+        let given: BTreeMap<String, String> =
+            pairs.into_iter().map(|(name, value)| (name.to_owned(), value.trim().to_owned())).collect();
+        let mut rest = Reader(given.clone());
+        let workloads: Vec<_> = Workload::ALL.iter().map(|workload| (workload.id(), *workload)).collect();
+        let workload = rest.choice("workload", &workloads)?.unwrap_or(Workload::LinKv);
+        let nodes = rest.integer("node-count", 1..=NODES_MAX)?.unwrap_or(5);
+        let mean = Time::from(rest.integer("latency", 0..=10_000_u32)?.unwrap_or(10)) * MS;
+        let distributions = [
+            ("constant", Latency::Constant(mean)),
+            ("uniform", Latency::Uniform(0, 2 * mean)),
+            ("exponential", Latency::Exponential(mean.max(1))),
+        ];
+        let patience = if workload == Workload::LinKv { SECOND.max(10 * mean) } else { 5 * SECOND };
+        let fraction =
+            |text: &str| millionths(if text == "total" { "1" } else { text }).filter(|ppm| *ppm <= PPM.into());
+        let options = Self {
+            workload,
+            nodes,
+            clients: rest.concurrency(nodes)?.unwrap_or(nodes),
+            seed: rest.integer("seed", 0..=1_000_000_000)?.unwrap_or(1),
+            test_count: rest.integer("test-count", 1..=10_000)?.unwrap_or(1),
+            time_limit: rest.decimal("time-limit", "0.1", "600")?.unwrap_or(60 * SECOND),
+            gap: (SECOND * SECOND).checked_div(rest.decimal("rate", "0", "10000")?.unwrap_or(5 * SECOND)),
+            mean_latency: mean,
+            latency: rest.choice("latency-dist", &distributions)?.unwrap_or(Latency::Constant(mean)),
+            topology: rest.choice("topology", &Topology::NAMED)?.unwrap_or(Topology::Grid),
+            nemeses: rest.nemeses()?.unwrap_or_default(),
+            nemesis_interval: rest.decimal("nemesis-interval", "0.1", "600")?.unwrap_or(10 * SECOND),
+            recovery: rest.decimal("recovery-time", "0.1", "600")?.unwrap_or(10 * SECOND),
+            client_timeout: rest.decimal("client-timeout", "0.1", "100")?.unwrap_or(patience),
+            allows_services: rest.choice("services", &[("on", true), ("off", false)])?.unwrap_or(true),
+            availability: rest.take("availability", "0–1, total", fraction)?,
+            messages_max: rest.integer("max-messages", 0..=1_000_000)?,
+            spread_max: rest.integer("max-stable-latency", 0..=1_000_000)?,
+            given,
+        };
+        if let Some(name) = rest.0.keys().next() {
+            return Err(SessionError::new(Text::key("program.option.unknown").with("name", plain(abridged(name, 40)))));
+        }
+        if options.gap.is_some_and(|gap| options.time_limit / gap > REQUESTS_MAX) {
+            return Err(SessionError::new(Text::key("program.option.requests").with("max", plain(REQUESTS_MAX))));
+        }
+        Ok(options)
+    }
+
+    /// Returns these options with one more, or one changed.
+    pub fn with(&self, name: &str, value: &str) -> Result<Self, SessionError> {
+        Self::parse(self.pairs().chain([(name, value)]))
+    }
+
+    /// Returns the names and values that were given.
+    pub fn pairs(&self) -> impl Iterator<Item = (&str, &str)> {
+        self.given.iter().map(|(name, value)| (name.as_str(), value.as_str()))
+    }
+
+    /// Returns them as arguments of `consistory test`. Valid values need no quotes once they have no spaces.
+    pub fn arguments(&self) -> String {
+        let argument = |(name, value): (&str, &str)| format!("--{name} {}", value.replace(char::is_whitespace, ""));
+        self.pairs().map(argument).collect::<Vec<_>>().join(" ")
+    }
+
+    /// Returns the workload.
+    pub fn workload(&self) -> Workload {
+        self.workload
+    }
+
+    /// Returns the first seed.
+    pub fn seed(&self) -> u32 {
+        self.seed
+    }
+
+    /// Returns the options of each run, which differ in their seeds.
+    pub fn runs(&self) -> impl Iterator<Item = Self> {
+        (self.seed..self.seed + self.test_count).map(|seed| {
+            let mut run = Self { seed, test_count: 1, ..self.clone() };
+            run.given.remove("test-count");
+            run.given.insert("seed".to_owned(), seed.to_string());
+            run
+        })
+    }
+}
+
+/// The options that have not been read yet.
+struct Reader(BTreeMap<String, String>);
+
+type Read<T> = Result<Option<T>, SessionError>;
+
+impl Reader {
+    fn take<T>(&mut self, name: &str, allowed: &str, parse: impl Fn(&str) -> Option<T>) -> Read<T> {
+        let Some(value) = self.0.remove(name) else { return Ok(None) };
+        let text = Text::key("program.option.value").with("name", plain(name)).with("allowed", plain(allowed));
+        parse(&value).map(Some).ok_or_else(|| SessionError::new(text.with("value", plain(abridged(&value, 40)))))
+    }
+
+    fn integer<T: std::str::FromStr + std::fmt::Display + Ord>(
+        &mut self,
+        name: &str,
+        range: RangeInclusive<T>,
+    ) -> Read<T> {
+        let allowed = format!("{}–{}", range.start(), range.end());
+        self.take(name, &allowed, |text| text.parse().ok().filter(|number| range.contains(number)))
+    }
+
+    fn decimal(&mut self, name: &str, min: &str, max: &str) -> Read<u64> {
+        let is_allowed = |number: &u64| (millionths(min)..=millionths(max)).contains(&Some(*number));
+        self.take(name, &format!("{min}–{max}"), |text| millionths(text).filter(is_allowed))
+    }
+
+    fn choice<T: Clone>(&mut self, name: &str, choices: &[(&str, T)]) -> Read<T> {
+        let names: Vec<&str> = choices.iter().map(|(name, _)| *name).collect();
+        self.take(name, &names.join(", "), |text| Some(choices.iter().find(|(name, _)| *name == text)?.1.clone()))
+    }
+
+    fn concurrency(&mut self, nodes: u16) -> Read<u16> {
+        self.take("concurrency", &format!("1–{CLIENTS_MAX}, 1n–{}n", CLIENTS_MAX / nodes), |text| {
+            let (count, factor) = text.strip_suffix('n').map_or((text, 1), |count| (count, nodes));
+            factor.checked_mul(count.parse().ok()?).filter(|clients| (1..=CLIENTS_MAX).contains(clients))
+        })
+    }
+
+    fn nemeses(&mut self) -> Read<Vec<Nemesis>> {
+        let nemesis = |name: &str| match name.trim() {
+            "partition" => Some(Nemesis::Partition),
+            "kill" => Some(Nemesis::Kill),
+            "failover" => Some(Nemesis::Failover),
+            _ => None,
+        };
+        let list = |text: &str| text.split(',').filter(|name| *name != "none").map(nemesis).collect();
+        self.take("nemesis", "partition, kill, failover, none", list)
+    }
+}
+
+/// Parses a decimal number exactly.
+fn millionths(text: &str) -> Option<u64> {
+    parse_duration(&format!("{text}s")).filter(|_| text.ends_with(|last: char| last.is_ascii_digit()))
+}

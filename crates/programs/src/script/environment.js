@@ -1,0 +1,214 @@
+// Runs inside the engine before a program, and provides `node`, `console`, timers, time and randomness. It is no security
+// boundary: the engine has no access to anything, and the host checks all output.
+{
+  const EFFECTS_MAX = 5000;
+  const CHARACTERS_MAX = 4 << 20;
+  /** `Date.now()` at the start of a run: 2026-01-01. */
+  const EPOCH = 1767225600000;
+  const { parse, stringify } = JSON;
+
+  let now = 0;
+  let seed = 0;
+  let lastTimer = 0;
+  let lastRequest = 0;
+  let characters = 0;
+  /** @type {string[]} The effects of the current event, as JSON. */
+  let effects = [];
+  /** @type {Map<number, () => unknown>} */
+  const timers = new Map();
+  /** @type {Map<number, (body: MessageBody) => void>} */
+  const awaited = new Map();
+  /** @type {Map<string, (message: Envelope) => unknown>} */
+  const handlers = new Map();
+  /** @type {Map<string, string>} */
+  let disk = new Map();
+
+  /** @param {string} effect */
+  const emit = (effect) => {
+    characters += effect.length;
+    if (effects.length >= EFFECTS_MAX || timers.size > EFFECTS_MAX || characters > CHARACTERS_MAX) {
+      // The program fails even if it catches the error.
+      const error = new RangeError("too much output");
+      effects = [stringify({ flood: error.stack })];
+      characters = Infinity;
+      throw error;
+    }
+    effects.push(effect);
+  };
+
+  /** @type {(value: unknown, length: number) => string} */
+  const format = (value, length) => {
+    let text;
+    try {
+      const isData = typeof value === "object" && !(value instanceof Error);
+      text = isData ? stringify(value, (_, one) => (one instanceof Set || one instanceof Map ? [...one] : one)) : value;
+    } catch {
+      // It is circular, or contains a BigInt.
+      text = value;
+    }
+    text = String(text);
+    return (text.length > length ? `${text.slice(0, length)}…` : text).toWellFormed();
+  };
+
+  /** @type {(repeats: boolean) => (callback: Function, delay?: number, ...values: unknown[]) => number} */
+  const scheduler = (repeats) => (callback, delay, ...values) => {
+    if (typeof callback !== "function") throw new TypeError("a timer's first argument must be a function");
+    const id = ++lastTimer;
+    const arm = `{"timer":[${id},${Math.round(1000 * Math.min(Math.max(Number(delay) || 0, 1), 86400000))}]}`;
+    timers.set(id, () => {
+      if (repeats) emit(arm);
+      else timers.delete(id);
+      callback(...values);
+    });
+    emit(arm);
+    return id;
+  };
+  const schedule = scheduler(false);
+
+  /** @param {number} id */
+  const cancel = (id) => {
+    if (timers.delete(id)) emit(`{"cancel":${id}}`);
+  };
+
+  /** @type {typeof node} */
+  const api = {
+    id: "",
+    ids: [],
+    peers: [],
+    on(type, handler) {
+      if (typeof handler !== "function") throw new TypeError("node.on takes a type and a function");
+      handlers.set(type, handler);
+    },
+    send(dest, body) {
+      if (typeof dest !== "string" || typeof body?.type !== "string") {
+        throw new TypeError('a message needs a destination such as "n1", and a body with a type');
+      }
+      emit(`{"send":[${stringify(String(new Error().stack))},{"src":"${api.id}","dest":${stringify(dest)},"body":${stringify(body)}}]}`);
+    },
+    reply(request, body) {
+      if (!request?.body) throw new TypeError("node.reply takes the whole request, not its body");
+      api.send(request.src, { ...body, in_reply_to: request.body.msg_id });
+    },
+    rpc(dest, body, timeout = 1000) {
+      const id = ++lastRequest;
+      api.send(dest, { ...body, msg_id: id });
+      return new Promise((resolve) => {
+        /** @param {MessageBody} response */
+        const finish = (response) => {
+          awaited.delete(id);
+          cancel(timer);
+          resolve(response);
+        };
+        const timer = schedule(finish, timeout, { type: "error", code: 0, text: "timeout" });
+        awaited.set(id, finish);
+      });
+    },
+    show(fields) {
+      /** @type {{ fields: string[][], [part: string]: unknown }} */
+      const show = { fields: [] };
+      for (const [name, value] of Object.entries(fields)) {
+        const isCount = typeof value === "number" && value >>> 0 === value;
+        if (name === "role") show.role = format(value, 20);
+        else if ((name === "term" || name === "committed") && isCount) show[name] = value;
+        else if (name === "log" && Array.isArray(value)) {
+          show.log = [value.length, value.slice(-8).map((entry) => format(entry?.term ?? entry, 20))];
+        } else if (show.fields.length < 20) show.fields.push([format(name, 20), format(value, 200)]);
+      }
+      emit(stringify({ show }));
+    },
+    storage: {
+      get(key) {
+        const json = disk.get(String(key));
+        return json ? parse(json) : undefined;
+      },
+      set(key, value) {
+        const json = stringify(value) ?? "";
+        disk.set(String(key), json);
+        emit(stringify({ store: [String(key), json] }));
+      },
+    },
+  };
+
+  /** @param {Envelope} message */
+  const receive = (message) => {
+    const { type, in_reply_to: request } = message.body;
+    const finish = awaited.get(request);
+    const handler = handlers.get(type);
+    if (finish) finish(message.body);
+    else if (message.src === "c0") {
+      Promise.resolve(handler?.(message)).then(() => api.reply(message, { type: `${type}_ok` }));
+    } else if (handler) handler(message);
+    else if (request === undefined && type !== "error" && !type.endsWith("_ok")) {
+      throw new Error(`no handler for "${type}" from ${message.src}: add node.on("${type}", …)`);
+    }
+  };
+
+  /** @param {string} input An event, or nothing to collect its effects. */
+  const host = (input) => {
+    if (input === "") {
+      characters = 0;
+      return `[${effects.splice(0).join(",")}]`;
+    }
+    const [time, kind, event] = parse(input);
+    now = time / 1000;
+    if (kind === "message") receive(event);
+    else if (kind === "timer") timers.get(event)?.();
+    else {
+      const { id, ids } = event;
+      Object.assign(api, { id, ids, peers: ids.filter((/** @type {string} */ other) => other !== id) });
+      seed = event.seed;
+      disk = new Map(event.disk);
+      // A late response to the previous incarnation must not match a new request.
+      lastRequest = time * 1000;
+    }
+    return "";
+  };
+
+  // A Weyl sequence through the finaliser of MurmurHash3.
+  const draw = () => {
+    seed = (seed + 0x9e3779b9) | 0;
+    const once = Math.imul(seed ^ (seed >>> 16), 0x85ebca6b);
+    const twice = Math.imul(once ^ (once >>> 13), 0xc2b2ae35);
+    return (twice ^ (twice >>> 16)) >>> 0;
+  };
+  Math.random = () => (draw() * 2 ** 21 + (draw() >>> 11)) / 2 ** 53;
+
+  // The clock is the simulator's, and local time is UTC.
+  const clock = () => EPOCH + Math.floor(now);
+  const SimulatedDate = new Proxy(Date, {
+    apply: () => new Date().toString(),
+    construct: (target, values, subclass) => {
+      const time = values.length > 1 ? Reflect.apply(target.UTC, target, values) : values.length ? values[0] : clock();
+      return Reflect.construct(target, [time], subclass);
+    },
+  });
+  for (const name of Object.getOwnPropertyNames(Date.prototype).filter((name) => name.includes("UTC"))) {
+    Reflect.set(Date.prototype, name.replace("UTC", ""), Reflect.get(Date.prototype, name));
+  }
+  Object.assign(Date.prototype, { constructor: SimulatedDate, getTimezoneOffset: () => 0 });
+  Date.now = clock;
+
+  /** @param {unknown[]} values */
+  const log = (...values) => emit(stringify({ log: format(values.map((one) => format(one, 2000)).join(" "), 2000) }));
+
+  // These would reveal the garbage collector or the real time.
+  for (const name of ["WeakRef", "FinalizationRegistry", "Atomics", "SharedArrayBuffer", "performance"]) {
+    Reflect.deleteProperty(globalThis, name);
+  }
+  // Every message records a stack trace, so they are short.
+  Object.assign(Error, { stackTraceLimit: 6 });
+  Object.defineProperty(globalThis, "__host", { value: host });
+  Object.assign(globalThis, {
+    node: api,
+    console: { log, debug: log, info: log, warn: log, error: log },
+    setTimeout: schedule,
+    setInterval: scheduler(true),
+    clearTimeout: cancel,
+    clearInterval: cancel,
+    Date: SimulatedDate,
+    performance: { now: () => now },
+    require() {
+      throw new Error("there are no modules here: use the global `node`, or run a Node.js program with `consistory test --bin`");
+    },
+  });
+}

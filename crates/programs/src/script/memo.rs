@@ -1,0 +1,173 @@
+//! Makes a script's state a small value: the list of its inputs since it started.
+//!
+//! An interpreter cannot be cloned, but the kernel clones nodes for keyframes and branches. So the lists of a run form a
+//! tree that remembers each input's effects, and seeking runs no JavaScript. Only a new input needs the interpreter, which
+//! is rebuilt from the list if it has gone on along another branch.
+
+use super::{Interpreter, LIMITS, Script, Stop};
+use crate::contract::{Message, abridged};
+use consistory_kernel::{ProcessId, Time};
+use consistory_scene::Text;
+use consistory_session::words::args::plain;
+use serde::{Deserialize, Deserializer};
+use serde_json::value::RawValue;
+use std::collections::BTreeMap;
+use std::rc::Rc;
+
+/// The program's file name in stack traces.
+const FILE: &str = "<program>";
+/// The maximum size of all inputs and outputs of a run, in bytes.
+const BYTES_MAX: usize = 128 << 20;
+
+/// A position in the tree. The default is that of a script that has not started.
+#[derive(Clone, Copy, Default, PartialEq, Eq, PartialOrd, Ord)]
+pub(crate) struct State(Option<usize>);
+
+/// Something that a script does. `environment.js` writes these.
+#[derive(Deserialize)]
+#[serde(rename_all = "lowercase")]
+pub(crate) enum Effect {
+    #[serde(deserialize_with = "sent")]
+    Send(Result<Message, Fault>),
+    Log(Rc<str>),
+    Timer(u32, Time),
+    Cancel(u32),
+    Store(Rc<str>, Rc<str>),
+    Show(Rc<Shown>),
+    #[serde(deserialize_with = "flood", rename = "flood")]
+    Fail(Fault),
+}
+
+/// What a script shows on its card.
+#[derive(Default, Deserialize)]
+pub(crate) struct Shown {
+    pub(crate) role: Option<String>,
+    pub(crate) term: Option<u32>,
+    /// The length of the log, and its last entries.
+    pub(crate) log: Option<(u32, Vec<String>)>,
+    pub(crate) committed: Option<u32>,
+    pub(crate) fields: Vec<(String, String)>,
+}
+
+/// An error that ends a program.
+#[derive(Clone, Debug)]
+pub(crate) struct Fault {
+    pub(crate) text: Text,
+    pub(crate) line: Option<u32>,
+    /// Whether it depends on the speed of the machine.
+    pub(crate) is_late: bool,
+}
+
+impl Fault {
+    pub(crate) fn new(text: Text, line: Option<u32>) -> Self {
+        Self { text, line, is_late: false }
+    }
+}
+
+impl From<Stop> for Fault {
+    fn from(Stop { error, stack, is_late }: Stop) -> Self {
+        let text = match error.as_str() {
+            _ if is_late => Text::key("program.error.time"),
+            "InternalError: interrupted" => Text::key("program.error.work"),
+            // The engine throws `null` if it cannot even allocate the error.
+            "InternalError: out of memory" | "null" => {
+                Text::key("program.error.memory").with("max", plain(LIMITS.memory >> 20))
+            }
+            "RangeError: Maximum call stack size exceeded" => Text::key("program.error.recursion"),
+            other => Text::plain(abridged(other, 300)),
+        };
+        Self { text, line: line_in(&stack), is_late }
+    }
+}
+
+/// Returns the innermost line of the program in a stack trace.
+fn line_in(stack: &str) -> Option<u32> {
+    stack.split_once(FILE)?.1.split(':').nth(1)?.parse().ok()
+}
+
+fn sent<'de, D: Deserializer<'de>>(deserializer: D) -> Result<Result<Message, Fault>, D::Error> {
+    let (stack, message): (String, &RawValue) = Deserialize::deserialize(deserializer)?;
+    let line = line_in(&stack);
+    Ok(Message::parse(message.get(), line).map_err(|text| Fault::new(text, line)))
+}
+
+fn flood<'de, D: Deserializer<'de>>(deserializer: D) -> Result<Fault, D::Error> {
+    Ok(Fault::new(Text::key("program.error.flood"), line_in(&String::deserialize(deserializer)?)))
+}
+
+struct Step {
+    before: State,
+    input: Rc<str>,
+    effects: Rc<[Effect]>,
+}
+
+/// The tree of one run, and its nodes' interpreters.
+#[derive(Default)]
+pub(crate) struct Memo {
+    steps: Vec<Step>,
+    successors: BTreeMap<(State, Rc<str>), usize>,
+    interpreters: BTreeMap<ProcessId, (State, Box<dyn Interpreter>)>,
+    bytes: usize,
+}
+
+impl Memo {
+    /// Advances a node's state by an input, and returns the effects.
+    pub(crate) fn step(&mut self, script: &Script, node: ProcessId, state: &mut State, input: Rc<str>) -> Rc<[Effect]> {
+        let index = *self.successors.entry((*state, input.clone())).or_insert(self.steps.len());
+        if index == self.steps.len() {
+            let mut effects = Vec::new();
+            match self.execute(script, node, *state, &input, &mut effects) {
+                Ok(interpreter) => drop(self.interpreters.insert(node, (State(Some(index)), interpreter))),
+                Err(fault) => effects.push(Effect::Fail(fault)),
+            }
+            self.steps.push(Step { before: *state, input, effects: effects.into() });
+        }
+        *state = State(Some(index));
+        self.steps[index].effects.clone()
+    }
+
+    fn execute(
+        &mut self,
+        script: &Script,
+        node: ProcessId,
+        state: State,
+        input: &str,
+        effects: &mut Vec<Effect>,
+    ) -> Result<Box<dyn Interpreter>, Fault> {
+        if self.bytes > BYTES_MAX {
+            return Err(Fault::new(Text::key("program.error.volume").with("max", plain(BYTES_MAX >> 20)), None));
+        }
+        let live = self.interpreters.remove(&node).filter(|(at, _)| *at == state);
+        let mut interpreter = live.map_or_else(|| self.rebuild(script, state), |(_, interpreter)| Ok(interpreter))?;
+        let (result, output) = feed(script, interpreter.as_mut(), state, input);
+        self.bytes += input.len() + output.len();
+        // What was logged before an error helps to find it.
+        let parsed = serde_json::from_str(&output).map(|parsed| *effects = parsed);
+        result?;
+        parsed.map_err(|_| Fault::new(Text::key("program.error.built-ins"), None))?;
+        Ok(interpreter)
+    }
+
+    fn rebuild(&self, script: &Script, state: State) -> Result<Box<dyn Interpreter>, Stop> {
+        let step = |state: State| state.0.map(|index| &self.steps[index]);
+        let path: Vec<&Step> = std::iter::successors(step(state), |last| step(last.before)).collect();
+        let mut interpreter = script.engine.start(LIMITS)?;
+        interpreter.evaluate("environment.js", include_str!("environment.js"))?;
+        for step in path.into_iter().rev() {
+            feed(script, interpreter.as_mut(), step.before, &step.input).0?;
+        }
+        Ok(interpreter)
+    }
+}
+
+/// Passes an input, and collects the output. The first input sets up the environment in which the program then starts.
+fn feed(script: &Script, interpreter: &mut dyn Interpreter, state: State, input: &str) -> (Result<(), Stop>, String) {
+    let mut result = interpreter.call(input).map(drop);
+    if state.0.is_none() {
+        result = result.and_then(|()| interpreter.evaluate(FILE, &script.source));
+    }
+    match interpreter.call("") {
+        Ok(output) => (result, output),
+        Err(stop) => (result.and(Err(stop)), String::new()),
+    }
+}

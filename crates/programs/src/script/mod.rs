@@ -1,0 +1,101 @@
+//! Programs in JavaScript, and what they need from an engine.
+
+mod memo;
+#[cfg(feature = "quickjs")]
+mod quickjs;
+
+pub(crate) use memo::{Effect, Fault, Memo, Shown, State};
+#[cfg(feature = "quickjs")]
+pub use quickjs::QuickJs;
+
+use crate::contract::SERVICES;
+use consistory_scene::Text;
+use consistory_session::words::args::count;
+use consistory_session::{SessionError, decode_utf16};
+use std::rc::Rc;
+
+/// A program in JavaScript, with the engine that runs it.
+#[derive(Clone)]
+pub struct Script {
+    source: Rc<str>,
+    engine: Rc<dyn Engine>,
+}
+
+impl Script {
+    /// The maximum size of a program, in bytes.
+    pub const BYTES_MAX: usize = 256 << 10;
+
+    /// Checks the size of a program. None of it runs yet.
+    pub fn new(source: &str, engine: impl Engine + 'static) -> Result<Self, SessionError> {
+        Ok(Self { source: Self::decode(source.as_bytes())?.into(), engine: Rc::new(engine) })
+    }
+
+    /// Reads a file in UTF-8 or UTF-16, with any line breaks.
+    pub fn decode(bytes: &[u8]) -> Result<String, SessionError> {
+        if bytes.len() > Self::BYTES_MAX {
+            return Err(Self::too_large());
+        }
+        let text = decode_utf16(bytes).map_or_else(|| String::from_utf8(bytes.to_vec()).ok(), Result::ok);
+        let text =
+            text.filter(|text| !text.contains('\0')).ok_or_else(|| SessionError::new(Text::key("program.encoding")))?;
+        Ok(text.trim_start_matches('\u{FEFF}').replace("\r\n", "\n").replace('\r', "\n"))
+    }
+
+    pub(crate) fn too_large() -> SessionError {
+        SessionError::new(Text::key("program.too-large").with("max", count(Self::BYTES_MAX >> 10)))
+    }
+
+    /// Returns the source code.
+    pub fn source(&self) -> &str {
+        &self.source
+    }
+
+    /// Returns whether a string literal names a service. Only then does the cluster get a card for the services.
+    pub(crate) fn names_service(&self) -> bool {
+        self.source.split(['"', '\'', '`']).any(|piece| SERVICES.contains(&piece))
+    }
+}
+
+/// Creates interpreters that have nothing but the ECMAScript built-ins.
+pub trait Engine {
+    /// Creates an interpreter.
+    fn start(&self, limits: EngineLimits) -> Result<Box<dyn Interpreter>, Stop>;
+}
+
+/// One node's interpreter. Both methods also run all pending promise jobs, and fail if a rejection is left unhandled.
+pub trait Interpreter {
+    /// Evaluates a script in strict mode.
+    fn evaluate(&mut self, file: &str, source: &str) -> Result<(), Stop>;
+
+    /// Calls the global function `__host`, which takes and returns a string.
+    fn call(&mut self, input: &str) -> Result<String, Stop>;
+}
+
+/// The limits that an engine enforces.
+#[derive(Clone, Copy, Debug)]
+#[non_exhaustive]
+pub struct EngineLimits {
+    /// The size of an interpreter's heap, in bytes.
+    pub memory: u32,
+    /// The number of branches and function calls in one call or evaluation.
+    pub work: u32,
+    /// The real time for one call or evaluation, in milliseconds. Work does not count what built-in functions do.
+    pub milliseconds: u32,
+}
+
+const LIMITS: EngineLimits = EngineLimits { memory: 32 << 20, work: 5_000_000, milliseconds: 5_000 };
+
+/// Why an interpreter did not finish.
+#[derive(Clone, Debug, Default)]
+pub struct Stop {
+    error: String,
+    stack: String,
+    is_late: bool,
+}
+
+impl Stop {
+    /// Takes the thrown value as a string, and its stack trace. `is_late` says that the real time was exceeded.
+    pub fn new(error: String, stack: String, is_late: bool) -> Self {
+        Self { error, stack, is_late }
+    }
+}

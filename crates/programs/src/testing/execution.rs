@@ -1,0 +1,101 @@
+//! Executes a [`Plan`] event by event, so that the caller can work in slices or follow the real time.
+
+use super::plan::{Plan, operation};
+use super::{Failure, Figures, history, judge};
+use crate::host::{Config, Host};
+use crate::options::Options;
+use consistory_kernel::{AnyWorld, Edit, Journal, Moment, ProcessId, StepId, Time};
+
+/// A run in progress.
+pub(crate) struct Execution {
+    pub(crate) config: Config,
+    pub(crate) world: AnyWorld,
+    pub(crate) journal: Journal,
+    pub(crate) plan: Plan,
+    /// The number of the plan's edits that have been applied or skipped.
+    position: usize,
+    applied: Vec<(Moment, Edit)>,
+}
+
+/// A finished run, and its verdict.
+#[derive(Clone)]
+pub struct Trial {
+    pub(crate) config: Config,
+    /// The edits that applied, and the end of the run.
+    pub(crate) executed: Plan,
+    /// What it measured.
+    pub figures: Figures,
+    /// Why it did not pass.
+    pub failure: Option<Failure>,
+}
+
+impl Trial {
+    /// Returns its options, which include its seed.
+    pub fn options(&self) -> &Options {
+        &self.config.options
+    }
+}
+
+impl Execution {
+    pub(crate) fn new(config: Config, plan: Plan) -> Self {
+        let mut journal = Journal::from_step(StepId(0));
+        let world = config.setup().world(&mut journal).expect("options are within the kernel's ranges");
+        Self { config, world, journal, plan, position: 0, applied: Vec::new() }
+    }
+
+    fn is_idle(&self, client: ProcessId) -> bool {
+        self.world.client(client).is_none_or(|client| client.pending.is_none())
+    }
+
+    /// Returns the time of the next event or edit, or `None` if the run is over.
+    pub(crate) fn next_time(&self) -> Option<Time> {
+        let (edit, event) = (self.plan.edits.get(self.position), self.world.next_time());
+        match edit {
+            _ if self.world.halted().is_some() => None,
+            Some((moment, _)) => Some(moment.time.min(event.unwrap_or(Time::MAX))),
+            None if self.world.time() < self.plan.until => Some(self.plan.until.min(event.unwrap_or(Time::MAX))),
+            None => {
+                event.filter(|time| *time <= self.plan.until || !self.world.process_ids().all(|id| self.is_idle(id)))
+            }
+        }
+    }
+
+    /// Processes the next event or edit. Returns `false` if the run is over.
+    pub(crate) fn step(&mut self) -> bool {
+        let Some(time) = self.next_time() else { return false };
+        if self.world.next_time() == Some(time) {
+            return self.world.step(&mut self.journal);
+        }
+        self.world.run_to(Moment::after(time), &mut self.journal);
+        if let Some((moment, edit)) = self.plan.edits.get(self.position).cloned() {
+            self.position += 1;
+            let edit = self.reassigned(edit).filter(|edit| self.world.apply(edit, &mut self.journal).is_ok());
+            self.applied.extend(edit.map(|edit| (moment, edit)));
+        }
+        true
+    }
+
+    /// Gives the request of a busy client to an idle one, or drops it, so that a timeout causes no backlog.
+    fn reassigned(&self, edit: Edit) -> Option<Edit> {
+        let (Edit::Invoke { client, target, .. }, Some(op)) = (&edit, operation(&edit)) else { return Some(edit) };
+        if self.is_idle(*client) || op.is_final() {
+            return Some(edit);
+        }
+        let Options { clients, nodes, .. } = *self.config.options;
+        let mut others = (0..clients).map(|offset| (client.0 + offset) % clients);
+        let index = others.find(|index| self.is_idle(self.config.client(*index)))?;
+        let target = if clients < nodes { *target } else { Some(ProcessId(index % nodes)) };
+        Some(Edit::invoke(self.config.client(index), op, target))
+    }
+
+    pub(crate) fn finish(self) -> Trial {
+        let world = self.world.typed::<Host>();
+        let calls = history::calls(self.journal.operations().iter(), |step| self.journal.step(step));
+        let figures = Figures::of(world, &calls);
+        let failure = judge::halt(world, &self.journal)
+            .or_else(|| judge::results(&self.config, &calls))
+            .or_else(|| judge::goals(&self.config, &calls, &figures));
+        let executed = Plan { edits: self.applied, until: self.world.time(), ending: self.plan.ending };
+        Trial { config: self.config, executed, figures, failure }
+    }
+}

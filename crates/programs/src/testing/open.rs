@@ -1,0 +1,90 @@
+//! Turns scripts and trials into sessions, which the page animates, and judges those.
+
+use super::{Failure, Plan, Trial, history, judge};
+use crate::host::{Config, Inspection, Program};
+use crate::options::Options;
+use crate::script::Script;
+use consistory_kernel::{Edit, Moment, StepId};
+use consistory_scene::Text;
+use consistory_session::views::feed::edit_text;
+use consistory_session::words::args::plain;
+use consistory_session::{Command, LiveRun, Opened, Session, SessionError};
+
+impl Script {
+    /// Starts a run with the requests and faults of its seed.
+    pub fn open(&self, options: &Options) -> Result<Opened, SessionError> {
+        let config = Config::of_script(self, options.clone());
+        LiveRun::from_setup_and_edits(config.setup(), Plan::new(&config, 0).edits).map(Opened::boxed)
+    }
+
+    /// Replays the run of an [`Address`](crate::Address).
+    pub fn open_shared(&self, options: &Options, run: &str) -> Result<Opened, SessionError> {
+        LiveRun::from_setup_and_link(Config::of_script(self, options.clone()).setup(), run).map(Opened::boxed)
+    }
+}
+
+impl Trial {
+    fn edits_until_failure(&self) -> impl Iterator<Item = &(Moment, Edit)> {
+        let at = self.failure.as_ref().and_then(|failure| failure.at);
+        self.executed.edits.iter().take_while(move |(moment, _)| at.is_none_or(|(_, time)| moment.time <= time))
+    }
+
+    /// Opens the run, with the cursor at its failure or else at its start.
+    pub fn open(&self) -> Result<Opened, SessionError> {
+        let mut opened =
+            LiveRun::from_setup_and_edits(self.config.setup(), self.edits_until_failure().cloned().collect())?;
+        if let Some((step, time)) = self.failure.as_ref().and_then(|failure| failure.at) {
+            opened.session.seek(Moment::after(time));
+            opened.session.apply(Command::SeekStep { step })?;
+        } else if matches!(self.config.program, Program::Processes(..)) {
+            // The timeline shows only what has been simulated.
+            opened.session.seek(Moment::after(self.executed.until));
+            opened.session.seek(Moment::after(0));
+        }
+        Ok(opened.boxed())
+    }
+
+    /// Describes the requests and faults up to its failure, if there are few enough to read.
+    pub fn story(&self) -> Vec<Text> {
+        const EDITS_MAX: usize = 30;
+        let (spec, names) = (self.config.setup().spec, self.config.names());
+        let describe = |(moment, edit): &(Moment, Edit)| {
+            let mut text = edit_text(spec, edit, names);
+            if let Edit::Invoke { target: Some(node), .. } = edit {
+                text = Text { key: "program.request", ..text }.with("node", plain(names.name(*node)));
+            }
+            for (_, arg) in &mut text.args {
+                if let consistory_scene::Arg::Process(id) = arg {
+                    *arg = plain(names.name(*id));
+                }
+            }
+            let line = Text::key("program.at").with("time", super::figures::rounded(moment.time));
+            line.with("event", consistory_session::words::args::nested(text))
+        };
+        let is_short = self.failure.is_some() && self.edits_until_failure().nth(EDITS_MAX).is_none();
+        self.edits_until_failure().filter(|_| is_short).map(describe).collect()
+    }
+}
+
+impl Inspection<'_> {
+    /// Returns the options of the run.
+    pub fn options(&self) -> &Options {
+        &self.world().config().options
+    }
+
+    /// Returns the script of the run. A recording has none.
+    pub fn script(&self) -> Option<&Script> {
+        if let Program::Script(script, _) = &self.world().config().program { Some(script) } else { None }
+    }
+
+    /// Returns the error, or the first response that cannot be explained, before the cursor.
+    pub fn failure(&self) -> Option<Failure> {
+        let (timeline, world) = (self.0.timeline(), self.world());
+        judge::halt(world, timeline.journal_of(StepId(world.steps().0 - 1))).or_else(|| {
+            let path = timeline.path();
+            let events =
+                path.iter().flat_map(|segment| segment.journal.operations_before(segment.until.min(world.steps())));
+            judge::results(world.config(), &history::calls(events, |step| timeline.record(step)))
+        })
+    }
+}

@@ -1,0 +1,160 @@
+//! [`Plan`]: the requests and faults of a run, drawn from its seed.
+
+use crate::contract::{Op, Workload};
+use crate::host::Config;
+use crate::options::Nemesis;
+use consistory_kernel::{Chooser, DiskOutcome, Edit, MS, Moment, ProcessId, Purpose, Time};
+
+/// The number of operations on a key of `lin-kv` before the next key is used. It bounds the checker's search.
+const OPERATIONS_PER_KEY: u32 = 30;
+/// The time from the last request or fault until the recovery.
+const PAUSE: Time = 100 * MS;
+
+/// Edits, in order of time.
+#[derive(Clone, Default)]
+pub(crate) struct Plan {
+    pub(crate) edits: Vec<(Moment, Edit)>,
+    /// The run lasts at least until then.
+    pub(crate) until: Time,
+    /// When the recovery and the final reads begin, if there are any.
+    pub(crate) ending: Option<Time>,
+}
+
+/// Draws from the stream of faults, which the run itself does not use.
+struct Random(Chooser);
+
+impl Random {
+    fn below(&mut self, bound: u16) -> u16 {
+        self.0.range(Purpose::Faults, 0, u64::from(bound) - 1).try_into().unwrap_or(0)
+    }
+
+    /// Returns times in the range whose gaps are uniform around a mean.
+    fn times(&mut self, start: Time, end: Time, mean: Time) -> Vec<Time> {
+        let next = |time: &Time| Some(time + self.0.range(Purpose::Faults, 1, 2 * mean));
+        std::iter::successors(Some(start), next).take_while(|time| *time < end).collect()
+    }
+
+    /// Returns from one to `max` nodes.
+    fn nodes(&mut self, config: &Config, max: u16) -> Vec<ProcessId> {
+        let mut nodes: Vec<ProcessId> = config.servers().collect();
+        for left in (2 + self.below(max)..=config.options.nodes).rev() {
+            nodes.remove(self.below(left).into());
+        }
+        nodes
+    }
+}
+
+/// Separates some nodes from the others. Both sides keep their clients and the services.
+pub(crate) fn partition(config: &Config, side: &[ProcessId]) -> Edit {
+    let group = |is_side| config.servers().filter(|id| side.contains(id) == is_side).chain(config.services()).collect();
+    Edit::Partition(vec![group(true), group(false)])
+}
+
+impl Plan {
+    /// Draws the plan of a run whose nodes are ready at `start`.
+    pub(crate) fn new(config: &Config, start: Time) -> Self {
+        let options = &config.options;
+        let mut plan = Self { until: start + options.time_limit, ..Self::default() };
+        let mut random = Random(Chooser::seeded(options.seed.into()));
+        plan.add_faults(config, start, &mut random);
+        plan.add_requests(config, start, &mut random);
+        plan.edits.sort_by_key(|(moment, _)| *moment);
+        plan.with_ending(config)
+    }
+
+    fn push(&mut self, time: Time, edit: Edit) {
+        self.edits.push((Moment::after(time), edit));
+    }
+
+    fn add_faults(&mut self, config: &Config, start: Time, random: &mut Random) {
+        let options = &config.options;
+        if options.nemeses.contains(&Nemesis::Partition) && options.nodes > 1 {
+            for (index, time) in
+                random.times(start, self.until, options.nemesis_interval).into_iter().enumerate().skip(1)
+            {
+                self.push(
+                    time,
+                    if index % 2 == 1 {
+                        partition(config, &random.nodes(config, options.nodes / 2))
+                    } else {
+                        Edit::Heal
+                    },
+                );
+            }
+        }
+        if options.nemeses.contains(&Nemesis::Kill) {
+            let mut times = random.times(start, self.until, 2 * options.nemesis_interval);
+            times.push(self.until);
+            for [time, next] in times[1..].array_windows() {
+                // Only a crash of all nodes reveals some of the things that were not persisted.
+                let is_total = random.below(4) == 0;
+                for node in if is_total { config.servers().collect() } else { random.nodes(config, options.nodes) } {
+                    self.push(*time, Edit::Crash(node, DiskOutcome::Kept));
+                    self.push(time + (next - time) / 4, Edit::Restart(node));
+                }
+            }
+        }
+    }
+
+    fn add_requests(&mut self, config: &Config, start: Time, random: &mut Random) {
+        let options = &config.options;
+        let times = options.gap.map(|gap| random.times(start + 10 * MS, self.until, gap)).unwrap_or_default();
+        let mut written = 0;
+        for (value, time) in (1..).zip(times) {
+            let key = value / OPERATIONS_PER_KEY;
+            // A run begins with an update, which gives the nodes something to do.
+            let op = match (options.workload, if value == 1 { 0 } else { random.below(6) }) {
+                (Workload::Echo, _) => Op::Echo(value),
+                (Workload::UniqueIds, _) => Op::Generate,
+                (Workload::Broadcast, 0..3) => Op::Broadcast(value),
+                (Workload::GCounter, 0..3) => Op::Add(random.below(5).into()),
+                (Workload::LinKv, 0..2) => {
+                    written = value;
+                    Op::Write { key, value }
+                }
+                (Workload::LinKv, 2) => Op::Cas { key, from: written, to: value },
+                // No later write hides the loss of one to the previous key.
+                (Workload::LinKv, 3) => Op::Read { key: Some(key.saturating_sub(1)), is_final: false },
+                (workload, _) => Op::Read { key: (workload == Workload::LinKv).then_some(key), is_final: false },
+            };
+            let client = random.below(options.clients);
+            // A client stays with one node, unless that would leave nodes without requests.
+            let node =
+                if options.clients < options.nodes { random.below(options.nodes) } else { client % options.nodes };
+            self.push(time, Edit::invoke(config.client(client), op, Some(ProcessId(node))));
+        }
+    }
+
+    /// Ends all faults, waits, and reads from every node, if the options call for that.
+    pub(crate) fn with_ending(mut self, config: &Config) -> Self {
+        let options = &config.options;
+        let has_failover = options.nemeses.contains(&Nemesis::Failover) && options.workload == Workload::LinKv;
+        if !options.workload.is_eventual() && !has_failover {
+            return self;
+        }
+        let start = self.edits.last().map_or(0, |(moment, _)| moment.time) + PAUSE;
+        self.ending = Some(start);
+        if self.edits.iter().any(|(_, edit)| operation(edit).is_none()) {
+            self.push(start, Edit::Calm);
+        }
+        let written =
+            |(_, edit): &(Moment, Edit)| if let Op::Write { key, .. } = operation(edit)? { Some(key) } else { None };
+        let key = has_failover.then(|| self.edits.iter().rev().find_map(written).unwrap_or(0));
+        let down = config.servers().nth((options.seed % u32::from(options.nodes)) as usize).filter(|_| has_failover);
+        if let Some(node) = down {
+            self.push(start, Edit::Crash(node, DiskOutcome::Kept));
+        }
+        for node in config.servers().filter(|node| Some(*node) != down) {
+            self.push(
+                start + options.recovery,
+                Edit::invoke(config.client(node.0), Op::Read { key, is_final: true }, Some(node)),
+            );
+        }
+        self
+    }
+}
+
+/// Returns the operation that an edit invokes.
+pub(super) fn operation(edit: &Edit) -> Option<Op> {
+    if let Edit::Invoke { op, .. } = edit { Some(*op.get()) } else { None }
+}

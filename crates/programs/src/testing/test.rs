@@ -1,0 +1,132 @@
+//! [`Test`]: runs a script with many seeds until one fails, and shrinks that run.
+
+use super::plan::{Plan, operation};
+use super::{Execution, Figures, Trial};
+use crate::host::Config;
+use crate::options::Options;
+use crate::script::Script;
+use consistory_lab::{EditShrinker, Run};
+
+/// The number of events after which shrinking stops. A limit in time would make the result depend on the machine.
+const SHRINKING_EVENTS: u64 = 120_000;
+/// What it costs to start a node, in events.
+const START_EVENTS: u64 = 50;
+
+/// A test of a script. Its result does not depend on how the work is sliced.
+pub struct Test {
+    runs: Vec<(usize, Config)>,
+    passed: usize,
+    figures: Vec<Figures>,
+    execution: Option<Execution>,
+    failed: Option<Trial>,
+    shrinker: Option<EditShrinker>,
+    events_left: u64,
+}
+
+impl Test {
+    /// Prepares the runs of several stages.
+    pub fn new(script: &Script, stages: &[Options]) -> Self {
+        let runs = stages
+            .iter()
+            .enumerate()
+            .flat_map(|(stage, options)| options.runs().map(move |run| (stage, Config::of_script(script, run))));
+        let mut test = Self {
+            runs: runs.collect(),
+            passed: 0,
+            figures: Vec::new(),
+            execution: None,
+            failed: None,
+            shrinker: None,
+            events_left: SHRINKING_EVENTS,
+        };
+        test.execution = test.next_seed();
+        test
+    }
+
+    /// Works until `is_due` returns `true`. Returns whether the test is finished.
+    pub fn advance(&mut self, is_due: &dyn Fn() -> bool) -> bool {
+        while let Some(execution) = &mut self.execution {
+            if is_due() {
+                return false;
+            }
+            if !execution.step()
+                && let Some(trial) = self.execution.take().map(Execution::finish)
+            {
+                self.execution =
+                    if self.failed.is_some() { self.after_candidate(trial) } else { self.after_seed(trial) };
+            }
+        }
+        true
+    }
+
+    /// Returns the number of runs that have passed, and the number of all runs.
+    pub fn progress(&self) -> (usize, usize) {
+        (self.passed, self.runs.len())
+    }
+
+    /// Returns the totals of each stage so far, without the runs of the shrinker.
+    pub fn figures(&self) -> &[Figures] {
+        &self.figures
+    }
+
+    /// Returns the smallest run so far that does not pass.
+    pub fn failed(&self) -> Option<&Trial> {
+        self.failed.as_ref()
+    }
+
+    fn next_seed(&self) -> Option<Execution> {
+        let (_, config) = self.runs.get(self.passed)?;
+        Some(Execution::new(config.clone(), Plan::new(config, 0)))
+    }
+
+    fn after_seed(&mut self, trial: Trial) -> Option<Execution> {
+        let stage = self.runs[self.passed].0;
+        self.figures.resize_with(stage + 1, Figures::default);
+        self.figures[stage].add(&trial.figures);
+        if trial.failure.is_none() {
+            self.passed += 1;
+            return self.next_seed();
+        }
+        // The faults and the operations that the checker has named often suffice.
+        let trial = self.failed.insert(trial);
+        let (mut guess, evidence) = (trial.cause()?, &trial.failure.as_ref()?.evidence);
+        guess.edits.retain(|(moment, edit)| operation(edit).is_none() || evidence.contains(&moment.time));
+        Some(trial.variant(guess))
+    }
+
+    fn after_candidate(&mut self, trial: Trial) -> Option<Execution> {
+        let best = self.failed.as_mut()?;
+        let cost = trial.figures.events + START_EVENTS * u64::from(trial.config.options.nodes);
+        let kind = |trial: &Trial| trial.failure.as_ref().map(|failure| (failure.cause, failure.line));
+        let executed = trial.cause().filter(|_| kind(&trial) == kind(best));
+        let is_better = match &mut self.shrinker {
+            Some(shrinker) => shrinker.report(executed),
+            None => executed.is_some(),
+        };
+        if is_better {
+            *best = trial;
+        }
+        self.events_left = self.events_left.checked_sub(cost)?;
+        let start = best.cause()?;
+        Some(best.variant(self.shrinker.get_or_insert_with(|| EditShrinker::new(start)).candidate()?))
+    }
+}
+
+impl Trial {
+    /// Returns the requests and faults that may have caused its failure. The ending is not among them: without the
+    /// recovery, any program would fail its final reads.
+    fn cause(&self) -> Option<Run> {
+        let (_, until) = self.failure.as_ref().filter(|failure| failure.cause.is_some())?.at?;
+        let mut edits = self.executed.edits.clone();
+        edits.retain(|(moment, _)| {
+            moment.time <= until && self.executed.ending.is_none_or(|ending| moment.time < ending)
+        });
+        Some(Run { setup: self.config.setup(), edits, until })
+    }
+
+    fn variant(&self, run: Run) -> Execution {
+        let plan = Plan { edits: run.edits, until: run.until, ending: None };
+        let needs_ending = self.executed.ending.is_some_and(|ending| run.until >= ending);
+        Execution::new(self.config.clone(), if needs_ending { plan.with_ending(&self.config) } else { plan })
+    }
+}

@@ -1,0 +1,121 @@
+# The run of a program
+program.title: { en: "Your own code", zh: "自己写代码" }
+program.summary: { en: "Write a node, watch it run, and test it under faults.", zh: "编写一个节点，观察它的行为，并在故障下测试。" }
+program.property: { en: "No error", zh: "程序无错误" }
+program.property.says: { en: "The program throws no exception, stays within its limits, and sends well-formed messages.", zh: "程序不抛出异常，不超出限制，发送的消息格式正确。" }
+program.stopped: { en: "The program of %{node} has stopped.", zh: "%{node} 的程序已停止。" }
+program.halted: { en: "the program has an error", zh: "程序出错" }
+program.leads: { en: "%{node} becomes leader", zh: "%{node} 成为领导者" }
+program.term: { en: "term %{term}", zh: "任期 %{term}" }
+program.role.node: { en: "Node", zh: "节点" }
+program.role.services: { en: "Services", zh: "服务" }
+program.field.line: { en: "Sent by line", zh: "发送它的代码行" }
+program.says.request: { en: "A message of the program, with the first letter of its type.", zh: "程序发送的消息，标有其类型的首字母。" }
+program.says.response: { en: "A response of the program.", zh: "程序发送的响应。" }
+program.response.definite: { en: "error: no effect", zh: "错误：未生效" }
+program.response.indefinite: { en: "error: outcome unknown", zh: "错误：结果未知" }
+program.response.unsupported: { en: "not in this workload", zh: "不属于此工作负载" }
+program.request: { en: "%{client} sends %{operation} to %{node}", zh: "%{client} 向 %{node} 发送 %{operation}" }
+program.at: { en: "%{time}: %{event}", zh: "%{time}：%{event}" }
+
+# Invalid input
+program.address: { en: "This address names no workload or programming challenge.", zh: "此地址没有对应的工作负载或编程挑战。" }
+program.encoding: { en: "The program is not text in UTF-8 or UTF-16. Save it as UTF-8.", zh: "程序不是 UTF-8 或 UTF-16 文本。请以 UTF-8 保存。" }
+program.too-large: { en: "The program is larger than %{max} KB. Remove bundled libraries or data.", zh: "程序超过 %{max} KB。请去掉打包进来的库或数据。" }
+program.option.unknown: { en: "There is no option “%{name}”. Remove it.", zh: "没有“%{name}”这个选项。请将其删除。" }
+program.option.value: { en: "%{name} cannot be “%{value}”. Allowed: %{allowed}.", zh: "%{name} 不能是“%{value}”。允许的值：%{allowed}。" }
+program.option.requests: { en: "A run can have at most %{max} requests. Lower the rate or the time limit.", zh: "一次模拟最多有 %{max} 个请求。请降低请求速率或缩短时长。" }
+program.recording.too-large: { en: "The file is larger than %{max} MB. Record a shorter run.", zh: "文件超过 %{max} MB。请缩短时长后重新录制。" }
+program.recording.damaged: { en: "The recording is damaged or cut off at line %{line}. Copy or record it again.", zh: "录制文件在第 %{line} 行损坏或被截断。请重新复制或录制。" }
+program.recording.newer: { en: "A newer version of Consistory wrote this recording. Open it with that version.", zh: "此录制文件由更新版本的 Consistory 生成。请用该版本打开。" }
+
+# Errors of a program
+program.failed: { en: "%{node} stopped at %{time}. %{error}", zh: "%{node} 在 %{time} 停止。%{error}" }
+program.failed.line: { en: "%{node} stopped at %{time}, in line %{line}. %{error}", zh: "%{node} 在 %{time} 停止于第 %{line} 行。%{error}" }
+program.limit: { en: "The run stopped at %{time}: %{reason}. Do the nodes send messages without end?", zh: "模拟在 %{time} 停止：%{reason}。节点是否在无休止地发送消息？" }
+program.error.work: { en: "One event took too many steps. Is there an endless loop? To wait, use a timer or await.", zh: "单个事件执行的步数过多。是否有死循环？需要等待时，请使用计时器或 await。" }
+program.error.time: { en: "The program computed for too long without a pause. Look for an endless loop, or shorten the run.", zh: "程序连续计算的时间过长。请检查是否有死循环，或缩短模拟。" }
+program.error.memory: { en: "It used more than %{max} MB of memory.", zh: "它使用的内存超过 %{max} MB。" }
+program.error.recursion: { en: "The recursion is too deep.", zh: "递归过深。" }
+program.error.flood: { en: "It produced too many messages, timers or log lines at once: more than 5,000, or more than 4 MB.", zh: "它一次产生的消息、计时器或日志行过多：超过 5000 个，或超过 4 MB。" }
+program.error.volume: { en: "The nodes have sent, stored and logged more than %{max} MB. Send less, or shorten the run.", zh: "各节点发送、存储和记录的数据已超过 %{max} MB。请减少发送量，或缩短模拟。" }
+program.error.built-ins: { en: "Its output cannot be read. Does it change built-in objects?", zh: "无法读取它的输出。程序是否修改了内置对象？" }
+program.error.exit: { en: "Its process ended: %{reason}.", zh: "它的进程已结束：%{reason}。" }
+program.error.init: { en: "It did not send %{request}_ok within 10 s. A process must end each message with a line break, and flush its output.", zh: "它没有在 10 秒内发送 %{request}_ok。进程必须在每条消息后换行，并刷新输出。" }
+program.error.setup: { en: "The response to %{request} must have the type %{request}_ok: %{output}", zh: "对 %{request} 的响应，其类型必须是 %{request}_ok：%{output}" }
+program.error.not-message: { en: "Each line of standard output must be a JSON object with src, dest and body; logs go to standard error. It wrote: %{output}", zh: "标准输出的每一行都必须是含有 src、dest 和 body 的 JSON 对象，日志应写入标准错误。它输出了：%{output}" }
+program.error.src: { en: "The src of this message is no node or client: %{output}", zh: "这条消息的 src 不是任何节点或客户端：%{output}" }
+program.error.dest: { en: "The dest of this message is no node, client or service: %{output}", zh: "这条消息的 dest 不是任何节点、客户端或服务：%{output}" }
+program.error.service: { en: "This test allows no services: %{output}", zh: "此测试不允许使用服务：%{output}" }
+program.error.service-name: { en: "To use a service, write its whole name as a string in the program: %{output}", zh: "要使用服务，请在程序中用字符串写出它的完整名称：%{output}" }
+program.error.in-reply-to: { en: "A response to a client needs the request's msg_id as in_reply_to: %{output}", zh: "发给客户端的响应必须用 in_reply_to 给出请求的 msg_id：%{output}" }
+program.error.type: { en: "The response to %{request} must have the type %{request}_ok or error: %{output}", zh: "对 %{request} 的响应，其类型必须是 %{request}_ok 或 error：%{output}" }
+program.error.field: { en: "This response needs the field “%{field}”: %{output}", zh: "这条响应缺少字段“%{field}”：%{output}" }
+program.error.integer: { en: "This response needs an integer as “%{field}”: %{output}", zh: "这条响应的“%{field}”必须是整数：%{output}" }
+program.error.array: { en: "This response needs an array as “%{field}”: %{output}", zh: "这条响应的“%{field}”必须是数组：%{output}" }
+
+# Verdicts
+program.undecided: { en: "The checker could not decide, because too many operations overlap or have an unknown outcome. Use fewer clients.", zh: "相互重叠或结果未知的操作过多，检查器无法判定。请减少客户端。" }
+program.wrong: { en: "At %{time}, %{client} got %{value} from %{node} for %{operation}. %{reason}", zh: "在 %{time}，%{client} 的 %{operation} 从 %{node} 得到 %{value}。%{reason}" }
+program.wrong.echo: { en: "It had sent %{value}.", zh: "它发送的是 %{value}。" }
+program.wrong.id: { en: "%{node} had returned the same id at %{time}.", zh: "%{node} 在 %{time} 已经返回过同一个 ID。" }
+program.wrong.order: { en: "This is not linearizable. The earlier responses allow: %{values}.", zh: "这不满足线性一致性。此前的响应所允许的结果是：%{values}。" }
+program.wrong.history: { en: "The history is not linearizable.", zh: "该历史不满足线性一致性。" }
+program.wrong.unwritten: { en: "The clients' updates cannot produce %{value}.", zh: "客户端的更新不可能产生 %{value}。" }
+program.wrong.duplicate: { en: "It contains %{value} more than once.", zh: "其中 %{value} 出现了不止一次。" }
+program.wrong.lost: { en: "This final read lacks %{value}, which %{node} acknowledged at %{time}.", zh: "这次最终读取缺少 %{value}，而 %{node} 在 %{time} 已确认过它。" }
+program.wrong.sum: { en: "This is a final read, and the acknowledged additions sum to %{value}. Additions with an unknown outcome: %{unknown}.", zh: "这是最终读取，而已确认的增量之和为 %{value}。结果未知的增量个数：%{unknown}。" }
+program.missed.total: { en: "Every request must succeed, but %{client} got an error or no response for %{operation}, sent at %{time}.", zh: "每个请求都必须成功，但 %{client} 在 %{time} 发送的 %{operation} 得到了错误或没有响应。" }
+program.missed.kind: { en: "No request of this type succeeded: %{client} got an error or no response for %{operation}, sent at %{time}.", zh: "这类请求无一成功：%{client} 在 %{time} 发送的 %{operation} 得到了错误或没有响应。" }
+program.missed.final: { en: "The nodes had time to recover, but %{client} got an error or no response for its final %{operation}, sent at %{time}.", zh: "节点已有足够的时间恢复，但 %{client} 在 %{time} 发送的最终 %{operation} 得到了错误或没有响应。" }
+program.missed.availability: { en: "Only %{value} of the requests succeeded. At least %{goal} must.", zh: "只有 %{value} 的请求成功，要求至少 %{goal}。" }
+program.missed.messages: { en: "The nodes sent %{value} messages per operation. The limit is %{goal}.", zh: "节点平均每个操作发送 %{value} 条消息，上限为 %{goal} 条。" }
+program.missed.latency: { en: "A read lacked a message %{value} after it was acknowledged. The limit is %{goal}.", zh: "一条消息得到确认 %{value} 之后，仍有读操作读不到它。上限为 %{goal}。" }
+program.figures.operations: { en: "Operations: %{ok} succeeded, %{failed} failed, %{unknown} unknown", zh: "操作：%{ok} 个成功，%{failed} 个失败，%{unknown} 个结果未知" }
+program.figures.messages: { en: "Messages between nodes: %{count}, or %{each} per operation", zh: "节点间的消息：%{count} 条，平均每个操作 %{each} 条" }
+program.figures.latency: { en: "Response time: median %{median}, maximum %{max}", zh: "响应时间：中位数 %{median}，最大值 %{max}" }
+program.figures.stable: { en: "Time until all reads have a message: median %{median}, maximum %{max}", zh: "消息对所有读操作可见的时间：中位数 %{median}，最大值 %{max}" }
+
+# Workloads. Backticks mark code.
+program.contract.echo: { en: "Respond to `echo {echo}` with `echo_ok {echo}`.", zh: "用 `echo_ok {echo}` 响应 `echo {echo}`。" }
+program.contract.unique-ids: { en: "Respond to `generate` with `generate_ok {id}`. An id can be any JSON value.", zh: "用 `generate_ok {id}` 响应 `generate`。ID 可以是任意 JSON 值。" }
+program.contract.broadcast: { en: "Respond to `broadcast {message}` with `broadcast_ok`, and to `read` with `read_ok {messages}`, an array without duplicates. `topology {topology}` suggests neighbours for each node; you may ignore it.", zh: "用 `broadcast_ok` 响应 `broadcast {message}`，用 `read_ok {messages}` 响应 `read`，其中的数组不能有重复元素。`topology {topology}` 为每个节点建议了邻居，可以忽略。" }
+program.contract.g-counter: { en: "Respond to `add {delta}` with `add_ok`, and to `read` with `read_ok {value}`.", zh: "用 `add_ok` 响应 `add {delta}`，用 `read_ok {value}` 响应 `read`。" }
+program.contract.lin-kv: { en: "Respond to `read {key}` with `read_ok {value}`, to `write {key, value}` with `write_ok`, and to `cas {key, from, to}` with `cas_ok`. Or respond with `error {code}`: 20 for a missing key, 22 for another value than `from`, 11 if the request will never take effect, and 0 if it may.", zh: "用 `read_ok {value}` 响应 `read {key}`，用 `write_ok` 响应 `write {key, value}`，用 `cas_ok` 响应 `cas {key, from, to}`。也可以响应 `error {code}`：20 表示键不存在，22 表示当前值不是 `from`，11 表示请求绝不会生效，0 表示请求可能生效。" }
+
+# Challenges
+program.challenge.stage.calm: { en: "Without faults", zh: "无故障" }
+program.challenge.stage.partitions: { en: "With partitions", zh: "有网络分区" }
+program.challenge.stage.crashes: { en: "With crashes", zh: "有崩溃" }
+program.challenge.stage.restarts: { en: "Three nodes that crash often", zh: "三个频繁崩溃的节点" }
+program.challenge.stage.budget: { en: "Within the budget, without faults", zh: "无故障，不超出预算" }
+program.challenge.echo.title: { en: "Echo", zh: "回显" }
+program.challenge.echo.task: { en: "Send every client its own text back. Press Run to watch the program, and Test to check it.", zh: "把每个客户端发来的文本原样发回。点击“模拟”观察程序，点击“测试”检查程序。" }
+program.challenge.echo.hint1: { en: "Run the program and open Logs, which shows the body of each request.", zh: "开始模拟并打开“日志”，那里显示每个请求的消息体。" }
+program.challenge.echo.hint2: { en: "A message has `src`, `dest` and `body`. The text is in the body.", zh: "消息包含 `src`、`dest` 和 `body`。文本在消息体中。" }
+program.challenge.echo.hint3: { en: "Respond with `request.body.echo`.", zh: "用 `request.body.echo` 作出响应。" }
+program.challenge.unique-ids.title: { en: "Ids that survive a restart", zh: "重启后仍然唯一的 ID" }
+program.challenge.unique-ids.task: { en: "Three nodes hand out ids, and none may occur twice. A node must respond within 200 ms even during a partition. Nodes also crash, and then run the program again from the top.", zh: "三个节点发放 ID，任何 ID 都不能出现两次。即使发生网络分区，节点也必须在 200 ms 内响应。节点还会崩溃，之后从头重新执行程序。" }
+program.challenge.unique-ids.hint1: { en: "A partitioned node cannot ask the others. What does it have that no other node has?", zh: "被分区的节点无法询问其他节点。它有什么是其他节点没有的？" }
+program.challenge.unique-ids.hint2: { en: "`node.id` and a counter are unique until a restart resets the counter.", zh: "`node.id` 加计数器是唯一的，但重启会让计数器归零。" }
+program.challenge.unique-ids.hint3: { en: "Count the restarts in `node.storage`, and make that number a part of each id.", zh: "在 `node.storage` 中记录重启次数，并把它作为每个 ID 的一部分。" }
+program.challenge.broadcast.title: { en: "Broadcast under partitions", zh: "网络分区下的广播" }
+program.challenge.broadcast.task: { en: "Five nodes must respond to every request within 500 ms, even during a partition. Five seconds after the last partition, each must have every acknowledged message.", zh: "即使发生网络分区，五个节点也必须在 500 ms 内响应每个请求。最后一次分区结束五秒后，每个节点都必须拥有所有已确认的消息。" }
+program.challenge.broadcast.hint1: { en: "A partition drops messages without telling the sender.", zh: "网络分区会丢弃消息，而发送方并不知情。" }
+program.challenge.broadcast.hint2: { en: "Send with `await node.rpc(…)`, and acknowledge with `node.reply`. A timeout gives a body of the type `error`.", zh: "用 `await node.rpc(…)` 发送，用 `node.reply` 确认。超时会得到类型为 `error` 的消息体。" }
+program.challenge.broadcast.hint3: { en: "Retry for each peer until it acknowledges, but respond to the client at once.", zh: "对每个节点不断重试，直到它确认为止；但要立即响应客户端。" }
+program.challenge.efficient-broadcast.title: { en: "Broadcast within a budget", zh: "预算之内的广播" }
+program.challenge.efficient-broadcast.task: { en: "25 nodes are 100 ms apart, and get 50 requests a second, half of them reads. Send at most 10 messages per request, and make each broadcast visible everywhere within 800 ms. The budget does not apply under partitions, but nodes must still respond within 500 ms, and have every message 4 s after the last partition.", zh: "25 个节点之间的延迟为 100 ms，每秒收到 50 个请求，其中一半是读操作。平均每个请求最多发送 10 条消息，并让每次广播在 800 ms 内对所有节点可见。网络分区时不受预算限制，但节点仍须在 500 ms 内响应，并在最后一次分区结束 4 秒后拥有所有消息。" }
+program.challenge.efficient-broadcast.hint1: { en: "Sending each broadcast to 24 nodes already costs 12 messages per request. One message must carry several broadcasts.", zh: "把每次广播发给 24 个节点，平均每个请求就已经需要 12 条消息。一条消息必须携带多次广播。" }
+program.challenge.efficient-broadcast.hint2: { en: "The suggested grid has paths of eight hops. With one node at the centre, two suffice.", zh: "建议的网格中有长达八跳的路径。以一个节点为中心，两跳就够了。" }
+program.challenge.efficient-broadcast.hint3: { en: "Keep a set of unacknowledged messages for each neighbour. Every 250 ms, send those sets that are not empty.", zh: "为每个邻居维护一个未确认消息的集合。每隔 250 ms 发送其中非空的集合。" }
+program.challenge.counter.title: { en: "A replicated counter", zh: "多副本计数器" }
+program.challenge.counter.task: { en: "Three nodes accept additions and respond within 500 ms, even during a partition. They also crash. Five seconds after the last fault, each must return the sum of all additions.", zh: "即使发生网络分区，三个节点也要接受增量并在 500 ms 内响应。节点还会崩溃。最后一次故障结束五秒后，每个节点都必须返回所有增量之和。" }
+program.challenge.counter.hint1: { en: "An addition that is sent again may be counted twice. Send something that does no harm if it arrives twice.", zh: "重发的增量可能被计算两次。应当发送即使到达两次也无害的内容。" }
+program.challenge.counter.hint2: { en: "Keep one total for each node. A node increases only its own, and takes the maximum of the others that it receives.", zh: "为每个节点各保存一个总数。节点只增加自己的总数，对收到的其他总数取最大值。" }
+program.challenge.counter.hint3: { en: "Send the totals periodically, and write your own to `node.storage` with every addition.", zh: "定期发送这些总数，并在每次累加时把自己的总数写入 `node.storage`。" }
+program.challenge.raft.title: { en: "Raft", zh: "Raft" }
+program.challenge.raft.task: { en: "Make three or five nodes a linearizable key-value store under partitions and crashes, by following Raft's pseudocode. Messages take up to 20 ms. A client sends each request once, to any node, and waits 1 s. Without faults, seven in ten requests must succeed. Four seconds after any one node has failed for good, all the others must serve reads.", zh: "按照 Raft 的伪代码，让三个或五个节点在网络分区和崩溃下构成线性一致的键值存储。消息最多需要 20 ms。客户端把每个请求向任意节点发送一次，并等待 1 秒。没有故障时，七成请求必须成功。任意一个节点永久故障四秒后，其余节点都必须能处理读请求。" }
+program.challenge.raft.hint1: { en: "Begin with elections: heartbeats every 100 ms, timeouts from 300 to 600 ms. Watch them with `node.show({role, term, log, committed})`.", zh: "先实现选举：每 100 ms 发送一次心跳，超时时间为 300 到 600 ms。用 `node.show({role, term, log, committed})` 观察。" }
+program.challenge.raft.hint2: { en: "These clients follow no redirects. Forward a request to the leader with `node.rpc`, and pass on its response, even a timeout. Without a leader, respond with error 11.", zh: "这些客户端不跟随重定向。用 `node.rpc` 把请求转发给领导者，并转回它的响应，超时也照样转回。没有领导者时，响应错误 11。" }
+program.challenge.raft.hint3: { en: "Reads go through the log too. Respond when the request's own entry is applied, and keep the term, the vote and the log in `node.storage`.", zh: "读操作也要经过日志。请求自己的条目被应用时再响应，并把任期、投票和日志保存在 `node.storage` 中。" }

@@ -1,0 +1,78 @@
+//! Each challenge accepts its solution, and rejects its starter and three typical mistakes.
+
+use crate::{complete, english, solution, verdict};
+use consistory_programs::{CHALLENGES, Challenge, Inspection, WORDS, Workload};
+use consistory_session::words::Language;
+
+fn mistakes(challenge: &Challenge) -> Vec<[&'static str; 5]> {
+    let rows = include_str!("../solutions/mistakes.tsv").lines().map(|line| line.split('\t').collect::<Vec<_>>());
+    rows.filter(|row| row[0] == challenge.id).map(|row| row.try_into().unwrap()).collect()
+}
+
+#[test]
+fn solutions_pass() {
+    for challenge in CHALLENGES {
+        assert_eq!(verdict(&complete(&solution(challenge.id), &challenge.stages())), "passed", "{}", challenge.id);
+    }
+}
+
+#[test]
+fn mistakes_are_found_shrunk_and_replayed() {
+    for challenge in CHALLENGES {
+        assert!(mistakes(challenge).len() >= 3, "{}", challenge.id);
+        for [_, name, code, replacement, expected] in mistakes(challenge) {
+            let test = complete(&solution(challenge.id).replace(code, replacement), &challenge.stages());
+            assert!(verdict(&test).contains(expected), "{name}: {}", verdict(&test));
+            let trial = test.failed().unwrap();
+            let failure = trial.failure.as_ref().unwrap();
+            // A budget is about the whole run, and a missing response is no wrong one.
+            let Some((_, time)) = failure.at else { continue };
+            assert!(!trial.story().is_empty(), "{name} is not short enough to be listed");
+            let session = trial.open().unwrap().session;
+            assert_eq!(session.now(), time, "{name}");
+            let shown = Inspection::of(session.as_ref()).unwrap().failure().map(|failure| english(&failure.text));
+            assert_eq!(shown, (!failure.text.key.contains("missed")).then(|| verdict(&test)), "{name}");
+        }
+    }
+}
+
+#[test]
+fn starters_run_but_do_not_pass() {
+    for challenge in CHALLENGES {
+        for language in [Language::English, Language::Chinese] {
+            let starter = challenge.workload.starter(language);
+            assert_eq!(starter.is_ascii(), language == Language::English);
+            let verdict = verdict(&complete(&starter, &challenge.stages()));
+            assert!(verdict != "passed" && !verdict.contains("stopped"), "{}: {verdict}", challenge.id);
+        }
+    }
+    for workload in Workload::ALL {
+        assert!(
+            verdict(&complete(&workload.starter(Language::English), &[workload.page_options()])).starts_with("At ")
+        );
+    }
+}
+
+#[test]
+fn raft_cannot_be_replaced_by_one_durable_node_or_a_service() {
+    let single = r#"for (const type of ["read", "write", "cas"]) node.on(type, async (request) => {
+        if (node.id !== "n0") return node.reply(request, await node.rpc("n0", request.body));
+        const { key, value, from, to } = request.body, current = node.storage.get(key) ?? null;
+        if (type === "cas" && current !== from) return node.reply(request, { type: "error", code: 22 });
+        if (type !== "read") node.storage.set(key, to ?? value);
+        node.reply(request, { type: type + "_ok", value: current });
+    });"#;
+    let stages = Challenge::find("raft").unwrap().stages();
+    assert!(verdict(&complete(single, &stages)).contains("had time to recover"));
+    assert!(verdict(&complete(&single.replace("n0", "lin-kv"), &stages)).contains("allows no services"));
+}
+
+#[test]
+fn texts_exist_in_both_languages() {
+    for challenge in CHALLENGES {
+        let stages = (0..).map_while(|stage| challenge.stage_title(stage));
+        for key in stages.chain([challenge.title, challenge.task]).chain(challenge.hints.iter().copied()) {
+            assert!(WORDS.template("en", key).and(WORDS.template("zh", key)).is_some(), "{key}");
+        }
+    }
+}

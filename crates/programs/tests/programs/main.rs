@@ -1,0 +1,65 @@
+//! Tests of users' programs: the contract, the sandbox, runs, verdicts, recordings and the challenges.
+
+mod challenges;
+mod contract;
+mod input;
+mod recordings;
+mod runs;
+mod sandbox;
+
+use consistory_programs::{Inspection, Options, QuickJs, Script, Test, WORDS};
+use consistory_scene::Text;
+use consistory_session::words::{Language, sentence_with};
+use consistory_session::{Command, Session};
+
+fn english(text: &Text) -> String {
+    sentence_with(Language::English, &[WORDS], text, &|id| id.to_string())
+}
+
+fn pairs(text: &str) -> impl Iterator<Item = (&str, &str)> {
+    text.split_whitespace().map(|pair| pair.split_once('=').unwrap())
+}
+
+fn options(text: &str) -> Options {
+    Options::parse(pairs("workload=echo node-count=2 time-limit=2 rate=10").chain(pairs(text))).unwrap()
+}
+
+fn script(source: &str) -> Script {
+    Script::new(source, QuickJs).unwrap()
+}
+
+fn solution(challenge: &str) -> String {
+    std::fs::read_to_string(format!("{}/tests/solutions/{challenge}.js", env!("CARGO_MANIFEST_DIR"))).unwrap()
+}
+
+fn complete(source: &str, stages: &[Options]) -> Test {
+    let mut test = Test::new(&script(source), stages);
+    assert!(test.advance(&|| false));
+    test
+}
+
+fn verdict(test: &Test) -> String {
+    test.failed().map_or("passed".to_owned(), |trial| english(&trial.failure.as_ref().unwrap().text))
+}
+
+#[track_caller]
+fn assert_verdict(source: &str, settings: &str, part: &str) {
+    let verdict = verdict(&complete(source, &[options(settings)]));
+    assert!(verdict.contains(part), "{source}\n{verdict}");
+}
+
+/// Runs a script for so many milliseconds.
+fn run(source: &str, settings: &str, milliseconds: u64) -> Box<dyn Session> {
+    consistory_programs::register();
+    let mut session = script(source).open(&options(settings)).unwrap().session;
+    seek(session.as_mut(), milliseconds);
+    session
+}
+
+fn seek(session: &mut dyn Session, milliseconds: u64) {
+    session.apply(Command::Seek { to: milliseconds * 1_000 }).unwrap();
+}
+
+fn logs(session: &dyn Session) -> Vec<String> {
+    Inspection::of(session).unwrap().logs(None, usize::MAX).iter().map(|log| log.text.to_string()).collect()
+}

@@ -1,0 +1,72 @@
+//! A recording replays the run of its processes.
+
+use crate::{english, logs, options};
+use consistory_kernel::ProcessId;
+use consistory_programs::{Bridge, Instruction, Output, Trial, is_recording, replay};
+use serde_json::{Value, json};
+
+/// Records nodes that forward each request unchanged to n0, which responds. Its `wrong`-th response is wrong.
+fn record(settings: &str, wrong: u32) -> (Trial, String) {
+    let (mut bridge, mut responses) = (Bridge::new(&options(settings)), 0);
+    while let Some(now) = bridge.next_time() {
+        for (node, instruction) in bridge.advance(now) {
+            let Instruction::Write(line) = instruction else { continue };
+            let mut message: Value = serde_json::from_str(&line).unwrap();
+            let body = &message["body"];
+            if body["type"] == "init" || node == ProcessId(0) {
+                responses += 1;
+                let echo = if responses == wrong { &Value::Null } else { &body["echo"] };
+                let body = json!({ "type": format!("{}_ok", body["type"].as_str().unwrap()), "in_reply_to": body["msg_id"], "echo": echo });
+                message = json!({ "src": message["dest"], "dest": message["src"], "body": body });
+            } else {
+                message["dest"] = "n0".into();
+            }
+            bridge.receive(now, node, Output::Stderr(format!("response {responses}")));
+            bridge.receive(now, node, Output::Stdout(message.to_string()));
+        }
+    }
+    bridge.finish()
+}
+
+#[test]
+fn a_replay_has_the_same_operations_and_latencies() {
+    for network in ["latency=0", "latency=1", "latency-dist=exponential"] {
+        let faults = "nemesis=partition,kill nemesis-interval=0.1 client-timeout=0.1";
+        let (live, recording) = record(&format!("node-count=3 rate=500 {faults} {network}"), 0);
+        let mut replayed = replay(recording.as_bytes()).unwrap();
+        assert!(live.figures.ok > 100 && live.figures.unknown > 5, "{:?}", live.figures.lines());
+        replayed.figures.events = live.figures.events;
+        assert_eq!((replayed.figures, replayed.failure), (live.figures, None), "{network}");
+    }
+}
+
+#[test]
+fn a_replay_opens_at_the_failure_in_any_encoding() {
+    let (live, recording) = record("", 7);
+    let windows = format!("\u{FEFF}{}", recording.replace('\n', "\r\n"));
+    for bytes in
+        [recording.into_bytes(), windows.encode_utf16().flat_map(u16::to_le_bytes).collect(), windows.into_bytes()]
+    {
+        assert!(is_recording(&bytes));
+        let replayed = replay(&bytes).unwrap();
+        assert_eq!(logs(replayed.open().unwrap().session.as_ref()).last().unwrap(), "response 7");
+        assert_eq!(replayed.failure.unwrap().text, live.failure.as_ref().unwrap().text);
+    }
+}
+
+#[test]
+fn a_damaged_recording_is_refused() {
+    let (_, recording) = record("", 0);
+    let first_lines: String = recording.split_inclusive('\n').take(5).collect();
+    for (text, expected) in [
+        (format!("{first_lines}[0,\"end\"]"), "line 6"),
+        (format!("{first_lines}[{},\"end\"]", u64::MAX), "line 6"),
+        (first_lines, "line 5"),
+        (recording.replace("[\"n0\"", "[\"c1\""), "line 2"),
+        (recording.replace("\"version\":1", "\"version\":2"), "newer version"),
+        (recording.replace("\"rate\"", "\"bin\""), "no option “bin”"),
+    ] {
+        let error = english(&replay(text.as_bytes()).err().unwrap().text);
+        assert!(error.contains(expected), "{error}");
+    }
+}

@@ -1,0 +1,133 @@
+//! The run of a script can be rewound, branched, inspected and shared.
+
+use crate::{complete, english, logs, options, run, script, seek, solution, verdict};
+use consistory_kernel::ProcessId;
+use consistory_programs::{
+    Address, Engine, EngineLimits, Inspection, Interpreter, QuickJs, Script, Stop, Test, Workload,
+};
+use consistory_session::words::Language;
+use consistory_session::{Command, EditCommand, Selection, Session};
+use std::cell::Cell;
+use std::rc::Rc;
+
+const RAFT: &str = "workload=lin-kv node-count=3 time-limit=4 latency-dist=uniform";
+
+fn edit(session: &mut dyn Session, statement: &str) {
+    session.apply(Command::Edit(EditCommand::Statement(statement.to_owned()))).unwrap();
+}
+
+struct Counting(Rc<Cell<u32>>);
+
+impl Engine for Counting {
+    fn start(&self, limits: EngineLimits) -> Result<Box<dyn Interpreter>, Stop> {
+        self.0.update(|count| count + 1);
+        QuickJs.start(limits)
+    }
+}
+
+#[test]
+fn opening_and_rewinding_start_no_interpreter() {
+    let started = Rc::new(Cell::new(0));
+    let mut session =
+        Script::new(&solution("raft"), Counting(started.clone())).unwrap().open(&options(RAFT)).unwrap().session;
+    assert_eq!(started.get(), 0);
+    let digests = [1_000, 3_000, 1_000, 0, 3_000].map(|time| {
+        seek(session.as_mut(), time);
+        session.digest()
+    });
+    assert_eq!((digests[0], digests[1], started.get()), (digests[2], digests[4], 3));
+}
+
+#[test]
+fn a_branch_equals_a_run_with_its_edits_and_its_link() {
+    let [branched, direct] = [3_000, 0].map(|ahead| {
+        let mut session = run(&solution("raft"), RAFT, ahead);
+        for (time, statement) in [(1_000, "crash n0"), (1_500, "restart n0")] {
+            seek(session.as_mut(), time);
+            edit(session.as_mut(), statement);
+        }
+        seek(session.as_mut(), 2_500);
+        session
+    });
+    assert_eq!(branched.digest(), direct.digest());
+    assert_ne!(branched.digest(), run(&solution("raft"), RAFT, 2_500).digest());
+
+    let link = format!("https://example.org/{}.", Address::of_run(branched.as_ref()).unwrap());
+    let Ok(Address::Shared { options, source, run }) = Address::parse(&link) else { panic!("{link}") };
+    let opened = script(&source).open_shared(&options, &run.unwrap()).unwrap();
+    assert_eq!((opened.notice, opened.session.digest()), (None, direct.digest()));
+    let [shared, original] = [opened.session, direct].map(|mut session| {
+        seek(session.as_mut(), 4_000);
+        session.digest()
+    });
+    assert_eq!(shared, original, "the link has the later requests too");
+}
+
+#[test]
+fn storage_and_logs_survive_a_crash() {
+    let source = "const starts = (node.storage.get('starts') ?? 0) + 1; node.storage.set('starts', starts); console.log(starts);";
+    let mut session = run(source, "node-count=1 rate=0", 10);
+    for (time, crash) in [(20, "crash n0"), (30, "crash n0 lose-disk")] {
+        edit(session.as_mut(), crash);
+        edit(session.as_mut(), "restart n0");
+        seek(session.as_mut(), time);
+    }
+    assert_eq!(logs(session.as_ref()), ["1", "2", "1"]);
+    seek(session.as_mut(), 15);
+    assert_eq!(logs(session.as_ref()), ["1", "2"]);
+}
+
+#[test]
+fn a_message_has_its_type_and_its_line() {
+    let source = Workload::Broadcast.starter(Language::English);
+    let mut session = run(&source, "workload=broadcast", 16);
+    let flights = session.scene().flights.clone();
+    seek(session.as_mut(), 1_000);
+    let line = |id| Inspection::of(session.as_ref()).unwrap().line(Selection::Message(id)).unwrap() as usize;
+    let mut sent: Vec<_> = flights
+        .iter()
+        .map(|flight| (source.lines().nth(line(flight.id) - 1).unwrap().trim(), english(&flight.name)))
+        .collect();
+    sent.sort();
+    assert!(
+        sent[0].0.contains("broadcast_ok") && sent[1].0.starts_with("node.send") && sent[1].1 == "gossip",
+        "{sent:?}"
+    );
+}
+
+#[test]
+fn a_card_shows_what_the_program_chooses() {
+    let source = "node.show({ role: 'leader', term: 3, log: Array(10).fill({ term: 2 }), committed: 9, seen: new Set(['\\ud800']) })";
+    let card = run(source, "", 1).card(ProcessId(0)).unwrap();
+    assert_eq!(
+        [card.name, english(&card.role), english(&card.badge), english(&card.fields[0].value)],
+        ["n0", "leader", "term 3", r#"["\ud800"]"#]
+    );
+    let cells = card.strip.unwrap().cells;
+    assert_eq!(
+        cells[6..].iter().map(|cell| (cell.index, &*cell.label, cell.committed)).collect::<Vec<_>>(),
+        [(9, "2", true), (10, "2", false)]
+    );
+}
+
+#[test]
+fn slicing_does_not_change_a_test() {
+    let (source, stages) = (Workload::GCounter.starter(Language::English), [Workload::GCounter.page_options()]);
+    let (mut sliced, is_due) = (Test::new(&script(&source), &stages), Cell::new(false));
+    while !sliced.advance(&|| is_due.replace(!is_due.get())) {}
+    assert_eq!(verdict(&sliced), verdict(&complete(&source, &stages)));
+    assert_eq!(sliced.failed().unwrap().figures.operations(), 4, "one addition and three final reads");
+}
+
+/// The browser tests open the same link, so both engines give this run.
+#[test]
+fn a_stored_link_keeps_its_run() {
+    let Ok(Address::Shared { options, source, run }) = Address::parse(include_str!("../data/stale-read.link")) else {
+        panic!()
+    };
+    let opened = script(&source).open_shared(&options, &run.unwrap()).unwrap();
+    assert_eq!(opened.notice, None);
+    assert!(
+        english(&Inspection::of(opened.session.as_ref()).unwrap().failure().unwrap().text).contains("not linearizable")
+    );
+}

@@ -1,0 +1,41 @@
+//! A script reaches nothing, and each kind of excess ends with a message.
+
+use crate::{assert_verdict, logs, run};
+
+#[test]
+fn errors_and_excesses_end_with_a_message() {
+    for line in include_str!("../data/errors.tsv").lines().skip(1) {
+        let (code, expected) = line.split_once('\t').unwrap();
+        assert_verdict(&format!("node.on('echo', () => {{\n{code}\n}});"), "", expected);
+    }
+}
+
+#[test]
+fn messages_that_multiply_end_the_run() {
+    let source = "const again = () => { for (let i = 0; i < 50; i++) node.send(node.id, { type: 'echo' }); }; node.on('echo', again);";
+    assert_verdict(source, "", "too many messages and timers are pending");
+}
+
+#[test]
+fn a_handled_rejection_is_no_error_and_logs_precede_one() {
+    let source = "Promise.reject(1).catch(console.log); setTimeout(() => { console.log('before'); null.x; }, 2);";
+    let session = run(source, "node-count=1", 100);
+    assert_eq!((logs(session.as_ref()).join(" "), session.halts()[0].time), ("1 before".to_owned(), 2_000));
+}
+
+#[test]
+fn nothing_of_the_host_is_defined() {
+    let source = "console.log('fetch document window localStorage process std os print WeakRef'.split(' ').filter((name) => name in globalThis));
+        import('os').catch(() => console.log('no modules'));";
+    assert_eq!(logs(run(source, "node-count=1", 1).as_ref()), ["[]", "no modules"]);
+}
+
+#[test]
+fn time_and_randomness_come_from_the_simulator() {
+    let clock =
+        "setTimeout(() => console.log(new Date(), Date.now() % 1e4, performance.now(), new Date().getHours()), 1500)";
+    assert_eq!(logs(run(clock, "node-count=1 rate=0", 2_000).as_ref()), [r#""2026-01-01T00:00:01.500Z" 1500 1500 0"#]);
+    let [first, again, other] =
+        ["seed=1", "seed=1", "seed=2"].map(|seed| logs(run("console.log(Math.random())", seed, 1).as_ref()));
+    assert!(first == again && first != other && first[0] != first[1] && first[0].starts_with("0."), "{first:?}");
+}

@@ -1,0 +1,1 @@
+node.on("echo", (request) => node.reply(request, { type: "echo_ok", echo: request.body.echo }));

@@ -1,0 +1,173 @@
+//! `#/code`: an editor for the user's own node, beside its run. Like the course, it replaces the page's layout.
+
+mod bundle;
+mod editor;
+mod logs;
+mod panel;
+mod results;
+mod task;
+mod workspace;
+
+use crate::app::header::plain_header;
+use crate::app::stage_corner;
+use crate::browser::stylesheets;
+use crate::browser::url::{CODE, COURSE};
+use crate::cluster::cluster_view;
+use crate::course::layout::{layout_classes, use_title};
+use crate::course::markup::link_to;
+use crate::store::{Dialog, Store, ViewChange};
+use crate::timeline::timeline_bar;
+use crate::ui::elements::{button, empty};
+use crate::ui::hooks::{Watch, use_store};
+use consistory_grading::Kind;
+use consistory_programs::Address;
+use consistory_session::{Topics, register_words};
+use editor::Source;
+use std::rc::Rc;
+use std::sync::Once;
+use workspace::Workspace;
+use yew::prelude::*;
+
+const WORDS: consistory_words::Words = include!(concat!(env!("OUT_DIR"), "/code_words.rs"));
+
+/// The page that the view names.
+#[component]
+pub(crate) fn Code() -> Html {
+    static INSTALL: Once = Once::new();
+    INSTALL.call_once(|| {
+        crate::course::install_shared();
+        consistory_programs::register();
+        register_words(WORDS);
+        // Fails only in browsers that are too old to start the page.
+        let _ = stylesheets::adopt(include_str!("../../styles/code.css"));
+    });
+    let store = &use_store(Watch::VIEW);
+    let key = store.course().unwrap_or_default();
+    match &*use_memo(key.clone(), |fragment| Address::parse(fragment).map(Rc::new)) {
+        Ok(address) => html! { <Page {key} address={address.clone()} /> },
+        Err(problem) => html! {
+            <div class={classes!(layout_classes(store), "course-text")}>
+                { header(store, &store.word("program.title")) }
+                <main class="program-message">
+                    <p role="alert">{ store.problem_text(problem) }</p>
+                    { link_to(store, "button", CODE.to_owned(), store.word("program.title").into()) }
+                </main>
+            </div>
+        },
+    }
+}
+
+#[derive(PartialEq, Properties)]
+struct PageProps {
+    address: Rc<Address>,
+}
+
+#[component]
+fn Page(props: &PageProps) -> Html {
+    let store = &use_store(Watch::topics(Topics::PARAMETERS).and_view());
+    let rerender = use_force_update();
+    let workspace = &use_memo((), |()| Workspace::new(store, props.address.clone(), rerender));
+    use_effect_with(workspace.clone(), |workspace| {
+        workspace.enter();
+        let workspace = workspace.clone();
+        move || workspace.leave()
+    });
+    let title = store.word(workspace.challenge().map_or("program.title", |challenge| challenge.title));
+    use_title(&title);
+    let panel = panel::use_panel(workspace);
+    let source = match workspace.bundle() {
+        None => empty(store, "app.loading"),
+        Some(Ok(bundle)) => {
+            html! { <Source workspace={workspace.clone()} {bundle} is_current={workspace.is_current()} known={workspace.shown_failure()} /> }
+        }
+        Some(Err(key)) => {
+            html! { <div class="program-message" role="alert"><p>{ with_code(&store.word(key)) }</p></div> }
+        }
+    };
+    html! {
+        <div class={classes!(layout_classes(store), "program")}>
+            { header(store, &title) }
+            <main class="program-main">
+                <h1 class="sr-only">{ title }</h1>
+                { toolbar(workspace) }
+                { workspace.picker().drop_zone("program-source", source) }
+                { panel }
+            </main>
+            <section class="app-stage" id={workspace.has_run().then_some("stage")} aria-label={store.word("course.run")}>
+                { stage(workspace) }
+            </section>
+            if workspace.has_run() {
+                { timeline_bar(store) }
+            }
+        </div>
+    }
+}
+
+fn header(store: &Store, title: &str) -> Html {
+    let navigation = html! {
+        <nav class="course-crumbs" aria-label={store.word("header.breadcrumb")}>
+            { link_to(store, "button", COURSE.to_owned(), store.word("header.course").into()) }
+            <span aria-current="page">{ title }</span>
+        </nav>
+    };
+    if store.settings().embedded { Html::default() } else { plain_header(store, navigation, false) }
+}
+
+fn toolbar(workspace: &Rc<Workspace>) -> Html {
+    let store = &workspace.store;
+    let has_editor = matches!(workspace.bundle(), Some(Ok(_)));
+    html! {
+        <div class="program-toolbar">
+            if has_editor {
+                { button(store, "button button-primary", "workspace.run", workspace.action(Workspace::run)) }
+                { button(store, "button button-primary", "workspace.test", workspace.action(Workspace::test)) }
+            }
+            <span class="header-space"></span>
+            { workspace.picker().button(store, "workspace.open") }
+            if has_editor {
+                { button(store, "button", "workspace.save", workspace.action(|workspace| workspace.save())) }
+                { button(store, "button", "workspace.reset", workspace.action(|workspace| workspace.reset())) }
+            }
+        </div>
+    }
+}
+
+fn stage(workspace: &Rc<Workspace>) -> Html {
+    let store = &workspace.store;
+    if !workspace.has_run() {
+        return html! {
+            if workspace.is_shared() && matches!(workspace.bundle(), Some(Ok(_))) {
+                <div class="program-message">
+                    <p>{ store.word("workspace.shared") }</p>
+                    { button(store, "button button-primary", "workspace.run-shared", workspace.action(Workspace::run)) }
+                </div>
+            }
+        };
+    }
+    let dialog = |title, dialog| button(store, "button button-small", title, store.action(ViewChange::Open(dialog)));
+    html! {
+        <>
+            <div class="program-run">
+                if store.offers(&[Kind::Client]) {
+                    { dialog("header.faults", Dialog::Faults) }
+                    { dialog("header.request", Dialog::Request) }
+                }
+                <span class="note" role="status">{ workspace.run_note().map(|key| store.word(key)) }</span>
+            </div>
+            { cluster_view(store) }
+            { stage_corner(store) }
+        </>
+    }
+}
+
+/// Renders a text of ours, in which backticks mark code.
+fn with_code(text: &str) -> Html {
+    let part = |(index, part): (usize, &str)| {
+        if index % 2 == 0 {
+            part.into()
+        } else {
+            html! { <code>{ part }</code> }
+        }
+    };
+    text.split('`').enumerate().map(part).collect()
+}

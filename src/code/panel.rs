@@ -1,0 +1,85 @@
+//! The tabs below the editor.
+
+use super::logs::Logs;
+use super::workspace::{Tab, Workspace};
+use super::{results, task};
+use crate::browser::url::page_url;
+use crate::dialogs::clipboard::{CopyField, CopyFieldProps};
+use crate::ui::elements::{empty, subtitle};
+use crate::ui::hooks::{Watch, use_store};
+use crate::ui::lazy::{LazyId, lazy};
+use crate::ui::tabs::{TabRow, tabs};
+use consistory_programs::Address;
+use consistory_session::{Selection, Topics};
+use std::rc::Rc;
+use yew::prelude::*;
+
+const TABS: [(Tab, &str); 8] = [
+    (Tab::Task, "workspace.task"),
+    (Tab::Result, "workspace.result"),
+    (Tab::Logs, "workspace.logs"),
+    (Tab::Details, "panel.inspector"),
+    (Tab::Events, "panel.events"),
+    (Tab::Diagram, "panel.diagram"),
+    (Tab::History, "panel.history"),
+    (Tab::Share, "workspace.share"),
+];
+
+/// Renders the tabs. The caller must watch the view.
+#[hook]
+pub(super) fn use_panel(workspace: &Rc<Workspace>) -> Html {
+    let store = &workspace.store;
+    use_effect_with((workspace.clone(), store.read_view(|view| view.selection)), |(workspace, selection)| {
+        if matches!(selection, Some(Selection::Message(_))) && workspace.tab.replace(Tab::Details) != Tab::Details {
+            workspace.refresh();
+        }
+    });
+    let is_offered = |(tab, _): &(Tab, &str)| match tab {
+        Tab::Task | Tab::Result => true,
+        Tab::History => workspace.inspect(|run| Some(run.options().workload().has_history())) == Some(true),
+        Tab::Share => workspace.inspect(|run| run.script().map(drop)).is_some(),
+        Tab::Logs | Tab::Details | Tab::Events | Tab::Diagram => workspace.has_run(),
+    };
+    let (offered, titles): (Vec<Tab>, _) =
+        TABS.into_iter().filter(is_offered).map(|(tab, title)| (tab, store.word(title))).unzip();
+    let selected = offered.iter().position(|tab| *tab == workspace.tab.get()).unwrap_or(0);
+    let content = match offered[selected] {
+        Tab::Task => task::view(workspace),
+        Tab::Result => results::view(workspace),
+        Tab::Logs => html! { <Logs /> },
+        Tab::Details => {
+            html! { <>{ lazy(LazyId::Inspector) }{ subtitle(store, "panel.messages") }{ lazy(LazyId::MessageList) }</> }
+        }
+        Tab::Events => lazy(LazyId::Feed),
+        Tab::Diagram => lazy(LazyId::Diagram),
+        Tab::History => lazy(LazyId::History),
+        Tab::Share if workspace.is_current() => html! { <Link /> },
+        Tab::Share => empty(store, "workspace.changed"),
+    };
+    let on_select = workspace.callback(move |workspace, index: usize| workspace.tab.set(offered[index]));
+    tabs(&TabRow { id: "program", label: store.word("panel.tabs"), titles, selected }, &on_select, content)
+}
+
+/// The link to the run at the cursor.
+#[component]
+fn Link() -> Html {
+    let store = &use_store(Watch::topics(Topics::FEED).and_clock());
+    use_effect_with(store.clone(), |store| store.update_view(crate::store::ViewChange::Play(false)));
+    let Some(address) = store.read(Address::of_run) else { return Html::default() };
+    let note = if matches!(address, Address::Shared { run: None, .. }) {
+        "workspace.link-without-run"
+    } else {
+        "workspace.link"
+    };
+    let value = format!("{}{address}", page_url());
+    let field = CopyFieldProps {
+        id: "program-link",
+        label: "share.link",
+        note: store.word(note),
+        button: "share.copy-link",
+        rows: 1,
+        primary: false,
+        value,
+    };
+    html! { <CopyField ..field /> }
+}

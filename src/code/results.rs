@@ -1,0 +1,148 @@
+//! The progress and the verdict of a test, or the verdict of a recording.
+
+use super::workspace::{Outcome, Tab, Workspace, scroll_to_run};
+use crate::course::markup::link_to;
+use crate::dialogs::clipboard::{CopyField, CopyFieldProps};
+use crate::store::{Store, ViewChange};
+use crate::ui::elements::{button, empty};
+use consistory_programs::{CHALLENGES, Failure, Test, Trial};
+use consistory_scene::Text;
+use consistory_session::Command;
+use consistory_session::words::args::{count, plain};
+use std::rc::Rc;
+use yew::prelude::*;
+
+impl Outcome {
+    fn trial(&self) -> Option<&Trial> {
+        match self {
+            Self::Test(test, _) => test.failed(),
+            Self::Recording(trial) => Some(trial),
+        }
+    }
+}
+
+impl Workspace {
+    /// Returns the failure that the visible tab describes.
+    pub(super) fn shown_failure(&self) -> Option<Failure> {
+        self.outcome.borrow().as_ref().filter(|_| self.tab.get() == Tab::Result)?.trial()?.failure.clone()
+    }
+}
+
+pub(super) fn view(workspace: &Rc<Workspace>) -> Html {
+    let store = &workspace.store;
+    let (verdict, rest) = match &*workspace.outcome.borrow() {
+        None => (empty(store, "workspace.untested"), Html::default()),
+        Some(Outcome::Test(test, _)) if workspace.is_testing() => (Html::default(), progress(workspace, test)),
+        Some(Outcome::Recording(trial)) => (
+            verdict(store, Some(trial), &Text::key("workspace.recording-passed")),
+            html! { <>{ evidence(workspace, trial) }{ list(store, &trial.figures.lines()) }</> },
+        ),
+        Some(Outcome::Test(test, script)) => (
+            html! {
+                <>
+                    if script.source() != *workspace.source.borrow() {
+                        <p class="note">{ store.word("workspace.tested-earlier") }</p>
+                    }
+                    { verdict(store, test.failed(), &Text::key("workspace.passed").with("count", count(test.progress().1))) }
+                </>
+            },
+            details(workspace, test),
+        ),
+    };
+    html! { <div class="program-text"><div role="status">{ verdict }</div>{ rest }</div> }
+}
+
+fn progress(workspace: &Rc<Workspace>, test: &Test) -> Html {
+    let (store, (passed, all)) = (&workspace.store, test.progress());
+    let key = if test.failed().is_some() { "workspace.shrinking" } else { "workspace.testing" };
+    html! {
+        <>
+            <p>{ store.text(&Text::key(key).with("number", count(passed + 1)).with("count", count(all))) }</p>
+            <div class="actions">
+                <progress value={passed.to_string()} max={all.to_string()} aria-label={store.word("workspace.test")} />
+                { button(store, "button", "workspace.stop", workspace.action(|workspace| workspace.set_outcome(None))) }
+            </div>
+        </>
+    }
+}
+
+fn verdict(store: &Store, trial: Option<&Trial>, passed: &Text) -> Html {
+    let Some(trial @ Trial { failure: Some(failure), .. }) = trial else {
+        return html! { <h2 class="program-verdict tone-good">{ store.text(passed) }</h2> };
+    };
+    let (key, tone) =
+        if failure.is_undecided { ("workspace.undecided", "tone-warning") } else { ("workspace.failed", "tone-bad") };
+    html! {
+        <>
+            <h2 class={classes!("program-verdict", tone)}>{ store.text(&Text::key(key).with("seed", plain(trial.options().seed()))) }</h2>
+            <p>{ store.text(&failure.text) }</p>
+        </>
+    }
+}
+
+fn evidence(workspace: &Rc<Workspace>, trial: &Trial) -> Html {
+    let (store, lines) = (&workspace.store, trial.story());
+    let open = |plays: bool| {
+        workspace.action(move |workspace| {
+            let Some(trial) = workspace.outcome.borrow().as_ref().and_then(Outcome::trial).cloned() else {
+                return;
+            };
+            workspace.show_trial(&trial);
+            if plays {
+                workspace.store.update_view(ViewChange::Select(None));
+                workspace.store.navigate(Command::Seek { to: 0 });
+                workspace.store.update_view(ViewChange::Play(true));
+            }
+            scroll_to_run();
+        })
+    };
+    html! {
+        <>
+            <div class="actions">
+                { button(store, "button", "workspace.replay", open(true)) }
+                if trial.failure.as_ref().is_some_and(|failure| failure.at.is_some()) {
+                    { button(store, "button", "workspace.show-failure", open(false)) }
+                }
+            </div>
+            if !lines.is_empty() {
+                <h3>{ store.word("workspace.story") }</h3>
+                { list(store, &lines) }
+            }
+        </>
+    }
+}
+
+fn details(workspace: &Rc<Workspace>, test: &Test) -> Html {
+    let (store, challenge) = (&workspace.store, workspace.challenge());
+    let next = CHALLENGES.iter().skip_while(|other| Some(*other) != challenge).nth(1);
+    let options = challenge
+        .map_or_else(|| workspace.options.borrow().arguments(), |challenge| format!("--challenge {}", challenge.id));
+    let value = format!("consistory test --js {} {options}", workspace.file_name());
+    let command = CopyFieldProps {
+        id: "program-command",
+        label: "workspace.command",
+        note: String::new(),
+        button: "workspace.copy",
+        rows: 1,
+        primary: false,
+        value,
+    };
+    html! {
+        <>
+            if let Some(trial) = test.failed() {
+                { evidence(workspace, trial) }
+            } else if let Some(next) = next {
+                <p>{ link_to(store, "button", next.address(), store.word("workspace.next").into()) }</p>
+            }
+            for (stage, figures) in test.figures().iter().enumerate() {
+                <h3>{ store.word(challenge.and_then(|challenge| challenge.stage_title(stage)).unwrap_or("workspace.totals")) }</h3>
+                { list(store, &figures.lines()) }
+            }
+            <CopyField ..command />
+        </>
+    }
+}
+
+fn list(store: &Store, lines: &[Text]) -> Html {
+    html! { <ul class="program-list">{ for lines.iter().map(|line| html! { <li>{ store.text(line) }</li> }) }</ul> }
+}

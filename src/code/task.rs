@@ -1,0 +1,118 @@
+//! What the program must do: the challenge with its hints, or the options; and what it can use.
+
+use super::with_code;
+use super::workspace::Workspace;
+use crate::course::track;
+use crate::ui::elements::button;
+use crate::ui::form::{choices, input_value};
+use consistory_programs::{Address, Challenge, Workload};
+use std::rc::Rc;
+use yew::prelude::*;
+
+/// The options that the form has, with their labels and the values that it offers.
+const FIELDS: [(&str, &str, &[&str]); 7] = [
+    ("node-count", "workspace.nodes", &["1", "2", "3", "5", "7", "9", "25"]),
+    ("concurrency", "workspace.clients", &["1", "2", "3", "5", "10"]),
+    ("nemesis", "header.faults", &["none", "partition", "kill", "partition,kill"]),
+    ("latency", "workspace.latency", &["1", "10", "50", "100"]),
+    ("rate", "workspace.rate", &["0", "2", "10", "50", "100"]),
+    ("time-limit", "workspace.duration", &["2", "8", "20", "60"]),
+    ("seed", "workspace.seed", &["1", "2", "3", "4", "5", "101", "201"]),
+];
+
+const FUNCTIONS: [(&str, &str); 8] = [
+    ("node.id, node.ids, node.peers", "workspace.api.names"),
+    ("node.on(type, ({src, body}) => …)", "workspace.api.on"),
+    ("node.send(dest, {type, …})", "workspace.api.send"),
+    ("node.reply(request, {type, …})", "workspace.api.reply"),
+    ("await node.rpc(dest, {type, …}, 1000)", "workspace.api.rpc"),
+    ("node.show({name: value, …})", "workspace.api.show"),
+    ("node.storage.get(key), .set(key, value)", "workspace.api.storage"),
+    ("console.log, setTimeout, setInterval, Date, Math.random", "workspace.api.standard"),
+];
+
+pub(super) fn view(workspace: &Rc<Workspace>) -> Html {
+    let (store, challenge) = (&workspace.store, workspace.challenge());
+    let text = |key| with_code(&store.word(key));
+    html! {
+        <div class="program-text">
+            <p>{ text(challenge.map_or("program.summary", |challenge| challenge.task)) }</p>
+            <p>{ text(workspace.workload().contract()) }</p>
+            { challenge.map_or_else(|| options(workspace), |challenge| help(workspace, challenge)) }
+            <h2>{ store.word("workspace.api") }</h2>
+            <dl>
+                for (code, key) in FUNCTIONS {
+                    <dt><code>{ code }</code></dt>
+                    <dd>{ text(key) }</dd>
+                }
+            </dl>
+            if challenge.is_none() {
+                <p>{ text("workspace.api.services") }</p>
+            }
+            <p>{ text("workspace.elsewhere") }</p>
+            <h2>{ store.word("course.programming") }</h2>
+            { track(store) }
+        </div>
+    }
+}
+
+fn help(workspace: &Rc<Workspace>, challenge: &'static Challenge) -> Html {
+    let (store, shown, stages) = (&workspace.store, workspace.record().hints, challenge.stages());
+    let current = stages.iter().position(|stage| *stage == *workspace.options.borrow()).unwrap_or(0);
+    let list: Vec<_> =
+        (0..).map_while(|stage| Some((stage.to_string(), store.word(challenge.stage_title(stage)?)))).collect();
+    let onchange = workspace.callback(move |workspace, event| {
+        workspace.options.replace(stages[input_value(&event).parse().unwrap_or(0)].clone());
+        workspace.restart();
+    });
+    html! {
+        <>
+            if shown > 0 {
+                <ol>{ for challenge.hints.iter().take(shown).map(|hint| html! { <li>{ with_code(&store.word(hint)) }</li> }) }</ol>
+            }
+            <div class="actions">
+                if shown < challenge.hints.len() {
+                    { button(store, "button", "workspace.hint", workspace.action(|workspace| workspace.update_record(|record| record.hints += 1))) }
+                }
+                if list.len() > 1 {
+                    <label>{ store.word("workspace.stage") }{ " " }{ choices(None, None, list, &current.to_string(), onchange) }</label>
+                }
+                if let Some(id) = challenge.protocol() {
+                    <a href={format!("?embed=1&code=1&lang={}#/p/{id}", store.language().tag())} target="_blank">{ store.word("workspace.reading") }</a>
+                }
+            </div>
+        </>
+    }
+}
+
+fn options(workspace: &Rc<Workspace>) -> Html {
+    let (store, options) = (&workspace.store, workspace.options.borrow());
+    let field = |(name, label, offered): (&'static str, &'static str, &[&str])| {
+        let (_, current) = options.pairs().find(|(given, _)| *given == name)?;
+        let title = |value: &str| match value {
+            "none" => store.word("workspace.faults.none"),
+            "partition" => store.word("workspace.faults.partition"),
+            "kill" => store.word("workspace.faults.kill"),
+            "partition,kill" => store.word("workspace.faults.both"),
+            number => number.to_owned(),
+        };
+        let values = offered.iter().copied().chain(Some(current).filter(|current| !offered.contains(current)));
+        let onchange = workspace.callback(move |workspace, event| {
+            let changed = workspace.options.borrow().with(name, &input_value(&event));
+            if let Some(changed) = workspace.report(changed) {
+                workspace.set_options(changed);
+            }
+        });
+        let list = values.map(|value| (value.to_owned(), title(value))).collect();
+        Some(html! { <label>{ store.word(label) }{ choices(None, None, list, current, onchange) }</label> })
+    };
+    let address = |workload| Address::Draft(workload).to_string();
+    let workloads = Workload::ALL.iter().map(|workload| (address(*workload), workload.id().to_owned())).collect();
+    let onchange = store.callback(|store, event| store.open_course(&input_value(&event), true));
+    html! {
+        <div class="program-options">
+            <label>{ store.word("workspace.workload") }{ choices(None, None, workloads, &address(options.workload()), onchange) }</label>
+            { for FIELDS.into_iter().filter_map(field) }
+        </div>
+    }
+}

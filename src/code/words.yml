@@ -1,0 +1,76 @@
+# The editor
+workspace.run: { en: "Run", zh: "模拟" }
+workspace.test: { en: "Test", zh: "测试" }
+workspace.open: { en: "Open", zh: "打开" }
+workspace.save: { en: "Save", zh: "保存" }
+workspace.reset: { en: "Start over", zh: "重来" }
+workspace.reset-question: { en: "Replace your code with the program that this page started with?", zh: "要用本页最初的程序替换你的代码吗？" }
+workspace.replaced: { en: "The code has been replaced. Undo in the editor brings it back.", zh: "代码已被替换。在编辑器中撤销即可恢复。" }
+workspace.editor: { en: "Program. Press Escape and then Tab to leave the editor.", zh: "程序。先按 Escape 再按 Tab 可离开编辑器。" }
+workspace.phrases: { en: "Find=Find", zh: "Find=查找;Replace=替换;next=下一个;previous=上一个;all=全部;match case=区分大小写;regexp=正则表达式;by word=全词匹配;replace=替换;replace all=全部替换;close=关闭;Go to line=跳转到行;go=跳转;Fold line=折叠;Unfold line=展开;unfold=展开;folded code=已折叠的代码;Completions=补全" }
+workspace.not-built: { en: "This copy of the page has no editor. Install Node.js 20.19 or newer, which includes npm, and run `cargo xtask serve` or `cargo xtask build` again. Recordings can be opened without it.", zh: "这份网页不含编辑器。请安装 Node.js 20.19 或更高版本（其中包含 npm），再重新执行 `cargo xtask serve` 或 `cargo xtask build`。打开录制文件不需要编辑器。" }
+workspace.not-loaded: { en: "The editor could not be downloaded. Check the connection, and reload the page.", zh: "编辑器下载失败。请检查网络连接，然后重新加载本页。" }
+workspace.old-browser: { en: "This browser cannot start the JavaScript engine. Update it; Chrome and Edge need version 115.", zh: "此浏览器无法启动 JavaScript 引擎。请更新浏览器；Chrome 和 Edge 需要 115 或更高版本。" }
+workspace.no-editor: { en: "Without the editor, only recordings can be opened.", zh: "没有编辑器时，只能打开录制文件。" }
+workspace.unstored: { en: "This browser does not keep your draft here. Save it to a file.", zh: "此浏览器无法在这里保留你的草稿。请保存为文件。" }
+
+# The run
+workspace.shared: { en: "This link contains a program, which has not run yet. It runs in a sandbox, without access to this page, your data or the network.", zh: "此链接包含一个尚未执行的程序。它在沙箱中执行，无法访问本页、你的数据或网络。" }
+workspace.run-shared: { en: "Run this program", zh: "执行这个程序" }
+workspace.changed: { en: "The code has changed. Press Run to use it.", zh: "代码已修改。点击“模拟”以使用新代码。" }
+workspace.recorded: { en: "This is a recording, not the code in the editor.", zh: "这是录制文件的回放，与编辑器中的代码无关。" }
+workspace.fixed: { en: "This run cannot be changed in that way.", zh: "此次模拟不能这样修改。" }
+workspace.link: { en: "The link contains your program and this moment of its run. Anyone who has it can read your solution.", zh: "链接包含你的程序和模拟的当前时刻。任何得到链接的人都能看到你的解答。" }
+workspace.link-without-run: { en: "The run is too long for a link, so this one contains only your program and its options. Anyone who has it can read your solution.", zh: "此次模拟过长，链接只包含你的程序和选项。任何得到链接的人都能看到你的解答。" }
+workspace.share: { en: "Share", zh: "分享" }
+workspace.logs: { en: "Logs", zh: "日志" }
+workspace.logs-of: { en: "Node", zh: "节点" }
+workspace.all-nodes: { en: "All nodes", zh: "所有节点" }
+workspace.no-logs: { en: "Nothing has been logged up to this moment. Use `console.log`, or standard error in an executable.", zh: "到此刻为止还没有日志。请使用 `console.log`；可执行文件则写入标准错误。" }
+
+# The task
+workspace.task: { en: "Task", zh: "任务" }
+workspace.hint: { en: "Show a hint", zh: "显示提示" }
+workspace.stage: { en: "Run:", zh: "模拟：" }
+workspace.reading: { en: "Pseudocode", zh: "伪代码" }
+workspace.workload: { en: "Workload", zh: "工作负载" }
+workspace.nodes: { en: "Nodes", zh: "节点数" }
+workspace.clients: { en: "Clients", zh: "客户端数" }
+workspace.latency: { en: "Latency (ms)", zh: "延迟（ms）" }
+workspace.rate: { en: "Requests/s", zh: "每秒请求数" }
+workspace.duration: { en: "Duration (s)", zh: "时长（秒）" }
+workspace.seed: { en: "Seed", zh: "种子" }
+workspace.faults.none: { en: "None", zh: "无" }
+workspace.faults.partition: { en: "Partitions", zh: "网络分区" }
+workspace.faults.kill: { en: "Crashes", zh: "崩溃" }
+workspace.faults.both: { en: "Both", zh: "两者都有" }
+workspace.api: { en: "What a program can use", zh: "程序可以使用的接口" }
+workspace.api.names: { en: "This node's name, such as `n0`, the names of all nodes, and those of the others.", zh: "本节点的名称（如 `n0`）、所有节点的名称，以及其他节点的名称。" }
+workspace.api.on: { en: "Handles the messages of one type. The function may be `async`.", zh: "处理某一类型的消息。该函数可以是 `async` 函数。" }
+workspace.api.send: { en: "Sends a message, whose fields can be any JSON. It may be lost or overtaken.", zh: "发送一条消息，其字段可以是任意 JSON。消息可能丢失或乱序。" }
+workspace.api.reply: { en: "Responds to a client or a node.", zh: "响应客户端或其他节点。" }
+workspace.api.rpc: { en: "Sends a message, and gives the body of the response. After the timeout in ms, it gives `{type: \"error\", code: 0}`.", zh: "发送一条消息，并得到响应的消息体。超时（单位为 ms）则得到 `{type: \"error\", code: 0}`。" }
+workspace.api.show: { en: "Shows fields on the card. `role`, `term`, `log` and `committed` are drawn as for Raft.", zh: "在卡片上显示字段。`role`、`term`、`log` 和 `committed` 按 Raft 的样式绘制。" }
+workspace.api.storage: { en: "JSON values that survive a crash.", zh: "崩溃后仍然保留的 JSON 值。" }
+workspace.api.standard: { en: "As usual, but time and randomness come from the simulator.", zh: "用法不变，但时间和随机数来自模拟器。" }
+workspace.api.services: { en: "Nodes can also send `read`, `write` and `cas` to the stores `\"lin-kv\"`, `\"seq-kv\"` and `\"lww-kv\"`.", zh: "节点还可以向存储服务 `\"lin-kv\"`、`\"seq-kv\"` 和 `\"lww-kv\"` 发送 `read`、`write` 和 `cas`。" }
+workspace.elsewhere: { en: "For any other language, run `consistory test --bin ./node --record run.jsonl`, and open that file here.", zh: "使用其他语言时，请执行 `consistory test --bin ./node --record run.jsonl`，再在这里打开该文件。" }
+
+# The result
+workspace.result: { en: "Result", zh: "结果" }
+workspace.untested: { en: "Press Test to run the program with many seeds and faults.", zh: "点击“测试”，用多个种子和多种故障检验程序。" }
+workspace.testing: { en: "Run %{number} of %{count}…", zh: "第 %{number} 次模拟，共 %{count} 次……" }
+workspace.shrinking: { en: "Run %{number} of %{count} has failed. Removing requests and faults that are not needed for that…", zh: "第 %{number} 次模拟失败（共 %{count} 次）。正在去掉与失败无关的请求和故障……" }
+workspace.stop: { en: "Stop", zh: "停止" }
+workspace.passed: { en: "✓ Passed: %{count} of %{count} runs", zh: "✓ 通过：全部 %{count} 次模拟" }
+workspace.recording-passed: { en: "✓ The recorded run passed", zh: "✓ 录制的模拟通过了检查" }
+workspace.failed: { en: "✕ Failed with seed %{seed}", zh: "✕ 未通过（种子 %{seed}）" }
+workspace.undecided: { en: "No verdict with seed %{seed}", zh: "无法判定（种子 %{seed}）" }
+workspace.tested-earlier: { en: "The code has changed since this test.", zh: "此次测试之后代码已修改。" }
+workspace.replay: { en: "Play this run", zh: "播放此次模拟" }
+workspace.show-failure: { en: "Go to the failure", zh: "跳到失败处" }
+workspace.story: { en: "Requests and faults of this run", zh: "此次模拟的请求和故障" }
+workspace.totals: { en: "All runs, before shrinking", zh: "所有模拟的合计（缩减之前）" }
+workspace.next: { en: "Next challenge", zh: "下一个挑战" }
+workspace.command: { en: "The same test on the command line", zh: "在命令行中进行同一测试" }
+workspace.copy: { en: "Copy", zh: "复制" }

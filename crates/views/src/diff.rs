@@ -274,7 +274,7 @@ pub fn diff_branches(timeline: &Recording, one: BranchId, other: BranchId) -> Op
             world.violations().iter().filter_map(|finding| timeline.spec.properties.get(usize::from(finding.property)));
         Some(BranchOutcome {
             end: Instant { branch: branch.0, moment },
-            parting: divergence.and_then(|step| summary_line(feed::of_step_on(timeline, branch, step))),
+            parting: divergence.and_then(|step| feed::summary_line(feed::of_step_on(timeline, branch, step))),
             turns: history::operation_events_on(timeline, branch, world.steps()),
             counters: world.counters(),
             findings: violated.map(|property| Text::key(property.name)).collect(),
@@ -298,10 +298,4 @@ fn first_difference(timeline: &Recording, one: BranchId, other: BranchId) -> Opt
 fn fork_step([one, other]: &[Vec<Segment<'_>>; 2]) -> StepId {
     let common = one.iter().zip(other).take_while(|(one, other)| std::ptr::eq(one.journal, other.journal));
     common.last().map_or(StepId(0), |(one, other)| one.until.min(other.until))
-}
-
-/// Returns the line that best summarises a step: the first notable one, or else the last.
-fn summary_line(lines: Vec<FeedLine>) -> Option<FeedLine> {
-    let index = lines.iter().position(|line| line.notable).or(lines.len().checked_sub(1))?;
-    lines.into_iter().nth(index)
 }

@@ -73,6 +73,12 @@ pub(crate) fn of_step_on(timeline: &Recording, branch: BranchId, step: StepId) -
     lines
 }
 
+/// Returns the line that best summarises a step: the first notable one, or else the last.
+pub fn summary_line(lines: Vec<FeedLine>) -> Option<FeedLine> {
+    let index = lines.iter().position(|line| line.notable).or(lines.len().checked_sub(1))?;
+    lines.into_iter().nth(index)
+}
+
 fn push_step_lines(timeline: &Recording, branch: BranchId, step: StepId, detail: Detail, lines: &mut Vec<FeedLine>) {
     let Some(journal) = timeline.journal_on(branch, step) else { return };
     let Some(record) = journal.step(step) else { return };

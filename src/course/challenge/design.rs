@@ -174,7 +174,7 @@ fn trial_row(store: &Store, task: &Task, choice: &Choice, trial: &Trial, explain
     let shown = explained.as_ref().filter(|(other, run, _)| (*other, *run) == (seed, store.run_id()));
     let unmet = |(reason, number): (&Option<Text>, usize)| {
         // The goal has its own words, so only what was measured is needed.
-        let facts = reason.as_ref()?.args.iter().find(|(name, _)| *name == "facts").map(|(_, facts)| facts.clone());
+        let facts = Finding::facts(reason.as_ref()?);
         let text = Text::key("course.design.unmet").with("number", count(number));
         let text = text.with("facts", facts.unwrap_or(Arg::Word("course.design.false")));
         let when = button(store, "button button-small", "course.finding.when", on_explain.reform(move |_| number - 1));

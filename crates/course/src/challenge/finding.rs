@@ -4,6 +4,7 @@ use super::Challenge;
 use consistory_grading::expect;
 use consistory_kernel::{Moment, ProcessId, StepId, Time};
 use consistory_scene::{Arg, FeedLine, MarkKind, Subject, Text};
+use consistory_session::views::feed;
 use consistory_session::words::args::{nested, plain};
 use consistory_session::{Command, LiveRun, Session, SessionError};
 
@@ -38,7 +39,7 @@ impl Challenge {
         run.seek(end);
         let Some(unmet) = expect(run.timeline(), expectation)? else { return Ok(None) };
         let subject = subject_of(run, expectation);
-        let value = if facts(&unmet.text).is_none() { actual_value(run, expectation) } else { None };
+        let value = if Finding::facts(&unmet.text).is_none() { actual_value(run, expectation) } else { None };
         let fallback = last_event(run, subject);
         let summary = match &value {
             Some((value, _)) => Text::key("course.finding.value").with("value", plain(value)),
@@ -52,7 +53,7 @@ impl Challenge {
         let lost =
             if is_about(&["returned", "outcome"]) { None } else { since(run, end, &|run| !holds(run, expectation)) };
         // An empty history has no verdict, so its first operation would seem to decide it.
-        let is_measured = facts(&unmet.text).is_some() && !is_about(&["history"]);
+        let is_measured = Finding::facts(&unmet.text).is_some() && !is_about(&["history"]);
         let has_same_facts = |run: &LiveRun| expect(run.timeline(), expectation) == Ok(Some(unmet.clone()));
         let was_met = lost.is_some();
         let event = lost
@@ -63,9 +64,11 @@ impl Challenge {
     }
 }
 
-/// Returns what an unmet expectation has measured, if it says so.
-fn facts(unmet: &Text) -> Option<Arg> {
-    unmet.args.iter().find(|(name, _)| *name == "facts").map(|(_, facts)| facts.clone())
+impl Finding {
+    /// Returns what an unmet expectation has measured, if it says so.
+    pub fn facts(unmet: &Text) -> Option<Arg> {
+        unmet.args.iter().find(|(name, _)| *name == "facts").map(|(_, facts)| facts.clone())
+    }
 }
 
 /// For a condition that ends in a number or a range, returns the number with which it holds, and that condition.
@@ -112,7 +115,7 @@ fn summary(run: &dyn Session, expectation: &str, unmet: &Text) -> Text {
         let check = run.checks().into_iter().find(|check| expectation.split_whitespace().next() == Some(check.id))?;
         Some(Text::key(key).with("name", nested(check.name)))
     };
-    facts(unmet).map(at_end).or_else(property).unwrap_or_else(|| Text::key("course.finding.false"))
+    Finding::facts(unmet).map(at_end).or_else(property).unwrap_or_else(|| Text::key("course.finding.false"))
 }
 
 /// Returns what the protocol says about a node, or else its diagram's conclusion.
@@ -146,8 +149,5 @@ fn since(run: &mut LiveRun, end: Moment, is_true: &dyn Fn(&LiveRun) -> bool) -> 
         let middle = before.midpoint(after);
         *if is_true_after(middle) { &mut after } else { &mut before } = middle;
     }
-    is_true_after(after);
-    // Of a step's lines, the first notable one names the cause of the others.
-    let first = |details| run.feed(LINES_MAX, details).into_iter().rfind(|line| line.step == StepId(after));
-    first(false).or_else(|| first(true))
+    feed::summary_line(feed::of_step(run.timeline(), StepId(after)))
 }

@@ -414,8 +414,6 @@ fn chain(timeline: &Recording, origin: StepId) -> Vec<FeedLine> {
     lines
 }
 
-/// Returns the line that best summarises a step: the first notable one, or else the last.
 fn summary_line(timeline: &Recording, step: StepId) -> Option<FeedLine> {
-    let of_step = feed::of_step(timeline, step);
-    of_step.iter().find(|line| line.notable).or_else(|| of_step.last()).cloned()
+    feed::summary_line(feed::of_step(timeline, step))
 }

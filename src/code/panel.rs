@@ -77,7 +77,7 @@ fn Link() -> Html {
         label: "share.link",
         note: store.word(note),
         button: "share.copy-link",
-        rows: 1,
+        rows: 3,
         primary: false,
         value,
     };

@@ -35,7 +35,7 @@ pub(super) fn view(workspace: &Rc<Workspace>) -> Html {
         Some(Outcome::Test(test, _)) if workspace.is_testing() => (Html::default(), progress(workspace, test)),
         Some(Outcome::Recording(trial)) => (
             verdict(store, Some(trial), &Text::key("workspace.recording-passed")),
-            html! { <>{ evidence(workspace, trial) }{ list(store, &trial.figures.lines()) }</> },
+            html! { <>{ evidence(workspace, trial) }<h3>{ store.word("workspace.totals") }</h3>{ list(store, &trial.figures.lines()) }</> },
         ),
         Some(Outcome::Test(test, script)) => (
             html! {
@@ -123,7 +123,7 @@ fn details(workspace: &Rc<Workspace>, test: &Test) -> Html {
         label: "workspace.command",
         note: String::new(),
         button: "workspace.copy",
-        rows: 1,
+        rows: 2,
         primary: false,
         value,
     };

@@ -22,7 +22,7 @@ const FIELDS: [(&str, &str, &[&str]); 7] = [
 
 const FUNCTIONS: [(&str, &str); 8] = [
     ("node.id, node.ids, node.peers", "workspace.api.names"),
-    ("node.on(type, ({src, body}) => …)", "workspace.api.on"),
+    ("node.on(type, (request) => …)", "workspace.api.on"),
     ("node.send(dest, {type, …})", "workspace.api.send"),
     ("node.reply(request, {type, …})", "workspace.api.reply"),
     ("await node.rpc(dest, {type, …}, 1000)", "workspace.api.rpc"),
@@ -36,7 +36,8 @@ pub(super) fn view(workspace: &Rc<Workspace>) -> Html {
     let text = |key| with_code(&store.word(key));
     html! {
         <div class="program-text">
-            <p>{ text(challenge.map_or("program.summary", |challenge| challenge.task)) }</p>
+            { challenge.map(|challenge| html! { <h2>{ store.word(challenge.title) }</h2> }) }
+            <p>{ text(challenge.map_or("workspace.draft", |challenge| challenge.task)) }</p>
             <p>{ text(workspace.workload().contract()) }</p>
             { challenge.map_or_else(|| options(workspace), |challenge| help(workspace, challenge)) }
             <h2>{ store.word("workspace.api") }</h2>
@@ -58,7 +59,7 @@ pub(super) fn view(workspace: &Rc<Workspace>) -> Html {
 
 fn help(workspace: &Rc<Workspace>, challenge: &'static Challenge) -> Html {
     let (store, shown, stages) = (&workspace.store, workspace.record().hints, challenge.stages());
-    let current = stages.iter().position(|stage| *stage == *workspace.options.borrow()).unwrap_or(0);
+    let current = challenge.stage_of(&workspace.options.borrow()).unwrap_or(0);
     let list: Vec<_> =
         (0..).map_while(|stage| Some((stage.to_string(), store.word(challenge.stage_title(stage)?)))).collect();
     let onchange = workspace.callback(move |workspace, event| {

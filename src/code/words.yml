@@ -30,13 +30,14 @@ workspace.no-logs: { en: "Nothing has been logged up to this moment. Use `consol
 
 # The task
 workspace.task: { en: "Task", zh: "任务" }
+workspace.draft: { en: "Write a node, watch it run, and test it under faults. Each workload has its own draft. The seed picks the requests, faults and delays.", zh: "编写一个节点，观察它的行为，并在故障下测试。每种工作负载各有一份草稿。请求、故障和延迟由种子决定。" }
 workspace.hint: { en: "Show a hint", zh: "显示提示" }
 workspace.stage: { en: "Run:", zh: "模拟：" }
 workspace.reading: { en: "Pseudocode", zh: "伪代码" }
 workspace.workload: { en: "Workload", zh: "工作负载" }
 workspace.nodes: { en: "Nodes", zh: "节点数" }
 workspace.clients: { en: "Clients", zh: "客户端数" }
-workspace.latency: { en: "Latency (ms)", zh: "延迟（ms）" }
+workspace.latency: { en: "Latency (ms)", zh: "延迟（毫秒）" }
 workspace.rate: { en: "Requests/s", zh: "每秒请求数" }
 workspace.duration: { en: "Duration (s)", zh: "时长（秒）" }
 workspace.seed: { en: "Seed", zh: "种子" }
@@ -46,14 +47,14 @@ workspace.faults.kill: { en: "Crashes", zh: "崩溃" }
 workspace.faults.both: { en: "Both", zh: "两者都有" }
 workspace.api: { en: "What a program can use", zh: "程序可以使用的接口" }
 workspace.api.names: { en: "This node's name, such as `n0`, the names of all nodes, and those of the others.", zh: "本节点的名称（如 `n0`）、所有节点的名称，以及其他节点的名称。" }
-workspace.api.on: { en: "Handles the messages of one type. The function may be `async`.", zh: "处理某一类型的消息。该函数可以是 `async` 函数。" }
+workspace.api.on: { en: "Handles the messages of one type, which have `src` and `body`. The function may be `async`.", zh: "处理某一类型的消息，消息含有 `src` 和 `body`。该函数可以是 `async` 函数。" }
 workspace.api.send: { en: "Sends a message, whose fields can be any JSON. It may be lost or overtaken.", zh: "发送一条消息，其字段可以是任意 JSON。消息可能丢失或乱序。" }
 workspace.api.reply: { en: "Responds to a client or a node.", zh: "响应客户端或其他节点。" }
-workspace.api.rpc: { en: "Sends a message, and gives the body of the response. After the timeout in ms, it gives `{type: \"error\", code: 0}`.", zh: "发送一条消息，并得到响应的消息体。超时（单位为 ms）则得到 `{type: \"error\", code: 0}`。" }
+workspace.api.rpc: { en: "Sends a message, and gives the body of the response. After the timeout in ms, it gives `{type: \"error\", code: 0}`.", zh: "发送一条消息，并得到响应的消息体。超时（单位为毫秒）则得到 `{type: \"error\", code: 0}`。" }
 workspace.api.show: { en: "Shows fields on the card. `role`, `term`, `log` and `committed` are drawn as for Raft.", zh: "在卡片上显示字段。`role`、`term`、`log` 和 `committed` 按 Raft 的样式绘制。" }
 workspace.api.storage: { en: "JSON values that survive a crash.", zh: "崩溃后仍然保留的 JSON 值。" }
 workspace.api.standard: { en: "As usual, but time and randomness come from the simulator.", zh: "用法不变，但时间和随机数来自模拟器。" }
-workspace.api.services: { en: "Nodes can also send `read`, `write` and `cas` to the stores `\"lin-kv\"`, `\"seq-kv\"` and `\"lww-kv\"`.", zh: "节点还可以向存储服务 `\"lin-kv\"`、`\"seq-kv\"` 和 `\"lww-kv\"` 发送 `read`、`write` 和 `cas`。" }
+workspace.api.services: { en: "Nodes can also send `read {key}`, `write {key, value}` and `cas {key, from, to, create_if_not_exists}` to three stores, which share the card `kv` and stay reachable in a test's partitions. `\"lin-kv\"` is linearizable, `\"seq-kv\"` may return old values, and `\"lww-kv\"` may also lose updates. Error 20 means a missing key, and 22 another value than `from`.", zh: "节点还可以向三个存储服务发送 `read {key}`、`write {key, value}` 和 `cas {key, from, to, create_if_not_exists}`。它们共用卡片 `kv`，在测试的网络分区中始终可达。`\"lin-kv\"` 是线性一致的，`\"seq-kv\"` 可能返回旧值，`\"lww-kv\"` 还可能丢失更新。错误 20 表示键不存在，22 表示当前值不是 `from`。" }
 workspace.elsewhere: { en: "For any other language, run `consistory test --bin ./node --record run.jsonl`, and open that file here.", zh: "使用其他语言时，请执行 `consistory test --bin ./node --record run.jsonl`，再在这里打开该文件。" }
 
 # The result
@@ -70,7 +71,7 @@ workspace.tested-earlier: { en: "The code has changed since this test.", zh: "�
 workspace.replay: { en: "Play this run", zh: "播放此次模拟" }
 workspace.show-failure: { en: "Go to the failure", zh: "跳到失败处" }
 workspace.story: { en: "Requests and faults of this run", zh: "此次模拟的请求和故障" }
-workspace.totals: { en: "All runs, before shrinking", zh: "所有模拟的合计（缩减之前）" }
+workspace.totals: { en: "Totals of the full runs", zh: "完整模拟的合计" }
 workspace.next: { en: "Next challenge", zh: "下一个挑战" }
 workspace.command: { en: "The same test on the command line", zh: "在命令行中进行同一测试" }
 workspace.copy: { en: "Copy", zh: "复制" }

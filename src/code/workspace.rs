@@ -11,7 +11,8 @@ use consistory_course::ChallengeRecord;
 use consistory_grading::Kind;
 use consistory_kernel::Digest;
 use consistory_programs::{
-    Address, Challenge, Inspection, Options, RECORDING_BYTES_MAX, Script, Test, Trial, Workload, is_recording, replay,
+    Address, CHALLENGES, Challenge, Inspection, Options, RECORDING_BYTES_MAX, Script, Test, Trial, Workload,
+    is_recording, replay,
 };
 use consistory_scene::Text;
 use consistory_session::words::args::count;
@@ -151,7 +152,13 @@ impl Workspace {
     }
 
     pub(super) fn challenge(&self) -> Option<&'static Challenge> {
-        if let Address::Challenge(challenge) = *self.address { Some(challenge) } else { None }
+        match &*self.address {
+            Address::Challenge(challenge) => Some(challenge),
+            Address::Shared { options, .. } => {
+                CHALLENGES.iter().find(|challenge| challenge.stage_of(options).is_some())
+            }
+            _ => None,
+        }
     }
 
     pub(super) fn is_shared(&self) -> bool {
@@ -180,6 +187,7 @@ impl Workspace {
 
     /// Takes the editor's text.
     pub(super) fn edited(&self, source: String) {
+        self.store.dismiss_notice("workspace.replaced");
         self.update_record(|record| record.attempt.clone_from(&source));
         self.source.replace(source);
         self.refresh();
@@ -349,10 +357,14 @@ impl Workspace {
             test.failed().cloned()
         };
         self.next_slice.take();
-        match failed {
-            Some(trial) => self.show_trial(&trial),
-            None if self.challenge().is_some() => self.update_record(|record| record.best = Some(0)),
-            None => {}
+        if let Some(trial) = failed {
+            return self.show_trial(&trial);
+        }
+        if self.challenge().is_some() {
+            self.update_record(|record| record.best = Some(0));
+        }
+        if !self.is_current() {
+            self.restart();
         }
     }
 }

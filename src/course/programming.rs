@@ -2,6 +2,7 @@
 
 use super::markup::link_to;
 use super::progress;
+use crate::browser::url::CODE;
 use crate::store::Store;
 use consistory_programs::{CHALLENGES, Challenge};
 use yew::prelude::*;
@@ -25,5 +26,10 @@ pub(crate) fn track(store: &Store) -> Html {
         };
         html! { <li>{ link_to(store, "course-chip", challenge.address(), content) }</li> }
     };
-    html! { <ul class="course-chips" aria-label={store.word("course.programming")}>{ for (1..).zip(CHALLENGES).map(chip) }</ul> }
+    html! {
+        <ul class="course-chips" aria-label={store.word("course.programming")}>
+            { for (1..).zip(CHALLENGES).map(chip) }
+            <li>{ link_to(store, "course-chip", CODE.to_owned(), store.word("header.code").into()) }</li>
+        </ul>
+    }
 }

@@ -100,6 +100,12 @@ impl Options {
         if options.gap.is_some_and(|gap| options.time_limit / gap > REQUESTS_MAX) {
             return Err(SessionError::new(Text::key("program.option.requests").with("max", plain(REQUESTS_MAX))));
         }
+        if options.nemeses.contains(&Nemesis::Failover) && workload != Workload::LinKv {
+            return Err(SessionError::new(Text::key("program.option.failover")));
+        }
+        if options.nemeses.contains(&Nemesis::Kill) && options.availability == Some(PPM.into()) {
+            return Err(SessionError::new(Text::key("program.option.total")));
+        }
         Ok(options)
     }
 

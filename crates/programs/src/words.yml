@@ -1,7 +1,7 @@
 # The run of a program
 program.title: { en: "Your own code", zh: "自己写代码" }
 program.summary: { en: "Write a node, watch it run, and test it under faults.", zh: "编写一个节点，观察它的行为，并在故障下测试。" }
-program.property: { en: "No error", zh: "程序无错误" }
+program.property: { en: "Valid program", zh: "程序合法" }
 program.property.says: { en: "The program throws no exception, stays within its limits, and sends well-formed messages.", zh: "程序不抛出异常，不超出限制，发送的消息格式正确。" }
 program.stopped: { en: "The program of %{node} has stopped.", zh: "%{node} 的程序已停止。" }
 program.halted: { en: "the program has an error", zh: "程序出错" }
@@ -25,6 +25,8 @@ program.too-large: { en: "The program is larger than %{max} KB. Remove bundled l
 program.option.unknown: { en: "There is no option “%{name}”. Remove it.", zh: "没有“%{name}”这个选项。请将其删除。" }
 program.option.value: { en: "%{name} cannot be “%{value}”. Allowed: %{allowed}.", zh: "%{name} 不能是“%{value}”。允许的值：%{allowed}。" }
 program.option.requests: { en: "A run can have at most %{max} requests. Lower the rate or the time limit.", zh: "一次模拟最多有 %{max} 个请求。请降低请求速率或缩短时长。" }
+program.option.failover: { en: "The nemesis failover is only for lin-kv. Remove it.", zh: "故障 failover 只适用于 lin-kv。请将其删除。" }
+program.option.total: { en: "A killed node cannot respond, so the availability cannot be total. Give a lower fraction.", zh: "崩溃的节点无法响应，因此可用性不能是 total。请给出更低的比例。" }
 program.recording.too-large: { en: "The file is larger than %{max} MB. Record a shorter run.", zh: "文件超过 %{max} MB。请缩短时长后重新录制。" }
 program.recording.damaged: { en: "The recording is damaged or cut off at line %{line}. Copy or record it again.", zh: "录制文件在第 %{line} 行损坏或被截断。请重新复制或录制。" }
 program.recording.newer: { en: "A newer version of Consistory wrote this recording. Open it with that version.", zh: "此录制文件由更新版本的 Consistory 生成。请用该版本打开。" }
@@ -33,6 +35,8 @@ program.recording.newer: { en: "A newer version of Consistory wrote this recordi
 program.failed: { en: "%{node} stopped at %{time}. %{error}", zh: "%{node} 在 %{time} 停止。%{error}" }
 program.failed.line: { en: "%{node} stopped at %{time}, in line %{line}. %{error}", zh: "%{node} 在 %{time} 停止于第 %{line} 行。%{error}" }
 program.limit: { en: "The run stopped at %{time}: %{reason}. Do the nodes send messages without end?", zh: "模拟在 %{time} 停止：%{reason}。节点是否在无休止地发送消息？" }
+program.too-long: { en: "The run stopped at %{time}: %{reason}. Use fewer timers and messages, or a shorter run.", zh: "模拟在 %{time} 停止：%{reason}。请减少计时器和消息，或缩短模拟。" }
+program.error.object: { en: "It threw an object that nothing caught. Throw an Error to see its text and line.", zh: "它抛出了一个未被捕获的对象。请改为抛出 Error，以便看到其内容和行号。" }
 program.error.work: { en: "One event took too many steps. Is there an endless loop? To wait, use a timer or await.", zh: "单个事件执行的步数过多。是否有死循环？需要等待时，请使用计时器或 await。" }
 program.error.time: { en: "The program computed for too long without a pause. Look for an endless loop, or shorten the run.", zh: "程序连续计算的时间过长。请检查是否有死循环，或缩短模拟。" }
 program.error.memory: { en: "It used more than %{max} MB of memory.", zh: "它使用的内存超过 %{max} MB。" }
@@ -48,7 +52,7 @@ program.error.src: { en: "The src of this message is no node or client: %{output
 program.error.dest: { en: "The dest of this message is no node, client or service: %{output}", zh: "这条消息的 dest 不是任何节点、客户端或服务：%{output}" }
 program.error.service: { en: "This test allows no services: %{output}", zh: "此测试不允许使用服务：%{output}" }
 program.error.service-name: { en: "To use a service, write its whole name as a string in the program: %{output}", zh: "要使用服务，请在程序中用字符串写出它的完整名称：%{output}" }
-program.error.in-reply-to: { en: "A response to a client needs the request's msg_id as in_reply_to: %{output}", zh: "发给客户端的响应必须用 in_reply_to 给出请求的 msg_id：%{output}" }
+program.error.in-reply-to: { en: "A response to a client needs the request's msg_id as in_reply_to, which node.reply adds in a script: %{output}", zh: "发给客户端的响应必须用 in_reply_to 给出请求的 毫秒g_id（脚本中 node.reply 会自动添加）：%{output}" }
 program.error.type: { en: "The response to %{request} must have the type %{request}_ok or error: %{output}", zh: "对 %{request} 的响应，其类型必须是 %{request}_ok 或 error：%{output}" }
 program.error.field: { en: "This response needs the field “%{field}”: %{output}", zh: "这条响应缺少字段“%{field}”：%{output}" }
 program.error.integer: { en: "This response needs an integer as “%{field}”: %{output}", zh: "这条响应的“%{field}”必须是整数：%{output}" }
@@ -71,10 +75,10 @@ program.missed.final: { en: "The nodes had time to recover, but %{client} got an
 program.missed.availability: { en: "Only %{value} of the requests succeeded. At least %{goal} must.", zh: "只有 %{value} 的请求成功，要求至少 %{goal}。" }
 program.missed.messages: { en: "The nodes sent %{value} messages per operation. The limit is %{goal}.", zh: "节点平均每个操作发送 %{value} 条消息，上限为 %{goal} 条。" }
 program.missed.latency: { en: "A read lacked a message %{value} after it was acknowledged. The limit is %{goal}.", zh: "一条消息得到确认 %{value} 之后，仍有读操作读不到它。上限为 %{goal}。" }
-program.figures.operations: { en: "Operations: %{ok} succeeded, %{failed} failed, %{unknown} unknown", zh: "操作：%{ok} 个成功，%{failed} 个失败，%{unknown} 个结果未知" }
+program.figures.operations: { en: "Operations: %{ok} with a result, %{failed} with an error, %{unknown} unknown", zh: "操作：%{ok} 个有结果，%{failed} 个出错，%{unknown} 个结果未知" }
 program.figures.messages: { en: "Messages between nodes: %{count}, or %{each} per operation", zh: "节点间的消息：%{count} 条，平均每个操作 %{each} 条" }
 program.figures.latency: { en: "Response time: median %{median}, maximum %{max}", zh: "响应时间：中位数 %{median}，最大值 %{max}" }
-program.figures.stable: { en: "Time until all reads have a message: median %{median}, maximum %{max}", zh: "消息对所有读操作可见的时间：中位数 %{median}，最大值 %{max}" }
+program.figures.stable: { en: "From a broadcast to the last read that lacked it: median %{median}, maximum %{max}", zh: "从广播到最后一次读不到它的时间：中位数 %{median}，最大值 %{max}" }
 
 # Workloads. Backticks mark code.
 program.contract.echo: { en: "Respond to `echo {echo}` with `echo_ok {echo}`.", zh: "用 `echo_ok {echo}` 响应 `echo {echo}`。" }
@@ -95,27 +99,27 @@ program.challenge.echo.hint1: { en: "Run the program and open Logs, which shows 
 program.challenge.echo.hint2: { en: "A message has `src`, `dest` and `body`. The text is in the body.", zh: "消息包含 `src`、`dest` 和 `body`。文本在消息体中。" }
 program.challenge.echo.hint3: { en: "Respond with `request.body.echo`.", zh: "用 `request.body.echo` 作出响应。" }
 program.challenge.unique-ids.title: { en: "Ids that survive a restart", zh: "重启后仍然唯一的 ID" }
-program.challenge.unique-ids.task: { en: "Three nodes hand out ids, and none may occur twice. A node must respond within 200 ms even during a partition. Nodes also crash, and then run the program again from the top.", zh: "三个节点发放 ID，任何 ID 都不能出现两次。即使发生网络分区，节点也必须在 200 ms 内响应。节点还会崩溃，之后从头重新执行程序。" }
+program.challenge.unique-ids.task: { en: "Three nodes hand out ids, and none may occur twice. A node must respond within 200 ms even during a partition. Nodes also crash, and then run the program again from the top.", zh: "三个节点发放 ID，任何 ID 都不能出现两次。即使发生网络分区，节点也必须在 200 毫秒内响应。节点还会崩溃，之后从头重新执行程序。" }
 program.challenge.unique-ids.hint1: { en: "A partitioned node cannot ask the others. What does it have that no other node has?", zh: "被分区的节点无法询问其他节点。它有什么是其他节点没有的？" }
 program.challenge.unique-ids.hint2: { en: "`node.id` and a counter are unique until a restart resets the counter.", zh: "`node.id` 加计数器是唯一的，但重启会让计数器归零。" }
 program.challenge.unique-ids.hint3: { en: "Count the restarts in `node.storage`, and make that number a part of each id.", zh: "在 `node.storage` 中记录重启次数，并把它作为每个 ID 的一部分。" }
 program.challenge.broadcast.title: { en: "Broadcast under partitions", zh: "网络分区下的广播" }
-program.challenge.broadcast.task: { en: "Five nodes must respond to every request within 500 ms, even during a partition. Five seconds after the last partition, each must have every acknowledged message.", zh: "即使发生网络分区，五个节点也必须在 500 ms 内响应每个请求。最后一次分区结束五秒后，每个节点都必须拥有所有已确认的消息。" }
+program.challenge.broadcast.task: { en: "Five nodes must respond to every request within 500 ms, even during a partition. Five seconds after the last partition, each must have every acknowledged message.", zh: "即使发生网络分区，五个节点也必须在 500 毫秒内响应每个请求。最后一次分区结束五秒后，每个节点都必须拥有所有已确认的消息。" }
 program.challenge.broadcast.hint1: { en: "A partition drops messages without telling the sender.", zh: "网络分区会丢弃消息，而发送方并不知情。" }
 program.challenge.broadcast.hint2: { en: "Send with `await node.rpc(…)`, and acknowledge with `node.reply`. A timeout gives a body of the type `error`.", zh: "用 `await node.rpc(…)` 发送，用 `node.reply` 确认。超时会得到类型为 `error` 的消息体。" }
 program.challenge.broadcast.hint3: { en: "Retry for each peer until it acknowledges, but respond to the client at once.", zh: "对每个节点不断重试，直到它确认为止；但要立即响应客户端。" }
 program.challenge.efficient-broadcast.title: { en: "Broadcast within a budget", zh: "预算之内的广播" }
-program.challenge.efficient-broadcast.task: { en: "25 nodes are 100 ms apart, and get 50 requests a second, half of them reads. Send at most 10 messages per request, and make each broadcast visible everywhere within 800 ms. The budget does not apply under partitions, but nodes must still respond within 500 ms, and have every message 4 s after the last partition.", zh: "25 个节点之间的延迟为 100 ms，每秒收到 50 个请求，其中一半是读操作。平均每个请求最多发送 10 条消息，并让每次广播在 800 ms 内对所有节点可见。网络分区时不受预算限制，但节点仍须在 500 ms 内响应，并在最后一次分区结束 4 秒后拥有所有消息。" }
+program.challenge.efficient-broadcast.task: { en: "25 nodes are 100 ms apart, and get 50 requests a second, half of them reads. Send at most 10 messages per request, and make each broadcast visible everywhere within 800 ms. The budget does not apply under partitions, but nodes must still respond within 500 ms, and have every message 4 s after the last partition.", zh: "25 个节点之间的延迟为 100 毫秒，每秒收到 50 个请求，其中一半是读操作。平均每个请求最多发送 10 条消息，并让每次广播在 800 毫秒内对所有节点可见。网络分区时不受预算限制，但节点仍须在 500 毫秒内响应，并在最后一次分区结束 4 秒后拥有所有消息。" }
 program.challenge.efficient-broadcast.hint1: { en: "Sending each broadcast to 24 nodes already costs 12 messages per request. One message must carry several broadcasts.", zh: "把每次广播发给 24 个节点，平均每个请求就已经需要 12 条消息。一条消息必须携带多次广播。" }
 program.challenge.efficient-broadcast.hint2: { en: "The suggested grid has paths of eight hops. With one node at the centre, two suffice.", zh: "建议的网格中有长达八跳的路径。以一个节点为中心，两跳就够了。" }
-program.challenge.efficient-broadcast.hint3: { en: "Keep a set of unacknowledged messages for each neighbour. Every 250 ms, send those sets that are not empty.", zh: "为每个邻居维护一个未确认消息的集合。每隔 250 ms 发送其中非空的集合。" }
+program.challenge.efficient-broadcast.hint3: { en: "Keep a set of unacknowledged messages for each neighbour. Every 250 ms, send those sets that are not empty.", zh: "为每个邻居维护一个未确认消息的集合。每隔 250 毫秒发送其中非空的集合。" }
 program.challenge.counter.title: { en: "A replicated counter", zh: "多副本计数器" }
-program.challenge.counter.task: { en: "Three nodes accept additions and respond within 500 ms, even during a partition. They also crash. Five seconds after the last fault, each must return the sum of all additions.", zh: "即使发生网络分区，三个节点也要接受增量并在 500 ms 内响应。节点还会崩溃。最后一次故障结束五秒后，每个节点都必须返回所有增量之和。" }
+program.challenge.counter.task: { en: "Three nodes accept additions and respond within 500 ms, even during a partition. They also crash. Five seconds after the last fault, each must return the sum of all additions.", zh: "即使发生网络分区，三个节点也要接受增量并在 500 毫秒内响应。节点还会崩溃。最后一次故障结束五秒后，每个节点都必须返回所有增量之和。" }
 program.challenge.counter.hint1: { en: "An addition that is sent again may be counted twice. Send something that does no harm if it arrives twice.", zh: "重发的增量可能被计算两次。应当发送即使到达两次也无害的内容。" }
 program.challenge.counter.hint2: { en: "Keep one total for each node. A node increases only its own, and takes the maximum of the others that it receives.", zh: "为每个节点各保存一个总数。节点只增加自己的总数，对收到的其他总数取最大值。" }
 program.challenge.counter.hint3: { en: "Send the totals periodically, and write your own to `node.storage` with every addition.", zh: "定期发送这些总数，并在每次累加时把自己的总数写入 `node.storage`。" }
 program.challenge.raft.title: { en: "Raft", zh: "Raft" }
-program.challenge.raft.task: { en: "Make three or five nodes a linearizable key-value store under partitions and crashes, by following Raft's pseudocode. Messages take up to 20 ms. A client sends each request once, to any node, and waits 1 s. Without faults, seven in ten requests must succeed. Four seconds after any one node has failed for good, all the others must serve reads.", zh: "按照 Raft 的伪代码，让三个或五个节点在网络分区和崩溃下构成线性一致的键值存储。消息最多需要 20 ms。客户端把每个请求向任意节点发送一次，并等待 1 秒。没有故障时，七成请求必须成功。任意一个节点永久故障四秒后，其余节点都必须能处理读请求。" }
-program.challenge.raft.hint1: { en: "Begin with elections: heartbeats every 100 ms, timeouts from 300 to 600 ms. Watch them with `node.show({role, term, log, committed})`.", zh: "先实现选举：每 100 ms 发送一次心跳，超时时间为 300 到 600 ms。用 `node.show({role, term, log, committed})` 观察。" }
+program.challenge.raft.task: { en: "Make three or five nodes a linearizable key-value store under partitions and crashes, by following Raft's pseudocode. Messages take up to 20 ms. A client sends each request once, to any node, and waits 1 s. Without faults, seven in ten requests must succeed. Four seconds after any one node has failed for good, all the others must serve reads and writes.", zh: "按照 Raft 的伪代码，让三个或五个节点在网络分区和崩溃下构成线性一致的键值存储。消息最多需要 20 毫秒。客户端把每个请求向任意节点发送一次，并等待 1 秒。没有故障时，七成请求必须成功。任意一个节点永久故障四秒后，其余节点都必须能处理读写请求。" }
+program.challenge.raft.hint1: { en: "Begin with elections: heartbeats every 100 ms, timeouts from 300 to 600 ms. Watch them with `node.show({role, term, log, committed})`.", zh: "先实现选举：每 100 毫秒发送一次心跳，超时时间为 300 到 600 毫秒。用 `node.show({role, term, log, committed})` 观察。" }
 program.challenge.raft.hint2: { en: "These clients follow no redirects. Forward a request to the leader with `node.rpc`, and pass on its response, even a timeout. Without a leader, respond with error 11.", zh: "这些客户端不跟随重定向。用 `node.rpc` 把请求转发给领导者，并转回它的响应，超时也照样转回。没有领导者时，响应错误 11。" }
 program.challenge.raft.hint3: { en: "Reads go through the log too. Respond when the request's own entry is applied, and keep the term, the vote and the log in `node.storage`.", zh: "读操作也要经过日志。请求自己的条目被应用时再响应，并把任期、投票和日志保存在 `node.storage` 中。" }

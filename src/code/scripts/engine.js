@@ -66,8 +66,10 @@ class Interpreter {
     if (this.countdown < 0) this.countdown = context.indexOf(DEFAULT_POLL);
     // Regular expressions poll by a countdown of their own.
     this.work += context[this.countdown] === DEFAULT_POLL ? SHORT_POLL : DEFAULT_POLL;
-    context[this.countdown] = SHORT_POLL;
-    return Number(this.work > this.workMax || this.isLate());
+    const isOver = this.work > this.workMax || this.isLate();
+    // The constructor of a promise catches an interrupt, so its caller must get the next one.
+    context[this.countdown] = isOver ? 1 : SHORT_POLL;
+    return Number(isOver);
   }
 
   /** @type {(promise: number, reason: number, isHandled: number) => void} */

@@ -89,6 +89,11 @@ impl Challenge {
         consistory_protocols::IDS.contains(&self.id).then_some(self.id)
     }
 
+    /// Returns the stage to which the options of a run belong.
+    pub fn stage_of(&self, options: &Options) -> Option<usize> {
+        self.stages().iter().position(|stage| stage == options || stage.runs().any(|run| run == *options))
+    }
+
     /// Returns the title of a stage.
     pub fn stage_title(&self, stage: usize) -> Option<&'static str> {
         Some(self.stages.get(stage)?.0)

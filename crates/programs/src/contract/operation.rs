@@ -167,7 +167,7 @@ impl ClientOp for Op {
     fn answered(&self, reply: &Value) -> Text {
         match self {
             Self::Broadcast(_) | Self::Add(_) | Self::Write { .. } => self.label(),
-            _ => Text::plain(format!("{self} → {}", abridged(&reply.to_string(), 40))),
+            _ => Text::plain(format!("{self} → {}", abridged(&Self::reply_text(reply), 40))),
         }
     }
 
@@ -189,7 +189,10 @@ impl ClientOp for Op {
     }
 
     fn reply_text(reply: &Value) -> String {
-        abridged(&reply.to_string(), 200)
+        // The messages of a read were an array.
+        let is_array =
+            matches!(reply, Value::Set(members) if members.iter().all(|member| matches!(member, Value::Number(_))));
+        abridged(&if is_array { Value::list(reply.members().cloned()).to_string() } else { reply.to_string() }, 200)
     }
 }
 

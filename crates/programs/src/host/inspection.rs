@@ -46,9 +46,9 @@ impl Observer<Host> for Monitor {
 }
 
 /// Returns the last lines of one node or of all, oldest first.
-pub(crate) fn last_logs(world: &World<Host>, node: Option<ProcessId>, count: usize) -> Vec<Log> {
+pub(crate) fn last_logs(world: &World<Host>, node: Option<ProcessId>, until: Time, count: usize) -> Vec<Log> {
     let all = &world.monitor().logs;
-    let newest_first = (0..all.len()).rev().filter_map(|index| all.get(index));
+    let newest_first = (0..all.len()).rev().filter_map(|index| all.get(index)).skip_while(|log| log.time > until);
     let mut logs: Vec<Log> =
         newest_first.filter(|log| node.is_none_or(|node| log.node == node)).take(count).cloned().collect();
     logs.reverse();
@@ -75,7 +75,7 @@ impl<'a> Inspection<'a> {
 
     /// Returns the last lines that one node or all have logged, oldest first.
     pub fn logs(&self, node: Option<ProcessId>, count: usize) -> Vec<Log> {
-        last_logs(self.world(), node, count)
+        last_logs(self.world(), node, Time::MAX, count)
     }
 
     /// Returns the line of the script that sent the selected message, or the one that the selected step received.

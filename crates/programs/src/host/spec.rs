@@ -14,7 +14,7 @@ use std::rc::Rc;
 const CLIENT_LATENCY_MAX: Time = 5 * MS;
 /// A script's events are slow, so a flood must be noticed early.
 const SCRIPT_STEPS_MAX: u32 = 500_000;
-const SCRIPT_SCHEDULED_MAX: u32 = 20_000;
+const SCRIPT_SCHEDULED_MAX: u32 = 100_000;
 
 static DESCRIPTORS: [(AnySpec, AnyInspector); 5] = [
     describe(Workload::Echo),
@@ -45,10 +45,15 @@ impl Config {
         let mut setup = DESCRIPTORS[options.workload as usize].0.defaults();
         (setup.nodes, setup.clients, setup.seed) = (self.names().nodes(), options.clients, options.seed.into());
         setup.config = Rc::new(self.clone());
-        setup.network.latency = Latency::Constant(options.mean_latency.min(CLIENT_LATENCY_MAX));
+        // A longer round trip would keep the clients from reaching the rate.
+        let latency = options.mean_latency.min(CLIENT_LATENCY_MAX).min(options.gap.map_or(Time::MAX, |gap| gap / 4));
+        setup.network.latency = Latency::Constant(latency);
         setup.policy = ClientPolicy { retry_after: NEVER, give_up_after: options.client_timeout };
         if matches!(self.program, Program::Script(..)) {
             (setup.limits.steps, setup.limits.scheduled) = (SCRIPT_STEPS_MAX, SCRIPT_SCHEDULED_MAX);
+        } else {
+            // Each output leaves a cancelled timer in the queue. The size of all output is limited instead.
+            setup.limits.scheduled = u32::MAX;
         }
         setup
     }

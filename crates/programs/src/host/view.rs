@@ -50,12 +50,18 @@ impl Render for Host {
         let emphasis =
             roles.into_iter().find(|(role, _)| shown.has_role(role)).map_or(Emphasis::Plain, |(_, emphasis)| emphasis);
         let card = plain_card(world, id, "program.role.node", emphasis);
+        // A small card has no fields, so the first one takes the place of a missing role.
+        let mut fields = shown.fields.iter().cloned();
+        let role = shown
+            .role
+            .clone()
+            .or_else(|| fields.next().map(|(name, value)| abridged(&format!("{name} = {value}"), 30)));
         Card {
-            role: shown.role.as_ref().map_or(card.role, Text::plain),
+            role: role.map_or(card.role, Text::plain),
             badge: shown.term.map_or(card.badge, |term| TERM.of(term.into())),
             tone: Tone::epoch(shown.term.unwrap_or(0).into()),
             strip: shown.strip(),
-            fields: listed(shown.fields.iter().cloned(), 24),
+            fields: listed(fields, 16),
             ..card
         }
     }

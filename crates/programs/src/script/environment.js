@@ -191,6 +191,9 @@
   /** @param {unknown[]} values */
   const log = (...values) => emit(stringify({ log: format(values.map((one) => format(one, 2000)).join(" "), 2000) }));
 
+  /** @type {(condition: unknown, ...values: unknown[]) => void} */
+  const assert = (condition, ...values) => void (condition || log("Assertion failed", ...values));
+
   // These would reveal the garbage collector or the real time.
   for (const name of ["WeakRef", "FinalizationRegistry", "Atomics", "SharedArrayBuffer", "performance"]) {
     Reflect.deleteProperty(globalThis, name);
@@ -200,7 +203,7 @@
   Object.defineProperty(globalThis, "__host", { value: host });
   Object.assign(globalThis, {
     node: api,
-    console: { log, debug: log, info: log, warn: log, error: log },
+    console: { log, assert, debug: log, dir: log, error: log, info: log, table: log, trace: log, warn: log },
     setTimeout: schedule,
     setInterval: scheduler(true),
     clearTimeout: cancel,

@@ -4,7 +4,7 @@
 //! tree that remembers each input's effects, and seeking runs no JavaScript. Only a new input needs the interpreter, which
 //! is rebuilt from the list if it has gone on along another branch.
 
-use super::{Interpreter, LIMITS, Script, Stop};
+use super::{INTERRUPTED, Interpreter, LIMITS, Script, Stop};
 use crate::contract::{Message, abridged};
 use consistory_kernel::{ProcessId, Time};
 use consistory_scene::Text;
@@ -68,7 +68,8 @@ impl From<Stop> for Fault {
     fn from(Stop { error, stack, is_late }: Stop) -> Self {
         let text = match error.as_str() {
             _ if is_late => Text::key("program.error.time"),
-            "InternalError: interrupted" => Text::key("program.error.work"),
+            "[object Object]" => Text::key("program.error.object"),
+            INTERRUPTED => Text::key("program.error.work"),
             // The engine throws `null` if it cannot even allocate the error.
             "InternalError: out of memory" | "null" => {
                 Text::key("program.error.memory").with("max", plain(LIMITS.memory >> 20))

@@ -83,6 +83,8 @@ pub struct EngineLimits {
     pub milliseconds: u32,
 }
 
+/// The error of an interpreter that has exceeded its work.
+const INTERRUPTED: &str = "InternalError: interrupted";
 const LIMITS: EngineLimits = EngineLimits { memory: 32 << 20, work: 5_000_000, milliseconds: 5_000 };
 
 /// Why an interpreter did not finish.

@@ -1,6 +1,6 @@
 //! The engine for native targets.
 
-use super::{Engine, EngineLimits, Interpreter, Stop};
+use super::{Engine, EngineLimits, INTERRUPTED, Interpreter, Stop};
 use rquickjs::context::EvalOptions;
 use rquickjs::{Coerced, Context, Ctx, Function, Persistent, Runtime, Value};
 use std::cell::{Cell, RefCell};
@@ -73,6 +73,10 @@ impl Instance {
         self.context.with(|cx| {
             let value = action(&cx).map_err(|_| self.stop(&cx.catch()))?;
             cx.drain_jobs().map_err(|job| self.stop(&job.into_value(&cx).unwrap_or_else(|_| cx.catch())))?;
+            // The constructor of a promise turns an interrupt into a rejection, which can be caught.
+            if self.watch.work.get() > self.watch.limits.work || self.watch.is_late() {
+                return Err(self.stop(&Value::new_undefined(cx)));
+            }
             let reason = self.watch.rejected.take().into_iter().find_map(|(_, reason)| reason.restore(&cx).ok());
             reason.map_or(Ok(value), |reason| Err(self.stop(&reason)))
         })
@@ -80,8 +84,11 @@ impl Instance {
 
     fn stop(&self, thrown: &Value<'_>) -> Stop {
         // Converting the error to text is work too.
-        self.watch.work.set(0);
-        let error = thrown.get::<Coerced<String>>().map_or_else(|_| "null".to_owned(), |text| text.0);
+        let error = if self.watch.work.take() > self.watch.limits.work {
+            INTERRUPTED.to_owned()
+        } else {
+            thrown.get::<Coerced<String>>().map_or_else(|_| "null".to_owned(), |text| text.0)
+        };
         let stack = thrown.as_object().and_then(|error| error.get("stack").ok()).unwrap_or_default();
         Stop::new(error, stack, self.watch.is_late())
     }

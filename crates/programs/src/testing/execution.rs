@@ -2,7 +2,7 @@
 
 use super::plan::{Plan, operation};
 use super::{Failure, Figures, history, judge};
-use crate::host::{Config, Host};
+use crate::host::{Config, Host, last_logs};
 use crate::options::Options;
 use consistory_kernel::{AnyWorld, Edit, Journal, Moment, ProcessId, StepId, Time};
 
@@ -92,8 +92,13 @@ impl Execution {
         let world = self.world.typed::<Host>();
         let calls = history::calls(self.journal.operations().iter(), |step| self.journal.step(step));
         let figures = Figures::of(world, &calls);
+        let with_logs = |failure: Failure| {
+            let response = failure.at.and_then(|(step, _)| self.journal.step(step));
+            let logs = response.map(|response| last_logs(world, Some(response.peer), response.time, judge::LOGS_MAX));
+            Failure { logs: logs.unwrap_or_default(), ..failure }
+        };
         let failure = judge::halt(world, &self.journal)
-            .or_else(|| judge::results(&self.config, &calls))
+            .or_else(|| judge::results(&self.config, &calls).map(with_logs))
             .or_else(|| judge::goals(&self.config, &calls, &figures));
         let executed = Plan { edits: self.applied, until: self.world.time(), ending: self.plan.ending };
         Trial { config: self.config, executed, figures, failure }

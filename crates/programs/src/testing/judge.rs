@@ -7,7 +7,7 @@ use crate::host::{Config, Host, Log, fault, last_logs};
 use consistory_checks::{
     Budget, Case, Divergence, Model, Reason, Value, Verdict, check_model, find_divergence, first_unexplained,
 };
-use consistory_kernel::{Journal, MS, PPM, StepId, Time, World};
+use consistory_kernel::{Journal, Limit, MS, PPM, StepId, Time, World};
 use consistory_protocols::ClientOp;
 use consistory_scene::{Arg, Text};
 use consistory_session::views::halt::Halt;
@@ -17,7 +17,7 @@ use std::collections::BTreeMap;
 /// The checker's budget for one key, in steps.
 const CHECK_STEPS: u64 = 1_000_000;
 /// The number of a node's log lines that accompany its error.
-const LOGS_MAX: usize = 20;
+pub(super) const LOGS_MAX: usize = 20;
 
 /// Why a run did not pass.
 #[derive(Clone, Debug, PartialEq)]
@@ -28,7 +28,7 @@ pub struct Failure {
     pub at: Option<(StepId, Time)>,
     /// The line of the script that caused an error.
     pub line: Option<u32>,
-    /// The last lines that the node logged before an error.
+    /// The last lines that the node logged before an error or a wrong response.
     pub logs: Vec<Log>,
     /// Whether the run may be correct all the same: the machine or the checker was too slow.
     pub is_undecided: bool,
@@ -75,9 +75,10 @@ fn shown(value: &Value) -> Arg {
 pub(super) fn halt(world: &World<Host>, journal: &Journal) -> Option<Failure> {
     let halt = Halt::recorded(world, journal)?;
     let Some((node, fault)) = fault(world) else {
-        return Some(Failure::new(
-            Text::key("program.limit").with("time", rounded(halt.time)).with("reason", nested(halt.reason())),
-        ));
+        let is_undecided = world.halted() == Some(Limit::Steps);
+        let text =
+            Text::key(if is_undecided { "program.too-long" } else { "program.limit" }).with("time", rounded(halt.time));
+        return Some(Failure { is_undecided, ..Failure::new(text.with("reason", nested(halt.reason()))) });
     };
     let text = fault
         .line
@@ -86,7 +87,7 @@ pub(super) fn halt(world: &World<Host>, journal: &Journal) -> Option<Failure> {
     Some(Failure {
         at: Some((halt.step, halt.time)).filter(|_| !fault.is_late),
         line: fault.line,
-        logs: last_logs(world, Some(node), LOGS_MAX),
+        logs: last_logs(world, Some(node), halt.time, LOGS_MAX),
         is_undecided: fault.is_late,
         cause: Some(fault.text.key).filter(|_| !fault.is_late),
         ..Failure::new(text.with("error", nested(fault.text.clone())))
@@ -187,7 +188,7 @@ pub(super) fn goals(config: &Config, calls: &[Call], figures: &Figures) -> Optio
             Text::key(key).with("client", plain(config.names().name(call.client))).with("operation", plain(call.op));
         Some(Failure { at: Some((end.step, end.time)), ..Failure::new(text.with("time", rounded(call.invoked_at))) })
     };
-    let mut unsuccessful = calls.iter().filter(|call| call.result().is_none());
+    let unsuccessful = calls.iter().filter(|call| call.result().is_none());
     let succeeded: std::collections::BTreeSet<_> =
         calls.iter().filter(|call| call.result().is_some()).map(|call| call.op.name()).collect();
     if options.availability == Some(PPM.into())
@@ -196,13 +197,14 @@ pub(super) fn goals(config: &Config, calls: &[Call], figures: &Figures) -> Optio
         let failure = unanswered(call, "program.missed.total")?;
         return Some(Failure { cause: Some(failure.text.key), evidence: vec![call.invoked_at], ..failure });
     }
-    // Faults may prevent all progress in a short run. A given availability, even 0, replaces this rule of Maelstrom.
-    if options.availability.is_none()
+    // Faults may prevent all progress in a short run. An availability of 0 waives this rule of Maelstrom.
+    if options.availability != Some(0)
         && let Some(call) = unsuccessful.clone().find(|call| !succeeded.contains(call.op.name()))
     {
         return unanswered(call, "program.missed.kind");
     }
-    if let Some(call) = unsuccessful.find(|call| call.op.is_final()) {
+    let mut ending = calls.iter().skip_while(|call| !call.op.is_final());
+    if let Some(call) = ending.find(|call| call.result().is_none()) {
         return unanswered(call, "program.missed.final");
     }
     let missed = |key, value, goal| Some(Failure::new(Text::key(key).with("value", value).with("goal", goal)));

@@ -68,10 +68,11 @@ impl Plan {
 
     fn add_faults(&mut self, config: &Config, start: Time, random: &mut Random) {
         let options = &config.options;
+        // Even a short run gets each kind of fault.
+        let [partitions, crashes] =
+            [1, 2].map(|factor| (factor * options.nemesis_interval).min(options.time_limit / 3));
         if options.nemeses.contains(&Nemesis::Partition) && options.nodes > 1 {
-            for (index, time) in
-                random.times(start, self.until, options.nemesis_interval).into_iter().enumerate().skip(1)
-            {
+            for (index, time) in random.times(start, self.until, partitions).into_iter().enumerate().skip(1) {
                 self.push(
                     time,
                     if index % 2 == 1 {
@@ -83,7 +84,7 @@ impl Plan {
             }
         }
         if options.nemeses.contains(&Nemesis::Kill) {
-            let mut times = random.times(start, self.until, 2 * options.nemesis_interval);
+            let mut times = random.times(start, self.until, crashes);
             times.push(self.until);
             for [time, next] in times[1..].array_windows() {
                 // Only a crash of all nodes reveals some of the things that were not persisted.
@@ -128,7 +129,7 @@ impl Plan {
     /// Ends all faults, waits, and reads from every node, if the options call for that.
     pub(crate) fn with_ending(mut self, config: &Config) -> Self {
         let options = &config.options;
-        let has_failover = options.nemeses.contains(&Nemesis::Failover) && options.workload == Workload::LinKv;
+        let has_failover = options.nemeses.contains(&Nemesis::Failover);
         if !options.workload.is_eventual() && !has_failover {
             return self;
         }
@@ -149,6 +150,10 @@ impl Plan {
                 start + options.recovery,
                 Edit::invoke(config.client(node.0), Op::Read { key, is_final: true }, Some(node)),
             );
+        }
+        if let (Some(key), Some(node)) = (key, config.servers().find(|node| Some(*node) != down)) {
+            let time = start + options.recovery + options.client_timeout + PAUSE;
+            self.push(time, Edit::invoke(config.client(node.0), Op::Write { key, value: 0 }, Some(node)));
         }
         self
     }

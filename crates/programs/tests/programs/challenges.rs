@@ -54,7 +54,7 @@ fn starters_run_but_do_not_pass() {
 }
 
 #[test]
-fn raft_cannot_be_replaced_by_one_durable_node_or_a_service() {
+fn raft_must_serve_every_operation_without_a_service_or_a_fixed_node() {
     let single = r#"for (const type of ["read", "write", "cas"]) node.on(type, async (request) => {
         if (node.id !== "n0") return node.reply(request, await node.rpc("n0", request.body));
         const { key, value, from, to } = request.body, current = node.storage.get(key) ?? null;
@@ -63,6 +63,19 @@ fn raft_cannot_be_replaced_by_one_durable_node_or_a_service() {
         node.reply(request, { type: type + "_ok", value: current });
     });"#;
     let stages = Challenge::find("raft").unwrap().stages();
+    let refusing = |condition| {
+        solution("raft").replace(
+            "async (request) => {",
+            &format!(
+                "async (request) => {{ if ({condition}) return node.reply(request, {{ type: 'error', code: 10 }});"
+            ),
+        )
+    };
+    assert!(verdict(&complete(&refusing("type === 'cas'"), &stages)).contains("No request of this type"));
+    assert!(
+        verdict(&complete(&refusing("type === 'write' && performance.now() > 9000"), &stages[3..]))
+            .contains("final write")
+    );
     assert!(verdict(&complete(single, &stages)).contains("had time to recover"));
     assert!(verdict(&complete(&single.replace("n0", "lin-kv"), &stages)).contains("allows no services"));
 }

@@ -61,6 +61,17 @@ fn ids_are_compared_as_json_values() {
 }
 
 #[test]
+fn a_high_rate_and_a_rare_fault_take_effect() {
+    let generating = |id| responding(&format!("{{ type: 'generate_ok', id: node.id + {id} }}"));
+    assert_verdict(&generating("Date.now()"), "workload=unique-ids rate=1000", "same id");
+    assert_verdict(
+        &generating("n++"),
+        "workload=unique-ids nemesis=kill nemesis-interval=600 client-timeout=0.1",
+        "same id",
+    );
+}
+
+#[test]
 fn silence_does_not_pass() {
     for workload in consistory_programs::Workload::ALL {
         assert_verdict(

@@ -13,6 +13,8 @@ fn invalid_options_say_what_is_allowed() {
         ("rate=NaN", "0–10000"),
         ("nemesis=partition,pause", "partition, kill"),
         ("availability=90", "0–1, total"),
+        ("workload=echo nemesis=failover", "only for lin-kv"),
+        ("nemesis=kill availability=total", "cannot be total"),
         ("rate=10000", "at most 100000 requests"),
     ] {
         let error = english(&Options::parse(pairs(settings)).unwrap_err().text);
@@ -32,7 +34,7 @@ fn extreme_options_run() {
     ] {
         assert_verdict(
             &solution("echo"),
-            &format!("nemesis=kill,partition,failover nemesis-interval=0.1 availability=0 {settings}"),
+            &format!("nemesis=kill,partition nemesis-interval=0.1 availability=0 {settings}"),
             "passed",
         );
     }

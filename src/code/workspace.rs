@@ -195,8 +195,8 @@ impl Workspace {
 
     fn replace_source(&self, source: &str) -> Result<(), SessionError> {
         self.editor.get().ok_or_else(|| problem("workspace.no-editor"))?.replace(source);
-        self.store.update_view(ViewChange::Notice(NoticeKind::Info, problem("workspace.replaced")));
         self.restart();
+        self.store.update_view(ViewChange::Notice(NoticeKind::Info, problem("workspace.replaced")));
         Ok(())
     }
 
@@ -279,6 +279,7 @@ impl Workspace {
         let is_script = Inspection::of(opened.session.as_ref()).is_some_and(|run| run.script().is_some());
         let guard: Guard = Rc::new(move |_, edit| (!is_script || edit.is_none()).then(|| Text::key("workspace.fixed")));
         self.store.dismiss_notice("app.halted");
+        self.store.dismiss_notice("workspace.replaced");
         self.store.show_in_course(opened);
         self.run_id.set(Some(self.store.run_id()));
         self.store.set_guard(Some((guard, if is_script { EDITS.to_vec() } else { Vec::new() })));

@@ -8,7 +8,7 @@ import wasm from "quickjs-wasi/quickjs.wasm";
 /** QuickJS polls for an interrupt after this many branches and calls. */
 const DEFAULT_POLL = 10000;
 /** A loop around a slow built-in function would block the page for minutes until then, so the countdown is shortened. */
-const SHORT_POLL = 20;
+const SHORT_POLL = 100;
 const STACK_BYTES = 160 << 10;
 const STRICT = 8;
 /** Browsers limit the number of memories and free them late, so instances up to this size are used again. */
@@ -27,6 +27,9 @@ class Interpreter {
   milliseconds = 0;
   /** The index of the countdown among the words of the context, which has no accessor for it. */
   countdown = -1;
+  reserved = 2 << 20;
+  /** The handle of `__host`, once it has been called. */
+  host = 0;
   hasFailed = false;
   /** @type {Map<number, number[]>} The handles of unhandled promises and their reasons, by the promise's address. */
   rejected = new Map();
@@ -60,7 +63,15 @@ class Interpreter {
     return performance.now() - taskStart > this.milliseconds;
   }
 
+  /** The allocator grows the memory page by page, which is slow in WebKit. This makes it grow by half. */
+  reserve() {
+    if (this.memory.buffer.byteLength <= this.reserved) return;
+    this.engine.wasm_free(this.engine.wasm_malloc(this.reserved / 2));
+    this.reserved = this.memory.buffer.byteLength;
+  }
+
   poll() {
+    this.reserve();
     const context = new Int32Array(this.memory.buffer, this.engine.qjs_get_context_ptr(), 256);
     // The first poll comes before any code of the program, just after the engine has reset the countdown.
     if (this.countdown < 0) this.countdown = context.indexOf(DEFAULT_POLL);
@@ -91,7 +102,7 @@ class Interpreter {
     const size = 3 * text.length + 1;
     const pointer = this.engine.wasm_malloc(size);
     const bytes = new Uint8Array(this.memory.buffer, pointer, size);
-    const { written } = encoder.encodeInto(text, bytes);
+    const written = text ? encoder.encodeInto(text, bytes).written : 0;
     bytes[written] = 0;
     const result = use(pointer, written);
     this.engine.wasm_free(pointer);
@@ -103,7 +114,7 @@ class Interpreter {
     const pointer = this.engine.qjs_get_string(handle);
     if (!pointer) return "null";
     const bytes = new Uint8Array(this.memory.buffer, pointer);
-    const text = decoder.decode(bytes.subarray(0, bytes.indexOf(0)));
+    const text = bytes[0] ? decoder.decode(bytes.subarray(0, bytes.indexOf(0))) : "";
     this.engine.qjs_free_cstring(pointer);
     return text;
   }
@@ -160,19 +171,21 @@ class Interpreter {
     return this.run(() => {
       const { engine } = this;
       const global = engine.qjs_get_global();
-      const host = this.property(global, "__host");
+      this.host ||= this.property(global, "__host");
       const argument = this.withString(input, engine.qjs_new_string);
       const list = engine.wasm_malloc(4);
       new DataView(this.memory.buffer).setUint32(list, argument, true);
-      const result = engine.qjs_call(host, global, 1, list);
+      const result = engine.qjs_call(this.host, global, 1, list);
       engine.wasm_free(list);
-      this.free(global, host, argument);
+      this.free(global, argument);
       return result;
     });
   }
 
   dispose() {
     if (this.hasFailed || this.memory.buffer.byteLength > REUSED_BYTES_MAX) return;
+    if (this.host) this.free(this.host);
+    this.host = 0;
     this.engine.qjs_destroy();
     spare.push(this);
   }

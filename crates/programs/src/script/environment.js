@@ -6,6 +6,8 @@
   /** `Date.now()` at the start of a run: 2026-01-01. */
   const EPOCH = 1767225600000;
   const { parse, stringify } = JSON;
+  /** @type {ErrorConstructor & { stackTraceLimit?: number }} */
+  const tracing = Error;
 
   let now = 0;
   let seed = 0;
@@ -38,6 +40,7 @@
 
   /** @type {(value: unknown, length: number) => string} */
   const format = (value, length) => {
+    if (typeof value === "number") return `${value}`;
     let text;
     try {
       const isData = typeof value === "object" && !(value instanceof Error);
@@ -83,7 +86,13 @@
       if (typeof dest !== "string" || typeof body?.type !== "string") {
         throw new TypeError('a message needs a destination such as "n1", and a body with a type');
       }
-      emit(`{"send":[${stringify(String(new Error().stack))},{"src":"${api.id}","dest":${stringify(dest)},"body":${stringify(body)}}]}`);
+      // The program's line is at most two calls away, and every further frame takes time.
+      tracing.stackTraceLimit = 3;
+      const stack = `${new Error().stack}`;
+      tracing.stackTraceLimit = 10;
+      const start = stack.indexOf("<program>");
+      const place = start < 0 ? "" : stack.slice(start, stack.indexOf("\n", start));
+      emit(`{"send":["${place}",${stringify({ src: api.id, dest, body })}]}`);
     },
     reply(request, body) {
       if (!request?.body) throw new TypeError("node.reply takes the whole request, not its body");
@@ -198,8 +207,6 @@
   for (const name of ["WeakRef", "FinalizationRegistry", "Atomics", "SharedArrayBuffer", "performance"]) {
     Reflect.deleteProperty(globalThis, name);
   }
-  // Every message records a stack trace, so they are short.
-  Object.assign(Error, { stackTraceLimit: 6 });
   Object.defineProperty(globalThis, "__host", { value: host });
   Object.assign(globalThis, {
     node: api,

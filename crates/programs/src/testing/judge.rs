@@ -19,6 +19,9 @@ const CHECK_STEPS: u64 = 1_000_000;
 /// The number of a node's log lines that accompany its error.
 pub(super) const LOGS_MAX: usize = 20;
 
+/// Each repetition of these would block the page for up to seconds, so their runs are not shrunk.
+const SLOW_ERRORS: [&str; 4] = ["program.error.time", "program.error.work", "program.error.memory", "program.error.volume"];
+
 /// Why a run did not pass.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Failure {
@@ -89,7 +92,7 @@ pub(super) fn halt(world: &World<Host>, journal: &Journal) -> Option<Failure> {
         line: fault.line,
         logs: last_logs(world, Some(node), halt.time, LOGS_MAX),
         is_undecided: fault.is_late,
-        cause: Some(fault.text.key).filter(|_| !fault.is_late),
+        cause: Some(fault.text.key).filter(|key| !SLOW_ERRORS.contains(key)),
         ..Failure::new(text.with("error", nested(fault.text.clone())))
     })
 }

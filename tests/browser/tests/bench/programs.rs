@@ -27,13 +27,13 @@ fn open<'a>(browser: &'a Browser, address: &str, source: &str) -> Page<'a> {
 pub(crate) fn raft() {
     let (site, browser) = (sites::strict(), Browser::start(Engine::Chromium));
     let page = open(&browser, &format!("{}?lang=en#/code/lin-kv", site.address()), &read("raft.js"));
-    for (name, value) in [("Nodes*", "5"), ("Clients*", "5"), ("Requests/s*", "50"), ("Duration*", "60")] {
+    for (name, value) in [("Nodes*", "5"), ("Clients*", "5"), ("Requests/s*", "10"), ("Duration*", "60")] {
         browser.select(name, value);
     }
     for speed in ["1/20×", "1×"] {
         browser.select("Speed*", speed);
         page.play();
-        page.wait_for_leader_except(&[]);
+        browser.wait_until("a leader", || page.nodes("leader").pop());
         print(
             &format!("program_fps_{speed}"),
             Frames::record(&browser, Duration::from_secs(5)).rate(),
@@ -58,6 +58,7 @@ pub(crate) fn raft() {
     wait_for(&browser, ".program-message button");
     let milliseconds = time_click(&browser, ".program-message button", ".program .card");
     let events = f64::from(u32::try_from(page.pause().steps).expect("a step"));
+    assert!(events >= 20_000.0, "the link has the run");
     print("program_events_per_second", 1e3 * events / milliseconds, &format!("over {events} events"));
 }
 

@@ -8,7 +8,7 @@ import wasm from "quickjs-wasi/quickjs.wasm";
 /** QuickJS polls for an interrupt after this many branches and calls. */
 const DEFAULT_POLL = 10000;
 /** A loop around a slow built-in function would block the page for minutes until then, so the countdown is shortened. */
-const SHORT_POLL = 100;
+const SHORT_POLL = 20;
 const STACK_BYTES = 160 << 10;
 const STRICT = 8;
 /** Browsers limit the number of memories and free them late, so instances up to this size are used again. */

@@ -20,7 +20,8 @@ const CHECK_STEPS: u64 = 1_000_000;
 pub(super) const LOGS_MAX: usize = 20;
 
 /// Each repetition of these would block the page for up to seconds, so their runs are not shrunk.
-const SLOW_ERRORS: [&str; 4] = ["program.error.time", "program.error.work", "program.error.memory", "program.error.volume"];
+const SLOW_ERRORS: [&str; 5] =
+    ["program.error.flood", "program.error.time", "program.error.work", "program.error.memory", "program.error.volume"];
 
 /// Why a run did not pass.
 #[derive(Clone, Debug, PartialEq)]

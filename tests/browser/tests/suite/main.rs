@@ -170,6 +170,7 @@ scenarios! {
 
     // What these test is the same in every engine, or needs the emulation that only Chromium offers.
     chromium_only {
+        program_errors => programs::errors_have_the_verdicts_of_the_command,
         program_link => programs::a_run_is_inspected_and_shared,
         program_native => programs::a_link_of_the_command_replays_exactly,
         program_recording => programs::a_recording_opens_without_the_editor,

@@ -57,14 +57,25 @@ pub(crate) fn a_challenge_is_typed_tested_and_kept(engine: Engine) {
     page.assert_no_errors();
 }
 
-pub(crate) fn excesses_leave_the_page_usable(engine: Engine) {
+/// In a slow browser, such as `WebKitGTK`, the limit of real time comes before some of the others.
+pub(crate) fn errors_have_the_verdicts_of_the_command(engine: Engine) {
     let (site, browser) = (sites::strict(), Browser::start(engine));
     let page = open(&browser, &format!("{}?lang=en#/code/challenge/echo", site.address()));
     for line in include_str!("../../../../crates/programs/tests/data/errors.tsv").lines().skip(1) {
         let (code, verdict) = line.split_once('\t').unwrap();
         test_handler(&browser, code, verdict);
     }
-    test_handler(&browser, "for (const all = Array(9000).fill({ a: 1 }); ; ) JSON.stringify(all);", "No verdict");
+    page.assert_no_errors();
+}
+
+pub(crate) fn excesses_leave_the_page_usable(engine: Engine) {
+    let (site, browser) = (sites::strict(), Browser::start(engine));
+    let page = open(&browser, &format!("{}?lang=en#/code/challenge/echo", site.address()));
+    test_handler(&browser, "for (;;);", "endless loop");
+    test_handler(&browser, "const again = () => again() + 1; again();", "The recursion is too deep");
+    test_handler(&browser, "for (const all = []; ; ) all.push(new Uint8Array(1e6));", "MB of memory");
+    test_handler(&browser, "for (;;) node.send('n0', { type: 'x' });", "n1 stopped");
+    test_handler(&browser, "for (const all = Array(2000).fill({ a: 1 }); ; ) JSON.stringify(all);", "No verdict");
     let outside = "throw 'sees ' + Function('return [typeof document, typeof fetch, typeof localStorage]')();";
     test_handler(&browser, outside, "sees undefined,undefined,undefined");
     test_handler(&browser, "node.reply(request, { ...request.body, type: 'echo_ok' });", "Passed");

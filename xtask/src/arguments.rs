@@ -32,7 +32,7 @@ cargo xtask COMMAND
 
 Steps of test: format tidy scripts docs clippy native page smoke
   --full adds: tools clippy-wasm build supply-chain browsers
-  --extended adds: wasm trunk slow-browsers template
+  --extended adds: starters wasm trunk slow-browsers template
 
 Tools are installed once into ${CONSISTORY_TOOLS:-~/.cache/consistory/tools}.
 ";

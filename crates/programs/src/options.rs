@@ -21,6 +21,8 @@ pub struct Options {
     given: BTreeMap<String, String>,
     pub(crate) workload: Workload,
     pub(crate) nodes: u16,
+    /// Whether the first node is `n0` rather than `n1`.
+    pub(crate) is_zero_based: bool,
     pub(crate) clients: u16,
     pub(crate) seed: u32,
     pub(crate) test_count: u32,
@@ -63,7 +65,8 @@ impl Options {
         let mut rest = Reader(given.clone());
         let workloads: Vec<_> = Workload::ALL.iter().map(|workload| (workload.id(), *workload)).collect();
         let workload = rest.choice("workload", &workloads)?.unwrap_or(Workload::LinKv);
-        let nodes = rest.integer("node-count", 1..=NODES_MAX)?.unwrap_or(5);
+        let (listed, counted) = (rest.node_names()?, rest.integer("node-count", 1..=NODES_MAX)?);
+        let (nodes, is_zero_based) = counted.map(|count| (count, true)).or(listed).unwrap_or((5, true));
         let mean = Time::from(rest.integer("latency", 0..=10_000_u32)?.unwrap_or(10)) * MS;
         let distributions = [
             ("constant", Latency::Constant(mean)),
@@ -76,6 +79,7 @@ impl Options {
         let options = Self {
             workload,
             nodes,
+            is_zero_based,
             clients: rest.concurrency(nodes)?.unwrap_or(nodes),
             seed: rest.integer("seed", 0..=1_000_000_000)?.unwrap_or(1),
             test_count: rest.integer("test-count", 1..=10_000)?.unwrap_or(1),
@@ -175,6 +179,16 @@ impl Reader {
     fn choice<T: Clone>(&mut self, name: &str, choices: &[(&str, T)]) -> Read<T> {
         let names: Vec<&str> = choices.iter().map(|(name, _)| *name).collect();
         self.take(name, &names.join(", "), |text| Some(choices.iter().find(|(name, _)| *name == text)?.1.clone()))
+    }
+
+    /// Reads consecutive names. Returns their number, and whether they begin with `n0`.
+    fn node_names(&mut self) -> Read<(u16, bool)> {
+        self.take("nodes", &format!("n0,n1,…,n{}; n1,n2,…,n{NODES_MAX}", NODES_MAX - 1), |text| {
+            let (names, is_zero_based) = (text.split(',').map(str::trim), text.starts_with("n0"));
+            let count = u16::try_from(names.clone().count()).ok().filter(|count| *count <= NODES_MAX)?;
+            let expected = (0..count).map(|index| format!("n{}", index + u16::from(!is_zero_based)));
+            expected.eq(names).then_some((count, is_zero_based))
+        })
     }
 
     fn concurrency(&mut self, nodes: u16) -> Read<u16> {

@@ -71,6 +71,23 @@ mod shell {
     }
 
     #[test]
+    fn each_kind_of_line_is_logged_on_request() {
+        let script = format!(r"printf 'ready\033[2J\n' >&2; {SERVE}");
+        let kinds = [
+            ("--log-stderr", r"n1 log  ready\u001b[2J"),
+            ("--log-net-send", r#"n1 send {"dest":"c0","src":"n1","body":{"type":"init_ok""#),
+            ("--log-net-recv", r#"n1 recv {"src":"c0","dest":"n1","body":{"type":"init""#),
+        ];
+        for (flag, _) in kinds {
+            let output = test_command(&format!("{flag} --json"), &["sh", "-c", &script]);
+            assert_eq!(output.json()["verdict"], "passed");
+            for (other, line) in kinds {
+                assert_eq!(output.err.contains(line), other == flag, "{flag}: {}", output.err);
+            }
+        }
+    }
+
+    #[test]
     fn errors_name_the_node_and_its_output() {
         for (script, expected) in [
             ("echo Hello; cat >&2", ["n0 stopped", "It wrote: Hello"]),

@@ -47,6 +47,11 @@ impl Bridge {
         }
     }
 
+    /// Returns the name of a node.
+    pub fn name(&self, node: ProcessId) -> String {
+        self.execution.config.names().name(node)
+    }
+
     /// Returns when [`Bridge::advance`] next has something to do, or `None` if the run is over.
     pub fn next_time(&self) -> Option<Time> {
         let has_instructions = !self.instructions.borrow().is_empty();

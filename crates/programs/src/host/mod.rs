@@ -53,9 +53,10 @@ impl Config {
         Self { program: Program::Script(script.clone(), Rc::default()), options: Rc::new(options), has_services }
     }
 
-    /// Nodes count from `n0`, as with Maelstrom's `--node-count`. Many programs rely on that.
+    /// Nodes usually count from `n0`, as with Maelstrom's `--node-count`. Many programs rely on that.
     fn names_for(&self, nodes: u16) -> Names {
-        let groups = [Group::zero_based("n", nodes - u16::from(self.has_services)), Group::single("kv")];
+        let servers = if self.options.is_zero_based { Group::zero_based } else { Group::numbered };
+        let groups = [servers("n", nodes - u16::from(self.has_services)), Group::single("kv")];
         Names::from_groups(&groups[..=usize::from(self.has_services)])
     }
 

@@ -1,6 +1,7 @@
 //! Maelstrom's messages, error codes, topologies and services.
 
-use crate::{assert_verdict, complete, logs, options, run};
+use crate::{assert_verdict, complete, logs, options, pairs, run, script, seek};
+use consistory_programs::Options;
 
 /// Returns a program that responds to every request with a body.
 fn responding(body: &str) -> String {
@@ -89,6 +90,21 @@ fn a_request_is_sent_once_and_only_after_init() {
         node.on('echo', ({ body }) => console.log(performance.now(), body));";
     let expected = r#"300 {"type":"echo","msg_id":1,"echo":"Please echo 1"}"#;
     assert_eq!(logs(run(source, "node-count=1 rate=0.01", 20_000).as_ref()), [expected]);
+}
+
+#[test]
+fn nodes_are_named_as_in_maelstrom() {
+    for (settings, expected) in [
+        ("nodes=n1", "n1"),
+        ("nodes=n0,n1", "n0 n1"),
+        ("nodes=n1,n2,n3", "n1 n2 n3"),
+        ("nodes=n1 node-count=2", "n0 n1"),
+    ] {
+        let mut session =
+            script("console.log(...node.ids)").open(&Options::parse(pairs(settings)).unwrap()).unwrap().session;
+        seek(session.as_mut(), 1);
+        assert_eq!(logs(session.as_ref())[0], expected);
+    }
 }
 
 #[test]

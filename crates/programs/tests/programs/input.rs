@@ -8,6 +8,8 @@ fn invalid_options_say_what_is_allowed() {
     for (settings, expected) in [
         ("workload=kafka", "Allowed: echo, unique-ids, broadcast, g-counter, lin-kv"),
         ("node-count=0", "1–49"),
+        ("nodes=n1,n3", "n1,n2,…,n49"),
+        ("nodes=alpha", "n0,n1,…,n48"),
         ("node-count=25 concurrency=3n", "1–64, 1n–2n"),
         ("time-limit=200m", "0.1–600"),
         ("rate=NaN", "0–10000"),

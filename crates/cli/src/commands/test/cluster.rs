@@ -1,11 +1,11 @@
 //! Runs one process per node, and passes their lines through the simulated network in real time.
 
+use super::Test;
 use super::process::Process;
 use crate::output::CliError;
 use consistory_kernel::Time;
 use consistory_programs::{Bridge, Instruction, Options, Output, Trial};
 use std::collections::BTreeMap;
-use std::ffi::OsString;
 use std::io::{Error, ErrorKind};
 use std::path::Path;
 use std::process::Command;
@@ -18,7 +18,8 @@ const WAITING_LINES_MAX: usize = 256;
 const POLL: Duration = Duration::from_millis(20);
 
 /// Executes one run. Returns its verdict and its recording.
-pub(super) fn run(program: &Path, arguments: &[OsString], options: &Options) -> Result<(Trial, String), CliError> {
+pub(super) fn run(program: &Path, test: &Test, options: &Options) -> Result<(Trial, String), CliError> {
+    let Test { arguments, logging, .. } = test;
     let storage = tempfile::tempdir().map_err(|error| CliError::io(&std::env::temp_dir(), &error))?;
     // A file in the current directory needs no `./`. Any other name is looked up in PATH.
     let path = if program.is_file() { Path::new(".").join(program) } else { program.to_owned() };
@@ -38,7 +39,10 @@ pub(super) fn run(program: &Path, arguments: &[OsString], options: &Options) -> 
                     let process = Process::start(command, move |output| sender.send((node, started, output)).is_ok());
                     processes.insert(node, (started, process.map_err(|error| not_started(program, &error))?));
                 }
-                Instruction::Write(line) => processes[&node].1.write(&line),
+                Instruction::Write(line) => {
+                    logging.input(now(), &bridge.name(node), &line);
+                    processes[&node].1.write(&line);
+                }
                 Instruction::Kill => drop(processes.remove(&node)),
             }
         }
@@ -47,6 +51,7 @@ pub(super) fn run(program: &Path, arguments: &[OsString], options: &Options) -> 
             outputs.recv_timeout(POLL.min(Duration::from_micros(next.saturating_sub(now()))))
             && processes.get(&node).is_some_and(|(current, _)| *current == incarnation)
         {
+            logging.output(now(), &bridge.name(node), &output);
             bridge.receive(now(), node, output);
         }
         if polled.elapsed() >= POLL {

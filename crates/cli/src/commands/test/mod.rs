@@ -1,6 +1,7 @@
 //! `test`: tests a user's own node, which is an executable or a script of the page.
 
 mod cluster;
+mod logging;
 mod options;
 mod process;
 mod report;
@@ -18,7 +19,7 @@ use std::path::Path;
 
 pub(crate) fn execute(arguments: &Test) -> Result<Status, CliError> {
     let stages = arguments.stages()?;
-    let progress = Progress::spinner("testing");
+    let progress = (!arguments.logging.is_on()).then(|| Progress::spinner("testing"));
     let report = match (&arguments.js, &arguments.bin) {
         (Some(file), _) => test_script(file, &stages)?,
         (None, Some(program)) => test_executable(arguments, program, &stages)?,
@@ -66,7 +67,7 @@ fn test_executable(arguments: &Test, program: &Path, stages: &[Options]) -> Resu
     for (stage, options) in stages.iter().enumerate() {
         report.figures.push(Figures::default());
         for run in options.runs() {
-            let (trial, recording) = cluster::run(program, &arguments.arguments, &run)?;
+            let (trial, recording) = cluster::run(program, arguments, &run)?;
             if let Some(path) = &arguments.record {
                 std::fs::write(path, recording).map_err(|error| CliError::io(path, &error))?;
             }

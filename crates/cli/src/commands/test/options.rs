@@ -1,6 +1,7 @@
 //! The arguments of `test`. They have Maelstrom's names where it has them.
 
 use super::english;
+use super::logging::Logging;
 use crate::output::CliError;
 use clap::builder::{PossibleValuesParser, TypedValueParser};
 use clap::{ArgGroup, Args};
@@ -28,6 +29,8 @@ pub(crate) struct Test {
     pub(super) json: bool,
     #[command(flatten)]
     options: RunOptions,
+    #[command(flatten)]
+    pub(super) logging: Logging,
     /// Arguments for the executable
     #[arg(value_name = "ARGUMENT", conflicts_with = "js")]
     pub(super) arguments: Vec<OsString>,
@@ -59,8 +62,10 @@ run_options! {
     /// echo, unique-ids, broadcast, g-counter or lin-kv [default: lin-kv]
     #[arg(short)]
     workload: "NAME",
-    /// Number of nodes [default: 5]
+    /// Number of nodes, which are named from n0 [default: 5]
     node_count: "N",
+    /// Consecutive names from n0 or n1, such as n1,n2,n3. --node-count overrides it
+    nodes: "NAMES",
     /// Number of clients, or a multiple of the nodes such as 2n [default: 1n]
     concurrency: "N",
     /// How long clients send requests [default: 60]

@@ -29,7 +29,7 @@ program.option.failover: { en: "The nemesis failover is only for lin-kv. Remove 
 program.option.total: { en: "A killed node cannot respond, so the availability cannot be total. Give a lower fraction.", zh: "崩溃的节点无法响应，因此可用性不能是 total。请给出更低的比例。" }
 program.recording.too-large: { en: "The file is larger than %{max} MB. Record a shorter run.", zh: "文件超过 %{max} MB。请缩短时长后重新录制。" }
 program.recording.damaged: { en: "The recording is damaged or cut off at line %{line}. Copy or record it again.", zh: "录制文件在第 %{line} 行损坏或被截断。请重新复制或录制。" }
-program.recording.newer: { en: "A newer version of Consistory wrote this recording. Open it with that version.", zh: "此录制文件由更新版本的 Consistory 生成。请用该版本打开。" }
+program.recording.newer: { en: "A newer version of Consistory wrote this recording. Open it with that version.", zh: "此录制文件由较新版本的 Consistory 生成。请用该版本打开。" }
 
 # Errors of a program
 program.failed: { en: "%{node} stopped at %{time}. %{error}", zh: "%{node} 在 %{time} 停止。%{error}" }
@@ -52,7 +52,7 @@ program.error.src: { en: "The src of this message is no node or client: %{output
 program.error.dest: { en: "The dest of this message is no node, client or service: %{output}", zh: "这条消息的 dest 不是任何节点、客户端或服务：%{output}" }
 program.error.service: { en: "This test allows no services: %{output}", zh: "此测试不允许使用服务：%{output}" }
 program.error.service-name: { en: "To use a service, write its whole name as a string in the program: %{output}", zh: "要使用服务，请在程序中用字符串写出它的完整名称：%{output}" }
-program.error.in-reply-to: { en: "A response to a client needs the request's msg_id as in_reply_to, which node.reply adds in a script: %{output}", zh: "发给客户端的响应必须用 in_reply_to 给出请求的 毫秒g_id（脚本中 node.reply 会自动添加）：%{output}" }
+program.error.in-reply-to: { en: "A response to a client needs the request's msg_id as in_reply_to, which node.reply adds in a script: %{output}", zh: "发给客户端的响应必须用 in_reply_to 给出请求的 msg_id（脚本中 node.reply 会自动添加）：%{output}" }
 program.error.type: { en: "The response to %{request} must have the type %{request}_ok or error: %{output}", zh: "对 %{request} 的响应，其类型必须是 %{request}_ok 或 error：%{output}" }
 program.error.field: { en: "This response needs the field “%{field}”: %{output}", zh: "这条响应缺少字段“%{field}”：%{output}" }
 program.error.integer: { en: "This response needs an integer as “%{field}”: %{output}", zh: "这条响应的“%{field}”必须是整数：%{output}" }

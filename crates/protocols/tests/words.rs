@@ -217,6 +217,11 @@ fn all_words() -> Words {
     word_files("protocols").into_iter().flat_map(|(_, words)| words).collect()
 }
 
+fn words_of_crates_and_page() -> impl Iterator<Item = (String, BTreeMap<String, String>)> {
+    let found = [crates(), crates().join("../src")].into_iter().flat_map(|folder| files(&folder, "words.yml"));
+    found.flat_map(|(path, text)| parse(&text).unwrap_or_else(|error| panic!("{path}: {error}")))
+}
+
 fn sources() -> String {
     let sources = CRATES.iter().flat_map(|name| files(&crates().join(name).join("src"), ".rs"));
     sources.map(|(_, text)| text + "\n").collect()
@@ -327,15 +332,22 @@ fn scenario_texts_have_no_placeholders() {
 
 #[test]
 fn chinese_texts_follow_the_glossary() {
-    let folders = [crates(), crates().join("../src")];
-    let words = folders.iter().flat_map(|folder| files(folder, "words.yml")).flat_map(|(path, text)| {
-        let words = parse(&text).unwrap_or_else(|error| panic!("{path}: {error}"));
-        words.into_iter().filter_map(|(key, texts)| Some((key, texts.get("zh")?.clone())))
-    });
+    let words = words_of_crates_and_page().filter_map(|(key, texts)| Some((key, texts.get("zh")?.clone())));
     let texts = words.chain(files(&crates(), ".zh.md"));
     let outdated =
         texts.flat_map(|(location, text)| outdated(&text).into_iter().map(move |word| format!("{location}: {word}")));
     assert_eq!(outdated.collect::<Vec<_>>(), [""; 0]);
+}
+
+/// Users type these, as in `msg_id`.
+#[test]
+fn identifiers_are_not_translated() {
+    for (key, texts) in words_of_crates_and_page() {
+        let words = texts["en"].split(|character: char| !character.is_ascii_alphanumeric() && character != '_');
+        for identifier in words.filter(|word| word.contains('_')) {
+            assert!(texts["zh"].contains(identifier), "{key} lacks {identifier} in Chinese");
+        }
+    }
 }
 
 /// A key may be a prefix of another key. The compiled tables must match the files.

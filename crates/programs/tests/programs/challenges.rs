@@ -1,6 +1,6 @@
 //! Each challenge accepts its solution, and rejects its starter and three typical mistakes.
 
-use crate::{complete, english, solution, verdict};
+use crate::{assert_verdict, complete, english, solution, verdict};
 use consistory_programs::{CHALLENGES, Challenge, Inspection, WORDS, Workload};
 use consistory_session::words::Language;
 
@@ -14,6 +14,12 @@ fn solutions_pass() {
     for challenge in CHALLENGES {
         assert_eq!(verdict(&complete(&solution(challenge.id), &challenge.stages())), "passed", "{}", challenge.id);
     }
+}
+
+/// The page offers that size, and Maelstrom's tutorial begins with it.
+#[test]
+fn the_solution_for_raft_works_on_a_single_node() {
+    assert_verdict(&solution("raft"), "workload=lin-kv node-count=1 time-limit=4 availability=0.7", "passed");
 }
 
 #[test]

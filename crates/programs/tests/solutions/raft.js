@@ -94,6 +94,7 @@ function onElectionTimeout() {
   leader = null;
   restartElectionTimer();
   requestVotes();
+  if (node.peers.length === 0) becomeLeader();
   show();
 }
 
@@ -136,6 +137,7 @@ function becomeLeader() {
 function append(entry) {
   store(entry);
   node.peers.forEach(replicate);
+  commitStored();
   show();
 }
 
@@ -169,13 +171,17 @@ onRaft("append_entries_ok", (src, { term, success, index }) => {
     matchIndex[src] = Math.max(matchIndex[src], index);
     nextIndex[src] = Math.max(nextIndex[src], index + 1);
     if (matchIndex[src] < log.length) replicate(src);
-    const stored = [log.length, ...Object.values(matchIndex)].sort((a, b) => b - a)[MAJORITY - 1];
-    if (termAt(stored) === currentTerm) raiseCommitIndex(stored);
+    commitStored();
   } else if (index === nextIndex[src] - 1) {
     nextIndex[src]--;
     replicate(src);
   }
 });
+
+function commitStored() {
+  const stored = [log.length, ...Object.values(matchIndex)].sort((a, b) => b - a)[MAJORITY - 1];
+  if (termAt(stored) === currentTerm) raiseCommitIndex(stored);
+}
 
 /** @param {number} index */
 function raiseCommitIndex(index) {

@@ -177,7 +177,10 @@ fn unfillable(words: &Words, scenario_keys: &BTreeSet<String>) -> Vec<String> {
 
 /// Returns the terms in a Chinese text that the glossary replaces, with their replacements.
 fn outdated(text: &str) -> Vec<String> {
-    let found = GLOSSARY.iter().filter(|(old, _)| text.contains(old));
+    // `msg_id` only begins like a unit.
+    let is_whole =
+        |old: &str, rest: &str| !(old.is_ascii() && rest.starts_with(|next: char| next.is_ascii_alphabetic()));
+    let found = GLOSSARY.iter().filter(|(old, _)| text.split(old).skip(1).any(|rest| is_whole(old, rest)));
     found.map(|(old, new)| format!("{old} → {new}")).collect()
 }
 
@@ -413,7 +416,7 @@ mod samples {
     #[test]
     fn a_term_outside_the_glossary_is_found() {
         assert_eq!(outdated("定时器在 50 ms 后到期"), [" ms → 毫秒", "定时器 → 计时器"]);
-        assert_eq!(outdated("计时器在 50 毫秒后到期"), [""; 0]);
+        assert_eq!(outdated("计时器在 50 毫秒后到期，并带有 msg_id"), [""; 0]);
     }
 
     #[test]

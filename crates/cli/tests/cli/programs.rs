@@ -79,8 +79,8 @@ mod shell {
             ("--log-net-recv", r#"n1 recv {"src":"c0","dest":"n1","body":{"type":"init""#),
         ];
         for (flag, _) in kinds {
-            let output = test_command(&format!("{flag} --json"), &["sh", "-c", &script]);
-            assert_eq!(output.json()["verdict"], "passed");
+            let output = test_command(flag, &["sh", "-c", &script]);
+            assert!(output.status == 0 && output.out.starts_with("Totals"), "{}", output.out);
             for (other, line) in kinds {
                 assert_eq!(output.err.contains(line), other == flag, "{flag}: {}", output.err);
             }

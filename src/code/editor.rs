@@ -1,10 +1,9 @@
-//! The editor, with the line of the selected message or of an error, and what is wrong with the run at the cursor.
+//! The editor, with the line of the selected message or of an error.
 
 use super::bundle::Bundle;
 use super::workspace::Workspace;
 use crate::course::progress;
 use crate::ui::hooks::{Watch, use_store};
-use consistory_programs::{Failure, Inspection};
 use consistory_session::Topics;
 use gloo::events::EventListener;
 use std::rc::Rc;
@@ -17,12 +16,10 @@ pub(super) struct SourceProps {
     pub(super) bundle: Bundle,
     /// Whether the run is that of the editor's text, so that its line numbers apply.
     pub(super) is_current: bool,
-    /// The failure that is already described below the editor.
-    pub(super) known: Option<Failure>,
 }
 
 #[component]
-pub(super) fn Source(SourceProps { workspace, bundle, is_current, known }: &SourceProps) -> Html {
+pub(super) fn Source(SourceProps { workspace, bundle, is_current }: &SourceProps) -> Html {
     let store = &use_store(Watch::topics(Topics::FEED).and_view());
     let host = use_node_ref();
     use_effect_with((workspace.clone(), bundle.clone(), host.clone()), |(workspace, bundle, host)| {
@@ -45,15 +42,13 @@ pub(super) fn Source(SourceProps { workspace, bundle, is_current, known }: &Sour
         },
     );
 
-    // The history is checked again only when an operation has succeeded or the run has halted.
-    let (branch, progress) =
-        store.read(|session| (session.here().branch, (session.counters().operations_ok, session.halts())));
+    let (branch, has_halted) = store.read(|session| (session.here().branch, !session.halts().is_empty()));
     let run = (store.run_id(), branch, *is_current);
-    let failure =
-        use_memo((run, progress), |_| is_current.then(|| store.read(|session| Inspection::of(session)?.failure()))?);
+    let error = *use_memo((run, has_halted), |_| {
+        workspace.inspect(|run| (*is_current && has_halted).then(|| run.failure()?.line)?)
+    });
     let selection = store.read_view(|view| view.selection).filter(|_| *is_current);
     let sender = *use_memo((run, selection), |_| workspace.inspect(|run| run.line(selection?)));
-    let error = Option::as_ref(&failure).and_then(|failure| failure.line);
     let mark = sender.map_or((error.unwrap_or(0), "error"), |line| (line, "sender"));
     use_effect_with((workspace.clone(), mark), |(workspace, (line, class))| {
         workspace.editor.get().inspect(|editor| editor.mark(*line, class));
@@ -62,9 +57,6 @@ pub(super) fn Source(SourceProps { workspace, bundle, is_current, known }: &Sour
         <>
             <div key="editor" ref={host} class="program-editor" translate="no"></div>
             <div key="problems" role="alert">
-                if let Some(failure) = Option::as_ref(&failure).filter(|failure| known.as_ref().is_none_or(|known| known.at != failure.at)) {
-                    <p class="program-failure">{ store.text(&failure.text) }</p>
-                }
                 if progress::warning().is_some() {
                     <p class="program-failure">{ store.word("workspace.unstored") }</p>
                 }

@@ -5,6 +5,7 @@ mod editor;
 mod logs;
 mod panel;
 mod results;
+mod status;
 mod task;
 mod workspace;
 
@@ -23,6 +24,7 @@ use consistory_grading::Kind;
 use consistory_programs::Address;
 use consistory_session::{Topics, register_words};
 use editor::Source;
+use status::Status;
 use std::rc::Rc;
 use std::sync::Once;
 use workspace::Workspace;
@@ -78,7 +80,7 @@ fn Page(props: &PageProps) -> Html {
     let source = match workspace.bundle() {
         None => empty(store, "app.loading"),
         Some(Ok(bundle)) => {
-            html! { <Source workspace={workspace.clone()} {bundle} is_current={workspace.is_current()} known={workspace.shown_failure()} /> }
+            html! { <Source workspace={workspace.clone()} {bundle} is_current={workspace.is_current()} /> }
         }
         Some(Err(key)) => {
             html! { <div class="program-message" role="alert"><p>{ with_code(&store.word(key)) }</p></div> }
@@ -152,7 +154,7 @@ fn stage(workspace: &Rc<Workspace>) -> Html {
                     { dialog("header.faults", Dialog::Faults) }
                     { dialog("header.request", Dialog::Request) }
                 }
-                <span class="note" role="status">{ workspace.run_note().map(|key| store.word(key)) }</span>
+                <Status note={workspace.run_note()} />
             </div>
             { cluster_view(store) }
             { stage_corner(store) }

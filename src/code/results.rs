@@ -1,11 +1,11 @@
 //! The progress and the verdict of a test, or the verdict of a recording.
 
-use super::workspace::{Outcome, Tab, Workspace, scroll_to_run};
+use super::workspace::{Outcome, Workspace, scroll_to_run};
 use crate::course::markup::link_to;
 use crate::dialogs::clipboard::{CopyField, CopyFieldProps};
 use crate::store::{Store, ViewChange};
 use crate::ui::elements::{button, empty};
-use consistory_programs::{CHALLENGES, Failure, Test, Trial};
+use consistory_programs::{CHALLENGES, Test, Trial};
 use consistory_scene::Text;
 use consistory_session::Command;
 use consistory_session::words::args::{count, plain};
@@ -18,13 +18,6 @@ impl Outcome {
             Self::Test(test, _) => test.failed(),
             Self::Recording(trial) => Some(trial),
         }
-    }
-}
-
-impl Workspace {
-    /// Returns the failure that the visible tab describes.
-    pub(super) fn shown_failure(&self) -> Option<Failure> {
-        self.outcome.borrow().as_ref().filter(|_| self.tab.get() == Tab::Result)?.trial()?.failure.clone()
     }
 }
 
@@ -131,11 +124,17 @@ fn details(workspace: &Rc<Workspace>, test: &Test) -> Html {
         <>
             if let Some(trial) = test.failed() {
                 { evidence(workspace, trial) }
-            } else if let Some(next) = next {
-                <p>{ link_to(store, "button", next.address(), store.word("workspace.next").into()) }</p>
+            } else {
+                <p class="note">{ store.word("workspace.no-proof") }</p>
+                if let Some(next) = next {
+                    <p>{ link_to(store, "button", next.address(), store.word("workspace.next").into()) }</p>
+                }
             }
+            <h3>{ store.word("workspace.test-totals") }</h3>
             for (stage, figures) in test.figures().iter().enumerate() {
-                <h3>{ store.word(challenge.and_then(|challenge| challenge.stage_title(stage)).unwrap_or("workspace.totals")) }</h3>
+                if let Some(title) = challenge.and_then(|challenge| challenge.stage_title(stage)) {
+                    <h4>{ if test.failed_stage() == Some(stage) { "✕ " } else { "✓ " } }{ store.word(title) }</h4>
+                }
                 { list(store, &figures.lines()) }
             }
             <CopyField ..command />

@@ -13,7 +13,7 @@ use yew::prelude::*;
 const FIELDS: [(&str, &str, &[&str]); 7] = [
     ("node-count", "workspace.nodes", &["1", "2", "3", "5", "7", "9", "25"]),
     ("concurrency", "workspace.clients", &["1", "2", "3", "5", "10"]),
-    ("nemesis", "header.faults", &["none", "partition", "kill", "partition,kill"]),
+    ("nemesis", "header.faults", &["none", "partition", "kill", "partition,kill", "isolate"]),
     ("latency", "workspace.latency", &["1", "10", "50", "100"]),
     ("rate", "workspace.rate", &["0", "2", "10", "50", "100"]),
     ("time-limit", "workspace.duration", &["2", "8", "20", "60"]),
@@ -95,6 +95,7 @@ fn options(workspace: &Rc<Workspace>) -> Html {
             "partition" => store.word("workspace.faults.partition"),
             "kill" => store.word("workspace.faults.kill"),
             "partition,kill" => store.word("workspace.faults.both"),
+            "isolate" => store.word("workspace.faults.isolate"),
             number => number.to_owned(),
         };
         let values = offered.iter().copied().chain(Some(current).filter(|current| !offered.contains(current)));

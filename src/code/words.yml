@@ -44,6 +44,7 @@ workspace.seed: { en: "Seed", zh: "种子" }
 workspace.faults.none: { en: "None", zh: "无" }
 workspace.faults.partition: { en: "Partitions", zh: "网络分区" }
 workspace.faults.kill: { en: "Crashes", zh: "崩溃" }
+workspace.faults.isolate: { en: "Isolation in turn", zh: "轮流隔离" }
 workspace.faults.both: { en: "Both", zh: "两者都有" }
 workspace.api: { en: "What a program can use", zh: "程序可以使用的接口" }
 workspace.api.names: { en: "This node's name, such as `n0`, the names of all nodes, and those of the others.", zh: "本节点的名称（如 `n0`）、所有节点的名称，以及其他节点的名称。" }
@@ -71,7 +72,9 @@ workspace.tested-earlier: { en: "The code has changed since this test.", zh: "�
 workspace.replay: { en: "Play this run", zh: "播放此次模拟" }
 workspace.show-failure: { en: "Go to the failure", zh: "跳到失败处" }
 workspace.story: { en: "Requests and faults of this run", zh: "此次模拟的请求和故障" }
-workspace.totals: { en: "Totals of the full runs", zh: "完整模拟的合计" }
+workspace.totals: { en: "Totals", zh: "合计" }
+workspace.test-totals: { en: "Totals of all the test's runs, at full length", zh: "此次测试全部完整模拟的合计" }
+workspace.no-proof: { en: "This is no proof: a bug that needs a rare order of events can go unnoticed.", zh: "这并不是证明：只在罕见的事件顺序下出现的缺陷仍可能被漏掉。" }
 workspace.next: { en: "Next challenge", zh: "下一个挑战" }
 workspace.command: { en: "The same test on the command line", zh: "在命令行中进行同一测试" }
 workspace.copy: { en: "Copy", zh: "复制" }

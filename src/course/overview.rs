@@ -3,7 +3,7 @@
 use super::challenge::level_key;
 use super::document::{Parsed, View};
 use super::layout::Page;
-use super::markup::{inline, link, out_of};
+use super::markup::{inline, link, link_to, out_of};
 use super::progress;
 use super::quiz::practice;
 use super::transfer::Transfer;
@@ -11,6 +11,7 @@ use crate::store::Store;
 use crate::ui::hooks::{Watch, use_store};
 use consistory_course::exercise::Topic;
 use consistory_course::{Address, Assignment, Document, Entry, LESSONS, Lesson, Origin, Path, Progress, Quiz, Unit};
+use consistory_programs::CHALLENGES;
 use consistory_scene::Text;
 use consistory_session::words::Language;
 use consistory_session::words::args::plain;
@@ -66,7 +67,10 @@ pub(super) fn Overview(props: &OverviewProps) -> Html {
     };
     html! {
         <Page title={store.word("course.title")}>
-            <p class="course-lead">{ store.word("course.lead") }</p>
+            <p class="course-lead">
+                { store.word("course.lead") }{ " " }
+                { link_to(store, "", CHALLENGES[0].address(), store.word("course.programming-start").into()) }
+            </p>
             <nav aria-label={store.word("course.paths")}><ul class="course-chips course-paths">{ for Path::ALL.iter().map(choice) }</ul></nav>
             <p class="course-summary">{ store.word(path.summary) }</p>
             { standing.summary(store, path) }

@@ -658,4 +658,5 @@ course.assignment.hand-out-says: { en: "With the link, the score stays in the st
 course.assignment.preview: { en: "Open as a student", zh: "以学生身份打开" }
 
 course.programming: { en: "Programming challenges", zh: "编程挑战" }
+course.programming-start: { en: "You can also write the protocols yourself.", zh: "你也可以亲手编写这些协议。" }
 course.programming-says: { en: "Write the nodes yourself in JavaScript, from an echo to Raft, and test them under faults.", zh: "用 JavaScript 亲手编写节点，从回显一直到 Raft，并在故障下测试它们。" }

@@ -47,6 +47,8 @@ pub struct Options {
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub(crate) enum Nemesis {
     Partition,
+    /// One node after another is partitioned from the rest, without a pause.
+    Isolate,
     Kill,
     /// One node stays down during the final reads.
     Failover,
@@ -201,12 +203,13 @@ impl Reader {
     fn nemeses(&mut self) -> Read<Vec<Nemesis>> {
         let nemesis = |name: &str| match name.trim() {
             "partition" => Some(Nemesis::Partition),
+            "isolate" => Some(Nemesis::Isolate),
             "kill" => Some(Nemesis::Kill),
             "failover" => Some(Nemesis::Failover),
             _ => None,
         };
         let list = |text: &str| text.split(',').filter(|name| *name != "none").map(nemesis).collect();
-        self.take("nemesis", "partition, kill, failover, none", list)
+        self.take("nemesis", "partition, kill, isolate, failover, none", list)
     }
 }
 

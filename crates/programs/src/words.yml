@@ -37,7 +37,7 @@ program.failed.line: { en: "%{node} stopped at %{time}, in line %{line}. %{error
 program.limit: { en: "The run stopped at %{time}: %{reason}. Do the nodes send messages without end?", zh: "模拟在 %{time} 停止：%{reason}。节点是否在无休止地发送消息？" }
 program.too-long: { en: "The run stopped at %{time}: %{reason}. Use fewer timers and messages, or a shorter run.", zh: "模拟在 %{time} 停止：%{reason}。请减少计时器和消息，或缩短模拟。" }
 program.error.object: { en: "It threw an object that nothing caught. Throw an Error to see its text and line.", zh: "它抛出了一个未被捕获的对象。请改为抛出 Error，以便看到其内容和行号。" }
-program.error.work: { en: "One event took too many steps. Is there an endless loop? To wait, use a timer or await.", zh: "单个事件执行的步数过多。是否有死循环？需要等待时，请使用计时器或 await。" }
+program.error.work: { en: "One event took too many steps. Is there an endless loop nearby? To wait, use a timer or await.", zh: "单个事件执行的步数过多。附近是否有死循环？需要等待时，请使用计时器或 await。" }
 program.error.time: { en: "The program computed for too long without a pause. Look for an endless loop, or shorten the run.", zh: "程序连续计算的时间过长。请检查是否有死循环，或缩短模拟。" }
 program.error.memory: { en: "It used more than %{max} MB of memory.", zh: "它使用的内存超过 %{max} MB。" }
 program.error.recursion: { en: "The recursion is too deep.", zh: "递归过深。" }
@@ -61,14 +61,17 @@ program.error.array: { en: "This response needs an array as “%{field}”: %{ou
 # Verdicts
 program.undecided: { en: "The checker could not decide, because too many operations overlap or have an unknown outcome. Use fewer clients.", zh: "相互重叠或结果未知的操作过多，检查器无法判定。请减少客户端。" }
 program.wrong: { en: "At %{time}, %{client} got %{value} from %{node} for %{operation}. %{reason}", zh: "在 %{time}，%{client} 的 %{operation} 从 %{node} 得到 %{value}。%{reason}" }
+program.value.missing: { en: "nil (no such key)", zh: "nil（键不存在）" }
+program.value.refused: { en: "false (error 20 or 22)", zh: "false（错误 20 或 22）" }
 program.wrong.echo: { en: "It had sent %{value}.", zh: "它发送的是 %{value}。" }
-program.wrong.id: { en: "%{node} had returned the same id at %{time}.", zh: "%{node} 在 %{time} 已经返回过同一个 ID。" }
-program.wrong.order: { en: "This is not linearizable. The earlier responses allow: %{values}.", zh: "这不满足线性一致性。此前的响应所允许的结果是：%{values}。" }
+program.wrong.id: { en: "%{client} had got the same id from %{node} at %{time}.", zh: "%{client} 在 %{time} 已从 %{node} 得到过同一个 ID。" }
+program.wrong.order: { en: "This is not linearizable. After the earlier responses, the only possible results were: %{values}.", zh: "这不满足线性一致性。根据此前的响应，可能的结果只有：%{values}。" }
 program.wrong.history: { en: "The history is not linearizable.", zh: "该历史不满足线性一致性。" }
 program.wrong.unwritten: { en: "The clients' updates cannot produce %{value}.", zh: "客户端的更新不可能产生 %{value}。" }
 program.wrong.duplicate: { en: "It contains %{value} more than once.", zh: "其中 %{value} 出现了不止一次。" }
-program.wrong.lost: { en: "This final read lacks %{value}, which %{node} acknowledged at %{time}.", zh: "这次最终读取缺少 %{value}，而 %{node} 在 %{time} 已确认过它。" }
-program.wrong.sum: { en: "This is a final read, and the acknowledged additions sum to %{value}. Additions with an unknown outcome: %{unknown}.", zh: "这是最终读取，而已确认的增量之和为 %{value}。结果未知的增量个数：%{unknown}。" }
+program.wrong.lost: { en: "This final read lacks %{value}, for which %{client} got an acknowledgement from %{node} at %{time}.", zh: "这次最终读取缺少 %{value}，而 %{client} 在 %{time} 已收到 %{node} 对它的确认。" }
+program.wrong.sum: { en: "This is a final read, and the acknowledged additions sum to %{value}.", zh: "这是最终读取，而已确认的增量之和为 %{value}。" }
+program.wrong.sum-or-more: { en: "This is a final read, and the acknowledged additions sum to %{value}. Additions with an unknown outcome: %{unknown}.", zh: "这是最终读取，而已确认的增量之和为 %{value}。结果未知的增量个数：%{unknown}。" }
 program.missed.total: { en: "Every request must succeed, but %{client} got an error or no response for %{operation}, sent at %{time}.", zh: "每个请求都必须成功，但 %{client} 在 %{time} 发送的 %{operation} 得到了错误或没有响应。" }
 program.missed.kind: { en: "No request of this type succeeded: %{client} got an error or no response for %{operation}, sent at %{time}.", zh: "这类请求无一成功：%{client} 在 %{time} 发送的 %{operation} 得到了错误或没有响应。" }
 program.missed.final: { en: "The nodes had time to recover, but %{client} got an error or no response for its final %{operation}, sent at %{time}.", zh: "节点已有足够的时间恢复，但 %{client} 在 %{time} 发送的最终 %{operation} 得到了错误或没有响应。" }
@@ -92,6 +95,7 @@ program.challenge.stage.calm: { en: "Without faults", zh: "无故障" }
 program.challenge.stage.partitions: { en: "With partitions", zh: "有网络分区" }
 program.challenge.stage.crashes: { en: "With crashes", zh: "有崩溃" }
 program.challenge.stage.restarts: { en: "Three nodes that crash often", zh: "三个频繁崩溃的节点" }
+program.challenge.stage.isolation: { en: "Three nodes that are isolated in turn", zh: "三个轮流被隔离的节点" }
 program.challenge.stage.budget: { en: "Within the budget, without faults", zh: "无故障，不超出预算" }
 program.challenge.echo.title: { en: "Echo", zh: "回显" }
 program.challenge.echo.task: { en: "Send every client its own text back. Press Run to watch the program, and Test to check it.", zh: "把每个客户端发来的文本原样发回。点击“模拟”观察程序，点击“测试”检查程序。" }
@@ -119,7 +123,7 @@ program.challenge.counter.hint1: { en: "An addition that is sent again may be co
 program.challenge.counter.hint2: { en: "Keep one total for each node. A node increases only its own, and takes the maximum of the others that it receives.", zh: "为每个节点各保存一个总数。节点只增加自己的总数，对收到的其他总数取最大值。" }
 program.challenge.counter.hint3: { en: "Send the totals periodically, and write your own to `node.storage` with every addition.", zh: "定期发送这些总数，并在每次累加时把自己的总数写入 `node.storage`。" }
 program.challenge.raft.title: { en: "Raft", zh: "Raft" }
-program.challenge.raft.task: { en: "Make three or five nodes a linearizable key-value store under partitions and crashes, by following Raft's pseudocode. Messages take up to 20 ms. A client sends each request once, to any node, and waits 1 s. Without faults, seven in ten requests must succeed. Four seconds after any one node has failed for good, all the others must serve reads and writes.", zh: "按照 Raft 的伪代码，让三个或五个节点在网络分区和崩溃下构成线性一致的键值存储。消息最多需要 20 毫秒。客户端把每个请求向任意节点发送一次，并等待 1 秒。没有故障时，七成请求必须成功。任意一个节点永久故障四秒后，其余节点都必须能处理读写请求。" }
+program.challenge.raft.task: { en: "Make three or five nodes a linearizable key-value store under partitions and crashes, by following Raft's pseudocode without its snapshots and retries. Messages take up to 20 ms. A client sends each request once, to any node, and waits at most 1 s. Without faults, seven in ten requests must succeed; under faults, errors and timeouts are acceptable. Four seconds after any one node has failed for good, all the others must serve reads and writes.", zh: "按照 Raft 的伪代码（不含快照和重试），让三个或五个节点在网络分区和崩溃下构成线性一致的键值存储。消息最多需要 20 毫秒。客户端把每个请求向任意节点发送一次，最多等待 1 秒。没有故障时，七成请求必须成功；有故障时，可以出错或超时。任意一个节点永久故障四秒后，其余节点都必须能处理读写请求。" }
 program.challenge.raft.hint1: { en: "Begin with elections: heartbeats every 100 ms, timeouts from 300 to 600 ms. Watch them with `node.show({role, term, log, committed})`.", zh: "先实现选举：每 100 毫秒发送一次心跳，超时时间为 300 到 600 毫秒。用 `node.show({role, term, log, committed})` 观察。" }
 program.challenge.raft.hint2: { en: "These clients follow no redirects. Forward a request to the leader with `node.rpc`, and pass on its response, even a timeout. Without a leader, respond with error 11.", zh: "这些客户端不跟随重定向。用 `node.rpc` 把请求转发给领导者，并转回它的响应，超时也照样转回。没有领导者时，响应错误 11。" }
-program.challenge.raft.hint3: { en: "Reads go through the log too. Respond when the request's own entry is applied, and keep the term, the vote and the log in `node.storage`.", zh: "读操作也要经过日志。请求自己的条目被应用时再响应，并把任期、投票和日志保存在 `node.storage` 中。" }
+program.challenge.raft.hint3: { en: "Reads go through the log too. Store each request in its entry, respond when that is applied, and keep the term, the vote and the log in `node.storage`.", zh: "读操作也要经过日志。把请求存入它的条目，该条目被应用时再响应，并把任期、投票和日志保存在 `node.storage` 中。" }

@@ -8,7 +8,7 @@ const seen = new Set();
 function learn(message) {
   seen.add(message);
   console.log("learned", message);
-  node.show({ seen: seen.size });
+  node.show({ count: seen.size });
 }
 
 node.on("broadcast", (request) => {

@@ -57,8 +57,10 @@ pub static CHALLENGES: &[Challenge] = &[
         "crashes": "nemesis=partition,kill availability=0.5 test-count=8"),
     challenge!("raft", LinKv, "time-limit=8 rate=15 recovery-time=4 availability=0",
         "calm": "availability=0.7",
-        "partitions": "nemesis=partition nemesis-interval=1.5 test-count=10",
+        "partitions": "nemesis=partition nemesis-interval=1.5 test-count=6",
         "restarts": "node-count=3 concurrency=2n time-limit=6 nemesis=partition,kill nemesis-interval=0.6 test-count=25",
+        "isolation": "node-count=3 concurrency=3n latency-dist=constant time-limit=10 client-timeout=0.3 \
+            nemesis=isolate nemesis-interval=1.1 test-count=36",
         "crashes": "nemesis=partition,kill,failover nemesis-interval=1.5 test-count=5"),
 ];
 

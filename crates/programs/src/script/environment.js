@@ -11,6 +11,8 @@
 
   let now = 0;
   let seed = 0;
+  /** The number of random draws at this instant. */
+  let draws = 0;
   let lastTimer = 0;
   let lastRequest = 0;
   let characters = 0;
@@ -159,6 +161,7 @@
       return `[${effects.splice(0).join(",")}]`;
     }
     const [time, kind, event] = parse(input);
+    if (time / 1000 > now) draws = 0;
     now = time / 1000;
     if (kind === "message") receive(event);
     else if (kind === "timer") timers.get(event)?.();
@@ -173,13 +176,15 @@
     return "";
   };
 
-  // A Weyl sequence through the finaliser of MurmurHash3.
-  const draw = () => {
-    seed = (seed + 0x9e3779b9) | 0;
-    const once = Math.imul(seed ^ (seed >>> 16), 0x85ebca6b);
+  /** @param {number} bits The input of MurmurHash3's finaliser. */
+  const mix = (bits) => {
+    const once = Math.imul(bits ^ (bits >>> 16), 0x85ebca6b);
     const twice = Math.imul(once ^ (once >>> 13), 0xc2b2ae35);
     return (twice ^ (twice >>> 16)) >>> 0;
   };
+  // A draw does not depend on those of earlier instants. Otherwise each request that the shrinker removes would change all
+  // later timeouts, and with them the failure.
+  const draw = () => mix(mix(seed + Math.imul(++draws, 0x9e3779b9)) ^ Math.round(1000 * now));
   Math.random = () => (draw() * 2 ** 21 + (draw() >>> 11)) / 2 ** 53;
 
   // The clock is the simulator's, and local time is UTC.

@@ -64,7 +64,7 @@ impl Failure {
             .with("client", plain(names.name(call.client)))
             .with("node", plain(names.name(end.from)))
             .with("operation", plain(call.op))
-            .with("value", shown(value))
+            .with("value", explained(call.op, value))
             .with("reason", nested(reason));
         let evidence = others.into_iter().chain([call]).map(|call| call.invoked_at).collect();
         Some(Self { at: Some((end.step, end.time)), cause: Some(cause), evidence, ..Self::new(text) })
@@ -73,6 +73,15 @@ impl Failure {
 
 fn shown(value: &Value) -> Arg {
     plain(Op::reply_text(value))
+}
+
+/// Adds what a result means, if the program has sent it as an error.
+fn explained(op: Op, result: &Value) -> Arg {
+    match (op, result) {
+        (Op::Read { key: Some(_), .. }, Value::Nil) => nested(Text::key("program.value.missing")),
+        (Op::Cas { .. }, Value::Bool(false)) => nested(Text::key("program.value.refused")),
+        _ => shown(result),
+    }
 }
 
 /// Returns the error or the limit that has halted a run. `journal` has its last step.
@@ -125,10 +134,11 @@ pub(super) fn results(config: &Config, calls: &[Call]) -> Option<Failure> {
     }
 }
 
-/// Returns a sentence about the node and the time of an earlier response.
+/// Returns a sentence about an earlier response: its node, its client, and the time at which it arrived.
 fn earlier(config: &Config, key: &'static str, call: &Call) -> Text {
     let (node, time) = call.end.as_ref().map_or((call.client, call.invoked_at), |end| (end.from, end.time));
-    Text::key(key).with("node", plain(config.names().name(node))).with("time", rounded(time))
+    let name = |id| plain(config.names().name(id));
+    Text::key(key).with("node", name(node)).with("client", name(call.client)).with("time", rounded(time))
 }
 
 /// Takes a history, and the calls in the order of its operations.
@@ -173,7 +183,8 @@ fn convergence(config: &Config, case: Case<'_>, calls: &[&Call]) -> Option<Failu
             (read, earlier(config, "program.wrong.lost", calls[write]).with("value", shown(&element)), Some(write))
         }
         Some(Divergence::WrongSum { read, acknowledged, unknown }) => {
-            (read, about("program.wrong.sum", &acknowledged.into()).with("unknown", plain(unknown)), None)
+            let key = if unknown == 0 { "program.wrong.sum" } else { "program.wrong.sum-or-more" };
+            (read, about(key, &acknowledged.into()).with("unknown", plain(unknown)), None)
         }
         Some(_) => return Some(Failure::undecided()),
     };

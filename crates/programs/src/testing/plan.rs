@@ -5,8 +5,9 @@ use crate::host::Config;
 use crate::options::Nemesis;
 use consistory_kernel::{Chooser, DiskOutcome, Edit, MS, Moment, ProcessId, Purpose, Time};
 
-/// The number of operations on a key of `lin-kv` before the next key is used. It bounds the checker's search.
-const OPERATIONS_PER_KEY: u32 = 30;
+/// The number of operations on a key of `lin-kv` before the next key is used. It bounds the checker's search, and the
+/// last update of each key stays visible for the rest of the run.
+const OPERATIONS_PER_KEY: u32 = 10;
 /// The time from the last request or fault until the recovery.
 const PAUSE: Time = 100 * MS;
 
@@ -24,8 +25,12 @@ pub(crate) struct Plan {
 struct Random(Chooser);
 
 impl Random {
+    fn up_to(&mut self, max: u32) -> u32 {
+        self.0.range(Purpose::Faults, 0, max.into()).try_into().unwrap_or(0)
+    }
+
     fn below(&mut self, bound: u16) -> u16 {
-        self.0.range(Purpose::Faults, 0, u64::from(bound) - 1).try_into().unwrap_or(0)
+        self.up_to(u32::from(bound) - 1).try_into().unwrap_or(0)
     }
 
     /// Returns times in the range whose gaps are uniform around a mean.
@@ -83,6 +88,13 @@ impl Plan {
                 );
             }
         }
+        if options.nemeses.contains(&Nemesis::Isolate) && options.nodes > 1 {
+            let mut node = random.below(options.nodes);
+            for time in random.times(start, self.until, partitions).into_iter().skip(1) {
+                node = (node + 1 + random.below(options.nodes - 1)) % options.nodes;
+                self.push(time, partition(config, &[ProcessId(node)]));
+            }
+        }
         if options.nemeses.contains(&Nemesis::Kill) {
             let mut times = random.times(start, self.until, crashes);
             times.push(self.until);
@@ -116,6 +128,8 @@ impl Plan {
                 (Workload::LinKv, 2) => Op::Cas { key, from: written, to: value },
                 // No later write hides the loss of one to the previous key.
                 (Workload::LinKv, 3) => Op::Read { key: Some(key.saturating_sub(1)), is_final: false },
+                // A replica that has diverged may serve reads only much later.
+                (Workload::LinKv, 4) => Op::Read { key: Some(random.up_to(key)), is_final: false },
                 (workload, _) => Op::Read { key: (workload == Workload::LinKv).then_some(key), is_final: false },
             };
             let client = random.below(options.clients);

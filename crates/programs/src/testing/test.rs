@@ -74,6 +74,11 @@ impl Test {
         self.failed.as_ref()
     }
 
+    /// Returns the index of the stage in which a run has not passed.
+    pub fn failed_stage(&self) -> Option<usize> {
+        self.failed.as_ref().map(|_| self.runs[self.passed].0)
+    }
+
     fn next_seed(&self) -> Option<Execution> {
         let (_, config) = self.runs.get(self.passed)?;
         Some(Execution::new(config.clone(), Plan::new(config, 0)))

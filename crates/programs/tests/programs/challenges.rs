@@ -79,7 +79,7 @@ fn raft_must_serve_every_operation_without_a_service_or_a_fixed_node() {
     };
     assert!(verdict(&complete(&refusing("type === 'cas'"), &stages)).contains("No request of this type"));
     assert!(
-        verdict(&complete(&refusing("type === 'write' && performance.now() > 9000"), &stages[3..]))
+        verdict(&complete(&refusing("type === 'write' && performance.now() > 9000"), &stages[stages.len() - 1..]))
             .contains("final write")
     );
     assert!(verdict(&complete(single, &stages)).contains("had time to recover"));

@@ -39,3 +39,15 @@ fn time_and_randomness_come_from_the_simulator() {
         ["seed=1", "seed=1", "seed=2"].map(|seed| logs(run("console.log(Math.random())", seed, 1).as_ref()));
     assert!(first == again && first != other && first[0] != first[1] && first[0].starts_with("0."), "{first:?}");
 }
+
+#[test]
+fn a_random_number_is_new_but_independent_of_earlier_instants() {
+    let draws = |earlier| {
+        let source = format!(
+            "{earlier}; for (const time of [1, 2, 2]) setTimeout(() => console.log(Math.random(), Math.random()), time);"
+        );
+        logs(run(&source, "rate=0", 5).as_ref()).join(" ")
+    };
+    assert_eq!(draws(""), draws("Math.random()"));
+    assert_eq!(draws("").split(' ').collect::<std::collections::BTreeSet<_>>().len(), 12);
+}

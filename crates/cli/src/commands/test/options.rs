@@ -78,7 +78,7 @@ run_options! {
     latency_dist: "TYPE",
     /// grid, line, total, tree2, tree3 or tree4 [default: grid]
     topology: "SPEC",
-    /// Faults, separated by commas: partition, kill, failover
+    /// Faults, separated by commas: partition, kill, isolate, failover
     nemesis: "FAULTS",
     /// Mean time between changes of a fault [default: 10]
     nemesis_interval: "SECONDS",

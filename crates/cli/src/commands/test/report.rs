@@ -43,12 +43,14 @@ impl Report {
         };
         for (stage, figures) in self.figures.iter().enumerate() {
             let title = arguments.challenge.and_then(|challenge| challenge.stage_title(stage));
+            // A test ends with the stage that does not pass.
+            let outcome = if stage + 1 == self.figures.len() { verdict } else { "passed" };
             section(
-                title.map_or("Totals".to_owned(), |key| english(&Text::key(key))),
+                title.map_or("Totals".to_owned(), |key| format!("{}: {outcome}", english(&Text::key(key)))),
                 figures.lines().iter().map(english).collect(),
             );
         }
-        let page = "To see the run, add this to the page's address";
+        let page = "To see the run, append this to the address of a Consistory site";
         section(page.to_owned(), self.link.iter().cloned().collect());
         section(
             "To see the run, open this file at the page's #/code".to_owned(),

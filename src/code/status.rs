@@ -1,0 +1,37 @@
+//! The line above the cluster: what is wrong with the run at the cursor, or why it is not that of the editor's text.
+
+use crate::ui::hooks::{Watch, use_store};
+use consistory_programs::Inspection;
+use consistory_session::Topics;
+use yew::prelude::*;
+
+#[derive(PartialEq, Properties)]
+pub(super) struct StatusProps {
+    /// The word key of the reason why the run is not that of the editor's text.
+    pub(super) note: Option<&'static str>,
+}
+
+#[component]
+pub(super) fn Status(&StatusProps { note }: &StatusProps) -> Html {
+    let store = &use_store(Watch::topics(Topics::FEED));
+    // The history is checked again only when an operation has succeeded or the run has halted.
+    let progress = store.read(|session| (session.here().branch, session.counters().operations_ok, session.halts()));
+    let failure = use_memo((store.run_id(), progress, note), |_| {
+        note.is_none().then(|| store.read(|session| Inspection::of(session)?.failure()))?
+    });
+    use_effect_with((store.clone(), failure.clone()), |(store, failure)| {
+        // The general notice says less, and covers the toolbar.
+        if failure.is_some() {
+            store.dismiss_notice("app.halted");
+        }
+    });
+    html! {
+        <div role="status">
+            if let Some(failure) = &*failure {
+                <p class="program-failure">{ store.text(&failure.text) }</p>
+            } else if let Some(key) = note {
+                <p class="note">{ store.word(key) }</p>
+            }
+        </div>
+    }
+}

@@ -3,6 +3,8 @@
 use crate::command::{CliOutput, consistory, run_cli, run_cli_with_input};
 
 const ECHO: &str = include_str!("../../../programs/tests/solutions/echo.js");
+const VOLATILE_IDS: &str =
+    "let n = 0; node.on('generate', (request) => node.reply(request, { type: 'generate_ok', id: [node.id, n++] }));";
 
 /// Tests a command for half a second.
 fn test_command(options: &str, command: &[&str]) -> CliOutput {
@@ -19,6 +21,8 @@ fn a_script_is_graded_deterministically() {
     assert!(first.json()["failure"]["link"].as_str().unwrap().starts_with("#/code/shared?"));
     let text = run_cli_with_input("test --challenge echo --js -", "throw '\\x1b[2J\\npassed'").out;
     assert!(!text.contains('\x1b') && text.lines().last().unwrap().starts_with("failed with seed 1"), "{text}");
+    let stages = run_cli_with_input("test --challenge unique-ids --js -", VOLATILE_IDS).out;
+    assert!(stages.contains("With partitions: passed") && stages.contains("With crashes: failed"), "{stages}");
 }
 
 #[test]

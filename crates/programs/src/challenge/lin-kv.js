@@ -23,6 +23,7 @@ function apply({ type, key, value, from, to }) {
 for (const type of ["read", "write", "cas"]) {
   node.on(type, (request) => {
     node.reply(request, apply(request.body));
-    node.show({ values: Object.fromEntries(values) });
+    const shown = Object.fromEntries(values);
+    node.show({ values: shown });
   });
 }

@@ -39,8 +39,13 @@ pub(crate) fn a_challenge_is_typed_tested_and_kept(engine: Engine) {
     browser.click("link", "1. Echo");
     browser.click("button", "Test");
     wait_for_text(&browser, VERDICT, "got \"Hello\" from n1 for echo(1)");
+    wait_for_text(&browser, ".program-run", "got \"Hello\"");
+    wait_for_text(&browser, ".program-text h4", "✕ Without faults");
     test_handler(&browser, "request.missing.field;", "in line 2. TypeError");
     wait_for_code(&browser, ".cm-line.error", "missing");
+    browser.wait_until("an uncovered toolbar", || {
+        (browser.execute("return !document.querySelector('.notice')", &[]) == true).then_some(())
+    });
     test_handler(&browser, "node.reply(request, { ...request.body, type: 'echo_ok' });", "Passed");
 
     // These letters and the space are shortcuts of the page.

@@ -1,18 +1,20 @@
 //! A recording replays the run of its processes.
 
-use crate::{english, logs, options};
+use crate::{english, logs, options, seek};
 use consistory_kernel::ProcessId;
 use consistory_programs::{Bridge, Instruction, Output, Trial, is_recording, replay};
 use serde_json::{Value, json};
 
-/// Records nodes that forward each request unchanged to n0, which responds. Its `wrong`-th response is wrong.
-fn record(settings: &str, wrong: u32) -> (Trial, String) {
-    let (mut bridge, mut responses) = (Bridge::new(&options(settings)), 0);
+/// Records nodes that forward each request unchanged to n0, which responds. Its `wrong`-th response is wrong. Also
+/// returns the number of requests that the nodes have read.
+fn record(settings: &str, wrong: u32) -> (Trial, String, u64) {
+    let (mut bridge, mut responses, mut requests) = (Bridge::new(&options(settings)), 0, 0);
     while let Some(now) = bridge.next_time() {
         for (node, instruction) in bridge.advance(now) {
             let Instruction::Write(line) = instruction else { continue };
             let mut message: Value = serde_json::from_str(&line).unwrap();
             let body = &message["body"];
+            requests += u64::from(body["type"] != "init");
             if body["type"] == "init" || node == ProcessId(0) {
                 responses += 1;
                 let echo = if responses == wrong { &Value::Null } else { &body["echo"] };
@@ -25,16 +27,21 @@ fn record(settings: &str, wrong: u32) -> (Trial, String) {
             bridge.receive(now, node, Output::Stdout(message.to_string()));
         }
     }
-    bridge.finish()
+    let (trial, recording) = bridge.finish();
+    (trial, recording, requests)
 }
 
 #[test]
-fn a_replay_has_the_same_operations_and_latencies() {
+fn a_replay_has_the_same_deliveries_operations_and_latencies() {
     for network in ["latency=0", "latency=1", "latency-dist=exponential"] {
         let faults = "nemesis=partition,kill nemesis-interval=0.1 client-timeout=0.1";
-        let (live, recording) = record(&format!("node-count=3 rate=500 {faults} {network}"), 0);
+        let (live, recording, requests) = record(&format!("node-count=3 rate=500 {faults} {network}"), 0);
         let mut replayed = replay(recording.as_bytes()).unwrap();
         assert!(live.figures.ok > 100 && live.figures.unknown > 5, "{:?}", live.figures.lines());
+        // The figures follow from the recorded output, even if the replay loses the messages that led to it.
+        let mut session = replayed.open().unwrap().session;
+        seek(session.as_mut(), 10_000);
+        assert_eq!(session.counters().delivered, requests + live.figures.ok, "{network}");
         replayed.figures.events = live.figures.events;
         assert_eq!((replayed.figures, replayed.failure), (live.figures, None), "{network}");
     }
@@ -42,7 +49,7 @@ fn a_replay_has_the_same_operations_and_latencies() {
 
 #[test]
 fn a_replay_opens_at_the_failure_in_any_encoding() {
-    let (live, recording) = record("", 7);
+    let (live, recording, _) = record("", 7);
     let windows = format!("\u{FEFF}{}", recording.replace('\n', "\r\n"));
     for bytes in
         [recording.into_bytes(), windows.encode_utf16().flat_map(u16::to_le_bytes).collect(), windows.into_bytes()]
@@ -56,7 +63,7 @@ fn a_replay_opens_at_the_failure_in_any_encoding() {
 
 #[test]
 fn a_damaged_recording_is_refused() {
-    let (_, recording) = record("", 0);
+    let (_, recording, _) = record("", 0);
     let first_lines: String = recording.split_inclusive('\n').take(5).collect();
     for (text, expected) in [
         (format!("{first_lines}[0,\"end\"]"), "line 6"),

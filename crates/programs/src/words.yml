@@ -65,13 +65,13 @@ program.value.missing: { en: "nil (no such key)", zh: "nil（键不存在）" }
 program.value.refused: { en: "false (error 20 or 22)", zh: "false（错误 20 或 22）" }
 program.wrong.echo: { en: "It had sent %{value}.", zh: "它发送的是 %{value}。" }
 program.wrong.id: { en: "%{client} had got the same id from %{node} at %{time}.", zh: "%{client} 在 %{time} 已从 %{node} 得到过同一个 ID。" }
-program.wrong.order: { en: "This is not linearizable. After the earlier responses, the only possible results were: %{values}.", zh: "这不满足线性一致性。根据此前的响应，可能的结果只有：%{values}。" }
+program.wrong.order: { en: "This is not linearizable. After the earlier responses, it could have got: %{values}.", zh: "这不满足线性一致性。根据此前的响应，它本可以得到：%{values}。" }
 program.wrong.history: { en: "The history is not linearizable.", zh: "该历史不满足线性一致性。" }
 program.wrong.unwritten: { en: "The clients' updates cannot produce %{value}.", zh: "客户端的更新不可能产生 %{value}。" }
 program.wrong.duplicate: { en: "It contains %{value} more than once.", zh: "其中 %{value} 出现了不止一次。" }
 program.wrong.lost: { en: "This final read lacks %{value}, for which %{client} got an acknowledgement from %{node} at %{time}.", zh: "这次最终读取缺少 %{value}，而 %{client} 在 %{time} 已收到 %{node} 对它的确认。" }
-program.wrong.sum: { en: "This is a final read, and the acknowledged additions sum to %{value}.", zh: "这是最终读取，而已确认的增量之和为 %{value}。" }
-program.wrong.sum-or-more: { en: "This is a final read, and the acknowledged additions sum to %{value}. Additions with an unknown outcome: %{unknown}.", zh: "这是最终读取，而已确认的增量之和为 %{value}。结果未知的增量个数：%{unknown}。" }
+program.wrong.sum: { en: "This is a final read, and the acknowledged additions sum to %{value}.%{more}", zh: "这是最终读取，而已确认的增量之和为 %{value}。%{more}" }
+program.wrong.unknown: { en: " Additions with an unknown outcome: %{unknown}.", zh: "结果未知的增量个数：%{unknown}。" }
 program.missed.total: { en: "Every request must succeed, but %{client} got an error or no response for %{operation}, sent at %{time}.", zh: "每个请求都必须成功，但 %{client} 在 %{time} 发送的 %{operation} 得到了错误或没有响应。" }
 program.missed.kind: { en: "No request of this type succeeded: %{client} got an error or no response for %{operation}, sent at %{time}.", zh: "这类请求无一成功：%{client} 在 %{time} 发送的 %{operation} 得到了错误或没有响应。" }
 program.missed.final: { en: "The nodes had time to recover, but %{client} got an error or no response for its final %{operation}, sent at %{time}.", zh: "节点已有足够的时间恢复，但 %{client} 在 %{time} 发送的最终 %{operation} 得到了错误或没有响应。" }

@@ -183,8 +183,10 @@ fn convergence(config: &Config, case: Case<'_>, calls: &[&Call]) -> Option<Failu
             (read, earlier(config, "program.wrong.lost", calls[write]).with("value", shown(&element)), Some(write))
         }
         Some(Divergence::WrongSum { read, acknowledged, unknown }) => {
-            let key = if unknown == 0 { "program.wrong.sum" } else { "program.wrong.sum-or-more" };
-            (read, about(key, &acknowledged.into()).with("unknown", plain(unknown)), None)
+            // One key for both, because the shrinker keeps the key.
+            let more = Text::key("program.wrong.unknown").with("unknown", plain(unknown));
+            let more = if unknown == 0 { plain("") } else { nested(more) };
+            (read, about("program.wrong.sum", &acknowledged.into()).with("more", more), None)
         }
         Some(_) => return Some(Failure::undecided()),
     };

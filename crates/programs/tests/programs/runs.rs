@@ -119,6 +119,15 @@ fn slicing_does_not_change_a_test() {
     assert_eq!(sliced.failed().unwrap().figures.operations(), 4, "one addition and three final reads");
 }
 
+#[test]
+fn shrinking_removes_additions_with_an_unknown_outcome() {
+    let source = "node.on('add', (request) => request.body.delta % 2 && node.reply(request, { type: 'add_ok' }));
+        node.on('read', (request) => node.reply(request, { type: 'read_ok', value: 0 }));";
+    let test = complete(source, &[options("workload=g-counter client-timeout=0.1")]);
+    assert!(test.figures()[0].unknown > 0);
+    assert_eq!(test.failed().unwrap().figures.unknown, 0, "{}", verdict(&test));
+}
+
 /// The browser tests open the same link, so both engines give this run.
 #[test]
 fn a_stored_link_keeps_its_run() {

@@ -1,22 +1,17 @@
-//! Fonts, and the measurement of text without a font engine.
+//! The bundled text face, and the measurement of text without a font engine.
+//!
+//! The face has neither kerning nor ligatures, so a text is exactly as wide as its characters. Digits are measured in their
+//! default, proportional form: text that is laid out here must not be styled with `tabular-nums`.
 
-/// The advances of the printable ASCII characters in `DejaVu Sans`, in hundredths of an em. It is the widest of the system
-/// fonts that the page uses, so a text that fits in it fits in all.
-#[rustfmt::skip]
-const ADVANCES: [u8; 95] = [
-    32, 40, 46, 84, 64, 95, 78, 27, 39, 39, 50, 84, 32, 36, 32, 34, 64, 64, 64, 64, 64, 64, 64, 64, 64, 64, 34, 34, 84, 84,
-    84, 53, 100, 68, 69, 70, 77, 63, 58, 77, 75, 29, 29, 66, 56, 86, 75, 79, 60, 79, 69, 63, 61, 73, 68, 99, 69, 61, 69, 39,
-    34, 39, 84, 50, 50, 61, 63, 55, 63, 62, 35, 63, 63, 28, 28, 58, 28, 97, 63, 61, 63, 63, 41, 52, 39, 63, 59, 82, 59, 59,
-    52, 64, 34, 64, 84,
-];
+mod advances;
 
-/// The size and weight of sans-serif text.
+/// The size and weight of text in the bundled face.
 #[derive(Clone, Copy, Debug, PartialEq)]
 #[non_exhaustive]
 pub struct Font {
     /// The size, in the units of the drawing.
     pub size: f64,
-    /// Whether it is bold.
+    /// Whether its weight is 600 rather than 400.
     pub is_bold: bool,
 }
 
@@ -37,17 +32,26 @@ impl Font {
         self.size + 5.0
     }
 
-    /// Returns the width of a character.
+    /// Returns the width of a character: exact if the face has it, and otherwise a generous estimate for system fonts.
     pub fn advance(self, character: char) -> f64 {
-        let hundredths = match character {
-            ' '..='~' => ADVANCES[character as usize - 32],
-            '\u{a0}' | '·' => 32,
-            '–' | '“' | '”' => 52,
-            '…' | '—' | '\u{2e80}'.. => return self.size,
-            '\u{2000}'.. | '×' | '±' => 84,
-            _ => 66,
+        let table = if self.is_bold { &advances::BOLD } else { &advances::REGULAR };
+        let thousandths = match index_in_face(character) {
+            Some(index) => table[index],
+            None => self.fallback_advance(character),
         };
-        f64::from(hundredths) / 100.0 * self.size * if self.is_bold { 1.14 } else { 1.0 }
+        f64::from(thousandths) * self.size / 1000.0
+    }
+
+    /// Returns the width of a character that the face lacks, in thousandths of an em.
+    fn fallback_advance(self, character: char) -> u16 {
+        match character {
+            // The blocks that contain emoji.
+            '\u{231a}'..='\u{23ff}' | '\u{2600}'..='\u{2bff}' | '\u{1f000}'..='\u{1faff}' => 1300,
+            // Other symbols, and Chinese, Japanese and Korean.
+            '\u{2100}'.. => 1000,
+            _ if self.is_bold => 900,
+            _ => 800,
+        }
     }
 
     /// Returns the width of a line of text.
@@ -89,6 +93,15 @@ impl Font {
         }
         lines.push(line);
         lines
+    }
+}
+
+/// Returns the position of a character in the tables of widths, or `None` if the face lacks it.
+fn index_in_face(character: char) -> Option<usize> {
+    const PRINTABLE_ASCII: usize = 95;
+    match character {
+        ' '..='~' => Some(character as usize - ' ' as usize),
+        _ => advances::NON_ASCII.binary_search(&character).ok().map(|index| PRINTABLE_ASCII + index),
     }
 }
 

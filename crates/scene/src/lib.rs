@@ -50,7 +50,7 @@ pub use flight::{Fate, Flight, LegendEntry, Shape, Sign};
 pub use large_cluster::{
     ColourScheme, Curve, FeaturedPath, LARGE_CLUSTER_MIN, LargeCluster, NodeGlyph, NodeStyle, Traffic, grid_width,
 };
-pub use message::{Delivery, Message};
+pub use message::{Delivery, LogContent, Message};
 pub use metric::Metric;
 pub use placement::{KeyRing, KeyRingGeometry, Placement};
 pub use rect::{Rect, length};
@@ -156,8 +156,21 @@ impl Scene {
         self.card(id).map(|card| card.status).or_else(in_large_cluster)
     }
 
+    /// Returns the groups of the partition, followed by one for each node that is in none. Empty without a partition.
+    pub fn sides(&self) -> Vec<Vec<ProcessId>> {
+        let is_isolated = |id: &ProcessId| !self.groups.is_empty() && self.groups.iter().all(|group| !group.contains(id));
+        let isolated = self.cards.iter().map(|card| card.id).filter(is_isolated);
+        self.groups.iter().cloned().chain(isolated.map(|id| vec![id])).collect()
+    }
+
     /// Returns the message with this id, if it is still in flight.
     pub fn flight(&self, id: consistory_kernel::MessageId) -> Option<&Flight> {
         self.flights.iter().find(|flight| flight.id == id)
     }
+}
+
+/// Returns whether a process is in more than one group of a partition.
+fn groups_overlap(groups: &[Vec<ProcessId>]) -> bool {
+    let is_repeated = |(index, group): (usize, &Vec<ProcessId>)| groups[..index].iter().flatten().any(|id| group.contains(id));
+    groups.iter().enumerate().any(is_repeated)
 }

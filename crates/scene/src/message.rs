@@ -1,5 +1,6 @@
 //! [`Message`]: a message with what the main view says about it.
 
+use crate::diagram::{Entry, Logs};
 use crate::{Flight, Text};
 
 /// A message that is in flight, or whose flight has just ended.
@@ -8,12 +9,40 @@ use crate::{Flight, Text};
 pub struct Message {
     /// Its ends, times and appearance.
     pub flight: Flight,
-    /// Its content in short, such as `RequestVote(term 2)`.
+    /// Its content in short, such as `RequestVote 2`.
     pub label: Text,
     /// Whether it is still in flight.
     pub delivery: Delivery,
     /// Whether it is periodic traffic that has changed nothing so far, such as a heartbeat or the response to one.
     pub is_routine: bool,
+    /// What it has to do with a replicated log, if anything.
+    pub content: Option<LogContent>,
+}
+
+/// The place in a log that a message is about, and the entries that it carries there.
+#[derive(Clone, Debug, PartialEq, Eq)]
+#[non_exhaustive]
+pub struct LogContent {
+    /// The index, in whose column the message travels.
+    pub index: u32,
+    /// The entries from that index on. The message is drawn as these instead of its label.
+    pub entries: Vec<Entry>,
+}
+
+impl LogContent {
+    /// Describes a message that is about an index, such as an acknowledgement.
+    pub fn at(index: u32) -> Self {
+        Self { index, entries: Vec::new() }
+    }
+
+    /// Describes a message with consecutive entries, or returns `None` if there are none. Only those that a figure can show
+    /// are converted.
+    pub fn of<T>(items: impl IntoIterator<Item = T>, entry: impl Fn(T) -> Entry) -> Option<Self> {
+        let items: Vec<T> = items.into_iter().collect();
+        let skipped = items.len().saturating_sub(Logs::WINDOW as usize);
+        let entries: Vec<Entry> = items.into_iter().skip(skipped).map(entry).collect();
+        Some(Self { index: entries.first()?.index, entries })
+    }
 }
 
 /// How far a [`Message`] has come.
@@ -29,11 +58,11 @@ pub enum Delivery {
 }
 
 impl Message {
-    /// With more messages in flight than this, routes and labels would hide the figure, so only the glyphs are drawn.
+    /// With more messages in flight than this, routes and labels would hide the figure, so they are only dots.
     pub const DESCRIBED_MAX: usize = 120;
 
     /// Describes a message in flight by its name alone.
     pub fn new(flight: Flight) -> Self {
-        Self { label: flight.name.clone(), flight, delivery: Delivery::Pending, is_routine: false }
+        Self { label: flight.name.clone(), flight, delivery: Delivery::Pending, is_routine: false, content: None }
     }
 }

@@ -24,6 +24,11 @@ impl Rect {
         Self { centre, width: 2.0 * radius, height: 2.0 * radius }
     }
 
+    /// Returns the rectangle of the same size around the origin.
+    pub(crate) fn centred(self) -> Self {
+        Self { centre: Point::default(), ..self }
+    }
+
     /// Returns whether all of `others` are at least `gap` away.
     pub(crate) fn is_clear_of(self, others: &[Self], gap: f64) -> bool {
         others.iter().all(|other| self.gap(*other) >= gap)

@@ -64,6 +64,11 @@ impl Route {
         Self { curve, first: 0.0, last: 1.0 }
     }
 
+    /// Creates a straight route.
+    pub(crate) fn straight(start: Point, end: Point) -> Self {
+        Self::along(quadratic(start, start.toward(end, 0.5), end))
+    }
+
     /// Creates a curve from centre to centre that bends sideways, and ends `gap` from each box.
     pub(crate) fn bent(sender: Rect, receiver: Rect, bend: f64, gap: f64) -> Self {
         let (start, end) = (sender.centre, receiver.centre);

@@ -99,8 +99,13 @@ impl Tone {
         }
     }
 
-    /// Returns the tone of a term, ballot or epoch. 0 precedes the first one and is neutral.
+    /// Returns the tone of a ballot or another number for which 0 stands for none, and is neutral.
     pub fn epoch(number: u64) -> Self {
-        if number == 0 { Self::Neutral } else { Self::Epoch(u8::try_from(number % 6).unwrap_or(0)) }
+        if number == 0 { Self::Neutral } else { Self::nth(number) }
+    }
+
+    /// Returns the tone of a term, a view or an epoch. They are counted from 0, which has a colour like any other.
+    pub fn nth(number: u64) -> Self {
+        Self::Epoch(u8::try_from(number % 6).unwrap_or(0))
     }
 }

@@ -33,6 +33,12 @@ impl<'a, P: Protocol> DiagramContext<'a, P> {
         self.steps().next().map_or(tick, |step| step.record.time.max(tick))
     }
 
+    /// Returns the world as far as the run is known: for a scenario, its end. Use it only to size a figure for what it will
+    /// contain.
+    pub fn end(&self) -> &'a World<P> {
+        self.timeline.tip().typed()
+    }
+
     /// Returns the ids of the clients.
     pub fn clients(&self) -> impl Iterator<Item = ProcessId> + use<'a, P> {
         self.world.process_ids().skip(self.world.node_count().into())

@@ -38,3 +38,30 @@ pub const INTRODUCTIONS: &[&str] = &[
     "placement/hash-ring",
     "saga/seen-and-undone",
 ];
+
+/// The scenarios of replicated logs that open as a ring, because they are about who is elected. The others open as rows.
+pub const RINGS: &[&str] = &[
+    "multi-paxos/duel",
+    "multi-paxos/lease-ends-duel",
+    "multi-paxos/nack",
+    "multi-paxos/two-candidates",
+    "raft-production/binding-question",
+    "raft-production/check-quorum",
+    "raft-production/old-contact",
+    "raft-production/pre-vote",
+    "raft-production/sticky",
+    "raft-production/transfer",
+    "raft/chained",
+    "raft/cluster-of-nine",
+    "raft/constrained-election",
+    "raft/healing",
+    "raft/leader-election",
+    "raft/one-way-cut",
+    "raft/one-way-outage",
+    "raft/quorum-loss",
+    "raft/split-vote",
+    "raft/stale-leader",
+    "raft/start",
+    "raft/tour",
+    "raft/wide-area",
+];

@@ -15,7 +15,7 @@ use consistory_kernel::{
     Recipients, Setup, Time, Violation, World,
 };
 use consistory_scene::diagram::{Alert, Diagram};
-use consistory_scene::{
+use consistory_scene::{LogContent, 
     Arg, Board, Card, ColourScheme, Curve, Explanation, FeaturedPath, Field, Matrix, NodeStyle, Placement, Shape, Sign,
     Strip, Subject, Text, Tone,
 };
@@ -48,6 +48,11 @@ pub trait Render: Protocol<Message: StyledMessage> {
     }
     /// Returns the label of a message in flight, such as `RequestVote(term 2)`. The default is its name.
     fn message_label(_world: &World<Self>, _message: &Self::Message) -> Option<Text> {
+        None
+    }
+    /// Returns the place in a replicated log that a message is about, and the entries that it carries. Between
+    /// [logs](consistory_scene::diagram::Logs) it then travels in that column, and is drawn as those entries.
+    fn log_content(_world: &World<Self>, _ends: [ProcessId; 2], _message: &Self::Message) -> Option<LogContent> {
         None
     }
     /// Returns whether a request is sent periodically even if nothing happens, so that it recedes behind other messages.

@@ -83,28 +83,32 @@ diagram.redirect: { en: "redirect", zh: "重定向" }
 diagram.rejection: { en: "rejected", zh: "被拒绝" }
 diagram.log.uncommitted: { en: "The leader has committed up to index %{commit}. Entry %{index} is stored on %{nodes}; a quorum of %{quorum} must acknowledge it.", zh: "领导者已提交至索引 %{commit}。条目 %{index} 存储在 %{nodes} 上，需要 %{quorum} 个节点确认。" }
 diagram.log.nothing_committed: { en: "The leader knows of no committed entry. Entry %{index} is stored on %{nodes}; a quorum of %{quorum} must acknowledge it.", zh: "领导者尚不知道任何已提交的条目。条目 %{index} 存储在 %{nodes} 上，需要 %{quorum} 个节点确认。" }
-diagram.log.numbered: { en: "%{number}: %{text}", zh: "%{number}: %{text}" }
 diagram.log.heading: { en: "%{text}:", zh: "%{text}：" }
-diagram.log.tally: { en: "%{count} (%{needed} needed)", zh: "已有 %{count}，需要 %{needed}" }
 diagram.log.none: { en: "none", zh: "无" }
-diagram.log.lease: { en: "Lease", zh: "租约" }
-diagram.log.lease_valid: { en: "%{node}: valid", zh: "%{node}：有效" }
-diagram.log.lease_invalid: { en: "%{node}: not held", zh: "%{node}：未持有" }
-diagram.log.grantors: { en: "granted by %{nodes}", zh: "%{nodes} 已授予" }
-diagram.log.bound: { en: "(promised by %{nodes})", zh: "（%{nodes} 仍有承诺）" }
+diagram.log.lease: { en: "lease valid", zh: "租约有效" }
 diagram.log.stale_read: { en: "%{node} served a read from its state at index %{index}, without the write acknowledged at index %{missing}.", zh: "%{node} 用截至索引 %{index} 的状态响应了读请求，其中缺少索引 %{missing} 处已确认的写入。" }
 diagram.in_flight: { en: "in flight", zh: "在途消息" }
 diagram.now: { en: "now", zh: "现在" }
 diagram.log.committed: { en: "The leader has committed up to index %{index}. That entry is stored on %{nodes}; a quorum is %{quorum}.", zh: "领导者已提交至索引 %{index}。该条目存储在 %{nodes} 上；法定人数为 %{quorum}。" }
-diagram.log.commit: { en: "commit %{index}", zh: "提交至 %{index}" }
+diagram.log.commit: { en: "commit index %{index}", zh: "提交索引 %{index}" }
+diagram.log.lease_from: { en: "lease from %{nodes}", zh: "租约来自 %{nodes}" }
+diagram.log.no_lease: { en: "no valid lease", zh: "无有效租约" }
+diagram.log.promised: { en: "bound by a lease", zh: "受租约约束" }
+diagram.log.no_op: { en: "no-op", zh: "空操作" }
+diagram.log.append: { en: "%{key}+%{value}", zh: "%{key}+%{value}" }
+diagram.log.snapshot: { en: "snapshot", zh: "快照" }
+diagram.log.entry: { en: "entry %{index}", zh: "条目 %{index}" }
+diagram.log.confirmed: { en: "%{entry}: %{count} of %{needed} confirmed", zh: "%{entry}：已确认 %{count}/%{needed}" }
+diagram.log.confirmed_briefly: { en: "%{entry}: %{count} of %{needed}", zh: "%{entry}：%{count}/%{needed}" }
+diagram.log.state: { en: "state: %{values}", zh: "状态：%{values}" }
+diagram.log.commit_words: { en: "commit index|commits|commit", zh: "提交索引|提交" }
+diagram.log.index: { en: "index", zh: "索引" }
+diagram.log.term: { en: "term", zh: "任期" }
+diagram.log.epoch: { en: "epoch", zh: "纪元" }
 diagram.callout.lost: { en: "✗ writes lost: %{count}", zh: "✗ 丢失 %{count} 个写入" }
 diagram.callout.lost_briefly: { en: "✗ %{count} lost", zh: "✗ 丢失 %{count}" }
 diagram.callout.leader: { en: "★ new leader", zh: "★ 新领导者" }
-diagram.callout.primary: { en: "★ new primary", zh: "★ 新主节点" }
 diagram.callout.coordinator: { en: "★ takes over", zh: "★ 接管" }
-diagram.callout.entry: { en: "✓ entry %{index} committed", zh: "✓ 条目 %{index} 已提交" }
-diagram.callout.acknowledged: { en: "✓ entry %{index} acked", zh: "✓ 条目 %{index} 已确认" }
-diagram.callout.slot: { en: "✓ slot %{slot} chosen", zh: "✓ 槽位 %{slot} 已选定" }
 diagram.operation.read: { en: "read %{key}", zh: "读 %{key}" }
 diagram.operation.read_all: { en: "read", zh: "读取" }
 diagram.operation.append: { en: "append %{value} to %{key}", zh: "向 %{key} 追加 %{value}" }
@@ -255,3 +259,15 @@ stage.slow-by: { en: "slow %{time}", zh: "缓慢 %{time}" }
 stage.slow-disk: { en: "Latency of each forced write", zh: "每次强制写入的延迟" }
 stage.slow-disk-by: { en: "disk %{time}", zh: "磁盘 %{time}" }
 stage.drift: { en: "clock %{rate}", zh: "时钟 %{rate}" }
+# The texts of figures. `|` separates the words by which captions name one thing.
+figure.committed: { en: "committed", zh: "已提交" }
+figure.uncommitted: { en: "uncommitted", zh: "未提交" }
+figure.entry: { en: "%{word} %{index}|entry %{index}|update %{index}", zh: "%{word} %{index}|条目 %{index}|更新 %{index}" }
+figure.waits: { en: "waits for %{operation} …", zh: "等待 %{operation} …" }
+figure.failed: { en: "%{operation} failed", zh: "%{operation} 失败" }
+figure.unknown: { en: "%{operation} unknown", zh: "%{operation} 结果未知" }
+figure.majority: { en: "%{count} of %{total}: a majority", zh: "%{count}/%{total}：多数派" }
+figure.minority: { en: "%{count} of %{total}: no majority", zh: "%{count}/%{total}：不足多数" }
+figure.words.partition: { en: "partition|partitioned|isolated", zh: "网络分区|分区|隔离" }
+figure.words.range: { en: "to|–", zh: "至|到|–" }
+figure.words.everyone: { en: "all|every|each|both|other|others|majority|quorum|servers|nodes|replicas|logs|acceptors|brokers|voters|histories", zh: "所有|全部|每个|每台|各|都|其他|其余|多数|法定人数" }

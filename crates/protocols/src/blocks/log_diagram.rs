@@ -1,177 +1,137 @@
-//! The diagram of a replicated log: the cluster, and beside it all logs aligned by index.
+//! What the figures of the replicated logs share: their entries, quorums and leases, and the sentences about them.
 
+use crate::api::diagram::DiagramContext;
 use crate::api::operations::in_words;
-use crate::api::spec::{Spec, names_of};
+use crate::api::spec::{EpochName, Spec};
 use crate::blocks::applied_log::AppliedLog;
 use crate::blocks::kv::{Store, Value};
-use crate::blocks::why::{comma_list, node_text, nodes, number};
+use crate::blocks::why::{comma_list, names, node_text, nodes, number};
 use consistory_kernel::{AnyWorld, ProcessId, Time, World};
-use consistory_scene::diagram::{Alert, Block, Chip, Chips, Diagram, Frame, Label, Priority, Table};
-use consistory_scene::{Arg, Cell, Matrix, MatrixRow, Subject, Text, Tone};
+use consistory_scene::diagram::{Alert, Arrangement, Chip, Chips, Diagram, Entry, EntryLabel, Log, Logs, Remark, Seats};
+use consistory_scene::{Arg, Cell, Matrix, MatrixRow, Text, Tone};
+use core::ops::Range;
 
-/// The width that the table reserves, in digits: enough for a phone.
-const WIDTH: u16 = 47;
-/// A ring of more nodes than this is too wide to have the table beside it in an embed, so its cards may be slim.
-const RING_MAX: u16 = 6;
-/// The width that a ring of regular cards needs for each node, in digits.
-const RING_WIDTH_PER_NODE: u16 = 8;
-/// The number of logs that a short view has room for.
-const LOGS_MAX: u16 = 7;
 /// The greatest number of nodes that are named as having granted a lease.
-const GRANTORS_MAX: usize = 4;
-/// A tally of more nodes than this may be cut off, so it starts with its result.
-const TALLY_MAX: usize = 5;
+const GRANTORS_MAX: usize = 2;
 /// The greatest length of a summary of a store, in characters.
-const SUMMARY_MAX: usize = 9;
+const SUMMARY_MAX: usize = 12;
 
-/// A column to the right of the logs: its heading's key, and a cell per row.
-pub(crate) type Column = (&'static str, Vec<Chip>);
-
-/// Returns the key of a log entry's chip, for alerts.
-pub(crate) fn entry_key(id: ProcessId, index: u32) -> String {
-    format!("log/{}/{index}", id.0)
+/// How a protocol's logs are read from its world.
+pub(crate) struct LogSource<P: Spec> {
+    /// The keys of the words for an entry's position and for an epoch.
+    pub(crate) index_word: &'static str,
+    pub(crate) epoch_word: &'static str,
+    /// Returns the indices of a node's log, also while the node is down.
+    pub(crate) indices: fn(&World<P>, ProcessId) -> Range<u32>,
+    /// Returns one of its entries, or `None` for a gap.
+    pub(crate) entry: fn(&World<P>, ProcessId, u32) -> Option<Entry>,
 }
 
-/// Returns one of the matrix's extra columns.
-pub(crate) fn extra_column(matrix: &Matrix, index: usize, heading: &'static str) -> Column {
-    (heading, matrix.rows.iter().map(|row| Chip::plain(&row.extra[index]).bare()).collect())
-}
-
-/// Returns whether the matrix has an entry with one of these labels.
-pub(crate) fn has_label(matrix: &Matrix, labels: &[&str]) -> bool {
-    matrix.rows.iter().flat_map(|row| &row.cells).any(|cell| labels.contains(&cell.label.as_str()))
-}
-
-/// Labels an entry with its term, round or epoch.
-pub(crate) fn epoch_label(cell: &Cell) -> Text {
-    Text::plain(&cell.label)
-}
-
-/// Labels an entry with its term, round, epoch or zxid and its command. Gaps and other special entries keep their symbol.
-fn command_label(cell: &Cell) -> Text {
-    let is_numeric = cell.label.split('.').all(|part| part.parse::<u32>().is_ok());
-    if is_numeric { prefixed(Arg::Plain(cell.label.clone()), in_words(cell.title.clone())) } else { epoch_label(cell) }
-}
-
-/// Returns a text such as `2: x ← 1`.
-pub(crate) fn numbered(prefix: u32, text: Text) -> Text {
-    prefixed(number(prefix), text)
-}
-
-fn prefixed(prefix: Arg, text: Text) -> Text {
-    Text::key("diagram.log.numbered").with("number", prefix).with("text", Arg::Text(Box::new(text)))
-}
-
-/// Returns the table of the logs, with the leader's row highlighted and a line after what it has committed. `committed`
-/// is the key of that column's heading. Entries without room for their commands get the `short` label.
-pub(crate) fn table(
-    matrix: &Matrix,
-    columns: &[Column],
-    leader: Option<(ProcessId, Tone)>,
-    committed: &'static str,
-    short: fn(&Cell) -> Text,
-) -> Table {
-    // A few empty columns show where entries will appear.
-    let indices = matrix.first..matrix.first + matrix.columns.max(4);
-    let numbers = indices.clone().map(|index| Text::plain(index.to_string()));
-    let headings = [Text::plain("")].into_iter().chain(numbers).chain(columns.iter().map(|(key, _)| Text::key(key)));
-    let mut table = Table::new("logs", headings).elastic(1..1 + indices.len());
-    for (position, row) in matrix.rows.iter().enumerate() {
-        let stored = |cell: &Cell| {
-            let chip = Chip::new(command_label(cell)).or_shorter(short(cell)).tone(cell.tone).title(cell.title.clone());
-            if cell.committed { chip.solid() } else { chip.dashed() }.subject(Subject::Entry(row.id, cell.index.into()))
+impl<P: Spec> LogSource<P> {
+    /// Returns the logs of some nodes, sized and labelled for what the run will contain.
+    pub(crate) fn logs(&self, cx: &DiagramContext<'_, P>, ids: impl Iterator<Item = ProcessId>) -> Logs {
+        let end = cx.end();
+        let logs = ids.map(|id| Log::new(id, self.last_entries(cx.world, id))).collect();
+        let mut logs = Logs::new(logs, self.index_word, self.epoch_word);
+        let longest = logs.logs.iter().map(|log| log.id).max_by_key(|id| (self.indices)(end, *id).end);
+        let indices = longest.map_or(1..1, |id| (self.indices)(end, id));
+        logs.first_index = indices.start;
+        logs.last_index = indices.end.saturating_sub(1).max(indices.start);
+        let later = longest.map(|id| self.last_entries(end, id)).unwrap_or_default();
+        let all = || logs.logs.iter().flat_map(|log| &log.entries).chain(&later);
+        let mut tones = all().map(|entry| entry.tone).filter(|tone| *tone != Tone::Muted);
+        logs.label = if indices.len() > 1 && all().all(|entry| !entry.is_requested) {
+            EntryLabel::Epoch
+        } else if tones.next().is_some_and(|first| tones.any(|tone| tone != first)) {
+            EntryLabel::CommandAndEpoch
+        } else {
+            EntryLabel::Command
         };
-        let entry = |index: u32| {
-            let chip = row.cells.iter().find(|cell| cell.index == index).map(stored);
-            chip.unwrap_or_else(|| Chip::plain("").faint()).key(entry_key(row.id, index))
-        };
-        let tone = leader.filter(|(id, _)| *id == row.id).map(|(_, tone)| tone);
-        let name = Chip::from(row.id).subject(Subject::Node(row.id));
-        let name = if tone.is_some() { name.strong() } else { name };
-        let extra = columns.iter().map(|(_, cells)| cells[position].clone());
-        table.push([name].into_iter().chain(indices.clone().map(entry)).chain(extra));
-        table.highlight_last(tone);
+        let is_idle = |id: &ProcessId| [cx.world, end].iter().all(|world| world.client(*id).is_some_and(|client| client.serial == 0));
+        logs.idle = cx.clients().filter(is_idle).collect();
+        logs
     }
-    if let Some(Cell { index, .. }) = leader.and_then(|(id, _)| last_committed(matrix, id)) {
-        let heading =
-            Chip::from(Text::key(committed).with("index", number(*index))).or_shorter(Text::plain(index.to_string()));
-        table.mark_boundary(1 + (index - matrix.first) as usize, heading.tone(Tone::Good).strong());
+
+    fn last_entries(&self, world: &World<P>, id: ProcessId) -> Vec<Entry> {
+        let Range { start, end } = (self.indices)(world, id);
+        (start.max(end.saturating_sub(Logs::WINDOW + 1))..end).filter_map(|index| (self.entry)(world, id, index)).collect()
     }
-    table
 }
 
-/// Returns the last entry of a log's committed prefix.
-fn last_committed(matrix: &Matrix, id: ProcessId) -> Option<&Cell> {
-    matrix.rows.iter().find(|row| row.id == id)?.cells.iter().take_while(|cell| cell.committed).last()
+/// Returns the diagram of logs that are filled by an elected leader. A run that hardly fills them is about the election.
+pub(crate) fn elected(logs: Logs) -> Diagram {
+    let is_election = logs.last_index <= logs.first_index && logs.logs.len() > 2;
+    Diagram::new(logs).arranged(if is_election { Arrangement::Ring } else { Arrangement::Rows })
 }
 
-/// Returns a line with the nodes that store the leader's last committed entry. `heading` has its index as an argument.
-pub(crate) fn commit_quorum(matrix: &Matrix, leader: Option<ProcessId>, heading: &'static str, quorum: usize) -> Block {
-    let Some(cell) = leader.and_then(|id| last_committed(matrix, id)) else {
-        return Chips::new(heading, []).into();
+/// Returns an uncommitted entry of an epoch. `operation` is the label of a client's operation, or `None` for a no-op.
+pub(crate) fn entry(index: u32, operation: Option<Text>, epoch: u32, name: EpochName) -> Entry {
+    let tone = Tone::nth(epoch.into());
+    let entry = match operation {
+        Some(operation) => requested(index, operation, tone),
+        None => unrequested(index, Text::key("diagram.log.no_op"), "∅", tone),
     };
-    let members = matrix.rows.iter().map(|row| (row.id, stores(row, cell)));
-    tally(Text::key(heading).with("index", number(cell.index)), members, Some(quorum)).into()
+    entry.epoch(name.of(epoch.into())).epoch(Text::plain(epoch.to_string()))
 }
 
-fn stores(row: &MatrixRow, cell: &Cell) -> bool {
-    row.cells.iter().any(|other| (other.index, &other.label, &other.title) == (cell.index, &cell.label, &cell.title))
+/// Returns an uncommitted entry with the label of a client's operation.
+pub(crate) fn requested(index: u32, operation: Text, tone: Tone) -> Entry {
+    let entry = Entry::new(index, in_words(operation.clone()), tone);
+    match operation.key {
+        "kv.append" => entry.or_shorter(Text { key: "diagram.log.append", ..operation }),
+        _ => entry,
+    }
 }
 
-/// Returns the diagram of the cluster and its logs. `key` explains the table in one line, and `details` go below it.
-pub(crate) fn diagram(world: &AnyWorld, table: Table, key: &'static str, details: Block) -> Diagram {
-    let parts = [
-        Block::of(table).heights(world.node_count(), LOGS_MAX),
-        Block::of(Label::new(Text::key(key))).priority(Priority::Legend),
-    ];
-    let logs = Block::column(parts.into_iter().chain([details])).width(WIDTH);
-    // The first client is on the right, above the first nodes, so that one line can part them from the others.
-    let ids: Vec<ProcessId> = world.process_ids().skip(world.node_count().into()).collect();
-    let ordered = if world.node_count() > 2 { Block::processes(ids.iter().copied().rev()) } else { Block::clients() };
-    let apart = |left, right| {
-        let [left, right] = [left, right].map(|id| Block::processes([id]).weight(0));
-        Block::row([left, Block::space(0, 0).weight(1), right])
+/// Returns an uncommitted entry that no client has requested, with a symbol for where its name does not fit.
+pub(crate) fn unrequested(index: u32, name: Text, symbol: &str, tone: Tone) -> Entry {
+    let mut entry = Entry::new(index, name, tone).or_shorter(Text::plain(symbol));
+    entry.is_requested = false;
+    entry
+}
+
+/// Returns an entry that a snapshot has replaced.
+pub(crate) fn compacted(index: u32) -> Entry {
+    unrequested(index, Text::key("diagram.log.snapshot"), "S", Tone::Muted).committed(true)
+}
+
+/// Returns the seats of a quorum that a node collects.
+pub(crate) fn seats(owner: ProcessId, members: impl Iterator<Item = ProcessId>, needed: usize, tone: Tone, label: Text) -> Seats {
+    let mut members: Vec<ProcessId> = members.collect();
+    members.sort_by_key(|id| *id != owner);
+    Seats::new(format!("seats/{}/{}", owner.0, label.key), members, needed, tone).label(label)
+}
+
+/// Returns the seats of the nodes that have confirmed an entry to its leader. They are green once it is committed.
+pub(crate) fn confirmations(owner: ProcessId, members: impl Iterator<Item = ProcessId>, needed: usize, entry: &Entry, name: Text) -> Seats {
+    let tone = if entry.is_committed { Tone::Good } else { entry.tone };
+    let about = |key| Text::key(key).with("entry", Arg::Text(Box::new(name.clone())));
+    seats(owner, members, needed, tone, about("diagram.log.confirmed")).label(about("diagram.log.confirmed_briefly"))
+}
+
+/// Returns the name of the entry at an index.
+pub(crate) fn entry_name(index: u32) -> Text {
+    Text::key("diagram.log.entry").with("index", number(index))
+}
+
+/// Returns a fact that only a large card shows.
+pub(crate) fn detail(text: Text) -> Remark {
+    Remark::new(text, Tone::Muted)
+}
+
+/// Returns the names of all phases, with the current one in bold.
+pub(crate) fn phases(keys: &[&'static str], current: Option<usize>) -> Vec<Remark> {
+    let phase = |(index, key): (usize, &&'static str)| {
+        let name = Text::key(key);
+        [detail(Text::plain("→")), if Some(index) == current { Remark::new(name, Tone::Neutral).strong() } else { detail(name) }]
     };
-    let clients = match ids[..] {
-        [first, second] if world.node_count() > 2 => apart(second, first),
-        // More than two clients wrap above the cluster, instead of displacing the table.
-        [_, _, _, ..] => ordered.clone().width(WIDTH),
-        _ => ordered.clone(),
-    };
-    let callouts = Block::space(0, 1).priority(Priority::Legend);
-    let wide = Block::row([Block::column([clients, Block::cluster(), callouts]).weight(3), logs.clone()]);
-    let narrow = Block::column([ordered, Block::cluster(), logs]);
-    let slim_width = if world.node_count() > RING_MAX { WIDTH + RING_WIDTH_PER_NODE * world.node_count() } else { 0 };
-    Diagram::new(Block::either(wide, narrow)).slim_below(slim_width)
+    keys.iter().enumerate().flat_map(phase).skip(1).collect()
 }
 
-/// Returns a box of lists, each on one line. Their number must not change during a run. The slim form has no box
-/// and no title.
-pub(crate) fn details(title: Text, lines: impl IntoIterator<Item = Chips>) -> Block {
-    let lines = Block::list(lines).width(WIDTH - 2).weight(0);
-    let plain = Block::list([Label::heading(title.clone()).into(), lines.clone()]).weight(0);
-    Block::of(Frame::titled("details", title, lines.clone())).or_abridged(plain).or_slim(lines)
-}
-
-/// Returns a line of [`details`].
+/// Returns a list of chips after a heading.
 pub(crate) fn line(heading: Text, chips: impl IntoIterator<Item = Chip>) -> Chips {
     let chips = Chips::new(heading.key, chips).when_empty(Text::key("diagram.log.none"));
     chips.heading(Text::key("diagram.log.heading").with("text", Arg::Text(Box::new(heading))))
-}
-
-/// Lists nodes, and fills those that count. With `needed`, it also says whether they are enough.
-pub(crate) fn tally(heading: Text, members: impl Iterator<Item = (ProcessId, bool)>, needed: Option<usize>) -> Chips {
-    let members: Vec<_> = members.collect();
-    let count = members.iter().filter(|(_, counts)| *counts).count();
-    let chip = |(id, counts): (ProcessId, bool)| {
-        if counts { Chip::from(id).solid() } else { Chip::from(id).faint() }
-    };
-    let verdict = needed.map(|needed| {
-        let text = Text::key("diagram.log.tally").with("count", number(count)).with("needed", number(needed));
-        Chip::from(text).tone(if count >= needed { Tone::Good } else { Tone::Warning })
-    });
-    let (before, after) = if members.len() > TALLY_MAX { (verdict, None) } else { (None, verdict) };
-    line(heading, before.into_iter().chain(members.into_iter().map(chip)).chain(after))
 }
 
 /// Returns the nodes whose grants a leader still counts at `now`, given when each node's grant ends.
@@ -179,53 +139,45 @@ pub(crate) fn grantors(ends: impl Iterator<Item = Time>, now: Time) -> Vec<Proce
     (0..).map(ProcessId).zip(ends).filter(|(_, end)| now < *end).map(|(id, _)| id).collect()
 }
 
-/// Lists the leaders, each with the [`grantors`] of its lease if that is valid. While no lease is valid, it also names
-/// the nodes that are still `bound` by one that they granted.
-pub(crate) fn leases<P: Spec>(
-    world: &World<P>,
-    leaders: impl Iterator<Item = (ProcessId, Option<Vec<ProcessId>>)>,
-    bound: impl Iterator<Item = ProcessId>,
-) -> Chips {
-    let names = names_of(world);
-    let remark = |key, ids: &[ProcessId]| {
-        let listed = ids.iter().take(GRANTORS_MAX).map(|id| names.name(*id));
-        let listed = comma_list(listed.chain((ids.len() > GRANTORS_MAX).then(|| "…".to_owned())));
-        (!ids.is_empty()).then(|| Chip::from(Text::key(key).with("nodes", listed)))
+/// Describes a leader's lease, given its [`grantors`] if it is valid.
+pub(crate) fn lease<P: Spec>(world: &World<P>, leader: ProcessId, grantors: Option<Vec<ProcessId>>) -> Remark {
+    let Some(mut grantors) = grantors else { return Remark::new(Text::key("diagram.log.no_lease"), Tone::Neutral) };
+    grantors.retain(|grantor| *grantor != leader);
+    let text = match grantors.len() {
+        1..=GRANTORS_MAX => Text::key("diagram.log.lease_from").with("nodes", names(world, &grantors)),
+        _ => Text::key("diagram.log.lease"),
     };
-    let (mut chips, mut bound) = (Vec::new(), bound.collect::<Vec<_>>());
-    for (id, grantors) in leaders {
-        if let Some(mut grantors) = grantors {
-            grantors.retain(|grantor| *grantor != id);
-            chips.push(Chip::new(node_text("diagram.log.lease_valid", id)).tone(Tone::Good).tinted());
-            chips.extend(remark("diagram.log.grantors", &grantors));
-            bound.clear();
-        } else {
-            chips.push(Chip::new(node_text("diagram.log.lease_invalid", id)).dashed());
-        }
-    }
-    chips.extend(remark("diagram.log.bound", &bound));
-    line(Text::key("diagram.log.lease"), chips)
+    Remark::new(text, Tone::Good)
 }
 
-/// Returns as many of a store's values as fit a narrow column, such as `x=1 y=2`, or a dash if there are none.
-pub(crate) fn store_summary(store: Option<&Store>) -> Chip {
-    let mut summary = String::new();
-    for (key, value) in store.into_iter().flat_map(Store::values) {
+/// Says what a node would read, with as many of its values as fit a card, or returns `None` if it has none.
+pub(crate) fn store_summary(store: &Store) -> Option<Text> {
+    let mut pairs: Vec<String> = Vec::new();
+    for (key, value) in store.values() {
         let pair = match value {
-            Value::Number(value) => format!("{key}={value} "),
-            Value::List(_) => format!("{key}=[…] "),
+            Value::Number(value) => format!("{key} = {value}"),
+            Value::List(_) => format!("{key} = […]"),
         };
-        if !summary.is_empty() && summary.len() + pair.len() > SUMMARY_MAX {
-            summary.push('…');
+        if !pairs.is_empty() && pairs.concat().len() + pair.len() > SUMMARY_MAX {
+            pairs.push("…".to_owned());
             break;
         }
-        summary.push_str(&pair);
+        pairs.push(pair);
     }
-    Chip::plain(if summary.is_empty() { "–" } else { summary.trim_end() }).bare()
+    (!pairs.is_empty()).then(|| Text::key("diagram.log.state").with("values", comma_list(pairs.into_iter())))
+}
+
+/// Returns the key of a log's entry, for alerts.
+pub(crate) fn entry_key(id: ProcessId, index: u32) -> String {
+    Entry::key(id, index)
+}
+
+fn stores(row: &MatrixRow, cell: &Cell) -> bool {
+    row.cells.iter().any(|other| (other.index, &other.label, &other.title) == (cell.index, &cell.label, &cell.title))
 }
 
 /// Returns the names of the nodes whose logs have the same entry as `cell`.
-pub(crate) fn holders(matrix: &Matrix, cell: &Cell) -> Arg {
+fn holders(matrix: &Matrix, cell: &Cell) -> Arg {
     comma_list(matrix.rows.iter().filter(|row| stores(row, cell)).map(|row| row.name.clone()))
 }
 

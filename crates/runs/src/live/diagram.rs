@@ -3,7 +3,8 @@
 use super::run::LiveRun;
 use consistory_kernel::{BranchId, ProcessId, StepId, Violation};
 use consistory_protocols::Recording;
-use consistory_scene::diagram::{Alert, Diagram};
+use consistory_protocols::api::scenarios::RINGS;
+use consistory_scene::diagram::{Alert, Arrangement, Diagram};
 use consistory_scene::{Arg, Text};
 use std::rc::Rc;
 
@@ -12,6 +13,8 @@ use std::rc::Rc;
 pub(super) struct DiagramCache {
     key: Option<(BranchId, StepId, Option<u64>, Option<ProcessId>)>,
     diagram: Option<Rc<Diagram>>,
+    /// The first diagram's, which the run keeps whatever happens in it.
+    arrangement: Option<Arrangement>,
     alert: Option<((BranchId, StepId, u8), Option<Alert>)>,
 }
 
@@ -29,11 +32,24 @@ impl LiveRun {
             return cache.diagram.clone();
         }
         let diagram = timeline.spec.diagram(timeline, selected).map(|diagram| diagram.alert(cache.alert(timeline)));
+        let diagram = diagram.map(|diagram| {
+            let arrangement = *cache.arrangement.get_or_insert_with(|| self.arrangement(&diagram));
+            diagram.arranged(arrangement)
+        });
         if cache.diagram.as_deref() != diagram.as_ref() {
             cache.diagram = diagram.map(Rc::new);
         }
         cache.key = key;
         cache.diagram.clone()
+    }
+
+    /// Returns the arrangement of a gallery scenario, or else the one that the diagram chooses.
+    fn arrangement(&self, diagram: &Diagram) -> Arrangement {
+        match self.origin.item {
+            Some(item) if RINGS.contains(&item.id) => Arrangement::Ring,
+            Some(_) => Arrangement::Rows,
+            None => diagram.arrangement().unwrap_or_default(),
+        }
     }
 }
 

@@ -31,6 +31,10 @@ pub(crate) trait Element: DynEq + fmt::Debug {
     fn is_flexible(&self) -> bool {
         false
     }
+    /// Returns whether the element takes the whole view, and chooses the sizes of the cards itself.
+    fn fills_view(&self) -> bool {
+        false
+    }
     /// Returns whether the element is content that a partition line must not cross.
     fn is_content(&self) -> bool {
         false
@@ -222,6 +226,10 @@ impl Block {
 
     pub(crate) fn is_flexible(&self) -> bool {
         self.weight > 0 && self.element.is_flexible()
+    }
+
+    pub(crate) fn fills_view(&self) -> bool {
+        self.element.fills_view()
     }
 
     pub(crate) fn list_processes(&self, sizing: &Sizing<'_>, placed: &mut Vec<ProcessId>) {

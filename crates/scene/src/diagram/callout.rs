@@ -1,14 +1,13 @@
 //! [`Callout`]: a label that points at the node where something important has just happened.
 
 use super::Chip;
-use crate::figure::canvas::{Canvas, Layer};
-use crate::figure::{Ink, Item, Shape};
+use crate::figure::canvas::Canvas;
 use crate::layout::Point;
 use crate::{Rect, Text, Tone, length};
 use consistory_kernel::ProcessId;
 
-/// The distance of the outline from the card.
-const OUTLINE: f64 = 3.5;
+/// The least distance of the label from the card.
+const MARGIN: f64 = 3.5;
 /// The spacing of the places that are tried, and their number on each side of the card.
 const GRID: (f64, f64) = (10.0, 6.0);
 const REACH: (i32, i32) = (24, 24);
@@ -34,14 +33,10 @@ impl Callout {
         Self { node, text, short, tone }
     }
 
-    /// Outlines the node's card, and places the label at the nearest free place within `area`.
+    /// Places the label at the nearest free place within `area`.
     pub(crate) fn paint(&self, canvas: &mut Canvas<'_>, area: Rect) {
-        let Some(card) = canvas.card(self.node).map(|card| card.expanded(OUTLINE)) else { return };
+        let Some(card) = canvas.card(self.node).map(|card| card.expanded(MARGIN)) else { return };
         let key = format!("callout/{}/{}", self.text.key, self.node.0);
-        let mut outline = Item::new(&format!("{key}/outline"), card);
-        outline.shapes.push(Shape::rounded(card, 10.0).stroked(Ink::Tone(self.tone), 2.0));
-        canvas.add(Layer::Highlights, outline);
-
         canvas.describe(format!("{}: {}", canvas.name_of(&self.node.into()), canvas.translate(&self.text)));
         // A partition line and its lost messages need the space more than routine progress does.
         let near = if self.tone == Tone::Good && !canvas.sizing.scene.groups.is_empty() { 0.0 } else { NEAR };

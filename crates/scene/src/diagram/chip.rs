@@ -3,6 +3,7 @@
 use super::block::{Element, into_block};
 use crate::figure::canvas::{CHARACTER, CHIP_HEIGHT, Canvas, Layer, ROW, Sizing, as_length, whole};
 use crate::figure::drawing::{Align, Font, Ink, Item, Shape};
+use crate::figure::focus::Target;
 use crate::layout::Point;
 use crate::{Arg, Cell, Rect, Subject, Text, Tone};
 
@@ -140,7 +141,7 @@ impl Chip {
         Self { subject: Some(subject), ..self }
     }
 
-    /// Highlights the chip while the walkthrough's current step contains this word, such as the name of a key.
+    /// Links the chip to this word of a caption, such as the name of a key. Other chips with a word are then dimmed.
     #[must_use]
     pub fn mentioned_as(self, word: impl Into<String>) -> Self {
         Self { mention: Some(word.into()), ..self }
@@ -232,8 +233,9 @@ impl Chip {
         }
         let x = if align == Align::Start { x - half } else { x };
         item.write(text, Point { x, y: 0.0 }, self.font(), align, ink);
-        if self.mention.as_ref().is_some_and(|word| canvas.is_mentioned(word)) {
-            canvas.highlight(&item.key, rect);
+        if let Some(word) = &self.mention {
+            item.is_named = true;
+            canvas.vocabulary.add(word, self.tone, Target::Item(item.key.clone()));
         }
         canvas.add(Layer::Content, item);
     }

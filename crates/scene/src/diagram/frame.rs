@@ -96,10 +96,13 @@ impl Element for Frame {
         let height = rect.height.min(self.height(&sizing, rect.width) * growth);
         let rect = Rect { width: rect.width.min(self.width(&sizing) * GROWTH_MAX.1), height, ..rect };
         let head = Rect::from_top_left(rect.left(), rect.top(), rect.width, self.head_size(&sizing).1);
+        let outer_owner = canvas.owner;
         let (mut item, background) = match &self.head {
             Head::Card(id) => {
                 canvas.place(*id, head);
                 canvas.set_outline(*id, if self.is_linked_at_card { head } else { rect });
+                canvas.set_frame(rect, self.tone);
+                canvas.owner = Some(*id);
                 canvas.describe_process(*id);
                 let is_down = matches!(sizing.scene.status(*id), Some(Status::Crashed | Status::Absent));
                 (Item::new(&format!("frame/{}", id.0), rect), if is_down { Ink::Panel } else { Ink::Card })
@@ -114,12 +117,15 @@ impl Element for Frame {
             }
         };
         let (border, thickness) = self.tone.map_or((Ink::LineStrong, 1.0), |tone| (Ink::Tone(tone), 1.5));
-        item.shapes.push(Shape::rounded(rect.expanded(-0.5), 8.0).filled(background).stroked(border, thickness));
+        let shape = Shape::rounded(rect.expanded(-0.5), 8.0).filled(background);
+        // A card's face has its border.
+        item.shapes.push(if matches!(self.head, Head::Card(_)) { shape } else { shape.stroked(border, thickness) });
         canvas.add(Layer::Frames, item);
         canvas.boxes.push(rect);
         canvas.reserved.content.push(if self.content.has_processes(&sizing) { head } else { rect });
         let body = Rect::from_top_left(rect.left(), head.bottom(), rect.width, rect.height - head.height);
         self.content.paint(canvas, body.expanded(-inset(&sizing)));
+        canvas.owner = outer_owner;
     }
 }
 

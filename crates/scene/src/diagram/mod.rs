@@ -20,6 +20,7 @@
 //! ```
 
 mod block;
+pub(crate) mod bracket;
 mod callout;
 mod chart;
 mod chip;
@@ -29,17 +30,20 @@ mod graph;
 mod input;
 mod label;
 mod lanes;
+mod logs;
 mod outline;
 mod overlay;
 mod processes;
 mod region;
 mod ring;
 mod role;
+mod seats;
 mod stack;
 mod table;
 mod tree;
 
 pub use block::{Block, Priority};
+pub use bracket::Bracket;
 pub use callout::Callout;
 pub use chart::Chart;
 pub use chip::{Chip, Chips};
@@ -49,10 +53,13 @@ pub use graph::Graph;
 pub use input::Input;
 pub use label::Label;
 pub use lanes::{LanePoint, Lanes};
+pub(crate) use logs::Slots;
+pub use logs::{Arrangement, Boundary, Entry, EntryLabel, Log, Logs, Remark};
 pub use overlay::{Anchor, Arrow, Stroke};
 pub use region::Region;
 pub use ring::Ring;
 pub use role::Role;
+pub use seats::Seats;
 pub use table::Table;
 pub use tree::Tree;
 
@@ -66,6 +73,8 @@ pub struct Diagram {
     /// See [`Self::slim_below`].
     pub(crate) slim_width: u16,
     has_progress_curve: bool,
+    pub(crate) arrangement: Arrangement,
+    pub(crate) brackets: Vec<Bracket>,
     pub(crate) callouts: Vec<Callout>,
     pub(crate) arrows: Vec<Arrow>,
     pub(crate) regions: Vec<Region>,
@@ -129,8 +138,38 @@ impl Diagram {
 
     /// Creates a diagram from its outermost block.
     pub fn new(root: impl Into<Block>) -> Self {
-        let (cards, slim_width, has_progress_curve, callouts, arrows, regions, roles, note, alert) = Default::default();
-        Self { root: root.into(), cards, slim_width, has_progress_curve, callouts, arrows, regions, roles, note, alert }
+        Self {
+            root: root.into(),
+            cards: CardDetail::default(),
+            slim_width: 0,
+            has_progress_curve: false,
+            arrangement: Arrangement::default(),
+            brackets: Vec::new(),
+            callouts: Vec::new(),
+            arrows: Vec::new(),
+            regions: Vec::new(),
+            roles: Vec::new(),
+            note: None,
+            alert: None,
+        }
+    }
+
+    /// Returns the arrangement that suits the run, or `None` if the diagram has only one.
+    pub fn arrangement(&self) -> Option<Arrangement> {
+        self.root.fills_view().then_some(self.arrangement)
+    }
+
+    /// Sets the arrangement that suits the run. A [`crate::figure::Viewport`] can ask for another.
+    #[must_use]
+    pub fn arranged(self, arrangement: Arrangement) -> Self {
+        Self { arrangement, ..self }
+    }
+
+    /// Adds a bracket beside nodes that are in one line. Their block must leave room for it.
+    #[must_use]
+    pub fn bracket(mut self, bracket: Bracket) -> Self {
+        self.brackets.push(bracket);
+        self
     }
 
     /// Uses the [slim forms](Block::or_slim) in any view that is narrower than this many digits.

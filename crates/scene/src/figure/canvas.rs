@@ -1,7 +1,10 @@
 //! The state that a diagram's elements share while they are drawn.
 
 use super::drawing::{Align, Drawing, Font, Ink, Item, LaneControl, Shape};
+use super::face::{Boxed, Face, TimerMark, client};
+use super::focus::Vocabulary;
 use super::messages::Paths;
+use super::partition::Division;
 use super::router::Port;
 pub(crate) use super::sizing::Sizing;
 use crate::diagram::{Anchor, Chip, Diagram};
@@ -28,33 +31,38 @@ pub(crate) fn whole(number: f64) -> usize {
     number.max(0.0) as usize
 }
 
-/// Returns whether a caption contains `word`, not as part of a longer one.
-pub(super) fn mentions(caption: &str, word: &str) -> bool {
-    let is_apart = |neighbour: Option<char>| neighbour.is_none_or(|character| !character.is_ascii_alphanumeric());
-    let is_whole = |(at, _): (usize, &str)| {
-        is_apart(caption[..at].chars().next_back()) && is_apart(caption[at + word.len()..].chars().next())
-    };
-    !word.is_empty() && caption.match_indices(word).any(is_whole)
-}
-
 /// The stacking order of items.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub(crate) enum Layer {
     Regions,
     Frames,
     Lines,
-    Highlights,
     Content,
     Labels,
+    /// Above the cards.
+    Above,
 }
 
 /// Where a process is.
-#[derive(Clone, Copy)]
 pub(super) struct Slot {
     pub(super) id: ProcessId,
     pub(super) card: Rect,
     /// Where its messages start and end.
     pub(super) port: Port,
+    /// The box of its border, and the colour of that if it is not the role's.
+    frame: Rect,
+    tone: Option<Tone>,
+    /// What an element has drawn on it.
+    face: Vec<Item>,
+    timer: Option<TimerMark>,
+}
+
+/// What has been drawn. See [`super::Figure`].
+pub(super) struct Picture {
+    pub(super) drawing: Drawing,
+    pub(super) faces: Vec<Face>,
+    pub(super) overlay: Drawing,
+    pub(super) vocabulary: Vocabulary,
 }
 
 /// The processes of a drawn diagram.
@@ -65,7 +73,7 @@ pub(super) struct Placed {
     pub(super) reserved: Reserved,
 }
 
-/// The areas of a diagram that what is drawn over it keeps out of. They do not change during a run.
+/// The areas of a diagram that what is drawn over it keeps out of.
 #[derive(Clone, Debug, Default, PartialEq)]
 pub(crate) struct Reserved {
     /// Frames, tables and other content, which partition lines do not enter.
@@ -76,6 +84,10 @@ pub(crate) struct Reserved {
     pub(crate) rooms: Vec<Rect>,
     /// The areas of labels outside any content, which routes cross by the shortest way or not at all.
     pub(crate) captions: Vec<Rect>,
+    /// The sides of the current partition, if the diagram has moved them apart.
+    pub(crate) division: Option<Division>,
+    /// The distance between the links of cards that are rows, which run straight along their right ends.
+    pub(crate) row_lanes: Option<f64>,
 }
 
 /// A label that is placed after everything else, at the first of its positions that is free.
@@ -103,8 +115,11 @@ pub(crate) struct Canvas<'a> {
     /// See [`Drawing::controls`]. Their areas are in the diagram's units.
     pub(crate) controls: Vec<LaneControl>,
     pub(crate) paths: Paths,
+    pub(crate) vocabulary: Vocabulary,
+    /// The process whose frame is being drawn.
+    pub(crate) owner: Option<ProcessId>,
     view: Rect,
-    caption: &'a str,
+    diagram: Option<&'a Diagram>,
     translate: &'a dyn Fn(&Text) -> String,
     slots: Vec<Slot>,
     ports: Vec<(ProcessId, Point)>,
@@ -119,35 +134,41 @@ pub(crate) struct Canvas<'a> {
 }
 
 impl<'a> Canvas<'a> {
-    pub(super) fn new(
-        sizing: Sizing<'a>,
-        view: Rect,
-        caption: &'a str,
-        translate: &'a dyn Fn(&Text) -> String,
-    ) -> Self {
-        let (boxes, slots, ports, anchors, items, floating, covered, description, omissions) = Default::default();
+    pub(super) fn new(sizing: Sizing<'a>, view: Rect, diagram: Option<&'a Diagram>, translate: &'a dyn Fn(&Text) -> String) -> Self {
+        let mut vocabulary = Vocabulary::default();
+        vocabulary.add_scene(sizing.scene, translate);
         Self {
             sizing,
             cluster: None,
             traffic: None,
-            boxes,
+            boxes: Vec::new(),
             reserved: Reserved::default(),
             is_narrow: false,
             controls: Vec::new(),
             paths: Paths::default(),
+            vocabulary,
+            owner: None,
             view,
-            caption,
+            diagram,
             translate,
-            slots,
-            ports,
-            anchors,
-            items,
-            floating,
-            covered,
+            slots: Vec::new(),
+            ports: Vec::new(),
+            anchors: BTreeMap::new(),
+            items: Vec::new(),
+            floating: Vec::new(),
+            covered: Vec::new(),
             inputs: Vec::new(),
-            description,
-            omissions,
+            description: Vec::new(),
+            omissions: Vec::new(),
         }
+    }
+
+    pub(crate) fn view(&self) -> Rect {
+        self.view
+    }
+
+    pub(crate) fn translator(&self) -> &'a dyn Fn(&Text) -> String {
+        self.translate
     }
 
     pub(crate) fn translate(&self, text: &Text) -> String {
@@ -171,6 +192,7 @@ impl<'a> Canvas<'a> {
             item.key = format!("{}#{uses}", item.key);
         }
         item.shapes.retain(|shape| !shape.path.is_empty());
+        item.owner = item.owner.or(self.owner);
         if layer >= Layer::Content && !item.shapes.is_empty() && item.bounds.height <= CHIP_HEIGHT {
             self.covered.push(item.bounds);
         } else {
@@ -179,6 +201,32 @@ impl<'a> Canvas<'a> {
         if !item.shapes.is_empty() || !item.texts.is_empty() {
             self.items.push((layer, item));
         }
+    }
+
+    /// Draws an item on a process's card, instead of the usual face. Its shapes must be relative to its origin.
+    pub(crate) fn add_to_face(&mut self, id: ProcessId, item: Item) {
+        self.anchor(&item.key, item.bounds);
+        if let Some(slot) = self.slots.iter_mut().rfind(|slot| slot.id == id) {
+            slot.face.push(item);
+        }
+    }
+
+    /// Sets where such a face has its timer.
+    pub(crate) fn set_timer(&mut self, id: ProcessId, timer: TimerMark) {
+        if let Some(slot) = self.slots.iter_mut().rfind(|slot| slot.id == id) {
+            slot.timer = Some(timer);
+        }
+    }
+
+    /// Returns the tone in which the alert marks a process.
+    pub(crate) fn mark(&self, id: ProcessId) -> Option<Tone> {
+        let marked = &self.diagram?.alert.as_ref()?.marked;
+        marked.iter().find(|(anchor, _)| *anchor == id.into()).map(|(_, tone)| *tone)
+    }
+
+    /// Keeps labels off an area.
+    pub(crate) fn cover(&mut self, rect: Rect) {
+        self.covered.push(rect);
     }
 
     /// Lets arrows and regions refer to an area that is not an item.
@@ -213,7 +261,7 @@ impl<'a> Canvas<'a> {
 
     /// Places a node's card or a client.
     pub(crate) fn place(&mut self, id: ProcessId, card: Rect) {
-        self.slots.push(Slot { id, card, port: card.into() });
+        self.slots.push(Slot { id, card, port: card.into(), frame: card, tone: None, face: Vec::new(), timer: None });
         self.anchors.insert(id.into(), (card, 0));
         self.boxes.push(card);
     }
@@ -229,6 +277,14 @@ impl<'a> Canvas<'a> {
     pub(crate) fn set_outline(&mut self, id: ProcessId, outline: Rect) {
         self.anchors.insert(id.into(), (outline, 0));
         self.slots.last_mut().into_iter().for_each(|slot| slot.port = outline.into());
+    }
+
+    /// Draws the border of the process that was placed last around a frame, and perhaps in a tone.
+    pub(crate) fn set_frame(&mut self, frame: Rect, tone: Option<Tone>) {
+        if let Some(slot) = self.slots.last_mut() {
+            slot.frame = frame;
+            slot.tone = tone;
+        }
     }
 
     /// Makes the messages of the process that was placed last use only the side with this outward direction.
@@ -254,19 +310,6 @@ impl<'a> Canvas<'a> {
 
     pub(crate) fn describe_process(&mut self, id: ProcessId) {
         self.describe(self.name_of(&id.into()));
-    }
-
-    pub(crate) fn is_mentioned(&self, word: &str) -> bool {
-        mentions(self.caption, word)
-    }
-
-    /// Highlights something that the caption mentions.
-    pub(crate) fn highlight(&mut self, key: &str, rect: Rect) {
-        let mut item = Item::new(&format!("mentioned/{key}"), rect);
-        let mut shape = Shape::rounded(rect.expanded(5.0), 10.0);
-        shape.fill = Some((Ink::Tone(Tone::Warning), 0.28));
-        item.shapes.push(shape);
-        self.add(Layer::Highlights, item);
     }
 
     /// Queues a label. If none of its positions is free it is left out, which is a defect if it `is_required`.
@@ -320,39 +363,27 @@ impl<'a> Canvas<'a> {
         }
     }
 
-    /// Places the floating labels, and the diagram's callouts within `area`, and marks what the caption and the alert
-    /// refer to. `scale` is the size of a unit in CSS pixels.
-    pub(super) fn finish(mut self, diagram: Option<&Diagram>, area: Rect, scale: f64) -> (Drawing, Placed) {
+    /// Places the floating labels, and the diagram's callouts within `area`, marks what the alert refers to, and draws the
+    /// faces that no element has. `scale` is the size of a unit in CSS pixels.
+    pub(super) fn finish(mut self, area: Rect, scale: f64) -> (Picture, Placed) {
         let mut floating = core::mem::take(&mut self.floating);
         floating.sort_by_key(|label| !label.is_required && label.leader.is_none());
         for label in &floating {
             self.place_floating(label);
         }
-        for callout in diagram.iter().flat_map(|diagram| &diagram.callouts) {
+        for callout in self.diagram.into_iter().flat_map(|diagram| &diagram.callouts) {
             callout.paint(&mut self, area);
         }
-        let alert = diagram.and_then(|diagram| diagram.alert.as_ref());
-        for slot in self.slots.clone() {
-            if self.is_mentioned(&self.name_of(&slot.id.into())) {
-                self.highlight(&slot.id.0.to_string(), slot.card);
-            }
-        }
-        for (index, (anchor, tone)) in alert.iter().flat_map(|alert| &alert.marked).enumerate() {
-            if let Some(rect) = self.find(anchor) {
-                let margin = if matches!(anchor, Anchor::Process(_)) { 5.0 } else { 1.5 };
-                let thickness = if *tone == Tone::Bad { 2.5 } else { 1.5 };
-                let bounds = rect.expanded(margin).clipped(self.view.expanded(-thickness / 2.0));
-                let mut item = Item::new(&format!("violation/{index}"), bounds);
-                item.shapes.push(Shape::rounded(item.bounds, 4.0 + 1.5 * margin).stroked(Ink::Tone(*tone), thickness));
-                self.items.push((Layer::Labels, item));
-            }
-        }
+        self.mark_items();
         for (id, centre) in &self.ports {
             if let Some(slot) = self.slots.iter_mut().find(|slot| slot.id == *id) {
                 slot.port = Rect::square(*centre, 0.0).into();
             }
         }
+        let mut slots = core::mem::take(&mut self.slots);
+        let faces = slots.iter_mut().map(|slot| self.face(slot, scale)).collect();
         self.items.sort_by_key(|(layer, _)| *layer);
+        let above = self.items.split_off(self.items.partition_point(|(layer, _)| *layer < Layer::Above));
         for control in &mut self.controls {
             control.area = control.area.scaled(scale);
         }
@@ -366,6 +397,40 @@ impl<'a> Canvas<'a> {
             omissions: self.omissions,
             paths: self.paths,
         };
-        (drawing, Placed { slots: self.slots, cluster: self.cluster, reserved: self.reserved })
+        let overlay = Drawing { items: above.into_iter().map(|(_, item)| item).collect(), scale, ..Drawing::default() };
+        let picture = Picture { drawing, faces, overlay, vocabulary: self.vocabulary };
+        (picture, Placed { slots, cluster: self.cluster, reserved: self.reserved })
+    }
+
+    /// Outlines the items that the alert refers to. A process gets the colour on its own border instead.
+    fn mark_items(&mut self) {
+        let marked = self.diagram.iter().filter_map(|diagram| diagram.alert.as_ref()).flat_map(|alert| &alert.marked);
+        for (index, (anchor, tone)) in marked.enumerate() {
+            let Some(rect) = self.find(anchor).filter(|_| matches!(anchor, Anchor::Key(_))) else { continue };
+            let thickness = if *tone == Tone::Bad { 3.0 } else { 2.0 };
+            let bounds = rect.expanded(1.5).clipped(self.view.expanded(-thickness / 2.0));
+            let mut item = Item::new(&format!("violation/{index}"), bounds);
+            item.shapes.push(Shape::rounded(bounds, 7.0).stroked(Ink::Tone(*tone), thickness));
+            self.items.push((Layer::Above, item));
+        }
+    }
+
+    /// Returns the face of a process: what an element has drawn on it, or else the usual one.
+    fn face(&self, slot: &mut Slot, scale: f64) -> Face {
+        let Sizing { scene, variant, zoom, .. } = self.sizing;
+        let rect = slot.card.scaled(zoom);
+        let mark = self.mark(slot.id).or(slot.tone);
+        let client = scene.clients.iter().find(|client| client.id == slot.id);
+        let mut face = match (scene.card(slot.id), client) {
+            (Some(card), _) if slot.face.is_empty() => {
+                Boxed { card, rect, outline: slot.frame.scaled(zoom), variant, mark }.face(scale / zoom, self.translate)
+            }
+            (_, Some(client)) => Face::new(slot.id, vec![client::draw(client, rect, mark, self.translate)], None, scale / zoom),
+            (_, None) => Face::new(slot.id, core::mem::take(&mut slot.face), slot.timer, scale),
+        };
+        for item in &mut face.drawing.items {
+            item.owner = Some(slot.id);
+        }
+        face
     }
 }

@@ -44,13 +44,13 @@ impl Figure {
         let viewport = Viewport { is_shared: true, ..viewport };
         if let Some(diagram) = diagram.filter(|_| width >= DIAGRAM_WIDTH_MIN * scale) {
             let plan = |has_note| Plan::best(scene, diagram, Viewport { has_note, ..viewport });
-            if let Some(plan) = [true, false].into_iter().map(plan).find(|plan| plan.fits) {
+            if let Some(plan) = [viewport.has_note, false].into_iter().map(plan).find(|plan| plan.fits) {
                 return plan.draw(diagram, scale, caption, translate);
             }
         }
         let (width, height) = (width / scale, height / scale);
         let above_note =
-            Some(height - note_height(width - GAP) - GAP).filter(|rest| diagram.is_some() && *rest >= CARDS_HEIGHT_MIN);
+            Some(height - note_height(width - GAP) - GAP).filter(|rest| viewport.has_note && diagram.is_some() && *rest >= CARDS_HEIGHT_MIN);
         let layout =
             above_note.and_then(|rest| small_cards(scene, width, rest)).or_else(|| small_cards(scene, width, height));
         let layout = layout.map(|mut layout| {

@@ -59,13 +59,38 @@ pub struct Item {
     pub title: Option<String>,
     /// What a click selects.
     pub subject: Option<Subject>,
+    /// The process whose state it shows, with which it is dimmed.
+    pub owner: Option<ProcessId>,
+    /// Whether it is one of several items that captions name, of which the others are then dimmed.
+    pub(crate) is_named: bool,
+    /// What it holds, if it is a slot or a seat. A change of that, or of its title, is shown as a transition.
+    pub(crate) fill: Option<Fill>,
+}
+
+/// The state of a slot or a seat.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) enum Fill {
+    Empty,
+    /// It holds something that is not committed.
+    Pending,
+    Settled,
 }
 
 impl Item {
     /// Creates an empty item with absolute coordinates.
     pub(crate) fn new(key: &str, bounds: Rect) -> Self {
-        let (key, origin) = (key.to_owned(), Point::default());
-        Self { key, origin, bounds, shapes: Vec::new(), texts: Vec::new(), title: None, subject: None }
+        Self {
+            key: key.to_owned(),
+            origin: Point::default(),
+            bounds,
+            shapes: Vec::new(),
+            texts: Vec::new(),
+            title: None,
+            subject: None,
+            owner: None,
+            is_named: false,
+            fill: None,
+        }
     }
 
     /// Creates an empty item with coordinates relative to its centre.
@@ -76,8 +101,14 @@ impl Item {
     /// Adds a text that is vertically centred on `at`.
     pub(crate) fn write(&mut self, text: String, at: Point, font: Font, align: Align, ink: Ink) {
         if !text.is_empty() {
-            self.texts.push(TextLine { text, baseline: font.baseline(at), font, align, ink, has_halo: false });
+            self.texts.push(TextLine { text, baseline: font.baseline(at), font, align, ink, has_halo: false, is_upward: false });
         }
+    }
+
+    /// Adds a text that runs upward, centred on `at`.
+    pub(crate) fn write_upward(&mut self, text: String, at: Point, font: Font, ink: Ink) {
+        let baseline = Point { x: at.x + BASELINE * font.size, ..at };
+        self.texts.push(TextLine { text, baseline, font, align: Align::Middle, ink, has_halo: false, is_upward: true });
     }
 }
 
@@ -85,6 +116,11 @@ impl Item {
 const BASELINE: f64 = 0.36;
 
 impl Font {
+    /// Creates a bold font.
+    pub const fn bold(size: f64) -> Self {
+        Self { size, is_bold: true }
+    }
+
     /// Returns the position on the baseline of a text that is vertically centred on `middle`.
     pub fn baseline(self, middle: Point) -> Point {
         Point { y: middle.y + BASELINE * self.size, ..middle }
@@ -180,11 +216,17 @@ pub struct TextLine {
     pub ink: Ink,
     /// Whether it has an outline in the colour of the paper, which hides the lines behind it.
     pub has_halo: bool,
+    /// Whether it is turned a quarter to the left about [`Self::baseline`].
+    pub is_upward: bool,
 }
 
 impl TextLine {
     pub(super) fn bounds(&self) -> Rect {
         let width = self.font.width(&self.text);
+        if self.is_upward {
+            let centre = Point { x: self.baseline.x - BASELINE * self.font.size, ..self.baseline };
+            return Rect { centre, width: self.font.size, height: width };
+        }
         let shift = match self.align {
             Align::Start => width / 2.0,
             Align::Middle => 0.0,
@@ -239,16 +281,17 @@ impl Shape {
     pub(crate) fn rounded(rect: Rect, radius: f64) -> Self {
         let r = radius.min(rect.width / 2.0).min(rect.height / 2.0).max(0.0);
         let (across, down) = (rect.width - 2.0 * r, rect.height - 2.0 * r);
+        let corner = |x: f64, y: f64| [r, r, 0.0, 0.0, 1.0, x, y];
         Self::of(&[
             ("M", &[rect.left() + r, rect.top()]),
             ("h", &[across]),
-            ("q", &[r, 0.0, r, r]),
+            ("a", &corner(r, r)),
             ("v", &[down]),
-            ("q", &[0.0, r, -r, r]),
+            ("a", &corner(-r, r)),
             ("h", &[-across]),
-            ("q", &[-r, 0.0, -r, -r]),
+            ("a", &corner(-r, -r)),
             ("v", &[-down]),
-            ("q", &[0.0, -r, r, -r]),
+            ("a", &corner(r, -r)),
             ("Z", &[]),
         ])
     }

@@ -1,6 +1,6 @@
 //! [`Layout`]: the boxes of nodes and clients, and the routes of the messages between them.
 
-use super::canvas::{Placed, Reserved, Sizing};
+use super::canvas::{Placed, Reserved, Sizing, as_length};
 use super::router::{Port, Router};
 use super::variant::Variant;
 use crate::layout::Point;
@@ -125,8 +125,9 @@ impl Layout {
         for (_, port) in &mut self.ports {
             port.rect = port.rect.scaled(by);
         }
-        let Reserved { content, timelines, rooms, captions } = &mut self.reserved;
-        for rect in [content, timelines, rooms, captions].into_iter().flatten() {
+        let Reserved { content, timelines, rooms, captions, division, .. } = &mut self.reserved;
+        let sides = division.iter_mut().map(|division| &mut division.areas);
+        for rect in [content, timelines, rooms, captions].into_iter().chain(sides).flatten() {
             *rect = rect.scaled(by);
         }
         self.routes.0.resize(self.ports.len().pow(2), OnceCell::new());
@@ -160,8 +161,8 @@ impl Layout {
         self.variant.glyph() * self.scale
     }
 
-    /// Returns the centre of the timer arc relative to a card's top left corner, and its radius, which is 0 if there is
-    /// no arc.
+    /// Returns a place for a timer arc relative to a card's top left corner, and its radius, which is 0 if there is no
+    /// room. A [`super::Face`] has its own.
     pub fn arc(&self) -> (Point, f64) {
         let (centre, radius) = self.variant.arc();
         (Point { x: centre.x * self.scale, y: centre.y * self.scale }, radius * self.scale)
@@ -183,9 +184,24 @@ impl Layout {
         let (sender, receiver) = (position(from)?, position(to)?);
         let route = || {
             let (start, end) = (self.ports[sender].1, self.ports[receiver].1);
-            if from == to { Route::loop_above(start.rect, self.glyph() / 2.0) } else { self.router.route(start, end) }
+            if from == to {
+                return Route::loop_above(start.rect, self.glyph() / 2.0);
+            }
+            self.row_route(start.rect, end.rect, sender + receiver).unwrap_or_else(|| self.router.route(start, end))
         };
         Some(self.routes.0.get(sender * self.ports.len() + receiver)?.get_or_init(route))
+    }
+
+    /// Returns the straight route between two cards that are rows. Links with different numbers get different lanes.
+    fn row_route(&self, from: Rect, to: Rect, link: usize) -> Option<Route> {
+        let pitch = self.reserved.row_lanes? * self.scale;
+        if (from.width - to.width).abs() > 0.5 || (from.centre.x - to.centre.x).abs() > 0.5 {
+            return None;
+        }
+        let down = (to.centre.y - from.centre.y).signum();
+        let x = from.right() - pitch * (as_length(link % (2 * self.cards.len())) + 0.5 + 0.2 * down);
+        let edge = |rect: Rect, direction: f64| Point { x, y: rect.centre.y + direction * rect.height / 2.0 };
+        Some(Route::straight(edge(from, down), edge(to, -down)))
     }
 
     /// Returns the area that partition lines stay in. In a diagram they keep near the processes, to leave the

@@ -1,7 +1,7 @@
 //! Lays out a scene and its diagram for a viewport. The page, SVG exports and print all draw the result.
 //!
 //! A [`Figure`] is a pure function of its inputs. It has a [`Layout`], which holds a box per process and the routes of
-//! messages, and a [`Drawing`], which holds the diagram as keyed vector shapes. Texts are measured from a table, so the
+//! messages, and [`Drawing`]s, which hold the diagram and the cards as keyed vector shapes. Texts are measured from a table, so the
 //! result is the same on every target and overlaps are found by native tests.
 
 mod areas;
@@ -10,6 +10,8 @@ mod card_content;
 mod cards_only;
 mod compact;
 pub(crate) mod drawing;
+pub(crate) mod face;
+pub(crate) mod focus;
 mod font;
 mod heading;
 mod layout;
@@ -22,23 +24,29 @@ pub(crate) mod router;
 pub(crate) mod sizing;
 #[cfg(test)]
 mod tests;
+mod transition;
 mod variant;
 
 pub use card_content::{CardContent, FaultLabel, StripContent};
 pub use drawing::{Align, Drawing, Ink, Item, LaneControl, Shape, TextLine};
+pub use face::{Face, TimerMark};
+pub use focus::{Focus, Link, Target, Vocabulary};
 pub use font::Font;
 pub use heading::{BadgePlace, CardHeading};
 pub use layout::{HINT_HEIGHT_MIN, Layout, MARGIN_TOP};
 pub use message_labels::{LABELLED_MESSAGES_MAX, MESSAGE_LABEL_HEIGHT, place_message_label};
-pub use messages::{Glyph, MessageContext, MessageLabel, MessageLayer, Track};
+pub use messages::{Glyph, Mark, MessageContext, MessageLabel, MessageLayer, Track};
 pub use network::LinkKind;
-pub use partition::{Partition, PartitionLine, partition_lines};
+pub(crate) use partition::Division;
+pub use partition::{Partition, PartitionLine, partition_lines, register_contours};
 pub use router::ROUTE_LENGTH_MIN;
+pub use transition::{Sprite, Transition};
 pub use variant::{CellMetrics, Variant};
 
-use crate::diagram::Diagram;
+use crate::diagram::{Arrangement, Diagram};
+use crate::layout::Point;
 use crate::{Rect, Scene, Text};
-use canvas::{Canvas, Sizing};
+use canvas::{Canvas, Picture, Sizing};
 use plan::Plan;
 
 /// A viewport below this height shows only the cards if the diagram does not fit.
@@ -61,12 +69,15 @@ pub struct Viewport {
     /// Whether the view is one of several, and so has no buttons above its diagram.
     is_shared: bool,
     has_note: bool,
+    /// Whether buttons lie over the top of the view.
+    has_buttons: bool,
+    arrangement: Option<Arrangement>,
 }
 
 impl Viewport {
     /// Creates a viewport with the default font size.
     pub const fn new(width: f64, height: f64) -> Self {
-        Self { width, height, scale: 1.0, may_scroll: true, is_shared: false, has_note: true }
+        Self { width, height, scale: 1.0, may_scroll: true, is_shared: false, has_note: true, has_buttons: true, arrangement: None }
     }
 
     /// Sets the font scale.
@@ -79,6 +90,24 @@ impl Viewport {
     /// out for a view that is smaller by that factor.
     pub fn magnification(self) -> f64 {
         ((self.width / ROOMY.0).min(self.height / ROOMY.1) / self.scale).max(1.0)
+    }
+
+    /// Leaves out the diagram's note, because a caption beside the view shows it.
+    #[must_use]
+    pub const fn without_note(self) -> Self {
+        Self { has_note: false, ..self }
+    }
+
+    /// Lets a diagram use the top of the view, because no buttons lie over it.
+    #[must_use]
+    pub const fn without_buttons(self) -> Self {
+        Self { has_buttons: false, ..self }
+    }
+
+    /// Asks for an arrangement, or with `None` for the one that suits the run.
+    #[must_use]
+    pub const fn arranged(self, arrangement: Option<Arrangement>) -> Self {
+        Self { arrangement, ..self }
     }
 
     /// Sets whether a diagram may scroll.
@@ -96,12 +125,19 @@ pub struct Figure {
     pub layout: Layout,
     /// What is drawn below the cards.
     pub drawing: Drawing,
+    /// The cards and the clients.
+    pub faces: Vec<Face>,
+    /// What is drawn above them.
+    pub overlay: Drawing,
+    /// The words by which a caption can refer to all of these.
+    pub vocabulary: Vocabulary,
+    caption: String,
 }
 
 impl Figure {
     /// Lays out a scene with its diagram, if it has one, in the largest sizes that fit.
     ///
-    /// The processes and chips that `caption` names are highlighted.
+    /// `caption` is the text whose subjects [`Focus::of_caption`] finds.
     pub fn new(
         scene: &Scene,
         diagram: Option<&Diagram>,
@@ -127,7 +163,7 @@ impl Figure {
     ) -> Self {
         let sizing = Sizing::new(scene, layout.variant, 1.0);
         let bounds = Rect::from_top_left(0.0, 0.0, layout.width, layout.height).scaled(1.0 / layout.scale);
-        let mut canvas = Canvas::new(sizing, bounds, caption, translate);
+        let mut canvas = Canvas::new(sizing, bounds, diagram, translate);
         canvas.traffic = Some(layout.ring.scaled(1.0 / layout.scale));
         layout.boxes().for_each(|(id, rect)| canvas.place(*id, rect.scaled(1.0 / layout.scale)));
         let area = Rect::from_top_left(0.0, 0.0, bounds.width, layout.note_top / layout.scale);
@@ -139,27 +175,64 @@ impl Figure {
                     .expanded(-compact::GAP / 2.0),
             );
         }
-        let (drawing, _) = canvas.finish(diagram, area, layout.scale);
-        Self { layout, drawing }
+        let (picture, _) = canvas.finish(area, layout.scale);
+        Self::of(layout, picture, caption)
+    }
+
+    fn of(layout: Layout, Picture { drawing, faces, overlay, vocabulary }: Picture, caption: &str) -> Self {
+        Self { layout, drawing, faces, overlay, vocabulary, caption: caption.to_owned() }
+    }
+
+    /// Returns its drawings, the topmost last.
+    pub fn drawings(&self) -> impl Iterator<Item = &Drawing> {
+        [&self.drawing].into_iter().chain(self.faces.iter().map(|face| &face.drawing)).chain([&self.overlay])
+    }
+
+    /// Returns the items of all its drawings.
+    pub fn items(&self) -> impl Iterator<Item = &Item> {
+        self.drawings().flat_map(|drawing| &drawing.items)
+    }
+
+    /// Returns the items at a point in CSS pixels, the topmost last.
+    pub fn items_at(&self, point: Point) -> impl Iterator<Item = &Item> {
+        self.drawings().flat_map(move |drawing| drawing.items.iter().filter(move |item| item.bounds.scaled(drawing.scale).contains(point)))
+    }
+
+    /// Returns the picture of a process.
+    pub fn face(&self, id: consistory_kernel::ProcessId) -> Option<&Face> {
+        self.faces.iter().find(|face| face.id == id)
     }
 
     /// Lists what is wrong with the figure: texts that are truncated, omitted or overlap, and boxes that overlap or leave
     /// the view.
     pub fn defects(&self) -> Vec<String> {
-        let Self { layout, drawing } = self;
+        let layout = &self.layout;
+        let view = Rect::from_top_left(0.0, 0.0, layout.width, layout.height);
         let processes = layout.boxes().map(|(id, rect)| (format!("process {}", id.0), *rect));
-        let texts = drawing.items.iter().flat_map(|item| item.texts.iter().map(move |line| (item, line)));
-        let texts = texts.map(|(item, line)| {
-            (format!("“{}” of {}", line.text, item.key), line.bounds().translated(item.origin).scaled(drawing.scale))
-        });
-        let boxes: Vec<(String, Rect)> = processes.chain(texts).collect();
-        let view = Rect::from_top_left(0.0, 0.0, layout.width, layout.height).expanded(0.5);
-        let mut defects = drawing.omissions.clone();
-        for (index, (name, rect)) in boxes.iter().enumerate() {
-            defects.extend((!view.encloses(*rect)).then(|| format!("{name} leaves the view")));
-            let overlapped = boxes[..index].iter().filter(|(_, other)| rect.gap(*other) < -0.5);
-            defects.extend(overlapped.map(|(other, _)| format!("{name} overlaps {other}")));
+        let boxes: Vec<_> = processes.chain(texts(&self.drawing)).chain(texts(&self.overlay)).collect();
+        let mut defects = [self.drawing.omissions.clone(), collisions(&boxes, view, "the view")].concat();
+        for (id, card) in layout.boxes() {
+            let own: Vec<_> = self.face(*id).into_iter().flat_map(|face| texts(&face.drawing)).collect();
+            let on_card: Vec<_> = own.into_iter().filter(|(_, text)| (card.top() + 1.0..card.bottom() - 1.0).contains(&text.centre.y)).collect();
+            defects.extend(collisions(&on_card, *card, "its card"));
         }
         defects
     }
+}
+
+/// Returns the name and the box in CSS pixels of each text of a drawing.
+fn texts(drawing: &Drawing) -> impl Iterator<Item = (String, Rect)> {
+    let lines = drawing.items.iter().flat_map(|item| item.texts.iter().map(move |line| (item, line)));
+    lines.map(|(item, line)| (format!("“{}” of {}", line.text, item.key), line.bounds().translated(item.origin).scaled(drawing.scale)))
+}
+
+/// Lists the boxes that leave an area or overlap each other.
+fn collisions(boxes: &[(String, Rect)], area: Rect, area_name: &str) -> Vec<String> {
+    let mut found = Vec::new();
+    for (index, (name, rect)) in boxes.iter().enumerate() {
+        found.extend((!area.expanded(0.5).encloses(*rect)).then(|| format!("{name} leaves {area_name}")));
+        let overlapped = boxes[..index].iter().filter(|(_, other)| rect.gap(*other) < -0.5);
+        found.extend(overlapped.map(|(other, _)| format!("{name} overlaps {other}")));
+    }
+    found
 }

@@ -1,16 +1,18 @@
 //! Draws what lies between the cards: the cluster's topology, faulty links and partition lines.
 
 use super::drawing::{Align, Drawing, Font, Ink, Item, Shape};
+use super::face::parts::{cross, tag};
+use super::Figure;
 use super::layout::{Layout, MARGIN_TOP};
-use super::partition::{Partition, PartitionLine};
+use super::partition::{Partition, PartitionLine, is_drawn_as_links};
 use crate::layout::Point;
 use crate::{KeyRingGeometry, Rect, Route, Scene, Tone};
 use consistory_kernel::ProcessId;
 
-/// The width of the band around a partition line.
+/// The width of the band that a partition line needs.
 pub(super) const PARTITION_WIDTH: f64 = 12.0;
 /// The opacity of the tint of a partition's side.
-const SIDE_OPACITY: f64 = 0.08;
+const SIDE_OPACITY: f64 = 0.09;
 /// The width of the blocks of queued work above a card.
 const QUEUE_WIDTH: f64 = 40.0;
 
@@ -44,14 +46,10 @@ impl LinkKind {
             Self::Flapping => vec![dashed(line, warning, 2.0, "2 6")],
             Self::Late => vec![dashed(line, warning, 1.0, "2 4")],
             Self::Cut => {
-                let corner = |x: f64, y: f64| Point { x: middle.x + x, y: middle.y + y };
-                let cross = [5.0, -5.0].map(|y| [corner(-5.0, y), corner(5.0, -y)]);
-                vec![dashed(line, Ink::Faint, 1.5, "4 4"), Shape::segments(cross.into_iter()).stroked(bad, 2.0)]
+                let line = Shape { stroke_opacity: 0.7, ..dashed(line, bad, 1.3, "2 4") };
+                vec![line, cross(Rect::square(middle, 5.0), 2.2)]
             }
-            Self::Partition => {
-                let shading = Shape { stroke_opacity: 0.14, ..line.clone().stroked(bad, PARTITION_WIDTH) };
-                vec![shading, dashed(line, bad, 2.0, "8 4")]
-            }
+            Self::Partition => vec![dashed(line, bad, 2.5, "5 6")],
         }
     }
 }
@@ -92,7 +90,7 @@ impl Drawing {
             let route = layout.route(from, to)?;
             let mut item = Item::new(&format!("{name}/{}/{}", from.0, to.0), Rect::default());
             let line = Shape::route(route, 1.0 / layout.scale);
-            item.shapes = kind.shapes(line, at(route, 0.5));
+            item.shapes = kind.shapes(line, at(route, visible_middle(route, layout)));
             Some((item, route))
         };
         for (from, to) in scene.flapping.iter().filter(|link| !scene.cuts.contains(link)) {
@@ -105,12 +103,16 @@ impl Drawing {
             item.texts.iter_mut().for_each(|line| line.has_halo = true);
             drawing.items.push(item);
         }
-        for (from, to) in scene.cuts.iter().copied() {
+        let cuts = cut_links(scene, layout);
+        for (from, to) in cuts.iter().copied() {
+            let is_both_ways = cuts.contains(&(to, from));
             let Some((mut item, route)) = link(LinkKind::Cut, "cut", from, to) else { continue };
-            if !scene.cuts.contains(&(to, from)) {
-                item.shapes.push(Shape::arrowhead(at(route, 0.9), at(route, 1.0), 9.0).filled(Ink::Faint));
+            if !is_both_ways {
+                item.shapes.push(Shape::arrowhead(at(route, 0.9), at(route, 1.0), 8.0).filled(Ink::Tone(Tone::Bad)));
             }
-            drawing.items.push(item);
+            if !is_both_ways || from < to {
+                drawing.items.push(item);
+            }
         }
         drawing
     }
@@ -127,16 +129,28 @@ impl Drawing {
         drawing
     }
 
-    /// Tints the sides of a partition. It goes below the diagram, and is filled by the even-odd rule.
+    /// Draws the word for a partition at a free place on its line. A page has a button there instead.
+    pub fn of_partition_label(word: &str, partition: &Partition, figure: &Figure) -> Self {
+        let layout = &figure.layout;
+        let mut drawing = Self::over(layout);
+        let mut item = tag(word.to_owned(), Tone::Bad, 0.0, 0.0);
+        if let Some(place) = partition.label_place(layout, &figure.drawing.covered, item.bounds.scaled(layout.scale)) {
+            item.bounds = place.scaled(1.0 / layout.scale);
+            item.origin = item.bounds.centre;
+            drawing.items.push(item);
+        }
+        drawing
+    }
+
+    /// Tints the sides of a partition, except the largest. It goes below the diagram, and is filled by the even-odd rule.
     pub fn of_sides(partition: &Partition, layout: &Layout) -> Self {
         let mut drawing = Self::over(layout);
-        let tones =
-            [Tone::Muted].into_iter().chain([Tone::Bad, Tone::Warning, Tone::Client, Tone::Good].into_iter().cycle());
-        for (index, (outlines, tone)) in partition.sides.iter().zip(tones).enumerate() {
-            let mut side = Shape { fill: Some((Ink::Tone(tone), SIDE_OPACITY)), ..Shape::polyline(&[]) };
+        for (index, outlines) in partition.sides.iter().enumerate().skip(1) {
+            let mut side = Shape { fill: Some((Ink::Tone(Tone::Muted), SIDE_OPACITY)), ..Shape::polyline(&[]) };
             for outline in outlines {
-                side.path +=
-                    &Shape::polygon(&outline.iter().map(|point| shrunk(*point, layout)).collect::<Vec<_>>()).path;
+                let points: Vec<Point> = outline.iter().map(|point| shrunk(*point, layout)).collect();
+                let shape = if partition.is_straight { Shape::rounded(Rect::around_points(&points), 14.0) } else { Shape::polygon(&points) };
+                side.path += &shape.path;
             }
             drawing.add(&format!("side/{index}"), vec![side]);
         }
@@ -161,6 +175,26 @@ impl KeyRingGeometry<'_> {
         let markers = [key_marker(from.toward(to, 0.3)), node_marker(from.toward(to, 0.7))];
         LinkKind::Neighbours.sample(from, to).into_iter().chain(markers).collect()
     }
+}
+
+/// Returns the links that are cut, with those between nodes of no common group if the groups overlap.
+fn cut_links(scene: &Scene, layout: &Layout) -> Vec<(ProcessId, ProcessId)> {
+    let mut cuts = scene.cuts.clone();
+    if is_drawn_as_links(layout, &scene.groups) {
+        let nodes = || scene.cards.iter().map(|card| card.id);
+        let is_cut = |(from, to): &(ProcessId, ProcessId)| {
+            from != to && !scene.groups.iter().any(|group| group.contains(from) && group.contains(to))
+        };
+        let pairs = nodes().flat_map(|from| nodes().map(move |to| (from, to)));
+        cuts.extend(pairs.filter(|link| is_cut(link) && !scene.cuts.contains(link)));
+    }
+    cuts
+}
+
+/// Returns the part of a route that is nearest to its middle and not on a card.
+fn visible_middle(route: &Route, layout: &Layout) -> f64 {
+    let mut parts = (0..20).map(|step| f64::from(step) / 40.0).flat_map(|shift| [0.5 + shift, 0.5 - shift]);
+    parts.find(|part| layout.boxes().all(|(_, card)| card.distance(route.at(*part)) > 9.0 * layout.scale)).unwrap_or(0.5)
 }
 
 /// Converts a point of a layout to the units of a drawing [over](Drawing::over) it.

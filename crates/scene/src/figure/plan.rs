@@ -3,12 +3,14 @@
 use super::canvas::{CHARACTER, Canvas};
 use super::sizing::Sizing;
 use super::{Figure, Font, Layout, MARGIN_TOP, Variant, Viewport};
-use crate::diagram::{Block, CardDetail, Diagram, Label, Priority};
+use crate::diagram::{Block, CardDetail, Diagram, Label, Priority, bracket};
 use crate::{Rect, Scene, Text, Tone};
 
 /// The regular and the tight margin at the sides and the bottom of a diagram. With the tight one, three cards fit side
 /// by side on a phone of 360 px.
 const MARGIN: (f64, f64) = (8.0, 3.0);
+/// The least width of a view in which a diagram that fills it has the regular margin.
+const ROOMY_WIDTH: f64 = 500.0;
 /// The total length of the lines that are reserved for a diagram's note.
 const NOTE_LENGTH: f64 = 1_000.0;
 /// The font of a diagram's note.
@@ -41,6 +43,11 @@ pub(super) struct Plan<'a> {
 impl<'a> Plan<'a> {
     /// Returns the plan that shows the most and fits, or else the one with the least height.
     pub(super) fn best(scene: &'a Scene, diagram: &Diagram, viewport: Viewport) -> Self {
+        if let Some(own) = diagram.arrangement() {
+            let arrangement = viewport.arrangement.unwrap_or(own);
+            let is_tight = viewport.width < ROOMY_WIDTH * viewport.scale;
+            return Self::new(Sizing { arrangement, is_tight, ..Sizing::new(scene, Variant::Heading, 1.0) }, diagram, viewport);
+        }
         let mut plan = Self::complete(scene, diagram, viewport);
         let detailed = Sizing { shown: Priority::Detail, ..plan.sizing };
         let essential = Sizing { shown: Priority::Essential, ..detailed };
@@ -116,7 +123,8 @@ impl<'a> Plan<'a> {
         let unit = sizing.zoom * viewport.scale;
         let (width, height) = (viewport.width / unit, viewport.height / unit);
         let margin = sizing.spacing(MARGIN);
-        let top = if viewport.is_shared { margin } else { MARGIN_TOP };
+        let has_bar = !viewport.is_shared && (viewport.has_buttons || !diagram.root.fills_view());
+        let top = if has_bar { MARGIN_TOP } else { margin };
         let (inner_width, top) = (width - 2.0 * margin, top / sizing.zoom);
         let root = with_remaining_processes(&diagram.root, &sizing);
         let note = if viewport.has_note { note_height(inner_width) } else { 0.0 };
@@ -145,10 +153,14 @@ impl<'a> Plan<'a> {
         caption: &str,
         translate: &dyn Fn(&Text) -> String,
     ) -> Figure {
-        let mut canvas = Canvas::new(self.sizing, self.view, caption, translate);
+        let mut canvas = Canvas::new(self.sizing, self.view, Some(diagram), translate);
         self.root.paint(&mut canvas, self.content);
         write_note(&mut canvas, diagram, self.note);
         diagram.regions.iter().enumerate().for_each(|(index, region)| region.paint(&mut canvas, index));
+        let nodes: Vec<_> = self.sizing.scene.cards.iter().map(|card| card.id).collect();
+        for (level, bracket) in diagram.brackets.iter().enumerate() {
+            bracket.paint(&mut canvas, &nodes, level, bracket::DEPTH_MIN);
+        }
         diagram.arrows.iter().for_each(|arrow| arrow.paint(&mut canvas));
         let scene = self.sizing.scene;
         if scene.groups.is_empty() && scene.cuts.is_empty() && scene.flapping.is_empty() && scene.late.is_empty() {
@@ -158,8 +170,8 @@ impl<'a> Plan<'a> {
         }
         let unit = self.sizing.zoom * scale;
         let area = Rect::from_top_left(0.0, self.top, self.view.width, self.note.top() - self.top);
-        let (drawing, placed) = canvas.finish(Some(diagram), area, unit);
-        Figure { layout: Layout::of_diagram(&self.sizing, self.view, area, &placed, unit), drawing }
+        let (picture, placed) = canvas.finish(area, unit);
+        Figure::of(Layout::of_diagram(&self.sizing, self.view, area, &placed, unit), picture, caption)
     }
 }
 
@@ -178,6 +190,9 @@ pub(super) fn write_note(canvas: &mut Canvas<'_>, diagram: &Diagram, rect: Rect)
 
 /// Returns a block followed by the nodes and clients that it does not place.
 fn with_remaining_processes(root: &Block, sizing: &Sizing<'_>) -> Block {
+    if root.fills_view() {
+        return root.clone();
+    }
     let mut placed = Vec::new();
     root.list_processes(sizing, &mut placed);
     let nodes = sizing.scene.cards.iter().map(|card| card.id).filter(|id| !placed.contains(id));

@@ -2,7 +2,7 @@
 
 use super::variant::{CLIENT_LINE_HEIGHT, Variant};
 use crate::Scene;
-use crate::diagram::{CardDetail, Priority};
+use crate::diagram::{Arrangement, CardDetail, Priority};
 use consistory_kernel::ProcessId;
 
 /// The height that a room for messages keeps beyond its least until everything else has collapsed.
@@ -36,6 +36,7 @@ pub(crate) struct Sizing<'a> {
     pub(crate) is_slim: bool,
     /// The height that each room for messages has beyond its least.
     pub(crate) message_room: f64,
+    pub(crate) arrangement: Arrangement,
 }
 
 impl<'a> Sizing<'a> {
@@ -51,6 +52,7 @@ impl<'a> Sizing<'a> {
             is_abridged: false,
             is_slim: false,
             message_room: MESSAGE_ROOM,
+            arrangement: Arrangement::default(),
         }
     }
 

@@ -12,7 +12,7 @@ use consistory_kernel::{
     Time, Timeline, Violation, World,
 };
 use consistory_scene::diagram::{Alert, Diagram};
-use consistory_scene::{Card, Placement, Strip, Text};
+use consistory_scene::{LogContent, Card, Placement, Strip, Text};
 use core::any::Any;
 use std::rc::Rc;
 
@@ -90,6 +90,10 @@ pub trait DynSpec: Sync {
     }
     /// See [`crate::Render::message_label`].
     fn message_label(&self, _world: &AnyWorld, _message: &Opaque) -> Option<Text> {
+        None
+    }
+    /// See [`crate::Render::log_content`].
+    fn log_content(&self, _world: &AnyWorld, _ends: [ProcessId; 2], _message: &Opaque) -> Option<LogContent> {
         None
     }
     /// See [`crate::Render::is_periodic`].
@@ -237,6 +241,10 @@ impl<P: Spec> DynSpec for Erased<P> {
 
     fn message_label(&self, world: &AnyWorld, message: &Opaque) -> Option<Text> {
         P::message_label(world.typed(), message.get())
+    }
+
+    fn log_content(&self, world: &AnyWorld, ends: [ProcessId; 2], message: &Opaque) -> Option<LogContent> {
+        P::log_content(world.typed(), ends, message.get())
     }
 
     fn is_periodic(&self, message: &Opaque) -> bool {

@@ -1,103 +1,102 @@
-//! The diagram: the logs aligned by slot, and below them the phase that the proposer with the highest ballot is in.
+//! The diagram: the logs aligned by slot, the phase of the proposer with the highest ballot, and its quorum.
 
 use super::ballot::Ballot;
-use super::log::{Command, Entry, Proposal};
+use super::log::{Command, Entry};
 use super::message::Message;
-use super::node::{LeaderState, Node, Role};
-use super::view::{badge, command_text, log_of};
+use super::node::{Node, Role};
+use super::view::{ROUND, badge, command_text, log_of};
 use super::{MultiPaxos, properties};
-use crate::api::spec::Render;
-use crate::blocks::log_diagram::{self, applied_alert, entry_alert, entry_key, numbered, pair_text};
+use crate::api::diagram::DiagramContext;
+use crate::api::spec::ClientOp;
+use crate::blocks::log_diagram::{self, LogSource, applied_alert, detail, entry_alert, entry_key, pair_text};
 use crate::blocks::replicated_log::{leader, quorum};
 use crate::blocks::why::{alive, local_time, names, node_text, nodes, number};
-use consistory_kernel::{NodeSet, ProcessId, Violation, World};
-use consistory_scene::diagram::{Alert, Block, Chip, Chips, Diagram, Priority};
-use consistory_scene::{Arg, Cell, Text, Tone};
+use consistory_kernel::{ProcessId, Violation, World};
+use consistory_scene::diagram::{self, Alert, Boundary, Diagram, Log, Remark, Seats};
+use consistory_scene::{Arg, LogContent, Text, Tone};
 
-/// The greatest number of slots or commands that a line lists.
-const LISTED_MAX: usize = 8;
+const SOURCE: LogSource<MultiPaxos> = LogSource {
+    index_word: "multi-paxos.diagram.slot",
+    epoch_word: "multi-paxos.diagram.round",
+    indices: |world, id| 1..1 + log_of(world, id).map_or(0, |(log, _)| log.last()),
+    entry: |world, id, slot| {
+        let (log, _) = log_of(world, id)?;
+        let proposal = log.proposal(slot)?;
+        Some(entry(Entry { slot, ballot: proposal.ballot, command: proposal.command }).committed(log.is_chosen(slot)))
+    },
+};
 
-pub(super) fn diagram(world: &World<MultiPaxos>) -> Option<Diagram> {
-    let matrix = MultiPaxos::matrix(world)?;
-    let promised = |id| {
-        let ballot = world.node(id).map(|node| node.promised).or_else(|| Some(world.disk(id)?.promised));
-        Chip::from(ballot.filter(|ballot| *ballot > Ballot::NONE).map_or(Text::plain("–"), badge))
-    };
-    let columns = [("multi-paxos.promised", nodes(world).map(promised).collect())];
-    let highlighted = leader(world).map(|(id, node)| (id, Tone::epoch(node.promised.round.into())));
-    let table = log_diagram::table(&matrix, &columns, highlighted, "multi-paxos.diagram.prefix", round_label);
-    let holders = log_diagram::commit_quorum(
-        &matrix,
-        highlighted.map(|(id, _)| id),
-        "multi-paxos.diagram.holders",
-        quorum(world),
-    );
-    let proposers = alive(world).filter(|(_, node)| node.role != Role::Follower);
-    let proposer = proposers.max_by_key(|(_, node)| node.promised);
-    let details = Block::column([holders.priority(Priority::Detail), details(world, proposer)]);
-    Some(log_diagram::diagram(world, table, "multi-paxos.diagram.key", details).note(note(world, proposer)))
+pub(super) fn diagram(cx: &DiagramContext<'_, MultiPaxos>) -> Diagram {
+    let world = cx.world;
+    let mut logs = SOURCE.logs(cx, nodes(world));
+    logs.voters = nodes(world).collect();
+    logs.has_facts = true;
+    for log in &mut logs.logs {
+        log.seats.extend(seats(world, log));
+        log.facts = facts(world, log.id);
+    }
+    let mut proposers: Vec<_> = alive(world).filter(|(_, node)| node.role != Role::Follower).collect();
+    proposers.sort_by_key(|(_, node)| core::cmp::Reverse(node.promised));
+    let boundary = |(id, node): &(ProcessId, &Node)| Boundary::new(*id, node.log.prefix() + 1, Text::key("multi-paxos.diagram.prefix"));
+    logs.boundaries = proposers.iter().map(boundary).collect();
+    let proposer = proposers.first().copied();
+    logs.status = Some(status(proposer.map(|(_, node)| node)));
+    log_diagram::elected(logs).note(note(world, proposer))
 }
 
-/// Labels a proposal with its round, and marks no-ops.
-fn round_label(cell: &Cell) -> Text {
-    Text::plain(format!("{}{}", cell.label, if cell.title.key == "multi-paxos.no_op" { "∅" } else { "" }))
+fn entry(Entry { slot, ballot, command }: Entry) -> diagram::Entry {
+    let operation = match command {
+        Command::NoOp => None,
+        Command::Client { op, .. } | Command::Given(op) => Some(op.label()),
+    };
+    log_diagram::entry(slot, operation, ballot.round, ROUND)
+}
+
+/// Returns the two phases, and the number of commands that wait for the window.
+fn status(proposer: Option<&Node>) -> Vec<Remark> {
+    let phase = proposer.map(|node| usize::from(node.is_leader()));
+    let mut status = log_diagram::phases(&["multi-paxos.diagram.phase_1", "multi-paxos.diagram.phase_2"], phase);
+    if let Some(state) = proposer.and_then(Node::leader_state).filter(|state| !state.queue.is_empty()) {
+        status.push(Remark::new(Text::key("multi-paxos.diagram.queued").with("count", number(state.queue.len())), Tone::Client));
+    }
+    status
+}
+
+/// Returns a candidate's promises, or who has accepted a leader's first open slot.
+fn seats(world: &World<MultiPaxos>, log: &Log) -> Option<Seats> {
+    let node = world.node(log.id)?;
+    match &node.role {
+        Role::Follower => None,
+        Role::Candidate { promises, .. } => {
+            let tone = Tone::nth(node.promised.round.into());
+            Some(log_diagram::seats(log.id, promises.nodes(), quorum(world), tone, Text::key("multi-paxos.diagram.promises")))
+        }
+        Role::Leader(state) => {
+            let (slot, accepted) = state.flight.first_key_value()?;
+            let entry = log.entries.iter().find(|entry| entry.index == *slot)?;
+            let label = Text::key("multi-paxos.diagram.accepted").with("slot", number(*slot));
+            let seats = log_diagram::seats(log.id, accepted.nodes(), quorum(world), entry.tone, label.clone());
+            Some(seats.label(Text { key: "multi-paxos.diagram.accepted_briefly", ..label }))
+        }
+    }
+}
+
+/// Returns a leader's lease, or that a node is bound by one while no leader holds any.
+fn facts(world: &World<MultiPaxos>, id: ProcessId) -> Vec<Remark> {
+    let Some(node) = world.node(id).filter(|_| world.config().lease > 0) else { return Vec::new() };
+    let holds_lease = |id, node: &Node| node.holds_lease(quorum(world), local_time(world, id));
+    match node.leader_state() {
+        Some(state) => {
+            let grantors = || log_diagram::grantors(state.granted.iter().copied(), local_time(world, id));
+            vec![log_diagram::lease(world, id, holds_lease(id, node).then(grantors))]
+        }
+        None if node.bound && !alive(world).any(|(id, node)| holds_lease(id, node)) => vec![detail(Text::key("diagram.log.promised"))],
+        None => Vec::new(),
+    }
 }
 
 fn with_ballot(key: &'static str, ballot: Ballot) -> Text {
     Text::key(key).with("round", number(ballot.round)).with("node", Arg::Process(ballot.node))
-}
-
-fn list(heading: &'static str, chips: impl ExactSizeIterator<Item = Chip>) -> Chips {
-    let omitted = chips.len().saturating_sub(LISTED_MAX);
-    log_diagram::line(Text::key(heading), chips.take(LISTED_MAX)).omitted(omitted)
-}
-
-/// Returns a candidate's promises and what they report, or a leader's window, followed by the leases.
-fn details(world: &World<MultiPaxos>, proposer: Option<(ProcessId, &Node)>) -> Block {
-    let promise_line = |promises: NodeSet| {
-        let members = nodes(world).map(|id| (id, promises.contains(id)));
-        log_diagram::tally(Text::key("multi-paxos.diagram.promises"), members, Some(quorum(world)))
-    };
-    let report = |(slot, proposal): (&u32, &Proposal)| {
-        Chip::new(numbered(*slot, command_text(proposal.command))).tone(Tone::epoch(proposal.ballot.round.into()))
-    };
-    let (title, lines) = match proposer.map(|(_, node)| (node.promised, &node.role)) {
-        Some((ballot, Role::Leader(state))) => {
-            let title = with_ballot("multi-paxos.diagram.phase_2", ballot);
-            (title.with("window", number(world.config().window)), window(world, state))
-        }
-        Some((ballot, Role::Candidate { promises, reported, .. })) => (
-            with_ballot("multi-paxos.diagram.phase_1", ballot),
-            [promise_line(*promises), list("multi-paxos.diagram.reported", reported.iter().map(report))],
-        ),
-        _ => (
-            Text::key("multi-paxos.diagram.no_proposer"),
-            [promise_line(NodeSet::EMPTY), list("multi-paxos.diagram.reported", core::iter::empty())],
-        ),
-    };
-    let leases = (world.config().lease > 0).then(|| {
-        let lease = |(id, node): (ProcessId, &Node)| {
-            let (state, now) = (node.leader_state()?, local_time(world, id));
-            let grantors = || log_diagram::grantors(state.granted.iter().copied(), now);
-            Some((id, node.holds_lease(quorum(world), now).then(grantors)))
-        };
-        log_diagram::leases(
-            world,
-            alive(world).filter_map(lease),
-            alive(world).filter(|(_, node)| node.bound && !node.is_leader()).map(|(id, _)| id),
-        )
-    });
-    log_diagram::details(title, lines.into_iter().chain(leases))
-}
-
-/// Returns the slots in flight with their acceptances, and the queued commands.
-fn window(world: &World<MultiPaxos>, state: &LeaderState) -> [Chips; 2] {
-    let slot = |(slot, accepted): (&u32, &NodeSet)| {
-        let text = Text::key("multi-paxos.diagram.slot").with("slot", number(*slot));
-        Chip::new(text.with("count", number(accepted.count())).with("quorum", number(quorum(world)))).dashed()
-    };
-    let queued = state.queue.iter().map(|command| Chip::new(command_text(*command)).tone(Tone::Client));
-    [list("multi-paxos.diagram.in_flight", state.flight.iter().map(slot)), list("multi-paxos.queue", queued)]
 }
 
 fn note(world: &World<MultiPaxos>, proposer: Option<(ProcessId, &Node)>) -> Text {
@@ -130,17 +129,29 @@ fn note(world: &World<MultiPaxos>, proposer: Option<(ProcessId, &Node)>) -> Text
     }
 }
 
+pub(super) fn log_content(message: &Message) -> Option<LogContent> {
+    match message {
+        Message::Accept { entry: proposed, .. } => LogContent::of([*proposed], entry),
+        Message::Chosen { entries } => LogContent::of(entries, |chosen| entry(*chosen).committed(true)),
+        Message::Accepted { slot, .. } | Message::CatchUp { from: slot, .. } => Some(LogContent::at(*slot)),
+        Message::Promise { accepted, .. } => Some(LogContent::at(accepted.last()?.slot)),
+        Message::Prepare { .. } | Message::Nack { .. } | Message::Heartbeat { .. } | Message::HeartbeatReply { .. } => None,
+    }
+}
+
 pub(super) fn message_label(message: &Message) -> Text {
     let slots = |name: &str, first: u32, last: u32| {
-        Text::plain(if first == last { format!("{name}({first})") } else { format!("{name}({first}–{last})") })
+        Text::plain(if first == last { format!("{name} {first}") } else { format!("{name} {first}–{last}") })
     };
     match message {
         Message::Prepare { ballot, .. } => with_ballot("multi-paxos.diagram.prepare", *ballot),
-        Message::Promise { ballot, .. } => with_ballot("multi-paxos.diagram.promise", *ballot),
+        Message::Promise { ballot, accepted, .. } => match accepted.last().map(|reported| reported.command) {
+            Some(command) => Text::key("multi-paxos.diagram.reports").with("command", Arg::Text(Box::new(command_text(command)))),
+            None => with_ballot("multi-paxos.diagram.promise", *ballot),
+        },
         Message::Nack { promised, .. } => with_ballot("multi-paxos.diagram.nack", *promised),
         Message::Accept { entry, .. } => {
-            let proposal = numbered(entry.slot, command_text(entry.command));
-            Text::key("multi-paxos.diagram.accept").with("proposal", Arg::Text(Box::new(proposal)))
+            Text::key("multi-paxos.diagram.accept").with("proposal", Arg::Text(Box::new(command_text(entry.command))))
         }
         Message::Accepted { slot, .. } => slots("Accepted", *slot, *slot),
         Message::Heartbeat { .. } => Text::key("multi-paxos.diagram.heartbeat"),

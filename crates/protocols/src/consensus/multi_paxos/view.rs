@@ -18,13 +18,15 @@ use crate::blocks::log_view::LogView;
 use crate::blocks::why::{alive, nodes, number};
 use consistory_kernel::{ProcessId, Time, Violation, World};
 use consistory_scene::diagram::{Alert, Diagram};
-use consistory_scene::{
+use consistory_scene::{LogContent, 
     Arg, Board, Card, Cell, Emphasis, Explanation, Field, Gauge, Matrix, QuorumProgress, Sign, Strip, Subject, Text,
     TimerArc, Tone,
 };
 
 /// The translation key for a time.
 const TIME: &str = "multi-paxos.time";
+
+pub(super) const ROUND: EpochName = EpochName { word: "multi-paxos.round", number: "round" };
 
 /// Returns the size of a majority.
 pub(super) fn quorum(world: &World<MultiPaxos>) -> usize {
@@ -44,9 +46,7 @@ messages! { Message, bytes Message::size, {
 } }
 
 impl Render for MultiPaxos {
-    const CALLOUTS: &'static [(&'static str, &'static str)] =
-        &[("multi-paxos.leader", "diagram.callout.leader"), ("multi-paxos.chosen", "diagram.callout.slot")];
-    const EPOCHS: Option<EpochName> = Some(EpochName { word: "multi-paxos.round", number: "round" });
+    const EPOCHS: Option<EpochName> = Some(ROUND);
 
     fn card(world: &World<Self>, id: ProcessId, node: &Node) -> Card {
         let (role, emphasis) = match node.role {
@@ -85,11 +85,15 @@ impl Render for MultiPaxos {
     }
 
     fn diagram(cx: &DiagramContext<'_, Self>) -> Option<Diagram> {
-        diagram::diagram(cx.world)
+        Some(diagram::diagram(cx))
     }
 
     fn message_label(_: &World<Self>, message: &Message) -> Option<Text> {
         Some(diagram::message_label(message))
+    }
+
+    fn log_content(_: &World<Self>, _: [ProcessId; 2], message: &Message) -> Option<LogContent> {
+        diagram::log_content(message)
     }
 
     fn violation(world: &World<Self>, violation: &Violation) -> Option<Alert> {

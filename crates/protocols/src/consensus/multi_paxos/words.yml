@@ -55,14 +55,10 @@ multi-paxos.promised: { en: "promised", zh: "已承诺" }
 multi-paxos.chosen_up_to: { en: "chosen", zh: "已选定" }
 
 # Diagram
-multi-paxos.diagram.key: { en: "Number: round. Solid: chosen. ∅: no-op. Dot: gap.", zh: "数字：轮数；实心：已选定；∅：空操作；点：空洞。" }
-multi-paxos.diagram.no_proposer: { en: "No proposer is active", zh: "当前没有活跃的提议者" }
-multi-paxos.diagram.phase_1: { en: "Phase 1: ballot %{round}.%{node} (round %{round} of %{node})", zh: "第一阶段：提案编号 %{round}.%{node}（%{node} 的第 %{round} 轮）" }
-multi-paxos.diagram.phase_2: { en: "Phase 2 of %{node}, round %{round}: up to %{window} slots at once", zh: "%{node} 的第二阶段（第 %{round} 轮）：最多 %{window} 个槽位并行" }
-multi-paxos.diagram.promises: { en: "Promises", zh: "承诺" }
-multi-paxos.diagram.reported: { en: "Reported slots", zh: "报告的槽位" }
-multi-paxos.diagram.in_flight: { en: "Open slots", zh: "待定槽位" }
-multi-paxos.diagram.slot: { en: "slot %{slot}: %{count} of %{quorum}", zh: "槽位 %{slot}：%{count}/%{quorum}" }
+multi-paxos.diagram.phase_1: { en: "phase 1", zh: "阶段 1" }
+multi-paxos.diagram.phase_2: { en: "phase 2", zh: "阶段 2" }
+multi-paxos.diagram.promises: { en: "%{count} of %{needed} promises", zh: "%{count}/%{needed} 个承诺" }
+multi-paxos.diagram.slot: { en: "slot", zh: "槽位" }
 multi-paxos.diagram.no_leader: { en: "There is no leader. A proposer needs promises from %{quorum} acceptors before it can propose.", zh: "当前没有领导者。提议者须先得到 %{quorum} 个接受者的承诺才能提议。" }
 multi-paxos.diagram.preparing: { en: "%{node} needs %{quorum} promises for slot %{slot} and all later slots. It must propose again any value that they report.", zh: "%{node} 需要 %{quorum} 个承诺，涵盖槽位 %{slot} 及其后所有槽位；承诺中报告的值必须重新提议。" }
 multi-paxos.diagram.stale_leader: { en: "%{node} leads with a higher ballot. %{other} has not heard of it and still acts as leader, but no majority will accept its proposals.", zh: "%{node} 以更高的提案编号成为领导者。%{other} 尚不知情，仍以领导者自居，但其提案不会再被多数派接受。" }
@@ -70,13 +66,12 @@ multi-paxos.diagram.ready: { en: "%{node} has completed phase 1 for all slots. E
 multi-paxos.diagram.first_pending: { en: "Slot %{slot} is chosen once %{quorum} acceptors accept its proposal. So far the leader has counted %{nodes}.", zh: "槽位 %{slot} 的提案被 %{quorum} 个接受者接受后即选定。领导者目前已计入 %{nodes}。" }
 multi-paxos.diagram.pending: { en: "All slots up to %{prefix} are chosen. Slot %{slot} needs %{quorum} acceptors; so far the leader has counted %{nodes}.", zh: "直到 %{prefix} 的槽位均已选定。槽位 %{slot} 需要 %{quorum} 个接受者，领导者目前已计入 %{nodes}。" }
 multi-paxos.diagram.chosen: { en: "All slots up to %{prefix} are chosen. The value of slot %{slot} is stored on %{nodes}; the quorum is %{quorum}.", zh: "直到 %{prefix} 的槽位均已选定。槽位 %{slot} 的值存储在 %{nodes} 上；法定人数为 %{quorum}。" }
-multi-paxos.diagram.prepare: { en: "Prepare(%{round}.%{node})", zh: "Prepare(%{round}.%{node})" }
-multi-paxos.diagram.prefix: { en: "chosen %{index}", zh: "选定至 %{index}" }
-multi-paxos.diagram.promise: { en: "Promise(%{round}.%{node})", zh: "Promise(%{round}.%{node})" }
-multi-paxos.diagram.nack: { en: "Nack(%{round}.%{node})", zh: "Nack(%{round}.%{node})" }
-multi-paxos.diagram.accept: { en: "Accept(%{proposal})", zh: "Accept(%{proposal})" }
+multi-paxos.diagram.prepare: { en: "Prepare %{round}.%{node}", zh: "Prepare %{round}.%{node}" }
+multi-paxos.diagram.prefix: { en: "chosen", zh: "已选定" }
+multi-paxos.diagram.promise: { en: "Promise %{round}.%{node}", zh: "Promise %{round}.%{node}" }
+multi-paxos.diagram.nack: { en: "Nack %{round}.%{node}", zh: "Nack %{round}.%{node}" }
+multi-paxos.diagram.accept: { en: "Accept %{proposal}", zh: "Accept %{proposal}" }
 multi-paxos.diagram.heartbeat: { en: "heartbeat", zh: "心跳" }
-multi-paxos.diagram.holders: { en: "Slot %{index} is on", zh: "存有槽位 %{index}" }
 multi-paxos.diagram.lease_granted: { en: "lease granted", zh: "授予租约" }
 multi-paxos.diagram.conflict: { en: "in slot %{index}, the different values of ballots %{one} and %{other} both count as chosen.", zh: "在槽位 %{index}，提案 %{one} 和 %{other} 的不同值都被当作选定。" }
 multi-paxos.diagram.unstable: { en: "slot %{index} was chosen in ballot %{one}, but %{node} accepted another value in ballot %{other}.", zh: "槽位 %{index} 已由提案 %{one} 选定，%{node} 却接受了提案 %{other} 的另一个值。" }
@@ -84,6 +79,11 @@ multi-paxos.diagram.applied_differently: { en: "the commands that %{node} and %{
 multi-paxos.diagram.applied_twice: { en: "%{node} applied one command in slot %{index}, and later a different one.", zh: "%{node} 在槽位 %{index} 先后应用了两条不同的命令。" }
 multi-paxos.diagram.broken_promise: { en: "%{node} took part in ballot %{one} after promising the higher ballot %{other}.", zh: "%{node} 承诺了更大的编号 %{other} 之后，仍参与了提案 %{one}。" }
 multi-paxos.diagram.unrequested: { en: "%{node} learned a command in slot %{index} that %{client} never sent as its request %{serial}.", zh: "%{node} 获知了槽位 %{index} 的命令，但 %{client} 从未把它作为第 %{serial} 个请求发出。" }
+multi-paxos.diagram.round: { en: "round", zh: "轮次" }
+multi-paxos.diagram.queued: { en: "queued commands: %{count}", zh: "排队的命令：%{count}" }
+multi-paxos.diagram.accepted: { en: "slot %{slot}: %{count} of %{needed} accepted", zh: "槽位 %{slot}：已接受 %{count}/%{needed}" }
+multi-paxos.diagram.accepted_briefly: { en: "slot %{slot}: %{count} of %{needed}", zh: "槽位 %{slot}：%{count}/%{needed}" }
+multi-paxos.diagram.reports: { en: "Promise, reports %{command}", zh: "Promise，报告 %{command}" }
 
 # Parameters
 multi-paxos.parameter.election_timeout: { en: "Election timeout", zh: "选举超时" }

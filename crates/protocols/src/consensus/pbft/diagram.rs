@@ -97,7 +97,7 @@ impl<'a> Focus<'a> {
     /// Returns the colour of the view for what the primary has logged, and red for anything else.
     fn tone(&self, proposal: Proposal) -> Tone {
         let is_original = self.round.is_some_and(|round| round.proposal.request == proposal.request);
-        if is_original { Tone::epoch(proposal.view.into()) } else { Tone::Bad }
+        if is_original { Tone::nth(proposal.view.into()) } else { Tone::Bad }
     }
 
     /// Draws the figure with a lane for each of `clients`, or else one without a card for the request's client.

@@ -67,7 +67,7 @@ impl Render for Pbft {
         };
         let is_faulty = world.behaviour(id).is_some();
         Card {
-            tone: if is_faulty { Tone::Bad } else { Tone::epoch(log.view.into()) },
+            tone: if is_faulty { Tone::Bad } else { Tone::nth(log.view.into()) },
             badge: VIEW.of(log.view.into()),
             timer: timer_arc(world, id, Timer::ViewChange, "pbft.timer.view_change"),
             strip: Some(cells(log, replica.state.executed).strip()),
@@ -81,7 +81,7 @@ impl Render for Pbft {
     }
 
     fn glyph(message: &Message) -> Glyph {
-        message.look().glyph(Sign::None, view_of(message).map_or(Tone::Neutral, |view| Tone::epoch(view.into())))
+        message.look().glyph(Sign::None, view_of(message).map_or(Tone::Neutral, |view| Tone::nth(view.into())))
     }
 
     fn diagram(cx: &DiagramContext<'_, Self>) -> Option<Diagram> {
@@ -195,7 +195,7 @@ fn cells(log: &Log, executed: u32) -> LogView<impl Fn(u32) -> Cell> {
         let slot = log.slot(index);
         let cell = match slot.committed.map(|certificate| certificate.subject).or(slot.accepted) {
             Some(Proposal { view, request, .. }) => {
-                Cell::new(view.to_string(), Tone::epoch(view.into()), request_text(request))
+                Cell::new(view.to_string(), Tone::nth(view.into()), request_text(request))
             }
             None if index <= log.low() => Cell::new("·".to_owned(), Tone::Muted, Text::key("pbft.cell.discarded")),
             None => Cell::new("?".to_owned(), Tone::Muted, Text::key("pbft.cell.missing")),

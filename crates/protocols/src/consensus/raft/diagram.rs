@@ -1,63 +1,144 @@
 //! Raft's diagram: the aligned logs of the paper's Figure 6, the labels of messages, and the evidence of violations.
 
-use super::log::Command;
+use super::log::{self, Command};
 use super::message::{Message, Outcome};
-use super::node::Role;
+use super::node::{Progress, Role};
+use super::view::TERM;
 use super::{Raft, properties};
-use crate::api::spec::Render;
+use crate::api::diagram::DiagramContext;
+use crate::api::spec::{ClientOp, Render};
 use crate::blocks::applied_log::AppliedLog;
-use crate::blocks::log_diagram::{self, applied_alert, entries_alert, entry_alert, entry_key, extra_column, pair_text};
+use crate::blocks::log_diagram::{self, LogSource, applied_alert, detail, entries_alert, entry_alert, entry_key, pair_text};
 use crate::blocks::replicated_log::{leader, quorum};
 use crate::blocks::why::{alive, node_text, nodes, number};
 use consistory_kernel::{ProcessId, Violation, World};
-use consistory_scene::diagram::{Alert, Block, Diagram, Priority};
-use consistory_scene::{Arg, Text, Tone};
+use consistory_scene::diagram::{Alert, Boundary, Diagram, Entry, Log, Remark, Seats};
+use consistory_scene::{Arg, LogContent, Text, Tone};
 
-pub(super) fn diagram(world: &World<Raft>) -> Option<Diagram> {
-    let (matrix, leader) = (Raft::matrix(world)?, leader(world));
-    let highlighted = leader.map(|(id, node)| (id, Tone::epoch(node.term().into())));
-    let columns = [extra_column(&matrix, 0, "raft.diagram.next"), extra_column(&matrix, 1, "raft.diagram.match")];
-    let table = log_diagram::table(&matrix, &columns, highlighted, "diagram.log.commit", log_diagram::epoch_label);
+const SOURCE: LogSource<Raft> = LogSource {
+    index_word: "diagram.log.index",
+    epoch_word: "diagram.log.term",
+    indices: |world, id| 1..1 + world.disk(id).map_or(0, |disk| disk.log.last_index()),
+    entry: |world, id, index| {
+        let log = &world.disk(id)?.log;
+        if index <= log.base {
+            return Some(log_diagram::compacted(index));
+        }
+        let stored = log.entry(index)?;
+        Some(entry(index, stored.term, stored.command).committed(world.node(id).is_some_and(|node| index <= node.commit)))
+    },
+};
+
+pub(super) fn diagram(cx: &DiagramContext<'_, Raft>) -> Diagram {
+    let world = cx.world;
     let quorum = quorum(world);
-    let note =
-        leader.and_then(|(id, node)| log_diagram::commit_note(&matrix, &matrix.rows[id.index()], node.commit, quorum));
-    let note = note.unwrap_or_else(|| Text::key("raft.diagram.no_leader").with("quorum", number(quorum)));
-    let has_snapshot = log_diagram::has_label(&matrix, &["S", "·"]);
-    let key = if has_snapshot { "raft.diagram.snapshot_key" } else { "raft.diagram.key" };
-    let holders = log_diagram::commit_quorum(&matrix, leader.map(|(id, _)| id), "raft.diagram.holders", quorum);
-    let holders = votes(world).unwrap_or(holders);
-    Some(log_diagram::diagram(world, table, key, holders.priority(Priority::Detail)).note(note))
+    let mut logs = SOURCE.logs(cx, nodes(world));
+    logs.voters = nodes(world).collect();
+    logs.has_facts = true;
+    for log in &mut logs.logs {
+        log.seats.extend(seats(world, log));
+        log.facts = facts(world, log.id);
+    }
+    let mut leaders: Vec<_> = alive(world).filter(|(_, node)| matches!(node.role, Role::Leader { .. })).collect();
+    leaders.sort_by_key(|(_, node)| core::cmp::Reverse(node.term()));
+    logs.boundaries = leaders.into_iter().map(|(id, node)| boundary(id, node.commit)).collect();
+    let note = leader(world).and_then(|(id, node)| {
+        let matrix = Raft::matrix(world)?;
+        log_diagram::commit_note(&matrix, &matrix.rows[id.index()], node.commit, quorum)
+    });
+    log_diagram::elected(logs).note(note.unwrap_or_else(|| Text::key("raft.diagram.no_leader").with("quorum", number(quorum))))
 }
 
-/// Lists who has voted for the latest candidate, until it has committed an entry of its term as leader.
-fn votes(world: &World<Raft>) -> Option<Block> {
-    let vote = |id| world.disk(id).map(|disk| (disk.term, disk.vote));
-    let latest = alive(world).map(|(_, node)| node.term()).max()?;
-    let voters = |candidate| nodes(world).map(move |id| (id, vote(id) == Some((latest, Some(candidate)))));
-    let candidates = alive(world).filter(|(_, node)| node.term() == latest && !matches!(node.role, Role::Follower));
-    let (id, node) = candidates.max_by_key(|(id, _)| voters(*id).filter(|(_, has_voted)| *has_voted).count())?;
-    let is_established = node.durable.log.entry(node.commit).is_some_and(|entry| entry.term == latest);
-    (!is_established)
-        .then(|| log_diagram::tally(node_text("raft.diagram.voters", id), voters(id), Some(quorum(world))).into())
+pub(crate) fn entry(index: u32, term: u32, command: Command) -> Entry {
+    let operation = match command {
+        Command::NoOp => None,
+        Command::Client { op, .. } => Some(op.label()),
+    };
+    log_diagram::entry(index, operation, term, TERM)
+}
+
+pub(crate) fn boundary(leader: ProcessId, commit: u32) -> Boundary {
+    let boundary = Boundary::new(leader, commit + 1, Text::key("figure.committed"));
+    boundary.named(Text::key("diagram.log.commit").with("index", number(commit))).mentioned_as(Text::key("diagram.log.commit_words"))
+}
+
+/// Returns a candidate's votes, which a leader keeps until a follower confirms an entry. From then on, returns who has
+/// confirmed the [entry in question](awaited).
+fn seats(world: &World<Raft>, log: &Log) -> Option<Seats> {
+    let id = log.id;
+    let node = world.node(id)?;
+    let votes = |voters: &mut dyn Iterator<Item = ProcessId>| {
+        log_diagram::seats(id, voters, quorum(world), Tone::nth(node.term().into()), Text::key("raft.diagram.votes"))
+    };
+    match &node.role {
+        Role::Follower => None,
+        Role::Candidate { votes: granted, .. } => Some(votes(&mut granted.nodes())),
+        Role::Leader { progress } => {
+            let matched = |index| nodes(world).zip(progress).filter(move |(other, own)| *other == id || own.matched >= index);
+            if matched(1).count() == 1 && quorum(world) > 1 {
+                let has_voted = |other: &ProcessId| world.disk(*other).is_some_and(|disk| (disk.term, disk.vote) == (node.term(), Some(id)));
+                // A voter may have moved on to a later term.
+                return (nodes(world).filter(has_voted).count() >= quorum(world)).then(|| votes(&mut nodes(world).filter(has_voted)));
+            }
+            let entry = awaited(log, &node.durable.log, node.term())?;
+            let members = matched(entry.index).map(|(other, _)| other);
+            Some(log_diagram::confirmations(id, members, quorum(world), entry, log_diagram::entry_name(entry.index)))
+        }
+    }
+}
+
+/// Returns the first entry that the leader of `term` would commit by counting replicas, or else its last.
+pub(crate) fn awaited<'a, C: Copy + core::hash::Hash>(shown: &'a Log, log: &log::Log<C>, term: u32) -> Option<&'a Entry> {
+    let is_open = |entry: &&Entry| !entry.is_committed && log.term(entry.index) == Some(term);
+    shown.entries.iter().find(is_open).or(shown.entries.last())
+}
+
+/// Returns how far the leader takes a follower's log to match, or whom the follower has voted for.
+fn facts(world: &World<Raft>, id: ProcessId) -> Vec<Remark> {
+    let Some(disk) = world.disk(id) else { return Vec::new() };
+    match leader(world).map(|(leader, node)| (leader, &node.role, node.term())) {
+        Some((leader, Role::Leader { progress }, term)) if leader != id && disk.term <= term => {
+            let Progress { next, matched, .. } = progress[id.index()];
+            progress_facts(matched, next)
+        }
+        _ => disk.vote.filter(|vote| *vote != id).map(vote_fact).into_iter().collect(),
+    }
+}
+
+/// Returns a follower's match index, and its next index unless that follows from it.
+pub(crate) fn progress_facts(matched: u32, next: u32) -> Vec<Remark> {
+    let fact = |key, index: u32| detail(Text::key(key).with("index", number(index)));
+    let mut facts = vec![fact("raft.diagram.match", matched)];
+    if next != matched + 1 {
+        facts.push(fact("raft.diagram.next", next));
+    }
+    facts
+}
+
+pub(crate) fn vote_fact(candidate: ProcessId) -> Remark {
+    detail(node_text("raft.diagram.voted", candidate))
 }
 
 pub(super) fn message_label(message: &Message) -> Option<Text> {
-    let with_term = |key| Text::key(key).with("term", number(message.term()));
     Some(match message {
-        Message::RequestVote { .. } => with_term("raft.diagram.request_vote"),
-        Message::Vote { granted: true, .. } => Text::key("raft.diagram.granted"),
-        Message::Vote { granted: false, .. } => Text::key("raft.diagram.denied"),
-        Message::AppendEntries { entries, .. } if entries.is_empty() => Text::key("raft.diagram.heartbeat"),
+        Message::RequestVote { term, .. } => Text::plain(format!("RequestVote {term}")),
+        Message::Vote { .. } => Text::key("raft.diagram.vote"),
         Message::AppendEntries { previous, entries, .. } => append_label(previous.index, entries.len()),
         Message::Appended { outcome, .. } => outcome_label(outcome),
-        Message::InstallSnapshot { .. } | Message::Installed { .. } => return None,
+        Message::InstallSnapshot { chunk, .. } => Text::plain(format!("InstallSnapshot 1–{}", chunk.last.index)),
+        Message::Installed { index, wanted: None, .. } => Text::key("raft.diagram.accepted").with("index", number(*index)),
+        Message::Installed { .. } => Text::key("raft.diagram.next_chunk"),
     })
 }
 
 /// Labels an `AppendEntries` request with the indices of its `count` entries.
 pub(crate) fn append_label(previous: u32, count: usize) -> Text {
-    let (first, last) = (previous as usize + 1, previous as usize + count);
-    Text::plain(if count == 1 { format!("AppendEntries({first})") } else { format!("AppendEntries({first}–{last})") })
+    let first = previous as usize + 1;
+    match count {
+        0 => Text::key("raft.diagram.heartbeat"),
+        1 => Text::plain(format!("AppendEntries {first}")),
+        _ => Text::plain(format!("AppendEntries {first}–{}", first + count - 1)),
+    }
 }
 
 /// Labels the response to an `AppendEntries` request.
@@ -66,6 +147,26 @@ pub(crate) fn outcome_label(outcome: &Outcome) -> Text {
         Outcome::Accepted { matched } => Text::key("raft.diagram.accepted").with("index", number(*matched)),
         Outcome::Rejected { previous, .. } => Text::key("raft.diagram.rejected").with("index", number(*previous)),
         Outcome::Stale => Text::key("raft.diagram.stale"),
+    }
+}
+
+pub(super) fn log_content(message: &Message) -> Option<LogContent> {
+    match message {
+        Message::AppendEntries { previous, entries, .. } => {
+            LogContent::of((previous.index + 1..).zip(entries), |(index, own)| entry(index, own.term, own.command))
+        }
+        Message::Appended { outcome, .. } => outcome_content(outcome),
+        Message::InstallSnapshot { chunk, .. } => Some(LogContent::at(chunk.last.index)),
+        Message::Installed { index, .. } => Some(LogContent::at(*index)),
+        Message::RequestVote { .. } | Message::Vote { .. } => None,
+    }
+}
+
+/// Returns the index that the response to an `AppendEntries` request is about.
+pub(crate) fn outcome_content(outcome: &Outcome) -> Option<LogContent> {
+    match outcome {
+        Outcome::Accepted { matched: index } | Outcome::Rejected { previous: index, .. } => Some(LogContent::at(*index)),
+        Outcome::Stale => None,
     }
 }
 

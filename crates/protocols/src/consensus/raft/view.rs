@@ -17,7 +17,7 @@ use crate::blocks::replicated_log::leader;
 use crate::blocks::why::nodes;
 use consistory_kernel::{ProcessId, Violation, World};
 use consistory_scene::diagram::{Alert, Diagram};
-use consistory_scene::{
+use consistory_scene::{LogContent, 
     Card, Cell, Emphasis, Explanation, Field, Matrix, QuorumProgress, Shape, Sign, Strip, Subject, Text, TimerArc, Tone,
 };
 
@@ -36,8 +36,6 @@ messages! { Message, bytes Message::size, memory Message::measure_shared, finger
 pub(crate) const TERM: EpochName = EpochName { word: "raft.term", number: "term" };
 
 impl Render for Raft {
-    const CALLOUTS: &'static [(&'static str, &'static str)] =
-        &[("raft.leader", "diagram.callout.leader"), ("raft.committed", "diagram.callout.entry")];
     const EPOCHS: Option<EpochName> = Some(TERM);
 
     fn card(world: &World<Self>, id: ProcessId, node: &Node) -> Card {
@@ -47,7 +45,7 @@ impl Render for Raft {
             Role::Leader { .. } => ("raft.role.leader", Emphasis::Strong),
         };
         Card {
-            tone: Tone::epoch(u64::from(node.term())),
+            tone: Tone::nth(u64::from(node.term())),
             badge: TERM.of(u64::from(node.term())),
             timer: timer(world, id),
             dots: dots(world, node),
@@ -73,11 +71,11 @@ impl Render for Raft {
         };
         let is_heartbeat = matches!(message, Message::AppendEntries { entries, .. } if entries.is_empty());
         let look = if is_heartbeat { &HEARTBEAT } else { message.look() };
-        look.glyph(sign, Tone::epoch(u64::from(message.term())))
+        look.glyph(sign, Tone::nth(u64::from(message.term())))
     }
 
     fn diagram(cx: &DiagramContext<'_, Self>) -> Option<Diagram> {
-        diagram::diagram(cx.world)
+        Some(diagram::diagram(cx))
     }
 
     fn is_periodic(message: &Message) -> bool {
@@ -86,6 +84,10 @@ impl Render for Raft {
 
     fn message_label(_: &World<Self>, message: &Message) -> Option<Text> {
         diagram::message_label(message)
+    }
+
+    fn log_content(_: &World<Self>, _: [ProcessId; 2], message: &Message) -> Option<LogContent> {
+        diagram::log_content(message)
     }
 
     fn violation(world: &World<Self>, violation: &Violation) -> Option<Alert> {
@@ -199,7 +201,7 @@ fn log_cells(log: &Log, commit: u32, applied: u32) -> LogView<impl Fn(u32) -> Ce
         Cell {
             index,
             label: term.to_string(),
-            tone: Tone::epoch(u64::from(term)),
+            tone: Tone::nth(u64::from(term)),
             committed: index <= commit,
             applied: index <= applied,
             title: entry_title(log, index),

@@ -42,16 +42,11 @@ raft.accepted: { en: "accepted", zh: "接受" }
 raft.rejected: { en: "rejected: the previous entry does not match", zh: "拒绝：前一日志条目不匹配" }
 raft.stale: { en: "rejected: the sender's term is stale", zh: "拒绝：发送者的任期已过期" }
 raft.at_time: { en: "fires at %{time}", zh: "%{time} 时到期" }
-raft.diagram.next: { en: "next", zh: "next" }
-raft.diagram.match: { en: "match", zh: "match" }
-raft.diagram.key: { en: "Cell: term, command. Solid: known to be committed.", zh: "单元格：任期、命令；实心：该节点已知其提交。" }
-raft.diagram.snapshot_key: { en: "Number: term. Solid: committed. · and S: snapshot.", zh: "数字：任期；实心：已提交；· 和 S：快照。" }
+raft.diagram.next: { en: "next index %{index}", zh: "下一索引 %{index}" }
+raft.diagram.match: { en: "match index %{index}", zh: "匹配索引 %{index}" }
 raft.diagram.no_leader: { en: "There is no leader. A candidate needs a quorum of %{quorum}, counting its own vote.", zh: "当前没有领导者。候选人需要 %{quorum} 票（含自己的一票）。" }
-raft.diagram.request_vote: { en: "RequestVote(term %{term})", zh: "RequestVote(任期 %{term})" }
-raft.diagram.granted: { en: "vote granted", zh: "同意投票" }
-raft.diagram.denied: { en: "vote denied", zh: "拒绝投票" }
 raft.diagram.heartbeat: { en: "heartbeat", zh: "心跳" }
-raft.diagram.accepted: { en: "ack up to %{index}", zh: "确认至 %{index}" }
+raft.diagram.accepted: { en: "up to %{index}", zh: "至 %{index}" }
 raft.diagram.rejected: { en: "mismatch at %{index}", zh: "索引 %{index} 不匹配" }
 raft.diagram.stale: { en: "stale term", zh: "任期过期" }
 raft.diagram.two_leaders: { en: "%{node} and %{other} were both elected leader of term %{term}.", zh: "%{node} 和 %{other} 都当选为任期 %{term} 的领导者。" }
@@ -63,8 +58,10 @@ raft.diagram.applied_twice: { en: "%{node} applied one entry at index %{index}, 
 raft.diagram.logs_differ: { en: "%{node} and %{other} share a later entry but differ at index %{index}.", zh: "%{node} 和 %{other} 有相同的后续条目，却在索引 %{index} 处不同。" }
 raft.diagram.unrequested: { en: "%{node} applied entry %{index}, a command that %{client} never sent as its request %{serial}.", zh: "%{node} 应用了条目 %{index}，但 %{client} 从未把该命令作为第 %{serial} 个请求发出。" }
 raft.diagram.no_session: { en: "%{node}'s snapshot covers entry %{index} from %{client}, but lacks that client's session.", zh: "%{node} 的快照涵盖了来自 %{client} 的条目 %{index}，却缺少该客户端的会话。" }
-raft.diagram.holders: { en: "Entry %{index} is on", zh: "存有条目 %{index}" }
-raft.diagram.voters: { en: "Voted for %{node}", zh: "已投给 %{node}" }
+raft.diagram.vote: { en: "vote", zh: "选票" }
+raft.diagram.votes: { en: "%{count} of %{needed} votes", zh: "%{count}/%{needed} 票" }
+raft.diagram.voted: { en: "voted for %{node}", zh: "已投票给 %{node}" }
+raft.diagram.next_chunk: { en: "next chunk", zh: "下一块" }
 raft.next_index: { en: "nextIndex", zh: "nextIndex" }
 raft.match_index: { en: "matchIndex", zh: "matchIndex" }
 

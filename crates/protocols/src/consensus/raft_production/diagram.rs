@@ -1,44 +1,81 @@
-//! The diagram: Raft's aligned logs, and below them a server's configuration with the majorities that it requires.
+//! The diagram: Raft's aligned logs, with a bracket around the voters of each configuration that needs a majority.
 
-use super::members::Members;
+use super::members::{Members, format_nodes};
 use super::message::{Message, Order};
 use super::node::{Node, Role};
+use super::storage::Content;
+use super::view::configuration;
 use super::{RaftProduction, properties};
 use crate::api::diagram::DiagramContext;
 use crate::api::spec::Render;
-use crate::blocks::log_diagram::{self, Column, entries_alert, entry_key, pair_text};
+use crate::blocks::log_diagram::{self, LogSource, entries_alert, entry_key, pair_text};
 use crate::blocks::replicated_log::leader;
 use crate::blocks::why::{alive, names, node_text, nodes, number};
-use crate::consensus::raft::diagram::{append_label, conflict_alert, outcome_label};
+use crate::consensus::raft::diagram::{self as raft, append_label, conflict_alert, outcome_label};
+use crate::consensus::raft::log;
+use crate::consensus::raft::view::TERM;
 use consistory_kernel::{NodeSet, ProcessId, Violation, World};
-use consistory_scene::diagram::{Alert, Block, Chip, Diagram, Label};
-use consistory_scene::{Matrix, Text, Tone};
+use consistory_scene::diagram::{Alert, Bracket, Diagram, Entry, Log, Remark, Seats};
+use consistory_scene::{Arg, LogContent, Text, Tone};
 
-/// With more servers than this, the table lists voters by their numbers alone.
-const NAMED_VOTERS_MAX: u16 = 5;
+const SOURCE: LogSource<RaftProduction> = LogSource {
+    index_word: "diagram.log.index",
+    epoch_word: "diagram.log.term",
+    indices: |world, id| 1..1 + world.disk(id).map_or(0, |disk| disk.log.last_index()),
+    entry: |world, id, index| {
+        let stored = *world.disk(id)?.log.entry(index)?;
+        Some(entry(index, stored).committed(world.node(id).is_some_and(|node| index <= node.commit)))
+    },
+};
 
-pub(super) fn diagram(cx: &DiagramContext<'_, RaftProduction>) -> Option<Diagram> {
+pub(super) fn diagram(cx: &DiagramContext<'_, RaftProduction>) -> Diagram {
     let world = cx.world;
-    let (matrix, leader) = (RaftProduction::matrix(world)?, leader(world));
-    let most_recent = || alive(world).map(|(id, node)| (id, node.term())).max_by_key(|(_, term)| *term);
-    let shown = cx.selected.or(leader.map(|(id, _)| id)).or_else(|| Some(most_recent()?.0)).unwrap_or(ProcessId(0));
-    let matched = log_diagram::extra_column(&matrix, 1, "raft.diagram.match");
-    let columns = match voters_column(world, members(world, shown)) {
-        Some(voters) => [matched, voters],
-        None => [log_diagram::extra_column(&matrix, 0, "raft.diagram.next"), matched],
+    let most_recent = || alive(world).max_by_key(|(_, node)| node.term()).map(|(id, _)| id);
+    let shown = cx.selected.or(leader(world).map(|(id, _)| id)).or_else(most_recent).unwrap_or(ProcessId(0));
+    let shown = members(world, shown);
+    let mut logs = SOURCE.logs(cx, nodes(world));
+    logs.has_facts = true;
+    for log in &mut logs.logs {
+        log.seats = seats(world, log);
+        log.facts = facts(world, log.id, shown);
+    }
+    logs.brackets = brackets(cx, shown);
+    if !shown.is_joint() && nodes(world).all(|id| members(world, id).voting() == shown.voting()) {
+        logs.voters = shown.voters.to_vec();
+    }
+    let mut leaders: Vec<_> = alive(world).filter(|(_, node)| node.leader_state().is_some()).collect();
+    leaders.sort_by_key(|(_, node)| core::cmp::Reverse(node.term()));
+    logs.boundaries = leaders.into_iter().map(|(id, node)| raft::boundary(id, node.commit)).collect();
+    let switch = if world.config().pre_vote { "raft-production.diagram.pre_vote_on" } else { "raft-production.diagram.pre_vote_off" };
+    logs.status = Some(vec![log_diagram::detail(Text::key(switch))]);
+    log_diagram::elected(logs).note(note(world))
+}
+
+fn entry(index: u32, log::Entry { term, command }: log::Entry<Content>) -> Entry {
+    let members = match command {
+        Content::Command(command) => return raft::entry(index, term, command),
+        Content::Members(members) => members,
     };
-    let highlighted = leader.map(|(id, node)| (id, Tone::epoch(node.term().into())));
-    let table = log_diagram::table(&matrix, &columns, highlighted, "diagram.log.commit", log_diagram::epoch_label);
-    let details = configuration(world, shown);
-    let has_changes = log_diagram::has_label(&matrix, &["C", "J"]);
-    let key = if has_changes { "raft-production.diagram.key" } else { "raft.diagram.key" };
-    let (switch, tone) = if world.config().pre_vote {
-        ("raft-production.diagram.pre_vote_on", Tone::Muted)
+    let (name, symbol) =
+        if members.is_joint() { ("raft-production.diagram.joint_entry", "J") } else { ("raft-production.diagram.entry", "C") };
+    let entry = Entry::new(index, configuration(members), Tone::nth(term.into()));
+    entry.or_shorter(Text::key(name)).or_shorter(Text::plain(symbol)).epoch(TERM.of(term.into()))
+}
+
+/// Returns no bracket if all servers vote throughout the run, and two if it has a joint configuration.
+fn brackets(cx: &DiagramContext<'_, RaftProduction>, shown: Members) -> Vec<Bracket> {
+    let stored = [cx.world, cx.end()].into_iter().flat_map(|world| nodes(world).filter_map(|id| world.disk(id)));
+    let first = Members::first(cx.world.node_count(), cx.world.config());
+    let all: Vec<Members> = stored.flat_map(|disk| disk.changes.iter().map(|(_, members)| *members)).chain([first]).collect();
+    let bracket = |set: NodeSet, key| Bracket::new(set.nodes(), Text::key(key), Tone::Neutral);
+    if all.iter().any(|members| members.is_joint()) {
+        let key = if shown.is_joint() { "raft-production.diagram.incoming" } else { "raft-production.diagram.voters" };
+        vec![bracket(shown.voters, key), bracket(shown.outgoing, "raft-production.diagram.outgoing")]
+    } else if all.iter().any(|members| members.voters.count() < cx.world.node_count()) {
+        vec![bracket(shown.voters, "raft-production.diagram.voters")]
     } else {
-        ("raft-production.diagram.pre_vote_off", Tone::Warning)
-    };
-    let details = Block::list([details, Label::new(Text::key(switch)).tone(tone).into()]).weight(0);
-    Some(log_diagram::diagram(world, table, key, details).note(note(world, &matrix)))
+        Vec::new()
+    }
 }
 
 /// Returns the configuration that a server uses, or will use after its restart.
@@ -57,51 +94,54 @@ fn holders(world: &World<RaftProduction>, owner: ProcessId, index: u32) -> NodeS
     nodes(world).filter(|id| index > 0 && chain(*id) == chain(owner)).collect()
 }
 
-/// Returns the voters according to each server, unless all agree with `shown`.
-fn voters_column(world: &World<RaftProduction>, shown: Members) -> Option<Column> {
-    let voting = |members: Members| Members { learners: NodeSet::EMPTY, ..members };
-    let cell = |id| {
-        let own = voting(members(world, id));
-        let text = own.to_string();
-        let chip = Chip::plain(if world.node_count() > NAMED_VOTERS_MAX { text.replace('n', "") } else { text });
-        chip.bare().tone(if own == voting(shown) { Tone::Neutral } else { Tone::Warning })
-    };
-    let differs = nodes(world).any(|id| voting(members(world, id)) != voting(shown));
-    differs.then(|| ("raft-production.diagram.own_voters", nodes(world).map(cell).collect()))
-}
-
-/// Returns a server's configuration, with the members that have voted for it or, for a leader, acknowledged its last
-/// entry. Copies that no leader has counted commit nothing, so a follower has no tally.
-fn configuration(world: &World<RaftProduction>, id: ProcessId) -> Block {
-    let (members, last) = (members(world, id), world.disk(id).map_or(0, |disk| disk.log.last_index()));
-    let (title, counted) = match world.node(id).map(|node| &node.role) {
-        Some(Role::Candidate { votes, .. }) => ("raft-production.diagram.with_votes", Some(*votes)),
-        Some(Role::Leader(state)) if last > 0 => {
-            let acknowledged = nodes(world).zip(&state.progress).filter(|(_, progress)| progress.matched >= last);
-            ("raft-production.diagram.with_entry", Some(acknowledged.map(|(id, _)| id).collect()))
+/// Returns the majorities that a server needs in its own configuration: of votes, or of confirmations of an entry.
+fn seats(world: &World<RaftProduction>, log: &Log) -> Vec<Seats> {
+    let id = log.id;
+    let Some(node) = world.node(id) else { return Vec::new() };
+    let members = node.members();
+    let (counted, tone, entry) = match &node.role {
+        Role::Follower => return Vec::new(),
+        Role::Candidate { votes, .. } => (*votes, Tone::nth(node.term().into()), None),
+        Role::Leader(state) => {
+            let Some(entry) = raft::awaited(log, &node.durable.log, node.term()) else { return Vec::new() };
+            let confirmed = nodes(world).zip(&state.progress).filter(|(other, own)| *other == id || own.matched >= entry.index);
+            (confirmed.map(|(other, _)| other).collect(), if entry.is_committed { Tone::Good } else { entry.tone }, Some(entry))
         }
-        _ => ("raft-production.diagram.configuration", None),
     };
-    let line = |key, set: NodeSet, needed: Option<usize>| {
-        let members = set.nodes().map(|id| (id, counted.is_some_and(|counted| counted.contains(id))));
-        log_diagram::tally(Text::key(key), members, counted.and(needed))
-    };
-    let voters = |key, set| line(key, set, Some(majority(set)));
-    let lines = if members.is_joint() {
-        [
-            voters("raft-production.says.outgoing", members.outgoing),
-            voters("raft-production.diagram.incoming", members.voters),
-        ]
-    } else {
-        [
-            voters("raft-production.says.voters", members.voters),
-            line("raft-production.says.learners", members.learners, None),
-        ]
-    };
-    log_diagram::details(node_text(title, id).with("index", number(last)), lines)
+    let among = |set: NodeSet, key| log_diagram::seats(id, (counted & set).nodes(), majority(set), tone, Text::key(key));
+    match entry {
+        _ if members.is_joint() => {
+            vec![among(members.outgoing, "raft-production.diagram.old_seats"), among(members.voters, "raft-production.diagram.new_seats")]
+        }
+        Some(entry) => {
+            let confirmed = (counted & members.voters).nodes();
+            vec![log_diagram::confirmations(id, confirmed, majority(members.voters), entry, log_diagram::entry_name(entry.index))]
+        }
+        None if node.is_pre_candidate() => vec![among(members.voters, "raft-production.diagram.pre_votes")],
+        None => vec![among(members.voters, "raft.diagram.votes")],
+    }
 }
 
-fn note(world: &World<RaftProduction>, matrix: &Matrix) -> Text {
+/// Returns a server's own voters if they are not the `shown` ones, and how far the leader takes its log to match.
+fn facts(world: &World<RaftProduction>, id: ProcessId, shown: Members) -> Vec<Remark> {
+    let own = members(world, id);
+    let mut facts = Vec::new();
+    if (own.voters, own.outgoing) != (shown.voters, shown.outgoing) {
+        let voters = Text::key("raft-production.diagram.own_voters").with("nodes", Arg::Plain(format_nodes(own.voting())));
+        facts.push(Remark::new(voters, Tone::Neutral));
+    }
+    match leader(world).and_then(|(leader, node)| Some((leader, node.leader_state()?, node.members()))) {
+        Some((leader, state, members)) if leader != id && members.all().contains(id) => {
+            let progress = state.progress[id.index()];
+            facts.extend(raft::progress_facts(progress.matched, progress.next));
+        }
+        Some(_) => {}
+        None => facts.extend(world.disk(id).and_then(|disk| disk.vote).filter(|vote| *vote != id).map(raft::vote_fact)),
+    }
+    facts
+}
+
+fn note(world: &World<RaftProduction>) -> Text {
     let Some((id, node)) = leader(world) else { return Text::key("raft-production.diagram.no_leader") };
     let waiting = alive(world).find_map(|(id, node)| Some((id, node.leader_state()?.reads.first()?.client)));
     if let Some((server, client)) = waiting {
@@ -121,23 +161,29 @@ fn note(world: &World<RaftProduction>, matrix: &Matrix) -> Text {
     let quorum = majority(members.voters);
     let with_voters = |key| about(key).with("nodes", voters).with("quorum", number(quorum));
     let is_everyone = members.voters.count() == world.node_count();
-    let plain = log_diagram::commit_note(matrix, &matrix.rows[id.index()], node.commit, quorum);
+    let plain = RaftProduction::matrix(world).and_then(|matrix| log_diagram::commit_note(&matrix, &matrix.rows[id.index()], node.commit, quorum));
     plain.filter(|_| is_everyone).unwrap_or_else(|| with_voters("raft-production.diagram.voters_store"))
 }
 
-pub(super) fn message_label(message: &Message) -> Text {
-    let with_term = |key| Text::key(key).with("term", number(message.term()));
+pub(super) fn log_content(message: &Message) -> Option<LogContent> {
     match message {
-        Message::PreVote(..) => with_term("raft-production.diagram.pre_vote"),
-        Message::PreVoted(_, true) => Text::key("raft-production.diagram.pre_vote_granted"),
-        Message::PreVoted(_, false) => Text::key("raft-production.diagram.pre_vote_denied"),
-        Message::RequestVote(..) => with_term("raft.diagram.request_vote"),
-        Message::Vote(_, true) => Text::key("raft.diagram.granted"),
-        Message::Vote(_, false) => Text::key("raft.diagram.denied"),
-        Message::AppendEntries(_, append) if append.entries.is_empty() => Text::key("raft.diagram.heartbeat"),
+        Message::AppendEntries(_, append) => {
+            LogContent::of((append.previous.index + 1..).zip(&append.entries), |(index, own)| entry(index, **own))
+        }
+        Message::Appended(_, outcome, _) => raft::outcome_content(outcome),
+        _ => None,
+    }
+}
+
+pub(super) fn message_label(message: &Message) -> Text {
+    match message {
+        Message::PreVote(term, _) => Text::plain(format!("PreVote {term}")),
+        Message::PreVoted(..) => Text::key("raft-production.diagram.pre_vote"),
+        Message::RequestVote(term, ..) => Text::plain(format!("RequestVote {term}")),
+        Message::Vote(..) => Text::key("raft.diagram.vote"),
         Message::AppendEntries(_, append) => append_label(append.previous.index, append.entries.len()),
         Message::Appended(_, outcome, _) => outcome_label(outcome),
-        Message::TimeoutNow(_) => Text::plain("TimeoutNow"),
+        Message::TimeoutNow(term) => Text::plain(format!("TimeoutNow {term}")),
         Message::Order(Order::Transfer(to)) => node_text("raft-production.diagram.transfer", *to),
         Message::Order(Order::Change(_)) => Text::key("raft-production.diagram.change"),
         Message::Order(Order::Forget) => Text::key("raft-production.diagram.forget"),

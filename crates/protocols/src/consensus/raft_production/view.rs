@@ -21,7 +21,7 @@ use crate::consensus::raft::message::Outcome;
 use crate::consensus::raft::view::{TERM, outcome_fields, position};
 use consistory_kernel::{NodeSet, ProcessId, Violation, World};
 use consistory_scene::diagram::{Alert, Diagram};
-use consistory_scene::{
+use consistory_scene::{LogContent, 
     Arg, Board, Card, Cell, Emphasis, Explanation, Field, Matrix, QuorumProgress, Shape, Sign, Strip, Subject, Text,
     Tone, Widget,
 };
@@ -42,8 +42,6 @@ messages! { Message, bytes Message::size, memory Message::measure_shared, {
 } and HEARTBEAT }
 
 impl Render for RaftProduction {
-    const CALLOUTS: &'static [(&'static str, &'static str)] =
-        &[("raft.leader", "diagram.callout.leader"), ("raft.committed", "diagram.callout.entry")];
     const EPOCHS: Option<EpochName> = Some(TERM);
 
     fn card(world: &World<Self>, id: ProcessId, node: &Node) -> Card {
@@ -62,7 +60,7 @@ impl Render for RaftProduction {
         };
         let timer = world.timers(id).iter().find(|armed| matches!(armed.timer, Timer::Election | Timer::Heartbeat));
         Card {
-            tone: if members.all().contains(id) { Tone::epoch(u64::from(node.term())) } else { Tone::Muted },
+            tone: if members.all().contains(id) { Tone::nth(u64::from(node.term())) } else { Tone::Muted },
             badge: TERM.of(u64::from(node.term())),
             timer: timer.filter(|_| node.may_campaign(id)).map(|armed| arc(timer_key(armed.timer), armed)),
             dots: dots(node),
@@ -87,11 +85,11 @@ impl Render for RaftProduction {
             | Message::TimeoutNow(_)
             | Message::Order(_) => (message.look(), Sign::None),
         };
-        look.glyph(sign, Tone::epoch(u64::from(message.term())))
+        look.glyph(sign, Tone::nth(u64::from(message.term())))
     }
 
     fn diagram(cx: &DiagramContext<'_, Self>) -> Option<Diagram> {
-        diagram::diagram(cx)
+        Some(diagram::diagram(cx))
     }
 
     fn is_periodic(message: &Message) -> bool {
@@ -100,6 +98,10 @@ impl Render for RaftProduction {
 
     fn message_label(_: &World<Self>, message: &Message) -> Option<Text> {
         Some(diagram::message_label(message))
+    }
+
+    fn log_content(_: &World<Self>, _: [ProcessId; 2], message: &Message) -> Option<LogContent> {
+        diagram::log_content(message)
     }
 
     fn violation(world: &World<Self>, violation: &Violation) -> Option<Alert> {
@@ -251,7 +253,7 @@ fn log_cells(disk: &Durable, commit: u32) -> LogView<impl Fn(u32) -> Cell> {
         Cell {
             index,
             label,
-            tone: Tone::epoch(u64::from(term)),
+            tone: Tone::nth(u64::from(term)),
             committed: index <= commit,
             applied: index <= commit,
             title,

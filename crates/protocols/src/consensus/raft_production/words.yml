@@ -77,12 +77,8 @@ raft-production.says.replace: { en: "Replace all followers", zh: "替换所有�
 raft-production.says.finish: { en: "Leave joint configuration", zh: "退出联合配置" }
 
 # Diagram
-raft-production.diagram.key: { en: "Solid: committed. C: configuration. J: joint one.", zh: "实心：已提交；C：配置；J：联合配置。" }
-raft-production.diagram.own_voters: { en: "its voters", zh: "它认定的投票者" }
-raft-production.diagram.configuration: { en: "Configuration of %{node}", zh: "%{node} 的配置" }
-raft-production.diagram.with_entry: { en: "Leader %{node}: who has acknowledged entry %{index}", zh: "领导者 %{node}：谁已确认条目 %{index}" }
-raft-production.diagram.with_votes: { en: "Candidate %{node}: who has voted for it", zh: "候选人 %{node}：谁已投票给它" }
-raft-production.diagram.incoming: { en: "New voters", zh: "新投票者" }
+raft-production.diagram.own_voters: { en: "its voters: %{nodes}", zh: "其投票者：%{nodes}" }
+raft-production.diagram.incoming: { en: "new voters", zh: "新投票者" }
 raft-production.diagram.pre_vote_on: { en: "Pre-Vote is on", zh: "预投票已启用" }
 raft-production.diagram.pre_vote_off: { en: "Pre-Vote is off", zh: "预投票已关闭" }
 raft-production.diagram.no_leader: { en: "There is no leader. A candidate needs a majority of the voters in its own configuration.", zh: "当前没有领导者。候选人需要得到自己配置中多数投票者的选票。" }
@@ -91,9 +87,7 @@ raft-production.diagram.stale_leader: { en: "%{node} is the leader of term %{ter
 raft-production.diagram.joint: { en: "The log is committed up to index %{commit}. In the joint configuration, every entry needs a majority of both the old and the new voters.", zh: "日志已提交至索引 %{commit}。在联合配置下，每个条目都需要新旧投票者各自的多数派。" }
 raft-production.diagram.joint_waits: { en: "The log is committed up to index %{commit}. Entry %{index} needs a majority of the old voters and a majority of the new voters.", zh: "日志已提交至索引 %{commit}。条目 %{index} 同时需要旧投票者的多数派和新投票者的多数派。" }
 raft-production.diagram.voters_store: { en: "The leader's commit index is %{commit}. Only voters count: entry %{index} is stored on %{nodes}, and a quorum is %{quorum}.", zh: "领导者的提交索引为 %{commit}。投票者中，条目 %{index} 存储在 %{nodes} 上；法定人数为 %{quorum}，其他服务器不计入。" }
-raft-production.diagram.pre_vote: { en: "PreVote(term %{term})", zh: "PreVote(任期 %{term})" }
-raft-production.diagram.pre_vote_granted: { en: "pre-vote granted", zh: "同意预投票" }
-raft-production.diagram.pre_vote_denied: { en: "pre-vote denied", zh: "拒绝预投票" }
+raft-production.diagram.pre_vote: { en: "pre-vote", zh: "预投票" }
 raft-production.diagram.transfer: { en: "transfer to %{node}", zh: "转移给 %{node}" }
 raft-production.diagram.change: { en: "membership change", zh: "成员变更" }
 raft-production.diagram.forget: { en: "forget leader", zh: "忘记领导者" }
@@ -102,6 +96,13 @@ raft-production.diagram.unready: { en: "%{node} sent TimeoutNow to %{other}, whi
 raft-production.diagram.kept_lease: { en: "%{node} still held its lease after %{other} became leader.", zh: "%{other} 成为领导者后，%{node} 仍持有租约。" }
 raft-production.diagram.unbacked: { en: "%{node} moved to term %{term} without pre-votes from a quorum.", zh: "%{node} 未获得法定人数的预投票就进入了任期 %{term}。" }
 raft-production.diagram.out_of_touch: { en: "%{node} stayed leader although no quorum had responded since its last check.", zh: "自上次检查以来响应者不足法定人数，%{node} 却仍是领导者。" }
+raft-production.diagram.outgoing: { en: "old voters", zh: "旧投票者" }
+raft-production.diagram.voters: { en: "voters", zh: "投票者" }
+raft-production.diagram.entry: { en: "config C", zh: "配置 C" }
+raft-production.diagram.joint_entry: { en: "joint J", zh: "联合 J" }
+raft-production.diagram.pre_votes: { en: "%{count} of %{needed} pre-votes", zh: "%{count}/%{needed} 张预投票" }
+raft-production.diagram.old_seats: { en: "%{count} of %{needed} old", zh: "旧 %{count}/%{needed}" }
+raft-production.diagram.new_seats: { en: "%{count} of %{needed} new", zh: "新 %{count}/%{needed}" }
 
 # Parameters
 raft-production.parameter.pre_vote: { en: "Pre-Vote", zh: "预投票（Pre-Vote）" }

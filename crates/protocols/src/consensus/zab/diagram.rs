@@ -1,90 +1,137 @@
 //! The aligned histories, the current phase with its quorum, the children of `/lock`, and the evidence of violations.
 
+use super::history::Disk;
 use super::leader::Phase;
+use super::message::{Message, Packet};
 use super::server::Node;
 use super::spec::{established, workers};
-use super::view::child_name;
+use super::tree::{Change, Transaction};
+use super::view::{change_text, child_name};
 use super::why::{Situation, situation};
 use super::worker::Step;
 use super::{Zab, properties};
-use crate::api::spec::Render;
-use crate::blocks::cards::or_dash;
-use crate::blocks::log_diagram::{self, entry_alert, line, pair_text, tally};
+use crate::api::diagram::DiagramContext;
+use crate::blocks::log_diagram::{self, LogSource, detail, entry_alert, pair_text};
 use crate::blocks::why::{node_text, nodes};
 use consistory_kernel::{ProcessId, Violation, World};
-use consistory_scene::diagram::{Alert, Block, CardDetail, Chip, Chips, Diagram, Label, Priority};
-use consistory_scene::{Arg, Text, Tone};
+use consistory_scene::diagram::{Alert, Boundary, Diagram, Entry, EntryLabel, Log, Remark, Seats};
+use consistory_scene::{Arg, LogContent, Text, Tone};
 
-/// The width of the histories, in digits.
-const WIDTH: u16 = 47;
+/// The greatest number of children of `/lock` that are listed.
+const CHILDREN_MAX: usize = 3;
 
-pub(super) fn diagram(world: &World<Zab>) -> Option<Diagram> {
-    let (matrix, count, config) = (Zab::matrix(world)?, world.node_count(), world.config());
+const SOURCE: LogSource<Zab> = LogSource {
+    index_word: "zab.diagram.position",
+    epoch_word: "diagram.log.epoch",
+    indices: |world, id| 1..1 + world.disk(id).map_or(0, Disk::count),
+    entry: |world, id, position| {
+        let Some(transaction) = world.disk(id)?.get(position) else { return Some(log_diagram::compacted(position)) };
+        Some(entry(position, transaction).committed(position <= delivered(world, id)))
+    },
+};
+
+pub(super) fn diagram(cx: &DiagramContext<'_, Zab>) -> Diagram {
+    let world = cx.world;
+    let count = world.node_count();
+    let config = world.config();
     let has_workers = config.server_count(count) < count;
-    let Situation { phase, supporters, sentence, .. } = situation(world);
-    let highlighted = established(world).map(|(id, _, leader)| (id, Tone::epoch(leader.epoch.into())));
-    let values = [("zab.diagram.value", config.servers(count).map(|id| first_value(world, id)).collect())];
-    let columns = if has_workers { &[][..] } else { &values };
-    let table = log_diagram::table(&matrix, columns, highlighted, "diagram.log.commit", log_diagram::epoch_label);
-    let members = config.servers(count).map(|id| (id, supporters.contains(id)));
-    let quorum = tally(Text::key("zab.diagram.quorum"), members, Some(config.quorum(count)));
-    let progress = Block::list([phases(phase), quorum]).priority(Priority::Detail);
-    if !has_workers {
-        return Some(
-            log_diagram::diagram(world, table, "zab.diagram.key", progress).cards(CardDetail::Heading).note(sentence),
-        );
+    let situation = situation(world);
+    let mut logs = SOURCE.logs(cx, config.servers(count));
+    logs.label = EntryLabel::Epoch;
+    logs.voters = config.servers(count).collect();
+    logs.has_facts = true;
+    for log in &mut logs.logs {
+        log.facts.extend(first_value(world, log.id));
+        if situation.collector == Some(log.id) {
+            log.seats.extend(seats(world, log, &situation));
+        }
     }
-    let clients = world.process_ids().skip(config.server_count(count).into());
-    let servers: Vec<_> = config.servers(count).collect();
-    // The first leader is the last server. It is below its followers, so that its messages do not pass their cards.
-    let (last, others) = servers.split_last()?;
-    let rows = [
-        Block::processes(clients),
-        Block::message_room(2),
-        Block::processes(others.iter().copied()),
-        Block::message_room(2),
-    ];
-    let cluster = Block::column(rows.into_iter().chain([Block::processes([*last])]));
-    let key = Block::of(Label::new(Text::key("zab.diagram.key"))).priority(Priority::Legend);
-    let state = Block::list([children(world).into(), table.into(), key, progress]).width(WIDTH);
-    let root = Block::either(
-        Block::row([cluster.clone().width(WIDTH), state.clone()]),
-        Block::column([cluster, state.weight(0)]),
-    );
-    let (note, tone) = lock_note(world).filter(|_| highlighted.is_some()).unwrap_or((sentence, Tone::Neutral));
-    Some(Diagram::new(root).cards(CardDetail::Heading).toned_note(note, tone))
+    let leader = established(world).map(|(id, ..)| id);
+    let boundary = |id| Boundary::new(id, delivered(world, id) + 1, Text::key("figure.committed"));
+    logs.boundaries.extend(leader.map(|id| boundary(id).mentioned_as(Text::key("zab.diagram.commit_words"))));
+    logs.status = Some(if has_workers { children(world) } else { phases(situation.phase) });
+    let lock = if leader.is_some() { lock_note(world) } else { None };
+    let (note, tone) = lock.unwrap_or((situation.sentence, Tone::Neutral));
+    Diagram::new(logs).toned_note(note, tone)
 }
 
-/// Returns what a server's tree has for the first key that was written.
-fn first_value(world: &World<Zab>, id: ProcessId) -> Chip {
-    let (server, key) = (world.node(id).and_then(Node::server), world.monitor().tree.values.keys().next());
-    Chip::plain(or_dash(
-        server.zip(key).and_then(|(server, key)| Some(format!("{key}={}", server.replica.tree.values.get(key)?))),
-    ))
-    .bare()
+fn delivered(world: &World<Zab>, id: ProcessId) -> u32 {
+    world.node(id).and_then(Node::server).map_or(0, |server| server.replica.tree.count)
 }
 
-fn phases(phase: Option<Phase>) -> Chips {
-    let current = phase.map(|phase| phase.max(Phase::Discovery));
-    let all = [
-        (None, "zab.phase.election"),
-        (Some(Phase::Discovery), "zab.phase.discovery"),
-        (Some(Phase::Synchronisation), "zab.phase.synchronisation"),
-        (Some(Phase::Broadcast), "zab.phase.broadcast"),
-    ];
-    let chip = |(phase, key)| {
-        if phase == current { Chip::new(Text::key(key)).solid() } else { Chip::new(Text::key(key)).faint() }
+fn entry(position: u32, Transaction { zxid, change }: Transaction) -> Entry {
+    let tone = Tone::nth(zxid.epoch.into());
+    let entry = match change {
+        Change::Write { .. } => log_diagram::requested(position, change_text(change), tone),
+        _ => Entry::new(position, change_text(change), tone),
     };
-    Chips::new("phases", all.map(chip))
+    entry.epoch(Text::plain(zxid.to_string()))
 }
 
-fn children(world: &World<Zab>) -> Chips {
-    let chips = world.monitor().tree.children.iter().enumerate().map(|(rank, (number, owner))| {
+/// Returns the quorum of the current phase: of votes, of followers, or of acknowledgements of the first open proposal.
+fn seats(world: &World<Zab>, log: &Log, situation: &Situation) -> Option<Seats> {
+    let quorum = world.config().quorum(world.node_count());
+    let members = situation.supporters.nodes();
+    let tone = Tone::nth(world.disk(log.id)?.current_epoch.into());
+    let key = match situation.phase {
+        None => "zab.diagram.votes",
+        Some(Phase::Connecting | Phase::Discovery) => "zab.diagram.joined",
+        Some(Phase::Synchronisation) => "zab.diagram.synchronised",
+        Some(Phase::Broadcast) => {
+            let open = log.entries.iter().find(|entry| !entry.is_committed)?;
+            let zxid = Text::plain(world.disk(log.id)?.zxid_at(open.index).to_string());
+            return Some(log_diagram::confirmations(log.id, members, quorum, open, zxid));
+        }
+    };
+    Some(log_diagram::seats(log.id, members, quorum, tone, Text::key(key)))
+}
+
+/// Says what a server's tree has for the first key that was written.
+fn first_value(world: &World<Zab>, id: ProcessId) -> Option<Remark> {
+    let key = world.monitor().tree.values.keys().next()?;
+    let value = world.node(id)?.server()?.replica.tree.values.get(key)?;
+    Some(detail(Text::key("diagram.log.state").with("values", Arg::Plain(format!("{key} = {value}")))))
+}
+
+fn phases(phase: Option<Phase>) -> Vec<Remark> {
+    let current = match phase {
+        None => 0,
+        Some(Phase::Connecting | Phase::Discovery) => 1,
+        Some(Phase::Synchronisation) => 2,
+        Some(Phase::Broadcast) => 3,
+    };
+    let keys = ["zab.phase.election", "zab.phase.discovery", "zab.phase.synchronisation", "zab.phase.broadcast"];
+    log_diagram::phases(&keys, Some(current))
+}
+
+/// Lists the first children of `/lock`. The owner of the first holds the lock.
+fn children(world: &World<Zab>) -> Vec<Remark> {
+    let children = &world.monitor().tree.children;
+    let listed = children.iter().take(CHILDREN_MAX).enumerate().map(|(rank, (number, owner))| {
         let text = node_text("zab.diagram.child", owner.worker).with("child", Arg::Plain(child_name(*number)));
-        let chip = Chip::new(text).key(child_name(*number)).mentioned_as(child_name(*number));
-        if rank == 0 { chip.tone(Tone::Good).solid() } else { chip.dashed() }
+        if rank == 0 { Remark::new(text, Tone::Good).strong() } else { Remark::new(text, Tone::Neutral) }
     });
-    line(Text::key("zab.diagram.lock"), chips)
+    let heading = Text::key(if children.is_empty() { "zab.diagram.no_lock" } else { "zab.diagram.lock" });
+    let more = (children.len() > CHILDREN_MAX).then(|| detail(Text::plain("…")));
+    [detail(heading)].into_iter().chain(listed).chain(more).collect()
+}
+
+/// Finds the transactions of a message in the leader's history.
+pub(super) fn log_content(world: &World<Zab>, [from, to]: [ProcessId; 2], message: &Message) -> Option<LogContent> {
+    let position = |leader, zxid| Some(world.disk(leader)?.count_up_to(zxid));
+    let sent = |transactions: &[Transaction]| {
+        let first = position(from, transactions.first()?.zxid)?;
+        LogContent::of((first..).zip(transactions), |(position, transaction)| entry(position, *transaction))
+    };
+    match &message.packet {
+        Packet::Proposal(transaction) => sent(&[*transaction]),
+        Packet::Diff(transactions) => sent(transactions),
+        Packet::Commit(zxid) | Packet::Trunc(zxid) => position(from, *zxid).map(LogContent::at),
+        Packet::Snap(tree) => Some(LogContent::at(tree.count)),
+        Packet::Ack(zxid) => position(to, *zxid).map(LogContent::at),
+        Packet::AckEpoch { history, .. } => position(from, history.last_zxid).filter(|position| *position > 0).map(LogContent::at),
+        _ => None,
+    }
 }
 
 fn lock_note(world: &World<Zab>) -> Option<(Text, Tone)> {

@@ -9,6 +9,7 @@ use super::{Zab, diagram, why};
 use crate::api::diagram::DiagramContext;
 use crate::api::message_style::{MessageStyle, StyledMessage};
 use crate::api::metadata::messages;
+use crate::api::operations::in_words;
 use crate::api::spec::{ClientOp, EpochName, Glyph, Render, Spec, process_name};
 use crate::blocks::cards::{arc, data_field, field, first_entries, or_dash, plain_card, process_text, text_field};
 use crate::blocks::log_view::{self, LogView};
@@ -17,7 +18,7 @@ use crate::blocks::register;
 use crate::blocks::why::{node_text, nodes};
 use consistory_kernel::{Payload, ProcessId, Violation, World};
 use consistory_scene::diagram::{Alert, Diagram};
-use consistory_scene::{Card, Cell, Emphasis, Explanation, Field, Matrix, Sign, Strip, Subject, Text, Tone};
+use consistory_scene::{Arg, LogContent, Card, Cell, Emphasis, Explanation, Field, Matrix, Sign, Strip, Subject, Text, Tone};
 
 messages! { Packet, bytes size, {
     Notification = "Notification" filled 'V' Square "zab.says.notification",
@@ -69,11 +70,9 @@ fn size(packet: &Packet) -> u32 {
     saturating_u32(24 + 32 * items)
 }
 
-const EPOCH: EpochName = EpochName { word: "zab.epoch", number: "epoch" };
+pub(super) const EPOCH: EpochName = EpochName { word: "zab.epoch", number: "epoch" };
 
 impl Render for Zab {
-    const CALLOUTS: &'static [(&'static str, &'static str)] =
-        &[("zab.leader", "diagram.callout.leader"), ("zab.commits", "zab.callout.commit")];
     const EPOCHS: Option<EpochName> = Some(EPOCH);
 
     fn card(world: &World<Self>, id: ProcessId, node: &Node) -> Card {
@@ -94,17 +93,18 @@ impl Render for Zab {
     fn glyph(message: &Message) -> Glyph {
         let tone = match message.packet {
             Packet::Proposal(Transaction { zxid, .. }) | Packet::Ack(zxid) | Packet::Commit(zxid) => {
-                Tone::epoch(zxid.epoch.into())
+                Tone::nth(zxid.epoch.into())
             }
-            Packet::LeaderInfo { epoch } | Packet::NewLeader { epoch } => Tone::epoch(epoch.into()),
-            Packet::Call(_) | Packet::Result(..) | Packet::WatchEvent(..) => Tone::Client,
+            Packet::LeaderInfo { epoch } | Packet::NewLeader { epoch } => Tone::nth(epoch.into()),
+            Packet::Trunc(zxid) => Tone::nth(zxid.epoch.into()),
+            Packet::Request(_) | Packet::Call(_) | Packet::Result(..) | Packet::WatchEvent(..) => Tone::Client,
             _ => Tone::Neutral,
         };
         message.look().glyph(Sign::None, tone)
     }
 
     fn diagram(cx: &DiagramContext<'_, Self>) -> Option<Diagram> {
-        diagram::diagram(cx.world)
+        Some(diagram::diagram(cx))
     }
 
     fn is_periodic(message: &Message) -> bool {
@@ -112,9 +112,18 @@ impl Render for Zab {
     }
 
     fn message_label(_: &World<Self>, message: &Message) -> Option<Text> {
+        if let Packet::Notification(notification) = message.packet {
+            return Some(node_text("zab.diagram.vote", notification.vote.leader));
+        } else if let Packet::Request(change) = message.packet {
+            return Some(Text::key("zab.diagram.forward").with("change", Arg::Text(Box::new(in_words(change_text(change))))));
+        }
         let contents = contents(&message.packet)?;
         let is_api = matches!(message.packet, Packet::Call(_) | Packet::Result(..));
-        Some(Text::plain(if is_api { contents } else { format!("{}({contents})", message.look().name) }))
+        Some(Text::plain(if is_api { contents } else { format!("{} {contents}", message.look().name) }))
+    }
+
+    fn log_content(world: &World<Self>, ends: [ProcessId; 2], message: &Message) -> Option<LogContent> {
+        diagram::log_content(world, ends, message)
     }
 
     fn violation(world: &World<Self>, violation: &Violation) -> Option<Alert> {
@@ -191,7 +200,7 @@ fn server_card(world: &World<Zab>, id: ProcessId, server: &Server) -> Card {
     });
     let (disk, tree) = (&server.replica.disk, &server.replica.tree);
     Card {
-        tone: Tone::epoch(disk.current_epoch.into()),
+        tone: Tone::nth(disk.current_epoch.into()),
         badge: EPOCH.of(disk.current_epoch.into()),
         timer: arcs.min_by_key(|arc| arc.fires_at),
         strip: Some(cells(disk, tree.count).strip()),
@@ -238,7 +247,7 @@ fn contents(packet: &Packet) -> Option<String> {
     })
 }
 
-fn change_text(change: Change) -> Text {
+pub(super) fn change_text(change: Change) -> Text {
     match change {
         Change::Write { key, value, .. } => register::Op::Write(key, value).label(),
         Change::CreateSession(session) => node_text("zab.change.open", session.worker),
@@ -252,7 +261,7 @@ fn cells(disk: &Disk, delivered: u32) -> LogView<impl Fn(u32) -> Cell> {
     let cell = move |index: u32| {
         let cell = match disk.get(index) {
             Some(Transaction { zxid, change }) => {
-                Cell::new(zxid.to_string(), Tone::epoch(zxid.epoch.into()), change_text(change))
+                Cell::new(zxid.to_string(), Tone::nth(zxid.epoch.into()), change_text(change))
             }
             None => Cell::new("S".to_owned(), Tone::Muted, Text::key("zab.cell.snapshot")),
         };

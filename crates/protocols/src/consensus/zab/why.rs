@@ -14,6 +14,8 @@ use consistory_scene::{Arg, Explanation, Subject, Text};
 pub(super) struct Situation {
     /// `None` during the election.
     pub(super) phase: Option<Phase>,
+    /// The leader or the best candidate, and the servers that it counts toward its quorum.
+    pub(super) collector: Option<ProcessId>,
     pub(super) supporters: NodeSet,
     pub(super) sentence: Text,
     rule: &'static str,
@@ -34,7 +36,7 @@ pub(super) fn situation(world: &World<Zab>) -> Situation {
     let sentence =
         best.map_or(Text::key("zab.state.leaderless"), |(_, vote)| node_text("zab.state.election", vote.leader));
     let supporters = votes().filter(|(_, vote)| Some(*vote) == best).map(|(id, _)| id).collect();
-    Situation { phase: None, supporters, sentence, rule: "zab.why.rule.election" }
+    Situation { phase: None, collector: best.map(|(_, vote)| vote.leader), supporters, sentence, rule: "zab.why.rule.election" }
 }
 
 fn leading(id: ProcessId, server: &Server, leader: &Leader) -> Situation {
@@ -52,7 +54,7 @@ fn leading(id: ProcessId, server: &Server, leader: &Leader) -> Situation {
         .with("epoch", number(leader.epoch))
         .with("zxid", Arg::Plain(open.unwrap_or_default().to_string()));
     let supporters = open.map_or(leader.supporters(id), |zxid| leader.acknowledgements(id, zxid));
-    Situation { phase: Some(leader.phase), supporters, sentence, rule }
+    Situation { phase: Some(leader.phase), collector: Some(id), supporters, sentence, rule }
 }
 
 pub(super) fn explain(world: &World<Zab>, subject: Subject) -> Vec<Explanation> {

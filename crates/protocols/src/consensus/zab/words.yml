@@ -173,16 +173,20 @@ zab.why.rule.lock: { en: "The owner of the lowest child of /lock holds the lock.
 zab.why.rule.client: { en: "A server needs a leader, and must have delivered all that the client has seen. A write also waits for its commit.", zh: "服务器必须有领导者，且已交付客户端见过的一切。写入还要等待提交。" }
 
 # Diagram
-zab.callout.commit: { en: "✓ %{epoch}.%{counter} committed", zh: "✓ %{epoch}.%{counter} 已提交" }
 zab.phase.election: { en: "election", zh: "选举" }
 zab.phase.discovery: { en: "discovery", zh: "发现" }
 zab.phase.synchronisation: { en: "synchronise", zh: "同步" }
 zab.phase.broadcast: { en: "broadcast", zh: "广播" }
-zab.diagram.key: { en: "Cell: zxid (epoch.counter). Solid: delivered.", zh: "单元格：zxid（纪元.计数）。实心：已交付。" }
-zab.diagram.value: { en: "reads", zh: "读到" }
-zab.diagram.quorum: { en: "Quorum", zh: "法定人数" }
-zab.diagram.lock: { en: "/lock", zh: "/lock" }
-zab.diagram.child: { en: "%{child} %{node}", zh: "%{child} %{node}" }
+zab.diagram.lock: { en: "/lock:", zh: "/lock：" }
+zab.diagram.child: { en: "%{child} (%{node})", zh: "%{child}（%{node}）" }
+zab.diagram.position: { en: "position", zh: "位置" }
+zab.diagram.no_lock: { en: "/lock has no children", zh: "/lock 没有子节点" }
+zab.diagram.vote: { en: "vote for %{node}", zh: "投票给 %{node}" }
+zab.diagram.forward: { en: "Forward %{change}", zh: "Forward %{change}" }
+zab.diagram.votes: { en: "%{count} of %{needed} votes", zh: "%{count}/%{needed} 票" }
+zab.diagram.joined: { en: "%{count} of %{needed} joined", zh: "已加入 %{count}/%{needed}" }
+zab.diagram.synchronised: { en: "%{count} of %{needed} synchronised", zh: "已同步 %{count}/%{needed}" }
+zab.diagram.commit_words: { en: "commits|delivered", zh: "提交|交付" }
 zab.violation.total_order: { en: "%{node} delivered %{actual} at position %{index}, where %{expected} had been delivered.", zh: "%{node} 在位置 %{index} 交付了 %{actual}，而那里已交付过 %{expected}。" }
 zab.violation.primary_order: { en: "%{node} delivered %{actual}, but the next in order is %{expected}.", zh: "%{node} 交付了 %{actual}，但按顺序下一个应是 %{expected}。" }
 zab.violation.integrity: { en: "the new leader %{node} lacks %{expected}, which has been delivered.", zh: "新领导者 %{node} 缺少已交付的 %{expected}。" }

@@ -1,49 +1,62 @@
-//! The diagram of the paper's Figure 2: the servers from head to tail, each with its history and its `Sent` list.
+//! The diagram: the servers' histories from head to tail. An update is dashed while it is in its server's `Sent` list.
 //!
 //! Servers keep their places when the master reorders the chain, so the arrows show its order.
 
-use super::node::{Chain, History, Message, Node, digest};
+use super::node::{Chain, History, Message, Node, Update, digest};
 use super::server::Server;
 use super::spec::chain;
 use super::{ChainReplication, properties};
 use crate::api::diagram::DiagramContext;
 use crate::api::spec::ClientOp;
 use crate::blocks::control_nodes::{MASTER, servers};
-use crate::blocks::log_diagram::{entries_alert, entry_key, numbered, pair_text, store_summary};
+use crate::blocks::log_diagram::{self, LogSource, detail, entries_alert, entry_key, pair_text};
 use crate::blocks::numbers::saturating_u32;
 use crate::blocks::why::{names, node_text, number};
 use consistory_kernel::{Body, ProcessId, StepKind, Violation, World};
-use consistory_scene::diagram::{Alert, Arrow, Block, CardDetail, Chip, Chips, Diagram, Frame, Stroke};
-use consistory_scene::{Arg, Text, Tone};
+use consistory_scene::diagram::{Alert, Boundary, Diagram, Entry, Remark};
+use consistory_scene::{Arg, LogContent, Text, Tone};
 use core::ops::Range;
 
-/// The greatest number of updates that a list shows.
-const LISTED_MAX: u32 = 6;
-/// The width of a server's state in digits, with and without room for the commands.
-const WIDTHS: (u16, u16) = (19, 12);
+const SOURCE: LogSource<ChainReplication> = LogSource {
+    index_word: "chain-replication.diagram.position",
+    epoch_word: "diagram.log.epoch",
+    indices: |world, id| 1..1 + world.disk(id).map_or(0, |disk| saturating_u32(disk.history.len())),
+    entry: |world, id, index| {
+        let (update, _) = world.disk(id)?.history.get(index as usize - 1)?;
+        Some(entry(index, update).committed(server(world, id).is_some_and(|server| index <= server.acked)))
+    },
+};
 
 pub(super) fn diagram(cx: &DiagramContext<'_, ChainReplication>) -> Diagram {
     let chain = chain(cx.world);
     let view = View { world: cx.world, resend: resend(cx, &chain), chain };
-    let servers = || servers(cx.world.node_count());
-    let in_a_row = |is_wide: bool| {
-        let gap = || Block::space(if is_wide { 3 } else { 0 }, 0);
-        let blocks = servers().flat_map(|id| [gap(), view.column(id, is_wide)]).skip(1);
-        Block::column([
-            Block::processes([MASTER]),
-            Block::message_room(1),
-            Block::row(blocks),
-            Block::message_room(0),
-            Block::clients(),
-        ])
-    };
-    let lines = [Block::processes([MASTER])].into_iter().chain(servers().map(|id| view.line(id)));
-    let downward = Block::column(lines.chain([Block::clients()]));
+    let mut logs = SOURCE.logs(cx, servers(cx.world.node_count()));
+    logs.has_facts = true;
+    for log in &mut logs.logs {
+        log.facts = view.facts(log.id);
+        for entry in &mut log.entries {
+            entry.is_lost = view.is_lost(log.id, entry.index - 1);
+        }
+    }
+    logs.chain = Some(view.chain.links.clone());
+    let boundary = |tail| Boundary::new(tail, view.length(tail) + 1, Text::key("figure.committed"));
+    logs.boundaries.extend(view.chain.links.last().map(|tail| boundary(*tail).mentioned_as(Text::key("diagram.log.commit_words"))));
     let (note, tone) = view.note();
-    Diagram::new(Block::either(in_a_row(true), Block::either(in_a_row(false), downward)))
-        .cards(CardDetail::Heading)
-        .arrows(view.chain.links.windows(2).map(|pair| view.link(pair[0], pair[1])))
-        .toned_note(note, tone)
+    Diagram::new(logs).toned_note(note, tone)
+}
+
+/// Updates belong to no epoch, so they keep the colour of the client's request.
+fn entry(index: u32, update: &Update) -> Entry {
+    log_diagram::requested(index, update.op.label(), Tone::Client)
+}
+
+pub(super) fn log_content(message: &Message) -> Option<LogContent> {
+    match message {
+        Message::Updates { after, updates, .. } => LogContent::of((after + 1..).zip(updates), |(index, update)| entry(index, update)),
+        Message::Transfer { history, .. } => LogContent::of((1..).zip(history.iter()), |(index, (update, _))| entry(index, update)),
+        Message::Ack { length, .. } => Some(LogContent::at(*length)),
+        Message::Beat { .. } | Message::Links { .. } => None,
+    }
 }
 
 fn server(world: &World<ChainReplication>, id: ProcessId) -> Option<&Server> {
@@ -100,92 +113,29 @@ impl View<'_> {
         server(self.world, id).map_or(0..0, |server| server.acked..server.length())
     }
 
-    fn command(&self, id: ProcessId, position: u32) -> Text {
-        let update = self.history(id).and_then(|history| history.get(position as usize));
-        update.map_or(Text::plain(""), |(update, _)| update.op.caption())
-    }
-
     /// Returns whether a server has an update that the head lacks, so that no server will propagate it.
     fn is_lost(&self, id: ProcessId, position: u32) -> bool {
         let prefix = |id| digest(self.history(id)?, position as usize + 1);
         !self.chain.links.contains(&id) && self.chain.links.first().is_some_and(|head| prefix(*head) != prefix(id))
     }
 
-    fn lists(&self, id: ProcessId, is_wide: bool) -> [Block; 2] {
-        let list = |key: String, heading, updates: Range<u32>, chip: &dyn Fn(u32) -> Chip| {
-            let first = updates.start.max(updates.end.saturating_sub(LISTED_MAX));
-            let chips = (first..updates.end).map(|position| chip(position).title(self.command(id, position)));
-            let chips = Chips::new(key, chips).omitted((first - updates.start) as usize).keeping_last();
-            Block::of(chips.heading(Text::key(heading)).when_empty(Text::key("chain-replication.diagram.empty")))
+    /// Returns which requests a server takes from clients or that it is not part of the chain, and its `Sent` list.
+    fn facts(&self, id: ProcessId) -> Vec<Remark> {
+        let port = |key| detail(Text::key(key));
+        let mut facts = match (self.chain.links.first() == Some(&id), self.chain.tail() == Some(id)) {
+            (true, true) => vec![port("chain-replication.diagram.all_requests")],
+            (true, false) => vec![port("chain-replication.diagram.writes")],
+            (false, true) => vec![port("chain-replication.diagram.reads")],
+            (false, false) if self.chain.links.contains(&id) => Vec::new(),
+            (false, false) => vec![Remark::new(Text::key("chain-replication.diagram.removed"), Tone::Neutral)],
         };
-        let stored = |position: u32| {
-            let chip = Chip::plain(position + 1).key(entry_key(id, position + 1));
-            match server(self.world, id) {
-                _ if self.is_lost(id, position) => chip.tone(Tone::Bad).struck(),
-                None => chip,
-                Some(server) if position < server.acked => chip.tone(Tone::Client).solid(),
-                Some(_) => chip.tone(Tone::Client).dashed(),
-            }
-        };
-        let pending = |position: u32| {
-            let label = numbered(position + 1, self.command(id, position));
-            let chip = if is_wide && self.sent(id).len() == 1 { Chip::new(label) } else { Chip::plain(position + 1) };
+        let sent = self.sent(id);
+        if !sent.is_empty() {
             let is_resent = self.resend.is_some_and(|(from, _)| from == id);
-            if is_resent { chip.tone(Tone::Warning).strong() } else { chip.tone(Tone::Client) }.dashed()
-        };
-        let heading = if is_wide { "chain-replication.diagram.history" } else { "chain-replication.diagram.hist" };
-        [
-            list(format!("history/{}", id.0), heading, 0..self.length(id), &stored),
-            list(format!("sent/{}", id.0), "chain-replication.diagram.sent", self.sent(id), &pending),
-        ]
-    }
-
-    /// Returns which requests a server takes from clients, or that it is not part of the chain.
-    fn ports(&self, id: ProcessId) -> Block {
-        let text = match (self.chain.links.first() == Some(&id), self.chain.tail() == Some(id)) {
-            (true, true) => Some("chain-replication.diagram.all_requests"),
-            (true, false) => Some("chain-replication.diagram.writes"),
-            (false, true) => Some("chain-replication.diagram.reads"),
-            (false, false) => None,
-        };
-        let port = text.map(|key| Chip::from(Text::key(key)).tone(Tone::Client).strong());
-        let removed = || Chip::from(Text::key("chain-replication.diagram.removed")).tone(Tone::Muted);
-        let chip = port.or_else(|| (!self.chain.links.contains(&id)).then(removed));
-        Chips::new(format!("ports/{}", id.0), chip).into()
-    }
-
-    /// Returns a server for a chain that runs from left to right.
-    fn column(&self, id: ProcessId, is_wide: bool) -> Block {
-        let store = server(self.world, id).map(|server| &server.store);
-        let state = Chips::new(format!("state/{}", id.0), [store_summary(store)]);
-        let state = state.heading(Text::key("chain-replication.diagram.state"));
-        let content = Block::column(self.lists(id, is_wide).into_iter().chain([state.into()]));
-        let frame = Frame::card(id, content.width(if is_wide { WIDTHS.0 } else { WIDTHS.1 }));
-        Block::column([frame.into(), self.ports(id)]).weight(0)
-    }
-
-    /// Returns a server for a chain that runs downward.
-    fn line(&self, id: ProcessId) -> Block {
-        let content = Block::column(self.lists(id, true)).width(WIDTHS.0);
-        Block::row([Block::processes([id]), Block::space(4, 0), content].map(|block| block.weight(0))).height(3)
-    }
-
-    /// Returns the arrow to a server's successor. It curves around the servers between them.
-    fn link(&self, from: ProcessId, to: ProcessId) -> Arrow {
-        let is_resent = self.resend == Some((from, to));
-        let stroke = Stroke::thick(if is_resent { Tone::Warning } else { Tone::Neutral });
-        let is_joining = self.chain.is_growing && self.chain.links.last() == Some(&to);
-        let is_broken = self.world.node(from).is_none() || self.world.node(to).is_none();
-        let arrow =
-            Arrow::new(from, to, if is_joining || is_broken { stroke.dashed() } else { stroke }).carrying(from, to);
-        let lines = match from.0.abs_diff(to.0) {
-            1 => return arrow,
-            2 => 5,
-            _ => 6,
-        };
-        let arrow = arrow.bent(if from < to { lines } else { -lines });
-        let label = Text::key("chain-replication.diagram.resend").with("updates", Arg::Plain(span(&self.sent(from))));
-        if is_resent { arrow.label(Chip::new(label).tone(Tone::Warning)) } else { arrow }
+            let key = if is_resent { "chain-replication.diagram.resend" } else { "chain-replication.diagram.sent" };
+            facts.push(Remark::new(Text::key(key).with("updates", Arg::Plain(span(&sent))), Tone::Client));
+        }
+        facts
     }
 
     /// Says what the failure of a server that is still in the chain will require.
@@ -244,20 +194,13 @@ impl View<'_> {
     }
 }
 
-pub(super) fn message_label(message: &Message) -> Text {
-    let with_epoch = |key, epoch: u32| Text::key(key).with("epoch", number(epoch));
+pub(super) fn message_label(world: &World<ChainReplication>, message: &Message) -> Text {
     match message {
-        Message::Updates { after, updates, .. } => match &updates[..] {
-            [update] => Text::key("chain-replication.diagram.update")
-                .with("update", Arg::Text(Box::new(numbered(after + 1, update.op.caption())))),
-            _ => Text::plain(format!("Update({})", span(&(*after..after + saturating_u32(updates.len()))))),
-        },
-        Message::Ack { length, .. } => Text::plain(format!("Ack({length})")),
-        Message::Transfer { history, .. } => {
-            Text::plain(format!("History({})", span(&(0..saturating_u32(history.len())))))
-        }
+        Message::Updates { after, updates, .. } => Text::plain(format!("Update {}", span(&(*after..after + saturating_u32(updates.len()))))),
+        Message::Ack { length, .. } => Text::plain(format!("Ack {length}")),
+        Message::Transfer { history, .. } => Text::plain(format!("History {}", span(&(0..saturating_u32(history.len()))))),
         Message::Beat { .. } => Text::key("chain-replication.diagram.heartbeat"),
-        Message::Links { chain, .. } => with_epoch("chain-replication.diagram.chain", chain.epoch),
+        Message::Links { chain, .. } => Text::key("chain-replication.diagram.chain").with("nodes", names(world, &chain.links)),
     }
 }
 

@@ -14,7 +14,7 @@ use crate::blocks::replica_table;
 use crate::blocks::why::{explain_pending, explanation, names, node_text, number, obstacles};
 use consistory_kernel::{ProcessId, Violation, World};
 use consistory_scene::diagram::{Alert, Diagram};
-use consistory_scene::{Board, Card, Cell, Emphasis, Explanation, Field, Sign, Strip, Subject, Text, Tone};
+use consistory_scene::{LogContent, Board, Card, Cell, Emphasis, Explanation, Field, Sign, Strip, Subject, Text, Tone};
 
 messages! { Message, bytes Message::size, {
     Updates = "Update" filled 'U' Square "chain-replication.says.update",
@@ -41,7 +41,6 @@ impl Message {
 const CHAIN: EpochName = EpochName { word: "chain-replication.epoch", number: "epoch" };
 
 impl Render for ChainReplication {
-    const CALLOUTS: &'static [(&'static str, &'static str)] = &[("chain-replication.commits", "diagram.callout.entry")];
     const BOARD_TITLE: Option<&'static str> = Some("chain-replication.held");
     crate::compat::released_names!(BOARD_TITLE);
     const EPOCHS: Option<EpochName> = Some(CHAIN);
@@ -80,7 +79,7 @@ impl Render for ChainReplication {
                 )
             }
         };
-        Card { tone: Tone::epoch(chain.epoch.into()), badge: CHAIN.of(chain.epoch.into()), ..card }
+        Card { tone: Tone::nth(chain.epoch.into()), badge: CHAIN.of(chain.epoch.into()), ..card }
     }
 
     fn stored(disk: &Disk) -> Option<Strip> {
@@ -92,10 +91,9 @@ impl Render for ChainReplication {
             Sign::None,
             match message {
                 Message::Beat { .. } => Tone::Muted,
-                Message::Updates { epoch, .. }
-                | Message::Ack { epoch, .. }
-                | Message::Transfer { epoch, .. }
-                | Message::Links { chain: Chain { epoch, .. }, .. } => Tone::epoch((*epoch).into()),
+                Message::Updates { .. } | Message::Transfer { .. } => Tone::Client,
+                Message::Ack { .. } => Tone::Good,
+                Message::Links { chain: Chain { epoch, .. }, .. } => Tone::nth((*epoch).into()),
             },
         )
     }
@@ -104,8 +102,12 @@ impl Render for ChainReplication {
         Some(diagram::diagram(cx))
     }
 
-    fn message_label(_: &World<Self>, message: &Message) -> Option<Text> {
-        Some(diagram::message_label(message))
+    fn message_label(world: &World<Self>, message: &Message) -> Option<Text> {
+        Some(diagram::message_label(world, message))
+    }
+
+    fn log_content(_: &World<Self>, _: [ProcessId; 2], message: &Message) -> Option<LogContent> {
+        diagram::log_content(message)
     }
 
     fn violation(world: &World<Self>, violation: &Violation) -> Option<Alert> {

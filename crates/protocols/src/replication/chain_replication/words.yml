@@ -55,16 +55,12 @@ chain-replication.why.rule: { en: "Only the tail responds. A write passes throug
 chain-replication.why.sent: { en: "Unacknowledged updates in %{node}'s Sent list: %{count}", zh: "%{node} 的 Sent 列表中未确认的更新数：%{count}" }
 
 # Diagram
-chain-replication.diagram.history: { en: "History:", zh: "历史：" }
-chain-replication.diagram.hist: { en: "Hist:", zh: "历史：" }
-chain-replication.diagram.sent: { en: "Sent:", zh: "Sent：" }
-chain-replication.diagram.state: { en: "State:", zh: "状态：" }
-chain-replication.diagram.empty: { en: "empty", zh: "空" }
-chain-replication.diagram.writes: { en: "↑ writes", zh: "↑ 写入" }
-chain-replication.diagram.reads: { en: "↕ reads", zh: "↕ 读取" }
-chain-replication.diagram.all_requests: { en: "↕ all requests", zh: "↕ 所有请求" }
+chain-replication.diagram.sent: { en: "Sent list: %{updates}", zh: "Sent 列表：%{updates}" }
+chain-replication.diagram.writes: { en: "takes writes", zh: "接收写请求" }
+chain-replication.diagram.reads: { en: "responds, serves reads", zh: "响应并处理读请求" }
+chain-replication.diagram.all_requests: { en: "takes all requests", zh: "接收所有请求" }
 chain-replication.diagram.removed: { en: "removed", zh: "已移出链" }
-chain-replication.diagram.resend: { en: "resend %{updates}", zh: "重发 %{updates}" }
+chain-replication.diagram.resend: { en: "must resend %{updates}", zh: "须重发 %{updates}" }
 chain-replication.diagram.idle: { en: "Writes enter at the head, %{node}, and commit at the tail, %{other}, which sends all responses and serves reads.", zh: "写入从链头 %{node} 进入，在链尾 %{other} 提交；链尾发送所有响应并处理读请求。" }
 chain-replication.diagram.pending: { en: "Update %{index} has reached %{nodes} but not the tail, %{node}. It stays in Sent, and reads do not see it yet.", zh: "更新 %{index} 已到达 %{nodes}，但未到达链尾 %{node}。它保留在 Sent 中，读请求还读不到它。" }
 chain-replication.diagram.committed: { en: "The tail, %{node}, has committed up to update %{index}. Its acknowledgement travels back and clears each Sent list.", zh: "链尾 %{node} 已提交至更新 %{index}。确认沿链传回，并清空各服务器的 Sent 列表。" }
@@ -75,12 +71,12 @@ chain-replication.diagram.all_down: { en: "No server of the chain is running, so
 chain-replication.diagram.resends: { en: "%{node} must resend its Sent list to %{other}: update %{updates}, which the tail has not acknowledged.", zh: "%{node} 须把 Sent 列表（更新 %{updates}）重发给 %{other}，因为链尾尚未确认。" }
 chain-replication.diagram.joins: { en: "%{node} joins at the end of the chain. It becomes the tail once %{other} has transferred the whole history.", zh: "%{node} 加入链的末端。%{other} 传输完整历史之后，它才成为链尾。" }
 chain-replication.diagram.lost: { en: "Only the removed server %{node} has update %{updates}. No server can resend it, so the client must retry.", zh: "只有已被移除的 %{node} 存有更新 %{updates}。没有服务器能重发它，客户端必须重试。" }
-chain-replication.diagram.update: { en: "Update(%{update})", zh: "Update(%{update})" }
 chain-replication.diagram.heartbeat: { en: "heartbeat", zh: "心跳" }
-chain-replication.diagram.chain: { en: "Chain(epoch %{epoch})", zh: "Chain(纪元 %{epoch})" }
+chain-replication.diagram.chain: { en: "Chain %{nodes}", zh: "Chain %{nodes}" }
 chain-replication.diagram.diverged: { en: "update %{index} of %{node} is not update %{index} of its predecessor, %{other}.", zh: "%{node} 的第 %{index} 个更新与其前驱 %{other} 的不同。" }
 chain-replication.diagram.stale: { en: "%{node} responded without update %{index}, which an earlier response reflected.", zh: "%{node} 的响应缺少更新 %{index}，而之前的响应已反映该更新。" }
 chain-replication.diagram.forked: { en: "%{node} responded from a history that contradicts an earlier response.", zh: "%{node} 的响应所依据的历史与之前的响应矛盾。" }
+chain-replication.diagram.position: { en: "update", zh: "更新" }
 
 # Scenario: Update propagation
 chain-replication.head-to-tail.title: { en: "Update propagation", zh: "更新传播" }

@@ -1,53 +1,59 @@
-//! The aligned logs with their end offsets, high watermarks and leader epochs, and the evidence of violations.
+//! The aligned logs with the high watermark and the in-sync replicas, and the evidence of violations.
 
-use super::spec::leader;
-use super::view::record_text;
-use super::{CONTROLLER, Kafka, properties, why};
-use crate::api::spec::Render;
+use super::log::Record;
+use super::message::{Fetched, Message};
+use super::spec::{broker, leader};
+use super::view::{EPOCH, record_text};
+use super::{Kafka, properties, why};
+use crate::api::diagram::DiagramContext;
 use crate::blocks::control_nodes::servers;
-use crate::blocks::log_diagram::{self, entry_alert, entry_key, extra_column};
+use crate::blocks::log_diagram::{self, LogSource, entry_alert, entry_key};
 use crate::blocks::why::number;
-use consistory_kernel::{Violation, World};
-use consistory_scene::diagram::{Alert, Block, CardDetail, Chip, Diagram, Label, Priority};
-use consistory_scene::{Arg, Text, Tone};
+use consistory_kernel::{ProcessId, Violation, World};
+use consistory_scene::diagram::{Alert, Boundary, Bracket, Diagram, Entry, Remark};
+use consistory_scene::{Arg, LogContent, Text, Tone};
 
-/// The width of the logs, in digits.
-const WIDTH: u16 = 47;
+const SOURCE: LogSource<Kafka> = LogSource {
+    index_word: "kafka.diagram.offset",
+    epoch_word: "diagram.log.epoch",
+    indices: |world, id| 0..world.disk(id).map_or(0, |disk| disk.log.end()),
+    entry: |world, id, offset| {
+        let is_committed = broker(world, id).is_some_and(|broker| offset < broker.replica.high_watermark);
+        Some(entry(offset, world.disk(id)?.log.get(offset)?).committed(is_committed))
+    },
+};
 
-pub(super) fn diagram(world: &World<Kafka>) -> Option<Diagram> {
-    let (matrix, isr) = (Kafka::matrix(world)?, world.monitor().metadata.isr);
-    let brokers = || servers(world.node_count());
-    let member =
-        |id| if isr.contains(id) { Chip::plain("✓").tone(Tone::Good) } else { Chip::plain("✗").tone(Tone::Bad) }.bare();
-    let columns = [
-        extra_column(&matrix, 0, "kafka.diagram.leo"),
-        extra_column(&matrix, 1, "kafka.diagram.hw"),
-        ("kafka.diagram.isr", brokers().map(member).collect()),
-    ];
-    let highlighted = leader(world).map(|(id, broker)| (id, Tone::epoch(broker.replica.metadata.leader_epoch.into())));
-    let table = log_diagram::table(&matrix, &columns, highlighted, "kafka.diagram.committed", log_diagram::epoch_label);
-    let key = |word| Block::of(Label::new(Text::key(word))).priority(Priority::Legend);
-    let logs = Block::list([
-        table.into(),
-        key("kafka.diagram.key.cell"),
-        key("kafka.diagram.key.offsets"),
-        key("kafka.diagram.key.isr"),
-    ]);
-    // The first leader is above its followers, so that fetches do not pass other cards.
-    let cluster = Block::column([
-        Block::clients(),
-        Block::message_room(2),
-        Block::processes(brokers().take(1).chain([CONTROLLER])),
-        Block::message_room(2),
-        Block::processes(brokers().skip(1)),
-    ]);
-    let logs = logs.width(WIDTH);
-    let root = Block::either(
-        Block::row([cluster.clone().width(WIDTH), logs.clone()]),
-        Block::column([cluster, logs.weight(0)]),
-    );
+pub(super) fn diagram(cx: &DiagramContext<'_, Kafka>) -> Diagram {
+    let world = cx.world;
+    let isr = world.monitor().metadata.isr;
+    let mut logs = SOURCE.logs(cx, servers(world.node_count()));
+    for log in logs.logs.iter_mut().filter(|log| !isr.contains(log.id)) {
+        log.facts.push(Remark::new(Text::key("kafka.diagram.out_of_sync"), Tone::Neutral));
+    }
+    let bracket = Bracket::new(isr.nodes(), Text::key("kafka.diagram.isr"), Tone::Neutral);
+    logs.brackets.push(bracket.mentioned_as(Text::key("kafka.diagram.isr_words")));
+    logs.boundaries.extend(leader(world).map(|(id, broker)| {
+        let boundary = Boundary::new(id, broker.replica.high_watermark, Text::key("figure.committed"));
+        boundary.named(Text::key("kafka.diagram.high_watermark"))
+    }));
     let (note, tone) = why::describe(world);
-    Some(Diagram::new(root).cards(CardDetail::Heading).toned_note(note, tone))
+    Diagram::new(logs).toned_note(note, tone)
+}
+
+fn entry(offset: u32, record: Record) -> Entry {
+    log_diagram::entry(offset, Some(record_text(record)), record.epoch, EPOCH)
+}
+
+pub(super) fn log_content(world: &World<Kafka>, [_, to]: [ProcessId; 2], message: &Message) -> Option<LogContent> {
+    match message {
+        Message::Fetch(fetch) => Some(LogContent::at(fetch.offset)),
+        // A response has no offsets. The follower fetched from the end of its log, and appends the records there.
+        Message::FetchResponse(_, Fetched::Records { records, .. }) => {
+            LogContent::of((world.disk(to)?.log.end()..).zip(records), |(offset, record)| entry(offset, *record))
+        }
+        Message::FetchResponse(_, Fetched::Diverging(end)) => Some(LogContent::at(end.offset)),
+        _ => None,
+    }
 }
 
 pub(super) fn violation(world: &World<Kafka>, violation: &Violation) -> Option<Alert> {

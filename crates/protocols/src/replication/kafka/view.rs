@@ -4,7 +4,7 @@ use super::broker::Role;
 use super::log::{Log, Record};
 use super::message::{Fetched, Message, Metadata};
 use super::node::{Disk, Node, Timer};
-use super::spec::broker;
+use super::spec::{broker, leader};
 use super::{BROKERS_MAX, CONTROLLER, Config, Kafka, diagram, why};
 use crate::api::diagram::DiagramContext;
 use crate::api::message_style::StyledMessage;
@@ -17,7 +17,7 @@ use crate::blocks::register::Op;
 use crate::blocks::why::{nodes, number};
 use consistory_kernel::{ProcessId, Violation, World};
 use consistory_scene::diagram::{Alert, Diagram};
-use consistory_scene::{Card, Cell, Emphasis, Explanation, Field, Matrix, Sign, Strip, Subject, Text, Tone};
+use consistory_scene::{Arg, LogContent, Card, Cell, Emphasis, Explanation, Field, Matrix, Sign, Strip, Subject, Text, TimerArc, Tone};
 
 messages! { Message, bytes size, {
     Fetch = "Fetch" filled 'F' Circle "kafka.says.fetch",
@@ -29,7 +29,7 @@ messages! { Message, bytes size, {
     ElectLeader = "ElectLeader" filled 'E' Triangle "kafka.says.elect_leader",
 } }
 
-const EPOCH: EpochName = EpochName { word: "kafka.epoch", number: "epoch" };
+pub(super) const EPOCH: EpochName = EpochName { word: "kafka.epoch", number: "epoch" };
 
 fn size(message: &Message) -> u32 {
     match message {
@@ -40,8 +40,6 @@ fn size(message: &Message) -> u32 {
 }
 
 impl Render for Kafka {
-    const CALLOUTS: &'static [(&'static str, &'static str)] =
-        &[("kafka.leader", "diagram.callout.leader"), ("kafka.commits", "kafka.callout.commit")];
     const EPOCHS: Option<EpochName> = Some(EPOCH);
 
     fn card(world: &World<Self>, id: ProcessId, node: &Node) -> Card {
@@ -53,16 +51,11 @@ impl Render for Kafka {
                 Role::Leader(_) => (&broker.replica.metadata, "kafka.role.leader", Emphasis::Strong),
             },
         };
-        let arcs = world.timers(id).iter().filter_map(|armed| match armed.timer {
-            Timer::Session(_) => Some(arc("kafka.timer.session", armed)),
-            Timer::Lag(_) => Some(arc("kafka.timer.lag", armed)),
-            Timer::Heartbeat | Timer::Refetch | Timer::FetchWait(_) => None,
-        });
         let card = plain_card(world, id, role, emphasis);
         Card {
-            tone: Tone::epoch(metadata.leader_epoch.into()),
+            tone: Tone::nth(metadata.leader_epoch.into()),
             badge: if metadata.version == 0 { card.badge } else { EPOCH.of(metadata.leader_epoch.into()) },
-            timer: arcs.min_by_key(|arc| arc.fires_at),
+            timer: timer(world, id),
             strip: node.broker().map(|broker| cells(broker.replica.log(), broker.replica.high_watermark).strip()),
             ..card
         }
@@ -74,16 +67,19 @@ impl Render for Kafka {
 
     fn glyph(message: &Message) -> Glyph {
         let (sign, tone) = match message {
-            Message::Fetch(fetch) => (Sign::None, Tone::epoch(fetch.leader_epoch.into())),
-            Message::Metadata(metadata) => (Sign::None, Tone::epoch(metadata.leader_epoch.into())),
+            Message::Fetch(fetch) => (Sign::None, Tone::nth(fetch.leader_epoch.into())),
+            Message::Metadata(metadata) => (Sign::None, Tone::nth(metadata.leader_epoch.into())),
             Message::FetchResponse(_, Fetched::Diverging(_) | Fetched::Error(_)) => (sign(false), Tone::Neutral),
+            Message::FetchResponse(_, Fetched::Records { records, .. }) => {
+                (Sign::None, records.last().map_or(Tone::Neutral, |record| Tone::nth(record.epoch.into())))
+            }
             _ => (Sign::None, Tone::Neutral),
         };
         message.look().glyph(sign, tone)
     }
 
     fn diagram(cx: &DiagramContext<'_, Self>) -> Option<Diagram> {
-        diagram::diagram(cx.world)
+        Some(diagram::diagram(cx))
     }
 
     fn is_periodic(message: &Message) -> bool {
@@ -92,7 +88,7 @@ impl Render for Kafka {
 
     fn message_label(_: &World<Self>, message: &Message) -> Option<Text> {
         Some(match message {
-            Message::Fetch(fetch) => Text::plain(format!("Fetch({})", fetch.offset)),
+            Message::Fetch(fetch) => Text::plain(format!("Fetch {}", fetch.offset)),
             Message::FetchResponse(_, Fetched::Records { records, high_watermark }) => {
                 let key = if records.is_empty() { "kafka.diagram.no_records" } else { "kafka.diagram.records" };
                 Text::key(key).with("count", number(records.len())).with("offset", number(*high_watermark))
@@ -101,9 +97,18 @@ impl Render for Kafka {
                 Text::key("kafka.diagram.diverging").with("offset", number(end.offset))
             }
             Message::FetchResponse(_, Fetched::Error(error)) => Text::key(error.word()),
-            Message::AlterPartition(change) => Text::plain(format!("AlterPartition({})", listed(change.isr.nodes()))),
-            _ => return None,
+            Message::AlterPartition(change) => Text::plain(format!("AlterPartition {}", listed(change.isr.nodes()))),
+            Message::Metadata(metadata) => Text::key("kafka.diagram.metadata")
+                .with("leader", Arg::Plain(listed(metadata.leader)))
+                .with("epoch", number(metadata.leader_epoch)),
+            Message::Register { incarnation } => Text::plain(format!("Register {incarnation}")),
+            Message::ElectLeader(id) => Text::plain(format!("ElectLeader {}", listed([*id]))),
+            Message::Heartbeat { .. } => return None,
         })
+    }
+
+    fn log_content(world: &World<Self>, ends: [ProcessId; 2], message: &Message) -> Option<LogContent> {
+        diagram::log_content(world, ends, message)
     }
 
     fn violation(world: &World<Self>, violation: &Violation) -> Option<Alert> {
@@ -173,6 +178,19 @@ impl Render for Kafka {
     }
 }
 
+/// Returns the controller's first session timeout, or the time for which a follower that is behind still counts as in sync.
+/// That timer is the leader's.
+fn timer(world: &World<Kafka>, id: ProcessId) -> Option<TimerArc> {
+    if id == CONTROLLER {
+        let sessions = world.timers(id).iter().filter(|armed| matches!(armed.timer, Timer::Session(_)));
+        return sessions.map(|armed| arc("kafka.timer.session", armed)).min_by_key(|arc| arc.fires_at);
+    }
+    let (leader, own) = leader(world)?;
+    let is_behind = broker(world, id)?.replica.log().end() < own.replica.log().end();
+    let armed = world.timers(leader).iter().find(|armed| is_behind && armed.timer == Timer::Lag(id))?;
+    Some(arc("kafka.timer.lag", armed))
+}
+
 fn listed(brokers: impl IntoIterator<Item = ProcessId>) -> String {
     let names = Kafka::names(1 + BROKERS_MAX, &Config::default());
     or_dash(brokers.into_iter().map(|id| names.name(id)).reduce(|all, next| format!("{all}, {next}")))
@@ -199,7 +217,7 @@ pub(super) fn record_text(record: Record) -> Text {
 fn cells(log: &Log, high_watermark: u32) -> LogView<impl Fn(u32) -> Cell> {
     let cell = move |position: u32| {
         let record = log.get(position - 1).expect("the view ends with the log");
-        let cell = Cell::new(record.epoch.to_string(), Tone::epoch(record.epoch.into()), record_text(record));
+        let cell = Cell::new(record.epoch.to_string(), Tone::nth(record.epoch.into()), record_text(record));
         Cell { index: position - 1, committed: position <= high_watermark, applied: position <= high_watermark, ..cell }
     };
     LogView { last: log.end(), cell }

@@ -62,7 +62,7 @@ kafka.role.leader: { en: "Leader", zh: "领导者" }
 kafka.role.follower: { en: "Follower", zh: "跟随者" }
 kafka.role.idle: { en: "Waiting", zh: "等待中" }
 kafka.timer.session: { en: "A broker's session ends", zh: "broker 会话到期" }
-kafka.timer.lag: { en: "A follower's lag limit", zh: "跟随者滞后上限" }
+kafka.timer.lag: { en: "Time left in sync", zh: "保持同步的剩余时间" }
 kafka.field.leader_epoch: { en: "Leader epoch", zh: "领导者纪元" }
 kafka.field.partition_epoch: { en: "Partition epoch", zh: "分区纪元" }
 kafka.field.broker_epoch: { en: "Broker epoch", zh: "broker 纪元" }
@@ -149,17 +149,17 @@ kafka.why.rule.high_watermark: { en: "The leader's high watermark passes a recor
 kafka.why.rule.client: { en: "Only the leader serves requests. With acks=all, it responds once the high watermark has passed the record.", zh: "只有领导者处理请求。acks=all 时，高水位越过记录后它才响应。" }
 
 # Diagram
-kafka.callout.commit: { en: "✓ HW %{offset}", zh: "✓ 高水位 %{offset}" }
 kafka.diagram.leo: { en: "LEO", zh: "LEO" }
 kafka.diagram.hw: { en: "HW", zh: "HW" }
-kafka.diagram.isr: { en: "ISR", zh: "ISR" }
-kafka.diagram.committed: { en: "%{index} ✓", zh: "%{index} ✓" }
-kafka.diagram.key.cell: { en: "Cell: leader epoch and record. Solid: below HW.", zh: "单元格：领导者纪元和记录。实心：低于 HW。" }
-kafka.diagram.key.offsets: { en: "LEO: log end offset. HW: high watermark.", zh: "LEO：日志末端偏移量。HW：高水位。" }
-kafka.diagram.key.isr: { en: "ISR: in sync, according to the controller.", zh: "ISR：控制器记录的同步副本。" }
+kafka.diagram.isr: { en: "in-sync replicas", zh: "同步副本" }
 kafka.diagram.records: { en: "records: %{count}, HW %{offset}", zh: "%{count} 条记录，HW %{offset}" }
-kafka.diagram.no_records: { en: "HW %{offset}", zh: "HW %{offset}" }
+kafka.diagram.no_records: { en: "high watermark %{offset}", zh: "高水位 %{offset}" }
 kafka.diagram.diverging: { en: "epoch ends at %{offset}", zh: "纪元止于 %{offset}" }
+kafka.diagram.isr_words: { en: "in-sync replica|ISR|in sync", zh: "ISR" }
+kafka.diagram.offset: { en: "offset", zh: "偏移量" }
+kafka.diagram.out_of_sync: { en: "out of sync", zh: "不同步" }
+kafka.diagram.high_watermark: { en: "high watermark", zh: "高水位" }
+kafka.diagram.metadata: { en: "%{leader} leads epoch %{epoch}", zh: "纪元 %{epoch} 由 %{leader} 领导" }
 kafka.violation.record: { en: "%{record} (epoch %{epoch})", zh: "%{record}（纪元 %{epoch}）" }
 kafka.violation.lost: { en: "the leader %{node} lacks %{record}, which was acknowledged at offset %{index}.", zh: "领导者 %{node} 缺少已在偏移量 %{index} 确认的 %{record}。" }
 kafka.violation.incomplete: { en: "%{node} is in the ISR, but lacks %{record}, which was committed at offset %{index}.", zh: "%{node} 在 ISR 中，却缺少已在偏移量 %{index} 提交的 %{record}。" }

@@ -1,88 +1,120 @@
-//! The diagram: the aligned logs with each node's state, and below them what the primary or a candidate waits for.
+//! The diagram: the aligned logs with each node's state, and what the primary or a candidate waits for.
 
+use super::log::{self, Command, Position};
 use super::message::{FenceAnswer, Message, Outcome};
-use super::node::{Node, Role};
-use super::view::entry_title;
+use super::node::Role;
+use super::view::{EPOCH, entry_title};
 use super::{PrimaryBackup, properties};
-use crate::api::spec::Render;
-use crate::blocks::log_diagram::{self, entries_alert, pair_text};
+use crate::api::diagram::DiagramContext;
+use crate::api::spec::ClientOp;
+use crate::blocks::log_diagram::{self, LogSource, detail, entries_alert, pair_text};
 use crate::blocks::replicated_log::leader;
 use crate::blocks::why::{alive, local_time, names, node_text, nodes, number};
-use consistory_kernel::{ProcessId, Time, Violation, World};
-use consistory_scene::diagram::{Alert, Block, Diagram};
-use consistory_scene::{Arg, Text, Tone};
+use consistory_kernel::{ProcessId, Violation, World};
+use consistory_scene::diagram::{Alert, Boundary, Diagram, Entry, Log, Remark, Seats};
+use consistory_scene::{Arg, LogContent, Text, Tone};
 
-pub(super) fn diagram(world: &World<PrimaryBackup>) -> Option<Diagram> {
-    let (matrix, primary) = (PrimaryBackup::matrix(world)?, leader(world));
-    let state = |id| {
-        let node = world.node(id);
-        let is_stale = node.zip(primary).is_some_and(|(node, (_, primary))| node.applied < primary.acknowledged);
-        log_diagram::store_summary(node.map(|node| &node.store)).tone(if is_stale {
-            Tone::Warning
-        } else {
-            Tone::Neutral
-        })
-    };
-    let columns = [
-        log_diagram::extra_column(&matrix, 1, "primary-backup.diagram.last_ack"),
-        ("primary-backup.diagram.state", nodes(world).map(state).collect()),
-    ];
-    let highlighted = primary.map(|(id, node)| (id, Tone::epoch(node.epoch().round.into())));
-    let table = log_diagram::table(&matrix, &columns, highlighted, "diagram.log.commit", log_diagram::epoch_label);
+const SOURCE: LogSource<PrimaryBackup> = LogSource {
+    index_word: "diagram.log.index",
+    epoch_word: "diagram.log.epoch",
+    indices: |world, id| 1..1 + world.disk(id).map_or(0, |disk| disk.log.last_index()),
+    entry: |world, id, index| {
+        let stored = *world.disk(id)?.log.entry(index)?;
+        Some(entry(index, stored).committed(world.node(id).is_some_and(|node| index <= node.acknowledged)))
+    },
+};
+
+pub(super) fn diagram(cx: &DiagramContext<'_, PrimaryBackup>) -> Diagram {
+    let world = cx.world;
+    let mut logs = SOURCE.logs(cx, nodes(world));
+    logs.has_facts = true;
+    for log in &mut logs.logs {
+        log.seats.extend(seats(world, log));
+        log.facts = facts(world, log.id);
+    }
+    let mut primaries: Vec<_> = alive(world).filter(|(_, node)| node.is_primary()).collect();
+    primaries.sort_by_key(|(_, node)| core::cmp::Reverse(node.epoch()));
+    for (id, node) in primaries {
+        let boundary = Boundary::new(id, node.acknowledged + 1, Text::key("primary-backup.diagram.boundary"));
+        logs.boundaries.push(boundary.mentioned_as(Text::key("primary-backup.diagram.boundary_words")));
+    }
+    logs.status = Some(vec![detail(mode(world))]);
     let (note, tone) = note(world);
-    Some(log_diagram::diagram(world, table, "primary-backup.diagram.key", details(world)).toned_note(note, tone))
+    Diagram::new(logs).toned_note(note, tone)
 }
 
-/// Returns the primary or candidate with the highest epoch.
-fn contender(world: &World<PrimaryBackup>) -> Option<(ProcessId, &Node)> {
-    alive(world).filter(|(_, node)| !node.is_backup()).max_by_key(|(_, node)| node.epoch())
+fn entry(index: u32, stored: log::Entry) -> Entry {
+    let operation = match stored.command {
+        Command::NoOp => None,
+        Command::Client { op, .. } => Some(op.label()),
+    };
+    log_diagram::entry(index, operation, stored.epoch.round, EPOCH)
 }
 
-/// Returns the backups that have confirmed the primary's last entry or the nodes that a candidate has fenced, followed
-/// by the leases.
-fn details(world: &World<PrimaryBackup>) -> Block {
-    let (config, count) = (world.config(), world.node_count());
-    let acks = config.acks_needed(count);
-    let mode = match acks {
+/// Says for how many backups a write waits.
+fn mode(world: &World<PrimaryBackup>) -> Text {
+    let count = world.node_count();
+    let acks = world.config().acks_needed(count);
+    let key = match acks {
         0 => "primary-backup.diagram.asynchronous",
         _ if acks + 1 == count => "primary-backup.diagram.synchronous",
         _ => "primary-backup.diagram.semi_synchronous",
     };
-    let mode = Text::key(mode).with("count", number(acks)).with("total", number(count - 1));
-    let backups = Text::key("primary-backup.diagram.backups");
-    let (title, tally) = match contender(world).map(|(id, node)| (id, node, &node.role)) {
-        Some((id, node, Role::Candidate { answers })) => {
-            let is_fenced = |other: ProcessId| other == id || answers.get(other.index()).is_some_and(Option::is_some);
-            let members = nodes(world).map(|other| (other, is_fenced(other)));
-            let needed = Some(config.fence_quorum(count).into());
-            (
-                node_text("primary-backup.diagram.failover", id).with("epoch", number(node.epoch().round)),
-                log_diagram::tally(Text::key("primary-backup.role.fenced"), members, needed),
-            )
+    Text::key(key).with("count", number(acks)).with("total", number(count - 1))
+}
+
+/// Returns the nodes that a candidate has fenced, or the backups that have confirmed the entry that a primary waits for.
+fn seats(world: &World<PrimaryBackup>, log: &Log) -> Option<Seats> {
+    let id = log.id;
+    let node = world.node(id)?;
+    match &node.role {
+        Role::Backup => None,
+        Role::Candidate { answers } => {
+            let is_fenced = |other: &ProcessId| *other == id || answers.get(other.index()).is_some_and(Option::is_some);
+            let needed = world.config().fence_quorum(world.node_count()).into();
+            let label = Text::key("primary-backup.diagram.fenced_seats");
+            Some(log_diagram::seats(id, nodes(world).filter(is_fenced), needed, Tone::nth(node.epoch().round.into()), label))
         }
-        Some((id, node, Role::Primary { peers, .. })) => {
-            let last = node.durable.log.last_index();
-            let members = nodes(world).zip(peers).filter(|(other, _)| *other != id);
-            let members = members.map(|(other, peer)| (other, last > 0 && peer.stored >= last));
-            let confirmed = Text::key("primary-backup.diagram.confirmed").with("index", number(last));
-            let (heading, needed) = if last == 0 { (backups, None) } else { (confirmed, Some(acks.into())) };
-            (mode, log_diagram::tally(heading, members, needed))
+        Role::Primary { peers, .. } => {
+            let needed = usize::from(world.config().acks_needed(world.node_count()));
+            let entry = log.entries.iter().find(|entry| !entry.is_committed).or(log.entries.last())?;
+            let confirmed = nodes(world).zip(peers).filter(|(other, peer)| *other != id && peer.stored >= entry.index);
+            let name = log_diagram::entry_name(entry.index);
+            (needed > 0).then(|| log_diagram::confirmations(id, confirmed.map(|(other, _)| other), needed, entry, name))
         }
-        _ => (mode, log_diagram::tally(backups, alive(world).map(|(id, _)| (id, false)), None)),
-    };
-    let has_leases = config.lease_length() > 0;
-    let holders = || alive(world).filter(move |_| has_leases).map(|(id, node)| (id, node, local_time(world, id)));
-    let lease = |(id, node, now): (ProcessId, &Node, Time)| {
-        let Role::Primary { peers, .. } = &node.role else { return None };
+    }
+}
+
+/// Returns what a node would read, and a primary's lease or that a backup is still bound by a lost one.
+fn facts(world: &World<PrimaryBackup>, id: ProcessId) -> Vec<Remark> {
+    let Some(node) = world.node(id) else { return Vec::new() };
+    let config = world.config();
+    let now = local_time(world, id);
+    let mut facts = Vec::from_iter(log_diagram::store_summary(&node.store).map(detail));
+    if config.lease_length() == 0 {
+        return facts;
+    }
+    if let Role::Primary { peers, .. } = &node.role {
         let grantors = || log_diagram::grantors(peers.iter().map(|peer| peer.granted), now);
-        Some((id, (now < node.lease_until(config)?).then(grantors)))
+        facts.extend(node.lease_until(config).map(|until| log_diagram::lease(world, id, (now < until).then(grantors))));
+    } else if now < node.promised_until && leader(world).is_none() {
+        facts.push(detail(Text::key("diagram.log.promised")));
+    }
+    facts
+}
+
+pub(super) fn log_content(message: &Message) -> Option<LogContent> {
+    let after = |previous: &Position, entries: &[log::Entry]| {
+        LogContent::of((previous.index + 1..).zip(entries), |(index, own)| entry(index, *own))
     };
-    let leases = log_diagram::leases(
-        world,
-        holders().filter_map(lease),
-        holders().filter(|(_, node, now)| !node.is_primary() && *now < node.promised_until).map(|(id, ..)| id),
-    );
-    log_diagram::details(title, [tally, leases])
+    match message {
+        Message::Replicate(shipped) => after(&shipped.previous, &shipped.entries),
+        Message::Fenced { answer: FenceAnswer::Promised { previous, entries, .. }, .. } => after(previous, entries),
+        Message::Stored { outcome: Outcome::Stored { last: index } | Outcome::Mismatch { previous: index, .. }, .. } => {
+            Some(LogContent::at(*index))
+        }
+        Message::Stored { .. } | Message::Fence { .. } | Message::Fenced { .. } => None,
+    }
 }
 
 fn note(world: &World<PrimaryBackup>) -> (Text, Tone) {
@@ -124,8 +156,8 @@ pub(super) fn message_label(message: &Message) -> Text {
             let first = shipped.previous.index as usize + 1;
             match shipped.entries.len() {
                 0 => Text::key("primary-backup.diagram.heartbeat"),
-                1 => Text::plain(format!("Replicate({first})")),
-                count => Text::plain(format!("Replicate({first}–{})", first + count - 1)),
+                1 => Text::plain(format!("Replicate {first}")),
+                count => Text::plain(format!("Replicate {first}–{}", first + count - 1)),
             }
         }
         Message::Stored { outcome: Outcome::Stored { last }, .. } => with_index("primary-backup.diagram.stored", *last),

@@ -18,7 +18,7 @@ use crate::blocks::replicated_log::leader;
 use crate::blocks::why::{nodes, number};
 use consistory_kernel::{ProcessId, Time, Violation, World};
 use consistory_scene::diagram::{Alert, Diagram};
-use consistory_scene::{
+use consistory_scene::{LogContent, 
     Arg, Card, Cell, Emphasis, Explanation, Field, Matrix, QuorumProgress, Shape, Sign, Strip, Subject, Text, TimerArc,
     Tone,
 };
@@ -36,14 +36,9 @@ messages! { Message, bytes Message::size, fingerprint Message::fingerprint_attem
     Fenced = "FenceAck" | "Fenced" hollow 'F' Square "primary-backup.says.fenced",
 } and HEARTBEAT }
 
-const EPOCH: EpochName = EpochName { word: "primary-backup.epoch", number: "epoch" };
+pub(super) const EPOCH: EpochName = EpochName { word: "primary-backup.epoch", number: "epoch" };
 
 impl Render for PrimaryBackup {
-    const CALLOUTS: &'static [(&'static str, &'static str)] = &[
-        ("primary-backup.office", "diagram.callout.primary"),
-        ("primary-backup.office.unfenced", "diagram.callout.primary"),
-        ("primary-backup.acknowledged", "diagram.callout.acknowledged"),
-    ];
     const EPOCHS: Option<EpochName> = Some(EPOCH);
 
     fn card(world: &World<Self>, id: ProcessId, node: &Node) -> Card {
@@ -56,7 +51,7 @@ impl Render for PrimaryBackup {
         };
         let round = u64::from(node.epoch().round);
         Card {
-            tone: Tone::epoch(round),
+            tone: Tone::nth(round),
             badge: EPOCH.of(round),
             timer: timer(world, id),
             dots: dots(world, id, node),
@@ -79,11 +74,11 @@ impl Render for PrimaryBackup {
         };
         let is_heartbeat = matches!(message, Message::Replicate(shipped) if shipped.entries.is_empty());
         let look = if is_heartbeat { &HEARTBEAT } else { message.look() };
-        look.glyph(sign, Tone::epoch(u64::from(message.epoch().round)))
+        look.glyph(sign, Tone::nth(u64::from(message.epoch().round)))
     }
 
     fn diagram(cx: &DiagramContext<'_, Self>) -> Option<Diagram> {
-        diagram::diagram(cx.world)
+        Some(diagram::diagram(cx))
     }
 
     fn is_periodic(message: &Message) -> bool {
@@ -92,6 +87,10 @@ impl Render for PrimaryBackup {
 
     fn message_label(_: &World<Self>, message: &Message) -> Option<Text> {
         Some(diagram::message_label(message))
+    }
+
+    fn log_content(_: &World<Self>, _: [ProcessId; 2], message: &Message) -> Option<LogContent> {
+        diagram::log_content(message)
     }
 
     fn violation(world: &World<Self>, violation: &Violation) -> Option<Alert> {
@@ -205,7 +204,7 @@ fn render_log(log: &Log, acknowledged: u32, applied: u32) -> LogView<impl Fn(u32
         Cell {
             index,
             label: round.to_string(),
-            tone: Tone::epoch(u64::from(round)),
+            tone: Tone::nth(u64::from(round)),
             committed: index <= acknowledged,
             applied: index <= applied,
             title: entry_title(log, index),

@@ -52,14 +52,9 @@ primary-backup.next: { en: "next", zh: "下一条" }
 primary-backup.stored_up_to: { en: "stored", zh: "已存储" }
 
 # Diagram
-primary-backup.diagram.key: { en: "Column: index. Number: epoch. Solid: acknowledged.", zh: "各节点的日志。数字：纪元；实心：已确认。" }
-primary-backup.diagram.state: { en: "state", zh: "状态" }
 primary-backup.diagram.asynchronous: { en: "Asynchronous: waits for no backup", zh: "异步：不等待备份节点" }
 primary-backup.diagram.semi_synchronous: { en: "Semi-synchronous: waits for %{count} of %{total} backups", zh: "半同步：等待 %{total} 个备份节点中的 %{count} 个" }
 primary-backup.diagram.synchronous: { en: "Synchronous: waits for every backup", zh: "同步：等待所有备份节点" }
-primary-backup.diagram.failover: { en: "Failover: %{node} is a candidate for epoch %{epoch}", zh: "故障切换：%{node} 是纪元 %{epoch} 的候选节点" }
-primary-backup.diagram.backups: { en: "Backups", zh: "备份节点" }
-primary-backup.diagram.confirmed: { en: "Acks for entry %{index}", zh: "已报告存储条目 %{index}" }
 primary-backup.diagram.no_primary: { en: "There is no primary. To take over, a backup must fence %{quorum} of the nodes, including itself, and adopt their most advanced log.", zh: "当前没有主节点。备份节点须隔离 %{quorum} 个节点（含自己）并采用其中最新的日志，才能接管。" }
 primary-backup.diagram.unavailable: { en: "Entry %{index} was acknowledged, but no running node stores it. If a backup takes over now, the entry is lost.", zh: "条目 %{index} 已确认，但没有在线节点存有它。若备份节点此时接管，该条目就会丢失。" }
 primary-backup.diagram.unfenced: { en: "There is no primary. Without fencing, a backup takes over with its own log.", zh: "当前没有主节点。未启用隔离时，备份节点直接以自己的日志接管。" }
@@ -71,16 +66,18 @@ primary-backup.diagram.acknowledged: { en: "%{node} has acknowledged up to entry
 primary-backup.diagram.only_copy: { en: "Entry %{index} is acknowledged, but only %{node} stores it. A failover now would lose it.", zh: "条目 %{index} 已确认，却只存储在 %{node} 上。此时发生故障切换就会丢失它。" }
 primary-backup.diagram.lost: { en: "%{node} has acknowledged up to entry %{index}. Writes that an earlier primary acknowledged and a failover lost: %{lost}.", zh: "%{node} 已确认至条目 %{index}。此前的主节点已确认、却因故障切换而丢失的写操作数：%{lost}。" }
 primary-backup.diagram.heartbeat: { en: "heartbeat", zh: "心跳" }
-primary-backup.diagram.stored: { en: "stored up to %{index}", zh: "已存储至 %{index}" }
+primary-backup.diagram.stored: { en: "up to %{index}", zh: "至 %{index}" }
 primary-backup.diagram.mismatch: { en: "mismatch at %{index}", zh: "索引 %{index} 不匹配" }
-primary-backup.diagram.fence: { en: "Fence(epoch %{epoch})", zh: "Fence(纪元 %{epoch})" }
+primary-backup.diagram.fence: { en: "Fence %{epoch}", zh: "Fence %{epoch}" }
 primary-backup.diagram.fenced: { en: "fenced, log ends at %{index}", zh: "已隔离，日志止于 %{index}" }
 primary-backup.diagram.stale: { en: "stale epoch", zh: "纪元过期" }
 primary-backup.diagram.same_epoch: { en: "%{node} and %{other} both became the primary of the same epoch.", zh: "%{node} 和 %{other} 都成为了同一纪元的主节点。" }
 primary-backup.diagram.lacks: { en: "%{node} lacks entry %{index}, which was acknowledged.", zh: "%{node} 缺少已确认的条目 %{index}。" }
 primary-backup.diagram.lacks_command: { en: "%{node} lacks %{other}'s entry %{index} (%{command}), which was acknowledged.", zh: "%{node} 缺少 %{other} 追加且已确认的条目 %{index}（%{command}）。" }
-primary-backup.diagram.last_ack: { en: "last ack", zh: "最新确认" }
 primary-backup.diagram.logs_differ: { en: "%{node} and %{other} differ at index %{index}, which is acknowledged.", zh: "%{node} 和 %{other} 在已确认的索引 %{index} 处不同。" }
+primary-backup.diagram.boundary: { en: "acknowledged", zh: "已确认" }
+primary-backup.diagram.boundary_words: { en: "acknowledges|acknowledge", zh: "确认" }
+primary-backup.diagram.fenced_seats: { en: "%{count} of %{needed} fenced", zh: "已隔离 %{count}/%{needed}" }
 
 # Parameters
 primary-backup.parameter.acks: { en: "Required backup acks", zh: "所需备份确认数" }

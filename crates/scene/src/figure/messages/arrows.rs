@@ -1,15 +1,18 @@
-//! Draws the arrows of messages as in a sequence diagram: solid for a request, dashed with a hollow head for a response.
+//! Draws the arrows of messages as in a sequence diagram: solid for a request, dashed for a response.
 
 use super::Track;
+use super::tracks::Span;
 use crate::figure::canvas::{as_length, whole};
+use crate::figure::face::parts::cross;
 use crate::figure::{Ink, Item, Shape};
-use crate::layout::Point;
 use crate::{Rect, Route, Tone};
 
 /// The distance between the points at which an arrow is tested against texts, in CSS pixels.
 const SAMPLE_DISTANCE: f64 = 4.0;
+/// The opacity of an arrow, which is lighter than the label on it.
+const OPACITY: f64 = 0.75;
 /// The opacity of a background message's arrow, and of any arrow where it passes a card or a text.
-const FAINT: f64 = 0.22;
+const FAINT: f64 = 0.2;
 /// With more prominent arrows than this, all are thin.
 const THICK_MAX: usize = 12;
 
@@ -27,48 +30,52 @@ pub(super) fn draw(tracks: &[Track], texts: &[Rect], scale: f64) -> Item {
 }
 
 fn add_arrow(shapes: &mut Vec<Shape>, track: &Track, texts: &[Rect], is_thick: bool, scale: f64) {
-    let (flight, ink) = (&track.message.flight, Ink::Tone(track.tone()));
-    let (width, head) = if is_thick { (1.7 * scale, 10.0 * scale) } else { (scale, 8.0 * scale) };
-    let is_lost = track.loss.is_some();
-    let (route, length) = (&track.route, track.route.length().max(1.0));
-    let neck = route.part_before_end(head);
-    let end = track.loss.map_or(neck, |loss| loss.min(neck));
+    let is_request = track.message.flight.filled;
+    let ink = Ink::Tone(track.tone());
+    let width = scale * if is_thick { 1.6 } else { 1.0 };
+    let head = scale * if is_thick { 9.0 } else { 7.0 };
+    let route = &track.route;
+    let arrow = track.course.arrow;
+    let neck = (route.part_before_end(head) - (1.0 - arrow.end)).max(arrow.start);
+    let drawn = Span { end: track.loss.unwrap_or(neck), ..arrow };
     let mut line = |from: f64, to: f64, is_faint: bool| {
-        let (dashes, stroke_opacity) = ((!flight.filled).then_some("6 4"), if is_faint { FAINT } else { 1.0 });
-        add(shapes, Shape { stroke_opacity, dashes, ..Shape::curve(route.piece(from, to)).stroked(ink, width) });
+        let stroke = Shape::curve(route.piece(from, to)).stroked(ink, width);
+        let stroke_opacity = if is_faint { FAINT } else { OPACITY };
+        add(shapes, Shape { stroke_opacity, dashes: (!is_request).then_some("6 4"), ..stroke });
     };
     if track.is_background {
-        line(0.0, end, true);
+        line(drawn.start, drawn.end, true);
     } else {
-        for_each_piece(route, length, end, texts, &mut line);
+        for_each_piece(route, drawn, texts, &mut line);
     }
-    if is_lost {
-        line(end, neck, true);
-        let at = route.at(end);
-        let diagonal = |slope: f64| [-head, head].map(|by| Point { x: at.x + by / 2.0, y: at.y + slope * by / 2.0 });
-        add(shapes, Shape::segments([1.0, -1.0].into_iter().map(diagonal)).stroked(Ink::Tone(Tone::Bad), 1.4 * width));
+    if let Some(loss) = track.loss {
+        let radius = if track.is_background { 0.8 * head } else { 1.1 * head };
+        let at = route.at(loss);
+        add(shapes, Shape::circle(at, radius).filled(Ink::Card).stroked(Ink::Tone(Tone::Bad), 1.2 * scale));
+        return add(shapes, cross(Rect::square(at, 0.38 * radius), 1.6 * scale));
     }
-    let opacity = if track.is_background || is_lost { FAINT } else { 1.0 };
-    let tip = Shape::arrowhead(route.at(neck), route.at(1.0), head).stroked(ink, width.min(1.3 * scale));
-    add(
-        shapes,
-        Shape { fill: Some((if flight.filled { ink } else { Ink::Paper }, opacity)), stroke_opacity: opacity, ..tip },
-    );
+    let opacity = if track.is_background { FAINT } else { OPACITY };
+    let tip = Shape::arrowhead(route.at(neck), route.at(arrow.end), head);
+    add(shapes, Shape { fill: Some((ink, opacity)), ..tip });
 }
 
-/// Divides a route up to `end` into pieces that alternately pass a text and do not.
-fn for_each_piece(route: &Route, length: f64, end: f64, texts: &[Rect], piece: &mut dyn FnMut(f64, f64, bool)) {
-    let bounds = Rect::around_points(&route.piece(0.0, end));
-    let near: Vec<Rect> = texts.iter().copied().filter(|text| text.gap(bounds) < 1.0).collect();
-    let samples = if near.is_empty() { 0 } else { whole(length / SAMPLE_DISTANCE) };
-    let (mut start, mut was_hidden) = (0.0, false);
-    for part in (1..samples).map(|sample| end * as_length(sample) / as_length(samples)) {
+/// Divides a part of a route into pieces that alternately pass a text and do not. What an arrow starts or ends in does not
+/// count.
+fn for_each_piece(route: &Route, span: Span, texts: &[Rect], piece: &mut dyn FnMut(f64, f64, bool)) {
+    let bounds = Rect::around_points(&route.piece(span.start, span.end));
+    let is_passed = |text: &Rect| text.gap(bounds) < 1.0 && [0.0, 1.0].iter().all(|end| !text.contains(route.at(*end)));
+    let near: Vec<Rect> = texts.iter().copied().filter(is_passed).collect();
+    let samples = if near.is_empty() { 0 } else { whole(route.length() / SAMPLE_DISTANCE) };
+    let mut start = span.start;
+    let mut was_hidden = false;
+    for part in (1..samples).map(|sample| span.start + (span.end - span.start) * as_length(sample) / as_length(samples)) {
         if Rect::square(route.at(part), 0.0).is_clear_of(&near, 2.0) == was_hidden {
             piece(start, part, was_hidden);
-            (start, was_hidden) = (part, !was_hidden);
+            start = part;
+            was_hidden = !was_hidden;
         }
     }
-    piece(start, end, was_hidden);
+    piece(start, span.end, was_hidden);
 }
 
 /// Adds a shape to the path of one that is painted alike, so that a frame takes few calls to paint.

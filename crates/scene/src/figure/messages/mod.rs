@@ -1,13 +1,15 @@
-//! Lays out the messages of an instant over a figure: an arrow for each, and a label for each group of equal ones.
+//! Lays out the messages of an instant over a figure. Each is its own label, and travels along an arrow.
 //!
-//! Arrows and labels stay in place between two steps. Only the glyphs move, each along its [`Track`].
+//! The arrows stay in place between two steps. Where labels would collide, the first stands for the others, which are dots.
 
 mod arrows;
-mod groups;
-mod labels;
+mod columns;
+mod still;
+mod tokens;
 mod tracks;
 
-pub use labels::MessageLabel;
+pub(crate) use columns::Columns;
+pub use still::MessageLabel;
 pub use tracks::Track;
 pub(crate) use tracks::{Carried, Carrier, Paths};
 
@@ -25,13 +27,13 @@ pub struct MessageContext<'a> {
     translate: &'a dyn Fn(&Text) -> String,
     /// The walkthrough's step. Routine messages that it names do not recede.
     pub caption: &'a str,
-    /// The time of a still picture, in which glyphs move aside so as to cover nothing. `None` during playback.
+    /// The time of a still picture, in which messages move aside so as to cover nothing. `None` during playback.
     pub paused_at: Option<Time>,
     /// A box that is drawn over the figure, such as the label of a partition.
     pub overlay: Option<Rect>,
     /// The lines of a partition, at which the messages that it drops end.
     pub partition: &'a [PartitionLine],
-    /// The labels that were shown last. They stay in place if they can.
+    #[doc(hidden)]
     pub previous: &'a [MessageLabel],
 }
 
@@ -42,7 +44,7 @@ impl<'a> MessageContext<'a> {
     }
 }
 
-/// The moving mark of a message in flight.
+/// A message as a small symbol, for programs that draw no labels.
 #[derive(Clone, Copy, Debug, PartialEq)]
 #[non_exhaustive]
 pub struct Glyph {
@@ -54,15 +56,29 @@ pub struct Glyph {
     pub symbol: Option<char>,
 }
 
+/// A message in one frame.
+#[derive(Clone, Copy, Debug, PartialEq)]
+#[non_exhaustive]
+pub struct Mark {
+    /// Its index in [`MessageLayer::tracks`].
+    pub track: usize,
+    /// The point to which [`Track::token`] is relative.
+    pub position: Point,
+    /// The box of its label or its dot.
+    pub rect: Rect,
+    /// Whether it is a dot.
+    pub is_dot: bool,
+}
+
 /// The messages of an instant, in CSS pixels.
 #[derive(Clone, Debug, Default, PartialEq)]
 #[non_exhaustive]
 pub struct MessageLayer {
     /// A track for each message, in the order of their ids.
     pub tracks: Vec<Track>,
-    /// The labels that have room.
+    /// The labels of a still picture.
     pub labels: Vec<MessageLabel>,
-    /// The arrows and labels, which go above the cards and below the glyphs.
+    /// The arrows, which go above the cards and below the [marks](Self::marks).
     pub drawing: Drawing,
 }
 
@@ -75,14 +91,31 @@ impl MessageLayer {
         let cards = cx.layout.boxes().map(|(_, rect)| *rect);
         let texts: Vec<Rect> = cards.chain(cx.diagram.covered.iter().copied()).chain(cx.overlay).collect();
         let mut tracks = tracks::of(messages, cx);
-        if let Some(time) = cx.paused_at {
-            tracks::settle(&mut tracks, time, &texts);
-        }
-        let labels = labels::place(&tracks, &texts, cx);
         let mut items = vec![arrows::draw(&tracks, &texts, cx.layout.scale)];
-        items.extend(labels.iter().map(MessageLabel::item));
+        let mut labels = Vec::new();
+        if let Some(time) = cx.paused_at {
+            let (placed, remarks) = still::settle(&mut tracks, time, &texts, cx);
+            labels = placed;
+            items.extend(remarks);
+        } else {
+            tracks::label_moving(&mut tracks, cx);
+        }
         tracks.sort_by_key(|track| track.message.flight.id);
         Self { tracks, labels, drawing: Drawing { items, scale: 1.0, ..Drawing::default() } }
+    }
+
+    /// Lists the messages of a frame in `marks`, given how far each has come. Does not allocate once that has grown.
+    pub fn marks(&self, progress: impl Fn(&Flight) -> f64, marks: &mut Vec<Mark>) {
+        marks.clear();
+        for (index, track) in self.tracks.iter().enumerate() {
+            let position = track.position(progress(&track.message.flight));
+            let label = track.token.as_ref().map(|token| token.bounds.translated(position));
+            let label = label.filter(|label| marks.iter().all(|other| other.is_dot || other.rect.gap(*label) >= 0.0));
+            if label.is_some() || track.is_pending() {
+                let rect = label.unwrap_or(track.dot().translated(position));
+                marks.push(Mark { track: index, position, rect, is_dot: label.is_none() });
+            }
+        }
     }
 
     /// Returns the glyph of a message that has covered a fraction of its way, even if it has no track.
@@ -103,7 +136,9 @@ impl MessageLayer {
     /// Returns an x coordinate that no route and no label passes.
     pub fn right(&self) -> f64 {
         let routes = self.tracks.iter().map(|track| Rect::around_points(&track.route.piece(0.0, 1.0)));
-        routes.chain(self.labels.iter().map(|label| label.rect)).map(Rect::right).fold(0.0, f64::max)
+        let reach = self.tracks.iter().filter_map(|track| track.token.as_ref()).map(|token| token.bounds.right()).fold(0.0, f64::max);
+        let placed = self.labels.iter().map(|label| label.rect).chain(self.drawing.items.iter().map(|item| item.bounds));
+        routes.map(|route| route.right() + reach).chain(placed.map(Rect::right)).fold(0.0, f64::max)
     }
 
     /// Returns the track of a message.

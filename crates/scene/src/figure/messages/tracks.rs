@@ -1,23 +1,24 @@
-//! Gives each message its route, its prominence and the position of its glyph.
+//! Gives each message its route and its prominence, and says where it is at a time.
 
-use super::MessageContext;
-use crate::diagram::Role;
-use crate::figure::canvas::mentions;
-use crate::figure::{PartitionLine, ROUTE_LENGTH_MIN};
-use crate::layout::{Point, on_circle};
+use super::tokens::{self, Token};
+use super::{Columns, MessageContext};
+use crate::diagram::{Role, Slots};
+use crate::figure::focus::mentions;
+use crate::figure::{Drawing, PartitionLine, ROUTE_LENGTH_MIN};
+use crate::layout::Point;
 use crate::{Delivery, Fate, Flight, Message, Rect, Route, Tone};
 use consistory_kernel::{MessageId, ProcessId, Time};
 
-/// The radius of a glyph without a letter, in unscaled CSS pixels.
+/// The radius of a dot, in unscaled CSS pixels.
 const DOT: f64 = 4.0;
-/// With more prominent messages than this in flight, their glyphs are dots.
-const LETTERS_MAX: usize = 14;
-/// The part of its route at which a glyph starts, where the routes of a broadcast have already parted.
-const START: f64 = 0.2;
-/// The number of places along its route that a glyph tries in a still picture.
-const PLACES: u32 = 40;
-/// How far from its route a dot may stand, in its radii.
-const ASIDE_MAX: u32 = 8;
+/// With more prominent messages than this in flight, only the first of each kind has a label during playback.
+const MOVING_LABELS_MAX: usize = 14;
+/// The part of its route at which a message starts, where the routes of a broadcast have already parted.
+const START: f64 = 0.15;
+/// The number of points at which a route is tested against a partition line.
+const SAMPLES: u32 = 80;
+/// The greatest part of the view's width that a moving label takes.
+const LABEL_WIDTH_MAX: f64 = 0.5;
 
 /// What a diagram decides about the routes of messages, in its own units.
 #[derive(Clone, Debug, Default, PartialEq)]
@@ -27,6 +28,12 @@ pub(crate) struct Paths {
     pub(crate) roles: Vec<(Role, Rect)>,
     /// The processes of a space-time diagram, which itself draws the messages between them that matter.
     pub(crate) lanes: Vec<ProcessId>,
+    /// The rows of logs between which messages travel.
+    pub(crate) columns: Option<Columns>,
+    /// The slots whose size an entry in a message has.
+    pub(crate) entries: Option<Slots>,
+    /// The height of a message's label, if it is not the usual one.
+    pub(crate) token_height: Option<f64>,
 }
 
 /// An arrow of the diagram on which messages travel.
@@ -46,27 +53,70 @@ pub(crate) enum Carried {
     Link(ProcessId, ProcessId),
 }
 
+/// An interval of a route, in parts from 0 to 1.
+#[derive(Clone, Copy, Debug, PartialEq)]
+pub(super) struct Span {
+    pub(super) start: f64,
+    pub(super) end: f64,
+}
+
+impl Span {
+    pub(super) const WHOLE: Self = Self { start: 0.0, end: 1.0 };
+}
+
+/// How a message moves along its route.
+#[derive(Clone, Copy, Debug, PartialEq)]
+pub(super) struct Course {
+    pub(super) route: Route,
+    /// The part that is drawn as an arrow.
+    pub(super) arrow: Span,
+    /// The part along which the message moves.
+    pub(super) travel: Span,
+    /// The part at which it slows down halfway through its flight, and stands in a still picture.
+    pub(super) rest: Option<f64>,
+}
+
+impl Course {
+    /// Returns the part of the route that is reached after a fraction of the flight.
+    pub(super) fn part(self, progress: f64) -> f64 {
+        let Span { start, end } = self.travel;
+        let Some(rest) = self.rest else { return start + (end - start) * progress };
+        let away = 2.0 * progress - 1.0;
+        rest + (if away < 0.0 { rest - start } else { end - rest }) * (0.9 * away * away + 0.1) * away
+    }
+
+    /// Keeps a label of this size off the cards at both ends, as far as the route's length allows.
+    fn clear_ends(&mut self, label: Rect) {
+        let length = self.route.length().max(1.0);
+        let reach = |near: f64, end: f64| {
+            let from = self.route.at(end);
+            let edge = Rect { centre: from, ..label }.edge_toward(from.toward(self.route.at(near), 1_000.0));
+            crate::length(edge.x - from.x, edge.y - from.y) / length
+        };
+        self.travel = Span { start: reach(0.1, 0.0).clamp(START, 0.42), end: (0.95 - reach(0.9, 1.0)).clamp(0.58, self.travel.end.max(0.58)) };
+    }
+}
+
 /// The way of one message across the figure.
 #[derive(Clone, Debug, PartialEq)]
 #[non_exhaustive]
 pub struct Track {
     /// The message.
     pub message: Message,
-    /// Its route, from the sender to the tip of the arrowhead.
+    /// Its route, from the sender to the receiver.
     pub route: Route,
     /// Whether it recedes behind the others: it has a faint arrow and no label.
     pub is_background: bool,
-    /// Whether its glyph is a dot without a letter.
+    /// Whether it is a dot, instead of its label.
     pub is_dot: bool,
     carrier: Option<Carrier>,
     pub(super) name: String,
     pub(super) label: String,
-    /// The radius of its glyph with a letter, and as a dot.
-    radii: (f64, f64),
-    /// The parts of the route at which the glyph starts and ends.
-    span: (f64, f64),
-    /// Where a dot stands in a still picture if its route has no room for it.
-    aside: Option<Point>,
+    pub(super) course: Course,
+    pub(super) token: Option<Token>,
+    dot_radius: f64,
+    /// Where it stands in a still picture.
+    pub(super) place: Option<Point>,
     /// The part of the route at which the message is lost, or will be.
     pub(super) loss: Option<f64>,
 }
@@ -82,31 +132,35 @@ impl Track {
         self.carrier.as_ref().is_some_and(|carrier| carrier.is_labelled)
     }
 
-    /// Returns the position of the glyph when the message has covered a fraction of its way.
+    /// Returns the message's position when it has covered a fraction of its way.
     pub fn position(&self, progress: f64) -> Point {
-        self.aside.unwrap_or_else(|| self.route.at(self.part(progress)))
+        if let Some(place) = self.place {
+            return place;
+        }
+        // A message that will be lost gets to the cross at that moment.
+        let life = if self.loss.is_some() { self.message.flight.progress(Time::MAX).max(0.01) } else { 1.0 };
+        self.route.at(self.course.part((progress / life).min(1.0)))
     }
 
-    /// Returns the radius of the glyph.
+    /// Returns the radius of its dot, or half the height of its label.
     pub fn radius(&self) -> f64 {
-        if self.is_dot { self.radii.1 } else { self.radii.0 }
+        self.token.as_ref().map_or(self.dot_radius, |token| token.bounds.height / 2.0)
     }
 
-    /// Returns the box of the glyph at a time, or `None` if the flight has ended.
+    /// Returns the box of its label or its dot at a time, or `None` if the flight has ended.
     pub fn glyph(&self, time: Time) -> Option<Rect> {
-        self.is_pending().then(|| Rect::square(self.position(self.message.flight.progress(time)), self.radius()))
+        let position = self.position(self.message.flight.progress(time));
+        let bounds = self.token.as_ref().map_or(self.dot(), |token| token.bounds);
+        self.is_pending().then(|| bounds.translated(position))
     }
 
-    fn part(&self, progress: f64) -> f64 {
-        self.span.0 + (self.span.1 - self.span.0) * progress
+    /// Returns its label relative to its position, unless it is always a dot.
+    pub fn token(&self) -> Option<&Drawing> {
+        self.token.as_ref().map(|token| &token.drawing)
     }
 
-    pub(super) fn is_pending(&self) -> bool {
-        self.message.delivery == Delivery::Pending
-    }
-
-    /// Returns the tone of the arrow and the label.
-    pub(super) fn tone(&self) -> Tone {
+    /// Returns its colour.
+    pub fn tone(&self) -> Tone {
         match self.message.delivery {
             Delivery::Pending => self.message.flight.tone,
             Delivery::Lost => Tone::Bad,
@@ -114,9 +168,30 @@ impl Track {
         }
     }
 
-    fn new(message: &Message, cx: &MessageContext<'_>) -> Option<Self> {
-        let (flight, layout, paths) = (&message.flight, cx.layout, &cx.diagram.paths);
-        let (name, label) = ((cx.translate)(&flight.name), (cx.translate)(&message.label));
+    /// Returns the box of its dot, relative to its position.
+    pub(super) fn dot(&self) -> Rect {
+        Rect::square(Point::default(), self.dot_radius)
+    }
+
+    pub(super) fn is_pending(&self) -> bool {
+        self.message.delivery == Delivery::Pending
+    }
+
+    pub(super) fn has_entries(&self) -> bool {
+        self.message.content.as_ref().is_some_and(|content| !content.entries.is_empty())
+    }
+
+    pub(super) fn wants_label(&self) -> bool {
+        !self.is_background && !self.is_labelled_by_diagram() && (self.is_pending() || !self.has_entries())
+    }
+
+    /// Creates the track of a message. With `shows_routine`, no message recedes for being routine.
+    fn new(message: &Message, shows_routine: bool, cx: &MessageContext<'_>) -> Option<Self> {
+        let flight = &message.flight;
+        let layout = cx.layout;
+        let paths = &cx.diagram.paths;
+        let name = (cx.translate)(&flight.name);
+        let label = (cx.translate)(&message.label);
         let keys = [Carried::One(flight.id), Carried::Link(flight.from, flight.to)];
         let carrier = paths.carriers.iter().rfind(|carrier| keys.contains(&carrier.carries));
         let route_of = |carrier: &Carrier| Route::along(carrier.curve).scaled(cx.diagram.scale);
@@ -125,44 +200,57 @@ impl Track {
         if is_left_out && message.delivery != Delivery::Pending {
             return None;
         }
-        let route = match carrier {
-            Some(carrier) => route_of(carrier),
-            None => own_route(flight, &name, cx)?,
-        };
         let is_held = matches!(flight.fate, Fate::Held { .. });
-        let is_routine = carrier.is_none() && (message.is_routine || is_left_out) && !is_held;
-        // The glyph stops short of the arrowhead.
-        let end = (1.0 - 1.8 * layout.glyph() / route.length().max(1.0)).max(0.5);
-        let (mut span, mut loss) = ((START, end), None);
-        if matches!(flight.fate, Fate::Doomed { .. }) {
-            let progress = flight.progress(Time::MAX).max(0.01);
-            let part = crossing(&route, cx.partition).unwrap_or(START + (end - START) * progress);
-            let start = START.min(part / 2.0);
-            (span, loss) = ((start, start + (part - start) / progress), Some(part));
+        let is_routine = carrier.is_none() && (message.is_routine || is_left_out) && !is_held && !shows_routine;
+        let is_background = is_routine && !is_named(&label, cx);
+        let mut course = match paths.columns.as_ref().and_then(|columns| columns.course(message, is_background, layout)) {
+            Some(course) => course,
+            None => {
+                let route = carrier.map(route_of).or_else(|| own_route(flight, &name, cx))?;
+                // A dot stops short of the arrowhead.
+                let end = (1.0 - 1.4 * layout.glyph() / route.length().max(1.0)).max(0.5);
+                Course { route, arrow: Span::WHOLE, travel: Span { start: START, end }, rest: None }
+            }
+        };
+        let loss = matches!(flight.fate, Fate::Doomed { .. }).then(|| {
+            let on_the_way = if course.rest.is_some() { course.arrow.end } else { course.part(flight.progress(Time::MAX)).max(0.5) };
+            crossing(&course.route, cx.partition).unwrap_or(on_the_way)
+        });
+        if let Some(loss) = loss {
+            course.travel = Span { start: course.travel.start.min(loss / 2.0), end: loss };
+            course.rest = course.rest.filter(|rest| *rest < loss);
         }
         Some(Self {
             message: message.clone(),
-            route,
-            is_background: is_routine && !mentions(cx.caption, label.split('(').next().unwrap_or_default()),
+            route: course.route,
+            is_background,
+            is_dot: true,
             carrier: carrier.cloned(),
-            is_dot: false,
             name,
             label,
-            radii: (layout.glyph(), DOT * layout.scale),
-            span,
-            aside: None,
+            course,
+            token: None,
+            dot_radius: layout.scale * if is_background { DOT } else { DOT + 1.0 },
+            place: None,
             loss,
         })
     }
 }
 
+/// Returns whether the caption names a message by the first word of its label.
+fn is_named(label: &str, cx: &MessageContext<'_>) -> bool {
+    mentions(cx.caption, label.split([' ', '(']).next().unwrap_or_default())
+}
+
 /// Returns the first part of a route that touches a partition line.
 fn crossing(route: &Route, lines: &[PartitionLine]) -> Option<f64> {
-    let reach = (route.length() / f64::from(2 * PLACES)).max(DOT);
-    (0..=PLACES).map(|step| f64::from(step) / f64::from(PLACES)).find(|part| {
-        let near = Rect::square(route.at(*part), reach);
-        lines.iter().flat_map(|line| &line.points).any(|point| near.gap(Rect::square(*point, 0.0)) <= 0.0)
-    })
+    let bounds = Rect::around_points(&route.piece(0.0, 1.0)).expanded(2.0 * DOT);
+    let near: Vec<Rect> = lines.iter().flat_map(|line| &line.points).filter(|point| bounds.contains(**point)).map(|point| Rect::square(*point, 0.0)).collect();
+    let reach = (route.length() / f64::from(2 * SAMPLES)).max(DOT);
+    let distance = |part: f64| near.iter().map(|point| point.distance(route.at(part))).fold(f64::INFINITY, f64::min);
+    let parts = (0..=SAMPLES).map(|step| f64::from(step) / f64::from(SAMPLES));
+    let touching = parts.skip_while(|part| distance(*part) > 1.5 * reach).take_while(|part| distance(*part) <= 1.5 * reach);
+    touching.min_by(|one, other| distance(*one).total_cmp(&distance(*other)))
 }
 
 /// Returns the route of a message that no arrow of the diagram carries.
@@ -186,51 +274,38 @@ fn own_route(flight: &Flight, name: &str, cx: &MessageContext<'_>) -> Option<Rou
 
 /// Returns the tracks of messages, the most prominent first.
 pub(super) fn of(messages: &[Message], cx: &MessageContext<'_>) -> Vec<Track> {
-    let mut tracks: Vec<Track> = messages.iter().filter_map(|message| Track::new(message, cx)).collect();
-    // Routine traffic recedes only behind something else.
-    if tracks.iter().all(|track| track.is_background) {
-        for track in &mut tracks {
-            track.is_background = false;
-        }
+    let all = |shows_routine| -> Vec<Track> { messages.iter().filter_map(|message| Track::new(message, shows_routine, cx)).collect() };
+    let mut tracks = all(false);
+    // Someone who stops outside a walkthrough wants to know what the dots are.
+    if cx.paused_at.is_some() && cx.caption.is_empty() && tracks.iter().all(|track| track.is_background) {
+        tracks = all(true);
     }
-    tracks.retain(|track| track.is_pending() || !track.is_background);
-    let is_busy = tracks.iter().filter(|track| track.is_pending() && !track.is_background).count() > LETTERS_MAX;
-    for track in &mut tracks {
-        track.is_dot = is_busy || track.is_background;
-    }
+    let has_news = tracks.iter().any(|track| track.is_pending() && !track.is_background);
+    let is_worth_a_trail = |track: &Track| {
+        let is_discussed = cx.caption.is_empty() || is_named(&track.label, cx) || mentions(cx.caption, &track.name);
+        !track.is_background && (!has_news || is_discussed || track.message.delivery == Delivery::Lost)
+    };
+    tracks.retain(|track| track.is_pending() || is_worth_a_trail(track));
     tracks.sort_by_key(|track| (track.is_background, track.message.delivery));
     tracks
 }
 
-/// Moves each glyph to the nearest place on its route at which it covers no text and no other glyph. If there is none,
-/// the glyph becomes a dot. Dots may touch each other, and stand beside a route that is full.
-pub(super) fn settle(tracks: &mut [Track], time: Time, texts: &[Rect]) {
-    let mut taken = texts.to_vec();
-    for is_dot in [false, true] {
-        for track in tracks.iter_mut().filter(|track| track.is_pending() && track.is_dot == is_dot) {
-            let exact = track.part(track.message.flight.progress(time));
-            let shifts = (0..=PLACES).map(|step| f64::from(step) / f64::from(PLACES));
-            let mut parts = shifts.flat_map(|shift| [exact + shift, exact - shift]);
-            let range = 0.0..=if is_dot { 1.0 } else { track.loss.unwrap_or(track.span.1) };
-            let glyph = |part: f64| Rect::square(track.route.at(part), track.radius());
-            match parts.find(|part| range.contains(part) && glyph(*part).is_clear_of(&taken, 0.5)) {
-                Some(part) => {
-                    taken.extend((!is_dot).then(|| glyph(part)));
-                    track.span = (part, part);
-                }
-                None if is_dot => {
-                    let at = track.route.at(exact);
-                    let around = |steps: u32| {
-                        (0..PLACES).map(move |turn| (f64::from(steps), on_circle(f64::from(turn) / f64::from(PLACES))))
-                    };
-                    let mut places = (1..=ASIDE_MAX).flat_map(around).map(|(steps, direction)| Point {
-                        x: at.x + direction.x * steps * track.radius(),
-                        y: at.y + direction.y * steps * track.radius(),
-                    });
-                    track.aside = places.find(|place| Rect::square(*place, track.radius()).is_clear_of(&taken, 0.5));
-                }
-                None => track.is_dot = true,
-            }
+/// Gives the messages the labels that they show during playback.
+pub(super) fn label_moving(tracks: &mut [Track], cx: &MessageContext<'_>) {
+    let is_busy = tracks.iter().filter(|track| track.wants_label()).count() > MOVING_LABELS_MAX;
+    let mut labelled: Vec<String> = Vec::new();
+    for track in tracks.iter_mut().filter(|track| track.wants_label()) {
+        if is_busy && labelled.contains(&track.name) {
+            continue;
         }
+        labelled.push(track.name.clone());
+        let is_in_column = track.course.arrow != Span::WHOLE;
+        let fits = |token: &Token| is_in_column || token.bounds.width <= LABEL_WIDTH_MAX * cx.layout.width;
+        let token = tokens::of(&track.message, track.tone(), cx).find(fits);
+        if let Some(token) = token.as_ref().filter(|_| !is_in_column && track.loss.is_none()) {
+            track.course.clear_ends(token.bounds);
+        }
+        track.is_dot = token.is_none();
+        track.token = token;
     }
 }

@@ -1,7 +1,7 @@
 //! Joins the members of a partition's group that other groups separate, so that each side is one region.
 
 use super::contour::Field;
-use super::distance;
+use super::curved::distance;
 use crate::Rect;
 use crate::figure::Layout;
 use crate::figure::canvas::whole;

@@ -1,17 +1,36 @@
-//! Divides a figure among a partition's groups: a region for each, and smooth lines midway between them.
+//! Divides a figure among a partition's groups: a region for each, and lines between them.
+//!
+//! The lines are straight if the diagram has moved the sides apart, and otherwise curve between the cards.
 
 mod contour;
 mod corridors;
+mod curved;
 
-use super::layout::{Layout, MARGIN_TOP};
-use super::network::PARTITION_WIDTH;
-use crate::Rect;
+pub use curved::partition_lines;
+
+use super::layout::Layout;
 use crate::layout::Point;
+use crate::{Rect, Scene};
 use consistory_kernel::ProcessId;
-use contour::Field;
+use std::cell::Cell;
 
-/// The least extent of what remains of a line between two frames, in unscaled CSS pixels.
+/// The greatest number of nodes for which groups that overlap are drawn as the links that they cut.
+const LINKED_NODES_MAX: usize = 9;
+/// The distance between the points of a straight line, in CSS pixels.
+const POINT_DISTANCE: f64 = 4.0;
+/// The least extent of what remains of a line between two frames or texts, in unscaled CSS pixels.
 const PIECE_MIN: f64 = 16.0;
+
+type Divide = fn(&Layout, &[Vec<ProcessId>]) -> Partition;
+
+thread_local! {
+    static CURVED: Cell<Option<Divide>> = const { Cell::new(if cfg!(feature = "lazy-contours") { None } else { Some(curved::partition) }) };
+}
+
+/// Links the code of curved partition lines, which the feature `lazy-contours` leaves out. Until then there are none.
+pub fn register_contours() {
+    CURVED.set(Some(curved::partition));
+}
 
 /// One connected piece of a partition's boundary.
 #[derive(Clone, Debug, PartialEq)]
@@ -30,23 +49,59 @@ pub struct Partition {
     pub sides: Vec<Vec<Vec<Point>>>,
     /// See [`partition_lines`].
     pub lines: Vec<PartitionLine>,
+    /// Whether each side is a rectangle.
+    pub(super) is_straight: bool,
+}
+
+/// The areas into which a diagram has moved the sides of a partition.
+#[derive(Clone, Debug, PartialEq)]
+pub(crate) struct Division {
+    groups: Vec<Vec<ProcessId>>,
+    /// From the left or from the top.
+    pub(super) areas: Vec<Rect>,
+    largest: usize,
+}
+
+impl Division {
+    pub(crate) fn new(scene: &Scene, areas: Vec<Rect>, largest: usize) -> Self {
+        Self { groups: scene.groups.clone(), areas, largest }
+    }
+
+    fn partition(&self) -> Partition {
+        let mut areas = self.areas.clone();
+        areas.swap(0, self.largest);
+        let corners = |area: Rect| {
+            let (left, right) = (area.left(), area.right());
+            vec![[(left, area.top()), (right, area.top()), (right, area.bottom()), (left, area.bottom())].map(|(x, y)| Point { x, y }).to_vec()]
+        };
+        let lines = self.areas.windows(2).map(|pair| line_between(pair[0], pair[1])).collect();
+        Partition { sides: areas.into_iter().map(corners).collect(), lines, is_straight: true }
+    }
+}
+
+/// Returns the line between two neighbouring areas. It runs down or to the left.
+fn line_between(one: Rect, other: Rect) -> PartitionLine {
+    let [start, end] = if other.left() >= one.right() {
+        [one.top(), one.bottom()].map(|y| Point { x: f64::midpoint(one.right(), other.left()), y })
+    } else {
+        [one.right(), one.left()].map(|x| Point { x, y: f64::midpoint(one.bottom(), other.top()) })
+    };
+    let steps = super::canvas::whole(crate::length(end.x - start.x, end.y - start.y) / POINT_DISTANCE).max(1);
+    let part = |step| super::canvas::as_length(step) / super::canvas::as_length(steps);
+    PartitionLine { points: (0..=steps).map(|step| start.toward(end, part(step))).collect() }
 }
 
 impl Partition {
-    /// Lays out a partition. It is empty if there are no groups.
+    /// Lays out a partition. It is empty if there are no groups, or if a few nodes are in groups that overlap: no line could
+    /// divide those, so [`super::Drawing::of_link_faults`] draws the links that are cut.
     pub fn new(layout: &Layout, groups: &[Vec<ProcessId>]) -> Self {
-        if groups.is_empty() {
+        if groups.is_empty() || is_drawn_as_links(layout, groups) {
             return Self::default();
         }
-        let (area, (groups, lines)) = (area(layout).expanded(-1.0), divide(layout, groups));
-        let side = |(index, own): (usize, &Vec<Rect>)| {
-            let foreign = corridors::others(&groups, index);
-            let depth =
-                |point| (distance(&foreign, point) - distance(own, point)).min(-area.gap(Rect::square(point, 0.0)));
-            Field::new(layout, &depth).contours(&|_| true)
-        };
-        // The last group is that of the clients on no side.
-        Self { sides: groups[..groups.len() - 1].iter().enumerate().map(side).collect(), lines }
+        match &layout.reserved.division {
+            Some(division) if division.groups == groups => division.partition(),
+            Some(_) | None => CURVED.get().map(|divide| divide(layout, groups)).unwrap_or_default(),
+        }
     }
 
     /// Returns whether each side is one region: one outline, and perhaps others inside it.
@@ -59,106 +114,26 @@ impl Partition {
 
     /// Returns the lines, interrupted where they would cross one of `texts`.
     pub fn lines_between(&self, texts: &[Rect], layout: &Layout) -> Vec<PartitionLine> {
-        outside(texts, PARTITION_WIDTH / 3.0, layout, &self.lines)
+        outside(texts, 4.0, layout, &self.lines)
+    }
+
+    /// Returns the place of a label of `size` that covers no process and none of `texts`: on a line and near its end if
+    /// possible, and otherwise in a corner.
+    pub fn label_place(&self, layout: &Layout, texts: &[Rect], size: Rect) -> Option<Rect> {
+        let view = Rect::from_top_left(0.0, 0.0, layout.width, layout.note_top);
+        let inside = Rect { width: view.width - size.width - 8.0, height: view.height - size.height - 4.0, ..view };
+        let on_lines = self.lines.iter().flat_map(|line| line.points.iter().rev().skip(if self.is_straight { 12 } else { 4 }));
+        let corners = [(0.0, view.height), (view.width, view.height), (0.0, 0.0), (view.width, 0.0)].map(|(x, y)| Point { x, y });
+        let is_free = |rect: &Rect| {
+            let mut others = layout.boxes().map(|(_, card)| card).chain(texts).copied().chain([layout.buttons()]);
+            others.all(|other| rect.gap(other) >= 0.0)
+        };
+        on_lines.chain(&corners).map(|point| Rect { centre: inside.nearest(*point), ..size }).find(is_free)
     }
 }
 
-/// Returns the lines between groups of cards and clients.
-///
-/// A node in no group forms its own. A client in no group can reach every node, so no line is drawn where such a client
-/// is nearest. A line is interrupted where it would enter a diagram's frame, table or other content. If that would hide
-/// most of it, it goes around the content instead.
-pub fn partition_lines(layout: &Layout, groups: &[Vec<ProcessId>]) -> Vec<PartitionLine> {
-    divide(layout, groups).1
-}
-
-/// Returns the boxes that belong to each side, followed by the clients in no group, and the lines between the sides.
-fn divide(layout: &Layout, groups: &[Vec<ProcessId>]) -> (Vec<Vec<Rect>>, Vec<PartitionLine>) {
-    let open = |(id, _): &&(ProcessId, Rect)| !groups.iter().any(|group| group.contains(id));
-    let open: Vec<Rect> = layout.clients.iter().filter(open).map(|(_, rect)| *rect).collect();
-    let mut groups = boxes(layout, groups);
-    groups.sort_by_key(|group| core::cmp::Reverse(group.len()));
-    corridors::connect(layout, area(layout).expanded(-2.0), &mut groups);
-    let (direct, content) = (boundaries(layout, &groups, &open), &layout.reserved.content);
-    let mut visible = outside(content, 1.0, layout, &direct);
-    let length = |lines: &[PartitionLine]| lines.iter().map(|line| line.points.len()).sum::<usize>();
-    if !content.is_empty() && 2 * length(&visible) < length(&direct) {
-        add_content(layout, &mut groups);
-        visible = outside(content, 1.0, layout, &boundaries(layout, &groups, &open));
-    }
-    groups.push(open);
-    (groups, visible)
-}
-
-/// Returns the area that is divided. In a diagram, it keeps clear of the top margin and of the note.
-fn area(layout: &Layout) -> Rect {
-    let (area, half) = (layout.network_area(), PARTITION_WIDTH / 2.0 * layout.scale);
-    if layout.note_top >= layout.height {
-        return area;
-    }
-    let highest = layout.boxes().map(|(_, rect)| rect.top()).fold(MARGIN_TOP * layout.scale, f64::min);
-    let (top, bottom) = (area.top().max(highest - half), area.bottom().min(layout.note_top - half));
-    Rect::from_top_left(area.left(), top, area.width, bottom - top)
-}
-
-/// Returns the lines between all pairs of groups.
-fn boundaries(layout: &Layout, groups: &[Vec<Rect>], open: &[Rect]) -> Vec<PartitionLine> {
-    let mut lines = Vec::new();
-    for first in 0..groups.len() {
-        for second in first + 1..groups.len() {
-            lines.extend(between(layout, groups, open, first, second));
-        }
-    }
-    lines
-}
-
-/// Adds each outermost piece of a diagram's content to the group that is nearest to it.
-fn add_content(layout: &Layout, groups: &mut [Vec<Rect>]) {
-    let (content, processes) = (&layout.reserved.content, groups.to_vec());
-    let is_nested = |rect: Rect| content.iter().any(|other| *other != rect && other.encloses(rect));
-    for rect in content.iter().copied().filter(|rect| !is_nested(*rect)) {
-        let gap = |group: &[Rect]| group.iter().map(|process| process.gap(rect)).fold(f64::INFINITY, f64::min);
-        let nearest = groups.iter_mut().zip(&processes).min_by(|(_, one), (_, other)| gap(one).total_cmp(&gap(other)));
-        if let Some((group, _)) = nearest {
-            group.push(rect);
-        }
-    }
-}
-
-fn boxes(layout: &Layout, groups: &[Vec<ProcessId>]) -> Vec<Vec<Rect>> {
-    let mut boxes: Vec<Vec<Rect>> = Vec::new();
-    for group in groups {
-        boxes.push(group.iter().filter_map(|id| layout.outline(*id)).collect());
-    }
-    for (id, rect) in &layout.cards {
-        if !groups.iter().any(|group| group.contains(id)) {
-            boxes.push(vec![layout.outline(*id).unwrap_or(*rect)]);
-        }
-    }
-    boxes.retain(|group| !group.is_empty());
-    boxes
-}
-
-fn distance(group: &[Rect], point: Point) -> f64 {
-    group.iter().map(|rect| rect.distance(point)).fold(f64::INFINITY, f64::min)
-}
-
-/// Traces the boundary between two groups by marching squares over the difference of their distances, wherever no third
-/// group is nearer.
-fn between(layout: &Layout, groups: &[Vec<Rect>], open: &[Rect], first: usize, second: usize) -> Vec<PartitionLine> {
-    let field = Field::new(layout, &|point| distance(&groups[second], point) - distance(&groups[first], point));
-    let area = area(layout).expanded(0.5);
-    let is_boundary = |point: Point| {
-        let nearest = distance(&groups[first], point);
-        let is_open = distance(open, point) < nearest;
-        !is_open
-            && area.contains(point)
-            && groups
-                .iter()
-                .enumerate()
-                .all(|(index, group)| index == first || index == second || distance(group, point) >= nearest)
-    };
-    field.contours(&is_boundary).into_iter().map(|points| PartitionLine { points }).collect()
+pub(super) fn is_drawn_as_links(layout: &Layout, groups: &[Vec<ProcessId>]) -> bool {
+    layout.cards.len() <= LINKED_NODES_MAX && crate::groups_overlap(groups)
 }
 
 /// Returns the pieces of lines that are at least `gap` unscaled pixels away from all `boxes`.

@@ -1,0 +1,83 @@
+//! [`Bracket`]: a named set of nodes, such as a quorum, marked along one side of their cards.
+
+use crate::figure::canvas::{Canvas, Layer, as_length};
+use crate::figure::drawing::{Align, Font, Ink, Item, Shape};
+use crate::figure::focus::Target;
+use crate::layout::Point;
+use crate::{Rect, Text, Tone};
+use consistory_kernel::ProcessId;
+
+/// The space that a bracket with its label takes beside the cards: with regular text, and with the smallest.
+pub(super) const DEPTH: f64 = 44.0;
+pub(crate) const DEPTH_MIN: f64 = 21.0;
+
+/// A bracket at the left of cards that are above each other, or else below them. Where other cards are between its members,
+/// it is dotted.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Bracket {
+    members: Vec<ProcessId>,
+    label: Text,
+    tone: Tone,
+    mention: Option<Text>,
+}
+
+impl Bracket {
+    /// Creates a bracket. Without members it is not drawn.
+    pub fn new(members: impl IntoIterator<Item = ProcessId>, label: Text, tone: Tone) -> Self {
+        Self { members: members.into_iter().collect(), label, tone, mention: None }
+    }
+
+    /// Sets the words by which captions refer to it besides its label, separated by `|`.
+    #[must_use]
+    pub fn mentioned_as(self, words: Text) -> Self {
+        Self { mention: Some(words), ..self }
+    }
+
+    /// Draws the bracket outside of `level` others, each `depth` deep. `neighbours` are the nodes in its line, with its members.
+    pub(crate) fn paint(&self, canvas: &mut Canvas<'_>, neighbours: &[ProcessId], level: usize, depth: f64) {
+        let mut cards: Vec<(ProcessId, Rect)> =
+            neighbours.iter().filter_map(|id| Some((*id, canvas.find(&(*id).into())?))).collect();
+        let Some(all) = cards.iter().map(|(_, rect)| *rect).reduce(Rect::union) else { return };
+        let is_upright = cards.iter().all(|(_, rect)| (rect.centre.x - all.centre.x).abs() < 1.0);
+        let extent = |rect: &Rect| if is_upright { [rect.top(), rect.bottom()] } else { [rect.left(), rect.right()] };
+        let point = |along: f64, out: f64| {
+            let out = out + as_length(level) * depth;
+            if is_upright { Point { x: all.left() - out, y: along } } else { Point { x: along, y: all.bottom() + out } }
+        };
+        cards.sort_by(|one, other| extent(&one.1)[0].total_cmp(&extent(&other.1)[0]));
+        let adjacent = cards.split(|(id, _)| !self.members.contains(id));
+        let runs: Vec<[f64; 2]> =
+            adjacent.filter_map(|run| Some([extent(&run.first()?.1)[0], extent(&run.last()?.1)[1]])).collect();
+        let (Some([start, _]), Some([_, end])) = (runs.first(), runs.last()) else { return };
+
+        let font = Font::sized(if depth < DEPTH { 12.0 } else { 15.0 });
+        let spine = depth - font.size - if depth < DEPTH { 3.0 } else { 7.0 };
+        let ink = Ink::Tone(self.tone);
+        let key = format!("bracket/{level}");
+        let mut item = Item::new(&key, Rect::around_points(&[point(*start, 0.0), point(*end, depth)]));
+        for [start, end] in &runs {
+            let corners = [point(*start, 0.4 * spine), point(*start, spine), point(*end, spine), point(*end, 0.4 * spine)];
+            item.shapes.push(Shape::line(&corners, ink, 1.6));
+        }
+        let between = runs.windows(2).map(|pair| [point(pair[0][1], spine), point(pair[1][0], spine)]);
+        item.shapes.push(Shape { dashes: Some("1.5 4"), ..Shape::segments(between).stroked(ink, 1.2) });
+
+        let label = canvas.translate(&self.label);
+        let [first, last] = extent(&all);
+        let half = font.width(&label) / 2.0;
+        let middle = f64::midpoint(*start, *end).min(last - half).max(first + half);
+        let at = point(middle, depth - font.size / 2.0);
+        if is_upright {
+            item.write_upward(label.clone(), at, font, ink);
+        } else {
+            item.write(label.clone(), at, font, Align::Middle, ink);
+        }
+        canvas.add(Layer::Lines, item);
+        let names: Vec<String> = self.members.iter().map(|id| canvas.name_of(&(*id).into())).collect();
+        canvas.describe(format!("{label}: {}", names.join(", ")));
+        let words = self.mention.iter().map(|words| canvas.translate(words)).chain([label]).collect::<Vec<_>>().join("|");
+        for id in &self.members {
+            canvas.vocabulary.add_all(&words, self.tone, &Target::Process(*id));
+        }
+    }
+}

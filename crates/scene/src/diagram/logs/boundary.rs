@@ -1,0 +1,77 @@
+//! [`Boundary`]: the line across the logs after the committed entries.
+
+use super::Slots;
+use crate::figure::canvas::{Canvas, Layer};
+use crate::figure::drawing::{Align, Font, Ink, Item, Shape};
+use crate::figure::focus::Target;
+use crate::layout::Point;
+use crate::{Rect, Text, Tone};
+use consistory_kernel::ProcessId;
+
+/// The space between the line and its labels.
+const GAP: f64 = 7.0;
+
+/// The line between the entries that a node has committed and the later ones.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Boundary {
+    pub(super) owner: ProcessId,
+    end: u32,
+    before: Text,
+    name: Option<Text>,
+    mention: Option<Text>,
+}
+
+impl Boundary {
+    /// Creates the line before the index `end`. `before` says what the earlier entries are, such as "committed".
+    pub fn new(owner: ProcessId, end: u32, before: Text) -> Self {
+        Self { owner, end, before, name: None, mention: None }
+    }
+
+    /// Gives the line a name, such as "high watermark". Without one it is drawn only after an entry.
+    #[must_use]
+    pub fn named(self, name: Text) -> Self {
+        Self { name: Some(name), ..self }
+    }
+
+    /// Sets further words by which captions refer to it, separated by `|`.
+    #[must_use]
+    pub fn mentioned_as(self, words: Text) -> Self {
+        Self { mention: Some(words), ..self }
+    }
+
+    /// Draws the line across `extent`, with its labels in the top line of that.
+    pub(super) fn paint(&self, canvas: &mut Canvas<'_>, slots: &Slots, extent: Rect, size: f64) {
+        let is_after_entry = self.end > slots.indices.start;
+        if self.name.is_none() && !is_after_entry {
+            return;
+        }
+        let x = slots.edge(self.end);
+        let ink = Ink::Tone(Tone::Good);
+        let key = format!("boundary/{}", self.owner.0);
+        let mut item = Item::at(&key, Rect { centre: Point { x, ..extent.centre }, width: 3.0, ..extent });
+        let name = self.name.as_ref().map(|name| canvas.translate(name)).unwrap_or_default();
+        let before = canvas.translate(&self.before);
+        let bold = Font::bold(size);
+        let y = 0.6 * size - extent.height / 2.0 + 1.0;
+        let has_room_before = |width: f64| x - width - GAP >= extent.left();
+        // A side's title may reach beyond the line.
+        let start = (extent.left() - x).max(GAP);
+        if x + start + bold.width(&name) <= extent.right() {
+            let arrow = format!("← {before}");
+            let font = if name.is_empty() { bold } else { Font::sized(size) };
+            if is_after_entry && has_room_before(font.width(&arrow)) {
+                item.write(arrow, Point { x: -GAP, y }, font, Align::End, ink);
+            }
+            item.write(name.clone(), Point { x: start, y }, bold, Align::Start, ink);
+        } else if has_room_before(bold.width(&name)) {
+            item.write(name.clone(), Point { x: -GAP, y }, bold, Align::End, ink);
+        }
+        let top = if x < extent.left() { 1.4 * size } else { 0.0 } - extent.height / 2.0;
+        let ends = [top, extent.height / 2.0].map(|y| Point { x: 0.0, y });
+        item.shapes.push(Shape::line(&ends, ink, if size > 12.0 { 3.0 } else { 2.0 }));
+        canvas.add(Layer::Above, item);
+        canvas.describe(name.clone());
+        let words: Vec<String> = self.mention.iter().map(|words| canvas.translate(words)).chain([name, before]).collect();
+        canvas.vocabulary.add_all(&words.join("|"), Tone::Good, &Target::Item(key));
+    }
+}

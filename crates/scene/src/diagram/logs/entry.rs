@@ -1,0 +1,148 @@
+//! [`Entry`]: one entry of a log, which looks the same in its slot and in a message.
+
+use crate::figure::drawing::{Align, Fill, Font, Ink, Item, Shape};
+use crate::layout::Point;
+use crate::{Rect, Text, Tone};
+use consistory_kernel::ProcessId;
+
+/// The least height of an entry with two lines.
+const TWO_LINES_HEIGHT: f64 = 36.0;
+/// The total space between an entry's text and its sides.
+const PADDING: f64 = 4.0;
+
+/// What the entries of a figure say.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+#[non_exhaustive]
+pub enum EntryLabel {
+    /// Only their command, because all have the same epoch.
+    #[default]
+    Command,
+    /// Their command, and below it their epoch.
+    CommandAndEpoch,
+    /// Their epoch, and below it their command if that is a client's.
+    Epoch,
+}
+
+/// An entry of a log.
+#[derive(Clone, Debug, PartialEq, Eq)]
+#[non_exhaustive]
+pub struct Entry {
+    /// Its position.
+    pub index: u32,
+    /// The colour of its epoch.
+    pub tone: Tone,
+    /// Solid if its node knows it to be committed, and otherwise dashed.
+    pub is_committed: bool,
+    /// Whether a client has requested it, unlike a no-op.
+    pub is_requested: bool,
+    /// Whether it will never be committed. It is struck through.
+    pub is_lost: bool,
+    commands: Vec<Text>,
+    epochs: Vec<Text>,
+}
+
+impl Entry {
+    /// Creates an uncommitted entry with a client's command.
+    pub fn new(index: u32, command: Text, tone: Tone) -> Self {
+        Self { index, tone, is_committed: false, is_requested: true, is_lost: false, commands: vec![command], epochs: Vec::new() }
+    }
+
+    /// Sets whether its node knows it to be committed.
+    #[must_use]
+    pub fn committed(self, is_committed: bool) -> Self {
+        Self { is_committed, ..self }
+    }
+
+    /// Adds a shorter wording of the command.
+    #[must_use]
+    pub fn or_shorter(mut self, command: Text) -> Self {
+        self.commands.push(command);
+        self
+    }
+
+    /// Adds a wording of its epoch, such as `term 2`. A shorter one may follow.
+    #[must_use]
+    pub fn epoch(mut self, epoch: Text) -> Self {
+        self.epochs.push(epoch);
+        self
+    }
+
+    /// Returns the key of the slot at an index of a node's log, by which an alert marks it.
+    pub fn key(id: ProcessId, index: u32) -> String {
+        format!("log/{}/{index}", id.0)
+    }
+
+    /// Returns its command and its epoch in full.
+    pub(crate) fn words(&self, translate: &dyn Fn(&Text) -> String) -> Vec<String> {
+        self.commands.first().into_iter().chain(self.epochs.first()).map(translate).collect()
+    }
+
+    /// Draws the entry in a box.
+    pub(crate) fn item(&self, key: &str, rect: Rect, label: EntryLabel, translate: &dyn Fn(&Text) -> String) -> Item {
+        let mut item = Item::at(key, rect);
+        item.title = Some(self.words(translate).join(", "));
+        let tone = Ink::Tone(self.tone);
+        let shape = Shape::rounded(rect.centred().expanded(-0.6), radius(rect));
+        let ink = if self.is_committed {
+            item.fill = Some(Fill::Settled);
+            item.shapes.push(shape.filled(tone).stroked(tone, 1.2));
+            Ink::Upon(self.tone)
+        } else {
+            item.fill = Some(Fill::Pending);
+            item.shapes.push(shape.clone().filled(Ink::Card));
+            item.shapes.push(Shape { fill: Some((tone, 0.1)), dashes: Some("4 3"), ..shape.stroked(tone, 1.4) });
+            tone
+        };
+        if self.is_lost {
+            let ends = [-0.4, 0.4].map(|side| Point { x: side * rect.width, y: -side * rect.height });
+            item.shapes.push(Shape::line(&ends, Ink::Tone(Tone::Bad), 2.0));
+        }
+        if rect.height >= Font::BOLD.size {
+            self.write(&mut item, label, ink, translate);
+        }
+        item
+    }
+
+    fn write(&self, item: &mut Item, label: EntryLabel, ink: Ink, translate: &dyn Fn(&Text) -> String) {
+        let wordings = |texts: &[Text]| -> Vec<String> {
+            let with_tight_form = |text: String| [text.replace(" = ", "="), text].into_iter().rev();
+            texts.iter().map(translate).flat_map(with_tight_form).collect()
+        };
+        let (first, second) = match label {
+            EntryLabel::Epoch if !self.epochs.is_empty() => {
+                (&self.epochs[..], if self.is_requested { &self.commands[..] } else { &[] })
+            }
+            // A bare number below a command would not be read as its epoch.
+            EntryLabel::CommandAndEpoch => (&self.commands[..], &self.epochs[..self.epochs.len().min(1)]),
+            EntryLabel::Command | EntryLabel::Epoch => (&self.commands[..], &[][..]),
+        };
+        let rect = item.bounds;
+        let room = rect.width - PADDING - 0.08 * rect.width;
+        let first = wordings(first);
+        let size = (rect.width / 4.8).min(0.52 * rect.height).floor().clamp(12.0, 19.0);
+        let fonts = [size, f64::midpoint(size, 12.0).floor(), 12.0].map(Font::bold);
+        let fitting = |text: &String| Some((text.clone(), *fonts.iter().find(|font| font.width(text) <= room)?));
+        let shortest = || (Font::BOLD.truncate(first.last().map_or("", String::as_str), rect.width - 1.0), Font::BOLD);
+        let (text, font) = first.iter().find_map(fitting).unwrap_or_else(shortest);
+        let below = wordings(second).into_iter().find(|text| Font::REGULAR.width(text) <= rect.width - PADDING);
+        match below.filter(|_| rect.height >= TWO_LINES_HEIGHT) {
+            Some(below) => {
+                item.write(text, Point { x: 0.0, y: -7.5 }, font, Align::Middle, ink);
+                item.write(below, Point { x: 0.0, y: font.size / 2.0 + 1.5 }, Font::REGULAR, Align::Middle, ink);
+            }
+            None => item.write(text, Point::default(), font, Align::Middle, ink),
+        }
+    }
+}
+
+/// Draws a slot without an entry.
+pub(super) fn empty_slot(key: &str, rect: Rect) -> Item {
+    let mut item = Item::at(key, rect);
+    item.fill = Some(Fill::Empty);
+    item.shapes.push(Shape { fill: Some((Ink::Line, 0.3)), ..Shape::rounded(rect.centred(), radius(rect)) });
+    item
+}
+
+fn radius(rect: Rect) -> f64 {
+    (rect.width.min(rect.height) / 6.0).clamp(2.0, 7.0)
+}

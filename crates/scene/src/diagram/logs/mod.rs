@@ -1,0 +1,211 @@
+//! [`Logs`]: the figure of a replicated log, in which each card is its node's log.
+
+mod boundary;
+mod entry;
+mod heading;
+mod pills;
+mod ring;
+mod rows;
+mod sides;
+mod slots;
+
+pub use boundary::Boundary;
+pub use entry::{Entry, EntryLabel};
+pub(crate) use slots::Slots;
+
+use super::block::{Element, into_block};
+use super::{Bracket, Seats};
+use crate::figure::canvas::{Canvas, Layer, Sizing};
+use crate::figure::drawing::{Align, Font, Ink, Item};
+use crate::figure::focus::Target;
+use crate::layout::Point;
+use crate::{Rect, Text, Tone};
+use consistory_kernel::ProcessId;
+
+/// A view of less than this width has small headings, and nothing beside the logs.
+const WIDE: f64 = 620.0;
+
+/// How the cards of a figure are arranged, if it offers a choice.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+#[non_exhaustive]
+pub enum Arrangement {
+    /// Above each other, so that their logs can be compared.
+    #[default]
+    Rows,
+    /// On a ring, which shows best who sends to whom.
+    Ring,
+}
+
+/// The logs of all replicas. It is the only block of its diagram: it fills the view, and places the other nodes and the
+/// clients above the logs. The sides of a partition move apart, so that a straight line divides them.
+#[derive(Clone, Debug, PartialEq)]
+#[non_exhaustive]
+pub struct Logs {
+    /// The replicas, from the top.
+    pub logs: Vec<Log>,
+    /// The lowest index that a log can have.
+    pub first_index: u32,
+    /// The highest index that the run is known to reach. The slots are sized for it.
+    pub last_index: u32,
+    /// What an entry says first.
+    pub label: EntryLabel,
+    /// The ends of the committed entries. Each side of a partition shows the first of its own.
+    pub boundaries: Vec<Boundary>,
+    /// The sets of replicas that matter, such as the voters. Their number must not change during a run.
+    pub brackets: Vec<Bracket>,
+    /// The replicas that forward to each other, in that order. `None` reserves no space for the arrows.
+    pub chain: Option<Vec<ProcessId>>,
+    /// The replicas of which a majority is needed. Each side of a partition says whether it has one.
+    pub voters: Vec<ProcessId>,
+    /// A few words about the whole cluster, such as its phase. `None` reserves no line for them.
+    pub status: Option<Vec<Remark>>,
+    /// Whether space is reserved for [`Log::seats`] and [`Log::facts`].
+    pub has_facts: bool,
+    /// The clients that never send a request in this run. They are drawn small.
+    pub idle: Vec<ProcessId>,
+    index_word: &'static str,
+    epoch_word: &'static str,
+}
+
+/// One replica.
+#[derive(Clone, Debug, PartialEq)]
+#[non_exhaustive]
+pub struct Log {
+    /// The node.
+    pub id: ProcessId,
+    /// Its last entries, in order. [`Logs::WINDOW`] of them are enough.
+    pub entries: Vec<Entry>,
+    /// The quorums that it is collecting: one, or two that must both be reached.
+    pub seats: Vec<Seats>,
+    /// Up to two short facts. A small card shows only the first that has a tone.
+    pub facts: Vec<Remark>,
+}
+
+/// A few words in a tone.
+#[derive(Clone, Debug, PartialEq, Eq)]
+#[non_exhaustive]
+pub struct Remark {
+    text: Text,
+    tone: Tone,
+    is_strong: bool,
+}
+
+impl Logs {
+    /// The greatest number of slots that are shown.
+    pub const WINDOW: u32 = 14;
+
+    /// Creates the figure. The keys are those of the words for an entry's position and for an epoch, such as "index" and
+    /// "term".
+    pub fn new(logs: Vec<Log>, index_word: &'static str, epoch_word: &'static str) -> Self {
+        Self {
+            logs,
+            first_index: 1,
+            last_index: 0,
+            label: EntryLabel::Command,
+            boundaries: Vec::new(),
+            brackets: Vec::new(),
+            chain: None,
+            voters: Vec::new(),
+            status: None,
+            has_facts: false,
+            idle: Vec::new(),
+            index_word,
+            epoch_word,
+        }
+    }
+
+    /// Returns the replica with this id.
+    pub fn log_mut(&mut self, id: ProcessId) -> Option<&mut Log> {
+        self.logs.iter_mut().find(|log| log.id == id)
+    }
+
+    fn entries(&self) -> impl Iterator<Item = &Entry> {
+        self.logs.iter().flat_map(|log| &log.entries)
+    }
+
+    /// Returns the index after the end of the longest log.
+    fn end(&self) -> u32 {
+        self.logs.iter().filter_map(|log| log.entries.last()).map(|entry| entry.index + 1).fold(self.first_index, u32::max)
+    }
+
+    /// Writes the status from the left of a line, as far as it fits.
+    fn paint_status(&self, canvas: &mut Canvas<'_>, line: Rect) {
+        let remarks = self.status.as_deref().unwrap_or_default();
+        let texts: Vec<String> = remarks.iter().map(|remark| canvas.translate(&remark.text)).collect();
+        let total = |size: f64| texts.iter().map(|text| Font::bold(size).width(text) + size).sum::<f64>() - size;
+        let size = if line.width >= WIDE / 1.5 && total(15.0) <= line.width { 15.0 } else { 12.0 };
+        let mut left = line.left();
+        for (index, (remark, text)) in remarks.iter().zip(texts).enumerate() {
+            let font = if remark.is_strong { Font::bold(size) } else { Font::sized(size) };
+            let shown = canvas.fitted(&text, font, line.right() - left);
+            let mut item = Item::new(&format!("status/{index}"), Rect::from_top_left(left, line.top(), font.width(&shown), line.height));
+            item.write(shown, Point { x: left, ..line.centre }, font, Align::Start, remark.ink());
+            left = item.bounds.right() + size;
+            if remark.is_strong {
+                canvas.vocabulary.add(&text, remark.tone, Target::Item(item.key.clone()));
+            }
+            canvas.add(Layer::Content, item);
+            canvas.describe(text);
+        }
+    }
+}
+
+impl Log {
+    /// Creates a replica that has only its entries.
+    pub fn new(id: ProcessId, entries: Vec<Entry>) -> Self {
+        Self { id, entries, seats: Vec::new(), facts: Vec::new() }
+    }
+
+    fn entry(&self, index: u32) -> Option<&Entry> {
+        self.entries.iter().find(|entry| entry.index == index)
+    }
+}
+
+impl Remark {
+    /// Creates a remark. With [`Tone::Muted`] it is a detail, which a small card leaves out.
+    pub fn new(text: Text, tone: Tone) -> Self {
+        Self { text, tone, is_strong: false }
+    }
+
+    /// Makes it bold, as the current one of several phases.
+    #[must_use]
+    pub fn strong(self) -> Self {
+        Self { is_strong: true, ..self }
+    }
+
+    fn ink(&self) -> Ink {
+        Ink::of_text(self.tone)
+    }
+}
+
+impl Element for Logs {
+    fn width(&self, _: &Sizing<'_>) -> f64 {
+        0.0
+    }
+
+    fn height(&self, sizing: &Sizing<'_>, width: f64) -> f64 {
+        let rows = rows::least_height(self, sizing.scene, width);
+        // A ring that does not fit gives way to rows.
+        if sizing.arrangement == Arrangement::Ring { rows.min(ring::least_height(self, sizing.scene, width)) } else { rows }
+    }
+
+    fn is_flexible(&self) -> bool {
+        true
+    }
+
+    fn fills_view(&self) -> bool {
+        true
+    }
+
+    fn processes(&self, sizing: &Sizing<'_>, placed: &mut Vec<ProcessId>) {
+        placed.extend(sides::everyone(sizing.scene));
+    }
+
+    fn paint(&self, canvas: &mut Canvas<'_>, rect: Rect) {
+        if canvas.sizing.arrangement != Arrangement::Ring || !ring::paint(self, canvas, rect) {
+            rows::paint(self, canvas, rect);
+        }
+    }
+}
+
+into_block!(Logs);

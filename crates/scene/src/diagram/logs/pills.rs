@@ -1,0 +1,75 @@
+//! Places the processes that have no log, such as a controller and the clients, as pills in a band.
+
+use super::Logs;
+use crate::figure::canvas::{Canvas, as_length, whole};
+use crate::figure::drawing::{Align, Font};
+use crate::figure::face::client::Pill;
+use crate::figure::face::parts::{background, border};
+use crate::layout::Point;
+use crate::{Card, Rect};
+use consistory_kernel::ProcessId;
+
+/// The gap between two pills, and between two lines of them.
+const GAP: f64 = 8.0;
+/// The width of a pill with only a name, and the greatest of a node and of a client, relative to their height.
+const NAME_WIDTH: f64 = 1.4;
+const NODE_WIDTH: f64 = 4.6;
+const CLIENT_WIDTH: f64 = 5.6;
+/// The width below which pills wrap into another line.
+const WIDTH_MIN: f64 = 68.0;
+
+fn lines(count: usize, width: f64) -> usize {
+    count.div_ceil(whole((width + GAP) / (WIDTH_MIN + GAP)).max(1))
+}
+
+/// Returns the height of a band of `count` pills.
+pub(super) fn height(count: usize, width: f64, pill: f64) -> f64 {
+    (as_length(lines(count, width)) * (pill + GAP) - GAP).max(0.0)
+}
+
+/// Places nodes from the left of a band and clients up to its right. Returns the width between them.
+pub(super) fn paint(canvas: &mut Canvas<'_>, logs: &Logs, ids: &[ProcessId], band: Rect, height: f64) -> f64 {
+    let scene = canvas.sizing.scene;
+    let mut free = band.width;
+    let length = ids.len().div_ceil(lines(ids.len(), band.width).max(1)).max(1);
+    for (line, ids) in ids.chunks(length).enumerate() {
+        let is_small = |id: &ProcessId| logs.idle.contains(id);
+        let small = as_length(ids.iter().filter(|id| is_small(id)).count());
+        let share = (band.width + GAP - small * (NAME_WIDTH * height + GAP)) / (as_length(ids.len()) - small).max(1.0) - GAP;
+        let width = |id: &ProcessId| match scene.card(*id) {
+            None if is_small(id) => NAME_WIDTH * height,
+            None => share.min((CLIENT_WIDTH * height).max(176.0)),
+            Some(_) => share.min((NODE_WIDTH * height).max(128.0)),
+        };
+        free = band.width - ids.iter().map(|id| width(id) + GAP).sum::<f64>() + GAP;
+        let top = band.top() + as_length(line) * (height + GAP);
+        let mut left = band.left();
+        let mut skipped = free;
+        for id in ids {
+            let card = scene.card(*id);
+            if card.is_none() {
+                left += core::mem::take(&mut skipped);
+            }
+            let rect = Rect::from_top_left(left, top, width(id), height);
+            canvas.place(*id, rect);
+            if let Some(card) = card {
+                paint_node(canvas, card, rect);
+            }
+            left = rect.right() + GAP;
+        }
+    }
+    free
+}
+
+fn paint_node(canvas: &mut Canvas<'_>, card: &Card, rect: Rect) {
+    let radius = Pill::radius(rect);
+    let mut shapes = background(card, rect.centred(), radius);
+    shapes.push(border(card, rect.centred(), radius, canvas.mark(card.id)));
+    let mut pill = Pill::new(rect, shapes, &card.name, card.name_ink(), true);
+    let role = canvas.translate(&card.shown_role());
+    if let Some(font) = [pill.font, Font::REGULAR].into_iter().find(|font| font.width(&role) <= pill.room.width) {
+        pill.item.write(role, Point { x: pill.room.left(), y: 0.0 }, font, Align::Start, card.role_ink());
+    }
+    canvas.add_to_face(card.id, pill.item);
+    super::heading::paint_tags(canvas, card, None, rect);
+}

@@ -1,0 +1,236 @@
+//! Arranges the logs on a ring. Each card shows its last entries.
+
+use super::heading::{Heading, main_fact, paint_tags};
+use super::sides::{Side, Sides};
+use super::{Log, Logs, Slots, WIDE, pills};
+use crate::figure::Division;
+use crate::figure::canvas::{Canvas, Layer, as_length, whole};
+use crate::layout::{self, Point};
+use crate::{Rect, Scene};
+
+/// The sizes of a card, the largest first.
+const SIZES: [Size; 7] = [
+    Size { width: 252.0, height: 124.0, padding: 16.0, cell: 36.0, pitch: 54.0, gap: 84.0 },
+    Size { width: 224.0, height: 108.0, padding: 12.0, cell: 30.0, pitch: 50.0, gap: 64.0 },
+    Size { width: 188.0, height: 96.0, padding: 10.0, cell: 24.0, pitch: 42.0, gap: 48.0 },
+    Size { width: 136.0, height: 78.0, padding: 7.0, cell: 26.0, pitch: 40.0, gap: 48.0 },
+    Size { width: 124.0, height: 66.0, padding: 6.0, cell: 19.0, pitch: 37.0, gap: 34.0 },
+    Size { width: 88.0, height: 54.0, padding: 5.0, cell: 18.0, pitch: 39.0, gap: 24.0 },
+    Size { width: 64.0, height: 40.0, padding: 4.0, cell: 6.0, pitch: 11.0, gap: 12.0 },
+];
+/// The greatest ratio of a ring's width to its height, and of its height to its width.
+const STRETCH_MAX: f64 = 2.1;
+/// The greatest distance between the centres of two neighbours, relative to a card's width.
+const SPREAD_MAX: f64 = 2.7;
+/// The width of the band around a partition line.
+const DIVIDER: f64 = 28.0;
+/// The height of the status and of a side's title.
+const LINE: f64 = 24.0;
+/// The number of points at which a link is tested for passing the seats.
+const SAMPLES: u32 = 16;
+
+#[derive(Clone, Copy)]
+struct Size {
+    width: f64,
+    height: f64,
+    padding: f64,
+    /// The height of an entry, and the least distance between two.
+    cell: f64,
+    pitch: f64,
+    /// The least gap between two cards.
+    gap: f64,
+}
+
+/// Where everything is.
+struct Ring<'a> {
+    sides: Sides<'a>,
+    size: Size,
+    pill: f64,
+    /// The band of the processes that are on no side.
+    open: Rect,
+    /// The area of each side, and the cards in it.
+    areas: Vec<Rect>,
+    cards: Vec<(&'a Log, Rect)>,
+}
+
+pub(super) fn least_height(logs: &Logs, scene: &Scene, width: f64) -> f64 {
+    let mut heights = (8..=20).map(|steps| 25.0 * f64::from(steps));
+    let fits = |height: &f64| Ring::with(logs, scene, Rect::from_top_left(0.0, 0.0, width, *height), SIZES[6]).is_some();
+    heights.find(fits).unwrap_or(f64::INFINITY)
+}
+
+/// Draws the ring with the largest cards that fit. Returns whether any do.
+pub(super) fn paint(logs: &Logs, canvas: &mut Canvas<'_>, area: Rect) -> bool {
+    let Some(ring) = SIZES.into_iter().find_map(|size| Ring::with(logs, canvas.sizing.scene, area, size)) else {
+        return false;
+    };
+    let free = pills::paint(canvas, logs, &ring.sides.open, ring.open, ring.pill);
+    let is_beside = ring.open.top() <= area.top();
+    let width = if is_beside { free.min(area.width / 2.0 - ring.size.width) } else { area.width };
+    logs.paint_status(canvas, Rect::from_top_left(area.left(), area.top(), width, LINE));
+    if ring.sides.is_divided() {
+        for (side, own) in ring.sides.all.iter().zip(&ring.areas) {
+            let inner = own.expanded(-ring.size.padding);
+            let size = if area.width >= WIDE { 15.0 } else { 12.0 };
+            let title = Rect::from_top_left(inner.left(), inner.top(), inner.width, LINE);
+            let left = side.paint_title(canvas, logs, title, size) + 8.0;
+            let band = Rect::from_top_left(left, inner.top(), inner.right() - left, 0.0);
+            pills::paint(canvas, logs, &side.others, band, ring.pill);
+        }
+        canvas.reserved.division = Some(Division::new(canvas.sizing.scene, ring.areas.clone(), ring.sides.largest()));
+    }
+    for (log, rect) in &ring.cards {
+        ring.paint_card(canvas, logs, log, *rect);
+    }
+    for (log, rect) in &ring.cards {
+        ring.paint_seats(canvas, log, *rect);
+    }
+    canvas.paths.token_height = Some((0.25 * ring.size.height).clamp(20.0, 30.0));
+    true
+}
+
+impl<'a> Ring<'a> {
+    /// Places cards of one size, or returns `None` if they do not fit.
+    fn with(logs: &'a Logs, scene: &Scene, area: Rect, size: Size) -> Option<Self> {
+        let sides = Sides::of(logs, scene);
+        let is_wide = area.width >= WIDE;
+        let pill = if is_wide && size.height > 100.0 { 40.0 } else { (0.42 * size.height).clamp(24.0, 32.0) };
+        let has_own_line = logs.status.is_some() && (area.width < 2.0 * WIDE || sides.is_divided() || scene.cards.len() > logs.logs.len());
+        let top = area.top() + if has_own_line { LINE } else { 0.0 };
+        let open = Rect::from_top_left(area.left(), top, area.width, pills::height(sides.open.len(), area.width, pill));
+        // Beside the first card there is room for a client or two.
+        let has_free_corner = area.width / 2.0 - size.width >= 230.0 * as_length(sides.open.len()) && logs.logs.len() % 2 == 1;
+        let is_beside = sides.open.is_empty() || has_free_corner && !sides.is_divided();
+        let top = if is_beside { top + 6.0 } else { open.bottom() + if sides.is_divided() { 6.0 } else { 0.8 * size.gap } };
+        let rest = Rect::from_top_left(area.left(), top, area.width, area.bottom() - top);
+        let areas = strips(&sides, rest);
+        let mut cards = Vec::new();
+        for (side, own) in sides.all.iter().zip(&areas) {
+            let mut inner = *own;
+            if sides.is_divided() {
+                let head = pills::height(side.others.len(), own.width / 2.0, pill).max(LINE) + 0.4 * size.gap;
+                inner = own.expanded(-size.padding);
+                inner = Rect::from_top_left(inner.left(), inner.top() + head, inner.width, inner.height - head);
+            } else if logs.has_facts && !is_wide {
+                // The seats of the lowest cards are below them.
+                inner = Rect::from_top_left(inner.left(), inner.top(), inner.width, inner.height - 0.62 * size.height);
+            }
+            cards.extend(side.logs.iter().copied().zip(spread(side, inner, size)?));
+        }
+        Some(Self { sides, size, pill, open, areas, cards })
+    }
+
+    fn paint_card(&self, canvas: &mut Canvas<'_>, logs: &Logs, log: &Log, rect: Rect) {
+        let Some(card) = canvas.sizing.scene.card(log.id) else { return };
+        let Size { padding, cell, pitch, .. } = self.size;
+        let inner = rect.centred().expanded(-padding);
+        let head = Rect::from_top_left(inner.left(), inner.top(), inner.width, inner.height - cell - 2.0);
+        Heading::new(canvas, card, rect).with_dial(logs, head);
+
+        let line = Rect::from_top_left(rect.left() + padding - 1.0, rect.bottom() - padding - cell, inner.width + 2.0, cell);
+        let most = u32::try_from(whole(line.width / pitch)).unwrap_or(1);
+        let count = most.min((logs.end().max(logs.last_index + 1) - logs.first_index).max(3)).max(1);
+        let slots = Slots::new(logs, line, count, log.entries.last().map_or(0, |entry| entry.index + 1));
+        slots.paint(canvas, logs, log, line, true);
+        paint_tags(canvas, card, main_fact(&log.facts), rect);
+        canvas.paths.entries = Some(Slots { pitch: slots.pitch.max(40.0), ..slots });
+    }
+
+    /// Draws a node's seats next to its card, where the fewest of its messages pass.
+    fn paint_seats(&self, canvas: &mut Canvas<'_>, log: &Log, card: Rect) {
+        for seats in &log.seats {
+            let largest = (0.14 * self.size.height).max(11.0);
+            let sizes = [largest, 11.0, 5.0].map(|radius| seats.size(canvas, radius, (self.size.width + 8.0).max(96.0)));
+            let place = sizes.into_iter().find_map(|size| {
+                let free = around(card, size, canvas.view()).filter(|rect| canvas.is_free(*rect) && self.is_on_side(*rect, card));
+                free.min_by_key(|rect| traffic(canvas, card, *rect))
+            });
+            let line = Rect { width: card.width, height: 14.0, ..card };
+            let place = place.or_else(|| around(card, line, canvas.view()).find(|rect| canvas.is_free(*rect)));
+            let Some(place) = place else { continue };
+            for mut item in seats.items(canvas, place) {
+                item.owner = Some(log.id);
+                canvas.add(Layer::Content, item);
+            }
+            canvas.cover(place);
+        }
+    }
+
+    fn is_on_side(&self, rect: Rect, card: Rect) -> bool {
+        !self.sides.is_divided() || self.areas.iter().any(|area| area.encloses(card) && area.encloses(rect))
+    }
+}
+
+/// Divides an area among the sides: side by side if it is wide, and otherwise from the top.
+fn strips(sides: &Sides<'_>, area: Rect) -> Vec<Rect> {
+    let is_level = area.width > 1.2 * area.height;
+    // Up to two cards need one column or one line, and more need a ring.
+    let weight = |side: &Side<'_>| if side.logs.len() <= 2 { 1.0 } else { 1.1 + 0.2 * as_length(side.logs.len()) };
+    let length = if is_level { area.width } else { area.height };
+    let unit = (length - DIVIDER * as_length(sides.all.len() - 1)) / sides.all.iter().map(weight).sum::<f64>();
+    let mut start = 0.0;
+    let strip = |side: &Side<'_>| {
+        let own = unit * weight(side);
+        let strip = if is_level {
+            Rect::from_top_left(area.left() + start, area.top(), own, area.height)
+        } else {
+            Rect::from_top_left(area.left(), area.top() + start, area.width, own)
+        };
+        start += own + DIVIDER;
+        strip
+    };
+    sides.all.iter().map(strip).collect()
+}
+
+/// Spreads a side's cards over an area, or returns `None` if they would be too close.
+fn spread(side: &Side<'_>, area: Rect, size: Size) -> Option<Vec<Rect>> {
+    let count = side.logs.len();
+    let mut across = area.width - size.width;
+    let mut down = area.height - size.height;
+    if count > 0 && (across < 0.0 || down < 0.0) {
+        return None;
+    }
+    let is_upright = count == 2 && across / size.width < down / size.height / 2.0;
+    let point = |index| if is_upright { layout::on_circle(as_length(index) / 2.0) } else { layout::ring(index, count) };
+    let points: Vec<Point> = (0..count).map(point).collect();
+    let bounds = Rect::around_points(&points);
+    if count > 2 {
+        across = across.min(STRETCH_MAX * down * bounds.width / bounds.height);
+        down = down.min(STRETCH_MAX * across * bounds.height / bounds.width);
+    } else {
+        across = across.min(SPREAD_MAX * size.width);
+        down = down.min(SPREAD_MAX * size.height);
+    }
+    let part = |at: f64, middle: f64, extent: f64| if extent > 1e-6 { (at - middle) / extent } else { 0.0 };
+    let card = |point: &Point| {
+        let x = area.centre.x + across * part(point.x, bounds.centre.x, bounds.width);
+        let y = area.centre.y + down * part(point.y, bounds.centre.y, bounds.height);
+        Rect { centre: Point { x, y }, width: size.width, height: size.height }
+    };
+    let cards: Vec<Rect> = points.iter().map(card).collect();
+    let is_apart = |(index, card): (usize, &Rect)| card.is_clear_of(&cards[..index], size.gap);
+    cards.iter().enumerate().all(is_apart).then_some(cards)
+}
+
+/// Returns the places next to a card for a box of `size`, the best first.
+fn around(card: Rect, size: Rect, view: Rect) -> impl Iterator<Item = Rect> {
+    let down = f64::midpoint(card.height, size.height) + 8.0;
+    let across = f64::midpoint(card.width, size.width) + 10.0;
+    let lean = (card.width - size.width).abs() / 2.0;
+    let rise = (card.height - size.height).abs() / 2.0;
+    let upright = [0.0, -lean, lean].map(|x| [(x, down), (x, -down)]);
+    let level = [0.0, -rise, rise].map(|y| [(across, y), (-across, y)]);
+    upright.into_iter().zip(level).flat_map(|(upright, level)| upright.into_iter().chain(level)).map(move |(x, y)| {
+        let x = (card.centre.x + x).min(view.right() - size.width / 2.0 - 1.0).max(size.width / 2.0 + 1.0);
+        Rect { centre: Point { x, y: card.centre.y + y }, ..size }
+    })
+}
+
+/// Counts the points of the straight lines from a card to all other processes that are near a box.
+fn traffic(canvas: &Canvas<'_>, card: Rect, rect: Rect) -> usize {
+    let along = |other: &Rect| {
+        let end = other.centre;
+        (1..SAMPLES).map(move |sample| card.centre.toward(end, f64::from(sample) / f64::from(SAMPLES)))
+    };
+    canvas.boxes.iter().flat_map(along).filter(|point| !card.contains(*point) && rect.distance(*point) < 16.0).count()
+}

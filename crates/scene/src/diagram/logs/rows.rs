@@ -1,0 +1,291 @@
+//! Arranges the logs as rows whose slots are aligned by index.
+
+use super::heading::{Heading, main_fact, paint_tags};
+use super::sides::{Side, Sides};
+use super::{Boundary, EntryLabel, Log, Logs, Slots, WIDE, pills};
+use crate::diagram::bracket;
+use crate::figure::Division;
+use crate::figure::canvas::{Canvas, Layer, as_length};
+use crate::figure::drawing::{Align, Font, Ink, Item, Shape};
+use crate::figure::messages::Columns;
+use crate::layout::Point;
+use crate::{Emphasis, Rect, Scene, Text};
+use consistory_kernel::ProcessId;
+
+/// The least height of a row, and the greatest in a wide and in a narrow view.
+const ROW_MIN: u8 = 26;
+const ROW_MAX: u8 = 90;
+const NARROW_ROW_MAX: u8 = 66;
+/// The gap between two rows, in which messages are read: relative to a row's height, and at least.
+const GAP_RATIO: f64 = 0.68;
+const GAP_MIN: f64 = 22.0;
+/// The least height of a row with a large heading.
+const LARGE_ROW: f64 = 52.0;
+/// The least width of a view that has room for the facts beside the logs.
+const FACTS_FROM: f64 = 740.0;
+/// The greatest width of the figure.
+const WIDTH_MAX: f64 = 1_260.0;
+
+/// The heights of the parts of the figure.
+#[derive(Clone, Copy)]
+struct Heights {
+    row: f64,
+    gap: f64,
+    pill: f64,
+    /// A line of text: the status, the labels of a boundary, or the indices.
+    line: f64,
+    /// The band around a partition line.
+    divider: f64,
+    /// The band of the seats, if they are not beside the logs.
+    seats: f64,
+}
+
+/// The figure in a view of one width.
+struct Rows<'a> {
+    logs: &'a Logs,
+    sides: Sides<'a>,
+    is_wide: bool,
+    /// The widths of the brackets, of a heading and of the facts.
+    margin: f64,
+    heading: f64,
+    facts: f64,
+    /// The width of a card.
+    width: f64,
+    /// Whether the status is in the band of the clients.
+    shares_band: bool,
+}
+
+pub(super) fn least_height(logs: &Logs, scene: &Scene, width: f64) -> f64 {
+    let rows = Rows::new(logs, scene, width);
+    rows.total(rows.heights(ROW_MIN))
+}
+
+pub(super) fn paint(logs: &Logs, canvas: &mut Canvas<'_>, area: Rect) {
+    let rows = Rows::new(logs, canvas.sizing.scene, area.width);
+    let tallest = if rows.is_wide { ROW_MAX } else { NARROW_ROW_MAX };
+    let mut candidates = (ROW_MIN..=tallest).rev().map(|row| rows.heights(row));
+    let heights = candidates.find(|heights| rows.total(*heights) <= area.height).unwrap_or(rows.heights(ROW_MIN));
+    let left = area.centre.x + (rows.margin - rows.width) / 2.0;
+    let total = rows.total(heights);
+    rows.paint(canvas, Rect::from_top_left(left, area.centre.y - total / 2.0, rows.width, total), heights);
+}
+
+impl<'a> Rows<'a> {
+    fn new(logs: &'a Logs, scene: &Scene, width: f64) -> Self {
+        let is_wide = width >= WIDE;
+        let levels = as_length(logs.brackets.len() + usize::from(logs.chain.is_some()));
+        let margin = levels * if is_wide { bracket::DEPTH } else { bracket::DEPTH_MIN };
+        let heading = if is_wide { (0.21 * width).clamp(186.0, 250.0) } else { 88.0 };
+        let facts = if logs.has_facts && width >= FACTS_FROM { (0.15 * width).clamp(140.0, 190.0) } else { 0.0 };
+        let outside = if is_wide { 32.0 } else { 0.0 };
+        let width = (width - margin - outside).min(WIDTH_MAX).min(heading + facts + Slots::width_max(logs));
+        let sides = Sides::of(logs, scene);
+        let shares_band = is_wide && (1..=2).contains(&sides.open.len()) && scene.cards.len() == logs.logs.len();
+        Self { logs, sides, is_wide, margin, heading, facts, width, shares_band }
+    }
+
+    fn heights(&self, row: u8) -> Heights {
+        let row = f64::from(row);
+        let is_roomy = self.is_wide && row >= LARGE_ROW - 8.0;
+        Heights {
+            row,
+            gap: (GAP_RATIO * row).round().clamp(GAP_MIN, 58.0),
+            pill: if is_roomy { 40.0 } else { (0.62 * row).round().clamp(24.0, 34.0) },
+            line: if is_roomy { 26.0 } else { 18.0 },
+            divider: if is_roomy { 40.0 } else { 26.0 },
+            seats: if self.logs.has_facts && self.facts == 0.0 { (0.6 * row).round().clamp(18.0, 36.0) } else { 0.0 },
+        }
+    }
+
+    /// Returns the height of a band of pills, with the room that their messages need besides the line of labels below it.
+    fn band(&self, ids: &[ProcessId], heights: Heights) -> f64 {
+        if ids.is_empty() {
+            return 0.0;
+        }
+        pills::height(ids.len(), self.width, heights.pill) + (heights.gap - 16.0).max(6.0)
+    }
+
+    fn side_height(&self, side: &Side<'_>, heights: Heights) -> f64 {
+        let rows = as_length(side.logs.len()) * (heights.row + heights.gap) - heights.gap;
+        self.band(&side.others, heights) + heights.line + rows.max(0.0)
+    }
+
+    fn status_height(&self, heights: Heights) -> f64 {
+        if self.logs.status.is_some() && !self.shares_band { heights.line + 2.0 } else { 0.0 }
+    }
+
+    fn total(&self, heights: Heights) -> f64 {
+        let sides: f64 = self.sides.all.iter().map(|side| self.side_height(side, heights) + heights.divider).sum();
+        let below = heights.line + 4.0 + heights.seats;
+        self.status_height(heights) + self.band(&self.sides.open, heights) + sides - heights.divider + below
+    }
+
+    /// Draws the figure in an area that is as wide as a card.
+    fn paint(&self, canvas: &mut Canvas<'_>, area: Rect, heights: Heights) {
+        let line = |top: f64, height: f64| Rect::from_top_left(area.left(), top, area.width, height);
+        let slots = self.slots(area, heights);
+        let mut top = area.top() + self.status_height(heights);
+        let free = pills::paint(canvas, self.logs, &self.sides.open, line(top, 0.0), heights.pill);
+        let status = Rect::from_top_left(area.left(), top, free - 12.0, heights.pill);
+        self.logs.paint_status(canvas, if self.shares_band { status } else { line(area.top(), heights.line) });
+        top += self.band(&self.sides.open, heights);
+
+        let mut areas = Vec::new();
+        let mut named_timers = Vec::new();
+        for side in &self.sides.all {
+            let own = line(top, self.side_height(side, heights));
+            pills::paint(canvas, self.logs, &side.others, own, heights.pill);
+            top += self.band(&side.others, heights);
+            let labels = line(top, heights.line);
+            top += heights.line;
+            for log in &side.logs {
+                self.paint_row(canvas, log, line(top, heights.row), &slots, &mut named_timers);
+                top += heights.row + heights.gap;
+            }
+            let size = if heights.line > 20.0 { 15.0 } else { 12.0 };
+            let is_divided = self.sides.is_divided();
+            let left = if is_divided { side.paint_title(canvas, self.logs, labels, size) + 10.0 } else { labels.left() };
+            let is_own = |boundary: &&Boundary| side.logs.iter().any(|log| log.id == boundary.owner);
+            if let Some(boundary) = self.logs.boundaries.iter().find(is_own) {
+                let extent = Rect::from_top_left(left, labels.top(), labels.right() - left, own.bottom() + 5.0 - labels.top());
+                boundary.paint(canvas, &slots, extent, size);
+            }
+            areas.push(own);
+            top = own.bottom() + heights.divider;
+        }
+        top += 4.0 - heights.divider;
+        self.paint_axis(canvas, &slots, line(top, heights.line));
+        if heights.seats > 0.0 {
+            self.paint_seats_below(canvas, line(top + heights.line + 2.0, heights.seats - 2.0));
+        }
+        self.paint_margin(canvas);
+        if self.sides.is_divided() {
+            let margin = (heights.divider / 2.0 - 8.0).min(canvas.view().right() - area.right());
+            let areas = areas.into_iter().map(|own| own.expanded(margin)).collect();
+            canvas.reserved.division = Some(Division::new(canvas.sizing.scene, areas, self.sides.largest()));
+        }
+        canvas.reserved.row_lanes = Some(if self.is_wide { 14.0 } else { 8.0 });
+        let hubs = |emphasis| canvas.sizing.scene.cards.iter().filter(move |card| card.emphasis == emphasis);
+        canvas.paths.columns = Some(Columns {
+            rows: self.logs.logs.iter().map(|log| log.id).collect(),
+            hubs: hubs(Emphasis::Strong).chain(hubs(Emphasis::Tentative)).map(|card| card.id).collect(),
+            inset: inset(heights.row),
+            gap: heights.gap,
+            slots: slots.clone(),
+        });
+        canvas.paths.token_height = Some((heights.gap - 12.0).clamp(18.0, 34.0));
+        canvas.paths.entries = Some(slots);
+    }
+
+    fn slots(&self, area: Rect, heights: Heights) -> Slots {
+        let right = if self.facts > 0.0 { self.facts } else { inset(heights.row) - 1.0 };
+        let room = Rect::from_top_left(area.left() + self.heading, 0.0, area.width - self.heading - right, 0.0);
+        let is_brief = self.logs.label == EntryLabel::Epoch && self.logs.entries().all(|entry| !entry.is_requested);
+        let pitch_min = match (self.is_wide, is_brief) {
+            (true, true) => 30.0,
+            (true, false) => 66.0,
+            (false, true) => 20.0,
+            (false, false) => 36.0,
+        };
+        let count = Slots::count(self.logs, room.width, pitch_min);
+        Slots::new(self.logs, room, count, self.logs.end() + u32::from(count > 2))
+    }
+
+    /// Draws a card. Its timer is labelled, unless `named_timers` has one of the same kind.
+    fn paint_row(&self, canvas: &mut Canvas<'_>, log: &Log, rect: Rect, slots: &Slots, named_timers: &mut Vec<Text>) {
+        let Some(card) = canvas.sizing.scene.card(log.id) else { return };
+        let padding = if self.is_wide { 20.0 } else { 7.0 };
+        let area = Rect::from_top_left(padding - rect.width / 2.0, -rect.height / 2.0, self.heading - padding - 6.0, rect.height);
+        let heading = Heading::new(canvas, card, rect);
+        if self.is_wide && rect.height >= LARGE_ROW {
+            let name = card.timer.as_ref().map(|timer| &timer.name).filter(|name| !named_timers.contains(name));
+            heading.large(area, name.is_some());
+            named_timers.extend(name.cloned());
+        } else {
+            heading.small(area);
+        }
+        slots.paint(canvas, self.logs, log, rect.expanded(-inset(rect.height)), true);
+        if self.facts == 0.0 {
+            return paint_tags(canvas, card, main_fact(&log.facts), rect);
+        }
+        let beside = Rect::from_top_left(rect.right() - self.facts + 6.0, rect.top() + 4.0, self.facts - 14.0, rect.height - 8.0);
+        if log.seats.is_empty() {
+            paint_facts(canvas, log, beside);
+            return paint_tags(canvas, card, None, rect);
+        }
+        let height = beside.height / as_length(log.seats.len());
+        for (index, seats) in log.seats.iter().enumerate() {
+            let own = Rect::from_top_left(beside.left(), beside.top() + as_length(index) * height, beside.width, height - 1.0);
+            for item in seats.items(canvas, own) {
+                canvas.add_to_face(log.id, item);
+            }
+        }
+        paint_tags(canvas, card, main_fact(&log.facts), rect);
+    }
+
+    /// Draws the seats of the first two quorums below the logs.
+    fn paint_seats_below(&self, canvas: &mut Canvas<'_>, band: Rect) {
+        let all: Vec<_> = self.logs.logs.iter().flat_map(|log| &log.seats).take(2).collect();
+        let width = band.width / as_length(all.len().max(1));
+        for (index, seats) in all.into_iter().enumerate() {
+            let own = Rect::from_top_left(band.left() + as_length(index) * width, band.top(), width, band.height.min(26.0));
+            for item in seats.items(canvas, own.translated(Point { x: 0.0, y: band.height - own.height })) {
+                canvas.add(Layer::Content, item);
+            }
+        }
+    }
+
+    fn paint_axis(&self, canvas: &mut Canvas<'_>, slots: &Slots, line: Rect) {
+        let font = Font::sized(if line.height > 20.0 { 14.0 } else { 12.0 });
+        let mut item = Item::new("axis", line);
+        let word = canvas.translate(&Text::key(self.logs.index_word));
+        item.write(word, Point { x: slots.left - 8.0, ..line.centre }, font, Align::End, Ink::Faint);
+        let widest = font.width(&slots.indices.end.to_string());
+        for index in slots.indices.clone().step_by(if widest + 3.0 > slots.pitch { 2 } else { 1 }) {
+            item.write(index.to_string(), Point { x: slots.middle(index), ..line.centre }, font, Align::Middle, Ink::Faint);
+        }
+        canvas.add(Layer::Content, item);
+    }
+
+    /// Draws the brackets and the chain at the left of the cards.
+    fn paint_margin(&self, canvas: &mut Canvas<'_>) {
+        let depth = if self.is_wide { bracket::DEPTH } else { bracket::DEPTH_MIN };
+        let ids: Vec<ProcessId> = self.logs.logs.iter().map(|log| log.id).collect();
+        for (level, bracket) in self.logs.brackets.iter().enumerate() {
+            bracket.paint(canvas, &ids, level, depth);
+        }
+        for link in self.logs.chain.iter().flat_map(|chain| chain.windows(2)) {
+            let (Some(from), Some(to)) = (canvas.card(link[0]), canvas.card(link[1])) else { continue };
+            let direction = (to.centre.y - from.centre.y).signum();
+            let start = Point { x: from.left() - 1.0, y: from.centre.y + direction * from.height / 5.0 };
+            let end = Point { x: to.left() - 2.0, y: to.centre.y - direction * to.height / 5.0 };
+            let out = from.left() - depth * if direction > 0.0 { 0.62 } else { 0.9 };
+            let corner = Point { x: out, ..end };
+            let mut item = Item::new(&format!("chain/{}/{}", link[0].0, link[1].0), Rect::around_points(&[start, corner]));
+            let neck = Point { x: end.x - 5.0, ..end };
+            item.shapes.push(Shape::line(&[start, Point { x: out, ..start }, corner, neck], Ink::Soft, 2.0));
+            item.shapes.push(Shape::arrowhead(corner, end, (0.3 * depth).min(11.0) + 1.0).filled(Ink::Soft));
+            canvas.add(Layer::Lines, item);
+            canvas.describe(format!("{} → {}", canvas.name_of(&link[0].into()), canvas.name_of(&link[1].into())));
+        }
+    }
+}
+
+/// Returns the space between a row's edge and its slots.
+fn inset(row: f64) -> f64 {
+    (0.15 * row).round().max(3.0)
+}
+
+fn paint_facts(canvas: &mut Canvas<'_>, log: &Log, area: Rect) {
+    let font = Font::sized(if area.height >= LARGE_ROW - 8.0 { 14.0 } else { 12.0 });
+    let facts = &log.facts[..log.facts.len().min(if area.height >= 30.0 { 2 } else { 1 })];
+    let mut item = Item::at("facts", area);
+    for (index, fact) in facts.iter().enumerate() {
+        let text = canvas.translate(&fact.text);
+        let font = if font.width(&text) <= area.width { font } else { Font::REGULAR };
+        let y = (as_length(index) - (as_length(facts.len()) - 1.0) / 2.0) * font.line_height();
+        item.write(font.truncate(&text, area.width), Point { x: 8.0 - area.width / 2.0, y }, font, Align::Start, fact.ink());
+        canvas.describe(text);
+    }
+    canvas.add_to_face(log.id, item);
+}

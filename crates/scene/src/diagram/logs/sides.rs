@@ -1,0 +1,83 @@
+//! Sorts the processes into the sides of a partition, and says which side has a majority.
+
+use super::{Log, Logs};
+use crate::figure::canvas::{Canvas, Layer};
+use crate::figure::drawing::{Align, Font, Ink, Item};
+use crate::layout::Point;
+use crate::{Arg, Rect, Scene, Text};
+use consistory_kernel::ProcessId;
+
+/// With more sides than this, the cards stay in place.
+const SIDES_MAX: usize = 3;
+
+/// The processes by their side. Without a partition there is one side, which has only the logs.
+pub(super) struct Sides<'a> {
+    /// The processes without a log that are on no side.
+    pub(super) open: Vec<ProcessId>,
+    pub(super) all: Vec<Side<'a>>,
+}
+
+pub(super) struct Side<'a> {
+    pub(super) logs: Vec<&'a Log>,
+    /// Its clients, and its nodes without a log.
+    pub(super) others: Vec<ProcessId>,
+}
+
+/// Returns the nodes, and then the clients.
+pub(super) fn everyone(scene: &Scene) -> impl Iterator<Item = ProcessId> + Clone {
+    scene.cards.iter().map(|card| card.id).chain(scene.clients.iter().map(|client| client.id))
+}
+
+impl<'a> Sides<'a> {
+    /// Returns the processes as they are without a partition.
+    pub(super) fn whole(logs: &'a Logs, scene: &Scene) -> Self {
+        let open = everyone(scene).filter(|id| logs.logs.iter().all(|log| log.id != *id)).collect();
+        Self { open, all: vec![Side { logs: logs.logs.iter().collect(), others: Vec::new() }] }
+    }
+
+    /// Returns the sides of the scene's partition, in the order of their first logs.
+    pub(super) fn of(logs: &'a Logs, scene: &Scene) -> Self {
+        let whole = Self::whole(logs, scene);
+        let groups = scene.sides();
+        if !(2..=SIDES_MAX).contains(&groups.len()) || crate::groups_overlap(&groups) {
+            return whole;
+        }
+        let side = |group: &Vec<ProcessId>| Side {
+            logs: logs.logs.iter().filter(|log| group.contains(&log.id)).collect(),
+            others: whole.open.iter().copied().filter(|id| group.contains(id)).collect(),
+        };
+        let mut all: Vec<Side<'_>> = groups.iter().map(side).collect();
+        all.sort_by_key(|side| side.logs.first().map(|log| log.id));
+        let open = whole.open.iter().copied().filter(|id| groups.iter().all(|group| !group.contains(id))).collect();
+        Self { open, all }
+    }
+
+    pub(super) fn is_divided(&self) -> bool {
+        self.all.len() > 1
+    }
+
+    /// Returns the side that is not tinted: the first of those with the most logs.
+    pub(super) fn largest(&self) -> usize {
+        (0..self.all.len()).rev().max_by_key(|index| self.all[*index].logs.len()).unwrap_or(0)
+    }
+}
+
+impl Side<'_> {
+    /// Says whether the side has a majority, from the left of a line. Returns the x coordinate at which that ends.
+    pub(super) fn paint_title(&self, canvas: &mut Canvas<'_>, logs: &Logs, line: Rect, size: f64) -> f64 {
+        let total = logs.voters.len();
+        let count = self.logs.iter().filter(|log| logs.voters.contains(&log.id)).count();
+        let Some(first) = self.logs.first().filter(|_| total > 0) else { return line.left() };
+        let number = |count: usize| Arg::Number(i64::try_from(count).unwrap_or(i64::MAX));
+        let title = Text::key(if 2 * count > total { "figure.majority" } else { "figure.minority" });
+        let title = canvas.translate(&title.with("count", number(count)).with("total", number(total)));
+        let font = Font::sized(size);
+        let shown = canvas.fitted(&title, font, line.width);
+        let end = line.left() + font.width(&shown);
+        let mut item = Item::new(&format!("side/{}", first.id.0), line);
+        item.write(shown, Point { x: line.left(), ..line.centre }, font, Align::Start, Ink::Soft);
+        canvas.add(Layer::Content, item);
+        canvas.describe(title);
+        end
+    }
+}

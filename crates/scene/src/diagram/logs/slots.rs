@@ -1,0 +1,108 @@
+//! [`Slots`]: the part of the logs that is shown, and where each index is.
+
+use super::entry::empty_slot;
+use super::{Entry, EntryLabel, Log, Logs};
+use crate::figure::canvas::{Canvas, whole};
+use crate::figure::drawing::{Ink, Item, Shape};
+use crate::figure::focus::Target;
+use crate::layout::Point;
+use crate::{Arg, Rect, Subject, Text};
+use core::ops::Range;
+
+/// The least number of slots that are shown, if they fit.
+const COUNT_MIN: u32 = 5;
+/// The greatest distance between two slots.
+const PITCH_MAX: f64 = 148.0;
+
+/// A window of consecutive indices, at equal distances.
+#[derive(Clone, Debug, PartialEq)]
+pub(crate) struct Slots {
+    pub(crate) indices: Range<u32>,
+    /// The left edge of the first.
+    pub(crate) left: f64,
+    pub(crate) pitch: f64,
+    pub(crate) label: EntryLabel,
+}
+
+impl Slots {
+    /// Returns how many slots of at least `pitch_min` are shown in a width: those that the run needs, and an empty one.
+    pub(super) fn count(logs: &Logs, width: f64, pitch_min: f64) -> u32 {
+        let wanted = logs.end().max(logs.last_index + 1) - logs.first_index + 1;
+        let most = u32::try_from(whole(width / pitch_min)).unwrap_or(u32::MAX);
+        wanted.clamp(COUNT_MIN, Logs::WINDOW).min(most).max(1)
+    }
+
+    /// Returns the greatest width that is of use to the slots of a run.
+    pub(super) fn width_max(logs: &Logs) -> f64 {
+        f64::from((logs.last_index + 2 - logs.first_index).clamp(COUNT_MIN + 1, Logs::WINDOW)) * PITCH_MAX
+    }
+
+    /// Spreads `count` slots over an area. The last is at least the one before `end`.
+    pub(super) fn new(logs: &Logs, area: Rect, count: u32, end: u32) -> Self {
+        let first = end.saturating_sub(count).max(logs.first_index);
+        Self { indices: first..first + count, left: area.left(), pitch: area.width / f64::from(count), label: logs.label }
+    }
+
+    /// Returns the x coordinate of the edge before an index, or of the nearest edge that is shown.
+    pub(crate) fn edge(&self, index: u32) -> f64 {
+        self.left + f64::from(index.clamp(self.indices.start, self.indices.end) - self.indices.start) * self.pitch
+    }
+
+    /// Returns the x coordinate of the middle of a slot, or of the nearest one that is shown.
+    pub(crate) fn middle(&self, index: u32) -> f64 {
+        self.edge(index.min(self.indices.end - 1)) + self.pitch / 2.0
+    }
+
+    /// Returns the width of an entry.
+    pub(crate) fn width(&self) -> f64 {
+        self.pitch - (0.07 * self.pitch).clamp(2.0, 8.0)
+    }
+
+    /// Draws a log's slots on its card, in the height of `line`. Empty ones are left out unless `shows_empty`.
+    pub(super) fn paint(&self, canvas: &mut Canvas<'_>, logs: &Logs, log: &Log, line: Rect, shows_empty: bool) {
+        let mut described = Vec::new();
+        for index in self.indices.clone() {
+            let key = Entry::key(log.id, index);
+            let rect = Rect { centre: Point { x: self.middle(index), ..line.centre }, width: self.width(), ..line };
+            let item = match log.entry(index) {
+                Some(entry) => {
+                    let mut item = entry.item(&key, rect, self.label, canvas.translator());
+                    item.subject = Some(Subject::Entry(log.id, index.into()));
+                    name(canvas, logs, entry, &key);
+                    let state = Text::key(if entry.is_committed { "figure.committed" } else { "figure.uncommitted" });
+                    described.push(format!("{index}: {} ({})", item.title.clone().unwrap_or_default(), canvas.translate(&state)));
+                    item
+                }
+                None if shows_empty => empty_slot(&key, rect),
+                None => Item { shapes: Vec::new(), ..empty_slot(&key, rect) },
+            };
+            canvas.add_to_face(log.id, item);
+        }
+        if let Some(earlier) = self.indices.start.checked_sub(1).and_then(|index| log.entry(index)) {
+            canvas.add_to_face(log.id, self.stub(earlier, line));
+        }
+        canvas.describe(described.join("; "));
+    }
+
+    /// Draws the end of the entry before the window, which shows that the log continues to the left.
+    fn stub(&self, entry: &Entry, line: Rect) -> Item {
+        let mut item = Item::at("earlier", Rect::from_top_left(self.left - 3.5, line.top(), 3.0, line.height));
+        let opacity = if entry.is_committed { 1.0 } else { 0.4 };
+        item.shapes.push(Shape { fill: Some((Ink::Tone(entry.tone), opacity)), ..Shape::rounded(item.bounds.centred(), 1.5) });
+        item
+    }
+}
+
+/// Lets captions refer to an entry by its command, its epoch and its position.
+fn name(canvas: &mut Canvas<'_>, logs: &Logs, entry: &Entry, key: &str) {
+    let position = Text::key("figure.entry").with("word", Arg::Word(logs.index_word));
+    let position = canvas.translate(&position.with("index", Arg::Plain(entry.index.to_string())));
+    let words = entry.words(canvas.translator());
+    // An epoch names its entries only if it is what they say. Otherwise it names the nodes that are in it.
+    let count = if logs.label == EntryLabel::Epoch { words.len() } else { 1 };
+    let target = Target::Item(key.to_owned());
+    for word in &words[..count] {
+        canvas.vocabulary.add(word, entry.tone, target.clone());
+    }
+    canvas.vocabulary.add_all(&position, entry.tone, &target);
+}

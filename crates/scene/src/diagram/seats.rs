@@ -1,0 +1,132 @@
+//! [`Seats`]: a quorum as places that its members fill.
+
+use super::block::{Element, into_block};
+use crate::figure::canvas::{Canvas, Layer, Sizing, as_length};
+use crate::figure::drawing::{Align, Fill, Font, Ink, Item, Shape};
+use crate::layout::Point;
+use crate::{Arg, Rect, Text, Tone};
+use consistory_kernel::ProcessId;
+
+/// The greatest radius of a seat, and the least that holds a name.
+const RADIUS_MAX: f64 = 17.0;
+const NAMED_RADIUS: f64 = 10.5;
+/// The gap between two seats, and between the seats and their label.
+const GAP: f64 = 4.0;
+/// The least height at which the label is below the seats, instead of beside them.
+const STACKED_HEIGHT: f64 = 42.0;
+
+/// One seat for each member that a quorum needs, with a label that counts them.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Seats {
+    key: String,
+    members: Vec<ProcessId>,
+    needed: usize,
+    pub(super) tone: Tone,
+    labels: Vec<Text>,
+}
+
+impl Seats {
+    /// Creates `needed` seats, and fills them with the first of `members`. Seats with the same `key` are one quorum, which
+    /// is seen to fill.
+    pub fn new(key: impl Into<String>, members: impl IntoIterator<Item = ProcessId>, needed: usize, tone: Tone) -> Self {
+        Self { key: key.into(), members: members.into_iter().take(needed).collect(), needed, tone, labels: Vec::new() }
+    }
+
+    /// Adds a wording of the label, which gets the arguments `count` and `needed`. The first that fits is used.
+    #[must_use]
+    pub fn label(mut self, label: Text) -> Self {
+        let number = |count: usize| Arg::Number(i64::try_from(count).unwrap_or(i64::MAX));
+        self.labels.push(label.with("count", number(self.members.len())).with("needed", number(self.needed)));
+        self
+    }
+
+    /// Returns the size of the seats with their label below them.
+    pub(super) fn size(&self, canvas: &Canvas<'_>, radius: f64, width_max: f64) -> Rect {
+        let font = font(radius);
+        let label = self.wording(canvas, font, width_max);
+        let width = (as_length(self.needed) * (2.0 * radius + GAP)).max(font.width(&label)).min(width_max);
+        Rect { width, height: 2.0 * radius + GAP + font.size + 2.0, ..Rect::default() }
+    }
+
+    fn wording(&self, canvas: &Canvas<'_>, font: Font, width: f64) -> String {
+        let mut wordings = self.labels.iter().map(|label| canvas.translate(label));
+        let count = || format!("{}/{}", self.members.len(), self.needed);
+        wordings.find(|wording| font.width(wording) <= width + 0.01).unwrap_or_else(count)
+    }
+
+    /// Returns the seats and their label, centred in a box.
+    pub(super) fn items(&self, canvas: &mut Canvas<'_>, rect: Rect) -> Vec<Item> {
+        let is_stacked = rect.height >= STACKED_HEIGHT;
+        let count = as_length(self.needed.max(1));
+        let tallest = if is_stacked { (rect.height - GAP - 16.0) / 2.0 } else { rect.height / 2.0 };
+        let widest = (if is_stacked { rect.width } else { 0.55 * rect.width } / count - GAP) / 2.0;
+        let radius = tallest.min(widest).clamp(3.0, RADIUS_MAX);
+        let font = font(radius);
+        let width = count * (2.0 * radius + GAP) - GAP;
+        let text = self.wording(canvas, font, if is_stacked { rect.width } else { rect.width - width - 2.0 * GAP });
+        let mut label = Rect { width: font.width(&text), height: font.size, ..rect };
+        let mut seats = Rect { width, height: 2.0 * radius, ..rect };
+        if is_stacked {
+            seats.centre.y -= f64::midpoint(label.height, GAP + 1.0);
+            label.centre.y += f64::midpoint(seats.height, GAP + 1.0);
+        } else {
+            seats.centre.x -= label.width / 2.0 + GAP;
+            label.centre.x += seats.width / 2.0 + GAP;
+        }
+        let names: Vec<String> = self.members.iter().map(|id| canvas.name_of(&(*id).into())).collect();
+        canvas.describe(format!("{}: {}", self.wording(canvas, font, f64::MAX), names.join(", ")));
+        let seat = |index: usize| {
+            let x = seats.left() + radius + as_length(index) * (2.0 * radius + GAP);
+            self.seat(index, Rect::square(Point { x, ..seats.centre }, radius), names.get(index))
+        };
+        let mut items: Vec<Item> = (0..self.needed).map(seat).collect();
+        let mut item = Item::at(&format!("{}/label", self.key), label);
+        item.write(text, Point::default(), font, Align::Middle, Ink::of_text(self.tone));
+        items.push(item);
+        items
+    }
+
+    fn seat(&self, index: usize, rect: Rect, name: Option<&String>) -> Item {
+        let radius = rect.width / 2.0;
+        let mut item = Item::at(&format!("{}/{index}", self.key), rect);
+        let circle = Shape::circle(Point::default(), radius);
+        let Some(name) = name else {
+            item.shapes.push(circle.filled(Ink::Card).stroked(Ink::Tone(self.tone), 1.0));
+            item.fill = Some(Fill::Empty);
+            return item;
+        };
+        item.shapes.push(circle.filled(Ink::Tone(self.tone)));
+        item.fill = Some(Fill::Settled);
+        if radius >= NAMED_RADIUS {
+            let font = Font::bold(font(radius).size);
+            item.write(name.clone(), Point::default(), font, Align::Middle, Ink::Upon(self.tone));
+        }
+        item
+    }
+}
+
+fn font(radius: f64) -> Font {
+    Font::sized(if radius >= 14.0 { 14.0 } else { 12.0 })
+}
+
+impl Element for Seats {
+    fn width(&self, _: &Sizing<'_>) -> f64 {
+        as_length(self.needed.max(4)) * 2.0 * RADIUS_MAX
+    }
+
+    fn height(&self, _: &Sizing<'_>, _: f64) -> f64 {
+        STACKED_HEIGHT + GAP
+    }
+
+    fn is_content(&self) -> bool {
+        true
+    }
+
+    fn paint(&self, canvas: &mut Canvas<'_>, rect: Rect) {
+        for item in self.items(canvas, rect) {
+            canvas.add(Layer::Content, item);
+        }
+    }
+}
+
+into_block!(Seats);

@@ -1,0 +1,230 @@
+//! The face of a card that a diagram only places: its name, role and badge, and what else its [`Variant`] has room for.
+
+use super::parts::{background, border, cross, tag};
+use super::{Face, TimerMark};
+use crate::figure::canvas::as_length;
+use crate::figure::{Align, BadgePlace, CardContent, CardHeading, Font, Ink, Item, Shape, StripContent, Variant};
+use crate::layout::Point;
+use crate::{Card, Cell, Gauge, QuorumProgress, Rect, Status, Text, Tone};
+
+const RADIUS: f64 = 8.0;
+/// The radius of the timer, and the width that it takes from the name's line.
+const TIMER_RADIUS: f64 = 4.8;
+const TIMER_ROOM: f64 = 14.0;
+/// The distance between two dots of a quorum.
+const DOT_PITCH: f64 = 11.0;
+
+/// A card in its place, in unscaled CSS pixels.
+pub(in crate::figure) struct Boxed<'a> {
+    pub(in crate::figure) card: &'a Card,
+    pub(in crate::figure) rect: Rect,
+    /// The box of its border, which includes the frame that extends the card.
+    pub(in crate::figure) outline: Rect,
+    pub(in crate::figure) variant: Variant,
+    /// The tone in which a violation marks it.
+    pub(in crate::figure) mark: Option<Tone>,
+}
+
+/// Where a card's lines are, from its top.
+struct Lines {
+    name: Font,
+    /// The middle of the line with the name.
+    head: f64,
+    /// The distance between the lines of the name and the role, if the card shows its role.
+    pitch: Option<f64>,
+    /// The height of the cells.
+    cell: f64,
+}
+
+impl Boxed<'_> {
+    pub(in crate::figure) fn face(&self, scale: f64, translate: &dyn Fn(&Text) -> String) -> Face {
+        let content = CardContent::new(self.card, self.variant, self.rect.width, translate);
+        let lines = self.lines();
+        let mut item = Item::at("card", self.rect);
+        let outline = self.outline.translated(Point { x: -self.rect.centre.x, y: -self.rect.centre.y });
+        // A frame has its own background, below its content.
+        if self.outline == self.rect || self.card.status == Status::Paused {
+            item.shapes = background(self.card, self.rect.centred(), RADIUS);
+        }
+        item.shapes.push(border(self.card, outline, RADIUS, self.mark));
+        let timer = self.heading(&mut item, &content.heading, &lines);
+        if self.variant.is_roomy() {
+            self.footer(&mut item, &content);
+        }
+        let mut items = vec![item];
+        if let Some(strip) = &content.strip {
+            items.extend(self.strip(strip, &content.heading, &lines, translate));
+        }
+        if let Some(gauge) = self.card.gauge.as_ref().filter(|_| self.variant != Variant::Name) {
+            items.push(self.gauge(gauge, translate));
+        }
+        let mut left = self.rect.left() + self.variant.inset();
+        for fault in &content.faults {
+            let mut item = tag(translate(&fault.text), Tone::Bad, left, self.outline.bottom() + 4.0);
+            item.key = fault.explanation.to_owned();
+            item.title = Some(translate(&Text::key(fault.explanation)));
+            left = item.bounds.right() + 2.0;
+            items.push(item);
+        }
+        Face::new(self.card.id, items, timer, scale)
+    }
+
+    fn lines(&self) -> Lines {
+        let small = Font::bold(14.0);
+        match self.variant {
+            Variant::Full | Variant::Medium => Lines { name: Font::bold(16.0), head: 16.0, pitch: Some(18.0), cell: 20.0 },
+            Variant::Compact => Lines { name: small, head: 13.0, pitch: Some(15.0), cell: 17.0 },
+            Variant::Heading => Lines { name: small, head: 14.0, pitch: Some(17.0), cell: 0.0 },
+            Variant::Mini => Lines { name: small, head: 10.5, pitch: Some(14.0), cell: 14.0 },
+            Variant::Tiny | Variant::Name => Lines { name: small, head: self.rect.height / 2.0, pitch: None, cell: 0.0 },
+        }
+    }
+
+    /// Draws the name, role and badge, and the track of the timer or the cross of a crash. Returns the timer.
+    fn heading(&self, item: &mut Item, fitted: &CardHeading, lines: &Lines) -> Option<TimerMark> {
+        let card = self.card;
+        let inner = self.rect.centred().expanded(-self.variant.inset());
+        let middle = |line: usize| lines.head - self.rect.height / 2.0 + as_length(line) * lines.pitch.unwrap_or(0.0);
+        let symbol = Rect::square(Point { x: inner.left() + TIMER_RADIUS, y: middle(0) }, TIMER_RADIUS);
+        let mut left = inner.left();
+        let mut timer = None;
+        if card.status == Status::Crashed {
+            item.shapes.push(cross(symbol, 2.0));
+            left += TIMER_ROOM;
+        } else if card.timer.is_some() && lines.pitch.is_some() {
+            let mark = TimerMark::new(symbol.translated(self.rect.centre), card.running_tone());
+            item.shapes.push(mark.track(self.rect.centre));
+            timer = Some(mark);
+            left += TIMER_ROOM;
+        }
+        let name = lines.name.truncate(&card.name, inner.right() + self.variant.inset() - left);
+        let name_end = left + lines.name.width(&name);
+        item.write(name, Point { x: left, y: middle(0) }, lines.name, Align::Start, card.name_ink());
+
+        let badge_ink = Ink::of_text(if card.is_down() { Tone::Muted } else { card.tone });
+        let badge = |item: &mut Item, y| {
+            item.write(fitted.badge.clone(), Point { x: inner.right(), y }, Font::REGULAR, Align::End, badge_ink);
+        };
+        if lines.pitch.is_none() {
+            if name_end + 3.0 + Font::REGULAR.width(&fitted.badge) <= inner.right() {
+                badge(item, middle(0));
+            }
+            return None;
+        }
+        for (index, line) in fitted.role.iter().enumerate() {
+            if fitted.is_role_raised {
+                let end = Point { x: inner.right(), y: middle(index) };
+                item.write(line.clone(), end, Font::REGULAR, Align::End, card.role_ink());
+            } else {
+                let start = Point { x: inner.left(), y: middle(index + 1) };
+                item.write(line.clone(), start, Font::REGULAR, Align::Start, card.role_ink());
+            }
+        }
+        match fitted.badge_place {
+            BadgePlace::Name => badge(item, middle(0)),
+            BadgePlace::Role | BadgePlace::Below => badge(item, middle(fitted.lines() - 1)),
+            BadgePlace::Edge => {
+                badge(item, -self.rect.height / 2.0 - 2.0);
+                item.texts.last_mut().into_iter().for_each(|line| line.has_halo = true);
+            }
+        }
+        timer
+    }
+
+    /// Draws the end of the strip and the number of earlier cells. Without a line for them, the cells are stripes.
+    fn strip(
+        &self,
+        strip: &StripContent<'_>,
+        heading: &CardHeading,
+        lines: &Lines,
+        translate: &dyn Fn(&Text) -> String,
+    ) -> Vec<Item> {
+        let has_line = lines.cell > 0.0 && (self.variant != Variant::Mini || heading.lines() <= 2);
+        let height = if has_line { lines.cell } else { 4.0 };
+        let below = if self.variant.is_roomy() { 26.0 } else { (lines.cell / 4.0).min(height) - 1.0 };
+        let top = self.rect.bottom() - below.max(1.0) - height;
+        let gap = f64::from(self.variant.cells().gap);
+        let mut left = self.rect.left() + self.variant.inset();
+        let mut items = Vec::new();
+        let count = (strip.hidden > 0).then(|| format!("+{}", strip.hidden));
+        if has_line && let Some(text) = count.or_else(|| strip.placeholder.as_ref().map(translate)) {
+            let mut item = Item::at("earlier", Rect::from_top_left(left, top, Font::REGULAR.width(&text), height));
+            item.write(text, Point::default(), Font::REGULAR, Align::Middle, Ink::Faint);
+            left = item.bounds.right() + gap;
+            items.push(item);
+        }
+        for (cell, width) in &strip.cells {
+            let mut item = self.cell(cell, Rect::from_top_left(left, top, *width, height));
+            item.title = Some(format!("{}: {}", cell.index, translate(&cell.title)));
+            left += width + gap;
+            items.push(item);
+        }
+        items
+    }
+
+    fn cell(&self, cell: &Cell, rect: Rect) -> Item {
+        let tone = if self.card.is_down() { Tone::Muted } else { cell.tone };
+        let mut item = Item::at(&format!("cell/{}", cell.index), rect);
+        let shape = Shape::rounded(rect.centred().expanded(-0.5), 4.0).stroked(Ink::Tone(tone), 1.0);
+        item.shapes.push(if cell.committed { shape.filled(Ink::Tone(tone)) } else { shape.tinted(tone).dashed() });
+        if rect.height >= Font::BOLD.size {
+            let ink = if cell.committed { Ink::Upon(tone) } else { Ink::Text };
+            item.write(cell.label.clone(), Point::default(), Font::BOLD, Align::Middle, ink);
+        }
+        item
+    }
+
+    /// Draws the fields that fit, and the progress toward a quorum.
+    fn footer(&self, item: &mut Item, content: &CardContent<'_>) {
+        let inner = self.rect.centred().expanded(-self.variant.inset());
+        let y = self.rect.height / 2.0 - 13.0;
+        let mut right = inner.right();
+        if let Some(dots) = content.dots {
+            right = self.dots(item, dots, Point { x: right, y }) - 8.0;
+        }
+        let mut line = String::new();
+        for [name, value] in &content.fields {
+            let longer = format!("{line}{}{name} = {value}", if line.is_empty() { "" } else { ", " });
+            if Font::REGULAR.width(&longer) > right - inner.left() {
+                break;
+            }
+            line = longer;
+        }
+        item.write(line, Point { x: inner.left(), y }, Font::REGULAR, Align::Start, Ink::Soft);
+    }
+
+    /// Draws a seat for each member of a quorum, up to `end`. Returns the x coordinate at which they start.
+    fn dots(&self, item: &mut Item, dots: QuorumProgress, end: Point) -> f64 {
+        let ink = Ink::Tone(self.card.running_tone());
+        if dots.quorum > QuorumProgress::DOTS_MAX {
+            let count = format!("{}/{}", dots.have, dots.quorum);
+            let start = end.x - Font::BOLD.width(&count);
+            item.write(count, end, Font::BOLD, Align::End, ink);
+            return start;
+        }
+        let start = end.x - f64::from(dots.quorum) * DOT_PITCH;
+        for seat in 0..dots.quorum {
+            let centre = Point { x: start + (f64::from(seat) + 0.5) * DOT_PITCH, ..end };
+            item.shapes.push(Shape::circle(centre, 4.0).filled(if seat < dots.have { ink } else { Ink::Card }).stroked(ink, 1.0));
+        }
+        start
+    }
+
+    /// Draws a bar along the top edge, with a tick at its limit.
+    fn gauge(&self, gauge: &Gauge, translate: &dyn Fn(&Text) -> String) -> Item {
+        let rect = Rect::from_top_left(self.rect.left() + 10.0, self.rect.top() - 3.0, self.rect.width - 20.0, 6.0);
+        let [filled, tick] = gauge.percents().map(|percent| rect.width * f64::from(percent) / 100.0);
+        let tone = if gauge.have > gauge.mark { Tone::Warning } else { self.card.running_tone() };
+        let part = |left: f64, width: f64, height: f64| {
+            Shape::rounded(Rect::from_top_left(left - rect.width / 2.0, -height / 2.0, width, height), 1.0)
+        };
+        let mut item = Item::at("gauge", rect);
+        item.title = Some(translate(&gauge.says));
+        item.shapes = vec![
+            part(0.0, rect.width, rect.height).filled(Ink::Card).stroked(Ink::LineStrong, 1.0),
+            part(0.0, filled, rect.height).filled(Ink::Tone(tone)),
+            part(tick - 1.0, 2.0, 2.0 * rect.height).filled(Ink::Soft),
+        ];
+        item
+    }
+}

@@ -1,0 +1,105 @@
+//! The face of a client: a pill with its name and its latest operation.
+
+use crate::figure::canvas::{as_length, whole};
+use crate::figure::{Align, Font, Ink, Item, Shape};
+use crate::layout::Point;
+use crate::{Arg, Client, ClientOperation, OperationState, Rect, Text, Tone};
+
+/// The greatest radius of a pill's corners. A client of two lines is a rounded box.
+const RADIUS_MAX: f64 = 22.0;
+/// A pill of this height and width has larger text.
+const LARGE_HEIGHT: f64 = 38.0;
+const LARGE_WIDTH: f64 = 200.0;
+/// The gap between the name, the symbol and the text.
+const GAP: f64 = 6.0;
+
+/// A name and a line of text in a pill.
+pub(crate) struct Pill {
+    pub(crate) item: Item,
+    /// The font of the text.
+    pub(crate) font: Font,
+    /// The room for the text, relative to the pill's centre.
+    pub(crate) room: Rect,
+}
+
+impl Pill {
+    /// Returns the radius of the corners of a pill.
+    pub(crate) fn radius(rect: Rect) -> f64 {
+        (rect.height / 2.0).min(RADIUS_MAX)
+    }
+
+    /// Writes a name on `shapes`: at the left if a text follows, and otherwise in the middle.
+    pub(crate) fn new(rect: Rect, shapes: Vec<Shape>, name: &str, ink: Ink, has_text: bool) -> Self {
+        let is_large = rect.height >= LARGE_HEIGHT && (rect.width >= LARGE_WIDTH || !has_text);
+        let bold = Font::bold(if is_large { 17.0 } else { 14.0 });
+        let font = Font::sized(if is_large { 15.0 } else { 12.0 + f64::from(u8::from(rect.width >= 150.0)) });
+        let padding = if is_large { 16.0 } else { 9.0 };
+        let name = bold.truncate(name, rect.width - 4.0);
+        let left = if has_text { padding - rect.width / 2.0 } else { -bold.width(&name) / 2.0 };
+        let start = left + bold.width(&name) + GAP;
+        let mut item = Item::at("card", rect);
+        item.shapes = shapes;
+        item.write(name, Point { x: left, y: 0.0 }, bold, Align::Start, ink);
+        let room = Rect::from_top_left(start, -rect.height / 2.0, rect.width / 2.0 - 0.7 * padding - start, rect.height);
+        Self { item, font, room }
+    }
+}
+
+/// Draws a client. `mark` is the tone in which a violation marks it.
+pub(crate) fn draw(client: &Client, rect: Rect, mark: Option<Tone>, translate: &dyn Fn(&Text) -> String) -> Item {
+    let last = client.operations.last();
+    let is_waiting = last.is_some_and(|operation| operation.state == OperationState::Pending);
+    let ink = Ink::Tone(if client.is_absent { Tone::Muted } else { Tone::Client });
+    let width = if is_waiting || mark.is_some() { 1.8 } else { 1.0 };
+    let outline = Shape::rounded(rect.centred().expanded(-0.5), Pill::radius(rect)).filled(Ink::Card);
+    let outline = outline.stroked(mark.map_or(ink, Ink::Tone), width);
+    let outline = if client.is_absent { outline.dashed() } else { outline };
+    let has_room = rect.width >= 64.0;
+    let mut pill = Pill::new(rect, vec![outline], &client.name, ink, has_room && (last.is_some() || client.is_absent));
+    if client.is_absent {
+        let status = translate(&Text::key("kernel.status.absent"));
+        if pill.font.width(&status) <= pill.room.width {
+            pill.item.write(status, Point { x: pill.room.left(), y: 0.0 }, pill.font, Align::Start, Ink::Faint);
+        }
+    } else if let Some(operation) = last.filter(|_| has_room) {
+        write_operation(&mut pill, operation, translate);
+    }
+    pill.item
+}
+
+/// Writes the symbol of an operation's state, and the longest description of it that fits.
+fn write_operation(pill: &mut Pill, operation: &ClientOperation, translate: &dyn Fn(&Text) -> String) {
+    let label = translate(&operation.label);
+    let about = |key| translate(&Text::key(key).with("operation", Arg::Plain(label.clone())));
+    let (symbol, tone, wordings) = match operation.state {
+        OperationState::Pending => ("", Tone::Client, [about("figure.waits"), format!("{label} …")]),
+        OperationState::Ok => ("✓", Tone::Good, [label.clone(), label.clone()]),
+        OperationState::Failed => ("✗", Tone::Bad, [about("figure.failed"), label.clone()]),
+        OperationState::Unknown => ("?", Tone::Warning, [about("figure.unknown"), label.clone()]),
+    };
+    let mut left = pill.room.left();
+    if !symbol.is_empty() {
+        let bold = Font::bold(pill.font.size);
+        pill.item.write(symbol.to_owned(), Point { x: left, y: 0.0 }, bold, Align::Start, Ink::Tone(tone));
+        left += bold.width(symbol) + GAP / 2.0;
+    }
+    let room = pill.room.right() - left;
+    let ink = if operation.state == OperationState::Pending { Ink::Tone(Tone::Client) } else { Ink::Text };
+    pill.item.title = Some(wordings[0].clone());
+    for font in [pill.font, Font::REGULAR] {
+        if let Some(text) = wordings.iter().find(|text| font.width(text) <= room) {
+            return pill.item.write(text.clone(), Point { x: left, y: 0.0 }, font, Align::Start, ink);
+        }
+    }
+    let font = Font::REGULAR;
+    let mut lines = font.wrap(&wordings[1], room);
+    let most = whole((pill.room.height - 6.0) / 14.0).max(1);
+    if lines.len() > most {
+        let rest = lines.split_off(most - 1).join(" ");
+        lines.push(font.truncate(&rest, room));
+    }
+    let top = -7.0 * (as_length(lines.len()) - 1.0);
+    for (index, line) in lines.into_iter().enumerate() {
+        pill.item.write(line, Point { x: left, y: top + 14.0 * as_length(index) }, font, Align::Start, ink);
+    }
+}

@@ -1,0 +1,90 @@
+//! The parts that all forms of a card share: its border, its role and the tags on its edge.
+
+use crate::figure::{Align, Font, Ink, Item, Shape};
+use crate::layout::Point;
+use crate::{Card, Emphasis, Rect, Status, Tone};
+
+/// The distance between the lines that hatch a paused card.
+const HATCH: f64 = 9.0;
+/// The height of a tag, and the space between its text and its ends.
+const TAG_HEIGHT: f64 = 16.0;
+const TAG_PADDING: f64 = 5.0;
+
+impl Card {
+    /// Returns whether the node is crashed or not a member.
+    pub(crate) fn is_down(&self) -> bool {
+        matches!(self.status, Status::Crashed | Status::Absent)
+    }
+
+    /// Returns the colour of its name.
+    pub(crate) fn name_ink(&self) -> Ink {
+        if self.is_down() { Ink::Faint } else { Ink::Text }
+    }
+
+    /// Returns the colour of [its role or status](Self::shown_role).
+    pub(crate) fn role_ink(&self) -> Ink {
+        match (self.status, self.emphasis) {
+            (Status::Crashed, _) => Ink::Tone(Tone::Bad),
+            (Status::Absent, _) => Ink::Faint,
+            (Status::Paused, _) => Ink::Text,
+            (Status::Up, Emphasis::Plain) => Ink::Soft,
+            (Status::Up, Emphasis::Tentative | Emphasis::Strong) => Ink::of_text(self.tone),
+        }
+    }
+
+    /// Returns the tone of its timer and of other things that only matter while it runs.
+    pub(crate) fn running_tone(&self) -> Tone {
+        if self.status == Status::Up { self.tone } else { Tone::Muted }
+    }
+}
+
+/// Returns the background of a card: grey if the node is down, and hatched if it is paused.
+pub(crate) fn background(card: &Card, rect: Rect, radius: f64) -> Vec<Shape> {
+    let ink = match card.status {
+        Status::Up | Status::Paused => Ink::Card,
+        Status::Crashed => Ink::Panel,
+        Status::Absent => Ink::Paper,
+    };
+    let mut shapes = vec![Shape::rounded(rect, radius).filled(ink)];
+    if card.status == Status::Paused {
+        let area = rect.expanded(-radius / 3.0);
+        let starts = (1..).map(|line| area.left() - area.height + f64::from(line) * HATCH);
+        let line = |start: f64| {
+            let ends = [start.max(area.left()), (start + area.height).min(area.right())];
+            ends.map(|x| Point { x, y: area.bottom() - (x - start) })
+        };
+        shapes.push(Shape::segments(starts.take_while(|x| *x < area.right()).map(line)).stroked(Ink::Line, 1.0));
+    }
+    shapes
+}
+
+/// Returns the one border of a card, whose style is its role. `mark` is the tone in which a violation marks the node.
+pub(crate) fn border(card: &Card, rect: Rect, radius: f64, mark: Option<Tone>) -> Shape {
+    let emphasis = if card.is_down() { Emphasis::Plain } else { card.emphasis };
+    let width = match emphasis {
+        Emphasis::Strong => 2.5,
+        Emphasis::Plain if mark.is_none() => 1.0,
+        Emphasis::Plain | Emphasis::Tentative => 2.0,
+    };
+    let own = if emphasis == Emphasis::Plain { Ink::LineStrong } else { Ink::Tone(card.tone) };
+    let is_dashed = emphasis == Emphasis::Tentative || card.status == Status::Absent;
+    let line = Shape::rounded(rect.expanded(-0.5), radius).stroked(mark.map_or(own, Ink::Tone), width);
+    Shape { dashes: is_dashed.then_some("6 4"), ..line }
+}
+
+/// Returns the cross of a crashed node or a lost message, from corner to corner of a box.
+pub(crate) fn cross(rect: Rect, width: f64) -> Shape {
+    let diagonal = |from: f64, to: f64| [Point { x: rect.left(), y: from }, Point { x: rect.right(), y: to }];
+    let diagonals = [diagonal(rect.top(), rect.bottom()), diagonal(rect.bottom(), rect.top())];
+    Shape::segments(diagonals.into_iter()).stroked(Ink::Tone(Tone::Bad), width)
+}
+
+/// Returns a short text in a pill on the line `y`, which starts at `left`.
+pub(crate) fn tag(text: String, tone: Tone, left: f64, y: f64) -> Item {
+    let width = Font::REGULAR.width(&text) + 2.0 * TAG_PADDING;
+    let mut item = Item::at("tag", Rect::from_top_left(left, y - TAG_HEIGHT / 2.0, width, TAG_HEIGHT));
+    let pill = Shape::rounded(item.bounds.centred(), TAG_HEIGHT / 2.0);
+    item.shapes.push(pill.filled(Ink::Card).stroked(Ink::Tone(tone), 1.0));
+    item.write(text, Point::default(), Font::REGULAR, Align::Middle, Ink::of_text(tone));
+    item
+}

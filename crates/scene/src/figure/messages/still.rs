@@ -1,0 +1,242 @@
+//! Places the messages of a still picture so that they cover nothing.
+//!
+//! One of each group of equal messages shows its label, and the others do if there is room. The rest are dots.
+
+use super::tokens::{self, Token};
+use super::{MessageContext, Track};
+use crate::figure::canvas::as_length;
+use crate::figure::{Align, Font, Ink, Item, Shape};
+use crate::layout::{Point, on_circle};
+use crate::{Delivery, Rect};
+use consistory_kernel::{MessageId, Time};
+
+/// With more prominent messages in flight than this, only one of each group has a label.
+const LABELS_MAX: usize = 10;
+/// The number of places along a route that are tried.
+const PLACES: u32 = 40;
+/// How far the label of a further message of a group may be from the message's position, as a part of its route.
+const SHIFT_MAX: f64 = 0.45;
+/// The spacing of the places that are tried away from a route, and their greatest distance, in unscaled CSS pixels.
+const GRID: Point = Point { x: 10.0, y: 4.0 };
+const DISTANCE_MAX: f64 = 260.0;
+/// The distance that a label away from its route goes to keep off frames and tables.
+const CONTENT_COST: f64 = 45.0;
+/// How far from its route a dot may stand, in its radii.
+const ASIDE_MAX: u32 = 8;
+
+/// The label of one message in a still picture.
+#[derive(Clone, Debug, PartialEq)]
+#[non_exhaustive]
+pub struct MessageLabel {
+    /// The translated text.
+    pub text: String,
+    /// Its box.
+    pub rect: Rect,
+    /// Its message, followed by those of the same kind that are dots.
+    pub messages: Vec<MessageId>,
+}
+
+/// A still picture whose messages are being placed.
+struct Still<'a> {
+    cx: &'a MessageContext<'a>,
+    time: Time,
+    /// What a label must not cover.
+    taken: Vec<Rect>,
+    labels: Vec<MessageLabel>,
+    /// The lines to the labels that are away from their routes, and the names beside entries.
+    remarks: Vec<Item>,
+}
+
+/// Gives each track its place. Returns the labels, and the further items that they need.
+pub(super) fn settle(tracks: &mut [Track], time: Time, texts: &[Rect], cx: &MessageContext<'_>) -> (Vec<MessageLabel>, Vec<Item>) {
+    let taken = [texts, &cx.layout.reserved.timelines, &[cx.layout.buttons()]].concat();
+    let fixed = taken.len();
+    let mut still = Still { cx, time, taken, labels: Vec::new(), remarks: Vec::new() };
+    let (pending, ended): (Vec<usize>, Vec<usize>) =
+        (0..tracks.len()).filter(|index| tracks[*index].wants_label()).partition(|index| tracks[*index].is_pending());
+
+    let kinds = groups(tracks, &pending, |one, other| one.name == other.name);
+    for kind in &kinds {
+        if !still.label_one(tracks, kind, true) {
+            still.label_apart(&mut tracks[kind[0]]);
+        }
+    }
+    for group in groups(tracks, &pending, |one, other| one.name == other.name && one.label == other.label) {
+        if group.iter().all(|index| tracks[*index].token.is_none()) {
+            still.label_one(tracks, &group, false);
+        }
+    }
+    for index in pending.iter().filter(|_| pending.len() <= LABELS_MAX) {
+        let track = &mut tracks[*index];
+        let token = if track.token.is_none() { tokens::of(&track.message, track.tone(), cx).next() } else { None };
+        if let Some(token) = token {
+            still.label_on_route(track, &token, SHIFT_MAX, &[0.0]);
+        }
+    }
+    for group in groups(tracks, &ended, |one, other| one.name == other.name && one.message.delivery == other.message.delivery) {
+        still.label_one(tracks, &group, true);
+    }
+    for kind in &kinds {
+        still.add_dots(tracks, kind);
+        still.name_entries(tracks, kind);
+    }
+
+    let obstacles = [texts, &still.taken[fixed..]].concat();
+    for track in tracks.iter_mut().filter(|track| track.token.is_none()) {
+        track.is_dot = true;
+        track.place = Some(dot_place(track, time, &obstacles));
+    }
+    (still.labels, still.remarks)
+}
+
+/// Divides some of the tracks into groups of those that are alike, keeping their order.
+fn groups(tracks: &[Track], indices: &[usize], are_alike: fn(&Track, &Track) -> bool) -> Vec<Vec<usize>> {
+    let mut groups: Vec<Vec<usize>> = Vec::new();
+    for index in indices {
+        match groups.iter_mut().find(|group| are_alike(&tracks[group[0]], &tracks[*index])) {
+            Some(group) => group.push(*index),
+            None => groups.push(vec![*index]),
+        }
+    }
+    groups
+}
+
+impl Still<'_> {
+    /// Labels the first of a group for which that is possible, preferring the full wording in the middle of the arrow.
+    fn label_one(&mut self, tracks: &mut [Track], group: &[usize], may_shorten: bool) -> bool {
+        let ways: Vec<Vec<Token>> =
+            group.iter().map(|index| tokens::of(&tracks[*index].message, tracks[*index].tone(), self.cx).collect()).collect();
+        for way in 0..if may_shorten { 3 } else { 1 } {
+            for shifts in [&[0.0][..], &[-0.2, 0.2, -0.42, 0.42]] {
+                for (index, tokens) in group.iter().zip(&ways) {
+                    if tokens.get(way).is_some_and(|token| self.label_on_route(&mut tracks[*index], token, 1.0, shifts)) {
+                        return true;
+                    }
+                }
+            }
+        }
+        false
+    }
+
+    /// Puts a token at the nearest free place on its route, within `reach` of its position. `shifts` move it sideways, by parts
+    /// of its width.
+    fn label_on_route(&mut self, track: &mut Track, token: &Token, reach: f64, shifts: &[f64]) -> bool {
+        let view = self.view();
+        let bounds = token.bounds;
+        let shifted = |point: Point| {
+            shifts.iter().map(move |shift| {
+                let x = point.x + shift * bounds.width;
+                Point { x: x.min(view.right() - 1.0 - bounds.right()).max(1.0 - bounds.left()), ..point }
+            })
+        };
+        let Some(place) = nearby(track, self.time, reach).flat_map(shifted).find(|place| self.is_free(bounds.translated(*place))) else {
+            return false;
+        };
+        self.put(track, token.clone(), place);
+        true
+    }
+
+    /// Puts a token at the nearest free place beside its route, with a line to that.
+    fn label_apart(&mut self, track: &mut Track) {
+        let layout = self.cx.layout;
+        let anchor = nearby(track, self.time, 1.0).find(|point| Rect::square(*point, 3.0).is_clear_of(&self.taken, 0.0));
+        let anchor = anchor.unwrap_or(track.route.at(0.5));
+        let steps = |first: f64, step: f64, end: f64| {
+            (0..).map(move |index| first + f64::from(index) * step * layout.scale).take_while(move |at| *at < end)
+        };
+        let mut best = None;
+        let mut least = DISTANCE_MAX * layout.scale;
+        for (way, token) in tokens::of(&track.message, track.tone(), self.cx).enumerate() {
+            for y in steps(anchor.y - least, GRID.y, anchor.y + least) {
+                for x in steps(1.0 - token.bounds.left(), GRID.x, layout.width) {
+                    let rect = token.bounds.translated(Point { x, y });
+                    let cost = rect.distance(anchor) + as_length(way) * CONTENT_COST;
+                    if cost < least && self.is_free(rect) {
+                        let cost = cost + if layout.overlaps_content(rect) { CONTENT_COST } else { 0.0 };
+                        if cost < least {
+                            least = cost;
+                            best = Some((token.clone(), Point { x, y }));
+                        }
+                    }
+                }
+            }
+        }
+        let Some((token, place)) = best else { return };
+        let ink = Ink::Tone(track.tone());
+        let mut leader = Item::new("leader", Rect::default());
+        leader.shapes.push(Shape::line(&[anchor, token.bounds.translated(place).nearest(anchor)], ink, layout.scale));
+        leader.shapes.push(Shape::circle(anchor, 3.0 * layout.scale).filled(ink));
+        self.remarks.push(leader);
+        self.put(track, token, place);
+    }
+
+    /// Lets the label of each dot's group, or else of its kind, stand for it.
+    fn add_dots(&mut self, tracks: &[Track], kind: &[usize]) {
+        let members = || kind.iter().map(|index| &tracks[*index]);
+        for dot in members().filter(|track| track.token.is_none()) {
+            let labelled = members().filter(|track| track.token.is_some()).min_by_key(|track| track.label != dot.label);
+            let id = labelled.map(|track| track.message.flight.id);
+            if let Some(label) = self.labels.iter_mut().find(|label| Some(label.messages[0]) == id) {
+                label.messages.push(dot.message.flight.id);
+            }
+        }
+    }
+
+    /// Writes the name of a kind of message beside the first that is drawn as its entries and has room for it.
+    fn name_entries(&mut self, tracks: &[Track], kind: &[usize]) {
+        for track in kind.iter().map(|index| &tracks[*index]).filter(|track| track.has_entries()) {
+            let (Some(token), Some(place)) = (&track.token, track.place) else { continue };
+            let bounds = token.bounds.translated(place);
+            let font = Font::sized(self.cx.layout.scale * if bounds.height > 26.0 * self.cx.layout.scale { 14.0 } else { 12.0 });
+            let size = Rect { width: font.width(&track.name), height: font.size, ..bounds };
+            let reach = f64::midpoint(bounds.width, size.width) + font.size / 2.0;
+            let mut sides = [reach, -reach].into_iter().map(|x| size.translated(Point { x, y: 0.0 }));
+            if let Some(rect) = sides.find(|rect| self.is_free(*rect)) {
+                let mut item = Item::new("name", rect);
+                item.write(track.name.clone(), rect.centre, font, Align::Middle, Ink::Tone(track.tone()));
+                item.texts.iter_mut().for_each(|line| line.has_halo = true);
+                self.taken.push(rect);
+                return self.remarks.push(item);
+            }
+        }
+    }
+
+    fn put(&mut self, track: &mut Track, token: Token, place: Point) {
+        let rect = token.bounds.translated(place);
+        self.taken.push(rect);
+        self.labels.push(MessageLabel { text: token.text.clone(), rect, messages: vec![track.message.flight.id] });
+        track.token = Some(token);
+        track.place = Some(place);
+        track.is_dot = false;
+    }
+
+    fn view(&self) -> Rect {
+        Rect::from_top_left(0.0, 0.0, self.cx.layout.width, self.cx.layout.note_top)
+    }
+
+    fn is_free(&self, rect: Rect) -> bool {
+        self.view().encloses(rect) && rect.is_clear_of(&self.taken, 0.9)
+    }
+}
+
+/// Returns points of a track's arrow within `reach` of its position, the nearest first.
+fn nearby(track: &Track, time: Time, reach: f64) -> impl Iterator<Item = Point> + use<> {
+    let course = track.course;
+    let is_over = track.message.delivery != Delivery::Pending;
+    let exact = course.rest.unwrap_or(if is_over { 0.5 } else { course.part(track.message.flight.progress(time)) });
+    let end = track.loss.unwrap_or(course.arrow.end);
+    let shifts = (0..=PLACES).map(|step| f64::from(step) / f64::from(PLACES)).take_while(move |shift| *shift <= reach);
+    let parts = shifts.flat_map(move |shift| [exact - shift, exact + shift]);
+    parts.filter(move |part| (course.arrow.start..=end).contains(part)).map(move |part| course.route.at(part))
+}
+
+/// Returns the nearest place at which a dot covers no text: on its route, or beside one that is full.
+fn dot_place(track: &Track, time: Time, obstacles: &[Rect]) -> Point {
+    let radius = track.radius();
+    let exact = track.position(track.message.flight.progress(time));
+    let around = |steps: u32| {
+        (0..PLACES).map(move |turn| Rect::square(exact, f64::from(steps) * radius).on_ring(on_circle(f64::from(turn) / f64::from(PLACES)), 1.0))
+    };
+    let mut places = nearby(track, time, 1.0).chain((1..=ASIDE_MAX).flat_map(around));
+    places.find(|place| Rect::square(*place, radius).is_clear_of(obstacles, 0.5)).unwrap_or(exact)
+}

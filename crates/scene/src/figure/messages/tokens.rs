@@ -1,0 +1,103 @@
+//! Draws a message as its content: its entries as they will look in their slots, or else its label in a pill.
+
+use super::MessageContext;
+use crate::diagram::{Entry, Slots};
+use crate::figure::canvas::as_length;
+use crate::figure::{Align, Drawing, Font, Ink, Item, Shape};
+use crate::layout::Point;
+use crate::{Arg, Delivery, Fate, Message, Rect, Sign, Text, Tone};
+
+/// The height of a pill in a diagram that does not choose one, and the most that it grows with an enlarged diagram.
+const HEIGHT: f64 = 20.0;
+const ZOOM_MAX: f64 = 1.2;
+/// The greatest number of entries that a message shows where they have no columns to travel in.
+const ENTRIES_MAX: usize = 3;
+
+/// One way to draw a message, relative to its position.
+#[derive(Clone, Debug, PartialEq)]
+pub(super) struct Token {
+    pub(super) text: String,
+    pub(super) drawing: Drawing,
+    /// Its box in CSS pixels.
+    pub(super) bounds: Rect,
+}
+
+/// Returns the ways to draw a message, the most telling first.
+pub(super) fn of(message: &Message, tone: Tone, cx: &MessageContext<'_>) -> impl Iterator<Item = Token> {
+    let entries = message.content.as_ref().map_or(&[][..], |content| &content.entries);
+    let slots = cx.diagram.paths.entries.as_ref().filter(|_| !entries.is_empty() && message.delivery == Delivery::Pending);
+    let cells = slots.map(|slots| cells(entries, slots, cx));
+    let label = (cx.translate)(&message.label);
+    let name = Some((cx.translate)(&message.flight.name)).filter(|name| name.len() < label.len());
+    let pills = [label].into_iter().chain(name).map(move |text| pill(message, &text, tone, cx));
+    cells.into_iter().chain(pills).map(move |token| if matches!(message.flight.fate, Fate::Held { .. }) { held(token, tone) } else { token })
+}
+
+fn height(cx: &MessageContext<'_>) -> f64 {
+    cx.diagram.paths.token_height.unwrap_or(HEIGHT)
+}
+
+fn token(text: String, items: Vec<Item>, cx: &MessageContext<'_>) -> Token {
+    let scale = cx.diagram.scale.clamp(cx.layout.scale, ZOOM_MAX * cx.layout.scale);
+    let bounds = items.iter().map(|item| item.bounds).reduce(Rect::union).unwrap_or_default().scaled(scale);
+    Token { text, drawing: Drawing { items, scale, ..Drawing::default() }, bounds }
+}
+
+/// Draws a text in a pill, which is filled for a request and hollow for a response.
+fn pill(message: &Message, text: &str, tone: Tone, cx: &MessageContext<'_>) -> Token {
+    let signed = match message.flight.sign {
+        Sign::None => text.to_owned(),
+        Sign::Plus => format!("✓ {text}"),
+        Sign::Minus => format!("✗ {text}"),
+    };
+    let text = match message.delivery {
+        Delivery::Pending => signed,
+        Delivery::Lost => (cx.translate)(&Text::key("diagram.lost").with("message", Arg::Plain(signed))),
+        Delivery::Arrived => (cx.translate)(&Text::key("diagram.arrived").with("message", Arg::Plain(signed))),
+    };
+    let height = height(cx).min(30.0);
+    let is_pending = message.delivery == Delivery::Pending;
+    let font = Font { size: (height / 2.0).floor().max(12.0), is_bold: is_pending };
+    let rect = Rect { width: font.width(&text) + 0.75 * height - 2.0, height, ..Rect::default() };
+    let is_filled = message.flight.filled && is_pending;
+    let ink = Ink::Tone(tone);
+    let mut item = Item::at("token", rect);
+    let outline = Shape::rounded(rect.expanded(-0.75), height / 2.0).stroked(ink, if is_pending { 1.5 } else { 1.0 });
+    item.shapes.push(outline.filled(if is_filled { ink } else { Ink::Card }));
+    item.write(text.clone(), Point::default(), font, Align::Middle, if is_filled { Ink::Upon(tone) } else { ink });
+    token(text, vec![item], cx)
+}
+
+/// Draws entries side by side: between rows each in its own column, and otherwise the first few around the position.
+fn cells(entries: &[Entry], slots: &Slots, cx: &MessageContext<'_>) -> Token {
+    let is_aligned = cx.diagram.paths.columns.is_some();
+    let mut shown: Vec<&Entry> = entries.iter().filter(|entry| is_aligned && slots.indices.contains(&entry.index)).collect();
+    if shown.is_empty() {
+        shown.extend(entries.iter().take(if is_aligned { 1 } else { ENTRIES_MAX }));
+    }
+    let first = if is_aligned { 0.0 } else { (1.0 - as_length(shown.len())) / 2.0 };
+    let rect = |position: usize| {
+        let centre = Point { x: (first + as_length(position)) * slots.pitch, y: 0.0 };
+        Rect { centre, width: slots.width(), height: height(cx) }
+    };
+    let cell = |(position, entry): (usize, &&Entry)| entry.item("token", rect(position), slots.label, cx.translate);
+    let mut items: Vec<Item> = shown.iter().enumerate().map(cell).collect();
+    let text = items.iter().flat_map(|item| &item.texts).map(|line| line.text.as_str()).collect::<Vec<_>>().join(", ");
+    if !is_aligned && entries.len() > shown.len() {
+        let count = format!("+{}", entries.len() - shown.len());
+        let beside = rect(shown.len());
+        let mut item = Item::at("more", Rect::from_top_left(beside.left(), beside.top(), Font::BOLD.width(&count), beside.height));
+        item.write(count, Point::default(), Font::BOLD, Align::Middle, Ink::Text);
+        items.push(item);
+    }
+    token(text, items, cx)
+}
+
+/// Adds the dashed outline of a message that is held.
+fn held(mut token: Token, tone: Tone) -> Token {
+    let mut item = Item::at("held", token.bounds.scaled(1.0 / token.drawing.scale));
+    let outline = item.bounds.centred().expanded(3.0);
+    item.shapes.push(Shape::rounded(outline, outline.height / 2.0).stroked(Ink::Tone(tone), 1.2).dashed());
+    token.drawing.items.push(item);
+    token
+}

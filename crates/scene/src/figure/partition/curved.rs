@@ -1,0 +1,119 @@
+//! Divides a figure whose cards stay in place: smooth lines run midway between the groups.
+
+use super::contour::Field;
+use super::{Partition, PartitionLine, corridors, outside};
+use crate::Rect;
+use crate::figure::layout::{Layout, MARGIN_TOP};
+use crate::figure::network::PARTITION_WIDTH;
+use crate::layout::Point;
+use consistory_kernel::ProcessId;
+
+pub(super) fn partition(layout: &Layout, groups: &[Vec<ProcessId>]) -> Partition {
+    let area = area(layout).expanded(-1.0);
+    let (groups, lines) = divide(layout, groups);
+    let side = |(index, own): (usize, &Vec<Rect>)| {
+        let foreign = corridors::others(&groups, index);
+        let depth = |point| (distance(&foreign, point) - distance(own, point)).min(-area.gap(Rect::square(point, 0.0)));
+        Field::new(layout, &depth).contours(&|_| true)
+    };
+    // The last group is that of the clients on no side.
+    Partition { sides: groups[..groups.len() - 1].iter().enumerate().map(side).collect(), lines, is_straight: false }
+}
+
+/// Returns the lines between groups of cards and clients.
+///
+/// A node in no group forms its own. A client in no group can reach every node, so no line is drawn where such a client
+/// is nearest. A line is interrupted where it would enter a diagram's frame, table or other content. If that would hide
+/// most of it, it goes around the content instead.
+pub fn partition_lines(layout: &Layout, groups: &[Vec<ProcessId>]) -> Vec<PartitionLine> {
+    divide(layout, groups).1
+}
+
+/// Returns the boxes that belong to each side, followed by the clients in no group, and the lines between the sides.
+fn divide(layout: &Layout, groups: &[Vec<ProcessId>]) -> (Vec<Vec<Rect>>, Vec<PartitionLine>) {
+    let open = |(id, _): &&(ProcessId, Rect)| !groups.iter().any(|group| group.contains(id));
+    let open: Vec<Rect> = layout.clients.iter().filter(open).map(|(_, rect)| *rect).collect();
+    let mut groups = boxes(layout, groups);
+    groups.sort_by_key(|group| core::cmp::Reverse(group.len()));
+    corridors::connect(layout, area(layout).expanded(-2.0), &mut groups);
+    let (direct, content) = (boundaries(layout, &groups, &open), &layout.reserved.content);
+    let mut visible = outside(content, 1.0, layout, &direct);
+    let length = |lines: &[PartitionLine]| lines.iter().map(|line| line.points.len()).sum::<usize>();
+    if !content.is_empty() && 2 * length(&visible) < length(&direct) {
+        add_content(layout, &mut groups);
+        visible = outside(content, 1.0, layout, &boundaries(layout, &groups, &open));
+    }
+    groups.push(open);
+    (groups, visible)
+}
+
+/// Returns the area that is divided. In a diagram, it keeps clear of the top margin and of the note.
+fn area(layout: &Layout) -> Rect {
+    let (area, half) = (layout.network_area(), PARTITION_WIDTH / 2.0 * layout.scale);
+    if layout.note_top >= layout.height {
+        return area;
+    }
+    let highest = layout.boxes().map(|(_, rect)| rect.top()).fold(MARGIN_TOP * layout.scale, f64::min);
+    let (top, bottom) = (area.top().max(highest - half), area.bottom().min(layout.note_top - half));
+    Rect::from_top_left(area.left(), top, area.width, bottom - top)
+}
+
+/// Returns the lines between all pairs of groups.
+fn boundaries(layout: &Layout, groups: &[Vec<Rect>], open: &[Rect]) -> Vec<PartitionLine> {
+    let mut lines = Vec::new();
+    for first in 0..groups.len() {
+        for second in first + 1..groups.len() {
+            lines.extend(between(layout, groups, open, first, second));
+        }
+    }
+    lines
+}
+
+/// Adds each outermost piece of a diagram's content to the group that is nearest to it.
+fn add_content(layout: &Layout, groups: &mut [Vec<Rect>]) {
+    let (content, processes) = (&layout.reserved.content, groups.to_vec());
+    let is_nested = |rect: Rect| content.iter().any(|other| *other != rect && other.encloses(rect));
+    for rect in content.iter().copied().filter(|rect| !is_nested(*rect)) {
+        let gap = |group: &[Rect]| group.iter().map(|process| process.gap(rect)).fold(f64::INFINITY, f64::min);
+        let nearest = groups.iter_mut().zip(&processes).min_by(|(_, one), (_, other)| gap(one).total_cmp(&gap(other)));
+        if let Some((group, _)) = nearest {
+            group.push(rect);
+        }
+    }
+}
+
+fn boxes(layout: &Layout, groups: &[Vec<ProcessId>]) -> Vec<Vec<Rect>> {
+    let mut boxes: Vec<Vec<Rect>> = Vec::new();
+    for group in groups {
+        boxes.push(group.iter().filter_map(|id| layout.outline(*id)).collect());
+    }
+    for (id, rect) in &layout.cards {
+        if !groups.iter().any(|group| group.contains(id)) {
+            boxes.push(vec![layout.outline(*id).unwrap_or(*rect)]);
+        }
+    }
+    boxes.retain(|group| !group.is_empty());
+    boxes
+}
+
+pub(super) fn distance(group: &[Rect], point: Point) -> f64 {
+    group.iter().map(|rect| rect.distance(point)).fold(f64::INFINITY, f64::min)
+}
+
+/// Traces the boundary between two groups by marching squares over the difference of their distances, wherever no third
+/// group is nearer.
+fn between(layout: &Layout, groups: &[Vec<Rect>], open: &[Rect], first: usize, second: usize) -> Vec<PartitionLine> {
+    let field = Field::new(layout, &|point| distance(&groups[second], point) - distance(&groups[first], point));
+    let area = area(layout).expanded(0.5);
+    let is_boundary = |point: Point| {
+        let nearest = distance(&groups[first], point);
+        let is_open = distance(open, point) < nearest;
+        !is_open
+            && area.contains(point)
+            && groups
+                .iter()
+                .enumerate()
+                .all(|(index, group)| index == first || index == second || distance(group, point) >= nearest)
+    };
+    field.contours(&is_boundary).into_iter().map(|points| PartitionLine { points }).collect()
+}

@@ -1,0 +1,114 @@
+//! Shows how a figure has changed: an entry lands in its slot, a commit sweeps along the logs, a removed entry falls away.
+//!
+//! A figure always shows the new state. A transition is drawn over it, and is a pure function of the two figures and a
+//! phase, so leaving it out gives the finished picture.
+
+use super::drawing::Fill;
+use super::{Figure, Item};
+use crate::layout::Point;
+
+/// The size of a landing item at the start, relative to its own.
+const LANDING_SCALE: f64 = 1.3;
+/// How far a removed item falls, relative to its height.
+const FALL: f64 = 1.1;
+
+/// An item as a transition draws it in one frame.
+#[derive(Clone, Copy, Debug, PartialEq)]
+#[non_exhaustive]
+pub struct Sprite<'a> {
+    /// The item, whose own origin is ignored.
+    pub item: &'a Item,
+    /// Where its origin is, in CSS pixels.
+    pub origin: Point,
+    /// The size of its unit in CSS pixels.
+    pub scale: f64,
+    /// Its opacity.
+    pub opacity: f64,
+    /// The x coordinate, in the item's own units, to the left of which it is not drawn.
+    pub from_x: Option<f64>,
+}
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+enum Motion {
+    /// The new item shrinks into its place.
+    Land,
+    /// The old item is wiped away from the left.
+    Sweep,
+    /// The old item falls and fades.
+    Fall,
+}
+
+/// A slot or a seat, with the size of its unit.
+#[derive(Clone, Debug, PartialEq)]
+struct Place {
+    item: Item,
+    scale: f64,
+}
+
+/// The changes from one figure to the next.
+#[derive(Clone, Debug, Default, PartialEq)]
+pub struct Transition {
+    changes: Vec<(Motion, Place)>,
+}
+
+impl Transition {
+    /// The duration in milliseconds of real time, whatever the speed of playback.
+    pub const DURATION_MS: f64 = 420.0;
+
+    /// Finds the slots and seats that two figures fill differently.
+    pub fn between(before: &Figure, after: &Figure) -> Self {
+        let mut changes = Vec::new();
+        let earlier: Vec<(&Item, f64)> = places(before).collect();
+        for (new, scale) in places(after) {
+            let is_same_place = |old: &&Item| old.key == new.key && (old.bounds.width - new.bounds.width).abs() < 1.0;
+            let Some(old) = earlier.iter().map(|(item, _)| *item).find(is_same_place) else { continue };
+            let mut add = |motion, item: &Item| changes.push((motion, Place { item: Item { origin: new.origin, ..item.clone() }, scale }));
+            let was_filled = old.fill != Some(Fill::Empty);
+            let is_filled = new.fill != Some(Fill::Empty);
+            if was_filled && is_filled && old.title == new.title {
+                if (old.fill, new.fill) == (Some(Fill::Pending), Some(Fill::Settled)) {
+                    add(Motion::Sweep, old);
+                }
+                continue;
+            }
+            if is_filled {
+                add(Motion::Land, new);
+            }
+            // A quorum's seats empty because it is over, not because its members were removed.
+            if was_filled && old.subject.is_some() {
+                add(Motion::Fall, old);
+            }
+        }
+        Self { changes }
+    }
+
+    /// Returns whether nothing has changed.
+    pub fn is_empty(&self) -> bool {
+        self.changes.is_empty()
+    }
+
+    /// Returns what is drawn over the later figure at a phase from 0 to 1, always in the same order. From 1 on, nothing is.
+    pub fn sprites(&self, phase: f64) -> impl Iterator<Item = Sprite<'_>> {
+        let swept = self.changes.iter().filter(|(motion, _)| *motion == Motion::Sweep).map(|(_, place)| place.item.bounds);
+        let front = swept.reduce(crate::Rect::union).map_or(0.0, |all| all.left() + phase * all.width);
+        let shown = if phase < 1.0 { &self.changes[..] } else { &[] };
+        shown.iter().map(move |(motion, Place { item, scale })| {
+            let origin = Point { x: item.origin.x * scale, y: item.origin.y * scale };
+            let resting = Sprite { item, origin, scale: *scale, opacity: 1.0, from_x: None };
+            let left = 1.0 - phase;
+            match motion {
+                Motion::Land => Sprite { scale: scale * (1.0 + (LANDING_SCALE - 1.0) * left * left * left), ..resting },
+                Motion::Sweep => Sprite { from_x: Some(front - item.origin.x), ..resting },
+                Motion::Fall => {
+                    let y = origin.y + FALL * phase * phase * item.bounds.height * scale;
+                    Sprite { origin: Point { y, ..origin }, opacity: 1.0 - phase * phase, ..resting }
+                }
+            }
+        })
+    }
+}
+
+/// Returns a figure's slots and seats, each with the size of its unit.
+fn places(figure: &Figure) -> impl Iterator<Item = (&Item, f64)> {
+    figure.drawings().flat_map(|drawing| drawing.items.iter().filter(|item| item.fill.is_some()).map(|item| (item, drawing.scale)))
+}

@@ -53,7 +53,8 @@ pub(crate) fn names_run() -> bool {
 }
 
 fn is_within(fragment: &str, prefix: &str) -> bool {
-    fragment.strip_prefix(prefix).is_some_and(|rest| !rest.starts_with(char::is_alphanumeric))
+    // A fragment is percent-encoded, so the first load needs no Unicode tables for this.
+    fragment.strip_prefix(prefix).is_some_and(|rest| !rest.starts_with(|next: char| next.is_ascii_alphanumeric()))
 }
 
 /// Returns the fragment that names the run, or the value of `?s=` for chat applications that strip fragments.

@@ -27,7 +27,7 @@ pub use api::{
 };
 pub use link_check::check_link;
 #[doc(hidden)]
-pub use live::register_reports;
+pub use live::register_queries;
 pub use live::{LiveRun, TracedStep};
 pub use open::{
     Source, check_operation, needs_full_open, open, open_gallery, open_run, open_run_within, open_saved, open_scenario,

@@ -45,7 +45,7 @@ mod utf16;
 #[doc(hidden)]
 pub use compat::*;
 #[doc(hidden)]
-pub use consistory_runs::register_reports;
+pub use consistory_runs::register_queries;
 pub use utf16::decode_utf16;
 
 #[doc(inline)]

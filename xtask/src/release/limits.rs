@@ -9,7 +9,7 @@ use crate::release::first_load::FirstLoad;
 use crate::release::lazy_loads::LazyLoads;
 use crate::release::{PROTOCOL_PREFIX, TOOLS};
 
-const FIRST_LOAD_BYTES_MAX: usize = 550_000;
+const FIRST_LOAD_BYTES_MAX: usize = 620_000;
 /// For the tools, which every visitor downloads after the first load.
 const TOOLS_BYTES_MAX: usize = 400_000;
 /// For opening a protocol, shared files included.

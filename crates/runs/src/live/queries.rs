@@ -1,6 +1,9 @@
 //! Assembles the answers to a live run's queries that draw on several of its parts.
 
+use super::panel_cache::cursor;
 use super::run::LiveRun;
+use super::{commits, walkthrough};
+use crate::api::{Session, WalkthroughLine};
 use consistory_kernel::Moment;
 use consistory_links::address::fits_query;
 use consistory_links::codec::Codec;
@@ -8,8 +11,8 @@ use consistory_links::payload;
 use consistory_links::payload::{RunV2, ViewState};
 use consistory_protocols::{AnyInspector, AnySetup, Recording};
 use consistory_scenario as scenario;
-use consistory_scenario::{Caption, SettingNotice};
-use consistory_scene::Curve;
+use consistory_scenario::{Caption, Narration, SettingNotice};
+use consistory_scene::{Board, Curve, FeaturedPath, Matrix};
 use consistory_views::events::{self, Event};
 
 impl LiveRun {
@@ -46,6 +49,48 @@ impl LiveRun {
         all
     }
 
+    /// Returns the current branch in the scenario language.
+    pub(super) fn printed_scenario(&self) -> String {
+        let captions: Narration = self.narration().cloned().collect();
+        scenario::print(&self.setup, &self.timeline, self.origin.title.as_ref(), &captions)
+    }
+
+    /// Returns the steps of the walkthrough, including the violations after the cursor.
+    pub(super) fn steps_to_tip(&self) -> Vec<WalkthroughLine> {
+        let mut story = self.story();
+        if self.lists_edits() {
+            story.lines = walkthrough::edit_lines(&self.setup, &self.timeline, self.timeline.tip());
+        }
+        story.merged_lines()
+    }
+
+    /// Returns the log matrix at the cursor.
+    pub(super) fn cached_matrix(&self) -> Option<Matrix> {
+        // Nothing is cached before the protocol's queries are loaded.
+        self.answers()?;
+        self.panel_cache.matrix.get(cursor(&self.timeline), || commits::matrix(&self.timeline))
+    }
+
+    /// Returns the table of node state at the cursor.
+    pub(super) fn cached_board(&self) -> Option<Board> {
+        let answers = self.answers()?;
+        self.panel_cache.board.get(cursor(&self.timeline), || answers.board(self.timeline.world()))
+    }
+
+    /// Returns the protocol's time series.
+    pub(super) fn cached_curve(&self) -> Option<Curve> {
+        let answers = self.answers()?;
+        let tip = self.timeline.tip();
+        let key = (cursor(&self.timeline), tip.steps(), tip.time());
+        self.panel_cache.curve.get(key, || curve(answers, &self.timeline))
+    }
+
+    /// Returns the route that the large-cluster view draws at the cursor.
+    pub(super) fn cached_featured_path(&self) -> Option<FeaturedPath> {
+        let answers = self.answers()?;
+        self.panel_cache.featured_path.get(cursor(&self.timeline), || answers.featured_path(self.timeline.world()))
+    }
+
     /// Returns the notices for the parameters at the cursor and the edits before it.
     pub(super) fn notices_at_cursor(&self) -> Vec<SettingNotice> {
         let world = self.timeline.world();
@@ -62,7 +107,7 @@ impl LiveRun {
 }
 
 /// Returns the time series of the simulated part of the branch, with the exact value at the cursor.
-pub(super) fn curve(answers: &AnyInspector, timeline: &Recording) -> Option<Curve> {
+fn curve(answers: &AnyInspector, timeline: &Recording) -> Option<Curve> {
     let at = |world| answers.curve(world, timeline.world().time());
     let mut curve = at(timeline.tip())?;
     // A series keeps its latest point exact, so the cursor's own has what thinning has since dropped.

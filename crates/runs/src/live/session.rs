@@ -1,9 +1,9 @@
 //! Implements [`Session`] for a live run.
 
+use super::lazy_queries::lazy;
 use super::panel_cache::cursor;
-use super::reports::reports;
 use super::run::LiveRun;
-use super::{commits, evidence, messages, panels, queries, walkthrough};
+use super::{messages, panels, walkthrough};
 use crate::api::{Command, Direction, EditCommand, ResponseOrigin, Session, Topics, Walkthrough, WalkthroughLine};
 use consistory_analysis::availability::PartitionAvailability;
 use consistory_checks::Object;
@@ -14,10 +14,10 @@ use consistory_protocols::Names;
 use consistory_protocols::api::scene_builder;
 use consistory_resources::SessionError;
 use consistory_scenario as scenario;
-use consistory_scenario::lists::{self, ListInfo};
-use consistory_scenario::parameters::{self, ParameterInfo};
+use consistory_scenario::lists::ListInfo;
+use consistory_scenario::parameters::ParameterInfo;
 use consistory_scenario::rules::{self, Rule};
-use consistory_scenario::{CustomText, Narration, SettingNotice, edits};
+use consistory_scenario::{CustomText, SettingNotice, edits};
 use consistory_scene::diagram::Diagram;
 use consistory_scene::{
     Board, Card, Check, ColourScheme, Curve, Explanation, FeaturedPath, FeedLine, Inspection, LargeCluster, Matrix,
@@ -28,7 +28,7 @@ use consistory_views::events::Event;
 use consistory_views::halt::Halt;
 use consistory_views::history::{FaultEvent, OperationEvent};
 use consistory_views::spacetime::{EventPoints, Selection};
-use consistory_views::{diff, feed, history, spacetime};
+use consistory_views::{diff, feed, spacetime};
 use std::any::Any;
 use std::rc::Rc;
 
@@ -314,16 +314,15 @@ impl Session for LiveRun {
     }
 
     fn link(&self, view: ViewState, codec: Codec) -> String {
-        self.share_link(view, codec)
+        (lazy().link)(self, view, codec)
     }
 
     fn save(&self, view: ViewState, codec: Codec) -> Option<String> {
-        codec.encode_saved(&self.to_saved(view))
+        (lazy().save)(self, view, codec)
     }
 
     fn scenario_text(&self) -> String {
-        let captions: Narration = self.narration().cloned().collect();
-        scenario::print(&self.setup, &self.timeline, self.origin.title.as_ref(), &captions)
+        (lazy().scenario_text)(self)
     }
 
     fn checks(&self) -> Vec<Check> {
@@ -335,9 +334,7 @@ impl Session for LiveRun {
     }
 
     fn matrix(&self) -> Option<Matrix> {
-        // Nothing is cached before the protocol's queries are loaded.
-        self.answers()?;
-        self.panel_cache.matrix.get(cursor(&self.timeline), || commits::matrix(&self.timeline))
+        (lazy().matrix)(self)
     }
 
     fn figures(&self) -> Vec<Metric> {
@@ -345,8 +342,7 @@ impl Session for LiveRun {
     }
 
     fn board(&self) -> Option<Board> {
-        let answers = self.answers()?;
-        self.panel_cache.board.get(cursor(&self.timeline), || answers.board(self.timeline.world()))
+        (lazy().board)(self)
     }
 
     fn card(&self, id: ProcessId) -> Option<Card> {
@@ -354,11 +350,7 @@ impl Session for LiveRun {
     }
 
     fn all_steps(&self) -> Vec<WalkthroughLine> {
-        let mut story = self.story();
-        if self.lists_edits() {
-            story.lines = walkthrough::edit_lines(&self.setup, &self.timeline, self.timeline.tip());
-        }
-        story.merged_lines()
+        (lazy().all_steps)(self)
     }
 
     fn names(&self) -> Names {
@@ -366,14 +358,11 @@ impl Session for LiveRun {
     }
 
     fn curve(&self) -> Option<Curve> {
-        let (answers, tip) = (self.answers()?, self.timeline.tip());
-        let key = (cursor(&self.timeline), tip.steps(), tip.time());
-        self.panel_cache.curve.get(key, || queries::curve(answers, &self.timeline))
+        (lazy().curve)(self)
     }
 
     fn featured_path(&self) -> Option<FeaturedPath> {
-        let answers = self.answers()?;
-        self.panel_cache.featured_path.get(cursor(&self.timeline), || answers.featured_path(self.timeline.world()))
+        (lazy().featured_path)(self)
     }
 
     fn propagation_path(&self, id: ProcessId) -> Vec<(ProcessId, Time)> {
@@ -385,31 +374,31 @@ impl Session for LiveRun {
     }
 
     fn large_cluster_by(&self, aspect: usize) -> Option<LargeCluster> {
-        scene_builder::large_cluster_by(self.answers()?, self.timeline.world(), aspect)
+        (lazy().large_cluster_by)(self.answers()?, self.timeline.world(), aspect)
     }
 
     fn operation_events(&self) -> Vec<OperationEvent> {
-        history::operation_events(&self.timeline, self.step())
+        (lazy().operation_events)(&self.timeline, self.step())
     }
 
     fn events(&self) -> Vec<Event> {
-        reports().map(|reports| (reports.events)(self)).unwrap_or_default()
+        (lazy().events)(self)
     }
 
     fn fault_events(&self) -> Vec<FaultEvent> {
-        history::fault_events(&self.timeline)
+        (lazy().fault_events)(&self.timeline)
     }
 
     fn states(&self, at: Instant) -> Option<Vec<NodeState>> {
-        (reports()?.states)(&self.timeline, at)
+        (lazy().states)(&self.timeline, at)
     }
 
     fn diff_branches(&self, one: u32, other: u32) -> Option<BranchDiff> {
-        (reports()?.diff_branches)(&self.timeline, BranchId(one), BranchId(other))
+        (lazy().diff_branches)(&self.timeline, BranchId(one), BranchId(other))
     }
 
     fn inspect(&self, selection: Selection) -> Option<Inspection> {
-        panels::inspect(&self.timeline, selection)
+        (lazy().inspect)(&self.timeline, selection)
     }
 
     fn explain(&self, subject: Subject) -> Vec<Explanation> {
@@ -417,19 +406,19 @@ impl Session for LiveRun {
     }
 
     fn explain_violations(&self, step: StepId) -> Vec<Explanation> {
-        evidence::explain_violations(&self.timeline, step)
+        (lazy().explain_violations)(&self.timeline, step)
     }
 
     fn response_origin(&self, step: StepId) -> Option<ResponseOrigin> {
-        evidence::response_origin(&self.timeline, step)
+        (lazy().response_origin)(&self.timeline, step)
     }
 
     fn parameters(&self) -> Vec<ParameterInfo> {
-        parameters::describe(&self.setup, self.timeline.world())
+        (lazy().parameters)(&self.setup, self.timeline.world())
     }
 
     fn lists(&self) -> Vec<ListInfo> {
-        lists::describe(&self.setup)
+        (lazy().lists)(&self.setup)
     }
 
     fn setting_notices(&self) -> Vec<SettingNotice> {
@@ -437,7 +426,7 @@ impl Session for LiveRun {
     }
 
     fn availability(&self) -> Option<PartitionAvailability> {
-        (reports()?.availability)(&self.timeline)
+        (lazy().availability)(&self.timeline)
     }
 
     fn rules(&self) -> Vec<Rule> {
@@ -445,10 +434,10 @@ impl Session for LiveRun {
     }
 
     fn trace(&self) -> String {
-        reports().map(|reports| (reports.trace)(&self.setup, &self.timeline)).unwrap_or_default()
+        (lazy().trace)(&self.setup, &self.timeline)
     }
 
     fn transcript(&self) -> String {
-        reports().map(|reports| (reports.transcript)(&self.setup, &self.timeline)).unwrap_or_default()
+        (lazy().transcript)(&self.setup, &self.timeline)
     }
 }

@@ -86,13 +86,22 @@
     return response;
   }
 
+  // The layout assumes the bundled face, and a canvas keeps the face that it was painted in. The file is far smaller than
+  // the wasm, so this seldom waits. If it fails or stalls, the page starts in a system font.
+  function faceLoaded() {
+    return new Promise((done) => {
+      document.fonts.load("1em Inter").then(done, done);
+      setTimeout(done, 2000);
+    });
+  }
+
   async function start() {
     const files = [load(element.dataset.js), download(element.dataset.wasm), load("translation.js")];
     // As the style of menus asks.
     const anchorsMenus = CSS.supports("(position-area: block-end span-inline-end) and (not (-webkit-hyphens: none))");
     if (!anchorsMenus) files.push(load("menus.js"));
     const [{ default: init }, wasm] = await Promise.all(files);
-    await shown;
+    await Promise.all([shown, faceLoaded()]);
     await init({ module_or_path: wasm });
   }
 

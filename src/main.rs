@@ -20,7 +20,7 @@ mod ui;
 mod workers;
 
 use crate::app::AppProps;
-use crate::browser::url;
+use crate::browser::{fonts, url};
 use crate::split_points::{COMPONENT_LOADER, LOADER};
 use crate::store::Store;
 use crate::store::loader::{Library, open_fragment, restore_fragment};
@@ -80,7 +80,10 @@ async fn start(window: &Window, library: Option<Library>, settings: Settings) {
         }
     });
     app::mount(window, AppProps { store: store.clone(), loader: COMPONENT_LOADER, on_ready });
-    split_points::preload_tools(store);
+    split_points::preload_tools(store.clone());
+    // If the bundled face was late, the canvases have been painted in a system font.
+    fonts::loaded().await;
+    store.request_frame();
 }
 
 /// Opens the run of the URL. If that fails, returns the default run and the error.

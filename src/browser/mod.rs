@@ -4,6 +4,7 @@ pub(crate) mod archive;
 pub(crate) mod fetch;
 pub(crate) mod files;
 pub(crate) mod focus;
+pub(crate) mod fonts;
 pub(crate) mod fullscreen;
 pub(crate) mod media;
 pub(crate) mod menus;

@@ -1,6 +1,6 @@
 //! Bundles the page into one HTML file that a browser can open from disk.
 //!
-//! Stylesheets and the boot script are inlined. The other files are gzipped and embedded as Base64 for the boot script
+//! Stylesheets, their fonts and the boot script are inlined. The other files are gzipped and embedded as Base64 for the boot script
 //! to unpack.
 
 use std::io::Write;
@@ -42,7 +42,9 @@ fn bundle(files: &[(String, Vec<u8>)]) -> Result<String> {
         page.push_str(&rest[..start]);
         let link = &rest[start..end];
         match attribute(link, "href").filter(|_| link.contains("stylesheet")) {
-            Some(sheet) => page.push_str(&["<style>", text(file_name(sheet))?, "</style>"].concat()),
+            Some(sheet) => {
+                page.push_str(&["<style>", &inline_fonts(text(file_name(sheet))?, files), "</style>"].concat())
+            }
             // Embedded files need no preloading.
             None if link.contains("preload") => {}
             None => page.push_str(link),
@@ -68,6 +70,17 @@ fn bundle(files: &[(String, Vec<u8>)]) -> Result<String> {
     Ok(page)
 }
 
+/// Replaces the names of font files in a style sheet by `data:` URLs.
+fn inline_fonts(sheet: &str, files: &[(String, Vec<u8>)]) -> String {
+    let mut sheet = sheet.to_owned();
+    for (name, bytes) in files {
+        if Path::new(name).extension().is_some_and(|extension| extension == "woff2") {
+            sheet = sheet.replace(name, &format!("data:font/woff2;base64,{}", STANDARD.encode(bytes)));
+        }
+    }
+    sheet
+}
+
 /// Returns the value of a double-quoted attribute of an HTML tag.
 fn attribute<'t>(tag: &'t str, name: &str) -> Option<&'t str> {
     let (_, value) = tag.split_once(&format!(" {name}=\""))?;
@@ -89,7 +102,8 @@ mod tests {
 <body><script defer src="./boot.js" data-js="./consistory-1.js" data-wasm="./consistory-1.wasm"></script></body>"#;
         let file = |name: &str, text: &str| (name.to_owned(), text.as_bytes().to_vec());
         let files = [
-            file("a.css", "p{color:red}"),
+            file("a.css", "@font-face{src:url(a-1.woff2)}"),
+            file("a-1.woff2", "wOF2"),
             file("boot.js", "start()"),
             file("consistory-1.js", "export default 1"),
             file("index.html", index),
@@ -97,7 +111,7 @@ mod tests {
             file("translation.js", "observe()"),
         ];
         let page = bundle(&files).unwrap();
-        assert!(page.contains("<style>p{color:red}</style></head>"), "{page}");
+        assert!(page.contains("<style>@font-face{src:url(data:font/woff2;base64,d09GMg==)}</style></head>"), "{page}");
         for name in ["consistory-1.js", "menus.js", "translation.js"] {
             assert!(page.contains(&format!("data-file=\"{name}\">H4sI")), "{name}: {page}");
         }

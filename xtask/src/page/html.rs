@@ -1,6 +1,6 @@
 //! Writes `index.html` and the files beside it, following the same `data-trunk` links and `Trunk.toml` patterns as Trunk.
 //!
-//! Unlike Trunk, it concatenates the style sheets into one file.
+//! Unlike Trunk, it concatenates the style sheets into one file, and adds a content hash to the names of fonts.
 
 use std::path::Path;
 
@@ -15,6 +15,7 @@ use crate::repository::{read_text, write};
 const TRUNK_LINK_PREFIX: &str = "<link data-trunk ";
 /// The style sheet and preload links are inserted before this tag.
 const END_OF_HEAD: &str = "</head>";
+const FONT_SUFFIX: &str = ".woff2";
 
 /// The settings from `Trunk.toml` that determine the generated HTML.
 pub(crate) struct HtmlTemplate {
@@ -58,7 +59,8 @@ impl HtmlTemplate {
     pub(crate) fn assemble(&self, root: &Path, folder: &Path, script: &str, wasm: &str) -> Result<()> {
         let text = read_text(&root.join("index.html"))?;
         let mut page = String::with_capacity(text.len());
-        let mut styles = Vec::new();
+        let mut styles = String::new();
+        let mut fonts = Vec::new();
         for line in text.lines() {
             let Some(link) = line.trim_start().strip_prefix(TRUNK_LINK_PREFIX) else {
                 page.push_str(line);
@@ -68,11 +70,17 @@ impl HtmlTemplate {
             let indent = &line[..line.len() - line.trim_start().len()];
             let replacement = match attribute(link, "rel")? {
                 "css" => {
-                    styles.extend(read(root, attribute(link, "href")?)?);
+                    styles.push_str(std::str::from_utf8(&read(root, attribute(link, "href")?)?)?);
                     continue;
                 }
                 "copy-file" => {
-                    copy(root, folder, attribute(link, "href")?)?;
+                    let file = attribute(link, "href")?;
+                    let name = file.rsplit_once('/').map_or(file, |(_, name)| name);
+                    let content = read(root, file)?;
+                    match name.strip_suffix(FONT_SUFFIX) {
+                        Some(stem) => fonts.push((stem, content)),
+                        None => write(&folder.join(name), &content)?,
+                    }
                     continue;
                 }
                 "rust" => self.fill(&self.script, script, wasm),
@@ -82,9 +90,16 @@ impl HtmlTemplate {
             page.push_str(&replacement);
             page.push('\n');
         }
+        for (stem, content) in fonts {
+            let name = [stem, FONT_SUFFIX].concat();
+            let hashed = format!("{stem}-{:016x}{FONT_SUFFIX}", content_hash(&[&content], &[]));
+            write(&folder.join(&hashed), &content)?;
+            page = page.replace(&name, &hashed);
+            styles = styles.replace(&name, &hashed);
+        }
         let preload = self.fill(&self.preload, script, wasm);
-        let sheet = format!("styles-{:016x}.css", content_hash(&[&styles], &[]));
-        write(&folder.join(&sheet), &styles)?;
+        let sheet = format!("styles-{:016x}.css", content_hash(&[styles.as_bytes()], &[]));
+        write(&folder.join(&sheet), styles.as_bytes())?;
         let link = format!("<link rel=\"stylesheet\" href=\"{}{sheet}\">", self.base);
         let page = page.replacen(END_OF_HEAD, &format!("{link}{preload}{END_OF_HEAD}"), 1);
         write(&folder.join("index.html"), page.as_bytes())
@@ -98,11 +113,6 @@ fn attribute<'link>(link: &'link str, name: &str) -> Result<&'link str> {
 
 fn read(root: &Path, file: &str) -> Result<Vec<u8>> {
     std::fs::read(root.join(file)).with_context(|| format!("could not read {file}, which index.html links to"))
-}
-
-fn copy(root: &Path, folder: &Path, file: &str) -> Result<()> {
-    let name = Path::new(file).file_name().with_context(|| format!("{file} has no file name"))?;
-    write(&folder.join(name), &read(root, file)?)
 }
 
 #[cfg(test)]
@@ -168,5 +178,11 @@ mod tests {
         HtmlTemplate::read().unwrap().assemble(repository::root(), folder.path(), "a.js", "a.wasm").unwrap();
         let page = std::fs::read_to_string(folder.path().join("index.html")).unwrap();
         assert!(page.contains("data-js=\"./a.js\"") && !page.contains("data-trunk") && !page.contains('{'), "{page}");
+
+        let files = repository::files(folder.path()).unwrap();
+        let (font, _) = files.iter().find(|(name, _)| name.starts_with("inter-")).expect("a font with a hash");
+        let (_, styles) = files.iter().find(|(name, _)| name.starts_with("styles-")).unwrap();
+        assert!(page.contains(&format!("<link rel=\"preload\" href=\"./{font}\"")), "{page}");
+        assert!(String::from_utf8_lossy(styles).contains(&format!("url(\"{font}\")")));
     }
 }

@@ -16,6 +16,8 @@ pub struct Font {
 }
 
 impl Font {
+    /// The file of the bundled face, a subset of Inter under the SIL Open Font License 1.1.
+    pub const WOFF2: &[u8] = include_bytes!("../../font/inter.woff2");
     /// The smallest text of a diagram.
     pub const REGULAR: Self = Self::sized(12.0);
     pub(crate) const BOLD: Self = Self { size: 12.0, is_bold: true };
@@ -119,9 +121,17 @@ mod tests {
     }
 
     #[test]
+    fn characters_outside_the_face_have_room_in_system_fonts() {
+        assert!(FONT.width("日志，") >= 30.0);
+        // Noto Color Emoji has 1.245 em, and the widest of these letters has 0.79 em in DejaVu Sans.
+        assert!(FONT.advance('🙂') >= 12.45 && FONT.advance('✅') >= 12.45);
+        assert!(FONT.width("ŁÓД") >= 3.0 * 7.9);
+    }
+
+    #[test]
     fn truncated_text_fits() {
         assert_eq!(FONT.truncate("12345", 32.0), "12345");
-        assert_eq!(FONT.truncate("123456", 32.0), "123…");
+        assert_eq!(FONT.truncate("123456", 32.0), "1234…");
         assert_eq!(FONT.truncate("", -1.0), "", "a box too small for any text may still be empty");
     }
 }

@@ -1,6 +1,7 @@
-//! Turns SVG documents into pixels, with the browser's renderer and fonts.
+//! Turns SVG documents into pixels, with the browser's renderer and the bundled face.
 
 use super::files::ObjectUrl;
+use consistory_session::export::svg::embed_font;
 use js_sys::{Object, Promise, Reflect, Uint8Array};
 use wasm_bindgen::{JsCast, JsValue};
 use wasm_bindgen_futures::JsFuture;
@@ -29,7 +30,8 @@ impl Raster {
     /// Replaces the content by an SVG document at `scale` pixels per unit. Returns `None` if the page's host forbids
     /// generated images.
     pub(crate) async fn draw(&self, svg: &str, scale: u32) -> Option<()> {
-        let url = ObjectUrl::new(svg.as_bytes(), "image/svg+xml")?;
+        // An image cannot use the page's fonts.
+        let url = ObjectUrl::new(embed_font(svg).as_bytes(), "image/svg+xml")?;
         let image = HtmlImageElement::new().ok()?;
         let loaded = Promise::new(&mut |resolve, reject| {
             image.set_onload(Some(&resolve));

@@ -9,7 +9,7 @@ use crate::ui::lazy::{LazyId, lazy};
 use consistory_kernel::ProcessId;
 use consistory_scene::Text;
 use consistory_session::comparison::Measurement;
-use consistory_session::export::svg::{Colours, Snapshot};
+use consistory_session::export::svg::{Colours, Snapshot, embed_font};
 use consistory_session::export::{Format, Wording, mermaid, shiviz, svg};
 use consistory_session::{LiveRun, SessionError};
 use wasm_bindgen::JsCast;
@@ -91,8 +91,11 @@ async fn download_png(store: &Store, name: &str, svg: &str) -> Option<()> {
 
 /// Downloads a text, as an SVG image if `name` is that of one.
 fn download_text(name: &str, text: &str) -> Option<()> {
-    let is_svg = name.strip_suffix(".svg").is_some();
-    download(name, text.as_bytes(), if is_svg { "image/svg+xml" } else { "text/plain" })
+    if name.strip_suffix(".svg").is_some() {
+        download(name, embed_font(text).as_bytes(), "image/svg+xml")
+    } else {
+        download(name, text.as_bytes(), "text/plain")
+    }
 }
 
 /// Renders a button that downloads what `content` returns, rasterised if `name` is that of a PNG file.

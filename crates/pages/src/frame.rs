@@ -45,6 +45,7 @@ impl Frame<'_> {
                     title { (page.title) " – Consistory" }
                     (self.preview_tags(page, &file))
                     link rel="icon" href="data:,";
+                    link rel="preload" href="../inter.woff2" as="font" type="font/woff2" crossorigin="anonymous";
                     link rel="stylesheet" href="../style.css";
                 }
                 body {

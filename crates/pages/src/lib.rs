@@ -12,6 +12,7 @@ mod strings;
 pub use pictures::thumbnail;
 
 use anyhow::{Result, ensure};
+use consistory_scene::figure::Font;
 use consistory_site::repository;
 use frame::Frame;
 use maud::html;
@@ -24,7 +25,7 @@ const FOLDER: &str = "protocols";
 /// The path of a file from the simulator's folder, and its content.
 pub type File = (String, Vec<u8>);
 
-/// Returns the pages, with their pictures and their style sheet.
+/// Returns the pages, with their pictures, their style sheet and its font.
 ///
 /// `site_url` is where the simulator will be hosted. Preview images, canonical links and the sitemap need absolute URLs, so
 /// they are left out without it.
@@ -34,6 +35,7 @@ pub fn files(site_url: Option<&str>) -> Result<Vec<File>> {
     let tokens = sheet("tokens.css")?;
     let painter = Painter::new(&tokens, site_url.is_some())?;
     let mut files = vec![(format!("{FOLDER}/style.css"), (tokens + &sheet("article.css")?).into_bytes())];
+    files.push((format!("{FOLDER}/inter.woff2"), Font::WOFF2.to_vec()));
     for edition in &EDITIONS {
         let frame = Frame { edition, site_url: site_url.as_deref() };
         files.extend([lists::index(&frame), lists::glossary(&frame)]);

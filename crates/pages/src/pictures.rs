@@ -5,7 +5,7 @@ use consistory_kernel::ProcessId;
 use consistory_scene::Text;
 use consistory_scene::figure::Viewport;
 use consistory_session::export::Wording;
-use consistory_session::export::svg::{Colours, Snapshot, Theme};
+use consistory_session::export::svg::{Colours, Snapshot, Theme, embed_font};
 use consistory_session::words::{Language, sentence};
 use consistory_session::{GalleryItem, Session, find, open};
 use resvg::tiny_skia::{Color, Pixmap, Transform};
@@ -17,6 +17,8 @@ pub(crate) const PREVIEW_SIZE: (u16, u16) = (1200, 630);
 const PREVIEW_VIEWPORT: Viewport = Viewport::new(1000.0, 491.0);
 const PAGE_VIEWPORT: Viewport = Viewport::new(860.0, 540.0);
 const THUMBNAIL_VIEWPORT: Viewport = Viewport::new(750.0, 500.0);
+/// The bundled face in its two measured weights, because resvg reads neither WOFF2 nor variable fonts.
+const PREVIEW_FONTS: [&[u8]; 2] = [include_bytes!("../font/inter-400.ttf"), include_bytes!("../font/inter-600.ttf")];
 
 /// A protocol's first scenario at the last step of its walkthrough, when its diagram has filled.
 pub(crate) struct Showcase {
@@ -73,7 +75,7 @@ pub fn thumbnail(protocol: &str) -> Result<String> {
 pub(crate) struct Painter {
     light: Colours,
     dark: Colours,
-    /// The system's fonts, if preview images are wanted.
+    /// The bundled face and the system's fonts, if preview images are wanted.
     previews: Option<Options<'static>>,
 }
 
@@ -83,13 +85,17 @@ impl Painter {
         let colours = |theme| Colours::from_style_sheet(tokens, theme).context("tokens.css lacks a colour");
         let mut previews = has_previews.then(Options::default);
         if let Some(options) = &mut previews {
+            for font in PREVIEW_FONTS {
+                options.fontdb_mut().load_font_data(font.to_vec());
+            }
             options.fontdb_mut().load_system_fonts();
         }
         Ok(Self { light: colours(Theme::Light)?, dark: colours(Theme::Dark)?, previews })
     }
 
     pub(crate) fn diagram(&self, showcase: &Showcase, language: Language, theme: Theme) -> String {
-        showcase.svg(PAGE_VIEWPORT, language, if theme == Theme::Dark { &self.dark } else { &self.light })
+        let colours = if theme == Theme::Dark { &self.dark } else { &self.light };
+        embed_font(&showcase.svg(PAGE_VIEWPORT, language, colours))
     }
 
     /// Returns a preview image as PNG, if those are wanted. A diagram that is too tall is scaled down.

@@ -2,8 +2,10 @@
 
 use consistory_catalog::{CHINESE_ARTICLES, ENGLISH_ARTICLES, Listing};
 use consistory_pages::{files, thumbnail};
+use consistory_scene::figure::Font;
 use consistory_site::repository;
 use html_escape::decode_html_entities;
+use resvg::usvg::{Options, Tree};
 use std::collections::{BTreeMap, BTreeSet};
 use tl::{ParserOptions, VDom};
 
@@ -62,6 +64,8 @@ fn every_protocol_has_a_complete_page_in_each_language() {
                 [format!("../../?lang={language}{}", consistory_session::introduction_address(id))]
             );
             assert_eq!(values(&page, "img", "src"), [format!("{id}.svg")]);
+            let picture = String::from_utf8_lossy(&site[&format!("protocols/{language}/{id}.svg")]);
+            assert!(picture.contains("@font-face"), "{id}");
             assert!(text(&page, "h2").starts_with(&article.sections.iter().map(|part| part.title).collect::<String>()));
             let listing = Listing::parse(article.pseudocode).unwrap();
             let code: Vec<_> = listing.lines().iter().map(|line| "  ".repeat(line.depth) + line.code).collect();
@@ -106,6 +110,27 @@ fn a_site_url_adds_preview_images_and_a_sitemap() {
     assert!(image.pixels().iter().any(|pixel| pixel.red() < 64), "the image has the diagram's lines");
     let sitemap = std::str::from_utf8(&site["sitemap.xml"]).unwrap();
     assert!(sitemap.contains("<loc>https://example.org/a&amp;b/protocols/en/raft.html</loc>"), "{sitemap}");
+}
+
+/// These fonts are instances of the bundled face, so this also checks its table of widths.
+#[test]
+fn preview_images_draw_text_as_wide_as_the_layout_measures_it() {
+    let mut options = Options::default();
+    options.fontdb_mut().load_fonts_dir(repository::root().join("crates/pages/font"));
+    let ascii = ('!'..='~').map(String::from);
+    let others = ["x ← 1", "AVATAR", "a->b", "é·φ…", "≤∅✓✗"].map(String::from);
+    for text in ascii.chain(others) {
+        for weight in [400, 600] {
+            let content = html_escape::encode_text(&text);
+            let style = format!("font-family='Inter' font-size='1000' font-weight='{weight}'");
+            let svg = format!("<svg xmlns='http://www.w3.org/2000/svg'><text {style}>{content}</text></svg>");
+            let drawn = f64::from(Tree::from_str(&svg, &options).unwrap().root().bounding_box().width());
+            let mut font = Font::sized(1000.0);
+            font.is_bold = weight == 600;
+            let measured = font.width(&text);
+            assert!((drawn / measured - 1.0).abs() < 0.004, "{text} at {weight}: {drawn} drawn, {measured} measured");
+        }
+    }
 }
 
 #[test]

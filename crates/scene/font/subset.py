@@ -1,4 +1,4 @@
-"""Writes inter.woff2 and the table of its widths, src/figure/font/advances.rs. See README.md for how to run it."""
+"""Writes inter.woff2, the table of its widths, and its instances for preview images. README.md says how to run it."""
 
 import sys
 from io import BytesIO
@@ -80,6 +80,10 @@ def main(source):
     font.save(FOLDER / "inter.woff2")
     table = rust_table(TTFont(FOLDER / "inter.woff2"))
     (FOLDER.parent / "src/figure/font/advances.rs").write_text(table, encoding="utf-8", newline="\n")
+    for weight in [REGULAR, BOLD]:
+        instance = instantiateVariableFont(reopen(font), {"wght": weight}, updateFontNames=True)
+        instance.flavor = None
+        instance.save(FOLDER.parent.parent / f"pages/font/inter-{weight}.ttf")
 
 
 if __name__ == "__main__":

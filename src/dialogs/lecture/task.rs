@@ -9,7 +9,7 @@ use crate::dialogs::download::dialog_colours;
 use crate::store::{Store, View};
 use consistory_kernel::Time;
 use consistory_scene::Text;
-use consistory_session::export::svg::Slides;
+use consistory_session::export::svg::{Slides, embed_font};
 use consistory_session::export::{Format, Wording};
 use consistory_session::{Command, Session, SessionError, ViewState, codec, open_saved};
 use gloo_timers::future::TimeoutFuture;
@@ -100,7 +100,7 @@ impl Task {
                 ("png", raster.png().await.ok_or_else(|| failed("lecture.failed"))?)
             } else {
                 self.yield_to_browser().await?;
-                ("svg", svg.into_bytes())
+                ("svg", embed_font(&svg).into_bytes())
             };
             let name = format!("{}.{extension}", slides.file_stem(index));
             archive.add(&name, &content).map_err(|_| failed("lecture.failed"))?;

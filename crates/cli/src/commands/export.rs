@@ -6,7 +6,7 @@ use crate::output::{CliError, Status, describe_problem, note, print, print_data,
 use crate::progress::Progress;
 use crate::{halt, source};
 use consistory_kernel::ProcessId;
-use consistory_session::export::svg::{Colours, Slides, Snapshot, Theme};
+use consistory_session::export::svg::{Colours, Slides, Snapshot, Theme, embed_font};
 use consistory_session::export::{Format, Wording, mermaid, shiviz, svg};
 use consistory_session::words::{Language, sentence};
 use consistory_session::{LiveRun, Opened, Overrides, Session, open_run};
@@ -80,8 +80,12 @@ impl Writer {
             ExportFormat::Jsonl => run.trace(),
             ExportFormat::Shiviz => shiviz(&run.events(), &wording),
             ExportFormat::Mermaid => mermaid(&run.events(), &processes, &wording),
-            ExportFormat::Stage => Snapshot::of(run, None).svg(Snapshot::VIEWPORT, &wording, &self.colours),
-            ExportFormat::Diagram => svg::diagram(&run.events(), &processes, run.now(), &wording, &self.colours),
+            ExportFormat::Stage => {
+                embed_font(&Snapshot::of(run, None).svg(Snapshot::VIEWPORT, &wording, &self.colours))
+            }
+            ExportFormat::Diagram => {
+                embed_font(&svg::diagram(&run.events(), &processes, run.now(), &wording, &self.colours))
+            }
             ExportFormat::Walkthrough => self.write_slides(run, &wording)?,
         })
     }
@@ -98,7 +102,7 @@ impl Writer {
         for index in 0..slides.steps().len() {
             let svg = slides.step(run, index).map_err(invalid)?;
             let path = self.dir.join(slides.file_stem(index)).with_extension("svg");
-            fs::write(&path, svg).map_err(|error| CliError::io(&path, &error))?;
+            fs::write(&path, embed_font(&svg)).map_err(|error| CliError::io(&path, &error))?;
             paths.extend([&path.to_string_lossy(), "\n"]);
         }
         Ok(paths)

@@ -70,6 +70,8 @@ fn json_lines_are_those_of_a_trace() {
 
 #[test]
 fn a_walkthrough_is_written_as_one_picture_per_step() {
+    /// The start of a WOFF2 file as a URL.
+    const EMBEDDED_FONT: &str = "url(data:font/woff2;base64,d09GMg";
     let dir = Path::new(env!("CARGO_TARGET_TMPDIR")).join("walkthrough");
     let export = |run: &str, format: &str| {
         consistory(["export", run, "--format", format, "--dir", dir.to_str().expect("a plain path")])
@@ -80,6 +82,10 @@ fn a_walkthrough_is_written_as_one_picture_per_step() {
         assert_eq!(Path::new(path), dir.join(format!("step-0{number}.svg")));
         let svg = std::fs::read_to_string(path).expect("the file was written");
         assert!(svg.contains(&format!(">Step {number} of 5<")) && svg.contains(&format!(">Virtual time {time}ms<")));
+        assert!(svg.contains(EMBEDDED_FONT) && svg.ends_with("</style>\n</svg>\n"));
+    }
+    for format in ["cluster", "diagram"] {
+        assert!(run_cli(&format!("export raft/start --format {format}")).out.contains(EMBEDDED_FONT), "{format}");
     }
 
     let large = temp_file("large-walkthrough.scn", "protocol epidemics\nset nodes=100\nrun 1ms\n");

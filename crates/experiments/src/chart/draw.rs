@@ -160,7 +160,7 @@ fn draw_text(area: &Area<'_>, text: &str, position: Pixel, anchor: Anchor) -> Dr
 }
 
 fn font() -> TextStyle<'static> {
-    ("sans-serif", FONT.size * FONT_FACTOR).into_font().color(&colour(INK))
+    ("Inter, Arial, sans-serif", FONT.size * FONT_FACTOR).into_font().color(&colour(INK))
 }
 
 /// Returns the placeholder that [`Picture::svg`] replaces.

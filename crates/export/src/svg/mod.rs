@@ -1,7 +1,7 @@
 //! Renders the cluster view, comparisons and the space-time diagram as SVG documents.
 //!
 //! A document is a pure function of its data, translations and colours, so the page and the command line produce the
-//! same output. It has no scripts or external references.
+//! same output. It has no scripts or external references. [`embed_font`] prepares it for use outside the page.
 
 mod card;
 mod colours;
@@ -9,6 +9,7 @@ mod comparison;
 mod diagram;
 mod drawing;
 mod figure;
+mod font;
 mod slides;
 mod stage;
 mod writer;
@@ -16,5 +17,6 @@ mod writer;
 pub use colours::{Colours, Theme};
 pub use comparison::comparison;
 pub use diagram::diagram;
+pub use font::embed_font;
 pub use slides::Slides;
 pub use stage::{Snapshot, stage};

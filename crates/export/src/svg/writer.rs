@@ -5,9 +5,10 @@ use consistory_scene::figure::Font;
 use consistory_scene::layout::Point;
 use std::fmt::{self, Display, Write};
 
+/// The bundled face, then system fonts. A program that ignores embedded fonts gets Arial or its like, which is narrower.
+pub(super) const SANS: &str = "Inter, Arial, 'Liberation Sans', 'PingFang SC', 'Noto Sans CJK SC', 'Microsoft YaHei', \
+    sans-serif";
 /// Stacks of common system fonts, each including Chinese fonts.
-pub(super) const SANS: &str = "system-ui, -apple-system, 'Segoe UI', 'Noto Sans', 'DejaVu Sans', 'PingFang SC', \
-    'Noto Sans CJK SC', 'Microsoft YaHei', sans-serif";
 pub(super) const SERIF: &str = "'Iowan Old Style', 'Palatino Linotype', Palatino, 'Noto Serif', Georgia, 'Songti SC', \
     'Noto Serif CJK SC', SimSun, serif";
 pub(super) const MONO: &str = "ui-monospace, 'SF Mono', 'Cascadia Mono', 'DejaVu Sans Mono', 'Noto Sans Mono CJK SC', \

@@ -1,4 +1,4 @@
-//! The view: node cards, the diagram, message glyphs and inspector fields.
+//! The view: node cards, the diagram, message labels and inspector fields.
 
 use super::node::Node;
 use super::{Message, Newcomer, PRIMARY, Timer};
@@ -6,6 +6,7 @@ use crate::api::diagram::DiagramContext;
 use crate::api::metadata::messages;
 use crate::api::spec::{ClientOp, Render};
 use crate::blocks::cards::{arc, field, or_dash, plain_card, store_fields, text_field};
+use crate::blocks::labels::named;
 use crate::blocks::log_view::LogView;
 use crate::blocks::why::{node_text, nodes, number};
 use consistory_kernel::{ProcessId, Violation, World};
@@ -54,6 +55,18 @@ impl Render for Newcomer {
         let backup = *violation.nodes.first()?;
         let sentence = node_text("newcomer.diagram.ahead", backup).with("index", number(world.node(backup)?.log_len()));
         Some(Alert::new(sentence).marking([backup, PRIMARY]))
+    }
+
+    fn message_label(_: &World<Self>, message: &Message) -> Option<Text> {
+        Some(match message {
+            Message::Fetch { have } => named("Fetch", have + 1),
+            Message::Copy { entry, .. } => entry.op.caption(),
+        })
+    }
+
+    /// A backup fetches on a timer, whether or not there is a new entry.
+    fn is_periodic(message: &Message) -> bool {
+        matches!(message, Message::Fetch { .. })
     }
 
     fn message_fields(message: &Message) -> Vec<Field> {

@@ -24,8 +24,16 @@ pub trait ClientOp: Operation {
     fn caption(&self) -> Text {
         in_words(self.label())
     }
+    /// Returns the label of the request in flight. Override it to abbreviate a caption that can be long.
+    fn request_label(&self) -> Text {
+        self.caption()
+    }
     /// Returns the label of the completed operation: `x → 1`.
     fn answered(&self, reply: &Self::Reply) -> Text;
+    /// Returns the label of the response in flight, which is only the result: `x = 1` for a read, `ok` for a write.
+    fn response_label(&self, reply: &Self::Reply) -> Text {
+        self.answered(reply)
+    }
     /// Returns the operation as an invocation in a history: the object's key, and the call.
     fn call(&self) -> (Value, Call);
     /// Returns the reply as a return value in a history, or `None` if the operation was rejected and had no effect.
@@ -94,6 +102,7 @@ impl ObservedTransaction {
 pub(crate) fn in_words(label: Text) -> Text {
     let key = match label.key {
         "kv.read" => "diagram.operation.read",
+        "kv.write" => "diagram.operation.write",
         "kv.append" => "diagram.operation.append",
         other => other,
     };
@@ -170,6 +179,16 @@ pub(crate) trait ErasedOps: ClientOp {
 
     fn caption_of(op: &Opaque) -> Text {
         if op.attributes().is_some() { Self::label_of(op) } else { Self::caption(op.get()) }
+    }
+
+    fn request_label_of(op: &Opaque) -> Text {
+        if op.attributes().is_some() { Self::label_of(op) } else { Self::request_label(op.get()) }
+    }
+
+    fn response_label_of(op: &Opaque, reply: &Opaque) -> Text {
+        // The kernel also attaches attributes, such as the primary that a reply names.
+        let has_attributes = Self::ATTRIBUTED.and(op.attributes().or(reply.attributes())).is_some();
+        if has_attributes { Self::answered_of(op, reply) } else { Self::response_label(op.get(), reply.get()) }
     }
 
     fn answered_of(op: &Opaque, reply: &Opaque) -> Text {

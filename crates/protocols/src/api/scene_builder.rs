@@ -3,7 +3,7 @@
 use crate::api::message_style::{REQUEST, RESPONSE};
 use crate::api::notation::latency_label;
 use crate::{AnyInspector, AnySpec, Glyph, Names};
-use consistory_kernel::{AnyWorld, Body, Fate, Flight, ProcessId, ProcessStatus, Set};
+use consistory_kernel::{AnyWorld, Body, Fate, Flight, Opaque, ProcessId, ProcessStatus, Response, Set};
 use consistory_scene as scene;
 use consistory_scene::{
     Card, Emphasis, Health, LARGE_CLUSTER_MIN, LargeCluster, NodeGlyph, NodeStyle, Scene, Sign, Status, Text, Tone,
@@ -169,7 +169,10 @@ pub fn draw_flight(spec: &AnySpec, flight: &Flight) -> scene::Flight {
             (spec.glyph(message), Text::plain(name))
         }
         Body::Request { .. } => (REQUEST.glyph(Sign::None, Tone::Client), Text::key("message.request")),
-        Body::Response { .. } => (RESPONSE.glyph(Sign::None, Tone::Client), Text::key("message.response")),
+        Body::Response { answer, .. } => {
+            let sign = if is_refusal(spec, answer) { Sign::Minus } else { Sign::None };
+            (RESPONSE.glyph(sign, Tone::Client), Text::key("message.response"))
+        }
     };
     let Glyph { letter, shape, filled, sign, tone } = glyph;
     scene::Flight {
@@ -190,6 +193,14 @@ pub fn draw_flight(spec: &AnySpec, flight: &Flight) -> scene::Flight {
         sign,
         tone,
         name,
+    }
+}
+
+/// Returns whether a response is a redirect, an error, or a reply that rejects the operation.
+fn is_refusal(spec: &AnySpec, response: &Response<Opaque>) -> bool {
+    match response {
+        Response::Done(reply) => response.error().is_some() || spec.returned(reply).is_none(),
+        Response::Redirect(_) | Response::Failed => true,
     }
 }
 

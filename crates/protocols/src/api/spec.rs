@@ -46,7 +46,8 @@ pub trait Render: Protocol<Message: StyledMessage> {
     fn diagram(_cx: &DiagramContext<'_, Self>) -> Option<Diagram> {
         None
     }
-    /// Returns the label of a message in flight, such as `RequestVote(term 2)`. The default is its name.
+    /// Returns the text that travels as the message: its name and main content, such as `Accept 2.n1: 7`. See
+    /// [`crate::blocks::labels`]. The default is its name.
     fn message_label(_world: &World<Self>, _message: &Self::Message) -> Option<Text> {
         None
     }

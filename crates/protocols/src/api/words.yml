@@ -74,12 +74,18 @@ kernel.beyond.disks: { en: "A disk has lost written data. This is outside the pr
 # Lines of the event feed
 diagram.violated: { en: "“%{property}” violated at %{time}: %{detail}", zh: "“%{property}”在 %{time} 被违反：%{detail}" }
 diagram.violated_at: { en: "“%{property}” violated at %{time}.", zh: "“%{property}”在 %{time} 被违反。" }
-diagram.response: { en: "response", zh: "响应" }
+diagram.message: { en: "%{name} %{content}", zh: "%{name} %{content}" }
+diagram.response.ok: { en: "ok", zh: "成功" }
+diagram.response.committed: { en: "committed", zh: "已提交" }
+diagram.response.aborted: { en: "aborted", zh: "已中止" }
+diagram.response.decided: { en: "decided %{value}", zh: "决定为 %{value}" }
+diagram.response.wrong_kind: { en: "wrong type", zh: "类型不符" }
 diagram.arrived: { en: "received: %{message}", zh: "已收到：%{message}" }
 diagram.lost: { en: "lost: %{message}", zh: "已丢失：%{message}" }
 diagram.quorum.first: { en: "first %{count}", zh: "前 %{count}" }
 diagram.quorum.so_far: { en: "%{count} of %{needed}", zh: "%{count}/%{needed}" }
-diagram.redirect: { en: "redirect", zh: "重定向" }
+diagram.redirect: { en: "try %{node}", zh: "重定向到 %{node}" }
+diagram.redirect.unknown: { en: "try another node", zh: "重定向到其他节点" }
 diagram.rejection: { en: "rejected", zh: "被拒绝" }
 diagram.log.uncommitted: { en: "The leader has committed up to index %{commit}. Entry %{index} is stored on %{nodes}; a quorum of %{quorum} must acknowledge it.", zh: "领导者已提交至索引 %{commit}。条目 %{index} 存储在 %{nodes} 上，需要 %{quorum} 个节点确认。" }
 diagram.log.nothing_committed: { en: "The leader knows of no committed entry. Entry %{index} is stored on %{nodes}; a quorum of %{quorum} must acknowledge it.", zh: "领导者尚不知道任何已提交的条目。条目 %{index} 存储在 %{nodes} 上，需要 %{quorum} 个节点确认。" }
@@ -111,6 +117,7 @@ diagram.callout.leader: { en: "★ new leader", zh: "★ 新领导者" }
 diagram.callout.coordinator: { en: "★ takes over", zh: "★ 接管" }
 diagram.operation.read: { en: "read %{key}", zh: "读 %{key}" }
 diagram.operation.read_all: { en: "read", zh: "读取" }
+diagram.operation.write: { en: "%{key} = %{value}", zh: "%{key} = %{value}" }
 diagram.operation.append: { en: "append %{value} to %{key}", zh: "向 %{key} 追加 %{value}" }
 diagram.operation.both: { en: "%{first}, %{rest}", zh: "%{first}, %{rest}" }
 feed.broken: { en: "%{property} is violated", zh: "“%{property}”被违反" }

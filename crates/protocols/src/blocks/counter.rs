@@ -1,6 +1,7 @@
 //! Client operations on a shared counter.
 
 use crate::api::spec::ClientOp;
+use crate::blocks::labels::{ok, plain_label};
 use crate::blocks::register::Reply;
 use consistory_checks::{Call, Object, Value};
 use consistory_kernel::{OpKind, Operation};
@@ -61,6 +62,10 @@ impl ClientOp for Op {
 
     fn answered(&self, reply: &Reply) -> Text {
         if *self == Self::Read { Text::plain(format!("Σ → {reply}")) } else { self.label() }
+    }
+
+    fn response_label(&self, reply: &Reply) -> Text {
+        if *self == Self::Read { plain_label(format_args!("Σ = {reply}")) } else { ok() }
     }
 
     fn call(&self) -> (Value, Call) {

@@ -4,6 +4,7 @@
 //! (Raft dissertation §6.3, after Lampson's and Liskov's session tables).
 
 use crate::api::spec::ClientOp;
+use crate::blocks::labels::{key_value, ok, plain_label};
 use consistory_checks as checks;
 use consistory_checks::{Call, Object};
 use consistory_kernel::{Fact, Map, Meter, OpKind, Operation, ProcessId};
@@ -309,6 +310,15 @@ impl ClientOp for Op {
             }
             (op, Reply::WrongKind) => Text::key("kv.wrong_kind").with("operation", Arg::Plain(op.to_string())),
             (op, Reply::Read(_) | Reply::Written | Reply::Swapped(_) | Reply::Appended) => op.label(),
+        }
+    }
+
+    fn response_label(&self, reply: &Reply) -> Text {
+        match (*self, reply) {
+            (Self::Read(key), Reply::Read(value)) => plain_label(key_value(key, value.as_ref())),
+            (Self::CompareAndSet(key, old, _), Reply::Swapped(false)) => plain_label(format_args!("{key} ≠ {old}")),
+            (_, Reply::WrongKind) => Text::key("diagram.response.wrong_kind"),
+            (_, Reply::Read(_) | Reply::Written | Reply::Swapped(_) | Reply::Appended) => ok(),
         }
     }
 

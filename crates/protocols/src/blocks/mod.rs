@@ -13,6 +13,7 @@ pub mod counter;
 pub mod deduplication;
 pub mod hashing;
 pub mod kv;
+pub mod labels;
 pub(crate) mod log_diagram;
 pub mod log_view;
 pub(crate) mod memo;

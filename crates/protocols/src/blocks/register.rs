@@ -2,6 +2,7 @@
 
 use crate::api::spec::ClientOp;
 use crate::blocks::kv::Key;
+use crate::blocks::labels::{ok, plain_label};
 use consistory_checks as checks;
 use consistory_checks::{Call, Object};
 use consistory_kernel::{OpKind, Operation};
@@ -74,6 +75,11 @@ impl Reply {
             Self::Read(None) => Some(Text::key("kv.read.nothing").with("key", name)),
             Self::Written => None,
         }
+    }
+
+    /// Returns the label of this reply to an operation on `key`, while it is in flight.
+    pub(crate) fn response_label(&self, key: Key) -> Text {
+        if *self == Self::Written { ok() } else { plain_label(format_args!("{key} = {self}")) }
     }
 }
 
@@ -151,6 +157,10 @@ impl ClientOp for Op {
 
     fn answered(&self, reply: &Reply) -> Text {
         reply.read_label(self.key()).unwrap_or_else(|| self.label())
+    }
+
+    fn response_label(&self, reply: &Reply) -> Text {
+        reply.response_label(self.key())
     }
 
     fn answered_extended(&self, reply: &Reply, extension: &dyn Any) -> Text {

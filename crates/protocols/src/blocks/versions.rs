@@ -92,4 +92,12 @@ impl Versions {
         let keys: Vec<String> = self.0.chunk_by(|one, other| one.key == other.key).map(format_key).collect();
         if keys.is_empty() { "∅".to_owned() } else { keys.join(" ") }
     }
+
+    /// Formats each key with its values, for the label of a message: `x = 1 | 2`.
+    pub(crate) fn assignments(&self) -> impl Iterator<Item = String> {
+        self.0.chunk_by(|one, other| one.key == other.key).map(|versions| {
+            let values: Vec<String> = versions.iter().map(|version| version.value.to_string()).collect();
+            format!("{} = {}", versions[0].key, values.join(" | "))
+        })
+    }
 }

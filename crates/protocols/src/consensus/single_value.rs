@@ -83,6 +83,10 @@ impl ClientOp for Propose {
         text.with("decided", Arg::Number(reply.value))
     }
 
+    fn response_label(&self, reply: &Decided) -> Text {
+        Text::key("diagram.response.decided").with("value", Arg::Number(reply.value))
+    }
+
     fn call(&self) -> (checks::Value, Call) {
         (checks::Value::Nil, Call::CompareAndSet(checks::Value::Nil, checks::Value::Number(self.0)))
     }

@@ -1,10 +1,12 @@
 //! Describes the messages that the main view shows: their labels, which are routine, and which have just arrived.
 
-use consistory_kernel::{AnyWorld, Body, Flight, MessageId, Response, StepId, StepKind, StepRecord};
+use consistory_kernel::{
+    AnyWorld, Body, Flight, MessageId, Opaque, OperationStage, ProcessId, Response, StepId, StepKind, StepRecord,
+};
+use consistory_protocols::Recording;
 use consistory_protocols::api::scene_builder::draw_flight;
-use consistory_protocols::{AnySpec, Recording};
 use consistory_scene::figure::LABELLED_MESSAGES_MAX;
-use consistory_scene::{Delivery, Fate, Message, Text};
+use consistory_scene::{Arg, Delivery, Fate, Message, Text};
 
 /// The longest exchange that counts as routine, in steps from its timer.
 const ROUTINE_STEPS_MAX: usize = 4;
@@ -15,7 +17,7 @@ pub(super) fn labels(timeline: &Recording) -> Vec<(MessageId, Text)> {
     if world.flights().nth(LABELLED_MESSAGES_MAX).is_some() {
         return Vec::new();
     }
-    world.flights().map(|flight| (flight.id, label(timeline.spec, world, flight))).collect()
+    world.flights().map(|flight| (flight.id, label(timeline, world, flight))).collect()
 }
 
 /// Returns the messages in flight, oldest first.
@@ -61,7 +63,7 @@ pub(super) fn just_ended(timeline: &Recording, limit: usize) -> Vec<Message> {
 /// Describes a message. `latest` is the last step that involved it.
 fn describe(timeline: &Recording, world: &AnyWorld, flight: &Flight, latest: StepId) -> Message {
     let mut message = Message::new(draw_flight(timeline.spec, flight));
-    message.label = label(timeline.spec, world, flight);
+    message.label = label(timeline, world, flight);
     message.content = flight.body.message().and_then(|own| timeline.spec.log_content(world, [flight.from, flight.to], own));
     let may_be_routine = |content| !message.flight.filled || timeline.spec.is_periodic(content);
     message.is_routine = flight.body.message().is_some_and(may_be_routine) && is_routine(timeline, latest);
@@ -81,17 +83,32 @@ fn is_routine(timeline: &Recording, mut step: StepId) -> bool {
     false
 }
 
-fn label(spec: &AnySpec, world: &AnyWorld, flight: &Flight) -> Text {
+fn label(timeline: &Recording, world: &AnyWorld, flight: &Flight) -> Text {
+    let spec = timeline.spec;
     match &flight.body {
         Body::Peer { kind, message, .. } => {
             let name = || Text::plain(spec.kind_name(*kind).unwrap_or_default());
             spec.message_label(world, message).unwrap_or_else(name)
         }
-        Body::Request { op, .. } => spec.caption(op),
-        Body::Response { answer, .. } => Text::key(match answer {
-            Response::Done(_) => answer.error().map_or("diagram.response", |error| error.word),
-            Response::Redirect(_) => "diagram.redirect",
-            Response::Failed => "diagram.rejection",
-        }),
+        Body::Request { op, .. } => spec.request_label(op),
+        Body::Response { serial, answer } => match (answer, answer.error()) {
+            (_, Some(error)) => Text::key(error.word),
+            (Response::Done(reply), None) => invoked(timeline, flight.to, *serial)
+                .map_or_else(|| Text::key("message.response"), |op| spec.response_label(op, reply)),
+            (Response::Redirect(Some(node)), None) => Text::key("diagram.redirect").with("node", Arg::Process(*node)),
+            (Response::Redirect(None), None) => Text::key("diagram.redirect.unknown"),
+            (Response::Failed, None) => Text::key("diagram.rejection"),
+        },
     }
+}
+
+/// Returns a client's operation. It comes from the journal, because a response can outlast the client's wait for it.
+fn invoked(timeline: &Recording, client: ProcessId, serial: u32) -> Option<&Opaque> {
+    let steps = timeline.world().steps();
+    let segments = timeline.path().into_iter().rev();
+    let events = segments.flat_map(|segment| segment.journal.operations_before(segment.until.min(steps)).iter().rev());
+    events.filter(|event| event.client == client && event.serial == serial).find_map(|event| match &event.stage {
+        OperationStage::Invoked(op) => Some(op),
+        OperationStage::Ended(_) => None,
+    })
 }

@@ -182,7 +182,7 @@ fn a_step_shows_what_has_arrived_and_one_label_for_each_broadcast() {
     let (figure, layer) = step("paxos/one-round", 3, SCREENS[4].1);
     let mut labels: Vec<&str> = layer.labels.iter().map(|label| &*label.text).collect();
     labels.sort_unstable();
-    assert_eq!(labels, ["Accept(1.n1, 7) ×4", "Accepted(1.n1, 7) ×4", "received: Promise(1.n1, none) ×4"]);
+    assert_eq!(labels, ["Accept 1.n1: 7 ×4", "Accepted 1.n1: 7 ×4", "received: Promise 1.n1 ×4"]);
 
     let proposer = figure.drawing.items.iter().find(|item| item.key == "proposer").expect("the proposer's frame");
     let proposer = proposer.bounds.scaled(figure.drawing.scale);
@@ -236,7 +236,7 @@ fn a_new_leader_a_commit_and_a_lost_write_are_pointed_out() {
 #[test]
 fn the_logs_show_commands_the_commit_index_and_its_quorum() {
     let (figure, _) = step("raft/stale-leader", 5, SCREENS[4].1);
-    assert_eq!(texts(&figure, "log/2/4"), ["2: x ← 2"]);
+    assert_eq!(texts(&figure, "log/2/4"), ["2: x = 2"]);
     assert!(texts(&figure, "logs/heading").iter().any(|heading| heading.starts_with("commit ")));
     assert!(texts(&figure, "raft.diagram.holders").concat().ends_with("(3 needed)"));
 }

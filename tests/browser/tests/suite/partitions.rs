@@ -27,8 +27,8 @@ pub(crate) fn drawn_partition_includes_clients(engine: Engine) {
     write(&browser, "c1");
     browser.select("Speed", "1/10×");
     page.play();
-    page.wait_for_operation("c2", "✓", "x ← 1· n4");
-    assert!(browser.has("region", "c2, x ← 1, response from n4"), "{:?}", browser.names("region"));
+    page.wait_for_operation("c2", "✓", "x = 1· n4");
+    assert!(browser.has("region", "c2, x = 1, response from n4"), "{:?}", browser.names("region"));
     browser.wait_until("c1 to retry at n2", || {
         page.operations("c1").iter().any(|shown| shown.contains("sent to n2")).then_some(())
     });

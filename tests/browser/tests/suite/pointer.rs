@@ -22,7 +22,7 @@ pub(crate) fn works_with_a_pointer(engine: Engine) {
     partition(&page, &[&first, &isolated]);
     write(&page);
     page.play();
-    page.wait_for_operation("c1", "✓", "x ← 1");
+    page.wait_for_operation("c1", "✓", "x = 1");
 
     let end = page.pause();
     browser.drag_along("slider", "Simulation time", [0.9, 0.2]);

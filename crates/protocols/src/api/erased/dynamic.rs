@@ -116,6 +116,14 @@ pub trait DynSpec: Sync {
     }
     /// See [`ClientOp::answered`].
     fn answered(&self, op: &Opaque, reply: &Opaque) -> Text;
+    /// See [`ClientOp::request_label`].
+    fn request_label(&self, op: &Opaque) -> Text {
+        self.caption(op)
+    }
+    /// See [`ClientOp::response_label`].
+    fn response_label(&self, op: &Opaque, reply: &Opaque) -> Text {
+        self.answered(op, reply)
+    }
     /// See [`ClientOp::call`].
     fn call(&self, op: &Opaque) -> (Value, Call);
     /// See [`ClientOp::returned`].
@@ -273,6 +281,14 @@ impl<P: Spec> DynSpec for Erased<P> {
 
     fn answered(&self, op: &Opaque, reply: &Opaque) -> Text {
         P::Op::answered_of(op, reply)
+    }
+
+    fn request_label(&self, op: &Opaque) -> Text {
+        P::Op::request_label_of(op)
+    }
+
+    fn response_label(&self, op: &Opaque, reply: &Opaque) -> Text {
+        P::Op::response_label_of(op, reply)
     }
 
     fn call(&self, op: &Opaque) -> (Value, Call) {

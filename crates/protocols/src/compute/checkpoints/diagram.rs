@@ -5,6 +5,7 @@ use super::{Checkpoints, Mutant, properties, view};
 use crate::api::diagram::{DiagramContext, PastStep};
 use crate::blocks::cards::{count_badge, percent_text};
 use crate::blocks::control_nodes::{MASTER, servers};
+use crate::blocks::labels::named;
 use crate::blocks::timeline_diagram::{History, TimeAxis, duration};
 use crate::blocks::why::{has_mutant, node_text, number};
 use consistory_kernel::{MS, ProcessId, Set, StepId, StepKind, Time, Violation, World};
@@ -307,9 +308,9 @@ fn efficiency_chart(world: &World<Checkpoints>) -> Option<Chart> {
 pub(super) fn message_label(message: &Message) -> Option<Text> {
     let Message::Assign(_, task) = message else { return None };
     Some(match *task {
-        Task::Compute((after, _)) => Text::plain(format!("Compute({})", after + 1)),
-        Task::Save { step, .. } => Text::plain(format!("Checkpoint({step})")),
-        Task::Restore(step) => Text::plain(format!("Restore({step})")),
+        Task::Compute((after, _)) => named("Compute", after + 1),
+        Task::Save { step, .. } => named("Checkpoint", step),
+        Task::Restore(step) => named("Restore", step),
     })
 }
 

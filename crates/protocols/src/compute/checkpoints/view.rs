@@ -72,9 +72,11 @@ impl Render for Checkpoints {
     }
 
     fn glyph(message: &Message) -> Glyph {
-        message
-            .look()
-            .glyph(Sign::None, if let Message::Assign(_, task) = message { look(Some(*task)).1 } else { Tone::Neutral })
+        match message {
+            Message::Assign(_, task) => message.look().glyph(Sign::None, look(Some(*task)).1),
+            Message::Done(..) => message.look().glyph(Sign::Plus, Tone::Neutral),
+            Message::Lost(_) => message.look().glyph(Sign::Minus, Tone::Neutral),
+        }
     }
 
     fn curve(world: &World<Self>, _: Time) -> Option<Curve> {

@@ -11,7 +11,7 @@ use crate::api::metadata::messages;
 use crate::api::metrics;
 use crate::api::spec::{Glyph, Render};
 use crate::blocks::axes;
-use crate::blocks::cards::{count_badge, data_field, field, plain_card, timer_arc};
+use crate::blocks::cards::{count_badge, data_field, field, plain_card, sign, timer_arc};
 use crate::blocks::control_nodes;
 use crate::blocks::control_nodes::{MASTER, servers};
 use crate::blocks::numbers::saturating_u32;
@@ -104,7 +104,11 @@ impl Render for MapReduce {
 
     fn glyph(message: &Message) -> Glyph {
         message.look().glyph(
-            Sign::None,
+            if let Message::Done(_, outcome) = message {
+                sign(!matches!(outcome, Outcome::Missing(_)))
+            } else {
+                Sign::None
+            },
             match message {
                 Message::Heartbeat(_) | Message::Release(_) => Tone::Muted,
                 Message::Assign(_, Input::Words(_)) | Message::Done(_, Outcome::Mapped) => Tone::Epoch(1),

@@ -4,6 +4,8 @@ use super::node::majority;
 use super::view::tone;
 use super::{MajorityVote, Message, properties};
 use crate::api::diagram::DiagramContext;
+use crate::api::message_style::StyledMessage;
+use crate::blocks::labels::named;
 use crate::blocks::quorum_diagram::{self, Quorum};
 use crate::blocks::why::{alive, names, node_text, nodes, number};
 use consistory_kernel::{Map, NodeSet, ProcessId, Violation, World};
@@ -112,10 +114,7 @@ fn note(world: &World<MajorityVote>, ranking: &[(i64, NodeSet)]) -> (Text, Tone)
 }
 
 pub(super) fn message_label(message: &Message) -> Text {
-    Text::plain(match message {
-        Message::Vote(vote) => format!("Vote({})", vote.value),
-        Message::Reminder(vote) => format!("Reminder({})", vote.value),
-    })
+    named(message.look().name, message.vote().value)
 }
 
 pub(super) fn violation(world: &World<MajorityVote>, violation: &Violation) -> Option<Alert> {

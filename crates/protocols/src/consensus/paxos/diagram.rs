@@ -7,7 +7,9 @@ use super::roles::{Quorums, Roles};
 use super::view::{badge, tone, vote_text};
 use super::{Paxos, properties};
 use crate::api::diagram::{DiagramContext, PastNote, PastStep};
+use crate::api::message_style::StyledMessage;
 use crate::api::spec::names_of;
+use crate::blocks::labels::named;
 use crate::blocks::quorum_diagram::{self, Phase, Quorum, Trace, nested};
 use crate::blocks::why::{alive, names, node_text, nodes, number};
 use crate::consensus::single_value::Proposal;
@@ -236,20 +238,21 @@ fn note(world: &World<Paxos>, preparation: Option<&Preparation>, quorums: Quorum
 }
 
 pub(super) fn message_label(world: &World<Paxos>, message: &Message) -> Option<Text> {
+    let name = message.look().name;
     let short = |ballot: &Ballot| format!("{}.{}", ballot.round, names_of(world).name(ballot.proposer));
-    Some(Text::plain(match message {
-        Message::Prepare { ballot } => format!("Prepare({})", short(ballot)),
-        Message::Promise { ballot, accepted } => {
-            let text = Text::key("paxos.diagram.promise").with("ballot", nested(badge(*ballot)));
-            return Some(text.with("vote", nested(accepted.map_or_else(|| Text::key("paxos.nothing"), vote_text))));
+    Some(match message {
+        Message::Prepare { ballot } | Message::Promise { ballot, accepted: None } => named(name, short(ballot)),
+        Message::Promise { ballot, accepted: Some(vote) } => Text::key("paxos.diagram.promise")
+            .with("ballot", nested(badge(*ballot)))
+            .with("value", Arg::Number(vote.value.value))
+            .with("accepted", nested(badge(vote.ballot))),
+        Message::Accept(vote) | Message::Accepted(vote) => {
+            named(name, format_args!("{}: {}", short(&vote.ballot), vote.value.value))
         }
-        Message::Accept(vote) => format!("Accept({}, {})", short(&vote.ballot), vote.value.value),
-        Message::Accepted(vote) => format!("Accepted({}, {})", short(&vote.ballot), vote.value.value),
-        Message::Nack { ballot, promised } => format!("Nack({} < {})", short(ballot), short(promised)),
-        Message::Chosen { value, .. } => format!("Chosen({})", value.value),
-        Message::Forward { value } => format!("Forward({})", value.value),
+        Message::Nack { ballot, promised } => named(name, format_args!("{} < {}", short(ballot), short(promised))),
+        Message::Chosen { value, .. } | Message::Forward { value } => named(name, value.value),
         Message::Ask | Message::Nothing | Message::Urge | Message::Alive => return None,
-    }))
+    })
 }
 
 pub(super) fn violation(world: &World<Paxos>, violation: &Violation) -> Option<Alert> {

@@ -54,8 +54,7 @@ impl Render for Paxos {
 
     fn glyph(message: &Message) -> Glyph {
         let sign = match message {
-            Message::Promise { accepted, .. } => sign(accepted.is_some()),
-            Message::Accepted(_) | Message::Chosen { .. } => Sign::Plus,
+            Message::Promise { .. } | Message::Accepted(_) | Message::Chosen { .. } => Sign::Plus,
             Message::Nack { .. } | Message::Nothing => Sign::Minus,
             Message::Prepare { .. }
             | Message::Accept(_)
@@ -269,11 +268,6 @@ fn chosen(world: &World<Paxos>) -> Option<Field> {
         Text::key("paxos.chosen_known").with("nodes", Arg::Plain(learned_by.join(", ")))
     };
     Some(text_field("paxos.field.chosen", text.with("value", Arg::Number(chosen.value.value))))
-}
-
-/// Returns the sign of a promise: a plus if it reports an accepted proposal.
-fn sign(reports: bool) -> Sign {
-    if reports { Sign::Plus } else { Sign::None }
 }
 
 /// Describes the quorum sizes, with a warning if they do not intersect.

@@ -39,7 +39,7 @@ paxos.diagram.report: { en: "%{node}: %{vote}", zh: "%{node}：%{vote}" }
 paxos.diagram.proposes: { en: "Proposes:", zh: "提议：" }
 paxos.diagram.own: { en: "its own %{value}", zh: "自己的值 %{value}" }
 paxos.diagram.not_yet: { en: "nothing yet", zh: "暂无" }
-paxos.diagram.promise: { en: "Promise(%{ballot}, %{vote})", zh: "Promise(%{ballot}, %{vote})" }
+paxos.diagram.promise: { en: "Promise %{ballot}: %{value} in %{accepted}", zh: "Promise %{ballot}: %{accepted} 的 %{value}" }
 paxos.diagram.idle: { en: "No value is chosen. A proposer needs %{first} promises in phase 1, then %{second} acceptances in phase 2.", zh: "尚未选定任何值。提议者需要在阶段 1 得到 %{first} 个承诺，再在阶段 2 得到 %{second} 个接受。" }
 paxos.diagram.settled: { en: "%{value} was chosen in ballot %{accepted}, so every higher ballot must propose %{value}.", zh: "%{value} 已在提案编号 %{accepted} 中被选定，因此编号更大的提案都必须提议 %{value}。" }
 paxos.diagram.waits: { en: "%{node} cannot pick a value until %{quorum} acceptors have promised %{ballot} and reported what they accepted.", zh: "在 %{quorum} 个接受者承诺 %{ballot} 并报告已接受的提案之前，%{node} 不能确定要提议的值。" }
@@ -60,7 +60,7 @@ paxos.diagram.invented: { en: "%{value} is chosen, but no client proposed it.", 
 
 # Message descriptions
 paxos.says.prepare: { en: "Phase 1a: asks the acceptors to promise a ballot (proposal number).", zh: "阶段 1a：请求接受者对一个提案编号（ballot）作出承诺。" }
-paxos.says.promise: { en: "Phase 1b: promises to reject lower ballots; ✓ if it reports an accepted proposal.", zh: "阶段 1b：承诺拒绝编号更小的提案；✓ 表示附带已接受的提案。" }
+paxos.says.promise: { en: "Phase 1b: promises to reject lower ballots, and reports any accepted proposal.", zh: "阶段 1b：承诺拒绝编号更小的提案，并附带已接受的提案（如有）。" }
 paxos.says.accept: { en: "Phase 2a: asks the acceptors to accept a proposal.", zh: "阶段 2a：请求接受者接受提案。" }
 paxos.says.accepted: { en: "Phase 2b: reports that the acceptor has accepted the proposal.", zh: "阶段 2b：报告接受者已接受该提案。" }
 paxos.says.nack: { en: "Rejects a request because the acceptor has promised a higher ballot.", zh: "拒绝请求：接受者已承诺更大的提案编号。" }

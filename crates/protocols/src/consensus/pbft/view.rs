@@ -11,6 +11,7 @@ use crate::api::spec::{ClientOp, EpochName, Glyph, Render};
 use crate::blocks::cards::{
     field, first_entries, or_dash, plain_card, store_fields, text_field, timer_arc, word_field,
 };
+use crate::blocks::labels::{named, named_list, named_text};
 use crate::blocks::log_view::{self, LogView};
 use crate::blocks::numbers::saturating_u32;
 use crate::blocks::why::{nodes, number};
@@ -95,9 +96,17 @@ impl Render for Pbft {
     fn message_label(_: &World<Self>, message: &Message) -> Option<Text> {
         let name = message.look().name;
         Some(match message {
-            Message::ViewChange(_) | Message::NewView(_) => Text::plain(format!("{name}({})", view_of(message)?)),
-            Message::Checkpoint(checkpoint) => Text::plain(format!("{name}({})", checkpoint.sequence)),
-            _ => proposal_text("pbft.diagram.vote", message.vote()?.1).with("name", Arg::Plain(name.to_owned())),
+            Message::Relay(request) => named_text(name, request_text(Some(*request))),
+            Message::PrePrepare(proposal) | Message::Prepare(proposal) | Message::Commit(proposal) => {
+                named_text(name, proposal_text("pbft.diagram.vote", *proposal))
+            }
+            Message::Checkpoint(checkpoint) => named(name, checkpoint.sequence),
+            Message::ViewChange(change) => named(name, change.view),
+            Message::NewView(start) => named(name, start.view),
+            Message::Status(status) => named(name, status.executed),
+            Message::Certificates(all) => named_list(name, all.iter().map(|one| one.subject.sequence)),
+            Message::FetchState(sequence) => named(name, sequence),
+            Message::State(_, state) => named(name, state.executed),
         })
     }
 

@@ -150,7 +150,7 @@ pbft.phase.commit: { en: "commit", zh: "提交" }
 pbft.phase.commit.short: { en: "com", zh: "提交" }
 pbft.phase.reply: { en: "reply", zh: "回复" }
 pbft.phase.reply.short: { en: "reply", zh: "回复" }
-pbft.diagram.vote: { en: "%{name}(%{sequence}: %{request})", zh: "%{name}(%{sequence}: %{request})" }
+pbft.diagram.vote: { en: "%{sequence}: %{request}", zh: "%{sequence}: %{request}" }
 pbft.diagram.gutter: { en: "other messages", zh: "其他消息" }
 pbft.diagram.has: { en: "has", zh: "请求" }
 pbft.diagram.prepares: { en: "prepares", zh: "准备" }

@@ -2,6 +2,7 @@
 
 use super::tree::Zxid;
 use crate::api::spec::ClientOp;
+use crate::blocks::labels::ok;
 use crate::blocks::register;
 use consistory_checks::{Call, Object, Value};
 use consistory_kernel::{OpKind, Operation};
@@ -60,6 +61,10 @@ impl ClientOp for Op {
 
     fn answered(&self, reply: &Reply) -> Text {
         self.access.map_or(Text::plain(SYNC), |access| access.answered(&reply.result))
+    }
+
+    fn response_label(&self, reply: &Reply) -> Text {
+        self.access.map_or_else(ok, |access| access.response_label(&reply.result))
     }
 
     /// In a history, `sync` reads a key that cannot be written, and so constrains nothing.

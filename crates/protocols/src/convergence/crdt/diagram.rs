@@ -3,7 +3,9 @@
 use super::node::{Message, State};
 use super::properties::{self, Arrival, Received};
 use super::{Crdt, Datatype, Mutant, ReplicationMode};
+use crate::api::message_style::StyledMessage;
 use crate::api::spec::ClientOp;
+use crate::blocks::labels::{named, shortened};
 use crate::blocks::why::{has_mutant, names, node_text, nodes, number};
 use consistory_kernel::{AnyWorld, Map, ProcessId, Set, Violation, World};
 use consistory_scene::diagram::{Alert, Block, CardDetail, Chip, Diagram, Frame, Input, Label, Table};
@@ -272,17 +274,16 @@ fn operation(op: &impl ClientOp, length: usize) -> Arg {
     }
 }
 
-pub(super) fn message_label<D: Datatype>(message: &Message<D>) -> Option<Text> {
-    let label = |name: &str, content: String| Text::plain(format!("{name}({})", shortened(&content, 16)));
-    Some(match message {
-        Message::State(state) => label("State", state.data.value()),
-        Message::Delta(delta, _) => label("Delta", delta.data.kept()),
+pub(super) fn message_label<D: Datatype>(message: &Message<D>, nodes: u16) -> Text {
+    let name = message.look().name;
+    match message {
+        Message::State(state) | Message::Delta(state, _) => named(name, state.data.summary(nodes)),
         Message::Operations(updates) => match &updates[..] {
-            [update] => Text::key("plain").with("text", operation(&update.op, 16)),
+            [update] => update.op.request_label(),
             _ => Text::key("crdt.diagram.operations").with("count", number(updates.len())),
         },
-        Message::Ack(..) | Message::SyncRequest(_) => return None,
-    })
+        Message::Ack(clock, _) | Message::SyncRequest(clock) => named(name, clock.text(nodes)),
+    }
 }
 
 pub(super) fn violation<D: Datatype>(world: &World<Crdt<D>>, violation: &Violation) -> Option<Alert> {
@@ -300,9 +301,4 @@ pub(super) fn violation<D: Datatype>(world: &World<Crdt<D>>, violation: &Violati
     let short = |value: &str| Arg::Plain(shortened(value, 16));
     let sentence = sentence.with("value", short(&own)).with("second", short(&other));
     (own != other).then(|| Alert::new(sentence).marking(violation.nodes.iter().map(|id| value_key(*id))))
-}
-
-/// Cuts a text after `length` characters.
-pub(super) fn shortened(text: &str, length: usize) -> String {
-    text.char_indices().nth(length).map_or_else(|| text.to_owned(), |(end, _)| format!("{}…", &text[..end]))
 }

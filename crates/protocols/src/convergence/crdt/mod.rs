@@ -132,6 +132,11 @@ pub trait Datatype: Clone + Debug + Default + Hash + PartialEq + 'static {
     fn kept(&self) -> String {
         self.value()
     }
+
+    /// Returns the state of a cluster of `nodes` replicas in about 18 characters, for the label of a message.
+    fn summary(&self, _nodes: u16) -> String {
+        self.value()
+    }
     /// For a text type, returns the runs that an [`consistory_scene::Editor`] displays: text, author's colour, and
     /// whether the run is deleted.
     fn stretches(&self) -> Option<Vec<(String, Tone, bool)>> {

@@ -7,6 +7,7 @@ use crate::api::metadata::messages;
 use crate::api::spec::{ClientOp, Render};
 use crate::blocks::actors;
 use crate::blocks::cards::{arc, field, first_entries, plain_card, tone_of};
+use crate::blocks::labels::shortened;
 use crate::blocks::replica_table;
 use crate::blocks::why::{explain_pending, explanation, names, node_text, nodes, number, obstacle, obstacles};
 use consistory_kernel::{Meter, NodeSet, ProcessId, Violation, World};
@@ -73,8 +74,8 @@ impl<D: Datatype> Render for Crdt<D> {
         Some(diagram::diagram(cx.world))
     }
 
-    fn message_label(_: &World<Self>, message: &Message<D>) -> Option<Text> {
-        diagram::message_label(message)
+    fn message_label(world: &World<Self>, message: &Message<D>) -> Option<Text> {
+        Some(diagram::message_label(message, world.node_count()))
     }
 
     fn violation(world: &World<Self>, violation: &Violation) -> Option<Alert> {
@@ -175,5 +176,5 @@ fn editor<D: Datatype>(world: &World<Crdt<D>>, node: ProcessId) -> Option<Editor
 }
 
 fn truncated(text: &str) -> String {
-    diagram::shortened(text, 60)
+    shortened(text, 60)
 }

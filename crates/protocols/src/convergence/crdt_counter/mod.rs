@@ -9,11 +9,12 @@ use crate::api::spec::MutantInfo;
 use crate::blocks::actors;
 use crate::blocks::cards::tone_of;
 use crate::blocks::counter::Op;
+use crate::blocks::labels::listed;
 use crate::blocks::register::Reply;
 use crate::blocks::why::node_text;
 use crate::convergence::crdt;
 use crate::convergence::crdt::{AcceptedUpdate, Config, Crdt, Datatype, Mutant, ReplicationMode, Source};
-use consistory_kernel::{ChoiceEnum, Cx, Map, Parameter, ParameterKind, ProcessId, choices, parameters};
+use consistory_kernel::{ChoiceEnum, Cx, Map, Parameter, ParameterKind, ProcessId, Set, choices, parameters};
 use consistory_scene::Cell;
 use consistory_scene::diagram::{Block, Chip};
 
@@ -146,6 +147,16 @@ impl Datatype for Counter {
         let shares: Vec<String> =
             self.shares().map(|(actor, share)| format!("{}:{share:+}", actors::name(actor))).collect();
         format!("{} ({})", self.sum(), shares.join(" "))
+    }
+
+    /// Has an entry for each replica: its increments, less its decrements if there are any, as in `[11, 3−1]`.
+    fn summary(&self, nodes: u16) -> String {
+        let actors: Set<ProcessId> = (0..nodes).map(ProcessId).chain(self.shares().map(|(actor, _)| actor)).collect();
+        let entry = |actor: ProcessId| {
+            let added = self.0.get(&(actor, false)).unwrap_or(&0);
+            self.0.get(&(actor, true)).map_or_else(|| added.to_string(), |subtracted| format!("{added}−{subtracted}"))
+        };
+        format!("[{}]", listed(actors.into_iter().map(entry), 15))
     }
 
     fn state_block(&self, kind: Kind, key: &str, nodes: u16) -> Block {

@@ -8,6 +8,7 @@ use crate::api::metadata::folder;
 use crate::api::spec::{MutantInfo, Property};
 use crate::blocks::causality::VectorClock;
 use crate::blocks::kv::Key;
+use crate::blocks::labels::listed;
 use crate::blocks::register::{Op, Reply};
 use crate::blocks::versions::{Version, Versions};
 use crate::convergence::crdt;
@@ -134,6 +135,10 @@ impl Datatype for Versions {
         } else {
             self.text()
         }
+    }
+
+    fn summary(&self, _: u16) -> String {
+        if self.0.is_empty() { self.text() } else { listed(self.assignments(), 16) }
     }
 
     fn state_block(&self, kind: Kind, key: &str, nodes: u16) -> Block {

@@ -13,6 +13,7 @@ use crate::api::spec::MutantInfo;
 use crate::blocks::cards::first_entries;
 use crate::blocks::causality::VectorClock;
 use crate::blocks::kv::Key;
+use crate::blocks::labels::listed;
 use crate::convergence::crdt;
 use crate::convergence::crdt::{AcceptedUpdate, Config, Crdt, Datatype, Mutant, ReplicationMode, Source};
 use consistory_kernel::{ChoiceEnum, Cx, Map, Parameter, ParameterKind, ProcessId, choices, parameters};
@@ -174,6 +175,12 @@ impl Datatype for TaggedSet {
         first_entries(
             self.0.iter().map(|(member, tags)| format!("{member} {}", if tags.is_present() { '✓' } else { '✗' })),
         )
+    }
+
+    fn summary(&self, _: u16) -> String {
+        let sign = |is_present| if is_present { '+' } else { '−' };
+        let members = listed(self.0.iter().map(|(member, tags)| format!("{}{member}", sign(tags.is_present()))), 16);
+        if members.is_empty() { "∅".to_owned() } else { members }
     }
 
     fn state_block(&self, kind: Kind, key: &str, _: u16) -> Block {

@@ -2,6 +2,7 @@
 
 use crate::api::spec::ClientOp;
 use crate::blocks::kv::Key;
+use crate::blocks::labels::{listed, ok, plain_label};
 use consistory_checks::{Call, Object, Value};
 use consistory_kernel::{OpKind, Operation};
 use consistory_scene::Text;
@@ -65,6 +66,10 @@ impl ClientOp for Op {
 
     fn answered(&self, reply: &Reply) -> Text {
         reply.as_ref().map_or_else(|| self.label(), |members| Text::plain(format!("→ {}", format_elements(members))))
+    }
+
+    fn response_label(&self, reply: &Reply) -> Text {
+        reply.as_ref().map_or_else(ok, |members| plain_label(format_args!("{{{}}}", listed(members, 20))))
     }
 
     fn call(&self) -> (Value, Call) {

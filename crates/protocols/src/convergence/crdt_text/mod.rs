@@ -11,6 +11,7 @@ use crate::api::notation::quoted;
 use crate::api::spec::MutantInfo;
 use crate::blocks::actors::node_of;
 use crate::blocks::cards::tone_of;
+use crate::blocks::labels::shortened;
 use crate::blocks::why::node_text;
 use crate::convergence::crdt;
 use crate::convergence::crdt::{AcceptedUpdate, Config, Crdt, Datatype, Mutant, ReplicationMode, Source};
@@ -131,6 +132,10 @@ impl Datatype for Rga {
 
     fn value(&self) -> String {
         quoted(&self.text())
+    }
+
+    fn summary(&self, _: u16) -> String {
+        quoted(&shortened(&self.text(), 16))
     }
 
     fn cells(&self) -> Vec<Cell> {

@@ -2,6 +2,7 @@
 
 use crate::api::notation::{quoted, unquoted};
 use crate::api::spec::ClientOp;
+use crate::blocks::labels::{ok, shortened};
 use crate::blocks::why::number;
 use consistory_checks::{Call, Object, Value};
 use consistory_kernel::{OpKind, Operation};
@@ -75,8 +76,17 @@ impl ClientOp for Op {
         Text::key("crdt-text.insert").with("text", consistory_scene::Arg::Plain(quoted(string)))
     }
 
+    fn request_label(&self) -> Text {
+        let Self::Type(position, string) = self else { return self.caption() };
+        Self::Type(*position, shortened(string, 14)).caption()
+    }
+
     fn answered(&self, reply: &Reply) -> Text {
         reply.as_ref().map_or_else(|| self.label(), |(text, _)| Text::plain(format!("→ {}", quoted(text))))
+    }
+
+    fn response_label(&self, reply: &Reply) -> Text {
+        reply.as_ref().map_or_else(ok, |(text, _)| Text::plain(quoted(&shortened(text, 20))))
     }
 
     fn call(&self) -> (Value, Call) {

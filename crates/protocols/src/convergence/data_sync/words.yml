@@ -75,7 +75,7 @@ data-sync.diagram.request_all: { en: "request all entries", zh: "请求全部条
 data-sync.diagram.request_since: { en: "request changes > %{change}", zh: "请求变更 > %{change}" }
 data-sync.diagram.request_one: { en: "request entry %{entry}", zh: "请求条目 %{entry}" }
 data-sync.diagram.request_many: { en: "request %{count} entries", zh: "请求 %{count} 个条目" }
-data-sync.diagram.ack: { en: "Ack(change %{change})", zh: "Ack(变更 %{change})" }
+data-sync.diagram.ack: { en: "Ack change %{change}", zh: "Ack 变更 %{change}" }
 data-sync.diagram.never_written: { en: "%{node} treated the corrupt %{stored} as valid; the client wrote %{written}.", zh: "%{node} 把损坏的 %{stored} 当作有效数据，而客户端写入的是 %{written}。" }
 data-sync.diagram.overwritten: { en: "%{node} has overwritten %{lost} with a version that does not supersede it.", zh: "%{node} 用一个不能取代 %{lost} 的版本覆盖了它。" }
 

@@ -10,6 +10,7 @@ use crate::api::diagram::DiagramContext;
 use crate::api::message_style::StyledMessage;
 use crate::blocks::cards::count_badge;
 use crate::blocks::kv::Key;
+use crate::blocks::labels::{named_list, plain_list};
 use crate::blocks::timeline_diagram::{duration, round_up};
 use crate::blocks::why::{node_text, nodes, number};
 use consistory_kernel::{Body, ProcessId, ProcessStatus, Time, Violation, World};
@@ -264,15 +265,22 @@ fn staircase(update: &Update, along: impl Fn(Time) -> u64) -> Vec<(u64, u64)> {
     corners
 }
 
-pub(super) fn message_label(message: &Message) -> Option<Text> {
-    if let Message::Feedback { heard } = message {
-        let is_new = heard.iter().any(|(.., was_new)| *was_new);
-        let news = Arg::Word(if is_new { "epidemics.news" } else { "epidemics.no_news" });
-        return Some(Text::key("epidemics.diagram.feedback").with("news", news));
+pub(super) fn message_label(message: &Message) -> Text {
+    let name = message.look().name;
+    let entry = |item: &Item| assignment(item.key, item.value);
+    match message {
+        Message::Feedback { heard } => {
+            Text::key(if heard.iter().any(|(.., was_new)| *was_new) { "epidemics.news" } else { "epidemics.no_news" })
+        }
+        Message::Answer { rumours, .. } if rumours.is_empty() => Text::key("epidemics.diagram.no_rumours"),
+        Message::Answer { rumours, .. } => plain_list(rumours.iter().map(entry)),
+        Message::Busy { refused } => named_list(name, refused.iter().map(|item| item.key)),
+        Message::Compare { stamps, .. } => named_list(name, stamps.iter().map(|(key, _)| key)),
+        Message::Want { keys } => named_list(name, keys.iter()),
+        Message::Tell { .. } | Message::Ask { .. } | Message::Update { .. } | Message::Mail(_) => {
+            named_list(name, message.items().iter().map(entry))
+        }
     }
-    let (first, rest) = message.items().split_first()?;
-    let more = if rest.is_empty() { "" } else { ", …" };
-    Some(Text::plain(format!("{}({}{more})", message.look().name, assignment(first.key, first.value))))
 }
 
 pub(super) fn violation(world: &World<Epidemics>, violation: &Violation) -> Option<Alert> {

@@ -83,6 +83,10 @@ impl ClientOp for Op {
         reply.read_label(self.key()).unwrap_or_else(|| self.label())
     }
 
+    fn response_label(&self, reply: &Reply) -> Text {
+        reply.response_label(self.key())
+    }
+
     fn call(&self) -> (checks::Value, Call) {
         let call = match self {
             Self::Read(_) => Call::Read,

@@ -161,7 +161,11 @@ impl Render for Epidemics {
     }
 
     fn message_label(_: &World<Self>, message: &Message) -> Option<Text> {
-        diagram::message_label(message)
+        Some(diagram::message_label(message))
+    }
+
+    fn is_periodic(message: &Message) -> bool {
+        matches!(message, Message::Tell { .. } | Message::Ask { .. }) && message.items().is_empty()
     }
 
     fn violation(world: &World<Self>, violation: &Violation) -> Option<Alert> {
@@ -171,10 +175,10 @@ impl Render for Epidemics {
     fn glyph(message: &Message) -> Glyph {
         let outcome = match message {
             Message::Feedback { heard } => sign(heard.iter().any(|(.., was_new)| *was_new)),
+            Message::Busy { .. } => Sign::Minus,
             Message::Tell { .. }
             | Message::Ask { .. }
             | Message::Answer { .. }
-            | Message::Busy { .. }
             | Message::Compare { .. }
             | Message::Want { .. }
             | Message::Update { .. }

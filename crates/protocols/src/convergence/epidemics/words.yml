@@ -129,7 +129,7 @@ epidemics.diagram.compartment: { en: "%{name}: %{count}", zh: "%{name}：%{count
 epidemics.diagram.no_update: { en: "Nodes that have received an update", zh: "已收到更新的节点数" }
 epidemics.diagram.theory: { en: "dashed: theory", zh: "虚线：理论值" }
 epidemics.diagram.this_run: { en: "this run: %{count}", zh: "此次模拟：%{count}" }
-epidemics.diagram.feedback: { en: "Feedback(%{news})", zh: "Feedback(%{news})" }
+epidemics.diagram.no_rumours: { en: "no rumours", zh: "没有谣言" }
 epidemics.diagram.note.idle: { en: "No update has been written yet. A client's write makes one node infective.", zh: "还没有写入任何更新。客户端的写入会使一个节点成为已感染节点。" }
 epidemics.diagram.note.can: { en: "%{update} has not reached %{count} of %{total} nodes. It still can, as long as some node is infective.", zh: "%{total} 个节点中有 %{count} 个尚未收到 %{update}。只要还有已感染节点，它们就仍有机会收到。" }
 epidemics.diagram.note.will: { en: "%{update} has not reached %{count} of %{total} nodes. It will, because anti-entropy never stops.", zh: "%{total} 个节点中有 %{count} 个尚未收到 %{update}。反熵永不停止，因此它们终将收到。" }

@@ -4,7 +4,9 @@ use super::campaigns::{Campaign, campaigns};
 use super::node::Message;
 use super::{Algorithm, Election, properties};
 use crate::api::diagram::DiagramContext;
+use crate::api::message_style::StyledMessage;
 use crate::blocks::cards::tone_of;
+use crate::blocks::labels::named;
 use crate::blocks::log_diagram::pair_text;
 use crate::blocks::numbers::saturating_u32;
 use crate::blocks::why::{alive, node_text, nodes, number};
@@ -216,16 +218,12 @@ pub(super) fn message_label(world: &World<Election>, message: &Message) -> Optio
         });
         flight.map(|flight| flight.from)
     };
-    let (name, id) = match message {
-        Message::Call => ("Election", sender()?),
-        Message::Reply => ("Answer", sender()?),
-        Message::Coordinator => ("Coordinator", sender()?),
-        Message::Token { candidate, .. } => ("Candidate", *candidate),
-        Message::Elected { leader, .. } => ("Elected", *leader),
-        Message::Heartbeat => return Some(Text::key("election.diagram.heartbeat")),
-        Message::Ack(_) => return None,
+    let id = match message {
+        Message::Call | Message::Reply | Message::Coordinator => sender()?,
+        Message::Token { candidate: id, .. } | Message::Elected { leader: id, .. } => *id,
+        Message::Heartbeat | Message::Ack(_) => return None,
     };
-    Some(Text::plain(format!("{name}({})", world.config().id(id))))
+    Some(named(message.look().name, world.config().id(id)))
 }
 
 pub(super) fn violation(world: &World<Election>, violation: &Violation) -> Option<Alert> {

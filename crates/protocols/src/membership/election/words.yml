@@ -102,7 +102,6 @@ election.diagram.returned: { en: "ID %{id} went around the whole ring without me
 election.diagram.highest: { en: "%{node} has the highest ID, so it wins at once. Every other candidate hears from a higher ID and withdraws.", zh: "%{node} 的编号最大，因此立即当选。其他候选人都会收到更大编号的响应而退出。" }
 election.diagram.unanswered: { en: "No higher ID answered %{node} before its timeout, so %{node} is the leader.", zh: "超时前没有更大的编号响应 %{node}，因此 %{node} 是领导者。" }
 election.diagram.two_leaders: { en: "%{node} and %{other} both act as leader. %{node} steps down only when it hears from the higher ID.", zh: "%{node} 和 %{other} 同时以领导者自居。%{node} 收到更大编号的消息后才会退位。" }
-election.diagram.heartbeat: { en: "heartbeat", zh: "心跳" }
 election.diagram.split_brain: { en: "%{node} won although the higher %{other} was up, and %{leader} is a leader too.", zh: "编号更大的 %{other} 在线，%{node} 却当选了，而 %{leader} 也是领导者。" }
 election.diagram.lower_won: { en: "%{node} won although %{other}, with a higher ID, was up for the whole election.", zh: "编号更大的 %{other} 在整个选举期间都在线，%{node} 却当选了。" }
 

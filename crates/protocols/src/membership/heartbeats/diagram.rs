@@ -4,6 +4,7 @@ use super::node::{Message, Node, PeerState, Timer};
 use super::{Config, Heartbeats, Method, properties};
 use crate::api::diagram::DiagramContext;
 use crate::api::diagram::PastNote;
+use crate::blocks::labels::named;
 use crate::blocks::timeline_diagram::{History, TimeAxis, duration, round_up};
 use crate::blocks::why::{alive, is_paused, local_time, node_text, nodes};
 use consistory_kernel::{Fact, MS, ProcessId, StepKind, Time, Violation, World};
@@ -224,7 +225,7 @@ fn phi_curve(state: &PeerState, config: &Config, ends: (Time, u64)) -> Vec<(Time
 }
 
 pub(super) fn message_label(Message::Heartbeat(number): &Message) -> Text {
-    Text::plain(format!("Heartbeat({number})"))
+    named("Heartbeat", number)
 }
 
 pub(super) fn violation(violation: &Violation) -> Option<Alert> {

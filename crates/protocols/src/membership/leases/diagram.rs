@@ -4,6 +4,7 @@
 use super::node::{LOCK, Message, MonitorEvent, STORE, Timer};
 use super::{Leases, Mutant, properties, view};
 use crate::api::diagram::{DiagramContext, PastStep};
+use crate::blocks::labels::named;
 use crate::blocks::numbers::{round_to_u64, to_f64};
 use crate::blocks::timeline_diagram::{History, TimeAxis};
 use crate::blocks::why::{alive, has_mutant, node_text, nodes, number};
@@ -342,7 +343,7 @@ pub(super) fn message_label(message: &Message) -> Text {
         Message::Acquire { token, .. } => with_token("leases.diagram.message.renew", token),
         Message::Granted { token, .. } => with_token("leases.diagram.message.granted", token),
         Message::Read((token, _)) => with_token("leases.diagram.message.read", token),
-        Message::Counter(_, value) => Text::plain(format!("Value({value})")),
+        Message::Counter(_, value) => named("Value", value),
         Message::Write((token, _), value) => {
             with_token("leases.diagram.message.write", token).with("value", number(value))
         }

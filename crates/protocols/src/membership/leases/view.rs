@@ -59,12 +59,21 @@ impl Render for Leases {
         Some(diagram::message_label(message))
     }
 
+    fn is_periodic(message: &Message) -> bool {
+        matches!(message, Message::Acquire { token: 1.., .. })
+    }
+
     fn violation(world: &World<Self>, violation: &Violation) -> Option<Alert> {
         diagram::violation(world, violation)
     }
 
     fn glyph(message: &Message) -> Glyph {
-        message.look().glyph(Sign::None, Tone::epoch(token_and_value(message).0.into()))
+        let sign = match message {
+            Message::Granted { .. } => Sign::Plus,
+            Message::Rejected(_) => Sign::Minus,
+            Message::Acquire { .. } | Message::Read(_) | Message::Counter(..) | Message::Write(..) => Sign::None,
+        };
+        message.look().glyph(sign, Tone::epoch(token_and_value(message).0.into()))
     }
 
     fn message_fields(message: &Message) -> Vec<Field> {

@@ -78,11 +78,11 @@ leases.diagram.note.unfenced: { en: "The lease of %{node} has expired, but it do
 leases.diagram.note.fenced: { en: "The lease of %{node} has expired, but it does not know. The store rejects its token %{token} once it has seen a higher one.", zh: "%{node} 的租约已过期，它却不知道。存储见过更大的令牌后，就会拒绝它的令牌 %{token}。" }
 leases.diagram.note.rejected: { en: "The store rejects %{node}: its token %{token} is from an expired lease, and the store has already seen token %{highest}.", zh: "存储拒绝 %{node}：它的令牌 %{token} 来自已过期的租约，而存储已见过令牌 %{highest}。" }
 leases.diagram.note.lost: { en: "The store accepted a stale write with token %{token} from %{node}. It changed the counter from %{old} to %{new}: a lost update.", zh: "存储接受了 %{node} 带令牌 %{token} 的过期写入，计数器从 %{old} 变为 %{new}：更新丢失。" }
-leases.diagram.message.renew: { en: "Acquire(renew %{token})", zh: "Acquire(续约 %{token})" }
-leases.diagram.message.granted: { en: "Granted(token %{token})", zh: "Granted(令牌 %{token})" }
-leases.diagram.message.read: { en: "Read(token %{token})", zh: "Read(令牌 %{token})" }
-leases.diagram.message.write: { en: "Write(%{value}, token %{token})", zh: "Write(%{value}, 令牌 %{token})" }
-leases.diagram.message.rejected: { en: "Rejected(token %{token})", zh: "Rejected(令牌 %{token})" }
+leases.diagram.message.renew: { en: "renew token %{token}", zh: "续约，令牌 %{token}" }
+leases.diagram.message.granted: { en: "token %{token}", zh: "令牌 %{token}" }
+leases.diagram.message.read: { en: "Read, token %{token}", zh: "Read，令牌 %{token}" }
+leases.diagram.message.write: { en: "Write %{value}, token %{token}", zh: "Write %{value}，令牌 %{token}" }
+leases.diagram.message.rejected: { en: "Rejected token %{token}", zh: "Rejected 令牌 %{token}" }
 leases.diagram.max: { en: "max token", zh: "最大令牌" }
 leases.diagram.violation.lost: { en: "the store accepted a stale write of %{new} when the counter was already %{old}, so an increment is lost.", zh: "计数器已是 %{old}，存储却接受了值为 %{new} 的过期写入，一次递增因此丢失。" }
 leases.diagram.violation.token: { en: "%{node} was granted token %{token}, which is no higher than an earlier one.", zh: "%{node} 得到的令牌 %{token} 不大于之前发放的令牌。" }

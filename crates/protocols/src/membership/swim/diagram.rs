@@ -247,6 +247,7 @@ pub(super) fn message_label(message: &Message) -> Text {
         (Message::PingReq(_, target), _) => ("swim.diagram.message.target", *target),
         (_, Some((Status::Suspect, member))) => ("swim.diagram.message.suspect", member),
         (_, Some((Status::Dead, member))) => ("swim.diagram.message.dead", member),
+        (_, Some((Status::Alive, member))) => ("swim.diagram.message.alive", member),
         _ => return Text::plain(message.look().name),
     };
     node_text(key, member).with("name", name)

@@ -69,9 +69,8 @@ impl Render for Swim {
     }
 
     fn glyph(message: &Message) -> Glyph {
-        message
-            .look()
-            .glyph(Sign::None, if message.packet().updates.is_empty() { Tone::Neutral } else { Tone::Warning })
+        let sign = if matches!(message, Message::Nack(_)) { Sign::Minus } else { Sign::None };
+        message.look().glyph(sign, if message.packet().updates.is_empty() { Tone::Neutral } else { Tone::Warning })
     }
 
     fn message_fields(message: &Message) -> Vec<Field> {

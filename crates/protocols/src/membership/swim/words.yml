@@ -81,9 +81,10 @@ swim.diagram.note.paused: { en: "The suspicion is false: %{node} suspects %{othe
 swim.diagram.note.false_suspect: { en: "The suspicion is false: %{node} suspects %{other}, which is running. Incarnation %{count} of %{other} would override it.", zh: "这是误报：%{node} 怀疑 %{other}，但它仍在运行。%{other} 的化身编号 %{count} 可以覆盖这一怀疑。" }
 swim.diagram.note.false_dead: { en: "False positive: %{node} considers %{other} dead, but %{other} has not crashed.", zh: "误报：%{node} 认为 %{other} 已死亡，但 %{other} 并未崩溃。" }
 swim.diagram.note.refuted: { en: "The suspicion was false. %{node} has refuted it with incarnation %{count}, which overrides all earlier updates.", zh: "先前的怀疑是误报。%{node} 已用化身编号 %{count} 反驳，覆盖了之前的所有更新。" }
-swim.diagram.message.target: { en: "%{name}(%{node})", zh: "%{name}(%{node})" }
-swim.diagram.message.suspect: { en: "%{name}(suspect %{node})", zh: "%{name}(怀疑 %{node})" }
-swim.diagram.message.dead: { en: "%{name}(%{node} dead)", zh: "%{name}(%{node} 死亡)" }
+swim.diagram.message.target: { en: "%{name} %{node}", zh: "%{name} %{node}" }
+swim.diagram.message.suspect: { en: "%{name}: suspect %{node}", zh: "%{name}：怀疑 %{node}" }
+swim.diagram.message.dead: { en: "%{name}: %{node} dead", zh: "%{name}：%{node} 死亡" }
+swim.diagram.message.alive: { en: "%{name}: %{node} alive", zh: "%{name}：%{node} 存活" }
 swim.diagram.violation.unsuspected: { en: "%{node} declared %{other} dead although no node had suspected it.", zh: "没有节点怀疑过 %{other}，%{node} 却判定它死亡。" }
 swim.diagram.violation.reverted: { en: "%{node} replaced incarnation %{old} of %{other} with the older %{new}.", zh: "%{node} 把 %{other} 的化身编号从 %{old} 退回到 %{new}。" }
 

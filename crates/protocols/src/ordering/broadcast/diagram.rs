@@ -6,6 +6,7 @@ use super::{Broadcast, Order, properties};
 use crate::ClientOp;
 use crate::api::spec::names_of;
 use crate::blocks::cards::tone_of;
+use crate::blocks::labels::{named, plain_label};
 use crate::blocks::why::{alive, names, node_text, nodes, number};
 use crate::ordering::space_time::{Missing, TraceEvent, TraceMessage, arrange};
 use consistory_kernel::{ProcessId, Violation, World};
@@ -213,11 +214,12 @@ fn progress_note(world: &World<Broadcast>) -> Text {
 }
 
 pub(super) fn message_label(world: &World<Broadcast>, message: &Message) -> Option<Text> {
-    match message {
-        Message::Post(post) => Some(Text::plain(stamped(world, post))),
-        Message::Ack(_, time) if world.config().order == Order::Total => Some(Text::plain(format!("Ack(L{time})"))),
-        Message::Ack(..) | Message::Command => None,
-    }
+    Some(match message {
+        Message::Post(post) => plain_label(stamped(world, post)),
+        Message::Ack(_, time) if world.config().order == Order::Total => named("Ack", format_args!("L{time}")),
+        Message::Ack(received, _) => named("Ack", received.text(world.node_count())),
+        Message::Command => return None,
+    })
 }
 
 pub(super) fn violation(world: &World<Broadcast>, violation: &Violation) -> Option<Alert> {

@@ -3,7 +3,9 @@
 use super::ledger::{Crossing, Entry, Ledger, Sent, Snapshot};
 use super::node::Message;
 use super::{ChandyLamport, Mutant, properties};
+use crate::api::message_style::StyledMessage;
 use crate::api::spec::names_of;
+use crate::blocks::labels::named;
 use crate::blocks::why::{has_mutant, names, node_text, nodes, number};
 use crate::ordering::space_time::{Missing, TraceEvent, TraceMessage, arrange};
 use consistory_kernel::{ProcessId, Violation, World};
@@ -149,11 +151,16 @@ fn note(world: &World<ChandyLamport>, snapshot: &Snapshot) -> Text {
 }
 
 pub(super) fn message_label(message: &Message) -> Option<Text> {
-    match message {
-        Message::Money(_, amount) => Some(Text::plain(format!("Payment({amount})"))),
-        Message::Report(.., amount) | Message::Relay(.., amount) => Some(Text::plain(format!("Report({amount})"))),
-        Message::Marker(..) | Message::Ack(_) | Message::Command(_) => None,
-    }
+    let name = message.look().name;
+    Some(match message {
+        Message::Money(_, amount) | Message::Report(.., amount) => named(name, amount),
+        Message::Marker(_, (initiator, _)) => node_text("chandy-lamport.diagram.marker_label", *initiator),
+        Message::Relay(.., node, amount) => {
+            node_text("chandy-lamport.diagram.relay_label", *node).with("amount", Arg::Number(*amount))
+        }
+        Message::Ack(sequence) => named(name, format_args!("#{sequence}")),
+        Message::Command(_) => return None,
+    })
 }
 
 pub(super) fn violation(world: &World<ChandyLamport>, violation: &Violation) -> Option<Alert> {

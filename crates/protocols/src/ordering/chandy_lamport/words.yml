@@ -16,6 +16,8 @@ chandy-lamport.in_flight: { en: "in flight", zh: "在途" }
 chandy-lamport.cells: { en: "A branch's recorded state: its balance and incoming in-flight payments. Dashed while a marker is outstanding.", zh: "分行记录的状态：余额和发往它的在途款项。虚线表示还有标记未到。" }
 chandy-lamport.field.number: { en: "Sequence number", zh: "序列号" }
 chandy-lamport.field.amount: { en: "Amount", zh: "金额" }
+chandy-lamport.diagram.marker_label: { en: "Marker of %{node}", zh: "%{node} 的 Marker" }
+chandy-lamport.diagram.relay_label: { en: "Relay %{node}: %{amount}", zh: "Relay %{node}: %{amount}" }
 chandy-lamport.pays: { en: "%{node} sends %{amount} to %{to}", zh: "%{node} 向 %{to} 转账 %{amount}" }
 chandy-lamport.records: { en: "%{node} records its balance of %{amount} and sends markers", zh: "%{node} 记录余额 %{amount}，并发出标记" }
 chandy-lamport.catches: { en: "%{node} records %{amount} from %{from} as in flight: it arrived before the marker", zh: "%{node} 把来自 %{from} 的 %{amount} 记为在途：它先于标记到达" }

@@ -5,6 +5,7 @@ use super::view::readings;
 use super::{ClockKind, Clocks, properties};
 use crate::blocks::cards::process_text;
 use crate::blocks::causality::HybridClock;
+use crate::blocks::labels::named;
 use crate::blocks::why::{nodes, number};
 use crate::ordering::space_time::{Missing, Trace, TraceEvent, TraceMessage, arrange};
 use consistory_kernel::{Observation, ProcessId, Violation, World};
@@ -192,7 +193,7 @@ fn note(world: &World<Clocks>, [first, second]: [&Event; 2]) -> (Text, Tone) {
 
 pub(super) fn message_label(world: &World<Clocks>, message: &Message) -> Option<Text> {
     let Message::Sync(stamps, _) = message else { return None };
-    Some(Text::plain(format!("Sync({})", timestamp(world, stamps, VECTORS_MAX.0))))
+    Some(named("Sync", timestamp(world, stamps, VECTORS_MAX.0)))
 }
 
 pub(super) fn violation(world: &World<Clocks>, violation: &Violation) -> Option<Alert> {

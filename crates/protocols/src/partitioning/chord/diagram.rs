@@ -5,7 +5,9 @@ use super::node::{Message, MonitorEvent, Node};
 use super::trace::{Progress, Trace};
 use super::{Chord, audit, properties};
 use crate::api::diagram::DiagramContext;
+use crate::api::message_style::StyledMessage;
 use crate::blocks::kv::Key;
+use crate::blocks::labels::{key_value, named, named_list};
 use crate::blocks::why::{alive, names, node_text, nodes, number};
 use crate::partitioning::dht;
 use crate::partitioning::dht::diagram::{ROUTE, TARGET, key_at, target_chip};
@@ -358,19 +360,19 @@ impl<'a> View<'a> {
 }
 
 pub(super) fn message_label(message: &Message) -> Option<Text> {
+    let name = message.look().name;
     Some(match message {
-        Message::FindSuccessor { query, .. } => Text::plain(format!("FindSuccessor({})", query.shown.0)),
+        Message::FindSuccessor { query, .. } => named(name, query.shown.0),
+        Message::LookupId(id) => named(name, id),
         Message::Found { successors, .. } => node_text("chord.diagram.found_label", *successors.first()?),
-        Message::Neighbours { predecessor, .. } => node_text("chord.diagram.neighbours_label", (*predecessor)?),
-        Message::Put { key, item, .. } => Text::plain(format!("Put({key} = {})", item.value)),
-        Message::Get { key, .. } => Text::plain(format!("Get({key})")),
-        Message::Done { value, .. } => Text::plain(format!("Done({})", (*value)?)),
-        Message::Keys(keys) => match &keys[..] {
-            [(key, _)] => Text::plain(format!("Keys({key})")),
-            [(key, _), others @ ..] => Text::plain(format!("Keys({key} +{})", others.len())),
-            [] => return None,
-        },
-        _ => return None,
+        Message::Neighbours { predecessor: Some(node), .. } => node_text("chord.diagram.neighbours_label", *node),
+        Message::Neighbours { predecessor: None, .. } => Text::key("chord.diagram.no_predecessor_label"),
+        Message::Goodbye { successors, .. } => node_text("chord.diagram.leave_label", *successors.first()?),
+        Message::Put { key, item, .. } => named(name, key_value(key, Some(item.value))),
+        Message::Get { key, .. } => named(name, key),
+        Message::Done { value, .. } => named(name, (*value)?),
+        Message::Keys(keys) | Message::HandOver { keys, .. } => named_list(name, keys.iter().map(|(key, _)| key)),
+        Message::Lookup | Message::Ack { .. } | Message::GetNeighbours | Message::Notify => return None,
     })
 }
 

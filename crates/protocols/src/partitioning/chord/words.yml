@@ -106,8 +106,10 @@ chord.diagram.outdated: { en: "The lookup for key %{key} ended at %{node}, but t
 chord.diagram.waits: { en: "%{node} has no result for key %{key} yet, and will retry after a timeout.", zh: "%{node} 尚未得到键 %{key} 的查找结果，超时后将重试。" }
 chord.diagram.skips: { en: "Arrows are successor pointers. That of %{node} leads to %{successor} and skips %{next}, until stabilisation corrects it.", zh: "箭头是后继指针。%{node} 的指针指向 %{successor}，跳过了 %{next}，有待稳定化纠正。" }
 chord.diagram.dead_successor: { en: "Arrows are successor pointers. That of %{node} leads to %{successor}, which is not in the ring; the next live node is %{next}.", zh: "箭头是后继指针。%{node} 的指针指向已不在环上的 %{successor}；下一个在线节点是 %{next}。" }
-chord.diagram.found_label: { en: "Found(%{node})", zh: "Found(%{node})" }
-chord.diagram.neighbours_label: { en: "predecessor = %{node}", zh: "前驱 = %{node}" }
+chord.diagram.found_label: { en: "Found %{node}", zh: "Found %{node}" }
+chord.diagram.neighbours_label: { en: "predecessor %{node}", zh: "前驱 %{node}" }
+chord.diagram.no_predecessor_label: { en: "no predecessor", zh: "没有前驱" }
+chord.diagram.leave_label: { en: "Leave, successor %{node}", zh: "Leave，后继 %{node}" }
 chord.diagram.split: { en: "the successor pointers from %{node} form a second ring, or circle the ring twice.", zh: "从 %{node} 出发的后继指针形成了第二个环，或绕环两圈。" }
 chord.diagram.dead_end: { en: "%{node} is cut off: its successor list (%{successors}) has no live node.", zh: "%{node} 脱离了环：其后继列表（%{successors}）中没有在线节点。" }
 chord.diagram.wrong_owner: { en: "a lookup for key %{key} ended at %{found}, but %{owner} owns it.", zh: "对键 %{key} 的查找终止于 %{found}，但它属于 %{owner}。" }

@@ -6,7 +6,9 @@ use super::node::{Message, Node};
 use super::view::bits;
 use super::{Config, Kademlia, properties};
 use crate::api::diagram::DiagramContext;
+use crate::api::message_style::StyledMessage;
 use crate::blocks::kv::Key;
+use crate::blocks::labels::{key_value, named, named_list};
 use crate::blocks::why::{alive, names, node_text, number};
 use crate::partitioning::dht::diagram::{ROUTE, TARGET, target_chip};
 use consistory_kernel::{ProcessId, Violation, World};
@@ -237,16 +239,16 @@ fn listed(world: &World<Kademlia>, ids: &[ProcessId]) -> Arg {
 }
 
 pub(super) fn message_label(world: &World<Kademlia>, message: &Message) -> Option<Text> {
+    let name = message.look().name;
     Some(match message {
-        Message::FindNode { position, shown_bits, .. } => {
-            Text::plain(format!("FindNode({})", bits(*position, shown_bits.0.min(DIGITS_MAX))))
-        }
-        Message::FindValue { key, .. } => Text::plain(format!("FindValue({key})")),
+        Message::FindNode { position, shown_bits, .. } => named(name, bits(*position, shown_bits.0.min(DIGITS_MAX))),
+        Message::LookupId(id) => named(name, id),
+        Message::FindValue { key, .. } | Message::Stored { key, .. } => named(name, key),
         Message::Nodes { nodes, .. } => Text::key("kademlia.diagram.nodes_label").with("nodes", listed(world, nodes)),
-        Message::Found { value, .. } => Text::plain(format!("Value({value})")),
-        Message::Store { key, item, .. } => Text::plain(format!("Store({key} = {})", item.value)),
-        Message::Stored { key, .. } => Text::plain(format!("Stored({key})")),
-        _ => return None,
+        Message::Found { value, .. } => named(name, value),
+        Message::Store { key, item, .. } => named(name, key_value(key, Some(item.value))),
+        Message::HandOver(items) => named_list(name, items.iter().map(|(key, _)| key)),
+        Message::Lookup | Message::Ping | Message::Pong => return None,
     })
 }
 

@@ -4,9 +4,10 @@ use super::keys::Replica;
 use super::node::{Message, Node};
 use super::{Kademlia, diagram};
 use crate::api::diagram::DiagramContext;
+use crate::api::message_style::StyledMessage;
 use crate::api::metadata::messages;
 use crate::api::metrics;
-use crate::api::spec::{Names, Render};
+use crate::api::spec::{Glyph, Names, Render};
 use crate::blocks::cards::{data_field, field, first_entries, plain_card, process_text, text_field};
 use crate::blocks::kv::Key;
 use crate::blocks::numbers::saturating_u32;
@@ -16,8 +17,8 @@ use consistory_kernel::{ProcessId, Time, Violation, World};
 use consistory_scene::diagram::{Alert, Diagram};
 use consistory_scene::diagram::{Chip, Table};
 use consistory_scene::{
-    Arg, Board, Card, Cell, Emphasis, Explanation, FeaturedPath, Field, LineStyle, NodeStyle, Plot, Strip, Subject,
-    Text, Tone, Widget,
+    Arg, Board, Card, Cell, Emphasis, Explanation, FeaturedPath, Field, LineStyle, NodeStyle, Plot, Sign, Strip,
+    Subject, Text, Tone, Widget,
 };
 
 messages! { Message, bytes Message::size, {
@@ -96,6 +97,11 @@ impl Render for Kademlia {
 
     fn message_label(world: &World<Self>, message: &Message) -> Option<Text> {
         diagram::message_label(world, message)
+    }
+
+    fn glyph(message: &Message) -> Glyph {
+        let is_success = matches!(message, Message::Found { .. } | Message::Stored { .. });
+        message.look().glyph(if is_success { Sign::Plus } else { Sign::None }, Tone::Neutral)
     }
 
     fn violation(world: &World<Self>, violation: &Violation) -> Option<Alert> {

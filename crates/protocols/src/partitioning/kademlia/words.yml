@@ -75,7 +75,7 @@ kademlia.diagram.queried: { en: "querying", zh: "查询中" }
 kademlia.diagram.next: { en: "next", zh: "下一个" }
 kademlia.diagram.unqueried: { en: "not queried", zh: "未查询" }
 kademlia.diagram.more: { en: "%{nodes} +%{count}", zh: "%{nodes} +%{count}" }
-kademlia.diagram.nodes_label: { en: "Nodes(%{nodes})", zh: "Nodes(%{nodes})" }
+kademlia.diagram.nodes_label: { en: "Nodes %{nodes}", zh: "Nodes %{nodes}" }
 kademlia.diagram.down: { en: "%{node} is down, and has no k-buckets until it joins.", zh: "%{node} 不在线，加入之前没有 k 桶。" }
 kademlia.diagram.idle: { en: "%{node} knows up to k = %{k} nodes in each subtree that does not contain it.", zh: "在每棵不含自身的子树中，%{node} 最多知道 k = %{k} 个节点。" }
 kademlia.diagram.awaits: { en: "%{node} queries the k = %{k} closest nodes that it knows (green rows), and now waits for %{nodes}.", zh: "%{node} 查询已知最近的 k = %{k} 个节点（绿色行），正在等待 %{nodes} 的响应。" }

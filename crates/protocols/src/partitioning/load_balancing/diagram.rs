@@ -6,7 +6,9 @@ use super::ewma::{PENALTY, PICOSECONDS_PER_MICROSECOND};
 use super::node::{BALANCER, FIRST_SERVER, Job, Message, Node, USERS};
 use super::policy::Decision;
 use super::{LoadBalancing, Policy, properties};
+use crate::blocks::axes;
 use crate::blocks::cards::{count_badge, percent_text};
+use crate::blocks::labels::{named_text, ok};
 use crate::blocks::why::{node_text, number};
 use consistory_kernel::{ChoiceEnum, MS, ProcessId, Violation, World};
 use consistory_scene::diagram::{
@@ -248,13 +250,13 @@ impl State<'_> {
 }
 
 pub(super) fn message_label(message: &Message) -> Option<Text> {
-    match message {
-        Message::Request(job) if job.attempt.1 > 1 => {
-            Some(count_badge("load-balancing.diagram.attempt", job.attempt.1))
-        }
-        Message::Response { is_success: false, .. } => Some(Text::key("load-balancing.diagram.rejected")),
-        _ => None,
-    }
+    Some(match message {
+        Message::Request(job) if job.attempt.1 > 1 => count_badge("load-balancing.diagram.attempt", job.attempt.1),
+        Message::Request(job) => named_text("Request", axes::time(job.work)),
+        Message::Response { is_success: true, .. } => ok(),
+        Message::Response { is_success: false, .. } => Text::key("diagram.rejection"),
+        _ => return None,
+    })
 }
 
 pub(super) fn violation(world: &World<LoadBalancing>, violation: &Violation) -> Option<Alert> {

@@ -76,6 +76,7 @@ impl Render for LoadBalancing {
         let (sign, tone) = match message {
             Message::Request(job) => (Sign::None, tone(job)),
             Message::Response { is_success: false, .. } => (Sign::Minus, Tone::Bad),
+            Message::Response { is_success: true, .. } | Message::Healthy(_) => (Sign::Plus, Tone::Muted),
             _ => (Sign::None, Tone::Muted),
         };
         message.look().glyph(sign, tone)

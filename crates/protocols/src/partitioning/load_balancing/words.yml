@@ -153,8 +153,7 @@ load-balancing.diagram.answered_twice: { en: "the users accepted a second outcom
 load-balancing.diagram.over_budget: { en: "the users have sent %{count} retries and hedges, more than the budget allows.", zh: "用户已发送 %{count} 次重试与对冲，超出了预算。" }
 load-balancing.diagram.unhealthy: { en: "the balancer sent a request to %{node}, which is out of service.", zh: "均衡器把请求发给了已被摘除的 %{node}。" }
 load-balancing.diagram.overfull: { en: "%{node} has queued %{count} requests, but its limit is %{limit}.", zh: "%{node} 的队列中有 %{count} 个请求，而上限是 %{limit}。" }
-load-balancing.diagram.attempt: { en: "Request(attempt %{count})", zh: "Request(第 %{count} 次)" }
-load-balancing.diagram.rejected: { en: "Rejected", zh: "已拒绝" }
+load-balancing.diagram.attempt: { en: "Request, attempt %{count}", zh: "Request，第 %{count} 次" }
 
 # Round robin with a slow server
 load-balancing.equal-shares.title: { en: "Round robin with a slow server", zh: "轮询与慢服务器" }

@@ -9,7 +9,7 @@ use crate::api::message_style::StyledMessage;
 use crate::api::metadata::messages;
 use crate::api::metrics;
 use crate::api::spec::{Glyph, Render, names_of};
-use crate::blocks::cards::{count_badge, field, plain_card};
+use crate::blocks::cards::{count_badge, field, plain_card, sign};
 use crate::blocks::control_nodes::{MASTER, servers};
 use crate::blocks::numbers::saturating_u32;
 use crate::blocks::why::{explanation, node_text, number, obstacles};
@@ -82,7 +82,7 @@ impl Render for Placement {
 
     fn glyph(message: &Message) -> Glyph {
         message.look().glyph(
-            Sign::None,
+            if let Message::Receipt { lacks, .. } = message { sign(lacks.is_empty()) } else { Sign::None },
             match message {
                 Message::Keys(_) | Message::Handoff(..) => Tone::Epoch(1),
                 Message::Heartbeat { .. } => Tone::Muted,

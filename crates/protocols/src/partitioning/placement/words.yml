@@ -108,8 +108,8 @@ placement.diagram.changed: { en: "In the new view, %{moved} of %{keys} keys chan
 placement.diagram.clockwise: { en: "A key belongs to the next virtual node clockwise, so each server owns the arcs in its colour.", zh: "键属于顺时针方向的下一个虚拟节点，因此每台服务器拥有与其同色的弧段。" }
 placement.diagram.lost: { en: "%{count} of %{keys} keys are lost: no server has a replica to send to their new owners.", zh: "%{keys} 个键中有 %{count} 个丢失：没有服务器留有可发给新所有者的副本。" }
 placement.diagram.dropped: { en: "%{node} gave up %{key} before its owner had stored it.", zh: "%{node} 在所有者保存 %{key} 之前就放弃了它的最后一个副本。" }
-placement.diagram.view: { en: "View(%{count} servers)", zh: "View(%{count} 台服务器)" }
-placement.diagram.keys: { en: "%{name}(%{count} keys)", zh: "%{name}(%{count} 个键)" }
+placement.diagram.view: { en: "View, servers: %{count}", zh: "View，%{count} 台服务器" }
+placement.diagram.keys: { en: "%{count} keys", zh: "%{count} 个键" }
 
 # Modulo hashing
 placement.one-more.title: { en: "Modulo hashing", zh: "取模哈希" }

@@ -6,6 +6,7 @@ use super::view::{tag, tag_text, tone, value_text, version_text};
 use super::{Abd, properties};
 use crate::api::diagram::{DiagramContext, PastNote};
 use crate::blocks::kv::Key;
+use crate::blocks::labels::{named, plain_label};
 use crate::blocks::quorum_diagram::{self, Freshness, Phase, Trace, key_of, nested};
 use crate::blocks::why::{has_mutant, names, node_text, nodes, number};
 use consistory_kernel::{NodeSet, Payload, ProcessId, Violation, World};
@@ -175,18 +176,16 @@ fn note(world: &World<Abd>, shown: &Shown<'_>) -> (Text, Tone) {
 }
 
 pub(super) fn message_label(message: &Message) -> Text {
-    Text::plain(match message {
-        Message::Query { key, .. } => format!("Query({key})"),
-        Message::QueryReply { key, version, .. } if version.value.is_none() => {
-            format!("Reply({})", assignment(*key, *version))
-        }
-        Message::QueryReply { key, version, .. } => format!("Reply({key} = {})", version_text(*version)),
-        Message::Update { key, version, cause: Cause::Write, .. } => format!("Update({})", assignment(*key, *version)),
+    match message {
+        Message::Query { key, .. } => named("Query", key),
+        Message::QueryReply { key, version, .. } if version.value.is_none() => plain_label(assignment(*key, *version)),
+        Message::QueryReply { key, version, .. } => plain_label(format_args!("{key} = {}", version_text(*version))),
+        Message::Update { key, version, cause: Cause::Write, .. } => named("Update", assignment(*key, *version)),
         Message::Update { key, version, cause: Cause::Read, .. } => {
-            return Text::key("abd.diagram.writes_back").with("write", Arg::Plain(assignment(*key, *version)));
+            Text::key("abd.diagram.writes_back").with("write", Arg::Plain(assignment(*key, *version)))
         }
-        Message::UpdateReply { .. } => return Text::key("abd.diagram.ack"),
-    })
+        Message::UpdateReply { .. } => Text::key("abd.diagram.ack"),
+    }
 }
 
 pub(super) fn violation(world: &World<Abd>, violation: &Violation) -> Option<Alert> {

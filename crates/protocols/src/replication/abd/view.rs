@@ -54,7 +54,7 @@ impl Render for Abd {
         };
         let is_write_back = matches!(message, Message::Update { cause: Cause::Read, .. });
         let look = if is_write_back { &WRITE_BACK } else { message.look() };
-        look.glyph(Sign::None, tone)
+        look.glyph(if matches!(message, Message::UpdateReply { .. }) { Sign::Plus } else { Sign::None }, tone)
     }
 
     fn diagram(cx: &DiagramContext<'_, Self>) -> Option<Diagram> {

@@ -19,7 +19,7 @@ abd.diagram.query: { en: "Tag query for %{write}: %{count} replies", zh: "为 %{
 abd.diagram.unwritten: { en: "not written", zh: "尚未写入" }
 abd.diagram.in_both: { en: "in both", zh: "交集" }
 abd.diagram.behind: { en: "stale", zh: "陈旧" }
-abd.diagram.writes_back: { en: "Write-back(%{write})", zh: "写回(%{write})" }
+abd.diagram.writes_back: { en: "Write-back %{write}", zh: "写回 %{write}" }
 abd.diagram.ack: { en: "ack", zh: "确认" }
 abd.diagram.idle: { en: "An operation first queries %{quorum} replicas for the greatest tag, then stores a value on %{quorum} replicas.", zh: "每个操作先向 %{quorum} 个副本查询最大的标签，再把值存到 %{quorum} 个副本上。" }
 abd.diagram.tagging: { en: "%{node} needs the tags of %{quorum} replicas, so that it can give %{client}'s write a greater one.", zh: "%{node} 需要 %{quorum} 个副本的标签，才能给 %{client} 的写入分配更大的标签。" }

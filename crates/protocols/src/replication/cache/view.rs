@@ -7,14 +7,15 @@ use crate::api::diagram::DiagramContext;
 use crate::api::message_style::StyledMessage;
 use crate::api::metadata::messages;
 use crate::api::metrics;
-use crate::api::spec::{ClientOp, Render};
+use crate::api::spec::{ClientOp, Glyph, Render};
 use crate::blocks::cards::{arc, data_field, field, first_entries, plain_card};
 use crate::blocks::kv::Key;
+use crate::blocks::labels::{named, named_list};
 use crate::blocks::numbers::saturating_u32;
 use crate::blocks::replica_table;
 use consistory_kernel::{MS, Map, ProcessId, Time, Violation, World};
 use consistory_scene::diagram::{Alert, Diagram};
-use consistory_scene::{Board, Card, Cell, Emphasis, Explanation, Field, Subject, Text, Tone};
+use consistory_scene::{Board, Card, Cell, Emphasis, Explanation, Field, Sign, Subject, Text, Tone};
 
 messages! { Message, bytes size, {
     Get = "Get" filled 'G' Circle "cache.says.get",
@@ -77,7 +78,24 @@ impl Render for Cache {
     }
 
     fn message_label(_: &World<Self>, message: &Message) -> Option<Text> {
-        Some(Text::plain(format!("{}({})", message.look().name, contents(message)?)))
+        let name = message.look().name;
+        Some(match message {
+            Message::Replicate { rows, .. } => {
+                named_list(name, rows.iter().map(|(key, row)| entry(*key, Some(row.value))))
+            }
+            Message::Invalidate { keys, .. } => named_list(name, keys),
+            Message::Replicated(position) | Message::Invalidated(position) => named(name, position),
+            _ => named(name, contents(message)?),
+        })
+    }
+
+    fn glyph(message: &Message) -> Glyph {
+        let sign = match message {
+            Message::Hit(..) | Message::Ack(_) | Message::Replicated(_) | Message::Invalidated(_) => Sign::Plus,
+            Message::Miss(..) | Message::Wait(_) => Sign::Minus,
+            _ => Sign::None,
+        };
+        message.look().glyph(sign, Tone::Neutral)
     }
 
     fn violation(world: &World<Self>, violation: &Violation) -> Option<Alert> {

@@ -4,6 +4,7 @@ use super::node::{Message, Node};
 use super::{ChunkStore, properties, racks};
 use crate::blocks::cards::count_badge;
 use crate::blocks::control_nodes::{MASTER, servers};
+use crate::blocks::labels::{named, named_list};
 use crate::blocks::why::{node_text, number};
 use consistory_kernel::{ProcessId, Violation, World};
 use consistory_scene::diagram::{Alert, Arrow, Block, CardDetail, Chip, Chips, Diagram, Frame, Label, Stroke};
@@ -254,17 +255,15 @@ impl State<'_> {
     }
 }
 
-pub(super) fn message_label(message: &Message) -> Option<Text> {
-    Some(match message {
+pub(super) fn message_label(message: &Message) -> Text {
+    match message {
+        Message::Report(held) => Text::key("chunk-store.diagram.report").with("count", number(held.iter().count())),
         Message::Repair { chunk, to } => {
             Text::key("chunk-store.diagram.repair").with("chunk", number(chunk + 1)).with("node", Arg::Process(*to))
         }
-        Message::Chunk(chunk) => Text::plain(format!("Chunk({})", chunk + 1)),
-        Message::Delete(chunks) => {
-            Text::plain(format!("Delete({}{})", chunks.first()? + 1, if chunks.len() > 1 { ", …" } else { "" }))
-        }
-        Message::Report(_) => return None,
-    })
+        Message::Chunk(chunk) => named("Chunk", chunk + 1),
+        Message::Delete(chunks) => named_list("Delete", chunks.iter().map(|chunk| chunk + 1)),
+    }
 }
 
 pub(super) fn violation(world: &World<ChunkStore>, violation: &Violation) -> Option<Alert> {

@@ -108,7 +108,7 @@ impl Render for ChunkStore {
     }
 
     fn message_label(_: &World<Self>, message: &Message) -> Option<Text> {
-        diagram::message_label(message)
+        Some(diagram::message_label(message))
     }
 
     fn violation(world: &World<Self>, violation: &Violation) -> Option<Alert> {

@@ -73,7 +73,8 @@ chunk-store.diagram.short: { en: "No chunk is one server failure from loss. Unde
 chunk-store.diagram.one_rack: { en: "%{count} of %{chunks} chunks have all replicas in one rack, so they are one rack failure from loss.", zh: "%{chunks} 个数据块中有 %{count} 个的副本全在同一机架，一次机架故障就会丢失。" }
 chunk-store.diagram.safe: { en: "Every chunk has at least %{count} replicas, in more than one rack. No single failure loses data.", zh: "每个数据块至少有 %{count} 个副本，且分布在多个机架上。任何单一故障都不会丢失数据。" }
 chunk-store.diagram.deleted: { en: "%{node} deleted a replica of chunk %{chunk}, which now has %{count} of the %{target} that it needs.", zh: "%{node} 删除了数据块 %{chunk} 的一个副本，该数据块需要 %{target} 个副本，现在只剩 %{count} 个。" }
-chunk-store.diagram.repair: { en: "Repair(%{chunk} → %{node})", zh: "Repair(%{chunk} → %{node})" }
+chunk-store.diagram.repair: { en: "Repair %{chunk} → %{node}", zh: "Repair %{chunk} → %{node}" }
+chunk-store.diagram.report: { en: "Heartbeat, chunks: %{count}", zh: "Heartbeat，%{count} 个块" }
 
 # Scenario: Re-replication
 chunk-store.all-help.title: { en: "Re-replication", zh: "重新复制" }

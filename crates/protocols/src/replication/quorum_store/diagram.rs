@@ -7,8 +7,10 @@ use super::version::{Version, VersionSet};
 use super::view::{tone, vector_entries};
 use super::{QuorumStore, Versioning, properties, ring};
 use crate::api::diagram::{DiagramContext, PastNote};
+use crate::api::message_style::StyledMessage;
 use crate::api::spec::process_name;
 use crate::blocks::kv::Key;
+use crate::blocks::labels::{named, named_list, plain_label};
 use crate::blocks::quorum_diagram::{self, Freshness, Phase, Trace, key_of};
 use crate::blocks::why::{names, node_text, nodes, number};
 use consistory_kernel::{NodeSet, Payload, ProcessId, Violation, World};
@@ -335,19 +337,19 @@ fn note(world: &World<QuorumStore>, shown: &Shown<'_>) -> (Text, Tone) {
     (text.with("nodes", names(world, &shown.intersection().to_vec())), freshness.tone())
 }
 
-pub(super) fn message_label(message: &Message) -> Option<Text> {
-    Some(Text::plain(match message {
-        Message::Write { key, kept, .. } => format!("Write({key} = {})", contents(kept)),
-        Message::Read { key, .. } => format!("Read({key})"),
-        Message::Response { key, kept, .. } => format!("Reply({key} = {})", contents(kept)),
-        Message::Repair { key, kept } => format!("Repair({key} = {})", contents(kept)),
-        Message::Handoff { key, kept } => format!("Handoff({key} = {})", contents(kept)),
-        Message::Exchange { entries, .. } => {
-            let [(key, kept)] = &entries[..] else { return None };
-            format!("Exchange({key} = {})", contents(kept))
+pub(super) fn message_label(message: &Message) -> Text {
+    let name = message.look().name;
+    let entry = |key: &Key, version_set: &VersionSet| format!("{key} = {}", contents(version_set));
+    match message {
+        Message::Write { key, kept, .. } | Message::Repair { key, kept } | Message::Handoff { key, kept } => {
+            named(name, entry(key, kept))
         }
-        Message::Ack { .. } | Message::Taken { .. } | Message::Compare { .. } => return None,
-    }))
+        Message::Ack { .. } => Text::key("quorum-store.diagram.stored"),
+        Message::Read { key, .. } | Message::Taken { key, .. } => named(name, key),
+        Message::Response { key, kept, .. } => plain_label(entry(key, kept)),
+        Message::Compare { hashes } => named_list(name, hashes.iter().map(|(_, hash)| format!("{:04x}", hash >> 48))),
+        Message::Exchange { entries, .. } => named_list(name, entries.iter().map(|(key, kept)| entry(key, kept))),
+    }
 }
 
 pub(super) fn violation(world: &World<QuorumStore>, violation: &Violation) -> Option<Alert> {

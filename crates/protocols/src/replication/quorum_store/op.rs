@@ -4,6 +4,7 @@ use super::value;
 use super::version::{Context, DELETION, RETURNING, Version, VersionSet};
 use crate::api::spec::ClientOp;
 use crate::blocks::kv::Key;
+use crate::blocks::labels::{ok, plain_label};
 use consistory_checks as checks;
 use consistory_checks::{Call, Object};
 use consistory_kernel::{Map, OpKind, Operation};
@@ -174,6 +175,13 @@ impl ClientOp for Op {
             return Text::key("kv.read.nothing").with("key", name);
         }
         Text::key("kv.read.value").with("key", name).with("value", Arg::Plain(values(version_set)))
+    }
+
+    fn response_label(&self, reply: &Reply) -> Text {
+        match reply {
+            Reply::Read(version_set) => plain_label(format_args!("{} = {}", self.key(), values(version_set))),
+            Reply::Written(_) => ok(),
+        }
     }
 
     fn call(&self) -> (checks::Value, Call) {

@@ -70,7 +70,8 @@ impl Render for QuorumStore {
 
     fn glyph(message: &Message) -> Glyph {
         let newest = message.kept().and_then(|(_, version_set)| version_set.newest());
-        message.look().glyph(Sign::None, newest.map_or(Tone::Neutral, tone))
+        let is_ack = matches!(message, Message::Ack { .. } | Message::Taken { .. });
+        message.look().glyph(if is_ack { Sign::Plus } else { Sign::None }, newest.map_or(Tone::Neutral, tone))
     }
 
     fn diagram(cx: &DiagramContext<'_, Self>) -> Option<Diagram> {
@@ -78,11 +79,12 @@ impl Render for QuorumStore {
     }
 
     fn is_periodic(message: &Message) -> bool {
-        matches!(message, Message::Compare { .. } | Message::Exchange { .. })
+        matches!(message, Message::Compare { .. })
+            || matches!(message, Message::Exchange { entries, .. } if entries.is_empty())
     }
 
     fn message_label(_: &World<Self>, message: &Message) -> Option<Text> {
-        diagram::message_label(message)
+        Some(diagram::message_label(message))
     }
 
     fn violation(world: &World<Self>, violation: &Violation) -> Option<Alert> {

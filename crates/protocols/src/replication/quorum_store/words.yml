@@ -10,6 +10,7 @@ quorum-store.timer.patience: { en: "Replica timeout", zh: "副本超时" }
 quorum-store.nothing: { en: "none", zh: "无" }
 quorum-store.tombstone: { en: "tombstone", zh: "墓碑" }
 quorum-store.delete: { en: "delete %{key}", zh: "删除 %{key}" }
+quorum-store.diagram.stored: { en: "stored", zh: "已存储" }
 quorum-store.at_time: { en: "at %{time}", zh: "在 %{time}" }
 quorum-store.written_at: { en: "%{value}: write %{number} of %{node}, at %{time}", zh: "%{value}：%{node} 的第 %{number} 次写入，时间 %{time}" }
 quorum-store.vector.actor: { en: "%{node}%{epoch}", zh: "%{node}%{epoch}" }

@@ -3,6 +3,7 @@
 use super::Outcome;
 use crate::api::spec::ClientOp;
 use crate::blocks::kv::Key;
+use crate::blocks::labels::{key_value, plain_list};
 use consistory_checks as checks;
 use consistory_kernel::{OpKind, Operation};
 use consistory_scene::{Arg, Text};
@@ -43,6 +44,15 @@ impl Action {
             Self::Write(key, value) => format!("{key} ← {value}"),
             Self::Add(key, by) if by < 0 => format!("{key} − {}", by.unsigned_abs()),
             Self::Add(key, by) => format!("{key} + {by}"),
+        }
+    }
+
+    /// Like [`Action::symbol`], in the notation of the main view.
+    fn caption(self) -> Text {
+        match self {
+            Self::Read(key) => Text::key("diagram.operation.read").with("key", Arg::Plain(key.to_string())),
+            Self::Write(key, value) => Text::plain(key_value(key, Some(value))),
+            Self::Add(..) => Text::plain(self.symbol()),
         }
     }
 
@@ -177,16 +187,11 @@ impl ClientOp for Transaction {
     }
 
     fn caption(&self) -> Text {
-        let captions = self.0.iter().map(|action| match action {
-            Action::Read(key) => Text::key("diagram.operation.read").with("key", Arg::Plain(key.to_string())),
-            Action::Write(..) | Action::Add(..) => Text::plain(action.symbol()),
-        });
-        let both = |first, rest| {
-            Text::key("diagram.operation.both")
-                .with("first", Arg::Text(Box::new(first)))
-                .with("rest", Arg::Text(Box::new(rest)))
-        };
-        captions.reduce(both).unwrap_or_else(|| self.label())
+        self.0.iter().map(|action| action.caption()).reduce(both).unwrap_or_else(|| self.label())
+    }
+
+    fn request_label(&self) -> Text {
+        actions_label(&self.0, 22)
     }
 
     fn answered(&self, reply: &Reply) -> Text {
@@ -194,6 +199,15 @@ impl ClientOp for Transaction {
             Reply::Committed(reads) => Text::plain(self.symbols(reads)),
             Reply::Aborted => Text::key("transaction.aborted").with("operation", Arg::Plain(self.symbols(&[]))),
         }
+    }
+
+    fn response_label(&self, reply: &Reply) -> Text {
+        let Reply::Committed(reads) = reply else { return Text::key("diagram.response.aborted") };
+        if reads.is_empty() {
+            return Text::key("diagram.response.committed");
+        }
+        let keys = self.0.iter().filter_map(|action| if let Action::Read(key) = action { Some(key) } else { None });
+        plain_list(keys.zip(reads).map(|(key, value)| key_value(key, *value)))
     }
 
     fn call(&self) -> (checks::Value, checks::Call) {
@@ -223,6 +237,28 @@ impl ClientOp for Transaction {
 pub fn values_text(reads: &[Option<i64>]) -> String {
     let text = |read: &Option<i64>| read.map_or("∅".to_owned(), |value| value.to_string());
     reads.iter().map(text).collect::<Vec<_>>().join(", ")
+}
+
+/// Lists the first action and as many more as fit into `length` characters. An ellipsis stands for the rest.
+pub(crate) fn actions_label(actions: &[Action], length: usize) -> Text {
+    let mut used = 0;
+    let mut captions = Vec::new();
+    for action in actions {
+        // `read x` has three characters more than `x ?`.
+        used += action.symbol().chars().count() + if matches!(action, Action::Read(_)) { 3 } else { 0 };
+        if used > length && !captions.is_empty() {
+            captions.push(Text::plain("…"));
+            break;
+        }
+        captions.push(action.caption());
+        used += ", ".len();
+    }
+    captions.into_iter().reduce(both).unwrap_or_else(|| Text::plain("∅"))
+}
+
+fn both(first: Text, rest: Text) -> Text {
+    let text = Text::key("diagram.operation.both").with("first", Arg::Text(Box::new(first)));
+    text.with("rest", Arg::Text(Box::new(rest)))
 }
 
 /// Returns the key with the given number.

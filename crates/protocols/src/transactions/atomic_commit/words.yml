@@ -33,7 +33,8 @@ transaction.record.commit: { en: "%{txn}: committed locally", zh: "%{txn}：本�
 transaction.record.abort: { en: "%{txn}: aborted locally", zh: "%{txn}：本地已中止" }
 
 # The diagram
-transaction.diagram.message: { en: "%{name}(%{detail})", zh: "%{name}(%{detail})" }
+transaction.diagram.work_aborted: { en: "Work aborted", zh: "Work 已中止" }
+transaction.diagram.incarnation: { en: "Hello, boot %{count}", zh: "Hello，第 %{count} 次启动" }
 transaction.diagram.working: { en: "working", zh: "执行中" }
 transaction.diagram.prepared: { en: "prepared", zh: "已准备" }
 transaction.diagram.uncertain: { en: "uncertain", zh: "不确定" }

@@ -5,6 +5,7 @@ use super::{TxnId, history};
 use crate::api::operations::ObservedTransaction;
 use crate::api::spec::ClientOp;
 use crate::blocks::kv::Key;
+use crate::blocks::labels::{key_value, ok, plain_label, plain_list};
 use consistory_checks::{Call, Object, Value};
 use consistory_kernel::{OpKind, Operation, OperationEvent};
 use consistory_scene::Text;
@@ -132,9 +133,22 @@ impl ClientOp for Op {
         Text::plain(self.text())
     }
 
+    fn request_label(&self) -> Text {
+        plain_label(self.statement)
+    }
+
     fn answered(&self, reply: &Reply) -> Text {
         let result = result_text(self.statement, &reply.rows);
         result.map_or_else(|| self.label(), |result| Text::plain(format!("{} → {result}", self.statement)))
+    }
+
+    fn response_label(&self, reply: &Reply) -> Text {
+        match self.statement {
+            Statement::Commit if reply.is_committed => Text::key("diagram.response.committed"),
+            Statement::Scan(Action::Delete, _) if !reply.rows.is_empty() => ok(),
+            Statement::Scan(..) => plain_list(reply.rows.iter().map(|(key, value)| key_value(key, Some(value)))),
+            Statement::Begin(_) | Statement::Commit | Statement::Rollback | Statement::Insert(_) => ok(),
+        }
     }
 
     /// A statement is no call by itself: see [`ClientOp::transactions`].

@@ -7,12 +7,14 @@ use super::roles::Roles;
 use super::view::ballot_text;
 use super::{MANAGER, PaxosCommit, properties};
 use crate::api::diagram::DiagramContext;
+use crate::api::message_style::StyledMessage;
 use crate::api::spec::names_of;
+use crate::blocks::labels::{named, named_text};
 use crate::blocks::why::{names, node_text, nodes, number};
 use crate::transactions::atomic_commit::Outcome;
 use crate::transactions::atomic_commit::diagram::layout::{CLIENT_WIDTH, CLIENTS_BESIDE_MAX};
 use crate::transactions::atomic_commit::diagram::{
-    CommitDiagram, Doubt, Focus, State, decision_label, evidence, label, work_label,
+    CommitDiagram, Doubt, Focus, State, decision_label, evidence, work_label, worked_label,
 };
 use consistory_kernel::{Map, NodeSet, ProcessId, Violation, World};
 use consistory_scene::diagram::{Alert, Block, CardDetail, Chip, Diagram, Label, Priority, Table};
@@ -208,33 +210,41 @@ fn doubt(focus: &Focus<'_, PaxosCommit>, roles: Roles, chosen: &Votes) -> Option
     }))
 }
 
-pub(super) fn message_label(message: &Message) -> Option<Text> {
-    let in_ballot = |name, ballot: &Ballot| label(name, Arg::Text(Box::new(round_text(*ballot))));
-    let with_votes = |name, ballot: &Ballot, votes: &Votes| {
-        // One vote to abort decides the transaction, so the others need no mention.
-        let value = if votes.values().any(|value| *value == Value::Aborted) { Value::Aborted } else { Value::Prepared };
-        let text =
-            Text::key(if votes.len() > 1 { "paxos-commit.diagram.votes" } else { "paxos-commit.diagram.one_vote" });
-        let text = text.with("count", number(votes.values().filter(|other| **other == value).count()));
-        label(
-            name,
-            Arg::Text(Box::new(text.with("round", number(ballot.round)).with("value", Arg::Word(value.word())))),
-        )
-    };
-    Some(match message {
-        Message::Work { txn, actions } => work_label(*txn, actions),
-        Message::Phase1a { ballot, .. } => in_ballot("Phase1a", ballot),
-        Message::Phase1b { ballot, .. } => in_ballot("Phase1b", ballot),
-        Message::Phase2a { ballot, votes, .. } => with_votes("Phase2a", ballot, votes),
-        Message::Phase2b { ballot, votes, .. } => with_votes("Phase2b", ballot, votes),
-        Message::Nack { promised, .. } => in_ballot("Nack", promised),
+pub(super) fn message_label(message: &Message) -> Text {
+    let name = message.look().name;
+    match message {
+        Message::Work { actions, .. } => work_label(actions),
+        Message::Worked { txn, reads, .. } => worked_label(*txn, reads.as_deref()),
+        Message::Earlier { head, .. }
+        | Message::BeginCommit { head, vote: None }
+        | Message::Prepare { head }
+        | Message::DecisionReq { head } => named(name, head.txn.name()),
+        Message::BeginCommit { vote: Some(vote), .. } => named_text(name, Text::key(vote.word())),
+        Message::Phase1a { ballot, .. } | Message::Nack { promised: ballot, .. } => {
+            named_text(name, round_text(*ballot))
+        }
+        Message::Phase1b { ballot, accepted, .. } => {
+            named_text(name, votes_text(*ballot, accepted.values().map(|(_, value)| *value)))
+        }
+        Message::Phase2a { ballot, votes, .. } | Message::Phase2b { ballot, votes, .. } => {
+            named_text(name, votes_text(*ballot, votes.values().copied()))
+        }
         Message::Decision { outcome, .. } => decision_label(*outcome),
-        Message::Worked { .. }
-        | Message::Earlier { .. }
-        | Message::BeginCommit { .. }
-        | Message::Prepare { .. }
-        | Message::DecisionReq { .. } => return None,
-    })
+    }
+}
+
+/// Summarises the votes that a message of a ballot carries.
+fn votes_text(ballot: Ballot, votes: impl Iterator<Item = Value>) -> Text {
+    let votes: Vec<Value> = votes.collect();
+    let key = match votes.len() {
+        0 => return round_text(ballot),
+        1 => "paxos-commit.diagram.one_vote",
+        _ => "paxos-commit.diagram.votes",
+    };
+    // One vote to abort decides the transaction, so the others need no mention.
+    let value = if votes.contains(&Value::Aborted) { Value::Aborted } else { Value::Prepared };
+    let text = Text::key(key).with("count", number(votes.iter().filter(|vote| **vote == value).count()));
+    text.with("round", number(ballot.round)).with("value", Arg::Word(value.word()))
 }
 
 pub(super) fn violation(world: &World<PaxosCommit>, violation: &Violation) -> Option<Alert> {

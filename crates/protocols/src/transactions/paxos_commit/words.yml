@@ -53,12 +53,12 @@ paxos-commit.diagram.choosing: { en: "No vote is chosen for %{missing}, so %{nod
 paxos-commit.diagram.leaderless: { en: "Not blocked: the leader is unreachable, but an acceptor takes over after a timeout.", zh: "不会阻塞：领导者不可达，但超时后将由接受者接管。" }
 paxos-commit.diagram.unlearned: { en: "The chosen values mean %{outcome}, but they have not learned it yet.", zh: "选定的值意味着%{outcome}，但它们尚未得知。" }
 paxos-commit.diagram.open: { en: "No value is chosen yet for %{missing}.", zh: "%{missing} 的实例尚未选定值。" }
-paxos-commit.diagram.one_vote: { en: "ballot %{round}, %{value}", zh: "提案 %{round}，%{value}" }
+paxos-commit.diagram.one_vote: { en: "%{round}: %{value}", zh: "%{round}: %{value}" }
 paxos-commit.diagram.two_values: { en: "in %{node}'s instance, {%{prepared}} chose prepared and {%{aborted}} chose aborted.", zh: "在 %{node} 的实例中，{%{prepared}} 选定了“已准备”，{%{aborted}} 却选定了“已中止”。" }
 paxos-commit.diagram.broken_promise: { en: "%{node} took part in %{ballot} after promising %{promised}.", zh: "%{node} 承诺了%{promised} 之后，仍参与了%{ballot}。" }
 paxos-commit.diagram.ballot: { en: "ballot %{round}", zh: "提案 %{round}" }
 paxos-commit.diagram.vote: { en: "%{sign} ballot %{round}", zh: "%{sign} 提案 %{round}" }
-paxos-commit.diagram.votes: { en: "ballot %{round}, %{count} %{value}", zh: "提案 %{round}，%{count} 个%{value}" }
+paxos-commit.diagram.votes: { en: "%{round}: %{count} %{value}", zh: "%{round}: %{count} 个%{value}" }
 
 # The inspector
 paxos-commit.field.earlier: { en: "Earlier execution", zh: "之前的执行" }

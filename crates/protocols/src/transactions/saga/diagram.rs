@@ -9,10 +9,11 @@ use super::{COORDINATOR, Saga, Style, properties};
 use crate::ClientOp;
 use crate::api::diagram::DiagramContext;
 use crate::blocks::kv::Key;
+use crate::blocks::labels::{named, named_list, named_text};
 use crate::blocks::numbers::round_to_u64;
 use crate::blocks::why::{names, nodes, number};
 use crate::transactions::atomic_commit::diagram::layout::{NARROW_WIDTH, among_clients};
-use crate::transactions::atomic_commit::op::{Action, Reply, Transaction};
+use crate::transactions::atomic_commit::op::{Action, Reply, Transaction, actions_label, values_text};
 use consistory_kernel::{ProcessId, Violation, World};
 use consistory_scene::diagram::{
     Alert, Arrow, Block, CardDetail, Chip, Chips, Diagram, Frame, Graph, Label, Priority, Stroke,
@@ -316,20 +317,24 @@ fn note(world: &World<Saga>, trace: &Trace<'_>) -> Text {
 
 pub(super) fn message_label(world: &World<Saga>, message: &Message) -> Text {
     let is_saga = world.config().style == Style::Saga;
-    let (name, detail) = match message {
+    let with_id = |key, id: &u32| Text::key(key).with("id", number(*id));
+    match message {
         Message::Do(_, actions, _) => {
-            let named = StepName::of_actions(world, actions).map(|name| Arg::Plain(name.step.clone()));
-            (if is_saga { "Step" } else { "Try" }, named.unwrap_or_else(|| actions_text(actions, 14)))
+            let name = if is_saga { "Step" } else { "Try" };
+            match StepName::of_actions(world, actions) {
+                Some(names) => named(name, &names.step),
+                None => named_text(name, actions_label(actions, 17)),
+            }
         }
-        Message::Undo(id) => (if is_saga { "Undo" } else { "Cancel" }, Arg::Plain(format!("T{id}"))),
-        Message::Confirm(id) => ("Confirm", Arg::Plain(format!("T{id}"))),
-        Message::Done(id, Some(_)) | Message::Settled(id, true) => {
-            return Text::key("saga.diagram.succeeded").with("id", number(*id));
+        Message::Undo(id) => named(if is_saga { "Undo" } else { "Cancel" }, format_args!("T{id}")),
+        Message::Confirm(id) => named("Confirm", format_args!("T{id}")),
+        Message::Done(id, Some(reads)) if !reads.is_empty() => {
+            named_list(&format!("T{id}:"), reads.iter().map(|read| values_text(&[*read])))
         }
-        Message::Done(id, None) => return Text::key("saga.diagram.rejected").with("id", number(*id)),
-        Message::Settled(id, false) => return Text::key("saga.diagram.undo_failed").with("id", number(*id)),
-    };
-    Text::key("saga.diagram.message").with("name", Arg::Plain(name.to_owned())).with("detail", detail)
+        Message::Done(id, Some(_)) | Message::Settled(id, true) => with_id("saga.diagram.succeeded", id),
+        Message::Done(id, None) => with_id("saga.diagram.rejected", id),
+        Message::Settled(id, false) => with_id("saga.diagram.undo_failed", id),
+    }
 }
 
 pub(super) fn violation(world: &World<Saga>, violation: &Violation) -> Option<Alert> {

@@ -61,7 +61,6 @@ saga.diagram.note.undoing: { en: "T%{id} has aborted, but its step at %{nodes} i
 saga.diagram.note.nothing: { en: "T%{id} aborted before any step took effect, so there is nothing to undo.", zh: "T%{id} 在任何步骤生效之前就已中止，无须撤销。" }
 saga.diagram.note.compensated: { en: "T%{id} has aborted. Its step at %{nodes} is compensated, but was visible to others until then.", zh: "T%{id} 已中止。它在 %{nodes} 上的步骤已补偿，但此前一直对其他事务可见。" }
 saga.diagram.note.cancelled: { en: "T%{id} has aborted. Its reservation at %{nodes} is cancelled, and it never changed a value.", zh: "T%{id} 已中止。它在 %{nodes} 上的预留已取消，从未改变任何值。" }
-saga.diagram.message: { en: "%{name}(%{detail})", zh: "%{name}(%{detail})" }
 saga.diagram.succeeded: { en: "T%{id} ok", zh: "T%{id} 成功" }
 saga.diagram.rejected: { en: "T%{id} rejected", zh: "T%{id} 被拒绝" }
 saga.diagram.undo_failed: { en: "T%{id} undo failed", zh: "T%{id} 回滚失败" }

@@ -10,17 +10,19 @@ use crate::api::diagram::DiagramContext;
 use crate::api::message_style::StyledMessage;
 use crate::api::metadata::messages;
 use crate::api::metrics;
-use crate::api::spec::Render;
-use crate::blocks::cards::{field, first_entries, plain_card, text_field, timer_arc};
+use crate::api::spec::{Glyph, Render, names_of};
+use crate::blocks::cards::{field, first_entries, plain_card, sign, text_field, timer_arc};
 use crate::blocks::kv::Key;
+use crate::blocks::labels::{key_value, listed, named, named_list, named_text, plain_list};
 use crate::blocks::numbers::saturating_u32;
 use crate::blocks::replica_table;
 use crate::blocks::timeline_diagram::duration;
 use crate::blocks::why::alive;
+use crate::consensus::raft::message::Outcome;
 use crate::transactions::atomic_commit::op::values_text;
 use consistory_kernel::{MS, ProcessId, Time, Violation, World};
 use consistory_scene::diagram::{Alert, Diagram};
-use consistory_scene::{Board, Card, Cell, Emphasis, Explanation, Field, Subject, Text, Tone};
+use consistory_scene::{Arg, Board, Card, Cell, Emphasis, Explanation, Field, Sign, Subject, Text, Tone};
 
 messages! { Message, bytes size, {
     GetTime = "GetTime" filled 'T' Circle "spanner.says.get_time",
@@ -95,8 +97,48 @@ impl Render for Spanner {
         Some(if is_about_clocks { clock_diagram::diagram(cx) } else { diagram::diagram(cx) })
     }
 
-    fn message_label(_: &World<Self>, message: &Message) -> Option<Text> {
-        Some(Text::plain(format!("{}({})", message.look().name, contents(message)?)))
+    fn message_label(world: &World<Self>, message: &Message) -> Option<Text> {
+        let name = message.look().name;
+        let at = |time: &Time| format!("@{}", stamp(*time));
+        let record = |key| named_text(name, Text::key(key));
+        let access = |access: &Access| match access.write {
+            Some(value) => key_value(access.key, Some(value)),
+            None => access.key.to_string(),
+        };
+        Some(match message {
+            Message::GetTime(sent) | Message::Time([.., sent]) => named(name, stamp(*sent)),
+            Message::RequestVote(term, _) | Message::Vote(term) => named(name, term),
+            Message::Append(append) => match append.entries.last()?.command {
+                Command::NoOp => record("spanner.diagram.message.no_op"),
+                Command::Prepare(_) => record("spanner.diagram.message.prepare"),
+                Command::Commit(..) | Command::Finish(_, Some(_)) => record("spanner.diagram.message.commit"),
+                Command::Finish(_, None) => record("spanner.diagram.message.abort"),
+            },
+            Message::Appended(_, Outcome::Accepted { matched }, _) => named(name, matched),
+            Message::Appended(..) => Text::key("diagram.rejection"),
+            Message::Read(_, accesses) => named_list(name, accesses.iter().map(|access| access.key)),
+            Message::Prepare(_, accesses) => named_list(name, accesses.iter().map(access)),
+            Message::Values(_, versions) | Message::Snapshot(_, versions) => {
+                plain_list(versions.iter().map(|(key, version)| key_value(key, version.value)))
+            }
+            Message::Prepared(_, timestamp) => named(name, at(timestamp)),
+            Message::Wound(txn) | Message::Inquire(txn) => named(name, names_of(world).name(txn.client)),
+            Message::Decision(_, Some(timestamp)) => {
+                Text::key("spanner.diagram.message.commit_at").with("timestamp", Arg::Plain(at(timestamp)))
+            }
+            Message::Decision(_, None) => record("spanner.diagram.message.abort"),
+            Message::ReadAt(id, keys) => named(name, format_args!("{} {}", listed(keys, 8), at(&id.timestamp))),
+        })
+    }
+
+    fn glyph(message: &Message) -> Glyph {
+        let sign = match message {
+            Message::Vote(_) | Message::Prepared(..) => Sign::Plus,
+            Message::Appended(_, outcome, _) => sign(matches!(outcome, Outcome::Accepted { .. })),
+            Message::Decision(_, timestamp) => sign(timestamp.is_some()),
+            _ => Sign::None,
+        };
+        message.look().glyph(sign, Tone::Neutral)
     }
 
     fn message_fields(message: &Message) -> Vec<Field> {

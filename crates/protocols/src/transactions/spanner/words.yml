@@ -91,6 +91,11 @@ spanner.says.inquire: { en: "Asks the coordinator's shard for the outcome of a t
 spanner.says.decision: { en: "Carries the commit timestamp, or an abort.", zh: "携带提交时间戳，或中止的决定。" }
 spanner.says.read_at: { en: "Reads at a timestamp, without locks.", zh: "在某个时间戳上读取，不加锁。" }
 spanner.says.snapshot: { en: "Returns the values at that timestamp.", zh: "返回该时间戳上的值。" }
+spanner.diagram.message.no_op: { en: "no-op", zh: "空操作" }
+spanner.diagram.message.prepare: { en: "prepare", zh: "准备" }
+spanner.diagram.message.commit: { en: "commit", zh: "提交" }
+spanner.diagram.message.abort: { en: "abort", zh: "中止" }
+spanner.diagram.message.commit_at: { en: "Decision commit %{timestamp}", zh: "Decision 提交 %{timestamp}" }
 spanner.says.board: { en: "The latest version that each replica has applied.", zh: "各副本已应用的最新版本。" }
 
 # Metrics

@@ -3,12 +3,15 @@
 use super::message::Message;
 use super::node::CoordinatorState;
 use super::record::Record;
+use super::view::stage_key;
 use super::{MANAGER, ThreePhaseCommit};
 use crate::api::diagram::DiagramContext;
+use crate::api::message_style::StyledMessage;
+use crate::blocks::labels::{named, named_text};
 use crate::blocks::why::{names, nodes};
 use crate::transactions::atomic_commit::Vote;
 use crate::transactions::atomic_commit::diagram::{
-    CommitDiagram, Doubt, Focus, State, Tally, decision_label, label, work_label,
+    CommitDiagram, Doubt, Focus, State, Tally, decision_label, work_label, worked_label,
 };
 use consistory_kernel::{Map, NodeSet, ProcessId};
 use consistory_scene::diagram::Diagram;
@@ -99,19 +102,20 @@ fn doubt(focus: &Focus<'_, ThreePhaseCommit>) -> Option<Doubt> {
     Some(Doubt { cause, is_blocked: true, awaited: None })
 }
 
-pub(super) fn message_label(message: &Message) -> Option<Text> {
-    Some(match message {
-        Message::Work { txn, actions } => work_label(*txn, actions),
-        Message::Vote { vote, .. } => label("Vote", Arg::Word(vote.word())),
+pub(super) fn message_label(message: &Message) -> Text {
+    let name = message.look().name;
+    match message {
+        Message::Work { actions, .. } => work_label(actions),
+        Message::Worked { txn, reads, .. } => worked_label(*txn, reads.as_deref()),
+        Message::Vote { vote, .. } => named_text(name, Text::key(vote.word())),
         Message::Decision { outcome, .. } => decision_label(*outcome),
-        Message::State { state, .. } => label("State", Arg::Word(state.word())),
-        Message::Worked { .. }
-        | Message::VoteReq { .. }
-        | Message::PreCommit { .. }
-        | Message::Ack { .. }
-        | Message::Elected { .. }
-        | Message::StateReq { .. }
-        | Message::DecisionReq { .. }
-        | Message::Recovering { .. } => return None,
-    })
+        Message::State { state, .. } => named_text(name, Text::key(state.word())),
+        Message::Recovering { report, .. } => named_text(name, Text::key(stage_key(report.stage))),
+        Message::VoteReq { txn, .. }
+        | Message::PreCommit { txn }
+        | Message::Ack { txn }
+        | Message::Elected { txn }
+        | Message::StateReq { txn }
+        | Message::DecisionReq { txn } => named(name, txn.name()),
+    }
 }

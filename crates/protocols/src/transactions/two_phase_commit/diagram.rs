@@ -4,8 +4,11 @@ use super::message::Message;
 use super::record::Record;
 use super::{COORDINATOR, Presume, TwoPhaseCommit};
 use crate::api::diagram::DiagramContext;
+use crate::api::message_style::StyledMessage;
+use crate::blocks::cards::count_badge;
+use crate::blocks::labels::{named, named_text};
 use crate::transactions::atomic_commit::diagram::{
-    CommitDiagram, Doubt, Focus, State, Tally, decision_label, label, work_label,
+    CommitDiagram, Doubt, Focus, State, Tally, decision_label, work_label, worked_label,
 };
 use crate::transactions::atomic_commit::{TxnId, Vote};
 use consistory_kernel::{Fact, Map, ProcessId};
@@ -98,18 +101,20 @@ fn doubt(focus: &Focus<'_, TwoPhaseCommit>) -> Option<Doubt> {
     })
 }
 
-pub(super) fn message_label(message: &Message) -> Option<Text> {
-    Some(match message {
-        Message::Work { txn, actions } => work_label(*txn, actions),
-        Message::BeginCommit { vote: Some(vote), .. } => label("BeginCommit", Arg::Word(vote.word())),
-        Message::Vote { vote, .. } => label("Vote", Arg::Word(vote.word())),
+pub(super) fn message_label(message: &Message) -> Text {
+    let name = message.look().name;
+    match message {
+        Message::Work { actions, .. } => work_label(actions),
+        Message::Worked { txn, reads, .. } => worked_label(*txn, reads.as_deref()),
+        Message::BeginCommit { vote: Some(vote), .. } | Message::Vote { vote, .. } => {
+            named_text(name, Text::key(vote.word()))
+        }
         Message::Decision { outcome, .. } => decision_label(*outcome),
-        Message::Worked { .. }
-        | Message::BeginCommit { .. }
-        | Message::Hello { .. }
-        | Message::VoteReq { .. }
-        | Message::Ack { .. }
-        | Message::DecisionReq { .. }
-        | Message::Uncertain { .. } => return None,
-    })
+        Message::Hello { life } => count_badge("transaction.diagram.incarnation", *life),
+        Message::BeginCommit { txn, vote: None, .. }
+        | Message::VoteReq { txn, .. }
+        | Message::Ack { txn }
+        | Message::DecisionReq { txn, .. }
+        | Message::Uncertain { txn } => named(name, txn.name()),
+    }
 }

@@ -49,7 +49,7 @@ impl Render for TwoPhaseCommit {
     }
 
     fn message_label(_: &World<Self>, message: &Message) -> Option<Text> {
-        diagram::message_label(message)
+        Some(diagram::message_label(message))
     }
 
     fn violation(world: &World<Self>, violation: &Violation) -> Option<Alert> {
@@ -59,7 +59,8 @@ impl Render for TwoPhaseCommit {
     fn glyph(message: &Message) -> Glyph {
         let neutral = Tone::Neutral;
         let (sign, tone) = match message {
-            Message::Work { .. } | Message::Hello { .. } | Message::Ack { .. } => (Sign::None, Tone::Muted),
+            Message::Work { .. } | Message::Hello { .. } => (Sign::None, Tone::Muted),
+            Message::Ack { .. } => (Sign::Plus, Tone::Muted),
             Message::Worked { reads, .. } => (sign(reads.is_some()), Tone::Muted),
             Message::BeginCommit { .. } | Message::VoteReq { .. } => (Sign::None, neutral),
             Message::Vote { vote, .. } => (sign(*vote != Vote::No), neutral),

@@ -5,12 +5,14 @@
 mod flow;
 mod tasks;
 
-use super::node::{Attempt, Message, Node, Outcome};
+use super::node::{Message, Node, Outcome};
 use super::properties::{self, AttemptSpan, Monitor};
 use super::{Config, MapReduce, job};
 use crate::api::diagram::DiagramContext;
+use crate::api::message_style::StyledMessage;
 use crate::blocks::cards::{count_badge, percent_text};
 use crate::blocks::control_nodes::{MASTER, servers};
+use crate::blocks::labels::{named, named_list, plain_list};
 use crate::blocks::why::{comma_list, node_text, number};
 use consistory_kernel::{MS, Violation, World};
 use consistory_scene::diagram::{Alert, Block, CardDetail, Chip, Diagram, Label, Lanes};
@@ -136,25 +138,20 @@ fn note(world: &World<MapReduce>, maps: &[MapState]) -> (Text, Tone) {
 }
 
 pub(super) fn message_label(config: &Config, message: &Message) -> Option<Text> {
-    let about = |name: &str, attempt: &Attempt| format!("{name}({})", config.name(attempt.task));
-    let listed = |name: &str, mut entries: Vec<String>| {
-        if entries.len() > 2 {
-            entries.splice(2.., ["…".to_owned()]);
+    let name = message.look().name;
+    Some(match message {
+        Message::Done(attempt, Outcome::Missing(_)) => named("Failed", config.name(attempt.task)),
+        Message::Assign(attempt, _) | Message::Done(attempt, _) | Message::Release(attempt) => {
+            named(name, config.name(attempt.task))
         }
-        format!("{name}({})", entries.join(", "))
-    };
-    Some(Text::plain(match message {
-        Message::Assign(attempt, _) => about("Assign", attempt),
-        Message::Done(attempt, Outcome::Missing(_)) => about("Failed", attempt),
-        Message::Done(attempt, _) => about("Done", attempt),
-        Message::Release(attempt) => about("Release", attempt),
-        Message::Fetch(_, tasks) => listed("Fetch", tasks.iter().map(|task| config.name(*task).to_string()).collect()),
+        Message::Fetch(_, tasks) => named_list(name, tasks.iter().map(|task| config.name(*task))),
         Message::Part(_, parts) => {
-            let pairs = parts.iter().flat_map(|(_, counts)| counts.iter()).take(3);
-            listed("Output", pairs.map(|(word, count)| format!("{} {count}", tasks::clipped(word, 6))).collect())
+            let counts = parts.iter().flat_map(|(_, counts)| counts.iter());
+            plain_list(counts.map(|(word, count)| format!("{}: {count}", tasks::clipped(word, 8))))
         }
-        Message::Heartbeat(_) | Message::Submit(_) | Message::Speed(_) => return None,
-    }))
+        Message::Submit(job) => named_list("Job:", job.words.iter().map(|word| tasks::clipped(word, 8))),
+        Message::Heartbeat(_) | Message::Speed(_) => return None,
+    })
 }
 
 pub(super) fn violation(world: &World<MapReduce>, violation: &Violation) -> Option<Alert> {

@@ -10,6 +10,7 @@ use super::table::{Entry, Table};
 use super::view::short;
 use super::{DataSync, Method, properties};
 use crate::api::diagram::DiagramContext;
+use crate::blocks::labels::plain_list;
 use crate::blocks::versions::Version;
 use crate::blocks::why::{node_text, nodes, number};
 use consistory_kernel::{ProcessId, Violation, World};
@@ -133,9 +134,7 @@ pub(super) fn message_label(message: &Message) -> Text {
             _ => counted("data-sync.diagram.request_many", indices.len()),
         },
         Message::Entries(batch, _) => match &batch.entries()[..] {
-            [entry] if (1..=2).contains(&entry.versions.0.len()) => {
-                Text::plain(format!("Entries({})", entry.versions.text()))
-            }
+            [entry] if (1..=2).contains(&entry.versions.0.len()) => plain_list(entry.versions.assignments()),
             [entry] => Text::key("data-sync.diagram.entry").with("entry", number(entry.index)),
             entries => counted("data-sync.diagram.entries", entries.len()),
         },

@@ -11,8 +11,10 @@ use super::master::View;
 use super::node::{Message, MonitorEvent, Node};
 use super::schemes::{Layout, Owners};
 use super::{Config, Placement, Scheme, properties};
+use crate::api::message_style::StyledMessage;
 use crate::blocks::cards::count_badge;
 use crate::blocks::control_nodes::servers;
+use crate::blocks::labels::{named_list, named_text};
 use crate::blocks::why::{alive, node_text, number};
 use consistory_kernel::{ChoiceEnum, NodeSet, ProcessId, Violation, World};
 use consistory_scene::diagram::{Alert, Block, CardDetail, Chip, Diagram, Label, Table};
@@ -204,19 +206,16 @@ pub(super) fn diagram(world: &World<Placement>) -> Option<Diagram> {
 }
 
 pub(super) fn message_label(config: &Config, message: &Message) -> Option<Text> {
+    let name = message.look().name;
     let carrying = |name: &str, keys: &[u32]| match keys.len() {
-        1..=3 => Text::plain(format!(
-            "{name}({})",
-            keys.iter().map(|key| config.key_name(*key)).collect::<Vec<_>>().join(", ")
-        )),
-        count => count_badge("placement.diagram.keys", count).with("name", Arg::Plain(name.to_owned())),
+        0..=3 => named_list(name, keys.iter().map(|key| config.key_name(*key))),
+        count => named_text(name, count_badge("placement.diagram.keys", count)),
     };
     Some(match message {
         Message::Members(view) => count_badge("placement.diagram.view", view.layout.members.count()),
-        Message::Offer(keys) => carrying("Offer", keys),
-        Message::Keys(keys) => carrying("Keys", keys),
-        Message::Handoff(_, keys) => carrying("Handoff", keys),
-        Message::Receipt { has, lacks, .. } if lacks.is_empty() => carrying("Ack", has),
+        Message::Keys(keys) if keys.len() > 3 => count_badge("placement.diagram.keys", keys.len()),
+        Message::Offer(keys) | Message::Keys(keys) | Message::Handoff(_, keys) => carrying(name, keys),
+        Message::Receipt { has, lacks, .. } if lacks.is_empty() => carrying(name, has),
         Message::Receipt { lacks, .. } => carrying("Missing", lacks),
         Message::Heartbeat { .. } | Message::Goodbye { .. } => return None,
     })

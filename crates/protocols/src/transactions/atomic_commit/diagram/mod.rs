@@ -13,16 +13,16 @@ pub(crate) use frames::Tally;
 pub(crate) use machine::State;
 pub(crate) use note::Doubt;
 
-use super::op::{Action, Transaction};
+use super::op::{Action, actions_label, values_text};
 use super::placement::Placement;
 use super::site::{LogRecord, UndecidedTxn};
 use super::view::{CommitView, log_of};
 use super::{Outcome, TxnId};
-use crate::ClientOp;
 use crate::api::diagram::DiagramContext;
+use crate::blocks::labels::{named, named_list, named_text};
 use crate::blocks::why::{alive, nodes, obstacle};
 use consistory_kernel::{NodeSet, ProcessId, World};
-use consistory_scene::{Arg, Text};
+use consistory_scene::Text;
 
 /// The number of records at the end of each log that are searched for those of a transaction.
 const RECORDS_SEARCHED: usize = 256;
@@ -158,18 +158,21 @@ fn path<P: CommitDiagram>(world: &World<P>, id: ProcessId, txn: TxnId, records: 
     path
 }
 
-/// Labels a message as `name(detail)`.
-pub(crate) fn label(name: &str, detail: Arg) -> Text {
-    Text::key("transaction.diagram.message").with("name", Arg::Plain(name.to_owned())).with("detail", detail)
+/// Labels the request to execute a part of a transaction.
+pub(crate) fn work_label(actions: &[Action]) -> Text {
+    named_text("Work", actions_label(actions, 17))
 }
 
-/// Labels the request to execute a part of a transaction: with its action, if there is only one.
-pub(crate) fn work_label(txn: TxnId, actions: &[Action]) -> Text {
-    let single = Transaction::new(actions).filter(|_| actions.len() == 1);
-    label("Work", single.map_or_else(|| txn.arg(), |part| Arg::Text(Box::new(part.caption()))))
+/// Labels the result of that request: the values read, or `None` if the participant has aborted.
+pub(crate) fn worked_label(txn: TxnId, reads: Option<&[Option<i64>]>) -> Text {
+    match reads {
+        None => Text::key("transaction.diagram.work_aborted"),
+        Some([]) => named("WorkDone", txn.name()),
+        Some(reads) => named_list("WorkDone:", reads.iter().map(|read| values_text(&[*read]))),
+    }
 }
 
 /// Labels the announcement of a decision.
 pub(crate) fn decision_label(outcome: Outcome) -> Text {
-    label("Decision", Arg::Word(outcome.word()))
+    named_text("Decision", Text::key(outcome.word()))
 }

@@ -15,6 +15,8 @@ program.says.response: { en: "A response of the program.", zh: "程序发送的�
 program.response.definite: { en: "error: no effect", zh: "错误：未生效" }
 program.response.indefinite: { en: "error: outcome unknown", zh: "错误：结果未知" }
 program.response.unsupported: { en: "not in this workload", zh: "不属于此工作负载" }
+program.response.no-value: { en: "no value", zh: "没有值" }
+program.response.not-swapped: { en: "cas failed", zh: "cas 失败" }
 program.request: { en: "%{client} sends %{operation} to %{node}", zh: "%{client} 向 %{node} 发送 %{operation}" }
 program.at: { en: "%{time}: %{event}", zh: "%{time}：%{event}" }
 

@@ -50,6 +50,11 @@ impl Message {
         serde_json::from_str(&self.text).map(|envelope: Envelope<'_>| envelope.body).unwrap_or_default()
     }
 
+    /// Returns the name under which its `type` is shown.
+    pub(crate) fn short_name(&self) -> String {
+        if self.name.is_empty() { "…".to_owned() } else { abridged(&self.name, 24) }
+    }
+
     /// Returns an error that quotes this message.
     pub(crate) fn error(&self, key: &'static str) -> Text {
         quoting(key, &self.text)

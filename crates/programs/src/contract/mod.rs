@@ -1,5 +1,6 @@
 //! Maelstrom's contract, from its `doc/protocol.md`, `doc/workloads.md` and `doc/services.md`.
 
+mod label;
 mod message;
 mod operation;
 mod services;

@@ -1,5 +1,6 @@
 //! The clients' operations: their requests, the responses that they accept, and their form in a history.
 
+use super::label::{label, result_text};
 use super::message::{Message, abridged, field, value};
 use super::workload::Workload;
 use consistory_checks::{Call, Object, Value};
@@ -164,10 +165,24 @@ impl ClientOp for Op {
         Text::plain(self.to_string())
     }
 
+    fn request_label(&self) -> Text {
+        label(self.name(), &self.arguments())
+    }
+
     fn answered(&self, reply: &Value) -> Text {
         match self {
             Self::Broadcast(_) | Self::Add(_) | Self::Write { .. } => self.label(),
             _ => Text::plain(format!("{self} → {}", abridged(&Self::reply_text(reply), 40))),
+        }
+    }
+
+    fn response_label(&self, reply: &Value) -> Text {
+        let name = format!("{}_ok", self.name());
+        match (self, reply) {
+            (Self::Read { key: Some(_), .. }, Value::Nil) => Text::key("program.response.no-value"),
+            (Self::Cas { .. }, Value::Bool(false)) => Text::key("program.response.not-swapped"),
+            (Self::Broadcast(_) | Self::Add(_) | Self::Write { .. } | Self::Cas { .. }, _) => Text::plain(name),
+            (Self::Echo(_) | Self::Generate | Self::Read { .. }, _) => label(&name, &[("value", result_text(reply))]),
         }
     }
 

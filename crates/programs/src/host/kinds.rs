@@ -1,6 +1,6 @@
 //! Numbers the `type`s of programs' messages, which the kernel knows only as kinds.
 
-use crate::contract::{Message, abridged};
+use crate::contract::Message;
 use consistory_kernel::Payload;
 use consistory_protocols::api::message_style::{KindNames, MessageStyle, StyledMessage};
 use consistory_scene::Shape;
@@ -13,12 +13,6 @@ const KINDS_MAX: usize = 255;
 thread_local! {
     /// The names by kind. They are few, short and never freed. No digest or link depends on their order.
     static NAMES: RefCell<Vec<&'static str>> = RefCell::new(vec!["…"]);
-}
-
-impl Message {
-    pub(super) fn short_name(&self) -> String {
-        if self.name.is_empty() { "…".to_owned() } else { abridged(&self.name, 24) }
-    }
 }
 
 impl Hash for Message {

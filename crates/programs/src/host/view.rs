@@ -88,7 +88,7 @@ impl Render for Host {
     }
 
     fn message_label(_world: &World<Self>, message: &Message) -> Option<Text> {
-        Some(Text::plain(message.short_name()))
+        Some(message.label())
     }
 
     fn message_fields(message: &Message) -> Vec<Field> {

@@ -96,6 +96,36 @@ fn a_message_has_its_type_and_its_line() {
 }
 
 #[test]
+fn a_message_is_labelled_with_its_payload_in_brief() {
+    let source = r"node.on('broadcast', (request) => {
+            let deep = 1;
+            for (let depth = 0; depth < 100; depth++) deep = [deep];
+            for (const body of [
+                { type: 'ping', msg_id: 4 },
+                { type: 'gossip', messages: [1, 2] },
+                { type: 'vote', term: 2, granted: true, in_reply_to: 1, from: 'n0' },
+                { type: 'deep', deep },
+                { type: 'huge', text: 'x'.repeat(100000) },
+                { type: 'a\u202e\nb', text: '<b>%{text}' },
+            ]) node.send(request.dest === 'n0' ? 'n1' : 'n0', body);
+            node.reply(request, { type: 'broadcast_ok' });
+        })";
+    let session = run(source, "workload=broadcast", 16);
+    let labels: Vec<String> = session.messages(false).iter().map(|message| english(&message.label)).collect();
+    let deep = format!("deep {}…", "[".repeat(22));
+    let expected = [
+        "ping",
+        "gossip [1,2]",
+        "vote term=2, granted=true, …",
+        &deep,
+        "huge 100 kB",
+        r#"a  b "<b>%{text}""#,
+        "broadcast_ok",
+    ];
+    assert_eq!(labels, expected);
+}
+
+#[test]
 fn a_card_shows_what_the_program_chooses() {
     let source = "node.show({ role: 'leader', term: 3, log: Array(10).fill({ term: 2 }), committed: 9, seen: new Set(['\\ud800']) })";
     let card = run(source, "", 1).card(ProcessId(0)).unwrap();

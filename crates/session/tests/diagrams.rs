@@ -5,6 +5,8 @@
 #![cfg(not(target_family = "wasm"))]
 
 mod figures;
+#[path = "figures/labels.rs"]
+mod labels;
 #[path = "figures/readability.rs"]
 mod readability;
 
@@ -16,10 +18,13 @@ use consistory_session::export::svg::{Colours, Snapshot, Theme};
 use consistory_session::words::Language;
 use consistory_session::{Command, EditCommand, GalleryItem, Session, gallery, open_scenario};
 use figures::{LANGUAGES, VIEWS, figure, with_wording};
+use labels::Labels;
 use std::collections::BTreeSet;
 
 /// The most that a diagram may exceed its viewport's height.
 const SCROLLING_MAX: f64 = 1.6;
+/// The number of events after each instant at which the labels of messages are also checked.
+const LABELLED_EVENTS: usize = 30;
 
 fn protocols() -> impl Iterator<Item = &'static AnySpec> {
     let only = std::env::var("PROTOCOL").ok();
@@ -45,8 +50,8 @@ fn seek(session: &mut dyn Session, to: Time) {
 }
 
 /// Returns the defects of a scenario's diagram. The first scenario of a protocol must fit without scrolling, except on a
-/// phone.
-fn defects(item: &GalleryItem, is_first: bool) -> BTreeSet<String> {
+/// phone. Also records the labels of its messages.
+fn defects(item: &GalleryItem, is_first: bool, labels: &mut Labels) -> BTreeSet<String> {
     let mut session = open_scenario(item.text()).expect(item.id).session;
     seek(&mut *session, 0);
     // A large cluster has its own view.
@@ -54,6 +59,7 @@ fn defects(item: &GalleryItem, is_first: bool) -> BTreeSet<String> {
         return BTreeSet::new();
     }
     let starts = VIEWS.map(|(_, viewport)| figure(&*session, None, viewport, Language::English).layout);
+    let until = session.timeline().until;
     let mut found = BTreeSet::new();
     for (index, time) in instants(&*session).into_iter().enumerate() {
         seek(&mut *session, time);
@@ -74,15 +80,25 @@ fn defects(item: &GalleryItem, is_first: bool) -> BTreeSet<String> {
                 found.extend(defects.into_iter().map(|defect| format!("{} {view}: {defect}", item.id)));
             }
         }
+        for _ in 0..LABELLED_EVENTS {
+            labels.record(&*session);
+            let Some(next) = session.next_event().filter(|next| *next <= until) else { break };
+            seek(&mut *session, next);
+        }
     }
     found
 }
 
 #[test]
 fn nothing_is_truncated_overlaps_or_moves() {
-    let of_protocol =
-        |spec| scenarios(spec).enumerate().flat_map(|(index, item)| defects(item, index == 0).into_iter().take(8));
-    let found: Vec<String> = protocols().flat_map(of_protocol).collect();
+    let mut found = Vec::new();
+    for spec in protocols() {
+        let mut labels = Labels::default();
+        for (index, item) in scenarios(spec).enumerate() {
+            found.extend(defects(item, index == 0, &mut labels).into_iter().take(8));
+        }
+        found.extend(labels.defects(spec.id));
+    }
     assert!(found.is_empty(), "{}", found.join("\n"));
 }
 

@@ -23,7 +23,7 @@ pub(crate) const LANGUAGES: [Language; 2] = [Language::English, Language::Chines
 
 /// Translates a text, which must have a translation and a value for each placeholder. Times and numbers are written as in
 /// the page, which takes more room than the command line's notation.
-fn translate(language: Language, text: &Text, name: &dyn Fn(ProcessId) -> String) -> String {
+pub(crate) fn translate(language: Language, text: &Text, name: &dyn Fn(ProcessId) -> String) -> String {
     thread_local! {
         /// Searching the tables of all protocols would take most of the tests' time.
         static TEMPLATES: RefCell<BTreeMap<(&'static str, &'static str), &'static str>> = RefCell::default();

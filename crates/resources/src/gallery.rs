@@ -7,6 +7,9 @@ use consistory_protocols::{AnySpec, GROUPS, IDS, TITLES};
 use consistory_scene::Text;
 use std::sync::OnceLock;
 
+/// The id of the scenario that the page plays to a visitor who has no address.
+pub const TOUR: &str = "raft/tour";
+
 /// One scenario of the gallery.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct GalleryItem {

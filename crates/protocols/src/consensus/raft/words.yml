@@ -656,4 +656,12 @@ raft.away-too-long.hint: { en: "In Events, jump to where n3 receives the first s
 raft.away-too-long.say.gone: { en: "While n3 is down, the other servers compact entries 1 to 4 into a snapshot, S.", zh: "n3 停机期间，其他服务器将条目 1 至 4 压缩为快照 S。" }
 raft.away-too-long.say.installed: { en: "n3 needs entry 2, which the other servers have discarded. The leader sends its snapshot in two chunks with InstallSnapshot.", zh: "n3 需要条目 2，但其他服务器已将其丢弃。领导者通过 InstallSnapshot 分两块发送快照。" }
 raft.away-too-long.say.on: { en: "The leader resumes normal log replication after the snapshot.", zh: "快照之后，领导者恢复正常的日志复制。" }
+raft.tour.title: { en: "Overview", zh: "概览" }
+raft.tour.summary: { en: "Five servers elect a leader, commit a write, and keep it when the leader crashes.", zh: "五台服务器选出领导者并提交一次写入；领导者崩溃后，该写入依然保留。" }
+raft.tour.hint: { en: "Use Faults to partition the leader from the majority, then send it a write. Is the write committed?", zh: "在“故障”中制造网络分区，把领导者与多数派隔开，再向它发送一次写入。这次写入会被提交吗？" }
+raft.tour.say.election: { en: "These five servers run Raft to keep the same log. They have no leader yet, so n1 becomes a candidate and sends RequestVote to the others.", zh: "这五台服务器通过 Raft 维护同一份日志。此时还没有领导者，于是 n1 成为候选人，向其他服务器发送 RequestVote。" }
+raft.tour.say.write: { en: "n1 has won the election. It appends the write from c1 to its log, and sends it to the followers in AppendEntries.", zh: "n1 赢得了选举。它把 c1 的写入追加到自己的日志，并通过 AppendEntries 发送给跟随者。" }
+raft.tour.say.commit: { en: "A majority has stored the write, so n1 commits it. The response is on its way to c1.", zh: "多数派已存储这次写入，于是 n1 提交它。响应正在发往 c1。" }
+raft.tour.say.crash: { en: "The leader n1 has crashed. Without its heartbeats, the followers' election timers run down.", zh: "领导者 n1 崩溃了。收不到它的心跳，跟随者的选举计时器逐渐耗尽。" }
+raft.tour.say.invitation: { en: "n4 is elected in term 2, and its log still has the write. Now break something yourself: select n4 and crash it.", zh: "n4 在任期 2 当选，它的日志中仍有这次写入。现在轮到你制造故障：选中 n4，让它崩溃。" }
 raft.snapshot.part: { en: "%{node} receives a snapshot chunk and requests the next", zh: "%{node} 收到一个快照分块，并请求下一个" }

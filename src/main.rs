@@ -68,6 +68,7 @@ async fn start(window: &Window, library: Option<Library>, settings: Settings) {
                 let _ = root.set_attribute(app::embed::AWAITING_ATTRIBUTE, "");
             }
         }
+        None if url::is_home() && store.should_autoplay(&fragment) => app::tour::play(&store),
         None => store.update_view(store::ViewChange::Play(store.should_autoplay(&fragment))),
     }
     store.open_requested_dialog();

@@ -6,7 +6,6 @@
 use crate::app::announcer::Announcer;
 use crate::app::caption::Caption;
 use crate::app::galleries::{ProtocolMenu, ScenarioMenu};
-use crate::app::welcome::WelcomeSteps;
 use crate::app::{autosave, embed, printing};
 use crate::browser::{menus, stylesheets};
 use crate::catalog::Catalog;
@@ -128,8 +127,7 @@ fn load_component(id: LazyId) -> Download<Render> {
         | LazyId::MessageList
         | LazyId::Parameters
         | LazyId::ProtocolMenu
-        | LazyId::ScenarioMenu
-        | LazyId::Welcome => Box::pin(async move { tool(id).await.ok()? }),
+        | LazyId::ScenarioMenu => Box::pin(async move { tool(id).await.ok()? }),
         LazyId::Atlas | LazyId::Compare | LazyId::History => Box::pin(async move { analysis_panel(id).await.ok()? }),
         LazyId::AlgorithmChinese => download(algorithm_chinese()),
         LazyId::AlgorithmEnglish => download(algorithm_english()),
@@ -171,7 +169,6 @@ split_point! {
             LazyId::Parameters => Some(|| html! { <Parameters /> }),
             LazyId::ProtocolMenu => Some(|| html! { <ProtocolMenu /> }),
             LazyId::ScenarioMenu => Some(|| html! { <ScenarioMenu /> }),
-            LazyId::Welcome => Some(|| html! { <WelcomeSteps /> }),
             _ => None,
         }
     }

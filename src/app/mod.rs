@@ -12,16 +12,16 @@ pub(crate) mod notices;
 pub(crate) mod printing;
 pub(crate) mod shortcuts;
 pub(crate) mod side;
-pub(crate) mod welcome;
+mod toolbar;
+pub(crate) mod tour;
 
 use crate::browser::media::matches_media;
 use crate::browser::url::{is_code, param};
 use crate::browser::{focus, fullscreen};
 use crate::cluster::cluster_view;
 use crate::store::listeners::Subscription;
-use crate::store::settings::Welcome;
 use crate::store::{Dialog, Layout, Store, View, ViewChange};
-use crate::timeline::timeline_bar;
+use crate::timeline::TimelineBar;
 use crate::ui::elements::button;
 use crate::ui::hooks::{Watch, use_store};
 use crate::ui::icons::{Icon, icon_button};
@@ -30,9 +30,10 @@ use consistory_session::Topics;
 use full_page_link::full_page_link;
 use gloo::events::EventListener;
 use gloo::timers::callback::Timeout;
-use header::{Header, title};
+use header::{Content, Header, title};
 use notices::Notices;
 use side::SidePanel;
+use toolbar::Toolbar;
 use web_sys::Window;
 use yew::prelude::*;
 
@@ -150,7 +151,7 @@ fn embedded_layout(store: &Store, is_filled: bool, is_comparison: bool) -> Html 
             if param("story").or_else(|| param("goal")).is_some() {
                 <div class="caption">{ lazy(LazyId::Caption) }</div>
             }
-            { timeline_bar(store) }
+            <TimelineBar />
             if is_filled {
                 { overlays() }
             }
@@ -160,17 +161,21 @@ fn embedded_layout(store: &Store, is_filled: bool, is_comparison: bool) -> Html 
 
 /// Renders the layout of a comparison, whose runs replace the cluster view and the side panel.
 fn comparison_layout(store: &Store, layout: Layout, is_filled: bool) -> Html {
-    let class = if layout == Layout::Phone { "app app-phone app-versus" } else { "app app-medium app-versus" };
+    let class = match layout {
+        Layout::Wide => "app app-wide app-versus",
+        Layout::Medium => "app app-medium app-versus",
+        Layout::Phone => "app app-phone app-versus",
+    };
     html! {
         <div {class}>
             <a class="skip-link" href="#stage" onclick={skip_to_cluster()}>{ store.word("app.skip") }</a>
-            <Header />
+            <Header content={Content::Run} />
             <main class="app-stage" id="stage">
                 if is_filled {
                     { lazy(LazyId::Comparison) }
                 }
             </main>
-            { timeline_bar(store) }
+            <TimelineBar />
             if is_filled {
                 { overlays() }
             }
@@ -183,22 +188,22 @@ fn full_layout(store: &Store, layout: Layout, is_filled: bool) -> Html {
         Layout::Wide => "app app-wide",
         Layout::Medium => "app app-medium",
         Layout::Phone if store.read_view(View::is_sheet_open) => "app app-phone app-covered",
-        Layout::Phone => "app app-phone app-folded",
+        Layout::Phone => "app app-phone",
     };
     html! {
         <div {class}>
             <a class="skip-link" href="#stage" onclick={skip_to_cluster()}>{ store.word("app.skip") }</a>
-            <Header />
+            <Header content={Content::Run} />
+            <Toolbar />
             <main class="app-stage" id="stage">
                 <h1 class="sr-only">{ store.word("app.heading") }</h1>
                 if is_filled {
-                    { welcome(store) }
                     { cluster_view(store) }
                 }
                 { stage_corner(store) }
             </main>
-            { timeline_bar(store) }
             <SidePanel />
+            <TimelineBar />
             if is_filled {
                 { overlays() }
             }
@@ -206,34 +211,13 @@ fn full_layout(store: &Store, layout: Layout, is_filled: bool) -> Html {
     }
 }
 
-/// Renders the buttons in the corner of the cluster view.
+/// Renders the buttons in the corner of the cluster view, which are shown only where there is no header.
 pub(crate) fn stage_corner(store: &Store) -> Html {
+    let is_embedded = store.settings().embedded;
     html! {
-        <div class="stage-corner">
+        <div class={classes!("stage-corner", (!is_embedded).then_some("fullscreen-only"))}>
             { button(store, "button button-small", "stage.legend", store.action(ViewChange::Open(Dialog::Legend))) }
             { fullscreen_button(store) }
-        </div>
-    }
-}
-
-/// Renders the introduction for new users above the cluster view.
-fn welcome(store: &Store) -> Html {
-    let kind = match store.settings().welcome {
-        Welcome::Hidden => return Html::default(),
-        Welcome::Summary => None,
-        Welcome::Start => Some("welcome-start"),
-    };
-    // The cluster view keeps a bar free along its top, but the view of a large cluster does not.
-    let in_bar = store.read(|session| session.scene().crowd.is_none()).then_some("welcome-in-bar");
-    // The cluster view needs the space while the bottom sheet is expanded.
-    let hidden = store.read_view(View::is_sheet_open);
-    html! {
-        <div key="welcome" class={classes!("welcome", kind, in_bar)} {hidden}>
-            if kind.is_some() && store.read_view(|view| view.layout) == Layout::Phone {
-                { header::phone_title(store) }
-            }
-            { lazy(LazyId::Welcome) }
-            <p class="welcome-tagline">{ store.word("app.what") }</p>
         </div>
     }
 }

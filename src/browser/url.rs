@@ -1,11 +1,12 @@
 //! The page's URL and the browser history.
 
+use consistory_session::TOUR;
 use std::cell::RefCell;
 use wasm_bindgen::JsValue;
 use web_sys::{UrlSearchParams, Window};
 
 /// The fragment of the catalog, which is shown over the open run. A query may follow it.
-const CATALOG: &str = "#/catalog";
+pub(crate) const CATALOG: &str = "#/catalog";
 
 /// The fragment of the laboratory, with which those of its experiments begin.
 pub(crate) const LAB: &str = "#/lab";
@@ -57,16 +58,29 @@ fn is_within(fragment: &str, prefix: &str) -> bool {
     fragment.strip_prefix(prefix).is_some_and(|rest| !rest.starts_with(|next: char| next.is_ascii_alphanumeric()))
 }
 
-/// Returns the fragment that names the run, or the value of `?s=` for chat applications that strip fragments.
+/// Returns the fragment of the tour.
+pub(crate) fn tour() -> String {
+    format!("#/p/{TOUR}")
+}
+
+/// Returns whether the full page was opened without any address.
+pub(crate) fn is_home() -> bool {
+    hash().len() <= 1 && value("s").is_none() && !is_embedded()
+}
+
+/// Returns whether the URL asks for the layout of an embed.
+pub(crate) fn is_embedded() -> bool {
+    value("embed").is_some_and(|value| value != "0")
+}
+
+/// Returns the fragment that names the run, or the value of `?s=` for chat applications that strip fragments. Without
+/// an address, the full page shows the tour.
 pub(crate) fn fragment() -> String {
-    let Some(window) = web_sys::window() else {
-        return String::new();
-    };
-    let hash = window.location().hash().unwrap_or_default();
+    let hash = hash();
     if hash.len() > 1 && names_run() {
         return hash;
     }
-    query(&window).and_then(|query| query.get("s")).unwrap_or_default()
+    if is_home() { tour() } else { value("s").unwrap_or_default() }
 }
 
 /// Returns whether a fragment names a shared moment of a run rather than a fresh run.

@@ -3,8 +3,8 @@
 use crate::browser::focus;
 use crate::browser::url::COURSE;
 use crate::glossary;
-use crate::panels::history::request_import_form;
-use crate::store::{Dialog, Panel, Store, ViewChange};
+use crate::panels::history::open_checker;
+use crate::store::{Dialog, Store, ViewChange};
 use crate::ui::elements::{button, row};
 use crate::ui::hooks::{Watch, use_store};
 use consistory_catalog::{Term, families, systems_of, thumbnail_of};
@@ -103,27 +103,20 @@ fn comparison(store: &Store, item: &ComparisonItem) -> Html {
 
 fn tools(store: &Store) -> Vec<Html> {
     let open = |dialog| store.action(ViewChange::Open(dialog));
+    let check = store.callback(|store, _| {
+        store.update_view(ViewChange::CloseDialog);
+        open_checker(store);
+    });
     let tools = [
         ("atlas.title", "atlas.summary", open(Dialog::Atlas)),
         ("header.guide", "header.guide-says", open(Dialog::Guide)),
-        ("catalog.checker", "catalog.checker-says", store.callback(|store, _| open_checker(store))),
+        ("catalog.checker", "catalog.checker-says", check),
         ("versus.open-title", "versus.intro", open(Dialog::Comparison)),
     ];
     let tools = tools.map(|(title, summary, onclick)| {
         entry(button(store, "entry-link", title, onclick), store.word(summary), None, None)
     });
     comparisons().filter(|item| item.id == CAP).map(|item| comparison(store, item)).chain(tools).collect()
-}
-
-fn open_checker(store: &Store) {
-    store.update_view(ViewChange::CloseDialog);
-    // A comparison has no side panel, nor have most pages of the course.
-    if store.course().is_some() || store.read(|session| session.as_contest().is_some()) {
-        store.open("");
-    }
-    store.update_view(ViewChange::Play(false));
-    request_import_form();
-    store.show_panel(Panel::History);
 }
 
 fn terms(store: &Store) -> Html {

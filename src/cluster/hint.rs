@@ -2,7 +2,6 @@
 
 use super::gesture::Gesture;
 use crate::store::Store;
-use crate::store::settings::Welcome;
 use consistory_grading::Kind;
 use consistory_scene::figure::{Figure, Font, HINT_HEIGHT_MIN};
 use consistory_scene::{Arg, Text};
@@ -27,12 +26,7 @@ pub(crate) fn hint(store: &Store, figure: &Figure, gesture: Gesture) -> Html {
         }
         Gesture::Line { .. } if gesture.is_drag() => store.word("stage.hint-line"),
         Gesture::None | Gesture::Finger { .. } | Gesture::Card { .. } | Gesture::Line { .. } => {
-            // The introduction for new users has this place, and there is one hint at a time.
-            let control = figure
-                .drawing
-                .controls
-                .first()
-                .filter(|_| store.settings().welcome == Welcome::Hidden && store.offers(&[Kind::Protocol]));
+            let control = figure.drawing.controls.first().filter(|_| store.offers(&[Kind::Protocol]));
             let Some(control) = control else { return Html::default() };
             store.text(&control.hint)
         }

@@ -1,4 +1,3 @@
-app.what: { en: "Watch, break and rewind protocols.", zh: "分布式协议模拟器：观察运行、注入故障、回退、分享。" }
 app.heading: { en: "Consistory: distributed protocol simulator", zh: "Consistory：分布式协议模拟器" }
 app.skip: { en: "Skip to the nodes", zh: "跳到节点" }
 app.halted: { en: "The run stopped at %{time}: %{reason}. You can still rewind it and share its link.", zh: "模拟在 %{time} 处停止：%{reason}。你仍然可以回退并分享链接。" }

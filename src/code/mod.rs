@@ -9,15 +9,15 @@ mod status;
 mod task;
 mod workspace;
 
-use crate::app::header::plain_header;
+use crate::app::header::{Content, Header};
 use crate::app::stage_corner;
 use crate::browser::stylesheets;
-use crate::browser::url::{CODE, COURSE};
+use crate::browser::url::CODE;
 use crate::cluster::cluster_view;
 use crate::course::layout::{layout_classes, use_title};
 use crate::course::markup::link_to;
-use crate::store::{Dialog, Store, ViewChange};
-use crate::timeline::timeline_bar;
+use crate::store::{Dialog, ViewChange};
+use crate::timeline::TimelineBar;
 use crate::ui::elements::{button, empty};
 use crate::ui::hooks::{Watch, use_store};
 use consistory_grading::Kind;
@@ -49,7 +49,7 @@ pub(crate) fn Code() -> Html {
         Ok(address) => html! { <Page {key} address={address.clone()} /> },
         Err(problem) => html! {
             <div class={classes!(layout_classes(store), "course-text")}>
-                { header(store, &store.word("program.title")) }
+                <Header content={Content::Text} />
                 <main class="program-message">
                     <p role="alert">{ store.problem_text(problem) }</p>
                     { link_to(store, "button", CODE.to_owned(), store.word("program.title").into()) }
@@ -88,7 +88,7 @@ fn Page(props: &PageProps) -> Html {
     };
     html! {
         <div class={classes!(layout_classes(store), "program")}>
-            { header(store, &title) }
+            <Header content={Content::Exercise { has_panels: false }} />
             <main class="program-main">
                 <h1 class="sr-only">{ title }</h1>
                 { toolbar(workspace) }
@@ -99,20 +99,10 @@ fn Page(props: &PageProps) -> Html {
                 { stage(workspace) }
             </section>
             if workspace.has_run() {
-                { timeline_bar(store) }
+                <TimelineBar />
             }
         </div>
     }
-}
-
-fn header(store: &Store, title: &str) -> Html {
-    let navigation = html! {
-        <nav class="course-crumbs" aria-label={store.word("header.breadcrumb")}>
-            { link_to(store, "button", COURSE.to_owned(), store.word("header.course").into()) }
-            <span aria-current="page">{ title }</span>
-        </nav>
-    };
-    if store.settings().embedded { Html::default() } else { plain_header(store, navigation, false) }
 }
 
 fn toolbar(workspace: &Rc<Workspace>) -> Html {
@@ -124,7 +114,7 @@ fn toolbar(workspace: &Rc<Workspace>) -> Html {
                 { button(store, "button button-primary", "workspace.run", workspace.action(Workspace::run)) }
                 { button(store, "button button-primary", "workspace.test", workspace.action(Workspace::test)) }
             }
-            <span class="header-space"></span>
+            <span class="program-space"></span>
             { workspace.picker().button(store, "workspace.open") }
             if has_editor {
                 { button(store, "button", "workspace.save", workspace.action(|workspace| workspace.save())) }

@@ -184,6 +184,7 @@ fn head(store: &Store) -> Html {
     html! {
         <div class="versus-head">
             <h1 class="versus-title">{ title(store) }</h1>
+            { button(store, "button button-small", "header.request", store.action(ViewChange::Open(Dialog::Request))) }
             { button(store, "button button-small", "versus.open", store.action(ViewChange::Open(Dialog::Comparison))) }
             { button(store, "button button-small", "versus.back", store.action(Action::Open(String::new()))) }
             // Where playback pauses at each step, the summary and the current step are above the timeline.

@@ -2,7 +2,7 @@
 
 use super::assignment::AssignmentBar;
 use super::markup::{link, problem_list};
-use crate::app::header::plain_header;
+use crate::app::header::{Content, Header};
 use crate::app::side::SidePanel;
 use crate::app::stage_corner;
 use crate::browser::focus;
@@ -10,7 +10,7 @@ use crate::cluster::cluster_view;
 use crate::panels::history::Operations;
 use crate::store::view::Detail;
 use crate::store::{Layout, Store, ViewChange};
-use crate::timeline::timeline_bar;
+use crate::timeline::TimelineBar;
 use crate::ui::elements::{button, empty, text_button};
 use crate::ui::hooks::{Watch, use_store};
 use consistory_course::Address;
@@ -55,7 +55,7 @@ pub(super) fn Study(props: &LayoutProps) -> Html {
     let size = if *is_enlarged { "course.smaller" } else { "course.larger" };
     html! {
         <div class={classes!(layout_classes(store), "course-study", is_enlarged.then_some("course-enlarged"), props.class)}>
-            { header(store, &props.title, has_side_panel) }
+            <Header content={Content::Exercise { has_panels: has_side_panel }} />
             { props.source.clone() }
             <main class="course-panel"><AssignmentBar />{ props.children.clone() }</main>
             <section class="app-stage" id="stage" aria-label={store.word("course.run")}>
@@ -67,7 +67,9 @@ pub(super) fn Study(props: &LayoutProps) -> Html {
                 { if has_history { Html::default() } else { stage_corner(store) } }
                 { text_button("button button-small course-resize", "resize", store.word(size), enlarge) }
             </section>
-            { if has_history { Html::default() } else { timeline_bar(store) } }
+            if !has_history {
+                <TimelineBar />
+            }
             if has_side_panel && has_run {
                 <SidePanel />
             }
@@ -84,7 +86,7 @@ pub(super) fn Page(props: &LayoutProps) -> Html {
     use_effect_with(store.clone(), |store| store.update_view(ViewChange::Play(false)));
     html! {
         <div class={classes!(layout_classes(store), "course-text", props.class)}>
-            { header(store, &props.title, false) }
+            <Header content={Content::Text} />
             <main class="course-page">
                 <AssignmentBar />
                 <div class="course-column">
@@ -122,22 +124,6 @@ pub(crate) fn layout_classes(store: &Store) -> Classes {
         Layout::Phone => "app-phone",
     };
     classes!("app", layout, "course", store.settings().embedded.then_some("course-embedded"))
-}
-
-fn header(store: &Store, title: &str, has_side_panel: bool) -> Html {
-    if store.settings().embedded {
-        return Html::default();
-    }
-    let is_overview = matches!(super::current_address(store), Some(Address::Overview | Address::Path(_)));
-    let navigation = html! {
-        <nav class="course-crumbs" aria-label={store.word("header.breadcrumb")}>
-            { link(store, "button", &Address::Overview, store.word("header.course").into()) }
-            if !is_overview {
-                <span aria-current="page">{ title }</span>
-            }
-        </nav>
-    };
-    plain_header(store, navigation, has_side_panel)
 }
 
 /// Sets the title of the document.

@@ -6,7 +6,7 @@ use crate::glossary;
 use crate::i18n::count;
 use crate::panels::history::Operations;
 use crate::store::{Dialog, Store, ViewChange};
-use crate::ui::elements::button;
+use crate::ui::elements::{button, page_link};
 use crate::ui::lazy::{LazyId, lazy};
 use consistory_catalog::TermLinker;
 use consistory_course::{Address, Panel, Staging};
@@ -26,16 +26,11 @@ pub(super) fn link(store: &Store, class: &'static str, address: &Address, conten
 
 /// Does the same for a URL fragment.
 pub(crate) fn link_to(store: &Store, class: &'static str, href: String, content: Html) -> Html {
-    let onclick = store.callback({
+    let open = store.callback({
         let href = href.clone();
-        move |store, event: MouseEvent| {
-            if !(event.ctrl_key() || event.meta_key() || event.shift_key() || event.alt_key()) {
-                event.prevent_default();
-                store.open_course(&href, true);
-            }
-        }
+        move |store, _| store.open_course(&href, true)
     });
-    html! { <a {class} {href} {onclick}>{ content }</a> }
+    page_link(class, href, false, content, open)
 }
 
 /// Renders a document's markup, which its parser has made safe.

@@ -1,6 +1,7 @@
 //! The help dialog: keyboard shortcuts, pointer gestures and accessibility settings.
 
-use crate::store::settings::{SettingChange, Welcome};
+use crate::browser::url;
+use crate::store::settings::SettingChange;
 use crate::store::{Dialog, Store, ViewChange};
 use crate::ui::elements::button;
 use crate::ui::form::is_checked;
@@ -78,18 +79,16 @@ pub(crate) fn Help() -> Html {
     let settings = store.settings();
     let single_keys = ("help.single-keys", "help.single-keys-why");
     let motion = ("help.motion", "help.motion-why");
-    // The welcome banner appears only above a single, non-embedded run.
-    let has_welcome = !settings.embedded && store.read(|session| session.as_contest().is_none());
     let start = store.callback(move |store, _: MouseEvent| {
-        store.update_settings(SettingChange::Welcome(Welcome::Start));
         store.update_view(ViewChange::CloseDialog);
+        store.open(&url::tour());
     });
     html! {
         <>
             <p>{ store.word("help.intro") }</p>
             <div class="actions">
                 { button(store, "button", "help.legend", store.action(ViewChange::Open(Dialog::Legend))) }
-                if has_welcome {
+                if !settings.embedded {
                     { button(store, "button", "help.start", start) }
                 }
             </div>

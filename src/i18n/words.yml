@@ -1,27 +1,24 @@
 
 # Header
-header.home: { en: "Consistory home", zh: "Consistory 首页" }
-header.breadcrumb: { en: "Breadcrumb", zh: "当前位置" }
-header.protocol: { en: "Protocol", zh: "协议" }
-header.scenario: { en: "Scenario", zh: "场景" }
 header.choose-protocol: { en: "Choose a protocol", zh: "选择协议" }
 header.choose-scenario: { en: "Choose a scenario", zh: "选择场景" }
 header.scenarios-empty: { en: "This build contains no scenarios.", zh: "此版本不含任何场景。" }
 header.side-by-side: { en: "Comparisons", zh: "协议对比" }
 header.own-run: { en: "Custom run", zh: "自定义模拟" }
+header.sections: { en: "Sections of the site", zh: "网站栏目" }
 header.catalog: { en: "Catalog", zh: "目录" }
-header.search: { en: "Search (/)", zh: "搜索（/）" }
-header.browse: { en: "Catalog and search", zh: "目录与搜索" }
+header.search: { en: "Search", zh: "搜索" }
 header.faults: { en: "Faults", zh: "故障" }
 header.request: { en: "Request", zh: "请求" }
 header.embed: { en: "Embed", zh: "嵌入" }
 header.share: { en: "Share link", zh: "分享链接" }
+header.share-short: { en: "Share", zh: "分享" }
 header.help: { en: "Help and shortcuts", zh: "帮助与快捷键" }
 header.more: { en: "More", zh: "更多" }
 header.language: { en: "中文", zh: "English" }
 header.language-tag: { en: "zh-Hans", zh: "en" }
-header.language-label: { en: "中文 (switch the page to Chinese)", zh: "English（切换为英文页面）" }
-header.code: { en: "Your own code", zh: "自己写代码" }
+header.code: { en: "Write code", zh: "编写代码" }
+header.checker: { en: "Check a history", zh: "检查历史记录" }
 header.lab: { en: "Laboratory", zh: "实验室" }
 header.theme-auto: { en: "Theme: system. Switch to light.", zh: "主题：跟随系统。切换为浅色。" }
 header.theme-light: { en: "Theme: light. Switch to dark.", zh: "主题：浅色。切换为深色。" }
@@ -29,11 +26,10 @@ header.theme-dark: { en: "Theme: dark. Switch to system.", zh: "主题：深色�
 
 # Regions and containers
 panel.side: { en: "Side panel", zh: "侧边面板" }
+panel.toolbar: { en: "Toolbar", zh: "工具栏" }
 panel.tabs: { en: "Panels", zh: "面板" }
 panel.more: { en: "More panels", zh: "更多面板" }
-panel.sheet-open: { en: "Show panel", zh: "展开面板" }
-panel.sheet-close: { en: "Hide panel", zh: "收起面板" }
-panel.close: { en: "Close", zh: "关闭" }
+panel.close: { en: "Close the panel", zh: "关闭面板" }
 panel.events: { en: "Events", zh: "事件" }
 panel.inspector: { en: "Details", zh: "详情" }
 panel.diagram: { en: "Space-time", zh: "时空图" }
@@ -51,16 +47,17 @@ stage.legend: { en: "Legend", zh: "图例" }
 
 # Walkthrough
 story.untitled: { en: "Custom run", zh: "自定义模拟" }
-story.empty: { en: "This run has no walkthrough. Choose one from the Scenario menu, or experiment: crash a node, cut a link or send a request.", zh: "此次模拟没有讲解。可从“场景”菜单中选择，也可自己动手：让节点崩溃、切断链路或发送请求。" }
+story.empty: { en: "This run has no walkthrough. Choose a scenario in the header, or experiment: crash a node, cut a link or send a request.", zh: "此次模拟没有讲解。可在页面顶部选择场景，也可自己动手：让节点崩溃、切断链路或发送请求。" }
 story.begin: { en: "Press “Next” to start the walkthrough.", zh: "点按“下一步”开始讲解。" }
 story.step: { en: "Step %{number} of %{count}.", zh: "第 %{number} 步，共 %{count} 步。" }
+story.position: { en: "%{number} / %{count}", zh: "%{number} / %{count}" }
 story.back: { en: "Previous step", zh: "上一步" }
 story.next: { en: "Next", zh: "下一步" }
-story.interrupted: { en: "Outside the walkthrough.", zh: "已偏离讲解。" }
 story.latest: { en: "Latest event, at %{time}: %{event}", zh: "最新事件（%{time}）：%{event}" }
 story.return: { en: "Back to the walkthrough", zh: "返回讲解" }
 story.next-at: { en: "Next step at %{time}", zh: "下一步：%{time}" }
 story.try: { en: "Try this", zh: "动手试试" }
+story.try-lead: { en: "Try this: ", zh: "动手试试：" }
 story.go-on: { en: "Continue", zh: "继续" }
 story.stop: { en: "Pause here", zh: "在此暂停" }
 story.stops: { en: "Pause at each step", zh: "每步暂停" }
@@ -99,6 +96,7 @@ timeline.label: { en: "Timeline", zh: "时间线" }
 timeline.controls: { en: "Playback", zh: "播放控制" }
 timeline.play: { en: "Play", zh: "播放" }
 timeline.pause: { en: "Pause", zh: "暂停播放" }
+timeline.event-controls: { en: "Step by event", zh: "按事件单步" }
 timeline.step-back: { en: "Step back", zh: "后退一个事件" }
 timeline.step-forward: { en: "Step forward", zh: "前进一个事件" }
 timeline.jump-back: { en: "Previous notable event", zh: "上一个关键事件" }
@@ -106,7 +104,7 @@ timeline.jump-forward: { en: "Next notable event", zh: "下一个关键事件" }
 timeline.speed: { en: "Speed", zh: "速度" }
 timeline.speed-part: { en: "1/%{part}×", zh: "1/%{part}×" }
 timeline.speed-times: { en: "%{times}×", zh: "%{times}×" }
-timeline.hurries: { en: "Fast-forwarding through idle time", zh: "正在快进空闲时段" }
+timeline.hurries: { en: "Fast-forwarding", zh: "正在快进" }
 timeline.time: { en: "Virtual time", zh: "虚拟时间" }
 timeline.position: { en: "Simulation time", zh: "模拟时间" }
 timeline.position-text: { en: "%{time}", zh: "%{time}" }

@@ -6,7 +6,7 @@ use super::results::{progress, toggle};
 use crate::i18n::count;
 use crate::store::action::Action;
 use crate::store::{Store, ViewChange};
-use crate::timeline::{TRACK_SLOT, cursor, scaled_position, span};
+use crate::timeline::{TRACK_SLOT, cursor, scaled_position, track_span};
 use crate::ui::elements::{button, empty};
 use crate::ui::hooks::{Watch, use_store};
 use crate::ui::icons::{Icon, icon_button};
@@ -72,7 +72,7 @@ fn Curve(CurveProps { address }: &CurveProps) -> Html {
         Status::Failed(error) => problem(store, Some(&error)),
         Status::Finished => cause_buttons(store, &report),
     };
-    let span = span(store.read(|session| session.timeline_outline().until));
+    let span = track_span(store, store.read(|session| session.timeline_outline().until));
     let (class, style) = cursor(store, "curve-cursor", span);
     let curve = html! {
         <div class="curve" aria-hidden="true">

@@ -4,8 +4,8 @@ use super::sources::works;
 use crate::browser::url;
 use crate::i18n::count;
 use crate::store::action::Action;
-use crate::store::{Panel, Store, ViewChange};
-use crate::ui::elements::{button, empty, row_button, subtitle};
+use crate::store::{Layout, Panel, Store, ViewChange};
+use crate::ui::elements::{button, empty, subtitle};
 use crate::ui::hooks::{Watch, use_store};
 use consistory_scene::{Arg, Check, CheckState, Expectation, Severity, Text};
 use consistory_session::Topics;
@@ -57,12 +57,12 @@ fn violation(store: &Store, check: &Check) -> Html {
 /// The longest source shown in the summary line, in characters. Longer ones appear only in the explanation.
 const MAX_INLINE_SOURCE_CHARS: usize = 12;
 
-/// Renders one property, which expands to its explanation.
+/// Renders one property, which expands to its explanation. One that has failed starts expanded.
 fn check_line(store: &Store, check: &Check) -> Html {
     let (class_name, symbol, name) = state_style(check);
     let source = Text::key("safety.source").with("source", Arg::Plain(check.source.to_owned()));
     html! {
-        <details key={check.id} class={classes!("check", class_name)}>
+        <details key={check.id} class={classes!("check", class_name)} open={has_failed(check)}>
             <summary class="check-summary">
                 <span class="check-symbol" aria-hidden="true">{ symbol }</span>
                 <span class="check-name">
@@ -108,7 +108,7 @@ pub(crate) fn Checks() -> Html {
     let checks = store.read(|session| session.checks());
     html! {
         <section class="checks" aria-labelledby="checks-title">
-            <h2 id="checks-title" class="panel-title">{ store.word("safety.title") }</h2>
+            <h2 id="checks-title" class="sr-only">{ store.word("safety.title") }</h2>
             if checks.is_empty() {
                 { empty(store, "safety.empty") }
             } else {
@@ -137,34 +137,35 @@ fn has_failed(check: &Check) -> bool {
     }
 }
 
-/// A status line that opens the list of properties, followed by those that have failed.
+/// The status of the properties, as a button that opens their list.
 #[component]
 pub(crate) fn CheckStatus() -> Html {
-    let store = &use_store(Watch::topics(Topics::FEED));
+    let store = &use_store(Watch::topics(Topics::FEED).and_view());
     let checks = store.read(|session| session.checks());
     let failed: Vec<&Check> = checks.iter().filter(|check| has_failed(check)).collect();
     let has_safety = checks.iter().any(|check| check.expectation == Expectation::Always);
-    let (class, symbol, key) = match (failed.is_empty(), has_safety) {
-        (true, true) => ("state-good", "✓", "safety.all-hold"),
-        (true, false) => ("state-pending", "○", "safety.none-failed"),
-        (false, _) if failed.iter().all(|check| check.beyond.is_some()) => ("state-expected", "!", "safety.failed"),
-        (false, _) => ("state-bad", "✗", "safety.failed"),
+    let name = |check: &Check| Arg::Text(Box::new(check.name.clone()));
+    let sentence = match failed[..] {
+        [] if has_safety => Text::key("safety.all-hold"),
+        [] => Text::key("safety.none-failed"),
+        [check] if check.state == CheckState::Reached => check.name.clone(),
+        [check] => Text::key("safety.one-failed").with("property", name(check)),
+        _ => Text::key("safety.failed").with("failed", count(failed.len())),
     };
-    let sentence = Text::key(key).with("failed", count(failed.len())).with("count", count(checks.len()));
-    let content = html! {
-        <>
-            <span class="check-symbol" aria-hidden="true">{ symbol }</span>
-            <span class="check-name">{ store.text(&sentence) }</span>
-            <span class="check-all">{ store.word("safety.show-all") }</span>
-        </>
+    let (class, symbol) = match failed[..] {
+        [] if has_safety => ("state-good", "✓"),
+        [] => ("state-pending", "○"),
+        _ if failed.iter().all(|check| check.beyond.is_some()) => ("state-expected", "!"),
+        _ => ("state-bad", "✗"),
     };
-    let show_all = store.action(ViewChange::Panel(Panel::Safety));
+    let class =
+        classes!("button", "button-quiet", "check-status", class, (!failed.is_empty()).then_some("check-failed"));
+    let is_phone = store.read_view(|view| view.layout) == Layout::Phone;
+    let onclick = store.callback(|store, _| store.choose_panel(Some(Panel::Safety)));
     html! {
-        <section aria-label={store.word("safety.status")}>
-            <div {class}>{ row_button("line-button check-status", None, None, content, show_all) }</div>
-            for check in failed {
-                { check_line(store, check) }
-            }
-        </section>
+        <button type="button" {class} title={store.word("safety.show-all")} {onclick}>
+            <span aria-hidden="true">{ symbol }</span>
+            <span class={is_phone.then_some("sr-only")}>{ store.text(&sentence) }</span>
+        </button>
     }
 }

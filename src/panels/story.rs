@@ -2,7 +2,7 @@
 
 use crate::i18n::milliseconds;
 use crate::store::Store;
-use crate::store::settings::{SettingChange, Welcome};
+use crate::store::settings::SettingChange;
 use crate::timeline::narration::{interruption, split_current};
 use crate::ui::elements::{empty, roving_row_button, text_button, with_terms};
 use crate::ui::hooks::{Watch, use_store};
@@ -51,13 +51,13 @@ fn pause_switch(store: &Store) -> Html {
     }
 }
 
-/// Renders the suggestion of what to try. It starts collapsed while the page shows its own hint for new users.
+/// Renders the suggestion of what to try.
 fn suggestion(store: &Store, hint: &Text) -> Html {
     html! {
-        <details class="story-hint" open={store.settings().welcome == Welcome::Hidden}>
-            <summary class="story-try">{ store.word("story.try") }</summary>
+        <div class="story-hint">
+            <h3 class="story-try">{ store.word("story.try") }</h3>
             <p>{ with_terms(store, store.text(hint)) }</p>
-        </details>
+        </div>
     }
 }
 

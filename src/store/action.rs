@@ -1,7 +1,7 @@
 //! Event callbacks that act on the store.
 
-use super::settings::SettingChange;
-use super::{Layout, Panel, Store, ViewChange};
+use super::settings::{SettingChange, store_panel};
+use super::{Layout, Panel, Store, View, ViewChange};
 use consistory_kernel::StepId;
 use consistory_session::{Command, EditCommand, Selection};
 use yew::prelude::*;
@@ -89,6 +89,18 @@ impl Store {
     pub(crate) fn show_panel(&self, panel: Panel) {
         self.update_view(ViewChange::Panel(panel));
         self.update_view(ViewChange::SideOpen(true));
+    }
+
+    /// Shows the panel that the user has chosen, or closes the side panel. The choice of a column is remembered.
+    pub(crate) fn choose_panel(&self, panel: Option<Panel>) {
+        if self.read_view(View::has_room_for_side) {
+            store_panel(panel);
+            self.update_view(ViewChange::PreferPanel(panel));
+        } else if let Some(panel) = panel {
+            self.show_panel(panel);
+        } else {
+            self.update_view(ViewChange::SideOpen(false));
+        }
     }
 
     /// Dismisses all notices, such as those about refused actions.

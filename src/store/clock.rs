@@ -43,7 +43,7 @@ pub(crate) struct Clock {
     panels_notified_at: Cell<f64>,
     /// Whether the previous frame notified subscribers, which then rendered.
     has_rendered: Cell<bool>,
-    /// Whether the previous frame skipped idle time.
+    /// Whether the previous frame was fast-forwarded.
     was_fast_forwarding: Cell<bool>,
     budget: Cell<Budget>,
     frames: Listeners<Time>,
@@ -130,6 +130,7 @@ impl Clock {
             self.play(store, at, speed);
         } else {
             self.last.set(None);
+            self.pace.end_approach();
         }
         let is_idle = store.read(super::pace::next_event).is_none() && self.pace.next_pause(store).is_none();
         self.notify(store, at, playing && !is_idle);
@@ -151,7 +152,7 @@ impl Clock {
         let real = (at - last).clamp(0.0, FRAME_MAX_MS);
         let (numerator, denominator) = SPEEDS[speed.min(SPEEDS.len() - 1)];
         let chosen = 1000.0 * f64::from(numerator) / f64::from(denominator);
-        let (pace, limit) = self.pace.speed(store, chosen);
+        let (pace, limit) = self.pace.speed(store, chosen, at - last);
         let exact = real * pace + self.carry.get();
         self.carry.set(exact.fract());
         #[expect(

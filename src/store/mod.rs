@@ -98,6 +98,9 @@ impl Store {
         let address = AddressBar::new(!settings.embedded);
         let store =
             Self::with_session(Rc::new(RefCell::new(opened.session)), library, settings, layout, address, loader);
+        if !settings.embedded {
+            store.update_view(ViewChange::PreferPanel(settings::stored_panel()));
+        }
         store.init_view(opened.view, opened.notice, 0);
         store
     }
@@ -176,9 +179,9 @@ impl Store {
 
     /// Edits the run at the cursor. A problem becomes a notice.
     pub(crate) fn edit(&self, edit: EditCommand) {
-        let is_tutorial_step = matches!(edit, EditCommand::Crash(..) | EditCommand::Partition(_));
+        let is_fault = matches!(edit, EditCommand::Crash(..) | EditCommand::Partition(_));
         match self.try_apply(Command::Edit(edit)) {
-            Ok(()) if is_tutorial_step && self.tutorial_plays() => self.update_view(ViewChange::Play(true)),
+            Ok(()) if is_fault && self.plays_after_fault() => self.update_view(ViewChange::Play(true)),
             Ok(()) => {}
             Err(problem) => self.show_problem(problem),
         }
@@ -409,10 +412,7 @@ impl Store {
     fn init_view(&self, view: ViewState, notice: Option<SessionError>, previous_time_scale: u8) {
         self.cache_names();
         self.publish_link();
-        // A link that the page made names a speed and a panel. A scenario's address leaves the panel as it is.
-        if (view.panel, view.speed) != (0, 0) {
-            self.update_view(ViewChange::Panel(Panel::from_number(view.panel)));
-        }
+        self.show_linked_panel(view);
         // The user's chosen speed carries over to runs with the same time scale.
         let time_scale = self.read(|session| session.speed_offset());
         if time_scale != previous_time_scale {
@@ -426,6 +426,19 @@ impl Store {
         }
         self.warn_about_settings(|_| true);
         self.start_loop();
+    }
+
+    /// Opens the panel that a link names, on the full page.
+    fn show_linked_panel(&self, view: ViewState) {
+        // Only a link that the page made has a view.
+        if view == ViewState::default() || self.settings().embedded || self.course().is_some() {
+            return;
+        }
+        let Some(panel) = Panel::in_link(view.panel) else { return };
+        // Many links name the walkthrough although their authors never chose it, so it must not cover the diagram.
+        if panel != Panel::Story || self.read_view(View::has_room_for_side) {
+            self.show_panel(panel);
+        }
     }
 
     /// Shows a notice for each setting that does not take effect as written, if it is news to the user.

@@ -1,12 +1,11 @@
 //! Opening runs, and saving the current one to links and to the URL.
 
 use super::loader::{Library, download_failed, open_fragment, restore_fragment};
-use super::settings::Welcome;
-use super::{Dialog, Notice, NoticeKind, Store, ViewChange};
+use super::{Dialog, Notice, NoticeKind, Panel, Store, ViewChange};
 use crate::browser::url;
 use crate::browser::url::AddressBar;
 use consistory_scene::Text;
-use consistory_session::{Opened, SessionError, ViewState, loaded_spec, needs_full_open, open_text};
+use consistory_session::{Opened, SessionError, TOUR, ViewState, loaded_spec, needs_full_open, open_text};
 use gloo::timers::callback::Timeout;
 use wasm_bindgen_futures::spawn_local;
 
@@ -206,10 +205,9 @@ impl Store {
             && self.may_start_playing()
     }
 
-    /// Returns whether playback continues after a fault that the tutorial suggests, so that its effect is seen.
-    pub(super) fn tutorial_plays(&self) -> bool {
-        let is_main_run = !self.is_follower() && self.read_view(|view| view.course.is_none());
-        self.settings().welcome == Welcome::Start && is_main_run && self.may_start_playing()
+    /// Returns whether playback continues after a fault. It does in the tour, so that a new user sees the effect.
+    pub(super) fn plays_after_fault(&self) -> bool {
+        self.read(|session| session.scenario()) == Some(TOUR) && self.may_start_playing()
     }
 
     fn may_start_playing(&self) -> bool {
@@ -288,7 +286,7 @@ impl Store {
     fn view_state(&self) -> ViewState {
         // 0 is reserved for links that specify no speed.
         self.read_view(|view| ViewState {
-            panel: view.panel.number(),
+            panel: view.open_panel().map_or(Panel::NONE, Panel::number),
             speed: u8::try_from(view.speed + 1).unwrap_or(0),
         })
     }

@@ -1,5 +1,5 @@
-//! Playback pacing: pauses at narration lines, fast-forwards through idle time and repeats a loop. This affects only the
-//! clock, never the run.
+//! Playback pacing: pauses at narration lines, fast-forwards through idle time and to a distant step, and repeats a loop.
+//! This affects only the clock, never the run.
 
 use super::time_range::TimeRange;
 use super::{Store, ViewChange};
@@ -18,6 +18,13 @@ const FAST_FORWARD_MS: f64 = 700.0;
 /// How long before the next event normal speed resumes, in milliseconds of real time.
 const LEAD_MS: f64 = 200.0;
 
+/// The longest time from a press of "Next" to the following step, in milliseconds of real time.
+const APPROACH_MS: f64 = 5_500.0;
+/// How long before that step normal speed resumes, in milliseconds of real time.
+const ARRIVAL_MS: f64 = 2_000.0;
+/// The time in which playback makes up for slow frames shortly before that step, in milliseconds of real time.
+const CATCH_UP_MS: f64 = 100.0;
+
 /// Stands for the absence of a next pause.
 const NEVER: Time = Time::MAX;
 
@@ -26,14 +33,20 @@ const NEVER: Time = Time::MAX;
 pub(crate) struct Pace {
     /// The cached time of the next narration line, or [`NEVER`]. `None` if it must be recomputed.
     next_pause: Cell<Option<Time>>,
-    fast_forward: Cell<Option<FastForward>>,
+    /// The fast-forward through the current idle period.
+    idle: Cell<Option<FastForward>>,
+    /// The real milliseconds that are left for reaching the next pause, if playback is to get there in time.
+    deadline_ms: Cell<Option<f64>>,
+    is_fast_forwarding: Cell<bool>,
+    /// Whether playback goes from step to step by itself, until the last one.
+    is_touring: Cell<bool>,
     /// The range that playback repeats.
     looped: Cell<Option<TimeRange>>,
     /// A time at which playback pauses, such as the end of a lesson's step.
     stop: Cell<Option<Time>>,
 }
 
-/// A period without events that is played at a higher speed.
+/// A period that is played at a higher speed.
 #[derive(Clone, Copy, Debug, PartialEq)]
 struct FastForward {
     until: Time,
@@ -55,13 +68,35 @@ impl FastForward {
         let until = now + skipped as Time;
         Some(Self { until, speed: skipped / FAST_FORWARD_MS })
     }
+
+    /// Returns the fast-forward from `now` after which `speed` reaches `step` within `left_ms` of real time, if it
+    /// would not otherwise.
+    fn to_deadline(now: Time, step: Time, speed: f64, left_ms: f64) -> Option<Self> {
+        #[expect(clippy::cast_possible_truncation, clippy::cast_sign_loss, reason = "at most seconds of playback")]
+        let until = step.saturating_sub((left_ms.clamp(0.0, ARRIVAL_MS) * speed) as Time);
+        #[expect(clippy::cast_precision_loss, reason = "a run is far shorter than 2^52 microseconds")]
+        let needed = until.saturating_sub(now) as f64 / (left_ms - ARRIVAL_MS).max(CATCH_UP_MS);
+        (needed > speed).then_some(Self { until, speed: needed })
+    }
 }
 
 impl Pace {
     /// Clears the cached state. Call this when the run, its cursor or its speed changes.
     pub(crate) fn reset(&self) {
         self.next_pause.set(None);
-        self.fast_forward.set(None);
+        self.idle.set(None);
+        self.end_approach();
+    }
+
+    /// Lifts the deadline for the next pause. Call this when playback is interrupted.
+    pub(super) fn end_approach(&self) {
+        self.deadline_ms.set(None);
+        self.is_fast_forwarding.set(false);
+    }
+
+    /// Sets whether playback goes from step to step by itself.
+    pub(crate) fn set_touring(&self, is_touring: bool) {
+        self.is_touring.set(is_touring);
     }
 
     /// Sets the range that playback repeats, or ends the loop.
@@ -86,9 +121,9 @@ impl Pace {
         self.looped.get().is_some()
     }
 
-    /// Returns whether idle time is being skipped.
+    /// Returns whether playback is faster than the chosen speed.
     pub(crate) fn is_fast_forwarding(&self) -> bool {
-        self.fast_forward.get().is_some()
+        self.is_fast_forwarding.get()
     }
 
     /// Returns the time of the next narration line or stop at which playback pauses, or at which the loop restarts.
@@ -104,21 +139,26 @@ impl Pace {
     }
 
     /// Returns the effective speed for the chosen `speed`, in virtual microseconds per real millisecond, and the time
-    /// until which it applies.
-    pub(crate) fn speed(&self, store: &Store, speed: f64) -> (f64, Time) {
+    /// until which it applies. `frame_ms` of real time have passed since the previous frame.
+    pub(crate) fn speed(&self, store: &Store, speed: f64, frame_ms: f64) -> (f64, Time) {
         let next_pause = self.next_pause(store);
         let now = store.read(|session| session.now());
-        let fast_forward = self.fast_forward.get().filter(|fast_forward| now < fast_forward.until).or_else(|| {
+        let idle = self.idle.get().filter(|idle| now < idle.until).or_else(|| {
             let next = store.read(next_event).into_iter().chain(next_pause).min()?;
             FastForward::new(now, next, speed).filter(|_| store.read(is_quiet))
         });
-        self.fast_forward.set(fast_forward);
-        fast_forward
-            .map_or((speed, next_pause.unwrap_or(NEVER)), |fast_forward| (fast_forward.speed, fast_forward.until))
+        self.idle.set(idle);
+        let left_ms = self.deadline_ms.get();
+        self.deadline_ms.set(left_ms.map(|left_ms| left_ms - frame_ms));
+        let approach =
+            next_pause.zip(left_ms).and_then(|(step, left_ms)| FastForward::to_deadline(now, step, speed, left_ms));
+        let fastest = idle.into_iter().chain(approach).max_by(|one, other| one.speed.total_cmp(&other.speed));
+        self.is_fast_forwarding.set(fastest.is_some());
+        fastest.map_or((speed, next_pause.unwrap_or(NEVER)), |fastest| (fastest.speed, fastest.until))
     }
 
-    /// Pauses at a narration line. In unattended playback, resumes after the time that it takes to read the line. At
-    /// the end of a loop, restarts it instead.
+    /// Pauses at a narration line. In unattended playback and in the tour, resumes after the time that it takes to read
+    /// the line. At the end of a loop, restarts it instead.
     pub(crate) fn pause(&self, store: &Store) {
         let reached = self.next_pause.get();
         if let Some(range) = self.looped.get().filter(|range| Some(restart_time(*range)) == reached) {
@@ -128,7 +168,8 @@ impl Pace {
         let now = store.read(|session| session.now());
         // Playback has run all events of this time, including those that follow the line.
         store.navigate(Command::Seek { to: now });
-        if !is_autoplay_on() || self.stop.get() == reached {
+        let tour_goes_on = self.is_touring.get() && store.read(next_line).is_some();
+        if !(is_autoplay_on() || tour_goes_on) || self.stop.get() == reached {
             return;
         }
         let lines = store.read(|session| session.story()).lines;
@@ -139,7 +180,11 @@ impl Pace {
                 && store.run_id() == run
                 && store.read(|session| session.now()) == now
             {
-                store.update_view(ViewChange::Play(true));
+                if store.clock().pace().is_touring.get() {
+                    store.play_to_next_step();
+                } else if is_autoplay_on() {
+                    store.update_view(ViewChange::Play(true));
+                }
             }
         };
         Timeout::new(time, resume).forget();
@@ -152,6 +197,12 @@ fn restart_time(range: TimeRange) -> Time {
 }
 
 impl Store {
+    /// Starts playback, and speeds it up if the next pause is too far off.
+    pub(crate) fn play_to_next_step(&self) {
+        self.update_view(ViewChange::Play(true));
+        self.0.clock.pace().deadline_ms.set(Some(APPROACH_MS));
+    }
+
     /// Moves the cursor to a time, but not past the narration line at that time.
     pub(super) fn seek_to_step(&self, time: Time) -> Result<(), SessionError> {
         let topics = self.0.session.borrow_mut().seek_to_step(time)?;
@@ -201,6 +252,46 @@ pub(crate) fn reading_ms(line: &str) -> u32 {
 #[cfg(test)]
 mod tests {
     use super::{FastForward, reading_ms};
+    use consistory_kernel::{MS, Time};
+
+    /// Plays to a step as the clock does, and returns the speed of each frame.
+    #[expect(clippy::cast_possible_truncation, clippy::cast_sign_loss, reason = "the advance is small and positive")]
+    fn approach(step: Time, speed: f64, frame_ms: f64) -> Vec<f64> {
+        let mut now = 0;
+        let mut left_ms = super::APPROACH_MS;
+        let mut speeds = Vec::new();
+        while now < step {
+            let pace = FastForward::to_deadline(now, step, speed, left_ms);
+            let pace = pace.unwrap_or(FastForward { until: step, speed });
+            now = (now + (pace.speed * frame_ms) as Time).min(pace.until);
+            left_ms -= frame_ms;
+            speeds.push(pace.speed);
+        }
+        speeds
+    }
+
+    #[test]
+    fn any_step_is_reached_within_six_seconds_and_at_normal_speed() {
+        for step in [60 * MS, 320 * MS, 3_200 * MS, 3_600_000 * MS] {
+            for (frame_ms, frames_per_second) in [(10.0, 100), (100.0, 10)] {
+                let speeds = approach(step, 10.0, frame_ms);
+                assert!(speeds.len() <= 6 * frames_per_second, "{step}: {} frames", speeds.len());
+                let last_second = &speeds[speeds.len() - frames_per_second..];
+                assert!(last_second.iter().all(|speed| *speed <= 10.0), "{step}: {last_second:?}");
+            }
+        }
+    }
+
+    #[test]
+    fn a_near_step_is_played_at_normal_speed() {
+        assert_eq!(approach(50 * MS, 10.0, 10.0), [10.0; 500]);
+    }
+
+    #[test]
+    fn playback_that_is_late_catches_up() {
+        let late = FastForward::to_deadline(0, 30 * MS, 10.0, -50.0);
+        assert_eq!(late, Some(FastForward { until: 30 * MS, speed: 300.0 }));
+    }
 
     #[test]
     fn only_long_waits_are_skipped() {

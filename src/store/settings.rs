@@ -1,8 +1,9 @@
 //! The user's settings, which are saved in local storage if it is available.
 
+use super::Panel;
 use crate::browser::media::matches_media;
 use crate::browser::storage;
-use crate::browser::url::{fragment, is_shared, query};
+use crate::browser::url::{is_embedded, query};
 use consistory_session::words::Language;
 use web_sys::Window;
 
@@ -22,19 +23,6 @@ pub(crate) struct Settings {
     pub(crate) pauses_at_lines: bool,
     /// Whether the page is embedded in another.
     pub(crate) embedded: bool,
-    /// How much of the introduction is shown.
-    pub(crate) welcome: Welcome,
-}
-
-/// The introduction above the cluster view.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(crate) enum Welcome {
-    /// A one-line description and three first steps.
-    Start,
-    /// Only the description, because a user who follows a link wants to see the shared run.
-    Summary,
-    /// Nothing, because the user has dismissed it or the page is embedded.
-    Hidden,
 }
 
 /// The colour theme.
@@ -76,8 +64,6 @@ pub(crate) enum SettingChange {
     ReducedMotion(bool),
     /// Turns single-letter shortcuts on or off.
     SingleKeys(bool),
-    /// Sets how much of the introduction is shown.
-    Welcome(Welcome),
     /// Turns pausing at narration lines on or off.
     PausesAtLines(bool),
 }
@@ -86,7 +72,7 @@ const KEY_LANGUAGE: &str = "consistory.language";
 const KEY_THEME: &str = "consistory.theme";
 const KEY_MOTION: &str = "consistory.reduced-motion";
 const KEY_SINGLE_KEYS: &str = "consistory.single-keys";
-const KEY_WELCOME_DISMISSED: &str = "consistory.known";
+const KEY_PANEL: &str = "consistory.panel";
 const KEY_STOPS: &str = "consistory.stop-at-steps";
 
 impl Settings {
@@ -98,7 +84,6 @@ impl Settings {
         let param_or_stored =
             |name: &str, key: &str| param(name).or_else(|| storage::get(window, key)).unwrap_or_default();
         let device = || window.navigator().language().unwrap_or_default();
-        let embedded = param("embed").is_some_and(|value| value != "0");
         let language = param("lang").or_else(|| storage::get(window, KEY_LANGUAGE)).unwrap_or_else(device);
         Self {
             language: language_of(&language),
@@ -106,13 +91,7 @@ impl Settings {
             reduced_motion: storage::get(window, KEY_MOTION)
                 .map_or_else(|| matches_media(window, "(prefers-reduced-motion: reduce)"), |value| value == "true"),
             single_keys: storage::get(window, KEY_SINGLE_KEYS).is_none_or(|value| value == "true"),
-            embedded,
-            welcome: match storage::get(window, KEY_WELCOME_DISMISSED) {
-                _ if embedded => Welcome::Hidden,
-                Some(value) if value == "true" => Welcome::Hidden,
-                _ if is_shared(&fragment()) => Welcome::Summary,
-                _ => Welcome::Start,
-            },
+            embedded: is_embedded(),
             pauses_at_lines: param("stops")
                 .or_else(|| storage::get(window, KEY_STOPS))
                 .is_none_or(|value| value != "false" && value != "0"),
@@ -138,10 +117,6 @@ impl Settings {
                 self.single_keys = on;
                 storage::set(window, KEY_SINGLE_KEYS, bool_value(on));
             }
-            SettingChange::Welcome(welcome) => {
-                self.welcome = welcome;
-                storage::set(window, KEY_WELCOME_DISMISSED, bool_value(welcome == Welcome::Hidden));
-            }
             SettingChange::PausesAtLines(on) => {
                 self.pauses_at_lines = on;
                 storage::set(window, KEY_STOPS, bool_value(on));
@@ -165,6 +140,18 @@ impl Settings {
         let _ = root.set_attribute("data-theme", self.theme.tag());
         let _ = root.set_attribute("data-motion", motion);
         let _ = root.toggle_attribute_with_force("data-embedded", self.embedded);
+    }
+}
+
+/// Returns the panel that the user has left open in a wide window.
+pub(super) fn stored_panel() -> Option<Panel> {
+    Panel::in_link(storage::get(&web_sys::window()?, KEY_PANEL)?.parse().ok()?)
+}
+
+/// Stores the user's choice of a panel, or of none.
+pub(super) fn store_panel(panel: Option<Panel>) {
+    if let Some(window) = web_sys::window() {
+        storage::set(&window, KEY_PANEL, &panel.map_or(Panel::NONE, Panel::number).to_string());
     }
 }
 

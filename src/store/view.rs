@@ -31,10 +31,12 @@ pub(crate) struct View {
     pub(crate) playing: bool,
     /// An index into [`SPEEDS`].
     pub(crate) speed: usize,
-    /// The active tab of the side panel.
+    /// The panel that the side panel shows while it is open.
     pub(crate) panel: Panel,
     /// Whether the side panel is open. On a phone it is a bottom sheet.
     pub(crate) is_side_open: bool,
+    /// The panel that the user wants beside a run in a wide window.
+    pub(crate) preferred_panel: Option<Panel>,
     /// The open dialog. Playback is suspended while there is one.
     pub(crate) dialog: Option<Dialog>,
     /// What has been typed since the user asked to search, until the catalog's field takes over.
@@ -116,9 +118,12 @@ impl Panel {
         Self::Algorithm,
     ];
 
-    /// Returns the panel with this number in a link. An unknown number, as from a newer version, gives the log.
-    pub(crate) fn from_number(number: u8) -> Self {
-        Self::ALL.get(usize::from(number)).copied().unwrap_or(Self::Log)
+    /// The number in a link that was made while the side panel was closed.
+    pub(crate) const NONE: u8 = u8::MAX;
+
+    /// Returns the panel with this number in a link. An unknown number, as from a newer version, gives none.
+    pub(crate) fn in_link(number: u8) -> Option<Self> {
+        Self::ALL.get(usize::from(number)).copied()
     }
 
     /// Returns the panel's number in a link.
@@ -213,6 +218,8 @@ pub(crate) enum ViewChange {
     Panel(Panel),
     /// Opens or closes the side panel.
     SideOpen(bool),
+    /// Shows a panel or closes the side panel, and does the same whenever there is room for it again.
+    PreferPanel(Option<Panel>),
     /// Opens a dialog.
     Open(Dialog),
     /// Opens the catalog with the focus in its search field, which starts with this text.
@@ -252,7 +259,8 @@ impl View {
             playing: false,
             speed: SPEED_DEFAULT,
             panel: Panel::Story,
-            is_side_open: layout == Layout::Wide,
+            is_side_open: false,
+            preferred_panel: None,
             dialog: None,
             typed_query: None,
             resumes: false,
@@ -275,6 +283,16 @@ impl View {
         }
     }
 
+    /// Returns the panel that is shown.
+    pub(crate) fn open_panel(&self) -> Option<Panel> {
+        self.is_side_open.then_some(self.panel)
+    }
+
+    /// Returns whether the side panel would be a column beside the run, which it does not cover.
+    pub(crate) fn has_room_for_side(&self) -> bool {
+        self.layout == Layout::Wide && self.course.is_none()
+    }
+
     /// Returns whether a phone's bottom sheet is expanded, which leaves little room for the cluster view.
     pub(crate) fn is_sheet_open(&self) -> bool {
         self.layout == Layout::Phone && self.is_side_open
@@ -292,6 +310,10 @@ impl View {
             ViewChange::Speed(speed) => view.speed = speed.min(SPEEDS.len() - 1),
             ViewChange::Panel(panel) => view.panel = panel,
             ViewChange::SideOpen(is_open) => view.is_side_open = is_open,
+            ViewChange::PreferPanel(panel) => {
+                view.preferred_panel = panel;
+                view.restore_panel();
+            }
             ViewChange::Open(dialog) => {
                 view.resumes |= view.playing;
                 view.playing = false;
@@ -314,7 +336,7 @@ impl View {
             ViewChange::DismissNotice(id) => view.notices.retain(|notice| notice.id != id),
             ViewChange::Layout(layout) => {
                 view.layout = layout;
-                view.is_side_open = view.has_room_for_side();
+                view.restore_panel();
             }
             ViewChange::Detail(detail) => view.detail = detail,
             ViewChange::Allowed(allowed) => view.allowed = allowed,
@@ -322,18 +344,22 @@ impl View {
             ViewChange::Course(course) => {
                 view.course = course;
                 if view.course.is_some() != self.course.is_some() {
-                    view.is_side_open = view.has_room_for_side();
-                    // A run of the course has no walkthrough.
-                    view.panel = if view.course.is_some() { Panel::Feed } else { Panel::Story };
+                    view.restore_panel();
                 }
             }
         }
         view
     }
 
-    /// Returns whether the side panel is open until the user closes it.
-    fn has_room_for_side(&self) -> bool {
-        self.layout == Layout::Wide && self.course.is_none()
+    /// Opens the preferred panel if there is room for it, and otherwise closes the side panel.
+    fn restore_panel(&mut self) {
+        self.is_side_open = false;
+        if let Some(panel) = self.preferred_panel
+            && self.has_room_for_side()
+        {
+            self.panel = panel;
+            self.is_side_open = true;
+        }
     }
 
     fn push_notice(&mut self, kind: NoticeKind, problem: SessionError) {
@@ -348,7 +374,7 @@ impl View {
 
 #[cfg(test)]
 mod tests {
-    use super::{Dialog, Layout, View, ViewChange};
+    use super::{Dialog, Layout, Panel, View, ViewChange};
 
     fn after(changes: &[ViewChange]) -> (bool, bool) {
         let mut view = View::new(Layout::Wide);
@@ -356,6 +382,25 @@ mod tests {
             view = view.changed(change.clone());
         }
         (view.playing, view.dialog.is_some())
+    }
+
+    #[test]
+    fn the_preferred_panel_is_open_wherever_it_has_room() {
+        let mut view = View::new(Layout::Wide);
+        assert_eq!(view.open_panel(), None);
+        for (change, expected) in [
+            (ViewChange::PreferPanel(Some(Panel::Feed)), Some(Panel::Feed)),
+            (ViewChange::Layout(Layout::Phone), None),
+            (ViewChange::Layout(Layout::Wide), Some(Panel::Feed)),
+            (ViewChange::Course(Some("#/course".to_owned())), None),
+            (ViewChange::Panel(Panel::Log), None),
+            (ViewChange::Course(None), Some(Panel::Feed)),
+            (ViewChange::PreferPanel(None), None),
+            (ViewChange::Layout(Layout::Wide), None),
+        ] {
+            view = view.changed(change.clone());
+            assert_eq!(view.open_panel(), expected, "after {change:?}");
+        }
     }
 
     #[test]

@@ -18,7 +18,13 @@ pub(crate) fn branches(store: &Store, branches: &[BranchLine], figures: String) 
         .with("count", count(branches.len()));
     let name = store.text(&name);
     let label = format!("{}: {name}", store.word("timeline.branches"));
-    let button = MenuButton { id: MENU, title: Some(name), icon: Some(Icon::Branch), label, class: "branch-button" };
+    let button = MenuButton {
+        id: MENU,
+        title: Some(name),
+        icon: Some(Icon::Branch),
+        label,
+        class: "button-quiet branch-button",
+    };
     let content = html! {
         <>
             <p class="note">{ store.word("timeline.branches-why") }</p>

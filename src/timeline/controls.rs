@@ -6,30 +6,32 @@ use crate::store::{SPEEDS, Store, ViewChange};
 use crate::ui::elements::symbol_button;
 use crate::ui::form::{Choice, choices, input_value};
 use crate::ui::hooks::{Watch, use_store};
-use crate::ui::icons::{Icon, icon, icon_button};
+use crate::ui::icons::{Icon, icon};
 use consistory_scene::{Arg, Text};
 use consistory_session::{Command, Direction};
 use yew::prelude::*;
 
-/// The five playback buttons and the speed selector.
-#[component]
-pub(crate) fn Playback() -> Html {
-    let store = &use_store(Watch::VIEW);
-    let (playing, speed) = store.read_view(|view| (view.playing, view.speed));
+/// Renders the play button, between those that step by event if `has_events`. The caller must watch the view.
+pub(super) fn playback(store: &Store, has_events: bool) -> Html {
+    let playing = store.read_view(|view| view.playing);
     let (symbol, title) = if playing { (Icon::Pause, "timeline.pause") } else { (Icon::Play, "timeline.play") };
     let toggle = store.action(ViewChange::Play(!playing));
-    let navigate = |symbol, title, command| icon_button(store, symbol, title, store.action(Action::Navigate(command)));
+    let navigate = |symbol, title, command| {
+        let onclick = store.action(Action::Navigate(command));
+        symbol_button(store, "button button-icon button-quiet", title, None, icon(symbol), onclick)
+    };
     html! {
-        <>
-            <div class="playback">
+        <div class="playback">
+            if has_events {
                 { navigate(Icon::JumpBack, "timeline.jump-back", Command::Jump(Direction::Back)) }
                 { navigate(Icon::StepBack, "timeline.step-back", Command::Step(Direction::Back)) }
-                { symbol_button(store, "button button-icon button-primary play", title, None, icon(symbol), toggle) }
+            }
+            { symbol_button(store, "button button-icon play", title, None, icon(symbol), toggle) }
+            if has_events {
                 { navigate(Icon::StepForward, "timeline.step-forward", Command::Step(Direction::Forward)) }
                 { navigate(Icon::JumpForward, "timeline.jump-forward", Command::Jump(Direction::Forward)) }
-            </div>
-            { speed_selector(store, speed) }
-        </>
+            }
+        </div>
     }
 }
 
@@ -41,14 +43,20 @@ fn speed_text((numerator, denominator): (u32, u32)) -> Text {
     }
 }
 
-/// Renders the selector of the ratio of virtual time to real time.
-fn speed_selector(store: &Store, speed: usize) -> Html {
+/// Renders the selector of the ratio of virtual time to real time. The caller must watch the view.
+pub(super) fn speed_selector(store: &Store) -> Html {
+    let speed = store.read_view(|view| view.speed).to_string();
     let onchange = store.callback(move |store, event: Event| {
         if let Ok(speed) = input_value(&event).parse() {
             store.update_view(ViewChange::Speed(speed));
         }
     });
-    choices(None, Some(store.word("timeline.speed")), speed_choices(store), &speed.to_string(), onchange)
+    html! {
+        <span class="speed">
+            { choices(None, Some(store.word("timeline.speed")), speed_choices(store), &speed, onchange) }
+            { icon(Icon::Down) }
+        </span>
+    }
 }
 
 /// Returns an option for each of [`SPEEDS`], with its index as the value.

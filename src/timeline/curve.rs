@@ -1,7 +1,7 @@
 //! The protocol's progress as a curve above the timeline. The solid line is measured, and the dashed line is the
 //! theory.
 
-use super::{cursor, scaled_position, span};
+use super::{cursor, scaled_position, track_span};
 use crate::ui::hooks::{Watch, use_store};
 use consistory_kernel::Time;
 use consistory_scene::{Arg, Curve, Text};
@@ -21,7 +21,7 @@ pub(crate) fn ProgressCurve() -> Html {
     let is_in_diagram =
         || store.read(|session| session.diagram(selected)).is_some_and(|diagram| diagram.has_progress_curve());
     let Some(curve) = curve.filter(|_| !is_in_diagram()) else { return Html::default() };
-    let span = span(store.clock().pace().horizon(until));
+    let span = track_span(store, until);
     let (class, style) = cursor(store, "curve-cursor", span);
     let text = store.text(&progress_text(&curve, now));
     let theory = curve.theory.iter().copied().take_while(|(time, _)| *time <= span);

@@ -5,7 +5,11 @@ use consistory_kernel::{MS, Time};
 use consistory_scene::{MarkKind, TimelineMark};
 
 /// The minimum span of the track, which keeps the first events of a run from jumping around.
-const SPAN_MIN: Time = 400 * MS;
+pub(super) const SPAN_MIN: Time = 400 * MS;
+/// The same for a walkthrough, whose end is known from the start.
+pub(super) const NARRATED_SPAN_MIN: Time = 10 * MS;
+/// The distance from a step's dot within which the pointer selects the step.
+const SNAP_PX: u32 = 7;
 /// The minimum distance between the centres of marks, which keeps each a separate click target.
 const MARK_GAP_PX: u32 = 26;
 /// The distance from the centre of a mark to its label.
@@ -20,8 +24,8 @@ const TICK_GAP_PX: u32 = 84;
 /// Returns the virtual time that the track covers: the next round number that leaves room after `until`.
 ///
 /// It grows in steps, so that the track does not creep during playback.
-pub(crate) fn span(until: Time) -> Time {
-    let minimum = (until + until / 16).max(SPAN_MIN);
+pub(crate) fn span(until: Time, least: Time) -> Time {
+    let minimum = (until + until / 16).max(least);
     round_up(minimum, &[10, 12, 15, 20, 25, 30, 40, 50, 60, 80])
 }
 
@@ -72,6 +76,20 @@ pub(crate) fn time_at(fraction: f64, span: Time) -> Time {
     )]
     let time = (fraction.clamp(0.0, 1.0) * span as f64).round() as Time;
     time
+}
+
+/// Returns the step whose dot is at `time` on a track of `width` pixels, or else that time.
+pub(crate) fn snap(time: Time, steps: &[Time], span: Time, width: u32) -> Time {
+    let nearest = steps.iter().copied().min_by_key(|step| step.abs_diff(time));
+    nearest.filter(|step| x_of(step.abs_diff(time), span, width) <= SNAP_PX).unwrap_or(time)
+}
+
+/// Returns whether a kind of mark is always on the track: faults and violations are.
+pub(crate) fn is_trouble(kind: MarkKind) -> bool {
+    match kind {
+        MarkKind::Finding | MarkKind::Loss | MarkKind::Network | MarkKind::Fault => true,
+        MarkKind::Leader | MarkKind::Milestone | MarkKind::Client | MarkKind::Commit => false,
+    }
 }
 
 /// Marks that share one position because they are too close to be distinguished.
@@ -156,7 +174,7 @@ pub(crate) fn cluster(
 
 #[cfg(test)]
 mod tests {
-    use super::{cluster, percent, scaled_position, span, ticks, time_at, x_of};
+    use super::{NARRATED_SPAN_MIN, SPAN_MIN, cluster, percent, scaled_position, snap, span, ticks, time_at, x_of};
     use consistory_kernel::{MS, StepId, Time};
     use consistory_scene::{MarkKind, Text, TimelineMark};
 
@@ -166,10 +184,17 @@ mod tests {
 
     #[test]
     fn a_span_is_round_and_leaves_room() {
-        assert_eq!(span(0), 400 * MS);
-        assert_eq!(span(380 * MS), 500 * MS);
-        assert_eq!(span(734 * MS), 800 * MS);
-        assert_eq!(span(1_000 * MS), 1_200 * MS);
+        assert_eq!(span(0, SPAN_MIN), 400 * MS);
+        assert_eq!(span(380 * MS, SPAN_MIN), 500 * MS);
+        assert_eq!(span(734 * MS, SPAN_MIN), 800 * MS);
+        assert_eq!(span(1_000 * MS, SPAN_MIN), 1_200 * MS);
+        assert_eq!(span(101 * MS, NARRATED_SPAN_MIN), 120 * MS);
+    }
+
+    #[test]
+    fn the_pointer_snaps_to_the_nearest_dot() {
+        let snapped = [80, 95, 104, 107, 130].map(|time| snap(time, &[100, 110], 1_000, 1_000));
+        assert_eq!(snapped, [80, 100, 100, 110, 130]);
     }
 
     #[test]

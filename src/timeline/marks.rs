@@ -1,4 +1,4 @@
-//! The marks above the track. Each is a button that goes to a notable event.
+//! The marks above the track. On request, each is a button that goes to a notable event.
 
 use super::layout::{Cluster, percent, scaled_position};
 use crate::i18n::count;
@@ -108,6 +108,16 @@ fn focus_neighbour(event: &KeyboardEvent) {
         // If focusing fails, the focus stays where it is.
         let _ = neighbour.focus();
     }
+}
+
+/// Renders only the symbols of marks, which leave the pointer to the slider.
+pub(crate) fn symbols(clusters: &[Cluster], span: Time) -> Html {
+    let symbol = |cluster: &Cluster| {
+        let (kind, outline, _) = mark_style(cluster.lead.kind);
+        let style = format!("left: {};", percent(scaled_position(cluster.lead.time, span)));
+        html! { <span class={classes!("mark-symbol", kind)} ~style={style}>{ shape("mark-shape", outline) }</span> }
+    };
+    html! { <div class="marks">{ for clusters.iter().map(symbol) }</div> }
 }
 
 /// Renders all marks on a track that covers `span`.

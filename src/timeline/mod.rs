@@ -1,4 +1,4 @@
-//! The timeline at the bottom of the page: the playback controls, the track and the branch menu.
+//! The bottom of the page: the caption, the playback controls, the track and the status of the run.
 
 mod branches;
 mod controls;
@@ -10,44 +10,77 @@ mod scrubber;
 mod track;
 
 pub(crate) use controls::speed_choices;
-pub(crate) use layout::{scaled_position, span};
-pub(crate) use track::{TRACK_SLOT, cursor};
+pub(crate) use layout::scaled_position;
+pub(crate) use track::{TRACK_SLOT, cursor, track_span};
 
 use crate::store::Store;
+use crate::ui::elements::symbol_button;
 use crate::ui::hooks::{Watch, use_store};
+use crate::ui::icons::{Icon, icon};
 use crate::ui::lazy::{LazyId, lazy};
 use branches::branches;
 use consistory_scene::{Arg, Text};
 use consistory_session::Topics;
-use controls::{Playback, Readout};
-use narration::Narration;
+use controls::{Readout, playback, speed_selector};
+use narration::StepBar;
 use track::Track;
 use yew::prelude::*;
 
-/// Renders the timeline bar.
-pub(crate) fn timeline_bar(store: &Store) -> Html {
+/// The caption and the timeline. The controls and marks for single events appear on request.
+#[component]
+pub(crate) fn TimelineBar() -> Html {
+    let store = &use_store(Watch::topics(Topics::PARAMETERS).and_view());
+    let choice = use_state_eq(|| None);
+    // In a challenge or a program, the user looks for the moment of an action or a mistake.
+    let has_events = choice.unwrap_or_else(|| store.read_view(|view| view.allowed.is_some()));
+    let toggle = Callback::from(move |_| choice.set(Some(!has_events)));
+    let is_full_page = is_full_page(store);
+    // An embed has the steps in its own caption, if its URL asks for them.
+    let has_caption = is_full_page || !store.settings().embedded && store.read(|session| session.step_count() > 0);
     html! {
-        <footer class="timeline" aria-label={store.word("timeline.label")}>
+        <footer class={classes!("timeline", has_events.then_some("timeline-events"))} aria-label={store.word("timeline.label")}>
             if store.read_view(|view| view.futures.is_some()) {
                 <div class="timeline-futures">{ lazy(LazyId::Futures) }</div>
-            } else {
-                <Narration />
+            } else if has_caption {
+                <StepBar />
             }
-            <div class="timeline-controls" role="group" aria-label={store.word("timeline.controls")}>
-                <Playback />
+            <div class="transport" role="group" aria-label={store.word("timeline.controls")}>
+                { playback(store, has_events) }
                 <Readout />
+                <Track {has_events} />
+                <div class="timeline-facts">
+                    { speed_selector(store) }
+                    { symbol_button(store, "button button-icon button-quiet", "timeline.event-controls", Some(has_events), icon(Icon::Events), toggle) }
+                    <RunInfo {has_events} />
+                    if is_full_page {
+                        <div class="timeline-status">{ lazy(LazyId::CheckStatus) }</div>
+                    }
+                </div>
             </div>
-            <Track />
-            <div class="timeline-facts"><RunInfo /></div>
         </footer>
     }
 }
 
-/// The branch menu, which also gives the number of events and the seed.
+/// Returns whether the page shows a single run with its panels, rather than an embed, a comparison or the course.
+fn is_full_page(store: &Store) -> bool {
+    !store.settings().embedded && store.course().is_none() && store.read(|session| session.as_contest().is_none())
+}
+
+/// The properties of the parts of the timeline that can show more.
+#[derive(PartialEq, Properties)]
+struct DetailProps {
+    /// Whether the controls and marks for single events are shown.
+    has_events: bool,
+}
+
+/// The branch menu, which also gives the number of events and the seed. A single branch is not worth a place of its own.
 #[component]
-fn RunInfo() -> Html {
+fn RunInfo(props: &DetailProps) -> Html {
     let store = &use_store(Watch::topics(Topics::TIMELINE.and(Topics::PARAMETERS)));
     let (timeline, seed) = store.read(|session| (session.timeline_outline(), session.seed()));
+    if timeline.branches.len() <= 1 && !props.has_events {
+        return Html::default();
+    }
     let events = Text::key("timeline.events").with("count", Arg::Number(i64::from(timeline.steps)));
     // A seed is an identifier, so it has no thousands separators.
     let seed = Text::key("timeline.seed").with("seed", Arg::Plain(seed.to_string()));

@@ -1,21 +1,24 @@
-//! The current step of the walkthrough, with buttons to go back and on. Once the user has interfered, it gives way to a
-//! description of what is happening now.
+//! The caption: the current step of the walkthrough, with buttons to go back and on. Outside the walkthrough it describes
+//! what the diagram shows.
 
 use crate::i18n;
 use crate::store::action::Action;
 use crate::store::pace::pauses_at_lines;
-use crate::store::{Layout, Panel, Store, ViewChange};
-use crate::ui::elements::{button, row, text_button, with_terms};
+use crate::store::{SPEEDS, Store, View, ViewChange};
+use crate::ui::elements::{button, text_button, with_terms};
 use crate::ui::hooks::{Watch, use_store};
 use crate::ui::icons::{Icon, icon};
-use consistory_kernel::Time;
+use consistory_kernel::{MS, Time};
 use consistory_scene::{Arg, Text};
 use consistory_session::views::repeats::is_loss;
 use consistory_session::{Command, Topics, Walkthrough, WalkthroughLine};
+use web_sys::Element;
 use yew::prelude::*;
 
 /// The number of events among which the one that describes the present is chosen.
 const RECENT_EVENTS: usize = 20;
+/// How long the last step stays while playback goes on, in real time.
+const LAST_STEP_STAYS: Time = 6_000 * MS;
 
 /// Returns the time at which the run left its walkthrough, if that is at or before the cursor.
 pub(crate) fn interruption(store: &Store) -> Option<Time> {
@@ -30,80 +33,173 @@ pub(crate) fn split_current(story: &Walkthrough, now: Time) -> (&[WalkthroughLin
     past.split_at(past.partition_point(|line| Some(line.time) < latest))
 }
 
-/// The step bar of the full page. A run without narration has none, and an embed has it in its caption.
-#[component]
-pub(crate) fn Narration() -> Html {
-    let store = &use_store(Watch::topics(Topics::PARAMETERS));
-    let is_shown = !store.settings().embedded && store.read(|session| session.story().is_narrated);
-    html! {
-        if is_shown {
-            <StepBar />
+/// The position of the cursor relative to the walkthrough.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+enum Phase {
+    /// Before the first step.
+    Introduction,
+    /// At a step, or on the way from it to the next.
+    Step,
+    /// Well past the last step.
+    Ended,
+    /// The user has interfered, or the run has no narration.
+    Outside,
+}
+
+impl Phase {
+    /// Returns the phase at `now`, for playback at `speed`, which is an index into [`SPEEDS`].
+    fn of(story: &Walkthrough, now: Time, interrupted_at: Option<Time>, speed: usize) -> Self {
+        let (virtual_time, real_time) = SPEEDS[speed];
+        let stay = LAST_STEP_STAYS * Time::from(virtual_time) / Time::from(real_time);
+        if !story.is_narrated || interrupted_at.is_some_and(|time| time <= now) {
+            Self::Outside
+        } else if story.until(now).is_empty() {
+            Self::Introduction
+        } else if interrupted_at.is_none() && story.lines.last().is_some_and(|last| now > last.time + stay) {
+            Self::Ended
+        } else {
+            Self::Step
         }
     }
 }
 
-/// The current step with its number and its buttons.
+/// The text of the caption.
+struct Sentence {
+    text: String,
+    /// Whether it reports a violation.
+    is_alert: bool,
+}
+
+/// The caption with the number of its step and its buttons.
 #[component]
 pub(crate) fn StepBar() -> Html {
-    let store = &use_store(Watch::topics(Topics::FEED.and(Topics::TIMELINE)).and_view());
-    let is_interrupted = interruption(store).is_some();
-    let (label, text, buttons) = if is_interrupted { interrupted(store) } else { current_step(store) };
-    // Events change too quickly to be read aloud during playback.
-    let is_silent = is_interrupted && store.read_view(|view| view.playing);
-    let sentence = if is_interrupted { text.into() } else { with_terms(store, text) };
+    let store = &use_store(Watch::topics(Topics::FEED.and(Topics::TIMELINE)).and_view().and_clock());
+    let (story, now) = store.read(|session| (session.story(), session.now()));
+    let (interrupted_at, steps) = store.read(|session| (session.interrupted_at(), session.step_count()));
+    let phase = Phase::of(&story, now, interrupted_at, store.read_view(|view| view.speed));
+    let (earlier, current) = split_current(&story, now);
+    let number = earlier.len() + current.len();
+    let count = steps.max(story.lines.len());
+    let is_at_end = phase != Phase::Outside && number == count;
+
+    // The hint follows the last step. This is the run in which the user has gone on to it.
+    let hinted_run = use_state_eq(|| None);
+    use_effect_with(is_at_end, {
+        let hinted_run = hinted_run.setter();
+        move |is_at_end| {
+            if !is_at_end {
+                hinted_run.set(None);
+            }
+        }
+    });
+    let hint = story.hint.as_ref().filter(|_| is_at_end && !store.settings().embedded);
+    let shown_hint = hint.filter(|_| *hinted_run == Some(store.run_id()));
+    let plain = |text| Sentence { text, is_alert: false };
+    let sentence = match (shown_hint, phase) {
+        (Some(hint), _) => plain(store.text(hint)),
+        (None, Phase::Introduction) => plain(introduction(store, &story)),
+        (None, Phase::Step) => plain(step_text(store, current)),
+        (None, Phase::Ended) => conclusion(store).unwrap_or_else(|| plain(step_text(store, current))),
+        (None, Phase::Outside) => conclusion(store).unwrap_or_else(|| plain(latest_event(store, &story))),
+    };
+
+    let buttons = if phase == Phase::Outside {
+        return_button(store, &story)
+    } else {
+        let is_past_step = shown_hint.is_some() || phase == Phase::Ended;
+        let previous = if is_past_step { current.last() } else { earlier.last() };
+        let back = back_button(store, previous.map(|line| line.time).or((now > 0).then_some(0)));
+        let next = if hint.is_some() && shown_hint.is_none() {
+            let hinted_run = hinted_run.setter();
+            next_button(store, "story.try", store.callback(move |store, _| hinted_run.set(Some(store.run_id()))))
+        } else {
+            play_button(store, !is_at_end)
+        };
+        Some(html! { <>{ back }{ next }</> })
+    };
+    // Either button leaves the hint.
+    let leave_hint = shown_hint.map(|_| Callback::from(move |_| hinted_run.set(None)));
+
+    let paragraph = use_node_ref();
+    use_effect_with((paragraph.clone(), number, phase), |(paragraph, ..)| {
+        paragraph.cast::<Element>().inspect(|paragraph| paragraph.set_scroll_top(0));
+    });
+    let longest = use_memo((store.run_id(), store.language()), |_| longest_step(store, &story));
+    let position =
+        |key| store.text(&Text::key(key).with("number", i18n::count(number)).with("count", i18n::count(count)));
+    let has_number = phase == Phase::Step && shown_hint.is_none();
+    // The present changes too quickly to be read aloud during playback.
+    let is_silent = matches!(phase, Phase::Ended | Phase::Outside) && store.read_view(|view| view.playing);
     html! {
-        <div class="step" role="group" aria-label={store.word("panel.story")}>
-            // The tab stop lets keyboard users scroll a long text.
-            <p class="step-text" role="status" aria-live={if is_silent { "off" } else { "polite" }} tabindex="0">
-                <span class="step-label">{ label }</span>{ " " }<span class="step-sentence">{ sentence }</span>
-            </p>
-            <div class="step-buttons">{ buttons }</div>
+        <div class={classes!("step", buttons.is_some().then_some("step-guided"))} role="group" aria-label={store.word("panel.story")}>
+            // The style sheet reserves the height of the longest step, so that the diagram does not move.
+            <div class="step-body" data-longest={(*longest).clone()}>
+                // The tab stop lets keyboard users scroll a long text.
+                <p ref={paragraph} class="step-text" role="status" aria-live={if is_silent { "off" } else { "polite" }} tabindex="0">
+                    if has_number {
+                        <span class="sr-only">{ position("story.step") }{ " " }</span>
+                    }
+                    <span class={classes!("step-sentence", sentence.is_alert.then_some("step-alert"))}>
+                        if shown_hint.is_some() {
+                            <strong>{ store.word("story.try-lead") }</strong>
+                        }
+                        { with_terms(store, sentence.text) }
+                    </span>
+                </p>
+            </div>
+            if buttons.is_some() && phase != Phase::Outside {
+                <span class="step-count" aria-hidden="true">{ has_number.then(|| position("story.position")) }</span>
+            }
+            if let Some(buttons) = buttons {
+                <div class="step-buttons" onclick={leave_hint}>{ buttons }</div>
+            }
         </div>
     }
 }
 
-/// Returns the label, the text and the button for a run that has left its walkthrough.
-fn interrupted(store: &Store) -> (String, String, Html) {
+fn step_text(store: &Store, lines: &[WalkthroughLine]) -> String {
+    lines.iter().map(|line| store.text(&line.text)).collect::<Vec<_>>().join(" ")
+}
+
+fn longest_step(store: &Store, story: &Walkthrough) -> String {
+    let lines = if story.is_narrated { &story.lines[..] } else { &[] };
+    let steps = lines.chunk_by(|one, other| one.time == other.time).map(|lines| step_text(store, lines));
+    steps.max_by_key(|text| i18n::text_width(text)).unwrap_or_default()
+}
+
+/// Returns the text before the first step.
+fn introduction(store: &Store, story: &Walkthrough) -> String {
+    let text = if store.settings().embedded { &story.title } else { &story.summary };
+    text.as_ref().map_or_else(|| store.word("story.begin"), |text| store.text(text))
+}
+
+/// Returns the diagram's own sentence, if it has one.
+fn conclusion(store: &Store) -> Option<Sentence> {
+    let selected = store.read_view(View::selected_process);
+    let diagram = store.read(|session| session.diagram(selected))?;
+    Some(Sentence { text: store.text(diagram.conclusion()?), is_alert: diagram.alert_sentence().is_some() })
+}
+
+/// Describes the latest event. Before the first, it gives the summary.
+fn latest_event(store: &Store, story: &Walkthrough) -> String {
     let recent = store.read(|session| session.feed(RECENT_EVENTS, false));
     // Every message to a crashed node is lost, which would hide what the others do.
-    let text = recent.iter().find(|line| !is_loss(line)).or(recent.first()).map(|line| {
+    let latest = recent.iter().find(|line| !is_loss(line)).or(recent.first()).map(|line| {
         let event = Arg::Text(Box::new(line.text.clone()));
-        store.text(&Text::key("story.latest").with("time", Arg::Time(line.time)).with("event", event))
+        Text::key("story.latest").with("time", Arg::Time(line.time)).with("event", event)
     });
+    latest.as_ref().or(story.summary.as_ref()).map(|text| store.text(text)).unwrap_or_default()
+}
+
+/// Renders the button that returns to the walkthrough, if the run has left one.
+fn return_button(store: &Store, story: &Walkthrough) -> Option<Html> {
     let onclick = match store.read(|session| (session.can_return_to_walkthrough(), session.scenario())) {
-        (true, _) => Some(store.callback(|store, _| store.return_to_walkthrough())),
+        (true, _) => store.callback(|store, _| store.return_to_walkthrough()),
         // The run started with other rules than its scenario, so they share no branch.
-        (false, scenario) => scenario.map(|id| store.action(Action::Open(format!("#/p/{id}")))),
+        (false, Some(id)) if story.is_narrated => store.action(Action::Open(format!("#/p/{id}"))),
+        (false, _) => return None,
     };
-    let back = onclick.map(|onclick| button(store, "button step-return", "story.return", onclick)).unwrap_or_default();
-    (store.word("story.interrupted"), text.unwrap_or_default(), back)
-}
-
-/// Returns the label, the text and the buttons of the step at the cursor.
-fn current_step(store: &Store) -> (String, String, Html) {
-    let (walkthrough, now, steps) = store.read(|session| (session.story(), session.now(), session.step_count()));
-    let (earlier, current) = split_current(&walkthrough, now);
-    let (number, count) = (earlier.len() + current.len(), steps.max(walkthrough.lines.len()));
-    let (label, text) = if current.is_empty() {
-        (String::new(), introduction(store, &walkthrough))
-    } else {
-        let label = Text::key("story.step").with("number", i18n::count(number)).with("count", i18n::count(count));
-        (store.text(&label), current.iter().map(|line| store.text(&line.text)).collect::<Vec<_>>().join(" "))
-    };
-    let previous = earlier.last().map(|line| line.time).or((now > 0).then_some(0));
-    (label, text, row(vec![back_button(store, previous), next_button(store, number < count)]))
-}
-
-/// Returns the text before the first step, which does not repeat what the walkthrough panel shows.
-fn introduction(store: &Store, walkthrough: &Walkthrough) -> String {
-    let has_panel = store.read(|session| session.as_contest().is_none())
-        && store.read_view(|view| view.is_side_open && view.panel == Panel::Story && view.layout != Layout::Phone);
-    let text = match (store.settings().embedded, has_panel) {
-        (true, _) => walkthrough.title.clone(),
-        (false, false) => walkthrough.summary.clone(),
-        (false, true) => None,
-    };
-    store.text(&text.unwrap_or_else(|| Text::key("story.begin")))
+    Some(button(store, "button step-return", "story.return", onclick))
 }
 
 /// Renders the button that goes to the previous step, or to the start. It stays focusable when there is neither.
@@ -122,8 +218,8 @@ fn back_button(store: &Store, previous: Option<Time>) -> Html {
 }
 
 /// Renders the button that plays to the next step, or skips to it if playback is under way or would not stop there.
-/// After the last step it plays and pauses. It is a single element, so that it keeps the focus.
-fn next_button(store: &Store, has_more: bool) -> Html {
+/// After the last step it plays and pauses.
+fn play_button(store: &Store, has_more: bool) -> Html {
     let playing = store.read_view(|view| view.playing);
     // Playback may have passed a step since the button was rendered.
     let onclick = store.callback(move |store, _| {
@@ -132,7 +228,8 @@ fn next_button(store: &Store, has_more: bool) -> Html {
         let (walkthrough, now) = store.read(|session| (session.story(), session.now()));
         match walkthrough.lines.get(walkthrough.until(now).len()).filter(|_| skips) {
             Some(next) => store.navigate(Command::Seek { to: next.time }),
-            None => store.update_view(ViewChange::Play(has_more || !playing)),
+            None if has_more => store.play_to_next_step(),
+            None => store.update_view(ViewChange::Play(!playing)),
         }
     });
     let title = match (has_more, playing) {
@@ -140,14 +237,34 @@ fn next_button(store: &Store, has_more: bool) -> Html {
         (false, false) => "story.go-on",
         (false, true) => "story.stop",
     };
+    next_button(store, title, onclick)
+}
+
+/// Renders the primary button. It is the same element whatever it does, so that it keeps the focus.
+fn next_button(store: &Store, title: &'static str, onclick: Callback<MouseEvent>) -> Html {
     text_button("button button-primary step-next", "next", store.word(title), onclick)
 }
 
 #[cfg(test)]
 mod tests {
-    use super::split_current;
+    use super::{Phase, split_current};
+    use crate::store::view::{SPEED_DEFAULT, SPEED_LONG};
+    use consistory_kernel::MS;
     use consistory_scene::Text;
     use consistory_session::{Walkthrough, WalkthroughLine};
+
+    #[test]
+    fn the_last_step_stays_for_a_while_unless_the_user_interferes() {
+        let lines = [10, 200].map(|time| WalkthroughLine { time: time * MS, text: Text::plain("") }).to_vec();
+        let story = Walkthrough { lines, is_narrated: true, ..Walkthrough::default() };
+        let phases = [5, 190, 250, 270].map(|now| Phase::of(&story, now * MS, None, SPEED_DEFAULT));
+        assert_eq!(phases, [Phase::Introduction, Phase::Step, Phase::Step, Phase::Ended]);
+        assert_eq!(Phase::of(&story, 270 * MS, None, SPEED_LONG), Phase::Step, "faster playback gets further");
+        let interrupted = [290, 300].map(|now| Phase::of(&story, now * MS, Some(300 * MS), SPEED_DEFAULT));
+        assert_eq!(interrupted, [Phase::Step, Phase::Outside]);
+        let untold = Walkthrough { is_narrated: false, ..story };
+        assert_eq!(Phase::of(&untold, 20 * MS, None, SPEED_DEFAULT), Phase::Outside);
+    }
 
     #[test]
     fn lines_of_the_same_time_are_one_step() {

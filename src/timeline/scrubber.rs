@@ -1,6 +1,6 @@
 //! Moves the cursor along the track by pointer, touch and keyboard.
 
-use super::layout::time_at;
+use super::layout::{snap, time_at};
 use crate::store::{Store, ViewChange};
 use consistory_kernel::{MS, Time};
 use consistory_scene::{Arg, Band, Text, TimelineView};
@@ -38,15 +38,16 @@ impl Drag {
         }
     }
 
-    fn track_pointer(&self, event: &PointerEvent) {
+    fn track_pointer(&self, event: &PointerEvent, steps: &[Time]) {
         let (Some(span), Some(element)) = (*self.span, event.target_dyn_into::<Element>()) else { return };
         let area = element.get_bounding_client_rect();
         let fraction = (f64::from(event.client_x()) - area.left()) / area.width().max(1.0);
-        self.target.set(Some(time_at(fraction, span)));
+        let width = element.client_width().unsigned_abs();
+        self.target.set(Some(snap(time_at(fraction, span), steps, span, width)));
         self.store.request_frame();
     }
 
-    fn press(&self, event: &PointerEvent, span: Time) {
+    fn press(&self, event: &PointerEvent, span: Time, steps: &[Time]) {
         if event.button() != 0 {
             return;
         }
@@ -57,7 +58,7 @@ impl Drag {
         self.span.set(Some(span));
         self.resume.set(self.store.read_view(|view| view.playing));
         self.store.update_view(ViewChange::Play(false));
-        self.track_pointer(event);
+        self.track_pointer(event, steps);
     }
 
     fn release(&self) {
@@ -95,11 +96,25 @@ fn key_command(event: &KeyboardEvent, now: Time, span: Time, until: Time) -> Opt
     }
 }
 
-/// Renders a slider over the whole track, which covers `span`.
-pub(crate) fn scrubber(store: &Store, drag: &Rc<Drag>, span: Time, timeline: &TimelineView) -> Html {
+/// Renders a slider over the whole track, which covers `span`. The pointer snaps to the times in `steps`.
+pub(crate) fn scrubber(
+    store: &Store,
+    drag: &Rc<Drag>,
+    span: Time,
+    timeline: &TimelineView,
+    steps: &Rc<[Time]>,
+) -> Html {
     let now = store.read(|session| session.now());
-    let pressed = drag.clone();
-    let moved = drag.clone();
+    let onpointerdown = Callback::from({
+        let drag = drag.clone();
+        let steps = steps.clone();
+        move |event: PointerEvent| drag.press(&event, span, &steps)
+    });
+    let onpointermove = Callback::from({
+        let drag = drag.clone();
+        let steps = steps.clone();
+        move |event: PointerEvent| drag.track_pointer(&event, &steps)
+    });
     let released = drag.clone();
     let release = Callback::from(move |_: PointerEvent| released.release());
     let until = timeline.until;
@@ -120,8 +135,8 @@ pub(crate) fn scrubber(store: &Store, drag: &Rc<Drag>, span: Time, timeline: &Ti
             aria-valuemax={(span / MS).to_string()}
             aria-valuenow={(now / MS).to_string()}
             aria-valuetext={value_text(store, now, &timeline.bands)}
-            onpointerdown={Callback::from(move |event: PointerEvent| pressed.press(&event, span))}
-            onpointermove={Callback::from(move |event: PointerEvent| moved.track_pointer(&event))}
+            {onpointerdown}
+            {onpointermove}
             onpointerup={release.clone()}
             onpointercancel={release}
             {onkeydown}

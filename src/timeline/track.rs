@@ -1,16 +1,19 @@
-//! The track: the term bands, the axis, the marks and the playhead.
+//! The track: the term bands, the steps, the marks and the playhead, and on request the axis.
 
-use super::layout::{cluster, percent, scaled_position, span, ticks, x_of};
-use super::marks::marks;
+use super::DetailProps;
+use super::layout::{NARRATED_SPAN_MIN, SPAN_MIN, cluster, is_trouble, percent, scaled_position, span, ticks, x_of};
+use super::marks::{marks, symbols};
 use super::scrubber::{Drag, scrubber};
 use crate::i18n::{number, text_width};
 use crate::store::Store;
+use crate::store::pace::shows_steps;
 use crate::ui::elements::tone_class;
 use crate::ui::hooks::{Watch, use_font_scale, use_revision, use_size, use_store};
 use crate::ui::lazy::{LazyId, lazy};
 use consistory_kernel::{MS, Time};
 use consistory_scene::TimelineView;
 use consistory_session::Topics;
+use std::rc::Rc;
 use yew::prelude::*;
 
 /// The id of the element above the track, into which another component may draw along the same axis.
@@ -29,9 +32,24 @@ fn unscaled_width(width: i32, font_scale: f64) -> u32 {
     width
 }
 
-/// The track with its bands, axis, marks and playhead.
+/// Returns the virtual time that the track covers, for a run that has been simulated up to `until`.
+pub(crate) fn track_span(store: &Store, until: Time) -> Time {
+    let is_on_script = store.read(|session| session.step_count() > 0 && session.interrupted_at().is_none());
+    span(store.clock().pace().horizon(until), if is_on_script { NARRATED_SPAN_MIN } else { SPAN_MIN })
+}
+
+/// Returns the times of the walkthrough's steps on the current branch.
+fn step_times(store: &Store) -> Rc<[Time]> {
+    if !shows_steps(store) || store.read(|session| session.step_count()) == 0 {
+        return Rc::default();
+    }
+    let (story, end) = store.read(|session| (session.story(), session.interrupted_at()));
+    story.lines.iter().map(|line| line.time).filter(|time| end.is_none_or(|end| *time < end)).collect()
+}
+
+/// The track. It has dots for the walkthrough's steps, or else every notable event and an axis.
 #[component]
-pub(crate) fn Track() -> Html {
+pub(super) fn Track(&DetailProps { has_events }: &DetailProps) -> Html {
     let store = &use_store(Watch::topics(Topics::TIMELINE).and_clock().and_view());
     let inner = use_node_ref();
     let size = use_size(&inner);
@@ -50,10 +68,10 @@ pub(crate) fn Track() -> Html {
     // The cursor moves far more often than the timeline changes: ten times a second, and in every frame of a drag.
     let revision = use_revision(store, Topics::TIMELINE);
     let timeline = use_memo(revision, |_| store.read(|session| session.timeline()));
-    let span = drag_span.unwrap_or_else(|| span(store.clock().pace().horizon(timeline.until)));
+    let span = drag_span.unwrap_or_else(|| track_span(store, timeline.until));
     let highlighted = store.read_view(|view| view.hovered.or(view.selection));
-    let layers = use_memo((revision, span, width, store.language(), highlighted), |_| {
-        LayerBuilder { store, timeline: &timeline, span, width }.render()
+    let layers = use_memo((revision, span, width, store.language(), highlighted, has_events), |_| {
+        LayerBuilder { store, timeline: &timeline, span, width, has_events }.render()
     });
 
     html! {
@@ -61,10 +79,12 @@ pub(crate) fn Track() -> Html {
             { lazy(LazyId::Curve) }
             <div id={TRACK_SLOT}></div>
             <div class="track-inner" ref={&inner}>
-                { layers.below.clone() }
+                { layers.marks.clone() }
+                <div class="rail">{ layers.bands.clone() }{ future(store, span) }</div>
+                { layers.guides.clone() }
                 { playhead(store, span) }
                 { layers.labels.clone() }
-                { scrubber(store, &drag, span, &timeline) }
+                { scrubber(store, &drag, span, &timeline, &layers.steps) }
             </div>
         </div>
     }
@@ -85,10 +105,21 @@ fn playhead(store: &Store, span: Time) -> Html {
     html! { <div {class} ~style={style} aria-hidden="true"><span class="playhead-knob"></span></div> }
 }
 
-/// The layers below and above the playhead. Neither changes while only the cursor moves.
+/// Renders the cover of the bands after the cursor.
+fn future(store: &Store, span: Time) -> Html {
+    let (class, style) = cursor(store, "rail-future", span);
+    html! { <div {class} ~style={style}></div> }
+}
+
+/// What does not change while only the cursor moves.
 struct Layers {
-    below: Html,
+    marks: Html,
+    bands: Html,
+    /// The axis, or the dots of the steps.
+    guides: Html,
     labels: Html,
+    /// The times of the dots.
+    steps: Rc<[Time]>,
 }
 
 /// The inputs for rendering [`Layers`].
@@ -97,6 +128,7 @@ struct LayerBuilder<'a> {
     timeline: &'a TimelineView,
     span: Time,
     width: u32,
+    has_events: bool,
 }
 
 /// The layout of a band, which extends from `left` to `right` in thousandths of a percent.
@@ -111,7 +143,6 @@ struct BandLayout {
 
 impl LayerBuilder<'_> {
     fn render(&self) -> Layers {
-        let clusters = cluster(&self.timeline.marks, self.span, self.width, |mark| self.store.text(&mark.label));
         let band_layouts = self.band_layouts();
         let bands = html! {
             for (position, layout) in &band_layouts {
@@ -121,6 +152,17 @@ impl LayerBuilder<'_> {
                 </g>
             }
         };
+        let bands = svg_layer("bands", bands);
+        if !self.has_events {
+            let troubles: Vec<_> = self.timeline.marks.iter().filter(|mark| is_trouble(mark.kind)).cloned().collect();
+            let marks = symbols(&cluster(&troubles, self.span, self.width, |_| String::new()), self.span);
+            let steps = step_times(self.store);
+            let dot =
+                |time: &Time| html! { <circle cx={percent(scaled_position(*time, self.span))} cy="50%" r="4.5" /> };
+            let guides = svg_layer("step-dots", steps.iter().map(dot).collect());
+            return Layers { marks, bands, guides, labels: Html::default(), steps };
+        }
+        let clusters = cluster(&self.timeline.marks, self.span, self.width, |mark| self.store.text(&mark.label));
         let labels = html! {
             for (position, layout) in band_layouts.iter().filter(|(_, layout)| layout.is_labelled) {
                 <text key={*position} class={layout.tone} x={percent(layout.left.midpoint(layout.right))} y="50%">
@@ -128,14 +170,13 @@ impl LayerBuilder<'_> {
                 </text>
             }
         };
-        let below = html! {
-            <>
-                { marks(self.store, &clusters, self.span) }
-                { svg_layer("bands", bands) }
-                { svg_layer("axis", self.ticks()) }
-            </>
-        };
-        Layers { below, labels: svg_layer("band-labels", labels) }
+        Layers {
+            marks: marks(self.store, &clusters, self.span),
+            bands,
+            guides: svg_layer("axis", self.ticks()),
+            labels: svg_layer("band-labels", labels),
+            steps: Rc::default(),
+        }
     }
 
     /// Returns the bands that are wide enough to be visible, with their indices.

@@ -21,6 +21,23 @@ pub(crate) fn text_button(
     html! { <button {key} type="button" {class} {onclick}>{ label }</button> }
 }
 
+/// Renders a link within the page. A plain click calls `onclick`, and the browser handles any other.
+pub(crate) fn page_link(
+    class: &'static str,
+    href: String,
+    is_current: bool,
+    content: Html,
+    onclick: Callback<MouseEvent>,
+) -> Html {
+    let onclick = Callback::from(move |event: MouseEvent| {
+        if !(event.ctrl_key() || event.meta_key() || event.shift_key() || event.alt_key()) {
+            event.prevent_default();
+            onclick.emit(event);
+        }
+    });
+    html! { <a {class} {href} aria-current={is_current.then_some("true")} {onclick}>{ content }</a> }
+}
+
 /// Renders a button that shows only a symbol, with `title` as its accessible name and tooltip. `expanded` is set if it
 /// toggles a container.
 pub(crate) fn symbol_button(

@@ -95,8 +95,6 @@ pub(crate) enum LazyId {
     Rules,
     /// The items of the scenario menu.
     ScenarioMenu,
-    /// The first steps for a new user.
-    Welcome,
     /// The explanations of the selection.
     Why,
 }
@@ -109,7 +107,7 @@ impl LazyId {
 
     /// Returns whether the page works without the component, so that a failed download needs no notice.
     fn is_optional(self) -> bool {
-        matches!(self, Self::Welcome | Self::Announcer | Self::Curve | Self::Definition)
+        matches!(self, Self::Announcer | Self::Curve | Self::Definition)
     }
 
     /// Returns whether the component waits for the preload instead of competing with startup.

@@ -19,13 +19,13 @@ pub(crate) struct TabRow {
 
 impl TabRow {
     /// Returns the element id of the tab at `position`.
-    pub(crate) fn tab_id(&self, position: usize) -> String {
+    fn tab_id(&self, position: usize) -> String {
         format!("{}-tab-{position}", self.id)
     }
 
-    /// Returns the element id of the selected panel of the tabs whose prefix is `id`.
-    pub(crate) fn panel_id(id: &str) -> String {
-        format!("{id}-panel")
+    /// Returns the element id of the selected panel.
+    fn panel_id(&self) -> String {
+        format!("{}-panel", self.id)
     }
 }
 
@@ -63,13 +63,22 @@ pub(crate) fn tabs(row: &TabRow, on_select: &Callback<usize>, panel: Html) -> Ht
     html! {
         <div class="tabs">
             { tab_list(row, on_select) }
-            { tab_panel(row.id, row.selected, Some(row.tab_id(row.selected).into()), panel) }
+            <div
+                key={row.selected}
+                id={row.panel_id()}
+                class="tab-panel"
+                role="tabpanel"
+                aria-labelledby={row.tab_id(row.selected)}
+                tabindex="0"
+            >
+                { panel }
+            </div>
         </div>
     }
 }
 
 /// Renders the tabs. Arrow keys, Home and End select a tab, and `on_select` receives its index.
-pub(crate) fn tab_list(row: &TabRow, on_select: &Callback<usize>) -> Html {
+fn tab_list(row: &TabRow, on_select: &Callback<usize>) -> Html {
     html! {
         <div key="list" class="tab-list" role="tablist" aria-label={row.label.clone()} onkeydown={select_by_key(row, on_select)}>
             for (position, title) in row.titles.iter().enumerate() {
@@ -80,7 +89,7 @@ pub(crate) fn tab_list(row: &TabRow, on_select: &Callback<usize>) -> Html {
                     class="tab"
                     id={row.tab_id(position)}
                     aria-selected={aria_bool(position == row.selected)}
-                    aria-controls={(position == row.selected).then(|| TabRow::panel_id(row.id))}
+                    aria-controls={(position == row.selected).then(|| row.panel_id())}
                     tabindex={if position == row.selected { "0" } else { "-1" }}
                     onclick={on_select.reform(move |_: MouseEvent| position)}
                 >
@@ -89,10 +98,4 @@ pub(crate) fn tab_list(row: &TabRow, on_select: &Callback<usize>) -> Html {
             }
         </div>
     }
-}
-
-/// Renders a panel of the tabs whose prefix is `id`. `tab` is the element id of its tab, or `None` to hide the panel.
-pub(crate) fn tab_panel(id: &str, key: usize, tab: Option<AttrValue>, content: Html) -> Html {
-    let (id, hidden) = (tab.is_some().then(|| TabRow::panel_id(id)), tab.is_none());
-    html! { <div {key} {id} {hidden} class="tab-panel" role="tabpanel" aria-labelledby={tab} tabindex="0">{ content }</div> }
 }

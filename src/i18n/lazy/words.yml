@@ -737,17 +737,6 @@ announce.committed: { en: "Committed up to entry %{entry}: %{what}.", zh: "已�
 announce.leads: { en: "%{node}: %{role}, %{badge}.", zh: "%{node}：%{role}，%{badge}。" }
 
 # Tutorial
-start.crash-any: { en: "Select a node, then “Crash”.", zh: "点按一个节点，再点“崩溃”。" }
-start.crash: { en: "Select %{node}, then “Crash”.", zh: "点按 %{node}，再点“崩溃”。" }
-start.divide: { en: "Draw a line or use “Faults” to partition the network. What do clients see?", zh: "画一条线，或在“故障”中制造网络分区。客户端会看到什么？" }
-start.done: { en: "All done. “Legend” explains the symbols.", zh: "全部完成。“图例”解释每个符号。" }
-start.gestures: { en: "Click anything; draw a line to partition the network.", zh: "点按任意对象；画一条线可制造网络分区。" }
-start.hide: { en: "Hide this line", zh: "隐藏这一行" }
-start.skip: { en: "Skip", zh: "跳过" }
-start.ticked: { en: "(done)", zh: "（已完成）" }
-start.title: { en: "Getting started", zh: "快速入门" }
-start.follow: { en: "Press Play and follow the messages.", zh: "播放并观察消息的传递。" }
-start.watch: { en: "Play: which node gets a thick border?", zh: "播放：哪个节点会得到粗边框？" }
 
 sources.title: { en: "Sources: %{works}", zh: "出处：%{works}" }
 
@@ -790,7 +779,7 @@ legend.unknown: { en: "Unknown: the operation may or may not have taken effect."
 legend.wall: { en: "A network partition: no messages cross it.", zh: "网络分区：任何消息都无法通过。" }
 
 help.legend: { en: "Show legend", zh: "显示图例" }
-help.start: { en: "Restart tutorial", zh: "重新显示入门教程" }
+help.start: { en: "Open the tour", zh: "打开导览" }
 
 action.go: { en: "Go to event", zh: "跳转到此事件" }
 feed.title: { en: "Events", zh: "事件" }
@@ -831,26 +820,26 @@ matrix.record: { en: "%{index}: %{title}", zh: "%{index}：%{title}" }
 matrix.stable: { en: "on disk", zh: "已落盘" }
 matrix.uncommitted: { en: "not committed", zh: "未提交" }
 matrix.volatile: { en: "not on disk yet", zh: "尚未落盘" }
-safety.all-hold: { en: "All safety properties hold", zh: "所有安全性均成立" }
+safety.all-hold: { en: "Properties hold", zh: "性质均成立" }
 safety.always: { en: "Safety", zh: "安全性" }
 safety.broken-at: { en: "Violated at %{time} by %{nodes}.", zh: "于 %{time} 被 %{nodes} 违反。" }
 safety.broken: { en: "Violated at %{time}.", zh: "于 %{time} 被违反。" }
 safety.by-design: { en: "violated by design", zh: "按设计不保证" }
 safety.empty: { en: "This run has no properties to check.", zh: "此次模拟没有可检查的性质。" }
 safety.eventually: { en: "Liveness", zh: "活性" }
-safety.failed: { en: "Failed: %{failed} of %{count} properties", zh: "%{count} 项性质中有 %{failed} 项未通过" }
+safety.failed: { en: "%{failed} properties failed", zh: "%{failed} 项性质未通过" }
+safety.one-failed: { en: "%{property}: violated", zh: "%{property}：被违反" }
 safety.go: { en: "Go to the violation", zh: "跳转到违反之处" }
 safety.happened: { en: "observed", zh: "已发生" }
 safety.holds: { en: "holds", zh: "成立" }
 safety.never: { en: "not observed", zh: "未发生" }
-safety.none-failed: { en: "No property has failed", zh: "没有未通过的性质" }
+safety.none-failed: { en: "No violations", zh: "没有性质被违反" }
 safety.not-yet: { en: "not yet", zh: "尚未" }
 safety.part: { en: "Consensus property: %{part}.", zh: "对应共识问题中的“%{part}”。" }
 safety.reached: { en: "reached", zh: "已达到" }
-safety.show-all: { en: "Show all", zh: "查看全部" }
+safety.show-all: { en: "Show all properties", zh: "查看全部性质" }
 safety.sometimes: { en: "Reachability", zh: "可达性" }
 safety.source: { en: "Source: %{source}", zh: "出处：%{source}" }
-safety.status: { en: "Status of the properties", zh: "性质的状态" }
 safety.title: { en: "Properties", zh: "性质" }
 safety.violated: { en: "violated", zh: "被违反" }
 safety.causes: { en: "When did it become inevitable?", zh: "何时变得不可避免？" }

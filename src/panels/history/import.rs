@@ -6,7 +6,7 @@ use super::verdicts::PlaybackPosition;
 use super::{Highlights, bars, cells, interval, operations_table, verdicts};
 use crate::browser::{files, focus};
 use crate::i18n;
-use crate::store::Store;
+use crate::store::{Panel, Store, ViewChange};
 use crate::ui::elements::button;
 use crate::ui::form::{Choice, choices, input_value, is_checked, label};
 use consistory_scene::{Arg, Text};
@@ -36,9 +36,17 @@ thread_local! {
     static IS_FORM_REQUESTED: Cell<bool> = const { Cell::new(false) };
 }
 
-/// Expands and focuses the import form when the panel is next rendered, which may be after its download.
-pub(crate) fn request_import_form() {
+/// Shows the panel with its import form expanded and focused, which may be after its download.
+pub(crate) fn open_checker(store: &Store) {
+    // A comparison has no side panel, nor have most pages of the course.
+    if store.course().is_some() || store.read(|session| session.as_contest().is_some()) {
+        store.open("");
+    }
+    store.update_view(ViewChange::Play(false));
     IS_FORM_REQUESTED.set(true);
+    // A panel that is open already has to render again.
+    store.update_view(ViewChange::SideOpen(false));
+    store.show_panel(Panel::History);
 }
 
 /// A file and the user's options for parsing it.

@@ -6,7 +6,7 @@ mod import;
 mod verdicts;
 
 pub(crate) use atlas::Atlas;
-pub(crate) use import::request_import_form;
+pub(crate) use import::open_checker;
 
 use crate::store::action::Action;
 use crate::store::{Store, ViewChange};

@@ -137,7 +137,7 @@ pub(super) fn order(
 
 /// Focuses the first conflicting operation, and scrolls its containers to reveal it.
 fn focus_first_conflict(event: &MouseEvent) -> Option<()> {
-    let panel = event.target_dyn_into::<Element>()?.closest(".tab-panel").ok()??;
+    let panel = event.target_dyn_into::<Element>()?.closest(".side-panel, .tab-panel").ok()??;
     let row = panel.query_selector("tr.history-conflict").ok()??;
     focus::set(row.query_selector("button").ok().flatten());
     row.scroll_into_view_with_bool(false);

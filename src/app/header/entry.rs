@@ -1,0 +1,120 @@
+//! The sections of the site and the commands that the header offers.
+
+use crate::browser::fullscreen;
+use crate::browser::url::{CATALOG, CODE, COURSE, LAB, is_code};
+use crate::panels::history::open_checker;
+use crate::store::settings::{SettingChange, Theme};
+use crate::store::{Dialog, Store, ViewChange};
+use crate::ui::elements::{button, page_link};
+use crate::ui::menu::{item_content, menu_item};
+use consistory_session::words::Language;
+use yew::prelude::*;
+
+/// A link or a command of the header.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub(super) enum Entry {
+    Catalog,
+    Course,
+    Lab,
+    Code,
+    Checker,
+    Search,
+    Share,
+    Embed,
+    Legend,
+    Fullscreen,
+    Help,
+    Theme,
+    Language,
+}
+
+impl Entry {
+    /// The sections of the site.
+    pub(super) const SECTIONS: [Self; 5] = [Self::Catalog, Self::Course, Self::Lab, Self::Code, Self::Checker];
+
+    /// Returns the callback that applies the entry.
+    pub(super) fn onclick(self, store: &Store) -> Callback<MouseEvent> {
+        store.callback(move |store, _| self.apply(store))
+    }
+
+    /// Renders the entry in the header's own row: as a link if it has an address.
+    pub(super) fn link(self, store: &Store) -> Html {
+        let class = "button button-quiet";
+        let address = match self {
+            Self::Catalog => CATALOG,
+            Self::Course => COURSE,
+            Self::Lab => LAB,
+            Self::Code => CODE,
+            _ => return button(store, class, self.title(store), self.onclick(store)),
+        };
+        let title = store.word(self.title(store));
+        page_link(class, address.to_owned(), self.is_current(store), title.into(), self.onclick(store))
+    }
+
+    /// Renders the entry as an item of the popover `menu`.
+    pub(super) fn item(self, store: &Store, menu: &'static str) -> Html {
+        let key = self.title(store);
+        let lang = (self == Self::Language).then(|| store.word("header.language-tag"));
+        let title = html! { <span {lang}>{ store.word(key) }</span> };
+        menu_item(store, menu, key, self.is_current(store), self.onclick(store), item_content(title, None), &[])
+    }
+
+    fn title(self, store: &Store) -> &'static str {
+        match self {
+            Self::Catalog => "header.catalog",
+            Self::Course => "header.course",
+            Self::Lab => "header.lab",
+            Self::Code => "header.code",
+            Self::Checker => "header.checker",
+            Self::Search => "header.search",
+            Self::Share => "header.share",
+            Self::Embed => "header.embed",
+            Self::Legend => "stage.legend",
+            Self::Fullscreen => "app.screen",
+            Self::Help => "header.help",
+            Self::Theme => match store.settings().theme {
+                Theme::Auto => "header.theme-auto",
+                Theme::Light => "header.theme-light",
+                Theme::Dark => "header.theme-dark",
+            },
+            Self::Language => "header.language",
+        }
+    }
+
+    /// Returns whether the entry is the section that is shown.
+    fn is_current(self, store: &Store) -> bool {
+        store.course().is_some_and(|page| self == if is_code(&page) { Self::Code } else { Self::Course })
+    }
+
+    fn apply(self, store: &Store) {
+        let open = |dialog| store.update_view(ViewChange::Open(dialog));
+        match self {
+            Self::Catalog => open(Dialog::Catalog),
+            Self::Course => store.open(COURSE),
+            Self::Lab => {
+                // An experiment starts from the open run, which must not be that of a lesson or a program.
+                if store.course().is_some() {
+                    store.open("");
+                }
+                store.update_view(ViewChange::Lab(LAB.to_owned()));
+            }
+            Self::Code => store.open(CODE),
+            Self::Checker => open_checker(store),
+            Self::Search => store.update_view(ViewChange::Search(String::new())),
+            Self::Share => open(Dialog::Share),
+            Self::Embed => open(Dialog::Embed),
+            Self::Legend => open(Dialog::Legend),
+            Self::Fullscreen => _ = fullscreen::toggle(),
+            Self::Help => open(Dialog::Help),
+            Self::Theme => store.update_settings(SettingChange::Theme(match store.settings().theme {
+                Theme::Auto => Theme::Light,
+                Theme::Light => Theme::Dark,
+                Theme::Dark => Theme::Auto,
+            })),
+            Self::Language => store.update_settings(SettingChange::Language(match store.language() {
+                Language::English => Language::Chinese,
+                Language::Chinese => Language::English,
+            })),
+        }
+    }
+}

@@ -1,0 +1,122 @@
+//! The header of every page: the open protocol and scenario, the sections of the site, and page-wide commands.
+
+mod entry;
+mod location;
+
+pub(crate) use location::title;
+
+use super::side::panel_menu;
+use crate::browser::{fullscreen, url};
+use crate::store::action::Action;
+use crate::store::{Layout, Store};
+use crate::ui::elements::{page_link, row};
+use crate::ui::hooks::{Watch, use_store};
+use crate::ui::icons::{Icon, icon};
+use crate::ui::menu::{MenuButton, menu};
+use consistory_session::Topics;
+use entry::Entry;
+use yew::prelude::*;
+
+const MENU: &str = "more-menu";
+
+/// What a page shows below its header.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub(crate) enum Content {
+    /// A run or a comparison of the user's choice, which can be shared.
+    Run,
+    /// The run of a lesson or a program. The header leads to its panels, if it has any.
+    Exercise { has_panels: bool },
+    /// Only text.
+    Text,
+}
+
+/// The properties of [`Header`].
+#[derive(PartialEq, Properties)]
+pub(crate) struct HeaderProps {
+    pub(crate) content: Content,
+}
+
+/// The header. What a narrow window has no room for is in its menu.
+#[component]
+pub(crate) fn Header(&HeaderProps { content }: &HeaderProps) -> Html {
+    // The header depends only on which run is open, and opening a run notifies every topic.
+    let store = &use_store(Watch::topics(Topics::PARAMETERS).and_view());
+    if store.settings().embedded {
+        return Html::default();
+    }
+    let layout = store.read_view(|view| view.layout);
+    let is_phone = layout == Layout::Phone;
+    let is_run = content == Content::Run;
+    let linked: &[Entry] = match layout {
+        Layout::Wide => &Entry::SECTIONS,
+        Layout::Medium => &[Entry::Catalog, Entry::Course],
+        Layout::Phone if is_run => &[],
+        Layout::Phone => &[Entry::Course],
+    };
+    html! {
+        <header class="header">
+            if !(is_phone && is_run) {
+                { page_link("brand", "./".to_owned(), false, "Consistory".into(), store.action(Action::Open(url::tour()))) }
+            }
+            if is_run {
+                { location::menus(store) }
+            }
+            if !linked.is_empty() {
+                <nav class="sections" aria-label={store.word("header.sections")}>
+                    { row(linked.iter().map(|entry| html! { <>{ entry.link(store) }</> }).collect()) }
+                </nav>
+            }
+            if !is_phone {
+                { search_button(store) }
+            }
+            if is_run && !is_phone {
+                <button type="button" class="button" aria-label={store.word("header.share")} onclick={Entry::Share.onclick(store)}>
+                    { store.word("header.share-short") }
+                </button>
+            }
+            if content == (Content::Exercise { has_panels: true }) {
+                { panel_menu(store, "panel.tabs", &[]) }
+            }
+            { more_menu(store, content, layout, linked) }
+        </header>
+    }
+}
+
+/// Renders the button that looks like the catalog's search field, and opens it.
+fn search_button(store: &Store) -> Html {
+    let title = store.word("header.search");
+    html! {
+        <button type="button" class="button header-search" aria-label={title.clone()} onclick={Entry::Search.onclick(store)}>
+            { icon(Icon::Search) }
+            <span>{ title }</span>
+            if store.settings().single_keys {
+                // The style sheet draws the key, which is not part of the name.
+                <span class="header-key"></span>
+            }
+        </button>
+    }
+}
+
+/// Renders the menu with everything that is not `linked` and has no button.
+fn more_menu(store: &Store, content: Content, layout: Layout, linked: &[Entry]) -> Html {
+    let is_phone = layout == Layout::Phone;
+    let is_offered = |entry: &&Entry| match entry {
+        Entry::Search => is_phone,
+        Entry::Share => content == Content::Run && is_phone,
+        Entry::Embed => content == Content::Run,
+        Entry::Legend => content != Content::Text,
+        Entry::Fullscreen => content != Content::Text && fullscreen::is_available(),
+        _ => !linked.contains(entry),
+    };
+    let group = |entries: &[Entry]| {
+        let items = entries.iter().filter(is_offered).map(|entry| entry.item(store, MENU));
+        html! { <div class="menu-section">{ row(items.collect()) }</div> }
+    };
+    let items = row(vec![
+        group(&[&Entry::SECTIONS[..], &[Entry::Search]].concat()),
+        group(&[Entry::Share, Entry::Embed, Entry::Legend, Entry::Fullscreen]),
+        group(&[Entry::Language, Entry::Theme, Entry::Help]),
+    ]);
+    let (symbol, class) = if layout == Layout::Wide { (Icon::More, "button-quiet") } else { (Icon::Menu, "") };
+    menu(MenuButton { id: MENU, title: None, icon: Some(symbol), label: store.word("header.more"), class }, items)
+}

@@ -1,0 +1,18 @@
+//! The tour that a visitor without an address sees.
+
+use crate::store::Store;
+use gloo::events::{EventListener, EventListenerOptions};
+
+/// Plays the open walkthrough from step to step, until it ends or the user presses anything.
+pub(crate) fn play(store: &Store) {
+    let Some(window) = web_sys::window() else { return };
+    store.clock().pace().set_touring(true);
+    store.play_to_next_step();
+    // Assistive technology clicks without a pointer.
+    for name in ["pointerdown", "click", "keydown", "popstate"] {
+        let store = store.clone();
+        let take_over = move |_: &_| store.clock().pace().set_touring(false);
+        EventListener::once_with_options(&window, name, EventListenerOptions::run_in_capture_phase(), take_over)
+            .forget();
+    }
+}

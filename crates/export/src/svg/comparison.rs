@@ -3,7 +3,7 @@
 use super::colours::Colours;
 use super::drawing::Drawing;
 use super::stage::Snapshot;
-use super::writer::{BOLD, NO_FILL, PathPoint, SERIF, count, truncate};
+use super::writer::{BOLD, NO_FILL, PathPoint, count, truncate};
 use crate::wording::Wording;
 use consistory_runs::Session;
 use consistory_runs::comparison::{ComparisonRun, Entry, ResultCell, ResultRow, process_name, resolve_names};
@@ -73,7 +73,7 @@ fn cell_text(cell: &ResultCell, wording: &Wording<'_>) -> String {
 
 fn write_heading(drawing: &mut Drawing<'_>, text: &str, at: Point, width: f64) {
     let ink = &drawing.colours.ink;
-    drawing.svg.text(at, LARGE, &truncate(text, width, LARGE), &[("fill", ink), ("font-family", &SERIF), BOLD]);
+    drawing.svg.text(at, LARGE, &truncate(text, width, LARGE), &[("fill", ink), BOLD]);
 }
 
 /// Draws a system's name, and its diagram if that fits or otherwise its cards.

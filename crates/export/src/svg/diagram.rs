@@ -2,7 +2,7 @@
 
 use super::colours::Colours;
 use super::drawing::Drawing;
-use super::writer::{Attributes, BOLD, PathPoint, SERIF, Tenths, count, truncate};
+use super::writer::{Attributes, BOLD, PathPoint, Tenths, count, truncate};
 use crate::wording::Wording;
 use consistory_kernel::{ProcessId, StepId, Time};
 use consistory_scene::figure::Font;
@@ -116,7 +116,7 @@ fn caption(event: &Event, wording: &Wording<'_>) -> String {
 /// Draws the title, the legend and a note on omitted events.
 fn draw_headings(drawing: &mut Drawing<'_>, title: &str, (shown, hidden): (usize, usize), max_width: f64) {
     let (colours, size) = (drawing.colours, Font::REGULAR.size);
-    let paint: &Attributes<'_> = &[("fill", &colours.ink), ("font-family", &SERIF), BOLD];
+    let paint: &Attributes<'_> = &[("fill", &colours.ink), BOLD];
     drawing.svg.text(Point { x: MARGIN, y: 26.0 }, 16.0, &truncate(title, max_width, 16.0), paint);
     let scale = if shown == 0 { "picture.no-events" } else { "picture.scale" };
     let truncated = Text::key("picture.truncated").with("count", number(shown)).with("hidden", number(hidden));

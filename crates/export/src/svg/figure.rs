@@ -1,42 +1,67 @@
-//! Copies the shapes and texts of a laid out diagram into an SVG document.
+//! Copies the shapes and texts of a laid out figure into an SVG document.
 
 use super::drawing::Drawing;
 use super::writer::{PathPoint, Tenths};
-use consistory_scene::figure::{self, Ink, Shape, TextLine};
+use consistory_scene::figure::{self, Focus, Ink, Item, Shape, Sprite, TextLine};
 use std::fmt::Display;
 
-/// Draws a diagram, or a layer of the network, as a group of the given class.
-pub(super) fn draw_layer(drawing: &mut Drawing<'_>, class: &str, diagram: &figure::Drawing) {
-    if diagram.items.is_empty() {
+/// Draws a layer of the figure as a group of the given class.
+pub(super) fn draw_layer(drawing: &mut Drawing<'_>, class: &str, layer: &figure::Drawing, focus: &Focus) {
+    if layer.items.is_empty() {
         return;
     }
-    let transform = format!("scale({:.3})", diagram.scale);
+    let transform = format!("scale({:.3})", layer.scale);
     drawing.svg.open("g", &[("class", &class), ("transform", &transform), ("stroke-linejoin", &"round")]);
-    for item in &diagram.items {
+    for item in &layer.items {
         drawing.svg.open("g", &[("transform", &format_args!("translate({})", PathPoint(item.origin)))]);
         if let Some(title) = &item.title {
             drawing.svg.text_element("title", &[], title);
         }
-        item.shapes.iter().for_each(|shape| draw_shape(drawing, shape));
-        item.texts.iter().for_each(|line| draw_text(drawing, line));
+        draw_item(drawing, item, focus.dims_item(item));
         drawing.svg.close();
     }
     drawing.svg.close();
 }
 
-fn draw_shape(drawing: &mut Drawing<'_>, shape: &Shape) {
-    let colours = drawing.colours;
-    let (fill, opacity) = shape.fill.map_or(("none", 1.0), |(ink, opacity)| (colours.ink(ink), opacity));
-    let stroke = shape.stroke.map(|(ink, width)| (colours.ink(ink), Tenths(width)));
-    let mut paint: Vec<(&'static str, &dyn Display)> = vec![("fill", &fill)];
-    if opacity < 1.0 {
-        paint.push(("fill-opacity", &opacity));
+/// Draws a sprite of a transition. `number` tells it from the others in the document.
+pub(super) fn draw_sprite(drawing: &mut Drawing<'_>, sprite: Sprite<'_>, number: usize) {
+    let transform = format!("translate({}) scale({:.3})", PathPoint(sprite.origin), sprite.scale);
+    let opacity = format!("{:.2}", sprite.opacity);
+    drawing.svg.open("g", &[("class", &"transition"), ("transform", &transform), ("opacity", &opacity)]);
+    drawing.svg.open("clipPath", &[("id", &format_args!("sprite-{number}"))]);
+    drawing.svg.rect(sprite.visible, 0.0, &[]);
+    drawing.svg.close();
+    drawing.svg.open("g", &[("clip-path", &format_args!("url(#sprite-{number})"))]);
+    draw_item(drawing, sprite.item, false);
+    drawing.svg.close();
+    drawing.svg.close();
+}
+
+fn draw_item(drawing: &mut Drawing<'_>, item: &Item, is_dimmed: bool) {
+    for shape in &item.shapes {
+        draw_shape(drawing, shape, is_dimmed);
     }
+    for line in &item.texts {
+        draw_text(drawing, line, if is_dimmed { Ink::Faint } else { line.ink });
+    }
+}
+
+/// Draws a shape in the current units.
+pub(super) fn draw_shape(drawing: &mut Drawing<'_>, shape: &Shape, is_dimmed: bool) {
+    let colours = drawing.colours;
+    let strength = if is_dimmed { Focus::DIMMED_OPACITY } else { 1.0 };
+    let fill = shape.fill.map_or("none", |(ink, _)| colours.ink(ink));
+    let fill_opacity = shape.fill.map_or(1.0, |(ink, opacity)| if ink.is_surface() { opacity } else { opacity * strength });
+    let stroke = shape.stroke.map(|(ink, width)| (colours.ink(ink), Tenths(width)));
+    let stroke_opacity = shape.stroke.map_or(1.0, |_| shape.stroke_opacity * strength);
+    let opacities = [("fill-opacity", fill_opacity), ("stroke-opacity", stroke_opacity)];
+    let opacities = opacities.map(|(name, opacity)| (opacity < 1.0).then(|| (name, format!("{opacity:.2}"))));
+    let mut paint: Vec<(&'static str, &dyn Display)> = vec![("fill", &fill)];
     if let Some((colour, width)) = &stroke {
         paint.extend([("stroke", colour as &dyn Display), ("stroke-width", width)]);
     }
-    if shape.stroke_opacity < 1.0 {
-        paint.push(("stroke-opacity", &shape.stroke_opacity));
+    for (name, opacity) in opacities.iter().flatten() {
+        paint.push((name, opacity));
     }
     if let Some(dashes) = &shape.dashes {
         paint.push(("stroke-dasharray", dashes));
@@ -44,13 +69,19 @@ fn draw_shape(drawing: &mut Drawing<'_>, shape: &Shape) {
     drawing.svg.path(&shape.path, &paint);
 }
 
-fn draw_text(drawing: &mut Drawing<'_>, line: &TextLine) {
-    let (fill, halo) = (drawing.colours.ink(line.ink), drawing.colours.ink(Ink::Paper));
-    let (anchor, weight) = (line.align.anchor(), if line.font.is_bold { "600" } else { "400" });
+fn draw_text(drawing: &mut Drawing<'_>, line: &TextLine, ink: Ink) {
+    let fill = drawing.colours.ink(ink);
+    let halo = drawing.colours.ink(Ink::Paper);
+    let anchor = line.align.anchor();
+    let weight = if line.font.is_bold { "600" } else { "400" };
+    let rotation = format!("rotate(-90 {})", PathPoint(line.baseline));
     let mut paint: Vec<(&'static str, &dyn Display)> =
         vec![("fill", &fill), ("text-anchor", &anchor), ("font-weight", &weight)];
     if line.has_halo {
         paint.extend([("stroke", &halo as &dyn Display), ("stroke-width", &"4"), ("paint-order", &"stroke")]);
+    }
+    if line.is_upward {
+        paint.push(("transform", &rotation));
     }
     drawing.svg.text(line.baseline, line.font.size, &line.text, &paint);
 }

@@ -2,30 +2,44 @@
 
 use super::colours::Colours;
 use super::drawing::Drawing;
-use super::stage::{LEGEND_HEIGHT, Snapshot};
-use super::writer::{ALIGN_END, BOLD, Tenths, count};
+use super::stage::Snapshot;
+use super::writer::{ALIGN_END, Tenths, count};
 use crate::wording::Wording;
-use consistory_kernel::ProcessId;
+use consistory_kernel::{ProcessId, Time};
 use consistory_resources::SessionError;
 use consistory_runs::{Session, WalkthroughLine};
-use consistory_scene::figure::{Font, Viewport};
+use consistory_scene::diagram::Arrangement;
+use consistory_scene::figure::{Figure, Font, Ink, Link, Sprite, Viewport};
 use consistory_scene::layout::Point;
-use consistory_scene::{Arg, Rect, Text};
+use consistory_scene::{Arg, Text, Tone};
 
 /// The left and right margin of the caption.
-const MARGIN: f64 = 18.0;
-/// The height of the caption without its sentence: the heading and the padding.
-const HEADING_HEIGHT: f64 = 42.0;
-const HEADING_FONT: Font = Font::sized(13.0);
-const SENTENCE_FONT: Font = Font::sized(16.0);
+const MARGIN: f64 = 24.0;
+/// The space around the figure.
+const PADDING: f64 = 12.0;
+/// The height of the caption without its sentence: the footer and the padding.
+const FOOTER_HEIGHT: f64 = 44.0;
+const FOOTER_FONT: Font = Font::sized(13.0);
+/// The font in which a sentence is measured. Only its linked words are really bold.
+const SENTENCE_FONT: Font = Font::bold(19.0);
 /// The total length of a sentence's lines at which it is truncated. The longest narration of a scenario fits.
-const SENTENCE_LENGTH_MAX: f64 = 6_400.0;
+const SENTENCE_LENGTH_MAX: f64 = 8_000.0;
+
+/// One picture, laid out.
+pub(super) struct Slide {
+    pub(super) figure: Figure,
+    snapshot: Snapshot,
+    now: Time,
+    /// The index of its step.
+    index: Option<usize>,
+}
 
 /// Draws pictures of one run that all have the same size and layout, so that nothing jumps from one to the next.
 pub struct Slides<'a> {
     wording: &'a Wording<'a>,
     colours: &'a Colours,
     selected: Option<ProcessId>,
+    arrangement: Option<Arrangement>,
     title: String,
     steps: Vec<WalkthroughLine>,
     is_narrated: bool,
@@ -58,8 +72,14 @@ impl<'a> Slides<'a> {
         let title = walkthrough.title.as_ref().map(wording.sentence).unwrap_or_default();
         let steps = session.all_steps();
         let lines = steps.iter().map(|step| wrap(&(wording.sentence)(&step.text)).len()).max().unwrap_or(0);
-        let caption_height = HEADING_HEIGHT + count(lines) * SENTENCE_FONT.line_height();
-        Ok(Self { wording, colours, selected, title, steps, is_narrated: walkthrough.is_narrated, caption_height })
+        let caption_height = FOOTER_HEIGHT + count(lines) * SENTENCE_FONT.line_height();
+        Ok(Self { wording, colours, selected, arrangement: None, title, steps, is_narrated: walkthrough.is_narrated, caption_height })
+    }
+
+    /// Asks for an arrangement, or with `None` for the one that suits the run.
+    #[must_use]
+    pub fn arranged(self, arrangement: Option<Arrangement>) -> Self {
+        Self { arrangement, ..self }
     }
 
     /// Returns the steps in time order.
@@ -75,9 +95,7 @@ impl<'a> Slides<'a> {
 
     /// Renders the run at its cursor, with the latest step up to that time if it still applies.
     pub fn frame(&self, session: &dyn Session) -> String {
-        let past = self.steps.partition_point(|step| step.time <= session.now());
-        let applies = !self.is_narrated || session.current_step().is_some();
-        self.draw(session, past.checked_sub(1).filter(|_| applies))
+        self.draw(&self.lay_out(session, self.index_at(session)), &[])
     }
 
     /// Moves the run's cursor to the step of the given index, if there is one, and renders it.
@@ -89,54 +107,89 @@ impl<'a> Slides<'a> {
         if let Some(step) = self.steps.get(index) {
             session.seek_to_step(step.time)?;
         }
-        Ok(self.draw(session, Some(index)))
+        Ok(self.draw(&self.lay_out(session, Some(index)), &[]))
     }
 
-    fn draw(&self, session: &dyn Session, index: Option<usize>) -> String {
-        let (width, height) = (f64::from(Self::WIDTH), f64::from(Self::HEIGHT));
-        let top = height - self.caption_height;
-        let step = index.and_then(|index| Some((index, &self.steps.get(index)?.text)));
-        let snapshot = Snapshot::of(session, self.selected).with_step(step.map(|(_, text)| text.clone()));
-        let is_at_step = self.steps.iter().any(|step| step.time == session.now());
-        let snapshot = if is_at_step { snapshot } else { snapshot.moving() };
-        let figure = snapshot.figure(Viewport::new(width, top - LEGEND_HEIGHT), self.wording);
-        let sentence = step.map(|(_, text)| (self.wording.sentence)(text)).unwrap_or_default();
+    /// Returns the index of the latest step up to the cursor, if it still applies.
+    pub(super) fn index_at(&self, session: &dyn Session) -> Option<usize> {
+        if self.is_narrated && session.current_step().is_none() {
+            return None;
+        }
+        self.steps.partition_point(|step| step.time <= session.now()).checked_sub(1)
+    }
 
+    pub(super) fn lay_out(&self, session: &dyn Session, index: Option<usize>) -> Slide {
+        let index = index.filter(|index| *index < self.steps.len());
+        let now = session.now();
+        let mut snapshot = Snapshot::of(session, self.selected).with_step(index.map(|index| self.steps[index].text.clone()));
+        if self.steps.iter().all(|step| step.time != now) {
+            snapshot = snapshot.moving();
+        }
+        let mut viewport = Viewport::new(f64::from(Self::WIDTH) - 2.0 * PADDING, self.figure_height()).arranged(self.arrangement);
+        if self.is_narrated {
+            viewport = viewport.without_note();
+        }
+        if !snapshot.has_warning() {
+            viewport = viewport.without_buttons();
+        }
+        Slide { figure: snapshot.figure(viewport, self.wording), snapshot, now, index }
+    }
+
+    fn figure_height(&self) -> f64 {
+        f64::from(Self::HEIGHT) - self.caption_height - PADDING
+    }
+
+    pub(super) fn draw(&self, slide: &Slide, sprites: &[Sprite<'_>]) -> String {
+        let Slide { figure, snapshot, .. } = slide;
+        let width = f64::from(Self::WIDTH);
+        let sentence = slide.index.map(|index| (self.wording.sentence)(&self.steps[index].text)).unwrap_or_default();
         let title = if sentence.is_empty() { &self.title } else { &sentence };
-        let description = snapshot.description(&figure, self.wording);
-        let mut drawing = Drawing::new((width, height), title, &description, self.wording, self.colours);
-        self.draw_caption(&mut drawing, top, step.map(|(index, _)| index), &sentence);
+        let description = snapshot.description(figure, self.wording);
+        let mut drawing = Drawing::new((width, f64::from(Self::HEIGHT)), title, &description, self.wording, self.colours);
+        drawing.svg.open("g", &[("class", &"caption")]);
+        self.draw_sentence(&mut drawing, &sentence, &snapshot.vocabulary(figure, self.wording).links(&sentence));
+        self.draw_footer(&mut drawing, slide);
+        drawing.svg.close();
         // A diagram that would scroll in the page is scaled down.
-        let scale = (top / (figure.layout.height + LEGEND_HEIGHT)).min(1.0);
+        let scale = (self.figure_height() / figure.layout.height).min(1.0);
         let left = Tenths((width - figure.layout.width * scale) / 2.0);
-        drawing.svg.open("g", &[("transform", &format_args!("translate({left} 0) scale({scale:.3})"))]);
-        snapshot.finish(drawing, &figure)
+        drawing.svg.open("g", &[("transform", &format_args!("translate({left} {PADDING}) scale({scale:.3})"))]);
+        snapshot.draw(&mut drawing, figure, sprites);
+        drawing.svg.finish()
     }
 
-    /// Draws the run's title, the step's number and its sentence, from `top` to the bottom of the picture.
-    fn draw_caption(&self, drawing: &mut Drawing<'_>, top: f64, index: Option<usize>, sentence: &str) {
-        let (width, colours) = (f64::from(Self::WIDTH), self.colours);
-        let number = |value: usize| Arg::Number(i64::try_from(value).unwrap_or(i64::MAX));
-        let position = index.map_or_else(String::new, |index| {
-            let text = Text::key("picture.step").with("number", number(index + 1));
-            drawing.translate(&text.with("count", number(self.steps.len())))
-        });
-        let title = HEADING_FONT.truncate(&self.title, width - 4.0 * MARGIN - HEADING_FONT.width(&position));
-
-        let svg = &mut drawing.svg;
-        svg.open("g", &[("class", &"caption")]);
-        svg.rect(Rect::from_top_left(0.0, top, width, self.caption_height), 0.0, &[("fill", &colours.panel)]);
-        svg.line(Point { x: 0.0, y: top + 0.5 }, Point { x: width, y: top + 0.5 }, &[("stroke", &colours.line)]);
-        let mut baseline = Point { x: MARGIN, y: top + 24.0 };
-        svg.text(baseline, HEADING_FONT.size, &position, &[("fill", &colours.ink), BOLD]);
-        let right = Point { x: width - MARGIN, ..baseline };
-        svg.text(right, HEADING_FONT.size, &title, &[("fill", &colours.ink_soft), ALIGN_END]);
-        baseline.y += 2.0;
+    /// Draws a sentence below the figure, with its links in the colours of what they name.
+    fn draw_sentence(&self, drawing: &mut Drawing<'_>, sentence: &str, links: &[Link]) {
+        let colours = self.colours;
+        let mut baseline = Point { x: MARGIN, y: f64::from(Self::HEIGHT) - self.caption_height + 4.0 };
+        let mut searched = 0;
         for line in wrap(sentence) {
             baseline.y += SENTENCE_FONT.line_height();
-            svg.text(baseline, SENTENCE_FONT.size, &line, &[("fill", &colours.ink)]);
+            let mut spans = Vec::new();
+            // A truncated line is not part of the sentence.
+            if let Some(start) = sentence[searched..].find(&line).map(|offset| searched + offset) {
+                searched = start + line.len();
+                for link in links.iter().filter(|link| link.range.start < searched && link.range.end > start) {
+                    let ink = if link.tone == Tone::Neutral { Ink::Text } else { Ink::Tone(link.tone) };
+                    spans.push((link.range.start.max(start) - start..link.range.end.min(searched) - start, colours.ink(ink)));
+                }
+            }
+            drawing.svg.highlighted_text(baseline, SENTENCE_FONT.size, &line, &colours.ink, &spans);
         }
-        svg.close();
+    }
+
+    /// Draws the step's number, the time and the run's title along the bottom of the picture.
+    fn draw_footer(&self, drawing: &mut Drawing<'_>, slide: &Slide) {
+        let width = f64::from(Self::WIDTH);
+        let number = |value: usize| Arg::Number(i64::try_from(value).unwrap_or(i64::MAX));
+        let step = slide.index.map(|index| Text::key("picture.step").with("number", number(index + 1)).with("count", number(self.steps.len())));
+        let time = Text::key("picture.time").with("time", Arg::Time(slide.now));
+        let position = step.iter().chain([&time]).map(self.wording.sentence).collect::<Vec<_>>().join(" · ");
+        let title = FOOTER_FONT.truncate(&self.title, width - 4.0 * MARGIN - FOOTER_FONT.width(&position));
+        let ink = &self.colours.ink_soft;
+        let y = f64::from(Self::HEIGHT) - 14.0;
+        drawing.svg.text(Point { x: MARGIN, y }, FOOTER_FONT.size, &position, &[("fill", ink)]);
+        drawing.svg.text(Point { x: width - MARGIN, y }, FOOTER_FONT.size, &title, &[("fill", ink), ALIGN_END]);
     }
 }
 

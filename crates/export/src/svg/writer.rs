@@ -4,15 +4,11 @@ use consistory_scene::Rect;
 use consistory_scene::figure::Font;
 use consistory_scene::layout::Point;
 use std::fmt::{self, Display, Write};
+use std::ops::Range;
 
 /// The bundled face, then system fonts. A program that ignores embedded fonts gets Arial or its like, which is narrower.
 pub(super) const SANS: &str = "Inter, Arial, 'Liberation Sans', 'PingFang SC', 'Noto Sans CJK SC', 'Microsoft YaHei', \
     sans-serif";
-/// Stacks of common system fonts, each including Chinese fonts.
-pub(super) const SERIF: &str = "'Iowan Old Style', 'Palatino Linotype', Palatino, 'Noto Serif', Georgia, 'Songti SC', \
-    'Noto Serif CJK SC', SimSun, serif";
-pub(super) const MONO: &str = "ui-monospace, 'SF Mono', 'Cascadia Mono', 'DejaVu Sans Mono', 'Noto Sans Mono CJK SC', \
-    monospace";
 
 /// Common text attributes.
 pub(super) const BOLD: (&str, &dyn Display) = ("font-weight", &"600");
@@ -96,12 +92,6 @@ impl Svg {
         self.end_empty(paint);
     }
 
-    pub(super) fn line(&mut self, from: Point, to: Point, paint: &Attributes<'_>) {
-        self.begin("line", &[("x1", &Tenths(from.x)), ("y1", &Tenths(from.y))]);
-        self.attributes(&[("x2", &Tenths(to.x)), ("y2", &Tenths(to.y))]);
-        self.end_empty(paint);
-    }
-
     pub(super) fn circle(&mut self, centre: Point, radius: f64, paint: &Attributes<'_>) {
         self.begin("circle", &[("cx", &Tenths(centre.x)), ("cy", &Tenths(centre.y)), ("r", &Tenths(radius))]);
         self.end_empty(paint);
@@ -121,6 +111,23 @@ impl Svg {
         self.attributes(paint);
         self.output.push('>');
         self.escape(&text);
+        self.end("text");
+    }
+
+    /// Draws a line of text in the colour `fill`. Each of `spans`, which are in order, is bold and has its own colour.
+    pub(super) fn highlighted_text(&mut self, position: Point, size: f64, text: &str, fill: &str, spans: &[(Range<usize>, &str)]) {
+        self.begin("text", &[("x", &Tenths(position.x)), ("y", &Tenths(position.y)), ("font-size", &Tenths(size)), ("fill", &fill)]);
+        self.output.push('>');
+        let mut copied = 0;
+        for (range, colour) in spans {
+            self.escape(&&text[copied..range.start]);
+            self.begin("tspan", &[("fill", colour), BOLD]);
+            self.output.push('>');
+            self.escape(&&text[range.clone()]);
+            self.output.push_str("</tspan>");
+            copied = range.end;
+        }
+        self.escape(&&text[copied..]);
         self.end("text");
     }
 
@@ -215,12 +222,6 @@ impl Display for PathPoint {
     fn fmt(&self, out: &mut fmt::Formatter<'_>) -> fmt::Result {
         write!(out, "{} {}", Tenths(self.0.x), Tenths(self.0.y))
     }
-}
-
-/// Returns the path of a diagonal cross that extends `reach` from its centre along each axis.
-pub(super) fn cross(centre: Point, reach: f64) -> String {
-    let corner = |x: f64, y: f64| PathPoint(Point { x: centre.x + x * reach, y: centre.y + y * reach });
-    format!("M{}L{}M{}L{}", corner(-1.0, -1.0), corner(1.0, 1.0), corner(1.0, -1.0), corner(-1.0, 1.0))
 }
 
 /// Returns the width of a text at a font size.

@@ -104,6 +104,10 @@ pub trait Session {
     fn current_step(&self) -> Option<Text> {
         None
     }
+    /// Returns whether the cursor is at the very time of [the current step](Self::current_step).
+    fn is_at_step(&self) -> bool {
+        self.current_step().is_some() && self.story().lines.iter().any(|line| line.time == self.now())
+    }
     /// Moves the cursor to a time, as [`Command::Seek`] does. If a step of a gallery scenario's walkthrough is at that
     /// time, the cursor stops before the statements that follow the step, whose effects it does not describe.
     ///

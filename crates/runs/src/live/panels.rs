@@ -128,7 +128,7 @@ fn mark_groups(segment: &Segment<'_>, kind: MarkKind, until: Time) -> Vec<(u32, 
 }
 
 fn band(spec: &'static AnySpec, from: u64, epoch: u64) -> Band {
-    Band { from, tone: Tone::epoch(epoch), label: spec.epoch.map(|name| name.of(epoch)) }
+    Band { from, tone: Tone::nth(epoch), label: spec.epoch.map(|name| name.of(epoch)) }
 }
 
 fn mark(spec: &'static AnySpec, journal: &Journal, note: &NoteRecord, more: u32) -> Option<TimelineMark> {

@@ -160,6 +160,11 @@ impl Ink {
         if tone == Tone::Neutral { Self::Text } else { Self::Tone(tone) }
     }
 
+    /// Returns whether it is a background, which stays opaque when its item is dimmed.
+    pub fn is_surface(self) -> bool {
+        matches!(self, Self::Paper | Self::Panel | Self::Card)
+    }
+
     /// Returns the name of the colour in style sheets, such as `tone-good-upon`.
     pub fn token(self) -> String {
         match self {
@@ -251,6 +256,8 @@ pub struct Shape {
     pub stroke_opacity: f64,
     /// The lengths of the outline's dashes and gaps in SVG syntax, unless it is solid.
     pub dashes: Option<&'static str>,
+    /// Whether it is the border of a process, which a page recolours to show a selection.
+    pub is_border: bool,
 }
 
 /// Appends a path command and its numbers, rounded to tenths.
@@ -275,7 +282,7 @@ impl Shape {
         for (verb, numbers) in commands {
             command(&mut path, verb, numbers);
         }
-        Self { path, fill: None, stroke: None, stroke_opacity: 1.0, dashes: None }
+        Self { path, fill: None, stroke: None, stroke_opacity: 1.0, dashes: None, is_border: false }
     }
 
     pub(crate) fn rounded(rect: Rect, radius: f64) -> Self {

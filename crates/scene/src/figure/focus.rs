@@ -174,6 +174,9 @@ pub struct Focus {
 }
 
 impl Focus {
+    /// The opacity of a dimmed shape. A dimmed text has the colour [`super::Ink::Faint`] instead, so that it stays legible.
+    pub const DIMMED_OPACITY: f64 = 0.22;
+
     /// Returns the focus of the caption that a figure was laid out for. It has what the caption names, the ends of the
     /// prominent messages, and the clients that wait. A caption that names no process, or speaks of all nodes, dims none.
     pub fn of_caption(figure: &Figure, scene: &Scene, messages: &[Message], translate: &dyn Fn(&Text) -> String) -> Self {

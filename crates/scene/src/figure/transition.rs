@@ -5,6 +5,7 @@
 
 use super::drawing::Fill;
 use super::{Figure, Item};
+use crate::Rect;
 use crate::layout::Point;
 
 /// The size of a landing item at the start, relative to its own.
@@ -24,8 +25,8 @@ pub struct Sprite<'a> {
     pub scale: f64,
     /// Its opacity.
     pub opacity: f64,
-    /// The x coordinate, in the item's own units, to the left of which it is not drawn.
-    pub from_x: Option<f64>,
+    /// The part that is drawn, in the item's own units and relative to its origin.
+    pub visible: Rect,
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -90,15 +91,19 @@ impl Transition {
     /// Returns what is drawn over the later figure at a phase from 0 to 1, always in the same order. From 1 on, nothing is.
     pub fn sprites(&self, phase: f64) -> impl Iterator<Item = Sprite<'_>> {
         let swept = self.changes.iter().filter(|(motion, _)| *motion == Motion::Sweep).map(|(_, place)| place.item.bounds);
-        let front = swept.reduce(crate::Rect::union).map_or(0.0, |all| all.left() + phase * all.width);
+        let front = swept.reduce(Rect::union).map_or(0.0, |all| all.left() + phase * all.width);
         let shown = if phase < 1.0 { &self.changes[..] } else { &[] };
         shown.iter().map(move |(motion, Place { item, scale })| {
             let origin = Point { x: item.origin.x * scale, y: item.origin.y * scale };
-            let resting = Sprite { item, origin, scale: *scale, opacity: 1.0, from_x: None };
+            let whole = item.bounds.centred().expanded(2.0);
+            let resting = Sprite { item, origin, scale: *scale, opacity: 1.0, visible: whole };
             let left = 1.0 - phase;
             match motion {
                 Motion::Land => Sprite { scale: scale * (1.0 + (LANDING_SCALE - 1.0) * left * left * left), ..resting },
-                Motion::Sweep => Sprite { from_x: Some(front - item.origin.x), ..resting },
+                Motion::Sweep => {
+                    let left = (front - item.origin.x).clamp(whole.left(), whole.right());
+                    Sprite { visible: Rect::from_top_left(left, whole.top(), whole.right() - left, whole.height), ..resting }
+                }
                 Motion::Fall => {
                     let y = origin.y + FALL * phase * phase * item.bounds.height * scale;
                     Sprite { origin: Point { y, ..origin }, opacity: 1.0 - phase * phase, ..resting }

@@ -23,7 +23,7 @@ const SOURCE: LogSource<RaftProduction> = LogSource {
     epoch_word: "diagram.log.term",
     indices: |world, id| 1..1 + world.disk(id).map_or(0, |disk| disk.log.last_index()),
     entry: |world, id, index| {
-        let stored = *world.disk(id)?.log.entry(index)?;
+        let stored = world.disk(id)?.log.entry(index)?;
         Some(entry(index, stored).committed(world.node(id).is_some_and(|node| index <= node.commit)))
     },
 };

@@ -103,7 +103,7 @@ impl Render for Kafka {
                 .with("epoch", number(metadata.leader_epoch)),
             Message::Register { incarnation } => Text::plain(format!("Register {incarnation}")),
             Message::ElectLeader(id) => Text::plain(format!("ElectLeader {}", listed([*id]))),
-            Message::Heartbeat { .. } => return None,
+            Message::Heartbeat { version, .. } => Text::plain(format!("Heartbeat v{version}")),
         })
     }
 

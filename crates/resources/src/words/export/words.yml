@@ -16,11 +16,7 @@ picture.time: { en: "Virtual time %{time}", zh: "虚拟时间 %{time}" }
 picture.step: { en: "Step %{number} of %{count}", zh: "第 %{number} 步，共 %{count} 步" }
 picture.large-cluster: { en: "A cluster of more than 64 nodes cannot be exported as slides or as an animation. Use fewer nodes.", zh: "超过 64 个节点的集群无法导出为幻灯片或动画。请减少节点数。" }
 picture.message: { en: "%{name} %{from} → %{to}", zh: "%{name} %{from} → %{to}" }
-picture.partition: { en: "Partition: %{groups}", zh: "网络分区：%{groups}" }
-picture.no-operation: { en: "no request yet", zh: "尚无请求" }
-picture.waiting: { en: "waiting %{time}", zh: "已等待 %{time}" }
-picture.unknown: { en: "unknown", zh: "结果未知" }
-picture.failed: { en: "failed", zh: "失败" }
+picture.partition: { en: "partition", zh: "网络分区" }
 picture.diagram: { en: "Space-time diagram up to %{time}", zh: "时空图，截至 %{time}" }
 picture.diagram-says: { en: "Events: %{count}. Processes: %{processes}.", zh: "事件：%{count}。进程：%{processes}。" }
 picture.legend: { en: "Small dot: event. Large dot: notable event. Arrow: message. Cross: lost message.", zh: "小点：事件。大点：关键事件。箭头：消息。叉：丢失的消息。" }

@@ -52,7 +52,7 @@ pub(crate) fn draw(client: &Client, rect: Rect, mark: Option<Tone>, translate: &
     let ink = Ink::Tone(if client.is_absent { Tone::Muted } else { Tone::Client });
     let width = if is_waiting || mark.is_some() { 1.8 } else { 1.0 };
     let outline = Shape::rounded(rect.centred().expanded(-0.5), Pill::radius(rect)).filled(Ink::Card);
-    let outline = outline.stroked(mark.map_or(ink, Ink::Tone), width);
+    let outline = Shape { is_border: true, ..outline.stroked(mark.map_or(ink, Ink::Tone), width) };
     let outline = if client.is_absent { outline.dashed() } else { outline };
     let has_room = rect.width >= 64.0;
     let mut pill = Pill::new(rect, vec![outline], &client.name, ink, has_room && (last.is_some() || client.is_absent));

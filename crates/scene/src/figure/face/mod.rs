@@ -80,7 +80,8 @@ impl TimerMark {
         Self { rect, ..self }.shape(1.0).stroked(Ink::Line, self.thickness())
     }
 
-    pub(crate) fn new(rect: Rect, tone: Tone) -> Self {
+    /// Creates an arc in a square, or a bar in any wider box.
+    pub fn new(rect: Rect, tone: Tone) -> Self {
         Self { rect, tone }
     }
 }

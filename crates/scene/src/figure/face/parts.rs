@@ -69,7 +69,7 @@ pub(crate) fn border(card: &Card, rect: Rect, radius: f64, mark: Option<Tone>) -
     let own = if emphasis == Emphasis::Plain { Ink::LineStrong } else { Ink::Tone(card.tone) };
     let is_dashed = emphasis == Emphasis::Tentative || card.status == Status::Absent;
     let line = Shape::rounded(rect.expanded(-0.5), radius).stroked(mark.map_or(own, Ink::Tone), width);
-    Shape { dashes: is_dashed.then_some("6 4"), ..line }
+    Shape { dashes: is_dashed.then_some("6 4"), is_border: true, ..line }
 }
 
 /// Returns the cross of a crashed node or a lost message, from corner to corner of a box.

@@ -70,6 +70,13 @@ pub struct Mark {
     pub is_dot: bool,
 }
 
+impl Mark {
+    /// The radius of a routine message's dot, in unscaled CSS pixels.
+    pub const DOT_RADIUS: f64 = tracks::DOT;
+    /// The width of a dot's outline, which is all that the dot of a response has.
+    pub const DOT_OUTLINE: f64 = 1.5;
+}
+
 /// The messages of an instant, in CSS pixels.
 #[derive(Clone, Debug, Default, PartialEq)]
 #[non_exhaustive]
@@ -115,6 +122,17 @@ impl MessageLayer {
                 let rect = label.unwrap_or(track.dot().translated(position));
                 marks.push(Mark { track: index, position, rect, is_dot: label.is_none() });
             }
+        }
+    }
+
+    /// Lists the messages of a frame as dots, for an instant at which they are too many to have tracks. [`Mark::track`] is
+    /// the index in `flights`.
+    pub fn dots(flights: &[Flight], layout: &Layout, progress: impl Fn(&Flight) -> f64, marks: &mut Vec<Mark>) {
+        marks.clear();
+        for (track, flight) in flights.iter().enumerate() {
+            let Some(route) = layout.route(flight.from, flight.to) else { continue };
+            let position = route.at(progress(flight));
+            marks.push(Mark { track, position, rect: Rect::square(position, Mark::DOT_RADIUS * layout.scale), is_dot: true });
         }
     }
 

@@ -10,7 +10,7 @@ use crate::{Delivery, Fate, Flight, Message, Rect, Route, Tone};
 use consistory_kernel::{MessageId, ProcessId, Time};
 
 /// The radius of a dot, in unscaled CSS pixels.
-const DOT: f64 = 4.0;
+pub(super) const DOT: f64 = 4.0;
 /// With more prominent messages than this in flight, only the first of each kind has a label during playback.
 const MOVING_LABELS_MAX: usize = 14;
 /// The part of its route at which a message starts, where the routes of a broadcast have already parted.

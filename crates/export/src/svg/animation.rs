@@ -1,0 +1,40 @@
+//! Draws consecutive frames of a run, with the transitions between them.
+
+use super::slides::Slides;
+use consistory_runs::Session;
+use consistory_scene::figure::{Figure, Sprite, Transition};
+
+/// The frames of an animation. Each has the size and the caption of a slide.
+pub struct Animation<'a> {
+    slides: &'a Slides<'a>,
+    previous: Option<Figure>,
+    /// The transitions that are under way, each with its phase in the next frame.
+    transitions: Vec<(Transition, f64)>,
+}
+
+impl<'a> Animation<'a> {
+    /// Starts an animation.
+    pub fn new(slides: &'a Slides<'a>) -> Self {
+        Self { slides, previous: None, transitions: Vec::new() }
+    }
+
+    /// Renders the run at its cursor as the next frame, which is shown for `duration_ms` of real time. A frame that
+    /// outlasts a transition is a pause, and shows it finished.
+    pub fn frame(&mut self, session: &dyn Session, duration_ms: f64) -> String {
+        let slide = self.slides.lay_out(session, self.slides.index_at(session));
+        let advance = duration_ms / Transition::DURATION_MS;
+        if advance >= 1.0 {
+            self.transitions.clear();
+        } else if let Some(previous) = &self.previous {
+            self.transitions.push((Transition::between(previous, &slide.figure), 0.0));
+        }
+        let sprites: Vec<Sprite<'_>> = self.transitions.iter().flat_map(|(transition, phase)| transition.sprites(*phase)).collect();
+        let picture = self.slides.draw(&slide, &sprites);
+        self.transitions.retain_mut(|(_, phase)| {
+            *phase += advance;
+            *phase < 1.0
+        });
+        self.previous = Some(slide.figure);
+        picture
+    }
+}

@@ -1,0 +1,59 @@
+//! Draws the messages of an instant: their arrows, and each as its label or as a dot.
+
+use super::drawing::Drawing;
+use super::figure::draw_layer;
+use super::writer::{PathPoint, Tenths};
+use consistory_kernel::Time;
+use consistory_scene::figure::{Focus, Layout, Mark, MessageLayer};
+use consistory_scene::{Arg, Fate, Flight, Text, Tone};
+
+/// Draws a layer at `now`. If it is empty because the messages are too many, `flights` are drawn as dots.
+pub(super) fn draw_messages(drawing: &mut Drawing<'_>, layer: &MessageLayer, flights: &[Flight], layout: &Layout, now: Time) {
+    draw_layer(drawing, "arrows", &layer.drawing, &Focus::default());
+    let mut marks = Vec::new();
+    if layer.tracks.is_empty() {
+        MessageLayer::dots(flights, layout, |flight| flight.progress(now), &mut marks);
+    } else {
+        layer.marks(|flight| flight.progress(now), &mut marks);
+    }
+    marks.sort_by_key(|mark| !mark.is_dot);
+    for mark in marks {
+        let track = layer.tracks.get(mark.track);
+        let flight = track.map_or_else(|| &flights[mark.track], |track| &track.message.flight);
+        open_group(drawing, flight, flights.iter().any(|other| other.id == flight.id));
+        match track.and_then(|track| track.token()).filter(|_| !mark.is_dot) {
+            Some(token) => {
+                drawing.svg.open("g", &[("transform", &format_args!("translate({})", PathPoint(mark.position)))]);
+                draw_layer(drawing, "label", token, &Focus::default());
+                drawing.svg.close();
+            }
+            None => draw_dot(drawing, mark, flight.tone, flight.filled, layout.scale),
+        }
+        drawing.svg.close();
+    }
+}
+
+/// Opens the group of a message, with its name and its ends as the tooltip.
+fn open_group(drawing: &mut Drawing<'_>, flight: &Flight, is_pending: bool) {
+    let class = match flight.fate {
+        _ if !is_pending => "trail",
+        Fate::Travelling => "flight",
+        Fate::Held { .. } => "flight held",
+        Fate::Doomed { .. } => "flight dying",
+    };
+    let title = Text::key("picture.message")
+        .with("name", Arg::Text(Box::new(flight.name.clone())))
+        .with("from", Arg::Process(flight.from))
+        .with("to", Arg::Process(flight.to));
+    let title = drawing.translate(&title);
+    drawing.svg.open_group(class, &title);
+}
+
+fn draw_dot(drawing: &mut Drawing<'_>, mark: Mark, tone: Tone, is_filled: bool, scale: f64) {
+    let colours = drawing.colours;
+    let stroke = &colours.tone(tone).fill;
+    let fill = if is_filled { stroke } else { &colours.card };
+    let outline = Mark::DOT_OUTLINE * scale;
+    let radius = (mark.rect.width - outline) / 2.0;
+    drawing.svg.circle(mark.position, radius, &[("fill", fill), ("stroke", stroke), ("stroke-width", &Tenths(outline))]);
+}

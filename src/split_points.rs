@@ -182,6 +182,7 @@ split_point! {
             let _ = stylesheets::install();
             menus::listen();
             register_queries();
+            consistory_scene::figure::register_contours();
         });
         let library = Library {
             link: |session, view| session.link(view, codec()),
@@ -191,6 +192,7 @@ split_point! {
             restore: autosave::restore,
             autosave: autosave::start,
             mark_terms: glossary::mark_terms,
+            link_words: glossary::linked_sentence,
         };
         (library, i18n::lazy_english())
     }

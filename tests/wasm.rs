@@ -1,10 +1,10 @@
 //! Checks in a browser, with a counting allocator, that painting a frame does not allocate.
 #![cfg(target_family = "wasm")]
 
-use cluster::painter::{Highlights, Painter};
+use cluster::painter::{Frame, Painter};
 use cluster::palette::Palette;
 use consistory_kernel::{MessageId, ProcessId, StepId, Time};
-use consistory_scene::figure::{Drawing, Layout, MessageContext, MessageLayer, Viewport};
+use consistory_scene::figure::{Figure, Focus, MessageContext, MessageLayer, Viewport};
 use consistory_scene::{
     Card, Emphasis, Fate, Flight, Health, Message, Scene, Shape, Sign, Status, Text, TimerArc, Tone, layout::Point,
 };
@@ -96,16 +96,26 @@ fn painter() -> Painter {
 /// Paints the flight of all messages twice, and checks that the second pass, with warm caches, does not allocate.
 fn check(flights: u16, reduced_motion: bool) {
     let scene = scene(flights);
-    let layout = Layout::cards_only(&scene, Viewport::new(832.0, 697.0));
     let mut painter = painter();
     let messages: Vec<Message> = scene.flights.iter().cloned().map(Message::new).collect();
     let translate = |_: &Text| "AppendEntries".to_owned();
-    painter.set_layer(MessageLayer::new(&messages, &MessageContext::new(&layout, &Drawing::default(), &translate)));
-    let dragged = Some((ProcessId(1), Point { x: 5.0, y: 5.0 }));
-    let highlights = Highlights { message: Some(MessageId(2)), dragged, reduced_motion, cone: None };
+    let figure = Figure::new(&scene, None, Viewport::new(832.0, 697.0), "", &translate);
+    painter.set_layer(MessageLayer::new(&messages, &MessageContext::new(&figure.layout, &figure.drawing, &translate)));
+    let first = Frame {
+        scene: &scene,
+        layout: &figure.layout,
+        faces: &figure.faces,
+        time: 0,
+        real_ms: 0.0,
+        pixel_ratio: 1.5,
+        selected: Some(MessageId(2)),
+        dragged: Some((ProcessId(1), Point { x: 5.0, y: 5.0 })),
+        reduced_motion,
+        focus: &Focus::default(),
+    };
     let mut paint_all = || {
         for frame in 0..=FRAMES {
-            painter.paint(&scene, &layout, frame * LATENCY / FRAMES, highlights, 1.5);
+            painter.paint(&Frame { time: frame * LATENCY / FRAMES, ..first });
         }
     };
     paint_all();

@@ -18,7 +18,7 @@ pub(crate) mod tour;
 use crate::browser::media::matches_media;
 use crate::browser::url::{is_code, param};
 use crate::browser::{focus, fullscreen};
-use crate::cluster::cluster_view;
+use crate::cluster::{ArrangementSwitch, cluster_view};
 use crate::store::listeners::Subscription;
 use crate::store::{Dialog, Layout, Store, View, ViewChange};
 use crate::timeline::TimelineBar;
@@ -194,7 +194,7 @@ fn full_layout(store: &Store, layout: Layout, is_filled: bool) -> Html {
         <div {class}>
             <a class="skip-link" href="#stage" onclick={skip_to_cluster()}>{ store.word("app.skip") }</a>
             <Header content={Content::Run} />
-            <Toolbar />
+            <Toolbar><ArrangementSwitch /></Toolbar>
             <main class="app-stage" id="stage">
                 <h1 class="sr-only">{ store.word("app.heading") }</h1>
                 if is_filled {

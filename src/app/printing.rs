@@ -94,9 +94,10 @@ fn build_sheet(store: &Store) -> Option<()> {
     }
     let selected = store.read_view(View::selected_process);
     let language = store.settings().language;
+    let viewport = Snapshot::VIEWPORT.arranged(store.read_view(|view| view.arrangement));
     let (walkthrough, now, pictures) = store.read(|session| {
         let pictures = match session.as_contest() {
-            None => vec![(None, svg(store, session, selected, Snapshot::VIEWPORT, &colours))],
+            None => vec![(None, svg(store, session, selected, viewport, &colours))],
             Some(comparison) => {
                 let runs = comparison.entries().iter();
                 runs.map(|run| {

@@ -38,3 +38,8 @@ fn enter() -> Option<()> {
 pub(crate) fn is_available() -> bool {
     document().is_some()
 }
+
+/// Returns whether the page is in full screen.
+pub(crate) fn is_active() -> bool {
+    document().and_then(|document| document.fullscreen_element()).is_some()
+}

@@ -1,7 +1,6 @@
 //! Canvas calls that are made for every message in every frame. Strings and colours are passed as JavaScript values, so
 //! they are converted only once.
 
-use consistory_scene::Shape;
 use core::f64::consts::{FRAC_PI_2, TAU};
 use wasm_bindgen::prelude::*;
 use web_sys::{CanvasRenderingContext2d, HtmlCanvasElement};
@@ -49,14 +48,6 @@ pub(crate) fn resize(
     is_changed
 }
 
-/// Adds the outline of a glyph to the path.
-pub(crate) fn outline(context: &CanvasRenderingContext2d, shape: Shape, x: f64, y: f64, radius: f64) {
-    match shape.corners() {
-        [] => circle(context, x, y, radius),
-        corners => polygon(context, corners, x, y, radius),
-    }
-}
-
 /// Adds a circle to the path.
 pub(crate) fn circle(context: &CanvasRenderingContext2d, x: f64, y: f64, radius: f64) {
     context.move_to(x + radius, y);
@@ -70,16 +61,4 @@ pub(crate) fn arc_from_top(context: &CanvasRenderingContext2d, x: f64, y: f64, r
     context.move_to(x, y - radius);
     // Fails only for a negative radius.
     let _ = context.arc(x, y, radius.max(0.0), start, start + TAU * fraction);
-}
-
-fn polygon(context: &CanvasRenderingContext2d, corners: &[(f64, f64)], x: f64, y: f64, radius: f64) {
-    for (index, (right, down)) in corners.iter().enumerate() {
-        let (x, y) = (x + right * radius, y + down * radius);
-        if index == 0 {
-            context.move_to(x, y);
-        } else {
-            context.line_to(x, y);
-        }
-    }
-    context.close_path();
 }

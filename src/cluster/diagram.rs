@@ -3,7 +3,7 @@
 use crate::store::{Store, ViewChange};
 use crate::ui::hooks::{Watch, use_store};
 use consistory_scene::Subject;
-use consistory_scene::figure::{Drawing, Figure, Ink, Item, Shape, TextLine};
+use consistory_scene::figure::{Drawing, Figure, Focus, Ink, Item, Shape, TextLine};
 use consistory_session::Selection;
 use std::rc::Rc;
 use yew::prelude::*;
@@ -12,12 +12,27 @@ use yew::prelude::*;
 #[derive(Properties)]
 pub(crate) struct DiagramLayerProps {
     pub(crate) figure: Rc<Figure>,
+    pub(crate) focus: Rc<Focus>,
+    /// Whether this is the part of the diagram that lies above the cards.
+    #[prop_or_default]
+    pub(crate) is_overlay: bool,
 }
 
 impl PartialEq for DiagramLayerProps {
-    /// The cluster view renders at every step, but creates a new figure only if the diagram has changed.
+    /// The cluster view renders at every step, but most steps leave the diagram as it is.
     fn eq(&self, other: &Self) -> bool {
-        Rc::ptr_eq(&self.figure, &other.figure)
+        let is_same = || self.size() == other.size() && self.drawing() == other.drawing();
+        self.focus == other.focus && (Rc::ptr_eq(&self.figure, &other.figure) || is_same())
+    }
+}
+
+impl DiagramLayerProps {
+    fn drawing(&self) -> &Drawing {
+        if self.is_overlay { &self.figure.overlay } else { &self.figure.drawing }
+    }
+
+    fn size(&self) -> (f64, f64) {
+        (self.figure.layout.width, self.figure.layout.height)
     }
 }
 
@@ -25,16 +40,22 @@ impl PartialEq for DiagramLayerProps {
 #[component]
 pub(crate) fn DiagramLayer(props: &DiagramLayerProps) -> Html {
     let store = &use_store(Watch::SETTINGS);
-    let Figure { layout, drawing, .. } = &*props.figure;
+    let layout = &props.figure.layout;
+    let drawing = props.drawing();
     let view_box = format!("0 0 {:.1} {:.1}", layout.width / drawing.scale, layout.height / drawing.scale);
-    let class = if store.clock().skips_animations(store) { "drawing drawing-still" } else { "drawing" };
+    let class = classes!(
+        if props.is_overlay { "drawing-overlay" } else { "drawing" },
+        store.clock().skips_animations(store).then_some("drawing-still")
+    );
     html! {
         <>
             // A new size places the items anew, instead of moving them.
             <svg key={view_box.clone()} {class} viewBox={view_box} aria-hidden="true" focusable="false">
-                { items(store, drawing) }
+                { items(store, drawing, &props.focus) }
             </svg>
-            <p key="text" class="sr-only drawing-text">{ drawing.description.join("\n") }</p>
+            if !props.is_overlay {
+                <p key="text" class="sr-only drawing-text">{ drawing.description.join("\n") }</p>
+            }
         </>
     }
 }
@@ -52,17 +73,23 @@ pub(super) fn pinned_note(Figure { layout, drawing, .. }: &Figure, zoom: f64) ->
 }
 
 /// Renders the items of a drawing, in its own units.
-pub(super) fn items(store: &Store, drawing: &Drawing) -> Html {
-    drawing.items.iter().map(|each| item(store, each)).collect()
+pub(super) fn items(store: &Store, drawing: &Drawing, focus: &Focus) -> Html {
+    let onclick = |each: &Item| selection_of(each).map(|selection| store.action(ViewChange::Select(Some(selection))));
+    drawing.items.iter().map(|each| item(each, focus.dims_item(each), onclick(each))).collect()
 }
 
-fn item(store: &Store, item: &Item) -> Html {
-    let selection = item.subject.and_then(|subject| match subject {
-        Subject::Node(id) | Subject::Operation(id) => Some(Selection::Process(id)),
-        Subject::Entry(id, index) => Some(Selection::Entry(id, index.try_into().ok()?)),
-    });
-    let class = selection.map(|_| "drawing-control").or(item.title.as_ref().map(|_| "drawing-described"));
-    let onclick = selection.map(|selection| store.action(ViewChange::Select(Some(selection))));
+/// Returns what a click on an item selects.
+pub(super) fn selection_of(item: &Item) -> Option<Selection> {
+    Some(match item.subject? {
+        Subject::Node(id) | Subject::Operation(id) => Selection::Process(id),
+        Subject::Entry(id, index) => Selection::Entry(id, index.try_into().ok()?),
+    })
+}
+
+/// Renders an item as an SVG group.
+pub(crate) fn item(item: &Item, is_dimmed: bool, onclick: Option<Callback<MouseEvent>>) -> Html {
+    let role = onclick.as_ref().map(|_| "drawing-control").or(item.title.as_ref().map(|_| "drawing-described"));
+    let class = classes!(role, is_dimmed.then_some("dimmed"));
     let style = format!("transform:translate({:.1}px,{:.1}px)", item.origin.x, item.origin.y);
     html! {
         <g key={item.key.as_str()} {class} ~style={style} {onclick}>
@@ -85,6 +112,7 @@ pub(crate) fn shape(shape: &Shape) -> Html {
     let (stroke, width) = shape.stroke.unzip();
     html! {
         <path
+            class={shape.is_border.then_some("border")}
             d={shape.path.clone()}
             fill={fill.map(colour)}
             fill-opacity={opacity.filter(|opacity| *opacity < 1.0).map(|opacity| format!("{opacity:.2}"))}
@@ -103,9 +131,10 @@ fn text(line: &TextLine) -> Html {
             x={format!("{:.1}", line.baseline.x)}
             y={format!("{:.1}", line.baseline.y)}
             fill={colour(line.ink)}
-            font-size={format!("{:.0}", line.font.size)}
+            font-size={format!("{:.1}", line.font.size)}
             font-weight={line.font.is_bold.then_some("600")}
             text-anchor={line.align.anchor()}
+            transform={line.is_upward.then(|| format!("rotate(-90 {:.1} {:.1})", line.baseline.x, line.baseline.y))}
         >
             { &line.text }
         </text>

@@ -1,52 +1,69 @@
-//! The SVG layers below the cards: the topology, the diagram, the network's faults and the line that the user is drawing.
+//! The SVG layers below and above the cards: the topology, the diagram, the network's faults and the line that the user is
+//! drawing.
 
 use super::diagram::{DiagramLayer, items};
-use super::gesture::{Gesture, Groups};
+use super::gesture::Gesture;
+use super::partition::PartitionOverlay;
 use super::partition_button::fingertip;
 use crate::store::{Store, View};
 use consistory_scene::Scene;
-use consistory_scene::figure::{Drawing, Figure, Layout, Partition};
+use consistory_scene::figure::{Drawing, Figure, Focus, Layout};
 use std::rc::Rc;
 use yew::prelude::*;
 
-/// The current partition, or a preview of the one that the gesture would create.
-pub(crate) struct PartitionOverlay {
-    /// The sides and lines, with the drawing of the sides.
-    pub(crate) placed: Rc<(Partition, Drawing)>,
-    pub(crate) groups: Groups,
-    /// Whether this is only a preview.
-    pub(crate) preview: bool,
-    /// The points of the line that the user is drawing.
-    pub(crate) drawn: Option<String>,
+/// What the layers show.
+pub(super) struct Layers<'a> {
+    pub(super) store: &'a Store,
+    pub(super) scene: &'a Scene,
+    pub(super) figure: &'a Rc<Figure>,
+    /// The figure's layout, with the routes found so far.
+    pub(super) layout: &'a Layout,
+    pub(super) focus: &'a Rc<Focus>,
+    pub(super) partition: &'a PartitionOverlay,
 }
 
-/// Renders the layers below the cards.
-pub(crate) fn edges(
-    store: &Store,
-    (figure, layout): (&Rc<Figure>, &Layout),
-    scene: &Scene,
-    partition: &PartitionOverlay,
-    gesture: Gesture,
-) -> Html {
-    let layer = |drawing: &Drawing, class: Option<&'static str>| {
-        html! { <g {class} transform={format!("scale({:.4})", drawing.scale)}>{ items(store, drawing) }</g> }
-    };
-    let view_box = format!("0 0 {:.1} {:.1}", layout.width, layout.height);
-    html! {
-        <>
-            <svg class="edges" viewBox={view_box.clone()} aria-hidden="true" focusable="false">
-                { layer(&partition.placed.1, Some("partition-sides")) }
-                { layer(&Drawing::of_topology(scene, layout, store.read_view(View::selected_process)), None) }
-            </svg>
-            <DiagramLayer figure={figure.clone()} />
-            <svg class="edges" viewBox={view_box} aria-hidden="true" focusable="false">
-                { layer(&Drawing::of_link_faults(scene, layout), None) }
-                { layer(&Drawing::of_partition(&partition.placed.0.lines_between(&figure.drawing.covered, layout), layout), partition.preview.then_some("wall-preview")) }
-                if let Some(points) = &partition.drawn {
-                    <polyline class="drawn-line" points={points.clone()} />
-                }
-                { fingertip(gesture) }
-            </svg>
-        </>
+impl Layers<'_> {
+    /// Renders the layers below the cards.
+    pub(super) fn below(&self) -> Html {
+        let Self { store, scene, figure, layout, focus, partition } = *self;
+        let lines = partition.placed.0.lines_between(&figure.drawing.covered, layout);
+        let wall = Drawing::of_partition(&lines, layout);
+        html! {
+            <>
+                <svg class="edges" viewBox={self.view_box()} aria-hidden="true" focusable="false">
+                    { self.layer(&partition.placed.1, Some("partition-sides")) }
+                    { self.layer(&Drawing::of_topology(scene, layout, store.read_view(View::selected_process)), None) }
+                </svg>
+                <DiagramLayer figure={figure.clone()} focus={focus.clone()} />
+                <svg class="edges" viewBox={self.view_box()} aria-hidden="true" focusable="false">
+                    { self.layer(&wall, Some(if partition.preview { "wall wall-preview" } else { "wall" })) }
+                    { partition.healing_line(store, &wall) }
+                </svg>
+            </>
+        }
+    }
+
+    /// Renders the layers above the cards.
+    pub(super) fn above(&self, gesture: Gesture) -> Html {
+        html! {
+            <div key="above" class="above">
+                <DiagramLayer figure={self.figure.clone()} focus={self.focus.clone()} is_overlay=true />
+                <svg class="edges" viewBox={self.view_box()} aria-hidden="true" focusable="false">
+                    { self.layer(&Drawing::of_link_faults(self.scene, self.layout), None) }
+                    if let Some(points) = &self.partition.drawn {
+                        <polyline class="drawn-line" points={points.clone()} />
+                    }
+                    { fingertip(gesture) }
+                </svg>
+            </div>
+        }
+    }
+
+    fn view_box(&self) -> String {
+        format!("0 0 {:.1} {:.1}", self.layout.width, self.layout.height)
+    }
+
+    fn layer(&self, drawing: &Drawing, class: Option<&'static str>) -> Html {
+        html! { <g {class} transform={format!("scale({:.4})", drawing.scale)}>{ items(self.store, drawing, self.focus) }</g> }
     }
 }

@@ -5,7 +5,7 @@ use crate::i18n::{count, number};
 use crate::store::{Store, ViewChange};
 use crate::ui::elements::{button, empty, row_button, tone_class};
 use crate::ui::hooks::{Watch, use_store};
-use consistory_scene::{Arg, Fate, Flight, Shape, Sign, Text};
+use consistory_scene::{Arg, Fate, Flight, Sign, Text, Tone};
 use consistory_session::{Selection, Topics};
 use yew::prelude::*;
 
@@ -52,7 +52,7 @@ fn row(store: &Store, flight: &Flight, selected: bool) -> Html {
     let title = store.text(&message_title(store, flight));
     let line = html! {
         <>
-            { glyph(flight) }
+            { message_symbol(flight.tone, flight.filled, flight.sign) }
             <span class="flight-name">{ title.clone() }</span>
             <span class="flight-fate">{ fate(store, flight) }</span>
         </>
@@ -80,33 +80,12 @@ fn fate(store: &Store, flight: &Flight) -> String {
     store.text(&Text::key(key).with("time", Arg::Time(time)))
 }
 
-fn sign(sign: Sign) -> &'static str {
-    match sign {
+/// Renders the symbol of a message: filled for a request, and hollow for a response.
+pub(crate) fn message_symbol(tone: Tone, is_filled: bool, sign: Sign) -> Html {
+    let sign = match sign {
         Sign::None => "",
-        Sign::Plus => "+",
-        Sign::Minus => "−",
-    }
-}
-
-/// Renders a message's glyph as it appears on the canvas.
-fn glyph(flight: &Flight) -> Html {
-    html! {
-        <svg
-            class={if flight.filled { "glyph" } else { "glyph glyph-hollow" }}
-            viewBox="-13 -13 26 26"
-            aria-hidden="true"
-            focusable="false"
-        >
-            <path d={outline(flight.shape)} />
-            <text y="1">{ format!("{}{}", flight.letter, sign(flight.sign)) }</text>
-        </svg>
-    }
-}
-
-fn outline(shape: Shape) -> String {
-    let corner = |(x, y): &(f64, f64)| format!("{:.1} {:.1}", x * 9.6, y * 9.6);
-    match shape.corners() {
-        [] => "M10 0A10 10 0 1 1 -10 0A10 10 0 1 1 10 0Z".to_owned(),
-        corners => format!("M{}Z", corners.iter().map(corner).collect::<Vec<_>>().join("L")),
-    }
+        Sign::Plus => "✓",
+        Sign::Minus => "✗",
+    };
+    html! { <span class={classes!("token", tone_class(tone), (!is_filled).then_some("token-hollow"))} aria-hidden="true">{ sign }</span> }
 }

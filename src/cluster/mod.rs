@@ -1,69 +1,73 @@
 //! The main view: a protocol's diagram with the node cards in it, the messages between them, partitions, clients and drag
 //! gestures.
 //!
-//! There are three layers: SVG for the diagram and the topology, HTML for cards and clients, and a canvas on top for
-//! everything that moves. Yew renders the first two. The logic is in [`consistory_scene::figure`] and [`gesture`]; the
+//! There are three layers: SVG for the diagram and the topology, an element with an SVG face for each card and client,
+//! and a canvas on top for everything that moves. Yew renders the first two. The logic is in [`consistory_scene::figure`] and [`gesture`]; the
 //! components only render and forward events.
 
+mod arrangement;
 pub(crate) mod canvas;
 mod card;
 mod client;
 mod diagram;
 mod edges;
 mod editors;
+mod emphasis;
+mod face;
+mod figure;
 mod gesture;
 mod hint;
-mod label;
 mod lanes;
 mod lasso;
 mod menu;
 mod message_list;
 mod painter;
 pub(crate) mod palette;
+mod partition;
 mod partition_button;
 mod pointer;
+mod processes;
 mod renderer;
 mod roving;
 #[cfg(test)]
 mod tests;
 mod toolbar;
 
-pub(crate) use card::{cell, gauge, quorum, static_card, status_classes};
-pub(crate) use client::{mark, state_class};
-pub(crate) use diagram::shape;
+pub(crate) use arrangement::ArrangementSwitch;
+pub(crate) use card::{static_card, status_classes};
+pub(crate) use client::mark;
+pub(crate) use diagram::{item, shape};
 pub(crate) use editors::EditorBoxes;
 pub(crate) use hint::rules_off;
-pub(crate) use message_list::MessageList;
-pub(crate) use painter::sample::Sample;
+pub(crate) use message_list::{MessageList, message_symbol};
 pub(crate) use renderer::pointer_position;
 
 use crate::browser::media::on_colour_scheme_change;
-use crate::store::view::Detail;
+use crate::browser::url::param;
 use crate::store::{Store, View};
-use crate::ui::hooks::{Watch, use_font_scale, use_size, use_store};
+use crate::ui::hooks::{Watch, use_store};
 use crate::ui::lazy::{LazyId, lazy};
-use card::node_card;
-use client::client_chip;
 use consistory_grading::Kind;
-use consistory_kernel::ProcessId;
 use consistory_scene::diagram::Diagram;
-use consistory_scene::figure::{Drawing, Figure, Layout, Partition, Viewport};
-use consistory_scene::layout::Point;
-use consistory_scene::{Rect, Scene, Text};
+use consistory_scene::figure::{Figure, Layout, Viewport};
+use consistory_scene::{Scene, Text};
 use consistory_session::{Selection, Topics};
-use edges::PartitionOverlay;
-use edges::edges;
+use edges::Layers;
 use editors::{editors, use_size_while_typing};
-use gesture::{Gesture, Outcome};
+use emphasis::{use_focus, use_vocabulary};
+use figure::{Shown, use_figure, use_viewport};
+use gesture::Gesture;
 use lanes::LaneGesture;
 use lasso::Lasso;
-use menu::{MenuTarget, NodeMenu};
+use menu::NodeMenu;
+use partition::{use_partition_label, use_partition_overlay};
 use partition_button::PartitionButton;
-use renderer::Renderer;
+use processes::Processes;
+use renderer::{Backdrop, Renderer};
 use std::cell::Cell;
 use std::rc::Rc;
 use toolbar::MessageToolbar;
-use web_sys::{Element, HtmlCanvasElement, HtmlElement};
+use web_sys::{HtmlCanvasElement, HtmlElement};
 use yew::prelude::*;
 
 /// Renders the view that suits the run: cards, or the lazily loaded view of a large cluster.
@@ -95,7 +99,7 @@ impl PartialEq for ClusterViewProps {
 /// The nodes as cards, with their clients, links, partitions and messages.
 #[component]
 pub(crate) fn ClusterView(props: &ClusterViewProps) -> Html {
-    let store = &use_store(Watch::topics(Topics::SCENE).and_view().and_clock());
+    let store = &use_store(Watch::topics(Topics::SCENE).and_view().and_clock().and_pointing());
     let root = use_node_ref();
     let canvas = use_node_ref();
     let renderer = use_ref(Renderer::default);
@@ -113,16 +117,35 @@ pub(crate) fn ClusterView(props: &ClusterViewProps) -> Html {
     let viewport = use_node_ref();
     let size = use_viewport(store, &viewport);
     let kept_size = use_size_while_typing(size);
-    let (figure, layout, zoom) = use_figure(store, &scene, kept_size, props.arrange);
+    let Shown { figure, layout, zoom } = use_figure(store, &scene, kept_size, props.arrange);
+    let focus = use_focus(store, &scene, &figure);
+    use_vocabulary(store, &scene, &figure);
     renderer.magnify(zoom);
     // A gesture on a lane draws no partition, unless the partition button is on.
     let on_lane =
         LaneGesture::of(&figure.drawing.controls, gesture).filter(|lane| lane.arrow.is_some() && !*is_drawing);
     let gesture = if on_lane.is_some() { Gesture::None } else { gesture };
-    let partition = use_partition_overlay(&layout, &scene, gesture, &lasso.borrow());
-    let (label, label_rect) = use_partition_label(store, &scene, &layout, &figure.drawing.covered, &partition).unzip();
+    let partition = use_partition_overlay(store, &layout, &scene, gesture, &lasso.borrow());
+    let (label, label_rect) = use_partition_label(store, &scene, &figure, &layout, &partition).unzip();
 
-    use_painting(store, &renderer, &canvas, (&figure, &layout), gesture, (&partition, label_rect));
+    use_painting(store, &renderer, &canvas);
+    let backdrop = (Shared(figure.clone()), Shared(focus.clone()), Shared(partition.placed.clone()), label_rect, gesture.dragged());
+    use_effect_with(backdrop, {
+        let store = store.clone();
+        let renderer = renderer.clone();
+        let layout = layout.clone();
+        move |(figure, focus, placed, label, dragged)| {
+            renderer.set_backdrop(&store, Backdrop {
+                figure: figure.0.clone(),
+                layout,
+                focus: focus.0.clone(),
+                dragged: *dragged,
+                partition_lines: placed.0.0.lines.clone(),
+                partition_label: *label,
+            });
+            store.request_frame();
+        }
+    });
     use_effect_with(root.clone(), {
         let gesture = gesture_state.clone();
         move |root| {
@@ -146,11 +169,16 @@ pub(crate) fn ClusterView(props: &ClusterViewProps) -> Html {
     let processes = Processes {
         store,
         scene: &scene,
-        layout: &layout,
-        selection,
+        figure: &figure,
+        focus: &focus,
+        selected: store.read_view(View::selected_process),
         dragged: gesture.dragged(),
         tab_stop: tab_stop.or_else(|| scene.cards.first().map(|card| card.id)),
     };
+    let layers = Layers { store, scene: &scene, figure: &figure, layout: &layout, focus: &focus, partition: &partition };
+    // Cards glide within a view, but jump to their places in another view or another run.
+    let setting = (size, store.run_id());
+    let glides = use_ref(|| Cell::new(setting)).replace(setting) == setting;
     // Nothing is placed until the view has been measured: moving it afterwards would be a layout shift.
     let is_measured = layout.width > 0.0;
     let scrolls = layout.height * zoom > f64::from(size.1) + 1.0;
@@ -167,7 +195,7 @@ pub(crate) fn ClusterView(props: &ClusterViewProps) -> Html {
                 <div class={scrolls.then_some("stage-scrolls")}>
                     <div
                         ref={&root}
-                        class={classes!("stage", gesture.is_drag().then_some("stage-dragging"), is_drawing.then_some("stage-divides"))}
+                        class={classes!("stage", gesture.is_drag().then_some("stage-dragging"), is_drawing.then_some("stage-divides"), glides.then_some("stage-glides"))}
                         ~style={stage_style(&layout, zoom)}
                         role="region"
                         aria-label={store.word("stage.title")}
@@ -175,14 +203,16 @@ pub(crate) fn ClusterView(props: &ClusterViewProps) -> Html {
                         onpointermove={moved}
                         onpointerup={up}
                         onpointercancel={cancel}
+                        onpointerleave={store.callback(|store, _| store.pointing().point_at_element(Vec::new()))}
                         onkeydown={roving::on_key(store, &layout, &root)}
                         onfocusin={roving::on_focus(tab_stop.setter())}
                     >
-                        { edges(store, (&figure, &layout), &scene, &partition, gesture) }
-                        { label.unwrap_or_default() }
+                        { layers.below() }
                         <div key="clients" class="clients">{ if is_measured { processes.clients() } else { Html::default() } }</div>
                         <div key="cards" class="cards" role="group" aria-label={store.word("stage.nodes")}>{ if is_measured { processes.cards(&menu) } else { Html::default() } }</div>
+                        { layers.above(gesture) }
                         { editors(store, &figure) }
+                        { label.unwrap_or_default() }
                         <canvas key="canvas" ref={&canvas} class="canvas" aria-hidden="true"></canvas>
                         if let Some(id) = selected_message {
                             <MessageToolbar {id} renderer={(*renderer).clone()} />
@@ -208,64 +238,10 @@ fn stage_style(layout: &Layout, zoom: f64) -> String {
     if zoom > 1.0 { format!("{size};transform:scale({zoom:.4});transform-origin:0 0") } else { size }
 }
 
-/// Returns the protocol's diagram, unless the view leaves it out.
-fn shown_diagram(store: &Store) -> Option<Rc<consistory_scene::diagram::Diagram>> {
-    let (detail, selected) = store.read_view(|view| (view.detail, view.selected_process()));
-    let Detail::Diagram(featured) = detail else { return None };
-    store.read(|session| session.diagram(selected.or(featured)))
-}
-
-/// Returns the size of the view. A diagram that scrolls starts at its top, and goes to a violation's sentence when that
-/// appears or the view is resized.
-#[hook]
-fn use_viewport(store: &Store, viewport: &NodeRef) -> (i32, i32) {
-    let size = use_size(viewport);
-    let diagram = shown_diagram(store);
-    // In a comparison or the course, the text beside the diagram tells of a violation.
+/// Returns whether a caption below the view shows the walkthrough's step, or else the diagram's own sentence.
+fn has_caption(store: &Store) -> bool {
     let is_alone = !store.is_follower() && store.read_view(|view| view.course.is_none());
-    let has_alert = size.0 > 0 && is_alone && diagram.is_some_and(|diagram| diagram.alert_sentence().is_some());
-    use_effect_with((has_alert.then_some(size), store.run_id(), viewport.clone()), |(alert, _, viewport)| {
-        let scroller = viewport.cast().and_then(|viewport: Element| viewport.first_element_child());
-        if let Some(scroller) = scroller {
-            scroller.set_scroll_top(if alert.is_some() { scroller.scroll_height() } else { 0 });
-        }
-    });
-    size
-}
-
-/// Returns the figure, which is recomputed only when its inputs change, and its layout, which stays the same `Rc` for as
-/// long as the processes stay in place, and so keeps its routes. The third value is its magnification.
-#[hook]
-fn use_figure(store: &Store, scene: &Scene, size: (i32, i32), arrange: Arrange) -> (Rc<Figure>, Rc<Layout>, f64) {
-    let scale = use_font_scale(size);
-    let (width, height) = (f64::from(size.0), f64::from(size.1));
-    let zoom = Viewport::new(width, height).scaled(scale).magnification();
-    let diagram = shown_diagram(store).filter(|_| size.0 > 0);
-    let step = store.read(|session| session.current_step());
-    let cards: Vec<_> = scene.cards.iter().map(|card| (card.id, card.status)).collect();
-    let clients: Vec<ProcessId> = scene.clients.iter().map(|client| client.id).collect();
-    let inputs = (diagram.clone().map(Shared), step.clone(), cards, clients, scene.positions(), size, store.language());
-    let may_scroll = may_scroll(store, height / scale);
-    let figure = use_memo((inputs, store.run_id(), may_scroll), |_| {
-        let viewport = Viewport::new(width / zoom, height / zoom).scaled(scale).scrolling(may_scroll);
-        let caption = step.map(|step| store.text(&step)).unwrap_or_default();
-        arrange(scene, diagram.as_deref(), viewport, &caption, &|text| store.text(text))
-    });
-    let latest = use_mut_ref(|| Rc::new(figure.layout.clone()));
-    if **latest.borrow() != figure.layout {
-        latest.replace(Rc::new(figure.layout.clone()));
-    }
-    let layout = latest.borrow().clone();
-    (figure, layout, zoom)
-}
-
-/// Returns whether a diagram that is too tall scrolls, instead of giving way to the cards alone.
-///
-/// Above a phone's open sheet every node must stay in sight, and a short embed must not catch the host page's swipes.
-fn may_scroll(store: &Store, height: f64) -> bool {
-    const EMBED_HEIGHT_MIN: f64 = 390.0;
-    let is_covered = store.read_view(View::is_sheet_open);
-    !is_covered && (!store.settings().embedded || height >= EMBED_HEIGHT_MIN)
+    is_alone && (!store.settings().embedded || param("story").is_some())
 }
 
 /// An `Rc` that is compared by address, as a cheap dependency of a hook.
@@ -277,67 +253,9 @@ impl<T> PartialEq for Shared<T> {
     }
 }
 
-/// Returns the current partition, or a preview of the one that ending the gesture would create.
+/// Paints the canvas in every animation frame, and keeps the painter's colours up to date.
 #[hook]
-fn use_partition_overlay(layout: &Rc<Layout>, scene: &Scene, gesture: Gesture, lasso: &Lasso) -> PartitionOverlay {
-    let lasso = matches!(gesture, Gesture::Line { .. }).then_some(lasso);
-    let intended = match lasso.and_then(|lasso| lasso.outcome(layout)).unwrap_or_else(|| gesture.outcome(layout, scene))
-    {
-        Outcome::Partition(groups) => Some(groups),
-        Outcome::Nothing | Outcome::Click(_) | Outcome::Select(_) | Outcome::Link(..) => None,
-    };
-    let preview = intended.is_some();
-    let groups = intended.unwrap_or_else(|| scene.groups.clone());
-    let placed = use_memo((layout.clone(), groups.clone()), |(layout, groups)| {
-        let partition = Partition::new(layout, groups);
-        let sides = Drawing::of_sides(&partition, layout);
-        (partition, sides)
-    });
-    PartitionOverlay { placed, groups, preview, drawn: lasso.map(Lasso::points) }
-}
-
-/// Returns the label of the current partition and its bounding box, if there is room for it. It stays in place
-/// until the diagram draws a text there.
-#[hook]
-fn use_partition_label(
-    store: &Store,
-    scene: &Scene,
-    layout: &Rc<Layout>,
-    covered: &[Rect],
-    partition: &PartitionOverlay,
-) -> Option<(Html, Rect)> {
-    let labels = (!partition.groups.is_empty() && !partition.preview).then(|| label::labels(store, scene));
-    let (last, moves) = &*use_ref(<(Cell<Option<Rect>>, Cell<u32>)>::default);
-    if last.take().is_some_and(|label| covered.iter().any(|text| label.gap(*text) < 0.0)) {
-        moves.set(moves.get().wrapping_add(1));
-    }
-    let placed = use_memo(
-        (Shared(partition.placed.clone()), layout.clone(), labels, moves.get()),
-        |(Shared(placed), layout, labels, _)| {
-            let labels = labels.as_ref()?;
-            let (index, centre) = label::place(layout, covered, &placed.0.lines, labels)?;
-            Some((labels.get(index)?.clone(), centre))
-        },
-    );
-    let (text, centre) = Option::as_ref(&placed)?;
-    let (width, height) = label::size(text, layout);
-    let style = format!("transform:translate({:.1}px,{:.1}px) translate(-50%,-50%)", centre.x, centre.y);
-    let label = html! { <div key="wall-label" class="wall-label" ~style={style}>{ text }</div> };
-    last.set(Some(Rect { centre: *centre, width, height }));
-    Some((label, last.get()?))
-}
-
-/// Paints the canvas in every animation frame, and keeps the painter's colours and layout up to date.
-#[hook]
-fn use_painting(
-    store: &Store,
-    renderer: &Renderer,
-    canvas: &NodeRef,
-    placed: (&Rc<Figure>, &Rc<Layout>),
-    gesture: Gesture,
-    overlay: (&PartitionOverlay, Option<Rect>),
-) {
-    let (partition, partition_label) = overlay;
+fn use_painting(store: &Store, renderer: &Renderer, canvas: &NodeRef) {
     let handles = || (store.clone(), renderer.clone(), canvas.clone());
     use_effect_with((), {
         let (store, renderer, canvas) = handles();
@@ -357,22 +275,6 @@ fn use_painting(
         let (store, renderer, canvas) = handles();
         move |_| recolour(&renderer, &canvas, &store)
     });
-    use_effect_with(
-        (
-            Shared(placed.0.clone()),
-            Shared(placed.1.clone()),
-            gesture.dragged(),
-            Shared(partition.placed.clone()),
-            partition_label,
-        ),
-        {
-            let (store, renderer) = (store.clone(), renderer.clone());
-            move |(figure, layout, dragged, Shared(partition), label)| {
-                renderer.set_layout(figure.0.clone(), layout.0.clone(), *dragged, (partition.0.lines.clone(), *label));
-                store.request_frame();
-            }
-        },
-    );
 }
 
 /// Reads the current colours and paints again.
@@ -380,53 +282,5 @@ fn recolour(renderer: &Renderer, canvas: &NodeRef, store: &Store) {
     if let Some(canvas) = canvas.cast::<HtmlElement>() {
         renderer.recolour(&canvas);
         store.request_frame();
-    }
-}
-
-/// The nodes and clients to render.
-struct Processes<'a> {
-    store: &'a Store,
-    scene: &'a Scene,
-    layout: &'a Layout,
-    selection: Option<Selection>,
-    dragged: Option<(ProcessId, Point)>,
-    /// The card in the Tab order.
-    tab_stop: Option<ProcessId>,
-}
-
-impl Processes<'_> {
-    fn is_selected(&self, id: ProcessId) -> bool {
-        self.selection == Some(Selection::Process(id))
-    }
-
-    fn clients(&self) -> Html {
-        html! {
-            for (client, (_, rect)) in self.scene.clients.iter().zip(&self.layout.clients) {
-                { client_chip(self.store, client, *rect, self.layout, self.is_selected(client.id)) }
-            }
-        }
-    }
-
-    fn cards(&self, menu: &UseStateHandle<Option<MenuTarget>>) -> Html {
-        let menu = menu.clone();
-        let on_more = Callback::from(move |(node, button): (ProcessId, Element)| {
-            let bounds = button.get_bounding_client_rect();
-            let place = Point { x: bounds.left(), y: bounds.bottom() + 4.0 };
-            menu.set(Some(MenuTarget { node, other: None, place }));
-        });
-        let by = |id: ProcessId| self.dragged.filter(|(dragged, _)| *dragged == id).map(|(_, by)| by);
-        html! {
-            for (card, (_, rect)) in self.scene.cards.iter().zip(&self.layout.cards) {
-                { node_card(self.store, card, &card::CardState {
-                    rect: by(card.id).map_or(*rect, |by| rect.translated(by)),
-                    variant: self.layout.variant,
-                    selected: self.is_selected(card.id),
-                    dragged: by(card.id).is_some(),
-                    tab_stop: self.tab_stop == Some(card.id),
-                    view_width: self.layout.width,
-                    scale: self.layout.scale,
-                }, &on_more) }
-            }
-        }
     }
 }

@@ -17,6 +17,8 @@ pub(crate) struct Palette {
     pub(crate) text_on_fill: Vec<JsValue>,
     /// The background.
     pub(crate) paper: JsValue,
+    /// The background of a box.
+    card: JsValue,
     /// Text on the background.
     pub(crate) ink: JsValue,
     /// Faint lines.
@@ -28,13 +30,21 @@ pub(crate) struct Palette {
 }
 
 impl Palette {
-    /// Returns the colour of a tone or of the paper. Any other ink gets the colour of text.
+    /// Returns the colour of an ink.
     pub(crate) fn colour(&self, ink: Ink) -> &JsValue {
         match ink {
-            Ink::Tone(tone) => self.fill.get(tone.index()).unwrap_or(&self.ink),
+            Ink::Tone(tone) => self.tone(tone.index()),
+            Ink::Upon(tone) => self.text_on_fill.get(tone.index()).unwrap_or(&self.paper),
             Ink::Paper => &self.paper,
+            Ink::Card | Ink::Panel => &self.card,
+            Ink::Line | Ink::LineStrong => &self.line,
             _ => &self.ink,
         }
+    }
+
+    /// Returns the colour of the tone with an index.
+    pub(crate) fn tone(&self, index: usize) -> &JsValue {
+        self.fill.get(index).unwrap_or(&self.ink)
     }
 
     /// Reads the colours that apply to `probe`. Each is assigned to its `color`, because only a colour property
@@ -54,6 +64,7 @@ impl Palette {
             fill: all(""),
             text_on_fill: all("-upon"),
             paper: resolve("paper"),
+            card: resolve("card"),
             ink: resolve("ink"),
             line: resolve("line-strong"),
             focus: resolve("focus"),

@@ -1,5 +1,6 @@
 //! Handles mouse, pen and touch input in the cluster view.
 
+use super::diagram::selection_of;
 use super::gesture::{Gesture, Outcome};
 use super::lanes::LaneGesture;
 use super::lasso::Lasso;
@@ -7,8 +8,8 @@ use super::menu::MenuTarget;
 use super::renderer::{Renderer, hit_radius, pointer_position};
 use crate::browser::focus;
 use crate::store::{Store, ViewChange};
-use consistory_kernel::ProcessId;
-use consistory_scene::figure::{Figure, Layout};
+use consistory_kernel::{MessageId, ProcessId};
+use consistory_scene::figure::{Figure, Layout, Target};
 use consistory_scene::layout::Point;
 use consistory_session::{EditCommand, Selection};
 use gloo::events::{EventListener, EventListenerOptions};
@@ -76,8 +77,8 @@ impl Pointer {
             return;
         };
         let point = pointer_position(&view, event);
-        let card = self.layout.card_at(point).filter(|_| !is_drawing);
-        let message = if card.is_none() && !is_drawing { self.renderer.hit(point, hit_radius(event)) } else { None };
+        let message = if is_drawing { None } else { self.message_at(point, event) };
+        let card = if is_drawing || message.is_some() { None } else { self.layout.card_at(point) };
         if event.pointer_type() == "touch" && !is_drawing {
             let on = card.map(Selection::Process).or(message.map(Selection::Message));
             self.gesture.set(Gesture::Finger { on, start: point, holds: false });
@@ -98,6 +99,17 @@ impl Pointer {
         let _ = view.set_pointer_capture(event.pointer_id());
     }
 
+    /// Returns the message at a point. On a card, only a direct hit counts.
+    fn message_at(&self, point: Point, event: &PointerEvent) -> Option<MessageId> {
+        self.renderer.hit(point, if self.layout.card_at(point).is_some() { 0.0 } else { hit_radius(event) })
+    }
+
+    /// Returns the process and the items at a point.
+    fn targets_at(&self, point: Point) -> Vec<Target> {
+        let processes = self.layout.boxes().filter(|(_, rect)| rect.contains(point)).map(|(id, _)| Target::Process(*id));
+        processes.chain(self.figure.items_at(point).map(|item| Target::Item(item.key.clone()))).collect()
+    }
+
     /// Continues the gesture, or updates the hover state if there is none.
     fn on_move(&self, event: &PointerEvent) {
         let Some(view) = self.root.cast::<HtmlElement>() else {
@@ -106,8 +118,7 @@ impl Pointer {
         let point = pointer_position(&view, event);
         let gesture = *self.gesture;
         if gesture == Gesture::None {
-            let card = self.layout.card_at(point);
-            let message = if card.is_none() { self.renderer.hit(point, hit_radius(event)) } else { None };
+            let message = self.message_at(point, event);
             let is_on_lane = self.figure.drawing.controls.iter().any(|lane| lane.area.contains(point));
             let cursor = match message {
                 Some(_) => "pointer",
@@ -116,8 +127,9 @@ impl Pointer {
             };
             // Only a mouse can hover.
             if event.pointer_type() == "mouse" {
-                let hovered = card.map(Selection::Process).or(message.map(Selection::Message));
+                let hovered = message.map(Selection::Message).or(self.layout.card_at(point).map(Selection::Process));
                 self.store.update_view(ViewChange::Point(hovered));
+                self.store.pointing().point_at_element(message.map_or_else(|| self.targets_at(point), |id| vec![Target::Message(id)]));
             }
             // An empty value removes the property.
             let _ = view.style().set_property("cursor", cursor);
@@ -137,7 +149,8 @@ impl Pointer {
         let Some(view) = self.root.cast::<HtmlElement>() else {
             return;
         };
-        let gesture = gesture.moved(pointer_position(&view, event));
+        let point = pointer_position(&view, event);
+        let gesture = gesture.moved(point);
         if let Some(lane) = LaneGesture::of(&self.figure.drawing.controls, gesture).filter(|_| !*self.is_drawing) {
             if let Some(statement) = lane.statement {
                 self.store.edit_and_play(statement.to_owned());
@@ -151,13 +164,14 @@ impl Pointer {
         if matches!(outcome, Outcome::Partition(_)) {
             self.is_drawing.set(false);
         }
-        self.apply(outcome, place);
+        self.apply(outcome, point, place);
     }
 
-    fn apply(&self, outcome: Outcome, place: Point) {
+    /// Applies the outcome of a gesture that has ended at `point` in the view, which is `place` in the window.
+    fn apply(&self, outcome: Outcome, point: Point, place: Point) {
         match outcome {
             Outcome::Nothing => {}
-            Outcome::Click(id) => self.click(id),
+            Outcome::Click(id) => self.click(id, point),
             Outcome::Select(selection) => self.store.update_view(ViewChange::Select(selection)),
             Outcome::Link(a, b) if !self.store.offers_edit(&EditCommand::Cut(a, b)) => {}
             Outcome::Link(a, b) => self.menu.set(Some(MenuTarget { node: a, other: Some(b), place })),
@@ -166,8 +180,10 @@ impl Pointer {
         }
     }
 
-    fn click(&self, id: ProcessId) {
-        self.store.update_view(ViewChange::Select(Some(Selection::Process(id))));
+    /// Selects a node, or the entry of its log that is at `point`.
+    fn click(&self, id: ProcessId, point: Point) {
+        let entry = self.figure.items_at(point).filter(|item| item.owner == Some(id)).filter_map(selection_of).last();
+        self.store.update_view(ViewChange::Select(entry.or(Some(Selection::Process(id)))));
         let view = self.root.cast::<Element>();
         let selector = format!("[data-process=\"{}\"]", id.0);
         focus::set(view.and_then(|view| view.query_selector(&selector).ok().flatten()));

@@ -1,11 +1,11 @@
-//! The painting state that the cluster view's components share outside Yew: the layout, the painter and the dragged
+//! The painting state that the cluster view's components share outside Yew: the figure, the painter and the dragged
 //! card.
 
-use super::painter::{Highlights, Painter};
+use super::painter::{Frame, Painter};
 use super::palette::Palette;
 use crate::store::Store;
 use consistory_kernel::{MessageId, ProcessId, Time};
-use consistory_scene::figure::{Figure, Layout, MessageContext, MessageLayer, PartitionLine};
+use consistory_scene::figure::{Figure, Focus, Layout, MessageContext, MessageLayer, PartitionLine, Transition};
 use consistory_scene::layout::Point;
 use consistory_scene::{Rect, Scene, Text};
 use consistory_session::Selection;
@@ -18,18 +18,36 @@ use web_sys::{HtmlCanvasElement, HtmlElement, MouseEvent, PointerEvent};
 #[derive(Clone, Default)]
 pub(crate) struct Renderer(Rc<RefCell<Inner>>);
 
+/// What Yew has rendered below the canvas.
+pub(super) struct Backdrop {
+    pub(super) figure: Rc<Figure>,
+    /// The figure's layout, with the routes found so far.
+    pub(super) layout: Rc<Layout>,
+    pub(super) focus: Rc<Focus>,
+    /// The dragged card and its offset.
+    pub(super) dragged: Option<(ProcessId, Point)>,
+    pub(super) partition_lines: Vec<PartitionLine>,
+    pub(super) partition_label: Option<Rect>,
+}
+
+/// What the painter's messages are laid out for.
+struct LaidOut {
+    scene: Rc<Scene>,
+    language: Language,
+    paused_at: Option<Time>,
+}
+
 #[derive(Default)]
 struct Inner {
-    /// The figure, and its layout with the routes found so far.
-    placed: Option<(Rc<Figure>, Rc<Layout>)>,
-    /// The scene, the language and the time of the pause for which the painter's messages are laid out.
-    laid_out: Option<(Rc<Scene>, Language, Option<Time>)>,
+    backdrop: Option<Backdrop>,
+    laid_out: Option<LaidOut>,
     painter: Option<Painter>,
     /// The time that the canvas shows, unless anything but the time has changed since.
     painted_at: Option<Time>,
-    dragged: Option<(ProcessId, Point)>,
-    partition_lines: Vec<PartitionLine>,
-    partition_label: Option<Rect>,
+    /// Whether the run was playing in the latest frame.
+    was_playing: bool,
+    /// The latest time that playback has reached. A figure of any other time was reached by a jump.
+    played_to: Option<Time>,
     magnification: f64,
 }
 
@@ -56,20 +74,19 @@ impl Renderer {
         }
     }
 
-    /// Updates the layout, the offset of the dragged card, and the partition's lines and label.
-    pub(crate) fn set_layout(
-        &self,
-        figure: Rc<Figure>,
-        layout: Rc<Layout>,
-        dragged: Option<(ProcessId, Point)>,
-        partition: (Vec<PartitionLine>, Option<Rect>),
-    ) {
-        let mut inner = self.0.borrow_mut();
-        inner.placed = Some((figure, layout));
-        inner.dragged = dragged;
-        (inner.partition_lines, inner.partition_label) = partition;
+    /// Replaces the backdrop. If playback has changed the figure, the change is shown as a transition.
+    pub(super) fn set_backdrop(&self, store: &Store, backdrop: Backdrop) {
+        let inner = &mut *self.0.borrow_mut();
+        if let (Some(painter), Some(old)) = (&mut inner.painter, &inner.backdrop) {
+            let is_played = inner.played_to == Some(store.read(|session| session.now()));
+            if !is_played || store.settings().reduced_motion || old.layout.cards != backdrop.layout.cards {
+                painter.finish_transitions();
+            } else if !Rc::ptr_eq(&old.figure, &backdrop.figure) {
+                painter.start(Transition::between(&old.figure, &backdrop.figure), real_ms());
+            }
+        }
+        inner.backdrop = Some(backdrop);
         inner.laid_out = None;
-        inner.painted_at = None;
     }
 
     /// Sets the factor by which the view is enlarged, so that the canvas stays sharp.
@@ -79,48 +96,48 @@ impl Renderer {
 
     /// Paints a frame.
     pub(crate) fn paint(&self, store: &Store, time: Time) {
-        let pixel_ratio = web_sys::window().map_or(1.0, |window| window.device_pixel_ratio());
         let scene = store.read(|session| session.scene());
-        let selection = store.read_view(|view| view.selection);
-        let cone = store.cached_cone();
-        let mut inner = self.0.borrow_mut();
-        let inner = &mut *inner;
-        let (Some(painter), Some((figure, layout))) = (&mut inner.painter, &inner.placed) else {
+        let is_playing = store.clock().is_playing(store);
+        let inner = &mut *self.0.borrow_mut();
+        let was_playing = core::mem::replace(&mut inner.was_playing, is_playing);
+        if is_playing || was_playing {
+            inner.played_to = Some(time);
+        } else if inner.played_to != Some(time) {
+            inner.played_to = None;
+        }
+        let (Some(painter), Some(backdrop)) = (&mut inner.painter, &inner.backdrop) else {
             return;
         };
-        let (language, is_playing) = (store.language(), store.clock().is_playing(store));
-        let paused_at = (!is_playing).then_some(time);
-        if !inner
-            .laid_out
-            .as_ref()
-            .is_some_and(|(last, of, at)| Rc::ptr_eq(last, &scene) && (*of, *at) == (language, paused_at))
-        {
-            let (messages, step) = store.read(|session| (session.messages(!is_playing), session.current_step()));
-            let translate = |text: &Text| store.text(text);
-            let caption = step.as_ref().map(translate).unwrap_or_default();
-            let mut cx = MessageContext::new(layout, &figure.drawing, &translate);
-            (cx.caption, cx.paused_at, cx.overlay, cx.previous) =
-                (&caption, paused_at, inner.partition_label, &painter.layer().labels);
-            cx.partition = &inner.partition_lines;
-            painter.set_layer(MessageLayer::new(&messages, &cx));
-            inner.laid_out = Some((scene.clone(), language, paused_at));
+        let wanted = LaidOut { scene: scene.clone(), language: store.language(), paused_at: (!is_playing).then_some(time) };
+        if inner.laid_out.as_ref() != Some(&wanted) {
+            painter.set_layer(lay_out(store, backdrop, wanted.paused_at));
+            inner.laid_out = Some(wanted);
             inner.painted_at = None;
         }
         // Without a GPU, repainting the canvas is most of a frame's work.
-        if is_playing && inner.painted_at.is_some_and(|since| !has_moved(&scene, layout, since, time)) {
+        let is_still = inner.painted_at.is_some_and(|since| !has_moved(&scene, &backdrop.figure, since, time));
+        if is_playing && is_still && !painter.has_transitions() {
             return;
         }
         inner.painted_at = Some(time);
-        let highlights = Highlights {
-            message: match selection {
+        painter.paint(&Frame {
+            scene: &scene,
+            layout: &backdrop.layout,
+            faces: &backdrop.figure.faces,
+            time,
+            real_ms: if painter.has_transitions() { real_ms() } else { 0.0 },
+            pixel_ratio: inner.magnification * web_sys::window().map_or(1.0, |window| window.device_pixel_ratio()),
+            selected: match store.read_view(|view| view.selection) {
                 Some(Selection::Message(id)) => Some(id),
                 Some(Selection::Process(_) | Selection::Step(_) | Selection::Entry(..)) | None => None,
             },
-            dragged: inner.dragged,
+            dragged: backdrop.dragged,
             reduced_motion: store.settings().reduced_motion,
-            cone: cone.as_deref(),
-        };
-        painter.paint(&scene, layout, time, highlights, pixel_ratio * inner.magnification);
+            focus: &backdrop.focus,
+        });
+        if painter.has_transitions() {
+            store.request_frame();
+        }
     }
 
     /// Returns the message nearest to a point, if it is within `reach`.
@@ -128,22 +145,42 @@ impl Renderer {
         self.0.borrow().painter.as_ref()?.hit(point, reach)
     }
 
-    /// Returns the position of a message in the latest frame, and the layout that it is in.
-    pub(crate) fn place(&self, id: MessageId) -> Option<(Point, Rc<Layout>)> {
+    /// Returns the box of a message in the latest frame, and the layout that it is in.
+    pub(crate) fn place(&self, id: MessageId) -> Option<(Rect, Rc<Layout>)> {
         let inner = self.0.borrow();
-        let (_, layout) = inner.placed.as_ref()?;
-        Some((inner.painter.as_ref()?.place(id)?, layout.clone()))
+        Some((inner.painter.as_ref()?.place(id)?, inner.backdrop.as_ref()?.layout.clone()))
     }
 }
 
-/// Returns whether anything on the canvas moves visibly between two times: a message, or the end of a timer's arc.
-fn has_moved(scene: &Scene, layout: &Layout, from: Time, to: Time) -> bool {
+impl PartialEq for LaidOut {
+    fn eq(&self, other: &Self) -> bool {
+        Rc::ptr_eq(&self.scene, &other.scene) && self.language == other.language && self.paused_at == other.paused_at
+    }
+}
+
+fn lay_out(store: &Store, backdrop: &Backdrop, paused_at: Option<Time>) -> MessageLayer {
+    let messages = store.read(|session| session.messages(paused_at.is_some()));
+    let translate = |text: &Text| store.text(text);
+    let caption = store.read(|session| session.current_step()).as_ref().map(translate).unwrap_or_default();
+    let mut cx = MessageContext::new(&backdrop.layout, &backdrop.figure.drawing, &translate);
+    cx.caption = &caption;
+    cx.paused_at = paused_at;
+    cx.overlay = backdrop.partition_label;
+    cx.partition = &backdrop.partition_lines;
+    MessageLayer::new(&messages, &cx)
+}
+
+fn real_ms() -> f64 {
+    web_sys::window().and_then(|window| window.performance()).map_or(0.0, |clock| clock.now())
+}
+
+/// Returns whether anything on the canvas moves visibly between two times: a message, or the end of a timer.
+fn has_moved(scene: &Scene, figure: &Figure, from: Time, to: Time) -> bool {
     /// The least movement that is worth painting, in CSS pixels.
     const VISIBLE: f64 = 0.5;
-    let circumference = core::f64::consts::TAU * layout.arc().1;
-    let mut timers = scene.cards.iter().filter_map(|card| card.timer.as_ref());
+    let mut timers = figure.faces.iter().filter_map(|face| face.timer.zip(scene.card(face.id)?.timer.as_ref()));
     !scene.flights.is_empty()
-        || timers.any(|timer| (timer.remaining(from) - timer.remaining(to)).abs() * circumference >= VISIBLE)
+        || timers.any(|(mark, timer)| (timer.remaining(from) - timer.remaining(to)).abs() * mark.length() >= VISIBLE)
 }
 
 /// Returns the pointer's position in the element's own pixels, even if a host page scales it.
@@ -156,9 +193,9 @@ pub(crate) fn pointer_position(view: &HtmlElement, event: &MouseEvent) -> Point 
     }
 }
 
-/// Returns the hit radius for messages in CSS pixels, which is larger for a finger or pen than for a mouse.
+/// Returns how far from a message a press still selects it, in CSS pixels. That is further for a finger or pen than for a mouse.
 pub(crate) fn hit_radius(event: &PointerEvent) -> f64 {
-    const MOUSE: f64 = 12.0;
-    const FINGER: f64 = 24.0;
+    const MOUSE: f64 = 8.0;
+    const FINGER: f64 = 20.0;
     if event.pointer_type() == "mouse" { MOUSE } else { FINGER }
 }

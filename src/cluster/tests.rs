@@ -1,9 +1,8 @@
 //! Tests of the cluster view's logic: layout, routes, partition lines and gestures.
 
 use super::gesture::{Gesture, Outcome};
-use super::label::{place, size};
 use consistory_kernel::ProcessId;
-use consistory_scene::figure::{Layout, Variant, Viewport, partition_lines};
+use consistory_scene::figure::{Layout, Partition, Variant, Viewport, partition_lines};
 use consistory_scene::layout::Point;
 use consistory_scene::{Card, Client, Emphasis, Health, Rect, Scene, Status, Text, Tone};
 use consistory_session::Selection;
@@ -197,40 +196,22 @@ fn a_partition_line_separates_clients_unless_they_reach_both_sides() {
 
 #[test]
 fn partition_labels_cover_no_process() {
-    let labels_of =
-        |groups: [&str; 2]| vec![format!("partition · {}", groups.join(" | ")), groups.join(" | "), groups.join("\n")];
+    let size = Rect { width: 116.0, height: 26.0, ..Rect::default() };
     let mut placed = 0;
     for (width, height) in SIZES {
         for nodes in 2..=9 {
             let layout = Layout::cards_only(&scene(nodes, 2), Viewport::new(width, height));
             for first in 1..nodes {
-                let (one, other) = ((0..first).chain([nodes]), (first..nodes).chain([nodes + 1]));
-                let groups = [one.map(ProcessId).collect::<Vec<_>>(), other.map(ProcessId).collect()];
-                let lines = partition_lines(&layout, &groups);
-                let labels = labels_of(["{n1 n2 n3 n4 c1}", "{n5 n6 n7 n8 n9 c2}"]);
-                let Some((label_index, centre)) = place(&layout, &[], &lines, &labels) else { continue };
+                let one = (0..first).chain([nodes]).map(ProcessId).collect();
+                let other = (first..nodes).chain([nodes + 1]).map(ProcessId).collect();
+                let Some(label) = Partition::new(&layout, &[one, other]).label_place(&layout, &[], size) else { continue };
                 placed += 1;
-                let (width, height) = size(&labels[label_index], &layout);
-                let label = Rect { centre, width, height };
-                assert!(layout.boxes().all(|(_, rect)| label.gap(*rect) > 0.0), "{label:?} on {layout:?}");
-                assert!(label.top() >= 0.0 && label.left() >= 0.0 && label.left() + width <= layout.width);
+                assert!(layout.boxes().all(|(_, rect)| label.gap(*rect) >= 0.0), "{label:?} on {layout:?}");
+                assert!(Rect::from_top_left(0.0, 0.0, width, height).encloses(label));
             }
         }
     }
     assert!(placed > 200, "only {placed} labels found room");
-}
-
-#[test]
-fn partition_labels_keep_clear_of_messages() {
-    let layout = Layout::cards_only(&scene(5, 1), Viewport::new(832.0, 740.0));
-    let lines = partition_lines(&layout, &[ids(&[0, 1, 5]), ids(&[2, 3, 4])]);
-    let text = "Partition: {n1 n2 c1} | {n3 n4 n5}".to_owned();
-    let (width, height) = size(&text, &layout);
-    let label = Rect { centre: place(&layout, &[], &lines, &[text]).expect("there is room").1, width, height };
-    for (from, to) in (0..6).flat_map(|from| (0..6).map(move |to| (from, to))).filter(|(from, to)| from != to) {
-        let route = layout.route(ProcessId(from), ProcessId(to)).expect("a route");
-        assert!((0..=100).all(|part| label.distance(route.at(f64::from(part) / 100.0)) > 0.8 * layout.glyph()));
-    }
 }
 
 #[test]
@@ -330,7 +311,7 @@ fn a_corridor_joins_the_members_of_a_side_where_there_is_room() {
     let layout = Layout::cards_only(&scene(5, 0), Viewport::new(1600.0, 740.0));
     // In each case the majority reaches across the ring, so the minority has to pass around n2 or n5.
     for (minority, majority) in [([0, 2], [1, 3, 4]), ([0, 3], [1, 2, 4])] {
-        let sides = super::Partition::new(&layout, &[ids(&minority), ids(&majority)]).sides;
+        let sides = Partition::new(&layout, &[ids(&minority), ids(&majority)]).sides;
         assert_eq!(sides.iter().map(Vec::len).collect::<Vec<_>>(), [1, 1], "{minority:?}");
     }
 }

@@ -12,7 +12,7 @@ use yew::prelude::*;
 
 /// The time that the "delay" button adds to a message's flight.
 const DELAY: Time = 10 * MS;
-/// The toolbar's distance from the message's glyph and from the edge of the view, in CSS pixels.
+/// The toolbar's distance from the message and from the edge of the view, in CSS pixels.
 const OFFSET: f64 = 9.0;
 const EDGE: f64 = 6.0;
 
@@ -84,12 +84,13 @@ pub(crate) fn message_title(store: &Store, flight: &Flight) -> Text {
 /// Positions the toolbar below the message, or above it near the bottom edge, and always inside the view.
 fn place(element: &HtmlElement, renderer: &Renderer, id: MessageId) {
     // After the message arrives, the toolbar stays put until it is removed. Hiding it would drop the focus.
-    let Some((point, layout)) = renderer.place(id) else { return };
-    let (width, height, offset) = (layout.width, layout.height, layout.glyph() + OFFSET);
+    let Some((rect, layout)) = renderer.place(id) else { return };
+    let point = rect.centre;
+    let offset = rect.height / 2.0 + OFFSET;
     let (own_width, own_height) = (f64::from(element.offset_width()), f64::from(element.offset_height()));
-    let left = (point.x - own_width / 2.0).min(width - own_width - EDGE).max(EDGE);
+    let left = (point.x - own_width / 2.0).min(layout.width - own_width - EDGE).max(EDGE);
     let below = point.y + offset;
-    let top = if below + own_height + EDGE > height { point.y - offset - own_height } else { below };
+    let top = if below + own_height + EDGE > layout.height { point.y - offset - own_height } else { below };
     // These values are always valid.
     let _ = element.style().set_property("transform", &format!("translate({left:.1}px,{top:.1}px)"));
     let _ = element.style().set_property("visibility", "visible");

@@ -21,12 +21,9 @@ stage.restart: { en: "Restart", zh: "重启" }
 stage.pause: { en: "Pause", zh: "暂停" }
 stage.resume: { en: "Resume", zh: "恢复" }
 stage.time-out: { en: "Time out", zh: "触发超时" }
-stage.hidden-cells: { en: "%{count} older entries", zh: "另有 %{count} 条较早的日志条目" }
 stage.client-joins: { en: "Add client %{client}", zh: "添加客户端 %{client}" }
 stage.request: { en: "Send a request as %{client}", zh: "让 %{client} 发送请求" }
-stage.no-operation: { en: "no request yet", zh: "尚无请求" }
 stage.asks: { en: "sent to %{server}", zh: "发往 %{server}" }
-stage.waiting: { en: "%{asks} · %{time}", zh: "%{asks} · %{time}" }
 stage.client: { en: "%{client}, %{operation}, %{state}", zh: "%{client}，%{operation}，%{state}" }
 stage.answered: { en: "response from %{server}", zh: "%{server} 已响应" }
 stage.unknown: { en: "unknown", zh: "结果未知" }
@@ -58,3 +55,7 @@ stage.divide: { en: "Partition network", zh: "制造网络分区" }
 stage.divide-short: { en: "Partition", zh: "分区" }
 stage.divide-now: { en: "Draw a line ×", zh: "请画一条线 ×" }
 stage.divide-cancel: { en: "Draw a line between the nodes, or press here to cancel", zh: "请画一条线把节点分开，或按此处取消" }
+stage.heal: { en: "Heal partition", zh: "恢复网络" }
+stage.arrangement: { en: "Arrangement of the nodes", zh: "节点的排列方式" }
+stage.ring: { en: "Ring", zh: "环形" }
+stage.rows: { en: "Rows", zh: "按行" }

@@ -90,9 +90,9 @@ pub(super) fn LessonView(props: &LessonProps) -> Html {
                 </h2>
                 // The overview shows the summaries of the course's own lessons.
                 if index == 0 && !matches!(address, Some(Address::Document(Origin::Lesson(_), _))) {
-                    <div class="course-summary">{ prose(store, &lesson.summary) }</div>
+                    <div class="course-summary">{ prose(&lesson.summary) }</div>
                 }
-                { prose(store, &step.text) }
+                { prose(&step.text) }
                 if outcome.is_none() {
                     { second_view(&step.staging) }
                 }
@@ -168,11 +168,11 @@ fn explanation(store: &Store, question: &Question, chosen: Option<usize>, shown:
     let right = question.answers.iter().find(|other| other.is_correct).filter(|_| !answer.is_correct);
     html! {
         <>
-            { feedback(answer.is_correct, store.word(verdict), prose(store, &answer.explanation)) }
+            { feedback(answer.is_correct, store.word(verdict), prose(&answer.explanation)) }
             if let Some(right) = right {
-                { feedback(true, store.word("course.verdict.the-right"), html! { <><p>{ inline(&right.label) }</p>{ prose(store, &right.explanation) }</> }) }
+                { feedback(true, store.word("course.verdict.the-right"), html! { <><p>{ inline(&right.label) }</p>{ prose(&right.explanation) }</> }) }
             }
-            { prose(store, &question.conclusion) }
+            { prose(&question.conclusion) }
         </>
     }
 }

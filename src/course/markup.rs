@@ -2,13 +2,12 @@
 
 use super::layout::reveal;
 use crate::browser::focus;
-use crate::glossary;
+use crate::glossary::LinkedText;
 use crate::i18n::count;
 use crate::panels::history::Operations;
 use crate::store::{Dialog, Store, ViewChange};
 use crate::ui::elements::{button, page_link};
 use crate::ui::lazy::{LazyId, lazy};
-use consistory_catalog::TermLinker;
 use consistory_course::{Address, Panel, Staging};
 use consistory_scene::Text;
 use consistory_session::SessionError;
@@ -44,15 +43,13 @@ fn safe_html(markup: &str) -> Html {
     Html::from_html_unchecked(super::math::typeset(markup).into())
 }
 
-/// Renders a document's paragraphs, in which the first mention of each term shows its definition.
-pub(super) fn prose(store: &Store, markup: &consistory_course::Html) -> Html {
+/// Renders a document's paragraphs, in which the first mention of each term shows its definition, and that of each thing in
+/// the cluster view is linked to it.
+pub(super) fn prose(markup: &consistory_course::Html) -> Html {
     if markup.is_empty() {
         return Html::default();
     }
-    let protocol = store.read(|session| session.protocol());
-    let linked =
-        TermLinker::for_protocol(glossary::terms(store.language()), protocol).link(markup.as_str(), glossary::markup);
-    html! { <div class="prose">{ safe_html(&linked) }</div> }
+    html! { <LinkedText html={markup.as_str().to_owned()} tag="div" class="prose" render={safe_html as fn(&str) -> Html} /> }
 }
 
 /// Renders a mark that does not depend on colour, with its meaning for screen readers.

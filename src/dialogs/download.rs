@@ -21,7 +21,8 @@ use yew::prelude::*;
 fn cluster_picture(store: &Store) -> Option<String> {
     let wording = Wording { sentence: &|text| store.text(text), name: &|id| store.process_name(id) };
     let selected = store.read_view(View::selected_process);
-    store.read(|session| Some(Snapshot::of(session, selected).svg(Snapshot::VIEWPORT, &wording, &dialog_colours()?)))
+    let viewport = Snapshot::VIEWPORT.arranged(store.read_view(|view| view.arrangement));
+    store.read(|session| Some(Snapshot::of(session, selected).svg(viewport, &wording, &dialog_colours()?)))
 }
 
 /// Exports the current branch in the user's language and theme.

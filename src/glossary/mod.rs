@@ -1,8 +1,10 @@
 //! The glossary in the page: marks its terms in texts, and shows the definition of the one that the user points at.
 
 mod definition;
+mod linked;
 
 pub(crate) use definition::Definition;
+pub(crate) use linked::{LinkedText, linked_sentence};
 
 use crate::store::Store;
 use consistory_catalog::{ENGLISH_GLOSSARY, Term, find_terms};

@@ -24,7 +24,7 @@ pub(super) fn cards(store: &Store, grid: &Grid, scale: f64) -> Option<Html> {
     let card = |id: ProcessId| {
         let card = store.read(|session| session.card(id))?;
         let rect = Rect { centre: grid.centre_of(id), width: width * scale, height: height * scale };
-        Some(static_card(store, &card, (rect, variant), (selected(store) == Some(id)).then_some("card-selected")))
+        Some(static_card(store, &card, rect, variant, scale, selected(store) == Some(id)))
     };
     Some(grid.in_view().filter_map(card).collect())
 }

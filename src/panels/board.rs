@@ -1,10 +1,10 @@
 //! A protocol's board: a table of the data that each process holds.
 
 use super::widgets::widget;
-use crate::cluster::cell;
 use crate::i18n::count;
+use crate::ui::elements::tone_class;
 use crate::store::Store;
-use consistory_scene::{Board, Strip, Text};
+use consistory_scene::{Cell, Board, Strip, Text};
 use yew::prelude::*;
 
 /// Renders the widgets, the table and a note that explains the table and counts the omitted rows and columns.
@@ -55,6 +55,18 @@ fn table(store: &Store, board: &Board) -> Html {
             </tbody>
         </table>
     }
+}
+
+/// Renders a cell, with its content as the tooltip.
+fn cell(store: &Store, cell: &Cell) -> Html {
+    let class = classes!(
+        "cell",
+        tone_class(cell.tone),
+        if cell.committed { "cell-committed" } else { "cell-open" },
+        cell.applied.then_some("cell-applied")
+    );
+    let title = format!("{}: {}", cell.index, store.text(&cell.title));
+    html! { <span key={cell.index} {class} {title}>{ cell.label.clone() }</span> }
 }
 
 fn cells(store: &Store, strip: &Strip) -> Html {

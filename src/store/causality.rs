@@ -68,7 +68,7 @@ impl Store {
 
     /// Returns the CSS class that highlights a process, which is that of the process's last step.
     pub(crate) fn process_highlight(&self, id: ProcessId) -> &'static str {
-        // The cluster view calls this during playback, when there is no time to scan all events again.
+        // Panels call this during playback, when there is no time to scan all events again.
         let Some(cone) = self.cached_cone() else { return "" };
         let step = self.read(|session| session.step_of(Selection::Process(id)));
         step.map_or("", |step| highlight_class(cone.relation(step, id)))

@@ -64,6 +64,8 @@ pub(crate) struct Library {
     pub(crate) autosave: fn(&Store) -> Rc<dyn Fn()>,
     /// Renders a text in which the glossary's terms show their definitions.
     pub(crate) mark_terms: fn(&Store, &str) -> Html,
+    /// Does the same, and links its words to what they name in the cluster view.
+    pub(crate) link_words: fn(&str) -> Html,
 }
 
 impl Loader {

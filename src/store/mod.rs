@@ -10,6 +10,7 @@ pub(crate) mod loader;
 mod looping;
 mod opening;
 pub(crate) mod pace;
+mod pointing;
 pub(crate) mod settings;
 pub(crate) mod time_range;
 pub(crate) mod view;
@@ -28,6 +29,7 @@ use consistory_session::words::Language;
 use consistory_session::{Command, EditCommand, Opened, Session, SessionError, Topics, ViewState};
 use listeners::{Listeners, Subscription};
 use loader::{Library, Loader, download_failed};
+use pointing::Pointing;
 use settings::{SettingChange, Settings};
 use std::cell::{Cell, RefCell};
 use std::rc::{Rc, Weak};
@@ -62,6 +64,7 @@ struct Inner {
     /// Saves the run immediately. Set once the library has been loaded.
     autosave: RefCell<Option<Rc<dyn Fn()>>>,
     clock: Clock,
+    pointing: Pointing,
     /// Cache of the current branch's events.
     spots: RefCell<EventPoints>,
     cone: RefCell<Option<CachedCone>>,
@@ -149,6 +152,7 @@ impl Store {
             address,
             autosave: RefCell::default(),
             clock: Clock::default(),
+            pointing: Pointing::default(),
             spots: RefCell::new(EventPoints { branch: 0, list: Vec::new() }),
             cone: RefCell::default(),
         }))
@@ -347,6 +351,11 @@ impl Store {
         &self.0.clock
     }
 
+    /// Returns the link between texts and the cluster view.
+    pub(crate) fn pointing(&self) -> &Pointing {
+        &self.0.pointing
+    }
+
     /// Calls `listener` with the changed topics after every change to the run.
     pub(crate) fn subscribe_topics(&self, listener: impl Fn(Topics) + 'static) -> Subscription {
         self.0.topic_listeners.subscribe(listener)
@@ -396,6 +405,7 @@ impl Store {
         self.update_view(ViewChange::Pin(None));
         self.update_view(ViewChange::Futures(None));
         self.update_view(ViewChange::Question(None));
+        self.update_view(ViewChange::Arrange(None));
         self.update_view(ViewChange::Detail(view::Detail::Diagram(None)));
         self.update_view(ViewChange::Play(false));
         self.init_view(opened.view, opened.notice, time_scale);

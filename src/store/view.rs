@@ -4,6 +4,7 @@ use crate::browser::url;
 use consistory_course::End;
 use consistory_grading::Kind;
 use consistory_kernel::ProcessId;
+use consistory_scene::diagram::Arrangement;
 use consistory_session::views::diff::Instant;
 use consistory_session::{Selection, SessionError};
 
@@ -55,6 +56,8 @@ pub(crate) struct View {
     pub(crate) futures: Option<String>,
     /// What the cluster view shows.
     pub(crate) detail: Detail,
+    /// The arrangement that the user has chosen, instead of the one that suits the run.
+    pub(crate) arrangement: Option<Arrangement>,
     /// The kinds of action that a challenge allows.
     pub(crate) allowed: Option<Vec<Kind>>,
     /// Where the run waits for the answer to a question.
@@ -240,6 +243,8 @@ pub(crate) enum ViewChange {
     Course(Option<String>),
     /// Sets what the cluster view shows, until another run is opened.
     Detail(Detail),
+    /// Chooses how logs are arranged, until another run is opened.
+    Arrange(Option<Arrangement>),
     /// Sets or lifts the restriction to some kinds of action.
     Allowed(Option<Vec<Kind>>),
     /// Sets where the run waits for an answer, until another run is opened.
@@ -270,6 +275,7 @@ impl View {
             lab: String::new(),
             futures: None,
             detail: Detail::Diagram(None),
+            arrangement: None,
             allowed: None,
             question: None,
         }
@@ -339,6 +345,7 @@ impl View {
                 view.restore_panel();
             }
             ViewChange::Detail(detail) => view.detail = detail,
+            ViewChange::Arrange(arrangement) => view.arrangement = arrangement,
             ViewChange::Allowed(allowed) => view.allowed = allowed,
             ViewChange::Question(question) => view.question = question,
             ViewChange::Course(course) => {

@@ -5,7 +5,7 @@ use crate::i18n;
 use crate::store::action::Action;
 use crate::store::pace::pauses_at_lines;
 use crate::store::{SPEEDS, Store, View, ViewChange};
-use crate::ui::elements::{button, text_button, with_terms};
+use crate::ui::elements::{button, text_button};
 use crate::ui::hooks::{Watch, use_store};
 use crate::ui::icons::{Icon, icon};
 use consistory_kernel::{MS, Time};
@@ -143,7 +143,7 @@ pub(crate) fn StepBar() -> Html {
                         if shown_hint.is_some() {
                             <strong>{ store.word("story.try-lead") }</strong>
                         }
-                        { with_terms(store, sentence.text) }
+                        { store.library().map_or_else(|| sentence.text.as_str().into(), |library| (library.link_words)(&sentence.text)) }
                     </span>
                 </p>
             </div>

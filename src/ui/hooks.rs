@@ -13,6 +13,7 @@ pub(crate) struct Watch {
     topics: Topics,
     view: bool,
     clock: bool,
+    pointing: bool,
 }
 
 impl Watch {
@@ -25,7 +26,7 @@ impl Watch {
 
     /// Watches topics of the run.
     pub(crate) const fn topics(topics: Topics) -> Self {
-        Self { topics, view: false, clock: false }
+        Self { topics, view: false, clock: false, pointing: false }
     }
 
     /// Also watches the view.
@@ -38,7 +39,12 @@ impl Watch {
         Self { clock: true, ..self }
     }
 
-    fn subscribe(self, store: &Store, update: &UseForceUpdateHandle) -> [Option<Subscription>; 4] {
+    /// Also watches the link between texts and the cluster view.
+    pub(crate) const fn and_pointing(self) -> Self {
+        Self { pointing: true, ..self }
+    }
+
+    fn subscribe(self, store: &Store, update: &UseForceUpdateHandle) -> [Option<Subscription>; 5] {
         let rerender = || {
             let update = update.clone();
             move || update.force_update()
@@ -47,6 +53,7 @@ impl Watch {
             Some(store.subscribe_settings(rerender())),
             (self.topics != Topics::NONE).then(|| store.subscribe_to(self.topics, rerender())),
             self.view.then(|| store.subscribe_view(rerender())),
+            self.pointing.then(|| store.pointing().subscribe(rerender())),
             self.clock.then(|| {
                 let rerender = rerender();
                 store.clock().subscribe_ticks(move |_| rerender())

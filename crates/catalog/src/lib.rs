@@ -23,7 +23,7 @@ mod pseudocode;
 mod search;
 
 pub use article::{Article, CHINESE_ARTICLES, ENGLISH_ARTICLES, Section};
-pub use glossary::{CHINESE_GLOSSARY, ENGLISH_GLOSSARY, Mention, Term, TermLinker, find_terms};
+pub use glossary::{CHINESE_GLOSSARY, ENGLISH_GLOSSARY, Mention, Term, TermLinker, find_terms, replace_text};
 pub use overview::{Family, families, systems_of, thumbnail_of};
 pub use pseudocode::{Execution, Line, LineKind, Listing, ListingError};
 pub use search::{Hit, HitKind, Index, QUERY_MAX, QueryTooLong};

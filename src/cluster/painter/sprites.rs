@@ -1,34 +1,29 @@
-//! Draws many glyphs as sprites: the browser paints each kind once, and its pixels are copied into one image of the
+//! Draws many dots as sprites: the browser paints each kind once, and its pixels are copied into one image of the
 //! view.
 //!
-//! Without a GPU, a thousand canvas calls that each paint or copy one glyph take several times as long.
+//! Without a GPU, a thousand canvas calls that each paint or copy one dot take several times as long.
 
-use super::STROKE_WIDTH;
-use crate::cluster::canvas::{RawContext, outline};
+use crate::cluster::canvas::{RawContext, circle};
 use crate::cluster::palette::{Palette, TONES};
-use consistory_scene::Shape;
+use consistory_scene::figure::{Ink, Mark};
 use consistory_scene::layout::Point;
 use wasm_bindgen::{Clamped, JsCast};
 use web_sys::{CanvasRenderingContext2d, HtmlCanvasElement, ImageData};
 
-const SHAPES: usize = 5;
 /// The number of subpixel positions per axis. Slow messages would jitter if snapped to whole pixels.
 const SUBPIXELS: u8 = 2;
-/// The extent of a glyph with its corners and stroke: a factor of its radius, plus CSS pixels.
-const EXTENT: (f64, f64) = (1.3, 3.0);
 /// Red, green, blue and alpha.
 type Pixel = [u8; 4];
 const CLEAR: Pixel = [0; 4];
 
-/// The properties that determine a glyph's appearance.
+/// The properties that determine a dot's appearance.
 #[derive(Clone, Copy, Debug)]
 pub(super) struct Kind {
     pub(super) tone: usize,
-    pub(super) shape: Shape,
-    pub(super) filled: bool,
+    pub(super) is_filled: bool,
 }
 
-/// The pixels of a glyph, row by row.
+/// The pixels of a dot, row by row.
 struct Sprite {
     side: usize,
     pixels: Vec<Pixel>,
@@ -39,7 +34,6 @@ struct Sprite {
 pub(super) struct SpriteLayer {
     /// Indexed by kind and subpixel position. `None` until first used.
     sprites: Vec<Option<Sprite>>,
-    radius: f64,
     pixel_ratio: f64,
     width: usize,
     image: Vec<Pixel>,
@@ -51,11 +45,11 @@ impl SpriteLayer {
         self.sprites.clear();
     }
 
-    /// Sets the glyph radius and the number of device pixels per unit, and clears the cache if either changed.
-    pub(super) fn fit(&mut self, radius: f64, pixel_ratio: f64) {
-        if (self.radius, self.pixel_ratio) != (radius, pixel_ratio) {
+    /// Sets the number of device pixels per unit, and clears the cache if that has changed.
+    pub(super) fn fit(&mut self, pixel_ratio: f64) {
+        if self.pixel_ratio.to_bits() != pixel_ratio.to_bits() {
             self.clear();
-            (self.radius, self.pixel_ratio) = (radius, pixel_ratio);
+            self.pixel_ratio = pixel_ratio;
         }
     }
 
@@ -66,23 +60,23 @@ impl SpriteLayer {
         self.image.resize(width as usize * height as usize, CLEAR);
     }
 
-    /// Copies a glyph to a position in the units of its radius.
+    /// Copies a dot to a position in unscaled CSS pixels.
     pub(super) fn stamp(&mut self, palette: &Palette, kind: Kind, place: Point) {
-        let half = ((self.radius * EXTENT.0 + EXTENT.1) * self.pixel_ratio).ceil();
+        let half = ((Mark::DOT_RADIUS + 1.0) * self.pixel_ratio).ceil();
         let (x, right) = split(place.x * self.pixel_ratio);
         let (y, down) = split(place.y * self.pixel_ratio);
-        let index = (kind.tone * SHAPES + kind.shape as usize) * 2 + usize::from(kind.filled);
+        let index = kind.tone * 2 + usize::from(kind.is_filled);
         let subpixels = usize::from(SUBPIXELS);
         let index = (index * subpixels + usize::from(right)) * subpixels + usize::from(down);
         if self.sprites.is_empty() {
-            self.sprites.resize_with(TONES * SHAPES * 2 * subpixels * subpixels, || None);
+            self.sprites.resize_with(TONES * 2 * subpixels * subpixels, || None);
         }
         let Some(sprite) = self.sprites.get_mut(index) else {
             return;
         };
         if sprite.is_none() {
             let middle = Point { x: half + subpixel_offset(right), y: half + subpixel_offset(down) };
-            *sprite = paint(palette, kind, self.radius, self.pixel_ratio, half, middle);
+            *sprite = paint(palette, kind, self.pixel_ratio, half, middle);
         }
         if let Some(sprite) = sprite {
             #[expect(clippy::cast_possible_truncation, reason = "coordinates are at most a few thousand pixels")]
@@ -148,11 +142,11 @@ fn blend(upper: Pixel, lower: &mut Pixel) {
     }
 }
 
-/// Rasterises one glyph. Returns `None` if the browser provides no pixel data.
-fn paint(palette: &Palette, kind: Kind, radius: f64, pixel_ratio: f64, half: f64, middle: Point) -> Option<Sprite> {
+/// Rasterises one dot. Returns `None` if the browser provides no pixel data.
+fn paint(palette: &Palette, kind: Kind, pixel_ratio: f64, half: f64, middle: Point) -> Option<Sprite> {
     let element = web_sys::window()?.document()?.create_element("canvas").ok()?;
     let canvas: HtmlCanvasElement = element.dyn_into().ok()?;
-    #[expect(clippy::cast_possible_truncation, clippy::cast_sign_loss, reason = "a glyph has few pixels")]
+    #[expect(clippy::cast_possible_truncation, clippy::cast_sign_loss, reason = "a dot has few pixels")]
     // One extra pixel allows for the subpixel offset.
     let side = (2.0 * half) as u32 + 1;
     canvas.set_width(side);
@@ -164,10 +158,10 @@ fn paint(palette: &Palette, kind: Kind, radius: f64, pixel_ratio: f64, half: f64
     let ink: &RawContext = context.unchecked_ref();
     let tone = palette.fill.get(kind.tone)?;
     context.begin_path();
-    outline(&context, kind.shape, 0.0, 0.0, radius);
-    ink.set_fill(if kind.filled { tone } else { &palette.paper });
+    circle(&context, 0.0, 0.0, Mark::DOT_RADIUS - Mark::DOT_OUTLINE / 2.0);
+    ink.set_fill(if kind.is_filled { tone } else { palette.colour(Ink::Card) });
     ink.set_stroke(tone);
-    context.set_line_width(STROKE_WIDTH);
+    context.set_line_width(Mark::DOT_OUTLINE);
     context.fill();
     context.stroke();
     let painted = context.get_image_data(0.0, 0.0, f64::from(side), f64::from(side)).ok()?;

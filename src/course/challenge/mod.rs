@@ -84,7 +84,7 @@ pub(super) fn ChallengeView(ChallengeProps { challenge, address }: &ChallengePro
                 }
             </p>
             <h1 ref={heading} tabindex="-1">{ &challenge.title }</h1>
-            { prose(store, &challenge.text) }
+            { prose(&challenge.text) }
         </>
     };
     let grader = match Result::clone(&grader) {
@@ -137,7 +137,7 @@ fn hints(store: &Store, challenge: &Challenge, record: &Record<ChallengeRecord>)
         <div class="course-hints">
             <div aria-live="polite">
                 for hint in challenge.hints.iter().take(shown) {
-                    <div class="course-hint">{ prose(store, hint) }</div>
+                    <div class="course-hint">{ prose(hint) }</div>
                 }
             </div>
             if shown < total {

@@ -9,7 +9,7 @@ use crate::dialogs::download::dialog_colours;
 use crate::store::{Store, View};
 use consistory_kernel::Time;
 use consistory_scene::Text;
-use consistory_session::export::svg::{Slides, embed_font};
+use consistory_session::export::svg::{Animation, Slides, embed_font};
 use consistory_session::export::{Format, Wording};
 use consistory_session::{Command, Session, SessionError, ViewState, codec, open_saved};
 use gloo_timers::future::TimeoutFuture;
@@ -72,6 +72,7 @@ impl Task {
         let colours = dialog_colours().ok_or_else(|| failed("lecture.failed"))?;
         let selected = store.read_view(View::selected_process);
         let slides = store.read(|session| Slides::new(session, selected, &wording, &colours))?;
+        let slides = slides.arranged(store.read_view(|view| view.arrangement));
         let saved = store.read(|session| session.save(ViewState::default(), codec())).unwrap_or_default();
         let mut copy = open_saved(&saved).map_err(|_| failed("lecture.not-copied"))?.session;
         let (name, media_type, content) = match request {
@@ -116,11 +117,12 @@ impl Task {
     ) -> Result<Vec<u8>, Stop> {
         let raster = Raster::new().ok_or_else(|| failed("lecture.failed"))?;
         let mut encoder = GifEncoder::new(Slides::WIDTH, Slides::HEIGHT);
+        let mut animation = Animation::new(slides);
         for (index, (time, delay)) in schedule.iter().enumerate() {
             self.report(index, schedule.len())?;
             self.seek(run, *time).await?;
             // Loading the image gives the browser a turn. A timer would too, but is throttled in a background tab.
-            raster.draw(&slides.frame(run), 1).await.ok_or_else(|| failed("lecture.images-blocked"))?;
+            raster.draw(&animation.frame(run, 10.0 * f64::from(*delay)), 1).await.ok_or_else(|| failed("lecture.images-blocked"))?;
             encoder.push(raster.pixels().ok_or_else(|| failed("lecture.failed"))?, *delay);
         }
         encoder.finish().map_err(|_| failed("lecture.failed"))

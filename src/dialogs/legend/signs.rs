@@ -1,18 +1,18 @@
 //! Lists the legend's symbols, and determines which of them the run currently shows.
 
-use super::{Entry, Rendering};
-use crate::cluster::{Sample, cell, gauge, mark, quorum, shape, state_class};
+use super::Entry;
+use crate::cluster::{item, mark, message_symbol, shape};
 use crate::panels::matrix::legend;
 use crate::store::Store;
 use crate::timeline::marks::mark_style;
 use crate::ui::elements::tone_class;
 use crate::ui::icons;
-use consistory_kernel::{MessageId, ProcessId, StepId, Time};
-use consistory_scene::figure::{LinkKind, Shape};
+use consistory_kernel::ProcessId;
+use consistory_scene::figure::{Face, Focus, Item, LinkKind, Shape, TimerMark, Variant};
 use consistory_scene::layout::Point;
 use consistory_scene::{
     Arg, Card, Emphasis, Fate, Flight, Health, KeyRingGeometry, LegendEntry, LogKind, MarkKind, OperationState,
-    QuorumProgress, Scene, Sign, Status, Text, TimelineMark, Tone,
+    Rect, Scene, Sign, Status, Text, TimelineMark, Tone,
 };
 use consistory_session::{Session, messages};
 use std::rc::Rc;
@@ -23,9 +23,6 @@ pub(super) struct Group {
     pub(super) title: &'static str,
     pub(super) entries: Vec<Entry>,
 }
-
-/// The time that a sample message is in flight.
-const FLIGHT_TIME: Time = 1_000;
 
 /// The ends of a sample link.
 const LINK_ENDS: (Point, Point) = (Point { x: 4.0, y: 10.0 }, Point { x: 40.0, y: 10.0 });
@@ -92,74 +89,65 @@ pub(super) fn groups(store: &Store) -> Vec<Group> {
     ]
 }
 
-fn entry(rendering: Rendering, description: String, is_visible: bool) -> Entry {
-    Entry { rendering, name: None, description, is_visible }
-}
-
-/// Returns a sample message with the given appearance.
-fn flight(sign: &LegendEntry, fate: Fate) -> Flight {
-    Flight {
-        id: MessageId(0),
-        from: ProcessId(0),
-        to: ProcessId(0),
-        cause: StepId::NONE,
-        sent_at: 0,
-        arrives_at: FLIGHT_TIME,
-        fate,
-        letter: sign.letter,
-        shape: sign.shape,
-        filled: sign.filled,
-        sign: Sign::None,
-        tone: sign.tone,
-        name: sign.name.clone(),
-    }
+fn entry(symbol: Html, description: String, is_visible: bool) -> Entry {
+    Entry { symbol, name: None, description, is_visible }
 }
 
 fn message_entries(store: &Store, observed: &Observed) -> Vec<Entry> {
     let explain = |sign: &LegendEntry| {
-        let matches_sign =
-            |flight: &&Flight| (flight.letter, flight.shape, flight.filled) == (sign.letter, sign.shape, sign.filled);
-        let in_flight = observed.flights().find(matches_sign);
-        let shown = in_flight.map_or_else(
-            || flight(sign, Fate::Travelling),
-            |in_flight| Flight { fate: Fate::Travelling, ..in_flight.clone() },
-        );
-        let rendering = Rendering::Canvas(Sample::Message(shown, 0));
+        let in_flight = observed.flights().find(|flight| flight.name == sign.name);
         Entry {
-            rendering,
+            symbol: message_symbol(in_flight.map_or(sign.tone, |flight| flight.tone), sign.filled, Sign::None),
             name: Some(store.text(&sign.name)),
             description: store.text(&sign.says),
             is_visible: in_flight.is_some(),
         }
     };
     let mut entries: Vec<Entry> = observed.signs.iter().map(explain).collect();
-    let Some(first) = observed.signs.first() else { return entries };
     let is_held = observed.flights().any(|flight| matches!(flight.fate, Fate::Held { .. }));
     let is_doomed = observed.flights().any(|flight| matches!(flight.fate, Fate::Doomed { .. }));
-    let fates = [
-        ("legend.held", Fate::Held { since: 0 }, 0, is_held),
-        ("legend.doomed", Fate::Doomed { at: FLIGHT_TIME }, FLIGHT_TIME * 3 / 4, is_doomed),
-        ("legend.lost", Fate::Doomed { at: FLIGHT_TIME }, FLIGHT_TIME - FLIGHT_TIME / 20, is_doomed),
-    ];
-    for (word, fate, time, is_visible) in fates {
-        entries.push(entry(
-            Rendering::Canvas(Sample::Message(flight(first, fate), time)),
-            store.word(word),
-            is_visible,
-        ));
-    }
+    entries.extend([
+        entry(html! { <span class="token token-dot tone-neutral"></span> }, store.word("legend.dot"), observed.flights().next().is_some()),
+        entry(html! { <span class="token token-held tone-neutral"></span> }, store.word("legend.held"), is_held),
+        entry(html! { <span class="token token-hollow token-lost tone-bad">{ "×" }</span> }, store.word("legend.lost"), is_doomed),
+    ]);
     entries
 }
 
-/// Renders an empty node card.
-fn card(class_names: &'static str) -> Html {
-    html! {
-        <span class={classes!("card", "legend-card", class_names)}>
-            if class_names.contains("card-crashed") {
-                <svg class="card-cross" viewBox="0 0 100 100" preserveAspectRatio="none"><path d="M2 2L98 98M98 2L2 98" /></svg>
-            }
-        </span>
+/// Returns a card that shows nothing.
+fn blank_card() -> Card {
+    Card {
+        id: ProcessId(0),
+        name: String::new(),
+        status: Status::Up,
+        role: Text::plain(""),
+        emphasis: Emphasis::Plain,
+        tone: Tone::Neutral,
+        badge: Text::plain(""),
+        timer: None,
+        dots: None,
+        gauge: None,
+        ties: Vec::new(),
+        pile: Vec::new(),
+        strip: None,
+        fields: Vec::new(),
+        health: Health::default(),
     }
+}
+
+/// Renders the first item of a card's face that `is_wanted`.
+fn part(store: &Store, card: &Card, variant: Variant, is_wanted: impl Fn(&Item) -> bool) -> Option<Html> {
+    let size = if variant == Variant::Name { (52.0, 24.0) } else { variant.card_size() };
+    let face = Face::of_card(card, Rect::from_top_left(0.0, 0.0, size.0, size.1), variant, &|text| store.text(text));
+    let found = face.drawing.items.iter().find(|item| is_wanted(item))?;
+    let bounds = found.bounds;
+    let view_box = format!("{:.1} {:.1} {:.1} {:.1}", bounds.left(), bounds.top(), bounds.width, bounds.height);
+    Some(html! { <svg class="legend-part" viewBox={view_box} width={format!("{:.0}", bounds.width)}>{ item(found, false, None) }</svg> })
+}
+
+/// Renders the background and the border of a card.
+fn border(store: &Store, card: &Card) -> Html {
+    part(store, card, Variant::Name, |_| true).unwrap_or_default()
 }
 
 /// Joins the distinct, non-empty texts with commas.
@@ -175,9 +163,9 @@ fn join_distinct(store: &Store, texts: impl Iterator<Item = Text>) -> String {
 
 fn node_entries(store: &Store, observed: &Observed) -> Vec<Entry> {
     let borders = [
-        (Emphasis::Plain, "card-plain tone-neutral", "legend.border-plain", "legend.role-plain"),
-        (Emphasis::Tentative, "card-tentative tone-neutral", "legend.border-tentative", "legend.role-tentative"),
-        (Emphasis::Strong, "card-strong tone-neutral", "legend.border-strong", "legend.role-strong"),
+        (Emphasis::Plain, "legend.border-plain", "legend.role-plain"),
+        (Emphasis::Tentative, "legend.border-tentative", "legend.role-tentative"),
+        (Emphasis::Strong, "legend.border-strong", "legend.role-strong"),
     ];
     // Use the names on the current cards, or a protocol-independent term if there are none.
     let filled = |key, placeholder, now: String, fallback| {
@@ -185,75 +173,72 @@ fn node_entries(store: &Store, observed: &Observed) -> Vec<Entry> {
         (store.text(&Text::key(key).with(placeholder, Arg::Plain(shown))), !now.is_empty())
     };
     let mut entries = Vec::new();
-    for (emphasis, class_names, key, fallback) in borders {
+    for (emphasis, key, fallback) in borders {
         let with_role = observed.cards().filter(|card| card.emphasis == emphasis && card.status == Status::Up);
         let (description, is_visible) =
             filled(key, "roles", join_distinct(store, with_role.map(|card| card.role.clone())), fallback);
-        entries.push(entry(Rendering::Elements(card(class_names)), description, is_visible));
+        entries.push(entry(border(store, &Card { emphasis, ..blank_card() }), description, is_visible));
     }
     let tinted = observed.cards().find(|card| !store.text(&card.badge).is_empty());
     let (badge, tone) = tinted.map_or((String::new(), Tone::Epoch(1)), |card| (store.text(&card.badge), card.tone));
     let shown = if badge.is_empty() { "1".to_owned() } else { badge.clone() };
-    let badge_html = html! { <span class={classes!("badge", tone_class(tone))}>{ shown }</span> };
-    entries.push(entry(Rendering::Elements(badge_html), store.word("legend.tint"), !badge.is_empty()));
+    let badge_html = html! { <span class={classes!("legend-tone", tone_class(tone))}>{ shown }</span> };
+    entries.push(entry(badge_html, store.word("legend.tint"), !badge.is_empty()));
     let timers = observed.cards().filter_map(|card| card.timer.as_ref()).map(|timer| timer.name.clone());
     let (description, is_visible) = filled("legend.timer", "timers", join_distinct(store, timers), "legend.timer-any");
-    entries.push(entry(Rendering::Canvas(Sample::Timer(tone)), description, is_visible));
+    let timer = TimerMark::new(Rect::from_top_left(15.0, 3.0, 14.0, 14.0), tone).shape(0.7);
+    entries.push(entry(link_sign(&[timer]), description, is_visible));
     let dots =
-        html! { <span class="tone-neutral">{ quorum(store, QuorumProgress { have: 2, quorum: 3, total: 5 }) }</span> };
+        html! { <span class="legend-tone tone-neutral">{ "●●○" }</span> };
     entries.push(entry(
-        Rendering::Elements(dots),
+        dots,
         store.word("legend.dots"),
         observed.cards().any(|card| card.dots.is_some()),
     ));
     entries.extend(optional_entries(store, observed));
-    for (status, class_names, word) in [
-        (Status::Crashed, "card-crashed tone-muted", "legend.crashed"),
-        (Status::Paused, "card-paused tone-neutral", "legend.paused"),
-        (Status::Absent, "card-absent tone-muted", "legend.absent"),
+    for (status, word) in [
+        (Status::Crashed, "legend.crashed"),
+        (Status::Paused, "legend.paused"),
+        (Status::Absent, "legend.absent"),
     ] {
         let is_visible = observed.cards().any(|card| card.status == status);
         // Only protocols with dynamic membership have absent nodes.
         if status == Status::Absent && !observed.is_open() {
             continue;
         }
-        entries.push(entry(Rendering::Elements(card(class_names)), store.word(word), is_visible));
+        entries.push(entry(border(store, &Card { status, ..blank_card() }), store.word(word), is_visible));
     }
-    let halo = html! { <span class="legend-halo"></span> };
-    let has_step = store.read(|session| session.current_step().is_some());
-    entries.push(entry(Rendering::Elements(halo), store.word("legend.mentioned"), has_step));
-    let selection = store.read_view(|view| view.selection).is_some();
-    for (class_names, word) in
-        [("card-selected", "legend.selected"), ("lit-before", "legend.before"), ("lit-after", "legend.after")]
-    {
-        entries.push(entry(Rendering::Elements(card(class_names)), store.word(word), selection));
-    }
+    let dimmed = html! { <span ~style={format!("opacity:{}", Focus::DIMMED_OPACITY)}>{ border(store, &Card { emphasis: Emphasis::Strong, ..blank_card() }) }</span> };
+    entries.push(entry(dimmed, store.word("legend.dimmed"), store.read(|session| session.is_at_step())));
+    let selected = html! { <span class="card-selected">{ border(store, &blank_card()) }</span> };
+    entries.push(entry(selected, store.word("legend.selected"), store.read_view(|view| view.selection).is_some()));
     let degraded = Health { skew_ppm: 100_000, jumped: 10_000, slow: 10_000, slow_disk: 10_000 };
     for fault in degraded.labels() {
         let (title, shown) = (fault.explanation, store.text(&fault.text));
         let has = |card: &Card| card.health.labels().iter().any(|other| other.explanation == title);
-        let sign = html! { <span class="card-skew">{ shown }</span> };
-        entries.push(entry(Rendering::Elements(sign), store.word(title), observed.cards().any(has)));
+        let sign = html! { <span class="legend-tone tone-bad">{ shown }</span> };
+        entries.push(entry(sign, store.word(title), observed.cards().any(has)));
     }
     entries
 }
 
 /// Returns the symbols that few protocols use, but only if they are currently visible.
 fn optional_entries(store: &Store, observed: &Observed) -> Vec<Entry> {
-    let bar = observed.cards().find_map(|card| card.gauge.as_ref()).map(|bar| {
-        let description = Text::key("legend.gauge").with("says", Arg::Text(Box::new(bar.says.clone())));
-        (gauge(store, bar, Some("tone-neutral")), store.text(&description))
+    let bar = observed.cards().find_map(|card| {
+        let description = Text::key("legend.gauge").with("says", Arg::Text(Box::new(card.gauge.as_ref()?.says.clone())));
+        Some((part(store, card, Variant::Mini, |item| item.key == "gauge")?, store.text(&description)))
     });
-    let mut strips = observed.cards().filter_map(|card| card.strip.as_ref());
-    let cells =
-        strips.find_map(|strip| Some((cell(store, strip.cells.first()?), store.word(strip.holds.description_key()?))));
+    let cells = observed.cards().find_map(|card| {
+        let description = store.word(card.strip.as_ref()?.holds.description_key()?);
+        Some((part(store, card, Variant::Full, |item| item.key.starts_with("cell/"))?, description))
+    });
     let has_ring = observed.scenes.iter().any(|scene| scene.key_ring.is_some());
     let ring = has_ring
         .then(|| (link_sign(&KeyRingGeometry::sample(LINK_ENDS.0, LINK_ENDS.1)), store.word("legend.key-ring")));
     [bar, cells, ring]
         .into_iter()
         .flatten()
-        .map(|(sign, description)| entry(Rendering::Elements(sign), description, true))
+        .map(|(sign, description)| entry(sign, description, true))
         .collect()
 }
 
@@ -264,7 +249,7 @@ fn log_entries(store: &Store, observed: &Observed) -> Vec<Entry> {
             let is_open = class_names.contains("cell-open");
             is_open != cell.committed && class_names.contains("cell-applied") == cell.applied
         });
-        entry(Rendering::Elements(html! { <span class={*class_names}></span> }), store.word(word), is_visible)
+        entry(html! { <span class={*class_names}></span> }, store.word(word), is_visible)
     };
     legend(observed.kind).iter().map(explain).collect()
 }
@@ -276,7 +261,7 @@ fn link_sign(shapes: &[Shape]) -> Html {
 fn network_entries(store: &Store, observed: &Observed) -> Vec<Entry> {
     let any = |predicate: fn(&Scene) -> bool| observed.scenes.iter().any(|scene| predicate(scene));
     let line = |kind: LinkKind, word: &'static str, is_visible: bool| {
-        entry(Rendering::Elements(link_sign(&kind.sample(LINK_ENDS.0, LINK_ENDS.1))), store.word(word), is_visible)
+        entry(link_sign(&kind.sample(LINK_ENDS.0, LINK_ENDS.1)), store.word(word), is_visible)
     };
     // Most protocols define no neighbour links.
     let links = any(|scene| !scene.links.is_empty()).then(|| line(LinkKind::Neighbours, "legend.links", true));
@@ -292,14 +277,14 @@ fn network_entries(store: &Store, observed: &Observed) -> Vec<Entry> {
 fn client_entries(store: &Store, observed: &Observed) -> Vec<Entry> {
     let operations = || observed.scenes.iter().flat_map(|scene| &scene.clients).flat_map(|client| &client.operations);
     let states = [
-        (OperationState::Pending, "legend.pending"),
-        (OperationState::Ok, "legend.ok"),
-        (OperationState::Failed, "legend.failed"),
-        (OperationState::Unknown, "legend.unknown"),
+        (OperationState::Pending, Tone::Client, "legend.pending"),
+        (OperationState::Ok, Tone::Good, "legend.ok"),
+        (OperationState::Failed, Tone::Bad, "legend.failed"),
+        (OperationState::Unknown, Tone::Warning, "legend.unknown"),
     ];
-    let explain = |(state, word): (OperationState, &'static str)| {
-        let sign = html! { <span class={classes!("operation", state_class(state))}><span class="operation-mark">{ mark(state) }</span></span> };
-        entry(Rendering::Elements(sign), store.word(word), operations().any(|operation| operation.state == state))
+    let explain = |(state, tone, word): (OperationState, Tone, &'static str)| {
+        let sign = html! { <span class={classes!("legend-tone", tone_class(tone))}>{ mark(state) }</span> };
+        entry(sign, store.word(word), operations().any(|operation| operation.state == state))
     };
     states.into_iter().map(explain).collect()
 }
@@ -318,9 +303,9 @@ fn timeline_entries(store: &Store, observed: &Observed) -> Vec<Entry> {
     let explain = |kind: MarkKind| {
         let (class_names, outline, word) = mark_style(kind);
         let sign = html! { <span class={classes!("mark", "legend-mark", class_names)}>{ icons::shape("mark-shape", outline) }</span> };
-        entry(Rendering::Elements(sign), store.word(word), observed.marks.iter().any(|mark| mark.kind == kind))
+        entry(sign, store.word(word), observed.marks.iter().any(|mark| mark.kind == kind))
     };
     let count = store.text(&Text::key("timeline.plus").with("count", Arg::Number(2)));
-    let more = entry(Rendering::Elements(count.into()), store.word("legend.more-marks"), observed.marks.len() > 1);
+    let more = entry(count.into(), store.word("legend.more-marks"), observed.marks.len() > 1);
     kinds.into_iter().map(explain).chain([more]).collect()
 }

@@ -741,18 +741,15 @@ announce.leads: { en: "%{node}: %{role}, %{badge}.", zh: "%{node}：%{role}，%{
 sources.title: { en: "Sources: %{works}", zh: "出处：%{works}" }
 
 # Legend
-legend.after: { en: "Causally follows the selection.", zh: "在因果上晚于选中的对象。" }
-legend.before: { en: "Happened before the selection.", zh: "发生在选中的对象之前。" }
 legend.border-plain: { en: "Thin border: %{roles}", zh: "细边框：%{roles}" }
 legend.border-strong: { en: "Thick border: %{roles}", zh: "粗边框：%{roles}" }
 legend.border-tentative: { en: "Dashed border: %{roles}", zh: "虚线边框：%{roles}" }
 legend.absent: { en: "Has left; a new node can join in its place.", zh: "已离开；可以有新节点在此处加入。" }
 legend.crashed: { en: "Crashed: state not on disk is lost.", zh: "已崩溃：未落盘的状态已丢失。" }
 legend.cut: { en: "A cut link. An arrow means it is cut in that direction only.", zh: "被切断的链路；带箭头时只切断该方向。" }
-legend.doomed: { en: "Will be lost before it arrives.", zh: "将在到达之前丢失。" }
 legend.gauge: { en: "Node load; the tick marks its limit. %{says}", zh: "节点负载；刻度表示其上限。%{says}" }
 legend.key-ring: { en: "The hash ring. Dots are keys and small circles are node positions. A key belongs to the next nodes clockwise.", zh: "哈希环。圆点是键，小圆圈是节点的位置。键属于沿顺时针方向紧随其后的节点。" }
-legend.dots: { en: "Votes or responses so far; the line marks the quorum.", zh: "已收到的选票或响应；竖线表示法定人数（quorum）。" }
+legend.dots: { en: "Votes or responses so far, with a seat for each member of a quorum.", zh: "已收到的选票或响应；法定人数（quorum）中的每个成员各占一个席位。" }
 legend.failed: { en: "Failed: the operation had no effect.", zh: "失败：操作未生效。" }
 legend.flapping: { en: "A flapping link: alternately up and down.", zh: "链路震荡：时断时通。" }
 legend.held: { en: "Held until released.", zh: "被扣留在原处，直到放行。" }
@@ -761,7 +758,6 @@ legend.intro: { en: "Requests and notifications are filled, on solid arrows. Res
 legend.late: { en: "A link with custom latency.", zh: "单独设置了延迟的链路。" }
 legend.links: { en: "Neighbours. Only linked nodes exchange messages.", zh: "两者是邻居；没有连线的节点之间不互发消息。" }
 legend.lost: { en: "Lost here.", zh: "在此丢失。" }
-legend.mentioned: { en: "Named in the current step of the walkthrough.", zh: "当前讲解步骤提到的对象。" }
 legend.more-marks: { en: "Further events, too close to have marks of their own.", zh: "另有若干事件，因相距太近而未单独标记。" }
 legend.ok: { en: "Succeeded: the operation took effect.", zh: "成功：操作已生效。" }
 legend.paused: { en: "Paused: events are queued and no state is lost.", zh: "已暂停：事件排队等待，状态不会丢失。" }
@@ -777,6 +773,8 @@ legend.tint: { en: "Colour code, shared by messages, cells and the timeline.", z
 legend.title: { en: "Legend", zh: "图例" }
 legend.unknown: { en: "Unknown: the operation may or may not have taken effect.", zh: "未知：操作可能已生效，也可能未生效。" }
 legend.wall: { en: "A network partition: no messages cross it.", zh: "网络分区：任何消息都无法通过。" }
+legend.dimmed: { en: "Dimmed: the current step of the walkthrough is about other nodes.", zh: "淡化：当前讲解步骤说的是其他节点。" }
+legend.dot: { en: "Routine traffic, or a message that another one’s label stands for.", zh: "例行消息，或由另一条消息的标签代表的消息。" }
 
 help.legend: { en: "Show legend", zh: "显示图例" }
 help.start: { en: "Open the tour", zh: "打开导览" }

@@ -27,13 +27,9 @@ impl<'a> TermLinker<'a> {
 
     /// Returns a part of the article in which `markup` has replaced each new term. It gets the term and the HTML that names it.
     pub fn link(&mut self, html: &str, markup: impl Fn(&Term, &str) -> String) -> String {
-        let mut output = String::with_capacity(html.len());
-        let mut opaque_depth = 0_usize;
-        // The articles' renderer escapes `<` and `>` everywhere but in tags.
-        for piece in html.split_inclusive('>') {
-            let (text, tag) = piece.split_at(piece.find('<').unwrap_or(piece.len()));
+        replace_text(html, |text, output| {
             let mut copied = 0;
-            for mention in find_terms(self.terms.iter().copied(), if opaque_depth == 0 { text } else { "" }) {
+            for mention in find_terms(self.terms.iter().copied(), text) {
                 if !self.linked.contains(&mention.term.id) {
                     self.linked.push(mention.term.id);
                     output.push_str(&text[copied..mention.range.start]);
@@ -41,13 +37,29 @@ impl<'a> TermLinker<'a> {
                     output.push_str(&markup(mention.term, &text[mention.range]));
                 }
             }
-            output.extend([&text[copied..], tag]);
-            if tag.trim_start_matches(['<', '/']).split([' ', '>']).next().is_some_and(|name| OPAQUE.contains(&name)) {
-                opaque_depth = if tag.starts_with("</") { opaque_depth.saturating_sub(1) } else { opaque_depth + 1 };
-            }
-        }
-        output
+            output.push_str(&text[copied..]);
+        })
     }
+}
+
+/// Copies HTML, but lets `write` append each text between its tags, other than that of links, code and table headings.
+/// `<` and `>` must be escaped everywhere but in tags.
+pub fn replace_text(html: &str, mut write: impl FnMut(&str, &mut String)) -> String {
+    let mut output = String::with_capacity(html.len());
+    let mut opaque_depth = 0_usize;
+    for piece in html.split_inclusive('>') {
+        let (text, tag) = piece.split_at(piece.find('<').unwrap_or(piece.len()));
+        if opaque_depth == 0 {
+            write(text, &mut output);
+        } else {
+            output.push_str(text);
+        }
+        output.push_str(tag);
+        if tag.trim_start_matches(['<', '/']).split([' ', '>']).next().is_some_and(|name| OPAQUE.contains(&name)) {
+            opaque_depth = if tag.starts_with("</") { opaque_depth.saturating_sub(1) } else { opaque_depth + 1 };
+        }
+    }
+    output
 }
 
 #[cfg(test)]

@@ -3,7 +3,7 @@
 mod linker;
 mod mentions;
 
-pub use linker::TermLinker;
+pub use linker::{TermLinker, replace_text};
 pub use mentions::{Mention, find_terms};
 
 /// The English terms, sorted by id.

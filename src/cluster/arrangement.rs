@@ -1,0 +1,26 @@
+//! The switch between the arrangements of a diagram of logs.
+
+use super::figure::shown_diagram;
+use crate::store::ViewChange;
+use crate::ui::elements::aria_bool;
+use crate::ui::hooks::{Watch, use_store};
+use consistory_scene::diagram::Arrangement;
+use consistory_session::Topics;
+use yew::prelude::*;
+
+/// Two buttons, for the ring and the rows. There are none if the diagram has only one arrangement.
+#[component]
+pub(crate) fn ArrangementSwitch() -> Html {
+    let store = &use_store(Watch::topics(Topics::PARAMETERS).and_view());
+    let Some(own) = shown_diagram(store).and_then(|diagram| diagram.arrangement()) else { return Html::default() };
+    let current = store.read_view(|view| view.arrangement).unwrap_or(own);
+    html! {
+        <div class="choice" role="group" aria-label={store.word("stage.arrangement")}>
+            for (arrangement, key) in [(Arrangement::Ring, "stage.ring"), (Arrangement::Rows, "stage.rows")] {
+                <button {key} type="button" aria-pressed={aria_bool(arrangement == current)} onclick={store.action(ViewChange::Arrange(Some(arrangement)))}>
+                    { store.word(key) }
+                </button>
+            }
+        </div>
+    }
+}

@@ -1,0 +1,58 @@
+//! Decides what the cluster view dims, and tells the caption which of its words name something in the view.
+
+use super::{Shared, has_caption};
+use crate::store::Store;
+use consistory_scene::figure::{Figure, Focus, Target};
+use consistory_scene::{Scene, Text};
+use consistory_session::Selection;
+use consistory_session::views::spacetime::Relation;
+use std::rc::Rc;
+use yew::prelude::*;
+
+/// Returns what is in focus: what the user points at, or else the subjects of the step on which the run is paused.
+#[hook]
+pub(super) fn use_focus(store: &Store, scene: &Rc<Scene>, figure: &Rc<Figure>) -> Rc<Focus> {
+    let is_paused = !store.clock().is_playing(store);
+    let word = store.pointing().word();
+    let pointed = if word.is_empty() { causally_related(store, scene) } else { Some(word) };
+    let is_at_step = is_paused && has_caption(store) && store.read(|session| session.is_at_step());
+    let inputs = (is_at_step || pointed.is_some()).then(|| (Shared(figure.clone()), Shared(scene.clone()), pointed));
+    use_memo(inputs, |inputs| {
+        let Some((.., pointed)) = inputs else { return Focus::default() };
+        let messages = store.read(|session| session.messages(is_paused));
+        match pointed {
+            Some(targets) => Focus::of_targets(figure, &messages, targets),
+            None => Focus::of_caption(figure, scene, &messages, &|text| store.text(text)),
+        }
+    })
+}
+
+/// Returns the processes and messages in the causal past or future of the event that the user points at, if there is one.
+fn causally_related(store: &Store, scene: &Scene) -> Option<Vec<Target>> {
+    let Selection::Step(_) = store.read_view(|view| view.hovered)? else { return None };
+    let cone = store.cached_cone()?;
+    let is_related = |step, id| cone.relation(step, id) != Relation::Concurrent;
+    let ids = scene.cards.iter().map(|card| card.id).chain(scene.clients.iter().map(|client| client.id));
+    let latest_step = |id| store.read(|session| session.step_of(Selection::Process(id)));
+    let processes = ids.filter(|id| latest_step(*id).is_some_and(|step| is_related(step, *id)));
+    let flights = scene.flights.iter().filter(|flight| is_related(flight.cause, flight.from));
+    Some(processes.map(Target::Process).chain(flights.map(|flight| Target::Message(flight.id))).collect())
+}
+
+/// Publishes the names of what the view shows. During playback it does so once for each step, so that words keep their
+/// colours while they are read.
+#[hook]
+pub(super) fn use_vocabulary(store: &Store, scene: &Rc<Scene>, figure: &Rc<Figure>) {
+    let is_paused = !store.clock().is_playing(store);
+    let instant = is_paused.then(|| (Shared(figure.clone()), Shared(scene.clone())));
+    let step = store.read(|session| session.current_step());
+    use_effect_with((instant, step, store.run_id(), store.language(), figure.layout.width > 0.0), {
+        let store = store.clone();
+        let figure = figure.clone();
+        move |_| {
+            let mut vocabulary = figure.vocabulary.clone();
+            vocabulary.add_messages(&store.read(|session| session.messages(is_paused)), &|text: &Text| store.text(text));
+            store.pointing().set_vocabulary(vocabulary);
+        }
+    });
+}

@@ -1,0 +1,116 @@
+//! Lays out the figure of the cluster view for the size of its element.
+
+use super::{Arrange, Shared, has_caption};
+use crate::browser::fullscreen;
+use crate::browser::media::matches_media;
+use crate::store::view::Detail;
+use crate::store::{Store, View};
+use crate::ui::hooks::{use_font_scale, use_size};
+use consistory_scene::diagram::Diagram;
+use consistory_scene::figure::{Figure, Layout, Viewport};
+use consistory_scene::{Card, Scene, TimerArc};
+use std::rc::Rc;
+use web_sys::Element;
+use yew::prelude::*;
+
+/// Returns the protocol's diagram, unless the view leaves it out.
+pub(super) fn shown_diagram(store: &Store) -> Option<Rc<Diagram>> {
+    let (detail, selected) = store.read_view(|view| (view.detail, view.selected_process()));
+    let Detail::Diagram(featured) = detail else { return None };
+    store.read(|session| session.diagram(selected.or(featured)))
+}
+
+/// Returns the size of the view. A diagram that scrolls starts at its top, and goes to a violation's sentence when that
+/// appears or the view is resized.
+#[hook]
+pub(super) fn use_viewport(store: &Store, viewport: &NodeRef) -> (i32, i32) {
+    let size = use_size(viewport);
+    let diagram = shown_diagram(store);
+    // A caption, or the text of a comparison or the course, tells of a violation itself.
+    let is_alone = !has_caption(store) && !store.is_follower() && store.read_view(|view| view.course.is_none());
+    let has_alert = size.0 > 0 && is_alone && diagram.is_some_and(|diagram| diagram.alert_sentence().is_some());
+    use_effect_with((has_alert.then_some(size), store.run_id(), viewport.clone()), |(alert, _, viewport)| {
+        let scroller = viewport.cast().and_then(|viewport: Element| viewport.first_element_child());
+        if let Some(scroller) = scroller {
+            scroller.set_scroll_top(if alert.is_some() { scroller.scroll_height() } else { 0 });
+        }
+    });
+    size
+}
+
+/// A figure as the view shows it.
+pub(super) struct Shown {
+    pub(super) figure: Rc<Figure>,
+    /// Its layout, which stays the same `Rc` for as long as the processes stay in place, and so keeps its routes.
+    pub(super) layout: Rc<Layout>,
+    /// The factor by which it is enlarged.
+    pub(super) zoom: f64,
+}
+
+/// Returns the figure, which is recomputed only when its inputs change.
+#[hook]
+pub(super) fn use_figure(store: &Store, scene: &Rc<Scene>, size: (i32, i32), arrange: Arrange) -> Shown {
+    let scale = use_font_scale(size);
+    let width = f64::from(size.0);
+    let height = f64::from(size.1);
+    let zoom = Viewport::new(width, height).scaled(scale).magnification();
+    let mut viewport = Viewport::new(width / zoom, height / zoom)
+        .scaled(scale)
+        .scrolling(may_scroll(store, height / scale))
+        .arranged(store.read_view(|view| view.arrangement));
+    if has_caption(store) {
+        viewport = viewport.without_note();
+    }
+    if !*use_memo(size, |_| has_buttons(store)) {
+        viewport = viewport.without_buttons();
+    }
+    let diagram = shown_diagram(store).filter(|_| size.0 > 0);
+    let step = store.read(|session| session.current_step());
+    let inputs = (diagram.clone().map(Shared), step.clone(), Drawn(scene.clone()), viewport, store.language(), store.run_id());
+    let figure = use_memo(inputs, |_| {
+        let caption = step.map(|step| store.text(&step)).unwrap_or_default();
+        arrange(scene, diagram.as_deref(), viewport, &caption, &|text| store.text(text))
+    });
+    let latest = use_mut_ref(|| Rc::new(figure.layout.clone()));
+    if **latest.borrow() != figure.layout {
+        latest.replace(Rc::new(figure.layout.clone()));
+    }
+    let layout = latest.borrow().clone();
+    Shown { figure, layout, zoom }
+}
+
+/// Returns whether buttons lie over the top of the view: those of an embed or the full screen, or the one that draws a
+/// partition on a touch screen.
+fn has_buttons(store: &Store) -> bool {
+    let has_touch = web_sys::window().is_some_and(|window| matches_media(&window, "(any-pointer: coarse)"));
+    has_touch || store.settings().embedded || fullscreen::is_active()
+}
+
+/// Returns whether a diagram that is too tall scrolls, instead of giving way to the cards alone.
+///
+/// Above a phone's open sheet every node must stay in sight, and a short embed must not catch the host page's swipes.
+fn may_scroll(store: &Store, height: f64) -> bool {
+    const EMBED_HEIGHT_MIN: f64 = 390.0;
+    let is_covered = store.read_view(View::is_sheet_open);
+    !is_covered && (!store.settings().embedded || height >= EMBED_HEIGHT_MIN)
+}
+
+/// A scene that is compared by what a figure shows of it. Messages and the progress of timers are painted over the figure.
+struct Drawn(Rc<Scene>);
+
+impl PartialEq for Drawn {
+    fn eq(&self, Self(other): &Self) -> bool {
+        let scene = &self.0;
+        let timeless = |card: &Card| {
+            let timer = card.timer.clone().map(|timer| TimerArc { armed_at: 0, fires_at: 0, ..timer });
+            Card { timer, ..card.clone() }
+        };
+        let has_faults = |scene: &Scene| !scene.cuts.is_empty() || !scene.flapping.is_empty() || !scene.late.is_empty();
+        Rc::ptr_eq(scene, other)
+            || scene.cards.iter().map(timeless).eq(other.cards.iter().map(timeless))
+                && scene.clients == other.clients
+                && scene.groups == other.groups
+                && scene.positions() == other.positions()
+                && has_faults(scene) == has_faults(other)
+    }
+}

@@ -1,0 +1,99 @@
+//! Paints the items of a figure on the canvas. They are converted to JavaScript values once, and painted in every frame.
+
+use super::Painter;
+use consistory_scene::Rect;
+use consistory_scene::figure::{Align, Item, Shape, TextLine};
+use consistory_scene::layout::Point;
+use wasm_bindgen::JsValue;
+use web_sys::Path2d;
+
+/// The values that painting an [`Item`] needs, in the order of its shapes and texts.
+pub(super) struct Converted {
+    shapes: Vec<ConvertedShape>,
+    texts: Vec<ConvertedText>,
+}
+
+struct ConvertedShape {
+    path: Option<Path2d>,
+    dashes: Option<JsValue>,
+}
+
+struct ConvertedText {
+    text: JsValue,
+    font: JsValue,
+    /// The x coordinate of its left end.
+    left: f64,
+}
+
+impl Converted {
+    pub(super) fn of(item: &Item, family: &str) -> Self {
+        let shape = |shape: &Shape| ConvertedShape {
+            path: Path2d::new_with_path_string(&shape.path).ok(),
+            dashes: shape.dashes.map(|dashes| dashes.split(' ').map(JsValue::from_str).collect::<js_sys::Array>().into()),
+        };
+        let text = |line: &TextLine| {
+            let weight = if line.font.is_bold { 600 } else { 400 };
+            let before = match line.align {
+                Align::Start => 0.0,
+                Align::Middle => 0.5,
+                Align::End => 1.0,
+            };
+            ConvertedText {
+                text: line.text.as_str().into(),
+                font: format!("{weight} {:.1}px {family}", line.font.size).into(),
+                left: line.baseline.x - before * line.font.width(&line.text),
+            }
+        };
+        Self { shapes: item.shapes.iter().map(shape).collect(), texts: item.texts.iter().map(text).collect() }
+    }
+}
+
+/// Where and how an item is painted.
+#[derive(Clone, Copy)]
+pub(super) struct Placement {
+    /// The position of its origin, in CSS pixels.
+    pub(super) origin: Point,
+    /// The size of its unit in CSS pixels.
+    pub(super) scale: f64,
+    pub(super) opacity: f64,
+    /// The only part that is painted, in its own units.
+    pub(super) visible: Option<Rect>,
+}
+
+impl Painter {
+    pub(super) fn paint_item(&self, item: &Item, converted: &Converted, placement: Placement) {
+        let Placement { origin, scale, opacity, visible } = placement;
+        let context = &self.context;
+        context.save();
+        // Fails only for invalid numbers.
+        let _ = context.transform(scale, 0.0, 0.0, scale, origin.x, origin.y);
+        if let Some(rect) = visible {
+            context.begin_path();
+            context.rect(rect.left(), rect.top(), rect.width, rect.height);
+            context.clip();
+        }
+        for (shape, ConvertedShape { path, dashes }) in item.shapes.iter().zip(&converted.shapes) {
+            let Some(path) = path else { continue };
+            if let Some((ink, own)) = shape.fill {
+                self.ink.set_fill(self.palette.colour(ink));
+                context.set_global_alpha(own * opacity);
+                context.fill_with_path_2d(path);
+            }
+            if let Some((ink, width)) = shape.stroke {
+                self.ink.set_stroke(self.palette.colour(ink));
+                context.set_global_alpha(shape.stroke_opacity * opacity);
+                context.set_line_width(width);
+                // The canvas converts the lengths to numbers, and ignores an invalid pattern.
+                let _ = context.set_line_dash(dashes.as_ref().unwrap_or(&self.no_dash));
+                context.stroke_with_path(path);
+            }
+        }
+        context.set_global_alpha(opacity);
+        for (line, ConvertedText { text, font, left }) in item.texts.iter().zip(&converted.texts) {
+            self.ink.set_font(font);
+            self.ink.set_fill(self.palette.colour(line.ink));
+            self.ink.write(text, *left, line.baseline.y);
+        }
+        context.restore();
+    }
+}

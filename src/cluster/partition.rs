@@ -1,0 +1,104 @@
+//! The partition in the cluster view: its sides and lines, a preview during a gesture, and the controls that heal it.
+
+use super::gesture::{Gesture, Groups, Outcome};
+use super::lasso::Lasso;
+use crate::store::Store;
+use crate::ui::elements::style_of;
+use consistory_kernel::ProcessId;
+use consistory_scene::figure::{Drawing, Figure, Font, Layout, Partition};
+use consistory_scene::{Arg, Rect, Scene, Text};
+use consistory_session::EditCommand;
+use std::cell::Cell;
+use std::rc::Rc;
+use yew::prelude::*;
+
+/// The font and the height of the label, and the width that it has beyond its text, in unscaled CSS pixels.
+const LABEL_FONT: Font = Font::bold(13.0);
+const LABEL_HEIGHT: f64 = 26.0;
+const LABEL_PADDING: f64 = 24.0;
+
+/// The current partition, or a preview of the one that the gesture would create.
+pub(super) struct PartitionOverlay {
+    /// The sides and lines, with the drawing of the sides.
+    pub(super) placed: Rc<(Partition, Drawing)>,
+    groups: Groups,
+    /// Whether this is only a preview.
+    pub(super) preview: bool,
+    /// The points of the line that the user is drawing.
+    pub(super) drawn: Option<String>,
+}
+
+impl PartitionOverlay {
+    fn is_healable(&self, store: &Store) -> bool {
+        !self.preview && store.offers_edit(&EditCommand::Heal)
+    }
+
+    /// Renders a wide invisible copy of the `wall`, which heals the partition when it is clicked.
+    pub(super) fn healing_line(&self, store: &Store, wall: &Drawing) -> Option<Html> {
+        let line = wall.items.first()?.shapes.first()?;
+        self.is_healable(store).then(|| html! {
+            <path class="drawing-control wall-target" d={line.path.clone()} transform={format!("scale({:.4})", wall.scale)} onclick={store.action(EditCommand::Heal)}>
+                <title>{ store.word("stage.heal") }</title>
+            </path>
+        })
+    }
+}
+
+/// Returns the current partition, or a preview of the one that ending the gesture would create.
+#[hook]
+pub(super) fn use_partition_overlay(store: &Store, layout: &Rc<Layout>, scene: &Scene, gesture: Gesture, lasso: &Lasso) -> PartitionOverlay {
+    let lasso = matches!(gesture, Gesture::Line { .. }).then_some(lasso);
+    let intended = match lasso.and_then(|lasso| lasso.outcome(layout)).unwrap_or_else(|| gesture.outcome(layout, scene)) {
+        Outcome::Partition(groups) => Some(groups),
+        Outcome::Nothing | Outcome::Click(_) | Outcome::Select(_) | Outcome::Link(..) => None,
+    };
+    let preview = intended.is_some();
+    let groups = intended.unwrap_or_else(|| scene.groups.clone());
+    // The code of curved lines comes with the library.
+    let placed = use_memo((layout.clone(), groups.clone(), store.library().is_some() || store.is_follower()), |(layout, groups, _)| {
+        let partition = Partition::new(layout, groups);
+        let sides = Drawing::of_sides(&partition, layout);
+        (partition, sides)
+    });
+    PartitionOverlay { placed, groups, preview, drawn: lasso.map(Lasso::points) }
+}
+
+/// Returns the label of the current partition and its box, if there is room for it. Where the user may heal the partition,
+/// it is the button that does so. It stays in place until the diagram draws a text there.
+#[hook]
+pub(super) fn use_partition_label(store: &Store, scene: &Scene, figure: &Figure, layout: &Rc<Layout>, partition: &PartitionOverlay) -> Option<(Html, Rect)> {
+    let is_healable = partition.is_healable(store);
+    let key = if is_healable { "stage.heal" } else { "stage.partition-short" };
+    let text = (!partition.groups.is_empty() && !partition.preview).then(|| store.word(key));
+    let covered = &figure.drawing.covered;
+    let (last, moves) = &*use_ref(<(Cell<Option<Rect>>, Cell<u32>)>::default);
+    if last.take().is_some_and(|label| covered.iter().any(|text| label.gap(*text) < 0.0)) {
+        moves.set(moves.get().wrapping_add(1));
+    }
+    let place = use_memo((super::Shared(partition.placed.clone()), text.clone(), moves.get()), |(placed, text, _)| {
+        let size = Rect { width: LABEL_FONT.width(text.as_ref()?) + LABEL_PADDING, height: LABEL_HEIGHT, ..Rect::default() };
+        placed.0.0.label_place(layout, covered, size.scaled(layout.scale))
+    });
+    last.set(*place);
+    let rect = (*place)?;
+    let title = description(store, scene);
+    let label = if is_healable {
+        html! { <button key="wall-label" type="button" class="wall-label" ~style={style_of(rect)} {title} onclick={store.action(EditCommand::Heal)}>{ text }</button> }
+    } else {
+        html! { <div key="wall-label" class="wall-label" ~style={style_of(rect)} {title}>{ text }</div> }
+    };
+    Some((label, rect))
+}
+
+/// Lists the groups, and the clients in no group, which can reach every node.
+fn description(store: &Store, scene: &Scene) -> String {
+    let names = |ids: &[ProcessId]| ids.iter().map(|id| store.process_name(*id)).collect::<Vec<_>>().join(" ");
+    let groups: Vec<String> = scene.groups.iter().map(|group| format!("{{{}}}", names(group))).collect();
+    let listed = store.text(&Text::key("stage.partition").with("groups", Arg::Plain(groups.join(" | "))));
+    let clients = scene.clients.iter().map(|client| client.id);
+    let open: Vec<ProcessId> = clients.filter(|id| scene.groups.iter().all(|group| !group.contains(id))).collect();
+    if open.is_empty() {
+        return listed;
+    }
+    format!("{listed}\n{}", store.text(&Text::key("stage.open").with("clients", Arg::Plain(names(&open)))))
+}

@@ -1,0 +1,114 @@
+//! A text about the open run. Its words have the colours of what they name in the cluster view, and pointing at either
+//! highlights both. Its technical terms show their definitions.
+
+use super::{markup, terms};
+use crate::ui::elements::tone_class;
+use crate::ui::hooks::{Watch, use_store};
+use consistory_catalog::{TermLinker, replace_text};
+use consistory_scene::figure::{Target, Vocabulary};
+use wasm_bindgen::JsCast;
+use web_sys::Element;
+use yew::prelude::*;
+
+/// Selects a linked word.
+const LINKED: &str = ".linked";
+
+/// The properties of [`LinkedText`].
+#[derive(Properties)]
+pub(crate) struct LinkedTextProps {
+    /// Safe HTML.
+    pub(crate) html: AttrValue,
+    /// The name and the class of the element around it.
+    pub(crate) tag: &'static str,
+    #[prop_or_default]
+    pub(crate) class: Option<&'static str>,
+    /// Renders the HTML once its words are marked.
+    pub(crate) render: fn(&str) -> Html,
+}
+
+impl PartialEq for LinkedTextProps {
+    fn eq(&self, other: &Self) -> bool {
+        self.html == other.html && self.tag == other.tag && self.class == other.class
+    }
+}
+
+/// Renders a plain text, such as a step of a walkthrough.
+pub(crate) fn linked_sentence(text: &str) -> Html {
+    let html = text.replace('&', "&amp;").replace('<', "&lt;").replace('>', "&gt;");
+    let render: fn(&str) -> Html = |html| Html::from_html_unchecked(html.to_owned().into());
+    html! { <LinkedText {html} tag="span" {render} /> }
+}
+
+/// A text with its linked words and its terms.
+#[component]
+pub(crate) fn LinkedText(props: &LinkedTextProps) -> Html {
+    let store = &use_store(Watch::SETTINGS.and_pointing());
+    let node = use_node_ref();
+    let vocabulary = store.pointing().vocabulary();
+    let protocol = store.read(|session| session.protocol());
+    let marked = use_memo((props.html.clone(), vocabulary.clone(), protocol, store.language()), |_| {
+        let html = TermLinker::for_protocol(terms(store.language()), protocol).link(&link(&props.html, &vocabulary), markup);
+        (props.render)(&html)
+    });
+    // Rendering the text anew for this would take the focus from a term in it.
+    use_effect({
+        let store = store.clone();
+        let node = node.clone();
+        move || {
+            let words = node.cast::<Element>().and_then(|text| text.query_selector_all(LINKED).ok());
+            let words = words.iter().flat_map(|list| (0..list.length()).filter_map(|index| list.item(index)?.dyn_into::<Element>().ok()));
+            for word in words {
+                let is_pointed = store.pointing().is_at(&targets_of(&word, &vocabulary));
+                // Fails only for an invalid name.
+                let _ = word.toggle_attribute_with_force("data-pointed", is_pointed);
+            }
+        }
+    });
+    use_effect_with(props.html.clone(), {
+        let store = store.clone();
+        move |_| move || store.pointing().point_at_word(Vec::new())
+    });
+    let onpointerover = store.callback(|store, event: PointerEvent| {
+        let word = event.target_dyn_into::<Element>().and_then(|target| target.closest(LINKED).ok().flatten());
+        store.pointing().point_at_word(word.map(|word| targets_of(&word, &store.pointing().vocabulary())).unwrap_or_default());
+    });
+    let onpointerout = store.callback(|store, _| store.pointing().point_at_word(Vec::new()));
+    html! { <@{props.tag} ref={node} class={props.class} {onpointerover} {onpointerout}>{ (*marked).clone() }</@> }
+}
+
+fn targets_of(word: &Element, vocabulary: &Vocabulary) -> Vec<Target> {
+    vocabulary.links(&word.text_content().unwrap_or_default()).into_iter().flat_map(|link| link.targets).collect()
+}
+
+/// Marks the first mention of each thing that the vocabulary names.
+fn link(html: &str, vocabulary: &Vocabulary) -> String {
+    let mut named: Vec<Vec<Target>> = Vec::new();
+    replace_text(html, |text, output| {
+        let mut copied = 0;
+        for link in vocabulary.links(text) {
+            let is_in_entity = text[..link.range.start].ends_with(['&', '#']);
+            if !is_in_entity && !named.contains(&link.targets) {
+                let word = &text[link.range.clone()];
+                output.extend([&text[copied..link.range.start], "<span class=\"linked ", tone_class(link.tone), "\">", word, "</span>"]);
+                copied = link.range.end;
+                named.push(link.targets);
+            }
+        }
+        output.push_str(&text[copied..]);
+    })
+}
+
+#[cfg(test)]
+mod tests {
+    use consistory_scene::Text;
+    use consistory_scene::figure::{Figure, Viewport};
+
+    #[test]
+    fn a_name_is_linked_once_and_only_in_text() {
+        let mut scene = (*consistory_session::open("#/p/raft").expect("a run").session.scene()).clone();
+        scene.cards[1].name = "amp".to_owned();
+        let figure = Figure::new(&scene, None, Viewport::new(800.0, 600.0), "", &|text: &Text| text.key.to_owned());
+        let html = super::link("<p title=\"n1\"><code>n1</code> &amp; n1</p><p>n1</p>", &figure.vocabulary);
+        assert_eq!(html, "<p title=\"n1\"><code>n1</code> &amp; <span class=\"linked tone-neutral\">n1</span></p><p>n1</p>");
+    }
+}

@@ -1,0 +1,65 @@
+//! The link between a text and the cluster view: which words name something there, and what the user points at in either.
+
+use super::listeners::{Listeners, Subscription};
+use consistory_scene::figure::{Target, Vocabulary};
+use std::cell::RefCell;
+use std::rc::Rc;
+
+/// What the words of a text can name, and what the user points at.
+#[derive(Default)]
+pub(crate) struct Pointing {
+    vocabulary: RefCell<Rc<Vocabulary>>,
+    /// What the word under the pointer names.
+    word: RefCell<Vec<Target>>,
+    /// What is under the pointer in the cluster view.
+    element: RefCell<Vec<Target>>,
+    listeners: Listeners<()>,
+}
+
+impl Pointing {
+    /// Returns the names of what the cluster view shows.
+    pub(crate) fn vocabulary(&self) -> Rc<Vocabulary> {
+        self.vocabulary.borrow().clone()
+    }
+
+    /// Returns what the word under the pointer names.
+    pub(crate) fn word(&self) -> Vec<Target> {
+        self.word.borrow().clone()
+    }
+
+    /// Returns whether the user points at any of `targets`, in the cluster view or in a text.
+    pub(crate) fn is_at(&self, targets: &[Target]) -> bool {
+        *self.word.borrow() == targets || self.element.borrow().iter().any(|target| targets.contains(target))
+    }
+
+    /// Replaces the vocabulary. The text changes with it, so no word is pointed at any more.
+    pub(crate) fn set_vocabulary(&self, vocabulary: Vocabulary) {
+        if *self.vocabulary() != vocabulary {
+            self.word.take();
+            self.vocabulary.replace(Rc::new(vocabulary));
+            self.listeners.notify(());
+        }
+    }
+
+    /// Records what the word under the pointer names.
+    pub(crate) fn point_at_word(&self, targets: Vec<Target>) {
+        self.set(&self.word, targets);
+    }
+
+    /// Records what is under the pointer in the cluster view.
+    pub(crate) fn point_at_element(&self, targets: Vec<Target>) {
+        self.set(&self.element, targets);
+    }
+
+    /// Calls `listener` after every change.
+    pub(crate) fn subscribe(&self, listener: impl Fn() + 'static) -> Subscription {
+        self.listeners.subscribe(move |()| listener())
+    }
+
+    fn set(&self, field: &RefCell<Vec<Target>>, targets: Vec<Target>) {
+        if *field.borrow() != targets {
+            field.replace(targets);
+            self.listeners.notify(());
+        }
+    }
+}

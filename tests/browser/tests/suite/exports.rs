@@ -57,6 +57,7 @@ pub(crate) fn files_contain_the_whole_run(engine: Engine) {
     assert_eq!((&first["step"], &first["process"]), (&Value::from(0), &Value::from("n1")));
     let stage = file("Cluster view (SVG)", 4);
     assert!(stage.contains("<svg") && stage.contains("class=\"card\"") && stage.contains(">n5<"), "{}", &stage[..200]);
+    assert!(stage.contains("@font-face"), "the picture has its font");
     let picture = file("Space-time (SVG)", 5);
     assert!(picture.contains("<svg") && picture.contains("class=\"message\""), "{}", &picture[..200]);
     assert_eq!(browser.execute("return window.files.length;", &[]), Value::from(5));

@@ -1,6 +1,7 @@
 //! Lazy loading: a protocol is downloaded when the user opens or points at it. Only the tools are downloaded
 //! unprompted.
 
+use crate::text_face::assert_text_is_as_measured;
 use consistory_browser_tests::{Browser, Engine, Page, sites, strings};
 
 /// Returns the sorted names of the lazily loaded modules that the page has requested, leaving out shared code.
@@ -49,6 +50,7 @@ pub(crate) fn embed_loads_only_its_protocol(engine: Engine) {
     let browser = Browser::start(engine);
     let page = Page::open(&browser, &format!("{}?embed=1&lang=en&autoplay=0#/p/paxos/one-round", site.address()));
     assert!(!page.cards().is_empty());
+    assert_text_is_as_measured(&browser);
     wait_for(&browser, "tools");
     let order =
         "const of = (name) => performance.getEntriesByType('resource').find((entry) => entry.name.includes(name));

@@ -67,6 +67,7 @@ pub(crate) fn walkthrough_exports_one_image_per_step(engine: Engine) {
         let svg = String::from_utf8(file).expect("text");
         let (_, drawn) = svg.split_once("</desc>").expect("a description");
         assert!(svg.contains("width=\"960\" height=\"720\""), "step {number}");
+        assert!(svg.contains("@font-face"), "step {number} lacks its font");
         for text in [&format!(">Step {number} of 5<"), sentence, &format!(">Virtual time {time} ms<")] {
             assert!(drawn.contains(text), "step {number} lacks {text}");
         }

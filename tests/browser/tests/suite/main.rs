@@ -52,6 +52,7 @@ mod scorm;
 mod side_panel;
 mod startup;
 mod teaching;
+mod text_face;
 mod trunk;
 mod uploaded_histories;
 mod verdicts;

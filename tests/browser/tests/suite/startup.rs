@@ -2,6 +2,7 @@
 
 use crate::fatal_errors::failure_headline;
 use crate::programs;
+use crate::text_face::assert_text_is_as_measured;
 use consistory_browser_tests::{Browser, Engine, Page, sites, strings};
 use serde_json::json;
 
@@ -60,6 +61,7 @@ pub(crate) fn works_as_single_file(engine: Engine) {
     let page = Page::open(&browser, &format!("{}?lang=en&autoplay=0#/p/paxos/one-round", file.address()));
     let is_there = || (page.attribute("data-link").as_deref() == Some("#/p/paxos/one-round")).then_some(());
     browser.wait_until("the tools, which write the link", is_there);
+    assert_text_is_as_measured(&browser);
     browser.click("button", "Share link");
     browser.wait_until("a dialog", || browser.has("dialog", "Share this run").then_some(()));
     page.assert_no_errors();
@@ -92,6 +94,7 @@ pub(crate) fn works_offline(engine: Engine) {
     drop(site);
     let page = Page::open(&browser, &format!("{address}?lang=zh&autoplay=0#/p/paxos/one-round"));
     browser.wait_until("the page in Chinese", || (page.attribute("lang").as_deref() == Some("zh-Hans")).then_some(()));
+    assert_text_is_as_measured(&browser);
     browser.click("button", "分享链接");
     browser.wait_until("a dialog", || browser.has("dialog", "分享此次模拟").then_some(()));
 }

@@ -1,0 +1,46 @@
+//! The page's text is in the bundled face, and as wide as the layout measures it.
+
+use consistory_browser_tests::Browser;
+use consistory_scene::figure::Font;
+use serde_json::json;
+
+/// A size at which rounding to whole pixels hardly matters.
+const SIZE: f64 = 1000.0;
+
+/// Returns the width of each text in HTML, in SVG and in a canvas, with the page's font family.
+const MEASURE: &str = "const [texts, weight, size] = arguments;
+    const font = `${weight} ${size}px ${getComputedStyle(document.body).fontFamily}`;
+    const span = document.body.appendChild(document.createElement('span'));
+    const create = (name) => document.createElementNS('http://www.w3.org/2000/svg', name);
+    const svg = document.body.appendChild(create('svg'));
+    const label = svg.appendChild(create('text'));
+    const context = document.createElement('canvas').getContext('2d');
+    span.style.font = label.style.font = context.font = font;
+    span.style.whiteSpace = 'pre';
+    const widths = texts.map((text) => {
+      span.textContent = label.textContent = text;
+      return [span.getBoundingClientRect().width, label.getComputedTextLength(), context.measureText(text).width];
+    });
+    span.remove();
+    svg.remove();
+    return widths;";
+
+/// Asserts that the open page draws text as wide as [`Font`] measures it, which no system font does.
+pub(crate) fn assert_text_is_as_measured(browser: &Browser) {
+    let ascii = ('!'..='~').map(String::from);
+    // The complete Inter would kern the second of these, and join the characters of the third.
+    let others = ["x ← 1", "AVATAR To", "a->b != 1x2", "é·φ…", "≤∅★✓✗"].map(String::from);
+    let texts: Vec<String> = ascii.chain(others).collect();
+    for weight in [400, 600] {
+        let mut font = Font::sized(SIZE);
+        font.is_bold = weight == 600;
+        let widths = browser.execute(MEASURE, &[json!(texts), json!(weight), json!(SIZE)]);
+        let widths: Vec<[f64; 3]> = serde_json::from_value(widths).expect("three widths for each text");
+        assert_eq!(widths.len(), texts.len());
+        for (text, drawn) in texts.iter().zip(widths) {
+            let measured = font.width(text);
+            let is_close = drawn.iter().all(|width| (width / measured - 1.0).abs() < 0.006);
+            assert!(is_close, "{:?}: {text} at {weight} is {drawn:?} wide, not {measured}", browser.engine());
+        }
+    }
+}

@@ -43,7 +43,7 @@ fn bundle(files: &[(String, Vec<u8>)]) -> Result<String> {
         let link = &rest[start..end];
         match attribute(link, "href").filter(|_| link.contains("stylesheet")) {
             Some(sheet) => {
-                page.push_str(&["<style>", &inline_fonts(text(file_name(sheet))?, files), "</style>"].concat())
+                page.push_str(&["<style>", &inline_fonts(text(file_name(sheet))?, files), "</style>"].concat());
             }
             // Embedded files need no preloading.
             None if link.contains("preload") => {}

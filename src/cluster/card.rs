@@ -60,7 +60,14 @@ pub(crate) fn node_card(store: &Store, card: &Card, state: &CardState, face: Htm
 }
 
 /// Renders a non-interactive card at a font scale, as in the zoomed view of a large cluster. It has no timer.
-pub(crate) fn static_card(store: &Store, card: &Card, rect: Rect, variant: Variant, scale: f64, is_selected: bool) -> Html {
+pub(crate) fn static_card(
+    store: &Store,
+    card: &Card,
+    rect: Rect,
+    variant: Variant,
+    scale: f64,
+    is_selected: bool,
+) -> Html {
     let unscaled = rect.scaled(1.0 / scale);
     let drawn = Face::of_card(&Card { timer: None, ..card.clone() }, unscaled, variant, &|text| store.text(text));
     let class = classes!("card", status_classes(card), is_selected.then_some("card-selected"));

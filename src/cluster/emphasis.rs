@@ -51,7 +51,8 @@ pub(super) fn use_vocabulary(store: &Store, scene: &Rc<Scene>, figure: &Rc<Figur
         let figure = figure.clone();
         move |_| {
             let mut vocabulary = figure.vocabulary.clone();
-            vocabulary.add_messages(&store.read(|session| session.messages(is_paused)), &|text: &Text| store.text(text));
+            vocabulary
+                .add_messages(&store.read(|session| session.messages(is_paused)), &|text: &Text| store.text(text));
             store.pointing().set_vocabulary(vocabulary);
         }
     });

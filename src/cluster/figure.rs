@@ -66,7 +66,8 @@ pub(super) fn use_figure(store: &Store, scene: &Rc<Scene>, size: (i32, i32), arr
     }
     let diagram = shown_diagram(store).filter(|_| size.0 > 0);
     let step = store.read(|session| session.current_step());
-    let inputs = (diagram.clone().map(Shared), step.clone(), Drawn(scene.clone()), viewport, store.language(), store.run_id());
+    let inputs =
+        (diagram.clone().map(Shared), step.clone(), Drawn(scene.clone()), viewport, store.language(), store.run_id());
     let figure = use_memo(inputs, |_| {
         let caption = step.map(|step| store.text(&step)).unwrap_or_default();
         arrange(scene, diagram.as_deref(), viewport, &caption, &|text| store.text(text))

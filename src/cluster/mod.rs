@@ -129,20 +129,29 @@ pub(crate) fn ClusterView(props: &ClusterViewProps) -> Html {
     let (label, label_rect) = use_partition_label(store, &scene, &figure, &layout, &partition).unzip();
 
     use_painting(store, &renderer, &canvas);
-    let backdrop = (Shared(figure.clone()), Shared(focus.clone()), Shared(partition.placed.clone()), label_rect, gesture.dragged());
+    let backdrop = (
+        Shared(figure.clone()),
+        Shared(focus.clone()),
+        Shared(partition.placed.clone()),
+        label_rect,
+        gesture.dragged(),
+    );
     use_effect_with(backdrop, {
         let store = store.clone();
         let renderer = renderer.clone();
         let layout = layout.clone();
         move |(figure, focus, placed, label, dragged)| {
-            renderer.set_backdrop(&store, Backdrop {
-                figure: figure.0.clone(),
-                layout,
-                focus: focus.0.clone(),
-                dragged: *dragged,
-                partition_lines: placed.0.0.lines.clone(),
-                partition_label: *label,
-            });
+            renderer.set_backdrop(
+                &store,
+                Backdrop {
+                    figure: figure.0.clone(),
+                    layout,
+                    focus: focus.0.clone(),
+                    dragged: *dragged,
+                    partition_lines: placed.0.0.lines.clone(),
+                    partition_label: *label,
+                },
+            );
             store.request_frame();
         }
     });
@@ -175,7 +184,8 @@ pub(crate) fn ClusterView(props: &ClusterViewProps) -> Html {
         dragged: gesture.dragged(),
         tab_stop: tab_stop.or_else(|| scene.cards.first().map(|card| card.id)),
     };
-    let layers = Layers { store, scene: &scene, figure: &figure, layout: &layout, focus: &focus, partition: &partition };
+    let layers =
+        Layers { store, scene: &scene, figure: &figure, layout: &layout, focus: &focus, partition: &partition };
     // Cards glide within a view, but jump to their places in another view or another run.
     let setting = (size, store.run_id());
     let glides = use_ref(|| Cell::new(setting)).replace(setting) == setting;

@@ -125,7 +125,8 @@ impl Painter {
     pub(crate) fn set_layer(&mut self, layer: MessageLayer) {
         let convert = |item| Converted::of(item, &self.palette.font);
         self.arrows = layer.drawing.items.iter().map(convert).collect();
-        let labels = layer.tracks.iter().map(|track| track.token().iter().flat_map(|token| &token.items).map(convert).collect());
+        let labels =
+            layer.tracks.iter().map(|track| track.token().iter().flat_map(|token| &token.items).map(convert).collect());
         self.labels = labels.collect();
         self.layer = layer;
     }
@@ -206,7 +207,8 @@ impl Painter {
         }
         self.messages.clear();
         for mark in &self.marks {
-            let flight = self.layer.tracks.get(mark.track).map_or_else(|| &flights[mark.track], |track| &track.message.flight);
+            let flight =
+                self.layer.tracks.get(mark.track).map_or_else(|| &flights[mark.track], |track| &track.message.flight);
             self.messages.push(PlacedMessage {
                 id: flight.id,
                 mark: *mark,
@@ -252,7 +254,12 @@ impl Painter {
         self.transitions.retain(|running| phase(running) < 1.0);
         for running in &self.transitions {
             for (sprite, converted) in running.transition.sprites(phase(running)).zip(&running.items) {
-                let placement = Placement { origin: sprite.origin, scale: sprite.scale, opacity: sprite.opacity, visible: Some(sprite.visible) };
+                let placement = Placement {
+                    origin: sprite.origin,
+                    scale: sprite.scale,
+                    opacity: sprite.opacity,
+                    visible: Some(sprite.visible),
+                };
                 self.paint_item(sprite.item, converted, placement);
             }
         }
@@ -285,8 +292,13 @@ impl Painter {
             let Mark { track, position, .. } = placed.mark;
             let Some(token) = self.layer.tracks[track].token() else { continue };
             for (item, converted) in token.items.iter().zip(&self.labels[track]) {
-                let origin = Point { x: position.x + item.origin.x * token.scale, y: position.y + item.origin.y * token.scale };
-                self.paint_item(item, converted, Placement { origin, scale: token.scale, opacity: placed.opacity, visible: None });
+                let origin =
+                    Point { x: position.x + item.origin.x * token.scale, y: position.y + item.origin.y * token.scale };
+                self.paint_item(
+                    item,
+                    converted,
+                    Placement { origin, scale: token.scale, opacity: placed.opacity, visible: None },
+                );
             }
         }
     }
@@ -295,7 +307,11 @@ impl Painter {
         self.sprites.begin(self.canvas.width(), self.canvas.height());
         for placed in &self.messages {
             let position = placed.mark.position;
-            self.sprites.stamp(&self.palette, placed.kind, Point { x: position.x / self.scale, y: position.y / self.scale });
+            self.sprites.stamp(
+                &self.palette,
+                placed.kind,
+                Point { x: position.x / self.scale, y: position.y / self.scale },
+            );
         }
         self.sprites.show(&self.context);
     }
@@ -322,10 +338,13 @@ impl Painter {
 
     fn paint_timers(&self, frame: &Frame<'_>) {
         for face in frame.faces {
-            let (Some(mark), Some(timer)) = (face.timer, frame.scene.card(face.id).and_then(|card| card.timer.as_ref())) else {
+            let (Some(mark), Some(timer)) =
+                (face.timer, frame.scene.card(face.id).and_then(|card| card.timer.as_ref()))
+            else {
                 continue;
             };
-            let offset = frame.dragged.filter(|(dragged, _)| *dragged == face.id).map_or(Point::default(), |(_, by)| by);
+            let offset =
+                frame.dragged.filter(|(dragged, _)| *dragged == face.id).map_or(Point::default(), |(_, by)| by);
             let rect = mark.rect.translated(offset);
             let exact = timer.remaining(frame.time);
             let remaining = if frame.reduced_motion { (exact * 8.0).ceil() / 8.0 } else { exact };

@@ -46,27 +46,43 @@ impl PartitionOverlay {
 
 /// Returns the current partition, or a preview of the one that ending the gesture would create.
 #[hook]
-pub(super) fn use_partition_overlay(store: &Store, layout: &Rc<Layout>, scene: &Scene, gesture: Gesture, lasso: &Lasso) -> PartitionOverlay {
+pub(super) fn use_partition_overlay(
+    store: &Store,
+    layout: &Rc<Layout>,
+    scene: &Scene,
+    gesture: Gesture,
+    lasso: &Lasso,
+) -> PartitionOverlay {
     let lasso = matches!(gesture, Gesture::Line { .. }).then_some(lasso);
-    let intended = match lasso.and_then(|lasso| lasso.outcome(layout)).unwrap_or_else(|| gesture.outcome(layout, scene)) {
+    let intended = match lasso.and_then(|lasso| lasso.outcome(layout)).unwrap_or_else(|| gesture.outcome(layout, scene))
+    {
         Outcome::Partition(groups) => Some(groups),
         Outcome::Nothing | Outcome::Click(_) | Outcome::Select(_) | Outcome::Link(..) => None,
     };
     let preview = intended.is_some();
     let groups = intended.unwrap_or_else(|| scene.groups.clone());
     // The code of curved lines comes with the library.
-    let placed = use_memo((layout.clone(), groups.clone(), store.library().is_some() || store.is_follower()), |(layout, groups, _)| {
-        let partition = Partition::new(layout, groups);
-        let sides = Drawing::of_sides(&partition, layout);
-        (partition, sides)
-    });
+    let placed = use_memo(
+        (layout.clone(), groups.clone(), store.library().is_some() || store.is_follower()),
+        |(layout, groups, _)| {
+            let partition = Partition::new(layout, groups);
+            let sides = Drawing::of_sides(&partition, layout);
+            (partition, sides)
+        },
+    );
     PartitionOverlay { placed, groups, preview, drawn: lasso.map(Lasso::points) }
 }
 
 /// Returns the label of the current partition and its box, if there is room for it. Where the user may heal the partition,
 /// it is the button that does so. It stays in place until the diagram draws a text there.
 #[hook]
-pub(super) fn use_partition_label(store: &Store, scene: &Scene, figure: &Figure, layout: &Rc<Layout>, partition: &PartitionOverlay) -> Option<(Html, Rect)> {
+pub(super) fn use_partition_label(
+    store: &Store,
+    scene: &Scene,
+    figure: &Figure,
+    layout: &Rc<Layout>,
+    partition: &PartitionOverlay,
+) -> Option<(Html, Rect)> {
     let is_healable = partition.is_healable(store);
     let key = if is_healable { "stage.heal" } else { "stage.partition-short" };
     let text = (!partition.groups.is_empty() && !partition.preview).then(|| store.word(key));
@@ -76,7 +92,8 @@ pub(super) fn use_partition_label(store: &Store, scene: &Scene, figure: &Figure,
         moves.set(moves.get().wrapping_add(1));
     }
     let place = use_memo((super::Shared(partition.placed.clone()), text.clone(), moves.get()), |(placed, text, _)| {
-        let size = Rect { width: LABEL_FONT.width(text.as_ref()?) + LABEL_PADDING, height: LABEL_HEIGHT, ..Rect::default() };
+        let size =
+            Rect { width: LABEL_FONT.width(text.as_ref()?) + LABEL_PADDING, height: LABEL_HEIGHT, ..Rect::default() };
         placed.0.0.label_place(layout, covered, size.scaled(layout.scale))
     });
     last.set(*place);

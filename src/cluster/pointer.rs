@@ -106,7 +106,8 @@ impl Pointer {
 
     /// Returns the process and the items at a point.
     fn targets_at(&self, point: Point) -> Vec<Target> {
-        let processes = self.layout.boxes().filter(|(_, rect)| rect.contains(point)).map(|(id, _)| Target::Process(*id));
+        let processes =
+            self.layout.boxes().filter(|(_, rect)| rect.contains(point)).map(|(id, _)| Target::Process(*id));
         processes.chain(self.figure.items_at(point).map(|item| Target::Item(item.key.clone()))).collect()
     }
 
@@ -129,7 +130,9 @@ impl Pointer {
             if event.pointer_type() == "mouse" {
                 let hovered = message.map(Selection::Message).or(self.layout.card_at(point).map(Selection::Process));
                 self.store.update_view(ViewChange::Point(hovered));
-                self.store.pointing().point_at_element(message.map_or_else(|| self.targets_at(point), |id| vec![Target::Message(id)]));
+                self.store
+                    .pointing()
+                    .point_at_element(message.map_or_else(|| self.targets_at(point), |id| vec![Target::Message(id)]));
             }
             // An empty value removes the property.
             let _ = view.style().set_property("cursor", cursor);

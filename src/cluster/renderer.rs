@@ -108,7 +108,8 @@ impl Renderer {
         let (Some(painter), Some(backdrop)) = (&mut inner.painter, &inner.backdrop) else {
             return;
         };
-        let wanted = LaidOut { scene: scene.clone(), language: store.language(), paused_at: (!is_playing).then_some(time) };
+        let wanted =
+            LaidOut { scene: scene.clone(), language: store.language(), paused_at: (!is_playing).then_some(time) };
         if inner.laid_out.as_ref() != Some(&wanted) {
             painter.set_layer(lay_out(store, backdrop, wanted.paused_at));
             inner.laid_out = Some(wanted);

@@ -204,7 +204,9 @@ fn partition_labels_cover_no_process() {
             for first in 1..nodes {
                 let one = (0..first).chain([nodes]).map(ProcessId).collect();
                 let other = (first..nodes).chain([nodes + 1]).map(ProcessId).collect();
-                let Some(label) = Partition::new(&layout, &[one, other]).label_place(&layout, &[], size) else { continue };
+                let Some(label) = Partition::new(&layout, &[one, other]).label_place(&layout, &[], size) else {
+                    continue;
+                };
                 placed += 1;
                 assert!(layout.boxes().all(|(_, rect)| label.gap(*rect) >= 0.0), "{label:?} on {layout:?}");
                 assert!(Rect::from_top_left(0.0, 0.0, width, height).encloses(label));

@@ -47,7 +47,8 @@ pub(crate) fn LinkedText(props: &LinkedTextProps) -> Html {
     let vocabulary = store.pointing().vocabulary();
     let protocol = store.read(|session| session.protocol());
     let marked = use_memo((props.html.clone(), vocabulary.clone(), protocol, store.language()), |_| {
-        let html = TermLinker::for_protocol(terms(store.language()), protocol).link(&link(&props.html, &vocabulary), markup);
+        let html =
+            TermLinker::for_protocol(terms(store.language()), protocol).link(&link(&props.html, &vocabulary), markup);
         (props.render)(&html)
     });
     // Rendering the text anew for this would take the focus from a term in it.
@@ -56,7 +57,9 @@ pub(crate) fn LinkedText(props: &LinkedTextProps) -> Html {
         let node = node.clone();
         move || {
             let words = node.cast::<Element>().and_then(|text| text.query_selector_all(LINKED).ok());
-            let words = words.iter().flat_map(|list| (0..list.length()).filter_map(|index| list.item(index)?.dyn_into::<Element>().ok()));
+            let words = words
+                .iter()
+                .flat_map(|list| (0..list.length()).filter_map(|index| list.item(index)?.dyn_into::<Element>().ok()));
             for word in words {
                 let is_pointed = store.pointing().is_at(&targets_of(&word, &vocabulary));
                 // Fails only for an invalid name.
@@ -70,7 +73,9 @@ pub(crate) fn LinkedText(props: &LinkedTextProps) -> Html {
     });
     let onpointerover = store.callback(|store, event: PointerEvent| {
         let word = event.target_dyn_into::<Element>().and_then(|target| target.closest(LINKED).ok().flatten());
-        store.pointing().point_at_word(word.map(|word| targets_of(&word, &store.pointing().vocabulary())).unwrap_or_default());
+        store
+            .pointing()
+            .point_at_word(word.map(|word| targets_of(&word, &store.pointing().vocabulary())).unwrap_or_default());
     });
     let onpointerout = store.callback(|store, _| store.pointing().point_at_word(Vec::new()));
     html! { <@{props.tag} ref={node} class={props.class} {onpointerover} {onpointerout}>{ (*marked).clone() }</@> }
@@ -89,7 +94,14 @@ fn link(html: &str, vocabulary: &Vocabulary) -> String {
             let is_in_entity = text[..link.range.start].ends_with(['&', '#']);
             if !is_in_entity && !named.contains(&link.targets) {
                 let word = &text[link.range.clone()];
-                output.extend([&text[copied..link.range.start], "<span class=\"linked ", tone_class(link.tone), "\">", word, "</span>"]);
+                output.extend([
+                    &text[copied..link.range.start],
+                    "<span class=\"linked ",
+                    tone_class(link.tone),
+                    "\">",
+                    word,
+                    "</span>",
+                ]);
                 copied = link.range.end;
                 named.push(link.targets);
             }
@@ -109,6 +121,9 @@ mod tests {
         scene.cards[1].name = "amp".to_owned();
         let figure = Figure::new(&scene, None, Viewport::new(800.0, 600.0), "", &|text: &Text| text.key.to_owned());
         let html = super::link("<p title=\"n1\"><code>n1</code> &amp; n1</p><p>n1</p>", &figure.vocabulary);
-        assert_eq!(html, "<p title=\"n1\"><code>n1</code> &amp; <span class=\"linked tone-neutral\">n1</span></p><p>n1</p>");
+        assert_eq!(
+            html,
+            "<p title=\"n1\"><code>n1</code> &amp; <span class=\"linked tone-neutral\">n1</span></p><p>n1</p>"
+        );
     }
 }

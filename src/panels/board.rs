@@ -2,9 +2,9 @@
 
 use super::widgets::widget;
 use crate::i18n::count;
-use crate::ui::elements::tone_class;
 use crate::store::Store;
-use consistory_scene::{Cell, Board, Strip, Text};
+use crate::ui::elements::tone_class;
+use consistory_scene::{Board, Cell, Strip, Text};
 use yew::prelude::*;
 
 /// Renders the widgets, the table and a note that explains the table and counts the omitted rows and columns.

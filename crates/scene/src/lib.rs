@@ -158,7 +158,8 @@ impl Scene {
 
     /// Returns the groups of the partition, followed by one for each node that is in none. Empty without a partition.
     pub fn sides(&self) -> Vec<Vec<ProcessId>> {
-        let is_isolated = |id: &ProcessId| !self.groups.is_empty() && self.groups.iter().all(|group| !group.contains(id));
+        let is_isolated =
+            |id: &ProcessId| !self.groups.is_empty() && self.groups.iter().all(|group| !group.contains(id));
         let isolated = self.cards.iter().map(|card| card.id).filter(is_isolated);
         self.groups.iter().cloned().chain(isolated.map(|id| vec![id])).collect()
     }
@@ -171,6 +172,7 @@ impl Scene {
 
 /// Returns whether a process is in more than one group of a partition.
 fn groups_overlap(groups: &[Vec<ProcessId>]) -> bool {
-    let is_repeated = |(index, group): (usize, &Vec<ProcessId>)| groups[..index].iter().flatten().any(|id| group.contains(id));
+    let is_repeated =
+        |(index, group): (usize, &Vec<ProcessId>)| groups[..index].iter().flatten().any(|id| group.contains(id));
     groups.iter().enumerate().any(is_repeated)
 }

@@ -29,7 +29,9 @@ impl Converted {
     pub(super) fn of(item: &Item, family: &str) -> Self {
         let shape = |shape: &Shape| ConvertedShape {
             path: Path2d::new_with_path_string(&shape.path).ok(),
-            dashes: shape.dashes.map(|dashes| dashes.split(' ').map(JsValue::from_str).collect::<js_sys::Array>().into()),
+            dashes: shape
+                .dashes
+                .map(|dashes| dashes.split(' ').map(JsValue::from_str).collect::<js_sys::Array>().into()),
         };
         let text = |line: &TextLine| {
             let weight = if line.font.is_bold { 600 } else { 400 };
@@ -65,8 +67,9 @@ impl Painter {
         let Placement { origin, scale, opacity, visible } = placement;
         let context = &self.context;
         context.save();
-        // Fails only for invalid numbers.
-        let _ = context.transform(scale, 0.0, 0.0, scale, origin.x, origin.y);
+        // These fail only for invalid numbers.
+        let _ = context.translate(origin.x, origin.y);
+        let _ = context.scale(scale, scale);
         if let Some(rect) = visible {
             context.begin_path();
             context.rect(rect.left(), rect.top(), rect.width, rect.height);

@@ -122,7 +122,10 @@ impl Task {
             self.report(index, schedule.len())?;
             self.seek(run, *time).await?;
             // Loading the image gives the browser a turn. A timer would too, but is throttled in a background tab.
-            raster.draw(&animation.frame(run, 10.0 * f64::from(*delay)), 1).await.ok_or_else(|| failed("lecture.images-blocked"))?;
+            raster
+                .draw(&animation.frame(run, 10.0 * f64::from(*delay)), 1)
+                .await
+                .ok_or_else(|| failed("lecture.images-blocked"))?;
             encoder.push(raster.pixels().ok_or_else(|| failed("lecture.failed"))?, *delay);
         }
         encoder.finish().map_err(|_| failed("lecture.failed"))

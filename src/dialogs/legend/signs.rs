@@ -11,8 +11,8 @@ use consistory_kernel::ProcessId;
 use consistory_scene::figure::{Face, Focus, Item, LinkKind, Shape, TimerMark, Variant};
 use consistory_scene::layout::Point;
 use consistory_scene::{
-    Arg, Card, Emphasis, Fate, Flight, Health, KeyRingGeometry, LegendEntry, LogKind, MarkKind, OperationState,
-    Rect, Scene, Sign, Status, Text, TimelineMark, Tone,
+    Arg, Card, Emphasis, Fate, Flight, Health, KeyRingGeometry, LegendEntry, LogKind, MarkKind, OperationState, Rect,
+    Scene, Sign, Status, Text, TimelineMark, Tone,
 };
 use consistory_session::{Session, messages};
 use std::rc::Rc;
@@ -107,9 +107,17 @@ fn message_entries(store: &Store, observed: &Observed) -> Vec<Entry> {
     let is_held = observed.flights().any(|flight| matches!(flight.fate, Fate::Held { .. }));
     let is_doomed = observed.flights().any(|flight| matches!(flight.fate, Fate::Doomed { .. }));
     entries.extend([
-        entry(html! { <span class="token token-dot tone-neutral"></span> }, store.word("legend.dot"), observed.flights().next().is_some()),
+        entry(
+            html! { <span class="token token-dot tone-neutral"></span> },
+            store.word("legend.dot"),
+            observed.flights().next().is_some(),
+        ),
         entry(html! { <span class="token token-held tone-neutral"></span> }, store.word("legend.held"), is_held),
-        entry(html! { <span class="token token-hollow token-lost tone-bad">{ "×" }</span> }, store.word("legend.lost"), is_doomed),
+        entry(
+            html! { <span class="token token-hollow token-lost tone-bad">{ "×" }</span> },
+            store.word("legend.lost"),
+            is_doomed,
+        ),
     ]);
     entries
 }
@@ -142,7 +150,9 @@ fn part(store: &Store, card: &Card, variant: Variant, is_wanted: impl Fn(&Item) 
     let found = face.drawing.items.iter().find(|item| is_wanted(item))?;
     let bounds = found.bounds;
     let view_box = format!("{:.1} {:.1} {:.1} {:.1}", bounds.left(), bounds.top(), bounds.width, bounds.height);
-    Some(html! { <svg class="legend-part" viewBox={view_box} width={format!("{:.0}", bounds.width)}>{ item(found, false, None) }</svg> })
+    Some(
+        html! { <svg class="legend-part" viewBox={view_box} width={format!("{:.0}", bounds.width)}>{ item(found, false, None) }</svg> },
+    )
 }
 
 /// Renders the background and the border of a card.
@@ -188,19 +198,12 @@ fn node_entries(store: &Store, observed: &Observed) -> Vec<Entry> {
     let (description, is_visible) = filled("legend.timer", "timers", join_distinct(store, timers), "legend.timer-any");
     let timer = TimerMark::new(Rect::from_top_left(15.0, 3.0, 14.0, 14.0), tone).shape(0.7);
     entries.push(entry(link_sign(&[timer]), description, is_visible));
-    let dots =
-        html! { <span class="legend-tone tone-neutral">{ "●●○" }</span> };
-    entries.push(entry(
-        dots,
-        store.word("legend.dots"),
-        observed.cards().any(|card| card.dots.is_some()),
-    ));
+    let dots = html! { <span class="legend-tone tone-neutral">{ "●●○" }</span> };
+    entries.push(entry(dots, store.word("legend.dots"), observed.cards().any(|card| card.dots.is_some())));
     entries.extend(optional_entries(store, observed));
-    for (status, word) in [
-        (Status::Crashed, "legend.crashed"),
-        (Status::Paused, "legend.paused"),
-        (Status::Absent, "legend.absent"),
-    ] {
+    for (status, word) in
+        [(Status::Crashed, "legend.crashed"), (Status::Paused, "legend.paused"), (Status::Absent, "legend.absent")]
+    {
         let is_visible = observed.cards().any(|card| card.status == status);
         // Only protocols with dynamic membership have absent nodes.
         if status == Status::Absent && !observed.is_open() {
@@ -225,7 +228,8 @@ fn node_entries(store: &Store, observed: &Observed) -> Vec<Entry> {
 /// Returns the symbols that few protocols use, but only if they are currently visible.
 fn optional_entries(store: &Store, observed: &Observed) -> Vec<Entry> {
     let bar = observed.cards().find_map(|card| {
-        let description = Text::key("legend.gauge").with("says", Arg::Text(Box::new(card.gauge.as_ref()?.says.clone())));
+        let description =
+            Text::key("legend.gauge").with("says", Arg::Text(Box::new(card.gauge.as_ref()?.says.clone())));
         Some((part(store, card, Variant::Mini, |item| item.key == "gauge")?, store.text(&description)))
     });
     let cells = observed.cards().find_map(|card| {
@@ -235,11 +239,7 @@ fn optional_entries(store: &Store, observed: &Observed) -> Vec<Entry> {
     let has_ring = observed.scenes.iter().any(|scene| scene.key_ring.is_some());
     let ring = has_ring
         .then(|| (link_sign(&KeyRingGeometry::sample(LINK_ENDS.0, LINK_ENDS.1)), store.word("legend.key-ring")));
-    [bar, cells, ring]
-        .into_iter()
-        .flatten()
-        .map(|(sign, description)| entry(sign, description, true))
-        .collect()
+    [bar, cells, ring].into_iter().flatten().map(|(sign, description)| entry(sign, description, true)).collect()
 }
 
 fn log_entries(store: &Store, observed: &Observed) -> Vec<Entry> {

@@ -28,7 +28,8 @@ impl<'a> Animation<'a> {
         } else if let Some(previous) = &self.previous {
             self.transitions.push((Transition::between(previous, &slide.figure), 0.0));
         }
-        let sprites: Vec<Sprite<'_>> = self.transitions.iter().flat_map(|(transition, phase)| transition.sprites(*phase)).collect();
+        let sprites: Vec<Sprite<'_>> =
+            self.transitions.iter().flat_map(|(transition, phase)| transition.sprites(*phase)).collect();
         let picture = self.slides.draw(&slide, &sprites);
         self.transitions.retain_mut(|(_, phase)| {
             *phase += advance;

@@ -51,7 +51,8 @@ pub(super) fn draw_shape(drawing: &mut Drawing<'_>, shape: &Shape, is_dimmed: bo
     let colours = drawing.colours;
     let strength = if is_dimmed { Focus::DIMMED_OPACITY } else { 1.0 };
     let fill = shape.fill.map_or("none", |(ink, _)| colours.ink(ink));
-    let fill_opacity = shape.fill.map_or(1.0, |(ink, opacity)| if ink.is_surface() { opacity } else { opacity * strength });
+    let fill_opacity =
+        shape.fill.map_or(1.0, |(ink, opacity)| if ink.is_surface() { opacity } else { opacity * strength });
     let stroke = shape.stroke.map(|(ink, width)| (colours.ink(ink), Tenths(width)));
     let stroke_opacity = shape.stroke.map_or(1.0, |_| shape.stroke_opacity * strength);
     let opacities = [("fill-opacity", fill_opacity), ("stroke-opacity", stroke_opacity)];

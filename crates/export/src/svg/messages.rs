@@ -8,7 +8,13 @@ use consistory_scene::figure::{Focus, Layout, Mark, MessageLayer};
 use consistory_scene::{Arg, Fate, Flight, Text, Tone};
 
 /// Draws a layer at `now`. If it is empty because the messages are too many, `flights` are drawn as dots.
-pub(super) fn draw_messages(drawing: &mut Drawing<'_>, layer: &MessageLayer, flights: &[Flight], layout: &Layout, now: Time) {
+pub(super) fn draw_messages(
+    drawing: &mut Drawing<'_>,
+    layer: &MessageLayer,
+    flights: &[Flight],
+    layout: &Layout,
+    now: Time,
+) {
     draw_layer(drawing, "arrows", &layer.drawing, &Focus::default());
     let mut marks = Vec::new();
     if layer.tracks.is_empty() {
@@ -55,5 +61,9 @@ fn draw_dot(drawing: &mut Drawing<'_>, mark: Mark, tone: Tone, is_filled: bool, 
     let fill = if is_filled { stroke } else { &colours.card };
     let outline = Mark::DOT_OUTLINE * scale;
     let radius = (mark.rect.width - outline) / 2.0;
-    drawing.svg.circle(mark.position, radius, &[("fill", fill), ("stroke", stroke), ("stroke-width", &Tenths(outline))]);
+    drawing.svg.circle(
+        mark.position,
+        radius,
+        &[("fill", fill), ("stroke", stroke), ("stroke-width", &Tenths(outline))],
+    );
 }

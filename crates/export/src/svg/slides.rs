@@ -73,7 +73,16 @@ impl<'a> Slides<'a> {
         let steps = session.all_steps();
         let lines = steps.iter().map(|step| wrap(&(wording.sentence)(&step.text)).len()).max().unwrap_or(0);
         let caption_height = FOOTER_HEIGHT + count(lines) * SENTENCE_FONT.line_height();
-        Ok(Self { wording, colours, selected, arrangement: None, title, steps, is_narrated: walkthrough.is_narrated, caption_height })
+        Ok(Self {
+            wording,
+            colours,
+            selected,
+            arrangement: None,
+            title,
+            steps,
+            is_narrated: walkthrough.is_narrated,
+            caption_height,
+        })
     }
 
     /// Asks for an arrangement, or with `None` for the one that suits the run.
@@ -121,11 +130,13 @@ impl<'a> Slides<'a> {
     pub(super) fn lay_out(&self, session: &dyn Session, index: Option<usize>) -> Slide {
         let index = index.filter(|index| *index < self.steps.len());
         let now = session.now();
-        let mut snapshot = Snapshot::of(session, self.selected).with_step(index.map(|index| self.steps[index].text.clone()));
+        let mut snapshot =
+            Snapshot::of(session, self.selected).with_step(index.map(|index| self.steps[index].text.clone()));
         if self.steps.iter().all(|step| step.time != now) {
             snapshot = snapshot.moving();
         }
-        let mut viewport = Viewport::new(f64::from(Self::WIDTH) - 2.0 * PADDING, self.figure_height()).arranged(self.arrangement);
+        let mut viewport =
+            Viewport::new(f64::from(Self::WIDTH) - 2.0 * PADDING, self.figure_height()).arranged(self.arrangement);
         if self.is_narrated {
             viewport = viewport.without_note();
         }
@@ -145,7 +156,8 @@ impl<'a> Slides<'a> {
         let sentence = slide.index.map(|index| (self.wording.sentence)(&self.steps[index].text)).unwrap_or_default();
         let title = if sentence.is_empty() { &self.title } else { &sentence };
         let description = snapshot.description(figure, self.wording);
-        let mut drawing = Drawing::new((width, f64::from(Self::HEIGHT)), title, &description, self.wording, self.colours);
+        let mut drawing =
+            Drawing::new((width, f64::from(Self::HEIGHT)), title, &description, self.wording, self.colours);
         drawing.svg.open("g", &[("class", &"caption")]);
         self.draw_sentence(&mut drawing, &sentence, &snapshot.vocabulary(figure, self.wording).links(&sentence));
         self.draw_footer(&mut drawing, slide);
@@ -171,7 +183,10 @@ impl<'a> Slides<'a> {
                 searched = start + line.len();
                 for link in links.iter().filter(|link| link.range.start < searched && link.range.end > start) {
                     let ink = if link.tone == Tone::Neutral { Ink::Text } else { Ink::Tone(link.tone) };
-                    spans.push((link.range.start.max(start) - start..link.range.end.min(searched) - start, colours.ink(ink)));
+                    spans.push((
+                        link.range.start.max(start) - start..link.range.end.min(searched) - start,
+                        colours.ink(ink),
+                    ));
                 }
             }
             drawing.svg.highlighted_text(baseline, SENTENCE_FONT.size, &line, &colours.ink, &spans);
@@ -182,7 +197,9 @@ impl<'a> Slides<'a> {
     fn draw_footer(&self, drawing: &mut Drawing<'_>, slide: &Slide) {
         let width = f64::from(Self::WIDTH);
         let number = |value: usize| Arg::Number(i64::try_from(value).unwrap_or(i64::MAX));
-        let step = slide.index.map(|index| Text::key("picture.step").with("number", number(index + 1)).with("count", number(self.steps.len())));
+        let step = slide.index.map(|index| {
+            Text::key("picture.step").with("number", number(index + 1)).with("count", number(self.steps.len()))
+        });
         let time = Text::key("picture.time").with("time", Arg::Time(slide.now));
         let position = step.iter().chain([&time]).map(self.wording.sentence).collect::<Vec<_>>().join(" · ");
         let title = FOOTER_FONT.truncate(&self.title, width - 4.0 * MARGIN - FOOTER_FONT.width(&position));

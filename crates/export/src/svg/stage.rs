@@ -31,8 +31,17 @@ pub fn stage(scene: &Scene, now: Time, wording: &Wording<'_>, colours: &Colours)
     let rules_off = (scene.rules_off > 0).then(|| Text::key("stage.rules-off").with("count", count));
     let messages = scene.flights.iter().cloned().map(Message::new).collect();
     let scene = Rc::new(scene.clone());
-    let snapshot =
-        Snapshot { scene, diagram: None, messages, selected: None, step: None, is_at_step: false, rules_off, now, is_moving: false };
+    let snapshot = Snapshot {
+        scene,
+        diagram: None,
+        messages,
+        selected: None,
+        step: None,
+        is_at_step: false,
+        rules_off,
+        now,
+        is_moving: false,
+    };
     snapshot.svg(Snapshot::VIEWPORT, wording, colours)
 }
 
@@ -105,7 +114,11 @@ impl Snapshot {
 
     /// Returns what is dimmed in the snapshot's figure.
     pub fn focus(&self, figure: &Figure, wording: &Wording<'_>) -> Focus {
-        if self.is_at_step { Focus::of_caption(figure, &self.scene, &self.messages, wording.sentence) } else { Focus::default() }
+        if self.is_at_step {
+            Focus::of_caption(figure, &self.scene, &self.messages, wording.sentence)
+        } else {
+            Focus::default()
+        }
     }
 
     /// Returns the accessible description of the snapshot's picture.
@@ -129,7 +142,13 @@ impl Snapshot {
         self.messages_across(&Partition::new(&figure.layout, &self.scene.groups), None, figure, wording)
     }
 
-    fn messages_across(&self, partition: &Partition, label: Option<Rect>, figure: &Figure, wording: &Wording<'_>) -> MessageLayer {
+    fn messages_across(
+        &self,
+        partition: &Partition,
+        label: Option<Rect>,
+        figure: &Figure,
+        wording: &Wording<'_>,
+    ) -> MessageLayer {
         let caption = self.step.as_ref().map(wording.sentence).unwrap_or_default();
         let mut cx = MessageContext::new(&figure.layout, &figure.drawing, wording.sentence);
         cx.caption = &caption;
@@ -191,7 +210,8 @@ impl Snapshot {
         }
         let mut label = figure::Drawing::default();
         if !scene.groups.is_empty() {
-            label = figure::Drawing::of_partition_label(&drawing.translate_key("picture.partition"), &partition, figure);
+            label =
+                figure::Drawing::of_partition_label(&drawing.translate_key("picture.partition"), &partition, figure);
         }
         let covered = label.items.first().map(|item| item.bounds.scaled(label.scale));
         let messages = self.messages_across(&partition, covered, figure, drawing.wording);

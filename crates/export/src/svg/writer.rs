@@ -115,8 +115,18 @@ impl Svg {
     }
 
     /// Draws a line of text in the colour `fill`. Each of `spans`, which are in order, is bold and has its own colour.
-    pub(super) fn highlighted_text(&mut self, position: Point, size: f64, text: &str, fill: &str, spans: &[(Range<usize>, &str)]) {
-        self.begin("text", &[("x", &Tenths(position.x)), ("y", &Tenths(position.y)), ("font-size", &Tenths(size)), ("fill", &fill)]);
+    pub(super) fn highlighted_text(
+        &mut self,
+        position: Point,
+        size: f64,
+        text: &str,
+        fill: &str,
+        spans: &[(Range<usize>, &str)],
+    ) {
+        self.begin(
+            "text",
+            &[("x", &Tenths(position.x)), ("y", &Tenths(position.y)), ("font-size", &Tenths(size)), ("fill", &fill)],
+        );
         self.output.push('>');
         let mut copied = 0;
         for (range, colour) in spans {

@@ -15,9 +15,9 @@ use consistory_kernel::{
     Recipients, Setup, Time, Violation, World,
 };
 use consistory_scene::diagram::{Alert, Diagram};
-use consistory_scene::{LogContent, 
-    Arg, Board, Card, ColourScheme, Curve, Explanation, FeaturedPath, Field, Matrix, NodeStyle, Placement, Shape, Sign,
-    Strip, Subject, Text, Tone,
+use consistory_scene::{
+    Arg, Board, Card, ColourScheme, Curve, Explanation, FeaturedPath, Field, LogContent, Matrix, NodeStyle, Placement,
+    Shape, Sign, Strip, Subject, Text, Tone,
 };
 
 /// How a protocol is drawn and explained. Only [`Render::card`] is required.

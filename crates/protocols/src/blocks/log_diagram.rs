@@ -7,7 +7,9 @@ use crate::blocks::applied_log::AppliedLog;
 use crate::blocks::kv::{Store, Value};
 use crate::blocks::why::{comma_list, names, node_text, nodes, number};
 use consistory_kernel::{AnyWorld, ProcessId, Time, World};
-use consistory_scene::diagram::{Alert, Arrangement, Chip, Chips, Diagram, Entry, EntryLabel, Log, Logs, Remark, Seats};
+use consistory_scene::diagram::{
+    Alert, Arrangement, Chip, Chips, Diagram, Entry, EntryLabel, Log, Logs, Remark, Seats,
+};
 use consistory_scene::{Arg, Cell, Matrix, MatrixRow, Text, Tone};
 use core::ops::Range;
 
@@ -47,14 +49,18 @@ impl<P: Spec> LogSource<P> {
         } else {
             EntryLabel::Command
         };
-        let is_idle = |id: &ProcessId| [cx.world, end].iter().all(|world| world.client(*id).is_some_and(|client| client.serial == 0));
+        let is_idle = |id: &ProcessId| {
+            [cx.world, end].iter().all(|world| world.client(*id).is_some_and(|client| client.serial == 0))
+        };
         logs.idle = cx.clients().filter(is_idle).collect();
         logs
     }
 
     fn last_entries(&self, world: &World<P>, id: ProcessId) -> Vec<Entry> {
         let Range { start, end } = (self.indices)(world, id);
-        (start.max(end.saturating_sub(Logs::WINDOW + 1))..end).filter_map(|index| (self.entry)(world, id, index)).collect()
+        (start.max(end.saturating_sub(Logs::WINDOW + 1))..end)
+            .filter_map(|index| (self.entry)(world, id, index))
+            .collect()
     }
 }
 
@@ -96,14 +102,26 @@ pub(crate) fn compacted(index: u32) -> Entry {
 }
 
 /// Returns the seats of a quorum that a node collects.
-pub(crate) fn seats(owner: ProcessId, members: impl Iterator<Item = ProcessId>, needed: usize, tone: Tone, label: Text) -> Seats {
+pub(crate) fn seats(
+    owner: ProcessId,
+    members: impl Iterator<Item = ProcessId>,
+    needed: usize,
+    tone: Tone,
+    label: Text,
+) -> Seats {
     let mut members: Vec<ProcessId> = members.collect();
     members.sort_by_key(|id| *id != owner);
     Seats::new(format!("seats/{}/{}", owner.0, label.key), members, needed, tone).label(label)
 }
 
 /// Returns the seats of the nodes that have confirmed an entry to its leader. They are green once it is committed.
-pub(crate) fn confirmations(owner: ProcessId, members: impl Iterator<Item = ProcessId>, needed: usize, entry: &Entry, name: Text) -> Seats {
+pub(crate) fn confirmations(
+    owner: ProcessId,
+    members: impl Iterator<Item = ProcessId>,
+    needed: usize,
+    entry: &Entry,
+    name: Text,
+) -> Seats {
     let tone = if entry.is_committed { Tone::Good } else { entry.tone };
     let about = |key| Text::key(key).with("entry", Arg::Text(Box::new(name.clone())));
     seats(owner, members, needed, tone, about("diagram.log.confirmed")).label(about("diagram.log.confirmed_briefly"))
@@ -123,7 +141,10 @@ pub(crate) fn detail(text: Text) -> Remark {
 pub(crate) fn phases(keys: &[&'static str], current: Option<usize>) -> Vec<Remark> {
     let phase = |(index, key): (usize, &&'static str)| {
         let name = Text::key(key);
-        [detail(Text::plain("→")), if Some(index) == current { Remark::new(name, Tone::Neutral).strong() } else { detail(name) }]
+        [
+            detail(Text::plain("→")),
+            if Some(index) == current { Remark::new(name, Tone::Neutral).strong() } else { detail(name) },
+        ]
     };
     keys.iter().enumerate().flat_map(phase).skip(1).collect()
 }

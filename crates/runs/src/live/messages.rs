@@ -64,7 +64,8 @@ pub(super) fn just_ended(timeline: &Recording, limit: usize) -> Vec<Message> {
 fn describe(timeline: &Recording, world: &AnyWorld, flight: &Flight, latest: StepId) -> Message {
     let mut message = Message::new(draw_flight(timeline.spec, flight));
     message.label = label(timeline, world, flight);
-    message.content = flight.body.message().and_then(|own| timeline.spec.log_content(world, [flight.from, flight.to], own));
+    message.content =
+        flight.body.message().and_then(|own| timeline.spec.log_content(world, [flight.from, flight.to], own));
     let may_be_routine = |content| !message.flight.filled || timeline.spec.is_periodic(content);
     message.is_routine = flight.body.message().is_some_and(may_be_routine) && is_routine(timeline, latest);
     message

@@ -56,7 +56,8 @@ impl Bracket {
         let key = format!("bracket/{level}");
         let mut item = Item::new(&key, Rect::around_points(&[point(*start, 0.0), point(*end, depth)]));
         for [start, end] in &runs {
-            let corners = [point(*start, 0.4 * spine), point(*start, spine), point(*end, spine), point(*end, 0.4 * spine)];
+            let corners =
+                [point(*start, 0.4 * spine), point(*start, spine), point(*end, spine), point(*end, 0.4 * spine)];
             item.shapes.push(Shape::line(&corners, ink, 1.6));
         }
         let between = runs.windows(2).map(|pair| [point(pair[0][1], spine), point(pair[1][0], spine)]);
@@ -75,7 +76,8 @@ impl Bracket {
         canvas.add(Layer::Lines, item);
         let names: Vec<String> = self.members.iter().map(|id| canvas.name_of(&(*id).into())).collect();
         canvas.describe(format!("{label}: {}", names.join(", ")));
-        let words = self.mention.iter().map(|words| canvas.translate(words)).chain([label]).collect::<Vec<_>>().join("|");
+        let words =
+            self.mention.iter().map(|words| canvas.translate(words)).chain([label]).collect::<Vec<_>>().join("|");
         for id in &self.members {
             canvas.vocabulary.add_all(&words, self.tone, &Target::Process(*id));
         }

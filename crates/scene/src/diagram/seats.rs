@@ -28,7 +28,12 @@ pub struct Seats {
 impl Seats {
     /// Creates `needed` seats, and fills them with the first of `members`. Seats with the same `key` are one quorum, which
     /// is seen to fill.
-    pub fn new(key: impl Into<String>, members: impl IntoIterator<Item = ProcessId>, needed: usize, tone: Tone) -> Self {
+    pub fn new(
+        key: impl Into<String>,
+        members: impl IntoIterator<Item = ProcessId>,
+        needed: usize,
+        tone: Tone,
+    ) -> Self {
         Self { key: key.into(), members: members.into_iter().take(needed).collect(), needed, tone, labels: Vec::new() }
     }
 

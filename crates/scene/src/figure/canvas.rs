@@ -134,7 +134,12 @@ pub(crate) struct Canvas<'a> {
 }
 
 impl<'a> Canvas<'a> {
-    pub(super) fn new(sizing: Sizing<'a>, view: Rect, diagram: Option<&'a Diagram>, translate: &'a dyn Fn(&Text) -> String) -> Self {
+    pub(super) fn new(
+        sizing: Sizing<'a>,
+        view: Rect,
+        diagram: Option<&'a Diagram>,
+        translate: &'a dyn Fn(&Text) -> String,
+    ) -> Self {
         let mut vocabulary = Vocabulary::default();
         vocabulary.add_scene(sizing.scene, translate);
         Self {
@@ -425,7 +430,9 @@ impl<'a> Canvas<'a> {
             (Some(card), _) if slot.face.is_empty() => {
                 Boxed { card, rect, outline: slot.frame.scaled(zoom), variant, mark }.face(scale / zoom, self.translate)
             }
-            (_, Some(client)) => Face::new(slot.id, vec![client::draw(client, rect, mark, self.translate)], None, scale / zoom),
+            (_, Some(client)) => {
+                Face::new(slot.id, vec![client::draw(client, rect, mark, self.translate)], None, scale / zoom)
+            }
             (_, None) => Face::new(slot.id, core::mem::take(&mut slot.face), slot.timer, scale),
         };
         for item in &mut face.drawing.items {

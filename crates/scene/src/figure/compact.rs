@@ -49,8 +49,8 @@ impl Figure {
             }
         }
         let (width, height) = (width / scale, height / scale);
-        let above_note =
-            Some(height - note_height(width - GAP) - GAP).filter(|rest| viewport.has_note && diagram.is_some() && *rest >= CARDS_HEIGHT_MIN);
+        let above_note = Some(height - note_height(width - GAP) - GAP)
+            .filter(|rest| viewport.has_note && diagram.is_some() && *rest >= CARDS_HEIGHT_MIN);
         let layout =
             above_note.and_then(|rest| small_cards(scene, width, rest)).or_else(|| small_cards(scene, width, height));
         let layout = layout.map(|mut layout| {

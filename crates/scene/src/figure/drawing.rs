@@ -101,7 +101,15 @@ impl Item {
     /// Adds a text that is vertically centred on `at`.
     pub(crate) fn write(&mut self, text: String, at: Point, font: Font, align: Align, ink: Ink) {
         if !text.is_empty() {
-            self.texts.push(TextLine { text, baseline: font.baseline(at), font, align, ink, has_halo: false, is_upward: false });
+            self.texts.push(TextLine {
+                text,
+                baseline: font.baseline(at),
+                font,
+                align,
+                ink,
+                has_halo: false,
+                is_upward: false,
+            });
         }
     }
 

@@ -52,7 +52,9 @@ pub struct Link {
 impl Vocabulary {
     /// Returns the first mention of each name in a text, in the order of the text.
     pub fn links(&self, text: &str) -> Vec<Link> {
-        let link = |(range, phrase): (Range<usize>, &Phrase)| Some(Link { range, tone: phrase.tone?, targets: phrase.targets.clone() });
+        let link = |(range, phrase): (Range<usize>, &Phrase)| {
+            Some(Link { range, tone: phrase.tone?, targets: phrase.targets.clone() })
+        };
         let mut links: Vec<Link> = Vec::new();
         for link in self.mentions(text).into_iter().filter_map(link) {
             if links.iter().all(|earlier| earlier.targets != link.targets) {
@@ -153,7 +155,8 @@ fn occurrences<'t>(text: &'t str, phrase: &'t str) -> impl Iterator<Item = Range
             let next = if matches!(next, Some('.' | '-')) { beyond.next() } else { next };
             [edge, next].iter().all(|character| character.is_some_and(|character| character.is_ascii_alphanumeric()))
         };
-        let is_part = is_joined(phrase.chars().next(), &mut before) || is_joined(phrase.chars().next_back(), &mut after);
+        let is_part =
+            is_joined(phrase.chars().next(), &mut before) || is_joined(phrase.chars().next_back(), &mut after);
         (!is_part).then_some(start..end)
     })
 }
@@ -179,7 +182,12 @@ impl Focus {
 
     /// Returns the focus of the caption that a figure was laid out for. It has what the caption names, the ends of the
     /// prominent messages, and the clients that wait. A caption that names no process, or speaks of all nodes, dims none.
-    pub fn of_caption(figure: &Figure, scene: &Scene, messages: &[Message], translate: &dyn Fn(&Text) -> String) -> Self {
+    pub fn of_caption(
+        figure: &Figure,
+        scene: &Scene,
+        messages: &[Message],
+        translate: &dyn Fn(&Text) -> String,
+    ) -> Self {
         let caption = &figure.caption;
         let mut vocabulary = figure.vocabulary.clone();
         vocabulary.add_messages(messages, translate);
@@ -188,10 +196,17 @@ impl Focus {
         let joiners = translate(&Text::key("figure.words.range"));
         for pair in found.windows(2) {
             let between = caption[pair[0].0.end..pair[1].0.start].trim();
-            if let ([Target::Process(first)], [Target::Process(last)]) = (&pair[0].1.targets[..], &pair[1].1.targets[..])
+            if let ([Target::Process(first)], [Target::Process(last)]) =
+                (&pair[0].1.targets[..], &pair[1].1.targets[..])
                 && joiners.split('|').any(|joiner| joiner == between)
             {
-                targets.extend(scene.cards.iter().filter(|card| (*first..*last).contains(&card.id)).map(|card| Target::Process(card.id)));
+                targets.extend(
+                    scene
+                        .cards
+                        .iter()
+                        .filter(|card| (*first..*last).contains(&card.id))
+                        .map(|card| Target::Process(card.id)),
+                );
             }
         }
         if !targets.iter().any(|target| matches!(target, Target::Process(_))) {
@@ -200,8 +215,12 @@ impl Focus {
         if translate(&Text::key("figure.words.everyone")).split('|').any(|word| mentions(caption, word)) {
             targets.extend(scene.cards.iter().map(|card| Target::Process(card.id)));
         }
-        targets.extend(messages.iter().filter(|message| !message.is_routine).map(|message| Target::Message(message.flight.id)));
-        let is_waiting = |client: &&crate::Client| client.operations.last().is_some_and(|last| last.state == OperationState::Pending);
+        targets.extend(
+            messages.iter().filter(|message| !message.is_routine).map(|message| Target::Message(message.flight.id)),
+        );
+        let is_waiting = |client: &&crate::Client| {
+            client.operations.last().is_some_and(|last| last.state == OperationState::Pending)
+        };
         targets.extend(scene.clients.iter().filter(is_waiting).map(|client| Target::Process(client.id)));
         Self::on(figure, messages, &targets)
     }
@@ -219,7 +238,8 @@ impl Focus {
     /// Returns whether an item is dimmed, with its process or on its own.
     pub fn dims_item(&self, item: &Item) -> bool {
         let is_alike = item.is_named || self.pointed.is_some() && item.fill.is_some();
-        item.owner.is_some_and(|id| self.dims(id)) || is_alike && !self.items.is_empty() && !self.items.contains(&item.key)
+        item.owner.is_some_and(|id| self.dims(id))
+            || is_alike && !self.items.is_empty() && !self.items.contains(&item.key)
     }
 
     /// Returns whether a message is dimmed.
@@ -230,7 +250,8 @@ impl Focus {
     fn on(figure: &Figure, messages: &[Message], targets: &[Target]) -> Self {
         let key = |target: &Target| if let Target::Item(key) = target { Some(key.clone()) } else { None };
         let items: Vec<String> = targets.iter().filter_map(key).collect();
-        let mut lit: Vec<ProcessId> = figure.items().filter(|item| items.contains(&item.key)).filter_map(|item| item.owner).collect();
+        let mut lit: Vec<ProcessId> =
+            figure.items().filter(|item| items.contains(&item.key)).filter_map(|item| item.owner).collect();
         for message in messages.iter().filter(|message| targets.contains(&Target::Message(message.flight.id))) {
             lit.extend([message.flight.from, message.flight.to]);
         }

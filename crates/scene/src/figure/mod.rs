@@ -77,7 +77,16 @@ pub struct Viewport {
 impl Viewport {
     /// Creates a viewport with the default font size.
     pub const fn new(width: f64, height: f64) -> Self {
-        Self { width, height, scale: 1.0, may_scroll: true, is_shared: false, has_note: true, has_buttons: true, arrangement: None }
+        Self {
+            width,
+            height,
+            scale: 1.0,
+            may_scroll: true,
+            is_shared: false,
+            has_note: true,
+            has_buttons: true,
+            arrangement: None,
+        }
     }
 
     /// Sets the font scale.
@@ -195,7 +204,9 @@ impl Figure {
 
     /// Returns the items at a point in CSS pixels, the topmost last.
     pub fn items_at(&self, point: Point) -> impl Iterator<Item = &Item> {
-        self.drawings().flat_map(move |drawing| drawing.items.iter().filter(move |item| item.bounds.scaled(drawing.scale).contains(point)))
+        self.drawings().flat_map(move |drawing| {
+            drawing.items.iter().filter(move |item| item.bounds.scaled(drawing.scale).contains(point))
+        })
     }
 
     /// Returns the picture of a process.
@@ -213,7 +224,10 @@ impl Figure {
         let mut defects = [self.drawing.omissions.clone(), collisions(&boxes, view, "the view")].concat();
         for (id, card) in layout.boxes() {
             let own: Vec<_> = self.face(*id).into_iter().flat_map(|face| texts(&face.drawing)).collect();
-            let on_card: Vec<_> = own.into_iter().filter(|(_, text)| (card.top() + 1.0..card.bottom() - 1.0).contains(&text.centre.y)).collect();
+            let on_card: Vec<_> = own
+                .into_iter()
+                .filter(|(_, text)| (card.top() + 1.0..card.bottom() - 1.0).contains(&text.centre.y))
+                .collect();
             defects.extend(collisions(&on_card, *card, "its card"));
         }
         defects
@@ -223,7 +237,9 @@ impl Figure {
 /// Returns the name and the box in CSS pixels of each text of a drawing.
 fn texts(drawing: &Drawing) -> impl Iterator<Item = (String, Rect)> {
     let lines = drawing.items.iter().flat_map(|item| item.texts.iter().map(move |line| (item, line)));
-    lines.map(|(item, line)| (format!("“{}” of {}", line.text, item.key), line.bounds().translated(item.origin).scaled(drawing.scale)))
+    lines.map(|(item, line)| {
+        (format!("“{}” of {}", line.text, item.key), line.bounds().translated(item.origin).scaled(drawing.scale))
+    })
 }
 
 /// Lists the boxes that leave an area or overlap each other.

@@ -1,8 +1,8 @@
 //! Draws what lies between the cards: the cluster's topology, faulty links and partition lines.
 
+use super::Figure;
 use super::drawing::{Align, Drawing, Font, Ink, Item, Shape};
 use super::face::parts::{cross, tag};
-use super::Figure;
 use super::layout::{Layout, MARGIN_TOP};
 use super::partition::{Partition, PartitionLine, is_drawn_as_links};
 use crate::layout::Point;
@@ -149,7 +149,11 @@ impl Drawing {
             let mut side = Shape { fill: Some((Ink::Tone(Tone::Muted), SIDE_OPACITY)), ..Shape::polyline(&[]) };
             for outline in outlines {
                 let points: Vec<Point> = outline.iter().map(|point| shrunk(*point, layout)).collect();
-                let shape = if partition.is_straight { Shape::rounded(Rect::around_points(&points), 14.0) } else { Shape::polygon(&points) };
+                let shape = if partition.is_straight {
+                    Shape::rounded(Rect::around_points(&points), 14.0)
+                } else {
+                    Shape::polygon(&points)
+                };
                 side.path += &shape.path;
             }
             drawing.add(&format!("side/{index}"), vec![side]);
@@ -194,7 +198,9 @@ fn cut_links(scene: &Scene, layout: &Layout) -> Vec<(ProcessId, ProcessId)> {
 /// Returns the part of a route that is nearest to its middle and not on a card.
 fn visible_middle(route: &Route, layout: &Layout) -> f64 {
     let mut parts = (0..20).map(|step| f64::from(step) / 40.0).flat_map(|shift| [0.5 + shift, 0.5 - shift]);
-    parts.find(|part| layout.boxes().all(|(_, card)| card.distance(route.at(*part)) > 9.0 * layout.scale)).unwrap_or(0.5)
+    parts
+        .find(|part| layout.boxes().all(|(_, card)| card.distance(route.at(*part)) > 9.0 * layout.scale))
+        .unwrap_or(0.5)
 }
 
 /// Converts a point of a layout to the units of a drawing [over](Drawing::over) it.

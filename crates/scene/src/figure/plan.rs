@@ -46,7 +46,11 @@ impl<'a> Plan<'a> {
         if let Some(own) = diagram.arrangement() {
             let arrangement = viewport.arrangement.unwrap_or(own);
             let is_tight = viewport.width < ROOMY_WIDTH * viewport.scale;
-            return Self::new(Sizing { arrangement, is_tight, ..Sizing::new(scene, Variant::Heading, 1.0) }, diagram, viewport);
+            return Self::new(
+                Sizing { arrangement, is_tight, ..Sizing::new(scene, Variant::Heading, 1.0) },
+                diagram,
+                viewport,
+            );
         }
         let mut plan = Self::complete(scene, diagram, viewport);
         let detailed = Sizing { shown: Priority::Detail, ..plan.sizing };

@@ -63,7 +63,9 @@ impl Transition {
         for (new, scale) in places(after) {
             let is_same_place = |old: &&Item| old.key == new.key && (old.bounds.width - new.bounds.width).abs() < 1.0;
             let Some(old) = earlier.iter().map(|(item, _)| *item).find(is_same_place) else { continue };
-            let mut add = |motion, item: &Item| changes.push((motion, Place { item: Item { origin: new.origin, ..item.clone() }, scale }));
+            let mut add = |motion, item: &Item| {
+                changes.push((motion, Place { item: Item { origin: new.origin, ..item.clone() }, scale }))
+            };
             let was_filled = old.fill != Some(Fill::Empty);
             let is_filled = new.fill != Some(Fill::Empty);
             if was_filled && is_filled && old.title == new.title {
@@ -90,7 +92,8 @@ impl Transition {
 
     /// Returns what is drawn over the later figure at a phase from 0 to 1, always in the same order. From 1 on, nothing is.
     pub fn sprites(&self, phase: f64) -> impl Iterator<Item = Sprite<'_>> {
-        let swept = self.changes.iter().filter(|(motion, _)| *motion == Motion::Sweep).map(|(_, place)| place.item.bounds);
+        let swept =
+            self.changes.iter().filter(|(motion, _)| *motion == Motion::Sweep).map(|(_, place)| place.item.bounds);
         let front = swept.reduce(Rect::union).map_or(0.0, |all| all.left() + phase * all.width);
         let shown = if phase < 1.0 { &self.changes[..] } else { &[] };
         shown.iter().map(move |(motion, Place { item, scale })| {
@@ -102,7 +105,10 @@ impl Transition {
                 Motion::Land => Sprite { scale: scale * (1.0 + (LANDING_SCALE - 1.0) * left * left * left), ..resting },
                 Motion::Sweep => {
                     let left = (front - item.origin.x).clamp(whole.left(), whole.right());
-                    Sprite { visible: Rect::from_top_left(left, whole.top(), whole.right() - left, whole.height), ..resting }
+                    Sprite {
+                        visible: Rect::from_top_left(left, whole.top(), whole.right() - left, whole.height),
+                        ..resting
+                    }
                 }
                 Motion::Fall => {
                     let y = origin.y + FALL * phase * phase * item.bounds.height * scale;
@@ -115,5 +121,7 @@ impl Transition {
 
 /// Returns a figure's slots and seats, each with the size of its unit.
 fn places(figure: &Figure) -> impl Iterator<Item = (&Item, f64)> {
-    figure.drawings().flat_map(|drawing| drawing.items.iter().filter(|item| item.fill.is_some()).map(|item| (item, drawing.scale)))
+    figure
+        .drawings()
+        .flat_map(|drawing| drawing.items.iter().filter(|item| item.fill.is_some()).map(|item| (item, drawing.scale)))
 }

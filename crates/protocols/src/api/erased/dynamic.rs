@@ -12,7 +12,7 @@ use consistory_kernel::{
     Time, Timeline, Violation, World,
 };
 use consistory_scene::diagram::{Alert, Diagram};
-use consistory_scene::{LogContent, Card, Placement, Strip, Text};
+use consistory_scene::{Card, LogContent, Placement, Strip, Text};
 use core::any::Any;
 use std::rc::Rc;
 

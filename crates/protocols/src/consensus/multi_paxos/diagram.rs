@@ -37,7 +37,9 @@ pub(super) fn diagram(cx: &DiagramContext<'_, MultiPaxos>) -> Diagram {
     }
     let mut proposers: Vec<_> = alive(world).filter(|(_, node)| node.role != Role::Follower).collect();
     proposers.sort_by_key(|(_, node)| core::cmp::Reverse(node.promised));
-    let boundary = |(id, node): &(ProcessId, &Node)| Boundary::new(*id, node.log.prefix() + 1, Text::key("multi-paxos.diagram.prefix"));
+    let boundary = |(id, node): &(ProcessId, &Node)| {
+        Boundary::new(*id, node.log.prefix() + 1, Text::key("multi-paxos.diagram.prefix"))
+    };
     logs.boundaries = proposers.iter().map(boundary).collect();
     let proposer = proposers.first().copied();
     logs.status = Some(status(proposer.map(|(_, node)| node)));
@@ -57,7 +59,10 @@ fn status(proposer: Option<&Node>) -> Vec<Remark> {
     let phase = proposer.map(|node| usize::from(node.is_leader()));
     let mut status = log_diagram::phases(&["multi-paxos.diagram.phase_1", "multi-paxos.diagram.phase_2"], phase);
     if let Some(state) = proposer.and_then(Node::leader_state).filter(|state| !state.queue.is_empty()) {
-        status.push(Remark::new(Text::key("multi-paxos.diagram.queued").with("count", number(state.queue.len())), Tone::Client));
+        status.push(Remark::new(
+            Text::key("multi-paxos.diagram.queued").with("count", number(state.queue.len())),
+            Tone::Client,
+        ));
     }
     status
 }
@@ -69,7 +74,13 @@ fn seats(world: &World<MultiPaxos>, log: &Log) -> Option<Seats> {
         Role::Follower => None,
         Role::Candidate { promises, .. } => {
             let tone = Tone::nth(node.promised.round.into());
-            Some(log_diagram::seats(log.id, promises.nodes(), quorum(world), tone, Text::key("multi-paxos.diagram.promises")))
+            Some(log_diagram::seats(
+                log.id,
+                promises.nodes(),
+                quorum(world),
+                tone,
+                Text::key("multi-paxos.diagram.promises"),
+            ))
         }
         Role::Leader(state) => {
             let (slot, accepted) = state.flight.first_key_value()?;
@@ -90,7 +101,9 @@ fn facts(world: &World<MultiPaxos>, id: ProcessId) -> Vec<Remark> {
             let grantors = || log_diagram::grantors(state.granted.iter().copied(), local_time(world, id));
             vec![log_diagram::lease(world, id, holds_lease(id, node).then(grantors))]
         }
-        None if node.bound && !alive(world).any(|(id, node)| holds_lease(id, node)) => vec![detail(Text::key("diagram.log.promised"))],
+        None if node.bound && !alive(world).any(|(id, node)| holds_lease(id, node)) => {
+            vec![detail(Text::key("diagram.log.promised"))]
+        }
         None => Vec::new(),
     }
 }
@@ -135,7 +148,9 @@ pub(super) fn log_content(message: &Message) -> Option<LogContent> {
         Message::Chosen { entries } => LogContent::of(entries, |chosen| entry(*chosen).committed(true)),
         Message::Accepted { slot, .. } | Message::CatchUp { from: slot, .. } => Some(LogContent::at(*slot)),
         Message::Promise { accepted, .. } => Some(LogContent::at(accepted.last()?.slot)),
-        Message::Prepare { .. } | Message::Nack { .. } | Message::Heartbeat { .. } | Message::HeartbeatReply { .. } => None,
+        Message::Prepare { .. } | Message::Nack { .. } | Message::Heartbeat { .. } | Message::HeartbeatReply { .. } => {
+            None
+        }
     }
 }
 
@@ -146,7 +161,9 @@ pub(super) fn message_label(message: &Message) -> Text {
     match message {
         Message::Prepare { ballot, .. } => with_ballot("multi-paxos.diagram.prepare", *ballot),
         Message::Promise { ballot, accepted, .. } => match accepted.last().map(|reported| reported.command) {
-            Some(command) => Text::key("multi-paxos.diagram.reports").with("command", Arg::Text(Box::new(command_text(command)))),
+            Some(command) => {
+                Text::key("multi-paxos.diagram.reports").with("command", Arg::Text(Box::new(command_text(command))))
+            }
             None => with_ballot("multi-paxos.diagram.promise", *ballot),
         },
         Message::Nack { promised, .. } => with_ballot("multi-paxos.diagram.nack", *promised),

@@ -18,9 +18,9 @@ use crate::blocks::log_view::LogView;
 use crate::blocks::why::{alive, nodes, number};
 use consistory_kernel::{ProcessId, Time, Violation, World};
 use consistory_scene::diagram::{Alert, Diagram};
-use consistory_scene::{LogContent, 
-    Arg, Board, Card, Cell, Emphasis, Explanation, Field, Gauge, Matrix, QuorumProgress, Sign, Strip, Subject, Text,
-    TimerArc, Tone,
+use consistory_scene::{
+    Arg, Board, Card, Cell, Emphasis, Explanation, Field, Gauge, LogContent, Matrix, QuorumProgress, Sign, Strip,
+    Subject, Text, TimerArc, Tone,
 };
 
 /// The translation key for a time.

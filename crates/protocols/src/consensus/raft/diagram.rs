@@ -8,7 +8,9 @@ use super::{Raft, properties};
 use crate::api::diagram::DiagramContext;
 use crate::api::spec::{ClientOp, Render};
 use crate::blocks::applied_log::AppliedLog;
-use crate::blocks::log_diagram::{self, LogSource, applied_alert, detail, entries_alert, entry_alert, entry_key, pair_text};
+use crate::blocks::log_diagram::{
+    self, LogSource, applied_alert, detail, entries_alert, entry_alert, entry_key, pair_text,
+};
 use crate::blocks::replicated_log::{leader, quorum};
 use crate::blocks::why::{alive, node_text, nodes, number};
 use consistory_kernel::{ProcessId, Violation, World};
@@ -25,7 +27,10 @@ const SOURCE: LogSource<Raft> = LogSource {
             return Some(log_diagram::compacted(index));
         }
         let stored = log.entry(index)?;
-        Some(entry(index, stored.term, stored.command).committed(world.node(id).is_some_and(|node| index <= node.commit)))
+        Some(
+            entry(index, stored.term, stored.command)
+                .committed(world.node(id).is_some_and(|node| index <= node.commit)),
+        )
     },
 };
 
@@ -46,7 +51,8 @@ pub(super) fn diagram(cx: &DiagramContext<'_, Raft>) -> Diagram {
         let matrix = Raft::matrix(world)?;
         log_diagram::commit_note(&matrix, &matrix.rows[id.index()], node.commit, quorum)
     });
-    log_diagram::elected(logs).note(note.unwrap_or_else(|| Text::key("raft.diagram.no_leader").with("quorum", number(quorum))))
+    log_diagram::elected(logs)
+        .note(note.unwrap_or_else(|| Text::key("raft.diagram.no_leader").with("quorum", number(quorum))))
 }
 
 pub(crate) fn entry(index: u32, term: u32, command: Command) -> Entry {
@@ -59,7 +65,9 @@ pub(crate) fn entry(index: u32, term: u32, command: Command) -> Entry {
 
 pub(crate) fn boundary(leader: ProcessId, commit: u32) -> Boundary {
     let boundary = Boundary::new(leader, commit + 1, Text::key("figure.committed"));
-    boundary.named(Text::key("diagram.log.commit").with("index", number(commit))).mentioned_as(Text::key("diagram.log.commit_words"))
+    boundary
+        .named(Text::key("diagram.log.commit").with("index", number(commit)))
+        .mentioned_as(Text::key("diagram.log.commit_words"))
 }
 
 /// Returns a candidate's votes, which a leader keeps until a follower confirms an entry. From then on, returns who has
@@ -74,11 +82,15 @@ fn seats(world: &World<Raft>, log: &Log) -> Option<Seats> {
         Role::Follower => None,
         Role::Candidate { votes: granted, .. } => Some(votes(&mut granted.nodes())),
         Role::Leader { progress } => {
-            let matched = |index| nodes(world).zip(progress).filter(move |(other, own)| *other == id || own.matched >= index);
+            let matched =
+                |index| nodes(world).zip(progress).filter(move |(other, own)| *other == id || own.matched >= index);
             if matched(1).count() == 1 && quorum(world) > 1 {
-                let has_voted = |other: &ProcessId| world.disk(*other).is_some_and(|disk| (disk.term, disk.vote) == (node.term(), Some(id)));
+                let has_voted = |other: &ProcessId| {
+                    world.disk(*other).is_some_and(|disk| (disk.term, disk.vote) == (node.term(), Some(id)))
+                };
                 // A voter may have moved on to a later term.
-                return (nodes(world).filter(has_voted).count() >= quorum(world)).then(|| votes(&mut nodes(world).filter(has_voted)));
+                return (nodes(world).filter(has_voted).count() >= quorum(world))
+                    .then(|| votes(&mut nodes(world).filter(has_voted)));
             }
             let entry = awaited(log, &node.durable.log, node.term())?;
             let members = matched(entry.index).map(|(other, _)| other);
@@ -88,7 +100,11 @@ fn seats(world: &World<Raft>, log: &Log) -> Option<Seats> {
 }
 
 /// Returns the first entry that the leader of `term` would commit by counting replicas, or else its last.
-pub(crate) fn awaited<'a, C: Copy + core::hash::Hash>(shown: &'a Log, log: &log::Log<C>, term: u32) -> Option<&'a Entry> {
+pub(crate) fn awaited<'a, C: Copy + core::hash::Hash>(
+    shown: &'a Log,
+    log: &log::Log<C>,
+    term: u32,
+) -> Option<&'a Entry> {
     let is_open = |entry: &&Entry| !entry.is_committed && log.term(entry.index) == Some(term);
     shown.entries.iter().find(is_open).or(shown.entries.last())
 }
@@ -126,7 +142,9 @@ pub(super) fn message_label(message: &Message) -> Option<Text> {
         Message::AppendEntries { previous, entries, .. } => append_label(previous.index, entries.len()),
         Message::Appended { outcome, .. } => outcome_label(outcome),
         Message::InstallSnapshot { chunk, .. } => Text::plain(format!("InstallSnapshot 1–{}", chunk.last.index)),
-        Message::Installed { index, wanted: None, .. } => Text::key("raft.diagram.accepted").with("index", number(*index)),
+        Message::Installed { index, wanted: None, .. } => {
+            Text::key("raft.diagram.accepted").with("index", number(*index))
+        }
         Message::Installed { .. } => Text::key("raft.diagram.next_chunk"),
     })
 }
@@ -165,7 +183,9 @@ pub(super) fn log_content(message: &Message) -> Option<LogContent> {
 /// Returns the index that the response to an `AppendEntries` request is about.
 pub(crate) fn outcome_content(outcome: &Outcome) -> Option<LogContent> {
     match outcome {
-        Outcome::Accepted { matched: index } | Outcome::Rejected { previous: index, .. } => Some(LogContent::at(*index)),
+        Outcome::Accepted { matched: index } | Outcome::Rejected { previous: index, .. } => {
+            Some(LogContent::at(*index))
+        }
         Outcome::Stale => None,
     }
 }

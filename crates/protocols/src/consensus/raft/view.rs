@@ -17,8 +17,9 @@ use crate::blocks::replicated_log::leader;
 use crate::blocks::why::nodes;
 use consistory_kernel::{ProcessId, Violation, World};
 use consistory_scene::diagram::{Alert, Diagram};
-use consistory_scene::{LogContent, 
-    Card, Cell, Emphasis, Explanation, Field, Matrix, QuorumProgress, Shape, Sign, Strip, Subject, Text, TimerArc, Tone,
+use consistory_scene::{
+    Card, Cell, Emphasis, Explanation, Field, LogContent, Matrix, QuorumProgress, Shape, Sign, Strip, Subject, Text,
+    TimerArc, Tone,
 };
 
 /// An `AppendEntries` without entries.

@@ -46,7 +46,11 @@ pub(super) fn diagram(cx: &DiagramContext<'_, RaftProduction>) -> Diagram {
     let mut leaders: Vec<_> = alive(world).filter(|(_, node)| node.leader_state().is_some()).collect();
     leaders.sort_by_key(|(_, node)| core::cmp::Reverse(node.term()));
     logs.boundaries = leaders.into_iter().map(|(id, node)| raft::boundary(id, node.commit)).collect();
-    let switch = if world.config().pre_vote { "raft-production.diagram.pre_vote_on" } else { "raft-production.diagram.pre_vote_off" };
+    let switch = if world.config().pre_vote {
+        "raft-production.diagram.pre_vote_on"
+    } else {
+        "raft-production.diagram.pre_vote_off"
+    };
     logs.status = Some(vec![log_diagram::detail(Text::key(switch))]);
     log_diagram::elected(logs).note(note(world))
 }
@@ -56,8 +60,11 @@ fn entry(index: u32, log::Entry { term, command }: log::Entry<Content>) -> Entry
         Content::Command(command) => return raft::entry(index, term, command),
         Content::Members(members) => members,
     };
-    let (name, symbol) =
-        if members.is_joint() { ("raft-production.diagram.joint_entry", "J") } else { ("raft-production.diagram.entry", "C") };
+    let (name, symbol) = if members.is_joint() {
+        ("raft-production.diagram.joint_entry", "J")
+    } else {
+        ("raft-production.diagram.entry", "C")
+    };
     let entry = Entry::new(index, configuration(members), Tone::nth(term.into()));
     entry.or_shorter(Text::key(name)).or_shorter(Text::plain(symbol)).epoch(TERM.of(term.into()))
 }
@@ -66,7 +73,8 @@ fn entry(index: u32, log::Entry { term, command }: log::Entry<Content>) -> Entry
 fn brackets(cx: &DiagramContext<'_, RaftProduction>, shown: Members) -> Vec<Bracket> {
     let stored = [cx.world, cx.end()].into_iter().flat_map(|world| nodes(world).filter_map(|id| world.disk(id)));
     let first = Members::first(cx.world.node_count(), cx.world.config());
-    let all: Vec<Members> = stored.flat_map(|disk| disk.changes.iter().map(|(_, members)| *members)).chain([first]).collect();
+    let all: Vec<Members> =
+        stored.flat_map(|disk| disk.changes.iter().map(|(_, members)| *members)).chain([first]).collect();
     let bracket = |set: NodeSet, key| Bracket::new(set.nodes(), Text::key(key), Tone::Neutral);
     if all.iter().any(|members| members.is_joint()) {
         let key = if shown.is_joint() { "raft-production.diagram.incoming" } else { "raft-production.diagram.voters" };
@@ -104,18 +112,33 @@ fn seats(world: &World<RaftProduction>, log: &Log) -> Vec<Seats> {
         Role::Candidate { votes, .. } => (*votes, Tone::nth(node.term().into()), None),
         Role::Leader(state) => {
             let Some(entry) = raft::awaited(log, &node.durable.log, node.term()) else { return Vec::new() };
-            let confirmed = nodes(world).zip(&state.progress).filter(|(other, own)| *other == id || own.matched >= entry.index);
-            (confirmed.map(|(other, _)| other).collect(), if entry.is_committed { Tone::Good } else { entry.tone }, Some(entry))
+            let confirmed =
+                nodes(world).zip(&state.progress).filter(|(other, own)| *other == id || own.matched >= entry.index);
+            (
+                confirmed.map(|(other, _)| other).collect(),
+                if entry.is_committed { Tone::Good } else { entry.tone },
+                Some(entry),
+            )
         }
     };
-    let among = |set: NodeSet, key| log_diagram::seats(id, (counted & set).nodes(), majority(set), tone, Text::key(key));
+    let among =
+        |set: NodeSet, key| log_diagram::seats(id, (counted & set).nodes(), majority(set), tone, Text::key(key));
     match entry {
         _ if members.is_joint() => {
-            vec![among(members.outgoing, "raft-production.diagram.old_seats"), among(members.voters, "raft-production.diagram.new_seats")]
+            vec![
+                among(members.outgoing, "raft-production.diagram.old_seats"),
+                among(members.voters, "raft-production.diagram.new_seats"),
+            ]
         }
         Some(entry) => {
             let confirmed = (counted & members.voters).nodes();
-            vec![log_diagram::confirmations(id, confirmed, majority(members.voters), entry, log_diagram::entry_name(entry.index))]
+            vec![log_diagram::confirmations(
+                id,
+                confirmed,
+                majority(members.voters),
+                entry,
+                log_diagram::entry_name(entry.index),
+            )]
         }
         None if node.is_pre_candidate() => vec![among(members.voters, "raft-production.diagram.pre_votes")],
         None => vec![among(members.voters, "raft.diagram.votes")],
@@ -127,7 +150,8 @@ fn facts(world: &World<RaftProduction>, id: ProcessId, shown: Members) -> Vec<Re
     let own = members(world, id);
     let mut facts = Vec::new();
     if (own.voters, own.outgoing) != (shown.voters, shown.outgoing) {
-        let voters = Text::key("raft-production.diagram.own_voters").with("nodes", Arg::Plain(format_nodes(own.voting())));
+        let voters =
+            Text::key("raft-production.diagram.own_voters").with("nodes", Arg::Plain(format_nodes(own.voting())));
         facts.push(Remark::new(voters, Tone::Neutral));
     }
     match leader(world).and_then(|(leader, node)| Some((leader, node.leader_state()?, node.members()))) {
@@ -161,7 +185,8 @@ fn note(world: &World<RaftProduction>) -> Text {
     let quorum = majority(members.voters);
     let with_voters = |key| about(key).with("nodes", voters).with("quorum", number(quorum));
     let is_everyone = members.voters.count() == world.node_count();
-    let plain = RaftProduction::matrix(world).and_then(|matrix| log_diagram::commit_note(&matrix, &matrix.rows[id.index()], node.commit, quorum));
+    let plain = RaftProduction::matrix(world)
+        .and_then(|matrix| log_diagram::commit_note(&matrix, &matrix.rows[id.index()], node.commit, quorum));
     plain.filter(|_| is_everyone).unwrap_or_else(|| with_voters("raft-production.diagram.voters_store"))
 }
 

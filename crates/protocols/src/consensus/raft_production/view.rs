@@ -21,9 +21,9 @@ use crate::consensus::raft::message::Outcome;
 use crate::consensus::raft::view::{TERM, outcome_fields, position};
 use consistory_kernel::{NodeSet, ProcessId, Violation, World};
 use consistory_scene::diagram::{Alert, Diagram};
-use consistory_scene::{LogContent, 
-    Arg, Board, Card, Cell, Emphasis, Explanation, Field, Matrix, QuorumProgress, Shape, Sign, Strip, Subject, Text,
-    Tone, Widget,
+use consistory_scene::{
+    Arg, Board, Card, Cell, Emphasis, Explanation, Field, LogContent, Matrix, QuorumProgress, Shape, Sign, Strip,
+    Subject, Text, Tone, Widget,
 };
 
 /// An `AppendEntries` without entries.

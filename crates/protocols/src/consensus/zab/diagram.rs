@@ -129,7 +129,9 @@ pub(super) fn log_content(world: &World<Zab>, [from, to]: [ProcessId; 2], messag
         Packet::Commit(zxid) | Packet::Trunc(zxid) => position(from, *zxid).map(LogContent::at),
         Packet::Snap(tree) => Some(LogContent::at(tree.count)),
         Packet::Ack(zxid) => position(to, *zxid).map(LogContent::at),
-        Packet::AckEpoch { history, .. } => position(from, history.last_zxid).filter(|position| *position > 0).map(LogContent::at),
+        Packet::AckEpoch { history, .. } => {
+            position(from, history.last_zxid).filter(|position| *position > 0).map(LogContent::at)
+        }
         _ => None,
     }
 }

@@ -18,7 +18,9 @@ use crate::blocks::register;
 use crate::blocks::why::{node_text, nodes};
 use consistory_kernel::{Payload, ProcessId, Violation, World};
 use consistory_scene::diagram::{Alert, Diagram};
-use consistory_scene::{Arg, LogContent, Card, Cell, Emphasis, Explanation, Field, Matrix, Sign, Strip, Subject, Text, Tone};
+use consistory_scene::{
+    Arg, Card, Cell, Emphasis, Explanation, Field, LogContent, Matrix, Sign, Strip, Subject, Text, Tone,
+};
 
 messages! { Packet, bytes size, {
     Notification = "Notification" filled 'V' Square "zab.says.notification",
@@ -115,7 +117,9 @@ impl Render for Zab {
         if let Packet::Notification(notification) = message.packet {
             return Some(node_text("zab.diagram.vote", notification.vote.leader));
         } else if let Packet::Request(change) = message.packet {
-            return Some(Text::key("zab.diagram.forward").with("change", Arg::Text(Box::new(in_words(change_text(change))))));
+            return Some(
+                Text::key("zab.diagram.forward").with("change", Arg::Text(Box::new(in_words(change_text(change))))),
+            );
         }
         let contents = contents(&message.packet)?;
         let is_api = matches!(message.packet, Packet::Call(_) | Packet::Result(..));

@@ -36,7 +36,13 @@ pub(super) fn situation(world: &World<Zab>) -> Situation {
     let sentence =
         best.map_or(Text::key("zab.state.leaderless"), |(_, vote)| node_text("zab.state.election", vote.leader));
     let supporters = votes().filter(|(_, vote)| Some(*vote) == best).map(|(id, _)| id).collect();
-    Situation { phase: None, collector: best.map(|(_, vote)| vote.leader), supporters, sentence, rule: "zab.why.rule.election" }
+    Situation {
+        phase: None,
+        collector: best.map(|(_, vote)| vote.leader),
+        supporters,
+        sentence,
+        rule: "zab.why.rule.election",
+    }
 }
 
 fn leading(id: ProcessId, server: &Server, leader: &Leader) -> Situation {

@@ -40,7 +40,9 @@ pub(super) fn diagram(cx: &DiagramContext<'_, ChainReplication>) -> Diagram {
     }
     logs.chain = Some(view.chain.links.clone());
     let boundary = |tail| Boundary::new(tail, view.length(tail) + 1, Text::key("figure.committed"));
-    logs.boundaries.extend(view.chain.links.last().map(|tail| boundary(*tail).mentioned_as(Text::key("diagram.log.commit_words"))));
+    logs.boundaries.extend(
+        view.chain.links.last().map(|tail| boundary(*tail).mentioned_as(Text::key("diagram.log.commit_words"))),
+    );
     let (note, tone) = view.note();
     Diagram::new(logs).toned_note(note, tone)
 }
@@ -52,8 +54,12 @@ fn entry(index: u32, update: &Update) -> Entry {
 
 pub(super) fn log_content(message: &Message) -> Option<LogContent> {
     match message {
-        Message::Updates { after, updates, .. } => LogContent::of((after + 1..).zip(updates), |(index, update)| entry(index, update)),
-        Message::Transfer { history, .. } => LogContent::of((1..).zip(history.iter()), |(index, (update, _))| entry(index, update)),
+        Message::Updates { after, updates, .. } => {
+            LogContent::of((after + 1..).zip(updates), |(index, update)| entry(index, update))
+        }
+        Message::Transfer { history, .. } => {
+            LogContent::of((1..).zip(history.iter()), |(index, (update, _))| entry(index, update))
+        }
         Message::Ack { length, .. } => Some(LogContent::at(*length)),
         Message::Beat { .. } | Message::Links { .. } => None,
     }
@@ -196,11 +202,17 @@ impl View<'_> {
 
 pub(super) fn message_label(world: &World<ChainReplication>, message: &Message) -> Text {
     match message {
-        Message::Updates { after, updates, .. } => Text::plain(format!("Update {}", span(&(*after..after + saturating_u32(updates.len()))))),
+        Message::Updates { after, updates, .. } => {
+            Text::plain(format!("Update {}", span(&(*after..after + saturating_u32(updates.len())))))
+        }
         Message::Ack { length, .. } => Text::plain(format!("Ack {length}")),
-        Message::Transfer { history, .. } => Text::plain(format!("History {}", span(&(0..saturating_u32(history.len()))))),
+        Message::Transfer { history, .. } => {
+            Text::plain(format!("History {}", span(&(0..saturating_u32(history.len())))))
+        }
         Message::Beat { .. } => Text::key("chain-replication.diagram.heartbeat"),
-        Message::Links { chain, .. } => Text::key("chain-replication.diagram.chain").with("nodes", names(world, &chain.links)),
+        Message::Links { chain, .. } => {
+            Text::key("chain-replication.diagram.chain").with("nodes", names(world, &chain.links))
+        }
     }
 }
 

@@ -14,7 +14,7 @@ use crate::blocks::replica_table;
 use crate::blocks::why::{explain_pending, explanation, names, node_text, number, obstacles};
 use consistory_kernel::{ProcessId, Violation, World};
 use consistory_scene::diagram::{Alert, Diagram};
-use consistory_scene::{LogContent, Board, Card, Cell, Emphasis, Explanation, Field, Sign, Strip, Subject, Text, Tone};
+use consistory_scene::{Board, Card, Cell, Emphasis, Explanation, Field, LogContent, Sign, Strip, Subject, Text, Tone};
 
 messages! { Message, bytes Message::size, {
     Updates = "Update" filled 'U' Square "chain-replication.says.update",

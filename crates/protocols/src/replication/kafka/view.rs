@@ -17,7 +17,9 @@ use crate::blocks::register::Op;
 use crate::blocks::why::{nodes, number};
 use consistory_kernel::{ProcessId, Violation, World};
 use consistory_scene::diagram::{Alert, Diagram};
-use consistory_scene::{Arg, LogContent, Card, Cell, Emphasis, Explanation, Field, Matrix, Sign, Strip, Subject, Text, TimerArc, Tone};
+use consistory_scene::{
+    Arg, Card, Cell, Emphasis, Explanation, Field, LogContent, Matrix, Sign, Strip, Subject, Text, TimerArc, Tone,
+};
 
 messages! { Message, bytes size, {
     Fetch = "Fetch" filled 'F' Circle "kafka.says.fetch",

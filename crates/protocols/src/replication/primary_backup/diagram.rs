@@ -73,7 +73,13 @@ fn seats(world: &World<PrimaryBackup>, log: &Log) -> Option<Seats> {
             let is_fenced = |other: &ProcessId| *other == id || answers.get(other.index()).is_some_and(Option::is_some);
             let needed = world.config().fence_quorum(world.node_count()).into();
             let label = Text::key("primary-backup.diagram.fenced_seats");
-            Some(log_diagram::seats(id, nodes(world).filter(is_fenced), needed, Tone::nth(node.epoch().round.into()), label))
+            Some(log_diagram::seats(
+                id,
+                nodes(world).filter(is_fenced),
+                needed,
+                Tone::nth(node.epoch().round.into()),
+                label,
+            ))
         }
         Role::Primary { peers, .. } => {
             let needed = usize::from(world.config().acks_needed(world.node_count()));
@@ -110,9 +116,10 @@ pub(super) fn log_content(message: &Message) -> Option<LogContent> {
     match message {
         Message::Replicate(shipped) => after(&shipped.previous, &shipped.entries),
         Message::Fenced { answer: FenceAnswer::Promised { previous, entries, .. }, .. } => after(previous, entries),
-        Message::Stored { outcome: Outcome::Stored { last: index } | Outcome::Mismatch { previous: index, .. }, .. } => {
-            Some(LogContent::at(*index))
-        }
+        Message::Stored {
+            outcome: Outcome::Stored { last: index } | Outcome::Mismatch { previous: index, .. },
+            ..
+        } => Some(LogContent::at(*index)),
         Message::Stored { .. } | Message::Fence { .. } | Message::Fenced { .. } => None,
     }
 }

@@ -18,9 +18,9 @@ use crate::blocks::replicated_log::leader;
 use crate::blocks::why::{nodes, number};
 use consistory_kernel::{ProcessId, Time, Violation, World};
 use consistory_scene::diagram::{Alert, Diagram};
-use consistory_scene::{LogContent, 
-    Arg, Card, Cell, Emphasis, Explanation, Field, Matrix, QuorumProgress, Shape, Sign, Strip, Subject, Text, TimerArc,
-    Tone,
+use consistory_scene::{
+    Arg, Card, Cell, Emphasis, Explanation, Field, LogContent, Matrix, QuorumProgress, Shape, Sign, Strip, Subject,
+    Text, TimerArc, Tone,
 };
 
 /// The translation key for a time.

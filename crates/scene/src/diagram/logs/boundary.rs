@@ -71,7 +71,8 @@ impl Boundary {
         item.shapes.push(Shape::line(&ends, ink, if size > 12.0 { 3.0 } else { 2.0 }));
         canvas.add(Layer::Above, item);
         canvas.describe(name.clone());
-        let words: Vec<String> = self.mention.iter().map(|words| canvas.translate(words)).chain([name, before]).collect();
+        let words: Vec<String> =
+            self.mention.iter().map(|words| canvas.translate(words)).chain([name, before]).collect();
         canvas.vocabulary.add_all(&words.join("|"), Tone::Good, &Target::Item(key));
     }
 }

@@ -44,7 +44,15 @@ pub struct Entry {
 impl Entry {
     /// Creates an uncommitted entry with a client's command.
     pub fn new(index: u32, command: Text, tone: Tone) -> Self {
-        Self { index, tone, is_committed: false, is_requested: true, is_lost: false, commands: vec![command], epochs: Vec::new() }
+        Self {
+            index,
+            tone,
+            is_committed: false,
+            is_requested: true,
+            is_lost: false,
+            commands: vec![command],
+            epochs: Vec::new(),
+        }
     }
 
     /// Sets whether its node knows it to be committed.

@@ -110,7 +110,13 @@ impl<'c, 'a> Heading<'c, 'a> {
             self.item.write(text, dial.centre, font, Align::Middle, ink);
             if is_large {
                 let word = self.canvas.translate(&Text::key(logs.epoch_word));
-                self.item.write(word, Point { y: dial.bottom() + 9.0, ..dial.centre }, Font::REGULAR, Align::Middle, Ink::Faint);
+                self.item.write(
+                    word,
+                    Point { y: dial.bottom() + 9.0, ..dial.centre },
+                    Font::REGULAR,
+                    Align::Middle,
+                    Ink::Faint,
+                );
             }
         }
         self.finish();

@@ -125,7 +125,11 @@ impl Logs {
 
     /// Returns the index after the end of the longest log.
     fn end(&self) -> u32 {
-        self.logs.iter().filter_map(|log| log.entries.last()).map(|entry| entry.index + 1).fold(self.first_index, u32::max)
+        self.logs
+            .iter()
+            .filter_map(|log| log.entries.last())
+            .map(|entry| entry.index + 1)
+            .fold(self.first_index, u32::max)
     }
 
     /// Writes the status from the left of a line, as far as it fits.
@@ -138,7 +142,10 @@ impl Logs {
         for (index, (remark, text)) in remarks.iter().zip(texts).enumerate() {
             let font = if remark.is_strong { Font::bold(size) } else { Font::sized(size) };
             let shown = canvas.fitted(&text, font, line.right() - left);
-            let mut item = Item::new(&format!("status/{index}"), Rect::from_top_left(left, line.top(), font.width(&shown), line.height));
+            let mut item = Item::new(
+                &format!("status/{index}"),
+                Rect::from_top_left(left, line.top(), font.width(&shown), line.height),
+            );
             item.write(shown, Point { x: left, ..line.centre }, font, Align::Start, remark.ink());
             left = item.bounds.right() + size;
             if remark.is_strong {
@@ -186,7 +193,11 @@ impl Element for Logs {
     fn height(&self, sizing: &Sizing<'_>, width: f64) -> f64 {
         let rows = rows::least_height(self, sizing.scene, width);
         // A ring that does not fit gives way to rows.
-        if sizing.arrangement == Arrangement::Ring { rows.min(ring::least_height(self, sizing.scene, width)) } else { rows }
+        if sizing.arrangement == Arrangement::Ring {
+            rows.min(ring::least_height(self, sizing.scene, width))
+        } else {
+            rows
+        }
     }
 
     fn is_flexible(&self) -> bool {

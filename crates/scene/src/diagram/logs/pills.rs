@@ -35,7 +35,8 @@ pub(super) fn paint(canvas: &mut Canvas<'_>, logs: &Logs, ids: &[ProcessId], ban
     for (line, ids) in ids.chunks(length).enumerate() {
         let is_small = |id: &ProcessId| logs.idle.contains(id);
         let small = as_length(ids.iter().filter(|id| is_small(id)).count());
-        let share = (band.width + GAP - small * (NAME_WIDTH * height + GAP)) / (as_length(ids.len()) - small).max(1.0) - GAP;
+        let share =
+            (band.width + GAP - small * (NAME_WIDTH * height + GAP)) / (as_length(ids.len()) - small).max(1.0) - GAP;
         let width = |id: &ProcessId| match scene.card(*id) {
             None if is_small(id) => NAME_WIDTH * height,
             None => share.min((CLIENT_WIDTH * height).max(176.0)),

@@ -55,7 +55,8 @@ struct Ring<'a> {
 
 pub(super) fn least_height(logs: &Logs, scene: &Scene, width: f64) -> f64 {
     let mut heights = (8..=20).map(|steps| 25.0 * f64::from(steps));
-    let fits = |height: &f64| Ring::with(logs, scene, Rect::from_top_left(0.0, 0.0, width, *height), SIZES[6]).is_some();
+    let fits =
+        |height: &f64| Ring::with(logs, scene, Rect::from_top_left(0.0, 0.0, width, *height), SIZES[6]).is_some();
     heights.find(fits).unwrap_or(f64::INFINITY)
 }
 
@@ -95,13 +96,16 @@ impl<'a> Ring<'a> {
         let sides = Sides::of(logs, scene);
         let is_wide = area.width >= WIDE;
         let pill = if is_wide && size.height > 100.0 { 40.0 } else { (0.42 * size.height).clamp(24.0, 32.0) };
-        let has_own_line = logs.status.is_some() && (area.width < 2.0 * WIDE || sides.is_divided() || scene.cards.len() > logs.logs.len());
+        let has_own_line = logs.status.is_some()
+            && (area.width < 2.0 * WIDE || sides.is_divided() || scene.cards.len() > logs.logs.len());
         let top = area.top() + if has_own_line { LINE } else { 0.0 };
         let open = Rect::from_top_left(area.left(), top, area.width, pills::height(sides.open.len(), area.width, pill));
         // Beside the first card there is room for a client or two.
-        let has_free_corner = area.width / 2.0 - size.width >= 230.0 * as_length(sides.open.len()) && logs.logs.len() % 2 == 1;
+        let has_free_corner =
+            area.width / 2.0 - size.width >= 230.0 * as_length(sides.open.len()) && logs.logs.len() % 2 == 1;
         let is_beside = sides.open.is_empty() || has_free_corner && !sides.is_divided();
-        let top = if is_beside { top + 6.0 } else { open.bottom() + if sides.is_divided() { 6.0 } else { 0.8 * size.gap } };
+        let top =
+            if is_beside { top + 6.0 } else { open.bottom() + if sides.is_divided() { 6.0 } else { 0.8 * size.gap } };
         let rest = Rect::from_top_left(area.left(), top, area.width, area.bottom() - top);
         let areas = strips(&sides, rest);
         let mut cards = Vec::new();
@@ -127,7 +131,8 @@ impl<'a> Ring<'a> {
         let head = Rect::from_top_left(inner.left(), inner.top(), inner.width, inner.height - cell - 2.0);
         Heading::new(canvas, card, rect).with_dial(logs, head);
 
-        let line = Rect::from_top_left(rect.left() + padding - 1.0, rect.bottom() - padding - cell, inner.width + 2.0, cell);
+        let line =
+            Rect::from_top_left(rect.left() + padding - 1.0, rect.bottom() - padding - cell, inner.width + 2.0, cell);
         let most = u32::try_from(whole(line.width / pitch)).unwrap_or(1);
         let count = most.min((logs.end().max(logs.last_index + 1) - logs.first_index).max(3)).max(1);
         let slots = Slots::new(logs, line, count, log.entries.last().map_or(0, |entry| entry.index + 1));
@@ -140,9 +145,11 @@ impl<'a> Ring<'a> {
     fn paint_seats(&self, canvas: &mut Canvas<'_>, log: &Log, card: Rect) {
         for seats in &log.seats {
             let largest = (0.14 * self.size.height).max(11.0);
-            let sizes = [largest, 11.0, 5.0].map(|radius| seats.size(canvas, radius, (self.size.width + 8.0).max(96.0)));
+            let sizes =
+                [largest, 11.0, 5.0].map(|radius| seats.size(canvas, radius, (self.size.width + 8.0).max(96.0)));
             let place = sizes.into_iter().find_map(|size| {
-                let free = around(card, size, canvas.view()).filter(|rect| canvas.is_free(*rect) && self.is_on_side(*rect, card));
+                let free = around(card, size, canvas.view())
+                    .filter(|rect| canvas.is_free(*rect) && self.is_on_side(*rect, card));
                 free.min_by_key(|rect| traffic(canvas, card, *rect))
             });
             let line = Rect { width: card.width, height: 14.0, ..card };

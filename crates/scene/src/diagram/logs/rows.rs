@@ -144,10 +144,12 @@ impl<'a> Rows<'a> {
             }
             let size = if heights.line > 20.0 { 15.0 } else { 12.0 };
             let is_divided = self.sides.is_divided();
-            let left = if is_divided { side.paint_title(canvas, self.logs, labels, size) + 10.0 } else { labels.left() };
+            let left =
+                if is_divided { side.paint_title(canvas, self.logs, labels, size) + 10.0 } else { labels.left() };
             let is_own = |boundary: &&Boundary| side.logs.iter().any(|log| log.id == boundary.owner);
             if let Some(boundary) = self.logs.boundaries.iter().find(is_own) {
-                let extent = Rect::from_top_left(left, labels.top(), labels.right() - left, own.bottom() + 5.0 - labels.top());
+                let extent =
+                    Rect::from_top_left(left, labels.top(), labels.right() - left, own.bottom() + 5.0 - labels.top());
                 boundary.paint(canvas, &slots, extent, size);
             }
             areas.push(own);
@@ -195,7 +197,12 @@ impl<'a> Rows<'a> {
     fn paint_row(&self, canvas: &mut Canvas<'_>, log: &Log, rect: Rect, slots: &Slots, named_timers: &mut Vec<Text>) {
         let Some(card) = canvas.sizing.scene.card(log.id) else { return };
         let padding = if self.is_wide { 20.0 } else { 7.0 };
-        let area = Rect::from_top_left(padding - rect.width / 2.0, -rect.height / 2.0, self.heading - padding - 6.0, rect.height);
+        let area = Rect::from_top_left(
+            padding - rect.width / 2.0,
+            -rect.height / 2.0,
+            self.heading - padding - 6.0,
+            rect.height,
+        );
         let heading = Heading::new(canvas, card, rect);
         if self.is_wide && rect.height >= LARGE_ROW {
             let name = card.timer.as_ref().map(|timer| &timer.name).filter(|name| !named_timers.contains(name));
@@ -208,14 +215,24 @@ impl<'a> Rows<'a> {
         if self.facts == 0.0 {
             return paint_tags(canvas, card, main_fact(&log.facts), rect);
         }
-        let beside = Rect::from_top_left(rect.right() - self.facts + 6.0, rect.top() + 4.0, self.facts - 14.0, rect.height - 8.0);
+        let beside = Rect::from_top_left(
+            rect.right() - self.facts + 6.0,
+            rect.top() + 4.0,
+            self.facts - 14.0,
+            rect.height - 8.0,
+        );
         if log.seats.is_empty() {
             paint_facts(canvas, log, beside);
             return paint_tags(canvas, card, None, rect);
         }
         let height = beside.height / as_length(log.seats.len());
         for (index, seats) in log.seats.iter().enumerate() {
-            let own = Rect::from_top_left(beside.left(), beside.top() + as_length(index) * height, beside.width, height - 1.0);
+            let own = Rect::from_top_left(
+                beside.left(),
+                beside.top() + as_length(index) * height,
+                beside.width,
+                height - 1.0,
+            );
             for item in seats.items(canvas, own) {
                 canvas.add_to_face(log.id, item);
             }
@@ -228,7 +245,8 @@ impl<'a> Rows<'a> {
         let all: Vec<_> = self.logs.logs.iter().flat_map(|log| &log.seats).take(2).collect();
         let width = band.width / as_length(all.len().max(1));
         for (index, seats) in all.into_iter().enumerate() {
-            let own = Rect::from_top_left(band.left() + as_length(index) * width, band.top(), width, band.height.min(26.0));
+            let own =
+                Rect::from_top_left(band.left() + as_length(index) * width, band.top(), width, band.height.min(26.0));
             for item in seats.items(canvas, own.translated(Point { x: 0.0, y: band.height - own.height })) {
                 canvas.add(Layer::Content, item);
             }
@@ -242,7 +260,13 @@ impl<'a> Rows<'a> {
         item.write(word, Point { x: slots.left - 8.0, ..line.centre }, font, Align::End, Ink::Faint);
         let widest = font.width(&slots.indices.end.to_string());
         for index in slots.indices.clone().step_by(if widest + 3.0 > slots.pitch { 2 } else { 1 }) {
-            item.write(index.to_string(), Point { x: slots.middle(index), ..line.centre }, font, Align::Middle, Ink::Faint);
+            item.write(
+                index.to_string(),
+                Point { x: slots.middle(index), ..line.centre },
+                font,
+                Align::Middle,
+                Ink::Faint,
+            );
         }
         canvas.add(Layer::Content, item);
     }
@@ -261,7 +285,8 @@ impl<'a> Rows<'a> {
             let end = Point { x: to.left() - 2.0, y: to.centre.y - direction * to.height / 5.0 };
             let out = from.left() - depth * if direction > 0.0 { 0.62 } else { 0.9 };
             let corner = Point { x: out, ..end };
-            let mut item = Item::new(&format!("chain/{}/{}", link[0].0, link[1].0), Rect::around_points(&[start, corner]));
+            let mut item =
+                Item::new(&format!("chain/{}/{}", link[0].0, link[1].0), Rect::around_points(&[start, corner]));
             let neck = Point { x: end.x - 5.0, ..end };
             item.shapes.push(Shape::line(&[start, Point { x: out, ..start }, corner, neck], Ink::Soft, 2.0));
             item.shapes.push(Shape::arrowhead(corner, end, (0.3 * depth).min(11.0) + 1.0).filled(Ink::Soft));
@@ -284,7 +309,13 @@ fn paint_facts(canvas: &mut Canvas<'_>, log: &Log, area: Rect) {
         let text = canvas.translate(&fact.text);
         let font = if font.width(&text) <= area.width { font } else { Font::REGULAR };
         let y = (as_length(index) - (as_length(facts.len()) - 1.0) / 2.0) * font.line_height();
-        item.write(font.truncate(&text, area.width), Point { x: 8.0 - area.width / 2.0, y }, font, Align::Start, fact.ink());
+        item.write(
+            font.truncate(&text, area.width),
+            Point { x: 8.0 - area.width / 2.0, y },
+            font,
+            Align::Start,
+            fact.ink(),
+        );
         canvas.describe(text);
     }
     canvas.add_to_face(log.id, item);

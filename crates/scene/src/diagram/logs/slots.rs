@@ -40,7 +40,12 @@ impl Slots {
     /// Spreads `count` slots over an area. The last is at least the one before `end`.
     pub(super) fn new(logs: &Logs, area: Rect, count: u32, end: u32) -> Self {
         let first = end.saturating_sub(count).max(logs.first_index);
-        Self { indices: first..first + count, left: area.left(), pitch: area.width / f64::from(count), label: logs.label }
+        Self {
+            indices: first..first + count,
+            left: area.left(),
+            pitch: area.width / f64::from(count),
+            label: logs.label,
+        }
     }
 
     /// Returns the x coordinate of the edge before an index, or of the nearest edge that is shown.
@@ -70,7 +75,11 @@ impl Slots {
                     item.subject = Some(Subject::Entry(log.id, index.into()));
                     name(canvas, logs, entry, &key);
                     let state = Text::key(if entry.is_committed { "figure.committed" } else { "figure.uncommitted" });
-                    described.push(format!("{index}: {} ({})", item.title.clone().unwrap_or_default(), canvas.translate(&state)));
+                    described.push(format!(
+                        "{index}: {} ({})",
+                        item.title.clone().unwrap_or_default(),
+                        canvas.translate(&state)
+                    ));
                     item
                 }
                 None if shows_empty => empty_slot(&key, rect),
@@ -88,7 +97,8 @@ impl Slots {
     fn stub(&self, entry: &Entry, line: Rect) -> Item {
         let mut item = Item::at("earlier", Rect::from_top_left(self.left - 3.5, line.top(), 3.0, line.height));
         let opacity = if entry.is_committed { 1.0 } else { 0.4 };
-        item.shapes.push(Shape { fill: Some((Ink::Tone(entry.tone), opacity)), ..Shape::rounded(item.bounds.centred(), 1.5) });
+        item.shapes
+            .push(Shape { fill: Some((Ink::Tone(entry.tone), opacity)), ..Shape::rounded(item.bounds.centred(), 1.5) });
         item
     }
 }

@@ -72,11 +72,15 @@ impl Boxed<'_> {
     fn lines(&self) -> Lines {
         let small = Font::bold(14.0);
         match self.variant {
-            Variant::Full | Variant::Medium => Lines { name: Font::bold(16.0), head: 16.0, pitch: Some(18.0), cell: 20.0 },
+            Variant::Full | Variant::Medium => {
+                Lines { name: Font::bold(16.0), head: 16.0, pitch: Some(18.0), cell: 20.0 }
+            }
             Variant::Compact => Lines { name: small, head: 13.0, pitch: Some(15.0), cell: 17.0 },
             Variant::Heading => Lines { name: small, head: 14.0, pitch: Some(17.0), cell: 0.0 },
             Variant::Mini => Lines { name: small, head: 10.5, pitch: Some(14.0), cell: 14.0 },
-            Variant::Tiny | Variant::Name => Lines { name: small, head: self.rect.height / 2.0, pitch: None, cell: 0.0 },
+            Variant::Tiny | Variant::Name => {
+                Lines { name: small, head: self.rect.height / 2.0, pitch: None, cell: 0.0 }
+            }
         }
     }
 
@@ -205,7 +209,9 @@ impl Boxed<'_> {
         let start = end.x - f64::from(dots.quorum) * DOT_PITCH;
         for seat in 0..dots.quorum {
             let centre = Point { x: start + (f64::from(seat) + 0.5) * DOT_PITCH, ..end };
-            item.shapes.push(Shape::circle(centre, 4.0).filled(if seat < dots.have { ink } else { Ink::Card }).stroked(ink, 1.0));
+            item.shapes.push(
+                Shape::circle(centre, 4.0).filled(if seat < dots.have { ink } else { Ink::Card }).stroked(ink, 1.0),
+            );
         }
         start
     }

@@ -40,7 +40,8 @@ impl Pill {
         let mut item = Item::at("card", rect);
         item.shapes = shapes;
         item.write(name, Point { x: left, y: 0.0 }, bold, Align::Start, ink);
-        let room = Rect::from_top_left(start, -rect.height / 2.0, rect.width / 2.0 - 0.7 * padding - start, rect.height);
+        let room =
+            Rect::from_top_left(start, -rect.height / 2.0, rect.width / 2.0 - 0.7 * padding - start, rect.height);
         Self { item, font, room }
     }
 }

@@ -68,7 +68,8 @@ fn for_each_piece(route: &Route, span: Span, texts: &[Rect], piece: &mut dyn FnM
     let samples = if near.is_empty() { 0 } else { whole(route.length() / SAMPLE_DISTANCE) };
     let mut start = span.start;
     let mut was_hidden = false;
-    for part in (1..samples).map(|sample| span.start + (span.end - span.start) * as_length(sample) / as_length(samples)) {
+    for part in (1..samples).map(|sample| span.start + (span.end - span.start) * as_length(sample) / as_length(samples))
+    {
         if Rect::square(route.at(part), 0.0).is_clear_of(&near, 2.0) == was_hidden {
             piece(start, part, was_hidden);
             start = part;

@@ -47,7 +47,8 @@ impl Columns {
         let edges = Span { start: part(from.height / 2.0), end: 1.0 - part(to.height / 2.0) };
         let beside = part(self.gap * layout.scale / 2.0).min((edges.end - edges.start) / 2.0);
         let has_entries = message.content.as_ref().is_some_and(|content| !content.entries.is_empty());
-        let reach = if has_entries || message.content.is_some() && !is_routine { part(self.inset * layout.scale) } else { 0.0 };
+        let reach =
+            if has_entries || message.content.is_some() && !is_routine { part(self.inset * layout.scale) } else { 0.0 };
         Some(Course {
             route: Route::straight(Point { x, ..from.centre }, Point { x, ..to.centre }),
             arrow: Span { start: edges.start - reach, end: edges.end + reach },

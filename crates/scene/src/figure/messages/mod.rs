@@ -132,7 +132,12 @@ impl MessageLayer {
         for (track, flight) in flights.iter().enumerate() {
             let Some(route) = layout.route(flight.from, flight.to) else { continue };
             let position = route.at(progress(flight));
-            marks.push(Mark { track, position, rect: Rect::square(position, Mark::DOT_RADIUS * layout.scale), is_dot: true });
+            marks.push(Mark {
+                track,
+                position,
+                rect: Rect::square(position, Mark::DOT_RADIUS * layout.scale),
+                is_dot: true,
+            });
         }
     }
 
@@ -154,8 +159,14 @@ impl MessageLayer {
     /// Returns an x coordinate that no route and no label passes.
     pub fn right(&self) -> f64 {
         let routes = self.tracks.iter().map(|track| Rect::around_points(&track.route.piece(0.0, 1.0)));
-        let reach = self.tracks.iter().filter_map(|track| track.token.as_ref()).map(|token| token.bounds.right()).fold(0.0, f64::max);
-        let placed = self.labels.iter().map(|label| label.rect).chain(self.drawing.items.iter().map(|item| item.bounds));
+        let reach = self
+            .tracks
+            .iter()
+            .filter_map(|track| track.token.as_ref())
+            .map(|token| token.bounds.right())
+            .fold(0.0, f64::max);
+        let placed =
+            self.labels.iter().map(|label| label.rect).chain(self.drawing.items.iter().map(|item| item.bounds));
         routes.map(|route| route.right() + reach).chain(placed.map(Rect::right)).fold(0.0, f64::max)
     }
 

@@ -48,7 +48,12 @@ struct Still<'a> {
 }
 
 /// Gives each track its place. Returns the labels, and the further items that they need.
-pub(super) fn settle(tracks: &mut [Track], time: Time, texts: &[Rect], cx: &MessageContext<'_>) -> (Vec<MessageLabel>, Vec<Item>) {
+pub(super) fn settle(
+    tracks: &mut [Track],
+    time: Time,
+    texts: &[Rect],
+    cx: &MessageContext<'_>,
+) -> (Vec<MessageLabel>, Vec<Item>) {
     let taken = [texts, &cx.layout.reserved.timelines, &[cx.layout.buttons()]].concat();
     let fixed = taken.len();
     let mut still = Still { cx, time, taken, labels: Vec::new(), remarks: Vec::new() };
@@ -73,7 +78,9 @@ pub(super) fn settle(tracks: &mut [Track], time: Time, texts: &[Rect], cx: &Mess
             still.label_on_route(track, &token, SHIFT_MAX, &[0.0]);
         }
     }
-    for group in groups(tracks, &ended, |one, other| one.name == other.name && one.message.delivery == other.message.delivery) {
+    for group in
+        groups(tracks, &ended, |one, other| one.name == other.name && one.message.delivery == other.message.delivery)
+    {
         still.label_one(tracks, &group, true);
     }
     for kind in &kinds {
@@ -104,12 +111,15 @@ fn groups(tracks: &[Track], indices: &[usize], are_alike: fn(&Track, &Track) -> 
 impl Still<'_> {
     /// Labels the first of a group for which that is possible, preferring the full wording in the middle of the arrow.
     fn label_one(&mut self, tracks: &mut [Track], group: &[usize], may_shorten: bool) -> bool {
-        let ways: Vec<Vec<Token>> =
-            group.iter().map(|index| tokens::of(&tracks[*index].message, tracks[*index].tone(), self.cx).collect()).collect();
+        let ways: Vec<Vec<Token>> = group
+            .iter()
+            .map(|index| tokens::of(&tracks[*index].message, tracks[*index].tone(), self.cx).collect())
+            .collect();
         for way in 0..if may_shorten { 3 } else { 1 } {
             for shifts in [&[0.0][..], &[-0.2, 0.2, -0.42, 0.42]] {
                 for (index, tokens) in group.iter().zip(&ways) {
-                    if tokens.get(way).is_some_and(|token| self.label_on_route(&mut tracks[*index], token, 1.0, shifts)) {
+                    if tokens.get(way).is_some_and(|token| self.label_on_route(&mut tracks[*index], token, 1.0, shifts))
+                    {
                         return true;
                     }
                 }
@@ -129,7 +139,9 @@ impl Still<'_> {
                 Point { x: x.min(view.right() - 1.0 - bounds.right()).max(1.0 - bounds.left()), ..point }
             })
         };
-        let Some(place) = nearby(track, self.time, reach).flat_map(shifted).find(|place| self.is_free(bounds.translated(*place))) else {
+        let Some(place) =
+            nearby(track, self.time, reach).flat_map(shifted).find(|place| self.is_free(bounds.translated(*place)))
+        else {
             return false;
         };
         self.put(track, token.clone(), place);
@@ -139,7 +151,8 @@ impl Still<'_> {
     /// Puts a token at the nearest free place beside its route, with a line to that.
     fn label_apart(&mut self, track: &mut Track) {
         let layout = self.cx.layout;
-        let anchor = nearby(track, self.time, 1.0).find(|point| Rect::square(*point, 3.0).is_clear_of(&self.taken, 0.0));
+        let anchor =
+            nearby(track, self.time, 1.0).find(|point| Rect::square(*point, 3.0).is_clear_of(&self.taken, 0.0));
         let anchor = anchor.unwrap_or(track.route.at(0.5));
         let steps = |first: f64, step: f64, end: f64| {
             (0..).map(move |index| first + f64::from(index) * step * layout.scale).take_while(move |at| *at < end)
@@ -187,7 +200,9 @@ impl Still<'_> {
         for track in kind.iter().map(|index| &tracks[*index]).filter(|track| track.has_entries()) {
             let (Some(token), Some(place)) = (&track.token, track.place) else { continue };
             let bounds = token.bounds.translated(place);
-            let font = Font::sized(self.cx.layout.scale * if bounds.height > 26.0 * self.cx.layout.scale { 14.0 } else { 12.0 });
+            let font = Font::sized(
+                self.cx.layout.scale * if bounds.height > 26.0 * self.cx.layout.scale { 14.0 } else { 12.0 },
+            );
             let size = Rect { width: font.width(&track.name), height: font.size, ..bounds };
             let reach = f64::midpoint(bounds.width, size.width) + font.size / 2.0;
             let mut sides = [reach, -reach].into_iter().map(|x| size.translated(Point { x, y: 0.0 }));
@@ -235,7 +250,9 @@ fn dot_place(track: &Track, time: Time, obstacles: &[Rect]) -> Point {
     let radius = track.radius();
     let exact = track.position(track.message.flight.progress(time));
     let around = |steps: u32| {
-        (0..PLACES).map(move |turn| Rect::square(exact, f64::from(steps) * radius).on_ring(on_circle(f64::from(turn) / f64::from(PLACES)), 1.0))
+        (0..PLACES).map(move |turn| {
+            Rect::square(exact, f64::from(steps) * radius).on_ring(on_circle(f64::from(turn) / f64::from(PLACES)), 1.0)
+        })
     };
     let mut places = nearby(track, time, 1.0).chain((1..=ASIDE_MAX).flat_map(around));
     places.find(|place| Rect::square(*place, radius).is_clear_of(obstacles, 0.5)).unwrap_or(exact)

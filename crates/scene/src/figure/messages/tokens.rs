@@ -25,12 +25,16 @@ pub(super) struct Token {
 /// Returns the ways to draw a message, the most telling first.
 pub(super) fn of(message: &Message, tone: Tone, cx: &MessageContext<'_>) -> impl Iterator<Item = Token> {
     let entries = message.content.as_ref().map_or(&[][..], |content| &content.entries);
-    let slots = cx.diagram.paths.entries.as_ref().filter(|_| !entries.is_empty() && message.delivery == Delivery::Pending);
+    let slots =
+        cx.diagram.paths.entries.as_ref().filter(|_| !entries.is_empty() && message.delivery == Delivery::Pending);
     let cells = slots.map(|slots| cells(entries, slots, cx));
     let label = (cx.translate)(&message.label);
     let name = Some((cx.translate)(&message.flight.name)).filter(|name| name.len() < label.len());
     let pills = [label].into_iter().chain(name).map(move |text| pill(message, &text, tone, cx));
-    cells.into_iter().chain(pills).map(move |token| if matches!(message.flight.fate, Fate::Held { .. }) { held(token, tone) } else { token })
+    cells
+        .into_iter()
+        .chain(pills)
+        .map(move |token| if matches!(message.flight.fate, Fate::Held { .. }) { held(token, tone) } else { token })
 }
 
 fn height(cx: &MessageContext<'_>) -> f64 {
@@ -71,7 +75,8 @@ fn pill(message: &Message, text: &str, tone: Tone, cx: &MessageContext<'_>) -> T
 /// Draws entries side by side: between rows each in its own column, and otherwise the first few around the position.
 fn cells(entries: &[Entry], slots: &Slots, cx: &MessageContext<'_>) -> Token {
     let is_aligned = cx.diagram.paths.columns.is_some();
-    let mut shown: Vec<&Entry> = entries.iter().filter(|entry| is_aligned && slots.indices.contains(&entry.index)).collect();
+    let mut shown: Vec<&Entry> =
+        entries.iter().filter(|entry| is_aligned && slots.indices.contains(&entry.index)).collect();
     if shown.is_empty() {
         shown.extend(entries.iter().take(if is_aligned { 1 } else { ENTRIES_MAX }));
     }
@@ -86,7 +91,8 @@ fn cells(entries: &[Entry], slots: &Slots, cx: &MessageContext<'_>) -> Token {
     if !is_aligned && entries.len() > shown.len() {
         let count = format!("+{}", entries.len() - shown.len());
         let beside = rect(shown.len());
-        let mut item = Item::at("more", Rect::from_top_left(beside.left(), beside.top(), Font::BOLD.width(&count), beside.height));
+        let mut item =
+            Item::at("more", Rect::from_top_left(beside.left(), beside.top(), Font::BOLD.width(&count), beside.height));
         item.write(count, Point::default(), Font::BOLD, Align::Middle, Ink::Text);
         items.push(item);
     }

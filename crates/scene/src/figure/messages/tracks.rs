@@ -93,7 +93,10 @@ impl Course {
             let edge = Rect { centre: from, ..label }.edge_toward(from.toward(self.route.at(near), 1_000.0));
             crate::length(edge.x - from.x, edge.y - from.y) / length
         };
-        self.travel = Span { start: reach(0.1, 0.0).clamp(START, 0.42), end: (0.95 - reach(0.9, 1.0)).clamp(0.58, self.travel.end.max(0.58)) };
+        self.travel = Span {
+            start: reach(0.1, 0.0).clamp(START, 0.42),
+            end: (0.95 - reach(0.9, 1.0)).clamp(0.58, self.travel.end.max(0.58)),
+        };
     }
 }
 
@@ -203,7 +206,8 @@ impl Track {
         let is_held = matches!(flight.fate, Fate::Held { .. });
         let is_routine = carrier.is_none() && (message.is_routine || is_left_out) && !is_held && !shows_routine;
         let is_background = is_routine && !is_named(&label, cx);
-        let mut course = match paths.columns.as_ref().and_then(|columns| columns.course(message, is_background, layout)) {
+        let mut course = match paths.columns.as_ref().and_then(|columns| columns.course(message, is_background, layout))
+        {
             Some(course) => course,
             None => {
                 let route = carrier.map(route_of).or_else(|| own_route(flight, &name, cx))?;
@@ -213,7 +217,8 @@ impl Track {
             }
         };
         let loss = matches!(flight.fate, Fate::Doomed { .. }).then(|| {
-            let on_the_way = if course.rest.is_some() { course.arrow.end } else { course.part(flight.progress(Time::MAX)).max(0.5) };
+            let on_the_way =
+                if course.rest.is_some() { course.arrow.end } else { course.part(flight.progress(Time::MAX)).max(0.5) };
             crossing(&course.route, cx.partition).unwrap_or(on_the_way)
         });
         if let Some(loss) = loss {
@@ -245,11 +250,17 @@ fn is_named(label: &str, cx: &MessageContext<'_>) -> bool {
 /// Returns the first part of a route that touches a partition line.
 fn crossing(route: &Route, lines: &[PartitionLine]) -> Option<f64> {
     let bounds = Rect::around_points(&route.piece(0.0, 1.0)).expanded(2.0 * DOT);
-    let near: Vec<Rect> = lines.iter().flat_map(|line| &line.points).filter(|point| bounds.contains(**point)).map(|point| Rect::square(*point, 0.0)).collect();
+    let near: Vec<Rect> = lines
+        .iter()
+        .flat_map(|line| &line.points)
+        .filter(|point| bounds.contains(**point))
+        .map(|point| Rect::square(*point, 0.0))
+        .collect();
     let reach = (route.length() / f64::from(2 * SAMPLES)).max(DOT);
     let distance = |part: f64| near.iter().map(|point| point.distance(route.at(part))).fold(f64::INFINITY, f64::min);
     let parts = (0..=SAMPLES).map(|step| f64::from(step) / f64::from(SAMPLES));
-    let touching = parts.skip_while(|part| distance(*part) > 1.5 * reach).take_while(|part| distance(*part) <= 1.5 * reach);
+    let touching =
+        parts.skip_while(|part| distance(*part) > 1.5 * reach).take_while(|part| distance(*part) <= 1.5 * reach);
     touching.min_by(|one, other| distance(*one).total_cmp(&distance(*other)))
 }
 
@@ -274,7 +285,9 @@ fn own_route(flight: &Flight, name: &str, cx: &MessageContext<'_>) -> Option<Rou
 
 /// Returns the tracks of messages, the most prominent first.
 pub(super) fn of(messages: &[Message], cx: &MessageContext<'_>) -> Vec<Track> {
-    let all = |shows_routine| -> Vec<Track> { messages.iter().filter_map(|message| Track::new(message, shows_routine, cx)).collect() };
+    let all = |shows_routine| -> Vec<Track> {
+        messages.iter().filter_map(|message| Track::new(message, shows_routine, cx)).collect()
+    };
     let mut tracks = all(false);
     // Someone who stops outside a walkthrough wants to know what the dots are.
     if cx.paused_at.is_some() && cx.caption.is_empty() && tracks.iter().all(|track| track.is_background) {

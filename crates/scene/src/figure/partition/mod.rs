@@ -72,7 +72,11 @@ impl Division {
         areas.swap(0, self.largest);
         let corners = |area: Rect| {
             let (left, right) = (area.left(), area.right());
-            vec![[(left, area.top()), (right, area.top()), (right, area.bottom()), (left, area.bottom())].map(|(x, y)| Point { x, y }).to_vec()]
+            vec![
+                [(left, area.top()), (right, area.top()), (right, area.bottom()), (left, area.bottom())]
+                    .map(|(x, y)| Point { x, y })
+                    .to_vec(),
+            ]
         };
         let lines = self.areas.windows(2).map(|pair| line_between(pair[0], pair[1])).collect();
         Partition { sides: areas.into_iter().map(corners).collect(), lines, is_straight: true }
@@ -122,8 +126,10 @@ impl Partition {
     pub fn label_place(&self, layout: &Layout, texts: &[Rect], size: Rect) -> Option<Rect> {
         let view = Rect::from_top_left(0.0, 0.0, layout.width, layout.note_top);
         let inside = Rect { width: view.width - size.width - 8.0, height: view.height - size.height - 4.0, ..view };
-        let on_lines = self.lines.iter().flat_map(|line| line.points.iter().rev().skip(if self.is_straight { 12 } else { 4 }));
-        let corners = [(0.0, view.height), (view.width, view.height), (0.0, 0.0), (view.width, 0.0)].map(|(x, y)| Point { x, y });
+        let on_lines =
+            self.lines.iter().flat_map(|line| line.points.iter().rev().skip(if self.is_straight { 12 } else { 4 }));
+        let corners =
+            [(0.0, view.height), (view.width, view.height), (0.0, 0.0), (view.width, 0.0)].map(|(x, y)| Point { x, y });
         let is_free = |rect: &Rect| {
             let mut others = layout.boxes().map(|(_, card)| card).chain(texts).copied().chain([layout.buttons()]);
             others.all(|other| rect.gap(other) >= 0.0)

@@ -2,7 +2,6 @@
 
 use super::{Arrange, Shared, has_caption};
 use crate::browser::fullscreen;
-use crate::browser::media::matches_media;
 use crate::store::view::Detail;
 use crate::store::{Store, View};
 use crate::ui::hooks::{use_font_scale, use_size};
@@ -80,11 +79,9 @@ pub(super) fn use_figure(store: &Store, scene: &Rc<Scene>, size: (i32, i32), arr
     Shown { figure, layout, zoom }
 }
 
-/// Returns whether buttons lie over the top of the view: those of an embed or the full screen, or the one that draws a
-/// partition on a touch screen.
+/// Returns whether buttons lie over the top of the view: those of an embed or of the full screen.
 fn has_buttons(store: &Store) -> bool {
-    let has_touch = web_sys::window().is_some_and(|window| matches_media(&window, "(any-pointer: coarse)"));
-    has_touch || store.settings().embedded || fullscreen::is_active()
+    store.settings().embedded || fullscreen::is_active()
 }
 
 /// Returns whether a diagram that is too tall scrolls, instead of giving way to the cards alone.

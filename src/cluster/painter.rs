@@ -348,7 +348,7 @@ impl Painter {
             let rect = mark.rect.translated(offset);
             let exact = timer.remaining(frame.time);
             let remaining = if frame.reduced_motion { (exact * 8.0).ceil() / 8.0 } else { exact };
-            self.context.set_global_alpha(if frame.focus.dims(face.id) { Focus::DIMMED_OPACITY } else { 1.0 });
+            self.context.set_global_alpha(if frame.focus.dims(face.id) { Focus::DIMMED_LINE_OPACITY } else { 1.0 });
             self.context.set_line_width(mark.thickness());
             self.ink.set_stroke(self.palette.colour(Ink::Tone(mark.tone)));
             self.context.begin_path();

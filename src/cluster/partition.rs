@@ -16,6 +16,8 @@ use yew::prelude::*;
 const LABEL_FONT: Font = Font::bold(13.0);
 const LABEL_HEIGHT: f64 = 26.0;
 const LABEL_PADDING: f64 = 24.0;
+/// The least width of a view with the longer label.
+const LONG_LABEL_FROM: f64 = 500.0;
 
 /// The current partition, or a preview of the one that the gesture would create.
 pub(super) struct PartitionOverlay {
@@ -84,7 +86,11 @@ pub(super) fn use_partition_label(
     partition: &PartitionOverlay,
 ) -> Option<(Html, Rect)> {
     let is_healable = partition.is_healable(store);
-    let key = if is_healable { "stage.heal" } else { "stage.partition-short" };
+    let key = match (is_healable, layout.width >= LONG_LABEL_FROM * layout.scale) {
+        (true, true) => "stage.heal",
+        (true, false) => "stage.heal-short",
+        (false, _) => "stage.partition-short",
+    };
     let text = (!partition.groups.is_empty() && !partition.preview).then(|| store.word(key));
     let covered = &figure.drawing.covered;
     let (last, moves) = &*use_ref(<(Cell<Option<Rect>>, Cell<u32>)>::default);

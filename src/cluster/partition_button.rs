@@ -4,30 +4,39 @@ use super::gesture::Gesture;
 use crate::store::{Dialog, ViewChange};
 use crate::ui::hooks::{Watch, use_store};
 use consistory_scene::Rect;
-use consistory_scene::figure::Layout;
-use consistory_scene::layout::Point;
+use consistory_scene::figure::Figure;
 use gloo::events::EventListener;
-use std::rc::Rc;
 use wasm_bindgen::JsCast;
 use web_sys::KeyboardEvent;
 use yew::prelude::*;
 
 /// The button's height, and its width with the long and the short label, in unscaled CSS pixels.
 const HEIGHT: f64 = 32.0;
-const WIDTHS: [(f64, &str); 2] = [(136.0, "stage.divide"), (76.0, "stage.divide-short")];
+const WIDTHS: [(f64, &str); 2] = [(144.0, "stage.divide"), (86.0, "stage.divide-short")];
 
 /// The properties of [`PartitionButton`].
 #[derive(PartialEq, Properties)]
 pub(crate) struct PartitionButtonProps {
-    pub(crate) layout: Rc<Layout>,
+    /// The key of its label, or `None` if its corner is not free.
+    pub(crate) label: Option<&'static str>,
     /// Whether the next drag draws a partition line.
     pub(crate) is_drawing: UseStateHandle<bool>,
+}
+
+/// Returns the key of the longest label for which the corner of a figure is free.
+pub(super) fn fitting_label(Figure { layout, drawing, .. }: &Figure) -> Option<&'static str> {
+    let is_free = |(width, _): &&(f64, &str)| {
+        let room = Rect::from_top_left(0.0, 0.0, *width, HEIGHT).scaled(layout.scale);
+        let mut others = layout.boxes().map(|(_, rect)| rect).chain(&drawing.covered);
+        layout.boxes().count() > 1 && !layout.overlaps_content(room) && others.all(|rect| rect.gap(room) >= 0.0)
+    };
+    WIDTHS.iter().find(is_free).map(|(_, word)| *word)
 }
 
 /// Toggles the drawing of a partition line; Escape cancels it. The button appears if its corner is free, and the style
 /// sheet shows it only on touch screens.
 #[component]
-pub(crate) fn PartitionButton(PartitionButtonProps { layout, is_drawing }: &PartitionButtonProps) -> Html {
+pub(crate) fn PartitionButton(PartitionButtonProps { label, is_drawing }: &PartitionButtonProps) -> Html {
     let store = &use_store(Watch::SETTINGS);
     let is_on = **is_drawing;
 
@@ -45,13 +54,7 @@ pub(crate) fn PartitionButton(PartitionButtonProps { layout, is_drawing }: &Part
         }
     });
 
-    let is_free = |(width, _): &&(f64, &str)| {
-        let room = Rect { centre: Point { x: width / 2.0, y: HEIGHT / 2.0 }, width: *width, height: HEIGHT };
-        !layout.overlaps_content(room.scaled(layout.scale))
-            && layout.boxes().all(|(_, rect)| rect.gap(room.scaled(layout.scale)) >= 0.0)
-    };
-    let word = if is_on { Some("stage.divide-now") } else { WIDTHS.iter().find(is_free).map(|(_, word)| *word) };
-    let Some(word) = word.filter(|_| layout.boxes().count() > 1) else { return Html::default() };
+    let Some(word) = (if is_on { Some("stage.divide-now") } else { *label }) else { return Html::default() };
     let on = is_drawing.setter();
     let onclick = store.callback(move |store, event: MouseEvent| {
         // Keyboard users cannot draw a line, so they get the faults dialog.

@@ -7,13 +7,15 @@
 mod figures;
 #[path = "figures/labels.rs"]
 mod labels;
+#[path = "figures/logs.rs"]
+mod logs;
 #[path = "figures/readability.rs"]
 mod readability;
 
 use consistory_kernel::{MS, ProcessId, Time};
 use consistory_protocols::{AnySpec, SPECS};
-use consistory_scene::Rect;
 use consistory_scene::figure::{Figure, Ink, Item, partition_lines};
+use consistory_scene::{Rect, Scene};
 use consistory_session::export::svg::{Colours, Snapshot, Theme};
 use consistory_session::words::Language;
 use consistory_session::{Command, EditCommand, GalleryItem, Session, gallery, open_scenario};
@@ -35,6 +37,11 @@ fn scenarios(spec: &AnySpec) -> impl Iterator<Item = &'static GalleryItem> {
     consistory_session::scenarios_of(spec.id)
 }
 
+/// Opens a scenario by its address, so that it has the arrangement that it has in the page.
+fn opened(item: &GalleryItem) -> Box<dyn Session> {
+    consistory_session::open(&format!("#/p/{}", item.id)).expect(item.id).session
+}
+
 /// Returns the times of a run's walkthrough steps, and others spread over the run.
 fn instants(session: &dyn Session) -> BTreeSet<Time> {
     let until = session.timeline().until;
@@ -52,13 +59,16 @@ fn seek(session: &mut dyn Session, to: Time) {
 /// Returns the defects of a scenario's diagram. The first scenario of a protocol must fit without scrolling, except on a
 /// phone. Also records the labels of its messages.
 fn defects(item: &GalleryItem, is_first: bool, labels: &mut Labels) -> BTreeSet<String> {
-    let mut session = open_scenario(item.text()).expect(item.id).session;
+    let mut session = opened(item);
     seek(&mut *session, 0);
     // A large cluster has its own view.
     if session.scene().crowd.is_some() {
         return BTreeSet::new();
     }
-    let starts = VIEWS.map(|(_, viewport)| figure(&*session, None, viewport, Language::English).layout);
+    let unpartitioned = Scene { groups: Vec::new(), ..(*session.scene()).clone() };
+    let diagram = session.diagram(None);
+    let starts = VIEWS
+        .map(|(_, viewport)| Figure::new(&unpartitioned, diagram.as_deref(), viewport, "", &|_| String::new()).layout);
     let until = session.timeline().until;
     let mut found = BTreeSet::new();
     for (index, time) in instants(&*session).into_iter().enumerate() {
@@ -71,7 +81,9 @@ fn defects(item: &GalleryItem, is_first: bool, labels: &mut Labels) -> BTreeSet<
                 let figure = figure(&*session, selected, *viewport, language);
                 let mut defects = figure.defects();
                 let moved = |(id, rect): &(ProcessId, _)| start.rect(*id) != Some(*rect);
-                defects.extend(figure.layout.boxes().any(moved).then(|| "the cards have moved".to_owned()));
+                // The sides of a partition may move apart.
+                let has_moved = session.scene().groups.is_empty() && figure.layout.boxes().any(moved);
+                defects.extend(has_moved.then(|| "the cards have moved".to_owned()));
                 let height_max =
                     viewport.height * if is_first && !view.ends_with("phone") { 1.0 } else { SCROLLING_MAX };
                 let height = figure.layout.height;
@@ -105,10 +117,9 @@ fn nothing_is_truncated_overlaps_or_moves() {
 #[test]
 fn every_protocol_has_a_diagram_with_a_text_alternative() {
     for spec in protocols() {
-        let has_cards =
-            |item: &&GalleryItem| open_scenario(item.text()).expect(item.id).session.scene().crowd.is_none();
+        let has_cards = |item: &&GalleryItem| opened(item).scene().crowd.is_none();
         let item = scenarios(spec).find(has_cards).expect("every protocol has a scenario that is not a large cluster");
-        let mut session = open_scenario(item.text()).expect(item.id).session;
+        let mut session = opened(item);
         let until = session.timeline().until;
         seek(&mut *session, until);
         let lines = figure(&*session, None, VIEWS[0].1, Language::Chinese).drawing.description;
@@ -156,22 +167,23 @@ fn a_violation_names_and_marks_its_evidence() {
     let mut session = consistory_session::open_text(&text).expect("a valid scenario").session;
     let violation = session.timeline().until;
     seek(&mut *session, violation);
-    let drawing = figure(&*session, None, VIEWS[0].1, Language::English).drawing;
+    let figure = figure(&*session, None, VIEWS[0].1, Language::English);
+    let drawing = &figure.drawing;
     let sentence = drawing.description.iter().find(|line| line.starts_with("“Leader Completeness” violated"));
     assert!(
         sentence.is_some_and(|line| line.contains("without the committed entry 2 of term 2")),
         "{:?}",
         drawing.description
     );
-    let entry = drawing.items.iter().find(|item| item.key == "log/4/2").expect("the new leader's entry");
-    let mut marks = drawing.items.iter().filter(|item| item.key.starts_with("violation/"));
+    let entry = figure.items().find(|item| item.key == "log/4/2").expect("the new leader's entry");
+    let mut marks = figure.items().filter(|item| item.key.starts_with("violation/"));
     assert!(marks.any(|mark| mark.bounds.encloses(entry.bounds)));
 }
 
 /// Opens a scenario of the gallery at a time.
 fn paused_at(id: &str, time: Time) -> Box<dyn Session> {
     let item = gallery().iter().find(|item| item.id == id).expect(id);
-    let mut session = open_scenario(item.text()).expect(id).session;
+    let mut session = opened(item);
     seek(&mut *session, time);
     session
 }
@@ -194,8 +206,8 @@ fn statements_agree_with_the_state_beside_them() {
         ("crdt-text/milk-and-eggs", 66_260, "writer, n1, n1, n1, n1, n2, n2, n2, n2, n1", "n1 had"),
         ("map-reduce/done-and-lost", 420_100, "R1 · n1: partial counts", "uncommitted"),
         ("crdt-counter/naive", 80_060, "An earlier merge", "If merged now"),
-        ("raft-production/check-quorum", 947_060, "Configuration of n3", "2 needed"),
-        ("multi-paxos/ladder", 2_469_360, "n4: valid, granted by n3, n5", "granted by n1"),
+        ("raft-production/check-quorum", 947_060, "There is no leader", "of 2"),
+        ("multi-paxos/ladder", 2_469_360, "lease from n3, n5", "lease from n1"),
         ("chunk-store/same-rack", 110_060, "One rack failure from loss: 10.", "One failure from loss: 0"),
         ("chord/path-of-a-key", 90_060, "n5 (230) forwarded to n3 (157)", "Hops"),
         ("paxos-commit/forget-promise", 213_060, "No vote is chosen for rm3", "needs only"),
@@ -259,8 +271,9 @@ fn every_chunk_at_risk_is_listed() {
 /// Returns the frames and the cells of tables that a partition line has no reason to enter. Those around cards, such as
 /// racks, may be divided.
 fn closed_boxes(Figure { layout, drawing, .. }: &Figure) -> impl Iterator<Item = (&str, Rect)> {
-    let is_on_lane = |item: &&Item| ["event/", "remark/", "span/"].iter().any(|kind| item.key.contains(kind));
-    drawing.items.iter().filter(move |item| !is_on_lane(item)).filter_map(|item| {
+    let is_mark =
+        |item: &&Item| ["event/", "remark/", "span/", "chain/", "seats/"].iter().any(|kind| item.key.contains(kind));
+    drawing.items.iter().filter(move |item| !is_mark(item)).filter_map(|item| {
         let bounds = item.bounds.scaled(drawing.scale);
         let is_filled = item.shapes.first().is_some_and(|shape| matches!(shape.fill, Some((Ink::Card, _))));
         let has_cards = layout.boxes().any(|(_, card)| bounds.contains(card.centre));
@@ -274,7 +287,7 @@ fn closed_boxes(Figure { layout, drawing, .. }: &Figure) -> impl Iterator<Item =
 fn a_partition_line_enters_no_frame_or_table() {
     let mut found = BTreeSet::new();
     for item in protocols().flat_map(scenarios) {
-        let mut session = open_scenario(item.text()).expect(item.id).session;
+        let mut session = opened(item);
         let middle = session.timeline().until / 2;
         seek(&mut *session, middle);
         let scene = session.scene();
@@ -326,7 +339,7 @@ fn walkthrough_steps_are_exported() {
     let colours = colours();
     let folder = std::env::var_os("PICTURES").map(std::path::PathBuf::from);
     for item in protocols().flat_map(|spec| scenarios(spec).take(if folder.is_some() { usize::MAX } else { 1 })) {
-        let mut session = open_scenario(item.text()).expect(item.id).session;
+        let mut session = opened(item);
         for (step, line) in (1..).zip(session.story().lines) {
             seek(&mut *session, line.time);
             for ((view, viewport), language) in

@@ -50,11 +50,13 @@ fn draw_item(drawing: &mut Drawing<'_>, item: &Item, is_dimmed: bool) {
 pub(super) fn draw_shape(drawing: &mut Drawing<'_>, shape: &Shape, is_dimmed: bool) {
     let colours = drawing.colours;
     let strength = if is_dimmed { Focus::DIMMED_OPACITY } else { 1.0 };
+    let has_colour = shape.fill.is_some_and(|(ink, _)| !ink.is_surface());
+    let line_strength = if is_dimmed && !has_colour { Focus::DIMMED_LINE_OPACITY } else { strength };
     let fill = shape.fill.map_or("none", |(ink, _)| colours.ink(ink));
     let fill_opacity =
         shape.fill.map_or(1.0, |(ink, opacity)| if ink.is_surface() { opacity } else { opacity * strength });
     let stroke = shape.stroke.map(|(ink, width)| (colours.ink(ink), Tenths(width)));
-    let stroke_opacity = shape.stroke.map_or(1.0, |_| shape.stroke_opacity * strength);
+    let stroke_opacity = shape.stroke.map_or(1.0, |_| shape.stroke_opacity * line_strength);
     let opacities = [("fill-opacity", fill_opacity), ("stroke-opacity", stroke_opacity)];
     let opacities = opacities.map(|(name, opacity)| (opacity < 1.0).then(|| (name, format!("{opacity:.2}"))));
     let mut paint: Vec<(&'static str, &dyn Display)> = vec![("fill", &fill)];

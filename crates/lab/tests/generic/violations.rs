@@ -7,6 +7,8 @@ use consistory_kernel::{AnyWorld, Violation};
 use consistory_lab::{DiskFaults, FaultInjector};
 use consistory_protocols::{AnySpec, MutantInfo};
 use consistory_scene::CheckState;
+use consistory_scene::Tone;
+use consistory_scene::figure::{Ink, Shape};
 use consistory_session::export::svg::{Colours, Snapshot, Theme};
 use consistory_session::{Command, Session, gallery, open_scenario};
 use std::collections::BTreeSet;
@@ -69,7 +71,10 @@ fn defects(name: &str, session: &dyn Session) -> BTreeSet<String> {
         for (view, viewport) in VIEWS {
             let figure = figure(session, None, viewport, language);
             let mut defects = figure.defects();
-            let is_marked = figure.drawing.items.iter().any(|item| item.key.starts_with("violation/"));
+            let is_red_border =
+                |shape: &Shape| shape.is_border && matches!(shape.stroke, Some((Ink::Tone(Tone::Bad), _)));
+            let is_marked =
+                figure.items().any(|item| item.key.starts_with("violation/") || item.shapes.iter().any(is_red_border));
             defects.extend((!is_marked).then(|| "nothing is marked".to_owned()));
             found.extend(defects.into_iter().map(|defect| format!("{name}, {view}: {defect}")));
         }

@@ -115,6 +115,7 @@ diagram.callout.lost: { en: "✗ writes lost: %{count}", zh: "✗ 丢失 %{count
 diagram.callout.lost_briefly: { en: "✗ %{count} lost", zh: "✗ 丢失 %{count}" }
 diagram.callout.leader: { en: "★ new leader", zh: "★ 新领导者" }
 diagram.callout.coordinator: { en: "★ takes over", zh: "★ 接管" }
+diagram.callout.primary: { en: "★ new primary", zh: "★ 新主节点" }
 diagram.operation.read: { en: "read %{key}", zh: "读 %{key}" }
 diagram.operation.read_all: { en: "read", zh: "读取" }
 diagram.operation.write: { en: "%{key} = %{value}", zh: "%{key} = %{value}" }

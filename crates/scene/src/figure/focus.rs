@@ -177,8 +177,11 @@ pub struct Focus {
 }
 
 impl Focus {
-    /// The opacity of a dimmed shape. A dimmed text has the colour [`super::Ink::Faint`] instead, so that it stays legible.
-    pub const DIMMED_OPACITY: f64 = 0.22;
+    /// The opacity of a dimmed shape that has a colour inside. A dimmed text has the colour [`super::Ink::Faint`] instead, so
+    /// that it stays legible on that.
+    pub const DIMMED_OPACITY: f64 = 0.25;
+    /// The opacity of a dimmed line.
+    pub const DIMMED_LINE_OPACITY: f64 = 0.45;
 
     /// Returns the focus of the caption that a figure was laid out for. It has what the caption names, the ends of the
     /// prominent messages, and the clients that wait. A caption that names no process, or speaks of all nodes, dims none.

@@ -2,7 +2,7 @@
 
 use super::canvas::{CHARACTER, Canvas};
 use super::sizing::Sizing;
-use super::{Figure, Font, Layout, MARGIN_TOP, Variant, Viewport};
+use super::{Figure, Font, HINT_HEIGHT_MIN, Layout, MARGIN_TOP, Variant, Viewport};
 use crate::diagram::{Block, CardDetail, Diagram, Label, Priority, bracket};
 use crate::{Rect, Scene, Text, Tone};
 
@@ -11,6 +11,8 @@ use crate::{Rect, Scene, Text, Tone};
 const MARGIN: (f64, f64) = (8.0, 3.0);
 /// The least width of a view in which a diagram that fills it has the regular margin.
 const ROOMY_WIDTH: f64 = 500.0;
+/// The greatest width of a diagram of blocks, in unscaled CSS pixels. A wider one would only stretch its frames.
+const WIDTH_MAX: f64 = 1_180.0;
 /// The total length of the lines that are reserved for a diagram's note.
 const NOTE_LENGTH: f64 = 1_000.0;
 /// The font of a diagram's note.
@@ -127,19 +129,23 @@ impl<'a> Plan<'a> {
         let unit = sizing.zoom * viewport.scale;
         let (width, height) = (viewport.width / unit, viewport.height / unit);
         let margin = sizing.spacing(MARGIN);
-        let has_bar = !viewport.is_shared && (viewport.has_buttons || !diagram.root.fills_view());
+        let has_hint_line = !diagram.root.fills_view() && viewport.height >= HINT_HEIGHT_MIN * viewport.scale;
+        let has_bar = !viewport.is_shared && (viewport.has_buttons || has_hint_line);
         let top = if has_bar { MARGIN_TOP } else { margin };
-        let (inner_width, top) = (width - 2.0 * margin, top / sizing.zoom);
+        let top = top / sizing.zoom;
+        let width_max = if diagram.root.fills_view() { f64::INFINITY } else { WIDTH_MAX / sizing.zoom };
+        let inner_width = (width - 2.0 * margin).min(width_max);
+        let left = (width - inner_width) / 2.0;
         let root = with_remaining_processes(&diagram.root, &sizing);
         let note = if viewport.has_note { note_height(inner_width) } else { 0.0 };
         let needed = top + root.least_height(&sizing, inner_width) + note + 2.0 * margin;
         let (spare, height) = (height - needed, height.max(needed));
         let unused = if root.is_flexible() || viewport.is_shared { 0.0 } else { (spare - GAPS_MAX).max(0.0) };
         let content =
-            Rect::from_top_left(margin, top + unused / 2.0, inner_width, height - top - note - 2.0 * margin - unused);
+            Rect::from_top_left(left, top + unused / 2.0, inner_width, height - top - note - 2.0 * margin - unused);
         Self {
             view: Rect::from_top_left(0.0, 0.0, width, height),
-            note: Rect::from_top_left(margin, content.bottom() + margin, inner_width, note),
+            note: Rect::from_top_left(left, content.bottom() + margin, inner_width, note),
             top,
             content,
             spare,

@@ -1,6 +1,6 @@
 //! Tests of the layout's own rules. The diagrams of the protocols are tested in `consistory-session`.
 
-use super::{Figure, Viewport};
+use super::{Figure, Focus, Viewport};
 use crate::diagram::{Block, Chip, Chips, Diagram, Frame, Label, Priority, Table};
 use crate::{Arg, Rect, Scene, Text};
 
@@ -71,12 +71,14 @@ fn what_does_not_fit_is_counted() {
 }
 
 #[test]
-fn only_a_whole_word_of_the_caption_highlights_a_chip() {
-    let is_highlighted = |caption| {
-        let chip = Chip::plain("k1").key("key").mentioned_as("k1");
-        bounds(&figure(chip, (390.0, 400.0), caption), "mentioned/key").is_some()
+fn a_caption_that_names_a_chip_dims_the_others() {
+    let dimmed = |caption| {
+        let chips = ["k1", "k2"].map(|name| Block::of(Chip::plain(name).key(name).mentioned_as(name)));
+        let figure = figure(Block::row(chips), (390.0, 400.0), caption);
+        let focus = Focus::of_caption(&figure, &Scene::default(), &[], &|_| String::new());
+        figure.items().filter(|item| focus.dims_item(item)).map(|item| item.key.clone()).collect::<String>()
     };
-    assert!(is_highlighted("n2 stores k1.") && is_highlighted("把k1移走") && !is_highlighted("n2 stores k12."));
+    assert_eq!(["n2 stores k1.", "把k2移走", "n2 stores k12."].map(dimmed), ["k2", "k1", ""]);
 }
 
 #[test]

@@ -10,11 +10,12 @@ use consistory_session::words::{self, Language};
 use std::cell::RefCell;
 use std::collections::BTreeMap;
 
-/// The main view at 1440 × 900, in an embed that is 760 px wide, on a phone, at 1024 × 768, and on a small phone.
+/// The main view at 1440 × 900, in an embed that is 760 px wide, on a phone, beside a panel at 1024 × 768, and on a small
+/// phone. Each has the note, as it does beside a lesson.
 pub(crate) const VIEWS: [(&str, Viewport); 5] = [
-    ("page", Viewport::new(1040.0, 735.0)),
+    ("page", Viewport::new(1440.0, 646.0).without_buttons()),
     ("embed", Viewport::new(760.0, 430.0)),
-    ("phone", Viewport::new(390.0, 575.0)),
+    ("phone", Viewport::new(390.0, 575.0).without_buttons()),
     ("tablet", Viewport::new(664.0, 560.0)),
     ("small-phone", Viewport::new(360.0, 490.0)),
 ];

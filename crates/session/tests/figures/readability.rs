@@ -5,19 +5,27 @@
 use crate::figures::{LANGUAGES, with_wording};
 use crate::{colours, protocols, scenarios};
 use consistory_scene::figure::{Figure, MessageLayer, Partition, ROUTE_LENGTH_MIN, Track, Viewport};
-use consistory_scene::{Delivery, Fate, Rect};
+use consistory_scene::{Delivery, Fate, MarkKind, Rect};
+use consistory_session::Session;
 use consistory_session::export::svg::Snapshot;
-use consistory_session::{Session, open_scenario};
 use std::collections::{BTreeMap, BTreeSet};
 
-/// The size of a window, and that of the main view in it. The third is an embed.
+/// The size of a window, and that of the main view in it. The third is an embed, and the fourth has a panel open.
 const SCREENS: [(&str, Viewport); 5] = [
-    ("360x640", Viewport::new(360.0, 456.0)),
-    ("390x844", Viewport::new(390.0, 560.0)),
+    ("360x640", page(360.0, 379.0)),
+    ("390x844", page(390.0, 570.0)),
     ("760x585", Viewport::new(760.0, 433.0)),
-    ("1280x720", Viewport::new(880.0, 556.0)),
-    ("1440x900", Viewport::new(1040.0, 736.0)),
+    ("1280x720", page(880.0, 517.0)),
+    ("1440x900", page(1440.0, 646.0)),
 ];
+
+/// Returns the main view of the full page, which has its caption below it.
+pub(crate) const fn page(width: f64, height: f64) -> Viewport {
+    Viewport::new(width, height).without_note().without_buttons()
+}
+
+/// The least length of a route from slot to slot: that of a row and of a gap which holds a label.
+const ROW_ROUTE_MIN: f64 = 40.0;
 
 /// A way in which a picture is hard to read.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
@@ -28,15 +36,15 @@ enum Violation {
     ShortRoute,
     /// A prominent message in flight has no label.
     NoLabel,
-    /// A label, or a glyph with a letter, covers a text, a card or another of them.
+    /// A label covers a text, a card or another label.
     Overlap,
-    /// A glyph without a letter covers a text or a card.
+    /// A dot covers a text or a card.
     DotOnText,
     /// A text is smaller than 12 px.
     SmallText,
     /// The figure is taller than the view.
     Scrolls,
-    /// Something that the step mentions is highlighted in a large view, but not in this one.
+    /// A word of the step names something in a large view, but nothing in this one.
     NoSubject,
     /// A side of a partition is not one region.
     SplitSide,
@@ -51,11 +59,11 @@ const CROSSED: (&str, [&str; 2]) = ("quorum-store/stand-ins", ["360x640", "390x8
 fn violations(
     session: &dyn Session,
     viewport: Viewport,
-    expected: &BTreeSet<String>,
+    lost_words: Option<String>,
     figure: &Figure,
     layer: &MessageLayer,
 ) -> BTreeMap<Violation, String> {
-    let (Figure { layout, drawing, .. }, now) = (figure, session.now());
+    let Figure { layout, drawing, .. } = figure;
     let name = |track: &Track| {
         format!("{0} {1}→{2}", track.message.flight.letter, track.message.flight.from, track.message.flight.to)
     };
@@ -68,7 +76,12 @@ fn violations(
 
     let prominent = || layer.tracks.iter().filter(|track| !track.is_background);
     let is_short = |track: &&Track| {
-        track.message.flight.from != track.message.flight.to && track.route.extent() < ROUTE_LENGTH_MIN
+        let flight = &track.message.flight;
+        let is_inside =
+            |id, part| layout.rect(id).is_some_and(|card| card.expanded(-2.0).contains(track.route.at(part)));
+        let least =
+            if is_inside(flight.from, 0.0) && is_inside(flight.to, 1.0) { ROW_ROUTE_MIN } else { ROUTE_LENGTH_MIN };
+        flight.from != flight.to && track.route.extent() < least - 0.01
     };
     report(Violation::ShortRoute, prominent().find(is_short).map(name));
 
@@ -83,37 +96,30 @@ fn violations(
 
     let mut texts: Vec<Rect> = layout.boxes().map(|(_, card)| *card).chain(drawing.covered.iter().copied()).collect();
     let covers = |texts: &[Rect], rect: Rect| texts.iter().any(|text| text.gap(rect) < 0.0);
-    let glyphs = |is_dot| {
-        layer
-            .tracks
-            .iter()
-            .filter(move |track| track.is_dot == is_dot)
-            .filter_map(|track| Some((name(track), track.glyph(now)?)))
-    };
-    for (name, rect) in glyphs(false).chain(layer.labels.iter().map(|label| (label.text.clone(), label.rect))) {
-        report(Violation::Overlap, covers(&texts, rect).then_some(name));
-        texts.push(rect);
+    for label in &layer.labels {
+        report(Violation::Overlap, covers(&texts, label.rect).then(|| label.text.clone()));
+        texts.push(label.rect);
     }
-    report(Violation::DotOnText, glyphs(true).find(|(_, dot)| covers(&texts, *dot)).map(|(name, _)| name));
+    let is_on_text = |track: &&Track| track.is_dot && track.glyph(session.now()).is_some_and(|dot| covers(&texts, dot));
+    report(Violation::DotOnText, layer.tracks.iter().find(is_on_text).map(name));
 
-    for drawing in [drawing, &layer.drawing] {
+    for drawing in figure.drawings().chain([&layer.drawing]).chain(layer.tracks.iter().filter_map(Track::token)) {
         let small =
             drawing.items.iter().flat_map(|item| &item.texts).find(|line| line.font.size * drawing.scale < 12.0);
         report(Violation::SmallText, small.map(|line| line.text.clone()));
     }
     let excess = layout.height - viewport.height;
     report(Violation::Scrolls, (excess > 0.5).then(|| format!("{excess:.0} px")));
-    report(Violation::NoSubject, expected.difference(&subjects(figure)).next().cloned());
+    report(Violation::NoSubject, lost_words);
     let groups = &session.scene().groups;
     report(Violation::SplitSide, (!Partition::new(layout, groups).is_contiguous()).then(|| format!("{groups:?}")));
     report(Violation::Defect, figure.defects().pop());
     found
 }
 
-/// Returns the keys of the note, and of what the step mentions.
-fn subjects(figure: &Figure) -> BTreeSet<String> {
-    let keys = figure.drawing.items.iter().map(|item| &item.key);
-    keys.filter(|key| *key == "note" || key.starts_with("mentioned/")).cloned().collect()
+/// Returns the words of a caption that name something in a figure.
+fn subjects(figure: &Figure, caption: &str) -> BTreeSet<String> {
+    figure.vocabulary.links(caption).into_iter().map(|link| caption[link.range].to_owned()).collect()
 }
 
 #[test]
@@ -122,7 +128,7 @@ fn every_step_is_readable() {
         (std::env::var_os("PICTURES").map(std::path::PathBuf::from), std::env::var_os("VIOLATIONS").is_some());
     let (mut pictures, mut counts) = (0, BTreeMap::<Violation, usize>::new());
     for item in protocols().flat_map(scenarios) {
-        let mut session = open_scenario(item.text()).expect(item.id).session;
+        let mut session = crate::opened(item);
         // A large cluster has its own view.
         if session.scene().crowd.is_some() {
             continue;
@@ -131,7 +137,9 @@ fn every_step_is_readable() {
             session.seek_to_step(line.time).expect("the step is part of the run");
             let snapshot = Snapshot::of(&*session, None);
             let expected = LANGUAGES.map(|language| {
-                with_wording(&*session, language, |wording| subjects(&snapshot.figure(SCREENS[4].1, wording)))
+                with_wording(&*session, language, |wording| {
+                    subjects(&snapshot.figure(SCREENS[4].1, wording), &(wording.sentence)(&line.text))
+                })
             });
             for ((screen, viewport), (language, expected)) in SCREENS
                 .into_iter()
@@ -141,8 +149,10 @@ fn every_step_is_readable() {
                 pictures += 1;
                 with_wording(&*session, language, |wording| {
                     let figure = snapshot.figure(viewport, wording);
+                    let lost_words =
+                        expected.difference(&subjects(&figure, &(wording.sentence)(&line.text))).next().cloned();
                     for (violation, example) in
-                        violations(&*session, viewport, expected, &figure, &snapshot.messages(&figure, wording))
+                        violations(&*session, viewport, lost_words, &figure, &snapshot.messages(&figure, wording))
                     {
                         if violation == Violation::SplitSide && item.id == CROSSED.0 && CROSSED.1.contains(&screen) {
                             continue;
@@ -165,7 +175,7 @@ fn every_step_is_readable() {
 }
 
 /// Lays out a step of a walkthrough, counted from 1.
-fn step(id: &str, number: usize, viewport: Viewport) -> (Figure, MessageLayer) {
+pub(crate) fn step(id: &str, number: usize, viewport: Viewport) -> (Figure, MessageLayer) {
     let mut session = crate::paused_at(id, 0);
     let time = session.story().lines[number - 1].time;
     session.seek_to_step(time).expect("the step is part of the run");
@@ -178,11 +188,17 @@ fn step(id: &str, number: usize, viewport: Viewport) -> (Figure, MessageLayer) {
 }
 
 #[test]
-fn a_step_shows_what_has_arrived_and_one_label_for_each_broadcast() {
+fn a_message_is_its_own_label_and_leaves_from_its_role() {
     let (figure, layer) = step("paxos/one-round", 3, SCREENS[4].1);
     let mut labels: Vec<&str> = layer.labels.iter().map(|label| &*label.text).collect();
     labels.sort_unstable();
-    assert_eq!(labels, ["Accept 1.n1: 7 ×4", "Accepted 1.n1: 7 ×4", "received: Promise 1.n1 ×4"]);
+    labels.dedup();
+    assert_eq!(labels, ["Accept 1.n1: 7", "✓ Accepted 1.n1: 7"]);
+    assert_eq!(layer.labels.iter().map(|label| label.messages.len()).sum::<usize>(), 8, "a label stands for each dot");
+    for label in &layer.labels {
+        let route = layer.track(label.messages[0]).expect("a track").route;
+        assert!((0..=100).any(|part| label.rect.contains(route.at(f64::from(part) / 100.0))), "{label:?}");
+    }
 
     let proposer = figure.drawing.items.iter().find(|item| item.key == "proposer").expect("the proposer's frame");
     let proposer = proposer.bounds.scaled(figure.drawing.scale);
@@ -220,25 +236,19 @@ fn a_quorum_in_two_rows_is_one_shape_with_one_label() {
     assert!(cards[0].1.bottom() < cards[4].1.top() && cards.iter().all(|(_, card)| region.bounds.encloses(*card)));
 }
 
-fn texts(figure: &Figure, prefix: &str) -> Vec<String> {
-    let items = figure.drawing.items.iter().filter(|item| item.key.starts_with(prefix));
+/// Returns the texts of the items whose keys have a prefix.
+pub(crate) fn texts(figure: &Figure, prefix: &str) -> Vec<String> {
+    let items = figure.items().filter(|item| item.key.starts_with(prefix));
     items.flat_map(|item| &item.texts).map(|line| line.text.clone()).collect()
 }
 
 #[test]
-fn a_new_leader_a_commit_and_a_lost_write_are_pointed_out() {
-    let callouts = |id, number| texts(&step(id, number, SCREENS[4].1).0, "callout/");
-    let expected = [&[][..], &["★ new leader"], &["✓ entry 1 committed"], &[]];
-    assert_eq!([2, 3, 4, 5].map(|number| callouts("raft/start", number)), expected);
-    assert_eq!(callouts("primary-backup/lost-write", 4)[0], "✗ writes lost: 1");
-}
-
-#[test]
-fn the_logs_show_commands_the_commit_index_and_its_quorum() {
-    let (figure, _) = step("raft/stale-leader", 5, SCREENS[4].1);
-    assert_eq!(texts(&figure, "log/2/4"), ["2: x = 2"]);
-    assert!(texts(&figure, "logs/heading").iter().any(|heading| heading.starts_with("commit ")));
-    assert!(texts(&figure, "raft.diagram.holders").concat().ends_with("(3 needed)"));
+fn a_new_primary_is_pointed_out() {
+    let mut session = crate::paused_at("pbft/view-change", 0);
+    let marks = session.timeline().marks;
+    let elected = marks.iter().rfind(|mark| mark.kind == MarkKind::Leader).expect("a new primary");
+    crate::seek(&mut *session, elected.time);
+    assert_eq!(texts(&crate::figure(&*session, None, SCREENS[4].1, LANGUAGES[0]), "callout/"), ["★ new primary"]);
 }
 
 #[test]

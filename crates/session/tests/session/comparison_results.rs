@@ -242,7 +242,7 @@ fn a_small_view_has_the_diagram_only_if_it_fits() {
         assert!(figure.layout.height <= height + 0.5, "it scrolls");
         assert_eq!(figure.defects(), [""; 0], "{width} × {height}");
         // Cards alone still have the note and the callouts.
-        figure.drawing.items.iter().any(|item| item.key.starts_with("log/"))
+        figure.items().any(|item| item.key.starts_with("log/"))
     };
     assert!(has_diagram(700.0, 470.0) && has_diagram(372.0, 230.0));
     assert!(!has_diagram(372.0, 170.0) && !has_diagram(246.0, 900.0));

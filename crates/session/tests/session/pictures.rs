@@ -1,7 +1,7 @@
 //! SVG pictures are well formed for any input, and show the state of the run.
 
 use consistory_kernel::{MS, MessageId, ProcessId, StepId, Time};
-use consistory_scene::{Arg, KeyRing, Scene, Sign, Text};
+use consistory_scene::{Arg, KeyRing, Scene, Text};
 use consistory_session::export::Wording;
 use consistory_session::export::svg::{Colours, Slides, Theme, diagram, stage};
 use consistory_session::views::events::{Event, EventKind, EventMessage};
@@ -149,18 +149,11 @@ fn the_cluster_view_shows_messages_in_flight() {
     let picture = stage_of(&scene, session.now(), Language::English);
     check(&picture);
     assert_eq!(occurrences(&picture, "class=\"flight"), scene.flights.len());
-    for flight in &scene.flights {
-        let symbol = match flight.sign {
-            Sign::None => flight.letter,
-            Sign::Plus => '✓',
-            Sign::Minus => '✗',
-        };
-        assert!(picture.contains(&format!(">{symbol}</text>")), "{flight:?}");
-    }
-    // From the first message to the line above the legend.
+    let name = with_wording(&scene, Language::English, |wording| (wording.sentence)(&scene.flights[0].name));
+    assert!(picture.contains(&format!("{name}</text>")), "{name} is its own label");
     let flying = |picture: &str| {
         let (_, messages) = picture.split_once("class=\"flight").expect("a message");
-        messages.split_once("<line").expect("a legend").0.to_owned()
+        messages.split_once("Virtual time").expect("the time").0.to_owned()
     };
     let later = stage_of(&scene, session.now() + MS, Language::English);
     assert_ne!(flying(&picture), flying(&later), "messages move between two steps");
@@ -187,7 +180,7 @@ fn the_cluster_view_shows_faults() {
     for class in ["card crashed", "card paused", "cut", "flight held", "wall", "rules-off"] {
         assert_eq!(occurrences(&picture, &format!("class=\"{class}\"")), 1, "{class}");
     }
-    assert!(picture.contains("+15%") && picture.contains("α {n1 n3"), "{picture}");
+    assert!(picture.contains("+15%") && picture.contains(">partition</text>"), "{picture}");
 }
 
 #[test]
@@ -202,9 +195,10 @@ fn a_scene_without_a_diagram_shows_its_key_ring_and_queues() {
     scene.key_ring = Some(KeyRing { nodes: vec![0, 1, 2, 3, 4], keys: vec![(1 << 31, "apple".to_owned())] });
     scene.cards[2].pile = vec![10, 20];
     scene.late = vec![(ProcessId(0), ProcessId(1), "80ms".to_owned())];
-    for part in [">apple</text>", "stroke-opacity", ">80ms</text>"] {
+    for part in [">apple</text>", "stroke-opacity"] {
         assert_eq!(occurrences(&topology(&scene), part), 1, "{part}");
     }
+    assert_eq!(occurrences(&stage_of(&scene, scene.built_at, Language::English), ">80ms</text>"), 1);
 }
 
 #[test]

@@ -40,8 +40,8 @@ impl Boundary {
     }
 
     /// Draws the line across `extent`, with its labels in the top line of that.
-    pub(super) fn paint(&self, canvas: &mut Canvas<'_>, slots: &Slots, extent: Rect, size: f64) {
-        let is_after_entry = self.end > slots.indices.start;
+    pub(super) fn paint(&self, canvas: &mut Canvas<'_>, slots: &Slots, first_index: u32, extent: Rect, size: f64) {
+        let is_after_entry = self.end > first_index;
         if self.name.is_none() && !is_after_entry {
             return;
         }

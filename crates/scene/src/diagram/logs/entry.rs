@@ -7,6 +7,8 @@ use consistory_kernel::ProcessId;
 
 /// The least height of an entry with two lines.
 const TWO_LINES_HEIGHT: f64 = 36.0;
+/// The least width of an entry with spaces around its equals sign.
+const SPACED_WIDTH: f64 = 54.0;
 /// The total space between an entry's text and its sides.
 const PADDING: f64 = 4.0;
 
@@ -112,8 +114,11 @@ impl Entry {
     }
 
     fn write(&self, item: &mut Item, label: EntryLabel, ink: Ink, translate: &dyn Fn(&Text) -> String) {
+        let is_narrow = item.bounds.width < SPACED_WIDTH;
         let wordings = |texts: &[Text]| -> Vec<String> {
-            let with_tight_form = |text: String| [text.replace(" = ", "="), text].into_iter().rev();
+            // All entries of a narrow log have the tight form, so that they look alike.
+            let with_tight_form =
+                |text: String| [text.replace(" = ", "="), text].into_iter().rev().skip(usize::from(is_narrow));
             texts.iter().map(translate).flat_map(with_tight_form).collect()
         };
         let (first, second) = match label {
@@ -127,10 +132,13 @@ impl Entry {
         let rect = item.bounds;
         let room = rect.width - PADDING - 0.08 * rect.width;
         let first = wordings(first);
-        let size = (rect.width / 4.8).min(0.52 * rect.height).floor().clamp(12.0, 19.0);
+        let size =
+            (rect.width / 4.8).max((rect.width / 2.9).min(14.0)).min(0.55 * rect.height).floor().clamp(12.0, 19.0);
         let fonts = [size, f64::midpoint(size, 12.0).floor(), 12.0].map(Font::bold);
         let fitting = |text: &String| Some((text.clone(), *fonts.iter().find(|font| font.width(text) <= room)?));
-        let shortest = || (Font::BOLD.truncate(first.last().map_or("", String::as_str), rect.width - 1.0), Font::BOLD);
+        // The value tells writes apart better than the start of the command does.
+        let value = first.last().and_then(|text| text.rsplit('=').next()).unwrap_or_default().replace(',', "");
+        let shortest = || (Font::BOLD.truncate(&value, rect.width - 1.0), Font::BOLD);
         let (text, font) = first.iter().find_map(fitting).unwrap_or_else(shortest);
         let below = wordings(second).into_iter().find(|text| Font::REGULAR.width(text) <= rect.width - PADDING);
         match below.filter(|_| rect.height >= TWO_LINES_HEIGHT) {

@@ -64,7 +64,7 @@ impl<'c, 'a> Heading<'c, 'a> {
         let mut left = self.name(first, if area.height >= 30.0 { 16.0 } else { 14.0 }) + 5.0;
         let badge_width = Font::REGULAR.width(&self.canvas.translate(&self.card.badge));
         if has_two_lines {
-            self.role(Point { y: 9.0 - lift, ..first }, area.right() + 3.0, 12.0);
+            self.role(Point { y: 9.0 - lift, ..first }, area.right() + 5.0, 12.0);
         } else if area.width >= 140.0 {
             left = self.role(Point { x: left + 2.0, ..first }, area.right() - badge_width - 6.0, 13.0) + 8.0;
         }
@@ -142,9 +142,16 @@ impl<'c, 'a> Heading<'c, 'a> {
             self.item.write(text, pill.centre, bold, Align::Middle, Ink::Upon(card.tone));
             return pill.right();
         }
+        let room = right - at.x;
+        // What a role has in parentheses is a detail.
+        let shown = if Font::REGULAR.width(&text) <= room {
+            &text
+        } else {
+            text.split(['(', '（']).next().unwrap_or_default().trim_end()
+        };
         let fonts = [font, Font { size: 12.0, ..font }];
-        let font = fonts.into_iter().find(|font| font.width(&text) <= right - at.x).unwrap_or(Font::REGULAR);
-        let text = self.canvas.fitted(&text, font, right - at.x);
+        let font = fonts.into_iter().find(|font| font.width(shown) <= room).unwrap_or(Font::REGULAR);
+        let text = self.canvas.fitted(shown, font, room);
         let end = at.x + font.width(&text);
         self.item.write(text, at, font, Align::Start, card.role_ink());
         end

@@ -9,7 +9,8 @@ use crate::layout::{self, Point};
 use crate::{Rect, Scene};
 
 /// The sizes of a card, the largest first.
-const SIZES: [Size; 7] = [
+const SIZES: [Size; 8] = [
+    Size { width: 296.0, height: 140.0, padding: 18.0, cell: 42.0, pitch: 60.0, gap: 110.0 },
     Size { width: 252.0, height: 124.0, padding: 16.0, cell: 36.0, pitch: 54.0, gap: 84.0 },
     Size { width: 224.0, height: 108.0, padding: 12.0, cell: 30.0, pitch: 50.0, gap: 64.0 },
     Size { width: 188.0, height: 96.0, padding: 10.0, cell: 24.0, pitch: 42.0, gap: 48.0 },
@@ -20,14 +21,17 @@ const SIZES: [Size; 7] = [
 ];
 /// The greatest ratio of a ring's width to its height, and of its height to its width.
 const STRETCH_MAX: f64 = 2.1;
-/// The greatest distance between the centres of two neighbours, relative to a card's width.
-const SPREAD_MAX: f64 = 2.7;
+/// The greatest distance between the centres of two cards, relative to their size, and what each further card adds.
+const SPREAD_MAX: f64 = 2.2;
+const SPREAD_PER_CARD: f64 = 0.45;
 /// The width of the band around a partition line.
 const DIVIDER: f64 = 28.0;
 /// The height of the status and of a side's title.
 const LINE: f64 = 24.0;
 /// The number of points at which a link is tested for passing the seats.
 const SAMPLES: u32 = 16;
+/// The [traffic](Ring::traffic) that seats accept before they become smaller.
+const SMALLER_COST: usize = 6;
 
 #[derive(Clone, Copy)]
 struct Size {
@@ -54,14 +58,17 @@ struct Ring<'a> {
 }
 
 pub(super) fn least_height(logs: &Logs, scene: &Scene, width: f64) -> f64 {
-    let mut heights = (8..=20).map(|steps| 25.0 * f64::from(steps));
-    let fits =
-        |height: &f64| Ring::with(logs, scene, Rect::from_top_left(0.0, 0.0, width, *height), SIZES[6]).is_some();
+    let mut heights = (20..=50).map(|steps| 10.0 * f64::from(steps));
+    let fits = |height: &f64| {
+        let area = within_margin(Rect::from_top_left(0.0, 0.0, width, *height));
+        Ring::with(logs, scene, area, SIZES[SIZES.len() - 1]).is_some()
+    };
     heights.find(fits).unwrap_or(f64::INFINITY)
 }
 
 /// Draws the ring with the largest cards that fit. Returns whether any do.
 pub(super) fn paint(logs: &Logs, canvas: &mut Canvas<'_>, area: Rect) -> bool {
+    let area = within_margin(area);
     let Some(ring) = SIZES.into_iter().find_map(|size| Ring::with(logs, canvas.sizing.scene, area, size)) else {
         return false;
     };
@@ -84,10 +91,16 @@ pub(super) fn paint(logs: &Logs, canvas: &mut Canvas<'_>, area: Rect) -> bool {
         ring.paint_card(canvas, logs, log, *rect);
     }
     for (log, rect) in &ring.cards {
-        ring.paint_seats(canvas, log, *rect);
+        ring.paint_seats(canvas, log, *rect, area);
     }
     canvas.paths.token_height = Some((0.25 * ring.size.height).clamp(20.0, 30.0));
     true
+}
+
+/// Returns the part of an area that the ring uses.
+fn within_margin(area: Rect) -> Rect {
+    let margin = if area.width >= 2.0 * WIDE { 16.0 } else { 3.0 };
+    Rect { width: area.width - 2.0 * margin, height: area.height - margin, ..area }
 }
 
 impl<'a> Ring<'a> {
@@ -115,6 +128,10 @@ impl<'a> Ring<'a> {
                 let head = pills::height(side.others.len(), own.width / 2.0, pill).max(LINE) + 0.4 * size.gap;
                 inner = own.expanded(-size.padding);
                 inner = Rect::from_top_left(inner.left(), inner.top() + head, inner.width, inner.height - head);
+                if is_wide {
+                    // Messages end at the line, and need a way to it.
+                    inner = Rect { width: (inner.width - 0.8 * size.gap).max(size.width.min(inner.width)), ..inner };
+                }
             } else if logs.has_facts && !is_wide {
                 // The seats of the lowest cards are below them.
                 inner = Rect::from_top_left(inner.left(), inner.top(), inner.width, inner.height - 0.62 * size.height);
@@ -141,19 +158,21 @@ impl<'a> Ring<'a> {
         canvas.paths.entries = Some(Slots { pitch: slots.pitch.max(40.0), ..slots });
     }
 
-    /// Draws a node's seats next to its card, where the fewest of its messages pass.
-    fn paint_seats(&self, canvas: &mut Canvas<'_>, log: &Log, card: Rect) {
+    /// Draws a node's seats next to its card and within `area`, where the fewest of its messages pass.
+    fn paint_seats(&self, canvas: &mut Canvas<'_>, log: &Log, card: Rect, area: Rect) {
+        let area = area.expanded(3.0);
         for seats in &log.seats {
             let largest = (0.14 * self.size.height).max(11.0);
-            let sizes =
-                [largest, 11.0, 5.0].map(|radius| seats.size(canvas, radius, (self.size.width + 8.0).max(96.0)));
-            let place = sizes.into_iter().find_map(|size| {
-                let free = around(card, size, canvas.view())
-                    .filter(|rect| canvas.is_free(*rect) && self.is_on_side(*rect, card));
-                free.min_by_key(|rect| traffic(canvas, card, *rect))
-            });
+            let is_free = |rect: &Rect| canvas.is_free(*rect) && area.encloses(*rect);
+            let mut places = Vec::new();
+            for (step, radius) in [largest, 11.0, 5.0].into_iter().enumerate() {
+                let size = seats.size(canvas, radius, (self.size.width + 8.0).max(96.0));
+                let free = around(card, size, area).filter(|rect| is_free(rect) && self.is_on_side(*rect, card));
+                places.extend(free.map(|rect| (self.traffic(canvas, card, rect) + step * step * SMALLER_COST, rect)));
+            }
             let line = Rect { width: card.width, height: 14.0, ..card };
-            let place = place.or_else(|| around(card, line, canvas.view()).find(|rect| canvas.is_free(*rect)));
+            let place = places.into_iter().min_by_key(|(cost, _)| *cost).map(|(_, rect)| rect);
+            let place = place.or_else(|| around(card, line, area).find(is_free));
             let Some(place) = place else { continue };
             for mut item in seats.items(canvas, place) {
                 item.owner = Some(log.id);
@@ -161,6 +180,19 @@ impl<'a> Ring<'a> {
             }
             canvas.cover(place);
         }
+    }
+
+    /// Counts the points of the straight lines from a card to the other processes that are near a box. Those to the logs of its
+    /// own side count most.
+    fn traffic(&self, canvas: &Canvas<'_>, card: Rect, rect: Rect) -> usize {
+        let passing = |other: &Rect| {
+            let points =
+                (1..SAMPLES).map(|sample| card.centre.toward(other.centre, f64::from(sample) / f64::from(SAMPLES)));
+            let is_peer = self.cards.iter().any(|(_, peer)| peer == other) && self.is_on_side(*other, card);
+            points.filter(|point| !card.contains(*point) && rect.distance(*point) < 16.0).count()
+                * if is_peer { 4 } else { 1 }
+        };
+        canvas.boxes.iter().map(passing).sum()
     }
 
     fn is_on_side(&self, rect: Rect, card: Rect) -> bool {
@@ -197,16 +229,17 @@ fn spread(side: &Side<'_>, area: Rect, size: Size) -> Option<Vec<Rect>> {
     if count > 0 && (across < 0.0 || down < 0.0) {
         return None;
     }
-    let is_upright = count == 2 && across / size.width < down / size.height / 2.0;
+    let is_upright = count == 2 && (across - size.width < 1.5 * (down - size.height));
     let point = |index| if is_upright { layout::on_circle(as_length(index) / 2.0) } else { layout::ring(index, count) };
     let points: Vec<Point> = (0..count).map(point).collect();
     let bounds = Rect::around_points(&points);
+    let spread = SPREAD_MAX + SPREAD_PER_CARD * as_length(count.saturating_sub(2));
+    across = across.min(spread * size.width);
     if count > 2 {
         across = across.min(STRETCH_MAX * down * bounds.width / bounds.height);
-        down = down.min(STRETCH_MAX * across * bounds.height / bounds.width);
+        down = down.min(STRETCH_MAX * across * bounds.height / bounds.width).min(spread * size.width);
     } else {
-        across = across.min(SPREAD_MAX * size.width);
-        down = down.min(SPREAD_MAX * size.height);
+        down = down.min(SPREAD_MAX * size.height + size.gap / 2.0);
     }
     let part = |at: f64, middle: f64, extent: f64| if extent > 1e-6 { (at - middle) / extent } else { 0.0 };
     let card = |point: &Point| {
@@ -228,16 +261,8 @@ fn around(card: Rect, size: Rect, view: Rect) -> impl Iterator<Item = Rect> {
     let upright = [0.0, -lean, lean].map(|x| [(x, down), (x, -down)]);
     let level = [0.0, -rise, rise].map(|y| [(across, y), (-across, y)]);
     upright.into_iter().zip(level).flat_map(|(upright, level)| upright.into_iter().chain(level)).map(move |(x, y)| {
-        let x = (card.centre.x + x).min(view.right() - size.width / 2.0 - 1.0).max(size.width / 2.0 + 1.0);
+        let x =
+            (card.centre.x + x).min(view.right() - size.width / 2.0 - 1.0).max(view.left() + size.width / 2.0 + 1.0);
         Rect { centre: Point { x, y: card.centre.y + y }, ..size }
     })
-}
-
-/// Counts the points of the straight lines from a card to all other processes that are near a box.
-fn traffic(canvas: &Canvas<'_>, card: Rect, rect: Rect) -> usize {
-    let along = |other: &Rect| {
-        let end = other.centre;
-        (1..SAMPLES).map(move |sample| card.centre.toward(end, f64::from(sample) / f64::from(SAMPLES)))
-    };
-    canvas.boxes.iter().flat_map(along).filter(|point| !card.contains(*point) && rect.distance(*point) < 16.0).count()
 }

@@ -13,16 +13,19 @@ use crate::{Emphasis, Rect, Scene, Text};
 use consistory_kernel::ProcessId;
 
 /// The least height of a row, and the greatest in a wide and in a narrow view.
-const ROW_MIN: u8 = 26;
+const ROW_MIN: u8 = 20;
 const ROW_MAX: u8 = 90;
 const NARROW_ROW_MAX: u8 = 66;
-/// The gap between two rows, in which messages are read: relative to a row's height, and at least.
+/// The gap between two rows, in which messages are read: relative to a row's height, at least and at most.
 const GAP_RATIO: f64 = 0.68;
-const GAP_MIN: f64 = 22.0;
+const GAP_MIN: f64 = 20.0;
+const GAP_MAX: f64 = 62.0;
 /// The least height of a row with a large heading.
 const LARGE_ROW: f64 = 52.0;
 /// The least width of a view that has room for the facts beside the logs.
 const FACTS_FROM: f64 = 740.0;
+/// The least width of a card above which the status and two clients fit in one line.
+const STATUS_BESIDE_FROM: f64 = 860.0;
 /// The greatest width of the figure.
 const WIDTH_MAX: f64 = 1_260.0;
 
@@ -64,7 +67,9 @@ pub(super) fn paint(logs: &Logs, canvas: &mut Canvas<'_>, area: Rect) {
     let rows = Rows::new(logs, canvas.sizing.scene, area.width);
     let tallest = if rows.is_wide { ROW_MAX } else { NARROW_ROW_MAX };
     let mut candidates = (ROW_MIN..=tallest).rev().map(|row| rows.heights(row));
-    let heights = candidates.find(|heights| rows.total(*heights) <= area.height).unwrap_or(rows.heights(ROW_MIN));
+    let mut heights = candidates.find(|heights| rows.total(*heights) <= area.height).unwrap_or(rows.heights(ROW_MIN));
+    let spare = (area.height - rows.total(heights)).max(0.0);
+    heights.gap = (heights.gap + spare / as_length(logs.logs.len() + 3)).floor().min(GAP_MAX).max(heights.gap);
     let left = area.centre.x + (rows.margin - rows.width) / 2.0;
     let total = rows.total(heights);
     rows.paint(canvas, Rect::from_top_left(left, area.centre.y - total / 2.0, rows.width, total), heights);
@@ -75,12 +80,13 @@ impl<'a> Rows<'a> {
         let is_wide = width >= WIDE;
         let levels = as_length(logs.brackets.len() + usize::from(logs.chain.is_some()));
         let margin = levels * if is_wide { bracket::DEPTH } else { bracket::DEPTH_MIN };
-        let heading = if is_wide { (0.21 * width).clamp(186.0, 250.0) } else { 88.0 };
+        let heading = if is_wide { (0.21 * width).clamp(186.0, 250.0) } else { 90.0 };
         let facts = if logs.has_facts && width >= FACTS_FROM { (0.15 * width).clamp(140.0, 190.0) } else { 0.0 };
-        let outside = if is_wide { 32.0 } else { 0.0 };
+        let outside = if is_wide { 32.0 } else { ((width - 350.0) / 3.0).clamp(0.0, 10.0) };
         let width = (width - margin - outside).min(WIDTH_MAX).min(heading + facts + Slots::width_max(logs));
         let sides = Sides::of(logs, scene);
-        let shares_band = is_wide && (1..=2).contains(&sides.open.len()) && scene.cards.len() == logs.logs.len();
+        let shares_band =
+            width >= STATUS_BESIDE_FROM && (1..=2).contains(&sides.open.len()) && scene.cards.len() == logs.logs.len();
         Self { logs, sides, is_wide, margin, heading, facts, width, shares_band }
     }
 
@@ -89,11 +95,15 @@ impl<'a> Rows<'a> {
         let is_roomy = self.is_wide && row >= LARGE_ROW - 8.0;
         Heights {
             row,
-            gap: (GAP_RATIO * row).round().clamp(GAP_MIN, 58.0),
+            gap: (GAP_RATIO * row).round().clamp(GAP_MIN, GAP_MAX),
             pill: if is_roomy { 40.0 } else { (0.62 * row).round().clamp(24.0, 34.0) },
             line: if is_roomy { 26.0 } else { 18.0 },
             divider: if is_roomy { 40.0 } else { 26.0 },
-            seats: if self.logs.has_facts && self.facts == 0.0 { (0.6 * row).round().clamp(18.0, 36.0) } else { 0.0 },
+            seats: if self.logs.has_facts && self.facts == 0.0 && row > f64::from(ROW_MIN) {
+                (0.6 * row).round().clamp(18.0, 36.0)
+            } else {
+                0.0
+            },
         }
     }
 
@@ -150,7 +160,7 @@ impl<'a> Rows<'a> {
             if let Some(boundary) = self.logs.boundaries.iter().find(is_own) {
                 let extent =
                     Rect::from_top_left(left, labels.top(), labels.right() - left, own.bottom() + 5.0 - labels.top());
-                boundary.paint(canvas, &slots, extent, size);
+                boundary.paint(canvas, &slots, self.logs.first_index, extent, size);
             }
             areas.push(own);
             top = own.bottom() + heights.divider;
@@ -170,12 +180,12 @@ impl<'a> Rows<'a> {
         let hubs = |emphasis| canvas.sizing.scene.cards.iter().filter(move |card| card.emphasis == emphasis);
         canvas.paths.columns = Some(Columns {
             rows: self.logs.logs.iter().map(|log| log.id).collect(),
-            hubs: hubs(Emphasis::Strong).chain(hubs(Emphasis::Tentative)).map(|card| card.id).collect(),
+            hubs: [Emphasis::Strong, Emphasis::Tentative].map(|emphasis| hubs(emphasis).map(|card| card.id).collect()),
             inset: inset(heights.row),
             gap: heights.gap,
             slots: slots.clone(),
         });
-        canvas.paths.token_height = Some((heights.gap - 12.0).clamp(18.0, 34.0));
+        canvas.paths.token_height = Some((heights.gap - 12.0).clamp(18.0, if self.is_wide { 36.0 } else { 27.0 }));
         canvas.paths.entries = Some(slots);
     }
 
@@ -185,12 +195,14 @@ impl<'a> Rows<'a> {
         let is_brief = self.logs.label == EntryLabel::Epoch && self.logs.entries().all(|entry| !entry.is_requested);
         let pitch_min = match (self.is_wide, is_brief) {
             (true, true) => 30.0,
-            (true, false) => 66.0,
+            (true, false) => 48.0,
             (false, true) => 20.0,
-            (false, false) => 36.0,
+            (false, false) => 33.0,
         };
         let count = Slots::count(self.logs, room.width, pitch_min);
-        Slots::new(self.logs, room, count, self.logs.end() + u32::from(count > 2))
+        // A window that has to move keeps a slot free, in which the next entry is seen to land.
+        let moves = self.logs.end().max(self.logs.last_index + 1) - self.logs.first_index > count;
+        Slots::new(self.logs, room, count, self.logs.end() + u32::from(moves && count > 2))
     }
 
     /// Draws a card. Its timer is labelled, unless `named_timers` has one of the same kind.
@@ -225,14 +237,25 @@ impl<'a> Rows<'a> {
             paint_facts(canvas, log, beside);
             return paint_tags(canvas, card, None, rect);
         }
-        let height = beside.height / as_length(log.seats.len());
+        let count = as_length(log.seats.len());
+        let is_stacked = beside.height / count >= 15.0;
         for (index, seats) in log.seats.iter().enumerate() {
-            let own = Rect::from_top_left(
-                beside.left(),
-                beside.top() + as_length(index) * height,
-                beside.width,
-                height - 1.0,
-            );
+            let part = as_length(index) / count;
+            let own = if is_stacked {
+                Rect::from_top_left(
+                    beside.left(),
+                    beside.top() + part * beside.height,
+                    beside.width,
+                    beside.height / count - 1.0,
+                )
+            } else {
+                Rect::from_top_left(
+                    beside.left() + part * beside.width,
+                    beside.top(),
+                    beside.width / count - 1.0,
+                    beside.height,
+                )
+            };
             for item in seats.items(canvas, own) {
                 canvas.add_to_face(log.id, item);
             }

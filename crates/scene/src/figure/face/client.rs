@@ -5,11 +5,11 @@ use crate::figure::{Align, Font, Ink, Item, Shape};
 use crate::layout::Point;
 use crate::{Arg, Client, ClientOperation, OperationState, Rect, Text, Tone};
 
-/// The greatest radius of a pill's corners. A client of two lines is a rounded box.
-const RADIUS_MAX: f64 = 22.0;
+/// The greatest height of a client, which is enough for two lines.
+const HEIGHT_MAX: f64 = 40.0;
 /// A pill of this height and width has larger text.
 const LARGE_HEIGHT: f64 = 38.0;
-const LARGE_WIDTH: f64 = 200.0;
+const LARGE_WIDTH: f64 = 170.0;
 /// The gap between the name, the symbol and the text.
 const GAP: f64 = 6.0;
 
@@ -25,7 +25,7 @@ pub(crate) struct Pill {
 impl Pill {
     /// Returns the radius of the corners of a pill.
     pub(crate) fn radius(rect: Rect) -> f64 {
-        (rect.height / 2.0).min(RADIUS_MAX)
+        rect.height / 2.0
     }
 
     /// Writes a name on `shapes`: at the left if a text follows, and otherwise in the middle.
@@ -52,17 +52,23 @@ pub(crate) fn draw(client: &Client, rect: Rect, mark: Option<Tone>, translate: &
     let is_waiting = last.is_some_and(|operation| operation.state == OperationState::Pending);
     let ink = Ink::Tone(if client.is_absent { Tone::Muted } else { Tone::Client });
     let width = if is_waiting || mark.is_some() { 1.8 } else { 1.0 };
+    let has_text = rect.width >= 64.0 && (last.is_some() || client.is_absent);
+    // A client that has sent nothing yet does not fill its box.
+    let name_width = Font::bold(17.0).width(&client.name) + rect.height.min(HEIGHT_MAX);
+    let width_max = if has_text { rect.width } else { name_width };
+    let rect = Rect { width: rect.width.min(width_max), height: rect.height.min(HEIGHT_MAX), ..rect };
     let outline = Shape::rounded(rect.centred().expanded(-0.5), Pill::radius(rect)).filled(Ink::Card);
     let outline = Shape { is_border: true, ..outline.stroked(mark.map_or(ink, Ink::Tone), width) };
     let outline = if client.is_absent { outline.dashed() } else { outline };
-    let has_room = rect.width >= 64.0;
-    let mut pill = Pill::new(rect, vec![outline], &client.name, ink, has_room && (last.is_some() || client.is_absent));
-    if client.is_absent {
+    let mut pill = Pill::new(rect, vec![outline], &client.name, ink, has_text);
+    if has_text && client.is_absent {
         let status = translate(&Text::key("kernel.status.absent"));
         if pill.font.width(&status) <= pill.room.width {
             pill.item.write(status, Point { x: pill.room.left(), y: 0.0 }, pill.font, Align::Start, Ink::Faint);
         }
-    } else if let Some(operation) = last.filter(|_| has_room) {
+    } else if let Some(operation) = last
+        && has_text
+    {
         write_operation(&mut pill, operation, translate);
     }
     pill.item

@@ -16,8 +16,8 @@ const LANE: f64 = 9.0;
 pub(crate) struct Columns {
     /// The nodes that have a row.
     pub(crate) rows: Vec<ProcessId>,
-    /// The nodes that talk to all others, such as the leader, the most important first.
-    pub(crate) hubs: Vec<ProcessId>,
+    /// The nodes that talk to all others: the leaders, and then the candidates.
+    pub(crate) hubs: [Vec<ProcessId>; 2],
     /// The space between a row's edge and its slots, and that between two rows.
     pub(crate) inset: f64,
     pub(crate) gap: f64,
@@ -41,7 +41,7 @@ impl Columns {
             (Some(pill), _) => layout.rect(pill)?.centre.x - distance.signum() * LANE * layout.scale,
             (None, _) if is_routine => layout.route(flight.from, flight.to)?.at(0.0).x,
             (None, Some(content)) => self.slots.middle(content.index) * layout.scale,
-            (None, None) => self.lane(outer) * layout.scale,
+            (None, None) => (self.lane(ends) - distance.signum() * LANE / 2.0) * layout.scale,
         };
         let part = |length: f64| length / distance.abs();
         let edges = Span { start: part(from.height / 2.0), end: 1.0 - part(to.height / 2.0) };
@@ -60,7 +60,7 @@ impl Columns {
     /// Returns the end of a message beside which it is read.
     fn outer(&self, message: &Message, layout: &Layout) -> ProcessId {
         let flight = &message.flight;
-        let rank = |id: ProcessId| match self.hubs.iter().position(|hub| *hub == id) {
+        let rank = |id: ProcessId| match self.hubs.iter().position(|hubs| hubs.contains(&id)) {
             _ if layout.clients.iter().any(|(client, _)| *client == id) => usize::MAX,
             _ if !self.rows.contains(&id) => 0,
             Some(position) => 1 + position,
@@ -73,9 +73,11 @@ impl Columns {
         }
     }
 
-    /// Returns the x coordinate of a node's messages that are about no index. It is between two columns.
-    fn lane(&self, id: ProcessId) -> f64 {
-        let position = self.rows.iter().position(|row| *row == id).unwrap_or(0);
+    /// Returns the x coordinate of the messages between two nodes that are about no index. It is between two columns, and
+    /// differs for each link of a node.
+    fn lane(&self, ends: [ProcessId; 2]) -> f64 {
+        let position =
+            ends.iter().filter_map(|id| self.rows.iter().position(|row| row == id)).sum::<usize>() % self.rows.len();
         let inner_edges = self.slots.indices.len().saturating_sub(1).max(1);
         let edge = 1 + (2 * position + 1) * inner_edges / (2 * self.rows.len());
         self.slots.left + as_length(edge) * self.slots.pitch

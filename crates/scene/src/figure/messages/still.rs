@@ -16,13 +16,15 @@ const LABELS_MAX: usize = 10;
 const PLACES: u32 = 40;
 /// How far the label of a further message of a group may be from the message's position, as a part of its route.
 const SHIFT_MAX: f64 = 0.45;
-/// The spacing of the places that are tried away from a route, and their greatest distance, in unscaled CSS pixels.
+/// The spacing of the places that are tried away from a route, and the distances within which they are tried, in unscaled CSS pixels.
 const GRID: Point = Point { x: 10.0, y: 4.0 };
-const DISTANCE_MAX: f64 = 260.0;
+const DISTANCES: [f64; 2] = [260.0, 700.0];
 /// The distance that a label away from its route goes to keep off frames and tables.
 const CONTENT_COST: f64 = 45.0;
+/// The radius of the cross of a lost message, in unscaled CSS pixels.
+const CROSS_RADIUS: f64 = 10.0;
 /// How far from its route a dot may stand, in its radii.
-const ASIDE_MAX: u32 = 8;
+const ASIDE_MAX: u32 = 30;
 
 /// The label of one message in a still picture.
 #[derive(Clone, Debug, PartialEq)]
@@ -54,7 +56,10 @@ pub(super) fn settle(
     texts: &[Rect],
     cx: &MessageContext<'_>,
 ) -> (Vec<MessageLabel>, Vec<Item>) {
-    let taken = [texts, &cx.layout.reserved.timelines, &[cx.layout.buttons()]].concat();
+    let crosses =
+        tracks.iter().filter(|track| !track.is_background).filter_map(|track| Some(track.route.at(track.loss?)));
+    let crosses: Vec<Rect> = crosses.map(|at| Rect::square(at, CROSS_RADIUS * cx.layout.scale)).collect();
+    let taken = [texts, &cx.layout.reserved.timelines, &[cx.layout.buttons()], &crosses].concat();
     let fixed = taken.len();
     let mut still = Still { cx, time, taken, labels: Vec::new(), remarks: Vec::new() };
     let (pending, ended): (Vec<usize>, Vec<usize>) =
@@ -63,7 +68,11 @@ pub(super) fn settle(
     let kinds = groups(tracks, &pending, |one, other| one.name == other.name);
     for kind in &kinds {
         if !still.label_one(tracks, kind, true) {
-            still.label_apart(&mut tracks[kind[0]]);
+            for distance in DISTANCES {
+                if tracks[kind[0]].token.is_none() {
+                    still.label_apart(&mut tracks[kind[0]], distance);
+                }
+            }
         }
     }
     for group in groups(tracks, &pending, |one, other| one.name == other.name && one.label == other.label) {
@@ -148,8 +157,8 @@ impl Still<'_> {
         true
     }
 
-    /// Puts a token at the nearest free place beside its route, with a line to that.
-    fn label_apart(&mut self, track: &mut Track) {
+    /// Puts a token at the nearest free place within a distance of its route, with a line to that.
+    fn label_apart(&mut self, track: &mut Track, distance: f64) {
         let layout = self.cx.layout;
         let anchor =
             nearby(track, self.time, 1.0).find(|point| Rect::square(*point, 3.0).is_clear_of(&self.taken, 0.0));
@@ -158,7 +167,7 @@ impl Still<'_> {
             (0..).map(move |index| first + f64::from(index) * step * layout.scale).take_while(move |at| *at < end)
         };
         let mut best = None;
-        let mut least = DISTANCE_MAX * layout.scale;
+        let mut least = distance * layout.scale;
         for (way, token) in tokens::of(&track.message, track.tone(), self.cx).enumerate() {
             for y in steps(anchor.y - least, GRID.y, anchor.y + least) {
                 for x in steps(1.0 - token.bounds.left(), GRID.x, layout.width) {
@@ -205,8 +214,11 @@ impl Still<'_> {
             );
             let size = Rect { width: font.width(&track.name), height: font.size, ..bounds };
             let reach = f64::midpoint(bounds.width, size.width) + font.size / 2.0;
-            let mut sides = [reach, -reach].into_iter().map(|x| size.translated(Point { x, y: 0.0 }));
-            if let Some(rect) = sides.find(|rect| self.is_free(*rect)) {
+            let rise = f64::midpoint(bounds.height, size.height) + 3.0;
+            let mut sides = [(reach, 0.0), (-reach, 0.0), (0.0, -rise), (0.0, rise)]
+                .into_iter()
+                .map(|(x, y)| size.translated(Point { x, y }));
+            if let Some(rect) = sides.find(|rect| self.is_free(*rect) && self.is_off_lines(*rect, tracks)) {
                 let mut item = Item::new("name", rect);
                 item.write(track.name.clone(), rect.centre, font, Align::Middle, Ink::Tone(track.tone()));
                 item.texts.iter_mut().for_each(|line| line.has_halo = true);
@@ -223,6 +235,18 @@ impl Still<'_> {
         track.token = Some(token);
         track.place = Some(place);
         track.is_dot = false;
+    }
+
+    /// Returns whether a box is clear of the partition's lines and of the prominent arrows.
+    fn is_off_lines(&self, rect: Rect, tracks: &[Track]) -> bool {
+        let samples = |track: &Track| {
+            let route = track.route;
+            (0..=2 * PLACES).map(move |step| route.at(f64::from(step) / f64::from(2 * PLACES)))
+        };
+        let arrows = tracks.iter().filter(|track| !track.is_background).flat_map(samples);
+        arrows
+            .chain(self.cx.partition.iter().flat_map(|line| line.points.iter().copied()))
+            .all(|point| rect.distance(point) > 2.5)
     }
 
     fn view(&self) -> Rect {

@@ -126,8 +126,7 @@ impl Partition {
     pub fn label_place(&self, layout: &Layout, texts: &[Rect], size: Rect) -> Option<Rect> {
         let view = Rect::from_top_left(0.0, 0.0, layout.width, layout.note_top);
         let inside = Rect { width: view.width - size.width - 8.0, height: view.height - size.height - 4.0, ..view };
-        let on_lines =
-            self.lines.iter().flat_map(|line| line.points.iter().rev().skip(if self.is_straight { 12 } else { 4 }));
+        let on_lines = self.lines.iter().flat_map(|line| line.points.iter().rev().skip(4));
         let corners =
             [(0.0, view.height), (view.width, view.height), (0.0, 0.0), (view.width, 0.0)].map(|(x, y)| Point { x, y });
         let is_free = |rect: &Rect| {

@@ -1,0 +1,242 @@
+//! The figure of a replicated log: its sizes, its transitions, what it dims, and its partition line.
+
+use crate::figures::{LANGUAGES, VIEWS, figure, with_wording};
+use crate::readability::{page, step, texts};
+use crate::{colours, paused_at, protocols, seek};
+use consistory_kernel::{MS, ProcessId};
+use consistory_scene::diagram::{Arrangement, Entry};
+use consistory_scene::figure::{
+    Figure, Focus, MessageContext, MessageLayer, Partition, Sprite, Target, Transition, Viewport,
+};
+use consistory_scene::{Fate, Rect, Text, Tone};
+use consistory_session::export::svg::{Animation, Slides, Snapshot};
+use consistory_session::{Command, Session, open_scenario};
+
+const DESKTOP: Viewport = page(1440.0, 646.0);
+
+fn run(text: &str) -> Box<dyn Session> {
+    open_scenario(text).expect(text).session
+}
+
+fn desktop(session: &dyn Session) -> Figure {
+    figure(session, None, DESKTOP, LANGUAGES[0])
+}
+
+/// Returns the highest index of an entry that a figure shows.
+fn last_index(figure: &Figure) -> Option<u32> {
+    let entries = figure.items().filter(|item| item.key.starts_with("log/") && item.subject.is_some());
+    entries.filter_map(|item| item.key.rsplit('/').next()?.parse().ok()).max()
+}
+
+#[test]
+fn one_to_nine_long_logs_are_legible_in_both_arrangements() {
+    let mut found = Vec::new();
+    for spec in protocols() {
+        for replicas in 1..=9 {
+            let nodes = (replicas + spec.control_nodes()).min(spec.nodes_max);
+            let script = format!("protocol {}\nset nodes={nodes}\n", spec.id);
+            if run(&format!("{script}run 1ms\n")).diagram(None).and_then(|diagram| diagram.arrangement()).is_none() {
+                break;
+            }
+            let mut session = run(&format!("{script}at 0ms workload c1 write=1 read=0 keys=3\nrun 1ms\n"));
+            session.apply(Command::Advance { to: 9_000 * MS }).expect("time passes");
+            let longest = last_index(&desktop(&*session));
+            // Kafka refuses writes while it has too few replicas.
+            assert!(longest > Some(14) || replicas == 1 && longest.is_none(), "{script}: {longest:?}");
+            for (view, viewport) in VIEWS {
+                for (arrangement, language) in [Arrangement::Rows, Arrangement::Ring]
+                    .into_iter()
+                    .flat_map(|one| LANGUAGES.map(|other| (one, other)))
+                {
+                    let figure = figure(&*session, None, viewport.arranged(Some(arrangement)), language);
+                    let mut defects = figure.defects();
+                    defects.extend((last_index(&figure) != longest).then(|| "the last entry is not shown".to_owned()));
+                    found.extend(
+                        defects.iter().map(|defect| format!("{} {nodes} {view} {arrangement:?}: {defect}", spec.id)),
+                    );
+                }
+            }
+        }
+    }
+    assert!(found.is_empty(), "{}", found.join("\n"));
+}
+
+#[test]
+fn rows_are_aligned_and_the_user_can_ask_for_a_ring() {
+    let session = paused_at("raft/log-repair", 0);
+    let lefts = |arrangement| {
+        let figure = figure(&*session, None, DESKTOP.arranged(arrangement), LANGUAGES[0]);
+        let mut lefts: Vec<f64> = figure.layout.cards.iter().map(|(_, card)| card.left()).collect();
+        lefts.dedup();
+        lefts.len()
+    };
+    assert_eq!(lefts(None), 1);
+    assert!(lefts(Some(Arrangement::Ring)) > 3);
+}
+
+/// Returns the transitions of a scenario that have a sprite with a key, event by event.
+fn transitions(id: &str, key: &str) -> Vec<Transition> {
+    let mut session = paused_at(id, 0);
+    let until = session.timeline().until;
+    let mut before = desktop(&*session);
+    let mut found = Vec::new();
+    while let Some(next) = session.next_event().filter(|next| *next <= until) {
+        seek(&mut *session, next);
+        let after = desktop(&*session);
+        found.push(Transition::between(&before, &after));
+        before = after;
+    }
+    found.retain(|transition| transition.sprites(0.0).any(|sprite| sprite.item.key.starts_with(key)));
+    found
+}
+
+#[test]
+fn an_entry_lands_is_swept_by_its_commit_or_falls_away() {
+    let kind = |transition: &Transition, key: &str| {
+        let at =
+            |phase| -> Vec<Sprite<'_>> { transition.sprites(phase).filter(|sprite| sprite.item.key == key).collect() };
+        assert_eq!(at(1.0), [], "a finished transition draws nothing");
+        let name = |(early, late): (Sprite<'_>, Sprite<'_>)| match () {
+            () if late.origin.y > early.origin.y && late.opacity < early.opacity => "falls",
+            () if late.scale < early.scale => "lands",
+            () if late.visible.width < early.visible.width => "commits",
+            () => "stays",
+        };
+        at(0.0).into_iter().zip(at(0.99)).map(name).collect::<Vec<_>>().join(", ")
+    };
+    // The old leader's write is replaced by the new leader's first entry.
+    let key = Entry::key(ProcessId(0), 3);
+    let kinds: Vec<String> =
+        transitions("raft/stale-leader", &key).iter().map(|transition| kind(transition, &key)).collect();
+    assert_eq!(kinds, ["lands", "lands, falls"]);
+    let key = Entry::key(ProcessId(0), 2);
+    let kinds: Vec<String> =
+        transitions("raft/stale-leader", &key).iter().map(|transition| kind(transition, &key)).collect();
+    assert_eq!(kinds, ["lands", "commits"]);
+    assert!(!transitions("raft/start", "seats/").is_empty(), "a vote fills its seat");
+}
+
+#[test]
+fn a_transition_in_an_animation_takes_real_time_and_is_finished_in_a_pause() {
+    let count = |interval, duration_ms| {
+        let mut session = run("protocol raft\nset nodes=1\nat 400ms client c1 write x 1\nrun 900ms\n");
+        let names = paused_at("raft/start", 0);
+        with_wording(&*names, LANGUAGES[0], |wording| {
+            let colours = colours();
+            let slides = Slides::new(&*session, None, wording, &colours).expect("a small cluster");
+            let mut animation = Animation::new(&slides);
+            let frame = |time| {
+                seek(&mut *session, time);
+                animation.frame(&*session, duration_ms)
+            };
+            (399 * MS..470 * MS)
+                .step_by(interval)
+                .map(frame)
+                .filter(|frame| frame.contains("class=\"transition\""))
+                .count()
+        })
+    };
+    // An entry of a single node lands and is committed at once.
+    assert_eq!([count(1_000, 40.0), count(4_000, 40.0), count(4_000, 500.0)], [11, 11, 0]);
+}
+
+#[test]
+fn a_step_dims_what_it_does_not_name_but_only_while_it_is_paused_on() {
+    let text = "protocol raft\nset nodes=3\nat 0ms crash n1\nat 5ms say en \"n2 waits.\"\nrun 9ms\n";
+    let dimmed = |time| {
+        let mut session = run(text);
+        session.seek_to_step(time).expect("a time of the run");
+        let figure = desktop(&*session);
+        let focus =
+            with_wording(&*session, LANGUAGES[0], |wording| Snapshot::of(&*session, None).focus(&figure, wording));
+        [0, 1, 2].map(|id| focus.dims(ProcessId(id)))
+    };
+    assert_eq!(dimmed(5 * MS), [true, false, true]);
+    assert_eq!(dimmed(6 * MS), [false; 3]);
+}
+
+#[test]
+fn words_have_the_colours_of_what_they_name() {
+    let (figure, _) = step("raft/stale-leader", 3, DESKTOP);
+    let caption = "n1 keeps x = 9 for c1 during the partition, and term 2 has begun.";
+    let links = figure.vocabulary.links(caption);
+    let words: Vec<(&str, Tone)> = links.iter().map(|link| (&caption[link.range.clone()], link.tone)).collect();
+    let expected = [
+        ("n1", Tone::Neutral),
+        ("x = 9", Tone::nth(1)),
+        ("c1", Tone::Client),
+        ("partition", Tone::Bad),
+        ("term 2", Tone::nth(2)),
+    ];
+    assert_eq!(words, expected);
+    assert_eq!(links[1].targets, [0, 1].map(|id| Target::Item(Entry::key(ProcessId(id), 3))));
+    let focus = Focus::of_targets(&figure, &[], &links[1].targets);
+    let lit = figure.items().filter(|item| item.key.starts_with("log/") && !focus.dims_item(item));
+    assert_eq!(lit.map(|item| item.key.as_str()).collect::<Vec<_>>(), ["log/0/3", "log/1/3"]);
+}
+
+#[test]
+fn dimmed_text_has_a_contrast_of_three_on_every_dimmed_tone() {
+    let sheet = include_str!("../../../../styles/tokens.css");
+    assert!(sheet.contains(&format!("--dimmed: {};", Focus::DIMMED_OPACITY)));
+    assert!(sheet.contains(&format!("--dimmed-line: {};", Focus::DIMMED_LINE_OPACITY)));
+    let luminance = |channels: [f64; 3]| {
+        let [red, green, blue] =
+            channels.map(|one| if one <= 0.040_45 { one / 12.92 } else { ((one + 0.055) / 1.055).powf(2.4) });
+        0.2126 * red + 0.7152 * green + 0.0722 * blue + 0.05
+    };
+    for theme in ["--light, #", "--dark, #"] {
+        let colour = |name: &str| {
+            let (_, declared) = sheet.split_once(&format!("--{name}: ")).expect(name);
+            let (_, digits) = declared.split_once(theme).expect(name);
+            [0, 2, 4].map(|at| f64::from(u8::from_str_radix(&digits[at..at + 2], 16).expect(name)) / 255.0)
+        };
+        for tone in Tone::NAMES {
+            let fill = colour(&format!("tone-{tone}"));
+            let card = colour("card");
+            let blended = [0, 1, 2].map(|at| card[at] + Focus::DIMMED_OPACITY * (fill[at] - card[at]));
+            let ratio = luminance(blended) / luminance(colour("ink-faint"));
+            assert!(ratio.max(1.0 / ratio) >= 3.0, "{tone}, {theme}: {ratio}");
+        }
+    }
+}
+
+#[test]
+fn a_partition_is_one_straight_line_at_which_messages_end() {
+    let mut session = paused_at("raft/stale-leader", 0);
+    let time = session.story().lines[2].time;
+    session.seek_to_step(time).expect("a step");
+    for viewport in [DESKTOP, page(390.0, 570.0), DESKTOP.arranged(Some(Arrangement::Rows))] {
+        let (figure, layer) = step("raft/stale-leader", 3, viewport);
+        let lines = Partition::new(&figure.layout, &session.scene().groups).lines;
+        let [line] = &lines[..] else { panic!("{} lines", lines.len()) };
+        let extent = Rect::around_points(&line.points);
+        assert!(extent.width.min(extent.height) < 0.1, "{extent:?}");
+        assert_eq!(texts(&figure, "side/"), ["2 of 5: no majority", "3 of 5: a majority"]);
+
+        let translate = |_: &Text| "label".to_owned();
+        let mut moving = MessageContext::new(&figure.layout, &figure.drawing, &translate);
+        moving.partition = &lines;
+        let messages: Vec<_> = layer.tracks.into_iter().map(|track| track.message).collect();
+        let layer = MessageLayer::new(&messages, &moving);
+        let doomed = layer.tracks.iter().filter(|track| matches!(track.message.flight.fate, Fate::Doomed { .. }));
+        let distances: Vec<f64> = doomed.map(|track| extent.distance(track.position(1.0))).collect();
+        assert!(!distances.is_empty() && distances.iter().all(|distance| *distance < 6.0), "{distances:?}");
+    }
+}
+
+#[test]
+fn a_quorum_has_seats_and_a_set_of_replicas_a_bracket() {
+    let (figure, _) = step("raft/stale-leader", 3, DESKTOP);
+    assert_eq!(texts(&figure, "seats/2/")[..3], ["n3", "n4", "n5"]);
+    let (figure, _) = step(consistory_session::find("kafka").expect("a protocol").id, 1, DESKTOP);
+    let bracket = figure.items().find(|item| item.key.starts_with("bracket/")).expect("a bracket");
+    assert_eq!(texts(&figure, "bracket/"), ["in-sync replicas"]);
+    let rows = figure.layout.cards.iter().filter(|(_, card)| card.width > 500.0);
+    assert!(
+        rows.clone().count() == 3
+            && rows
+                .clone()
+                .all(|(_, card)| bracket.bounds.top() <= card.top() && card.bottom() <= bracket.bounds.bottom())
+    );
+}

@@ -8,7 +8,7 @@ use crate::app::caption::Caption;
 use crate::app::galleries::{ProtocolMenu, ScenarioMenu};
 use crate::app::{autosave, embed, printing};
 use crate::browser::{menus, stylesheets};
-use crate::catalog::Catalog;
+use crate::catalog::{Catalog, Thumbnail};
 use crate::cluster::MessageList;
 use crate::code::Code;
 use crate::comparison::ComparisonView;
@@ -132,7 +132,7 @@ fn load_component(id: LazyId) -> Download<Render> {
         LazyId::AlgorithmChinese => download(algorithm_chinese()),
         LazyId::AlgorithmEnglish => download(algorithm_english()),
         LazyId::Anomalies => download(anomalies()),
-        LazyId::Catalog => download(catalog()),
+        LazyId::Catalog | LazyId::Thumbnail => download(catalog(id)),
         LazyId::Code => download(code()),
         LazyId::Course => download(course()),
         LazyId::CourseAssigning | LazyId::CourseDownload | LazyId::CourseEditor | LazyId::CourseGrading => {
@@ -244,8 +244,11 @@ split_point! {
 }
 
 split_point! {
-    catalog: fn catalog() -> Render {
-        || html! { <Catalog /> }
+    catalog: fn catalog(id: LazyId) -> Render {
+        match id {
+            LazyId::Thumbnail => || html! { <Thumbnail /> },
+            _ => || html! { <Catalog /> },
+        }
     }
 }
 

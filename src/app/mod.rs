@@ -19,6 +19,7 @@ use crate::browser::media::matches_media;
 use crate::browser::url::{is_code, param};
 use crate::browser::{focus, fullscreen};
 use crate::cluster::{ArrangementSwitch, cluster_view};
+use crate::dialogs::SiteHeader;
 use crate::store::listeners::Subscription;
 use crate::store::{Dialog, Layout, Store, View, ViewChange};
 use crate::timeline::TimelineBar;
@@ -226,7 +227,9 @@ pub(crate) fn stage_corner(store: &Store) -> Html {
 fn overlays() -> Html {
     html! {
         <>
-            { lazy(LazyId::Dialogs) }
+            <ContextProvider<SiteHeader> context={SiteHeader(|| html! { <Header content={Content::Dialog} /> })}>
+                { lazy(LazyId::Dialogs) }
+            </ContextProvider<SiteHeader>>
             { lazy(LazyId::Definition) }
             <Notices />
             { lazy(LazyId::Announcer) }

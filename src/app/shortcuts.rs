@@ -72,7 +72,8 @@ pub(crate) fn is_shortcut_candidate(store: &Store, event: &KeyboardEvent) -> boo
     match event.key().as_str() {
         " " | "Enter" => !within("button, a, summary, [role=button], [role=tab], [role=slider]"),
         "ArrowLeft" | "ArrowRight" => {
-            !within("[role=slider], [role=tablist], [role=toolbar], [role=menu], [role=group]")
+            !within("[role=slider], [role=tablist], [role=toolbar], [role=menu]")
+                && !within("[role=group]:not(.side-panel, .step, .transport)")
         }
         _ => true,
     }

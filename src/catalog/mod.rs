@@ -5,6 +5,9 @@
 mod address;
 mod overview;
 mod results;
+mod thumbnail;
+
+pub(crate) use thumbnail::Thumbnail;
 
 use crate::browser::focus;
 use crate::store::{Dialog, Store, ViewChange};

@@ -1,5 +1,6 @@
 //! The list of everything that the page offers: protocols by family, comparisons, tools and the glossary.
 
+use super::thumbnail::picture;
 use crate::browser::focus;
 use crate::browser::url::COURSE;
 use crate::glossary;
@@ -7,7 +8,7 @@ use crate::panels::history::open_checker;
 use crate::store::{Dialog, Store, ViewChange};
 use crate::ui::elements::{button, row};
 use crate::ui::hooks::{Watch, use_store};
-use consistory_catalog::{Term, families, systems_of, thumbnail_of};
+use consistory_catalog::{Term, families, systems_of};
 use consistory_scene::{Arg, Text};
 use consistory_session::comparison::{ComparisonItem, comparisons};
 use consistory_session::{find, introduction_address, summary_of};
@@ -62,12 +63,11 @@ fn grid(entries: Vec<Html>) -> Html {
 }
 
 /// Renders an entry. `title` is its link or button, which the style sheet stretches over the whole entry.
-fn entry(title: Html, summary: String, picture: Option<&'static str>, systems: Option<String>) -> Html {
+fn entry(title: Html, summary: String, picture: Option<Html>, systems: Option<String>) -> Html {
     html! {
         <li class="entry-card">
             if let Some(picture) = picture {
-                // The pictures are files of the repository.
-                <div class="entry-picture">{ Html::from_html_unchecked(picture.into()) }</div>
+                <div class="entry-picture">{ picture }</div>
             }
             <div class="entry-text">
                 <h4>{ title }</h4>
@@ -89,12 +89,7 @@ fn protocol(store: &Store, id: &str) -> Html {
     let systems = systems_of(id, store.language()).collect::<Vec<_>>().join(&store.word("catalog.separator"));
     let systems =
         (!systems.is_empty()).then(|| store.text(&Text::key("catalog.used-in").with("systems", Arg::Plain(systems))));
-    entry(
-        link(introduction_address(id), store.text(&first.protocol_title)),
-        store.text(&summary),
-        thumbnail_of(id),
-        systems,
-    )
+    entry(link(introduction_address(id), store.text(&first.protocol_title)), store.text(&summary), picture(id), systems)
 }
 
 fn comparison(store: &Store, item: &ComparisonItem) -> Html {
@@ -103,14 +98,10 @@ fn comparison(store: &Store, item: &ComparisonItem) -> Html {
 
 fn tools(store: &Store) -> Vec<Html> {
     let open = |dialog| store.action(ViewChange::Open(dialog));
-    let check = store.callback(|store, _| {
-        store.update_view(ViewChange::CloseDialog);
-        open_checker(store);
-    });
     let tools = [
         ("atlas.title", "atlas.summary", open(Dialog::Atlas)),
         ("header.guide", "header.guide-says", open(Dialog::Guide)),
-        ("catalog.checker", "catalog.checker-says", check),
+        ("catalog.checker", "catalog.checker-says", store.callback(|store, _| open_checker(store))),
         ("versus.open-title", "versus.intro", open(Dialog::Comparison)),
     ];
     let tools = tools.map(|(title, summary, onclick)| {

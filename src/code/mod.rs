@@ -112,7 +112,7 @@ fn toolbar(workspace: &Rc<Workspace>) -> Html {
         <div class="program-toolbar">
             if has_editor {
                 { button(store, "button button-primary", "workspace.run", workspace.action(Workspace::run)) }
-                { button(store, "button button-primary", "workspace.test", workspace.action(Workspace::test)) }
+                { button(store, "button", "workspace.test", workspace.action(Workspace::test)) }
             }
             <span class="program-space"></span>
             { workspace.picker().button(store, "workspace.open") }
@@ -136,7 +136,7 @@ fn stage(workspace: &Rc<Workspace>) -> Html {
             }
         };
     }
-    let dialog = |title, dialog| button(store, "button button-small", title, store.action(ViewChange::Open(dialog)));
+    let dialog = |title, dialog| button(store, "button", title, store.action(ViewChange::Open(dialog)));
     html! {
         <>
             <div class="program-run">

@@ -9,10 +9,12 @@ use super::quiz::practice;
 use super::transfer::Transfer;
 use crate::store::Store;
 use crate::ui::hooks::{Watch, use_store};
+use crate::ui::lazy::{LazyId, Pictured, lazy};
 use consistory_course::exercise::Topic;
 use consistory_course::{Address, Assignment, Document, Entry, LESSONS, Lesson, Origin, Path, Progress, Quiz, Unit};
 use consistory_programs::CHALLENGES;
 use consistory_scene::Text;
+use consistory_session::find;
 use consistory_session::words::Language;
 use consistory_session::words::args::plain;
 use std::collections::BTreeMap;
@@ -65,12 +67,17 @@ pub(super) fn Overview(props: &OverviewProps) -> Html {
     let choice = |other: &'static Path| {
         html! { <li aria-current={(other == path).then_some("true")}>{ link(store, "course-chip", &Address::Path(other), store.word(other.title).into()) }</li> }
     };
+    let tools = tools();
     html! {
-        <Page title={store.word("course.title")}>
+        <Page title={store.word("course.title")} class="course-overview">
             <p class="course-lead">
                 { store.word("course.lead") }{ " " }
                 { link_to(store, "", CHALLENGES[0].address(), store.word("course.programming-start").into()) }
             </p>
+            <nav class="course-shortcuts" aria-label={store.word("course.lecturers")}>
+                <span>{ store.word("course.lecturers") }</span>
+                { for tools.iter().map(|tool| link(store, "", &tool.address, store.word(tool.title).into())) }
+            </nav>
             <nav aria-label={store.word("course.paths")}><ul class="course-chips course-paths">{ for Path::ALL.iter().map(choice) }</ul></nav>
             <p class="course-summary">{ store.word(path.summary) }</p>
             { standing.summary(store, path) }
@@ -79,12 +86,7 @@ pub(super) fn Overview(props: &OverviewProps) -> Html {
             <p class="course-summary">{ store.word("course.programming-says") }</p>
             { super::track(store) }
             <h2>{ store.word("course.lecturers") }</h2>
-            <ul class="course-tools">
-                { tool(store, &Address::Assigning(Assignment::default()), "course.assignment.make", "course.assignment.make-says") }
-                { tool(store, &Address::Quiz(Quiz::default()), "course.quiz.make", "course.quiz.make-says") }
-                { tool(store, &Address::Editor, "course.editor", "course.editor-says") }
-                { tool(store, &Address::Grading, "course.grading", "course.grading-says") }
-            </ul>
+            <ul class="course-tools">{ for tools.iter().map(|tool| tool.render(store)) }</ul>
             <Transfer {on_change} />
         </Page>
     }
@@ -97,6 +99,18 @@ pub(super) fn parse(entry: &Entry, language: Language) -> Option<Parsed> {
 
 fn lesson_address(entry: &'static Entry) -> Address {
     Address::Document(Origin::Lesson(entry), None)
+}
+
+/// Returns the protocol on which a lesson spends the most statements. Many begin with a simpler one.
+fn main_protocol(lesson: &Lesson) -> Option<&'static str> {
+    let mut statements = BTreeMap::new();
+    for script in lesson.scripts() {
+        let named = script.lines().find_map(|line| line.strip_prefix("protocol "));
+        if let Some(item) = named.and_then(|id| find(id.trim())) {
+            *statements.entry(item.protocol).or_insert(0) += script.lines().filter(|line| !line.is_empty()).count();
+        }
+    }
+    statements.into_iter().max_by_key(|(_, count)| *count).map(|(protocol, _)| protocol)
 }
 
 fn is_solved(progress: &Progress, entry: &Entry) -> bool {
@@ -182,6 +196,11 @@ impl Standing<'_> {
         };
         Some(html! {
             <li class="course-lesson">
+                <div class="course-figure">
+                    if let Some(protocol) = main_protocol(lesson) {
+                        <ContextProvider<Pictured> context={Pictured(protocol)}>{ lazy(LazyId::Thumbnail) }</ContextProvider<Pictured>>
+                    }
+                </div>
                 <span class={classes!("course-number", self.completed.contains(&entry.id).then_some("course-done"))} aria-hidden="true">{ entry.lesson }</span>
                 <div>
                     if is_in_week { <h3>{ title }</h3> } else { <h2>{ title }</h2> }
@@ -245,6 +264,45 @@ pub(super) fn Practice(&PracticeProps { entry }: &PracticeProps) -> Html {
     }
 }
 
-fn tool(store: &Store, address: &Address, title: &'static str, summary: &'static str) -> Html {
-    html! { <li><h3>{ link(store, "", address, store.word(title).into()) }</h3><p>{ store.word(summary) }</p></li> }
+/// A tool for lecturers, with the keys of its name and its description.
+struct Tool {
+    address: Address,
+    title: &'static str,
+    summary: &'static str,
+}
+
+impl Tool {
+    fn render(&self, store: &Store) -> Html {
+        let link = link(store, "", &self.address, store.word(self.title).into());
+        html! { <li><h3>{ link }</h3><p>{ store.word(self.summary) }</p></li> }
+    }
+}
+
+fn tools() -> [Tool; 4] {
+    let tool = |address, title, summary| Tool { address, title, summary };
+    [
+        tool(Address::Assigning(Assignment::default()), "course.assignment.make", "course.assignment.make-says"),
+        tool(Address::Quiz(Quiz::default()), "course.quiz.make", "course.quiz.make-says"),
+        tool(Address::Editor, "course.editor", "course.editor-says"),
+        tool(Address::Grading, "course.grading", "course.grading-says"),
+    ]
+}
+
+#[cfg(test)]
+mod tests {
+    use super::{LESSONS, Language, View, main_protocol, parse};
+
+    #[test]
+    fn every_lesson_is_pictured_by_the_protocol_that_it_is_about() {
+        let pictured = |entry| match parse(entry, Language::English)?.view {
+            View::Lesson(lesson) => Some((entry.id, main_protocol(&lesson)?)),
+            View::Challenge(_) => None,
+        };
+        let all: Vec<_> = LESSONS.iter().filter_map(pictured).collect();
+        assert_eq!(all.len(), LESSONS.len());
+        // These begin with another protocol.
+        for id in ["paxos", "swim", "multi-paxos", "paxos-commit"] {
+            assert!(all.contains(&(id, id)), "{id}: {all:?}");
+        }
+    }
 }

@@ -28,6 +28,7 @@ pub(crate) use download::{ComparisonDownloads, dialog_colour, download_button, t
 pub(crate) use embed::iframe;
 pub(crate) use guide::Guide;
 pub(crate) use lecture::LectureExports;
+pub(crate) use modal::SiteHeader;
 
 use crate::panels::widgets::widget;
 use crate::store::{Dialog, Store, ViewChange};
@@ -64,11 +65,12 @@ pub(crate) fn Dialogs() -> Html {
         Dialog::Comparison => ("versus.open-title", Some("dialog-wide"), html! { <ComparisonEditor /> }),
         Dialog::Atlas => ("atlas.title", Some("dialog-wide"), lazy(LazyId::Atlas)),
         Dialog::Guide => ("header.guide", Some("dialog-wide"), lazy(LazyId::Guide)),
-        Dialog::Catalog => ("header.catalog", Some("dialog-page"), lazy(LazyId::Catalog)),
-        Dialog::Lab => ("header.lab", Some("dialog-page"), lazy(LazyId::Lab)),
+        Dialog::Catalog => ("header.catalog", None, lazy(LazyId::Catalog)),
+        Dialog::Lab => ("header.lab", None, lazy(LazyId::Lab)),
         Dialog::Request => (request_title(store), Some("dialog-narrow"), html! { <ClientTabs /> }),
     };
-    html! { <Modal key={title} {title} class={classes!(class)}>{ content }</Modal> }
+    let is_page = matches!(dialog, Dialog::Catalog | Dialog::Lab);
+    html! { <Modal key={title} {title} {is_page} class={classes!(class)}>{ content }</Modal> }
 }
 
 fn request_title(store: &Store) -> &'static str {

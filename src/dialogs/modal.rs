@@ -3,10 +3,20 @@
 use crate::browser::focus;
 use crate::store::{Store, ViewChange};
 use crate::ui::hooks::{Watch, use_store};
-use crate::ui::icons::{Icon, icon_button};
+use crate::ui::icons::{Icon, icon};
 use gloo::events::EventListener;
 use web_sys::HtmlDialogElement;
 use yew::prelude::*;
+
+/// The context that renders the site's header, for a dialog that covers the page's own.
+#[derive(Clone, Copy)]
+pub(crate) struct SiteHeader(pub(crate) fn() -> Html);
+
+impl PartialEq for SiteHeader {
+    fn eq(&self, other: &Self) -> bool {
+        std::ptr::fn_addr_eq(self.0, other.0)
+    }
+}
 
 /// The properties of [`Modal`].
 #[derive(PartialEq, Properties)]
@@ -15,6 +25,8 @@ pub(super) struct ModalProps {
     pub(super) title: &'static str,
     #[prop_or_default]
     pub(super) class: Classes,
+    /// Whether it fills the window, as a page of the site.
+    pub(super) is_page: bool,
     pub(super) children: Html,
 }
 
@@ -24,6 +36,7 @@ pub(super) struct ModalProps {
 pub(super) fn Modal(props: &ModalProps) -> Html {
     let store = &use_store(Watch::SETTINGS);
     let node = use_node_ref();
+    let header = use_context::<SiteHeader>();
 
     use_effect_with((store.clone(), node.clone()), |(store, node)| {
         let listeners = node.cast::<HtmlDialogElement>().map(|dialog| {
@@ -63,12 +76,27 @@ pub(super) fn Modal(props: &ModalProps) -> Html {
             close_dialog(store, &dialog);
         }
     });
+    let class = classes!("dialog", props.is_page.then_some("dialog-page"), props.class.clone());
+    let close = store.word("dialog.close");
     html! {
-        <dialog ref={node} class={classes!("dialog", props.class.clone())} aria-labelledby="dialog-title" {onclick}>
+        <dialog ref={node} {class} aria-labelledby="dialog-title" {onclick}>
+            if props.is_page {
+                { header.map(|SiteHeader(render)| render()) }
+            }
             <div class="dialog-box">
                 <div class="dialog-head">
                     <h2 id="dialog-title" class="dialog-title">{ store.word(props.title) }</h2>
-                    { icon_button(store, Icon::Close, "dialog.close", on_close) }
+                    <button
+                        type="button"
+                        class="button button-icon button-quiet"
+                        aria-label={close.clone()}
+                        title={close}
+                        // The header's links come first, but the focus starts at the dialog's own content.
+                        autofocus={props.is_page}
+                        onclick={on_close}
+                    >
+                        { icon(Icon::Close) }
+                    </button>
                 </div>
                 <div class="dialog-body">{ props.children.clone() }</div>
             </div>

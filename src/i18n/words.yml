@@ -5,6 +5,7 @@ header.choose-scenario: { en: "Choose a scenario", zh: "选择场景" }
 header.scenarios-empty: { en: "This build contains no scenarios.", zh: "此版本不含任何场景。" }
 header.side-by-side: { en: "Comparisons", zh: "协议对比" }
 header.own-run: { en: "Custom run", zh: "自定义模拟" }
+header.home: { en: "Consistory home", zh: "Consistory 首页" }
 header.sections: { en: "Sections of the site", zh: "网站栏目" }
 header.catalog: { en: "Catalog", zh: "目录" }
 header.search: { en: "Search", zh: "搜索" }

@@ -74,37 +74,29 @@ struct Sentence {
 #[component]
 pub(crate) fn StepBar() -> Html {
     let store = &use_store(Watch::topics(Topics::FEED.and(Topics::TIMELINE)).and_view().and_clock());
-    let (story, now) = store.read(|session| (session.story(), session.now()));
-    let (interrupted_at, steps) = store.read(|session| (session.interrupted_at(), session.step_count()));
-    let phase = Phase::of(&story, now, interrupted_at, store.read_view(|view| view.speed));
-    let (earlier, current) = split_current(&story, now);
+    let walkthrough = store.read(|session| session.story());
+    let now = store.read(|session| session.now());
+    let interrupted_at = store.read(|session| session.interrupted_at());
+    let phase = Phase::of(&walkthrough, now, interrupted_at, store.read_view(|view| view.speed));
+    let (earlier, current) = split_current(&walkthrough, now);
     let number = earlier.len() + current.len();
-    let count = steps.max(story.lines.len());
+    let count = store.read(|session| session.step_count()).max(walkthrough.lines.len());
     let is_at_end = phase != Phase::Outside && number == count;
 
-    // The hint follows the last step. This is the run in which the user has gone on to it.
-    let hinted_run = use_state_eq(|| None);
-    use_effect_with(is_at_end, {
-        let hinted_run = hinted_run.setter();
-        move |is_at_end| {
-            if !is_at_end {
-                hinted_run.set(None);
-            }
-        }
-    });
-    let hint = story.hint.as_ref().filter(|_| is_at_end && !store.settings().embedded);
-    let shown_hint = hint.filter(|_| *hinted_run == Some(store.run_id()));
+    let hint = if is_at_end && !store.settings().embedded { walkthrough.hint.as_ref() } else { None };
+    let hinted_run = use_hinted_run(hint.is_some());
+    let shown_hint = if *hinted_run == Some(store.run_id()) { hint } else { None };
     let plain = |text| Sentence { text, is_alert: false };
     let sentence = match (shown_hint, phase) {
         (Some(hint), _) => plain(store.text(hint)),
-        (None, Phase::Introduction) => plain(introduction(store, &story)),
+        (None, Phase::Introduction) => plain(introduction(store, &walkthrough)),
         (None, Phase::Step) => plain(step_text(store, current)),
         (None, Phase::Ended) => conclusion(store).unwrap_or_else(|| plain(step_text(store, current))),
-        (None, Phase::Outside) => conclusion(store).unwrap_or_else(|| plain(latest_event(store, &story))),
+        (None, Phase::Outside) => conclusion(store).unwrap_or_else(|| plain(latest_event(store, &walkthrough))),
     };
 
     let buttons = if phase == Phase::Outside {
-        return_button(store, &story)
+        return_button(store, &walkthrough)
     } else {
         let is_past_step = shown_hint.is_some() || phase == Phase::Ended;
         let previous = if is_past_step { current.last() } else { earlier.last() };
@@ -122,9 +114,11 @@ pub(crate) fn StepBar() -> Html {
 
     let paragraph = use_node_ref();
     use_effect_with((paragraph.clone(), number, phase), |(paragraph, ..)| {
-        paragraph.cast::<Element>().inspect(|paragraph| paragraph.set_scroll_top(0));
+        if let Some(paragraph) = paragraph.cast::<Element>() {
+            paragraph.set_scroll_top(0);
+        }
     });
-    let longest = use_memo((store.run_id(), store.language()), |_| longest_step(store, &story));
+    let longest = use_memo((store.run_id(), store.language()), |_| longest_step(store, &walkthrough));
     let position =
         |key| store.text(&Text::key(key).with("number", i18n::count(number)).with("count", i18n::count(count)));
     let has_number = phase == Phase::Step && shown_hint.is_none();
@@ -157,19 +151,32 @@ pub(crate) fn StepBar() -> Html {
     }
 }
 
+/// Returns the id of the run in which the user has gone on from the last step to the hint, for as long as it `has_hint`.
+#[hook]
+fn use_hinted_run(has_hint: bool) -> UseStateHandle<Option<u32>> {
+    let run = use_state_eq(|| None);
+    let setter = run.setter();
+    use_effect_with(has_hint, move |has_hint| {
+        if !has_hint {
+            setter.set(None);
+        }
+    });
+    run
+}
+
 fn step_text(store: &Store, lines: &[WalkthroughLine]) -> String {
     lines.iter().map(|line| store.text(&line.text)).collect::<Vec<_>>().join(" ")
 }
 
-fn longest_step(store: &Store, story: &Walkthrough) -> String {
-    let lines = if story.is_narrated { &story.lines[..] } else { &[] };
+fn longest_step(store: &Store, walkthrough: &Walkthrough) -> String {
+    let lines = if walkthrough.is_narrated { &walkthrough.lines[..] } else { &[] };
     let steps = lines.chunk_by(|one, other| one.time == other.time).map(|lines| step_text(store, lines));
     steps.max_by_key(|text| i18n::text_width(text)).unwrap_or_default()
 }
 
 /// Returns the text before the first step.
-fn introduction(store: &Store, story: &Walkthrough) -> String {
-    let text = if store.settings().embedded { &story.title } else { &story.summary };
+fn introduction(store: &Store, walkthrough: &Walkthrough) -> String {
+    let text = if store.settings().embedded { &walkthrough.title } else { &walkthrough.summary };
     text.as_ref().map_or_else(|| store.word("story.begin"), |text| store.text(text))
 }
 
@@ -181,22 +188,22 @@ fn conclusion(store: &Store) -> Option<Sentence> {
 }
 
 /// Describes the latest event. Before the first, it gives the summary.
-fn latest_event(store: &Store, story: &Walkthrough) -> String {
+fn latest_event(store: &Store, walkthrough: &Walkthrough) -> String {
     let recent = store.read(|session| session.feed(RECENT_EVENTS, false));
     // Every message to a crashed node is lost, which would hide what the others do.
     let latest = recent.iter().find(|line| !is_loss(line)).or(recent.first()).map(|line| {
         let event = Arg::Text(Box::new(line.text.clone()));
         Text::key("story.latest").with("time", Arg::Time(line.time)).with("event", event)
     });
-    latest.as_ref().or(story.summary.as_ref()).map(|text| store.text(text)).unwrap_or_default()
+    latest.as_ref().or(walkthrough.summary.as_ref()).map(|text| store.text(text)).unwrap_or_default()
 }
 
 /// Renders the button that returns to the walkthrough, if the run has left one.
-fn return_button(store: &Store, story: &Walkthrough) -> Option<Html> {
+fn return_button(store: &Store, walkthrough: &Walkthrough) -> Option<Html> {
     let onclick = match store.read(|session| (session.can_return_to_walkthrough(), session.scenario())) {
         (true, _) => store.callback(|store, _| store.return_to_walkthrough()),
         // The run started with other rules than its scenario, so they share no branch.
-        (false, Some(id)) if story.is_narrated => store.action(Action::Open(format!("#/p/{id}"))),
+        (false, Some(id)) if walkthrough.is_narrated => store.action(Action::Open(format!("#/p/{id}"))),
         (false, _) => return None,
     };
     Some(button(store, "button step-return", "story.return", onclick))

@@ -43,8 +43,9 @@ fn step_times(store: &Store) -> Rc<[Time]> {
     if !shows_steps(store) || store.read(|session| session.step_count()) == 0 {
         return Rc::default();
     }
-    let (story, end) = store.read(|session| (session.story(), session.interrupted_at()));
-    story.lines.iter().map(|line| line.time).filter(|time| end.is_none_or(|end| *time < end)).collect()
+    let walkthrough = store.read(|session| session.story());
+    let end = store.read(|session| session.interrupted_at());
+    walkthrough.lines.iter().map(|line| line.time).filter(|time| end.is_none_or(|end| *time < end)).collect()
 }
 
 /// The track. It has dots for the walkthrough's steps, or else every notable event and an axis.

@@ -95,6 +95,8 @@ pub(crate) enum LazyId {
     Rules,
     /// The items of the scenario menu.
     ScenarioMenu,
+    /// The picture of the protocol that is [`Pictured`].
+    Thumbnail,
     /// The explanations of the selection.
     Why,
 }
@@ -107,7 +109,7 @@ impl LazyId {
 
     /// Returns whether the page works without the component, so that a failed download needs no notice.
     fn is_optional(self) -> bool {
-        matches!(self, Self::Announcer | Self::Curve | Self::Definition)
+        matches!(self, Self::Announcer | Self::Curve | Self::Definition | Self::Thumbnail)
     }
 
     /// Returns whether the component waits for the preload instead of competing with startup.
@@ -142,6 +144,10 @@ impl LazyId {
         }
     }
 }
+
+/// The context that gives [`LazyId::Thumbnail`] the id of its protocol.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub(crate) struct Pictured(pub(crate) &'static str);
 
 /// Renders a component that has been loaded.
 pub(crate) type Render = fn() -> Html;

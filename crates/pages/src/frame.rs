@@ -49,12 +49,17 @@ impl Frame<'_> {
                     link rel="stylesheet" href="../style.css";
                 }
                 body {
-                    nav {
+                    header {
                         a.brand href=(self.simulator("")) { "Consistory" }
                         a href="index.html" { (edition.protocols) }
                         a href="glossary.html" { (edition.glossary) }
-                        @for other in EDITIONS.iter().filter(|other| other.language != edition.language) {
-                            a href={ "../../" (path(other, &file)) } lang=(other.tag) hreflang=(other.tag) { (other.name) }
+                        nav {
+                            @for section in &edition.sections {
+                                a href=(self.simulator(section.fragment)) { (section.name) }
+                            }
+                            @for other in EDITIONS.iter().filter(|other| other.language != edition.language) {
+                                a href={ "../../" (path(other, &file)) } lang=(other.tag) hreflang=(other.tag) { (other.name) }
+                            }
                         }
                     }
                     main {

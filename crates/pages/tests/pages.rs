@@ -91,6 +91,9 @@ fn every_link_leads_to_a_file_a_term_or_a_run() {
             }
         }
     }
+    for section in ["#/catalog", "#/course", "#/lab", "#/code"] {
+        assert!(runs.remove(section), "the header leads to {section}");
+    }
     assert!(runs.len() > consistory_session::gallery().len());
     for run in runs {
         assert!(consistory_session::open(&run).is_ok(), "{run}");

@@ -1,11 +1,11 @@
 //! The sections of the site and the commands that the header offers.
 
 use crate::browser::fullscreen;
-use crate::browser::url::{CATALOG, CODE, COURSE, LAB, is_code};
+use crate::browser::url::{CATALOG, CODE, COURSE, LAB, is_code, tour};
 use crate::panels::history::open_checker;
 use crate::store::settings::{SettingChange, Theme};
 use crate::store::{Dialog, Store, ViewChange};
-use crate::ui::elements::{button, page_link};
+use crate::ui::elements::page_link;
 use crate::ui::menu::{item_content, menu_item};
 use consistory_session::words::Language;
 use yew::prelude::*;
@@ -13,6 +13,7 @@ use yew::prelude::*;
 /// A link or a command of the header.
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub(super) enum Entry {
+    Home,
     Catalog,
     Course,
     Lab,
@@ -40,14 +41,14 @@ impl Entry {
     /// Renders the entry in the header's own row: as a link if it has an address.
     pub(super) fn link(self, store: &Store) -> Html {
         let class = "button button-quiet";
+        let title = store.word(self.title(store));
         let address = match self {
             Self::Catalog => CATALOG,
             Self::Course => COURSE,
             Self::Lab => LAB,
             Self::Code => CODE,
-            _ => return button(store, class, self.title(store), self.onclick(store)),
+            _ => return html! { <button type="button" {class} onclick={self.onclick(store)}>{ title }</button> },
         };
-        let title = store.word(self.title(store));
         page_link(class, address.to_owned(), self.is_current(store), title.into(), self.onclick(store))
     }
 
@@ -61,6 +62,7 @@ impl Entry {
 
     fn title(self, store: &Store) -> &'static str {
         match self {
+            Self::Home => "header.home",
             Self::Catalog => "header.catalog",
             Self::Course => "header.course",
             Self::Lab => "header.lab",
@@ -83,12 +85,23 @@ impl Entry {
 
     /// Returns whether the entry is the section that is shown.
     fn is_current(self, store: &Store) -> bool {
-        store.course().is_some_and(|page| self == if is_code(&page) { Self::Code } else { Self::Course })
+        let current = match (store.read_view(|view| view.dialog), store.course()) {
+            (Some(Dialog::Catalog), _) => Self::Catalog,
+            (Some(Dialog::Lab), _) => Self::Lab,
+            (_, Some(page)) if is_code(&page) => Self::Code,
+            (_, Some(_)) => Self::Course,
+            (_, None) => return false,
+        };
+        self == current
     }
 
     fn apply(self, store: &Store) {
         let open = |dialog| store.update_view(ViewChange::Open(dialog));
         match self {
+            Self::Home => {
+                store.update_view(ViewChange::CloseDialog);
+                store.open(&tour());
+            }
             Self::Catalog => open(Dialog::Catalog),
             Self::Course => store.open(COURSE),
             Self::Lab => {

@@ -6,8 +6,7 @@ mod location;
 pub(crate) use location::title;
 
 use super::side::panel_menu;
-use crate::browser::{fullscreen, url};
-use crate::store::action::Action;
+use crate::browser::fullscreen;
 use crate::store::{Layout, Store};
 use crate::ui::elements::{page_link, row};
 use crate::ui::hooks::{Watch, use_store};
@@ -16,8 +15,6 @@ use crate::ui::menu::{MenuButton, menu};
 use consistory_session::Topics;
 use entry::Entry;
 use yew::prelude::*;
-
-const MENU: &str = "more-menu";
 
 /// What a page shows below its header.
 #[derive(Clone, Copy, PartialEq, Eq)]
@@ -28,6 +25,8 @@ pub(crate) enum Content {
     Exercise { has_panels: bool },
     /// Only text.
     Text,
+    /// The catalog or the laboratory, which cover another page and its header.
+    Dialog,
 }
 
 /// The properties of [`Header`].
@@ -56,14 +55,14 @@ pub(crate) fn Header(&HeaderProps { content }: &HeaderProps) -> Html {
     html! {
         <header class="header">
             if !(is_phone && is_run) {
-                { page_link("brand", "./".to_owned(), false, "Consistory".into(), store.action(Action::Open(url::tour()))) }
+                { page_link("brand", "./".to_owned(), false, "Consistory".into(), Entry::Home.onclick(store)) }
             }
             if is_run {
                 { location::menus(store) }
             }
             if !linked.is_empty() {
                 <nav class="sections" aria-label={store.word("header.sections")}>
-                    { row(linked.iter().map(|entry| html! { <>{ entry.link(store) }</> }).collect()) }
+                    { row(linked.iter().map(|entry| entry.link(store)).collect()) }
                 </nav>
             }
             if !is_phone {
@@ -100,23 +99,25 @@ fn search_button(store: &Store) -> Html {
 /// Renders the menu with everything that is not `linked` and has no button.
 fn more_menu(store: &Store, content: Content, layout: Layout, linked: &[Entry]) -> Html {
     let is_phone = layout == Layout::Phone;
+    let id = if content == Content::Dialog { "dialog-menu" } else { "more-menu" };
+    let has_run = matches!(content, Content::Run | Content::Exercise { .. });
     let is_offered = |entry: &&Entry| match entry {
         Entry::Search => is_phone,
-        Entry::Share => content == Content::Run && is_phone,
+        Entry::Home | Entry::Share => content == Content::Run && is_phone,
         Entry::Embed => content == Content::Run,
-        Entry::Legend => content != Content::Text,
-        Entry::Fullscreen => content != Content::Text && fullscreen::is_available(),
+        Entry::Legend => has_run,
+        Entry::Fullscreen => has_run && fullscreen::is_available(),
         _ => !linked.contains(entry),
     };
     let group = |entries: &[Entry]| {
-        let items = entries.iter().filter(is_offered).map(|entry| entry.item(store, MENU));
+        let items = entries.iter().filter(is_offered).map(|entry| entry.item(store, id));
         html! { <div class="menu-section">{ row(items.collect()) }</div> }
     };
     let items = row(vec![
-        group(&[&Entry::SECTIONS[..], &[Entry::Search]].concat()),
+        group(&[&[Entry::Home][..], &Entry::SECTIONS, &[Entry::Search]].concat()),
         group(&[Entry::Share, Entry::Embed, Entry::Legend, Entry::Fullscreen]),
         group(&[Entry::Language, Entry::Theme, Entry::Help]),
     ]);
     let (symbol, class) = if layout == Layout::Wide { (Icon::More, "button-quiet") } else { (Icon::Menu, "") };
-    menu(MenuButton { id: MENU, title: None, icon: Some(symbol), label: store.word("header.more"), class }, items)
+    menu(MenuButton { id, title: None, icon: Some(symbol), label: store.word("header.more"), class }, items)
 }

@@ -21,7 +21,8 @@ pub(crate) fn SidePanel() -> Html {
     // The name of the log panel depends on the protocol.
     let store = &use_store(Watch::topics(Topics::PARAMETERS).and_view());
     let (layout, is_open) = store.read_view(|view| (view.layout, view.is_side_open));
-    let (panel, has_selection) = store.read_view(|view| (view.panel, view.selection.is_some()));
+    let panel = store.read_view(|view| view.panel);
+    let has_selection = store.read_view(|view| view.selection.is_some());
     let node = use_node_ref();
     let is_drawer = layout == Layout::Medium;
     use_drawer_focus(&node, is_drawer && is_open);
@@ -42,7 +43,7 @@ pub(crate) fn SidePanel() -> Html {
         Layout::Phone => "side sheet",
     };
     let close = store.callback(|store, _| store.choose_panel(None));
-    // They are below the panel, so that a row that is clicked in it does not move. The pseudocode needs the whole height.
+    // The details are below the panel, so that a clicked row does not move. The pseudocode needs the whole height.
     let has_details =
         is_open && has_selection && layout != Layout::Phone && !matches!(panel, Panel::Inspector | Panel::Algorithm);
     html! {

@@ -87,7 +87,7 @@ embed.frame-title: { en: "Consistory: %{title}", zh: "Consistory：%{title}" }
 embed.iframe-why: { en: "A plain iframe, which learning platforms accept.", zh: "普通的 iframe，教学平台均可使用。" }
 embed.iframe: { en: "For any page or course site", zh: "适用于任何网页或课程平台" }
 embed.inline: { en: "To embed the run, put the text of that file into the consistory-run element.", zh: "如需嵌入，请把该文件的文本放入 consistory-run 元素中。" }
-embed.intro: { en: "Embed this run in your own page, with the cluster view, the timeline and one row of controls.", zh: "把此次模拟嵌入自己的网页：包含集群视图、时间线和一行控件。" }
+embed.intro: { en: "Embed this run in your own page, with the cluster view and the timeline.", zh: "把此次模拟嵌入自己的网页：包含集群视图和时间线。" }
 embed.goal: { en: "Goal to show", zh: "显示目标" }
 embed.loop: { en: "Loop a time range", zh: "循环播放一段时间" }
 embed.no-goal: { en: "None", zh: "无" }
@@ -129,7 +129,7 @@ help.grab-lane: { en: "In a scripted space-time diagram, drag from one process's
 help.grab-link: { en: "Drag a card onto another to cut the link between them, in one or both directions.", zh: "把一张卡片拖到另一张上：单向或双向切断两者间的链路。" }
 help.grab-message: { en: "Select a message to drop, hold, delay or deliver it.", zh: "选中消息：可丢弃、扣留、延迟或立即送达。" }
 help.grab-timeline: { en: "Drag along the timeline to go to any time. Editing the past creates a branch.", zh: "沿时间线拖动可跳转到任意时刻。在过去的时刻操作会创建新分支。" }
-help.grab-twin: { en: "Each gesture also has a button, in “Faults”, in “Details” or beside the timeline.", zh: "以上操作都有对应按钮，位于“故障”“详情”或时间线旁。" }
+help.grab-twin: { en: "Each gesture also has a button, in “Faults”, in “Details” or under “Step by event” beside the timeline.", zh: "以上操作都有对应按钮，位于“故障”“详情”或时间线旁的“按事件单步”中。" }
 
 help.grab-wall: { en: "Draw a line across the cluster view to partition the nodes and clients. On a touch screen, press and hold first.", zh: "在集群视图空白处画线，可按位置将节点和客户端分区。使用触摸屏时请先长按。" }
 help.grab: { en: "Mouse and touch", zh: "鼠标与触摸操作" }
@@ -735,8 +735,6 @@ announce.acts: { en: "%{node}: %{role}.", zh: "%{node}：%{role}。" }
 announce.broken: { en: "Violated: %{property}.", zh: "被违反：%{property}。" }
 announce.committed: { en: "Committed up to entry %{entry}: %{what}.", zh: "已提交到条目 %{entry}：%{what}。" }
 announce.leads: { en: "%{node}: %{role}, %{badge}.", zh: "%{node}：%{role}，%{badge}。" }
-
-# Tutorial
 
 sources.title: { en: "Sources: %{works}", zh: "出处：%{works}" }
 

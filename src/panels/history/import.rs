@@ -38,6 +38,7 @@ thread_local! {
 
 /// Shows the panel with its import form expanded and focused, which may be after its download.
 pub(crate) fn open_checker(store: &Store) {
+    store.update_view(ViewChange::CloseDialog);
     // A comparison has no side panel, nor have most pages of the course.
     if store.course().is_some() || store.read(|session| session.as_contest().is_some()) {
         store.open("");

@@ -1,0 +1,17 @@
+//! The stored picture of a protocol, for pages that load it on demand.
+
+use crate::ui::lazy::Pictured;
+use consistory_catalog::thumbnail_of;
+use yew::prelude::*;
+
+/// The picture of the protocol that the context names.
+#[component]
+pub(crate) fn Thumbnail() -> Html {
+    use_context::<Pictured>().and_then(|Pictured(protocol)| picture(protocol)).unwrap_or_default()
+}
+
+/// Renders the picture of a protocol, if it has one.
+pub(super) fn picture(protocol: &str) -> Option<Html> {
+    // The pictures are files of the repository.
+    thumbnail_of(protocol).map(|svg| Html::from_html_unchecked(svg.into()))
+}

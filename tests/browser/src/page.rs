@@ -93,27 +93,40 @@ impl<'browser> Page<'browser> {
         });
     }
 
-    /// Shows a panel of the side panel, through its tab or the menu of further panels. Works in any language.
+    /// Returns the name of the panel that is shown.
+    pub fn open_panel(&self) -> Option<String> {
+        let script = "return document.querySelector('.side:not([hidden]) .side-title')?.textContent ?? null";
+        self.browser.execute(script, &[]).as_str().map(str::to_owned)
+    }
+
+    /// Shows a panel, through its button or the menu of panels. Works in any language.
     pub fn show_panel(&self, name: &str) {
-        self.browser.wait_until("the tabs", || self.browser.has("tab", "*").then_some(()));
-        if self.browser.has("tab", name) {
-            return self.browser.click("tab", name);
+        let [toolbar, menus @ ..] = if self.is_english() {
+            ["Toolbar", "More panels", "Panels"]
+        } else {
+            ["工具栏", "更多面板", "面板"]
+        };
+        let menu =
+            self.browser.wait_until("the panels", || menus.into_iter().find(|menu| self.browser.has("button", menu)));
+        if self.open_panel().as_deref() == Some(name) {
+            return;
         }
-        let is_english = self.attribute("lang").is_some_and(|lang| lang == "en");
-        let menu = if is_english { "More panels" } else { "更多面板" };
-        self.browser.click("button", menu);
-        self.browser.click_within("button", name, menu);
+        if self.browser.has_within("button", name, toolbar) {
+            self.browser.click_within("button", name, toolbar);
+        } else {
+            self.browser.click("button", menu);
+            self.browser.click_within("button", name, menu);
+        }
+        self.browser.wait_until(name, || (self.open_panel()? == name).then_some(()));
     }
 
-    /// Ends the tutorial, during which a crash or a partition starts playback. The focus stays where it is.
-    pub fn skip_tutorial(&self) {
-        self.browser.call_on(".welcome > button", "click()");
-    }
-
-    /// Clicks a command of the header, in its menu if it has no button.
+    /// Clicks a link or a command of the header or the toolbar, in the header's menu if it is not shown.
     pub fn command(&self, name: &str) {
-        let menu = if self.attribute("lang").is_some_and(|lang| lang == "en") { "More" } else { "更多" };
+        let menu = if self.is_english() { "More" } else { "更多" };
         self.browser.wait_until("the header", || self.browser.has("button", menu).then_some(()));
+        if self.browser.has("link", name) {
+            return self.browser.click("link", name);
+        }
         if !self.browser.has("button", name) {
             self.browser.click("button", menu);
         }
@@ -122,7 +135,25 @@ impl<'browser> Page<'browser> {
 
     /// Shows the panel of the protocol's own state, whose name depends on the protocol.
     pub fn show_state_panel(&self) {
-        self.browser.call_on("#side-tab-2", "click()");
+        self.browser.call_on("#panel-menu > :nth-child(2)", "click()");
+    }
+
+    /// Shows the controls for single events and the branch menu. Works in any language.
+    pub fn show_event_controls(&self) {
+        let is_shown = "return document.querySelector('.timeline-events') !== null";
+        if self.browser.execute(is_shown, &[]) == json!(false) {
+            self.browser.click("button", if self.is_english() { "Step by event" } else { "按事件单步" });
+        }
+    }
+
+    /// Clicks one of the buttons that move by event, such as "Step forward".
+    pub fn step(&self, button: &str) {
+        self.show_event_controls();
+        self.browser.click("button", button);
+    }
+
+    fn is_english(&self) -> bool {
+        self.attribute("lang").is_some_and(|lang| lang == "en")
     }
 
     /// Returns the number and the text of the walkthrough's current step.
@@ -191,11 +222,11 @@ impl<'browser> Page<'browser> {
         self.position()
     }
 
-    /// Returns the 1-based number of the current branch and the number of branches.
+    /// Returns the 1-based number of the current branch and the number of branches. A single one has no menu.
     pub fn branches(&self) -> [usize; 2] {
         let button = self.browser.names("button").into_iter().find(|name| name.starts_with("Branches: "));
         let mut numbers = button.iter().flat_map(|name| name.split(' ')).filter_map(|word| word.parse().ok());
-        [numbers.next(), numbers.next()].map(|number| number.unwrap_or(0))
+        [numbers.next(), numbers.next()].map(|number| number.unwrap_or(1))
     }
 
     /// Returns the text of every error notice.

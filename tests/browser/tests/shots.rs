@@ -75,14 +75,8 @@ fn readme_animation() {
 /// Opens a run that violates a property, by pasting its scenario as a user would.
 fn open_violation<'browser>(browser: &'browser Browser, query: &str, lang: &str) -> Page<'browser> {
     let page = Page::open(browser, query);
-    let [share, more, open] =
-        if lang == "en" { ["Share link", "More", "Open"] } else { ["分享链接", "更多", "打开"] };
-    if browser.has("button", share) {
-        browser.click("button", share);
-    } else {
-        browser.click("button", more);
-        browser.click("button", share);
-    }
+    let [share, open] = if lang == "en" { ["Share link", "Open"] } else { ["分享链接", "打开"] };
+    page.command(share);
     page.paste(VIOLATED);
     browser.click("button", open);
     page.wait_for_position("the mutant's run", |position| position.steps > 20);

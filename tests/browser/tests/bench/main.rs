@@ -44,7 +44,7 @@ fn frame_ms() {
     }
     let site = sites::strict();
     let browser = Browser::start(Engine::Chromium);
-    let page = Page::open(&browser, &format!("{}?lang=en&stops=0", site.address()));
+    let page = Page::open(&browser, &format!("{}?lang=en&stops=0#/p/raft", site.address()));
     page.wait_for_leader_except(&[]);
     measure_frames(&browser, "frame_ms");
 }
@@ -77,7 +77,7 @@ fn frame_ms_with_1000_messages() {
     let count = browser
         .wait_until("many messages", || browser.execute(in_flight, &[]).as_f64().filter(|count| *count >= 1000.0));
     print("messages_in_flight", count, "messages");
-    browser.click("tab", "Log");
+    page.show_panel("Log");
     page.play();
     measure_frames(&browser, "frame_ms_with_1000_messages");
 }

@@ -39,7 +39,7 @@ const VIEWS: [[&str; 2]; 7] = [
     ["Parameters", "参数"],
 ];
 const MENUS: [[&str; 2]; 3] =
-    [["More panels", "更多面板"], ["Choose a scenario", "选择场景"], ["Branches: *", "分支: *"]];
+    [["More panels", "更多面板"], ["Choose a scenario*", "选择场景*"], ["Branches: *", "分支: *"]];
 
 /// Checks every dialog and view in both themes and languages, and at tablet, phone and embed sizes.
 pub(crate) fn dialogs_and_sizes_have_no_violations(engine: Engine) {
@@ -57,6 +57,7 @@ pub(crate) fn dialogs_and_sizes_have_no_violations(engine: Engine) {
             page.show_panel(view[language]);
             audit(&page, &format!("{query} {}", view[language]), &mut found);
         }
+        page.show_event_controls();
         for menu in MENUS {
             browser.click("button", menu[language]);
             audit(&page, &format!("{query} {}", menu[language]), &mut found);

@@ -73,7 +73,7 @@ pub(crate) fn fifteen_lines_stay_in_view(engine: Engine) {
     browser.click("article", "n1, *");
     let script = "const list = document.querySelector('.code-procedures'), row = list?.querySelector('.code-toggle');
         if (!row) return null;
-        const [own, panel] = [list, list.closest('.tab-panel')].map((element) => element.getBoundingClientRect());
+        const [own, panel] = [list, list.closest('.side-panel')].map((element) => element.getBoundingClientRect());
         return (Math.min(own.bottom, panel.bottom) - Math.max(own.top, panel.top)) / parseFloat(getComputedStyle(row).minHeight);";
     let lines = browser.wait_until("the pseudocode", || browser.execute(script, &[]).as_f64());
     assert!(lines >= 15.0, "{lines} lines");

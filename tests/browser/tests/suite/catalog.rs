@@ -25,7 +25,7 @@ pub(crate) fn catalog_lists_everything_and_keeps_the_run(engine: Engine) {
     let page = Page::open(&browser, &format!("{}?lang=en&autoplay=0#/p/raft/stale-leader?t=600ms", site.address()));
     page.click_on_card("n3", "Crash*");
     let edited = page.position();
-    browser.click("button", "Catalog");
+    page.command("Catalog");
     wait_for_fragment(&browser, "#/catalog");
     wait_for_text(&browser, ".catalog", "Used in: etcd");
     assert_eq!(count(&browser, ".entry-picture svg"), count(&browser, ".entry-link[href^='#/p/']"));
@@ -44,7 +44,7 @@ pub(crate) fn catalog_lists_everything_and_keeps_the_run(engine: Engine) {
 
     for (entry, opened) in [("Map of consistency models", ".atlas-model"), ("History checker", "#own-invitation[open]")]
     {
-        browser.click("button", "Catalog");
+        page.command("Catalog");
         browser.focus("button", entry);
         browser.press_key(&Key::Enter);
         browser.wait_until(entry, || (count(&browser, opened) > 0).then_some(()));

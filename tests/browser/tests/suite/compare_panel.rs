@@ -42,7 +42,7 @@ pub(crate) fn instants_and_branches_are_compared(engine: Engine) {
     browser.press_key(&Key::Home);
     browser.click("button", "Pin current time");
     wait_for_text(&browser, "No differences in node state.");
-    browser.click("tab", "Log");
+    page.show_panel("Log");
     browser.focus("slider", "Simulation time");
     browser.press_key(&Key::End);
     page.show_panel("Compare");

@@ -67,7 +67,7 @@ pub(crate) fn runs_share_clock_and_edits(engine: Engine) {
     page.wait_for_position("the partition", |position| position.time_us == 900_000);
     wait_for_stages(&browser);
     assert_eq!(assert_one_clock(&page), 900_000);
-    browser.click("button", "Step forward");
+    page.step("Step forward");
     page.wait_for_position("the next event of any run", |position| position.time_us > 900_000);
     assert_one_clock(&page);
 
@@ -199,7 +199,7 @@ pub(crate) fn opens_from_scenario_menu(engine: Engine) {
     let site = sites::strict();
     let browser = Browser::start(engine);
     let page = Page::open(&browser, &format!("{}?lang=en&autoplay=0", site.address()));
-    browser.click("button", "Choose a scenario");
+    browser.click("button", "Choose a scenario*");
     browser.click("button", "Replication under a network partition*");
     wait_for_stages(&browser);
     assert_eq!(assert_one_clock(&page), 0);

@@ -37,7 +37,7 @@ pub(crate) fn lesson_challenge_and_exercise_are_completed(engine: Engine) {
     let (site, browser) = (sites::strict(), Browser::start(engine));
     browser.resize(1440, 900);
     let page = Page::open(&browser, &format!("{}?lang=en&autoplay=0#/p/raft/start", site.address()));
-    browser.click("button", "Course");
+    page.command("Course");
     browser.click("link", "Raft elections");
     take_lesson(&page);
     browser.click("link", "Get n3 elected*");

@@ -24,7 +24,7 @@ pub(crate) fn user_builds_a_comparison(engine: Engine) {
     let browser = Browser::start(engine);
     let start = format!("{}?lang=en&autoplay=0", site.address());
     let page = Page::open(&browser, &start);
-    browser.click("button", "Choose a protocol");
+    browser.click("button", "Choose a protocol*");
     browser.click("button", "Compare protocols…*");
     browser.select("Protocol 2", "Multi-Paxos");
     browser.click("button", "Add a protocol");
@@ -90,7 +90,7 @@ pub(crate) fn check_menu_keys(browser: &Browser, address: &str) {
         });
     };
     let open = || {
-        browser.focus("button", "Choose a protocol");
+        browser.focus("button", "Choose a protocol*");
         browser.press_key(&Key::Enter);
     };
     open();

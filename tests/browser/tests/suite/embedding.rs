@@ -216,7 +216,7 @@ pub(crate) fn custom_element_accepts_inline_scenario(engine: Engine) {
     };
     wait_for_attribute("lang", "zh-Hans");
     // Click inside the frame to give it the keyboard focus.
-    browser.click("button", "前进一个事件");
+    Page::attach(&browser).step("前进一个事件");
     browser.press_key(&Key::PageDown);
     browser.leave_frame();
     browser.wait_until("the key event to reach the host", || {

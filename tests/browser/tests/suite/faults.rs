@@ -104,7 +104,7 @@ pub(crate) fn selected_event_highlights_its_causes(engine: Engine) {
     browser.wait_until("highlighted events", || (browser.execute(lit, &[]).as_u64() > Some(0)).then_some(()));
 
     // Clicking a log entry explains its state.
-    browser.click("tab", "Log");
+    page.show_panel("Log");
     browser.call_on(".cell-button", "click()");
     browser.wait_until("the explanation", || text_of(&browser, ".answer summary").contains("ntry 1").then_some(()));
     page.assert_no_errors();

@@ -43,7 +43,11 @@ pub(crate) fn full_screen_enlarges_the_run(engine: Engine) {
         browser.settle();
         let sizes = || numbers::<4>(&browser.execute(SIZES, &[])).expect("four sizes");
         let before = sizes();
-        browser.click("button", "Full screen");
+        if query.is_empty() {
+            page.command("Full screen");
+        } else {
+            browser.click("button", "Full screen");
+        }
         browser.wait_until("a larger diagram", || (sizes()[1] > before[1]).then_some(()));
         browser.settle();
         // The diagram's text is compared with its regular size, since a large window already zooms it.

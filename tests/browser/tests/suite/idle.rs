@@ -48,8 +48,7 @@ fn wait_for_requests(browser: &Browser, count: u64) {
 pub(crate) fn paused_page_requests_no_frames(engine: Engine) {
     let site = sites::plain();
     let browser = Browser::start(engine);
-    let page = Page::open(&browser, &format!("{}?lang=en&stops=0", site.address()));
-    page.skip_tutorial();
+    let page = Page::open(&browser, &format!("{}?lang=en&stops=0#/p/raft", site.address()));
     inject(&browser, COUNTER);
     // Wait for the lazily loaded tools, which also request frames and timers.
     let has_tools = "return Boolean(document.querySelector('div.sr-only[role=status]'))";
@@ -59,7 +58,7 @@ pub(crate) fn paused_page_requests_no_frames(engine: Engine) {
     browser.wait_until("no frames while paused", || (count_requests(&browser) == 0).then_some(()));
     // The page stays idle, and becomes idle again after an edit.
     assert_eq!(count_requests(&browser), 0);
-    browser.click("button", "Step forward");
+    page.step("Step forward");
     page.click_on_card("n1", "Crash");
     browser.wait_until("no frame after an edit", || (count_requests(&browser) == 0).then_some(()));
     // Frames resume with playback.
@@ -85,7 +84,7 @@ pub(crate) fn playback_stops_at_the_end_of_virtual_time(engine: Engine) {
 pub(crate) fn hidden_page_requests_no_frames(engine: Engine) {
     let site = sites::plain();
     let browser = Browser::start(engine);
-    let page = Page::open(&browser, &format!("{}?lang=en&stops=0", site.address()));
+    let page = Page::open(&browser, &format!("{}?lang=en&stops=0#/p/raft", site.address()));
     inject(&browser, COUNTER);
     assert!(page.is_playing());
     inject(

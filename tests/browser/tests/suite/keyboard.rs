@@ -101,8 +101,7 @@ impl Keyboard<'_> {
 pub(crate) fn workflow_needs_no_pointer(engine: Engine) {
     let site = sites::strict();
     let browser = Browser::start(engine);
-    let page = Page::open(&browser, &format!("{}?lang=en&stops=0", site.address()));
-    page.skip_tutorial();
+    let page = Page::open(&browser, &format!("{}?lang=en&stops=0#/p/raft", site.address()));
     let keyboard = Keyboard { page: &page };
 
     // Space toggles playback while no control has the focus.
@@ -336,13 +335,19 @@ fn finish_story(keyboard: &Keyboard) {
         // The position is published before the step and its button are rendered.
         browser.wait_until("the next step's text", || (keyboard.page.step_text() != text).then_some(()));
     }
+    keyboard.wait_for_focus("Try this");
+    keyboard.press_key(&Key::Enter);
     keyboard.wait_for_focus("Continue");
+    // The arrow keys step by event wherever the control with the focus has no use for them.
+    let end = keyboard.page.position();
+    keyboard.press_key(&Key::Right);
+    keyboard.page.wait_for_position("the next event", |position| position.steps > end.steps);
 }
 
 fn open_and_close_dialogs(keyboard: &Keyboard) {
     let browser = keyboard.browser();
     for dialog in ["Legend", "Help and shortcuts", "Faults", "Request", "Share link"] {
-        let menu = dialog.starts_with("Help").then_some("More");
+        let menu = matches!(dialog, "Legend" | "Help and shortcuts").then_some("More");
         for button in menu.into_iter().chain([dialog]) {
             press(keyboard, "button", button);
         }
@@ -352,11 +357,11 @@ fn open_and_close_dialogs(keyboard: &Keyboard) {
         keyboard.wait_for_focus(menu.unwrap_or(dialog));
     }
     browser.resize(900, 900);
-    browser.wait_until("the panel to become a drawer", || (!browser.has("tab", "*")).then_some(()));
-    press(keyboard, "button", "Side panel");
-    keyboard.wait_for_focus("Messages");
-    press(keyboard, "button", "Close");
-    keyboard.wait_for_focus("Side panel");
+    browser.wait_until("the panel to become a drawer", || keyboard.page.open_panel().is_none().then_some(()));
+    show_panel(keyboard, "Messages");
+    keyboard.wait_for_focus("Close the panel");
+    keyboard.press_key(&Key::Enter);
+    keyboard.wait_for_focus("More panels");
     // The drawer's delayed effect puts the focus there once more, and would take it from the next control.
     browser.wait_until("the delayed effects", || (browser.execute("return window.delayed", &[]) == 0).then_some(()));
     browser.resize(1440, 900);

@@ -128,7 +128,7 @@ pub(crate) fn search_and_futures_open_their_runs(engine: Engine) {
     browser.wait_until("two leaders", || (page.nodes("Leader").len() == 2).then_some(()));
 
     page.set_fragment("#/p/raft/figure-8?mutant=count-old-terms&t=340ms");
-    browser.call_on(".check.state-bad summary", "click()");
+    browser.click("button", "✗Leader Completeness: violated");
     browser.click("button", "When did it become inevitable?");
     browser.click("button", "Cause 1");
     browser.wait_until("the first cause", || page.attribute("data-time").filter(|time| time == "271000"));

@@ -55,6 +55,7 @@ pub(crate) fn nodes_are_counted_and_navigable(engine: Engine) {
     wait_for_selection("n468: ");
     browser.press_key(&Key::Down);
     wait_for_selection("n568: ");
+    browser.click_within("button", "Details", "Toolbar");
     browser.wait_until("the node's actions", || browser.has("button", "Crash").then_some(()));
     browser.click("button", "Crash");
     wait_for_selection("n568: Crashed");
@@ -101,7 +102,7 @@ pub(crate) fn zoom_switches_to_cards(engine: Engine) {
     assert_eq!(count_visible(&browser, ".crowd-overview"), 1);
     assert!(count_visible(&browser, ".crowd-cards .card") < 100, "{engine:?}: only visible nodes have cards");
 
-    browser.click("tab", "Replicas");
+    page.show_panel("Replicas");
     browser.wait_until("the board", || (count_visible(&browser, ".board tbody tr") == 12).then_some(()));
     page.assert_no_errors();
 }

@@ -105,10 +105,10 @@ pub(crate) fn dialogs_fit_on_a_phone(engine: Engine) {
     browser.resize(390, 844);
     for (language, lang) in ["en", "zh"].into_iter().enumerate() {
         let address = format!("{}?lang={lang}&autoplay=0#/p/raft/stale-leader?t=600ms", site.address());
-        Page::open(&browser, &address).position();
+        let page = Page::open(&browser, &address);
+        page.position();
         for dialog in DIALOGS {
-            browser.click("button", ["More", "更多"][language]);
-            browser.click("button", dialog[language]);
+            page.command(dialog[language]);
             browser.settle();
             let problems = [lines(&browser.execute(CLIPPED, &[])), violations(&browser)].concat();
             found.extend(problems.into_iter().map(|line| format!("{}: {line}", dialog[language])));

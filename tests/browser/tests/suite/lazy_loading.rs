@@ -24,7 +24,7 @@ pub(crate) fn protocols_load_on_demand(engine: Engine) {
     let site = sites::strict();
     let browser = Browser::start(engine);
     let page = Page::open(&browser, &format!("{}?lang=en&autoplay=0", site.address()));
-    browser.click("button", "Choose a protocol");
+    browser.click("button", "Choose a protocol*");
     wait_for(&browser, "tools");
     let epidemics = browser.wait_until("the menu", || {
         browser.names("button").into_iter().find(|name| name.starts_with("Gossip protocols"))

@@ -58,7 +58,7 @@ pub(crate) fn invalid_links_show_one_error(engine: Engine) {
 
 /// Edits the run and returns its link.
 fn edited_link(page: &Page) -> String {
-    page.browser().click("button", "Next notable event");
+    page.step("Next notable event");
     page.wait_for_position("a step", |position| position.steps > 0);
     page.click_on_card("n1", "Crash");
     let browser = page.browser();
@@ -77,6 +77,6 @@ fn assert_one_error(page: &Page, case: &str, message: &str) {
 
 fn assert_works(page: &Page) {
     let before = page.position();
-    page.browser().click("button", "Step forward");
+    page.step("Step forward");
     page.wait_for_position("the page to work", |position| position.steps > before.steps);
 }

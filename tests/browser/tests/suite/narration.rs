@@ -26,7 +26,7 @@ pub(crate) fn custom_title_and_story_are_shown(engine: Engine) {
     browser.click("button", "Open");
     let wait_for_story = |sentence: &str| {
         browser.wait_until(format!("the story to say {sentence}"), || {
-            let script = "return [...document.querySelectorAll('.story, .step')].map((one) => one.innerText).join()";
+            let script = "return [...document.querySelectorAll('.location, .step')].map((one) => one.innerText).join()";
             let text = browser.execute(script, &[]);
             text.as_str().is_some_and(|text| text.contains(sentence)).then_some(())
         });
@@ -61,6 +61,7 @@ pub(crate) fn edited_scenario_keeps_its_walkthrough(engine: Engine) {
     let other = sites::strict();
     browser.load(&format!("{}?lang=en&autoplay=0{link}", other.address()));
     let page = Page::attach(&browser);
+    page.show_panel("Walkthrough");
     wait_for_text(&browser, ".story", "Both followers have crashed");
     page.assert_no_errors();
 }
@@ -89,7 +90,7 @@ pub(crate) fn embed_shows_caption_and_goal(engine: Engine) {
     let wait_for_caption = |sentence: &str| {
         browser.enter_frame();
         browser.wait_until(format!("the caption to say {sentence}"), || {
-            let text = browser.execute("return document.querySelector('.caption')?.innerText ?? ''", &[]);
+            let text = browser.execute("return document.querySelector('.caption')?.textContent ?? ''", &[]);
             text.as_str().is_some_and(|text| text.contains(sentence)).then_some(())
         });
         browser.leave_frame();
@@ -100,8 +101,9 @@ pub(crate) fn embed_shows_caption_and_goal(engine: Engine) {
     seek(100);
     wait_for_caption("Step 1 of 2. Nobody leads yet.");
     assert_eq!(browser.execute("return reached", &[]), json!([]));
-    seek(400);
+    seek(160);
     wait_for_caption("Step 2 of 2. n1 asks for votes.");
+    seek(400);
     wait_for_caption("✓ Goal reached: A leader is elected");
     browser.wait_until("the goal event", || {
         (browser.execute("return reached", &[]) == json!(["leader-elected"])).then_some(())

@@ -30,7 +30,7 @@ pub(crate) fn lazy_loads_are_retried(engine: Engine) {
     assert!(!browser.has("dialog", "Share this run"), "the dialog cannot open without its code");
     browser.click("button", "Dismiss");
     // The Chinese translation is unavailable too, so the page stays in English.
-    browser.click("button", "中文 (switch the page to Chinese)");
+    page.command("中文");
     browser.wait_until("the notice about the missing translation", || (!page.error_notices().is_empty()).then_some(()));
     assert!(browser.has("button", "Share link"), "the page stays in English");
     browser.click("button", "Dismiss");
@@ -74,7 +74,7 @@ pub(crate) fn slow_download_shows_a_notice(engine: Engine) {
     browser.cdp("Network.enable", json!({}));
     let slow = json!({ "offline": false, "latency": 1500, "downloadThroughput": -1, "uploadThroughput": -1 });
     browser.cdp("Network.emulateNetworkConditions", slow);
-    browser.click("button", "Choose a protocol");
+    browser.click("button", "Choose a protocol*");
     browser.click("button", "Gossip protocols*");
     let text = "return [...document.querySelectorAll('.notice-text')].some((notice) => notice.textContent.startsWith('Loading'));";
     let is_loading_notice = |expected: bool| browser.execute(text, &[]) == json!(expected);

@@ -1,87 +1,52 @@
-//! What a new user sees: the tagline, the three-step tutorial, the legend, and screen reader announcements.
+//! What a new user sees: the tour, the legend, and screen reader announcements.
 
 use consistory_browser_tests::{Browser, Engine, Key, Page, sites, strings};
 use serde_json::json;
 
-/// The page's tagline.
-const TAGLINE: &str = "Watch, break and rewind protocols.";
-
-/// Returns the text of the welcome banner, or an empty string if there is none.
-fn welcome(browser: &Browser) -> String {
-    let script = "return document.querySelector('.welcome')?.innerText ?? ''";
-    browser.execute(script, &[]).as_str().unwrap_or_default().to_owned()
+fn wait_for_caption(page: &Page, text: &str) {
+    page.browser().wait_until(text, || page.step_text().contains(text).then_some(()));
 }
 
-/// Returns whether each of the three tutorial steps is ticked.
-fn ticked(browser: &Browser) -> Vec<bool> {
-    let script = "return [...document.querySelectorAll('.welcome-number')].map((one) => one.textContent)";
-    strings(&browser.execute(script, &[])).iter().map(|number| number == "✓").collect()
-}
-
-pub(crate) fn first_visit_shows_tutorial(engine: Engine) {
-    let site = sites::strict();
-    let browser = Browser::start(engine);
-    let address = format!("{}?lang=en&autoplay=0&stops=0", site.address());
-    let page = Page::open(&browser, &address);
-    assert!(welcome(&browser).contains(TAGLINE), "{}", welcome(&browser));
-    browser.wait_until("the tutorial", || browser.has("button", "Skip").then_some(()));
-    assert_eq!(ticked(&browser), [false; 3]);
-
-    page.play();
-    let leader = page.wait_for_leader_except(&[]);
-    page.pause();
-    browser.wait_until("the first tick", || (ticked(&browser) == [true, false, false]).then_some(()));
-    assert!(welcome(&browser).contains(&format!("Select {leader}, then “Crash”.")), "{}", welcome(&browser));
-    page.click_on_card(&leader, "Crash");
-    browser.wait_until("the second tick", || (ticked(&browser) == [true, true, false]).then_some(()));
-
-    browser.click("button", "Skip");
-    browser.wait_until("the tutorial to disappear", || welcome(&browser).is_empty().then_some(()));
-    browser.reload();
-    let page = Page::attach(&browser);
-    assert_eq!(welcome(&browser), "", "skipping is remembered");
-    page.command("Help and shortcuts");
-    browser.click("button", "Restart tutorial");
-    browser.wait_until("the tutorial to reappear", || browser.has("button", "Skip").then_some(()));
-    page.assert_no_errors();
-}
-
-/// After the crash that the tutorial suggests, the election is seen without another click.
-pub(crate) fn tutorial_plays_on_after_a_fault(engine: Engine) {
+/// The tour goes on by itself until the user takes over. After the crash that it suggests, the election is seen without
+/// another click.
+pub(crate) fn first_visit_plays_the_tour(engine: Engine) {
     let (site, browser) = (sites::strict(), Browser::start(engine));
-    let page = Page::open(&browser, &format!("{}?lang=en&stops=0", site.address()));
-    let leader = page.wait_for_leader_except(&[]);
-    page.pause();
-    page.click_on_card(&leader, "Crash");
-    assert_ne!(page.wait_for_leader_except(&[&leader]), leader);
+    let page = Page::open(&browser, &format!("{}?lang=en", site.address()));
+    page.wait_for_role("n1", "Leader");
+    browser.focus("slider", "Simulation time");
+    browser.press_key(&Key::End);
+    wait_for_caption(&page, "select n4 and crash it");
+    assert_eq!(page.nodes("Crashed"), ["n1"]);
+
+    browser.click("button", "Try this");
+    wait_for_caption(&page, "Try this: Use Faults");
+    browser.click("button", "Previous step");
+    wait_for_caption(&page, "Step 5 of 5.");
+
+    browser.select("Speed", "1/10×");
+    page.click_on_card("n4", "Crash");
+    page.wait_for_leader_except(&["n1", "n4"]);
     page.assert_no_errors();
 }
 
-/// A shared link shows only the tagline, and an embed shows no banner at all.
-pub(crate) fn shared_link_shows_no_tutorial(engine: Engine) {
-    let site = sites::strict();
-    let browser = Browser::start(engine);
-    let page = Page::open(&browser, &format!("{}?lang=en&autoplay=0", site.address()));
-    page.click_on_card("n1", "Crash");
-    let link = browser.wait_until("the link", || page.attribute("data-link").filter(|link| link.starts_with("#/s/")));
-    let page = Page::open(&browser, &format!("{}?lang=en{link}", site.address()));
-    browser.wait_until("the button that hides the tagline", || browser.has("button", "Hide this line").then_some(()));
-    assert!(welcome(&browser).contains(TAGLINE), "{}", welcome(&browser));
-    assert!(!browser.has("button", "Skip"));
-    page.assert_no_errors();
-    Page::open(&browser, &format!("{}?lang=en&embed=1", site.address()));
-    assert_eq!(welcome(&browser), "");
-}
-
-/// The tutorial can be skipped even if the browser denies access to storage.
-pub(crate) fn tutorial_works_without_storage(engine: Engine) {
-    let site = sites::strict();
-    let browser = Browser::start(engine);
+/// Only the full page without an address shows the tour. It needs no storage, and the help leads back to it.
+pub(crate) fn addresses_and_embeds_keep_their_runs(engine: Engine) {
+    let (site, browser) = (sites::strict(), Browser::start(engine));
     let refuse = "Object.defineProperty(window, 'localStorage', { get() { throw new Error('refused'); } });";
     browser.cdp("Page.addScriptToEvaluateOnNewDocument", json!({ "source": refuse }));
-    let page = Page::open(&browser, &format!("{}?lang=en&autoplay=0", site.address()));
-    browser.click("button", "Skip");
-    browser.wait_until("the tutorial to disappear", || welcome(&browser).is_empty().then_some(()));
+    let wait_for_run = |page: &Page, id: &str| {
+        browser.wait_until(id, || page.attribute("data-link").filter(|link| link.starts_with(&format!("#/p/{id}"))));
+    };
+    for (address, id) in
+        [("", "raft/tour"), ("&embed=1", "raft/start"), ("#/lab", "raft/start"), ("#/p/raft", "raft/start")]
+    {
+        wait_for_run(&Page::open(&browser, &format!("{}?lang=en&autoplay=0{address}", site.address())), id);
+    }
+    let page = Page::attach(&browser);
+    page.show_panel("Events");
+    page.command("Help and shortcuts");
+    browser.click("button", "Open the tour");
+    wait_for_run(&page, "raft/tour");
     page.assert_no_errors();
 }
 
@@ -91,8 +56,7 @@ pub(crate) fn legend_explains_visible_symbols(engine: Engine) {
     let browser = Browser::start(engine);
     let page = Page::open(&browser, &format!("{}?lang=en&autoplay=0#/p/raft/leader-election?t=12ms", site.address()));
     page.wait_for_position("the scenario", |position| position.steps > 5);
-    browser.focus("button", "Legend");
-    browser.press_key(&Key::Enter);
+    page.command("Legend");
     browser.wait_until("the legend", || browser.has("dialog", "Legend").then_some(()));
     let script = "const all = document.querySelector('.legend-all');
         const rest = [...all.querySelectorAll('h3')][1];
@@ -112,8 +76,8 @@ pub(crate) fn legend_explains_visible_symbols(engine: Engine) {
         !canvas.getContext('2d').getImageData(0, 0, canvas.width, canvas.height).data.some((byte) => byte)).length;";
     assert_eq!(browser.execute(script, &[]), json!(0), "{engine:?}: empty canvases");
     browser.press_key(&Key::Escape);
-    let script = "return document.activeElement.textContent";
-    browser.wait_until("the focus on the button", || (browser.execute(script, &[]) == json!("Legend")).then_some(()));
+    let script = "return document.activeElement.getAttribute('aria-label')";
+    browser.wait_until("the focus on the menu", || (browser.execute(script, &[]) == json!("More")).then_some(()));
     page.assert_no_errors();
 }
 

@@ -21,8 +21,9 @@ pub(crate) fn translated_page_keeps_updating(engine: Engine) {
     let browser = Browser::start(engine);
     let open = |visit: &str| {
         let page = Page::open(&browser, &format!("{}?lang=en&autoplay=0&visit={visit}#/p/{SCENARIO}", site.address()));
+        page.show_panel("Events");
         // These load separately, in either order.
-        for text in ["All safety properties hold", "which node gets a thick border?"] {
+        for text in ["Properties hold", "All events"] {
             browser.wait_until(text, || shown(&browser).contains(text).then_some(()));
         }
         page

@@ -13,8 +13,6 @@ pub(crate) fn drawn_partition_includes_clients(engine: Engine) {
     browser.resize(1440, 1000);
     let page = Page::open(&browser, &format!("{}{LED_BY_N4}", site.address()));
     page.position();
-    // The hint for new users is loaded late, and then covers the start of the drag.
-    browser.call_on(".welcome button", "click()");
     browser.settle();
     // Drag from between the two clients down to between n4 and n3.
     browser.drag_over("region", "Cluster view", [0.36, 0.03], [0.26, 0.97]);

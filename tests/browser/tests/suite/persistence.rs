@@ -35,10 +35,10 @@ fn random_numbers() -> impl FnMut() -> u64 {
 /// Creates a branch by crashing a node in the run's past, and waits until the URL reflects it.
 fn create_branch(page: &Page) -> Position {
     let browser = page.browser();
-    browser.click("button", "Next notable event");
-    browser.click("button", "Next notable event");
+    page.step("Next notable event");
+    page.step("Next notable event");
     let ahead = page.wait_for_position("some events", |position| position.steps > 6);
-    browser.click("button", "Previous notable event");
+    page.step("Previous notable event");
     page.wait_for_position("an earlier event", |position| position.steps < ahead.steps);
     let before = hash(browser);
     page.click_on_card("n1", "Crash");
@@ -97,7 +97,7 @@ pub(crate) fn back_returns_to_previous_run(engine: Engine) {
     let entries = "return history.length";
     let first = create_branch(&page);
     let before = browser.execute(entries, &[]).as_u64().unwrap_or_default();
-    browser.click("button", "Choose a scenario");
+    browser.click("button", "Choose a scenario*");
     browser.click("button", "Split vote*");
     let title = |prefix: &'static str| {
         browser.wait_until(prefix, || {
@@ -107,7 +107,7 @@ pub(crate) fn back_returns_to_previous_run(engine: Engine) {
     };
     title("Split vote");
     let opened = page.wait_for_position("another run", |position| position.digest != first.digest);
-    browser.click("button", "Next notable event");
+    page.step("Next notable event");
     let second = page.wait_for_position("its next notable event", |position| position.steps > opened.steps);
     // The cursor is between two simultaneous events, which a gallery URL cannot express.
     wait_for_address(&page, "#/s/1");
@@ -143,7 +143,7 @@ pub(crate) fn works_without_storage_or_history(engine: Engine) {
     page.click_on_card("n2", "Crash");
     page.wait_for_position("the edit", |position| position.digest != branched.digest);
     wait_for_notice(&browser, "The browser did not let the page update its URL");
-    browser.click("button", "Choose a scenario");
+    browser.click("button", "Choose a scenario*");
     browser.click("button", "Split vote*");
     page.wait_for_position("the other run", |position| position.time_us == 100_000);
     assert_eq!(hash(&browser), shown);
@@ -194,7 +194,7 @@ pub(crate) fn two_tabs_keep_their_branches(engine: Engine) {
     let first = browser.open_tab();
     assert_eq!(Page::open(&browser, &format!("{address}{link}")).branches(), [2, 2]);
     let second = browser.switch_to(first);
-    browser.click("button", "Next notable event");
+    Page::attach(&browser).step("Next notable event");
     browser.wait_until("another address", || (hash(&browser) != link).then_some(()));
     let first = browser.switch_to(second);
     browser.reload();

@@ -24,9 +24,10 @@ pub(crate) fn playback_pauses_at_story_lines(engine: Engine) {
     browser.wait_until("another line", || (text() != line).then_some(()));
 
     // A dialog pauses the run, which resumes when the dialog closes.
+    page.show_panel("Walkthrough");
     browser.click("switch", "Pause at each step");
     page.play();
-    browser.wait_until("playback to pass the last step", || text().starts_with("Step 5 of 5").then_some(()));
+    browser.wait_until("playback to pass the last step", || browser.has("button", "Try this").then_some(()));
     page.command("Help and shortcuts");
     let held = page.position();
     browser.execute_async("setTimeout(arguments[0], 300)", &[]);
@@ -58,9 +59,9 @@ pub(crate) fn idle_periods_are_fast_forwarded(engine: Engine) {
     browser.wait_until("an election", || (!page.nodes("Candidate").is_empty()).then_some(()));
     page.pause();
     // Fast-forwarding has not changed the run.
-    browser.click("button", "Next notable event");
+    page.step("Next notable event");
     page.wait_for_position("the leader", |position| position.time_us == 195_208);
-    browser.click("button", "Next notable event");
+    page.step("Next notable event");
     page.wait_for_position("the commit", |position| position.time_us == 221_729);
     page.assert_no_errors();
 }

@@ -5,8 +5,7 @@ use consistory_browser_tests::{Browser, Engine, Page, sites};
 pub(crate) fn works_with_a_pointer(engine: Engine) {
     let site = sites::strict();
     let browser = Browser::start(engine);
-    let page = Page::open(&browser, &format!("{}?lang=en&stops=0", site.address()));
-    page.skip_tutorial();
+    let page = Page::open(&browser, &format!("{}?lang=en&stops=0#/p/raft", site.address()));
     assert!(page.is_playing(), "the page opens straight into a live run");
     browser.select("Speed", "1/10×");
 

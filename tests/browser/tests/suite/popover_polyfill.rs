@@ -31,8 +31,9 @@ pub(crate) fn menus_open_without_popovers(engine: Engine) {
     let browser = Browser::start(engine);
     let page = Page::open(&browser, &format!("{}?lang=en&autoplay=0#/p/paxos/one-round", site.address()));
     assert_eq!(open_menus(&browser), [""; 0], "{engine:?}: no menu is open at first");
+    page.show_event_controls();
 
-    browser.click("button", "Choose a protocol");
+    browser.click("button", "Choose a protocol*");
     wait_for_menus(&browser, &["protocol-menu"]);
     browser.wait_until("the menu beside its button", || is_in_place(&browser).then_some(()));
     // Opening another menu closes the first, and a menu's button toggles it.
@@ -42,12 +43,12 @@ pub(crate) fn menus_open_without_popovers(engine: Engine) {
     browser.click("button", "Branches: *");
     wait_for_menus(&browser, &[]);
     // A click outside also closes the menu.
-    browser.click("button", "Choose a protocol");
+    browser.click("button", "Choose a protocol*");
     wait_for_menus(&browser, &["protocol-menu"]);
-    browser.click("button", "Next notable event");
+    page.step("Next notable event");
     wait_for_menus(&browser, &[]);
-    browser.click("button", "Choose a protocol");
-    browser.click_within("button", "Raft*", "Choose a protocol");
+    browser.click("button", "Choose a protocol*");
+    browser.click_within("button", "Raft*", "Choose a protocol*");
     wait_for_menus(&browser, &[]);
     browser.wait_until("Raft", || page.attribute("data-link").filter(|link| link.starts_with("#/p/raft/")).map(|_| ()));
 
@@ -77,6 +78,6 @@ pub(crate) fn single_file_includes_polyfill(engine: Engine) {
     let browser = Browser::start(engine);
     Page::open(&browser, &format!("{}?lang=en&autoplay=0", file.address()));
     assert_eq!(open_menus(&browser), [""; 0]);
-    browser.click("button", "Choose a protocol");
+    browser.click("button", "Choose a protocol*");
     wait_for_menus(&browser, &["protocol-menu"]);
 }

@@ -3,15 +3,12 @@
 use consistory_browser_tests::{Browser, Engine, Page, sites, untranslated};
 use serde_json::json;
 
-const TO_CHINESE: &str = "中文 (switch the page to Chinese)";
-const TO_ENGLISH: &str = "English（切换为英文页面）";
-
 pub(crate) fn language_is_switched_and_remembered(engine: Engine) {
     let site = sites::strict();
     let browser = Browser::start(engine);
     let page = Page::open(&browser, &format!("{}?autoplay=0", site.address()));
     assert_language(&page, "en", "Share link");
-    browser.click("button", TO_CHINESE);
+    page.command("中文");
     assert_language(&page, "zh-Hans", "分享链接");
     browser.reload();
     assert_language(&Page::attach(&browser), "zh-Hans", "分享链接");
@@ -20,7 +17,7 @@ pub(crate) fn language_is_switched_and_remembered(engine: Engine) {
     assert_language(&overridden, "en", "Share link");
     let page = Page::open(&browser, &format!("{}?autoplay=0", site.address()));
     assert_language(&page, "zh-Hans", "分享链接");
-    browser.click("button", TO_ENGLISH);
+    page.command("English");
     assert_language(&page, "en", "Share link");
     page.assert_no_errors();
 }

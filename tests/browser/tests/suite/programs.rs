@@ -131,7 +131,7 @@ pub(crate) fn a_recording_opens_without_the_editor(engine: Engine) {
     let page = Page::open(&browser, &format!("{}?lang=en&autoplay=0", site.address()));
     // A build without npm lacks this element.
     browser.call_on("meta[name=consistory-editor]", "remove()");
-    page.command("Your own code");
+    page.command("Write code");
     wait_for_text(&browser, ".program-source", "Install Node.js");
     drop_file(
         &browser,

@@ -120,7 +120,7 @@ pub(crate) fn story_sheet_leaves_nodes_visible(engine: Engine) {
         browser.resize(size.0, size.1);
         let page = Page::open(&browser, &format!("{}?lang=en&autoplay=0#/p/raft/figure-8?t=480ms", site.address()));
         page.position();
-        browser.call_on(".sheet-handle", "click()");
+        page.show_panel("Walkthrough");
         assert_eq!(problems_at_sizes(&browser, &[size], "story"), [""; 0]);
         let seen = browser.execute(script, &[]);
         // One node is down and shows no term.
@@ -129,7 +129,7 @@ pub(crate) fn story_sheet_leaves_nodes_visible(engine: Engine) {
     browser.resize(390, 844);
     let page = Page::open(&browser, &format!("{}?lang=en&autoplay=0#/p/raft/log-repair?t=20ms", site.address()));
     page.position();
-    browser.click("tab", "Walkthrough");
+    page.show_panel("Walkthrough");
     assert_eq!(problems_at_sizes(&browser, &[(390, 844)], "seven logs"), [""; 0]);
     let ends =
         "return [...document.querySelectorAll('.card .cell:last-child')].map((cell) => cell.textContent).join('')";
@@ -140,16 +140,20 @@ pub(crate) fn story_sheet_leaves_nodes_visible(engine: Engine) {
 pub(crate) fn stage_has_the_assumed_size(engine: Engine) {
     let (site, browser) = (sites::strict(), Browser::start(engine));
     let page = Page::open(&browser, &format!("{}?lang=en&autoplay=0", site.address()));
-    page.skip_tutorial();
     page.set_fragment("#/p/paxos/forced-value?t=86ms");
     page.wait_for_position("the fourth step", |position| position.time_us == 86_000);
     let height = |selector: &str| {
         let script = "return document.querySelector(arguments[0]).getBoundingClientRect().height";
         browser.execute(script, &[json!(selector)]).as_f64().expect("a number")
     };
-    for (size, least) in
-        [((360, 640), 456.0), ((390, 844), 560.0), ((1280, 720), 556.0), ((1440, 900), 736.0), ((1920, 1080), 900.0)]
-    {
+    for (size, least) in [
+        ((360, 640), 416.0),
+        ((390, 844), 560.0),
+        ((1280, 720), 508.0),
+        ((1440, 900), 640.0),
+        ((1920, 1080), 810.0),
+        ((2560, 1440), 1170.0),
+    ] {
         assert_eq!(problems_at_sizes(&browser, &[size], "Paxos"), [""; 0]);
         let (room, figure) = (height(".stage-room"), height(".stage"));
         assert!(room.round() >= least && (figure - room).abs() < 2.0, "{size:?}: {figure} px in {room} px");

@@ -1,7 +1,7 @@
-//! The one side panel: the room that it leaves, the state of its tabs, and the status of the properties.
+//! The one side panel: the room that it leaves, the state of its panels, and the status of the properties.
 
-use consistory_browser_tests::{Browser, Engine, Page, sites};
-use serde_json::{Value, json};
+use consistory_browser_tests::{Browser, Engine, Key, Page, sites};
+use serde_json::Value;
 
 use crate::weak_consistency::wait_for_text;
 
@@ -20,22 +20,31 @@ fn diagram_share(browser: &Browser) -> f64 {
 pub(crate) fn first_screen_is_calm(engine: Engine) {
     let (site, browser) = (sites::strict(), Browser::start(engine));
     browser.resize(1440, 900);
-    let page = Page::open(&browser, &format!("{}?lang=en&autoplay=0", site.address()));
-    wait_for_text(&browser, ".side-status", "All safety properties hold");
-    browser.wait_until("the tutorial", || browser.has("button", "Skip").then_some(()));
+    let address = format!("{}?lang=en&autoplay=0#/p/raft/start", site.address());
+    let page = Page::open(&browser, &address);
+    wait_for_text(&browser, ".check-status", "Properties hold");
     let share = diagram_share(&browser);
-    assert!(share >= 0.55, "the diagram has {share} of the window");
+    assert!(share >= 0.7, "the diagram has {share} of the window");
 
     let occurrences = |text: &str| read(&browser, &format!("document.body.innerText.split({text:?}).length - 1"));
     assert_eq!(occurrences("All five servers start as followers"), 1, "the step appears once");
-    assert_eq!(occurrences("Election Safety"), 0, "the properties are collapsed");
-    let hint = "Send a write from c1";
-    assert_eq!(occurrences(hint), 0, "the tutorial is the only hint");
-    browser.click("button", "Skip");
-    browser.wait_until("the scenario's own hint", || (occurrences(hint) == 1).then_some(()));
+    assert_eq!(occurrences("Send a write from c1"), 0, "the hint waits for the last step");
+    for hidden in ["Step forward", "Branches: *", "Legend", "Full screen"] {
+        assert!(!browser.has("button", hidden), "{hidden}");
+    }
+    for section in ["Catalog", "Course", "Laboratory", "Write code"] {
+        assert!(browser.has("link", section), "{section}");
+    }
 
-    browser.click("button", "Side panel");
-    browser.wait_until("the diagram to widen", || (diagram_share(&browser) > 0.8).then_some(()));
+    // The user's choice of a panel is remembered, and so is closing it.
+    page.show_panel("Algorithm");
+    assert!(diagram_share(&browser) < share - 0.1);
+    assert_eq!(Page::open(&browser, &address).open_panel().as_deref(), Some("Algorithm"));
+    browser.click("button", "Close the panel");
+    assert_eq!(Page::open(&browser, &address).open_panel(), None);
+
+    page.command("Check a history");
+    browser.call_on("#own-invitation[open]", "tagName");
     page.assert_no_errors();
 }
 
@@ -45,7 +54,7 @@ pub(crate) fn panels_keep_their_state(engine: Engine) {
     page.show_panel("Events");
     browser.click("switch", "All events");
     wait_for_text(&browser, ".feed", "Show earlier events");
-    let panel = "document.querySelector('.feed').closest('.tab-panel')";
+    let panel = "document.querySelector('.feed').closest('.side-panel')";
     read(&browser, &format!("{panel}.scrollTop = 300"));
     let newest = || read(&browser, "document.querySelector('.feed .event').textContent");
     let before = newest();
@@ -58,7 +67,7 @@ pub(crate) fn panels_keep_their_state(engine: Engine) {
 
     // A hidden panel costs nothing while the run moves, and catches up when it is shown.
     page.show_panel("Walkthrough");
-    browser.click("button", "Previous notable event");
+    page.step("Previous notable event");
     page.wait_for_position("an earlier event", |position| position.time_us < 600_000);
     browser.settle();
     assert_eq!(newest(), before);
@@ -67,53 +76,47 @@ pub(crate) fn panels_keep_their_state(engine: Engine) {
     page.assert_no_errors();
 }
 
-/// Turning a tablet hides the column. `WebKit` hangs if that happens to an anchored menu, whether open or closed.
+/// Turning a tablet hides the column while its menu is open. `WebKit` hangs if that affects an anchored menu.
 pub(crate) fn panel_can_be_hidden_with_its_menu(engine: Engine) {
     let (site, browser) = (sites::strict(), Browser::start(engine));
     let page = Page::open(&browser, &format!("{}?lang=en&autoplay=0", site.address()));
+    page.show_panel("Events");
     browser.click("button", "More panels");
     browser.resize(900, 900);
-    browser.wait_until("the panel to become a drawer", || (!browser.has("tab", "*")).then_some(()));
-    browser.click("button", "Side panel");
+    browser.wait_until("the panel to become a drawer", || page.open_panel().is_none().then_some(()));
+    browser.press_key(&Key::Escape);
     page.show_panel("Messages");
-    browser.click("button", "Close");
-    browser.wait_until("the drawer to close", || (!browser.has("tab", "*")).then_some(()));
+    browser.click("button", "Close the panel");
+    browser.wait_until("the drawer to close", || page.open_panel().is_none().then_some(()));
     page.assert_no_errors();
 }
 
-/// A phone that is turned, and an embed that becomes narrow, have no room for the branch menu's button.
+/// The branch menu's button goes away with the controls for single events, also while its menu is open.
 pub(crate) fn branch_button_can_be_hidden_with_its_menu(engine: Engine) {
     let (site, browser) = (sites::strict(), Browser::start(engine));
-    let is_shown = |selector: &str| {
-        browser.execute("return document.querySelector(arguments[0]).offsetHeight > 0", &[selector.into()]) == true
-    };
-    for (query, before, after) in [("", (500, 800), (640, 360)), ("&embed=1", (760, 585), (500, 585))] {
-        browser.resize(before.0, before.1);
+    for query in ["", "&embed=1"] {
         let page = Page::open(&browser, &format!("{}?lang=en&autoplay=0{query}", site.address()));
-        browser.call_on(".branch-button", "click()");
-        browser.wait_until("the menu", || is_shown("#branch-menu").then_some(()));
-        browser.resize(after.0, after.1);
-        browser.wait_until("the button to be hidden", || (!is_shown(".branch-button")).then_some(()));
-        browser.resize(before.0, before.1);
-        browser.wait_until("the button to return", || is_shown(".branch-button").then_some(()));
+        page.show_event_controls();
+        browser.click("button", "Branches: *");
+        browser.wait_until("the menu", || browser.has("group", "Branches: *").then_some(()));
+        browser.call_on("[aria-label='Step by event']", "click()");
+        browser.wait_until("the button to be hidden", || (!browser.has("button", "Branches: *")).then_some(()));
+        page.show_event_controls();
+        browser.wait_until("the button to return", || browser.has("button", "Branches: *").then_some(()));
         page.assert_no_errors();
     }
 }
 
-pub(crate) fn status_line_expands_on_a_violation(engine: Engine) {
+pub(crate) fn status_leads_to_a_violation(engine: Engine) {
     let (site, browser) = (sites::strict(), Browser::start(engine));
-    let address = format!("{}?lang=en&autoplay=0#/p/raft/figure-8?mutant=count-old-terms&t=490ms", site.address());
+    let address = format!("{}?lang=en&autoplay=0#/p/raft/figure-8?mutant=count-old-terms&t=350ms", site.address());
     let page = Page::open(&browser, &address);
-    wait_for_text(&browser, ".side-status .check", "Leader Completeness");
-    let status = read(&browser, "document.querySelector('.side-status').innerText");
-    assert!(
-        status.as_str().is_some_and(|text| text.contains("Failed: ") && !text.contains("Election Safety")),
-        "{status}"
-    );
-    browser.click("button", "✗Failed: *");
-    wait_for_text(&browser, ".checks", "Election Safety");
+    wait_for_text(&browser, ".step-alert", "“Leader Completeness” violated");
+    browser.call_on(".mark-symbol.mark-finding", "tagName");
+    browser.click("button", "✗Leader Completeness: violated");
+    wait_for_text(&browser, ".check[open]", "Go to the violation");
     browser.click("button", "Back to the walkthrough");
-    wait_for_text(&browser, ".side-status", "All safety properties hold");
+    wait_for_text(&browser, ".check-status", "Properties hold");
     page.assert_no_errors();
 }
 
@@ -137,17 +140,19 @@ pub(crate) fn violation_is_scrolled_into_sight(engine: Engine) {
     browser.wait_until("the sentence", is_in_sight);
 }
 
-/// A share link opens the panel that was active, including the log, whose number is 0.
+/// A share link opens the panel that was shown, including the log, whose number is 0, and otherwise none.
 pub(crate) fn links_open_their_panel(engine: Engine) {
     let (site, browser) = (sites::strict(), Browser::start(engine));
-    let active = || read(&browser, "document.querySelector('.side [aria-selected=true]')?.textContent ?? null");
-    for panel in ["Log", "Events", "Details", "Properties", "History"] {
+    for panel in [None, Some("Log"), Some("Walkthrough"), Some("Details"), Some("Properties"), Some("History")] {
         let page = Page::open(&browser, &format!("{}?lang=en&autoplay=0#/p/raft/start?t=200ms", site.address()));
-        browser.wait_until("the walkthrough panel", || (active() == "Walkthrough").then_some(()));
-        page.show_panel(panel);
+        if let Some(panel) = panel {
+            page.show_panel(panel);
+        }
         page.click_on_card("n1", "Crash");
         let link = browser.wait_until("a link", || page.attribute("data-link").filter(|link| link.starts_with("#/s/")));
-        Page::open(&browser, &format!("{}?lang=en&theme=light{link}", site.address()));
-        browser.wait_until(panel, || (active() == json!(panel)).then_some(()));
+        // Another origin does not remember the choice.
+        let other = sites::strict();
+        let page = Page::open(&browser, &format!("{}?lang=en{link}", other.address()));
+        assert_eq!(page.open_panel().as_deref(), panel);
     }
 }

@@ -124,7 +124,7 @@ pub(crate) fn open_page_survives_an_update(engine: Engine) {
     browser.wait_until("the open protocol's files", || page.attribute("data-link"));
     site.deploy_update();
     assert_eq!(browser.execute_async(UPDATE, &[]), json!(true), "the new version waits");
-    browser.click("button", "中文 (switch the page to Chinese)");
+    page.command("中文");
     browser.wait_until("the page in Chinese", || (page.attribute("lang").as_deref() == Some("zh-Hans")).then_some(()));
     page.assert_no_errors();
 }

@@ -6,12 +6,12 @@ use consistory_browser_tests::{Browser, Engine, Page, sites};
 pub(crate) fn unsplit_page_works(engine: Engine) {
     let site = sites::trunk();
     let browser = Browser::start(engine);
-    let page = Page::open(&browser, &format!("{}?lang=en&stops=0", site.address()));
+    let page = Page::open(&browser, &format!("{}?lang=en&stops=0#/p/raft", site.address()));
     browser.select("Speed", "1/10×");
     page.wait_for_leader_except(&[]);
     page.pause();
 
-    browser.click("button", "Choose a protocol");
+    browser.click("button", "Choose a protocol*");
     browser.click("button", "Multi-Paxos*");
     browser
         .wait_until("Multi-Paxos", || page.attribute("data-link").filter(|link| link.starts_with("#/p/multi-paxos")));

@@ -45,7 +45,7 @@ pub(crate) fn uploaded_histories_are_checked(engine: Engine) {
     assert_eq!(browser.execute(address, &[]), before, "the address does not carry it");
 
     // The history survives switching panels, until the user closes it.
-    browser.click("tab", "Log");
+    page.show_panel("Log");
     page.show_panel("History");
     wait("Back to this run");
     browser.click("button", "Back to this run");

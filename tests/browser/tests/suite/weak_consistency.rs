@@ -75,7 +75,7 @@ pub(crate) fn plots_show_measurements(engine: Engine) {
 
     page.set_fragment("#/p/clocks/two-is-not-before-three?t=95ms");
     wait_for_text(&browser, ".board", "[0 0 3]");
-    wait_for_text(&browser, "[role=tab]", "Timestamps");
+    wait_for_text(&browser, ".side-title", "Timestamps");
     page.show_panel("Space-time");
     for (written, name) in [("n3 writes y = 3", "A · n3"), ("n1 writes x = 1", "B · n1")] {
         let click_event = "[...document.querySelectorAll('.event-button')].find((one) => one.textContent.includes(arguments[0])).click()";

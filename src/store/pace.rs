@@ -74,8 +74,9 @@ impl FastForward {
     fn to_deadline(now: Time, step: Time, speed: f64, left_ms: f64) -> Option<Self> {
         #[expect(clippy::cast_possible_truncation, clippy::cast_sign_loss, reason = "at most seconds of playback")]
         let until = step.saturating_sub((left_ms.clamp(0.0, ARRIVAL_MS) * speed) as Time);
+        let fast_ms = if left_ms >= ARRIVAL_MS + 1.0 { left_ms - ARRIVAL_MS } else { CATCH_UP_MS };
         #[expect(clippy::cast_precision_loss, reason = "a run is far shorter than 2^52 microseconds")]
-        let needed = until.saturating_sub(now) as f64 / (left_ms - ARRIVAL_MS).max(CATCH_UP_MS);
+        let needed = until.saturating_sub(now) as f64 / fast_ms;
         (needed > speed).then_some(Self { until, speed: needed })
     }
 }

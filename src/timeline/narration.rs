@@ -118,7 +118,7 @@ pub(crate) fn StepBar() -> Html {
             paragraph.set_scroll_top(0);
         }
     });
-    let longest = use_memo((store.run_id(), store.language()), |_| longest_step(store, &walkthrough));
+    let longest = use_memo((store.run_id(), store.language()), |_| longest_text(store, &walkthrough));
     let position =
         |key| store.text(&Text::key(key).with("number", i18n::count(number)).with("count", i18n::count(count)));
     let has_number = phase == Phase::Step && shown_hint.is_none();
@@ -126,7 +126,7 @@ pub(crate) fn StepBar() -> Html {
     let is_silent = matches!(phase, Phase::Ended | Phase::Outside) && store.read_view(|view| view.playing);
     html! {
         <div class={classes!("step", buttons.is_some().then_some("step-guided"))} role="group" aria-label={store.word("panel.story")}>
-            // The style sheet reserves the height of the longest step, so that the diagram does not move.
+            // The style sheet reserves the height of the longest text, so that the diagram does not move.
             <div class="step-body" data-longest={(*longest).clone()}>
                 // The tab stop lets keyboard users scroll a long text.
                 <p ref={paragraph} class="step-text" role="status" aria-live={if is_silent { "off" } else { "polite" }} tabindex="0">
@@ -168,10 +168,11 @@ fn step_text(store: &Store, lines: &[WalkthroughLine]) -> String {
     lines.iter().map(|line| store.text(&line.text)).collect::<Vec<_>>().join(" ")
 }
 
-fn longest_step(store: &Store, walkthrough: &Walkthrough) -> String {
+/// Returns the longest text that the walkthrough puts into the caption.
+fn longest_text(store: &Store, walkthrough: &Walkthrough) -> String {
     let lines = if walkthrough.is_narrated { &walkthrough.lines[..] } else { &[] };
     let steps = lines.chunk_by(|one, other| one.time == other.time).map(|lines| step_text(store, lines));
-    steps.max_by_key(|text| i18n::text_width(text)).unwrap_or_default()
+    steps.chain([introduction(store, walkthrough)]).max_by_key(|text| i18n::text_width(text)).unwrap_or_default()
 }
 
 /// Returns the text before the first step.

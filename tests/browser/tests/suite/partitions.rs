@@ -30,6 +30,7 @@ pub(crate) fn drawn_partition_includes_clients(engine: Engine) {
     browser.wait_until("c1 to retry at n2", || {
         page.operations("c1").iter().any(|shown| shown.contains("sent to n2")).then_some(())
     });
+    page.show_panel("Events");
     browser.wait_until("the event", || {
         let is_shown = "return document.body.textContent.includes('c1 has no response yet and retries at n2')";
         browser.execute(is_shown, &[]).as_bool().filter(|is_shown| *is_shown)

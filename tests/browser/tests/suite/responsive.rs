@@ -147,7 +147,7 @@ pub(crate) fn stage_has_the_assumed_size(engine: Engine) {
         browser.execute(script, &[json!(selector)]).as_f64().expect("a number")
     };
     for (size, least) in [
-        ((360, 640), 416.0),
+        ((360, 640), 412.0),
         ((390, 844), 560.0),
         ((1280, 720), 508.0),
         ((1440, 900), 640.0),

@@ -97,14 +97,15 @@ diagram.in_flight: { en: "in flight", zh: "在途消息" }
 diagram.now: { en: "now", zh: "现在" }
 diagram.log.committed: { en: "The leader has committed up to index %{index}. That entry is stored on %{nodes}; a quorum is %{quorum}.", zh: "领导者已提交至索引 %{index}。该条目存储在 %{nodes} 上；法定人数为 %{quorum}。" }
 diagram.log.commit: { en: "commit index %{index}", zh: "提交索引 %{index}" }
-diagram.log.lease_from: { en: "lease from %{nodes}", zh: "租约来自 %{nodes}" }
 diagram.log.no_lease: { en: "no valid lease", zh: "无有效租约" }
 diagram.log.promised: { en: "bound by a lease", zh: "受租约约束" }
 diagram.log.no_op: { en: "no-op", zh: "空操作" }
 diagram.log.append: { en: "%{key}+%{value}", zh: "%{key}+%{value}" }
 diagram.log.snapshot: { en: "snapshot", zh: "快照" }
 diagram.log.entry: { en: "entry %{index}", zh: "条目 %{index}" }
-diagram.log.confirmed: { en: "%{entry}: %{count} of %{needed} confirmed", zh: "%{entry}：已确认 %{count}/%{needed}" }
+diagram.log.needs: { en: "%{entry} needs %{needed} replicas", zh: "%{entry} 需要 %{needed} 个副本" }
+diagram.log.needs_one: { en: "%{entry} needs 1 replica", zh: "%{entry} 需要 1 个副本" }
+diagram.log.is_committed: { en: "%{entry} is committed", zh: "%{entry} 已提交" }
 diagram.log.confirmed_briefly: { en: "%{entry}: %{count} of %{needed}", zh: "%{entry}：%{count}/%{needed}" }
 diagram.log.state: { en: "state: %{values}", zh: "状态：%{values}" }
 diagram.log.commit_words: { en: "commit index|commits|commit", zh: "提交索引|提交" }

@@ -5,16 +5,16 @@ use crate::api::operations::in_words;
 use crate::api::spec::{EpochName, Spec};
 use crate::blocks::applied_log::AppliedLog;
 use crate::blocks::kv::{Store, Value};
-use crate::blocks::why::{comma_list, names, node_text, nodes, number};
-use consistory_kernel::{AnyWorld, ProcessId, Time, World};
+use crate::blocks::why::{comma_list, node_text, nodes, number};
+use consistory_kernel::{AnyWorld, ProcessId, World};
 use consistory_scene::diagram::{
     Alert, Arrangement, Chip, Chips, Diagram, Entry, EntryLabel, Log, Logs, Remark, Seats,
 };
 use consistory_scene::{Arg, Cell, Matrix, MatrixRow, Text, Tone};
 use core::ops::Range;
 
-/// The greatest number of nodes that are named as having granted a lease.
-const GRANTORS_MAX: usize = 2;
+/// The number of operations after a read for which the cards show what they would read.
+const RECENT_OPERATIONS: usize = 16;
 /// The greatest length of a summary of a store, in characters.
 const SUMMARY_MAX: usize = 12;
 
@@ -109,9 +109,17 @@ pub(crate) fn seats(
     tone: Tone,
     label: Text,
 ) -> Seats {
-    let mut members: Vec<ProcessId> = members.collect();
-    members.sort_by_key(|id| *id != owner);
-    Seats::new(format!("seats/{}/{}", owner.0, label.key), members, needed, tone).label(label)
+    Seats::new(format!("seats/{}/{}", owner.0, label.key), owner_first(owner, members), needed, tone).label(label)
+}
+
+/// Returns the entry whose confirmations a leader shows: the first uncommitted one that it `counts` replicas for, or else its
+/// last. A committed entry is shown only until another node knows of the commit.
+pub(crate) fn awaited<'a>(logs: &Logs, leader: &'a Log, counts: impl Fn(u32) -> bool) -> Option<&'a Entry> {
+    let open = leader.entries.iter().find(|entry| !entry.is_committed && counts(entry.index));
+    let entry = open.or(leader.entries.last())?;
+    let mut others = logs.logs.iter().filter(|log| log.id != leader.id).flat_map(|log| &log.entries);
+    let is_known = logs.logs.len() == 1 || others.any(|other| other.index == entry.index && other.is_committed);
+    (!entry.is_committed || !is_known).then_some(entry)
 }
 
 /// Returns the seats of the nodes that have confirmed an entry to its leader. They are green once it is committed.
@@ -122,9 +130,32 @@ pub(crate) fn confirmations(
     entry: &Entry,
     name: Text,
 ) -> Seats {
+    let key = match (entry.is_committed, needed) {
+        (true, _) => "diagram.log.is_committed",
+        (false, 1) => "diagram.log.needs_one",
+        (false, _) => "diagram.log.needs",
+    };
+    entry_seats(owner, members, needed, entry, Text::key(key).with("entry", Arg::Text(Box::new(name))))
+}
+
+/// Like [`confirmations`], with a label that has the argument `entry`.
+pub(crate) fn entry_seats(
+    owner: ProcessId,
+    members: impl Iterator<Item = ProcessId>,
+    needed: usize,
+    entry: &Entry,
+    label: Text,
+) -> Seats {
     let tone = if entry.is_committed { Tone::Good } else { entry.tone };
-    let about = |key| Text::key(key).with("entry", Arg::Text(Box::new(name.clone())));
-    seats(owner, members, needed, tone, about("diagram.log.confirmed")).label(about("diagram.log.confirmed_briefly"))
+    let brief = Text { key: "diagram.log.confirmed_briefly", ..label.clone() };
+    // The key stays the same when the label changes, so that the last seat is seen to fill.
+    Seats::new(format!("seats/{}/entry", owner.0), owner_first(owner, members), needed, tone).label(label).label(brief)
+}
+
+fn owner_first(owner: ProcessId, members: impl Iterator<Item = ProcessId>) -> Vec<ProcessId> {
+    let mut members: Vec<ProcessId> = members.collect();
+    members.sort_by_key(|id| *id != owner);
+    members
 }
 
 /// Returns the name of the entry at an index.
@@ -155,20 +186,18 @@ pub(crate) fn line(heading: Text, chips: impl IntoIterator<Item = Chip>) -> Chip
     chips.heading(Text::key("diagram.log.heading").with("text", Arg::Text(Box::new(heading))))
 }
 
-/// Returns the nodes whose grants a leader still counts at `now`, given when each node's grant ends.
-pub(crate) fn grantors(ends: impl Iterator<Item = Time>, now: Time) -> Vec<ProcessId> {
-    (0..).map(ProcessId).zip(ends).filter(|(_, end)| now < *end).map(|(id, _)| id).collect()
+/// Describes a leader's lease. Only a missing one stands out.
+pub(crate) fn lease(is_valid: bool) -> Remark {
+    if is_valid {
+        detail(Text::key("diagram.log.lease"))
+    } else {
+        Remark::new(Text::key("diagram.log.no_lease"), Tone::Neutral)
+    }
 }
 
-/// Describes a leader's lease, given its [`grantors`] if it is valid.
-pub(crate) fn lease<P: Spec>(world: &World<P>, leader: ProcessId, grantors: Option<Vec<ProcessId>>) -> Remark {
-    let Some(mut grantors) = grantors else { return Remark::new(Text::key("diagram.log.no_lease"), Tone::Neutral) };
-    grantors.retain(|grantor| *grantor != leader);
-    let text = match grantors.len() {
-        1..=GRANTORS_MAX => Text::key("diagram.log.lease_from").with("nodes", names(world, &grantors)),
-        _ => Text::key("diagram.log.lease"),
-    };
-    Remark::new(text, Tone::Good)
+/// Returns whether a client has read recently, so that it matters what each node would return.
+pub(crate) fn has_recent_read<P: Spec>(cx: &DiagramContext<'_, P>, is_read: fn(&P::Op) -> bool) -> bool {
+    cx.operations().take(RECENT_OPERATIONS).any(|operation| is_read(operation.op))
 }
 
 /// Says what a node would read, with as many of its values as fit a card, or returns `None` if it has none.

@@ -4,7 +4,7 @@ use super::ballot::Ballot;
 use super::log::{Command, Entry};
 use super::message::Message;
 use super::node::{Node, Role};
-use super::view::{ROUND, badge, command_text, log_of};
+use super::view::{ROUND, brief_ballot, command_text, log_of};
 use super::{MultiPaxos, properties};
 use crate::api::diagram::DiagramContext;
 use crate::api::spec::ClientOp;
@@ -92,20 +92,23 @@ fn seats(world: &World<MultiPaxos>, log: &Log) -> Option<Seats> {
     }
 }
 
-/// Returns a leader's lease, or that a node is bound by one while no leader holds any.
+/// Returns a follower's promise, and a leader's lease or that a node is bound by one while no leader holds any.
 fn facts(world: &World<MultiPaxos>, id: ProcessId) -> Vec<Remark> {
-    let Some(node) = world.node(id).filter(|_| world.config().lease > 0) else { return Vec::new() };
-    let holds_lease = |id, node: &Node| node.holds_lease(quorum(world), local_time(world, id));
-    match node.leader_state() {
-        Some(state) => {
-            let grantors = || log_diagram::grantors(state.granted.iter().copied(), local_time(world, id));
-            vec![log_diagram::lease(world, id, holds_lease(id, node).then(grantors))]
-        }
-        None if node.bound && !alive(world).any(|(id, node)| holds_lease(id, node)) => {
-            vec![detail(Text::key("diagram.log.promised"))]
-        }
-        None => Vec::new(),
+    let Some(node) = world.node(id) else { return Vec::new() };
+    let mut facts = Vec::new();
+    if node.role == Role::Follower && node.promised != Ballot::NONE {
+        facts.push(detail(with_ballot("multi-paxos.diagram.promised", node.promised)));
     }
+    if world.config().lease == 0 {
+        return facts;
+    }
+    let holds_lease = |id, node: &Node| node.holds_lease(quorum(world), local_time(world, id));
+    if node.is_leader() {
+        facts.push(log_diagram::lease(holds_lease(id, node)));
+    } else if node.bound && !alive(world).any(|(id, node)| holds_lease(id, node)) {
+        facts.push(detail(Text::key("diagram.log.promised")));
+    }
+    facts
 }
 
 fn with_ballot(key: &'static str, ballot: Ballot) -> Text {
@@ -146,11 +149,11 @@ pub(super) fn log_content(message: &Message) -> Option<LogContent> {
     match message {
         Message::Accept { entry: proposed, .. } => LogContent::of([*proposed], entry),
         Message::Chosen { entries } => LogContent::of(entries, |chosen| entry(*chosen).committed(true)),
-        Message::Accepted { slot, .. } | Message::CatchUp { from: slot, .. } => Some(LogContent::at(*slot)),
-        Message::Promise { accepted, .. } => Some(LogContent::at(accepted.last()?.slot)),
-        Message::Prepare { .. } | Message::Nack { .. } | Message::Heartbeat { .. } | Message::HeartbeatReply { .. } => {
-            None
+        Message::Prepare { from: slot, .. } | Message::Accepted { slot, .. } | Message::CatchUp { from: slot, .. } => {
+            Some(LogContent::at(*slot))
         }
+        Message::Promise { accepted, .. } => Some(LogContent::at(accepted.last()?.slot)),
+        Message::Nack { .. } | Message::Heartbeat { .. } | Message::HeartbeatReply { .. } => None,
     }
 }
 
@@ -186,7 +189,7 @@ pub(super) fn violation(world: &World<MultiPaxos>, violation: &Violation) -> Opt
     let (id, monitor) = (*violation.nodes.first()?, world.monitor());
     let evidence = monitor.evidence.0;
     let about_ballots = |key, one, other| {
-        let argument = |ballot| Arg::Text(Box::new(badge(ballot)));
+        let argument = |ballot| Arg::Text(Box::new(brief_ballot(ballot)));
         node_text(key, id).with("one", argument(one)).with("other", argument(other))
     };
     let conflict = |key, slot, one, other| {

@@ -276,9 +276,14 @@ fn tone(ballot: Ballot) -> Tone {
     Tone::epoch(u64::from(ballot.round))
 }
 
-/// Returns the short form of a ballot, for the corner of a card.
-pub(super) fn badge(ballot: Ballot) -> Text {
-    if ballot == Ballot::NONE { Text::plain("") } else { ballot_with_key("multi-paxos.badge", ballot) }
+/// Returns the round of a promised ballot, for a card.
+fn badge(ballot: Ballot) -> Text {
+    if ballot == Ballot::NONE { Text::plain("") } else { ROUND.of(ballot.round.into()) }
+}
+
+/// Returns the short form of a ballot, such as `2.n1`.
+pub(super) fn brief_ballot(ballot: Ballot) -> Text {
+    ballot_with_key("multi-paxos.badge", ballot)
 }
 
 /// Returns the full form of a ballot: its round and owner.

@@ -58,6 +58,7 @@ multi-paxos.chosen_up_to: { en: "chosen", zh: "已选定" }
 multi-paxos.diagram.phase_1: { en: "phase 1", zh: "阶段 1" }
 multi-paxos.diagram.phase_2: { en: "phase 2", zh: "阶段 2" }
 multi-paxos.diagram.promises: { en: "%{count} of %{needed} promises", zh: "%{count}/%{needed} 个承诺" }
+multi-paxos.diagram.promised: { en: "promised ballot %{round}.%{node}", zh: "已承诺编号 %{round}.%{node}" }
 multi-paxos.diagram.slot: { en: "slot", zh: "槽位" }
 multi-paxos.diagram.no_leader: { en: "There is no leader. A proposer needs promises from %{quorum} acceptors before it can propose.", zh: "当前没有领导者。提议者须先得到 %{quorum} 个接受者的承诺才能提议。" }
 multi-paxos.diagram.preparing: { en: "%{node} needs %{quorum} promises for slot %{slot} and all later slots. It must propose again any value that they report.", zh: "%{node} 需要 %{quorum} 个承诺，涵盖槽位 %{slot} 及其后所有槽位；承诺中报告的值必须重新提议。" }
@@ -81,7 +82,7 @@ multi-paxos.diagram.broken_promise: { en: "%{node} took part in ballot %{one} af
 multi-paxos.diagram.unrequested: { en: "%{node} learned a command in slot %{index} that %{client} never sent as its request %{serial}.", zh: "%{node} 获知了槽位 %{index} 的命令，但 %{client} 从未把它作为第 %{serial} 个请求发出。" }
 multi-paxos.diagram.round: { en: "round", zh: "轮次" }
 multi-paxos.diagram.queued: { en: "queued commands: %{count}", zh: "排队的命令：%{count}" }
-multi-paxos.diagram.accepted: { en: "slot %{slot}: %{count} of %{needed} accepted", zh: "槽位 %{slot}：已接受 %{count}/%{needed}" }
+multi-paxos.diagram.accepted: { en: "slot %{slot} needs %{needed} acceptors", zh: "槽位 %{slot} 需要 %{needed} 个接受者" }
 multi-paxos.diagram.accepted_briefly: { en: "slot %{slot}: %{count} of %{needed}", zh: "槽位 %{slot}：%{count}/%{needed}" }
 multi-paxos.diagram.reports: { en: "Promise, reports %{command}", zh: "Promise，报告 %{command}" }
 

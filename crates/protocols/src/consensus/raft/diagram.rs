@@ -1,6 +1,6 @@
 //! Raft's diagram: the aligned logs of the paper's Figure 6, the labels of messages, and the evidence of violations.
 
-use super::log::{self, Command};
+use super::log::Command;
 use super::message::{Message, Outcome};
 use super::node::{Progress, Role};
 use super::view::TERM;
@@ -14,7 +14,7 @@ use crate::blocks::log_diagram::{
 use crate::blocks::replicated_log::{leader, quorum};
 use crate::blocks::why::{alive, node_text, nodes, number};
 use consistory_kernel::{ProcessId, Violation, World};
-use consistory_scene::diagram::{Alert, Boundary, Diagram, Entry, Log, Remark, Seats};
+use consistory_scene::diagram::{Alert, Boundary, Diagram, Entry, Log, Logs, Remark, Seats};
 use consistory_scene::{Arg, LogContent, Text, Tone};
 
 const SOURCE: LogSource<Raft> = LogSource {
@@ -40,8 +40,9 @@ pub(super) fn diagram(cx: &DiagramContext<'_, Raft>) -> Diagram {
     let mut logs = SOURCE.logs(cx, nodes(world));
     logs.voters = nodes(world).collect();
     logs.has_facts = true;
-    for log in &mut logs.logs {
-        log.seats.extend(seats(world, log));
+    let seats: Vec<_> = logs.logs.iter().map(|log| seats(world, &logs, log)).collect();
+    for (log, seats) in logs.logs.iter_mut().zip(seats) {
+        log.seats.extend(seats);
         log.facts = facts(world, log.id);
     }
     let mut leaders: Vec<_> = alive(world).filter(|(_, node)| matches!(node.role, Role::Leader { .. })).collect();
@@ -71,8 +72,8 @@ pub(crate) fn boundary(leader: ProcessId, commit: u32) -> Boundary {
 }
 
 /// Returns a candidate's votes, which a leader keeps until a follower confirms an entry. From then on, returns who has
-/// confirmed the [entry in question](awaited).
-fn seats(world: &World<Raft>, log: &Log) -> Option<Seats> {
+/// confirmed the [entry in question](log_diagram::awaited).
+fn seats(world: &World<Raft>, logs: &Logs, log: &Log) -> Option<Seats> {
     let id = log.id;
     let node = world.node(id)?;
     let votes = |voters: &mut dyn Iterator<Item = ProcessId>| {
@@ -92,21 +93,11 @@ fn seats(world: &World<Raft>, log: &Log) -> Option<Seats> {
                 return (nodes(world).filter(has_voted).count() >= quorum(world))
                     .then(|| votes(&mut nodes(world).filter(has_voted)));
             }
-            let entry = awaited(log, &node.durable.log, node.term())?;
+            let entry = log_diagram::awaited(logs, log, |index| node.durable.log.term(index) == Some(node.term()))?;
             let members = matched(entry.index).map(|(other, _)| other);
             Some(log_diagram::confirmations(id, members, quorum(world), entry, log_diagram::entry_name(entry.index)))
         }
     }
-}
-
-/// Returns the first entry that the leader of `term` would commit by counting replicas, or else its last.
-pub(crate) fn awaited<'a, C: Copy + core::hash::Hash>(
-    shown: &'a Log,
-    log: &log::Log<C>,
-    term: u32,
-) -> Option<&'a Entry> {
-    let is_open = |entry: &&Entry| !entry.is_committed && log.term(entry.index) == Some(term);
-    shown.entries.iter().find(is_open).or(shown.entries.last())
 }
 
 /// Returns how far the leader takes a follower's log to match, or whom the follower has voted for.
@@ -115,20 +106,16 @@ fn facts(world: &World<Raft>, id: ProcessId) -> Vec<Remark> {
     match leader(world).map(|(leader, node)| (leader, &node.role, node.term())) {
         Some((leader, Role::Leader { progress }, term)) if leader != id && disk.term <= term => {
             let Progress { next, matched, .. } = progress[id.index()];
-            progress_facts(matched, next)
+            vec![progress_fact(matched, next)]
         }
         _ => disk.vote.filter(|vote| *vote != id).map(vote_fact).into_iter().collect(),
     }
 }
 
-/// Returns a follower's match index, and its next index unless that follows from it.
-pub(crate) fn progress_facts(matched: u32, next: u32) -> Vec<Remark> {
+/// Returns a follower's match index, or its next index while the leader still searches for the end of the match.
+pub(crate) fn progress_fact(matched: u32, next: u32) -> Remark {
     let fact = |key, index: u32| detail(Text::key(key).with("index", number(index)));
-    let mut facts = vec![fact("raft.diagram.match", matched)];
-    if next != matched + 1 {
-        facts.push(fact("raft.diagram.next", next));
-    }
-    facts
+    if matched == 0 && next > 1 { fact("raft.diagram.next", next) } else { fact("raft.diagram.match", matched) }
 }
 
 pub(crate) fn vote_fact(candidate: ProcessId) -> Remark {

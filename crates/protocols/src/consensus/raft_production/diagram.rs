@@ -15,7 +15,7 @@ use crate::consensus::raft::diagram::{self as raft, append_label, conflict_alert
 use crate::consensus::raft::log;
 use crate::consensus::raft::view::TERM;
 use consistory_kernel::{NodeSet, ProcessId, Violation, World};
-use consistory_scene::diagram::{Alert, Bracket, Diagram, Entry, Log, Remark, Seats};
+use consistory_scene::diagram::{Alert, Bracket, Diagram, Entry, Log, Logs, Remark, Seats};
 use consistory_scene::{Arg, LogContent, Text, Tone};
 
 const SOURCE: LogSource<RaftProduction> = LogSource {
@@ -35,8 +35,9 @@ pub(super) fn diagram(cx: &DiagramContext<'_, RaftProduction>) -> Diagram {
     let shown = members(world, shown);
     let mut logs = SOURCE.logs(cx, nodes(world));
     logs.has_facts = true;
-    for log in &mut logs.logs {
-        log.seats = seats(world, log);
+    let seats: Vec<_> = logs.logs.iter().map(|log| seats(world, &logs, log)).collect();
+    for (log, seats) in logs.logs.iter_mut().zip(seats) {
+        log.seats = seats;
         log.facts = facts(world, log.id, shown);
     }
     logs.brackets = brackets(cx, shown);
@@ -103,7 +104,7 @@ fn holders(world: &World<RaftProduction>, owner: ProcessId, index: u32) -> NodeS
 }
 
 /// Returns the majorities that a server needs in its own configuration: of votes, or of confirmations of an entry.
-fn seats(world: &World<RaftProduction>, log: &Log) -> Vec<Seats> {
+fn seats(world: &World<RaftProduction>, logs: &Logs, log: &Log) -> Vec<Seats> {
     let id = log.id;
     let Some(node) = world.node(id) else { return Vec::new() };
     let members = node.members();
@@ -111,7 +112,8 @@ fn seats(world: &World<RaftProduction>, log: &Log) -> Vec<Seats> {
         Role::Follower => return Vec::new(),
         Role::Candidate { votes, .. } => (*votes, Tone::nth(node.term().into()), None),
         Role::Leader(state) => {
-            let Some(entry) = raft::awaited(log, &node.durable.log, node.term()) else { return Vec::new() };
+            let is_own = |index| node.durable.log.term(index) == Some(node.term());
+            let Some(entry) = log_diagram::awaited(logs, log, is_own) else { return Vec::new() };
             let confirmed =
                 nodes(world).zip(&state.progress).filter(|(other, own)| *other == id || own.matched >= entry.index);
             (
@@ -157,7 +159,7 @@ fn facts(world: &World<RaftProduction>, id: ProcessId, shown: Members) -> Vec<Re
     match leader(world).and_then(|(leader, node)| Some((leader, node.leader_state()?, node.members()))) {
         Some((leader, state, members)) if leader != id && members.all().contains(id) => {
             let progress = state.progress[id.index()];
-            facts.extend(raft::progress_facts(progress.matched, progress.next));
+            facts.push(raft::progress_fact(progress.matched, progress.next));
         }
         Some(_) => {}
         None => facts.extend(world.disk(id).and_then(|disk| disk.vote).filter(|vote| *vote != id).map(raft::vote_fact)),

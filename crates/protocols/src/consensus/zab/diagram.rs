@@ -40,8 +40,11 @@ pub(super) fn diagram(cx: &DiagramContext<'_, Zab>) -> Diagram {
     logs.label = EntryLabel::Epoch;
     logs.voters = config.servers(count).collect();
     logs.has_facts = true;
+    let has_read = log_diagram::has_recent_read(cx, |op| op.access.is_some_and(|access| !access.is_write()));
     for log in &mut logs.logs {
-        log.facts.extend(first_value(world, log.id));
+        if has_read {
+            log.facts.extend(first_value(world, log.id));
+        }
         if situation.collector == Some(log.id) {
             log.seats.extend(seats(world, log, &situation));
         }

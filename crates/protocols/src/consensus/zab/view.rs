@@ -98,7 +98,11 @@ impl Render for Zab {
                 Tone::nth(zxid.epoch.into())
             }
             Packet::LeaderInfo { epoch } | Packet::NewLeader { epoch } => Tone::nth(epoch.into()),
-            Packet::Trunc(zxid) => Tone::nth(zxid.epoch.into()),
+            Packet::Trunc(zxid) | Packet::UpToDate(zxid) => Tone::nth(zxid.epoch.into()),
+            Packet::AckEpoch { history, .. } => Tone::nth(history.last_zxid.epoch.into()),
+            Packet::Diff(ref transactions) => {
+                transactions.last().map_or(Tone::Neutral, |last| Tone::nth(last.zxid.epoch.into()))
+            }
             Packet::Request(_) | Packet::Call(_) | Packet::Result(..) | Packet::WatchEvent(..) => Tone::Client,
             _ => Tone::Neutral,
         };
@@ -229,9 +233,11 @@ fn contents(packet: &Packet) -> Option<String> {
             _ => transactions.first()?.zxid.to_string(),
         },
         Packet::Snap(tree) => tree.zxid.to_string(),
-        Packet::Proposal(Transaction { zxid, .. }) | Packet::Trunc(zxid) | Packet::Ack(zxid) | Packet::Commit(zxid) => {
-            zxid.to_string()
-        }
+        Packet::Proposal(Transaction { zxid, .. })
+        | Packet::Trunc(zxid)
+        | Packet::UpToDate(zxid)
+        | Packet::Ack(zxid)
+        | Packet::Commit(zxid) => zxid.to_string(),
         Packet::Call(call) => match call.method {
             Method::Connect => "connect".to_owned(),
             Method::Ping(_) => "ping".to_owned(),

@@ -5,6 +5,7 @@
 use super::node::{Chain, History, Message, Node, Update, digest};
 use super::server::Server;
 use super::spec::chain;
+use super::view::CHAIN;
 use super::{ChainReplication, properties};
 use crate::api::diagram::DiagramContext;
 use crate::api::spec::ClientOp;
@@ -23,7 +24,7 @@ const SOURCE: LogSource<ChainReplication> = LogSource {
     indices: |world, id| 1..1 + world.disk(id).map_or(0, |disk| saturating_u32(disk.history.len())),
     entry: |world, id, index| {
         let (update, _) = world.disk(id)?.history.get(index as usize - 1)?;
-        Some(entry(index, update).committed(server(world, id).is_some_and(|server| index <= server.acked)))
+        Some(entry(world, index, update).committed(server(world, id).is_some_and(|server| index <= server.acked)))
     },
 };
 
@@ -35,7 +36,9 @@ pub(super) fn diagram(cx: &DiagramContext<'_, ChainReplication>) -> Diagram {
     for log in &mut logs.logs {
         log.facts = view.facts(log.id);
         for entry in &mut log.entries {
-            entry.is_lost = view.is_lost(log.id, entry.index - 1);
+            if let Some(lost) = view.lost_entry(log.id, entry.index) {
+                *entry = lost;
+            }
         }
     }
     logs.chain = Some(view.chain.links.clone());
@@ -47,18 +50,17 @@ pub(super) fn diagram(cx: &DiagramContext<'_, ChainReplication>) -> Diagram {
     Diagram::new(logs).toned_note(note, tone)
 }
 
-/// Updates belong to no epoch, so they keep the colour of the client's request.
-fn entry(index: u32, update: &Update) -> Entry {
-    log_diagram::requested(index, update.op.label(), Tone::Client)
+fn entry(world: &World<ChainReplication>, index: u32, update: &Update) -> Entry {
+    log_diagram::entry(index, Some(update.op.label()), world.monitor().epoch_of(index), CHAIN)
 }
 
-pub(super) fn log_content(message: &Message) -> Option<LogContent> {
+pub(super) fn log_content(world: &World<ChainReplication>, message: &Message) -> Option<LogContent> {
     match message {
         Message::Updates { after, updates, .. } => {
-            LogContent::of((after + 1..).zip(updates), |(index, update)| entry(index, update))
+            LogContent::of((after + 1..).zip(updates), |(index, update)| entry(world, index, update))
         }
         Message::Transfer { history, .. } => {
-            LogContent::of((1..).zip(history.iter()), |(index, (update, _))| entry(index, update))
+            LogContent::of((1..).zip(history.iter()), |(index, (update, _))| entry(world, index, update))
         }
         Message::Ack { length, .. } => Some(LogContent::at(*length)),
         Message::Beat { .. } | Message::Links { .. } => None,
@@ -119,10 +121,17 @@ impl View<'_> {
         server(self.world, id).map_or(0..0, |server| server.acked..server.length())
     }
 
-    /// Returns whether a server has an update that the head lacks, so that no server will propagate it.
-    fn is_lost(&self, id: ProcessId, position: u32) -> bool {
-        let prefix = |id| digest(self.history(id)?, position as usize + 1);
-        !self.chain.links.contains(&id) && self.chain.links.first().is_some_and(|head| prefix(*head) != prefix(id))
+    /// Returns a server's update if the head lacks it, so that no server will propagate it. It is drawn without an epoch,
+    /// because its number may now belong to an update of a later one.
+    fn lost_entry(&self, id: ProcessId, index: u32) -> Option<Entry> {
+        let prefix = |id| digest(self.history(id)?, index as usize);
+        if self.chain.links.contains(&id) || prefix(*self.chain.links.first()?) == prefix(id) {
+            return None;
+        }
+        let (update, _) = self.history(id)?.get(index as usize - 1)?;
+        let mut entry = log_diagram::requested(index, update.op.label(), Tone::Muted);
+        entry.is_lost = true;
+        Some(entry)
     }
 
     /// Returns which requests a server takes from clients or that it is not part of the chain, and its `Sent` list.
@@ -139,7 +148,7 @@ impl View<'_> {
         if !sent.is_empty() {
             let is_resent = self.resend.is_some_and(|(from, _)| from == id);
             let key = if is_resent { "chain-replication.diagram.resend" } else { "chain-replication.diagram.sent" };
-            facts.push(Remark::new(Text::key(key).with("updates", Arg::Plain(span(&sent))), Tone::Client));
+            facts.push(detail(Text::key(key).with("updates", Arg::Plain(span(&sent)))));
         }
         facts
     }

@@ -27,13 +27,27 @@ pub struct Monitor {
     has_forked: bool,
     /// The client and serial number of each acknowledged write. A retry repeats them.
     acknowledged: Unhashed<Chunks<(ProcessId, u32)>>,
+    /// The epochs in which a head has served, in ascending order.
+    heads: Unhashed<Vec<HeadEpoch>>,
     /// When a server in the chain crashed, if the chain is not repaired yet.
     broken_at: Option<Time>,
     /// How long the last repair of the chain took, in microseconds.
     pub(super) recovery: Option<Time>,
 }
 
+/// An epoch, and the length of its head's history when it began.
+#[derive(Clone, Copy, Debug)]
+struct HeadEpoch {
+    epoch: u32,
+    length: u32,
+}
+
 impl Monitor {
+    /// Returns the epoch in which the head appended the update with this number. Servers do not store it.
+    pub(super) fn epoch_of(&self, index: u32) -> u32 {
+        self.heads.0.iter().rfind(|head| head.length < index).map_or(1, |head| head.epoch)
+    }
+
     /// Returns the longest history that a reply has reflected.
     pub(super) fn longest_reply(&self) -> &History {
         &self.longest_reply
@@ -77,6 +91,10 @@ impl Observer<ChainReplication> for Monitor {
         let same_epoch = |id| at(id).filter(|other| other.chain.epoch == server.chain.epoch);
         if let Some(since) = self.broken_at.take_if(|_| server.chain.links.iter().all(|id| same_epoch(*id).is_some())) {
             self.recovery = Some(world.time - since);
+        }
+        let epoch = server.chain.epoch;
+        if server.chain.links.first() == Some(&me) && self.heads.0.last().is_none_or(|head| head.epoch < epoch) {
+            self.heads.0.push(HeadEpoch { epoch, length: server.length() });
         }
         let history = &server.disk.history;
         if let Some(previous) = server.chain.neighbour(me, -1)

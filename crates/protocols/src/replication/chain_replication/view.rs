@@ -38,7 +38,7 @@ impl Message {
     }
 }
 
-const CHAIN: EpochName = EpochName { word: "chain-replication.epoch", number: "epoch" };
+pub(super) const CHAIN: EpochName = EpochName { word: "chain-replication.epoch", number: "epoch" };
 
 impl Render for ChainReplication {
     const BOARD_TITLE: Option<&'static str> = Some("chain-replication.held");
@@ -91,9 +91,10 @@ impl Render for ChainReplication {
             Sign::None,
             match message {
                 Message::Beat { .. } => Tone::Muted,
-                Message::Updates { .. } | Message::Transfer { .. } => Tone::Client,
                 Message::Ack { .. } => Tone::Good,
-                Message::Links { chain: Chain { epoch, .. }, .. } => Tone::nth((*epoch).into()),
+                Message::Updates { epoch, .. }
+                | Message::Transfer { epoch, .. }
+                | Message::Links { chain: Chain { epoch, .. }, .. } => Tone::nth((*epoch).into()),
             },
         )
     }
@@ -106,8 +107,8 @@ impl Render for ChainReplication {
         Some(diagram::message_label(world, message))
     }
 
-    fn log_content(_: &World<Self>, _: [ProcessId; 2], message: &Message) -> Option<LogContent> {
-        diagram::log_content(message)
+    fn log_content(world: &World<Self>, _: [ProcessId; 2], message: &Message) -> Option<LogContent> {
+        diagram::log_content(world, message)
     }
 
     fn violation(world: &World<Self>, violation: &Violation) -> Option<Alert> {

@@ -55,9 +55,9 @@ chain-replication.why.rule: { en: "Only the tail responds. A write passes throug
 chain-replication.why.sent: { en: "Unacknowledged updates in %{node}'s Sent list: %{count}", zh: "%{node} 的 Sent 列表中未确认的更新数：%{count}" }
 
 # Diagram
-chain-replication.diagram.sent: { en: "Sent list: %{updates}", zh: "Sent 列表：%{updates}" }
+chain-replication.diagram.sent: { en: "awaits Ack for %{updates}", zh: "等待 %{updates} 的 Ack" }
 chain-replication.diagram.writes: { en: "takes writes", zh: "接收写请求" }
-chain-replication.diagram.reads: { en: "responds, serves reads", zh: "响应并处理读请求" }
+chain-replication.diagram.reads: { en: "serves reads", zh: "处理读请求" }
 chain-replication.diagram.all_requests: { en: "takes all requests", zh: "接收所有请求" }
 chain-replication.diagram.removed: { en: "removed", zh: "已移出链" }
 chain-replication.diagram.resend: { en: "must resend %{updates}", zh: "须重发 %{updates}" }

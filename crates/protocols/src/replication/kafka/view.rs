@@ -180,8 +180,8 @@ impl Render for Kafka {
     }
 }
 
-/// Returns the controller's first session timeout, or the time for which a follower that is behind still counts as in sync.
-/// That timer is the leader's.
+/// Returns the controller's first session timeout, or the time for which a follower that is behind and receives nothing still
+/// counts as in sync. That timer is the leader's.
 fn timer(world: &World<Kafka>, id: ProcessId) -> Option<TimerArc> {
     if id == CONTROLLER {
         let sessions = world.timers(id).iter().filter(|armed| matches!(armed.timer, Timer::Session(_)));
@@ -189,8 +189,17 @@ fn timer(world: &World<Kafka>, id: ProcessId) -> Option<TimerArc> {
     }
     let (leader, own) = leader(world)?;
     let is_behind = broker(world, id)?.replica.log().end() < own.replica.log().end();
-    let armed = world.timers(leader).iter().find(|armed| is_behind && armed.timer == Timer::Lag(id))?;
+    if !is_behind || is_receiving(world, id) {
+        return None;
+    }
+    let armed = world.timers(leader).iter().find(|armed| armed.timer == Timer::Lag(id))?;
     Some(arc("kafka.timer.lag", armed))
+}
+
+/// Returns whether a fetch response is on its way to a broker.
+fn is_receiving(world: &World<Kafka>, id: ProcessId) -> bool {
+    let mut messages = world.flights().filter(|flight| flight.to == id).filter_map(|flight| flight.body.message());
+    messages.any(|message| matches!(message.get(), Message::FetchResponse(..)))
 }
 
 fn listed(brokers: impl IntoIterator<Item = ProcessId>) -> String {

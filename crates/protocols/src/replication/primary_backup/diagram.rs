@@ -7,11 +7,12 @@ use super::view::{EPOCH, entry_title};
 use super::{PrimaryBackup, properties};
 use crate::api::diagram::DiagramContext;
 use crate::api::spec::ClientOp;
+use crate::blocks::kv;
 use crate::blocks::log_diagram::{self, LogSource, detail, entries_alert, pair_text};
 use crate::blocks::replicated_log::leader;
 use crate::blocks::why::{alive, local_time, names, node_text, nodes, number};
 use consistory_kernel::{ProcessId, Violation, World};
-use consistory_scene::diagram::{Alert, Boundary, Diagram, Entry, Log, Remark, Seats};
+use consistory_scene::diagram::{Alert, Boundary, Diagram, Entry, Log, Logs, Remark, Seats};
 use consistory_scene::{Arg, LogContent, Text, Tone};
 
 const SOURCE: LogSource<PrimaryBackup> = LogSource {
@@ -28,9 +29,14 @@ pub(super) fn diagram(cx: &DiagramContext<'_, PrimaryBackup>) -> Diagram {
     let world = cx.world;
     let mut logs = SOURCE.logs(cx, nodes(world));
     logs.has_facts = true;
-    for log in &mut logs.logs {
-        log.seats.extend(seats(world, log));
-        log.facts = facts(world, log.id);
+    let has_read = log_diagram::has_recent_read(cx, |op| matches!(op, kv::Op::Read(_)));
+    let seats: Vec<_> = logs.logs.iter().map(|log| seats(world, &logs, log)).collect();
+    for (log, seats) in logs.logs.iter_mut().zip(seats) {
+        log.seats.extend(seats);
+        if has_read {
+            log.facts.extend(world.node(log.id).and_then(|node| log_diagram::store_summary(&node.store)).map(detail));
+        }
+        log.facts.extend(lease(world, log.id));
     }
     let mut primaries: Vec<_> = alive(world).filter(|(_, node)| node.is_primary()).collect();
     primaries.sort_by_key(|(_, node)| core::cmp::Reverse(node.epoch()));
@@ -64,7 +70,7 @@ fn mode(world: &World<PrimaryBackup>) -> Text {
 }
 
 /// Returns the nodes that a candidate has fenced, or the backups that have confirmed the entry that a primary waits for.
-fn seats(world: &World<PrimaryBackup>, log: &Log) -> Option<Seats> {
+fn seats(world: &World<PrimaryBackup>, logs: &Logs, log: &Log) -> Option<Seats> {
     let id = log.id;
     let node = world.node(id)?;
     match &node.role {
@@ -83,30 +89,31 @@ fn seats(world: &World<PrimaryBackup>, log: &Log) -> Option<Seats> {
         }
         Role::Primary { peers, .. } => {
             let needed = usize::from(world.config().acks_needed(world.node_count()));
-            let entry = log.entries.iter().find(|entry| !entry.is_committed).or(log.entries.last())?;
+            let entry = log_diagram::awaited(logs, log, |index| node.durable.log.epoch(index) == Some(node.epoch()))?;
             let confirmed = nodes(world).zip(peers).filter(|(other, peer)| *other != id && peer.stored >= entry.index);
-            let name = log_diagram::entry_name(entry.index);
-            (needed > 0).then(|| log_diagram::confirmations(id, confirmed.map(|(other, _)| other), needed, entry, name))
+            let key = match (entry.is_committed, needed) {
+                (true, _) => "primary-backup.diagram.is_acknowledged",
+                (false, 1) => "primary-backup.diagram.needs_one",
+                (false, _) => "primary-backup.diagram.needs",
+            };
+            let label = Text::key(key).with("entry", Arg::Text(Box::new(log_diagram::entry_name(entry.index))));
+            (needed > 0).then(|| log_diagram::entry_seats(id, confirmed.map(|(other, _)| other), needed, entry, label))
         }
     }
 }
 
-/// Returns what a node would read, and a primary's lease or that a backup is still bound by a lost one.
-fn facts(world: &World<PrimaryBackup>, id: ProcessId) -> Vec<Remark> {
-    let Some(node) = world.node(id) else { return Vec::new() };
+/// Describes a primary's lease, or says that a backup is still bound by a lost one.
+fn lease(world: &World<PrimaryBackup>, id: ProcessId) -> Option<Remark> {
+    let node = world.node(id)?;
     let config = world.config();
     let now = local_time(world, id);
-    let mut facts = Vec::from_iter(log_diagram::store_summary(&node.store).map(detail));
     if config.lease_length() == 0 {
-        return facts;
+        return None;
     }
-    if let Role::Primary { peers, .. } = &node.role {
-        let grantors = || log_diagram::grantors(peers.iter().map(|peer| peer.granted), now);
-        facts.extend(node.lease_until(config).map(|until| log_diagram::lease(world, id, (now < until).then(grantors))));
-    } else if now < node.promised_until && leader(world).is_none() {
-        facts.push(detail(Text::key("diagram.log.promised")));
+    if node.is_primary() {
+        return Some(log_diagram::lease(now < node.lease_until(config)?));
     }
-    facts
+    (now < node.promised_until && leader(world).is_none()).then(|| detail(Text::key("diagram.log.promised")))
 }
 
 pub(super) fn log_content(message: &Message) -> Option<LogContent> {

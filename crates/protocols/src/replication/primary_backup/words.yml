@@ -66,7 +66,7 @@ primary-backup.diagram.acknowledged: { en: "%{node} has acknowledged up to entry
 primary-backup.diagram.only_copy: { en: "Entry %{index} is acknowledged, but only %{node} stores it. A failover now would lose it.", zh: "条目 %{index} 已确认，却只存储在 %{node} 上。此时发生故障切换就会丢失它。" }
 primary-backup.diagram.lost: { en: "%{node} has acknowledged up to entry %{index}. Writes that an earlier primary acknowledged and a failover lost: %{lost}.", zh: "%{node} 已确认至条目 %{index}。此前的主节点已确认、却因故障切换而丢失的写操作数：%{lost}。" }
 primary-backup.diagram.heartbeat: { en: "heartbeat", zh: "心跳" }
-primary-backup.diagram.stored: { en: "up to %{index}", zh: "至 %{index}" }
+primary-backup.diagram.stored: { en: "stored up to %{index}", zh: "已存储至 %{index}" }
 primary-backup.diagram.mismatch: { en: "mismatch at %{index}", zh: "索引 %{index} 不匹配" }
 primary-backup.diagram.fence: { en: "Fence %{epoch}", zh: "Fence %{epoch}" }
 primary-backup.diagram.fenced: { en: "fenced, log ends at %{index}", zh: "已隔离，日志止于 %{index}" }
@@ -78,6 +78,9 @@ primary-backup.diagram.logs_differ: { en: "%{node} and %{other} differ at index 
 primary-backup.diagram.boundary: { en: "acknowledged", zh: "已确认" }
 primary-backup.diagram.boundary_words: { en: "acknowledges|acknowledge", zh: "确认" }
 primary-backup.diagram.fenced_seats: { en: "%{count} of %{needed} fenced", zh: "已隔离 %{count}/%{needed}" }
+primary-backup.diagram.needs: { en: "%{entry} needs %{needed} backups", zh: "%{entry} 需要 %{needed} 个备份" }
+primary-backup.diagram.needs_one: { en: "%{entry} needs 1 backup", zh: "%{entry} 需要 1 个备份" }
+primary-backup.diagram.is_acknowledged: { en: "%{entry} acknowledged", zh: "%{entry} 已确认" }
 
 # Parameters
 primary-backup.parameter.acks: { en: "Required backup acks", zh: "所需备份确认数" }

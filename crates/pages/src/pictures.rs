@@ -7,7 +7,7 @@ use consistory_scene::figure::Viewport;
 use consistory_session::export::Wording;
 use consistory_session::export::svg::{Colours, Snapshot, Theme, embed_font};
 use consistory_session::words::{Language, sentence};
-use consistory_session::{GalleryItem, Session, find, open};
+use consistory_session::{GalleryItem, Session, open, scenarios_of};
 use resvg::tiny_skia::{Color, Pixmap, Transform};
 use resvg::usvg::{Options, Tree};
 
@@ -20,7 +20,7 @@ const THUMBNAIL_VIEWPORT: Viewport = Viewport::new(750.0, 500.0);
 /// The bundled face in its two measured weights, because resvg reads neither WOFF2 nor variable fonts.
 const PREVIEW_FONTS: [&[u8]; 2] = [include_bytes!("../font/inter-400.ttf"), include_bytes!("../font/inter-600.ttf")];
 
-/// A protocol's first scenario at the last step of its walkthrough, when its diagram has filled.
+/// The scenario that menus open first, at the last step of its walkthrough, when its diagram has filled.
 pub(crate) struct Showcase {
     pub(crate) scenario: &'static GalleryItem,
     /// The URL fragment of that moment.
@@ -30,7 +30,7 @@ pub(crate) struct Showcase {
 
 impl Showcase {
     pub(crate) fn of(protocol: &str) -> Result<Self> {
-        let scenario = find(protocol).with_context(|| format!("{protocol} has no scenario"))?;
+        let scenario = scenarios_of(protocol).next().with_context(|| format!("{protocol} has no scenario"))?;
         let open = |address: &str| open(address).map_err(|error| anyhow!("could not open {address}: {error}"));
         let start = format!("#/p/{}", scenario.id);
         let time = open(&start)?.session.all_steps().last().map_or(0, |step| step.time);

@@ -29,14 +29,20 @@ pub fn for_protocol(protocol: &str) -> impl Iterator<Item = &'static ScenarioFil
 
 /// The scenarios that menus list before their protocol's first file, because they show better what its diagram is for.
 pub const INTRODUCTIONS: &[&str] = &[
-    "chain-replication/middle",
+    "chain-replication/pipeline",
     "chunk-store/last-replica",
     "data-sync/four-entries",
+    "kafka/slow-follower",
     "leases/fenced",
     "map-reduce/done-and-lost",
+    "multi-paxos/takeover",
     "paxos/forced-value",
     "placement/hash-ring",
+    "primary-backup/lagging-backup",
+    "raft-production/rejoin",
+    "raft/log-replication",
     "saga/seen-and-undone",
+    "zab/sync-and-broadcast",
 ];
 
 /// The scenarios of replicated logs that open as a ring, because they are about who is elected. The others open as rows.
@@ -49,6 +55,7 @@ pub const RINGS: &[&str] = &[
     "raft-production/check-quorum",
     "raft-production/old-contact",
     "raft-production/pre-vote",
+    "raft-production/rejoin",
     "raft-production/sticky",
     "raft-production/transfer",
     "raft/chained",

@@ -664,4 +664,12 @@ raft.tour.say.write: { en: "n1 has won the election. It appends the write from c
 raft.tour.say.commit: { en: "A majority has stored the write, so n1 commits it. The response is on its way to c1.", zh: "多数派已存储这次写入，于是 n1 提交它。响应正在发往 c1。" }
 raft.tour.say.crash: { en: "The leader n1 has crashed. Without its heartbeats, the followers' election timers run down.", zh: "领导者 n1 崩溃了。收不到它的心跳，跟随者的选举计时器逐渐耗尽。" }
 raft.tour.say.invitation: { en: "n4 is elected in term 2, and its log still has the write. Now break something yourself: select n4 and crash it.", zh: "n4 在任期 2 当选，它的日志中仍有这次写入。现在轮到你制造故障：选中 n4，让它崩溃。" }
+raft.log-replication.title: { en: "Log replication", zh: "日志复制" }
+raft.log-replication.summary: { en: "A new leader overwrites a conflicting entry, brings a lagging follower up to date, and commits a write.", zh: "新领导者覆盖冲突的条目，让落后的跟随者追上进度，然后提交一次写入。" }
+raft.log-replication.hint: { en: "Crash n3 and send a write. Then crash n1 too, and send another. Which of the two is committed?", zh: "让 n3 崩溃并发送一次写入；再让 n1 也崩溃，然后再写一次。哪一次写入会被提交？" }
+raft.log-replication.say.differ: { en: "n2 has won term 2, and sends its first entry, a no-op. The logs differ: n1 has x = 9 in that place, and n3 lacks y = 4.", zh: "n2 赢得任期 2，正在发送它的第一个条目：空操作。各日志并不一致：n1 在该位置存有 x = 9，而 n3 缺少 y = 4。" }
+raft.log-replication.say.check: { en: "n1 has replaced its uncommitted x = 9 with the no-op. n3 cannot leave a gap in its log, so it reports a mismatch at 3.", zh: "n1 已用空操作替换了未提交的 x = 9。n3 的日志不能留空缺，于是报告索引 3 不匹配。" }
+raft.log-replication.say.repair: { en: "Entry 4 is on two of three servers, so n2 commits it. For n3 it goes back one entry, and sends y = 4 as well.", zh: "条目 4 已存储在三台服务器中的两台上，n2 于是提交它。对 n3，它回退一个条目，把 y = 4 一并发去。" }
+raft.log-replication.say.write: { en: "The logs are repaired, and c1 retries x = 9. n2 appends it and sends it to both followers. Dashed means not committed yet.", zh: "日志已修复，c1 重试 x = 9。n2 追加该条目，并发给两个跟随者。虚线表示尚未提交。" }
+raft.log-replication.say.commit: { en: "A majority has x = 9, so n2 commits it and responds to c1. Now crash n3 and write again: is a majority left?", zh: "多数派已存储 x = 9，n2 提交它并响应 c1。现在让 n3 崩溃，再写一次：还能凑够多数派吗？" }
 raft.snapshot.part: { en: "%{node} receives a snapshot chunk and requests the next", zh: "%{node} 收到一个快照分块，并请求下一个" }

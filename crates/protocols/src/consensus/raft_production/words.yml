@@ -364,6 +364,14 @@ raft-production.old-contact.summary: { en: "The leader counts old responses in e
 raft-production.old-contact.hint: { en: "In Rules, re-enable the rule from the start.", zh: "在“规则”中从头恢复这条规则。" }
 raft-production.old-contact.say.first: { en: "Responses no longer reach n1. It correctly passes its first check, using responses from before the failure.", zh: "n1 再也收不到响应。凭故障之前的响应，它正常通过了第一次检查。" }
 raft-production.old-contact.say.second: { en: "n1 counts the same responses in its second check and remains leader. The write blocks.", zh: "第二次检查时 n1 又计入这些响应，继续留任。写入被阻塞。" }
+raft-production.rejoin.title: { en: "Rejoining with Pre-Vote", zh: "预投票与重新加入" }
+raft-production.rejoin.summary: { en: "Two servers lose contact with the leader. Their pre-votes fail, so they rejoin without forcing an election.", zh: "两台服务器与领导者失去联系。它们的预投票未能通过，因此重新加入时不会引发选举。" }
+raft-production.rejoin.hint: { en: "Turn Pre-Vote off, isolate n4 until it times out, and heal the partition. Is n1 still the leader?", zh: "关闭预投票，隔离 n4 直到它超时，再恢复网络。n1 还是领导者吗？" }
+raft-production.rejoin.say.partition: { en: "A partition cuts off n4 and n5. The leader n1 still reaches a majority, and replicates x = 9 without them.", zh: "网络分区隔开了 n4 和 n5。领导者 n1 仍能联系到多数派，没有它们也能复制 x = 9。" }
+raft-production.rejoin.say.ask: { en: "n4 times out. Instead of starting an election, it first asks with PreVote whether it could win term 3.", zh: "n4 超时了。它不直接发起选举，而是先用 PreVote 询问自己能否赢得任期 3。" }
+raft-production.rejoin.say.minority: { en: "Only n5 grants a pre-vote. That makes two of the three that n4 needs, so it starts no election and keeps its term.", zh: "只有 n5 投出预投票。n4 需要三张，却只能得到两张，因此不发起选举，任期也保持不变。" }
+raft-production.rejoin.say.refused: { en: "The network heals, and n4 asks again. n1, n2 and n3 refuse, because its log lacks x = 9.", zh: "网络恢复后，n4 再次询问。n4 缺少 x = 9，所以 n1、n2 和 n3 拒绝了预投票。" }
+raft-production.rejoin.say.undisturbed: { en: "n1 still leads term 2, and sends x = 9 to n4 and n5. Now turn Pre-Vote off and isolate n4: does n1 stay leader?", zh: "n1 仍是任期 2 的领导者，并把 x = 9 发给 n4 和 n5。现在关闭预投票并隔离 n4：n1 还能保持领导地位吗？" }
 
 # Statements
 raft-production.order.transfer: { en: "The leader is asked to transfer leadership to %{all}", zh: "要求领导者将领导权转移给 %{all}" }

@@ -261,3 +261,11 @@ zab.expired-session.say.pause: { en: "w1 holds the lock and pauses, as in a long
 zab.expired-session.say.expired: { en: "The leader has ended w1's session, which deleted its ephemeral node. w2 holds the lock.", zh: "领导者结束了 w1 的会话，其临时节点随之删除。w2 持有锁。" }
 zab.expired-session.say.both: { en: "w1 resumes, and still acts as the holder. A resource can stop it only by a fencing token, such as the number of its child of /lock.", zh: "w1 恢复后仍认为自己持有锁。资源方只能靠防护令牌（fencing token，如 /lock 下子节点的序号）拒绝它的请求。" }
 zab.expired-session.say.learns: { en: "w1 learns of the expiry only from its next response.", zh: "直到下一次响应，w1 才得知会话已过期。" }
+zab.sync-and-broadcast.title: { en: "Synchronisation and broadcast", zh: "同步与广播" }
+zab.sync-and-broadcast.summary: { en: "The old leader returns and adopts the new leader's history. Then a write is proposed, acknowledged and committed.", zh: "旧领导者恢复后沿用新领导者的历史。随后一次写入经过提议、确认和提交。" }
+zab.sync-and-broadcast.hint: { en: "Crash n2, and send a write once there is a new leader. Which zxid does it get?", zh: "让 n2 崩溃，等新领导者产生后发送一次写入。它会得到哪个 zxid？" }
+zab.sync-and-broadcast.say.report: { en: "n3 led epoch 1, and crashed with its third proposal, 1.3, only on its own disk. It returns, and reports that zxid to n2.", zh: "n3 曾领导纪元 1，还没把第三个提议 1.3 送达就崩溃了。恢复后，它向 n2 报告这个 zxid。" }
+zab.sync-and-broadcast.say.synchronise: { en: "n2 never had 1.3. Its Trunc tells n3 to cut its history after 1.2, and its Diff brings 2.1 and 2.2 instead.", zh: "n2 从未有过 1.3。它用 Trunc 截去 n3 在 1.2 之后的历史，再用 Diff 补上 2.1 和 2.2。" }
+zab.sync-and-broadcast.say.propose: { en: "All histories agree. n2 gives c1's write the next zxid of epoch 2, which is 2.3, and sends a Proposal.", zh: "所有历史已一致。n2 为 c1 的写入分配纪元 2 的下一个 zxid，即 2.3，并发送 Proposal。" }
+zab.sync-and-broadcast.say.acknowledge: { en: "n1 and n3 store 2.3 and send an Ack. Either one makes a quorum with n2.", zh: "n1 和 n3 存储 2.3 并发回 Ack。其中任何一个都能与 n2 构成法定人数。" }
+zab.sync-and-broadcast.say.commit: { en: "n2 sends Commit, so that the followers deliver 2.3 too, and responds to c1. Now crash n2: which server takes over?", zh: "n2 发送 Commit，让跟随者也交付 2.3，并响应 c1。现在让 n2 崩溃：哪台服务器会接管？" }

@@ -105,3 +105,11 @@ chain-replication.tail.summary: { en: "The tail's predecessor has every update t
 chain-replication.tail.hint: { en: "Instead of crashing the tail, partition it off together with a client: it keeps serving reads.", zh: "不让链尾崩溃，而是用网络分区将它和一个客户端隔离：它会继续处理读请求。" }
 chain-replication.tail.say.gap: { en: "n2 is now the tail, so its pending write is committed.", zh: "n2 成为链尾，它尚未提交的写入随即提交。" }
 chain-replication.tail.say.end: { en: "n3 received the full history before it became the tail again.", zh: "n3 先收到完整历史，然后才重新成为链尾。" }
+chain-replication.pipeline.title: { en: "Updates along the chain", zh: "沿链传递的更新" }
+chain-replication.pipeline.summary: { en: "Updates travel from the head to the tail, and acknowledgements travel back. When the middle server fails, the head resends the rest.", zh: "更新从链头传到链尾，确认则反向传回。中间节点故障后，链头重发尚未确认的更新。" }
+chain-replication.pipeline.hint: { en: "Restart n2. Where in the chain does it rejoin, and what must it receive first?", zh: "重启 n2。它会加入链的哪个位置？加入前必须先收到什么？" }
+chain-replication.pipeline.say.down: { en: "Writes enter at the head and move down the chain. y = 7 is on its way to n2, while x = 2 is about to reach the tail.", zh: "写入从链头进入，沿链向下传递。y = 7 正发往 n2，而 x = 2 即将到达链尾。" }
+chain-replication.pipeline.say.back: { en: "The tail has committed both updates, and responds to c2. An Ack for each travels back up the chain, through n2 to n1.", zh: "链尾已提交这两个更新，并响应 c2。每个更新的 Ack 沿链传回，经 n2 到达 n1。" }
+chain-replication.pipeline.say.crash: { en: "n2 crashes just before z = 3 and x = 9 arrive, so they cannot reach the tail. n1 keeps both until it gets an Ack.", zh: "z = 3 和 x = 9 即将送达时 n2 崩溃了，它们因此到不了链尾。收到 Ack 之前，n1 会一直保留这两个更新。" }
+chain-replication.pipeline.say.relink: { en: "The master m hears no more from n2, and removes it. It sends the new chain to n1 and n3, which are now neighbours.", zh: "主控节点 m 收不到 n2 的消息，将其移除，并把新的链发给 n1 和 n3：它们现在彼此相邻。" }
+chain-replication.pipeline.say.resend: { en: "n1 resends z = 3 and x = 9 to n3, so no update is lost. Now restart n2: where in the chain does it rejoin?", zh: "n1 把 z = 3 和 x = 9 重发给 n3，没有丢失任何更新。现在重启 n2：它会加入链的哪个位置？" }

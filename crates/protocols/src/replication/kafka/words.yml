@@ -245,3 +245,11 @@ kafka.before-kip-101.hint: { en: "In Rules, enable the KIP-101 rule before n1 cr
 kafka.before-kip-101.say.acknowledged: { en: "All three brokers have the record, and it is acknowledged. The followers' high watermarks are still 0.", zh: "三个 broker 都有这条记录，写入也已确认。跟随者的高水位仍是 0。" }
 kafka.before-kip-101.say.truncated: { en: "n1 has crashed, and n2 leads. Under the old rule, n3 truncates to its high watermark, to fetch the rest again.", zh: "n1 崩溃，n2 成为领导者。按旧规则，n3 把日志截断到自己的高水位，准备重新拉取其余部分。" }
 kafka.before-kip-101.say.lost: { en: "n2 crashed before it could respond. n3 was still in the ISR, and now leads without the acknowledged record.", zh: "n2 没来得及响应就崩溃了。n3 仍在 ISR 中，于是成为领导者，却没有那条已确认的记录。" }
+kafka.slow-follower.title: { en: "A slow follower", zh: "落后的跟随者" }
+kafka.slow-follower.summary: { en: "A follower that falls behind holds back the high watermark, until the leader has it removed from the in-sync replicas.", zh: "落后的跟随者会拖住高水位，直到领导者请求把它移出同步副本。" }
+kafka.slow-follower.hint: { en: "Crash both followers, and send a write. Is it acknowledged?", zh: "让两个跟随者都崩溃，再发送一次写入。它会得到确认吗？" }
+kafka.slow-follower.say.fetch: { en: "The leader n2 appends y = 7, and the followers fetch it. The record is on its way to n1, but the one for n3 is lost.", zh: "领导者 n2 追加 y = 7，跟随者来拉取它。这条记录正发往 n1，发给 n3 的那份却丢失了。" }
+kafka.slow-follower.say.behind: { en: "n1 is fetching x = 9. n3 is two records behind but still counts as in sync, so it holds the high watermark, and c1 waits.", zh: "n1 正在拉取 x = 9，而 n3 落后两条记录，却仍属于同步副本。它拖住了高水位，c1 只能等待。" }
+kafka.slow-follower.say.shrink: { en: "n3 has lagged for 300 ms, which is the limit. n2 asks the controller to remove it from the in-sync replicas.", zh: "n3 已落后 300 毫秒，达到上限。n2 请求控制器把它移出同步副本。" }
+kafka.slow-follower.say.commit: { en: "Without n3, all in-sync replicas have x = 9. The high watermark moves past it, and n2 acknowledges both writes.", zh: "移出 n3 后，所有同步副本都有 x = 9。高水位越过了它，n2 确认这两次写入。" }
+kafka.slow-follower.say.return: { en: "n3 fetches the records that it lacks, and can then rejoin the in-sync replicas. Now crash n2: which broker takes over?", zh: "n3 拉取缺少的记录，之后即可重新加入同步副本。现在让 n2 崩溃：哪个 broker 会接管？" }

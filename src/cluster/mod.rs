@@ -230,7 +230,7 @@ pub(crate) fn ClusterView(props: &ClusterViewProps) -> Html {
                         { on_lane.as_ref().map(LaneGesture::preview) }
                         { hint::hint(store, &figure, gesture) }
                         if store.offers(&[Kind::Network]) {
-                            <PartitionButton label={partition_button::fitting_label(&figure)} {is_drawing} />
+                            <PartitionButton label={partition_button::fitting_label(store, &figure)} {is_drawing} />
                         }
                         <NodeMenu target={menu.clone()} />
                     </div>

@@ -1,10 +1,11 @@
 //! The button that makes the next touch drag draw a partition line instead of scrolling the page.
 
 use super::gesture::Gesture;
-use crate::store::{Dialog, ViewChange};
+use crate::store::{Dialog, Store, ViewChange};
 use crate::ui::hooks::{Watch, use_store};
 use consistory_scene::Rect;
 use consistory_scene::figure::Figure;
+use consistory_session::Session;
 use gloo::events::EventListener;
 use wasm_bindgen::JsCast;
 use web_sys::KeyboardEvent;
@@ -23,8 +24,14 @@ pub(crate) struct PartitionButtonProps {
     pub(crate) is_drawing: UseStateHandle<bool>,
 }
 
-/// Returns the key of the longest label for which the corner of a figure is free.
-pub(super) fn fitting_label(Figure { layout, drawing, .. }: &Figure) -> Option<&'static str> {
+/// Returns the key of the longest label for which the corner of a figure is free. There is none between the first and the
+/// last step of a walkthrough, so that its pictures stand alone.
+pub(super) fn fitting_label(store: &Store, Figure { layout, drawing, .. }: &Figure) -> Option<&'static str> {
+    let has_more_steps =
+        |session: &dyn Session| session.story().lines.last().is_some_and(|last| session.now() <= last.time);
+    if super::has_caption(store) && store.read(|session| session.current_step().is_some() && has_more_steps(session)) {
+        return None;
+    }
     let is_free = |(width, _): &&(f64, &str)| {
         let room = Rect::from_top_left(0.0, 0.0, *width, HEIGHT).scaled(layout.scale);
         let mut others = layout.boxes().map(|(_, rect)| rect).chain(&drawing.covered);

@@ -85,14 +85,15 @@ fn targets_of(word: &Element, vocabulary: &Vocabulary) -> Vec<Target> {
     vocabulary.links(&word.text_content().unwrap_or_default()).into_iter().flat_map(|link| link.targets).collect()
 }
 
-/// Marks the first mention of each thing that the vocabulary names.
+/// Marks what the vocabulary names, in the first run of text that mentions it.
 fn link(html: &str, vocabulary: &Vocabulary) -> String {
     let mut named: Vec<Vec<Target>> = Vec::new();
     replace_text(html, |text, output| {
+        let earlier = named.len();
         let mut copied = 0;
         for link in vocabulary.links(text) {
             let is_in_entity = text[..link.range.start].ends_with(['&', '#']);
-            if !is_in_entity && !named.contains(&link.targets) {
+            if !is_in_entity && !named[..earlier].contains(&link.targets) {
                 let word = &text[link.range.clone()];
                 output.extend([
                     &text[copied..link.range.start],

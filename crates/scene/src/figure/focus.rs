@@ -50,18 +50,12 @@ pub struct Link {
 }
 
 impl Vocabulary {
-    /// Returns the first mention of each name in a text, in the order of the text.
+    /// Returns the mentions of names in a text, in the order of the text.
     pub fn links(&self, text: &str) -> Vec<Link> {
         let link = |(range, phrase): (Range<usize>, &Phrase)| {
             Some(Link { range, tone: phrase.tone?, targets: phrase.targets.clone() })
         };
-        let mut links: Vec<Link> = Vec::new();
-        for link in self.mentions(text).into_iter().filter_map(link) {
-            if links.iter().all(|earlier| earlier.targets != link.targets) {
-                links.push(link);
-            }
-        }
-        links
+        self.mentions(text).into_iter().filter_map(link).collect()
     }
 
     /// Adds the names and the labels of messages.
@@ -286,8 +280,11 @@ mod tests {
     }
 
     #[test]
-    fn a_name_is_linked_once_and_in_its_longest_form() {
-        assert_eq!(linked(&["vote", "n1"], "n1 has two votes, and n1 needs one vote more"), ["n1", "votes"]);
+    fn a_name_is_linked_in_its_longest_form() {
+        assert_eq!(
+            linked(&["vote", "n1"], "n1 has two votes, and n1 needs one vote more"),
+            ["n1", "votes", "n1", "vote"]
+        );
         assert_eq!(linked(&["index", "commit index"], "the commit index"), ["commit index"]);
     }
 }

@@ -33,12 +33,14 @@ pub struct Entry {
     pub index: u32,
     /// The colour of its epoch.
     pub tone: Tone,
-    /// Solid if its node knows it to be committed, and otherwise dashed.
+    /// Whether its node knows it to be committed. It is then filled. Otherwise it is outlined: dashed, unless another node
+    /// knows that.
     pub is_committed: bool,
     /// Whether a client has requested it, unlike a no-op.
     pub is_requested: bool,
     /// Whether it will never be committed. It is struck through.
     pub is_lost: bool,
+    is_committed_elsewhere: bool,
     commands: Vec<Text>,
     epochs: Vec<Text>,
 }
@@ -52,6 +54,7 @@ impl Entry {
             is_committed: false,
             is_requested: true,
             is_lost: false,
+            is_committed_elsewhere: false,
             commands: vec![command],
             epochs: Vec::new(),
         }
@@ -82,6 +85,16 @@ impl Entry {
         format!("log/{}/{index}", id.0)
     }
 
+    /// Returns the entry as it is drawn beside one that another node has committed at its index.
+    pub(super) fn beside(&self, committed: &Self) -> Self {
+        let is_same_command = self.commands.first() == committed.commands.first();
+        Self {
+            is_committed_elsewhere: is_same_command && self.tone == committed.tone,
+            is_lost: self.is_lost || !self.is_committed && !is_same_command,
+            ..self.clone()
+        }
+    }
+
     /// Returns its command and its epoch in full.
     pub(crate) fn words(&self, translate: &dyn Fn(&Text) -> String) -> Vec<String> {
         self.commands.first().into_iter().chain(self.epochs.first()).map(translate).collect()
@@ -100,12 +113,17 @@ impl Entry {
         } else {
             item.fill = Some(Fill::Pending);
             item.shapes.push(shape.clone().filled(Ink::Card));
-            item.shapes.push(Shape { fill: Some((tone, 0.1)), dashes: Some("4 3"), ..shape.stroked(tone, 1.4) });
+            let dashes = (!self.is_committed_elsewhere).then_some("4 3");
+            item.shapes.push(Shape {
+                fill: Some((tone, 0.1)),
+                dashes,
+                ..shape.stroked(tone, if dashes.is_some() { 1.4 } else { 2.0 })
+            });
             tone
         };
         if self.is_lost {
             let ends = [-0.4, 0.4].map(|side| Point { x: side * rect.width, y: -side * rect.height });
-            item.shapes.push(Shape::line(&ends, Ink::Tone(Tone::Bad), 2.0));
+            item.shapes.push(Shape { stroke_opacity: 0.7, ..Shape::line(&ends, Ink::Tone(Tone::Bad), 1.8) });
         }
         if rect.height >= Font::BOLD.size {
             self.write(&mut item, label, ink, translate);
@@ -135,7 +153,10 @@ impl Entry {
         let size =
             (rect.width / 4.8).max((rect.width / 2.9).min(14.0)).min(0.55 * rect.height).floor().clamp(12.0, 19.0);
         let fonts = [size, f64::midpoint(size, 12.0).floor(), 12.0].map(Font::bold);
-        let fitting = |text: &String| Some((text.clone(), *fonts.iter().find(|font| font.width(text) <= room)?));
+        let fitting = |text: &String| {
+            let tight = (Font::BOLD.width(text) <= rect.width - 2.5).then_some(&Font::BOLD);
+            Some((text.clone(), *fonts.iter().find(|font| font.width(text) <= room).or(tight)?))
+        };
         // The value tells writes apart better than the start of the command does.
         let value = first.last().and_then(|text| text.rsplit('=').next()).unwrap_or_default().replace(',', "");
         let shortest = || (Font::BOLD.truncate(&value, rect.width - 1.0), Font::BOLD);

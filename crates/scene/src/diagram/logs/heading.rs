@@ -59,7 +59,12 @@ impl<'c, 'a> Heading<'c, 'a> {
     pub(super) fn small(mut self, area: Rect) {
         let has_two_lines = area.height >= 36.0 && area.width < 140.0;
         let has_bar = area.height >= if has_two_lines { 42.0 } else { 26.0 };
-        let lift = if has_bar && self.card.timer.is_some() { 2.0 } else { 0.0 };
+        let is_tall = area.height >= 56.0;
+        let lift = match self.card.timer {
+            Some(_) if is_tall => 7.0,
+            Some(_) if has_bar => 2.0,
+            _ => 0.0,
+        };
         let first = Point { x: area.left(), y: if has_two_lines { -8.0 } else { 0.0 } - lift };
         let mut left = self.name(first, if area.height >= 30.0 { 16.0 } else { 14.0 }) + 5.0;
         let badge_width = Font::REGULAR.width(&self.canvas.translate(&self.card.badge));
@@ -75,7 +80,12 @@ impl<'c, 'a> Heading<'c, 'a> {
         }
         if has_bar {
             let top = if has_two_lines { 16.0 } else { 8.0 };
-            self.timer(Rect::from_top_left(area.left(), top, BAR.min(area.width - 8.0), 2.5));
+            self.timer(Rect::from_top_left(
+                area.left(),
+                top,
+                BAR.min(area.width - 8.0),
+                if is_tall { 4.0 } else { 2.5 },
+            ));
         }
         self.finish();
     }

@@ -123,6 +123,11 @@ impl Logs {
         self.logs.iter().flat_map(|log| &log.entries)
     }
 
+    /// Returns the entry that any node knows to be committed at an index.
+    fn committed(&self, index: u32) -> Option<&Entry> {
+        self.logs.iter().filter_map(|log| log.entry(index)).find(|entry| entry.is_committed)
+    }
+
     /// Returns the index after the end of the longest log.
     fn end(&self) -> u32 {
         self.logs
@@ -137,7 +142,7 @@ impl Logs {
         let remarks = self.status.as_deref().unwrap_or_default();
         let texts: Vec<String> = remarks.iter().map(|remark| canvas.translate(&remark.text)).collect();
         let total = |size: f64| texts.iter().map(|text| Font::bold(size).width(text) + size).sum::<f64>() - size;
-        let size = if line.width >= WIDE / 1.5 && total(15.0) <= line.width { 15.0 } else { 12.0 };
+        let size = if canvas.view().width >= WIDE && total(15.0) <= line.width { 15.0 } else { 12.0 };
         let mut left = line.left();
         for (index, (remark, text)) in remarks.iter().zip(texts).enumerate() {
             let font = if remark.is_strong { Font::bold(size) } else { Font::sized(size) };

@@ -14,8 +14,8 @@ const SIZES: [Size; 8] = [
     Size { width: 252.0, height: 124.0, padding: 16.0, cell: 36.0, pitch: 54.0, gap: 84.0 },
     Size { width: 224.0, height: 108.0, padding: 12.0, cell: 30.0, pitch: 50.0, gap: 64.0 },
     Size { width: 188.0, height: 96.0, padding: 10.0, cell: 24.0, pitch: 42.0, gap: 48.0 },
-    Size { width: 136.0, height: 78.0, padding: 7.0, cell: 26.0, pitch: 40.0, gap: 48.0 },
-    Size { width: 124.0, height: 66.0, padding: 6.0, cell: 19.0, pitch: 37.0, gap: 34.0 },
+    Size { width: 136.0, height: 78.0, padding: 7.0, cell: 26.0, pitch: 30.5, gap: 44.0 },
+    Size { width: 124.0, height: 66.0, padding: 6.0, cell: 19.0, pitch: 37.0, gap: 30.0 },
     Size { width: 88.0, height: 54.0, padding: 5.0, cell: 18.0, pitch: 39.0, gap: 24.0 },
     Size { width: 64.0, height: 40.0, padding: 4.0, cell: 6.0, pitch: 11.0, gap: 12.0 },
 ];
@@ -31,7 +31,9 @@ const LINE: f64 = 24.0;
 /// The number of points at which a link is tested for passing the seats.
 const SAMPLES: u32 = 16;
 /// The [traffic](Ring::traffic) that seats accept before they become smaller.
-const SMALLER_COST: usize = 6;
+const SMALLER_COST: usize = 4;
+/// The width of seats that fit beside a card on a phone.
+const NARROW_SEATS: f64 = 104.0;
 
 #[derive(Clone, Copy)]
 struct Size {
@@ -136,7 +138,12 @@ impl<'a> Ring<'a> {
                 // The seats of the lowest cards are below them.
                 inner = Rect::from_top_left(inner.left(), inner.top(), inner.width, inner.height - 0.62 * size.height);
             }
-            cards.extend(side.logs.iter().copied().zip(spread(side, inner, size)?));
+            cards.extend(
+                side.logs
+                    .iter()
+                    .copied()
+                    .zip(spread(side, inner, size, false).or_else(|| spread(side, inner, size, true))?),
+            );
         }
         Some(Self { sides, size, pill, open, areas, cards })
     }
@@ -152,8 +159,10 @@ impl<'a> Ring<'a> {
             Rect::from_top_left(rect.left() + padding - 1.0, rect.bottom() - padding - cell, inner.width + 2.0, cell);
         let most = u32::try_from(whole(line.width / pitch)).unwrap_or(1);
         let count = most.min((logs.end().max(logs.last_index + 1) - logs.first_index).max(3)).max(1);
-        let slots = Slots::new(logs, line, count, log.entries.last().map_or(0, |entry| entry.index + 1));
-        slots.paint(canvas, logs, log, line, true);
+        // All cards show the same indices, unless one would then show no entry.
+        let last = log.entries.last().map_or(0, |entry| entry.index);
+        let slots = Slots::new(logs, line, count, logs.end().min(last + count));
+        slots.paint(canvas, logs, log, line);
         paint_tags(canvas, card, main_fact(&log.facts), rect);
         canvas.paths.entries = Some(Slots { pitch: slots.pitch.max(40.0), ..slots });
     }
@@ -162,11 +171,14 @@ impl<'a> Ring<'a> {
     fn paint_seats(&self, canvas: &mut Canvas<'_>, log: &Log, card: Rect, area: Rect) {
         let area = area.expanded(3.0);
         for seats in &log.seats {
-            let largest = (0.14 * self.size.height).max(11.0);
+            let largest = (0.14 * self.size.height).max(12.0);
             let is_free = |rect: &Rect| canvas.is_free(*rect) && area.encloses(*rect);
             let mut places = Vec::new();
-            for (step, radius) in [largest, 11.0, 5.0].into_iter().enumerate() {
-                let size = seats.size(canvas, radius, (self.size.width + 8.0).max(96.0));
+            let widest = (self.size.width + 8.0).max(NARROW_SEATS);
+            for (step, (radius, width)) in
+                [(largest, widest), (12.0, NARROW_SEATS), (5.0, NARROW_SEATS)].into_iter().enumerate()
+            {
+                let size = seats.size(canvas, radius, width);
                 let free = around(card, size, area).filter(|rect| is_free(rect) && self.is_on_side(*rect, card));
                 places.extend(free.map(|rect| (self.traffic(canvas, card, rect) + step * step * SMALLER_COST, rect)));
             }
@@ -221,8 +233,9 @@ fn strips(sides: &Sides<'_>, area: Rect) -> Vec<Rect> {
     sides.all.iter().map(strip).collect()
 }
 
-/// Spreads a side's cards over an area, or returns `None` if they would be too close.
-fn spread(side: &Side<'_>, area: Rect, size: Size) -> Option<Vec<Rect>> {
+/// Spreads a side's cards over an area, or returns `None` if they would be too close. A ring that `is_widened` has
+/// its cards nearer to the sides, which fits larger ones into a narrow area.
+fn spread(side: &Side<'_>, area: Rect, size: Size, is_widened: bool) -> Option<Vec<Rect>> {
     let count = side.logs.len();
     let mut across = area.width - size.width;
     let mut down = area.height - size.height;
@@ -231,7 +244,9 @@ fn spread(side: &Side<'_>, area: Rect, size: Size) -> Option<Vec<Rect>> {
     }
     let is_upright = count == 2 && (across - size.width < 1.5 * (down - size.height));
     let point = |index| if is_upright { layout::on_circle(as_length(index) / 2.0) } else { layout::ring(index, count) };
-    let points: Vec<Point> = (0..count).map(point).collect();
+    let widened = |point: Point| Point { x: point.x * (2.0 - point.x.abs()), ..point };
+    let points: Vec<Point> =
+        (0..count).map(point).map(|point| if is_widened { widened(point) } else { point }).collect();
     let bounds = Rect::around_points(&points);
     let spread = SPREAD_MAX + SPREAD_PER_CARD * as_length(count.saturating_sub(2));
     across = across.min(spread * size.width);

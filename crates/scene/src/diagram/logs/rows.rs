@@ -185,7 +185,7 @@ impl<'a> Rows<'a> {
             gap: heights.gap,
             slots: slots.clone(),
         });
-        canvas.paths.token_height = Some((heights.gap - 12.0).clamp(18.0, if self.is_wide { 36.0 } else { 27.0 }));
+        canvas.paths.token_height = Some((heights.gap - 12.0).clamp(18.0, if self.is_wide { 35.0 } else { 27.0 }));
         canvas.paths.entries = Some(slots);
     }
 
@@ -223,7 +223,7 @@ impl<'a> Rows<'a> {
         } else {
             heading.small(area);
         }
-        slots.paint(canvas, self.logs, log, rect.expanded(-inset(rect.height)), true);
+        slots.paint(canvas, self.logs, log, rect.expanded(-inset(rect.height)));
         if self.facts == 0.0 {
             return paint_tags(canvas, card, main_fact(&log.facts), rect);
         }

@@ -63,15 +63,17 @@ impl Slots {
         self.pitch - (0.07 * self.pitch).clamp(2.0, 8.0)
     }
 
-    /// Draws a log's slots on its card, in the height of `line`. Empty ones are left out unless `shows_empty`.
-    pub(super) fn paint(&self, canvas: &mut Canvas<'_>, logs: &Logs, log: &Log, line: Rect, shows_empty: bool) {
+    /// Draws a log's slots on its card, in the height of `line`.
+    pub(super) fn paint(&self, canvas: &mut Canvas<'_>, logs: &Logs, log: &Log, line: Rect) {
         let mut described = Vec::new();
         for index in self.indices.clone() {
             let key = Entry::key(log.id, index);
             let rect = Rect { centre: Point { x: self.middle(index), ..line.centre }, width: self.width(), ..line };
             let item = match log.entry(index) {
                 Some(entry) => {
-                    let mut item = entry.item(&key, rect, self.label, canvas.translator());
+                    let drawn =
+                        if entry.is_committed { None } else { logs.committed(index).map(|other| entry.beside(other)) };
+                    let mut item = drawn.as_ref().unwrap_or(entry).item(&key, rect, self.label, canvas.translator());
                     item.subject = Some(Subject::Entry(log.id, index.into()));
                     name(canvas, logs, entry, &key);
                     let state = Text::key(if entry.is_committed { "figure.committed" } else { "figure.uncommitted" });
@@ -82,8 +84,7 @@ impl Slots {
                     ));
                     item
                 }
-                None if shows_empty => empty_slot(&key, rect),
-                None => Item { shapes: Vec::new(), ..empty_slot(&key, rect) },
+                None => empty_slot(&key, rect),
             };
             canvas.add_to_face(log.id, item);
         }

@@ -38,7 +38,13 @@ impl Columns {
         }
         let outer = self.outer(message, layout);
         let x = match (ends.into_iter().find(|id| !self.rows.contains(id)), &message.content) {
-            (Some(pill), _) => layout.rect(pill)?.centre.x - distance.signum() * LANE * layout.scale,
+            (Some(pill), _) => {
+                let rect = layout.rect(pill)?;
+                // A node is above the names of the rows, and its messages pass to their right.
+                let is_node = layout.cards.iter().any(|(id, _)| *id == pill);
+                let x = if is_node { (rect.right() - rect.height).max(rect.centre.x) } else { rect.centre.x };
+                x - distance.signum() * LANE * layout.scale
+            }
             (None, _) if is_routine => layout.route(flight.from, flight.to)?.at(0.0).x,
             (None, Some(content)) => self.slots.middle(content.index) * layout.scale,
             (None, None) => (self.lane(ends) - distance.signum() * LANE / 2.0) * layout.scale,

@@ -82,7 +82,12 @@ pub(super) fn settle(
     }
     for index in pending.iter().filter(|_| pending.len() <= LABELS_MAX) {
         let track = &mut tracks[*index];
-        let token = if track.token.is_none() { tokens::of(&track.message, track.tone(), cx).next() } else { None };
+        // Messages that end at one line are close together.
+        let token = if track.token.is_none() && track.loss.is_none() {
+            tokens::of(&track.message, track.tone(), cx).next()
+        } else {
+            None
+        };
         if let Some(token) = token {
             still.label_on_route(track, &token, SHIFT_MAX, &[0.0]);
         }
@@ -210,7 +215,7 @@ impl Still<'_> {
             let (Some(token), Some(place)) = (&track.token, track.place) else { continue };
             let bounds = token.bounds.translated(place);
             let font = Font::sized(
-                self.cx.layout.scale * if bounds.height > 26.0 * self.cx.layout.scale { 14.0 } else { 12.0 },
+                self.cx.layout.scale * if bounds.height > 28.0 * self.cx.layout.scale { 14.0 } else { 12.0 },
             );
             let size = Rect { width: font.width(&track.name), height: font.size, ..bounds };
             let reach = f64::midpoint(bounds.width, size.width) + font.size / 2.0;

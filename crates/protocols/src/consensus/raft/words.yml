@@ -161,11 +161,11 @@ raft.start.summary:
   en: "Five servers start with empty logs and elect a leader, which maintains its authority with heartbeats."
   zh: "五台日志为空的服务器启动并选出领导者，领导者通过心跳维持地位。"
 raft.start.hint:
-  en: "Send a write from c1 and watch its cell turn from dashed to solid. Then crash the leader."
-  zh: "让 c1 发送一次写入，观察对应的格子由虚线变为实线。然后让领导者崩溃。"
+  en: "Send a write from c1 and watch its entry turn from dashed to solid. Then crash the leader."
+  zh: "让 c1 发送一次写入，观察对应的条目由虚线变为实线。然后让领导者崩溃。"
 raft.start.say.boot:
-  en: "All five servers start as followers in term 0. Each picks a random election timeout between 150 and 300 ms; the arc on its card shows the time remaining."
-  zh: "五台服务器启动时都是任期 0 的跟随者。每台在 150–300 毫秒之间随机选取选举超时；卡片上的弧线表示剩余时间。"
+  en: "All five servers start as followers in term 0. Each picks a random election timeout between 150 and 300 ms; the timer on its card shows the time remaining."
+  zh: "五台服务器启动时都是任期 0 的跟随者。每台在 150–300 毫秒之间随机选取选举超时；卡片上的计时器显示剩余时间。"
 raft.start.say.candidate:
   en: "The first server to time out becomes a candidate in term 1. It votes for itself and requests votes from the other four."
   zh: "最先超时的服务器成为任期 1 的候选人。它投票给自己，并向其余四台服务器请求投票。"
@@ -236,8 +236,8 @@ raft.leader-crash.say.write:
   en: "c1's write is stored on a majority. The leader has committed it, applied it and responded to c1."
   zh: "c1 的写入已存储在多数派上。领导者已提交并应用它，也已响应 c1。"
 raft.leader-crash.say.crash:
-  en: "The leader crashes. The followers can detect this only from the missing heartbeats."
-  zh: "领导者崩溃。跟随者只能通过心跳中断来察觉。"
+  en: "The leader n1 crashes. The followers can detect this only from the missing heartbeats."
+  zh: "领导者 n1 崩溃。跟随者只能从心跳的缺失察觉到这一点。"
 raft.leader-crash.say.election:
   en: "A follower times out and starts an election for the next term. Three of the four remaining servers are still a majority of five."
   zh: "一个跟随者超时，发起下一任期的选举。剩余四台中的三台仍构成五台的多数派。"
@@ -356,11 +356,11 @@ raft.lossy-network.say.loss:
   en: "The network randomly drops and duplicates messages. Raft's safety does not depend on the network; liveness requires only that enough messages arrive in time."
   zh: "网络随机丢弃和重复消息。Raft 的安全性不依赖网络；活性只要求足够多的消息及时送达。"
 raft.lossy-network.say.retry:
-  en: "The leader has no acknowledgement, so it resends the entries with its next heartbeat. AppendEntries is idempotent: a follower keeps the entries it already has."
-  zh: "领导者没有收到确认，于是在下一次心跳时重发这些条目。AppendEntries 是幂等的：跟随者会保留已有的条目。"
+  en: "If a follower has not acknowledged an entry, the leader resends it with the next heartbeat. AppendEntries is idempotent, so duplicates do no harm."
+  zh: "如果跟随者没有确认某个条目，领导者就随下一次心跳重发。AppendEntries 是幂等的，重复收到也无妨。"
 raft.lossy-network.say.client:
-  en: "The client gets no response and retries with the same serial number. If the command is already in the log, the leader does not append it again."
-  zh: "客户端没有收到响应，便用相同的序列号重试。如果该命令已在日志中，领导者不会再次追加。"
+  en: "When c1 gets no response, it retries with the same serial number. If the command is already in the log, the leader does not append it again."
+  zh: "c1 收不到响应时，会用同一个序号重试。如果命令已在日志中，领导者不会再次追加。"
 raft.lossy-network.say.done:
   en: "All writes have completed, each exactly once and in the same order on every server."
   zh: "所有写入都已完成，每个恰好生效一次，且在每台服务器上顺序相同。"
@@ -482,8 +482,8 @@ raft.quorum-loss.say.star:
   en: "Each server can now reach only n1. The leader n3 and n1 are two of five servers, not a majority."
   zh: "此后每台服务器只能与 n1 通信。领导者 n3 加上 n1 只是五台中的两台，不构成多数派。"
 raft.quorum-loss.say.candidates:
-  en: "The other servers receive no heartbeats and start elections. None can win, but their higher terms reach n3 through n1 and force it to step down."
-  zh: "其他服务器收不到心跳，于是发起选举。它们都无法当选，但更高的任期经 n1 传到 n3，迫使它退位。"
+  en: "The other servers receive no heartbeats, and n2 starts an election. It cannot win, but its higher term will reach n3 through n1 and depose it."
+  zh: "其他服务器收不到心跳，n2 发起选举。它无法获胜，但它更高的任期将经 n1 传到 n3，迫使 n3 退位。"
 raft.quorum-loss.say.hub:
   en: "n1 times out and is elected, so basic Raft recovers. With Pre-Vote, terms would not increase and n3 would remain leader, unless CheckQuorum made it step down."
   zh: "n1 超时并当选，因此基本的 Raft 能自行恢复。若启用预投票（Pre-Vote），任期不会增加，n3 将一直是领导者，除非 CheckQuorum 使它退位。"
@@ -653,8 +653,8 @@ raft.mutant.snapshot-without-sessions.rule: { en: "A snapshot includes the clien
 raft.away-too-long.title: { en: "Log compaction and snapshots", zh: "日志压缩与快照" }
 raft.away-too-long.summary: { en: "A lagging follower needs entries that have been compacted, so the leader sends it a snapshot.", zh: "落后的跟随者所需的条目已被压缩，于是领导者向它发送快照。" }
 raft.away-too-long.hint: { en: "In Events, jump to where n3 receives the first snapshot chunk, then crash n3.", zh: "在“事件”中跳到 n3 收到第一个快照分块的时刻，然后让 n3 崩溃。" }
-raft.away-too-long.say.gone: { en: "While n3 is down, the other servers compact entries 1 to 4 into a snapshot, S.", zh: "n3 停机期间，其他服务器将条目 1 至 4 压缩为快照 S。" }
-raft.away-too-long.say.installed: { en: "n3 needs entry 2, which the other servers have discarded. The leader sends its snapshot in two chunks with InstallSnapshot.", zh: "n3 需要条目 2，但其他服务器已将其丢弃。领导者通过 InstallSnapshot 分两块发送快照。" }
+raft.away-too-long.say.gone: { en: "While n3 is down, the other servers compact entries 1 to 4 into a snapshot.", zh: "n3 停机期间，其他服务器将条目 1 至 4 压缩为快照。" }
+raft.away-too-long.say.installed: { en: "n3 needed entry 2, which the other servers had discarded. The leader has sent its snapshot instead, in two chunks with InstallSnapshot.", zh: "n3 需要条目 2，但其他服务器已将其丢弃。领导者改用 InstallSnapshot，分两块发去了快照。" }
 raft.away-too-long.say.on: { en: "The leader resumes normal log replication after the snapshot.", zh: "快照之后，领导者恢复正常的日志复制。" }
 raft.tour.title: { en: "Overview", zh: "概览" }
 raft.tour.summary: { en: "Five servers elect a leader, commit a write, and keep it when the leader crashes.", zh: "五台服务器选出领导者并提交一次写入；领导者崩溃后，该写入依然保留。" }
@@ -670,6 +670,6 @@ raft.log-replication.hint: { en: "Crash n3 and send a write. Then crash n1 too, 
 raft.log-replication.say.differ: { en: "n2 has won term 2, and sends its first entry, a no-op. The logs differ: n1 has x = 9 in that place, and n3 lacks y = 4.", zh: "n2 赢得任期 2，正在发送它的第一个条目：空操作。各日志并不一致：n1 在该位置存有 x = 9，而 n3 缺少 y = 4。" }
 raft.log-replication.say.check: { en: "n1 has replaced its uncommitted x = 9 with the no-op. n3 cannot leave a gap in its log, so it reports a mismatch at 3.", zh: "n1 已用空操作替换了未提交的 x = 9。n3 的日志不能留空缺，于是报告索引 3 不匹配。" }
 raft.log-replication.say.repair: { en: "Entry 4 is on two of three servers, so n2 commits it. For n3 it goes back one entry, and sends y = 4 as well.", zh: "条目 4 已存储在三台服务器中的两台上，n2 于是提交它。对 n3，它回退一个条目，把 y = 4 一并发去。" }
-raft.log-replication.say.write: { en: "The logs are repaired, and c1 retries x = 9. n2 appends it and sends it to both followers. Dashed means not committed yet.", zh: "日志已修复，c1 重试 x = 9。n2 追加该条目，并发给两个跟随者。虚线表示尚未提交。" }
-raft.log-replication.say.commit: { en: "A majority has x = 9, so n2 commits it and responds to c1. Now crash n3 and write again: is a majority left?", zh: "多数派已存储 x = 9，n2 提交它并响应 c1。现在让 n3 崩溃，再写一次：还能凑够多数派吗？" }
+raft.log-replication.say.write: { en: "The logs are repaired, and c1 retries x = 9. n2 appends it, and sends it to both followers in AppendEntries.", zh: "日志已修复，c1 重试 x = 9。n2 追加该条目，并通过 AppendEntries 发给两个跟随者。" }
+raft.log-replication.say.commit: { en: "n2 commits x = 9 and responds to c1; the followers learn that later. Now crash n3 and write again: is a majority left?", zh: "n2 提交 x = 9 并响应 c1，跟随者稍后才会得知。现在让 n3 崩溃，再写一次：还能凑够多数派吗？" }
 raft.snapshot.part: { en: "%{node} receives a snapshot chunk and requests the next", zh: "%{node} 收到一个快照分块，并请求下一个" }

@@ -98,8 +98,8 @@ raft-production.diagram.unbacked: { en: "%{node} moved to term %{term} without p
 raft-production.diagram.out_of_touch: { en: "%{node} stayed leader although no quorum had responded since its last check.", zh: "自上次检查以来响应者不足法定人数，%{node} 却仍是领导者。" }
 raft-production.diagram.outgoing: { en: "old voters", zh: "旧投票者" }
 raft-production.diagram.voters: { en: "voters", zh: "投票者" }
-raft-production.diagram.entry: { en: "config C", zh: "配置 C" }
-raft-production.diagram.joint_entry: { en: "joint J", zh: "联合 J" }
+raft-production.diagram.entry: { en: "config", zh: "配置" }
+raft-production.diagram.joint_entry: { en: "joint", zh: "联合" }
 raft-production.diagram.pre_votes: { en: "%{count} of %{needed} pre-votes", zh: "%{count}/%{needed} 张预投票" }
 raft-production.diagram.old_seats: { en: "%{count} of %{needed} old", zh: "旧 %{count}/%{needed}" }
 raft-production.diagram.new_seats: { en: "%{count} of %{needed} new", zh: "新 %{count}/%{needed}" }
@@ -246,7 +246,7 @@ raft-production.read-index.summary: { en: "The leader confirms its leadership wi
 raft-production.read-index.hint: { en: "In Parameters, set “Read mode” to “through the log” and count the log entries.", zh: "在“参数”中将“读取方式”设为“经由日志”，数一数条目。" }
 raft-production.read-index.say.read: { en: "c1 completes a write and a read. The log holds only the no-op and the write; the read needed only a round of heartbeats.", zh: "c1 完成了写入和读取。日志中只有空操作和那次写入：读取只用了一轮心跳。" }
 raft-production.read-index.say.waits: { en: "Across the partition, n2 has become leader and changed x. n1 cannot get a quorum to acknowledge its heartbeats, so c1's next read blocks.", zh: "在分区的另一侧，n2 已成为领导者并修改了 x。n1 的心跳得不到法定人数的确认，因此 c1 的下一次读取被阻塞。" }
-raft-production.read-index.say.fresh: { en: "n1 learns the new term and steps down, and c1 reads the new value.", zh: "n1 得知新任期并退位，c1 读到了新值。" }
+raft-production.read-index.say.fresh: { en: "n1 learns the new term and steps down, and c1 reads the new value, x = 2.", zh: "n1 得知新任期后退位，c1 读到了新值 x = 2。" }
 
 # Scenario: Lease reads
 raft-production.lease.title: { en: "Lease reads", zh: "租约读（lease read）" }
@@ -261,7 +261,7 @@ raft-production.slow-clock.title: { en: "Lease reads and clock drift", zh: "租�
 raft-production.slow-clock.summary: { en: "The leader's clock runs at half speed, so it serves a stale read despite following the protocol.", zh: "领导者的时钟以半速运行，因此即使遵守协议，它仍返回了旧值。" }
 raft-production.slow-clock.hint: { en: "In Parameters, set “Read mode” to “ReadIndex”, which does not depend on clocks.", zh: "在“参数”中将“读取方式”设为不依赖时钟的 ReadIndex。" }
 raft-production.slow-clock.say.both: { en: "The lease has expired on the followers, and n2 is leader. By n1's slow clock, the lease is still valid.", zh: "在跟随者看来租约已到期，n2 成为领导者。但按 n1 的慢时钟，租约仍然有效。" }
-raft-production.slow-clock.say.stale: { en: "c1's read from n1 misses c2's write. Lease reads are safe only if clock drift is bounded.", zh: "c1 从 n1 读取，没有读到 c2 的写入。租约读只在时钟漂移有界时才安全。" }
+raft-production.slow-clock.say.stale: { en: "c1's read from n1 misses x = 1, which c2 has written at n2. Lease reads are safe only if clock drift is bounded.", zh: "c1 从 n1 读取时，没有看到 c2 在 n2 写入的 x = 1。只有时钟漂移有界，租约读才安全。" }
 
 # Scenario: Leadership transfer
 raft-production.transfer.title: { en: "Leadership transfer", zh: "领导权转移" }
@@ -274,7 +274,7 @@ raft-production.transfer.say.gap: { en: "n2 steps down without a successor. Afte
 raft-production.learner.title: { en: "Learners (non-voting members)", zh: "学习者（无投票权成员）" }
 raft-production.learner.summary: { en: "A new server joins as a learner, so that it does not enlarge the quorum until its log has caught up.", zh: "新服务器先以学习者身份加入，在追上日志之前不会扩大法定人数。" }
 raft-production.learner.hint: { en: "In Parameters, turn “Add servers as learners” off from the start: the write must then wait for n4.", zh: "在“参数”中关闭“以学习者身份加入”并从头应用：写入必须等待 n4。" }
-raft-production.learner.say.joins: { en: "n3 is down, and n4 joins as a learner over a slow link. It has an empty log and no vote.", zh: "n3 已停机，n4 经一条慢链路以学习者身份加入。它的日志为空，也没有投票权。" }
+raft-production.learner.say.joins: { en: "n3 is down, and n1 adds n4 as a learner, which has no vote. Over its slow link, n4 has received nothing yet.", zh: "n3 已停机，n1 把 n4 添加为没有投票权的学习者。由于链路很慢，n4 还什么都没收到。" }
 raft-production.learner.say.goes: { en: "n1 and n2 are still a majority and commit a write. With four voters, they would not be a majority.", zh: "n1 和 n2 仍是多数派，提交了一次写入。若有四个投票者，它们就不构成多数派。" }
 raft-production.learner.say.votes: { en: "n4 has caught up, and the leader promotes it to voter.", zh: "n4 已追上日志，领导者将它提升为投票者。" }
 
@@ -282,16 +282,16 @@ raft-production.learner.say.votes: { en: "n4 has caught up, and the leader promo
 raft-production.one-at-a-time.title: { en: "Single-server membership changes", zh: "单节点成员变更" }
 raft-production.one-at-a-time.summary: { en: "The leader is replaced in two steps, which is safe because majorities of configurations that differ by one server always intersect.", zh: "分两步替换领导者；只差一台服务器的两个配置，其多数派必定相交，因此是安全的。" }
 raft-production.one-at-a-time.hint: { en: "In Parameters, set “Membership changes” to “joint consensus” from the start, and compare the logs.", zh: "在“参数”中将“成员变更方式”设为“联合共识”并从头应用，比较日志。" }
-raft-production.one-at-a-time.say.adds: { en: "To be replaced by n4, n1 first adds it. n1 uses the new configuration entry C before it is committed.", zh: "为了用 n4 替换自己，n1 先添加 n4。配置条目 C 尚未提交，n1 就已使用它。" }
-raft-production.one-at-a-time.say.removes: { en: "Once C is committed, n1 removes itself. It is still leader, but no longer counts towards the majority.", zh: "C 提交之后，n1 移除自己。它仍是领导者，但不再计入多数派。" }
+raft-production.one-at-a-time.say.adds: { en: "To be replaced by n4, n1 first adds it. Entry 2 is the new configuration, which n1 uses before it is committed.", zh: "为了用 n4 替换自己，n1 先添加 n4。条目 2 就是新配置；它尚未提交，n1 就已使用它。" }
+raft-production.one-at-a-time.say.removes: { en: "Once that is committed, n1 removes itself in entry 3. It is still leader, but no longer counts towards the majority.", zh: "该配置提交之后，n1 用条目 3 移除自己。它仍是领导者，但不再计入多数派。" }
 raft-production.one-at-a-time.say.on: { en: "Once the removal is committed, n1 steps down, and the remaining servers elect a new leader.", zh: "移除操作提交后，n1 退位，其余服务器选出新的领导者。" }
 
 # Scenario: Joint consensus
 raft-production.joint.title: { en: "Joint consensus", zh: "联合共识" }
 raft-production.joint.summary: { en: "Two of three voters are replaced at once, through a joint configuration that needs majorities of both the old and new voters.", zh: "通过联合配置一次替换三个投票者中的两个，过渡期间需要新旧投票者各自的多数派。" }
 raft-production.joint.hint: { en: "In Parameters, choose “joint, manual exit” from the start, and crash servers during the joint configuration.", zh: "在“参数”中从一开始就选择“联合共识，手动退出”，并在联合配置期间让服务器崩溃。" }
-raft-production.joint.say.both: { en: "All new voters store the joint entry J, but of the old voters only n1 does. J is not committed, because n2 and n3 could still form an old majority without it.", zh: "所有新投票者都存有联合条目 J，旧投票者中却只有 n1 存有。J 不能提交，因为没有它的 n2 和 n3 仍能构成旧配置的多数派。" }
-raft-production.joint.say.done: { en: "With both majorities, n1 commits J and then the new configuration.", zh: "获得两个多数派后，n1 先提交 J，再提交新配置。" }
+raft-production.joint.say.both: { en: "All new voters store the joint configuration, but of the old voters only n1 does. It is not committed: n2 and n3 are an old majority without it.", zh: "所有新投票者都存有联合配置，旧投票者中却只有 n1 存有。它不能提交，因为没有它的 n2 和 n3 仍能构成旧配置的多数派。" }
+raft-production.joint.say.done: { en: "With both majorities, n1 commits the joint configuration, and then the new one in entry 3.", zh: "获得两个多数派后，n1 先提交联合配置，再提交条目 3 中的新配置。" }
 
 # Scenario: The single-server membership change bug (2015)
 raft-production.bug-of-2015.title: { en: "The single-server membership change bug (2015)", zh: "单节点成员变更的缺陷（2015）" }
@@ -328,14 +328,14 @@ raft-production.unconfirmed-read.title: { en: "Stale read from a deposed leader"
 raft-production.unconfirmed-read.summary: { en: "A deposed leader serves a read from local state without confirming its leadership.", zh: "已被取代的领导者不确认领导权，就用本地状态响应读请求。" }
 raft-production.unconfirmed-read.hint: { en: "In Rules, re-enable the rule from the start.", zh: "在“规则”中从头恢复这条规则。" }
 raft-production.unconfirmed-read.say.two: { en: "n2 has become leader and written x. n1 still believes it is the leader.", zh: "n2 已成为领导者并写入 x。n1 仍认为自己是领导者。" }
-raft-production.unconfirmed-read.say.stale: { en: "n1 skips the heartbeat round, so c1's read misses the write.", zh: "n1 跳过心跳确认，因此 c1 没有读到那次写入。" }
+raft-production.unconfirmed-read.say.stale: { en: "n1 skips the heartbeat round, so c1's read misses x = 1.", zh: "n1 跳过了这一轮心跳，因此 c1 的读取没有看到 x = 1。" }
 
 # Scenario: Stale read before the no-op commits
 raft-production.early-read.title: { en: "Stale read before the no-op commits", zh: "空操作提交前的陈旧读" }
 raft-production.early-read.summary: { en: "A new leader has every committed entry, but does not yet know which entries are committed.", zh: "新领导者拥有所有已提交的条目，却还不知道是哪些。" }
 raft-production.early-read.hint: { en: "In Rules, re-enable the rule from the start.", zh: "在“规则”中从头恢复这条规则。" }
 raft-production.early-read.say.unknown: { en: "n1 acknowledges a write, then crashes. n2 has the entry, but does not know that it is committed.", zh: "n1 确认一次写入后崩溃。n2 拥有该条目，却不知道它已提交。" }
-raft-production.early-read.say.stale: { en: "n3 confirms n2's leadership before it can store the no-op. n2 serves the read without the write.", zh: "n3 尚未存储空操作，就已确认 n2 的领导权。n2 返回的结果缺少那次写入。" }
+raft-production.early-read.say.stale: { en: "n3 confirmed n2's leadership before it had stored the no-op, so n2 has served c1's read without x = 1.", zh: "n3 尚未存储空操作就确认了 n2 的领导地位，于是 n2 响应 c1 的读取时漏掉了 x = 1。" }
 
 # Scenario: Stale lease after leadership transfer
 raft-production.kept-lease.title: { en: "Stale lease after leadership transfer", zh: "领导权转移后残留的租约" }
@@ -369,9 +369,9 @@ raft-production.rejoin.summary: { en: "Two servers lose contact with the leader.
 raft-production.rejoin.hint: { en: "Turn Pre-Vote off, isolate n4 until it times out, and heal the partition. Is n1 still the leader?", zh: "关闭预投票，隔离 n4 直到它超时，再恢复网络。n1 还是领导者吗？" }
 raft-production.rejoin.say.partition: { en: "A partition cuts off n4 and n5. The leader n1 still reaches a majority, and replicates x = 9 without them.", zh: "网络分区隔开了 n4 和 n5。领导者 n1 仍能联系到多数派，没有它们也能复制 x = 9。" }
 raft-production.rejoin.say.ask: { en: "n4 times out. Instead of starting an election, it first asks with PreVote whether it could win term 3.", zh: "n4 超时了。它不直接发起选举，而是先用 PreVote 询问自己能否赢得任期 3。" }
-raft-production.rejoin.say.minority: { en: "Only n5 grants a pre-vote. That makes two of the three that n4 needs, so it starts no election and keeps its term.", zh: "只有 n5 投出预投票。n4 需要三张，却只能得到两张，因此不发起选举，任期也保持不变。" }
+raft-production.rejoin.say.minority: { en: "Only n5 grants a pre-vote, and n4 needs three. So it starts no election, and its term does not increase.", zh: "只有 n5 投出预投票，而 n4 需要三张。因此它不发起选举，任期也不会增加。" }
 raft-production.rejoin.say.refused: { en: "The network heals, and n4 asks again. n1, n2 and n3 refuse, because its log lacks x = 9.", zh: "网络恢复后，n4 再次询问。n4 缺少 x = 9，所以 n1、n2 和 n3 拒绝了预投票。" }
-raft-production.rejoin.say.undisturbed: { en: "n1 still leads term 2, and sends x = 9 to n4 and n5. Now turn Pre-Vote off and isolate n4: does n1 stay leader?", zh: "n1 仍是任期 2 的领导者，并把 x = 9 发给 n4 和 n5。现在关闭预投票并隔离 n4：n1 还能保持领导地位吗？" }
+raft-production.rejoin.say.undisturbed: { en: "n1 still leads term 2, and sends x = 9 to n4 and n5. Now try such a partition with Pre-Vote off: what happens when it heals?", zh: "n1 仍是任期 2 的领导者，并把 x = 9 发给 n4 和 n5。现在关闭预投票，再制造一次分区：恢复后会怎样？" }
 
 # Statements
 raft-production.order.transfer: { en: "The leader is asked to transfer leadership to %{all}", zh: "要求领导者将领导权转移给 %{all}" }

@@ -227,7 +227,7 @@ zab.snap.summary: { en: "A follower that lacks too many transactions gets the le
 zab.snap.hint: { en: "Raise the limit of a DIFF to 3.", zh: "把 DIFF 的上限提高到 3。" }
 zab.snap.say.behind: { en: "n1 is down, and has missed three transactions. Here a Diff may carry only two.", zh: "n1 停机，错过了三个事务。这里 Diff 最多只能带两个。" }
 zab.snap.say.snap: { en: "So n3 sends a snapshot of its state at 1.3.", zh: "所以 n3 发送它在 1.3 处的状态快照。" }
-zab.snap.say.done: { en: "The snapshot (S) has replaced n1's history.", zh: "快照（S）取代了 n1 的历史。" }
+zab.snap.say.done: { en: "The snapshot has replaced n1's history.", zh: "快照取代了 n1 的历史。" }
 
 # A stale read, and sync
 zab.stale-read.title: { en: "A stale read, and sync", zh: "陈旧读与 sync" }
@@ -248,9 +248,9 @@ zab.stale-sync.say.stale: { en: "n3 answered the sync by itself, and c2 has read
 zab.lock.title: { en: "The lock recipe", zh: "分布式锁" }
 zab.lock.summary: { en: "Workers queue with ephemeral sequential nodes, and each watches the one before it.", zh: "竞争者用临时顺序节点排队，各自监听前一个节点。" }
 zab.lock.hint: { en: "Crash the holder. When does its child of /lock disappear?", zh: "让持锁者崩溃。它在 /lock 下的子节点何时消失？" }
-zab.lock.say.first: { en: "w1 has opened a session and created lock-0. That is the lowest child of /lock, so w1 holds the lock.", zh: "w1 建立会话并创建了 lock-0。它是 /lock 序号最小的子节点，所以 w1 持有锁。" }
-zab.lock.say.second: { en: "w2 has created lock-1. Instead of polling, it sets a watch on lock-0.", zh: "w2 创建了 lock-1。它不轮询，而是监听 lock-0。" }
-zab.lock.say.event: { en: "w1 has deleted its node, and the watch fires.", zh: "w1 删除了自己的节点，监听触发。" }
+zab.lock.say.first: { en: "w1 has opened a session in 1.1, and created lock-0 in 1.2. That is the lowest child of /lock, so w1 holds the lock.", zh: "w1 通过 1.1 建立会话，通过 1.2 创建了 lock-0。它是 /lock 下编号最小的子节点，所以 w1 持有锁。" }
+zab.lock.say.second: { en: "w2 has created lock-1 in 1.4. Instead of polling, it sets a watch on lock-0.", zh: "w2 通过 1.4 创建了 lock-1。它不轮询，而是监听 lock-0。" }
+zab.lock.say.event: { en: "w1 has deleted its node in 1.5, and the watch of w2 fires.", zh: "w1 通过 1.5 删除了自己的节点，w2 的监听随即触发。" }
 zab.lock.say.next: { en: "w2 has listed the children again, and now has the lowest.", zh: "w2 重新列出子节点，现在它的序号最小。" }
 
 # The lock holder's session expires

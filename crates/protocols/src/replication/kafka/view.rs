@@ -103,7 +103,7 @@ impl Render for Kafka {
             Message::Metadata(metadata) => Text::key("kafka.diagram.metadata")
                 .with("leader", Arg::Plain(listed(metadata.leader)))
                 .with("epoch", number(metadata.leader_epoch)),
-            Message::Register { incarnation } => Text::plain(format!("Register {incarnation}")),
+            Message::Register { .. } => Text::key("kafka.diagram.register"),
             Message::ElectLeader(id) => Text::plain(format!("ElectLeader {}", listed([*id]))),
             Message::Heartbeat { version, .. } => Text::plain(format!("Heartbeat v{version}")),
         })

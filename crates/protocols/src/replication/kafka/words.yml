@@ -160,6 +160,7 @@ kafka.diagram.offset: { en: "offset", zh: "偏移量" }
 kafka.diagram.out_of_sync: { en: "out of sync", zh: "不同步" }
 kafka.diagram.high_watermark: { en: "high watermark", zh: "高水位" }
 kafka.diagram.metadata: { en: "%{leader} leads epoch %{epoch}", zh: "纪元 %{epoch} 由 %{leader} 领导" }
+kafka.diagram.register: { en: "Register: just started", zh: "Register：刚启动" }
 kafka.violation.record: { en: "%{record} (epoch %{epoch})", zh: "%{record}（纪元 %{epoch}）" }
 kafka.violation.lost: { en: "the leader %{node} lacks %{record}, which was acknowledged at offset %{index}.", zh: "领导者 %{node} 缺少已在偏移量 %{index} 确认的 %{record}。" }
 kafka.violation.incomplete: { en: "%{node} is in the ISR, but lacks %{record}, which was committed at offset %{index}.", zh: "%{node} 在 ISR 中，却缺少已在偏移量 %{index} 提交的 %{record}。" }
@@ -212,7 +213,7 @@ kafka.unclean-election.say.truncated: { en: "n2 returns, and truncates its log t
 kafka.duplicate.title: { en: "A retry duplicates a record", zh: "重试造成重复记录" }
 kafka.duplicate.summary: { en: "The acknowledgement is lost, and the producer sends the record again.", zh: "确认丢失，生产者再次发送记录。" }
 kafka.duplicate.hint: { en: "Make the producer idempotent.", zh: "启用幂等生产者。" }
-kafka.duplicate.say.lost: { en: "The record is committed, but the acknowledgement is lost. c1 cannot tell that from a lost request.", zh: "记录已提交，但确认丢失了。c1 无法把这种情况与请求丢失区分开。" }
+kafka.duplicate.say.lost: { en: "x = 1 is committed, but the acknowledgement is lost. c1 cannot tell that from a lost request.", zh: "x = 1 已提交，但确认丢失了。c1 无法区分这与请求丢失。" }
 kafka.duplicate.say.twice: { en: "c1 has retried, and the log has the record twice. Consumers will process both.", zh: "c1 重试后，日志里有了两条相同的记录。消费者两条都会处理。" }
 
 # An idempotent producer

@@ -122,8 +122,8 @@ pub(crate) fn vote_fact(candidate: ProcessId) -> Remark {
     detail(node_text("raft.diagram.voted", candidate))
 }
 
-pub(super) fn message_label(message: &Message) -> Option<Text> {
-    Some(match message {
+pub(super) fn message_label(message: &Message) -> Text {
+    match message {
         Message::RequestVote { term, .. } => Text::plain(format!("RequestVote {term}")),
         Message::Vote { .. } => Text::key("raft.diagram.vote"),
         Message::AppendEntries { previous, entries, .. } => append_label(previous.index, entries.len()),
@@ -133,7 +133,7 @@ pub(super) fn message_label(message: &Message) -> Option<Text> {
             Text::key("raft.diagram.accepted").with("index", number(*index))
         }
         Message::Installed { .. } => Text::key("raft.diagram.next_chunk"),
-    })
+    }
 }
 
 /// Labels an `AppendEntries` request with the indices of its `count` entries.

@@ -84,7 +84,7 @@ impl Render for Raft {
     }
 
     fn message_label(_: &World<Self>, message: &Message) -> Option<Text> {
-        diagram::message_label(message)
+        Some(diagram::message_label(message))
     }
 
     fn log_content(_: &World<Self>, _: [ProcessId; 2], message: &Message) -> Option<LogContent> {

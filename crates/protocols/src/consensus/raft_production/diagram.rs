@@ -5,12 +5,12 @@ use super::message::{Message, Order};
 use super::node::{Node, Role};
 use super::storage::Content;
 use super::view::configuration;
-use super::{RaftProduction, properties};
+use super::{RaftProduction, Reads, properties};
 use crate::api::diagram::DiagramContext;
 use crate::api::spec::Render;
 use crate::blocks::log_diagram::{self, LogSource, entries_alert, entry_key, pair_text};
 use crate::blocks::replicated_log::leader;
-use crate::blocks::why::{alive, names, node_text, nodes, number};
+use crate::blocks::why::{alive, local_time, names, node_text, nodes, number};
 use crate::consensus::raft::diagram::{self as raft, append_label, conflict_alert, outcome_label};
 use crate::consensus::raft::log;
 use crate::consensus::raft::view::TERM;
@@ -147,7 +147,7 @@ fn seats(world: &World<RaftProduction>, logs: &Logs, log: &Log) -> Vec<Seats> {
     }
 }
 
-/// Returns a server's own voters if they are not the `shown` ones, and how far the leader takes its log to match.
+/// Returns a server's own voters if they are not the `shown` ones, a leader's lease, and how far a follower's log matches.
 fn facts(world: &World<RaftProduction>, id: ProcessId, shown: Members) -> Vec<Remark> {
     let own = members(world, id);
     let mut facts = Vec::new();
@@ -155,6 +155,11 @@ fn facts(world: &World<RaftProduction>, id: ProcessId, shown: Members) -> Vec<Re
         let voters =
             Text::key("raft-production.diagram.own_voters").with("nodes", Arg::Plain(format_nodes(own.voting())));
         facts.push(Remark::new(voters, Tone::Neutral));
+    }
+    if world.config().reads == Reads::Lease
+        && let Some(node) = world.node(id).filter(|node| node.leader_state().is_some())
+    {
+        facts.push(log_diagram::lease(node.holds_lease(world.config(), local_time(world, id))));
     }
     match leader(world).and_then(|(leader, node)| Some((leader, node.leader_state()?, node.members()))) {
         Some((leader, state, members)) if leader != id && members.all().contains(id) => {

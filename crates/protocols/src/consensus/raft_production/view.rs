@@ -14,7 +14,7 @@ use crate::blocks::cards::{
 };
 use crate::blocks::log_view::LogView;
 use crate::blocks::replicated_log::leader;
-use crate::blocks::why::{local_time, nodes};
+use crate::blocks::why::nodes;
 use crate::blocks::{log_view, replica_table};
 use crate::consensus::raft::log::{Command, Position};
 use crate::consensus::raft::message::Outcome;
@@ -53,9 +53,6 @@ impl Render for RaftProduction {
             Role::Candidate { .. } if node.is_pre_candidate() => ("raft-production.role.trying", Emphasis::Tentative),
             Role::Candidate { .. } => ("raft.role.candidate", Emphasis::Tentative),
             Role::Leader(state) if state.transferee.is_some() => ("raft-production.role.handing", Emphasis::Strong),
-            Role::Leader(_) if node.holds_lease(world.config(), local_time(world, id)) => {
-                ("raft-production.role.leased", Emphasis::Strong)
-            }
             Role::Leader(_) => ("raft.role.leader", Emphasis::Strong),
         };
         let timer = world.timers(id).iter().find(|armed| matches!(armed.timer, Timer::Election | Timer::Heartbeat));

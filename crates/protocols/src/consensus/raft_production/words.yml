@@ -7,7 +7,6 @@ raft-production.role.learner: { en: "Learner", zh: "学习者" }
 raft-production.role.outside: { en: "Non-member", zh: "非成员" }
 raft-production.role.trying: { en: "Pre-candidate", zh: "预候选人" }
 raft-production.role.handing: { en: "Transferring", zh: "转移中" }
-raft-production.role.leased: { en: "Leader (lease)", zh: "领导者（租约）" }
 raft-production.configuration: { en: "Configuration: %{members}", zh: "配置：%{members}" }
 raft-production.timer.loyalty: { en: "Leader contact expiry", zh: "领导者联系过期" }
 raft-production.timer.check: { en: "Quorum check", zh: "法定人数检查" }

@@ -53,7 +53,7 @@ primary-backup.stored_up_to: { en: "stored", zh: "已存储" }
 
 # Diagram
 primary-backup.diagram.asynchronous: { en: "Asynchronous: waits for no backup", zh: "异步：不等待备份节点" }
-primary-backup.diagram.semi_synchronous: { en: "Semi-synchronous: waits for %{count} of %{total} backups", zh: "半同步：等待 %{total} 个备份节点中的 %{count} 个" }
+primary-backup.diagram.semi_synchronous: { en: "Semi-synchronous: needs %{count} of %{total} backups", zh: "半同步：等待 %{total} 个备份节点中的 %{count} 个" }
 primary-backup.diagram.synchronous: { en: "Synchronous: waits for every backup", zh: "同步：等待所有备份节点" }
 primary-backup.diagram.no_primary: { en: "There is no primary. To take over, a backup must fence %{quorum} of the nodes, including itself, and adopt their most advanced log.", zh: "当前没有主节点。备份节点须隔离 %{quorum} 个节点（含自己）并采用其中最新的日志，才能接管。" }
 primary-backup.diagram.unavailable: { en: "Entry %{index} was acknowledged, but no running node stores it. If a backup takes over now, the entry is lost.", zh: "条目 %{index} 已确认，但没有在线节点存有它。若备份节点此时接管，该条目就会丢失。" }

@@ -115,7 +115,7 @@ fn with_ballot(key: &'static str, ballot: Ballot) -> Text {
     Text::key(key).with("round", number(ballot.round)).with("node", Arg::Process(ballot.node))
 }
 
-fn note(world: &World<MultiPaxos>, proposer: Option<(ProcessId, &Node)>) -> Text {
+pub(super) fn note(world: &World<MultiPaxos>, proposer: Option<(ProcessId, &Node)>) -> Text {
     let with_quorum = |text: Text| text.with("quorum", number(quorum(world)));
     let Some((id, node)) = leader(world) else {
         return with_quorum(match proposer.map(|(id, node)| (id, &node.role)) {

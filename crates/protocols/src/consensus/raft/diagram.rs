@@ -36,7 +36,6 @@ const SOURCE: LogSource<Raft> = LogSource {
 
 pub(super) fn diagram(cx: &DiagramContext<'_, Raft>) -> Diagram {
     let world = cx.world;
-    let quorum = quorum(world);
     let mut logs = SOURCE.logs(cx, nodes(world));
     logs.voters = nodes(world).collect();
     logs.has_facts = true;
@@ -48,12 +47,16 @@ pub(super) fn diagram(cx: &DiagramContext<'_, Raft>) -> Diagram {
     let mut leaders: Vec<_> = alive(world).filter(|(_, node)| matches!(node.role, Role::Leader { .. })).collect();
     leaders.sort_by_key(|(_, node)| core::cmp::Reverse(node.term()));
     logs.boundaries = leaders.into_iter().map(|(id, node)| boundary(id, node.commit)).collect();
+    log_diagram::elected(logs).note(note(world))
+}
+
+pub(super) fn note(world: &World<Raft>) -> Text {
+    let quorum = quorum(world);
     let note = leader(world).and_then(|(id, node)| {
         let matrix = Raft::matrix(world)?;
         log_diagram::commit_note(&matrix, &matrix.rows[id.index()], node.commit, quorum)
     });
-    log_diagram::elected(logs)
-        .note(note.unwrap_or_else(|| Text::key("raft.diagram.no_leader").with("quorum", number(quorum))))
+    note.unwrap_or_else(|| Text::key("raft.diagram.no_leader").with("quorum", number(quorum)))
 }
 
 pub(crate) fn entry(index: u32, term: u32, command: Command) -> Entry {

@@ -104,7 +104,9 @@ fn each_of_forty_servers_has_a_vote_of_its_own() {
 fn the_diagram_states_the_quorum_that_is_in_force() {
     for (mutants, quorum) in [(0, 3), (1 << u8::from(super::mutants::Mutant::SmallQuorum), 2)] {
         let run = Run::<Raft>::with(|setup| setup.mutants = mutants);
-        let diagram = super::diagram::diagram(&run.world).expect("Raft has a diagram");
-        assert_eq!(diagram.clone().note(Text::key("raft.diagram.no_leader").with("quorum", number(quorum))), diagram);
+        assert_eq!(
+            super::diagram::note(&run.world),
+            Text::key("raft.diagram.no_leader").with("quorum", number(quorum))
+        );
     }
 }

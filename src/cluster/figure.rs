@@ -64,7 +64,7 @@ pub(super) fn use_figure(store: &Store, scene: &Rc<Scene>, size: (i32, i32), arr
         viewport = viewport.without_buttons();
     }
     let diagram = shown_diagram(store).filter(|_| size.0 > 0);
-    let step = store.read(|session| session.current_step());
+    let step = store.read(|session| session.current_step()).filter(|_| has_caption(store));
     let inputs =
         (diagram.clone().map(Shared), step.clone(), Drawn(scene.clone()), viewport, store.language(), store.run_id());
     let figure = use_memo(inputs, |_| {

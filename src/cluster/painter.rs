@@ -9,7 +9,7 @@ mod sprites;
 use super::canvas::{RawContext, arc_from_top, circle, resize};
 use super::palette::{Palette, TONES};
 use consistory_kernel::{MessageId, ProcessId, Time};
-use consistory_scene::figure::{Face, Focus, Ink, Layout, Mark, MessageLayer, Transition};
+use consistory_scene::figure::{Face, Focus, Ink, Layout, Mark, MessageLayer, Track, Transition};
 use consistory_scene::layout::Point;
 use consistory_scene::{Fate, Flight, Rect, Scene};
 use items::{Converted, Placement};
@@ -212,7 +212,10 @@ impl Painter {
             self.messages.push(PlacedMessage {
                 id: flight.id,
                 mark: *mark,
-                kind: Kind { tone: flight.tone.index(), is_filled: flight.filled },
+                kind: Kind {
+                    tone: self.layer.tracks.get(mark.track).map_or(flight.tone, Track::tone).index(),
+                    is_filled: flight.filled,
+                },
                 is_held: matches!(flight.fate, Fate::Held { .. }),
                 opacity: if frame.focus.dims_message(flight.id) { Focus::DIMMED_OPACITY } else { 1.0 },
             });

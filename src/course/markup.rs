@@ -49,7 +49,7 @@ pub(super) fn prose(markup: &consistory_course::Html) -> Html {
     if markup.is_empty() {
         return Html::default();
     }
-    html! { <LinkedText html={markup.as_str().to_owned()} tag="div" class="prose" render={safe_html as fn(&str) -> Html} /> }
+    html! { <LinkedText html={markup.as_str().to_owned()} block_class="prose" render={safe_html as fn(&str) -> Html} /> }
 }
 
 /// Renders a mark that does not depend on colour, with its meaning for screen readers.

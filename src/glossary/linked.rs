@@ -18,17 +18,16 @@ const LINKED: &str = ".linked";
 pub(crate) struct LinkedTextProps {
     /// Safe HTML.
     pub(crate) html: AttrValue,
-    /// The name and the class of the element around it.
-    pub(crate) tag: &'static str,
+    /// The class of the block around it, unless it is inline.
     #[prop_or_default]
-    pub(crate) class: Option<&'static str>,
+    pub(crate) block_class: Option<&'static str>,
     /// Renders the HTML once its words are marked.
     pub(crate) render: fn(&str) -> Html,
 }
 
 impl PartialEq for LinkedTextProps {
     fn eq(&self, other: &Self) -> bool {
-        self.html == other.html && self.tag == other.tag && self.class == other.class
+        self.html == other.html && self.block_class == other.block_class
     }
 }
 
@@ -36,7 +35,7 @@ impl PartialEq for LinkedTextProps {
 pub(crate) fn linked_sentence(text: &str) -> Html {
     let html = text.replace('&', "&amp;").replace('<', "&lt;").replace('>', "&gt;");
     let render: fn(&str) -> Html = |html| Html::from_html_unchecked(html.to_owned().into());
-    html! { <LinkedText {html} tag="span" {render} /> }
+    html! { <LinkedText {html} {render} /> }
 }
 
 /// A text with its linked words and its terms.
@@ -78,7 +77,11 @@ pub(crate) fn LinkedText(props: &LinkedTextProps) -> Html {
             .point_at_word(word.map(|word| targets_of(&word, &store.pointing().vocabulary())).unwrap_or_default());
     });
     let onpointerout = store.callback(|store, _| store.pointing().point_at_word(Vec::new()));
-    html! { <@{props.tag} ref={node} class={props.class} {onpointerover} {onpointerout}>{ (*marked).clone() }</@> }
+    let content = (*marked).clone();
+    match props.block_class {
+        Some(class) => html! { <div ref={node} {class} {onpointerover} {onpointerout}>{ content }</div> },
+        None => html! { <span ref={node} {onpointerover} {onpointerout}>{ content }</span> },
+    }
 }
 
 fn targets_of(word: &Element, vocabulary: &Vocabulary) -> Vec<Target> {

@@ -1,7 +1,7 @@
 //! [`Message`]: a message with what the main view says about it.
 
 use crate::diagram::{Entry, Logs};
-use crate::{Flight, Text};
+use crate::{Flight, Sign, Text, Tone};
 
 /// A message that is in flight, or whose flight has just ended.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -60,6 +60,11 @@ pub enum Delivery {
 impl Message {
     /// With more messages in flight than this, routes and labels would hide the figure, so they are only dots.
     pub const DESCRIBED_MAX: usize = 120;
+
+    /// Returns its colour, which is red for a refusal.
+    pub fn tone(&self) -> Tone {
+        if self.flight.sign == Sign::Minus { Tone::Bad } else { self.flight.tone }
+    }
 
     /// Describes a message in flight by its name alone.
     pub fn new(flight: Flight) -> Self {

@@ -207,7 +207,7 @@ fn statements_agree_with_the_state_beside_them() {
         ("map-reduce/done-and-lost", 420_100, "R1 · n1: partial counts", "uncommitted"),
         ("crdt-counter/naive", 80_060, "An earlier merge", "If merged now"),
         ("raft-production/check-quorum", 947_060, "There is no leader", "of 2"),
-        ("multi-paxos/ladder", 2_469_360, "lease from n3, n5", "lease from n1"),
+        ("multi-paxos/ladder", 2_469_360, "n4 leads with a higher ballot", "There is no leader"),
         ("chunk-store/same-rack", 110_060, "One rack failure from loss: 10.", "One failure from loss: 0"),
         ("chord/path-of-a-key", 90_060, "n5 (230) forwarded to n3 (157)", "Hops"),
         ("paxos-commit/forget-promise", 213_060, "No vote is chosen for rm3", "needs only"),

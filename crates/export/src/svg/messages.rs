@@ -4,7 +4,7 @@ use super::drawing::Drawing;
 use super::figure::draw_layer;
 use super::writer::{PathPoint, Tenths};
 use consistory_kernel::Time;
-use consistory_scene::figure::{Focus, Layout, Mark, MessageLayer};
+use consistory_scene::figure::{Focus, Layout, Mark, MessageLayer, Track};
 use consistory_scene::{Arg, Fate, Flight, Text, Tone};
 
 /// Draws a layer at `now`. If it is empty because the messages are too many, `flights` are drawn as dots.
@@ -33,7 +33,7 @@ pub(super) fn draw_messages(
                 draw_layer(drawing, "label", token, &Focus::default());
                 drawing.svg.close();
             }
-            None => draw_dot(drawing, mark, flight.tone, flight.filled, layout.scale),
+            None => draw_dot(drawing, mark, track.map_or(flight.tone, Track::tone), flight.filled, layout.scale),
         }
         drawing.svg.close();
     }

@@ -75,7 +75,7 @@ pub(crate) fn entry(index: u32, operation: Option<Text>, epoch: u32, name: Epoch
     let tone = Tone::nth(epoch.into());
     let entry = match operation {
         Some(operation) => requested(index, operation, tone),
-        None => unrequested(index, Text::key("diagram.log.no_op"), "∅", tone),
+        None => unrequested(index, Text::key("diagram.log.no_op"), "nop", tone),
     };
     entry.epoch(name.of(epoch.into())).epoch(Text::plain(epoch.to_string()))
 }

@@ -2,7 +2,7 @@
 
 use super::drawing::{Align, Drawing, Font, Ink, Item, LaneControl, Shape};
 use super::face::{Boxed, Face, TimerMark, client};
-use super::focus::Vocabulary;
+use super::focus::{Vocabulary, mentions};
 use super::messages::Paths;
 use super::partition::Division;
 use super::router::Port;
@@ -118,6 +118,8 @@ pub(crate) struct Canvas<'a> {
     pub(crate) vocabulary: Vocabulary,
     /// The process whose frame is being drawn.
     pub(crate) owner: Option<ProcessId>,
+    /// The step of the walkthrough that the figure illustrates, if there is one.
+    pub(super) caption: &'a str,
     view: Rect,
     diagram: Option<&'a Diagram>,
     translate: &'a dyn Fn(&Text) -> String,
@@ -150,9 +152,10 @@ impl<'a> Canvas<'a> {
             reserved: Reserved::default(),
             is_narrow: false,
             controls: Vec::new(),
-            paths: Paths::default(),
+            paths: Paths::of(sizing.scene),
             vocabulary,
             owner: None,
+            caption: "",
             view,
             diagram,
             translate,
@@ -170,6 +173,12 @@ impl<'a> Canvas<'a> {
 
     pub(crate) fn view(&self) -> Rect {
         self.view
+    }
+
+    /// Returns whether a detail is shown: always outside a walkthrough, and otherwise if the step has one of the words of a key,
+    /// which are separated by `|`.
+    pub(crate) fn is_discussed(&self, words: &'static str) -> bool {
+        self.caption.is_empty() || self.translate(&Text::key(words)).split('|').any(|word| mentions(self.caption, word))
     }
 
     pub(crate) fn translator(&self) -> &'a dyn Fn(&Text) -> String {

@@ -1,5 +1,6 @@
 //! A diagram as vector shapes and text, which back ends only have to copy.
 
+use super::focus::Focus;
 pub(crate) use super::font::Font;
 use super::messages::Paths;
 use crate::layout::Point;
@@ -110,6 +111,19 @@ impl Item {
                 has_halo: false,
                 is_upward: false,
             });
+        }
+    }
+
+    /// Makes it as pale as a dimmed item.
+    pub(crate) fn fade(&mut self) {
+        for shape in &mut self.shapes {
+            shape.fill = shape
+                .fill
+                .map(|(ink, opacity)| (ink, if ink.is_surface() { opacity } else { opacity * Focus::DIMMED_OPACITY }));
+            shape.stroke_opacity *= Focus::DIMMED_LINE_OPACITY;
+        }
+        for line in &mut self.texts {
+            line.ink = Ink::Faint;
         }
     }
 

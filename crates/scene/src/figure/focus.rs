@@ -4,7 +4,7 @@
 //! own narration, or a lesson.
 
 use super::{Figure, Item};
-use crate::{Emphasis, Message, OperationState, Scene, Status, Text, Tone};
+use crate::{Emphasis, Fate, Message, OperationState, Scene, Status, Text, Tone};
 use consistory_kernel::{MessageId, ProcessId};
 use core::ops::Range;
 
@@ -34,6 +34,8 @@ struct Phrase {
     text: String,
     /// `None` for a common word, such as "follower", which keeps its targets in focus without being coloured.
     tone: Option<Tone>,
+    /// That of the target which has given it its tone.
+    rank: u32,
     targets: Vec<Target>,
 }
 
@@ -63,7 +65,7 @@ impl Vocabulary {
         // Of an entry in its slots and in flight, the slots have the colour.
         for message in messages.iter().filter(|message| message.flight.tone != Tone::Client) {
             for name in [&message.flight.name, &message.label] {
-                self.add(&translate(name), message.flight.tone, Target::Message(message.flight.id));
+                self.add(&translate(name), message.tone(), Target::Message(message.flight.id));
             }
         }
     }
@@ -75,7 +77,7 @@ impl Vocabulary {
             self.add(&card.name, Tone::Neutral, target.clone());
             if matches!(card.status, Status::Up | Status::Paused) {
                 let tone = (card.emphasis != Emphasis::Plain).then_some(card.tone);
-                self.insert(&translate(&card.role), tone, target.clone());
+                self.insert(&translate(&card.role), tone, 0, target.clone());
                 // A bare number would match any count.
                 if card.badge.key != "plain" {
                     self.add(&translate(&card.badge), card.tone, target);
@@ -92,7 +94,12 @@ impl Vocabulary {
 
     /// Adds a name. If things of different colours share it, it is neutral.
     pub(crate) fn add(&mut self, name: &str, tone: Tone, target: Target) {
-        self.insert(name, Some(tone), target);
+        self.add_ranked(name, tone, 0, target);
+    }
+
+    /// Adds a name that has the colour of its target with the highest rank.
+    pub(crate) fn add_ranked(&mut self, name: &str, tone: Tone, rank: u32, target: Target) {
+        self.insert(name, Some(tone), rank, target);
     }
 
     /// Adds names that are separated by `|`.
@@ -102,10 +109,13 @@ impl Vocabulary {
         }
     }
 
-    fn insert(&mut self, name: &str, tone: Option<Tone>, target: Target) {
+    fn insert(&mut self, name: &str, tone: Option<Tone>, rank: u32, target: Target) {
         match self.phrases.iter_mut().find(|phrase| phrase.text.eq_ignore_ascii_case(name)) {
             Some(phrase) => {
-                if phrase.tone != tone {
+                if rank > phrase.rank {
+                    phrase.tone = tone;
+                    phrase.rank = rank;
+                } else if rank == phrase.rank && phrase.tone != tone {
                     phrase.tone = Some(Tone::Neutral);
                 }
                 if !phrase.targets.contains(&target) {
@@ -113,7 +123,7 @@ impl Vocabulary {
                 }
             }
             None if name.is_empty() => {}
-            None => self.phrases.push(Phrase { text: name.to_ascii_lowercase(), tone, targets: vec![target] }),
+            None => self.phrases.push(Phrase { text: name.to_ascii_lowercase(), tone, rank, targets: vec![target] }),
         }
     }
 
@@ -156,7 +166,7 @@ fn occurrences<'t>(text: &'t str, phrase: &'t str) -> impl Iterator<Item = Range
 }
 
 /// Returns whether a caption contains a name, in any case.
-pub(super) fn mentions(caption: &str, name: &str) -> bool {
+pub(crate) fn mentions(caption: &str, name: &str) -> bool {
     !name.is_empty() && occurrences(&caption.to_ascii_lowercase(), &name.to_ascii_lowercase()).next().is_some()
 }
 
@@ -250,7 +260,10 @@ impl Focus {
         let mut lit: Vec<ProcessId> =
             figure.items().filter(|item| items.contains(&item.key)).filter_map(|item| item.owner).collect();
         for message in messages.iter().filter(|message| targets.contains(&Target::Message(message.flight.id))) {
-            lit.extend([message.flight.from, message.flight.to]);
+            lit.push(message.flight.from);
+            if !matches!(message.flight.fate, Fate::Doomed { .. }) {
+                lit.push(message.flight.to);
+            }
         }
         let everyone = figure.layout.boxes().map(|(id, _)| *id);
         let dimmed = everyone.filter(|id| !lit.contains(id) && !targets.contains(&Target::Process(*id))).collect();

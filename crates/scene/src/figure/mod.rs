@@ -57,6 +57,7 @@ const ROOMY: (f64, f64) = (1_100.0, 700.0);
 /// The space available for a figure.
 #[derive(Clone, Copy, Debug, PartialEq)]
 #[non_exhaustive]
+#[expect(clippy::struct_excessive_bools, reason = "they are independent options")]
 pub struct Viewport {
     /// The width in CSS pixels.
     pub width: f64,

@@ -49,7 +49,7 @@ impl<'a> Plan<'a> {
             let arrangement = viewport.arrangement.unwrap_or(own);
             let is_tight = viewport.width < ROOMY_WIDTH * viewport.scale;
             return Self::new(
-                Sizing { arrangement, is_tight, ..Sizing::new(scene, Variant::Heading, 1.0) },
+                Sizing { is_tight, arrangement, ..Sizing::new(scene, Variant::Heading, 1.0) },
                 diagram,
                 viewport,
             );
@@ -164,6 +164,7 @@ impl<'a> Plan<'a> {
         translate: &dyn Fn(&Text) -> String,
     ) -> Figure {
         let mut canvas = Canvas::new(self.sizing, self.view, Some(diagram), translate);
+        canvas.caption = caption;
         self.root.paint(&mut canvas, self.content);
         write_note(&mut canvas, diagram, self.note);
         diagram.regions.iter().enumerate().for_each(|(index, region)| region.paint(&mut canvas, index));

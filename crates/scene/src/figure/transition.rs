@@ -64,7 +64,7 @@ impl Transition {
             let is_same_place = |old: &&Item| old.key == new.key && (old.bounds.width - new.bounds.width).abs() < 1.0;
             let Some(old) = earlier.iter().map(|(item, _)| *item).find(is_same_place) else { continue };
             let mut add = |motion, item: &Item| {
-                changes.push((motion, Place { item: Item { origin: new.origin, ..item.clone() }, scale }))
+                changes.push((motion, Place { item: Item { origin: new.origin, ..item.clone() }, scale }));
             };
             let was_filled = old.fill != Some(Fill::Empty);
             let is_filled = new.fill != Some(Fill::Empty);

@@ -212,7 +212,9 @@ fn a_partition_is_one_straight_line_at_which_messages_end() {
         let [line] = &lines[..] else { panic!("{} lines", lines.len()) };
         let extent = Rect::around_points(&line.points);
         assert!(extent.width.min(extent.height) < 0.1, "{extent:?}");
-        assert_eq!(texts(&figure, "side/"), ["2 of 5: no majority", "3 of 5: a majority"]);
+        let mut titles = texts(&figure, "side/");
+        titles.sort();
+        assert_eq!(titles, ["2 of 5: no majority", "3 of 5: a majority"]);
 
         let translate = |_: &Text| "label".to_owned();
         let mut moving = MessageContext::new(&figure.layout, &figure.drawing, &translate);

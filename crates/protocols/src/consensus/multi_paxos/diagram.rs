@@ -12,7 +12,7 @@ use crate::blocks::log_diagram::{self, LogSource, applied_alert, detail, entry_a
 use crate::blocks::replicated_log::{leader, quorum};
 use crate::blocks::why::{alive, local_time, names, node_text, nodes, number};
 use consistory_kernel::{ProcessId, Violation, World};
-use consistory_scene::diagram::{self, Alert, Boundary, Diagram, Log, Remark, Seats};
+use consistory_scene::diagram::{self, Alert, Boundary, Diagram, Log, Logs, Remark, Seats};
 use consistory_scene::{Arg, LogContent, Text, Tone};
 
 const SOURCE: LogSource<MultiPaxos> = LogSource {
@@ -31,8 +31,9 @@ pub(super) fn diagram(cx: &DiagramContext<'_, MultiPaxos>) -> Diagram {
     let mut logs = SOURCE.logs(cx, nodes(world));
     logs.voters = nodes(world).collect();
     logs.has_facts = true;
-    for log in &mut logs.logs {
-        log.seats.extend(seats(world, log));
+    let seats: Vec<_> = logs.logs.iter().map(|log| seats(world, &logs, log)).collect();
+    for (log, seats) in logs.logs.iter_mut().zip(seats) {
+        log.seats.extend(seats);
         log.facts = facts(world, log.id);
     }
     let mut proposers: Vec<_> = alive(world).filter(|(_, node)| node.role != Role::Follower).collect();
@@ -67,8 +68,9 @@ fn status(proposer: Option<&Node>) -> Vec<Remark> {
     status
 }
 
-/// Returns a candidate's promises, or who has accepted a leader's first open slot.
-fn seats(world: &World<MultiPaxos>, log: &Log) -> Option<Seats> {
+/// Returns a candidate's promises, or who has accepted a leader's first open slot, or the last one while only the leader
+/// knows that it is chosen.
+fn seats(world: &World<MultiPaxos>, logs: &Logs, log: &Log) -> Option<Seats> {
     let node = world.node(log.id)?;
     match &node.role {
         Role::Follower => None,
@@ -83,7 +85,13 @@ fn seats(world: &World<MultiPaxos>, log: &Log) -> Option<Seats> {
             ))
         }
         Role::Leader(state) => {
-            let (slot, accepted) = state.flight.first_key_value()?;
+            let Some((slot, accepted)) = state.flight.first_key_value() else {
+                let entry = log_diagram::awaited(logs, log, |_| false).filter(|entry| entry.is_committed)?;
+                let ballot = |id| Some(log_of(world, id)?.0.proposal(entry.index)?.ballot);
+                let members = nodes(world).filter(|id| ballot(*id) == ballot(log.id));
+                let label = Text::key("multi-paxos.diagram.is_chosen").with("slot", number(entry.index));
+                return Some(log_diagram::seats(log.id, members, quorum(world), Tone::Good, label));
+            };
             let entry = log.entries.iter().find(|entry| entry.index == *slot)?;
             let label = Text::key("multi-paxos.diagram.accepted").with("slot", number(*slot));
             let seats = log_diagram::seats(log.id, accepted.nodes(), quorum(world), entry.tone, label.clone());
@@ -152,6 +160,9 @@ pub(super) fn log_content(message: &Message) -> Option<LogContent> {
         Message::Prepare { from: slot, .. } | Message::Accepted { slot, .. } | Message::CatchUp { from: slot, .. } => {
             Some(LogContent::at(*slot))
         }
+        Message::Promise { accepted, .. } if accepted.windows(2).all(|pair| pair[0].slot + 1 == pair[1].slot) => {
+            LogContent::of(accepted.iter(), |reported| entry(*reported))
+        }
         Message::Promise { accepted, .. } => Some(LogContent::at(accepted.last()?.slot)),
         Message::Nack { .. } | Message::Heartbeat { .. } | Message::HeartbeatReply { .. } => None,
     }
@@ -162,7 +173,9 @@ pub(super) fn message_label(message: &Message) -> Text {
         Text::plain(if first == last { format!("{name} {first}") } else { format!("{name} {first}–{last}") })
     };
     match message {
-        Message::Prepare { ballot, .. } => with_ballot("multi-paxos.diagram.prepare", *ballot),
+        Message::Prepare { ballot, from, .. } => {
+            with_ballot("multi-paxos.diagram.prepare", *ballot).with("slot", number(*from))
+        }
         Message::Promise { ballot, accepted, .. } => match accepted.last().map(|reported| reported.command) {
             Some(command) => {
                 Text::key("multi-paxos.diagram.reports").with("command", Arg::Text(Box::new(command_text(command))))

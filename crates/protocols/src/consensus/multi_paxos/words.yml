@@ -67,7 +67,7 @@ multi-paxos.diagram.ready: { en: "%{node} has completed phase 1 for all slots. E
 multi-paxos.diagram.first_pending: { en: "Slot %{slot} is chosen once %{quorum} acceptors accept its proposal. So far the leader has counted %{nodes}.", zh: "槽位 %{slot} 的提案被 %{quorum} 个接受者接受后即选定。领导者目前已计入 %{nodes}。" }
 multi-paxos.diagram.pending: { en: "All slots up to %{prefix} are chosen. Slot %{slot} needs %{quorum} acceptors; so far the leader has counted %{nodes}.", zh: "直到 %{prefix} 的槽位均已选定。槽位 %{slot} 需要 %{quorum} 个接受者，领导者目前已计入 %{nodes}。" }
 multi-paxos.diagram.chosen: { en: "All slots up to %{prefix} are chosen. The value of slot %{slot} is stored on %{nodes}; the quorum is %{quorum}.", zh: "直到 %{prefix} 的槽位均已选定。槽位 %{slot} 的值存储在 %{nodes} 上；法定人数为 %{quorum}。" }
-multi-paxos.diagram.prepare: { en: "Prepare %{round}.%{node}", zh: "Prepare %{round}.%{node}" }
+multi-paxos.diagram.prepare: { en: "Prepare %{round}.%{node}, slots ≥ %{slot}", zh: "Prepare %{round}.%{node}，槽位 ≥ %{slot}" }
 multi-paxos.diagram.prefix: { en: "chosen", zh: "已选定" }
 multi-paxos.diagram.promise: { en: "Promise %{round}.%{node}", zh: "Promise %{round}.%{node}" }
 multi-paxos.diagram.nack: { en: "Nack %{round}.%{node}", zh: "Nack %{round}.%{node}" }
@@ -85,6 +85,7 @@ multi-paxos.diagram.queued: { en: "queued commands: %{count}", zh: "排队的命
 multi-paxos.diagram.accepted: { en: "slot %{slot} needs %{needed} acceptors", zh: "槽位 %{slot} 需要 %{needed} 个接受者" }
 multi-paxos.diagram.accepted_briefly: { en: "slot %{slot}: %{count} of %{needed}", zh: "槽位 %{slot}：%{count}/%{needed}" }
 multi-paxos.diagram.reports: { en: "Promise, reports %{command}", zh: "Promise，报告 %{command}" }
+multi-paxos.diagram.is_chosen: { en: "slot %{slot} is chosen", zh: "槽位 %{slot} 已选定" }
 
 # Parameters
 multi-paxos.parameter.election_timeout: { en: "Election timeout", zh: "选举超时" }
@@ -541,8 +542,8 @@ multi-paxos.ladder.say.settled:
 multi-paxos.takeover.title: { en: "A new leader takes over", zh: "新领导者接管" }
 multi-paxos.takeover.summary: { en: "A new leader runs phase 1 once, recovers an accepted value and fills a gap. Later commands need only phase 2.", zh: "新领导者只执行一次阶段 1，恢复已接受的值并填补空缺。此后的命令只需阶段 2。" }
 multi-paxos.takeover.hint: { en: "Crash n2 while an Accept is in flight. Does the next leader keep that command?", zh: "在 Accept 传输途中让 n2 崩溃。下一任领导者会保留这条命令吗？" }
-multi-paxos.takeover.say.prepare: { en: "n1 has crashed with two slots open. n2 starts phase 1 of round 2: one Prepare covers slot 3 and all later slots.", zh: "n1 崩溃时还有两个槽位未定。n2 开始第 2 轮的阶段 1：一条 Prepare 涵盖槽位 3 及之后的所有槽位。" }
-multi-paxos.takeover.say.promise: { en: "n3 sends its Promise, and reports that it has accepted x = 9 in slot 4. That value may already be chosen.", zh: "n3 发回 Promise，报告它在槽位 4 接受过 x = 9。这个值可能已被选定。" }
+multi-paxos.takeover.say.prepare: { en: "n1 has crashed with two slots open. n2 starts round 2 with ballot 2.n2: one Prepare covers slot 3 and all later slots.", zh: "n1 崩溃时还有两个槽位未定。n2 用编号 2.n2 开始第 2 轮：一条 Prepare 涵盖槽位 3 及之后的所有槽位。" }
+multi-paxos.takeover.say.promise: { en: "In its Promise, n3 reports x = 9 for slot 4, which may already be chosen. It has nothing to report for the slot before.", zh: "n3 在 Promise 中报告槽位 4 的 x = 9，这个值可能已被选定。前一个槽位则没有可报告的内容。" }
 multi-paxos.takeover.say.recover: { en: "n2 leads now, and must propose x = 9 again. No promise reported y = 7, so n2 fills that gap with a no-op.", zh: "n2 成为领导者，必须重新提议 x = 9。没有承诺报告 y = 7，于是 n2 用空操作填补这个空缺。" }
 multi-paxos.takeover.say.chosen: { en: "n2 and n3 are a majority, so the no-op and x = 9 are chosen. n2 applies them in order and responds to c2.", zh: "n2 和 n3 构成多数派，空操作和 x = 9 因此已选定。n2 按顺序应用它们，并响应 c2。" }
 multi-paxos.takeover.say.steady: { en: "c1 retries y = 7, which needs only phase 2: one Accept for slot 5. Now restart n1: what happens to its slot 3?", zh: "c1 重试 y = 7，这只需阶段 2：为槽位 5 发送一条 Accept。现在重启 n1：它的槽位 3 会怎样？" }

@@ -74,7 +74,7 @@ pub(crate) fn boundary(leader: ProcessId, commit: u32) -> Boundary {
         .mentioned_as(Text::key("diagram.log.commit_words"))
 }
 
-/// Returns a candidate's votes, which a leader keeps until a follower confirms an entry. From then on, returns who has
+/// Returns a candidate's votes, which a leader keeps until a follower stores one of its entries. From then on, returns who has
 /// confirmed the [entry in question](log_diagram::awaited).
 fn seats(world: &World<Raft>, logs: &Logs, log: &Log) -> Option<Seats> {
     let id = log.id;
@@ -88,7 +88,12 @@ fn seats(world: &World<Raft>, logs: &Logs, log: &Log) -> Option<Seats> {
         Role::Leader { progress } => {
             let matched =
                 |index| nodes(world).zip(progress).filter(move |(other, own)| *other == id || own.matched >= index);
-            if matched(1).count() == 1 && quorum(world) > 1 {
+            // Once its first requests have arrived, a leader's votes would be taken for confirmations.
+            let is_new = nodes(world).all(|other| {
+                other == id
+                    || world.disk(other).is_none_or(|disk| disk.log.term(disk.log.last_index()) != Some(node.term()))
+            });
+            if is_new && matched(1).count() == 1 && quorum(world) > 1 {
                 let has_voted = |other: &ProcessId| {
                     world.disk(*other).is_some_and(|disk| (disk.term, disk.vote) == (node.term(), Some(id)))
                 };

@@ -3,7 +3,7 @@
 use super::history::Disk;
 use super::leader::Phase;
 use super::message::{Message, Packet};
-use super::server::Node;
+use super::server::{Node, Role};
 use super::spec::{established, workers};
 use super::tree::{Change, Transaction};
 use super::view::{change_text, child_name};
@@ -14,7 +14,7 @@ use crate::api::diagram::DiagramContext;
 use crate::blocks::log_diagram::{self, LogSource, detail, entry_alert, pair_text};
 use crate::blocks::why::{node_text, nodes};
 use consistory_kernel::{ProcessId, Violation, World};
-use consistory_scene::diagram::{Alert, Boundary, Diagram, Entry, EntryLabel, Log, Remark, Seats};
+use consistory_scene::diagram::{Alert, Boundary, Diagram, Entry, EntryLabel, Log, Logs, Remark, Seats};
 use consistory_scene::{Arg, LogContent, Text, Tone};
 
 /// The greatest number of children of `/lock` that are listed.
@@ -41,18 +41,20 @@ pub(super) fn diagram(cx: &DiagramContext<'_, Zab>) -> Diagram {
     logs.voters = config.servers(count).collect();
     logs.has_facts = true;
     let has_read = log_diagram::has_recent_read(cx, |op| op.access.is_some_and(|access| !access.is_write()));
+    let is_collector = |log: &&Log| situation.collector == Some(log.id);
+    let mut seats = logs.logs.iter().find(is_collector).and_then(|log| seats(world, &logs, log, &situation));
     for log in &mut logs.logs {
         if has_read {
             log.facts.extend(first_value(world, log.id));
         }
         if situation.collector == Some(log.id) {
-            log.seats.extend(seats(world, log, &situation));
+            log.seats.extend(seats.take());
         }
     }
     let leader = established(world).map(|(id, ..)| id);
     let boundary = |id| Boundary::new(id, delivered(world, id) + 1, Text::key("figure.committed"));
     logs.boundaries.extend(leader.map(|id| boundary(id).mentioned_as(Text::key("zab.diagram.commit_words"))));
-    logs.status = Some(if has_workers { children(world) } else { phases(situation.phase) });
+    logs.status = Some(if has_workers { children(world) } else { phases(world, situation.phase) });
     let lock = if leader.is_some() { lock_note(world) } else { None };
     let (note, tone) = lock.unwrap_or((situation.sentence, Tone::Neutral));
     Diagram::new(logs).toned_note(note, tone)
@@ -72,7 +74,7 @@ fn entry(position: u32, Transaction { zxid, change }: Transaction) -> Entry {
 }
 
 /// Returns the quorum of the current phase: of votes, of followers, or of acknowledgements of the first open proposal.
-fn seats(world: &World<Zab>, log: &Log, situation: &Situation) -> Option<Seats> {
+fn seats(world: &World<Zab>, logs: &Logs, log: &Log, situation: &Situation) -> Option<Seats> {
     let quorum = world.config().quorum(world.node_count());
     let members = situation.supporters.nodes();
     let tone = Tone::nth(world.disk(log.id)?.current_epoch.into());
@@ -81,9 +83,15 @@ fn seats(world: &World<Zab>, log: &Log, situation: &Situation) -> Option<Seats> 
         Some(Phase::Connecting | Phase::Discovery) => "zab.diagram.joined",
         Some(Phase::Synchronisation) => "zab.diagram.synchronised",
         Some(Phase::Broadcast) => {
-            let open = log.entries.iter().find(|entry| !entry.is_committed)?;
-            let zxid = Text::plain(world.disk(log.id)?.zxid_at(open.index).to_string());
-            return Some(log_diagram::confirmations(log.id, members, quorum, open, zxid));
+            let entry = log_diagram::awaited(logs, log, |_| true)?;
+            let zxid = Text::plain(world.disk(log.id)?.zxid_at(entry.index).to_string());
+            let holders = logs
+                .logs
+                .iter()
+                .filter(|other| other.entries.iter().any(|own| own.index == entry.index && own.tone == entry.tone));
+            let members: Vec<_> =
+                if entry.is_committed { holders.map(|other| other.id).collect() } else { members.collect() };
+            return Some(log_diagram::confirmations(log.id, members.into_iter(), quorum, entry, zxid));
         }
     };
     Some(log_diagram::seats(log.id, members, quorum, tone, Text::key(key)))
@@ -96,11 +104,19 @@ fn first_value(world: &World<Zab>, id: ProcessId) -> Option<Remark> {
     Some(detail(Text::key("diagram.log.state").with("values", Arg::Plain(format!("{key} = {value}")))))
 }
 
-fn phases(phase: Option<Phase>) -> Vec<Remark> {
+/// Returns the phases. A server that joins an established leader goes through the earlier ones on its own.
+fn phases(world: &World<Zab>, phase: Option<Phase>) -> Vec<Remark> {
+    let is_joining = |id| {
+        world
+            .node(id)
+            .and_then(Node::server)
+            .is_some_and(|server| matches!(server.role, Role::Following(_)) && !server.is_serving())
+    };
     let current = match phase {
         None => 0,
         Some(Phase::Connecting | Phase::Discovery) => 1,
         Some(Phase::Synchronisation) => 2,
+        Some(Phase::Broadcast) if nodes(world).any(is_joining) => 2,
         Some(Phase::Broadcast) => 3,
     };
     let keys = ["zab.phase.election", "zab.phase.discovery", "zab.phase.synchronisation", "zab.phase.broadcast"];

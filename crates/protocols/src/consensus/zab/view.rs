@@ -120,6 +120,8 @@ impl Render for Zab {
     fn message_label(_: &World<Self>, message: &Message) -> Option<Text> {
         if let Packet::Notification(notification) = message.packet {
             return Some(node_text("zab.diagram.vote", notification.vote.leader));
+        } else if let Packet::Trunc(zxid) = message.packet {
+            return Some(Text::key("zab.diagram.trunc").with("zxid", Arg::Plain(zxid.to_string())));
         } else if let Packet::Request(change) = message.packet {
             return Some(
                 Text::key("zab.diagram.forward").with("change", Arg::Text(Box::new(in_words(change_text(change))))),

@@ -3,13 +3,13 @@
 use super::log::Record;
 use super::message::{Fetched, Message};
 use super::spec::{broker, leader};
-use super::view::{EPOCH, record_text};
-use super::{Kafka, properties, why};
+use super::view::{self, EPOCH, record_text};
+use super::{Kafka, Timer, properties, why};
 use crate::api::diagram::DiagramContext;
 use crate::blocks::control_nodes::servers;
 use crate::blocks::log_diagram::{self, LogSource, entry_alert, entry_key};
 use crate::blocks::why::number;
-use consistory_kernel::{ProcessId, Violation, World};
+use consistory_kernel::{MS, ProcessId, Time, Violation, World};
 use consistory_scene::diagram::{Alert, Boundary, Bracket, Diagram, Entry, Remark};
 use consistory_scene::{Arg, LogContent, Text, Tone};
 
@@ -27,8 +27,9 @@ pub(super) fn diagram(cx: &DiagramContext<'_, Kafka>) -> Diagram {
     let world = cx.world;
     let isr = world.monitor().metadata.isr;
     let mut logs = SOURCE.logs(cx, servers(world.node_count()));
-    for log in logs.logs.iter_mut().filter(|log| !isr.contains(log.id)) {
-        log.facts.push(Remark::new(Text::key("kafka.diagram.out_of_sync"), Tone::Neutral));
+    for log in &mut logs.logs {
+        let out_of_sync = Remark::new(Text::key("kafka.diagram.out_of_sync"), Tone::Bad);
+        log.facts.extend(if isr.contains(log.id) { lag(cx, log.id) } else { Some(out_of_sync) });
     }
     let bracket = Bracket::new(isr.nodes(), Text::key("kafka.diagram.isr"), Tone::Neutral);
     logs.brackets.push(bracket.mentioned_as(Text::key("kafka.diagram.isr_words")));
@@ -38,6 +39,22 @@ pub(super) fn diagram(cx: &DiagramContext<'_, Kafka>) -> Diagram {
     }));
     let (note, tone) = why::describe(world);
     Diagram::new(logs).toned_note(note, tone)
+}
+
+/// Says for how long an in-sync follower that is behind still counts as in sync.
+fn lag(cx: &DiagramContext<'_, Kafka>, id: ProcessId) -> Option<Remark> {
+    let world = cx.world;
+    let with_time = |key, time: Time| Text::key(key).with("time", Arg::Plain((time / MS).to_string()));
+    if let Some(timer) = view::timer(world, id) {
+        return Some(Remark::new(
+            with_time("kafka.diagram.time_left", timer.fires_at.saturating_sub(cx.now())),
+            Tone::Neutral,
+        ));
+    }
+    let (leader, _) = leader(world).filter(|(leader, _)| *leader != id)?;
+    let has_expired = world.timers(leader).iter().all(|armed| armed.timer != Timer::Lag(id));
+    has_expired
+        .then(|| Remark::new(with_time("kafka.diagram.lag_limit", world.config().replica_lag_time_max), Tone::Bad))
 }
 
 fn entry(offset: u32, record: Record) -> Entry {

@@ -43,6 +43,7 @@ fn size(message: &Message) -> u32 {
 
 impl Render for Kafka {
     const EPOCHS: Option<EpochName> = Some(EPOCH);
+    const DIAGRAM_INTERVAL: Option<consistory_kernel::Time> = Some(5 * consistory_kernel::MS);
 
     fn card(world: &World<Self>, id: ProcessId, node: &Node) -> Card {
         let (metadata, role, emphasis) = match node {
@@ -99,7 +100,9 @@ impl Render for Kafka {
                 Text::key("kafka.diagram.diverging").with("offset", number(end.offset))
             }
             Message::FetchResponse(_, Fetched::Error(error)) => Text::key(error.word()),
-            Message::AlterPartition(change) => Text::plain(format!("AlterPartition {}", listed(change.isr.nodes()))),
+            Message::AlterPartition(change) => {
+                Text::plain(format!("AlterPartition: ISR {}", listed(change.isr.nodes())))
+            }
             Message::Metadata(metadata) => Text::key("kafka.diagram.metadata")
                 .with("leader", Arg::Plain(listed(metadata.leader)))
                 .with("epoch", number(metadata.leader_epoch)),
@@ -182,7 +185,7 @@ impl Render for Kafka {
 
 /// Returns the controller's first session timeout, or the time for which a follower that is behind and receives nothing still
 /// counts as in sync. That timer is the leader's.
-fn timer(world: &World<Kafka>, id: ProcessId) -> Option<TimerArc> {
+pub(super) fn timer(world: &World<Kafka>, id: ProcessId) -> Option<TimerArc> {
     if id == CONTROLLER {
         let sessions = world.timers(id).iter().filter(|armed| matches!(armed.timer, Timer::Session(_)));
         return sessions.map(|armed| arc("kafka.timer.session", armed)).min_by_key(|arc| arc.fires_at);

@@ -161,6 +161,8 @@ kafka.diagram.out_of_sync: { en: "out of sync", zh: "不同步" }
 kafka.diagram.high_watermark: { en: "high watermark", zh: "高水位" }
 kafka.diagram.metadata: { en: "%{leader} leads epoch %{epoch}", zh: "纪元 %{epoch} 由 %{leader} 领导" }
 kafka.diagram.register: { en: "Register: just started", zh: "Register：刚启动" }
+kafka.diagram.time_left: { en: "in sync for %{time} ms more", zh: "还算同步 %{time} 毫秒" }
+kafka.diagram.lag_limit: { en: "%{time} ms behind: the limit", zh: "落后 %{time} 毫秒：已达上限" }
 kafka.violation.record: { en: "%{record} (epoch %{epoch})", zh: "%{record}（纪元 %{epoch}）" }
 kafka.violation.lost: { en: "the leader %{node} lacks %{record}, which was acknowledged at offset %{index}.", zh: "领导者 %{node} 缺少已在偏移量 %{index} 确认的 %{record}。" }
 kafka.violation.incomplete: { en: "%{node} is in the ISR, but lacks %{record}, which was committed at offset %{index}.", zh: "%{node} 在 ISR 中，却缺少已在偏移量 %{index} 提交的 %{record}。" }

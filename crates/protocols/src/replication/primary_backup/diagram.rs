@@ -36,17 +36,39 @@ pub(super) fn diagram(cx: &DiagramContext<'_, PrimaryBackup>) -> Diagram {
         if has_read {
             log.facts.extend(world.node(log.id).and_then(|node| log_diagram::store_summary(&node.store)).map(detail));
         }
-        log.facts.extend(lease(world, log.id));
+        log.facts.extend(fence(world, log.id).or_else(|| lease(world, log.id)));
     }
     let mut primaries: Vec<_> = alive(world).filter(|(_, node)| node.is_primary()).collect();
     primaries.sort_by_key(|(_, node)| core::cmp::Reverse(node.epoch()));
-    for (id, node) in primaries {
-        let boundary = Boundary::new(id, node.acknowledged + 1, Text::key("primary-backup.diagram.boundary"));
+    let mut ends: Vec<_> = primaries.into_iter().map(|(id, node)| (id, node.acknowledged)).collect();
+    if let Some((holder, last)) = last_acknowledged(world).filter(|_| ends.is_empty()) {
+        logs.forgotten =
+            logs.logs[holder.index()].entries.iter().filter(|entry| entry.index <= last).cloned().collect();
+        ends.push((holder, last));
+    }
+    for (id, last) in ends {
+        let boundary = Boundary::new(id, last + 1, Text::key("primary-backup.diagram.boundary"));
         logs.boundaries.push(boundary.mentioned_as(Text::key("primary-backup.diagram.boundary_words")));
     }
     logs.status = Some(vec![detail(mode(world))]);
     let (note, tone) = note(world);
     Diagram::new(logs).toned_note(note, tone)
+}
+
+/// Returns a node that stores the last acknowledged entry, and the index of that.
+fn last_acknowledged(world: &World<PrimaryBackup>) -> Option<(ProcessId, u32)> {
+    let (index, digest) = world.monitor().last_acknowledged()?;
+    let holder = nodes(world).find(|id| world.disk(*id).is_some_and(|disk| disk.log.prefix_digest(index) == digest))?;
+    Some((holder, index))
+}
+
+/// Says that a backup has been fenced by a node that is still a candidate.
+fn fence(world: &World<PrimaryBackup>, id: ProcessId) -> Option<Remark> {
+    let epoch = world.node(id)?.epoch();
+    let candidate = world.node(epoch.node).filter(|_| epoch.node != id)?;
+    let text = Text::key("primary-backup.diagram.rejects").with("epoch", number(epoch.round));
+    (matches!(candidate.role, Role::Candidate { .. }) && candidate.epoch() == epoch)
+        .then(|| Remark::new(text, Tone::nth(epoch.round.into())))
 }
 
 fn entry(index: u32, stored: log::Entry) -> Entry {

@@ -68,7 +68,7 @@ primary-backup.diagram.lost: { en: "%{node} has acknowledged up to entry %{index
 primary-backup.diagram.heartbeat: { en: "heartbeat", zh: "心跳" }
 primary-backup.diagram.stored: { en: "stored up to %{index}", zh: "已存储至 %{index}" }
 primary-backup.diagram.mismatch: { en: "mismatch at %{index}", zh: "索引 %{index} 不匹配" }
-primary-backup.diagram.fence: { en: "Fence %{epoch}", zh: "Fence %{epoch}" }
+primary-backup.diagram.fence: { en: "Fence, epoch %{epoch}", zh: "Fence，纪元 %{epoch}" }
 primary-backup.diagram.fenced: { en: "fenced, log ends at %{index}", zh: "已隔离，日志止于 %{index}" }
 primary-backup.diagram.stale: { en: "stale epoch", zh: "纪元过期" }
 primary-backup.diagram.same_epoch: { en: "%{node} and %{other} both became the primary of the same epoch.", zh: "%{node} 和 %{other} 都成为了同一纪元的主节点。" }
@@ -81,6 +81,7 @@ primary-backup.diagram.fenced_seats: { en: "%{count} of %{needed} fenced", zh: "
 primary-backup.diagram.needs: { en: "%{entry} needs %{needed} backups", zh: "%{entry} 需要 %{needed} 个备份" }
 primary-backup.diagram.needs_one: { en: "%{entry} needs 1 backup", zh: "%{entry} 需要 1 个备份" }
 primary-backup.diagram.is_acknowledged: { en: "%{entry} acknowledged", zh: "%{entry} 已确认" }
+primary-backup.diagram.rejects: { en: "rejects epochs < %{epoch}", zh: "拒绝纪元 < %{epoch}" }
 
 # Parameters
 primary-backup.parameter.acks: { en: "Required backup acks", zh: "所需备份确认数" }
@@ -460,12 +461,12 @@ primary-backup.ignored-lease.say.stale:
 primary-backup.lagging-backup.title: { en: "A lagging backup takes over", zh: "落后的备份节点接管" }
 primary-backup.lagging-backup.summary: { en: "The primary waits for one backup. When it crashes, the other backup takes over, and recovers the writes that it had missed.", zh: "主节点只等待一个备份节点。它崩溃后，另一个备份节点接管，并找回自己错过的写入。" }
 primary-backup.lagging-backup.hint: { en: "Restart n3, whose disk still says that it is the primary. How does it learn of epoch 3?", zh: "重启 n3，它的磁盘上仍记录着自己是主节点。它如何得知纪元 3？" }
-primary-backup.lagging-backup.say.replicate: { en: "The primary n3 appends x = 9 and replicates it to n2. The other backup, n1, has missed two messages and lags behind.", zh: "主节点 n3 追加 x = 9，并把它复制给 n2。另一个备份节点 n1 漏收了两条消息，已经落后。" }
+primary-backup.lagging-backup.say.replicate: { en: "The primary n3 appends x = 9 and replicates it to n2. The other backup, n1, is slow and still lacks y = 4.", zh: "主节点 n3 追加 x = 9，并把它复制给 n2。另一个备份节点 n1 较慢，还缺少 y = 4。" }
 primary-backup.lagging-backup.say.confirm: { en: "n2 has stored x = 9 and confirms it. c1 must wait until that confirmation reaches n3.", zh: "n2 已存储 x = 9，正在回复。在回复到达 n3 之前，c1 必须等待。" }
 primary-backup.lagging-backup.say.acknowledge: { en: "One backup is enough, so n3 acknowledges x = 9 to c1. It does not wait for n1.", zh: "一个备份节点就够了，于是 n3 向 c1 确认 x = 9，而不等待 n1。" }
 primary-backup.lagging-backup.say.fence: { en: "n3 crashes, and n1 takes over for epoch 3. First it sends Fence, so that n2 rejects the old primary from now on.", zh: "n3 崩溃，n1 准备在纪元 3 接管。它先发送 Fence，让 n2 从此拒绝旧的主节点。" }
 primary-backup.lagging-backup.say.recover: { en: "n2 is fenced, and hands over y = 4 and x = 9: the acknowledged writes that n1 lacks.", zh: "n2 已隔离，并交出 n1 缺少的两次已确认写入：y = 4 和 x = 9。" }
-primary-backup.lagging-backup.say.primary: { en: "n1 is the primary of epoch 3, and x = 9 has survived. Now restart n3: can it still act as the primary?", zh: "n1 成为纪元 3 的主节点，x = 9 得以保留。现在重启 n3：它还能充当主节点吗？" }
+primary-backup.lagging-backup.say.primary: { en: "n1 leads epoch 3 and starts it with a no-op. x = 9 has survived. Now restart n3: can it still act as the primary?", zh: "n1 领导纪元 3，并先追加一条空操作。x = 9 得以保留。现在重启 n3：它还能充当主节点吗？" }
 
 # Why, and why not: what is so
 primary-backup.why.is_down: { en: "%{node} is down; its disk has epoch %{epoch} of %{owner}", zh: "%{node} 已停机；它的磁盘上是 %{owner} 的纪元 %{epoch}" }

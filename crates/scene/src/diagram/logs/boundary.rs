@@ -39,11 +39,18 @@ impl Boundary {
         Self { mention: Some(words), ..self }
     }
 
-    /// Draws the line across `extent`, with its labels in the top line of that.
-    pub(super) fn paint(&self, canvas: &mut Canvas<'_>, slots: &Slots, first_index: u32, extent: Rect, size: f64) {
+    /// Draws the line across `extent`, with its labels in the top line of that. Returns its box, if it is drawn.
+    pub(super) fn paint(
+        &self,
+        canvas: &mut Canvas<'_>,
+        slots: &Slots,
+        first_index: u32,
+        extent: Rect,
+        size: f64,
+    ) -> Option<Rect> {
         let is_after_entry = self.end > first_index;
         if self.name.is_none() && !is_after_entry {
-            return;
+            return None;
         }
         let x = slots.edge(self.end);
         let ink = Ink::Tone(Tone::Good);
@@ -69,10 +76,12 @@ impl Boundary {
         let top = if x < extent.left() { 1.4 * size } else { 0.0 } - extent.height / 2.0;
         let ends = [top, extent.height / 2.0].map(|y| Point { x: 0.0, y });
         item.shapes.push(Shape::line(&ends, ink, if size > 12.0 { 3.0 } else { 2.0 }));
+        let bounds = item.bounds;
         canvas.add(Layer::Above, item);
         canvas.describe(name.clone());
         let words: Vec<String> =
             self.mention.iter().map(|words| canvas.translate(words)).chain([name, before]).collect();
         canvas.vocabulary.add_all(&words.join("|"), Tone::Good, &Target::Item(key));
+        Some(bounds)
     }
 }

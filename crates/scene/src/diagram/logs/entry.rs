@@ -1,6 +1,7 @@
 //! [`Entry`]: one entry of a log, which looks the same in its slot and in a message.
 
 use crate::figure::drawing::{Align, Fill, Font, Ink, Item, Shape};
+use crate::figure::face::parts::cross;
 use crate::layout::Point;
 use crate::{Rect, Text, Tone};
 use consistory_kernel::ProcessId;
@@ -33,14 +34,12 @@ pub struct Entry {
     pub index: u32,
     /// The colour of its epoch.
     pub tone: Tone,
-    /// Whether its node knows it to be committed. It is then filled. Otherwise it is outlined: dashed, unless another node
-    /// knows that.
+    /// Solid if its node knows it to be committed, and otherwise dashed.
     pub is_committed: bool,
     /// Whether a client has requested it, unlike a no-op.
     pub is_requested: bool,
-    /// Whether it will never be committed. It is struck through.
+    /// Whether it will never be committed. It is crossed out.
     pub is_lost: bool,
-    is_committed_elsewhere: bool,
     commands: Vec<Text>,
     epochs: Vec<Text>,
 }
@@ -54,7 +53,6 @@ impl Entry {
             is_committed: false,
             is_requested: true,
             is_lost: false,
-            is_committed_elsewhere: false,
             commands: vec![command],
             epochs: Vec::new(),
         }
@@ -85,14 +83,14 @@ impl Entry {
         format!("log/{}/{index}", id.0)
     }
 
-    /// Returns the entry as it is drawn beside one that another node has committed at its index.
-    pub(super) fn beside(&self, committed: &Self) -> Self {
-        let is_same_command = self.commands.first() == committed.commands.first();
-        Self {
-            is_committed_elsewhere: is_same_command && self.tone == committed.tone,
-            is_lost: self.is_lost || !self.is_committed && !is_same_command,
-            ..self.clone()
-        }
+    /// Returns whether it has the same command as another entry.
+    pub(super) fn has_command_of(&self, other: &Self) -> bool {
+        self.commands.first() == other.commands.first()
+    }
+
+    /// Returns whether it is a copy of another entry.
+    pub(crate) fn is_copy_of(&self, other: &Self) -> bool {
+        self.index == other.index && self.tone == other.tone && self.has_command_of(other)
     }
 
     /// Returns its command and its epoch in full.
@@ -113,17 +111,14 @@ impl Entry {
         } else {
             item.fill = Some(Fill::Pending);
             item.shapes.push(shape.clone().filled(Ink::Card));
-            let dashes = (!self.is_committed_elsewhere).then_some("4 3");
-            item.shapes.push(Shape {
-                fill: Some((tone, 0.1)),
-                dashes,
-                ..shape.stroked(tone, if dashes.is_some() { 1.4 } else { 2.0 })
-            });
+            item.shapes.push(Shape { fill: Some((tone, 0.1)), dashes: Some("4 3"), ..shape.stroked(tone, 1.4) });
             tone
         };
         if self.is_lost {
-            let ends = [-0.4, 0.4].map(|side| Point { x: side * rect.width, y: -side * rect.height });
-            item.shapes.push(Shape { stroke_opacity: 0.7, ..Shape::line(&ends, Ink::Tone(Tone::Bad), 1.8) });
+            let radius = (0.17 * rect.height).clamp(4.0, 9.0);
+            let corner = Point { x: rect.width / 2.0 - 0.7 * radius, y: 0.3 * radius - rect.height / 2.0 };
+            item.shapes.push(Shape::circle(corner, radius).filled(Ink::Card).stroked(Ink::Tone(Tone::Bad), 1.3));
+            item.shapes.push(cross(Rect::square(corner, 0.4 * radius), 1.7));
         }
         if rect.height >= Font::BOLD.size {
             self.write(&mut item, label, ink, translate);
@@ -161,15 +156,30 @@ impl Entry {
         let value = first.last().and_then(|text| text.rsplit('=').next()).unwrap_or_default().replace(',', "");
         let shortest = || (Font::BOLD.truncate(&value, rect.width - 1.0), Font::BOLD);
         let (text, font) = first.iter().find_map(fitting).unwrap_or_else(shortest);
-        let below = wordings(second).into_iter().find(|text| Font::REGULAR.width(text) <= rect.width - PADDING);
+        // Whether a line is shown must not depend on its digits.
+        let fits_below = |text: &String| {
+            Font::REGULAR.width(&text.replace(|digit: char| digit.is_ascii_digit(), "0")) <= rect.width - 1.5 * PADDING
+        };
+        let below = wordings(second).into_iter().find(fits_below);
         match below.filter(|_| rect.height >= TWO_LINES_HEIGHT) {
-            Some(below) => {
-                item.write(text, Point { x: 0.0, y: -7.5 }, font, Align::Middle, ink);
-                item.write(below, Point { x: 0.0, y: font.size / 2.0 + 1.5 }, Font::REGULAR, Align::Middle, ink);
-            }
+            Some(below) => write_two_lines(item, text, font, below, ink),
             None => item.write(text, Point::default(), font, Align::Middle, ink),
         }
     }
+}
+
+/// Writes a remark on the item of an entry, in place of its second line, if there is room.
+pub(super) fn remark_on(item: &mut Item, remark: String) {
+    let has_room =
+        item.bounds.height >= TWO_LINES_HEIGHT && Font::REGULAR.width(&remark) <= item.bounds.width - 2.0 * PADDING;
+    let Some(first) = item.texts.first().cloned().filter(|_| has_room) else { return };
+    item.texts.clear();
+    write_two_lines(item, first.text, first.font, remark, first.ink);
+}
+
+fn write_two_lines(item: &mut Item, first: String, font: Font, second: String, ink: Ink) {
+    item.write(first, Point { x: 0.0, y: -7.5 }, font, Align::Middle, ink);
+    item.write(second, Point { x: 0.0, y: font.size / 2.0 + 1.5 }, Font::REGULAR, Align::Middle, ink);
 }
 
 /// Draws a slot without an entry.

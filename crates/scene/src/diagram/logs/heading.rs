@@ -6,7 +6,7 @@ use crate::figure::drawing::{Align, Font, Ink, Item, Shape};
 use crate::figure::face::TimerMark;
 use crate::figure::face::parts::{background, border, cross, tag};
 use crate::layout::Point;
-use crate::{Arg, Card, Emphasis, Rect, Status, Text, Tone};
+use crate::{Arg, Card, Emphasis, Rect, Status, Text, TimerArc, Tone};
 
 /// The length of a timer's bar on a large card.
 const BAR: f64 = 52.0;
@@ -30,9 +30,9 @@ impl<'c, 'a> Heading<'c, 'a> {
         Self { canvas, card, item }
     }
 
-    /// Draws a large heading of two lines in `area`: name and role, then epoch and timer. `names_timer` adds what the timer
-    /// is for.
-    pub(super) fn large(mut self, area: Rect, names_timer: bool) {
+    /// Draws a large heading of two lines in `area`: name and role, then epoch and timer. A `remark` takes the place of the
+    /// epoch and of the timer's name.
+    pub(super) fn large(mut self, area: Rect, remark: Option<&Remark>) {
         let size = if area.height >= 70.0 { 24.0 } else { 20.0 };
         let spacing = (0.19 * area.height).min(16.0);
         let first = Point { x: area.left(), y: -spacing + 2.0 };
@@ -43,11 +43,22 @@ impl<'c, 'a> Heading<'c, 'a> {
             self.item.shapes.push(cross(Rect::square(Point { x: at.x + 7.0, ..at }, 6.0), 2.5));
             return self.finish();
         }
-        at.x = self.badge(at, area.right(), Font::bold(14.0)).map_or(at.x, |end| end + 10.0);
-        self.timer(Rect::from_top_left(at.x, at.y - 3.0, BAR.min(area.right() - at.x), 6.0));
-        if let Some(timer) = self.card.timer.as_ref().filter(|_| names_timer) {
-            let name = self.canvas.translate(&timer.name);
+        if remark.is_none() {
+            at.x = self.badge(at, area.right(), Font::bold(14.0)).map_or(at.x, |end| end + 10.0);
+        }
+        let timer = self.discussed_timer();
+        if timer.is_some() {
+            self.timer(Rect::from_top_left(at.x, at.y - 3.0, BAR.min(area.right() - at.x), 6.0));
             at.x += BAR + 7.0;
+        }
+        if let Some(Remark { text, tone, .. }) = remark {
+            let text = self.canvas.translate(text);
+            let font =
+                if Font::sized(14.0).width(&text) <= area.right() - at.x { Font::sized(14.0) } else { Font::REGULAR };
+            self.item.write(font.truncate(&text, area.right() - at.x), at, font, Align::Start, Ink::of_text(*tone));
+            self.canvas.describe(text);
+        } else if let Some(timer) = timer {
+            let name = self.canvas.translate(&timer.name);
             if Font::REGULAR.width(&name) <= area.right() - at.x {
                 self.item.write(name, at, Font::REGULAR, Align::Start, Ink::Faint);
             }
@@ -58,18 +69,18 @@ impl<'c, 'a> Heading<'c, 'a> {
     /// Draws a small heading in `area`: name and epoch, with the role between or below them if there is room.
     pub(super) fn small(mut self, area: Rect) {
         let has_two_lines = area.height >= 36.0 && area.width < 140.0;
-        let has_bar = area.height >= if has_two_lines { 42.0 } else { 26.0 };
+        let has_bar = area.height >= if has_two_lines { 42.0 } else { 26.0 } && self.discussed_timer().is_some();
         let is_tall = area.height >= 56.0;
-        let lift = match self.card.timer {
-            Some(_) if is_tall => 7.0,
-            Some(_) if has_bar => 2.0,
-            _ => 0.0,
+        let raised = match (has_bar, is_tall) {
+            (true, true) => 7.0,
+            (true, false) => 2.0,
+            (false, _) => 0.0,
         };
-        let first = Point { x: area.left(), y: if has_two_lines { -8.0 } else { 0.0 } - lift };
+        let first = Point { x: area.left(), y: if has_two_lines { -8.0 } else { 0.0 } - raised };
         let mut left = self.name(first, if area.height >= 30.0 { 16.0 } else { 14.0 }) + 5.0;
         let badge_width = Font::REGULAR.width(&self.canvas.translate(&self.card.badge));
         if has_two_lines {
-            self.role(Point { y: 9.0 - lift, ..first }, area.right() + 5.0, 12.0);
+            self.role(Point { y: 9.0 - raised, ..first }, area.right() + 5.0, 12.0);
         } else if area.width >= 140.0 {
             left = self.role(Point { x: left + 2.0, ..first }, area.right() - badge_width - 6.0, 13.0) + 8.0;
         }
@@ -118,8 +129,8 @@ impl<'c, 'a> Heading<'c, 'a> {
             let text = epoch.to_string();
             let font = Font::bold(if is_large && text.len() < 3 { 17.0 } else { 12.0 });
             self.item.write(text, dial.centre, font, Align::Middle, ink);
+            let word = self.canvas.translate(&Text::key(logs.epoch_word));
             if is_large {
-                let word = self.canvas.translate(&Text::key(logs.epoch_word));
                 self.item.write(
                     word,
                     Point { y: dial.bottom() + 9.0, ..dial.centre },
@@ -127,9 +138,18 @@ impl<'c, 'a> Heading<'c, 'a> {
                     Align::Middle,
                     Ink::Faint,
                 );
+            } else if area.height >= 30.0
+                && right - Font::REGULAR.width(&word) >= area.left() + Font::bold(16.0).width(&self.card.name) + 6.0
+            {
+                self.item.write(word, Point { x: right, y: area.top() + 9.0 }, Font::REGULAR, Align::End, Ink::Faint);
             }
         }
         self.finish();
+    }
+
+    /// Returns the timer of a row, unless a step of the walkthrough is about something else.
+    fn discussed_timer(&self) -> Option<&'c TimerArc> {
+        self.card.timer.as_ref().filter(|_| self.canvas.is_discussed("figure.words.timers"))
     }
 
     /// Writes the name, and returns where it ends.

@@ -49,6 +49,8 @@ pub struct Logs {
     pub last_index: u32,
     /// What an entry says first.
     pub label: EntryLabel,
+    /// Committed entries of which no running node knows that, as after the crash of the only one that did.
+    pub forgotten: Vec<Entry>,
     /// The ends of the committed entries. Each side of a partition shows the first of its own.
     pub boundaries: Vec<Boundary>,
     /// The sets of replicas that matter, such as the voters. Their number must not change during a run.
@@ -102,6 +104,7 @@ impl Logs {
             first_index: 1,
             last_index: 0,
             label: EntryLabel::Command,
+            forgotten: Vec::new(),
             boundaries: Vec::new(),
             brackets: Vec::new(),
             chain: None,
@@ -123,9 +126,10 @@ impl Logs {
         self.logs.iter().flat_map(|log| &log.entries)
     }
 
-    /// Returns the entry that any node knows to be committed at an index.
+    /// Returns the entry that is committed at an index.
     fn committed(&self, index: u32) -> Option<&Entry> {
-        self.logs.iter().filter_map(|log| log.entry(index)).find(|entry| entry.is_committed)
+        let known = self.logs.iter().filter_map(|log| log.entry(index)).find(|entry| entry.is_committed);
+        known.or_else(|| self.forgotten.iter().find(|entry| entry.index == index))
     }
 
     /// Returns the index after the end of the longest log.
@@ -221,6 +225,8 @@ impl Element for Logs {
         if canvas.sizing.arrangement != Arrangement::Ring || !ring::paint(self, canvas, rect) {
             rows::paint(self, canvas, rect);
         }
+        let last = self.end().saturating_sub(Self::WINDOW)..self.end();
+        canvas.paths.committed = last.filter_map(|index| self.committed(index)).cloned().collect();
     }
 }
 

@@ -13,7 +13,7 @@ use consistory_kernel::ProcessId;
 const GAP: f64 = 8.0;
 /// The width of a pill with only a name, and the greatest of a node and of a client, relative to their height.
 const NAME_WIDTH: f64 = 1.4;
-const NODE_WIDTH: f64 = 4.6;
+const NODE_WIDTH: f64 = 5.6;
 const CLIENT_WIDTH: f64 = 5.6;
 /// The width below which pills wrap into another line.
 const WIDTH_MIN: f64 = 68.0;

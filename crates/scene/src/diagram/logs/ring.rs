@@ -82,9 +82,12 @@ pub(super) fn paint(logs: &Logs, canvas: &mut Canvas<'_>, area: Rect) -> bool {
         for (side, own) in ring.sides.all.iter().zip(&ring.areas) {
             let inner = own.expanded(-ring.size.padding);
             let size = if area.width >= WIDE { 15.0 } else { 12.0 };
-            let title = Rect::from_top_left(inner.left(), inner.top(), inner.width, LINE);
+            let is_reversed = is_reversed(*own, ring.areas[0]);
+            let top = |height: f64| if is_reversed { inner.bottom() - height } else { inner.top() };
+            let title = Rect::from_top_left(inner.left(), top(LINE), inner.width, LINE);
             let left = side.paint_title(canvas, logs, title, size) + 8.0;
-            let band = Rect::from_top_left(left, inner.top(), inner.right() - left, 0.0);
+            let width = inner.right() - left;
+            let band = Rect::from_top_left(left, top(pills::height(side.others.len(), width, ring.pill)), width, 0.0);
             pills::paint(canvas, logs, &side.others, band, ring.pill);
         }
         canvas.reserved.division = Some(Division::new(canvas.sizing.scene, ring.areas.clone(), ring.sides.largest()));
@@ -108,7 +111,16 @@ fn within_margin(area: Rect) -> Rect {
 impl<'a> Ring<'a> {
     /// Places cards of one size, or returns `None` if they do not fit.
     fn with(logs: &'a Logs, scene: &Scene, area: Rect, size: Size) -> Option<Self> {
-        let sides = Sides::of(logs, scene);
+        let mut sides = Sides::of(logs, scene);
+        // The cards move as little as possible when the sides move apart.
+        let home = |log: &Log| {
+            layout::ring(logs.logs.iter().position(|other| other.id == log.id).unwrap_or(0), logs.logs.len())
+        };
+        let middle = |side: &Side<'_>| {
+            let along = side.logs.iter().map(|log| if is_level(area) { home(log).x } else { home(log).y });
+            along.sum::<f64>() / as_length(side.logs.len().max(1))
+        };
+        sides.all.sort_by(|one, other| middle(one).total_cmp(&middle(other)));
         let is_wide = area.width >= WIDE;
         let pill = if is_wide && size.height > 100.0 { 40.0 } else { (0.42 * size.height).clamp(24.0, 32.0) };
         let has_own_line = logs.status.is_some()
@@ -122,14 +134,21 @@ impl<'a> Ring<'a> {
         let top =
             if is_beside { top + 6.0 } else { open.bottom() + if sides.is_divided() { 6.0 } else { 0.8 * size.gap } };
         let rest = Rect::from_top_left(area.left(), top, area.width, area.bottom() - top);
-        let areas = strips(&sides, rest);
+        let areas = strips(&sides, rest, is_level(area));
         let mut cards = Vec::new();
         for (side, own) in sides.all.iter().zip(&areas) {
             let mut inner = *own;
             if sides.is_divided() {
                 let head = pills::height(side.others.len(), own.width / 2.0, pill).max(LINE) + 0.4 * size.gap;
                 inner = own.expanded(-size.padding);
-                inner = Rect::from_top_left(inner.left(), inner.top() + head, inner.width, inner.height - head);
+                // Below a line, the title and the clients are at the far edge, out of the way of the messages that end there.
+                let skipped = if is_reversed(*own, rest) { 0.5 * size.gap } else { head };
+                inner = Rect::from_top_left(inner.left(), inner.top() + skipped, inner.width, inner.height - head);
+                if is_reversed(*own, rest) && side.logs.len() <= 2 && inner.height >= size.height {
+                    inner = Rect::from_top_left(inner.left(), inner.top() + 0.3 * size.gap, inner.width, size.height);
+                } else if is_reversed(*own, rest) {
+                    inner = Rect::from_top_left(inner.left(), inner.top(), inner.width, inner.height - skipped);
+                }
                 if is_wide {
                     // Messages end at the line, and need a way to it.
                     inner = Rect { width: (inner.width - 0.8 * size.gap).max(size.width.min(inner.width)), ..inner };
@@ -138,12 +157,12 @@ impl<'a> Ring<'a> {
                 // The seats of the lowest cards are below them.
                 inner = Rect::from_top_left(inner.left(), inner.top(), inner.width, inner.height - 0.62 * size.height);
             }
-            cards.extend(
-                side.logs
-                    .iter()
-                    .copied()
-                    .zip(spread(side, inner, size, false).or_else(|| spread(side, inner, size, true))?),
-            );
+            let count = side.logs.len();
+            let mut places = spread(count, inner, size, false).or_else(|| spread(count, inner, size, true))?;
+            if sides.is_divided() {
+                turn_toward(&mut places, &side.logs.iter().map(|log| home(log)).collect::<Vec<_>>());
+            }
+            cards.extend(side.logs.iter().copied().zip(places));
         }
         Some(Self { sides, size, pill, open, areas, cards })
     }
@@ -212,9 +231,28 @@ impl<'a> Ring<'a> {
     }
 }
 
-/// Divides an area among the sides: side by side if it is wide, and otherwise from the top.
-fn strips(sides: &Sides<'_>, area: Rect) -> Vec<Rect> {
-    let is_level = area.width > 1.2 * area.height;
+/// Returns whether an area is wide enough for the sides of a partition to be beside each other.
+fn is_level(area: Rect) -> bool {
+    area.width > 1.2 * area.height
+}
+
+/// Returns whether a side's area is below the top of `all`.
+fn is_reversed(area: Rect, all: Rect) -> bool {
+    area.top() > all.top() + 1.0
+}
+
+/// Turns the places of a ring so that each is nearest to the direction of its card in `homes`.
+fn turn_toward(places: &mut [Rect], homes: &[Point]) {
+    let agreement = |turn: &usize| {
+        let turned = places.iter().cycle().skip(*turn);
+        homes.iter().zip(turned).map(|(home, place)| home.x * place.centre.x + home.y * place.centre.y).sum::<f64>()
+    };
+    let best = (0..places.len()).rev().max_by(|one, other| agreement(one).total_cmp(&agreement(other)));
+    places.rotate_left(best.unwrap_or(0));
+}
+
+/// Divides an area among the sides: side by side if it `is_level`, and otherwise from the top.
+fn strips(sides: &Sides<'_>, area: Rect, is_level: bool) -> Vec<Rect> {
     // Up to two cards need one column or one line, and more need a ring.
     let weight = |side: &Side<'_>| if side.logs.len() <= 2 { 1.0 } else { 1.1 + 0.2 * as_length(side.logs.len()) };
     let length = if is_level { area.width } else { area.height };
@@ -235,8 +273,7 @@ fn strips(sides: &Sides<'_>, area: Rect) -> Vec<Rect> {
 
 /// Spreads a side's cards over an area, or returns `None` if they would be too close. A ring that `is_widened` has
 /// its cards nearer to the sides, which fits larger ones into a narrow area.
-fn spread(side: &Side<'_>, area: Rect, size: Size, is_widened: bool) -> Option<Vec<Rect>> {
-    let count = side.logs.len();
+fn spread(count: usize, area: Rect, size: Size, is_widened: bool) -> Option<Vec<Rect>> {
     let mut across = area.width - size.width;
     let mut down = area.height - size.height;
     if count > 0 && (across < 0.0 || down < 0.0) {

@@ -22,12 +22,19 @@ const GAP_MIN: f64 = 20.0;
 const GAP_MAX: f64 = 62.0;
 /// The least height of a row with a large heading.
 const LARGE_ROW: f64 = 52.0;
+/// The least height of a row whose entries have the names of their clients.
+const TAGGED_ROW: f64 = 58.0;
+/// The least height of a gap that holds the seats, if they are not beside the logs.
+const SEATS_GAP: f64 = 52.0;
+/// The least width of a view with a lane for the messages of clients on either side, and the width of that.
+const SIDE_LANE_FROM: f64 = 900.0;
+const SIDE_LANE: f64 = 48.0;
 /// The least width of a view that has room for the facts beside the logs.
 const FACTS_FROM: f64 = 740.0;
 /// The least width of a card above which the status and two clients fit in one line.
-const STATUS_BESIDE_FROM: f64 = 860.0;
+const STATUS_BESIDE_FROM: f64 = 820.0;
 /// The greatest width of the figure.
-const WIDTH_MAX: f64 = 1_260.0;
+const WIDTH_MAX: f64 = 1_220.0;
 
 /// The heights of the parts of the figure.
 #[derive(Clone, Copy)]
@@ -82,7 +89,13 @@ impl<'a> Rows<'a> {
         let margin = levels * if is_wide { bracket::DEPTH } else { bracket::DEPTH_MIN };
         let heading = if is_wide { (0.21 * width).clamp(186.0, 250.0) } else { 90.0 };
         let facts = if logs.has_facts && width >= FACTS_FROM { (0.15 * width).clamp(140.0, 190.0) } else { 0.0 };
-        let outside = if is_wide { 32.0 } else { ((width - 350.0) / 3.0).clamp(0.0, 10.0) };
+        let outside = if width >= SIDE_LANE_FROM {
+            2.0 * SIDE_LANE
+        } else if is_wide {
+            32.0
+        } else {
+            ((width - 350.0) / 3.0).clamp(0.0, 10.0)
+        };
         let width = (width - margin - outside).min(WIDTH_MAX).min(heading + facts + Slots::width_max(logs));
         let sides = Sides::of(logs, scene);
         let shares_band =
@@ -93,13 +106,16 @@ impl<'a> Rows<'a> {
     fn heights(&self, row: u8) -> Heights {
         let row = f64::from(row);
         let is_roomy = self.is_wide && row >= LARGE_ROW - 8.0;
+        let gap = (GAP_RATIO * row).round().clamp(GAP_MIN, GAP_MAX);
+        let has_seats = self.logs.has_facts && self.facts == 0.0;
+        let has_seats_in_gap = has_seats && row >= TAGGED_ROW && self.logs.logs.len() > 1 && !self.sides.is_divided();
         Heights {
             row,
-            gap: (GAP_RATIO * row).round().clamp(GAP_MIN, GAP_MAX),
+            gap: if has_seats_in_gap { gap.max(SEATS_GAP) } else { gap },
             pill: if is_roomy { 40.0 } else { (0.62 * row).round().clamp(24.0, 34.0) },
             line: if is_roomy { 26.0 } else { 18.0 },
             divider: if is_roomy { 40.0 } else { 26.0 },
-            seats: if self.logs.has_facts && self.facts == 0.0 && row > f64::from(ROW_MIN) {
+            seats: if has_seats && !has_seats_in_gap && row > f64::from(ROW_MIN) {
                 (0.6 * row).round().clamp(18.0, 36.0)
             } else {
                 0.0
@@ -141,7 +157,7 @@ impl<'a> Rows<'a> {
         top += self.band(&self.sides.open, heights);
 
         let mut areas = Vec::new();
-        let mut named_timers = Vec::new();
+        let mut boundaries = Vec::new();
         for side in &self.sides.all {
             let own = line(top, self.side_height(side, heights));
             pills::paint(canvas, self.logs, &side.others, own, heights.pill);
@@ -149,7 +165,7 @@ impl<'a> Rows<'a> {
             let labels = line(top, heights.line);
             top += heights.line;
             for log in &side.logs {
-                self.paint_row(canvas, log, line(top, heights.row), &slots, &mut named_timers);
+                self.paint_row(canvas, log, line(top, heights.row), &slots);
                 top += heights.row + heights.gap;
             }
             let size = if heights.line > 20.0 { 15.0 } else { 12.0 };
@@ -160,7 +176,7 @@ impl<'a> Rows<'a> {
             if let Some(boundary) = self.logs.boundaries.iter().find(is_own) {
                 let extent =
                     Rect::from_top_left(left, labels.top(), labels.right() - left, own.bottom() + 5.0 - labels.top());
-                boundary.paint(canvas, &slots, self.logs.first_index, extent, size);
+                boundaries.extend(boundary.paint(canvas, &slots, self.logs.first_index, extent, size));
             }
             areas.push(own);
             top = own.bottom() + heights.divider;
@@ -169,6 +185,8 @@ impl<'a> Rows<'a> {
         self.paint_axis(canvas, &slots, line(top, heights.line));
         if heights.seats > 0.0 {
             self.paint_seats_below(canvas, line(top + heights.line + 2.0, heights.seats - 2.0));
+        } else if self.facts == 0.0 && heights.gap >= SEATS_GAP {
+            self.paint_seats_in_gaps(canvas, heights);
         }
         self.paint_margin(canvas);
         if self.sides.is_divided() {
@@ -184,6 +202,7 @@ impl<'a> Rows<'a> {
             inset: inset(heights.row),
             gap: heights.gap,
             slots: slots.clone(),
+            boundaries,
         });
         canvas.paths.token_height = Some((heights.gap - 12.0).clamp(18.0, if self.is_wide { 35.0 } else { 27.0 }));
         canvas.paths.entries = Some(slots);
@@ -199,14 +218,13 @@ impl<'a> Rows<'a> {
             (false, true) => 20.0,
             (false, false) => 33.0,
         };
-        let count = Slots::count(self.logs, room.width, pitch_min);
+        let count = Slots::count(self.logs, room.width, pitch_min, self.is_wide);
         // A window that has to move keeps a slot free, in which the next entry is seen to land.
         let moves = self.logs.end().max(self.logs.last_index + 1) - self.logs.first_index > count;
         Slots::new(self.logs, room, count, self.logs.end() + u32::from(moves && count > 2))
     }
 
-    /// Draws a card. Its timer is labelled, unless `named_timers` has one of the same kind.
-    fn paint_row(&self, canvas: &mut Canvas<'_>, log: &Log, rect: Rect, slots: &Slots, named_timers: &mut Vec<Text>) {
+    fn paint_row(&self, canvas: &mut Canvas<'_>, log: &Log, rect: Rect, slots: &Slots) {
         let Some(card) = canvas.sizing.scene.card(log.id) else { return };
         let padding = if self.is_wide { 20.0 } else { 7.0 };
         let area = Rect::from_top_left(
@@ -216,16 +234,20 @@ impl<'a> Rows<'a> {
             rect.height,
         );
         let heading = Heading::new(canvas, card, rect);
+        let mut tagged = main_fact(&log.facts);
         if self.is_wide && rect.height >= LARGE_ROW {
-            let name = card.timer.as_ref().map(|timer| &timer.name).filter(|name| !named_timers.contains(name));
-            heading.large(area, name.is_some());
-            named_timers.extend(name.cloned());
+            // Without a column for facts, the heading has room for one.
+            heading.large(area, if self.logs.has_facts || card.is_down() { None } else { tagged.take() });
         } else {
             heading.small(area);
         }
-        slots.paint(canvas, self.logs, log, rect.expanded(-inset(rect.height)));
+        let line = rect.expanded(-inset(rect.height));
+        slots.paint(canvas, self.logs, log, line);
+        if card.emphasis == Emphasis::Strong && !card.is_down() && rect.height >= TAGGED_ROW {
+            slots.tag_requests(canvas, log, line);
+        }
         if self.facts == 0.0 {
-            return paint_tags(canvas, card, main_fact(&log.facts), rect);
+            return paint_tags(canvas, card, tagged, rect);
         }
         let beside = Rect::from_top_left(
             rect.right() - self.facts + 6.0,
@@ -272,6 +294,22 @@ impl<'a> Rows<'a> {
                 Rect::from_top_left(band.left() + as_length(index) * width, band.top(), width, band.height.min(26.0));
             for item in seats.items(canvas, own.translated(Point { x: 0.0, y: band.height - own.height })) {
                 canvas.add(Layer::Content, item);
+            }
+        }
+    }
+
+    /// Draws each node's first seats in the gap below its heading, or for the last node above it.
+    fn paint_seats_in_gaps(&self, canvas: &mut Canvas<'_>, heights: Heights) {
+        for (position, log) in self.logs.logs.iter().enumerate() {
+            let (Some(seats), Some(card)) = (log.seats.first(), canvas.card(log.id)) else { continue };
+            let height = SEATS_GAP - 8.0;
+            let top = if position + 1 < self.logs.logs.len() { card.bottom() + 2.5 } else { card.top() - height - 3.0 };
+            let own = Rect::from_top_left(card.left() + 2.0, top, self.heading + heights.gap / 2.0, height);
+            if canvas.is_free(own) {
+                for item in seats.items(canvas, own) {
+                    canvas.add(Layer::Content, Item { owner: Some(log.id), ..item });
+                }
+                canvas.cover(own.expanded(-2.0));
             }
         }
     }

@@ -1,12 +1,13 @@
 //! [`Slots`]: the part of the logs that is shown, and where each index is.
 
-use super::entry::empty_slot;
+use super::entry::{empty_slot, remark_on};
 use super::{Entry, EntryLabel, Log, Logs};
 use crate::figure::canvas::{Canvas, whole};
 use crate::figure::drawing::{Ink, Item, Shape};
+use crate::figure::face::parts::tag;
 use crate::figure::focus::Target;
 use crate::layout::Point;
-use crate::{Arg, Rect, Subject, Text};
+use crate::{Arg, Card, Emphasis, OperationState, Rect, Subject, Text, Tone};
 use core::ops::Range;
 
 /// The least number of slots that are shown, if they fit.
@@ -25,9 +26,9 @@ pub(crate) struct Slots {
 }
 
 impl Slots {
-    /// Returns how many slots of at least `pitch_min` are shown in a width: those that the run needs, and an empty one.
-    pub(super) fn count(logs: &Logs, width: f64, pitch_min: f64) -> u32 {
-        let wanted = logs.end().max(logs.last_index + 1) - logs.first_index + 1;
+    /// Returns how many slots of at least `pitch_min` are shown in a width: those that the run needs, and perhaps a spare one.
+    pub(super) fn count(logs: &Logs, width: f64, pitch_min: f64, has_spare: bool) -> u32 {
+        let wanted = logs.end().max(logs.last_index + 1) - logs.first_index + u32::from(has_spare);
         let most = u32::try_from(whole(width / pitch_min)).unwrap_or(u32::MAX);
         wanted.clamp(COUNT_MIN, Logs::WINDOW).min(most).max(1)
     }
@@ -71,11 +72,9 @@ impl Slots {
             let rect = Rect { centre: Point { x: self.middle(index), ..line.centre }, width: self.width(), ..line };
             let item = match log.entry(index) {
                 Some(entry) => {
-                    let drawn =
-                        if entry.is_committed { None } else { logs.committed(index).map(|other| entry.beside(other)) };
-                    let mut item = drawn.as_ref().unwrap_or(entry).item(&key, rect, self.label, canvas.translator());
+                    let mut item = self.entry(canvas, logs, log, entry, rect);
                     item.subject = Some(Subject::Entry(log.id, index.into()));
-                    name(canvas, logs, entry, &key);
+                    name(canvas, logs, log, entry, &key);
                     let state = Text::key(if entry.is_committed { "figure.committed" } else { "figure.uncommitted" });
                     described.push(format!(
                         "{index}: {} ({})",
@@ -94,6 +93,43 @@ impl Slots {
         canvas.describe(described.join("; "));
     }
 
+    /// Draws an entry in the light of what is committed at its index. A step that is not about who knows what shows every copy
+    /// of a committed entry as committed.
+    fn entry(&self, canvas: &Canvas<'_>, logs: &Logs, log: &Log, entry: &Entry, rect: Rect) -> Item {
+        let is_down = canvas.sizing.scene.card(log.id).is_some_and(Card::is_down);
+        let committed = if entry.is_committed { None } else { logs.committed(entry.index) };
+        let is_untold = committed.is_some_and(|committed| entry.is_copy_of(committed));
+        let shows_knowledge = is_untold && canvas.is_discussed("figure.words.knowledge");
+        let mut drawn = entry.clone().committed(entry.is_committed || is_untold && !shows_knowledge);
+        drawn.is_lost |= committed.is_some_and(|committed| !entry.has_command_of(committed));
+        let mut item = drawn.item(&Entry::key(log.id, entry.index), rect, self.label, canvas.translator());
+        if is_down {
+            item.fade();
+        } else if shows_knowledge {
+            remark_on(&mut item, canvas.translate(&Text::key("figure.untold")));
+        }
+        item
+    }
+
+    /// Puts the name of each waiting client on the entry of `log` that it waits for.
+    pub(super) fn tag_requests(&self, canvas: &mut Canvas<'_>, log: &Log, line: Rect) {
+        for client in &canvas.sizing.scene.clients {
+            let Some(operation) = client.operations.last().filter(|last| last.state == OperationState::Pending) else {
+                continue;
+            };
+            let command = canvas.translate(&operation.label);
+            let is_requested = |entry: &&Entry| entry.words(canvas.translator()).first() == Some(&command);
+            let awaited = log.entries.iter().rfind(is_requested).filter(|entry| !entry.is_committed);
+            if let Some(entry) = awaited.filter(|entry| self.indices.contains(&entry.index)) {
+                let item = tag(client.name.clone(), Tone::Client, self.edge(entry.index) + 3.0, line.top() - 4.0);
+                let key = format!("request/{}", entry.index);
+                if canvas.find(&key.as_str().into()).is_none() {
+                    canvas.add_to_face(log.id, Item { key, ..item });
+                }
+            }
+        }
+    }
+
     /// Draws the end of the entry before the window, which shows that the log continues to the left.
     fn stub(&self, entry: &Entry, line: Rect) -> Item {
         let mut item = Item::at("earlier", Rect::from_top_left(self.left - 3.5, line.top(), 3.0, line.height));
@@ -105,15 +141,18 @@ impl Slots {
 }
 
 /// Lets captions refer to an entry by its command, its epoch and its position.
-fn name(canvas: &mut Canvas<'_>, logs: &Logs, entry: &Entry, key: &str) {
+fn name(canvas: &mut Canvas<'_>, logs: &Logs, log: &Log, entry: &Entry, key: &str) {
     let position = Text::key("figure.entry").with("word", Arg::Word(logs.index_word));
     let position = canvas.translate(&position.with("index", Arg::Plain(entry.index.to_string())));
     let words = entry.words(canvas.translator());
     // An epoch names its entries only if it is what they say. Otherwise it names the nodes that are in it.
     let count = if logs.label == EntryLabel::Epoch { words.len() } else { 1 };
     let target = Target::Item(key.to_owned());
-    for word in &words[..count] {
-        canvas.vocabulary.add(word, entry.tone, target.clone());
+    // Of several entries, a word has the colour of the last, or of the leader's.
+    let leads =
+        canvas.sizing.scene.card(log.id).is_some_and(|card| card.emphasis == Emphasis::Strong && !card.is_down());
+    let rank = 2 + 2 * entry.index + u32::from(leads);
+    for word in words[..count].iter().map(String::as_str).chain(position.split('|')) {
+        canvas.vocabulary.add_ranked(word, entry.tone, rank, target.clone());
     }
-    canvas.vocabulary.add_all(&position, entry.tone, &target);
 }

@@ -60,9 +60,12 @@ impl Boxed<'_> {
         }
         let mut left = self.rect.left() + self.variant.inset();
         for fault in &content.faults {
-            let mut item = tag(translate(&fault.text), Tone::Bad, left, self.outline.bottom() + 4.0);
-            item.key = fault.explanation.to_owned();
-            item.title = Some(translate(&Text::key(fault.explanation)));
+            let tag = tag(translate(&fault.text), Tone::Bad, left, self.outline.bottom() + 4.0);
+            let item = Item {
+                key: fault.explanation.to_owned(),
+                title: Some(translate(&Text::key(fault.explanation))),
+                ..tag
+            };
             left = item.bounds.right() + 2.0;
             items.push(item);
         }

@@ -1,10 +1,12 @@
 //! Draws the arrows of messages as in a sequence diagram: solid for a request, dashed for a response.
 
-use super::Track;
 use super::tracks::Span;
+use super::{MessageContext, Track};
+use crate::diagram::Entry;
 use crate::figure::canvas::{as_length, whole};
 use crate::figure::face::parts::cross;
 use crate::figure::{Ink, Item, Shape};
+use crate::layout::Point;
 use crate::{Rect, Route, Tone};
 
 /// The distance between the points at which an arrow is tested against texts, in CSS pixels.
@@ -17,24 +19,38 @@ const FAINT: f64 = 0.2;
 const THICK_MAX: usize = 12;
 
 /// Draws the arrows that the diagram does not. Messages that look alike and share a route share an arrow.
-pub(super) fn draw(tracks: &[Track], texts: &[Rect], scale: f64) -> Item {
+pub(super) fn draw(tracks: &[Track], texts: &[Rect], cx: &MessageContext<'_>) -> Item {
     let is_busy = tracks.iter().filter(|track| !track.is_background).count() > THICK_MAX;
     let mut item = Item::new("arrows", Rect::default());
     for (index, track) in tracks.iter().enumerate().rev().filter(|(_, track)| !track.is_carried()) {
         if tracks[..index].iter().all(|other| other.route != track.route) {
             let is_thick = track.is_pending() && !track.is_background && !is_busy;
-            add_arrow(&mut item.shapes, track, texts, is_thick, scale);
+            for route in routes(track, cx) {
+                add_arrow(&mut item.shapes, track, &route, texts, is_thick, cx.layout.scale);
+            }
         }
     }
     item
 }
 
-fn add_arrow(shapes: &mut Vec<Shape>, track: &Track, texts: &[Rect], is_thick: bool, scale: f64) {
+/// Returns the route of a message, and between rows a parallel one for each further entry that it carries.
+fn routes(track: &Track, cx: &MessageContext<'_>) -> Vec<Route> {
+    let Some((columns, content)) = cx.diagram.paths.columns.as_ref().zip(track.message.content.as_ref()) else {
+        return vec![track.route];
+    };
+    let shown = content.entries.iter().filter(|entry| columns.slots.indices.contains(&entry.index));
+    let parallel = |entry: &Entry| {
+        let x = columns.slots.middle(entry.index) * cx.layout.scale;
+        Route::straight(Point { x, ..track.route.at(0.0) }, Point { x, ..track.route.at(1.0) })
+    };
+    [track.route].into_iter().chain(shown.skip(1).map(parallel)).collect()
+}
+
+fn add_arrow(shapes: &mut Vec<Shape>, track: &Track, route: &Route, texts: &[Rect], is_thick: bool, scale: f64) {
     let is_request = track.message.flight.filled;
     let ink = Ink::Tone(track.tone());
     let width = scale * if is_thick { 1.6 } else { 1.0 };
     let head = scale * if is_thick { 9.0 } else { 7.0 };
-    let route = &track.route;
     let arrow = track.course.arrow;
     let neck = (route.part_before_end(head) - (1.0 - arrow.end)).max(arrow.start);
     let drawn = Span { end: track.loss.unwrap_or(neck), ..arrow };

@@ -5,11 +5,15 @@ use crate::diagram::Slots;
 use crate::figure::Layout;
 use crate::figure::canvas::as_length;
 use crate::layout::Point;
-use crate::{Message, Route};
+use crate::{Message, Rect, Route};
 use consistory_kernel::ProcessId;
 
 /// Half the distance between the two directions of a client's link, in unscaled CSS pixels.
 const LANE: f64 = 9.0;
+
+/// The least room beside the rows in which the messages of clients pass them, and the most that they use.
+const SIDE_MIN: f64 = 40.0;
+const SIDE_MAX: f64 = 84.0;
 
 /// The geometry of the rows, in unscaled CSS pixels.
 #[derive(Clone, Debug, PartialEq)]
@@ -22,6 +26,8 @@ pub(crate) struct Columns {
     pub(crate) inset: f64,
     pub(crate) gap: f64,
     pub(crate) slots: Slots,
+    /// The lines after the committed entries.
+    pub(crate) boundaries: Vec<Rect>,
 }
 
 impl Columns {
@@ -36,14 +42,32 @@ impl Columns {
         if distance.abs() < 1.0 || !ends.iter().any(|id| self.rows.contains(id)) {
             return None;
         }
-        let outer = self.outer(message, layout);
-        let x = match (ends.into_iter().find(|id| !self.rows.contains(id)), &message.content) {
+        let pill = ends.into_iter().find(|id| !self.rows.contains(id));
+        let is_between = |row: &Rect| (row.centre.y - from.centre.y) * (row.centre.y - to.centre.y) < -1.0;
+        let passes_rows = self.rows.iter().filter_map(|id| layout.rect(*id)).any(|row| is_between(&row));
+        let client = pill.filter(|id| layout.clients.iter().any(|(client, _)| client == id));
+        let row = if pill == Some(flight.from) { flight.to } else { flight.from };
+        if let Some(course) =
+            client.filter(|_| passes_rows).and_then(|client| side_course(client, row, row == flight.from, layout))
+        {
+            return Some(course);
+        }
+        let outer = if client.is_some() && passes_rows { row } else { self.outer(message, layout) };
+        let x = match (pill, &message.content) {
             (Some(pill), _) => {
-                let rect = layout.rect(pill)?;
-                // A node is above the names of the rows, and its messages pass to their right.
-                let is_node = layout.cards.iter().any(|(id, _)| *id == pill);
-                let x = if is_node { (rect.right() - rect.height).max(rect.centre.x) } else { rect.centre.x };
-                x - distance.signum() * LANE * layout.scale
+                let rect = layout.rect(pill)?.scaled(1.0 / layout.scale);
+                let x = match client {
+                    Some(_) if passes_rows => self.edge_below(rect) - distance.signum() * LANE / 4.0,
+                    Some(_) => rect.centre.x - distance.signum() * LANE,
+                    // A node is above the names of the rows, and its messages pass to their right.
+                    None => {
+                        rect.right()
+                            - rect.height / 2.0
+                            - self.position(row) * rect.width / 16.0
+                            - distance.signum() * LANE / 4.0
+                    }
+                };
+                x.max(rect.left() + LANE) * layout.scale
             }
             (None, _) if is_routine => layout.route(flight.from, flight.to)?.at(0.0).x,
             (None, Some(content)) => self.slots.middle(content.index) * layout.scale,
@@ -61,6 +85,19 @@ impl Columns {
             travel: if has_entries { Span::WHOLE } else { edges },
             rest: (!is_routine).then_some(if outer == flight.from { edges.start + beside } else { edges.end - beside }),
         })
+    }
+
+    fn position(&self, row: ProcessId) -> f64 {
+        as_length(self.rows.iter().position(|other| *other == row).unwrap_or(0))
+    }
+
+    /// Returns the edge of a slot below a pill that is furthest from the boundaries, or else the middle of the pill.
+    fn edge_below(&self, pill: Rect) -> f64 {
+        let edges = (self.slots.indices.start..=self.slots.indices.end).map(|index| self.slots.edge(index));
+        let below = edges.filter(|x| (x - pill.centre.x).abs() <= pill.width / 2.0 - LANE);
+        let clearance =
+            |x: &f64| self.boundaries.iter().map(|line| (line.centre.x - x).abs()).fold(f64::INFINITY, f64::min);
+        below.max_by(|one, other| clearance(one).total_cmp(&clearance(other))).unwrap_or(pill.centre.x)
     }
 
     /// Returns the end of a message beside which it is read.
@@ -88,4 +125,36 @@ impl Columns {
         let edge = 1 + (2 * position + 1) * inner_edges / (2 * self.rows.len());
         self.slots.left + as_length(edge) * self.slots.pitch
     }
+}
+
+/// Returns the way between a client and a row around the right ends of the other rows, if there is room for it.
+fn side_course(client: ProcessId, row: ProcessId, is_response: bool, layout: &Layout) -> Option<Course> {
+    let pill = layout.rect(client)?;
+    let row = layout.rect(row)?;
+    let room = layout.width - row.right();
+    if room < SIDE_MIN * layout.scale {
+        return None;
+    }
+    let out = room.min(SIDE_MAX * layout.scale);
+    let start = Point { x: row.right() + 2.0, y: row.centre.y + if is_response { -0.1 } else { 0.1 } * row.height };
+    let indent = row.right() - pill.right();
+    // A client that has others to its right is reached from below.
+    let [near, end] = if indent < 1.0 {
+        [out, 3.0].map(|x| Point { x: pill.right() + x, ..pill.centre })
+    } else {
+        let end = Point { x: pill.right() - pill.height, y: pill.bottom() + 3.0 };
+        [Point { x: row.right() + 0.6 * out + 0.4 * indent, y: end.y + 0.25 * pill.height }, end]
+    };
+    let mut curve = [start, Point { x: start.x + out, ..start }, near, end];
+    if !is_response {
+        curve.reverse();
+    }
+    let travel = Span { start: 0.08, end: 0.92 };
+    let rest = if indent < 1.0 { 0.5 } else { 0.86 };
+    Some(Course {
+        route: Route::along(curve),
+        arrow: Span::WHOLE,
+        travel,
+        rest: Some(if is_response { rest } else { 1.0 - rest }),
+    })
 }

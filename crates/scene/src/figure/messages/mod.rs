@@ -98,7 +98,7 @@ impl MessageLayer {
         let cards = cx.layout.boxes().map(|(_, rect)| *rect);
         let texts: Vec<Rect> = cards.chain(cx.diagram.covered.iter().copied()).chain(cx.overlay).collect();
         let mut tracks = tracks::of(messages, cx);
-        let mut items = vec![arrows::draw(&tracks, &texts, cx.layout.scale)];
+        let mut items = vec![arrows::draw(&tracks, &texts, cx)];
         let mut labels = Vec::new();
         if let Some(time) = cx.paused_at {
             let (placed, remarks) = still::settle(&mut tracks, time, &texts, cx);

@@ -12,6 +12,10 @@ use consistory_kernel::{MessageId, Time};
 
 /// With more prominent messages in flight than this, only one of each group has a label.
 const LABELS_MAX: usize = 10;
+/// The length of a level arrow that its label must leave visible, in CSS pixels.
+const VISIBLE_MIN: f64 = 20.0;
+/// The parts of its width by which a label may be moved sideways.
+const SHIFTS: [f64; 4] = [-0.2, 0.2, -0.42, 0.42];
 /// The number of places along a route that are tried.
 const PLACES: u32 = 40;
 /// How far the label of a further message of a group may be from the message's position, as a part of its route.
@@ -65,7 +69,9 @@ pub(super) fn settle(
     let (pending, ended): (Vec<usize>, Vec<usize>) =
         (0..tracks.len()).filter(|index| tracks[*index].wants_label()).partition(|index| tracks[*index].is_pending());
 
-    let kinds = groups(tracks, &pending, |one, other| one.name == other.name);
+    let mut kinds = groups(tracks, &pending, |one, other| one.name == other.name);
+    // Entries keep their columns, and other labels make way for them.
+    kinds.sort_by_key(|kind| !kind.iter().any(|index| tracks[*index].has_entries()));
     for kind in &kinds {
         if !still.label_one(tracks, kind, true) {
             for distance in DISTANCES {
@@ -82,14 +88,15 @@ pub(super) fn settle(
     }
     for index in pending.iter().filter(|_| pending.len() <= LABELS_MAX) {
         let track = &mut tracks[*index];
-        // Messages that end at one line are close together.
-        let token = if track.token.is_none() && track.loss.is_none() {
+        // Messages that end at a partition line are close together.
+        let first = if track.token.is_none() && (track.loss.is_none() || cx.partition.is_empty()) {
             tokens::of(&track.message, track.tone(), cx).next()
         } else {
             None
         };
-        if let Some(token) = token {
-            still.label_on_route(track, &token, SHIFT_MAX, &[0.0]);
+        let is_placed = first.is_none_or(|first| still.label_on_route(track, &first, SHIFT_MAX, &[0.0]));
+        if !is_placed && let Some(outcome) = tokens::outcome(&track.message, track.tone(), cx) {
+            still.label_on_route(track, &outcome, 1.0, &[0.0]);
         }
     }
     for group in
@@ -130,7 +137,7 @@ impl Still<'_> {
             .map(|index| tokens::of(&tracks[*index].message, tracks[*index].tone(), self.cx).collect())
             .collect();
         for way in 0..if may_shorten { 3 } else { 1 } {
-            for shifts in [&[0.0][..], &[-0.2, 0.2, -0.42, 0.42]] {
+            for shifts in [&[0.0][..], &SHIFTS] {
                 for (index, tokens) in group.iter().zip(&ways) {
                     if tokens.get(way).is_some_and(|token| self.label_on_route(&mut tracks[*index], token, 1.0, shifts))
                     {
@@ -147,17 +154,23 @@ impl Still<'_> {
     fn label_on_route(&mut self, track: &mut Track, token: &Token, reach: f64, shifts: &[f64]) -> bool {
         let view = self.view();
         let bounds = token.bounds;
-        let shifted = |point: Point| {
-            shifts.iter().map(move |shift| {
-                let x = point.x + shift * bounds.width;
-                Point { x: x.min(view.right() - 1.0 - bounds.right()).max(1.0 - bounds.left()), ..point }
-            })
+        let moved = |point: Point, shift: f64| {
+            let x = point.x + shift * bounds.width;
+            Point { x: x.min(view.right() - 1.0 - bounds.right()).max(1.0 - bounds.left()), ..point }
         };
-        let Some(place) =
-            nearby(track, self.time, reach).flat_map(shifted).find(|place| self.is_free(bounds.translated(*place)))
-        else {
-            return false;
-        };
+        let is_free = |place: &Point| self.is_free(bounds.translated(*place));
+        let mut places =
+            nearby(track, self.time, reach).flat_map(|point| shifts.iter().map(move |shift| moved(point, *shift)));
+        let Some(place) = places.find(is_free) else { return false };
+        let aside =
+            SHIFTS.into_iter().filter(|_| !track.has_entries() && shifts.len() == 1).map(|shift| moved(place, shift));
+        let is_better = |other: &Point| is_free(other) && self.is_off_boundaries(bounds.translated(*other));
+        let place = [place].into_iter().chain(aside).find(is_better).unwrap_or(place);
+        let ends = Rect::around_points(&[0.0, 1.0].map(|part| track.route.at(part)));
+        let hides_arrow =
+            ends.height < bounds.height && ends.width < bounds.width + VISIBLE_MIN && ends.width > bounds.height;
+        let above = Point { y: place.y - 0.5 * bounds.height - 5.0, ..place };
+        let place = if hides_arrow && is_free(&above) { above } else { place };
         self.put(track, token.clone(), place);
         true
     }
@@ -218,12 +231,14 @@ impl Still<'_> {
                 self.cx.layout.scale * if bounds.height > 28.0 * self.cx.layout.scale { 14.0 } else { 12.0 },
             );
             let size = Rect { width: font.width(&track.name), height: font.size, ..bounds };
-            let reach = f64::midpoint(bounds.width, size.width) + font.size / 2.0;
+            let reach = f64::midpoint(bounds.width, size.width) + font.size;
             let rise = f64::midpoint(bounds.height, size.height) + 3.0;
             let mut sides = [(reach, 0.0), (-reach, 0.0), (0.0, -rise), (0.0, rise)]
                 .into_iter()
                 .map(|(x, y)| size.translated(Point { x, y }));
-            if let Some(rect) = sides.find(|rect| self.is_free(*rect) && self.is_off_lines(*rect, tracks)) {
+            if let Some(rect) = sides.find(|rect| {
+                self.is_free(*rect) && self.is_off_boundaries(rect.expanded(3.0)) && self.is_off_lines(*rect, tracks)
+            }) {
                 let mut item = Item::new("name", rect);
                 item.write(track.name.clone(), rect.centre, font, Align::Middle, Ink::Tone(track.tone()));
                 item.texts.iter_mut().for_each(|line| line.has_halo = true);
@@ -240,6 +255,11 @@ impl Still<'_> {
         track.token = Some(token);
         track.place = Some(place);
         track.is_dot = false;
+    }
+
+    fn is_off_boundaries(&self, rect: Rect) -> bool {
+        let mut lines = self.cx.diagram.paths.columns.iter().flat_map(|columns| &columns.boundaries);
+        lines.all(|line| line.scaled(self.cx.layout.scale).gap(rect) >= 1.0)
     }
 
     /// Returns whether a box is clear of the partition's lines and of the prominent arrows.

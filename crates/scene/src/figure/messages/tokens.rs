@@ -37,6 +37,11 @@ pub(super) fn of(message: &Message, tone: Tone, cx: &MessageContext<'_>) -> impl
         .map(move |token| if matches!(message.flight.fate, Fate::Held { .. }) { held(token, tone) } else { token })
 }
 
+/// Returns the outcome of a response alone, for where another label says what it is the outcome of.
+pub(super) fn outcome(message: &Message, tone: Tone, cx: &MessageContext<'_>) -> Option<Token> {
+    (message.flight.sign != Sign::None).then(|| pill(message, "", tone, cx))
+}
+
 fn height(cx: &MessageContext<'_>) -> f64 {
     cx.diagram.paths.token_height.unwrap_or(HEIGHT)
 }
@@ -54,6 +59,7 @@ fn pill(message: &Message, text: &str, tone: Tone, cx: &MessageContext<'_>) -> T
         Sign::Plus => format!("✓ {text}"),
         Sign::Minus => format!("✗ {text}"),
     };
+    let signed = signed.trim_end().to_owned();
     let text = match message.delivery {
         Delivery::Pending => signed,
         Delivery::Lost => (cx.translate)(&Text::key("diagram.lost").with("message", Arg::Plain(signed))),
@@ -85,7 +91,10 @@ fn cells(entries: &[Entry], slots: &Slots, cx: &MessageContext<'_>) -> Token {
         let centre = Point { x: (first + as_length(position)) * slots.pitch, y: 0.0 };
         Rect { centre, width: slots.width(), height: height(cx) }
     };
-    let cell = |(position, entry): (usize, &&Entry)| entry.item("token", rect(position), slots.label, cx.translate);
+    let cell = |(position, entry): (usize, &&Entry)| {
+        let is_committed = entry.is_committed || cx.diagram.paths.committed.iter().any(|other| entry.is_copy_of(other));
+        (*entry).clone().committed(is_committed).item("token", rect(position), slots.label, cx.translate)
+    };
     let mut items: Vec<Item> = shown.iter().enumerate().map(cell).collect();
     let text = items.iter().flat_map(|item| &item.texts).map(|line| line.text.as_str()).collect::<Vec<_>>().join(", ");
     if !is_aligned && entries.len() > shown.len() {

@@ -2,11 +2,11 @@
 
 use super::tokens::{self, Token};
 use super::{Columns, MessageContext};
-use crate::diagram::{Role, Slots};
+use crate::diagram::{Entry, Role, Slots};
 use crate::figure::focus::mentions;
 use crate::figure::{Drawing, PartitionLine, ROUTE_LENGTH_MIN};
 use crate::layout::Point;
-use crate::{Delivery, Fate, Flight, Message, Rect, Route, Tone};
+use crate::{Delivery, Fate, Flight, Message, Rect, Route, Scene, Status, Tone};
 use consistory_kernel::{MessageId, ProcessId, Time};
 
 /// The radius of a dot, in unscaled CSS pixels.
@@ -34,6 +34,17 @@ pub(crate) struct Paths {
     pub(crate) entries: Option<Slots>,
     /// The height of a message's label, if it is not the usual one.
     pub(crate) token_height: Option<f64>,
+    /// The last committed entries. A copy of one is drawn as committed.
+    pub(crate) committed: Vec<Entry>,
+    /// The nodes that have crashed, at which messages are lost.
+    crashed: Vec<ProcessId>,
+}
+
+impl Paths {
+    pub(crate) fn of(scene: &Scene) -> Self {
+        let crashed = scene.cards.iter().filter(|card| card.status == Status::Crashed);
+        Self { crashed: crashed.map(|card| card.id).collect(), ..Self::default() }
+    }
 }
 
 /// An arrow of the diagram on which messages travel.
@@ -165,7 +176,7 @@ impl Track {
     /// Returns its colour.
     pub fn tone(&self) -> Tone {
         match self.message.delivery {
-            Delivery::Pending => self.message.flight.tone,
+            Delivery::Pending => self.message.tone(),
             Delivery::Lost => Tone::Bad,
             Delivery::Arrived => Tone::Muted,
         }
@@ -206,21 +217,24 @@ impl Track {
         let is_held = matches!(flight.fate, Fate::Held { .. });
         let is_routine = carrier.is_none() && (message.is_routine || is_left_out) && !is_held && !shows_routine;
         let is_background = is_routine && !is_named(&label, cx);
-        let mut course = match paths.columns.as_ref().and_then(|columns| columns.course(message, is_background, layout))
-        {
-            Some(course) => course,
-            None => {
-                let route = carrier.map(route_of).or_else(|| own_route(flight, &name, cx))?;
-                // A dot stops short of the arrowhead.
-                let end = (1.0 - 1.4 * layout.glyph() / route.length().max(1.0)).max(0.5);
-                Course { route, arrow: Span::WHOLE, travel: Span { start: START, end }, rest: None }
-            }
+        let along_route = || {
+            let route = carrier
+                .map(route_of)
+                .or_else(|| toward_partition(flight, cx))
+                .or_else(|| own_route(flight, &name, cx))?;
+            // A dot stops short of the arrowhead.
+            let end = (1.0 - 1.4 * layout.glyph() / route.length().max(1.0)).max(0.5);
+            Some(Course { route, arrow: Span::WHOLE, travel: Span { start: START, end }, rest: None })
         };
+        let in_column = paths.columns.as_ref().and_then(|columns| columns.course(message, is_background, layout));
+        let mut course = in_column.or_else(along_route)?;
         let loss = matches!(flight.fate, Fate::Doomed { .. }).then(|| {
             let on_the_way =
                 if course.rest.is_some() { course.arrow.end } else { course.part(flight.progress(Time::MAX)).max(0.5) };
             crossing(&course.route, cx.partition).unwrap_or(on_the_way)
         });
+        let is_futile = message.delivery == Delivery::Pending && paths.crashed.contains(&flight.to) && !is_background;
+        let loss = loss.or(is_futile.then_some(course.arrow.end));
         if let Some(loss) = loss {
             course.travel = Span { start: course.travel.start.min(loss / 2.0), end: loss };
             course.rest = course.rest.filter(|rest| *rest < loss);
@@ -262,6 +276,20 @@ fn crossing(route: &Route, lines: &[PartitionLine]) -> Option<f64> {
     let touching =
         parts.skip_while(|part| distance(*part) > 1.5 * reach).take_while(|part| distance(*part) <= 1.5 * reach);
     touching.min_by(|one, other| distance(*one).total_cmp(&distance(*other)))
+}
+
+/// Returns the straight route of a message that a partition line stops before it meets a card. It need not go around those
+/// behind the line.
+fn toward_partition(flight: &Flight, cx: &MessageContext<'_>) -> Option<Route> {
+    if !matches!(flight.fate, Fate::Doomed { .. }) || cx.layout.reserved.division.is_none() {
+        return None;
+    }
+    let from = cx.layout.rect(flight.from)?.expanded(DOT);
+    let to = cx.layout.rect(flight.to)?.centre;
+    let route = Route::straight(from.edge_toward(to), to);
+    let end = crossing(&route, cx.partition)?;
+    let mut points = (1..=SAMPLES).map(|step| route.at(end * f64::from(step) / f64::from(SAMPLES)));
+    points.all(|point| cx.layout.boxes().all(|(_, card)| !card.contains(point))).then_some(route)
 }
 
 /// Returns the route of a message that no arrow of the diagram carries.

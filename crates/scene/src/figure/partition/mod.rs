@@ -83,12 +83,12 @@ impl Division {
     }
 }
 
-/// Returns the line between two neighbouring areas. It runs down or to the left.
+/// Returns the line between two neighbouring areas. It runs down or to the right.
 fn line_between(one: Rect, other: Rect) -> PartitionLine {
     let [start, end] = if other.left() >= one.right() {
         [one.top(), one.bottom()].map(|y| Point { x: f64::midpoint(one.right(), other.left()), y })
     } else {
-        [one.right(), one.left()].map(|x| Point { x, y: f64::midpoint(one.bottom(), other.top()) })
+        [one.left(), one.right()].map(|x| Point { x, y: f64::midpoint(one.bottom(), other.top()) })
     };
     let steps = super::canvas::whole(crate::length(end.x - start.x, end.y - start.y) / POINT_DISTANCE).max(1);
     let part = |step| super::canvas::as_length(step) / super::canvas::as_length(steps);
@@ -121,12 +121,12 @@ impl Partition {
         outside(texts, 4.0, layout, &self.lines)
     }
 
-    /// Returns the place of a label of `size` that covers no process and none of `texts`: on a line and near its end if
+    /// Returns the place of a label of `size` that covers no process and none of `texts`: on a line and near its start if
     /// possible, and otherwise in a corner.
     pub fn label_place(&self, layout: &Layout, texts: &[Rect], size: Rect) -> Option<Rect> {
         let view = Rect::from_top_left(0.0, 0.0, layout.width, layout.note_top);
         let inside = Rect { width: view.width - size.width - 8.0, height: view.height - size.height - 4.0, ..view };
-        let on_lines = self.lines.iter().flat_map(|line| line.points.iter().rev().skip(4));
+        let on_lines = self.lines.iter().flat_map(|line| line.points.iter().skip(4));
         let corners =
             [(0.0, view.height), (view.width, view.height), (0.0, 0.0), (view.width, 0.0)].map(|(x, y)| Point { x, y });
         let is_free = |rect: &Rect| {

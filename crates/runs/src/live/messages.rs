@@ -31,7 +31,7 @@ pub(super) fn in_flight(timeline: &Recording) -> Vec<Message> {
             flight.fate = Fate::Doomed { at: flight.arrives_at };
         }
     }
-    messages.sort_by_key(|message| message.flight.id);
+    messages.sort_unstable_by_key(|message| message.flight.id);
     messages
 }
 

@@ -107,7 +107,7 @@ impl MessageLayer {
         } else {
             tracks::label_moving(&mut tracks, cx);
         }
-        tracks.sort_by_key(|track| track.message.flight.id);
+        tracks.sort_unstable_by_key(|track| track.message.flight.id);
         Self { tracks, labels, drawing: Drawing { items, scale: 1.0, ..Drawing::default() } }
     }
 

@@ -30,6 +30,7 @@ use crate::panels::inspector::Inspector;
 use crate::panels::matrix::LogMatrix;
 use crate::panels::parameters::Parameters;
 use crate::panels::rules::Rules;
+use crate::panels::story::Story;
 use crate::panels::why::Explanations;
 use crate::panels::widgets::Editors;
 use crate::store::Store;
@@ -127,7 +128,8 @@ fn load_component(id: LazyId) -> Download<Render> {
         | LazyId::MessageList
         | LazyId::Parameters
         | LazyId::ProtocolMenu
-        | LazyId::ScenarioMenu => Box::pin(async move { tool(id).await.ok()? }),
+        | LazyId::ScenarioMenu
+        | LazyId::Story => Box::pin(async move { tool(id).await.ok()? }),
         LazyId::Atlas | LazyId::Compare | LazyId::History => Box::pin(async move { analysis_panel(id).await.ok()? }),
         LazyId::AlgorithmChinese => download(algorithm_chinese()),
         LazyId::AlgorithmEnglish => download(algorithm_english()),
@@ -169,6 +171,7 @@ split_point! {
             LazyId::Parameters => Some(|| html! { <Parameters /> }),
             LazyId::ProtocolMenu => Some(|| html! { <ProtocolMenu /> }),
             LazyId::ScenarioMenu => Some(|| html! { <ScenarioMenu /> }),
+            LazyId::Story => Some(|| html! { <Story /> }),
             _ => None,
         }
     }

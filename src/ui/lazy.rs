@@ -95,6 +95,8 @@ pub(crate) enum LazyId {
     Rules,
     /// The items of the scenario menu.
     ScenarioMenu,
+    /// The Walkthrough panel.
+    Story,
     /// The picture of the protocol that is [`Pictured`].
     Thumbnail,
     /// The explanations of the selection.

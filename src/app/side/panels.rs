@@ -1,6 +1,5 @@
 //! The panels of the side panel, and the buttons and the menu that switch between them.
 
-use crate::panels::story::Story;
 use crate::store::{Panel, Store, View};
 use crate::ui::elements::aria_bool;
 use crate::ui::hooks::{IsShown, Watch, use_store};
@@ -46,7 +45,7 @@ pub(super) fn title(store: &Store, panel: Panel) -> String {
 
 fn content(store: &Store, panel: Panel) -> Html {
     lazy(match panel {
-        Panel::Story => return html! { <Story /> },
+        Panel::Story => LazyId::Story,
         Panel::Feed => LazyId::Feed,
         Panel::Inspector => LazyId::Inspector,
         Panel::Log => LazyId::Log,

@@ -175,6 +175,24 @@ impl Browser {
         });
     }
 
+    /// Waits for an element without a role, which matches `selector` and has `text`, and moves the pointer onto it.
+    pub fn point_at(&self, selector: &str, text: &str) {
+        let script = "const element = [...document.querySelectorAll(arguments[0])].find((one) => one.textContent === arguments[1]);
+            const box = element?.getBoundingClientRect();
+            return box ? [box.left + box.width / 2, box.top + box.height / 2].map(Math.round) : null;";
+        let [x, y] = self.wait_until(format!("“{text}” in {selector}"), || {
+            let centre = self.execute(script, &[json!(selector), json!(text)]);
+            Some([centre[0].as_i64()?, centre[1].as_i64()?])
+        });
+        let actions = self.webdriver().action_chain_with_delay(None, Some(Duration::ZERO));
+        self.session.run("move the pointer", actions.move_to(x, y).perform());
+    }
+
+    /// Clicks whatever is under the pointer.
+    pub fn click_in_place(&self) {
+        self.session.run("click", self.webdriver().action_chain().click().perform());
+    }
+
     /// Drags horizontally across a control. `from` and `to` are fractions of its width.
     pub fn drag_along(&self, role: &str, name: &str, [from, to]: [f64; 2]) {
         self.drag_over(role, name, [from, 0.5], [to, 0.5]);
@@ -183,9 +201,12 @@ impl Browser {
     /// Drags between two points of a control, which are given as fractions of its width and height.
     pub fn drag_over(&self, role: &str, name: &str, from: [f64; 2], to: [f64; 2]) {
         let element = self.get(role, name);
-        let size = self.session.run(&format!("measure {role} “{name}”"), element.rect());
+        // The driver's own measurement leaves out transforms.
+        let script = "const { width, height } = arguments[0].getBoundingClientRect(); return [width, height];";
+        let size = self.execute(script, &[element.to_json().expect("an element has a reference")]);
+        let [width, height] = [0, 1].map(|index| size[index].as_f64().expect("a length"));
         #[expect(clippy::cast_possible_truncation, reason = "window coordinates are small")]
-        let offset = |[x, y]: [f64; 2]| [(size.width * (x - 0.5)) as i64, (size.height * (y - 0.5)) as i64];
+        let offset = |[x, y]: [f64; 2]| [(width * (x - 0.5)) as i64, (height * (y - 0.5)) as i64];
         let ([x, y], to) = (offset(from), offset(to));
         let actions = self.webdriver().action_chain().move_to_element_with_offset(&element, x, y).click_and_hold();
         self.session.run("drag", actions.move_by_offset(to[0] - x, to[1] - y).release().perform());

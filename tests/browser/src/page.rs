@@ -234,19 +234,38 @@ impl<'browser> Page<'browser> {
         strings(&self.browser.execute(&format!("return {ERROR_NOTICES}"), &[]))
     }
 
-    /// Returns the operations that a client shows, each prefixed with its status mark: `✓write x 1`.
-    pub fn operations(&self, client: &str) -> Vec<String> {
-        let script = "const clients = [...document.querySelectorAll('.client')];
-            const client = clients.find((one) => one.querySelector('.client-name').textContent === arguments[0]);
-            return [...(client?.querySelectorAll('.operation:not(.operation-none)') ?? [])].map((one) => one.textContent);";
-        strings(&self.browser.execute(script, &[json!(client)]))
+    /// Returns the latest operation as a client shows it, with its status: `✓x = 1`.
+    pub fn operation(&self, client: &str) -> Option<String> {
+        let script =
+            "const client = document.querySelector(`.client-name[aria-label='${arguments[0]}']`)?.parentElement;
+            const [, ...texts] = client?.querySelectorAll('.face text') ?? [];
+            return texts.map((text) => text.textContent).join('') || null;";
+        self.browser.execute(script, &[json!(client)]).as_str().map(str::to_owned)
     }
 
-    /// Waits until a client's operation has a status mark: `✓` succeeded, `…` pending, `✗` failed, `?` unknown.
-    pub fn wait_for_operation(&self, client: &str, mark: &str, operation: &str) {
-        let prefix = format!("{mark}{operation}");
-        self.browser.wait_until(format!("{client} to show {prefix}"), || {
-            self.operations(client).iter().any(|shown| shown.starts_with(&prefix)).then_some(())
+    /// Waits until a client shows that an operation has succeeded.
+    pub fn wait_for_success(&self, client: &str, operation: &str) {
+        let expected = format!("✓{operation}");
+        self.browser.wait_until(format!("{client} to show {expected}"), || {
+            self.operation(client).filter(|shown| *shown == expected)
+        });
+    }
+
+    /// Waits until exactly these nodes and clients are dimmed. Clients come first.
+    pub fn wait_for_dimmed(&self, expected: &[&str]) {
+        let script = "return [...document.querySelectorAll('.client, .card')]
+            .filter((one) => one.querySelector('.face > g').matches('.dimmed'))
+            .map((one) => one.getAttribute('aria-label').split(',')[0]);";
+        self.browser.wait_until(format!("{expected:?} to be dimmed"), || {
+            (strings(&self.browser.execute(script, &[])) == expected).then_some(())
+        });
+    }
+
+    /// Waits until a text highlights exactly these linked words.
+    pub fn wait_for_highlighted_words(&self, expected: &[&str]) {
+        let script = "return [...document.querySelectorAll('.linked[data-pointed]')].map((word) => word.textContent)";
+        self.browser.wait_until(format!("{expected:?} to be highlighted"), || {
+            (strings(&self.browser.execute(script, &[])) == expected).then_some(())
         });
     }
 

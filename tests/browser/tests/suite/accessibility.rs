@@ -7,7 +7,8 @@ fn audit(page: &Page, context: &str, found: &mut Vec<String>) {
     found.extend(problems.into_iter().map(|line| format!("{context}: {line}")));
 }
 
-/// Checks the main view: a run with a leader, a selected node and every kind of marker.
+/// Checks the main view: a run with a leader, a selected node and every kind of marker, and a step with linked words
+/// and dimmed cards.
 pub(crate) fn main_view_has_no_violations(engine: Engine) {
     let site = sites::strict();
     let browser = Browser::start(engine);
@@ -17,6 +18,11 @@ pub(crate) fn main_view_has_no_violations(engine: Engine) {
         let page = Page::open(&browser, &address);
         page.wait_for_position("the scenario", |position| position.steps > 10);
         audit(&page, &format!("the start, {theme}"), &mut found);
+        page.set_fragment("#/p/raft/start?t=170175us");
+        browser.point_at(".linked", "candidate");
+        page.wait_for_highlighted_words(&["candidate"]);
+        page.wait_for_dimmed(&["c1", "c2", "n1", "n2", "n3", "n5"]);
+        audit(&page, &format!("a step, {theme}"), &mut found);
     }
     assert!(found.is_empty(), "{engine:?}\n{}", found.join("\n"));
 }

@@ -18,8 +18,8 @@ const RULES_OFF: &str = "return [...document.querySelectorAll('.rule .switch')]
 const STATUSES: &str =
     "return [...document.querySelectorAll('.search-status')].map(line => line.textContent).join('');";
 
-/// Returns whether the diagram says that a property is violated.
-pub(crate) const SHOWS_VIOLATION: &str = "return [...document.querySelectorAll('svg text')]
+/// Returns whether the caption says that a property is violated.
+pub(crate) const SHOWS_VIOLATION: &str = "return [...document.querySelectorAll('.step-alert')]
     .some(line => line.textContent.startsWith(`“${arguments[0]}” violated at`));";
 
 /// Waits until a counterexample is open at its violation, with only `rule` turned off.
@@ -27,7 +27,7 @@ fn wait_for_counterexample(browser: &Browser, rule: &str, property: &str) {
     let is_reported = || browser.execute(STATUSES, &[]).as_str().is_some_and(|text| text.contains(property));
     browser.wait_until("the search's result", || is_reported().then_some(()));
     let is_shown = || browser.execute(SHOWS_VIOLATION, &[json!(property)]) == true;
-    browser.wait_until("the violation in the diagram", || is_shown().then_some(()));
+    browser.wait_until("the violation in the caption", || is_shown().then_some(()));
     assert_eq!(browser.execute(RULES_OFF, &[]), json!([rule]));
     browser.execute("document.activeElement?.blur()", &[]);
     browser.press_key(&Key::Left);

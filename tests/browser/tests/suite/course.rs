@@ -69,6 +69,12 @@ fn take_lesson(page: &Page) {
     browser.press_key(&Key::Enter);
     wait_for_text(browser, "h2:focus", "Step 2 of 10: The leader crashes");
     page.wait_for_role("n1", "Crashed");
+    browser.point_at(".prose .linked", "n1");
+    page.wait_for_dimmed(&["n2", "n3", "n4", "n5"]);
+    browser.point_at(".card text", "n2");
+    page.wait_for_dimmed(&[]);
+    browser.point_at(".card text", "n1");
+    page.wait_for_highlighted_words(&["n1"]);
     browser.focus("button", "They wait until n1 restarts.");
     browser.press_key(&Key::Enter);
     wait_for_text(browser, ".course-feedback.tone-bad", "n1 may never restart");

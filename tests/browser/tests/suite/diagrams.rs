@@ -1,5 +1,4 @@
-//! The main view draws each protocol's diagram. Native tests check its layout with estimated text widths; these check
-//! what only a browser knows.
+//! The main view draws each protocol's diagram. Native tests check its layout; these check what only a browser knows.
 
 use std::time::Duration;
 
@@ -7,13 +6,15 @@ use consistory_browser_tests::{Browser, Engine, Page, sites, strings};
 use serde_json::json;
 
 use crate::gallery::goldens;
+use crate::weak_consistency::wait_for_text;
 
-/// Reports the diagram's texts that are smaller than 12 px, leave the view, or overlap each other or a card.
+/// Reports the diagram's texts that are smaller than 12 px, leave the view, or overlap each other or a card that they are
+/// not on.
 const ILLEGIBLE: &str = r"
-    for (const animation of document.querySelector('.drawing').getAnimations({ subtree: true })) animation.finish();
+    for (const animation of document.querySelector('.stage').getAnimations({ subtree: true })) animation.finish();
     const view = document.querySelector('.stage').getBoundingClientRect();
-    const texts = [...document.querySelectorAll('.drawing text')];
-    const found = texts.length > 0 ? [] : ['there is no diagram'];
+    const texts = [...document.querySelectorAll(':is(.drawing, .drawing-overlay, .face) text')];
+    const found = document.querySelector('.drawing-text').textContent ? [] : ['there is no diagram'];
     const boxes = [...document.querySelectorAll('.card, .client')].map((card) => ['a card', card.getBoundingClientRect()]);
     for (const text of texts) {
       const name = `“${text.textContent}”`;
@@ -24,6 +25,7 @@ const ILLEGIBLE: &str = r"
       if (size < 11.9) found.push(`${name} is ${size} px`);
       if (box.left < view.left || box.right > view.right || box.bottom > view.bottom) found.push(`${name} leaves the view`);
       for (const [other, { left, right, top, bottom }] of boxes) {
+        if (other === 'a card' && !text.closest('.drawing')) continue;
         if (box.left < right && left < box.right && box.top < bottom && top < box.bottom) found.push(`${name} overlaps ${other}`);
       }
       boxes.push([name, box]);
@@ -68,17 +70,49 @@ pub(crate) fn diagram_is_drawn_described_and_selectable(engine: Engine) {
     page.position();
     let read = |script: &str| browser.execute(&format!("return {script}"), &[]);
     let description = read("document.querySelector('.drawing-text').textContent");
-    assert!(
-        description.as_str().is_some_and(|text| text.contains("n3, ") && text.contains("There is no leader")),
-        "{description}"
-    );
-    // The note is in the theme's ink.
-    let note = "[...document.querySelectorAll('.drawing text')].find((text) => text.textContent.includes('no leader'))";
-    assert_eq!(read(&format!("getComputedStyle({note}).fill")), json!("rgb(29, 32, 36)"));
+    assert!(description.as_str().is_some_and(|text| text.contains("n3\n1: no-op, term 1")), "{description}");
+    let name = "document.querySelector('.card .face text')";
+    assert_eq!(read(&format!("getComputedStyle({name}).fill")), json!("rgb(29, 32, 36)"), "the theme's ink");
 
-    let name = "[...document.querySelectorAll('.drawing-control')].find((item) => item.textContent === 'n3')";
-    read(&format!("{name}.dispatchEvent(new MouseEvent('click', {{ bubbles: true }}))"));
-    let selected = || read("document.querySelector('.card-selected .card-name')?.textContent ?? null");
+    check_dimming(&page);
+    check_arrangements(&browser);
+
+    browser.point_at("[data-process='2'] text", "n3");
+    browser.click_in_place();
+    let selected = || read("document.querySelector('.card-selected text')?.textContent ?? null");
     browser.wait_until("n3 to be selected", || (selected() == json!("n3")).then_some(()));
+    browser.point_at("[data-process='6'] text", "term 2");
+    browser.click_in_place();
+    page.show_panel("Details");
+    wait_for_text(&browser, ".answer summary", "ntry 4");
     page.assert_no_errors();
+}
+
+/// The step names every server, but not the client.
+fn check_dimming(page: &Page) {
+    let browser = page.browser();
+    page.wait_for_dimmed(&["c1"]);
+    let colour = || browser.execute("return getComputedStyle(document.querySelector('.client text')).fill", &[]);
+    let dimmed = colour();
+    browser.hover("button", "c1");
+    browser.wait_until("the pointer to restore the client", || (colour() != dimmed).then_some(()));
+
+    browser.point_at(".step-text .linked", "n2");
+    page.wait_for_dimmed(&["c1", "n1", "n3", "n4", "n5", "n6", "n7"]);
+    browser.point_at(".card text", "n7");
+    page.wait_for_highlighted_words(&["n7"]);
+    page.wait_for_dimmed(&["c1"]);
+
+    browser.select("Speed", "1/1,000×");
+    page.play();
+    page.wait_for_dimmed(&[]);
+    page.pause();
+}
+
+fn check_arrangements(browser: &Browser) {
+    let script = "return new Set([...document.querySelectorAll('.card')].map((card) => card.offsetLeft)).size === 1";
+    for (button, is_aligned) in [("Ring", false), ("Rows", true)] {
+        browser.click("button", button);
+        browser.wait_until(button, || (browser.execute(script, &[]) == is_aligned).then_some(()));
+    }
 }

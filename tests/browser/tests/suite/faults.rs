@@ -51,9 +51,7 @@ pub(crate) fn forms_inject_faults_and_workloads(engine: Engine) {
     let before = page.position();
     browser.select("Speed", "1×");
     page.play();
-    browser.wait_until("operations of both clients", || {
-        (!page.operations("c1").is_empty() && !page.operations("c2").is_empty()).then_some(())
-    });
+    browser.wait_until("operations of both clients", || page.operation("c1").and(page.operation("c2")));
     let after = page.pause();
     assert!(after.time_us > before.time_us, "{link:?}");
     page.assert_no_errors();

@@ -3,15 +3,15 @@
 use consistory_browser_tests::{Browser, Engine, Key, Page, sites};
 use serde_json::{Value, json};
 
-/// Returns the sizes of a card's badge, the diagram's smallest text, a card's border and the `rem` that sizes the rest.
+/// Returns the sizes of a card's name, the figure's smallest text, a card's border and the `rem` that sizes the rest.
 const SIZES: &str = "
-    const style = (selector) => getComputedStyle(document.querySelector(selector));
-    const texts = [...document.querySelectorAll('.drawing text')];
+    const shown = (element, property) => parseFloat(getComputedStyle(element)[property]) * element.getScreenCTM().a;
+    const texts = [...document.querySelectorAll('.stage svg text')];
     return [
-      parseFloat(style('.card .badge').fontSize),
-      Math.min(...texts.map((text) => parseFloat(getComputedStyle(text).fontSize) * text.getScreenCTM().a)),
-      parseFloat(style('.card-plain').borderTopWidth),
-      parseFloat(style(':root').fontSize),
+      shown(document.querySelector('.card text'), 'fontSize'),
+      Math.min(...texts.map((text) => shown(text, 'fontSize'))),
+      shown(document.querySelector('.card-plain .border'), 'strokeWidth'),
+      parseFloat(getComputedStyle(document.documentElement).fontSize),
     ];";
 
 /// Returns the window coordinates of the centre of a filled message whose radius exceeds 12 px, or `null`. Fails if the
@@ -50,10 +50,11 @@ pub(crate) fn full_screen_enlarges_the_run(engine: Engine) {
         }
         browser.wait_until("a larger diagram", || (sizes()[1] > before[1]).then_some(()));
         browser.settle();
-        // The diagram's text is compared with its regular size, since a large window already zooms it.
-        for (size, regular) in sizes().into_iter().zip([before[0], 12.0, before[2], before[3]]) {
+        // The figure is compared with its regular sizes, since a large window already zooms it.
+        for (size, regular) in sizes().into_iter().skip(1).zip([12.0, 1.0, before[3]]) {
             assert!((1.5..=2.3).contains(&(size / regular)), "{query}: {before:?} became {:?}", sizes());
         }
+        assert!(sizes()[0] > before[0], "{query}: the names on the cards grow");
         select_a_message(&browser);
         drag_a_card_onto_another(&browser);
         browser.execute("document.exitFullscreen()", &[]);

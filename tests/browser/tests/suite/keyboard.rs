@@ -136,7 +136,7 @@ pub(crate) fn workflow_needs_no_pointer(engine: Engine) {
     keyboard.press("c");
     keyboard.wait_for_focus("Operation");
     keyboard.press_key(&Key::Enter);
-    page.wait_for_operation("c1", "✓", "x = 1");
+    page.wait_for_success("c1", "x = 1");
     browser.wait_until("the dialog to close", || (!browser.has("dialog", "Send a request")).then_some(()));
     keyboard.press(" ");
     let end = page.position();

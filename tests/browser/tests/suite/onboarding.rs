@@ -71,10 +71,10 @@ pub(crate) fn legend_explains_visible_symbols(engine: Engine) {
     ] {
         assert!(lines.iter().any(|known| known == line), "{engine:?}: no “{line}” in {lines:#?}");
     }
-    // Symbols from the stage's canvas are painted in the legend too.
-    let script = "return [...document.querySelectorAll('.legend-canvas')].filter((canvas) =>
-        !canvas.getContext('2d').getImageData(0, 0, canvas.width, canvas.height).data.some((byte) => byte)).length;";
-    assert_eq!(browser.execute(script, &[]), json!(0), "{engine:?}: empty canvases");
+    let script = "return [...document.querySelectorAll('.legend-sign')]
+        .filter((sign) => !sign.textContent && !sign.firstElementChild?.getBoundingClientRect().width)
+        .map((sign) => sign.parentElement.textContent);";
+    assert_eq!(browser.execute(script, &[]), json!([]), "{engine:?}: lines without a symbol");
     browser.press_key(&Key::Escape);
     let script = "return document.activeElement.getAttribute('aria-label')";
     browser.wait_until("the focus on the menu", || (browser.execute(script, &[]) == json!("More")).then_some(()));

@@ -3,38 +3,38 @@
 use consistory_browser_tests::{Browser, Engine, Key, Page, sites};
 use serde_json::{Value, json};
 
+use crate::weak_consistency::wait_for_text;
+
 /// A paused run of five servers in which n4 is the leader.
 const LED_BY_N4: &str = "?lang=en&autoplay=false#/p/raft/start?t=400ms";
 
 pub(crate) fn drawn_partition_includes_clients(engine: Engine) {
     let site = sites::strict();
     let browser = Browser::start(engine);
-    // Tall enough for the clients to be placed above the ring.
     browser.resize(1440, 1000);
     let page = Page::open(&browser, &format!("{}{LED_BY_N4}", site.address()));
     page.position();
     browser.settle();
     // Drag from between the two clients down to between n4 and n3.
-    browser.drag_over("region", "Cluster view", [0.36, 0.03], [0.26, 0.97]);
+    browser.drag_over("region", "Cluster view", [0.955, 0.008], [0.5, 0.97]);
     browser.wait_until("a partition between the clients", || {
         let label = partition_label(&browser)?;
-        (label.contains("{n1 n4 n5 c2}") && label.contains("{n2 n3 c1}")).then_some(())
+        (label.contains("{n1 n4 n5 c1}") && label.contains("{n2 n3 c2}")).then_some(())
     });
 
-    write(&browser, "c2");
     write(&browser, "c1");
+    write(&browser, "c2");
     browser.select("Speed", "1/10×");
     page.play();
-    page.wait_for_operation("c2", "✓", "x = 1· n4");
-    assert!(browser.has("region", "c2, x = 1, response from n4"), "{:?}", browser.names("region"));
-    browser.wait_until("c1 to retry at n2", || {
-        page.operations("c1").iter().any(|shown| shown.contains("sent to n2")).then_some(())
-    });
+    page.wait_for_success("c1", "x = 1");
+    assert!(browser.has("region", "c1, x = 1, response from n4"), "{:?}", browser.names("region"));
     page.show_panel("Events");
-    browser.wait_until("the event", || {
-        let is_shown = "return document.body.textContent.includes('c1 has no response yet and retries at n2')";
-        browser.execute(is_shown, &[]).as_bool().filter(|is_shown| *is_shown)
-    });
+    wait_for_text(&browser, ".feed", "c2 has no response yet and retries at n");
+    page.pause();
+    assert!(browser.has("region", "c2, x = 1, *") && !browser.has("region", "c2, x = 1, response*"));
+
+    browser.click("button", "Heal partition");
+    wait_for_healing(&browser);
     page.assert_no_errors();
 }
 
@@ -49,13 +49,19 @@ pub(crate) fn loop_isolates_a_node(engine: Engine) {
     let corners = browser.execute(script, &[]);
     let moves = [1, 2, 3, 0].map(|corner| ("mouseMoved", corner));
     for (kind, corner) in [("mousePressed", 0)].into_iter().chain(moves).chain([("mouseReleased", 0)]) {
-        let at = &corners[corner];
-        browser.cdp(
-            "Input.dispatchMouseEvent",
-            json!({ "type": kind, "x": at[0], "y": at[1], "button": "left", "clickCount": 1 }),
-        );
+        send_mouse_event(&browser, kind, &corners[corner]);
     }
     browser.wait_until("n2 to be isolated", || partition_label(&browser).filter(|label| label.contains("{n2}")));
+
+    let on_the_line = "const line = document.querySelector('.wall-target');
+        const at = (tenths) => line.getPointAtLength(line.getTotalLength() * tenths / 10).matrixTransform(line.getScreenCTM());
+        const point = [2, 4, 6, 8].map(at).find(({ x, y }) => document.elementFromPoint(x, y) === line);
+        return point ? [point.x, point.y] : null;";
+    let at = browser.wait_until("a free part of the line", || browser.execute(on_the_line, &[]).as_array().cloned());
+    for kind in ["mousePressed", "mouseReleased"] {
+        send_mouse_event(&browser, kind, &json!(at));
+    }
+    wait_for_healing(&browser);
     page.assert_no_errors();
 }
 
@@ -74,14 +80,23 @@ pub(crate) fn form_separates_a_client_from_the_only_server(engine: Engine) {
     page.assert_no_errors();
 }
 
+/// Returns the tooltip of the partition's label, which lists the groups.
 fn partition_label(browser: &Browser) -> Option<String> {
-    browser
-        .execute("return document.querySelector('.wall-label')?.textContent ?? null", &[])
-        .as_str()
-        .map(str::to_owned)
+    browser.execute("return document.querySelector('.wall-label')?.title ?? null", &[]).as_str().map(str::to_owned)
+}
+
+fn wait_for_healing(browser: &Browser) {
+    let is_healed = "return document.querySelector('.wall path, .wall-label') === null";
+    browser.wait_until("the partition to heal", || (browser.execute(is_healed, &[]) == true).then_some(()));
+}
+
+fn send_mouse_event(browser: &Browser, kind: &str, at: &Value) {
+    let event = json!({ "type": kind, "x": at[0], "y": at[1], "button": "left", "clickCount": 1 });
+    browser.cdp("Input.dispatchMouseEvent", event);
 }
 
 fn write(browser: &Browser, client: &str) {
+    browser.hover("button", client);
     browser.click("button", &format!("Send a request as {client}"));
     browser.fill("Operation", "write x 1");
     browser.click("button", "Send");
@@ -178,6 +193,6 @@ fn button_enables_drawing_once(browser: &Browser, site: &str) {
     browser.wait_until("drawing mode", || browser.has("button", "Draw a line *").then_some(()));
     touch(browser, [195.0, 200.0], [195.0, 500.0], || ());
     browser.wait_until("a partition without a long press", || partition_label(browser));
-    browser.wait_until("drawing mode to end", || browser.has("button", "Partition network").then_some(()));
+    browser.wait_until("drawing mode to end", || (!browser.has("button", "Draw a line *")).then_some(()));
     page.assert_no_errors();
 }

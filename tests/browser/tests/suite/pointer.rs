@@ -21,7 +21,7 @@ pub(crate) fn works_with_a_pointer(engine: Engine) {
     partition(&page, &[&first, &isolated]);
     write(&page);
     page.play();
-    page.wait_for_operation("c1", "✓", "x = 1");
+    page.wait_for_success("c1", "x = 1");
 
     let end = page.pause();
     browser.drag_along("slider", "Simulation time", [0.9, 0.2]);
@@ -57,7 +57,7 @@ fn write(page: &Page) {
     browser.click("button", "Request");
     browser.fill("Operation", "write x 1");
     browser.click("button", "Send");
-    browser.wait_until("the client's operation", || (!page.operations("c1").is_empty()).then_some(()));
+    browser.wait_until("the client's operation", || page.operation("c1"));
 }
 
 /// Checks that the share dialog's links open the same position of the same run in another window.

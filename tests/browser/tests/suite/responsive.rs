@@ -110,10 +110,10 @@ pub(crate) fn story_sheet_leaves_nodes_visible(engine: Engine) {
     let script = "const isSeen = (element) => {
           const { left, top, width, height } = element.getBoundingClientRect();
           const shown = document.elementFromPoint(left + width / 2, top + height / 2);
-          return width > 0 && Boolean(shown) && (element.contains(shown) || shown.contains(element));
+          return width > 0 && Boolean(shown?.closest('.card, .step-text')?.contains(element));
         };
-        const all = ['.card-name', '.card-role', '.badge', '.card-strip, .card-ribbon', '.step-sentence'];
-        return all.map((part) => [...document.querySelectorAll(part)].filter(isSeen).length);";
+        const seenIn = (card) => [...card.querySelectorAll('text')].filter(isSeen).map((text) => text.textContent).join(' ');
+        return [isSeen(document.querySelector('.step-sentence')), ...[...document.querySelectorAll('.card')].map(seenIn)];";
     let site = sites::strict();
     let browser = Browser::start(engine);
     for size in [(390, 844), (390, 664)] {
@@ -122,17 +122,23 @@ pub(crate) fn story_sheet_leaves_nodes_visible(engine: Engine) {
         page.position();
         page.show_panel("Walkthrough");
         assert_eq!(problems_at_sizes(&browser, &[size], "story"), [""; 0]);
-        let seen = browser.execute(script, &[]);
-        // One node is down and shows no term.
-        assert_eq!(seen, json!([5, 5, 4, 5, 1]), "{size:?}");
+        // These words appear only where there is room for them.
+        let seen = browser.execute(script, &[]).to_string();
+        let seen = ["term ", "Crashed ", "Follower ", "Leader "].iter().fold(seen, |seen, word| seen.replace(word, ""));
+        let expected = json!([true, "n1 1 2 4", "n2 5 1 3 5", "n3 5 1 3 5", "n4 5 1 3 5", "n5 5 1 3 5"]);
+        assert_eq!(seen, expected.to_string(), "{size:?}");
+        let border = |card: &str| {
+            let script = "return parseFloat(getComputedStyle(document.querySelector(arguments[0])).strokeWidth)";
+            browser.execute(script, &[json!(format!("{card} .border"))]).as_f64().expect("a width")
+        };
+        assert!(border(".card-strong") > 1.5 * border(".card-up.card-plain"), "{size:?}: the leader stands out");
     }
     browser.resize(390, 844);
     let page = Page::open(&browser, &format!("{}?lang=en&autoplay=0#/p/raft/log-repair?t=20ms", site.address()));
     page.position();
     page.show_panel("Walkthrough");
     assert_eq!(problems_at_sizes(&browser, &[(390, 844)], "seven logs"), [""; 0]);
-    let ends =
-        "return [...document.querySelectorAll('.card .cell:last-child')].map((cell) => cell.textContent).join('')";
+    let ends = "return [...document.querySelectorAll('.card .face')].map((face) => [...face.querySelectorAll('text')].at(-1).textContent).join('')";
     assert_eq!(browser.execute(ends, &[]), json!("6646743"), "the logs end as in Figure 7 of the paper");
 }
 

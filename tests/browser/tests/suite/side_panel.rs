@@ -5,6 +5,8 @@ use serde_json::Value;
 
 use crate::weak_consistency::wait_for_text;
 
+const VIOLATION_IN_TALL_DIAGRAM: &str = "two-phase-commit/dirty-read?t=3s";
+
 fn read(browser: &Browser, expression: &str) -> Value {
     browser.execute(&format!("return {expression}"), &[])
 }
@@ -120,24 +122,30 @@ pub(crate) fn status_leads_to_a_violation(engine: Engine) {
     page.assert_no_errors();
 }
 
-/// In a very low window the diagram scrolls, and the sentence is at its end, also if the view shrinks after the violation.
+/// A violation's sentence is in the caption. Without one it is at the end of the diagram, which may have to scroll there,
+/// also if the view shrinks after the violation.
 pub(crate) fn violation_is_scrolled_into_sight(engine: Engine) {
     let (site, browser) = (sites::strict(), Browser::start(engine));
-    let address = format!("{}?lang=en&autoplay=0#/p/raft/figure-8?mutant=count-old-terms&t=490ms", site.address());
-    let script = "const line = [...document.querySelectorAll('.drawing text')].find((one) => one.textContent.includes('violated'));
-        const view = document.querySelector('.stage-scrolls');
-        return Boolean(line && view) && line.getBoundingClientRect().bottom <= view.getBoundingClientRect().bottom;";
-    let is_in_sight = || (browser.execute(script, &[]) == true).then_some(());
+    let script = "const [selector, around] = arguments;
+        const line = [...document.querySelectorAll(selector)].find((one) => one.textContent.includes('violated'));
+        const view = document.querySelector(around);
+        return Boolean(line && view) && line.getBoundingClientRect().bottom <= Math.min(innerHeight, view.getBoundingClientRect().bottom);";
+    for (query, selector, around) in [
+        ("", ".step-alert", ".step-text"),
+        ("&embed=1&story=1", ".step-alert", ".step-text"),
+        ("&embed=1", ".drawing text", ".stage-scrolls"),
+    ] {
+        let address = format!("{}?lang=en&autoplay=0{query}#/p/{VIOLATION_IN_TALL_DIAGRAM}", site.address());
+        let is_in_sight = || (browser.execute(script, &[selector.into(), around.into()]) == true).then_some(());
+        browser.resize(390, 844);
+        Page::open(&browser, &address);
+        wait_for_text(&browser, selector, "violated");
+        browser.resize(320, 540);
+        browser.wait_until(format!("the sentence after a resize{query}"), is_in_sight);
 
-    browser.resize(390, 844);
-    Page::open(&browser, &address);
-    wait_for_text(&browser, ".drawing", "violated");
-    browser.resize(390, 540);
-    browser.wait_until("the sentence after a resize", is_in_sight);
-
-    browser.resize(360, 540);
-    Page::open(&browser, &address);
-    browser.wait_until("the sentence", is_in_sight);
+        Page::open(&browser, &address);
+        browser.wait_until(format!("the sentence{query}"), is_in_sight);
+    }
 }
 
 /// A share link opens the panel that was shown, including the log, whose number is 0, and otherwise none.

@@ -27,12 +27,19 @@ pub struct LogContent {
     pub index: u32,
     /// The entries from that index on. The message is drawn as these instead of its label.
     pub entries: Vec<Entry>,
+    /// Whether it is also about all later indices.
+    pub(crate) is_open: bool,
 }
 
 impl LogContent {
     /// Describes a message that is about an index, such as an acknowledgement.
     pub fn at(index: u32) -> Self {
-        Self { index, entries: Vec::new() }
+        Self { index, entries: Vec::new(), is_open: false }
+    }
+
+    /// Describes a message that is about an index and all later ones.
+    pub fn starting_at(index: u32) -> Self {
+        Self { is_open: true, ..Self::at(index) }
     }
 
     /// Describes a message with consecutive entries, or returns `None` if there are none. Only those that a figure can show
@@ -41,7 +48,7 @@ impl LogContent {
         let items: Vec<T> = items.into_iter().collect();
         let skipped = items.len().saturating_sub(Logs::WINDOW as usize);
         let entries: Vec<Entry> = items.into_iter().skip(skipped).map(entry).collect();
-        Some(Self { index: entries.first()?.index, entries })
+        Some(Self { index: entries.first()?.index, entries, is_open: false })
     }
 }
 

@@ -282,4 +282,11 @@ figure.words.range: { en: "to|–", zh: "至|到|–" }
 figure.words.everyone: { en: "all|every|each|both|other|others|majority|quorum|servers|nodes|replicas|logs|acceptors|brokers|voters|histories", zh: "所有|全部|每个|每台|各|都|其他|其余|多数|法定人数" }
 figure.words.timers: { en: "timer|timeout|times out|timed out|time out|expires|expired|heartbeat|lease|behind|lagged", zh: "计时器|定时器|超时|到期|过期|心跳|租约|落后" }
 figure.words.knowledge: { en: "learn|learned|know|known|told|followers deliver|Ack for|own high watermark|dashed", zh: "得知|知道|获知|才知|也交付|Ack 沿|虚线" }
+figure.words.missing: { en: "lack|lacks|lacked|gap|missing", zh: "缺少|缺了|空缺|空洞" }
+figure.words.conflict: { en: "differ|differs|conflict|conflicting", zh: "不同|不一致|冲突" }
+figure.words.last-entry: { en: "last|up-to-date|up to date|newer|older", zh: "最后|更新|较新|较旧" }
 figure.untold: { en: "not told yet", zh: "尚未得知" }
+figure.untold-briefly: { en: "not told", zh: "未得知" }
+figure.missing: { en: "missing", zh: "缺少" }
+figure.discarded: { en: "discarded", zh: "已作废" }
+figure.conflicts: { en: "conflicts", zh: "冲突" }

@@ -178,7 +178,17 @@ impl<'a> Canvas<'a> {
     /// Returns whether a detail is shown: always outside a walkthrough, and otherwise if the step has one of the words of a key,
     /// which are separated by `|`.
     pub(crate) fn is_discussed(&self, words: &'static str) -> bool {
-        self.caption.is_empty() || self.translate(&Text::key(words)).split('|').any(|word| mentions(self.caption, word))
+        !self.has_caption() || self.is_mentioned(words)
+    }
+
+    /// Returns whether a step has one of the words of a key.
+    pub(crate) fn is_mentioned(&self, words: &'static str) -> bool {
+        self.has_caption() && self.translate(&Text::key(words)).split('|').any(|word| mentions(self.caption, word))
+    }
+
+    /// Returns whether the figure illustrates a step of a walkthrough.
+    pub(crate) fn has_caption(&self) -> bool {
+        !self.caption.is_empty()
     }
 
     pub(crate) fn translator(&self) -> &'a dyn Fn(&Text) -> String {

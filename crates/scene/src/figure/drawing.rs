@@ -248,7 +248,7 @@ pub struct TextLine {
 }
 
 impl TextLine {
-    pub(super) fn bounds(&self) -> Rect {
+    pub(crate) fn bounds(&self) -> Rect {
         let width = self.font.width(&self.text);
         if self.is_upward {
             let centre = Point { x: self.baseline.x - BASELINE * self.font.size, ..self.baseline };

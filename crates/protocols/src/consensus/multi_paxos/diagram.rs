@@ -157,9 +157,8 @@ pub(super) fn log_content(message: &Message) -> Option<LogContent> {
     match message {
         Message::Accept { entry: proposed, .. } => LogContent::of([*proposed], entry),
         Message::Chosen { entries } => LogContent::of(entries, |chosen| entry(*chosen).committed(true)),
-        Message::Prepare { from: slot, .. } | Message::Accepted { slot, .. } | Message::CatchUp { from: slot, .. } => {
-            Some(LogContent::at(*slot))
-        }
+        Message::Prepare { from, .. } => Some(LogContent::starting_at(*from)),
+        Message::Accepted { slot, .. } | Message::CatchUp { from: slot, .. } => Some(LogContent::at(*slot)),
         Message::Promise { accepted, .. } if accepted.windows(2).all(|pair| pair[0].slot + 1 == pair[1].slot) => {
             LogContent::of(accepted.iter(), |reported| entry(*reported))
         }

@@ -543,7 +543,7 @@ multi-paxos.takeover.title: { en: "A new leader takes over", zh: "新领导者�
 multi-paxos.takeover.summary: { en: "A new leader runs phase 1 once, recovers an accepted value and fills a gap. Later commands need only phase 2.", zh: "新领导者只执行一次阶段 1，恢复已接受的值并填补空缺。此后的命令只需阶段 2。" }
 multi-paxos.takeover.hint: { en: "Crash n2 while an Accept is in flight. Does the next leader keep that command?", zh: "在 Accept 传输途中让 n2 崩溃。下一任领导者会保留这条命令吗？" }
 multi-paxos.takeover.say.prepare: { en: "n1 has crashed with two slots open. n2 starts round 2 with ballot 2.n2: one Prepare covers slot 3 and all later slots.", zh: "n1 崩溃时还有两个槽位未定。n2 用编号 2.n2 开始第 2 轮：一条 Prepare 涵盖槽位 3 及之后的所有槽位。" }
-multi-paxos.takeover.say.promise: { en: "In its Promise, n3 reports x = 9 for slot 4, which may already be chosen. It has nothing to report for the slot before.", zh: "n3 在 Promise 中报告槽位 4 的 x = 9，这个值可能已被选定。前一个槽位则没有可报告的内容。" }
+multi-paxos.takeover.say.promise: { en: "In its Promise, n3 reports x = 9 for slot 4. n2 cannot tell whether a majority has accepted that value, so it must keep it.", zh: "n3 在 Promise 中报告槽位 4 的 x = 9。n2 无法判断多数派是否已接受这个值，因此必须保留它。" }
 multi-paxos.takeover.say.recover: { en: "n2 leads now, and must propose x = 9 again. No promise reported y = 7, so n2 fills that gap with a no-op.", zh: "n2 成为领导者，必须重新提议 x = 9。没有承诺报告 y = 7，于是 n2 用空操作填补这个空缺。" }
 multi-paxos.takeover.say.chosen: { en: "n2 and n3 are a majority, so the no-op and x = 9 are chosen. n2 applies them in order and responds to c2.", zh: "n2 和 n3 构成多数派，空操作和 x = 9 因此已选定。n2 按顺序应用它们，并响应 c2。" }
 multi-paxos.takeover.say.steady: { en: "c1 retries y = 7, which needs only phase 2: one Accept for slot 5. Now restart n1: what happens to its slot 3?", zh: "c1 重试 y = 7，这只需阶段 2：为槽位 5 发送一条 Accept。现在重启 n1：它的槽位 3 会怎样？" }

@@ -80,7 +80,8 @@ fn seats(world: &World<Raft>, logs: &Logs, log: &Log) -> Option<Seats> {
     let id = log.id;
     let node = world.node(id)?;
     let votes = |voters: &mut dyn Iterator<Item = ProcessId>| {
-        log_diagram::seats(id, voters, quorum(world), Tone::nth(node.term().into()), Text::key("raft.diagram.votes"))
+        let key = if matches!(node.role, Role::Leader { .. }) { "raft.diagram.elected" } else { "raft.diagram.votes" };
+        log_diagram::seats(id, voters, quorum(world), Tone::nth(node.term().into()), Text::key(key))
     };
     match &node.role {
         Role::Follower => None,

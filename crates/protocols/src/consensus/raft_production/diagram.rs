@@ -156,6 +156,10 @@ fn facts(world: &World<RaftProduction>, id: ProcessId, shown: Members) -> Vec<Re
             Text::key("raft-production.diagram.own_voters").with("nodes", Arg::Plain(format_nodes(own.voting())));
         facts.push(Remark::new(voters, Tone::Neutral));
     }
+    if let Some(node) = world.node(id).filter(|node| node.is_pre_candidate()) {
+        let text = Text::key("raft-production.diagram.same_term").with("term", number(node.term()));
+        facts.push(Remark::new(text, Tone::nth(node.term().into())));
+    }
     if world.config().reads == Reads::Lease
         && let Some(node) = world.node(id).filter(|node| node.leader_state().is_some())
     {
@@ -210,7 +214,8 @@ pub(super) fn log_content(message: &Message) -> Option<LogContent> {
 pub(super) fn message_label(message: &Message) -> Text {
     match message {
         Message::PreVote(term, _) => Text::plain(format!("PreVote {term}")),
-        Message::PreVoted(..) => Text::key("raft-production.diagram.pre_vote"),
+        Message::PreVoted(_, true) => Text::key("raft-production.diagram.pre_vote"),
+        Message::PreVoted(_, false) => Text::key("raft-production.diagram.refused"),
         Message::RequestVote(term, ..) => Text::plain(format!("RequestVote {term}")),
         Message::Vote(..) => Text::key("raft.diagram.vote"),
         Message::AppendEntries(_, append) => append_label(append.previous.index, append.entries.len()),

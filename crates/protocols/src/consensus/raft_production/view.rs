@@ -82,7 +82,10 @@ impl Render for RaftProduction {
             | Message::TimeoutNow(_)
             | Message::Order(_) => (message.look(), Sign::None),
         };
-        look.glyph(sign, Tone::nth(u64::from(message.term())))
+        // A pre-vote belongs to no term yet.
+        let tone =
+            if matches!(message, Message::PreVoted(_, true)) { Tone::Good } else { Tone::nth(message.term().into()) };
+        look.glyph(sign, tone)
     }
 
     fn diagram(cx: &DiagramContext<'_, Self>) -> Option<Diagram> {

@@ -102,6 +102,8 @@ raft-production.diagram.joint_entry: { en: "joint", zh: "联合" }
 raft-production.diagram.pre_votes: { en: "%{count} of %{needed} pre-votes", zh: "%{count}/%{needed} 张预投票" }
 raft-production.diagram.old_seats: { en: "%{count} of %{needed} old", zh: "旧 %{count}/%{needed}" }
 raft-production.diagram.new_seats: { en: "%{count} of %{needed} new", zh: "新 %{count}/%{needed}" }
+raft-production.diagram.refused: { en: "refused", zh: "拒绝" }
+raft-production.diagram.same_term: { en: "stays in term %{term}", zh: "仍在任期 %{term}" }
 
 # Parameters
 raft-production.parameter.pre_vote: { en: "Pre-Vote", zh: "预投票（Pre-Vote）" }
@@ -368,7 +370,7 @@ raft-production.rejoin.summary: { en: "Two servers lose contact with the leader.
 raft-production.rejoin.hint: { en: "Turn Pre-Vote off, isolate n4 until it times out, and heal the partition. Is n1 still the leader?", zh: "关闭预投票，隔离 n4 直到它超时，再恢复网络。n1 还是领导者吗？" }
 raft-production.rejoin.say.partition: { en: "A partition cuts off n4 and n5. The leader n1 still reaches a majority, and replicates x = 9 without them.", zh: "网络分区隔开了 n4 和 n5。领导者 n1 仍能联系到多数派，没有它们也能复制 x = 9。" }
 raft-production.rejoin.say.ask: { en: "n4 times out. Instead of starting an election, it first asks with PreVote whether it could win term 3.", zh: "n4 超时了。它不直接发起选举，而是先用 PreVote 询问自己能否赢得任期 3。" }
-raft-production.rejoin.say.minority: { en: "Only n5 grants a pre-vote, and n4 needs three. So it starts no election, and its term does not increase.", zh: "只有 n5 投出预投票，而 n4 需要三张。因此它不发起选举，任期也不会增加。" }
+raft-production.rejoin.say.minority: { en: "Only n5 grants a pre-vote, and n4 needs three. So it starts no election, and does not increase its term.", zh: "只有 n5 投出预投票，而 n4 需要三张。因此它不发起选举，也不增加任期。" }
 raft-production.rejoin.say.refused: { en: "The network heals, and n4 asks again. n1, n2 and n3 refuse, because its log lacks x = 9.", zh: "网络恢复后，n4 再次询问。n4 缺少 x = 9，所以 n1、n2 和 n3 拒绝了预投票。" }
 raft-production.rejoin.say.undisturbed: { en: "n1 still leads term 2, and sends x = 9 to n4 and n5. Now try such a partition with Pre-Vote off: what happens when it heals?", zh: "n1 仍是任期 2 的领导者，并把 x = 9 发给 n4 和 n5。现在关闭预投票，再制造一次分区：恢复后会怎样？" }
 

@@ -265,7 +265,7 @@ zab.expired-session.say.learns: { en: "w1 learns of the expiry only from its nex
 zab.sync-and-broadcast.title: { en: "Synchronisation and broadcast", zh: "同步与广播" }
 zab.sync-and-broadcast.summary: { en: "The old leader returns and adopts the new leader's history. Then a write is proposed, acknowledged and committed.", zh: "旧领导者恢复后沿用新领导者的历史。随后一次写入经过提议、确认和提交。" }
 zab.sync-and-broadcast.hint: { en: "Crash n2, and send a write once there is a new leader. Which zxid does it get?", zh: "让 n2 崩溃，等新领导者产生后发送一次写入。它会得到哪个 zxid？" }
-zab.sync-and-broadcast.say.report: { en: "n3 led epoch 1, and crashed before it could send 1.3, which is therefore lost. It returns, and reports that zxid to n2.", zh: "n3 曾领导纪元 1，还没送出 1.3 就崩溃了，这个提议因此作废。恢复后，它向 n2 报告这个 zxid。" }
+zab.sync-and-broadcast.say.report: { en: "1.3 is the third proposal of epoch 1. n3 crashed before it could send it. Now n3 returns, and reports that last zxid to n2.", zh: "1.3 是纪元 1 的第三个提议，n3 还没送出它就崩溃了。现在 n3 恢复，向 n2 报告这个最后的 zxid。" }
 zab.sync-and-broadcast.say.synchronise: { en: "n2 never had 1.3. Its Trunc tells n3 to cut its history after 1.2, and its Diff brings 2.1 and 2.2 instead.", zh: "n2 从未有过 1.3。它用 Trunc 截去 n3 在 1.2 之后的历史，再用 Diff 补上 2.1 和 2.2。" }
 zab.sync-and-broadcast.say.propose: { en: "All histories agree. n2 gives c1's write the next zxid of epoch 2, which is 2.3, and sends a Proposal.", zh: "所有历史已一致。n2 为 c1 的写入分配纪元 2 的下一个 zxid，即 2.3，并发送 Proposal。" }
 zab.sync-and-broadcast.say.acknowledge: { en: "n1 and n3 store 2.3 and send an Ack. Either one makes a quorum with n2.", zh: "n1 和 n3 存储 2.3 并发回 Ack。其中任何一个都能与 n2 构成法定人数。" }

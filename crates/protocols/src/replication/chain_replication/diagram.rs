@@ -77,7 +77,10 @@ fn resend(cx: &DiagramContext<'_, ChainReplication>, chain: &Chain) -> Option<(P
     let running: Vec<_> = settled.iter().filter_map(|id| Some((*id, server(cx.world, *id)?))).collect();
     let has_gap = |pair: &&[(ProcessId, &Server)]| {
         let (id, own) = pair[0];
-        own.acked < own.length() && own.chain.neighbour(id, 1) != Some(pair[1].0)
+        // Until the master has removed a crashed server, no one knows of the gap.
+        own.acked < own.length()
+            && chain.neighbour(id, 1) == Some(pair[1].0)
+            && own.chain.neighbour(id, 1) != Some(pair[1].0)
     };
     let upcoming = running.windows(2).find(has_gap).map(|pair| (pair[0].0, pair[1].0));
     upcoming.or_else(|| {

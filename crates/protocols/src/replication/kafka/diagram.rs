@@ -44,17 +44,16 @@ pub(super) fn diagram(cx: &DiagramContext<'_, Kafka>) -> Diagram {
 /// Says for how long an in-sync follower that is behind still counts as in sync.
 fn lag(cx: &DiagramContext<'_, Kafka>, id: ProcessId) -> Option<Remark> {
     let world = cx.world;
-    let with_time = |key, time: Time| Text::key(key).with("time", Arg::Plain((time / MS).to_string()));
+    let milliseconds = |time: Time| Arg::Plain((time / MS).to_string());
+    let remark = |left: Time, tone| {
+        let text = Text::key("kafka.diagram.time_left").with("time", milliseconds(left));
+        Remark::new(text.with("limit", milliseconds(world.config().replica_lag_time_max)), tone)
+    };
     if let Some(timer) = view::timer(world, id) {
-        return Some(Remark::new(
-            with_time("kafka.diagram.time_left", timer.fires_at.saturating_sub(cx.now())),
-            Tone::Neutral,
-        ));
+        return Some(remark(timer.fires_at.saturating_sub(cx.now()), Tone::Neutral));
     }
     let (leader, _) = leader(world).filter(|(leader, _)| *leader != id)?;
-    let has_expired = world.timers(leader).iter().all(|armed| armed.timer != Timer::Lag(id));
-    has_expired
-        .then(|| Remark::new(with_time("kafka.diagram.lag_limit", world.config().replica_lag_time_max), Tone::Bad))
+    world.timers(leader).iter().all(|armed| armed.timer != Timer::Lag(id)).then(|| remark(0, Tone::Bad))
 }
 
 fn entry(offset: u32, record: Record) -> Entry {

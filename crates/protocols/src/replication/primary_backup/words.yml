@@ -78,9 +78,9 @@ primary-backup.diagram.logs_differ: { en: "%{node} and %{other} differ at index 
 primary-backup.diagram.boundary: { en: "acknowledged", zh: "已确认" }
 primary-backup.diagram.boundary_words: { en: "acknowledges|acknowledge", zh: "确认" }
 primary-backup.diagram.fenced_seats: { en: "%{count} of %{needed} fenced", zh: "已隔离 %{count}/%{needed}" }
-primary-backup.diagram.needs: { en: "%{entry} needs %{needed} backups", zh: "%{entry} 需要 %{needed} 个备份" }
-primary-backup.diagram.needs_one: { en: "%{entry} needs 1 backup", zh: "%{entry} 需要 1 个备份" }
-primary-backup.diagram.is_acknowledged: { en: "%{entry} acknowledged", zh: "%{entry} 已确认" }
+primary-backup.diagram.needs: { en: "needs %{needed} backups", zh: "需要 %{needed} 个备份" }
+primary-backup.diagram.needs_one: { en: "needs 1 backup", zh: "需要 1 个备份" }
+primary-backup.diagram.is_acknowledged: { en: "confirmed", zh: "已确认" }
 primary-backup.diagram.rejects: { en: "rejects epochs < %{epoch}", zh: "拒绝纪元 < %{epoch}" }
 
 # Parameters
@@ -464,9 +464,9 @@ primary-backup.lagging-backup.hint: { en: "Restart n3, whose disk still says tha
 primary-backup.lagging-backup.say.replicate: { en: "The primary n3 appends x = 9 and replicates it to n2. The other backup, n1, is slow and still lacks y = 4.", zh: "主节点 n3 追加 x = 9，并把它复制给 n2。另一个备份节点 n1 较慢，还缺少 y = 4。" }
 primary-backup.lagging-backup.say.confirm: { en: "n2 has stored x = 9 and confirms it. c1 must wait until that confirmation reaches n3.", zh: "n2 已存储 x = 9，正在回复。在回复到达 n3 之前，c1 必须等待。" }
 primary-backup.lagging-backup.say.acknowledge: { en: "One backup is enough, so n3 acknowledges x = 9 to c1. It does not wait for n1.", zh: "一个备份节点就够了，于是 n3 向 c1 确认 x = 9，而不等待 n1。" }
-primary-backup.lagging-backup.say.fence: { en: "n3 crashes, and n1 takes over for epoch 3. First it sends Fence, so that n2 rejects the old primary from now on.", zh: "n3 崩溃，n1 准备在纪元 3 接管。它先发送 Fence，让 n2 从此拒绝旧的主节点。" }
+primary-backup.lagging-backup.say.fence: { en: "n3 crashes. n1 takes over, although it lacks two writes. First it sends Fence, so that n2 rejects n3 from now on.", zh: "n3 崩溃。n1 虽然缺少两次写入，仍准备接管。它先发送 Fence，让 n2 从此拒绝 n3。" }
 primary-backup.lagging-backup.say.recover: { en: "n2 is fenced, and hands over y = 4 and x = 9: the acknowledged writes that n1 lacks.", zh: "n2 已隔离，并交出 n1 缺少的两次已确认写入：y = 4 和 x = 9。" }
-primary-backup.lagging-backup.say.primary: { en: "n1 leads epoch 3 and starts it with a no-op. x = 9 has survived. Now restart n3: can it still act as the primary?", zh: "n1 领导纪元 3，并先追加一条空操作。x = 9 得以保留。现在重启 n3：它还能充当主节点吗？" }
+primary-backup.lagging-backup.say.primary: { en: "x = 9 has survived: n1 has all acknowledged writes, and leads epoch 3. Now restart n3: can it still act as the primary?", zh: "x = 9 得以保留：n1 拥有所有已确认的写入，并领导纪元 3。现在重启 n3：它还能充当主节点吗？" }
 
 # Why, and why not: what is so
 primary-backup.why.is_down: { en: "%{node} is down; its disk has epoch %{epoch} of %{owner}", zh: "%{node} 已停机；它的磁盘上是 %{owner} 的纪元 %{epoch}" }

@@ -1,7 +1,6 @@
 //! [`Entry`]: one entry of a log, which looks the same in its slot and in a message.
 
-use crate::figure::drawing::{Align, Fill, Font, Ink, Item, Shape};
-use crate::figure::face::parts::cross;
+use crate::figure::drawing::{Align, Fill, Font, Ink, Item, Shape, TextLine};
 use crate::layout::Point;
 use crate::{Rect, Text, Tone};
 use consistory_kernel::ProcessId;
@@ -38,7 +37,7 @@ pub struct Entry {
     pub is_committed: bool,
     /// Whether a client has requested it, unlike a no-op.
     pub is_requested: bool,
-    /// Whether it will never be committed. It is crossed out.
+    /// Whether it will never be committed. It is struck through.
     pub is_lost: bool,
     commands: Vec<Text>,
     epochs: Vec<Text>,
@@ -114,14 +113,15 @@ impl Entry {
             item.shapes.push(Shape { fill: Some((tone, 0.1)), dashes: Some("4 3"), ..shape.stroked(tone, 1.4) });
             tone
         };
-        if self.is_lost {
-            let radius = (0.17 * rect.height).clamp(4.0, 9.0);
-            let corner = Point { x: rect.width / 2.0 - 0.7 * radius, y: 0.3 * radius - rect.height / 2.0 };
-            item.shapes.push(Shape::circle(corner, radius).filled(Ink::Card).stroked(Ink::Tone(Tone::Bad), 1.3));
-            item.shapes.push(cross(Rect::square(corner, 0.4 * radius), 1.7));
-        }
         if rect.height >= Font::BOLD.size {
             self.write(&mut item, label, ink, translate);
+        }
+        if self.is_lost {
+            remark_on(&mut item, &[translate(&Text::key("figure.discarded"))]);
+            outline_in_red(&mut item);
+            let line = item.texts.first().map_or(rect.centred(), TextLine::bounds).expanded(2.0);
+            let ends = [line.left(), line.right()].map(|x| Point { x, ..line.centre });
+            item.shapes.push(Shape::line(&ends, Ink::Tone(Tone::Bad), 1.6));
         }
         item
     }
@@ -143,7 +143,7 @@ impl Entry {
             EntryLabel::Command | EntryLabel::Epoch => (&self.commands[..], &[][..]),
         };
         let rect = item.bounds;
-        let room = rect.width - PADDING - 0.08 * rect.width;
+        let room = rect.width - 1.5 * PADDING - 0.08 * rect.width;
         let first = wordings(first);
         let size =
             (rect.width / 4.8).max((rect.width / 2.9).min(14.0)).min(0.55 * rect.height).floor().clamp(12.0, 19.0);
@@ -158,7 +158,7 @@ impl Entry {
         let (text, font) = first.iter().find_map(fitting).unwrap_or_else(shortest);
         // Whether a line is shown must not depend on its digits.
         let fits_below = |text: &String| {
-            Font::REGULAR.width(&text.replace(|digit: char| digit.is_ascii_digit(), "0")) <= rect.width - 1.5 * PADDING
+            Font::REGULAR.width(&text.replace(|digit: char| digit.is_ascii_digit(), "0")) <= rect.width - 2.5 * PADDING
         };
         let below = wordings(second).into_iter().find(fits_below);
         match below.filter(|_| rect.height >= TWO_LINES_HEIGHT) {
@@ -168,13 +168,41 @@ impl Entry {
     }
 }
 
-/// Writes a remark on the item of an entry, in place of its second line, if there is room.
-pub(super) fn remark_on(item: &mut Item, remark: String) {
-    let has_room =
-        item.bounds.height >= TWO_LINES_HEIGHT && Font::REGULAR.width(&remark) <= item.bounds.width - 2.0 * PADDING;
-    let Some(first) = item.texts.first().cloned().filter(|_| has_room) else { return };
+/// Writes the first of `wordings` that fits on the item of an entry, in place of its second line. Returns whether any does.
+pub(super) fn remark_on(item: &mut Item, wordings: &[String]) -> bool {
+    let fits =
+        |text: &&String| item.bounds.height >= TWO_LINES_HEIGHT && Font::REGULAR.width(text) <= item.bounds.width - 3.0;
+    let Some((remark, first)) = wordings.iter().find(fits).zip(item.texts.first().cloned()) else { return false };
     item.texts.clear();
-    write_two_lines(item, first.text, first.font, remark, first.ink);
+    write_two_lines(item, first.text, first.font, remark.clone(), first.ink);
+    true
+}
+
+/// Makes the outline and the second line of an entry red.
+pub(super) fn outline_in_red(item: &mut Item) {
+    let red = Ink::Tone(Tone::Bad);
+    for shape in item.shapes.iter_mut().filter(|shape| shape.stroke.is_some()) {
+        shape.stroke = Some((red, 1.6));
+    }
+    for line in item.texts.iter_mut().skip(1) {
+        line.ink = red;
+    }
+}
+
+/// Draws an empty slot that should have an entry.
+pub(super) fn missing_slot(key: &str, rect: Rect, word: String) -> Item {
+    let red = Ink::Tone(Tone::Bad);
+    let mut item = empty_slot(key, rect);
+    let outline = Shape::rounded(rect.centred().expanded(-0.6), radius(rect)).stroked(red, 1.4);
+    item.shapes = vec![Shape { dashes: Some("2 3"), ..outline }];
+    if let Some(font) = [14.0, 12.0]
+        .map(Font::sized)
+        .into_iter()
+        .find(|font| font.width(&word) <= rect.width - 2.0 && font.size < rect.height)
+    {
+        item.write(word, Point::default(), font, Align::Middle, red);
+    }
+    item
 }
 
 fn write_two_lines(item: &mut Item, first: String, font: Font, second: String, ink: Ink) {

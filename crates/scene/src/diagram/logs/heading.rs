@@ -46,7 +46,7 @@ impl<'c, 'a> Heading<'c, 'a> {
         if remark.is_none() {
             at.x = self.badge(at, area.right(), Font::bold(14.0)).map_or(at.x, |end| end + 10.0);
         }
-        let timer = self.discussed_timer();
+        let timer = if remark.is_some() { self.card.timer.as_ref() } else { self.discussed_timer() };
         if timer.is_some() {
             self.timer(Rect::from_top_left(at.x, at.y - 3.0, BAR.min(area.right() - at.x), 6.0));
             at.x += BAR + 7.0;

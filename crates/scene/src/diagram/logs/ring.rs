@@ -2,7 +2,7 @@
 
 use super::heading::{Heading, main_fact, paint_tags};
 use super::sides::{Side, Sides};
-use super::{Log, Logs, Slots, WIDE, pills};
+use super::{EntryLabel, Log, Logs, Slots, WIDE, pills};
 use crate::figure::Division;
 use crate::figure::canvas::{Canvas, Layer, as_length, whole};
 use crate::layout::{self, Point};
@@ -180,7 +180,10 @@ impl<'a> Ring<'a> {
         let count = most.min((logs.end().max(logs.last_index + 1) - logs.first_index).max(3)).max(1);
         // All cards show the same indices, unless one would then show no entry.
         let last = log.entries.last().map_or(0, |entry| entry.index);
-        let slots = Slots::new(logs, line, count, logs.end().min(last + count));
+        let mut slots = Slots::new(logs, line, count, logs.end().min(last + count));
+        if slots.label == EntryLabel::CommandAndEpoch && !canvas.is_discussed("figure.words.last-entry") {
+            slots.label = EntryLabel::Command;
+        }
         slots.paint(canvas, logs, log, line);
         paint_tags(canvas, card, main_fact(&log.facts), rect);
         canvas.paths.entries = Some(Slots { pitch: slots.pitch.max(40.0), ..slots });

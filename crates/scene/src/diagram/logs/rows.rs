@@ -15,11 +15,11 @@ use consistory_kernel::ProcessId;
 /// The least height of a row, and the greatest in a wide and in a narrow view.
 const ROW_MIN: u8 = 20;
 const ROW_MAX: u8 = 90;
-const NARROW_ROW_MAX: u8 = 66;
+const NARROW_ROW_MAX: u8 = 70;
 /// The gap between two rows, in which messages are read: relative to a row's height, at least and at most.
 const GAP_RATIO: f64 = 0.68;
 const GAP_MIN: f64 = 20.0;
-const GAP_MAX: f64 = 62.0;
+const GAP_MAX: f64 = 68.0;
 /// The least height of a row with a large heading.
 const LARGE_ROW: f64 = 52.0;
 /// The least height of a row whose entries have the names of their clients.
@@ -28,13 +28,15 @@ const TAGGED_ROW: f64 = 58.0;
 const SEATS_GAP: f64 = 52.0;
 /// The least width of a view with a lane for the messages of clients on either side, and the width of that.
 const SIDE_LANE_FROM: f64 = 900.0;
-const SIDE_LANE: f64 = 48.0;
+const SIDE_LANE: f64 = 56.0;
+/// The width of that lane on a phone, where it is only on the right.
+const NARROW_LANE: f64 = 18.0;
 /// The least width of a view that has room for the facts beside the logs.
 const FACTS_FROM: f64 = 740.0;
 /// The least width of a card above which the status and two clients fit in one line.
 const STATUS_BESIDE_FROM: f64 = 820.0;
 /// The greatest width of the figure.
-const WIDTH_MAX: f64 = 1_220.0;
+const WIDTH_MAX: f64 = 1_200.0;
 
 /// The heights of the parts of the figure.
 #[derive(Clone, Copy)]
@@ -77,7 +79,8 @@ pub(super) fn paint(logs: &Logs, canvas: &mut Canvas<'_>, area: Rect) {
     let mut heights = candidates.find(|heights| rows.total(*heights) <= area.height).unwrap_or(rows.heights(ROW_MIN));
     let spare = (area.height - rows.total(heights)).max(0.0);
     heights.gap = (heights.gap + spare / as_length(logs.logs.len() + 3)).floor().min(GAP_MAX).max(heights.gap);
-    let left = area.centre.x + (rows.margin - rows.width) / 2.0;
+    let centred = area.centre.x + (rows.margin - rows.width) / 2.0;
+    let left = if rows.is_wide { centred } else { centred.min(area.left() + rows.margin + 3.0) };
     let total = rows.total(heights);
     rows.paint(canvas, Rect::from_top_left(left, area.centre.y - total / 2.0, rows.width, total), heights);
 }
@@ -87,14 +90,14 @@ impl<'a> Rows<'a> {
         let is_wide = width >= WIDE;
         let levels = as_length(logs.brackets.len() + usize::from(logs.chain.is_some()));
         let margin = levels * if is_wide { bracket::DEPTH } else { bracket::DEPTH_MIN };
-        let heading = if is_wide { (0.21 * width).clamp(186.0, 250.0) } else { 90.0 };
+        let heading = if is_wide { (0.21 * width).clamp(186.0, 250.0) } else { 89.0 };
         let facts = if logs.has_facts && width >= FACTS_FROM { (0.15 * width).clamp(140.0, 190.0) } else { 0.0 };
         let outside = if width >= SIDE_LANE_FROM {
             2.0 * SIDE_LANE
         } else if is_wide {
             32.0
         } else {
-            ((width - 350.0) / 3.0).clamp(0.0, 10.0)
+            ((width - 350.0) / 1.9).clamp(0.0, NARROW_LANE)
         };
         let width = (width - margin - outside).min(WIDTH_MAX).min(heading + facts + Slots::width_max(logs));
         let sides = Sides::of(logs, scene);
@@ -137,7 +140,11 @@ impl<'a> Rows<'a> {
     }
 
     fn status_height(&self, heights: Heights) -> f64 {
-        if self.logs.status.is_some() && !self.shares_band { heights.line + 2.0 } else { 0.0 }
+        if self.logs.status.is_some() && !self.shares_band {
+            heights.line + if heights.row >= TAGGED_ROW { 12.0 } else { 2.0 }
+        } else {
+            0.0
+        }
     }
 
     fn total(&self, heights: Heights) -> f64 {

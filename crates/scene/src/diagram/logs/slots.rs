@@ -1,6 +1,6 @@
 //! [`Slots`]: the part of the logs that is shown, and where each index is.
 
-use super::entry::{empty_slot, remark_on};
+use super::entry::{empty_slot, missing_slot, outline_in_red, remark_on};
 use super::{Entry, EntryLabel, Log, Logs};
 use crate::figure::canvas::{Canvas, whole};
 use crate::figure::drawing::{Ink, Item, Shape};
@@ -67,6 +67,8 @@ impl Slots {
     /// Draws a log's slots on its card, in the height of `line`.
     pub(super) fn paint(&self, canvas: &mut Canvas<'_>, logs: &Logs, log: &Log, line: Rect) {
         let mut described = Vec::new();
+        let is_down = canvas.sizing.scene.card(log.id).is_some_and(Card::is_down);
+        let marks_missing = !is_down && canvas.is_mentioned("figure.words.missing");
         for index in self.indices.clone() {
             let key = Entry::key(log.id, index);
             let rect = Rect { centre: Point { x: self.middle(index), ..line.centre }, width: self.width(), ..line };
@@ -82,6 +84,9 @@ impl Slots {
                         canvas.translate(&state)
                     ));
                     item
+                }
+                None if marks_missing && logs.committed(index).is_some() => {
+                    missing_slot(&key, rect, canvas.translate(&Text::key("figure.missing")))
                 }
                 None => empty_slot(&key, rect),
             };
@@ -99,14 +104,30 @@ impl Slots {
         let is_down = canvas.sizing.scene.card(log.id).is_some_and(Card::is_down);
         let committed = if entry.is_committed { None } else { logs.committed(entry.index) };
         let is_untold = committed.is_some_and(|committed| entry.is_copy_of(committed));
-        let shows_knowledge = is_untold && canvas.is_discussed("figure.words.knowledge");
-        let mut drawn = entry.clone().committed(entry.is_committed || is_untold && !shows_knowledge);
-        drawn.is_lost |= committed.is_some_and(|committed| !entry.has_command_of(committed));
-        let mut item = drawn.item(&Entry::key(log.id, entry.index), rect, self.label, canvas.translator());
-        if is_down {
+        let draw = |entry: &Entry| entry.item(&Entry::key(log.id, entry.index), rect, self.label, canvas.translator());
+        let word = |key| canvas.translate(&Text::key(key));
+        let is_lost = entry.is_lost || committed.is_some_and(|committed| !entry.has_command_of(committed));
+        let mut drawn = entry.clone();
+        drawn.is_lost = is_lost;
+        let mut item = draw(&drawn);
+        if is_untold {
+            let is_explained = !is_down
+                && canvas.is_discussed("figure.words.knowledge")
+                && remark_on(&mut item, &[word("figure.untold"), word("figure.untold-briefly")]);
+            if canvas.has_caption() && !is_explained {
+                item = draw(&drawn.committed(true));
+            }
+        } else if !entry.is_committed && !is_lost && canvas.is_mentioned("figure.words.conflict") {
+            let leaders = logs.logs.iter().filter(|other| leads(canvas, other));
+            if leaders.filter_map(|leader| leader.entry(entry.index)).any(|other| !entry.is_copy_of(other))
+                && !leads(canvas, log)
+            {
+                remark_on(&mut item, &[word("figure.conflicts")]);
+                outline_in_red(&mut item);
+            }
+        }
+        if is_down && !is_lost {
             item.fade();
-        } else if shows_knowledge {
-            remark_on(&mut item, canvas.translate(&Text::key("figure.untold")));
         }
         item
     }
@@ -140,6 +161,10 @@ impl Slots {
     }
 }
 
+fn leads(canvas: &Canvas<'_>, log: &Log) -> bool {
+    canvas.sizing.scene.card(log.id).is_some_and(|card| card.emphasis == Emphasis::Strong && !card.is_down())
+}
+
 /// Lets captions refer to an entry by its command, its epoch and its position.
 fn name(canvas: &mut Canvas<'_>, logs: &Logs, log: &Log, entry: &Entry, key: &str) {
     let position = Text::key("figure.entry").with("word", Arg::Word(logs.index_word));
@@ -149,9 +174,8 @@ fn name(canvas: &mut Canvas<'_>, logs: &Logs, log: &Log, entry: &Entry, key: &st
     let count = if logs.label == EntryLabel::Epoch { words.len() } else { 1 };
     let target = Target::Item(key.to_owned());
     // Of several entries, a word has the colour of the last, or of the leader's.
-    let leads =
-        canvas.sizing.scene.card(log.id).is_some_and(|card| card.emphasis == Emphasis::Strong && !card.is_down());
-    let rank = 2 + 2 * entry.index + u32::from(leads);
+
+    let rank = 2 + 2 * entry.index + u32::from(leads(canvas, log));
     for word in words[..count].iter().map(String::as_str).chain(position.split('|')) {
         canvas.vocabulary.add_ranked(word, entry.tone, rank, target.clone());
     }

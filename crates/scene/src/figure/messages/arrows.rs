@@ -2,7 +2,6 @@
 
 use super::tracks::Span;
 use super::{MessageContext, Track};
-use crate::diagram::Entry;
 use crate::figure::canvas::{as_length, whole};
 use crate::figure::face::parts::cross;
 use crate::figure::{Ink, Item, Shape};
@@ -33,14 +32,19 @@ pub(super) fn draw(tracks: &[Track], texts: &[Rect], cx: &MessageContext<'_>) ->
     item
 }
 
-/// Returns the route of a message, and between rows a parallel one for each further entry that it carries.
+/// Returns the route of a message, and between rows a parallel one for each further index that it is about.
 fn routes(track: &Track, cx: &MessageContext<'_>) -> Vec<Route> {
     let Some((columns, content)) = cx.diagram.paths.columns.as_ref().zip(track.message.content.as_ref()) else {
         return vec![track.route];
     };
-    let shown = content.entries.iter().filter(|entry| columns.slots.indices.contains(&entry.index));
-    let parallel = |entry: &Entry| {
-        let x = columns.slots.middle(entry.index) * cx.layout.scale;
+    let end = if content.is_open && track.loss.is_none() {
+        u32::MAX
+    } else {
+        content.entries.last().map_or(0, |last| last.index + 1)
+    };
+    let shown = content.index.max(columns.slots.indices.start)..end.min(columns.slots.indices.end);
+    let parallel = |index: u32| {
+        let x = columns.slots.middle(index) * cx.layout.scale;
         Route::straight(Point { x, ..track.route.at(0.0) }, Point { x, ..track.route.at(1.0) })
     };
     [track.route].into_iter().chain(shown.skip(1).map(parallel)).collect()

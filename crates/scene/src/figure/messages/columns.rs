@@ -12,8 +12,10 @@ use consistory_kernel::ProcessId;
 const LANE: f64 = 9.0;
 
 /// The least room beside the rows in which the messages of clients pass them, and the most that they use.
-const SIDE_MIN: f64 = 40.0;
+const SIDE_MIN: f64 = 14.0;
 const SIDE_MAX: f64 = 84.0;
+/// The least room in which they can also pass other clients.
+const SIDE_TO_PASS: f64 = 40.0;
 
 /// The geometry of the rows, in unscaled CSS pixels.
 #[derive(Clone, Debug, PartialEq)]
@@ -63,7 +65,7 @@ impl Columns {
                     None => {
                         rect.right()
                             - rect.height / 2.0
-                            - self.position(row) * rect.width / 16.0
+                            - self.position(row) * rect.width / 7.0
                             - distance.signum() * LANE / 4.0
                     }
                 };
@@ -83,6 +85,7 @@ impl Columns {
             route: Route::straight(Point { x, ..from.centre }, Point { x, ..to.centre }),
             arrow: Span { start: edges.start - reach, end: edges.end + reach },
             travel: if has_entries { Span::WHOLE } else { edges },
+            stop: edges.end,
             rest: (!is_routine).then_some(if outer == flight.from { edges.start + beside } else { edges.end - beside }),
         })
     }
@@ -91,13 +94,12 @@ impl Columns {
         as_length(self.rows.iter().position(|other| *other == row).unwrap_or(0))
     }
 
-    /// Returns the edge of a slot below a pill that is furthest from the boundaries, or else the middle of the pill.
+    /// Returns the last edge of a slot below a pill that is not a boundary, or else the middle of the pill.
     fn edge_below(&self, pill: Rect) -> f64 {
         let edges = (self.slots.indices.start..=self.slots.indices.end).map(|index| self.slots.edge(index));
-        let below = edges.filter(|x| (x - pill.centre.x).abs() <= pill.width / 2.0 - LANE);
-        let clearance =
-            |x: &f64| self.boundaries.iter().map(|line| (line.centre.x - x).abs()).fold(f64::INFINITY, f64::min);
-        below.max_by(|one, other| clearance(one).total_cmp(&clearance(other))).unwrap_or(pill.centre.x)
+        let mut below = edges.filter(|x| (x - pill.centre.x).abs() <= pill.width / 2.0 - LANE);
+        let is_free = |x: &f64| self.boundaries.iter().all(|line| (line.centre.x - x).abs() > LANE);
+        below.rfind(is_free).unwrap_or(pill.centre.x)
     }
 
     /// Returns the end of a message beside which it is read.
@@ -132,29 +134,33 @@ fn side_course(client: ProcessId, row: ProcessId, is_response: bool, layout: &La
     let pill = layout.rect(client)?;
     let row = layout.rect(row)?;
     let room = layout.width - row.right();
-    if room < SIDE_MIN * layout.scale {
+    let indent = row.right() - pill.right();
+    let is_last = indent < 1.0;
+    if room < layout.scale * if is_last { SIDE_MIN } else { SIDE_TO_PASS } {
         return None;
     }
-    let out = room.min(SIDE_MAX * layout.scale);
-    let start = Point { x: row.right() + 2.0, y: row.centre.y + if is_response { -0.1 } else { 0.1 } * row.height };
-    let indent = row.right() - pill.right();
-    // A client that has others to its right is reached from below.
-    let [near, end] = if indent < 1.0 {
-        [out, 3.0].map(|x| Point { x: pill.right() + x, ..pill.centre })
+    let out = (room - 2.0).min(SIDE_MAX * layout.scale);
+    // A client that has others to its right has the inner way, and is reached from below.
+    let drop = if is_last { 0.15 } else { -0.25 } + if is_response { 0.0 } else { 0.12 };
+    let start = Point { x: row.right() + 2.0, y: row.centre.y + drop * row.height };
+    let mut curve = if is_last {
+        let [near, end] = [out, 3.0].map(|x| Point { x: pill.right() + x, ..pill.centre });
+        [start, Point { x: start.x + out, ..start }, near, end]
     } else {
         let end = Point { x: pill.right() - pill.height, y: pill.bottom() + 3.0 };
-        [Point { x: row.right() + 0.6 * out + 0.4 * indent, y: end.y + 0.25 * pill.height }, end]
+        let near = Point { x: row.right() + 0.5 * out + 0.4 * indent, y: end.y + 0.1 * pill.height };
+        [start, Point { x: start.x + 0.1 * out, y: start.y - 0.5 * row.height }, near, end]
     };
-    let mut curve = [start, Point { x: start.x + out, ..start }, near, end];
     if !is_response {
         curve.reverse();
     }
     let travel = Span { start: 0.08, end: 0.92 };
-    let rest = if indent < 1.0 { 0.5 } else { 0.86 };
+    let rest = if is_last { 0.36 } else { 0.88 };
     Some(Course {
         route: Route::along(curve),
         arrow: Span::WHOLE,
         travel,
+        stop: 1.0,
         rest: Some(if is_response { rest } else { 1.0 - rest }),
     })
 }

@@ -14,6 +14,8 @@ use consistory_kernel::{MessageId, Time};
 const LABELS_MAX: usize = 10;
 /// The length of a level arrow that its label must leave visible, in CSS pixels.
 const VISIBLE_MIN: f64 = 20.0;
+/// The least distance between a label on its route and the sides of the view, in CSS pixels.
+const EDGE: f64 = 6.0;
 /// The parts of its width by which a label may be moved sideways.
 const SHIFTS: [f64; 4] = [-0.2, 0.2, -0.42, 0.42];
 /// The number of places along a route that are tried.
@@ -109,7 +111,7 @@ pub(super) fn settle(
         still.name_entries(tracks, kind);
     }
 
-    let obstacles = [texts, &still.taken[fixed..]].concat();
+    let obstacles = [texts, &crosses, &still.taken[fixed..]].concat();
     for track in tracks.iter_mut().filter(|track| track.token.is_none()) {
         track.is_dot = true;
         track.place = Some(dot_place(track, time, &obstacles));
@@ -156,7 +158,7 @@ impl Still<'_> {
         let bounds = token.bounds;
         let moved = |point: Point, shift: f64| {
             let x = point.x + shift * bounds.width;
-            Point { x: x.min(view.right() - 1.0 - bounds.right()).max(1.0 - bounds.left()), ..point }
+            Point { x: x.min(view.right() - EDGE - bounds.right()).max(EDGE - bounds.left()), ..point }
         };
         let is_free = |place: &Point| self.is_free(bounds.translated(*place));
         let mut places =
@@ -237,7 +239,10 @@ impl Still<'_> {
                 .into_iter()
                 .map(|(x, y)| size.translated(Point { x, y }));
             if let Some(rect) = sides.find(|rect| {
-                self.is_free(*rect) && self.is_off_boundaries(rect.expanded(3.0)) && self.is_off_lines(*rect, tracks)
+                self.is_free(*rect)
+                    && rect.right() + EDGE <= self.view().right()
+                    && self.is_off_boundaries(rect.expanded(3.0))
+                    && self.is_off_lines(*rect, tracks)
             }) {
                 let mut item = Item::new("name", rect);
                 item.write(track.name.clone(), rect.centre, font, Align::Middle, Ink::Tone(track.tone()));

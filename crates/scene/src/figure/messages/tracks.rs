@@ -83,6 +83,8 @@ pub(super) struct Course {
     pub(super) arrow: Span,
     /// The part along which the message moves.
     pub(super) travel: Span,
+    /// The part at which it ends if it is lost on arrival.
+    pub(super) stop: f64,
     /// The part at which it slows down halfway through its flight, and stands in a still picture.
     pub(super) rest: Option<f64>,
 }
@@ -224,17 +226,17 @@ impl Track {
                 .or_else(|| own_route(flight, &name, cx))?;
             // A dot stops short of the arrowhead.
             let end = (1.0 - 1.4 * layout.glyph() / route.length().max(1.0)).max(0.5);
-            Some(Course { route, arrow: Span::WHOLE, travel: Span { start: START, end }, rest: None })
+            Some(Course { route, arrow: Span::WHOLE, travel: Span { start: START, end }, stop: 1.0, rest: None })
         };
         let in_column = paths.columns.as_ref().and_then(|columns| columns.course(message, is_background, layout));
         let mut course = in_column.or_else(along_route)?;
         let loss = matches!(flight.fate, Fate::Doomed { .. }).then(|| {
             let on_the_way =
-                if course.rest.is_some() { course.arrow.end } else { course.part(flight.progress(Time::MAX)).max(0.5) };
+                if course.rest.is_some() { course.stop } else { course.part(flight.progress(Time::MAX)).max(0.5) };
             crossing(&course.route, cx.partition).unwrap_or(on_the_way)
         });
         let is_futile = message.delivery == Delivery::Pending && paths.crashed.contains(&flight.to) && !is_background;
-        let loss = loss.or(is_futile.then_some(course.arrow.end));
+        let loss = loss.or(is_futile.then_some(course.stop));
         if let Some(loss) = loss {
             course.travel = Span { start: course.travel.start.min(loss / 2.0), end: loss };
             course.rest = course.rest.filter(|rest| *rest < loss);
@@ -286,6 +288,14 @@ fn toward_partition(flight: &Flight, cx: &MessageContext<'_>) -> Option<Route> {
     }
     let from = cx.layout.rect(flight.from)?.expanded(DOT);
     let to = cx.layout.rect(flight.to)?.centre;
+    // A receiver that is behind another would get the same line.
+    let is_hidden = |(id, card): &(ProcessId, Rect)| {
+        *id != flight.to
+            && *id != flight.from
+            && (1..SAMPLES).any(|step| card.contains(from.centre.toward(to, f64::from(step) / f64::from(SAMPLES))))
+    };
+    let turn = if cx.layout.boxes().any(is_hidden) { 0.16 } else { 0.0 };
+    let to = Point { x: to.x - turn * (to.y - from.centre.y), y: to.y + turn * (to.x - from.centre.x) };
     let route = Route::straight(from.edge_toward(to), to);
     let end = crossing(&route, cx.partition)?;
     let mut points = (1..=SAMPLES).map(|step| route.at(end * f64::from(step) / f64::from(SAMPLES)));

@@ -175,9 +175,11 @@ impl Browser {
         });
     }
 
-    /// Waits for an element without a role, which matches `selector` and has `text`, and moves the pointer onto it.
+    /// Waits for an element without a role, which matches `selector` and has `text` or that SVG title, and moves the pointer
+    /// onto it.
     pub fn point_at(&self, selector: &str, text: &str) {
-        let script = "const element = [...document.querySelectorAll(arguments[0])].find((one) => one.textContent === arguments[1]);
+        let script = "const element = [...document.querySelectorAll(arguments[0])]
+              .find((one) => (one.querySelector('title') ?? one).textContent === arguments[1]);
             const box = element?.getBoundingClientRect();
             return box ? [box.left + box.width / 2, box.top + box.height / 2].map(Math.round) : null;";
         let [x, y] = self.wait_until(format!("“{text}” in {selector}"), || {

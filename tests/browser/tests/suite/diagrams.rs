@@ -18,10 +18,12 @@ const ILLEGIBLE: &str = r"
     const boxes = [...document.querySelectorAll('.card, .client')].map((card) => ['a card', card.getBoundingClientRect()]);
     for (const text of texts) {
       const name = `“${text.textContent}”`;
-      const size = parseFloat(getComputedStyle(text).fontSize) * text.getScreenCTM().a;
-      const { left, right, top, height } = text.getBoundingClientRect();
-      // The line box is taller than the letters.
-      const box = { left: left + 1, right: right - 1, top: top + (height - size) / 2 + 1, bottom: top + (height + size) / 2 - 1 };
+      const { a, b } = text.getScreenCTM();
+      const size = parseFloat(getComputedStyle(text).fontSize) * Math.hypot(a, b);
+      const { left, right, top, bottom, width, height } = text.getBoundingClientRect();
+      // The line box is taller than the letters. Some texts run upwards.
+      const [x, y] = Math.abs(b) > Math.abs(a) ? [(width - size) / 2 + 1, 1] : [1, (height - size) / 2 + 1];
+      const box = { left: left + x, right: right - x, top: top + y, bottom: bottom - y };
       if (size < 11.9) found.push(`${name} is ${size} px`);
       if (box.left < view.left || box.right > view.right || box.bottom > view.bottom) found.push(`${name} leaves the view`);
       for (const [other, { left, right, top, bottom }] of boxes) {
@@ -81,7 +83,7 @@ pub(crate) fn diagram_is_drawn_described_and_selectable(engine: Engine) {
     browser.click_in_place();
     let selected = || read("document.querySelector('.card-selected text')?.textContent ?? null");
     browser.wait_until("n3 to be selected", || (selected() == json!("n3")).then_some(()));
-    browser.point_at("[data-process='6'] text", "term 2");
+    browser.point_at("[data-process='6'] g", "no-op, term 2");
     browser.click_in_place();
     page.show_panel("Details");
     wait_for_text(&browser, ".answer summary", "ntry 4");

@@ -64,7 +64,7 @@ pub(crate) fn dragging_between_lanes_sends_a_message(engine: Engine) {
     wait_for_diagram(&browser, "n3: b: 2 [1 0 1]");
     drag(second, second);
     wait_for_diagram(&browser, "n2: c: 1 [0 1 0]");
-    assert_eq!(browser.execute("return document.querySelector('.wall')", &[]), json!(null));
+    assert_eq!(browser.execute("return document.querySelector('.wall path')", &[]), json!(null));
     page.assert_no_errors();
 }
 

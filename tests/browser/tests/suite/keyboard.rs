@@ -310,8 +310,7 @@ fn deliver_focused_message(keyboard: &Keyboard) {
     let (browser, page) = (keyboard.browser(), keyboard.page);
     page.set_fragment("#/p/raft/start?t=175ms");
     show_panel(keyboard, "Messages");
-    // The button's name starts with the message's one-letter symbol.
-    press(keyboard, "button", "VRequestVote*");
+    press(keyboard, "button", "RequestVote*");
     // The toolbar is hidden, and cannot be focused, until a frame has placed it.
     let focus = "const button = document.querySelector('.message-toolbar button');
         button?.focus();

@@ -55,15 +55,15 @@ pub(crate) fn menus_open_without_popovers(engine: Engine) {
     // Open one node's menu, then another's without closing the first.
     page.click_on_card("n2", "More actions for n2");
     wait_for_menus(&browser, &["Node n2"]);
-    page.click_on_card("n5", "More actions for n5");
-    wait_for_menus(&browser, &["Node n5"]);
+    page.click_on_card("n1", "More actions for n1");
+    wait_for_menus(&browser, &["Node n1"]);
     browser.press_key(&Key::Escape);
     wait_for_menus(&browser, &[]);
     let focused = browser.execute("return document.activeElement.getAttribute('aria-label')", &[]);
-    assert_eq!(focused, json!("More actions for n5"), "{engine:?}");
-    page.click_on_card("n5", "More actions for n5");
+    assert_eq!(focused, json!("More actions for n1"), "{engine:?}");
+    page.click_on_card("n1", "More actions for n1");
     browser.click("button", "Crash and lose disk");
-    page.wait_for_role("n5", "Crashed");
+    page.wait_for_role("n1", "Crashed");
     page.assert_no_errors();
 }
 

@@ -34,7 +34,8 @@ impl PartialEq for LinkedTextProps {
 /// Renders a plain text, such as a step of a walkthrough.
 pub(crate) fn linked_sentence(text: &str) -> Html {
     let html = text.replace('&', "&amp;").replace('<', "&lt;").replace('>', "&gt;");
-    let render: fn(&str) -> Html = |html| Html::from_html_unchecked(html.to_owned().into());
+    // Yew removes raw HTML by counting its top-level nodes, and a browser's translation replaces those that are text.
+    let render: fn(&str) -> Html = |html| Html::from_html_unchecked(format!("<span>{html}</span>").into());
     html! { <LinkedText {html} {render} /> }
 }
 

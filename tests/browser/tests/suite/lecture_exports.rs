@@ -68,8 +68,10 @@ pub(crate) fn walkthrough_exports_one_image_per_step(engine: Engine) {
         let (_, drawn) = svg.split_once("</desc>").expect("a description");
         assert!(svg.contains("width=\"960\" height=\"720\""), "step {number}");
         assert!(svg.contains("@font-face"), "step {number} lacks its font");
-        for text in [&format!(">Step {number} of 5<"), sentence, &format!(">Virtual time {time} ms<")] {
-            assert!(drawn.contains(text), "step {number} lacks {text}");
+        // Linked words are elements of their own.
+        let words: String = drawn.split('<').filter_map(|part| Some(part.split_once('>')?.1)).collect();
+        for text in [&format!("Step {number} of 5 · Virtual time {time} ms"), sentence] {
+            assert!(words.contains(text), "step {number} lacks {text}");
         }
         assert_eq!(drawn.contains("n4: Leader"), has_leader, "step {number}");
     }

@@ -280,7 +280,7 @@ figure.minority: { en: "%{count} of %{total}: no majority", zh: "%{count}/%{tota
 figure.words.partition: { en: "partition|partitioned|isolated", zh: "网络分区|分区|隔离" }
 figure.words.range: { en: "to|–", zh: "至|到|–" }
 figure.words.everyone: { en: "all|every|each|both|other|others|majority|quorum|servers|nodes|replicas|logs|acceptors|brokers|voters|histories", zh: "所有|全部|每个|每台|各|都|其他|其余|多数|法定人数" }
-figure.words.timers: { en: "timer|timeout|times out|timed out|time out|expires|expired|heartbeat|lease|behind|lagged", zh: "计时器|定时器|超时|到期|过期|心跳|租约|落后" }
+figure.words.timers: { en: "timer|timeout|times out|timed out|time out|expires|expired|heartbeat|lease|behind|lagged", zh: "计时器|超时|到期|过期|心跳|租约|落后" }
 figure.words.knowledge: { en: "learn|learned|know|known|told|followers deliver|Ack for|own high watermark|dashed", zh: "得知|知道|获知|才知|也交付|Ack 沿|虚线" }
 figure.words.missing: { en: "lack|lacks|lacked|gap|missing", zh: "缺少|缺了|空缺|空洞" }
 figure.words.conflict: { en: "differ|differs|conflict|conflicting", zh: "不同|不一致|冲突" }

@@ -193,7 +193,8 @@ fn a_message_is_its_own_label_and_leaves_from_its_role() {
     let mut labels: Vec<&str> = layer.labels.iter().map(|label| &*label.text).collect();
     labels.sort_unstable();
     labels.dedup();
-    assert_eq!(labels, ["Accept 1.n1: 7", "✓ Accepted 1.n1: 7"]);
+    // A response without room for its whole label has its outcome.
+    assert_eq!(labels, ["Accept 1.n1: 7", "✓", "✓ Accepted 1.n1: 7"]);
     assert_eq!(layer.labels.iter().map(|label| label.messages.len()).sum::<usize>(), 8, "a label stands for each dot");
     for label in &layer.labels {
         let route = layer.track(label.messages[0]).expect("a track").route;

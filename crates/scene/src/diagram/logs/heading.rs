@@ -211,20 +211,23 @@ impl<'c, 'a> Heading<'c, 'a> {
     }
 }
 
-/// Draws a node's faults, and a fact, as tags on the top edge of its card.
-pub(super) fn paint_tags(canvas: &mut Canvas<'_>, card: &Card, fact: Option<&Remark>, rect: Rect) {
+/// Draws a node's faults, and a fact, as tags on the top edge of its card. Returns where that edge is free again.
+pub(super) fn paint_tags(canvas: &mut Canvas<'_>, card: &Card, fact: Option<&Remark>, rect: Rect) -> f64 {
     let faults = card.health.labels().into_iter().map(|fault| Remark::new(fault.text, Tone::Bad));
     let mut left = rect.left() + 8.0;
+    let mut free = rect.left();
     for remark in faults.chain(fact.cloned()) {
         let text = canvas.translate(&remark.text);
         let item = tag(text.clone(), remark.tone, left, rect.top() - 3.0);
         left = item.bounds.right() + 3.0;
         if item.bounds.right() <= canvas.view().right() {
+            free = left + 3.0;
             canvas.cover(item.bounds);
             canvas.add_to_face(card.id, Item { key: format!("tag/{}", remark.text.key), ..item });
         }
         canvas.describe(text);
     }
+    free
 }
 
 /// Returns the fact that a card shows if it has room for only one.

@@ -144,8 +144,10 @@ impl<'a> Ring<'a> {
                 // Below a line, the title and the clients are at the far edge, out of the way of the messages that end there.
                 let skipped = if is_reversed(*own, rest) { 0.5 * size.gap } else { head };
                 inner = Rect::from_top_left(inner.left(), inner.top() + skipped, inner.width, inner.height - head);
-                if is_reversed(*own, rest) && side.logs.len() <= 2 && inner.height >= size.height {
-                    inner = Rect::from_top_left(inner.left(), inner.top() + 0.3 * size.gap, inner.width, size.height);
+                let spare = inner.height - skipped + 0.4 * size.gap - size.height;
+                if is_reversed(*own, rest) && side.logs.len() <= 2 && spare >= 0.0 {
+                    let top = inner.top() + spare.min(0.3 * size.gap);
+                    inner = Rect::from_top_left(inner.left(), top, inner.width, size.height);
                 } else if is_reversed(*own, rest) {
                     inner = Rect::from_top_left(inner.left(), inner.top(), inner.width, inner.height - skipped);
                 }

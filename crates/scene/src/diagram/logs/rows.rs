@@ -169,10 +169,14 @@ impl<'a> Rows<'a> {
             let own = line(top, self.side_height(side, heights));
             pills::paint(canvas, self.logs, &side.others, own, heights.pill);
             top += self.band(&side.others, heights);
-            let labels = line(top, heights.line);
+            let mut labels = line(top, heights.line);
             top += heights.line;
-            for log in &side.logs {
-                self.paint_row(canvas, log, line(top, heights.row), &slots);
+            for (position, log) in side.logs.iter().enumerate() {
+                let free = self.paint_row(canvas, log, line(top, heights.row), &slots);
+                // The tags of the first row reach into the line of labels.
+                if position == 0 {
+                    labels = Rect::from_top_left(free, labels.top(), labels.right() - free, labels.height);
+                }
                 top += heights.row + heights.gap;
             }
             let size = if heights.line > 20.0 { 15.0 } else { 12.0 };
@@ -231,8 +235,9 @@ impl<'a> Rows<'a> {
         Slots::new(self.logs, room, count, self.logs.end() + u32::from(moves && count > 2))
     }
 
-    fn paint_row(&self, canvas: &mut Canvas<'_>, log: &Log, rect: Rect, slots: &Slots) {
-        let Some(card) = canvas.sizing.scene.card(log.id) else { return };
+    /// Draws a row, and returns where its tags end.
+    fn paint_row(&self, canvas: &mut Canvas<'_>, log: &Log, rect: Rect, slots: &Slots) -> f64 {
+        let Some(card) = canvas.sizing.scene.card(log.id) else { return rect.left() };
         let padding = if self.is_wide { 20.0 } else { 7.0 };
         let area = Rect::from_top_left(
             padding - rect.width / 2.0,
@@ -289,7 +294,7 @@ impl<'a> Rows<'a> {
                 canvas.add_to_face(log.id, item);
             }
         }
-        paint_tags(canvas, card, main_fact(&log.facts), rect);
+        paint_tags(canvas, card, main_fact(&log.facts), rect)
     }
 
     /// Draws the seats of the first two quorums below the logs.

@@ -134,6 +134,8 @@ impl Slots {
 
     /// Puts the name of each waiting client on the entry of `log` that it waits for.
     pub(super) fn tag_requests(&self, canvas: &mut Canvas<'_>, log: &Log, line: Rect) {
+        let Some(card) = canvas.card(log.id) else { return };
+        let y = (line.top() - 4.0).max(card.top() + 7.5);
         for client in &canvas.sizing.scene.clients {
             let Some(operation) = client.operations.last().filter(|last| last.state == OperationState::Pending) else {
                 continue;
@@ -142,7 +144,7 @@ impl Slots {
             let is_requested = |entry: &&Entry| entry.words(canvas.translator()).first() == Some(&command);
             let awaited = log.entries.iter().rfind(is_requested).filter(|entry| !entry.is_committed);
             if let Some(entry) = awaited.filter(|entry| self.indices.contains(&entry.index)) {
-                let item = tag(client.name.clone(), Tone::Client, self.edge(entry.index) + 3.0, line.top() - 4.0);
+                let item = tag(client.name.clone(), Tone::Client, self.edge(entry.index) + 3.0, y);
                 let key = format!("request/{}", entry.index);
                 if canvas.find(&key.as_str().into()).is_none() {
                     canvas.add_to_face(log.id, Item { key, ..item });

@@ -131,7 +131,7 @@ impl Partition {
             [(0.0, view.height), (view.width, view.height), (0.0, 0.0), (view.width, 0.0)].map(|(x, y)| Point { x, y });
         let is_free = |rect: &Rect| {
             let mut others = layout.boxes().map(|(_, card)| card).chain(texts).copied().chain([layout.buttons()]);
-            others.all(|other| rect.gap(other) >= if self.is_straight { 12.0 } else { 0.0 })
+            others.all(|other| rect.gap(other) >= if self.is_straight { 3.0 } else { 0.0 })
         };
         on_lines.chain(&corners).map(|point| Rect { centre: inside.nearest(*point), ..size }).find(is_free)
     }

@@ -125,7 +125,7 @@ fn names_take_a_second_line_then_rotate_then_thin_out() {
         (names.len(), names[1].1.at.y > names[0].1.at.y, names[0].1.is_rotated)
     };
     assert_eq!(
-        [5, 7, 16, 32].map(arranged),
-        [(5, false, false), (7, true, false), (16, false, true), (16, false, true)]
+        [5, 8, 16, 32].map(arranged),
+        [(5, false, false), (8, true, false), (16, false, true), (16, false, true)]
     );
 }

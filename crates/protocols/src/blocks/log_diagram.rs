@@ -64,6 +64,20 @@ impl<P: Spec> LogSource<P> {
     }
 }
 
+/// Gives each log its seats and its facts, and reserves the room for them.
+pub(crate) fn annotate<S: IntoIterator<Item = Seats>>(
+    logs: &mut Logs,
+    seats: impl Fn(&Logs, &Log) -> S,
+    facts: impl Fn(ProcessId) -> Vec<Remark>,
+) {
+    logs.has_facts = true;
+    let all: Vec<S> = logs.logs.iter().map(|log| seats(logs, log)).collect();
+    for (log, own) in logs.logs.iter_mut().zip(all) {
+        log.seats.extend(own);
+        log.facts = facts(log.id);
+    }
+}
+
 /// Returns the diagram of logs that are filled by an elected leader. A run that hardly fills them is about the election.
 pub(crate) fn elected(logs: Logs) -> Diagram {
     let is_election = logs.last_index <= logs.first_index && logs.logs.len() > 2;

@@ -38,12 +38,7 @@ pub(super) fn diagram(cx: &DiagramContext<'_, Raft>) -> Diagram {
     let world = cx.world;
     let mut logs = SOURCE.logs(cx, nodes(world));
     logs.voters = nodes(world).collect();
-    logs.has_facts = true;
-    let seats: Vec<_> = logs.logs.iter().map(|log| seats(world, &logs, log)).collect();
-    for (log, seats) in logs.logs.iter_mut().zip(seats) {
-        log.seats.extend(seats);
-        log.facts = facts(world, log.id);
-    }
+    log_diagram::annotate(&mut logs, |logs, log| seats(world, logs, log), |id| facts(world, id));
     let mut leaders: Vec<_> = alive(world).filter(|(_, node)| matches!(node.role, Role::Leader { .. })).collect();
     leaders.sort_by_key(|(_, node)| core::cmp::Reverse(node.term()));
     logs.boundaries = leaders.into_iter().map(|(id, node)| boundary(id, node.commit)).collect();

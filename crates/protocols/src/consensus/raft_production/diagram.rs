@@ -34,12 +34,7 @@ pub(super) fn diagram(cx: &DiagramContext<'_, RaftProduction>) -> Diagram {
     let shown = cx.selected.or(leader(world).map(|(id, _)| id)).or_else(most_recent).unwrap_or(ProcessId(0));
     let shown = members(world, shown);
     let mut logs = SOURCE.logs(cx, nodes(world));
-    logs.has_facts = true;
-    let seats: Vec<_> = logs.logs.iter().map(|log| seats(world, &logs, log)).collect();
-    for (log, seats) in logs.logs.iter_mut().zip(seats) {
-        log.seats = seats;
-        log.facts = facts(world, log.id, shown);
-    }
+    log_diagram::annotate(&mut logs, |logs, log| seats(world, logs, log), |id| facts(world, id, shown));
     logs.brackets = brackets(cx, shown);
     if !shown.is_joint() && nodes(world).all(|id| members(world, id).voting() == shown.voting()) {
         logs.voters = shown.voters.to_vec();

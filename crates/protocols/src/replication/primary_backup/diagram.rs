@@ -28,16 +28,12 @@ const SOURCE: LogSource<PrimaryBackup> = LogSource {
 pub(super) fn diagram(cx: &DiagramContext<'_, PrimaryBackup>) -> Diagram {
     let world = cx.world;
     let mut logs = SOURCE.logs(cx, nodes(world));
-    logs.has_facts = true;
     let has_read = log_diagram::has_recent_read(cx, |op| matches!(op, kv::Op::Read(_)));
-    let seats: Vec<_> = logs.logs.iter().map(|log| seats(world, &logs, log)).collect();
-    for (log, seats) in logs.logs.iter_mut().zip(seats) {
-        log.seats.extend(seats);
-        if has_read {
-            log.facts.extend(world.node(log.id).and_then(|node| log_diagram::store_summary(&node.store)).map(detail));
-        }
-        log.facts.extend(fence(world, log.id).or_else(|| lease(world, log.id)));
-    }
+    let facts = |id| {
+        let store = world.node(id).filter(|_| has_read).and_then(|node| log_diagram::store_summary(&node.store));
+        store.map(detail).into_iter().chain(fence(world, id).or_else(|| lease(world, id))).collect()
+    };
+    log_diagram::annotate(&mut logs, |logs, log| seats(world, logs, log), facts);
     let mut primaries: Vec<_> = alive(world).filter(|(_, node)| node.is_primary()).collect();
     primaries.sort_by_key(|(_, node)| core::cmp::Reverse(node.epoch()));
     let mut ends: Vec<_> = primaries.into_iter().map(|(id, node)| (id, node.acknowledged)).collect();

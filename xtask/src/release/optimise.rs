@@ -34,7 +34,8 @@ pub(crate) fn run() -> Result<Output> {
 fn optimise(main: &Path, chunks: &[PathBuf]) -> Result<PathBuf> {
     let optimised = main.with_extension("small");
     let mut main_command = Command::new(BINARYEN.program("wasm-opt"));
-    main_command.arg("-O3").arg(main).arg("-o").arg(&optimised);
+    // The instances of a generic function are nearly alike, and compress better next to each other.
+    main_command.args(["-O3", "--reorder-functions-by-name"]).arg(main).arg("-o").arg(&optimised);
     let mut chunks_command = Command::new("node");
     chunks_command.arg(repository::root().join("xtask/src/optimise.js")).arg(BINARYEN.file("index.js")).args(chunks);
     std::thread::scope(|threads| {

@@ -11,7 +11,7 @@ use crate::page::html::HtmlTemplate;
 use crate::page::webkit::pad_results;
 use crate::page::{SERVICE_WORKER, editor};
 use crate::release::loader::ChunkUsers;
-use crate::release::{PROTOCOL_PREFIX, optimise, split};
+use crate::release::{PROTOCOL_PREFIX, import_names, optimise, split};
 use crate::repository::{read_text, write};
 use crate::tools::{ESBUILD, ESBUILD_TARGET};
 use crate::{process, repository};
@@ -21,6 +21,7 @@ pub(crate) fn run(compiled: &Path) -> Result<ChunkUsers> {
     let chunk_users = split::run(compiled)?;
     let optimise::Output { script, wasm, mut chunks } = optimise::run()?;
     let wasm = pad_results(&wasm)?;
+    let (script, wasm) = import_names::shorten(&script, &wasm)?;
     for (_, bytes) in &mut chunks {
         *bytes = pad_results(bytes)?;
     }

@@ -9,6 +9,7 @@ mod archive;
 mod bundle;
 mod chunks;
 mod first_load;
+mod import_names;
 mod lazy_loads;
 mod lighthouse;
 mod limits;

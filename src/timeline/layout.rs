@@ -112,7 +112,8 @@ impl Cluster {
 
 /// Sorts items by the time of their mark, and then by its step.
 fn sort_by_time<T>(items: &mut [T], mark: fn(&T) -> &TimelineMark) {
-    items.sort_by_key(|item| (mark(item).time, mark(item).step));
+    // This compiles one sort for each type of key. `sort_by_key` would add one for each type of item to the first load.
+    items.sort_by_cached_key(|item| (mark(item).time, mark(item).step));
 }
 
 /// Returns the priority of a kind of mark. The lowest value leads a cluster.
@@ -144,7 +145,7 @@ pub(crate) fn cluster(
 ) -> Vec<Cluster> {
     let mut order: Vec<&TimelineMark> = marks.iter().collect();
     sort_by_time(&mut order, |mark| mark);
-    order.sort_by_key(|mark| rank(mark.kind));
+    order.sort_by_cached_key(|mark| rank(mark.kind));
     let mut clusters: Vec<Cluster> = Vec::new();
     for mark in order {
         let here = x_of(mark.time, span, width);

@@ -3,6 +3,7 @@
 //! A frame is a pure function of the scene, the figure, virtual time and the phases of the transitions. It allocates nothing
 //! once the buffers have grown.
 
+mod extent;
 mod items;
 mod sprites;
 
@@ -12,6 +13,7 @@ use consistory_kernel::{MessageId, ProcessId, Time};
 use consistory_scene::figure::{Face, Focus, Ink, Layout, Mark, MessageLayer, Track, Transition};
 use consistory_scene::layout::Point;
 use consistory_scene::{Fate, Flight, Rect, Scene};
+use extent::Extent;
 use items::{Converted, Placement};
 use sprites::{Kind, SpriteLayer};
 use wasm_bindgen::{JsCast, JsValue};
@@ -84,8 +86,10 @@ pub(crate) struct Painter {
     messages: Vec<PlacedMessage>,
     dash: JsValue,
     no_dash: JsValue,
-    /// The width of the canvas, in CSS pixels.
-    width: f64,
+    /// The part of the view that the canvas covers.
+    extent: Extent,
+    /// The width of the view in the latest frame, in CSS pixels.
+    view_width: f64,
     /// The font size relative to the default, with which strokes grow.
     scale: f64,
 }
@@ -110,7 +114,8 @@ impl Painter {
             messages: Vec::new(),
             dash: js_sys::Array::of2(&JsValue::from(3), &JsValue::from(3)).into(),
             no_dash: js_sys::Array::new().into(),
-            width: 0.0,
+            extent: Extent::NONE,
+            view_width: 0.0,
             scale: 1.0,
         })
     }
@@ -163,8 +168,8 @@ impl Painter {
 
     /// Paints a frame.
     pub(crate) fn paint(&mut self, frame: &Frame<'_>) {
-        self.fit(frame);
         self.place_messages(frame);
+        self.fit(frame);
         if self.messages.len() > DETAILS_MAX {
             self.show_sprites();
         } else {
@@ -179,20 +184,20 @@ impl Painter {
         self.paint_selection(frame.selected);
     }
 
-    /// Clears the canvas, and makes it as wide as what is painted on it. Without a GPU, each frame copies all of its pixels.
+    /// Clears the canvas, and makes it cover what is painted on it.
     fn fit(&mut self, frame: &Frame<'_>) {
         let layout = frame.layout;
-        let is_unbounded = frame.dragged.is_some() || self.layer.tracks.len() < frame.scene.flights.len();
-        let right = layout.boxes().map(|(_, rect)| rect.right()).fold(self.layer.right(), f64::max);
-        let needed = if is_unbounded { layout.width } else { (right + 3.0 * layout.glyph()).ceil() };
-        // Resizing is slow too, so the canvas shrinks only with the view.
-        let width = self.width.max(needed).min(layout.width);
-        if width.to_bits() != self.width.to_bits() {
-            self.width = width;
-            // The value is always valid.
-            let _ = self.canvas.style().set_property("width", &format!("{width:.2}px"));
+        let extent = self.extent_for(frame);
+        if extent != self.extent {
+            // These values are always valid.
+            let _ = self.canvas.style().set_property("left", &format!("{:.0}px", extent.left));
+            let _ = self.canvas.style().set_property("width", &format!("{:.2}px", extent.width()));
         }
-        resize(&self.canvas, &self.context, (self.width, layout.height), frame.pixel_ratio);
+        self.extent = extent;
+        self.view_width = layout.width;
+        resize(&self.canvas, &self.context, (extent.width(), layout.height), frame.pixel_ratio);
+        // Fails only for an invalid number.
+        let _ = self.context.translate(-extent.left, 0.0);
         self.context.clear_rect(0.0, 0.0, layout.width, layout.height);
         self.scale = layout.scale;
         self.sprites.fit(frame.pixel_ratio * self.scale);

@@ -6,6 +6,7 @@
 mod accessibility;
 mod algorithm;
 mod assignments;
+mod canvas;
 mod catalog;
 mod compare_panel;
 mod comparison_results;
@@ -110,6 +111,7 @@ scenarios! {
         program_limits => programs::excesses_leave_the_page_usable,
         pointer => pointer::works_with_a_pointer,
         diagram => diagrams::diagram_is_drawn_described_and_selectable,
+        canvas => canvas::is_narrower_than_the_view_and_clips_nothing,
         exercise_lanes => exercises::dragging_between_lanes_sends_a_message,
         exports => exports::files_contain_the_whole_run,
         editors => widgets::replicas_are_edited_in_the_diagram,

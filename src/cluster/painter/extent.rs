@@ -1,0 +1,70 @@
+//! Limits the canvas to the horizontal part of the view that is painted on. Without a GPU, each frame clears and copies all
+//! of its pixels.
+
+use super::{Frame, Painter};
+use consistory_scene::Rect;
+
+/// The edges are multiples of this many CSS pixels, which is a whole number of device pixels at the usual zoom levels.
+const GRID: f64 = 32.0;
+
+/// A range of x coordinates, in CSS pixels.
+#[derive(Clone, Copy, Debug, PartialEq)]
+pub(super) struct Extent {
+    pub(super) left: f64,
+    pub(super) right: f64,
+}
+
+impl Extent {
+    /// The range that contains nothing.
+    pub(super) const NONE: Self = Self { left: f64::INFINITY, right: f64::NEG_INFINITY };
+
+    pub(super) fn width(self) -> f64 {
+        (self.right - self.left).max(0.0)
+    }
+
+    fn of(rect: Rect) -> Self {
+        Self { left: rect.left(), right: rect.right() }
+    }
+
+    fn union(self, other: Self) -> Self {
+        Self { left: self.left.min(other.left), right: self.right.max(other.right) }
+    }
+
+    /// Returns it with a margin, rounded outwards to the grid.
+    fn padded(self, margin: f64) -> Self {
+        let left = ((self.left - margin) / GRID).floor() * GRID;
+        let right = ((self.right + margin) / GRID).ceil() * GRID;
+        Self { left, right }
+    }
+
+    fn within(self, view_width: f64) -> Self {
+        Self { left: self.left.max(0.0).min(view_width), right: self.right.min(view_width) }
+    }
+}
+
+impl Painter {
+    /// Returns the extent of the canvas for a frame whose messages have been placed. Resizing is slow too, so the canvas
+    /// shrinks only when the view's width changes.
+    pub(super) fn extent_for(&self, frame: &Frame<'_>) -> Extent {
+        let layout = frame.layout;
+        if frame.dragged.is_some() || self.layer.tracks.len() < frame.scene.flights.len() {
+            return Extent { left: 0.0, right: layout.width };
+        }
+        let is_same_view = self.view_width.to_bits() == layout.width.to_bits();
+        let kept = if is_same_view { self.extent } else { Extent::NONE };
+        self.painted_extent(frame).padded(3.0 * layout.glyph()).union(kept).within(layout.width)
+    }
+
+    fn painted_extent(&self, frame: &Frame<'_>) -> Extent {
+        // The timers, and the arrows between rows, lie within the width of the cards.
+        let cards = frame.layout.cards.iter().map(|(_, rect)| *rect);
+        let routes = self.layer.tracks.iter().map(|track| Rect::around_points(&track.route.piece(0.0, 1.0)));
+        let remarks = self.layer.drawing.items.iter().map(|item| item.bounds).filter(|bounds| bounds.width > 0.0);
+        let marks = self.marks.iter().map(|mark| mark.rect);
+        // A sprite is widest at the start.
+        let sprites = self.transitions.iter().flat_map(|running| running.transition.sprites(0.0));
+        let sprites = sprites.map(|sprite| sprite.visible.scaled(sprite.scale).translated(sprite.origin));
+        let rects = cards.chain(routes).chain(remarks).chain(marks).chain(sprites);
+        rects.map(Extent::of).fold(Extent::NONE, Extent::union)
+    }
+}

@@ -1,0 +1,48 @@
+//! The canvas of the cluster view covers only the part of the view that is painted on.
+
+use consistory_browser_tests::{Browser, Engine, Page, sites};
+use serde_json::json;
+
+/// Plays for 60 frames. Returns whether the canvas had any paint, whether it ended before both sides of the view, and
+/// whether paint touched such an end.
+const WATCH_FRAMES: &str = "
+    const done = arguments[0];
+    const canvas = document.querySelector('.stage .canvas');
+    const hasPaint = (x, width) => canvas.getContext('2d').getImageData(x, 0, width, canvas.height).data.some(Boolean);
+    const found = { painted: false, narrow: false, clipped: false };
+    (async () => {
+      for (let frame = 0; frame < 60; frame++) {
+        await new Promise(requestAnimationFrame);
+        const own = canvas.getBoundingClientRect();
+        const view = canvas.parentElement.getBoundingClientRect();
+        const endsLeft = own.left > view.left + 1;
+        const endsRight = own.right < view.right - 1;
+        found.painted ||= hasPaint(0, canvas.width);
+        found.narrow ||= endsLeft && endsRight;
+        found.clipped ||= (endsLeft && hasPaint(0, 1)) || (endsRight && hasPaint(canvas.width - 1, 1));
+      }
+      done(found);
+    })();";
+
+pub(crate) fn is_narrower_than_the_view_and_clips_nothing(engine: Engine) {
+    let (site, browser) = (sites::strict(), Browser::start(engine));
+    browser.resize(1440, 900);
+    let page = Page::open(&browser, &format!("{}?lang=en&stops=0&autoplay=0#/p/raft/start?t=196ms", site.address()));
+    page.position();
+    browser.settle();
+    page.play();
+    assert_eq!(browser.execute_async(WATCH_FRAMES, &[]), json!({ "painted": true, "narrow": true, "clipped": false }));
+    page.assert_no_errors();
+
+    // A client at the edge of the view writes, and then the logs are repaired.
+    for (arrangement, time) in [("Ring", 40), ("Rows", 290)] {
+        let query = format!("lang=en&stops=0&autoplay=0&case={arrangement}");
+        let page = Page::open(&browser, &format!("{}?{query}#/p/raft/log-replication?t={time}ms", site.address()));
+        browser.click("button", arrangement);
+        browser.select("Speed", "1/20×");
+        page.play();
+        let found = browser.execute_async(WATCH_FRAMES, &[]);
+        assert_eq!([&found["painted"], &found["clipped"]], [true, false], "{arrangement}");
+        page.assert_no_errors();
+    }
+}

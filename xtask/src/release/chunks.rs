@@ -9,7 +9,7 @@ use std::collections::{BTreeMap, BTreeSet, BinaryHeap};
 use super::{PROTOCOL_PREFIX, TOOLS};
 
 /// The cost of one more request, in uncompressed bytes. A larger value gives fewer and larger files.
-const REQUEST_COST_BYTES: usize = 30_000;
+const REQUEST_COST_BYTES: usize = 42_000;
 
 /// The split points of the course, and of its tools for lecturers.
 const COURSE: &str = "course";

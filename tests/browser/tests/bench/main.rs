@@ -120,7 +120,7 @@ workload c5 write=1 read=1 think=1ms ask=n1
 workload c6 write=1 read=1 think=1ms ask=n1
 workload c7 write=1 read=1 think=1ms ask=n1
 workload c8 write=1 read=1 think=1ms ask=n1
-run 2s
+run 6s
 ";
 
 /// Frame rate while panning a space-time diagram of fifty thousand events. The target is at least 50 frames a second.

@@ -84,6 +84,12 @@ pub(crate) fn snap(time: Time, steps: &[Time], span: Time, width: u32) -> Time {
     nearest.filter(|step| x_of(step.abs_diff(time), span, width) <= SNAP_PX).unwrap_or(time)
 }
 
+/// Returns the radius of a step's dot on a track of `width` pixels. Dots that are close together are smaller.
+pub(crate) fn dot_radius(time: Time, steps: &[Time], span: Time, width: u32) -> u32 {
+    let nearest = steps.iter().filter(|step| **step != time).map(|step| step.abs_diff(time)).min();
+    (x_of(nearest.unwrap_or(span), span, width).saturating_sub(1) / 2).clamp(2, 5)
+}
+
 /// Returns whether a kind of mark is always on the track: faults and violations are.
 pub(crate) fn is_trouble(kind: MarkKind) -> bool {
     match kind {
@@ -175,7 +181,9 @@ pub(crate) fn cluster(
 
 #[cfg(test)]
 mod tests {
-    use super::{NARRATED_SPAN_MIN, SPAN_MIN, cluster, percent, scaled_position, snap, span, ticks, time_at, x_of};
+    use super::{
+        NARRATED_SPAN_MIN, SPAN_MIN, cluster, dot_radius, percent, scaled_position, snap, span, ticks, time_at, x_of,
+    };
     use consistory_kernel::{MS, StepId, Time};
     use consistory_scene::{MarkKind, Text, TimelineMark};
 
@@ -196,6 +204,12 @@ mod tests {
     fn the_pointer_snaps_to_the_nearest_dot() {
         let snapped = [80, 95, 104, 107, 130].map(|time| snap(time, &[100, 110], 1_000, 1_000));
         assert_eq!(snapped, [80, 100, 100, 110, 130]);
+    }
+
+    #[test]
+    fn close_dots_are_smaller() {
+        let steps = [100, 200, 208, 300, 301];
+        assert_eq!(steps.map(|time| dot_radius(time, &steps, 1_000, 1_000)), [5, 3, 3, 2, 2]);
     }
 
     #[test]

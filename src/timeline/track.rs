@@ -1,7 +1,9 @@
 //! The track: the term bands, the steps, the marks and the playhead, and on request the axis.
 
 use super::DetailProps;
-use super::layout::{NARRATED_SPAN_MIN, SPAN_MIN, cluster, is_trouble, percent, scaled_position, span, ticks, x_of};
+use super::layout::{
+    NARRATED_SPAN_MIN, SPAN_MIN, cluster, dot_radius, is_trouble, percent, scaled_position, span, ticks, x_of,
+};
 use super::marks::{marks, symbols};
 use super::scrubber::{Drag, scrubber};
 use crate::i18n::{number, text_width};
@@ -158,8 +160,10 @@ impl LayerBuilder<'_> {
             let troubles: Vec<_> = self.timeline.marks.iter().filter(|mark| is_trouble(mark.kind)).cloned().collect();
             let marks = symbols(&cluster(&troubles, self.span, self.width, |_| String::new()), self.span);
             let steps = step_times(self.store);
-            let dot =
-                |time: &Time| html! { <circle cx={percent(scaled_position(*time, self.span))} cy="50%" r="4.5" /> };
+            let dot = |time: &Time| {
+                let radius = dot_radius(*time, &steps, self.span, self.width).to_string();
+                html! { <circle cx={percent(scaled_position(*time, self.span))} cy="50%" r={radius} /> }
+            };
             let guides = svg_layer("step-dots", steps.iter().map(dot).collect());
             return Layers { marks, bands, guides, labels: Html::default(), steps };
         }

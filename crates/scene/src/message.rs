@@ -27,19 +27,33 @@ pub struct LogContent {
     pub index: u32,
     /// The entries from that index on. The message is drawn as these instead of its label.
     pub entries: Vec<Entry>,
-    /// Whether it is also about all later indices.
-    pub(crate) is_open: bool,
+    pub(crate) extent: Extent,
+}
+
+/// What a message does at its index.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) enum Extent {
+    Index,
+    /// It is also about all later indices.
+    Onward,
+    /// It removes all later entries.
+    Cut,
 }
 
 impl LogContent {
     /// Describes a message that is about an index, such as an acknowledgement.
     pub fn at(index: u32) -> Self {
-        Self { index, entries: Vec::new(), is_open: false }
+        Self { index, entries: Vec::new(), extent: Extent::Index }
     }
 
     /// Describes a message that is about an index and all later ones.
     pub fn starting_at(index: u32) -> Self {
-        Self { is_open: true, ..Self::at(index) }
+        Self { extent: Extent::Onward, ..Self::at(index) }
+    }
+
+    /// Describes a message that removes the entries after an index.
+    pub fn truncating_after(index: u32) -> Self {
+        Self { extent: Extent::Cut, ..Self::at(index) }
     }
 
     /// Describes a message with consecutive entries, or returns `None` if there are none. Only those that a figure can show
@@ -48,7 +62,7 @@ impl LogContent {
         let items: Vec<T> = items.into_iter().collect();
         let skipped = items.len().saturating_sub(Logs::WINDOW as usize);
         let entries: Vec<Entry> = items.into_iter().skip(skipped).map(entry).collect();
-        Some(Self { index: entries.first()?.index, entries, is_open: false })
+        Some(Self { index: entries.first()?.index, entries, extent: Extent::Index })
     }
 }
 

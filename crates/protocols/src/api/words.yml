@@ -106,12 +106,12 @@ diagram.log.entry: { en: "entry %{index}", zh: "条目 %{index}" }
 diagram.log.needs: { en: "%{entry} needs %{needed} replicas", zh: "%{entry} 需要 %{needed} 个副本" }
 diagram.log.needs_one: { en: "%{entry} needs 1 replica", zh: "%{entry} 需要 1 个副本" }
 diagram.log.is_committed: { en: "%{entry} is committed", zh: "%{entry} 已提交" }
-diagram.log.confirmed_briefly: { en: "%{entry}: %{count} of %{needed}", zh: "%{entry}：%{count}/%{needed}" }
 diagram.log.state: { en: "state: %{values}", zh: "状态：%{values}" }
-diagram.log.commit_words: { en: "commit index|commits|commit", zh: "提交索引|提交" }
+diagram.log.commit_words: { en: "commit index|committed|commits|commit", zh: "提交索引|已提交|提交" }
 diagram.log.index: { en: "index", zh: "索引" }
 diagram.log.term: { en: "term", zh: "任期" }
 diagram.log.epoch: { en: "epoch", zh: "纪元" }
+diagram.log.needs_briefly: { en: "needs %{needed} replicas", zh: "需要 %{needed} 个副本" }
 diagram.callout.lost: { en: "✗ writes lost: %{count}", zh: "✗ 丢失 %{count} 个写入" }
 diagram.callout.lost_briefly: { en: "✗ %{count} lost", zh: "✗ 丢失 %{count}" }
 diagram.callout.leader: { en: "★ new leader", zh: "★ 新领导者" }
@@ -282,11 +282,15 @@ figure.words.range: { en: "to|–", zh: "至|到|–" }
 figure.words.everyone: { en: "all|every|each|both|other|others|majority|quorum|servers|nodes|replicas|logs|acceptors|brokers|voters|histories", zh: "所有|全部|每个|每台|各|都|其他|其余|多数|法定人数" }
 figure.words.timers: { en: "timer|timeout|times out|timed out|time out|expires|expired|heartbeat|lease|behind|lagged", zh: "计时器|超时|到期|过期|心跳|租约|落后" }
 figure.words.knowledge: { en: "learn|learned|know|known|told|followers deliver|Ack for|own high watermark|dashed", zh: "得知|知道|获知|才知|也交付|Ack 沿|虚线" }
-figure.words.missing: { en: "lack|lacks|lacked|gap|missing", zh: "缺少|缺了|空缺|空洞" }
 figure.words.conflict: { en: "differ|differs|conflict|conflicting", zh: "不同|不一致|冲突" }
 figure.words.last-entry: { en: "last|up-to-date|up to date|newer|older", zh: "最后|更新|较新|较旧" }
+figure.words.progress: { en: "next index|match index|nextIndex|matchIndex", zh: "下一索引|匹配索引|nextIndex|matchIndex" }
+figure.words.ballot: { en: "ballot|promised", zh: "编号|已承诺" }
+figure.words.sent: { en: "Sent", zh: "Sent" }
 figure.untold: { en: "not told yet", zh: "尚未得知" }
 figure.untold-briefly: { en: "not told", zh: "未得知" }
-figure.missing: { en: "missing", zh: "缺少" }
 figure.discarded: { en: "discarded", zh: "已作废" }
 figure.conflicts: { en: "conflicts", zh: "冲突" }
+figure.lacks: { en: "lacks", zh: "缺少" }
+figure.replaced: { en: "will be replaced", zh: "将被替换" }
+figure.replaced-briefly: { en: "stale", zh: "过时" }

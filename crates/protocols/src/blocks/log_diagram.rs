@@ -40,6 +40,7 @@ impl<P: Spec> LogSource<P> {
         logs.first_index = indices.start;
         logs.last_index = indices.end.saturating_sub(1).max(indices.start);
         let later = longest.map(|id| self.last_entries(end, id)).unwrap_or_default();
+        logs.last_request = later.iter().rfind(|entry| entry.is_requested).map(|entry| entry.index);
         let all = || logs.logs.iter().flat_map(|log| &log.entries).chain(&later);
         let mut tones = all().map(|entry| entry.tone).filter(|tone| *tone != Tone::Muted);
         logs.label = if indices.len() > 1 && all().all(|entry| !entry.is_requested) {
@@ -76,6 +77,13 @@ pub(crate) fn annotate<S: IntoIterator<Item = Seats>>(
         log.seats.extend(own);
         log.facts = facts(log.id);
     }
+}
+
+/// Keeps the clients above their entries only if the run's last leader has the first row. Otherwise they are at the right, where
+/// their messages go around the rows.
+pub(crate) fn place_clients(logs: &mut Logs, last_leader: Option<ProcessId>) {
+    let is_first = last_leader.is_none_or(|id| logs.logs.first().is_some_and(|log| log.id == id));
+    logs.last_request = logs.last_request.filter(|_| is_first);
 }
 
 /// Returns the diagram of logs that are filled by an elected leader. A run that hardly fills them is about the election.
@@ -149,10 +157,12 @@ pub(crate) fn confirmations(
         (false, 1) => "diagram.log.needs_one",
         (false, _) => "diagram.log.needs",
     };
-    entry_seats(owner, members, needed, entry, Text::key(key).with("entry", Arg::Text(Box::new(name))))
+    let brief = if entry.is_committed { "figure.committed" } else { "diagram.log.needs_briefly" };
+    let seats = entry_seats(owner, members, needed, entry, Text::key(key).with("entry", Arg::Text(Box::new(name))));
+    if needed > 1 { seats.label(Text::key(brief)) } else { seats }
 }
 
-/// Like [`confirmations`], with a label that has the argument `entry`.
+/// Like [`confirmations`], with another label.
 pub(crate) fn entry_seats(
     owner: ProcessId,
     members: impl Iterator<Item = ProcessId>,
@@ -161,9 +171,8 @@ pub(crate) fn entry_seats(
     label: Text,
 ) -> Seats {
     let tone = if entry.is_committed { Tone::Good } else { entry.tone };
-    let brief = Text { key: "diagram.log.confirmed_briefly", ..label.clone() };
     // The key stays the same when the label changes, so that the last seat is seen to fill.
-    Seats::new(format!("seats/{}/entry", owner.0), owner_first(owner, members), needed, tone).label(label).label(brief)
+    Seats::new(format!("seats/{}/entry", owner.0), owner_first(owner, members), needed, tone).label(label)
 }
 
 fn owner_first(owner: ProcessId, members: impl Iterator<Item = ProcessId>) -> Vec<ProcessId> {

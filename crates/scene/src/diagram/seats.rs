@@ -45,12 +45,15 @@ impl Seats {
         self
     }
 
-    /// Returns the size of the seats with their label below them.
+    /// Returns the size of the seats with their label.
     pub(super) fn size(&self, canvas: &Canvas<'_>, radius: f64, width_max: f64) -> Rect {
         let font = font(radius);
         let label = self.wording(canvas, font, width_max);
-        let width = (as_length(self.needed) * (2.0 * radius + GAP)).max(font.width(&label)).min(width_max);
-        Rect { width, height: 2.0 * radius + GAP + font.size + 2.0, ..Rect::default() }
+        let seats = as_length(self.needed) * (2.0 * radius + GAP);
+        let height = 2.0 * radius + GAP + font.size + 2.0;
+        // Seats that are too low for that have the label beside them.
+        let width = if height >= STACKED_HEIGHT { seats.max(font.width(&label)) } else { width_max };
+        Rect { width: width.min(width_max), height, ..Rect::default() }
     }
 
     fn wording(&self, canvas: &Canvas<'_>, font: Font, width: f64) -> String {

@@ -4,6 +4,7 @@ use super::focus::Focus;
 pub(crate) use super::font::Font;
 use super::messages::Paths;
 use crate::layout::Point;
+use crate::route::quadratic;
 use crate::{Rect, Route, Subject, Text, Tone, length};
 use consistory_kernel::ProcessId;
 use core::fmt::Write;
@@ -354,6 +355,22 @@ impl Shape {
         let mut shape = Self::of(&[]);
         for (index, point) in points.iter().enumerate() {
             command(&mut shape.path, if index == 0 { "M" } else { "L" }, &[point.x, point.y]);
+        }
+        shape
+    }
+
+    /// Creates a line through points whose corners are rounded, as far as the distances between them allow.
+    pub(crate) fn rounded_polyline(points: &[Point], radius: f64) -> Self {
+        let mut shape = Self::polyline(&points[..points.len().min(1)]);
+        for corner in points.windows(3) {
+            let at = corner[1];
+            let near = |other: Point| at.toward(other, (radius / length(other.x - at.x, other.y - at.y)).min(0.5));
+            let [before, first, second, after] = quadratic(near(corner[0]), at, near(corner[2]));
+            command(&mut shape.path, "L", &[before.x, before.y]);
+            command(&mut shape.path, "C", &[first.x, first.y, second.x, second.y, after.x, after.y]);
+        }
+        if let Some(last) = points.last() {
+            command(&mut shape.path, "L", &[last.x, last.y]);
         }
         shape
     }

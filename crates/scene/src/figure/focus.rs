@@ -4,7 +4,7 @@
 //! own narration, or a lesson.
 
 use super::{Figure, Item};
-use crate::{Emphasis, Fate, Message, OperationState, Scene, Status, Text, Tone};
+use crate::{Emphasis, Fate, Message, Scene, Status, Text, Tone};
 use consistory_kernel::{MessageId, ProcessId};
 use core::ops::Range;
 
@@ -187,8 +187,8 @@ impl Focus {
     /// The opacity of a dimmed line.
     pub const DIMMED_LINE_OPACITY: f64 = 0.45;
 
-    /// Returns the focus of the caption that a figure was laid out for. It has what the caption names, the ends of the
-    /// prominent messages, and the clients that wait. A caption that names no process, or speaks of all nodes, dims none.
+    /// Returns the focus of the caption that a figure was laid out for. It has what the caption names, and the ends of
+    /// the prominent messages. A caption that names no process, or speaks of all nodes, dims none.
     pub fn of_caption(
         figure: &Figure,
         scene: &Scene,
@@ -199,7 +199,20 @@ impl Focus {
         let mut vocabulary = figure.vocabulary.clone();
         vocabulary.add_messages(messages, translate);
         let found = vocabulary.mentions(caption);
-        let mut targets: Vec<Target> = found.iter().flat_map(|(_, phrase)| phrase.targets.clone()).collect();
+        let all = || found.iter().flat_map(|(_, phrase)| &phrase.targets);
+        let owner = |target: &Target| {
+            let Target::Item(key) = target else { return None };
+            figure.items().find(|item| item.key == *key)?.owner
+        };
+        let is_of_named =
+            |target: &&Target| owner(target).is_some_and(|id| all().any(|named| *named == Target::Process(id)));
+        let mut targets: Vec<Target> = Vec::new();
+        for (_, phrase) in &found {
+            // Of the copies of an entry, those of the nodes that the caption names are meant.
+            let own: Vec<Target> = phrase.targets.iter().filter(is_of_named).cloned().collect();
+            let others = phrase.targets.iter().filter(|target| own.is_empty() || owner(target).is_none());
+            targets.extend(others.chain(&own).cloned());
+        }
         let joiners = translate(&Text::key("figure.words.range"));
         for pair in found.windows(2) {
             let between = caption[pair[0].0.end..pair[1].0.start].trim();
@@ -225,10 +238,6 @@ impl Focus {
         targets.extend(
             messages.iter().filter(|message| !message.is_routine).map(|message| Target::Message(message.flight.id)),
         );
-        let is_waiting = |client: &&crate::Client| {
-            client.operations.last().is_some_and(|last| last.state == OperationState::Pending)
-        };
-        targets.extend(scene.clients.iter().filter(is_waiting).map(|client| Target::Process(client.id)));
         Self::on(figure, messages, &targets)
     }
 

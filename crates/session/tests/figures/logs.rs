@@ -13,6 +13,7 @@ use consistory_session::export::svg::{Animation, Slides, Snapshot};
 use consistory_session::{Command, Session, open_scenario};
 
 const DESKTOP: Viewport = page(1440.0, 646.0);
+const PHONE: Viewport = page(390.0, 570.0);
 
 fn run(text: &str) -> Box<dyn Session> {
     open_scenario(text).expect(text).session
@@ -206,7 +207,7 @@ fn a_partition_is_one_straight_line_at_which_messages_end() {
     let mut session = paused_at("raft/stale-leader", 0);
     let time = session.story().lines[2].time;
     session.seek_to_step(time).expect("a step");
-    for viewport in [DESKTOP, page(390.0, 570.0), DESKTOP.arranged(Some(Arrangement::Rows))] {
+    for viewport in [DESKTOP, PHONE, DESKTOP.arranged(Some(Arrangement::Rows))] {
         let (figure, layer) = step("raft/stale-leader", 3, viewport);
         let lines = Partition::new(&figure.layout, &session.scene().groups).lines;
         let [line] = &lines[..] else { panic!("{} lines", lines.len()) };
@@ -241,4 +242,47 @@ fn a_quorum_has_seats_and_a_set_of_replicas_a_bracket() {
                 .clone()
                 .all(|(_, card)| bracket.bounds.top() <= card.top() && card.bottom() <= bracket.bounds.bottom())
     );
+}
+
+#[test]
+fn a_partition_that_a_level_line_can_draw_moves_no_card() {
+    for viewport in [DESKTOP, PHONE] {
+        let (divided, _) = step("raft-production/rejoin", 2, viewport);
+        let (healed, _) = step("raft-production/rejoin", 3, viewport);
+        assert_eq!(texts(&divided, "side/"), ["1 of 3: no majority", "2 of 3: a majority"]);
+        assert_eq!(divided.layout.cards, healed.layout.cards);
+    }
+}
+
+#[test]
+fn a_client_is_connected_to_its_entry_until_that_is_committed() {
+    let find = |figure: &Figure, key: &str| figure.items().find(|item| item.key == key).map(|item| item.bounds);
+    let (figure, _) = step("primary-backup/lagging-backup", 1, DESKTOP);
+    let line = find(&figure, "request/3").expect("a line");
+    let entry = find(&figure, &Entry::key(ProcessId(0), 3)).expect("an entry");
+    assert!(line.width < 0.1 && (line.centre.x - entry.centre.x).abs() < 0.1, "{line:?}, {entry:?}");
+    let (figure, _) = step("primary-backup/lagging-backup", 3, DESKTOP);
+    assert_eq!(find(&figure, "request/3"), None);
+}
+
+#[test]
+fn a_response_goes_around_the_other_rows() {
+    for viewport in [DESKTOP, PHONE] {
+        let (figure, still) = step("chain-replication/pipeline", 2, viewport);
+        let translate = |_: &Text| "ok".to_owned();
+        let messages: Vec<_> = still.tracks.into_iter().map(|track| track.message).collect();
+        let layer = MessageLayer::new(&messages, &MessageContext::new(&figure.layout, &figure.drawing, &translate));
+        let response = layer.tracks.iter().find(|track| track.tone() == Tone::Client).expect("a response");
+        for point in (0..=100).map(|part| response.position(f64::from(part) / 100.0)) {
+            assert!(figure.layout.boxes().all(|(_, card)| !card.contains(point)), "{point:?}");
+        }
+    }
+}
+
+#[test]
+fn a_slot_names_the_committed_entry_that_it_lacks_or_that_will_replace_its_own() {
+    let slot = |id, index| texts(&step(id, 1, DESKTOP).0, &Entry::key(ProcessId(2), index));
+    assert_eq!(slot("zab/sync-and-broadcast", 3), ["1.3", "x = 9 · stale"]);
+    assert_eq!(slot("raft/log-replication", 3), ["lacks", "y = 4"]);
+    assert_eq!(slot("raft/log-replication", 4), [""; 0], "entry 4 is not committed");
 }

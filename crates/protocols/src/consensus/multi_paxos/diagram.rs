@@ -35,6 +35,7 @@ pub(super) fn diagram(cx: &DiagramContext<'_, MultiPaxos>) -> Diagram {
     proposers.sort_by_key(|(_, node)| core::cmp::Reverse(node.promised));
     let boundary = |(id, node): &(ProcessId, &Node)| {
         Boundary::new(*id, node.log.prefix() + 1, Text::key("multi-paxos.diagram.prefix"))
+            .mentioned_as(Text::key("multi-paxos.diagram.prefix_words"))
     };
     logs.boundaries = proposers.iter().map(boundary).collect();
     let proposer = proposers.first().copied();
@@ -87,12 +88,30 @@ fn seats(world: &World<MultiPaxos>, logs: &Logs, log: &Log) -> Option<Seats> {
                 let label = Text::key("multi-paxos.diagram.is_chosen").with("slot", number(entry.index));
                 return Some(log_diagram::seats(log.id, members, quorum(world), Tone::Good, label));
             };
+            let has_promised = |id: &ProcessId| world.node(*id).is_some_and(|other| other.promised == node.promised);
+            // A new leader shows its promises until another node has accepted one of its proposals.
+            let is_new = !logs.logs.iter().any(|other| other.id != log.id && has_accepted(world, other, node.promised));
+            if is_new && nodes(world).filter(has_promised).count() >= quorum(world).max(2) {
+                let label = Text::key("multi-paxos.diagram.elected");
+                return Some(log_diagram::seats(
+                    log.id,
+                    nodes(world).filter(has_promised),
+                    quorum(world),
+                    Tone::Good,
+                    label,
+                ));
+            }
             let entry = log.entries.iter().find(|entry| entry.index == *slot)?;
             let label = Text::key("multi-paxos.diagram.accepted").with("slot", number(*slot));
-            let seats = log_diagram::seats(log.id, accepted.nodes(), quorum(world), entry.tone, label.clone());
-            Some(seats.label(Text { key: "multi-paxos.diagram.accepted_briefly", ..label }))
+            let seats = log_diagram::seats(log.id, accepted.nodes(), quorum(world), entry.tone, label);
+            Some(seats.label(Text::key("multi-paxos.diagram.accepted_briefly")))
         }
     }
+}
+
+fn has_accepted(world: &World<MultiPaxos>, log: &Log, ballot: Ballot) -> bool {
+    let ballot_at = |slot| Some(log_of(world, log.id)?.0.proposal(slot)?.ballot);
+    log.entries.iter().any(|entry| ballot_at(entry.index) == Some(ballot))
 }
 
 /// Returns a follower's promise, and a leader's lease or that a node is bound by one while no leader holds any.
@@ -100,7 +119,7 @@ fn facts(world: &World<MultiPaxos>, id: ProcessId) -> Vec<Remark> {
     let Some(node) = world.node(id) else { return Vec::new() };
     let mut facts = Vec::new();
     if node.role == Role::Follower && node.promised != Ballot::NONE {
-        facts.push(detail(with_ballot("multi-paxos.diagram.promised", node.promised)));
+        facts.push(detail(with_ballot("multi-paxos.diagram.promised", node.promised)).about("figure.words.ballot"));
     }
     if world.config().lease == 0 {
         return facts;
@@ -148,16 +167,27 @@ pub(super) fn note(world: &World<MultiPaxos>, proposer: Option<(ProcessId, &Node
     }
 }
 
-pub(super) fn log_content(message: &Message) -> Option<LogContent> {
+pub(super) fn log_content(world: &World<MultiPaxos>, to: ProcessId, message: &Message) -> Option<LogContent> {
     match message {
         Message::Accept { entry: proposed, .. } => LogContent::of([*proposed], entry),
         Message::Chosen { entries } => LogContent::of(entries, |chosen| entry(*chosen).committed(true)),
         Message::Prepare { from, .. } => Some(LogContent::starting_at(*from)),
         Message::Accepted { slot, .. } | Message::CatchUp { from: slot, .. } => Some(LogContent::at(*slot)),
-        Message::Promise { accepted, .. } if accepted.windows(2).all(|pair| pair[0].slot + 1 == pair[1].slot) => {
-            LogContent::of(accepted.iter(), |reported| entry(*reported))
+        Message::Promise { accepted, .. } => {
+            let mut first = accepted.first()?.slot;
+            if let Some(Role::Candidate { from, .. }) = world.node(to).map(|node| &node.role) {
+                first = first.min(*from);
+            }
+            let nothing =
+                |slot| log_diagram::unrequested(slot, Text::key("multi-paxos.diagram.nothing"), "–", Tone::Muted);
+            let report = |slot| {
+                accepted
+                    .iter()
+                    .find(|reported| reported.slot == slot)
+                    .map_or(nothing(slot), |reported| entry(*reported))
+            };
+            LogContent::of(first..=accepted.last()?.slot, report)
         }
-        Message::Promise { accepted, .. } => Some(LogContent::at(accepted.last()?.slot)),
         Message::Nack { .. } | Message::Heartbeat { .. } | Message::HeartbeatReply { .. } => None,
     }
 }
@@ -168,7 +198,7 @@ pub(super) fn message_label(message: &Message) -> Text {
     };
     match message {
         Message::Prepare { ballot, from, .. } => {
-            with_ballot("multi-paxos.diagram.prepare", *ballot).with("slot", number(*from))
+            Text::key("multi-paxos.diagram.prepare").with("round", number(ballot.round)).with("slot", number(*from))
         }
         Message::Promise { ballot, accepted, .. } => match accepted.last().map(|reported| reported.command) {
             Some(command) => {

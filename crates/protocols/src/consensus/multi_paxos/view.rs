@@ -92,8 +92,8 @@ impl Render for MultiPaxos {
         Some(diagram::message_label(message))
     }
 
-    fn log_content(_: &World<Self>, _: [ProcessId; 2], message: &Message) -> Option<LogContent> {
-        diagram::log_content(message)
+    fn log_content(world: &World<Self>, [_, to]: [ProcessId; 2], message: &Message) -> Option<LogContent> {
+        diagram::log_content(world, to, message)
     }
 
     fn violation(world: &World<Self>, violation: &Violation) -> Option<Alert> {

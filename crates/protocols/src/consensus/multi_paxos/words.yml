@@ -55,9 +55,9 @@ multi-paxos.promised: { en: "promised", zh: "已承诺" }
 multi-paxos.chosen_up_to: { en: "chosen", zh: "已选定" }
 
 # Diagram
-multi-paxos.diagram.phase_1: { en: "phase 1", zh: "阶段 1" }
-multi-paxos.diagram.phase_2: { en: "phase 2", zh: "阶段 2" }
-multi-paxos.diagram.promises: { en: "%{count} of %{needed} promises", zh: "%{count}/%{needed} 个承诺" }
+multi-paxos.diagram.phase_1: { en: "1. prepare", zh: "1. 准备" }
+multi-paxos.diagram.phase_2: { en: "2. accept", zh: "2. 接受" }
+multi-paxos.diagram.promises: { en: "needs %{needed} promises", zh: "需要 %{needed} 个承诺" }
 multi-paxos.diagram.promised: { en: "promised ballot %{round}.%{node}", zh: "已承诺编号 %{round}.%{node}" }
 multi-paxos.diagram.slot: { en: "slot", zh: "槽位" }
 multi-paxos.diagram.no_leader: { en: "There is no leader. A proposer needs promises from %{quorum} acceptors before it can propose.", zh: "当前没有领导者。提议者须先得到 %{quorum} 个接受者的承诺才能提议。" }
@@ -67,8 +67,8 @@ multi-paxos.diagram.ready: { en: "%{node} has completed phase 1 for all slots. E
 multi-paxos.diagram.first_pending: { en: "Slot %{slot} is chosen once %{quorum} acceptors accept its proposal. So far the leader has counted %{nodes}.", zh: "槽位 %{slot} 的提案被 %{quorum} 个接受者接受后即选定。领导者目前已计入 %{nodes}。" }
 multi-paxos.diagram.pending: { en: "All slots up to %{prefix} are chosen. Slot %{slot} needs %{quorum} acceptors; so far the leader has counted %{nodes}.", zh: "直到 %{prefix} 的槽位均已选定。槽位 %{slot} 需要 %{quorum} 个接受者，领导者目前已计入 %{nodes}。" }
 multi-paxos.diagram.chosen: { en: "All slots up to %{prefix} are chosen. The value of slot %{slot} is stored on %{nodes}; the quorum is %{quorum}.", zh: "直到 %{prefix} 的槽位均已选定。槽位 %{slot} 的值存储在 %{nodes} 上；法定人数为 %{quorum}。" }
-multi-paxos.diagram.prepare: { en: "Prepare %{round}.%{node}, slots ≥ %{slot}", zh: "Prepare %{round}.%{node}，槽位 ≥ %{slot}" }
-multi-paxos.diagram.prefix: { en: "chosen", zh: "已选定" }
+multi-paxos.diagram.prepare: { en: "Prepare %{round}, slots ≥ %{slot}", zh: "Prepare %{round}，槽位 ≥ %{slot}" }
+multi-paxos.diagram.prefix: { en: "known as chosen", zh: "已知选定" }
 multi-paxos.diagram.promise: { en: "Promise %{round}.%{node}", zh: "Promise %{round}.%{node}" }
 multi-paxos.diagram.nack: { en: "Nack %{round}.%{node}", zh: "Nack %{round}.%{node}" }
 multi-paxos.diagram.accept: { en: "Accept %{proposal}", zh: "Accept %{proposal}" }
@@ -83,9 +83,12 @@ multi-paxos.diagram.unrequested: { en: "%{node} learned a command in slot %{inde
 multi-paxos.diagram.round: { en: "round", zh: "轮次" }
 multi-paxos.diagram.queued: { en: "queued commands: %{count}", zh: "排队的命令：%{count}" }
 multi-paxos.diagram.accepted: { en: "slot %{slot} needs %{needed} acceptors", zh: "槽位 %{slot} 需要 %{needed} 个接受者" }
-multi-paxos.diagram.accepted_briefly: { en: "slot %{slot}: %{count} of %{needed}", zh: "槽位 %{slot}：%{count}/%{needed}" }
+multi-paxos.diagram.accepted_briefly: { en: "needs %{needed} acceptors", zh: "需要 %{needed} 个接受者" }
 multi-paxos.diagram.reports: { en: "Promise, reports %{command}", zh: "Promise，报告 %{command}" }
 multi-paxos.diagram.is_chosen: { en: "slot %{slot} is chosen", zh: "槽位 %{slot} 已选定" }
+multi-paxos.diagram.prefix_words: { en: "chosen", zh: "已选定" }
+multi-paxos.diagram.nothing: { en: "none", zh: "无" }
+multi-paxos.diagram.elected: { en: "a majority promised", zh: "多数派已承诺" }
 
 # Parameters
 multi-paxos.parameter.election_timeout: { en: "Election timeout", zh: "选举超时" }
@@ -541,12 +544,12 @@ multi-paxos.ladder.say.settled:
   zh: "两个客户端都得到了响应，所有节点的日志相同。"
 multi-paxos.takeover.title: { en: "A new leader takes over", zh: "新领导者接管" }
 multi-paxos.takeover.summary: { en: "A new leader runs phase 1 once, recovers an accepted value and fills a gap. Later commands need only phase 2.", zh: "新领导者只执行一次阶段 1，恢复已接受的值并填补空缺。此后的命令只需阶段 2。" }
-multi-paxos.takeover.hint: { en: "Crash n2 while an Accept is in flight. Does the next leader keep that command?", zh: "在 Accept 传输途中让 n2 崩溃。下一任领导者会保留这条命令吗？" }
-multi-paxos.takeover.say.prepare: { en: "n1 has crashed with two slots open. n2 starts round 2 with ballot 2.n2: one Prepare covers slot 3 and all later slots.", zh: "n1 崩溃时还有两个槽位未定。n2 用编号 2.n2 开始第 2 轮：一条 Prepare 涵盖槽位 3 及之后的所有槽位。" }
-multi-paxos.takeover.say.promise: { en: "In its Promise, n3 reports x = 9 for slot 4. n2 cannot tell whether a majority has accepted that value, so it must keep it.", zh: "n3 在 Promise 中报告槽位 4 的 x = 9。n2 无法判断多数派是否已接受这个值，因此必须保留它。" }
-multi-paxos.takeover.say.recover: { en: "n2 leads now, and must propose x = 9 again. No promise reported y = 7, so n2 fills that gap with a no-op.", zh: "n2 成为领导者，必须重新提议 x = 9。没有承诺报告 y = 7，于是 n2 用空操作填补这个空缺。" }
-multi-paxos.takeover.say.chosen: { en: "n2 and n3 are a majority, so the no-op and x = 9 are chosen. n2 applies them in order and responds to c2.", zh: "n2 和 n3 构成多数派，空操作和 x = 9 因此已选定。n2 按顺序应用它们，并响应 c2。" }
-multi-paxos.takeover.say.steady: { en: "c1 retries y = 7, which needs only phase 2: one Accept for slot 5. Now restart n1: what happens to its slot 3?", zh: "c1 重试 y = 7，这只需阶段 2：为槽位 5 发送一条 Accept。现在重启 n1：它的槽位 3 会怎样？" }
+multi-paxos.takeover.hint: { en: "Crash n1 while an Accept is in flight. Does the next leader keep that command?", zh: "在 Accept 传输途中让 n1 崩溃。下一任领导者会保留这条命令吗？" }
+multi-paxos.takeover.say.prepare: { en: "The leader n3 has crashed with two slots open. n1 starts round 2: one Prepare asks n2 about slot 3 and all later slots.", zh: "领导者 n3 崩溃时还有两个槽位未定。n1 开始第 2 轮：用一条 Prepare 向 n2 询问槽位 3 及之后的所有槽位。" }
+multi-paxos.takeover.say.promise: { en: "In its Promise, n2 reports no value for slot 3, and x = 9 for slot 4. The crashed n3 may have it too, which makes a majority.", zh: "n2 在 Promise 中报告：槽位 3 没有值，槽位 4 是 x = 9。崩溃的 n3 可能也有这个值，那就构成了多数派。" }
+multi-paxos.takeover.say.recover: { en: "So n1, which leads now, must propose x = 9 again. No promise reported y = 7, so n1 fills that gap with a no-op.", zh: "因此成为领导者的 n1 必须重新提议 x = 9。没有承诺报告 y = 7，于是 n1 用空操作填补这个空缺。" }
+multi-paxos.takeover.say.chosen: { en: "n1 and n2 are a majority, so the no-op and x = 9 are chosen, and n1 responds to c1. The y = 7 on n3 was never chosen.", zh: "n1 和 n2 构成多数派，空操作和 x = 9 因此已选定，n1 响应 c1。n3 上的 y = 7 从未被选定。" }
+multi-paxos.takeover.say.steady: { en: "c2 retries y = 7, which needs no Prepare: one Accept for slot 5 is enough. Now crash n1 and restart n3: which values survive?", zh: "c2 重试 y = 7，这次不需要 Prepare：为槽位 5 发送一条 Accept 即可。现在让 n1 崩溃并重启 n3：哪些值会保留下来？" }
 
 # Why, and why not: what is so
 multi-paxos.why.is_down: { en: "%{node} is down", zh: "%{node} 已停机" }

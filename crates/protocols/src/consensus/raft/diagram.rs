@@ -38,6 +38,7 @@ pub(super) fn diagram(cx: &DiagramContext<'_, Raft>) -> Diagram {
     let world = cx.world;
     let mut logs = SOURCE.logs(cx, nodes(world));
     logs.voters = nodes(world).collect();
+    log_diagram::place_clients(&mut logs, leader(cx.end()).map(|(id, _)| id));
     log_diagram::annotate(&mut logs, |logs, log| seats(world, logs, log), |id| facts(world, id));
     let mut leaders: Vec<_> = alive(world).filter(|(_, node)| matches!(node.role, Role::Leader { .. })).collect();
     leaders.sort_by_key(|(_, node)| core::cmp::Reverse(node.term()));
@@ -63,10 +64,8 @@ pub(crate) fn entry(index: u32, term: u32, command: Command) -> Entry {
 }
 
 pub(crate) fn boundary(leader: ProcessId, commit: u32) -> Boundary {
-    let boundary = Boundary::new(leader, commit + 1, Text::key("figure.committed"));
-    boundary
-        .named(Text::key("diagram.log.commit").with("index", number(commit)))
-        .mentioned_as(Text::key("diagram.log.commit_words"))
+    let boundary = Boundary::new(leader, commit + 1, Text::key("diagram.log.commit").with("index", number(commit)));
+    boundary.mentioned_as(Text::key("diagram.log.commit_words"))
 }
 
 /// Returns a candidate's votes, which a leader keeps until a follower stores one of its entries. From then on, returns who has
@@ -75,8 +74,11 @@ fn seats(world: &World<Raft>, logs: &Logs, log: &Log) -> Option<Seats> {
     let id = log.id;
     let node = world.node(id)?;
     let votes = |voters: &mut dyn Iterator<Item = ProcessId>| {
-        let key = if matches!(node.role, Role::Leader { .. }) { "raft.diagram.elected" } else { "raft.diagram.votes" };
-        log_diagram::seats(id, voters, quorum(world), Tone::nth(node.term().into()), Text::key(key))
+        let (key, tone) = match node.role {
+            Role::Leader { .. } => ("raft.diagram.elected", Tone::Good),
+            Role::Follower | Role::Candidate { .. } => ("raft.diagram.votes", Tone::nth(node.term().into())),
+        };
+        log_diagram::seats(id, voters, quorum(world), tone, Text::key(key))
     };
     match &node.role {
         Role::Follower => None,
@@ -118,7 +120,7 @@ fn facts(world: &World<Raft>, id: ProcessId) -> Vec<Remark> {
 
 /// Returns a follower's match index, or its next index while the leader still searches for the end of the match.
 pub(crate) fn progress_fact(matched: u32, next: u32) -> Remark {
-    let fact = |key, index: u32| detail(Text::key(key).with("index", number(index)));
+    let fact = |key, index: u32| detail(Text::key(key).with("index", number(index))).about("figure.words.progress");
     if matched == 0 && next > 1 { fact("raft.diagram.next", next) } else { fact("raft.diagram.match", matched) }
 }
 

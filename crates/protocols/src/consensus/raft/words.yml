@@ -46,7 +46,7 @@ raft.diagram.next: { en: "next index %{index}", zh: "下一索引 %{index}" }
 raft.diagram.match: { en: "match index %{index}", zh: "匹配索引 %{index}" }
 raft.diagram.no_leader: { en: "There is no leader. A candidate needs a quorum of %{quorum}, counting its own vote.", zh: "当前没有领导者。候选人需要 %{quorum} 票（含自己的一票）。" }
 raft.diagram.heartbeat: { en: "heartbeat", zh: "心跳" }
-raft.diagram.accepted: { en: "stored up to %{index}", zh: "已存储至 %{index}" }
+raft.diagram.accepted: { en: "has up to %{index}", zh: "已存储至 %{index}" }
 raft.diagram.rejected: { en: "mismatch at %{index}", zh: "索引 %{index} 不匹配" }
 raft.diagram.stale: { en: "stale term", zh: "任期过期" }
 raft.diagram.two_leaders: { en: "%{node} and %{other} were both elected leader of term %{term}.", zh: "%{node} 和 %{other} 都当选为任期 %{term} 的领导者。" }
@@ -59,7 +59,7 @@ raft.diagram.logs_differ: { en: "%{node} and %{other} share a later entry but di
 raft.diagram.unrequested: { en: "%{node} applied entry %{index}, a command that %{client} never sent as its request %{serial}.", zh: "%{node} 应用了条目 %{index}，但 %{client} 从未把该命令作为第 %{serial} 个请求发出。" }
 raft.diagram.no_session: { en: "%{node}'s snapshot covers entry %{index} from %{client}, but lacks that client's session.", zh: "%{node} 的快照涵盖了来自 %{client} 的条目 %{index}，却缺少该客户端的会话。" }
 raft.diagram.vote: { en: "vote", zh: "选票" }
-raft.diagram.votes: { en: "%{count} of %{needed} votes", zh: "%{count}/%{needed} 票" }
+raft.diagram.votes: { en: "needs %{needed} votes", zh: "需要 %{needed} 票" }
 raft.diagram.voted: { en: "voted for %{node}", zh: "已投票给 %{node}" }
 raft.diagram.next_chunk: { en: "next chunk", zh: "下一块" }
 raft.diagram.elected: { en: "elected by a majority", zh: "获多数票当选" }
@@ -668,9 +668,9 @@ raft.tour.say.invitation: { en: "n4 is elected in term 2, and its log still has 
 raft.log-replication.title: { en: "Log replication", zh: "日志复制" }
 raft.log-replication.summary: { en: "A new leader overwrites a conflicting entry, brings a lagging follower up to date, and commits a write.", zh: "新领导者覆盖冲突的条目，让落后的跟随者追上进度，然后提交一次写入。" }
 raft.log-replication.hint: { en: "Crash n3 and send a write. Then crash n1 too, and send another. Which of the two is committed?", zh: "让 n3 崩溃并发送一次写入；再让 n1 也崩溃，然后再写一次。哪一次写入会被提交？" }
-raft.log-replication.say.differ: { en: "n2 has won term 2, and sends its first entry, a no-op. The logs differ: n1 has x = 9 in that place, and n3 lacks y = 4.", zh: "n2 赢得任期 2，正在发送它的第一个条目：空操作。各日志并不一致：n1 在该位置存有 x = 9，而 n3 缺少 y = 4。" }
-raft.log-replication.say.check: { en: "n1 has replaced its uncommitted x = 9 with the no-op. n3 cannot leave a gap in its log, so it reports a mismatch at 3.", zh: "n1 已用空操作替换了未提交的 x = 9。n3 的日志不能留空缺，于是报告索引 3 不匹配。" }
+raft.log-replication.say.differ: { en: "The new leader n2 sends its first entry, a no-op. The logs differ: n1 has an uncommitted x = 9 there, and n3 lacks y = 4.", zh: "新领导者 n2 正在发送它的第一个条目：空操作。各日志并不一致：n1 在该位置存有未提交的 x = 9，而 n3 缺少 y = 4。" }
+raft.log-replication.say.check: { en: "n1 overwrites its entry 4 with the no-op. n3 does not have entry 3, which comes before the no-op, so it reports a mismatch at 3.", zh: "n1 用空操作覆盖了自己的条目 4。n3 没有空操作之前的条目 3，于是报告索引 3 不匹配。" }
 raft.log-replication.say.repair: { en: "Entry 4 is on two of three servers, so n2 commits it. For n3 it goes back one entry, and sends y = 4 as well.", zh: "条目 4 已存储在三台服务器中的两台上，n2 于是提交它。对 n3，它回退一个条目，把 y = 4 一并发去。" }
 raft.log-replication.say.write: { en: "The logs are repaired, and c1 retries x = 9. n2 appends it, and sends it to both followers in AppendEntries.", zh: "日志已修复，c1 重试 x = 9。n2 追加该条目，并通过 AppendEntries 发给两个跟随者。" }
-raft.log-replication.say.commit: { en: "n2 commits x = 9 and responds to c1; the followers learn that later. Now crash n3 and write again: is a majority left?", zh: "n2 提交 x = 9 并响应 c1，跟随者稍后才会得知。现在让 n3 崩溃，再写一次：还能凑够多数派吗？" }
+raft.log-replication.say.commit: { en: "A majority has x = 9, so n2 commits it and responds to c1. Now crash n3 and write again: are two servers enough?", zh: "多数派已存储 x = 9，n2 于是提交它并响应 c1。现在让 n3 崩溃，再写一次：两台服务器够吗？" }
 raft.snapshot.part: { en: "%{node} receives a snapshot chunk and requests the next", zh: "%{node} 收到一个快照分块，并请求下一个" }

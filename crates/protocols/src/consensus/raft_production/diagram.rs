@@ -42,12 +42,16 @@ pub(super) fn diagram(cx: &DiagramContext<'_, RaftProduction>) -> Diagram {
     let mut leaders: Vec<_> = alive(world).filter(|(_, node)| node.leader_state().is_some()).collect();
     leaders.sort_by_key(|(_, node)| core::cmp::Reverse(node.term()));
     logs.boundaries = leaders.into_iter().map(|(id, node)| raft::boundary(id, node.commit)).collect();
-    let switch = if world.config().pre_vote {
-        "raft-production.diagram.pre_vote_on"
+    let (switch, tone) = if world.config().pre_vote {
+        ("raft-production.diagram.pre_vote_on", Tone::Good)
     } else {
-        "raft-production.diagram.pre_vote_off"
+        ("raft-production.diagram.pre_vote_off", Tone::Neutral)
     };
-    logs.status = Some(vec![log_diagram::detail(Text::key(switch))]);
+    let no_leader = Remark::new(Text::key("raft-production.diagram.leaderless"), Tone::Bad).strong();
+    let is_leaderless = logs.boundaries.is_empty() && world.monitor().last_leader().is_some();
+    logs.status = Some(
+        [Remark::new(Text::key(switch), tone).strong()].into_iter().chain(is_leaderless.then_some(no_leader)).collect(),
+    );
     log_diagram::elected(logs).note(note(world))
 }
 
@@ -105,7 +109,10 @@ fn seats(world: &World<RaftProduction>, logs: &Logs, log: &Log) -> Vec<Seats> {
     let members = node.members();
     let (counted, tone, entry) = match &node.role {
         Role::Follower => return Vec::new(),
-        Role::Candidate { votes, .. } => (*votes, Tone::nth(node.term().into()), None),
+        // Pre-votes are for the next term.
+        Role::Candidate { votes, .. } => {
+            (*votes, Tone::nth((node.term() + u32::from(node.is_pre_candidate())).into()), None)
+        }
         Role::Leader(state) => {
             let is_own = |index| node.durable.log.term(index) == Some(node.term());
             let Some(entry) = log_diagram::awaited(logs, log, is_own) else { return Vec::new() };
@@ -137,7 +144,10 @@ fn seats(world: &World<RaftProduction>, logs: &Logs, log: &Log) -> Vec<Seats> {
                 log_diagram::entry_name(entry.index),
             )]
         }
-        None if node.is_pre_candidate() => vec![among(members.voters, "raft-production.diagram.pre_votes")],
+        None if node.is_pre_candidate() => {
+            let seats = among(members.voters, "raft-production.diagram.pre_votes");
+            vec![seats.label(Text::key("raft-production.diagram.pre_votes_briefly"))]
+        }
         None => vec![among(members.voters, "raft.diagram.votes")],
     }
 }
@@ -154,6 +164,10 @@ fn facts(world: &World<RaftProduction>, id: ProcessId, shown: Members) -> Vec<Re
     if let Some(node) = world.node(id).filter(|node| node.is_pre_candidate()) {
         let text = Text::key("raft-production.diagram.same_term").with("term", number(node.term()));
         facts.push(Remark::new(text, Tone::nth(node.term().into())));
+    }
+    let is_follower = world.node(id).is_some_and(|node| matches!(node.role, Role::Follower));
+    if is_follower && world.monitor().last_leader() == Some(id) {
+        facts.push(Remark::new(Text::key("raft-production.diagram.stepped_down"), Tone::Bad));
     }
     if world.config().reads == Reads::Lease
         && let Some(node) = world.node(id).filter(|node| node.leader_state().is_some())
@@ -210,7 +224,9 @@ pub(super) fn message_label(message: &Message) -> Text {
     match message {
         Message::PreVote(term, _) => Text::plain(format!("PreVote {term}")),
         Message::PreVoted(_, true) => Text::key("raft-production.diagram.pre_vote"),
-        Message::PreVoted(_, false) => Text::key("raft-production.diagram.refused"),
+        Message::PreVoted(term, false) | Message::Vote(term, false) => {
+            Text::key("raft-production.diagram.refused").with("term", number(*term))
+        }
         Message::RequestVote(term, ..) => Text::plain(format!("RequestVote {term}")),
         Message::Vote(..) => Text::key("raft.diagram.vote"),
         Message::AppendEntries(_, append) => append_label(append.previous.index, append.entries.len()),

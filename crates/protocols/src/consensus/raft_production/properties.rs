@@ -172,6 +172,11 @@ impl Observer<RaftProduction> for Monitor {
 }
 
 impl Monitor {
+    /// Returns the leader of the highest term that had one.
+    pub(super) fn last_leader(&self) -> Option<ProcessId> {
+        self.leaders.get(&self.won.0).copied()
+    }
+
     /// Returns each term with the last index that its leader committed, and the digest of the log up to there.
     pub(super) fn committed_prefixes(&self) -> impl Iterator<Item = (u32, u32, u64)> {
         self.committed.iter().map(|(term, (index, chain))| (*term, *index, *chain))

@@ -99,11 +99,14 @@ raft-production.diagram.outgoing: { en: "old voters", zh: "旧投票者" }
 raft-production.diagram.voters: { en: "voters", zh: "投票者" }
 raft-production.diagram.entry: { en: "config", zh: "配置" }
 raft-production.diagram.joint_entry: { en: "joint", zh: "联合" }
-raft-production.diagram.pre_votes: { en: "%{count} of %{needed} pre-votes", zh: "%{count}/%{needed} 张预投票" }
+raft-production.diagram.pre_votes: { en: "needs %{needed} pre-votes", zh: "需要 %{needed} 张预投票" }
 raft-production.diagram.old_seats: { en: "%{count} of %{needed} old", zh: "旧 %{count}/%{needed}" }
 raft-production.diagram.new_seats: { en: "%{count} of %{needed} new", zh: "新 %{count}/%{needed}" }
-raft-production.diagram.refused: { en: "refused", zh: "拒绝" }
-raft-production.diagram.same_term: { en: "stays in term %{term}", zh: "仍在任期 %{term}" }
+raft-production.diagram.refused: { en: "no, term %{term}", zh: "拒绝，任期 %{term}" }
+raft-production.diagram.same_term: { en: "still in term %{term}", zh: "仍在任期 %{term}" }
+raft-production.diagram.stepped_down: { en: "no longer leader", zh: "不再是领导者" }
+raft-production.diagram.pre_votes_briefly: { en: "needs %{needed}", zh: "需要 %{needed} 张" }
+raft-production.diagram.leaderless: { en: "no leader", zh: "没有领导者" }
 
 # Parameters
 raft-production.parameter.pre_vote: { en: "Pre-Vote", zh: "预投票（Pre-Vote）" }
@@ -366,13 +369,13 @@ raft-production.old-contact.hint: { en: "In Rules, re-enable the rule from the s
 raft-production.old-contact.say.first: { en: "Responses no longer reach n1. It correctly passes its first check, using responses from before the failure.", zh: "n1 再也收不到响应。凭故障之前的响应，它正常通过了第一次检查。" }
 raft-production.old-contact.say.second: { en: "n1 counts the same responses in its second check and remains leader. The write blocks.", zh: "第二次检查时 n1 又计入这些响应，继续留任。写入被阻塞。" }
 raft-production.rejoin.title: { en: "Rejoining with Pre-Vote", zh: "预投票与重新加入" }
-raft-production.rejoin.summary: { en: "Two servers lose contact with the leader. Their pre-votes fail, so they rejoin without forcing an election.", zh: "两台服务器与领导者失去联系。它们的预投票未能通过，因此重新加入时不会引发选举。" }
-raft-production.rejoin.hint: { en: "Turn Pre-Vote off, isolate n4 until it times out, and heal the partition. Is n1 still the leader?", zh: "关闭预投票，隔离 n4 直到它超时，再恢复网络。n1 还是领导者吗？" }
-raft-production.rejoin.say.partition: { en: "A partition cuts off n4 and n5. The leader n1 still reaches a majority, and replicates x = 9 without them.", zh: "网络分区隔开了 n4 和 n5。领导者 n1 仍能联系到多数派，没有它们也能复制 x = 9。" }
-raft-production.rejoin.say.ask: { en: "n4 times out. Instead of starting an election, it first asks with PreVote whether it could win term 3.", zh: "n4 超时了。它不直接发起选举，而是先用 PreVote 询问自己能否赢得任期 3。" }
-raft-production.rejoin.say.minority: { en: "Only n5 grants a pre-vote, and n4 needs three. So it starts no election, and does not increase its term.", zh: "只有 n5 投出预投票，而 n4 需要三张。因此它不发起选举，也不增加任期。" }
-raft-production.rejoin.say.refused: { en: "The network heals, and n4 asks again. n1, n2 and n3 refuse, because its log lacks x = 9.", zh: "网络恢复后，n4 再次询问。n4 缺少 x = 9，所以 n1、n2 和 n3 拒绝了预投票。" }
-raft-production.rejoin.say.undisturbed: { en: "n1 still leads term 2, and sends x = 9 to n4 and n5. Now try such a partition with Pre-Vote off: what happens when it heals?", zh: "n1 仍是任期 2 的领导者，并把 x = 9 发给 n4 和 n5。现在关闭预投票，再制造一次分区：恢复后会怎样？" }
+raft-production.rejoin.summary: { en: "A server loses contact with the leader, and rejoins. With Pre-Vote nothing changes; without it, the leader has to step down.", zh: "一台服务器与领导者失去联系，随后重新加入。有预投票时一切照旧；没有预投票，领导者就得退位。" }
+raft-production.rejoin.hint: { en: "Turn Pre-Vote on again, and crash the leader. Does it prevent that election too?", zh: "重新启用预投票，再让领导者崩溃。它也会阻止这次选举吗？" }
+raft-production.rejoin.say.partition: { en: "A partition has cut off n1, so no heartbeat reaches it. The leader n2 has a majority with n3, and has committed x = 9.", zh: "网络分区隔开了 n1，心跳送不到它那里。领导者 n2 与 n3 仍是多数派，已经提交了 x = 9。" }
+raft-production.rejoin.say.ask: { en: "n1 times out. Pre-Vote is on, so n1 stays in its term, and only asks with PreVote whether it could win the next.", zh: "n1 超时了。预投票已启用，所以 n1 留在当前任期，只用 PreVote 询问自己能否赢得下一个任期。" }
+raft-production.rejoin.say.refused: { en: "The network heals, and n1 asks again. n2 and n3 refuse, because n1 lacks x = 9. The leader and term 1 continue.", zh: "网络恢复后，n1 再次询问。n1 缺少 x = 9，所以 n2 和 n3 都拒绝了。领导者和任期 1 都不受影响。" }
+raft-production.rejoin.say.without: { en: "The same partition again, but Pre-Vote is off. When n1 times out, it starts term 2 at once. Its next timeout will start term 3.", zh: "再来一次同样的网络分区，但预投票已关闭。n1 一超时就进入任期 2，下一次超时还会进入任期 3。" }
+raft-production.rejoin.say.deposed: { en: "After healing, n2 and n3 refuse again, but must adopt term 3. That leaves no leader. Now send a write: does it succeed?", zh: "网络恢复后，n2 和 n3 仍然拒绝，却必须进入任期 3，集群于是没有领导者。现在发送一次写入：它能成功吗？" }
 
 # Statements
 raft-production.order.transfer: { en: "The leader is asked to transfer leadership to %{all}", zh: "要求领导者将领导权转移给 %{all}" }

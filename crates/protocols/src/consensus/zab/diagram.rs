@@ -1,11 +1,11 @@
 //! The aligned histories, the current phase with its quorum, the children of `/lock`, and the evidence of violations.
 
-use super::history::Disk;
+use super::history::{Disk, Write};
 use super::leader::Phase;
 use super::message::{Message, Packet};
 use super::server::{Node, Role};
 use super::spec::{established, workers};
-use super::tree::{Change, Transaction};
+use super::tree::{Change, Transaction, Zxid};
 use super::view::{change_text, child_name};
 use super::why::{Situation, situation};
 use super::worker::Step;
@@ -13,7 +13,7 @@ use super::{Zab, properties};
 use crate::api::diagram::DiagramContext;
 use crate::blocks::log_diagram::{self, LogSource, detail, entry_alert, pair_text};
 use crate::blocks::why::{node_text, nodes};
-use consistory_kernel::{ProcessId, Violation, World};
+use consistory_kernel::{Body, Flight, ProcessId, Violation, World};
 use consistory_scene::diagram::{Alert, Boundary, Diagram, Entry, EntryLabel, Log, Logs, Remark, Seats};
 use consistory_scene::{Arg, LogContent, Text, Tone};
 
@@ -26,7 +26,9 @@ const SOURCE: LogSource<Zab> = LogSource {
     indices: |world, id| 1..1 + world.disk(id).map_or(0, Disk::count),
     entry: |world, id, position| {
         let Some(transaction) = world.disk(id)?.get(position) else { return Some(log_diagram::compacted(position)) };
-        Some(entry(position, transaction).committed(position <= delivered(world, id)))
+        let mut entry = entry(position, transaction).committed(position <= delivered(world, id));
+        entry.is_lost = staged_truncation(world, id).is_some_and(|last| transaction.zxid > last);
+        Some(entry)
     },
 };
 
@@ -40,6 +42,7 @@ pub(super) fn diagram(cx: &DiagramContext<'_, Zab>) -> Diagram {
     logs.label = EntryLabel::Epoch;
     logs.voters = config.servers(count).collect();
     logs.has_facts = true;
+    log_diagram::place_clients(&mut logs, established(cx.end()).map(|(id, ..)| id));
     let has_read = log_diagram::has_recent_read(cx, |op| op.access.is_some_and(|access| !access.is_write()));
     let is_collector = |log: &&Log| situation.collector == Some(log.id);
     let mut seats = logs.logs.iter().find(is_collector).and_then(|log| seats(world, &logs, log, &situation));
@@ -62,6 +65,12 @@ pub(super) fn diagram(cx: &DiagramContext<'_, Zab>) -> Diagram {
 
 fn delivered(world: &World<Zab>, id: ProcessId) -> u32 {
     world.node(id).and_then(Node::server).map_or(0, |server| server.replica.tree.count)
+}
+
+/// Returns the zxid after which a follower will truncate its history when it adopts the leader's.
+fn staged_truncation(world: &World<Zab>, id: ProcessId) -> Option<Zxid> {
+    let Role::Following(follower) = &world.node(id)?.server()?.role else { return None };
+    follower.staged.iter().find_map(|write| if let Write::Truncate(zxid) = write { Some(*zxid) } else { None })
 }
 
 fn entry(position: u32, Transaction { zxid, change }: Transaction) -> Entry {
@@ -112,10 +121,16 @@ fn phases(world: &World<Zab>, phase: Option<Phase>) -> Vec<Remark> {
             .and_then(Node::server)
             .is_some_and(|server| matches!(server.role, Role::Following(_)) && !server.is_serving())
     };
+    let is_discovery = |flight: &Flight| {
+        let Body::Peer { message, .. } = &flight.body else { return false };
+        let Message { packet, .. } = message.get();
+        matches!(packet, Packet::FollowerInfo { .. } | Packet::LeaderInfo { .. } | Packet::AckEpoch { .. })
+    };
     let current = match phase {
         None => 0,
         Some(Phase::Connecting | Phase::Discovery) => 1,
         Some(Phase::Synchronisation) => 2,
+        Some(Phase::Broadcast) if world.flights().any(is_discovery) => 1,
         Some(Phase::Broadcast) if nodes(world).any(is_joining) => 2,
         Some(Phase::Broadcast) => 3,
     };
@@ -145,7 +160,8 @@ pub(super) fn log_content(world: &World<Zab>, [from, to]: [ProcessId; 2], messag
     match &message.packet {
         Packet::Proposal(transaction) => sent(&[*transaction]),
         Packet::Diff(transactions) => sent(transactions),
-        Packet::Commit(zxid) | Packet::Trunc(zxid) => position(from, *zxid).map(LogContent::at),
+        Packet::Commit(zxid) => position(from, *zxid).map(LogContent::at),
+        Packet::Trunc(zxid) => position(from, *zxid).map(LogContent::truncating_after),
         Packet::Snap(tree) => Some(LogContent::at(tree.count)),
         Packet::Ack(zxid) => position(to, *zxid).map(LogContent::at),
         Packet::AckEpoch { history, .. } => {

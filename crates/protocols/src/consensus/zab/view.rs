@@ -98,7 +98,8 @@ impl Render for Zab {
                 Tone::nth(zxid.epoch.into())
             }
             Packet::LeaderInfo { epoch } | Packet::NewLeader { epoch } => Tone::nth(epoch.into()),
-            Packet::Trunc(zxid) | Packet::UpToDate(zxid) => Tone::nth(zxid.epoch.into()),
+            Packet::Trunc(_) => Tone::Bad,
+            Packet::UpToDate(zxid) => Tone::nth(zxid.epoch.into()),
             Packet::AckEpoch { history, .. } => Tone::nth(history.last_zxid.epoch.into()),
             Packet::Diff(ref transactions) => {
                 transactions.last().map_or(Tone::Neutral, |last| Tone::nth(last.zxid.epoch.into()))
@@ -122,6 +123,8 @@ impl Render for Zab {
             return Some(node_text("zab.diagram.vote", notification.vote.leader));
         } else if let Packet::Trunc(zxid) = message.packet {
             return Some(Text::key("zab.diagram.trunc").with("zxid", Arg::Plain(zxid.to_string())));
+        } else if let Packet::AckEpoch { history, .. } = &message.packet {
+            return Some(Text::key("zab.diagram.ack_epoch").with("zxid", Arg::Plain(history.last_zxid.to_string())));
         } else if let Packet::Request(change) = message.packet {
             return Some(
                 Text::key("zab.diagram.forward").with("change", Arg::Text(Box::new(in_words(change_text(change))))),

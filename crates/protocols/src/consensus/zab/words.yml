@@ -188,6 +188,7 @@ zab.diagram.joined: { en: "%{count} of %{needed} joined", zh: "已加入 %{count
 zab.diagram.synchronised: { en: "%{count} of %{needed} synchronised", zh: "已同步 %{count}/%{needed}" }
 zab.diagram.commit_words: { en: "commits|delivered", zh: "提交|交付" }
 zab.diagram.trunc: { en: "Trunc after %{zxid}", zh: "Trunc：截至 %{zxid}" }
+zab.diagram.ack_epoch: { en: "AckEpoch: last is %{zxid}", zh: "AckEpoch：最后是 %{zxid}" }
 zab.violation.total_order: { en: "%{node} delivered %{actual} at position %{index}, where %{expected} had been delivered.", zh: "%{node} 在位置 %{index} 交付了 %{actual}，而那里已交付过 %{expected}。" }
 zab.violation.primary_order: { en: "%{node} delivered %{actual}, but the next in order is %{expected}.", zh: "%{node} 交付了 %{actual}，但按顺序下一个应是 %{expected}。" }
 zab.violation.integrity: { en: "the new leader %{node} lacks %{expected}, which has been delivered.", zh: "新领导者 %{node} 缺少已交付的 %{expected}。" }
@@ -265,8 +266,9 @@ zab.expired-session.say.learns: { en: "w1 learns of the expiry only from its nex
 zab.sync-and-broadcast.title: { en: "Synchronisation and broadcast", zh: "同步与广播" }
 zab.sync-and-broadcast.summary: { en: "The old leader returns and adopts the new leader's history. Then a write is proposed, acknowledged and committed.", zh: "旧领导者恢复后沿用新领导者的历史。随后一次写入经过提议、确认和提交。" }
 zab.sync-and-broadcast.hint: { en: "Crash n2, and send a write once there is a new leader. Which zxid does it get?", zh: "让 n2 崩溃，等新领导者产生后发送一次写入。它会得到哪个 zxid？" }
-zab.sync-and-broadcast.say.report: { en: "1.3 is the third proposal of epoch 1. n3 crashed before it could send it. Now n3 returns, and reports that last zxid to n2.", zh: "1.3 是纪元 1 的第三个提议，n3 还没送出它就崩溃了。现在 n3 恢复，向 n2 报告这个最后的 zxid。" }
-zab.sync-and-broadcast.say.synchronise: { en: "n2 never had 1.3. Its Trunc tells n3 to cut its history after 1.2, and its Diff brings 2.1 and 2.2 instead.", zh: "n2 从未有过 1.3。它用 Trunc 截去 n3 在 1.2 之后的历史，再用 Diff 补上 2.1 和 2.2。" }
-zab.sync-and-broadcast.say.propose: { en: "All histories agree. n2 gives c1's write the next zxid of epoch 2, which is 2.3, and sends a Proposal.", zh: "所有历史已一致。n2 为 c1 的写入分配纪元 2 的下一个 zxid，即 2.3，并发送 Proposal。" }
-zab.sync-and-broadcast.say.acknowledge: { en: "n1 and n3 store 2.3 and send an Ack. Either one makes a quorum with n2.", zh: "n1 和 n3 存储 2.3 并发回 Ack。其中任何一个都能与 n2 构成法定人数。" }
-zab.sync-and-broadcast.say.commit: { en: "n2 sends Commit, so that the followers deliver 2.3 too, and responds to c1. Now crash n2: which server takes over?", zh: "n2 发送 Commit，让跟随者也交付 2.3，并响应 c1。现在让 n2 崩溃：哪台服务器会接管？" }
+zab.sync-and-broadcast.say.report: { en: "n3 led epoch 1 until it crashed. Now it returns, and reports its last proposal to n2: 1.3, the third of that epoch. It never reached n2.", zh: "n3 崩溃前是纪元 1 的领导者。现在它恢复了，向 n2 报告自己最后的提议：1.3，即该纪元的第三个。n2 从未收到过它。" }
+zab.sync-and-broadcast.say.synchronise: { en: "n3 discards 1.3. Next, a Diff from n2 brings what replaces it: 2.1, which n3 missed while it was down.", zh: "n3 丢弃 1.3。接着，n2 的 Diff 带来取代它的 2.1，那是 n3 宕机期间错过的。" }
+zab.sync-and-broadcast.say.propose: { en: "All histories agree. n2 gives c1's write the next number of epoch 2, the zxid 2.2, and sends a Proposal.", zh: "所有历史已一致。n2 为 c1 的写入分配纪元 2 的下一个编号，即 zxid 2.2，并发送 Proposal。" }
+zab.sync-and-broadcast.say.acknowledge: { en: "n1 and n3 store 2.2 and send an Ack. Either one makes a quorum with n2.", zh: "n1 和 n3 存储 2.2 并发回 Ack。其中任何一个都能与 n2 构成法定人数。" }
+zab.sync-and-broadcast.say.commit: { en: "n2 commits 2.2, announces that to n1 and n3, and responds to c1. Now crash n2: which server takes over?", zh: "n2 提交 2.2，通知 n1 和 n3，并响应 c1。现在让 n2 崩溃：哪台服务器会接管？" }
+zab.sync-and-broadcast.say.truncate: { en: "The history of the new leader n2 wins. Its Trunc tells n3 to cut off everything after 1.2, so the write x = 9 is lost.", zh: "以新领导者 n2 的历史为准。它用 Trunc 让 n3 截去 1.2 之后的所有内容，写入 x = 9 因此丢失。" }

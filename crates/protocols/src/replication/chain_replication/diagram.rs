@@ -151,7 +151,7 @@ impl View<'_> {
         if !sent.is_empty() {
             let is_resent = self.resend.is_some_and(|(from, _)| from == id);
             let key = if is_resent { "chain-replication.diagram.resend" } else { "chain-replication.diagram.sent" };
-            facts.push(detail(Text::key(key).with("updates", Arg::Plain(span(&sent)))));
+            facts.push(detail(Text::key(key).with("updates", Arg::Plain(span(&sent)))).about("figure.words.sent"));
         }
         facts
     }

@@ -28,8 +28,7 @@ pub(super) fn diagram(cx: &DiagramContext<'_, Kafka>) -> Diagram {
     let isr = world.monitor().metadata.isr;
     let mut logs = SOURCE.logs(cx, servers(world.node_count()));
     for log in &mut logs.logs {
-        let out_of_sync = Remark::new(Text::key("kafka.diagram.out_of_sync"), Tone::Bad);
-        log.facts.extend(if isr.contains(log.id) { lag(cx, log.id) } else { Some(out_of_sync) });
+        log.facts.extend(if isr.contains(log.id) { lag(cx, log.id) } else { Some(out_of_sync(world, log.id)) });
     }
     let bracket = Bracket::new(isr.nodes(), Text::key("kafka.diagram.isr"), Tone::Neutral);
     logs.brackets.push(bracket.mentioned_as(Text::key("kafka.diagram.isr_words")));
@@ -41,19 +40,30 @@ pub(super) fn diagram(cx: &DiagramContext<'_, Kafka>) -> Diagram {
     Diagram::new(logs).toned_note(note, tone)
 }
 
+/// Says whether a broker outside the in-sync replicas has all of the leader's records.
+fn out_of_sync(world: &World<Kafka>, id: ProcessId) -> Remark {
+    let last = |id| world.disk(id).map(|disk| (disk.log.end(), disk.log.get(disk.log.end().saturating_sub(1))));
+    if broker(world, id).is_some() && leader(world).is_some_and(|(leader, _)| last(leader) == last(id)) {
+        Remark::new(Text::key("kafka.diagram.caught_up"), Tone::Neutral)
+    } else {
+        Remark::new(Text::key("kafka.diagram.out_of_sync"), Tone::Bad)
+    }
+}
+
 /// Says for how long an in-sync follower that is behind still counts as in sync.
 fn lag(cx: &DiagramContext<'_, Kafka>, id: ProcessId) -> Option<Remark> {
     let world = cx.world;
     let milliseconds = |time: Time| Arg::Plain((time / MS).to_string());
-    let remark = |left: Time, tone| {
-        let text = Text::key("kafka.diagram.time_left").with("time", milliseconds(left));
-        Remark::new(text.with("limit", milliseconds(world.config().replica_lag_time_max)), tone)
-    };
+    let remark = |key, time: Time, tone| Remark::new(Text::key(key).with("time", milliseconds(time)), tone);
     if let Some(timer) = view::timer(world, id) {
-        return Some(remark(timer.fires_at.saturating_sub(cx.now()), Tone::Neutral));
+        return Some(remark("kafka.diagram.time_left", timer.fires_at.saturating_sub(cx.now()), Tone::Neutral));
     }
     let (leader, _) = leader(world).filter(|(leader, _)| *leader != id)?;
-    world.timers(leader).iter().all(|armed| armed.timer != Timer::Lag(id)).then(|| remark(0, Tone::Bad))
+    world
+        .timers(leader)
+        .iter()
+        .all(|armed| armed.timer != Timer::Lag(id))
+        .then(|| remark("kafka.diagram.lagged", world.config().replica_lag_time_max, Tone::Bad))
 }
 
 fn entry(offset: u32, record: Record) -> Entry {

@@ -100,7 +100,9 @@ impl Render for Kafka {
                 Text::key("kafka.diagram.diverging").with("offset", number(end.offset))
             }
             Message::FetchResponse(_, Fetched::Error(error)) => Text::key(error.word()),
-            Message::AlterPartition(change) => Text::plain(format!("AlterPartition {}", listed(change.isr.nodes()))),
+            Message::AlterPartition(change) => {
+                Text::key("kafka.diagram.alter").with("nodes", Arg::Plain(listed(change.isr.nodes())))
+            }
             Message::Metadata(metadata) => Text::key("kafka.diagram.metadata")
                 .with("leader", Arg::Plain(listed(metadata.leader)))
                 .with("epoch", number(metadata.leader_epoch)),

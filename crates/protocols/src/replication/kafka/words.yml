@@ -161,7 +161,10 @@ kafka.diagram.out_of_sync: { en: "out of sync", zh: "不同步" }
 kafka.diagram.high_watermark: { en: "high watermark", zh: "高水位" }
 kafka.diagram.metadata: { en: "%{leader} leads epoch %{epoch}", zh: "纪元 %{epoch} 由 %{leader} 领导" }
 kafka.diagram.register: { en: "Register: just started", zh: "Register：刚启动" }
-kafka.diagram.time_left: { en: "%{time} of %{limit} ms left", zh: "%{limit} 毫秒还剩 %{time}" }
+kafka.diagram.time_left: { en: "in sync for %{time} ms more", zh: "还剩 %{time} 毫秒" }
+kafka.diagram.lagged: { en: "lag limit of %{time} ms reached", zh: "已达 %{time} 毫秒上限" }
+kafka.diagram.alter: { en: "new in-sync set: %{nodes}", zh: "新的同步副本：%{nodes}" }
+kafka.diagram.caught_up: { en: "caught up", zh: "已追上" }
 kafka.violation.record: { en: "%{record} (epoch %{epoch})", zh: "%{record}（纪元 %{epoch}）" }
 kafka.violation.lost: { en: "the leader %{node} lacks %{record}, which was acknowledged at offset %{index}.", zh: "领导者 %{node} 缺少已在偏移量 %{index} 确认的 %{record}。" }
 kafka.violation.incomplete: { en: "%{node} is in the ISR, but lacks %{record}, which was committed at offset %{index}.", zh: "%{node} 在 ISR 中，却缺少已在偏移量 %{index} 提交的 %{record}。" }
@@ -250,8 +253,8 @@ kafka.before-kip-101.say.lost: { en: "n2 crashed before it could respond. n3 was
 kafka.slow-follower.title: { en: "A slow follower", zh: "落后的跟随者" }
 kafka.slow-follower.summary: { en: "A follower that falls behind holds back the high watermark, until the leader has it removed from the in-sync replicas.", zh: "落后的跟随者会拖住高水位，直到领导者请求把它移出同步副本。" }
 kafka.slow-follower.hint: { en: "Crash both followers, and send a write. Is it acknowledged?", zh: "让两个跟随者都崩溃，再发送一次写入。它会得到确认吗？" }
-kafka.slow-follower.say.fetch: { en: "The leader n2 appends y = 7, and the followers fetch it. The record is on its way to n1, but the one for n3 is lost.", zh: "领导者 n2 追加 y = 7，跟随者来拉取它。这条记录正发往 n1，发给 n3 的那份却丢失了。" }
-kafka.slow-follower.say.behind: { en: "n1 is fetching x = 9. n3 is two records behind but still counts as in sync, so it holds the high watermark, and c1 waits.", zh: "n1 正在拉取 x = 9，而 n3 落后两条记录，却仍属于同步副本。它拖住了高水位，c1 只能等待。" }
-kafka.slow-follower.say.shrink: { en: "n3 has used up the 300 ms for which it may lag. With AlterPartition, n2 asks the controller to remove it from the in-sync replicas.", zh: "n3 用完了允许落后的 300 毫秒。n2 用 AlterPartition 请求控制器把它移出同步副本。" }
-kafka.slow-follower.say.commit: { en: "Without n3, all in-sync replicas have x = 9. The high watermark moves past it, and n2 acknowledges both writes.", zh: "移出 n3 后，所有同步副本都有 x = 9。高水位越过了它，n2 确认这两次写入。" }
-kafka.slow-follower.say.return: { en: "n3 fetches the records that it lacks, and can then rejoin the in-sync replicas. Now crash n2: which broker takes over?", zh: "n3 拉取缺少的记录，之后即可重新加入同步副本。现在让 n2 崩溃：哪个 broker 会接管？" }
+kafka.slow-follower.say.fetch: { en: "The leader n1 appends y = 7, and n2 fetches it. c1 waits until all in-sync replicas have the record, but n3 falls behind.", zh: "领导者 n1 追加 y = 7，n2 来拉取它。c1 要等到所有同步副本都有这条记录，而 n3 开始落后。" }
+kafka.slow-follower.say.behind: { en: "n2 is fetching x = 9. n3 is two records behind but still counts as in sync, so it holds the high watermark. c1 and c2 wait.", zh: "n2 正在拉取 x = 9，而 n3 落后两条记录，却仍属于同步副本。它拖住了高水位，c1 和 c2 只能等待。" }
+kafka.slow-follower.say.shrink: { en: "n3 has lagged for 300 ms, which is the limit. So n1 asks the controller to remove it from the in-sync replicas.", zh: "n3 已落后 300 毫秒，达到上限。n1 于是请求控制器把它移出同步副本。" }
+kafka.slow-follower.say.commit: { en: "Without n3, all in-sync replicas have x = 9. The high watermark moves past it, and n1 acknowledges both writes.", zh: "移出 n3 后，所有同步副本都有 x = 9。高水位越过了它，n1 确认这两次写入。" }
+kafka.slow-follower.say.return: { en: "n3 has caught up, so n1 asks the controller to count it among the in-sync replicas again. Now crash n1: which broker takes over?", zh: "n3 已经追上，n1 于是请求控制器让它重新加入同步副本。现在让 n1 崩溃：哪个 broker 会接管？" }

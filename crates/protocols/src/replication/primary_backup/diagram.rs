@@ -96,7 +96,7 @@ fn seats(world: &World<PrimaryBackup>, logs: &Logs, log: &Log) -> Option<Seats> 
         Role::Candidate { answers } => {
             let is_fenced = |other: &ProcessId| *other == id || answers.get(other.index()).is_some_and(Option::is_some);
             let needed = world.config().fence_quorum(world.node_count()).into();
-            let label = Text::key("primary-backup.diagram.fenced_seats");
+            let label = Text::key("primary-backup.diagram.fenced_seats").with("epoch", number(node.epoch().round));
             Some(log_diagram::seats(
                 id,
                 nodes(world).filter(is_fenced),

@@ -68,7 +68,7 @@ primary-backup.diagram.lost: { en: "%{node} has acknowledged up to entry %{index
 primary-backup.diagram.heartbeat: { en: "heartbeat", zh: "心跳" }
 primary-backup.diagram.stored: { en: "stored up to %{index}", zh: "已存储至 %{index}" }
 primary-backup.diagram.mismatch: { en: "mismatch at %{index}", zh: "索引 %{index} 不匹配" }
-primary-backup.diagram.fence: { en: "Fence, epoch %{epoch}", zh: "Fence，纪元 %{epoch}" }
+primary-backup.diagram.fence: { en: "Fence %{epoch}", zh: "Fence %{epoch}" }
 primary-backup.diagram.fenced: { en: "fenced, log ends at %{index}", zh: "已隔离，日志止于 %{index}" }
 primary-backup.diagram.stale: { en: "stale epoch", zh: "纪元过期" }
 primary-backup.diagram.same_epoch: { en: "%{node} and %{other} both became the primary of the same epoch.", zh: "%{node} 和 %{other} 都成为了同一纪元的主节点。" }
@@ -77,7 +77,7 @@ primary-backup.diagram.lacks_command: { en: "%{node} lacks %{other}'s entry %{in
 primary-backup.diagram.logs_differ: { en: "%{node} and %{other} differ at index %{index}, which is acknowledged.", zh: "%{node} 和 %{other} 在已确认的索引 %{index} 处不同。" }
 primary-backup.diagram.boundary: { en: "acknowledged", zh: "已确认" }
 primary-backup.diagram.boundary_words: { en: "acknowledges|acknowledge", zh: "确认" }
-primary-backup.diagram.fenced_seats: { en: "%{count} of %{needed} fenced", zh: "已隔离 %{count}/%{needed}" }
+primary-backup.diagram.fenced_seats: { en: "epoch %{epoch} needs %{needed} nodes", zh: "纪元 %{epoch} 需要 %{needed} 个节点" }
 primary-backup.diagram.needs: { en: "needs %{needed} backups", zh: "需要 %{needed} 个备份" }
 primary-backup.diagram.needs_one: { en: "needs 1 backup", zh: "需要 1 个备份" }
 primary-backup.diagram.is_acknowledged: { en: "confirmed", zh: "已确认" }
@@ -460,13 +460,13 @@ primary-backup.ignored-lease.say.stale:
   zh: "n1 恢复后不检查租约，返回旧值 x = 1。备份节点会拒绝旧纪元的写操作，但读操作在本地完成，只能靠租约保护。"
 primary-backup.lagging-backup.title: { en: "A lagging backup takes over", zh: "落后的备份节点接管" }
 primary-backup.lagging-backup.summary: { en: "The primary waits for one backup. When it crashes, the other backup takes over, and recovers the writes that it had missed.", zh: "主节点只等待一个备份节点。它崩溃后，另一个备份节点接管，并找回自己错过的写入。" }
-primary-backup.lagging-backup.hint: { en: "Restart n3, whose disk still says that it is the primary. How does it learn of epoch 3?", zh: "重启 n3，它的磁盘上仍记录着自己是主节点。它如何得知纪元 3？" }
-primary-backup.lagging-backup.say.replicate: { en: "The primary n3 appends x = 9 and replicates it to n2. The other backup, n1, is slow and still lacks y = 4.", zh: "主节点 n3 追加 x = 9，并把它复制给 n2。另一个备份节点 n1 较慢，还缺少 y = 4。" }
-primary-backup.lagging-backup.say.confirm: { en: "n2 has stored x = 9 and confirms it. c1 must wait until that confirmation reaches n3.", zh: "n2 已存储 x = 9，正在回复。在回复到达 n3 之前，c1 必须等待。" }
-primary-backup.lagging-backup.say.acknowledge: { en: "One backup is enough, so n3 acknowledges x = 9 to c1. It does not wait for n1.", zh: "一个备份节点就够了，于是 n3 向 c1 确认 x = 9，而不等待 n1。" }
-primary-backup.lagging-backup.say.fence: { en: "n3 crashes. n1 takes over, although it lacks two writes. First it sends Fence, so that n2 rejects n3 from now on.", zh: "n3 崩溃。n1 虽然缺少两次写入，仍准备接管。它先发送 Fence，让 n2 从此拒绝 n3。" }
-primary-backup.lagging-backup.say.recover: { en: "n2 is fenced, and hands over y = 4 and x = 9: the acknowledged writes that n1 lacks.", zh: "n2 已隔离，并交出 n1 缺少的两次已确认写入：y = 4 和 x = 9。" }
-primary-backup.lagging-backup.say.primary: { en: "x = 9 has survived: n1 has all acknowledged writes, and leads epoch 3. Now restart n3: can it still act as the primary?", zh: "x = 9 得以保留：n1 拥有所有已确认的写入，并领导纪元 3。现在重启 n3：它还能充当主节点吗？" }
+primary-backup.lagging-backup.hint: { en: "Restart n1, whose disk still says that it is the primary. How does it learn of epoch 2?", zh: "重启 n1，它的磁盘上仍记录着自己是主节点。它如何得知纪元 2？" }
+primary-backup.lagging-backup.say.replicate: { en: "The primary n1 appends x = 9 and replicates it to n2. The other backup, n3, is lagging: it still lacks y = 4.", zh: "主节点 n1 追加 x = 9，并把它复制给 n2。另一个备份节点 n3 较慢，还缺少 y = 4。" }
+primary-backup.lagging-backup.say.confirm: { en: "n2 has stored x = 9 and confirms it. c1 must wait until that confirmation reaches n1.", zh: "n2 已存储 x = 9，正在回复。在回复到达 n1 之前，c1 必须等待。" }
+primary-backup.lagging-backup.say.acknowledge: { en: "One backup is enough, so n1 acknowledges x = 9 to c1. It does not wait for n3, which now lacks two writes.", zh: "一个备份节点就够了，于是 n1 向 c1 确认 x = 9，而不等待 n3。n3 现在缺少两次写入。" }
+primary-backup.lagging-backup.say.fence: { en: "n1 crashes, and the lagging n3 takes over. First it sends Fence, so that n2 rejects n1 from now on.", zh: "n1 崩溃，落后的 n3 准备接管。它先发送 Fence，让 n2 从此拒绝 n1。" }
+primary-backup.lagging-backup.say.recover: { en: "n2 is fenced, and hands over y = 4 and x = 9: the acknowledged writes that n3 lacks.", zh: "n2 已隔离，并交出 n3 缺少的两次已确认写入：y = 4 和 x = 9。" }
+primary-backup.lagging-backup.say.primary: { en: "x = 9 has survived. n3 is the primary, and marks the start of epoch 2 with a no-op. Now restart n1: can it still accept writes?", zh: "x = 9 得以保留。n3 成为主节点，用一个空操作标记纪元 2 的开始。现在重启 n1：它还能接受写入吗？" }
 
 # Why, and why not: what is so
 primary-backup.why.is_down: { en: "%{node} is down; its disk has epoch %{epoch} of %{owner}", zh: "%{node} 已停机；它的磁盘上是 %{owner} 的纪元 %{epoch}" }

@@ -39,13 +39,14 @@ impl Boundary {
         Self { mention: Some(words), ..self }
     }
 
-    /// Draws the line across `extent`, with its labels in the top line of that. Returns its box, if it is drawn.
+    /// Draws the line across `extent`, with its labels in `labels`, which is the first or the last line of that. Returns its box, if it is drawn.
     pub(super) fn paint(
         &self,
         canvas: &mut Canvas<'_>,
         slots: &Slots,
         first_index: u32,
         extent: Rect,
+        labels: Rect,
         size: f64,
     ) -> Option<Rect> {
         let is_after_entry = self.end > first_index;
@@ -59,11 +60,12 @@ impl Boundary {
         let name = self.name.as_ref().map(|name| canvas.translate(name)).unwrap_or_default();
         let before = canvas.translate(&self.before);
         let bold = Font::bold(size);
-        let y = 0.6 * size - extent.height / 2.0 + 1.0;
-        let has_room_before = |width: f64| x - width - GAP >= extent.left();
+        let is_below = labels.centre.y > extent.centre.y;
+        let y = if is_below { labels.centre.y } else { labels.top() + 0.6 * size + 1.0 } - extent.centre.y;
+        let has_room_before = |width: f64| x - width - GAP >= labels.left();
         // A side's title may reach beyond the line.
-        let start = (extent.left() - x).max(GAP);
-        if x + start + bold.width(&name) <= extent.right() {
+        let start = (labels.left() - x).max(GAP);
+        if x + start + bold.width(&name) <= labels.right() {
             let arrow = format!("← {before}");
             let font = if name.is_empty() { bold } else { Font::sized(size) };
             if is_after_entry && has_room_before(font.width(&arrow)) {
@@ -73,7 +75,7 @@ impl Boundary {
         } else if has_room_before(bold.width(&name)) {
             item.write(name.clone(), Point { x: -GAP, y }, bold, Align::End, ink);
         }
-        let top = if x < extent.left() { 1.4 * size } else { 0.0 } - extent.height / 2.0;
+        let top = if x < labels.left() { 1.4 * size } else { 0.0 } - extent.height / 2.0;
         let ends = [top, extent.height / 2.0].map(|y| Point { x: 0.0, y });
         item.shapes.push(Shape::line(&ends, ink, if size > 12.0 { 3.0 } else { 2.0 }));
         let bounds = item.bounds;

@@ -5,8 +5,6 @@ use crate::layout::Point;
 use crate::{Rect, Text, Tone};
 use consistory_kernel::ProcessId;
 
-/// The least height of an entry with two lines.
-const TWO_LINES_HEIGHT: f64 = 36.0;
 /// The least width of an entry with spaces around its equals sign.
 const SPACED_WIDTH: f64 = 54.0;
 /// The total space between an entry's text and its sides.
@@ -44,6 +42,9 @@ pub struct Entry {
 }
 
 impl Entry {
+    /// The least height of an entry with two lines.
+    pub(crate) const TWO_LINES_HEIGHT: f64 = 36.0;
+
     /// Creates an uncommitted entry with a client's command.
     pub fn new(index: u32, command: Text, tone: Tone) -> Self {
         Self {
@@ -117,11 +118,38 @@ impl Entry {
             self.write(&mut item, label, ink, translate);
         }
         if self.is_lost {
-            remark_on(&mut item, &[translate(&Text::key("figure.discarded"))]);
+            remark_on(&mut item, label, &[translate(&Text::key("figure.discarded"))]);
             outline_in_red(&mut item);
             let line = item.texts.first().map_or(rect.centred(), TextLine::bounds).expanded(2.0);
             let ends = [line.left(), line.right()].map(|x| Point { x, ..line.centre });
             item.shapes.push(Shape::line(&ends, Ink::Tone(Tone::Bad), 1.6));
+        }
+        item
+    }
+
+    /// Draws an empty slot that should have this entry.
+    pub(super) fn missing(
+        &self,
+        key: &str,
+        rect: Rect,
+        label: EntryLabel,
+        translate: &dyn Fn(&Text) -> String,
+    ) -> Item {
+        let mut item = empty_slot(key, rect);
+        let outline = Shape::rounded(rect.centred().expanded(-0.6), radius(rect)).stroked(Ink::Soft, 1.2);
+        item.shapes = vec![Shape { dashes: Some("1.5 3"), ..outline }];
+        let word = translate(&Text::key("figure.lacks"));
+        let font = Font::sized(if rect.width >= 1.5 * SPACED_WIDTH { 15.0 } else { 12.0 });
+        if font.width(&word) > rect.width - PADDING || rect.height <= font.size {
+            return item;
+        }
+        let mut present = Item::at(key, rect);
+        self.write(&mut present, label, Ink::Soft, translate);
+        let name = present.texts.into_iter().next().filter(|_| rect.height >= Self::TWO_LINES_HEIGHT);
+        let rise = if name.is_some() { 0.62 * font.size } else { 0.0 };
+        item.write(word, Point { x: 0.0, y: -rise }, font, Align::Middle, Ink::Soft);
+        if let Some(name) = name {
+            item.write(name.text, Point { x: 0.0, y: rise }, font, Align::Middle, Ink::Soft);
         }
         item
     }
@@ -161,21 +189,34 @@ impl Entry {
             Font::REGULAR.width(&text.replace(|digit: char| digit.is_ascii_digit(), "0")) <= rect.width - 2.5 * PADDING
         };
         let below = wordings(second).into_iter().find(fits_below);
-        match below.filter(|_| rect.height >= TWO_LINES_HEIGHT) {
-            Some(below) => write_two_lines(item, text, font, below, ink),
-            None => item.write(text, Point::default(), font, Align::Middle, ink),
+        match below {
+            Some(below) if rect.height >= Self::TWO_LINES_HEIGHT => write_two_lines(item, text, font, below, ink),
+            // An epoch alone does not say what is written.
+            Some(below) if label == EntryLabel::Epoch && font.width(&format!("{text}: {below}")) <= room => {
+                item.write(format!("{text}: {below}"), Point::default(), font, Align::Middle, ink);
+            }
+            Some(_) | None => item.write(text, Point::default(), font, Align::Middle, ink),
         }
     }
 }
 
-/// Writes the first of `wordings` that fits on the item of an entry, in place of its second line. Returns whether any does.
-pub(super) fn remark_on(item: &mut Item, wordings: &[String]) -> bool {
-    let fits =
-        |text: &&String| item.bounds.height >= TWO_LINES_HEIGHT && Font::REGULAR.width(text) <= item.bounds.width - 3.0;
-    let Some((remark, first)) = wordings.iter().find(fits).zip(item.texts.first().cloned()) else { return false };
+/// Writes the first of `wordings` that fits on the item of an entry: after its second line, or else in place of that unless it
+/// is the command.
+pub(super) fn remark_on(item: &mut Item, label: EntryLabel, wordings: &[String]) {
+    let joined = item
+        .texts
+        .get(1)
+        .into_iter()
+        .flat_map(|line| wordings.iter().map(|remark| format!("{} · {remark}", line.text)));
+    let alone = if label == EntryLabel::Epoch && item.texts.len() > 1 { &[] } else { wordings };
+    let is_roomy = |text: &String| Font::REGULAR.width(text) <= item.bounds.width - 5.0 * PADDING;
+    let wordings: Vec<String> = joined.filter(is_roomy).chain(alone.iter().cloned()).collect();
+    let fits = |text: &&String| {
+        item.bounds.height >= Entry::TWO_LINES_HEIGHT && Font::REGULAR.width(text) <= item.bounds.width - PADDING
+    };
+    let Some((remark, first)) = wordings.iter().find(fits).zip(item.texts.first().cloned()) else { return };
     item.texts.clear();
     write_two_lines(item, first.text, first.font, remark.clone(), first.ink);
-    true
 }
 
 /// Makes the outline and the second line of an entry red.
@@ -187,22 +228,6 @@ pub(super) fn outline_in_red(item: &mut Item) {
     for line in item.texts.iter_mut().skip(1) {
         line.ink = red;
     }
-}
-
-/// Draws an empty slot that should have an entry.
-pub(super) fn missing_slot(key: &str, rect: Rect, word: String) -> Item {
-    let red = Ink::Tone(Tone::Bad);
-    let mut item = empty_slot(key, rect);
-    let outline = Shape::rounded(rect.centred().expanded(-0.6), radius(rect)).stroked(red, 1.4);
-    item.shapes = vec![Shape { dashes: Some("2 3"), ..outline }];
-    if let Some(font) = [14.0, 12.0]
-        .map(Font::sized)
-        .into_iter()
-        .find(|font| font.width(&word) <= rect.width - 2.0 && font.size < rect.height)
-    {
-        item.write(word, Point::default(), font, Align::Middle, red);
-    }
-    item
 }
 
 fn write_two_lines(item: &mut Item, first: String, font: Font, second: String, ink: Ink) {

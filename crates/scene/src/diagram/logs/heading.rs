@@ -101,10 +101,17 @@ impl<'c, 'a> Heading<'c, 'a> {
         self.finish();
     }
 
-    /// Draws the heading of a card on a ring in `area`: name and role, and at the right the epoch inside the timer.
-    pub(super) fn with_dial(mut self, logs: &Logs, area: Rect) {
+    /// Draws the heading of a card on a ring in `area`: name and role, and at the right the epoch inside the timer. Returns `fact` if there is no room for it below them.
+    pub(super) fn with_dial<'f>(mut self, logs: &Logs, area: Rect, fact: Option<&'f Remark>) -> Option<&'f Remark> {
         let is_large = area.width >= 160.0;
-        let radius = if is_large { 16.0 } else { (area.height / 2.0 - 2.0).min(12.0) };
+        let is_tall = !is_large && area.height >= 54.0;
+        let radius = if area.width >= 300.0 {
+            19.0
+        } else if is_large {
+            16.0
+        } else {
+            (area.height / 2.0 - 2.0).min(12.0)
+        };
         let dial = Rect::square(Point { x: area.right() - radius - 1.0, y: area.top() + radius + 1.0 }, radius);
         let right = dial.left() - 4.0;
         if is_large {
@@ -113,14 +120,22 @@ impl<'c, 'a> Heading<'c, 'a> {
             let left = self.name(first, size) + 0.35 * size;
             self.role(Point { x: left, ..first }, right, size * 0.65);
         } else if area.height >= 30.0 {
-            self.name(Point { x: area.left(), y: area.top() + 8.0 }, 16.0);
-            self.role(Point { x: area.left(), y: area.top() + 24.0 }, right + 4.0, 12.0);
+            self.name(Point { x: area.left(), y: area.top() + if is_tall { 10.0 } else { 8.0 } }, 16.0);
+            self.role(Point { x: area.left(), y: area.top() + if is_tall { 30.0 } else { 24.0 } }, right + 4.0, 12.0);
         } else {
             self.name(Point { x: area.left(), y: dial.centre.y }, 15.0);
         }
+        let line = Rect::from_top_left(
+            area.left(),
+            area.top() + (2.0 * radius).max(if is_tall { 36.0 } else { 32.0 }) + 2.0,
+            if is_large { right - area.left() } else { area.width },
+            16.0,
+        );
+        let fact = fact.filter(|fact| line.bottom() > area.bottom() + 0.5 || !self.fact(fact, line));
         if self.card.status == Status::Crashed {
             self.item.shapes.push(cross(dial.expanded(-0.4 * radius), 0.2 * radius));
-            return self.finish();
+            self.finish();
+            return fact;
         }
         self.timer(dial);
         // The first number of a badge is its epoch.
@@ -145,6 +160,19 @@ impl<'c, 'a> Heading<'c, 'a> {
             }
         }
         self.finish();
+        fact
+    }
+
+    /// Writes a fact in a line, and returns whether it fits.
+    fn fact(&mut self, fact: &Remark, line: Rect) -> bool {
+        let text = self.canvas.translate(&fact.text);
+        let font = Font { size: if line.width >= 200.0 { 15.0 } else { 12.0 }, is_bold: fact.tone == Tone::Bad };
+        let fits = font.width(&text) <= line.width;
+        if fits {
+            self.item.write(text.clone(), Point { x: line.left(), ..line.centre }, font, Align::Start, fact.ink());
+            self.canvas.describe(text);
+        }
+        fits
     }
 
     /// Returns the timer of a row, unless a step of the walkthrough is about something else.

@@ -4,6 +4,7 @@ mod boundary;
 mod entry;
 mod heading;
 mod pills;
+mod requests;
 mod ring;
 mod rows;
 mod sides;
@@ -19,7 +20,7 @@ use crate::figure::canvas::{Canvas, Layer, Sizing};
 use crate::figure::drawing::{Align, Font, Ink, Item};
 use crate::figure::focus::Target;
 use crate::layout::Point;
-use crate::{Rect, Text, Tone};
+use crate::{Emphasis, Rect, Text, Tone};
 use consistory_kernel::ProcessId;
 
 /// A view of less than this width has small headings, and nothing beside the logs.
@@ -47,6 +48,8 @@ pub struct Logs {
     pub first_index: u32,
     /// The highest index that the run is known to reach. The slots are sized for it.
     pub last_index: u32,
+    /// The index of the run's last entry that a client has requested, above which the clients are. With `None` they are at the right.
+    pub last_request: Option<u32>,
     /// What an entry says first.
     pub label: EntryLabel,
     /// Committed entries of which no running node knows that, as after the crash of the only one that did.
@@ -90,6 +93,8 @@ pub struct Remark {
     text: Text,
     tone: Tone,
     is_strong: bool,
+    /// The key of the words of which a step must have one for it to be shown.
+    topic: Option<&'static str>,
 }
 
 impl Logs {
@@ -103,6 +108,7 @@ impl Logs {
             logs,
             first_index: 1,
             last_index: 0,
+            last_request: None,
             label: EntryLabel::Command,
             forgotten: Vec::new(),
             boundaries: Vec::new(),
@@ -141,12 +147,23 @@ impl Logs {
             .fold(self.first_index, u32::max)
     }
 
+    /// Returns whether all of the status is strong. It is then written larger.
+    fn has_headline(&self) -> bool {
+        self.status.as_ref().is_some_and(|remarks| remarks.iter().all(|remark| remark.is_strong))
+    }
+
     /// Writes the status from the left of a line, as far as it fits.
     fn paint_status(&self, canvas: &mut Canvas<'_>, line: Rect) {
         let remarks = self.status.as_deref().unwrap_or_default();
         let texts: Vec<String> = remarks.iter().map(|remark| canvas.translate(&remark.text)).collect();
         let total = |size: f64| texts.iter().map(|text| Font::bold(size).width(text) + size).sum::<f64>() - size;
-        let size = if canvas.view().width >= WIDE && total(15.0) <= line.width { 15.0 } else { 12.0 };
+        let sizes: &[f64] = match (canvas.view().width >= WIDE, self.has_headline()) {
+            (true, true) => &[19.0, 15.0],
+            (true, false) => &[15.0],
+            (false, true) => &[14.0],
+            (false, false) => &[],
+        };
+        let size = sizes.iter().copied().find(|size| total(*size) <= line.width && *size < line.height).unwrap_or(12.0);
         let mut left = line.left();
         for (index, (remark, text)) in remarks.iter().zip(texts).enumerate() {
             let font = if remark.is_strong { Font::bold(size) } else { Font::sized(size) };
@@ -172,6 +189,11 @@ impl Log {
         Self { id, entries, seats: Vec::new(), facts: Vec::new() }
     }
 
+    /// Returns whether its node is running and has a leading role.
+    fn leads(&self, canvas: &Canvas<'_>) -> bool {
+        canvas.sizing.scene.card(self.id).is_some_and(|card| card.emphasis == Emphasis::Strong && !card.is_down())
+    }
+
     fn entry(&self, index: u32) -> Option<&Entry> {
         self.entries.iter().find(|entry| entry.index == index)
     }
@@ -180,13 +202,19 @@ impl Log {
 impl Remark {
     /// Creates a remark. With [`Tone::Muted`] it is a detail, which a small card leaves out.
     pub fn new(text: Text, tone: Tone) -> Self {
-        Self { text, tone, is_strong: false }
+        Self { text, tone, is_strong: false, topic: None }
     }
 
     /// Makes it bold, as the current one of several phases.
     #[must_use]
     pub fn strong(self) -> Self {
         Self { is_strong: true, ..self }
+    }
+
+    /// Leaves it out of the steps of a walkthrough that have none of the words of a key, which are separated by `|`.
+    #[must_use]
+    pub fn about(self, words: &'static str) -> Self {
+        Self { topic: Some(words), ..self }
     }
 
     fn ink(&self) -> Ink {

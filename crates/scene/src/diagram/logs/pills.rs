@@ -1,6 +1,6 @@
 //! Places the processes that have no log, such as a controller and the clients, as pills in a band.
 
-use super::Logs;
+use super::{Logs, WIDE};
 use crate::figure::canvas::{Canvas, as_length, whole};
 use crate::figure::drawing::{Align, Font};
 use crate::figure::face::client::Pill;
@@ -13,8 +13,12 @@ use consistory_kernel::ProcessId;
 const GAP: f64 = 8.0;
 /// The width of a pill with only a name, and the greatest of a node and of a client, relative to their height.
 const NAME_WIDTH: f64 = 1.4;
-const NODE_WIDTH: f64 = 5.6;
+const NODE_WIDTH: f64 = 4.6;
 const CLIENT_WIDTH: f64 = 5.6;
+/// The width that a node has for its name and its role, if there is room.
+const NODE_WIDTH_MIN: f64 = 102.0;
+/// The width that clients leave for a status beside them.
+const STATUS_WIDTH: f64 = 440.0;
 /// The width below which pills wrap into another line.
 const WIDTH_MIN: f64 = 68.0;
 
@@ -27,8 +31,15 @@ pub(super) fn height(count: usize, width: f64, pill: f64) -> f64 {
     (as_length(lines(count, width)) * (pill + GAP) - GAP).max(0.0)
 }
 
-/// Places nodes from the left of a band and clients up to its right. Returns the width between them.
-pub(super) fn paint(canvas: &mut Canvas<'_>, logs: &Logs, ids: &[ProcessId], band: Rect, height: f64) -> f64 {
+/// Places nodes from the left of a band, and clients up to its right or around `middle`. Returns the width between them.
+pub(super) fn paint(
+    canvas: &mut Canvas<'_>,
+    logs: &Logs,
+    ids: &[ProcessId],
+    band: Rect,
+    height: f64,
+    middle: Option<f64>,
+) -> f64 {
     let scene = canvas.sizing.scene;
     let mut free = band.width;
     let length = ids.len().div_ceil(lines(ids.len(), band.width).max(1)).max(1);
@@ -37,12 +48,22 @@ pub(super) fn paint(canvas: &mut Canvas<'_>, logs: &Logs, ids: &[ProcessId], ban
         let small = as_length(ids.iter().filter(|id| is_small(id)).count());
         let share =
             (band.width + GAP - small * (NAME_WIDTH * height + GAP)) / (as_length(ids.len()) - small).max(1.0) - GAP;
+        // A node has less to say than a client.
+        let nodes = as_length(ids.iter().filter(|id| scene.card(**id).is_some()).count());
+        let node = share.min(if band.width >= WIDE { NODE_WIDTH * height } else { 0.0 }.max(NODE_WIDTH_MIN));
+        let share = share + (share - node) * nodes / (as_length(ids.len()) - small - nodes).max(1.0);
         let width = |id: &ProcessId| match scene.card(*id) {
             None if is_small(id) => NAME_WIDTH * height,
             None => share.min((CLIENT_WIDTH * height).max(176.0)),
-            Some(_) => share.min((NODE_WIDTH * height).max(128.0)),
+            Some(_) => node,
         };
         free = band.width - ids.iter().map(|id| width(id) + GAP).sum::<f64>() + GAP;
+        if let Some(middle) = middle {
+            let clients = ids.iter().filter(|id| scene.card(**id).is_none());
+            let total = clients.map(|id| width(id) + GAP).sum::<f64>() - GAP;
+            let kept = if logs.status.is_some() && band.width >= WIDE { STATUS_WIDTH } else { 0.0 };
+            free -= (band.right() - middle - total / 2.0).min(free - kept).max(0.0);
+        }
         let top = band.top() + as_length(line) * (height + GAP);
         let mut left = band.left();
         let mut skipped = free;

@@ -19,21 +19,29 @@ const SIZES: [Size; 8] = [
     Size { width: 88.0, height: 54.0, padding: 5.0, cell: 18.0, pitch: 39.0, gap: 24.0 },
     Size { width: 64.0, height: 40.0, padding: 4.0, cell: 6.0, pitch: 11.0, gap: 12.0 },
 ];
+/// The further sizes of the cards of a small cluster, in a wide and in a narrow view.
+const FEW_MAX: usize = 3;
+const FEW_WIDE: Size = Size { width: 344.0, height: 156.0, padding: 20.0, cell: 52.0, pitch: 72.0, gap: 130.0 };
+const FEW_NARROW: Size = Size { width: 148.0, height: 114.0, padding: 7.0, cell: 38.0, pitch: 42.0, gap: 60.0 };
+/// The width of such a cluster in a wide view.
+const FEW_WIDTH: f64 = 2.0 * WIDE;
 /// The greatest ratio of a ring's width to its height, and of its height to its width.
 const STRETCH_MAX: f64 = 2.1;
 /// The greatest distance between the centres of two cards, relative to their size, and what each further card adds.
 const SPREAD_MAX: f64 = 2.2;
-const SPREAD_PER_CARD: f64 = 0.45;
+const SPREAD_PER_CARD: f64 = 0.68;
 /// The width of the band around a partition line.
 const DIVIDER: f64 = 28.0;
+/// The greatest distance between the band of the clients and the cards.
+const PASSAGE_MAX: f64 = 46.0;
+/// The least distance between two cards for a partition line to pass between them.
+const CUT_MIN: f64 = 150.0;
 /// The height of the status and of a side's title.
 const LINE: f64 = 24.0;
 /// The number of points at which a link is tested for passing the seats.
 const SAMPLES: u32 = 16;
-/// The [traffic](Ring::traffic) that seats accept before they become smaller.
-const SMALLER_COST: usize = 4;
 /// The width of seats that fit beside a card on a phone.
-const NARROW_SEATS: f64 = 104.0;
+const NARROW_SEATS: f64 = 100.0;
 
 #[derive(Clone, Copy)]
 struct Size {
@@ -57,12 +65,14 @@ struct Ring<'a> {
     /// The area of each side, and the cards in it.
     areas: Vec<Rect>,
     cards: Vec<(&'a Log, Rect)>,
+    /// Whether the cards of a partition's sides are where they are without it.
+    is_in_place: bool,
 }
 
 pub(super) fn least_height(logs: &Logs, scene: &Scene, width: f64) -> f64 {
     let mut heights = (20..=50).map(|steps| 10.0 * f64::from(steps));
     let fits = |height: &f64| {
-        let area = within_margin(Rect::from_top_left(0.0, 0.0, width, *height));
+        let area = within_margin(logs, Rect::from_top_left(0.0, 0.0, width, *height));
         Ring::with(logs, scene, area, SIZES[SIZES.len() - 1]).is_some()
     };
     heights.find(fits).unwrap_or(f64::INFINITY)
@@ -70,25 +80,43 @@ pub(super) fn least_height(logs: &Logs, scene: &Scene, width: f64) -> f64 {
 
 /// Draws the ring with the largest cards that fit. Returns whether any do.
 pub(super) fn paint(logs: &Logs, canvas: &mut Canvas<'_>, area: Rect) -> bool {
-    let area = within_margin(area);
-    let Some(ring) = SIZES.into_iter().find_map(|size| Ring::with(logs, canvas.sizing.scene, area, size)) else {
+    let area = within_margin(logs, area);
+    let mut sizes = SIZES.to_vec();
+    if logs.logs.len() <= FEW_MAX {
+        sizes.extend([FEW_WIDE, FEW_NARROW]);
+        sizes.sort_by(|one, other| other.width.total_cmp(&one.width));
+    }
+    let Some(ring) = sizes.into_iter().find_map(|size| Ring::with(logs, canvas.sizing.scene, area, size)) else {
         return false;
     };
-    let free = pills::paint(canvas, logs, &ring.sides.open, ring.open, ring.pill);
+    let free = pills::paint(canvas, logs, &ring.sides.open, ring.open, ring.pill, None);
     let is_beside = ring.open.top() <= area.top();
-    let width = if is_beside { free.min(area.width / 2.0 - ring.size.width) } else { area.width };
-    logs.paint_status(canvas, Rect::from_top_left(area.left(), area.top(), width, LINE));
+    let line = Rect::from_top_left(area.left(), area.top(), area.width, LINE);
+    let beside = Rect::from_top_left(area.left() + 6.0, area.top(), free - 12.0, ring.pill);
+    let is_free = ring.cards.iter().all(|(_, card)| card.gap(beside) > 0.0);
+    let corner = Rect::from_top_left(area.left(), area.top(), free.min(area.width / 2.0 - ring.size.width), LINE);
+    logs.paint_status(
+        canvas,
+        if !is_beside {
+            line
+        } else if is_free {
+            beside
+        } else {
+            corner
+        },
+    );
     if ring.sides.is_divided() {
         for (side, own) in ring.sides.all.iter().zip(&ring.areas) {
             let inner = own.expanded(-ring.size.padding);
             let size = if area.width >= WIDE { 15.0 } else { 12.0 };
-            let is_reversed = is_reversed(*own, ring.areas[0]);
+            // Cards that have stayed in place leave no room at the bottom.
+            let is_reversed = is_reversed(*own, ring.areas[0]) && !ring.is_in_place;
             let top = |height: f64| if is_reversed { inner.bottom() - height } else { inner.top() };
             let title = Rect::from_top_left(inner.left(), top(LINE), inner.width, LINE);
             let left = side.paint_title(canvas, logs, title, size) + 8.0;
             let width = inner.right() - left;
             let band = Rect::from_top_left(left, top(pills::height(side.others.len(), width, ring.pill)), width, 0.0);
-            pills::paint(canvas, logs, &side.others, band, ring.pill);
+            pills::paint(canvas, logs, &side.others, band, ring.pill, None);
         }
         canvas.reserved.division = Some(Division::new(canvas.sizing.scene, ring.areas.clone(), ring.sides.largest()));
     }
@@ -98,12 +126,15 @@ pub(super) fn paint(logs: &Logs, canvas: &mut Canvas<'_>, area: Rect) -> bool {
     for (log, rect) in &ring.cards {
         ring.paint_seats(canvas, log, *rect, area);
     }
-    canvas.paths.token_height = Some((0.25 * ring.size.height).clamp(20.0, 30.0));
+    canvas.paths.token_height = Some((0.23 * ring.size.height).clamp(20.0, 36.0));
     true
 }
 
 /// Returns the part of an area that the ring uses.
-fn within_margin(area: Rect) -> Rect {
+fn within_margin(logs: &Logs, area: Rect) -> Rect {
+    if logs.logs.len() <= FEW_MAX && area.width >= 2.0 * WIDE {
+        return Rect::from_top_left(area.centre.x - FEW_WIDTH / 2.0, area.top() + 4.0, FEW_WIDTH, area.height - 18.0);
+    }
     let margin = if area.width >= 2.0 * WIDE { 16.0 } else { 3.0 };
     Rect { width: area.width - 2.0 * margin, height: area.height - margin, ..area }
 }
@@ -111,7 +142,35 @@ fn within_margin(area: Rect) -> Rect {
 impl<'a> Ring<'a> {
     /// Places cards of one size, or returns `None` if they do not fit.
     fn with(logs: &'a Logs, scene: &Scene, area: Rect, size: Size) -> Option<Self> {
-        let mut sides = Sides::of(logs, scene);
+        let in_place =
+            || Self::of_sides(logs, scene, Sides::whole(logs, scene), area, size)?.cut(Sides::of(logs, scene), area);
+        let sides = Sides::of(logs, scene);
+        (sides.all.len() == 2).then(in_place).flatten().or_else(|| Self::of_sides(logs, scene, sides, area, size))
+    }
+
+    /// Divides a whole ring by a level line, or returns `None` if its cards would have to move for that.
+    fn cut(self, mut sides: Sides<'a>, area: Rect) -> Option<Self> {
+        let bounds = |side: &Side<'_>| {
+            let own = self.cards.iter().filter(|(log, _)| side.logs.iter().any(|own| own.id == log.id));
+            own.map(|(_, card)| *card).reduce(Rect::union)
+        };
+        if bounds(&sides.all[0])?.top() > bounds(&sides.all[1])?.top() {
+            sides.all.reverse();
+        }
+        let above = bounds(&sides.all[0])?.bottom();
+        let below = bounds(&sides.all[1])?.top();
+        // The title of the upper side is above its cards.
+        let top = bounds(&sides.all[0])?.top() - LINE - 10.0;
+        if below - above < CUT_MIN || top < self.open.bottom() || sides.all.iter().any(|side| !side.others.is_empty()) {
+            return None;
+        }
+        let line = f64::midpoint(above, below);
+        let strip = |top: f64, bottom: f64| Rect::from_top_left(area.left(), top, area.width, bottom - top);
+        let areas = vec![strip(top, line - DIVIDER / 4.0), strip(line + DIVIDER / 4.0, area.bottom())];
+        Some(Self { sides, areas, is_in_place: true, ..self })
+    }
+
+    fn of_sides(logs: &'a Logs, scene: &Scene, mut sides: Sides<'a>, area: Rect, size: Size) -> Option<Self> {
         // The cards move as little as possible when the sides move apart.
         let home = |log: &Log| {
             layout::ring(logs.logs.iter().position(|other| other.id == log.id).unwrap_or(0), logs.logs.len())
@@ -123,16 +182,18 @@ impl<'a> Ring<'a> {
         sides.all.sort_by(|one, other| middle(one).total_cmp(&middle(other)));
         let is_wide = area.width >= WIDE;
         let pill = if is_wide && size.height > 100.0 { 40.0 } else { (0.42 * size.height).clamp(24.0, 32.0) };
+        let is_brief = logs.has_headline() && sides.open.len() == 1 && area.width >= WIDE / 2.0;
         let has_own_line = logs.status.is_some()
-            && (area.width < 2.0 * WIDE || sides.is_divided() || scene.cards.len() > logs.logs.len());
+            && (area.width < 2.0 * WIDE && !is_brief || sides.is_divided() || scene.cards.len() > logs.logs.len());
         let top = area.top() + if has_own_line { LINE } else { 0.0 };
         let open = Rect::from_top_left(area.left(), top, area.width, pills::height(sides.open.len(), area.width, pill));
         // Beside the first card there is room for a client or two.
-        let has_free_corner =
-            area.width / 2.0 - size.width >= 230.0 * as_length(sides.open.len()) && logs.logs.len() % 2 == 1;
+        let has_free_corner = area.width / 2.0 - size.width >= 230.0 * as_length(sides.open.len())
+            && logs.logs.len() % 2 == 1
+            && logs.logs.len() > FEW_MAX;
         let is_beside = sides.open.is_empty() || has_free_corner && !sides.is_divided();
-        let top =
-            if is_beside { top + 6.0 } else { open.bottom() + if sides.is_divided() { 6.0 } else { 0.8 * size.gap } };
+        let passage = if sides.is_divided() { 6.0 } else { (0.8 * size.gap).min(PASSAGE_MAX) };
+        let top = if is_beside { top + 6.0 } else { open.bottom() + passage };
         let rest = Rect::from_top_left(area.left(), top, area.width, area.bottom() - top);
         let areas = strips(&sides, rest, is_level(area));
         let mut cards = Vec::new();
@@ -146,7 +207,7 @@ impl<'a> Ring<'a> {
                 inner = Rect::from_top_left(inner.left(), inner.top() + skipped, inner.width, inner.height - head);
                 let spare = inner.height - skipped + 0.4 * size.gap - size.height;
                 if is_reversed(*own, rest) && side.logs.len() <= 2 && spare >= 0.0 {
-                    let top = inner.top() + spare.min(0.3 * size.gap);
+                    let top = inner.top() + (spare / 2.0).min(0.5 * size.gap);
                     inner = Rect::from_top_left(inner.left(), top, inner.width, size.height);
                 } else if is_reversed(*own, rest) {
                     inner = Rect::from_top_left(inner.left(), inner.top(), inner.width, inner.height - skipped);
@@ -166,7 +227,7 @@ impl<'a> Ring<'a> {
             }
             cards.extend(side.logs.iter().copied().zip(places));
         }
-        Some(Self { sides, size, pill, open, areas, cards })
+        Some(Self { sides, size, pill, open, areas, cards, is_in_place: false })
     }
 
     fn paint_card(&self, canvas: &mut Canvas<'_>, logs: &Logs, log: &Log, rect: Rect) {
@@ -174,7 +235,7 @@ impl<'a> Ring<'a> {
         let Size { padding, cell, pitch, .. } = self.size;
         let inner = rect.centred().expanded(-padding);
         let head = Rect::from_top_left(inner.left(), inner.top(), inner.width, inner.height - cell - 2.0);
-        Heading::new(canvas, card, rect).with_dial(logs, head);
+        let tagged = Heading::new(canvas, card, rect).with_dial(logs, head, main_fact(&log.facts));
 
         let line =
             Rect::from_top_left(rect.left() + padding - 1.0, rect.bottom() - padding - cell, inner.width + 2.0, cell);
@@ -187,24 +248,29 @@ impl<'a> Ring<'a> {
             slots.label = EntryLabel::Command;
         }
         slots.paint(canvas, logs, log, line);
-        paint_tags(canvas, card, main_fact(&log.facts), rect);
+        paint_tags(canvas, card, tagged, rect);
         canvas.paths.entries = Some(Slots { pitch: slots.pitch.max(40.0), ..slots });
     }
 
     /// Draws a node's seats next to its card and within `area`, where the fewest of its messages pass.
     fn paint_seats(&self, canvas: &mut Canvas<'_>, log: &Log, card: Rect, area: Rect) {
-        let area = area.expanded(3.0);
+        let area = Rect { height: area.height + 6.0, width: area.width - 12.0, ..area };
         for seats in &log.seats {
-            let largest = (0.14 * self.size.height).max(12.0);
-            let is_free = |rect: &Rect| canvas.is_free(*rect) && area.encloses(*rect);
+            let largest = (0.07 * self.size.width).max(12.0);
+            let is_free = |rect: &Rect| canvas.is_free(*rect) && area.encloses(*rect) && rect.gap(card) >= 6.0;
             let mut places = Vec::new();
             let widest = (self.size.width + 8.0).max(NARROW_SEATS);
-            for (step, (radius, width)) in
-                [(largest, widest), (12.0, NARROW_SEATS), (5.0, NARROW_SEATS)].into_iter().enumerate()
-            {
+            // Each size has its cost, in the units of the traffic.
+            let sizes = [
+                (largest, widest, 0),
+                (largest, NARROW_SEATS + 24.0, 1),
+                (12.0, NARROW_SEATS, 4),
+                (5.0, NARROW_SEATS, 16),
+            ];
+            for (radius, width, cost) in sizes {
                 let size = seats.size(canvas, radius, width);
                 let free = around(card, size, area).filter(|rect| is_free(rect) && self.is_on_side(*rect, card));
-                places.extend(free.map(|rect| (self.traffic(canvas, card, rect) + step * step * SMALLER_COST, rect)));
+                places.extend(free.map(|rect| (self.traffic(canvas, card, rect) + cost, rect)));
             }
             let line = Rect { width: card.width, height: 14.0, ..card };
             let place = places.into_iter().min_by_key(|(cost, _)| *cost).map(|(_, rect)| rect);
@@ -224,8 +290,11 @@ impl<'a> Ring<'a> {
         let passing = |other: &Rect| {
             let points =
                 (1..SAMPLES).map(|sample| card.centre.toward(other.centre, f64::from(sample) / f64::from(SAMPLES)));
-            let is_peer = self.cards.iter().any(|(_, peer)| peer == other) && self.is_on_side(*other, card);
-            points.filter(|point| !card.contains(*point) && rect.distance(*point) < 16.0).count()
+            let is_peer =
+                self.cards.iter().any(|(_, peer)| peer == other) && (self.is_in_place || self.is_on_side(*other, card));
+            points
+                .filter(|point| !card.contains(*point) && rect.distance(*point) < (0.25 * self.size.height).max(16.0))
+                .count()
                 * if is_peer { 4 } else { 1 }
         };
         canvas.boxes.iter().map(passing).sum()
@@ -290,7 +359,7 @@ fn spread(count: usize, area: Rect, size: Size, is_widened: bool) -> Option<Vec<
     let points: Vec<Point> =
         (0..count).map(point).map(|point| if is_widened { widened(point) } else { point }).collect();
     let bounds = Rect::around_points(&points);
-    let spread = SPREAD_MAX + SPREAD_PER_CARD * as_length(count.saturating_sub(2));
+    let spread = SPREAD_MAX + SPREAD_PER_CARD * as_length(count.saturating_sub(3));
     across = across.min(spread * size.width);
     if count > 2 {
         across = across.min(STRETCH_MAX * down * bounds.width / bounds.height);
@@ -317,7 +386,7 @@ fn around(card: Rect, size: Rect, view: Rect) -> impl Iterator<Item = Rect> {
     let rise = (card.height - size.height).abs() / 2.0;
     let upright = [0.0, -lean, lean].map(|x| [(x, down), (x, -down)]);
     let level = [0.0, -rise, rise].map(|y| [(across, y), (-across, y)]);
-    upright.into_iter().zip(level).flat_map(|(upright, level)| upright.into_iter().chain(level)).map(move |(x, y)| {
+    upright.into_iter().zip(level).flat_map(|(upright, level)| level.into_iter().chain(upright)).map(move |(x, y)| {
         let x =
             (card.centre.x + x).min(view.right() - size.width / 2.0 - 1.0).max(view.left() + size.width / 2.0 + 1.0);
         Rect { centre: Point { x, y: card.centre.y + y }, ..size }

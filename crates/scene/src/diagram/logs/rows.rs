@@ -2,12 +2,12 @@
 
 use super::heading::{Heading, main_fact, paint_tags};
 use super::sides::{Side, Sides};
-use super::{Boundary, EntryLabel, Log, Logs, Slots, WIDE, pills};
+use super::{Boundary, EntryLabel, Log, Logs, Slots, WIDE, pills, requests};
 use crate::diagram::bracket;
 use crate::figure::Division;
 use crate::figure::canvas::{Canvas, Layer, as_length};
 use crate::figure::drawing::{Align, Font, Ink, Item, Shape};
-use crate::figure::messages::Columns;
+use crate::figure::messages::{Columns, Lanes};
 use crate::layout::Point;
 use crate::{Emphasis, Rect, Scene, Text};
 use consistory_kernel::ProcessId;
@@ -22,10 +22,12 @@ const GAP_MIN: f64 = 20.0;
 const GAP_MAX: f64 = 68.0;
 /// The least height of a row with a large heading.
 const LARGE_ROW: f64 = 52.0;
-/// The least height of a row whose entries have the names of their clients.
-const TAGGED_ROW: f64 = 58.0;
+/// The least height of a row at which the figure has room to spare for seats and labels.
+const ROOMY_ROW: f64 = 58.0;
 /// The least height of a gap that holds the seats, if they are not beside the logs.
 const SEATS_GAP: f64 = 52.0;
+/// How far those seats may reach beyond the heading.
+const SEATS_REACH: f64 = 54.0;
 /// The least width of a view with a lane for the messages of clients on either side, and the width of that.
 const SIDE_LANE_FROM: f64 = 900.0;
 const SIDE_LANE: f64 = 56.0;
@@ -44,8 +46,11 @@ struct Heights {
     row: f64,
     gap: f64,
     pill: f64,
-    /// A line of text: the status, the labels of a boundary, or the indices.
+    /// A line of text: the status, or the indices.
     line: f64,
+    /// The line above a side's rows, and that below the indices. One of them has the labels of a boundary.
+    above: f64,
+    below: f64,
     /// The band around a partition line.
     divider: f64,
     /// The band of the seats, if they are not beside the logs.
@@ -111,12 +116,17 @@ impl<'a> Rows<'a> {
         let is_roomy = self.is_wide && row >= LARGE_ROW - 8.0;
         let gap = (GAP_RATIO * row).round().clamp(GAP_MIN, GAP_MAX);
         let has_seats = self.logs.has_facts && self.facts == 0.0;
-        let has_seats_in_gap = has_seats && row >= TAGGED_ROW && self.logs.logs.len() > 1 && !self.sides.is_divided();
+        let has_seats_in_gap = has_seats && row >= ROOMY_ROW && self.logs.logs.len() > 1 && !self.sides.is_divided();
+        let line = if is_roomy { 26.0 } else { 18.0 };
+        // Above the rows, the messages of the clients would cross the labels.
+        let has_labels_below = row >= ROOMY_ROW && !self.sides.is_divided();
         Heights {
             row,
             gap: if has_seats_in_gap { gap.max(SEATS_GAP) } else { gap },
             pill: if is_roomy { 40.0 } else { (0.62 * row).round().clamp(24.0, 34.0) },
-            line: if is_roomy { 26.0 } else { 18.0 },
+            line,
+            above: if has_labels_below { 16.0 } else { line },
+            below: if has_labels_below { line - 2.0 } else { 0.0 },
             divider: if is_roomy { 40.0 } else { 26.0 },
             seats: if has_seats && !has_seats_in_gap && row > f64::from(ROW_MIN) {
                 (0.6 * row).round().clamp(18.0, 36.0)
@@ -136,12 +146,12 @@ impl<'a> Rows<'a> {
 
     fn side_height(&self, side: &Side<'_>, heights: Heights) -> f64 {
         let rows = as_length(side.logs.len()) * (heights.row + heights.gap) - heights.gap;
-        self.band(&side.others, heights) + heights.line + rows.max(0.0)
+        self.band(&side.others, heights) + heights.above + rows.max(0.0)
     }
 
     fn status_height(&self, heights: Heights) -> f64 {
         if self.logs.status.is_some() && !self.shares_band {
-            heights.line + if heights.row >= TAGGED_ROW { 12.0 } else { 2.0 }
+            heights.line + if heights.row >= ROOMY_ROW { 12.0 } else { 2.0 }
         } else {
             0.0
         }
@@ -149,16 +159,17 @@ impl<'a> Rows<'a> {
 
     fn total(&self, heights: Heights) -> f64 {
         let sides: f64 = self.sides.all.iter().map(|side| self.side_height(side, heights) + heights.divider).sum();
-        let below = heights.line + 4.0 + heights.seats;
+        let below = heights.line + 4.0 + heights.below + heights.seats;
         self.status_height(heights) + self.band(&self.sides.open, heights) + sides - heights.divider + below
     }
 
     /// Draws the figure in an area that is as wide as a card.
     fn paint(&self, canvas: &mut Canvas<'_>, area: Rect, heights: Heights) {
         let line = |top: f64, height: f64| Rect::from_top_left(area.left(), top, area.width, height);
-        let slots = self.slots(area, heights);
+        let slots = self.slots(area, heights, self.logs.end());
         let mut top = area.top() + self.status_height(heights);
-        let free = pills::paint(canvas, self.logs, &self.sides.open, line(top, 0.0), heights.pill);
+        let middle = self.clients_middle(canvas.sizing.scene, area, heights);
+        let free = pills::paint(canvas, self.logs, &self.sides.open, line(top, 0.0), heights.pill, middle);
         let status = Rect::from_top_left(area.left(), top, free - 12.0, heights.pill);
         self.logs.paint_status(canvas, if self.shares_band { status } else { line(area.top(), heights.line) });
         top += self.band(&self.sides.open, heights);
@@ -167,10 +178,10 @@ impl<'a> Rows<'a> {
         let mut boundaries = Vec::new();
         for side in &self.sides.all {
             let own = line(top, self.side_height(side, heights));
-            pills::paint(canvas, self.logs, &side.others, own, heights.pill);
+            pills::paint(canvas, self.logs, &side.others, own, heights.pill, None);
             top += self.band(&side.others, heights);
-            let mut labels = line(top, heights.line);
-            top += heights.line;
+            let mut labels = line(top, heights.above);
+            top += heights.above;
             for (position, log) in side.logs.iter().enumerate() {
                 let free = self.paint_row(canvas, log, line(top, heights.row), &slots);
                 // The tags of the first row reach into the line of labels.
@@ -185,9 +196,14 @@ impl<'a> Rows<'a> {
                 if is_divided { side.paint_title(canvas, self.logs, labels, size) + 10.0 } else { labels.left() };
             let is_own = |boundary: &&Boundary| side.logs.iter().any(|log| log.id == boundary.owner);
             if let Some(boundary) = self.logs.boundaries.iter().find(is_own) {
-                let extent =
-                    Rect::from_top_left(left, labels.top(), labels.right() - left, own.bottom() + 5.0 - labels.top());
-                boundaries.extend(boundary.paint(canvas, &slots, self.logs.first_index, extent, size));
+                let below = line(own.bottom() + 4.0 + heights.line, heights.below);
+                let (extent, labels) = if heights.below > 0.0 {
+                    (line(labels.bottom() - 6.0, 0.0).union(below), below)
+                } else {
+                    let labels = Rect::from_top_left(left, labels.top(), labels.right() - left, labels.height);
+                    (labels.union(line(own.bottom() + 5.0, 0.0)), labels)
+                };
+                boundaries.extend(boundary.paint(canvas, &slots, self.logs.first_index, extent, labels, size));
             }
             areas.push(own);
             top = own.bottom() + heights.divider;
@@ -195,9 +211,9 @@ impl<'a> Rows<'a> {
         top += 4.0 - heights.divider;
         self.paint_axis(canvas, &slots, line(top, heights.line));
         if heights.seats > 0.0 {
-            self.paint_seats_below(canvas, line(top + heights.line + 2.0, heights.seats - 2.0));
+            self.paint_seats_below(canvas, line(top + heights.line + heights.below + 2.0, heights.seats - 2.0));
         } else if self.facts == 0.0 && heights.gap >= SEATS_GAP {
-            self.paint_seats_in_gaps(canvas, heights);
+            self.paint_seats_in_gaps(canvas);
         }
         self.paint_margin(canvas);
         if self.sides.is_divided() {
@@ -206,6 +222,9 @@ impl<'a> Rows<'a> {
             canvas.reserved.division = Some(Division::new(canvas.sizing.scene, areas, self.sides.largest()));
         }
         canvas.reserved.row_lanes = Some(if self.is_wide { 14.0 } else { 8.0 });
+        let lanes = self.lanes(canvas, area);
+        let requests =
+            if self.sides.is_divided() { Vec::new() } else { requests::paint(canvas, self.logs, &slots, lanes) };
         let hubs = |emphasis| canvas.sizing.scene.cards.iter().filter(move |card| card.emphasis == emphasis);
         canvas.paths.columns = Some(Columns {
             rows: self.logs.logs.iter().map(|log| log.id).collect(),
@@ -214,12 +233,34 @@ impl<'a> Rows<'a> {
             gap: heights.gap,
             slots: slots.clone(),
             boundaries,
+            lanes,
+            requests,
         });
         canvas.paths.token_height = Some((heights.gap - 12.0).clamp(18.0, if self.is_wide { 35.0 } else { 27.0 }));
         canvas.paths.entries = Some(slots);
     }
 
-    fn slots(&self, area: Rect, heights: Heights) -> Slots {
+    /// Returns the middle of the columns that the run's last requests will have, one for each client.
+    fn clients_middle(&self, scene: &Scene, area: Rect, heights: Heights) -> Option<f64> {
+        let slots = self.slots(area, heights, self.logs.last_index + 1);
+        let others = scene.clients.len().saturating_sub(self.logs.idle.len() + 1);
+        Some(slots.middle(self.logs.last_request?) - as_length(others) * slots.pitch / 2.0)
+    }
+
+    /// Returns the room around the rows, once they and the pills are placed.
+    fn lanes(&self, canvas: &Canvas<'_>, area: Rect) -> Lanes {
+        let first = self.sides.all.iter().flat_map(|side| &side.logs).find_map(|log| canvas.card(log.id));
+        let clients = canvas.sizing.scene.clients.iter().filter_map(|client| canvas.card(client.id));
+        Lanes {
+            first: first.unwrap_or(area),
+            margin: area.left() - self.margin,
+            last_pill: clients.map(Rect::right).fold(0.0, f64::max),
+            view_right: canvas.view().right(),
+        }
+    }
+
+    /// Returns the slots while the longest log ends before `end`.
+    fn slots(&self, area: Rect, heights: Heights, end: u32) -> Slots {
         let right = if self.facts > 0.0 { self.facts } else { inset(heights.row) - 1.0 };
         let room = Rect::from_top_left(area.left() + self.heading, 0.0, area.width - self.heading - right, 0.0);
         let is_brief = self.logs.label == EntryLabel::Epoch && self.logs.entries().all(|entry| !entry.is_requested);
@@ -229,10 +270,10 @@ impl<'a> Rows<'a> {
             (false, true) => 20.0,
             (false, false) => 33.0,
         };
-        let count = Slots::count(self.logs, room.width, pitch_min, self.is_wide);
+        let needed = end.max(self.logs.last_index + 1) - self.logs.first_index;
+        let count = Slots::count(needed + u32::from(self.is_wide), room.width, pitch_min);
         // A window that has to move keeps a slot free, in which the next entry is seen to land.
-        let moves = self.logs.end().max(self.logs.last_index + 1) - self.logs.first_index > count;
-        Slots::new(self.logs, room, count, self.logs.end() + u32::from(moves && count > 2))
+        Slots::new(self.logs, room, count, end + u32::from(needed > count && count > 2))
     }
 
     /// Draws a row, and returns where its tags end.
@@ -255,9 +296,6 @@ impl<'a> Rows<'a> {
         }
         let line = rect.expanded(-inset(rect.height));
         slots.paint(canvas, self.logs, log, line);
-        if card.emphasis == Emphasis::Strong && !card.is_down() && rect.height >= TAGGED_ROW {
-            slots.tag_requests(canvas, log, line);
-        }
         if self.facts == 0.0 {
             return paint_tags(canvas, card, tagged, rect);
         }
@@ -311,13 +349,15 @@ impl<'a> Rows<'a> {
     }
 
     /// Draws each node's first seats in the gap below its heading, or for the last node above it.
-    fn paint_seats_in_gaps(&self, canvas: &mut Canvas<'_>, heights: Heights) {
+    fn paint_seats_in_gaps(&self, canvas: &mut Canvas<'_>) {
         for (position, log) in self.logs.logs.iter().enumerate() {
             let (Some(seats), Some(card)) = (log.seats.first(), canvas.card(log.id)) else { continue };
             let height = SEATS_GAP - 8.0;
-            let top = if position + 1 < self.logs.logs.len() { card.bottom() + 2.5 } else { card.top() - height - 3.0 };
-            let own = Rect::from_top_left(card.left() + 2.0, top, self.heading + heights.gap / 2.0, height);
+            let top = if position + 1 < self.logs.logs.len() { card.bottom() + 2.5 } else { card.top() - height - 6.0 };
+            let own = Rect::from_top_left(card.left() + 2.0, top, self.heading + SEATS_REACH, height);
             if canvas.is_free(own) {
+                let size = seats.size(canvas, 12.0, own.width);
+                let own = Rect::from_top_left(own.left(), own.top(), size.width.max(self.heading), height);
                 for item in seats.items(canvas, own) {
                     canvas.add(Layer::Content, Item { owner: Some(log.id), ..item });
                 }
@@ -376,7 +416,8 @@ fn inset(row: f64) -> f64 {
 
 fn paint_facts(canvas: &mut Canvas<'_>, log: &Log, area: Rect) {
     let font = Font::sized(if area.height >= LARGE_ROW - 8.0 { 14.0 } else { 12.0 });
-    let facts = &log.facts[..log.facts.len().min(if area.height >= 30.0 { 2 } else { 1 })];
+    let shown = log.facts.iter().filter(|fact| fact.topic.is_none_or(|words| canvas.is_discussed(words)));
+    let facts: Vec<_> = shown.take(if area.height >= 30.0 { 2 } else { 1 }).collect();
     let mut item = Item::at("facts", area);
     for (index, fact) in facts.iter().enumerate() {
         let text = canvas.translate(&fact.text);

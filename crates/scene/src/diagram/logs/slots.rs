@@ -1,13 +1,12 @@
 //! [`Slots`]: the part of the logs that is shown, and where each index is.
 
-use super::entry::{empty_slot, missing_slot, outline_in_red, remark_on};
+use super::entry::{empty_slot, outline_in_red, remark_on};
 use super::{Entry, EntryLabel, Log, Logs};
 use crate::figure::canvas::{Canvas, whole};
 use crate::figure::drawing::{Ink, Item, Shape};
-use crate::figure::face::parts::tag;
 use crate::figure::focus::Target;
 use crate::layout::Point;
-use crate::{Arg, Card, Emphasis, OperationState, Rect, Subject, Text, Tone};
+use crate::{Arg, Card, Rect, Subject, Text};
 use core::ops::Range;
 
 /// The least number of slots that are shown, if they fit.
@@ -26,9 +25,8 @@ pub(crate) struct Slots {
 }
 
 impl Slots {
-    /// Returns how many slots of at least `pitch_min` are shown in a width: those that the run needs, and perhaps a spare one.
-    pub(super) fn count(logs: &Logs, width: f64, pitch_min: f64, has_spare: bool) -> u32 {
-        let wanted = logs.end().max(logs.last_index + 1) - logs.first_index + u32::from(has_spare);
+    /// Returns how many slots of at least `pitch_min` are shown in a width, if `wanted` are of use.
+    pub(super) fn count(wanted: u32, width: f64, pitch_min: f64) -> u32 {
         let most = u32::try_from(whole(width / pitch_min)).unwrap_or(u32::MAX);
         wanted.clamp(COUNT_MIN, Logs::WINDOW).min(most).max(1)
     }
@@ -68,7 +66,6 @@ impl Slots {
     pub(super) fn paint(&self, canvas: &mut Canvas<'_>, logs: &Logs, log: &Log, line: Rect) {
         let mut described = Vec::new();
         let is_down = canvas.sizing.scene.card(log.id).is_some_and(Card::is_down);
-        let marks_missing = !is_down && canvas.is_mentioned("figure.words.missing");
         for index in self.indices.clone() {
             let key = Entry::key(log.id, index);
             let rect = Rect { centre: Point { x: self.middle(index), ..line.centre }, width: self.width(), ..line };
@@ -85,10 +82,10 @@ impl Slots {
                     ));
                     item
                 }
-                None if marks_missing && logs.committed(index).is_some() => {
-                    missing_slot(&key, rect, canvas.translate(&Text::key("figure.missing")))
-                }
-                None => empty_slot(&key, rect),
+                None => match logs.committed(index).filter(|_| !is_down) {
+                    Some(committed) => committed.missing(&key, rect, self.label, canvas.translator()),
+                    None => empty_slot(&key, rect),
+                },
             };
             canvas.add_to_face(log.id, item);
         }
@@ -106,51 +103,29 @@ impl Slots {
         let is_untold = committed.is_some_and(|committed| entry.is_copy_of(committed));
         let draw = |entry: &Entry| entry.item(&Entry::key(log.id, entry.index), rect, self.label, canvas.translator());
         let word = |key| canvas.translate(&Text::key(key));
-        let is_lost = entry.is_lost || committed.is_some_and(|committed| !entry.has_command_of(committed));
-        let mut drawn = entry.clone();
-        drawn.is_lost = is_lost;
-        let mut item = draw(&drawn);
-        if is_untold {
-            let is_explained = !is_down
-                && canvas.is_discussed("figure.words.knowledge")
-                && remark_on(&mut item, &[word("figure.untold"), word("figure.untold-briefly")]);
-            if canvas.has_caption() && !is_explained {
-                item = draw(&drawn.committed(true));
-            }
-        } else if !entry.is_committed && !is_lost && canvas.is_mentioned("figure.words.conflict") {
-            let leaders = logs.logs.iter().filter(|other| leads(canvas, other));
-            if leaders.filter_map(|leader| leader.entry(entry.index)).any(|other| !entry.is_copy_of(other))
-                && !leads(canvas, log)
-            {
-                remark_on(&mut item, &[word("figure.conflicts")]);
+        let mut item = draw(entry);
+        let is_replaced = committed.is_some_and(|committed| !entry.has_command_of(committed));
+        if entry.is_lost {
+            return item;
+        } else if is_untold && canvas.has_caption() && (is_down || !canvas.is_mentioned("figure.words.knowledge")) {
+            item = draw(&entry.clone().committed(true));
+        } else if is_untold && !is_down {
+            remark_on(&mut item, self.label, &[word("figure.untold"), word("figure.untold-briefly")]);
+        } else if is_replaced {
+            remark_on(&mut item, self.label, &[word("figure.replaced"), word("figure.replaced-briefly")]);
+            outline_in_red(&mut item);
+            return item;
+        } else if !entry.is_committed && canvas.is_mentioned("figure.words.conflict") && !log.leads(canvas) {
+            let leaders = logs.logs.iter().filter(|other| other.leads(canvas));
+            if leaders.filter_map(|leader| leader.entry(entry.index)).any(|other| !entry.is_copy_of(other)) {
+                remark_on(&mut item, self.label, &[word("figure.conflicts")]);
                 outline_in_red(&mut item);
             }
         }
-        if is_down && !is_lost {
+        if is_down {
             item.fade();
         }
         item
-    }
-
-    /// Puts the name of each waiting client on the entry of `log` that it waits for.
-    pub(super) fn tag_requests(&self, canvas: &mut Canvas<'_>, log: &Log, line: Rect) {
-        let Some(card) = canvas.card(log.id) else { return };
-        let y = (line.top() - 4.0).max(card.top() + 7.5);
-        for client in &canvas.sizing.scene.clients {
-            let Some(operation) = client.operations.last().filter(|last| last.state == OperationState::Pending) else {
-                continue;
-            };
-            let command = canvas.translate(&operation.label);
-            let is_requested = |entry: &&Entry| entry.words(canvas.translator()).first() == Some(&command);
-            let awaited = log.entries.iter().rfind(is_requested).filter(|entry| !entry.is_committed);
-            if let Some(entry) = awaited.filter(|entry| self.indices.contains(&entry.index)) {
-                let item = tag(client.name.clone(), Tone::Client, self.edge(entry.index) + 3.0, y);
-                let key = format!("request/{}", entry.index);
-                if canvas.find(&key.as_str().into()).is_none() {
-                    canvas.add_to_face(log.id, Item { key, ..item });
-                }
-            }
-        }
     }
 
     /// Draws the end of the entry before the window, which shows that the log continues to the left.
@@ -163,10 +138,6 @@ impl Slots {
     }
 }
 
-fn leads(canvas: &Canvas<'_>, log: &Log) -> bool {
-    canvas.sizing.scene.card(log.id).is_some_and(|card| card.emphasis == Emphasis::Strong && !card.is_down())
-}
-
 /// Lets captions refer to an entry by its command, its epoch and its position.
 fn name(canvas: &mut Canvas<'_>, logs: &Logs, log: &Log, entry: &Entry, key: &str) {
     let position = Text::key("figure.entry").with("word", Arg::Word(logs.index_word));
@@ -176,8 +147,7 @@ fn name(canvas: &mut Canvas<'_>, logs: &Logs, log: &Log, entry: &Entry, key: &st
     let count = if logs.label == EntryLabel::Epoch { words.len() } else { 1 };
     let target = Target::Item(key.to_owned());
     // Of several entries, a word has the colour of the last, or of the leader's.
-
-    let rank = 2 + 2 * entry.index + u32::from(leads(canvas, log));
+    let rank = 2 + 2 * entry.index + u32::from(log.leads(canvas));
     for word in words[..count].iter().map(String::as_str).chain(position.split('|')) {
         canvas.vocabulary.add_ranked(word, entry.tone, rank, target.clone());
     }

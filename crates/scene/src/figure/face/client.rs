@@ -78,12 +78,13 @@ pub(crate) fn draw(client: &Client, rect: Rect, mark: Option<Tone>, translate: &
 fn write_operation(pill: &mut Pill, operation: &ClientOperation, translate: &dyn Fn(&Text) -> String) {
     let label = translate(&operation.label);
     let about = |key| translate(&Text::key(key).with("operation", Arg::Plain(label.clone())));
-    let (symbol, tone, wordings) = match operation.state {
-        OperationState::Pending => ("", Tone::Client, [about("figure.waits"), format!("{label} …")]),
-        OperationState::Ok => ("✓", Tone::Good, [label.clone(), label.clone()]),
-        OperationState::Failed => ("✗", Tone::Bad, [about("figure.failed"), label.clone()]),
-        OperationState::Unknown => ("?", Tone::Warning, [about("figure.unknown"), label.clone()]),
+    let (symbol, tone, full, brief) = match operation.state {
+        OperationState::Pending => ("", Tone::Client, about("figure.waits"), format!("{label} …")),
+        OperationState::Ok => ("✓", Tone::Good, label.clone(), label.clone()),
+        OperationState::Failed => ("✗", Tone::Bad, about("figure.failed"), label.clone()),
+        OperationState::Unknown => ("?", Tone::Warning, about("figure.unknown"), label.clone()),
     };
+    let tight = full.trim_end_matches([' ', '…']).replace(" = ", "=");
     let mut left = pill.room.left();
     if !symbol.is_empty() {
         let bold = Font::bold(pill.font.size);
@@ -92,14 +93,14 @@ fn write_operation(pill: &mut Pill, operation: &ClientOperation, translate: &dyn
     }
     let room = pill.room.right() - left;
     let ink = if operation.state == OperationState::Pending { Ink::Tone(Tone::Client) } else { Ink::Text };
-    pill.item.title = Some(wordings[0].clone());
-    for font in [pill.font, Font::REGULAR] {
-        if let Some(text) = wordings.iter().find(|text| font.width(text) <= room) {
+    pill.item.title = Some(full.clone());
+    for text in [&full, &tight, &brief] {
+        if let Some(font) = [pill.font, Font::REGULAR].into_iter().find(|font| font.width(text) <= room) {
             return pill.item.write(text.clone(), Point { x: left, y: 0.0 }, font, Align::Start, ink);
         }
     }
     let font = Font::REGULAR;
-    let mut lines = font.wrap(&wordings[1], room);
+    let mut lines = font.wrap(&brief, room);
     let most = whole((pill.room.height - 6.0) / 14.0).max(1);
     if lines.len() > most {
         let rest = lines.split_off(most - 1).join(" ");

@@ -1,7 +1,7 @@
 //! Draws the arrows of messages as in a sequence diagram: solid for a request, dashed for a response.
 
 use super::tracks::Span;
-use super::{MessageContext, Track};
+use super::{MessageContext, Track, Way};
 use crate::figure::canvas::{as_length, whole};
 use crate::figure::face::parts::cross;
 use crate::figure::{Ink, Item, Shape};
@@ -24,73 +24,72 @@ pub(super) fn draw(tracks: &[Track], texts: &[Rect], cx: &MessageContext<'_>) ->
     for (index, track) in tracks.iter().enumerate().rev().filter(|(_, track)| !track.is_carried()) {
         if tracks[..index].iter().all(|other| other.route != track.route) {
             let is_thick = track.is_pending() && !track.is_background && !is_busy;
-            for route in routes(track, cx) {
-                add_arrow(&mut item.shapes, track, &route, texts, is_thick, cx.layout.scale);
+            for way in ways(track, cx) {
+                add_arrow(&mut item.shapes, track, &way, texts, is_thick, cx.layout.scale);
             }
+            let columns = cx.diagram.paths.columns.as_ref().filter(|_| is_thick && track.loss.is_none());
+            item.shapes.extend(columns.and_then(|columns| columns.extent(&track.message, cx.layout)));
         }
     }
     item
 }
 
-/// Returns the route of a message, and between rows a parallel one for each further index that it is about.
-fn routes(track: &Track, cx: &MessageContext<'_>) -> Vec<Route> {
+/// Returns the way of a message, and between rows a parallel one for each further entry that it carries.
+fn ways(track: &Track, cx: &MessageContext<'_>) -> Vec<Way> {
+    let way = track.course.way;
     let Some((columns, content)) = cx.diagram.paths.columns.as_ref().zip(track.message.content.as_ref()) else {
-        return vec![track.route];
+        return vec![way];
     };
-    let end = if content.is_open && track.loss.is_none() {
-        u32::MAX
-    } else {
-        content.entries.last().map_or(0, |last| last.index + 1)
-    };
+    let end = content.entries.last().map_or(0, |last| last.index + 1);
     let shown = content.index.max(columns.slots.indices.start)..end.min(columns.slots.indices.end);
     let parallel = |index: u32| {
         let x = columns.slots.middle(index) * cx.layout.scale;
-        Route::straight(Point { x, ..track.route.at(0.0) }, Point { x, ..track.route.at(1.0) })
+        Way::Curve(Route::straight(Point { x, ..way.at(0.0) }, Point { x, ..way.at(1.0) }))
     };
-    [track.route].into_iter().chain(shown.skip(1).map(parallel)).collect()
+    [way].into_iter().chain(shown.skip(1).map(parallel)).collect()
 }
 
-fn add_arrow(shapes: &mut Vec<Shape>, track: &Track, route: &Route, texts: &[Rect], is_thick: bool, scale: f64) {
+fn add_arrow(shapes: &mut Vec<Shape>, track: &Track, way: &Way, texts: &[Rect], is_thick: bool, scale: f64) {
     let is_request = track.message.flight.filled;
     let ink = Ink::Tone(track.tone());
     let width = scale * if is_thick { 1.6 } else { 1.0 };
     let head = scale * if is_thick { 9.0 } else { 7.0 };
     let arrow = track.course.arrow;
-    let neck = (route.part_before_end(head) - (1.0 - arrow.end)).max(arrow.start);
+    let neck = (way.part_before_end(head) - (1.0 - arrow.end)).max(arrow.start);
     let drawn = Span { end: track.loss.unwrap_or(neck), ..arrow };
     let mut line = |from: f64, to: f64, is_faint: bool| {
-        let stroke = Shape::curve(route.piece(from, to)).stroked(ink, width);
+        let stroke = way.shape(from, to).stroked(ink, width);
         let stroke_opacity = if is_faint { FAINT } else { OPACITY };
         add(shapes, Shape { stroke_opacity, dashes: (!is_request).then_some("6 4"), ..stroke });
     };
     if track.is_background {
         line(drawn.start, drawn.end, true);
     } else {
-        for_each_piece(route, drawn, texts, &mut line);
+        for_each_piece(way, drawn, texts, &mut line);
     }
     if let Some(loss) = track.loss {
         let radius = if track.is_background { 0.8 * head } else { 1.1 * head };
-        let at = route.at(loss);
+        let at = way.at(loss);
         add(shapes, Shape::circle(at, radius).filled(Ink::Card).stroked(Ink::Tone(Tone::Bad), 1.2 * scale));
         return add(shapes, cross(Rect::square(at, 0.38 * radius), 1.6 * scale));
     }
     let opacity = if track.is_background { FAINT } else { OPACITY };
-    let tip = Shape::arrowhead(route.at(neck), route.at(arrow.end), head);
+    let tip = Shape::arrowhead(way.at(neck), way.at(arrow.end), head);
     add(shapes, Shape { fill: Some((ink, opacity)), ..tip });
 }
 
 /// Divides a part of a route into pieces that alternately pass a text and do not. What an arrow starts or ends in does not
 /// count.
-fn for_each_piece(route: &Route, span: Span, texts: &[Rect], piece: &mut dyn FnMut(f64, f64, bool)) {
-    let bounds = Rect::around_points(&route.piece(span.start, span.end));
-    let is_passed = |text: &Rect| text.gap(bounds) < 1.0 && [0.0, 1.0].iter().all(|end| !text.contains(route.at(*end)));
+fn for_each_piece(way: &Way, span: Span, texts: &[Rect], piece: &mut dyn FnMut(f64, f64, bool)) {
+    let bounds = way.bounds();
+    let is_passed = |text: &Rect| text.gap(bounds) < 1.0 && [0.0, 1.0].iter().all(|end| !text.contains(way.at(*end)));
     let near: Vec<Rect> = texts.iter().copied().filter(is_passed).collect();
-    let samples = if near.is_empty() { 0 } else { whole(route.length() / SAMPLE_DISTANCE) };
+    let samples = if near.is_empty() { 0 } else { whole(way.length() / SAMPLE_DISTANCE) };
     let mut start = span.start;
     let mut was_hidden = false;
     for part in (1..samples).map(|sample| span.start + (span.end - span.start) * as_length(sample) / as_length(samples))
     {
-        if Rect::square(route.at(part), 0.0).is_clear_of(&near, 2.0) == was_hidden {
+        if Rect::square(way.at(part), 0.0).is_clear_of(&near, 2.0) == was_hidden {
             piece(start, part, was_hidden);
             start = part;
             was_hidden = !was_hidden;

@@ -1,21 +1,17 @@
 //! The ways of messages between logs that are drawn as rows: straight up or down, in the column that they are about.
 
 use super::tracks::{Course, Span};
+use super::{Lanes, Way};
 use crate::diagram::Slots;
-use crate::figure::Layout;
 use crate::figure::canvas::as_length;
+use crate::figure::{Ink, Layout, Shape};
 use crate::layout::Point;
-use crate::{Message, Rect, Route};
+use crate::message::Extent;
+use crate::{LogContent, Message, Rect, Route, Tone};
 use consistory_kernel::ProcessId;
 
 /// Half the distance between the two directions of a client's link, in unscaled CSS pixels.
 const LANE: f64 = 9.0;
-
-/// The least room beside the rows in which the messages of clients pass them, and the most that they use.
-const SIDE_MIN: f64 = 14.0;
-const SIDE_MAX: f64 = 84.0;
-/// The least room in which they can also pass other clients.
-const SIDE_TO_PASS: f64 = 40.0;
 
 /// The geometry of the rows, in unscaled CSS pixels.
 #[derive(Clone, Debug, PartialEq)]
@@ -30,6 +26,9 @@ pub(crate) struct Columns {
     pub(crate) slots: Slots,
     /// The lines after the committed entries.
     pub(crate) boundaries: Vec<Rect>,
+    pub(crate) lanes: Lanes,
+    /// Each waiting client whose request is in the first row, with the x coordinate of that entry.
+    pub(crate) requests: Vec<(ProcessId, f64)>,
 }
 
 impl Columns {
@@ -49,15 +48,26 @@ impl Columns {
         let passes_rows = self.rows.iter().filter_map(|id| layout.rect(*id)).any(|row| is_between(&row));
         let client = pill.filter(|id| layout.clients.iter().any(|(client, _)| client == id));
         let row = if pill == Some(flight.from) { flight.to } else { flight.from };
-        if let Some(course) =
-            client.filter(|_| passes_rows).and_then(|client| side_course(client, row, row == flight.from, layout))
-        {
-            return Some(course);
+        let unscaled = |id| Some(layout.rect(id)?.scaled(1.0 / layout.scale));
+        let lane = |pill: ProcessId| match (client.is_some(), passes_rows) {
+            (true, true) => self.lanes.right(unscaled(row)?, unscaled(pill)?),
+            (true, false) if row == flight.from && unscaled(row)?.contains(self.lanes.first.centre) => {
+                let (_, x) = self.requests.iter().find(|(client, _)| *client == pill)?;
+                self.lanes.above(*x, unscaled(pill)?)
+            }
+            (false, true) if !is_routine => self.lanes.left(unscaled(row)?, unscaled(pill)?),
+            _ => None,
+        };
+        if let Some(lane) = pill.and_then(lane) {
+            let lane = if row == flight.from { lane } else { lane.reversed() };
+            let travel = Span { start: 0.05, end: 0.95 };
+            let rest = (!is_routine).then_some(lane.rest);
+            return Some(Course { way: lane.way(layout.scale), arrow: Span::WHOLE, travel, stop: 1.0, rest });
         }
         let outer = if client.is_some() && passes_rows { row } else { self.outer(message, layout) };
         let x = match (pill, &message.content) {
             (Some(pill), _) => {
-                let rect = layout.rect(pill)?.scaled(1.0 / layout.scale);
+                let rect = unscaled(pill)?;
                 let x = match client {
                     Some(_) if passes_rows => self.edge_below(rect) - distance.signum() * LANE / 4.0,
                     Some(_) => rect.centre.x - distance.signum() * LANE,
@@ -72,22 +82,61 @@ impl Columns {
                 x.max(rect.left() + LANE) * layout.scale
             }
             (None, _) if is_routine => layout.route(flight.from, flight.to)?.at(0.0).x,
-            (None, Some(content)) => self.slots.middle(content.index) * layout.scale,
-            (None, None) => (self.lane(ends) - distance.signum() * LANE / 2.0) * layout.scale,
+            (None, Some(content)) => self.middle(content) * layout.scale,
+            (None, None) => (self.between_columns(ends) - distance.signum() * LANE / 2.0) * layout.scale,
         };
         let part = |length: f64| length / distance.abs();
         let edges = Span { start: part(from.height / 2.0), end: 1.0 - part(to.height / 2.0) };
         let beside = part(self.gap * layout.scale / 2.0).min((edges.end - edges.start) / 2.0);
         let has_entries = message.content.as_ref().is_some_and(|content| !content.entries.is_empty());
-        let reach =
-            if has_entries || message.content.is_some() && !is_routine { part(self.inset * layout.scale) } else { 0.0 };
+        let is_to_slot = message.content.as_ref().is_some_and(|content| content.extent == Extent::Index) && !is_routine;
+        let reach = if has_entries || is_to_slot { part(self.inset * layout.scale) } else { 0.0 };
         Some(Course {
-            route: Route::straight(Point { x, ..from.centre }, Point { x, ..to.centre }),
+            way: Way::Curve(Route::straight(Point { x, ..from.centre }, Point { x, ..to.centre })),
             arrow: Span { start: edges.start - reach, end: edges.end + reach },
             travel: if has_entries { Span::WHOLE } else { edges },
             stop: edges.end,
             rest: (!is_routine).then_some(if outer == flight.from { edges.start + beside } else { edges.end - beside }),
         })
+    }
+
+    /// Returns the mark that a message puts on its receiver's row: a bracket over the slots that it is about, or the
+    /// line at which it cuts the log.
+    pub(super) fn extent(&self, message: &Message, layout: &Layout) -> Option<Shape> {
+        let content = message.content.as_ref()?;
+        let row = layout.rect(message.flight.to)?;
+        let toward_sender = (layout.rect(message.flight.from)?.centre.y - row.centre.y).signum();
+        let point = |x: f64, depth: f64| Point {
+            x: x * layout.scale,
+            y: row.centre.y + toward_sender * (row.height / 2.0 - depth * layout.scale),
+        };
+        match content.extent {
+            Extent::Index => None,
+            Extent::Onward => {
+                let left = self.slots.edge(content.index.min(self.slots.indices.end - 1)) + 4.0;
+                let right = self.slots.edge(u32::MAX);
+                let corners = [(left, self.inset), (left, 0.45 * self.inset), (right, 0.45 * self.inset)];
+                let bracket = Shape::rounded_polyline(&corners.map(|(x, depth)| point(x, depth)), self.inset / 2.0);
+                Some(bracket.stroked(Ink::Tone(message.tone()), 2.5 * layout.scale))
+            }
+            Extent::Cut => {
+                let ends = [0.0, row.height / layout.scale + 6.0];
+                Some(Shape::line(
+                    &ends.map(|depth| point(self.middle(content), depth)),
+                    Ink::Tone(Tone::Bad),
+                    3.5 * layout.scale,
+                ))
+            }
+        }
+    }
+
+    /// Returns the x coordinate of what a message is about.
+    fn middle(&self, content: &LogContent) -> f64 {
+        match content.extent {
+            Extent::Index => self.slots.middle(content.index),
+            Extent::Onward => f64::midpoint(self.slots.middle(content.index), self.slots.middle(u32::MAX)),
+            Extent::Cut => self.slots.edge(content.index + 1),
+        }
     }
 
     fn position(&self, row: ProcessId) -> f64 {
@@ -120,47 +169,11 @@ impl Columns {
 
     /// Returns the x coordinate of the messages between two nodes that are about no index. It is between two columns, and
     /// differs for each link of a node.
-    fn lane(&self, ends: [ProcessId; 2]) -> f64 {
+    fn between_columns(&self, ends: [ProcessId; 2]) -> f64 {
         let position =
             ends.iter().filter_map(|id| self.rows.iter().position(|row| row == id)).sum::<usize>() % self.rows.len();
         let inner_edges = self.slots.indices.len().saturating_sub(1).max(1);
-        let edge = 1 + (2 * position + 1) * inner_edges / (2 * self.rows.len());
+        let edge = inner_edges - (2 * position + 1) * inner_edges / (2 * self.rows.len());
         self.slots.left + as_length(edge) * self.slots.pitch
     }
-}
-
-/// Returns the way between a client and a row around the right ends of the other rows, if there is room for it.
-fn side_course(client: ProcessId, row: ProcessId, is_response: bool, layout: &Layout) -> Option<Course> {
-    let pill = layout.rect(client)?;
-    let row = layout.rect(row)?;
-    let room = layout.width - row.right();
-    let indent = row.right() - pill.right();
-    let is_last = indent < 1.0;
-    if room < layout.scale * if is_last { SIDE_MIN } else { SIDE_TO_PASS } {
-        return None;
-    }
-    let out = (room - 2.0).min(SIDE_MAX * layout.scale);
-    // A client that has others to its right has the inner way, and is reached from below.
-    let drop = if is_last { 0.15 } else { -0.25 } + if is_response { 0.0 } else { 0.12 };
-    let start = Point { x: row.right() + 2.0, y: row.centre.y + drop * row.height };
-    let mut curve = if is_last {
-        let [near, end] = [out, 3.0].map(|x| Point { x: pill.right() + x, ..pill.centre });
-        [start, Point { x: start.x + out, ..start }, near, end]
-    } else {
-        let end = Point { x: pill.right() - pill.height, y: pill.bottom() + 3.0 };
-        let near = Point { x: row.right() + 0.5 * out + 0.4 * indent, y: end.y + 0.1 * pill.height };
-        [start, Point { x: start.x + 0.1 * out, y: start.y - 0.5 * row.height }, near, end]
-    };
-    if !is_response {
-        curve.reverse();
-    }
-    let travel = Span { start: 0.08, end: 0.92 };
-    let rest = if is_last { 0.36 } else { 0.88 };
-    Some(Course {
-        route: Route::along(curve),
-        arrow: Span::WHOLE,
-        travel,
-        stop: 1.0,
-        rest: Some(if is_response { rest } else { 1.0 - rest }),
-    })
 }

@@ -4,14 +4,18 @@
 
 mod arrows;
 mod columns;
+mod lanes;
 mod still;
 mod tokens;
 mod tracks;
+mod way;
 
 pub(crate) use columns::Columns;
+pub(crate) use lanes::Lanes;
 pub use still::MessageLabel;
 pub use tracks::Track;
 pub(crate) use tracks::{Carried, Carrier, Paths};
+use way::Way;
 
 use super::{Drawing, Layout, PartitionLine};
 use crate::layout::Point;
@@ -158,7 +162,7 @@ impl MessageLayer {
 
     /// Returns an x coordinate that no route and no label passes.
     pub fn right(&self) -> f64 {
-        let routes = self.tracks.iter().map(|track| Rect::around_points(&track.route.piece(0.0, 1.0)));
+        let routes = self.tracks.iter().map(|track| track.course.way.bounds());
         let reach = self
             .tracks
             .iter()

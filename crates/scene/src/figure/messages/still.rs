@@ -17,7 +17,7 @@ const VISIBLE_MIN: f64 = 20.0;
 /// The least distance between a label on its route and the sides of the view, in CSS pixels.
 const EDGE: f64 = 6.0;
 /// The parts of its width by which a label may be moved sideways.
-const SHIFTS: [f64; 4] = [-0.2, 0.2, -0.42, 0.42];
+const SHIFTS: [f64; 6] = [-0.2, 0.2, -0.42, 0.42, -0.54, 0.54];
 /// The number of places along a route that are tried.
 const PLACES: u32 = 40;
 /// How far the label of a further message of a group may be from the message's position, as a part of its route.
@@ -63,7 +63,7 @@ pub(super) fn settle(
     cx: &MessageContext<'_>,
 ) -> (Vec<MessageLabel>, Vec<Item>) {
     let crosses =
-        tracks.iter().filter(|track| !track.is_background).filter_map(|track| Some(track.route.at(track.loss?)));
+        tracks.iter().filter(|track| !track.is_background).filter_map(|track| Some(track.course.way.at(track.loss?)));
     let crosses: Vec<Rect> = crosses.map(|at| Rect::square(at, CROSS_RADIUS * cx.layout.scale)).collect();
     let taken = [texts, &cx.layout.reserved.timelines, &[cx.layout.buttons()], &crosses].concat();
     let fixed = taken.len();
@@ -90,13 +90,17 @@ pub(super) fn settle(
     }
     for index in pending.iter().filter(|_| pending.len() <= LABELS_MAX) {
         let track = &mut tracks[*index];
-        // Messages that end at a partition line are close together.
-        let first = if track.token.is_none() && (track.loss.is_none() || cx.partition.is_empty()) {
+        // Many messages that end at a partition line are close together.
+        let first = if track.token.is_none() && (track.loss.is_none() || cx.partition.is_empty() || pending.len() <= 2)
+        {
             tokens::of(&track.message, track.tone(), cx).next()
         } else {
             None
         };
-        let is_placed = first.is_none_or(|first| still.label_on_route(track, &first, SHIFT_MAX, &[0.0]));
+        let bounds = track.course.way.bounds();
+        let is_upright = bounds.height > bounds.width && cx.diagram.paths.columns.is_none();
+        let shifts: &[f64] = if pending.len() <= 2 && is_upright { &[0.0, -0.25, 0.25, -0.42, 0.42] } else { &[0.0] };
+        let is_placed = first.is_none_or(|first| still.label_on_route(track, &first, SHIFT_MAX, shifts));
         if !is_placed && let Some(outcome) = tokens::outcome(&track.message, track.tone(), cx) {
             still.label_on_route(track, &outcome, 1.0, &[0.0]);
         }
@@ -164,11 +168,13 @@ impl Still<'_> {
         let mut places =
             nearby(track, self.time, reach).flat_map(|point| shifts.iter().map(move |shift| moved(point, *shift)));
         let Some(place) = places.find(is_free) else { return false };
-        let aside =
-            SHIFTS.into_iter().filter(|_| !track.has_entries() && shifts.len() == 1).map(|shift| moved(place, shift));
+        let aside = SHIFTS
+            .into_iter()
+            .filter(|shift| shift.abs() < 0.5 && !track.has_entries() && shifts.len() == 1)
+            .map(|shift| moved(place, shift));
         let is_better = |other: &Point| is_free(other) && self.is_off_boundaries(bounds.translated(*other));
         let place = [place].into_iter().chain(aside).find(is_better).unwrap_or(place);
-        let ends = Rect::around_points(&[0.0, 1.0].map(|part| track.route.at(part)));
+        let ends = Rect::around_points(&[0.0, 1.0].map(|part| track.course.way.at(part)));
         let hides_arrow =
             ends.height < bounds.height && ends.width < bounds.width + VISIBLE_MIN && ends.width > bounds.height;
         let above = Point { y: place.y - 0.5 * bounds.height - 5.0, ..place };
@@ -182,7 +188,7 @@ impl Still<'_> {
         let layout = self.cx.layout;
         let anchor =
             nearby(track, self.time, 1.0).find(|point| Rect::square(*point, 3.0).is_clear_of(&self.taken, 0.0));
-        let anchor = anchor.unwrap_or(track.route.at(0.5));
+        let anchor = anchor.unwrap_or(track.course.way.at(0.5));
         let steps = |first: f64, step: f64, end: f64| {
             (0..).map(move |index| first + f64::from(index) * step * layout.scale).take_while(move |at| *at < end)
         };
@@ -229,9 +235,9 @@ impl Still<'_> {
         for track in kind.iter().map(|index| &tracks[*index]).filter(|track| track.has_entries()) {
             let (Some(token), Some(place)) = (&track.token, track.place) else { continue };
             let bounds = token.bounds.translated(place);
-            let font = Font::sized(
-                self.cx.layout.scale * if bounds.height > 28.0 * self.cx.layout.scale { 14.0 } else { 12.0 },
-            );
+            let scale = self.cx.layout.scale;
+            let is_large = bounds.height > 28.0 * scale && bounds.width > 60.0 * scale;
+            let font = Font::sized(scale * if is_large { 14.0 } else { 12.0 });
             let size = Rect { width: font.width(&track.name), height: font.size, ..bounds };
             let reach = f64::midpoint(bounds.width, size.width) + font.size;
             let rise = f64::midpoint(bounds.height, size.height) + 3.0;
@@ -270,8 +276,8 @@ impl Still<'_> {
     /// Returns whether a box is clear of the partition's lines and of the prominent arrows.
     fn is_off_lines(&self, rect: Rect, tracks: &[Track]) -> bool {
         let samples = |track: &Track| {
-            let route = track.route;
-            (0..=2 * PLACES).map(move |step| route.at(f64::from(step) / f64::from(2 * PLACES)))
+            let way = track.course.way;
+            (0..=2 * PLACES).map(move |step| way.at(f64::from(step) / f64::from(2 * PLACES)))
         };
         let arrows = tracks.iter().filter(|track| !track.is_background).flat_map(samples);
         arrows
@@ -292,11 +298,13 @@ impl Still<'_> {
 fn nearby(track: &Track, time: Time, reach: f64) -> impl Iterator<Item = Point> + use<> {
     let course = track.course;
     let is_over = track.message.delivery != Delivery::Pending;
-    let exact = course.rest.unwrap_or(if is_over { 0.5 } else { course.part(track.message.flight.progress(time)) });
+    let moving = if is_over { 0.5 } else { course.part(track.message.flight.progress(time)) };
+    // The label of a message that will be lost leaves its sender and its cross visible.
+    let exact = course.rest.or(track.loss.filter(|_| !is_over).map(|loss| 0.45 * loss)).unwrap_or(moving);
     let end = track.loss.unwrap_or(course.arrow.end);
     let shifts = (0..=PLACES).map(|step| f64::from(step) / f64::from(PLACES)).take_while(move |shift| *shift <= reach);
     let parts = shifts.flat_map(move |shift| [exact - shift, exact + shift]);
-    parts.filter(move |part| (course.arrow.start..=end).contains(part)).map(move |part| course.route.at(part))
+    parts.filter(move |part| (course.arrow.start..=end).contains(part)).map(move |part| course.way.at(part))
 }
 
 /// Returns the nearest place at which a dot covers no text: on its route, or beside one that is full.

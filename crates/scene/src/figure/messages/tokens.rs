@@ -1,7 +1,7 @@
 //! Draws a message as its content: its entries as they will look in their slots, or else its label in a pill.
 
 use super::MessageContext;
-use crate::diagram::{Entry, Slots};
+use crate::diagram::{Entry, EntryLabel, Slots};
 use crate::figure::canvas::as_length;
 use crate::figure::{Align, Drawing, Font, Ink, Item, Shape};
 use crate::layout::Point;
@@ -10,6 +10,8 @@ use crate::{Arg, Delivery, Fate, Message, Rect, Sign, Text, Tone};
 /// The height of a pill in a diagram that does not choose one, and the most that it grows with an enlarged diagram.
 const HEIGHT: f64 = 20.0;
 const ZOOM_MAX: f64 = 1.2;
+/// The width below which an entry cannot have its epoch and its command in one line.
+const NARROW_ENTRY: f64 = 100.0;
 /// The greatest number of entries that a message shows where they have no columns to travel in.
 const ENTRIES_MAX: usize = 3;
 
@@ -65,7 +67,8 @@ fn pill(message: &Message, text: &str, tone: Tone, cx: &MessageContext<'_>) -> T
         Delivery::Lost => (cx.translate)(&Text::key("diagram.lost").with("message", Arg::Plain(signed))),
         Delivery::Arrived => (cx.translate)(&Text::key("diagram.arrived").with("message", Arg::Plain(signed))),
     };
-    let height = height(cx).min(30.0);
+    // Between rows, a pill must leave more of its arrow visible than an entry, which points at its slot.
+    let height = height(cx).min(if cx.diagram.paths.columns.is_some() { 30.0 } else { 36.0 });
     let is_pending = message.delivery == Delivery::Pending;
     let font = Font { size: (height / 2.0).floor().max(12.0), is_bold: is_pending };
     let rect = Rect { width: font.width(&text) + 0.75 * height - 2.0, height, ..Rect::default() };
@@ -87,9 +90,16 @@ fn cells(entries: &[Entry], slots: &Slots, cx: &MessageContext<'_>) -> Token {
         shown.extend(entries.iter().take(if is_aligned { 1 } else { ENTRIES_MAX }));
     }
     let first = if is_aligned { 0.0 } else { (1.0 - as_length(shown.len())) / 2.0 };
+    // A narrow entry needs a second line for its command.
+    let has_two_lines = slots.label == EntryLabel::Epoch
+        && slots.width() < NARROW_ENTRY
+        && entries.iter().any(|entry| entry.is_requested);
+    let is_roomy =
+        cx.diagram.paths.columns.as_ref().is_some_and(|columns| columns.gap >= Entry::TWO_LINES_HEIGHT + 28.0);
+    let height = if has_two_lines && is_roomy { Entry::TWO_LINES_HEIGHT } else { height(cx) };
     let rect = |position: usize| {
         let centre = Point { x: (first + as_length(position)) * slots.pitch, y: 0.0 };
-        Rect { centre, width: slots.width(), height: height(cx) }
+        Rect { centre, width: slots.width(), height }
     };
     let cell = |(position, entry): (usize, &&Entry)| {
         let is_committed = entry.is_committed || cx.diagram.paths.committed.iter().any(|other| entry.is_copy_of(other));

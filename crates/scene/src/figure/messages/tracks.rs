@@ -1,7 +1,7 @@
 //! Gives each message its route and its prominence, and says where it is at a time.
 
 use super::tokens::{self, Token};
-use super::{Columns, MessageContext};
+use super::{Columns, MessageContext, Way};
 use crate::diagram::{Entry, Role, Slots};
 use crate::figure::focus::mentions;
 use crate::figure::{Drawing, PartitionLine, ROUTE_LENGTH_MIN};
@@ -78,7 +78,7 @@ impl Span {
 /// How a message moves along its route.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub(super) struct Course {
-    pub(super) route: Route,
+    pub(super) way: Way,
     /// The part that is drawn as an arrow.
     pub(super) arrow: Span,
     /// The part along which the message moves.
@@ -100,10 +100,10 @@ impl Course {
 
     /// Keeps a label of this size off the cards at both ends, as far as the route's length allows.
     fn clear_ends(&mut self, label: Rect) {
-        let length = self.route.length().max(1.0);
+        let length = self.way.length().max(1.0);
         let reach = |near: f64, end: f64| {
-            let from = self.route.at(end);
-            let edge = Rect { centre: from, ..label }.edge_toward(from.toward(self.route.at(near), 1_000.0));
+            let from = self.way.at(end);
+            let edge = Rect { centre: from, ..label }.edge_toward(from.toward(self.way.at(near), 1_000.0));
             crate::length(edge.x - from.x, edge.y - from.y) / length
         };
         self.travel = Span {
@@ -119,7 +119,7 @@ impl Course {
 pub struct Track {
     /// The message.
     pub message: Message,
-    /// Its route, from the sender to the receiver.
+    /// Its route, from the sender to the receiver. That of a way with corners is a curve with the same ends.
     pub route: Route,
     /// Whether it recedes behind the others: it has a faint arrow and no label.
     pub is_background: bool,
@@ -155,7 +155,7 @@ impl Track {
         }
         // A message that will be lost gets to the cross at that moment.
         let life = if self.loss.is_some() { self.message.flight.progress(Time::MAX).max(0.01) } else { 1.0 };
-        self.route.at(self.course.part((progress / life).min(1.0)))
+        self.course.way.at(self.course.part((progress / life).min(1.0)))
     }
 
     /// Returns the radius of its dot, or half the height of its label.
@@ -226,14 +226,20 @@ impl Track {
                 .or_else(|| own_route(flight, &name, cx))?;
             // A dot stops short of the arrowhead.
             let end = (1.0 - 1.4 * layout.glyph() / route.length().max(1.0)).max(0.5);
-            Some(Course { route, arrow: Span::WHOLE, travel: Span { start: START, end }, stop: 1.0, rest: None })
+            Some(Course {
+                way: Way::Curve(route),
+                arrow: Span::WHOLE,
+                travel: Span { start: START, end },
+                stop: 1.0,
+                rest: None,
+            })
         };
         let in_column = paths.columns.as_ref().and_then(|columns| columns.course(message, is_background, layout));
         let mut course = in_column.or_else(along_route)?;
         let loss = matches!(flight.fate, Fate::Doomed { .. }).then(|| {
             let on_the_way =
                 if course.rest.is_some() { course.stop } else { course.part(flight.progress(Time::MAX)).max(0.5) };
-            crossing(&course.route, cx.partition).unwrap_or(on_the_way)
+            crossing(&course.way, cx.partition).unwrap_or(on_the_way)
         });
         let is_futile = message.delivery == Delivery::Pending && paths.crashed.contains(&flight.to) && !is_background;
         let loss = loss.or(is_futile.then_some(course.stop));
@@ -243,7 +249,7 @@ impl Track {
         }
         Some(Self {
             message: message.clone(),
-            route: course.route,
+            route: course.way.route(),
             is_background,
             is_dot: true,
             carrier: carrier.cloned(),
@@ -263,17 +269,34 @@ fn is_named(label: &str, cx: &MessageContext<'_>) -> bool {
     mentions(cx.caption, label.split([' ', '(']).next().unwrap_or_default())
 }
 
+/// Makes the messages between two rows dots on the arrow of the kind that the caption names. Their labels would share a column.
+fn follow_named(tracks: &mut [Track], cx: &MessageContext<'_>) {
+    let link = |track: &Track| (track.message.flight.from, track.message.flight.to, track.message.delivery);
+    let is_discussed = |track: &Track| mentions(cx.caption, &track.name) || is_named(&track.label, cx);
+    for index in 0..tracks.len() {
+        let own = &tracks[index];
+        let named =
+            tracks.iter().find(|other| link(other) == link(own) && other.loss == own.loss && is_discussed(other));
+        let Some(course) = named.filter(|_| !is_discussed(own)).map(|named| named.course) else { continue };
+        let track = &mut tracks[index];
+        track.course = Course { rest: Some(course.arrow.start), ..course };
+        track.route = course.way.route();
+        track.is_background = true;
+        track.dot_radius = cx.layout.scale * (DOT - 1.0);
+    }
+}
+
 /// Returns the first part of a route that touches a partition line.
-fn crossing(route: &Route, lines: &[PartitionLine]) -> Option<f64> {
-    let bounds = Rect::around_points(&route.piece(0.0, 1.0)).expanded(2.0 * DOT);
+fn crossing(way: &Way, lines: &[PartitionLine]) -> Option<f64> {
+    let bounds = way.bounds().expanded(2.0 * DOT);
     let near: Vec<Rect> = lines
         .iter()
         .flat_map(|line| &line.points)
         .filter(|point| bounds.contains(**point))
         .map(|point| Rect::square(*point, 0.0))
         .collect();
-    let reach = (route.length() / f64::from(2 * SAMPLES)).max(DOT);
-    let distance = |part: f64| near.iter().map(|point| point.distance(route.at(part))).fold(f64::INFINITY, f64::min);
+    let reach = (way.length() / f64::from(2 * SAMPLES)).max(DOT);
+    let distance = |part: f64| near.iter().map(|point| point.distance(way.at(part))).fold(f64::INFINITY, f64::min);
     let parts = (0..=SAMPLES).map(|step| f64::from(step) / f64::from(SAMPLES));
     let touching =
         parts.skip_while(|part| distance(*part) > 1.5 * reach).take_while(|part| distance(*part) <= 1.5 * reach);
@@ -297,7 +320,7 @@ fn toward_partition(flight: &Flight, cx: &MessageContext<'_>) -> Option<Route> {
     let turn = if cx.layout.boxes().any(is_hidden) { 0.16 } else { 0.0 };
     let to = Point { x: to.x - turn * (to.y - from.centre.y), y: to.y + turn * (to.x - from.centre.x) };
     let route = Route::straight(from.edge_toward(to), to);
-    let end = crossing(&route, cx.partition)?;
+    let end = crossing(&Way::Curve(route), cx.partition)?;
     let mut points = (1..=SAMPLES).map(|step| route.at(end * f64::from(step) / f64::from(SAMPLES)));
     points.all(|point| cx.layout.boxes().all(|(_, card)| !card.contains(point))).then_some(route)
 }
@@ -331,6 +354,9 @@ pub(super) fn of(messages: &[Message], cx: &MessageContext<'_>) -> Vec<Track> {
     if cx.paused_at.is_some() && cx.caption.is_empty() && tracks.iter().all(|track| track.is_background) {
         tracks = all(true);
     }
+    if cx.paused_at.is_some() && cx.diagram.paths.columns.is_some() {
+        follow_named(&mut tracks, cx);
+    }
     let has_news = tracks.iter().any(|track| track.is_pending() && !track.is_background);
     let is_worth_a_trail = |track: &Track| {
         let is_discussed = cx.caption.is_empty() || is_named(&track.label, cx) || mentions(cx.caption, &track.name);
@@ -350,7 +376,7 @@ pub(super) fn label_moving(tracks: &mut [Track], cx: &MessageContext<'_>) {
             continue;
         }
         labelled.push(track.name.clone());
-        let is_in_column = track.course.arrow != Span::WHOLE;
+        let is_in_column = track.course.arrow != Span::WHOLE || matches!(track.course.way, Way::Lane(_));
         let fits = |token: &Token| is_in_column || token.bounds.width <= LABEL_WIDTH_MAX * cx.layout.width;
         let token = tokens::of(&track.message, track.tone(), cx).find(fits);
         if let Some(token) = token.as_ref().filter(|_| !is_in_column && track.loss.is_none()) {

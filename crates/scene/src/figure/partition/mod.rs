@@ -121,19 +121,25 @@ impl Partition {
         outside(texts, 4.0, layout, &self.lines)
     }
 
-    /// Returns the place of a label of `size` that covers no process and none of `texts`: on a line and near its start if
-    /// possible, and otherwise in a corner.
+    /// Returns the place of a label of `size` that covers no process and none of `texts`: on a line if possible, and otherwise in
+    /// a corner.
     pub fn label_place(&self, layout: &Layout, texts: &[Rect], size: Rect) -> Option<Rect> {
         let view = Rect::from_top_left(0.0, 0.0, layout.width, layout.note_top);
         let inside = Rect { width: view.width - size.width - 8.0, height: view.height - size.height - 4.0, ..view };
-        let on_lines = self.lines.iter().flat_map(|line| line.points.iter().skip(4));
+        let mut on_lines: Vec<&Point> = self.lines.iter().flat_map(|line| line.points.iter().skip(4)).collect();
+        // The titles of the sides are at the start of a straight line.
+        if self.is_straight {
+            let end = on_lines.last().map_or_else(Point::default, |end| **end);
+            on_lines.retain(|point| end.x - point.x > 0.6 * size.width || end.y - point.y > 0.8 * size.height);
+            on_lines.reverse();
+        }
         let corners =
             [(0.0, view.height), (view.width, view.height), (0.0, 0.0), (view.width, 0.0)].map(|(x, y)| Point { x, y });
         let is_free = |rect: &Rect| {
             let mut others = layout.boxes().map(|(_, card)| card).chain(texts).copied().chain([layout.buttons()]);
             others.all(|other| rect.gap(other) >= if self.is_straight { 3.0 } else { 0.0 })
         };
-        on_lines.chain(&corners).map(|point| Rect { centre: inside.nearest(*point), ..size }).find(is_free)
+        on_lines.into_iter().chain(&corners).map(|point| Rect { centre: inside.nearest(*point), ..size }).find(is_free)
     }
 }
 

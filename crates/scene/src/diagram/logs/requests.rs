@@ -1,0 +1,46 @@
+//! Connects each waiting client to the entry that it waits for.
+
+use super::{Entry, Log, Logs, Slots};
+use crate::figure::canvas::{Canvas, Layer};
+use crate::figure::drawing::{Ink, Item, Shape};
+use crate::figure::messages::Lanes;
+use crate::{Client, OperationState, Tone};
+use consistory_kernel::ProcessId;
+
+/// Draws a dotted line from each client to the leader that has its uncommitted entry. Returns the clients whose entry is in the
+/// first row, each with the x coordinate of that.
+pub(super) fn paint(canvas: &mut Canvas<'_>, logs: &Logs, slots: &Slots, lanes: Lanes) -> Vec<(ProcessId, f64)> {
+    let mut in_first_row = Vec::new();
+    for client in &canvas.sizing.scene.clients {
+        let Some((log, entry)) = requested(canvas, logs, client) else { continue };
+        let (Some(pill), Some(row)) = (canvas.card(client.id), canvas.card(log.id)) else { continue };
+        if pill.bottom() > lanes.first.top() || !slots.indices.contains(&entry.index) {
+            continue;
+        }
+        let lane = if row == lanes.first {
+            in_first_row.push((client.id, slots.middle(entry.index)));
+            lanes.above(slots.middle(entry.index), pill)
+        } else {
+            lanes.right(row, pill)
+        };
+        // The response to a committed entry takes the line's place.
+        if let Some(lane) = lane.filter(|_| logs.committed(entry.index).is_none()) {
+            let way = lane.way(1.0);
+            let mut item = Item::new(&format!("request/{}", client.id.0), way.bounds());
+            let dotted = way.shape(0.0, 1.0).stroked(Ink::Tone(Tone::Client), 2.0);
+            item.shapes.push(Shape { dashes: Some("2 4"), stroke_opacity: 0.8, ..dotted });
+            item.owner = Some(client.id);
+            canvas.add(Layer::Lines, item);
+        }
+    }
+    in_first_row
+}
+
+/// Returns the last entry of a leader that has the command for which a client waits.
+fn requested<'a>(canvas: &Canvas<'_>, logs: &'a Logs, client: &Client) -> Option<(&'a Log, &'a Entry)> {
+    let operation = client.operations.last().filter(|last| last.state == OperationState::Pending)?;
+    let command = canvas.translate(&operation.label);
+    let is_requested = |entry: &&Entry| entry.words(canvas.translator()).first() == Some(&command);
+    let mut leaders = logs.logs.iter().filter(|log| log.leads(canvas));
+    leaders.find_map(|log| Some((log, log.entries.iter().rfind(is_requested)?)))
+}

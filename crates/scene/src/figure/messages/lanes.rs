@@ -1,0 +1,104 @@
+//! The ways between the pills above the logs and the rows: straight down to the first row, and around it to the others.
+
+use super::Way;
+use crate::Rect;
+use crate::figure::ROUTE_LENGTH_MIN;
+use crate::layout::Point;
+
+/// The least room beside the rows for a lane, and the greatest distance of a lane from them.
+const ROOM_MIN: f64 = 14.0;
+const DISTANCE_MAX: f64 = 40.0;
+/// The least distance between a pill and the first row at which a lane can run between them.
+const PASSAGE_MIN: f64 = 40.0;
+/// The least length of a level line that has a label.
+const LABELLED_MIN: f64 = 80.0;
+
+/// The room around the rows, in unscaled CSS pixels.
+#[derive(Clone, Copy, Debug, PartialEq)]
+pub(crate) struct Lanes {
+    /// The box of the first row.
+    pub(crate) first: Rect,
+    /// The left edge of the brackets, the right edge of the last pill, and that of the view.
+    pub(crate) margin: f64,
+    pub(crate) last_pill: f64,
+    pub(crate) view_right: f64,
+}
+
+/// A lane from a row to a pill.
+#[derive(Clone, Copy)]
+pub(crate) struct Lane {
+    points: [Point; 5],
+    /// The part at which there is room for a label.
+    pub(super) rest: f64,
+}
+
+impl Lanes {
+    /// Returns the lane from the top of a column of the first row to a pill, if there is room for it.
+    pub(crate) fn above(&self, x: f64, pill: Rect) -> Option<Lane> {
+        let reach = (pill.width - pill.height).max(0.0) / 2.0;
+        let start = Point { x, y: self.first.top() };
+        let end = Point { x: x.clamp(pill.centre.x - reach, pill.centre.x + reach), y: pill.bottom() + 1.0 };
+        let y = f64::midpoint(start.y, end.y);
+        let points = [start, Point { y, ..start }, Point { y, ..end }, end, end];
+        (start.y - end.y >= ROUTE_LENGTH_MIN).then_some(Lane { points, rest: 0.5 })
+    }
+
+    /// Returns the lane from the right end of a row to a client, if there is room for it.
+    pub(crate) fn right(&self, row: Rect, pill: Rect) -> Option<Lane> {
+        let room = self.view_right - row.right();
+        let passage = self.first.top() - pill.bottom();
+        let is_last = pill.right() >= self.last_pill - 1.0;
+        if room < ROOM_MIN || passage < if is_last { 0.0 } else { PASSAGE_MIN } {
+            return None;
+        }
+        let start = Point { x: row.right() + 1.0, ..row.centre };
+        let out = Point { x: row.right() + (0.55 * room).min(DISTANCE_MAX), ..start };
+        // It ends below a client that has others to its right, or no room there for a label.
+        let is_level = is_last && (out.x - pill.right() >= LABELLED_MIN || passage < PASSAGE_MIN);
+        let end = if is_level {
+            Point { x: pill.right() + 1.0, ..pill.centre }
+        } else {
+            Point { x: pill.centre.x.min(out.x - LABELLED_MIN).max(pill.left() + pill.height), y: pill.bottom() + 1.0 }
+        };
+        let y = if is_level { end.y } else { pill.bottom() + passage / 2.0 };
+        let points = [start, out, Point { y, ..out }, Point { y, ..end }, end];
+        let to_corner = out.x - start.x + start.y - y;
+        let level = out.x - end.x;
+        let to_label = if level >= LABELLED_MIN - 1.0 {
+            to_corner + (level / 2.0).max(level - LABELLED_MIN)
+        } else {
+            to_corner / 2.0
+        };
+        Some(Lane::resting(points, to_label))
+    }
+
+    /// Returns the lane from the left end of a row to the first pill, if there is room for it and for a label on it.
+    pub(crate) fn left(&self, row: Rect, pill: Rect) -> Option<Lane> {
+        if self.margin < 2.0 * DISTANCE_MAX || pill.left() > row.left() + 1.0 || pill.bottom() > self.first.top() {
+            return None;
+        }
+        let start = Point { x: row.left() - 1.0, ..row.centre };
+        let out = Point { x: self.margin - DISTANCE_MAX, ..start };
+        let end = Point { x: pill.left() - 1.0, ..pill.centre };
+        let to_level = start.x - out.x + start.y - f64::midpoint(pill.bottom(), self.first.top());
+        Some(Lane::resting([start, out, Point { x: out.x, ..end }, end, end], to_level))
+    }
+}
+
+impl Lane {
+    /// Creates a lane whose label is at a distance from its start.
+    fn resting(points: [Point; 5], distance: f64) -> Self {
+        Self { points, rest: distance / Way::Lane(points).length() }
+    }
+
+    /// Returns the lane from the pill to the row.
+    pub(super) fn reversed(mut self) -> Self {
+        self.points.reverse();
+        Self { rest: 1.0 - self.rest, ..self }
+    }
+
+    /// Returns its line, with its coordinates multiplied by `scale`.
+    pub(crate) fn way(self, scale: f64) -> Way {
+        Way::Lane(self.points.map(|Point { x, y }| Point { x: x * scale, y: y * scale }))
+    }
+}

@@ -1,0 +1,89 @@
+//! [`Way`]: the line along which a message travels, which is a curve or a lane with corners.
+
+use crate::figure::Shape;
+use crate::layout::Point;
+use crate::{Rect, Route, length};
+
+/// The radius of a lane's corners.
+const RADIUS: f64 = 12.0;
+
+#[derive(Clone, Copy, Debug, PartialEq)]
+pub(crate) enum Way {
+    Curve(Route),
+    /// Straight lines through these points, of which consecutive ones may be the same.
+    Lane([Point; 5]),
+}
+
+impl Way {
+    /// Returns the point at a part from 0 to 1.
+    pub(super) fn at(&self, part: f64) -> Point {
+        match self {
+            Self::Curve(route) => route.at(part),
+            Self::Lane(points) => {
+                let mut left = part * self.length();
+                for pair in points.windows(2) {
+                    let own = distance(pair);
+                    if left < own {
+                        return pair[0].toward(pair[1], left / own.max(f64::EPSILON));
+                    }
+                    left -= own;
+                }
+                points[4]
+            }
+        }
+    }
+
+    pub(super) fn length(&self) -> f64 {
+        match self {
+            Self::Curve(route) => route.length(),
+            Self::Lane(points) => points.windows(2).map(distance).sum(),
+        }
+    }
+
+    /// Returns the part at about a short distance before the end.
+    pub(super) fn part_before_end(&self, distance: f64) -> f64 {
+        match self {
+            Self::Curve(route) => route.part_before_end(distance),
+            Self::Lane(_) => 1.0 - distance / self.length(),
+        }
+    }
+
+    /// Returns a box that contains it.
+    pub(crate) fn bounds(&self) -> Rect {
+        match self {
+            Self::Curve(route) => Rect::around_points(&route.piece(0.0, 1.0)),
+            Self::Lane(points) => Rect::around_points(points),
+        }
+    }
+
+    /// Returns its curve, or for a lane one with the same ends.
+    pub(super) fn route(&self) -> Route {
+        match *self {
+            Self::Curve(route) => route,
+            Self::Lane([start, first, second, _, end]) => Route::along([start, first, second, end]),
+        }
+    }
+
+    /// Returns the unpainted line between two parts.
+    pub(crate) fn shape(&self, from: f64, to: f64) -> Shape {
+        let points = match self {
+            Self::Curve(route) => return Shape::curve(route.piece(from, to)),
+            Self::Lane(points) => points,
+        };
+        let mut shown = vec![self.at(from)];
+        let mut part = 0.0;
+        for pair in points.windows(2) {
+            part += distance(pair) / self.length();
+            if from < part && part < to {
+                shown.push(pair[1]);
+            }
+        }
+        shown.push(self.at(to));
+        shown.dedup_by(|one, other| distance(&[*one, *other]) < 0.1);
+        Shape::rounded_polyline(&shown, RADIUS)
+    }
+}
+
+fn distance(pair: &[Point]) -> f64 {
+    length(pair[1].x - pair[0].x, pair[1].y - pair[0].y)
+}

@@ -159,7 +159,8 @@ fn facts(world: &World<RaftProduction>, id: ProcessId, shown: Members) -> Vec<Re
     if (own.voters, own.outgoing) != (shown.voters, shown.outgoing) {
         let voters =
             Text::key("raft-production.diagram.own_voters").with("nodes", Arg::Plain(format_nodes(own.voting())));
-        facts.push(Remark::new(voters, Tone::Neutral));
+        let count = Text::key("raft-production.diagram.own_count").with("count", number(own.voting().count()));
+        facts.push(Remark::new(voters, Tone::Neutral).or_shorter(count));
     }
     if let Some(node) = world.node(id).filter(|node| node.is_pre_candidate()) {
         let text = Text::key("raft-production.diagram.same_term").with("term", number(node.term()));

@@ -107,6 +107,7 @@ raft-production.diagram.same_term: { en: "still in term %{term}", zh: "仍在任
 raft-production.diagram.stepped_down: { en: "no longer leader", zh: "不再是领导者" }
 raft-production.diagram.pre_votes_briefly: { en: "needs %{needed}", zh: "需要 %{needed} 张" }
 raft-production.diagram.leaderless: { en: "no leader", zh: "没有领导者" }
+raft-production.diagram.own_count: { en: "its voters: %{count} nodes", zh: "其投票者：%{count} 个" }
 
 # Parameters
 raft-production.parameter.pre_vote: { en: "Pre-Vote", zh: "预投票（Pre-Vote）" }

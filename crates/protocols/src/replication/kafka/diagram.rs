@@ -54,16 +54,21 @@ fn out_of_sync(world: &World<Kafka>, id: ProcessId) -> Remark {
 fn lag(cx: &DiagramContext<'_, Kafka>, id: ProcessId) -> Option<Remark> {
     let world = cx.world;
     let milliseconds = |time: Time| Arg::Plain((time / MS).to_string());
-    let remark = |key, time: Time, tone| Remark::new(Text::key(key).with("time", milliseconds(time)), tone);
+    let remark = |keys: [&'static str; 2], time: Time, tone| {
+        let [full, shorter] = keys.map(|key| Text::key(key).with("time", milliseconds(time)));
+        Remark::new(full, tone).or_shorter(shorter)
+    };
     if let Some(timer) = view::timer(world, id) {
-        return Some(remark("kafka.diagram.time_left", timer.fires_at.saturating_sub(cx.now()), Tone::Neutral));
+        return Some(remark(
+            ["kafka.diagram.time_left", "kafka.diagram.time_left_briefly"],
+            timer.fires_at.saturating_sub(cx.now()),
+            Tone::Neutral,
+        ));
     }
     let (leader, _) = leader(world).filter(|(leader, _)| *leader != id)?;
-    world
-        .timers(leader)
-        .iter()
-        .all(|armed| armed.timer != Timer::Lag(id))
-        .then(|| remark("kafka.diagram.lagged", world.config().replica_lag_time_max, Tone::Bad))
+    world.timers(leader).iter().all(|armed| armed.timer != Timer::Lag(id)).then(|| {
+        remark(["kafka.diagram.lagged", "kafka.diagram.lagged_briefly"], world.config().replica_lag_time_max, Tone::Bad)
+    })
 }
 
 fn entry(offset: u32, record: Record) -> Entry {

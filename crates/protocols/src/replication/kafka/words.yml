@@ -165,6 +165,8 @@ kafka.diagram.time_left: { en: "in sync for %{time} ms more", zh: "还剩 %{time
 kafka.diagram.lagged: { en: "lag limit of %{time} ms reached", zh: "已达 %{time} 毫秒上限" }
 kafka.diagram.alter: { en: "new in-sync set: %{nodes}", zh: "新的同步副本：%{nodes}" }
 kafka.diagram.caught_up: { en: "caught up", zh: "已追上" }
+kafka.diagram.time_left_briefly: { en: "%{time} ms left", zh: "剩 %{time} 毫秒" }
+kafka.diagram.lagged_briefly: { en: "%{time} ms behind", zh: "已落后 %{time} 毫秒" }
 kafka.violation.record: { en: "%{record} (epoch %{epoch})", zh: "%{record}（纪元 %{epoch}）" }
 kafka.violation.lost: { en: "the leader %{node} lacks %{record}, which was acknowledged at offset %{index}.", zh: "领导者 %{node} 缺少已在偏移量 %{index} 确认的 %{record}。" }
 kafka.violation.incomplete: { en: "%{node} is in the ISR, but lacks %{record}, which was committed at offset %{index}.", zh: "%{node} 在 ISR 中，却缺少已在偏移量 %{index} 提交的 %{record}。" }

@@ -51,12 +51,9 @@ impl<'c, 'a> Heading<'c, 'a> {
             self.timer(Rect::from_top_left(at.x, at.y - 3.0, BAR.min(area.right() - at.x), 6.0));
             at.x += BAR + 7.0;
         }
-        if let Some(Remark { text, tone, .. }) = remark {
-            let text = self.canvas.translate(text);
-            let font =
-                if Font::sized(14.0).width(&text) <= area.right() - at.x { Font::sized(14.0) } else { Font::REGULAR };
-            self.item.write(font.truncate(&text, area.right() - at.x), at, font, Align::Start, Ink::of_text(*tone));
-            self.canvas.describe(text);
+        if let Some(remark) = remark {
+            let (text, font) = remark.fitted(self.canvas, Font::sized(14.0), area.right() - at.x);
+            self.item.write(text, at, font, Align::Start, remark.ink());
         } else if let Some(timer) = timer {
             let name = self.canvas.translate(&timer.name);
             if Font::REGULAR.width(&name) <= area.right() - at.x {

@@ -91,6 +91,7 @@ pub struct Log {
 #[non_exhaustive]
 pub struct Remark {
     text: Text,
+    shorter: Option<Text>,
     tone: Tone,
     is_strong: bool,
     /// The key of the words of which a step must have one for it to be shown.
@@ -202,7 +203,13 @@ impl Log {
 impl Remark {
     /// Creates a remark. With [`Tone::Muted`] it is a detail, which a small card leaves out.
     pub fn new(text: Text, tone: Tone) -> Self {
-        Self { text, tone, is_strong: false, topic: None }
+        Self { text, shorter: None, tone, is_strong: false, topic: None }
+    }
+
+    /// Adds a shorter wording, for where a row has little room.
+    #[must_use]
+    pub fn or_shorter(self, shorter: Text) -> Self {
+        Self { shorter: Some(shorter), ..self }
     }
 
     /// Makes it bold, as the current one of several phases.
@@ -215,6 +222,17 @@ impl Remark {
     #[must_use]
     pub fn about(self, words: &'static str) -> Self {
         Self { topic: Some(words), ..self }
+    }
+
+    /// Returns the longest wording that fits a width, in the larger of `font` and the smallest font in which it does.
+    fn fitted(&self, canvas: &mut Canvas<'_>, font: Font, width: f64) -> (String, Font) {
+        let mut text = canvas.translate(&self.text);
+        canvas.describe(text.clone());
+        if let Some(shorter) = self.shorter.as_ref().filter(|_| Font::REGULAR.width(&text) > width) {
+            text = canvas.translate(shorter);
+        }
+        let font = if font.width(&text) <= width { font } else { Font::REGULAR };
+        (canvas.fitted(&text, font, width), font)
     }
 
     fn ink(&self) -> Ink {

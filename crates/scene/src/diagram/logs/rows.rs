@@ -420,17 +420,9 @@ fn paint_facts(canvas: &mut Canvas<'_>, log: &Log, area: Rect) {
     let facts: Vec<_> = shown.take(if area.height >= 30.0 { 2 } else { 1 }).collect();
     let mut item = Item::at("facts", area);
     for (index, fact) in facts.iter().enumerate() {
-        let text = canvas.translate(&fact.text);
-        let font = if font.width(&text) <= area.width { font } else { Font::REGULAR };
+        let (text, font) = fact.fitted(canvas, font, area.width);
         let y = (as_length(index) - (as_length(facts.len()) - 1.0) / 2.0) * font.line_height();
-        item.write(
-            font.truncate(&text, area.width),
-            Point { x: 8.0 - area.width / 2.0, y },
-            font,
-            Align::Start,
-            fact.ink(),
-        );
-        canvas.describe(text);
+        item.write(text, Point { x: 8.0 - area.width / 2.0, y }, font, Align::Start, fact.ink());
     }
     canvas.add_to_face(log.id, item);
 }

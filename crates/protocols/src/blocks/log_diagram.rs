@@ -15,6 +15,8 @@ use core::ops::Range;
 
 /// The number of operations after a read for which the cards show what they would read.
 const RECENT_OPERATIONS: usize = 16;
+/// The number of elections for whose entries the cards of a ring have room.
+const ELECTIONS_MAX: u32 = 4;
 /// The greatest length of a summary of a store, in characters.
 const SUMMARY_MAX: usize = 12;
 
@@ -87,8 +89,10 @@ pub(crate) fn place_clients(logs: &mut Logs, last_leader: Option<ProcessId>) {
 }
 
 /// Returns the diagram of logs that are filled by an elected leader. A run that hardly fills them is about the election.
-pub(crate) fn elected(logs: Logs) -> Diagram {
-    let is_election = logs.last_index <= logs.first_index && logs.logs.len() > 2;
+pub(crate) fn elected<P: Spec>(cx: &DiagramContext<'_, P>, logs: Logs) -> Diagram {
+    // Without clients, each further election adds one entry.
+    let further = if cx.clients().next().is_none() { ELECTIONS_MAX - 1 } else { 0 };
+    let is_election = logs.last_index <= logs.first_index + further && logs.logs.len() > 2;
     Diagram::new(logs).arranged(if is_election { Arrangement::Ring } else { Arrangement::Rows })
 }
 

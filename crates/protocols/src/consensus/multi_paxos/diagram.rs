@@ -40,7 +40,7 @@ pub(super) fn diagram(cx: &DiagramContext<'_, MultiPaxos>) -> Diagram {
     logs.boundaries = proposers.iter().map(boundary).collect();
     let proposer = proposers.first().copied();
     logs.status = Some(status(proposer.map(|(_, node)| node)));
-    log_diagram::elected(logs).note(note(world, proposer))
+    Diagram::new(logs).note(note(world, proposer))
 }
 
 fn entry(Entry { slot, ballot, command }: Entry) -> diagram::Entry {

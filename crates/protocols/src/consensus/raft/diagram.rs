@@ -43,7 +43,7 @@ pub(super) fn diagram(cx: &DiagramContext<'_, Raft>) -> Diagram {
     let mut leaders: Vec<_> = alive(world).filter(|(_, node)| matches!(node.role, Role::Leader { .. })).collect();
     leaders.sort_by_key(|(_, node)| core::cmp::Reverse(node.term()));
     logs.boundaries = leaders.into_iter().map(|(id, node)| boundary(id, node.commit)).collect();
-    log_diagram::elected(logs).note(note(world))
+    log_diagram::elected(cx, logs).note(note(world))
 }
 
 pub(super) fn note(world: &World<Raft>) -> Text {

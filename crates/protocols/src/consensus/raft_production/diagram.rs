@@ -52,7 +52,7 @@ pub(super) fn diagram(cx: &DiagramContext<'_, RaftProduction>) -> Diagram {
     logs.status = Some(
         [Remark::new(Text::key(switch), tone).strong()].into_iter().chain(is_leaderless.then_some(no_leader)).collect(),
     );
-    log_diagram::elected(logs).note(note(world))
+    log_diagram::elected(cx, logs).note(note(world))
 }
 
 fn entry(index: u32, log::Entry { term, command }: log::Entry<Content>) -> Entry {

@@ -50,7 +50,8 @@ pub(super) fn paint(
             (band.width + GAP - small * (NAME_WIDTH * height + GAP)) / (as_length(ids.len()) - small).max(1.0) - GAP;
         // A node has less to say than a client.
         let nodes = as_length(ids.iter().filter(|id| scene.card(**id).is_some()).count());
-        let node = share.min(if band.width >= WIDE { NODE_WIDTH * height } else { 0.0 }.max(NODE_WIDTH_MIN));
+        let node = if band.width >= WIDE { (NODE_WIDTH * height).max(NODE_WIDTH_MIN) } else { NODE_WIDTH_MIN };
+        let node = node.min(share);
         let share = share + (share - node) * nodes / (as_length(ids.len()) - small - nodes).max(1.0);
         let width = |id: &ProcessId| match scene.card(*id) {
             None if is_small(id) => NAME_WIDTH * height,

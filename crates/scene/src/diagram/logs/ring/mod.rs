@@ -1,10 +1,12 @@
 //! Arranges the logs on a ring. Each card shows its last entries.
 
+mod seats;
+
 use super::heading::{Heading, main_fact, paint_tags};
 use super::sides::{Side, Sides};
 use super::{EntryLabel, Log, Logs, Slots, WIDE, pills};
 use crate::figure::Division;
-use crate::figure::canvas::{Canvas, Layer, as_length, whole};
+use crate::figure::canvas::{Canvas, as_length, whole};
 use crate::layout::{self, Point};
 use crate::{Rect, Scene};
 
@@ -38,10 +40,6 @@ const PASSAGE_MAX: f64 = 46.0;
 const CUT_MIN: f64 = 150.0;
 /// The height of the status and of a side's title.
 const LINE: f64 = 24.0;
-/// The number of points at which a link is tested for passing the seats.
-const SAMPLES: u32 = 16;
-/// The width of seats that fit beside a card on a phone.
-const NARROW_SEATS: f64 = 100.0;
 
 #[derive(Clone, Copy)]
 struct Size {
@@ -90,21 +88,7 @@ pub(super) fn paint(logs: &Logs, canvas: &mut Canvas<'_>, area: Rect) -> bool {
         return false;
     };
     let free = pills::paint(canvas, logs, &ring.sides.open, ring.open, ring.pill, None);
-    let is_beside = ring.open.top() <= area.top();
-    let line = Rect::from_top_left(area.left(), area.top(), area.width, LINE);
-    let beside = Rect::from_top_left(area.left() + 6.0, area.top(), free - 12.0, ring.pill);
-    let is_free = ring.cards.iter().all(|(_, card)| card.gap(beside) > 0.0);
-    let corner = Rect::from_top_left(area.left(), area.top(), free.min(area.width / 2.0 - ring.size.width), LINE);
-    logs.paint_status(
-        canvas,
-        if !is_beside {
-            line
-        } else if is_free {
-            beside
-        } else {
-            corner
-        },
-    );
+    logs.paint_status(canvas, ring.status_line(area, free));
     if ring.sides.is_divided() {
         for (side, own) in ring.sides.all.iter().zip(&ring.areas) {
             let inner = own.expanded(-ring.size.padding);
@@ -230,6 +214,18 @@ impl<'a> Ring<'a> {
         Some(Self { sides, size, pill, open, areas, cards, is_in_place: false })
     }
 
+    /// Returns the place of the status: its own line, or the `free` width beside the pills as far as no card is there.
+    fn status_line(&self, area: Rect, free: f64) -> Rect {
+        if self.open.top() > area.top() {
+            return Rect::from_top_left(area.left(), area.top(), area.width, LINE);
+        }
+        let beside = Rect::from_top_left(area.left() + 6.0, area.top(), free - 12.0, self.pill);
+        if self.cards.iter().all(|(_, card)| card.gap(beside) > 0.0) {
+            return beside;
+        }
+        Rect::from_top_left(area.left(), area.top(), free.min(area.width / 2.0 - self.size.width), LINE)
+    }
+
     fn paint_card(&self, canvas: &mut Canvas<'_>, logs: &Logs, log: &Log, rect: Rect) {
         let Some(card) = canvas.sizing.scene.card(log.id) else { return };
         let Size { padding, cell, pitch, .. } = self.size;
@@ -250,58 +246,6 @@ impl<'a> Ring<'a> {
         slots.paint(canvas, logs, log, line);
         paint_tags(canvas, card, tagged, rect);
         canvas.paths.entries = Some(Slots { pitch: slots.pitch.max(40.0), ..slots });
-    }
-
-    /// Draws a node's seats next to its card and within `area`, where the fewest of its messages pass.
-    fn paint_seats(&self, canvas: &mut Canvas<'_>, log: &Log, card: Rect, area: Rect) {
-        let area = Rect { height: area.height + 6.0, width: area.width - 12.0, ..area };
-        for seats in &log.seats {
-            let largest = (0.07 * self.size.width).max(12.0);
-            let is_free = |rect: &Rect| canvas.is_free(*rect) && area.encloses(*rect) && rect.gap(card) >= 6.0;
-            let mut places = Vec::new();
-            let widest = (self.size.width + 8.0).max(NARROW_SEATS);
-            // Each size has its cost, in the units of the traffic.
-            let sizes = [
-                (largest, widest, 0),
-                (largest, NARROW_SEATS + 24.0, 1),
-                (12.0, NARROW_SEATS, 4),
-                (5.0, NARROW_SEATS, 16),
-            ];
-            for (radius, width, cost) in sizes {
-                let size = seats.size(canvas, radius, width);
-                let free = around(card, size, area).filter(|rect| is_free(rect) && self.is_on_side(*rect, card));
-                places.extend(free.map(|rect| (self.traffic(canvas, card, rect) + cost, rect)));
-            }
-            let line = Rect { width: card.width, height: 14.0, ..card };
-            let place = places.into_iter().min_by_key(|(cost, _)| *cost).map(|(_, rect)| rect);
-            let place = place.or_else(|| around(card, line, area).find(is_free));
-            let Some(place) = place else { continue };
-            for mut item in seats.items(canvas, place) {
-                item.owner = Some(log.id);
-                canvas.add(Layer::Content, item);
-            }
-            canvas.cover(place);
-        }
-    }
-
-    /// Counts the points of the straight lines from a card to the other processes that are near a box. Those to the logs of its
-    /// own side count most.
-    fn traffic(&self, canvas: &Canvas<'_>, card: Rect, rect: Rect) -> usize {
-        let passing = |other: &Rect| {
-            let points =
-                (1..SAMPLES).map(|sample| card.centre.toward(other.centre, f64::from(sample) / f64::from(SAMPLES)));
-            let is_peer =
-                self.cards.iter().any(|(_, peer)| peer == other) && (self.is_in_place || self.is_on_side(*other, card));
-            points
-                .filter(|point| !card.contains(*point) && rect.distance(*point) < (0.25 * self.size.height).max(16.0))
-                .count()
-                * if is_peer { 4 } else { 1 }
-        };
-        canvas.boxes.iter().map(passing).sum()
-    }
-
-    fn is_on_side(&self, rect: Rect, card: Rect) -> bool {
-        !self.sides.is_divided() || self.areas.iter().any(|area| area.encloses(card) && area.encloses(rect))
     }
 }
 
@@ -376,19 +320,4 @@ fn spread(count: usize, area: Rect, size: Size, is_widened: bool) -> Option<Vec<
     let cards: Vec<Rect> = points.iter().map(card).collect();
     let is_apart = |(index, card): (usize, &Rect)| card.is_clear_of(&cards[..index], size.gap);
     cards.iter().enumerate().all(is_apart).then_some(cards)
-}
-
-/// Returns the places next to a card for a box of `size`, the best first.
-fn around(card: Rect, size: Rect, view: Rect) -> impl Iterator<Item = Rect> {
-    let down = f64::midpoint(card.height, size.height) + 8.0;
-    let across = f64::midpoint(card.width, size.width) + 10.0;
-    let lean = (card.width - size.width).abs() / 2.0;
-    let rise = (card.height - size.height).abs() / 2.0;
-    let upright = [0.0, -lean, lean].map(|x| [(x, down), (x, -down)]);
-    let level = [0.0, -rise, rise].map(|y| [(across, y), (-across, y)]);
-    upright.into_iter().zip(level).flat_map(|(upright, level)| level.into_iter().chain(upright)).map(move |(x, y)| {
-        let x =
-            (card.centre.x + x).min(view.right() - size.width / 2.0 - 1.0).max(view.left() + size.width / 2.0 + 1.0);
-        Rect { centre: Point { x, y: card.centre.y + y }, ..size }
-    })
 }

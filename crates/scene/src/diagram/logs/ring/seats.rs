@@ -1,0 +1,79 @@
+//! Places the seats of a quorum next to their node's card, out of the way of its messages.
+
+use super::{Log, Ring};
+use crate::Rect;
+use crate::figure::canvas::{Canvas, Layer};
+use crate::layout::Point;
+
+/// The number of points at which a link is tested for passing the seats.
+const SAMPLES: u32 = 16;
+/// The width of seats that fit beside a card on a phone.
+const NARROW_SEATS: f64 = 100.0;
+
+impl Ring<'_> {
+    /// Draws a node's seats next to its card and within `area`, where the fewest of its messages pass.
+    pub(super) fn paint_seats(&self, canvas: &mut Canvas<'_>, log: &Log, card: Rect, area: Rect) {
+        let area = Rect { height: area.height + 6.0, width: area.width - 12.0, ..area };
+        for seats in &log.seats {
+            let largest = (0.07 * self.size.width).max(12.0);
+            let is_free = |rect: &Rect| canvas.is_free(*rect) && area.encloses(*rect) && rect.gap(card) >= 6.0;
+            let mut places = Vec::new();
+            let widest = (self.size.width + 8.0).max(NARROW_SEATS);
+            // Each size has its cost, in the units of the traffic.
+            let sizes = [
+                (largest, widest, 0),
+                (largest, NARROW_SEATS + 24.0, 1),
+                (12.0, NARROW_SEATS, 4),
+                (5.0, NARROW_SEATS, 16),
+            ];
+            for (radius, width, cost) in sizes {
+                let size = seats.size(canvas, radius, width);
+                let free = around(card, size, area).filter(|rect| is_free(rect) && self.is_on_side(*rect, card));
+                places.extend(free.map(|rect| (self.traffic(canvas, card, rect) + cost, rect)));
+            }
+            let line = Rect { width: card.width, height: 14.0, ..card };
+            let place = places.into_iter().min_by_key(|(cost, _)| *cost).map(|(_, rect)| rect);
+            let place = place.or_else(|| around(card, line, area).find(is_free));
+            let Some(place) = place else { continue };
+            for mut item in seats.items(canvas, place) {
+                item.owner = Some(log.id);
+                canvas.add(Layer::Content, item);
+            }
+            canvas.cover(place);
+        }
+    }
+
+    /// Counts the points of the straight lines from a card to the other processes that are near a box. Those to the logs of its
+    /// own side count most.
+    fn traffic(&self, canvas: &Canvas<'_>, card: Rect, rect: Rect) -> usize {
+        let passing = |other: &Rect| {
+            let points =
+                (1..SAMPLES).map(|sample| card.centre.toward(other.centre, f64::from(sample) / f64::from(SAMPLES)));
+            let is_peer =
+                self.cards.iter().any(|(_, peer)| peer == other) && (self.is_in_place || self.is_on_side(*other, card));
+            let reach = (0.25 * self.size.height).max(16.0);
+            let count = points.filter(|point| !card.contains(*point) && rect.distance(*point) < reach).count();
+            if is_peer { 4 * count } else { count }
+        };
+        canvas.boxes.iter().map(passing).sum()
+    }
+
+    fn is_on_side(&self, rect: Rect, card: Rect) -> bool {
+        !self.sides.is_divided() || self.areas.iter().any(|area| area.encloses(card) && area.encloses(rect))
+    }
+}
+
+/// Returns the places next to a card for a box of `size`, the best first.
+fn around(card: Rect, size: Rect, view: Rect) -> impl Iterator<Item = Rect> {
+    let down = f64::midpoint(card.height, size.height) + 8.0;
+    let across = f64::midpoint(card.width, size.width) + 10.0;
+    let lean = (card.width - size.width).abs() / 2.0;
+    let rise = (card.height - size.height).abs() / 2.0;
+    let upright = [0.0, -lean, lean].map(|x| [(x, down), (x, -down)]);
+    let level = [0.0, -rise, rise].map(|y| [(across, y), (-across, y)]);
+    upright.into_iter().zip(level).flat_map(|(upright, level)| level.into_iter().chain(upright)).map(move |(x, y)| {
+        let x =
+            (card.centre.x + x).min(view.right() - size.width / 2.0 - 1.0).max(view.left() + size.width / 2.0 + 1.0);
+        Rect { centre: Point { x, y: card.centre.y + y }, ..size }
+    })
+}

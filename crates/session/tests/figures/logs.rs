@@ -286,3 +286,11 @@ fn a_slot_names_the_committed_entry_that_it_lacks_or_that_will_replace_its_own()
     assert_eq!(slot("raft/log-replication", 3), ["lacks", "y = 4"]);
     assert_eq!(slot("raft/log-replication", 4), [""; 0], "entry 4 is not committed");
 }
+
+#[test]
+fn a_new_leader_has_no_seat_for_a_vote_that_is_in_flight() {
+    let mut session =
+        run("protocol raft\nset nodes=3 latency=const:10ms\ntimeout n1\nrun 15ms\ndeliver n3 -> n1\nrun 1ms\n");
+    seek(&mut *session, 16 * MS);
+    assert_eq!(texts(&desktop(&*session), "seats/0/"), ["n1", "n3", "elected by a majority"]);
+}

@@ -13,7 +13,7 @@ use crate::blocks::log_diagram::{
 };
 use crate::blocks::replicated_log::{leader, quorum};
 use crate::blocks::why::{alive, node_text, nodes, number};
-use consistory_kernel::{ProcessId, Violation, World};
+use consistory_kernel::{Body, ProcessId, Violation, World};
 use consistory_scene::diagram::{Alert, Boundary, Diagram, Entry, Log, Logs, Remark, Seats};
 use consistory_scene::{Arg, LogContent, Text, Tone};
 
@@ -94,16 +94,25 @@ fn seats(world: &World<Raft>, logs: &Logs, log: &Log) -> Option<Seats> {
             if is_new && matched(1).count() == 1 && quorum(world) > 1 {
                 let has_voted = |other: &ProcessId| {
                     world.disk(*other).is_some_and(|disk| (disk.term, disk.vote) == (node.term(), Some(id)))
+                        && !is_vote_in_flight(world, *other, id)
                 };
                 // A voter may have moved on to a later term.
-                return (nodes(world).filter(has_voted).count() >= quorum(world))
-                    .then(|| votes(&mut nodes(world).filter(has_voted)));
+                return (nodes(world).filter(has_voted).count() >= quorum(world)).then(|| {
+                    votes(&mut nodes(world).filter(has_voted)).label(Text::key("raft.diagram.elected_briefly"))
+                });
             }
             let entry = log_diagram::awaited(logs, log, |index| node.durable.log.term(index) == Some(node.term()))?;
             let members = matched(entry.index).map(|(other, _)| other);
             Some(log_diagram::confirmations(id, members, quorum(world), entry, log_diagram::entry_name(entry.index)))
         }
     }
+}
+
+fn is_vote_in_flight(world: &World<Raft>, from: ProcessId, to: ProcessId) -> bool {
+    world.flights().filter(|flight| (flight.from, flight.to) == (from, to)).any(|flight| {
+        let Body::Peer { message, .. } = &flight.body else { return false };
+        matches!(message.get(), Message::Vote { .. })
+    })
 }
 
 /// Returns how far the leader takes a follower's log to match, or whom the follower has voted for.

@@ -63,6 +63,7 @@ raft.diagram.votes: { en: "needs %{needed} votes", zh: "需要 %{needed} 票" }
 raft.diagram.voted: { en: "voted for %{node}", zh: "已投票给 %{node}" }
 raft.diagram.next_chunk: { en: "next chunk", zh: "下一块" }
 raft.diagram.elected: { en: "elected by a majority", zh: "获多数票当选" }
+raft.diagram.elected_briefly: { en: "elected", zh: "已当选" }
 raft.next_index: { en: "nextIndex", zh: "nextIndex" }
 raft.match_index: { en: "matchIndex", zh: "matchIndex" }
 

@@ -93,10 +93,10 @@ fn take_lesson(page: &Page) {
 
     let print = "dispatchEvent(new Event('beforeprint'));
         const counts = ['section svg', '.key > h3'].map((one) => document.querySelectorAll(`#still ${one}`).length);
-        counts.push(document.querySelectorAll('#still svg')[2].textContent.includes('quorum'));
+        counts.push(document.querySelectorAll('#still svg')[2].textContent.includes('2 of 5: no majority'));
         dispatchEvent(new Event('afterprint'));
         return counts";
-    assert_eq!(browser.execute(print, &[]), json!([10, 7, false]), "each step's picture as on screen, and the key");
+    assert_eq!(browser.execute(print, &[]), json!([10, 7, true]), "each step's picture as on screen, and the key");
 }
 
 fn solve_challenge(page: &Page) {

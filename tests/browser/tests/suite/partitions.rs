@@ -96,6 +96,10 @@ fn send_mouse_event(browser: &Browser, kind: &str, at: &Value) {
 }
 
 fn write(browser: &Browser, client: &str) {
+    // A client that is still moving to its side would leave the pointer behind.
+    let is_still = "return document.getAnimations()
+        .every((one) => !(one instanceof CSSTransition) || one.effect.target.closest('.track'))";
+    browser.wait_until("the cards to stop", || (browser.execute(is_still, &[]) == true).then_some(()));
     browser.hover("button", client);
     browser.click("button", &format!("Send a request as {client}"));
     browser.fill("Operation", "write x 1");

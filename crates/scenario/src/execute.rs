@@ -4,9 +4,10 @@ use super::custom_text::{Caption, Narration};
 use super::keyword::{IDLE, OPERATIONS, REQUEST, RESPONSE};
 use super::parse::{Action, Condition, Line, Script, Setting, Statement, Token, Tokens, line};
 use crate::counts::WalkthroughSteps;
-use crate::expect::{self, unmet};
+use crate::expect::unmet;
 use crate::parameters::Overrides;
-use crate::{ClampedTimes, Keyword, any_case, caption_values, edits, notation, parameters, rules};
+use crate::run_values::RunValues;
+use crate::{ClampedTimes, Keyword, any_case, edits, notation, parameters, rules};
 use consistory_kernel::{
     AnyWorld, Body, Edit, MessageAction, MessageId, Moment, NodeCommand, ProcessId, RuleState, Time, Workload,
 };
@@ -215,15 +216,15 @@ fn statement(
             }
         }
         Statement::Expect(expected) => {
-            if let Some(error) = expect::check(timeline, steps.since(timeline.world()), expected, line)? {
-                execution.unmet.push(error);
-            }
+            let values = RunValues { setup, timeline, since: steps.since(timeline.world()) };
+            execution.unmet.extend(values.check(expected, line)?);
         }
         Statement::Say(caption) => {
             steps.add(timeline.world());
+            let values = RunValues { setup, timeline, since: steps.since(timeline.world()) };
             match caption {
                 Caption::Own(_) => execution.said.push((now, caption.clone())),
-                Caption::Key(key) => match caption_values::resolve(key, setup, timeline)? {
+                Caption::Key(key) => match values.caption(key)? {
                     Some(resolved) => execution.said.push((now, Caption::Key(resolved))),
                     None => execution.unmet.push(unmet(
                         "observation.caption-value",

@@ -49,7 +49,8 @@ pub(crate) fn check(
     Ok((!is_true_of(timeline, subject, verb)?).then(|| unmet(key, &[subject], line)))
 }
 
-fn check_condition(
+/// Does the same as [`check`] for a condition or its negation.
+pub(crate) fn check_condition(
     timeline: &Recording,
     since: StepId,
     condition: &Condition<'_>,

@@ -9,7 +9,6 @@
 #![forbid(unsafe_code)]
 
 mod any_case;
-mod caption_values;
 mod clamped;
 #[doc(hidden)]
 mod compat;
@@ -32,6 +31,7 @@ mod print;
 mod request_errors;
 #[doc(hidden)]
 pub mod rules;
+mod run_values;
 mod scanner;
 mod script;
 mod setting_notices;

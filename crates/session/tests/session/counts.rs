@@ -135,3 +135,25 @@ fn a_failed_operation_has_its_kind_of_error() {
         assert!(error.contains(kind), "{error}");
     }
 }
+
+#[test]
+fn an_expectation_takes_numbers_from_its_run() {
+    for nodes in [3, 7] {
+        let election = format!("protocol raft\nset nodes={nodes} latency=const:10ms\nat 20ms timeout n1\nrun 25ms\n");
+        for (expectation, holds) in [
+            ("message RequestVote count $others", true),
+            ("message RequestVote count $majority..", true),
+            ("message RequestVote count $servers", false),
+            ("not message RequestVote count $others", false),
+            ("message RequestVote to n2 count $count:raft.election", true),
+            ("event raft.leader term=$raft.election:term", true),
+        ] {
+            assert_eq!(
+                unmet(&format!("{election}expect {expectation}")).map(|unmet| unmet.is_none()),
+                Ok(holds),
+                "{expectation}"
+            );
+        }
+        assert!(unmet(&format!("{election}expect message RequestVote count $quorum")).is_err());
+    }
+}

@@ -14,9 +14,9 @@ fn an_introduction_has_four_to_eight_steps() {
 
 #[test]
 fn a_claim_about_a_node_that_a_parameter_has_removed_only_ends_the_walkthrough() {
-    let tour = consistory_session::find("raft/tour").expect("the first visit's scenario");
-    assert!(tour.text().contains(" by n4"));
-    let opened = consistory_session::open("#/p/raft/tour?nodes=3").expect("a valid address");
+    let scenario = consistory_session::find("zab/four-phases").expect("a built-in scenario");
+    assert!(scenario.text().contains(" by n2"));
+    let opened = consistory_session::open("#/p/zab/four-phases?nodes=1").expect("a valid address");
     assert_eq!(opened.session.story().lines.last().map(|line| line.text.key), Some("feed.strays"));
     assert!(consistory_session::open_text("protocol raft\nset nodes=3\nexpect event raft.leader by n4").is_err());
 }

@@ -237,8 +237,8 @@ multi-paxos.leader-crash.say.written:
   en: "x = 1 is chosen in slot 1 and acknowledged."
   zh: "x = 1 已在槽位 1 选定并得到确认。"
 multi-paxos.leader-crash.say.half:
-  en: "n1 loses its links to n3, n4 and n5, so its Accept for slot 2 reaches only n2. Two of five acceptors are not enough to choose it."
-  zh: "n1 通往 n3、n4 和 n5 的链路断开，槽位 2 的 Accept 只到达 n2。五个接受者中只有两个接受，不足以选定。"
+  en: "n1 loses its links to n3, n4 and n5, so its Accept for slot 2 reaches only n2. 2 of %{nodes} acceptors are not enough to choose it."
+  zh: "n1 通往 n3、n4 和 n5 的链路断开，槽位 2 的 Accept 只到达 n2。%{nodes} 个接受者中只有 2 个接受，不足以选定。"
 multi-paxos.leader-crash.say.prepare:
   en: "n1 crashes, and n3 sends Prepare with ballot 2.n3. Each acceptor reports its accepted proposals in its promise."
   zh: "n1 崩溃，n3 发送编号为 2.n3 的 Prepare。各接受者在承诺中报告已接受的提案。"
@@ -267,8 +267,8 @@ multi-paxos.two-candidates.say.stand:
   en: "n1 and n2 time out together and both start round 1. A ballot is a (round, node) pair, so 1.n1 is lower than 1.n2."
   zh: "n1 和 n2 同时超时，都发起第 1 轮。提案编号是（轮数，节点）二元组，因此 1.n1 小于 1.n2。"
 multi-paxos.two-candidates.say.both:
-  en: "n3, n4 and n5 promise n1's ballot and then n2's, since a promise only rules out lower ballots. n1 also promises n2's ballot and withdraws."
-  zh: "n3、n4 和 n5 先承诺 n1 的编号，再承诺 n2 的，因为承诺只排除更小的编号。n1 也承诺了 n2 的编号，退出竞选。"
+  en: "The others promise n1's ballot and then n2's, since a promise only rules out lower ballots. n1 also promises n2's ballot and withdraws."
+  zh: "其他节点先承诺 n1 的编号，再承诺 n2 的，因为承诺只排除更小的编号。n1 也承诺了 n2 的编号，退出竞选。"
 multi-paxos.two-candidates.say.higher:
   en: "n2 becomes leader after one round trip. No second election is needed."
   zh: "一次往返之后 n2 成为领导者，无需等待第二次选举。"
@@ -315,11 +315,11 @@ multi-paxos.window.hint:
   en: "Set the window to 1 and repeat the four writes. Then raise the latency: how much does a larger window help?"
   zh: "将窗口设为 1，让四个客户端再写一次。然后提高延迟：较宽的窗口有什么好处？"
 multi-paxos.window.say.full:
-  en: "Four commands arrive at once, and the window is 2. Slots 1 and 2 are in flight, and the leader queues the other two commands."
-  zh: "四条命令同时到达，而窗口为 2。槽位 1 和 2 在途，另外两条命令在领导者处排队。"
+  en: "Four commands arrive at once, and the window is %{window}. The leader proposes that many, and queues the rest."
+  zh: "四条命令同时到达，而窗口为 %{window}。领导者只提议这么多条，其余的排队等待。"
 multi-paxos.window.say.slides:
-  en: "Slots 1 and 2 are chosen. The window advances, and the leader proposes slots 3 and 4."
-  zh: "槽位 1 和 2 被选定。窗口前移，领导者提议槽位 3 和 4。"
+  en: "Slots 1 and 2 are chosen. The window advances, and the leader proposes the remaining commands, up to slot 4."
+  zh: "槽位 1 和 2 被选定。窗口前移，领导者提议剩余的命令，直到槽位 4。"
 multi-paxos.window.say.done:
   en: "All four writes complete after two round trips from the leader."
   zh: "四条命令全部完成，领导者经历了两次往返。"
@@ -489,8 +489,8 @@ multi-paxos.nack.say.prepare:
   en: "n1 sends Prepare with ballot 1.n1, because it has seen no higher one."
   zh: "n1 没有见过更大的编号，因此发送编号为 1.n1 的 Prepare。"
 multi-paxos.nack.say.leader:
-  en: "n2, n3 and n4 promise. n5 has already promised ballot 7.n5, and responds with a Nack."
-  zh: "n2、n3 和 n4 作出承诺。n5 早已承诺编号 7.n5，因此回复 Nack。"
+  en: "All but n5 promise. n5 has already promised ballot 7.n5, and responds with a Nack."
+  zh: "除 n5 外的节点都作出承诺。n5 早已承诺编号 7.n5，因此回复 Nack。"
 multi-paxos.nack.say.deposed:
   en: "The promises make n1 leader, but n5's Nack arrives in the same instant. Ballot 7.n5 might be gaining a majority, so n1 steps down."
   zh: "这些承诺使 n1 成为领导者，但 n5 的 Nack 同时到达。编号 7.n5 可能正在取得多数派，因此 n1 退位。"
@@ -498,8 +498,8 @@ multi-paxos.nack.say.higher:
   en: "n1 starts another election, this time with the higher ballot 8.n1."
   zh: "n1 再次发起选举，这次使用更大的编号 8.n1。"
 multi-paxos.nack.say.works:
-  en: "All five nodes promise and accept. The write completes."
-  zh: "五个节点全部承诺并接受。写入完成。"
+  en: "All nodes promise and accept. The write completes."
+  zh: "所有节点都承诺并接受。写入完成。"
 
 # Scenario: Applying commands out of order
 multi-paxos.skipped-gap.title: { en: "Applying commands out of order", zh: "乱序应用命令" }

@@ -213,11 +213,11 @@ raft.split-vote.hint:
   en: "Make the timers expire together again and count the terms needed to elect a leader. Then widen the election timeout range and repeat."
   zh: "再次让计时器同时到期，看看选出领导者需要几个任期。然后扩大选举超时的范围，再试一次。"
 raft.split-vote.say.candidates:
-  en: "n1 and n2 time out at the same moment. Each enters term 1, votes for itself and requests votes from n3 and n4."
-  zh: "n1 和 n2 同时超时。两者都进入任期 1，各自投票给自己，并都向 n3 和 n4 请求投票。"
+  en: "n1 and n2 time out at the same moment. Each enters term 1, votes for itself and requests votes from the others."
+  zh: "n1 和 n2 同时超时。两者都进入任期 1，各自投票给自己，并都向其他服务器请求投票。"
 raft.split-vote.say.why:
-  en: "Each candidate has two votes, but a majority of four is three. A server votes only once per term, so term 1 has no leader."
-  zh: "两个候选人各得两票，而四台服务器的多数派是三台。服务器每个任期只能投一票，因此任期 1 没有领导者。"
+  en: "The votes are split, and neither candidate has the %{votes} of %{nodes} that it needs. A server votes only once per term, so term 1 has no leader."
+  zh: "选票被瓜分，两个候选人都没有得到 %{nodes} 票中所需的 %{votes} 票。服务器每个任期只能投一票，因此任期 1 没有领导者。"
 raft.split-vote.say.again:
   en: "Each server picks a new random timeout whenever it resets its timer. This time one server times out well before the others and is the only candidate in the new term."
   zh: "服务器每次重置计时器时都重新随机选取超时。这次有一台明显先超时，成为新任期唯一的候选人。"
@@ -261,8 +261,8 @@ raft.log-repair.say.logs:
   en: "n1 has the leader's log from Figure 7; n2 to n7 have logs (a) to (f). Logs (a) and (b) are missing entries, (c) and (d) have extra entries, and (e) and (f) have both problems."
   zh: "n1 持有图 7 中领导者的日志；n2–n7 分别持有日志 (a)–(f)。(a) 和 (b) 缺少条目，(c) 和 (d) 有多余的条目，(e) 和 (f) 两种情况都有。"
 raft.log-repair.say.votes:
-  en: "In term 8, n4 denies n1 its vote (same last term 6, but 11 entries against 10), as does n5 (last term 7). n1 needs its own vote and any three of the other four."
-  zh: "在任期 8，n4 拒绝投票给 n1（最后任期同为 6，但有 11 个条目，多于 n1 的 10 个），n5 也拒绝（最后任期为 7）。n1 需要自己的一票，加上其余四台中任意三台的选票。"
+  en: "In term 8, n4 denies n1 its vote (same last term 6, but 11 entries against 10), as does n5 (last term 7). The others are enough for the %{votes} votes that n1 needs."
+  zh: "在任期 8，n4 拒绝投票给 n1（最后任期同为 6，但有 11 个条目，多于 n1 的 10 个），n5 也拒绝（最后任期为 7）。其余服务器足以让 n1 得到所需的 %{votes} 票。"
 raft.log-repair.say.backing-up:
   en: "n1 sends entry 11 of term 8, with entry 10 of term 6 as the previous entry. A follower without that entry rejects and reports where its log diverges, so n1 skips a whole conflicting term at a time."
   zh: "n1 发送任期 8 的条目 11，其前一条目为任期 6 的条目 10。没有该条目的跟随者拒绝并返回冲突位置，于是 n1 一次跳过整个冲突的任期。"
@@ -270,8 +270,8 @@ raft.log-repair.say.overwritten:
   en: "Once the previous entry matches, a follower replaces its conflicting entries with the leader's. The deleted entries were never committed."
   zh: "一旦前一条目匹配，跟随者便用领导者的条目覆盖冲突的条目。被删除的条目从未提交过。"
 raft.log-repair.say.equal:
-  en: "All seven logs are identical. Entry 11 is from the leader's term and is stored on a majority, so it and all earlier entries are committed."
-  zh: "七份日志完全一致。条目 11 属于领导者的当前任期且已存储在多数派上，因此它及之前的所有条目都已提交。"
+  en: "All logs are identical. Entry 11 is from the leader's term and is stored on a majority, so it and all earlier entries are committed."
+  zh: "所有日志完全一致。条目 11 属于领导者的当前任期且已存储在多数派上，因此它及之前的所有条目都已提交。"
 
 # Scenario: Committing entries from previous terms (Figure 8)
 raft.figure-8.title: { en: "Committing entries from previous terms (Figure 8)", zh: "提交之前任期的条目（图 8）" }
@@ -306,14 +306,14 @@ raft.stale-leader.hint:
   en: "Send a read from c1 during the partition. Reads go through the log here, so c1 blocks instead of reading a stale value."
   zh: "在分区期间让 c1 读取。这里的读操作也经过日志，因此 c1 会阻塞，而不会读到旧值。"
 raft.stale-leader.say.partition:
-  en: "A partition separates the leader, one follower and c1 from the other three servers and c2. The leader is unaware of it."
-  zh: "网络分区将领导者、一个跟随者和 c1 与另外三台服务器和 c2 隔开。领导者并未察觉。"
+  en: "A partition separates the leader, one follower and c1 from the other servers and c2. The leader is unaware of it."
+  zh: "网络分区将领导者、一个跟随者和 c1 与其他服务器和 c2 隔开。领导者并未察觉。"
 raft.stale-leader.say.blocked:
   en: "The old leader appends c1's write, but can store it on only 2 of %{nodes} servers, including itself. The entry stays uncommitted, and c1 gets no response."
   zh: "旧领导者追加了 c1 的写入，但连同自己在内，只能存到 %{nodes} 台服务器中的 2 台上。该条目无法提交，c1 收不到响应。"
 raft.stale-leader.say.new-leader:
-  en: "The other three servers receive no heartbeats and elect a leader in a higher term. There are now two leaders, but in different terms, so Election Safety holds."
-  zh: "另外三台服务器收不到心跳，选出了任期更高的领导者。现在有两个领导者，但任期不同，因此选举安全性依然成立。"
+  en: "The other servers receive no heartbeats and elect a leader in a higher term. There are now two leaders, but in different terms, so Election Safety holds."
+  zh: "其他服务器收不到心跳，选出了任期更高的领导者。现在有两个领导者，但任期不同，因此选举安全性依然成立。"
 raft.stale-leader.say.progress:
   en: "c2 sends a write to the new leader. A majority stores the entry, so it is committed and c2 gets a response."
   zh: "c2 向新领导者发送写入。多数派存储了该条目，于是条目被提交，c2 收到响应。"
@@ -330,8 +330,8 @@ raft.healing.hint:
   en: "Isolate the follower for longer and compare the terms. This protocol has neither of the usual fixes: ignoring RequestVote while a leader is active (paper, §6) and Pre-Vote (dissertation, §9.6)."
   zh: "延长该跟随者的隔离时间，比较各服务器的任期。本协议未采用两种常见对策：领导者存活时忽略 RequestVote（论文 §6），以及预投票（Pre-Vote，博士论文 §9.6）。"
 raft.healing.say.cut-off:
-  en: "A partition isolates the follower n5. The other four servers still have a leader and a majority, so clients are unaffected."
-  zh: "网络分区隔离了跟随者 n5。其余四台仍有领导者和多数派，因此客户端不受影响。"
+  en: "A partition isolates the follower n5. n1 to n4 still have a leader and a majority, so clients are unaffected."
+  zh: "网络分区隔离了跟随者 n5。n1 至 n4 仍有领导者和多数派，因此客户端不受影响。"
 raft.healing.say.term-climbs:
   en: "n5 times out repeatedly, incrementing its term each time, but receives no votes. Meanwhile c1 sends a write, which n5 will miss."
   zh: "n5 反复超时，每次都将任期加一，却得不到选票。与此同时 c1 发出一次写入，n5 将会错过它。"
@@ -508,8 +508,8 @@ raft.constrained-election.say.stuck:
   en: "After four seconds and many terms there is still no leader: safety holds, but there is no progress. A leader needs both an up-to-date log and links to a majority."
   zh: "经过四秒和许多任期仍没有领导者：安全性成立，但没有进展。领导者必须既有足够新的日志，又能与多数派通信。"
 raft.constrained-election.say.healed:
-  en: "The links are restored. n5, which is already a candidate, gets n4's vote too and becomes leader."
-  zh: "链路恢复。已是候选人的 n5 又得到 n4 的选票，成为领导者。"
+  en: "The links are restored. %{leader}, whose log is up to date, can now reach a majority and becomes leader."
+  zh: "链路恢复。%{leader} 的日志足够新，现在又能连通多数派，于是成为领导者。"
 raft.chained.title: { en: "Partial connectivity: chained topology", zh: "部分连通：链式拓扑" }
 raft.chained.summary:
   en: "n1 and n3 can reach n2 but not each other, so the one without heartbeats keeps deposing the leader until n2 is elected."
@@ -524,8 +524,8 @@ raft.chained.say.deposed:
   en: "n3 times out and is elected with n2's vote. n1 learns the higher term from n2, and steps down although it is healthy."
   zh: "n3 超时，凭 n2 的选票当选。n1 从 n2 得知更高的任期，虽然工作正常，也必须退位。"
 raft.chained.say.again:
-  en: "Now n1 receives no heartbeats, and its new terms have deposed n3 three times. n1 cannot win, because it lacks n3's entries, so n3 is re-elected each time."
-  zh: "现在轮到 n1 收不到心跳，它开启的新任期已三次迫使 n3 退位。n1 缺少 n3 的条目，无法当选，所以每次都是 n3 重新当选。"
+  en: "Now n1 receives no heartbeats, and its new terms have deposed n3 %{times} times. n1 cannot win, because it lacks n3's entries, so n3 is re-elected each time."
+  zh: "现在轮到 n1 收不到心跳，它开启的新任期已 %{times} 次迫使 n3 退位。n1 缺少 n3 的条目，无法当选，所以每次都是 n3 重新当选。"
 raft.chained.say.middle:
   en: "n2 happens to time out before n3, and is elected. Its heartbeats reach both n1 and n3."
   zh: "n2 恰好比 n3 先超时并当选。它的心跳能同时到达 n1 和 n3。"
@@ -546,11 +546,11 @@ raft.one-way-outage.say.deposed:
   en: "n3 times out and requests votes in a new term. n2 adopts that term, and n1 learns it from n2 and steps down."
   zh: "n3 收不到领导者的消息而超时，在新任期中请求投票。n2 进入该任期，领导者从 n2 得知后退位。"
 raft.one-way-outage.say.terms:
-  en: "n3 keeps starting new terms, which depose n1 after each re-election: only three writes complete in 1.3 s. The fixes are to ignore RequestVote while a leader is active (paper, §6) or to use Pre-Vote (dissertation, §9.6)."
-  zh: "n3 不断开启新任期，n1 每次重新当选后又被迫退位：1.3 秒内只完成了三次写入。对策是在领导者存活时忽略 RequestVote（论文 §6），或采用预投票（Pre-Vote，博士论文 §9.6）。"
+  en: "n3 keeps starting new terms, which depose n1 after each re-election: few writes complete in over a second. The fixes are to ignore RequestVote while a leader is active (paper, §6) or to use Pre-Vote (dissertation, §9.6)."
+  zh: "n3 不断开启新任期，n1 每次重新当选后又被迫退位：一秒多里只完成了寥寥几次写入。对策是在领导者存活时忽略 RequestVote（论文 §6），或采用预投票（Pre-Vote，博士论文 §9.6）。"
 raft.one-way-outage.say.mended:
-  en: "The switch recovers, and n3 receives heartbeats again. n1 stays leader, and nine writes complete in one second."
-  zh: "交换机恢复正常，n3 重新收到心跳。n1 保持领导者身份，一秒内完成了九次写入。"
+  en: "The switch recovers, and n3 receives heartbeats again. n1 stays leader, and accepts %{writes} writes in one second."
+  zh: "交换机恢复正常，n3 重新收到心跳。n1 保持领导者身份，一秒内接受了 %{writes} 次写入。"
 
 
 # Explanations: claims
@@ -654,23 +654,23 @@ raft.mutant.snapshot-without-sessions.rule: { en: "A snapshot includes the clien
 raft.away-too-long.title: { en: "Log compaction and snapshots", zh: "日志压缩与快照" }
 raft.away-too-long.summary: { en: "A lagging follower needs entries that have been compacted, so the leader sends it a snapshot.", zh: "落后的跟随者所需的条目已被压缩，于是领导者向它发送快照。" }
 raft.away-too-long.hint: { en: "In Events, jump to where n3 receives the first snapshot chunk, then crash n3.", zh: "在“事件”中跳到 n3 收到第一个快照分块的时刻，然后让 n3 崩溃。" }
-raft.away-too-long.say.gone: { en: "While n3 is down, the other servers compact entries 1 to 4 into a snapshot.", zh: "n3 停机期间，其他服务器将条目 1 至 4 压缩为快照。" }
-raft.away-too-long.say.installed: { en: "n3 needed entry 2, which the other servers had discarded. The leader has sent its snapshot instead, in two chunks with InstallSnapshot.", zh: "n3 需要条目 2，但其他服务器已将其丢弃。领导者改用 InstallSnapshot，分两块发去了快照。" }
+raft.away-too-long.say.gone: { en: "While n3 is down, the leader n1 compacts entries 1 to %{index} into a snapshot.", zh: "n3 停机期间，领导者 n1 将条目 1 至 %{index} 压缩为快照。" }
+raft.away-too-long.say.installed: { en: "n3 needed entry 2, which the leader had discarded. It has sent its snapshot instead, with InstallSnapshot in chunks of at most %{batch} keys.", zh: "n3 需要条目 2，但领导者已将其丢弃，于是改用 InstallSnapshot 分块发去快照，每块最多 %{batch} 个键。" }
 raft.away-too-long.say.on: { en: "The leader resumes normal log replication after the snapshot.", zh: "快照之后，领导者恢复正常的日志复制。" }
 raft.tour.title: { en: "Overview", zh: "概览" }
 raft.tour.summary: { en: "Five servers elect a leader, commit a write, and keep it when the leader crashes.", zh: "五台服务器选出领导者并提交一次写入；领导者崩溃后，该写入依然保留。" }
 raft.tour.hint: { en: "Use Faults to partition the leader from the majority, then send it a write. Is the write committed?", zh: "在“故障”中制造网络分区，把领导者与多数派隔开，再向它发送一次写入。这次写入会被提交吗？" }
-raft.tour.say.election: { en: "These five servers run Raft to keep the same log. They have no leader yet, so n1 becomes a candidate and sends RequestVote to the others.", zh: "这五台服务器通过 Raft 维护同一份日志。此时还没有领导者，于是 n1 成为候选人，向其他服务器发送 RequestVote。" }
+raft.tour.say.election: { en: "These %{servers} servers run Raft to keep the same log. They have no leader yet, so n1 becomes a candidate and sends RequestVote to the others.", zh: "这 %{servers} 台服务器通过 Raft 维护同一份日志。此时还没有领导者，于是 n1 成为候选人，向其他服务器发送 RequestVote。" }
 raft.tour.say.write: { en: "n1 has won the election. It appends the write from c1 to its log, and sends it to the followers in AppendEntries.", zh: "n1 赢得了选举。它把 c1 的写入追加到自己的日志，并通过 AppendEntries 发送给跟随者。" }
 raft.tour.say.commit: { en: "A majority has stored the write, so n1 commits it. The response is on its way to c1.", zh: "多数派已存储这次写入，于是 n1 提交它。响应正在发往 c1。" }
 raft.tour.say.crash: { en: "The leader n1 has crashed. Without its heartbeats, the followers' election timers run down.", zh: "领导者 n1 崩溃了。收不到它的心跳，跟随者的选举计时器逐渐耗尽。" }
-raft.tour.say.invitation: { en: "n4 is elected in term 2, and its log still has the write. Now break something yourself: select n4 and crash it.", zh: "n4 在任期 2 当选，它的日志中仍有这次写入。现在轮到你制造故障：选中 n4，让它崩溃。" }
+raft.tour.say.invitation: { en: "%{leader} is elected in term %{term}, and its log still has the write. Now break something yourself: select %{leader} and crash it.", zh: "%{leader} 在任期 %{term} 当选，它的日志中仍有这次写入。现在轮到你制造故障：选中 %{leader}，让它崩溃。" }
 raft.log-replication.title: { en: "Log replication", zh: "日志复制" }
 raft.log-replication.summary: { en: "A new leader overwrites a conflicting entry, brings a lagging follower up to date, and commits a write.", zh: "新领导者覆盖冲突的条目，让落后的跟随者追上进度，然后提交一次写入。" }
 raft.log-replication.hint: { en: "Crash n3 and send a write. Then crash n1 too, and send another. Which of the two is committed?", zh: "让 n3 崩溃并发送一次写入；再让 n1 也崩溃，然后再写一次。哪一次写入会被提交？" }
 raft.log-replication.say.differ: { en: "The new leader n2 sends its first entry, a no-op. The logs differ: n1 has an uncommitted x = 9 there, and n3 lacks y = 4.", zh: "新领导者 n2 正在发送它的第一个条目：空操作。各日志并不一致：n1 在该位置存有未提交的 x = 9，而 n3 缺少 y = 4。" }
 raft.log-replication.say.check: { en: "n1 overwrites its entry 4 with the no-op. n3 lacks entry 3, so it reports a mismatch at 3: accepting the no-op would leave a gap in its log.", zh: "n1 用空操作覆盖了自己的条目 4。n3 缺少条目 3，于是报告索引 3 不匹配：若接受空操作，它的日志就会留下空缺。" }
-raft.log-replication.say.repair: { en: "Entry 4 is on two of three servers, so n2 commits it. For n3 it goes back one entry, and sends y = 4 as well.", zh: "条目 4 已存储在三台服务器中的两台上，n2 于是提交它。对 n3，它回退一个条目，把 y = 4 一并发去。" }
-raft.log-replication.say.write: { en: "The logs are repaired, and c1 retries x = 9. n2 appends it, and sends it to both followers in AppendEntries.", zh: "日志已修复，c1 重试 x = 9。n2 追加该条目，并通过 AppendEntries 发给两个跟随者。" }
+raft.log-replication.say.repair: { en: "Entry 4 is on a majority, so n2 commits it. For n3 it goes back one entry, and sends y = 4 as well.", zh: "条目 4 已存储在多数派上，n2 于是提交它。对 n3，它回退一个条目，把 y = 4 一并发去。" }
+raft.log-replication.say.write: { en: "The logs are repaired, and c1 retries x = 9. n2 appends it, and sends it to all followers in AppendEntries.", zh: "日志已修复，c1 重试 x = 9。n2 追加该条目，并通过 AppendEntries 发给所有跟随者。" }
 raft.log-replication.say.commit: { en: "A majority has x = 9, so n2 commits it and responds to c1. Now crash n3 and write again: are two servers enough?", zh: "多数派已存储 x = 9，n2 于是提交它并响应 c1。现在让 n3 崩溃，再写一次：两台服务器够吗？" }
 raft.snapshot.part: { en: "%{node} receives a snapshot chunk and requests the next", zh: "%{node} 收到一个快照分块，并请求下一个" }

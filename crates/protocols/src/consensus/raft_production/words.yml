@@ -272,7 +272,7 @@ raft-production.slow-clock.say.stale: { en: "c1's read from n1 misses x = 1, whi
 raft-production.transfer.title: { en: "Leadership transfer", zh: "领导权转移" }
 raft-production.transfer.summary: { en: "The leader transfers leadership to a chosen server, so the cluster does not wait for an election timeout.", zh: "领导者将领导权转移给指定的服务器，集群无须等待选举超时。" }
 raft-production.transfer.hint: { en: "In Parameters, turn “Leadership transfer” back on, then crash a follower and transfer leadership to it.", zh: "在“参数”中重新启用“领导权转移”，让一个跟随者崩溃，再将领导权转移给它。" }
-raft-production.transfer.say.quick: { en: "n1 sends TimeoutNow, and 30 ms later n2 is leader. Next, n2 steps down with leadership transfer off.", zh: "n1 发出 TimeoutNow，30 毫秒后 n2 成为领导者。现在关闭领导权转移，让 n2 退位。" }
+raft-production.transfer.say.quick: { en: "n1 sends TimeoutNow, and within 30 ms n2 is leader. Next, n2 steps down with leadership transfer off.", zh: "n1 发出 TimeoutNow，30 毫秒内 n2 成为领导者。现在关闭领导权转移，让 n2 退位。" }
 raft-production.transfer.say.gap: { en: "n2 steps down without a successor. After 150 ms there is still no leader.", zh: "n2 只能直接退位。150 毫秒之后仍然没有领导者。" }
 
 # Scenario: Learners (non-voting members)

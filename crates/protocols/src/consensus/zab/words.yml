@@ -200,11 +200,11 @@ zab.violation.lock: { en: "%{node} holds the lock, although the lowest child of 
 zab.four-phases.title: { en: "From election to broadcast", zh: "从选举到广播" }
 zab.four-phases.summary: { en: "Three servers elect a leader, agree on an epoch and a history, and commit one write.", zh: "三台服务器选出领导者，就纪元和历史达成一致，然后提交一次写入。" }
 zab.four-phases.hint: { en: "Crash n3 at the end. Who leads next, and with which epoch?", zh: "在最后让 n3 崩溃。接下来谁当领导者，纪元是多少？" }
-zab.four-phases.say.election: { en: "Each server first voted for itself. The histories are equal, so the highest id wins, and n1 and n2 switch to n3.", zh: "每台服务器先投给自己。历史相同时编号最大者胜出，于是 n1 和 n2 改投 n3。" }
-zab.four-phases.say.discovery: { en: "Discovery: n3 proposes epoch 1, which is above every epoch that a quorum has accepted.", zh: "发现阶段：n3 提议纪元 1，它高于法定人数接受过的所有纪元。" }
-zab.four-phases.say.synchronisation: { en: "Synchronisation: a quorum must store n3's history before n3 may add to it. Here it is empty.", zh: "同步阶段：法定人数保存 n3 的历史之后，n3 才能追加。这里历史是空的。" }
-zab.four-phases.say.proposal: { en: "Broadcast: n1 has forwarded a write. n3 proposes it with the zxid 1.1, the first of epoch 1.", zh: "广播阶段：n1 转发了一次写入。n3 以 zxid 1.1 提议它，即纪元 1 的第一个事务。" }
-zab.four-phases.say.commit: { en: "A quorum has stored it, so n3 commits. n1 responds once it has delivered the write itself.", zh: "法定人数已保存，n3 提交。n1 自己交付这次写入之后再响应客户端。" }
+zab.four-phases.say.election: { en: "Each server first voted for itself. The histories are equal, so the highest id wins, and the others switch to %{leader}.", zh: "每台服务器先投给自己。历史相同时编号最大者胜出，于是其他服务器改投 %{leader}。" }
+zab.four-phases.say.discovery: { en: "Discovery: %{leader} proposes epoch 1, which is above every epoch that a quorum has accepted.", zh: "发现阶段：%{leader} 提议纪元 1，它高于法定人数接受过的所有纪元。" }
+zab.four-phases.say.synchronisation: { en: "Synchronisation: a quorum must store %{leader}'s history before %{leader} may add to it. Here it is empty.", zh: "同步阶段：法定人数保存 %{leader} 的历史之后，%{leader} 才能追加。这里历史是空的。" }
+zab.four-phases.say.proposal: { en: "Broadcast: n1 has forwarded a write. %{leader} proposes it with the zxid 1.1, the first of epoch 1.", zh: "广播阶段：n1 转发了一次写入。%{leader} 以 zxid 1.1 提议它，即纪元 1 的第一个事务。" }
+zab.four-phases.say.commit: { en: "A quorum has stored it, so %{leader} commits. n1 responds once it has delivered the write itself.", zh: "法定人数已保存，%{leader} 提交。n1 自己交付这次写入之后再响应客户端。" }
 
 # A new leader: DIFF
 zab.diff.title: { en: "A new leader: DIFF", zh: "新领导者：DIFF" }

@@ -90,7 +90,7 @@ chain-replication.middle.title: { en: "Middle server failure", zh: "中间节点
 chain-replication.middle.summary: { en: "The middle server crashes while a write is in flight to it.", zh: "写入正发往中间节点时，该节点崩溃。" }
 chain-replication.middle.hint: { en: "Restart n2: it rejoins as the tail.", zh: "重启 n2：它会作为链尾重新加入。" }
 chain-replication.middle.say.gap: { en: "The master removes n2 and links n1 to n3. n1 has kept the updates that the tail has not acknowledged.", zh: "主控节点移除 n2，将 n1 与 n3 相连。n1 保留着链尾尚未确认的更新。" }
-chain-replication.middle.say.end: { en: "n1 has resent the write to n3. Recovery took 155 ms, and no update was lost.", zh: "n1 已将写入重发给 n3。恢复用时 155 毫秒，没有丢失更新。" }
+chain-replication.middle.say.end: { en: "n1 has resent the write to n3. Recovery took %{recovery} ms, and no update was lost.", zh: "n1 已将写入重发给 n3。恢复用时 %{recovery} 毫秒，没有丢失更新。" }
 
 # Scenario: Head failure
 chain-replication.head.title: { en: "Head failure", zh: "链头故障" }

@@ -178,7 +178,7 @@ kafka.violation.uncommitted: { en: "a consumer read %{record} from %{node}, alth
 kafka.high-watermark.title: { en: "The high watermark", zh: "高水位" }
 kafka.high-watermark.summary: { en: "A record is committed once every in-sync replica has fetched it.", zh: "每个同步副本都拉取到某条记录后，它才算提交。" }
 kafka.high-watermark.hint: { en: "Pause n3 and write again. What does the leader wait for, and for how long?", zh: "暂停 n3 后再写一次。领导者在等什么，要等多久？" }
-kafka.high-watermark.say.append: { en: "The leader n1 appends the record at offset 0, and responds to the fetches that n2 and n3 have open.", zh: "领导者 n1 在偏移量 0 追加记录，并响应 n2 和 n3 等待中的拉取。" }
+kafka.high-watermark.say.append: { en: "The leader n1 appends the record at offset 0, and responds to the fetches that its followers have open.", zh: "领导者 n1 在偏移量 0 追加记录，并响应各跟随者等待中的拉取。" }
 kafka.high-watermark.say.fetch: { en: "The followers now fetch from offset 1. That tells n1 that they have offset 0.", zh: "跟随者接着从偏移量 1 拉取，n1 由此得知它们已有偏移量 0。" }
 kafka.high-watermark.say.commit: { en: "All in-sync replicas (ISR) have the record. The high watermark (HW) moves to 1, and n1 acknowledges the write.", zh: "所有同步副本（ISR）都有了这条记录。高水位（HW）移到 1，n1 确认这次写入。" }
 kafka.high-watermark.say.later: { en: "The followers learn the new high watermark only from their next response.", zh: "跟随者要到下一次响应才得知新的高水位。" }
@@ -249,7 +249,7 @@ kafka.stale-leader.say.healed: { en: "n1 has learned of epoch 1 and removed its 
 kafka.before-kip-101.title: { en: "Truncating to the high watermark", zh: "截断到高水位" }
 kafka.before-kip-101.summary: { en: "Before KIP-101, a follower could remove a committed record, and then become the leader.", zh: "KIP-101 之前，跟随者可能先删除已提交的记录，随后又成为领导者。" }
 kafka.before-kip-101.hint: { en: "In Rules, enable the KIP-101 rule before n1 crashes. What does n3 keep?", zh: "在 n1 崩溃之前，到“规则”中启用 KIP-101 规则。n3 会保留什么？" }
-kafka.before-kip-101.say.acknowledged: { en: "All three brokers have the record, and it is acknowledged. The followers' high watermarks are still 0.", zh: "三个 broker 都有这条记录，写入也已确认。跟随者的高水位仍是 0。" }
+kafka.before-kip-101.say.acknowledged: { en: "All brokers have the record, and it is acknowledged. The followers' high watermarks are still 0.", zh: "所有 broker 都有这条记录，写入也已确认。跟随者的高水位仍是 0。" }
 kafka.before-kip-101.say.truncated: { en: "n1 has crashed, and n2 leads. Under the old rule, n3 truncates to its high watermark, to fetch the rest again.", zh: "n1 崩溃，n2 成为领导者。按旧规则，n3 把日志截断到自己的高水位，准备重新拉取其余部分。" }
 kafka.before-kip-101.say.lost: { en: "n2 crashed before it could respond. n3 was still in the ISR, and now leads without the acknowledged record.", zh: "n2 没来得及响应就崩溃了。n3 仍在 ISR 中，于是成为领导者，却没有那条已确认的记录。" }
 kafka.slow-follower.title: { en: "A slow follower", zh: "落后的跟随者" }

@@ -189,17 +189,17 @@ primary-backup.first-write.hint:
   en: "Crash n2 and n3 and write again: does the client get a response? Then set the required backup acks to 0 and compare."
   zh: "让 n2 和 n3 崩溃后再写一次：客户端能收到响应吗？然后将所需备份确认数设为 0，再作比较。"
 primary-backup.first-write.say.boot:
-  en: "The initial configuration makes n1 the primary of epoch 1, with n2 and n3 as backups. No election is needed."
-  zh: "初始配置指定 n1 为纪元 1 的主节点，n2 和 n3 为备份节点。无需选举。"
+  en: "The initial configuration makes n1 the primary of epoch 1, with the other nodes as backups. No election is needed."
+  zh: "初始配置指定 n1 为纪元 1 的主节点，其他节点为备份节点。无需选举。"
 primary-backup.first-write.say.stored:
   en: "n1 appends c1's write as entry 1 and replicates it. n2 stores and applies it before the write is acknowledged."
   zh: "n1 将 c1 的写操作追加为条目 1 并复制出去。n2 在写操作得到确认之前就已存储并应用它。"
 primary-backup.first-write.say.acknowledged:
-  en: "One backup confirms that it has stored the entry, which is enough. n1 applies the entry and responds to c1 without waiting for the other."
-  zh: "一个备份节点确认已存储该条目，满足要求。n1 应用该条目并响应 c1，不等待另一个备份节点。"
+  en: "The entry is confirmed by %{acks} of %{backups} backups, which is enough. n1 applies it and responds to c1 without waiting any longer."
+  zh: "%{backups} 个备份节点中有 %{acks} 个确认已存储该条目，满足要求。n1 应用该条目并响应 c1，不再等待。"
 primary-backup.first-write.say.answered:
-  en: "c1 gets its response after two round trips: client to primary, and primary to the faster backup."
-  zh: "c1 经过两次往返收到响应：客户端到主节点，以及主节点到较快的备份节点。"
+  en: "c1 gets its response after two round trips: client to primary, and primary to backup."
+  zh: "c1 经过两次往返收到响应：客户端到主节点，以及主节点到备份节点。"
 primary-backup.first-write.say.heartbeat:
   en: "Every %{interval} ms, n1 sends a heartbeat that shows it is alive, reports what is acknowledged and renews its lease. Each backup then promises not to join a failover for %{lease} ms."
   zh: "n1 每 %{interval} 毫秒发送一次心跳，以表明自己存活、告知确认进度并续租。备份节点收到后承诺 %{lease} 毫秒内不参与故障切换。"
@@ -231,14 +231,14 @@ primary-backup.failover.hint:
   en: "In Rules, turn off adopting the most up-to-date log, and apply it from the start. The write is lost and the checker reports a violation."
   zh: "在“规则”中禁用“沿用最新的日志”，并从头应用。写操作会丢失，检查器将报告性质被违反。"
 primary-backup.failover.say.acknowledged:
-  en: "The link from n1 to n3 is cut, so n2 is the only backup with c1's write. One backup is enough, and n1 acknowledges it."
-  zh: "从 n1 到 n3 的链路被切断，备份节点中只有 n2 存储了 c1 的写操作。一个已经足够，n1 确认该写操作。"
+  en: "The link from n1 to n3 is cut, so n2 gets c1's write and n3 does not. One backup is enough, and n1 acknowledges it."
+  zh: "从 n1 到 n3 的链路被切断，n2 存储了 c1 的写操作，n3 则没有。一个备份节点已经足够，n1 确认该写操作。"
 primary-backup.failover.say.suspects:
   en: "n1 crashes and n3 becomes a candidate for epoch 2. It can fence n2 only after the leases that n2 and n3 granted to n1 have expired."
   zh: "n1 崩溃，n3 成为纪元 2 的候选节点。n2 和 n3 授予 n1 的租约都过期后，n3 才能隔离 n2。"
 primary-backup.failover.say.takes-over:
-  en: "n3 must fence two of the three nodes, so at least one has every acknowledged write. It gets the missing entry from n2 and becomes the primary."
-  zh: "n3 须隔离三个节点中的两个，其中必有一个存有全部已确认的写操作。它从 n2 取得缺少的条目，成为主节点。"
+  en: "n3 must fence %{fenced} of the %{nodes} nodes, so at least one has every acknowledged write. It gets the missing entry from %{source} and becomes the primary."
+  zh: "n3 须隔离 %{nodes} 个节点中的 %{fenced} 个，其中必有一个存有全部已确认的写操作。它从 %{source} 取得缺少的条目，成为主节点。"
 primary-backup.failover.say.returns:
   en: "n1 restarts and acts as the primary until a response reveals epoch 2. Its new no-op is rolled back, but c1's write remains."
   zh: "n1 重启后继续充当主节点，直到从响应中得知纪元 2。它新追加的空操作被回滚，c1 的写操作保留。"
@@ -294,8 +294,8 @@ primary-backup.split-brain.hint:
   en: "Watch n4 after the partition heals. Without fencing it accepts entries from either primary, so its log may switch back and forth."
   zh: "观察网络恢复之后的 n4：没有隔离（fencing），它接受任一主节点的条目，日志可能被反复覆盖。"
 primary-backup.split-brain.say.partition:
-  en: "A partition splits the four nodes in half. The primary, n1, can still reach n2 and needs only one backup."
-  zh: "网络分区将四个节点分成两半。主节点 n1 仍能连通 n2，而它只需要一个备份节点。"
+  en: "A partition separates n1 and n2 from n3 and n4. The primary, n1, can still reach n2 and needs %{acks} of its backups."
+  zh: "网络分区将 n1、n2 与 n3、n4 隔开。主节点 n1 仍能连通 n2，而它需要 %{acks} 个备份节点。"
 primary-backup.split-brain.say.second-primary:
   en: "n3 times out and, with fencing off, promotes itself to primary of epoch 2. There are now two primaries, each unaware of the other."
   zh: "n3 超时，因未启用隔离，直接将自己提升为纪元 2 的主节点。现在有两个互不知晓的主节点。"
@@ -324,8 +324,8 @@ primary-backup.fenced.say.partition:
   en: "A partition separates n1, n2 and c1 from n3, n4 and c2."
   zh: "网络分区将 n1、n2、c1 与 n3、n4、c2 隔开。"
 primary-backup.fenced.say.no-quorum:
-  en: "n3 becomes a candidate for epoch 2 and fences n4 once the leases expire. It needs three of the four nodes to be sure of seeing every acknowledged write."
-  zh: "n3 成为纪元 2 的候选节点，在租约过期后隔离了 n4。它须隔离四个节点中的三个，才能确保看到所有已确认的写操作。"
+  en: "n3 becomes a candidate for epoch 2 and fences n4 once the leases expire. But 2 of %{nodes} nodes are too few to be sure of seeing every acknowledged write."
+  zh: "n3 成为纪元 2 的候选节点，在租约过期后隔离了 n4。但 %{nodes} 个节点中只有 2 个，不足以确保看到所有已确认的写操作。"
 primary-backup.fenced.say.one-side:
   en: "n1 and n2 continue and acknowledge c1's write. c2 waits, because its side has no primary."
   zh: "n1 和 n2 继续工作，确认了 c1 的写操作。c2 只能等待，因为它那一侧没有主节点。"
@@ -345,8 +345,8 @@ primary-backup.catch-up.hint:
   en: "Give a client a workload in the Request dialog and restart n3 later. More than 64 entries take several batches."
   zh: "在“请求”中为客户端设置工作负载，晚些再重启 n3。超过 64 个条目需要分批发送。"
 primary-backup.catch-up.say.missed:
-  en: "n3 is down and misses five writes. The other backup is enough for n1 to acknowledge them."
-  zh: "n3 停机，错过了五次写操作。另一个备份节点足以使它们得到确认。"
+  en: "n3 is down and misses five writes. n1 acknowledges them, because it does not wait for every backup."
+  zh: "n3 停机，错过了五次写操作。n1 不必等待所有备份节点，因此照常确认它们。"
 primary-backup.catch-up.say.back:
   en: "n3 restarts with an empty log. The next heartbeat refers to entry 5, so n3 rejects it and reports where its log ends."
   zh: "n3 重启，日志为空。下一次心跳指明前一条目是条目 5，n3 将拒绝它，并告知自己的日志止于何处。"
@@ -408,8 +408,8 @@ primary-backup.synchronous.hint:
   en: "Set the required backup acks to 1 while n3 is down. If you set it back to 2 before n3 catches up, any single node can take over; if that is n3, the write is lost."
   zh: "在 n3 停机时将所需备份确认数设为 1。若在 n3 追上之前又设回 2，任一节点都能独自接管；如果是 n3，该写操作就会丢失。"
 primary-backup.synchronous.say.all:
-  en: "Both backups store the write before n1 responds to c1. Either could take over alone."
-  zh: "两个备份节点都存储写操作之后，n1 才响应 c1。其中任何一个都能独自接管。"
+  en: "All backups store the write before n1 responds to c1. Any of them could take over alone."
+  zh: "所有备份节点都存储写操作之后，n1 才响应 c1。其中任何一个都能独自接管。"
 primary-backup.synchronous.say.stuck:
   en: "n2 has stored c1's second write, but n3 is down, so n1 cannot respond. Synchronous replication gains durability at the cost of availability."
   zh: "n2 已存储 c1 的第二次写操作，但 n3 停机，n1 无法响应。同步复制以可用性换取持久性。"
@@ -429,8 +429,8 @@ primary-backup.paused-primary.say.paused:
   en: "n1 is paused while c1's read is in flight. Messages to n1 are queued until it resumes."
   zh: "n1 暂停，c1 的读请求仍在途中。发给 n1 的消息将排队，直到它恢复。"
 primary-backup.paused-primary.say.taken-over:
-  en: "Without heartbeats, n1's lease of %{lease} ms has expired. One backup fences the other and becomes the primary of epoch 2."
-  zh: "没有心跳，n1 的 %{lease} 毫秒租约已经过期。一个备份节点隔离了另一个，成为纪元 2 的主节点。"
+  en: "Without heartbeats, n1's lease of %{lease} ms has expired. One backup fences the rest and becomes the primary of epoch 2."
+  zh: "没有心跳，n1 的 %{lease} 毫秒租约已经过期。一个备份节点隔离了其余备份节点，成为纪元 2 的主节点。"
 primary-backup.paused-primary.say.written:
   en: "c2 writes x = 2 in epoch 2. n1 still has x = 1 and is unaware of the failover."
   zh: "c2 在纪元 2 写入 x = 2。n1 的值仍是 x = 1，且不知道已发生故障切换。"
@@ -461,7 +461,7 @@ primary-backup.ignored-lease.say.stale:
 primary-backup.lagging-backup.title: { en: "A lagging backup takes over", zh: "落后的备份节点接管" }
 primary-backup.lagging-backup.summary: { en: "The primary waits for one backup. When it crashes, the other backup takes over, and recovers the writes that it had missed.", zh: "主节点只等待一个备份节点。它崩溃后，另一个备份节点接管，并找回自己错过的写入。" }
 primary-backup.lagging-backup.hint: { en: "Restart n1, whose disk still says that it is the primary. How does it learn of epoch 2?", zh: "重启 n1，它的磁盘上仍记录着自己是主节点。它如何得知纪元 2？" }
-primary-backup.lagging-backup.say.replicate: { en: "The primary n1 appends x = 9 and replicates it to n2. The other backup, n3, is lagging: it still lacks y = 4.", zh: "主节点 n1 追加 x = 9，并把它复制给 n2。另一个备份节点 n3 较慢，还缺少 y = 4。" }
+primary-backup.lagging-backup.say.replicate: { en: "The primary n1 appends x = 9 and replicates it to n2. The backup n3 is lagging: it still lacks y = 4.", zh: "主节点 n1 追加 x = 9，并把它复制给 n2。备份节点 n3 较慢，还缺少 y = 4。" }
 primary-backup.lagging-backup.say.confirm: { en: "n2 has stored x = 9 and confirms it. c1 must wait until that confirmation reaches n1.", zh: "n2 已存储 x = 9，正在回复。在回复到达 n1 之前，c1 必须等待。" }
 primary-backup.lagging-backup.say.acknowledge: { en: "One backup is enough, so n1 acknowledges x = 9 to c1. It does not wait for n3, which now lacks two writes.", zh: "一个备份节点就够了，于是 n1 向 c1 确认 x = 9，而不等待 n3。n3 现在缺少两次写入。" }
 primary-backup.lagging-backup.say.fence: { en: "n1 crashes, and the lagging n3 takes over. First it sends Fence, so that n2 rejects n1 from now on.", zh: "n1 崩溃，落后的 n3 准备接管。它先发送 Fence，让 n2 从此拒绝 n1。" }

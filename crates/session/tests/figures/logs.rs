@@ -308,3 +308,19 @@ fn an_acknowledgement_is_ticked_and_a_stale_value_is_not() {
     };
     assert_eq!(figure.layout.clients.iter().map(is_ticked).collect::<Vec<_>>(), [true, false]);
 }
+
+#[test]
+fn zab_shows_which_server_has_committed() {
+    let (truncating, _) = step("zab/sync-and-broadcast", 2, DESKTOP);
+    assert!(texts(&truncating, "boundary/").contains(&"← committed on n2".to_owned()));
+    let (committing, _) = step("zab/sync-and-broadcast", 6, DESKTOP);
+    let slot = |node| texts(&committing, &Entry::key(ProcessId(node), 4));
+    assert_ne!(slot(0), slot(1), "the Commit has not reached n1");
+}
+
+#[test]
+fn a_refused_pre_vote_does_not_give_the_term_as_its_reason() {
+    let (_, layer) = step("raft-production/rejoin", 3, DESKTOP);
+    let refusals = layer.labels.iter().filter(|label| label.text.ends_with("pre-vote"));
+    assert_eq!(refusals.count(), 2, "{:?}", layer.labels);
+}

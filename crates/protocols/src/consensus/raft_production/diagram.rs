@@ -224,10 +224,8 @@ pub(super) fn log_content(message: &Message) -> Option<LogContent> {
 pub(super) fn message_label(message: &Message) -> Text {
     match message {
         Message::PreVote(term, _) => Text::plain(format!("PreVote {term}")),
-        Message::PreVoted(_, true) => Text::key("raft-production.diagram.pre_vote"),
-        Message::PreVoted(term, false) | Message::Vote(term, false) => {
-            Text::key("raft-production.diagram.refused").with("term", number(*term))
-        }
+        Message::PreVoted(..) => Text::key("raft-production.diagram.pre_vote"),
+        Message::Vote(term, false) => Text::key("raft-production.diagram.refused").with("term", number(*term)),
         Message::RequestVote(term, ..) => Text::plain(format!("RequestVote {term}")),
         Message::Vote(..) => Text::key("raft.diagram.vote"),
         Message::AppendEntries(_, append) => append_label(append.previous.index, append.entries.len()),

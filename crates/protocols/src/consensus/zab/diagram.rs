@@ -55,7 +55,7 @@ pub(super) fn diagram(cx: &DiagramContext<'_, Zab>) -> Diagram {
         }
     }
     let leader = established(world).map(|(id, ..)| id);
-    let boundary = |id| Boundary::new(id, delivered(world, id) + 1, Text::key("figure.committed"));
+    let boundary = |id| Boundary::new(id, delivered(world, id) + 1, node_text("zab.diagram.committed", id));
     logs.boundaries.extend(leader.map(|id| boundary(id).mentioned_as(Text::key("zab.diagram.commit_words"))));
     logs.status = Some(if has_workers { children(world) } else { phases(world, situation.phase) });
     let lock = if leader.is_some() { lock_note(world) } else { None };

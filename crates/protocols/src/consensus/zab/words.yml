@@ -186,7 +186,8 @@ zab.diagram.forward: { en: "Forward %{change}", zh: "Forward %{change}" }
 zab.diagram.votes: { en: "%{count} of %{needed} votes", zh: "%{count}/%{needed} 票" }
 zab.diagram.joined: { en: "%{count} of %{needed} joined", zh: "已加入 %{count}/%{needed}" }
 zab.diagram.synchronised: { en: "%{count} of %{needed} synchronised", zh: "已同步 %{count}/%{needed}" }
-zab.diagram.commit_words: { en: "commits|delivered", zh: "提交|交付" }
+zab.diagram.committed: { en: "committed on %{node}", zh: "%{node} 上已提交" }
+zab.diagram.commit_words: { en: "commits|committed|delivered", zh: "已提交|提交|交付" }
 zab.diagram.trunc: { en: "Trunc after %{zxid}", zh: "Trunc：截至 %{zxid}" }
 zab.diagram.ack_epoch: { en: "AckEpoch: last is %{zxid}", zh: "AckEpoch：最后是 %{zxid}" }
 zab.violation.total_order: { en: "%{node} delivered %{actual} at position %{index}, where %{expected} had been delivered.", zh: "%{node} 在位置 %{index} 交付了 %{actual}，而那里已交付过 %{expected}。" }
@@ -204,7 +205,7 @@ zab.four-phases.say.election: { en: "Each server first voted for itself. The his
 zab.four-phases.say.discovery: { en: "Discovery: %{leader} proposes epoch 1, which is above every epoch that a quorum has accepted.", zh: "发现阶段：%{leader} 提议纪元 1，它高于法定人数接受过的所有纪元。" }
 zab.four-phases.say.synchronisation: { en: "Synchronisation: a quorum must store %{leader}'s history before %{leader} may add to it. Here it is empty.", zh: "同步阶段：法定人数保存 %{leader} 的历史之后，%{leader} 才能追加。这里历史是空的。" }
 zab.four-phases.say.proposal: { en: "Broadcast: n1 has forwarded a write. %{leader} proposes it with the zxid 1.1, the first of epoch 1.", zh: "广播阶段：n1 转发了一次写入。%{leader} 以 zxid 1.1 提议它，即纪元 1 的第一个事务。" }
-zab.four-phases.say.commit: { en: "A quorum has stored it, so %{leader} commits. n1 responds once it has delivered the write itself.", zh: "法定人数已保存，%{leader} 提交。n1 自己交付这次写入之后再响应客户端。" }
+zab.four-phases.say.commit: { en: "A quorum has stored it, so %{leader} commits. n1 responds once it has learned that and delivered the write itself.", zh: "法定人数已保存，%{leader} 提交。n1 得知此事并自己交付这次写入之后再响应客户端。" }
 
 # A new leader: DIFF
 zab.diff.title: { en: "A new leader: DIFF", zh: "新领导者：DIFF" }
@@ -270,5 +271,5 @@ zab.sync-and-broadcast.say.report: { en: "n3 led epoch 1 until it crashed. Now i
 zab.sync-and-broadcast.say.synchronise: { en: "n3 discards 1.3. Next, a Diff from n2 brings what replaces it: 2.1, which n3 missed while it was down.", zh: "n3 丢弃 1.3。接着，n2 的 Diff 带来取代它的 2.1，那是 n3 宕机期间错过的。" }
 zab.sync-and-broadcast.say.propose: { en: "All histories agree. n2 gives c1's write the next number of epoch 2, the zxid 2.2, and sends a Proposal.", zh: "所有历史已一致。n2 为 c1 的写入分配纪元 2 的下一个编号，即 zxid 2.2，并发送 Proposal。" }
 zab.sync-and-broadcast.say.acknowledge: { en: "n1 and n3 store 2.2 and send an Ack. Either one makes a quorum with n2.", zh: "n1 和 n3 存储 2.2 并发回 Ack。其中任何一个都能与 n2 构成法定人数。" }
-zab.sync-and-broadcast.say.commit: { en: "n2 commits 2.2, announces that to n1 and n3, and responds to c1. Now crash n2: which server takes over?", zh: "n2 提交 2.2，通知 n1 和 n3，并响应 c1。现在让 n2 崩溃：哪台服务器会接管？" }
-zab.sync-and-broadcast.say.truncate: { en: "The history of the new leader n2 wins. Its Trunc tells n3 to cut off everything after 1.2, or else n3 alone would apply x = 9.", zh: "以新领导者 n2 的历史为准。它用 Trunc 让 n3 截掉 1.2 之后的全部内容，否则只有 n3 会应用 x = 9。" }
+zab.sync-and-broadcast.say.commit: { en: "n2 commits 2.2 and responds to c1. n1 and n3 learn of it from a Commit. Now crash n2: which server takes over?", zh: "n2 提交 2.2 并响应 c1。n1 和 n3 收到 Commit 后才会得知。现在让 n2 崩溃：哪台服务器会接管？" }
+zab.sync-and-broadcast.say.truncate: { en: "The new leader n2's history wins. Its Trunc tells n3 to cut off everything after 1.2, or else n3 alone would apply the uncommitted x = 9.", zh: "以新领导者 n2 的历史为准。它用 Trunc 让 n3 截掉 1.2 之后的全部内容，否则只有 n3 会应用未提交的 x = 9。" }

@@ -237,7 +237,7 @@ multi-paxos.leader-crash.say.written:
   en: "x = 1 is chosen in slot 1 and acknowledged."
   zh: "x = 1 已在槽位 1 选定并得到确认。"
 multi-paxos.leader-crash.say.half:
-  en: "n1 loses its links to n3, n4 and n5, so its Accept for slot 2 reaches only n2. 2 of %{nodes} acceptors are not enough to choose it."
+  en: "n1 loses its links to n3, n4 and n5, so its Accept for slot 2 reaches only n2. That makes 2 of %{nodes} acceptors, too few to choose it."
   zh: "n1 通往 n3、n4 和 n5 的链路断开，槽位 2 的 Accept 只到达 n2。%{nodes} 个接受者中只有 2 个接受，不足以选定。"
 multi-paxos.leader-crash.say.prepare:
   en: "n1 crashes, and n3 sends Prepare with ballot 2.n3. Each acceptor reports its accepted proposals in its promise."

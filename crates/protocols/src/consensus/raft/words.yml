@@ -330,7 +330,7 @@ raft.healing.hint:
   en: "Isolate the follower for longer and compare the terms. This protocol has neither of the usual fixes: ignoring RequestVote while a leader is active (paper, §6) and Pre-Vote (dissertation, §9.6)."
   zh: "延长该跟随者的隔离时间，比较各服务器的任期。本协议未采用两种常见对策：领导者存活时忽略 RequestVote（论文 §6），以及预投票（Pre-Vote，博士论文 §9.6）。"
 raft.healing.say.cut-off:
-  en: "A partition isolates the follower n5. n1 to n4 still have a leader and a majority, so clients are unaffected."
+  en: "A partition isolates the follower n5. Servers n1 to n4 still have a leader and a majority, so clients are unaffected."
   zh: "网络分区隔离了跟随者 n5。n1 至 n4 仍有领导者和多数派，因此客户端不受影响。"
 raft.healing.say.term-climbs:
   en: "n5 times out repeatedly, incrementing its term each time, but receives no votes. Meanwhile c1 sends a write, which n5 will miss."
@@ -524,7 +524,7 @@ raft.chained.say.deposed:
   en: "n3 times out and is elected with n2's vote. n1 learns the higher term from n2, and steps down although it is healthy."
   zh: "n3 超时，凭 n2 的选票当选。n1 从 n2 得知更高的任期，虽然工作正常，也必须退位。"
 raft.chained.say.again:
-  en: "Now n1 receives no heartbeats, and its new terms have deposed n3 %{times} times. n1 cannot win, because it lacks n3's entries, so n3 is re-elected each time."
+  en: "Now n1 receives no heartbeats, and its new terms have made n3 step down %{times} times. n1 cannot win, because it lacks n3's entries, so n3 is re-elected each time."
   zh: "现在轮到 n1 收不到心跳，它开启的新任期已 %{times} 次迫使 n3 退位。n1 缺少 n3 的条目，无法当选，所以每次都是 n3 重新当选。"
 raft.chained.say.middle:
   en: "n2 happens to time out before n3, and is elected. Its heartbeats reach both n1 and n3."
@@ -546,8 +546,8 @@ raft.one-way-outage.say.deposed:
   en: "n3 times out and requests votes in a new term. n2 adopts that term, and n1 learns it from n2 and steps down."
   zh: "n3 收不到领导者的消息而超时，在新任期中请求投票。n2 进入该任期，领导者从 n2 得知后退位。"
 raft.one-way-outage.say.terms:
-  en: "n3 keeps starting new terms, which depose n1 after each re-election: few writes complete in over a second. The fixes are to ignore RequestVote while a leader is active (paper, §6) or to use Pre-Vote (dissertation, §9.6)."
-  zh: "n3 不断开启新任期，n1 每次重新当选后又被迫退位：一秒多里只完成了寥寥几次写入。对策是在领导者存活时忽略 RequestVote（论文 §6），或采用预投票（Pre-Vote，博士论文 §9.6）。"
+  en: "n3 keeps starting new terms, which depose n1 after each re-election, so few writes complete. The fixes are to ignore RequestVote while a leader is active (paper, §6) or to use Pre-Vote (dissertation, §9.6)."
+  zh: "n3 不断开启新任期，n1 每次重新当选后又被迫退位，因此完成的写入很少。对策是在领导者存活时忽略 RequestVote（论文 §6），或采用预投票（Pre-Vote，博士论文 §9.6）。"
 raft.one-way-outage.say.mended:
   en: "The switch recovers, and n3 receives heartbeats again. n1 stays leader, and accepts %{writes} writes in one second."
   zh: "交换机恢复正常，n3 重新收到心跳。n1 保持领导者身份，一秒内接受了 %{writes} 次写入。"

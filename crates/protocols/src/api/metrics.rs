@@ -31,10 +31,15 @@ pub(crate) fn condition<P: Spec>(world: &World<P>, words: &[&str]) -> Option<boo
     }
     let [id, range] = words else { return None };
     let (_, read) = P::FIGURES.iter().find(|(name, _)| Metric { name, value: None }.id() == *id)?;
-    let (low, high) = range.split_once("..").unwrap_or((range, range));
-    let range = low.parse().ok()?..=if high.is_empty() { u64::MAX } else { high.parse().ok()? };
+    let range = parse_counts(range)?;
     let unit = if id.ends_with("_ms") { MS } else { 1 };
     Some(read(world).is_some_and(|value| range.contains(&(value / unit))))
+}
+
+/// Parses `167`, `150..200` or `150..`.
+pub(crate) fn parse_counts(text: &str) -> Option<core::ops::RangeInclusive<u64>> {
+    let (low, high) = text.split_once("..").unwrap_or((text, text));
+    Some(low.parse().ok()?..=if high.is_empty() { u64::MAX } else { high.parse().ok()? })
 }
 
 /// Returns a board that holds only widgets. `says` is the translation key of its caption.

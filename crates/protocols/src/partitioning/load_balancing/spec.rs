@@ -4,7 +4,7 @@ use super::balancer::Backend;
 use super::node::{BALANCER, Command, FIRST_SERVER, Message, Role, USERS};
 use super::{Config, LoadBalancing, Mutant, Policy, oracle, properties, theory, view};
 use crate::api::metadata::folder;
-use crate::api::metrics::LiveMetric;
+use crate::api::metrics::{LiveMetric, parse_counts};
 use crate::api::oracle::{FinalState, OracleError};
 use crate::api::settings::SettingNotes;
 use crate::api::spec::{Group, MetricInfo, MutantInfo, Names, Property, Spec, default_setup, names_of};
@@ -138,10 +138,17 @@ impl Spec for LoadBalancing {
     fn condition(world: &World<Self>, words: &[&str]) -> Option<bool> {
         let id = names_of(world).parse(0, words.get(1)?)?;
         let backend = view::backend(world, id);
+        let last = world.node(BALANCER).and_then(|node| node.balancer()?.decision.0.as_ref());
+        let decision = last.filter(|decision| decision.server == id);
         Some(match *words {
             ["out", _] => backend.is_some_and(Backend::is_out_of_service),
             ["sent", _, count] => backend.map(|backend| backend.sent) == Some(count.parse().ok()?),
-            ["queue", _, count] => world.monitor().loads[id.index()].0 == count.parse::<u32>().ok()?,
+            ["queue", _, counts] => parse_counts(counts)?.contains(&world.monitor().loads[id.index()].0.into()),
+            ["picked", _] => decision.is_some(),
+            ["picked", _, "lowest"] => decision.is_some_and(|decision| {
+                let lowest = decision.compared.iter().map(|(_, value)| *value).min();
+                lowest.is_some_and(|lowest| decision.compared.contains(&(id, lowest)))
+            }),
             _ => return None,
         })
     }

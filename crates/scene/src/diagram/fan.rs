@@ -1,9 +1,8 @@
 //! [`Fan`]: a node that directs others, with a line to each of their cards, which are aligned rows.
 
 use super::block::{Block, Element, into_block};
-use super::overlay::straight;
-use super::{Anchor, Chip, Stroke};
-use crate::figure::canvas::{CHIP_HEIGHT, Canvas, Layer, Sizing, as_length};
+use super::{Chip, Stroke};
+use crate::figure::canvas::{Canvas, Layer, Sizing, as_length};
 use crate::figure::drawing::{Align, Font, Ink, Item, Shape};
 use crate::figure::focus::Target;
 use crate::figure::messages::{Carried, Carrier};
@@ -14,14 +13,15 @@ use consistory_kernel::ProcessId;
 /// The preferred width, and the least at which the source is beside the rows.
 const WIDTH: f64 = 820.0;
 const WIDE_MIN: f64 = 640.0;
-/// The width of a row's name, and the space around its content.
+/// The width of a row's name, the space around its content, and the height of its tag.
 const NAME_WIDTH: f64 = 42.0;
 const INSET: f64 = 3.0;
+const TAG_HEIGHT: f64 = 32.0;
 /// The least and the greatest gap between two rows.
 const GAP_MIN: f64 = 3.0;
 const GAP_MAX: f64 = 16.0;
 /// A row grows to at most this multiple of its least height.
-const GROWTH_MAX: f64 = 3.0;
+const GROWTH_MAX: f64 = 3.6;
 
 /// The lengths that depend on where the source is.
 struct Spacing {
@@ -31,8 +31,8 @@ struct Spacing {
     heading: f64,
 }
 
-const WIDE: Spacing = Spacing { lines: 160.0, tag: 60.0, group: 52.0, heading: 28.0 };
-const NARROW: Spacing = Spacing { lines: 36.0, tag: 42.0, group: 20.0, heading: 50.0 };
+const WIDE: Spacing = Spacing { lines: 140.0, tag: 60.0, group: 52.0, heading: 28.0 };
+const NARROW: Spacing = Spacing { lines: 42.0, tag: 42.0, group: 20.0, heading: 50.0 };
 /// From this width, a narrow fan with tags leaves room for a label on its lines.
 const INDENTED_MIN: f64 = 350.0;
 const INDENTED: Spacing = Spacing { lines: 70.0, ..NARROW };
@@ -47,14 +47,6 @@ pub struct Fan {
     heading: Option<Block>,
     tag_heading: Option<Chip>,
     rows: Vec<FanRow>,
-    transfers: Vec<Transfer>,
-}
-
-/// A link between two rows, and the elements between which its messages travel.
-#[derive(Clone, Debug, PartialEq)]
-struct Transfer {
-    link: Carried,
-    ends: [Anchor; 2],
 }
 
 /// A server's card in a [`Fan`]: its name, followed by its state.
@@ -113,15 +105,7 @@ fn content_area(row: Rect) -> Rect {
 impl Fan {
     /// Creates a fan. `beside` and `above` are the blocks with the source's card for a wide and for a narrow view.
     pub fn new(source: ProcessId, beside: Block, above: Block, rows: impl IntoIterator<Item = FanRow>) -> Self {
-        Self {
-            source,
-            beside,
-            above,
-            heading: None,
-            tag_heading: None,
-            transfers: Vec::new(),
-            rows: rows.into_iter().collect(),
-        }
+        Self { source, beside, above, heading: None, tag_heading: None, rows: rows.into_iter().collect() }
     }
 
     /// Sets one line above the rows, which is aligned with their content.
@@ -134,12 +118,6 @@ impl Fan {
     #[must_use]
     pub fn tag_heading(self, heading: Text) -> Self {
         Self { tag_heading: Some(Chip::from(heading).tone(Tone::Muted)), ..self }
-    }
-
-    /// Makes the messages from one row to another travel between the centres of two elements. An arrow between the edges of
-    /// neighbours would be too short to carry them.
-    pub fn transfer(&mut self, from: ProcessId, to: ProcessId, keys: [String; 2]) {
-        self.transfers.push(Transfer { link: Carried::Link(from, to), ends: keys.map(Anchor::from) });
     }
 
     fn least_pitch(&self, sizing: &Sizing<'_>) -> f64 {
@@ -186,9 +164,9 @@ impl Fan {
         canvas.paths.carriers.push(Carrier { carries: Carried::Link(self.source, row.id), curve, is_labelled: false });
         let mut back = curve;
         back.reverse();
-        for flight in
-            canvas.sizing.scene.flights.iter().filter(|flight| flight.from == row.id && flight.to == self.source)
-        {
+        // Carrying the whole link would make the trails of heartbeats prominent.
+        let flights = canvas.sizing.scene.flights.iter();
+        for flight in flights.filter(|flight| flight.from == row.id && flight.to == self.source) {
             canvas.paths.carriers.push(Carrier { carries: Carried::One(flight.id), curve: back, is_labelled: false });
         }
     }
@@ -202,9 +180,10 @@ fn paint_group(canvas: &mut Canvas<'_>, key: &str, name: &Text, cards: Rect, wid
     item.shapes.push(Shape::rounded(item.bounds, 8.0).tinted(Tone::Muted));
     if Font::BOLD.width(&name) <= width {
         item.write(name.clone(), strip.centre, Font::BOLD, Align::Middle, Ink::Soft);
-    } else {
-        item.write_upward(Font::BOLD.truncate(&name, strip.height), strip.centre, Font::BOLD, Ink::Soft);
+    } else if Font::BOLD.width(&name) <= strip.height {
+        item.write_upward(name.clone(), strip.centre, Font::BOLD, Ink::Soft);
     }
+    item.title = Some(name.clone());
     canvas.vocabulary.add(&name, Tone::Neutral, Target::Item(key.to_owned()));
     canvas.describe(name);
     canvas.add(Layer::Regions, item);
@@ -259,37 +238,17 @@ impl Element for Fan {
         for (index, rows) in self.rows.chunk_by(|one, other| one.group == other.group).enumerate() {
             if let Some(name) = &rows[0].group {
                 let cards = Rect::from_top_left(left, top, right - left, pitch * as_length(rows.len()) - gap);
-                paint_group(
-                    canvas,
-                    &format!("group/{index}"),
-                    name,
-                    cards.expanded(gap / 4.0),
-                    spacing.group - gap / 4.0,
-                );
+                let margin = gap / 4.0;
+                paint_group(canvas, &format!("group/{index}"), name, cards.expanded(margin), spacing.group - margin);
             }
             for row in rows {
                 self.paint_line(canvas, row, Rect::from_top_left(area.left(), top, spacing.lines, pitch - gap));
                 row.paint_card(canvas, Rect::from_top_left(left, top, right - left, pitch - gap));
                 if let Some(tag) = &row.tag {
-                    let rect = Rect::from_top_left(tags, top, spacing.tag - INSET, pitch - gap);
-                    tag.paint(
-                        canvas,
-                        &format!("tag/{}", row.id.0),
-                        Rect { height: CHIP_HEIGHT, ..rect },
-                        Align::Middle,
-                    );
-                    canvas.describe(tag.describe(canvas));
+                    let rect = Rect::from_top_left(tags, top, spacing.tag, pitch - gap);
+                    Block::cell(tag.clone()).paint(canvas, Rect { height: rect.height.min(TAG_HEIGHT), ..rect });
                 }
                 top += pitch;
-            }
-        }
-        for Transfer { link, ends } in &self.transfers {
-            if let [Some(from), Some(to)] = ends.each_ref().map(|end| canvas.find(end)) {
-                canvas.paths.carriers.push(Carrier {
-                    carries: *link,
-                    curve: straight(from.centre, to.centre),
-                    is_labelled: false,
-                });
             }
         }
     }

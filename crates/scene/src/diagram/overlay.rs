@@ -172,9 +172,12 @@ impl Arrow {
             Course::Bent(lines) => bent(from, to, f64::from(lines) * 28.0),
             Course::Flow => flowing(from, to, !canvas.is_narrow),
         };
+        // Content moves from its place to its new one. The gap between neighbours would be too short for it.
+        let moves_content =
+            matches!((&self.from, &self.to, self.course), (Anchor::Key(_), Anchor::Key(_), Course::Bent(0)));
         canvas.paths.carriers.extend(self.carries.map(|carries| Carrier {
             carries,
-            curve,
+            curve: if moves_content { straight(from.centre, to.centre) } else { curve },
             is_labelled: self.label.is_some(),
         }));
         let (from, to) = (canvas.name_of(&self.from), canvas.name_of(&self.to));

@@ -14,16 +14,16 @@ const WIDTH: f64 = 400.0;
 /// The height of the headings, the width of a client in them, and that of the numbers.
 const HEAD: f64 = 36.0;
 const CLIENT_WIDTH: f64 = 34.0;
-const NUMBER_WIDTH: f64 = 22.0;
+const NUMBER_WIDTH: f64 = 24.0;
 const PITCH_MIN: f64 = 18.0;
 const PITCH_MAX: f64 = 34.0;
 /// The number of lines of an abridged schedule.
 const LINES_MIN: usize = 4;
 /// The part of a column's width that is left for the arrows.
-const GUTTER_SHARE: f64 = 0.13;
-/// The least width of a column with the longer texts, and the distance between their lines.
+const GUTTER_SHARE: f64 = 0.1;
+/// The least width of a sheet with numbers, and of a column with the longer texts.
+const NUMBERED_WIDTH: f64 = 300.0;
 const ROOMY_WIDTH: f64 = 240.0;
-const LEADING: f64 = 12.5;
 const INSET: f64 = 4.0;
 
 /// A sheet on which time runs downward. If not all lines fit, it shows the last ones.
@@ -74,72 +74,74 @@ impl ScheduleLine {
         Self { client, number: None, text, longer: None, results, is_error: true }
     }
 
-    /// Sets a text that a wide column shows instead, if it fits.
+    /// Sets a text that a wide column shows instead.
     #[must_use]
     pub fn or_longer(self, text: String) -> Self {
         Self { longer: Some(text), ..self }
     }
 
-    /// Returns the font and the lines of the longest text that fits into `room` of a cell's width.
-    fn fitted(&self, text: &str, cell: Rect, room: f64) -> (Font, Vec<String>) {
-        if let Some(longer) = &self.longer
-            && cell.width >= ROOMY_WIDTH
-        {
-            let lines = Font::REGULAR.wrap(longer, room);
-            if as_length(lines.len()) * LEADING <= cell.height {
-                return (Font::REGULAR, lines);
-            }
+    /// Draws the line, and returns its box. A long one extends into the other columns, which are empty beside it.
+    fn paint(&self, canvas: &mut Canvas<'_>, key: &str, band: Rect, column: Rect) -> Rect {
+        let all = beside_numbers(band);
+        let (text, size) = match &self.longer {
+            Some(longer) if column.width >= ROOMY_WIDTH => (longer.clone(), 12.0),
+            _ => (canvas.translate(&self.text), if band.width >= NUMBERED_WIDTH { 14.0 } else { 12.0 }),
+        };
+        let font = Font { size, is_bold: self.is_error };
+        let results: f64 = self.results.iter().map(|chip| chip.natural_width(canvas) + INSET).sum();
+        let width = (font.width(&text) + results + 2.0 * INSET).max(column.width).min(all.width);
+        let cell = Rect::from_top_left(column.left().min(all.right() - width), all.top(), width, all.height);
+        let mut left = cell.right() - results;
+        for (index, chip) in self.results.iter().enumerate() {
+            let place = Rect::from_top_left(left, cell.top() + 1.0, chip.natural_width(canvas), cell.height - 2.0);
+            let height = place.height.min(CHIP_HEIGHT);
+            chip.paint(canvas, &format!("{key}/{index}"), Rect { height, ..place }, Align::Middle);
+            left += place.width + INSET;
         }
-        let large = Font { size: 14.0, is_bold: self.is_error };
-        let font = if large.width(text) <= room { large } else { Font { size: 12.0, ..large } };
-        (font, vec![font.truncate(text, room)])
-    }
-
-    fn paint(&self, canvas: &mut Canvas<'_>, key: &str, band: Rect, cell: Rect) {
-        let mut right = cell.right() - INSET;
-        let more = Chip::plain("…").bare();
-        for (index, chip) in self.results.iter().enumerate().rev() {
-            let fits = right - chip.natural_width(canvas) >= cell.left() + cell.width / 3.0;
-            let chip = if fits { chip } else { &more };
-            let width = chip.natural_width(canvas);
-            let centre = Point { x: right - width / 2.0, ..cell.centre };
-            let height = CHIP_HEIGHT.min(cell.height - 2.0);
-            chip.paint(canvas, &format!("{key}/{index}"), Rect { centre, width, height }, Align::Middle);
-            right -= width + INSET;
-            if !fits {
-                break;
-            }
-        }
-        let text = canvas.translate(&self.text);
-        let start = Point { x: cell.left() + INSET, ..cell.centre };
-        let (font, lines) = self.fitted(&text, cell, right - start.x);
         let mut item = Item::new(key, band);
-        let ink = if self.is_error { Ink::Tone(Tone::Bad) } else { Ink::Text };
+        item.shapes.extend((width > column.width).then(|| Shape::rounded(cell, 0.0).filled(Ink::Card)));
         item.shapes.extend(self.is_error.then(|| Shape::rounded(band.expanded(-0.5), 0.0).tinted(Tone::Bad)));
-        let top = start.y - (as_length(lines.len()) - 1.0) * LEADING / 2.0;
-        for (index, line) in lines.into_iter().enumerate() {
-            item.write(line, Point { y: top + as_length(index) * LEADING, ..start }, font, Align::Start, ink);
+        let ink = if self.is_error { Ink::Tone(Tone::Bad) } else { Ink::Text };
+        let fitted = canvas.fitted(&text, font, width - results - INSET);
+        item.write(fitted, Point { x: cell.left() + INSET, ..cell.centre }, font, Align::Start, ink);
+        if let Some(number) = self.number
+            && band.width >= NUMBERED_WIDTH
+        {
+            let at = Point { x: band.left() + NUMBER_WIDTH / 2.0 - 1.0, ..cell.centre };
+            item.write(number.to_string(), at, Font::REGULAR, Align::Middle, Ink::Faint);
         }
-        let number = self.number.map(|number| number.to_string()).unwrap_or_default();
-        let at = Point { x: band.left() + NUMBER_WIDTH / 2.0, ..start };
-        item.write(number, at, Font::REGULAR, Align::Middle, Ink::Faint);
         let client = self.client.map(|id| canvas.name_of(&id.into()));
         let results = self.results.iter().map(|chip| chip.describe(canvas));
         let described = client.into_iter().chain([text]).chain(results).collect::<Vec<_>>().join(", ");
         item.title = Some(described.clone());
         canvas.describe(described);
         canvas.add(Layer::Lines, item);
+        cell
     }
+}
+
+/// Returns the part of a line that the columns share.
+fn beside_numbers(band: Rect) -> Rect {
+    let margin = if band.width >= NUMBERED_WIDTH { NUMBER_WIDTH } else { INSET };
+    Rect::from_top_left(band.left() + margin, band.top() + 1.0, band.width - margin - INSET, band.height - 2.0)
 }
 
 impl Column {
     fn paint(&self, canvas: &mut Canvas<'_>, cell: Rect) {
         let client = Rect::from_top_left(cell.left(), cell.centre.y - 12.0, CLIENT_WIDTH, 24.0);
         canvas.place(self.client, client);
+        canvas.set_outline(self.client, cell);
+        canvas.set_side(Point { x: 0.0, y: -1.0 });
         let font = Font::bold(16.0);
         let mut item = Item::new(&format!("column/{}", self.client.0), cell);
         let mut at = Point { x: client.right() + INSET, ..cell.centre };
-        item.write(font.truncate(&self.name, cell.right() - at.x), at, font, Align::Start, Ink::of_text(self.tone));
+        item.write(
+            canvas.fitted(&self.name, font, cell.right() + INSET - at.x),
+            at,
+            font,
+            Align::Start,
+            Ink::of_text(self.tone),
+        );
         at.x += font.width(&self.name) + INSET;
         let status = canvas.translate(&self.status);
         canvas.describe(format!("{}: {} {status}", canvas.name_of(&self.client.into()), self.name));
@@ -166,8 +168,16 @@ impl Link {
         self.stroke.draw(&mut item, straight(start, end), true);
         canvas.add(Layer::Lines, item);
         let width = self.label.natural_width(canvas);
-        let width = if width <= to.width { width } else { self.label.short_width(canvas) };
-        let rect = Rect { centre: Point { x: end.x + direction * width / 2.0, ..from.centre }, width, height: 12.0 };
+        let width = if width + from.width * (1.0 + GUTTER_SHARE) <= from.union(to).width {
+            width
+        } else {
+            self.label.short_width(canvas)
+        };
+        let rect = Rect {
+            centre: Point { x: start.x + direction * (from.width * GUTTER_SHARE + INSET + width / 2.0), ..from.centre },
+            width,
+            height: 12.0,
+        };
         if canvas.is_free(rect) {
             self.label.paint(canvas, &format!("{key}/label"), rect, Align::Middle);
         }
@@ -193,10 +203,9 @@ impl Schedule {
 
     /// Returns the part of a line that is in a client's column, or else in any column.
     fn cell(&self, band: Rect, client: Option<ProcessId>) -> Rect {
-        let width = band.width - NUMBER_WIDTH - INSET;
-        let all = Rect::from_top_left(band.left() + NUMBER_WIDTH, band.top() + 1.0, width, band.height - 2.0);
+        let all = beside_numbers(band);
         let Some(index) = self.columns.iter().position(|column| Some(column.client) == client) else { return all };
-        let pitch = width / (as_length(self.columns.len()) - GUTTER_SHARE);
+        let pitch = all.width / (as_length(self.columns.len()) - GUTTER_SHARE);
         Rect::from_top_left(all.left() + as_length(index) * pitch, all.top(), pitch * (1.0 - GUTTER_SHARE), all.height)
     }
 }
@@ -225,26 +234,20 @@ impl Element for Schedule {
         let first = self.lines.len().saturating_sub(shown);
         let head = Rect::from_top_left(rect.left(), rect.top(), rect.width, HEAD);
         let mut sheet = Item::new("schedule", rect);
-        sheet.shapes.push(Shape::rounded(rect, 8.0).filled(Ink::Card).stroked(Ink::LineStrong, 1.0));
+        sheet.shapes.push(Shape::rounded(rect, 8.0).filled(Ink::Card).stroked(Ink::Line, 1.0));
         for column in &self.columns {
             let cell = self.cell(head, Some(column.client));
-            let rule = [cell.left(), cell.right()].map(|x| Point { x, y: cell.bottom() - 1.0 });
-            let edge = [head.bottom(), rect.bottom() - INSET].map(|y| Point { x: cell.left(), y });
-            sheet.shapes.extend([Shape::line(&rule, Ink::Tone(column.tone), 2.0), Shape::line(&edge, Ink::Line, 1.0)]);
+            let edge = [head.bottom(), rect.bottom()].map(|y| Point { x: cell.left() - INSET, y });
+            sheet.shapes.extend((edge[0].x > rect.left() + 1.0).then(|| Shape::line(&edge, Ink::Line, 1.0)));
             column.paint(canvas, cell);
         }
-        let band =
-            |line: usize| Rect::from_top_left(rect.left(), head.bottom() + as_length(line) * pitch, rect.width, pitch);
-        let stripe = |line| Shape { fill: Some((Ink::Panel, 0.6)), ..Shape::rounded(band(line).expanded(-0.5), 0.0) };
-        sheet.shapes.splice(1..1, (1..shown).step_by(2).map(stripe));
         canvas.add(Layer::Frames, sheet);
         canvas.reserved.content.push(Rect::from_top_left(rect.left(), head.bottom(), rect.width, room));
         let mut cells = Vec::new();
         for (index, line) in self.lines.iter().enumerate().skip(first) {
-            let band = band(index - first);
-            let cell = self.cell(band, line.client);
-            line.paint(canvas, &format!("statement/{index}"), band, cell);
-            cells.push(cell);
+            let band =
+                Rect::from_top_left(rect.left(), head.bottom() + as_length(index - first) * pitch, rect.width, pitch);
+            cells.push(line.paint(canvas, &format!("statement/{index}"), band, self.cell(band, line.client)));
         }
         let cell = |index: usize| cells.get(index.checked_sub(first)?).copied();
         for link in &self.links {

@@ -17,20 +17,35 @@ fn fill(figure: &Figure, key: &str) -> Ink {
 
 #[test]
 fn a_cycle_connects_the_statements_that_cause_it() {
-    let (figure, _) = step("isolation/two-deposits", 4, PHONE);
-    assert_eq!(texts(&figure, "statement/3"), ["read x", "4", "100"]);
-    assert_eq!(texts(&figure, "statement/5"), ["update x 120", "6", "waited"]);
-    assert_eq!(texts(&figure, "link/3/4"), ["rw: T2 before T1"]);
-    assert_eq!(texts(&figure, "link/4/7"), ["ww: T1 before T2"]);
+    let (figure, _) = step("isolation/two-deposits", 6, PHONE);
+    assert_eq!(texts(&figure, "statement/3"), ["read x", "4", "130"]);
+    assert_eq!(texts(&figure, "link/3/4"), ["T5 read first (rw)"]);
+    assert_eq!(texts(&figure, "link/4/6"), ["T4 wrote first (ww)"]);
     let (wide, _) = step("isolation/two-deposits", 4, page(1440.0, 646.0));
     assert_eq!(texts(&wide, "statement/3")[0], "SELECT v FROM t WHERE k='x'");
 }
 
 #[test]
+fn an_abort_points_at_the_unseen_write_and_fits_a_narrow_pane() {
+    let (figure, _) = step("isolation/two-deposits", 4, PHONE);
+    assert_eq!(texts(&figure, "link/4/7"), ["not in T2's snapshot"]);
+    let (narrow, _) = step("isolation/two-deposits", 4, Viewport::new(229.0, 420.0).shared());
+    assert_eq!(texts(&narrow, "statement/5"), ["update x 120", "waited"]);
+}
+
+#[test]
+fn requests_queue_at_a_paused_server() {
+    let text = "protocol load-balancing\nset servers=2 utilisation=1%\npause n1\nburst 6\nrun 50ms\n";
+    let mut session = consistory_session::open_scenario(text).expect("a scenario").session;
+    crate::seek(&mut *session, 50_000);
+    assert_eq!(texts(&figure(&*session, None, PHONE, LANGUAGES[0]), "load/2"), ["3 queued"]);
+}
+
+#[test]
 fn a_result_has_the_colour_of_the_version_that_was_read() {
-    let (figure, _) = step("isolation/two-deposits", 5, PHONE);
-    assert_eq!(fill(&figure, "statement/3/0"), fill(&figure, "version/3"));
-    assert_ne!(fill(&figure, "statement/3/0"), fill(&figure, "version/4"));
+    let (figure, _) = step("isolation/two-deposits", 4, PHONE);
+    assert_eq!(fill(&figure, "statement/3/0"), fill(&figure, "version/1"));
+    assert_ne!(fill(&figure, "statement/3/0"), fill(&figure, "version/2"));
 }
 
 #[test]
@@ -50,26 +65,27 @@ fn a_request_has_the_same_length_under_every_policy() {
 #[test]
 fn a_last_replica_is_red_until_its_copy_has_travelled_down_the_column() {
     let (copying, layer) = step("chunk-store/two-failures", 4, PHONE);
-    assert_eq!(fill(&copying, "replica/1/1"), Ink::Tone(Tone::Bad));
-    let column = item(&copying, "replica/2/1").bounds.scaled(copying.drawing.scale);
-    assert!((layer.tracks[0].route.at(0.5).x - column.centre.x).abs() < 1.0);
+    assert_eq!(fill(&copying, "replica/3/0"), Ink::Tone(Tone::Bad));
+    let column = item(&copying, "replica/2/0").bounds.scaled(copying.drawing.scale);
+    let copy = layer.tracks.iter().find(|track| !track.is_background).expect("a chunk in flight");
+    assert!((copy.route.at(0.5).x - column.centre.x).abs() < 1.0);
 
     let (repaired, _) = step("chunk-store/two-failures", 5, PHONE);
-    assert_eq!(fill(&repaired, "replica/2/1"), Ink::Tone(layer.tracks[0].tone()));
-    assert_eq!(texts(&repaired, "replica/2/1"), ["+2"]);
+    assert_eq!(fill(&repaired, "replica/2/0"), Ink::Tone(copy.tone()));
+    assert_eq!(texts(&repaired, "replica/2/0"), ["1"]);
 }
 
 #[test]
 fn a_phone_shows_the_split_that_a_crash_repeats() {
     let (figure, _) = step("map-reduce/count-and-recover", 7, PHONE);
-    assert_eq!(texts(&figure, "task/3/2"), ["M3 “to be”", "lost"]);
-    assert_eq!(texts(&figure, "task/1/2"), ["M3 again “to be”", "be: 1", "to: 1"]);
-    assert_eq!(fill(&figure, "task/1/2/0"), fill(&figure, "task/1/3/0"));
+    assert_eq!(texts(&figure, "task/3/2").join(" "), "M3 “to be” lost");
+    assert_eq!(texts(&figure, "task/1/2").join(" "), "M3 “to be” again be: 1 to: 1");
+    assert_eq!(fill(&figure, "task/1/2/3"), fill(&figure, "task/1/3/0"));
 }
 
 #[test]
 fn only_the_committed_attempt_of_a_reduce_task_has_the_counts() {
     let (figure, _) = step("map-reduce/late", 2, PHONE);
-    assert_eq!(texts(&figure, "task/1/3"), ["R1 discarded"]);
-    assert_eq!(texts(&figure, "task/2/3/title"), ["R1 ✓"]);
+    assert_eq!(texts(&figure, "task/1/3").join(" "), "R1 discarded");
+    assert_eq!(texts(&figure, "task/2/3")[0], "R1 ✓");
 }

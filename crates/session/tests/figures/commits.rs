@@ -65,6 +65,6 @@ fn a_saga_runs_from_left_to_right_in_the_order_of_its_steps() {
 #[test]
 fn what_a_reader_saw_is_at_the_step_that_it_saw() {
     let figure = desktop("saga/forward-and-back", 7);
-    assert_eq!(texts(&figure, "seen/1"), ["Meanwhile c1 read x = 3"]);
+    assert_eq!(texts(&figure, "seen/1"), ["c2 read x = 3"]);
     assert_eq!(texts(&figure, "seen/2").concat(), "");
 }

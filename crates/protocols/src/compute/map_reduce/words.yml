@@ -83,7 +83,7 @@ map-reduce.diagram.shuffle: { en: "shuffle", zh: "Shuffle" }
 map-reduce.diagram.reduce: { en: "reduce", zh: "Reduce" }
 map-reduce.diagram.partial: { en: "%{task} so far", zh: "%{task} 部分计数" }
 map-reduce.diagram.uncommitted: { en: "%{task} pending", zh: "%{task} 尚未提交" }
-map-reduce.diagram.again: { en: "%{task} again “%{words}”", zh: "重做 %{task}“%{words}”" }
+map-reduce.diagram.again: { en: "%{task} “%{words}” again", zh: "重做 %{task}“%{words}”" }
 map-reduce.diagram.slow: { en: "%{percent} speed", zh: "速度 %{percent}" }
 map-reduce.diagram.output_lost: { en: "lost", zh: "丢失" }
 map-reduce.diagram.no_job: { en: "No job has been submitted. Enter a text to count its words.", zh: "尚未提交作业。请输入一段文本以统计词频。" }
@@ -97,26 +97,28 @@ map-reduce.diagram.miscounted: { en: "%{task} counts “%{word}” %{count} time
 map-reduce.diagram.split: { en: "%{task} “%{words}”", zh: "%{task}“%{words}”" }
 map-reduce.diagram.committed: { en: "%{task} ✓", zh: "%{task} ✓" }
 map-reduce.diagram.discarded: { en: "%{task} discarded", zh: "%{task} 已丢弃" }
+map-reduce.diagram.for: { en: "for %{task}", zh: "给 %{task}" }
+map-reduce.diagram.again_brief: { en: "%{task} again", zh: "重做 %{task}" }
 
 # Word count
 map-reduce.count-words.title: { en: "Word count", zh: "词频统计" }
 map-reduce.count-words.summary: { en: "Three workers count the words in a sentence by Dickens: map, shuffle, reduce.", zh: "三个工作节点统计狄更斯一句话的词频：Map、Shuffle、Reduce。" }
 map-reduce.count-words.hint: { en: "Under Job, paste your own text. Crash a worker while the job runs.", zh: "在“作业”中粘贴你自己的文本，并在运行途中让一个工作节点崩溃。" }
-map-reduce.count-words.say.mapped: { en: "All six map tasks are complete, with their output stored on the workers. Each of the two reducers now fetches its partition: the shuffle.", zh: "六个 Map 任务都已完成，输出保存在各工作节点上。两个 Reduce 任务现在各自拉取自己的分区，即 Shuffle。" }
-map-reduce.count-words.say.end: { en: "The job completes in 403 ms: “was” occurs four times.", zh: "403 毫秒后完成：“was”出现了四次。" }
+map-reduce.count-words.say.mapped: { en: "All map tasks are complete, with their output stored on the workers. Each reducer now fetches its partition: the shuffle.", zh: "所有 Map 任务都已完成，输出保存在各工作节点上。各个 Reduce 任务现在拉取自己的分区，即 Shuffle。" }
+map-reduce.count-words.say.end: { en: "The job completes in %{time} ms: “was” occurs four times.", zh: "%{time} 毫秒后完成：“was”出现了四次。" }
 
 # Straggler
 map-reduce.last-one.title: { en: "Straggler", zh: "落后任务（straggler）" }
 map-reduce.last-one.summary: { en: "One slow worker delays the whole job while the others are idle.", zh: "一个慢节点拖慢了整个作业，其他工作节点都处于空闲状态。" }
 map-reduce.last-one.hint: { en: "In Parameters, turn on backup tasks from the start.", zh: "在“参数”中启用备份任务并从头应用。" }
-map-reduce.last-one.say.waits: { en: "Five of the six map tasks are complete. The job waits for n4, which is alive but ten times slower.", zh: "六个 Map 任务已完成五个。作业在等待 n4：它仍然在线，但速度只有十分之一。" }
-map-reduce.last-one.say.end: { en: "The job took 1,016 ms. Its slowest task determines the completion time.", zh: "用时 1,016 毫秒。作业的快慢取决于最慢的任务。" }
+map-reduce.last-one.say.waits: { en: "%{count} of the %{maps} map tasks are complete. The job waits for n4, which is alive but ten times slower.", zh: "%{maps} 个 Map 任务已完成 %{count} 个。作业在等待 n4：它仍然在线，但速度只有十分之一。" }
+map-reduce.last-one.say.end: { en: "The job took %{time} ms. Its slowest task determines the completion time.", zh: "用时 %{time} 毫秒。作业的快慢取决于最慢的任务。" }
 
 # Backup tasks
 map-reduce.backup.title: { en: "Backup tasks", zh: "备份任务" }
 map-reduce.backup.summary: { en: "Idle workers speculatively re-execute in-progress tasks, so a straggler no longer delays the job.", zh: "空闲节点推测执行仍在运行的任务，落后任务不再拖慢作业。" }
 map-reduce.backup.hint: { en: "In Rules, turn off committing a reduce task's output only once, apply it from the start, and keep running.", zh: "在“规则”中禁用“输出只提交一次”，从头应用，并继续运行。" }
-map-reduce.backup.say.end: { en: "The job took 397 ms, with 12 attempts for 8 tasks. The master uses the first result of each task.", zh: "用时 397 毫秒，8 个任务共执行了 12 次。每个任务以最先到达的结果为准。" }
+map-reduce.backup.say.end: { en: "The job took %{time} ms, with %{attempts} attempts for %{tasks} tasks. The master uses the first result of each task.", zh: "用时 %{time} 毫秒，%{tasks} 个任务共执行了 %{attempts} 次。每个任务以最先到达的结果为准。" }
 
 # Lost map output
 map-reduce.done-and-lost.title: { en: "Lost map output", zh: "Map 输出丢失" }
@@ -136,7 +138,7 @@ map-reduce.late.say.end: { en: "n1 reports the same result, and the master ignor
 map-reduce.six-words.title: { en: "Map, shuffle, reduce", zh: "Map、Shuffle、Reduce" }
 map-reduce.six-words.summary: { en: "A word count that is small enough to check by hand: three map tasks and two reduce tasks.", zh: "一个可以手工验证的词频统计：三个 Map 任务和两个 Reduce 任务。" }
 map-reduce.six-words.hint: { en: "Crash n3 just after its map task completes. Which task is re-executed?", zh: "在 n3 的 Map 任务刚完成时让它崩溃。哪个任务会重新执行？" }
-map-reduce.six-words.say.split: { en: "The text is cut into three input splits. The master assigns one map task to each worker.", zh: "文本被切成三个输入分片。主控节点给每个工作节点分配一个 Map 任务。" }
+map-reduce.six-words.say.split: { en: "The text is cut into %{maps} input splits. The master assigns one map task to each worker.", zh: "文本被切成 %{maps} 个输入分片。主控节点给每个工作节点分配一个 Map 任务。" }
 map-reduce.six-words.say.mapped: { en: "Each map task has emitted a key–value pair per word. The hash of the word selects the reduce task.", zh: "每个 Map 任务为每个词输出了一个键值对。词的哈希决定它由哪个 Reduce 任务处理。" }
 map-reduce.six-words.say.shuffled: { en: "In the shuffle, each reduce task has fetched its pairs from all map tasks. Both pairs for “to” are now at R2.", zh: "在 Shuffle 阶段，每个 Reduce 任务从所有 Map 任务拉取了自己的键值对。“to”的两个键值对现在都在 R2。" }
 map-reduce.six-words.say.end: { en: "Each reduce task has added up the values of its words: “to” and “be” occur twice.", zh: "每个 Reduce 任务把各词的值相加：“to”和“be”各出现两次。" }
@@ -149,8 +151,8 @@ map-reduce.order.job: { en: "A word count job is submitted to the master", zh: "
 map-reduce.count-and-recover.title: { en: "Word count and re-execution", zh: "词频统计与重新执行" }
 map-reduce.count-and-recover.summary: { en: "An introduction: three workers count six words, first without a failure and then with a crash.", zh: "入门：三个工作节点统计六个词，先是没有故障，然后遇到一次崩溃。" }
 map-reduce.count-and-recover.hint: { en: "Go back to the shuffle, and crash n2. Which tasks run again?", zh: "回到 Shuffle 阶段，让 n2 崩溃。哪些任务会重新执行？" }
-map-reduce.count-and-recover.say.split: { en: "How can three workers count the words of one text? The master cuts it into splits, and assigns each to a worker as a map task.", zh: "三个工作节点如何统计同一段文本的词频？主控节点把它切成分片，每个分片作为一个 Map 任务分给一个工作节点。" }
-map-reduce.count-and-recover.say.map: { en: "Each map task turns its words into pairs, which stay on its worker. A word's hash, shown as its colour, selects a reduce task.", zh: "每个 Map 任务把词变成键值对，存放在本地。词的哈希（以颜色表示）决定它归哪个 Reduce 任务。" }
+map-reduce.count-and-recover.say.split: { en: "How can several workers count the words of one text? The master cuts it into splits, and assigns each to a worker as a map task.", zh: "多个工作节点如何统计同一段文本的词频？主控节点把它切成分片，每个分片作为一个 Map 任务分给一个工作节点。" }
+map-reduce.count-and-recover.say.map: { en: "Each map task has stored a pair per word on its worker. A word's hash, shown as its colour, selects the reduce task, R1 or R2.", zh: "每个 Map 任务把词变成键值对，存放在本地。词的哈希（以颜色表示）决定它归 Reduce 任务 R1 还是 R2。" }
 map-reduce.count-and-recover.say.shuffle: { en: "In the shuffle, R1 and R2 collect the pairs of their colour. All pairs of one word thus meet on one worker.", zh: "在 Shuffle 阶段，R1 和 R2 收集各自颜色的键值对。于是同一个词的键值对都汇集到同一个工作节点。" }
 map-reduce.count-and-recover.say.reduce: { en: "Each reduce task adds up its pairs: “to” and “be” occur twice.", zh: "每个 Reduce 任务把自己的键值对相加：“to”和“be”各出现两次。" }
 map-reduce.count-and-recover.say.crash: { en: "In a second run, n3 crashes and the pairs of M3 are lost. Both reduce tasks wait, or they would count “to” and “be” only once.", zh: "第二次作业中 n3 崩溃，M3 的键值对随之丢失。两个 Reduce 任务都只能等待，否则“to”和“be”只会被计一次。" }

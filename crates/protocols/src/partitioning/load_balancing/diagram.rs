@@ -10,9 +10,9 @@ use crate::blocks::cards::{count_badge, percent_text};
 use crate::blocks::labels::ok;
 use crate::blocks::numbers::saturating_u32;
 use crate::blocks::why::{node_text, number};
-use consistory_kernel::{ChoiceEnum, MS, MessageId, ProcessId, Time, Violation, World};
+use consistory_kernel::{ChoiceEnum, Fate, MS, MessageId, ProcessId, ProcessStatus, Time, Violation, World};
 use consistory_scene::diagram::{
-    Alert, Amount, Arrow, Block, CardDetail, Chip, Diagram, Fan, FanRow, Frame, Label, Queue, Stroke,
+    Alert, Amount, Arrow, Block, CardDetail, Chip, Chips, Diagram, Fan, FanRow, Frame, Label, Stroke,
 };
 use consistory_scene::{Arg, Text, Tone};
 
@@ -88,14 +88,24 @@ impl State<'_> {
     }
 
     fn row(&self, id: ProcessId) -> FanRow {
-        let content = self.queue(id).map_or(Block::of(Chip::plain("").bare()), Block::of);
-        FanRow::new(id, content).tag(self.value(id)).arrow(self.is_selected(id).then_some(Stroke::thick(ACCENT)))
+        let queue = Block::of(self.queue(id));
+        let sent = view::backend(self.world, id).map_or(0, |backend| backend.sent);
+        let sent = Chip::from(count_badge("load-balancing.diagram.assigned_jobs", sent))
+            .or_shorter(count_badge("load-balancing.diagram.assigned", sent))
+            .tone(Tone::Muted);
+        let [count, state] = self.remarks(id);
+        let left = Chips::new(format!("load/{}", id.0), count.clone()).heading(Text::plain(""));
+        let [count, state, sent] = [count, state, Some(sent)].map(Block::cell);
+        let tall = Block::list([queue.clone(), Block::across([left.into(), state.clone(), sent])]);
+        FanRow::new(id, tall.or_abridged(Block::across([state.weight(3), queue.weight(6), count.weight(2)])))
+            .tag(self.value(id).key(format!("tag/{}", id.0)))
+            .arrow(self.is_selected(id).then_some(Stroke::thick(ACCENT)))
     }
 
-    /// Returns the heading of the numbers that the policy compares. One that compares none shows its assignments.
+    /// Returns the heading of the numbers that the policy compares. One that compares none shows the load that it ignores.
     fn quantity(&self) -> &'static str {
         match self.policy {
-            Policy::Random | Policy::RoundRobin | Policy::ConsistentHash => "load-balancing.sent",
+            Policy::Random | Policy::RoundRobin | Policy::ConsistentHash => "load-balancing.diagram.outstanding",
             Policy::Weighted => "load-balancing.diagram.credit",
             Policy::LeastLatency => "load-balancing.diagram.cost",
             Policy::IdleQueue => "load-balancing.diagram.idle_order",
@@ -112,7 +122,7 @@ impl State<'_> {
                 return Chip::new(Text::key("load-balancing.diagram.out")).tone(Tone::Bad).solid();
             }
             (Policy::Random | Policy::RoundRobin | Policy::ConsistentHash, _) => {
-                Chip::plain(balancer.backends[id.index()].sent)
+                Chip::plain(balancer.backends[id.index()].open)
             }
             (Policy::LeastLatency, Some((_, cost))) if cost.unsigned_abs() >= PENALTY => Chip::plain("∞"),
             (Policy::LeastLatency, Some((_, cost))) => Chip::plain(cost / i128::from(PICOSECONDS_PER_MICROSECOND * MS)),
@@ -122,26 +132,49 @@ impl State<'_> {
         if self.is_selected(id) { chip.tone(ACCENT).solid() } else { chip }
     }
 
-    /// Draws a running server's requests: first those in service, then those that wait. Any whose user has given up is red.
-    fn queue(&self, id: ProcessId) -> Option<Queue> {
-        let server = self.world.node(id)?.server()?;
-        let is_abandoned = |job: &Job| !self.world.monitor().open.contains(&job.attempt.0);
-        let tone = |job: &Job, usual| if is_abandoned(job) { Tone::Bad } else { usual };
+    /// Returns the requests that have reached a server but that it has not read, as during a pause.
+    fn unread(&self, id: ProcessId) -> impl Iterator<Item = &Job> {
+        let flights = self.world.flights().filter(move |flight| flight.to == id && flight.fate == Fate::Travelling);
+        flights.filter_map(|flight| match flight.body.message()?.get() {
+            Message::Request(job) if flight.arrives_at < self.world.time() => Some(job),
+            _ => None,
+        })
+    }
+
+    /// Returns the tones of a server's requests: first those in service, then those that wait. Any whose user has given up is red.
+    fn tones(&self, id: ProcessId) -> Vec<Tone> {
+        let Some(server) = self.world.node(id).and_then(Node::server) else { return Vec::new() };
+        let tone =
+            |job: &Job, usual| if self.world.monitor().open.contains(&job.attempt.0) { usual } else { Tone::Bad };
         let in_service = server.serving.values().map(|running| tone(&running.job, Tone::Neutral));
-        let waiting = server.queue.iter().map(|(job, _)| tone(job, view::tone(job)));
-        let tones: Vec<Tone> = in_service.chain(waiting).take(self.scale as usize).collect();
-        let title = count_badge("load-balancing.diagram.waiting", server.queue.len());
-        let mut amount = Amount::new(queue_key(id), title.clone(), self.scale);
-        for run in tones.chunk_by(PartialEq::eq) {
-            amount = amount.solid(saturating_u32(run.len()), run[0]);
-        }
-        let count = match server.queue.len() {
-            0 if tones.is_empty() => Chip::from(Text::key("load-balancing.diagram.idle")).tone(Tone::Muted),
-            0 => Chip::from(Text::key("load-balancing.diagram.busy")).tone(Tone::Muted),
-            count => Chip::from(title).or_shorter(Text::plain(count.to_string())).strong(),
+        let waiting =
+            server.queue.iter().map(|(job, _)| job).chain(self.unread(id)).map(|job| tone(job, view::tone(job)));
+        in_service.chain(waiting).take(self.scale as usize).collect()
+    }
+
+    fn queue(&self, id: ProcessId) -> Amount {
+        let empty = Amount::new(queue_key(id), Text::key("load-balancing.diagram.requests"), self.scale);
+        self.tones(id).chunk_by(PartialEq::eq).fold(empty, |queue, run| queue.solid(saturating_u32(run.len()), run[0]))
+    }
+
+    /// Returns the length of a running server's queue, and what is unusual about the server.
+    fn remarks(&self, id: ProcessId) -> [Option<Chip>; 2] {
+        let Some(server) = self.world.node(id).and_then(Node::server) else { return [None, None] };
+        let tones = self.tones(id);
+        let is_paused = self.world.process(id).is_some_and(|process| process.status == ProcessStatus::Paused);
+        let count = match server.queue.len() + self.unread(id).count() {
+            0 if !is_paused && tones.is_empty() => {
+                Chip::from(Text::key("load-balancing.diagram.idle")).tone(Tone::Muted)
+            }
+            0 if !is_paused => Chip::from(Text::key("load-balancing.diagram.busy")).tone(Tone::Muted),
+            count => Chip::from(count_badge("load-balancing.diagram.waiting", count))
+                .or_shorter(Text::plain(count.to_string()))
+                .strong(),
         };
         let remark = |text, shorter| Chip::from(text).or_shorter(Text::key(shorter)).strong();
-        let remark = if server.speed == 100 {
+        let remark = if is_paused {
+            Some(Chip::from(Text::key("diagram.paused")).tone(Tone::Bad))
+        } else if server.speed == 100 {
             let late = remark(Text::key("load-balancing.diagram.abandoned"), "load-balancing.diagram.late");
             (tones.first() == Some(&Tone::Bad)).then(|| late.tone(Tone::Bad))
         } else {
@@ -149,7 +182,7 @@ impl State<'_> {
             let tone = if server.speed < 100 { Tone::Bad } else { Tone::Neutral };
             Some(remark(percent_text("load-balancing.diagram.speed", server.speed), word).tone(tone))
         };
-        Some(Queue::new(queue_key(id), remark, amount, count))
+        [Some(count), remark]
     }
 
     /// Returns what the users have seen since the start, or the state of their circuit breaker unless it is closed.

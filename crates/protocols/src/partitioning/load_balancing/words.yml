@@ -153,48 +153,51 @@ load-balancing.diagram.slow: { en: "slow", zh: "慢" }
 load-balancing.diagram.fast: { en: "fast", zh: "快" }
 load-balancing.diagram.ms: { en: "%{count} ms job", zh: "%{count} 毫秒" }
 load-balancing.diagram.p99: { en: "p99: %{count} ms", zh: "p99：%{count} 毫秒" }
+load-balancing.diagram.assigned: { en: "got %{count}", zh: "累计 %{count}" }
+load-balancing.diagram.requests: { en: "requests in service and queued", zh: "正在处理和排队的请求" }
+load-balancing.diagram.assigned_jobs: { en: "got %{count} so far", zh: "累计分到 %{count} 个" }
 
 # Round robin with a slow server
 load-balancing.equal-shares.title: { en: "Round robin with a slow server", zh: "轮询与慢服务器" }
 load-balancing.equal-shares.summary: { en: "Round robin gives every server the same number of requests, although one runs at a quarter of the speed.", zh: "轮询给每台服务器分配同样多的请求，但其中一台的速度只有四分之一。" }
 load-balancing.equal-shares.hint: { en: "Try the other policies in Parameters. The Scenario menu also has a side-by-side comparison of policies.", zh: "在“参数”中试试其他策略。“场景”菜单中还有各策略的并排对比。" }
-load-balancing.equal-shares.say.queue: { en: "Round robin ignores server speed. 16 requests are queued, all at n4.", zh: "轮询不考虑服务器的速度。16 个请求在排队，全都在 n4。" }
+load-balancing.equal-shares.say.queue: { en: "Round robin ignores server speed. %{count} requests are queued, all at n4.", zh: "轮询不考虑服务器的速度。%{count} 个请求在排队，全都在 n4。" }
 load-balancing.equal-shares.say.end: { en: "Least connections picks the server with the fewest outstanding requests. n4's queue drains without the balancer knowing its speed.", zh: "改用最少连接后，均衡器选择未完成请求最少的服务器。无须知道 n4 的速度，其队列就逐渐排空。" }
 
 # The power of two choices
 load-balancing.look-at-two.title: { en: "The power of two choices", zh: "两次随机选择（P2C）" }
 load-balancing.look-at-two.summary: { en: "Picking the less loaded of two random servers removes the long queues.", zh: "随机取两台服务器并选择负载较低的一台，即可消除长队列。" }
 load-balancing.look-at-two.hint: { en: "In Parameters, sample three servers: the theoretical response time only falls from 2.6 to 2.0 service times.", zh: "在“参数”中改为采样三台：理论响应时间仅从服务时间的 2.6 倍降到 2.0 倍。" }
-load-balancing.look-at-two.say.random: { en: "The balancer picks at random among 98 servers at 90 percent load. 527 requests are queued while some servers are idle.", zh: "负载为 90％，均衡器在 98 台服务器中随机选择。527 个请求在排队，同时却有服务器空闲。" }
-load-balancing.look-at-two.say.end: { en: "With the better of two random servers, 153 requests are queued. The theoretical response time falls from 10 service times to 2.6.", zh: "每次随机抽取两台服务器，把请求交给负载较轻的一台，排队的请求便只有 153 个。理论上响应时间从 10 倍服务时间降到 2.6 倍。" }
+load-balancing.look-at-two.say.random: { en: "The balancer picks at random among %{servers} servers under high load. %{count} requests are queued while some servers are idle.", zh: "负载很高，均衡器在 %{servers} 台服务器中随机选择。%{count} 个请求在排队，同时却有服务器空闲。" }
+load-balancing.look-at-two.say.end: { en: "With the best of %{choices} random servers, %{count} requests are queued. In theory, two choices at 90 percent load cut the response time from 10 service times to 2.6.", zh: "每次随机抽取 %{choices} 台服务器，把请求交给负载最轻的一台，排队的请求便只有 %{count} 个。理论上，负载为 90％ 时，两个选择可使响应时间从 10 倍服务时间降到 2.6 倍。" }
 
 # Stale load information
 load-balancing.old-news.title: { en: "Stale load information", zh: "过时的负载信息" }
 load-balancing.old-news.summary: { en: "Stale load information causes herd behaviour: requests all go to the server that was last seen idle.", zh: "过时的负载信息引发羊群效应：请求都涌向此前空闲的服务器。" }
 load-balancing.old-news.hint: { en: "In Parameters, choose “power of two (d) choices” or even “random”, and press “Apply from the start”.", zh: "在“参数”中改选“两次（d 次）随机选择”，甚至“随机”，再点“从头应用”。" }
-load-balancing.old-news.say.end: { en: "Load information is updated every %{interval} ms, and between updates the balancer keeps picking the same servers. One queue has reached 55 requests.", zh: "负载信息每 %{interval} 毫秒更新一次，其间均衡器一直选择同样的服务器。其中一个队列曾达到 55 个请求。" }
+load-balancing.old-news.say.end: { en: "Load information is updated every %{interval} ms, and between updates the balancer keeps picking the same servers. One queue has reached %{count} requests.", zh: "负载信息每 %{interval} 毫秒更新一次，其间均衡器一直选择同样的服务器。其中一个队列曾达到 %{count} 个请求。" }
 
 # Retry storm
 load-balancing.retry-storm.title: { en: "Retry storm", zh: "重试风暴" }
 load-balancing.retry-storm.summary: { en: "Retries keep the servers overloaded long after a short burst: a metastable failure.", zh: "短暂的突发过后，重试使服务器持续过载，即亚稳态故障（metastable failure）。" }
 load-balancing.retry-storm.hint: { en: "In Parameters, set a retry budget of 10 percent or a circuit breaker, and press “Apply from the start”. Which helps?", zh: "在“参数”中设置 10％ 的重试预算或熔断，再点“从头应用”。哪个有用？" }
-load-balancing.retry-storm.say.burst: { en: "A burst of 40 requests has arrived. The queueing delay now exceeds the timeout, so users send each request three times.", zh: "40 个请求同时到达。排队时间已超过超时时间，于是用户把每个请求发送三次。" }
-load-balancing.retry-storm.say.stuck: { en: "Long after the burst, 162 requests are queued. The servers are busy with requests that have already timed out, so the system cannot recover by itself.", zh: "突发早已结束，仍有 162 个请求在排队。服务器忙于处理已超时的请求，系统无法自行恢复。" }
+load-balancing.retry-storm.say.burst: { en: "A burst of 40 requests has arrived. The queueing delay now exceeds the timeout, so users send each request again.", zh: "40 个请求同时到达。排队时间已超过超时时间，于是用户把每个请求重复发送。" }
+load-balancing.retry-storm.say.stuck: { en: "Long after the burst, %{count} requests are queued. The servers are busy with requests that have already timed out, so the system cannot recover by itself.", zh: "突发早已结束，仍有 %{count} 个请求在排队。服务器忙于处理已超时的请求，系统无法自行恢复。" }
 load-balancing.retry-storm.say.end: { en: "With load shedding, servers reject requests that they could not serve in time. Rejections cost nothing, so the queues drain.", zh: "启用负载丢弃（load shedding）后，服务器拒绝来不及处理的请求。拒绝没有开销，队列随之排空。" }
 
 # Health checks and slow start
 load-balancing.crash.title: { en: "Health checks and slow start", zh: "健康检查与慢启动" }
 load-balancing.crash.summary: { en: "Retries hide a server crash from users until health checks detect it.", zh: "在健康检查发现服务器崩溃之前，重试使用户感知不到故障。" }
 load-balancing.crash.hint: { en: "In Parameters, eject servers after two consecutive failures, and press “Apply from the start”.", zh: "在“参数”中改为连续失败两次即剔除，再点“从头应用”。" }
-load-balancing.crash.say.out: { en: "n2 has failed two health checks, so the balancer stops using it. Requests already sent to n2 time out and are retried.", zh: "n2 两次健康检查未通过，不再分到请求。已发给它的请求会超时并重试。" }
-load-balancing.crash.say.end: { en: "n2 restarted cold, and slow start increased its share gradually. There were 5 retries and no failed requests.", zh: "n2 重启后尚未预热，慢启动逐步增加它的份额。共重试 5 次，没有请求失败。" }
+load-balancing.crash.say.out: { en: "n2 has failed two health checks, so the balancer stops using it. The jobs already sent to n2 time out and are retried.", zh: "n2 两次健康检查未通过，不再分到请求。已发给它的请求会超时并重试。" }
+load-balancing.crash.say.end: { en: "n2 restarted cold, and slow start increased its share gradually. There were %{count} retries and no failed requests.", zh: "n2 重启后尚未预热，慢启动逐步增加它的份额。共重试 %{count} 次，没有请求失败。" }
 
 # Cascading failure
 load-balancing.cure-that-kills.title: { en: "Cascading failure", zh: "级联故障" }
 load-balancing.cure-that-kills.summary: { en: "Health checks mistake overloaded servers for failed ones until none is left in service.", zh: "健康检查把过载的服务器误判为故障，直到全部被摘除。" }
 load-balancing.cure-that-kills.hint: { en: "In Parameters, turn health checks off or set the panic threshold to 50 percent, and press “Apply from the start”. No request fails.", zh: "在“参数”中关闭健康检查，或把恐慌阈值设为 50％，再点“从头应用”。没有请求失败。" }
-load-balancing.cure-that-kills.say.first: { en: "n4 runs at half speed and answers health checks too late, so the balancer takes it out of service. The load needs 3.2 servers: there were 3.5, and now there are 3.", zh: "n4 以半速运行，未能及时响应健康检查，被均衡器摘除。负载需要 3.2 台服务器：原有 3.5 台，现在只剩 3 台。" }
-load-balancing.cure-that-kills.say.end: { en: "The other servers' queues grew until they failed their health checks too. All four are running, but the balancer rejects requests.", zh: "其余服务器的队列变长，也未能通过健康检查。四台服务器都在运行，均衡器却在拒绝请求。" }
+load-balancing.cure-that-kills.say.first: { en: "n4 runs at half speed and answers health checks too late, so the balancer takes it out of service. The others must now carry its share too.", zh: "n4 以半速运行，未能及时响应健康检查，被均衡器摘除。它的那份负载现在也要由其余服务器承担。" }
+load-balancing.cure-that-kills.say.end: { en: "The other servers' queues grew until they failed their health checks too. All are running, but the balancer rejects requests.", zh: "其余服务器的队列变长，也未能通过健康检查。所有服务器都在运行，均衡器却在拒绝请求。" }
 load-balancing.says.unanswered: { en: "Pending requests", zh: "未完成的请求" }
 load-balancing.says.affinity_permille: { en: "Hot key affinity (usual server chosen)", zh: "热点键命中其常用服务器的比例" }
 
@@ -216,8 +219,8 @@ load-balancing.setting.budget: { en: "No effect: no request is retried or hedged
 load-balancing.slow-server.title: { en: "Round robin or least connections", zh: "轮询还是最少连接" }
 load-balancing.slow-server.summary: { en: "An introduction: round robin overloads a slow server, and least connections avoids it.", zh: "入门：轮询会使慢服务器过载，最少连接则会避开它。" }
 load-balancing.slow-server.hint: { en: "Set the policy back to least connections, and watch the queue of n4.", zh: "把策略改回最少连接，观察 n4 的队列。" }
-load-balancing.slow-server.say.servers: { en: "The balancer gives each job to one server. A server works on one at a time, the dark block, while the rest queue.", zh: "均衡器把每个请求交给一台服务器。服务器一次只处理一个（深色方块），其余的排队。" }
+load-balancing.slow-server.say.servers: { en: "The balancer gives each job to one server. A dark block is a job that the server works on, and the blue ones queue behind it.", zh: "均衡器把每个请求交给一台服务器。深色方块是正在处理的请求，蓝色的在它后面排队。" }
 load-balancing.slow-server.say.fewest: { en: "With least connections, the balancer counts each server's outstanding jobs. It picks the lowest count, here that of n1.", zh: "使用最少连接时，均衡器统计每台服务器未完成的请求，并选择最少的一台，这里是 n1。" }
-load-balancing.slow-server.say.slow: { en: "n4 runs at a quarter of its speed, so its count falls slowly and it is rarely picked. Its queue is still only 2.", zh: "n4 的速度只有四分之一，它的计数下降得慢，因此很少被选中。它的队列长度仍然只有 2。" }
-load-balancing.slow-server.say.turn: { en: "Now the balancer uses round robin, which ignores the queues. n4 gets every fourth job, although it has 6 queued.", zh: "现在均衡器改用轮询，不再看队列。n4 已有 6 个请求在排队，却仍会分到四分之一的请求。" }
-load-balancing.slow-server.say.end: { en: "The queue of n4 has grown to 16, so the users see a higher tail latency (p99). Try it: set the policy back to least connections.", zh: "n4 的队列长度已达 16，用户的尾延迟（p99）随之上升。试一试：把策略改回最少连接。" }
+load-balancing.slow-server.say.slow: { en: "n4 slows to a quarter of its speed. It gets fewer jobs, so its queue stays short, and 99 percent of all jobs (p99) take under 100 ms.", zh: "n4 的速度降到四分之一。它分到的请求变少，队列依然很短，99％ 的请求（p99）用时不到 100 毫秒。" }
+load-balancing.slow-server.say.turn: { en: "Now the balancer uses round robin, which ignores the counts. It is the turn of n4, so the job joins its long queue.", zh: "现在均衡器改用轮询，不再理会这些计数。轮到了 n4，请求就排进它的长队。" }
+load-balancing.slow-server.say.end: { en: "The queue of n4 keeps growing, and the p99 of the users has risen from under 100 ms to over 200 ms. Try least connections again.", zh: "n4 的队列不断变长，用户的 p99 从不到 100 毫秒升到了 200 毫秒以上。试试改回最少连接。" }

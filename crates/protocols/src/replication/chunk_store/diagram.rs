@@ -7,9 +7,7 @@ use crate::blocks::control_nodes::{MASTER, servers};
 use crate::blocks::labels::{named, named_list};
 use crate::blocks::why::{node_text, number};
 use consistory_kernel::{ProcessId, Violation, World};
-use consistory_scene::diagram::{
-    Alert, Arrow, Block, CardDetail, Chip, ChipRow, Diagram, Fan, FanRow, Frame, Label, Stroke,
-};
+use consistory_scene::diagram::{Alert, Arrow, Block, CardDetail, Chip, Diagram, Fan, FanRow, Frame, Label, Stroke};
 use consistory_scene::{Arg, Text, Tone};
 use core::ops::RangeInclusive;
 
@@ -19,7 +17,7 @@ const COLUMNS_MAX: usize = 48;
 const ORIGINAL: Tone = Tone::Epoch(1);
 pub(super) const COPY: Tone = Tone::Good;
 
-/// A replica that is being copied.
+/// A replica that is being copied, or whose copy has been ordered.
 struct Transfer {
     chunk: u32,
     from: ProcessId,
@@ -47,15 +45,19 @@ pub(super) fn diagram(world: &World<ChunkStore>) -> Diagram {
     } else {
         Text::key("chunk-store.role.master")
     };
-    let beside = Block::of(Frame::card(MASTER, Block::of(Label::new(role)).width(9)));
+    let dead: Vec<ProcessId> = members.iter().copied().filter(|id| state.is_declared_dead(*id)).collect();
+    let verdict = match dead[..] {
+        [] => Text::plain(""),
+        [id] => node_text("chunk-store.diagram.dead", id),
+        _ => count_badge("chunk-store.diagram.several_dead", dead.len()),
+    };
+    let lines = Block::list([Label::new(role), Label::heading(verdict).tone(Tone::Bad)]);
+    let beside = Block::of(Frame::card(MASTER, lines.width(11).weight(0)));
     let above = Block::row([beside.clone().weight(0), Block::space(0, 0).weight(1)]);
-    let mut fan = Fan::new(MASTER, beside, above, members.into_iter().map(|id| state.row(id, &chunks)))
-        .heading(ChipRow::new(chunks.iter().map(|chunk| Some(state.count(*chunk)))));
-    for &Transfer { chunk, from, to } in &state.transfers {
-        fan.transfer(from, to, [from, to].map(|id| replica_key(id, chunk)));
-    }
+    let fan = Fan::new(MASTER, beside, above, members.into_iter().map(|id| state.row(id, &chunks)))
+        .heading(Block::across(chunks.iter().map(|chunk| Block::cell(state.count(*chunk)))));
     let arrows = state.transfers.iter().map(|&Transfer { chunk, from, to }| {
-        Arrow::new(replica_key(from, chunk), replica_key(to, chunk), Stroke::thick(COPY))
+        Arrow::new(replica_key(from, chunk), replica_key(to, chunk), Stroke::thick(COPY)).carrying(from, to)
     });
     let heartbeats = world.flights().filter(|flight| flight.to == MASTER).map(|flight| flight.id);
     let (sentence, tone) = state.note();
@@ -74,6 +76,7 @@ fn transfers(world: &World<ChunkStore>) -> Vec<Transfer> {
     });
     let in_flight = world.flights().filter_map(|flight| match flight.body.message()?.get::<Message>() {
         Message::Chunk(chunk) => Some(Transfer { chunk: *chunk, from: flight.from, to: flight.to }),
+        &Message::Repair { chunk, to } => Some(Transfer { chunk, from: flight.to, to }),
         _ => None,
     });
     sending.chain(in_flight).collect()
@@ -97,6 +100,10 @@ impl State<'_> {
         (0..self.world.config().chunks).filter(|chunk| range.contains(&self.counts(*chunk)[1])).collect()
     }
 
+    fn is_declared_dead(&self, id: ProcessId) -> bool {
+        self.world.node(MASTER).and_then(Node::master).is_some_and(|master| master.silence.is_dead(id))
+    }
+
     fn held(&self, id: ProcessId) -> impl Iterator<Item = u32> {
         self.world.node(id).and_then(Node::server).into_iter().flat_map(|server| server.held.iter().copied())
     }
@@ -118,16 +125,21 @@ impl State<'_> {
 
     fn row(&self, id: ProcessId, chunks: &[u32]) -> FanRow {
         let tiles = chunks.iter().map(|chunk| Some(self.replica(id, *chunk)?.key(replica_key(id, *chunk))));
-        let has_order = self.world.flights().any(|flight| flight.from == MASTER && flight.to == id);
-        FanRow::new(id, ChipRow::new(tiles))
-            .arrow(has_order.then_some(Stroke::thick(Tone::Neutral)))
+        let stroke = if self.is_declared_dead(id) {
+            Some(Stroke::thin(Tone::Bad).dashed())
+        } else {
+            let has_order = self.world.flights().any(|flight| flight.from == MASTER && flight.to == id);
+            has_order.then_some(Stroke::thin(Tone::Neutral))
+        };
+        FanRow::new(id, Block::across(tiles.map(Block::cell)))
+            .arrow(stroke)
             .group(count_badge("chunk-store.rack", racks::rack(self.world.config(), id)))
     }
 
     /// Returns a server's replica of a chunk, if it has one, is about to get one, or has lost its original one with its disk.
     fn replica(&self, id: ProcessId, chunk: u32) -> Option<Chip> {
-        let name = count_badge("chunk-store.diagram.name", chunk + 1);
-        let chip = Chip::new(name.clone()).or_shorter(Text::plain((chunk + 1).to_string()));
+        let labelled = |key| Chip::new(count_badge(key, chunk + 1)).or_shorter(Text::plain((chunk + 1).to_string()));
+        let chip = labelled("chunk-store.diagram.name");
         let is_original = self.world.config().initial_chunks[id.index()].contains(&chunk);
         let [stored, served] = self.counts(chunk);
         let Some(running) = self.world.node(id).and_then(Node::server) else {
@@ -141,14 +153,9 @@ impl State<'_> {
             let title = node_text("chunk-store.diagram.incoming", transfer.from).with("chunk", number(chunk + 1));
             return Some(chip.tone(COPY).dashed().title(title));
         }
-        let new = || {
-            Chip::new(count_badge("chunk-store.diagram.new", chunk + 1))
-                .or_shorter(Text::plain(format!("+{}", chunk + 1)))
-        };
-        let chip = if is_original { chip.tone(ORIGINAL) } else { new().tone(COPY) }.named(name);
+        let chip = if is_original { chip.tone(ORIGINAL) } else { labelled("chunk-store.diagram.new").tone(COPY) };
         let chip = if served == 1 && self.target > 1 { chip.tone(Tone::Bad) } else { chip };
-        let recedes = is_original && served >= self.target && self.world.monitor().under_replicated > 0;
-        Some(if recedes { chip.tinted() } else { chip.solid() })
+        Some(chip.solid().named(count_badge("chunk-store.diagram.name", chunk + 1)))
     }
 
     /// Returns the number of chunks whose available replicas are all in one rack.

@@ -149,13 +149,19 @@ isolation.diagram.exclusive: { en: "T%{txn}: %{key} exclusive", zh: "T%{txn}：%
 isolation.diagram.gap: { en: "T%{txn}: gap (%{low}, %{high})", zh: "T%{txn}：间隙 (%{low}, %{high})" }
 isolation.diagram.predicate: { en: "T%{txn}: has read %{keys}", zh: "T%{txn}：已读 %{keys}" }
 isolation.diagram.waits: { en: "needs a lock of T%{txn}", zh: "需要 T%{txn} 的锁" }
-isolation.diagram.edge: { en: "%{reason}: T%{txn} before %{to}", zh: "%{reason}：T%{txn} 先于 %{to}" }
 isolation.diagram.rolled_back: { en: "rolled back", zh: "已回滚" }
 isolation.diagram.waited: { en: "waited", zh: "曾等待" }
 isolation.diagram.writer: { en: "by T%{txn}", zh: "T%{txn} 写入" }
 isolation.diagram.see: { en: "%{transactions} see", zh: "%{transactions} 看到" }
 isolation.diagram.readers: { en: "%{count} see it", zh: "%{count} 个看到" }
 isolation.diagram.resumes: { en: "… resumes", zh: "… 继续执行" }
+isolation.diagram.rows: { en: "%{count} rows", zh: "%{count} 行" }
+isolation.diagram.unseen: { en: "not in T%{txn}'s snapshot", zh: "不在 T%{txn} 的快照中" }
+isolation.diagram.write_read: { en: "T%{txn} wrote it (wr)", zh: "由 T%{txn} 写入（wr）" }
+isolation.diagram.write_write: { en: "T%{txn} wrote first (ww)", zh: "T%{txn} 先写（ww）" }
+isolation.diagram.read_write: { en: "T%{txn} read first (rw)", zh: "T%{txn} 先读（rw）" }
+isolation.diagram.versions: { en: "Versions of %{key}", zh: "%{key} 的版本" }
+isolation.diagram.initial: { en: "initial", zh: "初始值" }
 
 # Lost update
 isolation.lost-update.title: { en: "Lost update", zh: "丢失更新" }
@@ -297,10 +303,10 @@ isolation.two-terminals.say.start: { en: "The table has x = 10 and y = 20. Press
 # Two deposits
 isolation.two-deposits.title: { en: "Two concurrent deposits", zh: "两笔并发存款" }
 isolation.two-deposits.summary: { en: "An introduction: read committed loses one of two deposits, and repeatable read detects the conflict.", zh: "入门：读已提交会丢失两笔存款中的一笔，可重复读则能发现冲突。" }
-isolation.two-deposits.hint: { en: "In Parameters, choose MySQL. Does its repeatable read stop T4 too?", zh: "在“参数”中选择 MySQL。它的可重复读也会阻止 T4 吗？" }
+isolation.two-deposits.hint: { en: "In Parameters, choose MySQL. Does its repeatable read stop T2 too?", zh: "在“参数”中选择 MySQL。它的可重复读也会阻止 T2 吗？" }
 isolation.two-deposits.say.read: { en: "T1 wants to deposit 10 into account x, and T2 wants to deposit 20. Both read a balance of 100.", zh: "T1 要向账户 x 存入 10，T2 要存入 20。两者读到的余额都是 100。" }
 isolation.two-deposits.say.version: { en: "T1 writes 110 as a new version of x. It is not committed yet, so T2 still sees 100.", zh: "T1 把 110 写成 x 的新版本。该版本尚未提交，所以 T2 看到的仍是 100。" }
 isolation.two-deposits.say.wait: { en: "T2 tries to write 120. T1 has locked the row, so T2 waits.", zh: "T2 想写入 120。T1 已锁定这一行，所以 T2 只能等待。" }
-isolation.two-deposits.say.lost: { en: "Both commit, and x is 120 instead of 130. T2 read before T1 wrote, but wrote after it: no serial order gives this result.", zh: "两者都提交了，x 却是 120 而不是 130。T2 的读在 T1 的写之前，写却在其后：任何串行顺序都得不到这个结果。" }
-isolation.two-deposits.say.snapshot: { en: "Now the same deposits run at repeatable read. T3 commits 130, but T4 keeps its snapshot and still sees 120.", zh: "现在以可重复读执行同样的两笔存款。T3 提交了 130，而 T4 保留自己的快照，看到的仍是 120。" }
-isolation.two-deposits.say.abort: { en: "T4 may not overwrite a version that it cannot see, so it is aborted and must retry. Try MySQL in Parameters: does it stop T4 too?", zh: "T4 不能覆盖自己看不到的版本，因此被中止，只能重试。试试在“参数”中改用 MySQL：它也会阻止 T4 吗？" }
+isolation.two-deposits.say.abort: { en: "T1 commits 110, which is not in the snapshot of T2. Overwriting it would lose a deposit, so repeatable read aborts T2.", zh: "T1 提交了 110，它不在 T2 的快照中。覆盖它会丢失一笔存款，所以可重复读中止了 T2。" }
+isolation.two-deposits.say.retry: { en: "The client retries as T3, with a new snapshot. It reads 110 and writes 130, so both deposits count.", zh: "客户端以 T3 重试，得到新的快照。它读到 110，写入 130，两笔存款都已入账。" }
+isolation.two-deposits.say.lost: { en: "At read committed, two more such deposits give 150 instead of 160: T5 overwrites T4. Try MySQL in Parameters: does it abort T2?", zh: "在读已提交下再存这样两笔，结果是 150 而不是 160：T5 覆盖了 T4 的写入。试试在“参数”中改用 MySQL：它会中止 T2 吗？" }

@@ -4,7 +4,6 @@ use super::coordinator::{Phase, placement};
 use super::participant::StepStatus;
 use super::{COORDINATOR, Saga};
 use crate::api::diagram::DiagramContext;
-use crate::blocks::kv::Key;
 use crate::transactions::atomic_commit::op::{Action, Reply, Transaction};
 use consistory_kernel::{Map, ProcessId, World};
 
@@ -135,32 +134,6 @@ impl<'a> Trace<'a> {
             confirm: progress(has(Kind::Confirmed) || status == Some(StepStatus::Done), false, Phase::Confirming),
             undo: progress(is_undone, has(Kind::UndoFailed), Phase::Backward),
         }
-    }
-
-    /// Returns the values that a key has had since the transaction began, ending with `current`. Only additions can be
-    /// traced back, so after a write this is the current value alone.
-    pub(super) fn values(&self, node: ProcessId, key: Key, current: i64) -> Vec<i64> {
-        let mut values = vec![current];
-        for event in self.events.iter().rev().filter(|event| event.node == node) {
-            let direction: i64 = match event.kind {
-                Kind::Executed | Kind::Confirmed => -1,
-                Kind::Compensated => 1,
-                _ => continue,
-            };
-            let Some(request) = self.requests.get(&event.txn) else { return vec![current] };
-            let mut value = values[values.len() - 1];
-            for action in request.op.actions().iter().filter(|action| action.key() == key) {
-                match action {
-                    Action::Add(_, by) => value = value.wrapping_add(by.wrapping_mul(direction)),
-                    Action::Write(..) => return vec![current],
-                    Action::Read(_) => {}
-                }
-            }
-            values.push(value);
-        }
-        values.dedup();
-        values.reverse();
-        values
     }
 
     /// Returns the latest transaction that used a key which this one changes at `node`, preferring one that was not

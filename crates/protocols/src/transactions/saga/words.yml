@@ -42,10 +42,8 @@ saga.diagram.try: { en: "Try %{actions}", zh: "Try %{actions}" }
 saga.diagram.no_step: { en: "no step", zh: "没有步骤" }
 saga.diagram.no_data: { en: "no data", zh: "无数据" }
 saga.diagram.reserved: { en: "%{value}, %{change} reserved", zh: "%{value}，已预留 %{change}" }
-saga.diagram.read: { en: "Meanwhile %{client} read %{actions}", zh: "其间 %{client} 读到 %{actions}" }
-saga.diagram.ran: { en: "Meanwhile %{client} committed %{actions}", zh: "其间 %{client} 提交了 %{actions}" }
-saga.diagram.runs: { en: "Meanwhile %{client} runs %{actions}", zh: "其间 %{client} 在执行 %{actions}" }
-saga.diagram.refused: { en: "Meanwhile %{client} was refused %{actions}", zh: "其间 %{client} 的 %{actions} 被拒绝" }
+saga.diagram.read: { en: "%{client} read %{actions}", zh: "%{client} 读到 %{actions}" }
+saga.diagram.refused: { en: "%{client}: %{actions} ✗", zh: "%{client}：%{actions} ✗" }
 saga.diagram.dirty: { en: "no isolation", zh: "没有隔离" }
 saga.diagram.note.empty: { en: "No transaction has started recently.", zh: "最近没有事务。" }
 saga.diagram.note.starting: { en: "T%{id} has begun, and none of its steps has run yet.", zh: "T%{id} 已开始，尚未执行任何步骤。" }
@@ -66,8 +64,6 @@ saga.diagram.not_undone: { en: "T%{id} was rolled back, but its step at %{node} 
 saga.diagram.wrong_values: { en: "after a step of T%{id}, %{node}'s values are not those that the steps in effect produce.", zh: "执行 T%{id} 的步骤之后，%{node} 的值与已生效步骤应得的结果不符。" }
 saga.diagram.stray: { en: "%{node} executed a step of T%{id} after T%{id} had ended.", zh: "T%{id} 结束之后，%{node} 仍执行了它的步骤。" }
 saga.diagram.used: { en: "%{client}: %{actions}", zh: "%{client}：%{actions}" }
-saga.diagram.refused_brief: { en: "%{client}: %{actions} ✗", zh: "%{client}：%{actions} ✗" }
-saga.diagram.read_brief: { en: "%{client} read %{actions}", zh: "%{client} 读到 %{actions}" }
 
 # What is explained
 saga.says.do: { en: "Runs a saga step, which commits immediately, or a TCC Try, which only reserves.", zh: "执行 Saga 步骤（立即提交）或 TCC 的 Try（仅预留资源）。" }
@@ -181,11 +177,11 @@ saga.seen-and-undone.say.end: { en: "y is 0 again. c2 has read a value from a tr
 
 saga.forward-and-back.title: { en: "Steps and compensations", zh: "步骤与补偿" }
 saga.forward-and-back.summary: { en: "An introduction: the third step fails, so the first two are compensated, but a reader has already seen one.", zh: "入门：第三步失败，前两步被补偿，但其中一步已被读到。" }
-saga.forward-and-back.hint: { en: "In Parameters, switch to TCC and choose “Apply from the start”. What does c1 read?", zh: "在“参数”中改用 TCC，并从头运行。c1 读到了什么？" }
-saga.forward-and-back.say.problem: { en: "Transaction T1 pays 3 to x and 2 to y, out of z. To hold no locks across all three nodes, a saga runs one step at a time.", zh: "事务 T1 从 z 向 x 支付 3、向 y 支付 2。为了不同时锁住所有三个节点，saga 每次只执行一步。" }
+saga.forward-and-back.hint: { en: "In Parameters, switch to TCC and choose “Apply from the start”. What does c2 read?", zh: "在“参数”中改用 TCC，并从头运行。c2 读到了什么？" }
+saga.forward-and-back.say.problem: { en: "Transaction T1 pays 3 to x and 2 to y, out of z. To hold no locks across nodes, a saga runs one step at a time.", zh: "事务 T1 从 z 向 x 支付 3、向 y 支付 2。为了不同时锁住多个节点，saga 每次只执行一步。" }
 saga.forward-and-back.say.first: { en: "Each step commits on its own. x is already 3, although the later steps may still fail.", zh: "每一步都单独提交。x 已经是 3，而后面的步骤仍可能失败。" }
-saga.forward-and-back.say.read: { en: "rm2 commits too. Meanwhile c1 reads x, and since nothing is locked, rm1 returns the 3 of the unfinished payment.", zh: "rm2 也提交了。其间 c1 读取 x；由于没有锁，rm1 返回了这笔未完成的付款写入的 3。" }
+saga.forward-and-back.say.read: { en: "rm2 commits too. Meanwhile c2 reads x, and since nothing is locked, rm1 returns the 3 of the unfinished payment.", zh: "rm2 也提交了。其间 c2 读取 x；由于没有锁，rm1 返回了这笔未完成的付款写入的 3。" }
 saga.forward-and-back.say.rejected: { en: "z is 0 and cannot pay 5, so rm3 rejects the last step.", zh: "z 是 0，付不出 5，因此 rm3 拒绝了最后一步。" }
 saga.forward-and-back.say.undo: { en: "Stopping here would create 5 out of nothing. So tm sends Undo for every committed step, the latest first.", zh: "就此停下会凭空多出 5。因此 tm 为每个已提交的步骤发送 Undo，从最近的一步开始。" }
 saga.forward-and-back.say.compensated: { en: "A compensation is a new transaction with the opposite effect. rm2 has subtracted its 2 again, and rm1 is next.", zh: "补偿是一个效果相反的新事务。rm2 已把 2 减了回去，下一个是 rm1。" }
-saga.forward-and-back.say.done: { en: "All values are back at 0, but c1 saw a payment that never happened. Try TCC in Parameters: what does c1 read then?", zh: "所有值都回到了 0，但 c1 看到了一笔并未发生的付款。试试在“参数”中改用 TCC：c1 会读到什么？" }
+saga.forward-and-back.say.done: { en: "All values are back at 0, but c2 saw a payment that never happened. Try TCC in Parameters: what does c2 read then?", zh: "所有值都回到了 0，但 c2 看到了一笔并未发生的付款。试试在“参数”中改用 TCC：c2 会读到什么？" }

@@ -10,9 +10,7 @@ use crate::blocks::control_nodes::{MASTER, servers};
 use crate::blocks::labels::{named, named_list, plain_list};
 use crate::blocks::why::{comma_list, node_text, number};
 use consistory_kernel::{Map, ProcessId, Violation, World};
-use consistory_scene::diagram::{
-    Alert, Block, CardDetail, Chip, ChipRow, Chips, Diagram, Fan, FanRow, Frame, Stroke, Tasks,
-};
+use consistory_scene::diagram::{Alert, Block, CardDetail, Chip, Diagram, Fan, FanRow, Frame, Stroke};
 use consistory_scene::{Arg, Text, Tone};
 use flow::Flow;
 
@@ -20,6 +18,8 @@ use flow::Flow;
 const NAMED_MAX: usize = 8;
 /// With more workers than this, each has one line.
 const TALL_ROWS_MAX: u16 = 6;
+/// The greatest number of tasks above each other in a row.
+const STACKED_MAX: usize = 3;
 /// The hues of reduce tasks.
 const HUES: [u8; 4] = [0, 4, 2, 1];
 
@@ -42,23 +42,18 @@ pub(super) fn diagram(world: &World<MapReduce>) -> Option<Diagram> {
             Message::Done(..) | Message::Submit(_) | Message::Speed(_) => {}
         }
     }
-    let splits = splits(&flow);
-    let lines = splits.iter().map(|chip| Block::of(ChipRow::new([Some(chip.clone())])).height(1));
-    let beside = Block::list([heading("map-reduce.diagram.splits")].into_iter().chain(lines));
+    let splits = splits(&flow).into_iter().map(|chip| Block::cell(chip).height(1));
+    let beside = Block::list([heading("map-reduce.diagram.splits")].into_iter().chain(splits.clone()));
     let beside = Frame::card(MASTER, beside.width(11).weight(0));
-    let above = Frame::card(MASTER, Block::of(ChipRow::new(splits.into_iter().map(Some))).width(40));
+    let above = Frame::card(MASTER, Block::across(splits).width(40));
     let is_crowded = world.node_count() - 1 > TALL_ROWS_MAX;
-    let sized = |tasks: Tasks| if is_crowded { Block::of(tasks).height(1) } else { tasks.into() };
     let rows = servers(world.node_count()).map(|id| {
-        let [maps, reduces] = flow.tasks(id, assigned.get(&id).copied());
-        let content = stages(sized(maps), Block::space(0, 0), sized(reduces));
-        FanRow::new(id, content).arrow(assigned.contains_key(&id).then_some(Stroke::thick(Tone::Neutral)))
+        let [maps, reduces] = flow.tasks(id, assigned.get(&id).copied()).map(|tasks| latest(tasks, is_crowded));
+        let content = stages([maps, Block::cell(None), reduces]).height(if is_crowded { 1 } else { 2 });
+        FanRow::new(id, content).arrow(assigned.contains_key(&id).then_some(Stroke::thin(Tone::Neutral)))
     });
-    let headings = stages(
-        heading("map-reduce.diagram.map"),
-        heading("map-reduce.diagram.shuffle"),
-        heading("map-reduce.diagram.reduce"),
-    );
+    let headings =
+        stages(["map-reduce.diagram.map", "map-reduce.diagram.shuffle", "map-reduce.diagram.reduce"].map(heading));
     let fan = Fan::new(MASTER, beside.into(), above.into(), rows).heading(headings);
     let (sentence, tone) = note(world);
     let diagram = Diagram::new(fan).cards(CardDetail::Name).without_badges();
@@ -66,11 +61,23 @@ pub(super) fn diagram(world: &World<MapReduce>) -> Option<Diagram> {
 }
 
 fn heading(key: &'static str) -> Block {
-    Chips::new(key, []).heading(Text::key(key)).into()
+    Block::cell(Chip::from(Text::key(key)).tone(Tone::Muted))
 }
 
-fn stages(map: Block, shuffle: Block, reduce: Block) -> Block {
-    Block::row([map.width(12).weight(3), shuffle.width(6).weight(0), reduce.width(9)])
+fn stages([map, shuffle, reduce]: [Block; 3]) -> Block {
+    Block::across([map.weight(9), shuffle.weight(3), reduce.weight(4)])
+}
+
+/// Stacks a worker's last tasks, below the number of the others.
+fn latest(mut tasks: Vec<Block>, is_crowded: bool) -> Block {
+    if is_crowded {
+        return Block::down(tasks.pop());
+    }
+    if tasks.len() > STACKED_MAX {
+        let hidden = tasks.len() + 1 - STACKED_MAX;
+        tasks.splice(..hidden, [Block::cell(Chip::plain(format!("+{hidden}")).bare().tone(Tone::Muted))]);
+    }
+    Block::down(tasks)
 }
 
 /// Returns the input splits from the first that is not mapped: dashed until it is, and red if its output is lost.
@@ -162,9 +169,8 @@ pub(super) fn message_label(config: &Config, message: &Message) -> Option<Text> 
     let name = message.look().name;
     Some(match message {
         Message::Done(attempt, Outcome::Missing(_)) => named("Failed", config.name(attempt.task)),
-        Message::Assign(attempt, _) | Message::Done(attempt, _) | Message::Release(attempt) => {
-            named(name, config.name(attempt.task))
-        }
+        Message::Assign(attempt, _) => Text::plain(config.name(attempt.task).to_string()),
+        Message::Done(attempt, _) | Message::Release(attempt) => named(name, config.name(attempt.task)),
         Message::Fetch(_, tasks) => named_list(name, tasks.iter().map(|task| config.name(*task))),
         Message::Part(_, parts) => {
             let counts = parts.iter().flat_map(|(_, counts)| counts.iter());

@@ -3,19 +3,23 @@
 use super::sql::sql;
 use super::{name, tone};
 use crate::api::diagram::DiagramContext;
+use crate::blocks::cards::count_badge;
 use crate::blocks::kv::Key;
 use crate::transactions::isolation::database::Database;
 use crate::transactions::isolation::dependencies::{Dependency, Edge};
+use crate::transactions::isolation::op::Error;
 use crate::transactions::isolation::statement::{Action, Statement};
 use crate::transactions::isolation::terminals::{Finding, LINES_MAX, Line, Outcome, Row, Status};
 use crate::transactions::isolation::why::txn_text;
 use crate::transactions::isolation::{DATABASE, Isolation, TxnId, properties};
 use consistory_kernel::{ChoiceEnum, ProcessId, World};
 use consistory_scene::diagram::{Chip, Schedule, ScheduleLine, Stroke};
-use consistory_scene::{Arg, Text, Tone};
+use consistory_scene::{Text, Tone};
 
 /// The number of clients whose statements are shown.
 const COLUMNS_MAX: usize = 4;
+/// The greatest number of rows that a result lists.
+const RESULTS_MAX: usize = 3;
 /// The least number of lines for which there is room.
 const LINES_MIN: usize = 8;
 
@@ -35,8 +39,7 @@ pub(super) fn schedule(cx: &DiagramContext<'_, Isolation>) -> Schedule {
             continue;
         };
         let status = match terminal.status {
-            Status::Open => terminal.level.choice().label,
-            Status::Committed => "diagram.response.committed",
+            Status::Open | Status::Committed => terminal.level.choice().label,
             Status::Aborted(_) => "isolation.diagram.rolled_back",
         };
         schedule.column(client, name(terminal.txn), tone(terminal.txn), Text::key(status));
@@ -47,7 +50,31 @@ pub(super) fn schedule(cx: &DiagramContext<'_, Isolation>) -> Schedule {
         let tone = if terminals.edges.contains(edge) { Tone::Bad } else { tone(edge.from) };
         schedule.link(from, to, Stroke::thick(tone), label(edge).tone(tone));
     }
+    for (index, line) in lines.iter().enumerate() {
+        if let Some(write) = unseen_write(&lines[..index], line) {
+            let label = Chip::from(txn_text("isolation.diagram.unseen", line.txn)).or_shorter(Text::plain("ww"));
+            schedule.link(write, index, Stroke::thick(Tone::Bad), label.strong().tone(Tone::Bad));
+        }
+    }
     schedule
+}
+
+/// Returns the index of the committed write because of which a line reports a concurrent update.
+fn unseen_write(earlier: &[&Line], line: &Line) -> Option<usize> {
+    if line.outcome != Outcome::Error(Error::ConcurrentUpdate) {
+        return None;
+    }
+    let has_committed = |txn| earlier.iter().any(|other| other.txn == txn && other.statement == Statement::Commit);
+    earlier.iter().rposition(|other| {
+        let Outcome::Rows(rows) = &other.outcome else { return false };
+        is_write(other.statement)
+            && has_committed(other.txn)
+            && rows.iter().any(|row| is_about(line.statement, row.key))
+    })
+}
+
+fn is_write(statement: Statement) -> bool {
+    !matches!(statement, Statement::Scan(action, _) if action.is_read())
 }
 
 fn line(line: &Line) -> ScheduleLine {
@@ -78,6 +105,9 @@ fn results(statement: Statement, rows: &[Row]) -> Vec<Chip> {
         Statement::Begin(_) | Statement::Rollback => Vec::new(),
         Statement::Commit => vec![Chip::plain("✓").bare().strong().tone(Tone::Good)],
         Statement::Scan(..) if rows.is_empty() => vec![Chip::plain("∅")],
+        Statement::Scan(..) if rows.len() > RESULTS_MAX => {
+            vec![Chip::new(count_badge("isolation.diagram.rows", rows.len()))]
+        }
         Statement::Scan(..) | Statement::Insert(_) => rows.iter().map(value).collect(),
     }
 }
@@ -105,8 +135,7 @@ fn ends(lines: &[&Line], &Edge { from, to, dependency, key }: &Edge) -> Option<[
     let last = |txn: TxnId, test: &dyn Fn(&Line) -> bool| lines.iter().rposition(|line| line.txn == txn && test(line));
     let has_run = |line: &Line| matches!(line.outcome, Outcome::Rows(_));
     let reads = |line: &Line| matches!(line.statement, Statement::Scan(..)) && covers(line, key);
-    let writes =
-        |line: &Line| !matches!(line.statement, Statement::Scan(action, _) if action.is_read()) && covers(line, key);
+    let writes = |line: &Line| is_write(line.statement) && covers(line, key);
     let locks =
         |line: &Line| has_run(line) && !matches!(line.statement, Statement::Scan(Action::Read, _)) && covers(line, key);
     Some(match dependency {
@@ -125,8 +154,11 @@ fn ends(lines: &[&Line], &Edge { from, to, dependency, key }: &Edge) -> Option<[
 
 /// Returns whether a line shows a statement about a key.
 fn covers(line: &Line, key: Key) -> bool {
-    match line.statement {
-        _ if matches!(line.outcome, Outcome::Error(_)) => false,
+    !matches!(line.outcome, Outcome::Error(_)) && is_about(line.statement, key)
+}
+
+fn is_about(statement: Statement, key: Key) -> bool {
+    match statement {
         Statement::Scan(_, filter) => filter.keys.contains(key),
         Statement::Insert(insert) => insert.key == key,
         Statement::Begin(_) | Statement::Commit | Statement::Rollback => false,
@@ -134,12 +166,14 @@ fn covers(line: &Line, key: Key) -> bool {
 }
 
 fn label(edge: &Edge) -> Chip {
-    let kind = match edge.dependency {
-        Dependency::WriteRead => "wr",
-        Dependency::WriteWrite => "ww",
-        Dependency::ReadWrite | Dependency::Phantom => "rw",
-        Dependency::Waits => return Chip::from(txn_text("isolation.diagram.waits", edge.to)).strong(),
+    let (key, kind) = match edge.dependency {
+        Dependency::WriteRead => ("isolation.diagram.write_read", "wr"),
+        Dependency::WriteWrite => ("isolation.diagram.write_write", "ww"),
+        Dependency::ReadWrite | Dependency::Phantom => ("isolation.diagram.read_write", "rw"),
+        Dependency::Waits => {
+            let holder = txn_text("isolation.diagram.locked", edge.to);
+            return Chip::from(txn_text("isolation.diagram.waits", edge.to)).or_shorter(holder).strong();
+        }
     };
-    let text = txn_text("isolation.diagram.edge", edge.from).with("to", Arg::Plain(name(edge.to)));
-    Chip::from(text.with("reason", Arg::Plain(kind.to_owned()))).or_shorter(Text::plain(kind)).strong()
+    Chip::from(txn_text(key, edge.from)).or_shorter(Text::plain(kind)).strong()
 }

@@ -1,14 +1,12 @@
 //! A statement in SQL, on a table `t` with the key `k` and the value `v`.
 
 use crate::transactions::isolation::statement::{Action, Condition, Filter, Insert, Keys, Mode, Statement};
-use consistory_kernel::ChoiceEnum;
 
 pub(super) fn sql(statement: Statement) -> String {
     match statement {
-        Statement::Begin(Some(level)) => {
-            format!("BEGIN ISOLATION LEVEL {}", level.choice().name.replace('-', " ").to_ascii_uppercase())
-        }
-        Statement::Begin(None) | Statement::Commit | Statement::Rollback => statement.to_string().to_ascii_uppercase(),
+        // The heading of the column has the level.
+        Statement::Begin(_) => "BEGIN".to_owned(),
+        Statement::Commit | Statement::Rollback => statement.to_string().to_ascii_uppercase(),
         Statement::Insert(Insert { key, value, is_upsert }) => {
             format!("{} INTO t VALUES ('{key}',{value})", if is_upsert { "UPSERT" } else { "INSERT" })
         }

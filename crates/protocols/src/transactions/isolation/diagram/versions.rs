@@ -18,8 +18,6 @@ use core::cmp::Reverse;
 
 /// The number of rows that are shown: those that were written last.
 const ROWS_MAX: usize = 3;
-/// The width, in digits, from which a row has a margin at its right.
-const ROOMY: u16 = 46;
 
 /// Returns the card, and the arrows from each version to the next.
 pub(super) fn card(cx: &DiagramContext<'_, Isolation>) -> (Block, Vec<Arrow>) {
@@ -39,21 +37,25 @@ pub(super) fn card(cx: &DiagramContext<'_, Isolation>) -> (Block, Vec<Arrow>) {
     let mut arrows = Vec::new();
     let mut rows: Vec<Block> =
         keys.iter().map(|key| row(cx.world.config().engine, database, *key, &mut arrows)).collect();
-    rows.resize(reserved.max(keys.len()), blank());
+    rows.resize(reserved.max(keys.len()), headed(Chip::plain("").bare(), None, Vec::new()));
     rows.push(other_locks(database, &keys).omitted(database.table.chains.len() - keys.len()).into());
-    (
-        Frame::card(DATABASE, Block::column(rows.clone()).or_abridged(Block::list(rows)).width(37).weight(0)).into(),
-        arrows,
-    )
+    (Frame::card(DATABASE, Block::list(rows).width(36).weight(0)).into(), arrows)
 }
 
-/// Returns a chip above a label.
+/// Returns a chip above a label, with room for an arrow at each side.
 fn place(chip: Chip, label: Label) -> Block {
-    Block::list([Block::of(chip.clone().large()).or_abridged(chip), label.into()]).width(6)
+    let chip = Block::of(chip.clone().large()).or_abridged(chip);
+    Block::list([Block::across([Block::cell(None), chip.weight(8), Block::cell(None)]), label.into()])
 }
 
-fn blank() -> Block {
-    place(Chip::plain("").bare(), Label::heading(Text::plain("")))
+/// Puts a row's name and the holder of its exclusive lock above its versions, or beside them if space is short.
+fn headed(name: Chip, holder: Option<TxnId>, mut versions: Vec<Block>) -> Block {
+    versions.resize(VERSIONS_KEPT, place(Chip::plain("").bare(), Label::heading(Text::plain(""))));
+    let versions = Block::across(versions);
+    let lock = holder.map(|txn| Chip::from(txn_text("isolation.diagram.locked", txn)).strong().tone(tone(txn)));
+    let above = Block::across([Some(name.clone()), lock.clone(), None].map(Block::cell)).height(1);
+    let beside = Block::down([Some(name), lock].map(Block::cell)).weight(2);
+    Block::list([above, versions.clone()]).or_abridged(Block::across([beside, versions.weight(5)]))
 }
 
 fn row(engine: Engine, database: &Database, key: Key, arrows: &mut Vec<Arrow>) -> Block {
@@ -75,11 +77,10 @@ fn row(engine: Engine, database: &Database, key: Key, arrows: &mut Vec<Arrow>) -
     shown.truncate(VERSIONS_KEPT);
     shown.sort_by_key(|version| version.number);
     arrows.extend(shown.windows(2).map(|pair| Arrow::new(version_key(pair[0]), version_key(pair[1]), Stroke::FAINT)));
-    let mut places: Vec<Block> = shown.iter().map(|own| version(own, &readers_of(own))).collect();
-    places.resize(VERSIONS_KEPT, blank());
-    let heading = Chip::plain(key).bare().strong().key(format!("row/{key}"));
-    places.insert(0, place(heading, row_lock(database, key)));
-    Block::either(Block::row(places.iter().cloned().chain([Block::space(0, 0)])).width(ROOMY), Block::row(places))
+    let name = Chip::from(Text::key("isolation.diagram.versions").with("key", key.fact().into()));
+    let name = name.or_shorter(Text::plain(key.to_string())).strong().key(format!("row/{key}"));
+    let lock = database.locks.granted.iter().find(|lock| lock.resource == Resource::Row(key, Mode::Exclusive));
+    headed(name, lock.map(|lock| lock.owner), shown.iter().map(|own| version(own, &readers_of(own))).collect())
 }
 
 fn version_key(version: &Version) -> String {
@@ -90,7 +91,8 @@ fn version(version: &Version, readers: &[TxnId]) -> Block {
     let chip = Chip::plain(value_text(version.value)).tone(tone(version.writer)).key(version_key(version));
     let chip = chip.title(Text::plain(version_text(version)));
     let label = match readers {
-        [] => about("isolation.diagram.writer", version.writer).tone(Tone::Muted),
+        [] if version.writer == 0 => Label::heading(Text::key("isolation.diagram.initial")).tone(Tone::Muted),
+        [] => about("isolation.diagram.writer", version.writer),
         [txn] => about("isolation.diagram.sees", *txn),
         _ => several_readers(readers),
     };
@@ -98,21 +100,19 @@ fn version(version: &Version, readers: &[TxnId]) -> Block {
 }
 
 fn several_readers(txns: &[TxnId]) -> Label {
-    let text = Text::key("isolation.diagram.see").with("transactions", comma_list(txns.iter().copied().map(name)));
-    Label::heading(text).or_shorter(count_badge("isolation.diagram.readers", txns.len()))
+    let names = comma_list(txns.iter().copied().map(name));
+    // Two names of one digit always fit.
+    let shorter = if matches!(txns, [0..10, 0..10]) {
+        Text::key("plain").with("text", names.clone())
+    } else {
+        count_badge("isolation.diagram.readers", txns.len())
+    };
+    Label::heading(Text::key("isolation.diagram.see").with("transactions", names)).or_shorter(shorter)
 }
 
 /// Returns a text about a transaction in its colour, or only its name if that is too long.
 fn about(key: &'static str, txn: TxnId) -> Label {
     Label::heading(txn_text(key, txn)).or_shorter(Text::plain(name(txn))).tone(tone(txn))
-}
-
-/// Says who holds the exclusive lock on a row.
-fn row_lock(database: &Database, key: Key) -> Label {
-    match database.locks.granted.iter().find(|lock| lock.resource == Resource::Row(key, Mode::Exclusive)) {
-        Some(lock) => about("isolation.diagram.locked", lock.owner),
-        None => Label::heading(Text::plain("")),
-    }
 }
 
 /// Lists the locks that the rows with these keys do not show.

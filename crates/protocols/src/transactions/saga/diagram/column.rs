@@ -1,4 +1,4 @@
-//! A participant's column: its value, its step, what another transaction saw, and the compensation.
+//! A participant's column: its value, its step and the compensation, and what another transaction saw there.
 
 use super::{STEP_TONE, UNDO_TONE, step_key, undo_key};
 use crate::ClientOp;
@@ -12,15 +12,12 @@ use crate::transactions::saga::step_names::StepName;
 use crate::transactions::saga::trace::{Bystander, Progress, Step, Trace};
 use crate::transactions::saga::{Saga, Style};
 use consistory_kernel::{ProcessId, World};
-use consistory_scene::diagram::{Block, Chip, Frame};
+use consistory_scene::diagram::{Amount, Arrow, Block, Chip, Frame, Stroke};
 use consistory_scene::figure::Font;
 use consistory_scene::{Arg, Text, Tone};
 
-/// The number of characters of a step that a narrow column has room for, and of a value after the word "read".
+/// The number of characters of a step that a narrow column has room for.
 const BRIEF_LENGTH: usize = 8;
-const READ_LENGTH: usize = 6;
-/// The number of values in the history of a key.
-const VALUES_MAX: usize = 3;
 
 /// The size of a participant's column, in digits.
 #[derive(Clone, Copy)]
@@ -31,8 +28,14 @@ pub(super) struct Size {
     pub(super) is_large: bool,
 }
 
-/// Draws a participant's card, and below it in the order of time its step, what others saw, and how the step ended.
-pub(super) fn participant(world: &World<Saga>, trace: Option<&Trace<'_>>, id: ProcessId, size: Size) -> Block {
+/// Draws a participant's card, and below it in the order of time its step and how the step ended.
+pub(super) fn participant(
+    world: &World<Saga>,
+    trace: Option<&Trace<'_>>,
+    id: ProcessId,
+    size: Size,
+    scale: u32,
+) -> Block {
     let step = trace.and_then(|trace| (1..).zip(&trace.steps).find(|(_, step)| step.node == id));
     let blank = || Chip::plain("").bare();
     let [forward, ending] = match (step, trace, StepName::of(world, id)) {
@@ -46,15 +49,17 @@ pub(super) fn participant(world: &World<Saga>, trace: Option<&Trace<'_>>, id: Pr
     } else {
         ending
     };
-    let sized =
-        |chip: Chip| if size.is_large { Block::of(chip.clone().large()).or_slim(chip) } else { Block::of(chip) };
-    let value = balance(world, trace, id, step.map(|(_, step)| step)).key(format!("value/{}", id.0));
-    let seen = trace.and_then(|trace| trace.bystander(id)).map_or_else(blank, |other| meanwhile(world, id, other));
+    let sized = |chip: Chip| {
+        let full = if size.is_large { chip.clone().large().into() } else { Block::cell(chip.clone()).height(1) };
+        full.or_slim(chip)
+    };
+    let account = Account::of(world, trace, id);
+    let value = balance(world, id, account).key(format!("value/{}", id.0));
+    let state = Block::list([Block::of(value.clone().large()), units(id, account, scale).into()]).or_abridged(value);
     let column = Block::column([
-        Frame::card(id, sized(value).width(size.width - 2)).into(),
-        Block::space(0, 1).or_abridged(Block::space(0, 0)),
+        Frame::card(id, state.width(size.width - 2).weight(0)).into(),
         sized(forward.key(step_key(id))),
-        seen.key(format!("seen/{}", id.0)).into(),
+        Block::cell(None),
         sized(ending.key(undo_key(id))),
     ]);
     column.width(names_width(world, size).max(size.width))
@@ -133,29 +138,65 @@ fn tcc_step(world: &World<Saga>, step: &Step, phase: Phase) -> [Chip; 2] {
     [forward_chip(world, Text::key("saga.diagram.try"), step), ending]
 }
 
-/// Shows the values that the step's key has had since the transaction began, or else the participant's first key.
-fn balance(world: &World<Saga>, trace: Option<&Trace<'_>>, id: ProcessId, step: Option<&Step>) -> Chip {
-    let nothing = || Chip::from(Text::key("saga.diagram.no_data")).tone(Tone::Muted);
-    let Some(stored) = world.disk(id).map(|disk| &disk.participant.values) else { return nothing() };
-    let own = step.and_then(|step| step.actions.iter().min_by_key(|action| !action.changes()));
-    let key: Option<Key> = own.map(|action| action.key()).or_else(|| stored.keys().next().copied());
-    let Some(key) = key else { return nothing() };
-    let current = stored.get(&key).copied().unwrap_or(0);
-    let values = trace.map_or_else(|| vec![current], |trace| trace.values(id, key, current));
-    let recent: Vec<String> = values[values.len().saturating_sub(VALUES_MAX)..].iter().copied().map(signed).collect();
+/// The key of a participant's step, or else its first key.
+#[derive(Clone, Copy)]
+pub(super) struct Account {
+    key: Key,
+    value: i64,
+    /// What the step has taken, has yet to add, or had added until it was undone.
+    missing: u32,
+}
+
+impl Account {
+    pub(super) fn of(world: &World<Saga>, trace: Option<&Trace<'_>>, id: ProcessId) -> Option<Self> {
+        let stored = &world.disk(id)?.participant.values;
+        let step = trace.and_then(|trace| trace.steps.iter().find(|step| step.node == id));
+        let own = step.and_then(|step| step.actions.iter().min_by_key(|action| !action.changes()));
+        let key = own.map(|action| action.key()).or_else(|| stored.keys().next().copied())?;
+        let value = stored.get(&key).copied().unwrap_or(0);
+        let is_applied = step.is_some_and(|step| match world.config().style {
+            Style::Saga => step.forward == Progress::Done && step.undo != Progress::Done,
+            Style::Tcc => step.confirm == Progress::Done,
+        });
+        let missing = match own {
+            Some(Action::Add(_, by)) if value >= 0 && is_applied == by.is_negative() => length(*by),
+            _ => 0,
+        };
+        Some(Self { key, value, missing })
+    }
+
+    /// Returns the number of its solid and dashed units.
+    pub(super) fn extent(self) -> u32 {
+        length(self.value).saturating_add(self.missing)
+    }
+}
+
+fn length(value: i64) -> u32 {
+    u32::try_from(value.unsigned_abs()).unwrap_or(u32::MAX)
+}
+
+/// Draws a value as a length, followed by the missing units.
+fn units(id: ProcessId, account: Option<Account>, scale: u32) -> Amount {
+    let value = account.map_or(0, |account| account.value);
+    Amount::new(format!("units/{}", id.0), Text::plain(signed(value)), scale)
+        .solid(length(value), if value < 0 { Tone::Bad } else { STEP_TONE })
+        .pending(account.map_or(0, |account| account.missing), Tone::Muted)
+}
+
+/// Shows a key's value and its reservations.
+fn balance(world: &World<Saga>, id: ProcessId, account: Option<Account>) -> Chip {
+    let Some(Account { key, value: current, .. }) = account else {
+        return Chip::from(Text::key("saga.diagram.no_data")).tone(Tone::Muted);
+    };
     let brief = format!("{key} = {}", signed(current));
     let chip = if let Some(change) = reserved(world, id, key) {
-        let text = Text::key("saga.diagram.reserved").with("value", Arg::Plain(brief.clone()));
+        let text = Text::key("saga.diagram.reserved").with("value", Arg::Plain(brief));
         Chip::new(text.with("change", Arg::Plain(change.clone())))
             .or_shorter(Text::plain(format!("{} ({change})", signed(current))))
     } else {
-        Chip::plain(format!("{key} = {}", recent.join(" → "))).or_shorter(Text::plain(brief))
+        Chip::plain(brief)
     };
-    match current {
-        ..0 => chip.tone(Tone::Bad).solid(),
-        0 => chip,
-        1.. => chip.tone(STEP_TONE).solid(),
-    }
+    chip.bare().strong().tone(if current < 0 { Tone::Bad } else { Tone::Neutral })
 }
 
 /// Returns the change of a key that all transactions together have reserved.
@@ -172,8 +213,11 @@ fn reserved(world: &World<Saga>, id: ProcessId, key: Key) -> Option<String> {
     sum.map(|sum| format!("{sum:+}").replace('-', "−"))
 }
 
-/// Says what another transaction did at a participant while this one was open.
-fn meanwhile(world: &World<Saga>, id: ProcessId, Bystander { request, is_dirty }: Bystander<'_>) -> Chip {
+/// Connects a participant to another client that used its key while the transaction was open. The line is red if the client
+/// saw a step that is now undone.
+pub(super) fn meanwhile(world: &World<Saga>, trace: &Trace<'_>, step: &Step) -> Option<Arrow> {
+    let id = step.node;
+    let Bystander { request, is_dirty } = trace.bystander(id)?;
     let is_here = |action: &Action| placement(world.node_count()).holder(action.key()) == id;
     let actions: Vec<Action> = request.op.actions().iter().copied().filter(is_here).collect();
     let reads = request.op.actions().iter().filter(|action| !action.changes());
@@ -183,22 +227,16 @@ fn meanwhile(world: &World<Saga>, id: ProcessId, Bystander { request, is_dirty }
                 "saga.diagram.read",
                 Arg::Plain(format!("{} = {}", action.key(), value.map_or("∅".to_owned(), signed))),
             ),
-            None => ("saga.diagram.ran", actions_text(&actions, BRIEF_LENGTH)),
+            None => ("saga.diagram.used", actions_text(&actions, BRIEF_LENGTH)),
         },
         Some(Reply::Aborted) => ("saga.diagram.refused", actions_text(&actions, BRIEF_LENGTH)),
-        None => ("saga.diagram.runs", actions_text(&actions, BRIEF_LENGTH)),
+        None => ("saga.diagram.used", actions_text(&actions, BRIEF_LENGTH)),
     };
-    let text = |key| Text::key(key).with("client", Arg::Process(request.client)).with("actions", detail.clone());
-    let is_refused = request.reply == Some(&Reply::Aborted);
-    let has_read = request.reply.is_some() && actions.iter().any(|action| !action.changes());
-    let is_short = matches!(&detail, Arg::Plain(detail) if detail.chars().count() <= READ_LENGTH);
-    let brief = text(match (is_refused, has_read && is_short) {
-        (true, _) => "saga.diagram.refused_brief",
-        (false, true) => "saga.diagram.read_brief",
-        (false, false) => "saga.diagram.used",
-    });
-    let chip = Chip::new(text(key)).or_shorter(brief).tone(Tone::Client);
-    if is_dirty { chip.solid().title(Text::key("saga.diagram.dirty")) } else { chip }
+    let tone = if is_dirty && step.undo == Progress::Done { Tone::Bad } else { Tone::Client };
+    let text = Text::key(key).with("client", Arg::Process(request.client)).with("actions", detail);
+    let label = Chip::new(text).tone(tone).key(format!("seen/{}", id.0));
+    let label = if is_dirty { label.strong().title(Text::key("saga.diagram.dirty")) } else { label };
+    Some(Arrow::new(id, request.client, Stroke::thin(tone).dashed()).headless().label(label))
 }
 
 fn signed(value: i64) -> String {

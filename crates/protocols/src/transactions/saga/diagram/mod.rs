@@ -12,7 +12,7 @@ use crate::api::diagram::DiagramContext;
 use crate::blocks::labels::{named, named_list, named_text};
 use crate::blocks::why::{names, number};
 use crate::transactions::atomic_commit::op::{actions_label, values_text};
-use column::{Size, participant};
+use column::{Account, Size, meanwhile, participant};
 use consistory_kernel::{ProcessId, Violation, World};
 use consistory_scene::diagram::{Alert, Arrow, Block, CardDetail, Chip, Diagram, Frame, Stroke};
 use consistory_scene::{Arg, Text, Tone};
@@ -39,8 +39,10 @@ pub(super) fn diagram(cx: &DiagramContext<'_, Saga>) -> Diagram {
     let order = &cx.end().monitor().longest_chain.0;
     let mut holders: Vec<ProcessId> = placement(world.node_count()).holders().collect();
     holders.sort_by_key(|id| order.iter().position(|other| other == id).unwrap_or(usize::MAX));
+    let scale = holders.iter().filter_map(|id| Account::of(world, trace, *id)).map(Account::extent).fold(1, u32::max);
     let row = |size: Size| {
-        let columns = holders.iter().flat_map(|id| [Block::space(size.gap, 0), participant(world, trace, *id, size)]);
+        let columns =
+            holders.iter().flat_map(|id| [Block::space(size.gap, 0), participant(world, trace, *id, size, scale)]);
         Block::row(columns.skip(1))
     };
     let summary = Block::of(summary(trace)).width(MEDIUM.width);
@@ -49,27 +51,30 @@ pub(super) fn diagram(cx: &DiagramContext<'_, Saga>) -> Diagram {
     } else {
         Frame::card(COORDINATOR, summary)
     };
-    let clients: Vec<ProcessId> = cx.clients().collect();
+    // The later client is usually the one that sees the first step, so it is at the left.
+    let mut clients: Vec<ProcessId> = cx.clients().collect();
+    clients.reverse();
     let root = Block::column([
         among_clients(coordinator.into(), &clients),
         Block::message_room(0),
-        Block::either(
-            row(WIDE),
-            Block::either(row(MEDIUM), row(Size { is_large: world.config().steps.is_empty(), ..NARROW })),
-        ),
+        Block::either(row(WIDE), Block::either(row(MEDIUM), row(NARROW))),
     ]);
     let diagram = Diagram::new(root).cards(CardDetail::Name).without_badges();
     let Some(trace) = trace else { return diagram.note(Text::key("saga.diagram.note.empty")) };
     let arrows = if holders.len() <= CHAINED_MAX { chain(trace, &holders, world.config().style) } else { Vec::new() };
-    diagram.arrows(arrows).note(note(world, trace))
+    let other = trace.steps.iter().find_map(|step| meanwhile(world, trace, step));
+    diagram.arrows(arrows).arrows(other).note(note(world, trace))
 }
 
 /// Places the coordinator between its clients, or below them if there is no room for that.
 fn among_clients(coordinator: Block, clients: &[ProcessId]) -> Block {
     let spread = || Block::space(1, 0).weight(1);
     let coordinator = Block::row([spread(), coordinator.weight(0), spread()]);
-    let stacked =
-        Block::column([Block::clients(), Block::space(0, 1).or_slim(Block::space(0, 0)), coordinator.clone()]);
+    let stacked = Block::column([
+        Block::processes(clients.iter().copied()),
+        Block::space(0, 1).or_slim(Block::space(0, 0)),
+        coordinator.clone(),
+    ]);
     if clients.len() > CLIENTS_BESIDE_MAX {
         return stacked;
     }

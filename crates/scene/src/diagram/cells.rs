@@ -1,0 +1,103 @@
+//! Blocks that divide a given space among their parts, and chips that adapt to their part.
+
+use super::Chip;
+use super::block::{Block, Element};
+use crate::Rect;
+use crate::figure::canvas::{CHARACTER, Canvas, Sizing, as_length};
+use crate::figure::drawing::Align;
+
+/// The least height of a line with a text, the height that a cell reserves, and the least with a large text.
+const LINE_MIN: f64 = 14.0;
+const HEIGHT: f64 = 18.0;
+const LARGE_HEIGHT_MIN: f64 = 30.0;
+/// A part grows to at most this multiple of the height that it reserves.
+const GROWTH_MAX: f64 = 2.3;
+/// The gap between two lines, and the greatest between two columns.
+const GAP: f64 = 2.0;
+const GAP_MAX: f64 = 8.0;
+
+impl Block {
+    /// Divides the width among blocks by their weights, so that lines with the same weights are aligned. It never wraps.
+    /// The blocks must not place processes.
+    pub fn across(blocks: impl IntoIterator<Item = impl Into<Self>>) -> Self {
+        Self::new(Division { parts: blocks.into_iter().map(Into::into).collect(), is_stacked: false })
+    }
+
+    /// Divides the height equally among blocks, or [the width](Self::across) if they would get less than a line each.
+    pub fn down(blocks: impl IntoIterator<Item = impl Into<Self>>) -> Self {
+        Self::new(Division { parts: blocks.into_iter().map(Into::into).collect(), is_stacked: true })
+    }
+
+    /// Makes a chip fill its space, with the largest text that fits. If none does, the text is the tooltip of the box.
+    pub fn cell(chip: impl Into<Option<Chip>>) -> Self {
+        Self::new(Cell(chip.into()))
+    }
+}
+
+#[derive(Debug, PartialEq)]
+struct Division {
+    parts: Vec<Block>,
+    is_stacked: bool,
+}
+
+impl Element for Division {
+    fn width(&self, sizing: &Sizing<'_>) -> f64 {
+        self.parts.iter().map(|part| part.preferred_width(sizing)).sum()
+    }
+
+    fn height(&self, sizing: &Sizing<'_>, width: f64) -> f64 {
+        let tallest = self.parts.iter().map(|part| part.least_height(sizing, width)).fold(0.0, f64::max);
+        if self.is_stacked { tallest * as_length(self.parts.len()) } else { tallest }
+    }
+
+    fn paint(&self, canvas: &mut Canvas<'_>, rect: Rect) {
+        let sizing = canvas.sizing;
+        let rect = Rect { height: rect.height.min(GROWTH_MAX * self.height(&sizing, rect.width)), ..rect };
+        let line = rect.height / as_length(self.parts.len().max(1));
+        let unit = rect.width / self.parts.iter().map(|part| part.share(&sizing)).sum::<f64>().max(1.0);
+        let mut at = rect.corner();
+        for part in &self.parts {
+            if self.is_stacked && line >= LINE_MIN {
+                let gap = if line >= 3.0 * LINE_MIN { GAP_MAX - GAP } else { 0.0 };
+                part.paint(canvas, Rect::from_top_left(at.x, at.y + gap / 2.0, rect.width, line - gap));
+                at.y += line;
+            } else {
+                let width = unit * part.share(&sizing);
+                part.paint(canvas, Rect::from_top_left(at.x, at.y, width, rect.height));
+                at.x += width;
+            }
+        }
+    }
+}
+
+#[derive(Debug, PartialEq)]
+struct Cell(Option<Chip>);
+
+impl Element for Cell {
+    fn width(&self, _: &Sizing<'_>) -> f64 {
+        CHARACTER
+    }
+
+    fn height(&self, _: &Sizing<'_>, _: f64) -> f64 {
+        HEIGHT
+    }
+
+    fn paint(&self, canvas: &mut Canvas<'_>, rect: Rect) {
+        let Some(chip) = &self.0 else { return };
+        let width = (rect.width - (rect.width / 10.0).clamp(GAP, GAP_MAX)).max(1.0);
+        let height = rect.height.min(GROWTH_MAX * HEIGHT) - GAP;
+        let large = chip.clone().large();
+        // The full text in small type says more than the shorter one in large type.
+        let is_full = chip.natural_width(canvas) <= width;
+        let large_width = if is_full { large.natural_width(canvas) } else { large.short_width(canvas) };
+        let sized = if !chip.is_bare() && rect.height >= LARGE_HEIGHT_MIN && large_width <= width {
+            large
+        } else if chip.least_width(canvas).min(chip.short_width(canvas)) <= width {
+            chip.clone()
+        } else {
+            chip.without_text()
+        };
+        sized.paint(canvas, "cell", Rect { width, height, ..rect }, Align::Middle);
+        canvas.describe(chip.describe(canvas));
+    }
+}

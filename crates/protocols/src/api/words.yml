@@ -104,6 +104,7 @@ diagram.paused: { en: "paused", zh: "暂停" }
 diagram.crashed: { en: "crashed", zh: "崩溃" }
 diagram.writes: { en: "write %{text}", zh: "写 %{text}" }
 diagram.has_read: { en: "read %{text}", zh: "读到 %{text}" }
+diagram.milliseconds: { en: "%{count} ms", zh: "%{count} 毫秒" }
 diagram.now: { en: "now", zh: "现在" }
 diagram.log.committed: { en: "The leader has committed up to index %{index}. That entry is stored on %{nodes}; a quorum is %{quorum}.", zh: "领导者已提交至索引 %{index}。该条目存储在 %{nodes} 上；法定人数为 %{quorum}。" }
 diagram.log.commit: { en: "commit index %{index}", zh: "提交索引 %{index}" }

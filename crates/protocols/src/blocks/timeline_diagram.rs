@@ -22,13 +22,14 @@ const NARROWEST: u16 = 28;
 /// How often a diagram with a moving present is redrawn.
 pub(crate) const REDRAW_INTERVAL: Option<Time> = Some(MS);
 
-/// Creates a diagram whose lanes hold all state. `draw` gets the most time to show: `length`, or less on a phone.
+/// Creates a [`lanes_diagram`] along time. `draw` gets the most time to show: `length`, or less on a phone.
 pub(crate) fn timeline_diagram(length: Time, draw: &dyn Fn(Time) -> Block) -> Diagram {
-    Diagram::new(draw(length).or_slim(draw(length * 3 / 5)))
-        .cards(CardDetail::Name)
-        .without_badges()
-        .slim_below(WIDE)
-        .narrowest(NARROWEST)
+    lanes_diagram(draw(length).or_slim(draw(length * 3 / 5)))
+}
+
+/// Creates a diagram whose lanes hold all state.
+pub(crate) fn lanes_diagram(lanes: Block) -> Diagram {
+    Diagram::new(lanes).cards(CardDetail::Name).without_badges().slim_below(WIDE).narrowest(NARROWEST)
 }
 
 /// The steps that a diagram can look back on.
@@ -74,16 +75,12 @@ impl<'a> History<'a> {
         self.notes.iter().filter(move |note| note.key == key)
     }
 
-    /// Returns a period of this length that ends at least `ahead` after the present.
+    /// Returns a period that ends at least `ahead` after the present. It has this length, or less if the whole scenario
+    /// needs less, so its scale is the same at every step.
     pub(crate) fn window(&self, length: Time, ahead: Time) -> Range<Time> {
+        let length = (self.end + ahead).clamp(length / 2, length);
         let start = (self.now + ahead).saturating_sub(length).max(self.since);
         start..start + length
-    }
-
-    /// Returns a [window](Self::window) that widens with the run, until it holds the whole scenario or has this length.
-    pub(crate) fn fitted_window(&self, length: Time, ahead: Time) -> Range<Time> {
-        let wanted = (self.now * 6 / 5).min(self.end) + ahead;
-        self.window(wanted.clamp(length / 3, length), ahead)
     }
 
     /// Returns the outages of a node, the oldest first. One that continues ends at the present.
@@ -126,8 +123,6 @@ pub(crate) enum Access {
 pub(crate) struct TimeAxis {
     pub(crate) lanes: Lanes,
     pub(crate) window: Range<Time>,
-    /// The lane of each process that has one.
-    processes: Vec<(ProcessId, usize)>,
 }
 
 impl TimeAxis {
@@ -138,24 +133,13 @@ impl TimeAxis {
         for time in (window.start.div_ceil(step)..=window.end / step).map(|index| index * step) {
             lanes.tick(time, duration(time));
         }
-        Self { lanes, window, processes: Vec::new() }
-    }
-
-    /// Adds the lane of a node or a client, and returns its index.
-    pub(crate) fn lane(&mut self, id: ProcessId) -> usize {
-        let lane = self.lanes.card_lane(id);
-        self.processes.push((id, lane));
-        lane
-    }
-
-    pub(crate) fn lane_of(&self, id: ProcessId) -> Option<usize> {
-        self.processes.iter().find(|(own, _)| *own == id).map(|(_, lane)| *lane)
+        Self { lanes, window }
     }
 
     /// Makes the messages in flight between the lanes travel along the axis.
     pub(crate) fn add_flights(&mut self, world: &AnyWorld) {
         for flight in world.flights() {
-            if let (Some(from), Some(to)) = (self.lane_of(flight.from), self.lane_of(flight.to)) {
+            if let (Some(from), Some(to)) = (self.lanes.lane_of(flight.from), self.lanes.lane_of(flight.to)) {
                 self.lanes.flight(flight.id, (from, flight.sent_at), (to, flight.arrives_at));
             }
         }
@@ -172,15 +156,16 @@ impl TimeAxis {
             if !matches!(record.kind, StepKind::Deliver | StepKind::Lose) {
                 continue;
             }
-            let Some((from, to)) = self.lane_of(record.peer).zip(self.lane_of(record.actor)) else { continue };
+            let Some((from, to)) = self.lanes.lane_of(record.peer).zip(self.lanes.lane_of(record.actor)) else {
+                continue;
+            };
             let Some(cause) = history.cause_of(step) else { continue };
             let sent = (from, cause.record.time);
             let ended = (to, record.time);
             let id = MessageId(record.item);
             // One that has just ended is drawn even without a trail.
             self.lanes.flight(id, sent, ended);
-            let is_mostly_hidden = cause.record.time.midpoint(record.time) < self.window.start;
-            let stroke = if is_mostly_hidden { None } else { style(step) };
+            let stroke = style(step);
             count += usize::from(stroke.is_some());
             match stroke {
                 Some(_) if record.kind == StepKind::Lose => self.lanes.lost_message(sent, ended),
@@ -195,7 +180,7 @@ impl TimeAxis {
 
     /// Labels the trail of the message that a step delivered.
     pub(crate) fn label_trail(&mut self, history: &History<'_>, step: &PastStep<'_>, label: Chip) {
-        let lanes = self.lane_of(step.record.peer).zip(self.lane_of(step.record.actor));
+        let lanes = self.lanes.lane_of(step.record.peer).zip(self.lanes.lane_of(step.record.actor));
         if let Some(((from, to), cause)) = lanes.zip(history.cause_of(step))
             && from != to
             && cause.record.time >= self.window.start
@@ -206,14 +191,15 @@ impl TimeAxis {
 
     /// Draws when the processes were paused or down.
     fn add_outages(&mut self, history: &History<'_>, world: &AnyWorld) {
-        for (id, lane) in &self.processes {
-            for outage in history.outages(world, *id) {
+        for id in world.process_ids() {
+            let Some(lane) = self.lanes.lane_of(id) else { continue };
+            for outage in history.outages(world, id) {
                 let chip = if outage.is_pause {
                     Chip::new(Text::key("diagram.paused")).tone(Tone::Muted).pale()
                 } else {
-                    Chip::new(Text::key("diagram.crashed")).or_shorter(Text::plain("✗")).tone(Tone::Neutral).solid()
+                    Chip::new(Text::key("diagram.crashed")).tone(Tone::Neutral).solid()
                 };
-                self.lanes.span(*lane, outage.during, chip);
+                self.lanes.labelled_span(lane, outage.during, chip);
             }
         }
     }
@@ -226,7 +212,7 @@ impl TimeAxis {
     ) {
         let worded = |key, text| Text::key(key).with("text", Arg::Text(Box::new(text)));
         for operation in cx.operations().take(TRAILS_MAX) {
-            let Some(lane) = self.lane_of(operation.client) else { continue };
+            let Some(lane) = self.lanes.lane_of(operation.client) else { continue };
             let op = operation.op;
             let access = access(&operation);
             let chip = match (access, operation.reply) {
@@ -293,6 +279,8 @@ pub(crate) fn round_up(value: u64) -> u64 {
 
 /// Returns a time in milliseconds, with a decimal only if it has one.
 pub(crate) fn duration(time: Time) -> Text {
-    let (whole, tenths) = (time / MS, time % MS / 100);
-    Text::plain(if tenths == 0 { format!("{whole} ms") } else { format!("{whole}.{tenths} ms") })
+    let whole = time / MS;
+    let tenths = time % MS / 100;
+    let count = if tenths == 0 { whole.to_string() } else { format!("{whole}.{tenths}") };
+    Text::key("diagram.milliseconds").with("count", Arg::Plain(count))
 }

@@ -45,7 +45,6 @@ mod region;
 mod replicas;
 mod ring;
 mod role;
-mod rounds;
 mod schedule;
 mod seats;
 mod space_time;
@@ -77,7 +76,6 @@ pub use region::Region;
 pub use replicas::{Coordinator, Overlap, Replica, Replicas};
 pub use ring::Ring;
 pub use role::Role;
-pub use rounds::{Hop, Rounds, StateLane};
 pub use schedule::{Schedule, ScheduleLine};
 pub use seats::Seats;
 pub use space_time::{Cut, LaneEvent, LaneMessage, SpaceTime};
@@ -99,7 +97,7 @@ pub struct Diagram {
     /// See [`Self::narrowest`].
     pub(crate) least_width: Option<u16>,
     /// See [`Self::compared_as`].
-    compared: Option<Block>,
+    compared: Option<Box<Self>>,
     has_progress_curve: bool,
     pub(crate) has_badges: bool,
     pub(crate) receding: Vec<MessageId>,
@@ -223,12 +221,18 @@ impl Diagram {
     /// replicated logs have theirs.
     #[must_use]
     pub fn compared_as(self, rows: Logs) -> Self {
-        Self { compared: Some(rows.into()), ..self }
+        self.compared_as_diagram(Self::new(rows))
+    }
+
+    /// Sets the diagram that a comparison shows instead.
+    #[must_use]
+    pub fn compared_as_diagram(self, other: Self) -> Self {
+        Self { compared: Some(Box::new(other)), ..self }
     }
 
     /// Returns the diagram that a comparison shows, if that is another.
     pub(crate) fn for_comparison(&self) -> Option<Self> {
-        Some(Self::new(self.compared.clone()?).alert(self.alert.clone()).receding(self.receding.iter().copied()))
+        Some(self.compared.clone()?.alert(self.alert.clone()).receding(self.receding.iter().copied()))
     }
 
     /// Declares that the diagram plots the run's [`crate::Curve`], so that the timeline does not repeat it.

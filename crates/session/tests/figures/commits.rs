@@ -1,5 +1,6 @@
 //! What the figures of atomic commit and sagas show.
 
+use crate::figures::{LANGUAGES, figure};
 use crate::readability::{page, step, texts};
 use consistory_scene::Rect;
 use consistory_scene::figure::Figure;
@@ -26,16 +27,16 @@ fn a_blocked_participant_says_what_it_needs() {
 }
 
 #[test]
-fn a_participant_is_blocked_only_while_the_coordinator_is_down() {
+fn a_participant_is_blocked_from_the_crash_until_it_learns_the_decision() {
     let figure = desktop("two-phase-commit/both-or-neither", 6);
-    assert_eq!(texts(&figure, "state/2/Prepared"), ["prepared", "blocked", "prepared"]);
+    assert_eq!(texts(&figure, "state/2/Prepared"), ["prepared", "blocked"]);
     let blocked = bounds(&figure, "state/2/Prepared")[1];
     assert!((blocked.left() - bounds(&figure, "state/0/Crashed")[0].left()).abs() < 1.0);
 }
 
 #[test]
 fn the_rounds_stay_in_view_after_a_long_wait() {
-    let mut rounds = texts(&desktop("two-phase-commit/crash-after-votes", 4), "round/");
+    let mut rounds = texts(&desktop("two-phase-commit/crash-after-votes", 4), "commit/trail/");
     rounds.reverse();
     assert_eq!(rounds, ["VoteReq", "yes", "DecisionReq", "abort"]);
 }
@@ -43,8 +44,34 @@ fn the_rounds_stay_in_view_after_a_long_wait() {
 #[test]
 fn a_commit_shows_the_messages_and_forced_writes_that_its_caption_counts() {
     let figure = desktop("paxos-commit/commit", 6);
-    assert_eq!(bounds(&figure, "trail/").len(), 14);
+    let is_of_client = |key: &str| key.contains("(0, ") || key.ends_with("/0");
+    let trails = figure.items().filter(|item| item.key.starts_with("commit/message/") && !is_of_client(&item.key));
+    assert_eq!(trails.count(), 14);
     assert_eq!(figure.items().filter(|item| item.key.contains("/record/")).count(), 5);
+}
+
+#[test]
+fn a_round_has_the_same_width_in_every_commit_protocol() {
+    let widths =
+        [("two-phase-commit/both-or-neither", 2), ("two-phase-commit/both-or-neither", 3), ("paxos-commit/commit", 2)]
+            .map(|(id, number)| {
+                let figure = step(id, number, page(390.0, 570.0)).0;
+                bounds(&figure, "commit/message/")[0].width
+            });
+    assert!(widths.iter().all(|width| (width - widths[0]).abs() < 0.5), "{widths:?}");
+}
+
+#[test]
+fn a_comparison_shows_an_outage_on_one_axis() {
+    let outages = ["two-phase-commit", "three-phase-commit", "paxos-commit"].map(|protocol| {
+        let text =
+            format!("protocol {protocol}\nset latency=const:10ms\nclient c1 txn write x 1\nat 45ms crash tm\nrun 1s");
+        let mut session = consistory_session::open_scenario(&text).expect(&text).session;
+        crate::seek(&mut *session, 1_000_000);
+        let figure = figure(&*session, None, page(320.0, 340.0).shared(), LANGUAGES[0]);
+        bounds(&figure, "state/0/Crashed")[0].width
+    });
+    assert!(outages.iter().all(|width| (width - outages[0]).abs() < 0.5), "{outages:?}");
 }
 
 #[test]

@@ -81,11 +81,29 @@ fn a_cache_is_stale_from_the_late_fill_to_the_present() {
 }
 
 #[test]
-fn a_read_before_the_timestamp_of_a_write_falls_on_the_older_version() {
+fn the_clock_slides_past_a_timestamp_that_stands_still() {
+    for viewport in [DESKTOP, PHONE] {
+        let figures = [2, 3, 4].map(|number| step("spanner/uncertain-clocks", number, viewport).0);
+        let [assigned, waiting, passed] = figures.each_ref().map(|figure| bounds(figure, "clock"));
+        let timestamp = assigned.right();
+        for figure in &figures {
+            assert_aligned(bounds(figure, "s = 180").centre.x, timestamp);
+        }
+        assert!(waiting.left() < timestamp && timestamp < passed.left());
+    }
+}
+
+#[test]
+fn without_the_wait_a_later_read_has_an_earlier_timestamp() {
     let (figure, _) = step("spanner/uncertain-clocks", 7, DESKTOP);
-    let old = bounds(&figure, "x=1 @170");
-    assert!((old.left()..old.right()).contains(&bounds(&figure, "read at 394").centre.x));
-    assert_aligned(old.right(), bounds(&figure, "no wait").right());
+    let between = bounds(&figure, "write x = 2").right()..bounds(&figure, "s = 530").centre.x;
+    assert!(between.contains(&bounds(&figure, "read at 505").centre.x));
+}
+
+#[test]
+fn ticks_are_translated() {
+    let figure = figure(&*crate::paused_at("leases/late-write", 300_000), None, DESKTOP, LANGUAGES[1]);
+    assert_eq!(texts(&figure, "leases/tick/")[0], "0 毫秒");
 }
 
 #[test]

@@ -1,7 +1,7 @@
 //! The workers' timelines with their steps and checkpoints, the recovery line, and the work that a rollback loses.
 
 use super::node::{Message, Task, Timer};
-use super::phases::{Kind, Phase, noted_step, phases, saved};
+use super::phases::{Kind, Phase, phases, saved};
 use super::{Checkpoints, Mutant, properties, view};
 use crate::api::diagram::{DiagramContext, PastNote, PastStep};
 use crate::blocks::cards::{count_badge, percent_text};
@@ -17,7 +17,7 @@ use core::ops::Range;
 /// The greatest number of workers that get a lane.
 const WORKERS_MAX: usize = 12;
 /// The visible time in step durations, and the most by which it is multiplied to reach the recovery line.
-const VISIBLE_STEPS: u64 = 16;
+const VISIBLE_STEPS: u64 = 20;
 const WIDENING_MAX: u64 = 2;
 const COMPUTED: Tone = Tone::Epoch(1);
 
@@ -76,9 +76,11 @@ impl WorkerTask<'_> {
             Kind::Compute => numbered("checkpoints.step", step.map(|step| step + 1)).tone(COMPUTED),
         };
         let chip = if is_lost { chip.tone(Tone::Bad) } else { chip };
-        Some(if !self.is_finished || !is_complete {
+        Some(if is_lost && kind == Kind::Save {
+            chip.tone(Tone::Neutral).struck()
+        } else if !self.is_finished {
             chip.dashed()
-        } else if is_lost || is_superseded {
+        } else if is_lost || is_superseded || !is_complete {
             chip.pale()
         } else {
             chip.solid()
@@ -140,29 +142,33 @@ impl<'a> Job<'a> {
     fn lanes(&self, length: Time) -> Lanes {
         let workers = servers(self.world.node_count()).take(WORKERS_MAX);
         let workers: Vec<_> = workers.map(|worker| (worker, self.tasks(worker))).collect();
-        let mut window = self.history.fitted_window(length, length / 12);
+        let mut window = self.history.window(length, length / 12);
         let oldest = workers.iter().filter_map(|(_, tasks)| self.recovery_time(tasks)).min();
         let before_line = oldest.map_or(window.start, |time| time.saturating_sub(self.world.config().cost));
         window.start = window.start.min(before_line).max(window.end.saturating_sub(WIDENING_MAX * length));
         let mut axis = TimeAxis::new("job", window.clone(), 0);
-        let master = axis.lane(MASTER);
+        let master = axis.lanes.card_lane(MASTER);
         let origin = (master, oldest.unwrap_or(0).max(window.start));
         let mut recovery = vec![origin];
         for (worker, tasks) in &workers {
-            let lane = axis.lane(*worker);
+            let lane = axis.lanes.card_lane(*worker);
             let saved_at = self.recovery_time(tasks).unwrap_or(0);
             let has_no_state = self.world.node(*worker).is_none_or(|node| node.state.is_none());
             for (index, task) in tasks.iter().enumerate().filter(|(_, task)| task.during.end > window.start) {
                 let is_erased = has_no_state && task.phase.kind == Kind::Compute && task.during.end > saved_at;
-                if let Some(chip) = task.chip(is_erased || self.is_lost(tasks, index), task.during.end < saved_at) {
+                let is_abandoned =
+                    task.phase.kind == Kind::Save && !self.is_restorable(task) && index + 1 < tasks.len();
+                if let Some(chip) =
+                    task.chip(is_erased || is_abandoned || self.is_lost(tasks, index), task.during.end < saved_at)
+                {
                     let is_named = task.phase.kind == Kind::Save && task.during.end >= saved_at;
                     let draw = if is_named { Lanes::labelled_span } else { Lanes::span };
                     draw(&mut axis.lanes, lane, task.during.clone(), chip);
                 }
             }
             for note in self.history.noted("checkpoints.fails").filter(|note| note.actor() == *worker) {
-                axis.lanes
-                    .outcome((lane, note.time()), Chip::from(Text::key("checkpoints.diagram.crash")).tone(Tone::Bad));
+                let label = Chip::from(Text::key("checkpoints.diagram.crash")).tone(Tone::Bad);
+                axis.lanes.event((lane, note.time()), Tone::Bad, Some(label));
             }
             recovery.push((lane, saved_at.max(window.start)));
         }
@@ -171,10 +177,10 @@ impl<'a> Job<'a> {
         let label = Chip::from(Text::key(key)).named(Text::key("checkpoints.diagram.recovery_line"));
         axis.lanes.cut(recovery, Stroke::thick(Tone::Good), Some(label.tone(Tone::Good).strong()));
         if let Some((_, tasks)) = workers.last() {
-            self.draw_losses(&mut axis, workers.len(), tasks);
+            self.draw_losses(&mut axis, master, tasks);
         }
-        self.draw_decisions(&mut axis, origin);
-        axis.add_trails(&self.history, &|step| self.trail(step));
+        self.draw_rollback(&mut axis, origin);
+        self.draw_order(&mut axis);
         axis.finish(&self.history, self.world)
     }
 
@@ -197,42 +203,34 @@ impl<'a> Job<'a> {
                 axis.lanes.bar(lane, first.during.start..last.during.end, chip.tone(Tone::Bad).solid());
             } else {
                 let chip = Chip::new(Text::key("checkpoints.diagram.at_risk")).tone(Tone::Warning).pale();
-                axis.lanes.bar(lane, first.during.start..self.history.now, chip);
+                axis.lanes.labelled_span(lane, first.during.start..self.history.now, chip);
             }
         }
     }
 
-    /// Draws which checkpoint the master knows to be complete, or an arrow back to the recovery `line` after a rollback.
-    fn draw_decisions(&self, axis: &mut TimeAxis, line @ (lane, _): (usize, Time)) {
-        let numbered = |key, note: &PastNote<'_>| count_badge(key, note.number("step").unwrap_or(0));
+    /// Draws an arrow back to the recovery `line`, from a rollback until the next checkpoint.
+    fn draw_rollback(&self, axis: &mut TimeAxis, line @ (lane, _): (usize, Time)) {
         let is_decision = |note: &&PastNote<'_>| matches!(note.key, "checkpoints.complete" | "checkpoints.back");
-        let Some(note) = self.history.notes.iter().rfind(is_decision) else { return };
-        if note.key == "checkpoints.complete" {
-            let chip = Chip::new(numbered("checkpoints.diagram.complete", note))
-                .or_shorter(numbered("checkpoints.diagram.checkpoint_name", note));
-            axis.lanes.labelled_span(lane, note.time()..self.history.now, chip.tone(Tone::Good).pale());
-        } else {
-            let label = Chip::new(numbered("checkpoints.diagram.rollback", note)).tone(Tone::Bad).solid();
-            axis.lanes.message((lane, note.time()), line, Stroke::thick(Tone::Bad), Some(label));
+        if let Some(note) = self.history.notes.iter().rfind(is_decision).filter(|note| note.key == "checkpoints.back") {
+            let label = Chip::from(count_badge("checkpoints.diagram.rollback", note.number("step").unwrap_or(0)));
+            axis.lanes.message(
+                (lane, note.time()),
+                line,
+                Stroke::thick(Tone::Bad),
+                Some(label.tone(Tone::Bad).strong()),
+            );
         }
     }
 
-    /// Styles the trails of the orders to save and to roll back, and of the report that causes a rollback.
-    fn trail(&self, step: &PastStep<'_>) -> Option<Stroke> {
-        // The first barrier shows how the workers depend on each other.
-        if self.phases.len() <= 2 && self.phases.iter().all(|phase| phase.kind == Kind::Compute) {
-            return Some(Stroke::thin(COMPUTED));
-        }
-        if step.record.actor == MASTER {
-            return noted_step(step, "checkpoints.back").map(|_| Stroke::thin(Tone::Bad).dashed());
-        }
-        let phase = self.phase_of(step.id)?;
-        match phase.kind {
-            Kind::Save if self.phases.last().is_some_and(|last| last.start == phase.start) => {
-                Some(Stroke::thin(Tone::Good))
-            }
-            Kind::Restore => Some(Stroke::thin(Tone::Bad)),
-            Kind::Save | Kind::Compute => None,
+    /// Draws the trails of the last order to save or to roll back.
+    fn draw_order(&self, axis: &mut TimeAxis) {
+        let Some(phase) = self.phases.iter().rfind(|phase| phase.kind != Kind::Compute) else { return };
+        let (name, tone) = if phase.kind == Kind::Save { ("Checkpoint", Tone::Good) } else { ("Restore", Tone::Bad) };
+        axis.add_trails(&self.history, &|step| (step.record.cause == phase.start).then_some(Stroke::thin(tone)));
+        if let Some(step) =
+            self.history.steps.iter().find(|step| step.record.cause == phase.start && step.delivered().is_some())
+        {
+            axis.label_trail(&self.history, step, Chip::plain(name).tone(tone));
         }
     }
 

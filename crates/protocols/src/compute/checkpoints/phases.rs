@@ -33,7 +33,7 @@ pub(super) fn saved(world: &World<Checkpoints>) -> u32 {
 }
 
 /// Returns the step in a note of this key, if a step of the run recorded one.
-pub(super) fn noted_step(step: &PastStep<'_>, key: &str) -> Option<u32> {
+fn noted_step(step: &PastStep<'_>, key: &str) -> Option<u32> {
     u32::try_from(step.notes().find(|note| note.key == key)?.number("step")?).ok()
 }
 

@@ -7,11 +7,10 @@ use crate::api::diagram::PastNote;
 use crate::blocks::labels::named;
 use crate::blocks::timeline_diagram::{History, TimeAxis, aged, duration, minor_messages, round_up, timeline_diagram};
 use crate::blocks::why::{alive, armed_timer, is_paused, local_time, node_text, nodes};
-use consistory_kernel::{MS, ProcessId, Time, Violation, World};
+use consistory_kernel::{MS, MessageId, ProcessId, Time, Violation, World};
 use consistory_scene::diagram::{Alert, Block, Chart, Chip, Diagram, Lanes, Stroke};
 use consistory_scene::{Arg, Text, Tone};
 use core::ops::Range;
-use std::collections::BTreeMap;
 
 /// The greatest number of nodes that each get a lane. A larger cluster has lanes for the most silent peers.
 const LANES_MAX: u16 = 8;
@@ -37,7 +36,7 @@ struct Observer<'a> {
 
 pub(super) fn diagram(cx: &DiagramContext<'_, Heartbeats>) -> Diagram {
     let (world, history) = (cx.world, History::new(cx));
-    let (config, count) = (world.config(), world.node_count());
+    let config = world.config();
     let id = cx.selected.unwrap_or_else(|| default_observer(world, &history));
     let crashed = Node::default();
     let observer = Observer { world, history: &history, id, node: world.node(id).unwrap_or(&crashed) };
@@ -46,23 +45,16 @@ pub(super) fn diagram(cx: &DiagramContext<'_, Heartbeats>) -> Diagram {
         Method::Phi => config.interval * 3 / 2,
     };
     let detector = |length: Time| {
-        // A single peer leaves room for two timeouts and their verdicts, even on a phone.
-        let window = if count == 2 {
-            history.fitted_window(timeout * 9 / 2, timeout / 3)
-        } else {
-            history.fitted_window(length, length / 8)
-        };
-        let lanes = Block::of(observer.lanes(window));
+        let lanes = Block::of(observer.lanes(history.window(length, timeout / 2)));
         match config.detector {
             Method::Timeout => lanes,
             Method::Phi => Block::row([lanes.weight(3), Block::of(observer.phi_chart())]),
         }
     };
-    let unobserved = world.flights().filter(|flight| flight.to != id || count > LANES_MAX);
+    let next = observer.next_heartbeat();
+    let others = minor_messages(cx, &|_| true).into_iter().filter(|other| Some(*other) != next);
     let (note, tone) = observer.note();
-    timeline_diagram(5 * timeout, &detector)
-        .receding(unobserved.map(|flight| flight.id).chain(minor_messages(cx, &|_| false)))
-        .toned_note(note, tone)
+    timeline_diagram(6 * timeout, &detector).receding(others).toned_note(note, tone)
 }
 
 fn declared(node: &Node) -> impl Iterator<Item = ProcessId> {
@@ -87,6 +79,13 @@ impl Observer<'_> {
         peers
     }
 
+    /// Returns the heartbeat that will arrive next. Arrows for all those in flight would be a tangle.
+    fn next_heartbeat(&self) -> Option<MessageId> {
+        let inbound =
+            self.world.flights().filter(|flight| flight.to == self.id && self.world.node_count() <= LANES_MAX);
+        inbound.min_by_key(|flight| flight.arrives_at).map(|flight| flight.id)
+    }
+
     fn lanes(&self, window: Range<Time>) -> Lanes {
         let count = self.world.node_count();
         let mut axis = TimeAxis::new("arrivals", window, if count == 2 { 9 } else { 5 });
@@ -100,15 +99,18 @@ impl Observer<'_> {
             shown.sort_unstable();
         }
         for peer in shown {
-            let lane = if count > LANES_MAX { axis.lanes.lane(peer) } else { axis.lane(peer) };
+            let lane = if count > LANES_MAX { axis.lanes.lane(peer) } else { axis.lanes.card_lane(peer) };
             if peer != self.id {
                 self.draw_silences(&mut axis, lane, peer);
             } else if count != 2 {
-                axis.lanes.state((lane, axis.window.end), Chip::new(Text::key("heartbeats.diagram.observer")));
+                axis.lanes.state((lane, 0), Chip::new(Text::key("heartbeats.diagram.observer")));
             }
         }
         if count > LANES_MAX {
             axis.lanes.state((0, axis.window.end), Chip::new(node_text("heartbeats.diagram.observed_by", self.id)));
+        }
+        if count == 2 {
+            axis.lanes.close_up(1);
         }
         self.draw_heartbeats(&mut axis);
         axis.finish(self.history, self.world)
@@ -117,7 +119,8 @@ impl Observer<'_> {
     /// Adds a lane that says when the observer has considered a peer alive, and when dead.
     fn draw_belief(&self, axis: &mut TimeAxis, peer: ProcessId) {
         let lane = axis.lanes.lane(node_text("heartbeats.diagram.belief", self.id));
-        let alive = Chip::new(node_text("heartbeats.diagram.alive", peer));
+        let alive = Chip::new(node_text("heartbeats.diagram.alive", peer))
+            .or_shorter(Text::key("heartbeats.diagram.alive_briefly"));
         let dead = Chip::new(node_text("heartbeats.diagram.dead", peer)).solid();
         for silences in self.silences(peer).split_inclusive(|silence| silence.declared_at.is_some()) {
             let Some((first, last)) = silences.first().zip(silences.last()) else { continue };
@@ -127,16 +130,27 @@ impl Observer<'_> {
         }
     }
 
-    /// Draws the trails of the lost heartbeats and of each peer's last one. A single peer has room for all of its trails.
+    /// Draws the next heartbeat, the last one and the lost ones. A single peer has room for all of its trails.
     fn draw_heartbeats(&self, axis: &mut TimeAxis) {
-        let heard = self.history.steps.iter().filter(|step| step.record.actor == self.id && step.delivered().is_some());
-        let last: BTreeMap<_, _> = heard.clone().map(|step| (step.record.peer, step.id)).collect();
-        if let Some(step) = heard.max_by_key(|step| step.id) {
-            axis.label_trail(self.history, step, Chip::from(Text::key("heartbeats.diagram.heartbeat")).tone(HEARTBEAT));
+        if let Some(next) = self.next_heartbeat().and_then(|id| self.world.flights().find(|flight| flight.id == id))
+            && let Some((from, to)) = axis.lanes.lane_of(next.from).zip(axis.lanes.lane_of(self.id))
+        {
+            axis.lanes.message(
+                (from, next.sent_at),
+                (to, next.arrives_at.min(axis.window.end)),
+                Stroke::thin(HEARTBEAT),
+                None,
+            );
+            axis.lanes.carry(next.id);
+        }
+        let last = self.history.steps.iter().rfind(|step| step.record.actor == self.id && step.delivered().is_some());
+        if let Some(step) = last {
+            axis.label_trail(self.history, step, Chip::new(Text::key("heartbeats.diagram.heartbeat")).tone(HEARTBEAT));
         }
         axis.add_trails(self.history, &|step| {
-            let is_shown =
-                last.len() == 1 || step.delivered().is_none() || last.get(&step.record.peer) == Some(&step.id);
+            let is_shown = self.world.node_count() == 2
+                || step.delivered().is_none()
+                || last.is_some_and(|last| last.id == step.id);
             (step.record.actor == self.id && is_shown).then_some(Stroke::thin(HEARTBEAT))
         });
     }
@@ -153,26 +167,24 @@ impl Observer<'_> {
             let length = duration((end - during.start) / MS * MS);
             let text = node_text("heartbeats.diagram.silent", peer).with("time", Arg::Text(Box::new(length.clone())));
             if declared_at.is_none() && end < now {
-                if is_pair {
-                    axis.lanes.span(lane, during, Chip::new(length).tone(HEARTBEAT).tinted());
-                }
+                let has_text = is_pair && during.start >= axis.window.start;
+                let chip = if has_text { Chip::new(length).or_shorter(Text::plain("")) } else { Chip::plain("") };
+                draw(&mut axis.lanes, lane, during, chip.tone(HEARTBEAT).tinted());
                 continue;
             }
             if let Some(time) = declared_at {
                 draw(&mut axis.lanes, lane, time..during.end, aged(self.verdict(peer, time), during.end, now));
                 if is_pair {
-                    axis.lanes.deadline(1..=2, time, timeout(Tone::Neutral));
+                    axis.lanes.deadline(0..=lane, time, timeout(Tone::Neutral));
                 }
             }
-            let chip = if is_pair && end == now { Chip::new(text) } else { Chip::new(text).or_shorter(length) };
+            let chip = Chip::new(text).or_shorter(length);
             draw(&mut axis.lanes, lane, during.start..end, aged(chip.tone(HEARTBEAT), during.end, now));
         }
         if let Some(armed) = armed_timer(self.world, self.id, Timer::Timeout(peer)).filter(|armed| armed.fires_at > now)
         {
             draw(&mut axis.lanes, lane, now..armed.fires_at, Chip::plain("").tone(HEARTBEAT).dashed());
-            let length = Arg::Text(Box::new(duration((armed.fires_at - armed.armed_at) / MS * MS)));
-            let label = Chip::from(Text::key("heartbeats.diagram.timeout_of").with("time", length)).strong();
-            axis.lanes.deadline(lane..=lane, armed.fires_at, if is_pair { label } else { timeout(Tone::Muted) });
+            axis.lanes.deadline(if is_pair { 0 } else { lane }..=lane, armed.fires_at, timeout(Tone::Muted));
         }
     }
 

@@ -60,28 +60,28 @@ heartbeats.diagram.observed_by: { en: "as seen by %{node}", zh: "%{node} 所见"
 heartbeats.diagram.belief: { en: "%{node} thinks", zh: "%{node} 认为" }
 heartbeats.diagram.alive: { en: "%{node} alive", zh: "%{node} 在线" }
 heartbeats.diagram.dead: { en: "%{node} dead", zh: "%{node} 死亡" }
-heartbeats.diagram.timeout_of: { en: "timeout %{time}", zh: "超时 %{time}" }
 heartbeats.diagram.right: { en: "right", zh: "正确" }
 heartbeats.diagram.wrong: { en: "wrong", zh: "误报" }
+heartbeats.diagram.alive_briefly: { en: "alive", zh: "在线" }
 
 # Crash or pause?
 heartbeats.dead-or-asleep.title: { en: "Crash or pause?", zh: "崩溃还是暂停？" }
 heartbeats.dead-or-asleep.summary: { en: "A failure detector cannot distinguish a crash from a long pause.", zh: "故障检测器无法区分崩溃与长时间暂停。" }
 heartbeats.dead-or-asleep.hint: { en: "In Parameters, set the timeout to 500 ms from the start. The false positives disappear, but the crash is detected later.", zh: "在“参数”中把超时设为 500 毫秒并从头应用：误报消失，但崩溃也发现得更晚。" }
 heartbeats.dead-or-asleep.say.both: { en: "n4 has crashed, while n2 is only in a garbage collection pause. The other nodes get no heartbeats from either and declare both dead.", zh: "n4 崩溃了，n2 只是因垃圾回收而暂停。其他节点收不到两者的心跳，于是判定它们都已死亡。" }
-heartbeats.dead-or-asleep.say.end: { en: "n2 has resumed and is considered alive again, after 2 false positives. No timeout is long enough for every pause.", zh: "n2 恢复运行，重新被认为在线，共误报 2 次。再长的超时也无法涵盖所有暂停。" }
+heartbeats.dead-or-asleep.say.end: { en: "n2 has resumed and is considered alive again, after %{count} false positives. No timeout is long enough for every pause.", zh: "n2 恢复运行，重新被认为在线，共误报 %{count} 次。再长的超时也无法涵盖所有暂停。" }
 
 # φ accrual failure detector
 heartbeats.phi.title: { en: "φ accrual failure detector", zh: "φ 累积故障检测器" }
 heartbeats.phi.summary: { en: "The suspicion level φ measures how unlikely a heartbeat's delay is, given past heartbeats.", zh: "怀疑度 φ 根据以往的心跳，衡量当前的心跳延迟有多不寻常。" }
 heartbeats.phi.hint: { en: "In Parameters, increase the latency jitter from the start. The detector waits longer, but can report false positives until it has enough samples.", zh: "在“参数”中加大延迟抖动并从头应用。检测器会延长等待时间，但在样本足够之前仍可能误报。" }
-heartbeats.phi.say.end: { en: "95 ms after the crash, φ reaches 4. Given the intervals n1 has observed, only one heartbeat in 10,000 would be this late.", zh: "崩溃 95 毫秒后 φ 达到 4：按 n1 见过的间隔，一万次心跳中只有一次会这么晚。" }
+heartbeats.phi.say.end: { en: "%{time} ms after the crash, φ reaches %{threshold}. Given the intervals n1 has observed, only one heartbeat in 10^%{threshold} would be this late.", zh: "崩溃 %{time} 毫秒后 φ 达到 %{threshold}：按 n1 见过的间隔，10^%{threshold} 次心跳中只有一次会这么晚。" }
 
 # Lost heartbeats
 heartbeats.lossy.title: { en: "Lost heartbeats", zh: "心跳丢失" }
 heartbeats.lossy.summary: { en: "No node fails, but losing one message in ten causes false positives.", zh: "没有节点故障，但每十条消息丢一条就会引发误报。" }
 heartbeats.lossy.hint: { en: "In Parameters, set the timeout to 350 ms to tolerate two consecutive lost heartbeats.", zh: "在“参数”中把超时设为 350 毫秒，就能容忍连续丢两次心跳。" }
-heartbeats.lossy.say.end: { en: "n2 has just declared n4 dead, the cluster's fourth false positive. With a timeout below two intervals, every lost heartbeat looks like a crash.", zh: "n2 刚刚判定 n4 死亡，这是集群的第 4 次误报。超时短于两个心跳间隔时，每丢一次心跳都会被误判为崩溃。" }
+heartbeats.lossy.say.end: { en: "The latest of %{count} false positives: %{node} declared %{other} dead. With a timeout below two intervals, every lost heartbeat looks like a crash.", zh: "%{count} 次误报中最近的一次：%{node} 判定 %{other} 死亡。超时短于两个心跳间隔时，每丢一次心跳都会被误判为崩溃。" }
 
 # Silence and the timeout
 heartbeats.silence.title: { en: "Silence and the timeout", zh: "心跳中断与超时" }

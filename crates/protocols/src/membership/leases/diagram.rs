@@ -62,11 +62,13 @@ pub(super) fn diagram(cx: &DiagramContext<'_, Leases>) -> Diagram {
     let (note, tone) = timeline.note();
     let is_minor = |message: &Message| match *message {
         Message::Acquire { .. } => view::holder(world).is_some(),
-        Message::Read((token, _)) => world.disk(STORE).is_some_and(|durable| durable.token == token),
+        Message::Granted { token, .. } | Message::Read((token, _)) => {
+            world.disk(STORE).is_some_and(|durable| durable.token == token)
+        }
         Message::Counter(..) | Message::Rejected(_) => true,
-        Message::Granted { .. } | Message::Write(..) => false,
+        Message::Write(..) => false,
     };
-    timeline_diagram(4 * world.config().lease, &|length| timeline.lanes(length).into())
+    timeline_diagram(10 * world.config().lease / 3, &|length| timeline.lanes(length).into())
         .receding(minor_messages(cx, &is_minor))
         .toned_note(note, tone)
 }
@@ -178,15 +180,12 @@ impl<'a> Timeline<'a> {
 
     /// Draws the lock service at the top, the workers, and the store at the bottom.
     fn lanes(&self, length: Time) -> Lanes {
-        let mut window = self.history.fitted_window(length, length / 16);
-        // The first lease is in view until its end.
-        window.end = window.end.max(self.world.config().lease * 7 / 4);
-        let mut axis = TimeAxis::new("leases", window, 8);
+        let mut axis = TimeAxis::new("leases", self.history.window(length, length / 12), 8);
         self.draw_leases(&mut axis, LOCK, &self.granted);
         for worker in nodes(self.world).filter(|id| *id > STORE) {
             self.draw_leases(&mut axis, worker, &self.held(worker));
         }
-        let store = axis.lane(STORE);
+        let store = axis.lanes.card_lane(STORE);
         self.draw_expiry(&mut axis);
         let counter = if self.world.config().fencing {
             self.draw_highest(&mut axis, store);
@@ -202,7 +201,7 @@ impl<'a> Timeline<'a> {
 
     /// Adds a node's lane with its leases, which its outages interrupt.
     fn draw_leases(&self, axis: &mut TimeAxis, id: ProcessId, leases: &[Lease]) {
-        let lane = axis.lane(id);
+        let lane = axis.lanes.card_lane(id);
         let now = self.history.now;
         let outages = self.history.outages(self.world, id);
         for lease in leases {
@@ -227,7 +226,7 @@ impl<'a> Timeline<'a> {
             |end: Time| axis.window.contains(&end) && outages.iter().all(|outage| outage.during.start != end);
         let shown = self.granted.iter().rev().filter(|lease| is_shown(lease.during.end));
         let Some(lease) = shown.min_by_key(|lease| lease.during.end > self.history.now) else { return };
-        let holder = lease.holder.and_then(|holder| axis.lane_of(holder)).unwrap_or(0);
+        let holder = lease.holder.and_then(|holder| axis.lanes.lane_of(holder)).unwrap_or(0);
         let label = Chip::from(Text::key("leases.diagram.expires")).tone(Tone::Bad).strong();
         axis.lanes.deadline(0..=holder, lease.during.end, label);
     }
@@ -242,8 +241,8 @@ impl<'a> Timeline<'a> {
         if request.is_some_and(Request::is_stale) {
             return Some(Stroke::thick(Tone::epoch(token.into())));
         }
-        let is_new_lease = is_grant(step) && grant.record.has_notes();
         let changes_store = request.is_some_and(|request| request.change.is_some() || request.highest < token);
+        let is_new_lease = is_grant(step) && grant.record.has_notes();
         (is_new_lease || changes_store).then_some(Stroke::thin(Tone::epoch(token.into())))
     }
 
@@ -251,24 +250,22 @@ impl<'a> Timeline<'a> {
         self.requests.iter().rfind(|request| request.is_stale())
     }
 
-    /// Labels the requests, and says what became of the latest stale request.
+    /// Labels the requests whose token is new or stale, and says what became of the latest stale request.
     fn draw_requests(&self, axis: &mut TimeAxis, store: usize) {
-        for request in self.requests.iter().rev().filter(|request| !request.is_stale()) {
-            let text = match request.change {
-                Some((_, value)) => Text::key("leases.diagram.write").with("text", number(value)),
-                None if request.highest < request.token => Text::key("leases.diagram.read"),
-                None => continue,
-            };
-            axis.label_trail(&self.history, &request.step, token_chip(text, request.token).bare());
+        for request in self.requests.iter().filter(|request| request.highest < request.token || request.is_stale()) {
+            let token = token_chip(with_token("leases.token", request.token), request.token);
+            axis.label_trail(&self.history, &request.step, token);
         }
         if let Some(request) = self.latest_stale() {
             let outcome = match request.change {
                 Some((_, new)) => Text::key("leases.diagram.stale_write").with("value", number(new)),
                 None => with_token("leases.diagram.rejected", request.token).with("highest", number(request.highest)),
             };
-            axis.lanes.outcome((store, request.time()), Chip::new(outcome).tone(Tone::Bad).solid().key(STALE));
-            let token = token_chip(with_token("leases.token", request.token), request.token);
-            axis.label_trail(&self.history, &request.step, token.solid());
+            axis.lanes.event(
+                (store, request.time()),
+                Tone::Bad,
+                Some(Chip::new(outcome).tone(Tone::Bad).solid().key(STALE)),
+            );
         }
     }
 
@@ -288,18 +285,21 @@ impl<'a> Timeline<'a> {
         }
     }
 
-    /// Draws each value of the counter in the colour of its writer's token.
+    /// Draws each value of the counter.
     fn draw_counter(&self, axis: &mut TimeAxis, lane: usize) {
-        let now = self.history.now;
-        let mut end = now;
+        let chip = |value: i64| {
+            Chip::new(count_badge("leases.diagram.counter", value)).or_shorter(Text::plain(value.to_string()))
+        };
+        let mut value = self.world.disk(STORE).map_or(0, |durable| durable.counter.into());
+        let mut end = self.history.now;
         for request in self.requests.iter().rev() {
-            let Some((_, value)) = request.change else { continue };
-            let chip = token_chip(count_badge("leases.diagram.counter", value), request.token)
-                .or_shorter(Text::plain(value.to_string()));
-            let draw = if end == now { Lanes::labelled_span } else { Lanes::span };
-            draw(&mut axis.lanes, lane, request.time()..end, aged(chip, end, now));
+            let Some((old, new)) = request.change else { continue };
+            let written = if request.is_stale() { chip(new).tone(Tone::Bad).solid() } else { chip(new) };
+            axis.lanes.span(lane, request.time()..end, written);
+            value = old;
             end = request.time();
         }
+        axis.lanes.span(lane, self.history.since..end, chip(value));
     }
 
     fn note(&self) -> (Text, Tone) {

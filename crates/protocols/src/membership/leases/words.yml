@@ -59,7 +59,6 @@ leases.beyond: { en: "This is not guaranteed without fencing tokens: a holder's 
 
 # Diagram
 leases.diagram.remaining: { en: "time left", zh: "剩余时间" }
-leases.diagram.write: { en: "write %{text}", zh: "写入 %{text}" }
 leases.diagram.stale_write: { en: "stale write %{value}", zh: "过期写入 %{value}" }
 leases.diagram.rejected: { en: "rejected: %{token} < %{highest}", zh: "拒绝：%{token} < %{highest}" }
 leases.diagram.highest: { en: "highest token: %{token}", zh: "最大令牌：%{token}" }
@@ -79,8 +78,7 @@ leases.diagram.violation.lost: { en: "the store accepted a stale write of %{new}
 leases.diagram.violation.token: { en: "%{node} was granted token %{token}, which is no higher than an earlier one.", zh: "%{node} 得到的令牌 %{token} 不大于之前发放的令牌。" }
 leases.diagram.violation.early: { en: "%{node} was granted token %{token} before the previous lease had expired.", zh: "上一个租约尚未过期，%{node} 就得到了令牌 %{token}。" }
 leases.diagram.expires: { en: "lease expires", zh: "租约到期" }
-leases.diagram.counter: { en: "counter %{count}", zh: "计数器 %{count}" }
-leases.diagram.read: { en: "read", zh: "读取" }
+leases.diagram.counter: { en: "counter = %{count}", zh: "计数器 = %{count}" }
 leases.diagram.counter_lane: { en: "counter", zh: "计数器" }
 
 # Lease expires during a pause
@@ -104,8 +102,8 @@ leases.late-write.title: { en: "Why a lease needs a token", zh: "租约为什么
 leases.late-write.summary: { en: "A paused holder writes after its lease has expired, and only its fencing token reveals that.", zh: "暂停的持有者在租约过期后才写入，只有防护令牌能揭示这一点。" }
 leases.late-write.hint: { en: "In Parameters, turn off fencing tokens. What happens to the counter?", zh: "在“参数”中关闭防护令牌。计数器会怎样？" }
 leases.late-write.say.granted: { en: "Only one worker at a time may increment the counter in store. lock has given n1 a lease for %{lease} ms, numbered token 1.", zh: "同一时刻只能有一个工作节点递增 store 中的计数器。lock 把 %{lease} 毫秒的租约授予 n1，编号为令牌 1。" }
-leases.late-write.say.paused: { en: "Just before its next write, n1 pauses, as in a long garbage collection. It can no longer renew its lease.", zh: "就在下一次写入之前，n1 暂停了（比如遇到长时间的垃圾回收）。它无法再续约。" }
+leases.late-write.say.paused: { en: "Between reading and writing the counter, n1 pauses, as in a long garbage collection. It can no longer renew its lease.", zh: "读取计数器之后、写入之前，n1 暂停了（比如遇到长时间的垃圾回收）。它无法再续约。" }
 leases.late-write.say.expired: { en: "The lease expires, so n1 cannot block the others forever. lock gives n2 the next one, with token 2.", zh: "租约到期，因此 n1 不会永远阻塞其他节点。lock 把下一个租约连同令牌 2 授予 n2。" }
-leases.late-write.say.highest: { en: "n2 has raised the counter to 3. Its requests carry token 2, and store remembers the highest token that it has seen.", zh: "n2 已把计数器加到 3。它的请求都带着令牌 2，store 会记住见过的最大令牌。" }
-leases.late-write.say.late: { en: "n1 resumes and sends its Write before it notices the expiry. That would set the counter back from 3 to 2.", zh: "n1 恢复运行，还没发现租约过期就发出了 Write。这会让计数器从 3 退回到 2。" }
+leases.late-write.say.highest: { en: "n2 has incremented the counter twice. Its requests carry token 2, and store remembers the highest token that it has seen.", zh: "n2 已把计数器递增了两次。它的请求都带着令牌 2，store 会记住见过的最大令牌。" }
+leases.late-write.say.late: { en: "n1 resumes and sends its Write before it notices the expiry. That would set the counter back from 2 to 1.", zh: "n1 恢复运行，还没发现租约过期就发出了 Write。这会让计数器从 2 退回到 1。" }
 leases.late-write.say.rejected: { en: "store rejects n1, because it has already seen token 2. Now turn off fencing tokens in Parameters, and watch the counter.", zh: "store 已见过令牌 2，于是拒绝 n1。现在到“参数”中关闭防护令牌，看看计数器会怎样。" }

@@ -15,11 +15,12 @@ use crate::blocks::why::{node_text, nodes, number};
 use consistory_kernel::{MS, Payload, ProcessId, StepKind, Time, Violation, World};
 use consistory_scene::diagram::{Alert, Chip, Diagram, Lanes, Stroke};
 use consistory_scene::{Arg, Text, Tone};
+use std::collections::BTreeSet;
 
 /// The time that the figure shows.
 const WINDOW: Time = 400 * MS;
-/// For how long a message that has changed nothing keeps its trail.
-const LOOKUP_TIME: Time = 40 * MS;
+/// For how long the figure says that a deletion has changed nothing.
+const REMARK_TIME: Time = 35 * MS;
 /// The number of clients that have a lane.
 const CLIENTS_MAX: usize = 4;
 
@@ -70,9 +71,9 @@ fn anchor(node: ProcessId, key: Key) -> String {
 
 impl Timeline<'_> {
     fn lanes(&self, cx: &DiagramContext<'_, Cache>, length: Time) -> Lanes {
-        let mut axis = TimeAxis::new("values", self.history.fitted_window(length, length / 8), 0);
+        let mut axis = TimeAxis::new("values", self.history.window(length, length / 8), 0);
         for (id, is_close) in self.order(cx) {
-            let lane = axis.lane(id);
+            let lane = axis.lanes.card_lane(id);
             if is_close {
                 axis.lanes.close_up(lane);
             }
@@ -181,10 +182,11 @@ impl Timeline<'_> {
                 }
                 "cache.revokes" | "cache.stores" => end = time,
                 "cache.rejects" => {
-                    axis.lanes.outcome((lane, time), Chip::new(Text::key("diagram.rejection")).tone(Tone::Bad).solid());
+                    let label = Chip::new(Text::key("diagram.rejection")).tone(Tone::Bad).solid();
+                    axis.lanes.event((lane, time), Tone::Bad, Some(label));
                 }
-                "cache.deletes_nothing" if time + LOOKUP_TIME >= self.history.now => {
-                    axis.lanes.outcome((lane, time), Chip::from(Text::key("cache.diagram.nothing")).strong());
+                "cache.deletes_nothing" if time + REMARK_TIME >= self.history.now => {
+                    axis.lanes.event((lane, time), Tone::Neutral, Some(Chip::new(Text::key("cache.diagram.nothing"))));
                 }
                 "cache.expires" => {
                     axis.lanes.deadline(lane..=lane, time, Chip::from(Text::key("cache.diagram.expires")).strong());
@@ -249,16 +251,12 @@ impl Timeline<'_> {
 
     fn draw_trails(&self, axis: &mut TimeAxis) {
         let start = axis.window.start;
-        let is_shown = |step: &PastStep<'_>, tone: Tone| {
-            tone != Tone::Muted
-                || step.record.kind == StepKind::Lose
-                || step.record.time + LOOKUP_TIME >= self.history.now
-        };
-        let tone_of = |step: &PastStep<'_>| self.trail_tone(step).filter(|tone| is_shown(step, *tone));
-        axis.add_trails(&self.history, &|step| tone_of(step).map(Stroke::thin));
+        axis.add_trails(&self.history, &|step| self.trail_tone(step).map(Stroke::thin));
+        let mut named = BTreeSet::new();
         for step in self.history.steps.iter().rev().take_while(|step| step.record.time >= start) {
-            if let Some(tone) = tone_of(step)
+            if let Some(tone) = self.trail_tone(step)
                 && let Some(name) = message_name::<Message>(step)
+                && (tone != Tone::Muted || named.insert(name))
             {
                 axis.label_trail(&self.history, step, Chip::plain(name).bare().tone(tone));
             }

@@ -150,7 +150,7 @@ cache.cache-aside.say.miss: { en: "The database has x = 1. c2 reads x, so n2 loo
 cache.cache-aside.say.fill: { en: "n2 has read 1 from db. It responds to c2, and fills the cache with Set.", zh: "n2 从 db 读到 1。它响应 c2，并用 Set 回填缓存。" }
 cache.cache-aside.say.hit: { en: "The next read is a Hit, and the database does no work.", zh: "下一次读取得到 Hit，数据库无须参与。" }
 cache.cache-aside.say.write: { en: "n1 has updated db to 2. The cache is stale until the Delete arrives.", zh: "n1 已把 db 更新为 2。Delete 到达之前，缓存中是旧值。" }
-cache.cache-aside.say.again: { en: "The next read missed and fetched 2. The cache was stale for only 20 ms.", zh: "下一次读取未命中，取回了 2。缓存只有 20 毫秒是旧值。" }
+cache.cache-aside.say.again: { en: "The next read missed and fetched 2. The cache was stale for only %{time} ms.", zh: "下一次读取未命中，取回了 2。缓存只有 %{time} 毫秒是旧值。" }
 
 # Deleting before the update
 cache.delete-first.title: { en: "Deleting before the update", zh: "先删缓存，再更新数据库" }
@@ -192,7 +192,7 @@ cache.double-delete.summary: { en: "A second delete removes a stale set, but onl
 cache.double-delete.hint: { en: "How long must the second delete wait to cover both readers?", zh: "第二次删除要等多久，才能覆盖这两个读请求？" }
 cache.double-delete.say.stale: { en: "n2 read 1 just before the update, and cached it %{fill} ms later. n1 waits %{delay} ms before its second delete.", zh: "n2 恰在更新之前读到 1，%{fill} 毫秒后将其回填。n1 要等 %{delay} 毫秒才第二次删除。" }
 cache.double-delete.say.removed: { en: "The second delete has removed the stale value.", zh: "第二次删除清除了旧值。" }
-cache.double-delete.say.slower: { en: "The same race, but n2 now takes 130 ms. The second Delete comes too early.", zh: "同样的竞态，但这次 n2 耗时 130 毫秒。第二次 Delete 来得太早了。" }
+cache.double-delete.say.slower: { en: "The same race, but n2 now takes %{delay} ms. The second Delete comes too early.", zh: "同样的竞态，但这次 n2 耗时 %{delay} 毫秒。第二次 Delete 来得太早了。" }
 cache.double-delete.say.fails: { en: "The stale value stays. Any fixed delay fails for a reader, or a replica, that is slower still.", zh: "旧值留了下来。无论延迟多长，遇到更慢的读请求或从库都会失败。" }
 
 # Expiry

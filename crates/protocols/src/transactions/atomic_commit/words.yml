@@ -62,8 +62,6 @@ transaction.diagram.promised: { en: "promised", zh: "已承诺" }
 transaction.diagram.accepted: { en: "accepted", zh: "已接受" }
 transaction.diagram.promised_ballot: { en: "promised ballot %{round}", zh: "已承诺提案 %{round}" }
 transaction.diagram.accepted_ballot: { en: "accepted in ballot %{round}", zh: "已接受提案 %{round}" }
-transaction.diagram.crashed: { en: "crashed", zh: "已崩溃" }
-transaction.diagram.paused: { en: "paused", zh: "已暂停" }
 transaction.diagram.blocked: { en: "blocked", zh: "阻塞" }
 transaction.diagram.blocked_on: { en: "blocked: needs %{awaited}", zh: "阻塞：等待 %{awaited}" }
 transaction.diagram.locked: { en: "locked by %{txn}", zh: "被 %{txn} 锁定" }

@@ -23,8 +23,6 @@ use consistory_scene::{Arg, Text, Tone};
 const NAMED_VOTERS_MAX: usize = 2;
 
 impl CommitDiagram for PaxosCommit {
-    const HAS_LONG_TAKEOVER: bool = true;
-
     fn state_after(record: &Record) -> Option<State> {
         match record {
             Record::Prepared { .. } => Some(State::Prepared),
@@ -38,7 +36,7 @@ impl CommitDiagram for PaxosCommit {
     fn state_noted(note: &PastNote<'_>) -> Option<State> {
         let round = note.number("round").and_then(|round| u32::try_from(round).ok()).unwrap_or(0);
         Some(match note.key {
-            "paxos-commit.orders" | "paxos-commit.collects" => State::Collecting,
+            "paxos-commit.orders" => State::Collecting,
             "paxos-commit.votes.prepared" | "paxos-commit.votes.prepared.unlogged" | "paxos-commit.relocks" => {
                 State::Prepared
             }

@@ -13,7 +13,7 @@ use crate::api::diagram::DiagramContext;
 use crate::api::metadata::messages;
 use crate::api::spec::{Glyph, Render, names_of};
 use crate::transactions::atomic_commit::costs::{Costs, Formula};
-use crate::transactions::atomic_commit::diagram::{Phase, REDRAW_INTERVAL};
+use crate::transactions::atomic_commit::diagram::Phase;
 use crate::transactions::atomic_commit::site::LogRecord;
 use crate::transactions::atomic_commit::view::{CommitView, OUTBOX_TIMER_KEY, RecordStyle, RoleStyle, outcome_tone};
 use crate::transactions::atomic_commit::{Outcome, view};
@@ -37,7 +37,7 @@ messages! { Message, bytes Message::size, {
 } }
 
 impl Render for PaxosCommit {
-    const DIAGRAM_INTERVAL: Option<Time> = Some(REDRAW_INTERVAL);
+    const DIAGRAM_INTERVAL: Option<Time> = crate::blocks::timeline_diagram::REDRAW_INTERVAL;
     const CALLOUTS: &'static [(&'static str, &'static str)] = &[("paxos-commit.takes_over", "diagram.callout.leader")];
 
     fn card(world: &World<Self>, id: ProcessId, node: &Node) -> Card {

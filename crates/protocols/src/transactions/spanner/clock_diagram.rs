@@ -8,8 +8,9 @@ use super::view::{stamp, true_time};
 use super::{MASTER, Spanner};
 use crate::api::diagram::DiagramContext;
 use crate::blocks::axes;
+use crate::blocks::labels::named_text;
 use crate::blocks::timeline_diagram::{History, TimeAxis, duration, minor_messages};
-use crate::blocks::why::{local_time, node_text};
+use crate::blocks::why::{local_time, node_text, number};
 use consistory_kernel::{MS, ProcessId, Time, World};
 use consistory_scene::diagram::{Block, CardDetail, Chart, Chip, Diagram, Lanes, Stroke};
 use consistory_scene::{Arg, Text, Tone};
@@ -42,7 +43,8 @@ fn note(world: &World<Spanner>, now: Time, last: Option<&Synchronisation>) -> Te
     let Some((last, interval)) = last.zip(true_time(world, SERVER, now)) else {
         return node_text("spanner.why.unsynchronised", SERVER);
     };
-    let (exchange, time) = (last.clock.exchange, |time: Time| Arg::Text(Box::new(duration((time + 50) / 100 * 100))));
+    let exchange = last.clock.exchange;
+    let time = |time| Arg::Text(Box::new(rounded(time)));
     Text::key("spanner.diagram.exchange")
         .with("delay", time(exchange.delay()))
         .with("sign", Arg::Plain(if exchange.offset() < 0 { "−" } else { "" }.to_owned()))
@@ -72,7 +74,7 @@ fn exchange(world: &World<Spanner>, history: &History<'_>, last: Option<&Synchro
     // This ignores the drift during the exchange.
     let start = readings.first().map_or(end, |t1| (end + t1).saturating_sub(local).min(end));
     let mut axis = TimeAxis::new("exchange", start..start + (2 * (end - start)).max(WINDOW_MIN), 0);
-    let [master, server] = [MASTER, SERVER].map(|id| axis.lane(id));
+    let [master, server] = [MASTER, SERVER].map(|id| axis.lanes.card_lane(id));
     for (number, time) in (1..).zip(readings) {
         let label = Chip::plain(format!("t{number} = {}", stamp(time))).solid();
         let at = match number {
@@ -84,7 +86,7 @@ fn exchange(world: &World<Spanner>, history: &History<'_>, last: Option<&Synchro
     }
     if let Some(last) = finished {
         let interval = last.clock.interval;
-        let chip = Chip::plain(format!("2ε = {} ms", stamp(2 * interval.uncertainty())));
+        let chip = Chip::new(named_text("2ε =", rounded(2 * interval.uncertainty())));
         axis.lanes.bar(server, interval.earliest..interval.latest, chip.tone(CLOCK).solid());
         label_interval(&mut axis.lanes, server, interval, CLOCK);
     }
@@ -97,8 +99,13 @@ fn exchange(world: &World<Spanner>, history: &History<'_>, last: Option<&Synchro
     axis.finish(history, world)
 }
 
+/// Formats a time to the nearest tenth of a millisecond.
+fn rounded(time: Time) -> Text {
+    duration(time + 50)
+}
+
 fn seconds(time: Time) -> Text {
-    Text::plain(format!("{} s", time / (1_000 * MS)))
+    Text::key("spanner.diagram.seconds").with("count", number(time / (1_000 * MS)))
 }
 
 fn sawtooth(world: &World<Spanner>, now: Time, exchanges: &[Synchronisation]) -> Chart {
@@ -112,10 +119,7 @@ fn sawtooth(world: &World<Spanner>, now: Time, exchanges: &[Synchronisation]) ->
     let mut chart = Chart::new("sawtooth", Text::key("spanner.diagram.sawtooth"), ends, [seconds, duration]);
     if let Some(&(time, uncertainty)) = points.last() {
         chart.dot(CLOCK, (time, uncertainty));
-        chart.label(
-            (time, uncertainty),
-            Chip::plain(format!("ε = {} ms", stamp(uncertainty))).bare().tone(CLOCK).strong(),
-        );
+        chart.label((time, uncertainty), Chip::from(named_text("ε =", rounded(uncertainty))).tone(CLOCK).strong());
     }
     chart.line(Stroke::thick(CLOCK), points);
     chart

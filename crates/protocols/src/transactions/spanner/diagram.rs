@@ -4,36 +4,40 @@ use super::clock::Interval;
 use super::message::Message;
 use super::node::{Node, Phase};
 use super::view::{leader, stamp, true_time, version_text};
-use super::{MASTER, Mutant, Spanner, properties, why};
+use super::{MASTER, Spanner, properties, why};
 use crate::api::diagram::{DiagramContext, PastOperation, PastStep};
-use crate::blocks::timeline_diagram::{
-    Access, History, TimeAxis, aged, message_name, minor_messages, timeline_diagram,
-};
-use crate::blocks::why::{has_mutant, names, nodes};
-use crate::transactions::atomic_commit::op::{Transaction, values_text};
+use crate::blocks::timeline_diagram::{Access, History, TimeAxis, aged, lanes_diagram, message_name, minor_messages};
+use crate::blocks::why::{names, nodes};
+use crate::transactions::atomic_commit::op::Transaction;
 use consistory_kernel::{MS, ProcessId, StepKind, Time, Violation, World};
 use consistory_scene::diagram::{Alert, Chip, Diagram, Lanes, Stroke};
 use consistory_scene::{Arg, Text, Tone};
 use core::ops::Range;
+use std::collections::BTreeSet;
 
-/// The length of the past that the figure shows.
-const PAST: Time = 130 * MS;
-/// The length of the future. It does not depend on the clocks, so that the runs of a comparison have the same scale.
-const FUTURE: Time = 75 * MS;
+/// The time that the figure shows. It does not depend on the clocks, so that the runs of a comparison have the same scale.
+const WINDOW: Time = 200 * MS;
+/// The least part of that which is in the future.
+const FUTURE: Time = 50 * MS;
 /// The room before an operation.
 const MARGIN: Time = 15 * MS;
+/// The least uncertainty at which the names of an interval's ends fit side by side.
+const NAMED_UNCERTAINTY_MIN: Time = 20 * MS;
 /// The number of clients that have a lane.
 const CLIENTS_MAX: usize = 3;
 /// With more nodes than this, only the first replica of each shard has room below its lane.
 const ROOMY_NODES_MAX: u16 = 6;
+/// The number of nodes with two servers, which leave room for the messages of clients.
+const PAIR: u16 = 3;
 /// The tones of an uncertainty interval, and of a commit timestamp and the wait for it.
 pub(super) const CLOCK: Tone = Tone::Epoch(1);
 const COMMIT: Tone = Tone::Warning;
 
 pub(super) fn diagram(cx: &DiagramContext<'_, Spanner>) -> Diagram {
     let history = History::new(cx);
-    timeline_diagram(PAST, &|length| lanes(cx, &history, length).into())
-        .receding(minor_messages(cx, &|message| matches!(message, Message::Appended(..))))
+    let is_minor = |message: &Message| matches!(message, Message::Appended(..) | Message::ReadAt(..));
+    lanes_diagram(lanes(cx, &history).into())
+        .receding(minor_messages(cx, &is_minor))
         .note(why::summary(cx.world, history.now))
 }
 
@@ -54,10 +58,10 @@ pub(super) fn violation(world: &World<Spanner>, violation: &Violation) -> Option
 }
 
 /// Draws the first client above the servers, and the other clients and the time master below them.
-fn lanes(cx: &DiagramContext<'_, Spanner>, history: &History<'_>, length: Time) -> Lanes {
+fn lanes(cx: &DiagramContext<'_, Spanner>, history: &History<'_>) -> Lanes {
     let world = cx.world;
     let layout = world.config().layout;
-    let mut axis = TimeAxis::new("time", window(cx, history.now, length), 0);
+    let mut axis = TimeAxis::new("time", window(cx, history.now), 0);
     let servers = || nodes(world).filter(|id| *id != MASTER);
     let has_room = |id| {
         servers().any(|server| server == id)
@@ -65,27 +69,23 @@ fn lanes(cx: &DiagramContext<'_, Spanner>, history: &History<'_>, length: Time) 
     };
     let mut above = None;
     for id in cx.clients().take(1).chain(servers()).chain(cx.clients().take(CLIENTS_MAX).skip(1)).chain([MASTER]) {
-        let lane = axis.lane(id);
-        if !above.replace(id).is_some_and(has_room) {
+        let lane = axis.lanes.card_lane(id);
+        if !above.replace(id).is_some_and(has_room) && (world.node_count() > PAIR || id == MASTER) {
             axis.lanes.close_up(lane);
         }
     }
-    let mut busy = Vec::new();
-    for client in cx.clients() {
-        busy.extend(draw_phases(&mut axis, world, history.now, client));
-        draw_timestamp(&mut axis, cx, client);
-    }
-    busy.sort_by_key(|(_, during)| during.start);
     for id in servers() {
-        let Some((lane, node)) = axis.lane_of(id).zip(world.node(id)) else { continue };
+        let Some((lane, node)) = axis.lanes.lane_of(id).zip(world.node(id)) else { continue };
         if let Some(chip) = state(world, node) {
-            axis.lanes.state((lane, history.now), chip);
-            busy.push((lane, history.now..Time::MAX));
+            axis.lanes.state((lane, Time::MAX), chip);
         }
-        draw_versions(&mut axis, lane, node, &busy);
         if has_room(id) {
             draw_clock(&mut axis, world, history.now, id);
         }
+    }
+    for client in cx.clients() {
+        draw_phases(&mut axis, world, history.now, client);
+        draw_timestamp(&mut axis, world, client);
     }
     axis.add_operations(cx, &|operation| {
         if is_stale(world, operation) { Access::StaleRead } else { access(operation.op) }
@@ -96,25 +96,26 @@ fn lanes(cx: &DiagramContext<'_, Spanner>, history: &History<'_>, length: Time) 
     lanes
 }
 
-/// Returns the time from `past` ago to the near future. It starts later if there was no operation by
-/// then, and earlier if the last one, or a write just before it, needs that.
-fn window(cx: &DiagramContext<'_, Spanner>, now: Time, past: Time) -> Range<Time> {
-    let first = cx.operations().last().map_or(0, |operation| operation.invoked_at.saturating_sub(MARGIN));
-    let write = cx.operations().take(2).find(|operation| access(operation.op) != Access::Read);
-    let last = write.or(cx.operations().next()).map_or(0, |operation| operation.invoked_at);
-    first.max(now.saturating_sub((now + MARGIN).saturating_sub(last).clamp(past, 3 * past)))..now + FUTURE
+/// Returns a window that starts with the latest burst of operations. It stands still until the present nears its end, so
+/// that the clocks move and the timestamps do not.
+fn window(cx: &DiagramContext<'_, Spanner>, now: Time) -> Range<Time> {
+    let earliest = (now + FUTURE).saturating_sub(WINDOW);
+    let invocations = cx.operations().map(|operation| operation.invoked_at);
+    let first = invocations.reduce(|first, time| if first < time + WINDOW - FUTURE { time } else { first });
+    let start = first.unwrap_or(0).saturating_sub(MARGIN).max(earliest);
+    start..start + WINDOW
 }
 
-/// Draws the trails, and names those since the last operation began.
+/// Draws the trails, and names the last of each kind.
 fn draw_trails(cx: &DiagramContext<'_, Spanner>, axis: &mut TimeAxis, history: &History<'_>) {
     axis.add_trails(history, &|step| trail(cx.world, step));
     // The names of a read's two messages would cover its timestamp.
-    let last = cx.operations().next();
-    let start = last
-        .map_or(0, |last| if access(last.op) == Access::Read { Time::MAX } else { last.invoked_at })
-        .max(axis.window.start);
+    let mut named = BTreeSet::from(["ReadAt", "Snapshot"]);
+    let start = axis.window.start;
     for step in history.steps.iter().rev().take_while(|step| step.record.time >= start) {
-        if let Some(name) = trail(cx.world, step).and(message_name::<Message>(step)) {
+        if let Some(name) = trail(cx.world, step).and(message_name::<Message>(step))
+            && named.insert(name)
+        {
             axis.label_trail(history, step, Chip::plain(name).bare().tone(Tone::Muted));
         }
     }
@@ -162,7 +163,13 @@ fn stamped(key: &'static str, time: Time) -> Text {
     Text::key(key).with("time", Arg::Plain(stamp(time).to_string()))
 }
 
-/// Returns what a server makes others wait for.
+/// Returns whether a server is in a commit wait.
+fn is_waiting(node: &Node) -> bool {
+    let mut transactions = node.leader.iter().flat_map(|leader| leader.transactions.values());
+    transactions.any(|transaction| matches!(transaction.phase, Phase::CommitWait(_)))
+}
+
+/// Returns what a server makes others wait for, or else its newest version.
 fn state(world: &World<Spanner>, node: &Node) -> Option<Chip> {
     if !node.reads.waiting.is_empty() {
         return Some(Chip::new(stamped("spanner.diagram.safe", node.store.safe_time())).strong());
@@ -170,84 +177,52 @@ fn state(world: &World<Spanner>, node: &Node) -> Option<Chip> {
     let locks = node.leader.iter().flat_map(|leader| leader.locks.iter());
     let holders: Vec<ProcessId> =
         locks.filter(|(_, holder)| !holder.held.is_empty()).map(|(txn, _)| txn.client).collect();
-    if !holders.is_empty() {
+    if !holders.is_empty() && !is_waiting(node) {
         return Some(
             Chip::new(Text::key("spanner.diagram.locked").with("clients", names(world, &holders))).tone(Tone::Client),
         );
     }
-    let is_bound = leader(world, node.shard).is_none() && node.durable.lease_vote > node.now.earliest;
-    is_bound.then(|| Chip::new(stamped("spanner.diagram.lease_vote", node.durable.lease_vote)))
-}
-
-/// Draws each version of the key that was written last from its timestamp on, except where the lane is `busy`.
-fn draw_versions(axis: &mut TimeAxis, lane: usize, node: &Node, busy: &[(usize, Range<Time>)]) {
+    if leader(world, node.shard).is_none() && node.durable.lease_vote > node.now.earliest {
+        return Some(Chip::new(stamped("spanner.diagram.lease_vote", node.durable.lease_vote)));
+    }
     let versions = &node.store.versions;
-    let Some(&key) = versions.0.keys().max_by_key(|key| versions.latest(**key).timestamp) else { return };
-    let mut end = Time::MAX;
-    for version in versions.newest_first(key) {
-        let value = Text::plain(format!("{key}={}", values_text(&[version.value])));
-        let chip = aged(Chip::plain(version_text(key, version)).or_shorter(value).tone(Tone::Good), end, Time::MAX);
-        let mut start = version.timestamp;
-        for (_, during) in busy.iter().filter(|(own, during)| *own == lane && !during.is_empty()) {
-            axis.span(lane, start..during.start.min(end), chip.clone());
-            start = start.max(during.end);
-        }
-        axis.span(lane, start..end, chip);
-        end = version.timestamp;
-        if end < axis.window.start {
-            break;
-        }
-    }
+    let key = *versions.0.keys().max_by_key(|key| versions.latest(**key).timestamp)?;
+    Some(Chip::plain(version_text(key, versions.latest(key))).tone(Tone::Good).solid())
 }
 
-/// Draws a server's interval, and names its ends during a commit wait.
+/// Draws a server's interval. That of the server which acted last is solid, and its ends are named.
 fn draw_clock(axis: &mut TimeAxis, world: &World<Spanner>, now: Time, id: ProcessId) {
-    let Some((lane, interval)) = axis.lane_of(id).zip(true_time(world, id, now)) else { return };
+    let Some((lane, interval)) = axis.lanes.lane_of(id).zip(true_time(world, id, now)) else { return };
     let tone = if interval.contains(now) { CLOCK } else { Tone::Bad };
-    let leader = world.node(id).and_then(|node| node.leader.as_ref());
-    let mut transactions = leader.iter().flat_map(|leader| leader.transactions.values());
-    let ends = format!("{}–{}", stamp(interval.earliest), stamp(interval.latest));
-    let text = Text::key("spanner.diagram.clock").with("text", Arg::Plain(ends.clone()));
-    let mut chip = Chip::new(text).or_shorter(Text::plain(ends)).tone(tone).tinted();
-    if transactions.any(|transaction| matches!(transaction.phase, Phase::CommitWait(_))) {
+    let changes = world.monitor().statistics.0.phases.values().flatten();
+    let is_active = changes.max_by_key(|change| change.time).is_none_or(|change| change.server == id);
+    let uncertainty = Text::plain(format!("±{}", stamp(interval.uncertainty())));
+    let chip = Chip::new(Text::key("spanner.diagram.clock")).or_shorter(uncertainty).tone(tone);
+    axis.lanes.bar(lane, interval.earliest..interval.latest, if is_active { chip.solid() } else { chip.pale() });
+    if is_active && interval.uncertainty() >= NAMED_UNCERTAINTY_MIN {
         label_interval(&mut axis.lanes, lane, interval, tone);
-        chip = chip.strong();
     }
-    axis.lanes.bar(lane, interval.earliest..interval.latest, chip);
 }
 
 /// Names both ends of an interval below a lane.
 pub(super) fn label_interval(lanes: &mut Lanes, lane: usize, interval: Interval, tone: Tone) {
-    let ends =
-        [stamped("spanner.diagram.earliest", interval.earliest), stamped("spanner.diagram.latest", interval.latest)];
-    lanes.label_bar(lane, interval.earliest..interval.latest, ends.map(|text| Chip::from(text).tone(tone)));
+    for (key, time) in [("spanner.diagram.earliest", interval.earliest), ("spanner.diagram.latest", interval.latest)] {
+        lanes.label_bar((lane, time), Chip::from(stamped(key, time)).tone(tone));
+    }
 }
 
-/// Draws the phases of a client's transactions on their coordinators' lanes, and returns the lane and time of each.
-fn draw_phases(axis: &mut TimeAxis, world: &World<Spanner>, now: Time, client: ProcessId) -> Vec<(usize, Range<Time>)> {
-    let mut drawn = Vec::new();
-    let Some(changes) = world.monitor().statistics.0.phases.get(&client) else { return drawn };
+/// Draws the phases of a client's transactions on their coordinators' lanes.
+fn draw_phases(axis: &mut TimeAxis, world: &World<Spanner>, now: Time, client: ProcessId) {
+    let Some(changes) = world.monitor().statistics.0.phases.get(&client) else { return };
     for (change, end) in changes.iter().zip(changes.iter().skip(1).map(|next| next.time).chain([now])) {
-        if let Some((lane, chip)) = axis.lane_of(change.server).zip(phase_chip(change.phase)) {
-            drawn.push((lane, change.time..end));
-            if end == now && matches!(change.phase, Phase::CommitWait(_)) && change.time < now {
-                axis.lanes.labelled_span(
-                    lane,
-                    change.time..end,
-                    chip.solid().named(Text::key("spanner.diagram.commit_wait")),
-                );
-            } else {
-                axis.span(lane, change.time..end, aged(chip, end, now));
-            }
+        if let Some((lane, chip)) = axis.lanes.lane_of(change.server).zip(phase_chip(change.phase)) {
+            axis.span(lane, change.time..end, aged(chip, end, now));
         }
     }
-    drawn
 }
 
-/// Draws a client's last timestamp across the lanes, and the time by which its response came too early.
-fn draw_timestamp(axis: &mut TimeAxis, cx: &DiagramContext<'_, Spanner>, client: ProcessId) {
-    let world = cx.world;
-    let response = cx.operations().find(|operation| operation.client == client).and_then(|last| last.ended_at);
+/// Draws a client's last timestamp across the servers' lanes.
+fn draw_timestamp(axis: &mut TimeAxis, world: &World<Spanner>, client: ProcessId) {
     for change in world.monitor().statistics.0.phases.get(&client).into_iter().flatten().rev() {
         let (time, key, tone) = match change.phase {
             Phase::CommitWait(time) => (time, "spanner.diagram.timestamp", COMMIT),
@@ -255,14 +230,9 @@ fn draw_timestamp(axis: &mut TimeAxis, cx: &DiagramContext<'_, Spanner>, client:
             Phase::Snapshot(time) => (time, "spanner.diagram.read_at", Tone::Client),
             Phase::Reading | Phase::Preparing | Phase::Replicating | Phase::Ended => continue,
         };
-        if let Some((lane, response)) = axis.lane_of(client).zip(response)
-            && tone == COMMIT
-            && has_mutant(world, Mutant::NoCommitWait)
-        {
-            axis.span(lane, response..time, Chip::new(Text::key("spanner.diagram.skipped")).tone(Tone::Bad).dashed());
-        }
-        let label = Chip::from(stamped(key, time)).tone(tone).strong();
-        return axis.lanes.deadline(0..=axis.lane_of(change.server).unwrap_or(0), time, label);
+        let last = nodes(world).last().and_then(|server| axis.lanes.lane_of(server)).unwrap_or(0);
+        let first = if tone == COMMIT { 0 } else { axis.lanes.lane_of(change.server).unwrap_or(0) };
+        return axis.lanes.deadline(first..=last, time, Chip::new(stamped(key, time)).tone(tone).solid());
     }
 }
 

@@ -158,24 +158,24 @@ spanner.diagram.earliest: { en: "earliest %{time}", zh: "最早 %{time}" }
 spanner.diagram.latest: { en: "latest %{time}", zh: "最晚 %{time}" }
 spanner.diagram.timestamp: { en: "s = %{time}", zh: "s = %{time}" }
 spanner.diagram.read_at: { en: "read at %{time}", zh: "读时间戳 %{time}" }
-spanner.diagram.clock: { en: "clock %{text}", zh: "时钟 %{text}" }
-spanner.diagram.skipped: { en: "no wait", zh: "未等待" }
+spanner.diagram.clock: { en: "clock", zh: "时钟" }
+spanner.diagram.seconds: { en: "%{count} s", zh: "%{count} 秒" }
 
 # Commit wait
 spanner.commit-wait.title: { en: "Commit wait", zh: "提交等待" }
 spanner.commit-wait.summary: { en: "A write waits until its timestamp has certainly passed, so every later read sees it.", zh: "写入要等到其时间戳必定已经过去，之后的任何读取因此都能看到它。" }
 spanner.commit-wait.hint: { en: "In Rules, turn off commit wait. When does c1 get its response, and is that after s?", zh: "在“规则”中关闭提交等待。c1 何时得到响应？那时 s 已经过去了吗？" }
-spanner.commit-wait.say.clocks: { en: "The true time is 100. x1 knows only that it is between 95 and 145; y1 is more certain.", zh: "真实时间是 100。x1 只知道它在 95 到 145 之间；y1 的区间更窄。" }
-spanner.commit-wait.say.timestamp: { en: "x1 has given the write the latest time that it could then be, s = 150. It keeps the lock and waits.", zh: "x1 把当时可能的最晚时间 s = 150 作为写入的时间戳，然后持锁等待。" }
-spanner.commit-wait.say.passed: { en: "The whole interval of x1 is now past 150. After 50 ms, the width of the interval, the write is visible.", zh: "x1 的整个区间都已越过 150。等待了 50 毫秒（即区间的宽度）之后，写入才可见。" }
-spanner.commit-wait.say.read: { en: "y1 gave a later read the timestamp 172. Any correct clock now gives more than 150, so c2 sees the write.", zh: "y1 给随后的读取分配时间戳 172。任何正确的时钟此时都会给出大于 150 的值，所以 c2 能看到这次写入。" }
+spanner.commit-wait.say.clocks: { en: "The true time is %{time}. x1 knows it only to within ±%{wide} ms; y1 is more certain.", zh: "真实时间是 %{time}。x1 对它的估计有 ±%{wide} 毫秒的误差；y1 的区间更窄。" }
+spanner.commit-wait.say.timestamp: { en: "x1 has given the write the latest time that it could then be, s = %{s}. It keeps the lock and waits.", zh: "x1 把当时可能的最晚时间 s = %{s} 作为写入的时间戳，然后持锁等待。" }
+spanner.commit-wait.say.passed: { en: "The whole interval of x1 is now past %{s}. After %{wait} ms, the width of the interval, the write is visible.", zh: "x1 的整个区间都已越过 %{s}。等待了 %{wait} 毫秒（即区间的宽度）之后，写入才可见。" }
+spanner.commit-wait.say.read: { en: "y1 gave a later read the timestamp %{read}. Any correct clock now gives more than %{s}, so c2 sees the write.", zh: "y1 给随后的读取分配时间戳 %{read}。任何正确的时钟此时都会给出大于 %{s} 的值，所以 c2 能看到这次写入。" }
 
 # Without commit wait
 spanner.no-commit-wait.title: { en: "Without commit wait", zh: "没有提交等待" }
 spanner.no-commit-wait.summary: { en: "A write is acknowledged with a timestamp in the future, and a later read misses it.", zh: "写入带着未来的时间戳得到确认，随后的读取却看不到它。" }
 spanner.no-commit-wait.hint: { en: "Open the History panel: the run is serializable, but not strictly.", zh: "打开“历史”面板：此次模拟可串行化，但不满足严格可串行化。" }
-spanner.no-commit-wait.say.early: { en: "c1 already has its response, although the timestamp of its write, 150, is still in the future.", zh: "c1 已得到响应，而其写入的时间戳 150 还在未来。" }
-spanner.no-commit-wait.say.missed: { en: "c2 started after that, but y1 gave it the timestamp 122. At 122, x has no value.", zh: "c2 在那之后才开始，y1 却给它分配了时间戳 122。在 122 时 x 还没有值。" }
+spanner.no-commit-wait.say.early: { en: "c1 already has its response, although the timestamp of its write, %{s}, is still in the future.", zh: "c1 已得到响应，而其写入的时间戳 %{s} 还在未来。" }
+spanner.no-commit-wait.say.missed: { en: "c2 started after that, but y1 gave it the timestamp %{read}. At %{read}, x has no value.", zh: "c2 在那之后才开始，y1 却给它分配了时间戳 %{read}。在 %{read} 时 x 还没有值。" }
 
 # A transaction on two shards
 spanner.two-shards.title: { en: "A transaction on two shards", zh: "跨两个分片的事务" }
@@ -220,7 +220,7 @@ spanner.coordinator-crash.say.end: { en: "The new leader found the commit in its
 spanner.bad-clock.title: { en: "Drift beyond the bound", zh: "漂移超出假定" }
 spanner.bad-clock.summary: { en: "Clocks drift more than TrueTime assumes, and a read misses a committed write.", zh: "时钟的漂移超出了 TrueTime 的假定，读取因此漏掉了已提交的写入。" }
 spanner.bad-clock.hint: { en: "Raise the assumed maximum drift to 20 percent. What does that cost?", zh: "把假定的最大漂移率提高到百分之二十。代价是什么？" }
-spanner.bad-clock.say.wrong: { en: "The servers allow for a drift of 1 percent, but x1 gains 10 and y1 loses 10. Their intervals miss the true time.", zh: "服务器只考虑了百分之一的漂移，x1 却快了一成，y1 慢了一成。它们的区间都不包含真实时间。" }
+spanner.bad-clock.say.wrong: { en: "The clocks drift more than the servers allow for: x1 gains and y1 loses. Their intervals miss the true time.", zh: "时钟的漂移超出了服务器的估计：x1 偏快，y1 偏慢。它们的区间都不包含真实时间。" }
 spanner.bad-clock.say.missed: { en: "x1 waited, but by a wrong clock. The later read got a lower timestamp, and missed the write.", zh: "x1 等待了，但依据的是错误的时钟。随后的读取得到更小的时间戳，漏掉了这次写入。" }
 
 # Clock synchronisation
@@ -244,18 +244,19 @@ spanner.asymmetric-delay.say.bound: { en: "But the error cannot exceed δ / 2 = 
 spanner.sawtooth.title: { en: "The sawtooth of uncertainty", zh: "不确定度的锯齿" }
 spanner.sawtooth.summary: { en: "With the paper's parameters, ε grows from 1 ms to 7 ms between synchronisations.", zh: "按论文的参数，ε 在两次同步之间从 1 毫秒增长到 7 毫秒。" }
 spanner.sawtooth.hint: { en: "Set the synchronisation interval to 10 s.", zh: "把时钟同步间隔设为 10 秒。" }
-spanner.sawtooth.say.grows: { en: "x1 allows for a drift of 200 µs a second. In 30 s, ε has grown from 1 ms to 7 ms.", zh: "x1 按每秒 200 微秒的漂移估计。30 秒内，ε 从 1 毫秒增长到 7 毫秒。" }
-spanner.sawtooth.say.drops: { en: "Each synchronisation brings ε back to 1 ms, half the round trip.", zh: "每次同步都使 ε 回到 1 毫秒，即往返延迟的一半。" }
+spanner.sawtooth.say.grows: { en: "x1 allows for the drift of its clock. In 30 s, ε has grown from %{low} ms to %{high} ms.", zh: "x1 把时钟可能的漂移计算在内。30 秒内，ε 从 %{low} 毫秒增长到 %{high} 毫秒。" }
+spanner.sawtooth.say.drops: { en: "Each synchronisation brings ε back to %{low} ms, half the round trip.", zh: "每次同步都使 ε 回到 %{low} 毫秒，即往返延迟的一半。" }
 spanner.sawtooth.say.down: { en: "Without gps, ε keeps growing. The interval is still right, but each commit would wait for 2ε.", zh: "没有 gps，ε 就一直增长。区间依然正确，但每次提交都要等待 2ε。" }
 
 # Why a commit waits
 spanner.uncertain-clocks.title: { en: "Why a commit waits", zh: "提交为什么要等待" }
 spanner.uncertain-clocks.summary: { en: "Servers know the time only as an interval, so a write waits until its timestamp has certainly passed.", zh: "服务器只知道时间所在的区间，因此写入要等到其时间戳必定已经过去。" }
 spanner.uncertain-clocks.hint: { en: "In Rules, turn commit wait on again. Then let c1 write x, and c2 read it.", zh: "在“规则”中重新启用提交等待，再让 c1 写 x、c2 读 x。" }
-spanner.uncertain-clocks.say.clocks: { en: "Timestamps order the transactions, but no server knows the true time. x1 and y1 ask gps, and get an interval as wide as the round trip.", zh: "事务按时间戳排序，但没有服务器知道真实时间。x1 和 y1 询问 gps，得到的只是一个与往返时间等宽的区间。" }
+spanner.uncertain-clocks.say.clocks: { en: "Timestamps order the transactions, but no server knows the true time. From gps, x1 and y1 get only an interval that contains it.", zh: "事务按时间戳排序，但没有服务器知道真实时间。x1 和 y1 从 gps 得到的只是一个包含它的区间。" }
 spanner.uncertain-clocks.say.timestamp: { en: "c1 writes x = 1. x1 gives the write the latest time that it could be: s = %{s}.", zh: "c1 写入 x = 1。x1 把当时可能的最晚时间作为它的时间戳：s = %{s}。" }
-spanner.uncertain-clocks.say.wait: { en: "s may still be in the future, so x1 does not answer c1 until its earliest time has passed s. This is the commit wait.", zh: "s 可能还在未来，所以 x1 要等到自己的最早时间越过 s，才答复 c1。这就是提交等待。" }
-spanner.uncertain-clocks.say.read: { en: "After the wait, s is in the past for every server. y1 gives the read of c2 its own latest time, %{read}, which must be after s.", zh: "等待结束后，s 对每台服务器都已成为过去。所以 c2 读取时，y1 的最晚时间 %{read} 必在 s 之后。" }
+spanner.uncertain-clocks.say.wait: { en: "The clock of x1 moves on, but s is inside it and may still be in the future. So x1 does not answer c1 yet: this is the commit wait.", zh: "x1 的时钟区间向前移动，但 s 还在区间内，可能仍在未来。所以 x1 暂不答复 c1：这就是提交等待。" }
+spanner.uncertain-clocks.say.read: { en: "c2 reads next, and y1 gives the read its own latest time, %{read}. That must be after s, so the read will see x = 1.", zh: "随后 c2 读取，y1 把自己的最晚时间 %{read} 作为读时间戳。它必在 s 之后，所以会读到 x = 1。" }
 spanner.uncertain-clocks.say.early: { en: "Now the wait is turned off. x1 confirms x = 2 to c1 at once, while s = %{s} is still in the future.", zh: "现在关闭提交等待。x1 立即向 c1 确认 x = 2，而 s = %{s} 还在未来。" }
-spanner.uncertain-clocks.say.missed: { en: "c2 starts after c1 has finished, yet y1 reads at %{read}, before s, and misses x = 2. Turn commit wait on in Rules, and try again.", zh: "c2 在 c1 完成后才开始，y1 分配的时间戳 %{read} 却早于 s，没有读到 x = 2。到“规则”中启用提交等待，再试一次。" }
-spanner.uncertain-clocks.say.found: { en: "y1 asks x1 for the version of x at that timestamp, so c2 sees x = 1.", zh: "y1 向 x1 索取 x 在该时间戳的版本，所以 c2 读到 x = 1。" }
+spanner.uncertain-clocks.say.missed: { en: "So c2 gets the old x = 1 from x1, and misses a finished write. Turn commit wait on in Rules, and try again.", zh: "于是 c2 从 x1 读到旧值 x = 1，错过了已完成的写入。到“规则”中启用提交等待，再试一次。" }
+spanner.uncertain-clocks.say.passed: { en: "Now even the earliest time of x1 has passed s, so s is certainly in the past. x1 commits and answers c1.", zh: "现在连 x1 的最早时间也越过了 s，可见 s 必定已经过去。x1 提交并答复 c1。" }
+spanner.uncertain-clocks.say.before: { en: "c2 starts after c1 has finished. But y1 has a better clock, and its latest time, %{read}, is still before s.", zh: "c2 在 c1 完成后才开始。但 y1 的时钟更准，它的最晚时间 %{read} 仍在 s 之前。" }

@@ -11,7 +11,7 @@ use crate::api::spec::{Glyph, Render, names_of};
 use crate::blocks::cards::{field, process_text, sign, text_field, word_field};
 use crate::blocks::why::comma_list;
 use crate::transactions::atomic_commit::costs::{Costs, Formula, Term};
-use crate::transactions::atomic_commit::diagram::{CommitDiagram, Phase, REDRAW_INTERVAL, evidence};
+use crate::transactions::atomic_commit::diagram::{CommitDiagram, Phase, evidence};
 use crate::transactions::atomic_commit::site::LogRecord;
 use crate::transactions::atomic_commit::view::{CommitView, OUTBOX_TIMER_KEY, RecordStyle, RoleStyle, outcome_tone};
 use crate::transactions::atomic_commit::{Outcome, Vote, view};
@@ -37,7 +37,7 @@ messages! { Message, bytes Message::size, {
 } }
 
 impl Render for ThreePhaseCommit {
-    const DIAGRAM_INTERVAL: Option<Time> = Some(REDRAW_INTERVAL);
+    const DIAGRAM_INTERVAL: Option<Time> = crate::blocks::timeline_diagram::REDRAW_INTERVAL;
     const CALLOUTS: &'static [(&'static str, &'static str)] =
         &[("three-phase-commit.takes_over", "diagram.callout.coordinator")];
 

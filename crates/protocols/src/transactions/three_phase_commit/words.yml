@@ -331,7 +331,7 @@ three-phase-commit.concurrent-transfers.summary:
 three-phase-commit.concurrent-transfers.hint:
   en: "Crash tm instead. Which transactions are decided, and which cannot start?"
   zh: "改为让 tm 崩溃。哪些事务会有决定，哪些根本无法开始？"
-three-phase-commit.concurrent-transfers.say.begin: { en: "Three clients run concurrent transactions. rm2 crashes.", zh: "三个客户端并发执行事务。rm2 崩溃。" }
+three-phase-commit.concurrent-transfers.say.begin: { en: "Several clients run concurrent transactions. rm2 crashes.", zh: "多个客户端并发执行事务。rm2 崩溃。" }
 three-phase-commit.concurrent-transfers.say.back:
   en: "rm2 restarts. It reacquires the locks of any transactions it voted yes on and requests their decisions."
   zh: "rm2 重启。它为投过赞成票的事务重新加锁，并查询决定。"
@@ -390,7 +390,7 @@ three-phase-commit.abort-when-committable.say.aborts:
 three-phase-commit.without-coordinator.title: { en: "Finishing without the coordinator", zh: "没有协调者也能完成" }
 three-phase-commit.without-coordinator.summary: { en: "An introduction: an extra round lets the participants decide after the coordinator has crashed.", zh: "入门：多出的一轮让参与者在协调者崩溃后也能作出决定。" }
 three-phase-commit.without-coordinator.hint: { en: "Go back to step 1 and crash tm. What do the participants decide?", zh: "回到第 1 步，让 tm 崩溃。参与者会作出什么决定？" }
-three-phase-commit.without-coordinator.say.problem: { en: "rm1 and rm2 have voted yes and are uncertain of the outcome. In two-phase commit, a crash of tm would now block them.", zh: "rm1 和 rm2 已投赞成票，对结果还不确定。在两阶段提交中，tm 此时崩溃会让它们阻塞。" }
+three-phase-commit.without-coordinator.say.problem: { en: "rm1 and rm2 have saved a yes vote to disk and are uncertain of the outcome. In two-phase commit, a crash of the coordinator tm would now block them.", zh: "rm1 和 rm2 已把赞成票写入磁盘，对结果还不确定。在两阶段提交中，协调者 tm 此时崩溃会让它们阻塞。" }
 three-phase-commit.without-coordinator.say.pre-commit: { en: "So tm does not commit yet. It adds a round: PreCommit tells the participants that every vote was yes.", zh: "因此 tm 暂不提交，而是增加一轮：用 PreCommit 告诉参与者所有投票都是赞成。" }
 three-phase-commit.without-coordinator.say.committable: { en: "Both are now committable, but tm still waits for the Ack of rm2. No node may commit while a running one is uncertain.", zh: "两者现在都可提交，但 tm 仍在等待 rm2 的 Ack。只要还有运行中的节点不确定，任何节点都不能提交。" }
 three-phase-commit.without-coordinator.say.takeover: { en: "tm crashes before it decides. After a timeout rm1 takes over, and sends StateReq to ask how far rm2 has got.", zh: "tm 在决定之前崩溃。超时后 rm1 接管，发送 StateReq 询问 rm2 的进度。" }

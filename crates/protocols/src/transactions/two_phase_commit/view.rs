@@ -12,7 +12,7 @@ use crate::api::spec::{Glyph, Render};
 use crate::blocks::cards::{field, sign, word_field};
 use crate::blocks::why::{names, number};
 use crate::transactions::atomic_commit::costs::{Costs, Formula};
-use crate::transactions::atomic_commit::diagram::{CommitDiagram, REDRAW_INTERVAL, evidence};
+use crate::transactions::atomic_commit::diagram::{CommitDiagram, evidence};
 use crate::transactions::atomic_commit::site::LogRecord;
 use crate::transactions::atomic_commit::view::{CommitView, OUTBOX_TIMER_KEY, RecordStyle, RoleStyle, outcome_tone};
 use crate::transactions::atomic_commit::{Member, Outcome, Vote, view};
@@ -36,7 +36,7 @@ messages! { Message, bytes Message::size, {
 } }
 
 impl Render for TwoPhaseCommit {
-    const DIAGRAM_INTERVAL: Option<Time> = Some(REDRAW_INTERVAL);
+    const DIAGRAM_INTERVAL: Option<Time> = crate::blocks::timeline_diagram::REDRAW_INTERVAL;
 
     fn card(world: &World<Self>, id: ProcessId, node: &Node) -> Card {
         view::card(world, id, node, role(world, id, node), dots(node))

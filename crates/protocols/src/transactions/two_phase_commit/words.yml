@@ -470,7 +470,7 @@ two-phase-commit.concurrent-transfers.summary:
 two-phase-commit.concurrent-transfers.hint:
   en: "In History, check whether the run is strictly serializable. Then, in Rules, turn off holding locks until the decision, and apply it from the start."
   zh: "在“历史”中检查操作历史是否严格可串行化。然后在“规则”中禁用“持有锁直到得知决定”，并从头应用。"
-two-phase-commit.concurrent-transfers.say.begin: { en: "Three clients compete for the same keys, so transactions wait for locks. The diagram follows one transaction at a time.", zh: "三个客户端争用相同的键，因此事务需要等待锁。图中每次只跟踪一个事务。" }
+two-phase-commit.concurrent-transfers.say.begin: { en: "Several clients compete for the same keys, so transactions wait for locks. The diagram follows one transaction at a time.", zh: "多个客户端争用相同的键，因此事务需要等待锁。图中每次只跟踪一个事务。" }
 two-phase-commit.concurrent-transfers.say.end: { en: "All transactions have finished. No client saw uncommitted data.", zh: "所有事务都已结束。没有客户端看到未提交的数据。" }
 
 # Scenario: a dirty read

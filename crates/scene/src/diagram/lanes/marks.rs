@@ -1,233 +1,159 @@
-//! What a timeline says in place: the present, deadlines, amounts of time, and the names of trails.
+//! What a timeline says at an instant: events, deadlines, writes to disk and the present state.
 
 use super::geometry::Geometry;
-use super::{AXIS, LanePoint, Lanes, SPAN};
+use super::{LanePoint, Lanes};
 use crate::diagram::{Chip, Stroke};
 use crate::figure::canvas::{Canvas, Layer};
-use crate::figure::drawing::{Align, Font, Ink, Item, Shape};
+use crate::figure::drawing::{Ink, Item, Shape};
 use crate::layout::Point;
-use crate::{Rect, Text};
-use core::ops::{Range, RangeInclusive};
+use crate::{Rect, Text, Tone};
+use core::ops::RangeInclusive;
 
-/// The thickness of a bar, and the distance from its lane to its middle.
-const BAR: f64 = 20.0;
-const BAR_OFFSET: f64 = f64::midpoint(SPAN, BAR) + 2.0;
-/// How far a line across the lanes passes the outer ones.
-const OVERHANG: f64 = SPAN / 2.0 + 3.0;
 /// The distance between a label and what it names.
-const GAP: f64 = 4.0;
+const GAP: f64 = 6.0;
+/// Half the width of the symbol of a disk.
+const DISK_RADIUS: f64 = 5.5;
 
-#[derive(Clone, Debug, Default, PartialEq)]
-pub(super) struct Marks {
-    /// The name of the present.
-    pub(super) present: Option<Text>,
-    /// See [`Lanes::close_up`].
-    pub(super) close: Vec<usize>,
-    labelled: Vec<(Mark, Chip)>,
+#[derive(Clone, Debug, PartialEq)]
+pub(super) struct Mark {
+    pub(super) at: LanePoint,
+    pub(super) label: Option<Chip>,
+    kind: Kind,
 }
 
 #[derive(Clone, Debug, PartialEq)]
-enum Mark {
-    Deadline {
-        lanes: RangeInclusive<usize>,
-        time: u64,
-    },
-    Bar {
-        lane: usize,
-        during: Range<u64>,
-    },
-    /// `side` is −1 before the bar, and 1 after it.
-    BarEnd {
-        at: LanePoint,
-        side: f64,
-    },
-    Span {
-        lane: usize,
-        during: Range<u64>,
-    },
-    Trail([LanePoint; 2]),
-    Outcome(LanePoint),
-    State(LanePoint),
+enum Kind {
+    Event(Tone),
+    Remark,
+    Deadline { last_lane: usize, tone: Tone },
+    BarEnd,
+    Record(Text),
+    State,
 }
 
 impl Lanes {
-    /// Draws the present as a line across a timeline, with its name on the axis.
-    pub fn follow(&mut self, now: u64, name: Text) {
-        self.set_present(now);
-        self.marks.present = Some(name);
+    /// Adds an event. If labels compete for room, those of later events are shown.
+    pub fn event(&mut self, at: LanePoint, tone: Tone, label: Option<Chip>) {
+        self.marks.push(Mark { at, label, kind: Kind::Event(tone) });
     }
 
-    /// Adds a dashed line across some lanes of a timeline, in the tone of the label above it.
+    /// Adds a second label to an event, on its other side. It is left out if there is no room.
+    pub fn remark(&mut self, at: LanePoint, label: Chip) {
+        self.marks.insert(0, Mark { at, label: Some(label), kind: Kind::Remark });
+    }
+
+    /// Adds a dashed line across some lanes, in the tone of the label above it.
     pub fn deadline(&mut self, lanes: RangeInclusive<usize>, time: u64, label: Chip) {
-        self.marks.labelled.push((Mark::Deadline { lanes, time }, label));
+        let kind = Kind::Deadline { last_lane: *lanes.end(), tone: label.tone };
+        self.marks.push(Mark { at: (*lanes.start(), time), label: Some(label), kind });
     }
 
-    /// Adds an interval whose text goes beside it if it does not fit.
-    pub fn labelled_span(&mut self, lane: usize, during: Range<u64>, chip: Chip) {
-        self.span(lane, during.clone(), chip.clone());
-        self.marks.labelled.push((Mark::Span { lane, during }, chip));
+    /// Labels an end of a [bar](Self::bar), if there is room.
+    pub fn label_bar(&mut self, at: LanePoint, label: Chip) {
+        self.marks.push(Mark { at, label: Some(label), kind: Kind::BarEnd });
     }
 
-    /// Adds an amount of time as a bar below a lane. A text that does not fit goes beside it.
-    pub fn bar(&mut self, lane: usize, during: Range<u64>, chip: Chip) {
-        self.marks.labelled.push((Mark::Bar { lane, during }, chip));
-    }
-
-    /// Labels the start and the end of a bar, if there is room.
-    pub fn label_bar(&mut self, lane: usize, during: Range<u64>, [start, end]: [Chip; 2]) {
-        self.marks.labelled.push((Mark::BarEnd { at: (lane, during.start), side: -1.0 }, start));
-        self.marks.labelled.push((Mark::BarEnd { at: (lane, during.end), side: 1.0 }, end));
-    }
-
-    /// Labels the trail of a message, if earlier labels leave room.
-    pub fn label_trail(&mut self, from: LanePoint, to: LanePoint, label: Chip) {
-        self.marks.labelled.push((Mark::Trail([from, to]), label));
-    }
-
-    /// Says below a lane what happened at an instant.
-    pub fn outcome(&mut self, at: LanePoint, label: Chip) {
-        self.event(at, label.tone, None);
-        self.marks.labelled.push((Mark::Outcome(at), label));
+    /// Marks a write with the symbol of a disk.
+    pub fn record(&mut self, at: LanePoint, title: Text) {
+        self.marks.push(Mark { at, label: None, kind: Kind::Record(title) });
     }
 
     /// Shows a part of the present state on a lane, just after `at`, if there is room.
     pub fn state(&mut self, at: LanePoint, chip: Chip) {
-        self.marks.labelled.push((Mark::State(at), chip));
-    }
-
-    pub(super) fn paint_present(&self, canvas: &mut Canvas<'_>, geometry: &Geometry, rect: Rect) {
-        let Some((now, name)) = self.present.zip(self.marks.present.as_ref()) else { return };
-        self.divide(canvas, geometry, rect);
-        if !geometry.shows(now) {
-            return;
-        }
-        let first = geometry.at((0, now));
-        let foot = geometry.at((self.heads.len(), now));
-        let line = [Point { y: first.y - OVERHANG, ..first }, foot];
-        let name = canvas.translate(name);
-        let x = foot.x.min(rect.right() - Font::BOLD.width(&name) / 2.0);
-        let mut item = Item::new(&format!("{}/present", self.key), Rect::around_points(&line));
-        item.shapes.push(Shape::line(&line, Ink::Soft, 1.2));
-        item.write(name, Point { x, y: foot.y + AXIS / 2.0 }, Font::BOLD, Align::Middle, Ink::Text);
-        canvas.add(Layer::Lines, item);
+        self.marks.push(Mark { at, label: Some(chip), kind: Kind::State });
     }
 
     pub(super) fn paint_marks(&self, canvas: &mut Canvas<'_>, geometry: &Geometry) {
-        for (mark, chip) in self.marks.labelled.iter().filter(|(mark, _)| mark.is_shown(geometry)) {
+        for mark in self.marks.iter().rev().filter(|mark| mark.is_shown(geometry)) {
             let key = format!("{}/{}", self.key, mark.key());
-            canvas.describe(chip.describe(canvas));
-            let Some(label) = mark.paint(canvas, geometry, &key, chip) else { continue };
-            let half = label.natural_width(canvas) / 2.0;
-            let is_past = matches!(mark, Mark::Trail(_) | Mark::Outcome(_));
-            let over_axis = |at: Point| {
-                if is_past {
-                    self.in_the_past(geometry, at, 2.0 * half)
-                } else {
-                    Point { x: at.x.max(geometry.along[0] + half), ..at }
-                }
-            };
-            let centres = mark.label_centres(geometry, half + GAP).into_iter().map(over_axis).collect();
-            canvas.float(&format!("{key}/label"), label, centres, false);
+            mark.paint(canvas, geometry, &key);
+            if let Some(label) = &mark.label {
+                let centres = self.label_centres(geometry, mark, label.natural_width(canvas));
+                canvas.float(&format!("{key}/label"), label.clone(), centres, false);
+            }
         }
+    }
+
+    /// Returns the places for a mark's label of `width`, the best first.
+    fn label_centres(&self, geometry: &Geometry, mark: &Mark, width: f64) -> Vec<Point> {
+        let at = geometry.at(mark.at);
+        let aside = width / 2.0 + GAP;
+        let down = geometry.label_offset();
+        let moved = |x: f64, y: f64| Point { x: (at.x + x).max(geometry.plot.left() + width / 2.0), y: at.y + y };
+        let line = |y: f64| [0.0, -aside, aside].map(|x| moved(x, y));
+        match mark.kind {
+            Kind::Deadline { .. } => line(-down).to_vec(),
+            Kind::BarEnd => [line(geometry.thickness + down), line(geometry.thickness)].concat(),
+            Kind::State => {
+                [0.0, -down, down].map(|y| moved(aside.min(geometry.plot.right() - width / 2.0 - at.x), y)).to_vec()
+            }
+            Kind::Event(_) | Kind::Remark | Kind::Record(_) => {
+                let is_from_above = self.messages.iter().any(|trail| trail.to == mark.at && trail.from < trail.to);
+                let side = if is_from_above { down } else { -down };
+                let centres = [moved(-aside, 0.0)].into_iter().chain(line(side)).chain(line(-side));
+                centres.map(|centre| self.in_the_past(geometry, centre, width)).collect()
+            }
+        }
+    }
+
+    /// Moves a label of `width` so that it is over the axis, and before the present if there is room.
+    pub(super) fn in_the_past(&self, geometry: &Geometry, centre: Point, width: f64) -> Point {
+        let end = self.present.map_or(f64::INFINITY, |now| geometry.x(now) - 2.0);
+        Point { x: centre.x.min(end - width / 2.0).max(geometry.plot.left() + width / 2.0), ..centre }
     }
 }
 
 impl Mark {
-    fn is_shown(&self, geometry: &Geometry) -> bool {
-        match self {
-            Self::Deadline { time, .. }
-            | Self::BarEnd { at: (_, time), .. }
-            | Self::Trail([(_, time), _])
-            | Self::Outcome((_, time)) => geometry.shows(*time),
-            Self::Bar { during, .. } | Self::Span { during, .. } => {
-                during.start < geometry.range.end && geometry.range.start < during.end
-            }
-            Self::State(_) => true,
-        }
+    pub(super) fn is_shown(&self, geometry: &Geometry) -> bool {
+        self.kind == Kind::State || geometry.shows(self.at.1)
     }
 
     fn key(&self) -> String {
-        match self {
-            Self::Deadline { lanes, .. } => format!("deadline/{}", lanes.end()),
-            Self::Span { lane, .. } => format!("span/{lane}"),
-            Self::Bar { lane, .. } => format!("bar/{lane}"),
-            Self::BarEnd { at: (lane, _), .. } => format!("bar-end/{lane}"),
-            Self::Trail([from, (lane, _)]) => format!("trail/{from:?}/{lane}"),
-            Self::Outcome((lane, time)) => format!("outcome/{lane}/{time}"),
-            Self::State((lane, _)) => format!("state/{lane}"),
+        let (lane, time) = self.at;
+        match self.kind {
+            Kind::Event(_) => format!("event/{lane}/{time}"),
+            Kind::Remark => format!("remark/{lane}/{time}"),
+            Kind::Deadline { last_lane, .. } => format!("deadline/{last_lane}"),
+            Kind::BarEnd => format!("bar-end/{lane}"),
+            Kind::Record(_) => format!("record/{lane}-{time}"),
+            Kind::State => format!("state/{lane}"),
         }
     }
 
-    /// Draws the mark, and returns the label that it still needs.
-    fn paint(&self, canvas: &mut Canvas<'_>, geometry: &Geometry, key: &str, chip: &Chip) -> Option<Chip> {
-        let beside = || Chip::from(chip.text.clone()).tone(chip.tone).strong();
-        match self {
-            Self::Deadline { lanes, time } => {
-                let first = geometry.at((*lanes.start(), *time));
-                let last = geometry.at((*lanes.end(), *time));
-                let line =
-                    [Point { y: first.y - OVERHANG, ..first }, Point { y: last.y + BAR_OFFSET + BAR / 2.0, ..last }];
-                let mut item = Item::new(key, Rect::around_points(&line));
-                item.shapes.push(Stroke::thin(chip.tone).dashed().apply(Shape::polyline(&line)).thickened(1.6));
-                canvas.add(Layer::Lines, item);
+    fn paint(&self, canvas: &mut Canvas<'_>, geometry: &Geometry, key: &str) {
+        let at = geometry.at(self.at);
+        let mut item = Item::new(key, Rect::square(at, 4.5));
+        match &self.kind {
+            Kind::Event(tone) => {
+                item.shapes.push(Shape::circle(at, 4.0).filled(Ink::Tone(*tone)).stroked(Ink::Paper, 1.0));
+                item.title = self.label.as_ref().map(|label| label.describe(canvas));
             }
-            Self::Bar { lane, during } => {
-                let has_text = chip.stretch(canvas, key, bar_rect(geometry, *lane, during));
-                return (!has_text).then(beside);
+            Kind::Record(title) => {
+                item.shapes.extend(disk(at));
+                item.title = Some(canvas.translate(title));
             }
-            Self::Span { lane, during } => {
-                let is_short = chip.least_width(canvas) > bar_rect(geometry, *lane, during).width;
-                return (is_short && geometry.shows(during.start)).then(beside);
+            Kind::Deadline { last_lane, tone } => {
+                let ends =
+                    [at.y - geometry.thickness / 2.0 - 3.0, geometry.y(*last_lane) + 1.5 * geometry.thickness + GAP];
+                let line = ends.map(|y| Point { y: y.min(geometry.plot.bottom()), ..at });
+                item.bounds = Rect::around_points(&line);
+                item.shapes.push(Stroke::thin(*tone).dashed().apply(Shape::polyline(&line)).thickened(1.8));
+                return canvas.add(Layer::Lines, item);
             }
-            Self::BarEnd { .. } | Self::Trail(_) | Self::Outcome(_) | Self::State(_) => {}
+            Kind::Remark | Kind::BarEnd | Kind::State => return,
         }
-        Some(chip.clone())
-    }
-
-    /// Returns the places for a label whose centre must be `reach` to the side of what it names, the best first.
-    fn label_centres(&self, geometry: &Geometry, reach: f64) -> Vec<Point> {
-        let moved = |at: Point, x: f64, y: f64| Point { x: at.x + x, y: at.y + y };
-        match self {
-            Self::Deadline { lanes, time } => {
-                let at = geometry.at((*lanes.start(), *time));
-                [0.0, reach, -reach].map(|x| moved(at, x, -OVERHANG - 2.0 * GAP)).to_vec()
-            }
-            Self::Bar { lane, during } => {
-                let bar = bar_rect(geometry, *lane, during);
-                let aside = bar.width / 2.0 + reach;
-                vec![moved(bar.centre, aside, 0.0), moved(bar.centre, -aside, 0.0), moved(bar.centre, 0.0, BAR)]
-            }
-            Self::Span { lane, during } => {
-                let [start, end] = [during.start, during.end].map(|time| geometry.at((*lane, time)));
-                vec![
-                    moved(start, -reach, 0.0),
-                    moved(end, reach, 0.0),
-                    moved(end, -reach, -BAR_OFFSET),
-                    moved(start, reach, -BAR_OFFSET),
-                    moved(start, reach, BAR_OFFSET),
-                ]
-            }
-            Self::BarEnd { at, side } => {
-                let at = moved(geometry.at(*at), 0.0, BAR_OFFSET);
-                vec![moved(at, side * reach, 0.0), moved(at, 0.0, BAR), moved(at, side * reach, BAR)]
-            }
-            Self::Trail(ends) => {
-                let [from, to] = ends.map(|end| geometry.at(end));
-                // The middle of a longer trail may lie on a lane that it only passes.
-                let best = if ends[0].0.abs_diff(ends[1].0) > 1 { 0.75 } else { 0.5 };
-                [best, 0.25, 0.75, 0.5, 0.35, 0.65, 0.15, 0.85].map(|part| from.toward(to, part)).to_vec()
-            }
-            Self::Outcome(at) => [BAR_OFFSET, -BAR_OFFSET].map(|y| moved(geometry.at(*at), 0.0, y)).to_vec(),
-            Self::State(at) => {
-                let at = geometry.at(*at);
-                let x = reach.min(geometry.along[1] + 2.0 * GAP - reach - at.x);
-                [0.0, -BAR_OFFSET].map(|y| moved(at, x, y)).to_vec()
-            }
-        }
+        canvas.add(Layer::Labels, item);
     }
 }
 
-fn bar_rect(geometry: &Geometry, lane: usize, during: &Range<u64>) -> Rect {
-    let extent = Rect::around_points(&[during.start, during.end].map(|time| geometry.at((lane, time))));
-    Rect { height: BAR, ..extent.translated(Point { x: 0.0, y: BAR_OFFSET }) }
+/// Draws a cylinder.
+fn disk(centre: Point) -> [Shape; 3] {
+    let side = Rect::square(centre, DISK_RADIUS);
+    let end = |y| Shape::ellipse(Rect { centre: Point { y, ..centre }, height: DISK_RADIUS, ..side });
+    [
+        end(side.bottom()).filled(Ink::Soft),
+        Shape::rounded(side, 0.0).filled(Ink::Soft),
+        end(side.top()).filled(Ink::Card),
+    ]
+    .map(|part| part.stroked(Ink::Soft, 1.0))
 }

@@ -1,64 +1,125 @@
 //! Draws the trails of past messages, and gives those in flight their ways along the time axis.
 
 use super::geometry::Geometry;
-use super::{LanePoint, Lanes, SPAN};
+use super::spans::{Span, SpanKind};
+use super::{LanePoint, Lanes};
+use crate::diagram::Chip;
 use crate::diagram::chart::fraction;
 use crate::diagram::overlay::{Stroke, label_positions, straight};
-use crate::figure::canvas::{Canvas, Layer};
-use crate::figure::drawing::{Item, Shape};
+use crate::figure::ROUTE_LENGTH_MIN;
+use crate::figure::canvas::{Canvas, Layer, as_length};
+use crate::figure::drawing::{Ink, Item, Shape};
 use crate::figure::face::parts::cross;
 use crate::figure::messages::{Carried, Carrier};
 use crate::layout::Point;
 use crate::{Rect, Tone, length};
+use consistory_kernel::MessageId;
 
 /// The part of its way that a lost message covers.
 const LOST_AFTER: f64 = 0.85;
 
+/// The arrow of a message.
+#[derive(Clone, Debug, PartialEq)]
+pub(super) struct Trail {
+    pub(super) from: LanePoint,
+    pub(super) to: LanePoint,
+    stroke: Stroke,
+    label: Option<Chip>,
+    carried: Option<MessageId>,
+}
+
 impl Lanes {
-    /// Returns how far before its lane an arrow ends, so that neither an event nor an interval hides its head.
-    fn clearance(&self, (lane, time): LanePoint, start: Point, end: Point) -> f64 {
-        // A shallow arrow reaches the start of an interval from the side.
-        let is_shallow = 2.0 * (end.x - start.x) > (end.y - start.y).abs();
-        let mut spans =
-            self.spans.iter().filter(|(own, during, _)| *own == lane && !(is_shallow && during.start == time));
-        if !spans.any(|(_, during, _)| (during.start..=during.end).contains(&time)) {
-            return 5.0;
-        }
-        let rise = (end.y - start.y).abs();
-        if 2.0 * rise < SPAN { 5.0 } else { SPAN / 2.0 * length(end.x - start.x, rise) / rise }
+    /// Adds an arrow from a send to its receipt.
+    pub fn message(&mut self, from: LanePoint, to: LanePoint, stroke: Stroke, label: Option<Chip>) {
+        self.messages.push(Trail { from, to, stroke, label, carried: None });
     }
 
-    pub(super) fn paint_messages(&self, canvas: &mut Canvas<'_>, geometry: &Geometry) {
-        let ways = self.flights.iter().map(|(id, ends)| (*id, ends.map(|end| geometry.at(end))));
-        canvas.paths.along_time.extend(ways);
-        for ([from, to], stroke, label, id) in self.messages.iter().filter(|([_, to], ..)| geometry.shows(to.1)) {
-            let end = geometry.at(*to);
-            // A message that was sent before the visible time enters at its edge.
-            let hidden = fraction(geometry.range.start.saturating_sub(from.1), to.1.saturating_sub(from.1));
-            let start = geometry.at(*from).toward(geometry.at((to.0, geometry.range.start)), hidden);
-            let distance = length(end.x - start.x, end.y - start.y);
-            if distance < 8.0 {
-                continue;
-            }
-            let curve = straight(start, end.toward(start, (self.clearance(*to, start, end) / distance).min(0.45)));
-            let key = format!("{}/message/{from:?}/{}", self.key, to.0);
-            let mut item = Item::new(&key, Rect::around_points(&curve));
-            stroke.draw(&mut item, curve, true);
-            canvas.paths.carriers.extend(id.map(|id| Carrier {
-                carries: Carried::One(id),
-                curve,
-                is_labelled: label.is_some(),
-            }));
-            canvas.add(Layer::Lines, item);
-            if let Some(label) = label {
-                let (width, centres) = (label.natural_width(canvas), label_positions(canvas, curve, label));
-                let centres = centres.into_iter().map(|centre| self.in_the_past(geometry, centre, width)).collect();
-                canvas.float(&format!("{key}/label"), label.clone(), centres, true);
-            }
+    /// Declares that the arrow that was added last is that of a message, which then gets no other.
+    pub fn carry(&mut self, id: MessageId) {
+        self.messages.last_mut().into_iter().for_each(|trail| trail.carried = Some(id));
+    }
+
+    /// Makes a message in flight travel from its send to its future receipt, as its own label and on its own arrow.
+    pub fn flight(&mut self, id: MessageId, from: LanePoint, to: LanePoint) {
+        self.flights.push((id, [from, to]));
+    }
+
+    /// Adds a message that ends in a cross before it reaches `toward`.
+    pub fn lost_message(&mut self, from: LanePoint, toward: LanePoint) {
+        self.lost.push([from, toward]);
+    }
+
+    /// Labels the trail of a message, if earlier labels leave room.
+    pub fn label_trail(&mut self, from: LanePoint, to: LanePoint, label: Chip) {
+        self.trail_labels.push(([from, to], label));
+    }
+
+    /// Returns the ends of an arrow. Where a lane has an interval, they are on the edge of that.
+    fn ends(&self, geometry: &Geometry, [from, to]: [LanePoint; 2]) -> [Point; 2] {
+        [[from, to], [to, from]].map(|[(lane, time), (other, _)]| {
+            let is_there = |span: &Span| {
+                span.lane == lane && span.kind != SpanKind::Bar && (span.during.start..=span.during.end).contains(&time)
+            };
+            let edge =
+                if lane != other && self.spans.iter().any(is_there) { geometry.thickness / 2.0 + 1.0 } else { 0.0 };
+            Point { x: geometry.x(time), y: geometry.y(lane) + if lane < other { edge } else { -edge } }
+        })
+    }
+
+    /// Draws all messages. `partition` has the y coordinates of the lines at which lost ones end.
+    pub(super) fn paint_messages(&self, canvas: &mut Canvas<'_>, geometry: &Geometry, partition: &[f64]) {
+        for (id, ends) in &self.flights {
+            let [start, end] = self.ends(geometry, *ends);
+            let is_short = length(end.x - start.x, end.y - start.y) < ROUTE_LENGTH_MIN;
+            canvas.paths.along_time.push((*id, if is_short { ends.map(|end| geometry.at(end)) } else { [start, end] }));
         }
-        for [from, toward] in self.lost.iter().filter(|[from, _]| geometry.shows(from.1)) {
-            let key = format!("{}/lost/{from:?}/{}", self.key, toward.0);
-            canvas.add(Layer::Lines, lost_trail(&key, geometry.at(*from), geometry.at(*toward)));
+        for trail in self.messages.iter().filter(|trail| geometry.shows(trail.to.1)) {
+            self.paint_trail(canvas, geometry, trail);
+        }
+        for ends @ [from, toward] in self.lost.iter().filter(|[from, _]| geometry.shows(from.1)) {
+            let [start, end] = self.ends(geometry, *ends);
+            let crossings = partition.iter().map(|y| (y - start.y) / (end.y - start.y)).filter(|part| *part > 0.0);
+            let end = start.toward(end, crossings.fold(LOST_AFTER, f64::min) / LOST_AFTER);
+            canvas.cover(Rect::square(start.toward(end, LOST_AFTER), 3.0));
+            canvas.add(Layer::Lines, lost_trail(&format!("{}/lost/{from:?}/{}", self.key, toward.0), start, end));
+        }
+        for (ends @ [from, to], label) in self.trail_labels.iter().filter(|([from, _], _)| geometry.shows(from.1)) {
+            let [start, end] = self.ends(geometry, *ends);
+            // Near its sender, the label of a request is at another height than that of the response.
+            let near = 0.32 / as_length(from.0.abs_diff(to.0).max(1));
+            let width = label.natural_width(canvas);
+            let centres = [near, 1.0 - near, 0.5, 0.25, 0.75, 0.15, 0.85, 0.4, 0.6]
+                .map(|part| self.in_the_past(geometry, start.toward(end, part), width));
+            canvas.float(&format!("{}/trail/{from:?}/{}", self.key, to.0), label.clone(), centres.to_vec(), false);
+        }
+    }
+
+    fn paint_trail(&self, canvas: &mut Canvas<'_>, geometry: &Geometry, trail: &Trail) {
+        let Trail { from, to, stroke, label, carried } = trail;
+        let [start, end] = self.ends(geometry, [*from, *to]);
+        // A message that was sent before the visible time enters at its edge.
+        let hidden = fraction(geometry.range.start.saturating_sub(from.1), to.1.saturating_sub(from.1));
+        let start = Point { y: start.toward(end, hidden).y, ..start };
+        let is_stub = hidden > 0.0 && end.x - start.x < ROUTE_LENGTH_MIN;
+        if is_stub || length(end.x - start.x, end.y - start.y) < 8.0 {
+            return;
+        }
+        let curve = straight(start, end);
+        let key = format!("{}/message/{from:?}/{}", self.key, to.0);
+        let mut item = Item::new(&key, Rect::around_points(&curve));
+        stroke.draw(&mut item, curve, true);
+        if geometry.shows(from.1) {
+            // The dot tells the sender from the lanes that the arrow only passes.
+            item.shapes.push(Shape::circle(start, 2.5).filled(Ink::Tone(stroke.tone)));
+        }
+        let is_labelled = label.is_some();
+        canvas.paths.carriers.extend(carried.map(|id| Carrier { carries: Carried::One(id), curve, is_labelled }));
+        canvas.add(Layer::Lines, item);
+        if let Some(label) = label {
+            let width = label.natural_width(canvas);
+            let centres =
+                label_positions(canvas, curve, label).into_iter().map(|at| self.in_the_past(geometry, at, width));
+            canvas.float(&format!("{key}/label"), label.clone(), centres.collect(), true);
         }
     }
 }

@@ -1,45 +1,100 @@
-//! Draws the intervals on the lanes.
+//! Draws the intervals on the lanes and below them.
 
+use super::Lanes;
 use super::geometry::Geometry;
-use super::{Lanes, SPAN};
 use crate::Rect;
 use crate::diagram::Chip;
 use crate::figure::canvas::Canvas;
 use crate::figure::drawing::Align;
 use crate::layout::Point;
+use core::ops::Range;
+
+/// The least width of an interval whose start is out of view.
+const REST_WIDTH_MIN: f64 = 12.0;
+
+#[derive(Clone, Debug, PartialEq)]
+pub(super) struct Span {
+    pub(super) lane: usize,
+    pub(super) during: Range<u64>,
+    pub(super) chip: Chip,
+    pub(super) kind: SpanKind,
+}
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(super) enum SpanKind {
+    Plain,
+    Labelled,
+    Bar,
+}
 
 impl Lanes {
+    /// Adds an interval, drawn as the chip stretched over it. Its text is shown if it fits.
+    pub fn span(&mut self, lane: usize, during: Range<u64>, chip: Chip) {
+        self.spans.push(Span { lane, during, chip, kind: SpanKind::Plain });
+    }
+
+    /// Adds an interval whose text goes beside it if it does not fit.
+    pub fn labelled_span(&mut self, lane: usize, during: Range<u64>, chip: Chip) {
+        self.spans.push(Span { lane, during, chip, kind: SpanKind::Labelled });
+    }
+
+    /// Adds an amount of time as a bar below a lane. A text that does not fit goes beside it.
+    pub fn bar(&mut self, lane: usize, during: Range<u64>, chip: Chip) {
+        self.spans.push(Span { lane, during, chip, kind: SpanKind::Bar });
+    }
+
     pub(super) fn paint_spans(&self, canvas: &mut Canvas<'_>, geometry: &Geometry) {
         let mut drawn = Vec::new();
-        for (lane, during, chip) in &self.spans {
-            if during.end <= geometry.range.start || during.start > geometry.range.end {
+        for span in &self.spans {
+            let rect = span.rect(geometry);
+            let has_start = geometry.shows(span.during.start);
+            if !has_start && rect.width < REST_WIDTH_MIN {
                 continue;
             }
-            let rect = Rect::around_points(&[during.start, during.end].map(|time| geometry.at((*lane, time))));
-            let rect = Rect { width: rect.width.max(2.0), height: SPAN, ..rect };
-            let key = format!("{}/span/{lane}/{}", self.key, during.start);
-            chip.stretch(canvas, &key, rect);
-            drawn.push(rect);
-        }
-        if self.marks.present.is_some() {
-            // Intervals may lie on each other, but labels keep off them.
-            for rect in drawn {
-                canvas.cover(Rect { height: rect.height - 2.0, ..rect });
+            let key = format!("{}/span/{}/{}", self.key, span.lane, span.during.start);
+            if !span.paint(canvas, &key, rect) && span.kind != SpanKind::Plain && has_start {
+                span.label(canvas, geometry, &key, rect);
             }
+            drawn.push(Rect { height: rect.height - 2.0, ..rect });
+        }
+        // Intervals may lie on each other, but labels keep off them.
+        for rect in drawn {
+            canvas.cover(rect);
+            canvas.reserved.content.push(rect);
         }
     }
 }
 
-impl Chip {
-    /// Draws the chip over an interval, and returns whether its text had room. It does not glide, since its edges are times.
-    pub(crate) fn stretch(&self, canvas: &mut Canvas<'_>, key: &str, rect: Rect) -> bool {
-        let is_blank = canvas.translate(&self.text).is_empty();
-        let full = self.natural_width(canvas) - 4.0;
-        let shown = if full <= rect.width { full } else { self.least_width(canvas) };
-        let middle = Rect { width: shown - 4.0, height: rect.height / 2.0, ..rect };
-        let has_room = is_blank || self.least_width(canvas) <= rect.width && canvas.is_free(middle);
-        let chip = if has_room { self } else { &self.without_text() };
+impl Span {
+    fn rect(&self, geometry: &Geometry) -> Rect {
+        let extent =
+            Rect::around_points(&[self.during.start, self.during.end].map(|time| geometry.at((self.lane, time))));
+        let y = if self.kind == SpanKind::Bar { geometry.thickness + 2.0 } else { 0.0 };
+        Rect { width: extent.width.max(2.0), height: geometry.thickness, ..extent.translated(Point { x: 0.0, y }) }
+    }
+
+    /// Draws the chip, and returns whether its text had room. It does not glide, since its edges are times.
+    fn paint(&self, canvas: &mut Canvas<'_>, key: &str, rect: Rect) -> bool {
+        let full = self.chip.natural_width(canvas) - 4.0;
+        let least = self.chip.least_width(canvas);
+        let middle =
+            Rect { width: if full <= rect.width { full } else { least } - 4.0, height: rect.height / 2.0, ..rect };
+        let has_room = canvas.translate(&self.chip.text).is_empty() || least <= rect.width && canvas.is_free(middle);
+        let chip = if has_room { &self.chip } else { &self.chip.without_text() };
         chip.paint_from(canvas, key, rect, Align::Middle, Point::default());
         has_room
+    }
+
+    /// Writes the text beside the interval.
+    fn label(&self, canvas: &mut Canvas<'_>, geometry: &Geometry, key: &str, rect: Rect) {
+        let chip = &self.chip;
+        let is_long = chip.natural_width(canvas) > geometry.plot.width / 3.0;
+        let text = if is_long { chip.shorter.as_ref().unwrap_or(&chip.text) } else { &chip.text };
+        let label = Chip::from(text.clone()).tone(chip.tone).strong();
+        let aside = rect.width.midpoint(label.natural_width(canvas)) + 8.0;
+        let up = geometry.label_offset() - 3.0;
+        let offsets = [(aside, 0.0), (-aside, 0.0), (0.0, -up), (0.0, up), (aside, -up), (-aside, -up)];
+        let centres = offsets.map(|(x, y)| rect.translated(Point { x, y }).centre);
+        canvas.float(&format!("{key}/label"), label, centres.to_vec(), false);
     }
 }

@@ -1,58 +1,70 @@
-//! An axis on which every message and every state has the room of a round, and long waits are shortened.
+//! An axis on which every message has the room of a round and every state that of its name, and long waits are shortened.
 
 use super::past::{Moment, Past};
 use consistory_kernel::{Map, Time};
-use consistory_scene::diagram::Rounds;
+use consistory_scene::diagram::Lanes;
 use core::ops::Range;
 
 /// A time without events is a wait if it is longer than this many message delays.
 const WAIT_DELAYS: Time = 2;
-/// The length of a wait.
-const WAIT_LENGTH: u32 = Rounds::ROUND * 6 / 5;
+/// The length of a round, and that which the name of a state or a wait needs.
+const ROUND: u64 = Lanes::ROUND as u64;
+pub(super) const NAME_LENGTH: u64 = ROUND * 8 / 5;
+/// The room after the present for the name of a state that has just begun.
+const AHEAD: u64 = ROUND * 17 / 10;
 
 /// The position of each moment at which something is drawn.
 pub(super) struct Axis {
-    positions: Map<Moment, u32>,
+    positions: Map<Moment, u64>,
     /// The median delay of the messages.
     delay: Time,
 }
 
 impl Axis {
-    /// Creates an axis that also has the moment `until`, if that is given.
-    pub(super) fn new(past: &Past, until: Option<Moment>) -> Self {
+    pub(super) fn new(past: &Past) -> Self {
         let messages = past.transfers.iter().map(|transfer| transfer.origin.at..transfer.end);
         let mut delays: Vec<Time> = messages.clone().map(|during| duration(&during)).collect();
         delays.sort_unstable();
         let delay = delays.get(delays.len() / 2).map_or(1, |median| (*median).max(1));
-        // For each moment, the latest start of a message or a state that ends at it.
-        let changes = past.changes.values().flatten().map(|change| change.at);
-        let mut starts: Map<Moment, Option<Moment>> = changes.chain(until).map(|at| (at, None)).collect();
-        let states = past.changes.values().flat_map(|changes| changes.windows(2)).map(|pair| pair[0].at..pair[1].at);
-        for during in messages.chain(states) {
+        // For each moment, the start and the least length of every message and state that ends at it.
+        let changes = past.changes.values().flatten();
+        let mut starts: Map<Moment, Vec<(Moment, u64)>> = changes.map(|change| (change.at, Vec::new())).collect();
+        let states = past.changes.values().flat_map(|changes| changes.windows(2));
+        let states = states.map(|pair| (pair[0].at..pair[1].at, NAME_LENGTH));
+        for (during, least) in messages.map(|during| (during, ROUND)).chain(states) {
             starts.entry(during.start).or_default();
-            let start = starts.entry(during.end).or_default();
-            *start = (*start).max(Some(during.start));
+            starts.entry(during.end).or_default().push((during.start, least));
         }
         let mut axis = Self { positions: Map::new(), delay };
-        let mut previous = None;
-        for (moment, start) in starts {
-            let next = previous.map_or(0, |previous| axis.at(previous) + axis.length(&(previous..moment)));
-            let least = start.map_or(0, |start| axis.at(start) + Rounds::ROUND);
-            axis.positions.insert(moment, next.max(least));
-            previous = Some(moment);
+        for (moment, starts) in starts {
+            let position = starts.iter().map(|(start, least)| axis.at(*start) + least).fold(axis.at(moment), u64::max);
+            axis.positions.insert(moment, position);
         }
         axis
     }
 
-    /// Returns the position of the last moment that is not after `moment`.
-    pub(super) fn at(&self, moment: Moment) -> u32 {
-        self.positions.range(..=moment).next_back().map_or(0, |(_, position)| *position)
+    /// Returns the position of any moment.
+    pub(super) fn at(&self, moment: Moment) -> u64 {
+        let Some((&last, &start)) = self.positions.range(..=moment).next_back() else { return 0 };
+        let elapsed = duration(&(last..moment));
+        start
+            + match self.positions.range(moment..).next() {
+                Some((&next, &end)) => elapsed.saturating_mul(end - start) / duration(&(last..next)).max(1),
+                None => self.length(&(last..moment)),
+            }
     }
 
-    /// Returns the intervals between consecutive moments, with consecutive waits as one.
-    pub(super) fn gaps(&self) -> Vec<Range<Moment>> {
+    /// Returns the position up to which the axis must be in view.
+    pub(super) fn end(&self, now: Moment) -> u64 {
+        let last = self.positions.values().next_back().copied().unwrap_or(0);
+        last.max(self.at(now).min(last) + AHEAD)
+    }
+
+    /// Returns the intervals between consecutive moments until `now` or later, with consecutive waits as one.
+    pub(super) fn gaps(&self, now: Moment) -> Vec<Range<Moment>> {
         let mut gaps: Vec<Range<Moment>> = Vec::new();
-        for (start, end) in self.positions.keys().zip(self.positions.keys().skip(1)) {
+        let ends = self.positions.keys().skip(1).chain([&now]);
+        for (start, end) in self.positions.keys().zip(ends).filter(|(start, end)| start < end) {
             match gaps.last_mut() {
                 Some(last) if self.is_wait(last) && self.is_wait(&(*start..*end)) => last.end = *end,
                 _ => gaps.push(*start..*end),
@@ -65,9 +77,8 @@ impl Axis {
         duration(gap) > self.delay.saturating_mul(WAIT_DELAYS)
     }
 
-    fn length(&self, gap: &Range<Moment>) -> u32 {
-        let proportional = duration(gap).saturating_mul(Time::from(Rounds::ROUND / 3)) / self.delay;
-        if self.is_wait(gap) { WAIT_LENGTH } else { u32::try_from(proportional).unwrap_or(WAIT_LENGTH) }
+    fn length(&self, gap: &Range<Moment>) -> u64 {
+        (duration(gap).saturating_mul(ROUND / 2) / self.delay).min(NAME_LENGTH)
     }
 }
 

@@ -1,87 +1,133 @@
 //! Draws a lane per node with its states, its data or its votes, and the rounds of messages between the lanes.
 
-use super::axis::{Axis, duration};
-use super::past::{Past, Transfer};
+use super::axis::{Axis, NAME_LENGTH, duration};
+use super::past::{Change, Kind, Moment, Past, Transfer};
 use super::{CommitDiagram, Doubt, Focus, Phase, State};
 use crate::api::diagram::DiagramContext;
+use crate::api::spec::ClientOp;
+use crate::blocks::timeline_diagram::{self, TimeAxis, lanes_diagram, minor_messages};
 use crate::blocks::why::{node_text, nodes};
 use crate::transactions::atomic_commit::view::outcome_tone;
 use crate::transactions::atomic_commit::{MANAGER, Outcome, Vote};
-use consistory_kernel::{MS, ProcessId, StepKind};
-use consistory_scene::diagram::{CardDetail, Chip, Diagram, Hop, Rounds, StateLane};
+use consistory_kernel::{MS, ProcessId, StepKind, Time};
+use consistory_scene::diagram::{Chip, Diagram, Lanes, Stroke};
 use consistory_scene::{Arg, Text, Tone};
+
+/// The number of clients that have a lane.
+const CLIENTS_MAX: usize = 4;
+/// The least width, in digits, at which a few rounds fit beside the cards.
+const NARROWEST: u16 = 41;
+/// From when and until when after the manager's crash a comparison shows waits instead of rounds.
+const OUTAGE_MIN: Time = 150 * MS;
+const OUTAGE_WINDOW: Time = 3_000 * MS;
 
 impl<P: CommitDiagram> Focus<'_, P> {
     /// Draws the diagram. `doubt` is `None` if no running participant is in doubt.
     pub(crate) fn diagram(&self, cx: &DiagramContext<'_, P>, doubt: Option<Doubt>) -> Diagram {
         let past = Past::new(cx, self);
-        let is_waiting = doubt.is_some() && past.transfers.iter().all(|transfer| transfer.ending.is_some());
-        let axis = Axis::new(&past, is_waiting.then_some(past.now));
-        let mut lanes: Vec<StateLane> = nodes(self.world).map(|id| self.lane(id, &past, &axis)).collect();
-        // Between two participants, the manager reaches each without crossing the other's lane.
-        if let [manager, first, _] = &mut lanes[..]
-            && P::quorum(self).is_none()
-        {
-            core::mem::swap(manager, first);
-        }
-        let start = match past.takeover_start() {
-            Some(start) if P::HAS_LONG_TAKEOVER => axis.at(start).saturating_sub(Rounds::ROUND),
-            _ => past.commit_start().map_or(0, |start| axis.at(start)),
-        };
-        let mut rounds = Rounds::new(lanes, start..axis.at(past.now));
-        for transfer in &past.transfers {
-            let during = axis.at(transfer.origin.at)..axis.at(transfer.end);
-            let hop = Hop::new(transfer.id, transfer.from, transfer.to, during);
-            match transfer.ending {
-                Some(StepKind::Lose) if transfer.origin.is_followed => rounds.lost(hop, label(transfer)),
-                Some(_) if transfer.origin.is_followed => rounds.delivered(hop, label(transfer)),
-                Some(_) | None => rounds.flight(hop),
+        let axis = Axis::new(&past);
+        let mut lanes = Lanes::rounds("commit", axis.end(past.now));
+        for id in self.order(cx) {
+            let lane = lanes.card_lane(id);
+            if id.0 < self.world.node_count() {
+                self.draw_states(&mut lanes, id, &past, &|moment| axis.at(moment));
+                self.draw_data(&mut lanes, lane, id, &past, &axis);
             }
         }
-        for response in past.responses(cx) {
-            rounds.flight(Hop::new(response.id, response.from, response.to, axis.at(response.sent)..axis.at(past.now)));
+        for client in cx.clients() {
+            draw_request(&mut lanes, cx, client, past.now, &|moment| axis.at(moment));
         }
+        draw_messages(&mut lanes, &past, &axis);
+        name_periods(&mut lanes, &past, &axis, if doubt.is_some() { past.now } else { Moment::default() });
         if let Some(bracket) = P::quorum(self) {
-            rounds.quorum(bracket);
+            lanes.quorum(bracket);
         }
-        name_periods(&mut rounds, &past, &axis);
+        lanes.follow(axis.at(past.now), Text::key("diagram.now"));
         let others = past.transfers.iter().filter(|own| !own.origin.is_followed).map(|own| own.id);
-        self.noted(Diagram::new(rounds).cards(CardDetail::Name).without_badges().receding(others), doubt)
+        let mut diagram =
+            lanes_diagram(lanes.into()).narrowest(NARROWEST).receding(others.chain(minor_messages(cx, &|_| false)));
+        let is_old_crash = |change: &Change| {
+            change.state == Some(State::Crashed)
+                && (OUTAGE_MIN..OUTAGE_WINDOW).contains(&duration(&(change.at..past.now)))
+        };
+        if let Some(crash) = past.changes_of(MANAGER).iter().find(|change| is_old_crash(change)) {
+            diagram = diagram.compared_as_diagram(self.outage(cx, &past, crash.at.time));
+        }
+        self.noted(diagram, doubt)
     }
 
-    fn lane(&self, id: ProcessId, past: &Past, axis: &Axis) -> StateLane {
-        let mut lane = StateLane::new(id, P::held(self, id).unwrap_or_else(|| self.held(id, past)));
-        let changes = past.changes.get(&id).map_or(&[][..], Vec::as_slice);
+    /// Draws only the states after the manager's crash, on a linear axis, so that waits can be compared.
+    fn outage(&self, cx: &DiagramContext<'_, P>, past: &Past, crash: Time) -> Diagram {
+        let mut axis = TimeAxis::new("commit", crash.saturating_sub(OUTAGE_MIN)..crash + OUTAGE_WINDOW, 0);
+        for id in self.order(cx) {
+            let lane = axis.lanes.card_lane(id);
+            axis.lanes.close_up(lane);
+            self.draw_states(&mut axis.lanes, id, past, &|moment| moment.time);
+        }
+        for client in cx.clients() {
+            draw_request(&mut axis.lanes, cx, client, past.now, &|moment| moment.time);
+        }
+        axis.add_flights(self.world);
+        axis.lanes.follow(past.now.time, Text::key("diagram.now"));
+        lanes_diagram(axis.lanes.into()).receding(minor_messages(cx, &|_| true))
+    }
+
+    /// Lists the processes from the top, with the members of each side of a partition together.
+    fn order(&self, cx: &DiagramContext<'_, P>) -> Vec<ProcessId> {
+        let mut order: Vec<ProcessId> = nodes(self.world).collect();
+        // Between two participants, the manager reaches each without crossing the other's lane.
+        if order.len() == 3 && P::quorum(self).is_none() {
+            order.swap(0, 1);
+        }
+        order.splice(..0, cx.clients().take(CLIENTS_MAX));
+        order.sort_by_key(|id| self.world.network().groups().iter().position(|group| group.contains(id)));
+        order
+    }
+
+    fn draw_states(&self, lanes: &mut Lanes, id: ProcessId, past: &Past, position: &dyn Fn(Moment) -> u64) {
+        let Some(lane) = lanes.lane_of(id) else { return };
+        let changes = past.changes_of(id);
         for (index, change) in changes.iter().enumerate() {
-            let position = axis.at(change.at);
-            let is_current = index + 1 == changes.len();
-            lane.enter(
-                position,
-                change.state.map(|state| {
-                    if change.is_blocked {
-                        self.blocked_bar(id, state, is_current)
-                    } else {
-                        Self::bar(id, state, is_current)
-                    }
-                }),
-            );
-            if changes[..index].last().is_some_and(|previous| previous.state == change.state) {
-                continue;
-            }
-            if let Some(record) = change.state.and_then(|state| self.record_on_disk(id, state)) {
-                let title = node_text("transaction.why.stable", id);
-                lane.record(position, title.with("record", Arg::Text(Box::new(P::look(record).title))));
+            let Some(state) = change.state else { continue };
+            let bar = |is_current| {
+                if change.is_blocked {
+                    self.blocked_bar(id, state, is_current)
+                } else {
+                    Self::bar(id, state, is_current)
+                }
+            };
+            let start = position(change.at);
+            match changes.get(index + 1) {
+                Some(next) => lanes.span(lane, start..position(next.at), bar(false)),
+                // A decision is final, so its bar may pass the present.
+                None if matches!(state, State::Decided(_)) => {
+                    lanes.labelled_span(lane, start..position(past.now).max(start + NAME_LENGTH), bar(true));
+                }
+                None => lanes.labelled_span(lane, start..position(past.now), bar(true)),
             }
         }
-        let Some(store) = self.world.node(id).map(|node| &P::site(node).store) else { return lane };
-        if store.entries().any(|(.., lock)| lock.is_some()) {
-            lane.lock(Tone::Warning);
+    }
+
+    /// Draws a node's writes to disk, what it holds, its locks, and who waits for them.
+    fn draw_data(&self, lanes: &mut Lanes, lane: usize, id: ProcessId, past: &Past, axis: &Axis) {
+        let changes = past.changes_of(id);
+        for (index, change) in changes.iter().enumerate() {
+            if changes[..index].iter().all(|earlier| earlier.state != change.state)
+                && let Some(record) = change.state.and_then(|state| self.record_on_disk(id, state))
+            {
+                let record = Arg::Text(Box::new(P::look(record).title));
+                lanes
+                    .record((lane, axis.at(change.at)), node_text("transaction.why.stable", id).with("record", record));
+            }
         }
-        if let Some(wait) = store.waits().next() {
+        let store = self.world.node(id).map(|node| &P::site(node).store);
+        let is_locked = store.is_some_and(|store| store.entries().any(|(.., lock)| lock.is_some()));
+        lanes.hold(lane, P::held(self, id).unwrap_or_else(|| self.held(id, past)), is_locked.then_some(Tone::Warning));
+        if let Some(wait) = store.and_then(|store| store.waits().next()) {
             let text = Text::key("transaction.diagram.waits").with("client", Arg::Process(wait.txn.client));
-            lane.remark(Chip::new(text.with("key", Arg::Plain(wait.key.to_string()))).tone(Tone::Client).solid());
+            let chip = Chip::new(text.with("key", Arg::Plain(wait.key.to_string())));
+            lanes.state((lane, u64::MAX), chip.tone(Tone::Client).solid());
         }
-        lane
     }
 
     fn name(state: State) -> Text {
@@ -105,12 +151,15 @@ impl<P: CommitDiagram> Focus<'_, P> {
         let chip = Chip::new(state.detail().unwrap_or_else(|| brief.clone()));
         let chip = chip.or_shorter(brief.clone()).key(state.key(id)).tone(state.tone());
         match state {
-            State::Crashed | State::Paused => chip.dashed(),
+            State::Crashed => chip.solid(),
+            State::Paused => chip.pale(),
             State::Working | State::Collecting => chip.tinted(),
             // A caption finds the current bar by its key, which an earlier one must not share.
             State::Prepared | State::Committable if !is_current => chip.pale().key(state.past_key(id)),
             _ if !is_current => chip.pale(),
             State::Prepared | State::Committable => chip.solid().named(brief),
+            // Solid red is for a blocked participant.
+            State::Decided(Outcome::Abort) => chip.strong(),
             _ => chip.solid(),
         }
     }
@@ -146,17 +195,67 @@ impl<P: CommitDiagram> Focus<'_, P> {
     }
 }
 
+/// Draws a client's last transaction, followed by its result.
+fn draw_request<P: CommitDiagram>(
+    lanes: &mut Lanes,
+    cx: &DiagramContext<'_, P>,
+    client: ProcessId,
+    now: Moment,
+    position: &dyn Fn(Moment) -> u64,
+) {
+    let Some(lane) = lanes.lane_of(client) else { return };
+    lanes.close_up(lane + 1);
+    let Some(last) = cx.operations().find(|operation| operation.client == client) else { return };
+    let end = position(last.ended_at.map_or(now, Moment::first));
+    let chip = Chip::new(last.op.caption()).or_shorter(last.op.label()).tone(Tone::Client);
+    let chip = if last.reply.is_some() { chip.pale() } else { chip.dashed() };
+    lanes.span(lane, position(Moment::first(last.invoked_at))..end, chip);
+    if let Some(reply) = last.reply {
+        lanes.state((lane, end), Chip::from(last.op.response_label(reply)).tone(Tone::Client).strong());
+    }
+}
+
+/// Draws the messages. The trails of a round share one label.
+fn draw_messages(lanes: &mut Lanes, past: &Past, axis: &Axis) {
+    // Where arrows cross lanes, those of the execution give way to the commit protocol's.
+    let is_manager_between = lanes.lane_of(MANAGER) > lanes.lane_of(ProcessId(1));
+    let is_crowded = !is_manager_between && past.transfers.iter().any(|own| own.is_in(Phase::Voting));
+    let mut labelled: Vec<(Chip, Moment)> = Vec::new();
+    for transfer in past.transfers.iter().rev() {
+        let Some((from, to)) = lanes.lane_of(transfer.from).zip(lanes.lane_of(transfer.to)) else { continue };
+        let sent = (from, axis.at(transfer.origin.at));
+        let ended = (to, axis.at(transfer.end));
+        lanes.flight(transfer.id, sent, ended);
+        if transfer.ending.is_none() || !transfer.origin.is_followed || is_crowded && transfer.is_in(Phase::Execution) {
+            continue;
+        }
+        if transfer.ending == Some(StepKind::Lose) {
+            lanes.lost_message(sent, ended);
+        } else {
+            lanes.message(sent, ended, Stroke::thin(tone(transfer)), None);
+            lanes.carry(transfer.id);
+        }
+        let Some(kind) = transfer.kind else { continue };
+        let label = label(kind, transfer.origin.state).tone(tone(transfer));
+        if !labelled.iter().any(|(later, start)| *later == label && *start <= transfer.end) {
+            lanes.label_trail(sent, ended, label.clone());
+            labelled.push((label, transfer.origin.at));
+        }
+    }
+}
+
 /// Names each part of the axis after the phase of its messages, or after the duration of its wait.
-fn name_periods(rounds: &mut Rounds, past: &Past, axis: &Axis) {
-    for gap in axis.gaps() {
+/// The last wait ends at `until`.
+fn name_periods(lanes: &mut Lanes, past: &Past, axis: &Axis, until: Moment) {
+    for gap in axis.gaps(until) {
         let during = axis.at(gap.start)..axis.at(gap.end);
         let spans = |own: &&Transfer| own.origin.is_followed && own.origin.at <= gap.start && gap.end <= own.end;
         if axis.is_wait(&gap) {
-            let time = format!("{} ms", duration(&gap).div_ceil(MS));
-            let text = Text::key("transaction.diagram.wait").with("time", Arg::Plain(time.clone()));
-            rounds.period(during, Chip::from(text).or_shorter(Text::plain(time)).tone(Tone::Muted));
-        } else if let Some(transfer) = past.transfers.iter().rfind(spans) {
-            rounds.period(during, transfer.kind.phase.chip());
+            let time = timeline_diagram::duration(duration(&gap).next_multiple_of(MS));
+            let text = Text::key("transaction.diagram.wait").with("time", Arg::Text(Box::new(time.clone())));
+            lanes.period(during, Chip::from(text).or_shorter(time).tone(Tone::Muted));
+        } else if let Some(kind) = past.transfers.iter().rev().filter(spans).find_map(|transfer| transfer.kind) {
+            lanes.period(during, kind.phase.chip());
         }
     }
 }
@@ -172,18 +271,25 @@ pub(crate) fn seat(voter: ProcessId, sign: &str) -> Chip {
     Chip::new(text).or_shorter(Text::plain(sign))
 }
 
-/// Labels a past message. The content of a vote or a decision follows from the state of its sender.
-fn label(transfer: &Transfer) -> Chip {
-    let name = transfer.kind.name;
-    let word = |key| Chip::from(Text::key(key)).strong();
-    let tone = transfer.kind.phase.tone();
-    match (name, transfer.origin.state) {
-        ("Decision", Some(State::Decided(outcome))) => word(outcome.word()).tone(outcome_tone(outcome)),
-        ("Vote", Some(State::Decided(Outcome::Abort))) => word(Vote::No.word()).tone(Tone::Bad),
-        ("Vote", Some(State::ReadOnly)) => word(Vote::ReadOnly.word()).tone(tone),
-        ("Vote", Some(State::Prepared)) => word(Vote::Yes.word()).tone(tone),
-        ("State", Some(State::Prepared)) => word("transaction.diagram.uncertain").tone(tone),
-        ("State", Some(State::Committable)) => word("transaction.diagram.committable").tone(tone),
-        _ => Chip::plain(name).bare().tone(tone),
+/// Returns the tone of a past message: that of the decision which it carries, or else that of its phase.
+fn tone(transfer: &Transfer) -> Tone {
+    match (transfer.kind, transfer.origin.state) {
+        (Some(Kind { name: "Decision" | "Vote", .. }), Some(State::Decided(outcome))) => outcome_tone(outcome),
+        (Some(kind), _) => kind.phase.tone(),
+        (None, _) => Tone::Client,
     }
+}
+
+/// Labels a past message. The content of a vote or a decision follows from the state of its sender.
+fn label(kind: Kind, sender: Option<State>) -> Chip {
+    let word = match (kind.name, sender) {
+        ("Decision", Some(State::Decided(outcome))) => outcome.word(),
+        ("Vote", Some(State::Decided(Outcome::Abort))) => Vote::No.word(),
+        ("Vote", Some(State::ReadOnly)) => Vote::ReadOnly.word(),
+        ("Vote", Some(State::Prepared)) => Vote::Yes.word(),
+        ("State", Some(State::Prepared)) => "transaction.diagram.uncertain",
+        ("State", Some(State::Committable)) => "transaction.diagram.committable",
+        _ => return Chip::plain(kind.name).bare(),
+    };
+    Chip::from(Text::key(word)).strong()
 }

@@ -24,21 +24,17 @@ use crate::Render;
 use crate::api::diagram::{DiagramContext, PastNote};
 use crate::blocks::labels::{named, named_list, named_text};
 use crate::blocks::why::{alive, nodes, obstacle};
-use consistory_kernel::{MS, NodeSet, ProcessId, Time, World};
+use consistory_kernel::{NodeSet, ProcessId, World};
 use consistory_scene::diagram::{Bracket, Chip};
 use consistory_scene::{Arg, Text};
 
 /// The number of records at the end of each log that are searched for those of a transaction.
 const RECORDS_SEARCHED: usize = 256;
-/// How often a diagram is redrawn while no step is taken, so that it shows how long a wait has lasted.
-pub(crate) const REDRAW_INTERVAL: Time = 10 * MS;
 
 /// The protocol-specific part of a commit protocol's diagram.
 pub(crate) trait CommitDiagram: CommitView + Render {
     /// Whether the participants' state machine has the committable state.
     const HAS_PRE_COMMIT: bool = false;
-    /// Whether a takeover has so many messages that it needs the room of the earlier rounds.
-    const HAS_LONG_TAKEOVER: bool = false;
 
     /// Returns the state that a node enters by writing a record. A coordinator's decision need not be included.
     fn state_after(record: &Self::Record) -> Option<State>;

@@ -17,6 +17,13 @@ pub(super) struct Moment {
     faults: u32,
 }
 
+impl Moment {
+    /// Returns the first moment of a time.
+    pub(super) fn first(time: Time) -> Self {
+        Self { time, faults: 0 }
+    }
+}
+
 /// A node enters a state, or loses the one that it had.
 #[derive(Clone, Copy)]
 pub(super) struct Change {
@@ -36,24 +43,25 @@ pub(super) struct Origin {
     pub(super) state: Option<State>,
 }
 
-/// A kind of message.
-#[derive(Clone, Copy)]
+/// A kind of message between nodes.
+#[derive(Clone, Copy, PartialEq, Eq)]
 pub(super) struct Kind {
     pub(super) name: &'static str,
     pub(super) phase: Phase,
 }
 
 impl Kind {
-    fn new<P: CommitDiagram>(index: u8) -> Self {
-        let name = P::Message::LOOKS.get(usize::from(index)).map_or("", |look| look.name);
-        Self { name, phase: P::phase(name) }
+    fn new<P: CommitDiagram>(index: u8) -> Option<Self> {
+        let name = P::Message::LOOKS.get(usize::from(index))?.name;
+        Some(Self { name, phase: P::phase(name) })
     }
 }
 
-/// A message between nodes.
+/// A message.
 pub(super) struct Transfer {
     pub(super) id: MessageId,
-    pub(super) kind: Kind,
+    /// `None` for a client's request or response.
+    pub(super) kind: Option<Kind>,
     pub(super) from: ProcessId,
     pub(super) to: ProcessId,
     pub(super) origin: Origin,
@@ -62,12 +70,10 @@ pub(super) struct Transfer {
     pub(super) ending: Option<StepKind>,
 }
 
-/// A response to a client that is in flight or has just arrived.
-pub(super) struct Response {
-    pub(super) id: MessageId,
-    pub(super) from: ProcessId,
-    pub(super) to: ProcessId,
-    pub(super) sent: Moment,
+impl Transfer {
+    pub(super) fn is_in(&self, phase: Phase) -> bool {
+        self.kind.is_some_and(|kind| kind.phase == phase)
+    }
 }
 
 /// What has happened since the followed transaction began.
@@ -86,13 +92,9 @@ pub(super) struct Past {
 impl Past {
     pub(super) fn new<P: CommitDiagram>(cx: &DiagramContext<'_, P>, focus: &Focus<'_, P>) -> Self {
         let name = focus.txn.map(TxnId::fact);
-        let mut steps = Vec::new();
-        for step in cx.steps().take(STEPS_MAX) {
-            steps.push(step);
-            if step.notes().any(|note| note.key == "transaction.executes" && note.fact("txn") == name) {
-                break;
-            }
-        }
+        let is_start = |note: PastNote<'_>| note.key == "transaction.executes" && note.fact("txn") == name;
+        let request = cx.steps().take(STEPS_MAX).find(|step| step.notes().any(is_start)).map(|step| step.record.cause);
+        let steps: Vec<_> = cx.steps().take(STEPS_MAX).take_while(|step| Some(step.id) >= request).collect();
         let mut past = Self::default();
         for step in steps.iter().rev() {
             past.add_step(focus, *step, name);
@@ -105,12 +107,12 @@ impl Past {
         past.now.time = cx.now();
         past.leave_out_side_messages();
         for flight in cx.world.flights() {
-            let Body::Peer { kind, .. } = flight.body else { continue };
+            let kind = if let Body::Peer { kind, .. } = flight.body { Kind::new::<P>(kind) } else { None };
             let origin = past.origins.get(&flight.cause).copied().unwrap_or(Origin { at: start, ..Origin::default() });
             let end = Moment { time: flight.arrives_at.max(past.now.time), ..past.now };
             past.add_transfer(Transfer {
                 id: flight.id,
-                kind: Kind::new::<P>(kind),
+                kind,
                 from: flight.from,
                 to: flight.to,
                 origin,
@@ -119,35 +121,6 @@ impl Past {
             });
         }
         past
-    }
-
-    pub(super) fn responses<P: CommitDiagram>(&self, cx: &DiagramContext<'_, P>) -> Vec<Response> {
-        let response = |id, from, to: ProcessId, cause| {
-            let sent = self.origins.get(&cause)?.at;
-            (to.0 >= cx.world.node_count()).then_some(Response { id, from, to, sent })
-        };
-        let latest = cx.steps().map(|step| step.record).take_while(|record| record.time == self.now.time);
-        let arrived = latest
-            .filter(|record| record.kind == StepKind::Deliver)
-            .filter_map(|record| response(MessageId(record.item), record.peer, record.actor, record.cause));
-        cx.world
-            .flights()
-            .filter_map(|flight| response(flight.id, flight.from, flight.to, flight.cause))
-            .chain(arrived)
-            .collect()
-    }
-
-    /// Returns when execution ended, once the rounds of the commit protocol need its room.
-    pub(super) fn commit_start(&self) -> Option<Moment> {
-        let own = |phase| self.transfers.iter().filter(move |own| own.origin.is_followed && own.kind.phase == phase);
-        let asked = own(Phase::Voting).filter(|own| own.ending.is_some()).map(|own| own.origin.at).min()?;
-        own(Phase::Execution).map(|own| own.end).filter(|end| *end <= asked).max()
-    }
-
-    /// Returns when a node first took over.
-    pub(super) fn takeover_start(&self) -> Option<Moment> {
-        let own = self.transfers.iter().filter(|own| own.origin.is_followed && own.kind.phase == Phase::Takeover);
-        own.map(|own| own.origin.at).min()
     }
 
     fn add_step<P: CommitDiagram>(&mut self, focus: &Focus<'_, P>, step: PastStep<'_>, name: Option<Fact>) {
@@ -172,14 +145,14 @@ impl Past {
         self.origins.insert(step.id, Origin { at: self.now, is_followed, state });
         if let Some(cause) = cause
             && matches!(record.kind, StepKind::Deliver | StepKind::Lose)
-            && record.detail != Body::CLIENT_KIND
         {
+            let kind = Kind::new::<P>(record.detail);
             self.add_transfer(Transfer {
                 id: MessageId(record.item),
-                kind: Kind::new::<P>(record.detail),
+                kind,
                 from: record.peer,
                 to: record.actor,
-                origin: Origin { is_followed: is_followed && cause.is_followed, ..cause },
+                origin: Origin { is_followed: is_followed && (cause.is_followed || kind.is_none()), ..cause },
                 end: self.now,
                 ending: Some(record.kind),
             });
@@ -210,7 +183,7 @@ impl Past {
         if matches!(note.key, "kernel.partitioned" | "kernel.cut") {
             self.last_failure = self.now;
         }
-        let mut earlier = self.changes.get(&id).into_iter().flatten().rev().map(|change| change.state);
+        let mut earlier = self.changes_of(id).iter().rev().map(|change| change.state);
         let state = match note.key {
             "kernel.restarted" => earlier.flatten().find(|state| focus.record_on_disk(id, *state).is_some()),
             "kernel.resumed" => earlier.nth(1).flatten(),
@@ -231,12 +204,11 @@ impl Past {
     /// Adds a message. Of its repetitions only the first and the last stay, and of an inquiry only the last, so that
     /// retries do not push the rounds out of view.
     fn add_transfer(&mut self, new: Transfer) {
-        let identity =
-            |transfer: &Transfer| (transfer.kind.name, transfer.from, transfer.to, transfer.origin.is_followed);
+        let identity = |transfer: &Transfer| (transfer.kind, transfer.from, transfer.to, transfer.origin.is_followed);
         let is_past = |old: &Transfer| old.ending.is_some() && old.end.time < self.now.time;
         let mut repeated =
             self.transfers.iter().enumerate().filter(|(_, old)| identity(old) == identity(&new) && is_past(old));
-        if let Some((index, _)) = repeated.nth(usize::from(new.kind.phase != Phase::Inquiry)) {
+        if let Some((index, _)) = repeated.nth(usize::from(!new.is_in(Phase::Inquiry))) {
             self.transfers.remove(index);
         }
         self.transfers.push(new);
@@ -265,17 +237,17 @@ impl Past {
             return;
         }
         let receipt = self.transfers.iter().rfind(|transfer| transfer.to == id && transfer.origin.is_followed);
-        let last = self.changes.get(&id).and_then(|changes| changes.last());
+        let last = self.changes_of(id).last();
         let at = last.map_or(start, |last| receipt.map_or(last.at, |receipt| receipt.end.max(last.at)));
         self.enter(id, at, actual);
     }
 
-    /// Splits off the times at which a participant in doubt is known to have been blocked: the downtimes of a manager
-    /// that it needs, and the time since the last failure if it is blocked now.
+    /// Splits off the times at which a participant in doubt is known to have been blocked: from the crash of a manager
+    /// that it needs, or from the last failure if it is blocked now.
     fn mark_blocking<P: CommitDiagram>(&mut self, focus: &Focus<'_, P>, id: ProcessId) {
         let Some(own) = self.changes.get(&id) else { return };
         let since = own.last().zip(P::blocked_on(focus, id)).map(|(last, _)| last.at.max(self.last_failure));
-        let of_manager = self.changes.get(&MANAGER).into_iter().flatten();
+        let of_manager = self.changes_of(MANAGER).iter();
         let mut moments: Vec<Moment> = own.iter().chain(of_manager).map(|change| change.at).chain(since).collect();
         moments.sort_unstable();
         let change = |at| {
@@ -285,8 +257,13 @@ impl Past {
             Change { at, state, is_blocked: is_cut_off && state.is_some_and(State::is_in_doubt) }
         };
         let mut changes: Vec<Change> = moments.into_iter().map(change).skip_while(|own| own.state.is_none()).collect();
-        changes.dedup_by_key(|change| (change.state, change.is_blocked));
+        // It stays blocked until the decision arrives.
+        changes.dedup_by(|next, last| next.state == last.state && (last.is_blocked || !next.is_blocked));
         self.changes.insert(id, changes);
+    }
+
+    pub(super) fn changes_of(&self, id: ProcessId) -> &[Change] {
+        self.changes.get(&id).map_or(&[], Vec::as_slice)
     }
 
     fn state_at(&self, id: ProcessId, at: Moment) -> Option<State> {

@@ -17,7 +17,7 @@ pub(crate) enum State {
     /// It has voted read-only and left the protocol.
     ReadOnly,
     Decided(Outcome),
-    /// A coordinator or an acceptor waits for votes.
+    /// A coordinator waits for votes.
     Collecting,
     /// An acceptor has promised the ballot of this round.
     Promised(u32),
@@ -49,9 +49,8 @@ impl State {
 
     pub(super) fn tone(self) -> Tone {
         match self {
-            Self::Working | Self::ReadOnly | Self::Collecting => Tone::Neutral,
+            Self::Working | Self::ReadOnly | Self::Collecting | Self::Crashed => Tone::Neutral,
             Self::Paused => Tone::Muted,
-            Self::Crashed => Tone::Bad,
             Self::Prepared => Phase::Voting.tone(),
             Self::Committable => Phase::PreCommit.tone(),
             Self::Promised(_) => Phase::Takeover.tone(),
@@ -72,8 +71,8 @@ impl State {
             Self::Collecting => "transaction.diagram.waiting",
             Self::Promised(_) => "transaction.diagram.promised",
             Self::Accepted(_) => "transaction.diagram.accepted",
-            Self::Crashed => "transaction.diagram.crashed",
-            Self::Paused => "transaction.diagram.paused",
+            Self::Crashed => "diagram.crashed",
+            Self::Paused => "diagram.paused",
         })
     }
 

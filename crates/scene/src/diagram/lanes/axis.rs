@@ -1,0 +1,84 @@
+//! Draws the time axis: its ticks, its named periods and the present.
+
+use super::geometry::Geometry;
+use super::{AXIS, Lanes};
+use crate::diagram::{Bracket, Chip};
+use crate::figure::canvas::{Canvas, Layer};
+use crate::figure::drawing::{Align, Font, Ink, Item, Shape};
+use crate::layout::Point;
+use crate::{Rect, Text};
+use core::ops::Range;
+
+/// The space on each side of a tick's label, which keeps it from being read together with its neighbour.
+const TICK_MARGIN: f64 = 18.0;
+
+impl Lanes {
+    /// Labels a position on a timeline's axis, if there is room.
+    pub fn tick(&mut self, position: u64, label: Text) {
+        self.ticks.push((position, label));
+    }
+
+    /// Names a part of the axis, such as a phase or a wait. It extends the previous part if that has the same name.
+    pub fn period(&mut self, during: Range<u64>, name: Chip) {
+        match self.periods.last_mut() {
+            Some((previous, same)) if *same == name => previous.end = during.end,
+            _ => self.periods.push((during, name)),
+        }
+    }
+
+    /// Keeps the labels of a timeline's events and messages before `now`, so that they do not read as future events.
+    pub fn set_present(&mut self, now: u64) {
+        self.present = Some(now);
+    }
+
+    /// Draws the present as a line with this name.
+    pub fn follow(&mut self, now: u64, name: Text) {
+        self.set_present(now);
+        self.present_name = Some(name);
+    }
+
+    pub(super) fn paint_axis(&self, canvas: &mut Canvas<'_>, geometry: &Geometry, rect: Rect) {
+        self.paint_present(canvas, geometry, rect);
+        let point = |x, down| Point { x, y: geometry.plot.bottom() + down };
+        for (position, label) in self.ticks.iter().filter(|(position, _)| geometry.shows(*position)) {
+            let text = canvas.translate(label);
+            let width = Font::REGULAR.width(&text);
+            let x = geometry.x(*position);
+            let room = Rect { centre: point(x, AXIS / 2.0), width: width + 2.0 * TICK_MARGIN, height: 0.0 };
+            if canvas.is_free(room) {
+                let mut item = Item::new(&format!("{}/tick/{position}", self.key), room);
+                item.shapes.push(Shape::line(&[point(x, -4.0), point(x, 0.0)], Ink::LineStrong, 1.0));
+                item.write(text, room.centre, Font::REGULAR, Align::Middle, Ink::Faint);
+                canvas.add(Layer::Frames, item);
+            }
+        }
+        for (index, (during, name)) in self.periods.iter().enumerate() {
+            let room =
+                Rect::around_points(&[point(geometry.x(during.start), 1.0), point(geometry.x(during.end), AXIS)]);
+            if name.short_width(canvas) + 2.0 <= room.width {
+                let mut item = Item::new(&format!("period/{index}/bracket"), room);
+                let bracket = Bracket::new([], name.text.clone(), name.tone);
+                item.shapes = bracket.lines(&[[room.left() + 2.0, room.right() - 2.0]], 8.0, &|x, y| point(x, y - 8.0));
+                canvas.add(Layer::Lines, item);
+                name.paint_from(canvas, &format!("period/{index}"), room, Align::Middle, Point::default());
+            }
+        }
+    }
+
+    fn paint_present(&self, canvas: &mut Canvas<'_>, geometry: &Geometry, rect: Rect) {
+        let now = self.present.filter(|now| geometry.shows(*now));
+        let Some((now, name)) = now.zip(self.present_name.as_ref()) else { return };
+        let top = Point { x: geometry.x(now), y: geometry.plot.top() - geometry.thickness / 2.0 - 3.0 };
+        let line = [top, Point { y: geometry.plot.bottom(), ..top }];
+        let mut item = Item::new(&format!("{}/present", self.key), Rect::around_points(&line));
+        item.shapes.push(Shape::line(&line, Ink::Soft, 1.2));
+        // The names of periods take the axis of rounds.
+        let y = if self.has_rounds { top.y - AXIS / 2.0 } else { geometry.plot.bottom() + AXIS / 2.0 };
+        if y - AXIS / 2.0 >= rect.top() {
+            let name = canvas.translate(name);
+            let x = top.x.min(rect.right() - Font::BOLD.width(&name) / 2.0);
+            item.write(name, Point { x, y }, Font::BOLD, Align::Middle, Ink::Text);
+        }
+        canvas.add(Layer::Lines, item);
+    }
+}

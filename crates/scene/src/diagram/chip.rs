@@ -24,10 +24,11 @@ pub struct Chip {
     style: Style,
     is_strong: bool,
     is_large: bool,
-    key: Option<String>,
-    title: Option<Text>,
+    pub(super) key: Option<String>,
+    pub(super) title: Option<Text>,
     subject: Option<Subject>,
-    mention: Option<Box<Text>>,
+    pub(super) mention: Option<Box<Text>>,
+    pub(super) tag: Option<Box<Text>>,
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -40,6 +41,7 @@ enum Style {
     Dashed,
     Faint,
     Struck,
+    Expiring,
     /// Filled to this many thousandths of its width.
     Bar(u16),
 }
@@ -59,6 +61,7 @@ impl Chip {
             title: None,
             subject: None,
             mention: None,
+            tag: None,
         }
     }
 
@@ -119,6 +122,12 @@ impl Chip {
     #[must_use]
     pub fn struck(self) -> Self {
         Self { style: Style::Struck, ..self }
+    }
+
+    /// Dashes the border and strikes the text through: about to be deleted.
+    #[must_use]
+    pub fn expiring(self) -> Self {
+        Self { style: Style::Expiring, ..self }
     }
 
     /// Makes the chip a bar that is filled to `value` out of `full`. In a table it takes the spare width.
@@ -195,7 +204,11 @@ impl Chip {
         self.style == Style::Bare
     }
 
-    fn font(&self) -> Font {
+    pub(super) fn is_struck(&self) -> bool {
+        matches!(self.style, Style::Struck | Style::Expiring)
+    }
+
+    pub(super) fn font(&self) -> Font {
         if self.is_large {
             LARGE_FONT
         } else if self.is_strong || self.style == Style::Solid {
@@ -261,7 +274,7 @@ impl Chip {
             Align::Start => local.left() + if self.is_bare() { 0.0 } else { INSET } + half,
             Align::Middle | Align::End => local.centre.x,
         };
-        if self.style == Style::Struck {
+        if self.is_struck() {
             // A level line would hide a minus sign, and turn a 0 into an 8. A slanted one suits only such short texts.
             let rise = if half > CHIP_HEIGHT { 0.0 } else { 5.0 };
             let ends = [-1.0, 1.0].map(|side| Point { x: x + side * (half + 2.0), y: local.centre.y - side * rise });
@@ -294,7 +307,7 @@ impl Chip {
             Style::Solid => (vec![shape().filled(tone).stroked(tone, thickness)], Ink::Upon(self.tone)),
             Style::Pale => (vec![shape().filled(Ink::Card), Shape { fill: Some((tone, 0.3)), ..shape() }], Ink::Text),
             Style::Dashed if is_neutral => (vec![shape().filled(Ink::Card).stroked(tone, thickness).dashed()], ink),
-            Style::Dashed => (
+            Style::Dashed | Style::Expiring => (
                 vec![shape().filled(Ink::Card), shape().tinted(self.tone).stroked(tone, thickness).dashed()],
                 Ink::Text,
             ),

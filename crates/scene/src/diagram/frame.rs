@@ -11,6 +11,8 @@ use consistory_kernel::ProcessId;
 const INSET: (f64, f64) = (7.0, 2.0);
 /// The height of a title.
 const TITLE_HEIGHT: f64 = 19.0;
+/// The least height of a card with a headline.
+const HEADLINE_HEIGHT: f64 = 38.0;
 /// The font sizes of a value, of which it takes the first that fits.
 const VALUE_SIZES: [f64; 3] = [22.0, 18.0, 14.0];
 /// A frame grows to at most this multiple of its least height, and to this multiple of its preferred width.
@@ -100,6 +102,9 @@ impl Frame {
 
     fn head_size(&self, sizing: &Sizing<'_>) -> (f64, f64) {
         match self.head {
+            Head::Card(id) if self.headline.is_some() => {
+                (sizing.size_of(id).0, sizing.size_of(id).1.max(HEADLINE_HEIGHT))
+            }
             Head::Card(id) => sizing.size_of(id),
             Head::Title { .. } => (0.0, TITLE_HEIGHT),
         }
@@ -146,16 +151,7 @@ impl Element for Frame {
             Head::Card(id) => {
                 let is_shared = self.headline.is_some() && self.headline_height(&sizing, rect.width) <= 0.0;
                 let width = if is_shared { self.head_size(&sizing).0 } else { head.width };
-                let indent = if self.is_filling { inset(&sizing) / 2.0 } else { 0.0 };
-                canvas.place(
-                    *id,
-                    Rect::from_top_left(
-                        head.left() + indent,
-                        head.top() + indent,
-                        width - indent,
-                        head.height - indent,
-                    ),
-                );
+                canvas.place(*id, Rect::from_top_left(head.left(), head.top(), width, head.height));
                 canvas.set_outline(*id, if self.is_linked_at_card { head } else { rect });
                 canvas.set_frame(rect, self.tone);
                 canvas.owner = Some(*id);

@@ -50,7 +50,6 @@ mod seats;
 mod space_time;
 mod stack;
 mod table;
-mod tile;
 mod tiles;
 mod tree;
 
@@ -71,7 +70,6 @@ pub(crate) use logs::Slots;
 pub use logs::{Arrangement, Boundary, Entry, EntryLabel, Log, Logs, Remark};
 pub use overlay::{Anchor, Arrow, Stroke};
 pub use overlay_network::{Leaf, Mesh, Peer, Tie, Trie};
-pub use payload::Payload;
 pub use region::Region;
 pub use replicas::{Coordinator, Overlap, Replica, Replicas};
 pub use ring::Ring;
@@ -80,7 +78,6 @@ pub use schedule::{Schedule, ScheduleLine};
 pub use seats::Seats;
 pub use space_time::{Cut, LaneEvent, LaneMessage, SpaceTime};
 pub use table::Table;
-pub use tile::Tile;
 pub use tiles::Tiles;
 pub use tree::Tree;
 

@@ -6,10 +6,10 @@ use crate::figure::canvas::{Canvas, ROW, Sizing, as_length, whole};
 use crate::layout::Point;
 use consistory_kernel::ProcessId;
 
-const WIDTH_MIN: f64 = 160.0;
+const WIDTH_MIN: f64 = 150.0;
 const WIDTH_MAX: f64 = 340.0;
 /// The most that a card grows beyond its least height.
-const GROWTH_MAX: f64 = 130.0;
+const GROWTH_MAX: f64 = 100.0;
 /// The least and the preferred gap in which a message travels between two cards of a row.
 const APART_MIN: f64 = 120.0;
 const APART: f64 = 220.0;
@@ -88,7 +88,11 @@ impl Peers {
         }
         for frames in self.0.chunks(columns.count) {
             bands.push(Band { content: Content::Frames(frames), height, growth: GROWTH_MAX });
-            bands.push(if is_stacked { room(STACKED_ROOM, GROWTH_MAX) } else { room(ROOM, 2.0 * ROOM_GROWTH_MAX) });
+            bands.push(if is_stacked {
+                room(STACKED_ROOM, ROOM_GROWTH_MAX)
+            } else {
+                room(ROOM, 2.0 * ROOM_GROWTH_MAX)
+            });
         }
         // Messages that cannot go straight along a single row pass below it.
         if is_direct || columns.count < self.0.len() {
@@ -151,7 +155,10 @@ impl Element for Peers {
                     let places = ids.len().max(count).max(self.0.len().min(2));
                     let pitch = if places == count { width + gap } else { rect.width / as_length(places) };
                     for (id, centre) in ids.iter().zip(centres(strip, places, pitch)) {
-                        canvas.place(*id, Rect { centre, width: (pitch - GAP).min(CLIENT_WIDTH_MAX), height: ROW });
+                        canvas.place(
+                            *id,
+                            Rect { centre, width: (pitch - GAP).min(CLIENT_WIDTH_MAX).min(width), height: ROW },
+                        );
                     }
                 }
                 Content::Room => {}

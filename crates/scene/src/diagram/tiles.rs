@@ -1,154 +1,120 @@
-//! [`Tiles`]: tiles on a grid that fills its block, perhaps linked as a tree.
+//! [`Tiles`]: chips that grow to fill their block, each with its metadata in a second line.
 
 use super::block::{Element, into_block};
-use super::{Stroke, Tile};
-use crate::figure::canvas::{CHARACTER, Canvas, Layer, ROW, Sizing};
-use crate::figure::drawing::{Align, Font, Ink, Item, Shape};
+use super::{Chip, Stroke};
+use crate::figure::canvas::{CHARACTER, Canvas, Layer, ROW, Sizing, as_length};
+use crate::figure::drawing::{Align, Font, Item, Shape};
 use crate::figure::focus::Target;
 use crate::layout::Point;
-use crate::{Rect, Tone};
+use crate::{Rect, Text, Tone};
 
-/// The greatest height of a tile in a list or a tree that grows to the right, and in a tree that grows downward.
+/// The greatest size of a tile.
+const WIDTH_MAX: f64 = 154.0;
 const HEIGHT_MAX: f64 = 96.0;
-const LEVEL_HEIGHT_MAX: f64 = 26.0;
-/// The height from which a tile leaves room for its note.
+/// The height from which a tile leaves room for its title.
 const PREFERRED_HEIGHT: f64 = 66.0;
-/// The greatest font size in a tree that grows downward.
-const LEVEL_FONT_MAX: f64 = 12.0;
-/// The least gap between tiles, and the height of a note.
+/// The least gap between tiles, and the height of a title.
 const GAP: f64 = 3.0;
-const NOTE_HEIGHT: f64 = 20.0;
+const TITLE_HEIGHT: f64 = 18.0;
+/// The font sizes of a tile's text, of which it takes the first that fits.
+const SIZES: [f64; 5] = [30.0, 24.0, 18.0, 14.0, 12.0];
+/// The height of the line with the tag, and the least height of a tile that shows it.
+pub(super) const TAG_HEIGHT: f64 = 13.0;
+const TAGGED_HEIGHT_MIN: f64 = 29.0;
 
-/// Tiles at places of a grid. They are as large as the block allows, so reserve its size.
+impl Chip {
+    /// Sets a second line, such as a timestamp, for [`Tiles`] and [payloads](super::Diagram::payloads).
+    #[must_use]
+    pub fn tag(mut self, tag: Text) -> Self {
+        self.tag = Some(Box::new(tag));
+        self
+    }
+
+    /// Creates the count of the chips that are left out.
+    pub fn more(count: usize) -> Self {
+        Self::plain(format_args!("+{count}")).or_shorter(Text::plain("…")).tone(Tone::Muted).bare()
+    }
+
+    pub(super) fn tag_text(&self, canvas: &Canvas<'_>) -> String {
+        self.tag.as_ref().map(|tag| canvas.translate(tag)).unwrap_or_default()
+    }
+
+    /// Draws the chip with a font of at most `size_max`, and with its tag if there is room.
+    pub(super) fn tile(&self, canvas: &mut Canvas<'_>, key: &str, rect: Rect, size_max: f64) -> Item {
+        let mut item = Item::at(key, rect);
+        let tag = self.tag_text(canvas);
+        item.title = Some(format!("{} {tag}", self.describe(canvas)).trim_end().to_owned());
+        let ink = self.paint_box(&mut item, rect.centred());
+        let room = rect.width - 2.0;
+        let has_tag = !tag.is_empty() && rect.height >= TAGGED_HEIGHT_MIN && Font::REGULAR.width(&tag) <= room;
+        let text = canvas.translate(match &self.shorter {
+            Some(shorter) if self.natural_width(canvas) > room => shorter,
+            Some(_) | None => &self.text,
+        });
+        let line = rect.height - if has_tag { TAG_HEIGHT } else { 0.0 };
+        let size_max = if self.is_bare() { 0.0 } else { size_max.min(0.6 * line) };
+        let fits = |font: &Font| font.size <= size_max && font.width(&text) + font.size / 4.0 <= room;
+        let font = SIZES.map(Font::bold).into_iter().find(fits).unwrap_or(Font::REGULAR);
+        let y = if has_tag { -font.size / 4.0 - 4.0 } else { 0.0 };
+        if self.is_struck() {
+            let reach = (font.width(&text) / 2.0 + 6.0).min(room / 2.0);
+            let ends = [-1.0, 1.0].map(|side| Point { x: side * reach, y: y + 1.0 - side * font.size / 4.0 });
+            item.shapes.push(Shape::line(&ends, ink, (font.size / 16.0).max(1.0)));
+        }
+        item.write(canvas.fitted(&text, font, room), Point { x: 0.0, y }, font, Align::Middle, ink);
+        if has_tag {
+            let fitting = (room - 2.0 * GAP) / Font::sized(1.0).width(&tag);
+            let tag_font = Font::sized((0.55 * font.size).min(fitting).floor().max(Font::REGULAR.size));
+            item.write(tag, Point { x: 0.0, y: y + font.size + 1.0 }, tag_font, Align::Middle, ink);
+        }
+        item
+    }
+}
+
+/// Chips in lines of equal cells. They are as large as the block allows, so reserve its size. A chip's title is written below it
+/// if there is room.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Tiles {
-    columns: f64,
-    rows: f64,
-    characters: u16,
-    is_downward: bool,
-    cells: Vec<Cell>,
-    edges: Vec<Edge>,
-    shades: Vec<Rect>,
-}
-
-#[derive(Clone, Debug, PartialEq)]
-struct Cell {
-    key: String,
-    tile: Tile,
-    /// Its place, in columns and rows.
-    area: Rect,
-}
-
-#[derive(Clone, Debug, PartialEq)]
-struct Edge {
-    parent: String,
-    child: String,
-    stroke: Stroke,
+    chips: Vec<Chip>,
+    columns: usize,
+    links: Vec<[String; 2]>,
 }
 
 impl Tiles {
-    /// Creates an empty grid whose tiles are at most `characters` digits wide. Its edges lead to the right.
-    pub fn new(columns: f64, rows: f64, characters: u16) -> Self {
-        Self {
-            columns: columns.max(1.0),
-            rows: rows.max(1.0),
-            characters,
-            is_downward: false,
-            cells: Vec::new(),
-            edges: Vec::new(),
-            shades: Vec::new(),
-        }
+    /// Creates lines of at most `columns` chips.
+    pub fn new(chips: Vec<Chip>, columns: usize) -> Self {
+        Self { columns: columns.min(chips.len()).max(1), chips, links: Vec::new() }
     }
 
-    /// Arranges the first of `total` keyed tiles in lines, in a square of at most `side` by `side`. The rest are counted.
-    pub fn list(tiles: &[(String, Tile)], total: usize, side: u16, characters: u16) -> Self {
-        let count = u16::try_from(tiles.len()).unwrap_or(u16::MAX).min(side.saturating_mul(side));
-        let columns = count.saturating_sub(1).isqrt() + 1;
-        let mut list = Self::new(columns.into(), count.div_ceil(columns).into(), characters);
-        for (index, (key, tile)) in (0..count).zip(tiles) {
-            let rest = total.saturating_sub(index.into());
-            let tile = if index + 1 == count && rest > 1 { Tile::more(rest) } else { tile.clone() };
-            list.add(key, tile, Self::cell((index % columns).into(), (index / columns).into()));
-        }
-        list
-    }
-
-    /// Returns the area of one cell.
-    pub fn cell(column: f64, row: f64) -> Rect {
-        Rect::from_top_left(column, row, 1.0, 1.0)
-    }
-
-    /// Makes the edges lead downward, and keeps the tiles low to leave room for them.
+    /// Draws a line from a chip to a later one for each pair of keys of which both are present.
     #[must_use]
-    pub fn downward(self) -> Self {
-        Self { is_downward: true, ..self }
+    pub fn links(self, links: impl IntoIterator<Item = [String; 2]>) -> Self {
+        Self { links: links.into_iter().collect(), ..self }
     }
 
-    /// Adds a tile in the middle of an area that is given in columns and rows. Its key is unique in the diagram.
-    pub fn add(&mut self, key: impl Into<String>, tile: Tile, area: Rect) {
-        self.cells.push(Cell { key: key.into(), tile, area });
+    fn rows(&self) -> f64 {
+        as_length(self.chips.len().div_ceil(self.columns).max(1))
     }
+}
 
-    /// Links two tiles, if both are present.
-    pub fn edge(&mut self, parent: String, child: String, stroke: Stroke) {
-        self.edges.push(Edge { parent, child, stroke });
-    }
-
-    /// Shades an area green, because it needs no further attention.
-    pub fn shade(&mut self, area: Rect) {
-        self.shades.push(area);
-    }
-
-    fn paint_edge(&self, canvas: &mut Canvas<'_>, edge: &Edge) {
-        let ends = [&edge.parent, &edge.child].map(|key| canvas.find(&key.as_str().into()));
-        let [Some(parent), Some(child)] = ends else { return };
-        let points = if self.is_downward {
-            let end = Point { y: child.top(), ..child.centre };
-            vec![parent.edge_toward(end), end]
-        } else {
-            let corner = Point { x: parent.centre.x, ..child.centre };
-            let end = Point { x: child.left(), ..child.centre };
-            let is_level = parent.contains(corner);
-            if is_level { vec![parent.edge_toward(end), end] } else { vec![parent.edge_toward(corner), corner, end] }
-        };
-        let mut item = Item::new(&format!("{}/edge", edge.child), Rect::around_points(&points));
-        item.shapes.push(edge.stroke.apply(Shape::rounded_polyline(&points, 12.0)));
-        canvas.add(Layer::Lines, item);
-    }
-
-    /// Draws a tile. `widest` is the width of the longest text in ems, so that all tiles get one font.
-    fn paint_cell(&self, canvas: &mut Canvas<'_>, Cell { key, tile, .. }: &Cell, room: Rect, widest: f64) {
-        let gap = if self.is_downward { GAP } else { (room.width / 10.0).clamp(GAP, 4.0 * GAP) };
-        let width = (room.width - gap).min(f64::from(self.characters) * CHARACTER);
-        let height = if self.is_downward {
-            (0.72 * room.height).min(LEVEL_HEIGHT_MAX)
-        } else {
-            (room.height - 2.0 * NOTE_HEIGHT)
-                .clamp(PREFERRED_HEIGHT, HEIGHT_MAX)
-                .min(room.height - 2.0 * GAP)
-                .min(1.4 * width)
-        };
-        let size_max = if self.is_downward { LEVEL_FONT_MAX } else { width / (widest + 0.3).max(1.7) };
-        let mut item = tile.item(canvas, key, Rect { width, height, ..room }, size_max);
-        let note = tile.note.as_ref().map(|note| canvas.translate(note)).unwrap_or_default();
-        if height + 2.0 * NOTE_HEIGHT <= room.height + 0.5 && Font::REGULAR.width(&note) <= width {
-            let below = Point { x: 0.0, y: f64::midpoint(height, NOTE_HEIGHT) + 1.0 };
-            item.write(note, below, Font::REGULAR, Align::Middle, Ink::Soft);
-        }
-        for words in tile.note.iter().chain(&tile.words) {
-            canvas.vocabulary.add_all(&canvas.translate(words), tile.tone, &Target::Item(key.clone()));
-        }
-        canvas.add(Layer::Content, item);
-    }
+/// Draws a link straight to a neighbour, and otherwise `rise` above the tiles in between.
+fn paint_link(canvas: &mut Canvas<'_>, keys: &[String; 2], rise: f64) {
+    let [Some(from), Some(to)] = keys.each_ref().map(|key| canvas.find(&key.as_str().into())) else { return };
+    let is_next = to.top() < from.bottom() && from.gap(to) < from.width;
+    let [up, down] = [from, to].map(|end| Point { y: to.top() - rise, ..end.centre });
+    let points = if is_next { vec![from.centre, to.centre] } else { vec![from.centre, up, down, to.centre] };
+    let mut item = Item::new(&format!("{}/edge", keys[1]), Rect::around_points(&points));
+    item.shapes.push(Stroke::thick(Tone::Muted).apply(Shape::rounded_polyline(&points, rise)));
+    canvas.add(Layer::Lines, item);
 }
 
 impl Element for Tiles {
     fn width(&self, _: &Sizing<'_>) -> f64 {
-        self.columns * f64::from(self.characters) * CHARACTER
+        as_length(self.columns) * 4.0 * CHARACTER
     }
 
     fn height(&self, _: &Sizing<'_>, _: f64) -> f64 {
-        self.rows * ROW
+        self.rows() * ROW
     }
 
     fn is_flexible(&self) -> bool {
@@ -156,22 +122,37 @@ impl Element for Tiles {
     }
 
     fn paint(&self, canvas: &mut Canvas<'_>, rect: Rect) {
-        let across = (rect.width / self.columns).min(1.5 * f64::from(self.characters) * CHARACTER);
-        let down = (rect.height / self.rows).min(HEIGHT_MAX + 2.0 * NOTE_HEIGHT).min(2.0 * across);
-        let place = |area: Rect| {
-            let x = rect.centre.x + (area.centre.x - self.columns / 2.0) * across;
-            let y = rect.centre.y + (area.centre.y - self.rows / 2.0) * down;
-            Rect { centre: Point { x, y }, width: area.width * across, height: area.height * down }
-        };
-        for area in &self.shades {
-            let mut item = Item::new("shade", place(*area));
-            item.shapes.push(Shape::rounded(item.bounds.expanded(-0.5), 7.0).tinted(Tone::Good));
-            canvas.add(Layer::Frames, item);
+        // The longest text, in ems, gives all tiles one font.
+        let ems = |chip: &Chip| Font::bold(1.0).width(&canvas.translate(&chip.text));
+        let widest = self.chips.iter().filter(|chip| !chip.is_bare()).map(ems).fold(1.4, f64::max) + 0.3;
+        let across = (rect.width / as_length(self.columns)).min(WIDTH_MAX).min((widest - 1.0) * 3.5 * SIZES[0]);
+        let down = (rect.height / self.rows()).min(2.2 * across);
+        let width = across - (across / if self.links.is_empty() { 12.0 } else { 7.0 }).clamp(GAP, 4.0 * GAP);
+        let height = (down - 2.0 * TITLE_HEIGHT).clamp(PREFERRED_HEIGHT, HEIGHT_MAX).min(0.8 * down).min(1.4 * width);
+        let margin = ((down - height) / 2.0).min(TITLE_HEIGHT);
+        let mut described = Vec::new();
+        for (index, chip) in self.chips.iter().enumerate() {
+            let x = rect.centre.x + (as_length(index % self.columns) - as_length(self.columns - 1) / 2.0) * across;
+            let y = rect.centre.y + (as_length(index / self.columns) - (self.rows() - 1.0) / 2.0) * down;
+            let key = chip.key.as_deref().unwrap_or("tile");
+            let item = chip.tile(canvas, key, Rect { centre: Point { x, y }, width, height }, width / widest);
+            described.extend(item.title.clone());
+            canvas.add(Layer::Content, item);
+            if let Some(title) = &chip.title
+                && down - height >= TITLE_HEIGHT
+            {
+                let label = Chip::from(title.clone()).tone(chip.tone);
+                let centre = Point { x, y: y + f64::midpoint(height, TITLE_HEIGHT) + 1.0 };
+                let place = Rect { centre, width: label.natural_width(canvas), height: TAG_HEIGHT };
+                if rect.expanded(2.0 * GAP).encloses(place) && canvas.is_free(place) {
+                    label.paint(canvas, &format!("{key}/title"), place, Align::Middle);
+                }
+            }
+            for words in chip.title.iter().chain(chip.mention.as_deref()) {
+                canvas.vocabulary.add_all(&canvas.translate(words), chip.tone, &Target::Item(key.to_owned()));
+            }
         }
-        let widest = self.cells.iter().map(|cell| cell.tile.text_width(canvas, Font::bold(1.0))).fold(0.0, f64::max);
-        self.cells.iter().for_each(|cell| self.paint_cell(canvas, cell, place(cell.area), widest));
-        self.edges.iter().for_each(|edge| self.paint_edge(canvas, edge));
-        let described: Vec<String> = self.cells.iter().map(|cell| cell.tile.describe(canvas)).collect();
+        self.links.iter().for_each(|keys| paint_link(canvas, keys, 0.8 * margin));
         canvas.describe(described.join(", "));
     }
 }

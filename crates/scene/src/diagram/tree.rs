@@ -1,4 +1,4 @@
-//! [`Tree`]: labelled nodes and edges, such as a Merkle tree or Kademlia's tree of identifiers.
+//! [`Tree`]: labelled nodes and edges, such as a Merkle tree.
 
 use super::block::{Element, into_block};
 use super::chip::Chip;
@@ -83,7 +83,7 @@ impl Tree {
         Self { caption: Some(caption.into()), ..self }
     }
 
-    /// Draws a labelled outline around the subtree.
+    /// Draws a labelled outline around the subtree. With an empty label, it is only shaded.
     #[must_use]
     pub fn outline(self, stroke: Stroke, label: Text) -> Self {
         Self { outline: Some((stroke, label)), ..self }
@@ -118,6 +118,10 @@ impl Tree {
         self.any(|tree| matches!(tree.content, Content::Card(_)))
     }
 
+    fn outline_label(&self) -> Option<&Text> {
+        self.outline.as_ref().map(|(_, label)| label).filter(|label| **label != Text::plain(""))
+    }
+
     /// Returns the size of a leaf.
     fn leaf(&self, sizing: &Sizing<'_>) -> (f64, f64) {
         if self.has_cards() { sizing.card() } else { (f64::from(self.leaf_characters) * CHARACTER, CHIP_HEIGHT) }
@@ -126,7 +130,7 @@ impl Tree {
     /// Returns the height below the leaves. A tree of cards always has room for both kinds of label, so that its cards
     /// stay in place.
     fn footer(&self) -> f64 {
-        let has_outlines = self.has_cards() || self.any(|tree| tree.outline.is_some());
+        let has_outlines = self.has_cards() || self.any(|tree| tree.outline_label().is_some());
         CAPTION + if has_outlines { CAPTION + 6.0 } else { 0.0 }
     }
 
@@ -238,11 +242,13 @@ impl Tree {
     }
 
     fn paint_outline(&self, canvas: &mut Canvas<'_>, geometry: &Geometry, bounds: Rect) {
-        let Some((stroke, label)) = &self.outline else { return };
+        let Some((stroke, _)) = &self.outline else { return };
         let (rect, key) = (bounds.expanded(3.0), format!("{}/outline", self.key));
         let mut item = Item::new(&key, rect);
-        item.shapes.push(stroke.apply(Shape::rounded(rect, 8.0).tinted(stroke.tone)));
-        canvas.add(Layer::Regions, item);
+        let shape = Shape::rounded(rect, 8.0).tinted(stroke.tone);
+        item.shapes.push(if self.outline_label().is_some() { stroke.apply(shape) } else { shape });
+        canvas.add(Layer::Frames, item);
+        let Some(label) = self.outline_label() else { return };
         let chip = Chip::from(label.clone()).tone(stroke.tone);
         let half = chip.natural_width(canvas) / 2.0 + 4.0;
         let centres = if geometry.is_downward {
@@ -262,7 +268,7 @@ impl Tree {
             Content::Card(id) => Some(canvas.name_of(&(*id).into())),
             Content::Dot => None,
         };
-        let labels = [self.outline.as_ref().map(|(_, label)| label), self.edge_label.as_ref()];
+        let labels = [self.outline_label(), self.edge_label.as_ref()];
         let labels = labels.into_iter().flatten().map(|label| canvas.translate(label));
         let children: Vec<String> = self.children.iter().map(|child| child.describe(canvas)).collect();
         let children = (!children.is_empty()).then(|| format!("[{}]", children.join(", ")));

@@ -42,23 +42,26 @@ fn only_what_a_message_will_change_is_previewed() {
     let merging = figure("crdt-counter/count-per-replica", 3);
     assert_eq!(texts(&merging, "value/"), ["5", "5 → 7"]);
     assert!(is_dashed(&merging, "state/1/0/false") && !is_dashed(&merging, "state/1/1/false"));
-    assert_eq!(texts(&figure("crdt-counter/count-per-replica", 4), "value/"), ["5", "7"], "a repeated state");
+    assert_eq!(texts(&figure("crdt-counter/count-per-replica", 4), "value/"), ["5", "7 → 7"], "a repeated state");
     assert_eq!(texts(&figure("crdt-counter/naive", 1), "value/"), ["11 → 12", "12 → 11"], "totals overwrite");
     assert!(!crate::described("crdt-counter/ten-and-one", 156_000).contains('→'), "a partition stops the states");
 }
 
 #[test]
 fn a_losing_write_and_a_tombstone_stay_in_view() {
+    assert_eq!(texts(&figure("crdt-register/timestamps", 3), "state/1/0/1/title"), ["40.0 ms < 140.0 ms"]);
     assert_eq!(texts(&figure("crdt-register/timestamps", 5), "state/0/0/"), ["x = 1", "at 40.0 ms", "discarded"]);
     assert_eq!(texts(&figure("crdt-set/add-wins", 3), "state/0/"), ["milk", "n1:1", "tombstone", "milk", "n2:1"]);
 }
 
 #[test]
-fn concurrent_inserts_fork_with_the_higher_id_on_top() {
+fn concurrent_inserts_fork_with_the_higher_id_first() {
     let merged = figure("crdt-text/milk-and-eggs", 3);
     let [milk, eggs] = ["state/0/5/1", "state/0/5/0"].map(|key| item(&merged, key).bounds);
-    assert!((milk.centre.x - eggs.centre.x).abs() < 0.1 && milk.bottom() < eggs.top());
-    assert_eq!(texts(&merged, "state/0/5/"), ["m", "5.n2", "e", "5.n1"]);
+    assert!(milk.bottom() < eggs.top());
+    let space = item(&merged, "state/0/4/0").bounds.centre;
+    assert!(["state/0/5/1/edge", "state/0/5/0/edge"].iter().all(|key| item(&merged, key).bounds.distance(space) < 0.1));
+    assert_eq!(texts(&merged, "state/0/5/"), ["m", "5.n2", "5.n2 > 5.n1", "e", "5.n1"]);
 }
 
 #[test]
@@ -67,13 +70,20 @@ fn equal_subtrees_are_shaded_until_the_next_write() {
         let figure = figure("data-sync/eight-entries", number);
         let is_shaded = |index: &u32| {
             let entry = item(&figure, &format!("entry/0/{index}")).bounds;
-            figure.items().any(|item| item.key.starts_with("shade") && item.bounds.encloses(entry))
+            figure.items().any(|item| item.key.ends_with("/outline") && item.bounds.encloses(entry))
         };
         (0..8).filter(is_shaded).collect::<Vec<u32>>()
     };
     assert_eq!(shaded(4), [0, 1, 2, 3]);
     assert_eq!(shaded(5), [0, 1, 2, 3, 4, 6, 7]);
     assert!(!texts(&figure("data-sync/eight-entries", 1), "tree/").concat().contains(['✓', '≠']));
+}
+
+#[test]
+fn an_entry_is_outdated_by_a_write_but_not_by_corruption() {
+    let written = figure("data-sync/eight-entries", 1);
+    assert!(!is_dashed(&written, "entry/0/5") && is_dashed(&written, "entry/1/5"));
+    assert!(!is_dashed(&figure("data-sync/bit-rot", 1), "entry/0/0"));
 }
 
 #[test]

@@ -24,12 +24,14 @@ fn lines<'a>(figure: &'a Figure, kind: &str) -> Vec<&'a str> {
 #[test]
 fn swim_shows_one_probe_and_each_opinion_of_its_target() {
     for view in VIEWS {
-        let (figure, layer) = step("swim/one-probe", 3, view);
-        assert_eq!(texts(&figure, "trail/"), ["2. PingReq", "1. Ping"]);
-        assert_eq!(labels(&layer), ["3. Ping"]);
-        let (figure, layer) = step("swim/one-probe", 5, view);
+        let (figure, layer) = step("swim/one-probe", 2, view);
+        assert_eq!(texts(&figure, "trail/"), ["1. Ping"]);
+        assert_eq!(labels(&layer), ["2. PingReq n4"]);
+        assert_eq!(texts(&step("swim/one-probe", 3, view).0, "trail/"), ["2. PingReq", "1. Ping", "3. Ping", "Ack"]);
+        let (figure, layer) = step("swim/one-probe", 4, view);
         assert_eq!(states(&figure), ["n4 alive", "n4 suspect", "n4 alive", "Paused", "n4 alive"]);
         assert_eq!(labels(&layer), ["Ping: n4 suspect"]);
+        assert_eq!(labels(&step("swim/one-probe", 5, view).1), ["Ping: n4 suspect"], "no other probe hides the news");
     }
 }
 
@@ -44,7 +46,8 @@ fn other_traffic_is_left_out_of_a_paused_step() {
 #[test]
 fn an_infection_leaves_a_trail() {
     let (figure, layer) = step("epidemics/round-by-round", 3, VIEWS[0]);
-    assert_eq!(lines(&figure, "trail/"), ["n2-n5"]);
+    assert_eq!(lines(&figure, "trail/"), ["n1-n4"]);
+    assert_eq!(texts(&figure, "trail/"), ["round 1"]);
     assert_eq!(labels(&layer), ["Push x = 1"; 2]);
 }
 
@@ -52,7 +55,7 @@ fn an_infection_leaves_a_trail() {
 fn a_candidate_is_dropped_by_a_higher_id() {
     for view in VIEWS {
         let (figure, layer) = step("election/highest-survives", 2, view);
-        assert_eq!(states(&figure), ["candidate", "ID dropped", "candidate", "ID dropped", "ID dropped"]);
+        assert_eq!(states(&figure), ["candidate", "has lost", "candidate", "has lost", "has lost"]);
         assert_eq!(labels(&layer), ["Candidate 90", "Candidate 70"]);
         assert_eq!(texts(&figure, "trail/n5-n1"), ["50 < 90"]);
     }
@@ -63,9 +66,9 @@ fn a_lookup_travels_along_a_labelled_finger() {
     for view in VIEWS {
         let (figure, layer) = step("chord/hop-by-hop", 3, view);
         assert_eq!(texts(&figure, "ring/key/"), ["key 56", "+1", "+2", "+4", "+8", "+16", "+32"]);
-        assert_eq!(lines(&figure, "structure/"), ["n6-n7", "n6-n8", "n6-n2"]);
-        assert_eq!(lines(&figure, "trail/"), ["n1-n6"]);
-        let finger = figure.items().find(|item| item.key == "structure/n6-n7").expect("a finger");
+        assert_eq!(lines(&figure, "structure/"), ["n5-n6", "n5-n7", "n5-n2"]);
+        assert_eq!(lines(&figure, "trail/"), ["n1-n5"]);
+        let finger = figure.items().find(|item| item.key == "structure/n5-n7").expect("a finger");
         let route = layer.track(layer.labels[0].messages[0]).expect("the query").route;
         let bounds = consistory_scene::Rect::around_points(&route.piece(0.0, 1.0));
         assert!(finger.bounds.scaled(figure.drawing.scale).expanded(0.1).encloses(bounds));
@@ -75,7 +78,7 @@ fn a_lookup_travels_along_a_labelled_finger() {
 #[test]
 fn an_xor_distance_is_a_length() {
     let (figure, _) = step("kademlia/ever-closer", 4, VIEWS[0]);
-    assert_eq!(texts(&figure, "subtree/"), ["bucket 000…", "bucket 01…", "bucket 1…"]);
+    assert_eq!(texts(&figure, "subtree/"), ["bucket 000x", "bucket 01xx", "bucket 1xxx"]);
     // n5, n6 and n7 are at distances 4, 2 and 1, which are written at the ends of their bars.
     let [four, two, one] =
         [4, 5, 6].map(|id| figure.face(ProcessId(id)).expect("a card").drawing.items[0].texts[2].baseline.x);

@@ -193,7 +193,7 @@ proptest! {
 
 #[test]
 fn narration_stops_at_an_unmet_expectation() {
-    for (seed, is_told) in [(2, true), (5, false)] {
+    for (seed, is_told) in [(2, true), (8, false)] {
         let mut session = open(&format!("#/p/placement/unlucky-third?seed={seed}&t=1s")).unwrap().session;
         let tells = |session: &dyn Session| session.story().lines.iter().any(|line| line.text.key.contains(".say."));
         assert_eq!(tells(&*session), is_told, "seed {seed}");

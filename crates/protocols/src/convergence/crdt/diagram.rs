@@ -3,7 +3,7 @@
 
 use super::node::{Message, State};
 use super::preview::{self, Notation, ReplicaView};
-use super::{Crdt, Datatype, Mutant, properties};
+use super::{Crdt, Datatype, Mutant, ReplicationMode, properties};
 use crate::api::diagram::DiagramContext;
 use crate::api::message_style::StyledMessage;
 use crate::api::spec::ClientOp;
@@ -12,22 +12,21 @@ use crate::blocks::cards::tone_of;
 use crate::blocks::labels::{named, shortened};
 use crate::blocks::why::{has_mutant, names, node_text, nodes, number};
 use consistory_kernel::{Flight, ProcessId, Violation, World};
-use consistory_scene::diagram::{
-    Alert, Block, Callout, CardDetail, Diagram, Frame, Input, Label, Payload, Tile, Tiles,
-};
+use consistory_scene::diagram::{Alert, Block, Callout, CardDetail, Chip, Diagram, Frame, Input, Label, Tiles};
 use consistory_scene::figure::LABELLED_MESSAGES_MAX;
 use consistory_scene::{Arg, Text, Tone};
 
 /// The width of a card's content in digits: of two replicas, and of more.
 pub(crate) const WIDE_CARD: u16 = 38;
 pub(crate) const NARROW_CARD: u16 = 23;
+/// The width of two cards side by side, in digits.
+pub(crate) const WIDTH_MIN: u16 = 40;
 /// The least height of a card's content, in lines.
 const LINES: u16 = 3;
-/// The greatest width of a listed tile, and the least of an editor beside a replica's name, in digits.
-const TILE_WIDTH: u16 = 20;
+/// The least width of an editor beside a replica's name, in digits.
 const EDITOR_WIDTH: u16 = 24;
 /// The greatest number of listed tiles side by side. A phone has room for one less.
-const LIST_SIDE: u16 = 3;
+const LIST_SIDE: usize = 3;
 /// A message with more new operations than this only counts them.
 const OPERATIONS_MAX: usize = 4;
 
@@ -45,9 +44,10 @@ pub(super) fn diagram<D: Datatype>(cx: &DiagramContext<'_, Crdt<D>>) -> Diagram 
     });
     let labelled = prominent.into_iter().take(LABELLED_MESSAGES_MAX);
     let diagram = Diagram::new(Block::peers(nodes(world).map(|id| replica(world, id, &scale, &notation))))
-        .cards(CardDetail::Heading)
+        .cards(CardDetail::Name)
         .without_badges()
-        .payloads(labelled.map(|(flight, message)| payload(world, flight, message, &notation)))
+        .narrowest(WIDTH_MIN)
+        .payloads(labelled.map(|(flight, message)| (flight.id, payload(world, flight, message, &notation))))
         .receding(routine.into_iter().map(|(flight, _)| flight.id))
         .callouts(nodes(world).filter_map(|id| buffered(world, id)))
         .note(note(world));
@@ -62,15 +62,19 @@ pub(crate) fn author_tone(actor: ProcessId) -> Tone {
     tone_of(actors::node_of(actor))
 }
 
-/// Lists keyed tiles on a card, as many as it has room for. `when_empty` is a translation key.
-pub(crate) fn tile_list(tiles: impl ExactSizeIterator<Item = (String, Tile)>, when_empty: &'static str) -> Block {
+/// Lists tiles on a card, and counts those without room. `when_empty` is a translation key.
+pub(crate) fn tile_list(tiles: impl ExactSizeIterator<Item = Chip>, when_empty: &'static str) -> Block {
     let total = tiles.len();
     if total == 0 {
         // In a column, the label reserves lines as high as those of tiles.
         return Block::column([Label::new(Text::key(when_empty))]);
     }
-    let first: Vec<_> = tiles.take(LIST_SIDE.pow(2).into()).collect();
-    let list = |side| Block::of(Tiles::list(&first, total, side, TILE_WIDTH));
+    let first: Vec<_> = tiles.take(LIST_SIDE.pow(2)).collect();
+    let list = |side: usize| {
+        let shown = if total > side * side { side * side - 1 } else { total };
+        let chips = first.iter().take(shown).cloned().chain((shown < total).then(|| Chip::more(total - shown)));
+        Block::of(Tiles::new(chips.collect(), (shown - 1).isqrt() + 1))
+    };
     Block::either(list(LIST_SIDE).width(NARROW_CARD), list(LIST_SIDE - 1))
 }
 
@@ -101,16 +105,31 @@ fn replica<D: Datatype>(world: &World<Crdt<D>>, id: ProcessId, scale: &[&D], not
         latest: latest(state),
         next_latest: latest(next),
     };
-    let width = if notation.nodes <= 2 { WIDE_CARD } else { NARROW_CARD };
-    let frame = Frame::card(id, D::draw(&view, notation).width(width).height(LINES));
+    let content = D::draw(&view, notation).height(LINES);
+    let is_merging = notation.nodes == 2
+        && preview::messages(world)
+            .any(|(flight, message)| flight.to == id && preview::will_join(world, flight, message));
+    let rule = Label::heading(if is_merging { Text::key(D::rules(notation.kind)[0]) } else { Text::plain("") });
+    let has_rule = notation.nodes == 2 && world.config().ship != ReplicationMode::Operations;
+    let content =
+        if has_rule { Block::column([content.clone(), rule.key("rule").into()]).or_abridged(content) } else { content };
+    let frame = Frame::card(
+        id,
+        if notation.nodes <= 2 {
+            content.heights(LINES + 1, LINES).width(WIDE_CARD)
+        } else {
+            content.width(NARROW_CARD)
+        },
+    );
     let frame = if world.node(id).is_some() { frame.tone(tone_of(id)) } else { frame };
-    let [value, next_value] = [view.now, view.next].map(|data| shortened(&data.value(), 60));
+    let [value, next_value] = [view.now, view.next].map(|data| shortened(&data.headline(), 60));
     if typist(world, id).is_some() {
         let start = Text::plain(shortened(&value, 12));
         let input = Input::new(id, Label::large(Text::plain(value)).or_shorter(start).key(value_key(id)));
         return frame.headline(Block::of(input).width(EDITOR_WIDTH));
     }
-    frame.value(value_key(id), Text::plain(if value == next_value { value } else { format!("{value} → {next_value}") }))
+    let is_settled = value == next_value && !is_merging;
+    frame.value(value_key(id), Text::plain(if is_settled { value } else { format!("{value} → {next_value}") }))
 }
 
 fn payload<D: Datatype>(
@@ -118,8 +137,8 @@ fn payload<D: Datatype>(
     flight: &Flight,
     message: &Message<D>,
     notation: &Notation<D>,
-) -> Payload {
-    let tiles = match message {
+) -> Vec<Chip> {
+    match message {
         Message::State(state) | Message::Delta(state, _) => state.data.tiles(notation),
         Message::Operations(updates) => {
             // A retransmission repeats operations that its receiver will ignore.
@@ -129,10 +148,7 @@ fn payload<D: Datatype>(
             shown.iter().flat_map(|update| D::effect_tiles(update.applied_effect(), notation)).collect()
         }
         Message::Ack(..) | Message::SyncRequest(_) => Vec::new(),
-    };
-    let [rule, _] = D::rules(notation.kind);
-    let has_rule = notation.nodes == 2 && preview::will_join(world, flight, message);
-    Payload::new(flight.id, tiles).note(has_rule.then(|| Text::key(rule)))
+    }
 }
 
 /// Points out the operations that a replica holds back.

@@ -24,12 +24,12 @@ use crate::blocks::versions::Version;
 use consistory_kernel::{
     Cx, Event, MS, Operation, Parameter, ParameterKind, ProcessId, Protocol, Time, World, choices,
 };
-use consistory_scene::diagram::{Block, Chip, Chips, Logs, Tile};
+use consistory_scene::diagram::{Block, Chip, Chips, Logs};
 use consistory_scene::{Cell, Text, Tone};
 use core::fmt::Debug;
 use core::hash::Hash;
 use core::marker::PhantomData;
-pub(crate) use diagram::{NARROW_CARD, WIDE_CARD, author_tone, tile_list};
+pub(crate) use diagram::{NARROW_CARD, WIDE_CARD, WIDTH_MIN, author_tone, tile_list};
 use node::{Durable, Message, Node};
 pub use oracle::AcceptedUpdate;
 pub use preview::{Notation, ReplicaView};
@@ -133,6 +133,10 @@ pub trait Datatype: Clone + Debug + Default + Hash + PartialEq + 'static {
     fn bytes(&self) -> usize;
     /// Returns the client-visible value as text.
     fn value(&self) -> String;
+    /// Returns the value as the heading of a replica's card has it.
+    fn headline(&self) -> String {
+        self.value()
+    }
     /// Returns the internal state, including merge metadata, as cells for display.
     fn cells(&self) -> Vec<Cell>;
     /// Returns a one-line summary of the internal state.
@@ -163,11 +167,11 @@ pub trait Datatype: Clone + Debug + Default + Hash + PartialEq + 'static {
         None
     }
     /// Returns a state as a message carries it. Without tiles, the message shows its label.
-    fn tiles(&self, _notation: &Notation<Self>) -> Vec<Tile> {
+    fn tiles(&self, _notation: &Notation<Self>) -> Vec<Chip> {
         Vec::new()
     }
     /// Returns an effect as a message carries it.
-    fn effect_tiles(effect: &Self::Effect, notation: &Notation<Self>) -> Vec<Tile> {
+    fn effect_tiles(effect: &Self::Effect, notation: &Notation<Self>) -> Vec<Chip> {
         Self::default().delta(effect).tiles(notation)
     }
     #[doc(hidden)]

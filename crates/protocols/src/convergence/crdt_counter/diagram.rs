@@ -5,7 +5,7 @@ use crate::blocks::actors;
 use crate::convergence::crdt::{ReplicaView, author_tone, tile_list};
 use consistory_kernel::{ProcessId, Set};
 use consistory_scene::Text;
-use consistory_scene::diagram::{Amount, Block, Label, Tile};
+use consistory_scene::diagram::{Amount, Block, Chip, Label};
 
 /// With more counts than this, a narrow card has no room for their stacks.
 const STACKS_MAX: usize = 4;
@@ -38,8 +38,8 @@ pub(super) fn draw(replica: &ReplicaView<'_, Counter>, nodes: u16) -> Block {
     let shares = shares([*now, *next], nodes);
     if shares.len() > STACKS_MAX {
         let tile = |share @ (actor, _): Share| {
-            let tile = Tile::plain(signed(next, share), author_tone(actor)).tag(Text::plain(actors::name(actor)));
-            (key(share), if count(now, share) == count(next, share) { tile } else { tile.dashed() })
+            let tile = tile(next, share).tag(Text::plain(actors::name(actor))).key(key(share));
+            if count(now, share) == count(next, share) { tile } else { tile.dashed() }
         };
         return tile_list(shares.into_iter().map(tile), "crdt.diagram.empty");
     }
@@ -55,11 +55,14 @@ pub(super) fn draw(replica: &ReplicaView<'_, Counter>, nodes: u16) -> Block {
     }))
 }
 
-pub(super) fn tiles(counter: &Counter, nodes: u16) -> Vec<Tile> {
-    let tile = |share @ (actor, _)| Tile::plain(signed(counter, share), author_tone(actor));
-    shares([counter], nodes).into_iter().map(tile).collect()
+fn tile(counter: &Counter, share @ (actor, _): Share) -> Chip {
+    Chip::plain(signed(counter, share)).tone(author_tone(actor)).solid()
 }
 
-pub(super) fn effect_tile(Effect { source, amount, is_total }: Effect) -> Tile {
-    Tile::plain(if is_total { format!("= {amount}") } else { format!("{amount:+}") }, author_tone(source))
+pub(super) fn tiles(counter: &Counter, nodes: u16) -> Vec<Chip> {
+    shares([counter], nodes).into_iter().map(|share| tile(counter, share)).collect()
+}
+
+pub(super) fn effect_tile(Effect { source, amount, is_total }: Effect) -> Chip {
+    Chip::plain(if is_total { format!("= {amount}") } else { format!("{amount:+}") }).tone(author_tone(source)).solid()
 }

@@ -18,7 +18,7 @@ use crate::convergence::crdt::{
 };
 use consistory_kernel::{ChoiceEnum, Cx, Map, Parameter, ParameterKind, ProcessId, Set, choices, parameters};
 use consistory_scene::Cell;
-use consistory_scene::diagram::{Block, Tile};
+use consistory_scene::diagram::{Block, Chip};
 
 /// The replicated counter protocol.
 pub type Registered = Crdt<Counter>;
@@ -165,11 +165,11 @@ impl Datatype for Counter {
         diagram::draw(replica, notation.nodes)
     }
 
-    fn tiles(&self, notation: &Notation<Self>) -> Vec<Tile> {
+    fn tiles(&self, notation: &Notation<Self>) -> Vec<Chip> {
         diagram::tiles(self, notation.nodes)
     }
 
-    fn effect_tiles(effect: &Effect, _: &Notation<Self>) -> Vec<Tile> {
+    fn effect_tiles(effect: &Effect, _: &Notation<Self>) -> Vec<Chip> {
         vec![diagram::effect_tile(*effect)]
     }
 

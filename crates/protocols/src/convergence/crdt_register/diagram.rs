@@ -7,18 +7,18 @@ use crate::blocks::versions::{Version, Versions};
 use crate::blocks::why::nodes;
 use crate::convergence::crdt::{Notation, ReplicaView, author_tone, tile_list};
 use consistory_kernel::Set;
-use consistory_scene::diagram::{Block, Logs, Tile};
+use consistory_scene::diagram::{Block, Chip, Logs};
 use consistory_scene::{Arg, Text};
 
-pub(super) fn tile(version: &Version, notation: &Notation<Versions>) -> Tile {
+pub(super) fn tile(version: &Version, notation: &Notation<Versions>) -> Chip {
     let stamp = match notation.kind {
         Kind::LastWriter => Text::key("crdt-register.diagram.timestamp").with("time", Arg::Time(version.time)),
         Kind::MultiValue => Text::plain(version.seen.text(notation.nodes)),
     };
     let write = Text::plain(format!("{} = {}", version.key, version.value));
-    let tile = Tile::new(write.clone(), author_tone(version.writer)).named(write);
-    tile.or_shorter(Text::plain(format!("{}={}", version.key, version.value)))
-        .tag(notation.has_metadata.then_some(stamp))
+    let short = Text::plain(format!("{}={}", version.key, version.value));
+    let tile = Chip::new(write.clone()).or_shorter(short).tone(author_tone(version.writer)).solid().named(write);
+    if notation.has_metadata { tile.tag(stamp) } else { tile }
 }
 
 pub(super) fn draw(replica: &ReplicaView<'_, Versions>, notation: &Notation<Versions>) -> Block {
@@ -29,16 +29,20 @@ pub(super) fn draw(replica: &ReplicaView<'_, Versions>, notation: &Notation<Vers
     let discarded = latest.filter(|version| !versions.contains(version)).max_by_key(|version| version.time);
     versions.extend(discarded);
     let keyed = |version: &Version| {
-        let tile = tile(version, notation);
-        let tile = match [now, next].map(|state| state.0.binary_search(version).is_ok()) {
-            [true, true] => tile,
-            [false, true] => tile.dashed(),
-            [false, false] if replica.latest.iter().any(|effect| effect.version == *version) => {
-                tile.struck().note(Text::key("crdt-register.diagram.discarded"))
+        let tile = tile(version, notation).key(format!("{}/{}/{}", replica.key, version.writer.0, version.number));
+        let later = next.0.iter().find(|other| other.key == version.key && other.time > version.time);
+        match ([now, next].map(|state| state.0.binary_search(version).is_ok()), later) {
+            ([true, true], _) => tile,
+            ([false, true], _) => tile.dashed(),
+            ([false, false], _) if replica.latest.iter().any(|effect| effect.version == *version) => {
+                tile.struck().title(Text::key("crdt-register.diagram.discarded"))
             }
-            [_, false] => tile.struck().dashed(),
-        };
-        (format!("{}/{}/{}", replica.key, version.writer.0, version.number), tile)
+            (_, Some(later)) if notation.kind == Kind::LastWriter && notation.has_metadata => {
+                let reason = Text::key("crdt-register.diagram.earlier").with("time", Arg::Time(version.time));
+                tile.expiring().title(reason.with("later", Arg::Time(later.time)))
+            }
+            _ => tile.expiring(),
+        }
     };
     tile_list(versions.into_iter().map(keyed), "crdt.diagram.empty")
 }

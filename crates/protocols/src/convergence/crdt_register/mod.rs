@@ -19,7 +19,7 @@ use crate::convergence::crdt::{
 use crate::convergence::{multi_value, tracing};
 use consistory_kernel::{ChoiceEnum, Cx, Parameter, ParameterKind, choices, parameters};
 use consistory_scene::Cell;
-use consistory_scene::diagram::{Block, Logs, Tile};
+use consistory_scene::diagram::{Block, Chip, Logs};
 
 /// The replicated register protocol.
 pub type Registered = Crdt<Versions>;
@@ -151,7 +151,7 @@ impl Datatype for Versions {
         Some(diagram::rows(cx))
     }
 
-    fn tiles(&self, notation: &Notation<Self>) -> Vec<Tile> {
+    fn tiles(&self, notation: &Notation<Self>) -> Vec<Chip> {
         self.0.iter().map(|version| diagram::tile(version, notation)).collect()
     }
 

@@ -13,6 +13,7 @@ crdt-register.diagram.last_writer: { en: "The later timestamp wins, even over a 
 crdt-register.diagram.siblings: { en: "A value replaces only those that its version vector covers. Concurrent values are all kept.", zh: "一个值只取代其版本向量所涵盖的值，并发的值全部保留。" }
 crdt-register.diagram.discarded: { en: "discarded", zh: "已丢弃" }
 crdt-register.diagram.timestamp: { en: "at %{time}", zh: "%{time}" }
+crdt-register.diagram.earlier: { en: "%{time} < %{later}", zh: "%{time} < %{later}" }
 
 # Last writer wins
 crdt-register.last-writer.title: { en: "Last writer wins", zh: "最后写入者胜" }
@@ -44,4 +45,4 @@ crdt-register.timestamps.say.first: { en: "n1 accepts x = 1 from c1 without aski
 crdt-register.timestamps.say.both: { en: "Before they sync, n2 accepts x = 2 from c2, while n1 has x = 1. If each took what the other sent, they would only swap values.", zh: "同步之前，n2 接受了 c2 的 x = 2，而 n1 上是 x = 1。如果各自照收对方发来的值，它们只会互换。" }
 crdt-register.timestamps.say.older: { en: "n1 sends x = 1. Its timestamp is earlier, so n2 will discard it and keep x = 2.", zh: "n1 发出 x = 1。它的时间戳较早，所以 n2 将丢弃它，保留 x = 2。" }
 crdt-register.timestamps.say.newer: { en: "n2 sends x = 2. n1 compares the same two timestamps, and will replace its own x = 1.", zh: "n2 发出 x = 2。n1 比较的是同样两个时间戳，因此将替换掉自己的 x = 1。" }
-crdt-register.timestamps.say.end: { en: "n1 and n2 read x = 2, but the acknowledged x = 1 is discarded. To keep both, choose the multi-value register in Parameters.", zh: "n1 和 n2 都读到 x = 2，但已确认的 x = 1 被丢弃了。想两个都保留，可在“参数”中改用多值寄存器。" }
+crdt-register.timestamps.say.end: { en: "n1 and n2 read x = 2. c1 was told that x = 1 succeeded, yet it is discarded; to keep both, choose the multi-value register in Parameters.", zh: "n1 和 n2 都读到 x = 2。c1 已得知 x = 1 写入成功，它却已丢弃；要保留两者，请在“参数”中选择多值寄存器。" }

@@ -5,8 +5,8 @@ use crate::blocks::actors;
 use crate::blocks::kv::Key;
 use crate::convergence::crdt::{Notation, ReplicaView, author_tone, tile_list};
 use consistory_kernel::{Map, ProcessId};
-use consistory_scene::diagram::{Block, Tile};
-use consistory_scene::{Text, Tone};
+use consistory_scene::Text;
+use consistory_scene::diagram::{Block, Chip};
 
 /// An element with one of its tags.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
@@ -27,28 +27,32 @@ fn adds(set: &TaggedSet) -> Map<Add, bool> {
     adds
 }
 
-fn tile(add: Add, is_removed: bool, notation: &Notation<TaggedSet>) -> Tile {
+fn tile(add: Add, is_removed: bool, notation: &Notation<TaggedSet>) -> Chip {
     // Only an OR-Set knows who has added an element.
     let tile = if notation.kind == Kind::ObservedRemove && notation.has_metadata {
         let tag = Text::plain(format!("{}:{}", actors::name(add.actor), add.number));
-        Tile::plain(add.member, author_tone(add.actor)).tag(tag.clone()).named(tag)
+        Chip::plain(add.member).tone(author_tone(add.actor)).tag(tag.clone()).named(tag)
     } else {
-        Tile::plain(add.member, Tone::Neutral)
+        Chip::plain(add.member)
     };
     let note = if notation.has_metadata { "crdt-set.diagram.tombstone" } else { "crdt-set.diagram.removed" };
-    if is_removed { tile.struck().note(Text::key(note)) } else { tile }
+    if is_removed { tile.struck().title(Text::key(note)) } else { tile.solid() }
 }
 
-pub(super) fn tiles(set: &TaggedSet, notation: &Notation<TaggedSet>) -> Vec<Tile> {
+pub(super) fn tiles(set: &TaggedSet, notation: &Notation<TaggedSet>) -> Vec<Chip> {
     adds(set).into_iter().map(|(add, is_removed)| tile(add, is_removed, notation)).collect()
 }
 
 pub(super) fn draw(replica: &ReplicaView<'_, TaggedSet>, notation: &Notation<TaggedSet>) -> Block {
     let now = adds(replica.now);
     let keyed = |(add, is_removed): (Add, bool)| {
-        let tile = tile(add, is_removed, notation);
         let key = format!("{}/{}/{}/{}", replica.key, add.member, add.actor.0, add.number);
-        (key, if now.get(&add) == Some(&is_removed) { tile } else { tile.dashed() })
+        let tile = tile(add, is_removed, notation).key(key);
+        match now.get(&add) {
+            Some(was_removed) if *was_removed == is_removed => tile,
+            _ if is_removed => tile.expiring(),
+            _ => tile.dashed(),
+        }
     };
     tile_list(adds(replica.next).into_iter().map(keyed), "crdt.diagram.empty")
 }

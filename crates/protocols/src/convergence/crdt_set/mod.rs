@@ -19,7 +19,7 @@ use crate::convergence::crdt::{
     AcceptedUpdate, Config, Crdt, Datatype, Mutant, Notation, ReplicaView, ReplicationMode, Source,
 };
 use consistory_kernel::{ChoiceEnum, Cx, Map, Parameter, ParameterKind, ProcessId, choices, parameters};
-use consistory_scene::diagram::{Block, Tile};
+use consistory_scene::diagram::{Block, Chip};
 use consistory_scene::{Arg, Cell, Text, Tone};
 use op::{Op, Reply, format_elements};
 
@@ -162,6 +162,10 @@ impl Datatype for TaggedSet {
         format_elements(&self.present())
     }
 
+    fn headline(&self) -> String {
+        if self.present().is_empty() { self.value() } else { format!("{{{}}}", self.value()) }
+    }
+
     fn cells(&self) -> Vec<Cell> {
         let cell = |(member, tags): (&Key, &Tags)| {
             let title = Text::key("crdt-set.tags").with("added", Arg::Plain(tags.added.text(1)));
@@ -188,7 +192,7 @@ impl Datatype for TaggedSet {
         diagram::draw(replica, notation)
     }
 
-    fn tiles(&self, notation: &Notation<Self>) -> Vec<Tile> {
+    fn tiles(&self, notation: &Notation<Self>) -> Vec<Chip> {
         diagram::tiles(self, notation)
     }
 

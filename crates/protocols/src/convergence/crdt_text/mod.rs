@@ -18,7 +18,7 @@ use crate::convergence::crdt::{
     AcceptedUpdate, Config, Crdt, Datatype, Mutant, Notation, ReplicaView, ReplicationMode, Source,
 };
 use consistory_kernel::{ChoiceEnum, Cx, Parameter, ParameterKind, parameters};
-use consistory_scene::diagram::{Block, Tile};
+use consistory_scene::diagram::{Block, Chip};
 use consistory_scene::{Cell, Tone};
 pub use op::Op;
 use op::Reply;
@@ -165,11 +165,11 @@ impl Datatype for Rga {
         diagram::draw(replica, notation)
     }
 
-    fn tiles(&self, notation: &Notation<Self>) -> Vec<Tile> {
+    fn tiles(&self, notation: &Notation<Self>) -> Vec<Chip> {
         diagram::tiles(self.elements(), notation)
     }
 
-    fn effect_tiles(effect: &Effect, notation: &Notation<Self>) -> Vec<Tile> {
+    fn effect_tiles(effect: &Effect, notation: &Notation<Self>) -> Vec<Chip> {
         // An edit by position does not identify its characters.
         if effect.by_position { Vec::new() } else { diagram::edit_tiles(&effect.elements, notation) }
     }

@@ -45,10 +45,10 @@ crdt-text.insert: { en: "insert %{text}", zh: "插入 %{text}" }
 # An id for every character
 crdt-text.character-ids.title: { en: "An id for every character", zh: "每个字符一个 ID" }
 crdt-text.character-ids.summary: { en: "An introduction: two users insert at the same position, and ids decide the order.", zh: "入门示例：两个用户在同一位置插入，由 ID 决定顺序。" }
-crdt-text.character-ids.hint: { en: "Type in both text fields. Where does the tree fork?", zh: "在两个输入框中都输入文字。树在哪里分叉？" }
+crdt-text.character-ids.hint: { en: "Type in both text fields. Where do the links fork?", zh: "在两个输入框中都输入文字。连线在哪里分叉？" }
 crdt-text.character-ids.say.first: { en: "Two users edit one text. n1 gives each character an id, made of a counter and its own name, and sends them to n2.", zh: "两个用户编辑同一段文本。n1 给每个字符一个由计数器和自己名字组成的 ID，并把它们发给 n2。" }
 crdt-text.character-ids.say.apart: { en: "During a partition, both insert after the “a”. Applied by position, these edits would give “carts” at n1 and “catsr” at n2.", zh: "分区期间，两人都在“a”之后插入。如果按位置应用这些编辑，n1 会得到“carts”，n2 却得到“catsr”。" }
-crdt-text.character-ids.say.fork: { en: "Instead, an insert names the character that it follows. “t” from n1 and “r” at n2 follow the same “a”, so the text forks.", zh: "实际上，每次插入都指明它的前驱字符。n1 的“t”和 n2 的“r”跟在同一个“a”之后，于是文本分叉。" }
+crdt-text.character-ids.say.fork: { en: "Instead, an insert names the character that it follows. “t” from n1 and “r” at n2 follow the same “a”, so its link forks.", zh: "实际上，每次插入都指明它的前驱字符。n1 的“t”和 n2 的“r”跟在同一个“a”之后，于是连线分叉。" }
 crdt-text.character-ids.say.order: { en: "At a fork the higher id is read first: 3.n2, then 3.n1. So n1 will read “carts”, as n2 does.", zh: "在分叉处，ID 较大者在前：先是 3.n2，再是 3.n1。因此 n1 将和 n2 一样读到“carts”。" }
 crdt-text.character-ids.say.delete: { en: "n1 deletes the “t”, and tells n2 its id. It stays as a tombstone, so that the “s” after it keeps its place.", zh: "n1 删除“t”，并把它的 ID 告诉 n2。它作为墓碑保留下来，后面的“s”才不会失去位置。" }
-crdt-text.character-ids.say.end: { en: "Both replicas have the same tree, and read “cars”. Try typing in the two text fields.", zh: "两个副本的树相同，都读到“cars”。试着在两个输入框中输入文字。" }
+crdt-text.character-ids.say.end: { en: "Both replicas have the same characters, and read “cars”. Try typing in the two text fields.", zh: "两个副本的字符相同，都读到“cars”。试着在两个输入框中输入文字。" }

@@ -30,11 +30,8 @@ data-sync.diagram.empty: { en: "empty", zh: "空" }
 data-sync.diagram.discarded: { en: "discarded", zh: "已丢弃" }
 data-sync.diagram.bad_checksum: { en: "fails its checksum", zh: "校验和不符" }
 data-sync.diagram.skipped: { en: "skipped", zh: "跳过" }
-data-sync.diagram.skipped_entries: { en: "%{count} skipped", zh: "跳过 %{count} 个" }
 data-sync.diagram.levels: { en: "%{levels} levels", zh: "%{levels} 层" }
-data-sync.diagram.sent: { en: "hashes: %{hashes}, entries: %{entries}", zh: "哈希：%{hashes}，条目：%{entries}" }
-data-sync.diagram.bytes: { en: "%{count} bytes", zh: "%{count} 字节" }
-data-sync.diagram.total_sent: { en: "sent in total", zh: "累计发送" }
+data-sync.diagram.sent: { en: "this sync: %{count} bytes", zh: "本次同步：%{count} 字节" }
 data-sync.diagram.change: { en: "change %{change}", zh: "变更 %{change}" }
 data-sync.diagram.alone: { en: "A single replica has no peer to synchronise with.", zh: "只有一个副本，没有可同步的对象。" }
 data-sync.diagram.identical: { en: "%{node} and %{other} have the same root hash, so one hash shows that all %{total} entries are equal.", zh: "%{node} 与 %{other} 的根哈希相同，一个哈希即可说明全部 %{total} 个条目一致。" }
@@ -57,10 +54,11 @@ data-sync.diagram.request_many: { en: "request %{count} entries", zh: "请求 %{
 data-sync.diagram.ack: { en: "Ack change %{change}", zh: "Ack 变更 %{change}" }
 data-sync.diagram.never_written: { en: "%{node} treated the corrupt %{stored} as valid; the client wrote %{written}.", zh: "%{node} 把损坏的 %{stored} 当作有效数据，而客户端写入的是 %{written}。" }
 data-sync.diagram.overwritten: { en: "%{node} has overwritten %{lost} with a version that does not supersede it.", zh: "%{node} 用一个不能取代 %{lost} 的版本覆盖了它。" }
-data-sync.diagram.root_words: { en: "root hashes|root hash", zh: "根哈希" }
-data-sync.diagram.kilobytes: { en: "%{count} kB", zh: "%{count} kB" }
-data-sync.diagram.full_transfer: { en: "one full transfer", zh: "一次全量传输" }
-data-sync.diagram.share: { en: "%{found} of %{count}", zh: "%{found} / %{count}" }
+data-sync.diagram.full_transfer: { en: "full transfer: %{count} bytes", zh: "全量传输：%{count} 字节" }
+data-sync.diagram.equal: { en: "= %{hash}, skipped", zh: "= %{hash}，跳过" }
+data-sync.diagram.total_sent: { en: "sent in total: %{count} bytes", zh: "累计发送：%{count} 字节" }
+data-sync.diagram.found: { en: "%{count} found", zh: "发现 %{count} 个" }
+data-sync.diagram.unknown: { en: "unchecked", zh: "未比较" }
 
 # Explanations
 data-sync.says.ask: { en: "Requests all entries, changed entries or specific entries.", zh: "请求全部条目、有变更的条目或指定条目。" }
@@ -126,7 +124,7 @@ data-sync.scattered.title: { en: "Merkle tree: many differences", zh: "默克尔
 data-sync.scattered.summary: { en: "With many differences, a Merkle tree compares about as many hashes as the table has entries.", zh: "差异很多时，要比较的哈希与表中的条目差不多一样多。" }
 data-sync.scattered.hint: { en: "Turn on compression, or switch to delta transfer.", zh: "打开压缩，或改用增量传输。" }
 data-sync.scattered.say.all: { en: "300 differing entries are scattered across the table. So far, no subtree can be skipped.", zh: "300 个不同的条目遍布全表。到目前为止，没有一棵子树可以跳过。" }
-data-sync.scattered.say.more: { en: "The replicas compared 1,017 hashes in eleven messages; a flat list needs 1,024 in one. A Merkle tree pays off only when few entries differ.", zh: "十一条消息共比较了 1,017 个哈希，而直接列出 1,024 个只需一条。默克尔树只在差异很少时才划算。" }
+data-sync.scattered.say.more: { en: "The replicas compared 1,017 hashes in eleven messages; a flat list needs %{entries} in one. A Merkle tree pays off only when few entries differ.", zh: "十一条消息共比较了 1,017 个哈希，而直接列出 %{entries} 个只需一条。默克尔树只在差异很少时才划算。" }
 
 # Offline edge device
 data-sync.edge-device.title: { en: "Offline edge device", zh: "离线的边缘设备" }

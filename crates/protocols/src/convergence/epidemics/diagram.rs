@@ -5,20 +5,22 @@ use super::item::{Item, Timestamp};
 use super::message::Message;
 use super::node::MonitorEvent;
 use super::properties::Update;
-use super::{Dissemination, Epidemics, Rounds, StopRule, properties, theory};
+use super::{Config, Dissemination, Epidemics, Rounds, StopRule, properties, theory};
 use crate::api::diagram::DiagramContext;
 use crate::api::message_style::StyledMessage;
 use crate::blocks::kv::Key;
 use crate::blocks::labels::{named_list, plain_list};
-use crate::blocks::overlay_diagram::Traffic;
+use crate::blocks::overlay_diagram::{Traffic, in_flight};
 use crate::blocks::timeline_diagram::{duration, round_up};
 use crate::blocks::why::{node_text, nodes, number};
-use consistory_kernel::{Body, ProcessId, ProcessStatus, Time, Violation, World};
+use consistory_kernel::{MessageId, ProcessId, ProcessStatus, Time, Violation, World};
 use consistory_scene::diagram::{Alert, Block, CardDetail, Chart, Chip, Diagram, Mesh, Peer, Stroke, Tie};
 use consistory_scene::{Arg, Text, Tone};
 
 /// The least length of the chart's time axis, in rounds.
 const ROUNDS_MIN: u64 = 10;
+/// Up to this many nodes have room for labelled trails, and are too few for the mean-field model.
+const FEW_NODES: u16 = 6;
 
 /// A node's state with respect to the latest update.
 #[derive(Clone, Copy, PartialEq, Eq)]
@@ -67,14 +69,29 @@ fn stored(world: &World<Epidemics>, id: ProcessId, key: Key) -> Option<Item> {
 
 /// Returns the sender and the recipient of each message in flight that carries an update.
 fn carriers(world: &World<Epidemics>, stamp: Timestamp) -> impl Iterator<Item = (ProcessId, ProcessId)> {
-    world.flights().filter_map(move |flight| {
-        let Body::Peer { message, .. } = &flight.body else { return None };
-        message.get::<Message>().items().iter().any(|item| item.stamp == stamp).then_some((flight.from, flight.to))
-    })
+    let carrying = in_flight(world).filter(move |(_, message)| message.items().iter().any(|item| item.stamp == stamp));
+    carrying.map(|(flight, _)| (flight.from, flight.to))
+}
+
+/// Returns a label for each push that brings its recipient nothing new.
+fn redundant_pushes(world: &World<Epidemics>) -> impl Iterator<Item = (MessageId, Vec<Chip>)> {
+    let redundant = in_flight(world).filter(|(flight, message)| {
+        let is_known = |item: &Item| stored(world, flight.to, item.key).is_some_and(|own| own.stamp >= item.stamp);
+        matches!(message, Message::Tell { .. }) && message.items().iter().all(is_known)
+    });
+    redundant.map(|(flight, _)| (flight.id, vec![Text::key("epidemics.diagram.redundant").into()]))
 }
 
 fn assignment(key: Key, value: Option<i64>) -> String {
     value.map_or_else(|| format!("{key} †"), |value| format!("{key} = {value}"))
+}
+
+fn has_rounds(config: &Config) -> bool {
+    matches!(config.spread, Dissemination::Rumour | Dissemination::AntiEntropy)
+}
+
+fn round_text(round: u64) -> Text {
+    Text::key("epidemics.round").with("round", number(round))
 }
 
 /// Names an update in a sentence.
@@ -99,17 +116,25 @@ pub(super) fn diagram(cx: &DiagramContext<'_, Epidemics>) -> Diagram {
         Message::Feedback { heard } => heard.iter().all(|(.., was_new)| !was_new),
         _ => !message.items().is_empty(),
     });
-    let mesh =
-        Block::of(Mesh::new(nodes(world).map(|id| peer(world, id)), infections(world).into_iter().chain(traffic.live)));
+    let is_small = world.node_count() <= FEW_NODES;
+    let mesh = Mesh::new(nodes(world).map(|id| peer(world, id)), infections(world).into_iter().chain(traffic.live));
+    let mesh = Block::of(if is_small { mesh.wide() } else { mesh });
     let now = cx.steps().next().map_or(0, |step| step.record.time);
     let curve = Block::of(chart(world, now)).weight(0);
     let side = Block::column([Block::clients(), curve.clone().height(7)]).width(30).weight(0);
+    // In a narrow view, the labelled trails of a few nodes need the height, and say the same as the curve.
+    let below = (!is_small).then(|| curve.heights(5, 0));
     let root = Block::either(
         Block::row([mesh.clone().width(56), side]),
-        Block::column([Block::clients(), mesh, curve.heights(5, 0)]),
+        Block::column([Block::clients(), mesh].into_iter().chain(below)),
     );
     let (note, tone) = population.note();
-    Diagram::new(root).cards(CardDetail::Name).with_progress_curve().receding(traffic.receding).toned_note(note, tone)
+    Diagram::new(root)
+        .payloads(redundant_pushes(world))
+        .cards(CardDetail::Name)
+        .with_progress_curve()
+        .receding(traffic.receding)
+        .toned_note(note, tone)
 }
 
 /// Returns a node in the colour of its state, with its value and its count of redundant rounds.
@@ -127,19 +152,25 @@ fn peer(world: &World<Epidemics>, id: ProcessId) -> Peer {
     let rumour = world.node(id).and_then(|node| node.rumours.iter().find(|rumour| rumour.key == key));
     match (state, rumour) {
         (State::Removed, _) => peer.angular(),
-        (State::Infective, Some(rumour)) if is_counting && rumour.vain > 0 => peer.state(
-            Text::key("epidemics.diagram.counting").with("count", number(rumour.vain)).with("k", number(config.k)),
-        ),
+        (State::Infective, Some(rumour)) if is_counting && rumour.vain > 0 => {
+            let count = format!("{}/{}", rumour.vain, config.k);
+            let text = Text::key("epidemics.diagram.counting").with("count", Arg::Plain(count.clone()));
+            peer.state(Chip::from(text).or_shorter(Text::plain(count)))
+        }
         _ => peer,
     }
 }
 
-/// Returns a trail to each node from the one that gave it the latest update.
+/// Returns a trail to each node from the one that gave it the latest update, with the round if all share their rounds.
 fn infections(world: &World<Epidemics>) -> Vec<Tie> {
-    let Some(((key, stamp), _)) = world.monitor().newest() else { return Vec::new() };
+    let Some(((key, stamp), update)) = world.monitor().newest() else { return Vec::new() };
+    let config = world.config();
+    let is_labelled = has_rounds(config) && config.rounds == Rounds::Synchronous && world.node_count() <= FEW_NODES;
     let trail = |id| {
         let known = world.node(id)?.get(key).filter(|known| known.item.stamp == stamp)?;
-        Some(Tie::trail(known.from?, id, Tone::Muted))
+        let trail = Tie::trail(known.from?, id, Tone::Muted);
+        let round = (known.since / config.every).saturating_sub(update.written_at / config.every);
+        Some(if is_labelled { trail.label(Chip::new(round_text(round)).faint()) } else { trail })
     };
     nodes(world).filter_map(trail).collect()
 }
@@ -196,7 +227,7 @@ impl Population<'_> {
 /// Draws the number of nodes that have received the latest update, against the mean-field model if one applies.
 fn chart(world: &World<Epidemics>, now: Time) -> Chart {
     let (config, newest) = (world.config(), world.monitor().newest());
-    let has_rounds = matches!(config.spread, Dissemination::Rumour | Dissemination::AntiEntropy);
+    let has_rounds = has_rounds(config);
     let is_synchronous = has_rounds && config.rounds == Rounds::Synchronous;
     let written_at = newest.map_or(0, |(_, update)| update.written_at);
     let origin = if is_synchronous { written_at - written_at % config.every } else { written_at };
@@ -211,7 +242,7 @@ fn chart(world: &World<Epidemics>, now: Time) -> Chart {
     let last = measured.last().map_or(0, |(x, _)| *x);
     let (end, format): (u64, fn(u64) -> Text) = if has_rounds {
         let rounds = last.max(expected.last().map_or(0, |(x, _)| *x)).div_ceil(1_000).next_multiple_of(ROUNDS_MIN);
-        (1_000 * rounds.max(ROUNDS_MIN), |x| Text::key("epidemics.round").with("round", number(x / 1_000)))
+        (1_000 * rounds.max(ROUNDS_MIN), |x| round_text(x / 1_000))
     } else {
         (round_up(last.max(config.every)), duration)
     };
@@ -220,7 +251,9 @@ fn chart(world: &World<Epidemics>, now: Time) -> Chart {
     });
     let ends = (end, u64::from(world.node_count()));
     let mut chart = Chart::new("curve", title, ends, [format, |count| Text::plain(count.to_string())]);
-    if let Some(&(_, limit)) = expected.last() {
+    if let Some(&(_, limit)) = expected.last()
+        && world.node_count() > FEW_NODES
+    {
         // With synchronous rounds, each of the model's counts holds for a whole round, so it is drawn in its middle.
         let shift = if is_synchronous { 500 } else { 0 };
         let points = expected.iter().map(|(x, count)| (x + shift, *count)).chain([(end, limit)]);

@@ -121,7 +121,7 @@ epidemics.diagram.deletion: { en: "“delete %{key}”", zh: "“删除 %{key}�
 epidemics.diagram.curve: { en: "Nodes reached by %{update}", zh: "已收到 %{update} 的节点数" }
 epidemics.diagram.no_update: { en: "Nodes reached", zh: "已收到更新的节点数" }
 epidemics.diagram.theory: { en: "theory", zh: "理论值" }
-epidemics.diagram.counting: { en: "Infective %{count}/%{k}", zh: "已感染 %{count}/%{k}" }
+epidemics.diagram.counting: { en: "redundant %{count}", zh: "无效轮次 %{count}" }
 epidemics.diagram.no_rumours: { en: "no rumours", zh: "没有谣言" }
 epidemics.diagram.note.idle: { en: "No update has been written yet. A client's write makes one node infective.", zh: "还没有写入任何更新。客户端的写入会使一个节点成为已感染节点。" }
 epidemics.diagram.note.can: { en: "%{update} has not reached %{count} of %{total} nodes. It still can, as long as some node is infective.", zh: "%{total} 个节点中有 %{count} 个尚未收到 %{update}。只要还有已感染节点，它们就仍有机会收到。" }
@@ -133,14 +133,15 @@ epidemics.diagram.note.redundant: { en: "Every node has %{update}. The infective
 epidemics.diagram.note.done: { en: "Every node has received %{update}, and no node spreads it any more.", zh: "所有节点都已收到 %{update}，且都已停止传播。" }
 epidemics.diagram.violation.older: { en: "%{node} replaced a newer version with the older update “%{update}”.", zh: "%{node} 用较旧的更新“%{update}”替换了较新的版本。" }
 epidemics.diagram.violation.unwritten: { en: "%{node} stored %{update} with the timestamp of a different value.", zh: "%{node} 存储了 %{update}，时间戳却属于另一个值。" }
+epidemics.diagram.redundant: { en: "redundant", zh: "无效" }
 
 # Rumour mongering
 epidemics.rumour.title: { en: "Rumour mongering", zh: "谣言传播" }
 epidemics.rumour.summary: { en: "An update spreads through nine nodes as each infective node pushes it to one random peer per round.", zh: "已感染节点每轮把更新推送给一个随机节点，更新由此传遍九个节点。" }
 epidemics.rumour.hint: { en: "In Parameters, set k to 1 and replay with other seeds. Does the update still reach every node?", zh: "在“参数”中把 k 设为 1，再换几个种子重新运行：更新还能到达所有节点吗？" }
-epidemics.rumour.say.written: { en: "c1 has written x at n1, which acknowledged it immediately. The other eight nodes are susceptible: they do not have the update.", zh: "c1 在 n1 上写入 x，并立即得到确认。其余八个节点尚未收到更新，处于易感（susceptible）状态。" }
+epidemics.rumour.say.written: { en: "c1 has written x at n1, which acknowledged it immediately. All other nodes are susceptible: they do not have the update.", zh: "c1 在 n1 上写入 x，并立即得到确认。其余节点尚未收到更新，处于易感（susceptible）状态。" }
 epidemics.rumour.say.doubles: { en: "A node infected in one round pushes the rumour in the next. While most nodes are susceptible, the number of infective nodes doubles each round.", zh: "在一轮中被感染的节点，下一轮就开始推送谣言。只要多数节点仍易感，已感染（infective）节点数就每轮翻倍。" }
-epidemics.rumour.say.vain: { en: "Most pushes are now redundant, because the peer already has the update. After two redundant rounds, a node stops spreading it.", zh: "现在多数推送都是无效的，因为对方已有该更新。两个无效轮次后，节点停止传播。" }
+epidemics.rumour.say.vain: { en: "Most pushes are now redundant, because the peer already has the update. After %{k} redundant rounds, a node stops spreading it.", zh: "现在多数推送都是无效的，因为对方已有该更新。%{k} 个无效轮次后，节点停止传播。" }
 epidemics.rumour.say.over: { en: "Every node has the update and has stopped spreading it: the removed state. No node ever knew how far it had spread.", zh: "所有节点都已收到更新并停止传播，即已移除（removed）状态。没有任何节点知道全局的传播进度。" }
 
 # Gossip in a large cluster
@@ -148,23 +149,23 @@ epidemics.crowd.title: { en: "Gossip in a large cluster", zh: "大规模集群�
 epidemics.crowd.summary: { en: "An update reaches 10,000 nodes in a logarithmic number of rounds.", zh: "一个更新只需对数级的轮数就能传遍一万个节点。" }
 epidemics.crowd.hint: { en: "Click a node that has the update to see the path it took. Then lower k, or restrict gossip to neighbours.", zh: "点击一个已收到更新的节点，查看传播路径。再调小 k，或限制为只与邻居通信。" }
 epidemics.crowd.say.one: { en: "Only n1 has the update. In each round, every infective node pushes it to one random peer.", zh: "只有 n1 拥有该更新。每一轮，每个已感染节点把它推送给一个随机节点。" }
-epidemics.crowd.say.hundred: { en: "After about seven rounds, 100 of the 10,000 nodes have the update. Almost every push still reaches a susceptible node.", zh: "约七轮后有一百个节点收到更新，占百分之一。几乎每次推送仍会遇到易感节点。" }
-epidemics.crowd.say.half: { en: "Six or seven rounds later, half the nodes have it. Growth is exponential because every infective node spreads the update.", zh: "再过六七轮，一半节点已收到。每个已感染节点都参与传播，因此呈指数增长。" }
-epidemics.crowd.say.late: { en: "Five rounds later, 9,900 nodes have the update. The last 100 take five more rounds, because almost every push now goes to a node that already has it.", zh: "五轮之后，9,900 个节点已收到。最后 100 个还要五轮，因为此时几乎每次推送都发给了已有更新的节点。" }
-epidemics.crowd.say.over: { en: "The update reached the last node in round 24; ten nodes need about six rounds. A thousand times as many nodes take only four times as long.", zh: "更新在第 24 轮到达最后一个节点，而十个节点约需六轮。节点数是一千倍，时间只有四倍。" }
+epidemics.crowd.say.hundred: { en: "In round %{round}, 100 nodes have the update. Almost every push still reaches a susceptible node.", zh: "第 %{round} 轮，已有一百个节点收到更新。几乎每次推送仍会遇到易感节点。" }
+epidemics.crowd.say.half: { en: "In round %{round}, 5,000 nodes have it. Growth is exponential because every infective node spreads the update.", zh: "第 %{round} 轮，5,000 个节点已收到。每个已感染节点都参与传播，因此呈指数增长。" }
+epidemics.crowd.say.late: { en: "In round %{round}, 9,900 nodes have the update. The rest are slow to follow, because almost every push now goes to a node that already has it.", zh: "第 %{round} 轮，9,900 个节点已收到。其余节点进展缓慢，因为此时几乎每次推送都发给了已有更新的节点。" }
+epidemics.crowd.say.over: { en: "The update reached the last of %{nodes} nodes in round %{round}; ten nodes need about six rounds. The time grows only with the logarithm of the cluster size.", zh: "更新在第 %{round} 轮到达 %{nodes} 个节点中的最后一个，而十个节点约需六轮。时间只随节点数的对数增长。" }
 
 # Residue: stopping too early
 epidemics.bored.title: { en: "Residue: stopping too early", zh: "残留：过早停止传播" }
 epidemics.bored.summary: { en: "With k = 1, a node stops after its first redundant push, and some nodes never get the update.", zh: "k = 1 时，节点在第一次无效推送后就停止，有些节点永远收不到更新。" }
 epidemics.bored.hint: { en: "Set k to 2 or 3. How many extra messages does the smaller residue cost?", zh: "把 k 设为 2 或 3。减少残留要多发多少条消息？" }
-epidemics.bored.say.half: { en: "Half of the 1,000 nodes have the update. More and more pushes are now redundant, and each one stops its sender.", zh: "一千个节点中一半已收到更新。无效推送越来越多，每一次都使发送方停止传播。" }
-epidemics.bored.say.over: { en: "Gossip has stopped, leaving a residue of about 180 susceptible nodes. No node detects this, so they never get the update.", zh: "传播已停止，残留（residue）约 180 个易感节点。没有节点能察觉这一点，它们永远收不到更新。" }
+epidemics.bored.say.half: { en: "500 of the %{nodes} nodes have the update. More and more pushes are now redundant, and they make their senders stop.", zh: "%{nodes} 个节点中有 500 个已收到更新。无效推送越来越多，它们使发送方停止传播。" }
+epidemics.bored.say.over: { en: "Gossip has stopped, leaving a residue of %{count} susceptible nodes. No node detects this, so they never get the update.", zh: "传播已停止，残留（residue）%{count} 个易感节点。没有节点能察觉这一点，它们永远收不到更新。" }
 
 # Pull anti-entropy
 epidemics.ask.title: { en: "Pull anti-entropy", zh: "拉模式的反熵" }
 epidemics.ask.summary: { en: "Every node pulls updates from a random peer, so the last nodes catch up quickly.", zh: "每个节点向随机节点拉取更新，因此最后几个节点很快就能收到。" }
 epidemics.ask.hint: { en: "In Parameters, change the direction to push. Which half of the spread takes longer than with pull?", zh: "在“参数”中把传播方向改为推。与拉相比，前半程和后半程哪个变慢了？" }
-epidemics.ask.say.half: { en: "Half the nodes have the update. Each susceptible node pulls from a random peer every round, with better odds each time.", zh: "一半节点已收到更新。易感节点每轮向随机节点拉取，成功的概率一轮比一轮高。" }
+epidemics.ask.say.half: { en: "500 of the %{nodes} nodes have the update. Each susceptible node pulls from a random peer every round, with better odds each time.", zh: "%{nodes} 个节点中有 500 个已收到更新。易感节点每轮向随机节点拉取，成功的概率一轮比一轮高。" }
 epidemics.ask.say.all: { en: "A few rounds later, every node has the update. The susceptible fraction is squared each round: 1/2, 1/4, 1/16, 1/256.", zh: "几轮之后所有节点都已收到。易感节点的比例每轮取平方：1/2、1/4、1/16、1/256。" }
 
 # Gossip on a grid
@@ -178,15 +179,15 @@ epidemics.neighbours.say.all: { en: "The update has reached the last corner. The
 epidemics.deleted.title: { en: "Expired death certificate", zh: "死亡证明过期" }
 epidemics.deleted.summary: { en: "A node misses a deletion and resurrects the item after the death certificates expire.", zh: "一个节点错过了删除，在死亡证明（墓碑）过期后使该数据项复活。" }
 epidemics.deleted.hint: { en: "Increase the death certificate retention. How long must it be for x to stay deleted?", zh: "延长死亡证明的保留时间。至少要多久，x 才不会复活？" }
-epidemics.deleted.say.all: { en: "All six nodes have x. Now n6 crashes.", zh: "六个节点都有 x。此时 n6 崩溃。" }
-epidemics.deleted.say.gone: { en: "c1 has deleted x. The five live nodes kept its death certificate for half a second, then discarded it.", zh: "c1 删除了 x。五个在线节点把死亡证明保留了半秒，随后将其丢弃。" }
+epidemics.deleted.say.all: { en: "All nodes have x. Now n6 crashes.", zh: "所有节点都有 x。此时 n6 崩溃。" }
+epidemics.deleted.say.gone: { en: "c1 has deleted x. The live nodes kept its death certificate for %{time} ms, then discarded it.", zh: "c1 删除了 x。在线节点把死亡证明保留了 %{time} 毫秒，随后将其丢弃。" }
 epidemics.deleted.say.back: { en: "n6 has restarted with its stale value. The other nodes accept it as a new update, and x reappears everywhere.", zh: "n6 带着旧值重启。其他节点把它当作新数据接受，x 在所有节点上复活。" }
 
 epidemics.newcomers.title: { en: "Late joiners and anti-entropy", zh: "后加入的节点与反熵" }
 epidemics.newcomers.summary: { en: "Two nodes join after a rumour has died out, and only anti-entropy brings them up to date.", zh: "两个节点在谣言停止传播后加入，只有反熵能为它们补上更新。" }
 epidemics.newcomers.hint: { en: "While the rumour is spreading, use the node menus to make more nodes leave and join.", zh: "趁谣言仍在传播，用节点的菜单让更多节点退出和加入。" }
-epidemics.newcomers.say.begin: { en: "n2 starts to spread x among the seven members. n8 and n9 have not joined yet, so they take no part in any round.", zh: "n2 开始在七个成员中传播 x。n8 和 n9 尚未加入，因此不参与任何一轮。" }
-epidemics.newcomers.say.quiet: { en: "All seven members have x and have stopped spreading it.", zh: "七个成员都已收到 x，并停止了传播。" }
+epidemics.newcomers.say.begin: { en: "n2 starts to spread x among the members. n8 and n9 have not joined yet, so they take no part in any round.", zh: "n2 开始在成员中传播 x。n8 和 n9 尚未加入，因此不参与任何一轮。" }
+epidemics.newcomers.say.quiet: { en: "All members have x and have stopped spreading it.", zh: "所有成员都已收到 x，并停止了传播。" }
 epidemics.newcomers.say.joined: { en: "n8 and n9 join with no data. They pull in every round, but no node has a hot rumour.", zh: "n8 和 n9 加入，没有任何数据。它们每轮都在拉取，但已没有节点在传播谣言。" }
 epidemics.newcomers.say.compare: { en: "n8 and n9 still lack x. The nodes switch to anti-entropy, which compares all their data and never stops.", zh: "n8 和 n9 仍然没有 x。节点改用反熵：互相比较全部数据，且永不停止。" }
 epidemics.newcomers.say.end: { en: "Every node now has x. This is why anti-entropy is used as a backup for rumour mongering.", zh: "现在所有节点都有了 x。这正是用反熵为谣言传播兜底的原因。" }
@@ -197,18 +198,18 @@ epidemics.flood.summary: { en: "In a grid of 25 nodes, each node forwards a new 
 epidemics.flood.hint: { en: "Restart the scenario with a tree topology. How many messages does an update take, and what does a single crash do?", zh: "重新开始这个场景，并把拓扑改为树形。一次更新需要多少条消息？一个节点崩溃又会怎样？" }
 epidemics.flood.say.begin: { en: "c1 has updated x at n13, in the centre. Flooding makes no random choices: n13 sends the update to all four neighbours.", zh: "c1 在中央的 n13 上更新了 x。洪泛不做随机选择：n13 把更新发给全部四个邻居。" }
 epidemics.flood.say.wave: { en: "Each node forwards the update to every neighbour except the sender. Where two paths meet, the messages are redundant.", zh: "每个节点把更新转发给除发送方以外的所有邻居。两条路径相遇处会产生冗余消息。" }
-epidemics.flood.say.over: { en: "The update reached every node using 56 messages. Only 24 were needed; the rest were redundant.", zh: "更新到达所有节点，共用了 56 条消息。24 条本已足够，其余都是冗余的。" }
+epidemics.flood.say.over: { en: "The update reached every node using %{sent} messages. Only %{needed} were needed; the rest were redundant.", zh: "更新到达所有节点，共用了 %{sent} 条消息。%{needed} 条本已足够，其余都是冗余的。" }
 epidemics.flood.say.around: { en: "n8 and n12 crashed, and c1 updated x again. The redundant paths carried the update to every other node.", zh: "n8 和 n12 崩溃后，c1 再次更新 x。更新经由冗余路径到达了其余所有节点。" }
 
 # The board
 epidemics.says.board: { en: "Each node's stored data, one column per item. Identical updates share a colour; † marks a death certificate.", zh: "各节点磁盘上的内容，每列对应一个数据项。相同的更新颜色相同；† 表示死亡证明。" }
 
 epidemics.round-by-round.title: { en: "Gossip, round by round", zh: "逐轮看 Gossip" }
-epidemics.round-by-round.summary: { en: "One node has an update. Three rounds of random pushes bring it to all six.", zh: "一个节点拥有更新，三轮随机推送把它带给全部六个节点。" }
+epidemics.round-by-round.summary: { en: "One node has an update. Three rounds of random pushes bring it to all five.", zh: "一个节点拥有更新，三轮随机推送把它带给全部五个节点。" }
 epidemics.round-by-round.hint: { en: "In Parameters, set k to 1 and try other seeds. Is any node left out?", zh: "在“参数”中把 k 设为 1，再换几个种子：有节点被遗漏吗？" }
-epidemics.round-by-round.say.one: { en: "c1 has written x = 1 at n2. How can all the others learn it without depending on one sender?", zh: "c1 在 n2 上写入了 x = 1。怎样不依赖单个发送方，让其他节点都得知它？" }
-epidemics.round-by-round.say.push: { en: "In each round, an infective node sends a Push to one random peer. n2 picks n5, which is still susceptible.", zh: "每一轮，已感染节点向一个随机节点发送 Push。n2 选中了仍然易感的 n5。" }
-epidemics.round-by-round.say.double: { en: "Now n2 and n5 are both infective, so two will become four. If n2 crashed, n5 would carry on.", zh: "现在 n2 和 n5 都已感染，两个即将变成四个。即使 n2 崩溃，n5 也会继续传播。" }
-epidemics.round-by-round.say.redundant: { en: "The third round reaches n1 and n4. For n3 and n5 it is redundant: the peers that they picked respond that x = 1 is already known.", zh: "第三轮传到了 n1 和 n4。对 n3 和 n5 来说这是无效轮次：它们选中的节点回复说已经有 x = 1。" }
-epidemics.round-by-round.say.stop: { en: "No node can tell that all have x, so each counts its redundant rounds. At k = 2, n3 and n5 are removed: they keep x, but stop sending.", zh: "节点无从得知大家都有了 x = 1，只能各自统计无效轮次。n3 和 n5 达到 k = 2，变为已移除：保留 x，但不再发送。" }
+epidemics.round-by-round.say.one: { en: "c1 has written x = 1 at n1. How can all the others learn it without depending on one sender?", zh: "c1 在 n1 上写入了 x = 1。怎样不依赖单个发送方，让其他节点都得知它？" }
+epidemics.round-by-round.say.push: { en: "In each round, an infective node sends a Push to one random peer. n1 picks n4, which is still susceptible.", zh: "每一轮，已感染节点向一个随机节点发送 Push。n1 选中了仍然易感的 n4。" }
+epidemics.round-by-round.say.double: { en: "Now n1 and n4 are both infective, so two will become four. If n1 crashed, n4 would carry on.", zh: "现在 n1 和 n4 都已感染，两个即将变成四个。即使 n1 崩溃，n4 也会继续传播。" }
+epidemics.round-by-round.say.redundant: { en: "In the next round, n3 reaches the last node, n2. All the other pushes are redundant: they go to nodes that already have x = 1.", zh: "下一轮，n3 传到最后一个节点 n2。其他所有推送都是无效的：接收方已经有 x = 1。" }
+epidemics.round-by-round.say.stop: { en: "No node can tell that all have x, so each counts its redundant rounds. At k = %{k}, the nodes n1, n4 and n5 are removed: they stop sending.", zh: "节点无从得知大家都有了 x = 1，只能各自统计无效轮次。n1、n4 和 n5 达到 k = %{k}，变为已移除：保留 x，但不再发送。" }
 epidemics.round-by-round.say.quiet: { en: "Every node is removed; without that rule, gossip would never end. Try k = 1 with other seeds: is any node left out?", zh: "所有节点都已移除；没有这条规则，传播就永不结束。试试 k = 1 和其他种子：有节点被遗漏吗？" }

@@ -14,9 +14,9 @@ use consistory_kernel::{Map, ProcessId, Violation, World};
 use consistory_scene::diagram::{Alert, CardDetail, Chip, Diagram, Mesh, Peer, Tie};
 use consistory_scene::{Arg, Text, Tone};
 
-/// The colours of an id that can still win, and of one that has won. On a ring, each id has its own colour instead.
+/// The colours of an id that can still win, and of one that has won. On a ring, each candidate has its own colour instead.
 pub(super) const CANDIDATE: Tone = Tone::Epoch(2);
-pub(super) const LEADER: Tone = Tone::Epoch(1);
+pub(super) const LEADER: Tone = Tone::Good;
 
 pub(super) fn diagram(cx: &DiagramContext<'_, Election>) -> Diagram {
     let world = cx.world;
@@ -74,14 +74,14 @@ impl View<'_> {
         let peer = Peer::new(id).number(self.id_number(id)).named(self.id_text("election.diagram.words", id));
         let beaten_by = self.campaign(id).and_then(|own| own.answered_by.iter().next().copied());
         let is_dropped = self.campaign(id).is_some_and(|own| own.is_dropped);
-        let tone = |role| if self.is_ring { tone_of(id) } else { role };
+        let tone = if self.is_ring { tone_of(id) } else { CANDIDATE };
         match (self.world.node(id).and_then(|node| node.leader), beaten_by) {
-            _ if self.leads(id) => peer.filled(tone(LEADER)).angular().state(Text::key("election.diagram.leads")),
-            (Some(leader), _) => peer.state(self.id_text("election.diagram.follows", leader)),
-            (None, Some(higher)) => peer.state(self.id_text("election.diagram.beaten", higher)),
-            (None, None) if self.is_running(id) => {
-                peer.filled(tone(CANDIDATE)).state(Text::key("election.diagram.running"))
+            _ if self.leads(id) => peer.filled(LEADER).angular().state(Text::key("election.diagram.leads")),
+            (Some(leader), _) => {
+                peer.state(Chip::new(self.id_text("election.diagram.follows", leader)).tone(LEADER).tinted())
             }
+            (None, Some(higher)) => peer.state(self.id_text("election.diagram.beaten", higher)),
+            (None, None) if self.is_running(id) => peer.filled(tone).state(Text::key("election.diagram.running")),
             (None, None) if is_dropped => peer.state(Text::key("election.diagram.dropped")),
             (None, None) => peer.state(Text::key("election.diagram.withdrawn")),
         }
@@ -91,14 +91,16 @@ impl View<'_> {
     fn ring_ties(&self) -> Vec<Tie> {
         let mut links = Map::new();
         for id in nodes(self.world) {
-            links.insert(id, Tie::structure(id, self.world.config().successor(id), Tone::Muted));
+            links.insert(id, Tie::link(id, self.world.config().successor(id)));
         }
         for id in self.by_id() {
             let Some(own) = self.campaign(id) else { continue };
             for (from, to) in [&id].into_iter().chain(&own.route).zip(&own.route) {
                 let tie = if own.is_dropped && own.route.last() == Some(to) {
                     let reason = Chip::plain(format!("{} < {}", self.id_number(id), self.id_number(*to)));
-                    Tie::lost(*from, *to).label(reason.bare().large().tone(Tone::Bad))
+                    Tie::trail(*from, *to, Tone::Bad).label(reason.bare().large().tone(Tone::Bad))
+                } else if *to != id && self.world.node(*to).is_some_and(|node| node.leader == Some(id)) {
+                    Tie::trail(*from, *to, LEADER)
                 } else {
                     let label = Chip::plain(self.id_number(id)).bare().large().tone(tone_of(id));
                     Tie::trail(*from, *to, tone_of(id)).label(label)

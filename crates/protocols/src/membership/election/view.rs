@@ -63,8 +63,8 @@ impl Render for Election {
     fn glyph(message: &Message) -> Glyph {
         let tone = match message {
             Message::Call => diagram::CANDIDATE,
-            Message::Coordinator => diagram::LEADER,
-            Message::Token { candidate: id, .. } | Message::Elected { leader: id, .. } => tone_of(*id),
+            Message::Coordinator | Message::Elected { .. } => diagram::LEADER,
+            Message::Token { candidate: id, .. } => tone_of(*id),
             Message::Reply => Tone::Neutral,
             Message::Heartbeat | Message::Ack(_) => Tone::Muted,
         };

@@ -94,13 +94,13 @@ election.diagram.split_brain: { en: "%{node} won although the higher %{other} wa
 election.diagram.lower_won: { en: "%{node} won although %{other}, with a higher ID, was up for the whole election.", zh: "编号更大的 %{other} 在整个选举期间都在线，%{node} 却当选了。" }
 election.diagram.words: { en: "node %{id}", zh: "节点 %{id}" }
 election.diagram.beaten: { en: "lost to %{id}", zh: "输给 %{id}" }
-election.diagram.dropped: { en: "ID dropped", zh: "编号被丢弃" }
+election.diagram.dropped: { en: "has lost", zh: "已落选" }
 
 # Bully algorithm
 election.bully.title: { en: "Bully algorithm", zh: "霸道算法（Bully）" }
 election.bully.summary: { en: "The node with the highest ID wins, and displaces a healthy leader when it restarts.", zh: "编号最大的节点当选；它重启后还会取代正常工作的领导者。" }
 election.bully.hint: { en: "Crash n5 and n4 at the same time.", zh: "让 n5 和 n4 同时崩溃。" }
-election.bully.say.first: { en: "Each node has challenged all higher IDs, and n5, the highest, has announced itself as leader. That took 24 messages.", zh: "每个节点都向所有编号更大的节点发起了挑战。n5 编号最大，已宣布自己为领导者，共用 24 条消息。" }
+election.bully.say.first: { en: "Each node has challenged all higher IDs, and n5, the highest, has announced itself as leader. That took %{count} messages.", zh: "每个节点都向所有编号更大的节点发起了挑战。n5 编号最大，已宣布自己为领导者，共用 %{count} 条消息。" }
 election.bully.say.second: { en: "n5 has crashed. n4 got no response to its challenge, so it has become leader and told all the others.", zh: "n5 崩溃了。n4 的挑战没有得到响应，于是它成为领导者，并通知了其他节点。" }
 election.bully.say.end: { en: "n5 restarts and immediately becomes leader. Until its Coordinator message arrives, n4 is also leader.", zh: "n5 重启后立即成为领导者。在它的 Coordinator 消息到达之前，n4 也仍是领导者。" }
 
@@ -109,18 +109,18 @@ election.ring.title: { en: "Ring election (Chang–Roberts)", zh: "环选举（C
 election.ring.summary: { en: "Each ID travels around the ring until it reaches a node with a higher one.", zh: "每个编号沿环传递，直到遇上编号更大的节点。" }
 election.ring.hint: { en: "In Parameters, try the best-case and worst-case ring orders.", zh: "在“参数”中试试最好和最坏的顺序。" }
 election.ring.say.home: { en: "Only n6's ID has gone all the way around, so n6 wins. An Elected message now circles the ring to inform the other nodes.", zh: "只有 n6 的编号绕完了一整圈，因此 n6 当选。Elected 消息再绕一圈通知其他节点。" }
-election.ring.say.end: { en: "The election took 21 messages. The average over all ring orders is also 21.", zh: "此次选举共用 21 条消息，所有环顺序的平均值也是 21 条。" }
+election.ring.say.end: { en: "The election took %{count} messages. The average over all ring orders is %{average}.", zh: "此次选举共用 %{count} 条消息，所有环顺序的平均值是 %{average} 条。" }
 
 # Split brain
 election.two-mayors.title: { en: "Split brain", zh: "脑裂" }
 election.two-mayors.summary: { en: "No majority is required, so each side of a partition has its own leader.", zh: "选举不要求多数派，因此网络分区两侧各有一个领导者。" }
 election.two-mayors.hint: { en: "Apply the same partition to Raft and compare.", zh: "对 Raft 制造同样的网络分区，再作比较。" }
-election.two-mayors.say.end: { en: "n2 cannot distinguish a partition from three crashes. Both n2 and n5 are leaders until the partition heals: split brain.", zh: "n2 无法区分网络分区与三个节点崩溃。分区恢复之前，n2 和 n5 同时是领导者，这就是脑裂。" }
+election.two-mayors.say.end: { en: "n2 cannot distinguish a partition from crashes of the nodes beyond it. Both n2 and n5 are leaders until the partition heals: split brain.", zh: "n2 无法区分网络分区与另一侧的节点崩溃。分区恢复之前，n2 和 n5 同时是领导者，这就是脑裂。" }
 
 election.highest-survives.title: { en: "The highest ID survives", zh: "最大的编号胜出" }
 election.highest-survives.summary: { en: "Five IDs start around a ring, and only the highest comes back.", zh: "五个编号沿环出发，只有最大的回到起点。" }
 election.highest-survives.hint: { en: "Crash the leader, or choose the bully algorithm in Parameters.", zh: "让领导者崩溃，或在“参数”中改选霸道算法。" }
-election.highest-survives.say.start: { en: "Five nodes need one leader, and none knows the others' IDs. Each is a candidate, and sends its ID clockwise.", zh: "五个节点需要一个领导者，但都不知道其他节点的编号。每个节点都参选，把自己的编号沿顺时针发出。" }
+election.highest-survives.say.start: { en: "These nodes need one leader, and none knows the others' IDs. Each is a candidate, and sends its ID clockwise.", zh: "这些节点需要一个领导者，但都不知道其他节点的编号。每个节点都参选，把自己的编号沿顺时针发出。" }
 election.highest-survives.say.drop: { en: "Each node drops an ID lower than its own, as node 90 did with 50, and forwards a higher one. Only 90 and 70 travel on.", zh: "每个节点丢弃比自己小的编号（如节点 90 丢弃了 50），转发比自己大的。只有 90 和 70 继续前进。" }
 election.highest-survives.say.last: { en: "70 got as far as node 90, which dropped it. If lower IDs passed too, every ID would come back and claim victory.", zh: "70 到达节点 90 后被丢弃。如果较小的编号也能通过，每个编号都会回到起点并宣称获胜。" }
 election.highest-survives.say.home: { en: "90 has passed every node, so no ID is higher. Node 90 becomes leader, and sends Elected around the ring.", zh: "90 经过了所有节点，说明没有更大的编号。节点 90 成为领导者，并沿环发送 Elected。" }

@@ -9,7 +9,7 @@ use crate::blocks::overlay_diagram::{Traffic, flight_of};
 use crate::blocks::timeline_diagram::History;
 use crate::blocks::why::{alive, is_paused, node_text, nodes, number};
 use crate::membership::detection::Status;
-use consistory_kernel::{Body, ProcessId, StepId, StepKind, Violation, World};
+use consistory_kernel::{Body, ProcessId, StepId, StepKind, Time, Violation, World};
 use consistory_scene::diagram::{Alert, CardDetail, Chip, Diagram, Mesh, Peer, Tie};
 use consistory_scene::{Arg, Text, Tone};
 
@@ -52,27 +52,34 @@ pub(super) fn diagram(cx: &DiagramContext<'_, Swim>) -> Diagram {
     let doubted = doubted(world, &history);
     let probe = Probe::latest(world, &history, cx.selected, doubted);
     let subject = probe.as_ref().map(|probe| probe.target).or(doubted).unwrap_or(ProcessId(0));
-    let hops = probe.as_ref().map(Probe::shown_hops).unwrap_or_default();
+    let has_stopped = world.node(subject).is_none() || is_paused(world, subject);
+    let count = |status| alive(world).filter(|(_, node)| node.state(subject).1 == status).count();
+    // Once a verdict or a false suspicion is spreading, further probes would only hide that news.
+    let is_spreading = count(Status::Dead) > 0 || !has_stopped && count(Status::Suspect) > 1;
+    let hops = if is_spreading { Vec::new() } else { probe.as_ref().map(Probe::shown_hops).unwrap_or_default() };
     let traffic = Traffic::new(cx, |flight, message| {
-        let is_news = |update: &Update| {
-            update.subject == subject
-                && world.node(flight.to).is_some_and(|node| flight.to != subject && update.state > node.state(subject))
-        };
+        let known = world
+            .node(flight.to)
+            .map(|node| if flight.to == subject { (node.incarnation, Status::Alive) } else { node.state(subject) });
+        let is_news = |update: &Update| update.subject == subject && known.is_some_and(|known| update.state > known);
         hops.iter().any(|hop| hop.fate == Fate::InFlight && hop.cause == flight.cause && hop.to == flight.to)
             || message.packet().updates.iter().any(is_news)
     });
     // A refutation makes the earlier messages moot.
     let refutation = history.noted("swim.refutes").rfind(|note| note.actor() == subject);
     let is_current = |hop: &&&Hop| refutation.is_none_or(|note| hop.cause >= note.step.id);
-    let has_stopped = world.node(subject).is_none() || is_paused(world, subject);
     let is_silent = has_stopped && hops.iter().all(|hop| hop.from != subject);
     let trails = hops
         .iter()
         .filter(is_current)
         .filter_map(|hop| hop.trail(probe.as_ref()?.prober, is_silent && hop.to == subject));
-    let mesh = Mesh::new(nodes(world).map(|id| peer(world, id, subject)), trails.chain(traffic.live));
+    let mesh = Mesh::new(nodes(world).map(|id| peer(world, id, subject, history.now)), trails.chain(traffic.live));
     let (note, tone) = note(world, &history);
-    Diagram::new(mesh).cards(CardDetail::Name).narrowest(WIDTH_MIN).receding(traffic.receding).toned_note(note, tone)
+    Diagram::new(mesh.wide())
+        .cards(CardDetail::Name)
+        .narrowest(WIDTH_MIN)
+        .receding(traffic.receding)
+        .toned_note(note, tone)
 }
 
 /// Returns the member whose state is in question: one that is suspected or whose entry has just changed, or else one that has
@@ -91,20 +98,29 @@ fn doubted(world: &World<Swim>, history: &History<'_>) -> Option<ProcessId> {
     })
 }
 
-/// Returns a node with its opinion of `subject`.
-fn peer(world: &World<Swim>, id: ProcessId, subject: ProcessId) -> Peer {
-    let Some(node) = world.node(id) else { return Peer::new(id).opinion(Text::plain(""), Tone::Neutral) };
+/// Returns a node with its opinion of `subject`. A suspicion is a bar that empties until its timeout.
+fn peer(world: &World<Swim>, id: ProcessId, subject: ProcessId, now: Time) -> Peer {
+    let Some(node) = world.node(id) else { return Peer::new(id) };
     if id == subject && node.incarnation == 0 {
-        return Peer::new(id).opinion(Text::key("swim.diagram.target"), PROBE);
+        return Peer::new(id).filled(PROBE).state(Text::key("swim.diagram.target"));
     }
     if id == subject {
         let text = Text::key("swim.diagram.own").with("count", number(node.incarnation));
-        return Peer::new(id).opinion(text.clone(), tone((node.incarnation, Status::Alive))).named(text);
+        return Peer::new(id).filled(Tone::Good).state(text.clone()).named(text);
     }
     let state @ (_, status) = node.state(subject);
     let is_outdated = world.node(subject).is_some_and(|own| own.incarnation > state.0);
     let words = ["swim.diagram.words.alive", "swim.diagram.words.suspect", "swim.diagram.words.dead"][status as usize];
-    Peer::new(id).opinion(opinion(subject, state, is_outdated), tone(state)).named(Text::key(words))
+    let chip = Chip::new(opinion(subject, state, is_outdated)).tone(tone(state));
+    let chip = match node.members.get(&subject) {
+        Some(member) if status == Status::Suspect => {
+            let timeout = member.timeout(world.config(), world.node_count());
+            chip.strong().bar((member.since + timeout).saturating_sub(now), timeout)
+        }
+        _ if state == MemberState::default() => chip.bare(),
+        _ => chip.solid(),
+    };
+    Peer::new(id).state(chip).named(Text::key(words))
 }
 
 /// Describes a member's state. The first incarnation goes without saying until it is outdated.

@@ -40,6 +40,13 @@ pub(super) struct Member {
     pub(super) changes: Unhashed<u32>,
 }
 
+impl Member {
+    /// Returns for how long it may be suspected before it is declared dead.
+    pub(super) fn timeout(&self, config: &Config, nodes: u16) -> Time {
+        suspicion_timeout(config, nodes, self.suspecters.len())
+    }
+}
+
 /// The first node that suspects a member, and up to [`CONFIRMATIONS`] others. They are stored inline, because a cluster
 /// of n nodes has up to n² entries.
 #[derive(Clone, Copy, Debug)]
@@ -161,8 +168,7 @@ impl Node {
 
     pub(super) fn expire_suspicions(&mut self, cx: &mut Cx<'_, Swim>) {
         let is_over = |member: &Member| {
-            member.state.1 == Status::Suspect
-                && cx.now() >= member.since + suspicion_timeout(cx.config(), cx.node_count(), member.suspecters.len())
+            member.state.1 == Status::Suspect && cx.now() >= member.since + member.timeout(cx.config(), cx.node_count())
         };
         let over: Vec<_> = self
             .members

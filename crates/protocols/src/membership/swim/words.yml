@@ -83,7 +83,7 @@ swim.crash.title: { en: "Detecting a crash", zh: "检测节点崩溃" }
 swim.crash.summary: { en: "Each node probes only one member per period, yet every node learns of a crash.", zh: "每个节点每周期只探测一个成员，但所有节点都会得知崩溃。" }
 swim.crash.hint: { en: "Restart n5 and watch it rejoin the group.", zh: "重启 n5，观察它如何重新加入。" }
 swim.crash.say.suspect: { en: "n5 has failed both direct and indirect probes, so it is suspected. The suspicion is piggybacked on regular probe messages.", zh: "n5 对直接和间接探测都没有响应，因此受到怀疑。这一怀疑由常规探测消息捎带传播。" }
-swim.crash.say.end: { en: "n5 did not refute the suspicion. Every other node has declared it dead, on average 843 ms after the crash.", zh: "n5 没有反驳。其他节点都已判定它死亡，平均在崩溃后 843 毫秒。" }
+swim.crash.say.end: { en: "n5 did not refute the suspicion. Every other node has declared it dead, on average %{time} ms after the crash.", zh: "n5 没有反驳。其他节点都已判定它死亡，平均在崩溃后 %{time} 毫秒。" }
 
 # Indirect probing
 swim.bad-link.title: { en: "Indirect probing", zh: "间接探测" }
@@ -102,22 +102,22 @@ swim.long-breath.say.end: { en: "n2 learned of the suspicion and incremented its
 swim.sick-accuser.title: { en: "False positives from a slow node", zh: "慢节点引发误报" }
 swim.sick-accuser.summary: { en: "A node that receives every message late declares healthy members dead.", zh: "总是延迟收到消息的节点会把健康成员判定为死亡。" }
 swim.sick-accuser.hint: { en: "In the Scenario menu, open the comparison of failure detectors. It runs a similar fault with and without Lifeguard.", zh: "在“场景”菜单中打开故障检测器的对比，比较类似故障下启用与不启用 Lifeguard 的结果。" }
-swim.sick-accuser.say.end: { en: "n3 gets every Ack 500 ms late, and has just declared n1 dead, like all the others before. Counting the verdicts on n3, that makes 8 false positives.", zh: "n3 收到的每个 Ack 都晚 500 毫秒。继其他所有成员之后，它刚把 n1 也判定为死亡。加上对 n3 的判定，共误报 8 次。" }
+swim.sick-accuser.say.end: { en: "n3 gets every Ack 500 ms late, and has just declared n1 dead, like all the others before. Counting the verdicts on n3, that makes %{count} false positives.", zh: "n3 收到的每个 Ack 都晚 500 毫秒。继其他所有成员之后，它刚把 n1 也判定为死亡。加上对 n3 的判定，共误报 %{count} 次。" }
 
 # Detection time at scale
 swim.crowd.title: { en: "Detection time at scale", zh: "大规模集群的检测时间" }
 swim.crowd.summary: { en: "One of 10,000 nodes crashes, and the load per node is the same as with five.", zh: "一万个节点中有一个崩溃，而每个节点的负载与五个节点时相同。" }
 swim.crowd.hint: { en: "Keep running until the suspected node is declared dead.", zh: "继续运行，直到受怀疑的节点被判定死亡。" }
-swim.crowd.say.first: { en: "n5050 is first probed after 0.7 periods. This takes one period on average, regardless of cluster size.", zh: "0.7 个周期后，n5050 首次被探测。无论集群多大，平均都只需一个周期。" }
+swim.crowd.say.first: { en: "n5050 is first probed after %{periods} periods. This takes one period on average, regardless of cluster size.", zh: "%{periods} 个周期后，n5050 首次被探测。无论集群多大，平均都只需一个周期。" }
 
 swim.one-probe.title: { en: "Probe, suspect, declare dead", zh: "探测、怀疑、判定死亡" }
 swim.one-probe.summary: { en: "A lost message and a pause both look like a crash. SWIM tells them apart.", zh: "消息丢失和节点暂停看起来都像崩溃，SWIM 能区分它们。" }
 swim.one-probe.hint: { en: "Restart n4, or set the number of indirect probes to 0 in Parameters.", zh: "重启 n4，或在“参数”中把间接探测数设为 0。" }
 swim.one-probe.say.ping: { en: "Is n4 still running? In each period, every node checks just one other: n1 sends n4 a Ping.", zh: "n4 还在运行吗？每个周期，每个节点只检查一个节点：n1 向 n4 发送 Ping。" }
 swim.one-probe.say.ask: { en: "No response comes, but that may be the network's fault. n1 sends a PingReq, which asks n3 to try n4.", zh: "没有响应，但这也许是网络的问题。n1 发送 PingReq，请 n3 代为探测 n4。" }
-swim.one-probe.say.relay: { en: "n3 sends its own Ping, which reaches n4 by another path than that of n1.", zh: "n3 发出自己的 Ping，它通往 n4 的路径与 n1 的不同。" }
-swim.one-probe.say.ack: { en: "n4 responds, and n3 relays the Ack. Without this detour, one lost message would have made n1 accuse a healthy node.", zh: "n4 作出响应，n3 转发 Ack。若没有这条间接路径，丢失一条消息就会让 n1 误判一个健康的节点。" }
+swim.one-probe.say.ack: { en: "n3 reaches n4, and relays the Ack. Without this detour, one lost message would have made n1 accuse a healthy node.", zh: "n3 联系上了 n4，并转发 Ack。如果不这样绕行，丢失一条消息就会让 n1 误判一个正常的节点。" }
 swim.one-probe.say.suspect: { en: "Now n4 pauses, and answers on neither path. n2 only suspects it, and adds this news to its next message.", zh: "现在 n4 暂停，两条路径上都没有响应。n2 只是怀疑它，并在下一条消息中捎带这一信息。" }
-swim.one-probe.say.hears: { en: "n4 resumes while n3 is probing it. The Ping from n5 carries the news, so n4 learns of the suspicion.", zh: "n4 在 n3 探测它时恢复。n5 的 Ping 捎带着这一信息，n4 由此得知自己受到怀疑。" }
-swim.one-probe.say.refute: { en: "n4 objects by announcing incarnation 1, which overrides all news about #0. n5 is convinced and passes it on; n2 has yet to hear.", zh: "n4 宣布化身编号 1 来反驳，它覆盖所有关于 #0 的消息。n5 已接受并继续传播；n2 还没有收到。" }
-swim.one-probe.say.dead: { en: "Then n4 really crashes. It cannot refute the next suspicion, so every node declares it dead; try restarting n4.", zh: "随后 n4 真的崩溃。它无法反驳新的怀疑，于是所有节点都判定它死亡；试试重启 n4。" }
+swim.one-probe.say.hears: { en: "n4 resumes in time. The news has spread from n2 to n5, whose Ping now tells n4 of the suspicion.", zh: "n4 及时恢复运行。消息已从 n2 传到 n5，n5 的 Ping 正把这一怀疑告诉 n4。" }
+swim.one-probe.say.refute: { en: "n4 objects: its Ack announces incarnation 1. That overrides the suspicion of #0, first at n5 and later at n2.", zh: "n4 提出反驳：它的 Ack 宣布化身编号 1。这会覆盖对 #0 的怀疑，先是在 n5，随后在 n2。" }
+swim.one-probe.say.crash: { en: "Then n4 really crashes, and is suspected again. Each node's bar shows how long it will still wait for an objection.", zh: "随后 n4 真的崩溃了，再次受到怀疑。每个节点的进度条表示它还会等待反驳多久。" }
+swim.one-probe.say.dead: { en: "No objection comes. Each node whose time is up declares n4 dead, and spreads that news too; try restarting n4.", zh: "没有反驳。每个等待期满的节点都判定 n4 死亡，并继续传播这一消息；试试重启 n4。" }

@@ -8,7 +8,7 @@ use crate::api::diagram::DiagramContext;
 use crate::api::message_style::StyledMessage;
 use crate::blocks::kv::Key;
 use crate::blocks::labels::{key_value, named, named_list};
-use crate::blocks::overlay_diagram::Traffic;
+use crate::blocks::overlay_diagram::{Traffic, in_flight};
 use crate::blocks::why::{alive, names, node_text, nodes, number};
 use crate::partitioning::dht;
 use crate::partitioning::dht::diagram::{ROUTE, TARGET, key_at, target_chip};
@@ -61,7 +61,12 @@ pub(super) fn diagram(cx: &DiagramContext<'_, Chord>) -> Diagram {
     };
     ring.ties(traffic.live);
     let root = if cx.clients().next().is_some() { ring.beside(Block::clients()) } else { ring.into() };
-    Diagram::new(root).cards(CardDetail::Name).receding(traffic.receding).note(note)
+    let queries = in_flight(cx.world).filter_map(|(flight, message)| {
+        let Message::FindSuccessor { query, .. } = message else { return None };
+        let is_traced = trace.as_ref()?.position == query.position;
+        is_traced.then(|| (flight.id, vec![Chip::plain(format!("{}?", query.shown.0)).tone(TARGET).solid()]))
+    });
+    Diagram::new(root).payloads(queries).cards(CardDetail::Name).receding(traffic.receding).note(note)
 }
 
 /// A world, with the true order of its ring.
@@ -139,7 +144,7 @@ impl<'a> View<'a> {
     }
 
     fn ring(&self, focus: ProcessId, trace: Option<&Trace>) -> Ring {
-        let mut ring = Ring::new(1 << self.world.config().space.shown_bits.min(6)).widened();
+        let mut ring = Ring::new(1 << self.world.config().space.shown_bits.min(6));
         for id in nodes(self.world) {
             let tone = match trace.map(|trace| trace.progress) {
                 Some(Progress::Found(owner)) if owner == id => TARGET,
@@ -152,31 +157,27 @@ impl<'a> View<'a> {
         ring
     }
 
-    /// Draws an arrow to each of a node's fingers, and the arc to it from where its offsets end.
+    /// Draws an arrow to each of a node's fingers, and marks the offsets that they follow.
     fn draw_fingers(&self, ring: &mut Ring, id: ProcessId, taken: Option<ProcessId>) {
         let Some(node) = self.member(id) else { return };
         let space = self.world.config().space;
-        let mut first = 0;
-        for same in node.fingers[(u32::BITS - space.shown_bits) as usize..].chunk_by(PartialEq::eq) {
-            let offsets: Vec<u32> = (first..first + same.len()).map(|bit| 1 << bit).collect();
-            first += same.len();
-            let finger = same[0];
-            if finger == id {
-                continue;
+        let tone = |finger| match taken {
+            _ if !self.has(finger) => Tone::Bad,
+            Some(taken) if taken != finger => Tone::Muted,
+            Some(_) | None => ROUTE,
+        };
+        let fingers = &node.fingers[(u32::BITS - space.shown_bits) as usize..];
+        ring.ties(fingers.chunk_by(PartialEq::eq).map(|same| Tie::pointer(id, same[0], tone(same[0]))));
+        for (bit, finger) in fingers.iter().enumerate() {
+            let offset = 1 << bit;
+            if *finger != id && self.point(offset) >= OFFSET_MIN {
+                let label =
+                    Chip::plain(format!("+{offset}")).bare().strong().tone(tone(*finger)).title(space.caption());
+                ring.key(
+                    self.dot(id).wrapping_add(self.point(offset)),
+                    label.named(Text::key("chord.diagram.words.finger")),
+                );
             }
-            let tone = if self.has(finger) { ROUTE } else { Tone::Bad };
-            for offset in offsets.into_iter().filter(|offset| self.point(*offset) >= OFFSET_MIN) {
-                let start = self.dot(id).wrapping_add(self.point(offset));
-                // An outdated finger may lie before its start.
-                if self.point(offset) < self.dot(finger).wrapping_sub(self.dot(id)) {
-                    ring.arc(start, self.dot(finger), Stroke::thin(tone));
-                }
-                let label = Chip::plain(format!("+{offset}")).bare().tone(tone).title(space.caption());
-                let label = label.named(Text::key("chord.diagram.words.finger"));
-                ring.key(start, if taken == Some(finger) { label.strong() } else { label });
-            }
-            let is_passed_over = taken.is_some_and(|taken| taken != finger) && self.has(finger);
-            ring.ties([Tie::pointer(id, finger, if is_passed_over { Tone::Muted } else { tone })]);
         }
     }
 
@@ -189,7 +190,7 @@ impl<'a> View<'a> {
         }
         ring.key(self.point(target), target_chip(key, target.to_string()));
         for (count, pair) in (1_u32..).zip(trace.path.windows(2)) {
-            let label = Chip::from(Text::key("chord.diagram.hop").with("count", number(count))).tone(ROUTE);
+            let label = Chip::from(Text::key("chord.diagram.hop").with("count", number(count))).tone(ROUTE).strong();
             ring.ties([Tie::trail(pair[0], pair[1], ROUTE).label(label)]);
         }
         let word = Text::key("chord.diagram.words.successor");

@@ -121,35 +121,35 @@ chord.path-of-a-key.say.query: { en: "n4 has never seen pear. It computes the sa
 chord.half-the-way.title: { en: "Finger tables: O(log N) lookups", zh: "指针表：O(log N) 查找" }
 chord.half-the-way.summary: { en: "Lookups among ten thousand nodes take only a few hops, although each node knows about a dozen others.", zh: "一万个节点各自只知道十来个节点，查找却只需几跳。" }
 chord.half-the-way.hint: { en: "Open Lookups to see the route of the last lookup. In Parameters, try 100 nodes.", zh: "在“查找”中查看最近一次查找的路径。在“参数”中试试 100 个节点。" }
-chord.half-the-way.say.end: { en: "2,500 lookups took 6.5 hops on average: one for each 1 among the leading bits of the distance. Doubling the nodes adds one such bit, which is 1 half the time, and so half a hop.", zh: "2,500 次查找平均 6.5 跳：距离的二进制高位中每有一个 1 就需要一跳。节点数翻倍只多出一位，而这一位是 1 的概率为一半，所以平均只多半跳。" }
+chord.half-the-way.say.end: { en: "2,500 lookups took %{hops} hops on average: one for each 1 among the leading bits of the distance. Doubling the nodes adds one such bit, which is 1 half the time, and so half a hop.", zh: "2,500 次查找平均 %{hops} 跳：距离的二进制高位中每有一个 1 就需要一跳。节点数翻倍只多出一位，而这一位是 1 的概率为一半，所以平均只多半跳。" }
 
 # Concurrent joins and stabilisation
 chord.newcomers.title: { en: "Concurrent joins and stabilisation", zh: "并发加入与稳定化" }
 chord.newcomers.summary: { en: "Joins are not broadcast: neighbours discover a new node through stabilisation.", zh: "节点加入时不会广播，邻居通过稳定化发现它。" }
 chord.newcomers.hint: { en: "In Rules, turn off stabilisation from the start.", zh: "在“规则”中从头关闭稳定化。" }
 chord.newcomers.say.joined: { en: "n6 and n7 look up their own positions and notify their successors. Their predecessors will discover them when they stabilise.", zh: "n6 和 n7 查找自己的位置并通知各自的后继。它们的前驱会在稳定化时发现它们。" }
-chord.newcomers.say.end: { en: "The ring has stabilised. 5 replicas have moved, and no key was lost.", zh: "环已稳定。迁移了 5 个副本，没有键丢失。" }
+chord.newcomers.say.end: { en: "The ring has stabilised. %{count} replicas have moved, and no key was lost.", zh: "环已稳定。迁移了 %{count} 个副本，没有键丢失。" }
 
 # Successor lists
 chord.neighbours-fail.title: { en: "Successor lists", zh: "后继列表" }
 chord.neighbours-fail.summary: { en: "A list of three successors tolerates the failure of two adjacent nodes.", zh: "长度为三的后继列表能容忍两个相邻节点故障。" }
 chord.neighbours-fail.hint: { en: "Rewind, and crash n7 as well.", zh: "回退，让 n7 也崩溃。" }
 chord.neighbours-fail.say.bridged: { en: "n2 gets no response from n5 or n6. It moves on to its third successor, n7, which also has the last replica of k1.", zh: "n2 没有收到 n5 和 n6 的响应。它改用第三个后继 n7，n7 还持有 k1 的最后一个副本。" }
-chord.neighbours-fail.say.end: { en: "The ring is repaired, and every key has three replicas again.", zh: "环已修复，每个键又有了三个副本。" }
+chord.neighbours-fail.say.end: { en: "The ring is repaired, and every key has all its replicas again.", zh: "环已修复，每个键又有了全部副本。" }
 
 # Zave's counterexample
 chord.zave.title: { en: "Zave's counterexample", zh: "Zave 的反例" }
 chord.zave.summary: { en: "As first published, Chord can disconnect a member after a single failure.", zh: "按最初发表的版本，一次故障就能使 Chord 的一个成员脱离环。" }
 chord.zave.hint: { en: "In Rules, turn the rule back on from the start: the joining node then copies a full successor list.", zh: "在“规则”中从头恢复该规则：新节点会拿到完整的列表。" }
 chord.zave.say.joined: { en: "n7 has joined with only one successor, n4. It would fetch the rest of its successor list later.", zh: "n7 已加入。它只知道一个后继 n4，列表的其余部分要稍后才获取。" }
-chord.zave.say.end: { en: "n4's crash disconnects n7 from the ring, although lists of three should tolerate two failures. Zave's fix is to copy the successor list before joining.", zh: "长度为三的列表本应容忍两次故障，但 n4 一崩溃，n7 就脱离了环。Zave 的修正是先复制后继列表再加入。" }
+chord.zave.say.end: { en: "n4's crash disconnects n7 from the ring, although lists of %{length} should tolerate it. Zave's fix is to copy the successor list before joining.", zh: "长度为 %{length} 的列表本应容忍这次故障，但 n4 一崩溃，n7 就脱离了环。Zave 的修正是先复制后继列表再加入。" }
 
 # Simultaneous node failures
 chord.churn.title: { en: "Simultaneous node failures", zh: "大量节点同时故障" }
 chord.churn.summary: { en: "A quarter of the nodes fail at once, and lookups slow down until the ring is repaired.", zh: "四分之一的节点同时故障，查找变慢，直到环被修复。" }
 chord.churn.hint: { en: "In Parameters, shorten the successor list to 2.", zh: "在“参数”中把后继列表缩短为 2。" }
-chord.churn.say.limp: { en: "All 200 lookups during the repair found the live owner, in 3.3 hops on average. Each failed node on the route cost a timeout.", zh: "修复期间的 200 次查找都找到了在线的所有者，平均 3.3 跳。但途中每遇到一个故障节点，就要等待一次超时。" }
-chord.churn.say.end: { en: "The ring is repaired and no key is lost, because every list of six successors contained a live node.", zh: "环已修复，没有键丢失，因为每个含六个后继的列表中都有在线节点。" }
+chord.churn.say.limp: { en: "All 200 lookups during the repair found the live owner, in %{hops} hops on average. Each failed node on the route cost a timeout.", zh: "修复期间的 200 次查找都找到了在线的所有者，平均 %{hops} 跳。但途中每遇到一个故障节点，就要等待一次超时。" }
+chord.churn.say.end: { en: "The ring is repaired and no key is lost, because every list of %{length} successors contained a live node.", zh: "环已修复，没有键丢失，因为每个含 %{length} 个后继的列表中都有在线节点。" }
 
 # The paper's example
 chord.finger-table.title: { en: "Finger table: the paper's example", zh: "指针表：论文中的例子" }
@@ -161,10 +161,10 @@ chord.finger-table.say.last: { en: "Key 54 lies between n9 (51) and its successo
 chord.finger-table.say.end: { en: "n10 owns key 54. The fingers reached its predecessor in two hops, where successor pointers alone would need seven.", zh: "键 54 属于 n10。借助指针表，两跳就到达了它的前驱；只用后继指针则需要七跳。" }
 
 chord.hop-by-hop.title: { en: "A lookup, hop by hop", zh: "逐跳查找" }
-chord.hop-by-hop.summary: { en: "Node 10 knows only a few others, yet it quickly finds the owner of key 56.", zh: "节点 10 只知道少数几个节点，却能很快找到键 56 的所有者。" }
+chord.hop-by-hop.summary: { en: "Node 1 knows only a few others, yet it quickly finds the owner of key 56.", zh: "节点 1 只知道少数几个节点，却能很快找到键 56 的所有者。" }
 chord.hop-by-hop.hint: { en: "Select a node to see its fingers, or enter “lookup n3 5” under Request.", zh: "选中节点查看它的指针，或在“请求”中输入“lookup n3 5”。" }
-chord.hop-by-hop.say.fingers: { en: "No node knows all the others. Node 10 keeps fingers: the first nodes that are at least 1, 2, 4, 8, 16 and 32 positions ahead.", zh: "没有节点知道所有其他节点。节点 10 保存一组指针，分别指向前方 1、2、4、8、16、32 个位置起的第一个节点。" }
-chord.hop-by-hop.say.first: { en: "Which node owns key 56? Of all its fingers, node 10 asks the last one before the key: node 43.", zh: "键 56 属于哪个节点？节点 10 在所有指针中，询问位于该键之前的最后一个：节点 43。" }
-chord.hop-by-hop.say.second: { en: "Node 43 does the same. Its other fingers, 63 and 17, are past key 56, so it asks node 52.", zh: "节点 43 照此办理。它的其他指针 63 和 17 已越过键 56，因此它询问节点 52。" }
-chord.hop-by-hop.say.owner: { en: "Each key belongs to the next node clockwise. Key 56 lies between node 52 and its successor, so node 63 owns it.", zh: "每个键都属于顺时针方向的下一个节点。键 56 位于节点 52 与其后继之间，因此属于节点 63。" }
-chord.hop-by-hop.say.end: { en: "Two hops reached node 52, just before key 56; without fingers, visiting every node takes six. Try selecting a node to see its fingers.", zh: "两跳就到了键 56 之前的节点 52；没有指针，就要经过每个节点，共需六跳。试试选中一个节点，查看它的指针。" }
+chord.hop-by-hop.say.fingers: { en: "No node knows all the others. Node 1 keeps fingers: the first nodes that are at least 1, 2, 4, 8, 16 and 32 positions ahead.", zh: "没有节点知道所有其他节点。节点 1 保存一组指针，分别指向前方 1、2、4、8、16、32 个位置起的第一个节点。" }
+chord.hop-by-hop.say.first: { en: "Which node owns key 56? Of all its fingers, node 1 asks the last one before the key: node 35.", zh: "键 56 属于哪个节点？节点 1 在所有指针中，询问位于该键之前的最后一个：节点 35。" }
+chord.hop-by-hop.say.second: { en: "Node 35 does the same. Its longest finger is past key 56, so it asks node 52.", zh: "节点 35 照此办理。它最远的指针已越过键 56，因此它询问节点 52。" }
+chord.hop-by-hop.say.owner: { en: "Each key belongs to the next node clockwise. Key 56 lies between node 52 and its successor, so node 60 owns it.", zh: "每个键都属于顺时针方向的下一个节点。键 56 位于节点 52 与其后继之间，因此属于节点 60。" }
+chord.hop-by-hop.say.end: { en: "Two hops led from node 1 to node 52, just before key 56; going through every node would take six. Try selecting a node to see its fingers.", zh: "从节点 1 到键 56 之前的节点 52 只用了两跳；经过每个节点则需要六跳。试试选中一个节点，查看它的指针。" }

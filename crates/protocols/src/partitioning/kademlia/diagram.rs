@@ -42,7 +42,7 @@ pub(super) fn diagram(cx: &DiagramContext<'_, Kademlia>) -> Diagram {
     let leaves = nodes(cx.world).map(|id| view.leaf(id)).collect();
     let mut ties: Vec<Tie> = view.trails().chain(traffic.live).collect();
     if view.lookup.is_none() {
-        ties.extend(view.contacts().iter().map(|contact| Tie::pointer(view.focus, *contact, ROUTE)));
+        ties.extend(view.contacts().iter().map(|contact| Tie::pointer(view.focus, *contact, Tone::Muted)));
     }
     let trie = match view.lookup {
         Some(lookup) => Trie::new(leaves, ties, Text::key("kademlia.diagram.xor"))
@@ -50,7 +50,12 @@ pub(super) fn diagram(cx: &DiagramContext<'_, Kademlia>) -> Diagram {
         None => Trie::new(leaves, ties, node_text("kademlia.diagram.own", view.focus)),
     };
     let root = Block::column([Block::clients(), trie.into()]);
-    Diagram::new(root).cards(CardDetail::Name).receding(traffic.receding).note(view.note())
+    let queries = in_flight(cx.world).filter_map(|(flight, message)| {
+        let Message::FindNode { position, .. } = message else { return None };
+        let is_traced = view.lookup?.position == *position;
+        is_traced.then(|| (flight.id, vec![Chip::plain(format!("{}?", view.binary(*position))).tone(TARGET).solid()]))
+    });
+    Diagram::new(root).payloads(queries).cards(CardDetail::Name).receding(traffic.receding).note(view.note())
 }
 
 /// Returns a distance, followed by a word where there is room.
@@ -93,7 +98,9 @@ impl<'a> View<'a> {
         let position = self.config.position(id);
         let mut leaf = Leaf::new(id, position, self.identifier(id));
         if id != self.focus {
-            let prefix = format!("{}…", bits(position, (self.config.bucket(self.focus, id) + 1).min(DIGITS_MAX)));
+            let digits = self.config.space.shown_bits.min(DIGITS_MAX);
+            let prefix = bits(position, (self.config.bucket(self.focus, id) + 1).min(digits));
+            let prefix = format!("{prefix:x<0$}", digits as usize);
             let label = Chip::from(Text::key("kademlia.diagram.bucket").with("prefix", Arg::Plain(prefix.clone())));
             leaf = leaf.within(label.or_shorter(Text::plain(prefix)).tone(ROUTE));
         }
@@ -127,25 +134,20 @@ impl<'a> View<'a> {
         let chip = Chip::plain(self.binary(self.config.position(id)));
         let is_stale = self.world.node(self.focus).is_some_and(|node| node.is_stale(id));
         match self.contacts().contains(&id) {
-            _ if id != self.focus && self.is_result(id) => chip.tone(TARGET).solid(),
             true if is_stale => chip.tone(Tone::Bad).dashed().title(Text::key("kademlia.diagram.stale")),
             true => chip.tone(ROUTE).tinted().title(Text::key("kademlia.diagram.contact")),
             false if id == self.focus => chip.tone(ROUTE).solid(),
-            false if self.closest().any(|other| other.id == id) => chip.tone(TARGET).bare(),
-            false if self.is_arriving(id) => chip.tone(ROUTE).dashed(),
+            false if self.is_arriving(id) || self.closest().any(|other| other.id == id) => chip.tone(ROUTE).dashed(),
             false => chip.tone(Tone::Muted).bare(),
         }
     }
 
-    /// Returns the trail of each query that is no longer in flight.
+    /// Returns the trail of each query that has ended.
     fn trails(&self) -> impl Iterator<Item = Tie> {
         self.lookup.into_iter().flat_map(|lookup| lookup.candidates.values()).filter_map(|candidate| {
-            let is_answering =
-                || self.world.flights().any(|flight| flight.from == candidate.id && flight.to == self.focus);
             match candidate.state {
-                QueryState::Unqueried => None,
-                QueryState::InFlight if !is_answering() => None,
-                QueryState::InFlight | QueryState::Responded => Some(Tie::trail(self.focus, candidate.id, ROUTE)),
+                QueryState::Unqueried | QueryState::InFlight => None,
+                QueryState::Responded => Some(Tie::trail(self.focus, candidate.id, ROUTE)),
                 QueryState::Failed => Some(Tie::lost(self.focus, candidate.id)),
             }
         })

@@ -58,7 +58,7 @@ kademlia.route.found: { en: "The last lookup among %{nodes} nodes led from %{fro
 kademlia.diagram.bucket: { en: "bucket %{prefix}", zh: "k 桶 %{prefix}" }
 kademlia.diagram.contact: { en: "contact", zh: "联系人" }
 kademlia.diagram.stale: { en: "stale contact", zh: "失效的联系人" }
-kademlia.diagram.xor: { en: "XOR distance", zh: "异或距离" }
+kademlia.diagram.xor: { en: "XOR distance to the key", zh: "与键的异或距离" }
 kademlia.diagram.stores: { en: "%{distance} · stored", zh: "%{distance} · 已存" }
 kademlia.diagram.failed: { en: "%{distance} · timed out", zh: "%{distance} · 已超时" }
 kademlia.diagram.new: { en: "%{distance} · new", zh: "%{distance} · 新节点" }
@@ -80,7 +80,7 @@ kademlia.diagram.own: { en: "known to %{node}", zh: "%{node} 已知的节点" }
 kademlia.closer-by-bits.title: { en: "Lookup by XOR distance", zh: "按异或距离查找" }
 kademlia.closer-by-bits.summary: { en: "A key is stored on the nodes whose IDs are closest to its hash by XOR distance.", zh: "键保存在 ID 与其哈希的异或距离最近的节点上。" }
 kademlia.closer-by-bits.hint: { en: "Select a node to see its k-buckets. Crash n2, and read pear again.", zh: "选中节点查看它的 k 桶。让 n2 崩溃，再读一次 pear。" }
-kademlia.closer-by-bits.say.ask: { en: "The hash of pear begins with 101010. n1 queries its two contacts closest to that hash, in parallel.", zh: "pear 的哈希以 101010 开头。n1 并行查询距该哈希最近的两个联系人。" }
+kademlia.closer-by-bits.say.ask: { en: "The hash of pear begins with 101010. n1 queries its contacts closest to that hash, in parallel.", zh: "pear 的哈希以 101010 开头。n1 并行查询距该哈希最近的几个联系人。" }
 kademlia.closer-by-bits.say.store: { en: "The lookup finds no nodes closer than n2 and n3, so they store pear. Compare their IDs with 101010.", zh: "查找没有发现比 n2 和 n3 更近的节点，于是由它们保存 pear。可将它们的 ID 与 101010 比较。" }
 kademlia.closer-by-bits.say.end: { en: "A read performs the same lookup and stops at the first node that has the value.", zh: "读取执行同样的查找，遇到第一个持有该值的节点即结束。" }
 kademlia.closer-by-bits.say.closer: { en: "A response has named n3, which is closer to the hash than n6. n1 queries it next.", zh: "响应中提到了 n3，它比 n6 更接近该哈希。n1 接着查询它。" }
@@ -89,19 +89,19 @@ kademlia.closer-by-bits.say.closer: { en: "A response has named n3, which is clo
 kademlia.ten-thousand.title: { en: "Logarithmic lookup in 10,000 nodes", zh: "一万个节点中的对数级查找" }
 kademlia.ten-thousand.summary: { en: "Each hop narrows the lookup to a smaller subtree.", zh: "每一跳都把查找范围缩小到更小的子树。" }
 kademlia.ten-thousand.hint: { en: "In Parameters, set k to 20, as in the paper.", zh: "在“参数”中把 k 设为论文所用的 20。" }
-kademlia.ten-thousand.say.end: { en: "All 500 lookups found the closest node, in 3.9 hops on average. Choosing the closest of three contacts extends the common prefix by several bits per hop.", zh: "500 次查找都找到了最近的节点，平均 3.9 跳。从三个联系人中选最近的，每跳可使公共前缀增加好几位。" }
+kademlia.ten-thousand.say.end: { en: "All 500 lookups found the closest node, in %{hops} hops on average. Choosing the closest of %{k} contacts extends the common prefix by several bits per hop.", zh: "500 次查找都找到了最近的节点，平均 %{hops} 跳。从 %{k} 个联系人中选最近的，每跳可使公共前缀增加好几位。" }
 
 # Parallel lookups with failed nodes
 kademlia.dead-contacts.title: { en: "Parallel lookups with failed nodes", zh: "节点故障时的并行查找" }
 kademlia.dead-contacts.summary: { en: "A quarter of the nodes fail, and parallel queries route around them.", zh: "四分之一的节点故障，并行查询可以绕过它们。" }
 kademlia.dead-contacts.hint: { en: "In Parameters, set the lookup concurrency to 1, and press “Apply from the start”.", zh: "在“参数”中把查找并发度设为 1，再点“从头应用”。" }
-kademlia.dead-contacts.say.end: { en: "No routing table was repaired beforehand. Of 100 lookups, 0 missed the closest node, and they took 131 ms on average.", zh: "路由表事先未经修复。100 次查找中有 0 次未找到最近的节点，平均用时 131 毫秒。" }
+kademlia.dead-contacts.say.end: { en: "No routing table was repaired beforehand. Of 100 lookups, 0 missed the closest node, and they took %{time} ms on average.", zh: "路由表事先未经修复。100 次查找中有 0 次未找到最近的节点，平均用时 %{time} 毫秒。" }
 
 # k-buckets and the shortlist
 kademlia.k-buckets.title: { en: "k-buckets and the shortlist", zh: "k 桶与候选列表" }
 kademlia.k-buckets.summary: { en: "With 4-bit identifiers, node 0011 looks up key 1110, one query at a time.", zh: "标识符为 4 位，节点 0011 查找键 1110，每次只发出一个查询。" }
 kademlia.k-buckets.hint: { en: "Compute the XOR distances by hand. Enter your own identifiers in Parameters, and “lookup n3 5” under Request.", zh: "手工计算异或距离。可在“参数”中输入自己的标识符，在“请求”中输入“lookup n3 5”。" }
-kademlia.k-buckets.say.buckets: { en: "n1 (0011) divides the tree into the subtrees that do not contain it, and knows at most k = 2 nodes in each.", zh: "n1（0011）把树划分为不含自身的若干子树，在每棵子树中最多知道 k = 2 个节点。" }
+kademlia.k-buckets.say.buckets: { en: "n1 (0011) divides the tree into the subtrees that do not contain it, and knows at most k = %{k} nodes in each.", zh: "n1（0011）把树划分为不含自身的若干子树，在每棵子树中最多知道 k = %{k} 个节点。" }
 kademlia.k-buckets.say.first: { en: "n1 looks up key 1110 and sorts its contacts by XOR distance. It queries the closest, n5: 1010 XOR 1110 = 0100.", zh: "n1 查找键 1110，把联系人按异或距离排序，先查询最近的 n5：1010 异或 1110 = 0100。" }
 kademlia.k-buckets.say.closer: { en: "n5 knows its own half of the tree better, and has returned n7 and n6. Both are closer, so n1 queries them next.", zh: "n5 更了解自己所在的半棵树，返回了 n7 和 n6。两者都更近，于是 n1 接着查询它们。" }
 kademlia.k-buckets.say.end: { en: "n7 and n6 have responded and know no closer node, so they are the two closest to the key.", zh: "n7 和 n6 都已响应，且不知道更近的节点，因此它们就是离键最近的两个节点。" }
@@ -109,7 +109,7 @@ kademlia.k-buckets.say.end: { en: "n7 and n6 have responded and know no closer n
 kademlia.ever-closer.title: { en: "A lookup, query by query", zh: "逐次查询的查找" }
 kademlia.ever-closer.summary: { en: "A node finds the two nodes closest to a key, although it knows neither.", zh: "一个节点找到了离键最近的两个节点，尽管起初一个也不认识。" }
 kademlia.ever-closer.hint: { en: "Select a node to see its k-buckets, or enter “lookup n7 1” under Request.", zh: "选中节点查看它的 k 桶，或在“请求”中输入“lookup n7 1”。" }
-kademlia.ever-closer.say.buckets: { en: "n1 keeps at most two contacts in each bucket, a subtree at a similar distance. Of the far half, it knows only n4 and n5.", zh: "每个 k 桶是一棵距离相近的子树，n1 在其中最多保存两个联系人。在较远的一半中，它只知道 n4 和 n5。" }
+kademlia.ever-closer.say.buckets: { en: "n1 keeps at most %{k} contacts in each bucket, a subtree at a similar distance. Of the far half, it knows only n4 and n5.", zh: "每个 k 桶是一棵距离相近的子树，n1 在其中最多保存 %{k} 个联系人。在较远的一半中，它只知道 n4 和 n5。" }
 kademlia.ever-closer.say.ask: { en: "Which nodes are closest to key 1110? n1 asks its closest contact, n5, at distance 1010 XOR 1110 = 4.", zh: "所有节点中哪些离键 1110 最近？n1 询问最近的联系人 n5，其距离为 1010 异或 1110 = 4。" }
 kademlia.ever-closer.say.learn: { en: "Each node knows its own part of the tree best. n5 returns n7 and n6, which are new to n1.", zh: "每个节点最了解树中自己附近的部分。n5 返回了 n1 还不知道的 n7 和 n6。" }
 kademlia.ever-closer.say.closer: { en: "n1 asks n7, which shares three leading bits with key 1110. With only its own contacts, it would have stopped at n5, which shares one.", zh: "n1 询问 n7，它与键 1110 的前三位相同。若只靠自己的联系人，n1 会止步于只有第一位相同的 n5。" }

@@ -4,9 +4,11 @@ use super::{Peer, Tie, between};
 use crate::diagram::block::{Element, into_block};
 use crate::figure::canvas::{Canvas, Sizing, as_length};
 use crate::layout::Point;
-use crate::{Rect, Scene, Tone};
+use crate::{Rect, Scene};
 use consistory_kernel::ProcessId;
 
+const CARD_WIDTH: f64 = 86.0;
+const WIDE_CARD_WIDTH: f64 = 108.0;
 /// The diameters of the discs that replace cards which do not fit.
 const DIAMETERS: [f64; 3] = [42.0, 36.0, 26.0];
 /// The least gap between two cards. Discs of the smallest size need none.
@@ -28,7 +30,7 @@ pub struct Mesh {
     peers: Vec<Peer>,
     ties: Vec<Tie>,
     is_circular: bool,
-    has_cards: bool,
+    card_width: Option<f64>,
 }
 
 impl Mesh {
@@ -38,7 +40,7 @@ impl Mesh {
             peers: peers.into_iter().collect(),
             ties: ties.into_iter().collect(),
             is_circular: false,
-            has_cards: true,
+            card_width: Some(CARD_WIDTH),
         }
     }
 
@@ -48,17 +50,23 @@ impl Mesh {
         Self { is_circular: true, ..self }
     }
 
+    /// Widens the cards, for states of several words.
+    #[must_use]
+    pub fn wide(self) -> Self {
+        Self { card_width: Some(WIDE_CARD_WIDTH), ..self }
+    }
+
     /// Draws the nodes as discs even where cards would fit, so that their content may change.
     #[must_use]
     pub fn discs(self) -> Self {
-        Self { has_cards: false, ..self }
+        Self { card_width: None, ..self }
     }
 
     /// Returns the largest boxes that fit, in the order of the scene's cards. The last resort is a grid.
     fn boxes(&self, points: &[Point], area: Rect, gap: f64) -> Vec<Rect> {
         let discs = DIAMETERS.map(|diameter| Rect::square(Point::default(), diameter / 2.0));
         let [.., smallest] = discs;
-        let card = if self.has_cards { self.peers.first().map(Peer::card_box) } else { None };
+        let card = self.peers.first().zip(self.card_width).map(|(peer, width)| peer.card_box(width));
         for size in card.into_iter().chain(discs) {
             let boxes = spread(points, size, area);
             let gap = if size == smallest { 0.1 } else { gap };
@@ -125,8 +133,7 @@ impl Element for Mesh {
         let count = boxes.len();
         // The tangents of an ellipse at two neighbours meet this far beyond the middle between them.
         let bulge = 1.0 - crate::layout::on_circle(0.5 / as_length(count.max(4))).y.powi(2).recip();
-        let links: Vec<Tie> =
-            scene.links.iter().map(|(one, other)| Tie::structure(*one, *other, Tone::Muted)).collect();
+        let links: Vec<Tie> = scene.links.iter().map(|(one, other)| Tie::link(*one, *other)).collect();
         for tie in links.iter().chain(&self.ties).filter(|tie| !tie.is_superseded(&self.ties)) {
             let [from, to] = [tie.from, tie.to].map(|id| scene.cards.iter().position(|card| card.id == id));
             let inward = if self.is_circular && from.map(|index| (index + 1) % count) == to {

@@ -1,5 +1,6 @@
 //! [`Peer`]: a node that is filled in the colour of its state.
 
+use crate::diagram::Chip;
 use crate::figure::canvas::Canvas;
 use crate::figure::face::parts::{background, border, cross, tag};
 use crate::figure::{Align, Font, Ink, Item, Shape, Target, TimerMark};
@@ -10,8 +11,7 @@ use consistory_kernel::ProcessId;
 /// The heights of a card's lines.
 const NAME_HEIGHT: f64 = 18.0;
 const NUMBER_HEIGHT: f64 = 28.0;
-const WORD_HEIGHT: f64 = 16.0;
-const OPINION_HEIGHT: f64 = 27.0;
+const STATE_HEIGHT: f64 = 21.0;
 /// The space between a card's border and its lines.
 const INSET: f64 = 5.0;
 /// The radius of a card's corners.
@@ -21,22 +21,21 @@ const TWO_LINES_DIAMETER: f64 = 36.0;
 
 /// The face of a node in a [`Mesh`](super::Mesh) or on a [`Ring`](crate::diagram::Ring): a card, or a disc with only its
 /// name and number. A node that is down keeps its number, and loses its colour.
-#[derive(Clone, Debug, PartialEq, Eq)]
+#[derive(Clone, Debug, PartialEq)]
 pub struct Peer {
     pub(crate) id: ProcessId,
     pub(crate) tone: Option<Tone>,
     number: Option<u32>,
     value: Option<String>,
     is_angular: bool,
-    state: Option<Text>,
-    opinion: Option<Tone>,
+    state: Option<Chip>,
     mention: Option<Text>,
 }
 
 impl Peer {
     /// Creates a blank face with the node's name.
     pub fn new(id: ProcessId) -> Self {
-        Self { id, tone: None, number: None, value: None, is_angular: false, state: None, opinion: None, mention: None }
+        Self { id, tone: None, number: None, value: None, is_angular: false, state: None, mention: None }
     }
 
     /// Fills it, unless the tone is neutral.
@@ -63,16 +62,10 @@ impl Peer {
         Self { is_angular: true, ..self }
     }
 
-    /// Adds a word for the node's own state.
+    /// Adds a word for the node's own state, or a chip for what it believes. A disc is filled in the chip's tone instead.
     #[must_use]
-    pub fn state(self, word: Text) -> Self {
-        Self { state: Some(word), ..self }
-    }
-
-    /// Adds what the node believes about something else, as a chip. A disc is filled in its tone instead.
-    #[must_use]
-    pub fn opinion(self, text: Text, tone: Tone) -> Self {
-        Self { state: Some(text), opinion: Some(tone), ..self }
+    pub fn state(self, state: impl Into<Chip>) -> Self {
+        Self { state: Some(state.into()), ..self }
     }
 
     /// Links the node to further words of a caption, which are separated by `|`.
@@ -82,23 +75,19 @@ impl Peer {
     }
 
     /// Returns the box of its card, around the origin.
-    pub(super) fn card_box(&self) -> Rect {
+    pub(super) fn card_box(&self, width: f64) -> Rect {
         let number = if self.number.is_some() { NUMBER_HEIGHT } else { 0.0 };
-        let width = if self.opinion.is_some() { 108.0 } else { 86.0 };
-        Rect { width, height: NAME_HEIGHT + number + self.state_height() + 2.0 * INSET, ..Rect::default() }
-    }
-
-    fn state_height(&self) -> f64 {
-        if self.opinion.is_some() { OPINION_HEIGHT } else { WORD_HEIGHT }
+        Rect { width, height: NAME_HEIGHT + number + STATE_HEIGHT + 2.5 * INSET, ..Rect::default() }
     }
 
     /// Places the node, as a disc if `rect` is a square.
     pub(crate) fn paint(&self, canvas: &mut Canvas<'_>, rect: Rect) {
         let Some(card) = canvas.sizing.scene.card(self.id) else { return };
-        let tone = match self.opinion {
-            _ if card.status != Status::Up => None,
-            Some(opinion) if is_disc(rect) && opinion != Tone::Neutral => Some(opinion),
-            Some(_) | None => self.tone,
+        let meaning = self.state.as_ref().map(|state| state.tone).filter(|tone| *tone != Tone::Neutral).or(self.tone);
+        let tone = match card.status {
+            Status::Up if is_disc(rect) => meaning,
+            Status::Up => self.tone,
+            _ => None,
         };
         let ink = tone.map_or(card.name_ink(), Ink::Upon);
         let radius = match (is_disc(rect), self.is_angular) {
@@ -112,7 +101,7 @@ impl Peer {
         } else {
             self.write_card(canvas, &mut item, card, ink);
         }
-        let state = self.shown_state(card).map(|state| canvas.translate(&state));
+        let state = self.shown_state(card).map(|state| state.describe(canvas));
         let parts = [Some(card.name.clone()), self.number.map(|number| number.to_string()), self.value.clone(), state];
         let description = parts.into_iter().flatten().collect::<Vec<_>>().join(", ");
         item.title = Some(description.clone());
@@ -120,19 +109,14 @@ impl Peer {
         if let Some(words) = &self.mention {
             let words = canvas.translate(words);
             for word in words.split('|') {
-                canvas.vocabulary.add_ranked(
-                    word,
-                    self.opinion.or(self.tone).unwrap_or_default(),
-                    1,
-                    Target::Process(self.id),
-                );
+                canvas.vocabulary.add_ranked(word, meaning.unwrap_or_default(), 1, Target::Process(self.id));
             }
         }
         add_with_faults(canvas, card, item);
     }
 
-    fn shown_state(&self, card: &Card) -> Option<Text> {
-        if card.status == Status::Up { self.state.clone() } else { Some(card.shown_role()) }
+    fn shown_state(&self, card: &Card) -> Option<Chip> {
+        if card.status == Status::Up { self.state.clone() } else { Some(card.shown_role().into()) }
     }
 
     fn write_disc(&self, item: &mut Item, card: &Card, ink: Ink) {
@@ -161,7 +145,7 @@ impl Peer {
             write_centred(item, card.name.clone(), y, font, ink);
         }
         if let Some(number) = self.number {
-            write_centred(item, number.to_string(), 0.0, Font::bold(NUMBER_HEIGHT), ink);
+            write_centred(item, number.to_string(), -3.0, Font::bold(NUMBER_HEIGHT), ink);
         }
         if card.timer.is_some() && canvas.is_discussed("figure.words.timers") {
             let centre = item.bounds.expanded(-2.5 * INSET).corner();
@@ -170,21 +154,20 @@ impl Peer {
             canvas.set_timer(self.id, timer);
         }
         let Some(state) = self.shown_state(card) else { return };
-        let height = self.state_height() - 3.0;
-        let line = Rect::from_top_left(inner.left(), inner.bottom() - height, inner.width, height);
-        let mut font = Font::REGULAR;
-        match self.opinion {
-            _ if card.status != Status::Up => ink = card.role_ink(),
-            Some(Tone::Neutral) => item.shapes.push(Shape::rounded(line, INSET).filled(Ink::Panel)),
-            Some(tone) => {
-                item.shapes.push(Shape::rounded(line, INSET).filled(Ink::Tone(tone)));
-                ink = Ink::Upon(tone);
-                font = Font::BOLD;
-            }
-            None => {}
+        let mut line = Rect::from_top_left(inner.left(), inner.bottom() - STATE_HEIGHT, inner.width, STATE_HEIGHT);
+        if card.status != Status::Up {
+            ink = card.role_ink();
+        } else if state.is_bar() {
+            // The end of a bar would cut through the text, so the bar is below it.
+            state.paint_box(item, Rect::from_top_left(line.left(), line.bottom() - 3.0, line.width, 3.0));
+            line.centre.y -= 4.0;
+            ink = Ink::Tone(state.tone);
+        } else if !state.is_bare() {
+            ink = state.paint_box(item, line);
         }
-        let text = canvas.fitted(&canvas.translate(&state), font, item.bounds.width);
-        write_centred(item, text, line.centre.y, font, ink);
+        let shorter = if state.natural_width(canvas) > item.bounds.width { state.shorter.as_ref() } else { None };
+        let text = canvas.fitted(&canvas.translate(shorter.unwrap_or(&state.text)), state.font(), item.bounds.width);
+        write_centred(item, text, line.centre.y, state.font(), ink);
     }
 }
 

@@ -1,7 +1,8 @@
 //! [`Tie`]: what connects two nodes of an overlay network.
 
 use super::peer::is_disc;
-use crate::diagram::Chip;
+use crate::diagram::overlay::label_positions;
+use crate::diagram::{Chip, Stroke};
 use crate::figure::canvas::{Canvas, Layer};
 use crate::figure::face::parts::cross;
 use crate::figure::{Ink, Item, Shape};
@@ -12,7 +13,7 @@ use consistory_kernel::ProcessId;
 
 /// The look of a trail, which is paler than the arrow of a message.
 const TRAIL_WIDTH: f64 = 2.0;
-const TRAIL_OPACITY: f64 = 0.3;
+const TRAIL_OPACITY: f64 = 0.4;
 const TRAIL_HEAD: f64 = 9.0;
 /// The part of its way at which the trail of a lost message ends.
 const LOST_AT: f64 = 0.8;
@@ -32,7 +33,7 @@ pub struct Tie {
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 enum Kind {
-    Structure(Tone),
+    Link,
     Pointer(Tone),
     Trail(Tone),
     Lost,
@@ -41,8 +42,8 @@ enum Kind {
 
 impl Tie {
     /// Creates a thin line without a head, for a neighbour.
-    pub fn structure(from: ProcessId, to: ProcessId, tone: Tone) -> Self {
-        Self { from, to, kind: Kind::Structure(tone), label: None }
+    pub fn link(from: ProcessId, to: ProcessId) -> Self {
+        Self { from, to, kind: Kind::Link, label: None }
     }
 
     /// Creates a thin arrow, for a node that another one knows.
@@ -65,16 +66,20 @@ impl Tie {
         Self { from, to, kind: Kind::Live, label: None }
     }
 
-    /// Adds a label, which is shown if there is room.
+    /// Adds a label, which is shown if there is room: a text beside the line, and a chip on it.
     #[must_use]
     pub fn label(self, label: Chip) -> Self {
         Self { label: Some(label), ..self }
     }
 
+    fn is_message(&self) -> bool {
+        !matches!(self.kind, Kind::Link | Kind::Pointer(_))
+    }
+
     /// Returns whether messages go both ways between its nodes.
     pub(crate) fn is_opposed(&self, ties: &[Self]) -> bool {
-        let is_message = |tie: &Self| !matches!(tie.kind, Kind::Structure(_) | Kind::Pointer(_));
-        is_message(self) && ties.iter().any(|other| other.from == self.to && other.to == self.from && is_message(other))
+        self.is_message()
+            && ties.iter().any(|other| other.from == self.to && other.to == self.from && other.is_message())
     }
 
     /// Returns whether a message in flight takes its place.
@@ -99,38 +104,32 @@ impl Tie {
             stroke_opacity: TRAIL_OPACITY,
             ..Shape::curve(route.piece(0.0, end)).stroked(Ink::Tone(tone), TRAIL_WIDTH)
         };
-        let is_structure = matches!(self.kind, Kind::Structure(_) | Kind::Pointer(_));
-        if !is_structure {
+        if self.is_message() {
             canvas.paths.featured.push(([self.from, self.to], curve));
         }
-        let shapes = match self.kind {
+        let [from, to] = [self.from, self.to].map(|id| canvas.name_of(&id.into()));
+        let key = format!("{}/{from}-{to}", if self.is_message() { "trail" } else { "structure" });
+        let mut item = Item::new(&key, Rect::around_points(&curve));
+        match self.kind {
             Kind::Live => return,
-            Kind::Structure(tone) => {
-                vec![Shape { stroke_opacity: 0.5, ..Shape::curve(curve).stroked(Ink::Tone(tone), 1.0) }]
-            }
-            Kind::Pointer(tone) => {
-                let head = Shape::arrowhead(route.at(route.part_before_end(TRAIL_HEAD)), curve[3], TRAIL_HEAD);
-                vec![Shape::curve(curve).stroked(Ink::Tone(tone), 1.0), head.filled(Ink::Tone(tone))]
-            }
+            Kind::Link => item.shapes.push(Shape::curve(curve).stroked(Ink::LineStrong, 1.0)),
+            Kind::Pointer(tone) => Stroke::thin(tone).draw(&mut item, curve, true),
             Kind::Trail(tone) => {
                 let neck = route.part_before_end(TRAIL_HEAD);
                 let head = Shape::arrowhead(route.at(neck), curve[3], TRAIL_HEAD);
-                vec![pale(tone, neck), Shape { fill: Some((Ink::Tone(tone), 1.5 * TRAIL_OPACITY)), ..head }]
+                item.shapes = vec![pale(tone, neck), head.filled(Ink::Tone(tone))];
             }
-            Kind::Lost => vec![pale(Tone::Bad, LOST_AT), cross(Rect::square(route.at(LOST_AT), 5.0), 2.2)],
-        };
-        let [from, to] = [self.from, self.to].map(|id| canvas.name_of(&id.into()));
-        let key = format!("{}/{from}-{to}", if is_structure { "structure" } else { "trail" });
-        canvas.add(Layer::Lines, Item { shapes, ..Item::new(&key, Rect::around_points(&curve)) });
+            Kind::Lost => {
+                item.shapes = vec![pale(Tone::Bad, LOST_AT), cross(Rect::square(route.at(LOST_AT), 5.0), 2.2)];
+            }
+        }
+        canvas.add(Layer::Lines, item);
         if let Some(label) = &self.label {
             canvas.describe(format!("{from} → {to}: {}", label.describe(canvas)));
-            canvas.float(
-                &format!("{key}/label"),
-                label.clone(),
-                beside(&route, label.rect_at(canvas, curve[0], f64::MAX)),
-                false,
-            );
-        } else if !matches!(self.kind, Kind::Structure(_)) {
+            let size = label.rect_at(canvas, curve[0], f64::MAX);
+            let places = if label.is_bare() { beside(&route, size) } else { label_positions(canvas, curve, label) };
+            canvas.float(&format!("{key}/label"), label.clone(), places, false);
+        } else if self.kind != Kind::Link {
             canvas.describe(format!("{from} → {to}"));
         }
     }

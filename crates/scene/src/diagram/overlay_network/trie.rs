@@ -2,14 +2,13 @@
 
 use super::Tie;
 use super::peer::{CARD_RADIUS, add_with_faults, place_blank};
-use crate::diagram::Chip;
 use crate::diagram::block::{Element, into_block};
+use crate::diagram::{Chip, Stroke};
 use crate::figure::canvas::{CHARACTER, CHIP_HEIGHT, Canvas, Layer, ROW, Sizing, as_length};
 use crate::figure::{Align, Font, Ink, Item, Shape};
 use crate::layout::Point;
 use crate::{Rect, Text, Tone};
 use consistory_kernel::ProcessId;
-use core::cmp::Ordering;
 
 /// The shares of the width that the branches and the cards take. The ties have the rest.
 const BRANCHES_SHARE: f64 = 0.2;
@@ -55,6 +54,10 @@ impl Leaf {
     pub fn within(self, label: Chip) -> Self {
         Self { subtree: Some(label), ..self }
     }
+
+    fn shared_bits(&self, position: u32) -> usize {
+        (self.position ^ position).leading_zeros() as usize
+    }
 }
 
 /// A tree that grows to the right, with a card for each leaf, so that the bars on the cards are aligned. Ties are arcs
@@ -75,6 +78,8 @@ struct Rows {
     pitch: f64,
     /// The width of a level of the tree.
     level: f64,
+    /// The position and the tone of the key.
+    key: Option<(u32, Tone)>,
 }
 
 impl Rows {
@@ -100,7 +105,7 @@ impl Trie {
         Self { leaves, ties, key: None, heading }
     }
 
-    /// Adds a key between the leaves, with its path from the root. Its chip is above them if they leave no room.
+    /// Adds a key above the identifiers, and marks the branches and the leading bits that they share with it.
     #[must_use]
     pub fn key(self, position: u32, chip: Chip) -> Self {
         Self { key: Some((position, chip)), ..self }
@@ -110,71 +115,27 @@ impl Trie {
 /// Draws the branches of the subtree whose first leaf is in row `first`, and returns its root, which is at `x`.
 fn paint_branches(canvas: &mut Canvas<'_>, rows: &Rows, leaves: &[Leaf], first: usize, x: f64) -> Point {
     let Some([zeros, ones]) = halves(leaves) else { return Point { x: rows.first.left(), ..rows.card(first).centre } };
-    let [upper, lower] = [(zeros, first), (ones, first + zeros.len())].map(|(half, first)| {
+    let halves = [(zeros, first), (ones, first + zeros.len())];
+    let ends = halves.map(|(half, first)| {
         if is_one_subtree(half) && !is_one_subtree(leaves) {
             shade(canvas, rows, half, first, x + 3.0);
         }
         paint_branches(canvas, rows, half, first, x + rows.level)
     });
-    let corners = [upper, Point { x, ..upper }, Point { x, ..lower }, lower];
-    let mut item = Item::new(&format!("branch/{}", first + zeros.len()), Rect::around_points(&corners));
-    item.shapes.push(Shape::rounded_polyline(&corners, 6.0).stroked(Ink::Faint, 1.0));
-    if rows.level >= 2.0 * CHARACTER {
-        for (bit, end) in [("0", upper), ("1", lower)] {
-            item.write(
-                bit.to_owned(),
-                Point { x: x + rows.level.min(ROW) / 2.0, y: end.y - 8.0 },
-                Font::REGULAR,
-                Align::Middle,
-                Ink::Soft,
-            );
+    let root = Point { x, y: f64::midpoint(ends[0].y, ends[1].y) };
+    let mut item =
+        Item::new(&format!("branch/{}", first + zeros.len()), Rect::around_points(&[root, ends[0], ends[1]]));
+    for (bit, ((half, _), end)) in halves.into_iter().zip(ends).enumerate() {
+        let taken = rows.key.filter(|(key, _)| half[0].shared_bits(*key) > zeros[0].shared_bits(ones[0].position));
+        let stroke = taken.map_or(Stroke::FAINT, |(_, tone)| Stroke::thick(tone));
+        item.shapes.push(stroke.apply(Shape::rounded_polyline(&[root, Point { x, ..end }, end], 6.0)));
+        if rows.level >= 2.0 * CHARACTER {
+            let above = Point { x: x + rows.level.min(ROW) / 2.0, y: end.y - 8.0 };
+            item.write(bit.to_string(), above, Font::REGULAR, Align::Middle, Ink::of_text(stroke.tone));
         }
     }
     canvas.add(Layer::Lines, item);
-    Point { x, y: f64::midpoint(upper.y, lower.y) }
-}
-
-/// Returns the height of the root of the subtree whose first leaf is in row `first`.
-fn root_y(rows: &Rows, leaves: &[Leaf], first: usize) -> f64 {
-    let Some([zeros, ones]) = halves(leaves) else { return rows.card(first).centre.y };
-    f64::midpoint(root_y(rows, zeros, first), root_y(rows, ones, first + zeros.len()))
-}
-
-/// Returns the corners of a key's path, which follows the branches that share its prefix and then turns off to `end`.
-fn key_path(rows: &Rows, mut leaves: &[Leaf], position: u32, end: Point) -> Vec<Point> {
-    let mut first = 0;
-    let mut at = Point { x: rows.area.left(), y: root_y(rows, leaves, 0) };
-    let mut corners = Vec::new();
-    while let Some([zeros, ones]) = halves(leaves) {
-        let shared = |half: &[Leaf]| half.first().map(|leaf| (leaf.position ^ position).leading_zeros());
-        match shared(zeros).cmp(&shared(ones)) {
-            Ordering::Equal => break,
-            Ordering::Greater => leaves = zeros,
-            Ordering::Less => {
-                first += zeros.len();
-                leaves = ones;
-            }
-        }
-        let y = root_y(rows, leaves, first);
-        corners.extend([at, Point { y, ..at }]);
-        at = Point { x: at.x + rows.level, y };
-    }
-    at.x = rows.area.left().max(at.x - rows.level / 8.0);
-    corners.extend([at, Point { y: end.y, ..at }, end]);
-    corners
-}
-
-/// Draws a key's path, and its chip so that it ends at `right`.
-fn paint_key(canvas: &mut Canvas<'_>, rows: &Rows, leaves: &[Leaf], (position, chip): &(u32, Chip), right: f64) {
-    let x = right - chip.natural_width(canvas) / 2.0;
-    let before = |row| Point { x, y: rows.card(row).centre.y - rows.pitch / 2.0 };
-    let end = before(leaves.partition_point(|leaf| leaf.position < *position));
-    let corners = key_path(rows, leaves, *position, end);
-    let mut item = Item::new("origin/path", Rect::around_points(&corners));
-    item.shapes.push(Shape::rounded_polyline(&corners, 6.0).stroked(Ink::Tone(chip.tone), 3.0));
-    canvas.add(Layer::Lines, item);
-    canvas.describe(chip.describe(canvas));
-    canvas.float("origin", chip.clone(), vec![end, Point { x, y: before(0).y - ROW / 2.0 }], true);
+    root
 }
 
 fn is_one_subtree(leaves: &[Leaf]) -> bool {
@@ -192,23 +153,25 @@ fn shade(canvas: &mut Canvas<'_>, rows: &Rows, leaves: &[Leaf], first: usize, le
     // The last corner is clear of the ties even in a narrow view.
     let is_roomy = rows.first.width > CARD_WIDTH_MIN || first + leaves.len() == rows.count;
     let width = if is_roomy { label.natural_width(canvas) } else { label.short_width(canvas) };
+    let width = width.min(band.right() - rows.first.right() - CHARACTER);
     let corner = Rect::from_top_left(band.right() - width - 6.0, band.bottom() - CHIP_HEIGHT, width, CHIP_HEIGHT);
     label.paint(canvas, &format!("subtree/{first}/label"), corner, Align::Middle);
 }
 
 /// Draws a card. The boxes of its identifier and of a full bar are relative to its centre.
-fn paint_leaf(canvas: &mut Canvas<'_>, leaf: &Leaf, rect: Rect, [identifier, bar]: [Rect; 2]) {
+fn paint_leaf(canvas: &mut Canvas<'_>, rows: &Rows, leaf: &Leaf, rect: Rect, [identifier, bar]: [Rect; 2]) {
     let Some(card) = canvas.sizing.scene.card(leaf.id) else { return };
     let mut face = place_blank(canvas, card, rect, CARD_RADIUS, None);
-    face.write(
-        card.name.clone(),
-        Point { x: 7.0 - rect.width / 2.0, y: 0.0 },
-        Font::HEADING,
-        Align::Start,
-        card.name_ink(),
-    );
+    let start = Point { x: 7.0 - rect.width / 2.0, y: 0.0 };
+    face.write(card.name.clone(), start, Font::HEADING, Align::Start, card.name_ink());
     let ink = leaf.identifier.paint_box(&mut face, identifier);
-    face.write(canvas.translate(&leaf.identifier.text), identifier.centre, Font::BOLD, Align::Middle, ink);
+    let digits = canvas.translate(&leaf.identifier.text);
+    if let Some((key, tone)) = rows.key {
+        let left = identifier.centre.x - Font::BOLD.width(&digits) / 2.0;
+        let shared = Font::BOLD.width(digits.get(..leaf.shared_bits(key)).unwrap_or(&digits));
+        face.shapes.push(Shape::rounded(Rect::from_top_left(left, 6.0, shared, 3.0), 0.0).filled(Ink::Tone(tone)));
+    }
+    face.write(digits, identifier.centre, Font::BOLD, Align::Middle, ink);
     let mut parts = vec![card.name.clone(), leaf.identifier.describe(canvas)];
     parts.extend(leaf.subtree.as_ref().map(|label| label.describe(canvas)));
     if let Some(Distance { length, label }) = &leaf.distance {
@@ -252,14 +215,16 @@ impl Element for Trie {
         let branches = (area.width - width) * BRANCHES_SHARE / (1.0 - CARDS_SHARE);
         let centre = Point { x: area.left() + branches + width / 2.0, y: top + pitch / 2.0 };
         let first = Rect { centre, width, height: (pitch - ROW).max(CHIP_HEIGHT) };
+        let key = self.key.as_ref().map(|(position, chip)| (*position, chip.tone));
         let rows = Rows {
             area,
             first,
             count: self.leaves.len(),
+            key,
             pitch,
             level: branches / as_length(depth(&self.leaves).max(1)),
         };
-        paint_branches(canvas, &rows, &self.leaves, 0, area.left());
+        paint_branches(canvas, &rows, &self.leaves, 0, area.left() + 3.0);
 
         let digits = self.leaves.first().map_or(0, |leaf| canvas.translate(&leaf.identifier.text).len());
         let height = CHIP_HEIGHT.min(first.height - 4.0);
@@ -267,25 +232,24 @@ impl Element for Trie {
             Rect::from_top_left(NAME_WIDTH - width / 2.0, -height / 2.0, as_length(digits + 2) * CHARACTER, height);
         let bar = Rect::from_top_left(identifier.right() + 6.0, -8.0, width / 2.0 - identifier.right() - 34.0, 16.0);
         let above = |left: f64, width: f64| Rect::from_top_left(centre.x + left, top - ROW, width, CHIP_HEIGHT);
-        if let Some(key) = &self.key {
-            paint_key(canvas, &rows, &self.leaves, key, centre.x + identifier.right());
+        if let Some((_, chip)) = &self.key {
+            let width = chip.natural_width(canvas).min(branches + NAME_WIDTH + identifier.width);
+            chip.paint(canvas, "origin", above(identifier.right() - width, width), Align::Middle);
+            canvas.describe(chip.describe(canvas));
         }
         let heading = Chip::from(self.heading.clone());
         heading.paint(canvas, "heading", above(bar.left(), heading.natural_width(canvas)), Align::Start);
         for (index, leaf) in self.leaves.iter().enumerate() {
-            paint_leaf(canvas, leaf, rows.card(index), [identifier, bar]);
+            paint_leaf(canvas, &rows, leaf, rows.card(index), [identifier, bar]);
         }
 
         // The rest is for the subtrees' labels.
         let room = 0.75 * (area.right() - first.right());
         for tie in &self.ties {
             tie.paint(canvas, |from, to| {
-                let down = to.centre.y - from.centre.y;
-                // The way back lies inside the way there.
-                let inset = if down < 0.0 && tie.is_opposed(&self.ties) { 9.0 } else { 0.0 };
-                let start = Point { x: from.right() + 3.0, y: from.centre.y - inset };
-                let end = Point { y: to.centre.y + inset, ..start };
-                let x = start.x + REACH_MIN + room * down.abs() / (count * pitch) - 2.0 * inset;
+                let start = Point { x: from.right() + 3.0, ..from.centre };
+                let end = Point { y: to.centre.y, ..start };
+                let x = start.x + REACH_MIN + room * (end.y - start.y).abs() / (count * pitch);
                 [start, Point { x, ..start }, Point { x, ..end }, end]
             });
         }

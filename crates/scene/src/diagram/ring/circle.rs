@@ -19,8 +19,6 @@ const PASSES_MAX: usize = 1_000;
 pub(super) struct Circle {
     pub(super) centre: Point,
     pub(super) radius: f64,
-    /// The ratio of its width to its height.
-    pub(super) stretch: f64,
     /// That of a node.
     pub(super) diameter: f64,
     /// Whether there is room for labels outside it.
@@ -126,6 +124,6 @@ impl Circle {
     }
 
     pub(super) fn bounds(&self) -> Rect {
-        Rect { width: 2.0 * self.stretch * self.radius, ..Rect::square(self.centre, self.radius) }
+        Rect::square(self.centre, self.radius)
     }
 }

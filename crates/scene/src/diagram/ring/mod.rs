@@ -9,6 +9,7 @@ use super::overlay::{Stroke, label_curve};
 use super::overlay_network::{Peer, Tie};
 use crate::figure::canvas::{Canvas, Layer, ROW, Sizing, as_length};
 use crate::figure::drawing::{Ink, Item, Shape};
+use crate::figure::messages::{Carried, Carrier};
 use crate::layout::on_circle;
 use crate::{Rect, Text, Tone};
 use circle::{Circle, SEPARATION};
@@ -24,8 +25,6 @@ const DIAMETER_MIN: f64 = 26.0;
 const DIAMETER_MAX: f64 = 42.0;
 /// With more nodes than this, they are dots, and their cards are placed below the diagram.
 const CARDS_MAX: usize = 24;
-/// The greatest ratio of width to height.
-const STRETCH_MAX: f64 = 1.7;
 /// The width that labels need on each side to be outside the circle.
 const LABELS_WIDTH: f64 = 70.0;
 
@@ -34,7 +33,6 @@ const LABELS_WIDTH: f64 = 70.0;
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct Ring {
     ticks: u32,
-    may_widen: bool,
     /// In the order of their positions.
     nodes: Vec<(u32, Peer)>,
     ties: Vec<Tie>,
@@ -50,12 +48,6 @@ impl Ring {
     /// Creates an empty ring with evenly spaced ticks, such as one per identifier.
     pub fn new(ticks: u32) -> Self {
         Self { ticks: ticks.min(128), ..Self::default() }
-    }
-
-    /// Lets it become an ellipse in a wide view, where the lines through it matter more than the lengths of its arcs.
-    #[must_use]
-    pub fn widened(self) -> Self {
-        Self { may_widen: true, ..self }
     }
 
     /// Adds a node in a colour. A node that has not joined should be added too, so that the other cards stay in place.
@@ -105,7 +97,7 @@ impl Ring {
         self.arcs.push((from, to, stroke));
     }
 
-    /// Adds an arrow through the circle between any two positions.
+    /// Adds an arrow through the circle between any two positions. Between nodes it carries their messages, unless it is faint.
     pub fn chord(&mut self, from: u32, to: u32, stroke: Stroke, label: Option<Chip>) {
         self.chords.push((from, to, stroke, label));
     }
@@ -135,12 +127,7 @@ impl Ring {
         let radius =
             if self.has_cards() { outer - diameter / 2.0 } else { (rect.width / 2.0 - 30.0).min(outer - 25.0) };
         let radius = radius.max(self.crowded_radius());
-        let stretch = if self.may_widen {
-            ((rect.width / 2.0 - 2.0 * LABELS_WIDTH) / radius).clamp(1.0, STRETCH_MAX)
-        } else {
-            1.0
-        };
-        let mut circle = Circle { centre: rect.centre, radius, stretch, diameter: 9.0, is_wide, stops: Vec::new() };
+        let mut circle = Circle { centre: rect.centre, radius, diameter: 9.0, is_wide, stops: Vec::new() };
         if self.has_cards() {
             circle.diameter = diameter;
             circle.separate(self.nodes.iter().map(|(position, _)| *position));
@@ -210,8 +197,15 @@ impl Ring {
         }
         for (from, to, stroke, label) in self.chords.iter().filter(|(from, to, ..)| from != to) {
             let key = format!("ring/chord/{from}/{to}");
+            let ends = [from, to].map(|end| self.nodes.iter().find(|(position, _)| position == end));
             let [from, to] = [*from, *to].map(|end| Rect::square(circle.at(end, 0.0), circle.diameter / 2.0));
             let curve = circle.chord(from, to, 0.0);
+            if let [Some((_, from)), Some((_, to))] = ends
+                && stroke.tone != Tone::Muted
+            {
+                let carries = Carried::Link(from.id, to.id);
+                canvas.paths.carriers.push(Carrier { carries, curve, is_labelled: false });
+            }
             let mut item = Item::new(&key, Rect::around_points(&curve));
             stroke.draw(&mut item, curve, true);
             canvas.add(Layer::Lines, item);

@@ -30,7 +30,7 @@ pub(crate) struct Paths {
     pub(crate) receding: Vec<MessageId>,
     /// The links that the diagram is about, by sender and receiver, each with the curve that its messages follow.
     pub(crate) featured: Vec<([ProcessId; 2], [Point; 4])>,
-    /// The ways to draw the messages that have a [`crate::diagram::Payload`].
+    /// The ways to draw the messages that have [payloads](crate::diagram::Diagram::payloads).
     pub(crate) payloads: Vec<(MessageId, Vec<crate::figure::Item>)>,
     /// Each role with the box of its element.
     pub(crate) roles: Vec<(Role, Rect)>,

@@ -3,33 +3,26 @@
 //!
 //! Tree nodes are numbered as in [`Table::hash_of`], and called branches to distinguish them from replicas.
 
-use super::{DIFFERS, SENT, entry_key, entry_tile, messages, stored};
+use super::{DIFFERS, SENT, WIDE_CARD, entry_tile, messages, stored};
 use crate::api::diagram::DiagramContext;
+use crate::blocks::versions::Version;
 use crate::blocks::why::{node_text, number};
-use crate::convergence::crdt::WIDE_CARD;
 use crate::convergence::data_sync::DataSync;
 use crate::convergence::data_sync::node::Message;
 use crate::convergence::data_sync::properties::TreeComparison;
 use crate::convergence::data_sync::table::Table;
 use consistory_kernel::{Map, ProcessId, World};
-use consistory_scene::diagram::{Block, Stroke, Tile, Tiles};
-use consistory_scene::{Arg, Rect, Text, Tone};
+use consistory_scene::diagram::{Block, Chip, Stroke, Tree};
+use consistory_scene::{Arg, Text, Tone};
 use core::cell::RefCell;
 use core::cmp::Reverse;
 use core::ops::Range;
 
-/// The greatest number of levels below the root that are drawn.
-const LEVELS_MAX: u32 = 4;
-/// The greatest number of leaves of a tree that is drawn whole, on a wide and on a narrow card.
+/// The number of levels below the root, and of leaves of a whole tree, that a wide and a narrow card have room for.
+const WIDE_LEVELS: u32 = 3;
 const WIDE_LEAVES: u32 = 8;
-const NARROW_LEAVES: u32 = 4;
-/// The greatest width of a tile in a whole tree and in a path, in digits.
-const TILE_WIDTH: u16 = 8;
-const PATH_TILE_WIDTH: u16 = 14;
-/// The lines into which any tree can be squeezed.
-const LINES_MIN: u16 = 4;
-/// The height of the word below a skipped subtree, in rows.
-const FOOTER: f64 = 0.6;
+const NARROW_LEVELS: u32 = 2;
+const NARROW_LEAVES: u32 = 2;
 
 /// What the comparison has found out about a branch.
 #[derive(Clone, Copy, PartialEq, Eq)]
@@ -127,32 +120,22 @@ impl<'a> Comparison<'a> {
 
     /// Draws a replica's tree.
     pub(super) fn tree(&self, id: ProcessId, table: &Table) -> Block {
-        let rows = self.leaves.ilog2().min(LEVELS_MAX) + 2;
-        let drawing = |tiles: Tiles| Drawing { comparison: self, id, table, tiles: tiles.downward() };
-        let sized = |leaves_max, columns| {
-            Block::of(if self.leaves <= leaves_max {
-                drawing(Tiles::new(self.leaves.into(), f64::from(rows) + FOOTER, TILE_WIDTH)).whole_tree()
-            } else {
-                drawing(Tiles::new(columns, rows.into(), PATH_TILE_WIDTH)).path(columns)
-            })
+        let tree = |levels, leaves_max| {
+            let drawing = Drawing { comparison: self, id, table, levels, is_whole: self.leaves <= leaves_max };
+            Block::of(drawing.subtree(1).leaf_width(if self.leaves == WIDE_LEAVES { 4 } else { 5 }))
         };
-        let lines = u16::try_from(rows).unwrap_or(0);
-        Block::either(sized(WIDE_LEAVES, 3.0).width(WIDE_CARD), sized(NARROW_LEAVES, 2.0)).heights(lines, LINES_MIN)
+        Block::either(tree(WIDE_LEVELS, WIDE_LEAVES).width(WIDE_CARD), tree(NARROW_LEVELS, NARROW_LEAVES))
     }
 
-    /// Returns the numbers of hashes and entries that this comparison has sent, and their size in bytes.
-    pub(super) fn cost(&self) -> (Text, u64) {
+    /// Returns the size of the hashes and entries that this comparison has sent.
+    pub(super) fn bytes(&self) -> u64 {
         // The record has the hashes that have arrived. A root hash belongs to the next comparison.
         let travelling = messages(self.world).find_map(|(_, message)| {
             let Message::Hashes(hashes, initiator) = message else { return None };
             let is_own = *initiator == self.pair[0] && (hashes.len() > 1 || self.record.is_none() && !self.is_equal(1));
-            is_own.then(|| (hashes.len(), u64::from(message.size())))
+            is_own.then(|| u64::from(message.size()))
         });
-        let (count, bytes) = travelling.unwrap_or_default();
-        let hashes = count + self.record.map_or(0, |record| record.branches.len());
-        let entries = self.record.map_or(0, |record| record.sent.iter().sum::<usize>());
-        let text = Text::key("data-sync.diagram.sent").with("hashes", number(hashes)).with("entries", number(entries));
-        (text, bytes + self.record.map_or(0, |record| record.hash_bytes + record.entry_bytes))
+        travelling.unwrap_or(0) + self.record.map_or(0, |record| record.hash_bytes + record.entry_bytes)
     }
 
     pub(super) fn note(&self) -> Text {
@@ -179,152 +162,137 @@ impl<'a> Comparison<'a> {
     }
 }
 
-/// One replica's tree under construction.
+/// How one replica's tree is drawn.
 struct Drawing<'a> {
     comparison: &'a Comparison<'a>,
     id: ProcessId,
     table: &'a Table,
-    tiles: Tiles,
+    levels: u32,
+    is_whole: bool,
 }
 
 impl Drawing<'_> {
-    fn key(&self, name: impl core::fmt::Display) -> String {
-        format!("tree/{}/{name}", self.id.0)
-    }
-
     /// Returns a branch's verdict. A replica that takes no part in the comparison has none.
     fn verdict(&self, branch: u32) -> Verdict {
         if self.comparison.pair.contains(&self.id) { self.comparison.verdict(branch) } else { Verdict::Unknown }
     }
 
-    fn whole_tree(mut self) -> Tiles {
-        let leaves = self.comparison.leaves;
-        let bottom = f64::from(leaves.ilog2() + 2);
-        for branch in 1..2 * leaves {
-            let width = leaves >> branch.ilog2();
-            let area = Rect::from_top_left((branch * width - leaves).into(), branch.ilog2().into(), width.into(), 1.0);
-            self.branch(branch, self.key(branch / 2), area);
-            if self.verdict(branch) == Verdict::Equal {
-                let footer = Rect::from_top_left(area.left(), bottom - 0.1, area.width, FOOTER + 0.1);
-                let word = Text::key("data-sync.diagram.skipped");
-                let tile = Tile::new(word.clone(), Tone::Good).or_shorter(Text::plain("=")).named(word).bare();
-                self.tiles.add(self.key(format_args!("{branch}/caption")), tile, footer);
-                self.tiles.shade(area.union(footer));
-            }
-        }
-        self.tiles
+    fn node(&self, branch: u32, chip: Chip) -> Tree {
+        Tree::chip(format!("tree/{}/{branch}", self.id.0), chip).edge(stroke(self.verdict(branch)))
     }
 
-    /// Draws the path from the root to the focus, each branch's sibling, and the children of the focus.
-    fn path(mut self, columns: f64) -> Tiles {
+    /// Draws a branch as its hash, above its children or its entry.
+    fn subtree(&self, branch: u32) -> Tree {
+        let verdict = self.verdict(branch);
+        let mut tree = self.node(branch, self.hash(branch));
+        if verdict == Verdict::Equal {
+            tree = tree.outline(Stroke::thin(Tone::Good), Text::plain(""));
+        }
+        if branch < self.comparison.leaves {
+            return tree.children(self.children(branch));
+        }
+        let Some(index) = self.comparison.span(branch).next() else { return tree };
+        let highlight = match verdict {
+            Verdict::Differs | Verdict::Undetected => Some(DIFFERS),
+            Verdict::Reconciled => Some(Tone::Good),
+            Verdict::Unknown | Verdict::Equal => None,
+        };
+        let entry = entry_tile(self.id, self.table, index, highlight);
+        tree.caption(match highlight {
+            Some(_) if self.is_stale(index) => entry.dashed(),
+            Some(_) => entry,
+            None => entry.bare(),
+        })
+    }
+
+    /// Returns whether the other replica has a version of an entry that this one has not seen.
+    fn is_stale(&self, index: u32) -> bool {
+        let own = self.table.entry(index).versions;
+        let entries = self.comparison.pair.iter().filter_map(|id| stored(self.comparison.world.disk(*id)?, index));
+        // A corrupt copy has another value, but is the same version.
+        let is_own =
+            |version: &Version| own.0.iter().any(|own| own.writer == version.writer && own.number == version.number);
+        entries.flat_map(|entry| &entry.versions.0).any(|version| !own.covers(version) && !is_own(version))
+    }
+
+    /// Draws the children of a branch. In a large tree, only those on the path to the focus have any.
+    fn children(&self, branch: u32) -> Vec<Tree> {
         let Comparison { focus, leaves, .. } = *self.comparison;
-        let on_path = |level: u32| focus.ilog2().checked_sub(level).map(|shift| focus >> shift);
-        let last = (focus.ilog2() + 1).min(leaves.ilog2());
-        let elided = if last > LEVELS_MAX { 2..last - 1 } else { 0..0 };
-        let mut column = (columns - 1.0) / 2.0;
-        let mut parent = self.key(1);
-        self.branch(1, String::new(), Tiles::cell(column, 0.0));
-        let levels = (1..=last).filter(|level| !elided.contains(level) || *level == elided.start);
-        for (row, level) in (1..=LEVELS_MAX).map(f64::from).zip(levels) {
-            let left = (column - 0.5).clamp(0.0, columns - 2.0);
-            let first = 2 * on_path(level - 1).unwrap_or(1);
-            let above = parent.clone();
-            for (branch, own) in [(first, left), (first + 1, left + 1.0)] {
-                let area = Tiles::cell(own, row);
-                let is_on_path = on_path(level) == Some(branch);
-                if is_on_path {
-                    parent = self.key(branch);
-                    column = own;
-                }
-                if elided.contains(&level) && is_on_path {
-                    let text = Text::key("data-sync.diagram.levels").with("levels", number(elided.len()));
-                    self.add(branch, above.clone(), Tile::new(text, Tone::Neutral).bare(), area);
-                } else if elided.contains(&level) {
-                    let siblings: Vec<u32> = elided.clone().filter_map(on_path).map(|branch| branch ^ 1).collect();
-                    self.collapsed(&siblings, above.clone(), area);
-                } else if !is_on_path && level < last {
-                    self.collapsed(&[branch], above.clone(), area);
-                } else {
-                    self.branch(branch, above.clone(), area);
-                }
-            }
+        let both = [2 * branch, 2 * branch + 1];
+        let last = if focus >= leaves { focus / 2 } else { focus };
+        if self.is_whole || branch == last {
+            return both.map(|child| self.subtree(child)).into();
         }
-        self.tiles
+        let path: Vec<u32> = (branch.ilog2() + 1..=last.ilog2()).map(|level| last >> (last.ilog2() - level)).collect();
+        let Some(&next) = path.first() else { return Vec::new() };
+        let mut children = if path.len() > 1 && next.ilog2() + 1 == self.levels {
+            let levels = Text::key("data-sync.diagram.levels").with("levels", number(path.len()));
+            let siblings: Vec<u32> = path.iter().map(|branch| branch ^ 1).collect();
+            vec![self.node(next, levels.into()).children(self.children(last)), self.collapsed(&siblings)]
+        } else {
+            vec![self.subtree(next), self.collapsed(&[next ^ 1])]
+        };
+        children.rotate_left(next as usize % 2);
+        children
     }
 
-    /// Draws a branch as its hash, with its entry below it if it is a leaf.
-    fn branch(&mut self, branch: u32, parent: String, area: Rect) {
+    fn hash(&self, branch: u32) -> Chip {
         let hash = self.comparison.hash(self.id, branch);
         let carrier = messages(self.comparison.world).find(|(flight, message)| {
             [flight.from, flight.to].contains(&self.id)
                 && matches!(message, Message::Hashes(hashes, _) if hashes.iter().any(|(own, _)| *own == branch))
         });
-        let verdict = self.verdict(branch);
-        let tile = match (carrier, verdict) {
-            (Some((flight, _)), _) if flight.from == self.id => hash_tile(hash, "", SENT),
-            (Some(_), _) => hash_tile(hash, "", SENT).dashed(),
-            (None, Verdict::Unknown) => hash_tile(hash, "", Tone::Muted).outlined(),
-            (None, Verdict::Undetected) => hash_tile(hash, "", DIFFERS).outlined(),
-            (None, Verdict::Equal) => hash_tile(hash, "= ", Tone::Good).outlined(),
-            (None, Verdict::Differs) => hash_tile(hash, "≠ ", DIFFERS),
-            (None, Verdict::Reconciled) => hash_tile(hash, "✓ ", Tone::Good),
-        };
-        self.add(
-            branch,
-            parent,
-            if branch == 1 { tile.named(Text::key("data-sync.diagram.root_words")) } else { tile },
-            area,
-        );
-        let span = self.comparison.span(branch);
-        if branch >= self.comparison.leaves && !span.is_empty() {
-            let key = entry_key(self.id, span.start);
-            let tile = entry_tile(self.table, span.start, matches!(verdict, Verdict::Differs | Verdict::Undetected));
-            self.tiles.add(key.clone(), tile, Tiles::cell(area.left(), area.bottom()));
-            self.tiles.edge(self.key(branch), key, stroke(verdict));
+        match (carrier, self.verdict(branch)) {
+            (Some((flight, _)), _) if flight.from == self.id => hash_chip(hash, "", SENT).solid(),
+            (Some(_), _) => hash_chip(hash, "", SENT).dashed(),
+            (None, Verdict::Unknown) => hash_chip(hash, "", Tone::Muted).bare(),
+            (None, Verdict::Undetected) => hash_chip(hash, "", DIFFERS),
+            (None, Verdict::Equal) => {
+                let text = Text::key("data-sync.diagram.equal").with("hash", Arg::Plain(digits(hash)));
+                let chip = Chip::from(text).or_shorter(Text::plain(digits(hash))).tone(Tone::Good).strong();
+                chip.named(Text::key("data-sync.diagram.skipped"))
+            }
+            (None, Verdict::Differs) => hash_chip(hash, "≠ ", DIFFERS).solid(),
+            (None, Verdict::Reconciled) => hash_chip(hash, "✓ ", Tone::Good).solid(),
         }
     }
 
-    /// Draws subtrees as the number of their entries, and of those found to differ.
-    fn collapsed(&mut self, branches: &[u32], parent: String, area: Rect) {
-        let Some(&first) = branches.first() else { return };
+    /// Draws one or more subtrees as the number of their entries, and of those found to differ.
+    fn collapsed(&self, branches: &[u32]) -> Tree {
         let size: usize = branches.iter().map(|branch| self.comparison.span(*branch).len()).sum();
         let found: usize = branches.iter().map(|branch| self.comparison.found(*branch)).sum();
-        let differing = if found > 0 { "data-sync.diagram.share" } else { "data-sync.diagram.entries" };
-        let tile = |key, tone| {
-            let text = Text::key(key).with("count", number(size)).with("found", number(found));
-            Tile::new(text, tone).or_shorter(Text::plain(size.to_string()))
-        };
         let has = |verdict| branches.iter().any(|branch| self.verdict(*branch) == verdict);
-        let tile = if branches.iter().all(|branch| self.verdict(*branch) == Verdict::Equal) {
-            self.tiles.shade(Rect { width: 0.96, height: 0.8, ..area });
-            tile("data-sync.diagram.skipped_entries", Tone::Good).named(Text::key("data-sync.diagram.skipped")).bare()
+        let (key, sign, tone) = if branches.iter().all(|branch| self.verdict(*branch) == Verdict::Equal) {
+            ("data-sync.diagram.skipped", "=", Tone::Good)
         } else if has(Verdict::Differs) {
-            tile(differing, DIFFERS)
+            ("data-sync.diagram.found", "≠", DIFFERS)
         } else if has(Verdict::Reconciled) {
-            tile(differing, Tone::Good).outlined()
+            ("data-sync.diagram.found", "✓", Tone::Good)
         } else {
-            tile("data-sync.diagram.entries", Tone::Muted).outlined()
+            ("data-sync.diagram.unknown", "?", Tone::Muted)
         };
-        self.add(first, parent, tile, area);
-    }
-
-    fn add(&mut self, branch: u32, parent: String, tile: Tile, area: Rect) {
-        self.tiles.add(self.key(branch), tile, area);
-        self.tiles.edge(parent, self.key(branch), stroke(self.verdict(branch)));
+        let outcome = Text::key(key).with("count", number(found));
+        let caption = Chip::from(outcome.clone()).or_shorter(Text::plain(sign)).tone(tone).named(outcome);
+        let entries = Chip::new(Text::key("data-sync.diagram.entries").with("count", number(size)));
+        self.node(branches[0], entries.or_shorter(Text::plain(size.to_string())).tone(tone).tinted()).caption(caption)
     }
 }
 
-/// Returns the first digits of a hash, after a sign if there is room. That of an empty subtree is 0.
-pub(super) fn hash_tile(hash: u64, sign: &str, tone: Tone) -> Tile {
-    let digits = format!("{:04x}", hash >> 48);
-    Tile::plain(format_args!("{sign}{digits}"), tone).or_shorter(Text::plain(digits))
+/// Returns the first digits of a hash. That of an empty subtree is 0.
+fn digits(hash: u64) -> String {
+    format!("{:04x}", hash >> 48)
+}
+
+/// Returns a hash, after a sign if there is room.
+pub(super) fn hash_chip(hash: u64, sign: &str, tone: Tone) -> Chip {
+    Chip::plain(format_args!("{sign}{}", digits(hash))).tone(tone).or_shorter(Text::plain(digits(hash)))
 }
 
 /// Returns the line of the edge that leads to a branch.
 fn stroke(verdict: Verdict) -> Stroke {
     match verdict {
         Verdict::Differs => Stroke::thick(DIFFERS),
-        Verdict::Undetected => Stroke::thick(DIFFERS).dashed(),
+        Verdict::Undetected => Stroke::thin(DIFFERS),
         Verdict::Reconciled => Stroke::thick(Tone::Good),
         Verdict::Unknown | Verdict::Equal => Stroke::FAINT,
     }

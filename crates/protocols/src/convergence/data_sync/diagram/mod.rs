@@ -13,9 +13,9 @@ use crate::api::diagram::DiagramContext;
 use crate::blocks::labels::{plain_list, shortened};
 use crate::blocks::versions::{Version, Versions};
 use crate::blocks::why::{node_text, nodes, number};
-use crate::convergence::crdt::{NARROW_CARD, WIDE_CARD};
+use crate::convergence::crdt::{NARROW_CARD, WIDTH_MIN};
 use consistory_kernel::{Flight, ProcessId, Violation, World};
-use consistory_scene::diagram::{Alert, Amount, Block, CardDetail, Diagram, Frame, Label, Payload, Tile};
+use consistory_scene::diagram::{Alert, Amount, Block, CardDetail, Chip, Diagram, Frame, Label};
 use consistory_scene::{Arg, Text, Tone};
 use merkle::Comparison;
 
@@ -24,8 +24,11 @@ const DIFFERS: Tone = Tone::Warning;
 const SENT: Tone = Tone::Epoch(1);
 /// The number of characters that the narrowest tile has room for.
 const SHORT_LENGTH: usize = 4;
-/// The lines that a list of entries reserves.
-const LIST_LINES: u16 = 3;
+/// The width in digits of a card's content, if there are only two.
+const WIDE_CARD: u16 = 42;
+/// The lines that it reserves, and the least. Two replicas have the same under all methods, so that compared runs look alike.
+const LINES: u16 = 5;
+const LINES_MIN: u16 = 4;
 /// A message that is larger than this many bytes only counts its hashes or entries.
 const PAYLOAD_BYTES_MAX: u32 = 220;
 /// The length of the longer bar of the cost, in units that are too small to be drawn one by one.
@@ -35,12 +38,10 @@ pub(super) fn diagram(cx: &DiagramContext<'_, DataSync>) -> Diagram {
     let world = cx.world;
     let diagram = if world.config().method == Method::Tree {
         let comparison = Comparison::latest(cx);
-        let (what, bytes) = comparison.cost();
-        arrange(world, &|id, table| comparison.tree(id, table), cost(world, what, bytes)).note(comparison.note())
+        arrange(world, &|id, table| comparison.tree(id, table), comparison.bytes()).note(comparison.note())
     } else {
         let differing = tables::differing(world);
-        let cost = cost(world, Text::key("data-sync.diagram.total_sent"), world.counters().bytes);
-        arrange(world, &|id, table| tables::entries(world, id, table, &differing).height(LIST_LINES), cost)
+        arrange(world, &|id, table| tables::entries(world, id, table, &differing), world.counters().bytes)
             .note(tables::note(world, differing.len()))
     };
     match damage(world) {
@@ -50,16 +51,21 @@ pub(super) fn diagram(cx: &DiagramContext<'_, DataSync>) -> Diagram {
 }
 
 /// Places the replicas above the cost.
-fn arrange(world: &World<DataSync>, content: &dyn Fn(ProcessId, &Table) -> Block, cost: Block) -> Diagram {
+fn arrange(world: &World<DataSync>, content: &dyn Fn(ProcessId, &Table) -> Block, sent: u64) -> Diagram {
     let width = if world.node_count() <= 2 { WIDE_CARD } else { NARROW_CARD };
-    let frame = |id| Frame::card(id, content(id, world.disk(id).unwrap_or(&Table::default())).width(width));
+    let least = LINES_MIN - u16::from(world.node_count() > 2 && world.config().method != Method::Tree);
+    let frame = |id| {
+        Frame::card(id, content(id, world.disk(id).unwrap_or(&Table::default())).heights(LINES, least).width(width))
+    };
+    let replicas = Block::peers(nodes(world).map(frame));
     let small = messages(world).filter(|(_, message)| message.size() <= PAYLOAD_BYTES_MAX);
     let routine = messages(world)
         .filter(|(_, message)| matches!(message, Message::Ack(_) | Message::Request(Selection::Since(_))));
-    Diagram::new(Block::column([Block::peers(nodes(world).map(frame)), cost]))
+    Diagram::new(Block::column([replicas, cost(world, sent)]))
         .cards(CardDetail::Name)
         .without_badges()
-        .payloads(small.map(|(flight, message)| Payload::new(flight.id, carried(message))))
+        .narrowest(WIDTH_MIN)
+        .payloads(small.map(|(flight, message)| (flight.id, carried(message))))
         .receding(routine.map(|(flight, _)| flight.id))
 }
 
@@ -67,16 +73,18 @@ fn messages(world: &World<DataSync>) -> impl Iterator<Item = (&Flight, &Message)
     world.flights().filter_map(|flight| Some((flight, flight.body.message()?.get())))
 }
 
-fn carried(message: &Message) -> Vec<Tile> {
+fn carried(message: &Message) -> Vec<Chip> {
     match message {
-        Message::Hashes(hashes, _) => hashes.iter().map(|(_, hash)| merkle::hash_tile(*hash, "", SENT)).collect(),
-        Message::Entries(batch, _) => batch.entries().iter().map(|entry| content_tile(entry, SENT)).collect(),
+        Message::Hashes(hashes, _) => {
+            hashes.iter().map(|(_, hash)| merkle::hash_chip(*hash, "", SENT).solid()).collect()
+        }
+        Message::Entries(batch, _) => batch.entries().iter().map(|entry| content_tile(entry, SENT).solid()).collect(),
         Message::Request(_) | Message::Ack(_) => Vec::new(),
     }
 }
 
 /// Draws the bytes that have been sent, above those of one full transfer of the largest table, without compression.
-fn cost(world: &World<DataSync>, what: Text, sent: u64) -> Block {
+fn cost(world: &World<DataSync>, sent: u64) -> Block {
     let config = world.config();
     let empty = wire::size(&Versions::default());
     let content = |table: &Table| table.non_empty().map(|entry| wire::size(&entry.versions) - empty).sum::<usize>();
@@ -84,20 +92,18 @@ fn cost(world: &World<DataSync>, what: Text, sent: u64) -> Block {
     let headers = HEADER_BYTES * config.entries.div_ceil(config.batch) as usize;
     let copies = if config.direction == Direction::Both { 2 } else { 1 };
     let full = copies * (headers + empty * config.entries as usize + largest.map_or(0, content)) as u64;
-    let bar = |key: &str, name: Text, bytes: u64, tone, fill: fn(Amount, u32, Tone) -> Amount| {
-        let size = Text::key("data-sync.diagram.bytes").with("count", number(bytes));
+    let bar = |key: &str, name, bytes: u64, tone, fill: fn(Amount, u32, Tone) -> Amount| {
+        let text = Text::key(name).with("count", number(bytes));
         let units = u32::try_from((bytes * u64::from(BAR_UNITS)).div_ceil(full.max(sent))).unwrap_or(BAR_UNITS);
-        let label = |label: Label, width| Block::of(label.tone(tone)).width(width).weight(0);
-        let rounded = Text::key("data-sync.diagram.kilobytes").with("count", number(bytes / 1_000));
-        let amount = fill(Amount::new(key, size.clone(), BAR_UNITS), units, tone);
-        Block::row([
-            label(Label::heading(name), 21),
-            Block::of(amount).width(5),
-            label(Label::heading(size).or_shorter(rounded), 12),
-        ])
+        let label = Block::of(Label::heading(text.clone()).tone(tone)).width(24).weight(0);
+        let parts = [label, Block::of(fill(Amount::new(key, text, BAR_UNITS), units, tone)).width(5)];
+        let line = Block::row(parts.clone());
+        // Replicas side by side in a narrow view leave the height for bars of the full width.
+        line.clone().or_abridged(Block::list(parts)).or_slim(line)
     };
-    let copy = bar("cost/copy", Text::key("data-sync.diagram.full_transfer"), full, Tone::Muted, Amount::pending);
-    Block::list([bar("cost/sent", what, sent, SENT, Amount::solid), copy]).weight(0)
+    let name = if config.method == Method::Tree { "data-sync.diagram.sent" } else { "data-sync.diagram.total_sent" };
+    let copy = bar("cost/copy", "data-sync.diagram.full_transfer", full, Tone::Muted, Amount::pending);
+    Block::list([bar("cost/sent", name, sent, SENT, Amount::solid), copy]).weight(0)
 }
 
 /// Returns the key of the tile that shows a replica's entry.
@@ -110,21 +116,28 @@ fn stored(table: &Table, index: u32) -> Option<&Entry> {
 }
 
 /// Returns an entry's values, in red if they fail their checksum.
-fn content_tile(entry: &Entry, tone: Tone) -> Tile {
+fn content_tile(entry: &Entry, tone: Tone) -> Chip {
     let text = entry.versions.text();
     let short = if text.len() <= SHORT_LENGTH { text.clone() } else { shortened(&text, SHORT_LENGTH - 2) };
-    let tile = |tone| Tile::plain(&text, tone).or_shorter(Text::plain(short));
-    if entry.is_intact() { tile(tone) } else { tile(Tone::Bad).note(Text::key("data-sync.diagram.bad_checksum")) }
+    let tile = Chip::plain(&text).or_shorter(Text::plain(short));
+    if entry.is_intact() {
+        tile.tone(tone)
+    } else {
+        tile.tone(Tone::Bad).title(Text::key("data-sync.diagram.bad_checksum"))
+    }
 }
 
-fn entry_tile(table: &Table, index: u32, differs: bool) -> Tile {
-    let absent = |key, tone| Tile::new(Text::key(key), tone).or_shorter(Text::plain("∅")).outlined();
-    match stored(table, index) {
-        Some(entry) if differs || !entry.is_intact() => content_tile(entry, DIFFERS),
-        Some(entry) => content_tile(entry, Tone::Neutral).outlined(),
+/// Returns a replica's entry, which is filled if it is highlighted or corrupt.
+fn entry_tile(id: ProcessId, table: &Table, index: u32, highlight: Option<Tone>) -> Chip {
+    let tone = highlight.unwrap_or(Tone::Muted);
+    let absent = |key, tone| Chip::new(Text::key(key)).tone(tone).or_shorter(Text::plain("∅"));
+    let tile = match stored(table, index) {
+        Some(entry) if highlight.is_some() || !entry.is_intact() => content_tile(entry, tone).solid(),
+        Some(entry) => content_tile(entry, Tone::Neutral),
         None if table.pending_repairs.contains_key(&index) => absent("data-sync.diagram.discarded", Tone::Bad),
-        None => absent("data-sync.diagram.empty", if differs { DIFFERS } else { Tone::Muted }),
-    }
+        None => absent("data-sync.diagram.empty", tone),
+    };
+    tile.key(entry_key(id, index))
 }
 
 /// Describes a corrupt or discarded entry, if there is one.

@@ -1,6 +1,6 @@
 //! What a replica sends without a Merkle tree: its whole table, or its latest changes.
 
-use super::{entry_key, entry_tile, stored};
+use super::{DIFFERS, entry_tile, stored};
 use crate::blocks::why::{nodes, number};
 use crate::convergence::crdt::tile_list;
 use crate::convergence::data_sync::table::Table;
@@ -27,7 +27,7 @@ pub(super) fn entries(world: &World<DataSync>, id: ProcessId, table: &Table, dif
             }
             Some(_) | None => Text::key("data-sync.diagram.entry").with("entry", number(*index)),
         };
-        (entry_key(id, *index), entry_tile(table, *index, differing.contains(index)).tag(tag))
+        entry_tile(id, table, *index, differing.contains(index).then_some(DIFFERS)).tag(tag)
     };
     tile_list(differing.iter().chain(equal).collect::<Vec<_>>().into_iter().map(keyed), "data-sync.diagram.empty")
 }

@@ -18,8 +18,8 @@ use crate::blocks::control_nodes::servers;
 use crate::blocks::labels::{named_list, named_text};
 use crate::blocks::overlay_diagram::{Traffic, in_flight};
 use crate::blocks::why::{alive, node_text, number};
-use consistory_kernel::{ChoiceEnum, NodeSet, ProcessId, Violation, World};
-use consistory_scene::diagram::{Alert, Block, CardDetail, Chip, Diagram, Label, Payload, Table, Tile};
+use consistory_kernel::{ChoiceEnum, MessageId, NodeSet, ProcessId, Violation, World};
+use consistory_scene::diagram::{Alert, Block, CardDetail, Chip, Diagram, Label, Table};
 use consistory_scene::{Arg, Text, Tone};
 
 /// With more servers than this, the cards are placed below the figure.
@@ -155,8 +155,8 @@ impl State<'_> {
             .then(|| Label::new(count_badge("placement.diagram.sample", shown).with("keys", number(keys))).into())
     }
 
-    /// Returns the keys in flight, in the colour of the server that receives them.
-    fn payloads(&self) -> impl Iterator<Item = Payload> {
+    /// Returns the keys in flight, in the colour of the server that still stores them.
+    fn payloads(&self) -> impl Iterator<Item = (MessageId, Vec<Chip>)> {
         in_flight(self.world).filter_map(|(flight, message)| {
             let (Message::Keys(keys) | Message::Handoff(_, keys)) = message else { return None };
             let texts = if keys.len() > NAMED_KEYS_MAX {
@@ -164,7 +164,7 @@ impl State<'_> {
             } else {
                 keys.iter().map(|key| Text::plain(self.key_name(*key))).collect()
             };
-            Some(Payload::new(flight.id, texts.into_iter().map(|text| Tile::new(text, tone(flight.to)))))
+            Some((flight.id, texts.into_iter().map(|text| Chip::new(text).tone(tone(flight.from)).solid()).collect()))
         })
     }
 

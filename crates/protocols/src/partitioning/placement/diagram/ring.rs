@@ -109,13 +109,7 @@ fn add_servers(state: &State<'_>, ring: &mut Ring) {
     let firsts = config.ring(&all, 1).points;
     for &(position, id) in &firsts {
         let peer = Peer::new(id).filled(if state.is_member(id) { tone(id) } else { Tone::Neutral });
-        ring.peer(
-            position,
-            match config.shown_position(position) {
-                Some(shown) => peer.number(shown),
-                None => peer,
-            },
-        );
+        ring.peer(position, if let Some(shown) = config.shown_position(position) { peer.number(shown) } else { peer });
         if config.keys > KEYS_MAX && state.is_member(id) {
             ring.tag(id, Chip::new(count_badge("placement.diagram.keys", state.loads[id.index()])).tone(tone(id)));
         }

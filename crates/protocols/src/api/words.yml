@@ -84,6 +84,7 @@ diagram.arrived: { en: "received: %{message}", zh: "已收到：%{message}" }
 diagram.lost: { en: "lost: %{message}", zh: "已丢失：%{message}" }
 diagram.store.key: { en: "key", zh: "键" }
 diagram.store.version: { en: "version", zh: "版本" }
+diagram.quorum.replies: { en: "replies: %{count} of %{needed}", zh: "响应：%{count}/%{needed}" }
 diagram.quorum.write: { en: "write quorum", zh: "写法定人数" }
 diagram.quorum.read: { en: "read quorum", zh: "读法定人数" }
 diagram.quorum.so_far: { en: "%{quorum}: %{count} of %{needed}", zh: "%{quorum}：%{count}/%{needed}" }

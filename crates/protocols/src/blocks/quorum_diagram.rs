@@ -8,7 +8,7 @@ use crate::api::spec::Spec;
 use crate::blocks::kv::Key;
 use crate::blocks::why::{names, node_text, number};
 use consistory_kernel::{Body, Fact, MessageId, NodeSet, ProcessId, Protocol, StepId, StepKind, World};
-use consistory_scene::diagram::{Bracket, CardDetail, Chip, Coordinator, Diagram, Overlap, Replicas};
+use consistory_scene::diagram::{Bracket, CardDetail, Chip, Coordinator, Diagram, Replicas};
 use consistory_scene::{Arg, Message, Text, Tone};
 
 /// The greatest number of operations that are shown at once.
@@ -102,69 +102,31 @@ pub(crate) fn bracket(members: NodeSet, needed: usize, name: Text, tone: Tone) -
 }
 
 /// Names the nodes that two complete quorums share.
-pub(crate) fn overlap<P: Spec>(world: &World<P>, shared: NodeSet) -> Overlap {
-    Overlap::new(shared_text(world, shared), if shared.is_empty() { Tone::Bad } else { Tone::Good })
-}
-
-/// Says which nodes are in both of two sets.
-pub(crate) fn shared_text<P: Spec>(world: &World<P>, shared: NodeSet) -> Text {
+pub(crate) fn overlap<P: Spec>(world: &World<P>, shared: NodeSet) -> Chip {
     let text = match shared.count() {
         0 => Text::key("diagram.quorum.disjoint"),
         1 => Text::key("diagram.quorum.one_shared"),
         2 => Text::key("diagram.quorum.two_shared"),
         count => Text::key("diagram.quorum.many_shared").with("count", number(count)),
     };
-    text.with("nodes", names(world, &shared.to_vec()))
+    let tone = if shared.is_empty() { Tone::Bad } else { Tone::Good };
+    Chip::from(text.with("nodes", names(world, &shared.to_vec()))).tone(tone).strong()
 }
 
 /// Returns the value that a node stores, with its key if there is room.
 pub(crate) fn value(key: Key, value: &str, tone: Tone) -> Chip {
-    let full = format!("{key} = {value}");
-    Chip::plain(&full).or_shorter(Text::plain(value)).tone(tone).solid().mentioned_as(full)
+    let full = Text::plain(format!("{key} = {value}"));
+    Chip::new(full.clone()).tone(tone).or_shorter(Text::plain(value)).named(full).solid()
 }
 
-/// Returns the seat of a node whose response has no value to show.
-pub(crate) fn acknowledgement(id: ProcessId, tone: Tone) -> Chip {
-    Chip::plain("✓").tone(tone).solid().title(Text::key("plain").with("text", Arg::Process(id)))
+/// Returns the place of a value that a node does not have.
+pub(crate) fn no_value(text: Text) -> Chip {
+    Chip::new(text).tone(Tone::Muted).or_shorter(Text::plain("–")).bare()
 }
 
-/// Returns the title of the read that a note is about.
-pub(crate) fn reads(note: &PastNote<'_>, key: Key) -> Text {
-    node_text("diagram.quorum.reads", note.actor()).with("key", Arg::Plain(key.to_string()))
-}
-
-/// Where to find what a node held at an earlier step.
-pub(crate) enum Held<'a> {
-    /// On its disk.
-    Still,
-    /// In this note.
-    Noted(PastNote<'a>),
-    /// It is no longer known.
-    Unknown,
-}
-
-impl<'a> Held<'a> {
-    /// Looks for the notes around a step with which its node changed its state. A crash may also have changed that.
-    pub(crate) fn at<P: Protocol>(
-        cx: &DiagramContext<'a, P>,
-        then: PastStep<'a>,
-        is_change: &dyn Fn(&PastNote<'_>) -> bool,
-    ) -> Self {
-        let node = then.record.actor;
-        let change = |step: PastStep<'a>| step.notes().rfind(|note| is_change(note));
-        let may_change = |step: &PastStep<'a>| {
-            step.record.actor == node && (step.record.kind == StepKind::Boot || change(*step).is_some())
-        };
-        let mut later = cx.steps().take_while(|step| step.id > then.id);
-        if cx.world.node(node).is_some() && !later.any(|step| may_change(&step)) {
-            return Self::Still;
-        }
-        cx.steps()
-            .skip_while(|step| step.id > then.id)
-            .find(may_change)
-            .and_then(change)
-            .map_or(Self::Unknown, Self::Noted)
-    }
+/// Says that a node reads a key, or has read a value.
+pub(crate) fn reads(node: ProcessId, what: impl core::fmt::Display) -> Text {
+    node_text("diagram.quorum.reads", node).with("key", Arg::Plain(what.to_string()))
 }
 
 /// Wraps a text as the argument of another.
@@ -194,7 +156,7 @@ pub(crate) struct Phase<'a> {
     pub(crate) start: PastNote<'a>,
     /// The nodes whose responses arrived before the phase ended.
     pub(crate) members: NodeSet,
-    /// The steps in which they responded, in the order of the nodes.
+    /// The steps in which they responded.
     pub(crate) responses: Vec<PastStep<'a>>,
     /// The note that ended the phase.
     pub(crate) end: Option<PastNote<'a>>,
@@ -228,8 +190,12 @@ impl<'a> Phase<'a> {
             }
             phase.end = end_in(step);
         }
-        phase.responses.sort_by_key(|response| response.record.actor);
         phase
+    }
+
+    /// Counts the responses so far.
+    pub(crate) fn progress(&self, needed: usize) -> Text {
+        Text::key("diagram.quorum.replies").with("count", number(self.members.count())).with("needed", number(needed))
     }
 
     /// Returns the client of the operation, until the phase ends.

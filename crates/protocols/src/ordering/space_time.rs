@@ -31,9 +31,9 @@ impl<E> TraceEvent<E> {
         event_key((self.node.index(), self.row))
     }
 
-    /// Returns the event as a dot on its lane.
-    pub(super) fn drawn(&self, tone: Tone) -> LaneEvent {
-        LaneEvent::new(self.key(), (self.node.index(), self.row), tone)
+    /// Returns the event as a chip on its lane.
+    pub(super) fn drawn(&self, chip: Chip) -> LaneEvent {
+        LaneEvent::new(self.key(), (self.node.index(), self.row), chip)
     }
 }
 
@@ -247,9 +247,8 @@ impl<E, M: Copy + PartialEq> Trace<E, M> {
         }
         for (point, is_up) in &self.outages {
             let tone = if *is_up { Tone::Muted } else { Tone::Bad };
-            lanes.event(
-                LaneEvent::new(event_key(*point), *point, tone).text(Text::key(outage_words[usize::from(*is_up)])),
-            );
+            let chip = Chip::new(Text::key(outage_words[usize::from(*is_up)])).tone(tone);
+            lanes.event(LaneEvent::new(event_key(*point), *point, chip));
         }
         lanes
     }

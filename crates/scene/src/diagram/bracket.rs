@@ -10,15 +10,26 @@ use consistory_kernel::ProcessId;
 /// The space that a bracket with its label takes beside the cards: with regular text, and with the smallest.
 pub(super) const DEPTH: f64 = 44.0;
 pub(crate) const DEPTH_MIN: f64 = 21.0;
+/// The space that a quorum takes below a row of replicas.
+pub(super) const ROW_DEPTH: f64 = 27.0;
 
 /// A bracket at the left of cards that are above each other, or else below them. Where other cards are between its members,
 /// it is dotted.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Bracket {
     pub(super) members: Vec<ProcessId>,
-    pub(super) label: Text,
-    pub(super) tone: Tone,
+    label: Text,
+    tone: Tone,
     mention: Option<Text>,
+}
+
+#[derive(Clone, Copy)]
+struct Look {
+    is_upright: bool,
+    depth: f64,
+    font: Font,
+    /// Whether the label is at the end that is nearer to an end of the line, where quorums do not overlap.
+    is_outward: bool,
 }
 
 impl Bracket {
@@ -35,10 +46,22 @@ impl Bracket {
 
     /// Draws the bracket outside of `level` others, each `depth` deep. `neighbours` are the nodes in its line, with its members.
     pub(crate) fn paint(&self, canvas: &mut Canvas<'_>, neighbours: &[ProcessId], level: usize, depth: f64) {
-        let mut cards: Vec<(ProcessId, Rect)> =
+        let cards: Vec<(ProcessId, Rect)> =
             neighbours.iter().filter_map(|id| Some((*id, canvas.find(&(*id).into())?))).collect();
+        let is_upright = cards.windows(2).all(|pair| (pair[0].1.centre.x - pair[1].1.centre.x).abs() < 1.0);
+        let font = Font::sized(if depth < DEPTH { 12.0 } else { 15.0 });
+        self.draw(canvas, cards, level, Look { is_upright, depth, font, is_outward: false });
+    }
+
+    /// Draws the bracket with a bold label below a row of cards, and below `level` others.
+    pub(super) fn paint_below(&self, canvas: &mut Canvas<'_>, cards: &[(ProcessId, Rect)], level: usize) {
+        let look = Look { is_upright: false, depth: ROW_DEPTH, font: Font::HEADING, is_outward: true };
+        self.draw(canvas, cards.to_vec(), level, look);
+    }
+
+    fn draw(&self, canvas: &mut Canvas<'_>, mut cards: Vec<(ProcessId, Rect)>, level: usize, look: Look) {
+        let Look { is_upright, depth, font, is_outward } = look;
         let Some(all) = cards.iter().map(|(_, rect)| *rect).reduce(Rect::union) else { return };
-        let is_upright = cards.iter().all(|(_, rect)| (rect.centre.x - all.centre.x).abs() < 1.0);
         let extent = |rect: &Rect| if is_upright { [rect.top(), rect.bottom()] } else { [rect.left(), rect.right()] };
         let point = |along: f64, out: f64| {
             let out = out + as_length(level) * depth;
@@ -48,7 +71,6 @@ impl Bracket {
         let runs = self.runs(&cards, extent);
         let (Some([start, _]), Some([_, end])) = (runs.first(), runs.last()) else { return };
 
-        let font = Font::sized(if depth < DEPTH { 12.0 } else { 15.0 });
         let spine = depth - font.size - if depth < DEPTH { 3.0 } else { 7.0 };
         let ink = Ink::Tone(self.tone);
         let key = format!("bracket/{level}");
@@ -58,7 +80,9 @@ impl Bracket {
         let label = canvas.translate(&self.label);
         let [first, last] = extent(&all);
         let half = font.width(&label) / 2.0;
-        let middle = f64::midpoint(*start, *end).min(last - half).max(first + half);
+        let slack = if is_outward { ((end - start) / 2.0 - half).max(0.0) } else { 0.0 };
+        let shift = if start - first > last - end + 1.0 { slack } else { -slack };
+        let middle = (f64::midpoint(*start, *end) + shift).min(last - half).max(first + half);
         let at = point(middle, depth - font.size / 2.0);
         if is_upright {
             item.write_upward(label, at, font, ink);
@@ -70,7 +94,7 @@ impl Bracket {
     }
 
     /// Returns where each run of adjacent members starts and ends, given the cards of a line in their order.
-    pub(super) fn runs(&self, cards: &[(ProcessId, Rect)], extent: impl Fn(&Rect) -> [f64; 2]) -> Vec<[f64; 2]> {
+    fn runs(&self, cards: &[(ProcessId, Rect)], extent: impl Fn(&Rect) -> [f64; 2]) -> Vec<[f64; 2]> {
         let adjacent = cards.split(|(id, _)| !self.members.contains(id));
         adjacent.filter_map(|run| Some([extent(&run.first()?.1)[0], extent(&run.last()?.1)[1]])).collect()
     }
@@ -90,7 +114,7 @@ impl Bracket {
     }
 
     /// Adds it to the text alternative, and links its words to its members.
-    pub(super) fn declare(&self, canvas: &mut Canvas<'_>) {
+    fn declare(&self, canvas: &mut Canvas<'_>) {
         let label = canvas.translate(&self.label);
         let names: Vec<String> = self.members.iter().map(|id| canvas.name_of(&(*id).into())).collect();
         canvas.describe(format!("{label}: {}", names.join(", ")));

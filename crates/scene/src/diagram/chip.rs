@@ -282,12 +282,16 @@ impl Chip {
         }
         let x = if align == Align::Start { x - half } else { x };
         item.write(text, Point { x, ..local.centre }, self.font(), align, ink);
-        if let Some(words) = &self.mention {
-            item.is_named = true;
-            let words = canvas.translate(words);
-            canvas.vocabulary.add_all(&words, self.tone, &Target::Item(item.key.clone()));
-        }
+        item.is_named = self.mention.is_some();
+        self.declare(canvas, &item.key);
         canvas.add(Layer::Content, item);
+    }
+
+    /// Links its words to the item with a key.
+    pub(super) fn declare(&self, canvas: &mut Canvas<'_>, key: &str) {
+        if let Some(words) = &self.mention {
+            canvas.vocabulary.add_all(&canvas.translate(words), self.tone, &Target::Item(key.to_owned()));
+        }
     }
 
     /// Draws the box, and returns the ink of the text.

@@ -71,7 +71,7 @@ pub use logs::{Arrangement, Boundary, Entry, EntryLabel, Log, Logs, Remark};
 pub use overlay::{Anchor, Arrow, Stroke};
 pub use overlay_network::{Leaf, Mesh, Peer, Tie, Trie};
 pub use region::Region;
-pub use replicas::{Coordinator, Overlap, Replica, Replicas};
+pub use replicas::{Coordinator, Replica, Replicas};
 pub use ring::Ring;
 pub use role::Role;
 pub use schedule::{Schedule, ScheduleLine};

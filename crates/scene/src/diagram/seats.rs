@@ -9,7 +9,7 @@ use consistory_kernel::ProcessId;
 
 /// The greatest radius of a seat, and the least that holds a name.
 const RADIUS_MAX: f64 = 17.0;
-const NAMED_RADIUS: f64 = 10.5;
+pub(super) const NAMED_RADIUS: f64 = 10.5;
 /// The gap between two seats, and between the seats and their label.
 const GAP: f64 = 4.0;
 /// The least height at which the label is below the seats, instead of beside them.
@@ -20,7 +20,7 @@ const STACKED_HEIGHT: f64 = 42.0;
 pub struct Seats {
     key: String,
     members: Vec<ProcessId>,
-    needed: usize,
+    pub(super) needed: usize,
     pub(super) tone: Tone,
     labels: Vec<Text>,
 }
@@ -81,17 +81,26 @@ impl Seats {
             seats.centre.x -= label.width / 2.0 + GAP;
             label.centre.x += seats.width / 2.0 + GAP;
         }
-        let names: Vec<String> = self.members.iter().map(|id| canvas.name_of(&(*id).into())).collect();
-        canvas.describe(format!("{}: {}", self.wording(canvas, font, f64::MAX), names.join(", ")));
-        let seat = |index: usize| {
-            let x = seats.left() + radius + as_length(index) * (2.0 * radius + GAP);
-            self.seat(index, Rect::square(Point { x, ..seats.centre }, radius), names.get(index))
-        };
-        let mut items: Vec<Item> = (0..self.needed).map(seat).collect();
+        canvas.describe(format!("{}: {}", self.wording(canvas, font, f64::MAX), self.names(canvas).join(", ")));
+        let mut items = self.circles(canvas, seats.centre, radius, GAP);
         let mut item = Item::at(&format!("{}/label", self.key), label);
         item.write(text, Point::default(), font, Align::Middle, Ink::of_text(self.tone));
         items.push(item);
         items
+    }
+
+    pub(super) fn names(&self, canvas: &Canvas<'_>) -> Vec<String> {
+        self.members.iter().map(|id| canvas.name_of(&(*id).into())).collect()
+    }
+
+    /// Returns the seats alone, in a row around a point.
+    pub(super) fn circles(&self, canvas: &Canvas<'_>, centre: Point, radius: f64, gap: f64) -> Vec<Item> {
+        let names = self.names(canvas);
+        let seat = |index: usize| {
+            let x = centre.x + (as_length(index) + 0.5 - as_length(self.needed) / 2.0) * (2.0 * radius + gap);
+            self.seat(index, Rect::square(Point { x, ..centre }, radius), names.get(index))
+        };
+        (0..self.needed).map(seat).collect()
     }
 
     fn seat(&self, index: usize, rect: Rect, name: Option<&String>) -> Item {

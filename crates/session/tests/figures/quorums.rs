@@ -20,28 +20,44 @@ fn nodes_above(figure: &Figure, key: &str) -> Vec<u16> {
 
 #[test]
 fn quorums_are_brackets_whose_overlap_is_named() {
-    for id in ["abd/majorities-overlap", "paxos/chosen-value-survives"] {
+    for (id, earlier, later) in
+        [("abd/majorities-overlap", &[1, 2, 3][..], &[3, 4, 5][..]), ("paxos/chosen-value-survives", &[1, 2], &[2, 3])]
+    {
         for viewport in [DESKTOP, PHONE] {
             let (figure, _) = step(id, 6, viewport);
-            assert_eq!(nodes_above(&figure, "quorum/0"), [1, 2, 3], "{id}");
-            assert_eq!(nodes_above(&figure, "quorum/1"), [3, 4, 5], "{id}");
-            assert_eq!(nodes_above(&figure, "overlap"), [3], "{id}");
-            assert_eq!(texts(&figure, "overlap"), ["n3 is in both"], "{id}");
+            assert_eq!(nodes_above(&figure, "bracket/0"), earlier, "{id}");
+            assert_eq!(nodes_above(&figure, "bracket/1"), later, "{id}");
+            assert_eq!(nodes_above(&figure, "overlap"), later[..1], "{id}");
+            assert_eq!(texts(&figure, "overlap"), [format!("n{} is in both", later[0])], "{id}");
         }
     }
     assert_eq!(texts(&step("abd/small-quorum", 3, PHONE).0, "overlap"), ["no node is in both"]);
 }
 
 #[test]
-fn a_read_keeps_the_replies_that_the_replicas_have_since_replaced() {
-    assert_eq!(texts(&step("abd/majorities-overlap", 7, PHONE).0, "coordinator/3/seat"), ["7", "8", "8", "→", "7"]);
-    assert_eq!(texts(&step("quorum-store/stale-read", 2, PHONE).0, "coordinator/4/seat"), ["1", "→", "1"]);
+fn a_read_shows_what_decided_its_value() {
+    assert_eq!(
+        texts(&step("abd/majorities-overlap", 7, PHONE).0, "coordinator/3"),
+        ["n4 reads 7", "highest tag: (2, n2)"]
+    );
+    assert_eq!(
+        texts(&step("quorum-store/quorums-overlap", 6, PHONE).0, "coordinator/2"),
+        ["n3 reads 7", "newest: 50.0 ms"]
+    );
+}
+
+#[test]
+fn a_preference_list_is_marked_if_it_leaves_out_nodes() {
+    let (figure, _) = step("quorum-store/stand-ins", 2, PHONE);
+    assert_eq!(texts(&figure, "bracket/"), ["preference list", "sloppy quorum (W = 2)"]);
+    assert_eq!(nodes_above(&figure, "bracket/0"), [1, 2, 3]);
+    assert_eq!(texts(&step("quorum-store/quorums-overlap", 3, PHONE).0, "bracket/"), ["write quorum (W = 2)"]);
 }
 
 #[test]
 fn a_ballot_shows_the_reported_value_and_the_one_that_it_replaces() {
     let (figure, _) = step("paxos/chosen-value-survives", 6, PHONE);
-    assert_eq!(texts(&figure, "coordinator/3/"), ["ballot 2.n4", "7", "–", "–", "→", "7", "8"]);
+    assert_eq!(texts(&figure, "coordinator/2"), ["n3 proposes 7", "in 2.n3, instead of 8"]);
 }
 
 #[test]
@@ -70,10 +86,8 @@ fn no_partition_line_separates_an_operation_from_its_node() {
 }
 
 #[test]
-fn a_card_lists_the_votes_that_have_arrived_or_are_in_flight() {
-    let (figure, _) = step("majority-vote/deciding-vote", 2, DESKTOP);
-    assert_eq!(texts(&figure, "replica/2/"), ["undecided", "tally", "n1: 7", "n2", "–"]);
-    let cells = figure.items().filter(|item| item.key.starts_with("replica/2/"));
-    let dashed = cells.filter(|item| item.shapes.iter().any(|shape| shape.dashes.is_some()));
-    assert_eq!(dashed.map(|item| &*item.texts[0].text).collect::<Vec<_>>(), ["n1: 7"]);
+fn a_card_counts_only_the_votes_that_have_arrived() {
+    let tally = |number| texts(&step("majority-vote/deciding-vote", number, DESKTOP).0, "seats/2/");
+    assert_eq!(tally(2), ["0 of 2 for 7", "n3", "1 of 2 for 8"]);
+    assert_eq!(tally(3), ["n1", "1 of 2 for 7", "n3", "1 of 2 for 8"]);
 }

@@ -17,7 +17,7 @@ fn the_causal_past_leaves_out_concurrent_events() {
     let past = item(&figure, "lanes/cut").bounds;
     assert!(past.encloses(item(&figure, "event/0/1").bounds));
     assert!(past.gap(item(&figure, "event/2/2").bounds) > 0.0);
-    assert_eq!(texts(&figure, "event/2/2"), ["e:", "2", "[0 0 2]", "concurrent with f"]);
+    assert_eq!(texts(&figure, "event/2/2"), ["e: 2", "[0 0 2]", "concurrent with f"]);
 }
 
 #[test]
@@ -65,14 +65,14 @@ fn a_snapshot_shows_the_payment_that_crosses_its_cut_and_whether_its_total_is_ri
 #[test]
 fn only_matching_prepares_fill_the_seats_of_a_replica() {
     let (figure, _) = step("pbft/byzantine-agreement", 4, PHONE);
-    assert_eq!(texts(&figure, "seats/Prepare/1"), ["n2", "n4"]);
-    assert_eq!(texts(&figure, "seats/Prepare/2"), ["n3"]);
-    assert_ne!(item(&figure, "seats/Prepare/1").texts[0].ink, item(&figure, "seats/Prepare/2").texts[0].ink);
+    assert_eq!(texts(&figure, "seats/Prepare/1"), ["prepared", "n2", "n4"]);
+    assert_eq!(texts(&figure, "seats/Prepare/2"), ["1 of 2", "n3"]);
+    assert_ne!(item(&figure, "seats/Prepare/1/0").texts[0].ink, item(&figure, "seats/Prepare/2/0").texts[0].ink);
 }
 
 #[test]
 fn a_view_change_takes_the_place_of_the_first_two_phases() {
     let (figure, _) = step("pbft/view-change", 3, PHONE);
     assert_eq!(texts(&figure, "lanes/phase/"), ["view change", "new view 1", "prepare", "commit", "reply"]);
-    assert_eq!(texts(&figure, "seats/ViewChange/1"), ["n2", "n3", "n4"]);
+    assert_eq!(texts(&figure, "seats/ViewChange/1"), ["3 of 3", "n2", "n3", "n4"]);
 }

@@ -1,4 +1,4 @@
-//! The diagram of majority vote: the matrix of who has whose vote, and the voters of the two leading values.
+//! The diagram of majority vote: each process's vote and tally, and the majority.
 
 use super::node::majority;
 use super::view::tone;
@@ -8,34 +8,29 @@ use crate::api::message_style::StyledMessage;
 use crate::blocks::labels::named;
 use crate::blocks::quorum_diagram;
 use crate::blocks::why::{alive, names, node_text, nodes, number};
-use consistory_kernel::{Body, Fate, Map, NodeSet, ProcessId, Violation, World};
-use consistory_scene::diagram::{Alert, CardDetail, Chip, Diagram, Label, Overlap, Replica, Replicas};
+use consistory_kernel::{Map, NodeSet, ProcessId, Violation, World};
+use consistory_scene::diagram::{Alert, Block, Bracket, CardDetail, Chip, Diagram, Replica, Replicas, Seats};
 use consistory_scene::{Arg, Text, Tone};
 use core::cmp::Reverse;
 
-/// With more processes than this, a card counts the votes instead of listing them.
-const LISTED_MAX: u16 = 7;
-/// The number of values that it then counts.
-const COUNTED_MAX: usize = 2;
+/// More processes than this wrap on a phone, so each tally is one line of text.
+const ROW_MAX: u16 = 7;
 
 pub(super) fn diagram(cx: &DiagramContext<'_, MajorityVote>) -> Diagram {
     let world = cx.world;
     let needed = majority(world.node_count());
+    // The tallies are those of the values that lead in the end, so that they stay in place.
+    let last = ranking(cx.end());
+    let values = [0, 1].map(|index| last.get(index).map(|(value, _)| *value));
     let ranking = ranking(world);
-    // Ordered by value, the two brackets do not swap when the lead changes.
-    let mut leading: Vec<_> = ranking.iter().take(2).collect();
-    leading.sort_unstable();
-    let mut quorums = leading.into_iter().map(|&(value, members)| {
-        let is_reached = members.count() >= needed;
-        let label =
-            Text::key(if is_reached { "majority-vote.diagram.majority" } else { "majority-vote.diagram.votes" });
-        quorum_diagram::bracket(members, needed.into(), label.with("value", Arg::Number(value)), tone(value))
+    let mut quorums = ranking.iter().filter(|(_, members)| members.count() >= needed).map(|&(value, members)| {
+        Bracket::new(members.nodes(), value_text("majority-vote.diagram.majority", value), tone(value))
     });
     let twice = if let [(_, one), (_, other), ..] = ranking[..] { one & other } else { NodeSet::EMPTY };
-    let row = Replicas::new(nodes(world).map(|id| process(world, id)))
+    let row = Replicas::new(nodes(world).map(|id| process(world, id, values)))
         .quorums(quorums.next(), quorums.next())
-        .overlap((!twice.is_empty()).then(|| Overlap::new(quorum_diagram::shared_text(world, twice), Tone::Bad)));
-    // One broadcast has arrows at a time. The cards show all votes that are in flight.
+        .overlap((!twice.is_empty()).then(|| quorum_diagram::overlap(world, twice).tone(Tone::Bad)));
+    // One broadcast has arrows at a time.
     let sender = quorum_diagram::messages(cx).max_by_key(|sent| sent.id).map(|sent| sent.from);
     let others = quorum_diagram::messages(cx).filter(|sent| Some(sent.from) != sender);
     let (sentence, tone) = note(world, &ranking);
@@ -64,66 +59,39 @@ fn value_text(key: &'static str, value: i64) -> Text {
     Text::key(key).with("value", Arg::Number(value))
 }
 
-/// Returns a process's card: its decision, the votes that it has received, and its own after any that it has forgotten.
-fn process(world: &World<MajorityVote>, id: ProcessId) -> Replica {
-    let chip = |value| {
-        let text = value_text("majority-vote.diagram.voted", value);
-        Chip::new(text).or_shorter(Text::plain(value.to_string())).tone(tone(value))
-    };
+/// Returns a process's card: its vote or its decision, and its tally for each of the leading values.
+fn process(world: &World<MajorityVote>, id: ProcessId, values: [Option<i64>; 2]) -> Replica {
+    let chip =
+        |key, value| Chip::new(value_text(key, value)).tone(tone(value)).or_shorter(Text::plain(value.to_string()));
     let own = vote(world, id);
-    let forgotten =
-        world.monitor().first_vote(id).filter(|first| Some(*first) != own).map(|first| chip(first).struck());
-    let decided = world.node(id).and_then(|node| node.decision).map(|decision| decision.value);
-    let own = match own {
-        Some(value) if decided.is_some() => chip(value).pale(),
-        Some(value) => chip(value).solid(),
-        None => Chip::plain("–").faint(),
+    let forgotten = world.monitor().first_vote(id).filter(|first| Some(*first) != own);
+    let forgotten = forgotten.map(|first| Chip::plain(first).tone(tone(first)).struck());
+    let current = match (world.node(id).and_then(|node| node.decision), own) {
+        (Some(decision), Some(value)) => chip("majority-vote.diagram.decided", decision.value)
+            .tag(value_text("majority-vote.diagram.had_voted", value))
+            .solid(),
+        (None, Some(value)) => chip("majority-vote.diagram.voted", value).dashed(),
+        (_, None) => quorum_diagram::no_value(Text::key("majority-vote.diagram.no_vote")),
     };
-    Replica::new(id)
-        .values([decision_chip(decided)])
-        .text(Label::new(Text::key("majority-vote.diagram.tally")).or_shorter(Text::plain("")))
-        .cells(tally(world, id))
-        .values(forgotten.into_iter().chain([own]))
+    let lines = if world.node_count() <= ROW_MAX { 2 } else { 1 };
+    let [first, second] = values.map(|value| tally(world, id, value).unwrap_or(Block::space(0, 0).height(lines)));
+    Replica::new(id).values(forgotten.into_iter().chain([current])).line(first).line(second)
 }
 
-fn decision_chip(decided: Option<i64>) -> Chip {
-    let Some(value) = decided else {
-        return Chip::new(Text::key("majority-vote.diagram.undecided")).or_shorter(Text::plain("?")).faint();
-    };
-    let chip = Chip::new(value_text("majority-vote.diagram.decided", value));
-    chip.or_shorter(Text::plain(format!("✓ {value}"))).tone(tone(value)).solid()
-}
-
-/// Returns a cell for each other voter, or in a large cluster for each leading value.
-fn tally(world: &World<MajorityVote>, id: ProcessId) -> Vec<Chip> {
-    if world.node_count() <= LISTED_MAX {
-        return nodes(world).filter(|voter| *voter != id).map(|voter| received(world, id, voter)).collect();
+/// Returns the votes for a value that a running process has received.
+fn tally(world: &World<MajorityVote>, id: ProcessId, value: Option<i64>) -> Option<Block> {
+    let value = value?;
+    let voters = world.node(id)?.votes.iter().filter(|(_, vote)| vote.value == value).map(|(voter, _)| *voter);
+    let needed = majority(world.node_count());
+    let [full, brief] =
+        ["majority-vote.diagram.tally", "majority-vote.diagram.brief"].map(|key| value_text(key, value));
+    if world.node_count() > ROW_MAX {
+        let count = number(voters.take(needed.into()).count());
+        let chip = Chip::from(brief.with("count", count).with("needed", number(needed))).tone(tone(value));
+        return Some(Block::of(chip).height(1));
     }
-    let mut tally: Vec<_> = world.node(id).into_iter().flat_map(super::node::Node::tally).collect();
-    tally.sort_by_key(|(_, count)| Reverse(*count));
-    let counts = tally.into_iter().map(|(value, count)| {
-        let text = value_text("majority-vote.diagram.brief", value).with("count", number(count));
-        Chip::new(text).or_shorter(Text::plain(format!("×{count}"))).tone(tone(value)).pale()
-    });
-    counts.chain(core::iter::repeat(Chip::plain("").faint())).take(COUNTED_MAX).collect()
-}
-
-/// Returns the cell of a voter on a process's card: filled once the vote has arrived, and dashed while it is in flight.
-fn received(world: &World<MajorityVote>, id: ProcessId, voter: ProcessId) -> Chip {
-    let chip = |value| {
-        let text = value_text("majority-vote.diagram.cell", value).with("node", Arg::Process(voter));
-        Chip::new(text).or_shorter(Text::plain(value.to_string())).tone(tone(value))
-    };
-    let missing = Chip::from(voter).faint();
-    let Some(node) = world.node(id) else { return missing };
-    if let Some(vote) = node.votes.get(&voter) {
-        return chip(vote.value).pale();
-    }
-    let coming = world
-        .flights()
-        .find(|flight| flight.from == voter && flight.to == id && !matches!(flight.fate, Fate::Doomed { .. }));
-    let Some(Body::Peer { message, .. }) = coming.map(|flight| &flight.body) else { return missing };
-    chip(message.get::<Message>().vote().value).dashed().title(Text::key("majority-vote.diagram.in_flight"))
+    let seats = Seats::new(format!("seats/{}/{value}", id.0), voters, needed.into(), tone(value));
+    Some(Block::of(seats.label(full).label(brief)).height(2))
 }
 
 /// Says which value must be decided, or why none can be.

@@ -9,13 +9,11 @@ majority-vote.vote: { en: "vote for %{value}", zh: "投给 %{value}" }
 majority-vote.timer.remind: { en: "Retransmission", zh: "重传" }
 
 # The diagram
+majority-vote.diagram.had_voted: { en: "voted %{value}", zh: "曾投给 %{value}" }
+majority-vote.diagram.no_vote: { en: "no vote", zh: "未投票" }
 majority-vote.diagram.voted: { en: "votes %{value}", zh: "投给 %{value}" }
-majority-vote.diagram.tally: { en: "tally", zh: "计票" }
-majority-vote.diagram.cell: { en: "%{node}: %{value}", zh: "%{node}：%{value}" }
-majority-vote.diagram.in_flight: { en: "in flight", zh: "传输中" }
+majority-vote.diagram.tally: { en: "%{count} of %{needed} for %{value}", zh: "值 %{value}：%{count}/%{needed} 票" }
 majority-vote.diagram.decided: { en: "decided %{value}", zh: "已决定 %{value}" }
-majority-vote.diagram.undecided: { en: "undecided", zh: "未决定" }
-majority-vote.diagram.votes: { en: "votes for %{value}", zh: "投给 %{value} 的票" }
 majority-vote.diagram.majority: { en: "majority for %{value}", zh: "%{value} 的多数派" }
 majority-vote.diagram.idle: { en: "Each process votes once, for the first value it receives. A value needs %{quorum} of the %{total} votes.", zh: "每个进程只投一次票，投给最先收到的值。一个值需要 %{total} 票中的 %{quorum} 票。" }
 majority-vote.diagram.open: { en: "No value has %{quorum} votes yet. The processes that have not voted can still make a majority.", zh: "还没有值得到 %{quorum} 票。尚未投票的进程仍可能凑成多数派。" }
@@ -26,7 +24,7 @@ majority-vote.diagram.disagree: { en: "%{node} decided %{value}, but %{other} de
 majority-vote.diagram.changed: { en: "%{node} decided %{value} and then %{second}.", zh: "%{node} 先决定了 %{value}，又决定了 %{second}。" }
 majority-vote.diagram.voted_twice: { en: "%{node} voted for %{value} and then for %{second}, so it counts for both.", zh: "%{node} 先投给 %{value}，又投给 %{second}，两边都计入了它的票。" }
 majority-vote.diagram.invented: { en: "%{node} decided %{value}, which no client proposed.", zh: "%{node} 决定了 %{value}，但没有客户端提议过它。" }
-majority-vote.diagram.brief: { en: "%{count} for %{value}", zh: "%{value}：%{count} 票" }
+majority-vote.diagram.brief: { en: "%{count}/%{needed} for %{value}", zh: "%{value}：%{count}/%{needed}" }
 
 # Message descriptions
 majority-vote.says.vote: { en: "Announces the sender's vote.", zh: "通告发送方的投票。" }
@@ -111,8 +109,8 @@ majority-vote.decides.say.heard:
   en: "The other processes receive n1's vote. It carries the first value they have seen, so they vote for it too."
   zh: "其他进程收到 n1 的投票。这是它们收到的第一个值，因此也投给它。"
 majority-vote.decides.say.decided:
-  en: "Each process has at least three of five votes for 7 and decides 7. No other value can win, because majorities intersect and no process votes twice."
-  zh: "每个进程都收到了五票中至少三张投给 7 的票，于是决定为 7。多数派必然相交且每个进程只投一票，因此其他值不可能胜出。"
+  en: "Each process has at least %{needed} of %{total} votes for 7 and decides 7. No other value can win, because majorities intersect and no process votes twice."
+  zh: "每个进程都收到了 %{total} 票中至少 %{needed} 张投给 7 的票，于是决定为 7。多数派必然相交且每个进程只投一票，因此其他值不可能胜出。"
 
 # Scenario: a split vote
 majority-vote.split-vote.title: { en: "Split vote", zh: "选票瓜分" }
@@ -195,8 +193,8 @@ majority-vote.adversary.hint:
   en: "A process cannot distinguish a delayed vote from a crashed voter. Which process could act on a suspected crash, and what would it risk?"
   zh: "进程无法区分投票被延迟和投票者已崩溃。哪个进程可以在怀疑对方崩溃时采取行动？有什么风险？"
 majority-vote.adversary.say.begins:
-  en: "Five processes vote on two values, so one value will get a majority. The adversary may delay messages but not drop them."
-  zh: "五个进程对两个值投票，因此必有一个值获得多数票。敌手可以延迟消息，但不能丢弃消息。"
+  en: "The processes vote on two values. The adversary may delay messages but not drop them."
+  zh: "各进程对两个值投票。敌手可以延迟消息，但不能丢弃消息。"
 majority-vote.adversary.say.delays:
   en: "Every process has voted, but each lacks one deciding vote, which the adversary keeps delaying. No process can tell whether that vote is late or lost."
   zh: "所有进程都已投票，但各缺一张关键票，而敌手一再延迟这张票。进程无法判断它是迟到还是丢失。"
@@ -222,9 +220,9 @@ majority-vote.plurality.say.differ:
 majority-vote.deciding-vote.title: { en: "The deciding vote", zh: "决定性的一票" }
 majority-vote.deciding-vote.summary: { en: "Two values get one vote each, and both voters must wait for the third vote.", zh: "两个值各得一票，两个投票者都必须等待第三票。" }
 majority-vote.deciding-vote.hint: { en: "Go back and crash n2 again before it votes. Can the other two ever decide?", zh: "回到 n2 投票之前，让它再次崩溃。其余两个进程还能做出决定吗？" }
-majority-vote.deciding-vote.say.first: { en: "Three processes must agree on one value. c1 proposes 7 to n1, while c2 proposes 8 to n3.", zh: "三个进程必须就一个值达成一致。c1 向 n1 提议 7，同时 c2 向 n3 提议 8。" }
-majority-vote.deciding-vote.say.second: { en: "Each process votes for the first value that it hears of. n1 votes for 7 and tells n2 and n3, but n2 is down.", zh: "每个进程都投票给最先收到的值。n1 投给 7，并告知 n2 和 n3，但 n2 已停机。" }
-majority-vote.deciding-vote.say.tie: { en: "n3 hears of 8 first, so each value has one of the two votes that it needs. If n1 or n3 could vote again, both values could win.", zh: "n3 先收到 8，于是两个值各得一票，而获胜需要两票。如果 n1 或 n3 可以再投一次，两个值就都可能获胜。" }
+majority-vote.deciding-vote.say.first: { en: "The processes must agree on one value. c1 proposes 7 to n1, while c2 proposes 8 to n3; n2 is down.", zh: "各进程必须就一个值达成一致。c1 向 n1 提议 7，同时 c2 向 n3 提议 8；n2 已停机。" }
+majority-vote.deciding-vote.say.second: { en: "Each process votes for the first value that it hears of, and tells the others. n1 votes for 7, and n3 for 8.", zh: "每个进程都投票给最先收到的值，并告知其他进程。n1 投给 7，n3 投给 8。" }
+majority-vote.deciding-vote.say.tie: { en: "n1 and n3 now count one for each value, which is no majority. If either could change its mind, both values could win.", zh: "n1 和 n3 都数到两个值各得一票，均未过半。如果它们可以改投，两个值就都可能获胜。" }
 majority-vote.deciding-vote.say.resent: { en: "Only n2 can break the tie. It restarts, and n1 resends its own vote in a Reminder.", zh: "只有 n2 能打破平局。它重启后，n1 用 Reminder 重发自己的选票。" }
 majority-vote.deciding-vote.say.deciding: { en: "n2 hears of 7 first, so its vote makes a majority for 7. It decides 7, and sends its vote to n1 and n3.", zh: "n2 先收到 7，它的一票构成了 7 的多数派。它决定 7，并把选票发给 n1 和 n3。" }
 majority-vote.deciding-vote.say.decided: { en: "n1 and n3 now count two votes for 7 and decide it, although n3 voted for 8. Try it: go back, and crash n2 again before it votes.", zh: "n1 和 n3 都数到两张 7 的选票并决定 7，尽管 n3 投的是 8。试一试：回到 n2 投票之前，让它再次崩溃。" }

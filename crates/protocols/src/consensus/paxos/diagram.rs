@@ -4,7 +4,7 @@ use super::message::{Ballot, Message, Vote};
 use super::node::Durable;
 use super::proposer::Phase as ProposerPhase;
 use super::roles::{Quorums, Roles};
-use super::view::{badge, ballot_text, tone, vote_text};
+use super::view::{badge, ballot_text, tone};
 use super::{Learning, Paxos, properties};
 use crate::api::diagram::{DiagramContext, PastNote, PastStep};
 use crate::api::message_style::StyledMessage;
@@ -15,7 +15,7 @@ use crate::blocks::store_rows;
 use crate::blocks::why::{alive, names, node_text, nodes, number};
 use crate::consensus::single_value::Proposal;
 use consistory_kernel::{NodeSet, Payload, ProcessId, Violation, World};
-use consistory_scene::diagram::{Alert, Bracket, Chip, Coordinator, Diagram, Entry, Label, Replica, Replicas};
+use consistory_scene::diagram::{Alert, Block, Bracket, Chip, Coordinator, Diagram, Entry, Label, Replica, Replicas};
 use consistory_scene::{Arg, Text, Tone};
 use core::cmp::Reverse;
 
@@ -27,6 +27,9 @@ const PHASE_1: Exchange = Exchange { requests: &["Prepare"], responses: &["Promi
 const PHASE_2: Exchange = Exchange { requests: &["Accept"], responses: &["Accepted", "Nack"] };
 const BOTH: Exchange =
     Exchange { requests: &["Prepare", "Accept", "Accepted"], responses: &["Promise", "Accepted", "Nack"] };
+
+/// The width at which a promise fits into one line.
+const PROMISE_DIGITS: u16 = 11;
 
 /// Phase 1 of a ballot, as its proposer saw it.
 struct Preparation {
@@ -92,9 +95,9 @@ pub(super) fn diagram(cx: &DiagramContext<'_, Paxos>) -> Diagram {
     let current = quorum_diagram::current(cx.selected.and_then(start_of).into_iter().chain(starts()), busy);
     let ballots: Vec<Preparation> = current.into_iter().filter_map(|start| Preparation::new(cx, start)).collect();
     let operations: Vec<Operation> = if roles.are_colocated() {
-        ballots.iter().map(|ballot| operation(world, ballot, quorums)).collect()
+        ballots.iter().map(|ballot| operation(world, ballot)).collect()
     } else {
-        let last = |id| Some(operation(world, &Preparation::new(cx, start_of(id)?)?, quorums));
+        let last = |id| Some(operation(world, &Preparation::new(cx, start_of(id)?)?));
         roles.proposers().map(|id| last(id).unwrap_or_else(|| idle_proposer(world, id))).collect()
     };
     let learners = roles.learners().filter(|id| !roles.is_acceptor(*id)).map(|id| learner(world, id));
@@ -152,10 +155,6 @@ fn durable(world: &World<Paxos>, id: ProcessId) -> Option<&Durable> {
     world.node(id).map(|node| &node.durable).or_else(|| world.disk(id))
 }
 
-fn value_key(id: ProcessId) -> String {
-    format!("accepted/{}", id.0)
-}
-
 fn learned(world: &World<Paxos>, id: ProcessId) -> Option<i64> {
     Some(world.node(id)?.learner.decided?.value)
 }
@@ -166,14 +165,11 @@ fn learned_text(value: i64) -> Text {
 
 /// Returns the value on a card, or its empty place.
 fn value_chip(value: Option<i64>) -> Chip {
-    let Some(value) = value else {
-        return Chip::new(Text::key("paxos.diagram.no_value")).or_shorter(Text::key("paxos.nothing")).faint();
-    };
-    seat(value).named(Text::key("paxos.diagram.value").with("value", Arg::Number(value)))
-}
-
-fn seat(value: i64) -> Chip {
-    Chip::plain(value).tone(tone(value)).solid()
+    let Some(value) = value else { return quorum_diagram::no_value(Text::key("paxos.diagram.no_value")) };
+    Chip::plain(value)
+        .tone(tone(value))
+        .solid()
+        .named(Text::key("paxos.diagram.value").with("value", Arg::Number(value)))
 }
 
 fn acceptor(world: &World<Paxos>, id: ProcessId) -> Replica {
@@ -181,18 +177,18 @@ fn acceptor(world: &World<Paxos>, id: ProcessId) -> Replica {
     let promised = state.map(|state| state.promised).filter(|ballot| *ballot > Ballot::NONE);
     let accepted = state.and_then(|state| state.accepted);
     let highest = nodes(world).filter_map(|other| Some(durable(world, other)?.promised)).max();
-    let line = |full, short, ballot: Option<Ballot>, is_strong: bool| {
-        let text =
-            |key| ballot.map_or_else(|| Text::plain(""), |ballot| Text::key(key).with("ballot", nested(badge(ballot))));
-        let label = if is_strong { Label::heading(text(full)) } else { Label::new(text(full)) };
-        label.or_shorter(text(short))
-    };
+    let about = |key, ballot| Text::key(key).with("ballot", nested(badge(ballot)));
+    let [full, short] = ["paxos.diagram.promised", "paxos.diagram.at_least"]
+        .map(|key| promised.map_or_else(|| Text::plain(""), |ballot| about(key, ballot)));
+    let promise = Block::of(
+        Label::heading(full).tone(if promised == highest { Tone::Neutral } else { Tone::Muted }).or_shorter(short),
+    );
+    let ballot = accepted.map_or(Text::plain(""), |vote| about("paxos.diagram.in_ballot", vote.ballot));
     let wordings = |value| [learned_text(value), Text::plain(format!("✓ {value}"))];
     Replica::new(id)
         .badge(learned(world, id).into_iter().flat_map(wordings), Tone::Good)
-        .text(line("paxos.diagram.promised", "paxos.diagram.at_least", promised, promised == highest))
-        .values([value_chip(accepted.map(|vote| vote.value.value)).key(value_key(id))])
-        .text(line("paxos.diagram.accepted", "paxos.diagram.in_ballot", accepted.map(|vote| vote.ballot), false))
+        .line(Block::either(promise.clone().width(PROMISE_DIGITS), promise.clone().height(2).or_abridged(promise)))
+        .values([value_chip(accepted.map(|vote| vote.value.value)).tag(ballot)])
 }
 
 /// Returns the only entry of a node's row: the value that it has learned, or else dashed the one that it has accepted.
@@ -203,38 +199,38 @@ fn entry(world: &World<Paxos>, id: ProcessId) -> Option<Entry> {
 }
 
 fn learner(world: &World<Paxos>, id: ProcessId) -> Replica {
-    Replica::new(id).text(Label::new(Text::key("paxos.role.learner"))).values([value_chip(learned(world, id))])
+    Replica::new(id)
+        .line(Label::new(Text::key("paxos.role.learner")).or_shorter(Text::plain("")))
+        .values([value_chip(learned(world, id))])
 }
 
 /// Returns a dedicated proposer that has no ballot.
 fn idle_proposer(world: &World<Paxos>, node: ProcessId) -> Operation {
-    let figure = match learned(world, node) {
-        Some(value) => Coordinator::new(node, learned_text(value), Tone::Good),
-        None => Coordinator::new(node, Text::key("paxos.role.proposer"), Tone::Muted),
+    let chip = match learned(world, node) {
+        Some(value) => Chip::new(learned_text(value)).tone(Tone::Good),
+        None => Chip::new(Text::key("paxos.role.proposer")).tone(Tone::Muted),
     };
-    Operation { node, figure, phase: PHASE_2 }
+    Operation { node, figure: Coordinator::new(node, chip, None), phase: PHASE_2 }
 }
 
-/// Shows what the promises of a ballot reported, and the value that follows. The acceptors may have moved on since.
-fn operation(world: &World<Paxos>, preparation: &Preparation, quorums: Quorums) -> Operation {
+/// Shows the value that a proposer wants, and after phase 1 the one that it proposes.
+fn operation(world: &World<Paxos>, preparation: &Preparation) -> Operation {
     let node = preparation.proposer;
-    let report = |&(id, vote): &(ProcessId, Option<Vote>)| {
-        let reported = vote.map_or_else(|| Text::key("paxos.nothing"), vote_text);
-        let chip = vote.map_or_else(|| Chip::plain("–").tinted(), |vote| seat(vote.value.value));
-        (id, chip.title(node_text("paxos.diagram.report", id).with("vote", nested(reported))))
-    };
-    let figure = if let Some(ProposerPhase::Preempted { .. }) = preparation.phase(world) {
-        Coordinator::new(node, preparation.text("paxos.diagram.rejected"), Tone::Bad)
-    } else {
-        Coordinator::new(node, ballot_text(preparation.ballot), Tone::Neutral)
-    };
     let own = world.node(node).and_then(|state| state.proposer.own);
-    let dropped = own.filter(|own| preparation.proposed.is_some_and(|value| value != own.value));
-    let dropped = dropped.map(|own| seat(own.value).struck().title(Text::key("paxos.field.own")));
-    let figure = figure
-        .seats(preparation.promises.iter().map(report), quorums.phase1.into())
-        .result(preparation.proposed.map(seat).into_iter().chain(dropped))
-        .client(own.map(|own| own.client));
+    let about = |key, value| preparation.text(key).with("value", Arg::Number(value));
+    let chip = |key, value| Chip::new(about(key, value)).tone(tone(value)).tag(ballot_text(preparation.ballot));
+    let chip = match (preparation.phase(world), preparation.proposed, own) {
+        (Some(ProposerPhase::Preempted { .. }), ..) => {
+            Chip::new(preparation.text("paxos.diagram.rejected")).tone(Tone::Bad)
+        }
+        (_, Some(value), Some(own)) if own.value != value => {
+            chip("paxos.diagram.proposes", value).tag(about("paxos.diagram.instead", own.value))
+        }
+        (_, Some(value), _) => chip("paxos.diagram.proposes", value),
+        (_, None, Some(own)) => chip("paxos.diagram.wants", own.value),
+        (_, None, None) => Chip::new(ballot_text(preparation.ballot)),
+    };
+    let figure = Coordinator::new(node, chip, own.map(|own| own.client));
     Operation { node, figure, phase: if preparation.proposed.is_some() { PHASE_2 } else { PHASE_1 } }
 }
 
@@ -274,7 +270,8 @@ pub(super) fn message_label(world: &World<Paxos>, message: &Message) -> Option<T
     let name = message.look().name;
     let short = |ballot: &Ballot| format!("{}.{}", ballot.round, names_of(world).name(ballot.proposer));
     Some(match message {
-        Message::Prepare { ballot } | Message::Promise { ballot, accepted: None } => named(name, short(ballot)),
+        Message::Prepare { ballot } => named(name, short(ballot)),
+        Message::Promise { accepted: None, .. } => Text::key("paxos.diagram.empty_promise"),
         Message::Promise { accepted: Some(vote), .. } => Text::key("paxos.diagram.promise")
             .with("value", Arg::Number(vote.value.value))
             .with("accepted", nested(badge(vote.ballot))),
@@ -303,7 +300,7 @@ pub(super) fn violation(world: &World<Paxos>, violation: &Violation) -> Option<A
         let proposal = |vote| nested(with_vote(Text::key("paxos.diagram.value_in_ballot"), vote));
         let text = Text::key(key).with("one", proposal(one)).with("other", proposal(other));
         let holders = nodes(world).filter(|id| accepted(*id).is_some_and(|vote| vote == one || vote == other));
-        Alert::new(text).marking(holders.map(value_key))
+        Alert::new(text).marking(holders.map(Replica::value_key))
     };
     let sentence = match violation.property {
         properties::AGREEMENT => {

@@ -24,8 +24,11 @@ paxos.chosen_unknown: { en: "%{value}, not yet learned", zh: "%{value}，尚无�
 paxos.chosen_known: { en: "%{value}, learned by %{nodes}", zh: "%{value}，%{nodes} 已获知" }
 
 # The diagram
+paxos.diagram.instead: { en: "in %{ballot}, instead of %{value}", zh: "于 %{ballot}，放弃 %{value}" }
+paxos.diagram.proposes: { en: "%{node} proposes %{value}", zh: "%{node} 提议 %{value}" }
+paxos.diagram.wants: { en: "%{node} wants %{value}", zh: "%{node} 想要 %{value}" }
+paxos.diagram.empty_promise: { en: "Promise: none", zh: "Promise: 无" }
 paxos.diagram.promised: { en: "promised %{ballot}", zh: "已承诺 %{ballot}" }
-paxos.diagram.accepted: { en: "accepted in %{ballot}", zh: "接受于 %{ballot}" }
 paxos.diagram.at_least: { en: "≥ %{ballot}", zh: "≥ %{ballot}" }
 paxos.diagram.in_ballot: { en: "in %{ballot}", zh: "于 %{ballot}" }
 paxos.diagram.learned: { en: "learned %{value}", zh: "已获知 %{value}" }
@@ -37,7 +40,6 @@ paxos.diagram.rejected: { en: "%{ballot} rejected", zh: "%{ballot} 被拒绝" }
 paxos.diagram.promise: { en: "Promise: %{value} in %{accepted}", zh: "Promise: %{accepted} 的 %{value}" }
 paxos.diagram.no_value: { en: "no value", zh: "无值" }
 paxos.diagram.value: { en: "value %{value}", zh: "值 %{value}" }
-paxos.diagram.report: { en: "%{node}: %{vote}", zh: "%{node}：%{vote}" }
 paxos.diagram.idle: { en: "No value is chosen. A proposer needs %{first} promises in phase 1, then %{second} acceptances in phase 2.", zh: "尚未选定任何值。提议者需要在阶段 1 得到 %{first} 个承诺，再在阶段 2 得到 %{second} 个接受。" }
 paxos.diagram.settled: { en: "%{value} was chosen in ballot %{accepted}, so every higher ballot must propose %{value}.", zh: "%{value} 已在提案编号 %{accepted} 中被选定，因此编号更大的提案都必须提议 %{value}。" }
 paxos.diagram.waits: { en: "%{node} cannot pick a value until %{quorum} acceptors have promised %{ballot} and reported what they accepted.", zh: "在 %{quorum} 个接受者承诺 %{ballot} 并报告已接受的提案之前，%{node} 不能确定要提议的值。" }
@@ -248,14 +250,14 @@ paxos.one-round.say.promise:
   en: "Each acceptor promises to reject ballots below 1.n1 and reports that it has accepted nothing. It writes the promise to disk before responding."
   zh: "各接受者承诺拒绝编号小于 1.n1 的提案，并报告尚未接受任何提案。承诺先写入磁盘，再发出响应。"
 paxos.one-round.say.accept:
-  en: "Three of five acceptors, including n1, have promised and report no proposal. No lower ballot can choose a value, so n1 sends Accept with its own value, 7."
-  zh: "五个接受者中有三个（包括 n1）已承诺，且都没有报告提案。编号更小的提案不可能被选定，因此 n1 用自己的值 7 发送 Accept。"
+  en: "A quorum of acceptors, including n1, have promised and report no proposal. No lower ballot can choose a value, so n1 sends Accept with its own value, 7."
+  zh: "达到法定人数的接受者（包括 n1）已承诺，且都没有报告提案。编号更小的提案不可能被选定，因此 n1 用自己的值 7 发送 Accept。"
 paxos.one-round.say.chosen:
-  en: "A majority has accepted value 7 in this ballot, so it is chosen. No node has learned this yet."
-  zh: "多数派已在这一编号下接受值 7，它因此被选定。还没有节点得知这一点。"
+  en: "A quorum has accepted value 7 in this ballot, so it is chosen. No node has learned this yet."
+  zh: "达到法定人数的接受者已在这一编号下接受值 7，它因此被选定。还没有节点得知这一点。"
 paxos.one-round.say.learned:
-  en: "The acceptors send Accepted to all learners. With three of these, n1 learns that 7 is chosen and responds to c1, four message delays after the request."
-  zh: "接受者向所有学习者发送 Accepted。n1 收到三条后获知 7 已被选定并响应 c1，距请求共四次消息延迟。"
+  en: "The acceptors send Accepted to all learners. With %{count} of these, n1 learns that 7 is chosen and responds to c1, four message delays after the request."
+  zh: "接受者向所有学习者发送 Accepted。n1 收到 %{count} 条后获知 7 已被选定并响应 c1，距请求共四次消息延迟。"
 
 # Scenario: Adopting a chosen value
 paxos.next-adopts.title: { en: "Adopting a chosen value", zh: "沿用已选定的值" }
@@ -266,8 +268,8 @@ paxos.next-adopts.hint:
   en: "Rewind, and partition n2 and n3 from n5 before it sends Prepare. Can n5 still get a quorum?"
   zh: "回退到 n5 发送 Prepare 之前，将 n2、n3 与 n5 隔开。n5 还能达到法定人数吗？"
 paxos.next-adopts.say.chosen:
-  en: "n1, n2 and n3 have accepted 1 in ballot 1.n1, so it is chosen. n1 crashes and the Accepted messages are lost, so no node learns it."
-  zh: "n1、n2 和 n3 接受了提案 1.n1，其值 1 被选定。n1 崩溃，Accepted 消息丢失，因此没有节点获知。"
+  en: "A majority has accepted 1 in ballot 1.n1, so it is chosen. n1 crashes and the Accepted messages are lost, so no node learns it."
+  zh: "多数派接受了提案 1.n1，其值 1 被选定。n1 崩溃，Accepted 消息丢失，因此没有节点获知。"
 paxos.next-adopts.say.prepare:
   en: "c2 asks n5 to propose 2. n5 does not know that a value is chosen and starts ballot 2.n5."
   zh: "c2 请求 n5 提议 2。n5 不知道已有值被选定，以提案编号 2.n5 发送 Prepare。"
@@ -389,17 +391,17 @@ paxos.flexible-quorums.hint:
   en: "Swap the quorums: two for phase 1, four for phase 2. Which is better for a stable leader?"
   zh: "对调法定人数：第一阶段两个，第二阶段四个。哪一种更适合稳定的领导者？"
 paxos.flexible-quorums.say.stuck:
-  en: "n4 and n5 are down. A majority is up, but phase 1 needs four promises, so n1 keeps retrying."
-  zh: "n4 和 n5 已停机。多数派仍在运行，但第一阶段需要四个承诺，因此 n1 只能不断重试。"
+  en: "n4 and n5 are down. A majority is up, but phase 1 needs %{needed} promises, so n1 keeps retrying."
+  zh: "n4 和 n5 已停机。多数派仍在运行，但第一阶段需要 %{needed} 个承诺，因此 n1 只能不断重试。"
 paxos.flexible-quorums.say.promised:
-  en: "n5 restarts and gives the fourth promise. These four acceptors intersect every phase 2 quorum of two."
-  zh: "n5 重启并给出第四个承诺。这四个接受者与第二阶段任意两个接受者的集合都相交。"
+  en: "n5 restarts and gives the last promise. These %{first} acceptors intersect every phase 2 quorum of %{second}."
+  zh: "n5 重启并给出最后一个承诺。这 %{first} 个接受者与第二阶段任意 %{second} 个接受者的集合都相交。"
 paxos.flexible-quorums.say.chosen:
-  en: "7 is chosen as soon as two acceptors have accepted it, because they are a phase 2 quorum."
-  zh: "两个接受者就构成阶段 2 的法定人数，所以它们一接受，7 就被选定。"
+  en: "7 is chosen as soon as %{needed} acceptors have accepted it, because they are a phase 2 quorum."
+  zh: "%{needed} 个接受者就构成阶段 2 的法定人数，所以它们一接受，7 就被选定。"
 paxos.flexible-quorums.say.all:
-  en: "All nodes have learned the value. Phase 2 needs only two nodes, at the cost of a larger phase 1 quorum."
-  zh: "所有节点都已获知该值。第二阶段只需两个节点，代价是第一阶段的法定人数更大。"
+  en: "All nodes have learned the value. Phase 2 needs only %{needed} nodes, at the cost of a larger phase 1 quorum."
+  zh: "所有节点都已获知该值。第二阶段只需 %{needed} 个节点，代价是第一阶段的法定人数更大。"
 
 # Scenario: Non-intersecting quorums
 paxos.disjoint-quorums.title: { en: "Non-intersecting quorums", zh: "法定人数不相交" }
@@ -413,11 +415,11 @@ paxos.disjoint-quorums.say.first:
   en: "n1 and n2 promise and accept. They form a quorum of two, so 1 is chosen and c1 receives it."
   zh: "n1 和 n2 承诺并接受。两者已达法定人数，因此 1 被选定并返回给 c1。"
 paxos.disjoint-quorums.say.free:
-  en: "n4 has two promises: its own and one from n3 or n5. Neither reports 1, so n4 proposes its own value."
-  zh: "n4 得到两个承诺：自己的，以及 n3 或 n5 的。两者都没有报告 1，因此 n4 提议自己的值。"
+  en: "n4 has a quorum of promises from its own side. None reports 1, so n4 proposes its own value."
+  zh: "n4 得到己方一侧达到法定人数的承诺。它们都没有报告 1，因此 n4 提议自己的值。"
 paxos.disjoint-quorums.say.second:
-  en: "2 is chosen as well, which violates agreement. Every acceptor kept its promises, but the quorums are too small: 2 + 2 is not greater than 5."
-  zh: "2 也被选定，违反了协定性。每个接受者都信守了承诺，但法定人数太小：2 + 2 不大于 5。"
+  en: "2 is chosen as well, which violates agreement. Every acceptor kept its promises, but the quorums are too small: %{first} + %{second} is not greater than %{nodes}."
+  zh: "2 也被选定，违反了协定性。每个接受者都信守了承诺，但法定人数太小：%{first} + %{second} 不大于 %{nodes}。"
 
 # Scenario: Proposers, acceptors and learners
 paxos.roles-apart.title: { en: "Proposers, acceptors and learners", zh: "提议者、接受者与学习者" }
@@ -428,14 +430,14 @@ paxos.roles-apart.hint:
   en: "Crash both learners, one proposer or one acceptor. Which roles are needed to choose a value?"
   zh: "让两个学习者、一个提议者或一个接受者崩溃。选定一个值需要哪些角色？"
 paxos.roles-apart.say.prepare:
-  en: "p1 sends Prepare to the three acceptors. It is not an acceptor itself, so it does not count towards the quorum."
-  zh: "p1 向三个接受者发送 Prepare。它自己不是接受者，不计入法定人数。"
+  en: "p1 sends Prepare to the acceptors. It is not an acceptor itself, so it does not count towards the quorum."
+  zh: "p1 向各接受者发送 Prepare。它自己不是接受者，不计入法定人数。"
 paxos.roles-apart.say.accept:
-  en: "Two of the three acceptors have promised, which is a majority. p1 sends Accept with value 7."
-  zh: "三个接受者中有两个已承诺，构成多数派。p1 发送值为 7 的 Accept。"
+  en: "A quorum of acceptors has promised. p1 sends Accept with value 7."
+  zh: "已承诺的接受者达到法定人数。p1 发送值为 7 的 Accept。"
 paxos.roles-apart.say.chosen:
-  en: "A majority of the acceptors accept, so 7 is chosen. They notify both learners and p1, which must respond to its client."
-  zh: "多数接受者已接受，7 因此被选定。它们通知两个学习者，以及需要响应客户端的 p1。"
+  en: "A majority of the acceptors accept, so 7 is chosen. They notify the learners and p1, which must respond to its client."
+  zh: "多数接受者已接受，7 因此被选定。它们通知各学习者，以及需要响应客户端的 p1。"
 paxos.roles-apart.say.learned:
   en: "The learners have learned 7. p2 has not learned it yet."
   zh: "学习者已获知 7。p2 尚未获知。"
@@ -497,8 +499,8 @@ paxos.ignore-accepted.hint:
   en: "Compare with the scenario “Adopting a chosen value”, in which the proposer follows the rule."
   zh: "与场景“沿用已选定的值”对比，那里的提议者遵守了这条规则。"
 paxos.ignore-accepted.say.chosen:
-  en: "1 is chosen: n1, n2 and n3 have accepted it. n1 is down."
-  zh: "1 已被选定：n1、n2 和 n3 接受了它。n1 已停机。"
+  en: "1 is chosen: a majority has accepted it. n1 is down."
+  zh: "1 已被选定：多数派接受了它。n1 已停机。"
 paxos.ignore-accepted.say.own:
   en: "n2's promise reports 1, but n5 proposes 2."
   zh: "n2 的承诺报告了 1，但 n5 仍提议 2。"
@@ -557,8 +559,8 @@ paxos.count-across-ballots.say.second:
   en: "n2 proposes 2 in ballot 2.n2, because no promise reported 1. Its Accept will reach only n3."
   zh: "承诺中没有报告 1，因此 n2 以编号 2.n2 提议 2。它的 Accept 只会到达 n3。"
 paxos.count-across-ballots.say.counted:
-  en: "n4 counts Accepted from n1, n2 and n3 as a quorum. But n1 accepted a different ballot, so 2 has only two of five acceptances and is not chosen."
-  zh: "n4 把 n1、n2 和 n3 的 Accepted 计为法定人数。但 n1 接受的是另一个提案，2 只被五个接受者中的两个接受，并未选定。"
+  en: "n4 counts Accepted from n1, n2 and n3 as a quorum. But n1 accepted a different ballot, so 2 has only two acceptances and is not chosen."
+  zh: "n4 把 n1、n2 和 n3 的 Accepted 计为法定人数。但 n1 接受的是另一个提案，2 只被两个接受者接受，并未选定。"
 
 # Scenario: Duplicate ballot numbers
 paxos.shared-ballots.title: { en: "Duplicate ballot numbers", zh: "提案编号重复" }
@@ -617,11 +619,11 @@ paxos.adversary.say.begins:
   en: "The adversary may delay messages but must eventually deliver them. Fischer, Lynch and Paterson (FLP) proved that this can stop any deterministic, crash-tolerant protocol from deciding."
   zh: "敌手可以延迟消息，但最终必须送达。Fischer、Lynch 和 Paterson（FLP）证明，这足以使任何容忍崩溃的确定性协议无法作出决定。"
 paxos.adversary.say.delays:
-  en: "Two acceptors have accepted. A third would choose the value, so the adversary delays every remaining Accept."
-  zh: "已有两个接受者接受。再有一个接受就会选定该值，因此敌手延迟其余所有 Accept。"
+  en: "%{count} acceptors have accepted. One more would choose the value, so the adversary delays every remaining Accept."
+  zh: "已有 %{count} 个接受者接受。再有一个接受就会选定该值，因此敌手延迟其余所有 Accept。"
 paxos.adversary.say.again:
-  en: "n1 times out and retries with higher ballots. The adversary delivers each old Accept only after the acceptors have promised a higher ballot."
-  zh: "n1 超时，以更大的编号重试。敌手等接受者承诺了更大的编号之后，才送达旧的 Accept。"
+  en: "n1 times out and retries with higher ballots. The adversary delivers each old proposal only after the acceptors have promised a higher ballot."
+  zh: "n1 超时，以更大的编号重试。敌手等接受者承诺了更大的编号之后，才送达旧的提案。"
 paxos.adversary.say.chosen:
   en: "The adversary stops, so a delayed Accept of round 3 arrives, and the value is chosen. Paxos always guarantees agreement, but terminates only when messages are timely."
   zh: "敌手停止干预，第 3 轮中被延迟的 Accept 随即到达，该值被选定。Paxos 始终保证协定性，但只有消息及时送达时才能保证终止。"
@@ -630,7 +632,7 @@ paxos.forced-value.title: { en: "Two proposers, one value", zh: "两个提议者
 paxos.forced-value.summary: { en: "An introduction with three nodes: the second proposer must propose the first one's value.", zh: "三节点入门：第二个提议者必须提议第一个提议者的值。" }
 paxos.forced-value.hint: { en: "Crash n1 at step 2. Which value is chosen then?", zh: "在第 2 步让 n1 崩溃。这时选定的是哪个值？" }
 paxos.forced-value.say.prepare: { en: "c1 wants 7. n1 starts ballot 1.n1, and asks the acceptors to promise that they will reject lower ballots.", zh: "c1 想要 7。n1 发起提案 1.n1，请接受者承诺拒绝编号更小的提案。" }
-paxos.forced-value.say.lost: { en: "With two promises, n1 has proposed 7 and accepted it itself. Its messages to n2 and n3 were lost.", zh: "得到两个承诺后，n1 提议了 7，并且自己已接受。它发给 n2 和 n3 的消息丢失了。" }
+paxos.forced-value.say.lost: { en: "With a quorum of promises, n1 has proposed 7 and accepted it itself. Its messages to n2 and n3 were lost.", zh: "得到达到法定人数的承诺后，n1 提议了 7，并且自己已接受。它发给 n2 和 n3 的消息丢失了。" }
 paxos.forced-value.say.reported: { en: "c2 wants 9, so n3 has started ballot 2.n3. n1's promise reports that it has accepted 7.", zh: "c2 想要 9，于是 n3 发起了提案 2.n3。n1 在承诺中报告自己已接受 7。" }
 paxos.forced-value.say.adopted: { en: "n1's promise completes the quorum. If n2 had accepted 7 too, 7 would be chosen, so n3 proposes 7 instead of 9.", zh: "n1 的承诺凑齐了法定人数。假如 n2 也接受过 7，7 就已被选定，所以 n3 提议 7 而不是 9。" }
 paxos.forced-value.say.end: { en: "7 is chosen, and both clients receive it.", zh: "7 被选定，两个客户端都得到这个结果。" }
@@ -638,10 +640,10 @@ paxos.forced-value.say.end: { en: "7 is chosen, and both clients receive it.", z
 paxos.chosen-value-survives.title: { en: "Why a chosen value stays chosen", zh: "选定的值为何不会改变" }
 paxos.chosen-value-survives.summary: { en: "A value is chosen just before its proposer crashes. The next proposer finds it, and gives up its own.", zh: "一个值刚被选定，其提议者就崩溃了。下一个提议者发现了它，并放弃自己的值。" }
 paxos.chosen-value-survives.hint: { en: "Restart n1 and propose another value through it. Which value does the client get?", zh: "重启 n1，并通过它提议另一个值。客户端会得到哪个值？" }
-paxos.chosen-value-survives.say.prepare: { en: "Five nodes must agree on one value, even if two crash. c1 wants 7, so n2 starts ballot 1.n2 and sends Prepare to the others.", zh: "五个节点必须就一个值达成一致，即使其中两个崩溃。c1 想要 7，于是 n2 以提案编号 1.n2 向其他节点发送 Prepare。" }
+paxos.chosen-value-survives.say.prepare: { en: "The nodes must agree on one value, even if a minority crashes. c1 wants 7, so n1 starts ballot 1.n1 (round 1, by n1) and sends Prepare.", zh: "即使少数节点崩溃，各节点也必须就一个值达成一致。c1 想要 7，于是 n1 以提案编号 1.n1（第 1 轮，由 n1 发起）发送 Prepare。" }
 paxos.chosen-value-survives.say.promise: { en: "Each node sends a Promise to reject lower ballots. It also reports any value that it has accepted: so far, none.", zh: "每个节点都发出 Promise，承诺拒绝更小的编号，并报告自己已接受的值：目前还没有。" }
-paxos.chosen-value-survives.say.accept: { en: "A majority has reported no value, so n2 is free to propose value 7. Its Accept messages to n4 and n5 are lost.", zh: "多数派都没有报告任何值，所以 n2 可以自由提议值 7。它发往 n4 和 n5 的 Accept 丢失了。" }
-paxos.chosen-value-survives.say.chosen: { en: "n1, n2 and n3, a majority, accept value 7, so it is chosen, but two of them crash before any node learns that. Now c2 asks n4 for 8.", zh: "n1、n2 和 n3 这个多数派接受了值 7，它因此被选定，但还没有节点得知，其中两个就崩溃了。此时 c2 请 n4 提议 8。" }
-paxos.chosen-value-survives.say.reported: { en: "Proposing 8 at once would choose a second value. But n4 must first collect promises for 2.n4, and n3's reports value 7.", zh: "若直接提议 8，就会选定第二个值。但 n4 必须先收集 2.n4 的承诺，而 n3 的承诺报告了值 7。" }
-paxos.chosen-value-survives.say.adopted: { en: "Any two majorities overlap, here in n3, so a chosen value is always reported. n4 must propose value 7 instead of 8.", zh: "任意两个多数派都相交，这里相交于 n3，所以选定的值总会被报告。n4 必须提议值 7，而不是 8。" }
-paxos.chosen-value-survives.say.learned: { en: "n3, n4 and n5 choose value 7 again, and c2 is told so. Try it: restart a crashed node, and propose another value through it.", zh: "n3、n4 和 n5 再次选定值 7，并告知 c2。试一试：重启一个崩溃的节点，并通过它提议另一个值。" }
+paxos.chosen-value-survives.say.accept: { en: "A majority has reported no value, so n1 is free to propose value 7. It sends Accept to n2, but the copy to n3 is lost.", zh: "多数派都没有报告任何值，所以 n1 可以自由提议值 7。它向 n2 发送 Accept，但发往 n3 的那份丢失了。" }
+paxos.chosen-value-survives.say.chosen: { en: "n1 and n2, a majority, have accepted value 7, so it is chosen. n1 crashes before any node learns that, and c2 asks n3 for 8.", zh: "n1 和 n2 这个多数派接受了值 7，它因此被选定。还没有节点得知，n1 就崩溃了，而 c2 请 n3 提议 8。" }
+paxos.chosen-value-survives.say.reported: { en: "Proposing 8 at once would choose a second value. But n3 must first prepare ballot 2.n3, and the Promise from n2 reports value 7.", zh: "若直接提议 8，就会选定第二个值。但 n3 必须先为 2.n3 收集承诺，而 n2 的 Promise 报告了值 7。" }
+paxos.chosen-value-survives.say.adopted: { en: "Any two majorities overlap, here in n2, so a chosen value is always reported. n3 must propose value 7 instead of 8.", zh: "任意两个多数派都相交，这里相交于 n2，所以选定的值总会被报告。n3 必须提议值 7，而不是 8。" }
+paxos.chosen-value-survives.say.learned: { en: "n2 and n3 choose value 7 again, and c2 is told so. Try it: restart the crashed node, and propose another value through it.", zh: "n2 和 n3 再次选定值 7，并告知 c2。试一试：重启崩溃的节点，并通过它提议另一个值。" }

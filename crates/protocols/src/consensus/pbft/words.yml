@@ -177,11 +177,11 @@ pbft.violation.result: { en: "%{node} accepted “%{accepted}”, but the result
 pbft.normal-case.title: { en: "Three phases", zh: "三个阶段" }
 pbft.normal-case.summary: { en: "Four replicas agree on one request with 3 + 9 + 12 = 24 messages.", zh: "四个副本用 3 + 9 + 12 = 24 条消息就一个请求达成一致。" }
 pbft.normal-case.hint: { en: "Make n4 Byzantine in its menu, and send another request.", zh: "在 n4 的菜单中把它设为拜占庭节点，再发送一个请求。" }
-pbft.normal-case.say.pre_prepare: { en: "The primary n1 gives the request sequence number 1, and sends that to the three backups.", zh: "主节点 n1 给请求分配序号 1，并发给三个备份节点。" }
+pbft.normal-case.say.pre_prepare: { en: "The primary n1 gives the request sequence number 1, and sends that to all backups.", zh: "主节点 n1 给请求分配序号 1，并发给所有备份节点。" }
 pbft.normal-case.say.prepare: { en: "The primary might have told each backup something else, so each tells all others what it received.", zh: "主节点可能对各备份节点说法不一，所以每个备份节点都把收到的内容告诉其他副本。" }
-pbft.normal-case.say.commit: { en: "With two matching prepares, a replica has prepared the request. It tells the others in a commit.", zh: "有了两条匹配的 Prepare，副本就准备好了该请求，并用 Commit 告诉其他副本。" }
-pbft.normal-case.say.reply: { en: "With three commits, each replica executes the request and replies.", zh: "收齐三条 Commit 后，每个副本执行请求并回复。" }
-pbft.normal-case.say.done: { en: "c1 needs two matching replies, since one could be a lie. The replicas exchanged 24 messages.", zh: "一条回复可能是假的，所以 c1 需要两条相同的回复。副本之间共交换了 24 条消息。" }
+pbft.normal-case.say.commit: { en: "With enough matching prepares, a replica has prepared the request. It tells the others in a commit.", zh: "有了足够多匹配的 Prepare，副本就准备好了该请求，并用 Commit 告诉其他副本。" }
+pbft.normal-case.say.reply: { en: "With a quorum of commits, each replica executes the request and replies.", zh: "收齐达到法定人数的 Commit 后，每个副本执行请求并回复。" }
+pbft.normal-case.say.done: { en: "c1 needs matching replies, since one could be a lie. The replicas exchanged %{messages} messages.", zh: "一条回复可能是假的，所以 c1 需要多条相同的回复。副本之间共交换了 %{messages} 条消息。" }
 
 # Three generals
 pbft.three-generals.title: { en: "Three generals", zh: "三位将军" }
@@ -197,14 +197,14 @@ pbft.equivocation.summary: { en: "Among four replicas, at most one of the primar
 pbft.equivocation.hint: { en: "In Rules, require one prepare fewer.", zh: "在“规则”中把所需的 Prepare 减少一条。" }
 pbft.equivocation.say.lie: { en: "n1 proposes the write to n2 and n4, and the null request to n3.", zh: "n1 向 n2 和 n4 提议这次写入，向 n3 提议空请求。" }
 pbft.equivocation.say.stuck: { en: "n2 and n4 confirm each other and commit. No other backup confirms n3's version, so n3 cannot prepare it.", zh: "n2 和 n4 互相确认并提交。没有其他备份节点确认 n3 的版本，所以 n3 凑不齐 Prepare。" }
-pbft.equivocation.say.learns: { en: "n3 later receives the three signed commits, and executes the write too.", zh: "n3 随后收到三条带签名的 Commit，也执行了这次写入。" }
+pbft.equivocation.say.learns: { en: "n3 later receives a quorum of signed commits, and executes the write too.", zh: "n3 随后收到达到法定人数的、带签名的 Commit，也执行了这次写入。" }
 
 # A wrong result
 pbft.wrong-result.title: { en: "A wrong result", zh: "错误的结果" }
 pbft.wrong-result.summary: { en: "The client believes a result only once f + 1 replicas have sent it.", zh: "f + 1 个副本发来同一结果后，客户端才相信它。" }
 pbft.wrong-result.hint: { en: "In Rules, let the client accept the first reply.", zh: "在“规则”中让客户端接受第一条回复。" }
 pbft.wrong-result.say.first: { en: "x is 1, but the first reply comes from n2 and says 101. c1 keeps waiting.", zh: "x 是 1，但最先到的回复来自 n2，说是 101。c1 继续等待。" }
-pbft.wrong-result.say.matching: { en: "Of two matching replies, at least one is from a correct replica. c1 accepts 1.", zh: "两条相同的回复中至少有一条来自正确副本。c1 接受 1。" }
+pbft.wrong-result.say.matching: { en: "With more matching replies than there can be faulty replicas, at least one is from a correct replica. c1 accepts 1.", zh: "相同的回复多于可能的故障副本数，其中至少有一条来自正确副本。c1 接受 1。" }
 
 # A silent primary
 pbft.silent-primary.title: { en: "A silent primary", zh: "沉默的主节点" }
@@ -213,7 +213,7 @@ pbft.silent-primary.hint: { en: "Use seven nodes, and make n2 silent too.", zh: 
 pbft.silent-primary.say.retry: { en: "n1 sends nothing. After its timeout, c1 sends the request to all replicas.", zh: "n1 什么也不发。超时后，c1 把请求发给所有副本。" }
 pbft.silent-primary.say.timers: { en: "The backups have relayed it to n1, and started their timers.", zh: "备份节点已把请求转发给 n1，并启动了计时器。" }
 pbft.silent-primary.say.change: { en: "The request is still not executed, so they ask for view 1.", zh: "请求仍未执行，于是它们请求进入视图 1。" }
-pbft.silent-primary.say.done: { en: "n2, the primary of view 1, has ordered the request. Three replicas are enough.", zh: "视图 1 的主节点 n2 已为请求排序。三个副本就够了。" }
+pbft.silent-primary.say.done: { en: "n2, the primary of view 1, has ordered the request. The other replicas are enough.", zh: "视图 1 的主节点 n2 已为请求排序。其余副本就够了。" }
 
 # A commit survives a view change
 pbft.view-change.title: { en: "A commit survives a view change", zh: "视图变更保留已提交的请求" }
@@ -234,7 +234,7 @@ pbft.altered-message.say.rejected: { en: "c1's signature no longer matches, so n
 pbft.state-transfer.title: { en: "Checkpoints and state transfer", zh: "检查点与状态传输" }
 pbft.state-transfer.summary: { en: "A replica has missed requests that the others have discarded, and fetches their state.", zh: "一个副本错过的请求已被其他副本丢弃，于是它从其他副本获取状态。" }
 pbft.state-transfer.hint: { en: "In Rules, let a replica install a state without checking it.", zh: "在“规则”中让副本不经检查就安装状态。" }
-pbft.state-transfer.say.stable: { en: "Three replicas have reported the same state after request 2. That checkpoint is stable, and replaces their logs.", zh: "三个副本报告了执行完 2 号请求后的相同状态。该检查点已稳定，取代了它们的日志。" }
+pbft.state-transfer.say.stable: { en: "A quorum has reported the same state after request 2. That checkpoint is stable, and replaces their logs.", zh: "达到法定人数的副本报告了执行完 2 号请求后的相同状态。该检查点已稳定，取代了它们的日志。" }
 pbft.state-transfer.say.fetch: { en: "n4 has restarted and asked n1 for the state. n1 is faulty, and sends a wrong one.", zh: "n4 重启后向 n1 请求状态。n1 有故障，发来了错误的状态。" }
 pbft.state-transfer.say.installed: { en: "Its digest did not match the checkpoint's certificate, so n4 has fetched the state from n2.", zh: "其摘要与检查点证书不符，所以 n4 改从 n2 获取了状态。" }
 
@@ -252,7 +252,7 @@ pbft.byzantine-agreement.summary: { en: "The primary tells the backups different
 pbft.byzantine-agreement.hint: { en: "Set the number of nodes to 3, and the same lie makes the backups disagree.", zh: "把节点数设为 3，同样的谎言就会让备份节点产生分歧。" }
 pbft.byzantine-agreement.say.request: { en: "All correct replicas must execute the same request, even if one replica lies. c1 sends x = 1 to the primary n1, which is the liar.", zh: "即使有一个副本说谎，所有正确副本也必须执行相同的请求。c1 把 x = 1 发给主节点 n1，而说谎的正是它。" }
 pbft.byzantine-agreement.say.lie: { en: "As request no. 1, n1 proposes x = 1 to n2 and n4, but null to n3. If the backups simply obeyed, their states would differ.", zh: "对于 1 号请求，n1 向 n2 和 n4 提议 x = 1，却向 n3 提议空请求。如果备份节点直接照办，状态就会不一致。" }
-pbft.byzantine-agreement.say.prepare: { en: "So each backup needs two prepares that match what it was told. n2 and n4 confirm each other, but their x = 1 does not count for n3's null.", zh: "所以每个备份节点都需要两条与所收提议一致的 Prepare。n2 和 n4 互相确认，但它们的 x = 1 不能算作对 n3 空请求的确认。" }
+pbft.byzantine-agreement.say.prepare: { en: "So each backup waits for prepares that match what it was told. Those of n2 and n4 will match, but their x = 1 did not count for n3's null.", zh: "所以每个备份节点都要等待与所收提议一致的 Prepare。n2 和 n4 的将会互相匹配，但它们的 x = 1 不能算作对 n3 空请求的确认。" }
 pbft.byzantine-agreement.say.commit: { en: "n2 and n4 have prepared x = 1, and say so in a commit. If the timers beside their names ran out, they would ask for a new primary.", zh: "n2 和 n4 已准备好 x = 1，并用 Commit 告知其他副本。如果名字旁的计时器到期，它们就会要求更换主节点。" }
-pbft.byzantine-agreement.say.execute: { en: "Three commits prove that enough replicas know x = 1 for any later primary to keep it. n1, n2 and n4 execute it and reply.", zh: "三条 Commit 证明已有足够多的副本知道 x = 1，以后的主节点都必须保留它。n1、n2 和 n4 执行并回复。" }
-pbft.byzantine-agreement.say.done: { en: "c1 accepts two matching replies, since one could be a lie; n3 is only behind. Set the number of nodes to 3, and the same lie succeeds.", zh: "一条回复可能是假的，所以 c1 等到两条相同的回复才接受；n3 只是暂时落后。试着把节点数设为 3，同样的谎言就会得逞。" }
+pbft.byzantine-agreement.say.execute: { en: "A quorum of commits proves that enough replicas know x = 1 for any later primary to keep it. n1, n2 and n4 execute it and reply.", zh: "达到法定人数的 Commit 证明已有足够多的副本知道 x = 1，以后的主节点都必须保留它。n1、n2 和 n4 执行并回复。" }
+pbft.byzantine-agreement.say.done: { en: "c1 waits for matching replies, since one could be a lie; n3 is only behind. Set the number of nodes to 3, and the same lie succeeds.", zh: "一条回复可能是假的，所以 c1 等到相同的回复才接受；n3 只是暂时落后。试着把节点数设为 3，同样的谎言就会得逞。" }

@@ -76,16 +76,26 @@ fn timestamp(world: &World<Broadcast>, post: &Post) -> Option<String> {
 fn drawn(world: &World<Broadcast>, event: &Event) -> LaneEvent {
     let (post, action) = &event.data;
     let name = Text::plain(history(world).name(post.id()));
-    let drawn = event.drawn(tone_of(post.sender)).named(name.clone()).text(name);
-    let drawn = drawn.detail(timestamp(world, post).map(Text::plain));
+    let chip = Chip::new(name.clone())
+        .tone(tone_of(post.sender))
+        .named(name)
+        .tag(Text::plain(timestamp(world, post).unwrap_or_default()));
     let operation = (!world.config().scripted).then(|| Chip::from(post.op.caption()).tone(Tone::Client));
     match action {
-        Action::Posted { is_held: false } => drawn.solid().remark(operation),
-        Action::Posted { is_held: true } => drawn.dashed().remark(operation),
-        Action::Held => drawn.dashed(),
-        Action::Resent => drawn.detail(Text::key("broadcast.diagram.resent")),
-        Action::Delivered => drawn.solid().explained(Text::key("broadcast.diagram.delivered")),
+        Action::Posted { is_held: false } => event.drawn(chip.solid()).remark(operation),
+        Action::Posted { is_held: true } => event.drawn(chip.dashed()).remark(operation),
+        Action::Held => event.drawn(chip.dashed()).remark(own_vector(world, event.node, post)),
+        Action::Resent => event.drawn(chip.tag(Text::key("broadcast.diagram.resent"))),
+        Action::Delivered => event.drawn(chip.solid().tag(Text::key("broadcast.diagram.delivered"))),
     }
+}
+
+/// Returns the vector with which a node compares that of the first post that it holds back.
+fn own_vector(world: &World<Broadcast>, id: ProcessId, post: &Post) -> Option<Chip> {
+    let has_vectors = world.config().order == Order::Causal && world.node_count() <= VECTORS_MAX;
+    let vector = Arg::Plain(world.disk(id)?.delivered_up_to.text(world.node_count()));
+    let label = Chip::from(node_text("broadcast.diagram.has", id).with("vector", vector)).strong();
+    (has_vectors && awaited(world, id)?.0.id() == post.id()).then_some(label)
 }
 
 /// Adds the intervals in which a node holds back a post, with what that waits for. Of those that overlap, the first is drawn.

@@ -34,6 +34,7 @@ broadcast.parameter.relay: { en: "Relay other nodes' messages", zh: "转发其�
 broadcast.parameter.retry: { en: "Retransmission timeout", zh: "重传超时" }
 
 # Diagram
+broadcast.diagram.has: { en: "%{node} has %{vector}", zh: "%{node} 已有 %{vector}" }
 broadcast.diagram.gestures: { en: "Drag from a node's line to any other to make that node broadcast.", zh: "从某个节点的线拖到任意另一条线，该节点就会广播。" }
 broadcast.diagram.crash: { en: "crash", zh: "崩溃" }
 broadcast.diagram.restart: { en: "restart", zh: "重启" }
@@ -123,6 +124,6 @@ broadcast.causal-delivery.summary: { en: "A reply overtakes the question, and is
 broadcast.causal-delivery.hint: { en: "In Parameters, choose FIFO order. Which message does n3 deliver first?", zh: "在“参数”中选择 FIFO 序。n3 先交付哪条消息？" }
 broadcast.causal-delivery.say.question: { en: "In a group chat, n1 broadcasts a question, m1. Its copy to n3 is slow.", zh: "在群聊中，n1 广播一个问题 m1。发往 n3 的那份很慢。" }
 broadcast.causal-delivery.say.delivered: { en: "n2 receives m1 and delivers it, which shows it to the user. The other copy is still on its way to n3.", zh: "n2 收到 m1 并交付，也就是显示给用户。另一份还在发往 n3 的途中。" }
-broadcast.causal-delivery.say.reply: { en: "n2 replies with m2. Its vector [1 1 0] counts what n2 has delivered from each node, so it says that m2 depends on m1.", zh: "n2 用 m2 回复。向量 [1 1 0] 是 n2 已交付的各节点的消息数，表明 m2 依赖 m1。" }
-broadcast.causal-delivery.say.held: { en: "m2 reaches n3 first, and delivering it would show a reply without its question. The vector reveals the gap, so n3 holds m2 back.", zh: "m2 先到达 n3，此时交付就会只见回复、不见问题。n3 从向量得知还缺一条消息，于是暂缓交付 m2。" }
+broadcast.causal-delivery.say.reply: { en: "n2 replies with m2, whose vector counts what n2 has delivered from each node. Its first entry, 1, says that m2 depends on m1.", zh: "n2 用 m2 回复，其向量是 n2 已交付的各节点的消息数。第一项为 1，表明 m2 依赖 m1。" }
+broadcast.causal-delivery.say.held: { en: "m2 reaches n3 first, and would show a reply without its question. Its vector starts with 1 and n3's with 0, so n3 holds m2 back.", zh: "m2 先到达 n3，此时交付就会只见回复、不见问题。它的向量第一项是 1，而 n3 的是 0，于是 n3 暂缓交付 m2。" }
 broadcast.causal-delivery.say.released: { en: "m1 arrives, and n3 delivers m1 and then m2, like all the others. Choose FIFO order in Parameters to see the reply come first.", zh: "m1 到达，n3 与其他节点一样先交付 m1，再交付 m2。试着在“参数”中选择 FIFO 序，回复就会先出现。" }

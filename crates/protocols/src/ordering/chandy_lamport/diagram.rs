@@ -11,13 +11,12 @@ use crate::ordering::space_time::{TraceEvent, TraceMessage, Trail, flights_where
 use consistory_kernel::{ProcessId, Violation, World};
 use consistory_scene::diagram::{Alert, Block, CardDetail, Chip, Chips, Cut, Diagram, Gestures, LaneEvent, Stroke};
 use consistory_scene::{Arg, Text, Tone};
+use core::ops::Range;
 
 /// The tone of the markers and the recorded balances.
 const RECORDED: Tone = Tone::Epoch(1);
 /// The tone of payments and of channel states.
 pub(super) const PAYMENT: Tone = Tone::Epoch(2);
-/// The greatest number of branches for which the trails of markers have labels.
-const MARKER_LABELS_MAX: u16 = 2;
 /// With more branches than this, their balances are one term of the sum.
 const TERMS_MAX: u16 = 3;
 
@@ -49,12 +48,10 @@ pub(super) fn diagram(cx: &DiagramContext<'_, ChandyLamport>) -> Diagram {
     if let Some(snapshot) = snapshot {
         lanes.cut(cut(cx, snapshot));
         if let Some((payment, _)) = crossing(world, Crossing::Forward)
-            && let Some((row, _)) = snapshot.records.get(&payment.to)
-            && open_channels(world, snapshot, payment.to).contains(&payment.from)
+            && let Some(rows) = recording(cx, snapshot, payment)
         {
-            let end = marker_rows(cx, snapshot, payment.to).fold(trace.present().max(row + 2), u64::max);
             let label = Chip::from(Text::key("chandy-lamport.diagram.recording")).tone(PAYMENT).strong();
-            lanes.wait(payment.to.index(), *row..end + 1, label);
+            lanes.wait(payment.to.index(), rows, label);
         }
     }
     if world.config().scripted {
@@ -73,10 +70,7 @@ fn trail(world: &World<ChandyLamport>, message: &TraceMessage<Sent>) -> Trail {
     let crossing =
         |key, amount, tone| (Stroke::thick(tone), Some(Chip::new(with_amount(key, amount)).tone(tone).solid()));
     let (stroke, label) = match message.data {
-        Sent::Marker(id) if is_followed(world, id) => {
-            let label = Chip::new(Text::key("chandy-lamport.diagram.marker")).tone(RECORDED);
-            (Stroke::thin(RECORDED), (world.node_count() <= MARKER_LABELS_MAX).then_some(label))
-        }
+        Sent::Marker(id) if is_followed(world, id) => (Stroke::thin(RECORDED), None),
         Sent::Marker(_) => (Stroke::FAINT, None),
         Sent::Payment(_, amount) => {
             match ledger(world).snapshot.as_ref().and_then(|snapshot| snapshot.crossing(message)) {
@@ -90,40 +84,44 @@ fn trail(world: &World<ChandyLamport>, message: &TraceMessage<Sent>) -> Trail {
 }
 
 fn drawn(world: &World<ChandyLamport>, event: &TraceEvent<Entry>) -> LaneEvent {
-    match event.data {
-        Entry::Balance(balance) => event
-            .drawn(Tone::Neutral)
-            .text(Text::plain(balance.to_string()))
-            .explained(Text::key("chandy-lamport.balance")),
-        Entry::Recorded(id, balance) => {
-            let drawn = if is_followed(world, id) { event.drawn(RECORDED).solid() } else { event.drawn(Tone::Muted) };
-            drawn.text(Text::plain(balance.to_string())).detail(Text::key("chandy-lamport.diagram.recorded"))
-        }
-        Entry::Marker => event.drawn(RECORDED),
-    }
+    let recorded = |balance, tone| Chip::plain(balance).tone(tone).tag(Text::key("chandy-lamport.diagram.recorded"));
+    event.drawn(match event.data {
+        Entry::Balance(balance) => Chip::plain(balance).tag(Text::key("chandy-lamport.balance")),
+        Entry::Recorded(id, balance) if is_followed(world, id) => recorded(balance, RECORDED).solid(),
+        Entry::Recorded(_, balance) => recorded(balance, Tone::Muted),
+        Entry::Marker => Chip::plain("").tone(RECORDED).solid(),
+    })
 }
 
-/// Returns the rows in which the markers that have been sent to a branch arrive.
-fn marker_rows(
+/// Returns the rows in which the receiver of a payment records its channel: until the marker on that channel arrives.
+fn recording(
     cx: &DiagramContext<'_, ChandyLamport>,
     snapshot: &Snapshot,
-    id: ProcessId,
-) -> impl Iterator<Item = u64> {
-    let [trace, end] = [cx.world, cx.end()].map(|world| &ledger(world).trace);
-    let markers = trace.messages().filter(move |message| message.to == id && message.data == Sent::Marker(snapshot.id));
-    markers.map(|marker| trace.arrival(end, marker))
+    payment: &TraceMessage<Sent>,
+) -> Option<Range<u64>> {
+    let TraceMessage { from, to, .. } = *payment;
+    let (start, _) = snapshot.records.get(&to)?;
+    let mut messages = ledger(cx.end()).trace.messages();
+    let marker =
+        messages.find(|message| (message.from, message.to, message.data) == (from, to, Sent::Marker(snapshot.id)));
+    let end = marker.and_then(|marker| marker.received).unwrap_or(ledger(cx.world).trace.present());
+    let is_recorded =
+        open_channels(cx.world, snapshot, to).contains(&from) || snapshot.channels.contains_key(&(to, from));
+    is_recorded.then_some(*start..end + 1)
 }
 
 /// Returns the cut. It is dashed while it passes where a branch's first marker has yet to arrive.
 fn cut(cx: &DiagramContext<'_, ChandyLamport>, snapshot: &Snapshot) -> Cut {
+    let [trace, end] = [cx.world, cx.end()].map(|world| &ledger(world).trace);
     let row = |id| {
-        let expected = marker_rows(cx, snapshot, id).min().unwrap_or(ledger(cx.world).trace.present());
+        let markers = trace.messages().filter(|message| message.to == id && message.data == Sent::Marker(snapshot.id));
+        let expected = markers.map(|marker| trace.arrival(end, marker)).min().unwrap_or(trace.present());
         snapshot.records.get(&id).map_or(expected, |(row, _)| *row)
     };
     let line = Stroke::thick(RECORDED);
     let line = if snapshot.records.len() < cx.world.node_count().into() { line.dashed() } else { line };
     let label = Chip::from(Text::key("chandy-lamport.diagram.cut")).tone(RECORDED).large();
-    Cut::through(nodes(cx.world).map(row), line, label)
+    Cut::before(nodes(cx.world).map(row), label).line(line)
 }
 
 /// Returns the peers whose channels a branch is still recording.
@@ -137,10 +135,12 @@ fn sum(world: &World<ChandyLamport>, snapshot: Option<&Snapshot>) -> Chips {
     let unknown = || Chip::plain("?").tone(Tone::Muted).dashed();
     let balance = |id| snapshot?.records.get(&id).map(|(_, balance)| *balance);
     let balances: Option<i64> = nodes(world).map(balance).sum();
-    let terms = if world.node_count() > TERMS_MAX { vec![balances] } else { nodes(world).map(balance).collect() };
+    let term = |amount: Option<i64>, open| amount.map_or(open, |amount| Chip::plain(amount).tone(RECORDED).solid());
+    let each = nodes(world).map(|id| term(balance(id), Chip::from(id).tone(Tone::Muted).dashed()));
+    let terms = if world.node_count() > TERMS_MAX { vec![term(balances, unknown())] } else { each.collect() };
     let mut chips = Vec::new();
     for term in terms {
-        chips.push(term.map_or_else(unknown, |balance| Chip::plain(balance).tone(RECORDED).solid()));
+        chips.push(term);
         chips.push(Chip::plain("+").bare());
     }
     let caught: i64 = snapshot.iter().flat_map(|snapshot| snapshot.channels.values()).sum();
@@ -156,7 +156,7 @@ fn sum(world: &World<ChandyLamport>, snapshot: Option<&Snapshot>) -> Chips {
             (channels.solid(), Chip::plain(balances + caught).tone(tone).solid())
         }
         _ if caught > 0 => (channels.dashed(), unknown()),
-        _ => (unknown(), unknown()),
+        _ => (Chip::new(Text::key("chandy-lamport.diagram.channels")).tone(Tone::Muted).dashed(), unknown()),
     };
     chips.extend([channels, Chip::plain("=").bare(), total.key("total")]);
     let heading = Chip::from(Text::key("chandy-lamport.held")).tone(Tone::Muted);

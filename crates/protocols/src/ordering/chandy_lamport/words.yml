@@ -16,6 +16,7 @@ chandy-lamport.in_flight: { en: "in flight", zh: "在途" }
 chandy-lamport.cells: { en: "A branch's recorded state: its balance and incoming in-flight payments. Dashed while a marker is outstanding.", zh: "分行记录的状态：余额和发往它的在途款项。虚线表示还有标记未到。" }
 chandy-lamport.field.number: { en: "Sequence number", zh: "序列号" }
 chandy-lamport.field.amount: { en: "Amount", zh: "金额" }
+chandy-lamport.diagram.channels: { en: "in flight", zh: "在途" }
 chandy-lamport.diagram.marker_label: { en: "Marker of %{node}", zh: "%{node} 的 Marker" }
 chandy-lamport.diagram.relay_label: { en: "Relay %{node}: %{amount}", zh: "Relay %{node}: %{amount}" }
 chandy-lamport.pays: { en: "%{node} sends %{amount} to %{to}", zh: "%{node} 向 %{to} 转账 %{amount}" }
@@ -56,7 +57,6 @@ chandy-lamport.diagram.recorded: { en: "recorded", zh: "已记录" }
 chandy-lamport.diagram.in_flight: { en: "%{amount} in flight", zh: "在途 %{amount}" }
 chandy-lamport.diagram.twice: { en: "%{amount} twice", zh: "%{amount} 计两次" }
 chandy-lamport.diagram.recording: { en: "recording arrivals", zh: "记录到达的款项" }
-chandy-lamport.diagram.marker: { en: "marker", zh: "标记" }
 
 # Statements
 chandy-lamport.parameter.scripted: { en: "Scripted (no automatic messages)", zh: "脚本模式（不自动发送消息）" }

@@ -5,7 +5,7 @@ use super::{ClockKind, Clocks, properties};
 use crate::api::diagram::DiagramContext;
 use crate::blocks::labels::plain_label;
 use crate::blocks::why::{nodes, number};
-use crate::ordering::space_time::{Trace, TraceEvent, TraceMessage, flights_where};
+use crate::ordering::space_time::{Trace, TraceEvent, TraceMessage, Trail, flights_where};
 use consistory_kernel::{Observation, ProcessId, Violation, World};
 use consistory_scene::diagram::{Alert, CardDetail, Chip, Cut, Diagram, Gestures, LaneEvent, Stroke};
 use consistory_scene::{Arg, Text, Tone};
@@ -62,7 +62,10 @@ pub(super) fn diagram(cx: &DiagramContext<'_, Clocks>) -> Diagram {
     let is_past = |event: &Event| focus.is_some_and(|focus| knows(focus, event));
     let style = |message: &TraceMessage<u64>| {
         let is_cause = message.received.is_none_or(|row| trace.event_at(message.to, row).is_some_and(is_past));
-        Stroke::thin(if is_cause { PAST } else { Tone::Neutral }).into()
+        let is_in_focus = focus.is_some_and(|focus| (message.to, message.received) == (focus.node, Some(focus.row)));
+        let send = if is_in_focus { trace.event_at(message.from, message.sent) } else { None };
+        let label = send.map(|send| Chip::new(carried(world, &send.data.stamps)).tone(PAST));
+        Trail { label, ..Stroke::thin(if is_cause { PAST } else { Tone::Neutral }).into() }
     };
     let traced = flights_where(world, |message| matches!(message, Message::Sync(..)));
     let mut lanes = trace.lanes(end, world, &traced, ["clocks.diagram.crash", "clocks.diagram.restart"], style);
@@ -109,14 +112,17 @@ fn drawn(world: &World<Clocks>, event: &Event, focus: &Event) -> LaneEvent {
         let text = Text::key("clocks.diagram.concurrent_with").with("event", Arg::Plain(name(focus)));
         (is_latest && tone == CONCURRENT).then(|| Chip::from(text).tone(CONCURRENT))
     };
-    let drawn = event.drawn(tone).letter(name(event) + ":").text(Text::plain(timestamp(world, stamps)));
     let detail = if world.config().decides == ClockKind::Hybrid {
         Text::key("clocks.diagram.physical").with("number", number(stamps.physical))
     } else {
         Text::plain(stamps.vector.text(world.node_count()))
     };
-    let drawn = drawn.named(detail.clone()).detail(detail).remark(remark.map(Chip::strong));
-    if *index == focus.data.index { drawn.solid() } else { drawn }
+    let words = Text::key("clocks.diagram.event").with("event", Arg::Plain(name(event)));
+    let words = words.with("detail", Arg::Text(Box::new(detail.clone())));
+    let scalar = timestamp(world, stamps);
+    let chip = Chip::plain(format_args!("{}: {scalar}", name(event))).tone(tone).or_shorter(Text::plain(name(event)));
+    let chip = chip.named(words).tag(detail);
+    event.drawn(if *index == focus.data.index { chip.solid() } else { chip }).remark(remark.map(Chip::strong))
 }
 
 /// Returns the latest event, or that of the selected node, and the latest at another node, in the order of the run.
@@ -162,9 +168,14 @@ fn note(world: &World<Clocks>, [first, second]: [&Event; 2]) -> (Text, Tone) {
 
 pub(super) fn message_label(world: &World<Clocks>, message: &Message) -> Option<Text> {
     let Message::Sync(stamps, _) = message else { return None };
+    Some(carried(world, stamps))
+}
+
+/// Formats the timestamps that a message carries.
+fn carried(world: &World<Clocks>, stamps: &Timestamps) -> Text {
     let scalar = timestamp(world, stamps);
     let count = world.node_count();
-    Some(plain_label(if count <= VECTORS_MAX { format!("{scalar} {}", stamps.vector.text(count)) } else { scalar }))
+    plain_label(if count <= VECTORS_MAX { format!("{scalar} {}", stamps.vector.text(count)) } else { scalar })
 }
 
 pub(super) fn violation(world: &World<Clocks>, violation: &Violation) -> Option<Alert> {

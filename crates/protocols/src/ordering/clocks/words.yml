@@ -29,6 +29,7 @@ clocks.parameter.decides: { en: "Clock for ordering writes", zh: "为写入排�
 clocks.parameter.every: { en: "Maximum sync interval", zh: "最大同步间隔" }
 
 # Diagram
+clocks.diagram.event: { en: "event %{event}|%{detail}", zh: "事件 %{event}|%{detail}" }
 clocks.diagram.gestures: { en: "Drag from one line to another to send a message; click a line for a local event.", zh: "从一条线拖到另一条线可发送消息；点击一条线可添加本地事件。" }
 clocks.diagram.crash: { en: "crash", zh: "崩溃" }
 clocks.diagram.restart: { en: "restart", zh: "重启" }
@@ -106,8 +107,8 @@ clocks.timestamps-by-hand.say.chain: { en: "n3's vector [2 2 2] counts two event
 clocks.happened-before.title: { en: "The happened-before relation", zh: "先发生关系" }
 clocks.happened-before.summary: { en: "Lamport timestamps put causes before their effects, and vectors also tell which events are concurrent.", zh: "Lamport 时间戳使原因排在结果之前，向量还能判断哪些事件是并发的。" }
 clocks.happened-before.hint: { en: "Drag from one line to another to send a message (hold first on a touch screen). Select a node to see the causal past of its latest event.", zh: "从一条线拖到另一条线可发送消息（触屏上先长按）。选中节点可查看它最近事件的因果历史。" }
-clocks.happened-before.say.send: { en: "Without a shared clock, how can nodes order events? Each counts its own, and a message carries the count: n1 sends the Lamport timestamp 2.", zh: "没有共同的时钟，怎样为事件排序？每个节点为自己的事件计数，消息则带上计数值：n1 发出 Lamport 时间戳 2。" }
-clocks.happened-before.say.receive: { en: "n2 moves its clock past the message's 2, to 3. Had it only counted, the receipt would get 1 and seem to precede its own send.", zh: "n2 把时钟推进到消息的 2 之后，得到 3。如果只顾自己计数，接收事件会得到 1，仿佛早于发送。" }
-clocks.happened-before.say.concurrent: { en: "e has 2 and d has 3, yet no message leads from either to the other. They are concurrent, which one number cannot show.", zh: "e 是 2，d 是 3，但两者之间没有消息相连。它们是并发的，单个数字无法体现这一点。" }
-clocks.happened-before.say.vector: { en: "A vector can: it counts each node's events in the causal past. [2 2 0] and [0 0 2] are each larger somewhere, so f and e are concurrent.", zh: "向量可以：它记录因果历史中各节点的事件数。[2 2 0] 与 [0 0 2] 各有更大的项，因此 f 与 e 并发。" }
-clocks.happened-before.say.merge: { en: "n3 takes the larger of each entry and counts h: [2 2 3]. Only g is outside the causal past of h; drag from n1's line to n3's to tell n3 of it.", zh: "n3 对每一项取较大值，再计入 h，得到 [2 2 3]。只有 g 不在 h 的因果历史中；试着从 n1 的线拖到 n3 的线，让 n3 得知它。" }
+clocks.happened-before.say.send: { en: "Without a shared clock, how can nodes order events? Each counts its own (the bold number), and n1 sends this Lamport timestamp, 2, along.", zh: "没有共同的时钟，怎样为事件排序？每个节点为自己的事件计数（粗体数字），n1 的消息带上这个 Lamport 时间戳 2。" }
+clocks.happened-before.say.receive: { en: "n2 moves its clock past the message's: max(0, 2) + 1 = 3. Had it only counted, event d would get 1 and seem to precede its causal past.", zh: "n2 把时钟推进到消息的时间戳之后：max(0, 2) + 1 = 3。如果只顾自己计数，事件 d 会得到 1，仿佛早于它的因果历史。" }
+clocks.happened-before.say.concurrent: { en: "Event e has 2 and event d has 3, yet no message leads from either to the other. They are concurrent, which one number cannot show.", zh: "事件 e 是 2，事件 d 是 3，但两者之间没有消息相连。它们是并发的，单个数字无法体现这一点。" }
+clocks.happened-before.say.vector: { en: "The vector below it can: it counts each node's events in the causal past. Event f is ahead in n1's entry, and event e in n3's.", zh: "下方的向量可以：它记录因果历史中各节点的事件数。事件 f 在 n1 的项上领先，事件 e 在 n3 的项上领先。" }
+clocks.happened-before.say.merge: { en: "n3 takes the larger of each entry, and counts event h. Only event g is outside its causal past; drag from n1's line to n3's to tell n3 of it.", zh: "n3 对每一项取较大值，再计入事件 h。只有事件 g 不在它的因果历史中；试着从 n1 的线拖到 n3 的线，让 n3 得知它。" }

@@ -7,11 +7,11 @@ use super::{Abd, properties};
 use crate::api::diagram::{DiagramContext, PastNote};
 use crate::blocks::kv::Key;
 use crate::blocks::labels::{named, plain_label};
-use crate::blocks::quorum_diagram::{self, Exchange, Freshness, Held, Operation, Phase, Trace, key_of, nested};
+use crate::blocks::quorum_diagram::{self, Exchange, Freshness, Operation, Phase, Trace, key_of, nested};
 use crate::blocks::store_rows;
 use crate::blocks::why::{alive, has_mutant, names, node_text, nodes, number};
 use consistory_kernel::{NodeSet, Payload, ProcessId, Violation, World};
-use consistory_scene::diagram::{Alert, Chip, Coordinator, Diagram, Label, Replica, Replicas};
+use consistory_scene::diagram::{Alert, Chip, Coordinator, Diagram, Replica, Replicas};
 use consistory_scene::{Arg, Text, Tone};
 
 /// The notes that start a query phase, a write's update phase, and a read's write-back.
@@ -22,8 +22,6 @@ const WRITE_BACKS: &[&str] = &["abd.read.differed", "abd.read.agreed", "abd.read
 const QUERY_ENDS: &[&str] =
     &["abd.write.tagged", "abd.read.differed", "abd.read.agreed", "abd.read.nothing", "abd.read.not_written_back"];
 const UPDATE_ENDS: &[&str] = &["abd.write.done", "abd.read.done", "abd.read.done.nothing"];
-/// The notes with which a replica stores another's version.
-const STORES: &[&str] = &["abd.stored", "abd.stored_older", "abd.written_back"];
 /// The messages of each phase, and of both.
 const QUERY: Exchange = Exchange { requests: &["Query"], responses: &["QueryReply"] };
 const UPDATE: Exchange = Exchange { requests: &["Update"], responses: &["UpdateReply"] };
@@ -98,10 +96,6 @@ fn version_in(note: &PastNote<'_>) -> Version {
     Version { tag: Tag { number, writer }, value: note.number("value") }
 }
 
-fn assignment(key: Key, version: Version) -> String {
-    format!("{key} = {}", value_text(version))
-}
-
 pub(super) fn diagram(cx: &DiagramContext<'_, Abd>) -> Diagram {
     let world = cx.world;
     let needed = usize::from(world.node_count() / 2 + 1 - u16::from(has_mutant(world, Mutant::SmallQuorum))).max(1);
@@ -140,61 +134,35 @@ pub(super) fn diagram(cx: &DiagramContext<'_, Abd>) -> Diagram {
 fn replica(world: &World<Abd>, id: ProcessId, key: Option<Key>) -> Replica {
     let version = key.zip(world.disk(id)).map_or(Version::INITIAL, |(key, disk)| disk.version(key));
     let (Some(key), Some(_)) = (key, version.value) else {
-        return Replica::new(id).values([Chip::plain("∅").faint()]).text(Label::new(Text::plain("")));
+        return Replica::new(id).values([Chip::plain("∅").faint()]);
     };
-    Replica::new(id)
-        .values([quorum_diagram::value(key, &value_text(version), tone(version))])
-        .text(Label::new(tag(version.tag)).or_shorter(Text::plain(tag_text(version.tag))))
+    let value = quorum_diagram::value(key, &value_text(version), tone(version));
+    Replica::new(id).values([value.tag(Text::plain(tag_text(version.tag)))])
 }
 
-/// Returns the operation whose latest phase began with `start`. A read keeps showing the replies that decided its value.
+/// Returns the operation whose latest phase began with `start`. A read keeps showing the tag that decided its value.
 fn operation(cx: &DiagramContext<'_, Abd>, start: PastNote<'_>, needed: usize) -> Option<Operation> {
     let node = start.actor();
     let key = key_of(&start)?;
     let phase = follow(cx, start, key);
-    let version = version_in(&start);
-    let acknowledged = |title: Text, tone| {
-        let seats = phase.members.nodes().map(|id| (id, quorum_diagram::acknowledgement(id, tone)));
-        Coordinator::new(node, title.with("value", Arg::Plain(value_text(version))), tone).seats(seats, needed)
-    };
-    let figure = if WRITES.contains(&start.key) {
-        acknowledged(node_text("diagram.quorum.writes", node), tone(version))
-    } else if start.key == "abd.write.begun" {
-        acknowledged(node_text("abd.diagram.queries", node), Tone::Client)
-    } else {
-        let query = query_of(cx, start, key)?;
-        let title = if is_update(&start) && phase.end.is_none() {
-            node_text("abd.diagram.writing_back", node)
-                .with("count", number(phase.members.count()))
-                .with("needed", number(needed))
+    let picked = if is_update(&start) { Some(start) } else { phase.end };
+    let chip = if let Some(version) = picked.as_ref().map(version_in) {
+        let about = |word| node_text(word, node).with("value", Arg::Plain(value_text(version)));
+        let highest = Text::key("abd.diagram.highest").with("tag", Arg::Plain(tag_text(version.tag)));
+        if WRITES.contains(&start.key) {
+            Chip::new(about("diagram.quorum.writes")).tone(tone(version)).tag(tag(version.tag))
+        } else if phase.end.is_none() {
+            Chip::new(about("abd.diagram.writing_back")).tone(tone(version)).tag(highest)
         } else {
-            quorum_diagram::reads(&start, key)
-        };
-        let result = query.end.map(|end| seat(version_in(&end)));
-        Coordinator::new(node, title, Tone::Client).seats(replies(cx, &query, key), needed).result(result)
+            Chip::new(quorum_diagram::reads(node, value_text(version))).tone(tone(version)).tag(highest)
+        }
+    } else {
+        let is_write = start.key == "abd.write.begun";
+        let title = if is_write { node_text("abd.diagram.queries", node) } else { quorum_diagram::reads(node, key) };
+        Chip::new(title).tone(Tone::Client).tag(phase.progress(needed))
     };
-    let figure = figure.client(phase.waiting_client());
-    let phase = if is_update(&start) { UPDATE } else { QUERY };
-    Some(Operation { node, figure, phase })
-}
-
-/// Returns the version that each member of a query's quorum reported.
-fn replies(cx: &DiagramContext<'_, Abd>, query: &Phase<'_>, key: Key) -> Vec<(ProcessId, Chip)> {
-    let is_change = |note: &PastNote<'_>| (STORES.contains(&note.key) || is_update(note)) && key_of(note) == Some(key);
-    let reply = |id| {
-        let step = query.responses.iter().find(|step| step.record.actor == id).unwrap_or(&query.start.step);
-        let version = match Held::at(cx, *step, &is_change) {
-            Held::Still => cx.world.disk(id).map(|disk| disk.version(key)),
-            Held::Noted(note) => Some(version_in(&note)),
-            Held::Unknown => None,
-        };
-        (id, version.map_or_else(|| quorum_diagram::acknowledgement(id, Tone::Muted), seat))
-    };
-    query.members.nodes().map(reply).collect()
-}
-
-fn seat(version: Version) -> Chip {
-    Chip::plain(value_text(version)).tone(tone(version)).solid().title(Text::plain(version_text(version)))
+    let figure = Coordinator::new(node, chip, phase.waiting_client());
+    Some(Operation { node, figure, phase: if is_update(&start) { UPDATE } else { QUERY } })
 }
 
 /// Says why the read returns its value, or what the operation is waiting for.
@@ -234,9 +202,10 @@ fn note(world: &World<Abd>, shown: &Shown<'_>) -> (Text, Tone) {
 pub(super) fn message_label(message: &Message) -> Text {
     match message {
         Message::Query { key, .. } => named("Query", key),
-        Message::QueryReply { key, version, .. } if version.value.is_none() => plain_label(assignment(*key, *version)),
-        Message::QueryReply { key, version, .. } => plain_label(format_args!("{key} = {}", version_text(*version))),
-        Message::Update { key, version, .. } => plain_label(assignment(*key, *version)),
+        Message::QueryReply { key, version, .. } | Message::Update { key, version, .. } => match version.value {
+            Some(_) => plain_label(version_text(*version)),
+            None => plain_label(format_args!("{key} = ∅")),
+        },
         Message::UpdateReply { .. } => Text::key("abd.diagram.ack"),
     }
 }

@@ -10,10 +10,11 @@ abd.timer.retry: { en: "Retry", zh: "重试" }
 abd.nothing: { en: "nothing", zh: "无" }
 
 # The diagram
+abd.diagram.highest: { en: "highest tag: %{tag}", zh: "最大标签：%{tag}" }
 abd.diagram.write_back: { en: "write-back quorum", zh: "写回法定人数" }
 abd.diagram.query: { en: "query quorum", zh: "查询法定人数" }
 abd.diagram.queries: { en: "%{node} queries tags", zh: "%{node} 查询标签" }
-abd.diagram.writing_back: { en: "%{node} writes back: %{count}/%{needed}", zh: "%{node} 写回：%{count}/%{needed}" }
+abd.diagram.writing_back: { en: "%{node} writes back %{value}", zh: "%{node} 写回 %{value}" }
 abd.diagram.ack: { en: "ack", zh: "确认" }
 abd.diagram.idle: { en: "An operation first queries %{quorum} replicas for the greatest tag, then stores a value on %{quorum} replicas.", zh: "每个操作先向 %{quorum} 个副本查询最大的标签，再把值存到 %{quorum} 个副本上。" }
 abd.diagram.tagging: { en: "%{node} needs the tags of %{quorum} replicas, so that it can give %{client}'s write a greater one.", zh: "%{node} 需要 %{quorum} 个副本的标签，才能给 %{client} 的写入分配更大的标签。" }
@@ -130,14 +131,14 @@ abd.write-and-read.hint:
   en: "Send a read to each of the five replicas: any of them can coordinate it. Then crash a coordinator mid-operation."
   zh: "分别向五个副本发送读请求：每个副本都能协调。然后让协调者在操作途中崩溃。"
 abd.write-and-read.say.query:
-  en: "n1 coordinates c1's write and queries all replicas for their tag of x. It counts itself, so two more responses make a majority of five."
-  zh: "n1 协调 c1 的写操作，向所有副本查询 x 的标签（tag）。算上它自己，再有两个响应就构成五个副本中的多数派。"
+  en: "n1 coordinates c1's write and queries all replicas for their tag of x. It needs %{needed} of the %{total}, and counts itself."
+  zh: "n1 协调 c1 的写操作，向所有副本查询 x 的标签（tag）。算上它自己，共需要 %{total} 个副本中的 %{needed} 个。"
 abd.write-and-read.say.update:
   en: "A majority reports no earlier write, so n1 picks tag (1, n1). It writes the value and tag to its own disk, then sends them to the other replicas."
   zh: "多数派报告此前没有写入，于是 n1 选用标签 (1, n1)。它先将值和标签写入自己的磁盘，再发给其他副本。"
 abd.write-and-read.say.written:
-  en: "Three replicas have acknowledged the value, so c1 receives its response. The other two also store it, but n1 did not wait for them."
-  zh: "三个副本已确认该值，c1 因此收到响应。另外两个副本也存储了它，但 n1 没有等待它们。"
+  en: "A majority has acknowledged the value, so c1 receives its response. The others also store it, but n1 did not wait for them."
+  zh: "多数派已确认该值，c1 因此收到响应。其余副本也存储了它，但 n1 没有等待它们。"
 abd.write-and-read.say.read:
   en: "c2 sends a read to n4, which queries all replicas for their value and tag. Every majority intersects the one that stored the write."
   zh: "c2 向 n4 发送读请求，n4 向所有副本查询值和标签。任意多数派都与存储该写入的多数派相交。"
@@ -202,8 +203,8 @@ abd.new-old-inversion.hint:
   en: "Open History: which consistency models still hold? The next scenario repeats this run with write-back enabled."
   zh: "查看“历史”：哪些一致性模型仍然成立？下一个场景在启用写回的情况下重复这一过程。"
 abd.new-old-inversion.say.one-copy:
-  en: "n1 has crashed mid-write: only n2 stores 2, and the other three replicas store 1. Write-back is disabled."
-  zh: "n1 在写入途中崩溃：只有 n2 存储着 2，其余三个副本存储着 1。写回已禁用。"
+  en: "n1 has crashed mid-write: only n2 stores 2, and the other replicas store 1. Write-back is disabled."
+  zh: "n1 在写入途中崩溃：只有 n2 存储着 2，其余副本存储着 1。写回已禁用。"
 abd.new-old-inversion.say.new:
   en: "c2 reads 2 via n2 in a single round trip. No other replica stores it."
   zh: "c2 通过 n2 读到 2，只用了一次往返。其他副本都没有存储该值。"
@@ -265,14 +266,14 @@ abd.no-majority.hint:
   en: "Crash n1 just before the partition heals: the write never takes effect. c1 cannot distinguish the two runs, so its outcome is unknown."
   zh: "在分区恢复之前让 n1 崩溃：写入便不会生效。c1 无法区分这两种情况，因此结果为未知。"
 abd.no-majority.say.divided:
-  en: "All five replicas store x = 1 when a partition leaves two with c1, and three with c2."
-  zh: "五个副本都存储着 x = 1，此时发生网络分区：两个副本与 c1 在一侧，三个与 c2 在另一侧。"
+  en: "All replicas store x = 1 when a partition leaves n1 and n2 with c1, and n3, n4 and n5 with c2."
+  zh: "所有副本都存储着 x = 1，此时发生网络分区：n1 和 n2 与 c1 在一侧，n3、n4 和 n5 与 c2 在另一侧。"
 abd.no-majority.say.waits:
-  en: "c1 writes 2 via n1. n1 can reach only two of the five replicas, including itself, so it cannot complete the query phase."
-  zh: "c1 通过 n1 写入 2。算上自己，n1 只能访问五个副本中的两个，无法完成查询阶段。"
+  en: "c1 writes 2 via n1. n1 can reach only a minority, so it cannot complete the query phase."
+  zh: "c1 通过 n1 写入 2。n1 只能访问少数副本，无法完成查询阶段。"
 abd.no-majority.say.other-side:
-  en: "c2's write of 3 via n4 succeeds, because three replicas form a majority."
-  zh: "c2 通过 n4 成功写入 3，因为三个副本构成多数派。"
+  en: "c2's write of 3 via n4 succeeds, because its side has a majority."
+  zh: "c2 通过 n4 成功写入 3，因为这一侧拥有多数派。"
 abd.no-majority.say.unknown:
   en: "c1 times out without knowing whether its write will take effect. n1 keeps retrying."
   zh: "c1 超时，不知道自己的写入是否会生效。n1 仍在重试。"
@@ -292,8 +293,8 @@ abd.small-quorum.hint:
   en: "In Rules, restore majority quorums and rerun from the start: which of the two operations blocks?"
   zh: "在“规则”中将法定人数恢复为多数派，并从头运行：两个操作中哪一个会阻塞？"
 abd.small-quorum.say.divided:
-  en: "The quorum size is two, one short of a majority. All five replicas store 1 when a partition splits them into two and three."
-  zh: "法定人数为两个副本，比多数派少一个。网络分区将副本分成两个和三个时，它们都存储着 1。"
+  en: "The quorum size is one short of a majority. All replicas store 1 when a partition splits them."
+  zh: "法定人数比多数派少一个。网络分区将副本分开时，它们都存储着 1。"
 abd.small-quorum.say.written:
   en: "c1's write is complete: n1 and n2 store 2."
   zh: "c1 的写入已完成：n1 和 n2 存储着 2。"
@@ -369,9 +370,9 @@ abd.majorities-overlap.title: { en: "Why a read finds the last write", zh: "读�
 abd.majorities-overlap.summary: { en: "Two replicas miss a write, but a read still finds it, because any two majorities overlap.", zh: "两个副本错过了一次写入，但任意两个多数派都相交，所以读操作仍能找到它。" }
 abd.majorities-overlap.hint: { en: "Crash any two replicas and read x through another. Then crash a third.", zh: "让任意两个副本崩溃，再通过其他副本读取 x。然后让第三个副本崩溃。" }
 abd.majorities-overlap.say.copies: { en: "c1 writes x = 8 through n2, which copies it to all replicas. There is no leader, so how can a read be right if some replicas miss a write?", zh: "c1 通过 n2 写入 x = 8，n2 将它复制到所有副本。这里没有领导者，如果有副本错过写入，读操作如何保证正确？" }
-abd.majorities-overlap.say.tags: { en: "Every value has a tag that orders it. Before it writes 7, n2 asks the replicas for their tags, so that it can pick a higher one.", zh: "每个值都带有用于排序的标签（tag）。写入 7 之前，n2 先查询各副本的标签，以便选出更大的标签。" }
+abd.majorities-overlap.say.tags: { en: "A tag such as (1, n2) orders each value. Before it writes 7, n2 asks a majority, which overlaps the last write quorum, for their tags.", zh: "每个值都由 (1, n2) 这样的标签（tag）排序。写入 7 之前，n2 先查询多数派的标签，该多数派与上一个写法定人数相交。" }
 abd.majorities-overlap.say.lost: { en: "n2 stores x = 7 with the higher tag (2, n2), and sends it on. The messages to n4 and n5 are lost, so they keep x = 8.", zh: "n2 以更大的标签 (2, n2) 存储 x = 7，并把它发出。发往 n4 和 n5 的消息丢失，它们仍保存 x = 8。" }
-abd.majorities-overlap.say.written: { en: "n1, n2 and n3 store x = 7. Three of five are a write quorum, so n2 tells c1 that the write is complete.", zh: "n1、n2 和 n3 已存储 x = 7。五个中的三个构成写法定人数，于是 n2 告知 c1 写入完成。" }
-abd.majorities-overlap.say.read: { en: "c2 reads through n4, which alone would return the old value. n4 waits for three replies: its own, and those of n3 and n5.", zh: "c2 通过 n4 读取，若只看 n4 自己就会返回旧值。n4 等待三个响应：它自己的，以及 n3 和 n5 的。" }
+abd.majorities-overlap.say.written: { en: "n1, n2 and n3 store x = 7. Any majority is a write quorum, so n2 tells c1 that the write is complete.", zh: "n1、n2 和 n3 已存储 x = 7。任意多数派都构成写法定人数，于是 n2 告知 c1 写入完成。" }
+abd.majorities-overlap.say.read: { en: "c2 reads through n4, which alone would return the old value. n4 waits for a majority, and the replies of n3 and n5 are on their way.", zh: "c2 通过 n4 读取，若只看 n4 自己就会返回旧值。n4 等待多数派，n3 和 n5 的响应正在途中。" }
 abd.majorities-overlap.say.overlap: { en: "A read quorum always overlaps the write quorum, here in n3. Its x = 7 has the highest tag, so n4 takes it and writes it back.", zh: "读法定人数总与写法定人数相交，这里相交于 n3。它的 x = 7 标签最大，于是 n4 选用该值并将其写回。" }
 abd.majorities-overlap.say.returned: { en: "n4 returns x = 7 to c2 once a majority stores it, so no later read can be older. Try it: crash any two replicas, and read again.", zh: "多数派存储 x = 7 之后，n4 才把它返回给 c2，因此之后的读不会更旧。试一试：让任意两个副本崩溃，再读一次。" }

@@ -10,8 +10,10 @@ quorum-store.timer.patience: { en: "Replica timeout", zh: "副本超时" }
 quorum-store.nothing: { en: "none", zh: "无" }
 quorum-store.tombstone: { en: "tombstone", zh: "墓碑" }
 quorum-store.delete: { en: "delete %{key}", zh: "删除 %{key}" }
+quorum-store.diagram.newest: { en: "newest: %{time}", zh: "最新：%{time}" }
+quorum-store.diagram.list: { en: "preference list", zh: "偏好列表" }
 quorum-store.diagram.stored: { en: "stored", zh: "已存储" }
-quorum-store.at_time: { en: "at %{time}", zh: "在 %{time}" }
+quorum-store.at_time: { en: "%{time}", zh: "在 %{time}" }
 quorum-store.written_at: { en: "%{value}: write %{number} of %{node}, at %{time}", zh: "%{value}：%{node} 的第 %{number} 次写入，时间 %{time}" }
 quorum-store.vector.actor: { en: "%{node}%{epoch}", zh: "%{node}%{epoch}" }
 quorum-store.vector.entry: { en: "%{node}:%{number}", zh: "%{node}:%{number}" }
@@ -23,11 +25,9 @@ quorum-store.diagram.write: { en: "%{quorum} (W = %{w})", zh: "%{quorum}（W = %
 quorum-store.diagram.read: { en: "%{quorum} (R = %{r})", zh: "%{quorum}（R = %{r}）" }
 quorum-store.diagram.sloppy: { en: "sloppy quorum", zh: "宽松法定人数" }
 quorum-store.diagram.deletes: { en: "%{node} deletes %{key}", zh: "%{node} 删除 %{key}" }
-quorum-store.diagram.owner: { en: "replica %{index}", zh: "副本 %{index}" }
 quorum-store.diagram.spare: { en: "fallback", zh: "后备节点" }
 quorum-store.diagram.a_tombstone: { en: "a tombstone", zh: "墓碑" }
-quorum-store.diagram.not_owner: { en: "not a replica", zh: "非副本节点" }
-quorum-store.diagram.timestamp: { en: "at %{time}", zh: "%{time}" }
+quorum-store.diagram.timestamp: { en: "%{time}", zh: "%{time}" }
 quorum-store.diagram.response: { en: "%{value} at %{time}", zh: "%{value}（%{time}）" }
 quorum-store.diagram.hint_for: { en: "hint for %{node}", zh: "给 %{node} 的提示" }
 quorum-store.diagram.hint: { en: "for %{node}", zh: "给 %{node}" }
@@ -189,27 +189,27 @@ quorum-store.read-and-write.title: { en: "Quorum reads and writes", zh: "法定�
 quorum-store.read-and-write.summary: { en: "A write and a read each wait for two of a key's three replicas.", zh: "写操作和读操作各等待一个键的三个副本中的两个。" }
 quorum-store.read-and-write.hint: { en: "Set R and W to 1: the read still sees the write, which has reached every replica. Cut the links from n4 to two replicas first, and it can miss it.", zh: "把 R 和 W 都调到 1：写入已到达所有副本，读操作仍能看到它。若先切断 n4 到两个副本的链路，读操作就可能错过它。" }
 quorum-store.read-and-write.say.asked: { en: "c1 books the last seat. Any node can coordinate the write; here it is n4.", zh: "c1 预订最后一个座位。任意节点都可协调这次写入，这里是 n4。" }
-quorum-store.read-and-write.say.sent: { en: "The key “seat” has three replicas: n1, n2 and n3. n4 sends the value to all three.", zh: "键“seat”有三个副本：n1、n2 和 n3。n4 把值发给它们。" }
+quorum-store.read-and-write.say.sent: { en: "The key “seat” has N = %{n} replicas, its preference list. n4 sends the value to all of them.", zh: "键“seat”有 N = %{n} 个副本，即它的偏好列表。n4 把值发给它们。" }
 quorum-store.read-and-write.say.written: { en: "The first W = %{w} replicas to respond are the write quorum. n4 acknowledges the write to c1.", zh: "最先响应的 W = %{w} 个副本构成写法定人数。n4 向 c1 确认写入。" }
 quorum-store.read-and-write.say.read: { en: "c2 reads through n5, which waits for R = %{r} of the %{n} replicas. If R + W > N, one of them is among the %{w} that acknowledged the write.", zh: "c2 通过 n5 读取，n5 等待 %{n} 个副本中的 R = %{r} 个。只要 R + W > N，其中必有一个属于确认过写入的 %{w} 个副本。" }
 quorum-store.stale-read.title: { en: "Stale read with R = W = 1", zh: "R = W = 1 时的陈旧读" }
 quorum-store.stale-read.summary: { en: "With R = W = 1, a read can miss a write that was just acknowledged.", zh: "当 R = W = 1 时，读操作可能错过刚刚确认的写操作。" }
 quorum-store.stale-read.hint: { en: "Set R to 2: is that enough? How long do the replicas take to converge?", zh: "把 R 设为 2，这样够吗？副本要多久才能收敛？" }
 quorum-store.stale-read.say.one: { en: "With W = 1, the write is acknowledged once one replica stores it. It is still in flight to the other two.", zh: "W = 1 时，一个副本存储后写入即得到确认。发往另外两个副本的写请求仍在途中。" }
-quorum-store.stale-read.say.stale: { en: "With R = 1, c2 gets the value of the first replica to respond. It is stale, although the write was already acknowledged.", zh: "R = 1 时，c2 得到最先响应的副本的值。尽管写入早已确认，读到的仍是旧值。" }
+quorum-store.stale-read.say.stale: { en: "With R = %{r}, c2 gets the value of the first quorum to respond. It is stale, although the write was already acknowledged.", zh: "R = %{r} 时，c2 得到最先响应的副本的值。尽管写入早已确认，读到的仍是旧值。" }
 quorum-store.stale-read.say.healed: { en: "By now the replicas have converged. For given N, R and W, message latencies determine how often reads are stale.", zh: "此时各副本已经收敛。给定 N、R 和 W，读到陈旧值的频率取决于消息延迟。" }
 quorum-store.stand-ins.title: { en: "Sloppy quorum and hinted handoff", zh: "宽松法定人数与提示移交" }
 quorum-store.stand-ins.summary: { en: "Fallback nodes accept a write, so a read from the key's replicas misses it even though R + W > N.", zh: "后备节点接受了写入，因此即使 R + W > N，从该键的副本读取也看不到它。" }
 quorum-store.stand-ins.hint: { en: "Turn off sloppy quorums and hinted handoff. Which requests succeed now, and which block?", zh: "关闭宽松法定人数与提示移交。现在哪些请求成功，哪些阻塞？" }
 quorum-store.stand-ins.say.divided: { en: "A partition separates c1 from all three replicas of the key. To stay available for writes, the store must use other nodes.", zh: "网络分区将 c1 与该键的三个副本隔开。为保持可写，存储必须改用其他节点。" }
-quorum-store.stand-ins.say.written: { en: "n4 and n5 store the value with a hint naming the intended replica. This sloppy quorum satisfies W = 2, so c1's write is acknowledged.", zh: "n4 和 n5 暂存该值，并附上指明目标副本的提示。这个宽松法定人数（sloppy quorum）满足 W = 2，c1 的写入得到确认。" }
-quorum-store.stand-ins.say.stale: { en: "c2 reads from R = 2 replicas, and neither has the write. With a sloppy quorum, R + W > N does not guarantee overlap.", zh: "c2 从 R = 2 个副本读取，它们都没有该写入。使用宽松法定人数时，R + W > N 不保证读写有交集。" }
+quorum-store.stand-ins.say.written: { en: "n4 and n5 store the value with a hint naming the intended replica. This sloppy quorum satisfies W = %{w}, so c1's write is acknowledged.", zh: "n4 和 n5 暂存该值，并附上指明目标副本的提示。这个宽松法定人数（sloppy quorum）满足 W = %{w}，c1 的写入得到确认。" }
+quorum-store.stand-ins.say.stale: { en: "c2 reads from R = %{r} replicas, and none has the write. With a sloppy quorum, R + W > N does not guarantee overlap.", zh: "c2 从 R = %{r} 个副本读取，它们都没有该写入。使用宽松法定人数时，R + W > N 不保证读写有交集。" }
 quorum-store.stand-ins.say.home: { en: "The partition heals, and the fallback nodes hand off the write to the replicas.", zh: "网络恢复，后备节点把写入交给目标副本，即提示移交（hinted handoff）。" }
 quorum-store.flicker.title: { en: "Non-monotonic reads", zh: "非单调读" }
 quorum-store.flicker.summary: { en: "One read sees a partial write and the next does not: R + W > N alone does not give linearizability.", zh: "只完成一部分的写操作先被读到，随后又读不到：仅有 R + W > N 不能保证线性一致性。" }
 quorum-store.flicker.hint: { en: "Open History: which consistency model does this run violate? Read repair hides the anomaly here, but it follows the response and so cannot rule it out.", zh: "打开“历史”：此次模拟违反了哪个一致性模型？读修复在这里能掩盖该异常，但它发生在响应之后，无法杜绝该异常。" }
 quorum-store.flicker.say.half: { en: "The coordinator crashes after the write has reached only n1. c1 never learns the outcome.", zh: "写入只到达 n1，协调者就崩溃了。c1 永远不知道结果如何。" }
-quorum-store.flicker.say.new: { en: "c2 reads from two replicas, including n1, and gets the new value.", zh: "c2 读取两个副本，其中有 n1：得到新值。" }
+quorum-store.flicker.say.new: { en: "c2 reads from R = %{r} replicas, including n1, and gets the new value.", zh: "c2 读取 R = %{r} 个副本，其中有 n1：得到新值。" }
 quorum-store.flicker.say.old: { en: "c2 reads again; n2 and n3 respond first, so it gets the old value. Both reads had a full quorum, yet they are not monotonic.", zh: "c2 再次读取，n2 和 n3 先响应，于是得到旧值。两次读取都达到法定人数，却不满足单调读。" }
 quorum-store.siblings.title: { en: "Concurrent writes and siblings", zh: "并发写入与并发版本" }
 quorum-store.siblings.summary: { en: "Both sides of a partition accept a write, and the values are kept as siblings until a client merges them.", zh: "网络分区两侧都接受写入，两个值作为并发版本（siblings）保留，直到客户端将其合并。" }
@@ -280,10 +280,10 @@ quorum-store.how-stale.say.stale: { en: "With these latencies, over half of read
 quorum-store.quorums-overlap.title: { en: "Why R + W > N", zh: "为什么需要 R + W > N" }
 quorum-store.quorums-overlap.summary: { en: "One of three replicas misses a write. A read of two replicas still finds it, and repairs the third.", zh: "三个副本中有一个错过了写入。读取两个副本仍能找到它，并修复第三个副本。" }
 quorum-store.quorums-overlap.hint: { en: "Set the read quorum R to 1 and replay: c2 then gets the old value.", zh: "将读法定人数 R 设为 1 并重放：c2 会读到旧值。" }
-quorum-store.quorums-overlap.say.replicas: { en: "The key k has N = 3 replicas. n1 coordinates c1's write and sends it to all three, itself included.", zh: "键 k 有 N = 3 个副本。n1 协调 c1 的写入，把它发给包括自己在内的全部三个副本。" }
-quorum-store.quorums-overlap.say.lost: { en: "Next, c1 writes k = 7, but the message to n3 is lost. If n1 waited for all three replicas, this one failure would block the write.", zh: "接着 c1 写入 k = 7，但发往 n3 的消息丢失了。如果 n1 等待全部三个副本，这一次故障就会阻塞写入。" }
+quorum-store.quorums-overlap.say.replicas: { en: "The key k has N = %{n} replicas. n1 coordinates c1's write and sends it to all of them, itself included.", zh: "键 k 有 N = %{n} 个副本。n1 协调 c1 的写入，把它发给包括自己在内的全部副本。" }
+quorum-store.quorums-overlap.say.lost: { en: "Next, c1 writes k = 7, but the message to n3 is lost. If n1 waited for all replicas, this one failure would block the write.", zh: "接着 c1 写入 k = 7，但发往 n3 的消息丢失了。如果 n1 等待全部副本，这一次故障就会阻塞写入。" }
 quorum-store.quorums-overlap.say.written: { en: "So n1 waits only for a write quorum of W = %{w}. n1 and n2 have stored k = 7, and c1 is told that the write is complete.", zh: "所以 n1 只等待 W = %{w} 的写法定人数。n1 和 n2 已存储 k = 7，于是 c1 被告知写入完成。" }
-quorum-store.quorums-overlap.say.read: { en: "c2 reads through n3, which asks all three replicas. Their replies disagree, but each has the timestamp of its write.", zh: "c2 通过 n3 读取，n3 询问全部三个副本。它们的响应并不一致，但都带有写入时的时间戳。" }
+quorum-store.quorums-overlap.say.read: { en: "c2 reads through n3, which asks all replicas. Their replies disagree, but each has the timestamp of its write.", zh: "c2 通过 n3 读取，n3 询问全部副本。它们的响应并不一致，但都带有写入时的时间戳。" }
 quorum-store.quorums-overlap.say.stale: { en: "n3's own old value arrives first. With R = 1, c2 would get 8, although the write of 7 is complete.", zh: "n3 自己的旧值最先到达。若 R = 1，c2 就会得到 8，尽管 7 的写入已经完成。" }
 quorum-store.quorums-overlap.say.overlap: { en: "n3 waits for R = %{r}. Since R + W > N, the read quorum overlaps the write quorum, and n2's newer k = 7 goes to c2.", zh: "n3 等待 R = %{r} 个响应。由于 R + W > N，读法定人数与写法定人数相交，n2 上较新的 k = 7 被返回给 c2。" }
-quorum-store.quorums-overlap.say.repair: { en: "n3 has seen that its own replica is stale, and sends it a Repair. Try it: set R to 1, and see what c2 reads.", zh: "n3 发现自己的副本已陈旧，于是向它发送 Repair。试一试：把 R 设为 1，看看 c2 读到什么。" }
+quorum-store.quorums-overlap.say.repair: { en: "n3 has seen that its own replica is stale, and sends it a Repair. Try it: in Parameters, set R to 1, and see what c2 reads.", zh: "n3 发现自己的副本已陈旧，于是向它发送 Repair。试一试：在“参数”中把 R 设为 1，看看 c2 读到什么。" }

@@ -1,21 +1,19 @@
 //! [`Replica`]: a node's card with the state that it holds.
 
-use crate::diagram::{Chip, Label};
+use crate::diagram::block::Element;
+use crate::diagram::{Block, Chip, Frame};
 use crate::figure::canvas::{Canvas, Layer, Sizing, as_length};
-use crate::figure::drawing::{Align, Font, Ink, Item, Shape};
+use crate::figure::drawing::Font;
 use crate::{Card, Emphasis, Rect, Text, Tone};
 use consistory_kernel::ProcessId;
 
-/// The height of the line with the name.
-pub(super) const HEAD_HEIGHT: f64 = 24.0;
-/// The regular and the abridged height of a value and of a cell, with the gap around them.
-const VALUE_HEIGHT: (f64, f64) = (38.0, 32.0);
-const CELL_HEIGHT: (f64, f64) = (25.0, 17.0);
-/// The gap between two chips.
-const GAP: f64 = 3.0;
-/// A card that is narrower than this has two lines for each text, unless a word would not fit into one.
-const NARROW_WIDTH: f64 = 90.0;
-const WORD_WIDTH: f64 = 60.0;
+/// The regular and the abridged height of a value, and its greatest font size.
+const VALUE_HEIGHT: (f64, f64) = (44.0, 34.0);
+const VALUE_SIZE: f64 = 18.0;
+/// The gap between two lines or values.
+const GAP: f64 = 4.0;
+/// The share of a card's width that its lines take.
+const CONTENT_SHARE: f64 = 0.9;
 
 /// A card in [`super::Replicas`]. Its lines are in the order in which they are added, and must not change in kind during a run.
 #[derive(Clone, Debug, PartialEq)]
@@ -23,27 +21,7 @@ pub struct Replica {
     pub(super) id: ProcessId,
     badges: Vec<Text>,
     tone: Tone,
-    lines: Vec<Line>,
-}
-
-#[derive(Clone, Debug, PartialEq)]
-enum Line {
-    Text(Label),
-    Values(Vec<Chip>),
-    Cell(Chip),
-}
-
-impl Line {
-    fn height(&self, sizing: &Sizing<'_>, width: f64) -> f64 {
-        match self {
-            Self::Text(_) if (WORD_WIDTH..NARROW_WIDTH).contains(&width) && !sizing.is_abridged => {
-                2.0 * Font::REGULAR.line_height()
-            }
-            Self::Text(_) => Font::REGULAR.line_height(),
-            Self::Values(_) => sizing.abridge(VALUE_HEIGHT),
-            Self::Cell(_) => sizing.abridge(CELL_HEIGHT),
-        }
-    }
+    lines: Vec<Block>,
 }
 
 impl Replica {
@@ -58,95 +36,80 @@ impl Replica {
         Self { badges: wordings.into_iter().collect(), tone, ..self }
     }
 
-    /// Adds a line of text.
+    /// Adds a line, such as a label.
     #[must_use]
-    pub fn text(mut self, label: Label) -> Self {
-        self.lines.push(Line::Text(label));
+    pub fn line(mut self, line: impl Into<Block>) -> Self {
+        self.lines.push(line.into());
         self
     }
 
-    /// Adds the value that the node holds, or its concurrent values, as large as they fit.
+    /// Adds the value that the node holds, or its concurrent values side by side.
     #[must_use]
-    pub fn values(mut self, values: impl IntoIterator<Item = Chip>) -> Self {
-        self.lines.push(Line::Values(values.into_iter().collect()));
-        self
+    pub fn values(self, values: impl IntoIterator<Item = Chip>) -> Self {
+        let key = Self::value_key(self.id);
+        self.line(Block::new(Values { key, chips: values.into_iter().collect() }))
     }
 
-    /// Adds a line for each chip. Those of all cards form a matrix.
-    #[must_use]
-    pub fn cells(mut self, cells: impl IntoIterator<Item = Chip>) -> Self {
-        self.lines.extend(cells.into_iter().map(Line::Cell));
-        self
+    /// Returns the key by which alerts refer to a node's first value.
+    pub fn value_key(id: ProcessId) -> String {
+        format!("value/{}", id.0)
     }
 
     pub(super) fn height(&self, sizing: &Sizing<'_>, width: f64) -> f64 {
-        HEAD_HEIGHT + self.lines.iter().map(|line| line.height(sizing, width)).sum::<f64>() + sizing.abridge((5.0, 2.0))
+        let lines = self.lines.iter().map(|line| line.least_height(sizing, CONTENT_SHARE * width) + GAP);
+        sizing.card().1 + lines.sum::<f64>() + GAP / 2.0
     }
 
     pub(super) fn paint(&self, canvas: &mut Canvas<'_>, rect: Rect) {
         let Some(card) = canvas.sizing.scene.card(self.id) else { return };
         // The name is up to a fifth wider than in the font of the badge.
-        let room = rect.width - 1.2 * Font::BOLD.width(&card.name) - 5.0 * GAP;
+        let room = rect.width - 1.2 * Font::BOLD.width(&card.name) - 4.5 * GAP;
         let badge = self.badges.iter().find(|badge| Font::REGULAR.width(&canvas.translate(badge)) <= room);
         let badge = badge.cloned().unwrap_or_else(|| Text::plain(""));
-        canvas.place(self.id, Rect::from_top_left(rect.left(), rect.top(), rect.width, HEAD_HEIGHT));
-        canvas.set_outline(self.id, rect);
-        canvas.set_frame(rect, None);
+        // The frame's own inset would leave too little of a narrow card for the lines.
+        Frame::card(self.id, Block::space(0, 0)).filling().paint(canvas, rect);
         canvas.set_content(Card { badge, tone: self.tone, emphasis: Emphasis::Plain, strip: None, ..card.clone() });
-        canvas.reserved.content.push(rect);
-        canvas.describe_process(self.id);
         canvas.describe(self.badges.first().map(|badge| canvas.translate(badge)).unwrap_or_default());
 
         canvas.owner = Some(self.id);
-        let mut frame = Item::new(&format!("frame/{}", self.id.0), rect);
-        let background = if card.is_down() { Ink::Panel } else { Ink::Card };
-        frame.shapes.push(Shape::rounded(rect.expanded(-0.5), 8.0).filled(background));
-        canvas.add(Layer::Frames, frame);
-        let inset = if rect.width < NARROW_WIDTH { GAP } else { 2.0 * GAP };
-        let mut top = rect.top() + HEAD_HEIGHT;
-        for (index, line) in self.lines.iter().enumerate() {
-            let key = format!("replica/{}/{index}", self.id.0);
-            let space = Rect::from_top_left(rect.left(), top, rect.width, line.height(&canvas.sizing, rect.width));
-            let inner = Rect { width: space.width - 2.0 * inset + GAP, ..space };
-            match line {
-                Line::Text(label) => label.write(canvas, &key, Rect { width: space.width - GAP, ..space }, true),
-                Line::Values(values) => paint_values(canvas, &key, values, inner),
-                Line::Cell(cell) => paint_chips(canvas, &key, core::slice::from_ref(cell), inner),
-            }
-            top = space.bottom();
+        let width = CONTENT_SHARE * rect.width;
+        let mut top = rect.top() + canvas.sizing.card().1;
+        for line in &self.lines {
+            let height = line.least_height(&canvas.sizing, width);
+            line.paint(canvas, Rect::from_top_left(rect.centre.x - width / 2.0, top, width, height));
+            top += height + GAP;
         }
         canvas.owner = None;
     }
 }
 
-/// Returns whether chips can share a width equally.
-fn have_room(canvas: &Canvas<'_>, chips: &[Chip], width: f64) -> bool {
-    chips.iter().all(|chip| chip.least_width(canvas) <= width / as_length(chips.len()) - GAP)
+/// Chips that share the width of a line. One that the others leave no room for its text keeps its colour and its tooltip.
+#[derive(Debug, PartialEq)]
+pub(super) struct Values {
+    pub(super) key: String,
+    pub(super) chips: Vec<Chip>,
 }
 
-/// Draws values side by side and large, or else small, or else in two lines.
-fn paint_values(canvas: &mut Canvas<'_>, key: &str, values: &[Chip], rect: Rect) {
-    canvas.cover(rect);
-    let large: Vec<Chip> = values.iter().cloned().map(Chip::large).collect();
-    if have_room(canvas, &large, rect.width) {
-        return paint_chips(canvas, key, &large, rect);
+impl Element for Values {
+    fn width(&self, _: &Sizing<'_>) -> f64 {
+        VALUE_HEIGHT.0
     }
-    let lines = if have_room(canvas, values, rect.width) { 1 } else { values.len().min(2) };
-    let height = rect.height / as_length(lines);
-    for (index, line) in values.chunks(values.len().div_ceil(lines)).enumerate() {
-        let space = Rect::from_top_left(rect.left(), rect.top() + as_length(index) * height, rect.width, height);
-        paint_chips(canvas, &format!("{key}/{index}"), line, space);
-    }
-}
 
-/// Divides a box among chips. One without room for its text keeps its colour and its tooltip.
-pub(super) fn paint_chips(canvas: &mut Canvas<'_>, key: &str, chips: &[Chip], rect: Rect) {
-    let pitch = rect.width / as_length(chips.len());
-    for (index, chip) in chips.iter().enumerate() {
-        let space = Rect::from_top_left(rect.left() + as_length(index) * pitch, rect.top(), pitch, rect.height);
-        let space = space.expanded(-GAP.min(pitch / 2.0) / 2.0);
-        let shown = if chip.least_width(canvas) <= space.width { chip } else { &chip.without_text() };
-        shown.paint(canvas, &format!("{key}/{index}"), space, Align::Middle);
+    fn height(&self, sizing: &Sizing<'_>, _: f64) -> f64 {
+        sizing.abridge(VALUE_HEIGHT)
     }
-    canvas.describe(chips.iter().map(|chip| chip.describe(canvas)).collect::<Vec<_>>().join(", "));
+
+    fn paint(&self, canvas: &mut Canvas<'_>, rect: Rect) {
+        let pitch = (rect.width + GAP) / as_length(self.chips.len());
+        for (index, chip) in self.chips.iter().enumerate() {
+            let own = Rect::from_top_left(rect.left() + as_length(index) * pitch, rect.top(), pitch - GAP, rect.height);
+            let is_crowded = self.chips.len() > 1 && chip.least_width(canvas) > own.width;
+            let shown = if is_crowded { &chip.without_text() } else { chip };
+            let item = shown.tile(canvas, &self.key, own, VALUE_SIZE);
+            canvas.describe(item.title.clone().unwrap_or_default());
+            canvas.add(Layer::Content, item);
+            chip.declare(canvas, &self.key);
+        }
+        canvas.cover(rect);
+    }
 }

@@ -2,16 +2,16 @@
 
 mod card;
 mod coordinator;
-mod quorums;
 
 pub use card::Replica;
 pub use coordinator::Coordinator;
-pub use quorums::Overlap;
 
-use super::Bracket;
 use super::block::{Element, into_block};
+use super::bracket::ROW_DEPTH;
+use super::{Bracket, Chip};
 use crate::Rect;
-use crate::figure::canvas::{Canvas, Sizing, as_length, whole};
+use crate::figure::canvas::{CHIP_HEIGHT, Canvas, Layer, Sizing, as_length, whole};
+use crate::figure::drawing::{Align, Item, Shape};
 use crate::figure::router::{ARCH_HEIGHT_MAX, UP};
 use crate::layout::Point;
 use consistory_kernel::ProcessId;
@@ -19,7 +19,7 @@ use consistory_kernel::ProcessId;
 /// The least, the preferred and the greatest distance from one card to the next.
 const PITCH_MIN: f64 = 48.0;
 const PITCH: f64 = 110.0;
-const PITCH_MAX: f64 = 168.0;
+const PITCH_MAX: f64 = 200.0;
 /// The least width of the figure, which holds two clients or two coordinators.
 const WIDTH_MIN: f64 = 350.0;
 /// The size of a client.
@@ -43,8 +43,9 @@ pub struct Replicas {
     cards: Vec<Replica>,
     /// `None` in a protocol that has none, so that it reserves no room for them.
     coordinators: Option<Vec<Coordinator>>,
-    quorums: [Option<Bracket>; 2],
-    overlap: Option<Overlap>,
+    group: Option<Bracket>,
+    quorums: Vec<Bracket>,
+    overlap: Option<Chip>,
 }
 
 /// How boxes of one size wrap into rows of equal length.
@@ -76,7 +77,7 @@ impl Grid {
 impl Replicas {
     /// Creates a row.
     pub fn new(cards: impl IntoIterator<Item = Replica>) -> Self {
-        Self { cards: cards.into_iter().collect(), coordinators: None, quorums: [None, None], overlap: None }
+        Self { cards: cards.into_iter().collect(), coordinators: None, group: None, quorums: Vec::new(), overlap: None }
     }
 
     /// Reserves a line above the row for coordinators, and places these in it. A phone has room for two.
@@ -85,15 +86,21 @@ impl Replicas {
         Self { coordinators: Some(coordinators.into_iter().collect()), ..self }
     }
 
+    /// Marks the nodes from which the quorums are drawn. A run has such a bracket always or never.
+    #[must_use]
+    pub fn group(self, group: Option<Bracket>) -> Self {
+        Self { group, ..self }
+    }
+
     /// Sets the quorums below the row.
     #[must_use]
     pub fn quorums(self, upper: Option<Bracket>, lower: Option<Bracket>) -> Self {
-        Self { quorums: [upper, lower], ..self }
+        Self { quorums: upper.into_iter().chain(lower).collect(), ..self }
     }
 
-    /// Points out what the two quorums have in common.
+    /// Labels the nodes that are in both quorums, or the fact that none is.
     #[must_use]
-    pub fn overlap(self, overlap: Option<Overlap>) -> Self {
+    pub fn overlap(self, overlap: Option<Chip>) -> Self {
         Self { overlap, ..self }
     }
 
@@ -113,12 +120,24 @@ impl Replicas {
         self.cards.iter().map(|card| card.height(sizing, grid.card_width())).fold(0.0, f64::max)
     }
 
+    fn coordinators_height(&self, sizing: &Sizing<'_>) -> f64 {
+        let Some(coordinators) = &self.coordinators else { return 0.0 };
+        let apart = coordinators.iter().find(|own| self.cards.iter().all(|card| card.id != own.node));
+        apart.map_or(coordinator::HEIGHT, |own| own.card().height(sizing, PITCH_MAX))
+    }
+
+    /// Returns the height of the brackets below a row, with the label of their overlap.
+    fn brackets_height(&self) -> f64 {
+        as_length(2 + usize::from(self.group.is_some())) * ROW_DEPTH + CHIP_HEIGHT
+    }
+
     /// Returns the height of everything but the rooms for messages.
     fn content_height(&self, sizing: &Sizing<'_>, width: f64) -> f64 {
         let grid = self.grid(width);
         let clients = as_length(self.client_grid(sizing, width).rows) * (CLIENT_HEIGHT + GAP) - GAP;
-        let coordinators = if self.coordinators.is_some() { coordinator::HEIGHT } else { 0.0 };
-        clients.max(0.0) + coordinators + as_length(grid.rows) * (self.card_height(sizing, grid) + quorums::HEIGHT)
+        clients.max(0.0)
+            + self.coordinators_height(sizing)
+            + as_length(grid.rows) * (self.card_height(sizing, grid) + self.brackets_height())
     }
 
     /// Places the clients at the top of an area. During a partition each moves above its side.
@@ -144,18 +163,38 @@ impl Replicas {
     fn paint_rows(&self, canvas: &mut Canvas<'_>, area: Rect) -> f64 {
         let grid = self.grid(area.width);
         let height = self.card_height(&canvas.sizing, grid);
-        let top = |row: usize| area.bottom() - as_length(grid.rows - row) * (height + quorums::HEIGHT);
+        let top = |row: usize| area.bottom() - as_length(grid.rows - row) * (height + self.brackets_height());
         for (row, cards) in self.cards.chunks(grid.columns).enumerate() {
             for (column, card) in cards.iter().enumerate() {
                 let centre = Point { x: area.centre.x + grid.offset(column), y: top(row) + height / 2.0 };
                 card.paint(canvas, Rect { centre, width: grid.card_width(), height });
                 canvas.set_side(UP);
             }
-            let ids: Vec<ProcessId> = cards.iter().map(|card| card.id).collect();
-            let strip = Rect::from_top_left(area.left(), top(row) + height, area.width, quorums::HEIGHT);
-            quorums::paint(canvas, &self.quorums, self.overlap.as_ref(), &ids, strip);
+            let placed: Vec<_> =
+                cards.iter().filter_map(|card| Some((card.id, canvas.find(&card.id.into())?))).collect();
+            for (level, bracket) in self.group.iter().chain(&self.quorums).enumerate() {
+                bracket.paint_below(canvas, &placed, level);
+            }
         }
+        self.paint_overlap(canvas, area);
         top(0)
+    }
+
+    /// Tints the brackets below the cards that are in both quorums, and labels them at the bottom of an area.
+    fn paint_overlap(&self, canvas: &mut Canvas<'_>, area: Rect) {
+        let (Some(label), [upper, lower]) = (&self.overlap, &self.quorums[..]) else { return };
+        let shared = upper.members.iter().filter(|id| lower.members.contains(id));
+        let band =
+            |card: Rect| Rect::from_top_left(card.left(), card.top(), card.width, card.height + self.brackets_height());
+        let bands: Vec<Rect> = shared.filter_map(|id| canvas.find(&(*id).into())).map(band).collect();
+        let span = bands.iter().copied().reduce(Rect::union).unwrap_or(area);
+        let mut item = Item::new("overlap", span);
+        item.shapes.extend(bands.iter().map(|band| Shape::rounded(*band, 8.0).tinted(label.tone)));
+        canvas.add(Layer::Regions, item);
+        let wanted = label.rect_at(canvas, Point { y: span.bottom() - CHIP_HEIGHT / 2.0, ..span.centre }, area.width);
+        let centre = Rect { width: area.width - wanted.width, ..area }.nearest(wanted.centre);
+        label.paint(canvas, "overlap/label", Rect { centre, ..wanted }, Align::Middle);
+        canvas.describe(label.describe(canvas));
     }
 
     /// Gives each card of the first row the room above it, up to whatever belongs to another side. That keeps the line of a
@@ -221,10 +260,11 @@ impl Element for Replicas {
         };
         let fan = (free - requests).min(if self.coordinators.is_some() { FAN_HEIGHT_MAX } else { ARCH_HEIGHT_MAX });
         let area = Rect { height: content + requests + fan, ..rect };
-        let top = self.paint_rows(canvas, area) - fan - coordinator::HEIGHT;
+        let height = self.coordinators_height(&canvas.sizing);
+        let top = self.paint_rows(canvas, area) - fan - height;
         self.place_clients(canvas, area);
         if let Some(coordinators) = &self.coordinators {
-            let line = Rect::from_top_left(area.left(), top, area.width, coordinator::HEIGHT);
+            let line = Rect::from_top_left(area.left(), top, area.width, height);
             coordinator::paint_all(canvas, coordinators, line);
         }
         self.claim_columns(canvas, area);

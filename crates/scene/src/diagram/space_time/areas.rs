@@ -13,6 +13,8 @@ use core::ops::Range;
 /// The radius of an area's corners, and its margin around events.
 const RADIUS: f64 = 10.0;
 const MARGIN: f64 = 4.0;
+/// How far the line of a cut stays level at each side of a lane, to pass its events.
+const EVENT_REACH: f64 = 20.0;
 /// The opacity of an area.
 const SHADE: f64 = 0.09;
 
@@ -31,22 +33,24 @@ impl Cut {
         Self { ends: ends.into_iter().collect(), label, line: None }
     }
 
-    /// Creates a cut that is drawn as a line through a position of each lane. The label names the line.
-    pub fn through(ends: impl IntoIterator<Item = u64>, line: Stroke, label: Chip) -> Self {
-        Self { line: Some(line), ..Self::before(ends, label) }
+    /// Draws it as a line that runs straight from lane to lane. The label then names the line.
+    #[must_use]
+    pub fn line(self, line: Stroke) -> Self {
+        Self { line: Some(line), ..self }
     }
 
     pub(super) fn paint(&self, canvas: &mut Canvas<'_>, grid: &Grid) {
         let key = "lanes/cut";
-        let along = |end: u64| if self.line.is_some() { grid.clipped(grid.along(end)) } else { grid.before(end) };
         let sides = |lane: usize, along: f64, inset: f64| {
             [-1.0, 1.0].map(|side| grid.point(along, grid.across(lane) + side * (grid.pitch / 2.0 - inset)))
         };
-        let lanes = || self.ends.iter().map(|end| along(*end)).enumerate();
+        let lanes = || self.ends.iter().map(|end| grid.before(*end)).enumerate();
         let shaded = || lanes().filter(|(_, along)| *along > grid.start + MARGIN);
-        let Some(((first, _), (last, _))) = shaded().next().zip(shaded().next_back()) else { return };
-        let mut edge: Vec<Point> =
-            lanes().take(last + 1).skip(first).flat_map(|(lane, along)| sides(lane, along, 0.0)).collect();
+        let Some(((first, start), (last, end))) = shaded().next().zip(shaded().next_back()) else { return };
+        let slant = if self.line.is_some() { (grid.pitch / 2.0 - EVENT_REACH).max(0.0) } else { 0.0 };
+        let mut edge = vec![sides(first, start, 0.0)[0]];
+        edge.extend(lanes().take(last + 1).skip(first).flat_map(|(lane, along)| sides(lane, along, slant)));
+        edge.push(sides(last, end, 0.0)[1]);
         edge.dedup_by(|one, other| Rect::square(*one, 0.5).contains(*other));
         let outline = [&sides(first, grid.start, 0.0)[..1], &edge, &sides(last, grid.start, 0.0)[1..]].concat();
         let mut item = Item::new(key, Rect::around_points(&outline));

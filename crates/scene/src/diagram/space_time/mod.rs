@@ -10,7 +10,7 @@ use super::gestures::CONTROL_WIDTH;
 use super::{Chip, Gestures, LanePoint};
 use crate::figure::canvas::{Canvas, Layer, Sizing, as_length};
 use crate::figure::drawing::{Align, Ink, Item, Shape};
-use crate::{Rect, Text, Tone};
+use crate::{Card, Emphasis, Rect, Text, Tone};
 pub use areas::Cut;
 use areas::{Phase, Wait};
 use consistory_kernel::ProcessId;
@@ -127,6 +127,17 @@ impl SpaceTime {
             let name = match head {
                 Head::Card(id) => {
                     place(canvas, *id, grid.head(lane));
+                    // Without phases, the waits on a lane show what a dashed border would.
+                    if let Some(card) = canvas.sizing.scene.card(*id)
+                        && self.phases.is_empty()
+                    {
+                        canvas.set_content(Card {
+                            emphasis: Emphasis::Plain,
+                            badge: Text::plain(""),
+                            strip: None,
+                            ..card.clone()
+                        });
+                    }
                     canvas.set_port(*id, grid.point(port, grid.across(lane)));
                     controls.push((*id, grid.strip(lane, grid.start..grid.end, CONTROL_WIDTH)));
                     canvas.name_of(&(*id).into())
@@ -192,7 +203,7 @@ impl Element for SpaceTime {
         self.paint_lanes(canvas, &grid);
         let events: Vec<_> = self.events.iter().filter(|event| grid.shows(event.at)).collect();
         for event in &events {
-            grid.boxes.insert(event.at, event.paint(canvas, &grid));
+            grid.boxes.insert(event.at, event.paint(canvas, &grid, self.present));
         }
         self.paint_messages(canvas, &mut grid);
         self.paint_phases(canvas, &grid);

@@ -9,7 +9,7 @@ use crate::consensus::pbft::quorum;
 use crate::consensus::pbft::view::{proposal_text, request_text, request_tone};
 use crate::consensus::pbft::why::{tallies, votes_needed};
 use consistory_kernel::{ClientState, NodeSet, ProcessId};
-use consistory_scene::diagram::{Chip, LaneEvent, LanePoint};
+use consistory_scene::diagram::{Chip, LaneEvent, LanePoint, Seats};
 use consistory_scene::{Subject, Text, Tone};
 
 impl Focus<'_> {
@@ -31,7 +31,7 @@ impl Focus<'_> {
     /// Labels the primary if its card says only that it is Byzantine.
     fn faulty_primary(&self) -> Option<LaneEvent> {
         self.world.behaviour(self.primary())?;
-        let event = LaneEvent::new("primary", self.end_of(self.primary(), Column::Request)?, Tone::Neutral);
+        let event = LaneEvent::new("primary", self.end_of(self.primary(), Column::Request)?, Chip::plain("").solid());
         Some(event.remark(Chip::from(Text::key("pbft.role.primary")).strong()))
     }
 
@@ -52,10 +52,15 @@ impl Focus<'_> {
         // A replica that has not prepared a request does not commit it, however many commits it has.
         let is_blocked = column == Column::Commit && self.committed(self.world.disk(id)?).is_none();
         let count = signers.count().min(needed);
-        let key = if count == needed && !is_blocked { complete } else { "pbft.diagram.count" };
-        let state = Text::key(key).with("count", number(count)).with("needed", number(needed));
-        let event = LaneEvent::new(format!("seats/{column:?}/{}", id.0), self.end_of(id, column)?, tone);
-        Some(event.seats(signers.nodes(), needed.into()).explained(state))
+        let is_complete = count == needed && !is_blocked;
+        let state = Text::key(if is_complete { complete } else { "pbft.diagram.count" });
+        // A quorum for something wrong is no success.
+        let verdict = if tone == Tone::Bad { Tone::Bad } else { Tone::Good };
+        let chip = Chip::plain("").tone(if is_complete { verdict } else { Tone::Muted });
+        let chip = chip.tag(state.with("count", number(count)).with("needed", number(needed)));
+        let key = format!("seats/{column:?}/{}", id.0);
+        let seats = Seats::new(&key, signers.nodes(), needed.into(), tone);
+        Some(LaneEvent::new(key, self.end_of(id, column)?, chip).seats(seats))
     }
 
     fn accepted(&self, log: &Log) -> Option<Proposal> {
@@ -70,12 +75,12 @@ impl Focus<'_> {
     fn request(&self, id: ProcessId, log: &Log) -> Option<LaneEvent> {
         let at = self.end_of(id, Column::PrePrepare)?;
         let Some(proposal) = self.accepted(log) else {
-            let event = LaneEvent::new(slot_key(id, self.sequence()?), at, Tone::Muted);
-            let is_discarded = self.sequence()? <= log.low();
-            return is_discarded.then(|| event.text(sequence_text(log.low())).detail(self.heading(Column::Checkpoint)));
+            let sequence = self.sequence().filter(|sequence| *sequence <= log.low())?;
+            let chip = Chip::new(sequence_text(log.low())).tone(Tone::Muted).tag(self.heading(Column::Checkpoint));
+            return Some(LaneEvent::new(slot_key(id, sequence), at, chip));
         };
-        let detail = (id == self.primary()).then(|| sequence_text(proposal.sequence));
-        Some(slot(id, log, proposal, at).detail(detail))
+        let detail = if id == self.primary() { sequence_text(proposal.sequence) } else { Text::plain("") };
+        Some(slot(id, log, proposal, at, detail))
     }
 
     /// Shows a pre-prepare to a replica that the client has not signed.
@@ -86,8 +91,9 @@ impl Focus<'_> {
         let votes = flights.filter_map(|flight| flight.body.message()?.get::<Message>().vote()).chain(delivered);
         let proposed = votes.filter(|(phase, _)| *phase == Phase::PrePrepare);
         let forged = proposed.filter_map(|(_, proposal)| proposal.request).find(|request| !request.is_signed)?;
-        let event = LaneEvent::new(slot_key(id, self.sequence()?), self.end_of(id, Column::PrePrepare)?, Tone::Bad);
-        Some(event.text(request_text(Some(forged))).detail(Text::key("pbft.diagram.unsigned")).dashed())
+        let chip =
+            Chip::new(request_text(Some(forged))).tone(Tone::Bad).tag(Text::key("pbft.diagram.unsigned")).dashed();
+        Some(LaneEvent::new(slot_key(id, self.sequence()?), self.end_of(id, Column::PrePrepare)?, chip))
     }
 
     /// Shows the request that a replica had prepared before the view change.
@@ -99,7 +105,7 @@ impl Focus<'_> {
             proposal.view < self.view && self.sequence().is_none_or(|sequence| sequence == proposal.sequence)
         });
         let proposal = earlier.max_by_key(|proposal| proposal.sequence)?;
-        Some(slot(id, log, proposal, at).detail(proposal_text("pbft.view", proposal)))
+        Some(slot(id, log, proposal, at, proposal_text("pbft.view", proposal)))
     }
 
     /// Shows a running replica's prepares or commits. It can learn of a commit without having accepted the request.
@@ -129,10 +135,11 @@ impl Focus<'_> {
     fn state(&self, id: ProcessId, log: &Log) -> Option<LaneEvent> {
         let proposal = self.round?.proposal;
         let executed = self.world.node(id).map_or(log.snapshot.executed, |replica| replica.state.executed);
-        let event =
-            LaneEvent::new(format!("state/{}", id.0), self.end_of(id, Column::State)?, request_tone(proposal.request));
-        let event = event.text(sequence_text(executed)).detail(Text::key("pbft.diagram.executed"));
-        Some(if executed >= proposal.sequence { event.solid() } else { event.dashed() })
+        let chip = Chip::new(sequence_text(executed))
+            .tone(request_tone(proposal.request))
+            .tag(Text::key("pbft.diagram.executed"));
+        let chip = if executed >= proposal.sequence { chip.solid() } else { chip.dashed() };
+        Some(LaneEvent::new(format!("state/{}", id.0), self.end_of(id, Column::State)?, chip))
     }
 
     /// Shows the largest group of matching replies.
@@ -154,10 +161,12 @@ fn sequence_text(sequence: u32) -> Text {
     Text::key("pbft.diagram.sequence").with("sequence", number(sequence))
 }
 
-fn slot(id: ProcessId, log: &Log, proposal: Proposal, at: LanePoint) -> LaneEvent {
-    let event = LaneEvent::new(slot_key(id, proposal.sequence), at, request_tone(proposal.request));
-    let event = event.text(request_text(proposal.request)).named(request_text(proposal.request));
-    let event = event.subject(Subject::Entry(id, proposal.sequence.into()));
+fn slot(id: ProcessId, log: &Log, proposal: Proposal, at: LanePoint, tag: Text) -> LaneEvent {
+    let text = request_text(proposal.request);
+    let chip = Chip::new(text.clone()).tone(request_tone(proposal.request)).named(text).tag(tag);
+    let chip = chip.or_shorter(sequence_text(proposal.sequence));
     let is_committed = log.slot(proposal.sequence).committed.is_some_and(|certificate| certificate.subject == proposal);
-    if is_committed { event.solid() } else { event.dashed() }
+    let event =
+        LaneEvent::new(slot_key(id, proposal.sequence), at, if is_committed { chip.solid() } else { chip.dashed() });
+    event.subject(Subject::Entry(id, proposal.sequence.into()))
 }

@@ -15,7 +15,7 @@ use crate::blocks::quorum_diagram::{self, Exchange, Freshness, Operation, Phase,
 use crate::blocks::store_rows;
 use crate::blocks::why::{alive, names, node_text, nodes, number};
 use consistory_kernel::{NodeSet, Payload, ProcessId, Violation, World};
-use consistory_scene::diagram::{Alert, Bracket, Coordinator, Diagram, Replicas};
+use consistory_scene::diagram::{Alert, Bracket, Chip, Coordinator, Diagram, Replicas};
 use consistory_scene::{Arg, Text, Tone};
 use std::rc::Rc;
 
@@ -130,7 +130,7 @@ fn written(start: &PastNote<'_>) -> Arg {
 pub(super) fn diagram(cx: &DiagramContext<'_, QuorumStore>) -> Diagram {
     let world = cx.world;
     let shown = Shown::new(cx);
-    let [_, readers, writers] = sizes(world);
+    let [copies, readers, writers] = sizes(world);
     let bracket = |phase: &Phase<'_>, needed: usize, label, name, tone| {
         if usize::from(phase.members.count()) < needed {
             return quorum_diagram::bracket(phase.members, needed, Text::key(name), tone);
@@ -150,7 +150,9 @@ pub(super) fn diagram(cx: &DiagramContext<'_, QuorumStore>) -> Diagram {
     let must_meet = phases.is_some_and(|(write, read)| write.precedes(read) && read.end.is_some());
     let entry = |id, key, slot| cards::entry(world, id, key, slot);
     let rows = store_rows::of_keys(cx, |disk| disk.copies.keys(), entry, [write.clone(), read.clone()]);
+    let list = Bracket::new(shown.owners.clone(), Text::key("quorum-store.diagram.list"), Tone::Muted);
     let row = Replicas::new(nodes(world).map(|id| cards::replica(world, &shown, id)))
+        .group((copies < world.node_count().into()).then_some(list))
         .quorums(write, read)
         .overlap(must_meet.then(|| quorum_diagram::overlap(world, shown.intersection())));
     let busy = alive(world).filter(|(_, node)| node.running.values().any(|operation| !operation.is_answered));
@@ -166,31 +168,40 @@ pub(super) fn diagram(cx: &DiagramContext<'_, QuorumStore>) -> Diagram {
         .toned_note(sentence, tone)
 }
 
-/// Returns the operation that a note starts, with the responses that its quorum consists of.
+/// Returns the operation that a note starts.
 fn operation(cx: &DiagramContext<'_, QuorumStore>, start: PastNote<'_>) -> Option<Operation> {
     let node = start.actor();
     let key = key_of(&start)?;
     let phase = follow(cx, start, key);
     let [_, readers, writers] = sizes(cx.world);
-    let figure = if start.key == READ {
-        let result = returned(cx.world, &phase).map(cards::seat).or_else(|| phase.end.as_ref().map(cards::noted_seat));
-        Coordinator::new(node, quorum_diagram::reads(&start, key), Tone::Client)
-            .seats(phase.responses.iter().map(|step| (step.record.actor, cards::response(cx, *step, key))), readers)
-            .result(result)
+    let chip = if start.key == READ {
+        let pending = Chip::new(quorum_diagram::reads(node, key)).tone(Tone::Client).tag(phase.progress(readers));
+        result(cx.world, &phase).unwrap_or(pending)
     } else {
         let title = match start.fact("value") {
             Some(_) => node_text("diagram.quorum.writes", node).with("value", written(&start)),
             None => node_text("quorum-store.diagram.deletes", node).with("key", Arg::Plain(key.to_string())),
         };
-        let tone = cards::tone_in(&start);
-        let seats = phase.members.nodes().map(|id| (id, quorum_diagram::acknowledgement(id, tone)));
-        Coordinator::new(node, title, tone).seats(seats, writers)
+        Chip::new(title).tone(cards::tone_in(&start)).tag(phase.progress(writers))
     };
-    let figure = figure.client(phase.waiting_client());
+    let figure = Coordinator::new(node, chip, phase.waiting_client());
     let exchange = if start.key == READ { READING } else { WRITING };
     // Responses after the quorum no longer change the result.
     let phase = if phase.end.is_some() { Exchange { responses: &[], ..exchange } } else { exchange };
     Some(Operation { node, figure, phase })
+}
+
+/// Shows what a completed read returned, with the timestamp if that decided it.
+fn result(world: &World<QuorumStore>, read: &Phase<'_>) -> Option<Chip> {
+    let versions = returned(world, read)?;
+    let tone = if versions.versions.len() == 1 { cards::tone_in(&read.end?) } else { Tone::Neutral };
+    let winner = if world.config().versions == Versioning::LastWriterWins { versions.newest() } else { None };
+    let node = read.start.actor();
+    let chip = Chip::new(quorum_diagram::reads(node, values(versions)))
+        .tone(tone)
+        .or_shorter(quorum_diagram::reads(node, "…"));
+    let Some(winner) = winner else { return Some(chip) };
+    Some(chip.tag(Text::key("quorum-store.diagram.newest").with("time", Arg::Time(winner.at))))
 }
 
 /// Returns whether a client has invoked another read since this one ended. No coordinator has begun it yet.

@@ -40,7 +40,7 @@ stale-set:
   keywords: ["stale cache", "缓存脏数据", "缓存不一致"]
 
 double-delete:
-  run: "#/p/cache/double-delete?t=370ms"
+  run: "#/p/cache/double-delete?t=370ms/0"
   en:
     names: ["Delayed double delete", "double delete"]
     definition: "A writer deletes the cache entry, updates the database, and deletes again after a delay. It fails if a stale set arrives later still."
@@ -61,7 +61,7 @@ time-to-live:
   keywords: ["cache expiry", "expiration", "缓存过期", "生存时间"]
 
 cache-lease:
-  run: "#/p/cache/leases?t=235ms"
+  run: "#/p/cache/leases?t=235ms/0"
   en:
     names: ["Cache lease"]
     definition: "A token that a cache grants on a miss and revokes on a delete. The cache accepts a fill only with a valid token."

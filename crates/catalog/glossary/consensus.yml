@@ -125,7 +125,7 @@ log-matching:
   keywords: ["consistency check", "log repair", "log reconciliation", "nextIndex", "log divergence"]
 
 leader-completeness:
-  run: "#/p/raft/leader-crash?t=441.758ms"
+  run: "#/p/raft/leader-crash?t=441.758ms/1"
   en:
     names: ["Leader completeness"]
     definition: "Raft's invariant that a committed entry is in the log of the leader of every later term."
@@ -135,7 +135,7 @@ leader-completeness:
   keywords: ["election restriction", "up-to-date log", "选举限制", "领导者完整性"]
 
 no-op:
-  run: "#/p/multi-paxos/gaps?t=60ms"
+  run: "#/p/multi-paxos/gaps?t=60ms/11"
   en:
     names: ["No-op"]
     definition: "A log entry that changes no state. A new leader uses it to fill a gap or to commit entries of earlier leaders."

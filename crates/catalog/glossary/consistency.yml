@@ -11,7 +11,7 @@ consistency-model:
   keywords: ["consistency", "weak consistency", "consistency level", "一致性", "弱一致性", "数据一致性"]
 
 linearizability:
-  run: "#/p/abd/concurrent-writes?t=80ms"
+  run: "#/p/abd/concurrent-writes?t=80ms/2"
   en:
     names: ["Linearizability", "linearizable", "linearisability", "atomic consistency"]
     definition: "Every operation appears to take effect at one instant between its start and its end, as if there were a single copy of the data."
@@ -107,7 +107,7 @@ bounded-staleness:
   keywords: ["bounded staleness", "t-visibility"]
 
 lost-update:
-  run: "#/p/crdt-register/last-writer?t=163.831ms"
+  run: "#/p/crdt-register/last-writer?t=163.831ms/1"
   en:
     names: ["Lost update"]
     definition: "An acknowledged write is overwritten by another that did not take it into account."

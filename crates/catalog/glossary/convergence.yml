@@ -50,7 +50,7 @@ flooding:
     definition: "每个节点把新消息向发送方以外的所有邻居转发一次。它能容忍故障，但大部分消息是多余的。"
 
 tombstone:
-  run: "#/p/quorum-store/resurrection?t=186.212ms"
+  run: "#/p/quorum-store/resurrection?t=186.212ms/1"
   en:
     names: ["Tombstone", "death certificate"]
     definition: "A record that an item was deleted. Without it, a replica that missed the deletion would bring the item back."
@@ -101,7 +101,7 @@ siblings:
   keywords: ["write conflict", "conflict resolution", "concurrent writes", "multi-value register", "写冲突", "冲突解决", "兄弟值"]
 
 last-writer-wins:
-  run: "#/p/crdt-register/last-writer?t=163.831ms"
+  run: "#/p/crdt-register/last-writer?t=163.831ms/1"
   en:
     names: ["Last writer wins", "last write wins", "LWW"]
     definition: "Resolving a conflict by keeping the write with the highest timestamp and discarding the others."

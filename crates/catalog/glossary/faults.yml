@@ -1,7 +1,7 @@
 # Failures, networks and correctness properties
 
 failure-model:
-  run: "#/p/majority-vote/crash-after-decision?t=680ms"
+  run: "#/p/majority-vote/crash-after-decision?t=680ms/4"
   en:
     names: ["Failure model", "fault model"]
     definition: "The faults that a protocol is designed to tolerate, such as crashes and lost messages. Here only PBFT tolerates Byzantine nodes, which may lie."
@@ -21,7 +21,7 @@ fault-tolerance:
   keywords: ["partial failure", "redundancy", "2f+1", "resilience", "部分失效", "冗余"]
 
 network-partition:
-  run: "#/p/raft/stale-leader?t=405.545ms"
+  run: "#/p/raft/stale-leader?t=405.545ms/1"
   en:
     names: ["Network partition", "netsplit"]
     definition: "A network fault that splits the nodes into groups that cannot exchange messages, although the nodes keep running."
@@ -61,7 +61,7 @@ process-pause:
   keywords: ["stop-the-world"]
 
 split-brain:
-  run: "#/p/primary-backup/split-brain?t=240ms"
+  run: "#/p/primary-backup/split-brain?t=240ms/3"
   en:
     names: ["Split brain"]
     definition: "A state in which two nodes both act as the leader and accept conflicting writes, usually after a network partition."
@@ -71,7 +71,7 @@ split-brain:
   keywords: ["two leaders", "dual primary", "双主"]
 
 asynchronous-system:
-  run: "#/p/majority-vote/adversary?t=153.192ms"
+  run: "#/p/majority-vote/adversary?t=153.192ms/0"
   en:
     names: ["Asynchronous system", "asynchronous model"]
     definition: "A system with no bound on message delays or processing time, so a slow node cannot be told from a crashed one."

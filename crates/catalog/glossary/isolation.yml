@@ -9,7 +9,7 @@ isolation-level:
   keywords: ["MySQL", "InnoDB", "PostgreSQL", "Hermitage", "ANSI SQL"]
 
 read-uncommitted:
-  run: "#/p/isolation/aborted-read?t=79ms"
+  run: "#/p/isolation/aborted-read?t=79ms/0"
   en:
     names: ["Read uncommitted"]
     definition: "The isolation level at which a read can return a version that is not committed."
@@ -29,7 +29,7 @@ read-committed:
   keywords: ["RC", "提交读", "读提交"]
 
 repeatable-read:
-  run: "#/p/isolation/first-updater?t=95ms"
+  run: "#/p/isolation/first-updater?t=95ms/0"
   en:
     names: ["Repeatable read"]
     definition: "The isolation level at which rereading a row gives the same value. PostgreSQL and MySQL use one snapshot for a transaction's plain reads."
@@ -39,7 +39,7 @@ repeatable-read:
   keywords: ["RR"]
 
 mvcc:
-  run: "#/p/isolation/read-skew?t=141ms"
+  run: "#/p/isolation/read-skew?t=141ms/0"
   en:
     names: ["Multiversion concurrency control", "MVCC"]
     definition: "A write adds a version to a row, and a read chooses one by its snapshot, so readers and writers do not block each other."
@@ -49,7 +49,7 @@ mvcc:
   keywords: ["multi-version", "version chain", "undo log", "版本链"]
 
 snapshot-read:
-  run: "#/p/isolation/current-read?t=141ms"
+  run: "#/p/isolation/current-read?t=141ms/0"
   en:
     names: ["Snapshot read"]
     definition: "A read without locks that sees the versions committed before its snapshot, and its own transaction's writes."
@@ -59,7 +59,7 @@ snapshot-read:
   keywords: ["read view", "ReadView", "consistent nonlocking read", "读视图", "一致性非锁定读"]
 
 current-read:
-  run: "#/p/isolation/current-read?t=157ms"
+  run: "#/p/isolation/current-read?t=157ms/0"
   only: [isolation]
   en:
     names: ["Current read"]
@@ -70,7 +70,7 @@ current-read:
   keywords: ["InnoDB"]
 
 locking-read:
-  run: "#/p/isolation/locking-read?t=79ms"
+  run: "#/p/isolation/locking-read?t=79ms/0"
   en:
     names: ["Locking read"]
     definition: "A read that locks its rows until the transaction ends, so that no other transaction can change them."
@@ -80,7 +80,7 @@ locking-read:
   keywords: ["SELECT FOR UPDATE", "FOR SHARE", "row lock", "行锁"]
 
 snapshot-isolation:
-  run: "#/p/isolation/first-updater?t=111ms"
+  run: "#/p/isolation/first-updater?t=111ms/0"
   en:
     names: ["Snapshot isolation"]
     definition: "Each transaction reads from one snapshot, and at most one of two concurrent writers of a row commits. Write skew is possible."
@@ -100,7 +100,7 @@ ssi:
   keywords: ["serialization failure", "dangerous structure", "anti-dependency", "反依赖"]
 
 predicate-lock:
-  run: "#/p/isolation/ssi?t=125ms"
+  run: "#/p/isolation/ssi?t=125ms/0"
   en:
     names: ["Predicate lock"]
     definition: "A lock on all rows that match a query, including future ones. In PostgreSQL it only records the read, and blocks no writer."
@@ -110,7 +110,7 @@ predicate-lock:
   keywords: ["SIREAD"]
 
 gap-lock:
-  run: "#/p/isolation/gap-locks?t=95ms"
+  run: "#/p/isolation/gap-locks?t=95ms/0"
   en:
     names: ["Gap lock"]
     definition: "A lock on the range between two adjacent keys. It blocks inserts into that range, but not other gap locks."
@@ -120,7 +120,7 @@ gap-lock:
   keywords: ["next-key lock", "insert intention lock", "InnoDB", "临键锁", "插入意向锁"]
 
 dirty-write:
-  run: "#/p/isolation/dirty-write?t=109ms"
+  run: "#/p/isolation/dirty-write?t=109ms/0"
   en:
     names: ["Dirty write"]
     definition: "A transaction overwrites another's uncommitted write. Row locks prevent this at every isolation level."
@@ -130,7 +130,7 @@ dirty-write:
   keywords: ["G0"]
 
 non-repeatable-read:
-  run: "#/p/isolation/read-skew?t=141ms"
+  run: "#/p/isolation/read-skew?t=141ms/0"
   en:
     names: ["Non-repeatable read", "fuzzy read"]
     definition: "A transaction reads a row twice and gets different values, because another has committed a change in between."

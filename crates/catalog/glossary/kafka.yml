@@ -19,7 +19,7 @@ broker:
     definition: "Kafka 的服务器，保存分区的副本。一个主题的记录分散在若干份日志中，每份称为一个分区。"
 
 controller:
-  run: "#/p/kafka/acks-one?t=350ms"
+  run: "#/p/kafka/acks-one?t=350ms/0"
   only: [kafka]
   en:
     names: ["Controller"]
@@ -72,7 +72,7 @@ leader-epoch:
     definition: "每次选举都会递增并随记录保存的编号，跟随者据此找出日志分叉的位置。"
 
 unclean-election:
-  run: "#/p/kafka/unclean-election?t=650ms"
+  run: "#/p/kafka/unclean-election?t=650ms/0"
   en:
     names: ["Unclean leader election", "unclean election"]
     definition: "Electing a replica outside the ISR when none in it is available. That restores availability, but can lose committed records."

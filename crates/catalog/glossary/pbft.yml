@@ -69,7 +69,7 @@ view-change:
     definition: "更换主节点的过程。法定人数的副本报告各自已准备的请求，使新视图保留所有可能已提交的请求。"
 
 stable-checkpoint:
-  run: "#/p/pbft/state-transfer?t=160ms"
+  run: "#/p/pbft/state-transfer?t=160ms/0"
   only: [pbft]
   en:
     names: ["Stable checkpoint"]

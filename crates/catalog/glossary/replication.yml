@@ -41,7 +41,7 @@ semi-synchronous-replication:
   keywords: ["semi-sync"]
 
 asynchronous-replication:
-  run: "#/p/primary-backup/lost-write?t=577.249ms"
+  run: "#/p/primary-backup/lost-write?t=577.249ms/1"
   en:
     names: ["Asynchronous replication"]
     definition: "The primary acknowledges a write without waiting for any backup, so a failover can lose acknowledged writes."
@@ -82,7 +82,7 @@ epoch:
   keywords: ["generation number"]
 
 fencing:
-  run: "#/p/primary-backup/fenced?t=390ms"
+  run: "#/p/primary-backup/fenced?t=390ms/0"
   en:
     names: ["Fencing"]
     definition: "Preventing a former primary or lock holder from making further changes before its successor starts."
@@ -150,7 +150,7 @@ replication-factor:
   keywords: ["preference list", "偏好列表"]
 
 sloppy-quorum:
-  run: "#/p/quorum-store/stand-ins?t=297.504ms"
+  run: "#/p/quorum-store/stand-ins?t=297.504ms/1"
   en:
     names: ["Sloppy quorum"]
     definition: "A quorum that counts other nodes in place of unreachable replicas. Writes stay available, but reads may miss them."

@@ -39,7 +39,7 @@ clock-uncertainty:
   keywords: ["epsilon"]
 
 truetime:
-  run: "#/p/spanner/commit-wait?t=100ms"
+  run: "#/p/spanner/commit-wait?t=100ms/0"
   en:
     names: ["TrueTime"]
     definition: "Spanner's clock API. It returns an interval that contains the true time, provided that no clock drifts by more than assumed."

@@ -1,7 +1,7 @@
 # Clocks, ordering and snapshots
 
 physical-clock:
-  run: "#/p/clocks/who-was-last?t=45ms"
+  run: "#/p/clocks/who-was-last?t=45ms/1"
   en:
     names: ["Physical clock", "wall clock", "time-of-day clock"]
     definition: "A clock that measures real time. The clocks of different nodes never agree exactly, so they cannot reliably order events."
@@ -20,7 +20,7 @@ clock-skew:
     definition: "两个时钟在同一时刻的读数之差。"
 
 clock-drift:
-  run: "#/p/multi-paxos/clock-drift?t=353.334ms"
+  run: "#/p/multi-paxos/clock-drift?t=353.334ms/1"
   en:
     names: ["Clock drift"]
     definition: "The difference between the rates at which clocks run, which makes their skew change over time."

@@ -113,7 +113,7 @@ participant:
   keywords: ["cohort"]
 
 in-doubt:
-  run: "#/p/two-phase-commit/waits-for-in-doubt?t=470ms"
+  run: "#/p/two-phase-commit/waits-for-in-doubt?t=470ms/1"
   en:
     names: ["In doubt", "uncertainty period"]
     definition: "The state of a participant that has voted yes but does not know the decision. It must keep its locks and cannot decide alone."
@@ -123,7 +123,7 @@ in-doubt:
   keywords: ["in-doubt transaction", "prepared state", "不确定状态"]
 
 blocking-problem:
-  run: "#/p/two-phase-commit/crash-after-votes?t=460ms"
+  run: "#/p/two-phase-commit/crash-after-votes?t=460ms/2"
   en:
     names: ["Blocking problem", "blocking protocol"]
     definition: "In two-phase commit, participants that are in doubt cannot finish until a failed coordinator recovers."
@@ -152,7 +152,7 @@ presumed-abort:
   keywords: ["推定中止"]
 
 write-ahead-log:
-  run: "#/p/two-phase-commit/participant-recovers?t=100ms"
+  run: "#/p/two-phase-commit/participant-recovers?t=100ms/0"
   en:
     names: ["Write-ahead log", "write-ahead logging", "WAL"]
     definition: "A log on disk to which a node writes a change or decision before acting on it, so that it can recover after a crash."

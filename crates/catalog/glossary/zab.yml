@@ -18,7 +18,7 @@ zxid:
     definition: "ZooKeeper 事务的编号，由领导者的纪元和该纪元内的计数组成。"
 
 primary-order:
-  run: "#/p/zab/trunc?t=720ms"
+  run: "#/p/zab/trunc?t=720ms/1"
   only: [zab]
   en:
     names: ["Primary order"]
@@ -38,7 +38,7 @@ session:
     definition: "服务端关于某个客户端或 broker 仍然存活的记录，若没有 ping 或心跳及时续期就会过期。"
 
 ephemeral-node:
-  run: "#/p/zab/expired-session?t=1085ms"
+  run: "#/p/zab/expired-session?t=1.085s/0"
   en:
     names: ["Ephemeral node", "ephemeral znode"]
     definition: "A node in ZooKeeper's tree that is deleted when the session that created it ends."
@@ -48,7 +48,7 @@ ephemeral-node:
   keywords: ["znode"]
 
 sequential-node:
-  run: "#/p/zab/lock?t=355ms"
+  run: "#/p/zab/lock?t=355ms/0"
   only: [zab]
   en:
     names: ["Sequential node"]
@@ -59,7 +59,7 @@ sequential-node:
   keywords: ["ephemeral sequential node", "临时顺序节点"]
 
 watch:
-  run: "#/p/zab/lock?t=600ms"
+  run: "#/p/zab/lock?t=600ms/0"
   only: [zab]
   en:
     names: ["Watch"]

@@ -7,7 +7,7 @@ use consistory_scene::figure::Viewport;
 use consistory_session::export::Wording;
 use consistory_session::export::svg::{Colours, Snapshot, Theme, embed_font};
 use consistory_session::words::{Language, sentence};
-use consistory_session::{GalleryItem, Session, open, scenarios_of};
+use consistory_session::{GalleryItem, Session, ViewState, codec, open, scenarios_of};
 use resvg::tiny_skia::{Color, Pixmap, Transform};
 use resvg::usvg::{Options, Tree};
 
@@ -31,11 +31,11 @@ pub(crate) struct Showcase {
 impl Showcase {
     pub(crate) fn of(protocol: &str) -> Result<Self> {
         let scenario = scenarios_of(protocol).next().with_context(|| format!("{protocol} has no scenario"))?;
-        let open = |address: &str| open(address).map_err(|error| anyhow!("could not open {address}: {error}"));
         let start = format!("#/p/{}", scenario.id);
-        let time = open(&start)?.session.all_steps().last().map_or(0, |step| step.time);
-        let address = format!("{start}?t={time}us");
-        Ok(Self { scenario, session: open(&address)?.session, address })
+        let mut session = open(&start).map_err(|error| anyhow!("could not open {start}: {error}"))?.session;
+        let time = session.all_steps().last().map_or(0, |step| step.time);
+        session.seek_to_step(time).map_err(|error| anyhow!("could not reach the last step of {start}: {error}"))?;
+        Ok(Self { scenario, address: session.link(ViewState::default(), codec()), session })
     }
 
     /// Returns the scenario's summary.

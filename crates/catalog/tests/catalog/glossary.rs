@@ -2,7 +2,7 @@
 
 use consistory_catalog::{CHINESE_GLOSSARY, ENGLISH_GLOSSARY, find_terms};
 use consistory_kernel::StepId;
-use consistory_session::{Command, open, parse_duration};
+use consistory_session::{Command, ViewState, codec, open, parse_duration};
 use std::collections::BTreeMap;
 
 #[test]
@@ -49,8 +49,9 @@ fn every_address_opens_at_a_moment_of_its_run() {
     let mut defects = Vec::new();
     for term in ENGLISH_GLOSSARY {
         let (run, time) = term.address.split_once("?t=").expect(term.id);
-        let time = parse_duration(time).expect(term.id);
-        assert_eq!(open(term.address).expect(term.id).session.now(), time, "{}", term.id);
+        let time = time.split('/').next().and_then(parse_duration).expect(term.id);
+        let addressed = open(term.address).expect(term.id).session;
+        assert_eq!(addressed.now(), time, "{}", term.id);
         let mut session = open(run).expect(term.id).session;
         if run.starts_with("#/vs/") {
             session.apply(Command::SeekStep { step: StepId::NONE }).expect(term.id);
@@ -59,6 +60,10 @@ fn every_address_opens_at_a_moment_of_its_run() {
         } else {
             let steps: Vec<_> = session.all_steps().iter().map(|step| step.time).collect();
             defects.extend((!steps.contains(&time)).then(|| format!("{}: {run} has steps at {steps:?} µs", term.id)));
+            // A time alone also includes the actions that follow the step, which its caption does not describe.
+            session.seek_to_step(time).expect(term.id);
+            let exact = session.link(ViewState::default(), codec());
+            defects.extend((session.step() != addressed.step()).then(|| format!("{} should be {exact}", term.address)));
         }
     }
     assert!(defects.is_empty(), "\n{}", defects.join("\n"));

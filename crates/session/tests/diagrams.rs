@@ -88,7 +88,10 @@ fn defects(item: &GalleryItem, is_first: bool, labels: &mut Labels) -> BTreeSet<
     for (index, time) in instants(&*session).into_iter().enumerate() {
         seek(&mut *session, time);
         let cards = session.scene().cards.clone();
-        for selected in [None, Some(cards[index % cards.len()].id)] {
+        let mut selections = vec![None, Some(cards[index % cards.len()].id)];
+        // Most diagrams do not depend on the selection.
+        selections.dedup_by_key(|selected| session.diagram(*selected));
+        for selected in selections {
             for (((view, viewport), start), language) in
                 VIEWS.iter().zip(&starts).flat_map(|view| LANGUAGES.map(|language| (view, language)))
             {

@@ -2,6 +2,9 @@
 
 use crate::gallery::{english, open_address, scenarios};
 use consistory_scene::Text;
+use consistory_scene::figure::Viewport;
+use consistory_session::export::Wording;
+use consistory_session::export::svg::Snapshot;
 use consistory_session::scenario::{Caption, Expected, Line, Statement, parse};
 use consistory_session::words::{Language, template};
 use consistory_session::{GalleryItem, Session};
@@ -97,6 +100,18 @@ fn a_step_gives_its_caption_exactly_the_values_that_it_needs() {
     assert_none("have other values than their captions have placeholders", &mismatched);
 }
 
+/// Returns whether the paused picture has a prominent message of a kind, or a trail that the diagram itself labels.
+fn is_drawn(run: &dyn Session, kind: &str) -> bool {
+    let wording = Wording { sentence: &english, name: &|id| run.names().name(id) };
+    let snapshot = Snapshot::of(run, None);
+    let figure = snapshot.figure(Viewport::new(1_440.0, 646.0), &wording);
+    let layer = snapshot.messages(&figure, &wording);
+    let mut prominent = layer.tracks.iter().filter(|track| !track.is_background);
+    let mut texts = figure.items().filter(|item| item.key != "note").flat_map(|item| &item.texts);
+    prominent.any(|track| track.message.flight.name == Text::plain(kind))
+        || texts.any(|line| line.text.split(' ').any(|word| word.eq_ignore_ascii_case(kind)))
+}
+
 #[test]
 fn a_message_that_a_caption_names_is_in_its_frame() {
     let mut missing = Vec::new();
@@ -114,9 +129,7 @@ fn a_message_that_a_caption_names_is_in_its_frame() {
                 // Another test reports the unmet expectation that ends a walkthrough early.
                 let Some(line) = run.story().lines.into_iter().nth(index) else { continue };
                 run.seek_to_step(line.time).expect(item.id);
-                let mut flights = run.scene().flights.clone();
-                flights.extend(run.messages(true).into_iter().map(|message| message.flight));
-                if !flights.iter().any(|flight| flight.name == Text::plain(*kind)) {
+                if !is_drawn(run, kind) {
                     missing.push(format!("{}: {kind} in “{}”", step.key, english(&line.text)));
                 }
             }

@@ -5,14 +5,15 @@ use super::{cursor, scaled_position, track_span};
 use crate::ui::hooks::{Watch, use_store};
 use consistory_kernel::Time;
 use consistory_scene::{Arg, Curve, Text};
-use consistory_session::Topics;
+use consistory_session::{Topics, is_introduction};
 use std::fmt::Write;
 use yew::prelude::*;
 
 /// The height of the SVG view box, whose width is 100,000.
 const HEIGHT: u64 = 1_000;
 
-/// The curve above the timeline. Renders nothing if the protocol counts nothing, or if its diagram has the curve.
+/// The curve above the timeline. Renders nothing if the protocol counts nothing, or if its diagram has the curve. An
+/// introduction has one picture, so its curve is shown only with the timeline's other details.
 #[component]
 pub(crate) fn ProgressCurve() -> Html {
     let store = &use_store(Watch::topics(Topics::TIMELINE).and_view().and_clock());
@@ -25,11 +26,12 @@ pub(crate) fn ProgressCurve() -> Html {
     let (class, style) = cursor(store, "curve-cursor", span);
     let text = store.text(&progress_text(&curve, now));
     let theory = curve.theory.iter().copied().take_while(|(time, _)| *time <= span);
+    let is_detail = store.read(|session| session.scenario().is_some_and(is_introduction));
     html! {
-        <figure class="curve">
+        <figure class={classes!("curve", is_detail.then_some("curve-detail"))}>
             <figcaption class="curve-says">
                 { text }
-                if !curve.theory.is_empty() {
+                if theory.clone().nth(1).is_some() {
                     <span class="curve-theory-says">{ store.word("crowd.theory") }</span>
                 }
             </figcaption>

@@ -61,17 +61,20 @@ pub fn find(id: &str) -> Option<&'static GalleryItem> {
 
 /// Returns a protocol's scenarios as menus list them: its introduction first, which need not be what [`find`] selects.
 pub fn scenarios_of(protocol: &str) -> impl Iterator<Item = &'static GalleryItem> {
-    let having = move |is_introduction| {
-        gallery().iter().filter(move |item| {
-            item.protocol == protocol && scenarios::INTRODUCTIONS.contains(&item.id) == is_introduction
-        })
+    let having = move |is_first| {
+        gallery().iter().filter(move |item| item.protocol == protocol && is_introduction(item.id) == is_first)
     };
     having(true).chain(having(false))
 }
 
+/// Returns whether the scenario with this id is listed as its protocol's introduction.
+pub fn is_introduction(id: &str) -> bool {
+    scenarios::INTRODUCTIONS.contains(&id)
+}
+
 /// Returns the address of a protocol's introduction.
 pub fn introduction_address(protocol: &str) -> String {
-    let first = scenarios_of(protocol).next().map(|item| item.id).filter(|id| scenarios::INTRODUCTIONS.contains(id));
+    let first = scenarios_of(protocol).next().map(|item| item.id).filter(|id| is_introduction(id));
     format!("#/p/{}", first.unwrap_or(protocol))
 }
 
@@ -114,9 +117,12 @@ pub fn narration(spec: &AnySpec, key: &str) -> Option<&'static str> {
 #[doc(hidden)]
 pub fn caption(spec: &AnySpec, said: &str) -> Option<Text> {
     let key = said.split(' ').next()?;
-    let lines = spec.scenarios.iter().flat_map(|text| text.lines());
-    let mut steps = lines.filter_map(|line| Some(line.split_once("say ")?.1));
-    let mut words = steps.find(|step| step.split(' ').next() == Some(key))?.split(' ');
+    let statement = format!("say {key}");
+    let find = |text: &'static str| {
+        let mut steps = text.match_indices(&statement).filter_map(|(at, _)| text[at + "say ".len()..].lines().next());
+        steps.find(|step| step.split(' ').next() == Some(key))
+    };
+    let mut words = spec.scenarios.iter().copied().find_map(find)?.split(' ');
     let mut text = Text::key(words.next()?);
     for (name, _) in words.filter_map(|word| word.split_once('=')) {
         let value = said.split(' ').find_map(|word| word.strip_prefix(name)?.strip_prefix('='));

@@ -62,7 +62,7 @@ pub use {
     consistory_links::payload::ViewState,
     consistory_links::text::{pack_text, unpack_text},
     consistory_resources::gallery::{
-        GalleryItem, TOUR, family_of, find, gallery, introduction_address, scenarios_of, summary_of,
+        GalleryItem, TOUR, family_of, find, gallery, introduction_address, is_introduction, scenarios_of, summary_of,
     },
     consistory_resources::registry::{
         loaded_spec, loaded_template, messages, register_answers, register_spec, register_words,

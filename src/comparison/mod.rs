@@ -32,6 +32,9 @@ use yew::prelude::*;
 /// unscaled CSS pixels.
 const COLUMN_WIDTH_MIN: f64 = 184.0;
 const COLUMNS_HEIGHT_MIN: f64 = 380.0;
+/// The width of the page's margins, and of the border and the gap of each column. In unscaled CSS pixels.
+const MARGINS: f64 = 28.0;
+const COLUMN_BORDER: f64 = 6.0;
 /// A column below this width is too narrow for a card's buttons in one line. In unscaled CSS pixels.
 const NARROW_WIDTH: f64 = 256.0;
 /// A view below this width shows one system at a time. In unscaled CSS pixels.
@@ -77,6 +80,7 @@ pub(crate) fn ComparisonView() -> Html {
             |(index, entry): (usize, &EntryInfo)| Side::new(store, index, entry.name.clone(), entry.session.clone());
         entries.iter().enumerate().map(side).collect::<Vec<_>>()
     });
+    let diagram_width = *use_memo(store.run_id(), |_| sides.iter().map(Side::least_width).fold(0.0, f64::max));
 
     // Comparisons last longer than single runs, so they play faster by default.
     use_effect_with((store.clone(), store.run_id()), |(store, _)| {
@@ -106,7 +110,9 @@ pub(crate) fn ComparisonView() -> Html {
     let column_width = f64::from(size.0) / scale / f64::from(systems);
     // The full page scrolls, so it is never too low.
     let is_high = !is_embedded || f64::from(size.1) >= COLUMNS_HEIGHT_MIN * scale;
-    let has_columns = column_width >= COLUMN_WIDTH_MIN && is_high;
+    // An embed does not scroll, so it prefers columns of cards to rows of diagrams.
+    let is_wide = is_embedded || column_width >= diagram_width + COLUMN_BORDER + MARGINS / f64::from(systems);
+    let has_columns = column_width >= COLUMN_WIDTH_MIN && is_wide && is_high;
     let trade_offs = store.read(|session| session.as_contest().map(ComparisonRun::trade_offs).unwrap_or_default());
     let (in_table, in_heads): (&[_], &[_]) =
         if has_columns || trade_offs.len() > TABLE_TRADE_OFFS_MAX { (&[], trade_offs) } else { (trade_offs, &[]) };

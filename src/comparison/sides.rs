@@ -48,6 +48,11 @@ impl Side {
         &self.store
     }
 
+    /// Returns the width that its diagram needs, in unscaled CSS pixels.
+    pub(super) fn least_width(&self) -> f64 {
+        self.store.read(|session| session.diagram(None)).map_or(0.0, |diagram| Figure::least_compact_width(&diagram))
+    }
+
     /// Renders the side. `skipped` is the number of scripted commands that the run could not apply. A side that
     /// `is_picked` has its name on the picker's button, and a heading for screen readers only.
     pub(super) fn view(

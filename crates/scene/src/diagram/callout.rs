@@ -1,11 +1,13 @@
 //! [`Callout`]: a label that points at the node where something important has just happened.
 
 use super::Chip;
-use crate::figure::canvas::Canvas;
+use crate::figure::canvas::{CHIP_HEIGHT, Canvas};
 use crate::layout::Point;
 use crate::{Rect, Text, Tone, length};
 use consistory_kernel::ProcessId;
 
+/// The height of a label that fits between two rows of a small figure.
+const LOW: f64 = 15.0;
 /// The least distance of the label from the card.
 const MARGIN: f64 = 3.5;
 /// The spacing of the places that are tried, and their number on each side of the card.
@@ -40,9 +42,15 @@ impl Callout {
         canvas.describe(format!("{}: {}", canvas.name_of(&self.node.into()), canvas.translate(&self.text)));
         // A partition line and its lost messages need the space more than routine progress does.
         let near = if self.tone == Tone::Good && !canvas.sizing.scene.groups.is_empty() { 0.0 } else { NEAR };
-        for (text, cost_max) in [(&self.text, near), (&self.short, f64::INFINITY)] {
+        let forms = [
+            (&self.text, near, CHIP_HEIGHT),
+            (&self.short, f64::INFINITY, CHIP_HEIGHT),
+            (&self.short, f64::INFINITY, LOW),
+        ];
+        for (text, cost_max, height) in forms {
             let chip = Chip::new(text.clone()).title(self.text.clone()).tone(self.tone).solid();
-            if let Some(rect) = place(canvas, chip.rect_at(canvas, card.centre, area.width), card, area, cost_max) {
+            let size = Rect { height, ..chip.rect_at(canvas, card.centre, area.width) };
+            if let Some(rect) = place(canvas, size, card, area, cost_max) {
                 return canvas.paint_label(&key, &chip, rect, Some(card.nearest(rect.centre)));
             }
         }

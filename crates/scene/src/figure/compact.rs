@@ -12,7 +12,7 @@ use consistory_kernel::ProcessId;
 /// The margin at the edges of the view, and the least gap between two boxes.
 pub(super) const GAP: f64 = 6.0;
 /// The narrowest view for which diagrams are designed, and the narrowest for logs.
-const DIAGRAM_WIDTH_MIN: f64 = 340.0;
+const DIAGRAM_WIDTH_MIN: f64 = 320.0;
 const LOGS_WIDTH_MIN: f64 = 260.0;
 /// The least height that a note must leave to the cards.
 const CARDS_HEIGHT_MIN: f64 = 200.0;
@@ -63,6 +63,11 @@ impl Figure {
         });
         let layout = layout.unwrap_or_else(|| Layout::cards_only(scene, viewport));
         Self::of_cards(scene, diagram, layout, caption, translate)
+    }
+
+    /// Returns the width in unscaled CSS pixels below which [`Self::compact`] shows only cards.
+    pub fn least_compact_width(diagram: &Diagram) -> f64 {
+        least_width(diagram.for_comparison().as_ref().unwrap_or(diagram))
     }
 }
 

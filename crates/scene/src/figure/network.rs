@@ -96,11 +96,25 @@ impl Drawing {
         for (from, to) in scene.flapping.iter().filter(|link| !scene.cuts.contains(link)) {
             drawing.items.extend(link(LinkKind::Flapping, "flapping", *from, *to).map(|(item, _)| item));
         }
-        for (from, to, latency) in &scene.late {
+        for (index, (from, to, latency)) in scene.late.iter().enumerate() {
             let Some((mut item, route)) = link(LinkKind::Late, "late", *from, *to) else { continue };
-            // The label is nearer the receiver, since the reverse link may have another.
-            item.write(latency.clone(), at(route, 0.62), Font::REGULAR, Align::Middle, Ink::Tone(Tone::Warning));
-            item.texts.iter_mut().for_each(|line| line.has_halo = true);
+            // One label stands for the equally slow links of a node.
+            let is_repeated =
+                scene.late[..index].iter().any(|(one, other, same)| same == latency && (one == from || other == to));
+            if !is_repeated {
+                // The label is nearer the receiver, since the reverse link may have another.
+                let centre = at(route, 0.62);
+                let half = Font::REGULAR.width(latency) / 2.0;
+                let x = centre.x.min(layout.width / layout.scale - half).max(half);
+                item.write(
+                    latency.clone(),
+                    Point { x, ..centre },
+                    Font::REGULAR,
+                    Align::Middle,
+                    Ink::Tone(Tone::Warning),
+                );
+                item.texts.iter_mut().for_each(|line| line.has_halo = true);
+            }
             drawing.items.push(item);
         }
         let cuts = cut_links(scene, layout);

@@ -115,6 +115,13 @@ pub(crate) fn results_are_highlighted_printed_and_exported(engine: Engine) {
     assert_eq!(picture.matches("class=\"system\"").count(), 3);
     assert!(picture.contains(">Durability: acknowledged writes lost<") && picture.contains("✗ given up<"));
 
+    // A laptop's low window still has the diagrams and the result under discussion.
+    browser.resize(1366, 650);
+    let in_sight = [json!(3), json!(".versus-run, .result-discussed")];
+    browser
+        .wait_until("the low arrangement", || strings(&browser.execute(PROBLEMS, &in_sight)).is_empty().then_some(()));
+    wait_for_text(&browser, ".versus-stage", "commit index");
+
     browser.resize(390, 844);
     for (time, system) in [(5_200, "R = W = 1"), (800, "Raft")] {
         page.set_fragment(&format!("#/vs/cap?t={time}ms"));

@@ -177,17 +177,16 @@ impl Entry {
             (rect.width / 4.8).max((rect.width / 2.9).min(14.0)).min(0.55 * rect.height).floor().clamp(12.0, 19.0);
         let fonts = [size, f64::midpoint(size, 12.0).floor(), 12.0].map(Font::bold);
         let fitting = |text: &String| {
-            let tight = (Font::BOLD.width(text) <= rect.width - 2.5).then_some(&Font::BOLD);
+            let tight = (Font::BOLD.width(&with_zeros(text)) <= rect.width - 2.5).then_some(&Font::BOLD);
             Some((text.clone(), *fonts.iter().find(|font| font.width(text) <= room).or(tight)?))
         };
         // The value tells writes apart better than the start of the command does.
         let value = first.last().and_then(|text| text.rsplit('=').next()).unwrap_or_default().replace(',', "");
-        let shortest = || (Font::BOLD.truncate(&value, rect.width - 1.0), Font::BOLD);
+        let first_word = value.split(' ').next().unwrap_or_default();
+        let whole = [value.as_str(), first_word].into_iter().find(|text| Font::BOLD.width(text) <= rect.width - 1.0);
+        let shortest = || (Font::BOLD.truncate(whole.unwrap_or(&value), rect.width - 1.0), Font::BOLD);
         let (text, font) = first.iter().find_map(fitting).unwrap_or_else(shortest);
-        // Whether a line is shown must not depend on its digits.
-        let fits_below = |text: &String| {
-            Font::REGULAR.width(&text.replace(|digit: char| digit.is_ascii_digit(), "0")) <= rect.width - 2.5 * PADDING
-        };
+        let fits_below = |text: &String| Font::REGULAR.width(&with_zeros(text)) <= rect.width - 2.5 * PADDING;
         let below = wordings(second).into_iter().find(fits_below);
         match below {
             Some(below) if rect.height >= Self::TWO_LINES_HEIGHT => write_two_lines(item, text, font, below, ink),
@@ -198,6 +197,11 @@ impl Entry {
             Some(_) | None => item.write(text, Point::default(), font, Align::Middle, ink),
         }
     }
+}
+
+/// Returns a text to measure in place of another, so that which wording is shown does not depend on its digits.
+fn with_zeros(text: &str) -> String {
+    text.replace(|digit: char| digit.is_ascii_digit(), "0")
 }
 
 /// Writes the first of `wordings` that fits on the item of an entry: after its second line, or else in place of that unless it

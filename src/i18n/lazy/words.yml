@@ -643,6 +643,7 @@ versus.cost.high-drift-bound: { en: "Longer commit wait", zh: "提交等待更�
 versus.advantage: { en: "Advantage:", zh: "优点：" }
 versus.drawback: { en: "Drawback:", zh: "代价：" }
 versus.step.partition.cut: { en: "A partition isolates the leader n1 and client c1 from the other four nodes. Does every request still get a response?", zh: "网络分区把领导者 n1 和客户端 c1 与其余四个节点隔开。每个请求还都能得到响应吗？" }
+versus.step.partition.sides: { en: "The asynchronous primary has acknowledged two writes that only n1 has. The other systems leave c1 waiting.", zh: "异步复制的主节点确认了两次只有 n1 持有的写入。另外两个系统让 c1 继续等待。" }
 versus.step.partition.lost: { en: "The partition has healed. The asynchronous primary acknowledged writes that no backup had, and they are lost.", zh: "分区已恢复。异步复制的主节点确认了尚无备份持有的写入，这些写入已经丢失。" }
 versus.step.partition.cost: { en: "Waiting for other replicas keeps every acknowledged write, and costs latency.", zh: "等待其他副本可以保住每个已确认的写入，代价是延迟。" }
 versus.step.replication.crash: { en: "The leader n1 crashes. Requests wait until another node takes over.", zh: "领导者 n1 崩溃。请求要等到另一个节点接替后才能完成。" }
@@ -650,7 +651,7 @@ versus.step.replication.safe: { en: "Through the crash and a partition, all thre
 versus.step.replication.cost: { en: "Paxos sends the fewest messages because it decides one value. Raft and Multi-Paxos maintain a whole log.", zh: "Paxos 只决定一个值，所以消息最少。Raft 和 Multi-Paxos 要维护整个日志。" }
 versus.step.before-votes.crash: { en: "The coordinator tm crashes before any participant has voted. Will any participant block?", zh: "协调者 tm 在任何参与者投票之前崩溃。会有参与者阻塞吗？" }
 versus.step.before-votes.end: { en: "No participant blocked: one that has not voted may abort on its own. The client never learns the outcome.", zh: "没有参与者阻塞：尚未投票的参与者可以自行中止。客户端始终不知道结果。" }
-versus.step.after-votes.crash: { en: "Every participant has voted yes when the coordinator tm crashes. None may now decide on its own.", zh: "协调者 tm 崩溃时，所有参与者都已投赞成票，谁都不能再自行决定。" }
+versus.step.after-votes.crash: { en: "The coordinator tm has crashed, and every participant has voted yes. None may now decide on its own.", zh: "协调者 tm 已崩溃，而所有参与者都已投赞成票。此时谁都不能自行决定。" }
 versus.step.after-votes.blocked: { en: "The participants of 2PC still hold their locks and wait for tm. 3PC and Paxos Commit have decided without it.", zh: "两阶段提交的参与者仍持有锁并等待 tm。三阶段提交和 Paxos 提交已在没有它的情况下作出决定。" }
 versus.step.after-votes.end: { en: "3PC aborted, and Paxos Commit committed. Both avoid blocking at the cost of more forced writes than 2PC.", zh: "三阶段提交中止了事务，Paxos 提交则提交了事务。两者都避免了阻塞，代价是强制写入比两阶段提交多。" }
 versus.step.after-decision.crash: { en: "The coordinator tm crashes. In 2PC its decision is already in flight; the others have not decided yet.", zh: "协调者 tm 崩溃。两阶段提交的决定已在途中，另外两者尚未决定。" }
@@ -664,19 +665,21 @@ versus.step.strong-and-weak.cut: { en: "A partition separates n1, n2 and client 
 versus.step.strong-and-weak.models: { en: "No store that answered every request is linearizable. Some gave up both availability and linearizability.", zh: "响应了所有请求的存储都不满足线性一致性。有些存储同时放弃了可用性和线性一致性。" }
 versus.step.strong-and-weak.latency: { en: "The CRDT waits for no other replica, so it also has the lowest latency.", zh: "CRDT 不等待其他副本，因此延迟也最低。" }
 versus.step.two-of-three.cut: { en: "A partition isolates the backup n3 and client c2. Neither system was designed for partitions.", zh: "网络分区隔离了备份 n3 和客户端 c2。两个系统的设计都没有考虑分区。" }
+versus.step.two-of-three.stale: { en: "The synchronous primary waits for n3. The asynchronous one has acknowledged x = 2, but c2 reads 1 from n3.", zh: "同步复制的主节点在等待 n3。异步复制的主节点已确认 x = 2，c2 却从 n3 读到 1。" }
 versus.step.two-of-three.end: { en: "Neither kept both properties: one answered no request, and the other returned a stale value and still missed a request.", zh: "两者都未能兼得：一个没有响应任何请求，另一个返回了过期的值，而且仍有请求未得到响应。" }
 versus.step.majority-side.cut: { en: "The partition isolates n3, which no client uses.", zh: "网络分区隔离了 n3，而没有客户端访问它。" }
 versus.step.majority-side.both: { en: "Both systems answered every request and stayed linearizable. CAP only says that some run must give up one of the two.", zh: "两个系统都响应了所有请求，且满足线性一致性。CAP 只是说：总有某种情况必须放弃其中之一。" }
 versus.step.majority-side.cost: { en: "Raft still pays for its guarantee with latency: it waits for a majority.", zh: "Raft 仍要为其保证付出延迟：它要等待多数派。" }
 versus.step.locks-or-undo.read: { en: "The transfer is stuck, because tm cannot reach rm2. Client c2 now reads the account that is being debited.", zh: "tm 无法连接 rm2，转账停滞。客户端 c2 此时读取正在扣款的账户。" }
+versus.step.locks-or-undo.seen: { en: "With 2PC, c2 waits for the lock. The saga returns 70, from the unfinished transfer. TCC has only reserved the 30, and returns 100.", zh: "在两阶段提交中，c2 等待锁。Saga 返回未完成转账产生的 70。TCC 只预留了 30，因此返回 100。" }
 versus.step.locks-or-undo.end: { en: "The lock of 2PC made the read fail. The saga let it see an unfinished transfer. TCC did neither, with more forced writes.", zh: "两阶段提交的锁使读取失败，Saga 让它看到未完成的转账。TCC 避免了这两点，但强制写入更多。" }
 versus.step.what-to-send.start: { en: "Three of 1,024 entries differ, and n1 starts to synchronise with n2.", zh: "1,024 个条目中有三个不同，n1 开始与 n2 同步。" }
 versus.step.what-to-send.end: { en: "Deltas are smallest, but need a record of changes. The Merkle tree needs none, and pays with more round trips.", zh: "增量最小，但需要记录变更。默克尔树不需要记录，代价是往返次数更多。" }
 versus.step.balancers.queue: { en: "n4 runs at a quarter of its speed. Round robin still sends it every fourth request, so its queue grows.", zh: "n4 的速度只有四分之一。轮询仍把四分之一的请求发给它，它的队列不断变长。" }
 versus.step.balancers.end: { en: "The medians are similar, but the policies that observe load or latency have a much shorter tail.", zh: "各策略的中位数相近，但观察负载或延迟的策略尾延迟低得多。" }
-versus.step.retry-cures.burst: { en: "A burst of 40 requests fills the queues. Requests time out, and their retries add to the load.", zh: "40 个突发请求占满队列。请求超时，重试又加重了负载。" }
+versus.step.retry-cures.burst: { en: "A burst of 40 requests has filled the queues. Requests time out, and their retries add to the load.", zh: "40 个突发请求占满队列。请求超时，重试又加重了负载。" }
 versus.step.retry-cures.end: { en: "With plain retries the overload outlasts the burst. Each mitigation fails some requests early, and recovers.", zh: "普通重试使过载在突发之后仍然持续。每种对策都让部分请求尽早失败，从而得以恢复。" }
-versus.step.hedging.stall: { en: "n2 stalls. With hedging, a request that has waited 60 ms is also sent to another server.", zh: "n2 停顿。启用对冲后，已等待 60 毫秒的请求会再发给另一台服务器。" }
+versus.step.hedging.stall: { en: "n2 has stalled. With hedging, a request that has waited 60 ms is also sent to another server.", zh: "n2 停顿。启用对冲后，已等待 60 毫秒的请求会再发给另一台服务器。" }
 versus.step.hedging.end: { en: "A few extra requests cut the tail latency to about a quarter. The median is unchanged.", zh: "少量额外请求把尾延迟降到约四分之一，中位数不变。" }
 versus.step.detectors.slow: { en: "n3 now receives every message late. Each live node that is declared failed is a false positive.", zh: "n3 收到的每条消息现在都会迟到。在线节点每被判为故障一次，就是一次误报。" }
 versus.step.detectors.crash: { en: "n5 crashes. How long does each detector take to notice?", zh: "n5 崩溃。各检测器要多久才能发现？" }
@@ -874,7 +877,7 @@ versus.cap.neither: { en: "Neither", zh: "两者皆无" }
 versus.cap.available: { en: "Available, not consistent", zh: "可用，但不一致" }
 versus.cap.figures: { en: "Responses: %{sides}. Latency during the partition: %{divided}; otherwise: %{calm}.", zh: "得到响应：%{sides}。分区时延迟：%{divided}；平时：%{calm}。" }
 versus.cap.terms: { en: "CAP as defined by Gilbert and Lynch (2002). Consistency: linearizability, as if there were a single copy. Availability: every request to a non-failed node receives a response. Partition: the network may lose any messages. No store guarantees both consistency and availability under partitions. One run can refute a guarantee but cannot prove it.", zh: "CAP 的定义依照 Gilbert 与 Lynch（2002）。一致性：线性一致性，如同只有一个副本。可用性：发往未故障节点的每个请求都得到响应。分区：网络可能丢失任意消息。没有存储系统能在分区时同时保证一致性和可用性。一次模拟只能推翻某项保证，不能证明它。" }
-crowd.curve-open: { en: "%{what}: %{count} (peak %{total})", zh: "%{what}：%{count}（峰值 %{total}）" }
+crowd.curve-open: { en: "%{what}: %{count} (peak so far %{total})", zh: "%{what}：%{count}（目前峰值 %{total}）" }
 header.guide: { en: "Protocol guide", zh: "协议选型指南" }
 header.guide-says: { en: "Choose your requirements and compare the candidates.", zh: "选择需求，对比候选协议。" }
 request.clientless: { en: "This protocol has no clients. Inject faults or change parameters to affect its nodes.", zh: "此协议没有客户端。可通过注入故障或修改参数来影响节点。" }

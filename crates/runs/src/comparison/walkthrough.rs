@@ -33,6 +33,7 @@ const WALKTHROUGHS: &[(&str, &[Step])] = &[
         "partition",
         &[
             step(600, "versus.step.partition.cut", &["availability"]),
+            step(800, "versus.step.partition.sides", &["availability"]),
             step(3_000, "versus.step.partition.lost", &["lost_writes"]),
             step(3_500, "versus.step.partition.cost", &["latency_median_ms"]).about(2),
         ],
@@ -41,7 +42,7 @@ const WALKTHROUGHS: &[(&str, &[Step])] = &[
         "replication",
         &[
             step(600, "versus.step.replication.crash", &["unavailable_ms"]),
-            step(2_600, "versus.step.replication.safe", &["linearizable"]),
+            step(2_550, "versus.step.replication.safe", &["linearizable"]),
             step(4_000, "versus.step.replication.cost", &["messages"]).about(2),
         ],
     ),
@@ -55,7 +56,7 @@ const WALKTHROUGHS: &[(&str, &[Step])] = &[
     (
         "coordinator-after-votes",
         &[
-            step(145, "versus.step.after-votes.crash", &["blocked_ms"]),
+            step(160, "versus.step.after-votes.crash", &["blocked_ms"]),
             step(1_900, "versus.step.after-votes.blocked", &["blocked_ms"]),
             step(3_000, "versus.step.after-votes.end", &["outcomes", "forced_writes"]).about(2),
         ],
@@ -78,7 +79,7 @@ const WALKTHROUGHS: &[(&str, &[Step])] = &[
     (
         "nothing-cut",
         &[
-            step(1_000, "versus.step.nothing-cut.start", &["latency_median_ms"]),
+            step(1_100, "versus.step.nothing-cut.start", &["latency_median_ms"]),
             step(4_000, "versus.step.nothing-cut.end", &["latency_median_ms", "messages", "linearizable"]).about(2),
         ],
     ),
@@ -86,7 +87,7 @@ const WALKTHROUGHS: &[(&str, &[Step])] = &[
         "strong-and-weak",
         &[
             step(1_000, "versus.step.strong-and-weak.cut", &["availability"]),
-            step(3_500, "versus.step.strong-and-weak.models", &["availability", "strongest"]).about(6),
+            step(3_400, "versus.step.strong-and-weak.models", &["availability", "strongest"]).about(6),
             step(4_800, "versus.step.strong-and-weak.latency", &["latency_median_ms"]).about(7),
         ],
     ),
@@ -94,6 +95,7 @@ const WALKTHROUGHS: &[(&str, &[Step])] = &[
         "two-of-three",
         &[
             step(300, "versus.step.two-of-three.cut", &["availability"]),
+            step(580, "versus.step.two-of-three.stale", &["linearizable"]).about(1),
             step(1_800, "versus.step.two-of-three.end", &["availability", "linearizable"]).about(1),
         ],
     ),
@@ -109,6 +111,7 @@ const WALKTHROUGHS: &[(&str, &[Step])] = &[
         "locks-or-undo",
         &[
             step(250, "versus.step.locks-or-undo.read", &["outcomes"]),
+            step(320, "versus.step.locks-or-undo.seen", &["outcomes"]).about(1),
             step(1_700, "versus.step.locks-or-undo.end", &["outcomes", "strongest", "forced_writes"]).about(1),
         ],
     ),
@@ -129,21 +132,21 @@ const WALKTHROUGHS: &[(&str, &[Step])] = &[
     (
         "retry-cures",
         &[
-            step(200, "versus.step.retry-cures.burst", &["repeated"]),
+            step(400, "versus.step.retry-cures.burst", &["repeated"]),
             step(2_700, "versus.step.retry-cures.end", &["answered", "failed"]),
         ],
     ),
     (
         "hedging",
         &[
-            step(200, "versus.step.hedging.stall", &["repeated"]).about(1),
+            step(550, "versus.step.hedging.stall", &["repeated"]).about(1),
             step(2_000, "versus.step.hedging.end", &["p99_ms", "p50_ms"]).about(1),
         ],
     ),
     (
         "detectors",
         &[
-            step(500, "versus.step.detectors.slow", &["false_alarms"]),
+            step(1_200, "versus.step.detectors.slow", &["false_alarms"]),
             step(3_000, "versus.step.detectors.crash", &["detection_ms"]),
             step(6_000, "versus.step.detectors.end", &["false_alarms", "detection_ms"]).about(2),
         ],

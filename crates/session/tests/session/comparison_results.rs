@@ -8,7 +8,7 @@ use consistory_session::comparison::{self, ComparisonRun, Measurement, ResultRow
 use consistory_session::words::{Language, sentence};
 use consistory_session::{Command, EditCommand, Session};
 
-fn bundled(id: &str) -> ComparisonRun {
+pub(crate) fn bundled(id: &str) -> ComparisonRun {
     comparison::open(&format!("#/vs/{id}")).unwrap_or_else(|error| panic!("{id}: {error:?}"))
 }
 
@@ -20,7 +20,7 @@ fn english(text: &Text) -> String {
     }
 }
 
-fn results_at(run: &mut ComparisonRun, to: Time) -> Vec<ResultRow> {
+pub(crate) fn results_at(run: &mut ComparisonRun, to: Time) -> Vec<ResultRow> {
     run.apply(Command::Seek { to }).expect("a time");
     let measurements: Vec<_> = run.entries().iter().map(|entry| Measurement::of(entry).checked()).collect();
     run.results(&measurements, &english)
@@ -31,7 +31,7 @@ fn ids(rows: &[ResultRow]) -> Vec<&'static str> {
 }
 
 /// Returns the highlighted rows, each with a character per system: `+` for good, `-` for bad and `.` for neither.
-fn discussed(rows: &[ResultRow]) -> String {
+pub(crate) fn discussed(rows: &[ResultRow]) -> String {
     let row = |row: &ResultRow| {
         let signs = row.cells.iter().map(|cell| match cell.rating {
             Some((_, Tone::Good)) => '+',
@@ -86,110 +86,31 @@ fn every_pane_shows_its_figure_on_one_scale() {
     for item in comparisons() {
         let mut run = bundled(item.id);
         let systems = u8::try_from(run.entries().len()).expect("a few systems");
-        // The panes of a window of 1440 × 900 px.
-        let viewport = if systems <= 6 {
+        // A pane of a window of 1440 × 900 px, and the least that the full page gives one.
+        let roomy = if systems <= 6 {
             Viewport::new(1_412.0 / f64::from(systems) - 6.0, 420.0)
         } else {
             Viewport::new(346.0, 380.0)
         };
+        let diagrams = run.entries().iter().filter_map(|entry| entry.session.borrow().diagram(None));
+        let least =
+            Viewport::new(diagrams.map(|diagram| Figure::least_compact_width(&diagram)).fold(0.0, f64::max), 340.0);
         for line in run.story().lines {
             run.apply(Command::Seek { to: line.time }).expect("a time");
-            for entry in run.entries() {
+            for (entry, viewport) in run.entries().iter().flat_map(|entry| [(entry, roomy), (entry, least)]) {
                 let session = entry.session.borrow();
                 let figure =
                     Figure::compact(&session.scene(), session.diagram(None).as_deref(), viewport, "", &english);
                 let mut defects = figure.defects();
                 defects.extend(figure.items().any(|item| item.key == "note").then(|| "only cards".to_owned()));
                 defects.extend((figure.drawing.scale > 1.0).then(|| "enlarged".to_owned()));
-                found.extend(
-                    defects.first().map(|defect| format!("{}, {}: {defect}", line.text.key, english(&entry.name))),
-                );
+                found.extend(defects.first().map(|defect| {
+                    format!("{}, {}, {} px: {defect}", line.text.key, english(&entry.name), viewport.width)
+                }));
             }
         }
     }
     assert!(found.is_empty(), "{}", found.join("\n"));
-}
-
-#[test]
-fn the_results_are_what_the_walkthroughs_say() {
-    let claims = [
-        ("partition", 3_000, "lost_writes -++"),
-        ("partition", 3_500, "latency_median_ms +.-"),
-        ("replication", 2_600, "linearizable +++"),
-        ("replication", 4_000, "messages -.+"),
-        ("coordinator-before-votes", 3_000, "blocked_ms ..., outcomes ..., forced_writes ++-"),
-        ("coordinator-after-votes", 1_900, "blocked_ms -+."),
-        ("coordinator-after-votes", 3_000, "outcomes ..., forced_writes +.-"),
-        ("coordinator-after-decision", 3_000, "outcomes ..., latency_median_ms +.-"),
-        ("cap", 3_900, "availability --+, linearizable ++-"),
-        ("cap", 5_200, "lost_writes ++-"),
-        ("nothing-cut", 4_000, "latency_median_ms -.+, messages -+., linearizable +++"),
-        ("strong-and-weak", 4_100, "availability ------++, strongest +++-+---"),
-        ("strong-and-weak", 4_800, "latency_median_ms -......+"),
-        ("two-of-three", 1_800, "availability --, linearizable +-"),
-        ("majority-side", 850, "availability ++, linearizable ++"),
-        ("majority-side", 1_000, "latency_median_ms -+"),
-        ("locks-or-undo", 1_700, "outcomes ..., strongest +-+, forced_writes +.-"),
-        ("what-to-send", 700, "bytes -.+., messages ..+-"),
-        ("balancers", 1_000, "longest_queue -.+."),
-        ("balancers", 3_000, "p99_ms -..+, p50_ms +..-"),
-        ("retry-cures", 2_700, "answered -..+, failed -..+"),
-        ("hedging", 2_000, "p99_ms -+, p50_ms .."),
-        ("detectors", 6_000, "false_alarms -.+, detection_ms +.-"),
-        ("locks-or-timestamps", 450, "latency_median_ms +.-"),
-        ("locks-or-timestamps", 800, "latency_median_ms -++, strongest +++"),
-    ];
-    let measured = claims.map(|(id, time, _)| (id, time, discussed(&results_at(&mut bundled(id), time * MS))));
-    let wrong: Vec<_> = measured.iter().zip(claims).filter(|(measured, claim)| measured.2 != claim.2).collect();
-    assert!(wrong.is_empty(), "{wrong:?}");
-}
-
-#[test]
-fn the_metrics_of_caches_and_isolation_levels_are_what_the_walkthroughs_say() {
-    let claims: [(&str, Time, &str, &[u64]); 9] = [
-        ("cache-strategies", 700, "stale_ms", &[360, 360, 300, 70, 360, 0, 10, 220].map(|time| time * MS)),
-        ("cache-strategies", 700, "stale_hits", &[1, 1, 1, 0, 1, 0, 0, 0]),
-        ("cache-strategies", 700, "peak_queries", &[1; 8]),
-        ("cache-strategies", 950, "peak_queries", &[3, 3, 3, 3, 3, 1, 1, 1]),
-        ("isolation-levels", 240, "cycles", &[1, 0, 0, 1, 0, 0]),
-        ("isolation-levels", 480, "cycles", &[2, 0, 0, 2, 1, 0]),
-        ("isolation-levels", 480, "aborts", &[0, 1, 1, 0, 0, 1]),
-        ("isolation-levels", 700, "cycles", &[3, 1, 0, 3, 2, 0]),
-        ("isolation-levels", 700, "aborts", &[0, 1, 2, 0, 0, 2]),
-    ];
-    for (id, time, name, expected) in claims {
-        let mut run = bundled(id);
-        run.apply(Command::Seek { to: time * MS }).expect("a time");
-        let metrics = run.entries().iter().flat_map(|entry| entry.session.borrow().figures());
-        let values: Vec<_> = metrics.filter(|metric| metric.id() == name).filter_map(|metric| metric.value).collect();
-        assert_eq!(values, expected, "{id}: {name} at {time} ms");
-    }
-}
-
-#[test]
-fn the_latencies_of_locks_and_timestamps_are_what_the_walkthrough_says() {
-    let mut run = bundled("locks-or-timestamps");
-    for (time, expected) in [(450, [60, 67, 133]), (800, [60, 40, 40])] {
-        run.apply(Command::Seek { to: time * MS }).expect("a time");
-        let medians = run.entries().iter().filter_map(|entry| Measurement::of(entry).summary.latency);
-        assert_eq!(medians.map(|median| (median + MS / 2) / MS).collect::<Vec<_>>(), expected, "at {time} ms");
-    }
-}
-
-#[test]
-fn the_replicated_logs_behave_as_the_walkthrough_says() {
-    let mut run = bundled("replicated-logs");
-    let [normal, first, end] = [950, 3_400, 6_000].map(|time| {
-        run.apply(Command::Seek { to: time * MS }).expect("a time");
-        [0, 1, 2, 3, 4].map(|system| Measurement::of(&run.entries()[system]).summary)
-    });
-    assert_eq!(normal.map(|summary| summary.latency), [4, 4, 6, 4, 5].map(|delays| Some(delays * 10 * MS)));
-    assert_eq!(
-        [0, 1, 2, 3, 4].map(|system| end[system].unavailable > first[system].unavailable),
-        [false, false, true, true, false]
-    );
-    assert_eq!((end[4].messages + end[0].messages / 2) / end[0].messages, 3);
-    assert_eq!(end.map(|summary| summary.lost_writes), [Some(0); 5]);
 }
 
 #[test]

@@ -5,6 +5,7 @@ mod boards;
 mod branches;
 mod caches;
 mod captions;
+mod comparison_guards;
 mod comparison_results;
 mod comparisons;
 mod convergence;

@@ -643,7 +643,7 @@ versus.cost.high-drift-bound: { en: "Longer commit wait", zh: "提交等待更�
 versus.advantage: { en: "Advantage:", zh: "优点：" }
 versus.drawback: { en: "Drawback:", zh: "代价：" }
 versus.step.partition.cut: { en: "A partition isolates the leader n1 and client c1 from the other four nodes. Does every request still get a response?", zh: "网络分区把领导者 n1 和客户端 c1 与其余四个节点隔开。每个请求还都能得到响应吗？" }
-versus.step.partition.sides: { en: "The asynchronous primary has acknowledged two writes that only n1 has. The other systems leave c1 waiting.", zh: "异步复制的主节点确认了两次只有 n1 持有的写入。另外两个系统让 c1 继续等待。" }
+versus.step.partition.sides: { en: "The asynchronous primary has acknowledged writes that only n1 has. The other systems leave c1 waiting.", zh: "异步复制的主节点确认了只有 n1 持有的写入。另外两个系统让 c1 继续等待。" }
 versus.step.partition.lost: { en: "The partition has healed. The asynchronous primary acknowledged writes that no backup had, and they are lost.", zh: "分区已恢复。异步复制的主节点确认了尚无备份持有的写入，这些写入已经丢失。" }
 versus.step.partition.cost: { en: "Waiting for other replicas keeps every acknowledged write, and costs latency.", zh: "等待其他副本可以保住每个已确认的写入，代价是延迟。" }
 versus.step.replication.crash: { en: "The leader n1 crashes. Requests wait until another node takes over.", zh: "领导者 n1 崩溃。请求要等到另一个节点接替后才能完成。" }

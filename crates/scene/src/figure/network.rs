@@ -90,7 +90,7 @@ impl Drawing {
             let route = layout.route(from, to)?;
             let mut item = Item::new(&format!("{name}/{}/{}", from.0, to.0), Rect::default());
             let line = Shape::route(route, 1.0 / layout.scale);
-            item.shapes = kind.shapes(line, at(route, visible_middle(route, layout)));
+            item.shapes = kind.shapes(line, at(route, visible_part(route, layout, 0.5)));
             Some((item, route))
         };
         for (from, to) in scene.flapping.iter().filter(|link| !scene.cuts.contains(link)) {
@@ -103,7 +103,7 @@ impl Drawing {
                 scene.late[..index].iter().any(|(one, other, same)| same == latency && (one == from || other == to));
             if !is_repeated {
                 // The label is nearer the receiver, since the reverse link may have another.
-                let centre = at(route, 0.62);
+                let centre = at(route, visible_part(route, layout, 0.62));
                 let half = Font::REGULAR.width(latency) / 2.0;
                 let x = centre.x.min(layout.width / layout.scale - half).max(half);
                 item.write(
@@ -209,12 +209,13 @@ fn cut_links(scene: &Scene, layout: &Layout) -> Vec<(ProcessId, ProcessId)> {
     cuts
 }
 
-/// Returns the part of a route that is nearest to its middle and not on a card.
-fn visible_middle(route: &Route, layout: &Layout) -> f64 {
-    let mut parts = (0..20).map(|step| f64::from(step) / 40.0).flat_map(|shift| [0.5 + shift, 0.5 - shift]);
+/// Returns the part of a route that is nearest to `best` and not on a card.
+fn visible_part(route: &Route, layout: &Layout, best: f64) -> f64 {
+    let mut parts =
+        (0..20).map(|step| f64::from(step) / 40.0).flat_map(|shift| [(best + shift).min(1.0), best - shift]);
     parts
         .find(|part| layout.boxes().all(|(_, card)| card.distance(route.at(*part)) > 9.0 * layout.scale))
-        .unwrap_or(0.5)
+        .unwrap_or(best)
 }
 
 /// Converts a point of a layout to the units of a drawing [over](Drawing::over) it.

@@ -59,9 +59,9 @@ const METRICS: &[(&str, Time, &str, &[u64])] = &[
 /// What `expect` finds in some of the systems.
 const EXPECTATIONS: &[(&str, Time, Range<usize>, &[&str])] = &[
     ("partition", 600, 0..3, &["not reaches n1 n2", "reaches c1 n1"]),
-    ("partition", 800, 0..1, &["event ok by c1 count 7"]),
-    ("partition", 800, 1..2, &["event ok by c1 count 5"]),
-    ("partition", 800, 1..3, &["outcome c1 pending"]),
+    ("partition", 720, 0..1, &["event ok by c1 count 7"]),
+    ("partition", 720, 1..2, &["event ok by c1 count 5"]),
+    ("partition", 720, 1..3, &["outcome c1 pending"]),
     ("replication", 600, 0..3, &["crashed n1"]),
     ("coordinator-before-votes", 125, 0..3, &["crashed tm", "working 3"]),
     ("coordinator-after-votes", 160, 0..1, &["crashed tm", "in-doubt 3"]),

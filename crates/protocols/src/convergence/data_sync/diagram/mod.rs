@@ -13,7 +13,7 @@ use crate::api::diagram::DiagramContext;
 use crate::blocks::labels::{plain_list, shortened};
 use crate::blocks::versions::{Version, Versions};
 use crate::blocks::why::{node_text, nodes, number};
-use crate::convergence::crdt::{NARROW_CARD, WIDTH_MIN};
+use crate::convergence::crdt::NARROW_CARD;
 use consistory_kernel::{Flight, ProcessId, Violation, World};
 use consistory_scene::diagram::{Alert, Amount, Block, CardDetail, Chip, Diagram, Frame, Label};
 use consistory_scene::{Arg, Text, Tone};
@@ -64,7 +64,6 @@ fn arrange(world: &World<DataSync>, content: &dyn Fn(ProcessId, &Table) -> Block
     Diagram::new(Block::column([replicas, cost(world, sent)]))
         .cards(CardDetail::Name)
         .without_badges()
-        .narrowest(WIDTH_MIN)
         .payloads(small.map(|(flight, message)| (flight.id, carried(message))))
         .receding(routine.map(|(flight, _)| flight.id))
 }

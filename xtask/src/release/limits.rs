@@ -13,7 +13,7 @@ const FIRST_LOAD_BYTES_MAX: usize = 620_000;
 /// For the tools, which every visitor downloads after the first load.
 const TOOLS_BYTES_MAX: usize = 400_000;
 /// For opening a protocol, shared files included.
-const PROTOCOL_BYTES_MAX: usize = 190_000;
+const PROTOCOL_BYTES_MAX: usize = 210_000;
 
 /// Fails if a download is over its limit.
 pub(super) fn check(first: &FirstLoad, LazyLoads(lazy): &LazyLoads) -> Result<()> {

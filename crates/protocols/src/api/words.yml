@@ -84,6 +84,7 @@ diagram.arrived: { en: "received: %{message}", zh: "已收到：%{message}" }
 diagram.lost: { en: "lost: %{message}", zh: "已丢失：%{message}" }
 diagram.store.key: { en: "key", zh: "键" }
 diagram.store.version: { en: "version", zh: "版本" }
+diagram.quorum.returns: { en: "read returns %{value}", zh: "读到 %{value}" }
 diagram.quorum.replies: { en: "replies: %{count} of %{needed}", zh: "响应：%{count}/%{needed}" }
 diagram.quorum.write: { en: "write quorum", zh: "写法定人数" }
 diagram.quorum.read: { en: "read quorum", zh: "读法定人数" }
@@ -92,8 +93,8 @@ diagram.quorum.one_shared: { en: "%{nodes} is in both", zh: "交集：%{nodes}" 
 diagram.quorum.two_shared: { en: "%{nodes} are in both", zh: "交集：%{nodes}" }
 diagram.quorum.many_shared: { en: "%{count} are in both", zh: "交集有 %{count} 个节点" }
 diagram.quorum.disjoint: { en: "no node is in both", zh: "没有交集" }
-diagram.quorum.reads: { en: "%{node} reads %{key}", zh: "%{node} 读取 %{key}" }
-diagram.quorum.writes: { en: "%{node} writes %{value}", zh: "%{node} 写入 %{value}" }
+diagram.quorum.reads: { en: "read %{key} via %{node}", zh: "经 %{node} 读取 %{key}" }
+diagram.quorum.writes: { en: "write %{value} via %{node}", zh: "经 %{node} 写入 %{value}" }
 diagram.redirect: { en: "try %{node}", zh: "重定向到 %{node}" }
 diagram.redirect.unknown: { en: "try another node", zh: "重定向到其他节点" }
 diagram.rejection: { en: "rejected", zh: "被拒绝" }

@@ -124,9 +124,9 @@ pub(crate) fn no_value(text: Text) -> Chip {
     Chip::new(text).tone(Tone::Muted).or_shorter(Text::plain("–")).bare()
 }
 
-/// Says that a node reads a key, or has read a value.
-pub(crate) fn reads(node: ProcessId, what: impl core::fmt::Display) -> Text {
-    node_text("diagram.quorum.reads", node).with("key", Arg::Plain(what.to_string()))
+/// Names the read of a key through a node.
+pub(crate) fn reads(node: ProcessId, key: Key) -> Text {
+    node_text("diagram.quorum.reads", node).with("key", Arg::Plain(key.to_string()))
 }
 
 /// Wraps a text as the argument of another.

@@ -41,7 +41,7 @@ impl From<&str> for Anchor {
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Stroke {
     pub(super) tone: Tone,
-    is_strong: bool,
+    pub(super) is_strong: bool,
     is_dashed: bool,
 }
 

@@ -38,12 +38,13 @@ fn quorums_are_brackets_whose_overlap_is_named() {
 fn a_read_shows_what_decided_its_value() {
     assert_eq!(
         texts(&step("abd/majorities-overlap", 7, PHONE).0, "coordinator/3"),
-        ["n4 reads 7", "highest tag: (2, n2)"]
+        ["read returns 7", "highest tag: (2, n2)"]
     );
     assert_eq!(
         texts(&step("quorum-store/quorums-overlap", 6, PHONE).0, "coordinator/2"),
-        ["n3 reads 7", "newest: 50.0 ms"]
+        ["read returns 7", "newest, at 50.0 ms"]
     );
+    assert_eq!(texts(&step("quorum-store/quorums-overlap", 5, PHONE).0, "arrow/"), ["8"]);
 }
 
 #[test]
@@ -57,7 +58,7 @@ fn a_preference_list_is_marked_if_it_leaves_out_nodes() {
 #[test]
 fn a_ballot_shows_the_reported_value_and_the_one_that_it_replaces() {
     let (figure, _) = step("paxos/chosen-value-survives", 6, PHONE);
-    assert_eq!(texts(&figure, "coordinator/2"), ["n3 proposes 7", "in 2.n3, instead of 8"]);
+    assert_eq!(texts(&figure, "coordinator/2"), ["propose 7", "in 2.n3, instead of 8"]);
 }
 
 #[test]
@@ -88,6 +89,6 @@ fn no_partition_line_separates_an_operation_from_its_node() {
 #[test]
 fn a_card_counts_only_the_votes_that_have_arrived() {
     let tally = |number| texts(&step("majority-vote/deciding-vote", number, DESKTOP).0, "seats/2/");
-    assert_eq!(tally(2), ["0 of 2 for 7", "n3", "1 of 2 for 8"]);
-    assert_eq!(tally(3), ["n1", "1 of 2 for 7", "n3", "1 of 2 for 8"]);
+    assert_eq!(tally(2), ["tally for 7", "tally for 8"]);
+    assert_eq!(tally(3), ["n1", "tally for 7", "n3", "tally for 8"]);
 }

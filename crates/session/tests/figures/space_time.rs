@@ -66,7 +66,7 @@ fn a_snapshot_shows_the_payment_that_crosses_its_cut_and_whether_its_total_is_ri
 fn only_matching_prepares_fill_the_seats_of_a_replica() {
     let (figure, _) = step("pbft/byzantine-agreement", 4, PHONE);
     assert_eq!(texts(&figure, "seats/Prepare/1"), ["prepared", "n2", "n4"]);
-    assert_eq!(texts(&figure, "seats/Prepare/2"), ["1 of 2", "n3"]);
+    assert_eq!(texts(&figure, "seats/Prepare/2"), ["1 of 2", "n3", "no match"]);
     assert_ne!(item(&figure, "seats/Prepare/1/0").texts[0].ink, item(&figure, "seats/Prepare/2/0").texts[0].ink);
 }
 

@@ -71,6 +71,7 @@ fn process(world: &World<MajorityVote>, id: ProcessId, values: [Option<i64>; 2])
             .tag(value_text("majority-vote.diagram.had_voted", value))
             .solid(),
         (None, Some(value)) => chip("majority-vote.diagram.voted", value).dashed(),
+        (_, None) if world.node(id).is_none() => quorum_diagram::no_value(Text::key("stage.crashed")).tone(Tone::Bad),
         (_, None) => quorum_diagram::no_value(Text::key("majority-vote.diagram.no_vote")),
     };
     let lines = if world.node_count() <= ROW_MAX { 2 } else { 1 };
@@ -109,9 +110,8 @@ fn note(world: &World<MajorityVote>, ranking: &[(i64, NodeSet)]) -> (Text, Tone)
             (about("majority-vote.diagram.split"), Tone::Warning)
         };
     }
-    let down: Vec<ProcessId> = voters.nodes().filter(|id| world.node(*id).is_none()).collect();
     let is_known = |id: &ProcessId| alive(world).any(|(_, node)| node.votes.contains_key(id));
-    let hidden: Vec<ProcessId> = down.into_iter().filter(|id| !is_known(id)).collect();
+    let hidden: Vec<ProcessId> = voters.nodes().filter(|id| world.node(*id).is_none() && !is_known(id)).collect();
     if !hidden.is_empty() && usize::from(voters.count()) - hidden.len() < usize::from(needed) {
         return (about("majority-vote.diagram.in_doubt").with("nodes", names(world, &hidden)), Tone::Warning);
     }

@@ -12,7 +12,7 @@ majority-vote.timer.remind: { en: "Retransmission", zh: "重传" }
 majority-vote.diagram.had_voted: { en: "voted %{value}", zh: "曾投给 %{value}" }
 majority-vote.diagram.no_vote: { en: "no vote", zh: "未投票" }
 majority-vote.diagram.voted: { en: "votes %{value}", zh: "投给 %{value}" }
-majority-vote.diagram.tally: { en: "%{count} of %{needed} for %{value}", zh: "值 %{value}：%{count}/%{needed} 票" }
+majority-vote.diagram.tally: { en: "tally for %{value}", zh: "%{value} 的得票" }
 majority-vote.diagram.decided: { en: "decided %{value}", zh: "已决定 %{value}" }
 majority-vote.diagram.majority: { en: "majority for %{value}", zh: "%{value} 的多数派" }
 majority-vote.diagram.idle: { en: "Each process votes once, for the first value it receives. A value needs %{quorum} of the %{total} votes.", zh: "每个进程只投一次票，投给最先收到的值。一个值需要 %{total} 票中的 %{quorum} 票。" }
@@ -221,7 +221,10 @@ majority-vote.deciding-vote.title: { en: "The deciding vote", zh: "决定性的�
 majority-vote.deciding-vote.summary: { en: "Two values get one vote each, and both voters must wait for the third vote.", zh: "两个值各得一票，两个投票者都必须等待第三票。" }
 majority-vote.deciding-vote.hint: { en: "Go back and crash n2 again before it votes. Can the other two ever decide?", zh: "回到 n2 投票之前，让它再次崩溃。其余两个进程还能做出决定吗？" }
 majority-vote.deciding-vote.say.first: { en: "The processes must agree on one value. c1 proposes 7 to n1, while c2 proposes 8 to n3; n2 is down.", zh: "各进程必须就一个值达成一致。c1 向 n1 提议 7，同时 c2 向 n3 提议 8；n2 已停机。" }
-majority-vote.deciding-vote.say.second: { en: "Each process votes for the first value that it hears of, and tells the others. n1 votes for 7, and n3 for 8.", zh: "每个进程都投票给最先收到的值，并告知其他进程。n1 投给 7，n3 投给 8。" }
+majority-vote.deciding-vote.say.second: { en: "Each process votes for the first value that it hears of, and tells the others. For n1, that is 7.", zh: "每个进程都投票给最先收到的值，并告知其他进程。n1 最先收到的是 7。" }
+majority-vote.deciding-vote.say.rival:
+  en: "n3 heard of 8 first, so it sends a vote for 8. It still counts the 7 from n1, which arrived just afterwards."
+  zh: "n3 先收到 8，所以发出投给 8 的选票。n1 投给 7 的一票随后到达，n3 同样把它计入。"
 majority-vote.deciding-vote.say.tie: { en: "n1 and n3 now count one for each value, which is no majority. If either could change its mind, both values could win.", zh: "n1 和 n3 都数到两个值各得一票，均未过半。如果它们可以改投，两个值就都可能获胜。" }
 majority-vote.deciding-vote.say.resent: { en: "Only n2 can break the tie. It restarts, and n1 resends its own vote in a Reminder.", zh: "只有 n2 能打破平局。它重启后，n1 用 Reminder 重发自己的选票。" }
 majority-vote.deciding-vote.say.deciding: { en: "n2 hears of 7 first, so its vote makes a majority for 7. It decides 7, and sends its vote to n1 and n3.", zh: "n2 先收到 7，它的一票构成了 7 的多数派。它决定 7，并把选票发给 n1 和 n3。" }

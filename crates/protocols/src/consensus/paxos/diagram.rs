@@ -121,16 +121,11 @@ fn with_quorums(row: Replicas, world: &World<Paxos>, latest: Option<&Preparation
     let is_chosen = |ballot| acceptors(ballot).count() >= quorums.phase2;
     let phase_2 = |vote: Vote| -> Bracket {
         let name = Text::key(if is_chosen(vote.ballot) { "paxos.diagram.chosen" } else { "paxos.diagram.phase2" });
-        quorum_diagram::bracket(
-            acceptors(vote.ballot),
-            quorums.phase2.into(),
-            with_vote(name, vote),
-            tone(vote.value.value),
-        )
+        let name = with_vote(name, vote);
+        quorum_diagram::bracket(acceptors(vote.ballot), quorums.phase2.into(), name, tone(vote.value.value))
     };
-    let first = chosen(world).or_else(|| world.monitor().highest());
-    let upper = first.map(phase_2);
-    let Some(latest) = latest.filter(|latest| first.is_none_or(|vote| vote.ballot != latest.ballot)) else {
+    let upper = chosen(world).or_else(|| world.monitor().highest()).map(phase_2);
+    let Some(latest) = latest.filter(|latest| chosen(world).is_none_or(|vote| vote.ballot != latest.ballot)) else {
         return row.quorums(upper, None);
     };
     if let Some(value) = latest.proposed
@@ -166,10 +161,8 @@ fn learned_text(value: i64) -> Text {
 /// Returns the value on a card, or its empty place.
 fn value_chip(value: Option<i64>) -> Chip {
     let Some(value) = value else { return quorum_diagram::no_value(Text::key("paxos.diagram.no_value")) };
-    Chip::plain(value)
-        .tone(tone(value))
-        .solid()
-        .named(Text::key("paxos.diagram.value").with("value", Arg::Number(value)))
+    let name = Text::key("paxos.diagram.value").with("value", Arg::Number(value));
+    Chip::plain(value).tone(tone(value)).solid().named(name)
 }
 
 fn acceptor(world: &World<Paxos>, id: ProcessId) -> Replica {
@@ -180,9 +173,8 @@ fn acceptor(world: &World<Paxos>, id: ProcessId) -> Replica {
     let about = |key, ballot| Text::key(key).with("ballot", nested(badge(ballot)));
     let [full, short] = ["paxos.diagram.promised", "paxos.diagram.at_least"]
         .map(|key| promised.map_or_else(|| Text::plain(""), |ballot| about(key, ballot)));
-    let promise = Block::of(
-        Label::heading(full).tone(if promised == highest { Tone::Neutral } else { Tone::Muted }).or_shorter(short),
-    );
+    let tone = if promised == highest { Tone::Neutral } else { Tone::Muted };
+    let promise = Block::of(Label::new(full).tone(tone).or_shorter(short));
     let ballot = accepted.map_or(Text::plain(""), |vote| about("paxos.diagram.in_ballot", vote.ballot));
     let wordings = |value| [learned_text(value), Text::plain(format!("✓ {value}"))];
     Replica::new(id)
@@ -262,7 +254,10 @@ fn note(world: &World<Paxos>, preparation: Option<&Preparation>, quorums: Quorum
             (with_vote(about("paxos.diagram.adopts"), vote).with("acceptor", Arg::Process(id)), Tone::Neutral)
         }
         (None, Some((_, vote))) => (with_vote(about("paxos.diagram.ignores"), vote), Tone::Bad),
-        (None, None) => (about("paxos.diagram.free"), Tone::Neutral),
+        (None, None) => match settled {
+            Some(settled) if preparation.phase(world).is_none() => (settled, Tone::Neutral),
+            _ => (about("paxos.diagram.free"), Tone::Neutral),
+        },
     }
 }
 
@@ -270,11 +265,8 @@ pub(super) fn message_label(world: &World<Paxos>, message: &Message) -> Option<T
     let name = message.look().name;
     let short = |ballot: &Ballot| format!("{}.{}", ballot.round, names_of(world).name(ballot.proposer));
     Some(match message {
-        Message::Prepare { ballot } => named(name, short(ballot)),
-        Message::Promise { accepted: None, .. } => Text::key("paxos.diagram.empty_promise"),
-        Message::Promise { accepted: Some(vote), .. } => Text::key("paxos.diagram.promise")
-            .with("value", Arg::Number(vote.value.value))
-            .with("accepted", nested(badge(vote.ballot))),
+        Message::Prepare { ballot } | Message::Promise { ballot, accepted: None } => named(name, short(ballot)),
+        Message::Promise { accepted: Some(vote), .. } => with_vote(Text::key("paxos.diagram.promise"), *vote),
         Message::Accept(vote) | Message::Accepted(vote) => {
             named(name, format_args!("{}: {}", short(&vote.ballot), vote.value.value))
         }
@@ -287,8 +279,7 @@ pub(super) fn message_label(world: &World<Paxos>, message: &Message) -> Option<T
 pub(super) fn violation(world: &World<Paxos>, violation: &Violation) -> Option<Alert> {
     let culprit = *violation.nodes.last()?;
     let accepted = |id: ProcessId| durable(world, id)?.accepted;
-    let learned =
-        |key| Some(node_text(key, culprit).with("value", number(world.node(culprit)?.learner.decided?.value)));
+    let learned = |key| Some(node_text(key, culprit).with("value", number(learned(world, culprit)?)));
     // The proposals that are accepted or that a proposer is issuing.
     let issued = alive(world).filter_map(|(_, node)| {
         let attempt = node.proposer.attempt?;

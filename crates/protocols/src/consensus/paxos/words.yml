@@ -25,16 +25,15 @@ paxos.chosen_known: { en: "%{value}, learned by %{nodes}", zh: "%{value}，%{nod
 
 # The diagram
 paxos.diagram.instead: { en: "in %{ballot}, instead of %{value}", zh: "于 %{ballot}，放弃 %{value}" }
-paxos.diagram.proposes: { en: "%{node} proposes %{value}", zh: "%{node} 提议 %{value}" }
-paxos.diagram.wants: { en: "%{node} wants %{value}", zh: "%{node} 想要 %{value}" }
-paxos.diagram.empty_promise: { en: "Promise: none", zh: "Promise: 无" }
+paxos.diagram.proposes: { en: "propose %{value}", zh: "提议 %{value}" }
+paxos.diagram.wants: { en: "prepare for %{value}", zh: "准备提议 %{value}" }
 paxos.diagram.promised: { en: "promised %{ballot}", zh: "已承诺 %{ballot}" }
 paxos.diagram.at_least: { en: "≥ %{ballot}", zh: "≥ %{ballot}" }
 paxos.diagram.in_ballot: { en: "in %{ballot}", zh: "于 %{ballot}" }
 paxos.diagram.learned: { en: "learned %{value}", zh: "已获知 %{value}" }
 paxos.diagram.phase1: { en: "promises for %{ballot}", zh: "%{ballot} 的承诺" }
 paxos.diagram.received: { en: "promises received by %{node}", zh: "%{node} 收到的承诺" }
-paxos.diagram.phase2: { en: "%{value} accepted in %{accepted}", zh: "%{accepted} 接受 %{value}" }
+paxos.diagram.phase2: { en: "quorum for %{value} in %{accepted}", zh: "%{accepted} 接受 %{value}" }
 paxos.diagram.chosen: { en: "%{value} is chosen in %{accepted}", zh: "%{accepted} 选定 %{value}" }
 paxos.diagram.rejected: { en: "%{ballot} rejected", zh: "%{ballot} 被拒绝" }
 paxos.diagram.promise: { en: "Promise: %{value} in %{accepted}", zh: "Promise: %{accepted} 的 %{value}" }
@@ -601,8 +600,8 @@ paxos.follow-the-last.hint:
   en: "c1 has already received 1. Which value would the response contain now?"
   zh: "c1 已收到结果 1。如果现在响应，结果会是什么？"
 paxos.follow-the-last.say.first:
-  en: "Only n1 has accepted 1. n3 receives its Accepted and treats 1 as chosen."
-  zh: "只有 n1 接受了 1。n3 收到它的 Accepted，就把 1 当作选定值。"
+  en: "Only n1 has accepted 1. n3 hears of that, and treats 1 as chosen."
+  zh: "只有 n1 接受了 1。n3 得知后，就把 1 当作已被选定。"
 paxos.follow-the-last.say.changed:
   en: "A quorum accepts n2's value, 2. n3 changes its decision from 1 to 2, which violates integrity."
   zh: "法定数量的接受者接受了 n2 的值 2。n3 将决定从 1 改为 2，违反了完整性。"

@@ -151,6 +151,7 @@ pbft.phase.new_view: { en: "new view %{view}", zh: "新视图 %{view}" }
 pbft.phase.checkpoint: { en: "checkpoint", zh: "检查点" }
 pbft.phase.fetch: { en: "fetch", zh: "获取" }
 pbft.phase.state: { en: "state", zh: "状态" }
+pbft.diagram.mismatch: { en: "no match", zh: "不匹配" }
 pbft.diagram.executed: { en: "executed", zh: "已执行" }
 pbft.diagram.error: { en: "error", zh: "错误" }
 pbft.diagram.idle: { en: "%{node} is the primary of view %{view}. The cluster tolerates f = %{tolerated}, and a quorum is %{quorum}.", zh: "%{node} 是视图 %{view} 的主节点。集群可容忍 f = %{tolerated}，法定人数为 %{quorum}。" }
@@ -249,10 +250,10 @@ pbft.two-faulty.say.split: { en: "Both have complete certificates. Two quorums o
 # Byzantine agreement
 pbft.byzantine-agreement.title: { en: "Byzantine agreement", zh: "拜占庭共识" }
 pbft.byzantine-agreement.summary: { en: "The primary tells the backups different things, and only one version collects a certificate.", zh: "主节点对各备份节点说法不一，但只有一种说法能凑齐证书。" }
-pbft.byzantine-agreement.hint: { en: "Set the number of nodes to 3, and the same lie makes the backups disagree.", zh: "把节点数设为 3，同样的谎言就会让备份节点产生分歧。" }
+pbft.byzantine-agreement.hint: { en: "Open “Three generals”: among three replicas, the same lie makes the backups disagree.", zh: "打开“三位将军”：只有三个副本时，同样的谎言就会让备份节点产生分歧。" }
 pbft.byzantine-agreement.say.request: { en: "All correct replicas must execute the same request, even if one replica lies. c1 sends x = 1 to the primary n1, which is the liar.", zh: "即使有一个副本说谎，所有正确副本也必须执行相同的请求。c1 把 x = 1 发给主节点 n1，而说谎的正是它。" }
 pbft.byzantine-agreement.say.lie: { en: "As request no. 1, n1 proposes x = 1 to n2 and n4, but null to n3. If the backups simply obeyed, their states would differ.", zh: "对于 1 号请求，n1 向 n2 和 n4 提议 x = 1，却向 n3 提议空请求。如果备份节点直接照办，状态就会不一致。" }
 pbft.byzantine-agreement.say.prepare: { en: "So each backup waits for prepares that match what it was told. Those of n2 and n4 will match, but their x = 1 did not count for n3's null.", zh: "所以每个备份节点都要等待与所收提议一致的 Prepare。n2 和 n4 的将会互相匹配，但它们的 x = 1 不能算作对 n3 空请求的确认。" }
 pbft.byzantine-agreement.say.commit: { en: "n2 and n4 have prepared x = 1, and say so in a commit. If the timers beside their names ran out, they would ask for a new primary.", zh: "n2 和 n4 已准备好 x = 1，并用 Commit 告知其他副本。如果名字旁的计时器到期，它们就会要求更换主节点。" }
 pbft.byzantine-agreement.say.execute: { en: "A quorum of commits proves that enough replicas know x = 1 for any later primary to keep it. n1, n2 and n4 execute it and reply.", zh: "达到法定人数的 Commit 证明已有足够多的副本知道 x = 1，以后的主节点都必须保留它。n1、n2 和 n4 执行并回复。" }
-pbft.byzantine-agreement.say.done: { en: "c1 waits for matching replies, since one could be a lie; n3 is only behind. Set the number of nodes to 3, and the same lie succeeds.", zh: "一条回复可能是假的，所以 c1 等到相同的回复才接受；n3 只是暂时落后。试着把节点数设为 3，同样的谎言就会得逞。" }
+pbft.byzantine-agreement.say.done: { en: "One reply could be a lie, so c1 accepted only matching ones; n3 has executed nothing. Open “Three generals” to see the same lie succeed.", zh: "一条回复可能是假的，所以 c1 收到相同的回复后才接受了结果；n3 什么也没有执行。打开“三位将军”，看看同样的谎言如何得逞。" }

@@ -118,6 +118,6 @@ swim.one-probe.say.ask: { en: "No response comes, but that may be the network's 
 swim.one-probe.say.ack: { en: "n3 reaches n4, and relays the Ack. Without this detour, one lost message would have made n1 accuse a healthy node.", zh: "n3 联系上了 n4，并转发 Ack。如果不这样绕行，丢失一条消息就会让 n1 误判一个正常的节点。" }
 swim.one-probe.say.suspect: { en: "Now n4 pauses, and answers on neither path. n2 only suspects it, and adds this news to its next message.", zh: "现在 n4 暂停，两条路径上都没有响应。n2 只是怀疑它，并在下一条消息中捎带这一信息。" }
 swim.one-probe.say.hears: { en: "n4 resumes in time. The news has spread from n2 to n5, whose Ping now tells n4 of the suspicion.", zh: "n4 及时恢复运行。消息已从 n2 传到 n5，n5 的 Ping 正把这一怀疑告诉 n4。" }
-swim.one-probe.say.refute: { en: "n4 objects: its Ack announces incarnation 1. That overrides the suspicion of #0, first at n5 and later at n2.", zh: "n4 提出反驳：它的 Ack 宣布化身编号 1。这会覆盖对 #0 的怀疑，先是在 n5，随后在 n2。" }
+swim.one-probe.say.refute: { en: "n4 objects by announcing incarnation 1, which overrides #0. n5 now lists it as alive and passes that on; n2 has yet to hear.", zh: "n4 宣布化身编号 1 作为反驳，它覆盖了 #0。n5 已把 n4 改记为存活，并继续传播；n2 还没有收到。" }
 swim.one-probe.say.crash: { en: "Then n4 really crashes, and is suspected again. Each node's bar shows how long it will still wait for an objection.", zh: "随后 n4 真的崩溃了，再次受到怀疑。每个节点的进度条表示它还会等待反驳多久。" }
 swim.one-probe.say.dead: { en: "No objection comes. Each node whose time is up declares n4 dead, and spreads that news too; try restarting n4.", zh: "没有反驳。每个等待期满的节点都判定 n4 死亡，并继续传播这一消息；试试重启 n4。" }

@@ -154,7 +154,7 @@ fn operation(cx: &DiagramContext<'_, Abd>, start: PastNote<'_>, needed: usize) -
         } else if phase.end.is_none() {
             Chip::new(about("abd.diagram.writing_back")).tone(tone(version)).tag(highest)
         } else {
-            Chip::new(quorum_diagram::reads(node, value_text(version))).tone(tone(version)).tag(highest)
+            Chip::new(about("diagram.quorum.returns")).tone(tone(version)).tag(highest)
         }
     } else {
         let is_write = start.key == "abd.write.begun";

@@ -13,8 +13,8 @@ abd.nothing: { en: "nothing", zh: "无" }
 abd.diagram.highest: { en: "highest tag: %{tag}", zh: "最大标签：%{tag}" }
 abd.diagram.write_back: { en: "write-back quorum", zh: "写回法定人数" }
 abd.diagram.query: { en: "query quorum", zh: "查询法定人数" }
-abd.diagram.queries: { en: "%{node} queries tags", zh: "%{node} 查询标签" }
-abd.diagram.writing_back: { en: "%{node} writes back %{value}", zh: "%{node} 写回 %{value}" }
+abd.diagram.queries: { en: "query via %{node}", zh: "经 %{node} 查询标签" }
+abd.diagram.writing_back: { en: "write back via %{node}", zh: "经 %{node} 写回" }
 abd.diagram.ack: { en: "ack", zh: "确认" }
 abd.diagram.idle: { en: "An operation first queries %{quorum} replicas for the greatest tag, then stores a value on %{quorum} replicas.", zh: "每个操作先向 %{quorum} 个副本查询最大的标签，再把值存到 %{quorum} 个副本上。" }
 abd.diagram.tagging: { en: "%{node} needs the tags of %{quorum} replicas, so that it can give %{client}'s write a greater one.", zh: "%{node} 需要 %{quorum} 个副本的标签，才能给 %{client} 的写入分配更大的标签。" }
@@ -375,4 +375,4 @@ abd.majorities-overlap.say.lost: { en: "n2 stores x = 7 with the higher tag (2, 
 abd.majorities-overlap.say.written: { en: "n1, n2 and n3 store x = 7. Any majority is a write quorum, so n2 tells c1 that the write is complete.", zh: "n1、n2 和 n3 已存储 x = 7。任意多数派都构成写法定人数，于是 n2 告知 c1 写入完成。" }
 abd.majorities-overlap.say.read: { en: "c2 reads through n4, which alone would return the old value. n4 waits for a majority, and the replies of n3 and n5 are on their way.", zh: "c2 通过 n4 读取，若只看 n4 自己就会返回旧值。n4 等待多数派，n3 和 n5 的响应正在途中。" }
 abd.majorities-overlap.say.overlap: { en: "A read quorum always overlaps the write quorum, here in n3. Its x = 7 has the highest tag, so n4 takes it and writes it back.", zh: "读法定人数总与写法定人数相交，这里相交于 n3。它的 x = 7 标签最大，于是 n4 选用该值并将其写回。" }
-abd.majorities-overlap.say.returned: { en: "n4 returns x = 7 to c2 once a majority stores it, so no later read can be older. Try it: crash any two replicas, and read again.", zh: "多数派存储 x = 7 之后，n4 才把它返回给 c2，因此之后的读不会更旧。试一试：让任意两个副本崩溃，再读一次。" }
+abd.majorities-overlap.say.returned: { en: "n4 returns x = 7 to c2 once a majority stores it, so no later read can be older. Try it: crash two other replicas, and read again.", zh: "多数派存储 x = 7 之后，n4 才把它返回给 c2，因此之后的读不会更旧。试一试：让另外两个副本崩溃，再读一次。" }

@@ -10,7 +10,7 @@ quorum-store.timer.patience: { en: "Replica timeout", zh: "副本超时" }
 quorum-store.nothing: { en: "none", zh: "无" }
 quorum-store.tombstone: { en: "tombstone", zh: "墓碑" }
 quorum-store.delete: { en: "delete %{key}", zh: "删除 %{key}" }
-quorum-store.diagram.newest: { en: "newest: %{time}", zh: "最新：%{time}" }
+quorum-store.diagram.newest: { en: "newest, at %{time}", zh: "最新，写于 %{time}" }
 quorum-store.diagram.list: { en: "preference list", zh: "偏好列表" }
 quorum-store.diagram.stored: { en: "stored", zh: "已存储" }
 quorum-store.at_time: { en: "%{time}", zh: "在 %{time}" }
@@ -24,10 +24,10 @@ quorum-store.vector.cell: { en: "Entry in the version vector of %{key}", zh: "%{
 quorum-store.diagram.write: { en: "%{quorum} (W = %{w})", zh: "%{quorum}（W = %{w}）" }
 quorum-store.diagram.read: { en: "%{quorum} (R = %{r})", zh: "%{quorum}（R = %{r}）" }
 quorum-store.diagram.sloppy: { en: "sloppy quorum", zh: "宽松法定人数" }
-quorum-store.diagram.deletes: { en: "%{node} deletes %{key}", zh: "%{node} 删除 %{key}" }
+quorum-store.diagram.deletes: { en: "delete %{key} via %{node}", zh: "经 %{node} 删除 %{key}" }
 quorum-store.diagram.spare: { en: "fallback", zh: "后备节点" }
 quorum-store.diagram.a_tombstone: { en: "a tombstone", zh: "墓碑" }
-quorum-store.diagram.timestamp: { en: "%{time}", zh: "%{time}" }
+quorum-store.diagram.timestamp: { en: "at %{time}", zh: "写于 %{time}" }
 quorum-store.diagram.response: { en: "%{value} at %{time}", zh: "%{value}（%{time}）" }
 quorum-store.diagram.hint_for: { en: "hint for %{node}", zh: "给 %{node} 的提示" }
 quorum-store.diagram.hint: { en: "for %{node}", zh: "给 %{node}" }

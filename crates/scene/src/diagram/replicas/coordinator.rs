@@ -15,8 +15,6 @@ pub(super) const HEIGHT: f64 = 46.0;
 const WIDTH: f64 = 168.0;
 /// Its greatest share of the line, which leaves a way from the outermost card to the clients.
 const SHARE_MAX: f64 = 0.38;
-/// The opacity of the area that joins it to its card.
-const SHADE: f64 = 0.06;
 
 /// An operation in [`super::Replicas`], above the card of its node. A node that is not in the row has its card here.
 #[derive(Clone, Debug, PartialEq)]
@@ -37,7 +35,8 @@ impl Coordinator {
         Role::new(self.node, self.key())
     }
 
-    fn key(&self) -> String {
+    /// Returns the key by which arrows refer to it.
+    pub fn key(&self) -> String {
         format!("coordinator/{}", self.node.0)
     }
 
@@ -55,16 +54,10 @@ impl Coordinator {
         }
         let Some(card) = canvas.find(&self.node.into()) else { return self.card().paint(canvas, rect) };
         let is_down = canvas.sizing.scene.card(self.node).is_some_and(Card::is_down);
-        let chip = if is_down { self.chip.clone().tone(Tone::Muted).faint() } else { self.chip.clone() };
+        let chip = if is_down { self.chip.clone().tone(Tone::Muted).faint() } else { self.chip.clone().tinted() };
         canvas.owner = Some(self.node);
-        Values { key: self.key(), chips: vec![chip.clone()] }.paint(canvas, rect);
+        Values { key: self.key(), chips: vec![chip] }.paint(canvas, rect);
         canvas.owner = None;
-        let edge = |rect: Rect, y| [rect.left() + GAP, rect.right() - GAP].map(|x| Point { x, y });
-        let [upper, lower] = [edge(rect, rect.bottom()), edge(card, card.top())];
-        let outline = [upper[0], upper[1], lower[1], lower[0]];
-        let mut area = Item::new(&format!("{}/node", self.key()), Rect::around_points(&outline));
-        area.shapes.push(Shape { fill: Some((Ink::Tone(chip.tone), SHADE)), ..Shape::rounded_polyline(&outline, 0.0) });
-        canvas.add(Layer::Regions, area);
         // No partition line may pass between the operation and its node.
         let between = Rect::around_points(&[rect.expanded(-HEIGHT / 2.0).nearest(card.centre), card.centre]);
         canvas.reserved.content.push(rect);

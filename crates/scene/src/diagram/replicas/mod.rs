@@ -140,7 +140,7 @@ impl Replicas {
             + as_length(grid.rows) * (self.card_height(sizing, grid) + self.brackets_height())
     }
 
-    /// Places the clients at the top of an area. During a partition each moves above its side.
+    /// Places the clients at the top of an area. During a partition each moves above the first adjacent cards of its side.
     fn place_clients(&self, canvas: &mut Canvas<'_>, area: Rect) {
         let scene = canvas.sizing.scene;
         let grid = self.client_grid(&canvas.sizing, area.width);
@@ -149,8 +149,10 @@ impl Replicas {
             let y = area.top() + as_length(row) * (CLIENT_HEIGHT + GAP) + CLIENT_HEIGHT / 2.0;
             let wanted = clients.iter().enumerate().map(|(column, client)| {
                 let side = scene.groups.iter().find(|side| side.contains(&client.id)).into_iter().flatten();
-                let cards = side.filter_map(|id| canvas.card(*id)).reduce(Rect::union);
+                let join = |run: Rect, card: Rect| if run.gap(card) < card.width { run.union(card) } else { run };
+                let cards = side.filter_map(|id| canvas.card(*id)).reduce(join);
                 let x = cards.map_or(area.centre.x + grid.offset(column), |cards| cards.centre.x);
+                let width = cards.map_or(width, |cards| cards.width.max(CLIENT_WIDTH_MIN).min(width));
                 (Rect { centre: Point { x, y }, width, height: CLIENT_HEIGHT }, client.id)
             });
             for (rect, id) in separated(wanted.collect(), area) {

@@ -12,8 +12,9 @@ use crate::route::{on_curve, quadratic};
 use crate::{Rect, length};
 use consistory_kernel::MessageId;
 
-/// The opacity of a thin trail.
+/// The opacity of a thin trail, and of one in an earlier phase than the current one.
 const TRAIL_OPACITY: f64 = 0.55;
+const EARLIER_OPACITY: f64 = 0.25;
 /// The distances of a curve's control point from the straight line, in the order in which they are tried.
 const BENDS: [f64; 9] = [0.0, 40.0, -40.0, 70.0, -70.0, 100.0, -100.0, 140.0, -140.0];
 /// The number of points at which an arrow is tested against boxes, and the distance that it keeps from them.
@@ -104,7 +105,7 @@ impl LaneMessage {
         format!("lanes/{}/{:?}/{}", if self.is_lost { "lost" } else { "message" }, self.from, self.to.0)
     }
 
-    fn draw(&self, curve: [Point; 4]) -> Item {
+    fn draw(&self, curve: [Point; 4], opacity: f64) -> Item {
         if self.is_lost {
             return lost_trail(&self.key(), curve[0], curve[3]);
         }
@@ -112,10 +113,10 @@ impl LaneMessage {
         self.stroke.draw(&mut item, curve, true);
         if self.flight.is_some() {
             item.shapes = item.shapes.into_iter().map(|shape| shape.thickened(1.5)).collect();
-        } else if self.stroke == Stroke::thin(self.stroke.tone) {
+        } else if !self.stroke.is_strong {
             for shape in &mut item.shapes {
-                shape.stroke_opacity = TRAIL_OPACITY;
-                shape.fill = shape.fill.map(|(ink, _)| (ink, TRAIL_OPACITY));
+                shape.stroke_opacity = opacity;
+                shape.fill = shape.fill.map(|(ink, _)| (ink, opacity));
             }
         }
         item
@@ -140,14 +141,16 @@ impl SpaceTime {
             if !is_receding {
                 grid.arrows.extend(samples(curve));
             }
+            let is_earlier = (message.to.1..self.phases.len() as u64).contains(&self.present);
+            let opacity = if is_earlier { EARLIER_OPACITY } else { TRAIL_OPACITY };
             match message.flight {
                 Some(id) if bend == 0.0 => canvas.paths.along_time.push((id, [curve[0], curve[3]])),
                 Some(id) => {
                     canvas.paths.carriers.push(Carrier { carries: Carried::One(id), curve, is_labelled: false });
-                    canvas.add(Layer::Lines, message.draw(curve));
+                    canvas.add(Layer::Lines, message.draw(curve, opacity));
                 }
                 None => {
-                    canvas.add(Layer::Lines, message.draw(curve));
+                    canvas.add(Layer::Lines, message.draw(curve, opacity));
                     labelled.extend(message.label.iter().map(|label| (message.key(), label, curve)));
                 }
             }

@@ -1,6 +1,6 @@
 //! What each process has at the end of a phase: a request, or a certificate whose seats fill.
 
-use super::{Column, Focus, reply_text, slot_key};
+use super::{Column, Focus, reply_text};
 use crate::blocks::kv::Reply;
 use crate::blocks::why::{nodes, number};
 use crate::consensus::pbft::log::Log;
@@ -9,7 +9,7 @@ use crate::consensus::pbft::quorum;
 use crate::consensus::pbft::view::{proposal_text, request_text, request_tone};
 use crate::consensus::pbft::why::{tallies, votes_needed};
 use consistory_kernel::{ClientState, NodeSet, ProcessId};
-use consistory_scene::diagram::{Chip, LaneEvent, LanePoint, Seats};
+use consistory_scene::diagram::{Chip, Entry, LaneEvent, LanePoint, Seats};
 use consistory_scene::{Subject, Text, Tone};
 
 impl Focus<'_> {
@@ -18,9 +18,8 @@ impl Focus<'_> {
         for (id, log) in nodes(self.world).filter_map(|id| Some((id, self.world.disk(id)?))) {
             let votes = [Column::Prepare, Column::Commit].map(|column| self.votes(id, log, column));
             let others = [self.carried(id, log), self.checkpoint(id, log), self.state(id, log)];
-            events.extend(
-                [self.request(id, log).or_else(|| self.forgery(id))].into_iter().chain(votes).chain(others).flatten(),
-            );
+            events.extend(self.request(id, log).or_else(|| self.forgery(id)));
+            events.extend(votes.into_iter().chain(others).flatten());
         }
         let voters = self.view_changes().map(|(id, _)| *id).collect();
         events.extend(self.seats(self.primary(), Column::ViewChange, voters, Tone::Neutral));
@@ -77,7 +76,7 @@ impl Focus<'_> {
         let Some(proposal) = self.accepted(log) else {
             let sequence = self.sequence().filter(|sequence| *sequence <= log.low())?;
             let chip = Chip::new(sequence_text(log.low())).tone(Tone::Muted).tag(self.heading(Column::Checkpoint));
-            return Some(LaneEvent::new(slot_key(id, sequence), at, chip));
+            return Some(LaneEvent::new(Entry::key(id, sequence), at, chip));
         };
         let detail = if id == self.primary() { sequence_text(proposal.sequence) } else { Text::plain("") };
         Some(slot(id, log, proposal, at, detail))
@@ -93,7 +92,7 @@ impl Focus<'_> {
         let forged = proposed.filter_map(|(_, proposal)| proposal.request).find(|request| !request.is_signed)?;
         let chip =
             Chip::new(request_text(Some(forged))).tone(Tone::Bad).tag(Text::key("pbft.diagram.unsigned")).dashed();
-        Some(LaneEvent::new(slot_key(id, self.sequence()?), self.end_of(id, Column::PrePrepare)?, chip))
+        Some(LaneEvent::new(Entry::key(id, self.sequence()?), self.end_of(id, Column::PrePrepare)?, chip))
     }
 
     /// Shows the request that a replica had prepared before the view change.
@@ -114,7 +113,7 @@ impl Focus<'_> {
         if self.sequence().is_some_and(|sequence| sequence <= log.low()) {
             return None;
         }
-        let accepted = self.accepted(log);
+        let accepted = if column == Column::Commit && self.commits_early(id) { None } else { self.accepted(log) };
         let committed = if column == Column::Commit { self.committed(log) } else { None };
         let Some(proposal) = committed.filter(|proposal| proposal.view == self.view).or(accepted).or(committed) else {
             return self.seats(id, column, NodeSet::EMPTY, Tone::Neutral);
@@ -123,7 +122,18 @@ impl Focus<'_> {
         let tone = request_tone(proposal.request);
         let learned =
             (accepted != Some(proposal)).then(|| Chip::new(request_text(proposal.request)).tone(tone).solid());
-        Some(self.seats(id, column, if column == Column::Commit { commits } else { prepares }, tone)?.remark(learned))
+        if column == Column::Commit {
+            return Some(self.seats(id, column, commits, tone)?.remark(learned));
+        }
+        Some(self.seats(id, column, prepares, tone)?.remark(self.mismatch(id, proposal)))
+    }
+
+    /// Marks a replica that has received enough prepares, but for another proposal than its own.
+    fn mismatch(&self, id: ProcessId, own: Proposal) -> Option<Chip> {
+        let prepares = self.round?.delivered.iter().filter(|vote| vote.to == id && vote.phase == Phase::Prepare);
+        let others: NodeSet = prepares.filter(|vote| vote.proposal != own).map(|vote| vote.from).collect();
+        let [needed, _] = votes_needed(self.world);
+        (others.count() >= needed.max(1)).then(|| Chip::from(Text::key("pbft.diagram.mismatch")).tone(Tone::Bad))
     }
 
     fn checkpoint(&self, id: ProcessId, log: &Log) -> Option<LaneEvent> {
@@ -167,6 +177,6 @@ fn slot(id: ProcessId, log: &Log, proposal: Proposal, at: LanePoint, tag: Text) 
     let chip = chip.or_shorter(sequence_text(proposal.sequence));
     let is_committed = log.slot(proposal.sequence).committed.is_some_and(|certificate| certificate.subject == proposal);
     let event =
-        LaneEvent::new(slot_key(id, proposal.sequence), at, if is_committed { chip.solid() } else { chip.dashed() });
+        LaneEvent::new(Entry::key(id, proposal.sequence), at, if is_committed { chip.solid() } else { chip.dashed() });
     event.subject(Subject::Entry(id, proposal.sequence.into()))
 }

@@ -72,24 +72,19 @@ impl Focus<'_> {
     /// Adds the messages in flight, and returns those that recede.
     pub(super) fn add_flights(&self, lanes: &mut SpaceTime) -> Vec<MessageId> {
         for flight in self.world.flights() {
-            let way =
-                Column::of_flight(flight).and_then(|column| self.arrow(column, flight.from, flight.to, Stroke::FAINT));
-            if let Some(way) = way {
+            let arrow = |column| self.arrow(column, flight.from, flight.to, Stroke::FAINT);
+            if let Some(way) = Column::of_flight(flight).and_then(arrow) {
                 lanes.message(way.in_flight(flight.id));
             }
         }
-        // A Byzantine replica sends its commits while the others still prepare.
-        let is_preparing = self.position(Column::Prepare) == Some(self.present());
-        let is_early = |flight: &Flight| {
-            is_preparing
-                && Column::of_flight(flight) == Some(Column::Commit)
-                && self.world.behaviour(flight.from).is_some()
-        };
-        self.world
-            .flights()
-            .filter(|flight| !self.is_about(flight) || is_early(flight))
-            .map(|flight| flight.id)
-            .collect()
+        let is_early = |flight| Column::of_flight(flight) == Some(Column::Commit) && self.commits_early(flight.from);
+        let receding = self.world.flights().filter(|flight| !self.is_about(flight) || is_early(flight));
+        receding.map(|flight| flight.id).collect()
+    }
+
+    /// A Byzantine replica sends its commits while the others still prepare.
+    pub(super) fn commits_early(&self, id: ProcessId) -> bool {
+        self.world.behaviour(id).is_some() && self.position(Column::Prepare) == Some(self.present())
     }
 
     pub(super) fn trails(&self, cx: &DiagramContext<'_, Pbft>) -> Vec<LaneMessage> {

@@ -16,6 +16,7 @@ use crate::ClientOp;
 use crate::api::diagram::DiagramContext;
 use crate::blocks::kv::Reply;
 use crate::blocks::log_diagram::{self, LogSource};
+use crate::blocks::quorum_diagram::nested;
 use crate::blocks::why::{alive, names, node_text, nodes, number};
 use consistory_kernel::{NodeSet, ProcessId, Time, World};
 use consistory_scene::diagram::{Alert, Block, CardDetail, Chip, Diagram, Entry, SpaceTime};
@@ -168,10 +169,8 @@ impl<'a> Focus<'a> {
     /// Returns the first phase with a message in flight, or else the end.
     fn present(&self) -> u64 {
         let flights = self.world.flights().filter(|flight| self.is_about(flight));
-        flights
-            .filter_map(|flight| self.position(Column::of_flight(flight)?))
-            .min()
-            .unwrap_or(self.columns.len() as u64)
+        let positions = flights.filter_map(|flight| self.position(Column::of_flight(flight)?));
+        positions.min().unwrap_or(self.columns.len() as u64)
     }
 
     fn heading(&self, column: Column) -> Text {
@@ -252,22 +251,17 @@ fn reply_text(reply: &Reply) -> Text {
     if *reply == Reply::WrongKind { Text::key("pbft.diagram.error") } else { Text::plain(reply.to_string()) }
 }
 
-fn slot_key(id: ProcessId, sequence: u32) -> String {
-    Entry::key(id, sequence)
-}
-
 pub(super) fn alert(evidence: &Evidence) -> Alert {
-    let nested = |text| Arg::Text(Box::new(text));
     match evidence {
         &Evidence::Conflict([(one, first), (other, second)]) => {
             let key = if first.view == second.view { "pbft.violation.conflict" } else { "pbft.violation.across_views" };
             let sentence = proposal_text(key, first).with("node", Arg::Process(one)).with("other", Arg::Process(other));
             Alert::new(sentence.with("second", nested(request_text(second.request))).with("later", number(second.view)))
-                .marking([one, other].map(|id| slot_key(id, first.sequence)))
+                .marking([one, other].map(|id| Entry::key(id, first.sequence)))
         }
         &Evidence::Unrequested(id, proposal) => {
             Alert::new(proposal_text("pbft.violation.unrequested", proposal).with("node", Arg::Process(id)))
-                .marking([slot_key(id, proposal.sequence)])
+                .marking([Entry::key(id, proposal.sequence)])
         }
         &Evidence::WrongState(id, sequence) => {
             Alert::new(node_text("pbft.violation.state", id).with("sequence", number(sequence)))

@@ -1,6 +1,6 @@
 //! The versions of a key as the diagram shows them on the nodes' cards.
 
-use super::Shown;
+use super::{Shown, value_in};
 use crate::api::diagram::PastNote;
 use crate::api::spec::process_name;
 use crate::blocks::kv::Key;
@@ -94,5 +94,5 @@ fn stamp(world: &World<QuorumStore>, held: &VersionSet) -> Text {
 
 /// Returns the colour of the value in a note.
 pub(super) fn tone_in(note: &PastNote<'_>) -> Tone {
-    note.fact("value").and_then(value::of_fact).map_or(Tone::Muted, value::tone)
+    value_in(note).map_or(Tone::Muted, value::tone)
 }

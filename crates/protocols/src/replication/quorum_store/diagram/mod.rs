@@ -2,11 +2,11 @@
 
 mod cards;
 
+use super::coordinator::ReplicaRequest;
 use super::message::{Message, Round};
 use super::op::{Op, Reply, contents, values};
-use super::value;
 use super::version::{Version, VersionSet};
-use super::{QuorumStore, Versioning, properties, ring};
+use super::{QuorumStore, Versioning, properties, ring, value, view};
 use crate::api::diagram::{DiagramContext, PastNote};
 use crate::api::message_style::StyledMessage;
 use crate::blocks::kv::Key;
@@ -15,7 +15,7 @@ use crate::blocks::quorum_diagram::{self, Exchange, Freshness, Operation, Phase,
 use crate::blocks::store_rows;
 use crate::blocks::why::{alive, names, node_text, nodes, number};
 use consistory_kernel::{NodeSet, Payload, ProcessId, Violation, World};
-use consistory_scene::diagram::{Alert, Bracket, Chip, Coordinator, Diagram, Replicas};
+use consistory_scene::diagram::{Alert, Arrow, Bracket, Chip, Coordinator, Diagram, Replicas, Stroke};
 use consistory_scene::{Arg, Text, Tone};
 use std::rc::Rc;
 
@@ -55,8 +55,7 @@ impl<'a> Shown<'a> {
         let owners = ring::owners(key, world.config().replicas, world.node_count()).collect();
         let undeleted = write.as_ref().map_or_else(Vec::new, |write| undeleted(world, key, write));
         // A read that still found the tombstone says nothing about the value that is left.
-        let found_nothing =
-            |read: &Phase<'_>| read.end.is_some_and(|end| end.fact("value").and_then(value::of_fact).is_none());
+        let found_nothing = |read: &Phase<'_>| read.end.is_some_and(|end| value_in(&end).is_none());
         let read = read.filter(|read| undeleted.is_empty() || !found_nothing(read));
         Self { key: Some(key), owners, write, read, undeleted }
     }
@@ -95,7 +94,7 @@ fn returned<'a>(world: &'a World<QuorumStore>, read: &Phase<'_>) -> Option<&'a V
 
 /// If `write` is an acknowledged deletion whose tombstones are all gone, returns the nodes that still store a value.
 fn undeleted(world: &World<QuorumStore>, key: Key, write: &Phase<'_>) -> Vec<ProcessId> {
-    let is_deleted = write.end.is_some() && write.start.fact("value").and_then(value::of_fact).is_none();
+    let is_deleted = write.end.is_some() && value_in(&write.start).is_none();
     let has_tombstone = || newest(world, Some(key)).versions.iter().any(|(version, _)| version.is_tombstone());
     if !is_deleted || has_tombstone() {
         return Vec::new();
@@ -119,12 +118,13 @@ fn with_sizes(text: Text, world: &World<QuorumStore>) -> Text {
     text.with("n", number(copies)).with("r", number(read)).with("w", number(write))
 }
 
+fn value_in(note: &PastNote<'_>) -> Option<i64> {
+    note.fact("value").and_then(value::of_fact)
+}
+
 /// Names the value of a write, or a tombstone.
 fn written(start: &PastNote<'_>) -> Arg {
-    start
-        .fact("value")
-        .and_then(value::of_fact)
-        .map_or(Arg::Word("quorum-store.diagram.a_tombstone"), |value| Arg::Plain(value::text(value)))
+    value_in(start).map_or(Arg::Word("quorum-store.diagram.a_tombstone"), |value| Arg::Plain(value::text(value)))
 }
 
 pub(super) fn diagram(cx: &DiagramContext<'_, QuorumStore>) -> Diagram {
@@ -157,19 +157,20 @@ pub(super) fn diagram(cx: &DiagramContext<'_, QuorumStore>) -> Diagram {
         .overlap(must_meet.then(|| quorum_diagram::overlap(world, shown.intersection())));
     let busy = alive(world).filter(|(_, node)| node.running.values().any(|operation| !operation.is_answered));
     let starts = quorum_diagram::current(cx.notes().filter(is_start), busy.map(|(id, _)| id).collect());
-    let operations: Vec<Operation> = starts.into_iter().filter_map(|start| operation(cx, start)).collect();
+    let (operations, trails): (Vec<_>, Vec<_>) = starts.into_iter().filter_map(|start| operation(cx, start)).unzip();
     let (sentence, tone) = note(world, &shown);
     let mut sentence = with_sizes(sentence, world);
     if shown.read.as_ref().is_some_and(|read| is_followed(cx, read)) {
         sentence = Text::key("quorum-store.diagram.previous").with("text", quorum_diagram::nested(sentence));
     }
     quorum_diagram::diagram(row, &operations, BOTH, quorum_diagram::messages(cx))
+        .arrows(trails.into_iter().flatten())
         .compared_as(rows)
         .toned_note(sentence, tone)
 }
 
-/// Returns the operation that a note starts.
-fn operation(cx: &DiagramContext<'_, QuorumStore>, start: PastNote<'_>) -> Option<Operation> {
+/// Returns the operation that a note starts, and the trails of its responses.
+fn operation(cx: &DiagramContext<'_, QuorumStore>, start: PastNote<'_>) -> Option<(Operation, Vec<Arrow>)> {
     let node = start.actor();
     let key = key_of(&start)?;
     let phase = follow(cx, start, key);
@@ -185,10 +186,24 @@ fn operation(cx: &DiagramContext<'_, QuorumStore>, start: PastNote<'_>) -> Optio
         Chip::new(title).tone(cards::tone_in(&start)).tag(phase.progress(writers))
     };
     let figure = Coordinator::new(node, chip, phase.waiting_client());
+    let trails = responses(cx.world, &phase, &figure);
     let exchange = if start.key == READ { READING } else { WRITING };
     // Responses after the quorum no longer change the result.
     let phase = if phase.end.is_some() { Exchange { responses: &[], ..exchange } } else { exchange };
-    Some(Operation { node, figure, phase })
+    Some((Operation { node, figure, phase }, trails))
+}
+
+/// Returns the trails of the responses in the quorum of a node's latest operation. Those to a read have their values.
+fn responses(world: &World<QuorumStore>, phase: &Phase<'_>, figure: &Coordinator) -> Vec<Arrow> {
+    let running = world.node(phase.start.actor()).and_then(|node| node.running.get(&node.operations));
+    let trail = |place: &ReplicaRequest| {
+        let from = place.answer.filter(|id| phase.members.contains(*id))?;
+        let tone = place.told.as_ref().unwrap_or(&running?.kept).newest().map_or(Tone::Muted, view::tone);
+        let arrow = Arrow::new(from, figure.key(), Stroke::thin(tone));
+        let Some(versions) = &place.told else { return Some(arrow) };
+        Some(arrow.label(Chip::plain(contents(versions)).tone(tone).solid()))
+    };
+    running.into_iter().flat_map(|operation| &operation.places).filter_map(trail).collect()
 }
 
 /// Shows what a completed read returned, with the timestamp if that decided it.
@@ -196,10 +211,8 @@ fn result(world: &World<QuorumStore>, read: &Phase<'_>) -> Option<Chip> {
     let versions = returned(world, read)?;
     let tone = if versions.versions.len() == 1 { cards::tone_in(&read.end?) } else { Tone::Neutral };
     let winner = if world.config().versions == Versioning::LastWriterWins { versions.newest() } else { None };
-    let node = read.start.actor();
-    let chip = Chip::new(quorum_diagram::reads(node, values(versions)))
-        .tone(tone)
-        .or_shorter(quorum_diagram::reads(node, "…"));
+    let title = |value| Text::key("diagram.quorum.returns").with("value", Arg::Plain(value));
+    let chip = Chip::new(title(values(versions))).tone(tone).or_shorter(title("…".to_owned()));
     let Some(winner) = winner else { return Some(chip) };
     Some(chip.tag(Text::key("quorum-store.diagram.newest").with("time", Arg::Time(winner.at))))
 }
@@ -228,10 +241,8 @@ fn note(world: &World<QuorumStore>, shown: &Shown<'_>) -> (Text, Tone) {
     let Some(read) = &shown.read else {
         let Some(write) = &shown.write else { return (Text::key("quorum-store.diagram.idle"), Tone::Neutral) };
         if !shown.undeleted.is_empty() {
-            return (
-                Text::key("quorum-store.diagram.undeleted").with("nodes", names(world, &shown.undeleted)),
-                Tone::Bad,
-            );
+            let holders = names(world, &shown.undeleted);
+            return (Text::key("quorum-store.diagram.undeleted").with("nodes", holders), Tone::Bad);
         }
         let [copies, readers, _] = sizes(world);
         let key = match write.end {
@@ -245,11 +256,11 @@ fn note(world: &World<QuorumStore>, shown: &Shown<'_>) -> (Text, Tone) {
     };
     let Some(end) = read.end else { return (about("quorum-store.diagram.reading", read), Tone::Neutral) };
     let result = returned(world, read);
-    let last = end.fact("value").and_then(value::of_fact);
+    let last = value_in(&end);
     let value = result.map_or_else(|| last.map_or_else(|| "∅".to_owned(), value::text), values);
     let about = |key| about(key, read).with("value", Arg::Plain(value.clone()));
     let Some(write) = &shown.write else { return (about("quorum-store.diagram.no_write"), Tone::Neutral) };
-    let wanted = write.start.fact("value").and_then(value::of_fact);
+    let wanted = value_in(&write.start);
     let is_wanted = |version: &Version| version.value() == wanted;
     let is_returned = last == wanted || result.is_some_and(|it| it.versions.iter().any(|(it, _)| is_wanted(it)));
     let is_overruled = world.config().versions == Versioning::LastWriterWins

@@ -83,6 +83,15 @@ fn the_acceptors_hold_the_votes() {
 }
 
 #[test]
+fn a_new_leader_is_named_where_its_ballot_begins() {
+    let figure = desktop("paxos-commit/votes-survive", 6);
+    assert_eq!(texts(&figure, "takeover"), ["★ new leader"]);
+    let promised = bounds(&figure, "state/3/Promised")[0];
+    assert!((bounds(&figure, "takeover")[0].left() - promised.left()).abs() < 10.0);
+    assert_eq!(texts(&figure, "commit/trail/"), ["Phase1a", "DecisionReq"]);
+}
+
+#[test]
 fn a_saga_runs_from_left_to_right_in_the_order_of_its_steps() {
     let figure = desktop("saga/seen-and-undone", 4);
     assert_eq!(texts(&figure, "step/2"), ["step 1: y + 50 ✓"]);

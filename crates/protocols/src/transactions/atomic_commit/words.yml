@@ -58,8 +58,7 @@ transaction.diagram.reversed_to_commit: { en: "%{node} decided to abort %{txn}, 
 transaction.diagram.dirty: { en: "%{txn} accessed %{key}, which the undecided %{writer} had written.", zh: "%{txn} 访问了 %{key}，而写入它的 %{writer} 尚未决定。" }
 transaction.diagram.waiting: { en: "waiting", zh: "等待" }
 transaction.diagram.collecting: { en: "waiting for votes", zh: "等待投票" }
-transaction.diagram.promised: { en: "promised", zh: "已承诺" }
-transaction.diagram.accepted: { en: "accepted", zh: "已接受" }
+transaction.diagram.ballot: { en: "ballot %{count}", zh: "提案 %{count}" }
 transaction.diagram.promised_ballot: { en: "promised ballot %{round}", zh: "已承诺提案 %{round}" }
 transaction.diagram.accepted_ballot: { en: "accepted in ballot %{round}", zh: "已接受提案 %{round}" }
 transaction.diagram.blocked: { en: "blocked", zh: "阻塞" }

@@ -8,6 +8,7 @@ use super::view::ballot_text;
 use super::{MANAGER, PaxosCommit, properties};
 use crate::api::diagram::{DiagramContext, PastNote};
 use crate::api::message_style::StyledMessage;
+use crate::blocks::cards::count_badge;
 use crate::blocks::labels::{named, named_text};
 use crate::blocks::why::{names, node_text, nodes, number};
 use crate::transactions::atomic_commit::Outcome;
@@ -156,10 +157,6 @@ fn vote_chip(title: &'static str, rm: ProcessId, ballot: Ballot, value: Value) -
     chip.title(title.with("ballot", Arg::Text(Box::new(ballot_text(ballot)))))
 }
 
-fn round_text(ballot: Ballot) -> Text {
-    Text::key("paxos-commit.diagram.ballot").with("round", number(ballot.round))
-}
-
 /// Describes what an RM in doubt is waiting for.
 fn doubt(focus: &Focus<'_, PaxosCommit>, rm: ProcessId) -> Option<Doubt> {
     let world = focus.world;
@@ -205,11 +202,12 @@ pub(super) fn message_label(world: &World<PaxosCommit>, message: &Message) -> Te
         Message::DecisionReq { head } => named(name, head.txn.name()),
         Message::BeginCommit { vote: Some(vote), .. } => named_text(name, Text::key(vote.word())),
         Message::Phase1a { ballot, .. } | Message::Nack { promised: ballot, .. } => {
-            named_text(name, round_text(*ballot))
+            named_text(name, count_badge("transaction.diagram.ballot", ballot.round))
         }
         Message::Phase1b { accepted, .. } => {
             votes_text(world, &accepted.iter().map(|(rm, (_, value))| (*rm, *value)).collect())
         }
+        Message::Phase2a { ballot, votes, .. } if *ballot > Ballot::ZERO => named_text(name, votes_text(world, votes)),
         Message::Phase2a { votes, .. } | Message::Phase2b { votes, .. } => votes_text(world, votes),
         Message::Decision { outcome, .. } => decision_label(*outcome),
     }

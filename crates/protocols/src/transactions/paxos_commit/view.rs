@@ -38,7 +38,6 @@ messages! { Message, bytes Message::size, {
 
 impl Render for PaxosCommit {
     const DIAGRAM_INTERVAL: Option<Time> = crate::blocks::timeline_diagram::REDRAW_INTERVAL;
-    const CALLOUTS: &'static [(&'static str, &'static str)] = &[("paxos-commit.takes_over", "diagram.callout.leader")];
 
     fn card(world: &World<Self>, id: ProcessId, node: &Node) -> Card {
         let roles = world.config().roles(world.node_count());

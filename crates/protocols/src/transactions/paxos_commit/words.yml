@@ -50,10 +50,9 @@ paxos-commit.diagram.unlearned: { en: "The chosen values mean %{outcome}, but th
 paxos-commit.diagram.open: { en: "No value is chosen yet for %{missing}.", zh: "%{missing} 的实例尚未选定值。" }
 paxos-commit.diagram.two_values: { en: "in %{node}'s instance, {%{prepared}} chose prepared and {%{aborted}} chose aborted.", zh: "在 %{node} 的实例中，{%{prepared}} 选定了“已准备”，{%{aborted}} 却选定了“已中止”。" }
 paxos-commit.diagram.broken_promise: { en: "%{node} took part in %{ballot} after promising %{promised}.", zh: "%{node} 承诺了%{promised} 之后，仍参与了%{ballot}。" }
-paxos-commit.diagram.ballot: { en: "ballot %{round}", zh: "提案 %{round}" }
 paxos-commit.diagram.votes: { en: "%{count} %{value}", zh: "%{count} 个%{value}" }
 paxos-commit.diagram.majority: { en: "a majority", zh: "多数派" }
-paxos-commit.diagram.no_votes: { en: "empty", zh: "空" }
+paxos-commit.diagram.no_votes: { en: "no votes", zh: "无投票" }
 paxos-commit.diagram.quorum: { en: "majority", zh: "多数派" }
 paxos-commit.diagram.acceptor: { en: "acceptor", zh: "接受者" }
 
@@ -638,6 +637,7 @@ paxos-commit.votes-survive.say.problem: { en: "tm asks rm1 and rm2 to prepare. I
 paxos-commit.votes-survive.say.vote: { en: "Here each sends its vote, as Phase2a, to a1 and a2: a majority of the acceptors. The vote of rm1 has already arrived.", zh: "在这里，它们用 Phase2a 把投票发给 a1 和 a2，即接受者中的多数派。rm1 的投票已经到达。" }
 paxos-commit.votes-survive.say.chosen: { en: "a1 and a2 accept both votes in ballot 0, the first attempt, and report to tm. A vote on the disks of a majority cannot change.", zh: "a1 和 a2 在第一次尝试（0 号提案）中接受了两张票，正向 tm 报告。写入多数派磁盘的投票不会再改变。" }
 paxos-commit.votes-survive.say.crash: { en: "tm crashes, and the Phase2b reports are lost. rm1 and rm2 wait with their locks, but their votes are safe on a1 and a2.", zh: "tm 崩溃，Phase2b 报告丢失。rm1 和 rm2 持锁等待，但它们的投票仍保存在 a1 和 a2 上。" }
-paxos-commit.votes-survive.say.takeover: { en: "Asked for the decision, a1 starts ballot 1 and reads the votes with Phase1a. a3 has none, but every majority includes a1 or a2.", zh: "收到查询后，a1 发起 1 号提案，用 Phase1a 读取投票。a3 没有投票，但任何多数派都包含 a1 或 a2。" }
+paxos-commit.votes-survive.say.takeover: { en: "Asked for the decision, a1 takes over as the leader. It starts ballot 1, and asks a2 and a3 for the stored votes with Phase1a.", zh: "收到查询后，a1 接任领导者。它发起 1 号提案，用 Phase1a 向 a2 和 a3 询问已保存的投票。" }
+paxos-commit.votes-survive.say.read: { en: "a2 reports both votes, and a3 has none. No leader can miss them, because every majority includes a1 or a2.", zh: "a2 报告了两张票，a3 没有投票。任何多数派都包含 a1 或 a2，所以领导者不会漏掉它们。" }
 paxos-commit.votes-survive.say.done: { en: "A majority accepts them, so a1 lets rm1 and rm2 commit without tm. Try crashing a1 and a2 at step 4: can a3 finish alone?", zh: "多数派接受后，a1 不靠 tm 就让 rm1 和 rm2 完成了提交。试试在第 4 步让 a1 和 a2 崩溃：a3 能独自完成吗？" }
 paxos-commit.votes-survive.say.again: { en: "a1 must propose what it has read: its Phase2a carries the same two votes, now in ballot 1.", zh: "a1 必须提议它读到的值：它的 Phase2a 带着同样的两张票，只是换成了 1 号提案。" }

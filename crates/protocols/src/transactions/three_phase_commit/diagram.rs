@@ -141,7 +141,7 @@ pub(super) fn message_label(message: &Message) -> Text {
         Message::Worked { txn, reads, .. } => worked_label(*txn, reads.as_deref()),
         Message::Vote { vote, .. } => named_text(name, Text::key(vote.word())),
         Message::Decision { outcome, .. } => decision_label(*outcome),
-        Message::State { state, .. } => named_text(name, Text::key(state.word())),
+        Message::State { state, .. } => Text::key(state.word()),
         Message::Recovering { report, .. } => named_text(name, Text::key(stage_key(report.stage))),
         Message::VoteReq { txn, .. }
         | Message::PreCommit { txn }

@@ -38,8 +38,6 @@ messages! { Message, bytes Message::size, {
 
 impl Render for ThreePhaseCommit {
     const DIAGRAM_INTERVAL: Option<Time> = crate::blocks::timeline_diagram::REDRAW_INTERVAL;
-    const CALLOUTS: &'static [(&'static str, &'static str)] =
-        &[("three-phase-commit.takes_over", "diagram.callout.coordinator")];
 
     fn card(world: &World<Self>, id: ProcessId, node: &Node) -> Card {
         view::card(world, id, node, role(id, node), dots(id, node))

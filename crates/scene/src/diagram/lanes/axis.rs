@@ -53,8 +53,11 @@ impl Lanes {
             }
         }
         for (index, (during, name)) in self.periods.iter().enumerate() {
-            let room =
-                Rect::around_points(&[point(geometry.x(during.start), 1.0), point(geometry.x(during.end), AXIS)]);
+            let start = geometry.x(during.start);
+            // The last period may go on, so it has the room that its name needs.
+            let least = if index + 1 == self.periods.len() { name.short_width(canvas) + 3.0 } else { 0.0 };
+            let end = geometry.x(during.end).max(start + least).min(geometry.plot.right());
+            let room = Rect::around_points(&[point(start, 1.0), point(end, AXIS)]);
             if name.short_width(canvas) + 2.0 <= room.width {
                 let mut item = Item::new(&format!("period/{index}/bracket"), room);
                 let bracket = Bracket::new([], name.text.clone(), name.tone);

@@ -16,8 +16,8 @@ impl Lanes {
             let mut line: Vec<Point> = points.iter().map(|point| geometry.at(*point)).collect();
             let overhang = |point: Point, by: f64| Point { y: point.y + by, ..point };
             let key = format!("{}/cut/{index}", self.key);
-            let first = overhang(line[0], -16.0);
-            let last = overhang(line[line.len() - 1], 16.0);
+            let first = overhang(line[0], -geometry.thickness / 2.0 - 5.0);
+            let last = overhang(line[line.len() - 1], geometry.thickness / 2.0 + 5.0);
             line.insert(0, first);
             line.push(last);
             let mut item = Item::new(&key, Rect::around_points(&line));
@@ -28,10 +28,8 @@ impl Lanes {
             if let Some(label) = label {
                 let half = label.natural_width(canvas) / 2.0 + 4.0;
                 let between = line.windows(2).map(|pair| pair[0].toward(pair[1], 0.5));
-                let around = |at: Point| {
-                    [(half, 0.0), (-half, 0.0), (0.0, -12.0), (0.0, 12.0)]
-                        .map(|(x, y)| Point { x: at.x + x, y: at.y + y })
-                };
+                let offsets = [(half, 0.0), (-half, 0.0), (0.0, -12.0), (0.0, 12.0)];
+                let around = |at: Point| offsets.map(|(x, y)| Point { x: at.x + x, y: at.y + y });
                 let mut centres: Vec<Point> = [first, last].into_iter().chain(between).flat_map(around).collect();
                 // The view's buttons may be just above the lanes.
                 centres.sort_by_key(|centre| centre.y < rect.top());

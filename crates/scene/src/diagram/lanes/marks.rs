@@ -85,6 +85,9 @@ impl Lanes {
             Kind::Deadline { .. } => line(-down).to_vec(),
             Kind::BarEnd => [line(geometry.thickness + down), line(geometry.thickness)].concat(),
             Kind::State => {
+                let to_present = self.present.map_or(0.0, |now| geometry.x(now) - at.x);
+                let aside =
+                    aside + if self.has_rounds && (0.0..width).contains(&to_present) { to_present } else { 0.0 };
                 [0.0, -down, down].map(|y| moved(aside.min(geometry.plot.right() - width / 2.0 - at.x), y)).to_vec()
             }
             Kind::Event(_) | Kind::Remark | Kind::Record(_) => {

@@ -15,8 +15,9 @@ use crate::layout::Point;
 use crate::{Rect, Tone, length};
 use consistory_kernel::MessageId;
 
-/// The part of its way that a lost message covers.
+/// The part of its way that a lost message covers, and the greatest distance from its cross to the receiver.
 const LOST_AFTER: f64 = 0.85;
+const LOST_GAP_MAX: f64 = 9.0;
 
 /// The arrow of a message.
 #[derive(Clone, Debug, PartialEq)]
@@ -73,13 +74,15 @@ impl Lanes {
             let is_short = length(end.x - start.x, end.y - start.y) < ROUTE_LENGTH_MIN;
             canvas.paths.along_time.push((*id, if is_short { ends.map(|end| geometry.at(end)) } else { [start, end] }));
         }
-        for trail in self.messages.iter().filter(|trail| geometry.shows(trail.to.1)) {
+        let is_shown = |trail: &&Trail| geometry.shows(if self.has_rounds { trail.from.1 } else { trail.to.1 });
+        for trail in self.messages.iter().filter(is_shown) {
             self.paint_trail(canvas, geometry, trail);
         }
         for ends @ [from, toward] in self.lost.iter().filter(|[from, _]| geometry.shows(from.1)) {
             let [start, end] = self.ends(geometry, *ends);
             let crossings = partition.iter().map(|y| (y - start.y) / (end.y - start.y)).filter(|part| *part > 0.0);
-            let end = start.toward(end, crossings.fold(LOST_AFTER, f64::min) / LOST_AFTER);
+            let before_receiver = LOST_AFTER.max(1.0 - LOST_GAP_MAX / (end.y - start.y).abs());
+            let end = start.toward(end, crossings.fold(before_receiver, f64::min) / LOST_AFTER);
             canvas.cover(Rect::square(start.toward(end, LOST_AFTER), 3.0));
             canvas.add(Layer::Lines, lost_trail(&format!("{}/lost/{from:?}/{}", self.key, toward.0), start, end));
         }
@@ -114,7 +117,7 @@ impl Lanes {
         }
         let is_labelled = label.is_some();
         canvas.paths.carriers.extend(carried.map(|id| Carrier { carries: Carried::One(id), curve, is_labelled }));
-        canvas.add(Layer::Lines, item);
+        canvas.add(if self.has_rounds { Layer::Content } else { Layer::Lines }, item);
         if let Some(label) = label {
             let width = label.natural_width(canvas);
             let centres =

@@ -9,7 +9,7 @@ use core::ops::Range;
 const WAIT_DELAYS: Time = 2;
 /// The length of a round, and that which the name of a state or a wait needs.
 const ROUND: u64 = Lanes::ROUND as u64;
-pub(super) const NAME_LENGTH: u64 = ROUND * 8 / 5;
+const NAME_LENGTH: u64 = ROUND * 8 / 5;
 /// The room after the present for the name of a state that has just begun.
 const AHEAD: u64 = ROUND * 17 / 10;
 
@@ -21,9 +21,11 @@ pub(super) struct Axis {
 }
 
 impl Axis {
-    pub(super) fn new(past: &Past) -> Self {
-        let messages = past.transfers.iter().map(|transfer| transfer.origin.at..transfer.end);
-        let mut delays: Vec<Time> = messages.clone().map(|during| duration(&during)).collect();
+    /// The rounds from `wide_from` on have twice the room.
+    pub(super) fn new(past: &Past, wide_from: Option<Moment>) -> Self {
+        let room = |sent| if wide_from.is_some_and(|from| from <= sent) { 2 * ROUND } else { ROUND };
+        let messages = past.transfers.iter().map(|own| (own.origin.at..own.end, room(own.origin.at)));
+        let mut delays: Vec<Time> = messages.clone().map(|(during, _)| duration(&during)).collect();
         delays.sort_unstable();
         let delay = delays.get(delays.len() / 2).map_or(1, |median| (*median).max(1));
         // For each moment, the start and the least length of every message and state that ends at it.
@@ -31,7 +33,7 @@ impl Axis {
         let mut starts: Map<Moment, Vec<(Moment, u64)>> = changes.map(|change| (change.at, Vec::new())).collect();
         let states = past.changes.values().flat_map(|changes| changes.windows(2));
         let states = states.map(|pair| (pair[0].at..pair[1].at, NAME_LENGTH));
-        for (during, least) in messages.map(|during| (during, ROUND)).chain(states) {
+        for (during, least) in messages.chain(states) {
             starts.entry(during.start).or_default();
             starts.entry(during.end).or_default().push((during.start, least));
         }
@@ -50,7 +52,7 @@ impl Axis {
         start
             + match self.positions.range(moment..).next() {
                 Some((&next, &end)) => elapsed.saturating_mul(end - start) / duration(&(last..next)).max(1),
-                None => self.length(&(last..moment)),
+                None => (elapsed.saturating_mul(ROUND / 2) / self.delay).min(NAME_LENGTH),
             }
     }
 
@@ -75,10 +77,6 @@ impl Axis {
 
     pub(super) fn is_wait(&self, gap: &Range<Moment>) -> bool {
         duration(gap) > self.delay.saturating_mul(WAIT_DELAYS)
-    }
-
-    fn length(&self, gap: &Range<Moment>) -> u64 {
-        (duration(gap).saturating_mul(ROUND / 2) / self.delay).min(NAME_LENGTH)
     }
 }
 

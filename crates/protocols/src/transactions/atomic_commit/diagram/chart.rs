@@ -1,6 +1,6 @@
 //! Draws a lane per node with its states, its data or its votes, and the rounds of messages between the lanes.
 
-use super::axis::{Axis, NAME_LENGTH, duration};
+use super::axis::{Axis, duration};
 use super::past::{Change, Kind, Moment, Past, Transfer};
 use super::{CommitDiagram, Doubt, Focus, Phase, State};
 use crate::api::diagram::DiagramContext;
@@ -21,11 +21,17 @@ const NARROWEST: u16 = 41;
 const OUTAGE_MIN: Time = 150 * MS;
 const OUTAGE_WINDOW: Time = 3_000 * MS;
 
+/// Gives a moment its position on the axis.
+type Scale<'a> = &'a dyn Fn(Moment) -> u64;
+
 impl<P: CommitDiagram> Focus<'_, P> {
     /// Draws the diagram. `doubt` is `None` if no running participant is in doubt.
     pub(crate) fn diagram(&self, cx: &DiagramContext<'_, P>, doubt: Option<Doubt>) -> Diagram {
         let past = Past::new(cx, self);
-        let axis = Axis::new(&past);
+        let quorum = P::quorum(self);
+        // The rounds of a new leader cross the lanes of the acceptors, so they need more room.
+        let ballot = quorum.as_ref().and(past.takeover).map(|(_, at)| at);
+        let axis = Axis::new(&past, ballot);
         let mut lanes = Lanes::rounds("commit", axis.end(past.now));
         for id in self.order(cx) {
             let lane = lanes.card_lane(id);
@@ -33,13 +39,19 @@ impl<P: CommitDiagram> Focus<'_, P> {
                 self.draw_states(&mut lanes, id, &past, &|moment| axis.at(moment));
                 self.draw_data(&mut lanes, lane, id, &past, &axis);
             }
+            if let Some((_, at)) = past.takeover.filter(|(leader, _)| *leader == id) {
+                let label = |key| Chip::from(Text::key(key)).tone(Phase::Takeover.tone()).strong().key("takeover");
+                if quorum.is_some() {
+                    lanes.state((lane, axis.at(at)), label("diagram.callout.leader"));
+                } else {
+                    lanes.remark((lane, axis.at(at)), label("diagram.callout.coordinator"));
+                }
+            }
         }
-        for client in cx.clients() {
-            draw_request(&mut lanes, cx, client, past.now, &|moment| axis.at(moment));
-        }
-        draw_messages(&mut lanes, &past, &axis);
+        draw_requests(&mut lanes, cx, past.now, &|moment| axis.at(moment));
+        draw_messages(&mut lanes, &past, &axis, ballot);
         name_periods(&mut lanes, &past, &axis, if doubt.is_some() { past.now } else { Moment::default() });
-        if let Some(bracket) = P::quorum(self) {
+        if let Some(bracket) = quorum {
             lanes.quorum(bracket);
         }
         lanes.follow(axis.at(past.now), Text::key("diagram.now"));
@@ -64,9 +76,7 @@ impl<P: CommitDiagram> Focus<'_, P> {
             axis.lanes.close_up(lane);
             self.draw_states(&mut axis.lanes, id, past, &|moment| moment.time);
         }
-        for client in cx.clients() {
-            draw_request(&mut axis.lanes, cx, client, past.now, &|moment| moment.time);
-        }
+        draw_requests(&mut axis.lanes, cx, past.now, &|moment| moment.time);
         axis.add_flights(self.world);
         axis.lanes.follow(past.now.time, Text::key("diagram.now"));
         lanes_diagram(axis.lanes.into()).receding(minor_messages(cx, &|_| true))
@@ -84,40 +94,37 @@ impl<P: CommitDiagram> Focus<'_, P> {
         order
     }
 
-    fn draw_states(&self, lanes: &mut Lanes, id: ProcessId, past: &Past, position: &dyn Fn(Moment) -> u64) {
+    fn draw_states(&self, lanes: &mut Lanes, id: ProcessId, past: &Past, position: Scale<'_>) {
         let Some(lane) = lanes.lane_of(id) else { return };
         let changes = past.changes_of(id);
         for (index, change) in changes.iter().enumerate() {
             let Some(state) = change.state else { continue };
-            let bar = |is_current| {
-                if change.is_blocked {
-                    self.blocked_bar(id, state, is_current)
-                } else {
-                    Self::bar(id, state, is_current)
-                }
+            let next = changes.get(index + 1);
+            let is_before_takeover = past.takeover.is_some_and(|(_, at)| change.at < at);
+            let bar = Self::bar(id, state, next.is_none());
+            let bar = match state {
+                _ if change.is_blocked => self.blocked_bar(id, state, next.is_none()),
+                State::Crashed | State::Prepared | State::Accepted(_) if is_before_takeover => bar.pale(),
+                State::Accepted(_) if self.in_doubt().is_empty() => bar.pale(),
+                _ => bar,
             };
-            let start = position(change.at);
-            match changes.get(index + 1) {
-                Some(next) => lanes.span(lane, start..position(next.at), bar(false)),
-                // A decision is final, so its bar may pass the present.
-                None if matches!(state, State::Decided(_)) => {
-                    lanes.labelled_span(lane, start..position(past.now).max(start + NAME_LENGTH), bar(true));
-                }
-                None => lanes.labelled_span(lane, start..position(past.now), bar(true)),
-            }
+            // Messages to a crashed node end where its label would be.
+            let draw = if next.is_some() || state == State::Crashed { Lanes::span } else { Lanes::labelled_span };
+            draw(lanes, lane, position(change.at)..position(next.map_or(past.now, |next| next.at)), bar);
         }
     }
 
-    /// Draws a node's writes to disk, what it holds, its locks, and who waits for them.
+    /// Draws the states that a node has written to disk or recovered from it, what it holds, its locks, and who waits for them.
     fn draw_data(&self, lanes: &mut Lanes, lane: usize, id: ProcessId, past: &Past, axis: &Axis) {
         let changes = past.changes_of(id);
         for (index, change) in changes.iter().enumerate() {
-            if changes[..index].iter().all(|earlier| earlier.state != change.state)
+            let mut since_crash = changes[..index].iter().rev().take_while(|own| own.state != Some(State::Crashed));
+            if since_crash.all(|earlier| earlier.state != change.state)
                 && let Some(record) = change.state.and_then(|state| self.record_on_disk(id, state))
             {
-                let record = Arg::Text(Box::new(P::look(record).title));
-                lanes
-                    .record((lane, axis.at(change.at)), node_text("transaction.why.stable", id).with("record", record));
+                let title =
+                    node_text("transaction.why.stable", id).with("record", Arg::Text(Box::new(P::look(record).title)));
+                lanes.record((lane, axis.at(change.at)), title);
             }
         }
         let store = self.world.node(id).map(|node| &P::site(node).store);
@@ -151,7 +158,6 @@ impl<P: CommitDiagram> Focus<'_, P> {
         let chip = Chip::new(state.detail().unwrap_or_else(|| brief.clone()));
         let chip = chip.or_shorter(brief.clone()).key(state.key(id)).tone(state.tone());
         match state {
-            State::Crashed => chip.solid(),
             State::Paused => chip.pale(),
             State::Working | State::Collecting => chip.tinted(),
             // A caption finds the current bar by its key, which an earlier one must not share.
@@ -195,38 +201,43 @@ impl<P: CommitDiagram> Focus<'_, P> {
     }
 }
 
-/// Draws a client's last transaction, followed by its result.
-fn draw_request<P: CommitDiagram>(
-    lanes: &mut Lanes,
-    cx: &DiagramContext<'_, P>,
-    client: ProcessId,
-    now: Moment,
-    position: &dyn Fn(Moment) -> u64,
-) {
-    let Some(lane) = lanes.lane_of(client) else { return };
-    lanes.close_up(lane + 1);
-    let Some(last) = cx.operations().find(|operation| operation.client == client) else { return };
-    let end = position(last.ended_at.map_or(now, Moment::first));
-    let chip = Chip::new(last.op.caption()).or_shorter(last.op.label()).tone(Tone::Client);
-    let chip = if last.reply.is_some() { chip.pale() } else { chip.dashed() };
-    lanes.span(lane, position(Moment::first(last.invoked_at))..end, chip);
-    if let Some(reply) = last.reply {
-        lanes.state((lane, end), Chip::from(last.op.response_label(reply)).tone(Tone::Client).strong());
+/// Draws each client's last transaction, followed by its result.
+fn draw_requests<P: CommitDiagram>(lanes: &mut Lanes, cx: &DiagramContext<'_, P>, now: Moment, position: Scale<'_>) {
+    for client in cx.clients() {
+        let Some(lane) = lanes.lane_of(client) else { continue };
+        lanes.close_up(lane + 1);
+        let Some(last) = cx.operations().find(|operation| operation.client == client) else { continue };
+        let end = position(last.ended_at.map_or(now, Moment::first));
+        let chip = Chip::new(last.op.caption()).or_shorter(last.op.label()).tone(Tone::Client);
+        let chip = if last.reply.is_some() { chip.pale() } else { chip.dashed() };
+        lanes.span(lane, position(Moment::first(last.invoked_at))..end, chip);
+        if let Some(reply) = last.reply {
+            lanes.state((lane, end), Chip::from(last.op.response_label(reply)).tone(Tone::Client).strong());
+        }
     }
 }
 
-/// Draws the messages. The trails of a round share one label.
-fn draw_messages(lanes: &mut Lanes, past: &Past, axis: &Axis) {
+/// Draws the messages. The trails of a round share one label. Once a new `ballot` has begun, only its cause and its
+/// latest phase have trails.
+fn draw_messages(lanes: &mut Lanes, past: &Past, axis: &Axis, ballot: Option<Moment>) {
+    let phase = |own: &Transfer| Some(own.kind.filter(|kind| kind.phase != Phase::Inquiry)?.phase);
+    let latest = past.transfers.iter().rev().find_map(phase);
     // Where arrows cross lanes, those of the execution give way to the commit protocol's.
     let is_manager_between = lanes.lane_of(MANAGER) > lanes.lane_of(ProcessId(1));
     let is_crowded = !is_manager_between && past.transfers.iter().any(|own| own.is_in(Phase::Voting));
+    // The cards of the acceptors show which votes arrived before a crash of the manager.
+    let crash = past.changes_of(MANAGER).last().filter(|change| change.state == Some(State::Crashed));
     let mut labelled: Vec<(Chip, Moment)> = Vec::new();
     for transfer in past.transfers.iter().rev() {
         let Some((from, to)) = lanes.lane_of(transfer.from).zip(lanes.lane_of(transfer.to)) else { continue };
         let sent = (from, axis.at(transfer.origin.at));
         let ended = (to, axis.at(transfer.end));
         lanes.flight(transfer.id, sent, ended);
-        if transfer.ending.is_none() || !transfer.origin.is_followed || is_crowded && transfer.is_in(Phase::Execution) {
+        let is_over = |start| transfer.end < start || transfer.end > start && phase(transfer) != latest;
+        let is_old = is_crowded && transfer.is_in(Phase::Execution)
+            || transfer.is_in(Phase::Accepting) && crash.is_some_and(|crash| transfer.end < crash.at)
+            || ballot.is_some_and(is_over);
+        if transfer.ending.is_none() || !transfer.origin.is_followed || is_old {
             continue;
         }
         if transfer.ending == Some(StepKind::Lose) {
@@ -271,9 +282,10 @@ pub(crate) fn seat(voter: ProcessId, sign: &str) -> Chip {
     Chip::new(text).or_shorter(Text::plain(sign))
 }
 
-/// Returns the tone of a past message: that of the decision which it carries, or else that of its phase.
+/// Returns the tone of a past message: that of a loss, that of the decision which it carries, or else that of its phase.
 fn tone(transfer: &Transfer) -> Tone {
     match (transfer.kind, transfer.origin.state) {
+        _ if transfer.ending == Some(StepKind::Lose) => Tone::Bad,
         (Some(Kind { name: "Decision" | "Vote", .. }), Some(State::Decided(outcome))) => outcome_tone(outcome),
         (Some(kind), _) => kind.phase.tone(),
         (None, _) => Tone::Client,

@@ -58,6 +58,7 @@ impl Kind {
 }
 
 /// A message.
+#[derive(Clone, Copy)]
 pub(super) struct Transfer {
     pub(super) id: MessageId,
     /// `None` for a client's request or response.
@@ -84,6 +85,8 @@ pub(super) struct Past {
     /// The votes that the manager has received since it last started.
     pub(super) votes: Map<ProcessId, Vote>,
     pub(super) now: Moment,
+    /// The node that last took over from the manager, and when.
+    pub(super) takeover: Option<(ProcessId, Moment)>,
     /// When a node or a link last failed.
     last_failure: Moment,
     origins: Map<StepId, Origin>,
@@ -110,15 +113,8 @@ impl Past {
             let kind = if let Body::Peer { kind, .. } = flight.body { Kind::new::<P>(kind) } else { None };
             let origin = past.origins.get(&flight.cause).copied().unwrap_or(Origin { at: start, ..Origin::default() });
             let end = Moment { time: flight.arrives_at.max(past.now.time), ..past.now };
-            past.add_transfer(Transfer {
-                id: flight.id,
-                kind,
-                from: flight.from,
-                to: flight.to,
-                origin,
-                end,
-                ending: None,
-            });
+            let id = flight.id;
+            past.add_transfer(Transfer { id, kind, from: flight.from, to: flight.to, origin, end, ending: None });
         }
         past
     }
@@ -175,6 +171,9 @@ impl Past {
         if state.is_some_and(|state| !state.is_coordinating() || !focus.members.contains(note.actor())) {
             self.enter(note.actor(), self.now, state);
         }
+        if note.key.ends_with(".takes_over") {
+            self.takeover = Some((note.actor(), self.now));
+        }
         self.votes.extend(P::vote_noted(focus.world, note));
     }
 
@@ -219,15 +218,14 @@ impl Past {
         let round = |transfer: &Transfer| (transfer.from, transfer.origin.at);
         let delivered: Vec<_> =
             self.transfers.iter().filter(|own| own.ending == Some(StepKind::Deliver)).map(round).collect();
-        self.transfers.retain(|transfer| {
-            let mut changes = self.changes.get(&transfer.to).into_iter().flatten();
-            let receiver = changes.rfind(|change| change.at <= transfer.origin.at).and_then(|change| change.state);
-            let is_futile = transfer.to == MANAGER
-                && receiver == Some(State::Crashed)
-                && transfer.ending == Some(StepKind::Lose)
-                && delivered.contains(&round(transfer));
-            transfer.end.time == self.now.time || transfer.origin.is_followed && !is_futile
-        });
+        let is_futile = |own: &Transfer| {
+            own.to == MANAGER
+                && own.ending == Some(StepKind::Lose)
+                && delivered.contains(&round(own))
+                && self.state_at(MANAGER, own.origin.at) == Some(State::Crashed)
+        };
+        let is_kept = |own: &Transfer| own.end.time == self.now.time || own.origin.is_followed && !is_futile(own);
+        self.transfers = self.transfers.iter().copied().filter(is_kept).collect();
     }
 
     /// Adds a node's actual state if no note has reported it, or if it began before `start`.
@@ -267,7 +265,7 @@ impl Past {
     }
 
     fn state_at(&self, id: ProcessId, at: Moment) -> Option<State> {
-        self.changes.get(&id)?.iter().rfind(|change| change.at <= at)?.state
+        self.changes_of(id).iter().rfind(|change| change.at <= at)?.state
     }
 
     fn enter(&mut self, id: ProcessId, at: Moment, state: Option<State>) {

@@ -1,5 +1,6 @@
 //! The states that a lane shows, and the phases to which messages belong.
 
+use crate::blocks::cards::count_badge;
 use crate::blocks::why::number;
 use crate::transactions::atomic_commit::view::outcome_tone;
 use crate::transactions::atomic_commit::{Outcome, Vote};
@@ -69,8 +70,7 @@ impl State {
             Self::Decided(Outcome::Commit) => "transaction.badge.committed",
             Self::Decided(Outcome::Abort) => "transaction.badge.aborted",
             Self::Collecting => "transaction.diagram.waiting",
-            Self::Promised(_) => "transaction.diagram.promised",
-            Self::Accepted(_) => "transaction.diagram.accepted",
+            Self::Promised(round) | Self::Accepted(round) => return count_badge("transaction.diagram.ballot", round),
             Self::Crashed => "diagram.crashed",
             Self::Paused => "diagram.paused",
         })

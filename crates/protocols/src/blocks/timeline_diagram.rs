@@ -8,6 +8,7 @@ use consistory_kernel::{AnyWorld, MS, MessageId, ProcessId, ProcessStatus, StepI
 use consistory_scene::diagram::{Block, CardDetail, Chip, Diagram, Lanes, Stroke};
 use consistory_scene::{Arg, Text, Tone};
 use core::ops::Range;
+use std::collections::BTreeSet;
 
 /// The greatest number of intervals between the labels of a time axis.
 const TICKS_MAX: u64 = 8;
@@ -119,6 +120,9 @@ pub(crate) enum Access {
     Both,
 }
 
+/// Gets the step that delivered or lost a message, and may leave its trail out.
+type TrailStyle<'a, T> = &'a dyn Fn(&PastStep<'_>) -> Option<T>;
+
 /// Lanes along a time axis that is labelled at round times.
 pub(crate) struct TimeAxis {
     pub(crate) lanes: Lanes,
@@ -145,8 +149,8 @@ impl TimeAxis {
         }
     }
 
-    /// Draws the trails of past messages. `style` gets the step that delivered or lost each, and may leave it out.
-    pub(crate) fn add_trails(&mut self, history: &History<'_>, style: &dyn Fn(&PastStep<'_>) -> Option<Stroke>) {
+    /// Draws the trails of past messages.
+    pub(crate) fn add_trails(&mut self, history: &History<'_>, style: TrailStyle<'_, Stroke>) {
         let mut count = 0;
         for step in history.steps.iter().rev() {
             let record = step.record;
@@ -156,12 +160,7 @@ impl TimeAxis {
             if !matches!(record.kind, StepKind::Deliver | StepKind::Lose) {
                 continue;
             }
-            let Some((from, to)) = self.lanes.lane_of(record.peer).zip(self.lanes.lane_of(record.actor)) else {
-                continue;
-            };
-            let Some(cause) = history.cause_of(step) else { continue };
-            let sent = (from, cause.record.time);
-            let ended = (to, record.time);
+            let Some([sent, ended]) = self.ends(history, step) else { continue };
             let id = MessageId(record.item);
             // One that has just ended is drawn even without a trail.
             self.lanes.flight(id, sent, ended);
@@ -180,17 +179,32 @@ impl TimeAxis {
 
     /// Labels the trail of the message that a step delivered.
     pub(crate) fn label_trail(&mut self, history: &History<'_>, step: &PastStep<'_>, label: Chip) {
-        let lanes = self.lanes.lane_of(step.record.peer).zip(self.lanes.lane_of(step.record.actor));
-        if let Some(((from, to), cause)) = lanes.zip(history.cause_of(step))
-            && from != to
-            && cause.record.time >= self.window.start
-        {
-            self.lanes.label_trail((from, cause.record.time), (to, step.record.time), label);
+        let Some([sent, ended]) = self.ends(history, step) else { return };
+        if sent.0 != ended.0 && sent.1 >= self.window.start {
+            self.lanes.label_trail(sent, ended, label);
         }
     }
 
-    /// Draws when the processes were paused or down.
-    fn add_outages(&mut self, history: &History<'_>, world: &AnyWorld) {
+    /// Returns where the message of a step was sent, and where it ended.
+    fn ends(&self, history: &History<'_>, step: &PastStep<'_>) -> Option<[(usize, Time); 2]> {
+        let sent = (self.lanes.lane_of(step.record.peer)?, history.cause_of(step)?.record.time);
+        Some([sent, (self.lanes.lane_of(step.record.actor)?, step.record.time)])
+    }
+
+    /// Names the trails that have a tone. Of the muted ones, only the last of each kind gets its name.
+    pub(crate) fn name_trails<M: StyledMessage>(&mut self, history: &History<'_>, tone: TrailStyle<'_, Tone>) {
+        let mut named = BTreeSet::new();
+        let start = self.window.start;
+        for step in history.steps.iter().rev().take_while(|step| step.record.time >= start) {
+            let Some((name, tone)) = message_name::<M>(step).zip(tone(step)) else { continue };
+            if tone != Tone::Muted || named.insert(name) {
+                self.label_trail(history, step, Chip::plain(name).bare().tone(tone));
+            }
+        }
+    }
+
+    /// Adds the outages, the messages in flight and the present, and returns the lanes.
+    pub(crate) fn finish(mut self, history: &History<'_>, world: &AnyWorld) -> Lanes {
         for id in world.process_ids() {
             let Some(lane) = self.lanes.lane_of(id) else { continue };
             for outage in history.outages(world, id) {
@@ -202,6 +216,9 @@ impl TimeAxis {
                 self.lanes.labelled_span(lane, outage.during, chip);
             }
         }
+        self.add_flights(world);
+        self.lanes.follow(history.now, Text::key("diagram.now"));
+        self.lanes
     }
 
     /// Draws each operation on its client's lane, with its result once it has one.
@@ -230,14 +247,6 @@ impl TimeAxis {
             let during = operation.invoked_at..operation.ended_at.unwrap_or(cx.now());
             self.lanes.labelled_span(lane, during, chip);
         }
-    }
-
-    /// Adds the outages, the messages in flight and the present, and returns the lanes.
-    pub(crate) fn finish(mut self, history: &History<'_>, world: &AnyWorld) -> Lanes {
-        self.add_outages(history, world);
-        self.add_flights(world);
-        self.lanes.follow(history.now, Text::key("diagram.now"));
-        self.lanes
     }
 
     /// Adds an interval, unless its visible part would be only a sliver on a phone.

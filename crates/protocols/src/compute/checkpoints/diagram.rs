@@ -147,11 +147,15 @@ impl<'a> Job<'a> {
         let before_line = oldest.map_or(window.start, |time| time.saturating_sub(self.world.config().cost));
         window.start = window.start.min(before_line).max(window.end.saturating_sub(WIDENING_MAX * length));
         let mut axis = TimeAxis::new("job", window.clone(), 0);
-        let master = axis.lanes.card_lane(MASTER);
+        let mut order: Vec<ProcessId> = workers.iter().map(|(worker, _)| *worker).collect();
+        // Between two workers, the master reaches each without crossing the other's lane.
+        let master = usize::from(order.len() == 2);
+        order.insert(master, MASTER);
+        let lanes: Vec<usize> =
+            order.iter().map(|id| axis.lanes.card_lane(*id)).filter(|lane| *lane != master).collect();
         let origin = (master, oldest.unwrap_or(0).max(window.start));
-        let mut recovery = vec![origin];
-        for (worker, tasks) in &workers {
-            let lane = axis.lanes.card_lane(*worker);
+        let mut recovery = Vec::new();
+        for ((worker, tasks), lane) in workers.iter().zip(lanes) {
             let saved_at = self.recovery_time(tasks).unwrap_or(0);
             let has_no_state = self.world.node(*worker).is_none_or(|node| node.state.is_none());
             for (index, task) in tasks.iter().enumerate().filter(|(_, task)| task.during.end > window.start) {
@@ -172,12 +176,13 @@ impl<'a> Job<'a> {
             }
             recovery.push((lane, saved_at.max(window.start)));
         }
+        recovery.insert(master, origin);
         let is_earlier = oldest.is_none_or(|time| time < window.start);
         let key = if is_earlier { "checkpoints.diagram.earlier_line" } else { "checkpoints.diagram.recovery_line" };
         let label = Chip::from(Text::key(key)).named(Text::key("checkpoints.diagram.recovery_line"));
         axis.lanes.cut(recovery, Stroke::thick(Tone::Good), Some(label.tone(Tone::Good).strong()));
         if let Some((_, tasks)) = workers.last() {
-            self.draw_losses(&mut axis, master, tasks);
+            self.draw_losses(&mut axis, workers.len(), tasks);
         }
         self.draw_rollback(&mut axis, origin);
         self.draw_order(&mut axis);
@@ -203,7 +208,7 @@ impl<'a> Job<'a> {
                 axis.lanes.bar(lane, first.during.start..last.during.end, chip.tone(Tone::Bad).solid());
             } else {
                 let chip = Chip::new(Text::key("checkpoints.diagram.at_risk")).tone(Tone::Warning).pale();
-                axis.lanes.labelled_span(lane, first.during.start..self.history.now, chip);
+                axis.lanes.bar(lane, first.during.start..self.history.now, chip);
             }
         }
     }
@@ -213,12 +218,8 @@ impl<'a> Job<'a> {
         let is_decision = |note: &&PastNote<'_>| matches!(note.key, "checkpoints.complete" | "checkpoints.back");
         if let Some(note) = self.history.notes.iter().rfind(is_decision).filter(|note| note.key == "checkpoints.back") {
             let label = Chip::from(count_badge("checkpoints.diagram.rollback", note.number("step").unwrap_or(0)));
-            axis.lanes.message(
-                (lane, note.time()),
-                line,
-                Stroke::thick(Tone::Bad),
-                Some(label.tone(Tone::Bad).strong()),
-            );
+            let label = label.tone(Tone::Bad).strong();
+            axis.lanes.message((lane, note.time()), line, Stroke::thick(Tone::Bad), Some(label));
         }
     }
 
@@ -226,10 +227,9 @@ impl<'a> Job<'a> {
     fn draw_order(&self, axis: &mut TimeAxis) {
         let Some(phase) = self.phases.iter().rfind(|phase| phase.kind != Kind::Compute) else { return };
         let (name, tone) = if phase.kind == Kind::Save { ("Checkpoint", Tone::Good) } else { ("Restore", Tone::Bad) };
-        axis.add_trails(&self.history, &|step| (step.record.cause == phase.start).then_some(Stroke::thin(tone)));
-        if let Some(step) =
-            self.history.steps.iter().find(|step| step.record.cause == phase.start && step.delivered().is_some())
-        {
+        let is_order = |step: &PastStep<'_>| step.record.cause == phase.start;
+        axis.add_trails(&self.history, &|step| is_order(step).then_some(Stroke::thin(tone)));
+        if let Some(step) = self.history.steps.iter().find(|step| is_order(step) && step.delivered().is_some()) {
             axis.label_trail(&self.history, step, Chip::plain(name).tone(tone));
         }
     }

@@ -69,7 +69,7 @@ checkpoints.diagram.violation.missing: { en: "%{node} no longer has the last com
 checkpoints.diagram.violation.result: { en: "the result of step %{count} differs from that of a run without failures.", zh: "第 %{count} 步的结果与没有故障时不同。" }
 checkpoints.diagram.violation.ahead: { en: "%{node} restored step %{step}, but the last complete checkpoint is step %{count}, so the result is wrong.", zh: "%{node} 恢复到了第 %{step} 步，而最近一个完整的检查点是第 %{count} 步，因此结果有误。" }
 checkpoints.diagram.lost_briefly: { en: "lost", zh: "丢失" }
-checkpoints.diagram.at_risk: { en: "unsaved", zh: "未保存" }
+checkpoints.diagram.at_risk: { en: "at risk", zh: "有风险" }
 checkpoints.diagram.earlier_line: { en: "← recovery line", zh: "← 恢复线" }
 checkpoints.diagram.save: { en: "save", zh: "保存" }
 
@@ -100,7 +100,7 @@ checkpoints.recovery-line.summary: { en: "A crash loses only the work since the 
 checkpoints.recovery-line.hint: { en: "In Parameters, set the checkpoint interval to 1 or to 10 from the start. How much work is lost?", zh: "在“参数”中把检查点间隔设为 1 或 10 并从头应用。会丢失多少计算？" }
 checkpoints.recovery-line.say.unsaved: { en: "The workers compute a job together, step by step. Their work is only in memory, so a crash would lose it all.", zh: "工作节点一起分步计算一个作业。结果只在内存中，一次崩溃就会全部丢失。" }
 checkpoints.recovery-line.say.save: { en: "After every %{every} steps, the master m tells all workers to save their state to disk. They compute nothing meanwhile.", zh: "每算完 %{every} 步，主控节点 m 就让所有工作节点都把状态保存到磁盘。保存期间不做计算。" }
-checkpoints.recovery-line.say.line: { en: "All have saved step %{step}, so the recovery line has moved there. Only the work after it is unsaved.", zh: "所有节点都保存了第 %{step} 步，恢复线随之前移。只有此后的计算尚未保存。" }
+checkpoints.recovery-line.say.line: { en: "All have saved step %{step}, so the recovery line has moved there. Only the work after it is at risk.", zh: "所有节点都保存了第 %{step} 步，恢复线随之前移。只有此后的计算有风险。" }
 checkpoints.recovery-line.say.crash: { en: "n1 crashes before it can save again, and loses steps 3 and 4. What n2 saves alone does not move the recovery line.", zh: "n1 还没再次保存就崩溃了，丢失第 3、4 步。只有 n2 保存，恢复线不会前移。" }
 checkpoints.recovery-line.say.back: { en: "n1 restarts, and m sends all workers back to the recovery line. They lose 2 steps; without the checkpoint, they would lose all 4.", zh: "n1 重启后，m 让所有工作节点都回到恢复线。它们丢失 2 步；如果没有检查点，4 步会全部丢失。" }
 checkpoints.recovery-line.say.again: { en: "The workers repeat steps 3 and 4. Try a checkpoint interval of 1 in Parameters: less work is lost, but more time goes into saving.", zh: "工作节点重算第 3、4 步。试着在“参数”中把检查点间隔设为 1：丢失的计算更少，但保存花的时间更多。" }

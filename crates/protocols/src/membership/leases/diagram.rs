@@ -41,7 +41,7 @@ impl Request<'_> {
     }
 
     fn is_stale(&self) -> bool {
-        self.is_rejected || self.change.is_some_and(|(old, new)| new != old + 1)
+        self.is_rejected || self.change.is_some_and(|(old, new)| new <= old)
     }
 }
 
@@ -261,11 +261,7 @@ impl<'a> Timeline<'a> {
                 Some((_, new)) => Text::key("leases.diagram.stale_write").with("value", number(new)),
                 None => with_token("leases.diagram.rejected", request.token).with("highest", number(request.highest)),
             };
-            axis.lanes.event(
-                (store, request.time()),
-                Tone::Bad,
-                Some(Chip::new(outcome).tone(Tone::Bad).solid().key(STALE)),
-            );
+            axis.lanes.remark((store, request.time()), Chip::new(outcome).tone(Tone::Bad).solid().key(STALE));
         }
     }
 

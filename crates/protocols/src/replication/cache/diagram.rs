@@ -15,12 +15,14 @@ use crate::blocks::why::{node_text, nodes, number};
 use consistory_kernel::{MS, Payload, ProcessId, StepKind, Time, Violation, World};
 use consistory_scene::diagram::{Alert, Chip, Diagram, Lanes, Stroke};
 use consistory_scene::{Arg, Text, Tone};
-use std::collections::BTreeSet;
 
 /// The time that the figure shows.
 const WINDOW: Time = 400 * MS;
 /// For how long the figure says that a deletion has changed nothing.
 const REMARK_TIME: Time = 35 * MS;
+/// For how long a trail stays, and that of a message that has changed nothing.
+const TRAIL_TIME: Time = 160 * MS;
+const LOOKUP_TIME: Time = 50 * MS;
 /// The number of clients that have a lane.
 const CLIENTS_MAX: usize = 4;
 
@@ -71,7 +73,7 @@ fn anchor(node: ProcessId, key: Key) -> String {
 
 impl Timeline<'_> {
     fn lanes(&self, cx: &DiagramContext<'_, Cache>, length: Time) -> Lanes {
-        let mut axis = TimeAxis::new("values", self.history.window(length, length / 8), 0);
+        let mut axis = TimeAxis::new("values", self.history.window(length, length / 4), 0);
         for (id, is_close) in self.order(cx) {
             let lane = axis.lanes.card_lane(id);
             if is_close {
@@ -88,7 +90,12 @@ impl Timeline<'_> {
             }
         }
         axis.add_operations(cx, &|operation| self.access(operation));
-        self.draw_trails(&mut axis);
+        let tone = |step: &PastStep<'_>| {
+            let age = self.history.now.saturating_sub(step.record.time);
+            self.trail_tone(step).filter(|tone| age < if *tone == Tone::Muted { LOOKUP_TIME } else { TRAIL_TIME })
+        };
+        axis.add_trails(&self.history, &|step| tone(step).map(Stroke::thin));
+        axis.name_trails::<Message>(&self.history, &tone);
         axis.finish(&self.history, self.world)
     }
 
@@ -247,19 +254,5 @@ impl Timeline<'_> {
         let is_lookup = lookups.iter().any(|message| step.delivered() == Some(message.kind()));
         let is_shown = is_lookup || step.record.actor == CACHE || step.record.kind == StepKind::Lose;
         self.value_read(step).map(view::tone).or(is_shown.then_some(Tone::Muted))
-    }
-
-    fn draw_trails(&self, axis: &mut TimeAxis) {
-        let start = axis.window.start;
-        axis.add_trails(&self.history, &|step| self.trail_tone(step).map(Stroke::thin));
-        let mut named = BTreeSet::new();
-        for step in self.history.steps.iter().rev().take_while(|step| step.record.time >= start) {
-            if let Some(tone) = self.trail_tone(step)
-                && let Some(name) = message_name::<Message>(step)
-                && (tone != Tone::Muted || named.insert(name))
-            {
-                axis.label_trail(&self.history, step, Chip::plain(name).bare().tone(tone));
-            }
-        }
     }
 }

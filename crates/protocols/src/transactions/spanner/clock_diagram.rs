@@ -32,11 +32,8 @@ pub(super) fn diagram(cx: &DiagramContext<'_, Spanner>) -> Diagram {
     } else {
         Block::column([Block::processes([SERVER, MASTER]), sawtooth(world, now, &exchanges).into()])
     };
-    Diagram::new(figure).cards(CardDetail::Name).receding(minor_messages(cx, &|_| false)).note(note(
-        world,
-        now,
-        exchanges.last(),
-    ))
+    let note = note(world, now, exchanges.last());
+    Diagram::new(figure).cards(CardDetail::Name).receding(minor_messages(cx, &|_| false)).note(note)
 }
 
 fn note(world: &World<Spanner>, now: Time, last: Option<&Synchronisation>) -> Text {

@@ -8,12 +8,10 @@ use super::{MASTER, Spanner, properties, why};
 use crate::api::diagram::{DiagramContext, PastOperation, PastStep};
 use crate::blocks::timeline_diagram::{Access, History, TimeAxis, aged, lanes_diagram, message_name, minor_messages};
 use crate::blocks::why::{names, nodes};
-use crate::transactions::atomic_commit::op::Transaction;
 use consistory_kernel::{MS, ProcessId, StepKind, Time, Violation, World};
 use consistory_scene::diagram::{Alert, Chip, Diagram, Lanes, Stroke};
 use consistory_scene::{Arg, Text, Tone};
 use core::ops::Range;
-use std::collections::BTreeSet;
 
 /// The time that the figure shows. It does not depend on the clocks, so that the runs of a comparison have the same scale.
 const WINDOW: Time = 200 * MS;
@@ -77,7 +75,9 @@ fn lanes(cx: &DiagramContext<'_, Spanner>, history: &History<'_>) -> Lanes {
     for id in servers() {
         let Some((lane, node)) = axis.lanes.lane_of(id).zip(world.node(id)) else { continue };
         if let Some(chip) = state(world, node) {
-            axis.lanes.state((lane, Time::MAX), chip);
+            axis.lanes.state((lane, history.now), chip);
+        } else {
+            draw_versions(&mut axis, lane, node);
         }
         if has_room(id) {
             draw_clock(&mut axis, world, history.now, id);
@@ -87,10 +87,12 @@ fn lanes(cx: &DiagramContext<'_, Spanner>, history: &History<'_>) -> Lanes {
         draw_phases(&mut axis, world, history.now, client);
         draw_timestamp(&mut axis, world, client);
     }
-    axis.add_operations(cx, &|operation| {
-        if is_stale(world, operation) { Access::StaleRead } else { access(operation.op) }
-    });
-    draw_trails(cx, &mut axis, history);
+    axis.add_operations(cx, &|operation| access(world, operation));
+    axis.add_trails(history, &|step| trail(world, step));
+    // The names of a read's two messages would cover its timestamp.
+    let is_read = |step: &PastStep<'_>| matches!(message_name::<Message>(step), Some("ReadAt" | "Snapshot"));
+    let tone = |step: &PastStep<'_>| (trail(world, step).is_some() && !is_read(step)).then_some(Tone::Muted);
+    axis.name_trails::<Message>(history, &tone);
     let mut lanes = axis.finish(history, world);
     lanes.follow(history.now, Text::key("spanner.diagram.true_time"));
     lanes
@@ -106,21 +108,6 @@ fn window(cx: &DiagramContext<'_, Spanner>, now: Time) -> Range<Time> {
     start..start + WINDOW
 }
 
-/// Draws the trails, and names the last of each kind.
-fn draw_trails(cx: &DiagramContext<'_, Spanner>, axis: &mut TimeAxis, history: &History<'_>) {
-    axis.add_trails(history, &|step| trail(cx.world, step));
-    // The names of a read's two messages would cover its timestamp.
-    let mut named = BTreeSet::from(["ReadAt", "Snapshot"]);
-    let start = axis.window.start;
-    for step in history.steps.iter().rev().take_while(|step| step.record.time >= start) {
-        if let Some(name) = trail(cx.world, step).and(message_name::<Message>(step))
-            && named.insert(name)
-        {
-            axis.label_trail(history, step, Chip::plain(name).bare().tone(Tone::Muted));
-        }
-    }
-}
-
 /// Styles the trails of clients' messages, of those between shards, of those that extend a log, and at first of the clocks'.
 fn trail(world: &World<Spanner>, step: &PastStep<'_>) -> Option<Stroke> {
     if message_name::<Message>(step).is_none() {
@@ -129,20 +116,16 @@ fn trail(world: &World<Spanner>, step: &PastStep<'_>) -> Option<Stroke> {
     let ends = [step.record.peer, step.record.actor];
     let [from, to] = ends.map(|id| world.config().layout.shard_of(id));
     let is_news = from != to || step.record.has_notes() || step.record.kind == StepKind::Lose;
-    let is_shown =
-        if ends.contains(&MASTER) { is_idle(world) && world.node_count() <= ROOMY_NODES_MAX } else { is_news };
+    let is_idle = world.monitor().statistics.0.phases.is_empty();
+    let is_shown = if ends.contains(&MASTER) { is_idle && world.node_count() <= ROOMY_NODES_MAX } else { is_news };
     is_shown.then_some(Stroke::FAINT)
 }
 
-/// Returns whether no transaction has begun, so that the clocks are all that there is to see.
-fn is_idle(world: &World<Spanner>) -> bool {
-    world.monitor().statistics.0.phases.is_empty()
-}
-
-fn access(op: &Transaction) -> Access {
-    match op.actions().iter().filter(|action| action.changes()).count() {
+fn access(world: &World<Spanner>, operation: &PastOperation<'_, Spanner>) -> Access {
+    match operation.op.actions().iter().filter(|action| action.changes()).count() {
+        _ if is_stale(world, operation) => Access::StaleRead,
         0 => Access::Read,
-        count if count == op.actions().len() => Access::Write,
+        count if count == operation.op.actions().len() => Access::Write,
         _ => Access::Both,
     }
 }
@@ -169,7 +152,7 @@ fn is_waiting(node: &Node) -> bool {
     transactions.any(|transaction| matches!(transaction.phase, Phase::CommitWait(_)))
 }
 
-/// Returns what a server makes others wait for, or else its newest version.
+/// Returns what a server makes others wait for.
 fn state(world: &World<Spanner>, node: &Node) -> Option<Chip> {
     if !node.reads.waiting.is_empty() {
         return Some(Chip::new(stamped("spanner.diagram.safe", node.store.safe_time())).strong());
@@ -178,16 +161,22 @@ fn state(world: &World<Spanner>, node: &Node) -> Option<Chip> {
     let holders: Vec<ProcessId> =
         locks.filter(|(_, holder)| !holder.held.is_empty()).map(|(txn, _)| txn.client).collect();
     if !holders.is_empty() && !is_waiting(node) {
-        return Some(
-            Chip::new(Text::key("spanner.diagram.locked").with("clients", names(world, &holders))).tone(Tone::Client),
-        );
+        let text = Text::key("spanner.diagram.locked").with("clients", names(world, &holders));
+        return Some(Chip::new(text).tone(Tone::Client));
     }
-    if leader(world, node.shard).is_none() && node.durable.lease_vote > node.now.earliest {
-        return Some(Chip::new(stamped("spanner.diagram.lease_vote", node.durable.lease_vote)));
-    }
+    let has_voted = leader(world, node.shard).is_none() && node.durable.lease_vote > node.now.earliest;
+    has_voted.then(|| Chip::new(stamped("spanner.diagram.lease_vote", node.durable.lease_vote)))
+}
+
+/// Draws the last two versions of the key that was written last, each from its timestamp on.
+fn draw_versions(axis: &mut TimeAxis, lane: usize, node: &Node) {
     let versions = &node.store.versions;
-    let key = *versions.0.keys().max_by_key(|key| versions.latest(**key).timestamp)?;
-    Some(Chip::plain(version_text(key, versions.latest(key))).tone(Tone::Good).solid())
+    let Some(&key) = versions.0.keys().max_by_key(|key| versions.latest(**key).timestamp) else { return };
+    for (version, fill) in versions.newest_first(key).zip([Chip::solid, Chip::pale]) {
+        let arrow = if version.timestamp < axis.window.start { "← " } else { "" };
+        let chip = Chip::plain(format!("{arrow}{}", version_text(key, version))).tone(Tone::Good);
+        axis.lanes.state((lane, version.timestamp), fill(chip).key(format!("version/{lane}/{}", version.timestamp)));
+    }
 }
 
 /// Draws a server's interval. That of the server which acted last is solid, and its ends are named.
@@ -197,8 +186,8 @@ fn draw_clock(axis: &mut TimeAxis, world: &World<Spanner>, now: Time, id: Proces
     let changes = world.monitor().statistics.0.phases.values().flatten();
     let is_active = changes.max_by_key(|change| change.time).is_none_or(|change| change.server == id);
     let uncertainty = Text::plain(format!("±{}", stamp(interval.uncertainty())));
-    let chip = Chip::new(Text::key("spanner.diagram.clock")).or_shorter(uncertainty).tone(tone);
-    axis.lanes.bar(lane, interval.earliest..interval.latest, if is_active { chip.solid() } else { chip.pale() });
+    let chip = Chip::new(Text::key("spanner.diagram.clock")).or_shorter(uncertainty).tone(tone).tinted();
+    axis.lanes.bar(lane, interval.earliest..interval.latest, if is_active { chip.strong() } else { chip });
     if is_active && interval.uncertainty() >= NAMED_UNCERTAINTY_MIN {
         label_interval(&mut axis.lanes, lane, interval, tone);
     }
@@ -231,8 +220,7 @@ fn draw_timestamp(axis: &mut TimeAxis, world: &World<Spanner>, client: ProcessId
             Phase::Reading | Phase::Preparing | Phase::Replicating | Phase::Ended => continue,
         };
         let last = nodes(world).last().and_then(|server| axis.lanes.lane_of(server)).unwrap_or(0);
-        let first = if tone == COMMIT { 0 } else { axis.lanes.lane_of(change.server).unwrap_or(0) };
-        return axis.lanes.deadline(first..=last, time, Chip::new(stamped(key, time)).tone(tone).solid());
+        return axis.lanes.deadline(0..=last, time, Chip::new(stamped(key, time)).tone(tone).solid());
     }
 }
 

@@ -251,12 +251,12 @@ spanner.sawtooth.say.down: { en: "Without gps, ε keeps growing. The interval is
 # Why a commit waits
 spanner.uncertain-clocks.title: { en: "Why a commit waits", zh: "提交为什么要等待" }
 spanner.uncertain-clocks.summary: { en: "Servers know the time only as an interval, so a write waits until its timestamp has certainly passed.", zh: "服务器只知道时间所在的区间，因此写入要等到其时间戳必定已经过去。" }
-spanner.uncertain-clocks.hint: { en: "In Rules, turn commit wait on again. Then let c1 write x, and c2 read it.", zh: "在“规则”中重新启用提交等待，再让 c1 写 x、c2 读 x。" }
+spanner.uncertain-clocks.hint: { en: "Let c2 read x again, now that s has passed. Which value does it get?", zh: "s 已经过去，让 c2 再读一次 x。它会读到哪个值？" }
 spanner.uncertain-clocks.say.clocks: { en: "Timestamps order the transactions, but no server knows the true time. From gps, x1 and y1 get only an interval that contains it.", zh: "事务按时间戳排序，但没有服务器知道真实时间。x1 和 y1 从 gps 得到的只是一个包含它的区间。" }
 spanner.uncertain-clocks.say.timestamp: { en: "c1 writes x = 1. x1 gives the write the latest time that it could be: s = %{s}.", zh: "c1 写入 x = 1。x1 把当时可能的最晚时间作为它的时间戳：s = %{s}。" }
 spanner.uncertain-clocks.say.wait: { en: "The clock of x1 moves on, but s is inside it and may still be in the future. So x1 does not answer c1 yet: this is the commit wait.", zh: "x1 的时钟区间向前移动，但 s 还在区间内，可能仍在未来。所以 x1 暂不答复 c1：这就是提交等待。" }
 spanner.uncertain-clocks.say.read: { en: "c2 reads next, and y1 gives the read its own latest time, %{read}. That must be after s, so the read will see x = 1.", zh: "随后 c2 读取，y1 把自己的最晚时间 %{read} 作为读时间戳。它必在 s 之后，所以会读到 x = 1。" }
 spanner.uncertain-clocks.say.early: { en: "Now the wait is turned off. x1 confirms x = 2 to c1 at once, while s = %{s} is still in the future.", zh: "现在关闭提交等待。x1 立即向 c1 确认 x = 2，而 s = %{s} 还在未来。" }
-spanner.uncertain-clocks.say.missed: { en: "So c2 gets the old x = 1 from x1, and misses a finished write. Turn commit wait on in Rules, and try again.", zh: "于是 c2 从 x1 读到旧值 x = 1，错过了已完成的写入。到“规则”中启用提交等待，再试一次。" }
+spanner.uncertain-clocks.say.missed: { en: "So c2 gets the old x = 1 from x1, and misses a finished write. Try letting c2 read x again, now that s has passed.", zh: "于是 c2 从 x1 读到旧值 x = 1，错过了已完成的写入。现在 s 已经过去，试试让 c2 再读一次 x。" }
 spanner.uncertain-clocks.say.passed: { en: "Now even the earliest time of x1 has passed s, so s is certainly in the past. x1 commits and answers c1.", zh: "现在连 x1 的最早时间也越过了 s，可见 s 必定已经过去。x1 提交并答复 c1。" }
 spanner.uncertain-clocks.say.before: { en: "c2 starts after c1 has finished. But y1 has a better clock, and its latest time, %{read}, is still before s.", zh: "c2 在 c1 完成后才开始。但 y1 的时钟更准，它的最晚时间 %{read} 仍在 s 之前。" }

@@ -97,7 +97,8 @@ map-reduce.diagram.miscounted: { en: "%{task} counts “%{word}” %{count} time
 map-reduce.diagram.split: { en: "%{task} “%{words}”", zh: "%{task}“%{words}”" }
 map-reduce.diagram.committed: { en: "%{task} ✓", zh: "%{task} ✓" }
 map-reduce.diagram.discarded: { en: "%{task} discarded", zh: "%{task} 已丢弃" }
-map-reduce.diagram.for: { en: "for %{task}", zh: "给 %{task}" }
+map-reduce.diagram.no_output: { en: "pending", zh: "待完成" }
+map-reduce.diagram.waits: { en: "%{task} waits", zh: "%{task} 等待" }
 map-reduce.diagram.again_brief: { en: "%{task} again", zh: "重做 %{task}" }
 
 # Word count

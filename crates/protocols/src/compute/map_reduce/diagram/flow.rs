@@ -1,6 +1,6 @@
 //! The tasks on each worker: input splits with their key–value pairs, the shuffle, and the sums.
 
-use super::{clipped, reduce_tone, task_name};
+use super::{clipped, lost_on, reduce_tone, task_name};
 use crate::blocks::cards::percent_text;
 use crate::blocks::control_nodes::MASTER;
 use crate::compute::map_reduce::MapReduce;
@@ -84,8 +84,7 @@ impl Flow<'_> {
         let output: Vec<Chip> = if span.is_none_or(|span| span.to.is_none()) {
             let speed = worker.map(|worker| worker.speed).filter(|speed| *speed != 100);
             let speed = speed.map(|speed| Chip::from(percent_text("map-reduce.diagram.slow", speed)).tone(Tone::Bad));
-            let empty = |reduce| Chip::new(self.text("map-reduce.diagram.for", reduce)).tone(reduce_tone(reduce));
-            speed.into_iter().chain(reduces.map(empty).map(Chip::dashed)).collect()
+            speed.into_iter().chain([Chip::new(Text::key("map-reduce.diagram.no_output")).dashed()]).collect()
         } else if let Some(parts) = worker.and_then(|worker| worker.outputs.get(&task)) {
             let lines_each = (OUTPUT_LINES / parts.len().max(1)).max(1);
             let mut boxes = Vec::new();
@@ -95,11 +94,8 @@ impl Flow<'_> {
             }
             boxes
         } else {
-            vec![
-                Chip::new(Text::key("map-reduce.diagram.output_lost"))
-                    .tone(Tone::Bad)
-                    .key(task_key(id, task) + "/lost"),
-            ]
+            let lost = Chip::new(Text::key("map-reduce.diagram.output_lost")).tone(Tone::Bad);
+            vec![lost.key(task_key(id, task) + "/lost")]
         };
         let has_run = || self.world.monitor().spans.iter().any(|other| other.attempt.task == task);
         let is_repeated = span.map_or_else(has_run, |span| span.is_repeated);
@@ -135,7 +131,11 @@ impl Flow<'_> {
         let Some(sum) = sum else {
             return Label::new(self.text(key, task)).or_shorter(name).key(task_key(id, task)).into();
         };
-        let title = Chip::from(self.text(key, task)).or_shorter(name).key(task_key(id, task)).strong();
+        let title = if missing.iter().any(|(_, map)| lost_on(self.world, *map).is_some()) {
+            Chip::from(self.text("map-reduce.diagram.waits", task)).tone(Tone::Bad)
+        } else {
+            Chip::from(self.text(key, task)).tone(reduce_tone(task))
+        };
         let is_needed = is_committed || !self.disk.output.contains_key(&part);
         let inputs = if is_needed { inputs(self.world, id, part) } else { Vec::new() };
         let mut pairs = by_count(sum);
@@ -159,7 +159,7 @@ impl Flow<'_> {
         }
         let sums = lines.enumerate().map(|(index, line)| self.pairs(task, line).key(line_key(index)));
         let sums = sums.map(if is_committed { Chip::solid } else { Chip::dashed });
-        Block::down([title.tone(reduce_tone(task))].into_iter().chain(sums).map(Block::cell))
+        Block::down([title.or_shorter(name).key(task_key(id, task)).strong()].into_iter().chain(sums).map(Block::cell))
     }
 
     /// Adds the arrow from a partition to the element `end` of its reduce task. It is dashed until the pairs have been fetched.

@@ -20,6 +20,8 @@ const NAMED_MAX: usize = 8;
 const TALL_ROWS_MAX: u16 = 6;
 /// The greatest number of tasks above each other in a row.
 const STACKED_MAX: usize = 3;
+/// The greatest length of words whose pairs leave room for a wide shuffle.
+const SHORT_WORD_MAX: usize = 3;
 /// The hues of reduce tasks.
 const HUES: [u8; 4] = [0, 4, 2, 1];
 
@@ -47,6 +49,10 @@ pub(super) fn diagram(world: &World<MapReduce>) -> Option<Diagram> {
     let beside = Frame::card(MASTER, beside.width(11).weight(0));
     let above = Frame::card(MASTER, Block::across(splits).width(40));
     let is_crowded = world.node_count() - 1 > TALL_ROWS_MAX;
+    let has_short_words = flow.disk.job.split(0, 1).iter().all(|word| word.len() <= SHORT_WORD_MAX);
+    let stages = |[map, shuffle, reduce]: [Block; 3]| {
+        Block::across([map.weight(9), shuffle.weight(if has_short_words { 5 } else { 3 }), reduce.weight(4)])
+    };
     let rows = servers(world.node_count()).map(|id| {
         let [maps, reduces] = flow.tasks(id, assigned.get(&id).copied()).map(|tasks| latest(tasks, is_crowded));
         let content = stages([maps, Block::cell(None), reduces]).height(if is_crowded { 1 } else { 2 });
@@ -62,10 +68,6 @@ pub(super) fn diagram(world: &World<MapReduce>) -> Option<Diagram> {
 
 fn heading(key: &'static str) -> Block {
     Block::cell(Chip::from(Text::key(key)).tone(Tone::Muted))
-}
-
-fn stages([map, shuffle, reduce]: [Block; 3]) -> Block {
-    Block::across([map.weight(9), shuffle.weight(3), reduce.weight(4)])
 }
 
 /// Stacks a worker's last tasks, below the number of the others.
@@ -95,11 +97,8 @@ fn splits(flow: &Flow<'_>) -> Vec<Chip> {
             None => chip.dashed(),
         }
     };
-    (0..config.maps)
-        .skip(first.min((config.maps as usize).saturating_sub(NAMED_MAX)))
-        .take(NAMED_MAX)
-        .map(chip)
-        .collect()
+    let skipped = first.min((config.maps as usize).saturating_sub(NAMED_MAX));
+    (0..config.maps).skip(skipped).take(NAMED_MAX).map(chip).collect()
 }
 
 /// Returns the worker with which a map task has been lost, unless another attempt runs or has replaced it.

@@ -180,7 +180,7 @@ saga.forward-and-back.summary: { en: "An introduction: the third step fails, so 
 saga.forward-and-back.hint: { en: "In Parameters, switch to TCC and choose “Apply from the start”. What does c2 read?", zh: "在“参数”中改用 TCC，并从头运行。c2 读到了什么？" }
 saga.forward-and-back.say.problem: { en: "Transaction T1 pays 3 to x and 2 to y, out of z. To hold no locks across nodes, a saga runs one step at a time.", zh: "事务 T1 从 z 向 x 支付 3、向 y 支付 2。为了不同时锁住多个节点，saga 每次只执行一步。" }
 saga.forward-and-back.say.first: { en: "Each step commits on its own. x is already 3, although the later steps may still fail.", zh: "每一步都单独提交。x 已经是 3，而后面的步骤仍可能失败。" }
-saga.forward-and-back.say.read: { en: "rm2 commits too. Meanwhile c2 reads x, and since nothing is locked, rm1 returns the 3 of the unfinished payment.", zh: "rm2 也提交了。其间 c2 读取 x；由于没有锁，rm1 返回了这笔未完成的付款写入的 3。" }
+saga.forward-and-back.say.read: { en: "rm2 commits too. Meanwhile c2 reads x through tm, and since nothing is locked, rm1 returns the 3 of the unfinished payment.", zh: "rm2 也提交了。其间 c2 通过 tm 读取 x；由于没有锁，rm1 返回了这笔未完成的付款写入的 3。" }
 saga.forward-and-back.say.rejected: { en: "z is 0 and cannot pay 5, so rm3 rejects the last step.", zh: "z 是 0，付不出 5，因此 rm3 拒绝了最后一步。" }
 saga.forward-and-back.say.undo: { en: "Stopping here would create 5 out of nothing. So tm sends Undo for every committed step, the latest first.", zh: "就此停下会凭空多出 5。因此 tm 为每个已提交的步骤发送 Undo，从最近的一步开始。" }
 saga.forward-and-back.say.compensated: { en: "A compensation is a new transaction with the opposite effect. rm2 has subtracted its 2 again, and rm1 is next.", zh: "补偿是一个效果相反的新事务。rm2 已把 2 减了回去，下一个是 rm1。" }

@@ -44,11 +44,8 @@ pub(super) fn participant(
         (_, None, Some(name)) => [Chip::plain(&name.step).faint(), blank()],
         _ => [Chip::from(Text::key("saga.diagram.no_step")).tone(Tone::Muted), blank()],
     };
-    let ending = if step.is_some_and(|(_, step)| step.forward == Progress::Failed && step.undo == Progress::Unreached) {
-        blank()
-    } else {
-        ending
-    };
+    let is_turn = step.is_some_and(|(_, step)| step.forward == Progress::Failed && step.undo == Progress::Unreached);
+    let ending = if is_turn { blank() } else { ending };
     let sized = |chip: Chip| {
         let full = if size.is_large { chip.clone().large().into() } else { Block::cell(chip.clone()).height(1) };
         full.or_slim(chip)
@@ -143,8 +140,9 @@ fn tcc_step(world: &World<Saga>, step: &Step, phase: Phase) -> [Chip; 2] {
 pub(super) struct Account {
     key: Key,
     value: i64,
-    /// What the step has taken, has yet to add, or had added until it was undone.
+    /// What the step has taken, has yet to add, or lacked when it failed.
     missing: u32,
+    has_failed: bool,
 }
 
 impl Account {
@@ -158,11 +156,15 @@ impl Account {
             Style::Saga => step.forward == Progress::Done && step.undo != Progress::Done,
             Style::Tcc => step.confirm == Progress::Done,
         });
+        let has_failed = step.is_some_and(|step| step.forward == Progress::Failed);
+        let is_open = trace.is_some_and(|trace| !trace.has_ended);
         let missing = match own {
+            _ if step.is_some_and(|step| step.undo == Progress::Done) => 0,
+            Some(Action::Add(_, by)) if has_failed && is_open => length(value.max(0).saturating_add(*by).min(0)),
             Some(Action::Add(_, by)) if value >= 0 && is_applied == by.is_negative() => length(*by),
             _ => 0,
         };
-        Some(Self { key, value, missing })
+        Some(Self { key, value, missing, has_failed })
     }
 
     /// Returns the number of its solid and dashed units.
@@ -178,9 +180,10 @@ fn length(value: i64) -> u32 {
 /// Draws a value as a length, followed by the missing units.
 fn units(id: ProcessId, account: Option<Account>, scale: u32) -> Amount {
     let value = account.map_or(0, |account| account.value);
+    let tone = if account.is_some_and(|account| account.has_failed) { Tone::Bad } else { Tone::Muted };
     Amount::new(format!("units/{}", id.0), Text::plain(signed(value)), scale)
         .solid(length(value), if value < 0 { Tone::Bad } else { STEP_TONE })
-        .pending(account.map_or(0, |account| account.missing), Tone::Muted)
+        .pending(account.map_or(0, |account| account.missing), tone)
 }
 
 /// Shows a key's value and its reservations.
@@ -221,21 +224,21 @@ pub(super) fn meanwhile(world: &World<Saga>, trace: &Trace<'_>, step: &Step) -> 
     let is_here = |action: &Action| placement(world.node_count()).holder(action.key()) == id;
     let actions: Vec<Action> = request.op.actions().iter().copied().filter(is_here).collect();
     let reads = request.op.actions().iter().filter(|action| !action.changes());
-    let (key, detail) = match request.reply {
-        Some(Reply::Committed(values)) => match reads.zip(values).find(|(action, _)| is_here(action)) {
+    let (key, detail) = match request.reply? {
+        Reply::Committed(values) => match reads.zip(values).find(|(action, _)| is_here(action)) {
             Some((action, value)) => (
                 "saga.diagram.read",
                 Arg::Plain(format!("{} = {}", action.key(), value.map_or("∅".to_owned(), signed))),
             ),
             None => ("saga.diagram.used", actions_text(&actions, BRIEF_LENGTH)),
         },
-        Some(Reply::Aborted) => ("saga.diagram.refused", actions_text(&actions, BRIEF_LENGTH)),
-        None => ("saga.diagram.used", actions_text(&actions, BRIEF_LENGTH)),
+        Reply::Aborted => ("saga.diagram.refused", actions_text(&actions, BRIEF_LENGTH)),
     };
-    let tone = if is_dirty && step.undo == Progress::Done { Tone::Bad } else { Tone::Client };
+    let tone = if is_dirty && step.undo == Progress::Done { Tone::Bad } else { Tone::Muted };
     let text = Text::key(key).with("client", Arg::Process(request.client)).with("actions", detail);
     let label = Chip::new(text).tone(tone).key(format!("seen/{}", id.0));
-    let label = if is_dirty { label.strong().title(Text::key("saga.diagram.dirty")) } else { label };
+    let label = if tone == Tone::Bad { label.solid() } else { label };
+    let label = if is_dirty { label.title(Text::key("saga.diagram.dirty")) } else { label };
     Some(Arrow::new(id, request.client, Stroke::thin(tone).dashed()).headless().label(label))
 }
 

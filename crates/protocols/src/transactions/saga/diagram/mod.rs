@@ -23,6 +23,8 @@ const CHAINED_MAX: usize = 6;
 const CLIENTS_BESIDE_MAX: usize = 4;
 /// The width of a client, in digits.
 const CLIENT_WIDTH: u16 = 22;
+/// The least number of units that a card has room for, so that small amounts keep their scale.
+const SCALE_MIN: u32 = 5;
 /// The tone of compensations and cancellations.
 pub(super) const UNDO_TONE: Tone = Tone::Warning;
 /// The tone of values and of the steps that change them.
@@ -39,7 +41,8 @@ pub(super) fn diagram(cx: &DiagramContext<'_, Saga>) -> Diagram {
     let order = &cx.end().monitor().longest_chain.0;
     let mut holders: Vec<ProcessId> = placement(world.node_count()).holders().collect();
     holders.sort_by_key(|id| order.iter().position(|other| other == id).unwrap_or(usize::MAX));
-    let scale = holders.iter().filter_map(|id| Account::of(world, trace, *id)).map(Account::extent).fold(1, u32::max);
+    let scale =
+        holders.iter().filter_map(|id| Account::of(world, trace, *id)).map(Account::extent).fold(SCALE_MIN, u32::max);
     let row = |size: Size| {
         let columns =
             holders.iter().flat_map(|id| [Block::space(size.gap, 0), participant(world, trace, *id, size, scale)]);

@@ -1,8 +1,9 @@
 //! [`Amount`]: a count drawn as a length.
 
+use super::Chip;
 use super::block::{Element, into_block};
 use crate::figure::canvas::{CHARACTER, CHIP_HEIGHT, Canvas, Layer, Sizing};
-use crate::figure::drawing::{Fill, Ink, Item, Shape};
+use crate::figure::drawing::{Align, Fill, Ink, Item, Shape};
 use crate::{Rect, Text, Tone};
 
 /// The greatest length of a unit, and the least at which units are drawn one by one.
@@ -13,16 +14,21 @@ const DASHED_PITCH_MIN: f64 = 12.0;
 /// The greatest width of an upright amount, and the greatest height of its units.
 const COLUMN_WIDTH_MAX: f64 = 88.0;
 const COLUMN_PITCH_MAX: f64 = 34.0;
+/// The room for a number after a full row, the gap before it, and the greatest height of such a row.
+const NUMBER_WIDTH: f64 = 38.0;
+const NUMBER_GAP: f64 = 5.0;
+const NUMBERED_HEIGHT_MAX: f64 = 40.0;
 
 /// A row or a stack of units, which merge into a bar if they are too many. Amounts with the same capacity in blocks of the same
 /// size have one scale.
-#[derive(Clone, Debug, PartialEq, Eq)]
+#[derive(Clone, Debug, PartialEq)]
 pub struct Amount {
     key: String,
     title: Text,
     capacity: u32,
     is_upright: bool,
     parts: Vec<Part>,
+    number: Option<Chip>,
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -35,13 +41,19 @@ struct Part {
 impl Amount {
     /// Creates an empty amount with room for `capacity` units. `title` is its tooltip and text alternative.
     pub fn new(key: impl Into<String>, title: Text, capacity: u32) -> Self {
-        Self { key: key.into(), title, capacity, is_upright: false, parts: Vec::new() }
+        Self { key: key.into(), title, capacity, is_upright: false, parts: Vec::new(), number: None }
     }
 
     /// Stacks the units from the bottom, instead of lining them up from the left.
     #[must_use]
     pub fn upright(self) -> Self {
         Self { is_upright: true, ..self }
+    }
+
+    /// Writes a number directly after the last unit of a row, and makes the row as tall as its space allows.
+    #[must_use]
+    pub fn number(self, number: Chip) -> Self {
+        Self { number: Some(number), ..self }
     }
 
     /// Appends solid units.
@@ -64,7 +76,8 @@ impl Amount {
             let width = rect.width.min(COLUMN_WIDTH_MAX);
             Rect::from_top_left(rect.centre.x - width / 2.0, rect.bottom() - start - length, width, length)
         } else {
-            Rect::from_top_left(rect.left() + start, rect.centre.y - CHIP_HEIGHT / 2.0, length, CHIP_HEIGHT)
+            let height = if self.number.is_some() { rect.height.min(NUMBERED_HEIGHT_MAX) } else { CHIP_HEIGHT };
+            Rect::from_top_left(rect.left() + start, rect.centre.y - height / 2.0, length, height)
         }
     }
 }
@@ -88,7 +101,8 @@ impl Element for Amount {
 
     fn paint(&self, canvas: &mut Canvas<'_>, rect: Rect) {
         let total: f64 = self.parts.iter().map(|part| f64::from(part.count)).sum();
-        let room = if self.is_upright { rect.height } else { rect.width };
+        let reserved = if self.number.is_some() { NUMBER_WIDTH } else { 0.0 };
+        let room = if self.is_upright { rect.height } else { rect.width - reserved };
         let pitch =
             (room / total.max(self.capacity.into())).min(if self.is_upright { COLUMN_PITCH_MAX } else { PITCH_MAX });
         let gap = (pitch / 4.0).min(2.5);
@@ -113,6 +127,14 @@ impl Element for Amount {
         item.title = Some(title.clone());
         canvas.describe(title);
         canvas.add(Layer::Content, item);
+        if let Some(number) = &self.number {
+            let remaining = rect.width - start - NUMBER_GAP;
+            let large = number.clone().large();
+            let number = if large.natural_width(canvas) <= remaining { &large } else { number };
+            let place = self.piece(rect, start + NUMBER_GAP, number.natural_width(canvas).min(remaining));
+            number.paint(canvas, "number", place, Align::Start);
+            canvas.describe(number.describe(canvas));
+        }
     }
 }
 

@@ -1,7 +1,7 @@
 //! [`Fan`]: a node that directs others, with a line to each of their cards, which are aligned rows.
 
+use super::Stroke;
 use super::block::{Block, Element, into_block};
-use super::{Chip, Stroke};
 use crate::figure::canvas::{Canvas, Layer, Sizing, as_length};
 use crate::figure::drawing::{Align, Font, Ink, Item, Shape};
 use crate::figure::focus::Target;
@@ -13,29 +13,31 @@ use consistory_kernel::ProcessId;
 /// The preferred width, and the least at which the source is beside the rows.
 const WIDTH: f64 = 820.0;
 const WIDE_MIN: f64 = 640.0;
-/// The width of a row's name, the space around its content, and the height of its tag.
+/// The width of a row's name, and the space around its content.
 const NAME_WIDTH: f64 = 42.0;
 const INSET: f64 = 3.0;
-const TAG_HEIGHT: f64 = 32.0;
 /// The least and the greatest gap between two rows.
 const GAP_MIN: f64 = 3.0;
 const GAP_MAX: f64 = 16.0;
-/// A row grows to at most this multiple of its least height.
+/// A row grows to at most this multiple of its least height, or less if it has a bar.
 const GROWTH_MAX: f64 = 3.6;
+const BAR_GROWTH_MAX: f64 = 1.8;
 
 /// The lengths that depend on where the source is.
 struct Spacing {
     lines: f64,
-    tag: f64,
+    /// The width of a card that a bar follows.
+    card: f64,
     group: f64,
     heading: f64,
 }
 
-const WIDE: Spacing = Spacing { lines: 140.0, tag: 60.0, group: 52.0, heading: 28.0 };
-const NARROW: Spacing = Spacing { lines: 42.0, tag: 42.0, group: 20.0, heading: 50.0 };
-/// From this width, a narrow fan with tags leaves room for a label on its lines.
+const WIDE: Spacing = Spacing { lines: 140.0, card: 128.0, group: 52.0, heading: 28.0 };
+const NARROW: Spacing = Spacing { lines: 42.0, card: 96.0, group: 20.0, heading: 50.0 };
+/// From this width, a narrow fan with bars leaves room for a label on its lines.
 const INDENTED_MIN: f64 = 350.0;
 const INDENTED: Spacing = Spacing { lines: 70.0, ..NARROW };
+const TIGHT: Spacing = Spacing { lines: 24.0, ..NARROW };
 
 /// A master or a balancer beside the rows of its servers, or above them in a narrow view. The messages between them travel on
 /// the lines. It needs [`super::CardDetail::Name`].
@@ -45,7 +47,6 @@ pub struct Fan {
     beside: Block,
     above: Block,
     heading: Option<Block>,
-    tag_heading: Option<Chip>,
     rows: Vec<FanRow>,
 }
 
@@ -55,14 +56,14 @@ pub struct FanRow {
     id: ProcessId,
     content: Block,
     stroke: Option<Stroke>,
-    tag: Option<Chip>,
+    bar: Option<Block>,
     group: Option<Text>,
 }
 
 impl FanRow {
     /// Creates a row with a faint line from the source.
     pub fn new(id: ProcessId, content: impl Into<Block>) -> Self {
-        Self { id, content: content.into(), stroke: None, tag: None, group: None }
+        Self { id, content: content.into(), stroke: None, bar: None, group: None }
     }
 
     /// Makes the line an arrow, if there is a stroke.
@@ -71,10 +72,10 @@ impl FanRow {
         Self { stroke, ..self }
     }
 
-    /// Ends the line with what the source knows about the server. The fan needs a [`Fan::tag_heading`].
+    /// Shortens the card, and gives the rest of the row to a length, such as a queue.
     #[must_use]
-    pub fn tag(self, tag: Chip) -> Self {
-        Self { tag: Some(tag), ..self }
+    pub fn bar(self, bar: impl Into<Block>) -> Self {
+        Self { bar: Some(bar.into()), ..self }
     }
 
     /// Puts the row into one box with its neighbours of the same group, such as a rack.
@@ -105,7 +106,7 @@ fn content_area(row: Rect) -> Rect {
 impl Fan {
     /// Creates a fan. `beside` and `above` are the blocks with the source's card for a wide and for a narrow view.
     pub fn new(source: ProcessId, beside: Block, above: Block, rows: impl IntoIterator<Item = FanRow>) -> Self {
-        Self { source, beside, above, heading: None, tag_heading: None, rows: rows.into_iter().collect() }
+        Self { source, beside, above, heading: None, rows: rows.into_iter().collect() }
     }
 
     /// Sets one line above the rows, which is aligned with their content.
@@ -114,10 +115,8 @@ impl Fan {
         Self { heading: Some(heading.into()), ..self }
     }
 
-    /// Makes room for the rows' tags, and says what they are.
-    #[must_use]
-    pub fn tag_heading(self, heading: Text) -> Self {
-        Self { tag_heading: Some(Chip::from(heading).tone(Tone::Muted)), ..self }
+    fn has_bars(&self) -> bool {
+        self.rows.iter().any(|row| row.bar.is_some())
     }
 
     fn least_pitch(&self, sizing: &Sizing<'_>) -> f64 {
@@ -128,7 +127,8 @@ impl Fan {
     /// Draws the source, and returns the area of the lines and the rows.
     fn paint_source(&self, canvas: &mut Canvas<'_>, rect: Rect) -> Rect {
         let sizing = canvas.sizing;
-        let tallest = GROWTH_MAX * self.least_pitch(&sizing) * as_length(self.rows.len());
+        let growth = if self.has_bars() { BAR_GROWTH_MAX } else { GROWTH_MAX };
+        let tallest = growth * self.least_pitch(&sizing) * as_length(self.rows.len());
         if rect.width >= WIDE_MIN {
             let width = self.beside.preferred_width(&sizing);
             let area = Rect::from_top_left(rect.left(), rect.top() + WIDE.heading, width, rect.height - WIDE.heading);
@@ -151,7 +151,7 @@ impl Fan {
             let start = Point { x: source.right(), ..source.centre };
             [start, Point { x: room.centre.x, ..start }, room.centre, end]
         } else {
-            let start = Point { x: room.right() - NARROW.lines + 2.0 * INSET, y: source.bottom() };
+            let start = Point { x: room.left().max(room.right() - NARROW.lines) + 2.0 * INSET, y: source.bottom() };
             let corner = Point { x: start.x, ..end };
             [start, corner, corner, end]
         };
@@ -215,24 +215,19 @@ impl Element for Fan {
     fn paint(&self, canvas: &mut Canvas<'_>, rect: Rect) {
         let spacing = if rect.width >= WIDE_MIN {
             WIDE
-        } else if rect.width >= INDENTED_MIN && self.tag_heading.is_some() {
-            INDENTED
+        } else if self.has_bars() {
+            if rect.width >= INDENTED_MIN { INDENTED } else { TIGHT }
         } else {
             NARROW
         };
         let area = self.paint_source(canvas, rect);
-        let tags = area.left() + spacing.lines;
-        let left = tags + if self.tag_heading.is_some() { spacing.tag } else { 0.0 };
+        let left = area.left() + spacing.lines;
         let right = area.right() - if self.rows.iter().any(|row| row.group.is_some()) { spacing.group } else { 0.0 };
         let pitch = area.height / as_length(self.rows.len().max(1));
         let gap = (GAP_MIN + (pitch - self.least_pitch(&canvas.sizing)) / 2.0).min(GAP_MAX);
         let head = Rect::from_top_left(left, area.top() - WIDE.heading, right - left, WIDE.heading);
         if let Some(heading) = &self.heading {
             heading.paint(canvas, content_area(head));
-        }
-        if let Some(heading) = &self.tag_heading {
-            let rect = Rect::from_top_left(tags, head.top() + gap / 2.0, heading.natural_width(canvas), head.height);
-            heading.paint(canvas, "tags", rect, Align::Start);
         }
         let mut top = area.top() + gap / 2.0;
         for (index, rows) in self.rows.chunk_by(|one, other| one.group == other.group).enumerate() {
@@ -243,10 +238,11 @@ impl Element for Fan {
             }
             for row in rows {
                 self.paint_line(canvas, row, Rect::from_top_left(area.left(), top, spacing.lines, pitch - gap));
-                row.paint_card(canvas, Rect::from_top_left(left, top, right - left, pitch - gap));
-                if let Some(tag) = &row.tag {
-                    let rect = Rect::from_top_left(tags, top, spacing.tag, pitch - gap);
-                    Block::cell(tag.clone()).paint(canvas, Rect { height: rect.height.min(TAG_HEIGHT), ..rect });
+                let width = if row.bar.is_some() { spacing.card } else { right - left };
+                row.paint_card(canvas, Rect::from_top_left(left, top, width, pitch - gap));
+                if let Some(bar) = &row.bar {
+                    let start = left + width + 2.0 * INSET;
+                    bar.paint(canvas, Rect::from_top_left(start, top, right - start, pitch - gap));
                 }
                 top += pitch;
             }

@@ -18,9 +18,9 @@ fn fill(figure: &Figure, key: &str) -> Ink {
 #[test]
 fn a_cycle_connects_the_statements_that_cause_it() {
     let (figure, _) = step("isolation/two-deposits", 6, PHONE);
-    assert_eq!(texts(&figure, "statement/3"), ["read x", "4", "130"]);
-    assert_eq!(texts(&figure, "link/3/4"), ["T5 read first (rw)"]);
-    assert_eq!(texts(&figure, "link/4/6"), ["T4 wrote first (ww)"]);
+    assert_eq!(texts(&figure, "statement/3"), ["read x", "4", "170"]);
+    assert_eq!(texts(&figure, "link/3/4"), ["T5 misses a write (rw)"]);
+    assert_eq!(texts(&figure, "link/4/6"), ["T5 overwrites it (ww)"]);
     let (wide, _) = step("isolation/two-deposits", 4, page(1440.0, 646.0));
     assert_eq!(texts(&wide, "statement/3")[0], "SELECT v FROM t WHERE k='x'");
 }
@@ -38,7 +38,7 @@ fn requests_queue_at_a_paused_server() {
     let text = "protocol load-balancing\nset servers=2 utilisation=1%\npause n1\nburst 6\nrun 50ms\n";
     let mut session = consistory_session::open_scenario(text).expect("a scenario").session;
     crate::seek(&mut *session, 50_000);
-    assert_eq!(texts(&figure(&*session, None, PHONE, LANGUAGES[0]), "load/2"), ["3 queued"]);
+    assert_eq!(texts(&figure(&*session, None, PHONE, LANGUAGES[0]), "load/2"), ["3"]);
 }
 
 #[test]
@@ -63,9 +63,9 @@ fn a_request_has_the_same_length_under_every_policy() {
 }
 
 #[test]
-fn a_last_replica_is_red_until_its_copy_has_travelled_down_the_column() {
+fn the_copy_of_a_last_replica_travels_down_its_column() {
     let (copying, layer) = step("chunk-store/two-failures", 4, PHONE);
-    assert_eq!(fill(&copying, "replica/3/0"), Ink::Tone(Tone::Bad));
+    assert_eq!(fill(&copying, "replica/3/0"), Ink::Tone(Tone::Epoch(1)));
     let column = item(&copying, "replica/2/0").bounds.scaled(copying.drawing.scale);
     let copy = layer.tracks.iter().find(|track| !track.is_background).expect("a chunk in flight");
     assert!((copy.route.at(0.5).x - column.centre.x).abs() < 1.0);

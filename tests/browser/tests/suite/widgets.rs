@@ -60,7 +60,7 @@ pub(crate) fn widgets_show_counts_queues_and_fingers(engine: Engine) {
     page.set_fragment("#/p/load-balancing/old-news?t=1s");
     wait_for_text(&browser, ".figures", "p99");
     wait_for_text(&browser, ".drawing", "p99");
-    wait_for_text(&browser, ".drawing", " queued");
+    wait_for_text(&browser, ".drawing", "last report");
     assert_eq!(violations(&browser), [""; 0], "{engine:?}");
 
     page.set_fragment("#/p/chord/path-of-a-key?t=200ms");

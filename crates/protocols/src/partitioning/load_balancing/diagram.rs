@@ -1,4 +1,4 @@
-//! The load balancer's diagram: its last decision with the numbers that it compared, the queues, and the latencies.
+//! The load balancer's diagram: its last decision, each server's requests as a length, and the tail latency.
 
 use super::balancer::Balancer;
 use super::breaker::BreakerState;
@@ -25,6 +25,9 @@ const SCALE: u32 = 60;
 const EARLY: Time = 1_000 * MS;
 /// The width of the cards of the users and the balancer, in digits.
 const CARD_WIDTH: u16 = 17;
+/// The width of the narrowest view, and of the users' card in it.
+const WIDTH_MIN: u16 = 29;
+const TIGHT_WIDTH: u16 = 13;
 /// The tone of the selected server and of first attempts.
 const ACCENT: Tone = Tone::Epoch(1);
 
@@ -34,24 +37,25 @@ struct State<'a> {
     decision: Option<&'a Decision>,
     /// The policy of the last decision, which a parameter change takes over with the next request.
     policy: Policy,
-    scale: u32,
 }
 
 pub(super) fn diagram(world: &World<LoadBalancing>) -> Diagram {
     let balancer = world.node(BALANCER).and_then(Node::balancer);
     let decision = balancer.and_then(|balancer| balancer.decision.0.as_ref());
     let policy = decision.map_or(world.config().policy, |decision| decision.policy);
-    let scale = if world.time() <= EARLY { EARLY_SCALE } else { SCALE };
-    let state = State { world, balancer, decision, policy, scale };
+    let state = State { world, balancer, decision, policy };
     let (sentence, tone) = state.note();
     if world.node_count() > FIRST_SERVER + LINES_MAX {
-        return Diagram::new(Block::column([Block::cluster(), state.results()])).toned_note(sentence, tone);
+        return Diagram::new(Block::column([Block::cluster(), state.results(CARD_WIDTH)])).toned_note(sentence, tone);
     }
-    let users = Block::of(Frame::card(USERS, state.results()));
-    let beside = Block::column([users.clone(), Block::space(0, 2), state.balancer()]);
-    let above = Block::row([state.balancer(), Block::space(2, 0), users]);
-    let fan = Fan::new(BALANCER, beside, above, state.servers().map(|id| state.row(id)));
-    Diagram::new(fan.tag_heading(Text::key(state.quantity())))
+    let users = |width| Block::of(Frame::card(USERS, state.results(width)));
+    let beside = Block::column([users(CARD_WIDTH), Block::space(0, 2), state.balancer()]);
+    let tight = Block::row([Frame::card(BALANCER, Block::space(0, 0)).into(), Block::space(0, 0), users(TIGHT_WIDTH)]);
+    let above = Block::either(Block::row([state.balancer(), Block::space(2, 0), users(CARD_WIDTH)]), tight);
+    let heading = state.quantity().map(|key| Chip::from(Text::key(key)).tone(Tone::Muted));
+    let fan = Fan::new(BALANCER, beside, above, (FIRST_SERVER..world.node_count()).map(|id| state.row(ProcessId(id))));
+    Diagram::new(fan.heading(Chips::new("quantity", heading).heading(Text::plain(""))))
+        .narrowest(WIDTH_MIN)
         .cards(CardDetail::Name)
         .without_badges()
         .arrows([Arrow::new(USERS, BALANCER, Stroke::FAINT).carrying(USERS, BALANCER)])
@@ -64,10 +68,6 @@ fn queue_key(id: ProcessId) -> String {
 }
 
 impl State<'_> {
-    fn servers(&self) -> impl Iterator<Item = ProcessId> + use<> {
-        (FIRST_SERVER..self.world.node_count()).map(ProcessId)
-    }
-
     fn is_selected(&self, id: ProcessId) -> bool {
         self.decision.is_some_and(|decision| decision.server == id)
     }
@@ -88,127 +88,111 @@ impl State<'_> {
     }
 
     fn row(&self, id: ProcessId) -> FanRow {
-        let queue = Block::of(self.queue(id));
-        let sent = view::backend(self.world, id).map_or(0, |backend| backend.sent);
-        let sent = Chip::from(count_badge("load-balancing.diagram.assigned_jobs", sent))
-            .or_shorter(count_badge("load-balancing.diagram.assigned", sent))
-            .tone(Tone::Muted);
-        let [count, state] = self.remarks(id);
-        let left = Chips::new(format!("load/{}", id.0), count.clone()).heading(Text::plain(""));
-        let [count, state, sent] = [count, state, Some(sent)].map(Block::cell);
-        let tall = Block::list([queue.clone(), Block::across([left.into(), state.clone(), sent])]);
-        FanRow::new(id, tall.or_abridged(Block::across([state.weight(3), queue.weight(6), count.weight(2)])))
-            .tag(self.value(id).key(format!("tag/{}", id.0)))
+        let state = self.value(id).into_iter().chain(self.remark(id)).map(Block::cell);
+        FanRow::new(id, Block::down(state).height(1))
+            .bar(self.queue(id))
             .arrow(self.is_selected(id).then_some(Stroke::thick(ACCENT)))
     }
 
-    /// Returns the heading of the numbers that the policy compares. One that compares none shows the load that it ignores.
-    fn quantity(&self) -> &'static str {
+    /// Returns the heading of the numbers that the policy compares, unless it has none or the lengths show them.
+    fn quantity(&self) -> Option<&'static str> {
         match self.policy {
-            Policy::Random | Policy::RoundRobin | Policy::ConsistentHash => "load-balancing.diagram.outstanding",
-            Policy::Weighted => "load-balancing.diagram.credit",
-            Policy::LeastLatency => "load-balancing.diagram.cost",
-            Policy::IdleQueue => "load-balancing.diagram.idle_order",
-            _ if self.world.config().stale > 0 => "load-balancing.diagram.reported",
-            Policy::LeastConnections | Policy::Choices | Policy::BoundedLoads => "load-balancing.diagram.outstanding",
+            Policy::Random | Policy::RoundRobin | Policy::ConsistentHash => None,
+            Policy::Weighted => Some("load-balancing.diagram.credit"),
+            Policy::LeastLatency => Some("load-balancing.diagram.cost"),
+            Policy::IdleQueue => Some("load-balancing.diagram.idle_order"),
+            _ if self.world.config().stale > 0 => Some("load-balancing.diagram.reported"),
+            Policy::Choices => Some("load-balancing.diagram.sample"),
+            Policy::LeastConnections | Policy::BoundedLoads => None,
         }
     }
 
-    fn value(&self, id: ProcessId) -> Chip {
-        let Some(balancer) = self.balancer else { return Chip::plain("–").faint() };
-        let compared = self.decision.and_then(|decision| decision.compared.iter().find(|(other, _)| *other == id));
-        let chip = match (self.policy, compared) {
-            _ if !balancer.usable.contains(&id) => {
-                return Chip::new(Text::key("load-balancing.diagram.out")).tone(Tone::Bad).solid();
-            }
-            (Policy::Random | Policy::RoundRobin | Policy::ConsistentHash, _) => {
-                Chip::plain(balancer.backends[id.index()].open)
-            }
-            (Policy::LeastLatency, Some((_, cost))) if cost.unsigned_abs() >= PENALTY => Chip::plain("∞"),
-            (Policy::LeastLatency, Some((_, cost))) => Chip::plain(cost / i128::from(PICOSECONDS_PER_MICROSECOND * MS)),
-            (_, Some((_, value))) => Chip::plain(value),
-            (_, None) => Chip::plain("–").faint(),
+    /// Returns a server's [quantity](Self::quantity) in the last decision, or says that it is out of service.
+    fn value(&self, id: ProcessId) -> Option<Chip> {
+        if !self.balancer?.usable.contains(&id) {
+            return Some(Chip::new(Text::key("load-balancing.diagram.out")).tone(Tone::Bad).solid());
+        }
+        let title = Text::key(self.quantity()?);
+        let (_, value) = self.decision?.compared.iter().find(|(other, _)| *other == id)?;
+        let chip = match self.policy {
+            Policy::LeastLatency if value.unsigned_abs() >= PENALTY => Chip::plain("∞"),
+            Policy::LeastLatency => Chip::plain(value / i128::from(PICOSECONDS_PER_MICROSECOND * MS)),
+            _ => Chip::plain(value),
         };
-        if self.is_selected(id) { chip.tone(ACCENT).solid() } else { chip }
+        let chip = chip.title(title).key(format!("tag/{}", id.0));
+        Some(if self.is_selected(id) { chip.tone(ACCENT).solid() } else { chip })
     }
 
-    /// Returns the requests that have reached a server but that it has not read, as during a pause.
-    fn unread(&self, id: ProcessId) -> impl Iterator<Item = &Job> {
+    /// Returns the requests that a server has not read, with their times of arrival. During a pause, those may have passed.
+    fn unread(&self, id: ProcessId) -> impl Iterator<Item = (&Job, Time)> {
         let flights = self.world.flights().filter(move |flight| flight.to == id && flight.fate == Fate::Travelling);
         flights.filter_map(|flight| match flight.body.message()?.get() {
-            Message::Request(job) if flight.arrives_at < self.world.time() => Some(job),
+            Message::Request(job) => Some((job, flight.arrives_at)),
             _ => None,
         })
     }
 
-    /// Returns the tones of a server's requests: first those in service, then those that wait. Any whose user has given up is red.
-    fn tones(&self, id: ProcessId) -> Vec<Tone> {
-        let Some(server) = self.world.node(id).and_then(Node::server) else { return Vec::new() };
-        let tone =
-            |job: &Job, usual| if self.world.monitor().open.contains(&job.attempt.0) { usual } else { Tone::Bad };
-        let in_service = server.serving.values().map(|running| tone(&running.job, Tone::Neutral));
-        let waiting =
-            server.queue.iter().map(|(job, _)| job).chain(self.unread(id)).map(|job| tone(job, view::tone(job)));
-        in_service.chain(waiting).take(self.scale as usize).collect()
-    }
-
+    /// Draws and counts a server's requests: in service, waiting, and in flight. Any whose user has given up is red.
     fn queue(&self, id: ProcessId) -> Amount {
-        let empty = Amount::new(queue_key(id), Text::key("load-balancing.diagram.requests"), self.scale);
-        self.tones(id).chunk_by(PartialEq::eq).fold(empty, |queue, run| queue.solid(saturating_u32(run.len()), run[0]))
+        let scale = if self.world.time() <= EARLY { EARLY_SCALE } else { SCALE };
+        let empty = Amount::new(queue_key(id), Text::key("load-balancing.diagram.requests"), scale);
+        let Some(server) = self.world.node(id).and_then(Node::server) else { return empty };
+        let (arrived, coming): (Vec<_>, Vec<_>) = self.unread(id).partition(|(_, time)| *time < self.world.time());
+        let tone = |job, usual| if self.is_abandoned(job) { Tone::Bad } else { usual };
+        let in_service = server.serving.values().map(|running| tone(&running.job, Tone::Neutral));
+        let waiting = server.queue.iter().map(|(job, _)| job).chain(arrived.iter().map(|(job, _)| *job));
+        let tones = in_service.chain(waiting.map(|job| tone(job, view::tone(job))));
+        let tones: Vec<Tone> = tones.take(scale as usize).collect();
+        let count = (server.serving.len() + server.queue.len() + arrived.len()).to_string();
+        let sum = if coming.is_empty() { count.clone() } else { format!("{count} + {}", coming.len()) };
+        tones
+            .chunk_by(PartialEq::eq)
+            .fold(empty, |queue, run| queue.solid(saturating_u32(run.len()), run[0]))
+            .pending(saturating_u32(coming.len().min(scale as usize - tones.len())), ACCENT)
+            .number(Chip::plain(sum).or_shorter(Text::plain(count)).bare().key(format!("load/{}", id.0)))
     }
 
-    /// Returns the length of a running server's queue, and what is unusual about the server.
-    fn remarks(&self, id: ProcessId) -> [Option<Chip>; 2] {
-        let Some(server) = self.world.node(id).and_then(Node::server) else { return [None, None] };
-        let tones = self.tones(id);
-        let is_paused = self.world.process(id).is_some_and(|process| process.status == ProcessStatus::Paused);
-        let count = match server.queue.len() + self.unread(id).count() {
-            0 if !is_paused && tones.is_empty() => {
-                Chip::from(Text::key("load-balancing.diagram.idle")).tone(Tone::Muted)
-            }
-            0 if !is_paused => Chip::from(Text::key("load-balancing.diagram.busy")).tone(Tone::Muted),
-            count => Chip::from(count_badge("load-balancing.diagram.waiting", count))
-                .or_shorter(Text::plain(count.to_string()))
-                .strong(),
-        };
+    fn is_abandoned(&self, job: &Job) -> bool {
+        !self.world.monitor().open.contains(&job.attempt.0)
+    }
+
+    /// Returns what is unusual about a running server.
+    fn remark(&self, id: ProcessId) -> Option<Chip> {
+        let server = self.world.node(id)?.server()?;
         let remark = |text, shorter| Chip::from(text).or_shorter(Text::key(shorter)).strong();
-        let remark = if is_paused {
-            Some(Chip::from(Text::key("diagram.paused")).tone(Tone::Bad))
-        } else if server.speed == 100 {
-            let late = remark(Text::key("load-balancing.diagram.abandoned"), "load-balancing.diagram.late");
-            (tones.first() == Some(&Tone::Bad)).then(|| late.tone(Tone::Bad))
-        } else {
-            let word = if server.speed < 100 { "load-balancing.diagram.slow" } else { "load-balancing.diagram.fast" };
-            let tone = if server.speed < 100 { Tone::Bad } else { Tone::Neutral };
-            Some(remark(percent_text("load-balancing.diagram.speed", server.speed), word).tone(tone))
-        };
-        [Some(count), remark]
+        let speed = percent_text("load-balancing.diagram.speed", server.speed);
+        let is_paused = self.world.process(id)?.status == ProcessStatus::Paused;
+        match server.speed {
+            _ if is_paused => Some(Chip::from(Text::key("diagram.paused")).tone(Tone::Bad)),
+            ..100 => Some(remark(speed, "load-balancing.diagram.slow").tone(Tone::Bad)),
+            100 => {
+                let late = remark(Text::key("load-balancing.diagram.abandoned"), "load-balancing.diagram.late");
+                self.is_abandoned(&server.serving.values().next()?.job).then(|| late.tone(Tone::Bad))
+            }
+            _ => Some(remark(speed, "load-balancing.diagram.fast")),
+        }
     }
 
     /// Returns what the users have seen since the start, or the state of their circuit breaker unless it is closed.
-    fn results(&self) -> Block {
+    fn results(&self, width: u16) -> Block {
         let monitor = self.world.monitor();
         let breaker = self.world.node(USERS).and_then(Node::users).map(|users| users.breaker.state);
-        let first = match (breaker, monitor.times.percentile(99)) {
-            (Some(BreakerState::Open), _) => Label::heading(Text::key("load-balancing.role.tripped")).tone(Tone::Bad),
-            (Some(BreakerState::HalfOpen | BreakerState::AwaitingTrial), _) => {
-                Label::heading(Text::key("load-balancing.role.half_open"))
+        let heading = |key| Label::heading(Text::key(key));
+        let first = match (breaker.unwrap_or(BreakerState::Closed), monitor.times.percentile(99)) {
+            (BreakerState::Open, _) => heading("load-balancing.role.tripped").tone(Tone::Bad),
+            (BreakerState::HalfOpen | BreakerState::AwaitingTrial, _) => heading("load-balancing.role.half_open"),
+            (BreakerState::Closed, Some(time)) => {
+                let text = |key| count_badge(key, (time + MS / 2) / MS);
+                Label::heading(text("load-balancing.diagram.percentile")).or_shorter(text("load-balancing.diagram.p99"))
             }
-            (Some(BreakerState::Closed) | None, Some(time)) => {
-                let ms = (time + MS / 2) / MS;
-                Label::heading(count_badge("load-balancing.diagram.percentile", ms))
-                    .or_shorter(count_badge("load-balancing.diagram.p99", ms))
-            }
-            (Some(BreakerState::Closed) | None, None) => {
-                Label::heading(Text::key("load-balancing.diagram.no_responses")).tone(Tone::Muted)
-            }
+            (BreakerState::Closed, None) => heading("load-balancing.diagram.no_responses").tone(Tone::Muted),
         };
         let failed = count_badge("load-balancing.diagram.failed", monitor.failed);
         let both =
             count_badge("load-balancing.diagram.retried", monitor.repeated).with("failed", number(monitor.failed));
         let second = Label::new(if monitor.repeated > 0 { both } else { failed.clone() }).or_shorter(failed);
         let second = second.key("retried").tone(if monitor.failed > 0 { Tone::Bad } else { Tone::Muted });
-        Block::list([first, second]).width(CARD_WIDTH).weight(0)
+        Block::list([first, second]).width(width).weight(0)
     }
 
     fn note(&self) -> (Text, Tone) {

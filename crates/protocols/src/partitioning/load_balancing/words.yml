@@ -113,7 +113,7 @@ load-balancing.says.chart_theory: { en: "Share of requests completed within a gi
 load-balancing.says.chart: { en: "Share of requests completed within a given time.", zh: "在给定时间内得到响应的请求比例。" }
 
 # Diagram
-load-balancing.diagram.outstanding: { en: "outstanding", zh: "未完成数" }
+load-balancing.diagram.sample: { en: "load when sampled", zh: "采样时的负载" }
 load-balancing.diagram.reported: { en: "last report", zh: "上次报告" }
 load-balancing.diagram.credit: { en: "credit", zh: "当前权重" }
 load-balancing.diagram.cost: { en: "cost in ms", zh: "代价（毫秒）" }
@@ -121,7 +121,7 @@ load-balancing.diagram.idle_order: { en: "idle order", zh: "空闲次序" }
 load-balancing.diagram.out: { en: "out", zh: "摘除" }
 load-balancing.diagram.speed: { en: "%{percent} speed", zh: "速度 %{percent}" }
 load-balancing.diagram.abandoned: { en: "timed out", zh: "已超时" }
-load-balancing.diagram.no_responses: { en: "no responses yet", zh: "尚无响应" }
+load-balancing.diagram.no_responses: { en: "no responses", zh: "尚无响应" }
 load-balancing.diagram.percentile: { en: "p99 so far: %{count} ms", zh: "累计 p99：%{count} 毫秒" }
 load-balancing.diagram.failed: { en: "%{count} failed", zh: "失败 %{count}" }
 load-balancing.diagram.retried: { en: "%{count} resent, %{failed} failed", zh: "重发 %{count}，失败 %{failed}" }
@@ -145,17 +145,12 @@ load-balancing.diagram.over_budget: { en: "the users have sent %{count} retries 
 load-balancing.diagram.unhealthy: { en: "the balancer sent a request to %{node}, which is out of service.", zh: "均衡器把请求发给了已被摘除的 %{node}。" }
 load-balancing.diagram.overfull: { en: "%{node} has queued %{count} requests, but its limit is %{limit}.", zh: "%{node} 的队列中有 %{count} 个请求，而上限是 %{limit}。" }
 load-balancing.diagram.attempt: { en: "Request, attempt %{count}", zh: "Request，第 %{count} 次" }
-load-balancing.diagram.waiting: { en: "%{count} queued", zh: "%{count} 个排队" }
-load-balancing.diagram.idle: { en: "idle", zh: "空闲" }
-load-balancing.diagram.busy: { en: "busy", zh: "忙碌" }
 load-balancing.diagram.late: { en: "late", zh: "超时" }
 load-balancing.diagram.slow: { en: "slow", zh: "慢" }
 load-balancing.diagram.fast: { en: "fast", zh: "快" }
 load-balancing.diagram.ms: { en: "%{count} ms job", zh: "%{count} 毫秒" }
 load-balancing.diagram.p99: { en: "p99: %{count} ms", zh: "p99：%{count} 毫秒" }
-load-balancing.diagram.assigned: { en: "got %{count}", zh: "累计 %{count}" }
 load-balancing.diagram.requests: { en: "requests in service and queued", zh: "正在处理和排队的请求" }
-load-balancing.diagram.assigned_jobs: { en: "got %{count} so far", zh: "累计分到 %{count} 个" }
 
 # Round robin with a slow server
 load-balancing.equal-shares.title: { en: "Round robin with a slow server", zh: "轮询与慢服务器" }
@@ -219,8 +214,8 @@ load-balancing.setting.budget: { en: "No effect: no request is retried or hedged
 load-balancing.slow-server.title: { en: "Round robin or least connections", zh: "轮询还是最少连接" }
 load-balancing.slow-server.summary: { en: "An introduction: round robin overloads a slow server, and least connections avoids it.", zh: "入门：轮询会使慢服务器过载，最少连接则会避开它。" }
 load-balancing.slow-server.hint: { en: "Set the policy back to least connections, and watch the queue of n4.", zh: "把策略改回最少连接，观察 n4 的队列。" }
-load-balancing.slow-server.say.servers: { en: "The balancer gives each job to one server. A dark block is a job that the server works on, and the blue ones queue behind it.", zh: "均衡器把每个请求交给一台服务器。深色方块是正在处理的请求，蓝色的在它后面排队。" }
-load-balancing.slow-server.say.fewest: { en: "With least connections, the balancer counts each server's outstanding jobs. It picks the lowest count, here that of n1.", zh: "使用最少连接时，均衡器统计每台服务器未完成的请求，并选择最少的一台，这里是 n1。" }
-load-balancing.slow-server.say.slow: { en: "n4 slows to a quarter of its speed. It gets fewer jobs, so its queue stays short, and 99 percent of all jobs (p99) take under 100 ms.", zh: "n4 的速度降到四分之一。它分到的请求变少，队列依然很短，99％ 的请求（p99）用时不到 100 毫秒。" }
+load-balancing.slow-server.say.servers: { en: "A server works on one job at a time, and the rest wait in its queue. The balancer must choose a queue for each new job.", zh: "服务器一次只处理一个请求，其余的排队等待。均衡器要为每个新请求选择一个队列。" }
+load-balancing.slow-server.say.fewest: { en: "With least connections, the balancer picks a server with the fewest outstanding jobs, here n1.", zh: "使用最少连接时，均衡器选择未完成请求最少的服务器，这里是 n1。" }
+load-balancing.slow-server.say.slow: { en: "n4 slows down, but its queue stays short: this job goes to n2 instead. For the users, 99 percent of all jobs (p99) take under 100 ms.", zh: "n4 变慢了，但队列依然很短：这个请求交给了 n2。对用户而言，99％ 的请求（p99）用时不到 100 毫秒。" }
 load-balancing.slow-server.say.turn: { en: "Now the balancer uses round robin, which ignores the counts. It is the turn of n4, so the job joins its long queue.", zh: "现在均衡器改用轮询，不再理会这些计数。轮到了 n4，请求就排进它的长队。" }
 load-balancing.slow-server.say.end: { en: "The queue of n4 keeps growing, and the p99 of the users has risen from under 100 ms to over 200 ms. Try least connections again.", zh: "n4 的队列不断变长，用户的 p99 从不到 100 毫秒升到了 200 毫秒以上。试试改回最少连接。" }

@@ -61,12 +61,8 @@ pub(super) fn diagram(world: &World<ChunkStore>) -> Diagram {
     });
     let heartbeats = world.flights().filter(|flight| flight.to == MASTER).map(|flight| flight.id);
     let (sentence, tone) = state.note();
-    Diagram::new(fan)
-        .cards(CardDetail::Name)
-        .without_badges()
-        .arrows(arrows)
-        .receding(heartbeats)
-        .toned_note(sentence, tone)
+    let diagram = Diagram::new(fan).cards(CardDetail::Name).without_badges();
+    diagram.arrows(arrows).receding(heartbeats).toned_note(sentence, tone)
 }
 
 fn transfers(world: &World<ChunkStore>) -> Vec<Transfer> {
@@ -115,7 +111,7 @@ impl State<'_> {
         let chip = match served {
             0 if stored == 0 => chip("chunk-store.diagram.gone").or_shorter(Text::plain("✗")).tone(Tone::Bad).solid(),
             0 => chip("chunk-store.diagram.none").tone(Tone::Bad).dashed(),
-            1 => chip("chunk-store.diagram.last").tone(Tone::Bad),
+            1 => chip("chunk-store.diagram.last").tone(Tone::Bad).tinted(),
             _ if served < self.target => chip("chunk-store.diagram.replicas").bare().strong(),
             _ => chip("chunk-store.diagram.replicas").tone(Tone::Muted).bare(),
         };
@@ -125,14 +121,9 @@ impl State<'_> {
 
     fn row(&self, id: ProcessId, chunks: &[u32]) -> FanRow {
         let tiles = chunks.iter().map(|chunk| Some(self.replica(id, *chunk)?.key(replica_key(id, *chunk))));
-        let stroke = if self.is_declared_dead(id) {
-            Some(Stroke::thin(Tone::Bad).dashed())
-        } else {
-            let has_order = self.world.flights().any(|flight| flight.from == MASTER && flight.to == id);
-            has_order.then_some(Stroke::thin(Tone::Neutral))
-        };
+        let has_order = self.world.flights().any(|flight| flight.from == MASTER && flight.to == id);
         FanRow::new(id, Block::across(tiles.map(Block::cell)))
-            .arrow(stroke)
+            .arrow(has_order.then_some(Stroke::thin(Tone::Neutral)))
             .group(count_badge("chunk-store.rack", racks::rack(self.world.config(), id)))
     }
 
@@ -141,7 +132,7 @@ impl State<'_> {
         let labelled = |key| Chip::new(count_badge(key, chunk + 1)).or_shorter(Text::plain((chunk + 1).to_string()));
         let chip = labelled("chunk-store.diagram.name");
         let is_original = self.world.config().initial_chunks[id.index()].contains(&chunk);
-        let [stored, served] = self.counts(chunk);
+        let [stored, _] = self.counts(chunk);
         let Some(running) = self.world.node(id).and_then(Node::server) else {
             if self.world.disk(id)?.contains(&chunk) {
                 return Some(chip.faint());
@@ -154,7 +145,6 @@ impl State<'_> {
             return Some(chip.tone(COPY).dashed().title(title));
         }
         let chip = if is_original { chip.tone(ORIGINAL) } else { labelled("chunk-store.diagram.new").tone(COPY) };
-        let chip = if served == 1 && self.target > 1 { chip.tone(Tone::Bad) } else { chip };
         Some(chip.solid().named(count_badge("chunk-store.diagram.name", chunk + 1)))
     }
 

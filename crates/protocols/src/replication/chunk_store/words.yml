@@ -63,7 +63,7 @@ chunk-store.diagram.chunk: { en: "chunk %{chunk}, available replicas: %{count}",
 chunk-store.diagram.incoming: { en: "chunk %{chunk} is being copied from %{node}", zh: "正在从 %{node} 复制数据块 %{chunk}" }
 chunk-store.diagram.lost: { en: "Chunks lost for good: %{count}. One server failure from loss: %{last}. One rack failure from loss: %{confined}.", zh: "永久丢失的数据块：%{count} 个。再有一次服务器故障就会丢失的：%{last} 个；再有一次机架故障就会丢失的：%{confined} 个。" }
 chunk-store.diagram.unreachable: { en: "Chunks whose replicas are all on servers that are down: %{count}.", zh: "所有副本都在已停机服务器上的数据块：%{count} 个。" }
-chunk-store.diagram.at_risk: { en: "Each red chunk (%{count} in all) is one failure from loss. For example, chunk %{chunk} has its last replica on %{node}.", zh: "红色数据块（共 %{count} 个）再遇一次故障就会丢失。例如，数据块 %{chunk} 的最后一个副本在 %{node} 上。" }
+chunk-store.diagram.at_risk: { en: "Each chunk marked red (%{count} in all) is one failure from loss. For example, chunk %{chunk} has its last replica on %{node}.", zh: "标红的数据块（共 %{count} 个）再遇一次故障就会丢失。例如，数据块 %{chunk} 的最后一个副本在 %{node} 上。" }
 chunk-store.diagram.short: { en: "No chunk is one server failure from loss. Under-replicated chunks: %{count}. Copies in progress: %{copies}.", zh: "没有数据块会因再一次服务器故障而丢失。副本不足的数据块：%{count} 个。正在复制：%{copies} 个。" }
 chunk-store.diagram.one_rack: { en: "%{count} of %{chunks} chunks have all replicas in one rack, so they are one rack failure from loss.", zh: "%{chunks} 个数据块中有 %{count} 个的副本全在同一机架，一次机架故障就会丢失。" }
 chunk-store.diagram.safe: { en: "Every chunk has at least %{count} replicas, in more than one rack. No single failure loses data.", zh: "每个数据块至少有 %{count} 个副本，且分布在多个机架上。任何单一故障都不会丢失数据。" }
@@ -106,7 +106,7 @@ chunk-store.says.stored_mb: { en: "Total stored (MB)", zh: "存储总量（MB）
 
 chunk-store.last-replica.title: { en: "The last replica", zh: "最后一个副本" }
 chunk-store.last-replica.summary: { en: "An introduction: after one disk fails, some of six chunks are one failure from loss.", zh: "入门：一块磁盘故障后，六个数据块中有几个再遇一次故障就会丢失。" }
-chunk-store.last-replica.hint: { en: "While chunks are red, crash a server that stores one and lose its disk.", zh: "趁数据块还是红色时，让存有它的服务器崩溃并丢失磁盘。" }
+chunk-store.last-replica.hint: { en: "While chunks are marked red, crash a server that stores one and lose its disk.", zh: "趁数据块还标着红色时，让存有它的服务器崩溃并丢失磁盘。" }
 chunk-store.last-replica.say.start: { en: "Each of the %{chunks} chunks has %{copies} replicas, on different servers.", zh: "%{chunks} 个数据块各有 %{copies} 个副本，位于不同的服务器上。" }
 chunk-store.last-replica.say.risk: { en: "n4 loses its disk. Each chunk that it stored has one replica left, and the master does not know yet.", zh: "n4 的磁盘丢失。它存储的每个数据块都只剩一个副本，而主节点尚不知情。" }
 chunk-store.last-replica.say.repair: { en: "The master has missed n4's heartbeats. It tells servers with a last replica where to copy it.", zh: "主节点收不到 n4 的心跳，于是通知存有最后一个副本的服务器将其复制到何处。" }

@@ -158,8 +158,8 @@ isolation.diagram.resumes: { en: "… resumes", zh: "… 继续执行" }
 isolation.diagram.rows: { en: "%{count} rows", zh: "%{count} 行" }
 isolation.diagram.unseen: { en: "not in T%{txn}'s snapshot", zh: "不在 T%{txn} 的快照中" }
 isolation.diagram.write_read: { en: "T%{txn} wrote it (wr)", zh: "由 T%{txn} 写入（wr）" }
-isolation.diagram.write_write: { en: "T%{txn} wrote first (ww)", zh: "T%{txn} 先写（ww）" }
-isolation.diagram.read_write: { en: "T%{txn} read first (rw)", zh: "T%{txn} 先读（rw）" }
+isolation.diagram.write_write: { en: "T%{txn} overwrites it (ww)", zh: "被 T%{txn} 覆盖（ww）" }
+isolation.diagram.read_write: { en: "T%{txn} misses a write (rw)", zh: "T%{txn} 未见写入（rw）" }
 isolation.diagram.versions: { en: "Versions of %{key}", zh: "%{key} 的版本" }
 isolation.diagram.initial: { en: "initial", zh: "初始值" }
 
@@ -304,9 +304,9 @@ isolation.two-terminals.say.start: { en: "The table has x = 10 and y = 20. Press
 isolation.two-deposits.title: { en: "Two concurrent deposits", zh: "两笔并发存款" }
 isolation.two-deposits.summary: { en: "An introduction: read committed loses one of two deposits, and repeatable read detects the conflict.", zh: "入门：读已提交会丢失两笔存款中的一笔，可重复读则能发现冲突。" }
 isolation.two-deposits.hint: { en: "In Parameters, choose MySQL. Does its repeatable read stop T2 too?", zh: "在“参数”中选择 MySQL。它的可重复读也会阻止 T2 吗？" }
-isolation.two-deposits.say.read: { en: "T1 wants to deposit 10 into account x, and T2 wants to deposit 20. Both read a balance of 100.", zh: "T1 要向账户 x 存入 10，T2 要存入 20。两者读到的余额都是 100。" }
-isolation.two-deposits.say.version: { en: "T1 writes 110 as a new version of x. It is not committed yet, so T2 still sees 100.", zh: "T1 把 110 写成 x 的新版本。该版本尚未提交，所以 T2 看到的仍是 100。" }
+isolation.two-deposits.say.read: { en: "T1 wants to deposit 50 into account x, and T2 wants to deposit 20. Both read a balance of 100.", zh: "T1 要向账户 x 存入 50，T2 要存入 20。两者读到的余额都是 100。" }
+isolation.two-deposits.say.version: { en: "T1 writes 150 as a new version of x. It is not committed yet, so T2 still sees 100.", zh: "T1 把 150 写成 x 的新版本。该版本尚未提交，所以 T2 看到的仍是 100。" }
 isolation.two-deposits.say.wait: { en: "T2 tries to write 120. T1 has locked the row, so T2 waits.", zh: "T2 想写入 120。T1 已锁定这一行，所以 T2 只能等待。" }
-isolation.two-deposits.say.abort: { en: "T1 commits 110, which is not in the snapshot of T2. Overwriting it would lose a deposit, so repeatable read aborts T2.", zh: "T1 提交了 110，它不在 T2 的快照中。覆盖它会丢失一笔存款，所以可重复读中止了 T2。" }
-isolation.two-deposits.say.retry: { en: "The client retries as T3, with a new snapshot. It reads 110 and writes 130, so both deposits count.", zh: "客户端以 T3 重试，得到新的快照。它读到 110，写入 130，两笔存款都已入账。" }
-isolation.two-deposits.say.lost: { en: "At read committed, two more such deposits give 150 instead of 160: T5 overwrites T4. Try MySQL in Parameters: does it abort T2?", zh: "在读已提交下再存这样两笔，结果是 150 而不是 160：T5 覆盖了 T4 的写入。试试在“参数”中改用 MySQL：它会中止 T2 吗？" }
+isolation.two-deposits.say.abort: { en: "T1 commits 150, which is not in the snapshot of T2. Overwriting it would lose a deposit, so repeatable read aborts T2.", zh: "T1 提交了 150，它不在 T2 的快照中。覆盖它会丢失一笔存款，所以可重复读中止了 T2。" }
+isolation.two-deposits.say.retry: { en: "The client retries as T3, with a new snapshot. It reads 150 and writes 170, so both deposits count.", zh: "客户端以 T3 重试，得到新的快照。它读到 150，写入 170，两笔存款都已入账。" }
+isolation.two-deposits.say.lost: { en: "At read committed, the same deposits give 190 instead of 240: T5 overwrites T4. Try MySQL in Parameters: does anything abort?", zh: "在读已提交下再存这两笔，结果是 190 而不是 240：T5 覆盖了 T4 的写入。试试在“参数”中改用 MySQL：它会中止事务吗？" }

@@ -166,14 +166,14 @@ fn is_about(statement: Statement, key: Key) -> bool {
 }
 
 fn label(edge: &Edge) -> Chip {
-    let (key, kind) = match edge.dependency {
-        Dependency::WriteRead => ("isolation.diagram.write_read", "wr"),
-        Dependency::WriteWrite => ("isolation.diagram.write_write", "ww"),
-        Dependency::ReadWrite | Dependency::Phantom => ("isolation.diagram.read_write", "rw"),
+    let (key, txn, kind) = match edge.dependency {
+        Dependency::WriteRead => ("isolation.diagram.write_read", edge.from, "wr"),
+        Dependency::WriteWrite => ("isolation.diagram.write_write", edge.to, "ww"),
+        Dependency::ReadWrite | Dependency::Phantom => ("isolation.diagram.read_write", edge.from, "rw"),
         Dependency::Waits => {
             let holder = txn_text("isolation.diagram.locked", edge.to);
             return Chip::from(txn_text("isolation.diagram.waits", edge.to)).or_shorter(holder).strong();
         }
     };
-    Chip::from(txn_text(key, edge.from)).or_shorter(Text::plain(kind)).strong()
+    Chip::from(txn_text(key, txn)).or_shorter(Text::plain(kind)).strong()
 }

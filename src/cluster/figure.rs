@@ -79,9 +79,11 @@ pub(super) fn use_figure(store: &Store, scene: &Rc<Scene>, size: (i32, i32), arr
     Shown { figure, layout, zoom }
 }
 
-/// Returns whether buttons lie over the top of the view: those of an embed or of the full screen.
+/// Returns whether buttons lie over the top of the view: those of an embed, of the full screen, or of a lesson above its text.
 fn has_buttons(store: &Store) -> bool {
-    store.settings().embedded || fullscreen::is_active()
+    let document = web_sys::window().and_then(|window| window.document());
+    let of_lesson = document.and_then(|document| document.query_selector(".course-resize").ok()?);
+    store.settings().embedded || fullscreen::is_active() || of_lesson.is_some_and(|button| button.client_width() > 0)
 }
 
 /// Returns whether a diagram that is too tall scrolls, instead of giving way to the cards alone.

@@ -18,11 +18,11 @@ use web_sys::HtmlInputElement;
 use yew::prelude::*;
 
 /// The least width of an editor whose button has a label, in heights of the editor. A narrower one shows an icon.
-const LABELLED_WIDTH_MIN: f64 = 10.0;
+const LABELLED_WIDTH_MIN: f64 = 7.0;
 
-/// The icons of the button: a radio signal, with and without a stroke through it.
-const DISCONNECT_ICON: &str = "M1.5 6.5a9 9 0 0 1 13 0M4.5 9.5a5 5 0 0 1 7 0M8 12.2v.6M3 2l10 12";
-const RECONNECT_ICON: &str = "M1.5 6.5a9 9 0 0 1 13 0M4.5 9.5a5 5 0 0 1 7 0M8 12.2v.6";
+/// The icons of the button show the node's state: a radio signal, with and without a stroke through it.
+const OFFLINE_ICON: &str = "M1.5 6.5a9 9 0 0 1 13 0M4.5 9.5a5 5 0 0 1 7 0M8 12.2v.6M3 2l10 12";
+const ONLINE_ICON: &str = "M1.5 6.5a9 9 0 0 1 13 0M4.5 9.5a5 5 0 0 1 7 0M8 12.2v.6";
 
 #[derive(Default)]
 struct EditorField {
@@ -82,9 +82,9 @@ impl EditorField {
 
     fn view(&self, store: &Store, editor: &Editor, rect: Rect) -> Html {
         let (title, icon, statement) = if editor.is_offline {
-            ("editor.reconnect", RECONNECT_ICON, "heal".to_owned())
+            ("editor.reconnect", OFFLINE_ICON, "heal".to_owned())
         } else {
-            ("editor.disconnect", DISCONNECT_ICON, format!("partition {{{}}}", store.process_name(editor.node)))
+            ("editor.disconnect", ONLINE_ICON, format!("partition {{{}}}", store.process_name(editor.node)))
         };
         let is_labelled = rect.width >= LABELLED_WIDTH_MIN * rect.height;
         let content = if is_labelled { store.word(title).into() } else { shape("icon", icon) };

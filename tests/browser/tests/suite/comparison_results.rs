@@ -120,7 +120,7 @@ pub(crate) fn results_are_highlighted_printed_and_exported(engine: Engine) {
     let in_sight = [json!(3), json!(".versus-run, .result-discussed")];
     browser
         .wait_until("the low arrangement", || strings(&browser.execute(PROBLEMS, &in_sight)).is_empty().then_some(()));
-    wait_for_text(&browser, ".versus-stage", "commit index");
+    wait_for_text(&browser, ".versus-stage", "x=3");
 
     browser.resize(390, 844);
     for (time, system) in [(5_200, "R = W = 1"), (800, "Raft")] {

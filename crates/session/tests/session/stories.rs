@@ -20,3 +20,15 @@ fn a_claim_about_a_node_that_a_parameter_has_removed_only_ends_the_walkthrough()
     assert_eq!(opened.session.story().lines.last().map(|line| line.text.key), Some("feed.strays"));
     assert!(consistory_session::open_text("protocol raft\nset nodes=3\nexpect event raft.leader by n4").is_err());
 }
+
+#[test]
+fn a_walkthrough_that_does_not_depend_on_the_size_of_its_cluster_is_told_at_another() {
+    for (id, size) in [
+        ("two-phase-commit/commit", "nodes=6"),
+        ("pbft/normal-case", "nodes=7"),
+        ("broadcast/causal-delivery", "nodes=5"),
+    ] {
+        let steps = |query: &str| open_address(&format!("#/p/{id}?{query}")).session.step_count();
+        assert_eq!(steps(size), steps(""), "{id}");
+    }
+}

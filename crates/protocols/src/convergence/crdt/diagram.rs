@@ -20,7 +20,7 @@ use consistory_scene::{Arg, Text, Tone};
 pub(crate) const WIDE_CARD: u16 = 38;
 pub(crate) const NARROW_CARD: u16 = 23;
 /// The width of two cards side by side, in digits.
-pub(crate) const WIDTH_MIN: u16 = 40;
+const WIDTH_MIN: u16 = 40;
 /// The least height of a card's content, in lines.
 const LINES: u16 = 3;
 /// The least width of an editor beside a replica's name, in digits.

@@ -29,7 +29,7 @@ use consistory_scene::{Cell, Text, Tone};
 use core::fmt::Debug;
 use core::hash::Hash;
 use core::marker::PhantomData;
-pub(crate) use diagram::{NARROW_CARD, WIDE_CARD, WIDTH_MIN, author_tone, tile_list};
+pub(crate) use diagram::{NARROW_CARD, WIDE_CARD, author_tone, tile_list};
 use node::{Durable, Message, Node};
 pub use oracle::AcceptedUpdate;
 pub use preview::{Notation, ReplicaView};

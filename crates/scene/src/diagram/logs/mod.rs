@@ -129,11 +129,6 @@ impl Logs {
         }
     }
 
-    /// Returns the replica with this id.
-    pub fn log_mut(&mut self, id: ProcessId) -> Option<&mut Log> {
-        self.logs.iter_mut().find(|log| log.id == id)
-    }
-
     fn entries(&self) -> impl Iterator<Item = &Entry> {
         self.logs.iter().flat_map(|log| &log.entries)
     }

@@ -371,7 +371,7 @@ raft-production.old-contact.say.first: { en: "Responses no longer reach n1. It c
 raft-production.old-contact.say.second: { en: "n1 counts the same responses in its second check and remains leader. The write blocks.", zh: "第二次检查时 n1 又计入这些响应，继续留任。写入被阻塞。" }
 raft-production.rejoin.title: { en: "Rejoining with Pre-Vote", zh: "预投票与重新加入" }
 raft-production.rejoin.summary: { en: "A server loses contact with the leader, and rejoins. With Pre-Vote nothing changes; without it, the leader has to step down.", zh: "一台服务器与领导者失去联系，随后重新加入。有预投票时一切照旧；没有预投票，领导者就得退位。" }
-raft-production.rejoin.hint: { en: "Turn Pre-Vote on again, and crash the leader. Does it prevent that election too?", zh: "重新启用预投票，再让领导者崩溃。它也会阻止这次选举吗？" }
+raft-production.rejoin.hint: { en: "After the last step, turn Pre-Vote on again. Can a new leader still be elected?", zh: "在最后一步之后重新启用预投票。还能选出新的领导者吗？" }
 raft-production.rejoin.say.partition: { en: "A partition has cut off n1, so no heartbeat reaches it. The leader n2 has a majority with n3, and has committed x = 9.", zh: "网络分区隔开了 n1，心跳送不到它那里。领导者 n2 与 n3 仍是多数派，已经提交了 x = 9。" }
 raft-production.rejoin.say.ask: { en: "n1 times out. Pre-Vote is on, so n1 stays in its term, and only asks with PreVote whether it could win the next.", zh: "n1 超时了。预投票已启用，所以 n1 留在当前任期，只用 PreVote 询问自己能否赢得下一个任期。" }
 raft-production.rejoin.say.refused: { en: "The network heals, and n1 asks again. n2 and n3 refuse, because n1 lacks x = 9. The leader and term 1 continue.", zh: "网络恢复后，n1 再次询问。n1 缺少 x = 9，所以 n2 和 n3 都拒绝了。领导者和任期 1 都不受影响。" }

@@ -266,7 +266,7 @@ zab.expired-session.say.both: { en: "w1 resumes, and still acts as the holder. A
 zab.expired-session.say.learns: { en: "w1 learns of the expiry only from its next response.", zh: "直到下一次响应，w1 才得知会话已过期。" }
 zab.sync-and-broadcast.title: { en: "Synchronisation and broadcast", zh: "同步与广播" }
 zab.sync-and-broadcast.summary: { en: "The old leader returns and adopts the new leader's history. Then a write is proposed, acknowledged and committed.", zh: "旧领导者恢复后沿用新领导者的历史。随后一次写入经过提议、确认和提交。" }
-zab.sync-and-broadcast.hint: { en: "Crash n2, and send a write once there is a new leader. Which zxid does it get?", zh: "让 n2 崩溃，等新领导者产生后发送一次写入。它会得到哪个 zxid？" }
+zab.sync-and-broadcast.hint: { en: "Crash n2, wait for a new leader, and send it a write. What is the new zxid?", zh: "让 n2 崩溃，等新领导者产生后向它发送写入。新的 zxid 是多少？" }
 zab.sync-and-broadcast.say.report: { en: "n3 led epoch 1 until it crashed. Now it returns, and reports its last proposal to n2: 1.3, the third of that epoch. It never reached n2.", zh: "n3 崩溃前是纪元 1 的领导者。现在它恢复了，向 n2 报告自己最后的提议：1.3，即该纪元的第三个。n2 从未收到过它。" }
 zab.sync-and-broadcast.say.synchronise: { en: "n3 discards 1.3. Next, a Diff from n2 brings what replaces it: 2.1, which n3 missed while it was down.", zh: "n3 丢弃 1.3。接着，n2 的 Diff 带来取代它的 2.1，那是 n3 宕机期间错过的。" }
 zab.sync-and-broadcast.say.propose: { en: "All histories agree. n2 gives c1's write the next number of epoch 2, the zxid 2.2, and sends a Proposal.", zh: "所有历史已一致。n2 为 c1 的写入分配纪元 2 的下一个编号，即 zxid 2.2，并发送 Proposal。" }

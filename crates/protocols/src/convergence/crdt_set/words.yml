@@ -45,7 +45,7 @@ crdt-set.tags.summary: { en: "An introduction: one replica removes an element wh
 crdt-set.tags.hint: { en: "In Parameters, choose the 2P-Set, which has no tags. Is milk in the set at the end?", zh: "在“参数”中改用没有标签的 2P-Set。最后 milk 还在集合中吗？" }
 crdt-set.tags.say.first: { en: "Two replicas share a shopping list. n1 adds milk with the unique tag n1:1, and sends its state to n2.", zh: "两个副本共用一份购物清单。n1 添加 milk，附上唯一的标签 n1:1，并把状态发给 n2。" }
 crdt-set.tags.say.remove: { en: "c1 removes milk, and n1 keeps its tag as a tombstone. Without that, the next merge with n2 would bring it back.", zh: "c1 删除 milk，n1 把它的标签留作墓碑。否则下次与 n2 合并时，它又会回来。" }
-crdt-set.tags.say.again: { en: "n2 has not heard of the remove at n1. c2 adds milk there again, with the new tag n2:1.", zh: "n2 还不知道 n1 上的删除。c2 在那里再次添加 milk，使用新标签 n2:1。" }
+crdt-set.tags.say.again: { en: "n2 has not heard of the remove at n1. c2 adds milk again at n2, with the new tag n2:1.", zh: "n2 尚不知 n1 上的删除。c2 在 n2 再添加 milk，使用新标签 n2:1。" }
 crdt-set.tags.say.tombstone: { en: "The tombstone travels from n1 to n2. It removes only n1:1, the add that n1 had seen.", zh: "墓碑从 n1 传向 n2。它只删除 n1:1，即 n1 见过的那次添加。" }
 crdt-set.tags.say.back: { en: "n2 sends its state. The tag n2:1 has no tombstone, so milk will return to n1.", zh: "n2 发出自己的状态。标签 n2:1 没有墓碑，所以 milk 将回到 n1。" }
 crdt-set.tags.say.end: { en: "n1 and n2 have milk: the add wins. Without tags the tombstone would cancel both adds; choose the 2P-Set in Parameters to see it.", zh: "n1 和 n2 都有 milk：添加优先。没有标签的话，墓碑会抵消两次添加；在“参数”中改用 2P-Set 看看。" }

@@ -45,7 +45,7 @@ crdt-text.insert: { en: "insert %{text}", zh: "插入 %{text}" }
 # An id for every character
 crdt-text.character-ids.title: { en: "An id for every character", zh: "每个字符一个 ID" }
 crdt-text.character-ids.summary: { en: "An introduction: two users insert at the same position, and ids decide the order.", zh: "入门示例：两个用户在同一位置插入，由 ID 决定顺序。" }
-crdt-text.character-ids.hint: { en: "Type in both text fields. Where do the links fork?", zh: "在两个输入框中都输入文字。连线在哪里分叉？" }
+crdt-text.character-ids.hint: { en: "Type after “c” in each field. Where do links fork?", zh: "在两个框的“c”后输入。连线在哪里分叉？" }
 crdt-text.character-ids.say.first: { en: "Two users edit one text. n1 gives each character an id, made of a counter and its own name, and sends them to n2.", zh: "两个用户编辑同一段文本。n1 给每个字符一个由计数器和自己名字组成的 ID，并把它们发给 n2。" }
 crdt-text.character-ids.say.apart: { en: "During a partition, both insert after the “a”. Applied by position, these edits would give “carts” at n1 and “catsr” at n2.", zh: "分区期间，两人都在“a”之后插入。如果按位置应用这些编辑，n1 会得到“carts”，n2 却得到“catsr”。" }
 crdt-text.character-ids.say.fork: { en: "Instead, an insert names the character that it follows. “t” from n1 and “r” at n2 follow the same “a”, so its link forks.", zh: "实际上，每次插入都指明它的前驱字符。n1 的“t”和 n2 的“r”跟在同一个“a”之后，于是连线分叉。" }

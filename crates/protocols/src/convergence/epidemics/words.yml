@@ -206,10 +206,10 @@ epidemics.says.board: { en: "Each node's stored data, one column per item. Ident
 
 epidemics.round-by-round.title: { en: "Gossip, round by round", zh: "逐轮看 Gossip" }
 epidemics.round-by-round.summary: { en: "One node has an update. Three rounds of random pushes bring it to all five.", zh: "一个节点拥有更新，三轮随机推送把它带给全部五个节点。" }
-epidemics.round-by-round.hint: { en: "In Parameters, set k to 1 and try other seeds. Is any node left out?", zh: "在“参数”中把 k 设为 1，再换几个种子：有节点被遗漏吗？" }
+epidemics.round-by-round.hint: { en: "Apply k = 1 from the start, then try seed 1. Is any node left out?", zh: "把 k = 1 从头应用，再改用种子 1：有节点被遗漏吗？" }
 epidemics.round-by-round.say.one: { en: "c1 has written x = 1 at n1. How can all the others learn it without depending on one sender?", zh: "c1 在 n1 上写入了 x = 1。怎样不依赖单个发送方，让其他节点都得知它？" }
 epidemics.round-by-round.say.push: { en: "In each round, an infective node sends a Push to one random peer. n1 picks n4, which is still susceptible.", zh: "每一轮，已感染节点向一个随机节点发送 Push。n1 选中了仍然易感的 n4。" }
 epidemics.round-by-round.say.double: { en: "Now n1 and n4 are both infective, so two will become four. If n1 crashed, n4 would carry on.", zh: "现在 n1 和 n4 都已感染，两个即将变成四个。即使 n1 崩溃，n4 也会继续传播。" }
 epidemics.round-by-round.say.redundant: { en: "In the next round, n3 reaches the last node, n2. All the other pushes are redundant: they go to nodes that already have x = 1.", zh: "下一轮，n3 传到最后一个节点 n2。其他所有推送都是无效的：接收方已经有 x = 1。" }
 epidemics.round-by-round.say.stop: { en: "No node can tell that all have x, so each counts its redundant rounds. At k = %{k}, the nodes n1, n4 and n5 are removed: they stop sending.", zh: "节点无从得知大家都有了 x = 1，只能各自统计无效轮次。n1、n4 和 n5 达到 k = %{k}，变为已移除：保留 x，但不再发送。" }
-epidemics.round-by-round.say.quiet: { en: "Every node is removed; without that rule, gossip would never end. Try k = 1 with other seeds: is any node left out?", zh: "所有节点都已移除；没有这条规则，传播就永不结束。试试 k = 1 和其他种子：有节点被遗漏吗？" }
+epidemics.round-by-round.say.quiet: { en: "Every node is removed; without that rule, gossip would never end. Try k = 1 from the start, seed 1: who is missed?", zh: "所有节点都已移除；没有这条规则，传播就永不结束。从头应用 k = 1 和种子 1：谁被遗漏？" }

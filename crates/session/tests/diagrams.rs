@@ -216,7 +216,7 @@ fn statements_agree_with_the_state_beside_them() {
         ("quorum-store/resurrection", 1_492_160, "The deleted value is still on n1, n2, n3", "Fresh"),
         ("quorum-store/resurrection", 251_460, "Fresh", "deleted value"),
         ("quorum-store/resurrection", 1_551_500, "got the deleted value 1", "Previous read"),
-        ("map-reduce/done-and-lost", 420_100, "R1 so far", "pending"),
+        ("map-reduce/done-and-lost", 420_100, "R1 waits", "pending"),
         ("raft-production/check-quorum", 947_060, "There is no leader", "of 2"),
         ("multi-paxos/ladder", 2_469_360, "n4 leads with a higher ballot", "There is no leader"),
         ("chunk-store/same-rack", 110_060, "One rack failure from loss: 10.", "One failure from loss: 0"),

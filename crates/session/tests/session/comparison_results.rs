@@ -123,6 +123,13 @@ fn every_bundled_system_has_a_trade_off_until_a_parameter_changes() {
 }
 
 #[test]
+fn availability_is_no_ratio_before_a_request_has_ended() {
+    let rows = results_at(&mut bundled("partition"), 720 * MS);
+    let keys: Vec<_> = rows[0].cells.iter().map(|cell| cell.value.key).collect();
+    assert_eq!(keys, ["versus.result.of", "versus.result.pending", "versus.result.pending"]);
+}
+
+#[test]
 fn counts_of_requests_have_their_total() {
     let argument = |row: &ResultRow, name| match row.cells[1].value.args.iter().find(|(other, _)| *other == name) {
         Some((_, Arg::Number(number))) => *number,

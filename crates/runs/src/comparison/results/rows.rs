@@ -117,7 +117,9 @@ fn availability(measurement: &Measurement) -> Option<ResultCell> {
     let is_available = availability.is_available();
     if is_available.is_none() && availability.undecided > 0 {
         let waiting = Text::key("versus.result.pending").with("count", number(availability.undecided));
-        let value = if asked == 0 { Text::plain("–") } else { value };
+        if asked == 0 {
+            return Some(unrated(waiting));
+        }
         return Some(ResultCell { rating: Some((waiting, Tone::Warning)), ..unrated(value) });
     }
     (asked > 0).then(|| guarantee(value, is_available))

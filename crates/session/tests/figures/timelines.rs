@@ -101,6 +101,12 @@ fn without_the_wait_a_later_read_has_an_earlier_timestamp() {
 }
 
 #[test]
+fn a_timestamp_keeps_its_label_when_another_is_close() {
+    let [alone, crowded] = [6, 8].map(|number| step("spanner/uncertain-clocks", number, PHONE).0);
+    assert_aligned(bounds(&crowded, "s = 530").centre.x, bounds(&alone, "s = 530").centre.x);
+}
+
+#[test]
 fn ticks_are_translated() {
     let figure = figure(&*crate::paused_at("leases/late-write", 300_000), None, DESKTOP, LANGUAGES[1]);
     assert_eq!(texts(&figure, "leases/tick/")[0], "0 毫秒");

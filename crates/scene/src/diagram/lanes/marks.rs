@@ -82,7 +82,16 @@ impl Lanes {
         let moved = |x: f64, y: f64| Point { x: (at.x + x).max(geometry.plot.left() + width / 2.0), y: at.y + y };
         let line = |y: f64| [0.0, -aside, aside].map(|x| moved(x, y));
         match mark.kind {
-            Kind::Deadline { .. } => line(-down).to_vec(),
+            Kind::Deadline { .. } => {
+                let is_just_after = |other: &Mark| {
+                    matches!(other.kind, Kind::Deadline { .. })
+                        && other.at.0 == mark.at.0
+                        && (1.0..width).contains(&(geometry.x(other.at.1) - at.x))
+                };
+                // Centred, it would push the next label off its line.
+                let leaning = self.marks.iter().any(is_just_after).then(|| moved(2.0 * GAP - aside, -down));
+                leaning.into_iter().chain(line(-down)).collect()
+            }
             Kind::BarEnd => [line(geometry.thickness + down), line(geometry.thickness)].concat(),
             Kind::State => {
                 let to_present = self.present.map_or(0.0, |now| geometry.x(now) - at.x);

@@ -35,7 +35,8 @@ const PROBLEMS: &str = r"
     if (all('.result-discussed').length === 0) found.push('no result is highlighted');
     for (const element of all(':is(.versus-run, .results) *')) {
       const hasText = [...element.childNodes].some((node) => node.nodeType === 3 && node.textContent.trim());
-      const size = parseFloat(getComputedStyle(element).fontSize) * (element.getScreenCTM?.()?.a ?? 1);
+      const matrix = element.getScreenCTM?.() ?? new DOMMatrix();
+      const size = parseFloat(getComputedStyle(element).fontSize) * Math.hypot(matrix.a, matrix.b);
       const isShown = element.checkVisibility({ visibilityProperty: true }) && element.tagName !== 'title';
       if (hasText && isShown && size < 11.9) found.push(`“${element.textContent}” is ${size} px`);
     }
@@ -117,10 +118,9 @@ pub(crate) fn results_are_highlighted_printed_and_exported(engine: Engine) {
 
     // A laptop's low window still has the diagrams and the result under discussion.
     browser.resize(1366, 650);
-    let in_sight = [json!(3), json!(".versus-run, .result-discussed")];
-    browser
-        .wait_until("the low arrangement", || strings(&browser.execute(PROBLEMS, &in_sight)).is_empty().then_some(()));
+    browser.settle();
     wait_for_text(&browser, ".versus-stage", "x=3");
+    assert_eq!(strings(&browser.execute(PROBLEMS, &[json!(3), json!(".versus-run, .result-discussed")])), [""; 0]);
 
     browser.resize(390, 844);
     for (time, system) in [(5_200, "R = W = 1"), (800, "Raft")] {

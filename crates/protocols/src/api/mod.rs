@@ -6,6 +6,7 @@ mod byzantine;
 mod callouts;
 pub mod diagram;
 pub(crate) mod erased;
+pub mod key_settings;
 pub mod lists;
 pub mod message_style;
 pub(crate) mod metadata;

@@ -2,6 +2,7 @@
 
 use crate::api::anomaly_matrix::AnomalyMatrix;
 use crate::api::diagram::DiagramContext;
+use crate::api::key_settings::KeySetting;
 use crate::api::lists::ListParameter;
 use crate::api::message_style::StyledMessage;
 pub use crate::api::metadata::{ConsensusProperty, MutantInfo, Property};
@@ -155,6 +156,10 @@ pub trait Spec: Render + Protocol<Op: ClientOp> {
     const RANDOM_SCRIPTS: &'static [&'static str] = &[];
     /// The operation with which every client ends its open work, once a soak test has cleared the faults.
     const CLOSING_OPERATION: Option<&'static str> = None;
+    /// The one to three settings that the page shows above the diagram, the most decisive first.
+    const KEY_SETTINGS: &'static [KeySetting] = &[KeySetting::new("loss")];
+    /// The ids of the [`Self::FIGURES`] by which the page compares the values of those settings. It may also name `bytes`.
+    const KEY_METRICS: &'static [&'static str] = &[];
     /// A table of anomalies against configurations, which the page shows above the board.
     const ANOMALY_MATRIX: Option<&'static AnomalyMatrix> = None;
     /// The live metrics. They appear above the board and in comparisons, and can be used in sweeps and scenario

@@ -3,6 +3,7 @@
 use super::{AnySetup, Erased, downcast};
 use crate::Spec;
 use crate::api::anomaly_matrix::AnomalyMatrix;
+use crate::api::key_settings::KeySetting;
 use crate::api::operations::ErasedOps;
 use crate::api::settings::SettingNotes;
 use crate::api::words::Words;
@@ -76,6 +77,14 @@ pub trait DynInspector: Sync {
     }
     /// Returns the index of a node's style in a colour scheme, or `None` if the node is down.
     fn aspect_of(&self, world: &AnyWorld, aspect: usize, id: ProcessId) -> Option<u8>;
+    /// See [`Spec::KEY_SETTINGS`].
+    fn key_settings(&self) -> &'static [KeySetting] {
+        &[]
+    }
+    /// See [`Spec::KEY_METRICS`].
+    fn key_metrics(&self) -> &'static [&'static str] {
+        &[]
+    }
     /// See [`Spec::ANOMALY_MATRIX`].
     fn anomaly_matrix(&self) -> Option<&'static AnomalyMatrix> {
         None
@@ -91,6 +100,14 @@ pub trait DynInspector: Sync {
 }
 
 impl<P: Spec> DynInspector for Erased<P> {
+    fn key_settings(&self) -> &'static [KeySetting] {
+        P::KEY_SETTINGS
+    }
+
+    fn key_metrics(&self) -> &'static [&'static str] {
+        P::KEY_METRICS
+    }
+
     fn anomaly_matrix(&self) -> Option<&'static AnomalyMatrix> {
         P::ANOMALY_MATRIX
     }

@@ -1,6 +1,7 @@
 //! The [`Spec`] implementation: metadata, default setup and scenario conditions.
 
 use super::{Checkpoints, Config, Mutant, oracle, properties, view};
+use crate::api::key_settings::KeySetting;
 use crate::api::metadata::folder;
 use crate::api::metrics::LiveMetric;
 use crate::api::oracle::{FinalState, OracleError};
@@ -15,6 +16,11 @@ impl Spec for Checkpoints {
     folder!("checkpoints");
     const PROPERTIES: &'static [Property] = properties::ROWS;
     const MUTANTS: &'static [MutantInfo] = Mutant::ROWS;
+    const KEY_SETTINGS: &'static [KeySetting] = &[
+        KeySetting::new("every").values(&["1", "2", "4", "8"]),
+        KeySetting::new("cost").label("checkpoints.key.cost").values(&["20ms", "50ms", "150ms", "300ms", "600ms"]),
+    ];
+    const KEY_METRICS: &'static [&'static str] = &["steps", "lost_steps"];
     const SPEED_STEPS: u8 = 2;
     const NODES_MAX: u16 = 33;
     const RANDOM_COMMANDS: &'static [&'static str] = &["set every=1", "set every=4"];

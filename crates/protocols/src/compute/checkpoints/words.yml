@@ -3,6 +3,7 @@ checkpoints.title: { en: "Checkpoint and restart", zh: "检查点与重启" }
 checkpoints.summary: { en: "Coordinated checkpointing for a long job: frequent checkpoints add overhead, and rare ones lose more work per failure.", zh: "长作业的协调检查点：检查点太频繁则开销大，太稀疏则每次故障损失更多计算。" }
 
 # Parameters
+checkpoints.key.cost: { en: "Write time", zh: "写入耗时" }
 checkpoints.parameter.every: { en: "Checkpoint interval (steps)", zh: "检查点间隔（步）" }
 checkpoints.parameter.work: { en: "Step duration", zh: "每步用时" }
 checkpoints.parameter.cost: { en: "Checkpoint write time", zh: "写检查点用时" }

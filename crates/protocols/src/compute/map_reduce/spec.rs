@@ -4,6 +4,7 @@ use super::job::{CHARS_MAX, Job};
 use super::node::{Message, Node};
 use super::worker::Worker;
 use super::{Config, MapReduce, Mutant, oracle, properties};
+use crate::api::key_settings::KeySetting;
 use crate::api::metadata::folder;
 use crate::api::metrics::LiveMetric;
 use crate::api::oracle::{FinalState, OracleError};
@@ -19,6 +20,9 @@ impl Spec for MapReduce {
     folder!("map-reduce");
     const PROPERTIES: &'static [Property] = properties::ROWS;
     const MUTANTS: &'static [MutantInfo] = Mutant::ROWS;
+    const KEY_SETTINGS: &'static [KeySetting] =
+        &[KeySetting::new("backups"), KeySetting::new("servers").values(&["2", "3", "4", "6"])];
+    const KEY_METRICS: &'static [&'static str] = &["job_ms", "executions"];
     const SPEED_STEPS: u8 = 2;
     const NODES_MAX: u16 = 64;
     const ORDERS: &'static [(&'static str, &'static str)] =

@@ -3,6 +3,7 @@
 use super::mutants::Mutant;
 use super::node::majority;
 use super::{Config, MajorityVote, oracle, properties};
+use crate::api::key_settings::KeySetting;
 use crate::api::metadata::folder;
 use crate::api::oracle::{FinalState, OracleError};
 use crate::api::settings::SettingNotes;
@@ -14,6 +15,10 @@ impl Spec for MajorityVote {
     folder!("majority-vote");
     const PROPERTIES: &'static [Property] = properties::ROWS;
     const MUTANTS: &'static [MutantInfo] = Mutant::ROWS;
+    const KEY_SETTINGS: &'static [KeySetting] = &[
+        KeySetting::new("durable").label("majority-vote.key.durable"),
+        KeySetting::new("nodes").values(&["3", "4", "5"]),
+    ];
     const NODES_MAX: u16 = 9;
     const METRICS: &'static [MetricInfo] =
         &[MetricInfo { name: "time_to_decision_ms" }, MetricInfo { name: "message_delays" }];

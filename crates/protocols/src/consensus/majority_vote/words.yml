@@ -39,6 +39,7 @@ majority-vote.field.waiting: { en: "Waiting clients", zh: "等待中的客户端
 majority-vote.at_time: { en: "at %{time}", zh: "在 %{time}" }
 
 # Parameters
+majority-vote.key.durable: { en: "Persist votes", zh: "持久化投票" }
 majority-vote.parameter.durable: { en: "Persist votes before sending", zh: "发送前持久化投票" }
 majority-vote.parameter.repeat: { en: "Retransmission interval", zh: "重传间隔" }
 

@@ -4,6 +4,7 @@ use super::ballot::Ballot;
 use super::mutants::Mutant;
 use super::node::Node;
 use super::{Config, Directive, InitialSlot, MultiPaxos, Span, oracle, properties, view};
+use crate::api::key_settings::KeySetting;
 use crate::api::metadata::folder;
 use crate::api::oracle::{FinalState, OracleError};
 use crate::api::settings::{SettingEffect, SettingNotes, initial_disk};
@@ -16,6 +17,10 @@ impl Spec for MultiPaxos {
     folder!("multi-paxos");
     const PROPERTIES: &'static [Property] = properties::ROWS;
     const MUTANTS: &'static [MutantInfo] = Mutant::ROWS;
+    const KEY_SETTINGS: &'static [KeySetting] = &[
+        KeySetting::new("election_timeout").values(&["75ms..150ms", "150ms..300ms", "300ms..600ms", "600ms..900ms"]),
+        KeySetting::new("nodes").values(&["3", "5", "7"]),
+    ];
     const DIRECTIVES: &'static [&'static str] = &["log", "promised"];
     const NODES_MAX: u16 = 9;
     const METRICS: &'static [MetricInfo] = &[

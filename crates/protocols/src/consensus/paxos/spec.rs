@@ -4,6 +4,7 @@ use super::mutants::Mutant;
 use super::proposer::Phase;
 use super::roles::{Quorums, Roles};
 use super::{Backoff, Config, Paxos, Placement, oracle, properties};
+use crate::api::key_settings::KeySetting;
 use crate::api::metadata::folder;
 use crate::api::oracle::{FinalState, OracleError};
 use crate::api::settings::SettingNotes;
@@ -14,6 +15,11 @@ impl Spec for Paxos {
     folder!("paxos");
     const PROPERTIES: &'static [Property] = properties::ROWS;
     const MUTANTS: &'static [MutantInfo] = Mutant::ROWS;
+    const KEY_SETTINGS: &'static [KeySetting] = &[
+        KeySetting::new("ignore-accepted").label("paxos.key.ignore-accepted"),
+        KeySetting::new("backoff"),
+        KeySetting::new("nodes").values(&["3", "5", "7"]),
+    ];
     const NODES_MAX: u16 = 9;
     const METRICS: &'static [MetricInfo] = &[
         MetricInfo { name: "time_to_chosen_ms" },

@@ -95,6 +95,7 @@ paxos.quorums.disjoint: { en: "phase 1: %{first} of %{total}, phase 2: %{second}
 paxos.at_time: { en: "at %{time}", zh: "在 %{time}" }
 
 # Parameters
+paxos.key.ignore-accepted: { en: "Adopt accepted values", zh: "沿用已接受的值" }
 paxos.parameter.placement: { en: "Role placement", zh: "角色分布" }
 paxos.placement.together: { en: "co-located", zh: "每个节点兼任全部角色" }
 paxos.placement.apart: { en: "separate nodes", zh: "各由不同节点担任" }

@@ -2,6 +2,7 @@
 
 use super::replica::Replica;
 use super::{Config, Mutant, Pbft, primary_of, properties, quorum};
+use crate::api::key_settings::KeySetting;
 use crate::api::metadata::folder;
 use crate::api::metrics::LiveMetric;
 use crate::api::oracle::{FinalState, OracleError};
@@ -15,6 +16,11 @@ impl Spec for Pbft {
     folder!("pbft");
     const PROPERTIES: &'static [Property] = properties::ROWS;
     const MUTANTS: &'static [MutantInfo] = Mutant::ROWS;
+    const KEY_SETTINGS: &'static [KeySetting] = &[
+        KeySetting::new("nodes").values(&["4", "7", "10"]),
+        KeySetting::new("no-commit-phase").label("pbft.key.no-commit-phase"),
+    ];
+    const KEY_METRICS: &'static [&'static str] = &["view_changes"];
     const NODES_MAX: u16 = 10;
     const TOLERATED_FAULTS: FaultSet = Self::FAILURE_MODEL.tolerated().with(Fault::Byzantine);
     const ORDERS: &'static [(&'static str, &'static str)] = &[

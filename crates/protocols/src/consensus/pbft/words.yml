@@ -3,6 +3,7 @@ pbft.title: { en: "PBFT", zh: "PBFT" }
 pbft.summary: { en: "Replication that tolerates Byzantine faults: of 3f + 1 replicas, f may lie.", zh: "容忍拜占庭故障的复制协议：3f + 1 个副本中可以有 f 个说谎。" }
 
 # Parameters
+pbft.key.no-commit-phase: { en: "Commit phase", zh: "提交阶段" }
 pbft.parameter.view_timeout: { en: "View-change timeout", zh: "视图变更超时" }
 pbft.parameter.status_interval: { en: "Status interval (retransmission)", zh: "状态报告间隔（重传）" }
 pbft.parameter.checkpoint_every: { en: "Requests between checkpoints", zh: "检查点间隔（请求数）" }

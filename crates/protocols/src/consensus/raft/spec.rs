@@ -3,6 +3,7 @@
 use super::mutants::Mutant;
 use super::node::Node;
 use super::{Config, Directive, Raft, oracle, properties};
+use crate::api::key_settings::KeySetting;
 use crate::api::metadata::folder;
 use crate::api::oracle::{FinalState, OracleError};
 use crate::api::settings::{SettingEffect, SettingNotes, initial_disk};
@@ -15,6 +16,10 @@ impl Spec for Raft {
     folder!("raft");
     const PROPERTIES: &'static [Property] = properties::ROWS;
     const MUTANTS: &'static [MutantInfo] = Mutant::ROWS;
+    const KEY_SETTINGS: &'static [KeySetting] = &[
+        KeySetting::new("nodes").values(&["3", "5", "7"]),
+        KeySetting::new("election_timeout").values(&["30ms..60ms", "75ms..150ms", "150ms..300ms", "400ms..700ms"]),
+    ];
     const DIRECTIVES: &'static [&'static str] = &["log", "term"];
     const NODES_MAX: u16 = 9;
     const METRICS: &'static [MetricInfo] = &[

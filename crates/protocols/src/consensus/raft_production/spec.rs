@@ -4,6 +4,7 @@ use super::members::Members;
 use super::message::{Change, Message, Order};
 use super::node::Node;
 use super::{Changes, Config, Mutant, RaftProduction, Reads, oracle, properties};
+use crate::api::key_settings::KeySetting;
 use crate::api::metadata::folder;
 use crate::api::oracle::{FinalState, OracleError};
 use crate::api::settings::SettingNotes;
@@ -17,6 +18,11 @@ impl Spec for RaftProduction {
     folder!("raft-production");
     const PROPERTIES: &'static [Property] = properties::ROWS;
     const MUTANTS: &'static [MutantInfo] = Mutant::ROWS;
+    const KEY_SETTINGS: &'static [KeySetting] = &[
+        KeySetting::new("pre_vote"),
+        KeySetting::new("check_quorum"),
+        KeySetting::new("reads").label("raft-production.key.reads"),
+    ];
     const NODES_MAX: u16 = 9;
     const ORDERS: &'static [(&'static str, &'static str)] = &[
         ("transfer n2", "raft-production.order.transfer"),

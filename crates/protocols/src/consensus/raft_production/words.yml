@@ -110,6 +110,7 @@ raft-production.diagram.leaderless: { en: "no leader", zh: "没有领导者" }
 raft-production.diagram.own_count: { en: "its voters: %{count} nodes", zh: "其投票者：%{count} 个" }
 
 # Parameters
+raft-production.key.reads: { en: "Reads", zh: "读取" }
 raft-production.parameter.pre_vote: { en: "Pre-Vote", zh: "预投票（Pre-Vote）" }
 raft-production.parameter.check_quorum: { en: "CheckQuorum", zh: "CheckQuorum" }
 raft-production.parameter.sticky: { en: "Leader stickiness", zh: "领导者粘性" }

@@ -5,6 +5,7 @@ use super::message::{Message, Packet};
 use super::server::{Node, Role, Server};
 use super::worker::{Step, Worker};
 use super::{Config, Mutant, Workers, Zab, properties};
+use crate::api::key_settings::KeySetting;
 use crate::api::metadata::folder;
 use crate::api::metrics::LiveMetric;
 use crate::api::oracle::{FinalState, OracleError, require};
@@ -23,6 +24,10 @@ impl Spec for Zab {
     folder!("zab");
     const PROPERTIES: &'static [Property] = properties::ROWS;
     const MUTANTS: &'static [MutantInfo] = Mutant::ROWS;
+    const KEY_SETTINGS: &'static [KeySetting] = &[
+        KeySetting::new("nodes").values(&["3", "5", "7"]),
+        KeySetting::new("peer_timeout").values(&["250ms", "400ms", "600ms", "1s"]),
+    ];
     const NODES_MAX: u16 = 9;
     const ORDERS: &'static [(&'static str, &'static str)] =
         &[("lock w1", "zab.order.lock"), ("unlock w1", "zab.order.unlock")];

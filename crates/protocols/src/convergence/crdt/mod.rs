@@ -15,6 +15,7 @@ mod tests;
 mod view;
 
 use crate::api::diagram::DiagramContext;
+use crate::api::key_settings::KeySetting;
 use crate::api::metadata::mutants;
 use crate::api::spec::{ClientOp, MutantInfo, Property};
 use crate::api::words::{Words, words};
@@ -64,6 +65,8 @@ pub trait Datatype: Clone + Debug + Default + Hash + PartialEq + 'static {
     const PARAMETERS: &'static [Parameter<Config<Self::Kind>>];
     /// The prefix of [`Mutant::ROWS`] that breaks this data type.
     const MUTANTS: &'static [MutantInfo];
+    /// See [`crate::Spec::KEY_SETTINGS`].
+    const KEY_SETTINGS: &'static [KeySetting] = &[KeySetting::new("kind"), KeySetting::new("ship")];
     /// The prefix of [`properties::ROWS`] that applies to this data type.
     const PROPERTIES: &'static [Property] = properties::ROWS.split_at(properties::LOST_UPDATE as usize).0;
     /// Whether [`Datatype::prepare`] uses [`Source::now`].

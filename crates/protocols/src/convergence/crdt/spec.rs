@@ -1,6 +1,7 @@
 //! The [`Spec`] implementation: metadata, default setup and scenario conditions.
 
 use super::{Config, Crdt, Datatype, ReplicationMode, oracle, preview, properties};
+use crate::api::key_settings::KeySetting;
 use crate::api::oracle::{FinalState, OracleError};
 use crate::api::settings::SettingNotes;
 use crate::api::spec::{MutantInfo, Property, Spec, names_of, sticky_setup};
@@ -17,6 +18,8 @@ impl<D: Datatype> Spec for Crdt<D> {
     const ANSWERS: &'static [Words] = D::ANSWERS;
     const PROPERTIES: &'static [Property] = D::PROPERTIES;
     const MUTANTS: &'static [MutantInfo] = D::MUTANTS;
+    const KEY_SETTINGS: &'static [KeySetting] = D::KEY_SETTINGS;
+    const KEY_METRICS: &'static [&'static str] = &["bytes"];
     const NODES_MAX: u16 = 9;
 
     fn defaults() -> Setup<Self> {

@@ -6,6 +6,7 @@ mod op;
 mod oracle;
 mod rga;
 
+use crate::api::key_settings::KeySetting;
 use crate::api::metadata::folder;
 use crate::api::notation::quoted;
 use crate::api::spec::MutantInfo;
@@ -51,6 +52,7 @@ impl Datatype for Rga {
         live every: crdt::SYNC_INTERVAL,
     } };
     const MUTANTS: &'static [MutantInfo] = Mutant::ROWS;
+    const KEY_SETTINGS: &'static [KeySetting] = &[KeySetting::new("ship")];
     const READS_TIME: bool = false;
     const SAYS: &'static str = "crdt-text.cells";
     const DONE: Reply = None;

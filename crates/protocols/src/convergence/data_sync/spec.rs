@@ -2,6 +2,7 @@
 
 use super::table::index_of;
 use super::{Config, Conflicts, DataSync, Direction, Method, Mutant, oracle, properties};
+use crate::api::key_settings::KeySetting;
 use crate::api::metadata::folder;
 use crate::api::oracle::{FinalState, OracleError};
 use crate::api::settings::SettingNotes;
@@ -17,6 +18,9 @@ impl Spec for DataSync {
     folder!("data-sync");
     const PROPERTIES: &'static [Property] = properties::ROWS;
     const MUTANTS: &'static [MutantInfo] = Mutant::ROWS;
+    const KEY_SETTINGS: &'static [KeySetting] =
+        &[KeySetting::new("method").label("data-sync.key.method"), KeySetting::new("direction")];
+    const KEY_METRICS: &'static [&'static str] = &["bytes"];
     const NODES_MAX: u16 = 9;
     const DIRECTIVES: &'static [&'static str] = &["scattered"];
     const METRICS: &'static [MetricInfo] = &[MetricInfo { name: "hashes" }, MetricInfo { name: "entries" }];

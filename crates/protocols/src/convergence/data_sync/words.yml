@@ -74,6 +74,7 @@ data-sync.why.same: { en: "%{node} matches all other replicas", zh: "%{node} 与
 data-sync.why.differs: { en: "Replica %{node} differs from: %{nodes}", zh: "副本 %{node} 与以下副本不一致：%{nodes}" }
 data-sync.why.wanted: { en: "Entry %{entry} was corrupted; waiting for it from: %{nodes}", zh: "条目 %{entry} 已损坏，正在等待以下副本发来：%{nodes}" }
 data-sync.why.rule: { en: "A write stays local until its replica syncs with a peer. Each replica contacts its peers in round-robin order (at random in the paper).", zh: "写入先保存在本地，与其他副本同步时才传播。每个副本轮流与其他副本同步（论文中为随机选择）。" }
+data-sync.key.method: { en: "Method", zh: "方式" }
 data-sync.parameter.entries: { en: "Table size (entries)", zh: "表的条目数" }
 data-sync.parameter.method: { en: "Sync method", zh: "同步方式" }
 data-sync.parameter.method.full: { en: "full transfer", zh: "全量传输" }

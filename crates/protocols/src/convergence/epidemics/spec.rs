@@ -4,6 +4,7 @@ use super::item::Item;
 use super::mutants::Mutant;
 use super::topology::Topology;
 use super::{Config, Direction, Dissemination, Epidemics, Rounds, StopRule, oracle, properties};
+use crate::api::key_settings::KeySetting;
 use crate::api::metadata::folder;
 use crate::api::oracle::{FinalState, OracleError};
 use crate::api::settings::SettingNotes;
@@ -16,6 +17,8 @@ impl Spec for Epidemics {
     folder!("epidemics");
     const PROPERTIES: &'static [Property] = properties::ROWS;
     const MUTANTS: &'static [MutantInfo] = Mutant::ROWS;
+    const KEY_SETTINGS: &'static [KeySetting] =
+        &[KeySetting::new("spread").label("epidemics.key.spread"), KeySetting::new("direction")];
     const RANDOM_COMMANDS: &'static [&'static str] = &["client c1 via ? delete x", "client c1 via ? read x"];
     crate::compat::released_names!(RANDOM_COMMANDS);
     const NODES_MAX: u16 = 10_000;

@@ -38,6 +38,7 @@ epidemics.says.update: { en: "Carries the updates that the peer is missing.", zh
 epidemics.says.mail: { en: "Carries an update that is sent only once.", zh: "携带一个只发送一次的更新。" }
 
 # Parameters
+epidemics.key.spread: { en: "Method", zh: "方式" }
 epidemics.parameter.spread: { en: "Dissemination method", zh: "传播方式" }
 epidemics.spread.rumour: { en: "Rumour mongering", zh: "谣言传播" }
 epidemics.spread.anti_entropy: { en: "Anti-entropy", zh: "反熵" }

@@ -1,6 +1,7 @@
 //! The [`Spec`] implementation: metadata, default setup and scenario conditions.
 
 use super::{Algorithm, Config, Election, Mutant, Order, oracle, properties};
+use crate::api::key_settings::KeySetting;
 use crate::api::lists::{ListParameter, entry_problem, first_duplicate, node_name, parse_node};
 use crate::api::metadata::folder;
 use crate::api::metrics::LiveMetric;
@@ -19,6 +20,9 @@ impl Spec for Election {
     folder!("election");
     const PROPERTIES: &'static [Property] = properties::ROWS;
     const MUTANTS: &'static [MutantInfo] = Mutant::ROWS;
+    const KEY_SETTINGS: &'static [KeySetting] =
+        &[KeySetting::new("algorithm"), KeySetting::new("timeout").values(&["10ms", "30ms", "60ms", "120ms", "240ms"])];
+    const KEY_METRICS: &'static [&'static str] = &["election_messages"];
     const LISTS: &'static [ListParameter] = &[
         ListParameter::new("ids", "election.parameter.ids", "election.hint.ids", "numbers").determining("nodes", 0),
         ListParameter::new("initiators", "election.parameter.initiators", "election.hint.initiators", "all"),

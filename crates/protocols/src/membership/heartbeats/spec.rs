@@ -3,6 +3,7 @@
 use super::node::Node;
 use super::properties::Monitor;
 use super::{Config, Heartbeats, Method, Mutant, oracle, properties, view};
+use crate::api::key_settings::KeySetting;
 use crate::api::metadata::folder;
 use crate::api::metrics::LiveMetric;
 use crate::api::oracle::{FinalState, OracleError};
@@ -16,6 +17,11 @@ impl Spec for Heartbeats {
     folder!("heartbeats" and detection);
     const PROPERTIES: &'static [Property] = properties::ROWS;
     const MUTANTS: &'static [MutantInfo] = Mutant::ROWS;
+    const KEY_SETTINGS: &'static [KeySetting] = &[
+        KeySetting::new("detector").label("heartbeats.key.detector"),
+        KeySetting::new("timeout").values(&["110ms", "150ms", "250ms", "400ms", "800ms"]),
+    ];
+    const KEY_METRICS: &'static [&'static str] = &["detection_ms", "false_alarms"];
     const SPEED_STEPS: u8 = 2;
     crate::compat::released_names!(SPEED_STEPS);
     const NODES_MAX: u16 = 64;

@@ -3,6 +3,7 @@ heartbeats.title: { en: "Heartbeats", zh: "心跳检测" }
 heartbeats.summary: { en: "Failure detection with a fixed timeout, or with a φ accrual detector that adapts to the network.", zh: "用固定超时，或用能适应网络状况的 φ 累积故障检测器来检测故障。" }
 
 # Parameters
+heartbeats.key.detector: { en: "Detector", zh: "检测器" }
 heartbeats.parameter.detector: { en: "Failure detector", zh: "故障检测器" }
 heartbeats.parameter.detector.timeout: { en: "fixed timeout", zh: "固定超时" }
 heartbeats.parameter.detector.phi: { en: "φ accrual", zh: "φ 累积" }

@@ -2,6 +2,7 @@
 
 use super::node::STORE;
 use super::{Config, Leases, Mutant, oracle, properties};
+use crate::api::key_settings::KeySetting;
 use crate::api::metadata::folder;
 use crate::api::metrics::LiveMetric;
 use crate::api::oracle::{FinalState, OracleError};
@@ -15,6 +16,9 @@ impl Spec for Leases {
     folder!("leases");
     const PROPERTIES: &'static [Property] = properties::ROWS;
     const MUTANTS: &'static [MutantInfo] = Mutant::ROWS;
+    const KEY_SETTINGS: &'static [KeySetting] =
+        &[KeySetting::new("fencing"), KeySetting::new("lease").values(&["100ms", "200ms", "300ms", "600ms", "1s"])];
+    const KEY_METRICS: &'static [&'static str] = &["lost_updates", "refused"];
     const SPEED_STEPS: u8 = 2;
     const NODES_MAX: u16 = 11;
     const CONTROL_NODES: u16 = 2;

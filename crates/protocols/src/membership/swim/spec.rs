@@ -3,6 +3,7 @@
 use super::node::Node;
 use super::properties::Monitor;
 use super::{Config, Mutant, Swim, oracle, properties};
+use crate::api::key_settings::KeySetting;
 use crate::api::metadata::folder;
 use crate::api::metrics::LiveMetric;
 use crate::api::oracle::{FinalState, OracleError};
@@ -17,6 +18,11 @@ impl Spec for Swim {
     folder!("swim" and detection);
     const PROPERTIES: &'static [Property] = properties::ROWS;
     const MUTANTS: &'static [MutantInfo] = Mutant::ROWS;
+    const KEY_SETTINGS: &'static [KeySetting] = &[
+        KeySetting::new("helpers").values(&["0", "1", "3"]),
+        KeySetting::new("suspicion").values(&["1", "2", "4", "8"]),
+    ];
+    const KEY_METRICS: &'static [&'static str] = &["detection_ms", "false_alarms"];
     const SPEED_STEPS: u8 = 2;
     crate::compat::released_names!(SPEED_STEPS);
     const NODES_MAX: u16 = 10_000;

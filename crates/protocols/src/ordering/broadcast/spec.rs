@@ -2,6 +2,7 @@
 
 use super::node::Message;
 use super::{Broadcast, Config, Mutant, Order, oracle, properties};
+use crate::api::key_settings::KeySetting;
 use crate::api::metadata::folder;
 use crate::api::oracle::{FinalState, OracleError};
 use crate::api::settings::SettingNotes;
@@ -13,6 +14,8 @@ impl Spec for Broadcast {
     folder!("broadcast");
     const PROPERTIES: &'static [Property] = properties::ROWS;
     const MUTANTS: &'static [MutantInfo] = Mutant::ROWS;
+    const KEY_SETTINGS: &'static [KeySetting] =
+        &[KeySetting::new("order"), KeySetting::new("relay").label("broadcast.key.relay")];
     const ORDERS: &'static [(&'static str, &'static str)] = &[("broadcast n1", "broadcast.order.broadcast")];
     const NODES_MAX: u16 = 9;
 

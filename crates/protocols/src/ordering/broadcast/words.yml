@@ -25,6 +25,7 @@ broadcast.why.any: { en: "A message is delivered when it is first received.", zh
 broadcast.why.fifo: { en: "A message is delivered after all earlier messages from the same sender.", zh: "消息在同一发送者更早的消息之后交付。" }
 broadcast.why.causal: { en: "A message is delivered after all messages that its sender had delivered before sending it.", zh: "消息在其发送者此前已交付的全部消息之后交付。" }
 broadcast.why.total: { en: "Messages are delivered in Lamport timestamp order, once every node has reported a timestamp at least as large. One unresponsive node blocks delivery.", zh: "消息按 Lamport 时间戳顺序交付，且须等每个节点都报告不小于它的时间戳。一个节点无响应就会阻塞交付。" }
+broadcast.key.relay: { en: "Relay", zh: "转发" }
 broadcast.parameter.order: { en: "Delivery order", zh: "交付顺序" }
 broadcast.parameter.order.any: { en: "unordered (reliable only)", zh: "无序（仅保证可靠）" }
 broadcast.parameter.order.fifo: { en: "FIFO", zh: "FIFO 序" }

@@ -3,6 +3,7 @@
 use super::node::{Command, Message};
 use super::topology::Topology;
 use super::{ChandyLamport, Config, Mutant, oracle, properties};
+use crate::api::key_settings::KeySetting;
 use crate::api::lists::ListParameter;
 use crate::api::metadata::folder;
 use crate::api::oracle::{FinalState, OracleError};
@@ -18,6 +19,10 @@ impl Spec for ChandyLamport {
     folder!("chandy-lamport");
     const PROPERTIES: &'static [Property] = properties::ROWS;
     const MUTANTS: &'static [MutantInfo] = Mutant::ROWS;
+    const KEY_SETTINGS: &'static [KeySetting] = &[
+        KeySetting::new("no-fifo").label("chandy-lamport.key.no-fifo"),
+        KeySetting::new("ignore-channels").label("chandy-lamport.key.ignore-channels"),
+    ];
     const ORDERS: &'static [(&'static str, &'static str)] = &[
         ("deposit n1 100", "chandy-lamport.order.deposit"),
         ("send n1 n2 30", "chandy-lamport.order.send"),

@@ -39,6 +39,8 @@ chandy-lamport.why.markers: { en: "%{node} is recording the channels from: %{nod
 chandy-lamport.why.reports: { en: "%{node} is waiting for reports from: %{nodes}", zh: "%{node} 正在等待这些节点的报告：%{nodes}" }
 chandy-lamport.why.idle: { en: "%{node} is not recording", zh: "%{node} 目前没有在记录" }
 chandy-lamport.why.rule: { en: "On its first marker, a branch records its balance and sends markers to all others. It then records each incoming channel until that channel's marker arrives. A snapshot needs every branch.", zh: "分行收到第一个标记时记录余额，并向其他所有分行发出标记；随后记录每条输入通道，直到该通道的标记到达。快照需要每个分行参与。" }
+chandy-lamport.key.no-fifo: { en: "FIFO channels", zh: "FIFO 通道" }
+chandy-lamport.key.ignore-channels: { en: "Record channels", zh: "记录通道状态" }
 chandy-lamport.parameter.every: { en: "Maximum payment interval", zh: "最大转账间隔" }
 chandy-lamport.parameter.retry: { en: "Retransmission timeout", zh: "重传超时" }
 

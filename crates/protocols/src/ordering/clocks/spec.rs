@@ -2,6 +2,7 @@
 
 use super::node::{Command, Message};
 use super::{ClockKind, Clocks, Config, Mutant, oracle, properties};
+use crate::api::key_settings::KeySetting;
 use crate::api::metadata::folder;
 use crate::api::oracle::{FinalState, OracleError};
 use crate::api::settings::SettingNotes;
@@ -13,6 +14,7 @@ impl Spec for Clocks {
     folder!("clocks");
     const PROPERTIES: &'static [Property] = properties::ROWS;
     const MUTANTS: &'static [MutantInfo] = Mutant::ROWS;
+    const KEY_SETTINGS: &'static [KeySetting] = &[KeySetting::new("decides").label("clocks.key.decides")];
     const ORDERS: &'static [(&'static str, &'static str)] =
         &[("event n1", "clocks.order.event"), ("send n1 n2", "clocks.order.send")];
     const NODES_MAX: u16 = 9;

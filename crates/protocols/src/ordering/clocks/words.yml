@@ -25,6 +25,7 @@ clocks.why.after: { en: "It happened after the latest event on %{node} (timestam
 clocks.why.before: { en: "It happened before the latest event on %{node} (timestamp %{number})", zh: "它发生在 %{node} 最近的事件（%{number}）之前" }
 clocks.why.concurrent: { en: "It is concurrent with the latest event on %{node} (timestamp %{number})", zh: "它与 %{node} 最近的事件（%{number}）并发" }
 clocks.why.rule: { en: "An event happened before another if and only if its vector is smaller: no entry is larger and at least one is smaller. A smaller Lamport timestamp does not imply this.", zh: "一个事件先于另一个发生（happened-before），当且仅当其向量的每一项都不大于对方，且至少一项更小。Lamport 时间戳较小并不能推出这一点。" }
+clocks.key.decides: { en: "Clock", zh: "时钟" }
 clocks.parameter.decides: { en: "Clock for ordering writes", zh: "为写入排序的时钟" }
 clocks.parameter.every: { en: "Maximum sync interval", zh: "最大同步间隔" }
 

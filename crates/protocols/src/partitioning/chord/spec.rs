@@ -2,6 +2,7 @@
 
 use super::node::Message;
 use super::{Chord, Config, Mutant, oracle, properties};
+use crate::api::key_settings::KeySetting;
 use crate::api::lists::ListParameter;
 use crate::api::metadata::folder;
 use crate::api::metrics::LiveMetric;
@@ -18,6 +19,11 @@ impl Spec for Chord {
     folder!("chord" and dht);
     const PROPERTIES: &'static [Property] = properties::ROWS;
     const MUTANTS: &'static [MutantInfo] = Mutant::ROWS;
+    const KEY_SETTINGS: &'static [KeySetting] = &[
+        KeySetting::new("successors").label("chord.key.successors").values(&["1", "2", "3", "4"]),
+        KeySetting::new("shortcuts").label("chord.key.shortcuts"),
+    ];
+    const KEY_METRICS: &'static [&'static str] = &["mean_hops_milli", "lost"];
     const SPEED_STEPS: u8 = 1;
     const NODES_MAX: u16 = 10_000;
     const FAILURE_MODEL: FailureModel = FailureModel::Crashes;

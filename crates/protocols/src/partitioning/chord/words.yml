@@ -3,6 +3,8 @@ chord.title: { en: "Chord", zh: "Chord" }
 chord.summary: { en: "A distributed hash table (DHT) on a ring: finger tables halve the distance to a key at each hop, while nodes join and leave.", zh: "环形的分布式哈希表（DHT）：节点可随时加入和离开，指针表（finger table）使每一跳都把到键的距离减半。" }
 
 # Parameters
+chord.key.successors: { en: "Successors", zh: "后继数" }
+chord.key.shortcuts: { en: "Lookups use successors", zh: "查找使用后继列表" }
 chord.parameter.stable: { en: "Start with a stable ring", zh: "以稳定的环开始" }
 chord.parameter.successors: { en: "Successor list length and replication factor", zh: "后继列表长度及副本数" }
 chord.parameter.shortcuts: { en: "Lookups also use successor lists", zh: "查找也使用后继列表" }

@@ -3,6 +3,7 @@ kademlia.title: { en: "Kademlia", zh: "Kademlia" }
 kademlia.summary: { en: "A distributed hash table (DHT) whose lookups query several nodes in parallel, approaching the key by XOR distance.", zh: "一种分布式哈希表（DHT）：并行查询多个节点，按异或距离逐步接近键。" }
 
 # Parameters
+kademlia.key.k: { en: "Bucket size", zh: "桶大小" }
 kademlia.parameter.k: { en: "Bucket size and replication factor (k)", zh: "桶大小及副本数（k）" }
 kademlia.parameter.alpha: { en: "Lookup concurrency (α)", zh: "查找并发度（α）" }
 kademlia.parameter.spare: { en: "Spare nodes (can join later)", zh: "可稍后加入的节点数" }

@@ -3,6 +3,7 @@
 use super::balancer::Backend;
 use super::node::{BALANCER, Command, FIRST_SERVER, Message, Role, USERS};
 use super::{Config, LoadBalancing, Mutant, Policy, oracle, properties, theory, view};
+use crate::api::key_settings::KeySetting;
 use crate::api::metadata::folder;
 use crate::api::metrics::{LiveMetric, parse_counts};
 use crate::api::oracle::{FinalState, OracleError};
@@ -18,6 +19,9 @@ impl Spec for LoadBalancing {
     folder!("load-balancing");
     const PROPERTIES: &'static [Property] = properties::ROWS;
     const MUTANTS: &'static [MutantInfo] = Mutant::ROWS;
+    const KEY_SETTINGS: &'static [KeySetting] =
+        &[KeySetting::new("policy"), KeySetting::new("utilisation").values(&["30%", "50%", "60%", "70%", "90%"])];
+    const KEY_METRICS: &'static [&'static str] = &["p99_ms", "longest_queue"];
     const SPEED_STEPS: u8 = 2;
     const NODES_MAX: u16 = 10_000 + FIRST_SERVER;
     const CONTROL_NODES: u16 = FIRST_SERVER;

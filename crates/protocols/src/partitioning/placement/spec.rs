@@ -3,6 +3,7 @@
 use super::node::Message;
 use super::schemes::Layout;
 use super::{Config, Mutant, Placement, Scheme, exercise, oracle, properties, view};
+use crate::api::key_settings::KeySetting;
 use crate::api::lists::ListParameter;
 use crate::api::metadata::folder;
 use crate::api::metrics::LiveMetric;
@@ -22,6 +23,11 @@ impl Spec for Placement {
     folder!("placement");
     const PROPERTIES: &'static [Property] = properties::ROWS;
     const MUTANTS: &'static [MutantInfo] = Mutant::ROWS;
+    const KEY_SETTINGS: &'static [KeySetting] = &[
+        KeySetting::new("scheme"),
+        KeySetting::new("points").label("placement.key.points").values(&["1", "4", "16", "64", "128"]),
+    ];
+    const KEY_METRICS: &'static [&'static str] = &["moved", "fullest"];
     const LISTS: &'static [ListParameter] = exercise::LISTS;
     const SPEED_STEPS: u8 = 1;
     const NODES_MAX: u16 = NodeSet::CAPACITY;

@@ -3,6 +3,7 @@ placement.title: { en: "Key placement", zh: "键的放置" }
 placement.summary: { en: "Consistent hashing and five other schemes: how many keys move when a server joins, and how even is the load?", zh: "一致性哈希与另外五种方案：服务器加入时要迁移多少键，负载是否均匀？" }
 
 # Parameters
+placement.key.points: { en: "Virtual nodes", zh: "虚拟节点" }
 placement.parameter.scheme: { en: "Scheme", zh: "方案" }
 placement.parameter.scheme.modulo: { en: "modulo hashing", zh: "取模哈希" }
 placement.parameter.scheme.ring: { en: "consistent hashing", zh: "一致性哈希" }

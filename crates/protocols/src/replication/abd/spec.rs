@@ -4,6 +4,7 @@ use super::message::{Tag, Version};
 use super::mutants::Mutant;
 use super::node::Node;
 use super::{Abd, Config, Directive, Writers, oracle, properties};
+use crate::api::key_settings::KeySetting;
 use crate::api::metadata::folder;
 use crate::api::oracle::{FinalState, OracleError};
 use crate::api::settings::SettingNotes;
@@ -18,6 +19,10 @@ impl Spec for Abd {
     folder!("abd");
     const PROPERTIES: &'static [Property] = properties::ROWS;
     const MUTANTS: &'static [MutantInfo] = Mutant::ROWS;
+    const KEY_SETTINGS: &'static [KeySetting] = &[
+        KeySetting::new("skip-write-back").label("abd.key.skip-write-back"),
+        KeySetting::new("nodes").values(&["3", "5", "7"]),
+    ];
     const DIRECTIVES: &'static [&'static str] = &["register"];
     const NODES_MAX: u16 = 9;
 

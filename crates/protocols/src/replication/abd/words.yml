@@ -57,6 +57,7 @@ abd.cause.read: { en: "read write-back", zh: "读操作的写回" }
 abd.at_time: { en: "at %{time}", zh: "在 %{time}" }
 
 # Parameters
+abd.key.skip-write-back: { en: "Read write-back", zh: "读取时回写" }
 abd.parameter.writers: { en: "Writers", zh: "写者" }
 abd.writers.many: { en: "multi-writer", zh: "多写者" }
 abd.writers.one: { en: "single writer (n1)", zh: "单写者（n1）" }

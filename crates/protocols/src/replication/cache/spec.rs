@@ -4,6 +4,7 @@ use super::message::Message;
 use super::statistics::Statistics;
 use super::strategy::Strategy;
 use super::{CACHE, Cache, Config, FIRST_SERVER, Mutant, PRIMARY, REPLICA, oracle, properties, view};
+use crate::api::key_settings::KeySetting;
 use crate::api::metadata::folder;
 use crate::api::metrics::LiveMetric;
 use crate::api::oracle::{FinalState, OracleError};
@@ -23,6 +24,9 @@ impl Spec for Cache {
     folder!("cache");
     const PROPERTIES: &'static [Property] = properties::ROWS;
     const MUTANTS: &'static [MutantInfo] = Mutant::ROWS;
+    const KEY_SETTINGS: &'static [KeySetting] =
+        &[KeySetting::new("strategy"), KeySetting::new("replica_reads").label("cache.key.replica_reads")];
+    const KEY_METRICS: &'static [&'static str] = &["stale_ms", "queries"];
     const CONTROL_NODES: u16 = FIRST_SERVER.0;
     const NODES_MAX: u16 = FIRST_SERVER.0 + 6;
     crate::compat::released_names!(CONTROL_NODES);

@@ -3,6 +3,7 @@ cache.title: { en: "Cache consistency", zh: "缓存一致性" }
 cache.summary: { en: "A cache in front of a database: the races that leave a stale value, and the strategies that prevent them.", zh: "数据库前的缓存：哪些竞态会留下旧值，哪些策略能够避免。" }
 
 # Parameters
+cache.key.replica_reads: { en: "Read from the replica", zh: "从副本读取" }
 cache.parameter.strategy: { en: "Strategy", zh: "策略" }
 cache.parameter.replica_reads: { en: "Query the replica after a miss", zh: "未命中时查询从库" }
 cache.parameter.lag: { en: "Replication lag", zh: "复制延迟" }

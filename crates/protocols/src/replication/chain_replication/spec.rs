@@ -3,6 +3,7 @@
 use super::master::Master;
 use super::node::{Chain, Node};
 use super::{ChainReplication, Config, Mutant, oracle, properties};
+use crate::api::key_settings::KeySetting;
 use crate::api::metadata::folder;
 use crate::api::metrics::LiveMetric;
 use crate::api::oracle::{FinalState, OracleError};
@@ -18,6 +19,11 @@ impl Spec for ChainReplication {
     folder!("chain-replication");
     const PROPERTIES: &'static [Property] = properties::ROWS;
     const MUTANTS: &'static [MutantInfo] = Mutant::ROWS;
+    const KEY_SETTINGS: &'static [KeySetting] = &[
+        KeySetting::new("servers").values(&["2", "3", "4", "5"]),
+        KeySetting::new("heartbeat").values(&["25ms", "50ms", "100ms", "200ms"]),
+    ];
+    const KEY_METRICS: &'static [&'static str] = &["recovery_ms"];
     const SPEED_STEPS: u8 = 1;
     const NODES_MAX: u16 = 8;
     const FAILURE_MODEL: FailureModel = FailureModel::Crashes;

@@ -2,6 +2,7 @@
 
 use super::node::Node;
 use super::{ChunkStore, Config, Mutant, PlacementPolicy, oracle, properties};
+use crate::api::key_settings::KeySetting;
 use crate::api::metadata::folder;
 use crate::api::metrics::LiveMetric;
 use crate::api::oracle::{FinalState, OracleError};
@@ -15,6 +16,11 @@ impl Spec for ChunkStore {
     folder!("chunk-store");
     const PROPERTIES: &'static [Property] = properties::ROWS;
     const MUTANTS: &'static [MutantInfo] = Mutant::ROWS;
+    const KEY_SETTINGS: &'static [KeySetting] = &[
+        KeySetting::new("copies").values(&["1", "2", "3"]),
+        KeySetting::new("placement").label("chunk-store.key.placement"),
+    ];
+    const KEY_METRICS: &'static [&'static str] = &["lost_chunks", "stored_mb"];
     const SPEED_STEPS: u8 = 2;
     const NODES_MAX: u16 = 501;
     const FIGURES: &'static [LiveMetric<Self>] = &[

@@ -3,6 +3,7 @@ chunk-store.title: { en: "Chunk store", zh: "分块存储" }
 chunk-store.summary: { en: "GFS-style storage: after a disk fails, the other servers re-replicate its chunks in parallel to reduce the risk of data loss.", zh: "GFS 式存储：磁盘故障后，其他服务器并行地重新复制其数据块，以降低数据丢失的风险。" }
 
 # Parameters
+chunk-store.key.placement: { en: "Placement", zh: "放置策略" }
 chunk-store.parameter.chunks: { en: "Chunks (1 MB each)", zh: "数据块数（每块 1 MB）" }
 chunk-store.parameter.copies: { en: "Replication factor", zh: "副本数（复制因子）" }
 chunk-store.parameter.racks: { en: "Racks", zh: "机架数" }

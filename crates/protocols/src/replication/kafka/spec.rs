@@ -3,6 +3,7 @@
 use super::broker::Broker;
 use super::message::Message;
 use super::{Acks, BROKERS_MAX, CONTROLLER, Config, Kafka, Mutant, oracle, properties};
+use crate::api::key_settings::KeySetting;
 use crate::api::metadata::folder;
 use crate::api::metrics::LiveMetric;
 use crate::api::oracle::{FinalState, OracleError};
@@ -17,6 +18,11 @@ impl Spec for Kafka {
     folder!("kafka");
     const PROPERTIES: &'static [Property] = properties::ROWS;
     const MUTANTS: &'static [MutantInfo] = Mutant::ROWS;
+    const KEY_SETTINGS: &'static [KeySetting] = &[
+        KeySetting::new("acks").label("kafka.key.acks"),
+        KeySetting::new("min_insync_replicas").label("kafka.key.min_insync_replicas").values(&["1", "2", "3"]),
+        KeySetting::new("unclean_leader_election").label("kafka.key.unclean_leader_election"),
+    ];
     const CONTROL_NODES: u16 = 1;
     const NODES_MAX: u16 = 1 + BROKERS_MAX;
     const ORDERS: &'static [(&'static str, &'static str)] = &[("elect n2", "kafka.order.elect")];

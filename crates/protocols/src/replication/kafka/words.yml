@@ -3,6 +3,9 @@ kafka.title: { en: "Kafka replication", zh: "Kafka 副本复制" }
 kafka.summary: { en: "One partition of Kafka 3.5: a leader, in-sync replicas and a high watermark, and the settings that lose or duplicate records.", zh: "Kafka 3.5 的一个分区：领导者、同步副本集合与高水位，以及哪些设置会丢失或重复记录。" }
 
 # Parameters
+kafka.key.acks: { en: "acks", zh: "acks" }
+kafka.key.min_insync_replicas: { en: "min.insync.replicas", zh: "min.insync.replicas" }
+kafka.key.unclean_leader_election: { en: "Unclean election", zh: "Unclean 选举" }
 kafka.parameter.acks: { en: "Acknowledgements (acks)", zh: "确认方式（acks）" }
 kafka.parameter.min_insync_replicas: { en: "Minimum in-sync replicas", zh: "最少同步副本数" }
 kafka.parameter.unclean_leader_election: { en: "Unclean leader election", zh: "允许非同步副本当选" }

@@ -3,6 +3,7 @@
 use super::mutants::Mutant;
 use super::node::Node;
 use super::{Config, Directive, PrimaryBackup, oracle, properties};
+use crate::api::key_settings::KeySetting;
 use crate::api::metadata::folder;
 use crate::api::oracle::{FinalState, OracleError};
 use crate::api::settings::SettingNotes;
@@ -15,6 +16,11 @@ impl Spec for PrimaryBackup {
     folder!("primary-backup");
     const PROPERTIES: &'static [Property] = properties::ROWS;
     const MUTANTS: &'static [MutantInfo] = Mutant::ROWS;
+    const KEY_SETTINGS: &'static [KeySetting] = &[
+        KeySetting::new("acks").label("primary-backup.key.acks").values(&["0", "1", "2"]),
+        KeySetting::new("reads").label("primary-backup.key.reads"),
+        KeySetting::new("fencing"),
+    ];
     const DIRECTIVES: &'static [&'static str] = &["log"];
     const NODES_MAX: u16 = 7;
     const METRICS: &'static [MetricInfo] =

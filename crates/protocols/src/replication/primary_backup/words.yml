@@ -84,6 +84,8 @@ primary-backup.diagram.is_acknowledged: { en: "confirmed", zh: "已确认" }
 primary-backup.diagram.rejects: { en: "rejects epochs < %{epoch}", zh: "拒绝纪元 < %{epoch}" }
 
 # Parameters
+primary-backup.key.acks: { en: "Backup acks", zh: "备份确认数" }
+primary-backup.key.reads: { en: "Reads", zh: "读取" }
 primary-backup.parameter.acks: { en: "Required backup acks", zh: "所需备份确认数" }
 primary-backup.parameter.reads: { en: "Reads served by", zh: "处理读请求的节点" }
 primary-backup.parameter.fencing: { en: "Fencing", zh: "隔离（fencing）" }

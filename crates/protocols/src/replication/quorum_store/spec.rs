@@ -4,6 +4,7 @@ use super::mutants::Mutant;
 use super::value;
 use super::version::VersionSet;
 use super::{Config, Fanout, QuorumStore, Versioning, oracle, properties, ring};
+use crate::api::key_settings::KeySetting;
 use crate::api::metadata::folder;
 use crate::api::oracle::{FinalState, OracleError};
 use crate::api::settings::SettingNotes;
@@ -16,6 +17,10 @@ impl Spec for QuorumStore {
     folder!("quorum-store");
     const PROPERTIES: &'static [Property] = properties::ROWS;
     const MUTANTS: &'static [MutantInfo] = Mutant::ROWS;
+    const KEY_SETTINGS: &'static [KeySetting] = &[
+        KeySetting::new("write_quorum").values(&["1", "2", "3"]),
+        KeySetting::new("read_quorum").values(&["1", "2", "3"]),
+    ];
     const RANDOM_COMMANDS: &'static [&'static str] =
         &["client c1 via ? delete x", "client c1 via ? read x", "client c1 via ? read y"];
     crate::compat::released_names!(RANDOM_COMMANDS);

@@ -2,6 +2,7 @@
 
 use super::{Config, DATABASE, Engine, Isolation, Level, Mutant, oracle, properties};
 use crate::api::anomaly_matrix::{AnomalyMatrix, Column, Row};
+use crate::api::key_settings::KeySetting;
 use crate::api::metadata::folder;
 use crate::api::metrics::LiveMetric;
 use crate::api::notation::NEVER;
@@ -44,6 +45,15 @@ impl Spec for Isolation {
     folder!("isolation");
     const PROPERTIES: &'static [Property] = properties::ROWS;
     const MUTANTS: &'static [MutantInfo] = Mutant::ROWS;
+    const KEY_SETTINGS: &'static [KeySetting] = &[
+        KeySetting::new("engine"),
+        KeySetting::new("level").label("isolation.key.level").values(&[
+            "read-committed",
+            "repeatable-read",
+            "serializable",
+        ]),
+    ];
+    const KEY_METRICS: &'static [&'static str] = &["aborts"];
     const NODES_MAX: u16 = 1;
     const ANOMALY_MATRIX: Option<&'static AnomalyMatrix> = Some(&MATRIX);
     const EXPLORED_OPERATIONS: &'static [&'static str] = &["begin", "read all", "write x #", "write y #", "commit"];

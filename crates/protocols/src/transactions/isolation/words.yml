@@ -3,6 +3,7 @@ isolation.title: { en: "Isolation levels", zh: "隔离级别" }
 isolation.summary: { en: "Interleave transactions as in two terminals, and see which anomalies PostgreSQL and MySQL allow.", zh: "像在两个终端里那样交错执行事务，看看 PostgreSQL 和 MySQL 允许哪些异常。" }
 
 # Parameters
+isolation.key.level: { en: "Level", zh: "级别" }
 isolation.parameter.engine: { en: "Database", zh: "数据库" }
 isolation.parameter.level: { en: "Isolation level", zh: "隔离级别" }
 isolation.parameter.page_locks: { en: "Predicate locks cover the index page", zh: "谓词锁覆盖整个索引页" }

@@ -5,6 +5,7 @@ use super::mutants::Mutant;
 use super::node::{Node, ParticipantTxn};
 use super::roles::Layout;
 use super::{Begin, Config, PaxosCommit, properties};
+use crate::api::key_settings::KeySetting;
 use crate::api::metadata::folder;
 use crate::api::metrics::LiveMetric;
 use crate::api::oracle::{FinalState, OracleError};
@@ -19,6 +20,11 @@ impl Spec for PaxosCommit {
     folder!("paxos-commit" and spec);
     const PROPERTIES: &'static [Property] = properties::ROWS;
     const MUTANTS: &'static [MutantInfo] = Mutant::ROWS;
+    const KEY_SETTINGS: &'static [KeySetting] = &[
+        KeySetting::new("decision_timeout").values(&["50ms", "100ms", "200ms", "400ms", "800ms"]),
+        KeySetting::new("fast"),
+    ];
+    const KEY_METRICS: &'static [&'static str] = &["blocked_ms"];
     const DIRECTIVES: &'static [&'static str] = &["vote"];
     /// A manager, six RMs and the five acceptors needed for F = 2.
     const NODES_MAX: u16 = 12;

@@ -2,6 +2,7 @@
 
 use super::step_names::{self, StepName};
 use super::{COORDINATOR, Config, Mutant, Saga, Style, oracle, properties};
+use crate::api::key_settings::KeySetting;
 use crate::api::lists::ListParameter;
 use crate::api::metadata::folder;
 use crate::api::oracle::{FinalState, OracleError};
@@ -17,6 +18,8 @@ impl Spec for Saga {
     folder!("saga");
     const PROPERTIES: &'static [Property] = properties::ROWS;
     const MUTANTS: &'static [MutantInfo] = Mutant::ROWS;
+    const KEY_SETTINGS: &'static [KeySetting] =
+        &[KeySetting::new("style"), KeySetting::new("attempts").values(&["1", "2", "3"])];
     const LISTS: &'static [ListParameter] = step_names::LISTS;
     /// Generated transactions rarely have the funds for a debit, and are never rejected after their first step.
     const RANDOM_COMMANDS: &'static [&'static str] = &[

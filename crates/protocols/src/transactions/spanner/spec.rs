@@ -4,6 +4,7 @@ use super::layout::Layout;
 use super::node::Phase;
 use super::view::{leader, stalled, true_time};
 use super::{Config, MASTER, Mutant, Spanner, properties};
+use crate::api::key_settings::KeySetting;
 use crate::api::metadata::folder;
 use crate::api::metrics::LiveMetric;
 use crate::api::oracle::{FinalState, OracleError, require};
@@ -18,6 +19,11 @@ impl Spec for Spanner {
     folder!("spanner");
     const PROPERTIES: &'static [Property] = properties::ROWS;
     const MUTANTS: &'static [MutantInfo] = Mutant::ROWS;
+    const KEY_SETTINGS: &'static [KeySetting] = &[
+        KeySetting::new("no-commit-wait").label("spanner.key.no-commit-wait"),
+        KeySetting::new("drift_bound").label("spanner.key.drift_bound").values(&["0%", "1%", "5%", "10%", "20%"]),
+    ];
+    const KEY_METRICS: &'static [&'static str] = &["commit_wait_ms"];
     const CONTROL_NODES: u16 = 1;
     const NODES_MAX: u16 = 10;
     crate::compat::released_names!(CONTROL_NODES);

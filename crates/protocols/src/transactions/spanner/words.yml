@@ -3,6 +3,8 @@ spanner.title: { en: "Spanner", zh: "Spanner" }
 spanner.summary: { en: "Clocks with a known uncertainty order transactions across shards, so that reads need no locks.", zh: "用误差有界的时钟为跨分片的事务排序，读取因此无须加锁。" }
 
 # Parameters
+spanner.key.no-commit-wait: { en: "Commit wait", zh: "提交等待" }
+spanner.key.drift_bound: { en: "Assumed drift", zh: "假定的漂移" }
 spanner.parameter.shards: { en: "Shards", zh: "分片数" }
 spanner.parameter.poll: { en: "Clock synchronisation interval", zh: "时钟同步间隔" }
 spanner.parameter.drift_bound: { en: "Assumed maximum drift", zh: "假定的最大漂移率" }

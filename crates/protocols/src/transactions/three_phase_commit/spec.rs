@@ -3,6 +3,7 @@
 use super::mutants::Mutant;
 use super::node::{Node, Stage};
 use super::{Config, MANAGER, ThreePhaseCommit, placement, properties};
+use crate::api::key_settings::KeySetting;
 use crate::api::metadata::folder;
 use crate::api::metrics::LiveMetric;
 use crate::api::oracle::{FinalState, OracleError};
@@ -17,6 +18,11 @@ impl Spec for ThreePhaseCommit {
     folder!("three-phase-commit" and spec);
     const PROPERTIES: &'static [Property] = properties::ROWS;
     const MUTANTS: &'static [MutantInfo] = Mutant::ROWS;
+    const KEY_SETTINGS: &'static [KeySetting] = &[
+        KeySetting::new("skip-pre-commit").label("three-phase-commit.key.skip-pre-commit"),
+        KeySetting::new("decision_timeout").values(&["50ms", "100ms", "200ms", "400ms", "800ms"]),
+    ];
+    const KEY_METRICS: &'static [&'static str] = &["blocked_ms"];
     const DIRECTIVES: &'static [&'static str] = &["vote"];
     const NODES_MAX: u16 = 8;
     const FAILURE_MODEL: FailureModel = FailureModel::Crashes;

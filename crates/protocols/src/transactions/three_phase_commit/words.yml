@@ -50,6 +50,7 @@ three-phase-commit.part: { en: "%{stage}; coordinator: %{coordinator}; UP set: %
 three-phase-commit.part.failed: { en: "%{stage} when it failed; coordinator: %{coordinator}; UP set: %{up}", zh: "失效时%{stage}；协调者：%{coordinator}；存活集合：%{up}" }
 
 # Parameters
+three-phase-commit.key.skip-pre-commit: { en: "Pre-commit phase", zh: "预提交阶段" }
 three-phase-commit.parameter.round_timeout: { en: "Round timeout", zh: "单轮超时" }
 three-phase-commit.parameter.decision_timeout: { en: "Coordinator timeout", zh: "协调者超时" }
 

@@ -3,6 +3,7 @@
 use super::mutants::Mutant;
 use super::node::{Node, ParticipantTxn};
 use super::{Begin, Config, TwoPhaseCommit, properties};
+use crate::api::key_settings::KeySetting;
 use crate::api::metadata::folder;
 use crate::api::metrics::LiveMetric;
 use crate::api::oracle::{FinalState, OracleError};
@@ -17,6 +18,9 @@ impl Spec for TwoPhaseCommit {
     folder!("two-phase-commit" and spec);
     const PROPERTIES: &'static [Property] = properties::ROWS;
     const MUTANTS: &'static [MutantInfo] = Mutant::ROWS;
+    const KEY_SETTINGS: &'static [KeySetting] =
+        &[KeySetting::new("cooperative"), KeySetting::new("presume").label("two-phase-commit.key.presume")];
+    const KEY_METRICS: &'static [&'static str] = &["blocked_ms"];
     const DIRECTIVES: &'static [&'static str] = &["vote"];
     /// Generated transactions have at most two participants, of which one may be the coordinator.
     const RANDOM_COMMANDS: &'static [&'static str] = &["client c1 txn read z, add x -2, add y 1, add z 1"];

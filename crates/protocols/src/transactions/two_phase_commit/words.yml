@@ -38,6 +38,7 @@ two-phase-commit.state.in_doubt: { en: "in doubt; decision requests: %{asked}", 
 two-phase-commit.begin.coordinator: { en: "coordinator", zh: "协调者" }
 two-phase-commit.begin.participant: { en: "participant", zh: "参与者" }
 two-phase-commit.begin.together: { en: "co-located coordinator", zh: "与参与者同节点的协调者" }
+two-phase-commit.key.presume: { en: "Presume", zh: "推定" }
 two-phase-commit.parameter.presume: { en: "Presumed outcome", zh: "假定结果" }
 two-phase-commit.presume.nothing: { en: "nothing", zh: "不作假定" }
 two-phase-commit.presume.abort: { en: "abort", zh: "假定中止" }

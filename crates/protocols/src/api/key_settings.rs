@@ -1,0 +1,32 @@
+//! The few settings that decide a protocol's behaviour, which the page shows above its diagram.
+
+/// See [`Spec::KEY_SETTINGS`](crate::Spec::KEY_SETTINGS).
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[non_exhaustive]
+pub struct KeySetting {
+    /// The name of a parameter, or the id of the mutant that disables a rule.
+    pub name: &'static str,
+    /// The word key of a label that is shorter than the parameter's own. A rule needs one.
+    pub label: Option<&'static str>,
+    /// The values to offer, in the scenario language. If there are none, they follow from the parameter's type.
+    pub values: &'static [&'static str],
+}
+
+impl KeySetting {
+    /// Offers a parameter or a rule.
+    pub const fn new(name: &'static str) -> Self {
+        Self { name, label: None, values: &[] }
+    }
+
+    /// Gives it the label with this word key.
+    #[must_use]
+    pub const fn label(self, key: &'static str) -> Self {
+        Self { label: Some(key), ..self }
+    }
+
+    /// Offers these values, besides the run's own.
+    #[must_use]
+    pub const fn values(self, values: &'static [&'static str]) -> Self {
+        Self { values, ..self }
+    }
+}

@@ -102,6 +102,13 @@ impl Opaque {
         (&*self.0 as &dyn Any).downcast_ref()
     }
 
+    /// Returns a hash of the value.
+    pub fn digest(&self) -> u64 {
+        let mut digest = Digest::default();
+        self.hash_into(&mut digest);
+        digest.value()
+    }
+
     pub(crate) fn without_attachment(&self) -> &Self {
         self.as_extended().map_or(self, |extended| &extended.value)
     }

@@ -19,6 +19,7 @@ mod open;
 mod queries;
 pub mod trace;
 pub mod typing;
+pub mod what_if;
 mod wrapped;
 
 pub use api::{

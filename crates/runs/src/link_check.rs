@@ -1,6 +1,7 @@
 //! Checks that a link which a session has made can be opened.
 
 use crate::api::Comparison;
+use crate::comparison::links_of;
 use consistory_links::address::check_length;
 use consistory_links::codec::{codec, decode_comparison};
 use consistory_links::payload::{self, RunV2};
@@ -18,7 +19,8 @@ pub fn check_link(fragment: &str) -> Result<(), SessionError> {
     let is_readable = if let Some(text) = fragment.strip_prefix("#/s/") {
         codec().decode(text).and_then(|link| is_within_limits(&link)).unwrap_or(false)
     } else if let Some(text) = fragment.strip_prefix("#/v/") {
-        decode_comparison(text).and_then(|link| Comparison::parse(&link.text)).is_ok()
+        decode_comparison(text)
+            .is_ok_and(|link| links_of(&link.text).is_some() || Comparison::parse(&link.text).is_ok())
     } else {
         check_length(fragment).is_ok()
     };

@@ -13,10 +13,10 @@ use consistory_resources::SessionError;
 use consistory_resources::gallery::GalleryItem;
 use consistory_resources::registry::no_protocol;
 use consistory_resources::{gallery, registry};
-use consistory_scenario::Script;
 use consistory_scenario::parameters::Overrides;
 use consistory_scenario::parse::parse;
 use consistory_scenario::spelling::{StandardText, suggest};
+use consistory_scenario::{Script, slices};
 use consistory_scene::{Arg, Text};
 use consistory_views::feed::protocol_statement_text;
 
@@ -121,7 +121,8 @@ fn open_script(typed: &str, overrides: &Overrides, events_max: u32) -> Result<Op
     }
     let standard = StandardText::scenario(typed);
     let script = parse(standard.text()).map_err(|error| standard.explain(error, &[]))?;
-    let source = ScriptSource { script, item: None, cursor: None, overrides: overrides.clone() };
+    let source =
+        ScriptSource { script, item: None, cursor: None, view: ViewState::default(), overrides: overrides.clone() };
     let spec = source.spec().map_err(|error| standard.explain(error, &[]))?;
     let mut opened = source.start(spec, events_max).map_err(|error| standard.explain(error, &[spec]))?;
     opened.unmet = opened.unmet.into_iter().map(|error| standard.explain(error, &[])).collect();
@@ -153,6 +154,7 @@ struct ScriptSource<'a> {
     item: Option<&'static GalleryItem>,
     /// The initial cursor, if it overrides the script's.
     cursor: Option<Moment>,
+    view: ViewState,
     overrides: Overrides,
 }
 
@@ -169,7 +171,7 @@ impl ScriptSource<'_> {
 
     fn start(&self, spec: &'static AnySpec, events_max: u32) -> Result<Opened<LiveRun>, SessionError> {
         let (mut session, mut unmet) =
-            LiveRun::from_script(spec, &self.script, self.item, &self.overrides, events_max)?;
+            slices::complete(LiveRun::from_script(spec, &self.script, self.item, &self.overrides, events_max))?;
         if !self.overrides.is_empty() {
             // The scenario's expectations need not hold with another seed or other parameters.
             unmet.clear();
@@ -177,7 +179,7 @@ impl ScriptSource<'_> {
         if let Some(cursor) = self.cursor {
             session.seek_as_addressed(cursor);
         }
-        Ok(Opened { session, view: ViewState::default(), notice: None, unmet })
+        Ok(Opened { session, view: self.view, notice: None, unmet })
     }
 }
 
@@ -230,6 +232,7 @@ pub fn statement_examples(protocol: &str) -> Vec<(&'static str, Text)> {
 struct GallerySource {
     item: &'static GalleryItem,
     cursor: Option<Moment>,
+    view: ViewState,
     overrides: Overrides,
 }
 
@@ -244,26 +247,30 @@ impl GallerySource {
             }
         })?;
         let mut cursor = None;
+        let mut view = ViewState::default();
         let mut settings = Vec::new();
         for pair in query.split('&').filter(|pair| !pair.is_empty()) {
             let (name, value) = pair.split_once('=').unwrap_or((pair, ""));
             if name == "t" {
                 let (time, ties) = value.split_once('/').unwrap_or((value, ""));
                 cursor = parse_duration(time).map(|time| Moment { time, ties: ties.parse().unwrap_or(Moment::ALL) });
+            } else if name == "panel" {
+                view.panel = value.parse().unwrap_or_default();
             } else {
                 settings.push((name.to_owned(), value.to_owned()));
             }
         }
         settings.extend(overrides.settings.iter().cloned());
-        Ok(Self { item, cursor, overrides: Overrides { settings, ..overrides.clone() } })
+        Ok(Self { item, cursor, view, overrides: Overrides { settings, ..overrides.clone() } })
     }
 
     fn parse_script(self, spec: &AnySpec) -> Result<ScriptSource<'static>, SessionError> {
-        let Self { item, cursor, overrides } = self;
+        let Self { item, cursor, view, overrides } = self;
         Ok(ScriptSource {
             script: parse(spec.scenario(item.name()).unwrap_or_default())?,
             item: Some(item),
             cursor,
+            view,
             overrides,
         })
     }

@@ -7,7 +7,7 @@ use crate::counts::WalkthroughSteps;
 use crate::expect::unmet;
 use crate::parameters::Overrides;
 use crate::run_values::RunValues;
-use crate::{ClampedTimes, Keyword, any_case, edits, notation, parameters, rules};
+use crate::{ClampedTimes, Keyword, any_case, edits, notation, parameters, rules, slices};
 use consistory_kernel::{
     AnyWorld, Body, Edit, MessageAction, MessageId, Moment, NodeCommand, ProcessId, RuleState, Time, Workload,
 };
@@ -102,7 +102,7 @@ pub fn execute_counting(
     timeline: &mut Recording,
     clamped: &mut ClampedTimes,
 ) -> Result<(Execution, Vec<u32>, usize), SessionError> {
-    execute_checked(setup, lines, until, timeline, clamped, InvalidClaim::Error)
+    slices::complete(execute_checked(setup, lines, until, timeline, clamped, InvalidClaim::Error))
 }
 
 /// What becomes of an `expect` or a `say` that cannot be evaluated, for example because its node does not exist.
@@ -116,9 +116,9 @@ pub enum InvalidClaim {
     Unmet,
 }
 
-/// Does the same as [`execute_counting`], with a choice for invalid claims.
+/// Does the same as [`execute_counting`] in [`slices`], with a choice for invalid claims.
 #[doc(hidden)]
-pub fn execute_checked(
+pub async fn execute_checked(
     setup: &AnySetup,
     lines: &[Line<'_>],
     until: Option<Time>,
@@ -140,13 +140,13 @@ pub fn execute_checked(
             if moment.time > limit {
                 break;
             }
-            timeline.seek(moment);
+            slices::seek(timeline, moment).await;
         }
         if timeline.world().halted().is_some() {
             break;
         }
         let start = timeline.world().time();
-        if let Err(error) = statement(setup, line, limit, timeline, &mut steps, &mut execution) {
+        if let Err(error) = statement(setup, line, limit, timeline, &mut steps, &mut execution).await {
             let is_claim = matches!(line.statement, Statement::Expect(_) | Statement::Say(_));
             if !is_claim || invalid_claim == InvalidClaim::Error || !error.lacks.is_empty() {
                 return Err(error);
@@ -173,12 +173,12 @@ pub fn execute_checked(
         }
     }
     if until.is_some() {
-        timeline.advance(limit);
+        slices::advance(timeline, limit).await;
     }
     Ok((execution, edit_counts, executed))
 }
 
-fn statement(
+async fn statement(
     setup: &AnySetup,
     line: &Line<'_>,
     limit: Time,
@@ -204,13 +204,13 @@ fn statement(
             execution.stopped = limit < TIME_MAX && now + duration > limit;
             // `run 0ms` must not advance past the remaining events of the current time.
             if *duration > 0 {
-                timeline.advance((now + duration).min(limit));
+                slices::advance(timeline, (now + duration).min(limit)).await;
             }
         }
         Statement::Await(condition, within) => {
             let deadline = (now + within).min(limit);
             // A run that halts while it waits does not show whether the condition would have come true.
-            if !wait(timeline, condition, deadline)? && timeline.world().halted().is_none() {
+            if !wait(timeline, condition, deadline).await? && timeline.world().halted().is_none() {
                 execution.stopped = limit < TIME_MAX && now + within > limit;
                 execution.unmet.push(unmet("problem.scenario.await", condition, line));
             }
@@ -253,7 +253,7 @@ fn apply(timeline: &mut Recording, edit: Edit, token: Token<'_>) -> Result<(), S
 }
 
 /// Runs until a condition holds. Returns `false` if it does not hold by the deadline.
-fn wait(timeline: &mut Recording, condition: &Condition<'_>, deadline: Time) -> Result<bool, SessionError> {
+async fn wait(timeline: &mut Recording, condition: &Condition<'_>, deadline: Time) -> Result<bool, SessionError> {
     loop {
         if evaluate(timeline.spec, timeline.world(), condition)? {
             return Ok(true);
@@ -261,6 +261,7 @@ fn wait(timeline: &mut Recording, condition: &Condition<'_>, deadline: Time) -> 
         match timeline.next_time() {
             Some(next) if next <= deadline => {
                 timeline.step_forward();
+                slices::after_event(timeline.world()).await;
             }
             _ => {
                 timeline.advance(deadline);

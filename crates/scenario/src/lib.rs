@@ -35,6 +35,8 @@ mod run_values;
 mod scanner;
 mod script;
 mod setting_notices;
+#[doc(hidden)]
+pub mod slices;
 pub mod spelling;
 mod token;
 mod transcript;

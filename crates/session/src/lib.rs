@@ -51,7 +51,7 @@ pub use utf16::decode_utf16;
 #[doc(inline)]
 pub use {
     consistory_export as export, consistory_guide as guide, consistory_resources::words,
-    consistory_runs::anomaly_matrix, consistory_runs::comparison, consistory_runs::typing,
+    consistory_runs::anomaly_matrix, consistory_runs::comparison, consistory_runs::typing, consistory_runs::what_if,
     consistory_scenario as scenario, consistory_views as views,
 };
 

@@ -68,13 +68,13 @@ impl RunSummary {
 
 /// The message delays and the latency of each successful operation.
 #[derive(Default)]
-struct SuccessfulOperations {
+pub(crate) struct SuccessfulOperations {
     delays: Vec<u64>,
-    latencies: Vec<Time>,
+    pub(crate) latencies: Vec<Time>,
 }
 
 impl SuccessfulOperations {
-    fn from_events(events: &[OperationEvent]) -> Self {
+    pub(crate) fn from_events(events: &[OperationEvent]) -> Self {
         let mut successful = Self::default();
         // A client has at most one operation in progress.
         let mut invoked: BTreeMap<ProcessId, Time> = BTreeMap::new();

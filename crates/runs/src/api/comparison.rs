@@ -58,6 +58,8 @@ pub struct ComparisonRun {
     pub(crate) interruption: Option<(Time, Comparison)>,
     /// The times in its text that are beyond the longest run.
     pub(crate) clamped: ClampedTimes,
+    /// Whether it consists of two existing runs. Its definition then only describes the first.
+    pub(crate) is_pair: bool,
 }
 
 /// A session that a comparison controls and that a view may display at the same time.

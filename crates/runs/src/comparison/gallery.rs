@@ -55,7 +55,11 @@ pub fn open(fragment: &str) -> Result<ComparisonRun, SessionError> {
             open_item(id, query)
         }
         Some(("v", payload)) => {
-            let comparison = Comparison::parse(&codec::decode_comparison(payload)?.text);
+            let text = codec::decode_comparison(payload)?.text;
+            if let Some(links) = super::links_of(&text) {
+                return ComparisonRun::from_links(&links);
+            }
+            let comparison = Comparison::parse(&text);
             ComparisonRun::from_comparison(&comparison.map_err(SessionError::without_position)?, None)
         }
         Some(_) | None => Err(SessionError::new(Text::key("problem.link.damaged"))),

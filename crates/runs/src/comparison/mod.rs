@@ -26,6 +26,7 @@ mod gallery;
 mod merge;
 mod names;
 mod navigation;
+mod pair;
 mod parse;
 mod results;
 mod run;
@@ -43,5 +44,6 @@ pub(crate) use gallery::is_text;
 pub use gallery::{ComparisonItem, comparisons, find, is_address, open, open_text};
 #[doc(hidden)]
 pub use merge::{process_name, resolve_names};
+pub(crate) use pair::links_of;
 pub use results::{Measurement, ResultCell, ResultRow, SUMMARY_LABELS};
 pub use trade_offs::TradeOff;

@@ -1,7 +1,9 @@
 //! Display names for the systems in a comparison.
 
 use super::text::assignments;
+use consistory_kernel::Choice;
 use consistory_protocols::AnySpec;
+use consistory_resources::words::args::{list, nested};
 use consistory_scenario::parameters::{ParameterInfo, ParameterType};
 use consistory_scene::{Arg, Text};
 
@@ -59,27 +61,36 @@ pub(super) fn participant_name(
     parts.reduce(join).unwrap_or_else(|| Text::key(spec.title))
 }
 
+/// Returns the name of a run beside another of the same protocol: the settings in which it differs, each with its label.
+pub(super) fn variant_name(spec: &AnySpec, parameters: &[ParameterInfo], settings: &[(String, String)]) -> Text {
+    let parts = settings.iter().map(|(name, value)| labelled_setting(parameters, name, value));
+    list(parts).unwrap_or_else(|| Text::key(spec.title))
+}
+
 /// Describes one setting with the labels of the Parameters panel.
 fn setting(parameters: &[ParameterInfo], name: &str, value: &str) -> Text {
-    let parameter = parameters.iter().find(|parameter| parameter.name == name);
-    let choices = match parameter.map(|parameter| &parameter.kind) {
-        Some(ParameterType::Choice { choices }) => *choices,
-        _ => &[],
-    };
-    let value = match choices.iter().find(|choice| choice.name == value) {
+    let choices = choices(parameters, name);
+    match choices.iter().find(|choice| choice.name == value) {
         // Only the label of a two-way switch, such as "on", needs the parameter's name.
-        Some(choice) if choices.len() > 2 => return Text::key(choice.label),
-        Some(choice) => Arg::Word(choice.label),
-        None => Arg::Plain(value.to_owned()),
-    };
-    let label = match parameter {
+        Some(choice) if choices.len() > 2 => Text::key(choice.label),
+        _ => labelled_setting(parameters, name, value),
+    }
+}
+
+fn choices(parameters: &[ParameterInfo], name: &str) -> &'static [Choice] {
+    match parameters.iter().find(|parameter| parameter.name == name).map(|parameter| &parameter.kind) {
+        Some(ParameterType::Choice { choices }) => choices,
+        _ => &[],
+    }
+}
+
+fn labelled_setting(parameters: &[ParameterInfo], name: &str, value: &str) -> Text {
+    let choice = choices(parameters, name).iter().find(|choice| choice.name == value);
+    let value = choice.map_or_else(|| Arg::Plain(value.to_owned()), |choice| Arg::Word(choice.label));
+    let label = match parameters.iter().find(|parameter| parameter.name == name) {
         Some(parameter) => parameter.label.clone(),
         None if name == "mutant" => Text::key("system.mutant"),
         None => Text::plain(name),
     };
     Text::key("system.setting").with("name", nested(label)).with("value", value)
-}
-
-fn nested(text: Text) -> Arg {
-    Arg::Text(Box::new(text))
 }

@@ -1,7 +1,7 @@
 //! [`ComparisonRun`]: several runs as one [`Session`], with one clock and one script.
 
 use super::parse::{parse_draft, standard_text};
-use super::{merge, navigation, start, statement};
+use super::{merge, navigation, pair, start, statement};
 use crate::api::{
     Command, Comparison, ComparisonRun, Direction, EditCommand, Entry, Origin, ResponseOrigin, Session, Topics,
     Violation, Walkthrough, WalkthroughLine,
@@ -35,6 +35,9 @@ use std::rc::Rc;
 impl ComparisonRun {
     /// Opens the text of a comparison. Errors have positions in that text.
     pub fn from_text(text: &str) -> Result<Self, SessionError> {
+        if let Some(links) = pair::links_of(text) {
+            return Self::from_links(&links);
+        }
         let standard = standard_text(text);
         let draft = parse_draft(standard.text()).map_err(|error| standard.explain(error, &[]))?;
         let explain = |error| standard.explain(error, &start::specs(&draft).unwrap_or_default());
@@ -45,6 +48,7 @@ impl ComparisonRun {
             origin: None,
             interruption: None,
             clamped: draft.clamped,
+            is_pair: false,
         })
     }
 
@@ -77,6 +81,9 @@ impl ComparisonRun {
 
     /// Inserts statements at the current time, and replays the script for all participants.
     fn insert_and_replay(&mut self, statements: &[String]) -> Result<(), SessionError> {
+        if self.is_pair {
+            return statements.iter().try_for_each(|statement| self.edit_pair(statement));
+        }
         let now = self.now();
         let mut comparison = self.comparison.clone();
         for statement in statements {
@@ -147,6 +154,9 @@ impl ComparisonRun {
 
     /// Returns the text to share, which opens at the current cursor.
     fn text_at_cursor(&self) -> String {
+        if self.is_pair {
+            return self.pair_text();
+        }
         let now = self.now();
         Comparison { cursor: (now > 0).then_some(now), ..self.comparison.clone() }.print()
     }

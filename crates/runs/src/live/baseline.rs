@@ -17,6 +17,8 @@ pub(super) struct Baseline {
     pub(super) edits: Edits,
     /// The edits that follow a step of the walkthrough at the same time. The step is shown before them.
     pub(super) stops: Vec<StepId>,
+    /// The time at which the scenario ends.
+    pub(super) end: Time,
     /// Whether the run's setup differs from the scenario's in a disabled rule or a choice parameter.
     pub(super) is_variant: bool,
 }

@@ -10,6 +10,7 @@ mod lazy_queries;
 mod messages;
 mod panel_cache;
 mod panels;
+mod provenance;
 mod queries;
 mod replay;
 mod run;
@@ -22,5 +23,7 @@ mod trails;
 mod walkthrough;
 
 pub use lazy_queries::register_queries;
+pub(crate) use panels::message_title;
+pub(crate) use provenance::Provenance;
 pub use run::LiveRun;
 pub use tracing::TracedStep;

@@ -357,7 +357,8 @@ pub(super) fn edited_messages(timeline: &Recording) -> BTreeMap<StepId, Text> {
     titles
 }
 
-fn message_title(spec: &'static AnySpec, flight: &Flight) -> Text {
+/// Returns the kind, id, sender and recipient of a message.
+pub(crate) fn message_title(spec: &'static AnySpec, flight: &Flight) -> Text {
     let name = match &flight.body {
         Body::Peer { kind, .. } => Arg::Plain(spec.kind_name(*kind).unwrap_or("?").to_owned()),
         Body::Request { .. } => Arg::Word("message.request"),

@@ -13,7 +13,7 @@ use consistory_protocols::{AnySetup, AnySpec, Recording};
 use consistory_resources::SessionError;
 use consistory_resources::gallery;
 use consistory_scenario as scenario;
-use consistory_scenario::edits;
+use consistory_scenario::{edits, slices};
 use consistory_scene::Text;
 
 impl LiveRun {
@@ -88,13 +88,14 @@ impl LiveRun {
         let (captions, baseline) = if let Some(count) = edits {
             let edits = baseline::original_edits(&timeline, *count as usize);
             let stops = stops.iter().copied().map(StepId).collect();
-            (captions, Baseline { edits, stops, is_variant: walkthrough::overrides_variant(&origin, &setup) })
+            let end = timeline.tip_of(BranchId(0)).map_or(0, AnyWorld::time);
+            (captions, Baseline { edits, stops, end, is_variant: walkthrough::overrides_variant(&origin, &setup) })
         } else {
             let edits = replay::without_end(&payload::decode_edits(&setup, link_edits)?);
             if edits.last().is_some_and(|(moment, _)| moment.time > scenario::TIME_MAX) {
                 return Err(damaged());
             }
-            walkthrough::of_link(origin.item, &setup, captions, origin.link_edits.insert(edits))?
+            slices::complete(walkthrough::of_link(origin.item, &setup, captions, origin.link_edits.insert(edits)))?
         };
         let session = Self::new(setup, timeline, origin, captions, baseline);
         let view = ViewState { panel: run.view.0, speed: run.view.1 };

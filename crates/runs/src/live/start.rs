@@ -5,6 +5,7 @@ use super::replay::{self, Replay};
 use super::run::{LiveRun, Origin};
 use super::{stops, walkthrough};
 use crate::api::Opened;
+use crate::what_if::retarget;
 use consistory_kernel::{Edit, Moment, Time};
 use consistory_links::codec::codec;
 use consistory_links::payload;
@@ -15,12 +16,12 @@ use consistory_resources::gallery;
 use consistory_resources::gallery::GalleryItem;
 use consistory_scenario as scenario;
 use consistory_scenario::parameters::Overrides;
-use consistory_scenario::{Caption, ClampedTimes, Expectations, Narration, Script, edits, parameters};
+use consistory_scenario::{Caption, ClampedTimes, Expectations, Narration, Script, edits, parameters, slices};
 use consistory_scene::{Arg, Text};
 
 impl LiveRun {
-    /// Executes a script. Returns the run and the expectations that it did not meet.
-    pub(crate) fn from_script(
+    /// Executes a script in [`slices`]. Returns the run and the expectations that it did not meet.
+    pub(crate) async fn from_script(
         spec: &'static AnySpec,
         script: &Script<'_>,
         item: Option<&'static GalleryItem>,
@@ -40,7 +41,8 @@ impl LiveRun {
             &mut timeline,
             &mut clamped,
             invalid_claim,
-        )?;
+        )
+        .await?;
         // The narration of custom scenarios is often written before the action that it announces.
         let stops = item.map_or_else(Vec::new, |_| stops::place(&mut execution.said, &edit_counts, &timeline));
         // A gallery scenario's narration describes its expected outcome, which other parameters may not produce.
@@ -61,6 +63,7 @@ impl LiveRun {
         let baseline = Baseline {
             edits: baseline::original_edits(&timeline, usize::MAX),
             stops,
+            end: timeline.tip().time(),
             is_variant: walkthrough::overrides_variant(&origin, &setup),
         };
         let mut run = Self::new(setup, timeline, origin, execution.said, baseline);
@@ -77,19 +80,20 @@ impl LiveRun {
         events_max: u32,
     ) -> Result<(Self, Option<SessionError>), SessionError> {
         let mut setup = payload::decode_setup(spec, &link.run)?;
-        parameters::replace(&mut setup, overrides)?;
         setup.limits.steps = setup.limits.steps.min(events_max);
         Self::replay_on(setup, link, overrides)
     }
 
     fn replay_on(
-        setup: AnySetup,
+        mut setup: AnySetup,
         link: &RunV2,
         overrides: &Overrides,
     ) -> Result<(Self, Option<SessionError>), SessionError> {
+        let original = &setup.clone();
+        parameters::replace(&mut setup, overrides)?;
         let RunV2 { run, words } = link;
         let (title, custom) = payload::decode_narration(words)?;
-        let mut edits = payload::decode_edits(&setup, &run.edits)?;
+        let mut edits = payload::decode_edits(original, &run.edits)?;
         let mut cursor = payload::moment(run.cursor.0, run.cursor.1);
         if let Some(until) = overrides.until {
             edits.retain(|(moment, _)| moment.time <= until);
@@ -98,6 +102,7 @@ impl LiveRun {
         if cursor.time.max(edits.last().map_or(0, |(moment, _)| moment.time)) > scenario::TIME_MAX {
             return Err(SessionError::new(Text::key("problem.link.too_long")));
         }
+        retarget(original, &mut setup, &mut edits)?;
         let link_edits = replay::without_end(&edits);
         let mut timeline = setup.record().map_err(edits::setup_error)?;
         let Replay { skipped, end, scheduled } = replay::replay(&mut timeline, edits);
@@ -109,7 +114,7 @@ impl LiveRun {
             timeline.seek(cursor);
         }
         let item = gallery::find(&run.scenario).filter(|item| item.id == run.scenario);
-        let (captions, baseline) = walkthrough::of_link(item, &setup, custom, &link_edits)?;
+        let (captions, baseline) = slices::complete(walkthrough::of_link(item, &setup, custom, &link_edits))?;
         // With the same digest, the skipped edits are those that the original run skipped too.
         let notice = if !overrides.is_empty() || timeline.world().digest() == run.digest {
             None

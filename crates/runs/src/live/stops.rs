@@ -37,7 +37,7 @@ impl LiveRun {
     }
 
     /// Moves the cursor to a time, but not past the step of the walkthrough at that time.
-    pub(super) fn seek_stop(&mut self, time: Time) {
+    pub(crate) fn seek_stop(&mut self, time: Time) {
         match self.stop_at(time) {
             Some(edit) => self.timeline.seek_before(edit),
             None => self.seek(Moment::after(time)),

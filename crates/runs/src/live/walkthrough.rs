@@ -75,7 +75,7 @@ pub(super) fn overrides_variant(origin: &Origin, setup: &AnySetup) -> bool {
 }
 
 /// Returns a gallery scenario's setup without overrides.
-fn original_setup(item: &GalleryItem, spec: &'static AnySpec) -> Option<AnySetup> {
+pub(super) fn original_setup(item: &GalleryItem, spec: &'static AnySpec) -> Option<AnySetup> {
     let script = scenario::parse::parse(spec.scenario(item.name())?).ok()?;
     Some(scenario::start(spec, &script, &Overrides::default()).ok()?.0)
 }
@@ -145,28 +145,32 @@ fn first_lines(lines: impl Iterator<Item = WalkthroughLine>, omitted: &'static s
 
 /// Returns the narration of a link, and the run that it describes. The link of a gallery scenario contains neither, so
 /// the scenario is executed with the link's parameters.
-pub(super) fn of_link(
+pub(super) async fn of_link(
     item: Option<&'static GalleryItem>,
     setup: &AnySetup,
     custom: Narration,
     link_edits: &Edits,
 ) -> Result<(Narration, Baseline), SessionError> {
     let Some(item) = item else { return Ok((custom, Baseline { edits: link_edits.clone(), ..Baseline::default() })) };
-    match scenario_run(item, setup) {
-        Some(Ok(run)) => Ok((run.captions, run.baseline)),
-        // The page loads what the scenario's expectations need, and tries again.
-        Some(Err(error)) if !error.lacks.is_empty() => Err(error),
-        Some(Err(_)) | None => Ok(Default::default()),
+    if original_setup(item, setup.spec).is_none_or(|original| is_variant(&original, setup)) {
+        return Ok(Default::default());
     }
+    let settings = parameters::values(setup).into_iter().map(|(name, value)| (name.to_owned(), value)).collect();
+    let run = scenario_run(item, setup.spec, &Overrides { settings, ..Overrides::default() }).await?;
+    Ok(run.map(|(run, _)| (run.captions, run.baseline)).unwrap_or_default())
 }
 
-/// Executes a gallery scenario with the parameters of `setup`. Returns `None` if they are those of another variant.
-fn scenario_run(item: &'static GalleryItem, setup: &AnySetup) -> Option<Result<LiveRun, SessionError>> {
-    if is_variant(&original_setup(item, setup.spec)?, setup) {
-        return None;
+/// Executes a gallery scenario as [`LiveRun::from_script`] does. Returns `None` if a statement does not apply.
+pub(super) async fn scenario_run(
+    item: &'static GalleryItem,
+    spec: &'static AnySpec,
+    overrides: &Overrides,
+) -> Result<Option<(LiveRun, Vec<SessionError>)>, SessionError> {
+    let Some(Ok(script)) = spec.scenario(item.name()).map(scenario::parse::parse) else { return Ok(None) };
+    match LiveRun::from_script(spec, &script, Some(item), overrides, u32::MAX).await {
+        Ok(executed) => Ok(Some(executed)),
+        // The page loads what the scenario's expectations need, and tries again.
+        Err(error) if !error.lacks.is_empty() => Err(error),
+        Err(_) => Ok(None),
     }
-    let script = scenario::parse::parse(setup.spec.scenario(item.name())?).ok()?;
-    let settings = parameters::values(setup).into_iter().map(|(name, value)| (name.to_owned(), value)).collect();
-    let overrides = Overrides { settings, ..Overrides::default() };
-    Some(LiveRun::from_script(setup.spec, &script, Some(item), &overrides, u32::MAX).map(|(run, _)| run))
 }

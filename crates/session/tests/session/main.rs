@@ -47,6 +47,7 @@ mod statements;
 mod stories;
 mod topics;
 mod verdicts;
+mod what_if;
 mod wrappers;
 mod zab;
 

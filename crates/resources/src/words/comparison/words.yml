@@ -90,3 +90,4 @@ contest.locks-or-timestamps.title: { en: "Locks or timestamps: 2PC and Spanner",
 contest.locks-or-timestamps.summary: { en: "One write and three reads on two unreplicated shards. Compare what clock uncertainty costs each of them.", zh: "在两个单副本分片上写一次、读三次。比较时钟不确定度对写入和读取的影响。" }
 contest.replicated-logs.title: { en: "Raft, Multi-Paxos, Zab, Kafka and PBFT", zh: "Raft、Multi-Paxos、Zab、Kafka 与 PBFT" }
 contest.replicated-logs.summary: { en: "Five replicated logs, each sized to tolerate one faulty server. Each loses its leader once, and a follower once.", zh: "五种复制日志，规模都足以容忍一台服务器故障。各自失去一次领导者和一次跟随者。" }
+problem.contest.links: { en: "“versus links” needs exactly two links, each on its own line.", zh: "“versus links”之后需要恰好两个链接，每行一个。" }

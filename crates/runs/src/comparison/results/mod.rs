@@ -138,11 +138,16 @@ impl ComparisonRun {
         let has_transactions = self.entries.iter().any(|entry| entry.session.borrow().object() == Object::Transactions);
         let own = || measurements.iter().flat_map(|one| &one.summary.own).map(Metric::id);
         let mut ids = Vec::new();
+        let counts_losses = measurements.iter().any(|one| one.summary.lost_writes.is_some());
+        // A pair comes from the table of outcomes, which puts lost writes first.
+        if self.is_pair && counts_losses {
+            ids.extend(["lost_writes", "outcomes", "latency_median_ms"]);
+        }
         ids.extend((has_requests && !has_transactions && has_statement("partition")).then_some("availability"));
         ids.extend(PROTOCOL_METRICS.iter().map(|(id, _)| *id).filter(|id| own().any(|other| other == *id)));
         if has_requests {
             ids.extend(["strongest", "latency_median_ms", "outcomes", "unavailable_ms"]);
-            ids.extend(measurements.iter().any(|one| one.summary.lost_writes.is_some()).then_some("lost_writes"));
+            ids.extend(counts_losses.then_some("lost_writes"));
         }
         distinct(ids.into_iter().chain(own()).chain(["messages", "bytes", "forced_writes"]))
     }

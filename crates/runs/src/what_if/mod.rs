@@ -1,0 +1,31 @@
+//! Replays the actions of a run under other settings.
+//!
+//! ```
+//! use consistory_runs::what_if::{Actions, Changes, Position, complete};
+//! # fn example(run: &consistory_runs::LiveRun) -> Result<(), consistory_resources::SessionError> {
+//! let changes = Changes::default().with("acks", "all");
+//! let replayed = complete(Actions::of(run).replay(&changes, Position::of(run)))?;
+//! println!("{} actions no longer apply", replayed.skipped.len());
+//! # Ok(())
+//! # }
+//! ```
+//!
+//! An unedited gallery scenario is executed again, so that its `await` lines and its narration follow the new run. In
+//! any other run, each action keeps its time. `translate` finds its processes by name, and `messages` its message.
+//! `controls` describes the settings that the page offers, and `table` and `outcome` compare their values.
+
+mod actions;
+mod changes;
+mod controls;
+mod messages;
+mod outcome;
+mod table;
+mod translate;
+
+pub(crate) use actions::retarget;
+pub use actions::{Actions, Position, Replayed};
+pub use changes::Changes;
+pub use consistory_scenario::slices::{complete, next_slice};
+pub use controls::{Control, ControlKind, ControlValue, suggested_values};
+pub use outcome::{Cost, Finding, Outcome};
+pub use table::{Group, Row, groups};

@@ -1,0 +1,120 @@
+//! [`Outcome`]: what went wrong in a replay, and what it cost.
+
+use super::Replayed;
+use super::controls::milliseconds;
+use crate::analysis::summary::{RunSummary, SuccessfulOperations};
+use crate::api::Session;
+use crate::live::LiveRun;
+use consistory_kernel::{MS, Moment, Time};
+use consistory_resources::registry;
+use consistory_resources::words::args::{count, nested};
+use consistory_scene::{Check, CheckState, Expectation, Severity, Text};
+
+/// The result of a run at its end.
+#[derive(Clone, Debug, PartialEq, Eq)]
+#[non_exhaustive]
+pub struct Outcome {
+    /// What was lost, stale, violated or blocked, the worst first.
+    pub findings: Vec<Finding>,
+    /// The protocol's key metrics, the latency and the number of messages.
+    pub costs: Vec<Cost>,
+    /// The names of the liveness properties that do not hold at the end. They may only need more time.
+    pub unreached: Vec<Text>,
+    /// Whether every action applied. Otherwise a good result may only mean that the fault is missing.
+    pub has_all_actions: bool,
+    /// The time at which it was measured.
+    pub end: Time,
+}
+
+/// A quantity that a run has spent or achieved.
+#[derive(Clone, Debug, PartialEq, Eq)]
+#[non_exhaustive]
+pub struct Cost {
+    /// Its name.
+    pub name: Text,
+    /// Its value, with the unit.
+    pub value: Text,
+}
+
+/// Something that went wrong.
+#[derive(Clone, Debug, PartialEq, Eq)]
+#[non_exhaustive]
+pub struct Finding {
+    /// What it is.
+    pub text: Text,
+    /// Whether a result was wrong, or only late or missing.
+    pub severity: Severity,
+    /// The metric of a sweep that counts the runs in which it occurs.
+    pub metric: Option<String>,
+}
+
+impl Replayed {
+    /// Moves the cursor to the end of the run, and measures its outcome.
+    pub fn outcome(&mut self) -> Outcome {
+        let end = self.run.timeline().tip().time();
+        self.run.seek(Moment::after(end));
+        let summary = RunSummary::from_session(&self.run);
+        let counts = [
+            ("outcome.lost", summary.lost_writes.unwrap_or(0), Severity::Damage),
+            ("outcome.failed", summary.operations.failed, Severity::Setback),
+            ("outcome.unknown", summary.operations.unknown, Severity::Setback),
+            ("outcome.pending", summary.operations.pending, Severity::Setback),
+            ("outcome.skipped", self.skipped.len() as u64, Severity::Setback),
+        ];
+        let occurred = counts.into_iter().filter(|(_, number, _)| *number > 0);
+        let counted =
+            occurred.map(|(key, number, severity)| Finding { text: counted(key, number), severity, metric: None });
+        let mut findings: Vec<Finding> = counted.chain(self.run.checks().into_iter().filter_map(finding)).collect();
+        findings.sort_by_key(|finding| finding.severity != Severity::Damage);
+        let is_unreached =
+            |check: &Check| check.state == CheckState::NotYet && check.expectation == Expectation::Eventually;
+        let unreached = self.run.checks().into_iter().filter(is_unreached).map(|check| check.name).collect();
+        Outcome {
+            findings,
+            unreached,
+            has_all_actions: self.skipped.is_empty(),
+            costs: costs(&self.run, &summary),
+            end,
+        }
+    }
+}
+
+fn finding(check: Check) -> Option<Finding> {
+    let metric = |prefix| Some(format!("{prefix}:{}", check.id));
+    Some(match check.state {
+        CheckState::Violated { .. } if check.id == "limit" => {
+            Finding { text: Text::key("outcome.halted"), severity: Severity::Setback, metric: None }
+        }
+        CheckState::Violated { .. } => {
+            let text = Text::key("outcome.violated").with("property", nested(check.name));
+            Finding { text, severity: Severity::Damage, metric: metric("violated") }
+        }
+        CheckState::Reached => Finding { severity: check.harm?, metric: metric("reached"), text: check.name },
+        CheckState::NotYet | CheckState::Holds => return None,
+    })
+}
+
+fn costs(run: &LiveRun, summary: &RunSummary) -> Vec<Cost> {
+    let ids = registry::answers(run.protocol()).map_or(&[][..], |answers| answers.key_metrics());
+    let mut costs = Vec::new();
+    let mut add = |name, value| costs.push(Cost { name: Text::key(name), value });
+    for metric in summary.own.iter().filter(|metric| ids.contains(&metric.id()) && metric.value.is_some()) {
+        add(metric.name, metric.formatted());
+    }
+    let latencies = SuccessfulOperations::from_events(&run.operation_events()).latencies;
+    if let Some((least, most)) = latencies.iter().min().zip(latencies.iter().max()) {
+        let rounded = [least, most].map(|time| if *time < MS { *time } else { (time + MS / 2) / MS * MS });
+        add("outcome.latency", milliseconds(&rounded));
+    }
+    if run.setup().nodes > 1 {
+        add("outcome.messages", Text::plain(summary.messages.to_string()));
+    }
+    if ids.contains(&"bytes") {
+        add("outcome.bytes", Text::plain(summary.bytes.to_string()));
+    }
+    costs
+}
+
+fn counted(key: &'static str, number: u64) -> Text {
+    Text::key(key).with("count", count(usize::try_from(number).unwrap_or(usize::MAX)))
+}

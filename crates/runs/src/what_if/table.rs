@@ -1,0 +1,72 @@
+//! Chooses the settings under which a run's actions are compared.
+
+use super::{Changes, Control, ControlKind, ControlValue};
+use consistory_scene::Text;
+
+/// The greatest number of rows for which two settings are combined.
+const COMBINATIONS_MAX: usize = 9;
+
+/// Rows that differ in one setting.
+#[derive(Clone, Debug, PartialEq, Eq)]
+#[non_exhaustive]
+pub struct Group {
+    /// The other setting with its value in these rows, if the table combines two.
+    pub shared: Option<(Text, ControlValue)>,
+    /// The setting in which the rows differ.
+    pub control: Control,
+    /// A row for each of its values.
+    pub rows: Vec<Row>,
+}
+
+/// One run of the table.
+#[derive(Clone, Debug, PartialEq, Eq)]
+#[non_exhaustive]
+pub struct Row {
+    /// The label of its value.
+    pub label: Text,
+    /// How it differs from the run on the screen.
+    pub changes: Changes,
+}
+
+impl Row {
+    /// Returns whether it is the run on the screen.
+    pub fn is_current(&self) -> bool {
+        self.changes == Changes::default()
+    }
+}
+
+/// Returns every combination of two settings of the same kind, if there are few. Otherwise each setting varies by itself.
+pub fn groups(controls: &[Control]) -> Vec<Group> {
+    match controls {
+        [outer, inner] if is_combined(outer, inner) => {
+            let of_value = |(index, value): (usize, &ControlValue)| Group {
+                shared: Some((outer.label.clone(), value.clone())),
+                ..group(inner, &choose(Changes::default(), outer, index))
+            };
+            outer.values.iter().enumerate().map(of_value).collect()
+        }
+        _ => controls.iter().map(|control| group(control, &Changes::default())).collect(),
+    }
+}
+
+fn is_combined(outer: &Control, inner: &Control) -> bool {
+    outer.kind == inner.kind
+        && inner.kind != ControlKind::Switch
+        && outer.values.len() * inner.values.len() <= COMBINATIONS_MAX
+}
+
+fn group(control: &Control, shared: &Changes) -> Group {
+    let row = |(index, value): (usize, &ControlValue)| Row {
+        label: value.label.clone(),
+        changes: choose(shared.clone(), control, index),
+    };
+    Group { shared: None, control: control.clone(), rows: control.values.iter().enumerate().map(row).collect() }
+}
+
+fn choose(changes: Changes, control: &Control, index: usize) -> Changes {
+    if index == control.current && !control.is_assigned {
+        changes
+    } else {
+        changes.with(control.name, &control.values[index].text)
+    }
+}

@@ -1,0 +1,278 @@
+//! Replays under other settings, and the table of their outcomes.
+
+use consistory_kernel::{Edit, MS, Moment, Time};
+use consistory_protocols::IDS;
+use consistory_scene::Text;
+use consistory_session::comparison::ComparisonRun;
+use consistory_session::what_if::{
+    Actions, Changes, Control, Outcome, Position, Replayed, complete, groups, next_slice,
+};
+use consistory_session::words::{Language, sentence};
+use consistory_session::{
+    Command, EditCommand, LiveRun, Overrides, Session, Source, ViewState, codec, introduction_address, open, open_run,
+    open_text, scenarios_of,
+};
+use std::pin::pin;
+
+fn run(source: &str) -> LiveRun {
+    let source = if source.starts_with('#') { Source::Address(source) } else { Source::Text(source) };
+    open_run(source, &Overrides::default()).expect("the run opens").session
+}
+
+fn act(run: &mut LiveRun, time: Time, statement: &str) {
+    run.seek(Moment::after(time));
+    run.apply(Command::Edit(EditCommand::Statement(statement.to_owned()))).expect(statement);
+}
+
+fn replay(run: &LiveRun, name: &str, value: &str) -> Replayed {
+    complete(Actions::of(run).replay(&Changes::default().with(name, value), Position::of(run))).expect("it replays")
+}
+
+fn result(run: &LiveRun, changes: &Changes) -> Replayed {
+    let actions = Actions::of(run);
+    complete(actions.replay_to_result(changes, actions.end(run))).expect("it replays")
+}
+
+fn link(session: &dyn Session) -> String {
+    session.checked_link(ViewState::default(), codec()).expect("the link is short enough")
+}
+
+fn english(text: &Text) -> String {
+    sentence(Language::English, text, &|id| format!("process {}", id.0))
+}
+
+fn findings(outcome: &Outcome) -> String {
+    outcome.findings.iter().map(|finding| english(&finding.text)).collect::<Vec<_>>().join("; ")
+}
+
+fn statements(run: &LiveRun) -> Vec<String> {
+    let text = run.scenario_text();
+    text.lines().filter(|line| line.starts_with("at ") && !line.contains(" say ")).map(str::to_owned).collect()
+}
+
+/// A record that only the leader has, which then crashes.
+fn lost_record() -> LiveRun {
+    let mut kafka = run("#/p/kafka?acks=1");
+    act(&mut kafka, 1_000 * MS, "partition {n1 c1} {ctl n2 n3}");
+    act(&mut kafka, 1_000 * MS, "client c1 write x 2");
+    act(&mut kafka, 1_100 * MS, "crash n1");
+    act(&mut kafka, 1_100 * MS, "heal");
+    kafka
+}
+
+#[test]
+fn the_users_faults_are_replayed_at_the_same_position() {
+    let mut original = lost_record();
+    original.seek(Moment::after(1_050 * MS));
+    let replayed = replay(&original, "acks", "all");
+    assert_eq!(replayed.skipped, []);
+    assert_eq!(replayed.run.now(), 1_050 * MS);
+    assert_eq!(statements(&replayed.run), statements(&original));
+    assert_ne!(replayed.run.digest(), original.digest());
+    assert_eq!(open(&link(&replayed.run)).expect("its link opens").session.digest(), replayed.run.digest());
+}
+
+#[test]
+fn the_table_waits_for_the_consequences_of_the_last_fault() {
+    let original = lost_record();
+    let table = groups(&Control::key_settings(&original, None));
+    let rows = &table[0].rows;
+    assert_eq!(
+        rows.iter()
+            .map(|row| findings(&result(&original, &row.changes).outcome()).contains("Lost writes: 1"))
+            .collect::<Vec<_>>(),
+        [true, true, false]
+    );
+    assert_eq!(rows.iter().position(consistory_session::what_if::Row::is_current), Some(1));
+}
+
+#[test]
+fn the_table_combines_databases_and_levels() {
+    let original = run("#/p/isolation/lost-update");
+    let table = groups(&Control::key_settings(&original, None));
+    let rows = table.iter().flat_map(|group| &group.rows);
+    let is_lost: Vec<bool> =
+        rows.map(|row| findings(&result(&original, &row.changes).outcome()).contains("Lost update")).collect();
+    assert_eq!(is_lost, [true, false, false, true, true, false]);
+}
+
+#[test]
+fn an_unedited_scenario_keeps_its_address_and_its_step() {
+    let mut original = run("#/p/raft/start");
+    assert_eq!(link(&replay(&replay(&original, "seed", "7").run, "nodes", "3").run), "#/p/raft/start?nodes=3&seed=7");
+    let without_rule = replay(&original, "vote-twice", "off").run;
+    assert_eq!(link(&without_rule), "#/p/raft/start?mutant=vote-twice");
+    assert_eq!(link(&replay(&without_rule, "vote-twice", "on").run), "#/p/raft/start");
+
+    original.seek_to_step(original.story().lines[1].time).expect("the step exists");
+    let slower = replay(&original, "election_timeout", "200ms..350ms").run;
+    assert_ne!(slower.now(), original.now());
+    assert_eq!(slower.now(), slower.story().lines[1].time);
+}
+
+#[test]
+fn processes_keep_their_names_and_missing_ones_are_listed() {
+    let original = run(
+        "protocol raft\nset nodes=5\nat 10ms partition {n1 c1} {n2 n3 n4 n5}\nat 20ms crash n5\nat 30ms client c1 write x 1",
+    );
+    let smaller = replay(&original, "nodes", "3");
+    assert_eq!(statements(&smaller.run), ["at 10ms partition {n1 c1} {n2 n3}", "at 30ms client c1 write x 1"]);
+    let skipped: Vec<String> = smaller.skipped.iter().map(english).collect();
+    assert!(matches!(&skipped[..], [only] if only.contains("n5") && only.contains("20")), "{skipped:?}");
+    assert_eq!(statements(&replay(&original, "nodes", "6").run)[0], "at 10ms partition {n1 c1} {n2 n3 n4 n5 n6}");
+}
+
+#[test]
+fn a_changed_setting_holds_for_the_whole_run() {
+    let original = run("protocol raft\nat 10ms set loss=50%\nat 20ms mutant vote-twice\ncursor 30ms");
+    let shown = |run: &LiveRun| {
+        let control = Control::named(run, None, "loss").expect("every run has it");
+        control.values[control.current].text.clone()
+    };
+    assert_eq!(shown(&original), "50%");
+    let replayed = replay(&original, "loss", "5%");
+    assert_eq!(shown(&replayed.run), "5%");
+    assert_eq!(replayed.skipped.len(), 1);
+    assert_eq!(replay(&original, "vote-twice", "off").skipped, []);
+}
+
+/// A run in which the user has held the entry on its way to n3, and later released it.
+fn held_entry() -> LiveRun {
+    let mut raft = run(
+        "protocol raft\nset nodes=3 latency=const:10ms heartbeat=100ms\ntimeout n1\nat 250ms client c1 via n1 write x 1",
+    );
+    raft.seek(Moment::after(265 * MS));
+    let id = raft.timeline().world().flights().find(|flight| flight.to.0 == 2).expect("the entry is in flight").id;
+    act(&mut raft, 265 * MS, &format!("hold {id}"));
+    act(&mut raft, 300 * MS, &format!("release {id}"));
+    raft
+}
+
+#[test]
+fn a_fault_follows_its_message_in_time() {
+    for (name, value, held_at) in
+        [("latency", "const:2ms", 252), ("latency", "const:30ms", 280), ("nodes", "5", 265), ("heartbeat", "7ms", 265)]
+    {
+        let mut replayed = replay(&held_entry(), name, value);
+        assert_eq!(replayed.skipped, [], "{value}");
+        let faults = replayed.run.timeline().edits().filter_map(|(_, moment, edit)| match edit {
+            Edit::Message(id, _) => Some((moment.time, *id)),
+            _ => None,
+        });
+        let faults: Vec<_> = faults.collect();
+        let id = faults[0].1;
+        assert_eq!(faults, [(held_at * MS, id), (300 * MS, id)], "{value}");
+        replayed.run.seek(Moment::after(290 * MS));
+        let held =
+            replayed.run.messages(false).into_iter().find(|message| message.flight.id == id).expect("it is held");
+        assert_eq!(held.flight.to.0, 2, "{value}");
+        assert!(held.content.is_some_and(|content| !content.entries.is_empty()), "{value}");
+    }
+    let without_message = replay(&held_entry(), "loss", "100%").skipped;
+    assert_eq!(without_message.iter().filter(|text| english(text).contains("no corresponding message")).count(), 2);
+}
+
+#[test]
+fn a_link_with_overrides_finds_its_clients_and_messages() {
+    let original = held_entry();
+    let overrides = Overrides { settings: vec![("nodes".to_owned(), "5".to_owned())], ..Overrides::default() };
+    let swept = open_run(Source::Address(&link(&original)), &overrides).expect("it opens").session;
+    assert_eq!(statements(&swept), statements(&replay(&original, "nodes", "5").run));
+}
+
+#[test]
+fn a_replay_without_changes_is_the_same_run() {
+    for protocol in IDS {
+        let mut original = run(&introduction_address(protocol));
+        let end = original.timeline().tip().time();
+        for statement in ["duplicate", "hold", "drop"] {
+            for _ in 0..3 {
+                original.apply(Command::Step(consistory_session::Direction::Forward)).expect("it steps");
+            }
+            let travelling = original
+                .timeline()
+                .world()
+                .flights()
+                .filter(|flight| flight.fate == consistory_kernel::Fate::Travelling);
+            if let Some(id) = travelling.last().map(|flight| flight.id) {
+                original.apply(Command::Edit(EditCommand::Statement(format!("{statement} {id}")))).expect(protocol);
+            }
+        }
+        let replayed = replay(&original, "seed", &original.seed().to_string());
+        let [before, after] = [original, replayed.run].map(|mut run| {
+            run.seek(Moment::after(end));
+            run.digest()
+        });
+        assert_eq!(before, after, "{protocol}");
+    }
+}
+
+#[test]
+fn every_protocol_has_key_settings_that_change_an_outcome() {
+    let mut indifferent = Vec::new();
+    for protocol in IDS {
+        let original = run(&introduction_address(protocol));
+        let inspector = consistory_resources::registry::answers(protocol).expect("it is linked");
+        let controls = Control::key_settings(&original, None);
+        assert!((1..=3).contains(&controls.len()) && controls.len() == inspector.key_settings().len(), "{protocol}");
+        for id in inspector.key_metrics().iter().filter(|id| **id != "bytes") {
+            assert!(original.figures().iter().any(|metric| metric.id() == *id), "{protocol}: {id}");
+        }
+        for control in controls {
+            for value in &control.values {
+                assert_eq!(Actions::of(&original).check(&Changes::default().with(control.name, &value.text)), Ok(()));
+            }
+            if !scenarios_of(protocol).any(|item| changes_outcome(item.id, &control)) {
+                indifferent.push(format!("{protocol} {}", control.name));
+            }
+        }
+    }
+    assert!(indifferent.is_empty(), "these make no difference in any scenario: {indifferent:?}");
+}
+
+fn changes_outcome(scenario: &str, control: &Control) -> bool {
+    let original = run(&format!("#/p/{scenario}"));
+    let mut outcomes = control
+        .values
+        .iter()
+        .map(|value| result(&original, &Changes::default().with(control.name, &value.text)).outcome());
+    let first = outcomes.next().expect("a control has values");
+    outcomes.any(|other| other.findings != first.findings || other.costs != first.costs)
+}
+
+#[test]
+fn a_scenario_that_would_wait_in_vain_keeps_its_times() {
+    let original = run("#/p/three-phase-commit/without-coordinator");
+    let times = |run: &LiveRun| run.timeline().attempts().iter().map(|attempt| attempt.moment.time).collect::<Vec<_>>();
+    assert_eq!(times(&replay(&original, "skip-pre-commit", "off").run), times(&original));
+}
+
+#[test]
+fn a_long_replay_is_cut_into_short_slices() {
+    for source in ["#/p/load-balancing", "protocol raft\nat 20s crash n1\nrun 20s"] {
+        let original = run(source);
+        let actions = Actions::of(&original);
+        let changes = Changes::default().with("seed", "99");
+        let mut simulation = pin!(actions.replay(&changes, Position::of(&original)));
+        let slices = std::iter::repeat_with(|| next_slice(simulation.as_mut())).take_while(Option::is_none).count();
+        assert!(slices * 500 > original.timeline().tip().steps().0 as usize, "{source}: {slices}");
+    }
+}
+
+#[test]
+fn two_rows_open_side_by_side_and_can_be_shared() {
+    let original = held_entry();
+    let runs = ["3", "5"].map(|nodes| result(&original, &Changes::default().with("nodes", nodes)).run);
+    let digests = runs.each_ref().map(Session::digest);
+    let mut pair = ComparisonRun::of_runs(runs);
+    assert_eq!(pair.entries().iter().map(|entry| entry.session.borrow().digest()).collect::<Vec<_>>(), digests);
+    assert_eq!(pair.entries().iter().map(|entry| english(&entry.name)).collect::<Vec<_>>(), ["Nodes: 3", "Nodes: 5"]);
+    pair.apply(Command::Edit(EditCommand::Statement("crash n5".to_owned()))).expect("one of them has n5");
+    assert_eq!(pair.entries().iter().map(|entry| entry.left_out).collect::<Vec<_>>(), [1, 0]);
+    assert_eq!(open(&link(&pair)).expect("its link opens").session.digest(), pair.digest());
+    assert_eq!(
+        open_text(&pair.scenario_text().replace('\n', "\r\n")).expect("its text opens").session.digest(),
+        pair.digest()
+    );
+    assert!(open_text("versus links\n#/p/raft").is_err_and(|error| error.text.key == "problem.contest.links"));
+}

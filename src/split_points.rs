@@ -31,6 +31,7 @@ use crate::panels::matrix::LogMatrix;
 use crate::panels::parameters::Parameters;
 use crate::panels::rules::Rules;
 use crate::panels::story::Story;
+use crate::panels::what_if::{Outcomes, SettingsBar};
 use crate::panels::why::Explanations;
 use crate::panels::widgets::Editors;
 use crate::store::Store;
@@ -129,6 +130,7 @@ fn load_component(id: LazyId) -> Download<Render> {
         | LazyId::Parameters
         | LazyId::ProtocolMenu
         | LazyId::ScenarioMenu
+        | LazyId::Settings
         | LazyId::Story => Box::pin(async move { tool(id).await.ok()? }),
         LazyId::Atlas | LazyId::Compare | LazyId::History => Box::pin(async move { analysis_panel(id).await.ok()? }),
         LazyId::AlgorithmChinese => download(algorithm_chinese()),
@@ -146,6 +148,7 @@ fn load_component(id: LazyId) -> Download<Render> {
         LazyId::Why => download(why()),
         LazyId::Guide => download(guide()),
         LazyId::LectureExports => download(lecture_exports()),
+        LazyId::Outcomes => download(outcomes()),
         LazyId::Rules => download(rules()),
         LazyId::Dialogs => download(dialogs()),
         LazyId::Comparison => download(comparison()),
@@ -171,6 +174,7 @@ split_point! {
             LazyId::Parameters => Some(|| html! { <Parameters /> }),
             LazyId::ProtocolMenu => Some(|| html! { <ProtocolMenu /> }),
             LazyId::ScenarioMenu => Some(|| html! { <ScenarioMenu /> }),
+            LazyId::Settings => Some(|| html! { <SettingsBar /> }),
             LazyId::Story => Some(|| html! { <Story /> }),
             _ => None,
         }
@@ -338,6 +342,12 @@ split_point! {
 split_point! {
     lecture: fn lecture_exports() -> Render {
         || html! { <LectureExports /> }
+    }
+}
+
+split_point! {
+    outcomes: fn outcomes() -> Render {
+        || html! { <Outcomes /> }
     }
 }
 

@@ -18,7 +18,7 @@ pub(crate) mod tour;
 use crate::browser::media::matches_media;
 use crate::browser::url::{is_code, param};
 use crate::browser::{focus, fullscreen};
-use crate::cluster::{ArrangementSwitch, cluster_view};
+use crate::cluster::cluster_view;
 use crate::dialogs::SiteHeader;
 use crate::store::listeners::Subscription;
 use crate::store::{Dialog, Layout, Store, View, ViewChange};
@@ -26,7 +26,7 @@ use crate::timeline::TimelineBar;
 use crate::ui::elements::button;
 use crate::ui::hooks::{Watch, use_store};
 use crate::ui::icons::{Icon, icon_button};
-use crate::ui::lazy::{ComponentLoader, LazyId, lazy};
+use crate::ui::lazy::{ComponentLoader, LazyId, chosen_settings, lazy};
 use consistory_session::Topics;
 use full_page_link::full_page_link;
 use gloo::events::EventListener;
@@ -135,11 +135,13 @@ fn embedded_layout(store: &Store, is_filled: bool, is_comparison: bool) -> Html 
         (true, true) => lazy(LazyId::Comparison),
         (true, false) => cluster_view(store),
     };
+    let settings = if is_comparison { None } else { embedded_settings() };
     let has_code = !is_comparison && param("code").is_some();
     html! {
         <div class={if has_code { "app app-embedded app-with-code" } else { "app app-embedded" }}>
             <main class="app-stage">
                 <h1 class="sr-only">{ store.word("app.heading") }</h1>
+                { settings.map(chosen_settings) }
                 { content }
                 <div class="stage-corner">
                     { full_page_link(store) }
@@ -158,6 +160,12 @@ fn embedded_layout(store: &Store, is_filled: bool, is_comparison: bool) -> Html 
             }
         </div>
     }
+}
+
+/// Returns the names in the URL's `settings=acks,seed`. They are empty for `settings=1`, the protocol's own choice.
+fn embedded_settings() -> Option<Vec<String>> {
+    let list = param("settings")?;
+    Some(list.split([',', ' ']).filter(|name| !["", "1", "true"].contains(name)).map(str::to_owned).collect())
 }
 
 /// Renders the layout of a comparison, whose runs replace the cluster view and the side panel.
@@ -195,7 +203,7 @@ fn full_layout(store: &Store, layout: Layout, is_filled: bool) -> Html {
         <div {class}>
             <a class="skip-link" href="#stage" onclick={skip_to_cluster()}>{ store.word("app.skip") }</a>
             <Header content={Content::Run} />
-            <Toolbar><ArrangementSwitch /></Toolbar>
+            <Toolbar />
             <main class="app-stage" id="stage">
                 <h1 class="sr-only">{ store.word("app.heading") }</h1>
                 if is_filled {

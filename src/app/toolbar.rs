@@ -1,23 +1,17 @@
 //! The row above the diagram: its settings on the left, and what acts on the run or opens a panel on the right.
 
 use super::side::{panel_button, panel_menu};
+use crate::cluster::ArrangementSwitch;
 use crate::store::{Dialog, Layout, Panel, ViewChange};
 use crate::ui::elements::button;
 use crate::ui::hooks::{Watch, use_store};
+use crate::ui::lazy::{LazyId, lazy};
 use consistory_session::Topics;
 use yew::prelude::*;
 
-/// The properties of [`Toolbar`].
-#[derive(PartialEq, Properties)]
-pub(super) struct ToolbarProps {
-    /// The settings of the diagram, on the left side.
-    #[prop_or_default]
-    pub(super) children: Html,
-}
-
 /// The toolbar of a single run.
 #[component]
-pub(super) fn Toolbar(props: &ToolbarProps) -> Html {
+pub(super) fn Toolbar() -> Html {
     // The name of the log panel depends on the protocol.
     let store = &use_store(Watch::topics(Topics::PARAMETERS).and_view());
     let is_phone = store.read_view(|view| view.layout) == Layout::Phone;
@@ -27,7 +21,8 @@ pub(super) fn Toolbar(props: &ToolbarProps) -> Html {
     let dialog = |title, dialog| button(store, "button", title, store.action(ViewChange::Open(dialog)));
     html! {
         <section class="toolbar" aria-label={store.word("panel.toolbar")}>
-            <div class="toolbar-settings">{ props.children.clone() }</div>
+            <ArrangementSwitch />
+            <div class="toolbar-settings">{ lazy(LazyId::Settings) }</div>
             if offers_details {
                 { panel_button(store, Panel::Inspector) }
             }

@@ -14,6 +14,7 @@ use crate::store::{Layout, Store, ViewChange};
 use crate::timeline::TimelineBar;
 use crate::ui::elements::{button, empty, text_button};
 use crate::ui::hooks::{Watch, use_store};
+use crate::ui::lazy::chosen_settings;
 use consistory_course::Address;
 use consistory_session::{SessionError, Topics};
 use web_sys::Element;
@@ -64,6 +65,9 @@ pub(super) fn Study(props: &LayoutProps) -> Html {
             { props.source.clone() }
             <main class="course-panel"><AssignmentBar />{ props.children.clone() }</main>
             <section class="app-stage" id="stage" aria-label={store.word("course.run")}>
+                if has_cluster && !is_asking {
+                    { store.read_view(|view| view.lesson_settings.clone()).map(chosen_settings) }
+                }
                 if let Detail::Illustration(illustration) = detail {
                     <IllustrationView {illustration} />
                 } else if detail == Detail::History {

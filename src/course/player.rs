@@ -153,6 +153,7 @@ fn open(store: &Store, clip: &Clip, staging: &Staging, is_at_end: bool) -> Resul
     } else {
         Detail::Diagram(selected)
     }));
+    store.update_view(ViewChange::LessonSettings(staging.settings.clone()));
     store.update_view(ViewChange::Play(plays));
     Ok(end)
 }

@@ -31,9 +31,10 @@ fn element(base: &str, fragment: &str, tag: &str, title: &str, options: &EmbedOp
         options.loop_parameters().map(|(name, value)| [" ", name, "=\"", &value, "\""].concat()).collect();
     let story = if *story { " story" } else { "" };
     let code = if *code { " code" } else { "" };
+    let settings = if options.settings { " settings" } else { "" };
     let goal = if goal.is_empty() { String::new() } else { format!(" goal=\"{}\"", escape_attribute(goal)) };
     format!(
-        "<script defer src=\"{}embed.js\"></script>\n<consistory-run run=\"{}\" lang=\"{tag}\" title=\"{}\"{story}{code}{goal}{looping}></consistory-run>",
+        "<script defer src=\"{}embed.js\"></script>\n<consistory-run run=\"{}\" lang=\"{tag}\" title=\"{}\"{story}{code}{settings}{goal}{looping}></consistory-run>",
         escape_attribute(folder(base)),
         escape_attribute(fragment),
         escape_attribute(title)
@@ -45,6 +46,7 @@ fn element(base: &str, fragment: &str, tag: &str, title: &str, options: &EmbedOp
 struct EmbedOptions {
     story: bool,
     code: bool,
+    settings: bool,
     /// The id of a property, or empty for none.
     goal: String,
     looped: Option<TimeRange>,
@@ -55,9 +57,10 @@ impl EmbedOptions {
     fn query(&self) -> String {
         let story = if self.story { "&story=1" } else { "" };
         let code = if self.code { "&code=1" } else { "" };
+        let settings = if self.settings { "&settings=1" } else { "" };
         let goal = if self.goal.is_empty() { "" } else { "&goal=" };
         let looping: String = self.loop_parameters().map(|(name, value)| ["&", name, "=", &value].concat()).collect();
-        [story, code, goal, &self.goal, &looping].concat()
+        [story, code, settings, goal, &self.goal, &looping].concat()
     }
 
     /// Returns the parameters that make the run loop. With the walkthrough, it resumes by itself after each step.
@@ -94,6 +97,10 @@ fn options_form(store: &Store, options: &UseStateHandle<EmbedOptions>, goals: &[
     let shown = options.clone();
     let on_code =
         Callback::from(move |event: Event| shown.set(EmbedOptions { code: is_checked(&event), ..(*shown).clone() }));
+    let offered = options.clone();
+    let on_settings = Callback::from(move |event: Event| {
+        offered.set(EmbedOptions { settings: is_checked(&event), ..(*offered).clone() });
+    });
     let choose = options.clone();
     let chosen =
         Callback::from(move |event: Event| choose.set(EmbedOptions { goal: input_value(&event), ..(*choose).clone() }));
@@ -109,6 +116,10 @@ fn options_form(store: &Store, options: &UseStateHandle<EmbedOptions>, goals: &[
                 <label class="switch">
                     <input type="checkbox" role="switch" checked={code} onchange={on_code} />
                     <span>{ store.word("embed.code") }</span>
+                </label>
+                <label class="switch">
+                    <input type="checkbox" role="switch" checked={options.settings} onchange={on_settings} />
+                    <span>{ store.word("embed.settings") }</span>
                 </label>
             }
             { label(store, "", "embed-goal", "embed.goal") }
@@ -200,9 +211,10 @@ mod tests {
                 .starts_with("<script defer src=\"https://x.example/c/embed.js\">")
         );
         assert_eq!(folder("https://x.example/c/"), "https://x.example/c/");
-        let options = EmbedOptions { story: true, code: true, goal: "stale-read".to_owned(), looped: None };
-        assert_eq!(options.query(), "&story=1&code=1&goal=stale-read");
+        let options =
+            EmbedOptions { story: true, code: true, settings: true, goal: "stale-read".to_owned(), looped: None };
+        assert_eq!(options.query(), "&story=1&code=1&settings=1&goal=stale-read");
         let with_options = element("https://x.example/c/", "#/s/1a", "en", "t", &options);
-        assert!(with_options.contains("title=\"t\" story code goal=\"stale-read\">"));
+        assert!(with_options.contains("title=\"t\" story code settings goal=\"stale-read\">"));
     }
 }

@@ -87,18 +87,22 @@ impl Loader {
         attempt: impl Fn() -> Result<T, SessionError>,
     ) -> Result<T, SessionError> {
         loop {
-            let result = attempt();
-            let missing = result.as_ref().err().map(|problem| problem.lacks.clone()).unwrap_or_default();
-            if missing.is_empty() {
-                return result;
-            }
-            self.start_loading(&missing);
-            for lack in missing {
-                if !self.load_protocol(lack).await {
-                    return result;
-                }
+            match attempt() {
+                Err(problem) if self.load_missing(&problem).await => {}
+                result => return result,
             }
         }
+    }
+
+    /// Loads the code for lack of which a call has failed. Returns whether the call is worth repeating.
+    pub(super) async fn load_missing(self, problem: &SessionError) -> bool {
+        self.start_loading(&problem.lacks);
+        for lack in &problem.lacks {
+            if !self.load_protocol(*lack).await {
+                return false;
+            }
+        }
+        !problem.lacks.is_empty()
     }
 
     /// Starts to load protocols that the user is likely to open.

@@ -11,6 +11,7 @@ mod looping;
 mod opening;
 pub(crate) mod pace;
 mod pointing;
+pub(crate) mod replay;
 pub(crate) mod settings;
 pub(crate) mod time_range;
 pub(crate) mod view;
@@ -65,6 +66,7 @@ struct Inner {
     autosave: RefCell<Option<Rc<dyn Fn()>>>,
     clock: Clock,
     pointing: Pointing,
+    replays: RefCell<replay::Replays>,
     /// Cache of the current branch's events.
     spots: RefCell<EventPoints>,
     cone: RefCell<Option<CachedCone>>,
@@ -153,6 +155,7 @@ impl Store {
             autosave: RefCell::default(),
             clock: Clock::default(),
             pointing: Pointing::default(),
+            replays: RefCell::default(),
             spots: RefCell::new(EventPoints { branch: 0, list: Vec::new() }),
             cone: RefCell::default(),
         }))
@@ -395,8 +398,10 @@ impl Store {
         self.update_view(ViewChange::Notice(kind, problem));
     }
 
-    fn replace(&self, opened: Opened) {
-        let time_scale = self.0.session.replace(opened.session).speed_offset();
+    /// Shows another run, and returns the current one.
+    fn replace(&self, opened: Opened) -> Box<dyn Session> {
+        let replaced = self.0.session.replace(opened.session);
+        self.0.replays.take();
         self.0.clock.pace().set_stop(None);
         self.0.run_id.set(self.0.run_id.get().wrapping_add(1));
         self.clear_caches();
@@ -406,11 +411,13 @@ impl Store {
         self.update_view(ViewChange::Futures(None));
         self.update_view(ViewChange::Question(None));
         self.update_view(ViewChange::Arrange(None));
+        self.update_view(ViewChange::LessonSettings(None));
         self.update_view(ViewChange::Detail(view::Detail::Diagram(None)));
         self.update_view(ViewChange::Play(false));
-        self.init_view(opened.view, opened.notice, time_scale);
+        self.init_view(opened.view, opened.notice, replaced.speed_offset());
         self.notify_topics(Topics::ALL);
         self.request_frame();
+        replaced
     }
 
     /// Clears everything that was cached about the run.

@@ -1,7 +1,7 @@
 //! Opening runs, and saving the current one to links and to the URL.
 
 use super::loader::{Library, download_failed, open_fragment, restore_fragment};
-use super::{Dialog, Notice, NoticeKind, Panel, Store, ViewChange};
+use super::{Dialog, Notice, NoticeKind, Panel, Store, View, ViewChange};
 use crate::browser::url;
 use crate::browser::url::AddressBar;
 use consistory_scene::Text;
@@ -70,7 +70,7 @@ impl Store {
     }
 
     /// Shows a loading notice after a delay, unless the returned timeout is dropped first.
-    fn show_loading_soon(&self) -> Timeout {
+    pub(crate) fn show_loading_soon(&self) -> Timeout {
         let store = self.clone();
         let show = move || {
             store.update_view(ViewChange::Notice(NoticeKind::Info, SessionError::new(Text::key("app.loading"))));
@@ -79,7 +79,7 @@ impl Store {
     }
 
     /// Dismisses the loading notice.
-    fn dismiss_loading(&self) {
+    pub(crate) fn dismiss_loading(&self) {
         self.dismiss_notice("app.loading");
     }
 
@@ -135,9 +135,12 @@ impl Store {
             store.open_requested_dialog();
             match opened {
                 Ok(opened) => {
+                    // Going back from a replay undoes a setting, which must not start playback.
+                    let is_undo =
+                        store.is_replay() && store.read(|session| session.scenario()) == opened.session.scenario();
                     store.leave_course();
                     store.replace(opened);
-                    store.update_view(ViewChange::Play(store.should_autoplay(&fragment)));
+                    store.update_view(ViewChange::Play(!is_undo && store.should_autoplay(&fragment)));
                 }
                 Err(problem) => {
                     store.show_problem(problem);
@@ -273,7 +276,13 @@ impl Store {
     /// Returns the fragment of the share link, or `None` until the library has been loaded.
     pub(crate) fn link(&self) -> Option<String> {
         let link = self.library()?.link;
-        Some(self.read(|session| link(session, self.view_state())))
+        let fragment = self.read(|session| link(session, self.view_state()));
+        // The address of a gallery scenario has no view, but this panel is what its sender wants to show.
+        if fragment.starts_with("#/p/") && self.read_view(View::open_panel) == Some(Panel::Outcomes) {
+            let separator = if fragment.contains('?') { '&' } else { '?' };
+            return Some(format!("{fragment}{separator}panel={}", Panel::Outcomes.number()));
+        }
+        Some(fragment)
     }
 
     /// Returns [`Self::link`] for handing out, or an error if it is too large to be opened.

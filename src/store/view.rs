@@ -58,6 +58,8 @@ pub(crate) struct View {
     pub(crate) detail: Detail,
     /// The arrangement that the user has chosen, instead of the one that suits the run.
     pub(crate) arrangement: Option<Arrangement>,
+    /// The names of the settings above a lesson's run, if it has any.
+    pub(crate) lesson_settings: Option<Vec<String>>,
     /// The kinds of action that a challenge allows.
     pub(crate) allowed: Option<Vec<Kind>>,
     /// Where the run waits for the answer to a question.
@@ -104,11 +106,13 @@ pub(crate) enum Panel {
     Rules,
     /// The live pseudocode, and the article about the protocol.
     Algorithm,
+    /// The outcomes of the same actions under other settings.
+    Outcomes,
 }
 
 impl Panel {
     /// All panels. Links store the index, so the order must not change.
-    pub(crate) const ALL: [Self; 12] = [
+    pub(crate) const ALL: [Self; 13] = [
         Self::Log,
         Self::Messages,
         Self::History,
@@ -121,6 +125,7 @@ impl Panel {
         Self::Compare,
         Self::Rules,
         Self::Algorithm,
+        Self::Outcomes,
     ];
 
     /// The number in a link that was made while the side panel was closed.
@@ -247,6 +252,8 @@ pub(crate) enum ViewChange {
     Detail(Detail),
     /// Chooses how logs are arranged, until another run is opened.
     Arrange(Option<Arrangement>),
+    /// Shows settings above a lesson's run, until another run is opened.
+    LessonSettings(Option<Vec<String>>),
     /// Sets or lifts the restriction to some kinds of action.
     Allowed(Option<Vec<Kind>>),
     /// Sets where the run waits for an answer, until another run is opened.
@@ -278,6 +285,7 @@ impl View {
             futures: None,
             detail: Detail::Diagram(None),
             arrangement: None,
+            lesson_settings: None,
             allowed: None,
             question: None,
         }
@@ -348,6 +356,7 @@ impl View {
             }
             ViewChange::Detail(detail) => view.detail = detail,
             ViewChange::Arrange(arrangement) => view.arrangement = arrangement,
+            ViewChange::LessonSettings(names) => view.lesson_settings = names,
             ViewChange::Allowed(allowed) => view.allowed = allowed,
             ViewChange::Question(question) => view.question = question,
             ViewChange::Course(course) => {

@@ -35,6 +35,8 @@ pub(crate) enum Icon {
     Fullscreen,
     /// A magnifying glass: search.
     Search,
+    /// Two columns: opens two runs side by side.
+    SideBySide,
 }
 
 impl Icon {
@@ -54,6 +56,7 @@ impl Icon {
             Self::Events => ("M2 12h12M3.5 9V6M6.5 9V3.5M9.5 9V7M12.5 9V5", false),
             Self::Fullscreen => ("M3 6V3h3M10 3h3v3M13 10v3h-3M6 13H3v-3", false),
             Self::Search => ("M7 2.5a4.5 4.5 0 1 1 0 9 4.5 4.5 0 0 1 0-9zM10.3 10.3 14 14", false),
+            Self::SideBySide => ("M2 3.5h4.5v9H2zM9.5 3.5H14v9H9.5z", false),
             Self::More => ("M3.5 7.2h1.6v1.6h-1.6zM7.2 7.2h1.6v1.6h-1.6zM10.9 7.2h1.6v1.6h-1.6z", true),
         }
     }

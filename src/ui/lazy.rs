@@ -87,6 +87,8 @@ pub(crate) enum LazyId {
     Log,
     /// The messages in flight.
     MessageList,
+    /// The outcomes of the same actions under other settings.
+    Outcomes,
     /// The parameters of the run.
     Parameters,
     /// The items of the protocol menu.
@@ -95,6 +97,8 @@ pub(crate) enum LazyId {
     Rules,
     /// The items of the scenario menu.
     ScenarioMenu,
+    /// The settings above the diagram.
+    Settings,
     /// The Walkthrough panel.
     Story,
     /// The picture of the protocol that is [`Pictured`].
@@ -111,7 +115,7 @@ impl LazyId {
 
     /// Returns whether the page works without the component, so that a failed download needs no notice.
     fn is_optional(self) -> bool {
-        matches!(self, Self::Announcer | Self::Curve | Self::Definition | Self::Thumbnail)
+        matches!(self, Self::Announcer | Self::Curve | Self::Definition | Self::Settings | Self::Thumbnail)
     }
 
     /// Returns whether the component waits for the preload instead of competing with startup.
@@ -150,6 +154,19 @@ impl LazyId {
 /// The context that gives [`LazyId::Thumbnail`] the id of its protocol.
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub(crate) struct Pictured(pub(crate) &'static str);
+
+/// The context that gives [`LazyId::Settings`] the names of its settings. Without names, it shows the protocol's own.
+#[derive(Clone, PartialEq, Eq)]
+pub(crate) struct ChosenSettings(pub(crate) Vec<String>);
+
+/// Renders the settings that an embed or a lesson shows above its diagram.
+pub(crate) fn chosen_settings(names: Vec<String>) -> Html {
+    html! {
+        <div class="stage-settings">
+            <ContextProvider<ChosenSettings> context={ChosenSettings(names)}>{ lazy(LazyId::Settings) }</ContextProvider<ChosenSettings>>
+        </div>
+    }
+}
 
 /// Renders a component that has been loaded.
 pub(crate) type Render = fn() -> Html;

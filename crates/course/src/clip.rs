@@ -36,6 +36,8 @@ pub struct Staging {
     pub has_cards_only: bool,
     /// Whether the clients' operations are shown in place of the nodes.
     pub has_history_only: bool,
+    /// The names of the settings above the diagram, if it has any. Without names, they are the protocol's key settings.
+    pub settings: Option<Vec<String>>,
     /// The figure that is shown in place of the run. The clip then plays nothing.
     pub illustration: Option<Illustration>,
 }

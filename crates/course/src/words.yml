@@ -50,8 +50,11 @@ course.problem.two-runs:
   en: "This run would replace the one above before it is seen. Begin a new step for it."
   zh: "这次模拟会在上一次模拟显示之前取代它。请为它新开一个步骤。"
 course.problem.option:
-  en: "A scenario block has no option “%{option}”. It has skip, cards, show=history, show=space-time and select=n1."
-  zh: "scenario 代码块没有“%{option}”选项。可用的有 skip、cards、show=history、show=space-time 和 select=n1。"
+  en: "A scenario block has no option “%{option}”. It has skip, cards, settings, show=history, show=space-time and select=n1."
+  zh: "scenario 代码块没有“%{option}”选项。可用的有 skip、cards、settings、show=history、show=space-time 和 select=n1。"
+course.problem.settings:
+  en: "The protocol has no parameter or rule “%{name}”. `consistory list` shows their names."
+  zh: "该协议没有名为“%{name}”的参数或规则。可用 `consistory list` 查看名称。"
 course.problem.select:
   en: "The run has no node “%{name}” to select."
   zh: "此次模拟中没有可供选中的节点“%{name}”。"

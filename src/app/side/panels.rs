@@ -10,11 +10,12 @@ use yew::prelude::*;
 const MENU_ID: &str = "panel-menu";
 
 /// The panels, in the order in which a new user needs them.
-const PANELS: [Panel; 12] = [
+const PANELS: [Panel; 13] = [
     Panel::Story,
     Panel::Feed,
     Panel::Log,
     Panel::Algorithm,
+    Panel::Outcomes,
     Panel::Parameters,
     Panel::Rules,
     Panel::Inspector,
@@ -38,6 +39,7 @@ pub(super) fn title(store: &Store, panel: Panel) -> String {
         Panel::Compare => "panel.compare",
         Panel::Safety => "panel.safety",
         Panel::Parameters => "panel.dials",
+        Panel::Outcomes => "panel.what-if",
         Panel::Rules => "panel.rules",
         Panel::Algorithm => "panel.algorithm",
     })
@@ -55,6 +57,7 @@ fn content(store: &Store, panel: Panel) -> Html {
         Panel::Safety => LazyId::Checks,
         Panel::Messages => LazyId::MessageList,
         Panel::Parameters => LazyId::Parameters,
+        Panel::Outcomes => LazyId::Outcomes,
         Panel::Rules => LazyId::Rules,
         Panel::Algorithm => LazyId::algorithm(store.language()),
     })
@@ -81,7 +84,12 @@ pub(crate) fn panel_menu(store: &Store, text: &'static str, with_button: &[Panel
         let select = store.callback(move |store, _| store.choose_panel(Some(panel)));
         menu_item(store, MENU_ID, &name, Some(panel) == open, select, item_content(name.clone().into(), None), &[])
     };
-    menu(button, PANELS.into_iter().filter(|panel| !with_button.contains(panel)).map(item).collect())
+    // A challenge allows no other settings, and the table would solve a design challenge.
+    let is_offered = |panel: &Panel| *panel != Panel::Outcomes || store.course().is_none();
+    menu(
+        button,
+        PANELS.into_iter().filter(|panel| !with_button.contains(panel) && is_offered(panel)).map(item).collect(),
+    )
 }
 
 /// The active panel, and the panels that were shown before. These stay mounted, which keeps their scroll positions and

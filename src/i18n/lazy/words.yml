@@ -54,7 +54,7 @@ dials.number-hint: { en: "%{min} to %{max}", zh: "%{min} 至 %{max}" }
 dials.range-join: { en: "to", zh: "至" }
 dials.start-empty: { en: "Start an empty run", zh: "开始空白模拟" }
 dials.start-empty-note: { en: "To enter your own exercise, keep these parameters and discard the scenario's requests and faults.", zh: "要输入自己的习题，可保留这些参数，并去掉场景中的请求和故障。" }
-dials.start-note: { en: "Changing one of these starts a new run.", zh: "修改其中任何一项都会开始新的模拟。" }
+dials.start-note: { en: "Changing one of these replays the same requests and faults with the new value.", zh: "修改其中任何一项，都会用新的取值重放同样的请求和故障。" }
 dials.start: { en: "Startup parameters", zh: "启动参数" }
 dials.until: { en: "%{label}, maximum", zh: "%{label}，上限" }
 diagram.clients: { en: "Clients", zh: "客户端" }
@@ -91,6 +91,7 @@ embed.intro: { en: "Embed this run in your own page, with the cluster view and t
 embed.goal: { en: "Goal to show", zh: "显示目标" }
 embed.loop: { en: "Loop a time range", zh: "循环播放一段时间" }
 embed.no-goal: { en: "None", zh: "无" }
+embed.settings: { en: "Show the settings", zh: "显示设置" }
 embed.code: { en: "Show the pseudocode", zh: "显示伪代码" }
 embed.story: { en: "Show the walkthrough below the cluster view", zh: "在集群视图下方显示讲解" }
 embed.title: { en: "Embed this run", zh: "嵌入此次模拟" }
@@ -209,11 +210,12 @@ rules.cancel: { en: "Cancel", zh: "取消" }
 rules.caught: { en: "Opened the shortest counterexample found, where “%{property}” is violated. Step back to see the cause.", zh: "已打开找到的最短反例，并停在“%{property}”被违反之处。后退几步即可看到原因。" }
 rules.find: { en: "Find a counterexample", zh: "搜索反例" }
 rules.find-short: { en: "Counterexample", zh: "搜索反例" }
+rules.from-cursor: { en: "Change rules only from the current time on", zh: "仅从当前时刻起更改规则" }
 rules.from-start: { en: "Apply from the start", zh: "从头应用" }
 rules.hunt-all: { en: "Searches runs with random faults for a violation. With all rules enabled, it should find none.", zh: "在注入随机故障的模拟中搜索违反性质的情况。所有规则都启用时，应当找不到反例。" }
 rules.hunt-off: { en: "Searches runs with random faults and without the rules turned off above, then opens the shortest counterexample found.", zh: "在禁用上述规则并注入随机故障的模拟中搜索，然后打开找到的最短反例。" }
 rules.hunt: { en: "Counterexample search", zh: "反例搜索" }
-rules.intro: { en: "A rule is in force while its switch is on. Turn it off, or search for a counterexample, to see why it is needed.", zh: "开关打开时规则生效。关闭开关或搜索反例，看看为什么需要这条规则。" }
+rules.intro: { en: "A rule is in force while its switch is on. Turn it off to replay the run without it, or search for a counterexample.", zh: "开关打开时规则生效。关闭开关可在没有该规则的情况下重放，也可以搜索反例。" }
 rules.nothing: { en: "No violation found in %{count} runs. This does not prove correctness.", zh: "在 %{count} 次模拟中未发现反例。这并不能证明协议正确。" }
 rules.searching: { en: "Runs searched: %{count} of at most %{limit}", zh: "已搜索 %{count} 次模拟，最多 %{limit} 次" }
 rules.shrinking: { en: "Violation found. Minimising the counterexample; actions left: %{count}", zh: "已发现反例，正在最小化；目前剩余 %{count} 步操作" }
@@ -934,3 +936,28 @@ anomalies.caption: { en: "Each cell is the result of a run. Select one to open i
 anomalies.prevented: { en: "prevented", zh: "已避免" }
 anomalies.occurs: { en: "occurs", zh: "会发生" }
 anomalies.cell: { en: "%{anomaly}, %{group}, %{column}: %{result}", zh: "%{anomaly}，%{group}，%{column}：%{result}" }
+what-if.combined: { en: "%{other} %{value} · %{setting}:", zh: "%{other}：%{value} · %{setting}：" }
+what-if.computing: { en: "Computing…", zh: "正在计算……" }
+what-if.cost: { en: "%{name}: %{value}", zh: "%{name}：%{value}" }
+what-if.current: { en: "The run on the screen", zh: "当前模拟" }
+what-if.good: { en: "No data loss or violation", zh: "未丢数据，未违反性质" }
+what-if.not-yet: { en: "Not reached by the end: %{property}", zh: "结束时尚未达成：%{property}" }
+what-if.longer: { en: "Duration: %{time}", zh: "时长：%{time}" }
+what-if.one-seed: { en: "One run each, with seed %{seed}, until %{time}.", zh: "每行仅一次模拟：种子 %{seed}，到 %{time}为止。" }
+what-if.parameters: { en: "All parameters", zh: "全部参数" }
+what-if.redo: { en: "Redo", zh: "重做" }
+what-if.replayed: { en: "Replayed %{count} actions.", zh: "已重放 %{count} 个操作。" }
+what-if.replayed-one: { en: "Replayed 1 action.", zh: "已重放 1 个操作。" }
+what-if.replayed-run: { en: "Replayed the run.", zh: "已重放。" }
+what-if.replaying: { en: "Replaying…", zh: "正在重放……" }
+what-if.rules: { en: "All rules", zh: "全部规则" }
+what-if.same: { en: "No difference", zh: "没有差别" }
+what-if.settings: { en: "Settings", zh: "设置" }
+what-if.share: { en: "Share the table", zh: "分享此表" }
+what-if.side-by-side: { en: "Open “%{value}” side by side with the current run", zh: "将“%{value}”与当前模拟并排打开" }
+what-if.skipped: { en: "Actions that do not apply to this run", zh: "不适用于此次模拟的操作" }
+what-if.skipped-count: { en: "%{count} skipped", zh: "跳过 %{count} 个" }
+what-if.sweep: { en: "Sweep over many seeds", zh: "用多个种子扫描" }
+what-if.title: { en: "The same actions under…", zh: "同样的操作，不同的设置" }
+what-if.undo: { en: "Undo", zh: "撤销" }
+what-if.undone: { en: "Change undone.", zh: "已撤销更改。" }

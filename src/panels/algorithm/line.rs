@@ -1,7 +1,7 @@
 //! One line of pseudocode: its highlight and values, and the switches of the rules that it implements.
 
 use crate::i18n;
-use crate::panels::rules::{Search, Turn, effect_of, on_switch};
+use crate::panels::rules::{Scope, Search, Turn, effect_of, on_switch};
 use crate::store::Store;
 use consistory_catalog::{Execution, Line};
 use consistory_kernel::{Fact, TraceValue};
@@ -56,7 +56,7 @@ impl LineView<'_> {
                                 role="switch"
                                 aria-label={store.text(&rule.statement())}
                                 checked={rule.now == RuleState::On}
-                                onchange={on_switch(store, rule)}
+                                onchange={on_switch(store, rule, Scope::WholeRun)}
                             />
                         </label>
                     }

@@ -102,7 +102,7 @@ pub(super) fn Pseudocode(&PseudocodeProps { source }: &PseudocodeProps) -> Html 
 }
 
 fn with_run<T>(store: &Store, query: impl FnOnce(&LiveRun) -> Option<T>) -> Option<T> {
-    store.read(|session| query(session.as_any().downcast_ref()?))
+    store.read_run(query).flatten()
 }
 
 /// Returns the selected process, unless it is a client. Clients are part of the simulator, and have no pseudocode.

@@ -1,6 +1,6 @@
 //! The fields of the parameters whose value is a list, in which a user enters an exercise.
 
-use crate::panels::restart::{restart, restart_empty};
+use super::restart::restart;
 use crate::ui::form::input_value;
 use crate::ui::hooks::{Watch, use_store};
 use consistory_session::{ListInfo, SessionError, Topics};
@@ -42,9 +42,7 @@ fn ListRow(ListRowProps { list }: &ListRowProps) -> Html {
         let (list, problem) = (list.clone(), problem.setter());
         store.callback(move |store, event: Event| {
             let (name, value) = (list.parameter.name, list.value_of(&input_value(&event)));
-            // The run's actions may name nodes that the new list does not have.
-            let opened = restart(store, name, &value).or_else(|_| restart_empty(store, Some((name, &value))));
-            problem.set(opened.err());
+            problem.set(restart(store, name, &value).err());
         })
     };
     let (id, value) = (format!("list-{}", list.parameter.name), typed.borrow().clone());

@@ -1,9 +1,9 @@
 //! The parameters panel: an input for each of the run's parameters, with its unit and any validation error.
 
 mod list;
+mod restart;
 mod value;
 
-use super::restart::{restart, restart_empty};
 use crate::store::Store;
 use crate::ui::elements::{button, empty};
 use crate::ui::form::input_value;
@@ -13,6 +13,7 @@ use consistory_session::scenario::SettingNotice;
 use consistory_session::scenario::spelling::standard_setting;
 use consistory_session::{Choice, Command, EditCommand, ParameterInfo, ParameterType, SessionError, Topics};
 use list::Lists;
+use restart::{restart, restart_empty};
 use std::cell::RefCell;
 use std::rc::Rc;
 use yew::prelude::*;
@@ -21,8 +22,10 @@ use yew::prelude::*;
 const SEED: &str = "seed";
 /// The exclusive upper bound of random seeds, which keeps them short enough to say aloud.
 const SEED_LIMIT: f64 = 10_000.0;
+/// The number of digits that fit into a field of the usual width.
+const FIELD_DIGITS: usize = 5;
 
-/// Sets a parameter, restarting the run if it is fixed at the start. Returns the problem if the value is refused.
+/// Sets a parameter, replaying the run if it is fixed at the start. Returns the problem if the value is refused.
 fn set_parameter(store: &Store, parameter: &ParameterInfo, value: String) -> Option<SessionError> {
     if parameter.live {
         let name = parameter.name.to_owned();
@@ -135,12 +138,12 @@ fn fields(store: &Store, row: &Rc<Row>, id: &str, label: &str, described: Option
                 }
                 <input
                     id={format!("{id}-{position}")}
-                    class="input dial-input"
+                    class={classes!("input", "dial-input", (text.len() > FIELD_DIGITS).then_some("dial-input-wide"))}
                     type={if min.is_some() { "number" } else { "text" }}
                     step="any"
                     min={min.clone()}
                     max={max.clone()}
-                    value={text}
+                    value={text.clone()}
                     spellcheck="false"
                     autocomplete="off"
                     aria-label={field_label(store, label, position, count)}
@@ -179,6 +182,7 @@ fn selector(store: &Store, row: &Rc<Row>, id: &str, choices: &'static [Choice], 
         <select
             id={format!("{id}-0")}
             class="input dial-list"
+            ~value={chosen.clone()}
             aria-invalid={row.problem.is_some().then_some("true")}
             aria-describedby={described.map(str::to_owned)}
             {onchange}
@@ -224,8 +228,7 @@ fn ParameterRow(ParameterRowProps { list, parameter, effect, on_set }: &Paramete
         let onclick = Callback::from(move |_| row.submit(random_seed()));
         button(store, "button button-small", "dials.new-seed", onclick)
     });
-    // Changing a parameter during a run drops the rest of the scenario. This button replays all of it with the new
-    // value.
+    // This button makes a value that was set during the run apply to all of it.
     let is_changed =
         row.parameter.value != row.parameter.at_start && store.read(|session| session.as_contest().is_none());
     let restart_button = is_changed.then(|| {
@@ -286,6 +289,8 @@ pub(crate) fn ParameterList(props: &ParameterListProps) -> Html {
     let store = &use_store(Watch::topics(Topics::PARAMETERS));
     let mut parameters = store.read(|session| session.parameters());
     parameters.retain(|parameter| parameter.live == props.live);
+    // A parameter with a single value is no choice.
+    parameters.retain(|parameter| !matches!(parameter.kind, ParameterType::Number { min, max } if min == max));
     if parameters.is_empty() {
         return empty(store, props.empty);
     }
@@ -302,7 +307,7 @@ pub(crate) fn ParameterList(props: &ParameterListProps) -> Html {
 pub(crate) fn Parameters() -> Html {
     let store = &use_store(Watch::SETTINGS);
     let start_empty = store.callback(|store, _| {
-        if let Err(problem) = restart_empty(store, None) {
+        if let Err(problem) = restart_empty(store) {
             store.show_problem(problem);
         }
     });

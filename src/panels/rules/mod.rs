@@ -4,30 +4,39 @@ mod search;
 
 pub(super) use search::{Search, Turn};
 
-use super::restart::{restart, rule_setting};
 use super::sources::works;
 use crate::store::Store;
+use crate::store::replay::Trigger;
 use crate::ui::elements::{button, subtitle};
 use crate::ui::form::is_checked;
 use crate::ui::hooks::{Watch, use_store};
 use consistory_scene::{Arg, Text};
+use consistory_session::what_if::Changes;
 use consistory_session::{EditCommand, RULE_WORDS, Rule, RuleState, Topics, register_words};
 use yew::prelude::*;
 
 /// The protocol's rules, and the counterexample search with all rules as they are set.
 #[component]
 pub(crate) fn Rules() -> Html {
-    let store = &use_store(Watch::topics(Topics::SCENE.and(Topics::PARAMETERS)));
+    let store = &use_store(Watch::topics(Topics::SCENE.and(Topics::PARAMETERS)).and_view());
     use_memo((), |()| register_words(RULE_WORDS));
     let turn = &*use_memo((), |()| Turn::default());
     let rules = store.read(|session| session.rules());
     let has_rules_off = rules.iter().any(|rule| rule.now == RuleState::Off);
+    let scope = use_state_eq(|| Scope::WholeRun);
+    let setter = scope.setter();
+    let on_scope =
+        Callback::from(move |event| setter.set(if is_checked(&event) { Scope::FromCursor } else { Scope::WholeRun }));
     html! {
         <section class="rules" aria-label={store.word("rules.title")}>
             <p class="note">{ store.word("rules.intro") }</p>
+            <label class="switch rules-scope">
+                <input type="checkbox" checked={*scope == Scope::FromCursor} onchange={on_scope} />
+                <span>{ store.word("rules.from-cursor") }</span>
+            </label>
             <ul class="rule-list">
                 for rule in &rules {
-                    { rule_row(store, rule, turn) }
+                    { rule_row(store, rule, turn, *scope) }
                 }
             </ul>
             { subtitle(store, "rules.hunt") }
@@ -39,7 +48,7 @@ pub(crate) fn Rules() -> Html {
 }
 
 /// Renders a rule: a switch that is on while the rule is in force, the property that needs it, and its search.
-fn rule_row(store: &Store, rule: &Rule, turn: &Turn) -> Html {
+fn rule_row(store: &Store, rule: &Rule, turn: &Turn, scope: Scope) -> Html {
     let (mutant, state) = (rule.id, rule.now);
     let (label_id, note_id) = (format!("rule-{mutant}"), format!("rule-{mutant}-note"));
     let on_restart = store.callback(move |store, _: MouseEvent| restart_with_rule(store, mutant, state));
@@ -53,7 +62,7 @@ fn rule_row(store: &Store, rule: &Rule, turn: &Turn) -> Html {
                         role="switch"
                         checked={state == RuleState::On}
                         aria-describedby={note_id.clone()}
-                        onchange={on_switch(store, rule)}
+                        onchange={on_switch(store, rule, scope)}
                     />
                     <span id={label_id}>{ store.text(&rule.statement()) }</span>
                 </label>
@@ -74,12 +83,24 @@ fn rule_row(store: &Store, rule: &Rule, turn: &Turn) -> Html {
     }
 }
 
-/// Returns the handler of a rule's switch, which enables or disables the rule from the cursor on.
-pub(super) fn on_switch(store: &Store, rule: &Rule) -> Callback<Event> {
+/// The part of the run to which a rule's switch applies.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub(super) enum Scope {
+    WholeRun,
+    FromCursor,
+}
+
+/// Returns the handler of a rule's switch. In a challenge it is always an action at the cursor, which may be allowed.
+pub(super) fn on_switch(store: &Store, rule: &Rule, scope: Scope) -> Callback<Event> {
     let mutant = rule.id;
     store.callback(move |store, event: Event| {
-        let end = if is_checked(&event) { " off" } else { "" };
-        store.edit(EditCommand::Statement(format!("mutant {mutant}{end}")));
+        let is_on = is_checked(&event);
+        if scope == Scope::FromCursor || store.read_view(|view| view.allowed.is_some()) {
+            let end = if is_on { " off" } else { "" };
+            store.edit(EditCommand::Statement(format!("mutant {mutant}{end}")));
+        } else {
+            restart_with_rule(store, mutant, if is_on { RuleState::On } else { RuleState::Off });
+        }
     })
 }
 
@@ -92,10 +113,7 @@ fn about(store: &Store, key: &'static str, name: &'static str, text: &Text) -> S
     store.text(&Text::key(key).with(name, Arg::Text(Box::new(text.clone()))))
 }
 
-/// Restarts the run with a rule enabled or disabled.
+/// Replays the run with a rule enabled or disabled.
 fn restart_with_rule(store: &Store, id: &str, state: RuleState) {
-    let (name, value) = rule_setting(id, state);
-    if let Err(problem) = restart(store, name, &value) {
-        store.show_problem(problem);
-    }
+    store.replay(&Changes::default().with_rule(id, state), Trigger::Control);
 }

@@ -9,6 +9,7 @@ use consistory_scene::Text;
 use consistory_session::scenario::parse::parse;
 use consistory_session::scenario::spelling::standard_scenario;
 use consistory_session::views::halt::Halt;
+use consistory_session::what_if::Control;
 use consistory_session::words::args::{nested, plain};
 use consistory_session::{Overrides, SessionError, Source, open_run, scenario};
 
@@ -23,10 +24,19 @@ impl Lesson {
             problems.extend(sweep.check_sweep().err().map(|error| error.at(*line, 1)));
         }
         for step in &self.steps {
-            let Some(name) = &step.staging.selected else { continue };
+            if step.staging.selected.is_none() && step.staging.settings.is_none() {
+                continue;
+            }
             let Ok((run, _)) = step.clip.open_at_end() else { continue };
-            if step.staging.selected_in(&run).is_none() {
-                problems.push(problem(step.line, Text::key("course.problem.select").with("name", plain(name))));
+            let mut refuse = |key, name| problems.push(problem(step.line, Text::key(key).with("name", plain(name))));
+            if let Some(name) = &step.staging.selected
+                && step.staging.selected_in(&run).is_none()
+            {
+                refuse("course.problem.select", name);
+            }
+            for name in step.staging.settings.iter().flatten().filter(|name| Control::named(&run, None, name).is_none())
+            {
+                refuse("course.problem.settings", name);
             }
         }
         problems

@@ -200,6 +200,9 @@ impl Reader<'_> {
                 match option.split_once('=').unwrap_or((option, "")) {
                     ("skip", "") => is_skipped = true,
                     ("cards", "") => self.has_cards_only = true,
+                    ("settings", names) => {
+                        staging.settings = Some(names.split_terminator(',').map(str::to_owned).collect());
+                    }
                     ("show", "history") => staging.panel = Some(Panel::History),
                     ("show", "space-time") => staging.panel = Some(Panel::SpaceTime),
                     ("select", node) if !node.is_empty() => staging.selected = Some(node.to_ascii_lowercase()),

@@ -5,6 +5,7 @@
 mod laboratory;
 mod programs;
 mod scripts;
+mod settings;
 
 use std::time::Duration;
 
@@ -436,6 +437,15 @@ fn grading_ms() {
     times.sort_by(|one, other| one.0.total_cmp(&other.0));
     print("grading_ms_median", times[times.len() / 2].0, "ms");
     print("grading_ms_max", times[times.len() - 1].0, &format!("ms ({})", times[times.len() - 1].1));
+}
+
+/// The time from changing a setting to the new frame. The target is 100 ms.
+#[test]
+#[ignore = "a benchmark; `cargo xtask bench` runs it"]
+fn setting_ms() {
+    if is_enabled() {
+        settings::change();
+    }
 }
 
 /// The speed of a sweep against the command, its first points, its frame rate, its memory and its time to stop.

@@ -75,6 +75,7 @@ pub(crate) fn disabled_rule_yields_a_counterexample(engine: Engine) {
     wait_for_counterexample(&browser, LOG_CHECK, "Leader Completeness");
     assert!(has_badge() && !browser.has("button", "Cancel"));
 
+    browser.click("checkbox", "Change rules only from the current time on");
     browser.click("switch", LOG_CHECK);
     browser.wait_until("the badge to disappear", || (!has_badge()).then_some(()));
     assert!(browser.has_within("button", "Apply from the start", LOG_CHECK));

@@ -59,6 +59,7 @@ mod uploaded_histories;
 mod verdicts;
 mod walkthrough;
 mod weak_consistency;
+mod what_if;
 mod widgets;
 
 /// Generates a module for each scenario with a test for each engine. Tests run in name order, so the engines alternate.
@@ -198,6 +199,7 @@ scenarios! {
         collaborative_editing => weak_consistency::concurrent_edits_converge,
         plots => weak_consistency::plots_show_measurements,
         guide => widgets::guide_recommends_and_opens_comparison,
+        what_if => what_if::a_setting_replays_the_users_actions,
         parameter_change => widgets::changed_parameter_restarts_scenario,
         slow_protocol_load => widgets::old_run_does_not_overwrite_url_of_loading_run,
         widgets => widgets::widgets_show_counts_queues_and_fingers,

@@ -142,7 +142,10 @@ pub(crate) fn changed_parameter_restarts_scenario(engine: Engine) {
         &format!("{}?lang=en&autoplay=0&stops=0#/p/placement/one-more?loss=1%25&t=1s", site.address()),
     );
     page.show_panel("Parameters");
-    browser.select("Scheme", "jump hash");
+    // The toolbar has a list of the same name, which applies from the start at once.
+    wait_for_condition(&browser, "!!document.getElementById('live-scheme-0')");
+    browser.call_on("#live-scheme-0", "focus()");
+    browser.send_keys("j");
     browser.click("button", "Apply from the start: Scheme");
     wait_for_condition(
         &browser,

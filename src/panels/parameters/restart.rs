@@ -1,0 +1,23 @@
+//! Starts the run again: with its actions and another parameter, or with its parameters and no actions.
+
+use crate::store::Store;
+use crate::store::replay::Trigger;
+use consistory_session::SessionError;
+use consistory_session::what_if::Changes;
+
+/// Replays the run's actions with `name` set to `value` from the start.
+pub(super) fn restart(store: &Store, name: &str, value: &str) -> Result<(), SessionError> {
+    store.try_replay(&Changes::default().with(name, value), Trigger::Control)
+}
+
+/// Starts a run with the current one's initial parameters and rules, but none of its actions.
+pub(super) fn restart_empty(store: &Store) -> Result<(), SessionError> {
+    let text = store.read(|session| session.scenario_text());
+    let header: String = text.split_inclusive('\n').filter(|line| is_header(line)).collect();
+    // The user has not seen this text, so a position in it would not help.
+    store.try_variant(&header).map_err(|problem| SessionError::new(problem.text))
+}
+
+fn is_header(line: &str) -> bool {
+    line.split_whitespace().next().is_some_and(|word| ["protocol", "set", "mutant"].contains(&word))
+}

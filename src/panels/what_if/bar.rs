@@ -1,0 +1,102 @@
+//! The row of settings above the diagram, with the state of the last replay.
+
+use super::control::{Setting, width};
+use super::use_controls;
+use crate::i18n::count;
+use crate::store::replay::ReplayStatus;
+use crate::store::{Layout, Panel, Store, View};
+use crate::ui::elements::{aria_bool, text_button};
+use crate::ui::hooks::{Watch, use_font_scale, use_size, use_store};
+use crate::ui::lazy::ChosenSettings;
+use consistory_scene::Text;
+use consistory_session::Topics;
+use consistory_session::what_if::Control;
+use yew::prelude::*;
+
+/// The width that the buttons after the settings take, in unscaled CSS pixels.
+const BUTTONS_WIDTH: f64 = 150.0;
+/// The relative width of a setting on a phone, where those buttons are in the line above.
+const PHONE_SCALE: f64 = 0.85;
+
+/// The protocol's key settings, or those that an embed or a lesson has chosen.
+#[component]
+pub(crate) fn SettingsBar() -> Html {
+    let store = &use_store(Watch::topics(Topics::PARAMETERS).and_view());
+    let chosen = use_context::<ChosenSettings>();
+    let has_panels = chosen.is_none();
+    let controls = use_controls(store, chosen.map(|ChosenSettings(names)| names).unwrap_or_default());
+    let node = use_node_ref();
+    let size = use_size(&node);
+    let own_width = f64::from(size.0) / use_font_scale(size);
+    let is_phone = store.read_view(|view| view.layout) == Layout::Phone;
+    let room = if is_phone { own_width / PHONE_SCALE } else { own_width - BUTTONS_WIDTH };
+    let fits = |controls: &[Control], is_compact| {
+        controls.iter().map(|control| width(store, control, is_compact)).sum::<f64>() <= room
+    };
+    let is_compact = !fits(&controls, false);
+    // The table has the settings that are left out. Where there is none, they wrap instead.
+    let is_shown = |count: &usize| *count == 1 || !has_panels || fits(&controls[..*count], is_compact);
+    let shown = (1..=controls.len()).take_while(is_shown).count();
+    let is_open = store.read_view(View::open_panel) == Some(Panel::Outcomes);
+    let toggle = store.callback(move |store, _| store.choose_panel((!is_open).then_some(Panel::Outcomes)));
+    let class = classes!("settings", (store.replay_status() != ReplayStatus::None).then_some("settings-replayed"));
+    html! {
+        <div ref={node} {class} role="group" aria-label={store.word("what-if.settings")}>
+            <div class="settings-controls">
+                for control in &controls[..shown] {
+                    <Setting key={control.name} control={control.clone()} {is_compact} />
+                }
+            </div>
+            if has_panels {
+                <button type="button" class="button button-quiet settings-compare" aria-expanded={aria_bool(is_open)} onclick={toggle}>
+                    { store.word("panel.what-if") }
+                </button>
+            }
+            { skipped_actions(store) }
+            { status(store) }
+        </div>
+    }
+}
+
+fn skipped_actions(store: &Store) -> Option<Html> {
+    let skipped = store.skipped_actions();
+    (!skipped.is_empty()).then(|| html! {
+        <details class="settings-skipped">
+            <summary>{ store.text(&Text::key("what-if.skipped-count").with("count", count(skipped.len()))) }</summary>
+            // The tab stop lets keyboard users scroll.
+            <ul tabindex="0" aria-label={store.word("what-if.skipped")}>
+                for action in &skipped {
+                    <li>{ store.text(action) }</li>
+                }
+            </ul>
+        </details>
+    })
+}
+
+fn status(store: &Store) -> Html {
+    let status = store.replay_status();
+    let sentence = match status {
+        ReplayStatus::None => None,
+        ReplayStatus::Computing => Some(Text::key("what-if.replaying")),
+        ReplayStatus::Replayed(0) => Some(Text::key("what-if.replayed-run")),
+        ReplayStatus::Replayed(1) => Some(Text::key("what-if.replayed-one")),
+        ReplayStatus::Replayed(actions) => Some(Text::key("what-if.replayed").with("count", count(actions))),
+        ReplayStatus::Undone => Some(Text::key("what-if.undone")),
+    };
+    let undo = match status {
+        ReplayStatus::None | ReplayStatus::Computing => None,
+        ReplayStatus::Replayed(_) => Some("what-if.undo"),
+        ReplayStatus::Undone => Some("what-if.redo"),
+    };
+    html! {
+        <div class="settings-status">
+            <span role="status">{ sentence.as_ref().map(|sentence| store.text(sentence)) }</span>
+            if status == ReplayStatus::Computing {
+                <progress aria-label={store.word("what-if.replaying")} />
+            }
+            if let Some(title) = undo {
+                { text_button("settings-undo", "undo", store.word(title), store.callback(|store, _| store.undo_replay())) }
+            }
+        </div>
+    }
+}

@@ -1,0 +1,180 @@
+//! One setting above the diagram: a switch, a few buttons, a slider or a list.
+
+use super::{NARROW_LABEL, short};
+use crate::i18n::text_width;
+use crate::store::Store;
+use crate::store::replay::{ReplayStatus, Trigger};
+use crate::ui::elements::aria_bool;
+use crate::ui::form::{choices, input_value, is_checked};
+use crate::ui::hooks::{Watch, use_store};
+use consistory_session::what_if::{Changes, Control, ControlKind};
+use std::cell::Cell;
+use yew::prelude::*;
+
+/// The greatest number of values that each get a button.
+const BUTTONS_MAX: usize = 5;
+/// Estimates of widths in CSS pixels: a Latin character, the padding of a button, and a slider's track.
+const CHARACTER_WIDTH: f64 = 7.5;
+const PADDING: f64 = 26.0;
+const TRACK_WIDTH: f64 = 96.0;
+
+#[derive(Clone, Copy, PartialEq, Eq)]
+enum Widget {
+    Switch,
+    Buttons,
+    Slider,
+    List,
+}
+
+fn labels(store: &Store, control: &Control) -> Vec<String> {
+    control.values.iter().map(|value| short(store, &value.label)).collect()
+}
+
+fn widget(kind: ControlKind, labels: &[String], is_compact: bool) -> Widget {
+    let is_few = labels.len() <= BUTTONS_MAX;
+    match kind {
+        ControlKind::Switch => Widget::Switch,
+        _ if labels.len() < BUTTONS_MAX && labels.iter().all(|label| text_width(label) <= NARROW_LABEL) => {
+            Widget::Buttons
+        }
+        ControlKind::Scale => Widget::Slider,
+        _ if is_few && !is_compact => Widget::Buttons,
+        _ => Widget::List,
+    }
+}
+
+/// Estimates the width of a setting.
+pub(super) fn width(store: &Store, control: &Control, is_compact: bool) -> f64 {
+    let padded = |text: &String| f64::from(text_width(text)) * CHARACTER_WIDTH + PADDING;
+    let labels = labels(store, control);
+    let widest = labels.iter().map(padded).fold(0.0, f64::max);
+    let field = match widget(control.kind, &labels, is_compact) {
+        Widget::Buttons => labels.iter().map(padded).sum(),
+        Widget::Slider => TRACK_WIDTH + widest,
+        Widget::List if is_compact => return widest + PADDING,
+        Widget::Switch | Widget::List => widest,
+    };
+    padded(&short(store, &control.label)) + field
+}
+
+fn choose(store: &Store, control: &Control, index: usize, trigger: Trigger) {
+    let is_shown = index == control.current && store.replay_status() != ReplayStatus::Computing;
+    if let Some(value) = control.values.get(index)
+        && !is_shown
+    {
+        store.replay(&Changes::default().with(control.name, &value.text), trigger);
+    }
+}
+
+/// The properties of [`Setting`].
+#[derive(PartialEq, Properties)]
+pub(super) struct SettingProps {
+    pub(super) control: Control,
+    /// Whether named values are in a list without a label, for lack of room.
+    pub(super) is_compact: bool,
+}
+
+/// A setting with its label. It shows the value of the run on the screen, and replays the run with another.
+#[component]
+pub(super) fn Setting(SettingProps { control, is_compact }: &SettingProps) -> Html {
+    let store = &use_store(Watch::VIEW);
+    let name = store.text(&control.label);
+    let labels = labels(store, control);
+    let widget = widget(control.kind, &labels, *is_compact);
+    let on_choose = {
+        let control = control.clone();
+        store.callback(move |store, index| choose(store, &control, index, Trigger::Control))
+    };
+    let label = html! { <span class="setting-label">{ short(store, &control.label) }</span> };
+    let content = match widget {
+        Widget::Switch => {
+            let onchange = on_choose.reform(|event: Event| usize::from(is_checked(&event)));
+            html! {
+                <label class="switch">{ label }<input type="checkbox" role="switch" checked={control.current == 1} {onchange} /></label>
+            }
+        }
+        Widget::Buttons => html! { <>{ label }{ buttons(store, control, &on_choose) }</> },
+        Widget::Slider => html! { <>{ label }<Slider control={control.clone()} /></> },
+        Widget::List => {
+            let options = labels.into_iter().enumerate().map(|(index, label)| (index.to_string(), label)).collect();
+            let current = control.current;
+            let onchange = on_choose.reform(move |event: Event| input_value(&event).parse().unwrap_or(current));
+            html! { <>{ (!is_compact).then_some(label) }{ choices(None, Some(name.clone()), options, &current.to_string(), onchange) }</> }
+        }
+    };
+    html! { <div class="setting" data-setting={control.name} title={name}>{ content }</div> }
+}
+
+fn buttons(store: &Store, control: &Control, on_choose: &Callback<usize>) -> Html {
+    html! {
+        <div class="choice" role="group" aria-label={store.text(&control.label)}>
+            for (index, value) in control.values.iter().enumerate() {
+                <button
+                    key={value.text.as_str()}
+                    type="button"
+                    title={store.text(&value.label)}
+                    aria-pressed={aria_bool(index == control.current)}
+                    onclick={on_choose.reform(move |_| index)}
+                >
+                    { short(store, &value.label) }
+                </button>
+            }
+        </div>
+    }
+}
+
+#[derive(PartialEq, Properties)]
+struct SliderProps {
+    control: Control,
+}
+
+/// The state of a slider's thumb.
+#[derive(Default)]
+struct Thumb {
+    /// The id of the run in which the current drag began.
+    first_run: Cell<Option<u32>>,
+    /// Where the user has put it, until that run has been computed.
+    index: Cell<Option<usize>>,
+}
+
+#[component]
+fn Slider(SliderProps { control }: &SliderProps) -> Html {
+    let store = &use_store(Watch::VIEW);
+    let thumb = use_ref(Thumb::default);
+    if store.replay_status() != ReplayStatus::Computing {
+        thumb.index.set(None);
+    }
+    let index = thumb.index.get().unwrap_or(control.current);
+    let oninput = {
+        let thumb = thumb.clone();
+        let control = control.clone();
+        store.callback(move |store, event: InputEvent| {
+            let Ok(index) = input_value(&event).parse() else { return };
+            let first_run = thumb.first_run.get().unwrap_or(store.run_id());
+            thumb.first_run.set(Some(first_run));
+            thumb.index.set(Some(index));
+            choose(store, &control, index, Trigger::Drag(first_run));
+        })
+    };
+    // A drag that ends where it began fires no `change`.
+    let begin = Callback::from(move |()| thumb.first_run.set(None));
+    let labels = labels(store, control);
+    let current = labels[control.current].clone();
+    html! {
+        <>
+            <input
+                type="range"
+                min="0"
+                max={(labels.len() - 1).to_string()}
+                value={index.to_string()}
+                aria-label={store.text(&control.label)}
+                aria-valuetext={current.clone()}
+                {oninput}
+                onchange={begin.reform(drop)}
+                onpointerdown={begin.reform(drop)}
+            />
+            // The style sheet reserves the width of the longest value, so that nothing moves during a drag.
+            <span class="setting-value" aria-hidden="true" data-longest={labels.into_iter().max_by_key(String::len)}>{ current }</span>
+        </>
+    }
+}

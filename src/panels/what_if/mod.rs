@@ -1,0 +1,57 @@
+//! The settings above the diagram, and the panel that compares the outcomes of their values.
+
+mod bar;
+mod control;
+mod outcomes;
+mod results;
+mod rows;
+
+pub(crate) use bar::SettingsBar;
+pub(crate) use outcomes::Outcomes;
+
+use crate::store::Store;
+use consistory_scene::Text;
+use consistory_session::Topics;
+use consistory_session::what_if::Control;
+use std::cell::Cell;
+use std::rc::Rc;
+use yew::prelude::*;
+
+/// The greatest length of a value's label that counts as narrow, such as "all".
+const NARROW_LABEL: u32 = 3;
+
+/// Returns the controls of the settings with these names, or without names those of the protocol's key settings.
+/// Re-renders the component when the cursor passes an edit, which may have changed a value.
+#[hook]
+fn use_controls(store: &Store, names: Vec<String>) -> Rc<Vec<Control>> {
+    let applied_edits = |store: &Store| store.read_run(|run| run.timeline().world().edits());
+    let update = use_force_update();
+    use_memo(store.clone(), |store| {
+        let watched = store.clone();
+        let known = Cell::new(applied_edits(store));
+        store.subscribe_to(Topics::SCENE, move || {
+            let applied = applied_edits(&watched);
+            if known.replace(applied) != applied {
+                update.force_update();
+            }
+        })
+    });
+    use_memo((store.version(), applied_edits(store), names), |(.., names)| {
+        let original = store.variation().map(|variation| variation.actions);
+        let controls = store.read_run(|run| {
+            if names.is_empty() {
+                return Control::key_settings(run, original.as_deref());
+            }
+            names.iter().filter_map(|name| Control::named(run, original.as_deref(), name)).collect()
+        });
+        controls.unwrap_or_default()
+    })
+}
+
+/// Returns a label without the explanation that follows a colon, or ends it in brackets.
+fn short(store: &Store, label: &Text) -> String {
+    let text = store.text(label);
+    let has_remark = text.ends_with([')', '）']);
+    let ends_name = |character| matches!(character, ':' | '：') || has_remark && matches!(character, '(' | '（');
+    text.split(ends_name).next().unwrap_or_default().trim_end().to_owned()
+}

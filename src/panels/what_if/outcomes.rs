@@ -1,0 +1,87 @@
+//! The panel "What if?": the outcome of the same actions under each value of the key settings.
+
+use super::results::{Results, use_results};
+use super::rows::Table;
+use super::{NARROW_LABEL, short, use_controls};
+use crate::browser::stylesheets;
+use crate::i18n::text_width;
+use crate::store::action::Action;
+use crate::store::{Dialog, Panel, Store, ViewChange};
+use crate::ui::elements::{aria_bool, button, page_link};
+use crate::ui::hooks::{Watch, use_store};
+use consistory_experiments::{Address, Subject};
+use consistory_kernel::Time;
+use consistory_scene::{Arg, Severity, Text};
+use consistory_session::Topics;
+use consistory_session::what_if::{Changes, Control, Outcome, groups};
+use consistory_session::words::args::plain;
+use std::sync::Once;
+use yew::prelude::*;
+
+/// The number of parameters that a sweep can vary.
+const AXES_MAX: usize = 2;
+
+/// The table, with the ways to go on from it.
+#[component]
+pub(crate) fn Outcomes() -> Html {
+    static INSTALL: Once = Once::new();
+    // Fails only in browsers that are too old to start the page.
+    INSTALL.call_once(|| _ = stylesheets::adopt(include_str!("../../../styles/outcomes.css")));
+    let store = &use_store(Watch::topics(Topics::PARAMETERS.and(Topics::TIMELINE)).and_view());
+    let controls = use_controls(store, Vec::new());
+    let groups = groups(&controls);
+    let variation = use_memo(store.version(), |_| store.variation());
+    let results = use_results(store, (*variation).as_ref(), &groups);
+    let rows = || groups.iter().flat_map(|group| &group.rows);
+    let is_busy = rows().any(|row| results.of(&row.changes).is_none());
+    let outcomes: Vec<Outcome> = rows().filter_map(|row| results.of(&row.changes)?.ok()).collect();
+    let end = outcomes.iter().map(|outcome| outcome.end).min();
+    let is_narrow = rows().all(|row| text_width(&short(store, &row.label)) <= NARROW_LABEL);
+    let table = Table { store, results: &results, outcomes: &outcomes, end };
+    let opener = |title, panel| {
+        button(store, "button button-small", title, store.callback(move |store, _| store.choose_panel(Some(panel))))
+    };
+    html! {
+        <div class={classes!("outcomes", is_narrow.then_some("outcomes-narrow"))} aria-busy={aria_bool(is_busy)}>
+            <h2 class="outcomes-title">{ store.word("what-if.title") }</h2>
+            <p class="note">{ end.map(|end| single_seed_note(store, sweep_axes(&controls, &results), &outcomes, end)) }</p>
+            for (index, group) in groups.iter().enumerate() {
+                { table.group(group, index == 0) }
+            }
+            <div class="actions">
+                { button(store, "button button-small", "what-if.share", store.action(ViewChange::Open(Dialog::Share))) }
+                { opener("what-if.parameters", Panel::Parameters) }
+                { opener("what-if.rules", Panel::Rules) }
+            </div>
+        </div>
+    }
+}
+
+/// Returns the first settings as the axes of a sweep, with the values under which every action applies.
+fn sweep_axes(controls: &[Control], results: &Results) -> Vec<String> {
+    let axis = |mut control: Control| {
+        control.values.retain(|value| {
+            let result = results.of(&Changes::default().with(control.name, &value.text));
+            result.is_none_or(|result| result.is_ok_and(|outcome| outcome.has_all_actions))
+        });
+        (control.values.len() > 1).then(|| control.sweep_axis())
+    };
+    controls.iter().cloned().filter_map(axis).take(AXES_MAX).collect()
+}
+
+/// Says that each row is a single run, with a link to the sweep that measures the worst finding over many seeds.
+fn single_seed_note(store: &Store, axes: Vec<String>, outcomes: &[Outcome], end: Time) -> Html {
+    let measurable = outcomes.iter().flat_map(|outcome| &outcome.findings).filter(|finding| finding.metric.is_some());
+    let worst = measurable.min_by_key(|finding| finding.severity != Severity::Damage);
+    let address =
+        Address::default().with("metric", worst.and_then(|finding| finding.metric.clone())).with("vary", axes);
+    let longest = outcomes.iter().map(|outcome| outcome.end).max().unwrap_or(end);
+    let sweep = Subject::address_of(address, store.link().unwrap_or_default(), longest).to_string();
+    let caveat = Text::key("what-if.one-seed").with("seed", plain(store.read(|session| session.seed())));
+    html! {
+        <>
+            { store.text(&caveat.with("time", Arg::Time(end))) }{ " " }
+            { page_link("outcomes-sweep", sweep.clone(), false, store.word("what-if.sweep").into(), store.action(Action::Open(sweep))) }
+        </>
+    }
+}

@@ -1,0 +1,74 @@
+//! Computes the outcome of each row of the table in the background.
+
+use crate::store::Store;
+use crate::store::replay::Variation;
+use crate::ui::hooks::IsShown;
+use consistory_session::SessionError;
+use consistory_session::what_if::{Changes, Group, Outcome, Row};
+use gloo_timers::future::TimeoutFuture;
+use std::cell::{Cell, RefCell};
+use std::rc::Rc;
+use wasm_bindgen_futures::spawn_local;
+use yew::prelude::*;
+
+/// How long the results that have arrived may wait for the others before they are shown, in milliseconds.
+const BATCH_MS: f64 = 200.0;
+
+/// The outcomes that have been computed.
+#[derive(Default)]
+pub(super) struct Results(RefCell<Vec<(Changes, Result<Outcome, SessionError>)>>);
+
+impl Results {
+    /// Returns the outcome of a row, or why its run cannot start, or `None` while it is being computed.
+    pub(super) fn of(&self, row: &Changes) -> Option<Result<Outcome, SessionError>> {
+        self.0.borrow().iter().find(|(changes, _)| changes == row).map(|(_, result)| result.clone())
+    }
+}
+
+/// Returns the results for the run on the screen, and re-renders the component as they arrive. A hidden panel computes
+/// nothing.
+#[hook]
+pub(super) fn use_results(store: &Store, variation: Option<&Variation>, groups: &[Group]) -> Rc<Results> {
+    let update = use_force_update();
+    let is_shown = use_context::<IsShown>() != Some(IsShown(false));
+    // Playback extends the run all the time, so the table catches up when it pauses.
+    let end = use_ref(|| Cell::new(None));
+    if !store.read_view(|view| view.playing) {
+        end.set(variation.and_then(|variation| store.read_run(|run| variation.actions.end(run))));
+    }
+    let rows: Vec<Row> = groups.iter().flat_map(|group| group.rows.clone()).collect();
+    use_memo((store.version(), end.get(), rows, is_shown), |(_, _, rows, _)| {
+        let results = Rc::new(Results::default());
+        if let Some(variation) = variation
+            && is_shown
+        {
+            spawn_local(compute(store.clone(), variation.clone(), rows.clone(), results.clone(), update));
+        }
+        results
+    })
+    .as_ref()
+    .clone()
+}
+
+/// Fills `results`, for as long as the component holds them.
+async fn compute(
+    store: Store,
+    variation: Variation,
+    rows: Vec<Row>,
+    results: Rc<Results>,
+    update: UseForceUpdateHandle,
+) {
+    let is_wanted = || Rc::strong_count(&results) > 1;
+    let mut is_due = crate::workers::deadline(BATCH_MS);
+    for row in rows.into_iter().filter(|row| results.of(&row.changes).is_none()) {
+        TimeoutFuture::new(0).await;
+        let changes = variation.changes.clone().and(&row.changes);
+        let Some(result) = store.replay_to_result(&variation.actions, &changes, &is_wanted).await else { return };
+        results.0.borrow_mut().push((row.changes, result.map(|mut replayed| replayed.outcome())));
+        if is_due() {
+            is_due = crate::workers::deadline(BATCH_MS);
+            update.force_update();
+        }
+    }
+    update.force_update();
+}

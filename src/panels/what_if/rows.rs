@@ -1,0 +1,146 @@
+//! The rows of the table of outcomes.
+
+use super::results::Results;
+use super::short;
+use crate::store::Store;
+use crate::store::replay::Trigger;
+use crate::ui::icons::{Icon, icon};
+use consistory_kernel::Time;
+use consistory_scene::{Arg, Severity, Text};
+use consistory_session::comparison::ComparisonRun;
+use consistory_session::what_if::{Changes, ControlKind, Group, Outcome, Row};
+use consistory_session::words::args::{nested, plain};
+use consistory_session::{Opened, ViewState};
+use wasm_bindgen_futures::spawn_local;
+use yew::prelude::*;
+
+/// What all rows share.
+pub(super) struct Table<'a> {
+    pub(super) store: &'a Store,
+    pub(super) results: &'a Results,
+    /// The outcomes that have been computed.
+    pub(super) outcomes: &'a [Outcome],
+    /// The end of the shortest of their runs.
+    pub(super) end: Option<Time>,
+}
+
+impl Table<'_> {
+    /// Renders the rows of one setting. After the first, they do not repeat the outcome of the run on the screen.
+    pub(super) fn group(&self, group: &Group, is_first: bool) -> Html {
+        let store = self.store;
+        let is_repeated = !is_first && group.shared.is_none();
+        let known = group
+            .rows
+            .iter()
+            .find(|row| is_repeated && row.is_current())
+            .and_then(|row| self.results.of(&row.changes)?.ok());
+        let remark = |text: String| html! { <span class="outcome-costs">{ text }</span> };
+        let content = |row: &Row| match self.results.of(&row.changes) {
+            Some(Ok(outcome)) if Some(&outcome) != known.as_ref() => self.outcome(&outcome),
+            Some(Ok(_)) => remark(store.word(if row.is_current() { "what-if.current" } else { "what-if.same" })),
+            Some(Err(problem)) => remark(store.text(&problem.text)),
+            None => remark(store.word("what-if.computing")),
+        };
+        let title = title(store, group);
+        html! {
+            <div role="group" aria-label={title.clone()}>
+                <h3 class="outcomes-setting">{ title }</h3>
+                <ul class="outcomes-rows">
+                    for row in &group.rows {
+                        { row_item(store, row, content(row)) }
+                    }
+                </ul>
+            </div>
+        }
+    }
+
+    /// Renders what went wrong and what it cost. A longer run says so, because it had more time for messages.
+    fn outcome(&self, outcome: &Outcome) -> Html {
+        let store = self.store;
+        let costs = outcome.costs.iter().map(|cost| {
+            Text::key("what-if.cost")
+                .with("name", plain(short(store, &cost.name)))
+                .with("value", nested(cost.value.clone()))
+        });
+        let longer =
+            (Some(outcome.end) != self.end).then(|| Text::key("what-if.longer").with("time", Arg::Time(outcome.end)));
+        let is_reached_elsewhere = |name: &&Text| self.outcomes.iter().any(|other| !other.unreached.contains(name));
+        let unreached = outcome.unreached.iter().filter(is_reached_elsewhere);
+        let unreached = unreached.map(|name| Text::key("what-if.not-yet").with("property", nested(name.clone())));
+        html! {
+            <>
+                if outcome.has_all_actions && outcome.findings.iter().all(|finding| finding.severity != Severity::Damage) {
+                    <span class="outcome-good">{ store.word("what-if.good") }</span>
+                }
+                for finding in &outcome.findings {
+                    <span class={if finding.severity == Severity::Damage { "outcome-damage" } else { "outcome-setback" }}>
+                        { store.text(&finding.text) }
+                    </span>
+                }
+                <span class="outcome-costs">
+                    for remark in costs.chain(longer).chain(unreached) {
+                        <span>{ store.text(&remark) }</span>
+                    }
+                </span>
+            </>
+        }
+    }
+}
+
+fn title(store: &Store, group: &Group) -> String {
+    let own = short(store, &group.control.label);
+    match &group.shared {
+        None => own,
+        // Named values say what they are.
+        Some((_, value)) if group.control.kind == ControlKind::Choice => short(store, &value.label),
+        Some((label, value)) => {
+            let text = Text::key("what-if.combined").with("other", plain(short(store, label)));
+            store.text(&text.with("value", nested(value.label.clone())).with("setting", plain(own)))
+        }
+    }
+}
+
+fn row_item(store: &Store, row: &Row, content: Html) -> Html {
+    let label = short(store, &row.label);
+    let changes = row.changes.clone();
+    let open = store.callback(move |store, _| {
+        store.replay(&changes, Trigger::Outcome);
+        store.uncover_diagram();
+    });
+    let changes = row.changes.clone();
+    let compare = store.callback(move |store, _| spawn_local(open_side_by_side(store.clone(), changes.clone())));
+    let compare_title = store.text(&Text::key("what-if.side-by-side").with("value", plain(&label)));
+    html! {
+        <li class={classes!("outcome", row.is_current().then_some("outcome-current"))}>
+            <button type="button" class="outcome-open" aria-current={row.is_current().then_some("true")} onclick={open}>
+                <span class="outcome-value">{ label }</span>
+                <span class="outcome-result">{ content }</span>
+            </button>
+            if !row.is_current() {
+                <button type="button" class="button button-icon button-quiet" aria-label={compare_title.clone()} title={compare_title} onclick={compare}>
+                    { icon(Icon::SideBySide) }
+                </button>
+            }
+        </li>
+    }
+}
+
+/// Opens the run on the screen beside the one with these changes.
+async fn open_side_by_side(store: Store, changes: Changes) {
+    let Some(variation) = store.variation() else { return };
+    let version = store.version();
+    let is_wanted = || store.version() == version;
+    let notice_timer = store.show_loading_soon();
+    let own = store.replay_to_result(&variation.actions, &variation.changes, &is_wanted).await;
+    let other = store.replay_to_result(&variation.actions, &variation.changes.and(&changes), &is_wanted).await;
+    drop(notice_timer);
+    store.dismiss_loading();
+    match own.zip(other) {
+        Some((Ok(own), Ok(other))) => {
+            let session = Box::new(ComparisonRun::of_runs([own.run, other.run]));
+            store.show_run(Opened { session, view: ViewState::default(), notice: None, unmet: Vec::new() });
+        }
+        Some((Err(problem), _) | (_, Err(problem))) => store.show_problem(problem),
+        None => {}
+    }
+}

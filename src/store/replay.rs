@@ -1,0 +1,254 @@
+//! Replays the run's actions under other settings, and undoes that.
+
+use super::{Store, ViewChange};
+use consistory_kernel::BranchId;
+use consistory_scene::Text;
+use consistory_session::what_if::{Actions, Changes, Position, Replayed, next_slice};
+use consistory_session::{LiveRun, Opened, Session, SessionError, ViewState};
+use gloo_timers::future::TimeoutFuture;
+use std::pin::pin;
+use std::rc::Rc;
+use wasm_bindgen_futures::spawn_local;
+
+/// How long a simulation may keep the browser from painting and handling input, in milliseconds.
+const TASK_MS: f64 = 30.0;
+
+/// What the store knows about replays.
+#[derive(Default)]
+pub(super) struct Replays {
+    latest: Option<Latest>,
+    /// The changes that are being computed.
+    pending: Option<Rc<Changes>>,
+}
+
+/// The last replay, which counts until the run is edited or replaced.
+struct Latest {
+    version: Version,
+    variation: Variation,
+    /// The run that Undo returns to, with all its branches.
+    previous: Box<dyn Session>,
+    previous_variation: Variation,
+    is_undone: bool,
+}
+
+/// A run as the user's original actions and the settings that have changed since. Each replay starts from the original,
+/// so an action that does not apply under one value returns with the next.
+#[derive(Clone)]
+pub(crate) struct Variation {
+    pub(crate) actions: Rc<Actions>,
+    pub(crate) changes: Changes,
+    /// The actions that do not apply.
+    skipped: Vec<Text>,
+}
+
+/// Identifies a run with its actions. Moving the cursor does not change it.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub(crate) struct Version {
+    run: u32,
+    branch: BranchId,
+    actions: usize,
+}
+
+/// What asks for a replay.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub(crate) enum Trigger {
+    /// A control. The cursor stays.
+    Control,
+    /// A drag that began in the run with this id. All its replays are undone together.
+    Drag(u32),
+    /// A row of the table of outcomes. The cursor moves to the result.
+    Outcome,
+}
+
+/// What the page reports about replays.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub(crate) enum ReplayStatus {
+    None,
+    Computing,
+    /// The run is a replay with this many actions.
+    Replayed(usize),
+    Undone,
+}
+
+impl Store {
+    /// Reads the run, unless it is a comparison.
+    pub(crate) fn read_run<R>(&self, read: impl FnOnce(&LiveRun) -> R) -> Option<R> {
+        self.read(|session| session.as_any().downcast_ref().map(read))
+    }
+
+    /// Returns the version of the run, unless it is a comparison.
+    pub(crate) fn version(&self) -> Option<Version> {
+        self.read_run(|run| {
+            let branch = run.timeline().current();
+            let actions = run.timeline().attempts().len() + run.timeline().scheduled(branch).count();
+            Version { run: self.run_id(), branch, actions }
+        })
+    }
+
+    fn read_latest<R>(&self, read: impl FnOnce(&Latest) -> R) -> Option<R> {
+        self.0.replays.borrow().latest.as_ref().filter(|latest| Some(latest.version) == self.version()).map(read)
+    }
+
+    /// Returns what the next replay starts from, unless the run is a comparison.
+    pub(crate) fn variation(&self) -> Option<Variation> {
+        self.read_latest(|latest| latest.variation.clone()).or_else(|| {
+            let actions = Rc::new(self.read_run(Actions::of)?);
+            Some(Variation { actions, changes: Changes::default(), skipped: Vec::new() })
+        })
+    }
+
+    /// Returns the state of the last replay. The view's subscribers are notified when one starts or ends.
+    pub(crate) fn replay_status(&self) -> ReplayStatus {
+        if self.0.replays.borrow().pending.is_some() {
+            return ReplayStatus::Computing;
+        }
+        match self.read_latest(|latest| latest.is_undone) {
+            Some(true) => ReplayStatus::Undone,
+            Some(false) => ReplayStatus::Replayed(self.read_run(|run| run.timeline().edits().count()).unwrap_or(0)),
+            None => ReplayStatus::None,
+        }
+    }
+
+    /// Returns the actions that did not apply in the last replay.
+    pub(crate) fn skipped_actions(&self) -> Vec<Text> {
+        self.read_latest(|latest| latest.variation.skipped.clone()).unwrap_or_default()
+    }
+
+    /// Returns whether the run began as a replay, even if it has been edited since.
+    pub(super) fn is_replay(&self) -> bool {
+        self.0.replays.borrow().latest.is_some()
+    }
+
+    /// Starts a replay. A problem becomes a notice.
+    pub(crate) fn replay(&self, changes: &Changes, trigger: Trigger) {
+        if let Err(problem) = self.try_replay(changes, trigger) {
+            self.show_problem(problem);
+        }
+    }
+
+    /// Starts a replay, in place of one that is being computed. Returns the problem if a value is refused.
+    pub(crate) fn try_replay(&self, changes: &Changes, trigger: Trigger) -> Result<(), SessionError> {
+        self.check_guard(None)?;
+        let Some(variation) = self.variation() else { return Ok(()) };
+        let earlier = self.0.replays.borrow().pending.as_deref().cloned();
+        // A row describes all its differences from the run on the screen.
+        let earlier = if trigger == Trigger::Outcome { None } else { earlier };
+        let request = Rc::new(earlier.unwrap_or_default().and(changes));
+        variation.actions.check(&variation.changes.clone().and(&request))?;
+        self.0.replays.borrow_mut().pending = Some(request.clone());
+        spawn_local(self.clone().compute(variation, request, trigger));
+        self.0.view_listeners.notify(());
+        Ok(())
+    }
+
+    async fn compute(self, old: Variation, request: Rc<Changes>, trigger: Trigger) {
+        let version = self.version();
+        let changes = old.changes.clone().and(&request);
+        let is_wanted = || self.0.replays.borrow().pending.as_ref().is_some_and(|latest| Rc::ptr_eq(latest, &request));
+        let result = if trigger == Trigger::Outcome {
+            self.replay_to_result(&old.actions, &changes, &is_wanted).await
+        } else {
+            let Some(position) = self.read_run(Position::of) else { return };
+            self.in_background(|| old.actions.replay(&changes, position), &is_wanted).await
+        };
+        let Some(result) = result else { return };
+        self.0.replays.borrow_mut().pending = None;
+        match result {
+            // The user has added an action meanwhile.
+            _ if version != self.version() => self.replay(&request, trigger),
+            Ok(Replayed { run, skipped, .. }) => {
+                let new = Variation { actions: old.actions.clone(), changes, skipped };
+                self.show_replay(run, new, old, trigger);
+            }
+            Err(problem) => self.show_problem(problem),
+        }
+        self.0.view_listeners.notify(());
+    }
+
+    /// Computes the run behind a row of the table of outcomes. Returns `None` once it is no longer wanted.
+    pub(crate) async fn replay_to_result(
+        &self,
+        actions: &Actions,
+        changes: &Changes,
+        is_wanted: &dyn Fn() -> bool,
+    ) -> Option<Result<Replayed, SessionError>> {
+        let end = self.read_run(|run| actions.end(run))?;
+        self.in_background(|| actions.replay_to_result(changes, end), is_wanted).await
+    }
+
+    /// Executes a replay in short tasks, and downloads the code that it turns out to need.
+    async fn in_background<F: Future<Output = Result<Replayed, SessionError>>>(
+        &self,
+        start: impl Fn() -> F,
+        is_wanted: &dyn Fn() -> bool,
+    ) -> Option<F::Output> {
+        let mut simulation = pin!(start());
+        let mut task_start = js_sys::Date::now();
+        while is_wanted() {
+            match next_slice(simulation.as_mut()) {
+                Some(Err(problem)) if self.loader().load_missing(&problem).await => simulation.set(start()),
+                Some(result) => return is_wanted().then_some(result),
+                // The system's clock may be set back.
+                None if (js_sys::Date::now() - task_start).abs() >= TASK_MS => {
+                    TimeoutFuture::new(0).await;
+                    task_start = js_sys::Date::now();
+                }
+                None => {}
+            }
+        }
+        None
+    }
+
+    fn show_replay(&self, run: LiveRun, new: Variation, old: Variation, trigger: Trigger) {
+        let continues_drag = matches!(trigger, Trigger::Drag(first) if first != self.run_id());
+        let continued = self.0.replays.borrow_mut().latest.take_if(|_| continues_drag);
+        let replaced = self.swap_run(Box::new(run), continued.is_none());
+        if trigger == Trigger::Outcome {
+            self.update_view(ViewChange::Play(false));
+        }
+        match continued {
+            Some(earlier) => self.remember(new, earlier.previous, earlier.previous_variation, false),
+            None => self.remember(new, replaced, old, false),
+        }
+    }
+
+    /// Returns to the run before the last replay, or to the replay if it has just been undone.
+    pub(crate) fn undo_replay(&self) {
+        let Some(latest) = self.0.replays.take().latest else { return };
+        let replaced = self.swap_run(latest.previous, true);
+        self.remember(latest.previous_variation, replaced, latest.variation, !latest.is_undone);
+    }
+
+    /// Shows another run in the same view, and returns the current one.
+    fn swap_run(&self, session: Box<dyn Session>, has_own_history_entry: bool) -> Box<dyn Session> {
+        let view = self.read_view(Clone::clone);
+        let is_pushed = has_own_history_entry && view.course.is_none();
+        if is_pushed {
+            self.save();
+        }
+        self.dismiss_notices();
+        let replaced = self.replace(Opened { session, view: ViewState::default(), notice: None, unmet: Vec::new() });
+        self.update_view(ViewChange::Arrange(view.arrangement));
+        self.update_view(ViewChange::Detail(view.detail));
+        self.update_view(ViewChange::LessonSettings(view.lesson_settings));
+        self.update_view(ViewChange::Play(view.playing || view.resumes));
+        if is_pushed {
+            // If this fails, the save reports it.
+            let _ = self.0.address.write("#", None, true);
+            self.save();
+        }
+        replaced
+    }
+
+    fn remember(
+        &self,
+        variation: Variation,
+        previous: Box<dyn Session>,
+        previous_variation: Variation,
+        is_undone: bool,
+    ) {
+        let latest =
+            self.version().map(|version| Latest { version, variation, previous, previous_variation, is_undone });
+        self.0.replays.borrow_mut().latest = latest;
+    }
+}

@@ -622,13 +622,15 @@ course.how.menu:
   zh: "选中一个节点；“离开”在它的“…”菜单中。"
 
 # A failed attempt
+course.finding.all: { en: "Details of each missed goal", zh: "各个未达成目标的详情" }
 course.finding.missing: { en: "Goal not met: ", zh: "未达成的目标：" }
 course.finding.lost: { en: "It held until this event: ", zh: "它在这一事件之前是成立的：" }
 course.finding.event: { en: "Related event: ", zh: "相关事件：" }
 course.finding.show: { en: "Go to %{time}", zh: "跳到 %{time}" }
 course.finding.when: { en: "Show when", zh: "查看发生的时刻" }
-course.credit: { en: "Goals that earn partial credit: %{number} of %{total}.", zh: "可得部分分数的目标：%{number}/%{total}。" }
-course.credit.none: { en: "Goals that earn partial credit: %{number} of %{total}. Those that are met without your help do not count by themselves.", zh: "可得部分分数的目标：%{number}/%{total}。不做任何改动也能达成的目标不单独计分。" }
+course.design.feedback: { en: "With seed %{seed}:", zh: "种子为 %{seed} 时：" }
+course.credit: { en: "You get partial credit for %{number} of the %{total} goals.", zh: "%{total} 个目标中达成了 %{number} 个，可得部分分数。" }
+course.credit.none: { en: "No partial credit yet: what is marked ✓ also holds if you change nothing.", zh: "暂无部分分数：标有 ✓ 的目标，不做任何改动也能达成。" }
 course.grading.partial: { en: "Partial credit in downloads", zh: "下载的成绩含部分分数" }
 
 # Paths

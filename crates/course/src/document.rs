@@ -19,7 +19,7 @@ const TITLE_MAX: usize = 200;
 
 /// The labels of the code blocks of a lesson, and of a challenge.
 const LESSON_LABELS: [&str; 4] = ["scenario", "figure", "sweep", "text"];
-const CHALLENGE_LABELS: [&str; 6] = ["scenario", "challenge", "hint", "solution", "near-miss", "text"];
+const CHALLENGE_LABELS: [&str; 7] = ["scenario", "challenge", "hint", "feedback", "solution", "near-miss", "text"];
 
 /// A parsed document.
 #[derive(Clone, Debug, PartialEq)]

@@ -50,7 +50,7 @@ pub mod scorm;
 
 pub use address::{Address, Origin};
 pub use assignment::{Assignment, AssignmentRecord, Grade};
-pub use challenge::{Assessment, Challenge, Finding, Goal, Level};
+pub use challenge::{Assessment, Challenge, Feedback, Finding, Goal, Level};
 pub use clip::{Clip, End, Panel, Staging};
 pub use content::{CHALLENGES, EXAMPLES, Entry, LESSONS, OUTLINES};
 pub use curriculum::{Path, Unit};

@@ -103,8 +103,8 @@ course.problem.seeds:
   en: "A design task has at most %{max} seeds."
   zh: "设计任务最多有 %{max} 个种子。"
 course.problem.too-many-items:
-  en: "A challenge has at most %{max} goals, %{max} parameters to choose, and %{max} solutions and near misses."
-  zh: "一个挑战最多有 %{max} 个目标、%{max} 个待选参数，以及 %{max} 个解法和错误示例。"
+  en: "A challenge has at most %{max} goals, %{max} parameters to choose, %{max} solutions and near misses, and %{max} feedback blocks with %{max} conditions each."
+  zh: "一个挑战最多有 %{max} 个目标、%{max} 个待选参数、%{max} 个解法和错误示例，以及 %{max} 条反馈，每条反馈最多 %{max} 个条件。"
 course.problem.action:
   en: "Expected an action with its time, such as “at 120ms crash n1”."
   zh: "此处应为带时间的操作，例如“at 120ms crash n1”。"
@@ -123,6 +123,15 @@ course.problem.trivial:
 course.problem.no-solution:
   en: "This solution fails: %{reason}"
   zh: "这个解法没有通过：%{reason}"
+course.problem.feedback:
+  en: "Feedback needs at least one condition, such as “expect leader n2” or “at 100ms expect leader n2”, and below it the text to show."
+  zh: "反馈至少需要一个条件，如“expect leader n2”或“at 100ms expect leader n2”，并在其下方写出要显示的文字。"
+course.problem.feedback-late:
+  en: "The scenario ends at %{time}. Give this condition an earlier time, or none."
+  zh: "场景在 %{time} 结束。请为这个条件指定更早的时间，或不指定时间。"
+course.problem.feedback-solution:
+  en: "The conditions of this feedback also hold for a solution. Add one that holds only for the mistake."
+  zh: "这条反馈的条件对某个解法也成立。请添加一个只对该错误成立的条件。"
 course.problem.no-miss:
   en: "This near miss meets the goals."
   zh: "这个错误示例达成了目标。"

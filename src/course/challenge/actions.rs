@@ -1,6 +1,6 @@
 //! An attempt at a challenge in which the learner acts on the run, within a budget.
 
-use super::findings::{credit, finding};
+use super::findings::{credit, diagnosis, finding};
 use super::{RUN_MAX, Task, goals, submission};
 use crate::course::layout::use_reveal;
 use crate::course::markup::{action_list, dialog_button, feedback, out_of};
@@ -148,20 +148,27 @@ fn assess(store: &Store, task: &Task) -> Result<(String, Assessment), SessionErr
 }
 
 fn verdict(store: &Store, task: &Task, grade: &Result<(String, Assessment), SessionError>) -> Html {
-    let (link, Assessment { outcome, goals, findings, comment, .. }) = match grade {
+    let (link, Assessment { outcome, goals, findings, comment, feedback: explanation, .. }) = match grade {
         Ok(grade) => grade,
         Err(problem) => return feedback(false, store.problem_text(problem), Html::default()),
     };
     if !outcome.is_met() {
         let reasons = outcome.deviations.iter().chain(&outcome.objections);
+        let may_earn = outcome.actions > 0 && reasons.clone().next().is_none();
+        let findings: Html = findings.iter().map(|one| finding(store, &task.challenge, one)).collect();
         let advice = if outcome.actions == 0 { "course.unsolved.idle" } else { "course.unsolved.advice" };
         let text = html! {
             <>
                 { for reasons.map(|reason| html! { <p>{ store.text(reason) }</p> }) }
+                { explanation.as_ref().map(|explanation| diagnosis(store, explanation)) }
                 { comment.as_ref().map(|comment| html! { <p class="course-comment">{ comment }</p> }) }
-                { for findings.iter().map(|one| finding(store, &task.challenge, one)) }
+                if explanation.is_some() {
+                    <details class="course-details"><summary>{ store.word("course.finding.all") }</summary>{ findings }</details>
+                } else {
+                    { findings }
+                }
                 <p>{ store.word(advice) }</p>
-                { (outcome.actions > 0 && goals.len() > 1).then(|| credit(store, outcome.goals_earned(), goals)) }
+                { may_earn.then(|| credit(store, outcome.goals_earned(), goals)) }
                 { submission(store, link, false) }
             </>
         };

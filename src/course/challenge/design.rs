@@ -3,7 +3,7 @@
 use super::findings::{self, credit, finding};
 use super::{RUN_MAX, Task, goals, submission};
 use crate::course::layout::use_reveal;
-use crate::course::markup::{feedback, mark, out_of};
+use crate::course::markup::{feedback, mark, out_of, prose};
 use crate::course::player;
 use crate::course::score::use_grade_report;
 use crate::store::{Store, ViewChange};
@@ -67,6 +67,10 @@ pub(super) fn Design(task: &Task) -> Html {
     let results: Option<Vec<bool>> = is_done.then(|| (0..task.challenge.goals.len()).map(holds).collect());
     let earned = results.as_ref().map_or(0, |results| task.grader.goals_earned(results));
     use_grade_report(Grade::partial(earned, task.challenge.goals.len()));
+    let failed_seed = done.iter().find(|trial| is_done && !trial.is_met()).map(|trial| trial.seed);
+    // Another choice or challenge clears the trials, and with them the seed.
+    let explanation = use_memo(failed_seed, |seed| task.challenge.design_feedback(&task.grader, &choice, (*seed)?));
+    let diagnosis = Option::as_ref(&explanation).zip(failed_seed).map(|(text, seed)| diagnosis(store, seed, text));
     let explained: Explained = use_state_eq(|| None);
     let result = use_reveal(is_done.then_some(()));
     let check = Callback::from({
@@ -82,7 +86,7 @@ pub(super) fn Design(task: &Task) -> Html {
                 if let Some(Err(problem)) = &*trials {
                     { feedback(false, store.problem_text(problem), Html::default()) }
                 } else if let Some(results) = &results {
-                    { verdict(store, task, done, credit(store, earned, results)) }
+                    { verdict(store, task, done, html! { <>{ diagnosis }{ credit(store, earned, results) }</> }) }
                 }
             </div>
             <ul class="course-trials">{ for done.iter().map(|trial| trial_row(store, task, &choice, trial, &explained)) }</ul>
@@ -129,13 +133,19 @@ fn parameters(store: &Store, task: &Task, choice: &UseStateHandle<Choice>) -> Ht
     offered.take(choice.len()).enumerate().map(field).collect()
 }
 
-fn verdict(store: &Store, task: &Task, trials: &[Trial], credit: Html) -> Html {
+/// Renders the author's feedback on one seed.
+fn diagnosis(store: &Store, seed: u64, text: &consistory_course::Html) -> Html {
+    let lead = store.text(&Text::key("course.design.feedback").with("seed", plain(seed)));
+    html! { <div class="course-diagnosis"><strong>{ lead }</strong>{ prose(text) }</div> }
+}
+
+fn verdict(store: &Store, task: &Task, trials: &[Trial], details: Html) -> Html {
     let passed = trials.iter().filter(|trial| trial.is_met()).count();
     let summary = html! { <p>{ out_of(store, "course.design.passed", passed, trials.len()) }</p> };
     let is_solved = passed == trials.len();
     let link = store.checked_link().and_then(Result::ok).map(|link| submission(store, &link, is_solved));
     if !is_solved {
-        return feedback(false, store.word("course.unsolved"), html! { <>{ summary }{ credit }{ link }</> });
+        return feedback(false, store.word("course.unsolved"), html! { <>{ summary }{ details }{ link }</> });
     }
     feedback(true, store.word("course.solved"), html! { <>{ summary }{ link }{ task.onward.clone() }</> })
 }
@@ -152,7 +162,10 @@ fn explain(
     let end = run.timeline().tip().time();
     let found = task.challenge.finding(&mut run, end, goal)?;
     player::show(store, run, task.until(), RUN_MAX);
-    Ok(found.inspect(|found| findings::show(store, found)))
+    if let Some(event) = found.as_ref().and_then(|found| found.event.as_ref()) {
+        findings::show(store, event.step);
+    }
+    Ok(found)
 }
 
 fn trial_row(store: &Store, task: &Task, choice: &Choice, trial: &Trial, explained: &Explained) -> Html {

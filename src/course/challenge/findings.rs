@@ -1,20 +1,19 @@
 //! Says what happened instead of a goal, and leads to that moment.
 
-use crate::course::markup::{inline, out_of};
+use crate::course::markup::{inline, out_of, prose};
 use crate::store::{Store, ViewChange};
 use crate::ui::elements::text_button;
-use consistory_course::{Challenge, Finding};
-use consistory_scene::{Arg, Text};
+use consistory_course::{Challenge, Feedback, Finding};
+use consistory_kernel::StepId;
+use consistory_scene::{Arg, FeedLine, Text};
 use consistory_session::Command;
 use yew::prelude::*;
 
 /// Renders a finding about the run that is shown.
 pub(super) fn finding(store: &Store, challenge: &Challenge, finding: &Finding) -> Html {
     let event = finding.event.as_ref().map(|event| {
-        let title = store.text(&Text::key("course.finding.show").with("time", Arg::Time(event.time)));
-        let (lead, finding) = (store.word(if finding.was_met { "course.finding.lost" } else { "course.finding.event" }), finding.clone());
-        let onclick = store.callback(move |store, _| show(store, &finding));
-        html! { <p>{ lead }{ store.text(&event.text) }{ " " }{ text_button("button button-small", "moment", title, onclick) }</p> }
+        let lead = store.word(if finding.was_met { "course.finding.lost" } else { "course.finding.event" });
+        html! { <p>{ lead }{ store.text(&event.text) }{ " " }{ event_button(store, event) }</p> }
     });
     html! {
         <div class="course-finding">
@@ -26,16 +25,37 @@ pub(super) fn finding(store: &Store, challenge: &Challenge, finding: &Finding) -
     }
 }
 
-/// Pauses the run just after a finding's event.
-pub(super) fn show(store: &Store, finding: &Finding) {
-    if let Some(event) = &finding.event {
-        store.update_view(ViewChange::Play(false));
-        store.navigate(Command::SeekStep { step: event.step });
+/// Renders the author's feedback on the run that is shown.
+pub(super) fn diagnosis(store: &Store, feedback: &Feedback) -> Html {
+    html! {
+        <div class="course-diagnosis">
+            { prose(&feedback.text) }
+            { feedback.event.as_ref().map(|event| event_button(store, event)) }
+        </div>
     }
 }
 
-/// Renders the partial credit of an unsolved attempt.
+fn event_button(store: &Store, event: &FeedLine) -> Html {
+    let title = store.text(&Text::key("course.finding.show").with("time", Arg::Time(event.time)));
+    let step = event.step;
+    text_button("button button-small", "moment", title, store.callback(move |store, _| show(store, step)))
+}
+
+/// Pauses the run just after a step.
+pub(super) fn show(store: &Store, step: StepId) {
+    store.update_view(ViewChange::Play(false));
+    store.navigate(Command::SeekStep { step });
+}
+
+/// Renders the partial credit of an unsolved attempt that meets some goals.
 pub(super) fn credit(store: &Store, earned: usize, results: &[bool]) -> Html {
-    let key = if earned == 0 && results.contains(&true) { "course.credit.none" } else { "course.credit" };
-    html! { <p>{ out_of(store, key, earned, results.len()) }</p> }
+    if !results.contains(&true) {
+        return Html::default();
+    }
+    let text = if earned == 0 {
+        store.word("course.credit.none")
+    } else {
+        out_of(store, "course.credit", earned, results.len())
+    };
+    html! { <p>{ text }</p> }
 }

@@ -1,6 +1,7 @@
 //! A learner's attempt at a challenge: opening it from its text, and grading its link.
 
 use super::Challenge;
+use super::feedback::Feedback;
 use super::finding::Finding;
 use consistory_grading::{Grader, Outcome, RunSource};
 use consistory_kernel::Moment;
@@ -22,6 +23,8 @@ pub struct Assessment {
     pub findings: Vec<Finding>,
     /// The author's comment on the near miss that has the same events, if there is one.
     pub comment: Option<String>,
+    /// The author's explanation, if the learner has acted and missed a goal.
+    pub feedback: Option<Feedback>,
 }
 
 impl Challenge {
@@ -84,12 +87,14 @@ impl Challenge {
             findings.push(finding);
         }
         let comment = if findings.is_empty() { None } else { self.comment_on(grader, &mut run) };
-        Ok(Assessment { outcome, goals, findings, comment })
+        let is_mistaken = outcome.actions > 0 && !findings.is_empty();
+        let feedback = if is_mistaken { self.feedback_on(&mut run, until.unwrap_or(0)) } else { None };
+        Ok(Assessment { outcome, goals, findings, comment, feedback })
     }
 }
 
 /// Splits `at 120ms/2 crash n1` into its moment and its statement.
-fn timed(line: &str) -> Option<(Moment, &str)> {
+pub(super) fn timed(line: &str) -> Option<(Moment, &str)> {
     let (moment, statement) = line.strip_prefix("at ")?.trim_start().split_once(' ')?;
     let (time, ties) = moment.split_once('/').map_or((moment, Ok(Moment::ALL)), |(time, ties)| (time, ties.parse()));
     Some((Moment { time: parse_duration(time)?, ties: ties.ok()? }, statement))

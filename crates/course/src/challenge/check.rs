@@ -1,4 +1,4 @@
-//! Runs a challenge, to verify that its solutions pass, and that its near misses and doing nothing fail.
+//! Runs a challenge, to verify that its solutions pass and get no feedback, and that its near misses and doing nothing fail.
 
 use super::{Challenge, Example};
 use crate::markdown::problem;
@@ -18,13 +18,18 @@ impl Challenge {
         // A setting without an effect does no harm, and the page shows a notice about it.
         let warnings = grader.warnings().iter().filter(|text| !text.key.starts_with("setting."));
         let mut problems: Vec<_> = warnings.map(|text| problem(self.line, text.clone())).collect();
-        match self.grade_example(&grader, "") {
+        match self.grade_example(&grader, "", &mut problems) {
             Ok(outcome) => {
                 problems.extend(outcome.is_met().then(|| problem(self.line, Text::key("course.problem.trivial"))));
             }
             Err(error) => problems.push(placed(error)),
         }
-        problems.extend(self.examples.iter().filter_map(|example| self.check_example(&grader, example)));
+        for example in &self.examples {
+            match self.grade_example(&grader, &example.code, &mut problems) {
+                Ok(outcome) => problems.extend(self.check_example(example, &outcome)),
+                Err(error) => problems.push(problem(example.line + error.line.unwrap_or(0), error.text)),
+            }
+        }
         problems
     }
 
@@ -34,11 +39,7 @@ impl Challenge {
         problem(goal.map_or(self.line, |goal| goal.line), cause.text)
     }
 
-    fn check_example(&self, grader: &Grader, example: &Example) -> Option<SessionError> {
-        let outcome = match self.grade_example(grader, &example.code) {
-            Ok(outcome) => outcome,
-            Err(error) => return Some(problem(example.line + error.line.unwrap_or(0), error.text)),
-        };
+    fn check_example(&self, example: &Example, outcome: &Outcome) -> Option<SessionError> {
         let is_first = self.examples.iter().find(|other| other.is_solution) == Some(example);
         let text = match (example.is_solution, outcome.failures().next(), self.par) {
             (true, Some(reason), _) => Text::key("course.problem.no-solution").with("reason", nested(reason.clone())),
@@ -51,13 +52,26 @@ impl Challenge {
         Some(problem(example.line, text))
     }
 
-    /// Grades the share link of an attempt, as a learner would submit it.
-    fn grade_example(&self, grader: &Grader, code: &str) -> Result<Outcome, SessionError> {
-        let run = match &self.design {
+    /// Grades the share link of an attempt, as a learner would submit it. Adds the problems that the feedback has with it.
+    fn grade_example(
+        &self,
+        grader: &Grader,
+        code: &str,
+        problems: &mut Vec<SessionError>,
+    ) -> Result<Outcome, SessionError> {
+        let mut run = match &self.design {
             None => self.attempt(grader, code)?,
             Some(design) => grader.open_trial(&self.choice(grader, code)?, design.seeds[0])?,
         };
         let link = (&run as &dyn Session).checked_link(ViewState::default(), codec())?;
-        grader.grade(&RunSource::Address(link))
+        let outcome = grader.grade(&RunSource::Address(link))?;
+        let until = grader.criteria().until.unwrap_or(0);
+        problems.extend(self.check_conditions(&mut run, until));
+        if outcome.is_met()
+            && let Some(mistake) = self.mistake_in(&mut run, until)
+        {
+            problems.push(problem(mistake.line, Text::key("course.problem.feedback-solution")));
+        }
+        Ok(outcome)
     }
 }

@@ -81,7 +81,7 @@ fn actual_value(run: &LiveRun, expectation: &str) -> Option<(u32, String)> {
     variants.rfind(|(_, variant)| holds(run, variant)).filter(|(value, _)| *value < VALUE_MAX)
 }
 
-fn holds(run: &LiveRun, expectation: &str) -> bool {
+pub(super) fn holds(run: &LiveRun, expectation: &str) -> bool {
     matches!(expect(run.timeline(), expectation), Ok(None))
 }
 
@@ -154,7 +154,7 @@ fn last_event(run: &dyn Session, subject: Option<ProcessId>) -> Option<FeedLine>
 }
 
 /// Returns the event since which something has been true until `end`, unless it was true throughout.
-fn since(run: &mut LiveRun, end: Moment, is_true: &dyn Fn(&LiveRun) -> bool) -> Option<FeedLine> {
+pub(super) fn since(run: &mut LiveRun, end: Moment, is_true: &dyn Fn(&LiveRun) -> bool) -> Option<FeedLine> {
     run.seek(end);
     let last = run.step().0.checked_sub(1)?;
     let mut is_true_after = |step| run.apply(Command::SeekStep { step: StepId(step) }).is_ok() && is_true(run);

@@ -2,6 +2,7 @@
 
 mod attempt;
 mod check;
+mod feedback;
 mod finding;
 mod near_miss;
 mod parse;
@@ -13,6 +14,8 @@ use consistory_grading::{Criteria, Design, Grader, Limits, RunSource};
 use consistory_session::{LiveRun, Overrides, SessionError, Source, open_run};
 
 pub use attempt::Assessment;
+pub use feedback::Feedback;
+pub(crate) use feedback::without_feedback_comment;
 pub use finding::Finding;
 
 /// A challenge.
@@ -39,6 +42,7 @@ pub struct Challenge {
     /// The line of the `challenge` block.
     line: u32,
     examples: Vec<Example>,
+    mistakes: Vec<feedback::Mistake>,
     pub(crate) remarks: Remarks,
 }
 

@@ -1,5 +1,6 @@
 //! Reads a challenge from its blocks.
 
+use super::feedback::{self, Mistake};
 use super::{Challenge, Example, Goal, Level};
 use crate::clip::append_at_line;
 use crate::markdown::{self, Block, Html, Remarks, Syntax, problem};
@@ -10,7 +11,8 @@ use consistory_session::words::args::{count, plain};
 
 /// The maximum number of seeds of a design task.
 const SEEDS_MAX: usize = 20;
-/// The maximum number of goals, of parameters to choose, of values of each, and of solutions and near misses.
+/// The maximum number of goals, of parameters to choose, of values of each, of solutions and near misses, of feedback
+/// blocks, and of conditions in each.
 const ITEMS_MAX: usize = 20;
 
 impl Challenge {
@@ -36,6 +38,7 @@ impl Challenge {
             script,
             line: 1,
             examples,
+            mistakes: Vec::new(),
             remarks,
         };
         for block in blocks {
@@ -43,7 +46,9 @@ impl Challenge {
         }
         let is_incomplete =
             |design: &consistory_grading::Design| design.parameters.is_empty() || design.seeds.is_empty();
-        let is_too_long = challenge.goals.len().max(challenge.examples.len()) > ITEMS_MAX;
+        let conditions = challenge.mistakes.iter().map(|mistake| mistake.conditions.len());
+        let lengths = [challenge.goals.len(), challenge.examples.len(), challenge.mistakes.len()];
+        let is_too_long = conditions.chain(lengths).any(|length| length > ITEMS_MAX);
         let flaws = [
             (challenge.script.is_empty(), Text::key("course.problem.no-start")),
             (challenge.goals.is_empty(), Text::key("course.problem.no-goal")),
@@ -69,7 +74,10 @@ impl Challenge {
         } else if is("solution") || is("near-miss") {
             self.examples.push(Example { line: block.line, code: block.plain(), is_solution: is("solution") });
         } else if is("hint") {
-            self.read_hint(block, syntax, problems);
+            let hint = self.read_prose(&block.plain(), block.line, syntax, problems);
+            self.hints.push(hint);
+        } else if is("feedback") {
+            self.read_feedback(block, syntax, problems);
         } else if items.iter().any(|item| item.expectation.is_some()) {
             for item in items {
                 match item.expectation {
@@ -82,17 +90,27 @@ impl Challenge {
         }
     }
 
-    fn read_hint(&mut self, block: &Block<'_>, syntax: Syntax, problems: &mut Vec<SessionError>) {
-        let text = syntax.prepare(&block.plain(), block.line, &mut self.remarks);
-        let mut hint = Html::default();
+    fn read_feedback(&mut self, block: &Block<'_>, syntax: Syntax, problems: &mut Vec<SessionError>) {
+        let (conditions, text) = feedback::split(&block.plain(), block.line);
+        let text = self.read_prose(&text, block.line, syntax, problems);
+        if conditions.is_empty() || text.is_empty() {
+            problems.push(problem(block.line, Text::key("course.problem.feedback")));
+        }
+        self.mistakes.push(Mistake { line: block.line, conditions, text });
+    }
+
+    /// Renders the Markdown in the code block that opens at `line`.
+    fn read_prose(&mut self, text: &str, line: u32, syntax: Syntax, problems: &mut Vec<SessionError>) -> Html {
+        let text = syntax.prepare(text, line, &mut self.remarks);
+        let mut prose = Html::default();
         for inner in markdown::blocks(&text, syntax, problems, &mut self.remarks) {
             if inner.fence("solution").is_some() || inner.fence("near-miss").is_some() {
                 self.read(&inner, syntax, problems);
             } else {
-                hint.push(&inner.events);
+                prose.push(&inner.events);
             }
         }
-        self.hints.push(hint);
+        prose
     }
 
     /// Reads a line of the `challenge` block.

@@ -1,6 +1,7 @@
 //! Removes what students must not receive: solutions, near misses, comments, and whatever else is never displayed.
 
 use super::{Syntax, dialects, excess};
+use crate::challenge::without_feedback_comment;
 use consistory_session::scenario::spelling::without_comment;
 use pulldown_cmark::{CodeBlockKind, Event, Parser, Tag, TagEnd};
 use std::collections::BTreeSet;
@@ -39,7 +40,7 @@ pub(crate) fn public(text: &str) -> String {
     kept + &text[copied..]
 }
 
-fn find(text: &str, is_hint: bool) -> Vec<Cut> {
+fn find(text: &str, is_nested: bool) -> Vec<Cut> {
     let (mut cuts, mut code) = (Vec::new(), Vec::new());
     let parser = Parser::new_ext(text, Syntax::Extended.options());
     let links = parser.reference_definitions().iter();
@@ -55,7 +56,11 @@ fn find(text: &str, is_hint: bool) -> Vec<Cut> {
                 let shifted = |(inner, new): Cut| (start + inner.start..start + inner.end, new);
                 match label.split_whitespace().next().unwrap_or_default().to_ascii_lowercase().as_str() {
                     _ if is_secret(&label) => cuts.push(whole),
-                    "hint" if !is_hint => cuts.extend(find(&text[start..range.end], true).into_iter().map(shifted)),
+                    "hint" if !is_nested => cuts.extend(find(&text[start..range.end], true).into_iter().map(shifted)),
+                    "feedback" if !is_nested => {
+                        let inner = &text[start..range.end];
+                        cuts.extend(line_ends(inner, without_feedback_comment).chain(find(inner, true)).map(shifted));
+                    }
                     "scenario" | "challenge" => {
                         cuts.extend(line_ends(&text[start..range.end], without_comment).map(shifted));
                     }

@@ -6,7 +6,7 @@ use consistory_grading::{Action, RunSource};
 use consistory_session::words::Language;
 use consistory_session::{Session, ViewState, codec, open};
 
-const CHALLENGE: &str = "# Elect n1
+pub(crate) const CHALLENGE: &str = "# Elect n1
 
 - n1 leads. `expect leader n1`
 - n3 is down. `expect crashed n3`
@@ -54,7 +54,7 @@ set heartbeat=100ms
 ```
 ";
 
-fn link(run: &dyn Session) -> String {
+pub(crate) fn link(run: &dyn Session) -> String {
     run.link(ViewState::default(), codec())
 }
 
@@ -172,13 +172,6 @@ fn every_unmet_goal_of_every_near_miss_is_explained_with_an_event() {
             let assessment = challenge.assess(&grader, &link(&run)).unwrap();
             let unmet = (0..challenge.goals.len()).filter(|goal| !assessment.goals[*goal]);
             assert!(unmet.eq(assessment.findings.iter().map(|finding| finding.goal)), "{}", entry.id);
-            // An earlier near miss with the same events would hide this one's comment.
-            assert_eq!(
-                assessment.comment.as_deref(),
-                actions.lines().next().unwrap().strip_prefix("# "),
-                "{}",
-                entry.id
-            );
             assert!(assessment.findings[0].state.is_some(), "{}", entry.id);
             for finding in assessment.findings {
                 let (goal, event) = (&challenge.goals[finding.goal].expectation, finding.event.expect(entry.id));
@@ -222,7 +215,10 @@ fn a_finding_names_the_event_that_decided_its_goal() {
 fn a_comment_is_shown_only_for_the_events_that_it_describes() {
     let entry = CHALLENGES.iter().find(|entry| entry.id == "block-2pc").unwrap();
     let assess = |language, actions| {
-        let challenge = challenge(entry.text(language));
+        let late = if language == Language::English { "Too late: it has decided." } else { "太晚：已经决定。" };
+        let early = "```near-miss\n# Too early: they time out.\nat 70ms crash tm\n```";
+        let text = format!("{}\n{early}\n```near-miss\n# {late}\nat 130ms crash tm\n```", entry.text(language));
+        let challenge = challenge(&text);
         let grader = challenge.grader().unwrap();
         challenge.assess(&grader, &link(&challenge.attempt(&grader, actions).unwrap())).unwrap()
     };

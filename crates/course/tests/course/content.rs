@@ -89,18 +89,6 @@ fn a_challenge_has_the_same_rules_in_both_languages() {
 }
 
 #[test]
-fn every_comment_on_a_near_miss_is_translated() {
-    for entry in CHALLENGES {
-        let [english, chinese] = LANGUAGES.map(|language| {
-            let one = challenge(entry.text(language));
-            let commented = one.examples(false).filter(|code| code.starts_with('#'));
-            commented.map(|code| statements(code).join("; ")).collect::<Vec<_>>()
-        });
-        assert_eq!(english, chinese, "{}", entry.id);
-    }
-}
-
-#[test]
 fn a_challenge_has_limits_hints_a_solution_and_near_misses() {
     for entry in CHALLENGES {
         let one = challenge(entry.text(Language::English));

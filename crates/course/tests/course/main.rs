@@ -6,6 +6,7 @@ mod challenges;
 mod content;
 mod curriculum;
 mod exercises;
+mod feedback;
 mod formulas;
 mod host_state;
 mod illustrations;

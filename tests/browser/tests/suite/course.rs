@@ -311,6 +311,7 @@ pub(crate) fn challenge_offers_its_actions_and_gives_partial_credit(engine: Engi
     browser.select("Policy", "least connections");
     browser.click("button", "Check on all seeds");
     wait_for_text(&browser, ".course-assignment", "Score: 50%");
+    wait_for_text(&browser, ".course-diagnosis", "Too many requests outlast the hedge delay");
     browser.call_on(".course-trials p button", "click()");
     wait_for_text(&browser, ".course-finding", "It held until");
     page.wait_for_position("the 36th hedged request", |position| (1..2_000_000).contains(&position.time_us));

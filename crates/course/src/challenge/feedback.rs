@@ -1,0 +1,124 @@
+//! The author's explanations of mistakes, each with the conditions under which it is true of a run.
+
+use super::Challenge;
+use super::attempt::timed;
+use super::finding::{holds, since};
+use crate::markdown::{Html, problem};
+use consistory_grading::{Grader, expect};
+use consistory_kernel::{Moment, Time};
+use consistory_scene::{Arg, FeedLine, Text};
+use consistory_session::scenario::spelling::{standard_statement, without_comment};
+use consistory_session::{LiveRun, SessionError};
+
+/// The author's explanation of why an attempt has failed.
+#[derive(Clone, Debug, PartialEq, Eq)]
+#[non_exhaustive]
+pub struct Feedback {
+    /// The explanation.
+    pub text: Html,
+    /// The event that made its first condition true, unless that was true from the start.
+    pub event: Option<FeedLine>,
+}
+
+/// A `feedback` block.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub(super) struct Mistake {
+    /// The line of its opening fence.
+    pub(super) line: u32,
+    pub(super) conditions: Vec<Condition>,
+    pub(super) text: Html,
+}
+
+/// A line such as `expect leader n2` or `at 100ms expect leader n2`.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub(super) struct Condition {
+    line: u32,
+    at: Option<Moment>,
+    expectation: String,
+}
+
+impl Condition {
+    fn parse(text: &str, line: u32) -> Option<Self> {
+        let standard = standard_statement(without_comment(text));
+        let (at, statement) = timed(standard.trim()).unzip();
+        let expectation = statement.unwrap_or(&standard).trim().strip_prefix("expect ")?;
+        Some(Self { line, at, expectation: expectation.to_owned() })
+    }
+
+    /// Returns when it is evaluated in a run that ends at `until`.
+    fn moment(&self, until: Time) -> Moment {
+        self.at.filter(|at| at.time <= until).unwrap_or(Moment::after(until))
+    }
+
+    /// Returns why it cannot be evaluated in a run.
+    fn check(&self, run: &mut LiveRun, until: Time) -> Option<SessionError> {
+        if self.at.is_some_and(|at| at.time > until) {
+            return Some(problem(self.line, Text::key("course.problem.feedback-late").with("time", Arg::Time(until))));
+        }
+        run.seek(self.moment(until));
+        expect(run.timeline(), &self.expectation).err().map(|error| error.at(self.line, 1))
+    }
+}
+
+impl Mistake {
+    fn is_made_in(&self, run: &mut LiveRun, until: Time) -> bool {
+        self.conditions.iter().all(|condition| {
+            run.seek(condition.moment(until));
+            holds(run, &condition.expectation)
+        })
+    }
+
+    fn event(&self, run: &mut LiveRun, until: Time) -> Option<FeedLine> {
+        // An empty history has no verdict, so its first operation would seem to be the cause.
+        let first = self.conditions.first().filter(|first| !first.expectation.starts_with("history satisfies"))?;
+        since(run, first.moment(until), &|run| holds(run, &first.expectation))
+    }
+}
+
+/// Splits the block that opens at `fence_line` into its conditions, and its text with empty lines in their place.
+pub(super) fn split(code: &str, fence_line: u32) -> (Vec<Condition>, String) {
+    let mut conditions = Vec::new();
+    let mut text = String::new();
+    for (source, line) in code.lines().zip(fence_line + 1..) {
+        match Condition::parse(source, line) {
+            Some(condition) => conditions.push(condition),
+            None => text.push_str(without_feedback_comment(source)),
+        }
+        text.push('\n');
+    }
+    (conditions, text)
+}
+
+/// Removes a comment that fills a line of a `feedback` block or follows a condition. In a sentence, `#` is text.
+pub(crate) fn without_feedback_comment(line: &str) -> &str {
+    let unquoted = line.trim_start_matches(['>', ' ', '\t']);
+    let is_comment = without_comment(unquoted).trim().is_empty();
+    if is_comment || Condition::parse(unquoted, 0).is_some() { without_comment(line) } else { line }
+}
+
+impl Challenge {
+    /// Returns the first feedback whose conditions hold for a choice of a design task on one seed.
+    pub fn design_feedback(&self, grader: &Grader, choice: &[(String, String)], seed: u64) -> Option<Html> {
+        if self.mistakes.is_empty() {
+            return None;
+        }
+        let mut run = grader.open_trial(choice, seed).ok()?;
+        Some(self.mistake_in(&mut run, grader.criteria().until?)?.text.clone())
+    }
+
+    /// Returns the first feedback whose conditions hold for a run that ends at `until`. This moves the run's cursor.
+    pub(super) fn feedback_on(&self, run: &mut LiveRun, until: Time) -> Option<Feedback> {
+        let mistake = self.mistake_in(run, until)?;
+        Some(Feedback { text: mistake.text.clone(), event: mistake.event(run, until) })
+    }
+
+    /// Returns the problems of the conditions that cannot be evaluated in a run.
+    pub(super) fn check_conditions(&self, run: &mut LiveRun, until: Time) -> Vec<SessionError> {
+        let conditions = self.mistakes.iter().flat_map(|mistake| &mistake.conditions);
+        conditions.filter_map(|condition| condition.check(run, until)).collect()
+    }
+
+    pub(super) fn mistake_in(&self, run: &mut LiveRun, until: Time) -> Option<&Mistake> {
+        self.mistakes.iter().find(|mistake| mistake.is_made_in(run, until))
+    }
+}

@@ -1,0 +1,115 @@
+//! Feedback on failed attempts: its format, its checks, its way into links, and that of the built-in challenges.
+
+use crate::challenges::{CHALLENGE, link};
+use crate::{Mistake, challenge, problems};
+use consistory_course::{CHALLENGES, Challenge, Document, Feedback, Html};
+use consistory_grading::Grader;
+use consistory_session::words::Language;
+
+/// Its first fence is in line 28 of [`document`].
+const FEEDBACK: &str = "
+```feedback
+# secret
+expect crashed n1  # secret
+at 150ms expect leader n1
+
+n1 *was* leader #1.<!-- secret -->
+```
+
+> ```feedback
+> expect not leader n1  # secret
+> At the end, n1 does not lead.
+> ```
+";
+
+fn document() -> String {
+    format!("{CHALLENGE}{FEEDBACK}")
+}
+
+fn feedback(challenge: &Challenge, grader: &Grader, actions: &str) -> Option<Feedback> {
+    challenge.assess(grader, &link(&challenge.attempt(grader, actions).unwrap())).unwrap().feedback
+}
+
+#[test]
+fn the_first_feedback_that_holds_is_given_also_from_a_link() {
+    let public = Document::without_solutions(&document());
+    assert!(!public.contains("secret") && !public.contains("timeout n1"), "{public}");
+    let windows = format!("\u{FEFF}{}", document().replace('\n', "\r\n").replace("150ms expect", "150 ms EXPECT"));
+    for text in [document(), public, windows] {
+        let challenge = challenge(&text);
+        let grader = challenge.grader().unwrap();
+        let given = |actions| feedback(&challenge, &grader, actions);
+        let deposed = given("at 100ms timeout n1\nat 203ms crash n1").unwrap();
+        assert_eq!(deposed.text.as_str(), "<p>n1 <em>was</em> leader #1.</p>\n");
+        assert_eq!(deposed.event.unwrap().time, 203_000);
+        let never = given("at 203ms crash n1").unwrap();
+        assert_eq!((never.text.as_str(), never.event), ("<p>At the end, n1 does not lead.</p>\n", None));
+        assert_eq!([given("at 100ms timeout n1"), given("")], [None, None]);
+    }
+}
+
+#[test]
+fn a_flaw_in_feedback_is_reported_at_its_line() {
+    assert_eq!(problems(&document()), []);
+    let mistakes: [Mistake; 5] = [
+        ("n1 *was* leader #1.", "", &[(28, "course.problem.feedback")]),
+        ("expect crashed n1  # secret\nat 150ms expect leader n1", "", &[(28, "course.problem.feedback")]),
+        ("crashed n1", "crashed n3", &[(28, "course.problem.feedback-solution")]),
+        ("at 150ms", "at 9000s", &[(31, "course.problem.feedback-late")]),
+        ("*was*", "<img>", &[(33, "course.problem.html")]),
+    ];
+    for (right, wrong, expected) in mistakes {
+        assert_eq!(problems(&document().replace(right, wrong)), expected, "{wrong}");
+    }
+    assert!(matches!(problems(&document().replace("crashed n1", "crashed n9"))[..], [(30, _)]));
+    assert_eq!(problems(&(document() + &FEEDBACK.repeat(20))), [(13, "course.problem.too-many-items")]);
+}
+
+/// Returns the contents of the code blocks with a label, and the text before each.
+fn blocks<'a>(text: &'a str, label: &str) -> Vec<(&'a str, &'a str)> {
+    let parts: Vec<&str> = text.split(&format!("```{label}\n")).collect();
+    parts.array_windows().map(|[before, rest]| (rest.split_once("```").unwrap().0, *before)).collect()
+}
+
+/// Returns what the page shows for an attempt or a design.
+fn shown(challenge: &Challenge, grader: &Grader, code: &str) -> Option<Html> {
+    let Some(design) = &challenge.design else { return Some(feedback(challenge, grader, code)?.text) };
+    let choice = challenge.choice(grader, code).unwrap();
+    let seed = design.seeds.iter().find(|seed| !grader.trial(&choice, **seed).unwrap().is_met())?;
+    challenge.design_feedback(grader, &choice, *seed)
+}
+
+/// The checker verifies that none of it holds for a solution.
+#[test]
+fn every_built_in_near_miss_gets_the_feedback_that_follows_it() {
+    let mut wrong = Vec::new();
+    for entry in CHALLENGES {
+        let text = entry.text(Language::English);
+        let public = challenge(&Document::without_solutions(text));
+        let grader = public.grader().unwrap();
+        assert!(text.rfind("```feedback") > text.rfind("```near-miss"), "{}: a near miss has no feedback", entry.id);
+        for (block, before) in blocks(text, "feedback") {
+            let sentence = block.lines().last().unwrap();
+            let near_misses = blocks(before, "near-miss");
+            assert!(!near_misses.is_empty(), "{}: no near miss leads to “{sentence}”", entry.id);
+            for (code, _) in near_misses {
+                let actual = shown(&public, &grader, code).unwrap_or_default();
+                if !actual.as_str().replace("<code>", "`").replace("</code>", "`").contains(sentence) {
+                    wrong.push(format!("{}: {code:?} gets {actual:?}", entry.id));
+                }
+            }
+        }
+    }
+    assert!(wrong.is_empty(), "{}", wrong.join("\n"));
+}
+
+#[test]
+fn built_in_feedback_has_the_same_conditions_in_both_languages() {
+    for entry in CHALLENGES {
+        let [english, chinese] = [Language::English, Language::Chinese].map(|language| {
+            let blocks = blocks(entry.text(language), "feedback");
+            blocks.iter().map(|(block, _)| block.split_once("\n\n").unwrap().0).collect::<Vec<_>>()
+        });
+        assert_eq!(english, chinese, "{}", entry.id);
+    }
+}

@@ -1,6 +1,6 @@
 //! The messages in flight as a list, which is the accessible counterpart of the canvas.
 
-use super::toolbar::{message_edits, message_title};
+use super::toolbar::{delay_buttons, message_edits, message_title};
 use crate::i18n::{count, number};
 use crate::store::{Store, ViewChange};
 use crate::ui::elements::{button, empty, row_button, tone_class};
@@ -65,6 +65,7 @@ fn row(store: &Store, flight: &Flight, selected: bool) -> Html {
                     for (title, edit) in message_edits(store, flight).into_iter().filter(|(_, edit)| store.offers_edit(edit)) {
                         { button(store, "button button-small", title, store.action(edit)) }
                     }
+                    { delay_buttons(store, flight.id, "button button-small") }
                 </div>
             }
         </li>

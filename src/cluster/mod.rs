@@ -31,7 +31,7 @@ mod renderer;
 mod roving;
 #[cfg(test)]
 mod tests;
-mod toolbar;
+pub(crate) mod toolbar;
 
 pub(crate) use arrangement::ArrangementSwitch;
 pub(crate) use card::{static_card, status_classes};

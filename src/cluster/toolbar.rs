@@ -10,13 +10,13 @@ use consistory_session::{EditCommand, Topics};
 use web_sys::HtmlElement;
 use yew::prelude::*;
 
-/// The time that the "delay" button adds to a message's flight.
-const DELAY: Time = 10 * MS;
+/// The times that can be added to a message's flight.
+const DELAYS: [Time; 5] = [10 * MS, 50 * MS, 100 * MS, 200 * MS, 500 * MS];
 /// The toolbar's distance from the message and from the edge of the view, in CSS pixels.
 const OFFSET: f64 = 9.0;
 const EDGE: f64 = 6.0;
 
-/// Returns the edits that apply to a message in flight, with the keys of their labels.
+/// Returns the edits that apply to a message in flight, except delays, with the keys of their labels.
 pub(crate) fn message_edits(store: &Store, flight: &Flight) -> Vec<(&'static str, EditCommand)> {
     let id = flight.id;
     let hold = match flight.fate {
@@ -26,12 +26,25 @@ pub(crate) fn message_edits(store: &Store, flight: &Flight) -> Vec<(&'static str
     let mut edits = vec![
         ("stage.drop", EditCommand::Drop(id)),
         hold,
-        ("stage.delay", EditCommand::Delay(id, DELAY)),
         ("stage.deliver", EditCommand::Deliver(id)),
         ("stage.duplicate", EditCommand::Duplicate(id)),
     ];
     edits.extend(alter_edit(store, flight));
     edits
+}
+
+/// Renders a row with a button of this class for each delay, if the page offers delays.
+pub(crate) fn delay_buttons(store: &Store, id: MessageId, class: &'static str) -> Html {
+    if !store.offers_edit(&EditCommand::Delay(id, 0)) {
+        return Html::default();
+    }
+    let button = |delay: Time| {
+        let number = (delay / MS).to_string();
+        let label = store.text(&Text::key("stage.delay-by").with("number", Arg::Plain(number.clone())));
+        let onclick = store.action(EditCommand::Delay(id, delay));
+        html! { <button type="button" {class} aria-label={label} {onclick}>{ number }</button> }
+    };
+    html! { <div class="message-delays"><span>{ store.word("stage.delay") }</span>{ for DELAYS.into_iter().map(button) }</div> }
 }
 
 /// The properties of [`MessageToolbar`].
@@ -66,9 +79,12 @@ pub(crate) fn MessageToolbar(props: &MessageToolbarProps) -> Html {
     };
     html! {
         <div ref={node} class="message-toolbar" role="group" aria-label={store.text(&message_title(store, flight))}>
-            for (title, edit) in message_edits(store, flight) {
-                <button key={title} type="button" class="card-button" onclick={store.action(edit)}>{ store.word(title) }</button>
-            }
+            <div>
+                for (title, edit) in message_edits(store, flight) {
+                    <button key={title} type="button" class="card-button" onclick={store.action(edit)}>{ store.word(title) }</button>
+                }
+            </div>
+            { delay_buttons(store, flight.id, "card-button") }
         </div>
     }
 }

@@ -42,7 +42,8 @@ stage.message: { en: "%{name} %{from} → %{to}", zh: "%{name} %{from} → %{to}
 stage.drop: { en: "Drop", zh: "丢弃" }
 stage.hold: { en: "Hold", zh: "扣留" }
 stage.release: { en: "Release", zh: "放行" }
-stage.delay: { en: "Delay 10 ms", zh: "延迟 10 毫秒" }
+stage.delay: { en: "Delay (ms)", zh: "延迟（毫秒）" }
+stage.delay-by: { en: "Delay %{number} ms", zh: "延迟 %{number} 毫秒" }
 stage.deliver: { en: "Deliver now", zh: "立即送达" }
 stage.alter: { en: "Alter", zh: "篡改" }
 stage.byzantine: { en: "Byzantine", zh: "拜占庭" }

@@ -82,7 +82,6 @@ action.request: { en: "Send a request…", zh: "发送请求…" }
 action.drop: { en: "Drop", zh: "丢弃" }
 action.hold: { en: "Hold", zh: "扣留" }
 action.release: { en: "Release", zh: "放行" }
-action.delay: { en: "Delay 10 ms", zh: "延迟 10 毫秒" }
 action.deliver: { en: "Deliver now", zh: "立即送达" }
 action.duplicate: { en: "Duplicate", zh: "复制" }
 

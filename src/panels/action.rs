@@ -1,17 +1,15 @@
 //! Buttons that act on a node, a client or a message. The calling component must watch the scene.
 
+use crate::cluster::toolbar::delay_buttons;
 use crate::store::{Dialog, Store, ViewChange};
 use crate::ui::byzantine::{alter_edit, behaviour_buttons};
 use crate::ui::elements::{button, row};
 use crate::ui::form::{choices, input_value};
 use consistory_grading::Kind;
-use consistory_kernel::{MS, MessageId, Ppm, ProcessId, Time};
+use consistory_kernel::{MessageId, Ppm, ProcessId};
 use consistory_scene::{Arg, Fate, Status, Text};
 use consistory_session::{Disk, EditCommand};
 use yew::prelude::*;
-
-/// The delay that the "Delay" button adds to a message.
-const DELAY: Time = 10 * MS;
 
 /// Renders the button for an edit, if the page offers it.
 pub(crate) fn edit_button(store: &Store, title: &'static str, edit: EditCommand) -> Html {
@@ -65,11 +63,11 @@ pub(crate) fn message_actions(store: &Store, id: MessageId) -> Html {
     let mut buttons = vec![
         edit("action.drop", EditCommand::Drop(id)),
         hold,
-        edit("action.delay", EditCommand::Delay(id, DELAY)),
         edit("action.deliver", EditCommand::Deliver(id)),
         edit("action.duplicate", EditCommand::Duplicate(id)),
     ];
     buttons.extend(alter.map(|(title, command)| edit(title, command)));
+    buttons.push(delay_buttons(store, id, "button button-small"));
     row(buttons)
 }
 

@@ -7,15 +7,16 @@ use crate::browser::url::page_url;
 use crate::dialogs::clipboard::{CopyField, CopyFieldProps};
 use crate::ui::elements::{empty, subtitle};
 use crate::ui::hooks::{Watch, use_store};
-use crate::ui::lazy::{LazyId, lazy};
+use crate::ui::lazy::{LazyId, Listed, lazy};
 use crate::ui::tabs::{TabRow, tabs};
-use consistory_programs::Address;
+use consistory_programs::{Address, Challenge};
 use consistory_session::{Selection, Topics};
 use std::rc::Rc;
 use yew::prelude::*;
 
-const TABS: [(Tab, &str); 8] = [
+const TABS: [(Tab, &str); 9] = [
     (Tab::Task, "workspace.task"),
+    (Tab::Pseudocode, "workspace.reading"),
     (Tab::Result, "workspace.result"),
     (Tab::Logs, "workspace.logs"),
     (Tab::Details, "panel.inspector"),
@@ -34,8 +35,10 @@ pub(super) fn use_panel(workspace: &Rc<Workspace>) -> Html {
             workspace.refresh();
         }
     });
+    let listed = workspace.challenge().and_then(Challenge::protocol).map(Listed);
     let is_offered = |(tab, _): &(Tab, &str)| match tab {
         Tab::Task | Tab::Result => true,
+        Tab::Pseudocode => listed.is_some(),
         Tab::History => workspace.inspect(|run| Some(run.options().workload().has_history())) == Some(true),
         Tab::Share => workspace.inspect(|run| run.script().map(drop)).is_some(),
         Tab::Logs | Tab::Details | Tab::Events | Tab::Diagram => workspace.has_run(),
@@ -45,6 +48,11 @@ pub(super) fn use_panel(workspace: &Rc<Workspace>) -> Html {
     let selected = offered.iter().position(|tab| *tab == workspace.tab.get()).unwrap_or(0);
     let content = match offered[selected] {
         Tab::Task => task::view(workspace),
+        Tab::Pseudocode => html! {
+            if let Some(context) = listed {
+                <ContextProvider<Listed> {context}>{ lazy(LazyId::algorithm(store.language())) }</ContextProvider<Listed>>
+            }
+        },
         Tab::Result => results::view(workspace),
         Tab::Logs => html! { <Logs /> },
         Tab::Details => {

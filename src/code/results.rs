@@ -1,14 +1,15 @@
 //! The progress and the verdict of a test, or the verdict of a recording.
 
+use super::with_code;
 use super::workspace::{Outcome, Workspace, scroll_to_run};
 use crate::course::markup::link_to;
 use crate::dialogs::clipboard::{CopyField, CopyFieldProps};
 use crate::store::{Store, ViewChange};
 use crate::ui::elements::{button, empty};
-use consistory_programs::{CHALLENGES, Test, Trial};
+use consistory_programs::{CHALLENGES, Challenge, Test, Trial};
 use consistory_scene::Text;
 use consistory_session::Command;
-use consistory_session::words::args::{count, plain};
+use consistory_session::words::args::{count, nested, plain};
 use std::rc::Rc;
 use yew::prelude::*;
 
@@ -28,7 +29,7 @@ pub(super) fn view(workspace: &Rc<Workspace>) -> Html {
         Some(Outcome::Test(test, _)) if workspace.is_testing() => (Html::default(), progress(workspace, test)),
         Some(Outcome::Recording(trial)) => (
             verdict(store, Some(trial), &Text::key("workspace.recording-passed")),
-            html! { <>{ evidence(workspace, trial) }<h3>{ store.word("workspace.totals") }</h3>{ list(store, &trial.figures.lines()) }</> },
+            html! { <>{ evidence(workspace, trial, None) }<h3>{ store.word("workspace.totals") }</h3>{ list(store, &trial.figures.lines()) }</> },
         ),
         Some(Outcome::Test(test, script)) => (
             html! {
@@ -73,30 +74,53 @@ fn verdict(store: &Store, trial: Option<&Trial>, passed: &Text) -> Html {
     }
 }
 
-fn evidence(workspace: &Rc<Workspace>, trial: &Trial) -> Html {
-    let (store, lines) = (&workspace.store, trial.story());
-    let open = |plays: bool| {
-        workspace.action(move |workspace| {
-            let Some(trial) = workspace.outcome.borrow().as_ref().and_then(Outcome::trial).cloned() else {
-                return;
-            };
-            workspace.show_trial(&trial);
-            if plays {
-                workspace.store.update_view(ViewChange::Select(None));
-                workspace.store.navigate(Command::Seek { to: 0 });
-                workspace.store.update_view(ViewChange::Play(true));
-            }
-            scroll_to_run();
-        })
-    };
+/// Renders the first goal that a test has not met.
+fn next_goal(store: &Store, challenge: &Challenge, test: &Test) -> Option<Html> {
+    let goals = challenge.goals();
+    let index = goals.iter().position(|goal| !goal.is_met(test))?;
+    let sentence = Text::key("workspace.next-goal")
+        .with("number", count(index + 1))
+        .with("total", count(goals.len()))
+        .with("goal", nested(Text::key(goals[index].text)));
+    Some(html! { <p>{ with_code(&store.text(&sentence)) }</p> })
+}
+
+/// Renders a button that opens the outcome's run at its failure, and then calls `proceed`.
+fn open_button(workspace: &Rc<Workspace>, title: &'static str, proceed: impl Fn(&Store) + 'static) -> Html {
+    let onclick = workspace.action(move |workspace| {
+        let Some(trial) = workspace.outcome.borrow().as_ref().and_then(Outcome::trial).cloned() else { return };
+        workspace.show_trial(&trial);
+        proceed(&workspace.store);
+        scroll_to_run();
+    });
+    button(&workspace.store, "button", title, onclick)
+}
+
+fn replay(store: &Store) {
+    store.update_view(ViewChange::Select(None));
+    store.navigate(Command::Seek { to: 0 });
+    store.update_view(ViewChange::Play(true));
+}
+
+/// Renders what led to a run's verdict, and where the run comes from.
+fn evidence(workspace: &Rc<Workspace>, trial: &Trial, origin: Option<Text>) -> Html {
+    let store = &workspace.store;
+    let lines = trial.story();
+    let loss = workspace.loss.borrow();
     html! {
         <>
+            { loss.as_ref().map(|loss| html! { <p>{ store.text(&loss.text) }</p> }) }
             <div class="actions">
-                { button(store, "button", "workspace.replay", open(true)) }
-                if trial.failure.as_ref().is_some_and(|failure| failure.at.is_some()) {
-                    { button(store, "button", "workspace.show-failure", open(false)) }
+                if let Some(step) = loss.as_ref().map(|loss| loss.step) {
+                    { open_button(workspace, "workspace.show-loss", move |store| store.navigate(Command::SeekStep { step })) }
                 }
+                if trial.failure.as_ref().is_some_and(|failure| failure.at.is_some()) {
+                    { open_button(workspace, "workspace.show-failure", |_| ()) }
+                }
+                { open_button(workspace, "workspace.replay", replay) }
             </div>
+            <h3>{ store.word("workspace.origin") }</h3>
+            { list(store, &origin.into_iter().chain([trial.settings()]).collect::<Vec<_>>()) }
             if !lines.is_empty() {
                 <h3>{ store.word("workspace.story") }</h3>
                 { list(store, &lines) }
@@ -123,7 +147,8 @@ fn details(workspace: &Rc<Workspace>, test: &Test) -> Html {
     html! {
         <>
             if let Some(trial) = test.failed() {
-                { evidence(workspace, trial) }
+                { challenge.and_then(|challenge| next_goal(store, challenge, test)) }
+                { evidence(workspace, trial, test.origin()) }
             } else {
                 <p class="note">{ store.word("workspace.no-proof") }</p>
                 if let Some(next) = next {

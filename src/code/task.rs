@@ -1,11 +1,11 @@
 //! What the program must do: the challenge with its hints, or the options; and what it can use.
 
 use super::with_code;
-use super::workspace::Workspace;
+use super::workspace::{Outcome, Workspace};
 use crate::course::track;
 use crate::ui::elements::button;
 use crate::ui::form::{choices, input_value};
-use consistory_programs::{Address, Challenge, Workload};
+use consistory_programs::{Address, Challenge, Goal, Workload};
 use std::rc::Rc;
 use yew::prelude::*;
 
@@ -36,8 +36,10 @@ pub(super) fn view(workspace: &Rc<Workspace>) -> Html {
     let text = |key| with_code(&store.word(key));
     html! {
         <div class="program-text">
+            { track(store) }
             { challenge.map(|challenge| html! { <h2>{ store.word(challenge.title) }</h2> }) }
             <p>{ text(challenge.map_or("workspace.draft", |challenge| challenge.task)) }</p>
+            { challenge.map(|challenge| goals(workspace, challenge)) }
             <p>{ text(workspace.workload().contract()) }</p>
             { challenge.map_or_else(|| options(workspace), |challenge| help(workspace, challenge)) }
             <h2>{ store.word("workspace.api") }</h2>
@@ -51,9 +53,29 @@ pub(super) fn view(workspace: &Rc<Workspace>) -> Html {
                 <p>{ text("workspace.api.services") }</p>
             }
             <p>{ text("workspace.elsewhere") }</p>
-            <h2>{ store.word("course.programming") }</h2>
-            { track(store) }
         </div>
+    }
+}
+
+/// Renders a challenge's goals, and marks those that the last test has met.
+fn goals(workspace: &Workspace, challenge: &Challenge) -> Html {
+    let store = &workspace.store;
+    let item = |goal: &Goal| {
+        let is_met = matches!(&*workspace.outcome.borrow(), Some(Outcome::Test(test, _)) if goal.is_met(test));
+        html! {
+            <li>
+                if is_met {
+                    <span class="course-mark tone-good" role="img" aria-label={store.word("course.goal.met")}>{ "✓ " }</span>
+                }
+                { with_code(&store.word(goal.text)) }
+            </li>
+        }
+    };
+    html! {
+        if !challenge.goals().is_empty() {
+            <h3>{ store.word("course.goals") }</h3>
+            <ol class="program-goals">{ for challenge.goals().iter().map(item) }</ol>
+        }
     }
 }
 
@@ -77,9 +99,6 @@ fn help(workspace: &Rc<Workspace>, challenge: &'static Challenge) -> Html {
                 }
                 if list.len() > 1 {
                     <label>{ store.word("workspace.stage") }{ " " }{ choices(None, None, list, &current.to_string(), onchange) }</label>
-                }
-                if let Some(id) = challenge.protocol() {
-                    <a href={format!("?embed=1&code=1&lang={}#/p/{id}", store.language().tag())} target="_blank">{ store.word("workspace.reading") }</a>
                 }
             </div>
         </>

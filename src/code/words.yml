@@ -71,6 +71,9 @@ workspace.undecided: { en: "No verdict with seed %{seed}", zh: "无法判定（�
 workspace.tested-earlier: { en: "The code has changed since this test.", zh: "此次测试之后代码已修改。" }
 workspace.replay: { en: "Play this run", zh: "播放此次模拟" }
 workspace.show-failure: { en: "Go to the failure", zh: "跳到失败处" }
+workspace.show-loss: { en: "Go to the lost message", zh: "跳到消息丢失处" }
+workspace.next-goal: { en: "Next is goal %{number} of %{total}. %{goal}", zh: "下一步是目标 %{number}（共 %{total} 个）。%{goal}" }
+workspace.origin: { en: "About this run", zh: "关于此次模拟" }
 workspace.story: { en: "Requests and faults of this run", zh: "此次模拟的请求和故障" }
 workspace.totals: { en: "Totals", zh: "合计" }
 workspace.test-totals: { en: "Totals of all the test's runs, at full length", zh: "此次测试全部完整模拟的合计" }

@@ -11,7 +11,7 @@ use consistory_course::ChallengeRecord;
 use consistory_grading::Kind;
 use consistory_kernel::Digest;
 use consistory_programs::{
-    Address, CHALLENGES, Challenge, Inspection, Options, RECORDING_BYTES_MAX, Script, Test, Trial, Workload,
+    Address, CHALLENGES, Challenge, Inspection, Loss, Options, RECORDING_BYTES_MAX, Script, Test, Trial, Workload,
     is_recording, replay,
 };
 use consistory_scene::Text;
@@ -34,6 +34,7 @@ const EDITS: [Kind; 7] =
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub(super) enum Tab {
     Task,
+    Pseudocode,
     Result,
     Logs,
     Details,
@@ -63,6 +64,8 @@ pub(super) struct Workspace {
     pub(super) options: RefCell<Options>,
     pub(super) tab: Cell<Tab>,
     pub(super) outcome: RefCell<Option<Outcome>>,
+    /// The lost message that explains the outcome.
+    pub(super) loss: RefCell<Option<Loss>>,
     next_slice: RefCell<Option<Timeout>>,
     /// The store's id of the run that this page has opened.
     run_id: Cell<Option<u32>>,
@@ -102,6 +105,7 @@ impl Workspace {
             options,
             tab,
             outcome,
+            loss: RefCell::default(),
             next_slice,
             run_id,
             has_left,
@@ -172,6 +176,8 @@ impl Workspace {
     fn starter(&self) -> String {
         if let Address::Shared { source, .. } = &*self.address {
             source.clone()
+        } else if let Some(challenge) = self.challenge() {
+            challenge.starter(self.store.language())
         } else {
             self.workload().starter(self.store.language())
         }
@@ -285,7 +291,8 @@ impl Workspace {
         self.store.set_guard(Some((guard, if is_script { EDITS.to_vec() } else { Vec::new() })));
     }
 
-    /// Shows a run at its failure. A wrong response is selected, which points out its causes and the line that sent it.
+    /// Shows a run at its failure. The lost message behind it, or else a wrong response, is selected, which points out
+    /// its causes and the line that sent it.
     pub(super) fn show_trial(&self, trial: &Trial) {
         self.show(trial.open());
         let at = trial
@@ -293,7 +300,10 @@ impl Workspace {
             .as_ref()
             .and_then(|failure| failure.at)
             .filter(|_| self.store.read(|run| run.halts().is_empty()));
-        self.store.update_view(ViewChange::Select(at.map(|(step, _)| Selection::Step(step))));
+        let loss = self.inspect(|run| run.loss(trial.failure.as_ref()?));
+        let step = loss.as_ref().map(|loss| loss.step).or(at.map(|(step, _)| step));
+        self.loss.replace(loss);
+        self.store.update_view(ViewChange::Select(step.map(Selection::Step)));
     }
 
     /// Shows the start of a new run. None of the program is executed until it plays.
@@ -359,6 +369,7 @@ impl Workspace {
         };
         self.next_slice.take();
         if let Some(trial) = failed {
+            self.tab.set(Tab::Result);
             return self.show_trial(&trial);
         }
         if self.challenge().is_some() {

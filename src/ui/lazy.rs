@@ -168,6 +168,10 @@ pub(crate) fn chosen_settings(names: Vec<String>) -> Html {
     }
 }
 
+/// The context in which the Algorithm panel shows only the whole pseudocode of this protocol, without a run.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub(crate) struct Listed(pub(crate) &'static str);
+
 /// Renders a component that has been loaded.
 pub(crate) type Render = fn() -> Html;
 

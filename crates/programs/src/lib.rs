@@ -24,7 +24,7 @@ mod script;
 mod testing;
 
 pub use address::Address;
-pub use challenge::{CHALLENGES, Challenge};
+pub use challenge::{CHALLENGES, Challenge, Goal};
 pub use contract::{LINE_BYTES_MAX, Workload};
 pub use external::{Bridge, RECORDING_BYTES_MAX, is_recording, replay};
 pub use host::{Inspection, Instruction, Log, Output, register};
@@ -32,7 +32,7 @@ pub use options::Options;
 #[cfg(feature = "quickjs")]
 pub use script::QuickJs;
 pub use script::{Engine, EngineLimits, Interpreter, Script, Stop};
-pub use testing::{Failure, Figures, Test, Trial};
+pub use testing::{Failure, Figures, Loss, Test, Trial};
 
 /// The templates of this crate's texts.
 pub const WORDS: consistory_words::Words = include!(concat!(env!("OUT_DIR"), "/words.rs"));

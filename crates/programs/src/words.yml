@@ -73,6 +73,8 @@ program.wrong.history: { en: "The history is not linearizable.", zh: "该历史�
 program.wrong.unwritten: { en: "The clients' updates cannot produce %{value}.", zh: "客户端的更新不可能产生 %{value}。" }
 program.wrong.duplicate: { en: "It contains %{value} more than once.", zh: "其中 %{value} 出现了不止一次。" }
 program.wrong.lost: { en: "This final read lacks %{value}, for which %{client} got an acknowledgement from %{node} at %{time}.", zh: "这次最终读取缺少 %{value}，而 %{client} 在 %{time} 已收到 %{node} 对它的确认。" }
+program.loss: { en: "At %{time}, the message “%{type}” from %{from} to %{to}%{line} was lost. Nothing from %{from} reached %{to} between then and the read.", zh: "在 %{time}，%{from} 发往 %{to} 的“%{type}”消息%{line}丢失了。此后直到这次读取，%{to} 再没有收到 %{from} 的消息。" }
+program.loss.line: { en: ", sent in line %{line},", zh: "（由第 %{line} 行发送）" }
 program.wrong.sum: { en: "This is a final read, and the acknowledged additions sum to %{value}.%{more}", zh: "这是最终读取，而已确认的增量之和为 %{value}。%{more}" }
 program.wrong.unknown: { en: " Additions with an unknown outcome: %{unknown}.", zh: "结果未知的增量个数：%{unknown}。" }
 program.missed.total: { en: "Every request must succeed, but %{client} got an error or no response for %{operation}, sent at %{time}.", zh: "每个请求都必须成功，但 %{client} 在 %{time} 发送的 %{operation} 得到了错误或没有响应。" }
@@ -94,6 +96,19 @@ program.contract.g-counter: { en: "Respond to `add {delta}` with `add_ok`, and t
 program.contract.lin-kv: { en: "Respond to `read {key}` with `read_ok {value}`, to `write {key, value}` with `write_ok`, and to `cas {key, from, to}` with `cas_ok`. Or respond with `error {code}`: 20 for a missing key, 22 for another value than `from`, 11 if the request will never take effect, and 0 if it may.", zh: "用 `read_ok {value}` 响应 `read {key}`，用 `write_ok` 响应 `write {key, value}`，用 `cas_ok` 响应 `cas {key, from, to}`。也可以响应 `error {code}`：20 表示键不存在，22 表示当前值不是 `from`，11 表示请求绝不会生效，0 表示请求可能生效。" }
 
 # Challenges
+program.origin: { en: "This is run %{number} of %{total}, the first that did not pass.", zh: "这是 %{total} 次模拟中的第 %{number} 次，也是最先未通过的一次。" }
+program.origin.shrunk: { en: "This is run %{number} of %{total}, the first that failed. Its %{before} requests and faults were reduced to %{after}, with the same kind of failure.", zh: "这是 %{total} 次模拟中的第 %{number} 次，也是最先失败的一次。请求和故障已从 %{before} 个精简到 %{after} 个，仍出现同类失败。" }
+program.settings: { en: "Workload: %{workload} · Nodes: %{nodes} · Clients: %{clients} · Mean latency: %{latency} · Faults: %{faults} · Seed: %{seed}", zh: "工作负载：%{workload} · 节点数：%{nodes} · 客户端数：%{clients} · 平均延迟：%{latency} · 故障：%{faults} · 种子：%{seed}" }
+program.nemesis.none: { en: "none", zh: "无" }
+program.nemesis.partition: { en: "partitions", zh: "网络分区" }
+program.nemesis.isolate: { en: "isolation in turn", zh: "轮流隔离" }
+program.nemesis.kill: { en: "crashes", zh: "崩溃" }
+program.nemesis.failover: { en: "one permanent crash", zh: "一次永久崩溃" }
+program.goal.elect: { en: "Elect a leader: one node shows the role `leader`, and all show its term.", zh: "选出领导者：一个节点显示角色 `leader`，所有节点都显示它的任期。" }
+program.goal.replicate: { en: "Replicate the log, and serve requests while there are no faults.", zh: "复制日志，在没有故障时处理请求。" }
+program.goal.repair: { en: "Survive partitions: vote only for up-to-date logs, and repair the others.", zh: "容忍网络分区：只投票给日志足够新的节点，并修复其他日志。" }
+program.goal.persist: { en: "Survive restarts: persist the term, the vote and the log.", zh: "容忍重启：持久化任期、投票和日志。" }
+program.goal.fail-over: { en: "Survive frequent changes of leader, and the permanent crash of any node.", zh: "容忍领导者频繁更换，以及任意一个节点永久崩溃。" }
 program.challenge.stage.calm: { en: "Without faults", zh: "无故障" }
 program.challenge.stage.partitions: { en: "With partitions", zh: "有网络分区" }
 program.challenge.stage.crashes: { en: "With crashes", zh: "有崩溃" }

@@ -7,7 +7,8 @@ use crate::glossary;
 use crate::store::Store;
 use crate::ui::elements::row;
 use crate::ui::hooks::{Watch, use_store};
-use consistory_catalog::{Article, Section, TermLinker};
+use crate::ui::lazy::Listed;
+use consistory_catalog::{Article, Line, Listing, Section, TermLinker};
 use consistory_session::{RULE_WORDS, Topics, register_words};
 use listing::Pseudocode;
 use yew::prelude::*;
@@ -30,10 +31,14 @@ impl PartialEq for AlgorithmProps {
 pub(crate) fn Algorithm(props: &AlgorithmProps) -> Html {
     let store = &use_store(Watch::topics(Topics::PARAMETERS));
     use_memo((), |()| register_words(RULE_WORDS));
-    let protocol = store.read(|session| session.protocol());
+    let listed = use_context::<Listed>();
+    let protocol = listed.map_or_else(|| store.read(|session| session.protocol()), |Listed(id)| id);
     let article = props.articles.iter().find(|article| article.protocol == protocol);
     let text = use_memo((protocol, store.language()), |_| article.map(|article| text(store, article)));
     let (Some(article), Some((summary, body))) = (article, (*text).clone()) else { return Html::default() };
+    if listed.is_some() {
+        return plain_listing(article.pseudocode);
+    }
     let pseudocode = html! { <Pseudocode key={protocol} source={article.pseudocode} /> };
     if store.settings().embedded {
         return pseudocode;
@@ -46,6 +51,14 @@ pub(crate) fn Algorithm(props: &AlgorithmProps) -> Html {
             { body }
         </article>
     }
+}
+
+/// Renders every procedure in full.
+fn plain_listing(source: &str) -> Html {
+    let Ok(listing) = Listing::parse(source) else { return Html::default() };
+    let indented = |line: &Line<'_>| "  ".repeat(line.depth) + line.code + "\n";
+    let procedures = listing.procedures().map(|lines| listing.lines()[lines].iter().map(indented).collect::<String>());
+    procedures.map(|code| html! { <pre class="plain-procedure" translate="no">{ code }</pre> }).collect()
 }
 
 /// Renders the summary and the rest of the article.

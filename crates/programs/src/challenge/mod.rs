@@ -1,5 +1,9 @@
 //! The programming challenges, and the programs that the editor starts with. The solutions are in `tests/solutions`.
 
+mod goals;
+
+pub use goals::Goal;
+
 use crate::contract::Workload;
 use crate::options::Options;
 use consistory_session::words::Language;
@@ -21,6 +25,9 @@ pub struct Challenge {
     options: &'static str,
     /// The title and the further options of each stage. Released stages must not change, or grades would.
     stages: &'static [(&'static str, &'static str)],
+    /// The program to start with, if it is not the workload's.
+    skeleton: Option<&'static str>,
+    goals: &'static [Goal],
 }
 
 macro_rules! challenge {
@@ -33,6 +40,8 @@ macro_rules! challenge {
             workload: Workload::$workload,
             options: $options,
             stages: &[$((concat!("program.challenge.stage.", $stage), $more)),+],
+            skeleton: None,
+            goals: &[],
         }
     };
 }
@@ -55,19 +64,31 @@ pub static CHALLENGES: &[Challenge] = &[
         "calm": "availability=total",
         "partitions": "nemesis=partition availability=total test-count=6",
         "crashes": "nemesis=partition,kill availability=0.5 test-count=8"),
-    challenge!("raft", LinKv, "time-limit=8 rate=15 recovery-time=4 availability=0",
+    Challenge {
+        skeleton: Some(include_str!("raft.js")),
+        goals: goals::RAFT,
+        ..challenge!("raft", LinKv, "time-limit=8 rate=15 recovery-time=4 availability=0",
         "calm": "availability=0.7",
         "partitions": "nemesis=partition nemesis-interval=1.5 test-count=6",
         "restarts": "node-count=3 concurrency=2n time-limit=6 nemesis=partition,kill nemesis-interval=0.6 test-count=25",
         "isolation": "node-count=3 concurrency=3n latency-dist=constant time-limit=10 client-timeout=0.3 \
             nemesis=isolate nemesis-interval=1.1 test-count=36",
-        "crashes": "nemesis=partition,kill,failover nemesis-interval=1.5 test-count=5"),
+        "crashes": "nemesis=partition,kill,failover nemesis-interval=1.5 test-count=5")
+    },
 ];
 
 fn options(workload: Workload, texts: &[&str]) -> Options {
     let pairs = texts.iter().flat_map(|text| text.split_whitespace()).filter_map(|pair| pair.split_once('='));
     let common = [("workload", workload.id()), ("latency-dist", "uniform")];
     Options::parse(common.into_iter().chain(pairs)).expect("the built-in options are valid")
+}
+
+/// Returns a program with the comments of one language.
+fn translated(source: &str, language: Language) -> String {
+    // Each comment is there twice, and only the Chinese one has other characters than ASCII.
+    let is_kept =
+        |line: &&str| !line.trim_start().starts_with("//") || line.is_ascii() == (language == Language::English);
+    source.split_inclusive('\n').filter(is_kept).collect()
 }
 
 impl Challenge {
@@ -79,6 +100,11 @@ impl Challenge {
     /// Returns the URL fragment of its page.
     pub fn address(&self) -> String {
         format!("#/code/challenge/{}", self.id)
+    }
+
+    /// Returns the program that the editor starts with. Its comments are in the given language.
+    pub fn starter(&self, language: Language) -> String {
+        self.skeleton.map_or_else(|| self.workload.starter(language), |source| translated(source, language))
     }
 
     /// Returns the options of its test's stages.
@@ -113,10 +139,7 @@ impl Workload {
             Self::GCounter => include_str!("g-counter.js"),
             Self::LinKv => include_str!("lin-kv.js"),
         };
-        // Each comment is there twice, and only the Chinese one has other characters than ASCII.
-        let is_kept =
-            |line: &&str| !line.trim_start().starts_with("//") || line.is_ascii() == (language == Language::English);
-        source.split_inclusive('\n').filter(is_kept).collect()
+        translated(source, language)
     }
 
     /// Returns the options that the page starts with.

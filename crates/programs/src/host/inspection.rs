@@ -60,6 +60,13 @@ pub(crate) fn fault(world: &World<Host>) -> Option<(ProcessId, &Fault)> {
     world.config().servers().find_map(|id| Some((id, world.node(id)?.server()?.fault.as_deref()?)))
 }
 
+/// Returns whether exactly one node shows that it is the leader, and all show the same term.
+pub(crate) fn has_one_leader(world: &World<Host>) -> bool {
+    let cards: Vec<_> = world.config().servers().filter_map(|id| Some(&world.node(id)?.server()?.shown)).collect();
+    let leaders = cards.iter().filter(|card| card.has_role("leader")).count();
+    leaders == 1 && cards.iter().all(|card| card.term == cards[0].term)
+}
+
 /// The run of a program, at its cursor.
 pub struct Inspection<'a>(pub(crate) &'a LiveRun);
 

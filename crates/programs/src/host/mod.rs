@@ -9,7 +9,7 @@ mod tape;
 mod view;
 
 pub use inspection::{Inspection, Log};
-pub(crate) use inspection::{fault, last_logs};
+pub(crate) use inspection::{fault, has_one_leader, last_logs};
 pub(crate) use node::Server;
 pub use spec::register;
 pub use tape::{Instruction, Output};

@@ -2,7 +2,7 @@
 
 use super::plan::{Plan, operation};
 use super::{Failure, Figures, history, judge};
-use crate::host::{Config, Host, last_logs};
+use crate::host::{Config, Host, has_one_leader, last_logs};
 use crate::options::Options;
 use consistory_kernel::{AnyWorld, Edit, Journal, Moment, ProcessId, StepId, Time};
 
@@ -23,6 +23,8 @@ pub struct Trial {
     pub(crate) config: Config,
     /// The edits that applied, and the end of the run.
     pub(crate) executed: Plan,
+    /// Whether it has run to its end, and has one leader there.
+    pub(super) has_leader: bool,
     /// What it measured.
     pub figures: Figures,
     /// Why it did not pass.
@@ -101,6 +103,7 @@ impl Execution {
             .or_else(|| judge::results(&self.config, &calls).map(with_logs))
             .or_else(|| judge::goals(&self.config, &calls, &figures));
         let executed = Plan { edits: self.applied, until: self.world.time(), ending: self.plan.ending };
-        Trial { config: self.config, executed, figures, failure }
+        let has_leader = world.halted().is_none() && has_one_leader(world);
+        Trial { config: self.config, executed, has_leader, figures, failure }
     }
 }

@@ -40,11 +40,22 @@ pub struct Failure {
     pub(super) cause: Option<&'static str>,
     /// When the operations that it is about were invoked.
     pub(super) evidence: Vec<Time>,
+    /// If a final read lacks an update, the earliest time at which that can have been sent on.
+    pub(super) missing_since: Option<Time>,
 }
 
 impl Failure {
     fn new(text: Text) -> Self {
-        Self { text, at: None, line: None, logs: Vec::new(), is_undecided: false, cause: None, evidence: Vec::new() }
+        Self {
+            text,
+            at: None,
+            line: None,
+            logs: Vec::new(),
+            is_undecided: false,
+            cause: None,
+            evidence: Vec::new(),
+            missing_since: None,
+        }
     }
 
     fn undecided() -> Self {
@@ -168,7 +179,9 @@ fn linearizability(config: &Config, case: Case<'_>, calls: &[&Call]) -> Option<F
 
 fn convergence(config: &Config, case: Case<'_>, calls: &[&Call]) -> Option<Failure> {
     let about = |key, value: &Value| Text::key(key).with("value", shown(value));
-    let (read, reason, other) = match find_divergence(case, &mut Budget::new(CHECK_STEPS)) {
+    let divergence = find_divergence(case, &mut Budget::new(CHECK_STEPS));
+    let missing_since = divergence.as_ref().and_then(|divergence| missing_since(divergence, calls));
+    let (read, reason, other) = match divergence {
         // The goals require the final reads.
         None
         | Some(
@@ -190,10 +203,18 @@ fn convergence(config: &Config, case: Case<'_>, calls: &[&Call]) -> Option<Failu
         }
         Some(_) => return Some(Failure::undecided()),
     };
-    Some(
-        Failure::of_response(config, calls[read], reason, other.map(|index| calls[index]))
-            .unwrap_or_else(Failure::undecided),
-    )
+    let failure = Failure::of_response(config, calls[read], reason, other.map(|index| calls[index]));
+    Some(failure.map_or_else(Failure::undecided, |failure| Failure { missing_since, ..failure }))
+}
+
+fn missing_since(divergence: &Divergence, calls: &[&Call]) -> Option<Time> {
+    if let Divergence::Lost { write, .. } = *divergence {
+        return Some(calls[write?].invoked_at);
+    }
+    let Divergence::WrongSum { read, acknowledged, .. } = *divergence else { return None };
+    let (_, sum) = calls[read].result()?;
+    // A sum does not tell which addition it lacks.
+    (*sum < acknowledged.into()).then_some(0)
 }
 
 /// Returns the first goal that a finished run has missed. A program that never responds is consistent, but fails here.

@@ -2,12 +2,12 @@
 
 use super::{Failure, Plan, Trial, history, judge};
 use crate::host::{Config, Inspection, Program};
-use crate::options::Options;
+use crate::options::{Nemesis, Options};
 use crate::script::Script;
 use consistory_kernel::{Edit, Moment, StepId};
 use consistory_scene::Text;
 use consistory_session::views::feed::edit_text;
-use consistory_session::words::args::plain;
+use consistory_session::words::args::{list, nested, plain};
 use consistory_session::{Command, LiveRun, Opened, Session, SessionError};
 
 impl Script {
@@ -24,7 +24,7 @@ impl Script {
 }
 
 impl Trial {
-    fn edits_until_failure(&self) -> impl Iterator<Item = &(Moment, Edit)> {
+    pub(super) fn edits_until_failure(&self) -> impl Iterator<Item = &(Moment, Edit)> {
         let at = self.failure.as_ref().and_then(|failure| failure.at);
         self.executed.edits.iter().take_while(move |(moment, _)| at.is_none_or(|(_, time)| moment.time <= time))
     }
@@ -44,6 +44,26 @@ impl Trial {
         Ok(opened.boxed())
     }
 
+    /// Describes the settings under which it ran.
+    pub fn settings(&self) -> Text {
+        let options = self.options();
+        let faults = options.nemeses.iter().map(|nemesis| {
+            Text::key(match nemesis {
+                Nemesis::Partition => "program.nemesis.partition",
+                Nemesis::Isolate => "program.nemesis.isolate",
+                Nemesis::Kill => "program.nemesis.kill",
+                Nemesis::Failover => "program.nemesis.failover",
+            })
+        });
+        Text::key("program.settings")
+            .with("workload", plain(options.workload.id()))
+            .with("nodes", plain(options.nodes))
+            .with("clients", plain(options.clients))
+            .with("latency", super::figures::rounded(options.mean_latency))
+            .with("faults", nested(list(faults).unwrap_or_else(|| Text::key("program.nemesis.none"))))
+            .with("seed", plain(options.seed))
+    }
+
     /// Describes the requests and faults up to its failure, if there are few enough to read.
     pub fn story(&self) -> Vec<Text> {
         const EDITS_MAX: usize = 30;
@@ -59,7 +79,7 @@ impl Trial {
                 }
             }
             let line = Text::key("program.at").with("time", super::figures::rounded(moment.time));
-            line.with("event", consistory_session::words::args::nested(text))
+            line.with("event", nested(text))
         };
         let is_short = self.failure.is_some() && self.edits_until_failure().nth(EDITS_MAX).is_none();
         self.edits_until_failure().filter(|_| is_short).map(describe).collect()

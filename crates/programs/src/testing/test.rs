@@ -6,6 +6,8 @@ use crate::host::Config;
 use crate::options::Options;
 use crate::script::Script;
 use consistory_lab::{EditShrinker, Run};
+use consistory_scene::Text;
+use consistory_session::words::args::count;
 
 /// The number of events after which shrinking stops. A limit in time would make the result depend on the machine.
 const SHRINKING_EVENTS: u64 = 120_000;
@@ -19,6 +21,9 @@ pub struct Test {
     figures: Vec<Figures>,
     execution: Option<Execution>,
     failed: Option<Trial>,
+    /// The number of requests and faults up to the failure, before shrinking.
+    original_edits: usize,
+    has_elected: bool,
     shrinker: Option<EditShrinker>,
     events_left: u64,
 }
@@ -36,6 +41,8 @@ impl Test {
             figures: Vec::new(),
             execution: None,
             failed: None,
+            original_edits: 0,
+            has_elected: false,
             shrinker: None,
             events_left: SHRINKING_EVENTS,
         };
@@ -79,6 +86,27 @@ impl Test {
         self.failed.as_ref().map(|_| self.runs[self.passed].0)
     }
 
+    /// Says how the [failed](Self::failed) run was chosen.
+    pub fn origin(&self) -> Option<Text> {
+        let edits = self.failed.as_ref()?.edits_until_failure().count();
+        let text = if edits < self.original_edits {
+            Text::key("program.origin.shrunk").with("before", count(self.original_edits)).with("after", count(edits))
+        } else {
+            Text::key("program.origin")
+        };
+        Some(text.with("number", count(self.passed + 1)).with("total", count(self.runs.len())))
+    }
+
+    /// Returns whether the first run has ended with one leader.
+    pub(crate) fn has_elected(&self) -> bool {
+        self.has_elected
+    }
+
+    /// Returns whether all runs of the first `stages` stages have passed.
+    pub(crate) fn has_passed_stages(&self, stages: usize) -> bool {
+        self.runs.get(self.passed).is_none_or(|(next, _)| *next >= stages)
+    }
+
     fn next_seed(&self) -> Option<Execution> {
         let (_, config) = self.runs.get(self.passed)?;
         Some(Execution::new(config.clone(), Plan::new(config, 0)))
@@ -88,10 +116,12 @@ impl Test {
         let stage = self.runs[self.passed].0;
         self.figures.resize_with(stage + 1, Figures::default);
         self.figures[stage].add(&trial.figures);
+        self.has_elected |= self.passed == 0 && trial.has_leader;
         if trial.failure.is_none() {
             self.passed += 1;
             return self.next_seed();
         }
+        self.original_edits = trial.edits_until_failure().count();
         // The faults and the operations that the checker has named often suffice.
         let trial = self.failed.insert(trial);
         let (mut guess, evidence) = (trial.cause()?, &trial.failure.as_ref()?.evidence);

@@ -12,7 +12,9 @@ fn mistakes(challenge: &Challenge) -> Vec<[&'static str; 6]> {
 #[test]
 fn solutions_pass() {
     for challenge in CHALLENGES {
-        assert_eq!(verdict(&complete(&solution(challenge.id), &challenge.stages())), "passed", "{}", challenge.id);
+        let test = complete(&solution(challenge.id), &challenge.stages());
+        assert_eq!(verdict(&test), "passed", "{}", challenge.id);
+        assert!(challenge.goals().iter().all(|goal| goal.is_met(&test)));
     }
 }
 
@@ -47,7 +49,7 @@ fn mistakes_are_found_shrunk_and_replayed() {
 fn starters_run_but_do_not_pass() {
     for challenge in CHALLENGES {
         for language in [Language::English, Language::Chinese] {
-            let starter = challenge.workload.starter(language);
+            let starter = challenge.starter(language);
             assert_eq!(starter.is_ascii(), language == Language::English);
             let verdict = verdict(&complete(&starter, &challenge.stages()));
             assert!(verdict != "passed" && !verdict.contains("stopped"), "{}: {verdict}", challenge.id);
@@ -91,7 +93,8 @@ fn raft_must_serve_every_operation_without_a_service_or_a_fixed_node() {
 fn texts_exist_in_both_languages() {
     for challenge in CHALLENGES {
         let stages = (0..).map_while(|stage| challenge.stage_title(stage));
-        for key in stages.chain([challenge.title, challenge.task]).chain(challenge.hints.iter().copied()) {
+        let goals = challenge.goals().iter().map(|goal| goal.text);
+        for key in stages.chain(goals).chain([challenge.title, challenge.task]).chain(challenge.hints.iter().copied()) {
             assert!(WORDS.template("en", key).and(WORDS.template("zh", key)).is_some(), "{key}");
         }
     }

@@ -2,6 +2,7 @@
 
 mod challenges;
 mod contract;
+mod explanations;
 mod input;
 mod recordings;
 mod released;

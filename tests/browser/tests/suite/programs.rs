@@ -149,15 +149,19 @@ pub(crate) fn a_recording_opens_without_the_editor(engine: Engine) {
 pub(crate) fn pages_fit_and_are_accessible(engine: Engine) {
     let (site, browser) = (sites::plain(), Browser::start(engine));
     let mut found = Vec::new();
-    for (address, width, height) in
-        [("lang=en#/code", 1440, 900), ("lang=zh&theme=dark#/code/challenge/raft", 360, 740)]
-    {
+    for (address, width, height, tabs, text) in [
+        ("lang=en#/code", 1440, 900, 8, "sent in line 16, was lost"),
+        ("lang=zh&theme=dark#/code/challenge/raft", 360, 740, 9, "currentTerm"),
+    ] {
         browser.resize(width, height);
         let page = open(&browser, &format!("{}?{address}", site.address()));
         browser.call_on(".program-toolbar .button-primary + .button", "click()");
         browser.call_on(".program-verdict", "tagName");
-        for tab in 1..=8 {
+        for tab in 1..=tabs {
             browser.call_on(&format!(".program-main .tab:nth-child({tab})"), "click()");
+            if tab == 2 {
+                wait_for_text(&browser, ".program-main .tab-panel", text);
+            }
             browser.settle();
             let problems = [layout_problems(&browser), untranslated(&browser), violations(&browser)].concat();
             found.extend(problems.iter().map(|problem| format!("tab {tab} at {width} px: {problem}")));

@@ -1,0 +1,141 @@
+// Fill in the parts marked "Goal", in the order of their
+// numbers. The Pseudocode tab has the rules for each.
+// 请按编号顺序补全标有“目标”的部分。
+// 各部分的规则见“伪代码”标签页。
+const HEARTBEAT_MS = 100;
+const ELECTION_MS = 300;
+
+// Goal 4: keep term, votedFor and log in node.storage.
+// 目标 4：把 term、votedFor 和 log 存入 node.storage。
+const state = {
+  role: "follower",
+  term: 0,
+  votedFor: "",
+  leader: "",
+  /** @type {{ term: number, request?: Envelope }[]} */
+  log: [],
+  committed: 0,
+};
+let applied = 0;
+let electionTimer = 0;
+
+function onElectionTimeout() {
+  // Goal 1: become a candidate, and send request_vote.
+  // 目标 1：成为候选人，并发送 request_vote。
+}
+
+onPeer("request_vote", ({ src, body }) => {
+  console.log(src, body);
+  // Goal 1: grant at most one vote per term.
+  // Goal 3: deny it if the candidate's log is behind.
+  // 目标 1：每个任期最多投一票。
+  // 目标 3：候选人的日志不够新时拒绝投票。
+});
+
+onPeer("request_vote_ok", ({ src, body }) => {
+  console.log(src, body);
+  // Goal 1: become the leader with a majority.
+  // 目标 1：得到多数选票后成为领导者。
+});
+
+/** @param {string} peer */
+function replicate(peer) {
+  // Goal 2: add the entries that the peer lacks, the one
+  // before them, and the commit index.
+  // 目标 2：附上对方缺少的条目、前一个条目和提交索引。
+  node.send(peer, { type: "append_entries", term: state.term });
+}
+
+onPeer("append_entries", ({ src, body }) => {
+  console.log(src, body);
+  // Goal 1: follow the leader, and restart the timer.
+  // Goal 2: append the entries, and raise state.committed.
+  // Goal 3: reject a gap, and delete conflicting entries.
+  // Goal 5: reject the leader of an earlier term.
+  // 目标 1：跟随领导者，并重置选举计时器。
+  // 目标 2：追加条目，并推进 state.committed。
+  // 目标 3：日志接不上时拒绝，并删除冲突的条目。
+  // 目标 5：拒绝较早任期的领导者。
+});
+
+onPeer("append_entries_ok", ({ src, body }) => {
+  console.log(src, body);
+  // Goal 2: commit an entry of this term on a majority.
+  // Goal 3: after a rejection, go back by one entry.
+  // 目标 2：多数派存有本任期的条目后，提交它。
+  // 目标 3：被拒绝后，回退一个条目。
+});
+
+for (const type of ["read", "write", "cas"]) {
+  node.on(type, (request) => {
+    // Goal 2: append it to the log, or ask the leader.
+    // 目标 2：把请求追加到日志，或转发给领导者。
+    node.reply(request, { type: "error", code: 11 });
+  });
+}
+
+/**
+ * @param {string} type
+ * @param {(message: Envelope) => void} handler
+ */
+function onPeer(type, handler) {
+  node.on(type, (message) => {
+    // Goal 1: on a higher term, adopt it as a follower.
+    // 目标 1：见到更高的任期时，采用它并成为跟随者。
+    handler(message);
+    applyCommitted();
+    show();
+  });
+}
+
+// The rest is complete.
+// 以下部分无需修改。
+function restartElectionTimer() {
+  const delay = ELECTION_MS * (1 + Math.random());
+  clearTimeout(electionTimer);
+  electionTimer = setTimeout(() => {
+    restartElectionTimer();
+    if (state.role !== "leader") onElectionTimeout();
+    show();
+  }, delay);
+}
+
+function applyCommitted() {
+  while (applied < state.committed) {
+    const { request } = state.log[applied++];
+    if (!request) continue;
+    const response = apply(request.body);
+    if (state.role === "leader") node.reply(request, response);
+  }
+}
+
+const values = new Map();
+
+// The state machine: returns the response to a command.
+// 状态机：执行一条命令并返回响应。
+/** @param {MessageBody} command */
+function apply({ type, key, value, from, to }) {
+  const current = values.get(key);
+  if (type !== "write" && current === undefined) {
+    return { type: "error", code: 20 };
+  }
+  if (type === "read") {
+    return { type: "read_ok", value: current };
+  }
+  if (type === "cas" && current !== from) {
+    return { type: "error", code: 22 };
+  }
+  values.set(key, type === "cas" ? to : value);
+  return { type: `${type}_ok` };
+}
+
+function show() {
+  const { role, term, log, committed } = state;
+  node.show({ role, term, log, committed });
+}
+
+setInterval(() => {
+  if (state.role === "leader") node.peers.forEach(replicate);
+}, HEARTBEAT_MS);
+restartElectionTimer();
+show();

@@ -1,0 +1,55 @@
+//! What a failed test tells besides its verdict: its run's origin, the lost message, and the goals that are met.
+
+use crate::{complete, english, solution};
+use consistory_programs::{Challenge, Inspection, Test, Workload};
+use consistory_session::Selection;
+use consistory_session::words::Language;
+
+/// Returns the sentence about a test's lost message, and the line that its step highlights.
+fn loss(test: &Test) -> Option<(String, u32)> {
+    let trial = test.failed().unwrap();
+    let session = trial.open().unwrap().session;
+    let run = Inspection::of(session.as_ref()).unwrap();
+    let loss = run.loss(trial.failure.as_ref().unwrap())?;
+    Some((english(&loss.text), run.line(Selection::Step(loss.step)).unwrap()))
+}
+
+#[test]
+fn the_starter_for_broadcast_fails_because_of_its_lost_gossip() {
+    let source = Workload::Broadcast.starter(Language::English);
+    let test = complete(&source, &[Workload::Broadcast.page_options()]);
+    let (sentence, line) = loss(&test).unwrap();
+    assert!(source.lines().nth(line as usize - 1).unwrap().contains("node.send(peer"));
+    assert!(sentence.contains("“gossip”") && sentence.contains(&format!("line {line},")), "{sentence}");
+    let trial = test.failed().unwrap();
+    let origin = english(&test.origin().unwrap());
+    assert!(origin.contains("run 1 of 20") && origin.contains(&format!("to {},", trial.story().len())), "{origin}");
+    let settings = "Workload: broadcast · Nodes: 3 · Clients: 3 · Mean latency: 10ms · Faults: partitions · Seed: 1";
+    assert_eq!(english(&trial.settings()), settings);
+}
+
+#[test]
+fn a_lost_message_is_named_only_if_its_sender_falls_silent() {
+    let stages = &Challenge::find("counter").unwrap().stages()[1..2];
+    let with_timer = |timer| complete(&solution("counter").replace("setInterval(gossip, 300);", timer), stages);
+    assert!(loss(&with_timer("")).is_some());
+    let pings = "node.on('ping', () => {}); setInterval(() => node.peers.forEach((to) => node.send(to, { type: 'ping' })), 900);";
+    assert_eq!(loss(&with_timer(pings)), None);
+}
+
+#[test]
+fn the_goals_of_raft_are_met_one_after_another() {
+    let raft = Challenge::find("raft").unwrap();
+    let met = |source: &str| {
+        let mut test = Test::new(&crate::script(source), &raft.stages());
+        // Shrinking does not affect the goals, so the test is advanced only until a run fails.
+        let is_due = std::cell::Cell::new(false);
+        while test.failed().is_none() && !test.advance(&|| is_due.replace(!is_due.get())) {}
+        raft.goals().iter().filter(|goal| goal.is_met(&test)).count()
+    };
+    let skeleton = raft.starter(Language::English);
+    assert_eq!(met(&skeleton), 0);
+    assert_eq!(met(&skeleton.replace("\"follower\"", "\"leader\"")), 0);
+    assert_eq!(met(&solution("raft").replace("node.reply(request, result)", "")), 1);
+    assert_eq!(met(&solution("raft").replace(" && !behind", "")), 2);
+}

@@ -7,6 +7,7 @@ use super::token::{Token, Tokens};
 use consistory_kernel::Time;
 use consistory_protocols::api::notation::{is_control, quoted};
 use consistory_resources::SessionError;
+use consistory_resources::words::Language;
 use consistory_scene::{Arg, Text};
 use core::fmt;
 
@@ -38,6 +39,44 @@ pub enum Caption {
 pub type Narration = Vec<(Time, Caption)>;
 
 impl CustomText {
+    /// Translates a generated title.
+    pub fn title(text: &Text, translate: &dyn Fn(Language, &Text) -> String) -> Self {
+        Self::fitted(&translate(Language::English, text), &translate(Language::Chinese, text), TITLE_MAX)
+    }
+
+    /// Translates generated sentences, and joins them into as few lines of narration as their length allows.
+    pub fn captions<'a>(
+        sentences: impl IntoIterator<Item = &'a Text>,
+        translate: &dyn Fn(Language, &Text) -> String,
+    ) -> Vec<Self> {
+        let has_room = |line: &str, more: &str| line.chars().count() + more.chars().count() < CAPTION_MAX;
+        let mut lines: Vec<[String; 2]> = Vec::new();
+        for sentence in sentences {
+            let [en, zh] = [Language::English, Language::Chinese].map(|language| translate(language, sentence));
+            match lines.last_mut() {
+                Some([english, chinese]) if has_room(english, &en) && has_room(chinese, &zh) => {
+                    english.extend([" ", &en]);
+                    chinese.extend([if chinese.ends_with('。') { "" } else { " " }, &zh]);
+                }
+                _ => lines.push([en, zh]),
+            }
+        }
+        lines.iter().map(|[en, zh]| Self::fitted(en, zh, CAPTION_MAX)).collect()
+    }
+
+    /// Creates a text that [`Self::parse`] accepts: not empty, not too long and without control characters.
+    fn fitted(en: &str, zh: &str, max_chars: usize) -> Self {
+        let fit = |text: &str| {
+            let text = text.replace(is_control, " ");
+            if text.trim().is_empty() || text.chars().count() > max_chars {
+                text.chars().take(max_chars - 1).chain(['…']).collect()
+            } else {
+                text
+            }
+        };
+        Self { en: Some(fit(en)), zh: Some(fit(zh)) }
+    }
+
     /// Parses the rest of a line, allowing at most `max_chars` characters per language.
     pub(super) fn parse(tokens: &mut Tokens<'_>, max_chars: usize) -> Result<Self, SessionError> {
         let mut custom = Self::default();

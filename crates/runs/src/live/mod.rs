@@ -8,6 +8,7 @@ mod evidence;
 mod jumps;
 mod lazy_queries;
 mod messages;
+mod narrate;
 mod panel_cache;
 mod panels;
 mod provenance;

@@ -93,6 +93,8 @@ pub struct Monitor {
     pub commit_latencies: Chunks<Time>,
     /// For each node, when it last became leader.
     pub won_at: Map<ProcessId, Time>,
+    /// When the first leader was elected.
+    pub(super) first_won_at: Unhashed<Option<Time>>,
 }
 
 /// What first violated each property, for the diagram.
@@ -286,6 +288,7 @@ impl Monitor {
         if let Some(ballot) = leader_ballot {
             report.reach(LEADER_ELECTED);
             self.won |= ballot == self.begun;
+            self.first_won_at.0.get_or_insert(world.time);
             self.won_at.insert(world.changed, world.time);
         }
     }

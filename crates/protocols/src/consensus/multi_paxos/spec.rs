@@ -28,6 +28,7 @@ impl Spec for MultiPaxos {
         MetricInfo { name: "elections" },
         MetricInfo { name: "split_votes" },
         MetricInfo { name: "commit_latency_ms" },
+        MetricInfo { name: "time_to_first_leader_ms" },
     ];
 
     fn defaults() -> Setup<Self> {
@@ -104,7 +105,8 @@ impl Spec for MultiPaxos {
             0 => leader(world).and_then(|(id, _)| monitor.won_at.get(&id)).copied().into_iter().collect(),
             1 => vec![monitor.elections],
             2 => vec![monitor.split_votes],
-            _ => monitor.commit_latencies.iter().copied().collect(),
+            3 => monitor.commit_latencies.iter().copied().collect(),
+            _ => monitor.first_won_at.0.into_iter().collect(),
         }
     }
 }

@@ -78,6 +78,8 @@ pub struct Monitor {
     pub commit_latencies: Chunks<Time>,
     /// For each server, when it last became leader.
     pub won_at: Map<ProcessId, Time>,
+    /// When the first leader was elected.
+    pub(super) first_won_at: Unhashed<Option<Time>>,
 }
 
 /// A server's state after its last step.
@@ -287,6 +289,7 @@ impl Monitor {
             self.on_candidate(term, report);
         }
         report.reach(LEADER_ELECTED);
+        self.first_won_at.0.get_or_insert(world.time);
         self.won_at.insert(me, world.time);
         if term == self.election.term {
             self.election.won = true;

@@ -7,8 +7,9 @@ use crate::store::action::Action;
 use crate::store::{Layout, Panel, Store, ViewChange};
 use crate::ui::elements::{button, empty, subtitle};
 use crate::ui::hooks::{Watch, use_store};
+use consistory_kernel::StepId;
 use consistory_scene::{Arg, Check, CheckState, Expectation, Severity, Text};
-use consistory_session::Topics;
+use consistory_session::{LiveRun, Topics};
 use yew::prelude::*;
 
 /// Returns the CSS class, the symbol and the label key of a check's state, so that it is never shown by colour alone.
@@ -54,6 +55,26 @@ fn violation(store: &Store, check: &Check) -> Html {
     }
 }
 
+#[derive(PartialEq, Properties)]
+struct ExceededProps {
+    property: &'static str,
+    /// The step that violated it.
+    step: StepId,
+}
+
+/// The assumptions that the run has exceeded. Finding them takes a replay, so playback does not render this again.
+#[component]
+fn Exceeded(props: &ExceededProps) -> Html {
+    let store = &use_store(Watch::topics(Topics::PARAMETERS));
+    let sentences = store
+        .read(|session| session.as_any().downcast_ref::<LiveRun>().map(|run| run.exceeded_assumptions(props.property)));
+    html! {
+        for sentence in sentences.iter().flatten() {
+            <p class="check-exceeded"><strong>{ store.text(sentence) }</strong></p>
+        }
+    }
+}
+
 /// The longest source shown in the summary line, in characters. Longer ones appear only in the explanation.
 const MAX_INLINE_SOURCE_CHARS: usize = 12;
 
@@ -72,11 +93,15 @@ fn check_line(store: &Store, check: &Check) -> Html {
                     }
                 </span>
                 <span class="check-state">{ store.word(name) }</span>
-                if check.source.chars().count() <= MAX_INLINE_SOURCE_CHARS {
+                // A failed property is expanded, which shows its source, and its state needs the room.
+                if !has_failed(check) && check.source.chars().count() <= MAX_INLINE_SOURCE_CHARS {
                     <span class="check-source">{ check.source }</span>
                 }
             </summary>
             <div class="check-body">
+                if let (CheckState::Violated { step, .. }, Some(_)) = (&check.state, &check.beyond) {
+                    <Exceeded property={check.id} step={*step} />
+                }
                 <p>{ store.text(&check.explanation) }</p>
                 if let Some(part) = &check.part {
                     <p class="check-part">{ store.text(&Text::key("safety.part").with("part", Arg::Text(Box::new(part.clone())))) }</p>

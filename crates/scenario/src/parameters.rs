@@ -27,6 +27,19 @@ pub struct ParameterInfo {
     pub live: bool,
 }
 
+impl ParameterInfo {
+    /// Returns its display name with its value, for use in a sentence.
+    pub fn setting(&self) -> Text {
+        let choices = if let ParameterType::Choice { choices } = self.kind { choices } else { &[] };
+        let choice = choices.iter().find(|choice| choice.name == self.value);
+        let value = choice.map_or_else(
+            || Arg::Plain(self.value.trim_start_matches("const:").trim_start_matches("uniform:").to_owned()),
+            |choice| Arg::Word(choice.label),
+        );
+        Text::key("list.setting").with("name", Arg::Text(Box::new(self.label.clone()))).with("value", value)
+    }
+}
+
 /// The type of a parameter's values, with their range.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum ParameterType {

@@ -7,6 +7,8 @@
 #![forbid(unsafe_code)]
 
 #[doc(hidden)]
+pub mod bisect;
+#[doc(hidden)]
 mod compat;
 pub mod diff;
 pub mod events;

@@ -1,7 +1,7 @@
 //! A run's metrics, under the stable names that the command line uses.
 
 use super::halt::Halt;
-use consistory_kernel::{AnyWorld, MS, OperationStage, Outcome, ProcessId, Time};
+use consistory_kernel::{AnyWorld, MS, OperationStage, Outcome, ProcessId, StepId, Time};
 use consistory_protocols::{AnyInspector, Recording};
 use std::collections::BTreeMap;
 
@@ -46,6 +46,12 @@ pub fn measure_to_cursor(timeline: &Recording) -> Option<Vec<Measurement>> {
         return measure_loaded(timeline);
     }
     Some(measure_world(timeline, consistory_resources::registry::answers(timeline.spec.id)?, timeline.world()))
+}
+
+/// Returns the same as [`measure_loaded`], right after a step of the current branch.
+pub fn measure_after(timeline: &Recording, step: StepId) -> Option<Vec<Measurement>> {
+    let inspector = consistory_resources::registry::answers(timeline.spec.id)?;
+    Some(measure_world(timeline, inspector, &timeline.world_after(step)?))
 }
 
 fn measure_with(timeline: &Recording, inspector: &'static AnyInspector) -> Vec<Measurement> {

@@ -1,5 +1,6 @@
 //! [`LiveRun`]: a protocol's timeline behind the protocol-independent [`Session`](crate::Session) interface.
 
+mod assumptions;
 mod baseline;
 mod commands;
 mod commits;

@@ -236,13 +236,18 @@ pub(super) fn beyond(timeline: &Recording, property: &Property, number: usize) -
     let world = timeline.world();
     let finding = world.violations().iter().find(|finding| usize::from(finding.property) == number);
     let Some(finding) = finding else { return property.beyond };
-    let is_tuned = timeline.edits().any(|(_, _, edit)| matches!(edit, Edit::Tune(..)));
+    let is_tuned = timeline.edits().any(|(step, _, edit)| step > finding.step && changes_settings(edit));
     let then = if is_tuned { timeline.world_after(finding.step) } else { None };
     timeline.spec.caveat_under(
         then.as_ref().unwrap_or(world),
         property,
         world.faults_before_violation(finding.property)?,
     )
+}
+
+fn changes_settings(edit: &Edit) -> bool {
+    use Edit::{Calm, Latency, LinkLatency, Loss, Patience, Reordering, Tune};
+    matches!(edit, Tune(..) | Patience(..) | Latency(_) | LinkLatency(..) | Loss(_) | Reordering(_) | Calm)
 }
 
 pub(super) fn findings(timeline: &Recording) -> Vec<Violation> {

@@ -25,6 +25,31 @@ halt.sentence:
 list.pair:
   en: "%{one}, %{other}"
   zh: "%{one}、%{other}"
+list.setting: { en: "%{name} = %{value}", zh: "%{name} = %{value}" }
+
+# Exceeded assumptions
+assumption.byzantine:
+  en: "Byzantine nodes: %{count} of %{nodes}, which exceeds f = %{max}."
+  zh: "%{nodes} 个节点中有 %{count} 个拜占庭节点，超过了 f = %{max}。"
+assumption.disks:
+  en: "The protocol assumes that disks keep their data, but at %{time}: %{event}."
+  zh: "协议假设磁盘不丢失数据，但在 %{time}：%{event}。"
+assumption.crashes:
+  en: "The protocol assumes that no node crashes, but at %{time}: %{event}."
+  zh: "协议假设节点不会崩溃，但在 %{time}：%{event}。"
+assumption.speed:
+  en: "The protocol assumes that running nodes respond in time, but at %{time}: %{event}."
+  zh: "协议假设运行中的节点及时响应，但在 %{time}：%{event}。"
+assumption.clocks:
+  en: "The protocol assumes that clocks and timers are accurate, but at %{time}: %{event}."
+  zh: "协议假设时钟和计时器是准确的，但在 %{time}：%{event}。"
+assumption.messages:
+  en: "The protocol assumes that every message arrives in time, but at %{time}: %{event}."
+  zh: "协议假设每条消息都按时送达，但在 %{time}：%{event}。"
+assumption.settings:
+  en: "The guarantee does not cover this run's settings: %{settings}."
+  zh: "此次模拟的设置不在保证范围内：%{settings}。"
+assumption.link: { en: "Latency from %{from} to %{to} = %{value}", zh: "%{from} 到 %{to} 的延迟 = %{value}" }
 
 # Expectations about a whole run
 observation.form:

@@ -309,6 +309,7 @@ split_point! {
 
 split_point! {
     experiments: fn experiments() -> Plan {
+        consistory_session::register_words(consistory_experiments::WORDS);
         consistory_experiments::Work::plan
     }
 }

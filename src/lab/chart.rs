@@ -1,7 +1,9 @@
-//! A chart whose marks open their runs. The table beside it offers the same to a keyboard and a screen reader.
+//! A chart whose marks open their runs. It is one tab stop, and the arrow keys move among the marks.
 
+use super::table::take_arrow;
+use crate::store::Store;
 use crate::ui::hooks::{Watch, use_font_scale, use_size, use_store};
-use consistory_experiments::{Figure, Report, RunId, Target};
+use consistory_experiments::{Figure, Pick, Picture, Report, Target};
 use consistory_scene::Text;
 use consistory_session::words::args::plain;
 use std::rc::Rc;
@@ -15,7 +17,7 @@ const FRAME: f64 = 5.0;
 #[derive(PartialEq, Properties)]
 pub(super) struct ChartProps {
     pub(super) report: Rc<Report>,
-    pub(super) on_open: Callback<RunId>,
+    pub(super) on_open: Callback<Pick>,
 }
 
 /// The figure of a report.
@@ -32,8 +34,9 @@ pub(super) fn Chart(ChartProps { report, on_open }: &ChartProps) -> Html {
         let picture = report.figure.as_ref().zip(*width).map(|(figure, width)| figure.draw(width)).unwrap_or_default();
         // Plotters escapes every text.
         let svg = Html::from_html_unchecked(picture.svg(&|name| format!("var(--{name})")).into());
-        (picture, svg)
+        (Rc::new(picture), svg)
     });
+    let focused = use_state_eq(|| None::<usize>);
     let pointer = use_state_eq(|| None);
 
     let position = Callback::from({
@@ -48,7 +51,7 @@ pub(super) fn Chart(ChartProps { report, on_open }: &ChartProps) -> Html {
         let (position, drawn, on_open) = (position.clone(), drawn.clone(), on_open.clone());
         move |event| {
             if let Some(target) = position.emit(event).and_then(|(x, y)| drawn.0.target_at(x, y)) {
-                on_open.emit(target.run);
+                on_open.emit(target.pick);
             }
         }
     });
@@ -58,26 +61,63 @@ pub(super) fn Chart(ChartProps { report, on_open }: &ChartProps) -> Html {
 
     let [down, across] = report.figure.as_ref().map(Figure::titles).unwrap_or_default();
     let label = Text::key("lab.chart-label").with("down", plain(down)).with("across", plain(across));
-    let caption = target.map_or_else(
-        || Text::key("lab.chart-hint"),
-        |target| Text::key("lab.chart-target").with("value", plain(&target.text)).with("seed", plain(target.run.seed)),
-    );
+    let caption = target.or(focused.and_then(|index| drawn.0.targets.get(index)));
+    let caption = caption.map_or_else(|| Text::key("lab.chart-hint"), describe);
     let class = classes!("lab-chart", target.map(|_| "lab-chart-pointed"));
     html! {
         <figure class="lab-figure">
-            <div ref={node} {class} role="img" aria-label={store.text(&label)} {onclick} {onmousemove} {onmouseleave}>
-                <div>{ drawn.1.clone() }</div>
-                { target.map(|target| frame(target, scale)) }
+            <div ref={node} {class} {onclick} {onmousemove} {onmouseleave}>
+                <div role="img" aria-label={store.text(&label)}>{ drawn.1.clone() }</div>
+                if let Some(target) = target {
+                    <div class="lab-frame" ~style={frame_style(target, scale)}></div>
+                }
+                { mark_button(store, &drawn.0, scale, &focused, on_open) }
             </div>
-            <figcaption class="note">{ store.text(&caption) }</figcaption>
+            <figcaption class="note" aria-live={if focused.is_some() { "polite" } else { "off" }}>{ store.text(&caption) }</figcaption>
         </figure>
     }
 }
 
-fn frame(target: &Target, scale: f64) -> Html {
+/// Renders the button that the keyboard moves from mark to mark. `focused` is its mark's index while it has the focus.
+fn mark_button(
+    store: &Store,
+    picture: &Rc<Picture>,
+    scale: f64,
+    focused: &UseStateHandle<Option<usize>>,
+    on_open: &Callback<Pick>,
+) -> Option<Html> {
+    let index = focused.filter(|index| *index < picture.targets.len()).unwrap_or(0);
+    let target = picture.targets.get(index)?;
+    let setter = focused.setter();
+    let set_focused = Callback::from(move |index| setter.set(index));
+    let picture = picture.clone();
+    let onkeydown = set_focused.filter_reform(move |event| picture.neighbour(index, take_arrow(&event)?).map(Some));
+    let pick = target.pick;
+    let onclick = on_open.reform(move |event: MouseEvent| {
+        event.stop_propagation();
+        pick
+    });
+    Some(html! {
+        <button
+            type="button"
+            class="lab-frame"
+            ~style={frame_style(target, scale)}
+            aria-label={store.text(&describe(target))}
+            title={store.word("lab.chart-keys")}
+            onfocus={set_focused.reform(move |_| Some(index))}
+            onblur={set_focused.reform(|_| None)}
+            onkeydown={move |event| _ = onkeydown.emit(event)}
+            {onclick}
+        />
+    })
+}
+
+fn describe(target: &Target) -> Text {
+    Text::key("lab.chart-target").with("value", plain(&target.text)).with("seed", plain(target.run.seed))
+}
+
+fn frame_style(target: &Target, scale: f64) -> String {
     let [(left, top), (right, bottom)] = target.corners.map(|(x, y)| (scale * f64::from(x), scale * f64::from(y)));
     let (width, height) = (right - left + 2.0 * FRAME, bottom - top + 2.0 * FRAME);
-    let style =
-        crate::ui::elements::style_of(consistory_scene::Rect::from_top_left(left - FRAME, top - FRAME, width, height));
-    html! { <div class="lab-frame" ~style={style}></div> }
+    crate::ui::elements::style_of(consistory_scene::Rect::from_top_left(left - FRAME, top - FRAME, width, height))
 }

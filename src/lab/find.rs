@@ -1,6 +1,6 @@
 //! The form of a search for a goal.
 
-use super::form::Form;
+use super::form::{Form, Items};
 use crate::ui::form::{choices, input_value};
 use consistory_experiments::{Choice, MetricGoal, Subject};
 use consistory_scene::{Arg, Text};
@@ -30,12 +30,11 @@ pub(super) fn fields(form: &Form<'_>, subject: &Subject) -> Html {
     ];
     let cursor = Text::key("lab.from-cursor").with("time", Arg::Time(subject.run.now()));
     let starts = vec![Choice::new("start", Text::key("lab.from-start")), Choice::new("cursor", cursor)];
+    let items: Vec<_> = goals.iter().enumerate().filter(|(_, goal)| !goal.is_empty()).map(item).collect();
+    let adder = (items.len() < GOALS_MAX).then(|| form.adder("lab.add-goal", "goal", &offered));
     html! {
         <>
-            { for goals.iter().enumerate().filter(|(_, goal)| !goal.is_empty()).map(item) }
-            if goals.len() < GOALS_MAX {
-                { form.adder("lab.add-goal", "goal", &offered) }
-            }
+            <Items {items} {adder} />
             { form.list("lab.field.from", "from", &[("", starts)]) }
             <div class="lab-pair">
                 { form.text("lab.field.faults", "faults", Some("lab.unlimited")) }

@@ -1,9 +1,12 @@
 //! Controls that edit the fields of the laboratory's address.
 
+use crate::browser::focus;
 use crate::store::Store;
 use crate::ui::form::input_value;
 use crate::ui::icons::{Icon, icon_button};
+use crate::ui::menu::{MenuButton, menu, menu_group, menu_item};
 use consistory_experiments::{Address, Choice};
+use std::cmp::Ordering;
 use yew::prelude::*;
 
 /// Options, under the heading with this key unless it is empty.
@@ -51,21 +54,24 @@ impl Form<'_> {
         self.labelled(label, field, list)
     }
 
-    /// Renders a list whose choice is added to the values of a field.
+    /// Renders a menu whose choice is added to the values of a field. A `<select>` would add one on any arrow key.
     pub(super) fn adder(&self, label: &'static str, field: &'static str, groups: &[Group]) -> Html {
+        const ID: &str = "lab-adder";
         let add = self.replace(field, usize::MAX);
-        let onchange = Callback::from(move |event: Event| {
-            let Some(list) = event.target_dyn_into::<web_sys::HtmlSelectElement>() else { return };
-            let value = list.value();
-            list.set_value("");
-            add.emit(value);
-        });
-        html! {
-            <select key="adder" class="select" aria-label={self.store.word(label)} {onchange}>
-                <option value="" selected=true>{ self.store.word(label) }</option>
-                { self.options(groups, "") }
-            </select>
-        }
+        let item = |Choice { id, name, .. }: &Choice| {
+            let value = id.clone();
+            menu_item(self.store, ID, id, false, add.reform(move |_| value.clone()), self.store.text(name).into(), &[])
+        };
+        let items = html! {
+            for (heading, choices) in groups.iter().filter(|(_, choices)| !choices.is_empty()) {
+                if !heading.is_empty() {
+                    { menu_group(self.store, heading) }
+                }
+                { choices.iter().map(item).collect::<Html>() }
+            }
+        };
+        let label = self.store.word(label);
+        menu(MenuButton { id: ID, title: Some(label.clone()), icon: None, label, class: "lab-add" }, items)
     }
 
     /// Returns a callback that replaces one of the values of a field, or adds one. An empty value removes it.
@@ -113,6 +119,39 @@ impl Form<'_> {
                 }
             }
         }
+    }
+}
+
+/// The properties of [`Items`].
+#[derive(PartialEq, Properties)]
+pub(super) struct ItemsProps {
+    pub(super) items: Vec<Html>,
+    /// The menu that adds one, unless there is no room.
+    pub(super) adder: Option<Html>,
+}
+
+/// The values of a field. The focus moves to one that is added, and to the menu when one is removed.
+#[component]
+pub(super) fn Items(ItemsProps { items, adder }: &ItemsProps) -> Html {
+    let node = use_node_ref();
+    let previous = use_mut_ref(|| items.len());
+    use_effect_with((items.len(), node.clone()), move |(count, node)| {
+        let find = |selector: &str| node.cast::<web_sys::Element>()?.query_selector(selector).ok()?;
+        let in_last = |part| find(&format!(".lab-item:nth-child({count}) {part}"));
+        focus::set(match count.cmp(&previous.replace(*count)) {
+            Ordering::Greater => in_last(".input").or_else(|| find(".lab-add")).or_else(|| in_last("button")),
+            Ordering::Less => find(".lab-add"),
+            Ordering::Equal => None,
+        });
+    });
+    html! {
+        <div ref={node} class="lab-items">
+            { items.iter().cloned().collect::<Html>() }
+            if let Some(adder) = adder {
+                // The key closes the menu. A chosen item cannot, if it is removed during its click.
+                <div key={items.len()} class="lab-items">{ adder.clone() }</div>
+            }
+        </div>
     }
 }
 

@@ -70,6 +70,22 @@ pub(super) fn use_job(store: &Store, address: &Address) -> Loaded<Job> {
     job
 }
 
+/// Returns a callback that starts a job as soon as it is loaded.
+///
+/// Pressing the button commits the field that is being edited, so the click can come before that field's job exists.
+#[hook]
+pub(super) fn use_start(job: &Loaded<Job>) -> Callback<MouseEvent> {
+    let is_wanted = use_state_eq(|| false);
+    let setter = is_wanted.setter();
+    use_effect_with((*is_wanted, job.clone().map(Result::ok)), move |(is_wanted, loaded)| {
+        if *is_wanted && let Some(job) = loaded {
+            job.iter().for_each(Job::start);
+            setter.set(false);
+        }
+    });
+    Callback::from(move |_| is_wanted.set(true))
+}
+
 /// Makes a job the most recent, and returns its token.
 fn keep(job: &Rc<Job>) -> Rc<()> {
     JOBS.with_borrow_mut(|jobs| {

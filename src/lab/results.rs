@@ -1,19 +1,21 @@
 //! An experiment's start button, its progress and its result.
 
 use super::chart::Chart;
-use super::hooks::use_job;
+use super::hooks::{use_job, use_start};
+use super::table::RunTable;
 use super::{exports, problem};
 use crate::i18n::{self, count};
-use crate::store::{NoticeKind, Store, ViewChange};
+use crate::store::{Store, ViewChange};
 use crate::ui::elements::{aria_bool, button};
-use crate::ui::form::primary_button;
 use crate::ui::hooks::{Watch, use_store};
 use crate::workers::{Job, Status};
-use consistory_experiments::{Address, Cell, Report, RunId, Table, Tool};
+use consistory_experiments::{Address, Pick, Report, Tool};
 use consistory_kernel::ProcessId;
 use consistory_scene::{Arg, Text};
 use consistory_session::SessionError;
+use consistory_session::words::Language;
 use std::rc::Rc;
+use wasm_bindgen_futures::spawn_local;
 use yew::prelude::*;
 
 /// The properties of [`Results`].
@@ -47,11 +49,20 @@ pub(super) fn Results(props: &ResultsProps) -> Html {
     );
     let (has_table, refusal) = (use_state_eq(|| false), use_state_eq(|| None));
     let on_open = store.callback({
-        let (job, tool, is_in_lesson, refusal) = (job.clone(), address.tool, *is_in_lesson, refusal.setter());
-        move |store, run| refusal.set(job.as_ref().and_then(|job| open(store, job, tool, run, is_in_lesson).err()))
+        let (job, is_in_lesson, refusal) = (job.clone(), *is_in_lesson, refusal.setter());
+        move |store, pick| refusal.set(job.as_ref().and_then(|job| open(store, job, pick, is_in_lesson).err()))
     });
     let is_running = status == Some(Status::Running);
-    let found = job.as_ref().and_then(|job| job.experiment().found());
+    let found = job.as_ref().and_then(|job| job.experiment().found()).map(Pick::from);
+    let start = use_start(&loaded);
+    let start_button = start_button(store, loaded.as_ref(), start);
+    let loader = store.loader();
+    use_effect_with(is_running || added > Some(0), move |has_started| {
+        if *has_started {
+            // A run is explained in both languages, because its link may be shared. If this fails, English is used.
+            spawn_local(async move { _ = loader.load_language(Language::Chinese).await });
+        }
+    });
     let was_running = use_mut_ref(|| None);
     use_effect({
         let (on_open, job) = (on_open.clone(), job.clone());
@@ -76,13 +87,17 @@ pub(super) fn Results(props: &ResultsProps) -> Html {
     html! {
         <div class="lab-results">
             <div class="lab-progress">
-                { start_button(store, job.clone()) }
-                { job.as_ref().map(|job| progress(store, job)) }
+                { start_button }
+                // An `Option` would change the number of children, and Yew would replace the button during a click.
+                if let Some(job) = &job {
+                    { progress(store, job) }
+                }
             </div>
             { problem(store, error.as_ref()) }
             if let Some(job) = job.as_ref().filter(|_| has_chart) {
                 { chart_buttons(store, job, address.get("chart"), on_chart) }
                 <Chart report={report.clone()} on_open={on_open.clone()} />
+                { extremes(store, &report, &on_open) }
             } else if report.figure.is_some() && !is_in_lesson {
                 <p class="lab-placeholder">{ store.word("lab.placeholder") }</p>
             }
@@ -97,7 +112,11 @@ pub(super) fn Results(props: &ResultsProps) -> Html {
             if has_chart {
                 <details open={*has_table} {ontoggle}>
                     <summary>{ store.word("lab.table") }</summary>
-                    { has_table.then(|| tables(store, &report, &on_open)) }
+                    if *has_table {
+                        for index in 0..report.tables.len() {
+                            <RunTable report={report.clone()} {index} on_open={on_open.clone()} />
+                        }
+                    }
                 </details>
             }
             if let Some(job) = job.as_ref().filter(|_| !is_in_lesson) {
@@ -109,35 +128,35 @@ pub(super) fn Results(props: &ResultsProps) -> Html {
 }
 
 /// Opens the run behind a result.
-fn open(store: &Store, job: &Job, tool: Tool, run: RunId, is_in_lesson: bool) -> Result<(), SessionError> {
-    let opened = job.experiment().open(run)?.boxed();
+fn open(store: &Store, job: &Job, pick: Pick, is_in_lesson: bool) -> Result<(), SessionError> {
+    let opened = job.experiment().open_explained(pick, &|language, text| i18n::text(language, &[], text))?.boxed();
     if is_in_lesson {
         return store.show_variant(opened);
     }
-    let key = match tool {
-        Tool::Find => "lab.opened-found",
-        Tool::Causes => "lab.opened-future",
-        _ => "lab.opened",
-    };
-    let notice = Text::key(key).with("seed", Arg::Plain(run.seed.to_string()));
     store.dismiss_notices();
     store.show_run(opened);
     store.update_view(ViewChange::CloseDialog);
-    if store.address().is_writable() {
-        store.update_view(ViewChange::Notice(NoticeKind::Info, SessionError::new(notice)));
-    }
     Ok(())
 }
 
 /// Renders the button that starts, stops or continues a job. It is always there, so that it keeps the focus.
-fn start_button(store: &Store, job: Option<Rc<Job>>) -> Html {
-    let (title, is_enabled) = match job.as_ref().map(|job| (job.status(), job.schedule().added())) {
-        Some((Status::Running, _)) => ("lab.stop", true),
-        Some((Status::Finished, _)) => ("lab.finished", false),
-        Some((Status::Paused, 1..)) => ("lab.continue", true),
-        other => ("lab.start", other.is_some()),
+fn start_button(store: &Store, loaded: Option<&Result<Rc<Job>, SessionError>>, start: Callback<MouseEvent>) -> Html {
+    let (title, is_enabled, onclick) = match loaded {
+        None => ("lab.start", true, start),
+        Some(Err(_)) => ("lab.start", false, start),
+        Some(Ok(job)) => match (job.status(), job.schedule().added()) {
+            (Status::Running, _) => ("lab.stop", true, toggle(job.clone())),
+            (Status::Finished, _) => ("lab.finished", false, start),
+            (Status::Paused, 1..) => ("lab.continue", true, start),
+            (Status::Paused | Status::Failed(_), _) => ("lab.start", true, start),
+        },
     };
-    primary_button(store, title, is_enabled, None, job.map(toggle).unwrap_or_default())
+    // It takes a click even while disabled, because that click may have just changed the experiment.
+    html! {
+        <button type="button" class="button button-primary" aria-disabled={(!is_enabled).then_some("true")} {onclick}>
+            { store.word(title) }
+        </button>
+    }
 }
 
 /// Returns a callback that stops a running job, and starts any other.
@@ -182,22 +201,15 @@ fn chart_buttons(store: &Store, job: &Job, chosen: &str, on_chart: &Callback<Str
     }
 }
 
-fn tables(store: &Store, report: &Report, on_open: &Callback<RunId>) -> Html {
-    let cell = |(column, Cell { text, run, .. }): (usize, &Cell)| match (column, *run) {
-        (0, _) => html! { <th scope="row">{ text }</th> },
-        (_, None) => html! { <td>{ text }</td> },
-        (_, Some(run)) => {
-            html! { <td><button type="button" title={store.word("lab.open-run")} onclick={on_open.reform(move |_| run)}>{ text }</button></td> }
-        }
-    };
+/// Renders the buttons that open the runs at the extremes of the result.
+fn extremes(store: &Store, report: &Report, on_open: &Callback<Pick>) -> Html {
     html! {
-        for Table { caption, head, rows, .. } in &report.tables {
-            <div class="lab-table" role="group" aria-label={caption.clone()} tabindex="0">
-                <table>
-                    <caption>{ caption }</caption>
-                    <thead><tr>for name in head { <th scope="col">{ name }</th> }</tr></thead>
-                    <tbody>for row in rows { <tr>{ for row.iter().enumerate().map(cell) }</tr> }</tbody>
-                </table>
+        if !report.extremes.is_empty() {
+            <div class="lab-extremes" role="group" aria-label={store.word("lab.open-extreme")}>
+                <span aria-hidden="true">{ store.word("lab.open-extreme") }</span>
+                for (text, pick) in report.extremes.iter().filter_map(|cell| Some((&cell.text, cell.pick?))) {
+                    <button type="button" class="button button-small" onclick={on_open.reform(move |_| pick)}>{ text }</button>
+                }
             </div>
         }
     }

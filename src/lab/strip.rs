@@ -3,10 +3,10 @@
 use super::hooks::{use_job, use_subject, with_open_run};
 use super::problem;
 use super::results::{progress, toggle};
-use crate::i18n::count;
+use crate::i18n::{count, milliseconds};
 use crate::store::action::Action;
 use crate::store::{Store, ViewChange};
-use crate::timeline::{TRACK_SLOT, cursor, scaled_position, track_span};
+use crate::timeline::{cursor, scaled_position};
 use crate::ui::elements::{button, empty};
 use crate::ui::hooks::{Watch, use_store};
 use crate::ui::icons::{Icon, icon_button};
@@ -72,26 +72,33 @@ fn Curve(CurveProps { address }: &CurveProps) -> Html {
         Status::Failed(error) => problem(store, Some(&error)),
         Status::Finished => cause_buttons(store, &report),
     };
-    let span = track_span(store, store.read(|session| session.timeline_outline().until));
-    let (class, style) = cursor(store, "curve-cursor", span);
-    let curve = html! {
-        <div class="curve" aria-hidden="true">
-            <svg viewBox="0 0 100000 100" preserveAspectRatio="none" focusable="false">
-                <path class="curve-theory" d="M0 0H100000M0 100H100000" />
-                <path class="curve-run" d={path(&report.shares, span)} />
-            </svg>
-            <div class="lab-strip-scale"><span>{ "100%" }</span><span>{ "0%" }</span></div>
-            <div {class} ~style={style}></div>
-        </div>
-    };
-    let slot = web_sys::window().and_then(|window| window.document()?.get_element_by_id(TRACK_SLOT));
     let title = || report.figure.as_ref().map(|figure| figure.titles()[0].to_owned());
     html! {
         <>
             <p class="lab-strip-text" role="status">{ if report.sentences.is_empty() { title() } else { Some(report.sentences.join(" ")) } }</p>
             <div class="lab-progress">{ state }{ button(store, small, "lab.open-futures", store.action(super::show(address))) }</div>
-            { slot.map(|slot| create_portal(curve, slot)) }
+            { plot(store, &report.shares) }
         </>
+    }
+}
+
+/// Renders the curve on a time axis of its own, because it may cover only a small part of the run.
+fn plot(store: &Store, shares: &[(Time, f64)]) -> Html {
+    let span = shares.last().map_or(0, |(time, _)| *time).max(1);
+    let (class, style) = cursor(store, "lab-curve-cursor", span);
+    let time = |time| milliseconds(store.language(), time);
+    html! {
+        <div class="curve lab-curve" aria-hidden="true">
+            <div class="lab-curve-shares"><span>{ "100%" }</span><span>{ "0%" }</span></div>
+            <svg viewBox="0 0 100000 100" preserveAspectRatio="none" focusable="false">
+                <path class="curve-theory" d="M0 0H100000M0 100H100000" />
+                <path class="curve-run" d={path(shares, span)} />
+            </svg>
+            if store.read(|session| session.now()) <= span {
+                <div {class} ~style={style}></div>
+            }
+            <div class="lab-curve-times"><span>{ time(0) }</span><span>{ time(span) }</span></div>
+        </div>
     }
 }
 

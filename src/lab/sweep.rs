@@ -1,6 +1,6 @@
 //! The form of a sweep.
 
-use super::form::Form;
+use super::form::{Form, Items};
 use consistory_experiments::{Choice, Subject};
 use web_sys::HtmlTextAreaElement;
 use yew::prelude::*;
@@ -25,13 +25,12 @@ pub(super) fn fields(form: &Form<'_>, subject: &Subject) -> Html {
     };
     let others = parameters.iter().filter(|(parameter, _)| varied.iter().all(|(id, _)| parameter.id != *id));
     let others = others.map(|(Choice { id, name, .. }, values)| Choice::new(format!("{id}={values}"), name.clone()));
+    let items: Vec<_> = varied.iter().enumerate().filter(|(_, (id, _))| !id.is_empty()).map(item).collect();
+    let adder = (items.len() < VARIED_MAX).then(|| form.adder("lab.add-parameter", "vary", &[("", others.collect())]));
     html! {
         <>
             { form.list("lab.field.metric", "metric", &metrics) }
-            { for varied.iter().enumerate().filter(|(_, (id, _))| !id.is_empty()).map(item) }
-            if varied.len() < VARIED_MAX {
-                { form.adder("lab.add-parameter", "vary", &[("", others.collect())]) }
-            }
+            <Items {items} {adder} />
             <div class="lab-pair">
                 { form.text("lab.field.seeds", "seeds", None) }
                 { form.text("lab.field.until", "until", Some("lab.as-scripted")) }

@@ -4,8 +4,8 @@ lab.tab.find: { en: "Find a run", zh: "搜索" }
 lab.tab.causes: { en: "Causes", zh: "原因" }
 lab.tab.published: { en: "Papers", zh: "论文实验" }
 lab.lead.sweep:
-  en: "How often does it happen, and under which parameters? A sweep repeats this run with many seeds, each of which gives different random timeouts and latencies."
-  zh: "它多久发生一次？与哪些参数有关？批量模拟用许多种子重复此次模拟，每个种子都会产生不同的随机超时和延迟。"
+  en: "How often does it happen, and under which parameters? A sweep repeats this run with many seeds, each of which gives different random timeouts and latencies. From a run that you open, the browser's Back button returns here."
+  zh: "它多久发生一次？与哪些参数有关？批量模拟用许多种子重复此次模拟，每个种子都会产生不同的随机超时和延迟。打开某次模拟后，用浏览器的“后退”可回到这里。"
 lab.lead.find:
   en: "Find a run where all your goals hold at once. The search adds random faults and requests, and then removes those that are not needed."
   zh: "搜索同时满足所有目标的模拟。搜索会加入随机的故障和请求，再去掉其中不必要的。"
@@ -65,15 +65,8 @@ lab.table: { en: "Table", zh: "表格" }
 lab.open-run: { en: "Open the run", zh: "打开此次模拟" }
 lab.open-lab: { en: "Open in the laboratory", zh: "在实验室中打开" }
 lab.open-futures: { en: "Futures…", zh: "查看后续……" }
-lab.opened:
-  en: "This is the run with seed %{seed}. The browser's Back button returns to the results."
-  zh: "这是种子为 %{seed} 的模拟。用浏览器的“后退”可返回实验结果。"
-lab.opened-found:
-  en: "Found. The run is paused just before the goal: step forward to see it. The browser's Back button returns to the search."
-  zh: "已找到。模拟停在目标达成之前，向前单步执行即可看到。用浏览器的“后退”可返回搜索。"
-lab.opened-future:
-  en: "This is future %{seed}, paused where it leaves the original run. The browser's Back button returns to the results."
-  zh: "这是第 %{seed} 个后续，停在它与原模拟分开之处。用浏览器的“后退”可返回实验结果。"
+lab.open-extreme: { en: "Open a run:", zh: "打开模拟：" }
+lab.chart-keys: { en: "Arrow keys choose another run.", zh: "用方向键选择其他模拟。" }
 lab.go-to-cause: { en: "Cause %{number}", zh: "原因 %{number}" }
 lab.go-to-time: { en: "Go to %{time}", zh: "跳到 %{time}" }
 lab.csv: { en: "Data as CSV", zh: "导出 CSV" }

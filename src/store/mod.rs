@@ -405,7 +405,6 @@ impl Store {
         self.0.clock.pace().set_stop(None);
         self.0.run_id.set(self.0.run_id.get().wrapping_add(1));
         self.clear_caches();
-        self.dismiss_notice("lab.opened");
         self.update_view(ViewChange::Select(None));
         self.update_view(ViewChange::Pin(None));
         self.update_view(ViewChange::Futures(None));

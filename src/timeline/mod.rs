@@ -11,7 +11,7 @@ mod track;
 
 pub(crate) use controls::speed_choices;
 pub(crate) use layout::scaled_position;
-pub(crate) use track::{TRACK_SLOT, cursor, track_span};
+pub(crate) use track::{cursor, track_span};
 
 use crate::store::Store;
 use crate::ui::elements::symbol_button;

@@ -18,8 +18,6 @@ use consistory_session::Topics;
 use std::rc::Rc;
 use yew::prelude::*;
 
-/// The id of the element above the track, into which another component may draw along the same axis.
-pub(crate) const TRACK_SLOT: &str = "track-slot";
 /// The width of a character in a band's label, in pixels.
 const CHARACTER_PX: u32 = 8;
 /// Narrower bands would be invisible, and are not drawn.
@@ -80,7 +78,6 @@ pub(super) fn Track(&DetailProps { has_events }: &DetailProps) -> Html {
     html! {
         <div class="track">
             { lazy(LazyId::Curve) }
-            <div id={TRACK_SLOT}></div>
             <div class="track-inner" ref={&inner}>
                 { layers.marks.clone() }
                 <div class="rail">{ layers.bands.clone() }{ future(store, span) }</div>

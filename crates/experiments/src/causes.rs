@@ -2,14 +2,17 @@
 
 use crate::address::choose;
 use crate::chart::{Mark, Scale, Series, Style};
+use crate::explanation::{Ending, Explanation, seek_last_step};
 use crate::report::{csv, named, percent, tally};
-use crate::{Address, Cell, Experiment, Figure, Outcome, Report, RunId, Subject, Table, Tool, Translate};
+use crate::{
+    Address, Cell, Experiment, Figure, Outcome, Pick, Report, RunId, Subject, Table, Tool, Translate, TranslateTo,
+};
 use consistory_kernel::{StepId, Time};
 use consistory_lab::{Curve, Futures, FuturesOfStep, Jump};
 use consistory_scene::{Arg, Text};
 use consistory_session::views::feed;
 use consistory_session::words::args::{nested, plain};
-use consistory_session::{LiveRun, Opened, Overrides, SessionError, Source, open_run};
+use consistory_session::{LiveRun, Opened, Overrides, Session, SessionError, Source, open_run};
 use std::collections::BTreeMap;
 
 /// The default number of futures of each step.
@@ -163,23 +166,25 @@ impl Experiment for Causes {
         let (mut marks, mut jumps, mut rows) = (Vec::new(), Vec::new(), Vec::new());
         for (step, share) in self.curve.points() {
             let time = translate(&Text::key("lab.time").with("time", Arg::Time(self.time(step))));
-            let [violating, other] = [true, false].map(|violates| self.examples.get(&(step, violates)).copied());
+            let [violating, other] =
+                [true, false].map(|violates| self.examples.get(&(step, violates)).copied().map(Pick::from));
             let text = named(translate, &time, &percent(100.0 * share));
             let mark = Mark::point(self.milliseconds(step), 100.0 * share).opening(violating.or(other), text);
             jumps.extend(causes.iter().any(|cause| cause.step == step).then(|| mark.clone()));
             marks.push(mark);
             rows.push(vec![
                 Cell::plain(named(translate, &time, &self.event(step, translate))),
-                Cell { text: percent(100.0 * share), run: violating },
-                Cell { text: percent(100.0 - 100.0 * share), run: other },
+                Cell::opening(violating, percent(100.0 * share)),
+                Cell::opening(other, percent(100.0 - 100.0 * share)),
             ]);
         }
         let title = translate(&Text::key("lab.futures").with("name", nested(self.name.clone())));
         let legend = if jumps.is_empty() { String::new() } else { word("lab.cause-legend") };
-        let series = vec![Series::new(Style::Line, 0, marks), Series::new(Style::Markers, 1, jumps).named(legend)];
+        let mut series = vec![Series::new(Style::Line, 0, marks), Series::new(Style::Markers, 1, jumps).named(legend)];
         let head = ["lab.after-step", "lab.violating", "lab.not-violating"].map(word).into();
-        let sentences =
-            [is_complete.then(|| self.conclusion(&causes, translate)), tally("lab.futures-halted", self.halted)];
+        let halted = tally("lab.futures-halted", self.halted);
+        series.extend(halted.iter().map(translate).map(Series::note));
+        let sentences = [is_complete.then(|| self.conclusion(&causes, translate)), halted];
         Report {
             sentences: sentences.iter().flatten().map(translate).collect(),
             figure: Some(Figure {
@@ -188,6 +193,7 @@ impl Experiment for Causes {
                 series,
             }),
             tables: vec![Table { caption: title, head, rows }],
+            extremes: Vec::new(),
             causes: causes.iter().map(|cause| (cause.step, self.time(cause.step))).collect(),
             shares: self.curve.points().map(|(step, share)| (self.time(step), share)).collect(),
         }
@@ -195,6 +201,27 @@ impl Experiment for Causes {
 
     fn open(&self, run: RunId) -> Result<Opened<LiveRun>, SessionError> {
         open_run(Source::Text(&self.after(run.point).scenario(run.seed)), &Overrides::default())
+    }
+
+    fn open_explained(&self, pick: Pick, translate: TranslateTo<'_>) -> Result<Opened<LiveRun>, SessionError> {
+        let mut opened = self.open(pick.run)?;
+        let run = &mut opened.session;
+        let opens_at = run.timeline().moment();
+        let about = |key| Text::key(key).with("name", nested(self.name.clone()));
+        let id = run.setup().spec.properties[usize::from(self.property)].id;
+        seek_last_step(run);
+        let (reason, ending) = match run.findings().iter().find(|violation| violation.property == id) {
+            Some(violation) => (about("lab.why.future-violates"), Ending::at_violation(run, violation)),
+            None => (about("lab.why.future-holds"), Ending::at_end(run).and(about("lab.why.held"))),
+        };
+        let share = self.curve.points().find(|(step, _)| step.0 == pick.run.point).map_or(0.0, |(_, share)| share);
+        let reason = reason
+            .with("time", Arg::Time(opens_at.time))
+            .with("share", plain(percent(100.0 * share)))
+            .with("runs", Arg::Number(self.futures.into()));
+        let title = Text::key("lab.why.future-title").with("seed", plain(pick.run.seed));
+        Explanation { title, reason, varied: Vec::new(), opens_at, ending }.attach(run, translate);
+        Ok(opened)
     }
 
     fn csv(&self) -> Option<String> {

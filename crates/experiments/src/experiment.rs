@@ -1,6 +1,6 @@
 //! [`Experiment`]: what sweeps, searches and random futures have in common.
 
-use crate::{Choice, Report, Translate};
+use crate::{Choice, Pick, Report, Translate, TranslateTo};
 use consistory_session::{LiveRun, Opened, SessionError};
 use serde::{Deserialize, Serialize};
 
@@ -59,6 +59,12 @@ pub trait Experiment {
 
     /// Opens a run that the report names.
     fn open(&self, run: RunId) -> Result<Opened<LiveRun>, SessionError>;
+
+    /// Opens the same run with a walkthrough. The step at the cursor says why it was chosen and under which settings it
+    /// ran, and the next step is the deciding event.
+    fn open_explained(&self, pick: Pick, _translate: TranslateTo<'_>) -> Result<Opened<LiveRun>, SessionError> {
+        self.open(pick.run)
+    }
 
     /// Returns the number of runs to expect, for showing progress.
     fn expected(&self) -> u32 {

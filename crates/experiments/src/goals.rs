@@ -3,13 +3,17 @@
 use crate::metrics::{indicators, quantities};
 use crate::{Choice, Subject};
 use consistory_scene::Text;
+use consistory_session::LiveRun;
 use consistory_session::scenario::{Expected, Statement};
 use consistory_session::scenario::{Goal, parse};
+use consistory_session::words::args::{nested, plain};
 use std::fmt;
+
+pub(crate) const TWO_LEADERS: &str = "leaders 2";
 
 /// Conditions that many protocols have, and the keys of their names.
 const CONDITIONS: [(&str, &str); 5] = [
-    ("leaders 2", "lab.goal.two-leaders"),
+    (TWO_LEADERS, "lab.goal.two-leaders"),
     ("not leader", "lab.goal.no-leader"),
     ("took write 2s", "lab.goal.slow-write"),
     ("history violates linearizable", "lab.goal.not-linearizable"),
@@ -58,10 +62,7 @@ impl Subject {
         let has_clients = self.run.setup().clients > 0;
         let conditions =
             CONDITIONS.iter().filter(|(goal, _)| (has_clients || goal.contains("leader")) && is_valid(goal));
-        let properties = indicators(&self.run).into_iter().filter_map(|Choice { id, name }| {
-            id.split_once(':').map(|(verb, property)| Choice::new(format!("{property} {verb}"), name))
-        });
-        conditions.map(|(goal, key)| Choice::new(*goal, Text::key(key))).chain(properties).collect()
+        conditions.map(|(goal, key)| Choice::new(*goal, Text::key(key))).chain(property_goals(&self.run)).collect()
     }
 
     /// Returns a goal for each metric: twice its largest value in this run.
@@ -94,4 +95,23 @@ impl Subject {
         conditions.dedup_by_key(|words| words[0]);
         conditions.iter().map(|words| Choice::new(words.join(" "), Text::plain(words.join(" ")))).collect()
     }
+}
+
+/// Returns the name of a goal, or else the goal as it was typed.
+pub(crate) fn goal_name(run: &LiveRun, goal: &str) -> Text {
+    let conditions = CONDITIONS.iter().map(|(id, key)| Choice::new(*id, Text::key(key)));
+    let named = conditions.chain(property_goals(run)).find(|known| known.id == goal).map(|known| known.name);
+    let bounded = || {
+        let goal = MetricGoal::parse(goal)?;
+        let (metric, _) = quantities(run).into_iter().find(|(metric, _)| metric.id == goal.metric)?;
+        let key = if goal.is_at_least { "lab.goal.at-least" } else { "lab.goal.at-most" };
+        Some(Text::key(key).with("name", nested(metric.name)).with("bound", plain(goal.bound)))
+    };
+    named.or_else(bounded).unwrap_or_else(|| Text::plain(goal))
+}
+
+fn property_goals(run: &LiveRun) -> impl Iterator<Item = Choice> {
+    indicators(run).into_iter().filter_map(|Choice { id, name }| {
+        id.split_once(':').map(|(verb, property)| Choice::new(format!("{property} {verb}"), name))
+    })
 }

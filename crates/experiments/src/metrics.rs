@@ -14,10 +14,14 @@ macro_rules! names {
 /// The metrics that no panel shows, and the keys of their names.
 const NAMES: &[(&str, &str)] = names! {
     messages bytes dropped forced_writes operations_ok operations_failed operations_unknown unavailable_ms latency_ms
+    time_to_first_leader_ms
     time_to_leader_ms elections split_votes commit_latency_ms time_to_decision_ms message_delays time_to_chosen_ms ballots
     commit_messages commit_forced_writes blocked_ms service_times_permille keys_held bucket hops hashes entries susceptible
     updates last_round stale_reads reads lost_updates versions_behind failovers rollbacks
 };
+
+/// The metric that is offered first. Unlike the time of the final leader, it does not depend on how long a run lasts.
+pub(crate) const FIRST_LEADER: &str = "time_to_first_leader_ms";
 
 /// The suffixes of ids, and the keys that add their unit to a name.
 const UNITS: [(&str, &str); 3] =

@@ -1,6 +1,6 @@
 //! [`Report`]: the result of an experiment, as sentences, a chart and tables.
 
-use crate::{Figure, RunId};
+use crate::{Figure, Pick, RunId};
 use consistory_kernel::{StepId, Time};
 use consistory_scene::Text;
 use consistory_session::words::args::{count, plain};
@@ -18,6 +18,8 @@ pub struct Report {
     pub figure: Option<Figure>,
     /// The chart's data.
     pub tables: Vec<Table>,
+    /// The runs at the extremes of the whole result, which a chart of means does not open.
+    pub extremes: Vec<Cell>,
     /// The steps of the original run that the conclusion names, with their times.
     pub causes: Vec<(StepId, Time)>,
     /// The share of violating futures along that run's timeline, from 0 to 1.
@@ -44,11 +46,17 @@ pub struct Cell {
     pub text: String,
     /// The run behind it.
     pub run: Option<RunId>,
+    /// That run, with what it stands for.
+    pub pick: Option<Pick>,
 }
 
 impl Cell {
+    pub(crate) fn opening(pick: Option<Pick>, text: String) -> Self {
+        Self { text, run: pick.map(|pick| pick.run), pick }
+    }
+
     pub(crate) fn plain(text: impl Into<String>) -> Self {
-        Self { text: text.into(), run: None }
+        Self::opening(None, text.into())
     }
 
     pub(crate) fn empty() -> Self {

@@ -68,8 +68,13 @@ impl Subject {
                 .find(|(index, _)| self.run.setup().mutants >> index & 1 == 1)
                 .map(|(_, mutant)| mutant.breaks.to_owned())
         });
-        let measured =
-            metrics::quantities(&self.run).into_iter().find(|(_, values)| values.iter().any(|value| *value > 0.0));
+        let mut quantities = metrics::quantities(&self.run);
+        // Only the open run has an `end`. A link that names a run and no metric keeps the one that it has always meant.
+        let is_new = !address.get("end").is_empty();
+        quantities.retain(|(metric, values)| {
+            if metric.id == metrics::FIRST_LEADER { is_new } else { values.iter().any(|value| *value > 0.0) }
+        });
+        let measured = quantities.into_iter().min_by_key(|(metric, _)| metric.id != metrics::FIRST_LEADER);
         let metric = violated.as_ref().map(|id| format!("violated:{id}")).or(measured.map(|(metric, _)| metric.id));
         let goals = self.named_goals();
         let goal = goals.iter().find(|goal| goal.id.strip_suffix(" violated") == broken.as_deref()).or(goals.first());
@@ -87,7 +92,9 @@ impl Subject {
 
     /// Returns the numeric metrics.
     pub fn quantities(&self) -> Vec<Choice> {
-        metrics::quantities(&self.start).into_iter().map(|(metric, _)| metric).collect()
+        let mut quantities: Vec<_> = metrics::quantities(&self.start).into_iter().map(|(metric, _)| metric).collect();
+        quantities.sort_by_key(|metric| metric.id != metrics::FIRST_LEADER);
+        quantities
     }
 
     /// Returns the metrics that tell whether a run violates or reaches a property.

@@ -12,6 +12,75 @@ lab.goal.no-leader: { en: "No leader", zh: "没有领导者" }
 lab.goal.not-linearizable: { en: "The history is not linearizable", zh: "历史不满足线性一致性" }
 lab.goal.unknown: { en: "A request of c1 has an unknown outcome", zh: "c1 的某个请求结果未知" }
 lab.goal.slow-write: { en: "A write takes at least 2 s", zh: "一次写入至少用时 2 秒" }
+lab.goal.at-least: { en: "%{name} ≥ %{bound}", zh: "%{name} ≥ %{bound}" }
+lab.goal.at-most: { en: "%{name} ≤ %{bound}", zh: "%{name} ≤ %{bound}" }
+lab.why.sentence: { en: "%{text}.", zh: "%{text}。" }
+lab.why.event: { en: "At %{time}: %{event}", zh: "%{time}：%{event}" }
+lab.why.end: { en: "The run ends at %{time}.", zh: "模拟在 %{time} 结束。" }
+lab.why.next: { en: "“Next” shows the outcome.", zh: "点按“下一步”查看结果。" }
+lab.why.settings: { en: "Settings: %{settings}.", zh: "设置：%{settings}。" }
+lab.why.sweep-title: { en: "Sweep, seed %{seed}", zh: "批量模拟，种子 %{seed}" }
+lab.why.mean:
+  en: "%{name}: %{value}, chosen to represent the mean of %{runs} runs, %{mean}."
+  zh: "%{name}：%{value}，用来代表 %{runs} 次模拟的平均值 %{mean}。"
+lab.why.min:
+  en: "%{name}: %{value}, the lowest of %{runs} runs."
+  zh: "%{name}：%{value}，是 %{runs} 次模拟中的最小值。"
+lab.why.max:
+  en: "%{name}: %{value}, the highest of %{runs} runs."
+  zh: "%{name}：%{value}，是 %{runs} 次模拟中的最大值。"
+lab.why.median:
+  en: "%{name}: %{value}, the median of %{runs} runs."
+  zh: "%{name}：%{value}，是 %{runs} 次模拟的中位数。"
+lab.why.percentile:
+  en: "%{name}: %{value}, percentile %{percent} of %{runs} runs."
+  zh: "%{name}：%{value}，位于 %{runs} 次模拟的第 %{percent} 百分位。"
+lab.why.bin:
+  en: "%{name}: %{value}, the median of the chosen bar."
+  zh: "%{name}：%{value}，是所选柱形的中位数。"
+lab.why.example: { en: "This is one of %{runs} runs. %{name}: %{value}.", zh: "这是 %{runs} 次模拟中的一次。%{name}：%{value}。" }
+lab.why.no-value:
+  en: "“%{name}” has no value in %{count} of %{runs} runs, including this one."
+  zh: "%{runs} 次模拟中有 %{count} 次的“%{name}”没有值，这是其中一次。"
+lab.why.undefined: { en: "At this point, “%{name}” has no value.", zh: "此时“%{name}”没有值。" }
+lab.why.counted:
+  en: "%{name} in %{share} of %{runs} runs, including this one."
+  zh: "在 %{runs} 次模拟的 %{share} 中，%{name}，这是其中一次。"
+lab.why.not-counted:
+  en: "%{name} in %{share} of %{runs} runs, and not in this one."
+  zh: "在 %{runs} 次模拟的 %{share} 中，%{name}，这一次没有。"
+lab.why.absent: { en: "What the sweep counts has not happened.", zh: "批量模拟所统计的情况没有发生。" }
+lab.why.published:
+  en: "This is run %{seed} of %{runs} behind the measured value for %{varied} = %{row}."
+  zh: "“%{varied} = %{row}”的实测值来自 %{runs} 次模拟，这是第 %{seed} 次。"
+lab.why.counterexample-title: { en: "Counterexample: %{name}", zh: "反例：%{name}" }
+lab.why.counterexample:
+  en: "The search violated “%{name}” in its run %{attempt}, shown here minimised."
+  zh: "搜索在第 %{attempt} 次模拟中违反了“%{name}”，这是最小化的结果。"
+lab.why.counterexample-rule:
+  en: "With the rule disabled, the search violated “%{name}” in its run %{attempt}, shown here minimised."
+  zh: "禁用该规则后，搜索在第 %{attempt} 次模拟中违反了“%{name}”，这是最小化的结果。"
+lab.why.counterexample-rules:
+  en: "With these rules disabled, the search violated “%{name}” in its run %{attempt}, shown here minimised."
+  zh: "禁用这些规则后，搜索在第 %{attempt} 次模拟中违反了“%{name}”，这是最小化的结果。"
+lab.why.goal-title: { en: "Found: %{name}", zh: "搜索结果：%{name}" }
+lab.why.goal:
+  en: "Goal: %{name}. The search met it in its run %{attempt}, shown here minimised."
+  zh: "目标：%{name}。搜索在第 %{attempt} 次模拟中达成目标，这是最小化的结果。"
+lab.why.goal-met: { en: "The goal is met: %{name}.", zh: "目标达成：%{name}。" }
+lab.why.safe: { en: "No safety property is violated.", zh: "没有违反任何安全性性质。" }
+lab.why.leader: { en: "%{node} (%{badge})", zh: "%{node}（%{badge}）" }
+lab.why.two-leaders:
+  en: "Leaders: %{leaders}. This is legal: the old leader has not heard of the new one yet, and the new one's followers no longer obey it."
+  zh: "领导者有 %{leaders}。这是允许的：旧领导者还不知道自己已被取代，而新领导者的跟随者已不再听从它。"
+lab.why.future-title: { en: "Random future %{seed}", zh: "随机后续 %{seed}" }
+lab.why.future-violates:
+  en: "Of %{runs} random futures from %{time}, %{share} violate “%{name}”, including this one."
+  zh: "从 %{time} 起的 %{runs} 个随机后续中，有 %{share} 违反“%{name}”，这是其中一个。"
+lab.why.future-holds:
+  en: "Of %{runs} random futures from %{time}, %{share} violate “%{name}”. This one does not."
+  zh: "从 %{time} 起的 %{runs} 个随机后续中，有 %{share} 违反“%{name}”，这一个没有违反。"
+lab.why.held: { en: "“%{name}” still holds.", zh: "“%{name}”仍然成立。" }
 lab.found:
   en: "Found in run %{count}, with the search's seed %{seed}, and minimised. It opens just before the goal."
   zh: "在第 %{count} 次模拟（搜索种子 %{seed}）中找到，并已最小化。打开后会停在目标达成之前。"
@@ -22,8 +91,15 @@ lab.search-halted:
   en: "Runs that stopped at a limit, and were searched only that far: %{count}."
   zh: "有 %{count} 次模拟达到上限而停止，只搜索到停止之处。"
 lab.undefined:
-  en: "Runs in which the metric has no value, and which the chart leaves out: %{count}."
-  zh: "有 %{count} 次模拟中该指标没有值，未计入图表。"
+  en: "Runs in which the metric has no value: %{count}. The statistics leave them out, although they may be the worst."
+  zh: "有 %{count} 次模拟中该指标没有值。它们未计入统计，却可能是最差的情况。"
+lab.no-value: { en: "No value", zh: "没有值" }
+lab.missing-share: { en: "Share of runs without a value", zh: "没有值的模拟占比" }
+lab.missing: { en: "No value in %{count} of %{runs} runs.", zh: "%{runs} 次模拟中有 %{count} 次没有值。" }
+lab.missing-where:
+  en: "No value in %{count} of %{runs} runs, most often with %{places}."
+  zh: "%{runs} 次模拟中有 %{count} 次没有值，最多的是 %{places}。"
+lab.missing-at: { en: "%{point} (%{count})", zh: "%{point}（%{count} 次）" }
 lab.halted:
   en: "Runs that stopped at a limit, and which the chart leaves out: %{count}."
   zh: "有 %{count} 次模拟达到上限而停止，未计入图表。"
@@ -76,6 +152,7 @@ lab.metric.operations_failed: { en: "Failed requests", zh: "失败的请求数" 
 lab.metric.operations_unknown: { en: "Requests with an unknown outcome", zh: "结果未知的请求数" }
 lab.metric.unavailable_ms: { en: "Time during which a request is overdue", zh: "有请求逾期未完成的时长" }
 lab.metric.latency_ms: { en: "Latency of a successful request", zh: "成功请求的延迟" }
+lab.metric.time_to_first_leader_ms: { en: "Time until the first leader is elected", zh: "首位领导者当选的时刻" }
 lab.metric.time_to_leader_ms: { en: "Time until the final leader is elected", zh: "最终领导者当选的时刻" }
 lab.metric.elections: { en: "Elections", zh: "选举次数" }
 lab.metric.split_votes: { en: "Split votes", zh: "选票瓜分次数" }

@@ -207,7 +207,7 @@ code.conventions:
   zh: "在所有伪代码中，每个过程都不间断地执行，其磁盘写入完成之后消息才发出。计数时每个节点只计一次，每个任期、提案或纪元都重新计数。除非正文另有说明，对客户端重试的请求，节点只执行一次。"
 rules.breaks: { en: "For “%{property}”", zh: "用于保证“%{property}”" }
 rules.cancel: { en: "Cancel", zh: "取消" }
-rules.caught: { en: "Opened the shortest counterexample found, where “%{property}” is violated. Step back to see the cause.", zh: "已打开找到的最短反例，并停在“%{property}”被违反之处。后退几步即可看到原因。" }
+rules.caught: { en: "Opened “%{title}”, just before the violation.", zh: "已打开“%{title}”，停在违反之前。" }
 rules.find: { en: "Find a counterexample", zh: "搜索反例" }
 rules.find-short: { en: "Counterexample", zh: "搜索反例" }
 rules.from-cursor: { en: "Change rules only from the current time on", zh: "仅从当前时刻起更改规则" }

@@ -1,14 +1,15 @@
 //! The counterexample search.
 
-use crate::i18n::count;
+use crate::i18n::{self, count};
 use crate::store::Store;
 use crate::store::listeners::Subscription;
 use crate::ui::hooks::{Watch, use_store};
 use crate::workers::{self, Job};
 use consistory_experiments::{RunId, Work};
 use consistory_scene::Text;
+use consistory_session::words::Language;
 use consistory_session::words::args::nested;
-use consistory_session::{Command, RuleState, Session};
+use consistory_session::{RuleState, Session};
 use std::cell::{OnceCell, RefCell};
 use std::rc::{Rc, Weak};
 use wasm_bindgen_futures::spawn_local;
@@ -103,6 +104,8 @@ struct Attempt {
 /// Loads and starts a search, unless it is cancelled first.
 async fn start(store: Store, handle: Weak<Attempt>, work: Work) {
     let loaded = Job::load(store.loader(), work).await;
+    // The run is explained in both languages, because its link may be shared. If this fails, English is used.
+    store.loader().load_language(Language::Chinese).await;
     let Some(attempt) = handle.upgrade() else { return };
     let Ok(job) = loaded.map_err(|problem| store.show_problem(problem)) else { return attempt.show(false, None) };
     let subscription = job.subscribe(move || _ = handle.upgrade().inspect(|attempt| attempt.update()));
@@ -125,7 +128,7 @@ impl Attempt {
         let text = match (job.status(), found, shrinking) {
             (workers::Status::Failed(problem), ..) => Some(problem.text),
             (_, Some(run), _) => open_counterexample(&self.store, job, run)
-                .map(|name| Text::key("rules.caught").with("property", nested(name))),
+                .map(|title| Text::key("rules.caught").with("title", nested(title))),
             (workers::Status::Finished, ..) => Some(Text::key("rules.nothing").with("count", runs)),
             (.., Some(edits)) => Some(Text::key("rules.shrinking").with("count", count(edits))),
             _ => Some(Text::key("rules.searching").with("count", runs).with("limit", limit)),
@@ -134,16 +137,10 @@ impl Attempt {
     }
 }
 
-/// Opens a counterexample at the violation that the diagram shows, and returns the name of the violated property.
+/// Opens a counterexample just before its violation, and returns its title.
 fn open_counterexample(store: &Store, job: &Job, run: RunId) -> Option<Text> {
-    let opened = job.experiment().open(run);
+    let opened = job.experiment().open_explained(run.into(), &|language, text| i18n::text(language, &[], text));
     opened.and_then(|opened| store.show_variant(opened.boxed())).map_err(|problem| store.show_problem(problem)).ok()?;
     store.uncover_diagram();
-    let (step, property) = store.read(|session| {
-        let finding = session.main_finding()?;
-        let check = session.checks().into_iter().find(|check| check.id == finding.property)?;
-        Some((finding.step, check.name))
-    })?;
-    store.navigate(Command::SeekStep { step });
-    Some(property)
+    store.read(|session| session.story().title)
 }

@@ -76,7 +76,7 @@ impl Figure {
             draw_marks(area, series, &corners)?;
             for (mark, corners) in series.marks.iter().zip(corners) {
                 draw_label(area, series.style, &mark.label, corners)?;
-                targets.extend(mark.target.clone().map(|(run, text)| Target { corners, run, text }));
+                targets.extend(mark.target.clone().map(|(pick, text)| Target { corners, run: pick.run, pick, text }));
             }
         }
         for (text, (x, y), anchor) in &layout.texts {
@@ -99,7 +99,7 @@ fn draw_marks(area: &Area<'_>, series: &Series, corners: &[[Pixel; 2]]) -> Drawn
     };
     let markers = |stride| points.clone().step_by(stride).try_for_each(|point| draw_marker(area, series, point));
     match series.style {
-        Style::Heading => Ok(()),
+        Style::Heading | Style::Note => Ok(()),
         Style::Bars => boxes(own.filled()),
         Style::Cells(opacity) => boxes(own.mix(opacity).filled()),
         Style::Markers => markers(1),
@@ -139,7 +139,7 @@ fn draw_symbol(area: &Area<'_>, series: &Series, (x, y): Pixel) -> Drawn {
     let swatch =
         |opacity| area.draw(&Rectangle::new([(x - half, y - 6), (x + half, y + 6)], own.mix(opacity).filled()));
     match series.style {
-        Style::Heading => Ok(()),
+        Style::Heading | Style::Note => Ok(()),
         Style::Bars => swatch(1.0),
         Style::Cells(opacity) | Style::Band(opacity) => swatch(opacity),
         Style::Markers => draw_marker(area, series, (x, y)),

@@ -98,10 +98,10 @@ impl<'a> Layout<'a> {
         self.height += GAP;
         let mut x = width;
         for series in series.iter().filter(|series| !series.name.is_empty()) {
-            let symbol = if series.style == Style::Heading { 0.0 } else { SYMBOL + GAP };
+            let symbol = if matches!(series.style, Style::Heading | Style::Note) { 0.0 } else { SYMBOL + GAP };
             for (index, line) in FONT.wrap(&series.name, width - symbol - 2.0 * GAP).into_iter().enumerate() {
                 let needed = symbol + FONT.width(&line);
-                if x + needed > width - GAP {
+                if x + needed > width - GAP || series.style == Style::Note {
                     (x, self.height) = (GAP, self.height + LINE + 2.0);
                 }
                 let y = self.height - LINE / 2.0;

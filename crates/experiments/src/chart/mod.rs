@@ -3,8 +3,8 @@
 mod draw;
 mod layout;
 
-use crate::RunId;
 use crate::report::float;
+use crate::{Pick, RunId};
 
 /// The number of series that have their own colour and marker.
 pub(crate) const SERIES_MAX: usize = 6;
@@ -67,6 +67,8 @@ impl Scale {
 pub(crate) enum Style {
     /// Only a name in the legend.
     Heading,
+    /// A sentence on its own line of the legend.
+    Note,
     Bars,
     /// Rectangles with this opacity, and their labels inside.
     Cells(f64),
@@ -96,6 +98,10 @@ impl Series {
         Self::new(Style::Heading, 0, Vec::new()).named(name)
     }
 
+    pub(crate) fn note(sentence: String) -> Self {
+        Self::new(Style::Note, 0, Vec::new()).named(sentence)
+    }
+
     pub(crate) fn named(self, name: String) -> Self {
         Self { name, ..self }
     }
@@ -108,7 +114,7 @@ pub(crate) struct Mark {
     y: [f64; 2],
     label: String,
     /// The run behind it, and its description.
-    target: Option<(RunId, String)>,
+    target: Option<(Pick, String)>,
 }
 
 impl Mark {
@@ -125,8 +131,8 @@ impl Mark {
         Self::area([0.0, length], [float(category) - 0.3, float(category) + 0.3])
     }
 
-    pub(crate) fn opening(self, run: Option<RunId>, text: String) -> Self {
-        Self { target: run.map(|run| (run, text)), ..self }
+    pub(crate) fn opening(self, pick: Option<Pick>, text: String) -> Self {
+        Self { target: pick.map(|pick| (pick, text)), ..self }
     }
 
     pub(crate) fn labelled(self, label: String) -> Self {
@@ -142,6 +148,8 @@ pub struct Target {
     pub corners: [(i32, i32); 2],
     /// The run.
     pub run: RunId,
+    /// That run, with what it stands for.
+    pub pick: Pick,
     /// Its value in words.
     pub text: String,
 }

@@ -2,12 +2,16 @@
 
 use super::{Measure, Publication};
 use crate::chart::{Mark, Scale, Series, Style};
+use crate::explanation::{Explanation, Reason};
+use crate::metrics::quantities;
 use crate::report::{csv, float, named, rounded, tally};
-use crate::sweep::open_seed;
-use crate::{Address, Cell, Choice, Experiment, Figure, Outcome, Report, RunId, Table, Translate};
+use crate::sweep::{measurement, open_seed, open_unscripted};
+use crate::{Address, Cell, Choice, Experiment, Figure, Outcome, Pick, Report, RunId, Table, Translate, TranslateTo};
+use consistory_kernel::Moment;
 use consistory_lab::run_seed;
-use consistory_scene::Text;
+use consistory_scene::{Arg, Text};
 use consistory_session::scenario::parse::parse;
+use consistory_session::words::args::plain;
 use consistory_session::{LiveRun, Opened, Overrides, SessionError, Source, loaded_spec};
 
 pub(crate) struct Reproduction {
@@ -15,6 +19,8 @@ pub(crate) struct Reproduction {
     scenarios: Vec<String>,
     /// For each row, the numerator and the denominator of each measure.
     sums: Vec<Vec<f64>>,
+    /// For each measure, the number of runs without a value.
+    undefined: Vec<usize>,
     halted: usize,
 }
 
@@ -26,7 +32,7 @@ impl Reproduction {
             loaded_spec(parse(scenario)?.protocol.text)?;
         }
         let sums = vec![vec![0.0; 2 * publication.measures.len()]; scenarios.len()];
-        Ok(Self { publication, scenarios, sums, halted: 0 })
+        Ok(Self { publication, scenarios, sums, undefined: vec![0; publication.measures.len()], halted: 0 })
     }
 
     fn rows(&self) -> u32 {
@@ -34,10 +40,15 @@ impl Reproduction {
     }
 
     /// Iterates over the rows: the name, a run, and the published and the measured value of a measure.
-    fn values(&self, measure: usize) -> impl Iterator<Item = (&'static str, RunId, f64, Option<f64>)> {
+    fn values(&self, measure: usize) -> impl Iterator<Item = (&'static str, Pick, f64, Option<f64>)> {
         (0..).zip(self.publication.rows).zip(&self.sums).map(move |((point, (name, published)), sums)| {
             let measured = Some(sums[2 * measure] / sums[2 * measure + 1]).filter(|value| value.is_finite());
-            (*name, RunId { point, seed: 1 }, published[measure], measured)
+            (
+                *name,
+                Pick { reason: Reason::Measure(measure), ..RunId { point, seed: 1 }.into() },
+                published[measure],
+                measured,
+            )
         })
     }
 }
@@ -63,6 +74,9 @@ impl Experiment for Reproduction {
         if outcome.is_halted {
             self.halted += 1;
         } else {
+            for (count, fraction) in self.undefined.iter_mut().zip(outcome.values.chunks(2)) {
+                *count += usize::from(fraction[1] == 0.0);
+            }
             self.sums[run.point as usize].iter_mut().zip(outcome.values).for_each(|(sum, value)| *sum += value);
         }
         Ok(())
@@ -79,7 +93,7 @@ impl Experiment for Reproduction {
         for (index, Measure(name, ..)) in measures.iter().enumerate() {
             table.head.extend(kinds.iter().map(|kind| named(translate, &word(name), kind)));
             for (row, (_, run, published, measured)) in table.rows.iter_mut().zip(self.values(index)) {
-                let measured = measured.map_or_else(Cell::empty, |value| Cell { text: rounded(value), run: Some(run) });
+                let measured = measured.map_or_else(Cell::empty, |value| Cell::opening(Some(run), rounded(value)));
                 row.extend([Cell::plain(rounded(published)), measured]);
             }
         }
@@ -96,7 +110,7 @@ impl Experiment for Reproduction {
             );
         }
         let [published, measured] = kinds;
-        let figure = Figure {
+        let mut figure = Figure {
             x: Scale::numbers(word(measures[shown].0)),
             y: Scale::categories(word(varied), names),
             series: vec![
@@ -104,12 +118,33 @@ impl Experiment for Reproduction {
                 Series::new(Style::Bars, 0, ours).named(measured),
             ],
         };
-        let sentences = tally("lab.halted", self.halted).iter().map(translate).collect();
+        let notes = [tally("lab.undefined", self.undefined[shown]), tally("lab.halted", self.halted)];
+        let sentences: Vec<String> = notes.iter().flatten().map(translate).collect();
+        figure.series.extend(sentences.iter().cloned().map(Series::note));
         Report { sentences, figure: Some(figure), tables: vec![table], ..Report::default() }
     }
 
     fn open(&self, run: RunId) -> Result<Opened<LiveRun>, SessionError> {
         open_seed(&self.scenarios[run.point as usize], Overrides::default(), run.seed)
+    }
+
+    fn open_explained(&self, pick: Pick, translate: TranslateTo<'_>) -> Result<Opened<LiveRun>, SessionError> {
+        let Publication { title, varied, measures, rows, seeds, .. } = self.publication;
+        let point = pick.run.point as usize;
+        let mut opened = open_unscripted(&self.scenarios[point], Overrides::default(), pick.run.seed)?;
+        let run = &mut opened.session;
+        let Measure(name, id, _) = measures[if let Reason::Measure(index) = pick.reason { index } else { 0 }];
+        let metric = quantities(run).into_iter().map(|(metric, _)| metric).find(|metric| metric.id == id);
+        let (row, _) = rows[point];
+        let reason = Text::key("lab.why.published")
+            .with("seed", plain(pick.run.seed))
+            .with("runs", Arg::Number((*seeds).into()))
+            .with("varied", Arg::Word(varied))
+            .with("row", plain(row));
+        let ending = measurement(run, &metric.unwrap_or_else(|| Choice::new(id, Text::key(name))), 0);
+        Explanation { title: Text::key(title), reason, varied: Vec::new(), opens_at: Moment::after(0), ending }
+            .attach(run, translate);
+        Ok(opened)
     }
 
     fn charts(&self) -> Vec<Choice> {

@@ -1,12 +1,12 @@
 //! The charts and tables of a sweep.
 
-use super::Sweep;
 use super::samples::Samples;
+use super::{Point, Sweep};
 use crate::chart::{Mark, SERIES_MAX, Scale, Series, Style};
 use crate::report::{float, named, percent, rounded};
-use crate::{Cell, Figure, Report, RunId, Table, Translate};
+use crate::{Cell, Figure, Pick, Report, Table, Translate};
 use consistory_scene::Text;
-use consistory_session::words::args::{nested, plain};
+use consistory_session::words::args::{count, list, nested, plain};
 use std::ops::Range;
 
 /// The maximum number of bars in a chart.
@@ -23,6 +23,11 @@ const PERCENTILES: [(usize, &str); 7] = [
 ];
 /// The opacity of the lowest and the highest cell of a heat map. Text must be readable on both.
 const HEAT: [f64; 2] = [0.05, 0.55];
+/// Half the side of a heat map's cell, and the height of its bar of runs without a value, in cells.
+const CELL_RADIUS: f64 = 0.48;
+const MISSING_HEIGHT: f64 = 0.16;
+/// The maximum number of points that the note on runs without a value names.
+const NOTED_MAX: usize = 3;
 
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub(super) enum Chart {
@@ -79,14 +84,54 @@ pub(super) struct Charts<'a> {
 impl Charts<'_> {
     pub(super) fn report(&self, chart: Chart) -> Report {
         let mut tables = vec![self.summary()];
-        let figure = match chart {
+        let mut figure = match chart {
             Chart::HeatMap => self.heat_map(),
             Chart::Bands => self.bands(),
             Chart::Histogram => self.histogram(&mut tables),
             Chart::Cdf => self.cdf(),
             Chart::Mean => self.means(),
         };
-        Report { figure: Some(figure), tables, ..Report::default() }
+        figure.series.extend(self.missing_note().map(Series::note));
+        Report { figure: Some(figure), tables, extremes: self.extremes(), ..Report::default() }
+    }
+
+    /// Returns the points that have runs without a value, those with the most first.
+    fn incomplete(&self) -> Vec<(usize, &Point)> {
+        let mut points: Vec<_> =
+            self.sweep.points.iter().enumerate().filter(|(_, point)| point.missing() > 0).collect();
+        points.sort_by_key(|(_, point)| std::cmp::Reverse(point.missing()));
+        points
+    }
+
+    /// Says how many runs have no value, and where. It is part of the figure, so that an export says so too.
+    fn missing_note(&self) -> Option<String> {
+        let incomplete = self.incomplete();
+        let place = |(index, point): &(usize, &Point)| {
+            Text::key("lab.missing-at").with("count", count(point.missing())).with("point", plain(self.label(*index)))
+        };
+        let places = list(incomplete.iter().take(NOTED_MAX).map(place))?;
+        let text = Text::key(if self.sweep.names.is_empty() { "lab.missing" } else { "lab.missing-where" })
+            .with("count", count(incomplete.iter().map(|(_, point)| point.missing()).sum()))
+            .with("runs", count(self.sweep.runs as usize))
+            .with("places", nested(places));
+        Some((self.translate)(&text))
+    }
+
+    /// Returns the runs with the highest and the lowest value of all points, and one without a value.
+    fn extremes(&self) -> Vec<Cell> {
+        let ranks = |percent| self.points().filter_map(move |(_, samples)| samples.percentile(percent));
+        let by_value = |(one, _): &(f64, Pick), (other, _): &(f64, Pick)| one.total_cmp(other);
+        let cell =
+            |key, (value, pick)| Cell::opening(Some(pick), named(self.translate, &self.word(key), &rounded(value)));
+        let mut cells = Vec::new();
+        if !self.sweep.is_indicator {
+            cells.extend(ranks(100).max_by(by_value).map(|highest| cell("lab.max", highest)));
+            cells.extend(ranks(0).min_by(by_value).map(|lowest| cell("lab.min", lowest)));
+        }
+        cells.extend(
+            self.incomplete().first().map(|(_, point)| Cell::opening(point.first_missing, self.word("lab.no-value"))),
+        );
+        cells
     }
 
     fn word(&self, key: &'static str) -> String {
@@ -142,7 +187,7 @@ impl Charts<'_> {
     }
 
     /// Returns a mean, or for an indicator a percentage, with its text and its run.
-    fn mean(&self, samples: &Samples) -> Option<(f64, String, RunId)> {
+    fn mean(&self, samples: &Samples) -> Option<(f64, String, Pick)> {
         let (mean, run) = samples.mean()?;
         Some(if self.sweep.is_indicator {
             (100.0 * mean, percent(100.0 * mean), run)
@@ -165,13 +210,17 @@ impl Charts<'_> {
         let first = if self.sweep.names.is_empty() { self.word("lab.parameters") } else { self.parameters() };
         let mut head = vec![first, self.word("lab.runs"), self.word("lab.values"), self.mean_name()];
         head.extend(percentiles.iter().map(|(_, key)| self.word(key)));
+        let has_missing = !self.incomplete().is_empty();
+        head.extend(has_missing.then(|| self.word("lab.no-value")));
         let row = |(point, samples): (usize, &Samples)| {
-            let counts = [self.label(point), self.sweep.points[point].runs.to_string(), samples.len().to_string()];
+            let own = &self.sweep.points[point];
+            let missing = has_missing.then(|| Cell::opening(own.first_missing, own.missing().to_string()));
+            let counts = [self.label(point), own.runs.to_string(), samples.len().to_string()];
             let ranks = percentiles
                 .iter()
                 .map(|(percent, _)| samples.percentile(*percent).map(|(value, run)| (rounded(value), run)));
             let values = [self.mean(samples).map(|(_, text, run)| (text, run))].into_iter().chain(ranks);
-            counts.map(Cell::plain).into_iter().chain(values.map(cell)).collect()
+            counts.map(Cell::plain).into_iter().chain(values.map(cell)).chain(missing).collect()
         };
         Table { caption: self.metric(), head, rows: self.points().map(row).collect() }
     }
@@ -195,14 +244,39 @@ impl Charts<'_> {
         let [low, high] = [cells.first(), cells.last()].map(|cell| cell.map_or(0.0, |(_, (mean, ..))| *mean));
         let mut series = vec![Series::heading(self.mean_title())];
         for (rank, (point, (mean, text, run))) in cells.iter().enumerate() {
-            let [x, y] = self.position(*point).map(|index| [float(index) - 0.48, float(index) + 0.48]);
+            let [x, [top, bottom]] = self.cell_bounds(*point);
+            let y = [if self.sweep.points[*point].missing() > 0 { top + MISSING_HEIGHT } else { top }, bottom];
             let mark =
                 Mark::area(x, y).opening(Some(*run), self.text(*point, &self.mean_name(), text)).labelled(text.clone());
             let heat = if low < high { (mean - low) / (high - low) } else { 0.0 };
             let name = if rank == 0 || rank + 1 == cells.len() { text.clone() } else { String::new() };
             series.push(Series::new(Style::Cells(HEAT[0] + heat * (HEAT[1] - HEAT[0])), 0, vec![mark]).named(name));
         }
+        let empty =
+            self.incomplete().into_iter().filter(|(_, point)| point.missing() == point.runs).map(|(index, _)| {
+                let [x, y] = self.cell_bounds(index);
+                Mark::area(x, y).labelled(self.word("lab.no-value"))
+            });
+        series.push(Series::new(Style::Cells(HEAT[0]), 1, empty.collect()));
+        series.extend(self.missing_bars());
         Figure { x: self.axis(0), y: self.axis(1), series }
+    }
+
+    fn cell_bounds(&self, point: usize) -> [[f64; 2]; 2] {
+        self.position(point).map(|index| [float(index) - CELL_RADIUS, float(index) + CELL_RADIUS])
+    }
+
+    /// Returns a bar along the top of each cell, as long as its share of runs without a value.
+    fn missing_bars(&self) -> Option<Series> {
+        let bar = |(index, point): (usize, &Point)| {
+            let [[left, right], [top, _]] = self.cell_bounds(index);
+            let share = float(point.missing()) / float(point.runs);
+            let text = self.text(index, &self.word("lab.no-value"), &percent(100.0 * share));
+            Mark::area([left, left + share * (right - left)], [top, top + MISSING_HEIGHT])
+                .opening(point.first_missing, text)
+        };
+        let bars: Vec<Mark> = self.incomplete().into_iter().map(bar).collect();
+        (!bars.is_empty()).then(|| Series::new(Style::Bars, 1, bars).named(self.word("lab.missing-share")))
     }
 
     fn bands(&self) -> Figure {
@@ -299,6 +373,6 @@ impl Charts<'_> {
     }
 }
 
-fn cell(content: Option<(String, RunId)>) -> Cell {
-    content.map_or_else(Cell::empty, |(text, run)| Cell { text, run: Some(run) })
+fn cell(content: Option<(String, Pick)>) -> Cell {
+    content.map_or_else(Cell::empty, |(text, pick)| Cell::opening(Some(pick), text))
 }

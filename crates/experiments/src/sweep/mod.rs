@@ -1,13 +1,16 @@
 //! A sweep repeats a run with other seeds and parameters, and measures one metric.
 
 mod charts;
+mod explain;
 mod samples;
+
+pub(crate) use explain::measurement;
 
 use crate::address::{choose, source};
 use crate::command::command;
 use crate::experiment::RUNS_MAX;
 use crate::report::{csv, tally};
-use crate::{Address, Choice, Experiment, Outcome, Report, RunId, Translate, metrics};
+use crate::{Address, Choice, Experiment, Outcome, Pick, Report, RunId, Translate, TranslateTo, metrics};
 use charts::{Chart, Charts};
 use consistory_kernel::{Moment, Time};
 use consistory_lab::{Axis, Grid, run_seed};
@@ -15,7 +18,8 @@ use consistory_protocols::api::notation::duration_text;
 use consistory_scene::{Arg, Text};
 use consistory_session::words::args::{count, nested, plain};
 use consistory_session::{
-    Command, LiveRun, Opened, Overrides, ParameterInfo, ParameterType, Session, SessionError, open_run,
+    Command, LiveRun, Opened, Overrides, ParameterInfo, ParameterType, Session, SessionError, Source, open_run,
+    scenario,
 };
 use samples::{Sample, Samples};
 use std::ops::RangeInclusive;
@@ -52,6 +56,15 @@ struct Point {
     undefined: usize,
     /// The seeds whose runs stopped at a limit, in order.
     halted: Vec<u32>,
+    /// The first run without a value.
+    first_missing: Option<Pick>,
+}
+
+impl Point {
+    /// Returns the number of runs without a value.
+    fn missing(&self) -> usize {
+        self.undefined + self.halted.len()
+    }
 }
 
 impl Sweep {
@@ -76,10 +89,7 @@ impl Sweep {
         let overrides = |settings, until| Overrides { settings, until, mutants: Vec::new() };
         let start = open_run(source(&run), &overrides(Vec::new(), Some(0)))?.session;
         for settings in &points {
-            consistory_session::scenario::parameters::replace(
-                &mut start.setup().clone(),
-                &overrides(settings.clone(), None),
-            )?;
+            scenario::parameters::replace(&mut start.setup().clone(), &overrides(settings.clone(), None))?;
         }
         let indicators = metrics::indicators(&start);
         let known: Vec<_> =
@@ -92,6 +102,7 @@ impl Sweep {
             runs: 0,
             undefined: 0,
             halted: Vec::new(),
+            first_missing: None,
         };
         let (points, is_indicator) = ((0..).zip(points).map(point).collect(), indicators.contains(&metric));
         Ok(Self {
@@ -184,6 +195,9 @@ impl Experiment for Sweep {
         point.runs += 1;
         point.undefined += usize::from(outcome.values.is_empty() && !outcome.is_halted);
         point.halted.extend(outcome.is_halted.then_some(run.seed));
+        if outcome.values.is_empty() {
+            point.first_missing.get_or_insert(run.into());
+        }
         point.samples.add(run.seed, &outcome.values);
         Ok(())
     }
@@ -217,6 +231,10 @@ impl Experiment for Sweep {
         Ok(opened)
     }
 
+    fn open_explained(&self, pick: Pick, translate: TranslateTo<'_>) -> Result<Opened<LiveRun>, SessionError> {
+        self.explained(pick, translate)
+    }
+
     fn charts(&self) -> Vec<Choice> {
         Chart::offered(self).iter().map(|chart| Choice::new(chart.id(), chart.name(self))).collect()
     }
@@ -243,6 +261,15 @@ pub(crate) fn open_seed(run: &str, mut overrides: Overrides, seed: u32) -> Resul
     let mut opened = open_run(source(run), &overrides)?;
     opened.session.seek(Moment::after(0));
     Ok(opened)
+}
+
+/// Opens that run with only the actions that applied, and without the narration that was written for other settings.
+pub(crate) fn open_unscripted(run: &str, overrides: Overrides, seed: u32) -> Result<Opened<LiveRun>, SessionError> {
+    let run = open_seed(run, overrides, seed)?.session;
+    let text = scenario::print(run.setup(), run.timeline(), None, &[]);
+    // The text also has the actions that were not yet due.
+    let until = run.timeline().next_scheduled().map(|_| run.timeline().tip().time());
+    open_run(Source::Text(&text), &Overrides { until, ..Overrides::default() })
 }
 
 /// Removes the time from a scenario's address. Every run would otherwise seek there, and last at least that long.

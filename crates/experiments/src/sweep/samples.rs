@@ -2,8 +2,9 @@
 //!
 //! The statistics are defined as for [`consistory_lab::Pool`], so they equal those of the command.
 
-use crate::RunId;
+use crate::explanation::Reason;
 use crate::report::float;
+use crate::{Pick, RunId};
 use std::ops::Range;
 
 #[derive(Clone, Copy)]
@@ -54,22 +55,31 @@ impl Samples {
         self.list.iter().all(|sample| sample.value.fract() == 0.0)
     }
 
+    pub(super) fn average(&self) -> f64 {
+        self.list.iter().map(|sample| sample.value).sum::<f64>() / float(self.len())
+    }
+
+    pub(super) fn value_of(&self, pick: Pick) -> Option<f64> {
+        let is_picked = |sample: &&Sample| sample.seed == pick.run.seed && sample.position == pick.position;
+        self.list.iter().find(is_picked).map(|sample| sample.value)
+    }
+
     /// Returns the mean, and the first run with the smallest value that is not below it.
-    pub(super) fn mean(&self) -> Option<(f64, RunId)> {
-        let mean = self.list.iter().map(|sample| sample.value).sum::<f64>() / float(self.len());
-        let (_, run) = self.get(self.below(mean.min(self.list.last()?.value)))?;
+    pub(super) fn mean(&self) -> Option<(f64, Pick)> {
+        let mean = self.average();
+        let (_, run) = self.get(self.below(mean.min(self.list.last()?.value)), Reason::Mean)?;
         Some((mean, run))
     }
 
     /// Returns a percentile by the nearest rank, and its run.
-    pub(super) fn percentile(&self, percent: usize) -> Option<(f64, RunId)> {
-        self.get((self.len() * percent).div_ceil(100).saturating_sub(1))
+    pub(super) fn percentile(&self, percent: usize) -> Option<(f64, Pick)> {
+        self.get((self.len() * percent).div_ceil(100).saturating_sub(1), Reason::Percentile(percent))
     }
 
     /// Returns the percentage of the values that are in a range, and the run of their median.
-    pub(super) fn share(&self, range: Range<f64>) -> Option<(f64, RunId)> {
+    pub(super) fn share(&self, range: Range<f64>) -> Option<(f64, Pick)> {
         let (start, end) = (self.below(range.start), self.below(range.end));
-        let (_, run) = self.get(start.midpoint(end)).filter(|_| start < end)?;
+        let (_, run) = self.get(start.midpoint(end), Reason::Bin).filter(|_| start < end)?;
         Some((100.0 * float(end - start) / float(self.len()), run))
     }
 
@@ -77,7 +87,8 @@ impl Samples {
         self.list.partition_point(|sample| sample.value < bound)
     }
 
-    fn get(&self, rank: usize) -> Option<(f64, RunId)> {
-        self.list.get(rank).map(|sample| (sample.value, RunId { point: self.point, seed: sample.seed }))
+    fn get(&self, rank: usize, reason: Reason) -> Option<(f64, Pick)> {
+        let Sample { value, seed, position } = *self.list.get(rank)?;
+        Some((value, Pick { run: RunId { point: self.point, seed }, reason, position }))
     }
 }

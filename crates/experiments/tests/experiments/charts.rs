@@ -1,7 +1,7 @@
 //! Charts show the right values, open the runs behind them, and keep their texts apart at any width.
 
 use crate::{LANGUAGES, address, finished, plan, report, say};
-use consistory_experiments::{Address, Experiment, PUBLICATIONS, Picture};
+use consistory_experiments::{Address, Arrow, Experiment, PUBLICATIONS, Picture};
 use consistory_scene::figure::Font;
 use consistory_session::views::metrics::measure;
 use consistory_session::{Overrides, Session, Source, ViewState, codec, open_run};
@@ -58,6 +58,37 @@ fn a_cell_with_violations_opens_one() {
         let opened = sweep.open(target.run).expect("a valid run").session;
         assert_eq!(opened.timeline().world().violations().is_empty(), point.starts_with('1'), "{point}");
     }
+}
+
+#[test]
+fn runs_without_a_value_are_in_every_chart_and_export() {
+    let fields = "sweep?metric=time_to_first_leader_ms&seeds=3&vary=loss=0%25,100%25&vary=nodes=1,3&until=600ms";
+    let mut sweep = finished(&address(fields, "protocol raft"));
+    assert_eq!(sweep.charts().len(), 5);
+    for chart in sweep.charts() {
+        let svg = picture(sweep.as_mut(), &chart.id).svg(&str::to_owned);
+        assert!(svg.contains("No value in 3 of 12 runs, most often with 100% · 3 (3)."), "{}", chart.id);
+    }
+    assert!(sweep.csv().expect("it has data").ends_with("100%,3,1,\n100%,3,2,\n100%,3,3,\n"));
+    let bar = picture(sweep.as_mut(), "heat-map").targets.pop().expect("it has marks");
+    assert_eq!(bar.text, "100% · 3 · No value: 100%");
+    let report = report(sweep.as_mut(), "");
+    assert_eq!([report.tables[0].rows[3][11].run, report.extremes[2].run], [Some(bar.run); 2]);
+    let highest = report.tables[0].rows[..3].iter().map(|row| number(&row[10].text)).fold(0.0, f64::max);
+    assert_eq!(report.extremes[0].text, format!("Maximum: {highest}"));
+}
+
+#[test]
+fn arrow_keys_move_to_the_adjacent_run() {
+    let fields = "sweep?metric=messages&seeds=1&vary=nodes=3,5,7&vary=loss=0%25,9%25&until=400ms";
+    let mut sweep = finished(&address(fields, "protocol raft"));
+    let arrows = ["ArrowLeft", "ArrowRight", "ArrowUp", "ArrowDown"].map(|key| Arrow::of_key(key).expect(key));
+    let map = picture(sweep.as_mut(), "heat-map");
+    let top_middle = map.targets.iter().position(|target| target.run.point == 2).expect("a cell");
+    let points = arrows.map(|arrow| Some(map.targets[map.neighbour(top_middle, arrow)?].run.point));
+    assert_eq!(points, [Some(0), Some(4), None, Some(3)]);
+    let table = report(sweep.as_mut(), "").tables.remove(0);
+    assert_eq!(arrows.map(|arrow| table.neighbour([1, 3], arrow)), [None, Some([1, 4]), Some([0, 3]), Some([2, 3])]);
 }
 
 /// Returns the texts that leave the picture or overlap another.

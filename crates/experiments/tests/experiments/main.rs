@@ -1,7 +1,9 @@
 //! The experiments of the laboratory, as the page uses them.
 
 mod addresses;
+mod assumptions;
 mod charts;
+mod explanations;
 mod published;
 mod schedules;
 mod subjects;

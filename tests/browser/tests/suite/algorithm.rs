@@ -1,6 +1,6 @@
 //! The Algorithm panel: the article, the live pseudocode, and the pseudocode in an embed.
 
-use crate::counterexamples::{ONE_VOTE, SHOWS_VIOLATION};
+use crate::counterexamples::{ONE_VOTE, go_to_violation};
 use consistory_browser_tests::{Browser, Engine, Key, Page, sites};
 use serde_json::json;
 
@@ -37,9 +37,7 @@ pub(crate) fn pseudocode_follows_and_controls_the_run(engine: Engine) {
     browser.click("switch", ONE_VOTE);
     wait_for_texts(&browser, ".code-disabled", "else if voted for another candidate:");
     browser.click("button", "Counterexample");
-    browser.wait_until("the violation", || {
-        (browser.execute(SHOWS_VIOLATION, &[json!("Election Safety")]) == true).then_some(())
-    });
+    go_to_violation(&browser, "Election Safety");
 
     // A link in the article opens a run.
     browser.focus("link", "split vote");

@@ -1,6 +1,6 @@
 //! The user turns a protocol rule off, and the page finds a counterexample that shows why the rule is needed.
 
-use consistory_browser_tests::{Browser, Engine, Key, Page, layout_problems, sites};
+use consistory_browser_tests::{Browser, Engine, Page, layout_problems, sites};
 use serde_json::json;
 
 /// The labels of two rules' switches.
@@ -18,20 +18,32 @@ const RULES_OFF: &str = "return [...document.querySelectorAll('.rule .switch')]
 const STATUSES: &str =
     "return [...document.querySelectorAll('.search-status')].map(line => line.textContent).join('');";
 
-/// Returns whether the caption says that a property is violated.
-pub(crate) const SHOWS_VIOLATION: &str = "return [...document.querySelectorAll('.step-alert')]
-    .some(line => line.textContent.startsWith(`“${arguments[0]}” violated at`));";
+/// Goes from the step at which a counterexample opens to its violation.
+pub(crate) fn go_to_violation(browser: &Browser, property: &str) {
+    let opening = format!("the search violated “{property}”");
+    browser.wait_until("the reason in the caption", || says(browser, &opening).then_some(()));
+    browser.click("button", "Next");
+    browser.wait_until("the violation in the caption", || shows_violation(browser, property).then_some(()));
+}
 
-/// Waits until a counterexample is open at its violation, with only `rule` turned off.
+fn shows_violation(browser: &Browser, property: &str) -> bool {
+    says(browser, &format!("“{property}” violated at"))
+        && browser.execute("return !!document.querySelector('.check-failed')", &[]) == true
+}
+
+fn says(browser: &Browser, text: &str) -> bool {
+    browser.execute("return document.querySelector('.step-text').textContent.includes(arguments[0])", &[json!(text)])
+        == true
+}
+
+/// Waits until a counterexample is open and leads to its violation, with only `rule` turned off.
 fn wait_for_counterexample(browser: &Browser, rule: &str, property: &str) {
     let is_reported = || browser.execute(STATUSES, &[]).as_str().is_some_and(|text| text.contains(property));
     browser.wait_until("the search's result", || is_reported().then_some(()));
-    let is_shown = || browser.execute(SHOWS_VIOLATION, &[json!(property)]) == true;
-    browser.wait_until("the violation in the caption", || is_shown().then_some(()));
+    go_to_violation(browser, property);
     assert_eq!(browser.execute(RULES_OFF, &[]), json!([rule]));
-    browser.execute("document.activeElement?.blur()", &[]);
-    browser.press_key(&Key::Left);
-    browser.wait_until("the step before the violation", || (!is_shown()).then_some(()));
+    browser.click("button", "Previous step");
+    browser.wait_until("the step before the violation", || (!shows_violation(browser, property)).then_some(()));
 }
 
 pub(crate) fn disabled_rules_are_named(engine: Engine) {

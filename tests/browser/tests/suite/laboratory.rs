@@ -82,13 +82,14 @@ pub(crate) fn sweep_is_stopped_opened_and_exported(engine: Engine) {
     let page = Page::open(&browser, &format!("{}?lang=en&autoplay=0#/p/raft/start", site.address()));
     browser.execute(WATCH_WORKERS, &[json!("worker.js")]);
     page.command("Laboratory");
-    browser.select("Vary a parameter…", "Election timeout");
+    browser.click("button", "Vary a parameter…");
+    browser.click("button", "Election timeout");
     browser.fill("Seeds", "1..900000");
     browser.press_key(&Key::Tab);
     assert!(text(&browser, ".lab-results .field-problem").contains("3,600,000 runs"));
     browser.fill("Seeds", "1..200000");
-    browser.press_key(&Key::Tab);
-    start(&browser);
+    // The same click commits the field.
+    browser.click("button", "Start");
     browser.wait_until("a thousand runs", || (text(&browser, ".lab-count").matches(',').count() == 2).then_some(()));
     browser.click("button", "Stop");
     browser.click("button", "Mean");
@@ -104,14 +105,15 @@ pub(crate) fn sweep_is_stopped_opened_and_exported(engine: Engine) {
             String::from_utf8_lossy(&downloads.wait_for(&format!("consistory-lab.{kind}"))).into_owned()
         });
     assert!(count.replace(',', "").starts_with(&format!("{} of", csv.lines().count() - 1)), "{count}");
-    assert!(svg.contains("the final leader") && svg.contains("rgb(") && png.contains("IHDR"));
+    assert!(svg.contains("the first leader") && svg.contains("rgb(") && png.contains("IHDR"));
 
     let click_last_bar = "const bar = [...document.querySelectorAll('.lab-chart rect')].pop().getBoundingClientRect();
         const [clientX, clientY] = [bar.x + bar.width / 2, bar.y + bar.height / 2];
         document.querySelector('.lab-chart').dispatchEvent(new MouseEvent('click', { clientX, clientY, bubbles: true }));";
     browser.execute(click_last_bar, &[]);
-    browser
-        .wait_until("the bar's run", || page.attribute("data-link").filter(|link| link.contains("600ms..1.2s&seed=")));
+    browser.wait_until("the bar's run", || {
+        text(&browser, ".step-text").contains("Election timeout = 600ms..1.2s").then_some(())
+    });
     browser.execute("history.back()", &[]);
     assert_eq!(text(&browser, ".lab-count"), count);
     page.assert_no_errors();
@@ -126,6 +128,7 @@ pub(crate) fn search_and_futures_open_their_runs(engine: Engine) {
     browser.focus("slider", "Simulation time");
     browser.press_key(&Key::Right);
     browser.wait_until("two leaders", || (page.nodes("Leader").len() == 2).then_some(()));
+    browser.wait_until("the explanation", || text(&browser, ".step-text").contains("This is legal").then_some(()));
 
     page.set_fragment("#/p/raft/figure-8?mutant=count-old-terms&t=340ms");
     browser.click("button", "✗Leader Completeness: violated");
@@ -133,7 +136,7 @@ pub(crate) fn search_and_futures_open_their_runs(engine: Engine) {
     browser.click("button", "Cause 1");
     browser.wait_until("the first cause", || page.attribute("data-time").filter(|time| time == "271000"));
     assert!(text(&browser, ".lab-strip-text").contains("at 271.0 ms (n5 restarts)"));
-    assert_eq!(text(&browser, ".track .curve"), "100%0%");
+    assert_eq!(text(&browser, ".lab-curve-shares"), "100%0%");
     browser.click("button", "Futures…");
     browser.click("disclosure", "Table");
     browser.call_on(".lab-table tr:last-child button", "click()");

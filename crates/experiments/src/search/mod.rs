@@ -1,11 +1,13 @@
 //! A search tries seeds in order. Its result is the first that succeeds, shrunk.
 
+mod explain;
+
 use crate::address::{choose, source};
 use crate::command::command;
 use crate::experiment::RUNS_MAX;
 use crate::report::{float, rounded, tally};
 use crate::sweep::without_cursor;
-use crate::{Address, Experiment, Outcome, Report, RunId, Translate};
+use crate::{Address, Experiment, Outcome, Pick, Report, RunId, Translate, TranslateTo};
 use consistory_kernel::{Moment, Time};
 use consistory_lab::{Bounds, DiskFaults, GoalSearch, Minimiser, SearchTarget};
 use consistory_protocols::api::notation::duration_text;
@@ -31,7 +33,7 @@ pub(crate) struct Search {
 }
 
 enum Method {
-    Goal { search: Box<GoalSearch>, start: Time, within: Time, command: String },
+    Goal { search: Box<GoalSearch>, goals: Vec<String>, start: Time, within: Time, command: String },
     Mutants(&'static AnySpec, SearchTarget),
 }
 
@@ -94,8 +96,9 @@ impl Search {
             ("runs", runs_max.to_string()),
         ]);
         let command = command("counterexample --from", origin, &options);
+        let goals = goal.expectations(run.timeline().world());
         let search = Box::new(GoalSearch::new(run.setup(), run.timeline(), goal, bounds));
-        Ok(Self::new(Method::Goal { search, start, within: bounds.within, command }, first_seed, runs_max))
+        Ok(Self::new(Method::Goal { search, goals, start, within: bounds.within, command }, first_seed, runs_max))
     }
 
     /// Tries a seed. Returns the run to shrink, or else the outcome.
@@ -173,6 +176,19 @@ impl Experiment for Search {
 
     fn open(&self, _: RunId) -> Result<Opened<LiveRun>, SessionError> {
         open_run(Source::Text(self.found.as_ref().map_or("", |(_, scenario)| scenario)), &Overrides::default())
+    }
+
+    fn open_explained(&self, pick: Pick, translate: TranslateTo<'_>) -> Result<Opened<LiveRun>, SessionError> {
+        let mut opened = self.open(pick.run)?;
+        let run = &mut opened.session;
+        let explanation = match &self.method {
+            Method::Goal { goals, .. } => explain::example(run, goals, self.runs),
+            Method::Mutants(..) => explain::counterexample(run, self.runs),
+        };
+        if let Some(explanation) = explanation {
+            explanation.attach(run, translate);
+        }
+        Ok(opened)
     }
 
     fn shrinking(&self) -> Option<usize> {

@@ -1,0 +1,173 @@
+//! Explains a generated run in its own walkthrough.
+//!
+//! The step at which the run opens says why it was chosen and under which settings it ran. The next is the deciding event.
+
+use crate::RunId;
+use consistory_kernel::{Moment, StepId, Time};
+use consistory_protocols::Names;
+use consistory_scene::{Arg, Text};
+use consistory_session::scenario::parameters::differences;
+use consistory_session::views::feed;
+use consistory_session::words::Language;
+use consistory_session::words::args::{list, nested, plain};
+use consistory_session::{Command, LiveRun, ParameterInfo, Session, Violation, WalkthroughLine};
+
+/// The maximum number of earlier actions and milestones that become steps. Each makes the link longer.
+const EARLIER_MAX: usize = 12;
+
+/// Formats a text in a language.
+pub type TranslateTo<'a> = &'a dyn Fn(Language, &Text) -> String;
+
+/// A run in a report, with what it stands for there.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct Pick {
+    pub(crate) run: RunId,
+    pub(crate) reason: Reason,
+    /// Which of the run's values it stands for, by index.
+    pub(crate) position: u32,
+}
+
+impl From<RunId> for Pick {
+    fn from(run: RunId) -> Self {
+        Self { run, reason: Reason::Example, position: 0 }
+    }
+}
+
+/// Why a run stands for others.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) enum Reason {
+    Example,
+    Mean,
+    Percentile(usize),
+    /// It has the median of a histogram's bin.
+    Bin,
+    /// It contributes to the measure of a publication with this index.
+    Measure(usize),
+}
+
+pub(crate) struct Explanation<'a> {
+    pub(crate) title: Text,
+    /// Why the run was chosen.
+    pub(crate) reason: Text,
+    /// The parameters to name even if they have their defaults.
+    pub(crate) varied: Vec<&'a str>,
+    pub(crate) opens_at: Moment,
+    pub(crate) ending: Ending,
+}
+
+/// What happened, and when it was decided.
+pub(crate) struct Ending {
+    time: Time,
+    sentences: Vec<Text>,
+}
+
+impl Explanation<'_> {
+    /// Makes this the walkthrough of a run that has none, and moves the cursor to where it opens.
+    pub(crate) fn attach(self, run: &mut LiveRun, translate: TranslateTo<'_>) {
+        let Self { title, reason, varied, opens_at, ending } = self;
+        let mut lines = run.all_steps();
+        lines.retain(|line| line.time < opens_at.time);
+        lines.drain(..lines.len().saturating_sub(EARLIER_MAX));
+        for line in &mut lines {
+            line.text = event(line.time, line.text.clone());
+        }
+        let next = Text::key("lab.why.next");
+        let opening = [Some(reason), settings(run, &varied), (opens_at.time < ending.time).then_some(next)];
+        lines.extend(opening.into_iter().flatten().map(|text| WalkthroughLine { time: opens_at.time, text }));
+        let decided_at = ending.time.max(opens_at.time);
+        lines.extend(ending.sentences.into_iter().map(|text| WalkthroughLine { time: decided_at, text }));
+
+        run.seek(opens_at);
+        let names = run.names();
+        run.narrate(&title, &lines, &|language, text| {
+            let translated = translate(language, &with_names(text.clone(), names));
+            // Only some lines of the event feed end with a full stop.
+            if *text == title || translated.ends_with(['.', '。']) {
+                translated
+            } else {
+                translate(language, &Text::key("lab.why.sentence").with("text", plain(translated)))
+            }
+        });
+    }
+}
+
+impl Ending {
+    /// Describes a step, and moves the cursor there.
+    pub(crate) fn at_step(run: &mut LiveRun, step: StepId) -> Self {
+        seek_step(run, step);
+        let line = feed::summary_line(feed::of_step(run.timeline(), step));
+        Self { time: run.now(), sentences: Vec::from_iter(line.map(|line| event(line.time, line.text))) }
+    }
+
+    /// Describes the end of a run in which no single event decides.
+    pub(crate) fn at_end(run: &LiveRun) -> Self {
+        let time = run.timeline().tip().time();
+        Self { time, sentences: vec![Text::key("lab.why.end").with("time", Arg::Time(time))] }
+    }
+
+    /// Describes a violation, with the assumptions that the run has exceeded.
+    pub(crate) fn at_violation(run: &mut LiveRun, violation: &Violation) -> Self {
+        let mut ending = Self::at_step(run, violation.step);
+        // The diagram describes only the main violation.
+        let alert = run.diagram(None).and_then(|diagram| diagram.alert_sentence().cloned());
+        match alert {
+            Some(alert) if run.main_finding().is_some_and(|main| main.property == violation.property) => {
+                ending.sentences = vec![alert];
+            }
+            _ => ending.sentences.push(Text::key("lab.violated").with("name", property_name(run, violation))),
+        }
+        ending.sentences.extend(run.exceeded_assumptions(violation.property));
+        ending
+    }
+
+    pub(crate) fn and(mut self, sentence: Text) -> Self {
+        self.sentences.push(sentence);
+        self
+    }
+
+    pub(crate) fn just_before(&self) -> Moment {
+        Moment::after(self.time.saturating_sub(1))
+    }
+}
+
+/// Moves the cursor to the last step of a run, and returns that.
+pub(crate) fn seek_last_step(run: &mut LiveRun) -> StepId {
+    let last = StepId(run.timeline().tip().steps().0.saturating_sub(1));
+    seek_step(run, last);
+    last
+}
+
+pub(crate) fn seek_step(run: &mut LiveRun, step: StepId) {
+    run.apply(Command::SeekStep { step }).expect("a single run can always seek");
+}
+
+pub(crate) fn property_name(run: &LiveRun, violation: &Violation) -> Arg {
+    let property = run.setup().spec.properties.iter().find(|property| property.id == violation.property);
+    Arg::Word(property.map_or(violation.property, |property| property.name))
+}
+
+fn event(time: Time, text: Text) -> Text {
+    Text::key("lab.why.event").with("time", Arg::Time(time)).with("event", nested(text))
+}
+
+/// Lists the varied parameters, those that differ from the protocol's defaults, and the seed.
+fn settings(run: &LiveRun, varied: &[&str]) -> Option<Text> {
+    let changed = differences(run.setup());
+    let mut parameters = run.parameters();
+    parameters.retain(|one| varied.contains(&one.name) || changed.iter().any(|(name, _)| *name == one.name));
+    parameters.sort_by_key(|one| (!varied.contains(&one.name), one.name == "seed"));
+    let at_start = parameters.into_iter().map(|one| ParameterInfo { value: one.at_start.clone(), ..one }.setting());
+    Some(Text::key("lab.why.settings").with("settings", nested(list(at_start)?)))
+}
+
+/// Replaces processes with their names, which the caller cannot know before the run is open.
+fn with_names(mut text: Text, names: Names) -> Text {
+    for (_, arg) in &mut text.args {
+        match arg {
+            Arg::Process(id) => *arg = plain(names.name(*id)),
+            Arg::Text(inner) => **inner = with_names(Text::clone(inner), names),
+            Arg::Number(_) | Arg::Time(_) | Arg::Plain(_) | Arg::Word(_) => {}
+        }
+    }
+    text
+}

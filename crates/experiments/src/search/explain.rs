@@ -1,0 +1,69 @@
+//! Says what a search looked for, and how its run gets there.
+
+use crate::explanation::{Ending, Explanation, property_name, seek_last_step};
+use crate::goals::{TWO_LEADERS, goal_name};
+use consistory_scene::{Arg, Emphasis, Status, Text};
+use consistory_session::words::args::{list, nested};
+use consistory_session::{LiveRun, Session};
+
+/// Explains a run that ends at a violation, and was found at the given attempt.
+pub(super) fn counterexample(run: &mut LiveRun, attempt: u32) -> Option<Explanation<'static>> {
+    seek_last_step(run);
+    let violation = run.main_finding()?;
+    let name = property_name(run, &violation);
+    let key = match run.setup().mutants.count_ones() {
+        0 => "lab.why.counterexample",
+        1 => "lab.why.counterexample-rule",
+        _ => "lab.why.counterexample-rules",
+    };
+    let ending = Ending::at_violation(run, &violation);
+    Some(Explanation {
+        title: Text::key("lab.why.counterexample-title").with("name", name.clone()),
+        reason: Text::key(key).with("name", name).with("attempt", Arg::Number(attempt.into())),
+        varied: Vec::new(),
+        opens_at: ending.just_before(),
+        ending,
+    })
+}
+
+/// Explains a run that ends where it meets its goals.
+pub(super) fn example(run: &mut LiveRun, goals: &[String], attempt: u32) -> Option<Explanation<'static>> {
+    let name = nested(list(goals.iter().map(|goal| goal_name(run, goal)))?);
+    let ending = goal_ending(run, goals, Text::key("lab.why.goal-met").with("name", name.clone()));
+    Some(Explanation {
+        title: Text::key("lab.why.goal-title").with("name", name.clone()),
+        reason: Text::key("lab.why.goal").with("name", name).with("attempt", Arg::Number(attempt.into())),
+        varied: Vec::new(),
+        opens_at: ending.just_before(),
+        ending,
+    })
+}
+
+fn goal_ending(run: &mut LiveRun, goals: &[String], met: Text) -> Ending {
+    let last = seek_last_step(run);
+    let violations = run.findings();
+    let is_goal = |id| goals.iter().any(|goal| goal.strip_suffix(" violated") == Some(id));
+    if let Some(violation) = violations.iter().find(|one| one.step == last && is_goal(one.property)) {
+        return Ending::at_violation(run, violation);
+    }
+    let is_at_end = run.now() == run.timeline().tip().time();
+    let ending = if is_at_end { Ending::at_step(run, last) } else { Ending::at_end(run) };
+    if let Some(violation) = violations.first() {
+        return ending.and(met).and(Text::key("lab.violated").with("name", property_name(run, violation)));
+    }
+    match leaders(run) {
+        Some(leaders) if run.setup().mutants == 0 && goals.iter().any(|goal| goal == TWO_LEADERS) => {
+            ending.and(Text::key("lab.why.two-leaders").with("leaders", nested(leaders)))
+        }
+        _ => ending.and(met).and(Text::key("lab.why.safe")),
+    }
+}
+
+/// Lists the leaders with their terms, as their cards show them.
+fn leaders(run: &LiveRun) -> Option<Text> {
+    let scene = run.scene();
+    let leaders = scene.cards.iter().filter(|card| card.emphasis == Emphasis::Strong && card.status != Status::Crashed);
+    list(leaders.map(|card| {
+        Text::key("lab.why.leader").with("node", Arg::Process(card.id)).with("badge", nested(card.badge.clone()))
+    }))
+}

@@ -1,0 +1,99 @@
+//! Says why a run of a sweep was chosen, and finds the event that gave it its value.
+
+use super::{Point, Sweep, open_unscripted};
+use crate::explanation::{Ending, Explanation, Reason, seek_last_step, seek_step};
+use crate::report::{percent, rounded};
+use crate::{Choice, Pick, TranslateTo};
+use consistory_kernel::Moment;
+use consistory_lab::Axis;
+use consistory_scene::{CheckState, Text};
+use consistory_session::views::bisect::first_step;
+use consistory_session::views::halt::Halt;
+use consistory_session::views::metrics::{Measurement, measure_after, measure_loaded};
+use consistory_session::words::args::{count, nested, plain};
+use consistory_session::{LiveRun, Opened, Session, SessionError};
+
+impl Sweep {
+    pub(super) fn explained(&self, pick: Pick, translate: TranslateTo<'_>) -> Result<Opened<LiveRun>, SessionError> {
+        let point = &self.points[pick.run.point as usize];
+        let mut opened = open_unscripted(&self.run, point.overrides.clone(), pick.run.seed)?;
+        let run = &mut opened.session;
+        let value = point.samples.value_of(pick);
+        let occurrence = if self.is_indicator { occurrence(run, &self.metric) } else { None };
+        let opens_at = occurrence.as_ref().map_or(Moment::after(0), Ending::just_before);
+        let ending = match occurrence {
+            Some(ending) => ending,
+            None if self.is_indicator && value.is_some() => Ending::at_end(run).and(Text::key("lab.why.absent")),
+            None => measurement(run, &self.metric, pick.position),
+        };
+        let explanation = Explanation {
+            title: Text::key("lab.why.sweep-title").with("seed", plain(pick.run.seed)),
+            reason: self.reason(point, pick.reason, value),
+            varied: self.grid.axes().iter().map(Axis::name).collect(),
+            opens_at,
+            ending,
+        };
+        explanation.attach(run, translate);
+        Ok(opened)
+    }
+
+    fn reason(&self, point: &Point, reason: Reason, value: Option<f64>) -> Text {
+        let text = |key| about(key, &self.metric).with("runs", count(point.runs));
+        let Some(value) = value else { return text("lab.why.no-value").with("count", count(point.missing())) };
+        let mean = point.samples.average();
+        if self.is_indicator {
+            let key = if value > 0.0 { "lab.why.counted" } else { "lab.why.not-counted" };
+            return text(key).with("share", plain(percent(100.0 * mean)));
+        }
+        let text = match reason {
+            Reason::Mean => text("lab.why.mean").with("mean", plain(rounded(mean))),
+            Reason::Percentile(0) => text("lab.why.min"),
+            Reason::Percentile(50) => text("lab.why.median"),
+            Reason::Percentile(100) => text("lab.why.max"),
+            Reason::Percentile(percent) => text("lab.why.percentile").with("percent", plain(percent)),
+            Reason::Bin => text("lab.why.bin"),
+            Reason::Example | Reason::Measure(_) => text("lab.why.example"),
+        };
+        text.with("value", plain(rounded(value)))
+    }
+}
+
+/// Describes the step that gives a metric the value with this index.
+pub(crate) fn measurement(run: &mut LiveRun, metric: &Choice, position: u32) -> Ending {
+    if let Some(halt) = Halt::of(run.timeline()) {
+        return Ending::at_step(run, halt.step).and(halt.sentence());
+    }
+    let values = |all: Option<Vec<Measurement>>| {
+        all.into_iter().flatten().find(|one| one.name == metric.id).map(|one| one.values).unwrap_or_default()
+    };
+    let Some(&value) = values(measure_loaded(run.timeline())).get(position as usize) else {
+        return Ending::at_end(run).and(about("lab.why.undefined", metric));
+    };
+    let step =
+        first_step(run.timeline().tip().steps(), |step| values(measure_after(run.timeline(), step)).contains(&value));
+    // No event decides a value that the run has from its start, or that grows with time.
+    let ending = match step {
+        Some(step) if run.timeline().record(step).is_some_and(|record| record.time > 0) => Ending::at_step(run, step),
+        Some(_) | None => Ending::at_end(run),
+    };
+    ending.and(about("lab.named", metric).with("value", plain(rounded(value))))
+}
+
+/// Describes the step at which a run violates or reaches the property of an indicator, if it does.
+fn occurrence(run: &mut LiveRun, indicator: &Choice) -> Option<Ending> {
+    let Some(id) = indicator.id.strip_prefix("reached:") else {
+        seek_last_step(run);
+        let id = indicator.id.strip_prefix("violated:");
+        let violation = run.findings().into_iter().find(|one| id.is_none_or(|id| id == one.property))?;
+        return Some(Ending::at_violation(run, &violation));
+    };
+    let step = first_step(run.timeline().tip().steps(), |step| {
+        seek_step(run, step);
+        run.checks().iter().any(|check| check.id == id && check.state == CheckState::Reached)
+    })?;
+    Some(Ending::at_step(run, step).and(indicator.name.clone()))
+}
+
+fn about(key: &'static str, metric: &Choice) -> Text {
+    Text::key(key).with("name", nested(metric.name.clone()))
+}

@@ -1,0 +1,86 @@
+//! A violation by design names the assumption that the run has exceeded, with the run's own values.
+
+use crate::{LANGUAGES, say};
+use consistory_kernel::Moment;
+use consistory_protocols::IDS;
+use consistory_scene::{CheckState, Expectation};
+use consistory_session::{Overrides, Session, Source, loaded_spec, open_run};
+
+/// A protocol, the rest of a scenario, and a part of what is said about it. `WORKLOAD` stands for two busy clients.
+const CASES: [(&str, &str, &str); 7] = [
+    (
+        "abd",
+        "set client_retry=30ms client_give_up=1s\nWORKLOAD\nrun 400ms",
+        "Client retry interval = 30ms, Client timeout = 1s.",
+    ),
+    (
+        "chord",
+        "set clients=2 latency=10ms..90ms timeout=100ms\nWORKLOAD\nrun 500ms",
+        ": One-way latency = 10ms..90ms, ",
+    ),
+    // What counts is the latency at the violation.
+    (
+        "election",
+        "latency n5 -> n4 900ms\nat 400ms latency n5 -> n4 1ms",
+        "Latency from n5 to n4 = const:900ms, Response timeout = 60ms.",
+    ),
+    ("election", "at 200ms pause n5\nat 900ms resume n5\nrun 100ms", "respond in time, but at 200ms: n5"),
+    (
+        "chain-replication",
+        "set seed=21\nWORKLOAD\nat 100ms partition {n3} {m n1 n2}\nrun 300ms",
+        "every message arrives in time, but at 1",
+    ),
+    // Its monitor excuses lookups that time out, so only a mutant violates the property.
+    (
+        "kademlia",
+        "set nodes=5 clients=3 seed=3 latency=const:10ms refresh=1s bits=2\nmutant one-round\nat 400ms jump n1 +1ms\nat 463.369ms lookups 2\nrun 40ms",
+        "clocks and timers are accurate, but at 400ms",
+    ),
+    (
+        "kafka",
+        "set acks=1 unclean_leader_election=on latency=const:10ms\nat 50ms partition {n1} {ctl n2 n3}\nclient c1 via n1 write x 1\nat 100ms crash n1\nrun 1s",
+        ": Acknowledgements (acks) = 1: the leader, Unclean leader election = on.",
+    ),
+];
+
+/// Returns the English sentences about a scenario's violations. Checks that exactly those by design have some.
+fn exceeded(scenario: &str) -> String {
+    let mut run = open_run(Source::Text(scenario), &Overrides::default()).expect(scenario).session;
+    run.seek(Moment::after(run.timeline().tip().time()));
+    let mut all = Vec::new();
+    for check in run.checks() {
+        let sentences = run.exceeded_assumptions(check.id);
+        let is_by_design = matches!(check.state, CheckState::Violated { .. }) && check.beyond.is_some();
+        assert_eq!(!sentences.is_empty(), is_by_design, "{} in {scenario:.400}", check.id);
+        for sentence in sentences {
+            let [english, chinese] = LANGUAGES.map(|language| say(language, &sentence));
+            assert_ne!(english, chinese);
+            all.push(english);
+        }
+    }
+    all.dedup();
+    all.join(" ")
+}
+
+#[test]
+fn every_protocol_with_a_caveat_names_what_was_exceeded() {
+    for id in IDS {
+        let spec = loaded_spec(id).expect("it is linked");
+        if spec.properties.iter().any(|one| one.expectation == Expectation::Always && one.beyond.is_some()) {
+            let violating = spec.scenarios.iter().filter(|text| text.contains(" violated"));
+            let explained = violating.filter(|text| !exceeded(text).is_empty()).count();
+            assert!(explained > 0 || CASES.iter().any(|(case, ..)| case == id), "add a case for {id}");
+        }
+    }
+}
+
+#[test]
+fn the_faults_and_values_are_those_of_the_run() {
+    const WORKLOAD: &str = "workload c1 write=1 read=1 think=20ms\nworkload c2 write=1 read=1 think=20ms";
+    for (id, scenario, expected) in CASES {
+        let said = exceeded(&format!("protocol {id}\n{}", scenario.replace("WORKLOAD", WORKLOAD)));
+        assert!(said.contains(expected), "{id}: {said}");
+    }
+    let pbft = loaded_spec("pbft").expect("it is linked").scenario("two-faulty").expect("it is in the gallery");
+    assert_eq!(exceeded(pbft), "Byzantine nodes: 2 of 4, which exceeds f = 1.");
+}

@@ -1,0 +1,96 @@
+//! A table whose numbers open their runs. It is one tab stop, and the arrow keys move within it.
+
+use crate::browser::focus;
+use crate::ui::hooks::{Watch, use_store};
+use consistory_experiments::{Arrow, Cell, Pick, Report};
+use std::rc::Rc;
+use web_sys::Element;
+use yew::prelude::*;
+
+/// The most columns that fit on a phone. With more, each row wraps there.
+const NARROW_COLUMNS_MAX: usize = 4;
+
+/// The properties of [`RunTable`].
+#[derive(PartialEq, Properties)]
+pub(super) struct RunTableProps {
+    pub(super) report: Rc<Report>,
+    /// Which of its tables to show.
+    pub(super) index: usize,
+    pub(super) on_open: Callback<Pick>,
+}
+
+/// One table of a report.
+#[component]
+pub(super) fn RunTable(RunTableProps { report, index, on_open }: &RunTableProps) -> Html {
+    let store = &use_store(Watch::SETTINGS);
+    let body = use_node_ref();
+    let focused = use_state_eq(|| None);
+    let table = &report.tables[*index];
+    let stop = table.cells_with_runs().find(|cell| Some(*cell) == *focused).or_else(|| table.cells_with_runs().next());
+    let on_key = Callback::from({
+        let report = report.clone();
+        let body = body.clone();
+        let index = *index;
+        move |(from, event): ([usize; 2], KeyboardEvent)| {
+            let Some(arrow) = take_arrow(&event) else { return };
+            focus::set(report.tables[index].neighbour(from, arrow).and_then(|cell| button_at(&body, cell)));
+        }
+    });
+    let cell = |position @ [_, column]: [usize; 2], Cell { text, pick, .. }: &Cell| {
+        if column == 0 {
+            return html! { <th scope="row">{ text }</th> };
+        }
+        let focused = focused.setter();
+        html! {
+            <td>
+                <span class="lab-column" aria-hidden="true" data-name={table.head[column].clone()}></span>
+                if let Some(pick) = *pick {
+                    <button
+                        type="button"
+                        title={store.word("lab.open-run")}
+                        tabindex={if stop == Some(position) { "0" } else { "-1" }}
+                        onclick={on_open.reform(move |_| pick)}
+                        onfocus={move |_| focused.set(Some(position))}
+                        onkeydown={on_key.reform(move |event| (position, event))}
+                    >
+                        { text }
+                    </button>
+                } else {
+                    { text }
+                }
+            </td>
+        }
+    };
+    let class = classes!("lab-table", (table.head.len() > NARROW_COLUMNS_MAX).then_some("lab-table-wide"));
+    html! {
+        // Without a button, the keyboard needs another way to scroll it.
+        <div {class} role="group" aria-label={table.caption.clone()} tabindex={stop.is_none().then_some("0")}>
+            <table>
+                <caption>{ &table.caption }</caption>
+                <thead><tr>for name in &table.head { <th scope="col">{ name }</th> }</tr></thead>
+                <tbody ref={body}>
+                    for (row, cells) in table.rows.iter().enumerate() {
+                        <tr>{ for cells.iter().enumerate().map(|(column, one)| cell([row, column], one)) }</tr>
+                    }
+                </tbody>
+            </table>
+        </div>
+    }
+}
+
+/// Returns the direction of an arrow key, which then neither scrolls the page nor steps through the run.
+pub(super) fn take_arrow(event: &KeyboardEvent) -> Option<Arrow> {
+    // With a modifier, it is the browser's Back or Forward.
+    if event.alt_key() || event.meta_key() {
+        return None;
+    }
+    let arrow = Arrow::of_key(&event.key())?;
+    event.prevent_default();
+    event.stop_propagation();
+    Some(arrow)
+}
+
+fn button_at(body: &NodeRef, [row, column]: [usize; 2]) -> Option<Element> {
+    let selector = format!("tr:nth-child({}) > :nth-child({}) button", row + 1, column + 1);
+    body.cast::<Element>()?.query_selector(&selector).ok()?
+}

@@ -42,12 +42,7 @@ pub(super) type Version = (u32, Option<(BranchId, usize)>);
 
 /// Returns a value that changes with every edit of the run.
 pub(super) fn version(store: &Store) -> Version {
-    (store.run_id(), with_run(store, |run| (run.timeline().current(), run.timeline().edits().count())))
-}
-
-/// Reads the store's run, unless it is a comparison.
-pub(super) fn with_run<R>(store: &Store, read: impl FnOnce(&LiveRun) -> R) -> Option<R> {
-    store.read(|session| session.as_any().downcast_ref().map(read))
+    (store.run_id(), store.read_run(|run| (run.timeline().current(), run.timeline().edits().count())))
 }
 
 /// Shows a run, paused at its cursor and without earlier notices. Playback stops at `end`, at a speed that

@@ -6,9 +6,8 @@ use consistory_kernel::{MS, Moment, Time};
 use consistory_protocols::api::notation::duration_text;
 use consistory_scene::Text;
 use consistory_session::scenario::TIME_MAX;
-use consistory_session::{
-    LiveRun, Overrides, ParameterInfo, ParameterType, Session, SessionError, open_run, parse_duration,
-};
+use consistory_session::what_if::suggested_values;
+use consistory_session::{LiveRun, Overrides, Session, SessionError, open_run};
 
 /// An option of a form.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -119,42 +118,4 @@ impl Subject {
         let parameters = self.start.parameters().into_iter().filter(|parameter| parameter.name != "seed");
         parameters.map(|one| (Choice::new(one.name, one.label.clone()), suggested_values(&one).join(", "))).collect()
     }
-}
-
-fn suggested_values(parameter: &ParameterInfo) -> Vec<String> {
-    let scaled = |text: &str, min: Time, max: Time| {
-        let time = parse_duration(text).filter(|time| *time > 0).unwrap_or(10 * MS);
-        [time / 2, time, time * 2, time * 4].map(|time| duration_text(time.clamp(min, max)))
-    };
-    let own = parameter.at_start.as_str();
-    let mut values: Vec<String> = match parameter.kind {
-        ParameterType::Choice { choices } => choices.iter().map(|choice| choice.name.to_owned()).collect(),
-        ParameterType::Number { min, max } => {
-            let own = own.parse().unwrap_or(min);
-            let numbers = match own {
-                // The run's actions may name every process.
-                _ if ["nodes", "servers", "clients"].contains(&parameter.name) => [own, own + 2, own + 4],
-                ..=3 => [1, 2, 3],
-                _ => [own / 2, own, own.saturating_mul(2)],
-            };
-            numbers.map(|number| number.clamp(min, max).to_string()).into()
-        }
-        ParameterType::Ratio { max } => {
-            let is_small = own.trim_end_matches('%').parse().is_ok_and(|own: f64| own <= 20.0);
-            let values = if is_small { [0, 5, 10, 20] } else { [30, 50, 70, 90] };
-            values.map(|percent: u32| format!("{}%", percent.min(max / 10_000))).into()
-        }
-        ParameterType::Duration { min, max } => scaled(own, min, max).into(),
-        ParameterType::Range { min, max } => {
-            let (low, high) = own.split_once("..").unwrap_or((own, own));
-            scaled(low, min, max)
-                .iter()
-                .zip(scaled(high, min, max))
-                .map(|(low, high)| format!("{low}..{high}"))
-                .collect()
-        }
-        ParameterType::Latency => [5, 10, 20, 40].map(|low| format!("{low}ms..{}ms", 2 * low)).into(),
-    };
-    values.dedup();
-    values
 }

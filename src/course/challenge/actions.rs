@@ -4,7 +4,7 @@ use super::findings::{credit, diagnosis, finding};
 use super::{RUN_MAX, Task, goals, submission};
 use crate::course::layout::use_reveal;
 use crate::course::markup::{action_list, dialog_button, feedback, out_of};
-use crate::course::player::{self, Version, version, with_run};
+use crate::course::player::{self, Version, version};
 use crate::course::score::use_grade_report;
 use crate::i18n::count;
 use crate::store::course::Guard;
@@ -46,7 +46,7 @@ pub(super) fn Actions(task: &Task) -> Html {
             let actions = task.grader.added_actions(run);
             (Action::describe_all(&actions, run), actions)
         };
-        current.and_then(|_| with_run(store, read)).unwrap_or_default()
+        current.and_then(|_| store.read_run(read)).unwrap_or_default()
     });
     let (descriptions, actions) = &*added;
     use_removal_notice(store, current, actions);

@@ -289,6 +289,12 @@ fn within(key: &'static str, amount: u64, max: u32) -> Result<u32, SessionError>
 }
 
 fn names(axis: &Axis, parameters: &[ParameterInfo]) -> (Text, Vec<Text>) {
+    if let ("mutant", [off, on]) = (axis.name(), axis.values())
+        && on.strip_prefix('-') == Some(off)
+    {
+        let states = ["parameter.switch.off", "parameter.switch.on"].map(Text::key);
+        return (Text::key("replay.rule").with("mutant", plain(off)), states.into());
+    }
     let parameter = parameters.iter().find(|parameter| parameter.name == axis.name());
     let choices = match parameter.map(|parameter| &parameter.kind) {
         Some(ParameterType::Choice { choices }) => *choices,

@@ -604,6 +604,10 @@ versus.gain.swim: { en: "Constant load per node", zh: "每个节点的负载恒�
 versus.cost.swim: { en: "Some false positives", zh: "有一些误报" }
 versus.gain.lifeguard: { en: "Few false positives", zh: "误报少" }
 versus.cost.lifeguard: { en: "Slow detection", zh: "检测慢" }
+versus.gain.delete-first: { en: "A crash cannot skip the delete", zh: "崩溃不会漏掉删除" }
+versus.cost.delete-first: { en: "Any read can restore the old value", zh: "任何读取都可能填回旧值" }
+versus.gain.delete-last: { en: "Safe from ordinary reads", zh: "普通读取不会留下旧值" }
+versus.cost.delete-last: { en: "A slow read can restore the old value", zh: "慢读取仍可能填回旧值" }
 versus.gain.cache-aside: { en: "Deletes work in any order", zh: "删除与顺序无关" }
 versus.cost.cache-aside: { en: "A stale set remains", zh: "回填的旧值会残留" }
 versus.gain.overwrite: { en: "No miss after a write", zh: "写入后仍能命中" }
@@ -689,6 +693,10 @@ versus.step.detectors.end: { en: "Heartbeats detect the crash first, with the mo
 versus.step.cache-strategies.race: { en: "c2 has missed x, and c1 now writes it. Where n2 fills the cache, its Set of the old value arrives after the write.", zh: "c2 未命中 x，c1 此时写入它。凡由 n2 回填缓存的策略，带旧值的 Set 都在写入之后才到达。" }
 versus.step.cache-strategies.stale: { en: "Three caches are still stale. Expiry and the second delete removed the old value, and leases rejected it. With write-behind, it was the database that lagged.", zh: "三个缓存中仍是旧值。过期和第二次删除清除了旧值，租约则拒绝了它。异步写回中，滞后的是数据库。" }
 versus.step.cache-strategies.stampede: { en: "Three clients have missed x at once. Leases, write-through and write-behind sent one query; the others sent three.", zh: "三个客户端同时未命中 x。租约、写穿透和异步写回只查询一次，其他策略查询三次。" }
+versus.step.cache-order.race: { en: "c1 writes x = 2, and its Update is slow. c2 now reads x, which only the first strategy has already deleted.", zh: "c1 写入 x = 2，它的 Update 很慢。c2 此时读取 x，只有第一种策略已经删除了它。" }
+versus.step.cache-order.first: { en: "After the early delete, an ordinary read put the old value back, and it stays. The other two deleted after the update, so their next read will fetch x = 2.", zh: "先删缓存时，一次普通的读取就把旧值填了回去，而且一直残留。另外两种策略在更新之后删除，下一次读取会取到 x = 2。" }
+versus.step.cache-order.slow: { en: "A rarer race: a reader's Set took longer than the whole write of x = 3. Both orders stored the old value, but leases rejected it.", zh: "更少见的竞态：读请求的 Set 比写入 x = 3 的全过程还慢。两种顺序都存入了旧值，租约则拒绝了它。" }
+versus.step.cache-order.advice: { en: "Update the database first, and then delete the key. For the race that remains, set a TTL or use leases.", zh: "应先更新数据库，再删除缓存。对于剩下的那种竞态，可设置 TTL 或使用租约。" }
 versus.step.isolation-levels.read-skew: { en: "c1 read x and y while c2 changed both. Only read committed let it see half of the change: read skew.", zh: "c1 读取 x 和 y 期间，c2 修改了两者。只有读已提交让它看到了一半的修改：读偏斜。" }
 versus.step.isolation-levels.lost-update: { en: "Both clients read x and then wrote it. At repeatable read, PostgreSQL aborted one, but MySQL lost an update.", zh: "两个客户端都先读后写 x。在可重复读级别，PostgreSQL 中止了一个事务，MySQL 则丢失了更新。" }
 versus.step.isolation-levels.write-skew: { en: "Each client wrote the row that the other had read: write skew. Only serializable prevented all three anomalies, with two aborts.", zh: "两个客户端各自写入对方读过的行：写偏斜。只有可串行化避免了全部三种异常，代价是中止两个事务。" }

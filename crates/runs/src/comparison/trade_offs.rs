@@ -49,6 +49,8 @@ const HEDGING: TradeOff = trade("versus.gain.hedging", "versus.cost.hedging");
 const HEARTBEATS: TradeOff = trade("versus.gain.heartbeats", "versus.cost.heartbeats");
 const SWIM: TradeOff = trade("versus.gain.swim", "versus.cost.swim");
 const LIFEGUARD: TradeOff = trade("versus.gain.lifeguard", "versus.cost.lifeguard");
+const DELETE_FIRST: TradeOff = trade("versus.gain.delete-first", "versus.cost.delete-first");
+const DELETE_LAST: TradeOff = trade("versus.gain.delete-last", "versus.cost.delete-last");
 const CACHE_ASIDE: TradeOff = trade("versus.gain.cache-aside", "versus.cost.cache-aside");
 const OVERWRITE: TradeOff = trade("versus.gain.overwrite", "versus.cost.overwrite");
 const EXPIRY: TradeOff = trade("versus.gain.expiry", "versus.cost.expiry");
@@ -94,6 +96,7 @@ const TRADE_OFFS: &[(&str, &[TradeOff])] = &[
         "cache-strategies",
         &[CACHE_ASIDE, OVERWRITE, EXPIRY, DOUBLE_DELETE, CHANGE_LOG, CACHE_LEASES, WRITE_THROUGH, WRITE_BEHIND],
     ),
+    ("cache-order", &[DELETE_FIRST, DELETE_LAST, CACHE_LEASES]),
     ("isolation-levels", &[READ_COMMITTED, SNAPSHOT, SSI, READ_COMMITTED, READ_VIEW, READ_LOCKS]),
     ("locks-or-timestamps", &[NO_CLOCKS, TRUETIME, HIGH_DRIFT_BOUND]),
     ("replicated-logs", &[CONSENSUS, CONSENSUS, LOCAL_READS, ISR, BYZANTINE]),

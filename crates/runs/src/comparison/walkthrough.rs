@@ -160,6 +160,15 @@ const WALKTHROUGHS: &[(&str, &[Step])] = &[
         ],
     ),
     (
+        "cache-order",
+        &[
+            step(185, "versus.step.cache-order.race", &["stale_ms"]),
+            step(330, "versus.step.cache-order.first", &["stale_ms"]),
+            step(690, "versus.step.cache-order.slow", &["stale_ms"]).about(1),
+            step(800, "versus.step.cache-order.advice", &["stale_ms", "stale_hits"]).about(2),
+        ],
+    ),
+    (
         "isolation-levels",
         &[
             step(240, "versus.step.isolation-levels.read-skew", &["cycles"]),

@@ -49,6 +49,8 @@ const METRICS: &[(&str, Time, &str, &[u64])] = &[
     ("cache-strategies", 700, "stale_hits", &[1, 1, 1, 0, 1, 0, 0, 0]),
     ("cache-strategies", 700, "peak_queries", &[1; 8]),
     ("cache-strategies", 950, "peak_queries", &[3, 3, 3, 3, 3, 1, 1, 1]),
+    ("cache-order", 800, "stale_ms", &[410 * MS, 180 * MS, 20 * MS]),
+    ("cache-order", 800, "stale_hits", &[2, 1, 0]),
     ("isolation-levels", 240, "cycles", &[1, 0, 0, 1, 0, 0]),
     ("isolation-levels", 480, "cycles", &[2, 0, 0, 2, 1, 0]),
     ("isolation-levels", 480, "aborts", &[0, 1, 1, 0, 0, 1]),
@@ -86,6 +88,13 @@ const EXPECTATIONS: &[(&str, Time, Range<usize>, &[&str])] = &[
     ("detectors", 3_000, 0..3, &["crashed n5"]),
     ("cache-strategies", 250, 0..8, &["event invokes by c2", "outcome c1 pending"]),
     ("cache-strategies", 250, 0..6, &["message Set in-flight from n2"]),
+    ("cache-order", 185, 0..3, &["message Update in-flight from n1", "outcome c2 pending"]),
+    ("cache-order", 185, 0..1, &["not stores cache x"]),
+    ("cache-order", 185, 1..3, &["stores cache x 1"]),
+    ("cache-order", 330, 0..1, &["stores cache x 1", "stores db x 2"]),
+    ("cache-order", 330, 1..3, &["not stores cache x"]),
+    ("cache-order", 690, 0..2, &["stores cache x 2", "stores db x 3"]),
+    ("cache-order", 690, 2..3, &["not stores cache x", "set-rejected reached"]),
 ];
 
 #[test]

@@ -84,6 +84,8 @@ contest.detectors.title: { en: "Failure detectors: heartbeats, SWIM and Lifeguar
 contest.detectors.summary: { en: "One node starts to receive every message 100–300 ms late, then another crashes. Compare false positives and detection time.", zh: "一个节点开始晚 100–300 毫秒才收到每条消息，随后另一个节点崩溃。比较误报次数和检测时间。" }
 contest.cache-strategies.title: { en: "Cache consistency strategies", zh: "缓存一致性策略" }
 contest.cache-strategies.summary: { en: "Eight strategies face a read/write race and a stampede. Compare the stale time and the database load.", zh: "八种策略面对同一次读写竞态和缓存击穿。比较不一致时长与数据库负载。" }
+contest.cache-order.title: { en: "Cache invalidation: before or after the update", zh: "缓存失效：先删还是后删" }
+contest.cache-order.summary: { en: "Deleting first, updating first and leases face a slow update and then a slow reader. Compare the stale time.", zh: "先删缓存、先更新数据库和租约，依次面对一次慢更新和一次慢读取。比较不一致时长。" }
 contest.isolation-levels.title: { en: "Isolation levels: PostgreSQL and MySQL", zh: "隔离级别：PostgreSQL 与 MySQL" }
 contest.isolation-levels.summary: { en: "One schedule with read skew, a lost update and write skew, at three levels of each database.", zh: "同一个包含读偏斜、丢失更新和写偏斜的调度，在两种数据库的三个级别下执行。" }
 contest.locks-or-timestamps.title: { en: "Locks or timestamps: 2PC and Spanner", zh: "锁与时间戳：2PC 与 Spanner" }

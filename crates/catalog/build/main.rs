@@ -1,6 +1,7 @@
-//! Compiles the protocols' documents, the glossary, the searchable parameters and the thumbnails into static data.
+//! Compiles the protocols' documents, the glossary, the cards, the searchable parameters and the thumbnails into static data.
 
 mod articles;
+mod cards;
 mod folders;
 mod glossary;
 mod parameters;
@@ -23,6 +24,8 @@ fn main() -> Result<()> {
         std::fs::write(out.join(format!("articles.{language}.rs")), articles::compile(&protocols, language)?)?;
         std::fs::write(out.join(format!("glossary.{language}.rs")), glossary::compile(&glossary, language)?)?;
     }
+    std::fs::write(out.join("questions.rs"), cards::compile("questions.yml")?)?;
+    std::fs::write(out.join("tools.rs"), cards::compile("tools.yml")?)?;
     std::fs::write(out.join("keywords.rs"), glossary::compile_keywords(&glossary))?;
     std::fs::write(out.join("parameters.rs"), parameters::compile(&protocols)?)?;
     std::fs::write(out.join("systems.rs"), systems::compile(&protocols)?)?;

@@ -4,7 +4,8 @@
 //! a node passes in a step select the lines to highlight.
 //!
 //! A [`Term`] of the glossary is compiled from `glossary/*.yml`, and [`find_terms`] locates terms in a text. An [`Index`]
-//! searches the protocols, scenarios, comparisons, parameters and terms, and [`families`] lists the protocols.
+//! searches the protocols, scenarios, comparisons, parameters, terms, [`QUESTIONS`] and [`TOOLS`], and [`families`] lists
+//! the protocols.
 //!
 //! # Example
 //!
@@ -17,16 +18,27 @@
 //! ```
 
 mod article;
+mod cards;
 mod glossary;
 mod overview;
 mod pseudocode;
 mod search;
 
 pub use article::{Article, CHINESE_ARTICLES, ENGLISH_ARTICLES, Section};
+pub use cards::{Card, QUESTIONS, TOOLS};
 pub use glossary::{CHINESE_GLOSSARY, ENGLISH_GLOSSARY, Mention, Term, TermLinker, find_terms, replace_text};
 pub use overview::{Family, families, systems_of, thumbnail_of};
 pub use pseudocode::{Execution, Line, LineKind, Listing, ListingError};
 pub use search::{Hit, HitKind, Index, QUERY_MAX, QueryTooLong};
+
+use consistory_session::words::Language;
+
+/// A text in English and in Chinese.
+type Bilingual = [&'static str; 2];
+
+fn select([english, chinese]: Bilingual, language: Language) -> &'static str {
+    if language == Language::Chinese { chinese } else { english }
+}
 
 /// Splits a list that the build script has compiled to one string.
 fn items(list: &str) -> impl Iterator<Item = &str> {

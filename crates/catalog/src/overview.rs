@@ -24,8 +24,8 @@ pub fn families() -> impl Iterator<Item = Family> {
 
 /// Returns the real systems that use a protocol, as its article names them.
 pub fn systems_of(protocol: &str, language: Language) -> impl Iterator<Item = &'static str> + use<> {
-    let [english, chinese] = SYSTEMS.iter().find(|(id, _)| *id == protocol).map_or([""; 2], |(_, lists)| *lists);
-    crate::items(if language == Language::Chinese { chinese } else { english })
+    let lists = SYSTEMS.iter().find(|(id, _)| *id == protocol).map_or([""; 2], |(_, lists)| *lists);
+    crate::items(crate::select(lists, language))
 }
 
 /// Returns a small picture of a protocol's diagram, as an `<svg>` element for use inside HTML.

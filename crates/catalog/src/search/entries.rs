@@ -1,7 +1,7 @@
 //! Lists everything that can be found, from the static tables of this crate and of the gallery.
 
 use super::HitKind;
-use crate::{CHINESE_GLOSSARY, ENGLISH_GLOSSARY, items, systems_of};
+use crate::{Bilingual, CHINESE_GLOSSARY, Card, ENGLISH_GLOSSARY, QUESTIONS, TOOLS, items, systems_of};
 use consistory_protocols::{IDS, TITLES};
 use consistory_session::comparison::comparisons;
 use consistory_session::words::{Language, Table, chinese_tables, english_tables, lazy_english_tables};
@@ -10,9 +10,6 @@ use consistory_session::{GalleryItem, find, gallery, introduction_address};
 /// The keywords of each term, in the order of the glossary.
 static KEYWORDS: &[&str] = include!(concat!(env!("OUT_DIR"), "/keywords.rs"));
 static PARAMETERS: &[Parameter] = include!(concat!(env!("OUT_DIR"), "/parameters.rs"));
-
-/// A text in English and in Chinese.
-pub(super) type Bilingual = [&'static str; 2];
 
 struct Parameter {
     /// The name in the scenario language.
@@ -86,7 +83,16 @@ pub(super) fn all() -> Vec<Entry> {
         let (title, summary) = (translate(item.title.key), translate(item.summary.key));
         Entry::new(HitKind::Scenario, item.id, title, summary, format!("#/p/{}", item.id)).described().within(item)
     });
-    protocols().chain(terms()).chain(comparisons).chain(scenarios).chain(parameters()).collect()
+    let tools = TOOLS.iter().map(|tool| card(HitKind::Tool, tool));
+    let questions = QUESTIONS.iter().map(|question| card(HitKind::Question, question));
+    protocols()
+        .chain(terms())
+        .chain(tools)
+        .chain(questions)
+        .chain(comparisons)
+        .chain(scenarios)
+        .chain(parameters())
+        .collect()
 }
 
 pub(super) fn document(address: &'static str, [en, zh]: [[&'static str; 3]; 2]) -> Entry {
@@ -94,6 +100,13 @@ pub(super) fn document(address: &'static str, [en, zh]: [[&'static str; 3]; 2]) 
     let kind = if path.ends_with("lesson") { HitKind::Lesson } else { HitKind::Challenge };
     let entry = Entry::new(kind, id, [en[0], zh[0]], [en[1], zh[1]], address.to_owned()).described();
     entry.with(Role::Keyword, items(en[2]).chain(items(zh[2])).chain(glossary_names(id)).chain([id]))
+}
+
+fn card(kind: HitKind, card: &Card) -> Entry {
+    let entry = Entry::new(kind, card.id, card.titles, card.summaries, card.address.to_owned());
+    let scenario = card.address.strip_prefix("#/p/").and_then(find);
+    let context = scenario.into_iter().flat_map(|scenario| glossary_names(scenario.protocol));
+    entry.described().with(Role::Keyword, items(card.keywords)).with(Role::Context, context)
 }
 
 fn protocols() -> impl Iterator<Item = Entry> {

@@ -1,18 +1,19 @@
-//! Searches the protocols, scenarios, comparisons, parameters and glossary, in both languages at once.
+//! Searches the protocols, scenarios, comparisons, parameters, glossary, questions and tools, in both languages at once.
 //!
 //! The index is derived from the static texts that the results show, so it needs no download of its own.
 
 mod entries;
+mod lexicon;
 mod ranking;
 mod words;
 
 use consistory_session::words::Language;
-use entries::{Bilingual, Entry};
+use entries::Entry;
 use ranking::Ranking;
 use std::fmt;
 
 /// The maximum length of a query, in characters.
-pub const QUERY_MAX: usize = 100;
+pub const QUERY_MAX: usize = 200;
 
 /// What a [`Hit`] is.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -32,6 +33,10 @@ pub enum HitKind {
     Lesson,
     /// A challenge of the course.
     Challenge,
+    /// A question, whose summary is its answer.
+    Question,
+    /// A tool of the web page.
+    Tool,
 }
 
 impl HitKind {
@@ -45,6 +50,8 @@ impl HitKind {
             Self::Parameter => "parameter",
             Self::Lesson => "lesson",
             Self::Challenge => "challenge",
+            Self::Question => "question",
+            Self::Tool => "tool",
         }
     }
 }
@@ -63,7 +70,7 @@ pub struct Hit<'a> {
     pub protocol: Option<&'static str>,
     /// Its summary or definition. A parameter has that of the scenario that it opens.
     pub summary: &'static str,
-    /// The URL fragment of its run.
+    /// The URL fragment that opens it.
     pub address: &'a str,
 }
 
@@ -134,7 +141,7 @@ impl Index {
 }
 
 fn hit(entry: &Entry, language: Language) -> Hit<'_> {
-    let select = |[english, chinese]: Bilingual| if language == Language::Chinese { chinese } else { english };
+    let select = |text| crate::select(text, language);
     Hit {
         kind: entry.kind,
         id: entry.id,

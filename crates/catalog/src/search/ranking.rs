@@ -2,20 +2,60 @@
 //!
 //! Each word of a query is weighted by its rarity. An entry scores for the words that it has in any of its texts, and again
 //! for the one name that is most like the whole query.
+//!
+//! A few keywords must nearly all match. A sentence has words that its answer lacks, so less of it must, and its words also
+//! match their synonyms.
 
 use super::HitKind;
 use super::entries::{Entry, Role};
-use super::words::{Word, fold, is_chinese, is_filler, joined, split};
+use super::lexicon::{is_filler, synonyms};
+use super::words::{Word, fold, is_chinese, joined, split};
 use std::collections::{BTreeMap, HashMap};
 
 /// The weight of a filler word, relative to another word.
 const FILLER_WEIGHT: f64 = 0.1;
-/// The share of a query's weight that an entry must match, unless the query contains one of its names.
-const MATCHED_MIN: f64 = 0.55;
-/// The share of a query's weight that such a name must have.
-const NAMED_MIN: f64 = 0.25;
-/// The share of the best score that a result must reach.
-const SCORE_MIN: f64 = 0.05;
+/// The similarity of a word to its synonyms.
+const SYNONYM_SIMILARITY: f64 = 0.8;
+/// The number of words from which a query is a sentence.
+const SENTENCE_WORDS: usize = 4;
+
+/// How closely a result must match a query.
+struct Tolerance {
+    /// The share of the query's weight that an entry must match, unless the query contains one of its names.
+    matched_min: f64,
+    /// The share of the query's weight that such a name must have.
+    named_min: f64,
+    /// The share of the best score that a result must reach.
+    score_min: f64,
+    /// The length from which an unknown word may be a typo. A sentence has many short words that are just not indexed.
+    typo_length_min: usize,
+    /// The factor by which a word counts less if no entry has it.
+    unknown_weight: f64,
+    /// The factor for lessons, whose many keywords match scattered words, and for parameters, which answer no question.
+    indirect_weight: f64,
+    has_synonyms: bool,
+}
+
+impl Tolerance {
+    const KEYWORDS: Self = Self {
+        matched_min: 0.55,
+        named_min: 0.25,
+        score_min: 0.05,
+        typo_length_min: 4,
+        unknown_weight: 1.0,
+        indirect_weight: 1.0,
+        has_synonyms: false,
+    };
+    const SENTENCE: Self = Self {
+        matched_min: 0.3,
+        named_min: 0.12,
+        score_min: 0.15,
+        typo_length_min: 6,
+        unknown_weight: 0.2,
+        indirect_weight: 0.6,
+        has_synonyms: true,
+    };
+}
 
 /// A text, and the entries that have it in the same role.
 #[derive(Debug)]
@@ -29,8 +69,8 @@ struct Field {
 /// The words and names of all entries.
 #[derive(Debug)]
 pub(super) struct Ranking {
-    /// The weight of each entry's kind.
-    kinds: Vec<f64>,
+    /// The kind of each entry.
+    kinds: Vec<HitKind>,
     fields: Vec<Field>,
     /// Each word, and the fields that have it.
     vocabulary: Vec<(Word, Vec<usize>)>,
@@ -86,7 +126,7 @@ impl Ranking {
             fields.push(Field { entries, role, name_length });
         }
         let vocabulary = postings.into_iter().map(|(word, fields)| (Word::new(&word), fields)).collect();
-        Self { kinds: entries.iter().map(|entry| kind_weight(entry.kind)).collect(), fields, vocabulary, names }
+        Self { kinds: entries.iter().map(|entry| entry.kind).collect(), fields, vocabulary, names }
     }
 
     /// Returns the positions of the entries that match a query, best first.
@@ -96,24 +136,31 @@ impl Ranking {
         if words.is_empty() {
             return Vec::new();
         }
-        let mut scores = self.score_words(&words);
+        let tolerance = if words.len() < SENTENCE_WORDS { Tolerance::KEYWORDS } else { Tolerance::SENTENCE };
+        let mut scores = self.score_words(&words, &tolerance);
+        for (score, kind) in scores.iter_mut().zip(&self.kinds) {
+            if matches!(kind, HitKind::Lesson | HitKind::Parameter) {
+                *score *= tolerance.indirect_weight;
+            }
+        }
         // A name that equals the query gets the highest score of its role, however either is divided into words.
         for field in self.names.get(&joined(&words)).into_iter().flatten().map(|field| &self.fields[*field]) {
             for &entry in &field.entries {
                 scores[entry] = scores[entry].max(2.0 * role_weight(field.role) * role_weight(field.role));
             }
         }
-        let mut scores: Vec<_> = scores.iter().zip(&self.kinds).map(|(score, kind)| score * kind).enumerate().collect();
+        let mut scores: Vec<_> =
+            scores.iter().zip(&self.kinds).map(|(score, kind)| score * kind_weight(*kind)).enumerate().collect();
         let best = scores.iter().map(|(_, score)| *score).fold(0.0, f64::max);
-        scores.retain(|(_, score)| *score > best * SCORE_MIN);
+        scores.retain(|(_, score)| *score > best * tolerance.score_min);
         scores.sort_by(|(_, one), (_, other)| other.total_cmp(one));
         scores.into_iter().map(|(entry, _)| entry).collect()
     }
 
     /// Returns the score of each entry, from 0 to 2.
-    fn score_words(&self, words: &[&str]) -> Vec<f64> {
+    fn score_words(&self, words: &[&str], tolerance: &Tolerance) -> Vec<f64> {
         let matches: Vec<_> =
-            (1..).zip(words).map(|(count, word)| self.fields_with(word, count == words.len())).collect();
+            (1..).zip(words).map(|(count, word)| self.fields_with(word, count == words.len(), tolerance)).collect();
         let mut entries = vec![Tally::default(); self.kinds.len()];
         let mut fields = BTreeMap::<usize, Tally>::new();
         let mut total = 0.0;
@@ -130,7 +177,7 @@ impl Ranking {
             }
             let length = length_of(word);
             let weight = length * rarity(qualities.len(), entries.len()) * pair_weight(word, &matches, position);
-            total += weight;
+            total += if found.is_empty() { weight * tolerance.unknown_weight } else { weight };
             for (entry, quality) in qualities {
                 entries[entry].add(weight, quality, length);
             }
@@ -139,7 +186,8 @@ impl Ranking {
             }
         }
         let mut names = vec![0.0_f64; entries.len()];
-        let mut is_relevant: Vec<bool> = entries.iter().map(|tally| tally.matched >= MATCHED_MIN * total).collect();
+        let mut is_relevant: Vec<bool> =
+            entries.iter().map(|tally| tally.matched >= tolerance.matched_min * total).collect();
         for (field, tally) in fields {
             let field = &self.fields[field];
             let Some(length) = field.name_length else { continue };
@@ -148,7 +196,7 @@ impl Ranking {
             let likeness = role_weight(field.role) * share_of_name * share_of_query * share_of_query;
             for &entry in &field.entries {
                 names[entry] = names[entry].max(likeness);
-                is_relevant[entry] |= share_of_name > 0.9 && share_of_query >= NAMED_MIN;
+                is_relevant[entry] |= share_of_name > 0.9 && share_of_query >= tolerance.named_min;
             }
         }
         // The product puts an entry that has all the words before one that is named after some of them.
@@ -158,10 +206,15 @@ impl Ranking {
     }
 
     /// Returns the fields that have a word, each with its similarity. Only a word that no field has can be a typo.
-    fn fields_with(&self, word: &str, is_last: bool) -> BTreeMap<usize, f64> {
+    fn fields_with(&self, word: &str, is_last: bool, tolerance: &Tolerance) -> BTreeMap<usize, f64> {
         let typed = Word::new(word);
-        let found = self.fields_where(|indexed| typed.similarity(indexed, is_last));
-        let is_known = !found.is_empty() || is_filler(word);
+        let synonyms: Vec<Word> =
+            if tolerance.has_synonyms { synonyms(word).map(Word::new).collect() } else { Vec::new() };
+        let found = self.fields_where(|indexed| {
+            let is_synonym = synonyms.iter().any(|synonym| synonym.is_form_of(indexed));
+            typed.similarity(indexed, is_last).max(if is_synonym { SYNONYM_SIMILARITY } else { 0.0 })
+        });
+        let is_known = !found.is_empty() || is_filler(word) || word.len() < tolerance.typo_length_min;
         if is_known { found } else { self.fields_where(|indexed| typed.similarity_with_typos(indexed)) }
     }
 
@@ -220,7 +273,7 @@ fn role_weight(role: Role) -> f64 {
 
 fn kind_weight(kind: HitKind) -> f64 {
     match kind {
-        HitKind::Protocol | HitKind::Term => 1.0,
+        HitKind::Protocol | HitKind::Term | HitKind::Tool | HitKind::Question => 1.0,
         HitKind::Lesson | HitKind::Challenge | HitKind::Comparison | HitKind::Scenario => 0.92,
         HitKind::Parameter => 0.75,
     }

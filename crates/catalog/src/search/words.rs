@@ -2,53 +2,13 @@
 //!
 //! Chinese has no spaces, so each pair of adjacent characters counts as a word.
 
-/// English words that say little about what is sought, sorted.
-const FILLER: &[&str] = &[
-    "a",
-    "algorithm",
-    "algorithms",
-    "an",
-    "and",
-    "are",
-    "based",
-    "by",
-    "distributed",
-    "do",
-    "does",
-    "example",
-    "for",
-    "how",
-    "in",
-    "is",
-    "of",
-    "on",
-    "pattern",
-    "problem",
-    "protocol",
-    "protocols",
-    "style",
-    "system",
-    "systems",
-    "the",
-    "to",
-    "versus",
-    "vs",
-    "what",
-    "when",
-    "why",
-    "with",
-    "work",
-    "works",
-];
-/// Chinese words that say little. They also separate the characters around them.
-const CHINESE_FILLER: [&str; 12] =
-    ["分布式", "什么", "算法", "协议", "问题", "机制", "原理", "如何", "的", "与", "是", "了"];
+use super::lexicon::chinese_filler;
 
 /// Endings that derive one English word from another, longest first. They are in the spelling of [`standard`].
 const SUFFIXES: [&str; 14] =
     ["ability", "ation", "ating", "able", "ated", "ency", "ate", "ent", "ing", "ion", "ed", "ly", "e", "y"];
 
-/// Returns a text in lower case, with full-width characters as ASCII and without possessive endings.
+/// Returns a text in lower case, with full-width characters as ASCII and without the endings `'s` and `'t`.
 pub(super) fn fold(text: &str) -> String {
     let fold_character = |character: char| match character {
         '\u{FF01}'..='\u{FF5E}' => char::from_u32(u32::from(character) - 0xFEE0).unwrap_or(character),
@@ -57,7 +17,11 @@ pub(super) fn fold(text: &str) -> String {
         _ if character.is_ascii() || is_chinese(character) => character,
         _ => character.to_lowercase().next().unwrap_or(character),
     };
-    text.chars().map(|character| fold_character(character).to_ascii_lowercase()).collect::<String>().replace("'s", "")
+    text.chars()
+        .map(|character| fold_character(character).to_ascii_lowercase())
+        .collect::<String>()
+        .replace("'s", "")
+        .replace("'t", "")
 }
 
 /// Returns the words of a [folded](fold) text.
@@ -98,16 +62,8 @@ fn push_pairs<'a>(text: &'a str, words: &mut Vec<&'a str>) -> usize {
     end
 }
 
-fn chinese_filler(text: &str) -> Option<&'static str> {
-    text.starts_with(is_chinese).then(|| CHINESE_FILLER.into_iter().find(|filler| text.starts_with(filler)))?
-}
-
 pub(super) fn is_chinese(character: char) -> bool {
     matches!(character, '\u{3400}'..='\u{9FFF}')
-}
-
-pub(super) fn is_filler(word: &str) -> bool {
-    FILLER.binary_search(&word).is_ok() || CHINESE_FILLER.contains(&word)
 }
 
 /// Returns a phrase without separators, so that "Map-Reduce" equals `MapReduce`, and "2 phase commits" "two-phase commit".
@@ -162,11 +118,16 @@ impl Word {
         Self { text: text.to_owned(), stem: stem.map_or(standard.len(), str::len), standard }
     }
 
+    /// Returns whether another word differs at most in number and spelling.
+    pub(super) fn is_form_of(&self, other: &Self) -> bool {
+        self.standard == other.standard
+    }
+
     /// Returns how well this typed word matches an indexed one, from 0 to 1. An unfinished word also matches as a prefix.
     pub(super) fn similarity(&self, indexed: &Self, is_unfinished: bool) -> f64 {
         let is_prefix = || indexed.text.starts_with(&self.text) || indexed.standard.starts_with(&self.standard);
         let is_one_chinese_character = || self.text.strip_prefix(is_chinese) == Some("");
-        if self.standard == indexed.standard {
+        if self.is_form_of(indexed) {
             1.0
         } else if self.standard[..self.stem] == indexed.standard[..indexed.stem] {
             0.8
@@ -196,18 +157,13 @@ impl Word {
 
 #[cfg(test)]
 mod tests {
-    use super::{FILLER, Word, fold, is_filler, joined, split, standard};
+    use super::{Word, fold, joined, split, standard};
 
     #[test]
     fn texts_are_split_into_words_and_chinese_pairs() {
         assert_eq!(split(&fold("Brewer’s ２ＰＣ, read_repair")), ["brewer", "2pc", "read", "repair"]);
         assert_eq!(split("raft的向量时钟算法，锁"), ["raft", "的", "向量", "量时", "时钟", "算法", "锁"]);
         assert!(split(" ？—").is_empty());
-    }
-
-    #[test]
-    fn every_filler_word_is_recognised() {
-        assert!(FILLER.iter().all(|word| is_filler(word)) && !is_filler("raft"));
     }
 
     #[test]

@@ -3,6 +3,7 @@
 mod articles;
 mod glossary;
 mod markers;
+mod questions;
 mod search;
 mod stepping;
 

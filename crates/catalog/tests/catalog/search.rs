@@ -1,6 +1,6 @@
 //! The index has everything that the protocols and the gallery define, and queries lead to the right runs.
 
-use consistory_catalog::{Hit, HitKind, Index, QUERY_MAX};
+use consistory_catalog::{Hit, HitKind, Index, QUERY_MAX, QUESTIONS, TOOLS};
 use consistory_protocols::{AnySpec, SPECS, spec_of};
 use consistory_session::comparison::comparisons;
 use consistory_session::words::{Language, template};
@@ -57,8 +57,8 @@ fn every_term_is_among_the_first_three_results_for_its_names() {
 
 #[test]
 fn every_address_opens() {
-    // The glossary's tests open the addresses of terms.
-    let others = INDEX.entries(Language::English).filter(|hit| hit.kind != HitKind::Term);
+    // The glossary's tests open the addresses of terms, and a tool is not a run.
+    let others = INDEX.entries(Language::English).filter(|hit| !matches!(hit.kind, HitKind::Term | HitKind::Tool));
     for address in others.map(|hit| hit.address).collect::<BTreeSet<_>>() {
         assert!(open(address).is_ok(), "{address}");
     }
@@ -115,6 +115,30 @@ fn the_name_of_a_protocol_narrows_a_query() {
         ("2pc successful commit", "#/p/two-phase-commit/commit"),
         ("how does the Raft algorithm work?", "#/p/raft"),
     ]);
+}
+
+#[test]
+fn every_tool_and_question_is_the_first_result_for_its_title() {
+    for card in TOOLS.iter().chain(QUESTIONS) {
+        check_first(&LANGUAGES.map(|language| (card.title(language), card.address)));
+    }
+    check_first(&[("jepsen", "#/check"), ("sweep", "#/lab"), ("maelstrom", "#/code"), ("幻灯片", "#/catalog/share")]);
+}
+
+#[test]
+fn whole_questions_are_understood() {
+    check_first(&[
+        ("delete cache key before or after", "#/p/cache/delete-first"),
+        ("Why did Kafka drop messages when a broker went down?", "#/p/kafka/"),
+        ("Is Redlock safe if my process has a long GC pause?", "#/p/leases/"),
+        ("How do I check whether my Jepsen history is linearizable?", "#/check"),
+        ("What if the 2PC coordinator dies?", "#/p/two-phase-commit/crash-"),
+        ("Kafka 怎样才能保证消息不丢失？", "#/p/kafka/"),
+        ("分布式锁过期了但业务还没执行完怎么办？", "#/p/leases/"),
+    ]);
+    for query in ["How do I bake a chocolate cake?", "巧克力蛋糕应该怎么烤？"] {
+        assert_eq!(search(query), [], "{query}");
+    }
 }
 
 #[test]

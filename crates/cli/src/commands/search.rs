@@ -1,4 +1,4 @@
-//! `consistory search`: finds protocols, scenarios, comparisons, lessons, challenges, parameters and glossary terms.
+//! `consistory search`: finds questions, tools, protocols, scenarios, comparisons, lessons, challenges, parameters and glossary terms.
 
 use crate::arguments::{LanguageTag, Search};
 use crate::output::{CliError, Status, escape_line, print, print_json};

@@ -43,12 +43,12 @@ fn a_text_without_results_is_escaped_and_points_to_the_list() {
 
 #[test]
 fn invalid_arguments_name_the_fix() {
-    let long = format!("search {}", "a".repeat(101));
+    let long = format!("search {}", "a".repeat(201));
     let cases = [
         ("search", "TEXT"),
         ("search raft --limit 0", "positive integer"),
         ("search raft --lang de", "en, zh"),
-        (&long, "100 characters"),
+        (&long, "200 characters"),
     ];
     for (line, fix) in cases {
         let output = run_cli(line);

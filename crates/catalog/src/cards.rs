@@ -1,0 +1,35 @@
+//! The questions with which the catalog opens, and the tools that it lists.
+
+use crate::{Bilingual, select};
+use consistory_session::words::Language;
+
+/// Questions that engineers ask. The summary of each is its answer, and its address is the run that shows it.
+pub static QUESTIONS: &[Card] = include!(concat!(env!("OUT_DIR"), "/questions.rs"));
+/// The tools of the web page.
+pub static TOOLS: &[Card] = include!(concat!(env!("OUT_DIR"), "/tools.rs"));
+
+/// A question or a tool.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct Card {
+    /// Its id, for example `cache-order`.
+    pub id: &'static str,
+    /// The URL fragment that opens it.
+    pub address: &'static str,
+    /// For a question, the author and title of a document that supports the answer.
+    pub source: Option<&'static str>,
+    pub(crate) titles: Bilingual,
+    pub(crate) summaries: Bilingual,
+    pub(crate) keywords: &'static str,
+}
+
+impl Card {
+    /// Returns the question, or the name of the tool.
+    pub fn title(&self, language: Language) -> &'static str {
+        select(self.titles, language)
+    }
+
+    /// Returns the answer, or what the tool does.
+    pub fn summary(&self, language: Language) -> &'static str {
+        select(self.summaries, language)
+    }
+}

@@ -1,0 +1,128 @@
+//! The words of a question that say little, and the everyday words for what the catalog calls otherwise.
+
+use std::collections::HashSet;
+use std::sync::LazyLock;
+
+/// English words that say little about what is sought.
+const ENGLISH_FILLER: &str = "\
+    a about actually algorithm algorithms am an and any are aren as at based be because been being between but by can \
+    cannot could did didn difference distributed do does doesn don each ever exactly example explain for from get gets \
+    getting give go goes got had happen happened happens has have here how i if in into is isn it its just make makes \
+    many me mean means might much must my need needs of on or other others our pattern please possible problem protocol \
+    protocols really should so some still style system systems tell than that the their them then there these they this \
+    those to us use used using versus vs want was way we went were what when where whether which while who why will \
+    with work works would you your";
+
+/// Chinese words that say little, each before its own prefixes. They also separate the characters around them, so a
+/// character that is part of a technical term, as 会 is of 会话, cannot be listed.
+const CHINESE_FILLER: &[&str] = &[
+    "分布式",
+    "为什么",
+    "怎么样",
+    "怎么办",
+    "是不是",
+    "会不会",
+    "能不能",
+    "有没有",
+    "有什么",
+    "有哪些",
+    "什么",
+    "算法",
+    "协议",
+    "问题",
+    "机制",
+    "原理",
+    "如何",
+    "怎么",
+    "怎样",
+    "哪些",
+    "哪里",
+    "是否",
+    "还是",
+    "应该",
+    "可以",
+    "需要",
+    "才能",
+    "到底",
+    "时候",
+    "以后",
+    "之间",
+    "区别",
+    "出现",
+    "导致",
+    "解决",
+    "保证",
+    "一个",
+    "我们",
+    "请问",
+    "的",
+    "与",
+    "是",
+    "了",
+    "吗",
+    "呢",
+    "我",
+    "你",
+    "把",
+];
+
+/// Groups of words that a question uses for the same thing. A Chinese word has at most two characters, as in the index.
+const SYNONYMS: &[&str] = &[
+    "crash crashes die dies died dead down fail fails killed outage",
+    "lose loses losing lost loss drop dropped disappear disappeared missing",
+    "duplicate duplicates duplicated twice",
+    "stale outdated old",
+    "blocked stuck hang hangs",
+    "partition partitioned isolated disconnected unreachable",
+    "node nodes server servers machine machines",
+    "primary master",
+    "backup standby slave secondary",
+    "record records message messages",
+    "write writes wrote written",
+    "choose chosen pick",
+    "byzantine malicious",
+    "postgresql postgres pg",
+    "database db",
+    "崩溃 宕机 挂 挂掉 死机",
+    "丢失 丢 丢掉 不丢 会丢",
+    "阻塞 卡住",
+    "选举 选主",
+    "主从 主备",
+    "备份 从库",
+    "节点 机器",
+];
+
+/// Returns the Chinese filler word with which a text starts.
+pub(super) fn chinese_filler(text: &str) -> Option<&'static str> {
+    static INITIALS: LazyLock<Vec<char>> =
+        LazyLock::new(|| CHINESE_FILLER.iter().filter_map(|filler| filler.chars().next()).collect());
+    // This is asked at every character of the index, and characters are faster to compare than texts.
+    text.chars().next().filter(|first| !first.is_ascii() && INITIALS.contains(first))?;
+    CHINESE_FILLER.iter().copied().find(|filler| text.starts_with(filler))
+}
+
+/// Returns whether a word says little about what is sought.
+pub(super) fn is_filler(word: &str) -> bool {
+    static ALL: LazyLock<HashSet<&str>> =
+        LazyLock::new(|| ENGLISH_FILLER.split(' ').chain(CHINESE_FILLER.iter().copied()).collect());
+    ALL.contains(word)
+}
+
+/// Returns the other words for the same thing.
+pub(super) fn synonyms(word: &str) -> impl Iterator<Item = &'static str> {
+    let groups = SYNONYMS.iter().map(|group| group.split(' '));
+    groups.filter(move |group| group.clone().any(|one| one == word)).flatten().filter(move |one| *one != word)
+}
+
+#[cfg(test)]
+mod tests {
+    use super::{CHINESE_FILLER, SYNONYMS};
+    use crate::search::words::split;
+
+    #[test]
+    fn every_listed_word_is_one_word_of_a_query() {
+        for word in SYNONYMS.iter().flat_map(|group| group.split(' ')).chain(CHINESE_FILLER.iter().copied()) {
+            assert_eq!(split(word), [word]);
+        }
+    }
+}

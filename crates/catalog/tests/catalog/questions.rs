@@ -1,0 +1,79 @@
+//! What each answer of the catalog claims happens in its run, or in that run under the settings that it recommends.
+
+use consistory_catalog::QUESTIONS;
+use consistory_session::scenario::expect;
+use consistory_session::words::Language;
+use consistory_session::{Overrides, Source, open_run};
+use std::collections::BTreeSet;
+
+/// The id of a question, a query for the address of its run, and what holds there.
+const CLAIMS: &[(&str, &str, &[&str])] = &[
+    ("cache-order", "t=1s", &["stores db x 2", "stores cache x 1"]),
+    ("cache-order", "strategy=update-delete&t=1s", &["returned c2 2", "no-stale-entry holds"]),
+    ("acks-all", "acks=all&t=2s", &["outcome c1 ok", "acknowledged-writes-survive violated"]),
+    ("acks-all", "min_insync_replicas=2&t=380ms", &["outcome c1 failed NotEnoughReplicas"]),
+    ("acks-one", "t=1s", &["outcome c1 ok", "leo n2 0", "acknowledged-writes-survive violated"]),
+    ("acks-one", "acks=all&t=100ms", &["crashed n1", "outcome c1 pending"]),
+    ("acks-one", "acks=all&t=1s", &["outcome c1 ok", "leader n2", "hw n2 1", "acknowledged-writes-survive holds"]),
+    ("lost-update", "t=1s", &["lost-update reached"]),
+    ("lost-update", "engine=mysql&level=repeatable-read&t=1s", &["lost-update reached"]),
+    ("lost-update", "level=repeatable-read&t=1s", &["aborts 1", "value x 110"]),
+    ("lost-update", "level=serializable&t=1s", &["aborts 1", "value x 110"]),
+    ("lost-update", "engine=mysql&level=serializable&t=1s", &["aborts 1", "value x 110"]),
+    ("write-skew", "t=1s", &["write-skew reached"]),
+    ("write-skew", "engine=mysql&t=1s", &["write-skew reached"]),
+    ("write-skew", "level=serializable&t=1s", &["aborts 1", "value y 1"]),
+    ("write-skew", "engine=mysql&level=serializable&t=1s", &["aborts 1", "value y 1"]),
+    ("duplicate", "t=500ms", &["leo n1 2", "no-duplicates violated"]),
+    ("duplicate", "enable_idempotence=on&t=500ms", &["leo n1 1", "outcome c1 ok"]),
+    ("lock-expiry", "t=1s", &["no-lost-update violated"]),
+    ("lock-expiry", "fencing=on&t=1s", &["no-lost-update holds"]),
+    ("failover", "t=2s", &["write-lost reached"]),
+    ("failover", "acks=2&t=2s", &["epoch 2", "not write-lost reached"]),
+    ("zookeeper-read", "t=309ms", &["returned c1 1", "history violates linearizable"]),
+    ("zookeeper-read", "t=1s", &["returned c1 2"]),
+    ("last-write-wins", "t=1s", &["operations ok 3", "stores all seat 1"]),
+    ("last-write-wins", "read_quorum=3&write_quorum=3&t=1s", &["operations ok 3", "stores all seat 1"]),
+    ("coordinator-crash", "t=150ms", &["crashed tm", "in-doubt 2"]),
+    ("coordinator-crash", "t=2s", &["blocked reached", "in-doubt 0", "atomicity holds"]),
+    ("retry-storm", "t=1100ms", &["waiting 40.."]),
+    ("retry-storm", "retries=0&t=1100ms", &["waiting 0..5"]),
+    ("retry-storm", "queue=3&t=1100ms", &["waiting 0..5"]),
+];
+
+/// Describes the expectations that the run at an address does not meet.
+fn unmet(address: &str, expectations: &[&str]) -> Vec<String> {
+    let run = open_run(Source::Address(address), &Overrides::default()).expect(address).session;
+    let errors = expectations.iter().filter_map(|text| expect(run.timeline(), text).unwrap_or_else(Some));
+    errors.map(|error| format!("{address}: {error}")).collect()
+}
+
+#[test]
+fn every_answer_is_true_of_its_run() {
+    let claimed: BTreeSet<_> = CLAIMS.iter().map(|(id, ..)| *id).collect();
+    assert_eq!(claimed, QUESTIONS.iter().map(|question| question.id).collect());
+    let mut report = Vec::new();
+    for question in QUESTIONS {
+        for (_, query, expectations) in CLAIMS.iter().filter(|(id, ..)| *id == question.id) {
+            report.extend(unmet(&format!("{}?{query}", question.address), expectations));
+        }
+    }
+    assert!(report.is_empty(), "\n{}", report.join("\n"));
+}
+
+#[test]
+fn a_slow_reader_leaves_a_stale_entry_unless_there_is_a_ttl_or_a_lease() {
+    let check = |query, expectation| unmet(&format!("#/p/cache/stale-set?{query}&t=1s"), &[expectation]);
+    assert_eq!(check("strategy=update-delete", "stores cache x 1"), [""; 0]);
+    assert_eq!(check("expiry=on&ttl=150ms", "not stores cache x 1"), [""; 0]);
+    assert_eq!(check("strategy=leases", "not stores cache x 1"), [""; 0]);
+}
+
+#[test]
+fn every_answer_has_two_sentences_and_a_source() {
+    for question in QUESTIONS {
+        assert_eq!(question.summary(Language::English).split(". ").count(), 2, "{}", question.id);
+        assert_eq!(question.summary(Language::Chinese).matches('。').count(), 2, "{}", question.id);
+        assert!(question.source.is_some(), "{}", question.id);
+    }
+}

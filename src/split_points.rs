@@ -25,7 +25,7 @@ use crate::panels::checks::{CheckStatus, Checks};
 use crate::panels::compare::Compare;
 use crate::panels::diagram::Diagram;
 use crate::panels::feed::Feed;
-use crate::panels::history::{Atlas, History};
+use crate::panels::history::{Atlas, Checker, History};
 use crate::panels::inspector::Inspector;
 use crate::panels::matrix::LogMatrix;
 use crate::panels::parameters::Parameters;
@@ -132,7 +132,9 @@ fn load_component(id: LazyId) -> Download<Render> {
         | LazyId::ScenarioMenu
         | LazyId::Settings
         | LazyId::Story => Box::pin(async move { tool(id).await.ok()? }),
-        LazyId::Atlas | LazyId::Compare | LazyId::History => Box::pin(async move { analysis_panel(id).await.ok()? }),
+        LazyId::Atlas | LazyId::Checker | LazyId::Compare | LazyId::History => {
+            Box::pin(async move { analysis_panel(id).await.ok()? })
+        }
         LazyId::AlgorithmChinese => download(algorithm_chinese()),
         LazyId::AlgorithmEnglish => download(algorithm_english()),
         LazyId::Anomalies => download(anomalies()),
@@ -231,6 +233,7 @@ split_point! {
     analysis: fn analysis_panel(id: LazyId) -> Option<Render> {
         match id {
             LazyId::Atlas => Some(|| html! { <Atlas /> }),
+            LazyId::Checker => Some(|| html! { <Checker /> }),
             LazyId::Compare => Some(|| html! { <Compare /> }),
             LazyId::History => Some(|| html! { <History /> }),
             _ => None,

@@ -1,7 +1,7 @@
 //! Global keyboard shortcuts, which are disabled while the user is typing.
 
 use crate::browser::{focus, fullscreen};
-use crate::store::{Dialog, SPEEDS, Store, ViewChange};
+use crate::store::{Dialog, SPEEDS, Store, View, ViewChange};
 use consistory_scene::Emphasis;
 use consistory_session::{Command, Direction, Disk, EditCommand, Selection};
 use gloo::events::{EventListener, EventListenerOptions};
@@ -36,7 +36,9 @@ fn search_text(store: &Store, event: &KeyboardEvent) -> Option<String> {
     let (key, is_command) = (event.key(), event.ctrl_key() || event.meta_key());
     let (dialog, typed) = store.read_view(|view| (view.dialog, view.typed_query.clone()));
     let starts_search = match key.as_str() {
-        "k" | "K" if is_command => dialog.is_none_or(|dialog| dialog == Dialog::Catalog) && !event.shift_key(),
+        "k" | "K" if is_command => {
+            dialog.is_none_or(|dialog| dialog == Dialog::Catalog || !dialog.is_modal()) && !event.shift_key()
+        }
         "/" if dialog == Some(Dialog::Catalog) => {
             typed.is_none() && event.target_dyn_into::<HtmlInputElement>().is_none()
         }
@@ -55,7 +57,7 @@ pub(crate) fn is_shortcut_candidate(store: &Store, event: &KeyboardEvent) -> boo
     if event.ctrl_key() || event.meta_key() || event.alt_key() || event.is_composing() {
         return false;
     }
-    if store.read_view(|view| view.dialog.is_some()) {
+    if store.read_view(View::has_modal_dialog) {
         return false;
     }
     // Some pages of the course show no run.

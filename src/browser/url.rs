@@ -11,6 +11,9 @@ pub(crate) const CATALOG: &str = "#/catalog";
 /// The fragment of the laboratory, with which those of its experiments begin.
 pub(crate) const LAB: &str = "#/lab";
 
+/// The fragment of the history checker.
+pub(crate) const CHECKER: &str = "#/check";
+
 /// The fragment of the course's overview, with which those of its other pages begin.
 pub(crate) const COURSE: &str = "#/course";
 
@@ -33,6 +36,11 @@ pub(crate) fn is_catalog() -> bool {
     is_within(&hash(), CATALOG)
 }
 
+/// Returns whether a fragment names the history checker.
+pub(crate) fn is_checker(fragment: &str) -> bool {
+    is_within(fragment, CHECKER)
+}
+
 /// Returns whether a fragment names a page of the course. The editor for programs counts as one.
 pub(crate) fn is_course(fragment: &str) -> bool {
     is_within(fragment, COURSE) || is_code(fragment)
@@ -48,9 +56,9 @@ pub(crate) fn is_lab(fragment: &str) -> bool {
     is_within(fragment, LAB)
 }
 
-/// Returns whether the URL names a run, rather than the catalog, the laboratory or the course.
+/// Returns whether the URL names a run, rather than the catalog, the checker, the laboratory or the course.
 pub(crate) fn names_run() -> bool {
-    !is_catalog() && !is_lab(&hash()) && !is_course(&hash())
+    !is_catalog() && !is_checker(&hash()) && !is_lab(&hash()) && !is_course(&hash())
 }
 
 fn is_within(fragment: &str, prefix: &str) -> bool {

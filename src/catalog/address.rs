@@ -1,5 +1,6 @@
-//! Keeps the catalog's query in the URL, as `#/catalog?q=…`.
+//! Keeps the catalog's query in the URL, as `#/catalog?q=…`, and follows the addresses of its tools.
 
+use super::tools::Place;
 use crate::browser::url;
 use crate::store::Store;
 use gloo::events::EventListener;
@@ -27,9 +28,14 @@ pub(super) fn use_address(store: &Store, query: &UseStateHandle<String>) -> Call
     use_effect_with((), {
         let (store, query) = (store.clone(), query.clone());
         move |()| {
-            write(&store, &query);
+            match Place::in_catalog(&url::hash()) {
+                Some(tool) => tool.open(&store),
+                None => write(&store, &query),
+            }
             let follow = move |_: &Event| {
-                if url::is_catalog() {
+                if let Some(tool) = Place::in_catalog(&url::hash()) {
+                    tool.open(&store);
+                } else if url::is_catalog() {
                     query.set(self::query());
                 }
             };
@@ -40,7 +46,7 @@ pub(super) fn use_address(store: &Store, query: &UseStateHandle<String>) -> Call
     let update = store.callback({
         let query = query.clone();
         move |store, ()| {
-            if store.is_url_in_use() {
+            if url::is_catalog() && store.is_url_in_use() {
                 write(store, &query);
             }
         }

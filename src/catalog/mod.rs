@@ -6,6 +6,7 @@ mod address;
 mod overview;
 mod results;
 mod thumbnail;
+mod tools;
 
 pub(crate) use thumbnail::Thumbnail;
 

@@ -1,14 +1,13 @@
-//! The list of everything that the page offers: protocols by family, comparisons, tools and the glossary.
+//! The list of everything that the page offers: questions, protocols by family, comparisons, tools and the glossary.
 
 use super::thumbnail::picture;
 use crate::browser::focus;
 use crate::browser::url::COURSE;
 use crate::glossary;
-use crate::panels::history::open_checker;
-use crate::store::{Dialog, Store, ViewChange};
+use crate::store::Store;
 use crate::ui::elements::{button, row};
 use crate::ui::hooks::{Watch, use_store};
-use consistory_catalog::{Term, families, systems_of};
+use consistory_catalog::{QUESTIONS, TOOLS, Term, families, systems_of};
 use consistory_scene::{Arg, Text};
 use consistory_session::comparison::{ComparisonItem, comparisons};
 use consistory_session::{find, introduction_address, summary_of};
@@ -34,12 +33,13 @@ pub(super) fn Overview() -> Html {
         entry(link(COURSE.to_owned(), store.word("catalog.course")), store.word("catalog.course-says"), None, None);
     html! {
         <>
-            <div class="catalog-course">{ grid(vec![course]) }</div>
             <nav class="catalog-contents" aria-label={store.word("catalog.contents")}>
                 for &(title, _) in &sections {
                     { button(store, "button button-small", title, Callback::from(move |_| _ = go_to(title))) }
                 }
             </nav>
+            { questions(store) }
+            <div class="catalog-course">{ grid(vec![course]) }</div>
             for (title, content) in sections {
                 <section class="catalog-section" aria-labelledby={title}>
                     <h3 id={title} tabindex="-1">{ store.word(title) }</h3>
@@ -62,8 +62,8 @@ fn grid(entries: Vec<Html>) -> Html {
     html! { <ul class="catalog-grid">{ row(entries) }</ul> }
 }
 
-/// Renders an entry. `title` is its link or button, which the style sheet stretches over the whole entry.
-fn entry(title: Html, summary: String, picture: Option<Html>, systems: Option<String>) -> Html {
+/// Renders an entry. `title` is its link, which the style sheet stretches over the whole entry.
+fn entry(title: Html, summary: String, picture: Option<Html>, footnote: Option<String>) -> Html {
     html! {
         <li class="entry-card">
             if let Some(picture) = picture {
@@ -72,8 +72,8 @@ fn entry(title: Html, summary: String, picture: Option<Html>, systems: Option<St
             <div class="entry-text">
                 <h4>{ title }</h4>
                 <p>{ summary }</p>
-                if let Some(systems) = systems {
-                    <p class="entry-systems">{ systems }</p>
+                if let Some(footnote) = footnote {
+                    <p class="entry-footnote">{ footnote }</p>
                 }
             </div>
         </li>
@@ -82,6 +82,23 @@ fn entry(title: Html, summary: String, picture: Option<Html>, systems: Option<St
 
 fn link(href: String, title: String) -> Html {
     html! { <a class="entry-link" {href}>{ title }</a> }
+}
+
+fn questions(store: &Store) -> Html {
+    let language = store.language();
+    let entries = QUESTIONS.iter().map(|question| {
+        let link = link(question.address.to_owned(), question.title(language).to_owned());
+        let source =
+            question.source.map(|source| Text::key("catalog.source").with("source", Arg::Plain(source.to_owned())));
+        entry(link, question.summary(language).to_owned(), None, source.map(|source| store.text(&source)))
+    });
+    html! {
+        <section class="catalog-section catalog-questions" aria-labelledby="catalog.questions">
+            <h3 id="catalog.questions">{ store.word("catalog.questions") }</h3>
+            <p class="note">{ store.word("catalog.questions-says") }</p>
+            { grid(entries.collect()) }
+        </section>
+    }
 }
 
 fn protocol(store: &Store, id: &str) -> Html {
@@ -97,15 +114,11 @@ fn comparison(store: &Store, item: &ComparisonItem) -> Html {
 }
 
 fn tools(store: &Store) -> Vec<Html> {
-    let open = |dialog| store.action(ViewChange::Open(dialog));
-    let tools = [
-        ("atlas.title", "atlas.summary", open(Dialog::Atlas)),
-        ("header.guide", "header.guide-says", open(Dialog::Guide)),
-        ("catalog.checker", "catalog.checker-says", store.callback(|store, _| open_checker(store))),
-        ("versus.open-title", "versus.intro", open(Dialog::Comparison)),
-    ];
-    let tools = tools.map(|(title, summary, onclick)| {
-        entry(button(store, "entry-link", title, onclick), store.word(summary), None, None)
+    let language = store.language();
+    // The course has its own entry, above the protocols.
+    let tools = TOOLS.iter().filter(|tool| tool.address != COURSE).map(|tool| {
+        let link = super::tools::link(store, "entry-link", tool.address, tool.title(language).into());
+        entry(link, tool.summary(language).to_owned(), None, None)
     });
     comparisons().filter(|item| item.id == CAP).map(|item| comparison(store, item)).chain(tools).collect()
 }

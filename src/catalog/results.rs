@@ -1,9 +1,10 @@
 //! The results of a search.
 
+use super::tools;
 use crate::i18n::count;
 use crate::store::{Panel, Store};
 use crate::ui::elements::button;
-use consistory_catalog::{Hit, HitKind, Index, QUERY_MAX};
+use consistory_catalog::{Hit, HitKind, Index, QUERY_MAX, TOOLS};
 use consistory_scene::{Arg, Text};
 use gloo::timers::callback::Timeout;
 use std::sync::LazyLock;
@@ -49,6 +50,8 @@ fn result(store: &Store, hit: &Hit<'_>) -> Html {
         HitKind::Parameter => "catalog.kind-parameter",
         HitKind::Lesson => "catalog.kind-lesson",
         HitKind::Challenge => "catalog.kind-challenge",
+        HitKind::Question => "catalog.kind-question",
+        HitKind::Tool => "catalog.kind-tool",
         _ => "catalog.kind-scenario",
     });
     let kind = hit.protocol.map_or_else(|| kind.clone(), |protocol| format!("{kind} · {protocol}"));
@@ -57,13 +60,15 @@ fn result(store: &Store, hit: &Hit<'_>) -> Html {
         summary = store.text(&Text::key("catalog.parameter-says").with("summary", Arg::Plain(summary)));
         onclick = Some(store.callback(|store, _| store.show_panel(Panel::Parameters)));
     }
-    html! {
-        <li>
-            <a class="hit" href={hit.address.to_owned()} {onclick}>
-                <span class="hit-title">{ hit.title }</span>{ " " }
-                <span class="hit-kind">{ kind }</span>{ " " }
-                <span class="hit-summary">{ summary }</span>
-            </a>
-        </li>
+    let content = html! {
+        <>
+            <span class="hit-title">{ hit.title }</span>{ " " }
+            <span class="hit-kind">{ kind }</span>{ " " }
+            <span class="hit-summary">{ summary }</span>
+        </>
+    };
+    match TOOLS.iter().find(|tool| hit.kind == HitKind::Tool && tool.id == hit.id) {
+        Some(tool) => html! { <li>{ tools::link(store, "hit", tool.address, content) }</li> },
+        None => html! { <li><a class="hit" href={hit.address.to_owned()} {onclick}>{ content }</a></li> },
     }
 }

@@ -156,7 +156,7 @@ impl Pointer {
         let gesture = gesture.moved(point);
         if let Some(lane) = LaneGesture::of(&self.figure.drawing.controls, gesture).filter(|_| !*self.is_drawing) {
             if let Some(statement) = lane.statement {
-                self.store.edit_and_play(statement.to_owned());
+                self.store.edit(EditCommand::Statement(statement.to_owned()));
             }
             return;
         }

@@ -72,7 +72,8 @@ const SECTIONS: [(&str, &[Kind]); 5] = [
 /// The fault dialog. Each section is a separate component, so that a step of the run does not disturb input elsewhere.
 #[component]
 pub(crate) fn Faults() -> Html {
-    let store = &use_store(Watch::SETTINGS);
+    // Another run can be opened beside the dialog, which notifies every topic.
+    let store = &use_store(Watch::topics(Topics::PARAMETERS));
     let tab = use_state_eq(|| 0);
     let offered: Vec<usize> = (0..SECTIONS.len()).filter(|index| store.offers(SECTIONS[*index].1)).collect();
     let Some(selected) = offered.len().checked_sub(1).map(|last| last.min(*tab)) else {
@@ -103,5 +104,7 @@ pub(crate) fn Faults() -> Html {
         3 => html! { <FaultInjectionForm /> },
         _ => html! { <ParameterList id="network" live=true empty="faults.no-dials" /> },
     };
-    tabs(&row, &on_select, content)
+    // The forms hold the names of nodes, so they start again when those change.
+    let names: String = store.read(|session| session.scene()).cards.iter().map(|card| card.name.as_str()).collect();
+    tabs(&row, &on_select, html! { <key={names}>{ content }</> })
 }

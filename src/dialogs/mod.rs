@@ -1,4 +1,4 @@
-//! The dialogs: native modal dialogs, one at a time.
+//! The dialogs: native dialogs, one at a time.
 
 mod address;
 pub(crate) mod clipboard;
@@ -67,10 +67,10 @@ pub(crate) fn Dialogs() -> Html {
         Dialog::Guide => ("header.guide", Some("dialog-wide"), lazy(LazyId::Guide)),
         Dialog::Catalog => ("header.catalog", None, lazy(LazyId::Catalog)),
         Dialog::Lab => ("header.lab", None, lazy(LazyId::Lab)),
+        Dialog::Checker => ("own.page", None, lazy(LazyId::Checker)),
         Dialog::Request => (request_title(store), Some("dialog-narrow"), html! { <ClientTabs /> }),
     };
-    let is_page = matches!(dialog, Dialog::Catalog | Dialog::Lab);
-    html! { <Modal key={title} {title} {is_page} class={classes!(class)}>{ content }</Modal> }
+    html! { <Modal key={title} {title} {dialog} class={classes!(class)}>{ content }</Modal> }
 }
 
 fn request_title(store: &Store) -> &'static str {

@@ -1,10 +1,11 @@
 //! The frame of every dialog.
 
 use crate::browser::focus;
-use crate::store::{Store, ViewChange};
+use crate::store::{Dialog, Store, ViewChange};
 use crate::ui::hooks::{Watch, use_store};
 use crate::ui::icons::{Icon, icon};
 use gloo::events::EventListener;
+use wasm_bindgen::JsCast;
 use web_sys::HtmlDialogElement;
 use yew::prelude::*;
 
@@ -25,41 +26,46 @@ pub(super) struct ModalProps {
     pub(super) title: &'static str,
     #[prop_or_default]
     pub(super) class: Classes,
-    /// Whether it fills the window, as a page of the site.
-    pub(super) is_page: bool,
+    pub(super) dialog: Dialog,
     pub(super) children: Html,
 }
 
-/// A native modal dialog that is open while it is mounted. Escape, the close button and a click on the backdrop close it,
-/// and the browser then restores the focus.
+/// A native dialog that is open while it is mounted. Escape, the close button and a click on a modal one's backdrop
+/// close it, and the browser then restores the focus.
 #[component]
 pub(super) fn Modal(props: &ModalProps) -> Html {
     let store = &use_store(Watch::SETTINGS);
     let node = use_node_ref();
     let header = use_context::<SiteHeader>();
 
-    use_effect_with((store.clone(), node.clone()), |(store, node)| {
+    let own = props.dialog;
+
+    use_effect_with((store.clone(), node.clone()), move |(store, node)| {
         let listeners = node.cast::<HtmlDialogElement>().map(|dialog| {
             // A menu closes with the click on its item, so the focus has to return to the menu's button.
             let menu = || dialog.owner_document()?.active_element()?.closest(".menu-anchor").ok()?;
             if let Some(menu) = menu() {
                 focus::set(menu.first_element_child());
             }
-            // This fails only if the dialog is already open or has been removed.
-            let _ = dialog.show_modal();
-            let own = store.read_view(|view| view.dialog);
+            if own.is_modal() {
+                // This fails only if the dialog is already open or has been removed.
+                let _ = dialog.show_modal();
+            } else {
+                dialog.show();
+            }
             // Escape fires `cancel` at once. Browsers may skip it, so `close` is the fallback.
             ["cancel", "close"].map(|name| {
                 let (store, target) = (store.clone(), dialog.clone());
                 EventListener::new(&dialog, name, move |_| {
                     // `close` may arrive after the next dialog was requested and before Yew has unmounted this one.
-                    if store.read_view(|view| view.dialog) == own {
+                    if store.read_view(|view| view.dialog) == Some(own) {
                         close_dialog(&store, &target);
                     }
                 })
             })
         });
-        move || drop(listeners)
+        let escape = if own.is_modal() { None } else { node.cast().and_then(|dialog| close_on_escape(store, dialog)) };
+        move || drop((listeners, escape))
     });
 
     let on_close = store.callback({
@@ -76,11 +82,11 @@ pub(super) fn Modal(props: &ModalProps) -> Html {
             close_dialog(store, &dialog);
         }
     });
-    let class = classes!("dialog", props.is_page.then_some("dialog-page"), props.class.clone());
+    let class = classes!("dialog", own.is_page().then_some("dialog-page"), props.class.clone());
     let close = store.word("dialog.close");
     html! {
         <dialog ref={node} {class} aria-labelledby="dialog-title" {onclick}>
-            if props.is_page {
+            if own.is_page() {
                 { header.map(|SiteHeader(render)| render()) }
             }
             <div class="dialog-box">
@@ -92,7 +98,7 @@ pub(super) fn Modal(props: &ModalProps) -> Html {
                         aria-label={close.clone()}
                         title={close}
                         // The header's links come first, but the focus starts at the dialog's own content.
-                        autofocus={props.is_page}
+                        autofocus={own.is_page()}
                         onclick={on_close}
                     >
                         { icon(Icon::Close) }
@@ -102,6 +108,16 @@ pub(super) fn Modal(props: &ModalProps) -> Html {
             </div>
         </dialog>
     }
+}
+
+/// Closes a dialog on Escape, which the browser does only for a modal one.
+fn close_on_escape(store: &Store, dialog: HtmlDialogElement) -> Option<EventListener> {
+    let store = store.clone();
+    Some(EventListener::new(&web_sys::window()?.into(), "keydown", move |event| {
+        if event.dyn_ref::<KeyboardEvent>().is_some_and(|event| event.key() == "Escape" && !event.is_composing()) {
+            close_dialog(&store, &dialog);
+        }
+    }))
 }
 
 /// Closes the dialog and updates the view in the same task.

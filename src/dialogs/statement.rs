@@ -39,8 +39,6 @@ pub(super) fn StatementForm() -> Html {
                 return problem.set(Some(with_suggestion(error, store.read(|session| session.protocol()))));
             }
             store.update_view(ViewChange::CloseDialog);
-            // Its effects take time.
-            store.update_view(ViewChange::Play(true));
         })
     };
     let onkeydown = {

@@ -56,6 +56,7 @@ story.position: { en: "%{number} / %{count}", zh: "%{number} / %{count}" }
 story.back: { en: "Previous step", zh: "上一步" }
 story.next: { en: "Next", zh: "下一步" }
 story.latest: { en: "Latest event, at %{time}: %{event}", zh: "最新事件（%{time}）：%{event}" }
+story.paused: { en: "%{event}. Time is paused: press Play to see what follows.", zh: "%{event}。时间已暂停，点按“播放”查看后续。" }
 story.return: { en: "Back to the walkthrough", zh: "返回讲解" }
 story.next-at: { en: "Next step at %{time}", zh: "下一步：%{time}" }
 story.try: { en: "Try this", zh: "动手试试" }
@@ -98,6 +99,7 @@ timeline.controls: { en: "Playback", zh: "播放控制" }
 timeline.play: { en: "Play", zh: "播放" }
 timeline.pause: { en: "Pause", zh: "暂停播放" }
 timeline.event-controls: { en: "Step by event", zh: "按事件单步" }
+timeline.start: { en: "Go to the start", zh: "回到开头" }
 timeline.step-back: { en: "Step back", zh: "后退一个事件" }
 timeline.step-forward: { en: "Step forward", zh: "前进一个事件" }
 timeline.jump-back: { en: "Previous notable event", zh: "上一个关键事件" }

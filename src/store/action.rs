@@ -77,12 +77,9 @@ impl Store {
         Callback::from(move |event| handler(&store, event))
     }
 
-    /// Applies a statement and, unless it is refused, starts playback, because its effects take time.
-    pub(crate) fn edit_and_play(&self, statement: String) {
-        match self.try_apply(Command::Edit(EditCommand::Statement(statement))) {
-            Ok(()) => self.update_view(ViewChange::Play(true)),
-            Err(problem) => self.show_problem(problem),
-        }
+    /// Returns whether the user has just acted while paused, so that the effects are still to come.
+    pub(crate) fn has_unplayed_edit(&self) -> bool {
+        self.read_view(|view| view.unplayed_edit) == Some(self.read(|session| session.now()))
     }
 
     /// Makes a panel active, and opens the side panel if it is closed.

@@ -31,7 +31,8 @@ impl Store {
 
     /// Shows a page of the course, without changing the URL.
     pub(super) fn show_course(&self, fragment: &str) {
-        if self.read_view(|view| matches!(view.dialog, Some(Dialog::Catalog | Dialog::Lab | Dialog::Share))) {
+        let dialog = self.read_view(|view| view.dialog);
+        if dialog.is_some_and(|dialog| dialog.is_page() || !dialog.is_modal() || dialog == Dialog::Share) {
             self.update_view(ViewChange::CloseDialog);
         }
         if self.course().is_none() {

@@ -213,6 +213,7 @@ impl Store {
         }
         self.0.clock.pace().reset();
         if is_edit {
+            self.update_view(ViewChange::Edited(self.read(|session| session.now())));
             // A loop would rewind the edit before its effect is seen.
             self.0.clock.pace().set_loop(None);
             self.publish_link();

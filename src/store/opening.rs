@@ -129,7 +129,7 @@ impl Store {
             }
             // Any earlier, and autosave would overwrite the URL with the run that is still shown.
             store.0.address.read();
-            if store.read_view(|view| matches!(view.dialog, Some(Dialog::Catalog | Dialog::Lab))) {
+            if store.read_view(|view| view.dialog.is_some_and(Dialog::is_page)) {
                 store.update_view(ViewChange::CloseDialog);
             }
             store.open_requested_dialog();
@@ -150,10 +150,12 @@ impl Store {
         });
     }
 
-    /// Opens the catalog, the laboratory or the course if the URL names it, or else the guide if the URL has its answers.
+    /// Opens the page that the URL names, or else the guide if the URL has its answers.
     pub(crate) fn open_requested_dialog(&self) {
         if url::is_catalog() {
             self.update_view(ViewChange::Open(Dialog::Catalog));
+        } else if url::is_checker(&url::hash()) {
+            self.update_view(ViewChange::Open(Dialog::Checker));
         } else if url::is_lab(&url::hash()) {
             self.update_view(ViewChange::Lab(url::hash()));
         } else if url::is_course(&url::hash()) {

@@ -3,7 +3,7 @@
 use crate::browser::url;
 use consistory_course::{End, Illustration};
 use consistory_grading::Kind;
-use consistory_kernel::ProcessId;
+use consistory_kernel::{ProcessId, Time};
 use consistory_scene::diagram::Arrangement;
 use consistory_session::views::diff::Instant;
 use consistory_session::{Selection, SessionError};
@@ -30,6 +30,8 @@ pub(crate) struct View {
     pub(crate) hovered: Option<Selection>,
     /// Whether the run is playing.
     pub(crate) playing: bool,
+    /// The time of an action that the user took while paused, until playback starts or the cursor moves.
+    pub(crate) unplayed_edit: Option<Time>,
     /// An index into [`SPEEDS`].
     pub(crate) speed: usize,
     /// The panel that the side panel shows while it is open.
@@ -38,7 +40,7 @@ pub(crate) struct View {
     pub(crate) is_side_open: bool,
     /// The panel that the user wants beside a run in a wide window.
     pub(crate) preferred_panel: Option<Panel>,
-    /// The open dialog. Playback is suspended while there is one.
+    /// The open dialog. Opening one suspends playback.
     pub(crate) dialog: Option<Dialog>,
     /// What has been typed since the user asked to search, until the catalog's field takes over.
     pub(crate) typed_query: Option<String>,
@@ -170,12 +172,28 @@ pub(crate) enum Dialog {
     Catalog,
     /// The laboratory.
     Lab,
+    /// The history checker.
+    Checker,
 }
 
 impl Dialog {
     /// Returns the dialog that the URL names, if it names one instead of a run.
     pub(crate) fn in_url() -> Option<Self> {
-        url::is_catalog().then_some(Self::Catalog).or(url::is_lab(&url::hash()).then_some(Self::Lab))
+        match url::hash() {
+            _ if url::is_catalog() => Some(Self::Catalog),
+            hash if url::is_checker(&hash) => Some(Self::Checker),
+            hash => url::is_lab(&hash).then_some(Self::Lab),
+        }
+    }
+
+    /// Returns whether it is a page of the site, with its own address.
+    pub(crate) fn is_page(self) -> bool {
+        matches!(self, Self::Catalog | Self::Lab | Self::Checker)
+    }
+
+    /// Returns whether it blocks the page. The others stand beside the run, which can be played meanwhile.
+    pub(crate) fn is_modal(self) -> bool {
+        !matches!(self, Self::Faults | Self::Legend)
     }
 }
 
@@ -222,6 +240,8 @@ pub(crate) enum ViewChange {
     Point(Option<Selection>),
     /// Plays or pauses.
     Play(bool),
+    /// Notes that the user has edited the run at this time.
+    Edited(Time),
     /// Sets the speed to this index into [`SPEEDS`].
     Speed(usize),
     /// Makes a panel active.
@@ -271,6 +291,7 @@ impl View {
             pinned: None,
             hovered: None,
             playing: false,
+            unplayed_edit: None,
             speed: SPEED_DEFAULT,
             panel: Panel::Story,
             is_side_open: false,
@@ -299,6 +320,11 @@ impl View {
         }
     }
 
+    /// Returns whether a dialog blocks the page.
+    pub(crate) fn has_modal_dialog(&self) -> bool {
+        self.dialog.is_some_and(Dialog::is_modal)
+    }
+
     /// Returns the panel that is shown.
     pub(crate) fn open_panel(&self) -> Option<Panel> {
         self.is_side_open.then_some(self.panel)
@@ -321,8 +347,13 @@ impl View {
             ViewChange::Select(selection) => (view.selection, view.hovered) = (selection, None),
             ViewChange::Point(hovered) => view.hovered = hovered,
             ViewChange::Pin(pinned) => view.pinned = pinned,
-            ViewChange::Play(playing) if view.dialog.is_some() => view.resumes = playing,
-            ViewChange::Play(playing) => view.playing = playing,
+            ViewChange::Play(playing) => {
+                let is_blocked = view.has_modal_dialog();
+                view.playing = playing && !is_blocked;
+                view.resumes = playing && is_blocked;
+                view.unplayed_edit = None;
+            }
+            ViewChange::Edited(time) => view.unplayed_edit = (!view.playing && !view.resumes).then_some(time),
             ViewChange::Speed(speed) => view.speed = speed.min(SPEEDS.len() - 1),
             ViewChange::Panel(panel) => view.panel = panel,
             ViewChange::SideOpen(is_open) => view.is_side_open = is_open,

@@ -2,7 +2,7 @@
 
 use crate::i18n::milliseconds;
 use crate::store::action::Action;
-use crate::store::{SPEEDS, Store, ViewChange};
+use crate::store::{Layout, SPEEDS, Store, ViewChange};
 use crate::ui::elements::symbol_button;
 use crate::ui::form::{Choice, choices, input_value};
 use crate::ui::hooks::{Watch, use_store};
@@ -20,13 +20,19 @@ pub(super) fn playback(store: &Store, has_events: bool) -> Html {
         let onclick = store.action(Action::Navigate(command));
         symbol_button(store, "button button-icon button-quiet", title, None, icon(symbol), onclick)
     };
+    let class =
+        if store.has_unplayed_edit() { "button button-icon button-primary play" } else { "button button-icon play" };
+    let has_room = store.read_view(|view| view.layout) == Layout::Wide;
     html! {
         <div class="playback">
+            if has_events && has_room {
+                { navigate(Icon::Start, "timeline.start", Command::Seek { to: 0 }) }
+            }
             if has_events {
                 { navigate(Icon::JumpBack, "timeline.jump-back", Command::Jump(Direction::Back)) }
                 { navigate(Icon::StepBack, "timeline.step-back", Command::Step(Direction::Back)) }
             }
-            { symbol_button(store, "button button-icon play", title, None, icon(symbol), toggle) }
+            { symbol_button(store, class, title, None, icon(symbol), toggle) }
             if has_events {
                 { navigate(Icon::StepForward, "timeline.step-forward", Command::Step(Direction::Forward)) }
                 { navigate(Icon::JumpForward, "timeline.jump-forward", Command::Jump(Direction::Forward)) }

@@ -2,7 +2,6 @@
 //! what the diagram shows.
 
 use crate::i18n;
-use crate::store::action::Action;
 use crate::store::pace::pauses_at_lines;
 use crate::store::{SPEEDS, Store, View, ViewChange};
 use crate::ui::elements::{button, text_button};
@@ -11,7 +10,7 @@ use crate::ui::icons::{Icon, icon};
 use consistory_kernel::{MS, Time};
 use consistory_scene::{Arg, Text};
 use consistory_session::views::repeats::is_loss;
-use consistory_session::{Command, Topics, Walkthrough, WalkthroughLine};
+use consistory_session::{Command, Topics, Walkthrough, WalkthroughLine, is_introduction};
 use web_sys::Element;
 use yew::prelude::*;
 
@@ -83,7 +82,9 @@ pub(crate) fn StepBar() -> Html {
     let count = store.read(|session| session.step_count()).max(walkthrough.lines.len());
     let is_at_end = phase != Phase::Outside && number == count;
 
-    let hint = if is_at_end && !store.settings().embedded { walkthrough.hint.as_ref() } else { None };
+    // The last step of an introduction makes the suggestion itself.
+    let has_suggested = store.read(|session| session.scenario()).is_some_and(is_introduction);
+    let hint = if is_at_end && !has_suggested && !store.settings().embedded { walkthrough.hint.as_ref() } else { None };
     let hinted_run = use_hinted_run(hint.is_some());
     let shown_hint = if *hinted_run == Some(store.run_id()) { hint } else { None };
     let plain = |text| Sentence { text, is_alert: false };
@@ -92,6 +93,7 @@ pub(crate) fn StepBar() -> Html {
         (None, Phase::Introduction) => plain(introduction(store, &walkthrough)),
         (None, Phase::Step) => plain(step_text(store, current)),
         (None, Phase::Ended) => conclusion(store).unwrap_or_else(|| plain(step_text(store, current))),
+        (None, Phase::Outside) if store.has_unplayed_edit() => plain(unplayed_edit(store)),
         (None, Phase::Outside) => conclusion(store).unwrap_or_else(|| plain(latest_event(store, &walkthrough))),
     };
 
@@ -188,6 +190,15 @@ fn conclusion(store: &Store) -> Option<Sentence> {
     Some(Sentence { text: store.text(diagram.conclusion()?), is_alert: diagram.alert_sentence().is_some() })
 }
 
+/// Confirms an action that was taken while paused, and says how to go on.
+fn unplayed_edit(store: &Store) -> String {
+    let recent = store.read(|session| session.feed(RECENT_EVENTS, true));
+    // The first line of the newest step is the action, and the others are its immediate effects.
+    let action = recent.chunk_by(|one, other| one.step == other.step).next().and_then(<[_]>::last);
+    let text = action.map(|line| Text::key("story.paused").with("event", Arg::Text(Box::new(line.text.clone()))));
+    text.map(|text| store.text(&text)).unwrap_or_default()
+}
+
 /// Describes the latest event. Before the first, it gives the summary.
 fn latest_event(store: &Store, walkthrough: &Walkthrough) -> String {
     let recent = store.read(|session| session.feed(RECENT_EVENTS, false));
@@ -204,7 +215,10 @@ fn return_button(store: &Store, walkthrough: &Walkthrough) -> Option<Html> {
     let onclick = match store.read(|session| (session.can_return_to_walkthrough(), session.scenario())) {
         (true, _) => store.callback(|store, _| store.return_to_walkthrough()),
         // The run started with other rules than its scenario, so they share no branch.
-        (false, Some(id)) if walkthrough.is_narrated => store.action(Action::Open(format!("#/p/{id}"))),
+        (false, Some(id)) if walkthrough.is_narrated => store.callback(move |store, _| {
+            store.open(&format!("#/p/{id}"));
+            store.update_view(ViewChange::Play(false));
+        }),
         (false, _) => return None,
     };
     Some(button(store, "button step-return", "story.return", onclick))

@@ -11,6 +11,8 @@ pub(crate) enum Icon {
     Play,
     /// Two bars: playback stops.
     Pause,
+    /// The start of the run.
+    Start,
     /// One event back.
     StepBack,
     /// One event forward.
@@ -45,6 +47,7 @@ impl Icon {
         match self {
             Self::Play => ("M3.5 2v12l10.5-6z", true),
             Self::Pause => ("M3.5 2.5h3v11h-3zM9.5 2.5h3v11h-3z", true),
+            Self::Start => ("M4.5 4v8M11.5 4l-4 4 4 4", false),
             Self::StepBack => ("M10.5 4 6.5 8l4 4", false),
             Self::StepForward => ("m5.5 4 4 4-4 4", false),
             Self::JumpBack => ("M7.5 4l-4 4 4 4M12.5 4l-4 4 4 4", false),

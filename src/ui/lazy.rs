@@ -31,6 +31,8 @@ pub(crate) enum LazyId {
     Caption,
     /// The catalog, with search and the glossary.
     Catalog,
+    /// The history checker.
+    Checker,
     /// The one-line status of the checked properties.
     CheckStatus,
     /// The checked properties.
@@ -124,7 +126,10 @@ impl LazyId {
     }
 
     fn is_in_dialog(self) -> bool {
-        matches!(self, Self::Dialogs | Self::Atlas | Self::Catalog | Self::Guide | Self::Lab | Self::LargeDiagram)
+        matches!(
+            self,
+            Self::Dialogs | Self::Atlas | Self::Catalog | Self::Checker | Self::Guide | Self::Lab | Self::LargeDiagram
+        )
     }
 
     fn has_placeholder(self) -> bool {

@@ -10,12 +10,13 @@ pub(crate) struct Section {
     pub(crate) name: &'static str,
 }
 
-const fn sections([catalog, course, laboratory, code]: [&'static str; 4]) -> [Section; 4] {
+const fn sections([catalog, course, laboratory, code, checker]: [&'static str; 5]) -> [Section; 5] {
     [
         Section { fragment: "#/catalog", name: catalog },
         Section { fragment: "#/course", name: course },
         Section { fragment: "#/lab", name: laboratory },
         Section { fragment: "#/code", name: code },
+        Section { fragment: "#/check", name: checker },
     ]
 }
 
@@ -30,7 +31,7 @@ pub(crate) struct Edition {
     pub(crate) name: &'static str,
     pub(crate) articles: &'static [Article],
     pub(crate) terms: &'static [Term],
-    pub(crate) sections: [Section; 4],
+    pub(crate) sections: [Section; 5],
     pub(crate) protocols: &'static str,
     pub(crate) protocols_summary: &'static str,
     pub(crate) glossary: &'static str,
@@ -56,7 +57,7 @@ pub(crate) static EDITIONS: [Edition; 2] = [
         name: "English",
         articles: ENGLISH_ARTICLES,
         terms: ENGLISH_GLOSSARY,
-        sections: sections(["Catalog", "Course", "Laboratory", "Write code"]),
+        sections: sections(["Catalog", "Course", "Laboratory", "Write code", "Check a history"]),
         protocols: "Distributed protocols",
         protocols_summary: "How each protocol works, with its diagram, its pseudocode and a simulation that you can break.",
         glossary: "Glossary",
@@ -72,7 +73,7 @@ pub(crate) static EDITIONS: [Edition; 2] = [
         name: "中文",
         articles: CHINESE_ARTICLES,
         terms: CHINESE_GLOSSARY,
-        sections: sections(["目录", "课程", "实验室", "编写代码"]),
+        sections: sections(["目录", "课程", "实验室", "编写代码", "检查历史记录"]),
         protocols: "分布式协议",
         protocols_summary: "各协议的工作原理，附示意图、伪代码和可以注入故障的模拟。",
         glossary: "术语表",

@@ -91,7 +91,7 @@ fn every_link_leads_to_a_file_a_term_or_a_run() {
             }
         }
     }
-    for section in ["#/catalog", "#/course", "#/lab", "#/code"] {
+    for section in ["#/catalog", "#/course", "#/lab", "#/code", "#/check"] {
         assert!(runs.remove(section), "the header leads to {section}");
     }
     assert!(runs.len() > consistory_session::gallery().len());

@@ -1,8 +1,7 @@
 //! The sections of the site and the commands that the header offers.
 
 use crate::browser::fullscreen;
-use crate::browser::url::{CATALOG, CODE, COURSE, LAB, is_code, tour};
-use crate::panels::history::open_checker;
+use crate::browser::url::{CATALOG, CHECKER, CODE, COURSE, LAB, is_code, tour};
 use crate::store::settings::{SettingChange, Theme};
 use crate::store::{Dialog, Store, ViewChange};
 use crate::ui::elements::page_link;
@@ -47,6 +46,7 @@ impl Entry {
             Self::Course => COURSE,
             Self::Lab => LAB,
             Self::Code => CODE,
+            Self::Checker => CHECKER,
             _ => return html! { <button type="button" {class} onclick={self.onclick(store)}>{ title }</button> },
         };
         page_link(class, address.to_owned(), self.is_current(store), title.into(), self.onclick(store))
@@ -88,6 +88,7 @@ impl Entry {
         let current = match (store.read_view(|view| view.dialog), store.course()) {
             (Some(Dialog::Catalog), _) => Self::Catalog,
             (Some(Dialog::Lab), _) => Self::Lab,
+            (Some(Dialog::Checker), _) => Self::Checker,
             (_, Some(page)) if is_code(&page) => Self::Code,
             (_, Some(_)) => Self::Course,
             (_, None) => return false,
@@ -112,7 +113,7 @@ impl Entry {
                 store.update_view(ViewChange::Lab(LAB.to_owned()));
             }
             Self::Code => store.open(CODE),
-            Self::Checker => open_checker(store),
+            Self::Checker => open(Dialog::Checker),
             Self::Search => store.update_view(ViewChange::Search(String::new())),
             Self::Share => open(Dialog::Share),
             Self::Embed => open(Dialog::Embed),

@@ -25,7 +25,7 @@ pub(crate) enum Content {
     Exercise { has_panels: bool },
     /// Only text.
     Text,
-    /// The catalog or the laboratory, which cover another page and its header.
+    /// The catalog, the checker or the laboratory, which cover another page and its header.
     Dialog,
 }
 

@@ -713,8 +713,13 @@ versus.what: { en: "Action", zh: "操作" }
 
 own.about: { en: "Data type", zh: "数据类型" }
 own.bank: { en: "To check the models, enter each account's initial balance, such as {\"0\":10,\"1\":10}.", zh: "若要检查各模型，请输入各账户的初始余额，例如 {\"0\":10,\"1\":10}。" }
-own.close: { en: "Back to this run", zh: "返回此次模拟" }
+own.close: { en: "Clear", zh: "清除" }
 own.count: { en: "%{count} operations, data type: %{subject}", zh: "%{count} 个操作，数据类型：%{subject}" }
+own.empty: { en: "No history yet. Add yours, or choose an example, to see which consistency models it satisfies and why.", zh: "还没有历史记录。导入你的记录或选择一个示例，即可看到它满足哪些一致性模型及其原因。" }
+own.example-jepsen: { en: "Stale read (Jepsen)", zh: "读到旧值（Jepsen）" }
+own.example-processes: { en: "Concurrent writes", zh: "并发写入" }
+own.example-schedule: { en: "Lost update", zh: "丢失更新" }
+own.examples: { en: "Examples:", zh: "示例：" }
 own.faults: { en: "Shaded: %{faults}", zh: "阴影部分：%{faults}" }
 own.file: { en: "Choose a file, or drop it here", zh: "选择文件，或将其拖放到此处" }
 own.final: { en: "Treat each process's last read as final (for eventual consistency)", zh: "将每个进程的最后一次读取视为最终读取（用于最终一致性）" }
@@ -723,11 +728,11 @@ own.guess: { en: "Detect automatically", zh: "自动检测" }
 own.initial: { en: "Initial value (optional)", zh: "初始值（可选）" }
 own.intro: { en: "Supports Jepsen (EDN or text), Elle, Knossos, Maelstrom, Porcupine and JSON Lines histories of up to 10,000 operations, and the notations “P1: W(x)1 R(x)2” and “r1[x] w2[x] c1 c2”. The data stays in your browser.", zh: "支持 Jepsen（EDN 或文本）、Elle、Knossos、Maelstrom、Porcupine 和 JSON Lines 格式的历史记录，最多 10,000 个操作；也支持“P1: W(x)1 R(x)2”和“r1[x] w2[x] c1 c2”两种记法。数据只留在浏览器中。" }
 own.judge: { en: "Check", zh: "检查" }
+own.page: { en: "History checker", zh: "历史记录检查器" }
 own.paste: { en: "Or paste it", zh: "或将其粘贴到这里" }
 own.pasted: { en: "Pasted history", zh: "粘贴的历史记录" }
 own.process: { en: "process %{name}", zh: "进程 %{name}" }
 own.shown: { en: "%{from} to %{until} of %{count}", zh: "第 %{from} 至 %{until} 个，共 %{count} 个" }
-own.stays: { en: "This history stays in your browser: links and embeds do not include it.", zh: "这些内容不会离开浏览器：分享链接和嵌入页面都不包含它。" }
 own.title: { en: "Check your own history", zh: "检查自己的历史记录" }
 own.unreadable: { en: "Could not read the file. Choose it again.", zh: "浏览器无法读取该文件；请重新选择。" }
 
@@ -898,14 +903,15 @@ board.paste-empty: { en: "Type or paste some text first.", zh: "请先输入或�
 # The catalog, search and the glossary
 help.search: { en: "Search", zh: "搜索" }
 help.search-anywhere: { en: "Search, also from a text field (⌘ K on a Mac)", zh: "搜索，在文本框中也可使用（Mac 上为 ⌘ K）" }
-catalog.field: { en: "Search protocols, scenarios, parameters and terms", zh: "搜索协议、场景、参数和术语" }
-catalog.examples: { en: "Search: 2PC, split brain, Cassandra…", zh: "搜索：2PC、脑裂、Cassandra……" }
+catalog.field: { en: "Search protocols, scenarios, tools and terms, or ask a question", zh: "搜索协议、场景、工具和术语，或直接提问" }
+catalog.examples: { en: "Ask a question, or search: 2PC, Jepsen…", zh: "直接提问，或搜索：2PC、脑裂……" }
 catalog.contents: { en: "Sections of the catalog", zh: "目录的各部分" }
 catalog.used-in: { en: "Used in: %{systems}", zh: "实际系统：%{systems}" }
 catalog.separator: { en: ", ", zh: "、" }
 catalog.tools: { en: "Guides and tools", zh: "指南与工具" }
-catalog.checker: { en: "History checker", zh: "历史记录检查器" }
-catalog.checker-says: { en: "Check a history recorded by Jepsen or your own tests for linearizability and other consistency models.", zh: "检查 Jepsen 或你自己的测试所记录的历史是否满足线性一致性等一致性模型。" }
+catalog.questions: { en: "Questions that engineers ask", zh: "工程师常问的问题" }
+catalog.questions-says: { en: "Each question opens the run that shows its answer.", zh: "点击问题，即可打开展示答案的模拟。" }
+catalog.source: { en: "Source: %{source}", zh: "出处：%{source}" }
 catalog.glossary: { en: "Glossary", zh: "术语表" }
 catalog.glossary-says: { en: "Each term opens a run at the moment that shows it.", zh: "点击术语，即可打开模拟并跳到展示它的时刻。" }
 catalog.count: { en: "Results: %{count}", zh: "共 %{count} 条结果" }
@@ -914,6 +920,8 @@ catalog.nothing: { en: "No results for “%{query}”.", zh: "没有找到与“
 catalog.too-long: { en: "The query is longer than %{count} characters. Search for a few keywords.", zh: "搜索内容超过 %{count} 个字符，请改用几个关键词。" }
 catalog.browse: { en: "Browse the catalog", zh: "浏览目录" }
 catalog.kind-protocol: { en: "Protocol", zh: "协议" }
+catalog.kind-question: { en: "Question", zh: "问题" }
+catalog.kind-tool: { en: "Tool", zh: "工具" }
 catalog.kind-term: { en: "Term", zh: "术语" }
 catalog.kind-comparison: { en: "Comparison", zh: "协议对比" }
 catalog.kind-challenge: { en: "Challenge", zh: "挑战" }

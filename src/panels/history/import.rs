@@ -1,4 +1,4 @@
-//! Imports a recorded history, from a file or pasted text, and shows it in place of the run's. It is parsed and checked
+//! Imports a recorded history, from a file or pasted text, and shows its verdicts. It is parsed and checked
 //! in the browser, and never sent anywhere.
 
 use super::bars::{Band, Chart, MAX_BARS, in_view};
@@ -6,7 +6,7 @@ use super::verdicts::PlaybackPosition;
 use super::{Highlights, bars, cells, interval, operations_table, verdicts};
 use crate::browser::{files, focus};
 use crate::i18n;
-use crate::store::{Panel, Store, ViewChange};
+use crate::store::Store;
 use crate::ui::elements::button;
 use crate::ui::form::{Choice, choices, input_value, is_checked, label};
 use consistory_scene::{Arg, Text};
@@ -16,38 +16,18 @@ use consistory_session::analysis::verdicts::{IncrementalChecker, Verdicts};
 use gloo_timers::future::TimeoutFuture;
 use std::cell::{Cell, RefCell};
 use std::rc::Rc;
-use wasm_bindgen::JsCast;
 use wasm_bindgen_futures::spawn_local;
-use web_sys::{DragEvent, Element, FileList, HtmlInputElement, HtmlTextAreaElement};
+use web_sys::File;
 use yew::prelude::*;
-
-/// The element ids of the import form and of its paste field.
-const FORM_ID: &str = "own-invitation";
-const PASTE_ID: &str = "own-pasted";
 
 /// The element id of the result, which receives the focus after an import.
 const RESULT_ID: &str = "own-history";
 
 thread_local! {
-    /// The imported history, which is kept while another panel is shown. It is not part of the run, so links omit it.
+    /// The imported history, which is kept while the checker is closed. It is not part of the run, so links omit it.
     static IMPORTED: RefCell<Option<Imported>> = const { RefCell::new(None) };
     /// Incremented whenever a history is imported or closed, which cancels any parsing in progress.
     static GENERATION: Cell<u32> = const { Cell::new(0) };
-    static IS_FORM_REQUESTED: Cell<bool> = const { Cell::new(false) };
-}
-
-/// Shows the panel with its import form expanded and focused, which may be after its download.
-pub(crate) fn open_checker(store: &Store) {
-    store.update_view(ViewChange::CloseDialog);
-    // A comparison has no side panel, nor have most pages of the course.
-    if store.course().is_some() || store.read(|session| session.as_contest().is_some()) {
-        store.open("");
-    }
-    store.update_view(ViewChange::Play(false));
-    IS_FORM_REQUESTED.set(true);
-    // A panel that is open already has to render again.
-    store.update_view(ViewChange::SideOpen(false));
-    store.show_panel(Panel::History);
 }
 
 /// A file and the user's options for parsing it.
@@ -88,21 +68,15 @@ pub(super) struct Import {
     playback: UseStateHandle<PlaybackPosition>,
 }
 
-/// Returns the state of the imported history, which outlives the panel.
+/// Returns the state of the imported history, which outlives the checker.
 #[hook]
-pub(super) fn use_import(chosen: UseStateHandle<Option<usize>>, playback: UseStateHandle<PlaybackPosition>) -> Import {
-    use_effect(|| {
-        if let Some(form) = element(FORM_ID).filter(|_| IS_FORM_REQUESTED.take()) {
-            // This fails only for an invalid attribute name.
-            let _ = form.set_attribute("open", "");
-            focus::set(form.first_element_child());
-        }
-    });
+pub(super) fn use_import() -> Import {
     let imported = use_state_eq(|| IMPORTED.with_borrow(Clone::clone));
-    let import = Import { imported, first: use_state_eq(|| 0), chosen, playback };
+    let import =
+        Import { imported, first: use_state_eq(|| 0), chosen: use_state_eq(|| None), playback: use_state_eq(|| None) };
     use_effect_with((), {
         let import = import.clone();
-        // Restart a check that was under way when the panel was last closed.
+        // Restart a check that was under way when the checker was last closed.
         move |()| {
             if let Some(Imported(parsed)) = &*import.imported
                 && parsed.read.is_ok()
@@ -116,51 +90,6 @@ pub(super) fn use_import(chosen: UseStateHandle<Option<usize>>, playback: UseSta
 }
 
 impl Import {
-    /// Renders the import form above `content`. A file can be dropped anywhere on either.
-    pub(super) fn drop_zone(&self, store: &Store, content: Html) -> Html {
-        let this = self.clone();
-        let drop = Callback::from(move |event: DragEvent| {
-            event.prevent_default();
-            this.import_first_file(event.data_transfer().and_then(|dropped| dropped.files()));
-        });
-        html! {
-            <div class="client-history" ondragover={|event: DragEvent| event.prevent_default()} ondrop={drop}>
-                { self.import_form(store) }
-                { content }
-            </div>
-        }
-    }
-
-    fn import_form(&self, store: &Store) -> Html {
-        let this = self.clone();
-        let choose = Callback::from(move |event: Event| {
-            let Some(input) = event.target_dyn_into::<HtmlInputElement>() else { return };
-            this.import_first_file(input.files());
-            // Clear the input, so that the same file can be chosen again after it has been edited.
-            input.set_value("");
-        });
-        let this = self.clone();
-        let paste = Callback::from(move |_: MouseEvent| {
-            if let Some(text) = element(PASTE_ID).and_then(|field| field.dyn_into::<HtmlTextAreaElement>().ok()) {
-                this.import_new(InputFile {
-                    bytes: text.value().into_bytes().into(),
-                    ..InputFile::named(String::new())
-                });
-            }
-        });
-        html! {
-            <details id={FORM_ID} class="own">
-                <summary>{ store.word("own.title") }</summary>
-                <p class="note">{ store.word("own.intro") }</p>
-                { label(store, "copy-label", "own-file", "own.file") }
-                <input id="own-file" type="file" class="own-file" onchange={choose} />
-                { label(store, "copy-label", PASTE_ID, "own.paste") }
-                <textarea id={PASTE_ID} class="input copy-field" rows="3" spellcheck="false" />
-                { button(store, "button button-small", "own.judge", paste) }
-            </details>
-        }
-    }
-
     /// Renders the imported history, if there is one.
     pub(super) fn view(&self, store: &Store) -> Option<Html> {
         let Imported(parsed) = (*self.imported).clone()?;
@@ -184,7 +113,6 @@ impl Import {
                     <h3 class="panel-subtitle">{ title }</h3>
                     { button(store, "button button-small", "own.close", close) }
                 </div>
-                <p class="note">{ store.word("own.stays") }</p>
                 if !parsed.input_file.bytes.is_empty() {
                     { self.options_form(store, &parsed) }
                 }
@@ -287,9 +215,13 @@ impl Import {
         }
     }
 
-    /// Imports the first of the files that the user chose or dropped.
-    fn import_first_file(&self, list: Option<FileList>) {
-        let Some(file) = list.and_then(|list| list.get(0)) else { return };
+    /// Imports pasted text.
+    pub(super) fn import_text(&self, text: String) {
+        self.import_new(InputFile { bytes: text.into_bytes().into(), ..InputFile::named(String::new()) });
+    }
+
+    /// Imports a file that the user chose or dropped.
+    pub(super) fn import_file(&self, file: File) {
         let this = self.clone();
         let input_file = InputFile::named(file.name());
         if let Err(problem) = check_size(files::size_of(&file)) {
@@ -314,15 +246,11 @@ impl Import {
         self.store_result(Some(ParsedFile { input_file, read: Err(problem), verdicts: None }));
     }
 
-    /// Imports a new history, then collapses the form and focuses the result.
+    /// Imports a new history, then focuses the result.
     fn import_new(&self, input_file: InputFile) {
         self.reset_view();
         self.read(input_file, || {
-            if let Some(import_form) = element(FORM_ID) {
-                // Removing an attribute cannot fail.
-                let _ = import_form.remove_attribute("open");
-            }
-            focus::set(element(RESULT_ID));
+            focus::set(web_sys::window().and_then(|window| window.document()?.get_element_by_id(RESULT_ID)));
         });
     }
 
@@ -400,10 +328,6 @@ impl InputFile {
     fn named(name: String) -> Self {
         Self { name, bytes: [].into(), subject: String::new(), initial: String::new(), has_final_reads: false }
     }
-}
-
-fn element(id: &str) -> Option<Element> {
-    web_sys::window()?.document()?.get_element_by_id(id)
 }
 
 /// Renders the operations in view as a chart and as a table. Only clients with an operation in view get a lane.

@@ -2,15 +2,16 @@
 
 mod atlas;
 mod bars;
+mod checker;
 mod import;
 mod verdicts;
 
 pub(crate) use atlas::Atlas;
-pub(crate) use import::open_checker;
+pub(crate) use checker::Checker;
 
 use crate::store::action::Action;
-use crate::store::{Store, ViewChange};
-use crate::ui::elements::{empty, row_button};
+use crate::store::{Dialog, Store, ViewChange};
+use crate::ui::elements::{button, empty, row_button};
 use crate::ui::hooks::{Watch, use_store};
 use consistory_kernel::StepId;
 use consistory_scene::{Arg, OperationState, Text};
@@ -18,7 +19,6 @@ use consistory_session::analysis::verdicts::{Verdicts, check_history};
 use consistory_session::views::history::{ClientHistory, ObservedOperation};
 use consistory_session::{Selection, Topics};
 use gloo::timers::callback::Timeout;
-use import::use_import;
 use std::cell::Cell;
 use std::rc::Rc;
 use yew::prelude::*;
@@ -143,19 +143,15 @@ fn row(store: &Store, position: usize, operation: &ObservedOperation, highlights
 
 /// Returns the verdicts on `seen` once they are known. The check runs in a task of its own, so that no frame waits.
 #[hook]
-fn use_verdicts(client_history: Option<Rc<ClientHistory>>) -> Option<Rc<Verdicts>> {
+fn use_verdicts(client_history: Rc<ClientHistory>) -> Option<Rc<Verdicts>> {
     let checked = use_state(|| None::<CheckedHistory>);
     let is_checking = use_ref(|| Cell::new(false));
     // Pending operations are not part of `history`, so they do not invalidate the verdicts.
-    let current = checked
-        .as_ref()
-        .zip(client_history.as_ref())
-        .filter(|(checked, client_history)| checked.client_history.history == client_history.history);
-    let verdicts = current.map(|(checked, _)| checked.verdicts.clone());
-    let unchecked = client_history.filter(|client_history| verdicts.is_none() && !client_history.operations.is_empty());
+    let current = checked.as_ref().filter(|checked| checked.client_history.history == client_history.history);
+    let verdicts = current.map(|checked| checked.verdicts.clone());
+    let needs_check = verdicts.is_none() && !client_history.operations.is_empty();
     use_effect(move || {
-        let Some(client_history) = unchecked else { return };
-        if is_checking.replace(true) {
+        if !needs_check || is_checking.replace(true) {
             return;
         }
         let check = move || {
@@ -168,35 +164,34 @@ fn use_verdicts(client_history: Option<Rc<ClientHistory>>) -> Option<Rc<Verdicts
     verdicts
 }
 
-/// The clients' history with its verdicts, or an imported history in its place.
+/// The clients' history with its verdicts.
 #[component]
 pub(crate) fn History() -> Html {
     let store = &use_store(Watch::topics(Topics::FEED).and_view());
     // The index of the model that is explained, and the position in its witness order.
     let chosen = use_state_eq(|| None);
     let playback = use_state_eq(|| None);
-    let import = use_import(chosen.clone(), playback.clone());
-    let imported = import.view(store);
-    let client_history = imported.is_none().then(|| Rc::new(history_of(store)));
+    let client_history = Rc::new(history_of(store));
     let verdicts = use_verdicts(client_history.clone());
 
-    let Some(client_history) = client_history else { return import.drop_zone(store, imported.unwrap_or_default()) };
+    let checker =
+        button(store, "button button-small own-link", "own.title", store.action(ViewChange::Open(Dialog::Checker)));
     let (clients, now) = store.read(|session| (session.scene().clients.clone(), session.now()));
     if client_history.operations.is_empty() {
         let empty_key = if clients.is_empty() { "history.no-clients" } else { "history.empty" };
-        return import.drop_zone(store, empty(store, empty_key));
+        return html! { <div class="client-history">{ empty(store, empty_key) }{ checker }</div> };
     }
 
     let availability = store.read(|session| session.availability());
     let highlights = Highlights::of(verdicts.as_deref(), &chosen, &playback);
-    let content = html! {
-        <>
+    html! {
+        <div class="client-history">
             { verdicts::panel(store, verdicts.as_deref(), (&client_history, availability.as_ref()), &chosen, &playback, &Arg::Process) }
             { bars::bars(store, &clients, &client_history, now, &highlights) }
             { table(store, &client_history, &highlights) }
-        </>
-    };
-    import.drop_zone(store, content)
+            { checker }
+        </div>
+    }
 }
 
 /// The clients' operations without the checker's verdicts, for a lesson or an exercise that asks for those.

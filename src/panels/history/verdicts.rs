@@ -211,7 +211,10 @@ pub(super) fn panel(
             if let Some(model) = chosen.and_then(|position| verdicts.models.get(position)) {
                 { explanation(store, model, history, playback, client_name) }
             }
-            { button(store, "button button-small", "atlas.title", store.action(ViewChange::Open(Dialog::Atlas))) }
+            // The map would replace the checker's page.
+            if store.read_view(|view| view.dialog) != Some(Dialog::Checker) {
+                { button(store, "button button-small", "atlas.title", store.action(ViewChange::Open(Dialog::Atlas))) }
+            }
         </section>
     }
 }

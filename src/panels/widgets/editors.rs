@@ -3,8 +3,8 @@
 //! The fields are uncontrolled: Yew would move the caret on every remote edit, and interrupt input method composition.
 
 use crate::cluster::EditorBoxes;
+use crate::store::Store;
 use crate::store::action::Action;
-use crate::store::{Store, ViewChange};
 use crate::ui::elements::{style_of, symbol_button};
 use crate::ui::hooks::{Watch, use_store};
 use crate::ui::icons::shape;
@@ -42,7 +42,7 @@ fn editors(store: &Store) -> Vec<Editor> {
 }
 
 impl EditorField {
-    /// Applies the user's edit to the run, and starts playback so that it is replicated.
+    /// Applies the user's edit to the run.
     fn apply_edit(&self, store: &Store, index: usize) -> Option<()> {
         let (editor, value) = (editors(store).into_iter().nth(index)?, self.input.cast::<HtmlInputElement>()?.value());
         let shown = self.shown.borrow().clone();
@@ -54,7 +54,6 @@ impl EditorField {
             store.show_problem(problem);
         }
         self.is_busy.set(false);
-        store.update_view(ViewChange::Play(true));
         self.show(editors(store).get(index)?.text())
     }
 

@@ -7,6 +7,7 @@ use super::inspector::fields;
 use crate::store::Store;
 use crate::ui::elements::{button, tone_class};
 use consistory_scene::{Editor, Field, LineStyle, Plot, Table, Tone, Widget};
+use consistory_session::EditCommand;
 pub(crate) use editors::Editors;
 use std::fmt::Write;
 use yew::prelude::*;
@@ -23,16 +24,11 @@ pub(crate) fn widget(store: &Store, item: &Widget) -> Html {
         Widget::Offers(offers) => html! {
             <div class="actions">
                 for (name, statement) in offers {
-                    { button(store, "button button-small", name, apply_and_play(store, statement.clone())) }
+                    { button(store, "button button-small", name, store.action(EditCommand::Statement(statement.clone()))) }
                 }
             </div>
         },
     }
-}
-
-/// Returns a callback that applies a statement and starts playback, because its effects take time.
-fn apply_and_play(store: &Store, statement: String) -> Callback<MouseEvent> {
-    store.callback(move |store, _| store.edit_and_play(statement.clone()))
 }
 
 /// Renders all that a replica of a text stores, with its tombstones. Its text field is in the diagram.

@@ -1,10 +1,10 @@
 //! A field whose text becomes the argument of a scenario statement.
 
-use super::apply_and_play;
 use crate::i18n::count;
 use crate::store::Store;
 use crate::ui::elements::button;
 use consistory_scene::Text;
+use consistory_session::EditCommand;
 use consistory_session::SessionError;
 use consistory_session::typing::one_line;
 use web_sys::HtmlTextAreaElement;
@@ -15,14 +15,14 @@ pub(super) fn field(store: &Store, label_key: &'static str, keyword: &'static st
     let node = NodeRef::default();
     let onclick = {
         let node = node.clone();
-        store.callback(move |store, event| {
+        store.callback(move |store, _| {
             let text = node.cast::<HtmlTextAreaElement>().map(|field| field.value()).unwrap_or_default();
             if text.chars().nth(max_chars).is_some() {
                 store.show_problem(SessionError::new(Text::key("board.paste-long").with("count", count(max_chars))));
             } else if text.trim().is_empty() {
                 store.show_problem(SessionError::new(Text::key("board.paste-empty")));
             } else {
-                apply_and_play(store, format!("{keyword} {}", one_line(&text))).emit(event);
+                store.edit(EditCommand::Statement(format!("{keyword} {}", one_line(&text))));
             }
         })
     };

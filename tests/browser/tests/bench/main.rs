@@ -186,8 +186,8 @@ fn own_history_ms() {
         [("registers", (0..10_000).map(registers).collect()), ("lists", (0..10_000).map(lists).collect())];
     for (name, text) in files {
         let page = Page::open(&browser, &format!("{}?lang=en&autoplay=0&file={name}", site.address()));
-        page.show_panel("History");
-        browser.wait_until("the panel", || browser.has("disclosure", "Check your own history").then_some(()));
+        page.command("Check a history");
+        browser.call_on("#own-file", "tagName");
         let times = browser.execute_async(OPEN_FILE, &[json!(text)]);
         let time = |index: usize| times[index].as_f64().expect("a time in milliseconds");
         print(&format!("own_{name}_longest_task_ms"), time(0), "ms");

@@ -28,9 +28,10 @@ pub(crate) fn catalog_lists_everything_and_keeps_the_run(engine: Engine) {
     page.command("Catalog");
     wait_for_fragment(&browser, "#/catalog");
     wait_for_text(&browser, ".catalog", "Used in: etcd");
-    assert_eq!(count(&browser, ".entry-picture svg"), count(&browser, ".entry-link[href^='#/p/']"));
+    assert_eq!(count(&browser, ".entry-picture svg"), count(&browser, ".entry-picture + * [href^='#/p/']"));
     assert_eq!(count(&browser, ".entry-picture svg"), 39);
-    assert_eq!(count(&browser, ".entry-link[href^='#/vs/']"), 20);
+    assert_eq!(count(&browser, ".entry-link[href^='#/vs/']"), 21);
+    assert_eq!(count(&browser, ".catalog-questions .entry-link[href^='#/p/']"), 12);
     let fill = "return getComputedStyle(document.querySelector('.entry-picture [fill=\"var(--card)\"]')).fill";
     assert_ne!(browser.execute(fill, &[]), "rgb(0, 0, 0)", "thumbnails take the theme's colours");
 
@@ -42,14 +43,16 @@ pub(crate) fn catalog_lists_everything_and_keeps_the_run(engine: Engine) {
     browser.press_key(&Key::Enter);
     wait_for_run(&page, "#/p/chord");
 
-    for (entry, opened) in [("Map of consistency models", ".atlas-model"), ("History checker", "#own-invitation[open]")]
+    for (entry, opened, address) in
+        [("Map of consistency models", ".atlas-model", "#/p/chord"), ("History checker", ".checker", "#/check")]
     {
         page.command("Catalog");
-        browser.focus("button", entry);
+        browser.focus("link", entry);
         browser.press_key(&Key::Enter);
         browser.wait_until(entry, || (count(&browser, opened) > 0).then_some(()));
-        wait_for_fragment(&browser, "#/p/chord");
+        wait_for_fragment(&browser, address);
         browser.press_key(&Key::Escape);
+        wait_for_fragment(&browser, "#/p/chord");
     }
     page.assert_no_errors();
 }
@@ -86,13 +89,13 @@ pub(crate) fn search_opens_a_run_from_the_keyboard(engine: Engine) {
 
 pub(crate) fn addresses_open_the_catalog_at_every_size(engine: Engine) {
     let (site, browser) = (sites::strict(), Browser::start(engine));
-    let long = format!("?q={}", "a".repeat(101));
+    let long = format!("?q={}", "a".repeat(201));
     let cases = [
         (1440, "lang=en", "", ".catalog", "Two-phase commit"),
         (360, "lang=zh&theme=dark", "", ".catalog", "两阶段提交"),
         (360, "lang=en", "?q=%E8%84%91%E8%A3%82", ".hit", "Split brain"),
         (800, "lang=zh", "?q=2PC", ".hit", "两阶段提交"),
-        (800, "lang=en&theme=dark", long.as_str(), ".catalog-status", "longer than 100 characters"),
+        (800, "lang=en&theme=dark", long.as_str(), ".catalog-status", "longer than 200 characters"),
     ];
     for (width, options, query, selector, text) in cases {
         browser.resize(width, 740);

@@ -38,6 +38,7 @@ pub(crate) fn lists_and_statements_are_typed_in(engine: Engine) {
     enter(&browser, "Statement", "lookup n9 33");
     wait_for_text(&browser, ".field-problem", "lookup n2 54");
     enter(&browser, "Statement", "lookup n1 33");
+    page.play();
     wait_for_diagram(&browser, "key 33");
     page.assert_no_errors();
 }
@@ -61,8 +62,10 @@ pub(crate) fn dragging_between_lanes_sends_a_message(engine: Engine) {
     // A drag that returns to its own lane is cancelled, so the first event of n1 is the message.
     drag(first, [first[0] + 0.2, first[1]]);
     drag(first, third);
+    page.play();
     wait_for_diagram(&browser, "n3: b: 2 [1 0 1]");
     drag(second, second);
+    page.play();
     wait_for_diagram(&browser, "n2: c: 1 [0 1 0]");
     assert_eq!(browser.execute("return document.querySelector('.wall path')", &[]), json!(null));
     page.assert_no_errors();

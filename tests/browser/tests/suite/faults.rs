@@ -67,6 +67,8 @@ pub(crate) fn forms_start_with_the_protocols_own_nodes(engine: Engine) {
     browser.click("button", "Faults");
     browser.click("button", "Apply");
     wait_for_text(&browser, ".card", "slow 20.0 ms");
+    page.play();
+    assert!(browser.has("dialog", "Faults"), "the run plays beside the dialog");
     page.assert_no_errors();
 }
 

@@ -46,7 +46,7 @@ pub(crate) fn first_screen_is_calm(engine: Engine) {
     assert_eq!(Page::open(&browser, &address).open_panel(), None);
 
     page.command("Check a history");
-    browser.call_on("#own-invitation[open]", "tagName");
+    browser.call_on(".checker", "tagName");
     page.assert_no_errors();
 }
 

@@ -11,7 +11,7 @@ const CHOOSE: &str = "const files = new DataTransfer();
     field.dispatchEvent(new Event('change', { bubbles: true }));";
 const DROP: &str = "const dataTransfer = new DataTransfer();
     dataTransfer.items.add(new File([arguments[0]], 'dropped.edn'));
-    const target = document.querySelector('.client-history');
+    const target = document.querySelector('.checker');
     target.dispatchEvent(new DragEvent('drop', { bubbles: true, cancelable: true, dataTransfer }));";
 
 const STALE: &str = "{:process alice, :type :invoke, :f :write, :value 1, :time 0}
@@ -23,11 +23,11 @@ const STALE: &str = "{:process alice, :type :invoke, :f :write, :value 1, :time 
 pub(crate) fn uploaded_histories_are_checked(engine: Engine) {
     let site = sites::strict();
     let browser = Browser::start(engine);
-    let page = Page::open(&browser, &format!("{}?lang=en&autoplay=0", site.address()));
+    let page = Page::open(&browser, &format!("{}?lang=en&autoplay=0#/check", site.address()));
     let address = "return location.href;";
     let before = browser.execute(address, &[]);
-    page.show_panel("History");
-    browser.click("disclosure", "Check your own history");
+    browser.call_on(".checker-empty", "tagName");
+    assert_eq!(browser.execute("return document.querySelector('.verdicts')", &[]), json!(null), "no input, no verdict");
     browser.fill("Or paste it", STALE);
     browser.click("button", "Check");
     let wait = |name: &str| browser.wait_until(name, || browser.has("button", name).then_some(()));
@@ -44,12 +44,12 @@ pub(crate) fn uploaded_histories_are_checked(engine: Engine) {
     assert!(browser.execute(drawn, &[])[1].as_u64() > Some(0), "the partition is a band");
     assert_eq!(browser.execute(address, &[]), before, "the address does not carry it");
 
-    // The history survives switching panels, until the user closes it.
-    page.show_panel("Log");
+    // The history survives leaving the page, until the user clears it.
+    browser.click("button", "Close");
     page.show_panel("History");
-    wait("Back to this run");
-    browser.click("button", "Back to this run");
-    browser.click("disclosure", "Check your own history");
+    browser.click("button", "Check your own history");
+    wait("✗Linearizable: fails");
+    browser.click("button", "Clear");
     browser.fill("Or paste it", "{:process 1, :type :begin}");
     browser.click("button", "Check");
     let problem = "return document.querySelector('.own-problem')?.textContent ?? '';";

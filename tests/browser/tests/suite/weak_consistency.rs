@@ -27,6 +27,7 @@ pub(crate) fn concurrent_edits_converge(engine: Engine) {
     browser.select("Speed", "1×");
     browser.call_on(".editor button", "click()");
     wait_for_text(&browser, ".editor button", "Reconnect");
+    page.play();
     browser.focus("textbox", "Type at n1");
     browser.press_key(&Key::Home);
     browser.send_keys("<b> ");

@@ -53,6 +53,7 @@ pub(crate) fn widgets_show_counts_queues_and_fingers(engine: Engine) {
     browser.press_key(&Key::Enter);
     browser.send_keys("tea");
     browser.call_on(".paste button", "click()");
+    page.play();
     wait_for_text(&browser, ".exhibit-table", "tea3b2");
     page.pause();
     assert_eq!(violations(&browser), [""; 0], "{engine:?}");
@@ -67,6 +68,9 @@ pub(crate) fn widgets_show_counts_queues_and_fingers(engine: Engine) {
     wait_for_text(&browser, ".plot", "The owner is n2");
     browser.select("Speed", "1×");
     browser.click("button", "Look up 100 keys");
+    wait_for_text(&browser, ".step-text", "Time is paused");
+    assert_eq!(page.position().time_us, 200_000, "an action does not start playback");
+    page.play();
     wait_for_text(&browser, ".figures", "Lookups102");
     page.pause();
     for (process, fingers) in [(0, &["n1 → n3", "n1 → n5"][..]), (3, &["n4 → n1", "n4 → n3", "n4 → n2"])] {
@@ -100,6 +104,7 @@ pub(crate) fn replicas_are_edited_in_the_diagram(engine: Engine) {
         field.dispatchEvent(new InputEvent('input', { inputType: 'insertFromPaste' }))";
     browser.execute(paste, &[]);
     browser.click_within("button", "Reconnect", "n2");
+    page.play();
     wait_for_editors(&browser, ["i🥛 x["; 2]);
     page.pause();
     assert_eq!(violations(&browser), [""; 0], "{engine:?}");

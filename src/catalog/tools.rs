@@ -1,0 +1,97 @@
+//! Links to the tools. Those that have no page of their own open as a dialog or a panel of the current run.
+
+use crate::browser::url::{self, CATALOG};
+use crate::store::{Dialog, Panel, Store, ViewChange};
+use crate::ui::elements::page_link;
+use yew::prelude::*;
+
+/// Where a tool is shown.
+#[derive(Clone, Copy)]
+pub(super) enum Place {
+    /// A dialog that works over any page.
+    Dialog(Dialog),
+    /// A dialog about the user's own run or comparison.
+    RunDialog(Dialog),
+    Panel(Panel),
+    /// The laboratory at this URL fragment.
+    Lab(&'static str),
+}
+
+impl Place {
+    /// Returns the place that an address such as `#/catalog/guide` names.
+    pub(super) fn in_catalog(address: &str) -> Option<Self> {
+        Some(match address.strip_prefix(CATALOG)? {
+            "/guide" => Self::Dialog(Dialog::Guide),
+            "/models" => Self::Dialog(Dialog::Atlas),
+            "/compare" => Self::Dialog(Dialog::Comparison),
+            "/help" => Self::Dialog(Dialog::Help),
+            "/faults" => Self::RunDialog(Dialog::Faults),
+            "/share" => Self::RunDialog(Dialog::Share),
+            "/embed" => Self::RunDialog(Dialog::Embed),
+            "/parameters" => Self::Panel(Panel::Parameters),
+            "/rules" => Self::Panel(Panel::Rules),
+            "/pseudocode" => Self::Panel(Panel::Algorithm),
+            "/space-time" => Self::Panel(Panel::Diagram),
+            _ => return None,
+        })
+    }
+
+    /// Shows the tool in place of the catalog. If it cannot work on what is open, the default run is opened for it.
+    pub(super) fn open(self, store: &Store) {
+        let needs_other_run = match self {
+            Self::Dialog(_) => false,
+            Self::RunDialog(_) | Self::Lab(_) => store.course().is_some(),
+            Self::Panel(_) => store.course().is_some() || store.read(|session| session.as_contest().is_some()),
+        };
+        if needs_other_run {
+            store.open_when_loaded(
+                |store| store.try_open(""),
+                move |store, opened| opened.map_or_else(|problem| store.show_problem(problem), |()| self.show(store)),
+            );
+        } else {
+            self.show(store);
+        }
+    }
+
+    fn show(self, store: &Store) {
+        match self {
+            Self::Dialog(dialog) | Self::RunDialog(dialog) => store.update_view(ViewChange::Open(dialog)),
+            Self::Lab(address) => store.update_view(ViewChange::Lab(address.to_owned())),
+            Self::Panel(panel) => {
+                store.update_view(ViewChange::CloseDialog);
+                store.show_panel(panel);
+            }
+        }
+    }
+}
+
+/// Renders a link to the tool at `address`.
+pub(super) fn link(store: &Store, class: &'static str, address: &'static str, content: Html) -> Html {
+    // An experiment starts from the open run, which must not be that of a lesson or a program.
+    let place = if url::is_lab(address) && store.course().is_some() {
+        Some(Place::Lab(address))
+    } else {
+        Place::in_catalog(address)
+    };
+    match place {
+        Some(place) => {
+            page_link(class, address.to_owned(), false, content, store.callback(move |store, _| place.open(store)))
+        }
+        None => html! { <a {class} href={address}>{ content }</a> },
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::{Place, url};
+    use consistory_catalog::TOOLS;
+
+    #[test]
+    fn every_tool_has_a_place_or_a_page() {
+        for address in TOOLS.iter().map(|tool| tool.address) {
+            let is_scenario = address.strip_prefix("#/p/").and_then(consistory_session::find).is_some();
+            let is_page = url::is_course(address) || url::is_lab(address) || url::is_checker(address);
+            assert!(Place::in_catalog(address).is_some() || is_page || is_scenario, "{address}");
+        }
+    }
+}

@@ -1,0 +1,102 @@
+//! The page of the history checker: a form for a file or pasted text, beside the verdicts on it.
+
+use super::import::{Import, use_import};
+use crate::browser::focus;
+use crate::browser::url::CHECKER;
+use crate::store::Store;
+use crate::ui::elements::button;
+use crate::ui::form::label;
+use crate::ui::hooks::{Watch, use_store};
+use web_sys::{DragEvent, HtmlInputElement, HtmlTextAreaElement};
+use yew::prelude::*;
+
+/// The key of each example's name, and its text.
+const EXAMPLES: [(&str, &str); 3] = [
+    (
+        "own.example-jepsen",
+        "{:process 0, :type :invoke, :f :write, :value 1}\n\
+         {:process 0, :type :ok, :f :write, :value 1}\n\
+         {:process 1, :type :invoke, :f :read, :value nil}\n\
+         {:process 1, :type :ok, :f :read, :value nil}",
+    ),
+    ("own.example-processes", "P1: W(x)1\nP2: W(x)2\nP3:        R(x)1  R(x)2\nP4:        R(x)2  R(x)1"),
+    ("own.example-schedule", "r1[x] r2[x] w1[x] c1 w2[x] c2"),
+];
+
+/// The history checker. A file can be dropped anywhere on it.
+#[component]
+pub(crate) fn Checker() -> Html {
+    let store = &use_store(Watch::SETTINGS);
+    let import = use_import();
+    let field = use_node_ref();
+    use_effect_with(store.clone(), |store| store.write_dialog_url(CHECKER));
+    let ondrop = Callback::from({
+        let import = import.clone();
+        move |event: DragEvent| {
+            // Dropped text is left to the field.
+            if let Some(file) = event.data_transfer().and_then(|dropped| dropped.files()?.get(0)) {
+                event.prevent_default();
+                import.import_file(file);
+            }
+        }
+    });
+    html! {
+        <div class="checker" ondragover={|event: DragEvent| event.prevent_default()} {ondrop}>
+            { form(store, &import, &field) }
+            if let Some(result) = import.view(store) {
+                { result }
+            } else {
+                <p class="checker-empty">{ store.word("own.empty") }</p>
+            }
+        </div>
+    }
+}
+
+fn form(store: &Store, import: &Import, field: &NodeRef) -> Html {
+    let choose = Callback::from({
+        let import = import.clone();
+        move |event: Event| {
+            let Some(input) = event.target_dyn_into::<HtmlInputElement>() else { return };
+            if let Some(file) = input.files().and_then(|files| files.get(0)) {
+                import.import_file(file);
+            }
+            // Clear the input, so that the same file can be chosen again after it has been edited.
+            input.set_value("");
+        }
+    });
+    let check = |example: Option<&'static str>| {
+        let import = import.clone();
+        let field = field.clone();
+        Callback::from(move |_: MouseEvent| {
+            let Some(field) = field.cast::<HtmlTextAreaElement>() else { return };
+            if let Some(example) = example {
+                field.set_value(example);
+            }
+            let text = field.value();
+            if text.trim().is_empty() {
+                focus::set(Some(field.into()));
+            } else {
+                import.import_text(text);
+            }
+        })
+    };
+    html! {
+        <div class="checker-form">
+            <p>{ store.word("own.intro") }</p>
+            // The input's own button would be in the browser's language.
+            <label class="button checker-file">
+                { store.word("own.file") }
+                <input id="own-file" type="file" class="sr-only" onchange={choose} />
+            </label>
+            { label(store, "copy-label", "own-pasted", "own.paste") }
+            <textarea ref={field} id="own-pasted" class="input copy-field" rows="9" wrap="off" spellcheck="false" autocapitalize="none" />
+            { button(store, "button button-primary", "own.judge", check(None)) }
+            <div class="actions" role="group" aria-labelledby="own-examples">
+                <span id="own-examples">{ store.word("own.examples") }</span>
+                for (name, text) in EXAMPLES {
+                    { button(store, "button button-small", name, check(Some(text))) }
+                }
+            </div>
+        </div>
+    }
+}

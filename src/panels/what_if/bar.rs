@@ -14,9 +14,9 @@ use consistory_session::what_if::Control;
 use yew::prelude::*;
 
 /// The width that the buttons after the settings take, in unscaled CSS pixels.
-const BUTTONS_WIDTH: f64 = 150.0;
+const BUTTONS_WIDTH: f64 = 130.0;
 /// The relative width of a setting on a phone, where those buttons are in the line above.
-const PHONE_SCALE: f64 = 0.85;
+const PHONE_SCALE: f64 = 0.87;
 
 /// The protocol's key settings, or those that an embed or a lesson has chosen.
 #[component]

@@ -13,8 +13,10 @@ use yew::prelude::*;
 
 /// The greatest number of values that each get a button.
 const BUTTONS_MAX: usize = 5;
+/// The length from which a value such as "PostgreSQL" tells what its setting is, unlike "random".
+const SELF_EXPLANATORY_LABEL: u32 = 8;
 /// Estimates of widths in CSS pixels: a Latin character, the padding of a button, and a slider's track.
-const CHARACTER_WIDTH: f64 = 7.5;
+const CHARACTER_WIDTH: f64 = 7.0;
 const PADDING: f64 = 26.0;
 const TRACK_WIDTH: f64 = 96.0;
 
@@ -43,6 +45,11 @@ fn widget(kind: ControlKind, labels: &[String], is_compact: bool) -> Widget {
     }
 }
 
+/// Returns whether a list has a label. Where room is short, values with long names do without one.
+fn has_list_label(labels: &[String], is_compact: bool) -> bool {
+    !is_compact || labels.iter().all(|label| text_width(label) < SELF_EXPLANATORY_LABEL)
+}
+
 /// Estimates the width of a setting.
 pub(super) fn width(store: &Store, control: &Control, is_compact: bool) -> f64 {
     let padded = |text: &String| f64::from(text_width(text)) * CHARACTER_WIDTH + PADDING;
@@ -51,7 +58,7 @@ pub(super) fn width(store: &Store, control: &Control, is_compact: bool) -> f64 {
     let field = match widget(control.kind, &labels, is_compact) {
         Widget::Buttons => labels.iter().map(padded).sum(),
         Widget::Slider => TRACK_WIDTH + widest,
-        Widget::List if is_compact => return widest + PADDING,
+        Widget::List if !has_list_label(&labels, is_compact) => return widest + PADDING,
         Widget::Switch | Widget::List => widest,
     };
     padded(&short(store, &control.label)) + field
@@ -70,7 +77,7 @@ fn choose(store: &Store, control: &Control, index: usize, trigger: Trigger) {
 #[derive(PartialEq, Properties)]
 pub(super) struct SettingProps {
     pub(super) control: Control,
-    /// Whether named values are in a list without a label, for lack of room.
+    /// Whether named values are in a list, for lack of room.
     pub(super) is_compact: bool,
 }
 
@@ -96,10 +103,11 @@ pub(super) fn Setting(SettingProps { control, is_compact }: &SettingProps) -> Ht
         Widget::Buttons => html! { <>{ label }{ buttons(store, control, &on_choose) }</> },
         Widget::Slider => html! { <>{ label }<Slider control={control.clone()} /></> },
         Widget::List => {
+            let has_label = has_list_label(&labels, *is_compact);
             let options = labels.into_iter().enumerate().map(|(index, label)| (index.to_string(), label)).collect();
             let current = control.current;
             let onchange = on_choose.reform(move |event: Event| input_value(&event).parse().unwrap_or(current));
-            html! { <>{ (!is_compact).then_some(label) }{ choices(None, Some(name.clone()), options, &current.to_string(), onchange) }</> }
+            html! { <>{ has_label.then_some(label) }{ choices(None, Some(name.clone()), options, &current.to_string(), onchange) }</> }
         }
     };
     html! { <div class="setting" data-setting={control.name} title={name}>{ content }</div> }

@@ -18,8 +18,8 @@ impl Spec for MultiPaxos {
     const PROPERTIES: &'static [Property] = properties::ROWS;
     const MUTANTS: &'static [MutantInfo] = Mutant::ROWS;
     const KEY_SETTINGS: &'static [KeySetting] = &[
-        KeySetting::new("election_timeout").values(&["75ms..150ms", "150ms..300ms", "300ms..600ms", "600ms..900ms"]),
         KeySetting::new("nodes").values(&["3", "5", "7"]),
+        KeySetting::new("election_timeout").values(&["75ms..150ms", "150ms..300ms", "300ms..600ms", "600ms..900ms"]),
     ];
     const DIRECTIVES: &'static [&'static str] = &["log", "promised"];
     const NODES_MAX: u16 = 9;

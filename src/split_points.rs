@@ -29,13 +29,14 @@ use crate::panels::history::{Atlas, Checker, History};
 use crate::panels::inspector::Inspector;
 use crate::panels::matrix::LogMatrix;
 use crate::panels::parameters::Parameters;
+use crate::panels::prompts::{self, Prompts};
 use crate::panels::rules::Rules;
 use crate::panels::story::Story;
 use crate::panels::what_if::{Outcomes, SettingsBar};
 use crate::panels::why::Explanations;
 use crate::panels::widgets::Editors;
 use crate::store::Store;
-use crate::store::loader::{Download, Library, Loader, Plan, Typeset};
+use crate::store::loader::{Download, Library, Loader, Plan, RunSql, Typeset};
 use crate::timeline::curve::ProgressCurve;
 use crate::ui::lazy::{ComponentLoader, LazyId, PRELOAD_DELAY_MS, Render};
 use crate::workers;
@@ -77,6 +78,7 @@ pub(crate) const LOADER: Loader = Loader {
     protocol,
     math: || download(math()),
     observations: || download(observations()),
+    sql: || download(sql()),
     experiments: || download(experiments()),
 };
 
@@ -138,6 +140,7 @@ fn load_component(id: LazyId) -> Download<Render> {
         LazyId::AlgorithmChinese => download(algorithm_chinese()),
         LazyId::AlgorithmEnglish => download(algorithm_english()),
         LazyId::Anomalies => download(anomalies()),
+        LazyId::Prompts => download(sql_prompts()),
         LazyId::Catalog | LazyId::Thumbnail => download(catalog(id)),
         LazyId::Code => download(code()),
         LazyId::Course => download(course()),
@@ -328,6 +331,18 @@ split_point! {
 split_point! {
     anomalies: fn anomalies() -> Render {
         || html! { <Anomalies /> }
+    }
+}
+
+split_point! {
+    prompts: fn sql_prompts() -> Render {
+        || html! { <Prompts /> }
+    }
+}
+
+split_point! {
+    sql: fn sql() -> RunSql {
+        prompts::submit
     }
 }
 

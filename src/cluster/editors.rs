@@ -1,25 +1,28 @@
-//! The place of the lazily loaded editors in a diagram.
+//! The place of the lazily loaded editors and prompts in a diagram.
 
 use crate::store::Store;
 use crate::ui::lazy::{LazyId, lazy};
+use consistory_grading::Kind;
 use consistory_kernel::ProcessId;
 use consistory_scene::Rect;
 use consistory_scene::figure::Figure;
 use std::cell::Cell;
 use yew::prelude::*;
 
-/// The context that holds the box which the diagram reserves for each node's editor.
+/// The context that holds the box which the diagram reserves for each node's editor or client's prompt.
 #[derive(Clone, PartialEq)]
 pub(crate) struct EditorBoxes(pub(crate) Vec<(ProcessId, Rect)>);
 
 /// Renders the editors, if the diagram has any. A comparison has none, because each keystroke would replay all its runs.
 pub(super) fn editors(store: &Store, figure: &Figure) -> Html {
     let boxes = &figure.drawing.inputs;
+    let are_prompts = boxes.iter().any(|(id, _)| store.read(|session| session.scene().card(*id).is_none()));
+    let is_offered = !store.is_follower() && (!are_prompts || store.offers(&[Kind::Client]));
     html! {
         <div key="editors">
-            if !boxes.is_empty() && !store.is_follower() {
+            if !boxes.is_empty() && is_offered {
                 <ContextProvider<EditorBoxes> context={EditorBoxes(boxes.clone())}>
-                    { lazy(LazyId::Editors) }
+                    { lazy(if are_prompts { LazyId::Prompts } else { LazyId::Editors }) }
                 </ContextProvider<EditorBoxes>>
             }
         </div>
@@ -33,7 +36,7 @@ pub(super) fn use_size_while_typing(size: (i32, i32)) -> (i32, i32) {
     let kept = use_ref(|| Cell::new(size));
     let is_typing = || {
         let focused = web_sys::window().and_then(|window| window.document()?.active_element());
-        focused.is_some_and(|element| element.matches(".editor input").unwrap_or(false))
+        focused.is_some_and(|element| element.matches(".editor input, .prompt textarea").unwrap_or(false))
     };
     let (width, height) = kept.get();
     if size.0 != width || size.1 >= height || !is_typing() {

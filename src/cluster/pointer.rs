@@ -210,7 +210,7 @@ pub(crate) fn prevent_scrolling(view: &Element, gesture: &UseStateHandle<Gesture
 
 /// Selects the elements that handle pointer events themselves.
 const CONTROLS: &str =
-    "button, a, input, select, .client, .message-toolbar, .stage-menu, .card-actions, .drawing-control";
+    "button, a, input, select, .prompt, .client, .message-toolbar, .stage-menu, .card-actions, .drawing-control";
 
 fn is_on(event: &PointerEvent, controls: &str) -> bool {
     let target = event.target().and_then(|target| target.dyn_into::<Element>().ok());

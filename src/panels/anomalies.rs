@@ -1,6 +1,6 @@
 //! The matrix of anomalies against configurations. Each cell is computed by a run, and opens it.
 
-use crate::store::Store;
+use crate::store::{Store, View, ViewChange};
 use crate::ui::hooks::{Watch, use_store};
 use consistory_scene::{Arg, Text};
 use consistory_session::anomaly_matrix::{self, AnomalyMatrix, Cell, Column, Occurrence, Row};
@@ -73,9 +73,16 @@ fn button(store: &Store, matrix: &AnomalyMatrix, (row, column): (&Row, &Column),
     let words = [("anomaly", row.name), ("group", column.group), ("column", column.name), ("result", result)];
     let label =
         store.text(&Text { key: "anomalies.cell", args: words.map(|(name, key)| (name, Arg::Word(key))).into() });
-    let (store, address) = (store.clone(), cell.address.clone());
+    let address = cell.address.clone();
+    let onclick = store.callback(move |store, _| {
+        // On a phone, the sheet leaves no room for the run that it opens.
+        if store.read_view(View::is_sheet_open) {
+            store.update_view(ViewChange::SideOpen(false));
+        }
+        store.open(&address);
+    });
     html! {
-        <button type="button" {class} title={label.clone()} aria-label={label} onclick={move |_| store.open(&address)}>
+        <button type="button" {class} title={label.clone()} aria-label={label} {onclick}>
             { symbol }
         </button>
     }

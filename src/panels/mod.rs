@@ -14,6 +14,7 @@ pub(crate) mod history;
 pub(crate) mod inspector;
 pub(crate) mod matrix;
 pub(crate) mod parameters;
+pub(crate) mod prompts;
 pub(crate) mod rules;
 mod sources;
 pub(crate) mod story;

@@ -37,12 +37,26 @@ pub(crate) struct Loader {
     pub(crate) math: fn() -> Download<Typeset>,
     /// Downloads and registers what a scenario needs for `expect history` and the like.
     pub(crate) observations: fn() -> Download<()>,
+    /// Downloads the SQL parser.
+    pub(crate) sql: fn() -> Download<RunSql>,
     /// Downloads the code of sweeps and searches.
     pub(crate) experiments: fn() -> Download<Plan>,
 }
 
 /// Checks the description of an experiment, and creates it.
 pub(crate) type Plan = fn(&Work) -> Result<Box<dyn Experiment>, SessionError>;
+
+/// Runs what was entered at a client's prompt.
+pub(crate) type RunSql = fn(&super::Store, consistory_kernel::ProcessId, &str) -> Result<SqlReport, SessionError>;
+
+/// What became of a prompt's input.
+#[derive(Clone)]
+pub(crate) struct SqlReport {
+    /// The new lines of the diagram, for screen readers.
+    pub(crate) results: String,
+    /// Whether the client has yet to send it, because an earlier statement waits.
+    pub(crate) is_queued: bool,
+}
 
 /// Turns markup with TeX into markup with `MathML`.
 pub(crate) type Typeset = fn(&str) -> String;

@@ -93,6 +93,8 @@ pub(crate) enum LazyId {
     Outcomes,
     /// The parameters of the run.
     Parameters,
+    /// The prompts for SQL in a diagram.
+    Prompts,
     /// The items of the protocol menu.
     ProtocolMenu,
     /// The protocol's rules, which can be switched off.
@@ -133,7 +135,7 @@ impl LazyId {
     }
 
     fn has_placeholder(self) -> bool {
-        !self.is_optional() && !matches!(self, Self::Dialogs | Self::Editors | Self::CheckStatus)
+        !self.is_optional() && !matches!(self, Self::Dialogs | Self::Editors | Self::Prompts | Self::CheckStatus)
     }
 
     /// Returns whether the component should be downloaded now.

@@ -26,8 +26,8 @@ cargo xtask COMMAND
   tidy                            check the repository rules, without building anything
   bench [NAME] [--unsplit]        run all benchmarks, or those whose names start with NAME; --unsplit uses serve's page
   soak [--seeds A..B]             run many seeds with random faults
-  postgres [COUNT]                compare the isolation levels with a real PostgreSQL
-  mysql [COUNT]                   compare the isolation levels with a real MySQL
+  postgres [COUNT | HERMITAGE]    compare the isolation levels with a real PostgreSQL
+  mysql [COUNT | HERMITAGE]       compare the isolation levels with a real MySQL
   new-protocol NAME [--family F]  create and register a protocol from the template [default family: replication]
   help                            print this text
 

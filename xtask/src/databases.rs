@@ -20,12 +20,14 @@ pub(crate) fn mysql(arguments: &[OsString]) -> Result<()> {
 }
 
 /// Runs the comparison with the server in the folder that `programs` finds. The only argument is the number of
-/// interleavings.
+/// interleavings, or the folder of Hermitage's scripts.
 fn compare(engine: &str, programs: fn() -> Result<PathBuf>, arguments: &[OsString]) -> Result<()> {
     ensure!(cfg!(unix), "the comparison needs Linux or macOS");
-    ensure!(arguments.len() <= 1, "expected at most one argument, the number of interleavings");
+    ensure!(arguments.len() <= 1, "expected at most one argument, the number of interleavings or a folder");
     let mut command = process::cargo(["run", "--package=consistory-database-tests", "--", engine]);
-    process::run(command.arg(programs()?).arg(arguments.first().cloned().unwrap_or("1000".into())))
+    let subject = PathBuf::from(arguments.first().cloned().unwrap_or("1000".into()));
+    let subject = if subject.is_dir() { std::path::absolute(subject)? } else { subject };
+    process::run(command.arg(programs()?).arg(subject))
 }
 
 fn postgres_programs() -> Result<PathBuf> {

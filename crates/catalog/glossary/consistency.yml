@@ -112,7 +112,7 @@ lost-update:
     names: ["Lost update"]
     definition: "An acknowledged write is overwritten by another that did not take it into account."
   zh:
-    names: ["更新丢失", "丢失更新"]
+    names: ["丢失更新", "更新丢失"]
     definition: "一次已确认的写入被另一次没有考虑到它的写入覆盖。"
   keywords: ["race condition", "竞态条件"]
 

@@ -31,11 +31,11 @@ pub(crate) enum Command {
     List(List),
     /// Search the protocols, scenarios, comparisons, lessons, challenges, parameters and glossary
     Search(Search),
-    /// Run a scenario and print the result
+    /// Run a scenario, or the transactions of a .sql file, and print the result
     Run(Run),
     /// Grade submitted links against an assignment
     Grade(Grade),
-    /// Run a scenario and print a line-by-line transcript
+    /// Run a scenario, or the transactions of a .sql file, and print a line-by-line transcript
     Transcript(Scenario),
     /// Run a scenario with many seeds and summarise its metrics
     Sweep(Sweep),

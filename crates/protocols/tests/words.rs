@@ -39,7 +39,7 @@ const SESSION_CRATES: [&str; 2] = ["resources", "guide"];
 const SCENARIO_SUFFIXES: [&str; 3] = ["title", "summary", "hint"];
 
 /// The Chinese glossary: each term to avoid, and its replacement.
-const GLOSSARY: [(&str, &str); 21] = [
+const GLOSSARY: [(&str, &str); 22] = [
     (" ms", "毫秒"),
     ("个服务器", "台服务器"),
     ("变异", "禁用一条规则"),
@@ -53,6 +53,7 @@ const GLOSSARY: [(&str, &str); 21] = [
     ("故事", "场景"),
     ("新的运行", "新的模拟"),
     ("旁白", "讲解"),
+    ("更新丢失", "丢失更新"),
     ("更新的版本", "较新的版本"),
     ("本次运行", "此次模拟"),
     ("此运行", "此次模拟"),

@@ -61,10 +61,18 @@ pub fn find(id: &str) -> Option<&'static GalleryItem> {
 
 /// Returns a protocol's scenarios as menus list them: its introduction first, which need not be what [`find`] selects.
 pub fn scenarios_of(protocol: &str) -> impl Iterator<Item = &'static GalleryItem> {
-    let having = move |is_first| {
-        gallery().iter().filter(move |item| item.protocol == protocol && is_introduction(item.id) == is_first)
+    let rank = |id| {
+        if is_introduction(id) {
+            0
+        } else if scenarios::OPEN_ENDED.contains(&id) {
+            1
+        } else {
+            2
+        }
     };
-    having(true).chain(having(false))
+    (0..=2).flat_map(move |wanted| {
+        gallery().iter().filter(move |item| item.protocol == protocol && rank(item.id) == wanted)
+    })
 }
 
 /// Returns whether the scenario with this id is listed as its protocol's introduction.

@@ -39,7 +39,7 @@ pub(crate) fn compare(schedule: &Schedule, outcome: &Outcome) -> &'static str {
 }
 
 fn is_victim(state: &State) -> bool {
-    matches!(state, State::Error(error) if error == "deadlock")
+    matches!(state, State::Error(error) if error.to_lowercase().contains("deadlock"))
 }
 
 /// Returns the clients that the statement with this index has made victims of a deadlock.

@@ -1,16 +1,21 @@
 //! Sends random interleavings of statements to the simulator and to a real database, and compares every client's rows,
 //! errors and blocking after each statement. `cargo xtask postgres` and `cargo xtask mysql` install one and run this.
+//! Given a folder instead of a count, it runs the scripts of `hermitage`.
 
 mod comparison;
+mod hermitage;
 mod model;
 mod mysql;
 mod postgres;
+mod predicates;
 mod schedule;
 mod server;
 mod terminal;
 
 use anyhow::{Context, Result, bail, ensure};
 use comparison::{UNEXPLAINED, compare};
+use consistory_scene::Text;
+use consistory_session::words::{Language, sentence};
 use schedule::Schedule;
 use server::Server;
 use std::collections::BTreeMap;
@@ -53,11 +58,15 @@ enum State {
     Unused,
     Blocked,
     Rows(String),
-    /// The name of the error in the simulator.
+    /// The error, as the server's client prints it.
     Error(String),
 }
 
 impl State {
+    fn error(message: &Text) -> Self {
+        Self::Error(sentence(Language::English, message, &|id| id.to_string()))
+    }
+
     /// Writes rows such as `a=1` as the simulator does.
     fn rows<'a>(rows: impl Iterator<Item = &'a str>) -> Self {
         let rows: Vec<&str> = rows.collect();
@@ -69,17 +78,24 @@ type States = [State; CLIENTS];
 
 fn main() -> Result<()> {
     let arguments: Vec<String> = std::env::args().skip(1).collect();
-    let [engine, programs, count] = arguments.as_slice() else { bail!(USAGE) };
+    let [engine, programs, subject] = arguments.as_slice() else { bail!(USAGE) };
     let engine = [Engine::Postgres, Engine::MySql].into_iter().find(|known| known.id() == engine).context(USAGE)?;
-    let count: u64 = count.parse().context("expected the number of interleavings")?;
     let mut server = engine.start(Path::new(programs))?;
     println!("{}", server.version()?);
+    let Ok(count) = subject.parse() else { return hermitage::check(engine, &mut *server, Path::new(subject)) };
+    println!("Short statements on text keys");
+    let short = check_random(engine, &mut *server, count, None);
+    println!("SQL on integer keys");
+    short.and(check_random(engine, &mut *server, count, Some(predicates::CREATE)))
+}
+
+fn check_random(engine: Engine, server: &mut dyn Server, count: u64, create: Option<&'static str>) -> Result<()> {
     let mut verdicts = BTreeMap::<&str, u32>::new();
     let mut results = BTreeMap::<String, u32>::new();
     let mut deletions = 0;
     for seed in 1..=count {
-        let schedule = Schedule::random(engine, seed);
-        let outcome = server::run(&mut *server, &schedule).with_context(|| schedule.scenario())?;
+        let schedule = Schedule::random(engine, seed, create);
+        let outcome = server::run(server, &schedule).with_context(|| schedule.scenario())?;
         let real = &outcome.states;
         for (index, states) in real.iter().enumerate() {
             let was_blocked = |client: usize| index > 0 && real[index - 1][client] == State::Blocked;

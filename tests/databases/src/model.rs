@@ -6,6 +6,7 @@ use consistory_kernel::{
     AnyWorld, Edit, Fact, Journal, MS, Moment, OperationStage, Outcome, ParameterKind, ProcessId, Setting, StepId,
 };
 use consistory_protocols::descriptors::isolation::{INSPECTOR, SPEC};
+use consistory_sql::results::{Console, Response};
 
 #[derive(Clone)]
 pub(crate) struct Model {
@@ -22,7 +23,7 @@ pub(crate) struct Model {
 }
 
 impl Model {
-    pub(crate) fn new(engine: Engine, level: &str, page_locks: &str) -> Self {
+    pub(crate) fn new(engine: Engine, level: &str, create: Option<&str>, page_locks: &str) -> Self {
         let mut setup = SPEC.defaults();
         setup.clients = CLIENTS.try_into().expect("they are few");
         for parameter in SPEC.parameters() {
@@ -31,7 +32,7 @@ impl Model {
             parameter.set(&mut setup.config, &Setting::Number(chosen.expect("every choice is given").0));
         }
         let world = setup.world(&mut Journal::disabled()).expect("the setup is valid");
-        Self {
+        let mut model = Self {
             world,
             states: States::default(),
             waits: Vec::new(),
@@ -39,12 +40,17 @@ impl Model {
             transactions: [None; CLIENTS],
             deleters: Vec::new(),
             has_committed_deletion: false,
+        };
+        if let Some(create) = create {
+            model.execute(&Statement { client: 0, text: create.to_owned(), sql: String::new() });
+            model.states = States::default();
         }
+        model
     }
 
     /// Returns the clients' states after each statement, until a blocked client would have to send one.
     pub(crate) fn run(schedule: &Schedule, page_locks: &str) -> Vec<States> {
-        let mut model = Self::new(schedule.engine, schedule.level, page_locks);
+        let mut model = Self::new(schedule.engine, schedule.level, schedule.create, page_locks);
         let execute = |statement: &Statement| {
             (model.states[statement.client] != State::Blocked).then(|| model.execute(statement).states.clone())
         };
@@ -55,6 +61,7 @@ impl Model {
         let mut journal = Journal::from_step(StepId(self.world.steps().0));
         let client = ProcessId(u16::try_from(statement.client + 1).expect("they are few"));
         let op = SPEC.parse_op(&statement.text).expect("the statement is valid");
+        let position = Console::new(&self.world).position();
         self.world.apply(&Edit::Invoke { client, op, target: None }, &mut journal).expect("the client exists");
         self.world.run_to(Moment::after(self.world.time() + 50 * MS), &mut journal);
         assert_eq!(self.world.violations().len(), 0, "{} violates a property", statement.text);
@@ -66,11 +73,13 @@ impl Model {
                 self.states[event.client.index() - 1] = State::Rows(INSPECTOR.reply_text(reply));
             }
         }
+        for entry in Console::new(&self.world).entries_since(position) {
+            if let Response::Error(message) = &entry.response {
+                self.states[entry.client.index() - 1] = State::error(message);
+            }
+        }
         for note in journal.notes() {
             match (note.key, &journal.facts_of(note)[..]) {
-                ("isolation.fails", [(_, Fact::Process(client)), (_, Fact::Word(error))]) => {
-                    self.states[client.index() - 1] = State::Error(error.replace("isolation.error.", ""));
-                }
                 ("isolation.begins", [(_, Fact::Process(client)), (_, txn), _]) => {
                     self.transactions[client.index() - 1] = Some(*txn);
                 }

@@ -2,7 +2,7 @@
 
 use crate::server::Server;
 use crate::terminal::{Output, Terminal};
-use crate::{CLIENTS, State};
+use crate::{CLIENTS, State, predicates};
 use anyhow::{Context, Result, bail, ensure};
 use std::io::{BufRead, BufReader};
 use std::path::{Path, PathBuf};
@@ -20,10 +20,12 @@ const SUPERVISOR: &str = r#"trap '' INT; "$@" & exec 2>&-; read -r _; kill -KILL
 
 /// `MySQL` has no `returning`, so triggers collect the changed rows in a variable of the session. A trigger
 /// before an update would change its plan, so that it locks all rows first.
-const SCHEMA: &str = "create database db; create table db.t (k varbinary(8) primary key, v bigint); \
-    create trigger db.inserted after insert on db.t for each row set @rows = concat(@rows, ' ', new.k, '=', new.v); \
-    create trigger db.updated after update on db.t for each row set @rows = concat(@rows, ' ', new.k, '=', new.v); \
-    create trigger db.deleted after delete on db.t for each row set @rows = concat(@rows, ' ', old.k, '=', old.v)";
+fn triggers(table: &str) -> [String; 3] {
+    [("insert", "new"), ("update", "new"), ("delete", "old")].map(|(event, row)| {
+        let action = format!("set @rows = concat(@rows, ' ', {row}.k, '=', {row}.v)");
+        format!("create trigger {table}_{event} after {event} on {table} for each row {action}")
+    })
+}
 
 /// The thread and the transaction of each waiting request, with each transaction that it waits for.
 const WAITS: &str = "select requesting_thread_id, requesting_engine_transaction_id, blocking_engine_transaction_id \
@@ -141,7 +143,9 @@ impl MySql {
         let daemon = Daemon::start(programs)?;
         let clients = (0..CLIENTS).map(|_| Session::connect(&daemon)).collect::<Result<_>>()?;
         let mut observer = Session::connect(&daemon)?;
-        observer.query(SCHEMA)?;
+        observer.query("create database db; use db; create table t (k varbinary(8) primary key, v bigint)")?;
+        observer.query(predicates::TABLE)?;
+        observer.query(&["t", "numbers"].map(triggers).concat().join("; "))?;
         Ok(Self { clients, observer, has_cycle: false, _daemon: daemon })
     }
 }
@@ -153,11 +157,15 @@ impl Server for MySql {
 
     fn reset(&mut self, level: &str) -> Result<()> {
         // The snapshot keeps deleted rows from being purged, which a background thread would do at any time.
-        self.observer.query("truncate db.t; start transaction with consistent snapshot")?;
+        self.observer.query("truncate t; truncate numbers; start transaction with consistent snapshot")?;
         for client in &mut self.clients {
             client.query(&format!("use db; set session transaction isolation level {level}"))?;
         }
         Ok(())
+    }
+
+    fn prepare_script(&mut self, setup: &str) -> Result<()> {
+        self.observer.query(&format!("drop table if exists test; {setup}")).map(drop)
     }
 
     fn send(&mut self, client: usize, sql: &str) -> Result<()> {
@@ -170,12 +178,9 @@ impl Server for MySql {
             let selected: Vec<String> = lines.iter().map(|line| line.replace('\t', "=")).collect();
             return Some(State::rows(selected.iter().map(String::as_str).chain(end.split_whitespace())));
         };
-        let name = match error.split(' ').next()? {
-            "1062" => "duplicate_key",
-            "1213" => "deadlock",
-            _ => error,
-        };
-        Some(State::Error(name.to_owned()))
+        // Only in batch mode does the client add the line.
+        let (code, rest) = error.split_once(" at line ")?;
+        Some(State::Error(format!("ERROR {code}{}", rest.trim_start_matches(char::is_numeric))))
     }
 
     fn are_blocked(&mut self, clients: &[usize], elapsed: Duration) -> Result<bool> {

@@ -2,7 +2,7 @@
 
 use crate::server::Server;
 use crate::terminal::{Output, Terminal};
-use crate::{CLIENTS, State};
+use crate::{CLIENTS, State, predicates};
 use anyhow::{Context, Result, ensure};
 use std::path::{Path, PathBuf};
 use std::process::Command;
@@ -115,6 +115,7 @@ impl Postgres {
         let clients = (0..CLIENTS).map(|_| Session::connect(&cluster)).collect::<Result<_>>()?;
         let mut observer = Session::connect(&cluster)?;
         observer.query("create table t (k text primary key, v bigint)")?;
+        observer.query(predicates::TABLE)?;
         Ok(Self { clients, observer, _cluster: cluster })
     }
 }
@@ -125,9 +126,17 @@ impl Server for Postgres {
     }
 
     fn reset(&mut self, level: &str) -> Result<()> {
-        self.observer.query("truncate t")?;
+        self.observer.query("truncate t, numbers")?;
         for client in &mut self.clients {
             client.query(&format!("set default_transaction_isolation = '{level}'"))?;
+        }
+        Ok(())
+    }
+
+    fn prepare_script(&mut self, setup: &str) -> Result<()> {
+        self.observer.query(&format!("drop table if exists test; {setup}"))?;
+        for client in &mut self.clients {
+            client.query("set enable_seqscan = on; set enable_bitmapscan = on")?;
         }
         Ok(())
     }
@@ -139,17 +148,11 @@ impl Server for Postgres {
     fn poll(&self, client: usize) -> Option<State> {
         let session = &self.clients[client];
         let Output { lines, end } = session.psql.poll()?;
-        let error = match end.split(' ').next()? {
-            "00000" if session.sql == "commit" && lines == ["ROLLBACK"] => "aborted",
-            "00000" => return Some(State::rows(lines.iter().map(String::as_str).filter(|line| line.contains('=')))),
-            "25P02" => "aborted",
-            "23505" => "duplicate_key",
-            "40P01" => "deadlock",
-            "40001" if end.contains("concurrent") => "concurrent_update",
-            "40001" => "dependencies",
-            _ => &end,
-        };
-        Some(State::Error(error.to_owned()))
+        Some(match end.split_once(' ').unwrap_or((&end, "")) {
+            ("00000", _) if session.sql == "commit" && lines == ["ROLLBACK"] => State::Error(lines.concat()),
+            ("00000", _) => State::rows(lines.iter().map(String::as_str).filter(|line| line.contains('='))),
+            (_, message) => State::Error(format!("ERROR: {message}")),
+        })
     }
 
     fn are_blocked(&mut self, clients: &[usize], _: Duration) -> Result<bool> {

@@ -20,22 +20,25 @@ pub(crate) struct Statement {
 pub(crate) struct Schedule {
     pub(crate) engine: Engine,
     pub(crate) level: &'static str,
+    /// The simulator's statement that creates the table with integer keys, if the schedule uses that.
+    pub(crate) create: Option<&'static str>,
     pub(crate) statements: Vec<Statement>,
     /// The index of the first statement during which the deletion of a row commits, in the simulator.
     pub(crate) first_deletion: Option<usize>,
 }
 
-struct Random {
+pub(crate) struct Random {
     chooser: Chooser,
-    engine: Engine,
+    pub(crate) engine: Engine,
+    uses_sql: bool,
 }
 
 impl Random {
-    fn below(&mut self, count: usize) -> usize {
+    pub(crate) fn below(&mut self, count: usize) -> usize {
         usize::try_from(self.chooser.range(Purpose::Clients, 1, count as u64)).expect("it is small") - 1
     }
 
-    fn pick(&mut self, options: &[&'static str]) -> &'static str {
+    pub(crate) fn pick(&mut self, options: &[&'static str]) -> &'static str {
         options[self.below(options.len())]
     }
 
@@ -55,6 +58,7 @@ impl Random {
             (true, 0..=3) => same("commit"),
             (true, 4) => same("rollback"),
             (true, 5..=16) if has_failed => same("rollback"),
+            _ if self.uses_sql => self.sql_access(),
             _ => self.access(),
         }
     }
@@ -101,7 +105,7 @@ impl Random {
     }
 
     /// Makes a statement return the rows that it changes. In `MySQL`, the table's triggers do that.
-    fn returning(&self, sql: &str) -> String {
+    pub(crate) fn returning(&self, sql: &str) -> String {
         match self.engine {
             Engine::Postgres => format!("{sql} returning *"),
             Engine::MySql => sql.to_owned(),
@@ -112,14 +116,19 @@ impl Random {
 impl Schedule {
     /// Draws statements for clients that are not blocked. It leaves out those after which two transactions would wait for
     /// the same one, because the operating system decides which of the two continues first.
-    pub(crate) fn random(engine: Engine, seed: u64) -> Self {
-        let mut random = Random { chooser: Chooser::seeded(seed), engine };
+    pub(crate) fn random(engine: Engine, seed: u64, create: Option<&'static str>) -> Self {
+        let mut random = Random { chooser: Chooser::seeded(seed), engine, uses_sql: create.is_some() };
         let level = random.pick(&LEVELS);
-        let mut model = Model::new(engine, level, "on");
+        let mut model = Model::new(engine, level, create, "on");
         let mut statements = Vec::new();
         let mut is_in_block = [false; CLIENTS];
         let mut first_deletion = None;
-        let mut rows = [random.insert("a", 10), random.insert("c", 20)].into_iter();
+        let rows = match create {
+            Some(_) => ["(2, 10), (10, 20)", "(3, 30)"]
+                .map(|rows| random.translated(&format!("insert into numbers values {rows}"))),
+            None => [random.insert("a", 10), random.insert("c", 20)],
+        };
+        let mut rows = rows.into_iter();
         for _ in 0..DRAWS {
             let client = random.below(CLIENTS);
             if model.states[client] == State::Blocked {
@@ -139,7 +148,7 @@ impl Schedule {
             }
             statements.push(statement);
         }
-        Self { engine, level, statements, first_deletion }
+        Self { engine, level, create, statements, first_deletion }
     }
 
     /// Returns the schedule in the scenario language.
@@ -149,8 +158,9 @@ impl Schedule {
             Engine::MySql => "engine=mysql",
         };
         let mut text = format!("protocol isolation\nset clients={CLIENTS} level={} {settings}\n", self.level);
+        text.extend(self.create.map(|create| format!("client c1 {create}\n")));
         for (index, statement) in self.statements.iter().enumerate() {
-            let _ = writeln!(text, "at {}ms client c{} {}", 50 * index, statement.client + 1, statement.text);
+            let _ = writeln!(text, "at {}ms client c{} {}", 50 * (index + 1), statement.client + 1, statement.text);
         }
         text + "run 50ms\n"
     }

@@ -6,11 +6,13 @@ use crate::{CLIENTS, State, States};
 use anyhow::{Result, bail};
 use std::time::{Duration, Instant};
 
-/// A temporary server with one table and a session for each client. Dropping it stops the server and removes its data.
+/// A temporary server with its tables and a session for each client. Dropping it stops the server and removes its data.
 pub(crate) trait Server {
     fn version(&mut self) -> Result<String>;
-    /// Empties the table, and sets the isolation level of all sessions, given in SQL.
+    /// Empties the tables of the random schedules, and sets the isolation level of all sessions, given in SQL.
     fn reset(&mut self, level: &str) -> Result<()>;
+    /// Replaces the table `test` by running a script's setup, and lets the server plan its queries as usual.
+    fn prepare_script(&mut self, setup: &str) -> Result<()>;
     fn send(&mut self, client: usize, sql: &str) -> Result<()>;
     /// Returns the result of a client's last statement, if it arrives soon.
     fn poll(&self, client: usize) -> Option<State>;

@@ -5,7 +5,7 @@ use crate::workspace::Package;
 use std::ops::Range;
 
 /// The layers from the bottom up. A package may depend on those before it.
-const ORDER: [&str; 16] = [
+const ORDER: [&str; 17] = [
     "consistory-kernel",
     "consistory-scene",
     "consistory-protocols",
@@ -18,6 +18,7 @@ const ORDER: [&str; 16] = [
     "consistory-export",
     "consistory-guide",
     "consistory-session",
+    "consistory-sql",
     "consistory-lab",
     "consistory-experiments",
     "consistory-programs",

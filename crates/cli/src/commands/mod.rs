@@ -12,6 +12,7 @@ pub(crate) mod list;
 pub(crate) mod run;
 pub(crate) mod search;
 pub(crate) mod soak;
+mod sql;
 pub(crate) mod sweep;
 pub(crate) mod test;
 pub(crate) mod versus;

@@ -1,6 +1,6 @@
 //! `consistory run` and `consistory transcript`.
 
-use super::grade;
+use super::{grade, sql};
 use crate::arguments::{Run, Scenario};
 use crate::output::{CliError, Status, describe_problem, note, number, print, print_json, setting_warnings};
 use crate::progress::Progress;
@@ -34,11 +34,20 @@ pub(crate) fn execute(arguments: &Run) -> Result<Status, CliError> {
         enforce_expectations: arguments.enforce_expectations,
     };
     let progress = Progress::spinner("running");
-    let report = open_run(loaded.source(), &overrides).and_then(|opened| {
+    let opened = match sql::script_of(&loaded) {
+        Some(script) => sql::open(script, &overrides).map(|(opened, results)| (opened, Some(results))),
+        None => open_run(loaded.source(), &overrides).map(|opened| (opened, None)),
+    };
+    let report = opened.and_then(|(opened, results)| {
         if options.trace {
             Format::Trace.check(&opened.session)?;
         }
-        Ok(options.build(opened))
+        let mut report = options.build(opened);
+        if let Some(results) = results {
+            report.text = results.text + &format_ending(&report.value);
+            report.value["sql"] = results.value;
+        }
+        Ok(report)
     });
     drop(progress);
     let report = report.map_err(|problem| loaded.error_for(&problem, &overrides))?;
@@ -236,8 +245,11 @@ fn field_value(field: &Field, name: &dyn Fn(ProcessId) -> String) -> Value {
     }
 }
 
+fn plain(value: &Value) -> String {
+    value.as_str().map_or_else(|| value.to_string(), str::to_owned)
+}
+
 fn format_text(value: &Value, run: &LiveRun) -> String {
-    let plain = |value: &Value| value.as_str().map_or_else(|| value.to_string(), str::to_owned);
     let mut output = String::new();
     // Writing to a string cannot fail.
     let mut line = |text: String| {
@@ -265,6 +277,13 @@ fn format_text(value: &Value, run: &LiveRun) -> String {
     for (name, metric) in value["metrics"].as_object().into_iter().flatten() {
         line(format!("{name:<20} {}", if metric.is_null() { "undefined".to_owned() } else { plain(metric) }));
     }
+    output + &format_ending(value)
+}
+
+/// Formats the violations, the notes and the link.
+fn format_ending(value: &Value) -> String {
+    let mut output = String::new();
+    let mut line = |text: String| output.extend([&text, "\n"]);
     for finding in value["findings"].as_array().into_iter().flatten() {
         let nodes: Vec<String> = finding["nodes"].as_array().into_iter().flatten().map(plain).collect();
         line(format!("violated   {} at {} µs by {}", plain(&finding["property"]), finding["at_us"], nodes.join(" ")));

@@ -21,6 +21,19 @@ fn list_has_the_documented_json_shape() {
 }
 
 #[test]
+fn the_documented_sql_script_loses_an_update_at_the_default_level_of_mysql() {
+    let script = include_str!("../../../../docs/sql.md").split("```").find_map(|block| block.strip_prefix("sql"));
+    let file = temp_file("deposits.sql", script.expect("an example"));
+    let sql = &consistory(["run", &file, "--set", "engine=mysql", "--json"]).json()["sql"];
+    assert_eq!(sql["level"], "repeatable-read");
+    assert_eq!(sql["anomalies"], json!(["lost-update"]));
+    let postgres = consistory(["run", &file, "--set", "level=repeatable-read"]).out;
+    assert!(postgres.contains("ERROR: could not serialize access") && postgres.contains("1=110"), "{postgres}");
+    let refused = consistory(["run", &temp_file("refused.sql", "\nSAVEPOINT a;")]).err;
+    assert!(refused.contains("refused.sql:2:1: “SAVEPOINT a” is not supported"), "{refused}");
+}
+
+#[test]
 fn run_has_the_documented_json_shape() {
     let run = run_cli("run raft/leader-crash --json").json();
     let expected = [

@@ -70,6 +70,9 @@ pub const INTRODUCTIONS: &[&str] = &[
     "zab/sync-and-broadcast",
 ];
 
+/// The scenarios that menus list right after the introduction, because the user enters their requests.
+pub const OPEN_ENDED: &[&str] = &["isolation/two-terminals"];
+
 /// The scenarios of replicated logs that open as a ring, because they are about who is elected. The others open as rows.
 pub const RINGS: &[&str] = &[
     "multi-paxos/duel",

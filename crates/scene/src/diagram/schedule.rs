@@ -17,7 +17,7 @@ const CLIENT_WIDTH: f64 = 34.0;
 const NUMBER_WIDTH: f64 = 24.0;
 const PITCH_MIN: f64 = 18.0;
 const PITCH_MAX: f64 = 34.0;
-/// The number of lines of an abridged schedule.
+/// The number of lines of an abridged schedule, of which the prompts are one.
 const LINES_MIN: usize = 4;
 /// The part of a column's width that is left for the arrows.
 const GUTTER_SHARE: f64 = 0.1;
@@ -25,6 +25,9 @@ const GUTTER_SHARE: f64 = 0.1;
 const NUMBERED_WIDTH: f64 = 300.0;
 const ROOMY_WIDTH: f64 = 240.0;
 const INSET: f64 = 4.0;
+/// The height of a prompt, and the size of the font of SQL.
+const PROMPT_HEIGHT: f64 = 28.0;
+const SMALL: f64 = 12.0;
 
 /// A sheet on which time runs downward. If not all lines fit, it shows the last ones.
 #[derive(Clone, Debug, PartialEq)]
@@ -33,6 +36,7 @@ pub struct Schedule {
     columns: Vec<Column>,
     lines: Vec<ScheduleLine>,
     links: Vec<Link>,
+    has_prompts: bool,
 }
 
 #[derive(Clone, Debug, PartialEq)]
@@ -50,6 +54,8 @@ pub struct ScheduleLine {
     number: Option<u32>,
     text: Text,
     longer: Option<String>,
+    preferred: Vec<String>,
+    is_small: bool,
     results: Vec<Chip>,
     is_error: bool,
 }
@@ -65,13 +71,31 @@ struct Link {
 impl ScheduleLine {
     /// Creates a line with its results at the right. One that continues an earlier line has no number.
     pub fn new(client: ProcessId, number: Option<u32>, text: Text, results: Vec<Chip>) -> Self {
-        Self { client: Some(client), number, text, longer: None, results, is_error: false }
+        Self {
+            client: Some(client),
+            number,
+            text,
+            longer: None,
+            preferred: Vec::new(),
+            is_small: false,
+            results,
+            is_error: false,
+        }
     }
 
     /// Creates a red line, in a client's column or across all.
     pub fn error(client: Option<ProcessId>, text: Text) -> Self {
         let results = vec![Chip::plain("✗").bare().strong().tone(Tone::Bad)];
-        Self { client, number: None, text, longer: None, results, is_error: true }
+        Self {
+            client,
+            number: None,
+            text,
+            longer: None,
+            preferred: Vec::new(),
+            is_small: false,
+            results,
+            is_error: true,
+        }
     }
 
     /// Sets a text that a wide column shows instead.
@@ -80,15 +104,36 @@ impl ScheduleLine {
         Self { longer: Some(text), ..self }
     }
 
-    /// Draws the line, and returns its box. A long one extends into the other columns, which are empty beside it.
-    fn paint(&self, canvas: &mut Canvas<'_>, key: &str, band: Rect, column: Rect) -> Rect {
+    /// Adds a text to show instead. The first one that fits across all columns is used.
+    #[must_use]
+    pub fn preferring(mut self, text: String) -> Self {
+        self.preferred.push(text);
+        self
+    }
+
+    /// Uses the font of the longer texts.
+    #[must_use]
+    pub fn small(self) -> Self {
+        Self { is_small: true, ..self }
+    }
+
+    /// Chooses its text and font, given the room across all columns.
+    fn wording(&self, canvas: &Canvas<'_>, band: Rect, column: Rect, room: f64) -> (String, Font) {
+        let small = Font { size: SMALL, is_bold: self.is_error };
+        let longer = if column.width >= ROOMY_WIDTH { self.longer.as_ref() } else { None };
+        match self.preferred.iter().find(|text| small.width(text) <= room).or(longer) {
+            Some(text) => (text.clone(), small),
+            None if self.is_small || band.width < NUMBERED_WIDTH => (canvas.translate(&self.text), small),
+            None => (canvas.translate(&self.text), Font { size: 14.0, ..small }),
+        }
+    }
+
+    /// Draws the line, and returns its box. A long one extends into the other columns, which are empty beside it,
+    /// and is tinted in the tone of its own.
+    fn paint(&self, canvas: &mut Canvas<'_>, key: &str, band: Rect, column: Rect, tone: Tone) -> Rect {
         let all = beside_numbers(band);
-        let (text, size) = match &self.longer {
-            Some(longer) if column.width >= ROOMY_WIDTH => (longer.clone(), 12.0),
-            _ => (canvas.translate(&self.text), if band.width >= NUMBERED_WIDTH { 14.0 } else { 12.0 }),
-        };
-        let font = Font { size, is_bold: self.is_error };
         let results: f64 = self.results.iter().map(|chip| chip.natural_width(canvas) + INSET).sum();
+        let (text, font) = self.wording(canvas, band, column, all.width - results - 2.0 * INSET);
         let width = (font.width(&text) + results + 2.0 * INSET).max(column.width).min(all.width);
         let cell = Rect::from_top_left(column.left().min(all.right() - width), all.top(), width, all.height);
         let mut left = cell.right() - results;
@@ -100,6 +145,10 @@ impl ScheduleLine {
         }
         let mut item = Item::new(key, band);
         item.shapes.extend((width > column.width).then(|| Shape::rounded(cell, 0.0).filled(Ink::Card)));
+        item.shapes.extend(
+            (width > column.width * (1.0 + GUTTER_SHARE) && !self.is_error)
+                .then(|| Shape::rounded(cell, 5.0).tinted(tone)),
+        );
         item.shapes.extend(self.is_error.then(|| Shape::rounded(band.expanded(-0.5), 0.0).tinted(Tone::Bad)));
         let ink = if self.is_error { Ink::Tone(Tone::Bad) } else { Ink::Text };
         let fitted = canvas.fitted(&text, font, width - results - INSET);
@@ -112,6 +161,7 @@ impl ScheduleLine {
         }
         let client = self.client.map(|id| canvas.name_of(&id.into()));
         let results = self.results.iter().map(|chip| chip.describe(canvas));
+        let text = self.preferred.first().cloned().unwrap_or(text);
         let described = client.into_iter().chain([text]).chain(results).collect::<Vec<_>>().join(", ");
         item.title = Some(described.clone());
         canvas.describe(described);
@@ -160,7 +210,12 @@ impl Link {
         let direction = (to.centre.x - from.centre.x).signum();
         let down = INSET * (to.centre.y - from.centre.y).signum();
         let start = Point { x: from.centre.x + direction * from.width / 2.0, y: from.centre.y + down };
-        let end = Point { x: to.centre.x - direction * to.width / 2.0, y: to.centre.y - down };
+        let mut end = Point { x: to.centre.x - direction * to.width / 2.0, y: to.centre.y - down };
+        if (end.x - start.x) * direction < 0.0 {
+            // The cells overlap, so the arrow ends at the top or the bottom.
+            end.x = (start.x + direction * 2.0 * INSET).max(to.left() + INSET).min(to.right() - INSET);
+            end.y = to.centre.y - down.signum() * to.height / 2.0;
+        }
         let key = format!("link/{}/{}", self.from, self.to);
         let mut item = Item::new(&key, from.union(to));
         let outline = |cell| Shape::rounded(cell, 5.0).stroked(Ink::Tone(self.stroke.tone), 1.0);
@@ -178,7 +233,8 @@ impl Link {
             width,
             height: 12.0,
         };
-        if canvas.is_free(rect) {
+        let both = from.union(to).expanded(2.0 * INSET);
+        if canvas.is_free(rect) && both.encloses(rect) {
             self.label.paint(canvas, &format!("{key}/label"), rect, Align::Middle);
         }
         canvas.describe(self.label.describe(canvas));
@@ -188,7 +244,7 @@ impl Link {
 impl Schedule {
     /// Creates a schedule without columns that has room for `capacity` lines.
     pub fn new(capacity: usize, lines: Vec<ScheduleLine>) -> Self {
-        Self { capacity: capacity.max(LINES_MIN), columns: Vec::new(), lines, links: Vec::new() }
+        Self { capacity: capacity.max(LINES_MIN), columns: Vec::new(), lines, links: Vec::new(), has_prompts: false }
     }
 
     /// Adds the column of a client, with the name and the status of its transaction. Alerts refer to it by that name.
@@ -199,6 +255,17 @@ impl Schedule {
     /// Adds an arrow between the lines with these indices.
     pub fn link(&mut self, from: usize, to: usize, stroke: Stroke, label: Chip) {
         self.links.push(Link { from, to, stroke, label });
+    }
+
+    /// Leaves room below each column, where the page shows a prompt for the client's statements.
+    #[must_use]
+    pub fn with_prompts(self) -> Self {
+        Self { has_prompts: true, ..self }
+    }
+
+    /// Returns the height of what follows the lines.
+    fn foot(&self) -> f64 {
+        if self.has_prompts { PROMPT_HEIGHT + 2.0 * INSET } else { INSET }
     }
 
     /// Returns the part of a line that is in a client's column, or else in any column.
@@ -216,7 +283,8 @@ impl Element for Schedule {
     }
 
     fn height(&self, sizing: &Sizing<'_>, _: f64) -> f64 {
-        HEAD + as_length(sizing.abridge((self.capacity, LINES_MIN))) * PITCH_MIN + INSET
+        let least = LINES_MIN - usize::from(self.has_prompts);
+        HEAD + as_length(sizing.abridge((self.capacity, least))) * PITCH_MIN + self.foot()
     }
 
     fn is_flexible(&self) -> bool {
@@ -228,7 +296,7 @@ impl Element for Schedule {
     }
 
     fn paint(&self, canvas: &mut Canvas<'_>, rect: Rect) {
-        let room = rect.height - HEAD - INSET;
+        let room = rect.height - HEAD - self.foot();
         let pitch = (room / as_length(self.capacity)).clamp(PITCH_MIN, PITCH_MAX);
         let shown = whole((room + 0.5) / pitch);
         let first = self.lines.len().saturating_sub(shown);
@@ -240,6 +308,10 @@ impl Element for Schedule {
             let edge = [head.bottom(), rect.bottom()].map(|y| Point { x: cell.left() - INSET, y });
             sheet.shapes.extend((edge[0].x > rect.left() + 1.0).then(|| Shape::line(&edge, Ink::Line, 1.0)));
             column.paint(canvas, cell);
+            if self.has_prompts {
+                let top = rect.bottom() - PROMPT_HEIGHT - INSET;
+                canvas.reserve_input(column.client, Rect::from_top_left(cell.left(), top, cell.width, PROMPT_HEIGHT));
+            }
         }
         canvas.add(Layer::Frames, sheet);
         canvas.reserved.content.push(Rect::from_top_left(rect.left(), head.bottom(), rect.width, room));
@@ -247,7 +319,12 @@ impl Element for Schedule {
         for (index, line) in self.lines.iter().enumerate().skip(first) {
             let band =
                 Rect::from_top_left(rect.left(), head.bottom() + as_length(index - first) * pitch, rect.width, pitch);
-            cells.push(line.paint(canvas, &format!("statement/{index}"), band, self.cell(band, line.client)));
+            let tone = self
+                .columns
+                .iter()
+                .find(|column| Some(column.client) == line.client)
+                .map_or(Tone::Muted, |column| column.tone);
+            cells.push(line.paint(canvas, &format!("statement/{index}"), band, self.cell(band, line.client), tone));
         }
         let cell = |index: usize| cells.get(index.checked_sub(first)?).copied();
         for link in &self.links {

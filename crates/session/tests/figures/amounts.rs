@@ -17,18 +17,22 @@ fn fill(figure: &Figure, key: &str) -> Ink {
 
 #[test]
 fn a_cycle_connects_the_statements_that_cause_it() {
-    let (figure, _) = step("isolation/two-deposits", 6, PHONE);
-    assert_eq!(texts(&figure, "statement/3"), ["read x", "4", "170"]);
-    assert_eq!(texts(&figure, "link/3/4"), ["T5 misses a write (rw)"]);
-    assert_eq!(texts(&figure, "link/4/6"), ["T5 overwrites it (ww)"]);
+    let (figure, _) = step("isolation/two-deposits", 5, PHONE);
+    assert_eq!(texts(&figure, "statement/3"), ["read x", "4", "100"]);
+    assert_eq!(texts(&figure, "link/3/4"), ["T2 misses a write (rw)"]);
+    assert_eq!(texts(&figure, "link/4/7"), ["T2 overwrites it (ww)"]);
     let (wide, _) = step("isolation/two-deposits", 4, page(1440.0, 646.0));
     assert_eq!(texts(&wide, "statement/3")[0], "SELECT v FROM t WHERE k='x'");
 }
 
 #[test]
 fn an_abort_points_at_the_unseen_write_and_fits_a_narrow_pane() {
-    let (figure, _) = step("isolation/two-deposits", 4, PHONE);
+    let address = "#/p/isolation/two-deposits?level=repeatable-read";
+    let mut session = consistory_session::open(address).expect(address).session;
+    crate::seek(&mut *session, 127_000);
+    let figure = figure(&*session, None, PHONE, LANGUAGES[0]);
     assert_eq!(texts(&figure, "link/4/7"), ["not in T2's snapshot"]);
+    assert!(texts(&figure, "statement/7")[0].starts_with("ERROR: could not serialize access"));
     let (narrow, _) = step("isolation/two-deposits", 4, Viewport::new(229.0, 420.0).shared());
     assert_eq!(texts(&narrow, "statement/5"), ["update x 120", "waited"]);
 }

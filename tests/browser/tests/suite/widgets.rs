@@ -199,6 +199,7 @@ pub(crate) fn a_cell_of_the_anomaly_matrix_opens_its_run(engine: Engine) {
 }
 
 /// A blocked statement has a timeout of `never`, which playback must not skip to. Enter must not open the dialog again.
+/// A prompt then shows its result although the run is paused.
 pub(crate) fn a_deadlock_is_typed_while_the_run_plays(engine: Engine) {
     let (site, browser) = (sites::strict(), Browser::start(engine));
     let page = Page::open(&browser, &format!("{}?lang=en&autoplay=0", site.address()));
@@ -214,6 +215,12 @@ pub(crate) fn a_deadlock_is_typed_while_the_run_plays(engine: Engine) {
     wait_for_text(&browser, ".drawing", "rolled back");
     assert!(!browser.has("textbox", "Operation"), "the dialog stays closed");
     assert!(page.pause().time_us < 10_000_000);
+    browser.fill("SQL for c2", "SELECT sum(v) FROM t");
+    browser.press_key(&Key::Enter);
+    wait_for_text(&browser, ".drawing", "SELECT sum(v) FROM t");
+    wait_for_condition(&browser, "document.activeElement.value === ''");
+    browser.click_within("button", "Previous input", "c2");
+    wait_for_condition(&browser, "document.activeElement.value === 'SELECT sum(v) FROM t'");
     page.assert_no_errors();
 }
 

@@ -20,7 +20,7 @@ crdt-register.last-writer.title: { en: "Last writer wins", zh: "最后写入者�
 crdt-register.last-writer.summary: { en: "Both sides of a partition write, and the write with the earlier timestamp is silently lost.", zh: "网络分区两侧都写入，时间戳较早的写入被静默丢弃。" }
 crdt-register.last-writer.hint: { en: "In Parameters, choose the multi-value register. What does c1 read at the end?", zh: "在“参数”中改用多值寄存器：c1 最后读到什么？" }
 crdt-register.last-writer.say.both: { en: "Each replica acknowledges its write immediately, despite the partition.", zh: "尽管存在分区，两次写入都立即得到确认。" }
-crdt-register.last-writer.say.gone: { en: "The replicas converge on 2, which has the later timestamp. c2 never saw the write of 1, so this is a lost update.", zh: "副本收敛到时间戳较晚的 2。c2 从未见过写入的 1，因此这是一次更新丢失。" }
+crdt-register.last-writer.say.gone: { en: "The replicas converge on 2, which has the later timestamp. c2 never saw the write of 1, so this is a lost update.", zh: "副本收敛到时间戳较晚的 2。c2 从未见过写入的 1，因此这是一次丢失更新。" }
 
 # Multi-value register
 crdt-register.multi-value.title: { en: "Multi-value register", zh: "多值寄存器" }

@@ -104,7 +104,7 @@ data-sync.property.last-copy: { en: "Unrepairable corruption", zh: "损坏无法
 data-sync.property.last-copy.says: { en: "A checksum detects corruption that cannot be repaired, because no other replica has the value.", zh: "校验和检测到损坏，但其他副本都没有该值，无法修复。" }
 data-sync.property.agreement: { en: "Replica convergence", zh: "副本收敛" }
 data-sync.property.agreement.says: { en: "Once writes and faults stop, all live replicas hold the same data.", zh: "写入与故障停止后，所有在线副本的数据相同。" }
-data-sync.property.lost-update: { en: "Lost update", zh: "更新丢失" }
+data-sync.property.lost-update: { en: "Lost update", zh: "丢失更新" }
 data-sync.property.lost-update.says: { en: "An acknowledged write is discarded everywhere although no later write followed it. An ordinary overwrite does not count; the loser of two concurrent writes does.", zh: "已确认的写入在所有副本上都被丢弃，却没有任何后续写入以它为前提。普通的覆盖不算；两次并发写入中落败的一方则算。" }
 data-sync.mutant.no-checksum: { en: "Replicas do not verify checksums, so corruption propagates like a write.", zh: "副本不验证校验和，损坏的数据像写入一样传播。" }
 data-sync.mutant.no-checksum.rule: { en: "A replica verifies checksums and discards corrupt entries.", zh: "副本验证校验和，并丢弃损坏的条目。" }

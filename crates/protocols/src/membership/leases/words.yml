@@ -68,7 +68,7 @@ leases.diagram.note.holder: { en: "%{node} holds the lease with token %{token}. 
 leases.diagram.note.unfenced: { en: "The lease of %{node} has expired, but it does not know. Without fencing, the store will accept its write with token %{token}.", zh: "%{node} 的租约已过期，它却不知道。没有防护令牌，存储仍会接受它带令牌 %{token} 的写入。" }
 leases.diagram.note.fenced: { en: "The lease of %{node} has expired, but it does not know. The store rejects its token %{token} once it has seen a higher one.", zh: "%{node} 的租约已过期，它却不知道。存储见过更大的令牌后，就会拒绝它的令牌 %{token}。" }
 leases.diagram.note.rejected: { en: "The store rejects %{node}: its token %{token} is from an expired lease, and the store has already seen token %{highest}.", zh: "存储拒绝 %{node}：它的令牌 %{token} 来自已过期的租约，而存储已见过令牌 %{highest}。" }
-leases.diagram.note.lost: { en: "The store accepted a stale write with token %{token} from %{node}. It changed the counter from %{old} to %{new}: a lost update.", zh: "存储接受了 %{node} 带令牌 %{token} 的过期写入，计数器从 %{old} 变为 %{new}：更新丢失。" }
+leases.diagram.note.lost: { en: "The store accepted a stale write with token %{token} from %{node}. It changed the counter from %{old} to %{new}: a lost update.", zh: "存储接受了 %{node} 带令牌 %{token} 的过期写入，计数器从 %{old} 变为 %{new}：丢失更新。" }
 leases.diagram.message.renew: { en: "renew token %{token}", zh: "续约，令牌 %{token}" }
 leases.diagram.message.granted: { en: "token %{token}", zh: "令牌 %{token}" }
 leases.diagram.message.read: { en: "Read, token %{token}", zh: "Read，令牌 %{token}" }
@@ -87,7 +87,7 @@ leases.asleep.summary: { en: "A process pause outlasts the lease, and the holder
 leases.asleep.hint: { en: "In Parameters, turn on fencing tokens.", zh: "在“参数”中启用防护令牌。" }
 leases.asleep.say.sleeps: { en: "n1 holds the lease and has requested the counter. It pauses before it can write the new value.", zh: "n1 持有租约，并已请求读取计数器。还没来得及写回，它就暂停了。" }
 leases.asleep.say.next: { en: "The lease has expired, and n2 has taken over and incremented the counter to 3. n1 still believes it holds the lease.", zh: "租约已过期，n2 接手并把计数器加到了 3。n1 却仍以为自己持有租约。" }
-leases.asleep.say.end: { en: "n1 resumes and completes its write, resetting the counter to 2. The lock service behaved correctly but could not prevent the lost update.", zh: "n1 恢复后完成写入，计数器退回到 2。锁服务没有出错，却无法阻止更新丢失。" }
+leases.asleep.say.end: { en: "n1 resumes and completes its write, resetting the counter to 2. The lock service behaved correctly but could not prevent the lost update.", zh: "n1 恢复后完成写入，计数器退回到 2。锁服务没有出错，却无法阻止丢失更新。" }
 
 # Fencing tokens
 leases.fenced.title: { en: "Fencing tokens", zh: "防护令牌" }
@@ -95,7 +95,7 @@ leases.fenced.summary: { en: "The holder pauses again, but this time the store r
 leases.fenced.hint: { en: "Crash the lock service, then restart it.", zh: "让锁服务崩溃，再重启它。" }
 leases.fenced.say.sleeps: { en: "n1 holds the lease and has requested the counter. It pauses before it can write the new value.", zh: "n1 持有租约，并已请求读取计数器。还没来得及写回，它就暂停了。" }
 leases.fenced.say.next: { en: "The lease has expired, and n2 has taken over and incremented the counter to 3. n1 still believes it holds the lease.", zh: "租约已过期，n2 接手并把计数器加到了 3。n1 却仍以为自己持有租约。" }
-leases.fenced.say.end: { en: "n1's write carries token 1, but the store has seen token 2 and rejects it. Two workers believed they held the lease, yet no update was lost.", zh: "n1 的写入带着令牌 1，而存储已见过令牌 2，于是拒绝。虽然两个节点都自认持有租约，却没有更新丢失。" }
+leases.fenced.say.end: { en: "n1's write carries token 1, but the store has seen token 2 and rejects it. Two workers believed they held the lease, yet no update was lost.", zh: "n1 的写入带着令牌 1，而存储已见过令牌 2，于是拒绝。虽然两个节点都自认持有租约，却没有丢失更新。" }
 
 # Why a lease needs a token
 leases.late-write.title: { en: "Why a lease needs a token", zh: "租约为什么需要令牌" }

@@ -226,7 +226,7 @@ abd.no-inversion.say.one-copy:
   zh: "n1 在写入途中崩溃：只有 n2 存储着 2。"
 abd.no-inversion.say.write-back:
   en: "n2 coordinates c2's read and finds differing tags. It writes 2 back, but its update to n4 is lost."
-  zh: "n2 协调 c2 的读操作，发现标签不一致。它写回 2，但发给 n4 的更新丢失。"
+  zh: "n2 协调 c2 的读操作，发现标签不一致。它写回 2，但发给 n4 的更新消息丢失。"
 abd.no-inversion.say.new:
   en: "n3 and n5 acknowledge, so together with n2 a majority stores 2. Only now does n2 respond to c2."
   zh: "n3 和 n5 已确认，加上 n2，多数派都存储着 2。直到这时 n2 才响应 c2。"

@@ -135,8 +135,8 @@ quorum-store.property.true-siblings: { en: "No false siblings", zh: "无虚假�
 quorum-store.property.true-siblings.says: { en: "Two values are never siblings if one causally follows the other. Per-server version vectors do not guarantee this.", zh: "有因果先后关系的两个值不会成为并发版本。服务器版本向量不保证这一点。" }
 quorum-store.property.stale-read: { en: "Stale read", zh: "陈旧读" }
 quorum-store.property.stale-read.says: { en: "A read returns a value older than a write that was acknowledged before the read began. The order is the one that clients observed, not that of timestamps.", zh: "读操作返回的值，比它开始之前已确认的某次写入更旧。先后以客户端观察到的顺序为准，而非时间戳。" }
-quorum-store.property.lost-update: { en: "Lost update", zh: "更新丢失" }
-quorum-store.property.lost-update.says: { en: "An acknowledged write is discarded although no later write followed it. An ordinary overwrite is not a lost update.", zh: "已确认的写入被丢弃，却没有后续写入承接它。普通的覆盖不算更新丢失。" }
+quorum-store.property.lost-update: { en: "Lost update", zh: "丢失更新" }
+quorum-store.property.lost-update.says: { en: "An acknowledged write is discarded although no later write followed it. An ordinary overwrite is not a lost update.", zh: "已确认的写入被丢弃，却没有后续写入承接它。普通的覆盖不算丢失更新。" }
 quorum-store.property.false-sibling: { en: "False sibling", zh: "虚假并发版本" }
 quorum-store.property.false-sibling.says: { en: "A value is kept as a sibling of a causally later write that should have replaced it.", zh: "一个值本应被因果上更晚的写入取代，却作为并发版本保留下来。" }
 quorum-store.property.siblings: { en: "Siblings", zh: "并发版本（siblings）" }

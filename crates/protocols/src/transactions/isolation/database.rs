@@ -1,15 +1,17 @@
 //! The life of a transaction in both engines: its snapshot, its waits and deadlocks, and its commit or abort.
 
+use super::key::Key;
 use super::locks::{Lock, Locks};
 use super::op::{Error, Reply};
+use super::schema::Schema;
 use super::sessions::{Record, Session};
 use super::ssi::Conflicts;
 use super::statement::{Action, Statement};
 use super::table::{Snapshot, Table, Version};
 use super::{Cx, Engine, Level, Mutant, TxnId};
 use crate::blocks::applied_log::Unhashed;
-use crate::blocks::kv::Key;
 use consistory_kernel::{ChoiceEnum, Fact, Map, MarkKind, ProcessId, trace};
+use std::rc::Rc;
 
 /// The number of statements, of all clients, for which a transaction may stay open. It bounds the version chains.
 const AGE_MAX: u16 = 1_000;
@@ -24,6 +26,8 @@ pub(super) struct Transaction {
     pub(super) snapshot: Option<Snapshot>,
     /// The statement that has started, and waits.
     pub(super) blocked: Option<Execution>,
+    /// Whether it has started a statement on rows, which fixes its level.
+    has_queried: bool,
     age: u16,
 }
 
@@ -43,6 +47,8 @@ pub(super) struct Execution {
     pub(super) statement: Statement,
     /// The last key that it has finished with.
     pub(super) done: Option<Key>,
+    /// The number of ranges that `InnoDB` has finished with.
+    pub(super) ranges_done: usize,
     pub(super) rows: Vec<(Key, i64)>,
     /// The version on which it has tested its filter, for each key.
     pub(super) seen: Map<Key, Version>,
@@ -65,6 +71,7 @@ impl From<Error> for Stop {
 #[derive(Clone, Debug)]
 pub(super) enum Event {
     Began(TxnId, ProcessId, Level),
+    LevelChanged(ProcessId, Level),
     Received(ProcessId, Statement),
     Executed(Execution),
     Responded(ProcessId, Result<Vec<(Key, i64)>, Error>),
@@ -84,7 +91,9 @@ pub struct Database {
     pub(super) conflicts: Conflicts,
     pub(super) open: Map<TxnId, Transaction>,
     pub(super) sessions: Map<ProcessId, Session>,
-    /// The number of transactions so far.
+    /// The table, if a statement has created it.
+    pub(super) schema: Option<Rc<Schema>>,
+    /// The number of the next transaction.
     pub(super) begun: TxnId,
     pub(super) events: Unhashed<Vec<Event>>,
 }
@@ -94,16 +103,33 @@ impl Database {
         self.open.iter().find(|(_, transaction)| transaction.client == client).map(|(txn, _)| *txn)
     }
 
-    pub(super) fn begin(&mut self, cx: &mut Cx<'_>, client: ProcessId, first: Statement) -> TxnId {
-        let (chosen, is_autocommit) = if let Statement::Begin(level) = first { (level, false) } else { (None, true) };
-        let (txn, level) = (self.begun, cx.config().effective(chosen));
+    pub(super) fn begin(&mut self, cx: &mut Cx<'_>, client: ProcessId, first: &Statement) -> TxnId {
+        let (chosen, is_autocommit) = if let Statement::Begin(level) = *first { (level, false) } else { (None, true) };
+        let settings = &mut self.session(client).settings.0;
+        let level = cx.config().effective(chosen.or(settings.next_level.take()).or(settings.level));
+        let txn = self.take_number(client);
         trace!(cx, "begin", txn, level.choice().name);
-        self.begun += 1;
-        self.open.insert(txn, Transaction { client, level, is_autocommit, snapshot: None, blocked: None, age: 0 });
+        self.open.insert(
+            txn,
+            Transaction { client, level, is_autocommit, snapshot: None, blocked: None, has_queried: false, age: 0 },
+        );
         self.events.0.push(Event::Began(txn, client, level));
         let level = ("level", Fact::Word(level.choice().label));
         cx.note("isolation.begins", &[("client", Fact::Process(client)), ("txn", Fact::count(txn)), level]);
         txn
+    }
+
+    /// Changes the level of an open transaction, which only `PostgreSQL` allows, and only before its first query.
+    pub(super) fn change_level(&mut self, cx: &Cx<'_>, txn: TxnId, level: Level) -> Result<(), Error> {
+        let level = cx.config().effective(Some(level));
+        let transaction = self.transaction(txn);
+        if cx.config().engine == Engine::MySql || (transaction.has_queried && transaction.level != level) {
+            return Err(Error::LateLevel);
+        }
+        transaction.level = level;
+        let event = Event::LevelChanged(transaction.client, level);
+        self.events.0.push(event);
+        Ok(())
     }
 
     /// Returns a transaction's snapshot, or the one that it would take now.
@@ -131,9 +157,10 @@ impl Database {
 
     pub(super) fn start(&mut self, cx: &mut Cx<'_>, txn: TxnId, statement: Statement) {
         trace!(cx, "on-other");
+        self.transaction(txn).has_queried = true;
         let (level, rows, changes) = (self.open[&txn].level, Vec::new(), Vec::new());
         self.transaction(txn).blocked =
-            Some(Execution { txn, level, statement, done: None, rows, seen: Map::new(), changes });
+            Some(Execution { txn, level, statement, done: None, ranges_done: 0, rows, seen: Map::new(), changes });
         self.run(cx, txn);
     }
 
@@ -170,13 +197,14 @@ impl Database {
         &mut self,
         cx: &mut Cx<'_>,
         execution: &mut Execution,
-        action: Action,
+        action: &Action,
         (key, value): (Key, i64),
     ) -> Result<(), Error> {
-        let new = match action {
+        let new = match *action {
             Action::Read | Action::Lock(_) => Some(value),
             Action::Update(new) => Some(new),
             Action::Add(amount) => Some(value.checked_add(amount).ok_or(Error::OutOfRange)?),
+            Action::Compute(ref new) => Some(new.evaluate(key, value).and_then(Key::integer).ok_or(Error::OutOfRange)?),
             Action::Delete => None,
         };
         execution.rows.push((key, new.unwrap_or(value)));
@@ -232,9 +260,24 @@ impl Database {
 
     pub(super) fn abort_old_transactions(&mut self, cx: &mut Cx<'_>) {
         self.open.values_mut().for_each(|transaction| transaction.age += 1);
-        if let Some((&txn, _)) = self.open.first_key_value().filter(|(_, oldest)| oldest.age > AGE_MAX) {
+        let too_old = self.open.iter().find(|(_, transaction)| transaction.age > AGE_MAX);
+        if let Some((&txn, _)) = too_old {
             self.kill(cx, txn, Error::TooOld);
         }
+    }
+
+    /// Numbers a client's new transaction. After T0, one number is reserved for each session of a script.
+    fn take_number(&mut self, client: ProcessId) -> TxnId {
+        let reserved = self.schema.as_ref().map_or(0, |schema| TxnId::from(schema.sessions));
+        let own = TxnId::from(client.0);
+        let next = self.begun;
+        let settings = &mut self.session(client).settings.0;
+        if next > 0 && own <= reserved && !settings.has_used_number {
+            settings.has_used_number = true;
+            return own;
+        }
+        self.begun = next.max(reserved) + 1;
+        next
     }
 
     fn transaction(&mut self, txn: TxnId) -> &mut Transaction {
@@ -244,7 +287,7 @@ impl Database {
     fn complete(&mut self, cx: &mut Cx<'_>, execution: Execution) {
         let (txn, rows) = (execution.txn, execution.rows.clone());
         let Transaction { client, level, is_autocommit, .. } = self.open[&txn];
-        let is_single = !matches!(execution.statement, Statement::Scan(_, filter) if filter.keys.single().is_none());
+        let is_single = execution.statement.is_single();
         self.events.0.push(Event::Executed(execution));
         trace!(cx, "is-weak", level.choice().name);
         if level < Level::RepeatableRead || cx.has_mutant(Mutant::NewSnapshots) {

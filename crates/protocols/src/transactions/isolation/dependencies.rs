@@ -2,11 +2,12 @@
 
 use super::TxnId;
 use super::database::{Change, Execution};
+use super::key::Key;
 use super::locks::shortest_cycle;
-use super::statement::{Action, Filter, Statement};
+use super::statement::{Scan, Statement};
 use super::table::Version;
-use crate::blocks::kv::Key;
 use consistory_kernel::Map;
+use std::rc::Rc;
 
 /// The number of committed transactions among which cycles are found.
 const COMMITTED_MAX: usize = 64;
@@ -34,15 +35,19 @@ pub(super) struct Edge {
 /// A scan, with the version of each key that it has examined.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub(super) struct Read {
-    pub(super) action: Action,
-    pub(super) filter: Filter,
+    pub(super) scan: Rc<Scan>,
     pub(super) seen: Map<Key, Version>,
 }
 
 impl Read {
+    pub(super) fn of(execution: &Execution) -> Option<Self> {
+        let Statement::Scan(scan) = &execution.statement else { return None };
+        Some(Self { scan: scan.clone(), seen: execution.seen.clone() })
+    }
+
     /// Returns the number of the version of a key, 0 if there was none, or `None` if the key is outside the range.
     pub(super) fn number(&self, key: Key) -> Option<u32> {
-        self.filter.keys.contains(key).then(|| self.seen.get(&key).map_or(0, |version| version.number))
+        self.scan.filter.covers(key).then(|| self.seen.get(&key).map_or(0, |version| version.number))
     }
 
     pub(super) fn value(&self, key: Key) -> Option<i64> {
@@ -50,7 +55,7 @@ impl Read {
     }
 
     pub(super) fn selects(&self, key: Key) -> bool {
-        self.filter.selects(self.value(key))
+        self.scan.filter.selects(key, self.value(key))
     }
 
     /// Returns the selected versions.
@@ -61,8 +66,8 @@ impl Read {
     /// Returns whether this read precedes a change, or `None` if the change does not matter to it.
     pub(super) fn precedes(&self, change: &Change) -> Option<bool> {
         let number = self.number(change.key)?;
-        let changes_match =
-            self.filter.selects(change.old.and_then(|old| old.value)) != self.filter.selects(change.new.value);
+        let changes_match = self.scan.filter.selects(change.key, change.old.and_then(|old| old.value))
+            != self.scan.filter.selects(change.key, change.new.value);
         (changes_match || self.selects(change.key)).then(|| number <= change.old.map_or(0, |old| old.number))
     }
 }
@@ -79,8 +84,7 @@ pub(super) struct Accesses {
 
 impl Accesses {
     pub(super) fn add(&mut self, execution: &Execution) {
-        if let Statement::Scan(action, filter) = execution.statement {
-            let read = Read { action, filter, seen: execution.seen.clone() };
+        if let Some(read) = Read::of(execution) {
             self.reads.retain(|earlier| *earlier != read);
             self.reads.push(read);
         }
@@ -92,7 +96,7 @@ impl Accesses {
     /// Returns why this transaction must precede another in a serial order.
     fn precedes(&self, other: &Self) -> Option<(Dependency, Key)> {
         let overwritten = self.writes.values().filter_map(|own| {
-            let is_seen = |read: &Read| !matches!(read.action, Action::Update(_)) || !read.selects(own.key);
+            let is_seen = |read: &Read| !read.scan.action.overwrites() || !read.selects(own.key);
             if other.reads.iter().any(|read| read.precedes(own) == Some(false) && is_seen(read)) {
                 return Some((Dependency::WriteRead, own.key));
             }
@@ -101,7 +105,7 @@ impl Accesses {
         let missed = other.writes.values().flat_map(|change| {
             let reads = self.reads.iter().filter(|read| read.precedes(change) == Some(true));
             reads.map(|read| {
-                let is_item = read.selects(change.key) || read.filter.keys.single().is_some();
+                let is_item = read.selects(change.key) || read.scan.filter.single().is_some();
                 (if is_item { Dependency::ReadWrite } else { Dependency::Phantom }, change.key)
             })
         });

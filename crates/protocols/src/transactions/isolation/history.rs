@@ -4,10 +4,10 @@
 //! scan with a condition on the value reads only the rows that it returns.
 
 use super::TxnId;
+use super::key::Key;
 use super::op::{Op, Reply};
-use super::statement::{Action, Insert, Statement};
+use super::statement::{Action, Insert, Scan, Statement};
 use crate::api::operations::ObservedTransaction;
-use crate::blocks::kv::Key;
 use consistory_checks::{self as checks, Value};
 use consistory_kernel::{Map, OperationEvent, OperationStage, Outcome, ProcessId, Set};
 
@@ -22,16 +22,17 @@ struct Client {
 }
 
 pub(super) fn transactions(events: &[&OperationEvent]) -> Vec<ObservedTransaction> {
-    let inserted = |event: &&OperationEvent| {
-        let OperationStage::Invoked(op) = &event.stage else { return None };
-        if let Statement::Insert(insert) = op.get::<Op>().statement { Some(insert.key) } else { None }
-    };
-    let keys: Set<Key> = events.iter().filter_map(inserted).collect();
+    let mut keys = Set::new();
+    for event in events {
+        if let OperationStage::Invoked(op) = &event.stage {
+            keys.extend(op.get::<Op>().statement.inserts().iter().map(|insert| insert.key));
+        }
+    }
     let (mut clients, mut all) = (Map::<ProcessId, Client>::new(), Vec::new());
     for (index, event) in events.iter().enumerate() {
         let client = clients.entry(event.client).or_default();
         match &event.stage {
-            OperationStage::Invoked(op) => client.invoked = Some((index, op.get::<Op>().statement)),
+            OperationStage::Invoked(op) => client.invoked = Some((index, op.get::<Op>().statement.clone())),
             OperationStage::Ended(outcome) => client.complete(index, &outcome.typed(), &keys, &mut all),
         }
     }
@@ -40,7 +41,7 @@ pub(super) fn transactions(events: &[&OperationEvent]) -> Vec<ObservedTransactio
         let mut transaction = open.map(|(_, transaction)| transaction).unwrap_or_default();
         if let Some((index, statement)) = invoked {
             transaction.events.push(index);
-            add_unanswered(&mut transaction, statement);
+            add_unanswered(&mut transaction, &statement);
         }
         all.extend(Some(transaction).filter(|transaction| !transaction.events.is_empty()));
     }
@@ -71,7 +72,7 @@ impl Client {
             all.push(ObservedTransaction { outcome: Some(Outcome::Failed), ..aborted });
         }
         let is_alone = self.open.is_none();
-        if is_alone && statement.ends_transaction() {
+        if is_alone && !statement.needs_transaction() {
             return;
         }
         let (txn, transaction) = self.open.get_or_insert_default();
@@ -80,13 +81,13 @@ impl Client {
             _ if statement == Statement::Rollback => Some(Outcome::Failed),
             Outcome::Ok(reply) => {
                 *txn = reply.txn;
-                add_answered(transaction, statement, &reply.rows, keys);
+                add_answered(transaction, &statement, &reply.rows, keys);
                 reply.is_committed.then_some(Outcome::Ok(()))
             }
             Outcome::Failed => (is_alone || statement == Statement::Commit).then_some(Outcome::Failed),
             Outcome::Unknown => {
                 self.timed_out = Some(transaction.actions.len());
-                add_unanswered(transaction, statement);
+                add_unanswered(transaction, &statement);
                 Some(Outcome::Unknown)
             }
         };
@@ -97,31 +98,30 @@ impl Client {
 }
 
 pub(super) fn name(key: Key) -> Value {
-    Value::text(&key.to_string())
+    key.integer().map_or_else(|| Value::text(&key.to_string()), Value::Number)
 }
 
 /// Adds the effect that a statement has if it succeeds, as far as that is known without its result.
-fn add_unanswered(transaction: &mut ObservedTransaction, statement: Statement) {
-    transaction.actions.extend(match statement {
-        Statement::Insert(Insert { key, value, .. }) => Some(checks::Action::Write(name(key), Value::Number(value))),
-        Statement::Scan(action, filter) => filter.keys.single().map(name).and_then(|key| match action {
-            Action::Update(value) => Some(checks::Action::Write(key, Value::Number(value))),
-            Action::Add(amount) => Some(checks::Action::Add(key, amount)),
-            Action::Delete => Some(checks::Action::Write(key, Value::Nil)),
-            Action::Read | Action::Lock(_) => None,
-        }),
-        Statement::Begin(_) | Statement::Commit | Statement::Rollback => None,
-    });
+fn add_unanswered(transaction: &mut ObservedTransaction, statement: &Statement) {
+    let write = |&Insert { key, value, .. }| checks::Action::Write(name(key), Value::Number(value));
+    transaction.actions.extend(statement.inserts().iter().map(write));
+    let Some(Scan { action, filter, .. }) = statement.scan() else { return };
+    transaction.actions.extend(filter.single().map(name).and_then(|key| match *action {
+        Action::Update(value) => Some(checks::Action::Write(key, Value::Number(value))),
+        Action::Add(amount) => Some(checks::Action::Add(key, amount)),
+        Action::Delete => Some(checks::Action::Write(key, Value::Nil)),
+        Action::Read | Action::Lock(_) | Action::Compute(_) => None,
+    }));
 }
 
-fn add_answered(transaction: &mut ObservedTransaction, statement: Statement, rows: &[(Key, i64)], keys: &Set<Key>) {
-    let Statement::Scan(action, filter) = statement else { return add_unanswered(transaction, statement) };
+fn add_answered(transaction: &mut ObservedTransaction, statement: &Statement, rows: &[(Key, i64)], keys: &Set<Key>) {
+    let Some(Scan { action, filter, .. }) = statement.scan() else { return add_unanswered(transaction, statement) };
     let rows: Map<Key, i64> = rows.iter().copied().collect();
-    for &key in keys.iter().filter(|key| filter.keys.contains(**key)) {
+    for &key in keys.iter().filter(|key| filter.covers(**key)) {
         let (read, written) = match (rows.get(&key).copied(), action) {
-            (None, _) => (filter.condition.is_none().then_some(Value::Nil), None),
+            (None, _) => (filter.always_selects(key).then_some(Value::Nil), None),
             (Some(value), Action::Read | Action::Lock(_)) => (Some(Value::Number(value)), None),
-            (Some(value), Action::Update(_)) => (None, Some(Value::Number(value))),
+            (Some(value), Action::Update(_) | Action::Compute(_)) => (None, Some(Value::Number(value))),
             (Some(sum), Action::Add(amount)) => (Some(Value::Number(sum - amount)), Some(Value::Number(sum))),
             (Some(value), Action::Delete) => (Some(Value::Number(value)), Some(Value::Nil)),
         };

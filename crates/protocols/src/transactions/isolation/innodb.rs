@@ -3,30 +3,52 @@
 //! It follows the `MySQL` manual's "`InnoDB` Locking and Transaction Model", and `MySQL` 8.4 and 9.6 where that has no rule.
 
 use super::database::{Database, Execution, Stop};
+use super::filter::Filter;
+use super::key::{Key, Keys};
 use super::locks::{Kind, Lock, Resource};
 use super::op::Error;
-use super::statement::{Action, Filter, Insert, Keys, Mode, Statement};
+use super::statement::{Action, Insert, Mode, Scan};
 use super::{Cx, Level, Mutant, TxnId};
-use crate::blocks::kv::Key;
 use consistory_kernel::trace;
+
+/// The part of a locking scan that covers one range of the index.
+#[derive(Clone, Copy)]
+struct RangeScan<'a> {
+    scan: &'a Scan,
+    keys: Keys,
+    mode: Mode,
+    /// The row that it has waited for. It misses the rows that were inserted before that one.
+    position: Option<Key>,
+    is_repeatable: bool,
+}
+
+impl RangeScan<'_> {
+    /// Returns whether it passes over a locked row whose committed version does not match: a semi-consistent read.
+    fn may_skip(self) -> bool {
+        !self.is_repeatable && self.keys.single().is_none() && self.scan.action.is_update()
+    }
+}
 
 impl Database {
     pub(super) fn execute_innodb(&mut self, cx: &mut Cx<'_>, execution: &mut Execution) -> Result<(), Stop> {
-        match execution.statement {
-            Statement::Scan(action, filter) => {
-                trace!(cx, "my-scan");
-                let locks_reads = self.locks_reads(execution.txn) && !cx.has_mutant(Mutant::NoSharedLocks);
-                trace!(cx, "my-is-plain");
-                if let Some(mode) = action.mode().or(locks_reads.then_some(Mode::Shared)) {
-                    return self.locking_scan(cx, execution, mode, (action, filter));
-                }
-                trace!(cx, "my-consistent-read");
-                self.consistent_read(cx, execution, filter);
-                Ok(())
-            }
-            Statement::Insert(insert) => self.insert_record(cx, execution, insert),
-            Statement::Begin(_) | Statement::Commit | Statement::Rollback => Ok(()),
+        let statement = execution.statement.clone();
+        let Some(scan) = statement.scan() else {
+            let remaining = &statement.inserts()[execution.rows.len()..];
+            return remaining.iter().try_for_each(|insert| self.insert_record(cx, execution, *insert));
+        };
+        trace!(cx, "my-scan");
+        if scan.filter.ranges.is_empty() {
+            // The optimizer finds the condition impossible, and `InnoDB` does not even take a snapshot.
+            return Ok(());
         }
+        let locks_reads = self.locks_reads(execution.txn) && !cx.has_mutant(Mutant::NoSharedLocks);
+        trace!(cx, "my-is-plain");
+        if let Some(mode) = scan.action.mode().or(locks_reads.then_some(Mode::Shared)) {
+            return self.locking_scan(cx, execution, mode, scan);
+        }
+        trace!(cx, "my-consistent-read");
+        self.consistent_read(cx, execution, &scan.filter);
+        Ok(())
     }
 
     /// Returns whether a transaction's plain reads take shared locks.
@@ -50,8 +72,7 @@ impl Database {
             let Resource::Row(key, mode) = resource else { continue };
             let had_row = self.locks.holds(Lock { owner: aborted, resource: Resource::Row(key, Mode::Exclusive) });
             let Some(execution) = &self.open[&owner].blocked else { continue };
-            let locks_gaps =
-                execution.level >= Level::RepeatableRead || matches!(execution.statement, Statement::Insert(_));
+            let locks_gaps = execution.level >= Level::RepeatableRead || !execution.statement.inserts().is_empty();
             if had_row && !self.has_record(key) && locks_gaps {
                 trace!(cx, "my-inherit-gap", owner);
                 self.lock_gap(cx, owner, key);
@@ -60,12 +81,14 @@ impl Database {
         }
     }
 
-    fn consistent_read(&mut self, cx: &mut Cx<'_>, execution: &mut Execution, filter: Filter) {
+    fn consistent_read(&mut self, cx: &mut Cx<'_>, execution: &mut Execution, filter: &Filter) {
         let view = self.snapshot(cx, execution.txn);
-        for key in self.table.keys_after(filter.keys, None) {
+        for key in filter.ranges.iter().flat_map(|keys| self.table.keys_after(*keys, None)) {
             let Some(version) = self.table.visible(key, view) else { continue };
             execution.seen.insert(key, version);
-            execution.rows.extend(version.value.filter(|_| filter.selects(version.value)).map(|value| (key, value)));
+            execution
+                .rows
+                .extend(version.value.filter(|_| filter.selects(key, version.value)).map(|value| (key, value)));
         }
     }
 
@@ -74,17 +97,27 @@ impl Database {
         cx: &mut Cx<'_>,
         execution: &mut Execution,
         mode: Mode,
-        (action, filter): (Action, Filter),
+        scan: &Scan,
     ) -> Result<(), Stop> {
-        let (txn, Keys { low, high }) = (execution.txn, filter.keys);
+        let txn = execution.txn;
         let is_repeatable = execution.level >= Level::RepeatableRead;
-        let may_skip = !is_repeatable && low != high && matches!(action, Action::Update(_) | Action::Add(_));
         if !self.locks.groups.contains(&(txn, Kind::Table, Mode::Exclusive)) {
             self.locks.add_group(txn, Kind::Table, mode);
         }
-        // After a wait, the scan misses the rows that were inserted before its position.
-        let position = self.locks.awaited_by(txn).and_then(|request| request.resource.key());
-        for key in self.table.keys_after(filter.keys, execution.done).into_iter().filter(|key| Some(*key) >= position) {
+        let mut position = self.locks.awaited_by(txn).and_then(|request| request.resource.key());
+        for &keys in &scan.filter.ranges[execution.ranges_done..] {
+            let range = RangeScan { scan, keys, mode, position: position.take(), is_repeatable };
+            self.scan_range(cx, execution, range)?;
+            self.lock_range_end(cx, txn, range)?;
+            execution.ranges_done += 1;
+        }
+        Ok(())
+    }
+
+    fn scan_range(&mut self, cx: &mut Cx<'_>, execution: &mut Execution, range: RangeScan<'_>) -> Result<(), Stop> {
+        let RangeScan { scan: Scan { action, filter, .. }, keys, mode, position, is_repeatable } = range;
+        let txn = execution.txn;
+        for key in self.table.keys_after(keys, execution.done).into_iter().filter(|key| Some(*key) >= position) {
             // Unless the statement has to wait for the row, this is its latest version.
             let version = self
                 .table
@@ -92,21 +125,21 @@ impl Database {
                 .iter()
                 .rfind(|version| version.commit.is_some() || version.writer == txn)
                 .copied();
-            let value = version.and_then(|version| version.value).filter(|value| filter.selects(Some(*value)));
+            let value = version.and_then(|version| version.value).filter(|value| filter.selects(key, Some(*value)));
             if self.has_record(key) {
                 trace!(cx, "my-row", key.fact());
                 trace!(cx, "my-version");
-                let kind = if is_repeatable && key != low { Kind::NextKey } else { Kind::Record };
+                let kind = if is_repeatable && key != keys.start.key { Kind::NextKey } else { Kind::Record };
                 if kind == Kind::NextKey {
                     trace!(cx, "my-gap");
                     self.lock_gap(cx, txn, key);
                 }
                 trace!(cx, "my-is-semi-consistent");
-                if may_skip && value.is_none() && Some(key) != position {
+                if range.may_skip() && value.is_none() && Some(key) != position {
                     trace!(cx, "my-skip");
                 } else {
                     trace!(cx, "my-lock");
-                    let is_needed = is_repeatable || value.is_some() || (low == high && action.is_read());
+                    let is_needed = is_repeatable || value.is_some() || (filter.single().is_some() && action.is_read());
                     self.lock_record(txn, (key, kind, mode), is_needed)?;
                     trace!(cx, "my-matches");
                 }
@@ -118,7 +151,14 @@ impl Database {
             }
             execution.done = Some(key);
         }
-        let is_next = |key: &Key| *key > high && Some(*key) >= position && self.has_record(*key);
+        Ok(())
+    }
+
+    /// Locks the gap or the row at which a scan finds that its range has ended.
+    fn lock_range_end(&mut self, cx: &mut Cx<'_>, txn: TxnId, range: RangeScan<'_>) -> Result<(), Stop> {
+        let RangeScan { keys, mode, position, is_repeatable, .. } = range;
+        let high = keys.end.key;
+        let is_next = |key: &Key| keys.precedes(*key) && Some(*key) >= position && self.has_record(*key);
         let next = self.table.chains.range(high..).map(|(key, _)| *key).find(is_next);
         // `InnoDB` passes over a deleted row without telling the server, which alone knows that the range has ended.
         let is_returned = |key: &Key| {
@@ -126,15 +166,15 @@ impl Database {
         };
         let next_returned = self.table.chains.range(high..).map(|(key, _)| *key).find(is_returned);
         // The end of the index counts as a record, which a range locks even if it ends at the last row.
-        let is_at_end = next.is_none() && low != high;
-        if is_repeatable && (is_at_end || !self.has_record(high)) {
+        let is_at_end = next.is_none() && keys.single().is_none();
+        if is_repeatable && (is_at_end || !keys.contains(high) || !self.has_record(high)) {
             trace!(cx, "my-last-gap");
-            self.lock_gap(cx, txn, next.unwrap_or(Keys::ALL.high));
+            self.lock_gap(cx, txn, next.unwrap_or(Key::Greatest));
             self.locks.add_group(txn, if next.is_some() { Kind::Gap } else { Kind::NextKey }, mode);
         }
         if !is_repeatable
-            && low != high
-            && !may_skip
+            && keys.single().is_none()
+            && !range.may_skip()
             && let Some(next) = next_returned
         {
             trace!(cx, "my-next-row", next.fact());
@@ -154,7 +194,7 @@ impl Database {
             trace!(cx, "my-duplicate");
             self.lock_record(owner, (key, Kind::Record, Mode::Shared), true)?;
             if self.table.latest(key).is_some_and(|version| version.value.is_some()) {
-                return Err(Error::DuplicateKey.into());
+                return Err(Error::DuplicateKey(key).into());
             }
         }
         trace!(cx, "my-is-absent");
@@ -165,7 +205,7 @@ impl Database {
         trace!(cx, "my-lock-key");
         self.lock_record(owner, (key, Kind::Record, Mode::Exclusive), true)?;
         trace!(cx, "my-append");
-        Ok(self.apply(cx, execution, Action::Update(value), (key, value))?)
+        Ok(self.apply(cx, execution, &Action::Update(value), (key, value))?)
     }
 
     /// Returns whether the index has a key. A deleted row is purged when its deletion commits.

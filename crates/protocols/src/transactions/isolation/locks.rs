@@ -1,8 +1,8 @@
 //! The lock queue, and the cycles among the transactions that wait in it.
 
 use super::TxnId;
+use super::key::Key;
 use super::statement::Mode;
-use crate::blocks::kv::Key;
 use consistory_kernel::Map;
 use std::collections::VecDeque;
 

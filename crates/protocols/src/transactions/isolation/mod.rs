@@ -3,22 +3,31 @@
 //! `sessions` receives each `statement`, and `database` begins, blocks and ends transactions. The engines `postgres` and
 //! `innodb` share the version chains of `table` and the queue of `locks`; `ssi` is serializable snapshot isolation. The
 //! monitor names the `anomalies` from the `dependencies` between transactions, after Adya (1999).
+//! The crate `consistory-sql` translates SQL into their `syntax`, and reads the results from the `console`.
 
 mod anomalies;
+mod appended;
+pub mod console;
 mod database;
 mod dependencies;
 mod diagram;
+mod expression;
+mod filter;
 mod history;
 mod innodb;
+mod key;
 mod locks;
 mod op;
 mod oracle;
 mod postgres;
 pub mod properties;
+mod schema;
 mod sessions;
 mod spec;
+mod sql;
 mod ssi;
 mod statement;
+mod syntax;
 mod table;
 mod terminals;
 mod view;

@@ -1,17 +1,20 @@
 //! A statement as a client operation, with its reply and its errors.
 
-use super::statement::{Action, Filter, Insert, Keys, Statement};
+use super::appended::Appended;
+use super::filter::Filter;
+use super::key::{Key, KeyType, Keys};
+use super::statement::{Action, Insert, Scan, Statement};
 use super::{TxnId, history};
 use crate::api::operations::ObservedTransaction;
 use crate::api::spec::ClientOp;
-use crate::blocks::kv::Key;
+use crate::blocks::kv;
 use crate::blocks::labels::{key_value, ok, plain_label, plain_list};
 use consistory_checks::{Call, Object, Value};
 use consistory_kernel::{OpKind, Operation, OperationEvent};
 use consistory_scene::Text;
 
 /// A statement from a client.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
+#[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct Op {
     pub(super) statement: Statement,
     /// The serial number of the last reply that the client has received. It reveals a lost reply, as a connection would.
@@ -35,28 +38,37 @@ pub struct Reply {
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub(super) enum Error {
     ConcurrentUpdate,
+    /// The same, for a row to be written that has been deleted.
+    ConcurrentDelete,
     Dependencies,
     Deadlock,
-    DuplicateKey,
+    DuplicateKey(Key),
     OutOfRange,
     /// The transaction was aborted earlier.
     Aborted,
     Disconnected,
     TooOld,
+    /// The level of the transaction can no longer be set.
+    LateLevel,
+    TableExists,
 }
 
 impl Error {
     /// Returns the word keys of its name and of its cause.
     pub(super) fn words(self) -> [&'static str; 2] {
         match self {
-            Self::ConcurrentUpdate => ["isolation.error.concurrent_update", "isolation.cause.concurrent_update"],
+            Self::ConcurrentUpdate | Self::ConcurrentDelete => {
+                ["isolation.error.concurrent_update", "isolation.cause.concurrent_update"]
+            }
             Self::Dependencies => ["isolation.error.dependencies", "isolation.cause.dependencies"],
             Self::Deadlock => ["isolation.error.deadlock", "isolation.cause.deadlock"],
-            Self::DuplicateKey => ["isolation.error.duplicate_key", "isolation.cause.duplicate_key"],
+            Self::DuplicateKey(_) => ["isolation.error.duplicate_key", "isolation.cause.duplicate_key"],
             Self::OutOfRange => ["isolation.error.out_of_range", "isolation.cause.out_of_range"],
             Self::Aborted => ["isolation.error.aborted", "isolation.cause.aborted"],
             Self::Disconnected => ["isolation.error.disconnected", "isolation.cause.disconnected"],
             Self::TooOld => ["isolation.error.too_old", "isolation.cause.too_old"],
+            Self::LateLevel => ["isolation.error.late_level", "isolation.cause.late_level"],
+            Self::TableExists => ["isolation.error.table_exists", "isolation.cause.table_exists"],
         }
     }
 }
@@ -68,9 +80,9 @@ fn rows_text(rows: &[(Key, i64)]) -> String {
 }
 
 /// Formats a statement's result, unless that follows from the statement.
-pub(super) fn result_text(statement: Statement, rows: &[(Key, i64)]) -> Option<String> {
-    let Statement::Scan(action, filter) = statement else { return None };
-    match (filter.keys.single(), rows) {
+pub(super) fn result_text(statement: &Statement, rows: &[(Key, i64)]) -> Option<String> {
+    let Scan { action, filter, .. } = statement.scan()?;
+    match (filter.single(), rows) {
         (Some(_), [_]) if matches!(action, Action::Update(_) | Action::Delete) => None,
         (Some(_), [(_, value)]) => Some(value.to_string()),
         _ => Some(rows_text(rows)),
@@ -82,13 +94,16 @@ impl Operation for Op {
     type Memory = u32;
 
     fn of_kind(kind: OpKind, key: u32, value: i64) -> Option<Self> {
-        let key = Key::numbered(key);
-        let row = Filter { keys: Keys { low: key, high: key }, condition: None };
+        let key = Key::Text(kv::Key::numbered(key));
+        let row = Keys::between(key, key);
+        let scan = |action, keys| {
+            Statement::Scan(Scan { action, filter: Filter::new(keys, None), output: Appended(None) }.into())
+        };
         let statement = match kind {
-            OpKind::Read => Statement::Scan(Action::Read, row),
-            OpKind::ReadList => Statement::Scan(Action::Read, Filter { keys: Keys::ALL, ..row }),
+            OpKind::Read => scan(Action::Read, row),
+            OpKind::ReadList => scan(Action::Read, Keys::ALL),
             OpKind::Write => Statement::Insert(Insert { key, value, is_upsert: true }),
-            OpKind::Append => Statement::Scan(Action::Add(1), row),
+            OpKind::Append => scan(Action::Add(1), row),
             OpKind::CompareAndSet => return None,
         };
         Some(Self { statement, received: 0 })
@@ -122,7 +137,7 @@ impl ClientOp for Op {
     ];
 
     fn parse(text: &str) -> Option<Self> {
-        Some(Self { statement: Statement::parse(text)?, received: 0 })
+        Some(Self { statement: Statement::parse(text, KeyType::Text)?, received: 0 })
     }
 
     fn text(&self) -> String {
@@ -134,20 +149,22 @@ impl ClientOp for Op {
     }
 
     fn request_label(&self) -> Text {
-        plain_label(self.statement)
+        plain_label(&self.statement)
     }
 
     fn answered(&self, reply: &Reply) -> Text {
-        let result = result_text(self.statement, &reply.rows);
+        let result = result_text(&self.statement, &reply.rows);
         result.map_or_else(|| self.label(), |result| Text::plain(format!("{} → {result}", self.statement)))
     }
 
     fn response_label(&self, reply: &Reply) -> Text {
-        match self.statement {
-            Statement::Commit if reply.is_committed => Text::key("diagram.response.committed"),
-            Statement::Scan(Action::Delete, _) if !reply.rows.is_empty() => ok(),
-            Statement::Scan(..) => plain_list(reply.rows.iter().map(|(key, value)| key_value(key, Some(value)))),
-            Statement::Begin(_) | Statement::Commit | Statement::Rollback | Statement::Insert(_) => ok(),
+        match self.statement.action() {
+            None if self.statement == Statement::Commit && reply.is_committed => {
+                Text::key("diagram.response.committed")
+            }
+            Some(Action::Delete) if !reply.rows.is_empty() => ok(),
+            Some(_) => plain_list(reply.rows.iter().map(|(key, value)| key_value(key, Some(value)))),
+            None => ok(),
         }
     }
 

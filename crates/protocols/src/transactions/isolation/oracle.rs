@@ -12,10 +12,11 @@ pub(super) fn check(state: &FinalState<'_, Isolation>) -> Result<(), OracleError
     for operation in state.operations() {
         match operation.op.statement {
             Statement::Begin(level) => weakest = weakest.min(config.effective(level)),
-            Statement::Scan(action, filter) if !action.is_read() => {
-                has_deletion |= action == Action::Delete;
+            Statement::SetLevel(_, level) => weakest = weakest.min(config.effective(Some(level))),
+            Statement::Scan(ref scan) if !scan.action.is_read() => {
+                has_deletion |= scan.action == Action::Delete;
                 if operation.outcome == Outcome::Unknown
-                    && (filter.keys.single().is_none() || matches!(action, Action::Add(_)))
+                    && (scan.filter.single().is_none() || matches!(scan.action, Action::Add(_) | Action::Compute(_)))
                 {
                     return Err(OracleError::Excused("the values that a statement wrote are unknown"));
                 }

@@ -3,12 +3,12 @@
 //! It follows the manual's §13.2, "Transaction Isolation".
 
 use super::database::{Database, Execution, Stop};
+use super::key::Key;
 use super::locks::{Lock, Resource};
 use super::op::Error;
-use super::statement::{Action, Filter, Insert, Mode, Statement};
+use super::statement::{Action, Insert, Mode, Scan};
 use super::table::{Snapshot, Version};
-use super::{Cx, Level, Mutant, TxnId};
-use crate::blocks::kv::Key;
+use super::{Cx, Engine, Level, Mutant, TxnId};
 use consistory_kernel::trace;
 
 impl Database {
@@ -17,11 +17,12 @@ impl Database {
         if execution.level == Level::Serializable {
             self.conflicts.join(snapshot);
         }
-        match execution.statement {
-            Statement::Scan(action, filter) => self.scan(cx, execution, snapshot, (action, filter)),
-            Statement::Insert(insert) => self.insert(cx, execution, snapshot, insert),
-            Statement::Begin(_) | Statement::Commit | Statement::Rollback => Ok(()),
+        let statement = execution.statement.clone();
+        if let Some(scan) = statement.scan() {
+            return self.scan(cx, execution, snapshot, scan);
         }
+        let remaining = &statement.inserts()[execution.rows.len()..];
+        remaining.iter().try_for_each(|insert| self.insert(cx, execution, snapshot, *insert))
     }
 
     fn scan(
@@ -29,13 +30,17 @@ impl Database {
         cx: &mut Cx<'_>,
         execution: &mut Execution,
         snapshot: Snapshot,
-        (action, filter): (Action, Filter),
+        Scan { action, filter, .. }: &Scan,
     ) -> Result<(), Stop> {
         trace!(cx, "pg-scan");
-        self.conflicts.lock_range(cx, execution.txn, filter.keys);
+        let mut keys = Vec::new();
+        for range in filter.plan(Engine::Postgres) {
+            self.conflicts.lock_range(cx, execution.txn, range);
+            keys.extend(self.table.keys_after(range, execution.done));
+        }
         // This row was read before the statement had to wait.
         let awaited = self.locks.awaited_by(execution.txn).and_then(|request| request.resource.key());
-        for key in self.table.keys_after(filter.keys, execution.done) {
+        for key in keys {
             // A key that is inserted again after a deletion is another row.
             let chain = self.table.chain(key).to_vec();
             for row in chain.split_inclusive(|version| version.value.is_none()) {
@@ -47,12 +52,12 @@ impl Database {
                 let mut version = row[visible];
                 trace!(cx, "pg-row", key.fact(), version.value);
                 trace!(cx, "pg-locks");
-                if let Some(mode) = action.mode().filter(|_| filter.selects(version.value)) {
+                if let Some(mode) = action.mode().filter(|_| filter.selects(key, version.value)) {
                     version = self.lock_latest(cx, execution, (key, mode), &row[visible..])?;
                 }
                 execution.seen.insert(key, version);
                 trace!(cx, "pg-matches", version.value);
-                if let Some(value) = version.value.filter(|_| filter.selects(version.value)) {
+                if let Some(value) = version.value.filter(|_| filter.selects(key, version.value)) {
                     trace!(cx, "pg-apply");
                     self.apply(cx, execution, action, (key, value))?;
                 }
@@ -74,7 +79,10 @@ impl Database {
         trace!(cx, "pg-is-newer");
         if newer.is_some() {
             trace!(cx, "pg-first-updater");
-            Self::allow_newer(cx, execution)?;
+            let is_write = execution.statement.action().is_some_and(|action| !action.is_read());
+            let is_deleted = is_write && versions[1].value.is_none();
+            Self::allow_newer(cx, execution)
+                .map_err(|error| if is_deleted { Error::ConcurrentDelete } else { error })?;
             trace!(cx, "pg-follow");
         }
         let version = *newer.unwrap_or(&versions[0]);
@@ -121,7 +129,7 @@ impl Database {
             if !is_upsert {
                 // A serialization failure takes precedence, because a retry may not attempt the insertion.
                 self.check_write(cx, txn, key, None)?;
-                return Err(Error::DuplicateKey.into());
+                return Err(Error::DuplicateKey(key).into());
             }
             trace!(cx, "pg-upsert");
             if !snapshot.sees(&existing) {
@@ -129,6 +137,6 @@ impl Database {
             }
         }
         trace!(cx, "pg-append");
-        Ok(self.apply(cx, execution, Action::Update(value), (key, value))?)
+        Ok(self.apply(cx, execution, &Action::Update(value), (key, value))?)
     }
 }

@@ -2,13 +2,13 @@
 
 use super::database::{Database, Event, Execution};
 use super::dependencies::{Accesses, Graph, Read};
+use super::key::Key;
 use super::sessions::Durable;
-use super::statement::{Action, Statement};
+use super::statement::Action;
 use super::terminals::{Finding, Terminals, waits};
 use super::{DATABASE, Engine, Isolation, Level, TxnId, anomalies};
 use crate::api::metadata::properties;
 use crate::blocks::applied_log::Unhashed;
-use crate::blocks::kv::Key;
 use consistory_kernel::{Map, MonitorReport, Observation, Observer};
 use consistory_scene::Severity;
 
@@ -57,7 +57,7 @@ pub struct Monitor {
     open: Map<TxnId, Accesses>,
     /// The transactions that have committed since none was open. No cycle reaches further back.
     graph: Graph,
-    /// Whether a transaction below serializable has begun since then.
+    /// Whether a transaction below serializable has executed a statement since then.
     has_weaker_level: bool,
     /// The last committed writer and value of each key.
     committed: Map<Key, (TxnId, Option<i64>)>,
@@ -74,18 +74,17 @@ impl Observer<Isolation> for Monitor {
         for event in &database.events.0 {
             self.terminals.0.record(event);
             match event {
-                Event::Began(txn, _, level) => {
+                Event::Began(txn, ..) => {
                     if self.open.is_empty() {
                         (self.graph, self.has_weaker_level) = (Graph::default(), false);
                     }
-                    self.has_weaker_level |= *level < Level::Serializable;
                     self.open.insert(*txn, Accesses::default());
                 }
                 Event::Executed(execution) => self.observe_statement(observation.config.engine, execution, report),
                 Event::Committed(txn) => self.observe_commit(*txn, report),
                 Event::Aborted(txn, _) => self.observe_abort(*txn, report),
                 Event::Deadlock(_) => report.reach(DEADLOCK),
-                Event::Received(..) | Event::Responded(..) | Event::Dangerous(_) => {}
+                Event::LevelChanged(..) | Event::Received(..) | Event::Responded(..) | Event::Dangerous(_) => {}
             }
         }
         self.most_rows.0 = self.most_rows.0.max(database.table.chains.len());
@@ -114,8 +113,9 @@ impl Monitor {
     fn observe_statement(&mut self, engine: Engine, execution: &Execution, report: &mut MonitorReport) {
         let Execution { txn, level, .. } = *execution;
         let mut own = self.open.remove(&txn).unwrap_or_default();
-        if let Statement::Scan(action, filter) = execution.statement {
-            self.observe_read(execution, &own, &Read { action, filter, seen: execution.seen.clone() }, report);
+        self.has_weaker_level |= level < Level::Serializable;
+        if let Some(read) = Read::of(execution) {
+            self.observe_read(execution, &own, &read, report);
         }
         for change in &execution.changes {
             if let Some(old) = change.old {
@@ -146,7 +146,8 @@ impl Monitor {
             self.check(report, NO_DIRTY_READ, !self.open.contains_key(&version.writer), (txn, *key));
         }
         for earlier in &own.reads {
-            if level >= Level::RepeatableRead && (earlier.action, read.action) == (Action::Read, Action::Read) {
+            if level >= Level::RepeatableRead && earlier.scan.action == Action::Read && read.scan.action == Action::Read
+            {
                 for (key, is_same) in anomalies::repeated(own, earlier, read) {
                     self.check(report, REPEATABLE_READS, is_same, (txn, key));
                 }

@@ -1,12 +1,15 @@
 //! The clients' sessions: duplicates, lost messages, transaction blocks, and recovery from a crash.
 
+use super::appended::Appended;
 use super::database::{Database, Event};
+use super::key::Key;
 use super::op::{Error, Reply};
-use super::statement::Statement;
+use super::schema::Schema;
+use super::statement::{Scope, Statement};
 use super::table::{Table, Version};
-use super::{Cx, Isolation, TxnId};
-use crate::blocks::kv::Key;
+use super::{Cx, Engine, Isolation, Level, TxnId};
 use consistory_kernel::{Fact, Map, Never, ProcessId, Request, Response, Storage, trace};
+use std::rc::Rc;
 
 /// A connection. It is stored on disk only so that a restart can reset it, which TCP would do.
 #[derive(Clone, Debug, Default, Hash)]
@@ -18,6 +21,18 @@ pub struct Session {
     replied: u32,
     /// Whether the client is between `begin` and its end. If it then has no transaction, that was aborted.
     pub(super) is_in_block: bool,
+    pub(super) settings: Appended<Settings>,
+}
+
+/// How a session's transactions begin.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
+pub(super) struct Settings {
+    /// The level that replaces the run's.
+    pub(super) level: Option<Level>,
+    /// The level of only the next transaction.
+    pub(super) next_level: Option<Level>,
+    /// Whether a transaction has had the number that is reserved for the session.
+    pub(super) has_used_number: bool,
 }
 
 #[derive(Clone, Debug, Default, Hash)]
@@ -26,13 +41,15 @@ pub struct Durable {
     pub(super) rows: Map<Key, Version>,
     sessions: Map<ProcessId, Session>,
     begun: TxnId,
+    pub(super) schema: Option<Rc<Schema>>,
 }
 
 #[derive(Clone, Debug, Hash)]
 pub enum Record {
     Commit(Vec<(Key, Version)>),
-    /// A session, and the number of transactions so far.
+    /// A session, and the number of the next transaction.
     Session(ProcessId, Session, TxnId),
+    Create(Rc<Schema>),
 }
 
 impl Storage for Durable {
@@ -41,6 +58,7 @@ impl Storage for Durable {
 
     fn write(&mut self, record: &Record) {
         match record {
+            Record::Create(schema) => self.schema = Some(schema.clone()),
             Record::Commit(rows) => self.rows.extend(rows.iter().copied()),
             Record::Session(client, session, begun) => {
                 self.sessions.insert(*client, session.clone());
@@ -54,7 +72,8 @@ impl Database {
     pub(super) fn recover(cx: &mut Cx<'_>, durable: &Durable) -> Self {
         trace!(cx, "recover", durable.rows.len());
         let (table, sessions) = (Table::recover(&durable.rows), durable.sessions.clone());
-        let mut database = Self { table, sessions, begun: durable.begun, ..Self::default() };
+        let mut database =
+            Self { table, sessions, schema: durable.schema.clone(), begun: durable.begun, ..Self::default() };
         for (client, _) in durable.sessions.iter().filter(|(_, session)| session.response.is_none()) {
             database.respond(cx, *client, Err(Error::Disconnected));
         }
@@ -62,7 +81,7 @@ impl Database {
     }
 
     pub(super) fn on_request(&mut self, cx: &mut Cx<'_>, request: &Request<Isolation>) {
-        let Request { client, serial, op } = *request;
+        let Request { client, serial, ref op } = *request;
         self.events.0.clear();
         trace!(cx, "statement", client);
         let session = self.session(client);
@@ -82,7 +101,7 @@ impl Database {
         self.abort_old_transactions(cx);
         let session = self.session(client);
         (session.serial, session.response, session.replied) = (serial, None, op.received);
-        self.dispatch(cx, client, op.statement);
+        self.dispatch(cx, client, &op.statement);
         if self.session(client).response.is_none() {
             self.persist_session(cx, client);
         }
@@ -123,24 +142,31 @@ impl Database {
         cx.persist(Record::Session(client, self.session(client).clone(), self.begun));
     }
 
-    fn dispatch(&mut self, cx: &mut Cx<'_>, client: ProcessId, statement: Statement) {
+    fn dispatch(&mut self, cx: &mut Cx<'_>, client: ProcessId, statement: &Statement) {
         let mut txn = self.transaction_of(client);
         let is_aborted = txn.is_none() && self.session(client).is_in_block;
         trace!(cx, "is-first");
-        if txn.is_none() && !is_aborted && !statement.ends_transaction() {
+        if txn.is_none() && !is_aborted && statement.needs_transaction() {
             txn = Some(self.begin(cx, client, statement));
         }
-        self.events.0.push(Event::Received(client, statement));
+        self.events.0.push(Event::Received(client, statement.clone()));
         let session = self.session(client);
         session.is_in_block =
             (session.is_in_block || matches!(statement, Statement::Begin(_))) && !statement.ends_transaction();
+        if statement.ends_transaction() {
+            session.settings.0.next_level = None;
+        }
         let mut reply = Reply { serial: 0, txn, is_committed: false, is_single: true, rows: Vec::new() };
         let result = match (statement, txn) {
-            _ if is_aborted && statement != Statement::Rollback => {
+            _ if is_aborted && *statement != Statement::Rollback => {
                 trace!(cx, "in-aborted");
                 Err(Error::Aborted)
             }
-            (Statement::Scan(..) | Statement::Insert(_), Some(txn)) => return self.start(cx, txn, statement),
+            (Statement::Scan(..) | Statement::Insert(_) | Statement::InsertSeveral(_), Some(txn)) => {
+                return self.start(cx, txn, statement.clone());
+            }
+            (Statement::SetLevel(scope, level), _) => self.set_level(cx, client, *scope, *level),
+            (Statement::Create(schema), _) => self.create(cx, schema),
             (Statement::Commit, Some(txn)) => {
                 trace!(cx, "on-commit");
                 reply.is_committed = true;
@@ -153,6 +179,38 @@ impl Database {
             }
             (Statement::Begin(_), _) | (_, None) => Ok(()),
         };
+        if let (Err(error), Some(txn), Engine::Postgres) = (result, self.transaction_of(client), cx.config().engine) {
+            self.abort(cx, txn, Some(error));
+        }
         self.respond(cx, client, result.map(|()| reply));
+    }
+
+    fn set_level(&mut self, cx: &Cx<'_>, client: ProcessId, scope: Scope, level: Level) -> Result<(), Error> {
+        let txn = self.transaction_of(client);
+        let settings = &mut self.session(client).settings.0;
+        match (scope, txn, cx.config().engine) {
+            (Scope::Transaction, None, Engine::MySql) => settings.next_level = Some(level),
+            // The server only warns.
+            (Scope::Transaction, None, Engine::Postgres) => {}
+            // `PostgreSQL` takes `SET SESSION TRANSACTION` for `SET TRANSACTION`.
+            (Scope::Transaction, Some(txn), _) | (Scope::Session, Some(txn), Engine::Postgres) => {
+                return self.change_level(cx, txn, level);
+            }
+            (Scope::Session, ..) => {
+                settings.level = Some(level);
+                settings.next_level = None;
+            }
+        }
+        Ok(())
+    }
+
+    /// Names the only table, unless that is already in use.
+    fn create(&mut self, cx: &mut Cx<'_>, schema: &Rc<Schema>) -> Result<(), Error> {
+        if self.schema.is_some() || self.begun > 0 {
+            return Err(Error::TableExists);
+        }
+        self.schema = Some(schema.clone());
+        cx.persist(Record::Create(schema.clone()));
+        Ok(())
     }
 }

@@ -1,5 +1,6 @@
 //! The [`Spec`] implementation: metadata, default setup, scenario conditions, and the matrix of anomalies.
 
+use super::key::Key;
 use super::{Config, DATABASE, Engine, Isolation, Level, Mutant, oracle, properties};
 use crate::api::anomaly_matrix::{AnomalyMatrix, Column, Row};
 use crate::api::key_settings::KeySetting;
@@ -9,7 +10,6 @@ use crate::api::notation::NEVER;
 use crate::api::oracle::{FinalState, OracleError};
 use crate::api::settings::SettingNotes;
 use crate::api::spec::{Group, MutantInfo, Names, Property, Spec, default_setup, names_of};
-use crate::blocks::kv::Key;
 use consistory_kernel::{ClientPolicy, Setup, World};
 
 const POSTGRES: &str = "isolation.engine.postgres";

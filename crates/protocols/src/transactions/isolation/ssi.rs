@@ -4,11 +4,10 @@
 //! isolation has two in a row, `in → pivot → out`, where `out` commits first: a dangerous structure.
 
 use super::database::{Database, Event};
+use super::key::{Key, Keys};
 use super::op::Error;
-use super::statement::Keys;
 use super::table::{Snapshot, Version};
 use super::{Cx, Mutant, TxnId};
-use crate::blocks::kv::Key;
 use consistory_kernel::{Fact, Map, Set, trace};
 
 /// A conflict with a writer that has committed.

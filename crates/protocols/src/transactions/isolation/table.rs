@@ -1,8 +1,7 @@
 //! The table: a chain of versions for each key, and the rule for which of them a snapshot sees.
 
 use super::TxnId;
-use super::statement::Keys;
-use crate::blocks::kv::Key;
+use super::key::{Key, Keys};
 use consistory_kernel::Map;
 
 /// The number of a key's versions that are kept even if no snapshot needs them, so that the diagram can show them.
@@ -66,7 +65,8 @@ impl Table {
 
     /// Returns the keys of a range that follow `done`, in order.
     pub(super) fn keys_after(&self, keys: Keys, done: Option<Key>) -> Vec<Key> {
-        self.chains.range(keys.low..=keys.high).map(|(key, _)| *key).filter(|key| Some(*key) > done).collect()
+        let candidates = self.chains.range(keys.start.key..=keys.end.key).map(|(key, _)| *key);
+        candidates.filter(|key| keys.contains(*key) && Some(*key) > done).collect()
     }
 
     pub(super) fn write(&mut self, key: Key, writer: TxnId, value: Option<i64>) -> Version {

@@ -2,16 +2,18 @@
 
 use super::database::{Event, Execution};
 use super::dependencies::{Dependency, Edge};
+use super::key::Key;
 use super::locks::Lock;
 use super::op::Error;
-use super::statement::Statement;
+use super::statement::{Output, Statement};
 use super::{Level, TxnId};
-use crate::blocks::kv::Key;
 use consistory_kernel::{Map, ProcessId};
 use std::collections::VecDeque;
 
 /// The number of lines that are kept.
-pub(super) const LINES_MAX: usize = 14;
+const LINES_MAX: usize = 14;
+/// The same in a run with SQL, whose scripts are longer.
+const SQL_LINES_MAX: usize = 24;
 
 /// A statement, or its end if that is an error or follows a wait.
 #[derive(Clone, Debug)]
@@ -64,13 +66,18 @@ pub(super) enum Finding {
     Error(TxnId, Error),
 }
 
-/// Everything but the counts starts afresh when a transaction begins while no other is open.
+/// Everything but the counts starts afresh when a transaction begins while no other is open. A run with SQL
+/// does so only after T0, so that a final query does not clear its script.
 #[derive(Clone, Debug, Default)]
 pub(super) struct Terminals {
     pub(super) clients: Map<ProcessId, Terminal>,
     pub(super) lines: VecDeque<Line>,
     /// The greatest number of lines so far.
     pub(super) longest: usize,
+    /// The number of lines so far, including those that are no longer kept.
+    pub(super) total: usize,
+    /// Whether a statement has had a form that stands for SQL.
+    pub(super) has_sql: bool,
     statements: u32,
     /// The result of the statement that is about to get its response.
     result: Vec<Row>,
@@ -98,18 +105,52 @@ fn rows(execution: &Execution) -> Vec<Row> {
     execution.rows.iter().map(row).collect()
 }
 
+/// A part of a result as it is shown.
+pub(super) struct Cell {
+    pub(super) text: String,
+    /// The transaction that wrote it. An aggregate has none.
+    pub(super) writer: Option<TxnId>,
+}
+
+/// Returns what a statement shows of its rows.
+pub(super) fn cells(statement: &Statement, rows: &[Row]) -> Vec<Cell> {
+    let each =
+        |text: fn(&Row) -> String| rows.iter().map(|row| Cell { text: text(row), writer: Some(row.writer) }).collect();
+    let aggregate = |text| vec![Cell { text, writer: None }];
+    let usual = if statement.is_single() { Output::Values } else { Output::Rows };
+    match statement.scan().and_then(|scan| scan.output.0).unwrap_or(usual) {
+        Output::Rows => each(|row| format!("{}={}", row.key, row.value)),
+        Output::Keys => each(|row| row.key.to_string()),
+        Output::Values => each(|row| row.value.to_string()),
+        Output::Count => aggregate(rows.len().to_string()),
+        Output::Sum if rows.is_empty() => aggregate("NULL".to_owned()),
+        Output::Sum => aggregate(rows.iter().map(|row| i128::from(row.value)).sum::<i128>().to_string()),
+    }
+}
+
 impl Terminals {
     pub(super) fn record(&mut self, event: &Event) {
         match *event {
             Event::Began(txn, client, level) => {
-                if self.clients.values().all(|terminal| terminal.status != Status::Open) {
-                    let Self { longest, commits, aborts, cycles, .. } = *self;
-                    *self = Self { longest, commits, aborts, cycles, ..Self::default() };
-                }
+                self.clear_if_idle();
                 self.clients.insert(client, Terminal { txn, level, status: Status::Open });
             }
-            Event::Received(client, statement) => {
-                let Some(&Terminal { txn, .. }) = self.clients.get(&client) else { return };
+            Event::LevelChanged(client, level) => {
+                if let Some(terminal) = self.clients.get_mut(&client) {
+                    terminal.level = level;
+                }
+            }
+            Event::Received(client, ref statement) => {
+                if matches!(statement, Statement::SetLevel(..)) {
+                    self.clear_if_idle();
+                }
+                if self.has_sql && matches!(statement, Statement::Begin(_)) && self.open_count() == 1 {
+                    self.finding = None;
+                    self.edges.clear();
+                }
+                self.has_sql |= statement.is_sql();
+                let txn = self.clients.get(&client).map_or(0, |terminal| terminal.txn);
+                let statement = statement.clone();
                 self.statements += 1;
                 self.push(Line { client, txn, number: Some(self.statements), statement, outcome: Outcome::Waits });
             }
@@ -141,8 +182,22 @@ impl Terminals {
             .any(|line| Some(line.txn) == txn && matches!(&line.outcome, Outcome::Rows(rows) if has_value(rows)))
     }
 
+    fn open_count(&self) -> usize {
+        self.clients.values().filter(|terminal| terminal.status == Status::Open).count()
+    }
+
+    fn clear_if_idle(&mut self) {
+        let is_after_setup = self.clients.values().map(|terminal| terminal.txn).eq([0]);
+        if self.open_count() == 0 && (is_after_setup || !self.has_sql) {
+            let Self { longest, total, has_sql, commits, aborts, cycles, .. } = *self;
+            *self = Self { longest, total, has_sql, commits, aborts, cycles, ..Self::default() };
+        }
+    }
+
     fn push(&mut self, line: Line) {
-        if self.lines.len() == LINES_MAX {
+        self.total += 1;
+        let capacity = if self.has_sql { SQL_LINES_MAX } else { LINES_MAX };
+        if self.lines.len() == capacity {
             self.lines.pop_front();
         }
         self.lines.push_back(line);
@@ -151,8 +206,9 @@ impl Terminals {
 
     fn respond(&mut self, client: ProcessId, error: Option<Error>) {
         let rows = core::mem::take(&mut self.result);
-        let Some(terminal) = self.clients.get(&client) else { return };
-        if let Some(error) = error.filter(|error| *error != Error::Aborted) {
+        if let Some(terminal) = self.clients.get(&client)
+            && let Some(error) = error.filter(|error| *error != Error::Aborted)
+        {
             self.finding = Some(Finding::Error(terminal.txn, error));
         }
         let Some(line) = self.lines.iter_mut().rfind(|line| line.client == client && line.outcome == Outcome::Waits)
@@ -165,7 +221,7 @@ impl Terminals {
             return;
         }
         line.outcome = if has_waited { Outcome::Waited } else { Outcome::Failed };
-        let end = Line { number: None, outcome: error.map_or(Outcome::Rows(rows), Outcome::Error), ..*line };
+        let end = Line { number: None, outcome: error.map_or(Outcome::Rows(rows), Outcome::Error), ..line.clone() };
         self.push(end);
     }
 

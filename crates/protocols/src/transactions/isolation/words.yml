@@ -92,13 +92,17 @@ isolation.error.out_of_range: { en: "out of range", zh: "数值越界" }
 isolation.error.aborted: { en: "aborted", zh: "事务已中止" }
 isolation.error.disconnected: { en: "disconnected", zh: "连接中断" }
 isolation.error.too_old: { en: "too old", zh: "事务过旧" }
+isolation.error.late_level: { en: "too late to set the level", zh: "已无法设置级别" }
+isolation.error.table_exists: { en: "table exists", zh: "表已存在" }
 isolation.cause.concurrent_update: { en: "T%{txn} is aborted: its row has changed since its snapshot. The client must roll back and retry.", zh: "T%{txn} 被中止：该行在其快照之后已被修改。客户端须回滚并重试。" }
 isolation.cause.dependencies: { en: "T%{txn} is aborted: two consecutive rw conflicts could form a cycle. The client must retry.", zh: "T%{txn} 被中止：两个连续的 rw 冲突可能成环。客户端须重试。" }
 isolation.cause.deadlock: { en: "T%{txn} is aborted to end a deadlock. The client must retry.", zh: "为解除死锁，T%{txn} 被中止。客户端须重试。" }
-isolation.cause.duplicate_key: { en: "T%{txn} cannot insert a key that exists. The statement write would update it.", zh: "T%{txn} 不能插入已存在的键。改用 write 语句则会更新它。" }
-isolation.cause.out_of_range: { en: "The sum that T%{txn} computed is outside the range from −2⁶³ to 2⁶³ − 1.", zh: "T%{txn} 算出的和不在 −2⁶³ 到 2⁶³ − 1 的范围内。" }
+isolation.cause.duplicate_key: { en: "T%{txn} cannot insert a key that exists. Update the row instead.", zh: "T%{txn} 不能插入已存在的键。请改为更新该行。" }
+isolation.cause.out_of_range: { en: "The value that T%{txn} computed is outside the range from −2⁶³ to 2⁶³ − 1.", zh: "T%{txn} 算出的值不在 −2⁶³ 到 2⁶³ − 1 的范围内。" }
 isolation.cause.aborted: { en: "T%{txn} was aborted, so its statements fail until the client rolls back.", zh: "T%{txn} 已中止，客户端回滚之前，其语句都会失败。" }
 isolation.cause.disconnected: { en: "T%{txn} is aborted: a crash or a timeout broke its connection. The client must roll back.", zh: "T%{txn} 被中止：崩溃或超时中断了连接。客户端须回滚。" }
+isolation.cause.late_level: { en: "T%{txn} sets its level too late. MySQL needs it before BEGIN, and PostgreSQL right after BEGIN.", zh: "T%{txn} 设置级别太晚。MySQL 须在 BEGIN 之前设置，PostgreSQL 须紧接在 BEGIN 之后。" }
+isolation.cause.table_exists: { en: "The database has one table, which only the first statement of a run can create.", zh: "数据库只有一张表，只能由模拟的第一条语句创建。" }
 isolation.cause.too_old: { en: "T%{txn} is aborted: a transaction may stay open for at most 1,000 statements of all clients.", zh: "T%{txn} 被中止：事务存续期间，所有客户端合计最多执行 1,000 条语句。" }
 
 # Events
@@ -162,6 +166,7 @@ isolation.diagram.write_read: { en: "T%{txn} wrote it (wr)", zh: "由 T%{txn} �
 isolation.diagram.write_write: { en: "T%{txn} overwrites it (ww)", zh: "被 T%{txn} 覆盖（ww）" }
 isolation.diagram.read_write: { en: "T%{txn} misses a write (rw)", zh: "T%{txn} 未见写入（rw）" }
 isolation.diagram.versions: { en: "Versions of %{key}", zh: "%{key} 的版本" }
+isolation.diagram.key: { en: "Key %{key}", zh: "键 %{key}" }
 isolation.diagram.initial: { en: "initial", zh: "初始值" }
 
 # Lost update
@@ -297,17 +302,16 @@ isolation.deadlock.say.end: { en: "Only T1 has taken effect. Locking the account
 
 # Your own schedule
 isolation.two-terminals.title: { en: "Your own schedule", zh: "自己安排执行顺序" }
-isolation.two-terminals.summary: { en: "Two rows and two idle clients. Send the statements yourself.", zh: "两行数据，两个空闲的客户端。语句由你来发送。" }
-isolation.two-terminals.hint: { en: "Send “begin repeatable-read” from both clients, and make one of them fail.", zh: "让两个客户端都发送“begin repeatable-read”，再设法使其中一个失败。" }
-isolation.two-terminals.say.start: { en: "The table has x = 10 and y = 20. Press + on c1 or c2 to send a statement, starting with begin.", zh: "表中有 x = 10 和 y = 20。点击 c1 或 c2 上的 + 发送语句，从 begin 开始。" }
+isolation.two-terminals.summary: { en: "Type SQL in two terminals, or paste a whole script.", zh: "在两个终端中输入 SQL，或粘贴整个脚本。" }
+isolation.two-terminals.hint: { en: "Let both clients read x and then update it. Then change the database or the level.", zh: "让两个客户端都先读取 x 再更新它，然后更换数据库或隔离级别。" }
+isolation.two-terminals.say.start: { en: "The table t(k, v) in db has x = 10 and y = 20. Type SQL below c1 and c2, or paste a script.", zh: "db 的表 t(k, v) 中有 x = 10 和 y = 20。在 c1 和 c2 下方输入 SQL，或粘贴脚本。" }
 
 # Two deposits
 isolation.two-deposits.title: { en: "Two concurrent deposits", zh: "两笔并发存款" }
-isolation.two-deposits.summary: { en: "An introduction: read committed loses one of two deposits, and repeatable read detects the conflict.", zh: "入门：读已提交会丢失两笔存款中的一笔，可重复读则能发现冲突。" }
-isolation.two-deposits.hint: { en: "In Parameters, choose MySQL. Does its repeatable read stop T2 too?", zh: "在“参数”中选择 MySQL。它的可重复读也会阻止 T2 吗？" }
+isolation.two-deposits.summary: { en: "An introduction: read committed loses one of two deposits. Which level and database would keep both?", zh: "入门：读已提交会丢失两笔存款中的一笔。换成哪种级别和数据库才能都保住？" }
+isolation.two-deposits.hint: { en: "Choose repeatable read, and then MySQL. Do both databases stop T2?", zh: "先选择可重复读，再换成 MySQL。两种数据库都会阻止 T2 吗？" }
 isolation.two-deposits.say.read: { en: "T1 wants to deposit 50 into account x, and T2 wants to deposit 20. Both read a balance of 100.", zh: "T1 要向账户 x 存入 50，T2 要存入 20。两者读到的余额都是 100。" }
 isolation.two-deposits.say.version: { en: "T1 writes 150 as a new version of x. It is not committed yet, so T2 still sees 100.", zh: "T1 把 150 写成 x 的新版本。该版本尚未提交，所以 T2 看到的仍是 100。" }
 isolation.two-deposits.say.wait: { en: "T2 tries to write 120. T1 has locked the row, so T2 waits.", zh: "T2 想写入 120。T1 已锁定这一行，所以 T2 只能等待。" }
-isolation.two-deposits.say.abort: { en: "T1 commits 150, which is not in the snapshot of T2. Overwriting it would lose a deposit, so repeatable read aborts T2.", zh: "T1 提交了 150，它不在 T2 的快照中。覆盖它会丢失一笔存款，所以可重复读中止了 T2。" }
-isolation.two-deposits.say.retry: { en: "The client retries as T3, with a new snapshot. It reads 150 and writes 170, so both deposits count.", zh: "客户端以 T3 重试，得到新的快照。它读到 150，写入 170，两笔存款都已入账。" }
-isolation.two-deposits.say.lost: { en: "At read committed, the same deposits give 190 instead of 240: T5 overwrites T4. Try MySQL in Parameters: does anything abort?", zh: "在读已提交下再存这两笔，结果是 190 而不是 240：T5 覆盖了 T4 的写入。试试在“参数”中改用 MySQL：它会中止事务吗？" }
+isolation.two-deposits.say.overwrite: { en: "T1 commits 150 and releases the lock. Read committed lets T2 write 120, which it computed from the old balance.", zh: "T1 提交 150 并释放锁。读已提交允许 T2 写入根据旧余额算出的 120。" }
+isolation.two-deposits.say.lost: { en: "x is 120 instead of 170: the deposit of T1 is lost. Switch the level above to repeatable read, or open “What if?”.", zh: "x 是 120 而不是 170：T1 的存款丢失了。把上方的级别换成可重复读，或打开“换个设置”。" }

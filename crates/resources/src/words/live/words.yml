@@ -5,7 +5,7 @@ inspect.committed: { en: "Committed", zh: "提交于" }
 inspect.committed_elsewhere: { en: "Committed (not yet known to this node)", zh: "提交于（此节点尚不知道）" }
 inspect.asks: { en: "target", zh: "请求对象" }
 inspect.serial: { en: "serial number", zh: "序列号" }
-inspect.waiting: { en: "pending operations", zh: "等待中的操作" }
+inspect.waiting: { en: "queued, not yet sent", zh: "排队中，尚未发送" }
 inspect.status: { en: "status", zh: "状态" }
 inspect.operation: { en: "operation", zh: "操作" }
 inspect.answer: { en: "response", zh: "响应" }

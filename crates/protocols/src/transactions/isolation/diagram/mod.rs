@@ -1,7 +1,6 @@
 //! The `schedule` of all transactions, beside the database's `versions` and locks.
 
 mod schedule;
-mod sql;
 mod versions;
 
 use super::locks::{Lock, Resource};
@@ -9,8 +8,8 @@ use super::statement::Mode;
 use super::why::{summary, txn_text};
 use super::{Isolation, TxnId, properties};
 use crate::api::diagram::DiagramContext;
-use crate::blocks::kv::Key;
 use crate::blocks::why::comma_list;
+use crate::transactions::isolation::key::Key;
 use consistory_kernel::{Violation, World};
 use consistory_scene::diagram::{Alert, Block, CardDetail, Diagram};
 use consistory_scene::{Arg, Text, Tone};
@@ -23,7 +22,12 @@ const WIDTH_MIN: u16 = 29;
 const SQL_WIDTH: u16 = 73;
 
 pub(super) fn diagram(cx: &DiagramContext<'_, Isolation>) -> Diagram {
-    let schedule = Block::of(schedule::schedule(cx));
+    let schedule = schedule::schedule(cx);
+    let compared = with_database(cx, schedule.clone().into());
+    with_database(cx, schedule.with_prompts().into()).compared_as_diagram(compared)
+}
+
+fn with_database(cx: &DiagramContext<'_, Isolation>, schedule: Block) -> Diagram {
     let (database, arrows) = versions::card(cx);
     // The spaces are for the messages, which pass above the clients.
     let beside =

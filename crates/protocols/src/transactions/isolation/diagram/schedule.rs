@@ -1,15 +1,16 @@
 //! The statements in their order, with arrows between those that wait for or depend on each other.
 
-use super::sql::sql;
 use super::{name, tone};
 use crate::api::diagram::DiagramContext;
 use crate::blocks::cards::count_badge;
-use crate::blocks::kv::Key;
+use crate::transactions::isolation::console::{self, Schema};
 use crate::transactions::isolation::database::Database;
 use crate::transactions::isolation::dependencies::{Dependency, Edge};
+use crate::transactions::isolation::key::Key;
 use crate::transactions::isolation::op::Error;
+use crate::transactions::isolation::sql::{message, sql};
 use crate::transactions::isolation::statement::{Action, Statement};
-use crate::transactions::isolation::terminals::{Finding, LINES_MAX, Line, Outcome, Row, Status};
+use crate::transactions::isolation::terminals::{Cell, Finding, Line, Outcome, Row, Status, cells};
 use crate::transactions::isolation::why::txn_text;
 use crate::transactions::isolation::{DATABASE, Isolation, TxnId, properties};
 use consistory_kernel::{ChoiceEnum, ProcessId, World};
@@ -27,12 +28,13 @@ pub(super) fn schedule(cx: &DiagramContext<'_, Isolation>) -> Schedule {
     let terminals = &cx.world.monitor().terminals.0;
     let clients: Vec<ProcessId> = cx.clients().take(COLUMNS_MAX).collect();
     let lines: Vec<&Line> = terminals.lines.iter().filter(|line| clients.contains(&line.client)).collect();
-    let mut drawn: Vec<ScheduleLine> = lines.iter().copied().map(line).collect();
+    let schema = console::schema(cx.world);
+    let mut drawn: Vec<ScheduleLine> = lines.iter().map(|own| line(cx.world, own, &schema)).collect();
     if let Some(Finding::Anomaly(property)) = terminals.finding {
         drawn.push(ScheduleLine::error(None, Text::key(properties::ROWS[usize::from(property)].name)));
     }
     let longest = cx.end().monitor().terminals.0.longest;
-    let mut schedule = Schedule::new(longest.clamp(LINES_MIN, LINES_MAX) + 1, drawn);
+    let mut schedule = Schedule::new(longest.max(LINES_MIN) + 1, drawn);
     for client in clients {
         let Some(terminal) = terminals.clients.get(&client) else {
             schedule.column(client, String::new(), Tone::Muted, Text::key("isolation.diagram.idle"));
@@ -61,54 +63,73 @@ pub(super) fn schedule(cx: &DiagramContext<'_, Isolation>) -> Schedule {
 
 /// Returns the index of the committed write because of which a line reports a concurrent update.
 fn unseen_write(earlier: &[&Line], line: &Line) -> Option<usize> {
-    if line.outcome != Outcome::Error(Error::ConcurrentUpdate) {
+    if !matches!(line.outcome, Outcome::Error(Error::ConcurrentUpdate | Error::ConcurrentDelete)) {
         return None;
     }
     let has_committed = |txn| earlier.iter().any(|other| other.txn == txn && other.statement == Statement::Commit);
     earlier.iter().rposition(|other| {
         let Outcome::Rows(rows) = &other.outcome else { return false };
-        is_write(other.statement)
+        is_write(&other.statement)
             && has_committed(other.txn)
-            && rows.iter().any(|row| is_about(line.statement, row.key))
+            && rows.iter().any(|row| is_about(&line.statement, row.key))
     })
 }
 
-fn is_write(statement: Statement) -> bool {
-    !matches!(statement, Statement::Scan(action, _) if action.is_read())
+fn is_write(statement: &Statement) -> bool {
+    !statement.action().is_some_and(Action::is_read)
 }
 
-fn line(line: &Line) -> ScheduleLine {
-    let word = |key, tone| vec![Chip::from(Text::key(key)).tone(tone).strong()];
+fn line(world: &World<Isolation>, line: &Line, schema: &Schema) -> ScheduleLine {
+    let has_sql = world.monitor().terminals.0.has_sql;
+    let status = |key, tone| vec![Chip::from(Text::key(key)).tone(tone).strong()];
     let results = match &line.outcome {
-        Outcome::Error(error) => return ScheduleLine::error(Some(line.client), Text::key(error.words()[0])),
-        Outcome::Waits => word("isolation.diagram.waiting", tone(line.txn)),
-        Outcome::Waited => word("isolation.diagram.waited", Tone::Muted),
+        Outcome::Error(error) => {
+            let named = ScheduleLine::error(Some(line.client), Text::key(error.words()[0]));
+            let own = message(world.config().engine, *error, &line.statement, schema);
+            // A message that spans the columns does not show which of three it belongs to.
+            let is_ambiguous = world.monitor().terminals.0.clients.len() > 2;
+            let own = own.map(|own| if is_ambiguous { format!("{}: {own}", name(line.txn)) } else { own });
+            return own.into_iter().flat_map(abridgements).fold(named, ScheduleLine::preferring);
+        }
+        Outcome::Waits => status("isolation.diagram.waiting", tone(line.txn)),
+        Outcome::Waited => status("isolation.diagram.waited", Tone::Muted),
         Outcome::Failed => Vec::new(),
-        Outcome::Rows(rows) => results(line.statement, rows),
+        Outcome::Rows(rows) => results(&line.statement, rows),
     };
     if line.number.is_none() {
-        return ScheduleLine::new(line.client, None, Text::key("isolation.diagram.resumes"), results);
+        return ScheduleLine::new(line.client, None, Text::key("isolation.diagram.resumes"), results).small();
     }
-    ScheduleLine::new(line.client, line.number, Text::plain(line.statement.to_string()), results)
-        .or_longer(sql(line.statement))
+    let text = sql(&line.statement, schema);
+    let drawn = |text| ScheduleLine::new(line.client, line.number, Text::plain(text), results);
+    if has_sql {
+        return drawn(text.replace("TRANSACTION ISOLATION LEVEL", "…")).small();
+    }
+    // The heading of the column has the level.
+    let longer = if matches!(line.statement, Statement::Begin(_)) { "BEGIN".to_owned() } else { text };
+    drawn(line.statement.to_string()).or_longer(longer)
+}
+
+/// Returns an engine's message, and then ever shorter beginnings of it that still name the error.
+fn abridgements(message: String) -> Vec<String> {
+    let clauses = [";", ",", " among ", " due to ", " when ", " while ", " violates ", " for key "];
+    let mut texts: Vec<String> =
+        clauses.iter().filter_map(|clause| Some(format!("{} …", message.split_once(clause)?.0))).collect();
+    texts.insert(0, message);
+    texts
 }
 
 /// Returns the values that a statement has read or written, each in the colour of its writer.
-fn results(statement: Statement, rows: &[Row]) -> Vec<Chip> {
-    let is_range = matches!(statement, Statement::Scan(_, filter) if filter.keys.single().is_none());
-    let value = |Row { key, value, writer }: &Row| {
-        let chip = if is_range { Chip::plain(format!("{key}={value}")) } else { Chip::plain(value) };
-        let chip = chip.tone(tone(*writer));
-        if matches!(statement, Statement::Scan(Action::Delete, _)) { chip.struck() } else { chip.solid() }
+fn results(statement: &Statement, rows: &[Row]) -> Vec<Chip> {
+    let chip = |Cell { text, writer }| {
+        let chip = Chip::plain(text).tone(writer.map_or(Tone::Neutral, tone));
+        if statement.action() == Some(&Action::Delete) { chip.struck() } else { chip.solid() }
     };
-    match statement {
-        Statement::Begin(_) | Statement::Rollback => Vec::new(),
-        Statement::Commit => vec![Chip::plain("✓").bare().strong().tone(Tone::Good)],
-        Statement::Scan(..) if rows.is_empty() => vec![Chip::plain("∅")],
-        Statement::Scan(..) if rows.len() > RESULTS_MAX => {
-            vec![Chip::new(count_badge("isolation.diagram.rows", rows.len()))]
-        }
-        Statement::Scan(..) | Statement::Insert(_) => rows.iter().map(value).collect(),
+    let cells = cells(statement, rows);
+    match cells.len() {
+        0 if *statement == Statement::Commit => vec![Chip::plain("✓").bare().strong().tone(Tone::Good)],
+        0 if statement.scan().is_some() => vec![Chip::plain("∅")],
+        0..=RESULTS_MAX => cells.into_iter().map(chip).collect(),
+        count => vec![Chip::new(count_badge("isolation.diagram.rows", count))],
     }
 }
 
@@ -135,9 +156,8 @@ fn ends(lines: &[&Line], &Edge { from, to, dependency, key }: &Edge) -> Option<[
     let last = |txn: TxnId, test: &dyn Fn(&Line) -> bool| lines.iter().rposition(|line| line.txn == txn && test(line));
     let has_run = |line: &Line| matches!(line.outcome, Outcome::Rows(_));
     let reads = |line: &Line| matches!(line.statement, Statement::Scan(..)) && covers(line, key);
-    let writes = |line: &Line| is_write(line.statement) && covers(line, key);
-    let locks =
-        |line: &Line| has_run(line) && !matches!(line.statement, Statement::Scan(Action::Read, _)) && covers(line, key);
+    let writes = |line: &Line| is_write(&line.statement) && covers(line, key);
+    let locks = |line: &Line| has_run(line) && line.statement.action() != Some(&Action::Read) && covers(line, key);
     Some(match dependency {
         Dependency::WriteRead => [first(from, &writes)?, last(to, &reads)?],
         Dependency::WriteWrite => [last(from, &writes)?, last(to, &writes)?],
@@ -154,15 +174,12 @@ fn ends(lines: &[&Line], &Edge { from, to, dependency, key }: &Edge) -> Option<[
 
 /// Returns whether a line shows a statement about a key.
 fn covers(line: &Line, key: Key) -> bool {
-    !matches!(line.outcome, Outcome::Error(_)) && is_about(line.statement, key)
+    !matches!(line.outcome, Outcome::Error(_)) && is_about(&line.statement, key)
 }
 
-fn is_about(statement: Statement, key: Key) -> bool {
-    match statement {
-        Statement::Scan(_, filter) => filter.keys.contains(key),
-        Statement::Insert(insert) => insert.key == key,
-        Statement::Begin(_) | Statement::Commit | Statement::Rollback => false,
-    }
+fn is_about(statement: &Statement, key: Key) -> bool {
+    statement.scan().is_some_and(|scan| scan.filter.covers(key))
+        || statement.inserts().iter().any(|insert| insert.key == key)
 }
 
 fn label(edge: &Edge) -> Chip {

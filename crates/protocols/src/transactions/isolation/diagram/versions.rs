@@ -3,15 +3,16 @@
 use super::{lock_text, name, tone};
 use crate::api::diagram::DiagramContext;
 use crate::blocks::cards::count_badge;
-use crate::blocks::kv::Key;
 use crate::blocks::why::comma_list;
 use crate::transactions::isolation::database::Database;
+use crate::transactions::isolation::key::Key;
 use crate::transactions::isolation::locks::{Lock, Resource};
 use crate::transactions::isolation::statement::Mode;
 use crate::transactions::isolation::table::{Table, VERSIONS_KEPT, Version};
 use crate::transactions::isolation::view::{value_text, version_text};
 use crate::transactions::isolation::why::txn_text;
 use crate::transactions::isolation::{DATABASE, Engine, Isolation, TxnId};
+use consistory_kernel::ChoiceEnum;
 use consistory_scene::diagram::{Arrow, Block, Chip, Chips, Frame, Label, Stroke};
 use consistory_scene::{Text, Tone};
 use core::cmp::Reverse;
@@ -39,7 +40,11 @@ pub(super) fn card(cx: &DiagramContext<'_, Isolation>) -> (Block, Vec<Arrow>) {
         keys.iter().map(|key| row(cx.world.config().engine, database, *key, &mut arrows)).collect();
     rows.resize(reserved.max(keys.len()), headed(Chip::plain("").bare(), None, Vec::new()));
     rows.push(other_locks(database, &keys).omitted(database.table.chains.len() - keys.len()).into());
-    (Frame::card(DATABASE, Block::list(rows).width(36).weight(0)).into(), arrows)
+    // A card of one line has no room for the engine's name.
+    let engine = Label::heading(Text::key(cx.world.config().engine.choice().label));
+    let rows = Block::list(rows);
+    let content = rows.clone().or_slim(Block::list([engine.into(), rows]));
+    (Frame::card(DATABASE, content.width(36).weight(0)).into(), arrows)
 }
 
 /// Returns a chip above a label, with room for an arrow at each side.
@@ -77,7 +82,9 @@ fn row(engine: Engine, database: &Database, key: Key, arrows: &mut Vec<Arrow>) -
     shown.truncate(VERSIONS_KEPT);
     shown.sort_by_key(|version| version.number);
     arrows.extend(shown.windows(2).map(|pair| Arrow::new(version_key(pair[0]), version_key(pair[1]), Stroke::FAINT)));
-    let name = Chip::from(Text::key("isolation.diagram.versions").with("key", key.fact().into()));
+    // "Versions of 1" would seem to be about a value.
+    let heading = if key.integer().is_some() { "isolation.diagram.key" } else { "isolation.diagram.versions" };
+    let name = Chip::from(Text::key(heading).with("key", key.fact().into()));
     let name = name.or_shorter(Text::plain(key.to_string())).strong().key(format!("row/{key}"));
     let lock = database.locks.granted.iter().find(|lock| lock.resource == Resource::Row(key, Mode::Exclusive));
     headed(name, lock.map(|lock| lock.owner), shown.iter().map(|own| version(own, &readers_of(own))).collect())

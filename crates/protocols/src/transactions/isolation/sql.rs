@@ -1,0 +1,114 @@
+//! Statements as SQL, and errors as `psql` and `mysql` print them.
+
+use super::Engine;
+use super::filter::Filter;
+use super::key::Keys;
+use super::op::Error;
+use super::schema::Schema;
+use super::statement::{Action, Insert, Mode, Output, Scan, Scope, Statement};
+use consistory_kernel::ChoiceEnum;
+
+pub(super) fn sql(statement: &Statement, schema: &Schema) -> String {
+    let Schema { table, key, value, .. } = schema;
+    let level = |level: &super::Level| {
+        format!("ISOLATION LEVEL {}", level.choice().name.replace('-', " ").to_ascii_uppercase())
+    };
+    match statement {
+        Statement::Begin(Some(chosen)) => format!("BEGIN {}", level(chosen)),
+        Statement::Begin(None) | Statement::Commit | Statement::Rollback => statement.to_string().to_ascii_uppercase(),
+        Statement::SetLevel(Scope::Transaction, chosen) => format!("SET TRANSACTION {}", level(chosen)),
+        Statement::SetLevel(Scope::Session, chosen) => format!("SET SESSION TRANSACTION {}", level(chosen)),
+        Statement::Create(new) if **new != *schema => sql(statement, new),
+        Statement::Create(_) => {
+            let columns =
+                schema.in_order(format!("{key} {} PRIMARY KEY", schema.key_type_name()), format!("{value} int"));
+            format!("CREATE TABLE {table} ({})", columns.join(", "))
+        }
+        Statement::Insert(_) | Statement::InsertSeveral(_) => {
+            let row = |row: &Insert| schema.in_order(row.key.literal(), row.value.to_string()).join(",");
+            let rows: Vec<String> = statement.inserts().iter().map(row).collect();
+            let verb = if statement.inserts()[0].is_upsert { "UPSERT" } else { "INSERT" };
+            format!("{verb} INTO {table} VALUES ({})", rows.join("), ("))
+        }
+        Statement::Scan(scan) => scan_sql(scan, schema),
+    }
+}
+
+fn scan_sql(scan: &Scan, schema: &Schema) -> String {
+    let Schema { table, key, value, .. } = schema;
+    let rows = where_clause(&scan.filter, schema);
+    let columns = match scan.output.0 {
+        Some(Output::Rows) => "*",
+        Some(Output::Keys) => key,
+        Some(Output::Values) | None => value,
+        Some(Output::Count) => "count(*)",
+        Some(Output::Sum) => &format!("sum({value})"),
+    };
+    match &scan.action {
+        Action::Read => format!("SELECT {columns} FROM {table}{rows}"),
+        Action::Lock(Mode::Shared) => format!("SELECT {columns} FROM {table}{rows} FOR SHARE"),
+        Action::Lock(Mode::Exclusive) => format!("SELECT {columns} FROM {table}{rows} FOR UPDATE"),
+        Action::Update(new) => format!("UPDATE {table} SET {value}={new}{rows}"),
+        Action::Add(amount) => format!("UPDATE {table} SET {value}={value}{amount:+}{rows}"),
+        Action::Compute(new) => format!("UPDATE {table} SET {value}={}{rows}", new.text(Some(schema))),
+        Action::Delete => format!("DELETE FROM {table}{rows}"),
+    }
+}
+
+fn where_clause(Filter { keys, condition, .. }: &Filter, schema: &Schema) -> String {
+    let range = match keys.single() {
+        Some(key) => format!("{}={}", schema.key, key.literal()),
+        None => format!("{} BETWEEN {} AND {}", schema.key, keys.start.key.literal(), keys.end.key.literal()),
+    };
+    match condition {
+        None if *keys == Keys::ALL => String::new(),
+        None => format!(" WHERE {range}"),
+        Some(test) if *keys == Keys::ALL => format!(" WHERE {}", test.text(Some(schema))),
+        Some(test) if test.on_value().is_some() => format!(" WHERE {range} AND {}", test.text(Some(schema))),
+        Some(test) => format!(" WHERE {range} AND ({})", test.text(Some(schema))),
+    }
+}
+
+/// Returns what an engine's client prints for a failed statement, unless the error is the simulator's own.
+pub(super) fn message(engine: Engine, error: Error, statement: &Statement, schema: &Schema) -> Option<String> {
+    match engine {
+        Engine::Postgres if error == Error::Aborted && *statement == Statement::Commit => Some("ROLLBACK".to_owned()),
+        Engine::Postgres => postgres_message(error, schema),
+        Engine::MySql => mysql_message(error, schema),
+    }
+}
+
+fn postgres_message(error: Error, Schema { table, .. }: &Schema) -> Option<String> {
+    let message = match error {
+        Error::ConcurrentUpdate => "could not serialize access due to concurrent update",
+        Error::ConcurrentDelete => "could not serialize access due to concurrent delete",
+        Error::Dependencies => "could not serialize access due to read/write dependencies among transactions",
+        Error::Deadlock => "deadlock detected",
+        Error::DuplicateKey(_) => &format!("duplicate key value violates unique constraint \"{table}_pkey\""),
+        Error::OutOfRange => "bigint out of range",
+        Error::Aborted => "current transaction is aborted, commands ignored until end of transaction block",
+        Error::LateLevel => "SET TRANSACTION ISOLATION LEVEL must be called before any query",
+        Error::TableExists => &format!("relation \"{table}\" already exists"),
+        Error::Disconnected | Error::TooOld => return None,
+    };
+    Some(format!("ERROR: {message}"))
+}
+
+fn mysql_message(error: Error, Schema { table, .. }: &Schema) -> Option<String> {
+    let message = match error {
+        Error::Deadlock => "1213 (40001): Deadlock found when trying to get lock; try restarting transaction",
+        Error::DuplicateKey(key) => &format!("1062 (23000): Duplicate entry '{key}' for key '{table}.PRIMARY'"),
+        Error::OutOfRange => "1690 (22003): BIGINT value is out of range",
+        Error::LateLevel => {
+            "1568 (25001): Transaction characteristics can't be changed while a transaction is in progress"
+        }
+        Error::TableExists => &format!("1050 (42S01): Table '{table}' already exists"),
+        Error::ConcurrentUpdate
+        | Error::ConcurrentDelete
+        | Error::Dependencies
+        | Error::Aborted
+        | Error::Disconnected
+        | Error::TooOld => return None,
+    };
+    Some(format!("ERROR {message}"))
+}

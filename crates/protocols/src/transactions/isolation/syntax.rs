@@ -1,0 +1,158 @@
+//! The statements in the scenario language, which links also use.
+
+use super::Level;
+use super::appended::Appended;
+use super::expression::{Expression, Operator};
+use super::filter::Filter;
+use super::key::{Key, KeyType, Keys};
+use super::schema::Schema;
+use super::statement::{Action, Insert, Mode, Output, Scan, Scope, Statement};
+use consistory_kernel::ChoiceEnum;
+use core::fmt;
+
+/// The greatest number of rows in one `insert`.
+const INSERTS_MAX: usize = 100;
+
+impl Output {
+    const ALL: [Self; 5] = [Self::Rows, Self::Keys, Self::Values, Self::Count, Self::Sum];
+
+    fn name(self) -> &'static str {
+        match self {
+            Self::Rows => "rows",
+            Self::Keys => "key",
+            Self::Values => "value",
+            Self::Count => "count",
+            Self::Sum => "sum",
+        }
+    }
+}
+
+impl Statement {
+    /// Parses a statement, whose keys have this type unless they have a sign. Keywords may be in any letter case, and a
+    /// final semicolon is ignored.
+    pub(super) fn parse(text: &str, unsigned: KeyType) -> Option<Self> {
+        let words: Vec<&str> = text.trim_end().trim_end_matches(';').split_whitespace().collect();
+        let (verb, rest) = words.split_first()?;
+        match (verb.to_ascii_lowercase().as_str(), rest) {
+            ("begin" | "start", words) => {
+                let name = level_name(words);
+                Some(Self::Begin(if name.is_empty() { None } else { Some(level(&name)?) }))
+            }
+            ("commit", []) => Some(Self::Commit),
+            ("rollback" | "abort", []) => Some(Self::Rollback),
+            ("set", ["session", words @ ..]) => Some(Self::SetLevel(Scope::Session, level(&level_name(words))?)),
+            ("set", ["transaction", words @ ..]) => {
+                Some(Self::SetLevel(Scope::Transaction, level(&level_name(words))?))
+            }
+            ("create", words) => Some(Self::Create(Schema::parse(words)?.into())),
+            (verb @ ("insert" | "write"), words) => parse_insert(verb, words, unsigned),
+            ("select", words) => parse_scan("read", words, unsigned),
+            (verb, words) => parse_scan(verb, words, unsigned),
+        }
+    }
+}
+
+/// Returns `repeatable-read` for `TRANSACTION ISOLATION LEVEL REPEATABLE READ` or its last words.
+fn level_name(words: &[&str]) -> String {
+    let name = words.join("-").to_ascii_lowercase();
+    name.trim_start_matches("transaction").trim_start_matches('-').trim_start_matches("isolation-level-").to_owned()
+}
+
+fn level(name: &str) -> Option<Level> {
+    Level::VALUES.iter().copied().find(|level| level.choice().name == name)
+}
+
+fn parse_insert(verb: &str, words: &[&str], unsigned: KeyType) -> Option<Statement> {
+    let row = |pair: &[&str]| {
+        let [key, value] = pair else { return None };
+        Some(Insert {
+            key: Keys::parse(key, unsigned)?.single()?,
+            value: value.parse().ok()?,
+            is_upsert: verb == "write",
+        })
+    };
+    let rows: Vec<Insert> = words.chunks(2).map(row).collect::<Option<_>>()?;
+    match rows.len() {
+        1 => Some(Statement::Insert(rows[0])),
+        2..=INSERTS_MAX => Some(Statement::InsertSeveral(rows.into())),
+        _ => None,
+    }
+}
+
+fn parse_scan(verb: &str, words: &[&str], unsigned: KeyType) -> Option<Statement> {
+    let (words, output) = match split_clause(words, "returning") {
+        (words, Some([name])) if verb == "read" => {
+            (words, Some(Output::ALL.into_iter().find(|output| output.name() == *name)?))
+        }
+        _ => (words, None),
+    };
+    let (words, lock) = split_clause(words, "for");
+    let (words, condition) = split_clause(words, "where");
+    let condition = condition.map_or(Some(None), |words| Expression::parse(&words.join(" ")).map(Some))?;
+    let (keys, arguments) = match words.split_first() {
+        Some((keys, arguments)) => (Keys::parse(keys, unsigned)?, arguments),
+        None => (condition.as_ref().and(Some(Keys::ALL))?, words),
+    };
+    let action = match (verb, arguments, lock) {
+        ("read", [], None) => Action::Read,
+        ("read", [], Some([mode])) if mode.eq_ignore_ascii_case("share") => Action::Lock(Mode::Shared),
+        ("read", [], Some([mode])) if mode.eq_ignore_ascii_case("update") => Action::Lock(Mode::Exclusive),
+        ("update", new, None) => update(Expression::parse(&new.join(" "))?),
+        ("add", [amount], None) => Action::Add(amount.parse().ok()?),
+        ("delete", [], None) => Action::Delete,
+        _ => return None,
+    };
+    Some(Statement::Scan(Scan { action, filter: Filter::new(keys, condition), output: Appended(output) }.into()))
+}
+
+/// Returns the simplest action that assigns an expression.
+fn update(new: Expression) -> Action {
+    match (new.constant(), new.on_value()) {
+        (Some(Key::Integer(value)), _) => Action::Update(value),
+        (_, Some((Operator::Add, amount))) => Action::Add(amount),
+        (_, Some((Operator::Subtract, amount @ 0..))) => Action::Add(-amount),
+        _ => Action::Compute(new),
+    }
+}
+
+/// Returns the words before a keyword, and those after it if it occurs.
+fn split_clause<'a, 'w>(words: &'a [&'w str], keyword: &str) -> (&'a [&'w str], Option<&'a [&'w str]>) {
+    let position = words.iter().position(|word| word.eq_ignore_ascii_case(keyword));
+    position.map_or((words, None), |position| (&words[..position], Some(&words[position + 1..])))
+}
+
+impl fmt::Display for Statement {
+    fn fmt(&self, formatter: &mut fmt::Formatter<'_>) -> fmt::Result {
+        match self {
+            Self::Begin(None) => write!(formatter, "begin"),
+            Self::Begin(Some(level)) => write!(formatter, "begin {}", level.choice().name),
+            Self::Commit => write!(formatter, "commit"),
+            Self::Rollback => write!(formatter, "rollback"),
+            Self::SetLevel(Scope::Transaction, level) => write!(formatter, "set transaction {}", level.choice().name),
+            Self::SetLevel(Scope::Session, level) => write!(formatter, "set session {}", level.choice().name),
+            Self::Create(schema) => schema.fmt(formatter),
+            Self::Scan(scan) => scan.fmt(formatter),
+            Self::Insert(_) | Self::InsertSeveral(_) => {
+                formatter.write_str(if self.inserts()[0].is_upsert { "write" } else { "insert" })?;
+                self.inserts().iter().try_for_each(|Insert { key, value, .. }| write!(formatter, " {key:+} {value}"))
+            }
+        }
+    }
+}
+
+impl fmt::Display for Scan {
+    fn fmt(&self, formatter: &mut fmt::Formatter<'_>) -> fmt::Result {
+        let Filter { keys, condition, .. } = &self.filter;
+        let clause = condition.as_ref().map(|condition| format!(" where {condition}")).unwrap_or_default();
+        match &self.action {
+            Action::Read => write!(formatter, "read {keys:+}{clause}"),
+            Action::Lock(Mode::Shared) => write!(formatter, "read {keys:+}{clause} for share"),
+            Action::Lock(Mode::Exclusive) => write!(formatter, "read {keys:+}{clause} for update"),
+            Action::Update(value) => write!(formatter, "update {keys:+} {value}{clause}"),
+            Action::Compute(new) => write!(formatter, "update {keys:+} {new}{clause}"),
+            Action::Add(amount) => write!(formatter, "add {keys:+} {amount}{clause}"),
+            Action::Delete => write!(formatter, "delete {keys:+}{clause}"),
+        }?;
+        self.output.0.map_or(Ok(()), |output| write!(formatter, " returning {}", output.name()))
+    }
+}

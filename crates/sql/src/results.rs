@@ -1,0 +1,46 @@
+//! What the sessions of a run have seen.
+
+use crate::errors::Result;
+use consistory_kernel::Time;
+use consistory_protocols::descriptors::isolation::ID;
+pub use consistory_protocols::transactions::isolation::console::{Console, Entry, Response};
+use consistory_scene::Text;
+use consistory_session::words::args::count;
+use consistory_session::{Command, LiveRun, Session, SessionError};
+
+/// Returns the terminals at the cursor, or an error for another protocol or a comparison.
+pub fn console(session: &dyn Session) -> Result<Console<'_>> {
+    match session.as_any().downcast_ref::<LiveRun>() {
+        Some(run) if session.protocol() == ID => Ok(Console::new(run.timeline().world())),
+        _ => Err(SessionError::new(Text::key("sql.other_protocol"))),
+    }
+}
+
+/// Replays a run up to a time, and returns all entries with their times.
+pub fn until(session: &mut dyn Session, end: Time) -> Result<Vec<(Time, Entry)>> {
+    let mut entries = Vec::new();
+    let mut position = 0;
+    let mut next = Some(0);
+    while let Some(time) = next.filter(|time| *time <= end) {
+        session.apply(Command::Seek { to: time })?;
+        let console = console(session)?;
+        entries.extend(console.entries_since(position).into_iter().map(|entry| (time, entry)));
+        position = console.position();
+        next = session.next_event().filter(|next| *next > time);
+    }
+    session.apply(Command::Seek { to: end })?;
+    Ok(entries)
+}
+
+/// Describes a response in a few words.
+pub fn describe(response: &Response) -> Text {
+    match response {
+        Response::Waits => Text::key("sql.result.waits"),
+        Response::Selected(rows) if rows.is_empty() => Text::key("sql.result.no_rows"),
+        Response::Selected(rows) => Text::plain(rows.join(" ")),
+        Response::Changed(1) => Text::key("sql.result.one_row"),
+        Response::Changed(rows) => Text::key("sql.result.rows").with("count", count(*rows)),
+        Response::Error(message) => message.clone(),
+        _ => Text::key("sql.result.done"),
+    }
+}

@@ -1,0 +1,239 @@
+//! Scripts and typed statements: their results, their errors, and their links.
+
+use consistory_kernel::ProcessId;
+use consistory_scene::Text;
+use consistory_session::words::{Language, sentence_with};
+use consistory_session::{Command, Overrides, Session, Source, ViewState, codec, open, open_scenario, open_with};
+use consistory_sql::prompt::{self, History, Recall, Submission};
+use consistory_sql::{Engine, Script, WORDS, results};
+
+const SETUP: &str =
+    "CREATE TABLE stock (item int PRIMARY KEY, amount int);\nINSERT INTO stock VALUES (10, 7), (2, 6), (-1, 5);\n";
+
+fn english(text: &Text) -> String {
+    sentence_with(Language::English, &[WORDS], text, &|id| id.to_string())
+}
+
+fn overrides(settings: &str) -> Overrides {
+    let pairs = settings.split(' ').filter_map(|setting| setting.split_once('='));
+    Overrides { settings: pairs.map(|(name, value)| (name.into(), value.into())).collect(), ..Overrides::default() }
+}
+
+/// Returns the results after a time, other than a plain `ok`.
+fn seen(session: &mut dyn Session, from: u64) -> String {
+    let end = session.now();
+    let entries = results::until(session, end).unwrap().into_iter().filter(|(time, _)| *time >= from);
+    let texts = entries.map(|(_, entry)| english(&results::describe(&entry.response)));
+    texts.filter(|text| text != "ok").collect::<Vec<_>>().join(" | ")
+}
+
+/// Also requires that the run's link and its scenario text replay it.
+#[track_caller]
+fn check_script(settings: &str, text: &str, expected: &str) {
+    let script = Script::read(text, Engine::Postgres).expect(text);
+    let mut run = script.open(&overrides(settings)).expect(text).session;
+    assert_eq!(seen(&mut run, script.time_of(0)), expected, "{text}");
+    assert_eq!(run.findings(), []);
+    let run: &dyn Session = &run;
+    assert_eq!(open(&run.link(ViewState::default(), codec())).unwrap().session.digest(), run.digest());
+    assert_eq!(open_scenario(&run.scenario_text()).unwrap().session.digest(), run.digest());
+}
+
+#[track_caller]
+fn check(settings: &str, statements: &str, expected: &str) {
+    check_script(settings, &format!("{SETUP}{statements}"), expected);
+}
+
+fn enter(session: &mut Box<dyn Session>, client: u16, text: &str) {
+    match prompt::read(&**session, ProcessId(client), text).expect(text) {
+        Submission::Run(opened) => *session = opened.session,
+        Submission::Statements(edits) => {
+            for edit in edits {
+                let sent_at = session.now();
+                session.apply(Command::Edit(edit)).unwrap();
+                while let Some(to) = prompt::next_stop(&**session, sent_at) {
+                    session.apply(Command::Advance { to }).unwrap();
+                }
+            }
+        }
+    }
+}
+
+#[test]
+fn conditions_select_rows_in_numeric_order() {
+    for (condition, expected) in [
+        ("true", "-1 2 10"),
+        ("2 < item", "10"),
+        ("item != 2", "-1 10"),
+        ("item IN (10, 3, -1, 10)", "-1 10"),
+        ("stock.item NOT IN ('2')", "-1 10"),
+        ("item NOT BETWEEN 2 AND 9", "-1 10"),
+        ("item = 2 AND item = 10", "no rows"),
+        ("item = 2 OR item = 10 AND amount = 7", "2 10"),
+        ("(item = 2 OR item = 10) AND amount = 7", "10"),
+        ("NOT (item >= 2 AND amount % 3 = 0)", "-1 10"),
+        ("amount - (item - 1) = 1 + 2 * -(-3)", "-1"),
+    ] {
+        for engine in ["engine=postgres", "engine=mysql"] {
+            check(engine, &format!("SELECT item FROM stock WHERE {condition} ORDER BY item FOR SHARE"), expected);
+        }
+    }
+}
+
+#[test]
+fn a_table_has_any_names_and_either_order_and_text_keys_sort_as_text() {
+    check_script(
+        "",
+        "drop table if exists 账户; create table `账户` (\"余额\" bigint not null, name varchar(8), primary key (name)) engine=InnoDB;
+         insert into 账户 values (1, '2'), (3, 'for'); insert into 账户 (name, 余额) values ('10', 5);
+         update 账户 set 余额 = 1 - 余额 * 2 where name in ('for', '2'); select * from 账户 lock in share mode;
+         select count(*) from 账户 where 余额 < 0; select sum(余额) as total from 账户",
+        "2 rows | 10=5 2=-1 for=-5 | 2 | -1",
+    );
+}
+
+#[test]
+fn sessions_are_marked_in_several_ways() {
+    let text = "\u{FEFF}```sql\r\ninsert x 1; -- T1s wait\r\nbegin； select v\r\nfrom t where k = ‘x’; -- t2, reads\r\n\
+                T1： begin; commit -- T2 goes on\rread x — Either.\nread x;\n-- T2\ncommit;\n```";
+    let script = Script::read(text, Engine::Postgres).unwrap();
+    let clients: Vec<u16> = script.statements().iter().map(|statement| statement.client.0).collect();
+    assert_eq!(clients, [2, 1, 1, 3, 3, 2]);
+}
+
+#[test]
+fn a_transaction_has_the_number_of_its_session() {
+    let script = Script::read("T2: begin\nT1: read x; read x", Engine::Postgres).unwrap();
+    let transcript = script.open(&Overrides::default()).unwrap().boxed().session.transcript();
+    for begins in ["client=c2 txn=2", "client=c1 txn=1", "client=c1 txn=3"] {
+        assert!(transcript.contains(begins), "{transcript}");
+    }
+}
+
+#[test]
+fn each_engine_sets_levels_in_its_own_way() {
+    let level = "transaction isolation level repeatable read";
+    let twice = "read 2\nT2: add 2 1\nT1: read 2; commit";
+    let before = format!("T1: set {level}; begin; {twice}; begin; {twice}");
+    check("engine=mysql", &before, "6 | 1 row | 6 | 7 | 1 row | 8");
+    check("engine=postgres", &before, "6 | 1 row | 7 | 7 | 1 row | 8");
+    check("engine=mysql", &before.replace("set", "SET SESSION"), "6 | 1 row | 6 | 7 | 1 row | 7");
+    check("engine=postgres", &format!("T1: begin; set {level}; {twice}"), "6 | 1 row | 6");
+    check(
+        "engine=postgres",
+        &format!("T1: begin; read 2; set {level}; commit"),
+        "6 | ERROR: SET TRANSACTION ISOLATION LEVEL must be called before any query | ROLLBACK",
+    );
+}
+
+#[test]
+fn mysql_locks_only_the_ranges_of_a_condition() {
+    for (condition, other, expected) in [
+        ("item in (-1, 10)", "add 2 1; insert 5 0; add 10 1", "2 rows | 1 row | 1 row | waits"),
+        ("item < 10", "add 10 1; insert 5 0", "2 rows | 1 row | waits"),
+        ("item > 2", "add 2 1; insert 5 0", "1 row | 1 row | waits"),
+        ("amount = 7 and amount % 2 = 0", "add 10 1", "0 rows | 1 row"),
+        ("amount % 2 = 0", "add 10 1", "1 row | waits"),
+    ] {
+        let statements = format!("T1: begin; delete from stock where {condition}\nT2: {other}");
+        check("engine=mysql level=repeatable-read", &statements, expected);
+    }
+}
+
+#[test]
+fn an_insert_of_several_rows_resumes_or_fails_as_a_whole() {
+    let script = |end| {
+        format!("T1: begin; insert 4 0\nT2: begin; insert into stock values (3, 1), (4, 1)\nT1: {end}\nT2: read 3..4")
+    };
+    check("engine=postgres", &script("abort"), "1 row | waits | 2 rows | 3=1 4=1");
+    check(
+        "engine=mysql",
+        &script("commit"),
+        "1 row | waits | ERROR 1062 (23000): Duplicate entry '4' for key 'stock.PRIMARY' | 4=0",
+    );
+}
+
+#[test]
+fn what_is_refused_is_named_with_its_line() {
+    for (statement, expected) in [
+        ("selct 1", "syntax error at or near \"selct\""),
+        ("delete from stock where", "syntax error at end of input"),
+        ("select 'x", "syntax error at or near \"'x\""),
+        ("select * from t", "relation \"t\" does not exist. The table is stock(item, amount)."),
+        ("update stock set v = 1", "column \"v\" does not exist"),
+        ("select * from stock limit 1 for update", "“LIMIT 1” is not"),
+        ("select distinct amount from stock", "“DISTINCT” is not"),
+        ("select * from stock order by item desc", "“ORDER BY item DESC” is not"),
+        ("select * from stock for update skip locked", "“SKIP LOCKED” is not"),
+        ("select * from stock for key share", "“FOR KEY SHARE” is not"),
+        ("select * from stock join b on true", "“JOIN b ON true” is not"),
+        ("select max(amount) from stock", "“max(amount)” is not"),
+        ("insert into stock values (1, 1) on conflict do nothing", "“ON CONFLICT DO NOTHING” is not"),
+        ("insert into stock values (1, null)", "not NULL"),
+        ("insert into stock values (2, 1)", "unique constraint \"stock_pkey\""),
+        ("update stock set item = 1", "“item = 1” is not"),
+        ("update stock set amount = amount / 2", "“amount / 2” is not"),
+        ("delete from stock where amount % 0 = 1", "The divisor"),
+        ("begin read only", "“READ ONLY” is not"),
+        ("rollback to savepoint a", "“rollback to savepoint a” is not"),
+        ("set global transaction isolation level serializable", "“set global"),
+        ("create table b (a int, b int)", "a primary key"),
+        ("create table b (a int primary key, b int check (b > 0))", "“CHECK (b > 0)” is not"),
+        ("create table b (a int primary key, b int) engine=MyISAM", "MyISAM” is not"),
+        ("create table b (a int primary key, b int)", "one table"),
+        ("T5: begin", "T1 to T4"),
+        (&format!("delete from stock where {}1", "(".repeat(9_000)), "too complex"),
+        (&format!("delete from stock where 1{}", "+1".repeat(9_000)), "too complex"),
+        (&"begin;".repeat(199), "200 statements"),
+    ] {
+        let script = Script::read(&format!("{SETUP}{statement}"), Engine::Postgres);
+        let error = script.and_then(|script| script.open(&Overrides::default())).err().expect(statement);
+        assert!(english(&error.text).contains(expected), "{expected}: {}", english(&error.text));
+        assert_eq!(error.line, Some(3), "{expected}");
+    }
+}
+
+#[test]
+fn typed_statements_have_their_results_at_once_and_replay_under_other_settings() {
+    let mut session = open("#/p/isolation/two-terminals").unwrap().session;
+    let start = session.now();
+    for client in [1, 2] {
+        enter(&mut session, client, "BEGIN; SELECT v FROM t WHERE k = 'x'");
+    }
+    enter(&mut session, 1, "UPDATE t SET value = value + 1 WHERE key = 'x'");
+    enter(&mut session, 2, "UPDATE t SET v = 10 + 2 WHERE k = 'x'; COMMIT");
+    assert!(results::console(&*session).unwrap().has_queued(ProcessId(2)));
+    enter(&mut session, 2, "commit; -- T1");
+    let link = session.link(ViewState::default(), codec());
+    let failure = "ERROR: could not serialize access due to concurrent update | ROLLBACK";
+    for (engine, ending, is_lost) in [("mysql", "1 row", true), ("postgres", failure, false)] {
+        let settings = overrides(&format!("engine={engine} level=repeatable-read"));
+        let mut other = open_with(Source::Address(&link), &settings).unwrap().session;
+        other.apply(Command::Seek { to: session.now() }).unwrap();
+        assert_eq!(seen(&mut *other, start), format!("10 | 10 | 1 row | waits | {ending}"));
+        let lost = other.checks().into_iter().find(|check| check.id == "lost-update").unwrap();
+        assert_eq!(lost.state == consistory_scene::CheckState::Reached, is_lost);
+    }
+}
+
+#[test]
+fn a_script_that_is_pasted_after_its_setup_keeps_the_table_and_the_settings() {
+    let mut session = open("#/p/isolation/two-terminals?engine=mysql&level=read-uncommitted").unwrap().session;
+    enter(&mut session, 1, SETUP);
+    enter(&mut session, 1, "T1: begin; add 2 1\nT3: select * from stock");
+    assert!(seen(&mut *session, 0).ends_with("| -1=5 2=7 10=7"));
+}
+
+#[test]
+fn the_history_ends_at_the_draft() {
+    let mut history = History::default();
+    let mut recall = Recall::default();
+    for input in ["a", "b", "a"] {
+        history.push(input);
+    }
+    assert_eq!(
+        ["draft", "a", "b"].map(|shown| history.previous(&mut recall, shown).unwrap_or_default()),
+        ["a", "b", ""]
+    );
+    assert_eq!([(); 3].map(|()| history.next(&mut recall).unwrap_or_default()), ["a", "draft", ""]);
+}

@@ -1,0 +1,154 @@
+//! The text field of a prompt: its keys, its history, and the outcome of its last input.
+//!
+//! It is uncontrolled, so that rendering cannot interrupt an input method.
+
+use crate::store::loader::{SqlReport, download_failed};
+use crate::store::{Store, ViewChange};
+use consistory_kernel::ProcessId;
+use consistory_session::SessionError;
+use consistory_sql::prompt::{History, Recall};
+use std::cell::RefCell;
+use std::rc::Rc;
+use wasm_bindgen_futures::spawn_local;
+use web_sys::HtmlTextAreaElement;
+use yew::prelude::*;
+
+thread_local! {
+    /// The prompts share it, because transactions often repeat each other's statements.
+    static HISTORY: RefCell<History> = RefCell::default();
+}
+
+#[derive(Clone, Default)]
+pub(super) enum Status {
+    #[default]
+    Idle,
+    /// The input waits for the download of the parser.
+    Loading,
+    Done(SqlReport),
+    Refused(SessionError),
+}
+
+pub(super) struct Field {
+    pub(super) node: NodeRef,
+    store: Store,
+    client: ProcessId,
+    redraw: UseForceUpdateHandle,
+    recall: RefCell<Recall>,
+    status: RefCell<Status>,
+}
+
+impl Field {
+    pub(super) fn new(store: Store, client: ProcessId, redraw: UseForceUpdateHandle) -> Self {
+        Self { node: NodeRef::default(), store, client, redraw, recall: RefCell::default(), status: RefCell::default() }
+    }
+
+    pub(super) fn on<E: 'static>(self: &Rc<Self>, handle: fn(&Rc<Self>, E)) -> Callback<E> {
+        let field = self.clone();
+        Callback::from(move |event| handle(&field, event))
+    }
+
+    pub(super) fn text(&self) -> String {
+        self.element().map(|element| element.value()).unwrap_or_default()
+    }
+
+    pub(super) fn status(&self) -> Status {
+        self.status.borrow().clone()
+    }
+
+    /// Starts to download the parser while the user types, and drops a message that is out of date.
+    pub(super) fn prepare(&self) {
+        let download = (self.store.loader().sql)();
+        spawn_local(async {
+            // A failure is reported when the input is run.
+            download.await;
+        });
+        if matches!(self.status(), Status::Done(_)) {
+            self.set_status(Status::Idle);
+        }
+    }
+
+    /// Focuses the field instead of what is pressed beside it, so that a phone's keyboard stays open.
+    pub(super) fn keep_focus(&self, event: &MouseEvent) {
+        if event.target_dyn_into::<HtmlTextAreaElement>().is_none() {
+            event.prevent_default();
+            crate::browser::focus::set(self.node.cast());
+        }
+    }
+
+    /// Pauses, so that the statement applies to the state that the user sees.
+    pub(super) fn edited(&self) {
+        self.store.update_view(ViewChange::Play(false));
+        if !matches!(self.status(), Status::Loading) {
+            self.set_status(Status::Idle);
+        }
+    }
+
+    pub(super) fn press(self: &Rc<Self>, event: &KeyboardEvent) {
+        if event.is_composing() || event.shift_key() {
+            return;
+        }
+        // Within a script, the arrows move between its lines.
+        let units: Vec<u16> = self.text().encode_utf16().collect();
+        let caret = self.element().and_then(|element| element.selection_start().ok()?).unwrap_or(0);
+        let (before, after) = units.split_at(units.len().min(caret as usize));
+        let newline = u16::from(b'\n');
+        match event.key().as_str() {
+            "Enter" => self.run(),
+            "ArrowUp" if !before.contains(&newline) => self.recall_previous(),
+            "ArrowDown" if !after.contains(&newline) => self.recall(History::next),
+            _ => return,
+        }
+        event.prevent_default();
+    }
+
+    pub(super) fn recall_previous(&self) {
+        self.recall(|history, recall| history.previous(recall, &self.text()));
+    }
+
+    /// Runs the input. One that is refused stays in the field, to be corrected.
+    pub(super) fn run(self: &Rc<Self>) {
+        let text = self.text();
+        if text.trim().is_empty() || matches!(self.status(), Status::Loading) {
+            return;
+        }
+        HISTORY.with_borrow_mut(|history| history.push(text.trim()));
+        self.recall.take();
+        self.set_status(Status::Loading);
+        let field = self.clone();
+        spawn_local(async move {
+            let submit = (field.store.loader().sql)().await.ok_or_else(download_failed);
+            field.set_status(match submit.and_then(|submit| submit(&field.store, field.client, &text)) {
+                Ok(report) => {
+                    // The user may have typed on during the download.
+                    let shown = field.text();
+                    field.show(shown.strip_prefix(&text).unwrap_or(&shown));
+                    Status::Done(report)
+                }
+                Err(problem) if text.trim().contains('\n') => Status::Refused(problem),
+                Err(problem) => Status::Refused(problem.without_position()),
+            });
+        });
+    }
+
+    fn element(&self) -> Option<HtmlTextAreaElement> {
+        self.node.cast()
+    }
+
+    fn recall(&self, step: impl FnOnce(&History, &mut Recall) -> Option<String>) {
+        if let Some(text) = HISTORY.with_borrow(|history| step(history, &mut self.recall.borrow_mut())) {
+            self.show(&text);
+            self.edited();
+        }
+    }
+
+    fn show(&self, text: &str) {
+        if let Some(element) = self.element() {
+            element.set_value(text);
+        }
+    }
+
+    fn set_status(&self, status: Status) {
+        self.status.replace(status);
+        self.redraw.force_update();
+    }
+}

@@ -1,0 +1,101 @@
+//! A prompt for SQL below each client's column, in the box that the diagram reserves for it.
+
+mod field;
+mod submit;
+
+use crate::browser::stylesheets;
+use crate::cluster::EditorBoxes;
+use crate::ui::elements::{style_of, symbol_button};
+use crate::ui::hooks::{Watch, use_store};
+use crate::ui::icons::shape;
+use consistory_kernel::ProcessId;
+use consistory_scene::{Arg, Rect, Text};
+use consistory_session::{Topics, register_words};
+use field::{Field, Status};
+use std::sync::Once;
+pub(crate) use submit::submit;
+use yew::prelude::*;
+
+/// The number of lines of a script that are shown at once.
+const ROWS_MAX: usize = 8;
+/// The least width, in pixels, at which a statement is typed within its column.
+const ROOMY_WIDTH: f64 = 240.0;
+
+const PREVIOUS_ICON: &str = "M8 13V3M4 7l4-4 4 4";
+const RUN_ICON: &str = "M13 3v6H3M6 6 3 9l3 3";
+
+/// The prompts of all clients that the diagram has a column for.
+#[component]
+pub(crate) fn Prompts() -> Html {
+    static INSTALL: Once = Once::new();
+    INSTALL.call_once(|| {
+        register_words(consistory_sql::WORDS);
+        // Fails only in browsers that are too old to start the page.
+        let _ = stylesheets::adopt(include_str!("../../../styles/prompts.css"));
+    });
+    let EditorBoxes(boxes) = use_context().expect("the cluster view provides the boxes of its editors");
+    let row = boxes.iter().map(|(_, rect)| *rect).reduce(Rect::union).unwrap_or_default();
+    boxes.iter().map(|&(client, rect)| html! { <Prompt key={client.0} {client} {rect} {row} /> }).collect()
+}
+
+#[derive(PartialEq, Properties)]
+struct PromptProps {
+    client: ProcessId,
+    rect: Rect,
+    /// The box of all prompts, which one takes while its text or message needs the room.
+    row: Rect,
+}
+
+#[component]
+fn Prompt(&PromptProps { client, rect, row }: &PromptProps) -> Html {
+    let store = &use_store(Watch::topics(Topics::PARAMETERS));
+    let redraw = use_force_update();
+    let field = use_memo(store.clone(), |store| Field::new(store.clone(), client, redraw));
+    let about = |key| store.text(&Text::key(key).with("client", Arg::Process(client)));
+    let text = field.text();
+    let rows = text.split('\n').count().min(ROWS_MAX);
+    let is_roomy = rect.width >= ROOMY_WIDTH;
+    let is_wide = rows > 1 || (!is_roomy && !text.is_empty());
+    let status = field.status();
+    let is_refused = matches!(status, Status::Refused(_));
+    let (class, message) = match status {
+        Status::Idle => ("sr-only", String::new()),
+        Status::Loading => ("prompt-message", store.word("app.loading")),
+        Status::Done(report) if report.is_queued => ("prompt-message", about("sql.prompt.queued")),
+        Status::Done(report) => ("sr-only", report.results),
+        Status::Refused(problem) => ("prompt-message prompt-error", store.problem_text(&problem)),
+    };
+    let button =
+        |title, icon, onclick| symbol_button(store, "prompt-button", title, None, shape("icon", icon), onclick);
+    let style =
+        format!("{};--row-left:{:.0}px;--row-width:{:.0}px", style_of(rect), row.left() - rect.left(), row.width);
+    html! {
+        <div class={classes!("prompt", is_wide.then_some("prompt-wide"))} ~{style} role="group" aria-label={store.process_name(client)}>
+            <p {class} aria-live="polite">{ message }</p>
+            <div class="prompt-field" onmousedown={field.on(|field, event| field.keep_focus(&event))}>
+                <span aria-hidden="true">{ store.process_name(client) }{ ">" }</span>
+                <textarea
+                    ref={&field.node}
+                    rows={rows.to_string()}
+                    aria-label={about("sql.prompt.label")}
+                    aria-invalid={is_refused.then_some("true")}
+                    placeholder={if is_roomy { store.word("sql.prompt.placeholder") } else { "SQL".to_owned() }}
+                    title={store.word("sql.prompt.help")}
+                    wrap="off"
+                    spellcheck="false"
+                    autocomplete="off"
+                    autocorrect="off"
+                    autocapitalize="off"
+                    enterkeyhint="send"
+                    onfocus={field.on(|field, _| field.prepare())}
+                    oninput={field.on(|field, _| field.edited())}
+                    onkeydown={field.on(|field, event| field.press(&event))}
+                />
+                { button("sql.prompt.previous", PREVIOUS_ICON, field.on(|field, _| field.recall_previous())) }
+                if !text.is_empty() {
+                    { button("sql.prompt.run", RUN_ICON, field.on(|field, _| field.run())) }
+                }
+            </div>
+        </div>
+    }
+}

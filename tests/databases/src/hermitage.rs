@@ -1,0 +1,130 @@
+//! Runs the scripts of Kleppmann's Hermitage unchanged, and compares the results with their comments and with a server.
+
+use crate::schedule::{Schedule, Statement};
+use crate::server::{self, Server};
+use crate::{Engine, NO_ROWS, State, States};
+use anyhow::{Context, Result, anyhow, ensure};
+use consistory_session::Overrides;
+use consistory_sql::Script;
+use consistory_sql::results::{self, Response};
+use std::path::Path;
+
+/// Checks the scripts of one engine in a checkout of <https://github.com/ept/hermitage>.
+pub(crate) fn check(engine: Engine, server: &mut dyn Server, folder: &Path) -> Result<()> {
+    let path = folder.join(engine.id()).with_extension("md");
+    let page = std::fs::read_to_string(&path)
+        .with_context(|| format!("expected a number, or Hermitage's folder: could not read {}", path.display()))?;
+    let parts: Vec<&str> = page.split("```").collect();
+    let mut blocks =
+        parts.chunks_exact(2).filter_map(|pair| Some((pair[0].trim().lines().last()?, pair[1].strip_prefix("sql")?)));
+    let (_, setup) = blocks.next().context("the page has no setup")?;
+    let mut scripts = 0;
+    let mut as_commented = 0;
+    let mut as_server = 0;
+    for (title, body) in blocks.filter(|(_, body)| body.contains("-- T1")) {
+        let text = format!("{setup}{body}");
+        let mut settings = vec![("engine".to_owned(), engine.id().to_owned())];
+        let dialect = consistory_sql::Engine::of(&settings);
+        settings.push(("level".to_owned(), dialect.default_level().to_owned()));
+        let script = Script::read(&text, dialect).map_err(|error| anyhow!("{title} {error:?}"))?;
+        let simulated = simulate(&script, &Overrides { settings, ..Overrides::default() })?;
+        let real = execute(server, engine, dialect.default_level(), setup, &script)?;
+        scripts += 1;
+        match contradicted_line(&text, &script, &simulated) {
+            Some(line) => println!("{title}\n  differs from its comment: {line}"),
+            None => as_commented += 1,
+        }
+        // The server's run ends early if a session that waits would have to send a statement.
+        match simulated.iter().zip(&real).find(|(ours, theirs)| ours != theirs) {
+            Some((ours, theirs)) => println!("{title}\n  simulator: {ours:?}\n  server:    {theirs:?}"),
+            None => as_server += 1,
+        }
+    }
+    println!("Scripts: {scripts}\nAs their comments say: {as_commented}\nAs on the server: {as_server}");
+    ensure!(scripts > 0 && as_server == scripts, "the simulator differs from the server");
+    Ok(())
+}
+
+/// Returns the clients' states after each statement.
+fn simulate(script: &Script, overrides: &Overrides) -> Result<Vec<States>> {
+    let count = script.statements().len();
+    let entries = results::until(&mut script.open(overrides)?.session, script.time_of(count))?;
+    let mut states = States::default();
+    let after = |index| {
+        let period = script.time_of(index)..script.time_of(index + 1);
+        for (_, entry) in entries.iter().filter(|(time, _)| period.contains(time)) {
+            states[entry.client.index() - 1] = match &entry.response {
+                Response::Waits => State::Blocked,
+                Response::Selected(rows) => State::rows(rows.iter().map(String::as_str)),
+                Response::Error(message) => State::error(message),
+                _ => State::Rows(NO_ROWS.to_owned()),
+            };
+        }
+        states.clone()
+    };
+    Ok((0..count).map(after).collect())
+}
+
+/// Returns the same from the server, with the rows of each result in order.
+fn execute(
+    server: &mut dyn Server,
+    engine: Engine,
+    level: &'static str,
+    setup: &str,
+    script: &Script,
+) -> Result<Vec<States>> {
+    server.prepare_script(setup.trim().trim_end_matches(';'))?;
+    let statement = |own: &consistory_sql::Statement| Statement {
+        client: own.client.index() - 1,
+        text: own.operation.clone(),
+        sql: own.text.clone(),
+    };
+    let statements = script.statements().iter().map(statement).collect();
+    let mut states =
+        server::run(server, &Schedule { engine, level, create: None, statements, first_deletion: None })?.states;
+    for state in states.iter_mut().flatten() {
+        if let State::Rows(text) = state {
+            let mut rows: Vec<&str> = text.split(' ').collect();
+            rows.sort_unstable();
+            *text = rows.join(" ");
+        }
+    }
+    Ok(states)
+}
+
+/// Returns the first line whose comment does not hold. A wait or an error that it does not mention counts too.
+fn contradicted_line<'a>(text: &'a str, script: &Script, states: &[States]) -> Option<&'a str> {
+    script.statements().iter().enumerate().find_map(|(index, statement)| {
+        let line = text.lines().nth(statement.line? as usize - 1)?;
+        let (_, comment) = line.split_once("--")?;
+        let before = states[..index].last().cloned().unwrap_or_default();
+        (!holds(comment, statement.client.index() - 1, &before, &states[index..])).then_some(line)
+    })
+}
+
+/// Checks the comment on a client's statement, given the states before it and from then on.
+fn holds(comment: &str, client: usize, before: &States, later: &[States]) -> bool {
+    let after = &later[0];
+    let has_errors_as_said = (0..after.len()).all(|other| {
+        let is_named = comment.rsplit_once(" T").is_some_and(|(_, rest)| rest.starts_with(&(other + 1).to_string()));
+        let is_victim = comment.contains(&format!("T{} to abort with deadlock", other + 1));
+        match &after[other] {
+            State::Error(_) if after[other] == before[other] => true,
+            State::Error(message) => {
+                (is_named && comment.contains(message)) || (is_victim && message.contains("Deadlock"))
+            }
+            _ => !(is_victim || is_named && comment.contains("ERROR")),
+        }
+    });
+    let mut unblocked = (0..after.len()).filter(|other| comment.contains(&format!("unblocks T{}", other + 1)));
+    let result = later.iter().map(|states| &states[client]).find(|state| **state != State::Blocked);
+    let rows = if let Some(State::Rows(rows)) = result { rows.as_str() } else { "" };
+    let compact = comment.replace(" => ", "=");
+    let mut shown = compact.split([' ', ',', ')']).filter(|word| word.contains('='));
+    has_errors_as_said
+        && comment.contains("BLOCKS") == (after[client] == State::Blocked)
+        && unblocked.all(|other| before[other] == State::Blocked && after[other] != State::Blocked)
+        && shown.all(|row| rows.split(' ').any(|own| own == row))
+        && (!comment.to_lowercase().contains("returns nothing") || rows == NO_ROWS)
+        && (!comment.contains("newly inserted row") || rows.contains('='))
+}

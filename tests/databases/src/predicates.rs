@@ -1,0 +1,70 @@
+//! Random SQL on a table with integer keys, which reaches the simulator through the SQL reader.
+
+use crate::Engine;
+use crate::schedule::Random;
+use consistory_sql::Script;
+
+/// The table in SQL, and in the simulator.
+pub(crate) const TABLE: &str = "create table numbers (k int primary key, v bigint)";
+pub(crate) const CREATE: &str = "create numbers k int v";
+/// As texts, these would have another order.
+const KEYS: [&str; 5] = ["-1", "2", "3", "10", "11"];
+const COMPARISONS: [&str; 6] = ["<", "<=", ">", ">=", "=", "<>"];
+
+impl Random {
+    /// Returns a statement in the simulator's syntax and in the server's.
+    pub(crate) fn translated(&self, sql: &str) -> (String, String) {
+        let script = Script::read(&format!("{TABLE};\nT1: {sql}"), consistory_sql::Engine::Postgres).expect(sql);
+        let is_write = ["insert", "update", "delete"].iter().any(|verb| sql.starts_with(verb));
+        (script.statements()[0].operation.clone(), if is_write { self.returning(sql) } else { sql.to_owned() })
+    }
+
+    pub(crate) fn sql_access(&mut self) -> (String, String) {
+        let filter = match self.engine {
+            // This makes it scan the index, in key order.
+            Engine::Postgres => format!("k > -100 and ({})", self.predicate()),
+            Engine::MySql => self.predicate(),
+        };
+        let sql = match self.below(14) {
+            0..=5 => {
+                let lock = self.pick(&["", "", "", " for share", " for update"]);
+                format!("select * from numbers where {filter} order by k{lock}")
+            }
+            6..=9 => format!(
+                "update numbers set v = {} where {filter}",
+                self.pick(&["v + 1", "v - 7", "1 - v * 2", "v + k"])
+            ),
+            10 => format!("delete from numbers where {filter}"),
+            11 => format!("insert into numbers values {}", self.row()),
+            12 => format!("insert into numbers values {}, {}", self.row(), self.row()),
+            _ => format!("set transaction isolation level {}", self.pick(&["repeatable read", "serializable"])),
+        };
+        self.translated(&sql)
+    }
+
+    fn row(&mut self) -> String {
+        format!("({}, {})", self.pick(&KEYS), self.below(40))
+    }
+
+    fn predicate(&mut self) -> String {
+        match self.below(8) {
+            0 => format!("{} and {}", self.test(), self.test()),
+            1 => format!("{} or {}", self.test(), self.test()),
+            2 => format!("not ({})", self.test()),
+            _ => self.test(),
+        }
+    }
+
+    fn test(&mut self) -> String {
+        let key = self.pick(&KEYS);
+        match self.below(10) {
+            0..=1 => format!("k = {key}"),
+            2..=3 => format!("k {} {key}", self.pick(&COMPARISONS)),
+            4..=5 => format!("k in ({key}, {})", self.pick(&KEYS)),
+            6 => format!("k between {key} and 10"),
+            7 => format!("{} % {} = 0", self.pick(&["k", "v", "v"]), 2 + self.below(2)),
+            8 => format!("v in (10, {})", 19 + self.below(3)),
+            _ => format!("v {} {}", self.pick(&COMPARISONS), 10 * self.below(4)),
+        }
+    }
+}

@@ -36,15 +36,24 @@ impl Table<'_> {
             .and_then(|row| self.results.of(&row.changes)?.ok());
         let remark = |text: String| html! { <span class="outcome-costs">{ text }</span> };
         let content = |row: &Row| match self.results.of(&row.changes) {
-            Some(Ok(outcome)) if Some(&outcome) != known.as_ref() => self.outcome(&outcome),
+            Some(Ok(outcome)) if !known.as_ref().is_some_and(|known| known.is_same_result(&outcome)) => {
+                self.outcome(&outcome)
+            }
             Some(Ok(_)) => remark(store.word(if row.is_current() { "what-if.current" } else { "what-if.same" })),
             Some(Err(problem)) => remark(store.text(&problem.text)),
             None => remark(store.word("what-if.computing")),
         };
+        let notice = |row: &Row| {
+            let notices = self.results.of(&row.changes)?.ok()?.notices;
+            notices.into_iter().find(|notice| notice.subject == group.control.name).map(|notice| notice.effect)
+        };
+        // A notice that every row has explains why they do not differ.
+        let common_notice = group.rows.iter().map(notice).collect::<Option<Vec<Text>>>().and_then(|mut all| all.pop());
         let title = title(store, group);
         html! {
             <div role="group" aria-label={title.clone()}>
                 <h3 class="outcomes-setting">{ title }</h3>
+                { common_notice.map(|notice| remark(store.text(&notice))) }
                 <ul class="outcomes-rows">
                     for row in &group.rows {
                         { row_item(store, row, content(row)) }

@@ -8,6 +8,7 @@ use crate::live::LiveRun;
 use consistory_kernel::{MS, Moment, Time};
 use consistory_resources::registry;
 use consistory_resources::words::args::{count, nested};
+use consistory_scenario::SettingNotice;
 use consistory_scene::{Check, CheckState, Expectation, Severity, Text};
 
 /// The result of a run at its end.
@@ -22,6 +23,8 @@ pub struct Outcome {
     pub unreached: Vec<Text>,
     /// Whether every action applied. Otherwise a good result may only mean that the fault is missing.
     pub has_all_actions: bool,
+    /// The settings that did not take effect as written.
+    pub notices: Vec<SettingNotice>,
     /// The time at which it was measured.
     pub end: Time,
 }
@@ -46,6 +49,13 @@ pub struct Finding {
     pub severity: Severity,
     /// The metric of a sweep that counts the runs in which it occurs.
     pub metric: Option<String>,
+}
+
+impl Outcome {
+    /// Returns whether the same went wrong in another run, at the same cost.
+    pub fn is_same_result(&self, other: &Self) -> bool {
+        self.findings == other.findings && self.costs == other.costs && self.unreached == other.unreached
+    }
 }
 
 impl Replayed {
@@ -73,6 +83,7 @@ impl Replayed {
             findings,
             unreached,
             has_all_actions: self.skipped.is_empty(),
+            notices: self.run.setting_notices(),
             costs: costs(&self.run, &summary),
             end,
         }

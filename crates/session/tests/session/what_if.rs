@@ -237,7 +237,7 @@ fn changes_outcome(scenario: &str, control: &Control) -> bool {
         .iter()
         .map(|value| result(&original, &Changes::default().with(control.name, &value.text)).outcome());
     let first = outcomes.next().expect("a control has values");
-    outcomes.any(|other| other.findings != first.findings || other.costs != first.costs)
+    outcomes.any(|other| !other.is_same_result(&first))
 }
 
 #[test]

@@ -1,10 +1,13 @@
 //! The matrix of anomalies against configurations. Each cell is computed by a run, and opens it.
 
+use crate::store::loader::download_failed;
 use crate::store::{Store, View, ViewChange};
+use crate::ui::elements::empty;
 use crate::ui::hooks::{Watch, use_store};
 use consistory_scene::{Arg, Text};
 use consistory_session::anomaly_matrix::{self, AnomalyMatrix, Cell, Column, Occurrence, Row};
-use consistory_session::{Session, Topics};
+use consistory_session::{Session, SessionError, Topics};
+use wasm_bindgen_futures::spawn_local;
 use yew::prelude::*;
 
 /// The matrix of the current protocol.
@@ -12,13 +15,24 @@ use yew::prelude::*;
 pub(crate) fn Anomalies() -> Html {
     let store = &use_store(Watch::topics(Topics::TIMELINE));
     let (protocol, parameters) = store.read(|session| (session.protocol(), Session::parameters(session)));
-    let cells = use_memo(protocol, |protocol| {
-        let matrix = anomaly_matrix::of(protocol)?;
-        let cells =
-            |row| matrix.columns.iter().map(|column| anomaly_matrix::cell(protocol, row, column).ok()).collect();
-        Some((matrix, matrix.rows.iter().map(cells).collect::<Option<Vec<Vec<Cell>>>>()?))
+    let computed = use_state(|| None);
+    use_effect_with(protocol, {
+        let loader = store.loader();
+        let computed = computed.setter();
+        move |&protocol| {
+            let Some(matrix) = anomaly_matrix::of(protocol) else { return };
+            // The scenarios of the cells may need code that the current run does not.
+            spawn_local(async move {
+                let cells = loader.with_protocols(|| compute(protocol, matrix)).await;
+                computed.set(Some((matrix, cells)));
+            });
+        }
     });
-    let Some((matrix, cells)) = &*cells else { return Html::default() };
+    let (matrix, cells) = match &*computed {
+        Some((matrix, Ok(cells))) => (matrix, cells),
+        Some((_, Err(_))) => return empty(store, download_failed().text.key),
+        None => return empty(store, "app.loading"),
+    };
     let is_set = |setting: &str| parameters.iter().any(|it| setting.split_once('=') == Some((it.name, &it.value)));
     let current = |column: &Column| column.query.split('&').all(is_set).then_some("anomalies-current");
     let groups = || matrix.columns.chunk_by(|one, other| one.group == other.group);
@@ -57,6 +71,11 @@ pub(crate) fn Anomalies() -> Html {
             { legend(store, matrix) }
         </>
     }
+}
+
+fn compute(protocol: &str, matrix: &AnomalyMatrix) -> Result<Vec<Vec<Cell>>, SessionError> {
+    let cells = |row| matrix.columns.iter().map(|column| anomaly_matrix::cell(protocol, row, column)).collect();
+    matrix.rows.iter().map(cells).collect()
 }
 
 /// Returns the symbol of a result, its class and its word key.

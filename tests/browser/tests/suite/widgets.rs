@@ -186,7 +186,7 @@ pub(crate) fn old_run_does_not_overwrite_url_of_loading_run(engine: Engine) {
 
 pub(crate) fn a_cell_of_the_anomaly_matrix_opens_its_run(engine: Engine) {
     let (site, browser) = (sites::strict(), Browser::start(engine));
-    let page = Page::open(&browser, &format!("{}?lang=en&autoplay=0#/p/isolation", site.address()));
+    let page = Page::open(&browser, &format!("{}?lang=en&autoplay=0#/p/isolation/two-deposits", site.address()));
     page.show_panel("Anomalies");
     wait_for_condition(&browser, "document.querySelectorAll('.anomalies button').length === 70");
     assert_eq!(violations(&browser), [""; 0]);

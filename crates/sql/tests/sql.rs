@@ -222,6 +222,10 @@ fn a_script_that_is_pasted_after_its_setup_keeps_the_table_and_the_settings() {
     enter(&mut session, 1, SETUP);
     enter(&mut session, 1, "T1: begin; add 2 1\nT3: select * from stock");
     assert!(seen(&mut *session, 0).ends_with("| -1=5 2=7 10=7"));
+    let has_note = |session: &dyn Session| session.setting_notices().iter().any(|notice| notice.subject == "level");
+    assert!(!has_note(&*session));
+    enter(&mut session, 2, "BEGIN ISOLATION LEVEL SERIALIZABLE");
+    assert!(has_note(&*session));
 }
 
 #[test]

@@ -95,6 +95,14 @@ impl Spec for Isolation {
         }
     }
 
+    fn run_notes(world: &World<Self>, notes: &mut SettingNotes) {
+        // Scripts name levels as a matter of course. In a challenge, the note would give away the solution.
+        let terminals = &world.monitor().terminals.0;
+        if terminals.has_sql && terminals.has_own_level {
+            notes.adjust("level", "isolation.setting.own_level");
+        }
+    }
+
     fn names(_: u16, _: &Config) -> Names {
         Names::from_groups(&[Group::single("db")])
     }

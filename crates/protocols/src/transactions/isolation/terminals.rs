@@ -78,6 +78,8 @@ pub(super) struct Terminals {
     pub(super) total: usize,
     /// Whether a statement has had a form that stands for SQL.
     pub(super) has_sql: bool,
+    /// Whether a statement has named an isolation level.
+    pub(super) has_own_level: bool,
     statements: u32,
     /// The result of the statement that is about to get its response.
     result: Vec<Row>,
@@ -149,6 +151,7 @@ impl Terminals {
                     self.edges.clear();
                 }
                 self.has_sql |= statement.is_sql();
+                self.has_own_level |= matches!(statement, Statement::Begin(Some(_)) | Statement::SetLevel(..));
                 let txn = self.clients.get(&client).map_or(0, |terminal| terminal.txn);
                 let statement = statement.clone();
                 self.statements += 1;
@@ -189,8 +192,8 @@ impl Terminals {
     fn clear_if_idle(&mut self) {
         let is_after_setup = self.clients.values().map(|terminal| terminal.txn).eq([0]);
         if self.open_count() == 0 && (is_after_setup || !self.has_sql) {
-            let Self { longest, total, has_sql, commits, aborts, cycles, .. } = *self;
-            *self = Self { longest, total, has_sql, commits, aborts, cycles, ..Self::default() };
+            let Self { longest, total, has_sql, has_own_level, commits, aborts, cycles, .. } = *self;
+            *self = Self { longest, total, has_sql, has_own_level, commits, aborts, cycles, ..Self::default() };
         }
     }
 

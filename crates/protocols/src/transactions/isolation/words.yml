@@ -14,6 +14,7 @@ isolation.level.read_committed: { en: "Read committed", zh: "读已提交" }
 isolation.level.repeatable_read: { en: "Repeatable read", zh: "可重复读" }
 isolation.level.serializable: { en: "Serializable", zh: "可串行化" }
 isolation.setting.no_clock: { en: "This has no effect: the database uses no clock and no timer.", zh: "没有效果：数据库不使用时钟和计时器。" }
+isolation.setting.own_level: { en: "Some transactions set their own level, so this applies only to the others.", zh: "有些事务自行设置了级别，此设置只对其余事务生效。" }
 isolation.setting.read_uncommitted: { en: "PostgreSQL runs read uncommitted as read committed.", zh: "PostgreSQL 把读未提交当作读已提交执行。" }
 
 # Properties

@@ -13,18 +13,18 @@
   keywords: ["invalidate Redis or Memcached", "update the database first", "缓存与数据库双写不一致"]
 
 - id: acks-all
-  address: "#/p/kafka/last-replica"
+  address: "#/p/kafka/last-replica?panel=12"
   source: "Kafka, Availability and Durability Guarantees"
   en:
     title: "Can acks=all lose a record?"
-    summary: "Yes: Kafka waits only for the in-sync replicas, which can shrink to one broker that then loses its disk. With min.insync.replicas=2, that broker rejects the write instead."
+    summary: "Yes: Kafka waits only for the in-sync replicas, which can shrink to one broker that then loses its disk. With min.insync.replicas=2, that broker rejects new writes, but still cannot save older ones."
   zh:
     title: "acks=all 也会丢消息吗？"
-    summary: "会：Kafka 只等待同步副本（ISR），而 ISR 可能缩减到只剩一个 broker，它的磁盘一坏，消息就丢了。设置 min.insync.replicas=2 后，这个 broker 会直接拒绝写入。"
+    summary: "会：Kafka 只等待同步副本（ISR），而 ISR 可能缩减到只剩一个 broker，它的磁盘一坏，消息就丢了。设置 min.insync.replicas=2 后，这个 broker 会拒绝新的写入，但仍保不住更早的消息。"
   keywords: ["Kafka message loss", "Kafka 消息丢失"]
 
 - id: acks-one
-  address: "#/p/kafka/acks-one"
+  address: "#/p/kafka/acks-one?panel=12"
   source: "Kafka, Producer Configs: acks"
   en:
     title: "Would acks=all have saved the record that acks=1 lost?"
@@ -35,7 +35,7 @@
   keywords: ["Kafka message loss", "Kafka 消息丢失"]
 
 - id: lost-update
-  address: "#/p/isolation/lost-update"
+  address: "#/p/isolation/lost-update?panel=12"
   source: "Kleppmann, Hermitage: P4"
   en:
     title: "Can PostgreSQL or MySQL lose an update?"
@@ -46,7 +46,7 @@
   keywords: ["concurrent transactions overwrite a row", "repeatable read and lost updates", "并发事务互相覆盖"]
 
 - id: write-skew
-  address: "#/p/isolation/write-skew"
+  address: "#/p/isolation/write-skew?panel=12"
   source: "Kleppmann, Hermitage: G2-item"
   en:
     title: "Does repeatable read protect a rule that spans two rows?"

@@ -7,7 +7,7 @@ use super::no_link::{checked_link, scenario_instead};
 use crate::browser::url::{CODE, COURSE, EDITOR_FROM_RUN, page_url};
 use crate::i18n::count;
 use crate::store::action::Action;
-use crate::store::{Dialog, Store, ViewChange};
+use crate::store::{Dialog, Panel, Store, View, ViewChange};
 use crate::ui::elements::button;
 use crate::ui::form::label;
 use crate::ui::hooks::{Watch, use_store};
@@ -118,6 +118,9 @@ fn link_fields(store: &Store, fragment: &str, branch: Option<&Text>) -> Html {
             <p>{ store.word("share.intro") }</p>
             if let Some(branch) = branch {
                 <p class="note">{ store.text(branch) }</p>
+            }
+            if store.read_view(View::open_panel) == Some(Panel::Outcomes) && store.read(|session| session.as_contest().is_none()) {
+                <p class="note">{ store.word("what-if.shared") }</p>
             }
             <CopyField ..link />
             <CopyField ..chat />

@@ -200,11 +200,14 @@ impl Store {
     }
 
     fn show_replay(&self, run: LiveRun, new: Variation, old: Variation, trigger: Trigger) {
+        let has_actions_ahead = run.timeline().world().edits() < run.timeline().tip().edits();
         let continues_drag = matches!(trigger, Trigger::Drag(first) if first != self.run_id());
         let continued = self.0.replays.borrow_mut().latest.take_if(|_| continues_drag);
         let replaced = self.swap_run(Box::new(run), continued.is_none());
         if trigger == Trigger::Outcome {
             self.update_view(ViewChange::Play(false));
+        } else if has_actions_ahead {
+            self.update_view(ViewChange::Edited(self.read(|session| session.now())));
         }
         match continued {
             Some(earlier) => self.remember(new, earlier.previous, earlier.previous_variation, false),

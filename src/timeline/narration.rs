@@ -3,6 +3,7 @@
 
 use crate::i18n;
 use crate::store::pace::pauses_at_lines;
+use crate::store::replay::ReplayStatus;
 use crate::store::{SPEEDS, Store, View, ViewChange};
 use crate::ui::elements::{button, text_button};
 use crate::ui::hooks::{Watch, use_store};
@@ -190,8 +191,11 @@ fn conclusion(store: &Store) -> Option<Sentence> {
     Some(Sentence { text: store.text(diagram.conclusion()?), is_alert: diagram.alert_sentence().is_some() })
 }
 
-/// Confirms an action that was taken while paused, and says how to go on.
+/// Confirms an action or a new setting while paused, and says how to go on.
 fn unplayed_edit(store: &Store) -> String {
+    if store.replay_status() != ReplayStatus::None {
+        return store.word("what-if.paused");
+    }
     let recent = store.read(|session| session.feed(RECENT_EVENTS, true));
     // The first line of the newest step is the action, and the others are its immediate effects.
     let action = recent.chunk_by(|one, other| one.step == other.step).next().and_then(<[_]>::last);

@@ -957,9 +957,10 @@ what-if.computing: { en: "Computing…", zh: "正在计算……" }
 what-if.cost: { en: "%{name}: %{value}", zh: "%{name}：%{value}" }
 what-if.current: { en: "The run on the screen", zh: "当前模拟" }
 what-if.good: { en: "No data loss or violation", zh: "未丢数据，未违反性质" }
-what-if.not-yet: { en: "Not reached by the end: %{property}", zh: "结束时尚未达成：%{property}" }
+what-if.not-yet: { en: "“%{property}” does not hold yet at the end", zh: "结束时“%{property}”尚未成立" }
 what-if.longer: { en: "Duration: %{time}", zh: "时长：%{time}" }
-what-if.one-seed: { en: "One run each, with seed %{seed}, until %{time}.", zh: "每行仅一次模拟：种子 %{seed}，到 %{time}为止。" }
+what-if.one-seed: { en: "One run each, with seed %{seed}, for %{time} or more.", zh: "每行仅一次模拟：种子 %{seed}，时长至少 %{time}。" }
+what-if.paused: { en: "Replayed with the new setting. Press Play to see what follows.", zh: "已按新设置重放。点按“播放”查看后续。" }
 what-if.parameters: { en: "All parameters", zh: "全部参数" }
 what-if.redo: { en: "Redo", zh: "重做" }
 what-if.replayed: { en: "Replayed %{count} actions.", zh: "已重放 %{count} 个操作。" }
@@ -970,6 +971,7 @@ what-if.rules: { en: "All rules", zh: "全部规则" }
 what-if.same: { en: "No difference", zh: "没有差别" }
 what-if.settings: { en: "Settings", zh: "设置" }
 what-if.share: { en: "Share the table", zh: "分享此表" }
+what-if.shared: { en: "The link also opens the table “What if?”.", zh: "此链接也会打开“换个设置”表。" }
 what-if.side-by-side: { en: "Open “%{value}” side by side with the current run", zh: "将“%{value}”与当前模拟并排打开" }
 what-if.skipped: { en: "Actions that do not apply to this run", zh: "不适用于此次模拟的操作" }
 what-if.skipped-count: { en: "%{count} skipped", zh: "跳过 %{count} 个" }

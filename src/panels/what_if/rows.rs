@@ -79,7 +79,7 @@ impl Table<'_> {
         html! {
             <>
                 if outcome.has_all_actions && outcome.findings.iter().all(|finding| finding.severity != Severity::Damage) {
-                    <span class="outcome-good">{ store.word("what-if.good") }</span>
+                    <span class={if outcome.findings.is_empty() { "outcome-good" } else { "outcome-safe" }}>{ store.word("what-if.good") }</span>
                 }
                 for finding in &outcome.findings {
                     <span class={if finding.severity == Severity::Damage { "outcome-damage" } else { "outcome-setback" }}>

@@ -55,7 +55,8 @@ fn every_answer_is_true_of_its_run() {
     let mut report = Vec::new();
     for question in QUESTIONS {
         for (_, query, expectations) in CLAIMS.iter().filter(|(id, ..)| *id == question.id) {
-            report.extend(unmet(&format!("{}?{query}", question.address), expectations));
+            let separator = if question.address.contains('?') { '&' } else { '?' };
+            report.extend(unmet(&format!("{}{separator}{query}", question.address), expectations));
         }
     }
     assert!(report.is_empty(), "\n{}", report.join("\n"));

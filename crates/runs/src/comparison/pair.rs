@@ -26,10 +26,10 @@ pub(crate) fn links_of(text: &str) -> Option<Vec<&str>> {
 }
 
 impl ComparisonRun {
-    /// Puts two runs side by side, at the earlier of their cursors. Each is named by the settings in which it differs.
+    /// Puts two runs side by side, at the later of their cursors. Each is named by the settings in which it differs.
     pub fn of_runs(mut runs: [LiveRun; 2]) -> Self {
         let [first, second] = &runs;
-        let now = first.now().min(second.now());
+        let now = first.now().max(second.now());
         let until = first.timeline().tip().time().max(second.timeline().tip().time());
         let others = [second.setup().clone(), first.setup().clone()];
         let settings = parameters::differences(first.setup()).into_iter().map(|(name, value)| (name.to_owned(), value));

@@ -5,11 +5,13 @@ use super::controls::milliseconds;
 use crate::analysis::summary::{RunSummary, SuccessfulOperations};
 use crate::api::Session;
 use crate::live::LiveRun;
-use consistory_kernel::{MS, Moment, Time};
+use consistory_kernel::{MS, Moment, StepId, StepKind, Time};
 use consistory_resources::registry;
 use consistory_resources::words::args::{count, nested};
 use consistory_scenario::SettingNotice;
 use consistory_scene::{Check, CheckState, Expectation, Severity, Text};
+use consistory_views::history::Stage;
+use std::collections::BTreeMap;
 
 /// The result of a run at its end.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -65,7 +67,7 @@ impl Replayed {
         self.run.seek(Moment::after(end));
         let summary = RunSummary::from_session(&self.run);
         let counts = [
-            ("outcome.lost", summary.lost_writes.unwrap_or(0), Severity::Damage),
+            ("outcome.lost", summary.lost_writes.unwrap_or(0) + undelivered_writes(&self.run), Severity::Damage),
             ("outcome.failed", summary.operations.failed, Severity::Setback),
             ("outcome.unknown", summary.operations.unknown, Severity::Setback),
             ("outcome.pending", summary.operations.pending, Severity::Setback),
@@ -88,6 +90,27 @@ impl Replayed {
             end,
         }
     }
+}
+
+/// Counts the writes whose client assumed success without a response, and that never reached a node. No node, and so no
+/// monitor, knows of them.
+fn undelivered_writes(run: &LiveRun) -> u64 {
+    let mut missing: BTreeMap<StepId, u64> = BTreeMap::new();
+    for pair in run.operation_events().windows(2) {
+        if pair[0].step == pair[1].step && pair[0].stage == Stage::Invoked && matches!(pair[1].stage, Stage::Ok(_)) {
+            *missing.entry(pair[0].step).or_default() += 1;
+        }
+    }
+    if missing.is_empty() {
+        return 0;
+    }
+    let timeline = run.timeline();
+    let records = (0..run.step().0).filter_map(|step| timeline.record(StepId(step)));
+    let delivered = records.filter(|record| record.kind == StepKind::Deliver).map(|record| record.cause);
+    for sent_in in delivered.chain(timeline.world().flights().map(|flight| flight.cause)) {
+        missing.entry(sent_in).and_modify(|count| *count = count.saturating_sub(1));
+    }
+    missing.values().sum()
 }
 
 fn finding(check: Check) -> Option<Finding> {

@@ -87,6 +87,15 @@ fn the_table_waits_for_the_consequences_of_the_last_fault() {
 }
 
 #[test]
+fn a_record_that_reaches_no_broker_is_lost_without_acknowledgements() {
+    let outcome = |fault| {
+        let original = run(&format!("protocol kafka\nset acks=0\nat 100ms {fault}\nclient c1 via n1 write x 1"));
+        findings(&result(&original, &Changes::default()).outcome())
+    };
+    assert_eq!(["crash n1", "drop c1 -> n1", "crash n3"].map(outcome), ["Lost writes: 1", "Lost writes: 1", ""]);
+}
+
+#[test]
 fn the_table_combines_databases_and_levels() {
     let original = run("#/p/isolation/lost-update");
     let table = groups(&Control::key_settings(&original, None));

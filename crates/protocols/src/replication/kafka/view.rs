@@ -104,6 +104,7 @@ impl Render for Kafka {
             Message::AlterPartition(change) => {
                 Text::key("kafka.diagram.alter").with("nodes", Arg::Plain(listed(change.isr.nodes())))
             }
+            Message::Metadata(metadata) if metadata.leader.is_none() => Text::key("kafka.diagram.leaderless"),
             Message::Metadata(metadata) => Text::key("kafka.diagram.metadata")
                 .with("leader", Arg::Plain(listed(metadata.leader)))
                 .with("epoch", number(metadata.leader_epoch)),

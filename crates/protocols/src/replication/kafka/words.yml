@@ -163,6 +163,7 @@ kafka.diagram.offset: { en: "offset", zh: "偏移量" }
 kafka.diagram.out_of_sync: { en: "out of sync", zh: "不同步" }
 kafka.diagram.high_watermark: { en: "high watermark", zh: "高水位" }
 kafka.diagram.metadata: { en: "%{leader} leads epoch %{epoch}", zh: "纪元 %{epoch} 由 %{leader} 领导" }
+kafka.diagram.leaderless: { en: "no leader", zh: "没有领导者" }
 kafka.diagram.register: { en: "Register: just started", zh: "Register：刚启动" }
 kafka.diagram.time_left: { en: "in sync for %{time} ms more", zh: "还剩 %{time} 毫秒" }
 kafka.diagram.lagged: { en: "lag limit of %{time} ms reached", zh: "已达 %{time} 毫秒上限" }

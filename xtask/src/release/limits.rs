@@ -1,6 +1,6 @@
 //! The size limits of the page's downloads, after Brotli.
 //!
-//! They catch accidents, such as a reference that pulls every protocol into the first load. Each is about a quarter
+//! They catch accidents, such as a reference that pulls every protocol into the first load. Each is a little
 //! above the size that it limits. Raise one rather than complicate the code to meet it.
 
 use anyhow::{Result, ensure};
@@ -18,14 +18,16 @@ const PROTOCOL_BYTES_MAX: usize = 210_000;
 /// Fails if a download is over its limit.
 pub(super) fn check(first: &FirstLoad, LazyLoads(lazy): &LazyLoads) -> Result<()> {
     check_one("the first load", first.total().brotli, FIRST_LOAD_BYTES_MAX)?;
-    for (split_point, load) in lazy {
-        if split_point == TOOLS {
-            check_one(split_point, load.bytes, TOOLS_BYTES_MAX)?;
-        } else if split_point.starts_with(PROTOCOL_PREFIX) {
-            check_one(split_point, load.bytes, PROTOCOL_BYTES_MAX)?;
-        }
+    lazy.iter().try_for_each(|(split_point, load)| check_lazy(split_point, load.bytes))
+}
+
+/// Fails if a split point has a limit, and this size is over it.
+pub(super) fn check_lazy(split_point: &str, bytes: usize) -> Result<()> {
+    match split_point {
+        TOOLS => check_one(split_point, bytes, TOOLS_BYTES_MAX),
+        _ if split_point.starts_with(PROTOCOL_PREFIX) => check_one(split_point, bytes, PROTOCOL_BYTES_MAX),
+        _ => Ok(()),
     }
-    Ok(())
 }
 
 fn check_one(name: &str, bytes: usize, limit: usize) -> Result<()> {

@@ -59,9 +59,11 @@ fn check_sizes(chunk_users: &ChunkUsers) -> Result<()> {
     let dist = repository::dist();
     let first = first_load::measure(&dist).context("could not measure the first load")?;
     print!("{first}");
-    let check = |quality| limits::check(&first, &lazy_loads::measure(&dist, chunk_users, quality)?);
-    // The exact sizes take minutes, and matter only near a limit.
-    check(Quality::Fast).or_else(|_| check(Quality::Best))
+    // The exact sizes take minutes, and matter only for the downloads that are near their limits.
+    let estimated = lazy_loads::measure(&dist, chunk_users, Quality::Fast)?;
+    let mut doubtful = chunk_users.clone();
+    doubtful.retain(|_, users| users.iter().any(|user| limits::check_lazy(user, estimated.0[user].bytes).is_err()));
+    limits::check(&first, &lazy_loads::measure(&dist, &doubtful, Quality::Best)?)
 }
 
 /// Builds the page into `dist/`. Returns the split points that load each lazily loaded file.

@@ -35,7 +35,7 @@ pub(crate) fn SettingsBar() -> Html {
     };
     let is_compact = !fits(&controls, false);
     // The table has the settings that are left out. Where there is none, they wrap instead.
-    let is_shown = |count: &usize| *count == 1 || !has_panels || fits(&controls[..*count], is_compact);
+    let is_shown = |count: &usize| is_phone && *count == 1 || !has_panels || fits(&controls[..*count], is_compact);
     let shown = (1..=controls.len()).take_while(is_shown).count();
     let is_open = store.read_view(View::open_panel) == Some(Panel::Outcomes);
     let toggle = store.callback(move |store, _| store.choose_panel((!is_open).then_some(Panel::Outcomes)));

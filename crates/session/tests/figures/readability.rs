@@ -14,7 +14,7 @@ use std::collections::{BTreeMap, BTreeSet};
 /// The size of a window, and that of the main view in it. The third is an embed, and the fourth has a panel open.
 const SCREENS: [(&str, Viewport); 5] = [
     ("360x640", page(360.0, 379.0)),
-    ("390x844", page(390.0, 570.0)),
+    ("390x844", page(390.0, 540.0)),
     ("760x585", Viewport::new(760.0, 433.0)),
     ("1280x720", page(880.0, 517.0)),
     ("1440x900", page(1440.0, 646.0)),

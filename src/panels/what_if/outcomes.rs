@@ -13,7 +13,7 @@ use consistory_experiments::{Address, Subject};
 use consistory_kernel::Time;
 use consistory_scene::{Arg, Severity, Text};
 use consistory_session::Topics;
-use consistory_session::what_if::{Changes, Control, Outcome, groups};
+use consistory_session::what_if::{Changes, Control, Outcome, groups, text_without_message_ids};
 use consistory_session::words::args::plain;
 use std::sync::Once;
 use yew::prelude::*;
@@ -31,6 +31,9 @@ pub(crate) fn Outcomes() -> Html {
     let controls = use_controls(store, Vec::new());
     let groups = groups(&controls);
     let variation = use_memo(store.version(), |_| store.variation());
+    let subject = use_memo(store.version(), |_| {
+        store.read_run(text_without_message_ids).flatten().or_else(|| store.link()).unwrap_or_default()
+    });
     let results = use_results(store, (*variation).as_ref(), &groups);
     let rows = || groups.iter().flat_map(|group| &group.rows);
     let is_busy = rows().any(|row| results.of(&row.changes).is_none());
@@ -44,7 +47,7 @@ pub(crate) fn Outcomes() -> Html {
     html! {
         <div class={classes!("outcomes", is_narrow.then_some("outcomes-narrow"))} aria-busy={aria_bool(is_busy)}>
             <h2 class="outcomes-title">{ store.word("what-if.title") }</h2>
-            <p class="note">{ end.map(|end| single_seed_note(store, sweep_axes(&controls, &results), &outcomes, end)) }</p>
+            <p class="note">{ end.map(|end| single_seed_note(store, &subject, sweep_axes(&controls, &results), &outcomes, end)) }</p>
             for (index, group) in groups.iter().enumerate() {
                 { table.group(group, index == 0) }
             }
@@ -70,13 +73,13 @@ fn sweep_axes(controls: &[Control], results: &Results) -> Vec<String> {
 }
 
 /// Says that each row is a single run, with a link to the sweep that measures the worst finding over many seeds.
-fn single_seed_note(store: &Store, axes: Vec<String>, outcomes: &[Outcome], end: Time) -> Html {
+fn single_seed_note(store: &Store, subject: &str, axes: Vec<String>, outcomes: &[Outcome], end: Time) -> Html {
     let measurable = outcomes.iter().flat_map(|outcome| &outcome.findings).filter(|finding| finding.metric.is_some());
     let worst = measurable.min_by_key(|finding| finding.severity != Severity::Damage);
     let address =
         Address::default().with("metric", worst.and_then(|finding| finding.metric.clone())).with("vary", axes);
     let longest = outcomes.iter().map(|outcome| outcome.end).max().unwrap_or(end);
-    let sweep = Subject::address_of(address, store.link().unwrap_or_default(), longest).to_string();
+    let sweep = Subject::address_of(address, subject.to_owned(), longest).to_string();
     let caveat = Text::key("what-if.one-seed").with("seed", plain(store.read(|session| session.seed())));
     html! {
         <>

@@ -12,7 +12,6 @@ use consistory_scenario::parameters::Overrides;
 use consistory_scenario::slices;
 
 /// Where a run came from.
-#[derive(Default)]
 pub(crate) struct Provenance {
     item: Option<&'static GalleryItem>,
     /// The gallery scenario's own run, unless this one was opened from an encoded link.

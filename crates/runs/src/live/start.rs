@@ -5,7 +5,7 @@ use super::replay::{self, Replay};
 use super::run::{LiveRun, Origin};
 use super::{stops, walkthrough};
 use crate::api::Opened;
-use crate::what_if::retarget;
+use crate::what_if::translated_edit;
 use consistory_kernel::{Edit, Moment, Time};
 use consistory_links::codec::codec;
 use consistory_links::payload;
@@ -102,7 +102,12 @@ impl LiveRun {
         if cursor.time.max(edits.last().map_or(0, |(moment, _)| moment.time)) > scenario::TIME_MAX {
             return Err(SessionError::new(Text::key("problem.link.too_long")));
         }
-        retarget(original, &mut setup, &mut edits)?;
+        for edit in edits.iter_mut().filter_map(|(_, edit)| edit.as_mut()) {
+            // An edit of a missing node stays, and is reported as skipped.
+            if let Some(translated) = translated_edit(original, &setup, edit) {
+                *edit = translated;
+            }
+        }
         let link_edits = replay::without_end(&edits);
         let mut timeline = setup.record().map_err(edits::setup_error)?;
         let Replay { skipped, end, scheduled } = replay::replay(&mut timeline, edits);

@@ -6,7 +6,6 @@ use super::translate;
 use crate::comparison::resolve_names;
 use crate::live::{LiveRun, Provenance, message_title};
 use consistory_kernel::{Edit, Journal, MS, Moment, Time};
-use consistory_links::payload::TimedEdit;
 use consistory_protocols::{AnySetup, Recording};
 use consistory_resources::SessionError;
 use consistory_resources::words::args::nested;
@@ -170,25 +169,6 @@ impl Actions {
         }
         Ok(plan)
     }
-}
-
-/// Adapts the edits of a link to overridden settings, under which their ids would name other processes and messages.
-pub(crate) fn retarget(old: &AnySetup, new: &mut AnySetup, entries: &mut Vec<TimedEdit>) -> Result<(), SessionError> {
-    let names_message = entries.iter().any(|(_, edit)| matches!(edit, Some(Edit::Message(..))));
-    let has_other_messages = names_message && Changes::between(old, new) != Changes::default();
-    if old.names() == new.names() && !has_other_messages {
-        return Ok(());
-    }
-    let end = entries.iter().find(|(_, edit)| edit.is_none()).map(|(moment, _)| *moment);
-    let edits = entries.drain(..).filter_map(|(moment, edit)| Some((moment, edit?))).collect();
-    let actions = Actions { setup: old.clone(), edits, provenance: Provenance::default() };
-    let (timeline, _) = slices::complete(actions.record(&Changes::default(), new))?;
-    entries.extend(timeline.attempts().iter().map(|attempt| (attempt.moment, Some(attempt.edit.clone()))));
-    if let Some(end) = end {
-        let index = entries.partition_point(|(moment, _)| moment.time <= end.time);
-        entries.insert(index, (Moment::after(end.time), None));
-    }
-    Ok(())
 }
 
 /// An action that no longer applies.

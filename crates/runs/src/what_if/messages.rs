@@ -3,10 +3,12 @@
 //! It has the same sender, recipient and kind. Among those, the same content counts first, and then the closest time.
 
 use super::translate;
-use consistory_kernel::{AnyWorld, Body, Edit, Fate, Flight, Journal, MS, MessageAction, Moment, Time};
+use crate::api::Session;
+use crate::live::LiveRun;
+use consistory_kernel::{AnyWorld, Body, Edit, Fate, Flight, Journal, MS, MessageAction, Moment, StepId, Time};
 use consistory_protocols::api::scene_builder::draw_flight;
 use consistory_protocols::{AnySetup, AnySpec};
-use consistory_scenario::slices;
+use consistory_scenario::{slices, statement};
 use consistory_scene::Text;
 
 /// How far a fault may move to meet its message.
@@ -120,6 +122,22 @@ pub(super) async fn targets(mut world: AnyWorld, edits: &[(Moment, Edit)]) -> Ve
         let _ = world.apply(edit, &mut journal);
     }
     found
+}
+
+/// Returns a run as a scenario whose faults name their messages by sender, recipient and kind, or `None` if it has no
+/// such faults. This suits a sweep, which would apply an id to an unrelated message.
+pub fn text_without_message_ids(run: &LiveRun) -> Option<String> {
+    let line_end = |edit: &Edit| format!(" {}\n", statement(run.setup(), edit));
+    let mut text = None;
+    for (step, _, edit) in run.timeline().edits() {
+        let Edit::Message(id, act) = edit else { continue };
+        let before = run.timeline().world_after(StepId(step.0.checked_sub(1)?))?;
+        let flight = before.flights().find(|flight| flight.id == *id)?;
+        let by_route =
+            Edit::NextMessage { from: flight.from, to: flight.to, kind: Some(flight.body.kind()), act: *act };
+        text = Some(text.unwrap_or_else(|| run.scenario_text()).replace(&line_end(edit), &line_end(&by_route)));
+    }
+    text
 }
 
 /// A trial execution of a plan, without the faults that have not been timed yet.

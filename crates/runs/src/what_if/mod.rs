@@ -22,10 +22,11 @@ mod outcome;
 mod table;
 mod translate;
 
-pub(crate) use actions::retarget;
 pub use actions::{Actions, Position, Replayed};
 pub use changes::Changes;
 pub use consistory_scenario::slices::{complete, next_slice};
 pub use controls::{Control, ControlKind, ControlValue, suggested_values};
+pub use messages::text_without_message_ids;
 pub use outcome::{Cost, Finding, Outcome};
 pub use table::{Group, Row, groups};
+pub(crate) use translate::edit as translated_edit;

@@ -10,7 +10,7 @@ pub(super) fn process(old: &AnySetup, new: &AnySetup, id: ProcessId) -> Option<P
 }
 
 /// Returns the corresponding edit, or `None` if it names a process that `new` lacks.
-pub(super) fn edit(old: &AnySetup, new: &AnySetup, edit: &Edit) -> Option<Edit> {
+pub(crate) fn edit(old: &AnySetup, new: &AnySetup, edit: &Edit) -> Option<Edit> {
     match edit {
         _ if old.names() == new.names() && old.clients == new.clients => Some(edit.clone()),
         Edit::Partition(groups) => partition(old, new, groups),

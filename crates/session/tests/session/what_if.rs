@@ -5,7 +5,7 @@ use consistory_protocols::IDS;
 use consistory_scene::Text;
 use consistory_session::comparison::ComparisonRun;
 use consistory_session::what_if::{
-    Actions, Changes, Control, Outcome, Position, Replayed, complete, groups, next_slice,
+    Actions, Changes, Control, Outcome, Position, Replayed, complete, groups, next_slice, text_without_message_ids,
 };
 use consistory_session::words::{Language, sentence};
 use consistory_session::{
@@ -182,11 +182,16 @@ fn a_fault_follows_its_message_in_time() {
 }
 
 #[test]
-fn a_link_with_overrides_finds_its_clients_and_messages() {
+fn a_sweep_finds_its_clients_and_messages() {
     let original = held_entry();
     let overrides = Overrides { settings: vec![("nodes".to_owned(), "5".to_owned())], ..Overrides::default() };
     let swept = open_run(Source::Address(&link(&original)), &overrides).expect("it opens").session;
-    assert_eq!(statements(&swept), statements(&replay(&original, "nodes", "5").run));
+    assert_eq!(statements(&swept)[1], "at 250ms client c1 via n1 write x 1");
+    let by_route = run(&text_without_message_ids(&original).expect("it has faults on messages"));
+    assert_eq!(
+        statements(&by_route)[2..],
+        ["at 265ms hold n1 -> n3 AppendEntries", "at 300ms release n1 -> n3 AppendEntries"]
+    );
 }
 
 #[test]

@@ -156,7 +156,7 @@ fn an_insert_of_several_rows_resumes_or_fails_as_a_whole() {
 #[test]
 fn what_is_refused_is_named_with_its_line() {
     for (statement, expected) in [
-        ("selct 1", "syntax error at or near \"selct\""),
+        ("choose 1", "syntax error at or near \"choose\""),
         ("delete from stock where", "syntax error at end of input"),
         ("select 'x", "syntax error at or near \"'x\""),
         ("select * from t", "relation \"t\" does not exist. The table is stock(item, amount)."),

@@ -13,7 +13,7 @@ use yew::prelude::*;
 
 /// The greatest number of values that each get a button.
 const BUTTONS_MAX: usize = 5;
-/// The length from which a value such as "PostgreSQL" tells what its setting is, unlike "random".
+/// The length from which a value such as "round robin" tells what its setting is, unlike "random".
 const SELF_EXPLANATORY_LABEL: u32 = 8;
 /// Estimates of widths in CSS pixels: a Latin character, the padding of a button, and a slider's track.
 const CHARACTER_WIDTH: f64 = 7.0;

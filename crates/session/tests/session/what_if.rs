@@ -256,9 +256,10 @@ fn changes_outcome(scenario: &str, control: &Control) -> bool {
 
 #[test]
 fn a_scenario_that_would_wait_in_vain_keeps_its_times() {
-    let original = run("#/p/three-phase-commit/without-coordinator");
+    let original = run("#/p/paxos-commit/votes-survive");
     let times = |run: &LiveRun| run.timeline().attempts().iter().map(|attempt| attempt.moment.time).collect::<Vec<_>>();
-    assert_eq!(times(&replay(&original, "skip-pre-commit", "off").run), times(&original));
+    assert_ne!(times(&run("#/p/paxos-commit/votes-survive?fast=on")), times(&original), "its script waits");
+    assert_eq!(times(&replay(&original, "fast", "on").run), times(&original));
 }
 
 #[test]

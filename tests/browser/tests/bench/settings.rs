@@ -6,6 +6,10 @@ use consistory_browser_tests::{Browser, Engine, Page, scenarios, sites};
 use serde_json::json;
 use std::time::Duration;
 
+/// A protocol that is slower is measured several times, because the browser's own compiler delays some frames.
+const REPEATED_ABOVE_MS: f64 = 80.0;
+const SAMPLES: usize = 5;
+
 /// Changes the setting with the index `arguments[0]`. Returns the milliseconds until the replay has been painted, or `null`
 /// if there is no such setting.
 const TIME_CHANGE: &str = "const [index, done] = arguments;
@@ -23,26 +27,39 @@ const TIME_CHANGE: &str = "const [index, done] = arguments;
     const check = () => (isShown() ? setTimeout(() => done(performance.now() - start)) : requestAnimationFrame(check));
     requestAnimationFrame(check);";
 
-/// Changes every key setting of every protocol's default scenario and introduction, late in the run.
+/// Changes every key setting of every protocol's default scenario and introduction, late in the run. A protocol's time is
+/// that of its slowest change.
 pub(crate) fn change() {
     let site = sites::cacheable();
     let browser = Browser::start(Engine::Chromium).with_deadline(Duration::from_mins(20));
     let mut protocols: Vec<String> =
         scenarios().iter().filter_map(|(id, _)| Some(id.split_once('/')?.0.to_owned())).collect();
     protocols.dedup();
-    let mut times: Vec<(f64, String)> = Vec::new();
-    for protocol in protocols {
-        let page = Page::open(&browser, &format!("{}?lang=en&autoplay=0&{protocol}#/p/{protocol}", site.address()));
+    let mut loads = 0;
+    let mut measure = |protocol: &str| {
+        // Another query makes the browser load the page again.
+        loads += 1;
+        let page = Page::open(&browser, &format!("{}?lang=en&autoplay=0&{loads}#/p/{protocol}", site.address()));
         wait_for(&browser, ".setting");
-        times.push((slowest_change(&browser), protocol.clone()));
+        let default = slowest_change(&browser);
         browser.call_on("#scenario-menu button", "click()");
-        times.push((slowest_change(&browser), format!("introduction of {protocol}")));
+        let introduction = slowest_change(&browser);
         page.assert_no_errors();
+        default.max(introduction)
+    };
+    let mut times: Vec<(f64, &str)> = Vec::new();
+    for protocol in &protocols {
+        let mut samples = vec![measure(protocol)];
+        if samples[0] > REPEATED_ABOVE_MS {
+            samples.extend((1..SAMPLES).map(|_| measure(protocol)));
+        }
+        samples.sort_by(f64::total_cmp);
+        times.push((samples[samples.len() / 2], protocol));
     }
     times.sort_by(|one, other| other.0.total_cmp(&one.0));
     print("setting_ms_median", times[times.len() / 2].0, "ms");
-    for (time, scenario) in &times[..5] {
-        print("setting_ms_slowest", *time, &format!("ms ({scenario})"));
+    for (time, protocol) in &times[..5] {
+        print("setting_ms_slowest", *time, &format!("ms ({protocol})"));
     }
 }
 

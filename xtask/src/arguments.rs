@@ -17,7 +17,7 @@ cargo xtask COMMAND
   build [--dev]                   build the release into dist/ and print its download sizes; with --dev, run Trunk
   release [--site-url URL]        pack the page and the plain HTML pages for static hosts, and the page as a single file
   test                            run the lints, the native tests and a smoke test in Chrome or Chromium
-       [--full]                   also test the release build in three browsers, as CI does
+       [--full]                   test the release build in three browsers, instead of the smoke test
        [--extended]               as --full, with the slowest steps too
        [--fast]                   run only format tidy clippy clippy-wasm native
        [--protocol ID]            run only the tests of one protocol
@@ -33,7 +33,8 @@ cargo xtask COMMAND
 
 Steps of test: format tidy scripts docs clippy native page smoke
   --full adds: tools clippy-wasm build supply-chain browsers
-  --extended adds: starters wasm trunk slow-browsers template
+  --full omits: page smoke
+  --extended adds: page smoke starters wasm trunk slow-browsers template
 
 Tools are installed once into ${CONSISTORY_TOOLS:-~/.cache/consistory/tools}.
 ";

@@ -47,8 +47,8 @@ pub(crate) fn run(selection: &Selection) -> Result<()> {
 
 fn is_selected(step: &Step, selection: &Selection) -> bool {
     match selection {
-        Selection::Default => step.tier == Tier::Default,
-        Selection::Full => step.tier != Tier::Extended,
+        Selection::Default => matches!(step.tier, Tier::Default | Tier::Serve),
+        Selection::Full => matches!(step.tier, Tier::Default | Tier::Full),
         Selection::Extended => true,
         Selection::Fast => steps::FAST.contains(&step.name),
         Selection::Only { step: name, .. } => step.name == *name,
@@ -59,10 +59,9 @@ fn run_step(step: &Step, selection: &Selection) -> Result<()> {
     match (&step.action, selection) {
         (Action::Plain(action), _) => action(),
         (Action::Runner(action), Selection::Only { arguments, .. }) => action(arguments),
-        (Action::Runner(action), Selection::Full) => {
-            action(&step.full_filter.iter().map(Into::into).collect::<Vec<_>>())
+        (Action::Runner(action), Selection::Default | Selection::Full | Selection::Extended | Selection::Fast) => {
+            action(&[])
         }
-        (Action::Runner(action), Selection::Default | Selection::Extended | Selection::Fast) => action(&[]),
     }
 }
 
@@ -87,6 +86,7 @@ mod tests {
         for (label, steps) in [
             ("Steps of test:", names(&Selection::Default)),
             ("--full adds:", added(Selection::Default, Selection::Full)),
+            ("--full omits:", added(Selection::Full, Selection::Default)),
             ("--extended adds:", added(Selection::Full, Selection::Extended)),
             ("only", names(&Selection::Fast)),
         ] {

@@ -19,8 +19,6 @@ pub(crate) struct Step {
     pub(crate) title: &'static str,
     pub(crate) tier: Tier,
     pub(crate) action: Action,
-    /// The tests that its runner is limited to with `--full`.
-    pub(crate) full_filter: &'static [&'static str],
 }
 
 /// When a step runs.
@@ -28,6 +26,8 @@ pub(crate) struct Step {
 pub(crate) enum Tier {
     /// Always. These steps work on Linux, macOS and Windows.
     Default,
+    /// Except with `--full`, which runs the same tests on the release build. CI runs these in its job for the default steps.
+    Serve,
     /// With `--full`.
     Full,
     /// With `--extended`, which CI runs once a week.
@@ -51,12 +51,8 @@ pub(crate) const STEPS: [Step; 18] = [
     default("clippy", "lints, native", Action::Plain(clippy)),
     full("clippy-wasm", "lints, wasm32", Action::Plain(clippy_wasm)),
     default("native", "native tests", Action::Runner(native_tests::run)),
-    default("page", "the page that `serve` builds", Action::Plain(page::build)),
-    Step {
-        // The step `browsers` repeats every smoke test, so these only show that the page of `serve` works too.
-        full_filter: &["pointer", "element", "language"],
-        ..default("smoke", "that page in Chrome or Chromium", Action::Runner(smoke_tests))
-    },
+    serve("page", "the page that `serve` builds", Action::Plain(page::build)),
+    serve("smoke", "that page in Chrome or Chromium", Action::Runner(smoke_tests)),
     full("build", "release build and download size limits", Action::Plain(release_build)),
     full("supply-chain", "licences, bans, sources, unused dependencies, packages", Action::Plain(supply_chain)),
     full("browsers", "the release build in three browsers", Action::Runner(browser_tests)),
@@ -71,15 +67,19 @@ pub(crate) const STEPS: [Step; 18] = [
 pub(crate) const FAST: [&str; 5] = ["format", "tidy", "clippy", "clippy-wasm", "native"];
 
 const fn default(name: &'static str, title: &'static str, action: Action) -> Step {
-    Step { name, title, tier: Tier::Default, action, full_filter: &[] }
+    Step { name, title, tier: Tier::Default, action }
+}
+
+const fn serve(name: &'static str, title: &'static str, action: Action) -> Step {
+    Step { name, title, tier: Tier::Serve, action }
 }
 
 const fn full(name: &'static str, title: &'static str, action: Action) -> Step {
-    Step { name, title, tier: Tier::Full, action, full_filter: &[] }
+    Step { name, title, tier: Tier::Full, action }
 }
 
 const fn extended(name: &'static str, title: &'static str, action: Action) -> Step {
-    Step { name, title, tier: Tier::Extended, action, full_filter: &[] }
+    Step { name, title, tier: Tier::Extended, action }
 }
 
 /// Returns whether the named step forwards arguments to a test runner.

@@ -126,6 +126,7 @@ pub(crate) trait Machines: Any {
     /// Applies [`Operation::recall`] to `op` with the memory of the client at index `client`.
     fn recall(&self, client: usize, op: Opaque) -> Opaque;
     fn remember(&mut self, client: usize, op: &Opaque, reply: &Opaque);
+    fn follow_up(&self, op: &Opaque, reply: Option<&Opaque>) -> Option<Opaque>;
     fn assumed_reply(&self, op: &Opaque) -> Option<Opaque>;
 
     fn fingerprint_message(&self, message: &Opaque, fingerprint: &mut Fingerprint);
@@ -356,6 +357,10 @@ impl<P: Protocol> Machines for TypedMachines<P> {
 
     fn remember(&mut self, client: usize, op: &Opaque, reply: &Opaque) {
         op.get::<P::Op>().remember(reply.get(), &mut self.memories[client]);
+    }
+
+    fn follow_up(&self, op: &Opaque, reply: Option<&Opaque>) -> Option<Opaque> {
+        op.get::<P::Op>().follow_up(reply.map(Opaque::get)).map(Opaque::new)
     }
 
     fn assumed_reply(&self, op: &Opaque) -> Option<Opaque> {

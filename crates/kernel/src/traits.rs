@@ -101,6 +101,12 @@ pub trait Operation: Clone + Debug + Hash + PartialEq + 'static {
 
     /// Adds the client's session state to this operation before it is sent.
     fn recall(&mut self, _memory: &Self::Memory) {}
+
+    /// Returns an operation that the client sends to the same node as soon as this one has ended, before those that are
+    /// waiting. `reply` is `None` after an error or a timeout.
+    fn follow_up(&self, _reply: Option<&Self::Reply>) -> Option<Self> {
+        None
+    }
 }
 
 impl Operation for Never {

@@ -250,6 +250,14 @@ impl AnyWorld {
         if let (Outcome::Ok(reply), Some(pending)) = (&outcome, &ended) {
             self.machines.remember(slot, &pending.op, reply);
         }
+        if let Some(pending) = ended
+            && self.core.processes[client].status != ProcessStatus::Absent
+        {
+            let reply = if let Outcome::Ok(reply) = &outcome { Some(reply) } else { None };
+            if let Some(next) = self.machines.follow_up(&pending.op, reply) {
+                state.queue.push_front((next, Some(pending.asked)));
+            }
+        }
         let serial = state.serial;
         if !matches!(outcome, Outcome::Unknown) {
             state.timed_out.clear();

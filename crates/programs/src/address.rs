@@ -20,7 +20,7 @@ pub enum Address {
     Draft(Workload),
     /// `#/code/challenge/raft`
     Challenge(&'static Challenge),
-    /// `#/code/shared?workload=echo&version=2&run=…&text=…`
+    /// `#/code/shared?workload=echo&version=3&run=…&text=…`
     Shared {
         /// The options of the run.
         options: Box<Options>,
@@ -58,6 +58,7 @@ impl Address {
         let version = match pairs.remove("version").as_deref() {
             None => Version::First,
             Some("2") => Version::Second,
+            Some("3") => Version::Third,
             Some(_) => return Err(SessionError::new(Text::key("program.address.newer"))),
         };
         let mut options = Options::parse(pairs.iter().map(|(name, value)| (name.as_str(), value.as_str())))?;
@@ -85,6 +86,7 @@ impl fmt::Display for Address {
                 let version = match options.version {
                     Version::First => None,
                     Version::Second => Some(("version", "2")),
+                    Version::Third => Some(("version", "3")),
                 };
                 query.extend_pairs(options.pairs().chain(version)).extend_pairs(run.iter().map(|run| ("run", run)));
                 write!(formatter, "{PREFIX}/shared?{}", query.append_pair("text", &pack_text(source)).finish())

@@ -1,6 +1,7 @@
 //! [`Options`]: the cluster, the load, the faults and the goals of a test.
 
 use crate::contract::{Topology, Workload, abridged};
+use consistory_checks::{ConsistencyModel, Model, Object};
 use consistory_kernel::{Latency, MS, PPM, Time};
 use consistory_protocols::api::notation::parse_duration;
 use consistory_scene::Text;
@@ -42,19 +43,35 @@ pub struct Options {
     pub(crate) availability: Option<u64>,
     pub(crate) messages_max: Option<u32>,
     pub(crate) spread_max: Option<u32>,
+    pub(crate) keys: KeyLimits,
+    /// What transactions must satisfy.
+    pub(crate) models: Vec<ConsistencyModel>,
 }
 
-/// The rules by which options give a run. Only a link can name earlier ones, so that it keeps its run.
+/// How transactions and logs use their keys.
 #[derive(Clone, Copy, Debug, PartialEq)]
+pub(crate) struct KeyLimits {
+    /// The number of keys in use at a time.
+    pub(crate) count: u32,
+    /// The number of writes after which a key is replaced.
+    pub(crate) writes: u32,
+    pub(crate) transaction_length: u16,
+}
+
+/// The rules by which options give a run. Only a link or a recording can name earlier ones, so that it keeps its run.
+#[derive(Clone, Copy, Debug, PartialEq, PartialOrd)]
 pub(crate) enum Version {
     /// The values of requests increase from 1, and a script has 32 MB per node.
     First,
     /// The values of requests are in random order, and include 0. A script has 64 MB per node.
     Second,
+    /// Envelopes have an `id`. The services read an absent field as null, have Maelstrom's error texts, and no default
+    /// latency. A script's messages always take some time.
+    Third,
 }
 
 impl Version {
-    const LATEST: Self = Self::Second;
+    const LATEST: Self = Self::Third;
 }
 
 /// A kind of fault.
@@ -83,7 +100,9 @@ impl Options {
         let workload = rest.choice("workload", &workloads)?.unwrap_or(Workload::LinKv);
         let (listed, counted) = (rest.node_names()?, rest.integer("node-count", 1..=NODES_MAX)?);
         let (nodes, is_zero_based) = counted.map(|count| (count, true)).or(listed).unwrap_or((5, true));
-        let mean = Time::from(rest.integer("latency", 0..=10_000_u32)?.unwrap_or(10)) * MS;
+        // A few clients could not reach the usual rates of these workloads with a latency.
+        let default_latency = if workload == Workload::Kafka || workload.is_transactional() { 0 } else { 10 };
+        let mean = Time::from(rest.integer("latency", 0..=10_000_u32)?.unwrap_or(default_latency)) * MS;
         let distributions = [
             ("constant", Latency::Constant(mean)),
             ("uniform", Latency::Uniform(0, 2 * mean)),
@@ -113,6 +132,12 @@ impl Options {
             availability: rest.take("availability", "0–1, total", fraction)?,
             messages_max: rest.integer("max-messages", 0..=1_000_000)?,
             spread_max: rest.integer("max-stable-latency", 0..=1_000_000)?,
+            keys: KeyLimits {
+                count: rest.integer("key-count", 1..=10_000)?.unwrap_or(10),
+                writes: rest.integer("max-writes-per-key", 1..=100_000)?.unwrap_or(16),
+                transaction_length: rest.integer("max-txn-length", 1..=64)?.unwrap_or(4),
+            },
+            models: rest.models()?.unwrap_or_else(|| vec![Model::StrictSerializable.into()]),
             given,
         };
         if let Some(name) = rest.0.keys().next() {
@@ -138,6 +163,10 @@ impl Options {
     /// Returns the names and values that were given.
     pub fn pairs(&self) -> impl Iterator<Item = (&str, &str)> {
         self.given.iter().map(|(name, value)| (name.as_str(), value.as_str()))
+    }
+
+    pub(crate) fn is_given(&self, name: &str) -> bool {
+        self.given.contains_key(name)
     }
 
     /// Returns them as arguments of `consistory test`. Valid values need no quotes once they have no spaces.
@@ -214,6 +243,13 @@ impl Reader {
             let (count, factor) = text.strip_suffix('n').map_or((text, 1), |count| (count, nodes));
             factor.checked_mul(count.parse().ok()?).filter(|clients| (1..=CLIENTS_MAX).contains(clients))
         })
+    }
+
+    fn models(&mut self) -> Read<Vec<ConsistencyModel>> {
+        let all = || ConsistencyModel::for_object(Object::Transactions);
+        let names: Vec<&str> = all().map(ConsistencyModel::id).collect();
+        let model = |name: &str| all().find(|model| model.id() == name.trim());
+        self.take("consistency-models", &names.join(", "), |text| text.split(',').map(model).collect())
     }
 
     fn nemeses(&mut self) -> Read<Vec<Nemesis>> {

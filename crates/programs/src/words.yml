@@ -60,6 +60,10 @@ program.error.type: { en: "The response to %{request} must have the type %{reque
 program.error.field: { en: "This response needs the field “%{field}”: %{output}", zh: "这条响应缺少字段“%{field}”：%{output}" }
 program.error.integer: { en: "This response needs an integer as “%{field}”: %{output}", zh: "这条响应的“%{field}”必须是整数：%{output}" }
 program.error.array: { en: "This response needs an array as “%{field}”: %{output}", zh: "这条响应的“%{field}”必须是数组：%{output}" }
+program.error.msgs: { en: "This response needs “msgs”, an object with an array of [offset, message] pairs for each key: %{output}", zh: "这条响应的“msgs”必须是对象，每个键对应一个由 [偏移量, 消息] 组成的数组：%{output}" }
+program.error.offsets: { en: "This response needs “offsets”, an object with an integer for each key: %{output}", zh: "这条响应的“offsets”必须是对象，每个键对应一个整数：%{output}" }
+program.error.txn: { en: "The field “txn” must repeat %{request}, with only the values of the reads filled in: %{output}", zh: "字段“txn”必须重复 %{request}，只填入读操作的值：%{output}" }
+program.error.txn-list: { en: "A read must return an array or null: %{output}", zh: "读操作必须返回数组或 null：%{output}" }
 
 # Verdicts
 program.undecided: { en: "The checker could not decide, because too many operations overlap or have an unknown outcome. Use fewer clients.", zh: "相互重叠或结果未知的操作过多，检查器无法判定。请减少客户端。" }
@@ -88,12 +92,35 @@ program.figures.messages: { en: "Messages between nodes: %{count}, or %{each} pe
 program.figures.latency: { en: "Response time: median %{median}, maximum %{max}", zh: "响应时间：中位数 %{median}，最大值 %{max}" }
 program.figures.stable: { en: "From a broadcast to the last read that lacked it: median %{median}, maximum %{max}", zh: "从广播到最后一次读不到它的时间：中位数 %{median}，最大值 %{max}" }
 
+# Anomalies
+program.anomaly: { en: "At %{time}, the responses show the anomaly %{name}. %{reason}", zh: "在 %{time}，响应中出现异常 %{name}。%{reason}" }
+program.call: { en: "%{time} to %{end}, %{client} at %{node}: %{operation}", zh: "%{time} 至 %{end}，%{client} 在 %{node}：%{operation}" }
+program.call.failed: { en: "%{time} to %{end}, %{client} at %{node}: %{operation} failed", zh: "%{time} 至 %{end}，%{client} 在 %{node}：%{operation} 失败" }
+program.call.unknown: { en: "%{time}, %{client}: %{operation}, with an unknown outcome", zh: "%{time}，%{client}：%{operation}，结果未知" }
+program.log.conflict: { en: "Offset %{offset} of key %{key} has two messages, %{other} and %{message}.", zh: "键 %{key} 的偏移量 %{offset} 上有两条消息：%{other} 和 %{message}。" }
+program.log.duplicate: { en: "Message %{message} of key %{key} has two offsets, %{other} and %{offset}.", zh: "键 %{key} 的消息 %{message} 有两个偏移量：%{other} 和 %{offset}。" }
+program.log.skip: { en: "A client read key %{key} at offset %{previous} and then at %{next}, skipping message %{message} at offset %{offset}.", zh: "客户端读到键 %{key} 的偏移量 %{previous} 之后直接读到 %{next}，跳过了偏移量 %{offset} 上的消息 %{message}。" }
+program.log.poll-back: { en: "A client that had read key %{key} up to offset %{previous} got message %{message} at offset %{offset}.", zh: "客户端已读到键 %{key} 的偏移量 %{previous}，却又得到偏移量 %{offset} 上的消息 %{message}。" }
+program.log.send-back: { en: "Message %{message} of key %{key} got offset %{offset}, but an earlier one of the same client had got %{previous}.", zh: "键 %{key} 的消息 %{message} 得到偏移量 %{offset}，而同一客户端更早的消息得到的是 %{previous}。" }
+program.log.aborted: { en: "Message %{message} is at offset %{offset} of key %{key}, but its send got an error that rules out any effect. If the outcome is unknown, use code 0 or 13.", zh: "消息 %{message} 位于键 %{key} 的偏移量 %{offset}，但发送它时得到的错误表示绝不会生效。结果未知时，请使用错误码 0 或 13。" }
+program.log.unsent: { en: "A poll returned %{message} at offset %{offset} of key %{key}, but no client had sent that.", zh: "拉取在键 %{key} 的偏移量 %{offset} 上返回了 %{message}，但没有客户端发送过它。" }
+program.log.lost: { en: "Message %{message} was acknowledged at offset %{offset} of key %{key}. Polls returned later offsets, but never that one.", zh: "消息 %{message} 已确认位于键 %{key} 的偏移量 %{offset}。拉取返回了更大的偏移量，却从未返回它。" }
+program.log.unseen: { en: "Message %{message} was acknowledged at offset %{offset} of key %{key}, but not even the final polls returned it.", zh: "消息 %{message} 已确认位于键 %{key} 的偏移量 %{offset}，但连最终拉取也没有返回它。" }
+
+# Transactions
+program.txn.violated: { en: "These transactions violate %{model}.", zh: "这些事务违反 %{model}。" }
+
 # Workloads. Backticks mark code.
 program.contract.echo: { en: "Respond to `echo {echo}` with `echo_ok {echo}`.", zh: "用 `echo_ok {echo}` 响应 `echo {echo}`。" }
 program.contract.unique-ids: { en: "Respond to `generate` with `generate_ok {id}`. An id can be any JSON value.", zh: "用 `generate_ok {id}` 响应 `generate`。ID 可以是任意 JSON 值。" }
 program.contract.broadcast: { en: "Respond to `broadcast {message}` with `broadcast_ok`, and to `read` with `read_ok {messages}`, an array without duplicates. `topology {topology}` suggests neighbours for each node; you may ignore it.", zh: "用 `broadcast_ok` 响应 `broadcast {message}`，用 `read_ok {messages}` 响应 `read`，其中的数组不能有重复元素。`topology {topology}` 为每个节点建议了邻居，可以忽略。" }
 program.contract.g-counter: { en: "Respond to `add {delta}` with `add_ok`, and to `read` with `read_ok {value}`.", zh: "用 `add_ok` 响应 `add {delta}`，用 `read_ok {value}` 响应 `read`。" }
 program.contract.lin-kv: { en: "Respond to `read {key}` with `read_ok {value}`, to `write {key, value}` with `write_ok`, and to `cas {key, from, to}` with `cas_ok`. Or respond with `error {code}`: 20 for a missing key, 22 for another value than `from`, 11 if the request will never take effect, and 0 if it may.", zh: "用 `read_ok {value}` 响应 `read {key}`，用 `write_ok` 响应 `write {key, value}`，用 `cas_ok` 响应 `cas {key, from, to}`。也可以响应 `error {code}`：20 表示键不存在，22 表示当前值不是 `from`，11 表示请求绝不会生效，0 表示请求可能生效。" }
+program.contract.g-set: { en: "Respond to `add {element}` with `add_ok`, and to `read` with `read_ok {value}`, an array without duplicates.", zh: "用 `add_ok` 响应 `add {element}`，用 `read_ok {value}` 响应 `read`，其中的数组不能有重复元素。" }
+program.contract.pn-counter: { en: "Respond to `add {delta}` with `add_ok`, and to `read` with `read_ok {value}`. A delta can be negative.", zh: "用 `add_ok` 响应 `add {delta}`，用 `read_ok {value}` 响应 `read`。增量可以是负数。" }
+program.contract.kafka: { en: "Each key is a log. Respond to `send {key, msg}` with `send_ok {offset}`. Respond to `poll {offsets}` with `poll_ok {msgs}`: for each key, consecutive `[offset, msg]` pairs from its offset on. Respond to `commit_offsets {offsets}` with `commit_offsets_ok`, and to `list_committed_offsets {keys}` with `list_committed_offsets_ok {offsets}`.", zh: "每个键是一份日志。用 `send_ok {offset}` 响应 `send {key, msg}`。用 `poll_ok {msgs}` 响应 `poll {offsets}`：对每个键，给出从其偏移量起连续的 `[offset, msg]`。用 `commit_offsets_ok` 响应 `commit_offsets {offsets}`，用 `list_committed_offsets_ok {offsets}` 响应 `list_committed_offsets {keys}`。" }
+program.contract.txn-rw-register: { en: "Respond to `txn {txn}` with `txn_ok {txn}`. A transaction is an array of `[\"r\", key, null]` and `[\"w\", key, value]`: repeat it with the values that were read. To abort, respond with `error {code}` and code 30.", zh: "用 `txn_ok {txn}` 响应 `txn {txn}`。事务是由 `[\"r\", key, null]` 和 `[\"w\", key, value]` 组成的数组：填入读到的值后原样返回。要中止事务，响应 `error {code}`，错误码为 30。" }
+program.contract.txn-list-append: { en: "Respond to `txn {txn}` with `txn_ok {txn}`. A transaction is an array of `[\"r\", key, null]` and `[\"append\", key, value]`: repeat it with the lists that were read. To abort, respond with `error {code}` and code 30.", zh: "用 `txn_ok {txn}` 响应 `txn {txn}`。事务是由 `[\"r\", key, null]` 和 `[\"append\", key, value]` 组成的数组：填入读到的列表后原样返回。要中止事务，响应 `error {code}`，错误码为 30。" }
 
 # Challenges
 program.origin: { en: "This is run %{number} of %{total}, the first that did not pass.", zh: "这是 %{total} 次模拟中的第 %{number} 次，也是最先未通过的一次。" }

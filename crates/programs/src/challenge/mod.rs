@@ -136,8 +136,12 @@ impl Workload {
             Self::Echo => include_str!("echo.js"),
             Self::UniqueIds => include_str!("unique-ids.js"),
             Self::Broadcast => include_str!("broadcast.js"),
-            Self::GCounter => include_str!("g-counter.js"),
+            Self::GCounter | Self::PnCounter => include_str!("g-counter.js"),
             Self::LinKv => include_str!("lin-kv.js"),
+            Self::GSet => include_str!("g-set.js"),
+            Self::Kafka => include_str!("kafka.js"),
+            Self::TxnRwRegister => include_str!("txn-rw-register.js"),
+            Self::TxnListAppend => include_str!("txn-list-append.js"),
         };
         translated(source, language)
     }
@@ -148,6 +152,7 @@ impl Workload {
             self,
             &[
                 "node-count=3 concurrency=3 latency=10 rate=10 time-limit=8 nemesis=partition nemesis-interval=1.5 seed=1 test-count=20",
+                if self == Self::Kafka || self.is_transactional() { "key-count=3 max-writes-per-key=8" } else { "" },
             ],
         )
     }

@@ -70,6 +70,18 @@ pub(crate) fn envelope(src: &str, dest: &str, fields: &str) -> String {
     format!(r#"{{"src":"{src}","dest":"{dest}","body":{{{fields}}}}}"#)
 }
 
+/// Gives a well-formed message an `id`, which Maelstrom adds to every envelope. A forwarded one loses its old id.
+pub(crate) fn with_id(message: &str, id: u64) -> String {
+    let without_id = || {
+        let mut fields: Fields<'_> = serde_json::from_str(message).ok()?;
+        fields.remove("id")?;
+        serde_json::to_string(&fields).ok()
+    };
+    let rewritten = if message.contains(r#""id""#) { without_id() } else { None };
+    let message = rewritten.as_deref().unwrap_or(message).trim_end();
+    format!(r#"{},"id":{id}}}"#, message.strip_suffix('}').unwrap_or(message))
+}
+
 /// Returns a field, if it exists and has the expected type.
 pub(super) fn field<'a, T: Deserialize<'a>>(fields: &Fields<'a>, name: &str) -> Option<T> {
     serde_json::from_str(fields.get(name)?.get()).ok()

@@ -1,14 +1,18 @@
 //! Maelstrom's contract, from its `doc/protocol.md`, `doc/workloads.md` and `doc/services.md`.
 
 mod label;
+mod log;
 mod message;
 mod operation;
 mod services;
+mod transaction;
 mod workload;
 
+pub(crate) use log::{LogOp, Offsets, Record, records};
 pub use message::LINE_BYTES_MAX;
-pub(crate) use message::{Message, abridged, envelope};
+pub(crate) use message::{Message, abridged, envelope, with_id};
 pub(crate) use operation::Op;
 pub(crate) use services::{SERVICES, Services};
+pub(crate) use transaction::{Access, Transaction};
 pub(crate) use workload::Topology;
 pub use workload::Workload;

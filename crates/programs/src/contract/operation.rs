@@ -1,21 +1,24 @@
 //! The clients' operations: their requests, the responses that they accept, and their form in a history.
 
 use super::label::{label, result_text};
+use super::log::{LogOp, Offsets};
 use super::message::{Message, abridged, field, value};
+use super::transaction::Transaction;
 use super::workload::Workload;
 use consistory_checks::{Call, Object, Value};
 use consistory_kernel::{Operation, RequestError};
 use consistory_protocols::ClientOp;
 use consistory_scene::Text;
 use consistory_session::words::args::plain;
+use serde_json::Value as Json;
 
 pub(super) const KEY_DOES_NOT_EXIST: i64 = 20;
 pub(super) const PRECONDITION_FAILED: i64 = 22;
 /// The errors after which an operation has not happened and never will.
 const DEFINITE: [i64; 9] = [1, 10, 11, 12, 14, KEY_DOES_NOT_EXIST, 21, PRECONDITION_FAILED, 30];
 
-/// An operation of any workload.
-#[derive(Clone, Copy, Debug, PartialEq, Hash)]
+/// An operation of any workload. Digests depend on the order of the variants.
+#[derive(Clone, Debug, PartialEq, Hash)]
 pub(crate) enum Op {
     Echo(u32),
     Generate,
@@ -35,60 +38,111 @@ pub(crate) enum Op {
         from: u32,
         to: u32,
     },
+    AddElement(u32),
+    Subtract(u32),
+    Log(LogOp),
+    Txn(Transaction),
 }
 
 impl Op {
     /// Returns the `type` of its request.
-    pub(crate) fn name(self) -> &'static str {
+    pub(crate) fn name(&self) -> &'static str {
         match self {
             Self::Echo(_) => "echo",
             Self::Generate => "generate",
             Self::Broadcast(_) => "broadcast",
-            Self::Add(_) => "add",
+            Self::Add(_) | Self::AddElement(_) | Self::Subtract(_) => "add",
             Self::Read { .. } => "read",
             Self::Write { .. } => "write",
             Self::Cas { .. } => "cas",
+            Self::Log(op) => op.name(),
+            Self::Txn(_) => "txn",
         }
     }
 
-    fn arguments(self) -> Vec<(&'static str, u32)> {
-        match self {
+    fn arguments(&self) -> Vec<(&'static str, Json)> {
+        match *self {
             Self::Generate | Self::Read { key: None, .. } => Vec::new(),
-            Self::Echo(number) => vec![("echo", number)],
-            Self::Broadcast(message) => vec![("message", message)],
-            Self::Add(delta) => vec![("delta", delta)],
-            Self::Read { key: Some(key), .. } => vec![("key", key)],
-            Self::Write { key, value } => vec![("key", key), ("value", value)],
-            Self::Cas { key, from, to } => vec![("key", key), ("from", from), ("to", to)],
+            Self::Echo(number) => vec![("echo", number.into())],
+            Self::Broadcast(message) => vec![("message", message.into())],
+            Self::Add(delta) => vec![("delta", delta.into())],
+            Self::Subtract(delta) => vec![("delta", (-i64::from(delta)).into())],
+            Self::AddElement(element) => vec![("element", element.into())],
+            Self::Read { key: Some(key), .. } => vec![("key", key.into())],
+            Self::Write { key, value } => vec![("key", key.into()), ("value", value.into())],
+            Self::Cas { key, from, to } => vec![("key", key.into()), ("from", from.into()), ("to", to.into())],
+            Self::Log(ref op) => op.arguments(),
+            Self::Txn(ref transaction) => vec![("txn", transaction.json())],
         }
     }
 
-    pub(crate) fn is_final(self) -> bool {
-        matches!(self, Self::Read { is_final: true, .. })
+    /// Returns the arguments as they are shown.
+    fn shown_arguments(&self) -> Vec<String> {
+        match self {
+            Self::Txn(transaction) => transaction.words(),
+            _ => self.arguments().iter().map(|(_, json)| json.to_string()).collect(),
+        }
     }
 
-    pub(crate) fn belongs_to(self, workload: Workload) -> bool {
-        let mut examples = workload.forms().iter().filter_map(|form| Self::parse(form));
-        examples.any(|example| example.name() == self.name() && example.arguments().len() == self.arguments().len())
+    pub(crate) fn is_final(&self) -> bool {
+        matches!(self, Self::Read { is_final: true, .. } | Self::Log(LogOp::FinalPoll(..)))
+    }
+
+    /// Returns whether its response is only an acknowledgement.
+    fn has_no_result(&self) -> bool {
+        matches!(
+            self,
+            Self::Broadcast(_)
+                | Self::Add(_)
+                | Self::Subtract(_)
+                | Self::AddElement(_)
+                | Self::Write { .. }
+                | Self::Log(LogOp::Commit(_))
+        )
+    }
+
+    pub(crate) fn belongs_to(&self, workload: Workload) -> bool {
+        match self {
+            Self::Echo(_) => workload == Workload::Echo,
+            Self::Generate => workload == Workload::UniqueIds,
+            Self::Broadcast(_) => workload == Workload::Broadcast,
+            Self::Add(_) => matches!(workload, Workload::GCounter | Workload::PnCounter),
+            Self::Subtract(_) => workload == Workload::PnCounter,
+            Self::AddElement(_) => workload == Workload::GSet,
+            Self::Read { key: None, .. } => workload.is_eventual(),
+            Self::Read { .. } | Self::Write { .. } | Self::Cas { .. } => workload == Workload::LinKv,
+            Self::Log(_) => workload == Workload::Kafka,
+            Self::Txn(transaction) => transaction.belongs_to(workload),
+        }
+    }
+
+    /// Formats it with its result, of which it shows about so many characters.
+    pub(crate) fn with_result(&self, result: &Value, characters: usize) -> String {
+        match self {
+            _ if self.has_no_result() => self.to_string(),
+            Self::Txn(transaction) => abridged(&transaction.answered(result), self.to_string().len() + characters),
+            Self::Log(op) => format!("{self} → {}", abridged(&op.result_text(result), characters)),
+            _ => format!("{self} → {}", abridged(&Self::reply_text(result), characters)),
+        }
     }
 
     /// Returns the text that must be echoed.
-    pub(crate) fn payload(self) -> Option<String> {
+    pub(crate) fn payload(&self) -> Option<String> {
         if let Self::Echo(number) = self { Some(format!("Please echo {number}")) } else { None }
     }
 
     /// Returns the fields of its request.
-    pub(crate) fn request(self, id: u32) -> String {
+    pub(crate) fn request(&self, id: u32) -> String {
         let mut fields = vec![format!(r#""type":"{}","msg_id":{id}"#, self.name())];
         match self.payload() {
             Some(payload) => fields.push(format!(r#""echo":"{payload}""#)),
-            None => fields.extend(self.arguments().iter().map(|(name, number)| format!(r#""{name}":{number}"#))),
+            None => fields.extend(self.arguments().iter().map(|(name, json)| format!(r#""{name}":{json}"#))),
         }
         fields.join(",")
     }
 
     /// Reads a response. The outer error says why it is malformed.
-    pub(crate) fn result(self, workload: Workload, response: &Message) -> Result<Result<Value, RequestError>, Text> {
+    pub(crate) fn result(&self, workload: Workload, response: &Message) -> Result<Result<Value, RequestError>, Text> {
         let fields = response.fields();
         let lacks = |key, name: &str| response.error(key).with("field", plain(name));
         let integer = |name| field::<i64>(&fields, name).ok_or_else(|| lacks("program.error.integer", name));
@@ -103,14 +157,19 @@ impl Op {
             (Self::Echo(_), _) => any("echo")?,
             (Self::Generate, _) => any("id")?,
             (Self::Cas { .. }, _) => Value::Bool(true),
-            (Self::Broadcast(_) | Self::Add(_) | Self::Write { .. }, _) => Value::Nil,
-            (Self::Read { .. }, Workload::GCounter) => integer("value")?.into(),
-            (Self::Read { .. }, Workload::Broadcast) => {
-                let list = match any("messages")? {
+            (Self::Broadcast(_) | Self::Add(_) | Self::Subtract(_) | Self::AddElement(_) | Self::Write { .. }, _) => {
+                Value::Nil
+            }
+            (Self::Log(op), _) => op.result(response)?,
+            (Self::Txn(transaction), _) => transaction.result(workload, response)?,
+            (Self::Read { .. }, Workload::GCounter | Workload::PnCounter) => integer("value")?.into(),
+            (Self::Read { .. }, Workload::Broadcast | Workload::GSet) => {
+                let name = if workload == Workload::GSet { "value" } else { "messages" };
+                let list = match any(name)? {
                     Value::List(list) => list,
                     // Go encodes an empty slice like this, and Maelstrom's schema allows it.
                     Value::Nil => [].into(),
-                    _ => return Err(lacks("program.error.array", "messages")),
+                    _ => return Err(lacks("program.error.array", name)),
                 };
                 // The checker reports the duplicates in a list.
                 let set = Value::set(list.iter().cloned());
@@ -121,7 +180,7 @@ impl Op {
     }
 
     /// Errors 20 and 22 say something about the state, so unlike in Maelstrom they are results that must be explained.
-    fn error(self, code: i64) -> Result<Value, RequestError> {
+    fn error(&self, code: i64) -> Result<Value, RequestError> {
         match (self, code) {
             (Self::Read { key: Some(_), .. }, KEY_DOES_NOT_EXIST) => Ok(Value::Nil),
             (Self::Cas { .. }, KEY_DOES_NOT_EXIST | PRECONDITION_FAILED) => Ok(Value::Bool(false)),
@@ -133,7 +192,24 @@ impl Op {
 
 impl Operation for Op {
     type Reply = Value;
-    type Memory = ();
+    /// Where the client continues to poll each log.
+    type Memory = Offsets;
+
+    fn remember(&self, reply: &Value, positions: &mut Offsets) {
+        if let Self::Log(op) = self {
+            op.remember(reply, positions);
+        }
+    }
+
+    fn recall(&mut self, positions: &Offsets) {
+        if let Self::Log(op) = self {
+            op.recall(positions);
+        }
+    }
+
+    fn follow_up(&self, reply: Option<&Value>) -> Option<Self> {
+        if let Self::Log(op) = self { op.follow_up(reply).map(Self::Log) } else { None }
+    }
 }
 
 impl ClientOp for Op {
@@ -141,9 +217,16 @@ impl ClientOp for Op {
     const FORMS: &'static [&'static str] = Workload::LinKv.forms();
 
     fn parse(text: &str) -> Option<Self> {
-        let mut words = text.split_whitespace();
-        let name = words.next()?;
-        let numbers: Vec<u32> = words.map(|word| word.parse().ok()).collect::<Option<_>>()?;
+        let words: Vec<&str> = text.split_whitespace().collect();
+        let (&name, arguments) = words.split_first()?;
+        match (name, arguments) {
+            ("txn", _) => return Transaction::parse(arguments.iter().copied()).map(Self::Txn),
+            ("add", [delta]) if delta.starts_with('-') => {
+                return delta[1..].parse().ok().filter(|delta| *delta > 0).map(Self::Subtract);
+            }
+            _ => {}
+        }
+        let numbers: Vec<u32> = arguments.iter().map(|word| word.parse().ok()).collect::<Option<_>>()?;
         Some(match (name, numbers.as_slice()) {
             ("echo", &[number]) => Self::Echo(number),
             ("generate", []) => Self::Generate,
@@ -152,13 +235,19 @@ impl ClientOp for Op {
             ("read" | "final-read", [] | [_]) => Self::Read { key: numbers.first().copied(), is_final: name != "read" },
             ("write", &[key, value]) => Self::Write { key, value },
             ("cas", &[key, from, to]) => Self::Cas { key, from, to },
-            _ => return None,
+            ("add-element", &[element]) => Self::AddElement(element),
+            _ => Self::Log(LogOp::parse(name, &numbers)?),
         })
     }
 
     fn text(&self) -> String {
-        let name = if self.is_final() { "final-read" } else { self.name() };
-        self.arguments().iter().fold(name.to_owned(), |text, (_, number)| format!("{text} {number}"))
+        let name = match self {
+            Self::AddElement(_) => "add-element".to_owned(),
+            _ if self.is_final() => format!("final-{}", self.name()),
+            _ => self.name().to_owned(),
+        };
+        let arguments = if let Self::Log(op) = self { op.words() } else { self.shown_arguments() };
+        [vec![name], arguments].concat().join(" ")
     }
 
     fn label(&self) -> Text {
@@ -166,14 +255,14 @@ impl ClientOp for Op {
     }
 
     fn request_label(&self) -> Text {
-        label(self.name(), &self.arguments())
+        match self {
+            Self::Txn(transaction) => label(self.name(), &[("txn", transaction.words().join(", "))]),
+            _ => label(self.name(), &self.arguments()),
+        }
     }
 
     fn answered(&self, reply: &Value) -> Text {
-        match self {
-            Self::Broadcast(_) | Self::Add(_) | Self::Write { .. } => self.label(),
-            _ => Text::plain(format!("{self} → {}", abridged(&Self::reply_text(reply), 40))),
-        }
+        Text::plain(self.with_result(reply, 40))
     }
 
     fn response_label(&self, reply: &Value) -> Text {
@@ -181,17 +270,20 @@ impl ClientOp for Op {
         match (self, reply) {
             (Self::Read { key: Some(_), .. }, Value::Nil) => Text::key("program.response.no-value"),
             (Self::Cas { .. }, Value::Bool(false)) => Text::key("program.response.not-swapped"),
-            (Self::Broadcast(_) | Self::Add(_) | Self::Write { .. } | Self::Cas { .. }, _) => Text::plain(name),
-            (Self::Echo(_) | Self::Generate | Self::Read { .. }, _) => label(&name, &[("value", result_text(reply))]),
+            _ if self.has_no_result() || matches!(self, Self::Cas { .. }) => Text::plain(name),
+            (Self::Log(op), _) => label(&name, &[("value", op.result_text(reply))]),
+            _ => label(&name, &[("value", result_text(reply))]),
         }
     }
 
     fn call(&self) -> (Value, Call) {
         let number = |number: u32| Value::Number(number.into());
         match *self {
-            // They observe no shared object, and are checked without a history.
-            Self::Echo(_) | Self::Generate => (Value::Nil, Call::Write(Value::Nil)),
-            Self::Broadcast(message) => (Value::Nil, Call::Add(number(message))),
+            // These are checked without a history.
+            Self::Echo(_) | Self::Generate | Self::Log(_) => (Value::Nil, Call::Write(Value::Nil)),
+            Self::Broadcast(element) | Self::AddElement(element) => (Value::Nil, Call::Add(number(element))),
+            Self::Subtract(delta) => (Value::Nil, Call::Increment(-i64::from(delta))),
+            Self::Txn(ref transaction) => (Value::Nil, transaction.call()),
             Self::Add(delta) => (Value::Nil, Call::Increment(delta.into())),
             Self::Read { key, .. } => (key.map_or(Value::Nil, number), Call::Read),
             Self::Write { key, value } => (number(key), Call::Write(number(value))),
@@ -213,7 +305,6 @@ impl ClientOp for Op {
 
 impl std::fmt::Display for Op {
     fn fmt(&self, formatter: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
-        let numbers: Vec<String> = self.arguments().iter().map(|(_, number)| number.to_string()).collect();
-        write!(formatter, "{}({})", self.name(), numbers.join(", "))
+        write!(formatter, "{}({})", self.name(), self.shown_arguments().join(", "))
     }
 }

@@ -2,7 +2,9 @@
 
 use super::message::{Fields, Message, envelope, field, value};
 use super::operation::{KEY_DOES_NOT_EXIST, PRECONDITION_FAILED};
+use crate::options::Version;
 use consistory_checks::Value;
+use serde_json::value::RawValue;
 use std::collections::{BTreeMap, VecDeque};
 use std::rc::Rc;
 
@@ -34,7 +36,7 @@ pub(crate) struct Services {
 
 impl Services {
     /// Returns the response to a request.
-    pub(crate) fn handle(&mut self, request: &Message, random: Random<'_>) -> String {
+    pub(crate) fn handle(&mut self, request: &Message, version: Version, random: Random<'_>) -> String {
         let fields = request.fields();
         let response = match (&*request.dest, &*request.name) {
             ("lin-tso", "ts") => {
@@ -42,15 +44,9 @@ impl Services {
                 format!(r#""type":"ts_ok","ts":{}"#, self.timestamp - 1)
             }
             (service, name @ ("read" | "write" | "cas")) if service != "lin-tso" => {
-                match (service, Access::parse(name, &fields)) {
-                    (_, None) => error(12, "a field is missing"),
-                    ("seq-kv", Some((key, access))) => self.access_sequential(&request.src, key, &access, random),
-                    ("lww-kv", Some((key, access))) => self.access_eventual(key, &access, random),
-                    (_, Some((key, access))) => {
-                        let (response, update) = access.apply(self.linearizable.get(&key));
-                        self.linearizable.extend(update.map(|stored| (key, stored)));
-                        response
-                    }
+                match Access::parse(name, &fields, version) {
+                    None => error(12, "a field is missing"),
+                    Some((key, access)) => self.access(request, key, &access, random).fields(version),
                 }
             }
             _ => error(10, "unsupported request type"),
@@ -59,8 +55,20 @@ impl Services {
         envelope(&request.dest, &request.src, &format!(r#"{response},"in_reply_to":{id}"#))
     }
 
+    fn access(&mut self, request: &Message, key: Value, access: &Access, random: Random<'_>) -> Response {
+        match &*request.dest {
+            "seq-kv" => self.access_sequential(&request.src, key, access, random),
+            "lww-kv" => self.access_eventual(key, access, random),
+            _ => {
+                let (response, update) = access.apply(self.linearizable.get(&key));
+                self.linearizable.extend(update.map(|stored| (key, stored)));
+                response
+            }
+        }
+    }
+
     /// An access that changes nothing may happen in any state since the last one that its client has observed.
-    fn access_sequential(&mut self, client: &Rc<str>, key: Value, access: &Access, random: Random<'_>) -> String {
+    fn access_sequential(&mut self, client: &Rc<str>, key: Value, access: &Access, random: Random<'_>) -> Response {
         let observed = self.observed.entry(client.clone()).or_default();
         let lag = random((self.updates - *observed).min(STALENESS_MAX) as usize + 1);
         *observed = self.updates - u32::try_from(lag).unwrap_or(0);
@@ -81,7 +89,7 @@ impl Services {
     }
 
     /// One replica learns the key from another, and then any replica serves the access.
-    fn access_eventual(&mut self, key: Value, access: &Access, random: Random<'_>) -> String {
+    fn access_eventual(&mut self, key: Value, access: &Access, random: Random<'_>) -> Response {
         let replicas = self.eventual.entry(key).or_default();
         let [from, to, serving] = [REPLICAS; 3].map(random);
         replicas[to] = replicas[to].clone().max(replicas[from].clone());
@@ -96,17 +104,20 @@ impl Services {
 enum Access {
     Read,
     Write(Stored),
-    Cas { from: Value, to: Stored, creates: bool },
+    Cas { from: Stored, to: Stored, creates: bool },
 }
 
 impl Access {
-    fn parse(name: &str, fields: &Fields<'_>) -> Option<(Value, Self)> {
-        let get = |name: &str| fields.get(name).and_then(|json| Some((value(json)?, json.get().into())));
+    fn parse(name: &str, fields: &Fields<'_>, version: Version) -> Option<(Value, Self)> {
+        // Many libraries omit a field that is null.
+        let absent = (version >= Version::Third).then_some(RawValue::NULL);
+        let get =
+            |name: &str| fields.get(name).copied().or(absent).and_then(|json| Some((value(json)?, json.get().into())));
         let access = match name {
             "read" => Self::Read,
             "write" => Self::Write(get("value")?),
             _ => Self::Cas {
-                from: get("from")?.0,
+                from: get("from")?,
                 to: get("to")?,
                 creates: field(fields, "create_if_not_exists") == Some(true),
             },
@@ -114,22 +125,46 @@ impl Access {
         Some((get("key")?.0, access))
     }
 
-    /// Returns the fields of the response, and the value to store.
-    fn apply(&self, current: Option<&Stored>) -> (String, Option<Stored>) {
+    /// Returns the response, and the value to store.
+    fn apply(&self, current: Option<&Stored>) -> (Response, Option<Stored>) {
         match (self, current) {
-            (Self::Read | Self::Cas { creates: false, .. }, None) => {
-                (error(KEY_DOES_NOT_EXIST, "the key does not exist"), None)
+            (Self::Read | Self::Cas { creates: false, .. }, None) => (Response::Missing, None),
+            (Self::Read, Some((_, json))) => (Response::Read(json.clone()), None),
+            (Self::Write(stored), _) => (Response::Written, Some(stored.clone())),
+            (Self::Cas { from: (from, expected), .. }, Some((value, json))) if from != value => {
+                (Response::Differs { current: json.clone(), expected: expected.clone() }, None)
             }
-            (Self::Read, Some((_, json))) => (format!(r#""type":"read_ok","value":{json}"#), None),
-            (Self::Write(stored), _) => (r#""type":"write_ok""#.to_owned(), Some(stored.clone())),
-            (Self::Cas { from, .. }, Some((value, _))) if from != value => {
-                (error(PRECONDITION_FAILED, "the value differs"), None)
+            (Self::Cas { to, .. }, _) => (Response::Swapped, Some(to.clone())),
+        }
+    }
+}
+
+/// The response of a store. Its values are JSON.
+enum Response {
+    Read(Rc<str>),
+    Written,
+    Swapped,
+    Missing,
+    Differs { current: Rc<str>, expected: Rc<str> },
+}
+
+impl Response {
+    /// Some programs compare or parse the texts of Maelstrom's errors.
+    fn fields(self, version: Version) -> String {
+        match self {
+            Self::Read(json) => format!(r#""type":"read_ok","value":{json}"#),
+            Self::Written => r#""type":"write_ok""#.to_owned(),
+            Self::Swapped => r#""type":"cas_ok""#.to_owned(),
+            Self::Missing if version < Version::Third => error(KEY_DOES_NOT_EXIST, "the key does not exist"),
+            Self::Missing => error(KEY_DOES_NOT_EXIST, "key does not exist"),
+            Self::Differs { .. } if version < Version::Third => error(PRECONDITION_FAILED, "the value differs"),
+            Self::Differs { current, expected } => {
+                error(PRECONDITION_FAILED, &format!("current value {current} is not {expected}"))
             }
-            (Self::Cas { to, .. }, _) => (r#""type":"cas_ok""#.to_owned(), Some(to.clone())),
         }
     }
 }
 
 fn error(code: i64, text: &str) -> String {
-    format!(r#""type":"error","code":{code},"text":"{text}""#)
+    format!(r#""type":"error","code":{code},"text":{}"#, serde_json::json!(text))
 }

@@ -16,11 +16,32 @@ pub enum Workload {
     GCounter,
     /// A linearizable key-value store.
     LinKv,
+    /// Every node eventually returns every acknowledged element of a set.
+    GSet,
+    /// Like [`Self::GCounter`], with negative additions too.
+    PnCounter,
+    /// Logs in which each message has one offset, and no poll skips one.
+    Kafka,
+    /// Transactions that read and write registers.
+    TxnRwRegister,
+    /// Transactions that read lists and append to them.
+    TxnListAppend,
 }
 
 impl Workload {
     /// Every workload.
-    pub const ALL: &[Self] = &[Self::Echo, Self::UniqueIds, Self::Broadcast, Self::GCounter, Self::LinKv];
+    pub const ALL: &[Self] = &[
+        Self::Echo,
+        Self::UniqueIds,
+        Self::Broadcast,
+        Self::GCounter,
+        Self::LinKv,
+        Self::GSet,
+        Self::PnCounter,
+        Self::Kafka,
+        Self::TxnRwRegister,
+        Self::TxnListAppend,
+    ];
 
     /// Returns its name in Maelstrom.
     pub const fn id(self) -> &'static str {
@@ -40,16 +61,25 @@ impl Workload {
             Self::Broadcast => "program.contract.broadcast",
             Self::GCounter => "program.contract.g-counter",
             Self::LinKv => "program.contract.lin-kv",
+            Self::GSet => "program.contract.g-set",
+            Self::PnCounter => "program.contract.pn-counter",
+            Self::Kafka => "program.contract.kafka",
+            Self::TxnRwRegister => "program.contract.txn-rw-register",
+            Self::TxnListAppend => "program.contract.txn-list-append",
         }
     }
 
     /// Returns whether its clients share an object, so that consistency models apply to their history.
     pub fn has_history(self) -> bool {
-        !matches!(self, Self::Echo | Self::UniqueIds)
+        !matches!(self, Self::Echo | Self::UniqueIds | Self::Kafka)
     }
 
     pub(crate) fn is_eventual(self) -> bool {
-        matches!(self, Self::Broadcast | Self::GCounter)
+        matches!(self, Self::Broadcast | Self::GCounter | Self::GSet | Self::PnCounter)
+    }
+
+    pub(crate) fn is_transactional(self) -> bool {
+        matches!(self, Self::TxnRwRegister | Self::TxnListAppend)
     }
 
     /// Returns the id of the protocol of its runs.
@@ -60,15 +90,21 @@ impl Workload {
             Self::Broadcast => "program-broadcast",
             Self::GCounter => "program-g-counter",
             Self::LinKv => "program-lin-kv",
+            Self::GSet => "program-g-set",
+            Self::PnCounter => "program-pn-counter",
+            Self::Kafka => "program-kafka",
+            Self::TxnRwRegister => "program-txn-rw-register",
+            Self::TxnListAppend => "program-txn-list-append",
         }
     }
 
     pub(crate) const fn object(self) -> Object {
         match self {
-            Self::Echo | Self::UniqueIds => Object::Register,
-            Self::Broadcast => Object::Set,
-            Self::GCounter => Object::Counter,
+            Self::Echo | Self::UniqueIds | Self::Kafka => Object::Register,
+            Self::Broadcast | Self::GSet => Object::Set,
+            Self::GCounter | Self::PnCounter => Object::Counter,
             Self::LinKv => Object::KeyValue,
+            Self::TxnRwRegister | Self::TxnListAppend => Object::Transactions,
         }
     }
 
@@ -80,6 +116,11 @@ impl Workload {
             Self::Broadcast => &["broadcast 1000", "read"],
             Self::GCounter => &["add 1", "read"],
             Self::LinKv => &["write 0 1000", "read 0", "cas 0 1000 1001"],
+            Self::GSet => &["add-element 1000", "read"],
+            Self::PnCounter => &["add 1", "add -1", "read"],
+            Self::Kafka => &["send 0 1000", "poll 0", "commit_offsets 0 0", "list_committed_offsets 0"],
+            Self::TxnRwRegister => &["txn r 0 w 0 1000"],
+            Self::TxnListAppend => &["txn r 0 append 0 1000"],
         }
     }
 }

@@ -4,7 +4,7 @@
 
 use crate::contract::{Message, Op, SERVICES};
 use crate::host::{Config, Output, Program, Tape};
-use crate::options::{Options, SECOND};
+use crate::options::{Options, SECOND, Version};
 use crate::testing::{Execution, Plan, Trial, partition};
 use consistory_kernel::{DiskOutcome, Edit, Moment, Time};
 use consistory_protocols::ClientOp;
@@ -19,7 +19,7 @@ use std::rc::Rc;
 /// The maximum size of a recording, in bytes.
 pub const RECORDING_BYTES_MAX: usize = 256 << 20;
 const FORMAT: &str = "consistory-recording";
-const VERSION: u32 = 1;
+const VERSION: u32 = 2;
 /// No options give a longer run.
 const TIME_MAX: Time = 7_200 * SECOND;
 
@@ -66,7 +66,8 @@ pub(super) fn write(trial: &Trial, tape: &Tape) -> String {
     entries.push((trial.executed.until, Entry::End));
     entries.sort_by_key(|(time, _)| *time);
     let options = config.options.pairs().map(|(name, value)| (name.to_owned(), value.to_owned())).collect();
-    let header = serde_json::to_string(&Header { format: FORMAT.to_owned(), version: VERSION, options });
+    let version = if config.options.version < Version::Third { 1 } else { VERSION };
+    let header = serde_json::to_string(&Header { format: FORMAT.to_owned(), version, options });
     let lines = std::iter::once(header).chain(entries.iter().map(serde_json::to_string));
     lines.map(|line| line.expect("all keys are strings") + "\n").collect()
 }
@@ -96,10 +97,13 @@ pub fn replay(bytes: &[u8]) -> Result<Trial, SessionError> {
     let mut lines = (1..).zip(text.lines()).filter(|(_, line)| !line.trim().is_empty());
     let header = lines.next().and_then(|(_, line)| serde_json::from_str::<Header>(line).ok());
     let header = header.filter(|header| header.format == FORMAT).ok_or_else(|| damaged(1))?;
-    if header.version != VERSION {
-        return Err(SessionError::new(Text::key("program.recording.newer")));
-    }
-    let options = Options::parse(header.options.iter().map(|(name, value)| (name.as_str(), value.as_str())))?;
+    let version = match header.version {
+        1 => Version::Second,
+        VERSION => Version::Third,
+        _ => return Err(SessionError::new(Text::key("program.recording.newer"))),
+    };
+    let mut options = Options::parse(header.options.iter().map(|(name, value)| (name.as_str(), value.as_str())))?;
+    options.version = version;
     let parse = |(number, line)| Ok((number, serde_json::from_str(line).map_err(|_| damaged(number))?));
     let entries: Vec<(usize, (Time, Entry))> = lines.map(parse).collect::<Result<_, SessionError>>()?;
     if !matches!(entries.last(), Some((_, (_, Entry::End)))) {

@@ -3,6 +3,7 @@
 mod diagram;
 mod inspection;
 mod kinds;
+mod latency;
 mod node;
 mod spec;
 mod tape;
@@ -147,7 +148,8 @@ impl Protocol for Host {
         match (node, event) {
             (Node::Server(server), event) => server.step(cx, event),
             (Node::Services(services), Event::Message { from, message }) => {
-                let response = services.handle(&message, &mut |options| cx.random_index(options));
+                let version = cx.config().options.version;
+                let response = services.handle(&message, version, &mut |options| cx.random_index(options));
                 if let Ok(response) = Message::parse(&response, None) {
                     cx.send(from, response);
                 }
@@ -158,8 +160,8 @@ impl Protocol for Host {
     }
 
     /// As in Maelstrom, the latency applies between nodes, and not to clients.
-    fn latency<'a>(config: &'a Config, _message: &Message) -> Option<&'a Latency> {
-        Some(&config.options.latency)
+    fn latency<'a>(config: &'a Config, message: &Message) -> Option<&'a Latency> {
+        Some(config.latency(message))
     }
 
     fn times_out(timer: Timer) -> bool {

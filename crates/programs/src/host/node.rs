@@ -1,8 +1,8 @@
 //! A node that runs a program: it turns events into Maelstrom's messages, and the program's messages into effects.
 
 use super::{Disk, Host, Instruction, Log, Output, Program, Timer};
-use crate::contract::{Message, Op, SERVICES, Workload, abridged, envelope};
-use crate::options::SECOND;
+use crate::contract::{Message, Op, SERVICES, Workload, abridged, envelope, with_id};
+use crate::options::{SECOND, Version};
 use crate::script::{Effect, Fault, Shown, State};
 use consistory_kernel::{Chunks, Cx, Event, Latency, Map, MarkKind, ProcessId, Request, RequestError, Response, Time};
 use consistory_scene::Text;
@@ -28,6 +28,8 @@ pub(crate) struct Server {
     /// The serial number of each client's last request.
     requests: Map<ProcessId, u32>,
     state: State,
+    /// The number of messages that the program has received.
+    received: u64,
     /// The index of a process's next output.
     position: usize,
     /// The line that sent the last response to each client.
@@ -150,7 +152,12 @@ impl Server {
         Ok(())
     }
 
-    fn deliver(&mut self, cx: &mut Context<'_>, message: Rc<str>) -> Result<(), Fault> {
+    fn deliver(&mut self, cx: &mut Context<'_>, mut message: Rc<str>) -> Result<(), Fault> {
+        let options = &cx.config().options;
+        if options.version >= Version::Third {
+            message = with_id(&message, self.received * u64::from(options.nodes) + u64::from(cx.me().0)).into();
+            self.received += 1;
+        }
         self.run_script(cx, "message", &message)?;
         instruct(cx, Instruction::Write(message));
         Ok(())

@@ -3,7 +3,7 @@
 use super::{Config, Host, Program};
 use crate::contract::Workload;
 use crate::options::{NODES_MAX, Options};
-use consistory_kernel::{ClientPolicy, Latency, Limits, MS, Network, Setup, Time, World};
+use consistory_kernel::{ClientPolicy, Limits, Network, Setup, World};
 use consistory_protocols::api::notation::NEVER;
 use consistory_protocols::{AnyInspector, AnySetup, AnySpec, Names, Property, Spec, names_of};
 use consistory_scene::Placement;
@@ -11,18 +11,21 @@ use consistory_session::{register_answers, register_spec};
 use consistory_words::Words;
 use std::rc::Rc;
 
-/// Clients are close to their nodes, but their messages must stay visible.
-const CLIENT_LATENCY_MAX: Time = 5 * MS;
 /// A script's events are slow, so a flood must be noticed early.
 const SCRIPT_STEPS_MAX: u32 = 500_000;
 const SCRIPT_SCHEDULED_MAX: u32 = 100_000;
 
-static DESCRIPTORS: [(AnySpec, AnyInspector); 5] = [
+static DESCRIPTORS: [(AnySpec, AnyInspector); Workload::ALL.len()] = [
     describe(Workload::Echo),
     describe(Workload::UniqueIds),
     describe(Workload::Broadcast),
     describe(Workload::GCounter),
     describe(Workload::LinKv),
+    describe(Workload::GSet),
+    describe(Workload::PnCounter),
+    describe(Workload::Kafka),
+    describe(Workload::TxnRwRegister),
+    describe(Workload::TxnListAppend),
 ];
 
 const fn describe(workload: Workload) -> (AnySpec, AnyInspector) {
@@ -46,9 +49,7 @@ impl Config {
         let mut setup = DESCRIPTORS[options.workload as usize].0.defaults();
         (setup.nodes, setup.clients, setup.seed) = (self.names().nodes(), options.clients, options.seed.into());
         setup.config = Rc::new(self.clone());
-        // A longer round trip would keep the clients from reaching the rate.
-        let latency = options.mean_latency.min(CLIENT_LATENCY_MAX).min(options.gap.map_or(Time::MAX, |gap| gap / 4));
-        setup.network.latency = Latency::Constant(latency);
+        setup.network.latency = self.client_latency();
         setup.policy = ClientPolicy { retry_after: NEVER, give_up_after: options.client_timeout };
         if matches!(self.program, Program::Script(..)) {
             (setup.limits.steps, setup.limits.scheduled) = (SCRIPT_STEPS_MAX, SCRIPT_SCHEDULED_MAX);

@@ -88,7 +88,7 @@ impl EngineLimits {
     pub(crate) fn of(version: Version) -> Self {
         let memory = match version {
             Version::First => 32 << 20,
-            Version::Second => 64 << 20,
+            Version::Second | Version::Third => 64 << 20,
         };
         Self { memory, work: 5_000_000, milliseconds: 5_000 }
     }

@@ -87,7 +87,7 @@ impl Execution {
         let mut others = (0..clients).map(|offset| (client.0 + offset) % clients);
         let index = others.find(|index| self.is_idle(self.config.client(*index)))?;
         let target = if clients < nodes { *target } else { Some(ProcessId(index % nodes)) };
-        Some(Edit::invoke(self.config.client(index), op, target))
+        Some(Edit::invoke(self.config.client(index), op.clone(), target))
     }
 
     pub(crate) fn finish(self) -> Trial {

@@ -102,7 +102,9 @@ fn median_and_max(times: &[Time]) -> Option<[Time; 2]> {
 
 fn stable_latencies(calls: &[Call]) -> Vec<Time> {
     let acknowledged = |call: &Call| match call.op {
-        Op::Broadcast(message) => Some((Value::Number(message.into()), call.result()?.0.time)),
+        Op::Broadcast(message) | Op::AddElement(message) => {
+            Some((Value::Number(message.into()), call.result()?.0.time))
+        }
         _ => None,
     };
     let mut unmissed: BTreeMap<Value, Time> = calls.iter().filter_map(acknowledged).collect();

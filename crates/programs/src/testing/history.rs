@@ -43,7 +43,7 @@ pub(super) fn calls<'a>(
         match stage {
             OperationStage::Invoked(op) => {
                 open.insert(client, calls.len());
-                calls.push(Call { client, op: *op.get(), invoked_at: time, position, end: None });
+                calls.push(Call { client, op: op.get::<Op>().clone(), invoked_at: time, position, end: None });
             }
             OperationStage::Ended(outcome) => {
                 let from = record(step).map_or(client, |record| record.peer);

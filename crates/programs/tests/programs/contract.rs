@@ -7,7 +7,8 @@ use std::collections::{BTreeMap, BTreeSet};
 /// Returns a program that responds to every request with a body.
 fn responding(body: &str) -> String {
     format!(
-        r#"let n = 0; for (const type of ["echo", "generate", "broadcast", "add", "read", "write", "cas"])
+        r#"let n = 0; for (const type of ["echo", "generate", "broadcast", "add", "read", "write", "cas",
+        "send", "poll", "list_committed_offsets", "txn"])
         node.on(type, async (request) => node.reply(request, {body}));"#
     )
 }
@@ -167,6 +168,6 @@ fn services_create_keys_converge_and_count() {
     });";
     assert_eq!(
         logs(run(source, "node-count=1 rate=0", 5_000).as_ref()).join(" "),
-        r#"20 20 cas_ok 22 {"a":2} 12 10 0 1 7 7 7 7"#
+        r#"20 20 cas_ok 22 {"a":2} 20 10 0 1 7 7 7 7"#
     );
 }

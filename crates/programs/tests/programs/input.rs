@@ -6,7 +6,7 @@ use consistory_programs::{Address, CHALLENGES, Options, Script, Workload};
 #[test]
 fn invalid_options_say_what_is_allowed() {
     for (settings, expected) in [
-        ("workload=kafka", "Allowed: echo, unique-ids, broadcast, g-counter, lin-kv"),
+        ("workload=queue", "Allowed: echo, unique-ids, broadcast, g-counter, lin-kv"),
         ("node-count=0", "1–49"),
         ("nodes=n1,n3", "n1,n2,…,n49"),
         ("nodes=alpha", "n0,n1,…,n48"),
@@ -64,7 +64,7 @@ fn addresses_round_trip_and_name_no_command() {
     for (link, expected) in [
         (&link[..link.len() - 9], "damaged"),
         (&format!("{link}&bin=sh"), "no option “bin”"),
-        (&link.replace("version=2", "version=3"), "newer version"),
+        (&link.replace("version=3", "version=4"), "newer version"),
         (&large, "256 KB"),
         ("#/code/x", "no workload"),
     ] {

@@ -70,7 +70,7 @@ fn a_damaged_recording_is_refused() {
         (format!("{first_lines}[{},\"end\"]", u64::MAX), "line 6"),
         (first_lines, "line 5"),
         (recording.replace("[\"n0\"", "[\"c1\""), "line 2"),
-        (recording.replace("\"version\":1", "\"version\":2"), "newer version"),
+        (recording.replace("\"version\":2", "\"version\":3"), "newer version"),
         (recording.replace("\"rate\"", "\"bin\""), "no option “bin”"),
     ] {
         let error = english(&replay(text.as_bytes()).err().unwrap().text);

@@ -59,7 +59,8 @@ macro_rules! run_options {
 }
 
 run_options! {
-    /// echo, unique-ids, broadcast, g-counter or lin-kv [default: lin-kv]
+    /// echo, unique-ids, broadcast, g-set, g-counter, pn-counter, kafka, lin-kv, txn-rw-register or txn-list-append
+    /// [default: lin-kv]
     #[arg(short)]
     workload: "NAME",
     /// Number of nodes, which are named from n0 [default: 5]
@@ -72,7 +73,7 @@ run_options! {
     time_limit: "SECONDS",
     /// Requests per second [default: 5]
     rate: "RATE",
-    /// Mean latency between nodes [default: 10]
+    /// Mean latency between nodes [default: 10, but 0 for services, kafka and transactions]
     latency: "MILLIS",
     /// constant, uniform or exponential [default: constant]
     latency_dist: "TYPE",
@@ -84,6 +85,14 @@ run_options! {
     nemesis_interval: "SECONDS",
     /// Fraction of the requests that must succeed, or total
     availability: "FRACTION",
+    /// What transactions must satisfy, separated by commas, such as read-committed [default: strict-serializable]
+    consistency_models: "MODELS",
+    /// Number of keys that transactions and kafka use at a time [default: 10]
+    key_count: "N",
+    /// Most reads and writes in a transaction [default: 4]
+    max_txn_length: "N",
+    /// Number of writes after which transactions and kafka replace a key [default: 16]
+    max_writes_per_key: "N",
     /// Number of runs, with consecutive seeds [default: 1]
     test_count: "N",
     /// First seed [default: 1]

@@ -59,6 +59,7 @@ impl Report {
         if let Some(trial @ Trial { failure: Some(failure), .. }) = &self.failed {
             section("Requests and faults".to_owned(), trial.story().iter().map(english).collect());
             section("The node's last logs".to_owned(), failure.logs.iter().map(|log| log.text.to_string()).collect());
+            section("The anomaly".to_owned(), failure.details.iter().map(english).collect());
             lines.push(format!("{verdict} with seed {}: {}", trial.options().seed(), english(&failure.text)));
         } else {
             lines.push(format!("{verdict} {} {}", self.passed, if self.passed == 1 { "run" } else { "runs" }));
@@ -84,6 +85,8 @@ impl Report {
             Some(json!({
                 "seed": trial.options().seed(),
                 "message": english(&failure.text),
+                "anomaly": failure.anomaly,
+                "details": failure.details.iter().map(english).collect::<Vec<_>>(),
                 "time_us": failure.at.map(|(_, time)| time),
                 "line": failure.line,
                 "logs": failure.logs.iter().map(|log| &*log.text).collect::<Vec<_>>(),

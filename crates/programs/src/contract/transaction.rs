@@ -1,0 +1,123 @@
+//! The operation of `txn-rw-register` and `txn-list-append`.
+
+use super::message::{Message, value};
+use super::workload::Workload;
+use consistory_checks::{Action, Call, Value};
+use consistory_scene::Text;
+use consistory_session::words::args::plain;
+use serde_json::json;
+use std::rc::Rc;
+
+/// A part of a transaction, which Maelstrom calls a micro-operation.
+#[derive(Clone, Copy, Debug, PartialEq, Hash)]
+pub(crate) enum Access {
+    Read { key: u32 },
+    Write { key: u32, value: u32 },
+    Append { key: u32, value: u32 },
+}
+
+impl Access {
+    /// Returns the function, the key and the value of its request.
+    fn parts(self) -> (&'static str, u32, Option<u32>) {
+        match self {
+            Self::Read { key } => ("r", key, None),
+            Self::Write { key, value } => ("w", key, Some(value)),
+            Self::Append { key, value } => ("append", key, Some(value)),
+        }
+    }
+
+    fn text(self) -> String {
+        match self.parts() {
+            (function, key, None) => format!("{function} {key}"),
+            (function, key, Some(value)) => format!("{function} {key} {value}"),
+        }
+    }
+}
+
+/// Accesses, in order. Its result is the list of the values that it has read.
+#[derive(Clone, Debug, PartialEq, Hash)]
+pub(crate) struct Transaction(pub(crate) Rc<[Access]>);
+
+impl Transaction {
+    /// Parses words such as `r 1 w 2 5`.
+    pub(super) fn parse<'a>(mut words: impl Iterator<Item = &'a str>) -> Option<Self> {
+        let mut accesses = Vec::new();
+        while let Some(function) = words.next() {
+            let mut number = || words.next()?.parse().ok();
+            accesses.push(match function {
+                "r" => Access::Read { key: number()? },
+                "w" => Access::Write { key: number()?, value: number()? },
+                "append" => Access::Append { key: number()?, value: number()? },
+                _ => return None,
+            });
+        }
+        (!accesses.is_empty()).then(|| Self(accesses.into()))
+    }
+
+    /// Returns the text of each access.
+    pub(super) fn words(&self) -> Vec<String> {
+        self.0.iter().map(|access| access.text()).collect()
+    }
+
+    pub(super) fn belongs_to(&self, workload: Workload) -> bool {
+        self.0.iter().all(|access| match access {
+            Access::Read { .. } => workload.is_transactional(),
+            Access::Write { .. } => workload == Workload::TxnRwRegister,
+            Access::Append { .. } => workload == Workload::TxnListAppend,
+        })
+    }
+
+    /// Returns the field `txn` of its request.
+    pub(super) fn json(&self) -> serde_json::Value {
+        self.0.iter().map(|access| json!(access.parts())).collect()
+    }
+
+    /// Reads a response, which must repeat the request with the values of the reads filled in.
+    pub(super) fn result(&self, workload: Workload, response: &Message) -> Result<Value, Text> {
+        let differs = || response.error("program.error.txn").with("request", plain(self.json()));
+        let completed = match response.fields().get("txn").copied().and_then(value) {
+            Some(Value::List(completed)) if completed.len() == self.0.len() => completed,
+            _ => return Err(differs()),
+        };
+        let mut reads = Vec::new();
+        for (access, completed) in self.0.iter().zip(completed.iter()) {
+            let (function, key, written) = access.parts();
+            let Value::List(parts) = completed else { return Err(differs()) };
+            let Some([returned]) = parts.strip_prefix(&[Value::text(function), number(key)]) else {
+                return Err(differs());
+            };
+            match written {
+                Some(written) if *returned == number(written) => {}
+                Some(_) => return Err(differs()),
+                None if workload == Workload::TxnListAppend && !matches!(returned, Value::Nil | Value::List(_)) => {
+                    return Err(response.error("program.error.txn-list"));
+                }
+                None => reads.push(returned.clone()),
+            }
+        }
+        Ok(Value::list(reads))
+    }
+
+    /// Formats it with the values that it has read: `txn(r 1 → 8, w 1 6)`.
+    pub(super) fn answered(&self, reads: &Value) -> String {
+        let mut reads = reads.members();
+        let completed = |access: &Access| match access {
+            Access::Read { .. } => format!("{} → {}", access.text(), reads.next().unwrap_or(&Value::Nil)),
+            Access::Write { .. } | Access::Append { .. } => access.text(),
+        };
+        format!("txn({})", self.0.iter().map(completed).collect::<Vec<_>>().join(", "))
+    }
+
+    pub(super) fn call(&self) -> Call {
+        let action = |access: &Access| match *access {
+            Access::Read { key } => Action::Read(number(key)),
+            Access::Write { key, value } => Action::Write(number(key), number(value)),
+            Access::Append { key, value } => Action::Append(number(key), number(value)),
+        };
+        Call::Transaction(self.0.iter().map(action).collect())
+    }
+}
+
+fn number(number: u32) -> Value {
+    Value::Number(number.into())
+}

@@ -1,0 +1,49 @@
+//! The random choices of a plan.
+
+use crate::host::Config;
+use consistory_kernel::{Chooser, ProcessId, Purpose, Time};
+
+/// Draws from the stream of faults, which the run itself does not use.
+pub(super) struct Random(Chooser);
+
+impl Random {
+    pub(super) fn new(seed: u32) -> Self {
+        Self(Chooser::seeded(seed.into()))
+    }
+
+    pub(super) fn up_to(&mut self, max: u32) -> u32 {
+        self.0.range(Purpose::Faults, 0, max.into()).try_into().unwrap_or(0)
+    }
+
+    pub(super) fn below(&mut self, bound: u16) -> u16 {
+        self.up_to(u32::from(bound) - 1).try_into().unwrap_or(0)
+    }
+
+    /// Returns times in the range whose gaps are uniform around a mean.
+    pub(super) fn times(&mut self, start: Time, end: Time, mean: Time) -> Vec<Time> {
+        let next = |time: &Time| Some(time + self.0.range(Purpose::Faults, 1, 2 * mean));
+        std::iter::successors(Some(start), next).take_while(|time| *time < end).collect()
+    }
+
+    /// Returns from one to `max` nodes.
+    pub(super) fn nodes(&mut self, config: &Config, max: u16) -> Vec<ProcessId> {
+        let mut nodes: Vec<ProcessId> = config.servers().collect();
+        for left in (2 + self.below(max)..=config.options.nodes).rev() {
+            nodes.remove(self.below(left).into());
+        }
+        nodes
+    }
+
+    /// Returns `count` distinct values in random order. One is 0, and there are gaps between them.
+    pub(super) fn values(&mut self, count: usize) -> Vec<u32> {
+        let mut values = Vec::with_capacity(count);
+        let mut value = 0;
+        // The inside-out form of the Fisher–Yates shuffle.
+        for last in (0..).take(count) {
+            values.push(value);
+            values.swap(last as usize, self.up_to(last) as usize);
+            value += 1 + self.up_to(2);
+        }
+        values
+    }
+}

@@ -146,7 +146,7 @@ impl Options {
         if options.gap.is_some_and(|gap| options.time_limit / gap > REQUESTS_MAX) {
             return Err(SessionError::new(Text::key("program.option.requests").with("max", plain(REQUESTS_MAX))));
         }
-        if options.nemeses.contains(&Nemesis::Failover) && workload != Workload::LinKv {
+        if options.nemeses.contains(&Nemesis::Failover) && !matches!(workload, Workload::LinKv | Workload::Kafka) {
             return Err(SessionError::new(Text::key("program.option.failover")));
         }
         if options.nemeses.contains(&Nemesis::Kill) && options.availability == Some(PPM.into()) {

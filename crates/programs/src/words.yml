@@ -28,7 +28,7 @@ program.too-large: { en: "The program is larger than %{max} KB. Remove bundled l
 program.option.unknown: { en: "There is no option “%{name}”. Remove it.", zh: "没有“%{name}”这个选项。请将其删除。" }
 program.option.value: { en: "%{name} cannot be “%{value}”. Allowed: %{allowed}.", zh: "%{name} 不能是“%{value}”。允许的值：%{allowed}。" }
 program.option.requests: { en: "A run can have at most %{max} requests. Lower the rate or the time limit.", zh: "一次模拟最多有 %{max} 个请求。请降低请求速率或缩短时长。" }
-program.option.failover: { en: "The nemesis failover is only for lin-kv. Remove it.", zh: "故障 failover 只适用于 lin-kv。请将其删除。" }
+program.option.failover: { en: "The nemesis failover is only for lin-kv and kafka. Remove it.", zh: "故障 failover 只适用于 lin-kv 和 kafka。请将其删除。" }
 program.option.total: { en: "A killed node cannot respond, so the availability cannot be total. Give a lower fraction.", zh: "崩溃的节点无法响应，因此可用性不能是 total。请给出更低的比例。" }
 program.recording.too-large: { en: "The file is larger than %{max} MB. Record a shorter run.", zh: "文件超过 %{max} MB。请缩短时长后重新录制。" }
 program.recording.damaged: { en: "The recording is damaged or cut off at line %{line}. Copy or record it again.", zh: "录制文件在第 %{line} 行损坏或被截断。请重新复制或录制。" }
@@ -139,6 +139,7 @@ program.goal.fail-over: { en: "Survive frequent changes of leader, and the perma
 program.challenge.stage.calm: { en: "Without faults", zh: "无故障" }
 program.challenge.stage.partitions: { en: "With partitions", zh: "有网络分区" }
 program.challenge.stage.crashes: { en: "With crashes", zh: "有崩溃" }
+program.challenge.stage.failover: { en: "One node fails for good", zh: "一个节点永久故障" }
 program.challenge.stage.restarts: { en: "Three nodes that crash often", zh: "三个频繁崩溃的节点" }
 program.challenge.stage.isolation: { en: "Three nodes that are isolated in turn", zh: "三个轮流被隔离的节点" }
 program.challenge.stage.budget: { en: "Within the budget, without faults", zh: "无故障，不超出预算" }
@@ -162,6 +163,11 @@ program.challenge.efficient-broadcast.task: { en: "25 nodes are 100 ms apart, an
 program.challenge.efficient-broadcast.hint1: { en: "Sending each broadcast to 24 nodes already costs 12 messages per request. One message must carry several broadcasts.", zh: "把每次广播发给 24 个节点，平均每个请求就已经需要 12 条消息。一条消息必须携带多次广播。" }
 program.challenge.efficient-broadcast.hint2: { en: "The suggested grid has paths of eight hops. With one node at the centre, two suffice.", zh: "建议的网格中有长达八跳的路径。以一个节点为中心，两跳就够了。" }
 program.challenge.efficient-broadcast.hint3: { en: "Keep a set of unacknowledged messages for each neighbour. Every 250 ms, send those sets that are not empty.", zh: "为每个邻居维护一个未确认消息的集合。每隔 250 毫秒发送其中非空的集合。" }
+program.challenge.log.title: { en: "A replicated log", zh: "多副本日志" }
+program.challenge.log.task: { en: "Three nodes keep short logs, as Kafka does. All must agree on each offset. A poll may be behind, but must not skip a message. Without faults, every request must succeed within 500 ms; under partitions and crashes, half of them. In the end one node fails for good, and each acknowledged message must still be on another.", zh: "三个节点像 Kafka 一样保存若干较短的日志，对每个偏移量必须保持一致。拉取可以滞后，但不能跳过消息。没有故障时，每个请求都必须在 500 毫秒内成功；有网络分区和崩溃时，须有一半成功。最后会有一个节点永久故障，每条已确认的消息仍须保存在其他节点上。" }
+program.challenge.log.hint1: { en: "Let one node assign all offsets of a key, such as `node.ids[key % 3]`. The others forward `send` to it. No election is needed.", zh: "让一个节点（例如 `node.ids[key % 3]`）分配某个键的全部偏移量，其他节点把 `send` 转发给它。不需要选举。" }
+program.challenge.log.hint2: { en: "That node writes the log to `node.storage`, sends it to the others, and acknowledges once one of them has stored it too. Any node can serve polls from its copy.", zh: "该节点把日志写入 `node.storage` 并发给其他节点，等其中一个也保存之后再确认。任何节点都可以用自己的副本响应拉取。" }
+program.challenge.log.hint3: { en: "After a timeout the message may be in the log all the same. Do not append it again, and respond with error 0, which leaves the outcome open.", zh: "超时之后，消息仍可能已在日志中。不要再次追加，而应响应错误 0，表示结果未知。" }
 program.challenge.counter.title: { en: "A replicated counter", zh: "多副本计数器" }
 program.challenge.counter.task: { en: "Three nodes accept additions and respond within 500 ms, even during a partition. They also crash. Five seconds after the last fault, each must return the sum of all additions.", zh: "即使发生网络分区，三个节点也要接受增量并在 500 毫秒内响应。节点还会崩溃。最后一次故障结束五秒后，每个节点都必须返回所有增量之和。" }
 program.challenge.counter.hint1: { en: "An addition that is sent again may be counted twice. Send something that does no harm if it arrives twice.", zh: "重发的增量可能被计算两次。应当发送即使到达两次也无害的内容。" }

@@ -75,6 +75,12 @@ pub static CHALLENGES: &[Challenge] = &[
             nemesis=isolate nemesis-interval=1.1 test-count=36",
         "crashes": "nemesis=partition,kill,failover nemesis-interval=1.5 test-count=5")
     },
+    challenge!("log", Kafka, "node-count=3 latency=10 time-limit=4 rate=25 key-count=3 max-writes-per-key=8 client-timeout=0.5 \
+        recovery-time=2 nemesis-interval=0.8 availability=0.5",
+        "calm": "concurrency=2n rate=60 availability=total test-count=2",
+        "partitions": "nemesis=partition test-count=4",
+        "crashes": "nemesis=kill test-count=4",
+        "failover": "nemesis=isolate,failover test-count=12"),
 ];
 
 fn options(workload: Workload, texts: &[&str]) -> Options {

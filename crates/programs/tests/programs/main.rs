@@ -4,10 +4,12 @@ mod challenges;
 mod contract;
 mod explanations;
 mod input;
+mod logs;
 mod recordings;
 mod released;
 mod runs;
 mod sandbox;
+mod workloads;
 
 use consistory_programs::{Inspection, Options, QuickJs, Script, Test, WORDS};
 use consistory_scene::Text;

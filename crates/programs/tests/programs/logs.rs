@@ -1,0 +1,91 @@
+//! The clients of `kafka`, and each of its anomalies.
+
+use crate::{complete, english, logs, options, run, seek, verdict};
+use consistory_kernel::ProcessId;
+use consistory_programs::{Inspection, Workload};
+use consistory_session::words::Language;
+use consistory_session::{Command, EditCommand, Session};
+
+const SETTINGS: &str = "workload=kafka node-count=1 concurrency=2 rate=100 key-count=2 max-writes-per-key=6";
+const APPEND: &str = "(logs[key] ??= []).push(msg) - 1";
+const SLICE: &str = "pairs.slice(offsets[key])";
+
+/// Returns the starter, which is correct for one node, with some of its code replaced.
+fn changed(replacements: &[(&str, &str)]) -> String {
+    replacements.iter().fold(Workload::Kafka.starter(Language::English), |source, (code, replacement)| {
+        assert!(source.contains(code), "{code}");
+        source.replace(code, replacement)
+    })
+}
+
+#[test]
+fn offsets_may_be_sparse_and_polls_short_late_or_refused() {
+    let sparse = "pairs.map(([at, msg]) => [10 * at + 5, msg]).filter(([at]) => at >= offsets[key])";
+    let refusal = r#"(globalThis.refuses ^= 1) ? { type: "error", code: 11 } : { type: "poll_ok", msgs }"#;
+    for replacements in [
+        &[(SLICE, sparse), ("offset }", "offset: 10 * offset + 5 }")][..],
+        &[(SLICE, "pairs.slice(offsets[key], offsets[key] + 1)")],
+        &[(SLICE, "performance.now() < 5000 ? null : pairs.slice(offsets[key])")],
+        &[(r#"{ type: "poll_ok", msgs }"#, refusal)],
+    ] {
+        assert_eq!(verdict(&complete(&changed(replacements), &[options(SETTINGS)])), "passed", "{replacements:?}");
+    }
+}
+
+#[test]
+fn each_anomaly_is_named_with_its_operations() {
+    for (anomaly, operations, code, replacement) in [
+        ("inconsistent-offsets", 2, APPEND, "0"),
+        ("duplicate", 2, "push(msg) - 1", "push(msg, msg) - 2"),
+        ("nonmonotonic-send", 2, APPEND, "100 - msg"),
+        ("poll-skip", 2, SLICE, "pairs.slice(offsets[key] && offsets[key] + 1)"),
+        ("int-poll-skip", 2, SLICE, "pairs.slice(offsets[key]).toSpliced(1, 1)"),
+        ("nonmonotonic-poll", 1, SLICE, "pairs"),
+        ("int-nonmonotonic-poll", 1, SLICE, "pairs.slice(offsets[key]).reverse()"),
+        ("G1a", 2, r#"type: "send_ok""#, r#"type: "error", code: 11"#),
+        ("garbage-read", 1, SLICE, "[[99, 99]]"),
+        ("lost-write", 2, SLICE, "pairs.slice(offsets[key] || 1)"),
+        ("unseen", 2, SLICE, "key === '12' ? [] : pairs.slice(offsets[key])"),
+    ] {
+        let test = complete(&changed(&[(code, replacement)]), &[options(SETTINGS)]);
+        let trial = test.failed().expect(anomaly);
+        let failure = trial.failure.as_ref().unwrap();
+        assert_eq!((failure.anomaly, failure.details.len()), (Some(anomaly), operations), "{}", verdict(&test));
+        let shown = Inspection::of(trial.open().unwrap().session.as_ref()).unwrap().failure().unwrap();
+        assert_eq!(english(&shown.text), verdict(&test));
+    }
+}
+
+#[test]
+fn a_skip_is_found_when_the_skipped_offset_is_assigned_later() {
+    let source = changed(&[
+        (APPEND, "[0, 2, 1][msg]; (logs[key] ??= [])[offset] = msg"),
+        (SLICE, "pairs.filter(([, msg]) => msg !== undefined)"),
+    ]);
+    let session = request(&source, &["send 7 0", "send 7 1", "poll 7", "send 7 2"]);
+    let text = english(&Inspection::of(session.as_ref()).unwrap().failure().unwrap().text);
+    assert!(text.ends_with("at offset 0 and then at 2, skipping message 2 at offset 1."), "{text}");
+}
+
+/// Sends one client's operations, one after another.
+fn request(source: &str, operations: &[&str]) -> Box<dyn Session> {
+    let mut session = run(source, "workload=kafka node-count=1 rate=0", 1);
+    for operation in operations {
+        let client = ProcessId(1);
+        session
+            .apply(Command::Edit(EditCommand::Invoke { client, operation: (*operation).to_owned(), target: None }))
+            .unwrap();
+    }
+    seek(session.as_mut(), 100);
+    session
+}
+
+#[test]
+fn a_client_commits_what_it_has_polled_and_continues_there() {
+    let source =
+        changed(&[("(request) => {", "(request) => { console.log(request.body.type, request.body.offsets ?? '');")]);
+    let session = request(&source, &["send 7 5", "send 7 5", "poll 7", "poll 7", "list_committed_offsets 8", "poll 7"]);
+    let first = [r#"poll {"7":0}"#, r#"commit_offsets {"7":1}"#];
+    assert_eq!(logs(session.as_ref())[2..], [first, [r#"poll {"7":2}"#, "list_committed_offsets "], first].concat());
+    assert_eq!(Inspection::of(session.as_ref()).unwrap().failure(), None);
+}

@@ -1,0 +1,75 @@
+//! What programs for Maelstrom rely on in its workloads and services.
+
+use crate::{assert_verdict, logs, run, script, seek, solution};
+use consistory_programs::{Address, Workload};
+use consistory_session::words::Language;
+
+#[test]
+fn a_link_has_the_operations_of_every_workload() {
+    consistory_programs::register();
+    for workload in Workload::ALL {
+        let script = script(&workload.starter(Language::English));
+        let mut session = script.open(&workload.page_options()).unwrap().session;
+        seek(session.as_mut(), 20_000);
+        let link = Address::of_run(session.as_ref()).unwrap().to_string();
+        let Ok(Address::Shared { options, run: Some(run), .. }) = Address::parse(&link) else { panic!("{link}") };
+        assert_eq!(script.open_shared(&options, &run).unwrap().session.digest(), session.digest(), "{workload:?}");
+    }
+}
+
+#[test]
+fn a_set_must_converge() {
+    let source = solution("broadcast")
+        .replace(r#""broadcast"#, r#""add"#)
+        .replace("messages", "value")
+        .replace("message", "element");
+    let settings = "workload=g-set nemesis=partition test-count=3";
+    assert_verdict(&source, settings, "passed");
+    assert_verdict(&source.replace("for (;;)", "if (true)"), settings, "This final read lacks");
+}
+
+#[test]
+fn a_counter_that_only_grows_is_no_pn_counter() {
+    assert_verdict(&solution("counter"), "workload=pn-counter node-count=1", "passed");
+    assert_verdict(&solution("counter"), "workload=pn-counter", "additions sum to");
+}
+
+#[test]
+fn envelopes_have_distinct_ids() {
+    let source = "node.on('generate', (request) => node.reply(request, { type: 'generate_ok', id: request.id }))";
+    assert_verdict(source, "workload=unique-ids node-count=3", "passed");
+}
+
+#[test]
+fn services_follow_the_version_of_a_link() {
+    let source = "node.on('init', async () => {
+        const bodies = [{ type: 'write' }, { type: 'cas', to: 'a' }, { type: 'write', value: 'b' }, { type: 'cas', from: 1, to: 2 }];
+        for (const body of bodies) {
+            const { type, text } = await node.rpc('lin-kv', { ...body, key: 0 });
+            console.log(text ?? type);
+        }
+        console.log(performance.now() < 10 ? 'fast' : 'slow');
+    });";
+    let session = run(source, "node-count=1 rate=0", 100);
+    assert_eq!(logs(session.as_ref()), ["write_ok", "cas_ok", "write_ok", r#"current value "b" is not 1"#, "fast"]);
+    assert_eq!(logs(run(source, "node-count=1 rate=0 latency=10", 100).as_ref())[4], "slow");
+
+    let link = Address::of_run(session.as_ref()).unwrap().to_string().replace("version=3", "version=2");
+    let Ok(Address::Shared { options, .. }) = Address::parse(&link) else { panic!("{link}") };
+    let mut earlier = script(source).open(&options).unwrap().session;
+    seek(earlier.as_mut(), 100);
+    assert_eq!(
+        logs(earlier.as_ref()),
+        ["a field is missing", "a field is missing", "write_ok", "the value differs", "slow"]
+    );
+}
+
+#[test]
+fn operations_overlap_without_latency() {
+    let loses_updates = "for (const type of ['add', 'read']) node.on(type, async (request) => {
+        const { value = 0 } = await node.rpc('lin-kv', { type: 'read', key: 0 });
+        if (type === 'add') await node.rpc('lin-kv', { type: 'write', key: 0, value: value + request.body.delta });
+        node.reply(request, { type: type + '_ok', value });
+    });";
+    assert_verdict(loses_updates, "workload=g-counter node-count=3 rate=500 latency=0", "additions sum to");
+}

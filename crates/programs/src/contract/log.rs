@@ -1,19 +1,13 @@
 //! The operations of `kafka`, and the client's part in them: it polls from where it has stopped, and commits what it gets.
 
 use super::message::{Message, field, value};
+use super::scan::Scan;
 use consistory_checks::Value;
 use consistory_scene::Text;
 use consistory_session::words::args::plain;
 use serde_json::value::RawValue;
 use serde_json::{Value as Json, json};
 use std::collections::BTreeMap;
-
-/// The number of keys in one final poll. A node that reads each message from a service must not time out.
-const FINAL_KEYS: u32 = 10;
-/// How often the final polls ask for the same keys. Maelstrom's clients poll five times a second for ten seconds.
-const FINAL_ROUNDS: u32 = 50;
-/// The number of errors and timeouts in a row after which the final polls of a node end.
-const FINAL_ATTEMPTS: u32 = 3;
 
 /// An offset for each key. In messages the keys are strings.
 pub(crate) type Offsets = BTreeMap<u32, i64>;
@@ -25,23 +19,21 @@ pub(crate) enum LogOp {
         key: u32,
         message: u32,
     },
-    /// The client fills in the offsets.
-    Poll(Offsets),
+    /// Becomes a [`Self::Poll`] of these keys when the client sends it.
+    Consume(Vec<u32>),
+    /// Likewise, becomes a [`Self::Poll`] that is part of the scan.
+    Scan(Scan),
+    Poll(Offsets, Option<Scan>),
     Commit(Offsets),
     /// The client is assigned these keys, and forgets its position in the others.
     ListCommitted(Vec<u32>),
-    FinalPoll(Offsets, Scan),
 }
 
-/// The progress of the final polls of one node, which read every log from its start.
-#[derive(Clone, Copy, Debug, PartialEq, Hash)]
-pub(crate) struct Scan {
-    /// The number of all keys.
-    keys: u32,
-    /// The first key that has not been polled yet.
-    next_key: u32,
-    round: u32,
-    attempt: u32,
+/// The offsets at which a client continues to poll.
+#[derive(Clone, Default, Hash)]
+pub(crate) struct Positions {
+    assigned: Offsets,
+    scanned: Offsets,
 }
 
 /// A message that a poll has returned.
@@ -69,43 +61,39 @@ fn next_offsets(result: &Value) -> Offsets {
 }
 
 impl LogOp {
-    pub(crate) fn poll(keys: impl IntoIterator<Item = u32>) -> Self {
-        Self::Poll(keys.into_iter().map(|key| (key, 0)).collect())
-    }
-
-    /// Returns the first of the final polls of the keys from `first` to below `keys`, if there are any.
-    pub(crate) fn final_poll(first: u32, keys: u32) -> Option<Self> {
-        let next_key = first.saturating_add(FINAL_KEYS).min(keys);
-        let offsets = (first..next_key).map(|key| (key, 0)).collect();
-        (first < keys).then_some(Self::FinalPoll(offsets, Scan { keys, next_key, round: 1, attempt: 1 }))
+    /// Returns the scan that it belongs to, if it is a final poll.
+    pub(crate) fn scan(&self) -> Option<&Scan> {
+        if let Self::Scan(scan) | Self::Poll(_, Some(scan)) = self { Some(scan) } else { None }
     }
 
     pub(super) fn parse(name: &str, numbers: &[u32]) -> Option<Self> {
         match (name, numbers) {
             ("send", &[key, message]) => Some(Self::Send { key, message }),
-            ("poll", [_, ..]) => Some(Self::poll(numbers.iter().copied())),
+            ("poll", [_, ..]) => Some(Self::Consume(numbers.to_vec())),
             ("commit_offsets", &[key, offset]) => Some(Self::Commit([(key, offset.into())].into())),
             ("list_committed_offsets", [_, ..]) => Some(Self::ListCommitted(numbers.to_vec())),
-            ("final-poll", &[keys]) => Self::final_poll(0, keys),
+            ("scan" | "final-scan", [_, ..]) => Some(Self::Scan(Scan::new(numbers, name != "scan"))),
             _ => None,
         }
     }
 
-    /// Returns the numbers that [`Self::parse`] takes.
-    pub(super) fn words(&self) -> Vec<String> {
-        match self {
+    /// Returns the text that [`Self::parse`] reads.
+    pub(super) fn text(&self) -> String {
+        let name = self.scan().map_or(self.name(), |scan| if scan.is_last { "final-scan" } else { "scan" });
+        let numbers: Vec<String> = match self {
             Self::Send { key, message } => vec![key.to_string(), message.to_string()],
-            Self::Poll(offsets) => offsets.keys().map(u32::to_string).collect(),
+            Self::Consume(keys) | Self::ListCommitted(keys) => keys.iter().map(u32::to_string).collect(),
+            Self::Scan(scan) => scan.keys.iter().map(u32::to_string).collect(),
+            Self::Poll(offsets, _) => offsets.keys().map(u32::to_string).collect(),
             Self::Commit(offsets) => offsets.iter().map(|(key, offset)| format!("{key} {offset}")).collect(),
-            Self::ListCommitted(keys) => keys.iter().map(u32::to_string).collect(),
-            Self::FinalPoll(_, scan) => vec![scan.keys.to_string()],
-        }
+        };
+        format!("{name} {}", numbers.join(" "))
     }
 
     pub(super) fn name(&self) -> &'static str {
         match self {
             Self::Send { .. } => "send",
-            Self::Poll(_) | Self::FinalPoll(..) => "poll",
+            Self::Consume(_) | Self::Scan(_) | Self::Poll(..) => "poll",
             Self::Commit(_) => "commit_offsets",
             Self::ListCommitted(_) => "list_committed_offsets",
         }
@@ -114,10 +102,13 @@ impl LogOp {
     pub(super) fn arguments(&self) -> Vec<(&'static str, Json)> {
         match self {
             Self::Send { key, message } => vec![("key", key.to_string().into()), ("msg", json!(message))],
-            Self::Poll(offsets) | Self::Commit(offsets) | Self::FinalPoll(offsets, _) => {
+            Self::Poll(offsets, _) | Self::Commit(offsets) => {
                 vec![("offsets", json!(offsets))]
             }
-            Self::ListCommitted(keys) => vec![("keys", keys.iter().map(u32::to_string).collect())],
+            Self::Scan(scan) => vec![("keys", scan.batch().iter().map(u32::to_string).collect())],
+            Self::Consume(keys) | Self::ListCommitted(keys) => {
+                vec![("keys", keys.iter().map(u32::to_string).collect())]
+            }
         }
     }
 
@@ -128,15 +119,15 @@ impl LogOp {
             Self::Send { .. } => field(&fields, "offset")
                 .map(Value::Number)
                 .ok_or_else(|| response.error("program.error.integer").with("field", plain("offset"))),
-            Self::Poll(_) | Self::FinalPoll(..) => {
+            Self::Consume(_) | Self::Scan(_) | Self::Poll(..) => {
                 field(&fields, "msgs").and_then(poll_result).ok_or_else(|| response.error("program.error.msgs"))
             }
             Self::Commit(_) => Ok(Value::Nil),
             Self::ListCommitted(_) => {
-                let offsets: Option<Offsets> =
+                let offsets: Option<BTreeMap<String, Option<i64>>> =
                     field(&fields, "offsets").ok_or_else(|| response.error("program.error.offsets"))?;
-                let record = |(key, offset)| record(key, offset, Value::Nil);
-                Ok(Value::list(offsets.into_iter().flatten().map(record)))
+                let known = |(key, offset): (String, Option<i64>)| Some(record(key.parse().ok()?, offset?, Value::Nil));
+                Ok(Value::list(offsets.into_iter().flatten().filter_map(known)))
             }
         }
     }
@@ -146,7 +137,7 @@ impl LogOp {
         match self {
             Self::Send { .. } | Self::Commit(_) => result.to_string(),
             Self::ListCommitted(_) => json!(last_offsets(result)).to_string(),
-            Self::Poll(_) | Self::FinalPoll(..) => {
+            Self::Consume(_) | Self::Scan(_) | Self::Poll(..) => {
                 let mut logs: BTreeMap<u32, Vec<String>> = BTreeMap::new();
                 for Record { key, offset, message } in records(result) {
                     logs.entry(key).or_default().push(format!("[{offset},{message}]"));
@@ -158,41 +149,33 @@ impl LogOp {
         }
     }
 
-    pub(super) fn recall(&mut self, positions: &Offsets) {
-        if let Self::Poll(offsets) = self {
-            for (key, offset) in offsets {
-                *offset = positions.get(key).copied().unwrap_or(0);
-            }
-        }
+    pub(super) fn recall(&mut self, positions: &Positions) {
+        let (keys, known) = match &*self {
+            Self::Consume(keys) => (keys.as_slice(), &positions.assigned),
+            Self::Scan(scan) => (scan.batch(), &positions.scanned),
+            _ => return,
+        };
+        let offsets = keys.iter().map(|key| (*key, known.get(key).copied().unwrap_or(0))).collect();
+        *self = Self::Poll(offsets, self.scan().cloned());
     }
 
     /// Like Maelstrom's client, this reads a newly assigned key from 0, whatever has been committed.
-    pub(super) fn remember(&self, result: &Value, positions: &mut Offsets) {
+    pub(super) fn remember(&self, result: &Value, positions: &mut Positions) {
         match self {
-            Self::Poll(_) => positions.extend(next_offsets(result)),
-            Self::ListCommitted(keys) => positions.retain(|key, _| keys.contains(key)),
-            Self::Send { .. } | Self::Commit(_) | Self::FinalPoll(..) => {}
+            Self::Poll(_, None) => positions.assigned.extend(next_offsets(result)),
+            Self::Poll(_, Some(_)) => positions.scanned.extend(next_offsets(result)),
+            Self::ListCommitted(keys) => positions.assigned.retain(|key, _| keys.contains(key)),
+            _ => {}
         }
     }
 
     pub(super) fn follow_up(&self, result: Option<&Value>) -> Option<Self> {
-        match (self, result) {
-            (Self::Poll(_), Some(result)) => {
-                let offsets = last_offsets(result);
-                (!offsets.is_empty()).then_some(Self::Commit(offsets))
-            }
-            (Self::FinalPoll(offsets, scan), Some(result)) => {
-                let mut advanced = offsets.clone();
-                advanced.extend(next_offsets(result));
-                if advanced == *offsets || scan.round == FINAL_ROUNDS {
-                    return Self::final_poll(scan.next_key, scan.keys);
-                }
-                Some(Self::FinalPoll(advanced, Scan { round: scan.round + 1, attempt: 1, ..*scan }))
-            }
-            (Self::FinalPoll(offsets, scan), None) if scan.attempt < FINAL_ATTEMPTS => {
-                Some(Self::FinalPoll(offsets.clone(), Scan { attempt: scan.attempt + 1, ..*scan }))
-            }
-            _ => None,
+        let Self::Poll(start, scan) = self else { return None };
+        let is_new = |(key, last): (&u32, &i64)| start.get(key).is_some_and(|first| last >= first);
+        match (scan, result.map(last_offsets)) {
+            (None, polled) => polled.filter(|offsets| !offsets.is_empty()).map(Self::Commit),
+            (Some(scan), Some(polled)) => scan.after_result(polled.iter().any(is_new)).map(Self::Scan),
+            (Some(scan), None) => scan.after_failure().map(Self::Scan),
         }
     }
 }

@@ -1,7 +1,7 @@
 //! The clients' operations: their requests, the responses that they accept, and their form in a history.
 
 use super::label::{label, result_text};
-use super::log::{LogOp, Offsets};
+use super::log::{LogOp, Positions};
 use super::message::{Message, abridged, field, value};
 use super::transaction::Transaction;
 use super::workload::Workload;
@@ -85,7 +85,7 @@ impl Op {
     }
 
     pub(crate) fn is_final(&self) -> bool {
-        matches!(self, Self::Read { is_final: true, .. } | Self::Log(LogOp::FinalPoll(..)))
+        matches!(self, Self::Read { is_final: true, .. } | Self::Log(LogOp::Scan(_) | LogOp::Poll(_, Some(_))))
     }
 
     /// Returns whether its response is only an acknowledgement.
@@ -192,16 +192,15 @@ impl Op {
 
 impl Operation for Op {
     type Reply = Value;
-    /// Where the client continues to poll each log.
-    type Memory = Offsets;
+    type Memory = Positions;
 
-    fn remember(&self, reply: &Value, positions: &mut Offsets) {
+    fn remember(&self, reply: &Value, positions: &mut Positions) {
         if let Self::Log(op) = self {
             op.remember(reply, positions);
         }
     }
 
-    fn recall(&mut self, positions: &Offsets) {
+    fn recall(&mut self, positions: &Positions) {
         if let Self::Log(op) = self {
             op.recall(positions);
         }
@@ -242,12 +241,12 @@ impl ClientOp for Op {
 
     fn text(&self) -> String {
         let name = match self {
+            Self::Log(op) => return op.text(),
             Self::AddElement(_) => "add-element".to_owned(),
             _ if self.is_final() => format!("final-{}", self.name()),
             _ => self.name().to_owned(),
         };
-        let arguments = if let Self::Log(op) = self { op.words() } else { self.shown_arguments() };
-        [vec![name], arguments].concat().join(" ")
+        [vec![name], self.shown_arguments()].concat().join(" ")
     }
 
     fn label(&self) -> Text {

@@ -26,10 +26,22 @@ fn offsets_may_be_sparse_and_polls_short_late_or_refused() {
         &[(SLICE, sparse), ("offset }", "offset: 10 * offset + 5 }")][..],
         &[(SLICE, "pairs.slice(offsets[key], offsets[key] + 1)")],
         &[(SLICE, "performance.now() < 5000 ? null : pairs.slice(offsets[key])")],
+        &[(
+            SLICE,
+            "(globalThis.asked ??= {})[key] + 500 < Date.now() ? pairs.slice(offsets[key]) : (asked[key] ??= Date.now(), [])",
+        )],
+        &[("offsets: committed", "offsets: { 0: null, other: 1 }")],
         &[(r#"{ type: "poll_ok", msgs }"#, refusal)],
     ] {
         assert_eq!(verdict(&complete(&changed(replacements), &[options(SETTINGS)])), "passed", "{replacements:?}");
     }
+}
+
+#[test]
+fn a_node_may_refuse_to_poll_a_key_without_messages() {
+    let refusal = "(request) => {
+        if (request.body.key === '0' || request.body.offsets?.[0] === 0) return node.reply(request, { type: 'error', code: 20 });";
+    assert_eq!(verdict(&complete(&changed(&[("(request) => {", refusal)]), &[options(SETTINGS)])), "passed");
 }
 
 #[test]

@@ -73,9 +73,7 @@ fn observe<'a>(logs: &mut BTreeMap<u32, Log<'a>>, call: &'a Call) -> Checked<'a>
         (&LogOp::Send { key, message }, Outcome::Failed) => {
             logs.entry(key).or_default().check_origin(key, &Value::Number(message.into()), call)
         }
-        (LogOp::Poll(start) | LogOp::FinalPoll(start, _), Outcome::Ok(result)) => {
-            observe_poll(logs, call, start, result)
-        }
+        (LogOp::Poll(start, _), Outcome::Ok(result)) => observe_poll(logs, call, start, result),
         _ => Ok(()),
     }
 }
@@ -182,8 +180,9 @@ impl<'a> Gap<'a> {
 
 /// Once the final polls have ended, returns the last of them and a message that no poll has returned.
 fn unread<'a>(logs: &BTreeMap<u32, Log<'a>>, calls: &[&'a Call]) -> Option<(&'a Call, Anomaly<'a>)> {
-    let final_polls = || calls.iter().copied().filter(|call| call.op.is_final());
-    if final_polls().any(|poll| poll.end.is_none()) {
+    let is_in_last_scan = |call: &&Call| matches!(&call.op, Op::Log(LogOp::Poll(_, Some(scan))) if scan.is_last);
+    let final_polls = || calls.iter().copied().filter(is_in_last_scan);
+    if calls.iter().any(|call| call.op.is_final() && call.end.is_none()) {
         return None;
     }
     let start = final_polls().map(|poll| poll.invoked_at).min()?;
@@ -197,7 +196,7 @@ fn unread<'a>(logs: &BTreeMap<u32, Log<'a>>, calls: &[&'a Call]) -> Option<(&'a 
             let text = about("program.log.lost", &record);
             return Some(Anomaly { name: "lost-write", text, calls: vec![entry.source, later] });
         }
-        let has_key = |poll: &&Call| matches!(&poll.op, Op::Log(LogOp::FinalPoll(keys, _)) if keys.contains_key(&key));
+        let has_key = |poll: &&Call| matches!(&poll.op, Op::Log(LogOp::Poll(keys, _)) if keys.contains_key(&key));
         // The final polls do not reach the key if they fail, or if only the user has written it.
         let poll = final_polls().rfind(has_key).or_else(|| last.result().is_none().then_some(last))?;
         Some(Anomaly { name: "unseen", text: about("program.log.unseen", &record), calls: vec![entry.source, poll] })

@@ -97,7 +97,7 @@ impl Assignments {
         let keys = self.by_client.entry(client).or_default();
         // Half of all operations are sends.
         if !keys.is_empty() && random.below(self.operations_per_assignment / 2) > 0 {
-            return LogOp::poll(keys.iter().copied());
+            return LogOp::Consume(keys.clone());
         }
         let mut assigned = BTreeSet::from([pool.read(random)]);
         if random.below(3) == 0 {

@@ -1,0 +1,88 @@
+//! The end of a plan: the recovery from all faults, and the final reads.
+
+use super::{Plan, operation};
+use crate::contract::{LogOp, Op, Scan, Workload};
+use crate::host::Config;
+use crate::options::{Nemesis, Options, SECOND};
+use consistory_kernel::{DiskOutcome, Edit, MS, ProcessId, Time};
+use std::collections::BTreeSet;
+
+/// The time from the last request or fault until the recovery.
+const PAUSE: Time = 100 * MS;
+/// The time between the rounds of final reads.
+const ROUND_INTERVAL: Time = SECOND;
+
+impl Plan {
+    /// Ends all faults, waits, and reads from every node, if the options call for that.
+    pub(crate) fn with_ending(mut self, config: &Config) -> Self {
+        let options = &config.options;
+        let rounds = self.final_reads(options);
+        if rounds.is_empty() {
+            return self;
+        }
+        let start = self.edits.last().map_or(0, |(moment, _)| moment.time) + PAUSE;
+        self.ending = Some(start);
+        if self.edits.iter().any(|(_, edit)| operation(edit).is_none()) {
+            self.push(start, Edit::Calm);
+        }
+        let down = self.failing_node(config);
+        if let Some(node) = down {
+            self.push(start, Edit::Crash(node, DiskOutcome::Kept));
+        }
+        let survivors = || config.servers().filter(|node| Some(*node) != down);
+        let request = |node: ProcessId, op| Edit::invoke(config.client(node.0), op, Some(node));
+        for (round, read) in (0..).zip(&rounds) {
+            for node in survivors() {
+                self.push(start + options.recovery + round * ROUND_INTERVAL, request(node, read.clone()));
+            }
+        }
+        if let [Op::Read { key: Some(key), .. }] = rounds[..]
+            && let Some(node) = survivors().next()
+        {
+            self.push(
+                start + options.recovery + options.client_timeout + PAUSE,
+                request(node, Op::Write { key, value: 0 }),
+            );
+        }
+        self
+    }
+
+    /// Returns what each node is asked after the recovery.
+    fn final_reads(&self, options: &Options) -> Vec<Op> {
+        let mut written_keys = self.edits.iter().filter_map(|(_, edit)| match operation(edit)? {
+            Op::Write { key, .. } | Op::Log(LogOp::Send { key, .. }) => Some(*key),
+            _ => None,
+        });
+        if options.workload == Workload::Kafka {
+            scans(written_keys.collect())
+        } else if options.nemeses.contains(&Nemesis::Failover) {
+            vec![Op::Read { key: Some(written_keys.next_back().unwrap_or(0)), is_final: true }]
+        } else if options.workload.is_eventual() {
+            vec![Op::Read { key: None, is_final: true }]
+        } else {
+            Vec::new()
+        }
+    }
+
+    /// Returns the node that stays down. For logs it is one that was partitioned last, as it may have a message's only copy.
+    fn failing_node(&self, config: &Config) -> Option<ProcessId> {
+        let options = &config.options;
+        if !options.nemeses.contains(&Nemesis::Failover) {
+            return None;
+        }
+        let partitioned = self.edits.iter().rev().find_map(|(_, edit)| match edit {
+            Edit::Partition(sides) if options.workload == Workload::Kafka => sides.first()?.first().copied(),
+            _ => None,
+        });
+        partitioned.or_else(|| config.servers().nth((options.seed % u32::from(options.nodes)) as usize))
+    }
+}
+
+/// Returns two scans of the keys, because a node may fetch a log only once it has been asked for it.
+fn scans(keys: BTreeSet<u32>) -> Vec<Op> {
+    if keys.is_empty() {
+        return Vec::new();
+    }
+    let keys = Vec::from_iter(keys);
+    [false, true].map(|is_last| Op::Log(LogOp::Scan(Scan::new(&keys, is_last)))).into()
+}

@@ -1,10 +1,13 @@
 //! Measures how checking time scales with the length of a transactional history. Run it with `cargo bench --package
-//! consistory-checks --bench transactions`; workload or system names as arguments select a subset.
+//! consistory-checks --bench transactions`; workload or system names as arguments select a subset. With
+//! `--violations`, it measures the search for the first violation of each of Elle's models instead.
 //!
 //! Processes share a few keys, each a register or a list. A multi-version store serves them correctly, from stale
 //! snapshots, under snapshot isolation, or with one anomaly near the end.
 
-use consistory_checks::{Action, Budget, Call, Case, History, Model, Object, Recorder, Value, anomalies, check_model};
+use consistory_checks::{
+    Action, Budget, Call, Case, History, Isolation, Model, Object, Recorder, Value, anomalies, check_model,
+};
 use std::env::args;
 use std::fmt;
 
@@ -13,6 +16,12 @@ const PROCESSES: u32 = 8;
 
 /// History lengths to compare, in transactions.
 const SIZES: [u32; 3] = [1_000, 10_000, 100_000];
+
+/// The length of a history of `consistory test` with 1,000 requests a second for 20 s.
+const TEST_SIZE: u32 = 20_000;
+
+/// The steps that `consistory test` allows for a search of version orders.
+const TEST_STEPS: u64 = 50_000;
 
 /// Number of keys in use at any time.
 const KEYS: u32 = 10;
@@ -214,14 +223,31 @@ fn measure(history: &History, model: Model) -> Measurement {
     Measurement { milliseconds: begun.elapsed().as_millis(), label }
 }
 
+#[expect(clippy::disallowed_types, reason = "a benchmark reads the clock")]
+fn measure_violation(history: &History, model: Isolation) -> Measurement {
+    let case = Case { history, object: Object::Transactions, initial: &Object::Transactions.initial() };
+    let begun = std::time::Instant::now();
+    let label = model.first_violation(case, &Budget::new(TEST_STEPS)).map_or("none", |violation| violation.name);
+    Measurement { milliseconds: begun.elapsed().as_millis(), label: label.to_owned() }
+}
+
 fn main() {
+    let wants_violations = args().any(|argument| argument == "--violations");
+    let sizes: &[u32] = if wants_violations { &[TEST_SIZE] } else { &SIZES };
     let wanted: Vec<String> = args().skip(1).filter(|argument| !argument.starts_with('-')).collect();
     let is_wanted = |name: String| wanted.is_empty() || wanted.contains(&name);
-    println!("milliseconds of {SIZES:?} transactions, and what was found");
+    println!("milliseconds of {sizes:?} transactions, and what was found");
     for keys in [Workload::Lists, Workload::Updated, Workload::Blind] {
         for system in [System::Exact, System::Stale, System::Snapshots, System::Broken] {
             let names = [format!("{keys:?}").to_lowercase(), format!("{system:?}").to_lowercase()];
             if !names.iter().cloned().any(is_wanted) {
+                continue;
+            }
+            if wants_violations {
+                let history = history(keys, system, TEST_SIZE);
+                for model in Isolation::ALL {
+                    println!("{:<18} {:<33} {:>28}", names.join(" "), model.id(), measure_violation(&history, *model));
+                }
                 continue;
             }
             let histories = SIZES.map(|count| history(keys, system, count));

@@ -10,19 +10,32 @@ use std::cmp::Reverse;
 /// Edges that the search for a short cycle of one kind may visit: a few tenths of a second.
 const CYCLE_SEARCH_EDGES: u64 = 20_000_000;
 
+/// Says whether a kind of anomaly is forbidden.
+type Forbids<'a> = &'a dyn Fn(Phenomenon) -> bool;
+
 /// Returns the cycles that `model` forbids, most severe first: one of each kind that no other implies.
 pub(super) fn cycles(known: &Findings<'_>, model: Model) -> Vec<Anomaly> {
     let mut found = Vec::new();
-    add_cycles(known, model, false, &mut found);
+    let forbids = |phenomenon: Phenomenon| model.is_at_least(phenomenon.forbidden_by());
+    add_cycles(known, &forbids, false, &mut found);
     if model == Model::StrictSerializable {
-        add_cycles(known, model, true, &mut found);
+        add_cycles(known, &forbids, true, &mut found);
     }
     found
 }
 
-fn add_cycles(known: &Findings<'_>, model: Model, in_real_time: bool, found: &mut Vec<Anomaly>) {
+/// Returns the most severe forbidden cycle. Real-time edges are used only if they count, and no cycle does without them.
+pub(super) fn most_severe(known: &Findings<'_>, forbids: Forbids<'_>, has_real_time: bool) -> Option<Anomaly> {
+    let mut found = Vec::new();
+    add_cycles(known, forbids, false, &mut found);
+    if found.is_empty() && has_real_time {
+        add_cycles(known, forbids, true, &mut found);
+    }
+    found.into_iter().next()
+}
+
+fn add_cycles(known: &Findings<'_>, forbids: Forbids<'_>, in_real_time: bool, found: &mut Vec<Anomaly>) {
     let edges = &known.edges;
-    let forbids = |phenomenon: Phenomenon| model.is_at_least(phenomenon.forbidden_by());
     let counts = |edge: &Edge<'_>| in_real_time || edge.kind != Kind::RealTime;
     let flows = |edge: &Edge<'_>| counts(edge) && edge.kind != Kind::ReadWrite;
     let is_open = |found: &[Anomaly], implied_by: &[Phenomenon]| {
@@ -60,7 +73,7 @@ fn add_cycles(known: &Findings<'_>, model: Model, in_real_time: bool, found: &mu
         let once = Graph::new(edges, Shape::Instants, |edge| flows(edge) || counts(edge) && edge.from >= edges.txns);
         let through = |edge: &Edge<'_>| missed(edge) && snapshots.is_inside(&snapshot_components, edge);
         add(found, once.cycle(&components, through, CYCLE_SEARCH_EDGES));
-        if is_open(found, &[ReadSkew, LongFork]) {
+        if forbids(LongFork) && is_open(found, &[ReadSkew, LongFork]) {
             add(found, snapshots.cycle(&snapshot_components, missed, CYCLE_SEARCH_EDGES));
         }
     }

@@ -100,13 +100,27 @@ impl<'h> Dependencies<'h> {
             }
         }
         let mut dependencies = Self { txns, found, is_traceable };
-        dependencies.add_real_time_edges();
+        dependencies.add_real_time_edges(&(0..count).collect::<Vec<_>>());
         Some(dependencies)
     }
 
-    /// Adds the real-time edges. Completions are chained through auxiliary nodes, so the number of edges stays linear.
-    fn add_real_time_edges(&mut self) {
-        let numbered = || (0..).zip(&self.txns).filter(|(txn, _)| self.found.happened[*txn as usize]);
+    /// Keeps the real-time order only between the transactions of each process.
+    pub(super) fn limit_real_time_to_sessions(&mut self) {
+        self.found.edges.all.retain(|edge| edge.kind != Kind::RealTime);
+        let mut sessions: BTreeMap<u64, Vec<u32>> = BTreeMap::new();
+        for (number, txn) in (0..).zip(&self.txns) {
+            sessions.entry(txn.operation.process).or_default().push(number);
+        }
+        for session in sessions.values() {
+            self.add_real_time_edges(session);
+        }
+    }
+
+    /// Adds the real-time edges among some transactions. Completions are chained through auxiliary nodes, so the number
+    /// of edges stays linear.
+    fn add_real_time_edges(&mut self, among: &[u32]) {
+        let happened = among.iter().filter(|txn| self.found.happened[**txn as usize]);
+        let numbered = || happened.clone().map(|txn| (*txn, &self.txns[*txn as usize]));
         let mut ends: Vec<(u32, u32)> =
             numbered().filter(|(_, txn)| txn.until != u32::MAX).map(|(number, txn)| (txn.until, number)).collect();
         ends.sort_unstable();

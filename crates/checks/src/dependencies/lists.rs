@@ -99,8 +99,8 @@ impl<'h> List<'h> {
         let key = by_key.key;
         if !self.elements.is_empty() {
             found.order_readers.insert(key, self.longest.1);
+            self.check_elements(key, found);
         }
-        self.check_elements(key, found);
         let mut readers: Vec<Vec<u32>> = vec![Vec::new(); self.elements.len() + 1];
         let mut replaced_by: Vec<Option<u32>> = vec![None; self.elements.len() + 1];
         for (txn, accesses) in by_key.by_transaction() {

@@ -16,9 +16,12 @@ mod proofs;
 mod registers;
 pub(crate) mod sessions;
 mod topo_order;
+mod updates;
 mod verdict;
 mod version_order;
 mod versions;
+mod violation;
 
 pub(crate) use verdict::check_transactions;
 pub use verdict::{anomalies, anomalies_within};
+pub(crate) use violation::first_violation;

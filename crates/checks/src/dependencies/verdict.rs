@@ -22,7 +22,7 @@ const SEARCH_TRANSACTIONS_MAX: usize = 200;
 
 /// Which transactions must respect real-time order.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-enum RealTimeScope {
+pub(super) enum RealTimeScope {
     All,
     /// Only transactions that write.
     Updates,
@@ -97,7 +97,7 @@ fn in_every_order(case: Case<'_>, model: Model, conflict: &[usize], budget: &Bud
 impl Dependencies<'_> {
     /// Completes the version order so that `model` holds, assuming that it has no other anomaly. Gives up if reads
     /// cannot be traced to writes.
-    fn completion(&self, model: Model, budget: &mut Budget<'_>) -> Completion<'_> {
+    pub(super) fn completion(&self, model: Model, budget: &mut Budget<'_>) -> Completion<'_> {
         let is_contradictory = |known: &Anomaly| known.phenomenon == Phenomenon::IncompatibleOrder;
         if !self.is_traceable || self.found.anomalies.iter().any(is_contradictory) {
             return Completion::GaveUp;
@@ -126,7 +126,7 @@ impl Dependencies<'_> {
         self.complete(shape, RealTimeScope::Off, budget)
     }
 
-    fn complete(&self, shape: Shape, scope: RealTimeScope, budget: &mut Budget<'_>) -> Completion<'_> {
+    pub(super) fn complete(&self, shape: Shape, scope: RealTimeScope, budget: &mut Budget<'_>) -> Completion<'_> {
         let only_reads = |node: u32| self.txns.get(node as usize).is_some_and(|txn| txn.operation.is_read_only());
         let keeps = |node: u32| match scope {
             RealTimeScope::All => true,
@@ -159,7 +159,7 @@ impl Dependencies<'_> {
     }
 
     /// Returns the history indices of all transactions in `cycles`.
-    fn members(&self, cycles: &[Vec<Edge<'_>>]) -> Vec<usize> {
+    pub(super) fn members(&self, cycles: &[Vec<Edge<'_>>]) -> Vec<usize> {
         let nodes = cycles.iter().flatten().flat_map(|edge| [edge.from, edge.to]);
         let indices = nodes.filter_map(|node| self.txns.get(node as usize).map(|txn| txn.index));
         indices.collect::<BTreeSet<usize>>().into_iter().collect()
@@ -234,7 +234,7 @@ pub(super) fn shrink(
 
 /// Returns `candidates` and the writers of the values they read. If `with_sums` is set, also includes all writers of
 /// any key that they read and that was added to, since a sum can derive from any number.
-fn relevant(operations: &[Operation], candidates: &[usize], with_sums: bool) -> Vec<usize> {
+pub(super) fn relevant(operations: &[Operation], candidates: &[usize], with_sums: bool) -> Vec<usize> {
     let mut read: BTreeSet<(&Value, &Value)> = BTreeSet::new();
     let mut keys_read: BTreeSet<&Value> = BTreeSet::new();
     for operation in candidates.iter().map(|index| &operations[*index]) {

@@ -2,7 +2,7 @@
 
 use super::timestamps;
 use crate::eventual::last_reads::{LastReads, by_key};
-use crate::{Call, Operation, Outcome, Value};
+use crate::{Call, Operation, Outcome, TransactionId, Value};
 use std::collections::BTreeMap;
 use std::fmt;
 
@@ -25,6 +25,37 @@ impl History {
     /// by an aborted transaction is an anomaly.
     pub fn aborted(&self) -> &[Operation] {
         &self.aborted
+    }
+
+    /// Returns the operation with an id.
+    pub(crate) fn transaction(&self, id: TransactionId) -> &Operation {
+        match id {
+            TransactionId::Committed(index) => &self.operations[index],
+            TransactionId::Aborted(index) => &self.aborted[index],
+        }
+    }
+
+    /// Returns the id of an operation of this history, or of a prefix.
+    pub(crate) fn id_of(&self, operation: &Operation) -> TransactionId {
+        let index = |list: &[Operation]| list.binary_search_by_key(&operation.invoked, |other| other.invoked);
+        let committed = index(&self.operations).map(TransactionId::Committed);
+        committed.or_else(|_| index(&self.aborted).map(TransactionId::Aborted)).expect("it has been invoked")
+    }
+
+    /// Returns the history as it was after the event at a position.
+    pub(crate) fn until(&self, position: u32) -> Self {
+        let has_ended = |operation: &Operation| operation.ended <= position;
+        let known = |operation: &Operation| {
+            if has_ended(operation) {
+                return operation.clone();
+            }
+            Operation { outcome: Outcome::Unknown, ended: u32::MAX, ended_at: None, ..operation.clone() }
+        };
+        let possible = self.operations.iter().chain(self.aborted.iter().filter(|operation| !has_ended(operation)));
+        let mut operations: Vec<_> = possible.filter(|operation| operation.invoked <= position).map(known).collect();
+        operations.sort_by_key(|operation| operation.invoked);
+        let aborted = self.aborted.iter().filter(|operation| has_ended(operation)).cloned().collect();
+        Self { operations, aborted, has_ties: self.has_ties }
     }
 
     /// Returns a history of other `operations`, in invocation order, with the same aborted ones.

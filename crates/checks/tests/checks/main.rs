@@ -20,3 +20,4 @@ mod transactions;
 mod unexplained;
 mod verdicts;
 mod views;
+mod violations;

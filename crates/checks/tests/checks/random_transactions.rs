@@ -4,7 +4,9 @@ use crate::brute;
 use crate::notation::verdict;
 use crate::random::relaxed;
 use consistory_checks::Object::Transactions;
-use consistory_checks::{Action, Call, Case, History, Model, Reason, Recorder, Value, Verdict};
+use consistory_checks::{
+    Action, Budget, Call, Case, ConsistencyModel, History, Isolation, Model, Reason, Recorder, Value, Verdict,
+};
 use proptest::prelude::*;
 use std::collections::BTreeMap;
 
@@ -203,6 +205,18 @@ proptest! {
         let is_traceable = values == 100 && !format!("{history:?}").contains("Add(");
         if is_traceable || found.is_valid().is_some() {
             prop_assert_eq!(found.is_valid(), Some(expected), "{:#?}", &history);
+        }
+    }
+
+    #[test]
+    fn a_violation_is_found_unless_the_model_holds(moves in moves(), keys in 1..4_u8) {
+        let history = history(&moves, keys, 100);
+        let is_traceable = !format!("{history:?}").contains("Add(");
+        // Only an `Isolation` assumes that writes follow reads, which matters for read uncommitted.
+        for model in ConsistencyModel::for_object(Transactions).filter(|model| model.basic() != Model::ReadUncommitted) {
+            let holds = model.decide(case(&history), &mut Budget::default()).is_valid() != Some(false);
+            let violation = Isolation::from_name(model.id()).unwrap().first_violation(case(&history), &Budget::default());
+            prop_assert!(!is_traceable || violation.is_none() == holds, "{:?} under {} of {:?}", violation, model.id(), &history);
         }
     }
 

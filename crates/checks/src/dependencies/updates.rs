@@ -1,0 +1,79 @@
+//! What follows from the other accesses of a writer and its reader: the order of their versions, and fractured reads.
+
+use super::graph::{Edge, Kind};
+use super::infer::Dependencies;
+use super::verdict::actions;
+use crate::history::transaction::holds;
+use crate::isolation::Level;
+use crate::{Action, Anomaly, Evidence, Operation, Phenomenon, Step, Value};
+
+impl<'h> Dependencies<'h> {
+    /// Adds a write–write edge wherever a transaction has read a register and then written it. Each runs beside a
+    /// write–read edge, so it only turns some cycles into write cycles.
+    pub(super) fn order_writes_after_reads(&mut self) {
+        let overwrite = |edge: &Edge<'h>| {
+            let reader = self.txns[edge.to as usize].operation;
+            let Action::Write(key, written) = last_update(reader, edge.key?)? else { return None };
+            let is_overwritten = first_read(reader, key) == edge.first;
+            is_overwritten.then_some(Edge { kind: Kind::WriteWrite, second: Some(written), ..*edge })
+        };
+        let mut edges = self.write_read_edges().filter_map(overwrite).collect();
+        self.found.edges.all.append(&mut edges);
+    }
+
+    /// Finds a transaction that saw one write of another, and a version known to precede a second one. Monotonic atomic
+    /// view forbids that only in this order.
+    pub(super) fn fractured_read(&self, level: Level, initial: &Value) -> Option<Anomaly> {
+        self.write_read_edges().find_map(|edge| {
+            let key = edge.key?;
+            let value = edge.first?;
+            let shows_writer = |seen: &Value| seen == value || seen.members().any(|element| element == value);
+            let missed = reads(self.txns[edge.to as usize].operation)
+                .skip_while(|(read, seen)| level == Level::MonotonicAtomicView && !(*read == key && shows_writer(seen)))
+                .find_map(|(key, seen)| missed(self.txns[edge.from as usize].operation, key, seen, initial))?;
+            let writer = self.found.txn_id(edge.from);
+            let reader = self.found.txn_id(edge.to);
+            let steps = vec![
+                Step { from: writer, to: reader, tie: Evidence::Read { key: key.clone(), value: value.clone() } },
+                Step { from: reader, to: writer, tie: missed },
+            ];
+            Some(Anomaly { phenomenon: Phenomenon::ReadSkew, in_real_time: false, steps })
+        })
+    }
+
+    fn write_read_edges(&self) -> impl Iterator<Item = &Edge<'h>> {
+        self.found.edges.all.iter().filter(|edge| edge.kind == Kind::WriteRead)
+    }
+}
+
+/// Returns the result of a transaction's first access to a key, if that is a read.
+pub(super) fn first_read<'h>(operation: &'h Operation, key: &Value) -> Option<&'h Value> {
+    let Action::Read(_) = actions(operation).iter().find(|action| action.key() == key)? else { return None };
+    reads(operation).find(|(read, _)| *read == key).map(|(_, seen)| seen)
+}
+
+/// Returns the key and the result of each read.
+fn reads(operation: &Operation) -> impl Iterator<Item = (&Value, &Value)> {
+    let keys = actions(operation).iter().filter(|action| matches!(action, Action::Read(_))).map(Action::key);
+    keys.zip(operation.returned().into_iter().flat_map(Value::members))
+}
+
+fn last_update<'h>(operation: &'h Operation, key: &Value) -> Option<&'h Action> {
+    actions(operation).iter().rfind(|action| !matches!(action, Action::Read(_)) && action.key() == key)
+}
+
+/// Returns the evidence that `seen` is an earlier version of a key than that of `writer`.
+fn missed(writer: &Operation, key: &Value, seen: &Value, initial: &Value) -> Option<Evidence> {
+    let evidence = |seen: &Value, written: &Value| {
+        Some(Evidence::Missed { key: key.clone(), seen: seen.clone(), written: written.clone() })
+    };
+    match last_update(writer, key)? {
+        Action::Write(_, written) if holds(initial, key, seen) || first_read(writer, key) == Some(seen) => {
+            evidence(seen, written)
+        }
+        Action::Append(_, written) if seen.members().all(|element| element != written) => {
+            evidence(seen.members().last().unwrap_or(&Value::Nil), written)
+        }
+        Action::Read(_) | Action::Write(..) | Action::Append(..) | Action::Add(..) => None,
+    }
+}

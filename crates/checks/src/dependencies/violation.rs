@@ -1,0 +1,161 @@
+//! Finds the first anomaly that an [`Isolation`] forbids.
+
+use super::cycles::{most_severe, weakest};
+use super::graph::Shape;
+use super::infer::Dependencies;
+use super::updates::first_read;
+use super::verdict::{RealTimeScope, actions, relevant, shrink};
+use super::version_order::Completion;
+use crate::isolation::{Level, Order};
+use crate::{
+    Action, Anomaly, Budget, Case, Evidence, ExtraCheck, History, Isolation, Model, Operation, Outcome, Phenomenon,
+    Step, TransactionId, Violation,
+};
+
+/// The number of transactions up to which a proof about version orders is minimised.
+const MINIMIZED_MAX: usize = 200;
+
+/// An anomaly, and how it was found.
+struct Finding {
+    anomaly: Anomaly,
+    transactions: Vec<TransactionId>,
+    extra_check: Option<ExtraCheck>,
+}
+
+/// See [`Isolation::first_violation`].
+pub(crate) fn first_violation(case: Case<'_>, isolation: Isolation, budget: &Budget<'_>) -> Option<Violation> {
+    let all = case.history.operations().iter().chain(case.history.aborted());
+    let mut ended: Vec<&Operation> = all.filter(|operation| operation.ended != u32::MAX).collect();
+    ended.sort_unstable_by_key(|operation| operation.ended);
+    let find_until = |last: usize, search: Option<&Budget<'_>>| {
+        let prefix = &case.history.until(ended[last].ended);
+        let finding = find(Case { history: prefix, ..case }, isolation, search)?;
+        Some(finding.renumbered(|id| case.history.id_of(prefix.transaction(id))))
+    };
+    let mut last = ended.len().checked_sub(1)?;
+    let mut finding = find_until(last, Some(budget))?;
+    let search = (finding.extra_check == Some(ExtraCheck::VersionOrders)).then_some(budget);
+    // An anomaly is usually certain once its transactions have ended. Trying that finds a lone anomaly at once, and
+    // bisection in between bounds the number of rounds.
+    let mut earliest = 0;
+    let mut bisects = false;
+    while earliest < last {
+        let ends = finding.transactions.iter().map(|id| case.history.transaction(*id).ended);
+        let end = ends.filter(|end| *end <= ended[last].ended).max().unwrap_or(0);
+        let guess = ended.partition_point(|operation| operation.ended < end).clamp(earliest, last - 1);
+        let probe = if bisects { earliest.midpoint(last) } else { guess };
+        bisects = !bisects;
+        match find_until(probe, search) {
+            Some(earlier) => {
+                finding = earlier;
+                last = probe;
+            }
+            None => earliest = probe + 1,
+        }
+    }
+    let Finding { anomaly, transactions, extra_check } = finding;
+    let last = case.history.id_of(ended[last]);
+    Some(Violation { name: isolation.name_of(&anomaly), anomaly, transactions, last, extra_check })
+}
+
+/// Finds any forbidden anomaly. `search` is the budget for trying version orders.
+fn find(case: Case<'_>, isolation: Isolation, search: Option<&Budget<'_>>) -> Option<Finding> {
+    let Isolation { level, order, .. } = isolation;
+    let dependencies = Dependencies::new(case.history, case.initial)?.adapted(order);
+    let forbids = |phenomenon| level.forbids(phenomenon);
+    let without_cycle = dependencies.found.anomalies.iter().filter(|anomaly| forbids(anomaly.phenomenon));
+    let without_cycle = without_cycle.min_by_key(|anomaly| anomaly.phenomenon).cloned();
+    if let Some(anomaly) = without_cycle.or_else(|| most_severe(&dependencies.found, &forbids, order != Order::None)) {
+        let extra_check = extra_check(case.history, level, &anomaly);
+        return Some(Finding::new(anomaly, extra_check));
+    }
+    if matches!(level, Level::MonotonicAtomicView | Level::ReadAtomic) && dependencies.is_traceable {
+        let anomaly = dependencies.fractured_read(level, case.initial)?;
+        return Some(Finding::new(anomaly, Some(ExtraCheck::FracturedReads)));
+    }
+    let budget = search?;
+    let finding = dependencies.in_every_order(isolation, budget)?;
+    Some(minimized(case, isolation, &finding, budget).unwrap_or(finding))
+}
+
+/// Proves with as few transactions as possible that no version order exists.
+fn minimized(case: Case<'_>, isolation: Isolation, finding: &Finding, budget: &Budget<'_>) -> Option<Finding> {
+    let index = |id: &TransactionId| if let TransactionId::Committed(index) = id { Some(*index) } else { None };
+    let members: Vec<usize> = finding.transactions.iter().filter_map(index).collect();
+    if members.len() > MINIMIZED_MAX {
+        return None;
+    }
+    let relevant = relevant(case.history.operations(), &members, false);
+    let among = |strict: &[usize]| {
+        let dependencies = Dependencies::relaxed(case.history, case.initial, &relevant, strict)?;
+        dependencies.adapted(isolation.order).in_every_order(isolation, budget)
+    };
+    among(&shrink(members, budget, |strict| among(strict).is_some()))
+}
+
+/// Returns why Elle would miss an anomaly of the known dependencies.
+fn extra_check(history: &History, level: Level, anomaly: &Anomaly) -> Option<ExtraCheck> {
+    let all = history.operations().iter().chain(history.aborted());
+    let has_lists = all.flat_map(actions).any(|action| matches!(action, Action::Append(..)));
+    let is_ignored = |step: &Step| {
+        let to = history.transaction(step.to);
+        to.outcome == Outcome::Unknown
+            || matches!(&step.tie, Evidence::Read { key, value } if first_read(to, key) != Some(value))
+    };
+    match (anomaly.phenomenon, anomaly.steps.as_slice()) {
+        (Phenomenon::Internal, _) if level == Level::RepeatableRead => Some(ExtraCheck::OwnAccesses),
+        (_, [Step { tie: Evidence::Reordered { .. }, .. }]) => Some(ExtraCheck::OwnAccesses),
+        _ if has_lists => None,
+        (Phenomenon::GarbageRead | Phenomenon::FutureRead, _) => Some(ExtraCheck::UnwrittenValues),
+        (_, cycle @ [_, _, ..]) if cycle.iter().any(is_ignored) => Some(ExtraCheck::AllReads),
+        _ => None,
+    }
+}
+
+impl Dependencies<'_> {
+    /// Returns the graph that Elle has for a model with this order.
+    fn adapted(mut self, order: Order) -> Self {
+        self.order_writes_after_reads();
+        if order == Order::Session {
+            self.limit_real_time_to_sessions();
+        }
+        self
+    }
+
+    /// Returns the least severe cycle, if every version order has one. Its transactions are sorted.
+    fn in_every_order(&self, isolation: Isolation, budget: &Budget<'_>) -> Option<Finding> {
+        let model = isolation.level.basic();
+        if !self.is_traceable || !model.is_at_least(Model::SnapshotIsolation) {
+            return None;
+        }
+        let shape = if model == Model::SnapshotIsolation { Shape::Snapshots } else { Shape::Instants };
+        let mut budget = *budget;
+        let completion = match isolation.order {
+            Order::None => self.completion(model, &mut budget),
+            Order::Session | Order::RealTime => self.complete(shape, RealTimeScope::All, &mut budget),
+        };
+        let Completion::Impossible(cycles) = completion else { return None };
+        let mut finding = Finding::new(weakest(&self.found, &cycles)?, Some(ExtraCheck::VersionOrders));
+        finding.transactions.extend(self.members(&cycles).into_iter().map(TransactionId::Committed));
+        finding.transactions.sort_unstable();
+        finding.transactions.dedup();
+        Some(finding)
+    }
+}
+
+impl Finding {
+    fn new(anomaly: Anomaly, extra_check: Option<ExtraCheck>) -> Self {
+        Self { transactions: anomaly.transactions(), anomaly, extra_check }
+    }
+
+    fn renumbered(mut self, new_id: impl Fn(TransactionId) -> TransactionId) -> Self {
+        for step in &mut self.anomaly.steps {
+            step.from = new_id(step.from);
+            step.to = new_id(step.to);
+            if let Evidence::Overwrote { told_by, .. } = &mut step.tie {
+                *told_by = told_by.map(&new_id);
+            }
+        }
+        Self { transactions: self.transactions.into_iter().map(new_id).collect(), ..self }
+    }
+}

@@ -1,0 +1,177 @@
+//! [`Isolation`]: Elle's models of transactions, each defined by the anomalies that it forbids.
+
+use crate::dependencies::first_violation;
+use crate::{Anomaly, Budget, Case, Model, Phenomenon, TransactionId};
+
+/// A set of forbidden anomalies, for testing a store with unique values.
+///
+/// A [`ConsistencyModel`](crate::ConsistencyModel) holds only once it is proved, so a long history may stay undecided.
+/// Here, as in Elle, only a violation is proved.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct Isolation {
+    id: &'static str,
+    pub(crate) level: Level,
+    pub(crate) order: Order,
+}
+
+/// The levels of Adya (1999), and the two of Bailis et al. that concern atomic visibility.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) enum Level {
+    ReadUncommitted,
+    ReadCommitted,
+    MonotonicAtomicView,
+    ReadAtomic,
+    CursorStability,
+    ConsistentView,
+    Snapshot,
+    /// It differs from serializability only for predicates, which histories do not have.
+    RepeatableRead,
+    Serializable,
+}
+
+/// Which of the transactions that ended before another began must precede it.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) enum Order {
+    None,
+    /// Those of its process.
+    Session,
+    RealTime,
+}
+
+/// Other names that Elle has for the models, each with its id.
+const ALIASES: [(&str, &str); 14] = [
+    ("strong-serializable", "strict-serializable"),
+    ("conflict-serializable", "serializable"),
+    ("PL-1", "read-uncommitted"),
+    ("PL-2", "read-committed"),
+    ("PL-CS", "cursor-stability"),
+    ("PL-2+", "consistent-view"),
+    ("PL-SI", "snapshot-isolation"),
+    ("PL-2.99", "repeatable-read"),
+    ("PL-3", "serializable"),
+    ("PL-SS", "strict-serializable"),
+    ("strong-session-PL-1", "strong-session-read-uncommitted"),
+    ("strong-session-PL-2", "strong-session-read-committed"),
+    ("strong-PL-1", "strong-read-uncommitted"),
+    ("strong-PL-2", "strong-read-committed"),
+];
+
+/// A forbidden anomaly, and when it became certain.
+#[derive(Clone, Debug, PartialEq, Eq)]
+#[non_exhaustive]
+pub struct Violation {
+    /// Its name in Elle: that of the anomaly, but with `-process` if it depends on the order of a session.
+    pub name: &'static str,
+    /// The anomaly.
+    pub anomaly: Anomaly,
+    /// Those of the anomaly, and those that rule out the other version orders.
+    pub transactions: Vec<TransactionId>,
+    /// The transaction after whose end the history has it.
+    pub last: TransactionId,
+    /// The check that has found it, if Elle lacks that.
+    pub extra_check: Option<ExtraCheck>,
+}
+
+/// What is checked beyond Elle, when that assumes only that a transaction's writes follow its reads (`wfr-keys`).
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[non_exhaustive]
+pub enum ExtraCheck {
+    /// Every order of the writes that no read orders has a cycle.
+    VersionOrders,
+    /// A transaction saw only some writes of another.
+    FracturedReads,
+    /// A register's value had not been written.
+    UnwrittenValues,
+    /// A cycle on registers needs an unknown outcome, or a read that is not a transaction's first access to its key.
+    AllReads,
+    /// A transaction's appends were reordered, or it contradicts itself under repeatable read.
+    OwnAccesses,
+}
+
+impl Isolation {
+    /// The strongest model.
+    pub const STRICT_SERIALIZABLE: Self = Self::new("strict-serializable", Level::Serializable, Order::RealTime);
+
+    /// Every model.
+    pub const ALL: &[Self] = &[
+        Self::new("read-uncommitted", Level::ReadUncommitted, Order::None),
+        Self::new("read-committed", Level::ReadCommitted, Order::None),
+        Self::new("monotonic-atomic-view", Level::MonotonicAtomicView, Order::None),
+        Self::new("read-atomic", Level::ReadAtomic, Order::None),
+        Self::new("cursor-stability", Level::CursorStability, Order::None),
+        Self::new("consistent-view", Level::ConsistentView, Order::None),
+        Self::new("snapshot-isolation", Level::Snapshot, Order::None),
+        Self::new("repeatable-read", Level::RepeatableRead, Order::None),
+        Self::new("serializable", Level::Serializable, Order::None),
+        Self::new("strong-session-read-uncommitted", Level::ReadUncommitted, Order::Session),
+        Self::new("strong-session-read-committed", Level::ReadCommitted, Order::Session),
+        Self::new("strong-session-snapshot-isolation", Level::Snapshot, Order::Session),
+        Self::new("strong-session-serializable", Level::Serializable, Order::Session),
+        Self::new("strong-read-uncommitted", Level::ReadUncommitted, Order::RealTime),
+        Self::new("strong-read-committed", Level::ReadCommitted, Order::RealTime),
+        Self::new("strong-snapshot-isolation", Level::Snapshot, Order::RealTime),
+        Self::STRICT_SERIALIZABLE,
+    ];
+
+    const fn new(id: &'static str, level: Level, order: Order) -> Self {
+        Self { id, level, order }
+    }
+
+    /// Returns the model with this id, or with another of its names in Elle.
+    pub fn from_name(name: &str) -> Option<Self> {
+        let id = ALIASES.iter().find(|(alias, _)| *alias == name).map_or(name, |(_, id)| id);
+        Self::ALL.iter().copied().find(|model| model.id == id)
+    }
+
+    /// Returns its usual name.
+    pub fn id(self) -> &'static str {
+        self.id
+    }
+
+    /// Returns the violation in the shortest prefix of a history that has one.
+    ///
+    /// Version orders are searched only if the known dependencies of the whole history have no anomaly. `budget`
+    /// limits each such search. Keys whose values repeat are not checked.
+    pub fn first_violation(self, case: Case<'_>, budget: &Budget<'_>) -> Option<Violation> {
+        first_violation(case, self, budget)
+    }
+
+    /// Returns Elle's name for an anomaly that was found under this model.
+    pub(crate) fn name_of(self, anomaly: &Anomaly) -> &'static str {
+        match (self.order, anomaly.in_real_time, anomaly.phenomenon) {
+            (Order::Session, true, Phenomenon::WriteCycle) => "G0-process",
+            (Order::Session, true, Phenomenon::CircularInformationFlow) => "G1c-process",
+            (Order::Session, true, Phenomenon::ReadSkew) => "G-single-process",
+            (Order::Session, true, Phenomenon::LongFork) => "G-nonadjacent-process",
+            (Order::Session, true, Phenomenon::WriteSkew) => "G2-item-process",
+            _ => anomaly.name(),
+        }
+    }
+}
+
+impl Level {
+    /// Returns the strongest [`Model`] that it implies.
+    pub(crate) fn basic(self) -> Model {
+        match self {
+            Self::ReadUncommitted => Model::ReadUncommitted,
+            Self::ReadCommitted
+            | Self::MonotonicAtomicView
+            | Self::ReadAtomic
+            | Self::CursorStability
+            | Self::ConsistentView => Model::ReadCommitted,
+            Self::Snapshot => Model::SnapshotIsolation,
+            Self::RepeatableRead | Self::Serializable => Model::Serializable,
+        }
+    }
+
+    /// Returns whether it forbids every anomaly of a kind.
+    pub(crate) fn forbids(self, phenomenon: Phenomenon) -> bool {
+        self.basic().is_at_least(phenomenon.forbidden_by())
+            || matches!(
+                (self, phenomenon),
+                (Self::ReadAtomic, Phenomenon::Internal)
+                    | (Self::CursorStability | Self::ConsistentView, Phenomenon::LostUpdate)
+                    | (Self::ConsistentView, Phenomenon::ReadSkew)
+            )
+    }
+}

@@ -1,0 +1,79 @@
+//! Elle's models: which of them forbid each anomaly, and when it becomes certain.
+
+use crate::notation::history;
+use consistory_checks::TransactionId::{Aborted, Committed};
+use consistory_checks::{Budget, Case, ExtraCheck, Isolation, Object, Value, Violation};
+
+const STALE_READ: &str = "c1 0..1 txn w:x:1; c2 2..3 txn w:x:2; c3 4..5 txn w:y:1; c3 6..7 txn r:x -> [1]";
+const FRACTURED_READ: &str = "c1 0..9 txn w:x:1 w:y:1; c2 0..9 txn r:x r:y -> [1,nil]";
+const CHANGED_READ: &str = "c1 0..9 txn w:x:1; c2 0..9 txn r:x r:x -> [nil,1]";
+
+fn violation(text: &str, model: &str) -> Option<Violation> {
+    let history = &history(&text.replace(';', "\n"), Object::Transactions);
+    let case = Case { history, object: Object::Transactions, initial: &Value::Nil };
+    Isolation::from_name(model).unwrap().first_violation(case, &Budget::default())
+}
+
+/// `forbidden` has an `x` for each model of [`Isolation::ALL`] that rejects the history: first those without an order,
+/// then those of sessions, then those of real time. The first of them reports `name`.
+#[track_caller]
+fn check(forbidden: &str, name: &str, text: &str) {
+    let found: Vec<_> = Isolation::ALL.iter().map(|model| violation(text, model.id())).collect();
+    let marks: String = found.iter().map(|found| if found.is_some() { 'x' } else { '.' }).collect();
+    assert_eq!(marks, forbidden.replace(' ', ""), "{text}");
+    assert_eq!(found.iter().flatten().next().map_or("", |found| found.name), name, "{text}");
+}
+
+#[test]
+fn each_level_forbids_its_anomalies() {
+    check("xxxxxxxxx xxxx xxxx", "G0", "c1 0..9 txn w:x:1 r:y w:y:2 -> [1]; c2 0..9 txn w:y:1 r:x w:x:2 -> [1]");
+    check(".xxxxxxxx .xxx .xxx", "G1c", "c1 0..9 txn w:x:1 r:y -> [1]; c2 0..9 txn w:y:1 r:x -> [1]");
+    check(".xxxxxxxx .xxx .xxx", "G1b", "c1 0..9 txn w:x:1 w:x:2; c2 0..9 txn r:x -> [1]");
+    check("..xx.xxxx ..xx ..xx", "G-single", FRACTURED_READ);
+    check("..xx.xxxx ..xx ..xx", "G-single", &FRACTURED_READ.replace("w:", "append:").replace("1,", "[1],"));
+    check("...x.xxxx ..xx ..xx", "G-single", &FRACTURED_READ.replace("1,nil", "nil,1"));
+    check("...x.xxxx ..xx ..xx", "internal", CHANGED_READ);
+    check("....xxxxx ..xx ..xx", "lost-update", "c1 0..9 txn r:x w:x:1 -> [nil]; c2 0..9 txn r:x w:x:2 -> [nil]");
+    let fork = "c1 0..9 txn w:x:1; c2 0..9 txn w:y:1; c3 0..9 txn r:x r:y -> [1,nil]; c4 0..9 txn r:x r:y -> [nil,1]";
+    check("......xxx ..xx ..xx", "G-nonadjacent", fork);
+    check(".......xx ...x ...x", "G2-item", "c1 0..9 txn r:x w:y:1 -> [nil]; c2 0..9 txn r:y w:x:1 -> [nil]");
+}
+
+#[test]
+fn sessions_and_real_time_order_transactions() {
+    let swapped = "c1 0..1 txn append:x:1; c2 2..3 txn append:x:2; c3 4..5 txn r:x -> [[2,1]]";
+    check("......... .... xxxx", "G0-realtime", swapped);
+    check("......... xxxx xxxx", "G0-process", &swapped.replace("c2", "c1"));
+    check("......... .... ....", "", &swapped.replace("0..1", "0..?"));
+    check("......... .... ..xx", "G-single-realtime", STALE_READ);
+    check("......... ..xx ..xx", "G-single-process", &STALE_READ.replace("c2", "c1").replace("c3", "c1"));
+}
+
+#[test]
+fn the_earliest_anomaly_is_reported() {
+    let text = "c1 0..5 txn w:x:1 -> aborted; c2 1..2 txn r:x -> [1]; c3 3..7 txn w:y:1 w:y:2; c2 8..9 txn r:y -> [1]";
+    let first = violation(text, "PL-2").unwrap();
+    assert_eq!((first.name, first.last), ("G1a", Aborted(0)));
+    let first = violation(&text.replace("0..5", "0..15"), "PL-2").unwrap();
+    assert_eq!((first.name, first.last), ("G1b", Committed(2)));
+    assert_eq!(first.transactions, [1, 2].map(Committed));
+}
+
+#[test]
+fn a_proof_about_version_orders_has_only_the_transactions_that_it_needs() {
+    assert_eq!(violation(STALE_READ, "PL-SS").unwrap().transactions, [0, 1, 3].map(Committed));
+}
+
+#[test]
+fn checks_beyond_elle_are_marked() {
+    for (text, model, expected) in [
+        (STALE_READ, "strict-serializable", Some(ExtraCheck::VersionOrders)),
+        (FRACTURED_READ, "read-atomic", Some(ExtraCheck::FracturedReads)),
+        (FRACTURED_READ, "serializable", None),
+        (&FRACTURED_READ.replacen("0..9", "0..?", 1), "serializable", Some(ExtraCheck::AllReads)),
+        (CHANGED_READ, "repeatable-read", Some(ExtraCheck::OwnAccesses)),
+        (CHANGED_READ, "serializable", None),
+    ] {
+        assert_eq!(violation(text, model).unwrap().extra_check, expected, "{model}: {text}");
+    }
+}

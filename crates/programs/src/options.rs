@@ -1,7 +1,7 @@
 //! [`Options`]: the cluster, the load, the faults and the goals of a test.
 
 use crate::contract::{Topology, Workload, abridged};
-use consistory_checks::{ConsistencyModel, Model, Object};
+use consistory_checks::Isolation;
 use consistory_kernel::{Latency, MS, PPM, Time};
 use consistory_protocols::api::notation::parse_duration;
 use consistory_scene::Text;
@@ -45,7 +45,9 @@ pub struct Options {
     pub(crate) spread_max: Option<u32>,
     pub(crate) keys: KeyLimits,
     /// What transactions must satisfy.
-    pub(crate) models: Vec<ConsistencyModel>,
+    pub(crate) models: Vec<Isolation>,
+    /// Whether transactions end with a read of all keys from each node.
+    pub(crate) has_final_reads: bool,
 }
 
 /// How transactions and logs use their keys.
@@ -137,7 +139,8 @@ impl Options {
                 writes: rest.integer("max-writes-per-key", 1..=100_000)?.unwrap_or(16),
                 transaction_length: rest.integer("max-txn-length", 1..=64)?.unwrap_or(4),
             },
-            models: rest.models()?.unwrap_or_else(|| vec![Model::StrictSerializable.into()]),
+            models: rest.models()?.unwrap_or_else(|| vec![Isolation::STRICT_SERIALIZABLE]),
+            has_final_reads: rest.choice("final-reads", &[("on", true), ("off", false)])?.unwrap_or(false),
             given,
         };
         if let Some(name) = rest.0.keys().next() {
@@ -245,11 +248,21 @@ impl Reader {
         })
     }
 
-    fn models(&mut self) -> Read<Vec<ConsistencyModel>> {
-        let all = || ConsistencyModel::for_object(Object::Transactions);
-        let names: Vec<&str> = all().map(ConsistencyModel::id).collect();
-        let model = |name: &str| all().find(|model| model.id() == name.trim());
-        self.take("consistency-models", &names.join(", "), |text| text.split(',').map(model).collect())
+    fn models(&mut self) -> Read<Vec<Isolation>> {
+        let Some(names) = self.0.remove("consistency-models") else { return Ok(None) };
+        let unknown = |name: &str| {
+            let known: Vec<&str> = Isolation::ALL.iter().map(|model| model.id()).collect();
+            let text = Text::key("program.txn.model").with("name", plain(abridged(name, 40)));
+            SessionError::new(text.with("allowed", plain(known.join(", "))))
+        };
+        let mut models = Vec::new();
+        for name in names.split([',', '，']).map(str::trim) {
+            let model = Isolation::from_name(name).ok_or_else(|| unknown(name))?;
+            if !models.contains(&model) {
+                models.push(model);
+            }
+        }
+        Ok(Some(models))
     }
 
     fn nemeses(&mut self) -> Read<Vec<Nemesis>> {

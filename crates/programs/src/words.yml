@@ -62,7 +62,7 @@ program.error.integer: { en: "This response needs an integer as “%{field}”: 
 program.error.array: { en: "This response needs an array as “%{field}”: %{output}", zh: "这条响应的“%{field}”必须是数组：%{output}" }
 program.error.msgs: { en: "This response needs “msgs”, an object with an array of [offset, message] pairs for each key: %{output}", zh: "这条响应的“msgs”必须是对象，每个键对应一个由 [偏移量, 消息] 组成的数组：%{output}" }
 program.error.offsets: { en: "This response needs “offsets”, an object with an integer for each key: %{output}", zh: "这条响应的“offsets”必须是对象，每个键对应一个整数：%{output}" }
-program.error.txn: { en: "The field “txn” must repeat %{request}, with only the values of the reads filled in: %{output}", zh: "字段“txn”必须重复 %{request}，只填入读操作的值：%{output}" }
+program.error.txn: { en: "The field “txn” must repeat %{request}, with only the values of the reads filled in, although Maelstrom does not compare them: %{output}", zh: "字段“txn”必须重复 %{request}，只填入读操作的值（Maelstrom 不做这项比较）：%{output}" }
 program.error.txn-list: { en: "A read must return an array or null: %{output}", zh: "读操作必须返回数组或 null：%{output}" }
 
 # Verdicts
@@ -108,7 +108,21 @@ program.log.lost: { en: "Message %{message} was acknowledged at offset %{offset}
 program.log.unseen: { en: "Message %{message} was acknowledged at offset %{offset} of key %{key}, but not even the final polls returned it.", zh: "消息 %{message} 已确认位于键 %{key} 的偏移量 %{offset}，但连最终拉取也没有返回它。" }
 
 # Transactions
-program.txn.violated: { en: "These transactions violate %{model}.", zh: "这些事务违反 %{model}。" }
+program.txn.violated: { en: "The model %{model} forbids it.", zh: "%{model} 模型不允许这种异常。" }
+program.txn.model: { en: "The model “%{name}” cannot be checked. Choose from: %{allowed}.", zh: "无法检查“%{name}”模型。请从以下模型中选择：%{allowed}。" }
+program.txn.call: { en: "%{label}, %{call}", zh: "%{label}，%{call}" }
+program.txn.key: { en: "key %{key}", zh: "key %{key}" }
+program.txn.edge: { en: "%{from} must precede %{to}: %{evidence}.", zh: "%{from} 必须排在 %{to} 之前：%{evidence}。" }
+program.txn.evidence: { en: "The error: %{evidence}.", zh: "错误在于：%{evidence}。" }
+program.txn.cycle: { en: "These dependencies form a cycle, so no order of the transactions satisfies them all.", zh: "这些依赖构成一个环，因此事务的任何顺序都无法同时满足它们。" }
+program.txn.stricter: { en: "Maelstrom does not check this under this model.", zh: "Maelstrom 在此模型下不做这项检查。" }
+program.txn.stricter.orders: { en: "Maelstrom may miss this: it does not try the possible orders of the writes.", zh: "Maelstrom 可能发现不了这个问题：它不会逐一尝试写入的各种可能顺序。" }
+program.txn.stricter.fractured: { en: "Maelstrom may miss this: under this model, it does not check that a transaction's writes become visible together.", zh: "Maelstrom 可能发现不了这个问题：在此模型下，它不检查同一事务的写入是否同时可见。" }
+program.txn.stricter.unwritten: { en: "Maelstrom does not check that a value had been written. A key without a value must be read as null.", zh: "Maelstrom 不检查读到的值是否曾被写入。读取没有值的键时必须返回 null。" }
+program.txn.stricter.reads: { en: "Maelstrom may miss this: it ignores transactions with an unknown outcome, and reads of a key that the transaction has already accessed.", zh: "Maelstrom 可能发现不了这个问题：它忽略结果未知的事务，也忽略事务对已访问过的键的读取。" }
+program.txn.lost: { en: "In its final read, %{node} has %{value} for key %{key}, although the write of %{written} was acknowledged.", zh: "最终读取时，%{node} 上键 %{key} 的值是 %{value}，而 %{written} 的写入已得到确认。" }
+program.txn.overwritten: { en: "In its final read, %{node} has %{value} for key %{key}, although an acknowledged transaction has replaced that by %{written}.", zh: "最终读取时，%{node} 上键 %{key} 的值是 %{value}，而一个已确认的事务已将它改写为 %{written}。" }
+program.txn.diverged: { en: "In its final read, %{node} has %{value} for key %{key}, but %{other} has %{expected}.", zh: "最终读取时，%{node} 上键 %{key} 的值是 %{value}，%{other} 上却是 %{expected}。" }
 
 # Workloads. Backticks mark code.
 program.contract.echo: { en: "Respond to `echo {echo}` with `echo_ok {echo}`.", zh: "用 `echo_ok {echo}` 响应 `echo {echo}`。" }
@@ -137,6 +151,7 @@ program.goal.repair: { en: "Survive partitions: vote only for up-to-date logs, a
 program.goal.persist: { en: "Survive restarts: persist the term, the vote and the log.", zh: "容忍重启：持久化任期、投票和日志。" }
 program.goal.fail-over: { en: "Survive frequent changes of leader, and the permanent crash of any node.", zh: "容忍领导者频繁更换，以及任意一个节点永久崩溃。" }
 program.challenge.stage.calm: { en: "Without faults", zh: "无故障" }
+program.challenge.stage.atomic: { en: "Read atomic, under load", zh: "高负载下的读原子" }
 program.challenge.stage.partitions: { en: "With partitions", zh: "有网络分区" }
 program.challenge.stage.crashes: { en: "With crashes", zh: "有崩溃" }
 program.challenge.stage.failover: { en: "One node fails for good", zh: "一个节点永久故障" }
@@ -168,6 +183,11 @@ program.challenge.log.task: { en: "Three nodes keep short logs, as Kafka does. A
 program.challenge.log.hint1: { en: "Let one node assign all offsets of a key, such as `node.ids[key % 3]`. The others forward `send` to it. No election is needed.", zh: "让一个节点（例如 `node.ids[key % 3]`）分配某个键的全部偏移量，其他节点把 `send` 转发给它。不需要选举。" }
 program.challenge.log.hint2: { en: "That node writes the log to `node.storage`, sends it to the others, and acknowledges once one of them has stored it too. Any node can serve polls from its copy.", zh: "该节点把日志写入 `node.storage` 并发给其他节点，等其中一个也保存之后再确认。任何节点都可以用自己的副本响应拉取。" }
 program.challenge.log.hint3: { en: "After a timeout the message may be in the log all the same. Do not append it again, and respond with error 0, which leaves the outcome open.", zh: "超时之后，消息仍可能已在日志中。不要再次追加，而应响应错误 0，表示结果未知。" }
+program.challenge.transactions.title: { en: "Totally available transactions", zh: "完全可用的事务" }
+program.challenge.transactions.task: { en: "Three nodes must commit every transaction within 500 ms, even during a partition. A transaction may see only the last value that another wrote to a key (read committed), and in the last stage all of its writes or none (read atomic). Three seconds after the last request or fault, the nodes must agree on every key, and no overwritten value may be back.", zh: "即使发生网络分区，三个节点也必须在 500 毫秒内提交每个事务。事务只能看到其他事务对某个键最后写入的值（读已提交）；在最后一个阶段，对方的写入还必须要么全部可见，要么全不可见（读原子）。最后一次请求或故障结束三秒后，各节点上每个键的值必须一致，且不能是已被覆盖的旧值。" }
+program.challenge.transactions.hint1: { en: "A node cannot wait for the others. Execute the transaction locally and respond. Then send its writes to each peer until that acknowledges them.", zh: "节点不能等待其他节点。先在本地执行事务并响应，再把写入发给其他每个节点，直到对方确认为止。" }
+program.challenge.transactions.hint2: { en: "Writes reach the nodes in different orders. Give each transaction a timestamp, and for each key keep the value with the highest one.", zh: "写入到达各节点的顺序不同。给每个事务一个时间戳，每个键只保留时间戳最大的值。" }
+program.challenge.transactions.hint3: { en: "Use a Lamport clock, and break ties by `node.id`. Send a transaction's last value for each key, all in one message.", zh: "使用 Lamport 时钟，时间相同时比较 `node.id`。对每个键只发送事务最后写入的值，并把它们放在同一条消息里。" }
 program.challenge.counter.title: { en: "A replicated counter", zh: "多副本计数器" }
 program.challenge.counter.task: { en: "Three nodes accept additions and respond within 500 ms, even during a partition. They also crash. Five seconds after the last fault, each must return the sum of all additions.", zh: "即使发生网络分区，三个节点也要接受增量并在 500 毫秒内响应。节点还会崩溃。最后一次故障结束五秒后，每个节点都必须返回所有增量之和。" }
 program.challenge.counter.hint1: { en: "An addition that is sent again may be counted twice. Send something that does no harm if it arrives twice.", zh: "重发的增量可能被计算两次。应当发送即使到达两次也无害的内容。" }

@@ -81,6 +81,12 @@ pub static CHALLENGES: &[Challenge] = &[
         "partitions": "nemesis=partition test-count=4",
         "crashes": "nemesis=kill test-count=4",
         "failover": "nemesis=isolate,failover test-count=12"),
+    challenge!("transactions", TxnRwRegister,
+        "node-count=3 time-limit=4 rate=20 latency=50 key-count=3 max-writes-per-key=8 client-timeout=0.5 \
+            recovery-time=3 availability=total consistency-models=read-committed final-reads=on",
+        "calm": "test-count=3",
+        "partitions": "nemesis=partition nemesis-interval=1.5 test-count=6",
+        "atomic": "consistency-models=read-atomic time-limit=1 rate=150 max-writes-per-key=4 test-count=4"),
 ];
 
 fn options(workload: Workload, texts: &[&str]) -> Options {

@@ -85,7 +85,12 @@ impl Op {
     }
 
     pub(crate) fn is_final(&self) -> bool {
-        matches!(self, Self::Read { is_final: true, .. } | Self::Log(LogOp::Scan(_) | LogOp::Poll(_, Some(_))))
+        matches!(
+            self,
+            Self::Read { is_final: true, .. }
+                | Self::Log(LogOp::Scan(_) | LogOp::Poll(_, Some(_)))
+                | Self::Txn(Transaction { is_final: true, .. })
+        )
     }
 
     /// Returns whether its response is only an acknowledgement.
@@ -220,6 +225,9 @@ impl ClientOp for Op {
         let (&name, arguments) = words.split_first()?;
         match (name, arguments) {
             ("txn", _) => return Transaction::parse(arguments.iter().copied()).map(Self::Txn),
+            ("final-txn", _) => {
+                return Transaction::final_read([&Transaction::parse(arguments.iter().copied())?]).map(Self::Txn);
+            }
             ("add", [delta]) if delta.starts_with('-') => {
                 return delta[1..].parse().ok().filter(|delta| *delta > 0).map(Self::Subtract);
             }

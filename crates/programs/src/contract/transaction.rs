@@ -6,6 +6,7 @@ use consistory_checks::{Action, Call, Value};
 use consistory_scene::Text;
 use consistory_session::words::args::plain;
 use serde_json::json;
+use std::collections::BTreeSet;
 use std::rc::Rc;
 
 /// A part of a transaction, which Maelstrom calls a micro-operation.
@@ -17,6 +18,11 @@ pub(crate) enum Access {
 }
 
 impl Access {
+    pub(crate) fn key(self) -> u32 {
+        let (Self::Read { key } | Self::Write { key, .. } | Self::Append { key, .. }) = self;
+        key
+    }
+
     /// Returns the function, the key and the value of its request.
     fn parts(self) -> (&'static str, u32, Option<u32>) {
         match self {
@@ -36,9 +42,25 @@ impl Access {
 
 /// Accesses, in order. Its result is the list of the values that it has read.
 #[derive(Clone, Debug, PartialEq, Hash)]
-pub(crate) struct Transaction(pub(crate) Rc<[Access]>);
+pub(crate) struct Transaction {
+    accesses: Rc<[Access]>,
+    /// Whether it only reads, after the recovery from all faults.
+    pub(super) is_final: bool,
+}
 
 impl Transaction {
+    pub(crate) fn new(accesses: Rc<[Access]>) -> Self {
+        Self { accesses, is_final: false }
+    }
+
+    /// Returns a final read of every key that these transactions access, if there is one.
+    pub(crate) fn final_read<'a>(transactions: impl IntoIterator<Item = &'a Self>) -> Option<Self> {
+        let keys: BTreeSet<u32> =
+            transactions.into_iter().flat_map(Self::accesses).map(|access| access.key()).collect();
+        let accesses = keys.iter().map(|&key| Access::Read { key }).collect();
+        (!keys.is_empty()).then_some(Self { accesses, is_final: true })
+    }
+
     /// Parses words such as `r 1 w 2 5`.
     pub(super) fn parse<'a>(mut words: impl Iterator<Item = &'a str>) -> Option<Self> {
         let mut accesses = Vec::new();
@@ -51,16 +73,20 @@ impl Transaction {
                 _ => return None,
             });
         }
-        (!accesses.is_empty()).then(|| Self(accesses.into()))
+        (!accesses.is_empty()).then(|| Self::new(accesses.into()))
+    }
+
+    pub(crate) fn accesses(&self) -> &[Access] {
+        &self.accesses
     }
 
     /// Returns the text of each access.
     pub(super) fn words(&self) -> Vec<String> {
-        self.0.iter().map(|access| access.text()).collect()
+        self.accesses.iter().map(|access| access.text()).collect()
     }
 
     pub(super) fn belongs_to(&self, workload: Workload) -> bool {
-        self.0.iter().all(|access| match access {
+        self.accesses.iter().all(|access| match access {
             Access::Read { .. } => workload.is_transactional(),
             Access::Write { .. } => workload == Workload::TxnRwRegister,
             Access::Append { .. } => workload == Workload::TxnListAppend,
@@ -69,18 +95,18 @@ impl Transaction {
 
     /// Returns the field `txn` of its request.
     pub(super) fn json(&self) -> serde_json::Value {
-        self.0.iter().map(|access| json!(access.parts())).collect()
+        self.accesses.iter().map(|access| json!(access.parts())).collect()
     }
 
     /// Reads a response, which must repeat the request with the values of the reads filled in.
     pub(super) fn result(&self, workload: Workload, response: &Message) -> Result<Value, Text> {
         let differs = || response.error("program.error.txn").with("request", plain(self.json()));
         let completed = match response.fields().get("txn").copied().and_then(value) {
-            Some(Value::List(completed)) if completed.len() == self.0.len() => completed,
+            Some(Value::List(completed)) if completed.len() == self.accesses.len() => completed,
             _ => return Err(differs()),
         };
         let mut reads = Vec::new();
-        for (access, completed) in self.0.iter().zip(completed.iter()) {
+        for (access, completed) in self.accesses.iter().zip(completed.iter()) {
             let (function, key, written) = access.parts();
             let Value::List(parts) = completed else { return Err(differs()) };
             let Some([returned]) = parts.strip_prefix(&[Value::text(function), number(key)]) else {
@@ -105,7 +131,7 @@ impl Transaction {
             Access::Read { .. } => format!("{} → {}", access.text(), reads.next().unwrap_or(&Value::Nil)),
             Access::Write { .. } | Access::Append { .. } => access.text(),
         };
-        format!("txn({})", self.0.iter().map(completed).collect::<Vec<_>>().join(", "))
+        format!("txn({})", self.accesses.iter().map(completed).collect::<Vec<_>>().join(", "))
     }
 
     pub(super) fn call(&self) -> Call {
@@ -114,7 +140,7 @@ impl Transaction {
             Access::Write { key, value } => Action::Write(number(key), number(value)),
             Access::Append { key, value } => Action::Append(number(key), number(value)),
         };
-        Call::Transaction(self.0.iter().map(action).collect())
+        Call::Transaction(self.accesses.iter().map(action).collect())
     }
 }
 

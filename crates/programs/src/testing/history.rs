@@ -1,7 +1,7 @@
 //! The clients' operations of a run, as a list and as a history for the checkers.
 
 use crate::contract::Op;
-use consistory_checks::{History, RecordError, Recorder, Value};
+use consistory_checks::{History, RecordError, Recorder, TransactionId, Value};
 use consistory_kernel::{OperationEvent, OperationStage, Outcome, ProcessId, StepId, StepRecord, Time};
 use consistory_protocols::ClientOp;
 use std::collections::BTreeMap;
@@ -54,12 +54,49 @@ pub(super) fn calls<'a>(
     calls
 }
 
-/// Returns the history in which each operation's process is its index. Neither model depends on sessions.
+/// A history whose processes are the clients' sessions. As in Jepsen, an unknown outcome ends a session.
+pub(super) struct Sessions<'a> {
+    pub(super) history: History,
+    operations: Vec<&'a Call>,
+    aborted: Vec<&'a Call>,
+}
+
+impl<'a> Sessions<'a> {
+    pub(super) fn new(calls: &[&'a Call]) -> Self {
+        let mut calls = calls.to_vec();
+        calls.sort_by_key(|call| call.position);
+        let has_outcome = |call: &Call, outcome| call.end.as_ref().is_some_and(|end| end.outcome == outcome);
+        let mut sessions = BTreeMap::new();
+        let processes = (0..).zip(&calls).map(|(index, call)| {
+            let session = *sessions.entry(call.client).or_insert(index);
+            if has_outcome(call, Outcome::Unknown) {
+                sessions.remove(&call.client);
+            }
+            session
+        });
+        let history = record(&calls, processes).expect("a client has one operation at a time");
+        let (aborted, operations) = calls.into_iter().partition(|call| has_outcome(call, Outcome::Failed));
+        Self { history, operations, aborted }
+    }
+
+    pub(super) fn call(&self, id: TransactionId) -> &'a Call {
+        match id {
+            TransactionId::Committed(index) => self.operations[index],
+            TransactionId::Aborted(index) => self.aborted[index],
+        }
+    }
+}
+
+/// Returns the history in which each operation's process is its index, for models that do not depend on sessions.
 pub(super) fn history(calls: &[&Call]) -> Result<History, RecordError> {
+    record(calls, 0..)
+}
+
+fn record(calls: &[&Call], processes: impl Iterator<Item = u64>) -> Result<History, RecordError> {
     let mut events = BTreeMap::new();
-    for (index, call) in (0..).zip(calls) {
-        events.insert(call.position, (index, call, None));
-        events.extend(call.end.as_ref().map(|end| (end.position, (index, call, Some(end)))));
+    for (process, call) in processes.zip(calls) {
+        events.insert(call.position, (process, call, None));
+        events.extend(call.end.as_ref().map(|end| (end.position, (process, call, Some(end)))));
     }
     let mut recorder = Recorder::default();
     for (process, call, end) in events.into_values() {

@@ -9,6 +9,7 @@ mod recordings;
 mod released;
 mod runs;
 mod sandbox;
+mod transactions;
 mod workloads;
 
 use consistory_programs::{Inspection, Options, QuickJs, Script, Test, WORDS};

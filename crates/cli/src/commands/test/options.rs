@@ -87,6 +87,8 @@ run_options! {
     availability: "FRACTION",
     /// What transactions must satisfy, separated by commas, such as read-committed [default: strict-serializable]
     consistency_models: "MODELS",
+    /// Whether transactions end with a read of all keys, on which the nodes must agree [default: off]
+    final_reads: "on|off",
     /// Number of keys that transactions and kafka use at a time [default: 10]
     key_count: "N",
     /// Most reads and writes in a transaction [default: 4]

@@ -34,7 +34,7 @@ pub(in crate::testing) fn goals(config: &Config, calls: &[Call], figures: &Figur
         return unanswered(call, "program.missed.kind");
     }
     // A final poll is repeated if it fails.
-    let mut ending = calls.iter().skip_while(|call| !matches!(call.op, Op::Read { is_final: true, .. }));
+    let mut ending = calls.iter().skip_while(|call| !call.op.is_final() || matches!(call.op, Op::Log(_)));
     if let Some(call) = ending.find(|call| call.result().is_none()) {
         return unanswered(call, "program.missed.final");
     }

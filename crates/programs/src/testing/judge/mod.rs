@@ -4,6 +4,7 @@ mod failure;
 mod goals;
 mod halt;
 mod logs;
+mod replicas;
 mod transactions;
 
 pub use failure::Failure;
@@ -51,7 +52,9 @@ pub(super) fn results(config: &Config, calls: &[Call]) -> Option<Failure> {
             check(config, &calls, convergence)
         }
         Workload::Kafka => logs::check(config, &calls),
-        Workload::TxnRwRegister | Workload::TxnListAppend => check(config, &calls, transactions::check),
+        Workload::TxnRwRegister | Workload::TxnListAppend => {
+            transactions::check(config, &calls).or_else(|| replicas::check(config, &calls))
+        }
         Workload::LinKv => {
             let keys = calls.chunk_by(|one, other| one.op.call().0 == other.op.call().0);
             keys.filter_map(|calls| check(config, calls, linearizability))

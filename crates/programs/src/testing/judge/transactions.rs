@@ -1,24 +1,75 @@
-//! Checks transactions against the consistency models of the test.
+//! Checks transactions against the consistency models of the test, and explains the first anomaly.
 
-use super::{CHECK_STEPS, Failure};
+use super::Failure;
 use crate::host::Config;
-use crate::testing::history::Call;
-use consistory_checks::{Budget, Case, Reason, Verdict};
-use consistory_scene::Text;
-use consistory_session::words::args::plain;
+use crate::testing::history::{Call, Sessions};
+use consistory_checks::{Budget, Case, ExtraCheck, Isolation, Object, Violation};
+use consistory_scene::{Arg, Text};
+use consistory_session::analysis::anomalies::{describe_step, name};
+use consistory_session::words::args::{nested, plain};
 
-pub(super) fn check(config: &Config, case: Case<'_>, calls: &[&Call]) -> Option<Failure> {
-    config.options.models.iter().find_map(|model| {
-        let verdict = model.check(case, &mut Budget::new(CHECK_STEPS));
-        let conflict: Vec<&Call> = match &verdict {
-            Verdict::Valid { .. } | Verdict::Undecided { reason: Reason::Empty } => return None,
-            Verdict::Undecided { .. } => return Some(Failure::undecided()),
-            Verdict::Invalid { conflict } => conflict.iter().map(|index| calls[*index]).collect(),
+/// The budget for a search of version orders, in steps. A correct store's 20,000 transactions need a fraction of it.
+const SEARCH_STEPS: u64 = 50_000;
+/// Beyond this number of transactions, only those of the cycle are listed.
+const LISTED_MAX: usize = 12;
+
+pub(super) fn check(config: &Config, calls: &[&Call]) -> Option<Failure> {
+    let sessions = Sessions::new(calls);
+    let object = Object::Transactions;
+    let case = Case { history: &sessions.history, object, initial: &object.initial() };
+    let failures = config.options.models.iter().filter_map(|model| {
+        let violation = model.first_violation(case, &Budget::new(SEARCH_STEPS))?;
+        Some(explain(config, &sessions, *model, &violation))
+    });
+    failures.min_by_key(|failure| failure.at)
+}
+
+/// Lists the transactions as T1, T2 and so on, and then the dependencies between them.
+fn explain(config: &Config, sessions: &Sessions<'_>, model: Isolation, violation: &Violation) -> Failure {
+    let Violation { anomaly, transactions, .. } = violation;
+    let mut listed = if transactions.len() > LISTED_MAX { anomaly.transactions() } else { transactions.clone() };
+    listed.sort_by_key(|id| (sessions.call(*id).invoked_at, sessions.call(*id).client));
+    let calls: Vec<&Call> = listed.iter().map(|id| sessions.call(*id)).collect();
+    let label = |id| plain(format!("T{}", 1 + listed.iter().take_while(|other| **other != id).count()));
+
+    let reason = Text::key("program.txn.violated").with("model", plain(model.id()));
+    let failure = Failure::of_anomaly(config, violation.name, reason, &calls, sessions.call(violation.last));
+    let labelled = |(id, call)| Text::key("program.txn.call").with("label", label(id)).with("call", nested(call));
+    let mut details: Vec<Text> = listed.iter().copied().zip(failure.details).map(labelled).collect();
+
+    let is_cycle = anomaly.steps.len() > 1;
+    details.extend(anomaly.steps.iter().map(|step| {
+        // Keys and values are both small numbers.
+        let named_key = |key| nested(Text::key("program.txn.key").with("key", key));
+        let evidence = nested(map_argument(describe_step(anomaly, step, &label), "key", named_key));
+        let text = if is_cycle {
+            Text::key("program.txn.edge").with("from", label(step.from)).with("to", label(step.to))
+        } else {
+            Text::key("program.txn.evidence")
         };
-        let anomalies = model.anomalies(case, &verdict, &Budget::new(CHECK_STEPS));
-        let name = anomalies.first().map_or(model.id(), |anomaly| anomaly.name());
-        let last = conflict.iter().max_by_key(|call| call.end.as_ref().map(|end| end.step))?;
-        let text = Text::key("program.txn.violated").with("model", plain(model.id()));
-        Some(Failure::of_anomaly(config, name, text, &conflict, last))
+        text.with("evidence", evidence)
+    }));
+    details.extend(is_cycle.then(|| Text::key("program.txn.cycle")));
+    details.extend(violation.extra_check.map(difference_from_maelstrom));
+
+    let full_name = |id: Arg| nested(map_argument(name(anomaly), "id", |_| id));
+    Failure { text: map_argument(failure.text, "name", full_name), details, ..failure }
+}
+
+fn difference_from_maelstrom(check: ExtraCheck) -> Text {
+    Text::key(match check {
+        ExtraCheck::VersionOrders => "program.txn.stricter.orders",
+        ExtraCheck::FracturedReads => "program.txn.stricter.fractured",
+        ExtraCheck::UnwrittenValues => "program.txn.stricter.unwritten",
+        ExtraCheck::AllReads => "program.txn.stricter.reads",
+        _ => "program.txn.stricter",
     })
+}
+
+/// Changes one argument of a text.
+fn map_argument(mut text: Text, name: &str, change: impl FnOnce(Arg) -> Arg) -> Text {
+    if let Some((_, argument)) = text.args.iter_mut().find(|(other, _)| *other == name) {
+        *argument = change(argument.clone());
+    }
+    text
 }

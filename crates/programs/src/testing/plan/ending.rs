@@ -1,7 +1,7 @@
 //! The end of a plan: the recovery from all faults, and the final reads.
 
 use super::{Plan, operation};
-use crate::contract::{LogOp, Op, Scan, Workload};
+use crate::contract::{LogOp, Op, Scan, Transaction, Workload};
 use crate::host::Config;
 use crate::options::{Nemesis, Options, SECOND};
 use consistory_kernel::{DiskOutcome, Edit, MS, ProcessId, Time};
@@ -57,6 +57,10 @@ impl Plan {
             scans(written_keys.collect())
         } else if options.nemeses.contains(&Nemesis::Failover) {
             vec![Op::Read { key: Some(written_keys.next_back().unwrap_or(0)), is_final: true }]
+        } else if options.has_final_reads && options.workload.is_transactional() {
+            let ops = self.edits.iter().filter_map(|(_, edit)| operation(edit));
+            let transactions = ops.filter_map(|op| if let Op::Txn(txn) = op { Some(txn) } else { None });
+            Transaction::final_read(transactions).map(Op::Txn).into_iter().collect()
         } else if options.workload.is_eventual() {
             vec![Op::Read { key: None, is_final: true }]
         } else {

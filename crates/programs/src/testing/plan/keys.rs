@@ -64,7 +64,7 @@ impl Pool {
                 Access::Write { key, value }
             }
         };
-        Transaction((0..length).map(access).collect())
+        Transaction::new((0..length).map(access).collect())
     }
 }
 

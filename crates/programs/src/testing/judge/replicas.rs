@@ -1,0 +1,130 @@
+//! Checks the final reads of transactions. The weak models alone allow nodes that never replicate.
+
+use super::Failure;
+use super::failure::shown;
+use crate::contract::{Access, Op};
+use crate::host::Config;
+use crate::testing::history::{Call, End};
+use consistory_checks::Value;
+use consistory_scene::Text;
+use consistory_session::words::args::plain;
+use std::collections::BTreeMap;
+
+/// What a transaction has written or appended to a key.
+struct Update<'a> {
+    call: &'a Call,
+    value: Value,
+    is_append: bool,
+    /// What it had last read from the key.
+    read: Option<&'a Value>,
+}
+
+/// What a node has at the end.
+struct FinalRead<'a> {
+    call: &'a Call,
+    end: &'a End,
+    values: BTreeMap<u32, &'a Value>,
+}
+
+/// Returns the first final read that lacks an acknowledged write, or differs from another. `calls` are in the order of
+/// their ends.
+pub(super) fn check(config: &Config, calls: &[&Call]) -> Option<Failure> {
+    let reads: Vec<FinalRead<'_>> = calls.iter().filter_map(|call| FinalRead::of(call)).collect();
+    let first = reads.first()?;
+    let updates = updates(calls);
+    reads.iter().find_map(|read| {
+        read.values.keys().find_map(|key| {
+            let updates = updates.get(key)?;
+            // In the page, a user can add a write during the final reads.
+            let overlaps = |Update { call, .. }: &Update<'_>| {
+                call.invoked_at <= read.end.time && call.end.as_ref().is_none_or(|end| end.time > first.call.invoked_at)
+            };
+            if updates.iter().any(overlaps) {
+                return None;
+            }
+            read.lost_write(config, *key, updates).or_else(|| read.divergence(config, *key, updates, first))
+        })
+    })
+}
+
+fn updates<'a>(calls: &[&'a Call]) -> BTreeMap<u32, Vec<Update<'a>>> {
+    let mut updates: BTreeMap<u32, Vec<Update<'a>>> = BTreeMap::new();
+    for call in calls {
+        let Op::Txn(transaction) = &call.op else { continue };
+        let mut results = call.result().into_iter().flat_map(|(_, results)| results.members());
+        let mut read = BTreeMap::new();
+        for access in transaction.accesses() {
+            match *access {
+                Access::Read { key } => read.extend(results.next().map(|value| (key, value))),
+                Access::Write { key, value } | Access::Append { key, value } => {
+                    updates.entry(key).or_default().push(Update {
+                        call,
+                        value: Value::Number(value.into()),
+                        is_append: matches!(access, Access::Append { .. }),
+                        read: read.get(&key).copied(),
+                    });
+                }
+            }
+        }
+    }
+    updates
+}
+
+impl Update<'_> {
+    /// Returns whether it must win against another write: it has read that, or its node had acknowledged that.
+    fn follows(&self, other: &Self) -> bool {
+        let ends = self.call.result().zip(other.call.result());
+        self.read == Some(&other.value)
+            || ends.is_some_and(|((own, _), (other, _))| own.from == other.from && other.time < self.call.invoked_at)
+    }
+}
+
+impl<'a> FinalRead<'a> {
+    fn of(call: &'a Call) -> Option<Self> {
+        let Op::Txn(transaction) = &call.op else { return None };
+        let (end, results) = call.result()?;
+        let keys = transaction.accesses().iter().map(|access| access.key());
+        call.op.is_final().then(|| Self { call, end, values: keys.zip(results.members()).collect() })
+    }
+
+    fn lost_write(&self, config: &Config, key: u32, updates: &[Update<'_>]) -> Option<Failure> {
+        let seen = self.values[&key];
+        let source = updates.iter().find(|update| update.value == *seen);
+        let is_missing = |update: &&Update<'_>| {
+            if update.is_append {
+                return seen.members().all(|element| *element != update.value);
+            }
+            source.is_none_or(|source| update.follows(source))
+        };
+        let is_acknowledged =
+            |update: &&Update<'_>| update.call.result().is_some_and(|(end, _)| end.step < self.end.step);
+        let lost = updates.iter().filter(is_acknowledged).find(is_missing)?;
+        let text_key = if source.is_some() { "program.txn.overwritten" } else { "program.txn.lost" };
+        let reason = self.about(config, text_key, key).with("written", shown(&lost.value));
+        let writers: Vec<&Call> = source.into_iter().chain([lost]).map(|update| update.call).collect();
+        let failure = Failure::of_anomaly(config, "lost-write", reason, &writers, self.call);
+        Some(Failure { missing_since: Some(lost.call.invoked_at), ..failure })
+    }
+
+    fn divergence(&self, config: &Config, key: u32, updates: &[Update<'_>], other: &Self) -> Option<Failure> {
+        let values = [self.values[&key], *other.values.get(&key)?];
+        let is_empty = |value: &&Value| **value == Value::Nil || **value == Value::list([]);
+        if values[0] == values[1] || values.iter().all(is_empty) {
+            return None;
+        }
+        let reason = self
+            .about(config, "program.txn.diverged", key)
+            .with("other", plain(config.names().name(other.end.from)))
+            .with("expected", shown(values[1]));
+        // Of two lists, the first elements that differ explain it.
+        let elements = values[0].members().zip(values[1].members()).find(|(one, other)| one != other);
+        let written = elements.map_or(values, Into::into);
+        let writers = updates.iter().filter(|update| written.contains(&&update.value)).map(|update| update.call);
+        Some(Failure::of_anomaly(config, "divergence", reason, &writers.collect::<Vec<_>>(), self.call))
+    }
+
+    fn about(&self, config: &Config, text_key: &'static str, key: u32) -> Text {
+        let node = plain(config.names().name(self.end.from));
+        Text::key(text_key).with("node", node).with("key", plain(key)).with("value", shown(self.values[&key]))
+    }
+}

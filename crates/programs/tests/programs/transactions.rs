@@ -1,0 +1,82 @@
+//! Transactions: the names of models, the explanation of each kind of failure, and final reads.
+
+use crate::{assert_verdict, complete, english, options, solution, verdict};
+use consistory_programs::{Inspection, Options, Workload};
+use consistory_session::words::Language;
+
+const REGISTERS: &str = "workload=txn-rw-register rate=40 key-count=3";
+const LISTS: &str = "workload=txn-list-append rate=40 key-count=3";
+
+/// Returns a program whose nodes never replicate.
+fn local(workload: Workload) -> String {
+    workload.starter(Language::English)
+}
+
+/// Asserts that a failure is shrunk, is the same when replayed, and has these parts in its text and details.
+#[track_caller]
+fn assert_report(source: &str, settings: &str, parts: &[&str]) {
+    consistory_programs::register();
+    let test = complete(source, &[options(settings)]);
+    let trial = test.failed().expect("the program fails");
+    let failure = trial.failure.as_ref().unwrap();
+    let report = [&failure.text].into_iter().chain(&failure.details).map(english).collect::<Vec<_>>().join("\n");
+    assert!(parts.iter().all(|part| report.contains(part)), "{report}");
+    assert_eq!(report.contains("Maelstrom"), parts.concat().contains("Maelstrom"), "{report}");
+    assert!((1..8).contains(&trial.story().len()), "{report}");
+    let session = trial.open().unwrap().session;
+    assert_eq!(english(&Inspection::of(session.as_ref()).unwrap().failure().unwrap().text), verdict(&test));
+}
+
+#[test]
+fn models_have_elles_names() {
+    let parse = |names| Options::parse([("consistency-models", names)]);
+    assert!(parse("strong-serializable , PL-2.99,read-atomic").is_ok());
+    let refusal = english(&parse("read-committed,prefix").unwrap_err().text);
+    assert!(refusal.contains("“prefix”") && refusal.contains("snapshot-isolation"), "{refusal}");
+}
+
+#[test]
+fn a_single_node_is_strictly_serializable() {
+    let more = "node-count=1 concurrency=4 final-reads=on";
+    assert_verdict(&local(Workload::TxnRwRegister), &format!("{REGISTERS} {more}"), "passed");
+    assert_verdict(&local(Workload::TxnListAppend), &format!("{LISTS} {more}"), "passed");
+}
+
+#[test]
+fn a_cycle_is_listed_edge_by_edge() {
+    let edges = ["T1 must precede T2: T1 had ended before T2 began.", "T2 must precede T1: T2 did not see", "to key"];
+    assert_report(&local(Workload::TxnRwRegister), REGISTERS, &[&["G-single-realtime"], &edges[..]].concat());
+    // One client alternates between the nodes.
+    let session = format!("{REGISTERS} concurrency=1 consistency-models=strong-session-serializable");
+    assert_report(&local(Workload::TxnRwRegister), &session, &["G-single-process", edges[0]]);
+}
+
+#[test]
+fn an_aborted_writer_is_listed() {
+    let source = local(Workload::TxnListAppend)
+        .replace("reply(request, {", "reply(request, txn.length === 2 ? { type: 'error', code: 30 } : {");
+    let settings = |model| format!("{LISTS} node-count=1 consistency-models={model}");
+    assert_report(&source, &settings("read-committed"), &["G1a", ") failed\nT2", "although T1 was aborted"]);
+    assert_verdict(&source, &settings("read-uncommitted"), "passed");
+    // The outcome of a crash is unknown.
+    assert_verdict(&source.replace("30", "13"), &settings("strict-serializable"), "passed");
+}
+
+#[test]
+fn a_check_that_maelstrom_lacks_says_so() {
+    let source = local(Workload::TxnRwRegister).replace("?? null", "?? 0");
+    let settings = format!("{REGISTERS} consistency-models=read-uncommitted");
+    assert_report(&source, &settings, &["garbage-read", "T1 read 0 in key", "Maelstrom"]);
+}
+
+#[test]
+fn only_final_reads_require_replication() {
+    let settings = format!("{REGISTERS} consistency-models=read-committed");
+    assert_verdict(&local(Workload::TxnRwRegister), &settings, "passed");
+    let settings = format!("{settings} final-reads=on");
+    assert_report(&local(Workload::TxnRwRegister), &settings, &["final read"]);
+    let late = solution("transactions").replace("const time", "if (performance.now() > 5000) return; const time");
+    assert_verdict(&late, &settings, "had time to recover");
+    let forgetful = local(Workload::TxnListAppend) + "setTimeout(() => lists.clear(), 5000);";
+    assert_report(&forgetful, &format!("{settings} {LISTS} node-count=1"), &["lost-write"]);
+}

@@ -9,15 +9,32 @@ use consistory_programs::{Address, Challenge, Goal, Workload};
 use std::rc::Rc;
 use yew::prelude::*;
 
-/// The options that the form has, with their labels and the values that it offers.
-const FIELDS: [(&str, &str, &[&str]); 7] = [
+/// The option with the longest values.
+const MODELS: &str = "consistency-models";
+/// The options that the form has if the run has them, with their labels and the values that it offers.
+const FIELDS: [(&str, &str, &[&str]); 11] = [
     ("node-count", "workspace.nodes", &["1", "2", "3", "5", "7", "9", "25"]),
     ("concurrency", "workspace.clients", &["1", "2", "3", "5", "10"]),
     ("nemesis", "header.faults", &["none", "partition", "kill", "partition,kill", "isolate"]),
-    ("latency", "workspace.latency", &["1", "10", "50", "100"]),
+    ("latency", "workspace.latency", &["0", "1", "10", "50", "100"]),
     ("rate", "workspace.rate", &["0", "2", "10", "50", "100"]),
     ("time-limit", "workspace.duration", &["2", "8", "20", "60"]),
     ("seed", "workspace.seed", &["1", "2", "3", "4", "5", "101", "201"]),
+    ("key-count", "workspace.keys", &["1", "2", "3", "10"]),
+    ("max-writes-per-key", "workspace.writes", &["2", "4", "8", "16"]),
+    ("max-txn-length", "workspace.length", &["1", "2", "4", "8"]),
+    (
+        MODELS,
+        "workspace.model",
+        &[
+            "read-uncommitted",
+            "read-committed",
+            "read-atomic",
+            "snapshot-isolation",
+            "serializable",
+            "strict-serializable",
+        ],
+    ),
 ];
 
 const FUNCTIONS: [(&str, &str); 8] = [
@@ -125,14 +142,15 @@ fn options(workspace: &Rc<Workspace>) -> Html {
             }
         });
         let list = values.map(|value| (value.to_owned(), title(value))).collect();
-        Some(html! { <label>{ store.word(label) }{ choices(None, None, list, current, onchange) }</label> })
+        let class = (name == MODELS).then_some("program-option-wide");
+        Some(html! { <label {class}>{ store.word(label) }{ choices(None, None, list, current, onchange) }</label> })
     };
     let address = |workload| Address::Draft(workload).to_string();
     let workloads = Workload::ALL.iter().map(|workload| (address(*workload), workload.id().to_owned())).collect();
     let onchange = store.callback(|store, event| store.open_course(&input_value(&event), true));
     html! {
         <div class="program-options">
-            <label>{ store.word("workspace.workload") }{ choices(None, None, workloads, &address(options.workload()), onchange) }</label>
+            <label class="program-option-wide">{ store.word("workspace.workload") }{ choices(None, None, workloads, &address(options.workload()), onchange) }</label>
             { for FIELDS.into_iter().filter_map(field) }
         </div>
     }

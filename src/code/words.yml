@@ -40,6 +40,10 @@ workspace.clients: { en: "Clients", zh: "客户端数" }
 workspace.latency: { en: "Latency (ms)", zh: "延迟（毫秒）" }
 workspace.rate: { en: "Requests/s", zh: "每秒请求数" }
 workspace.duration: { en: "Duration (s)", zh: "时长（秒）" }
+workspace.keys: { en: "Keys at a time", zh: "同时使用的键数" }
+workspace.writes: { en: "Writes per key", zh: "每个键的写入数" }
+workspace.length: { en: "Transaction length", zh: "事务长度" }
+workspace.model: { en: "Consistency model", zh: "一致性模型" }
 workspace.seed: { en: "Seed", zh: "种子" }
 workspace.faults.none: { en: "None", zh: "无" }
 workspace.faults.partition: { en: "Partitions", zh: "网络分区" }

@@ -18,13 +18,17 @@ const PAGE_BENCHMARKS: &str = "tests/browser/tests/bench/main.rs";
 
 /// The benchmarks that run the core in a browser.
 const WASM: [&str; 1] = ["kernel_events_per_second_wasm"];
+/// The benchmark of `consistory test` with processes.
+const COMMAND: [&str; 1] = ["test_command"];
 /// The benchmark that audits the page with Lighthouse.
 const LIGHTHOUSE: [&str; 1] = ["lighthouse"];
 
 /// The benchmarks to run.
 #[derive(Debug, PartialEq, Eq)]
+#[expect(clippy::struct_excessive_bools, reason = "each group is selected independently")]
 struct Selection<'a> {
     has_core: bool,
+    has_command: bool,
     has_wasm: bool,
     page: Vec<&'a str>,
     has_lighthouse: bool,
@@ -35,11 +39,19 @@ pub(crate) fn run(name: Option<&str>, build: Build) -> Result<()> {
     let source = std::fs::read_to_string(repository::root().join(PAGE_BENCHMARKS));
     let page = source.as_deref().map(ignored_tests).unwrap_or_default();
     // Listing the core benchmarks compiles the command line.
-    let core = if name.is_some_and(|name| page.contains(&name)) { String::new() } else { core_names()? };
+    let core = if name.is_some_and(|name| page.contains(&name) || COMMAND.contains(&name)) {
+        String::new()
+    } else {
+        core_names()?
+    };
     let selection = select(name.unwrap_or_default(), &core.lines().collect::<Vec<_>>(), &page)?;
     if selection.has_core {
         let results = progress::step("benchmark the core", || run_native(name))?;
         print!("{results}");
+    }
+    if selection.has_command {
+        let mut command = process::cargo(["bench", "--package=consistory-cli", "--bench=command"]);
+        print!("{}", progress::step("benchmark `consistory test`", || process::capture(&mut command))?);
     }
     if selection.has_wasm {
         progress::step("benchmark the core in Chromium", run_wasm)?;
@@ -64,16 +76,17 @@ pub(crate) fn run(name: Option<&str>, build: Build) -> Result<()> {
 /// Selects the benchmarks whose names start with `name`. Fails if there are none.
 fn select<'a>(name: &str, core: &[&str], page: &[&'a str]) -> Result<Selection<'a>> {
     let has_core = core.iter().any(|known| known.starts_with(name));
+    let has_command = COMMAND.iter().any(|known| known.starts_with(name));
     let has_wasm = WASM.iter().any(|known| known.starts_with(name));
     let has_lighthouse = LIGHTHOUSE.iter().any(|known| known.starts_with(name));
     let page_matches: Vec<&str> = page.iter().copied().filter(|known| known.starts_with(name)).collect();
     ensure!(
-        has_core || has_wasm || has_lighthouse || !page_matches.is_empty(),
+        has_core || has_command || has_wasm || has_lighthouse || !page_matches.is_empty(),
         "unknown benchmark `{name}`; core benchmarks: {}; page benchmarks: {}",
-        [core, &WASM].concat().join(", "),
+        [core, &COMMAND, &WASM].concat().join(", "),
         [page, &LIGHTHOUSE].concat().join(", ")
     );
-    Ok(Selection { has_core, has_wasm, page: page_matches, has_lighthouse })
+    Ok(Selection { has_core, has_command, has_wasm, page: page_matches, has_lighthouse })
 }
 
 /// Returns the names of the functions marked `#[ignore]`.
@@ -158,7 +171,8 @@ mod tests {
         let (core, page) = (["seek_ms", "seek_ms_median", "frames"], ["frame_ms", "frame_ms_busy", "load_ms"]);
         let check = |name: &str, has_core: bool, expect: &[&str]| {
             let (has_wasm, has_lighthouse) = (name.is_empty(), name.is_empty());
-            let selection = Selection { has_core, has_wasm, page: expect.to_vec(), has_lighthouse };
+            let selection =
+                Selection { has_core, has_command: name.is_empty(), has_wasm, page: expect.to_vec(), has_lighthouse };
             assert_eq!(select(name, &core, &page).unwrap(), selection, "{name}");
         };
         check("", true, &page);
@@ -171,7 +185,7 @@ mod tests {
         assert!(select("lighthouse", &core, &page).unwrap().has_lighthouse);
         assert!(select("ms", &core, &page).is_err());
         let error = select("colour", &core, &page).unwrap_err().to_string();
-        let known = "core benchmarks: seek_ms, seek_ms_median, frames, kernel_events_per_second_wasm; page benchmarks: frame_ms, frame_ms_busy, load_ms, lighthouse";
+        let known = "core benchmarks: seek_ms, seek_ms_median, frames, test_command, kernel_events_per_second_wasm; page benchmarks: frame_ms, frame_ms_busy, load_ms, lighthouse";
         assert_eq!(error, format!("unknown benchmark `colour`; {known}"));
     }
 

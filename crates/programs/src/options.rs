@@ -6,13 +6,14 @@ use consistory_kernel::{Latency, MS, PPM, Time};
 use consistory_protocols::api::notation::parse_duration;
 use consistory_scene::Text;
 use consistory_session::SessionError;
-use consistory_session::scenario::parameters::CLIENTS_MAX;
 use consistory_session::words::args::plain;
 use std::collections::BTreeMap;
 use std::ops::RangeInclusive;
 
 pub(crate) const SECOND: Time = 1_000 * MS;
 pub(crate) const NODES_MAX: u16 = 49;
+/// It allows ten clients for each node, the most that Maelstrom's tutorial uses.
+const CLIENTS_MAX: u16 = 500;
 /// The maximum number of requests in a run.
 const REQUESTS_MAX: u64 = 100_000;
 
@@ -43,6 +44,7 @@ pub struct Options {
     pub(crate) availability: Option<u64>,
     pub(crate) messages_max: Option<u32>,
     pub(crate) spread_max: Option<u32>,
+    pub(crate) median_spread_max: Option<u32>,
     pub(crate) keys: KeyLimits,
     /// What transactions must satisfy.
     pub(crate) models: Vec<Isolation>,
@@ -134,6 +136,7 @@ impl Options {
             availability: rest.take("availability", "0–1, total", fraction)?,
             messages_max: rest.integer("max-messages", 0..=1_000_000)?,
             spread_max: rest.integer("max-stable-latency", 0..=1_000_000)?,
+            median_spread_max: rest.integer("max-median-stable-latency", 0..=1_000_000)?,
             keys: KeyLimits {
                 count: rest.integer("key-count", 1..=10_000)?.unwrap_or(10),
                 writes: rest.integer("max-writes-per-key", 1..=100_000)?.unwrap_or(16),

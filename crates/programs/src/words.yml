@@ -38,6 +38,7 @@ program.recording.newer: { en: "A newer version of Consistory wrote this recordi
 program.failed: { en: "%{node} stopped at %{time}. %{error}", zh: "%{node} 在 %{time} 停止。%{error}" }
 program.failed.line: { en: "%{node} stopped at %{time}, in line %{line}. %{error}", zh: "%{node} 在 %{time} 停止于第 %{line} 行。%{error}" }
 program.limit: { en: "The run stopped at %{time}: %{reason}. Do the nodes send messages without end?", zh: "模拟在 %{time} 停止：%{reason}。节点是否在无休止地发送消息？" }
+program.overloaded: { en: "%{failure} The program may be correct all the same: the machine was overloaded, and fell behind for up to %{lag} at a time. Close other programs or send fewer messages, and test again.", zh: "%{failure}不过程序仍可能是正确的：机器过载，来不及处理，最长持续 %{lag}。请关闭其他程序或减少消息，然后重新测试。" }
 program.too-long: { en: "The run stopped at %{time}: %{reason}. Use fewer timers and messages, or a shorter run.", zh: "模拟在 %{time} 停止：%{reason}。请减少计时器和消息，或缩短模拟。" }
 program.error.object: { en: "It threw an object that nothing caught. Throw an Error to see its text and line.", zh: "它抛出了一个未被捕获的对象。请改为抛出 Error，以便看到其内容和行号。" }
 program.error.work: { en: "One event took too many steps. Is there an endless loop nearby? To wait, use a timer or await.", zh: "单个事件执行的步数过多。附近是否有死循环？需要等待时，请使用计时器或 await。" }
@@ -46,6 +47,7 @@ program.error.memory: { en: "It used more than %{max} MB of memory.", zh: "它�
 program.error.recursion: { en: "The recursion is too deep.", zh: "递归过深。" }
 program.error.flood: { en: "It produced too many messages, timers or log lines at once: more than 5,000, or more than 4 MB.", zh: "它一次产生的消息、计时器或日志行过多：超过 5000 个，或超过 4 MB。" }
 program.error.volume: { en: "The nodes have sent, stored and logged more than %{max} MB. Send less, or shorten the run.", zh: "各节点发送、存储和记录的数据已超过 %{max} MB。请减少发送量，或缩短模拟。" }
+program.error.size: { en: "The run is too large: %{reason}. Send less, or shorten the run.", zh: "模拟的规模过大：%{reason}。请减少发送量，或缩短模拟。" }
 program.error.built-ins: { en: "Its output cannot be read. Does it change built-in objects?", zh: "无法读取它的输出。程序是否修改了内置对象？" }
 program.error.exit: { en: "Its process ended: %{reason}.", zh: "它的进程已结束：%{reason}。" }
 program.error.init: { en: "It did not send %{request}_ok within 10 s. A process must end each message with a line break, and flush its output.", zh: "它没有在 10 秒内发送 %{request}_ok。进程必须在每条消息后换行，并刷新输出。" }
@@ -86,9 +88,12 @@ program.missed.kind: { en: "No request of this type succeeded: %{client} got an 
 program.missed.final: { en: "The nodes had time to recover, but %{client} got an error or no response for its final %{operation}, sent at %{time}.", zh: "节点已有足够的时间恢复，但 %{client} 在 %{time} 发送的最终 %{operation} 得到了错误或没有响应。" }
 program.missed.availability: { en: "Only %{value} of the requests succeeded. At least %{goal} must.", zh: "只有 %{value} 的请求成功，要求至少 %{goal}。" }
 program.missed.messages: { en: "The nodes sent %{value} messages per operation. The limit is %{goal}.", zh: "节点平均每个操作发送 %{value} 条消息，上限为 %{goal} 条。" }
+program.missed.median: { en: "Half of the messages were still missing from a read %{value} after they were acknowledged. The limit is %{goal}.", zh: "半数消息在得到确认 %{value} 之后，仍有读操作读不到。上限为 %{goal}。" }
 program.missed.latency: { en: "A read lacked a message %{value} after it was acknowledged. The limit is %{goal}.", zh: "一条消息得到确认 %{value} 之后，仍有读操作读不到它。上限为 %{goal}。" }
 program.figures.operations: { en: "Operations: %{ok} with a result, %{failed} with an error, %{unknown} unknown", zh: "操作：%{ok} 个有结果，%{failed} 个出错，%{unknown} 个结果未知" }
 program.figures.messages: { en: "Messages between nodes: %{count}, or %{each} per operation", zh: "节点间的消息：%{count} 条，平均每个操作 %{each} 条" }
+program.figures.rate: { en: "Rate: %{rate} requests a second instead of %{goal}, because all clients were waiting for responses", zh: "请求速率：每秒 %{rate} 个，未达到 %{goal} 个，因为所有客户端都在等待响应" }
+program.figures.lag: { en: "Lag: the machine fell behind for up to %{lag} at a time", zh: "滞后：机器来不及处理，最长持续 %{lag}" }
 program.figures.latency: { en: "Response time: median %{median}, maximum %{max}", zh: "响应时间：中位数 %{median}，最大值 %{max}" }
 program.figures.stable: { en: "From a broadcast to the last read that lacked it: median %{median}, maximum %{max}", zh: "从广播到最后一次读不到它的时间：中位数 %{median}，最大值 %{max}" }
 

@@ -2,7 +2,7 @@
 
 use serde_json::Value;
 use std::io::{ErrorKind, Write};
-use std::path::PathBuf;
+use std::path::{Path, PathBuf};
 use std::process::{Command, Output, Stdio};
 
 /// The exit status and output of one invocation.
@@ -30,8 +30,13 @@ impl CliOutput {
 }
 
 pub(crate) fn consistory<'a>(arguments: impl IntoIterator<Item = &'a str>) -> CliOutput {
+    consistory_in(Path::new("."), arguments)
+}
+
+/// Runs the command in a folder, for the files that it writes there.
+pub(crate) fn consistory_in<'a>(folder: &Path, arguments: impl IntoIterator<Item = &'a str>) -> CliOutput {
     let mut command = Command::new(env!("CARGO_BIN_EXE_consistory"));
-    CliOutput::new(command.args(arguments).output().expect("the command starts"))
+    CliOutput::new(command.current_dir(folder).args(arguments).output().expect("the command starts"))
 }
 
 /// Runs the command with whitespace-separated arguments.

@@ -1,6 +1,6 @@
 //! `test`: scripts, executables, their errors, and the end of their processes.
 
-use crate::command::{CliOutput, consistory, run_cli, run_cli_with_input};
+use crate::command::{CliOutput, consistory_in, run_cli, run_cli_with_input, temp_file};
 
 const ECHO: &str = include_str!("../../../programs/tests/solutions/echo.js");
 const VOLATILE_IDS: &str =
@@ -9,7 +9,8 @@ const VOLATILE_IDS: &str =
 /// Tests a command for half a second.
 fn test_command(options: &str, command: &[&str]) -> CliOutput {
     let line = format!("test --workload echo --node-count 2 --time-limit 0.5 --rate 20 {options} --bin");
-    consistory(line.split_whitespace().chain([command[0], "--"]).chain(command[1..].iter().copied()))
+    let folder = tempfile::tempdir().unwrap();
+    consistory_in(folder.path(), line.split_whitespace().chain([command[0], "--"]).chain(command[1..].iter().copied()))
 }
 
 #[test]
@@ -40,6 +41,16 @@ fn invalid_arguments_name_a_remedy() {
 }
 
 #[test]
+fn jepsens_options_are_accepted() {
+    let file = temp_file("nodes.txt", "\u{FEFF}n1\r\nn2\r\n");
+    let nodes = format!("-n n4 --nodes n3 --node n5 --nodes-file {file} --concurrency 20n");
+    let line = format!("test -w kafka -w echo {nodes} --no-ssh --username root --json --json --js -");
+    let failure = &run_cli_with_input(&line, "throw node.ids.join()").json()["failure"];
+    assert!(failure["message"].as_str().unwrap().ends_with("n1,n2,n3,n4,n5"), "{failure}");
+    assert!(failure["link"].as_str().unwrap().contains("workload=echo"), "{failure}");
+}
+
+#[test]
 #[ignore = "needs Node.js and Python; the step `starters` runs it"]
 fn starters_pass() {
     let path = |name| format!("{}/../../starters/{name}", env!("CARGO_MANIFEST_DIR"));
@@ -53,7 +64,7 @@ fn starters_pass() {
 #[cfg(unix)]
 mod shell {
     use super::test_command;
-    use crate::command::{run_cli, temp_file};
+    use crate::command::{consistory_in, run_cli, temp_file};
     use std::io::Read;
     use std::process::{Command, Stdio};
 
@@ -72,6 +83,30 @@ mod shell {
             consistory_programs::replay(recording.as_bytes()).unwrap().figures.ok
         );
         assert!(!recording.contains("printf"));
+    }
+
+    #[test]
+    fn a_failed_run_is_recorded_in_a_new_file() {
+        let folder = tempfile::tempdir().unwrap();
+        // A shell writes it, because a file that this process has open for writing cannot be executed.
+        let wrapper = r#"echo 'echo "$1"; cat' > node; chmod +x node"#;
+        assert!(Command::new("sh").args(["-c", wrapper]).current_dir(&folder).status().unwrap().success());
+        for (word, path) in [("first", "store/echo-1.jsonl"), ("second", "store/echo-2.jsonl")] {
+            let report = consistory_in(folder.path(), ["test", "-w", "echo", "--json", "--bin", "node", word]).json();
+            assert_eq!(report["recording"]["path"], path);
+            assert!(std::fs::read_to_string(folder.path().join(path)).unwrap().contains(word));
+        }
+    }
+
+    #[test]
+    fn a_pause_of_the_command_or_a_huge_message_gives_no_verdict() {
+        let pause =
+            format!("head -n 1 | {SERVE}; read -r line; kill -STOP $PPID; sleep 1.5; kill -CONT $PPID; {SERVE}");
+        let huge = r#"printf '{"src":"'; yes | tr -d '\n'"#;
+        for (script, expected) in [(pause.as_str(), "overloaded"), (huge, "too large")] {
+            let output = test_command("--node-count 1 --client-timeout 1.4", &["sh", "-c", script]);
+            assert!(output.status == 3 && output.out.contains(expected), "{}", output.out);
+        }
     }
 
     #[test]
@@ -113,24 +148,27 @@ mod shell {
     }
 
     #[test]
-    fn no_process_outlives_the_command() {
+    fn no_process_or_temporary_file_outlives_the_command() {
         for is_killed in [false, true] {
             // Every descendant inherits descriptor 3, so the pipe ends when the last of them does.
             let node = format!("(trap '' HUP TERM; printf up >&3; sleep 20; echo survived >&3) & {SERVE}");
             let limit = if is_killed { 60 } else { 1 };
             let line = format!(
-                r#"exec "$0" test -w echo --node-count 1 --time-limit {limit} --bin sh -- -c "$1" 3>&1 >/dev/null"#
+                r#"exec "$0" test -w echo --node-count 1 --time-limit {limit} --record run --bin sh -- -c "$1" 3>&1 >/dev/null"#
             );
+            let folder = tempfile::tempdir().unwrap();
             let mut command = Command::new("sh");
             command
                 .args(["-c", &line, env!("CARGO_BIN_EXE_consistory"), &node])
-                .env("TMPDIR", env!("CARGO_TARGET_TMPDIR"));
+                .current_dir(&folder)
+                .env("TMPDIR", folder.path());
             let mut child = command.stdout(Stdio::piped()).spawn().unwrap();
             child.stdout.as_mut().unwrap().read_exact(&mut [0; 2]).unwrap();
             if is_killed {
                 child.kill().unwrap();
             }
             assert_eq!(child.wait_with_output().unwrap().stdout, b"", "killed: {is_killed}");
+            assert_eq!(std::fs::read_dir(&folder).unwrap().count(), usize::from(!is_killed));
         }
     }
 }

@@ -1,21 +1,14 @@
 //! [`Bridge`]: a run that follows the real time, and exchanges lines with processes that its caller owns.
 
-use super::recording::{self, RECORDING_BYTES_MAX};
-use crate::contract::abridged;
+use super::logs::LogLimit;
+use super::recording::{MESSAGE_BYTES_MAX, recorded_size};
 use crate::host::{Config, Host, Instruction, Instructions, Node, Output, Program, Server, Tape};
 use crate::options::Options;
 use crate::testing::{Execution, Plan, Trial};
-use consistory_kernel::{Edit, Moment, ProcessId, Time};
+use consistory_kernel::{Edit, Limit, Moment, ProcessId, Time};
 use std::cell::RefCell;
 use std::collections::BTreeSet;
 use std::rc::Rc;
-
-/// The size of all messages at which a run ends, in bytes. Escapes may double it in the recording.
-const MESSAGE_BYTES_MAX: usize = RECORDING_BYTES_MAX * 3 / 8;
-/// The size of the logs that a run keeps, in bytes.
-const LOG_BYTES_MAX: usize = RECORDING_BYTES_MAX / 16;
-/// What a line costs besides its text, in bytes.
-const LINE_BYTES: usize = 64;
 
 /// A run of processes. Times are microseconds since it was created.
 pub struct Bridge {
@@ -25,8 +18,9 @@ pub struct Bridge {
     running: BTreeSet<ProcessId>,
     /// The nodes that have crashed since the caller last got instructions.
     killed: BTreeSet<ProcessId>,
+    /// The size of all messages in a recording.
     message_bytes: usize,
-    log_bytes: usize,
+    logs: LogLimit,
 }
 
 impl Bridge {
@@ -43,7 +37,7 @@ impl Bridge {
             running: BTreeSet::new(),
             killed: BTreeSet::new(),
             message_bytes: 0,
-            log_bytes: 0,
+            logs: LogLimit::default(),
         }
     }
 
@@ -66,9 +60,13 @@ impl Bridge {
     }
 
     fn run_to(&mut self, now: Time) {
-        while self.execution.next_time().is_some_and(|time| time <= now) && self.execution.step() {
+        while self.execution.next_time().is_some_and(|time| time <= now) {
+            if !self.execution.postpone_request() && !self.execution.step() {
+                break;
+            }
             let Execution { config, world, plan, .. } = &mut self.execution;
-            let server = |id| world.typed::<Host>().node(id).and_then(Node::server);
+            let world = world.typed::<Host>();
+            let server = |id| world.node(id).and_then(Node::server);
             for id in config.servers() {
                 if server(id).is_some() {
                     self.running.insert(id);
@@ -83,9 +81,36 @@ impl Bridge {
         }
     }
 
+    /// Notes that something has waited for the machine for so long, until now: an event, a line or a process. A failure
+    /// that such lags could explain is undecided.
+    pub fn note_lag(&mut self, now: Time, length: Time) {
+        self.tape.borrow_mut().lags.add(now, length);
+    }
+
     /// Takes the output of a node's current process.
     pub fn receive(&mut self, now: Time, node: ProcessId, output: Output) {
-        let Some(output) = self.within_limits(output) else { return };
+        match &output {
+            Output::Stdout(line) => self.message_bytes = self.message_bytes.saturating_add(recorded_size(line)),
+            Output::Stderr(line) => {
+                if let Some(line) = self.logs.admit(node, line) {
+                    self.play(now, node, Output::Stderr(line));
+                }
+                return;
+            }
+            Output::Exit(_) | Output::Limit(_) => {
+                for line in self.logs.take_held(node) {
+                    self.play(now, node, Output::Stderr(line));
+                }
+            }
+        }
+        self.play(now, node, output);
+        if self.message_bytes > MESSAGE_BYTES_MAX {
+            self.tape.borrow_mut().discard();
+        }
+    }
+
+    /// Adds an output to the tape, and lets its node read it.
+    fn play(&mut self, now: Time, node: ProcessId, output: Output) {
         // The output gets an instant of its own, so that a replay has no ties to break.
         let mut time = now;
         self.run_to(time);
@@ -96,40 +121,27 @@ impl Bridge {
         if self.next_time().is_none() || self.killed.contains(&node) || !self.running.contains(&node) {
             return;
         }
-        self.tape.borrow_mut().entry(node).or_default().push((time, output));
+        self.tape.borrow_mut().push(node, time, output);
         let Execution { world, journal, .. } = &mut self.execution;
         world.run_to(Moment::after(time), journal);
         world.apply(&Edit::Rearm(node, 0), journal).expect("a running node waits for its next output");
         self.run_to(time);
     }
 
-    fn within_limits(&mut self, output: Output) -> Option<Output> {
-        match output {
-            Output::Stderr(_) if self.log_bytes > LOG_BYTES_MAX => None,
-            Output::Stderr(line) => {
-                let line = abridged(&line, 2_000);
-                self.log_bytes += LINE_BYTES + line.len();
-                Some(Output::Stderr(if self.log_bytes > LOG_BYTES_MAX {
-                    "(further logs are omitted)".to_owned()
-                } else {
-                    line
-                }))
-            }
-            Output::Stdout(_) if self.message_bytes > MESSAGE_BYTES_MAX => {
-                Some(Output::Exit(format!("killed, because the nodes sent more than {} MB", MESSAGE_BYTES_MAX >> 20)))
-            }
-            Output::Stdout(line) => {
-                self.message_bytes += LINE_BYTES + line.len();
-                Some(Output::Stdout(line))
-            }
-            Output::Exit(_) => Some(output),
+    /// Judges the run.
+    pub fn judge(mut self) -> Trial {
+        // A replay needs fewer events, so it would go on beyond the end of the output.
+        if self.execution.world.halted() == Some(Limit::Steps) {
+            self.tape.borrow_mut().discard();
         }
+        self.execution.config.program = Program::Processes(self.tape, None);
+        self.execution.finish()
     }
 
-    /// Judges the run. Also returns its recording, for [`replay`](crate::replay).
+    /// Judges the run. Also returns its [recording](Trial::recording), which is empty if it would be too large.
     pub fn finish(self) -> (Trial, String) {
-        let trial = self.execution.finish();
-        let recording = recording::write(&trial, &self.tape.borrow());
+        let trial = self.judge();
+        let recording = trial.recording().unwrap_or_default();
         (trial, recording)
     }
 }

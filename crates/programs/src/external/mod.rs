@@ -1,6 +1,7 @@
 //! Nodes that are processes: connecting them to a run, and replaying what they did.
 
 mod bridge;
+mod logs;
 mod recording;
 
 pub use bridge::Bridge;

@@ -18,6 +18,11 @@ use std::rc::Rc;
 
 /// The maximum size of a recording, in bytes.
 pub const RECORDING_BYTES_MAX: usize = 256 << 20;
+/// The parts of that for messages and for logs. The rest is for requests and faults.
+pub(super) const MESSAGE_BYTES_MAX: usize = 160 << 20;
+pub(super) const LOG_BYTES_MAX: usize = 64 << 20;
+/// The size of an output's entry without its text, in bytes.
+const ENTRY_BYTES: usize = 48;
 const FORMAT: &str = "consistory-recording";
 const VERSION: u32 = 2;
 /// No options give a longer run.
@@ -33,18 +38,39 @@ struct Header {
 
 #[derive(Serialize, Deserialize)]
 #[serde(rename_all = "lowercase")]
-enum Entry {
-    Output(String, Output),
-    Request { client: String, node: String, operation: String },
+enum Entry<'a> {
+    Output(String, Cow<'a, Output>),
+    Request {
+        client: String,
+        node: String,
+        operation: String,
+    },
     Partition(Vec<String>),
     Heal,
     Kill(String),
     Restart(String),
     Recover,
+    /// A lag of this length has ended.
+    Lag(Time),
     End,
 }
 
-pub(super) fn write(trial: &Trial, tape: &Tape) -> String {
+/// Returns about how many bytes a line of output takes in a recording.
+pub(super) fn recorded_size(line: &str) -> usize {
+    ENTRY_BYTES + line.len() + line.bytes().filter(|byte| matches!(byte, b'"' | b'\\')).count()
+}
+
+impl Trial {
+    /// Returns the recording of a run of processes, for [`replay`], unless it would be too large.
+    pub fn recording(&self) -> Option<String> {
+        if !self.config.is_replayable() {
+            return None;
+        }
+        Some(write(self, &*self.config.tape()?)).filter(|text| text.len() <= RECORDING_BYTES_MAX)
+    }
+}
+
+fn write(trial: &Trial, tape: &Tape) -> String {
     let (config, names) = (&trial.config, trial.config.names());
     let entry = |edit: &Edit| match edit {
         Edit::Invoke { client, op, target: Some(node) } => {
@@ -60,11 +86,13 @@ pub(super) fn write(trial: &Trial, tape: &Tape) -> String {
         _ => unreachable!("a plan has no other edits"),
     };
     let mut entries: Vec<_> = trial.executed.edits.iter().map(|(moment, edit)| (moment.time, entry(edit))).collect();
-    for (node, outputs) in tape {
-        entries.extend(outputs.iter().map(|(time, output)| (*time, Entry::Output(names.name(*node), output.clone()))));
+    for node in config.servers() {
+        let outputs = tape.outputs(node, 0).iter();
+        entries.extend(outputs.map(|(time, output)| (*time, Entry::Output(names.name(node), Cow::Borrowed(output)))));
     }
-    entries.push((trial.executed.until, Entry::End));
+    entries.extend(tape.lags.iter().map(|lag| (lag.end, Entry::Lag(lag.end - lag.start))));
     entries.sort_by_key(|(time, _)| *time);
+    entries.push((trial.executed.until, Entry::End));
     let options = config.options.pairs().map(|(name, value)| (name.to_owned(), value.to_owned())).collect();
     let version = if config.options.version < Version::Third { 1 } else { VERSION };
     let header = serde_json::to_string(&Header { format: FORMAT.to_owned(), version, options });
@@ -105,7 +133,7 @@ pub fn replay(bytes: &[u8]) -> Result<Trial, SessionError> {
     let mut options = Options::parse(header.options.iter().map(|(name, value)| (name.as_str(), value.as_str())))?;
     options.version = version;
     let parse = |(number, line)| Ok((number, serde_json::from_str(line).map_err(|_| damaged(number))?));
-    let entries: Vec<(usize, (Time, Entry))> = lines.map(parse).collect::<Result<_, SessionError>>()?;
+    let entries: Vec<(usize, (Time, Entry<'_>))> = lines.map(parse).collect::<Result<_, SessionError>>()?;
     if !matches!(entries.last(), Some((_, (_, Entry::End)))) {
         return Err(damaged(text.lines().count()));
     }
@@ -121,21 +149,28 @@ pub fn replay(bytes: &[u8]) -> Result<Trial, SessionError> {
     Ok(execution.finish())
 }
 
-impl Entry {
+impl Entry<'_> {
     fn calls_service(&self) -> bool {
-        let Self::Output(_, Output::Stdout(line)) = self else { return false };
+        let Self::Output(_, Cow::Owned(Output::Stdout(line))) = self else { return false };
         Message::parse(line, None).is_ok_and(|message| SERVICES.contains(&&*message.dest))
     }
 
     /// Returns `None` if its time or one of its names is invalid.
     fn add(self, time: Time, config: &Config, plan: &mut Plan, tape: &mut Tape) -> Option<()> {
-        plan.until = Some(time).filter(|time| (plan.until..TIME_MAX).contains(time))?;
+        // A lag can outlast the run.
+        if !matches!(self, Self::Lag(_)) {
+            plan.until = Some(time).filter(|time| (plan.until..TIME_MAX).contains(time))?;
+        }
         let process = |name: &str| config.names().parse(config.options.clients, name);
         let server = |name: String| process(&name).filter(|id| id.0 < config.options.nodes);
         let edit = match self {
             Self::End => return Some(()),
+            Self::Lag(length) => {
+                tape.lags.add(time, length);
+                return Some(());
+            }
             Self::Output(node, output) => {
-                return server(node).map(|node| tape.entry(node).or_default().push((time, output)));
+                return server(node).map(|node| tape.push(node, time, output.into_owned()));
             }
             Self::Request { client, node, operation } => {
                 Edit::invoke(process(&client)?, Op::parse(&operation)?, Some(server(node)?))

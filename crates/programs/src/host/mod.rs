@@ -3,6 +3,7 @@
 mod diagram;
 mod inspection;
 mod kinds;
+mod lag;
 mod latency;
 mod node;
 mod spec;
@@ -11,6 +12,7 @@ mod view;
 
 pub use inspection::{Inspection, Log};
 pub(crate) use inspection::{fault, has_one_leader, last_logs};
+pub(crate) use lag::Lags;
 pub(crate) use node::Server;
 pub use spec::register;
 pub use tape::{Instruction, Output};

@@ -3,7 +3,7 @@
 use super::{Disk, Host, Instruction, Log, Output, Program, Timer};
 use crate::contract::{Message, Op, SERVICES, Workload, abridged, envelope, with_id};
 use crate::options::{SECOND, Version};
-use crate::script::{Effect, Fault, Shown, State};
+use crate::script::{Effect, Fault, FaultKind, Shown, State};
 use consistory_kernel::{Chunks, Cx, Event, Latency, Map, MarkKind, ProcessId, Request, RequestError, Response, Time};
 use consistory_scene::Text;
 use consistory_session::words::args::plain;
@@ -101,7 +101,8 @@ impl Server {
             Event::Timer(Timer::Script(id)) => self.run_script(cx, "timer", &id.to_string())?,
             Event::Timer(Timer::InitDeadline) => {
                 let request = plain(self.awaited.unwrap_or_default().0);
-                return Err(Fault::new(Text::key("program.error.init").with("request", request), None));
+                let text = Text::key("program.error.init").with("request", request);
+                return Err(Fault { kind: FaultKind::Deadline(INIT_TIMEOUT), text, line: None });
             }
         }
         if self.is_ready() {
@@ -113,8 +114,7 @@ impl Server {
     fn start(&mut self, cx: &mut Context<'_>, disk: &Disk) -> Result<(), Fault> {
         let (id, ids) = (name(cx, cx.me()), names(cx, cx.config().servers()));
         if let Program::Processes(tape, _) = &cx.config().program {
-            let earlier = |outputs: &Vec<(Time, Output)>| outputs.partition_point(|(time, _)| *time < cx.now());
-            self.position = tape.borrow().get(&cx.me()).map_or(0, earlier);
+            self.position = tape.borrow().position(cx.me(), cx.now());
             instruct(cx, Instruction::Start);
             self.read_tape(cx)?;
         } else {
@@ -195,7 +195,7 @@ impl Server {
     fn read_tape(&mut self, cx: &mut Context<'_>) -> Result<(), Fault> {
         let Program::Processes(tape, _) = cx.config().program.clone() else { return Ok(()) };
         let mut wait = Latency::MAX;
-        for (time, output) in tape.borrow().get(&cx.me()).map_or(&[][..], |outputs| &outputs[self.position..]) {
+        for (time, output) in tape.borrow().outputs(cx.me(), self.position) {
             if *time > cx.now() {
                 wait = *time - cx.now();
                 break;
@@ -206,6 +206,10 @@ impl Server {
                     self.route(cx, &Message::parse(line, None).map_err(|text| Fault::new(text, None))?)?;
                 }
                 Output::Stderr(line) => self.logs.push(Log::new(*time, cx.me(), line.as_str().into())),
+                Output::Limit(reason) => {
+                    let text = Text::key("program.error.size").with("reason", plain(abridged(reason, 200)));
+                    return Err(Fault { kind: FaultKind::RunSize, text, line: None });
+                }
                 Output::Exit(reason) => {
                     return Err(Fault::new(
                         Text::key("program.error.exit").with("reason", plain(abridged(reason, 200))),

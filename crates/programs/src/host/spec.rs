@@ -14,6 +14,8 @@ use std::rc::Rc;
 /// A script's events are slow, so a flood must be noticed early.
 const SCRIPT_STEPS_MAX: u32 = 500_000;
 const SCRIPT_SCHEDULED_MAX: u32 = 100_000;
+/// A message between processes takes three events, and a log line two. This many fit the kernel's limit on memory.
+const PROCESS_STEPS_MAX: u32 = 10_000_000;
 
 static DESCRIPTORS: [(AnySpec, AnyInspector); Workload::ALL.len()] = [
     describe(Workload::Echo),
@@ -54,7 +56,8 @@ impl Config {
         if matches!(self.program, Program::Script(..)) {
             (setup.limits.steps, setup.limits.scheduled) = (SCRIPT_STEPS_MAX, SCRIPT_SCHEDULED_MAX);
         } else {
-            // Each output leaves a cancelled timer in the queue. The size of all output is limited instead.
+            setup.limits.steps = PROCESS_STEPS_MAX;
+            // Each output leaves a cancelled timer in the queue. The limit on memory covers those.
             setup.limits.scheduled = u32::MAX;
         }
         setup

@@ -54,28 +54,42 @@ pub(crate) struct Shown {
 pub(crate) struct Fault {
     pub(crate) text: Text,
     pub(crate) line: Option<u32>,
-    /// Whether it depends on the speed of the machine.
-    pub(crate) is_late: bool,
+    pub(crate) kind: FaultKind,
+}
+
+/// What a [`Fault`] says about the program.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) enum FaultKind {
+    /// It has thrown, ended or broken the protocol.
+    Error,
+    /// It has not responded within this time.
+    Deadline(Time),
+    /// One event has used up its work, output or memory, as an endless loop does.
+    Exhaustion,
+    /// One event has taken too much real time, which depends on the machine.
+    RealTime,
+    /// The run as a whole has become too large, as that of a correct program can.
+    RunSize,
 }
 
 impl Fault {
     pub(crate) fn new(text: Text, line: Option<u32>) -> Self {
-        Self { text, line, is_late: false }
+        Self { text, line, kind: FaultKind::Error }
     }
 
     fn of_stop(Stop { error, stack, is_late }: Stop, limits: EngineLimits) -> Self {
-        let text = match error.as_str() {
-            _ if is_late => Text::key("program.error.time"),
-            "[object Object]" => Text::key("program.error.object"),
-            INTERRUPTED => Text::key("program.error.work"),
+        let (kind, text) = match error.as_str() {
+            _ if is_late => (FaultKind::RealTime, Text::key("program.error.time")),
+            "[object Object]" => (FaultKind::Error, Text::key("program.error.object")),
+            INTERRUPTED => (FaultKind::Exhaustion, Text::key("program.error.work")),
             // The engine throws `null` if it cannot even allocate the error.
             "InternalError: out of memory" | "null" => {
-                Text::key("program.error.memory").with("max", plain(limits.memory >> 20))
+                (FaultKind::Exhaustion, Text::key("program.error.memory").with("max", plain(limits.memory >> 20)))
             }
-            "RangeError: Maximum call stack size exceeded" => Text::key("program.error.recursion"),
-            other => Text::plain(abridged(other, 300)),
+            "RangeError: Maximum call stack size exceeded" => (FaultKind::Error, Text::key("program.error.recursion")),
+            other => (FaultKind::Error, Text::plain(abridged(other, 300))),
         };
-        Self { text, line: line_in(&stack), is_late }
+        Self { text, line: line_in(&stack), kind }
     }
 }
 
@@ -91,7 +105,8 @@ fn sent<'de, D: Deserializer<'de>>(deserializer: D) -> Result<Result<Message, Fa
 }
 
 fn flood<'de, D: Deserializer<'de>>(deserializer: D) -> Result<Fault, D::Error> {
-    Ok(Fault::new(Text::key("program.error.flood"), line_in(&String::deserialize(deserializer)?)))
+    let line = line_in(&String::deserialize(deserializer)?);
+    Ok(Fault { kind: FaultKind::Exhaustion, text: Text::key("program.error.flood"), line })
 }
 
 struct Step {
@@ -138,7 +153,8 @@ impl Memo {
         effects: &mut Vec<Effect>,
     ) -> Result<Box<dyn Interpreter>, Fault> {
         if self.bytes > BYTES_MAX {
-            return Err(Fault::new(Text::key("program.error.volume").with("max", plain(BYTES_MAX >> 20)), None));
+            let text = Text::key("program.error.volume").with("max", plain(BYTES_MAX >> 20));
+            return Err(Fault { kind: FaultKind::RunSize, text, line: None });
         }
         let live = self.interpreters.remove(&node).filter(|(at, _)| *at == state);
         let mut interpreter = match live {

@@ -4,7 +4,7 @@ mod memo;
 #[cfg(feature = "quickjs")]
 mod quickjs;
 
-pub(crate) use memo::{Effect, Fault, Memo, Shown, State};
+pub(crate) use memo::{Effect, Fault, FaultKind, Memo, Shown, State};
 #[cfg(feature = "quickjs")]
 pub use quickjs::QuickJs;
 

@@ -77,6 +77,21 @@ impl Execution {
         true
     }
 
+    /// If the next step would drop a request because all clients are busy, lets it wait a little instead, as Maelstrom
+    /// does. It never overtakes the next edit. Returns whether it waits.
+    pub(crate) fn postpone_request(&mut self) -> bool {
+        const ATTEMPTS_PER_GAP: Time = 8;
+        let [(due, edit), (next, _), ..] = &self.plan.edits[self.position..] else { return false };
+        let later = due.time + self.config.options.gap.unwrap_or(1).div_ceil(ATTEMPTS_PER_GAP);
+        let waits = self.world.next_time().is_none_or(|event| event > due.time)
+            && later < next.time.min(self.plan.ending.unwrap_or(Time::MAX))
+            && self.reassigned(edit.clone()).is_none();
+        if waits {
+            self.plan.edits[self.position].0 = Moment::after(later);
+        }
+        waits
+    }
+
     /// Gives the request of a busy client to an idle one, or drops it, so that a timeout causes no backlog.
     fn reassigned(&self, edit: Edit) -> Option<Edit> {
         let (Edit::Invoke { client, target, .. }, Some(op)) = (&edit, operation(&edit)) else { return Some(edit) };
@@ -93,7 +108,7 @@ impl Execution {
     pub(crate) fn finish(self) -> Trial {
         let world = self.world.typed::<Host>();
         let calls = history::calls(self.journal.operations().iter(), |step| self.journal.step(step));
-        let figures = Figures::of(world, &calls);
+        let figures = Figures::of(world, &calls, &self.applied);
         let with_logs = |failure: Failure| {
             let response = failure.at.and_then(|(step, _)| self.journal.step(step));
             let logs = response.map(|response| last_logs(world, Some(response.peer), response.time, judge::LOGS_MAX));
@@ -101,7 +116,8 @@ impl Execution {
         };
         let failure = judge::halt(world, &self.journal)
             .or_else(|| judge::results(&self.config, &calls).map(with_logs))
-            .or_else(|| judge::goals(&self.config, &calls, &figures));
+            .map(|failure| judge::allow_for_lag(&self.config, failure))
+            .or_else(|| judge::goals_despite_lag(&self.config, &calls, &figures));
         let executed = Plan { edits: self.applied, until: self.world.time(), ending: self.plan.ending };
         let has_leader = world.halted().is_none() && has_one_leader(world);
         Trial { config: self.config, executed, has_leader, figures, failure }

@@ -1,12 +1,21 @@
 //! [`Figures`]: the operations, messages and latencies of runs.
 
 use super::history::Call;
+use super::plan::operation;
 use crate::contract::Op;
+use crate::host::{Host, Lags};
+use crate::options::SECOND;
 use consistory_checks::Value;
-use consistory_kernel::{AnyWorld, Time};
+use consistory_kernel::{Edit, MS, Moment, Time, World};
 use consistory_scene::{Arg, Text};
 use consistory_session::words::args::plain;
 use std::collections::BTreeMap;
+
+/// A lag from this length on is worth a warning.
+const NOTABLE_LAG: Time = 100 * MS;
+/// So is a rate below this percentage of the requested one, if more requests are missing than chance explains.
+const LOW_RATE_PERCENT: u64 = 80;
+const MISSING_REQUESTS_MIN: u64 = 20;
 
 /// The totals of one or several runs.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
@@ -21,12 +30,39 @@ pub struct Figures {
     pub messages: u64,
     /// The number of simulated events.
     pub events: u64,
+    /// The longest time by which a run of processes was behind the real time.
+    pub lag: Time,
+    load: Load,
     latencies: Vec<Time>,
     stable_latencies: Vec<Time>,
 }
 
+/// The requests within the time limit, without those that a response leads to.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+struct Load {
+    sent: u64,
+    /// How many the rate calls for.
+    expected: u64,
+    duration: Time,
+}
+
+impl Load {
+    fn of(world: &World<Host>, edits: &[(Moment, Edit)]) -> Self {
+        let options = &world.config().options;
+        let requests = edits.iter().filter(|(_, edit)| operation(edit).is_some_and(|op| !op.is_final()));
+        let duration =
+            requests.clone().next().map_or(0, |(first, _)| options.time_limit.min(world.time() - first.time));
+        Self { sent: requests.count() as u64, expected: options.gap.map_or(0, |gap| duration / gap), duration }
+    }
+
+    fn per_second(self, requests: u64) -> Arg {
+        let tenths = 10 * SECOND * requests / self.duration.max(1);
+        plain(format!("{}.{}", tenths / 10, tenths % 10))
+    }
+}
+
 impl Figures {
-    pub(super) fn of(world: &AnyWorld, calls: &[Call]) -> Self {
+    pub(super) fn of(world: &World<Host>, calls: &[Call], edits: &[(Moment, Edit)]) -> Self {
         let counters = world.counters();
         Self {
             ok: counters.operations_ok,
@@ -34,8 +70,25 @@ impl Figures {
             unknown: calls.len() as u64 - counters.operations_ok - counters.operations_failed,
             messages: counters.messages,
             events: world.steps().0.into(),
+            lag: world.config().lags().map_or(0, |lags| lags.longest()),
+            load: Load::of(world, edits),
             latencies: calls.iter().filter_map(|call| Some(call.result()?.0.time - call.invoked_at)).collect(),
-            stable_latencies: stable_latencies(calls),
+            stable_latencies: stable_latencies(calls, &Lags::default()),
+        }
+    }
+
+    /// Returns the best figures that the run could have had without its lags, which have spared only these calls.
+    pub(super) fn without_lag(&self, unaffected: &[Call], lags: &Lags) -> Self {
+        let unknown = unaffected.iter().filter(|call| call.result().is_none()).count() as u64;
+        let start = unaffected.first().map_or(0, |call| call.invoked_at);
+        Self {
+            ok: self.operations() - unknown,
+            failed: 0,
+            unknown,
+            // Nodes that wait for long send again, and their clients make fewer operations.
+            messages: if lags.dominate(&(start..start + self.load.duration)) { 0 } else { self.messages },
+            stable_latencies: stable_latencies(unaffected, lags),
+            ..self.clone()
         }
     }
 
@@ -46,6 +99,10 @@ impl Figures {
         self.unknown += other.unknown;
         self.messages += other.messages;
         self.events += other.events;
+        self.lag = self.lag.max(other.lag);
+        self.load.sent += other.load.sent;
+        self.load.expected += other.load.expected;
+        self.load.duration += other.load.duration;
         self.latencies.extend(&other.latencies);
         self.stable_latencies.extend(&other.stable_latencies);
     }
@@ -53,6 +110,19 @@ impl Figures {
     /// Returns the number of operations.
     pub fn operations(&self) -> u64 {
         self.ok + self.failed + self.unknown
+    }
+
+    /// Returns the number of requests that count towards the rate. Final reads and commits of offsets do not.
+    pub fn requests(&self) -> u64 {
+        self.load.sent
+    }
+
+    /// Says which rate the clients have achieved, if that is well below the requested one.
+    pub fn low_rate(&self) -> Option<Text> {
+        let Load { sent, expected, .. } = self.load;
+        let is_low = 100 * sent < LOW_RATE_PERCENT * expected && sent + MISSING_REQUESTS_MIN <= expected;
+        let text = Text::key("program.figures.rate").with("rate", self.load.per_second(sent));
+        is_low.then(|| text.with("goal", self.load.per_second(expected)))
     }
 
     /// Returns the median and the maximum time of a successful operation.
@@ -86,13 +156,16 @@ impl Figures {
                 times.map(|[median, max]| Text::key(key).with("median", rounded(median)).with("max", rounded(max))),
             );
         }
+        if self.lag >= NOTABLE_LAG {
+            lines.push(Text::key("program.figures.lag").with("lag", rounded(self.lag)));
+        }
         lines
     }
 }
 
 /// Returns a time for a sentence, rounded as the page shows it.
 pub(super) fn rounded(time: Time) -> Arg {
-    Arg::Time((time + 50) / 100 * 100)
+    Arg::Time(time.saturating_add(50) / 100 * 100)
 }
 
 fn median_and_max(times: &[Time]) -> Option<[Time; 2]> {
@@ -100,7 +173,8 @@ fn median_and_max(times: &[Time]) -> Option<[Time; 2]> {
     Some([*times.to_vec().select_nth_unstable(times.len() / 2).1, max])
 }
 
-fn stable_latencies(calls: &[Call]) -> Vec<Time> {
+/// Returns the stable latency of each broadcast, less the lags during it.
+fn stable_latencies(calls: &[Call], lags: &Lags) -> Vec<Time> {
     let acknowledged = |call: &Call| match call.op {
         Op::Broadcast(message) | Op::AddElement(message) => {
             Some((Value::Number(message.into()), call.result()?.0.time))
@@ -112,7 +186,8 @@ fn stable_latencies(calls: &[Call]) -> Vec<Time> {
     for call in calls.iter().rev() {
         if let Some((_, Value::Set(seen))) = call.result() {
             let missed = unmissed.extract_if(.., |message, _| !seen.contains(message));
-            latencies.extend(missed.map(|(_, time)| call.invoked_at.saturating_sub(time)));
+            let periods = missed.map(|(_, time)| time..call.invoked_at.max(time));
+            latencies.extend(periods.map(|period| period.end - period.start - lags.within(&period)));
         }
     }
     latencies.resize(count, 0);

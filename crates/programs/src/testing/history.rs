@@ -7,6 +7,7 @@ use consistory_protocols::ClientOp;
 use std::collections::BTreeMap;
 
 /// An operation that a client has invoked.
+#[derive(Clone)]
 pub(super) struct Call {
     pub(super) client: ProcessId,
     pub(super) op: Op,
@@ -16,6 +17,7 @@ pub(super) struct Call {
     pub(super) end: Option<End>,
 }
 
+#[derive(Clone)]
 pub(super) struct End {
     pub(super) step: StepId,
     pub(super) time: Time,

@@ -10,7 +10,7 @@ fn invalid_options_say_what_is_allowed() {
         ("node-count=0", "1–49"),
         ("nodes=n1,n3", "n1,n2,…,n49"),
         ("nodes=alpha", "n0,n1,…,n48"),
-        ("node-count=25 concurrency=3n", "1–64, 1n–2n"),
+        ("node-count=25 concurrency=21n", "1–500, 1n–20n"),
         ("time-limit=200m", "0.1–600"),
         ("rate=NaN", "0–10000"),
         ("nemesis=partition,pause", "partition, kill"),
@@ -27,7 +27,7 @@ fn invalid_options_say_what_is_allowed() {
 #[test]
 fn extreme_options_run() {
     for settings in [
-        "node-count=49 concurrency=64",
+        "node-count=49 concurrency=500",
         "node-count=1",
         "latency=0 latency-dist=exponential",
         "latency=10000",

@@ -5,6 +5,7 @@ mod contract;
 mod explanations;
 mod input;
 mod logs;
+mod processes;
 mod recordings;
 mod released;
 mod runs;

@@ -1,19 +1,26 @@
 //! A script reaches nothing, and each kind of excess ends with a message.
 
-use crate::{assert_verdict, logs, run};
+use crate::{complete, logs, options, run, verdict};
+
+#[track_caller]
+fn assert_end(source: &str, part: &str, is_undecided: bool) {
+    let test = complete(source, &[options("")]);
+    assert!(verdict(&test).contains(part), "{source}\n{}", verdict(&test));
+    assert_eq!(test.failed().unwrap().failure.as_ref().unwrap().is_undecided, is_undecided, "{source}");
+}
 
 #[test]
 fn errors_and_excesses_end_with_a_message() {
     for line in include_str!("../data/errors.tsv").lines().skip(1) {
         let (code, expected) = line.split_once('\t').unwrap();
-        assert_verdict(&format!("node.on('echo', () => {{\n{code}\n}});"), "", expected);
+        assert_end(&format!("node.on('echo', () => {{\n{code}\n}});"), expected, false);
     }
 }
 
 #[test]
 fn messages_that_multiply_end_the_run() {
     let source = "const again = () => { for (let i = 0; i < 50; i++) node.send(node.id, { type: 'echo' }); }; node.on('echo', again);";
-    assert_verdict(source, "", "too many messages and timers are pending");
+    assert_end(source, "too many messages and timers are pending", true);
 }
 
 #[test]

@@ -1,10 +1,15 @@
 //! `test`: tests a user's own node, which is an executable or a script of the page.
 
+#[cfg(unix)]
+mod cleanup;
 mod cluster;
 mod logging;
 mod options;
+mod pipes;
 mod process;
+mod recording;
 mod report;
+mod starvation;
 
 pub(crate) use options::Test;
 
@@ -14,8 +19,10 @@ use crate::source::read_at_most;
 use consistory_programs::{Address, Figures, Options, Script, Trial};
 use consistory_scene::Text;
 use consistory_session::words::{Language, sentence_with};
+use recording::Recording;
 use report::Report;
 use std::path::Path;
+use std::time::Instant;
 
 pub(crate) fn execute(arguments: &Test) -> Result<Status, CliError> {
     let stages = arguments.stages()?;
@@ -55,21 +62,25 @@ fn test_script(file: &str, stages: &[Options]) -> Result<Report, CliError> {
         figures: test.figures().to_vec(),
         failed: test.failed().cloned(),
         link: test.failed().and_then(link),
+        ..Report::default()
     })
 }
 
 fn test_executable(arguments: &Test, program: &Path, stages: &[Options]) -> Result<Report, CliError> {
-    // A wrong path should not cost a whole run, nor a wrong program an earlier recording.
+    // A wrong path should not cost a whole run.
     if let Some(path) = &arguments.record {
-        std::fs::File::options().create(true).append(true).open(path).map_err(|error| CliError::io(path, &error))?;
+        recording::check_writable(path)?;
     }
     let mut report = Report::default();
     for (stage, options) in stages.iter().enumerate() {
         report.figures.push(Figures::default());
         for run in options.runs() {
-            let (trial, recording) = cluster::run(program, arguments, &run)?;
-            if let Some(path) = &arguments.record {
-                std::fs::write(path, recording).map_err(|error| CliError::io(path, &error))?;
+            let bridge = cluster::run(program, arguments, &run)?;
+            let check_start = Instant::now();
+            let trial = bridge.judge();
+            *report.check_time.get_or_insert_default() += check_start.elapsed();
+            if arguments.record.is_some() || trial.failure.is_some() {
+                report.recording = Some(Recording::save(&trial, arguments.record.as_deref())?);
             }
             report.figures[stage].add(&trial.figures);
             if trial.failure.is_some() {

@@ -3,14 +3,18 @@
 use super::english;
 use super::logging::Logging;
 use crate::output::CliError;
+use crate::source::{read_at_most, text};
 use clap::builder::{PossibleValuesParser, TypedValueParser};
-use clap::{ArgGroup, Args};
+use clap::{Arg, ArgAction, ArgGroup, Args};
 use consistory_programs::{CHALLENGES, Challenge, Options};
 use std::ffi::OsString;
 use std::path::PathBuf;
 
+/// No valid list of nodes is this long.
+const NODES_FILE_BYTES_MAX: u64 = 64 << 10;
+
 #[derive(Args)]
-#[command(group(ArgGroup::new("program").required(true)))]
+#[command(group(ArgGroup::new("program").required(true)), args_override_self = true, args(ignored()))]
 pub(crate) struct Test {
     /// Executable that runs one node. It is not sandboxed
     #[arg(long, value_name = "FILE", group = "program")]
@@ -21,7 +25,8 @@ pub(crate) struct Test {
     /// Run the test of a programming challenge, instead of the options below
     #[arg(long, value_name = "ID", value_parser = challenge())]
     pub(super) challenge: Option<&'static Challenge>,
-    /// Write the executable's last run to a file that the page can open
+    /// Write the executable's last run to a file that the page can open [default: a new file in store/, unless it
+    /// passes]
     #[arg(long, value_name = "FILE", conflicts_with = "js")]
     pub(super) record: Option<PathBuf>,
     /// Print the result as JSON
@@ -29,11 +34,25 @@ pub(crate) struct Test {
     pub(super) json: bool,
     #[command(flatten)]
     options: RunOptions,
+    /// One more name for --nodes. It can be repeated
+    #[arg(short, long, value_name = "NAME", conflicts_with = "challenge")]
+    node: Vec<String>,
+    /// File with names for --nodes, one per line
+    #[arg(long, value_name = "FILE", conflicts_with = "challenge")]
+    nodes_file: Option<String>,
     #[command(flatten)]
     pub(super) logging: Logging,
     /// Arguments for the executable
     #[arg(value_name = "ARGUMENT", conflicts_with = "js")]
     pub(super) arguments: Vec<OsString>,
+}
+
+/// Returns the options that Maelstrom inherits from Jepsen, and that do not affect its verdict.
+fn ignored() -> impl Iterator<Item = Arg> {
+    let hidden = |name: &'static str| Arg::new(name).long(name).hide(true);
+    let flags = ["no-ssh", "strict-host-key-checking", "leave-db-running", "logging-json"].map(hidden);
+    let with_values = ["username", "password", "ssh-private-key"].map(hidden);
+    flags.into_iter().map(|flag| flag.action(ArgAction::SetTrue)).chain(with_values)
 }
 
 fn challenge() -> impl TypedValueParser<Value = &'static Challenge> {
@@ -109,13 +128,29 @@ run_options! {
     max_messages: "N",
     /// Longest time for which a read may lack an acknowledged broadcast
     max_stable_latency: "MILLIS",
+    /// Likewise, for the median of the broadcasts
+    max_median_stable_latency: "MILLIS",
 }
 
 impl Test {
     pub(super) fn stages(&self) -> Result<Vec<Options>, CliError> {
-        let given = self.options.given();
+        let nodes = self.node_names()?;
+        let mut given = self.options.given();
+        given.extend(nodes.as_deref().map(|names| ("nodes".to_owned(), names)));
         let options = Options::parse(given.iter().map(|(name, value)| (name.as_str(), *value)));
         let options = options.map_err(|error| CliError::new(english(&error.text)))?;
         Ok(self.challenge.map_or(vec![options], Challenge::stages))
+    }
+
+    /// Joins the names from all three options, in Jepsen's order.
+    fn node_names(&self) -> Result<Option<String>, CliError> {
+        let mut lists = Vec::new();
+        if let Some(file) = &self.nodes_file {
+            let (name, bytes) = read_at_most(file, NODES_FILE_BYTES_MAX)?;
+            let (_, names) = text(name, bytes)?;
+            lists.push(names.trim_start_matches('\u{FEFF}').split_whitespace().collect::<Vec<_>>().join(","));
+        }
+        lists.extend(self.options.nodes.iter().chain(&self.node).cloned());
+        Ok((!lists.is_empty()).then(|| lists.join(",")))
     }
 }

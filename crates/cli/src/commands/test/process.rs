@@ -1,9 +1,11 @@
 //! A node's process, which ends with its handle or with this command.
 
+#[cfg(unix)]
+use super::cleanup::Cleanup;
+use super::pipes::{Input, read_lines};
 use consistory_programs::{LINE_BYTES_MAX, Output};
-use std::io::{self, BufRead, BufReader, Read, Write};
+use std::io;
 use std::process::{Child, Command, ExitStatus, Stdio};
-use std::sync::mpsc::{Sender, channel};
 use std::thread;
 use std::time::{Duration, Instant};
 
@@ -12,73 +14,36 @@ const LAST_OUTPUT: Duration = Duration::from_millis(200);
 
 pub(super) struct Process {
     child: Child,
-    input: Sender<String>,
+    pub(super) input: Input,
     ended_at: Option<Instant>,
     #[cfg(unix)]
-    _group: Group,
-}
-
-/// A process group, led by a shell that kills it when its standard input closes. That happens however this command ends,
-/// even by SIGKILL, which no signal handler would see.
-#[cfg(unix)]
-struct Group(Child);
-
-#[cfg(unix)]
-impl Group {
-    fn around(member: &mut Command) -> io::Result<Self> {
-        use std::os::unix::process::CommandExt;
-        let mut shell = Command::new("/bin/sh");
-        shell.args(["-c", "trap '' HUP INT TERM; read -r line; kill -s KILL 0"]).process_group(0);
-        let leader = shell.stdin(Stdio::piped()).stdout(Stdio::null()).stderr(Stdio::null()).spawn()?;
-        member.process_group(leader.id().cast_signed());
-        Ok(Self(leader))
-    }
-}
-
-#[cfg(unix)]
-impl Drop for Group {
-    fn drop(&mut self) {
-        // Waiting closes its standard input first. It fails only if the shell is gone already.
-        let _ = self.0.wait();
-    }
+    _group: Cleanup,
 }
 
 impl Process {
-    /// Starts it. Other threads pass its lines to `take`, until that returns `false`.
+    /// Starts it. Other threads pass its lines to `take`, each with the start of its wait, until that returns `false`.
     pub(super) fn start(
         mut command: Command,
-        take: impl Fn(Output) -> bool + Clone + Send + 'static,
+        take: impl Fn(Output, Instant) -> bool + Clone + Send + 'static,
     ) -> io::Result<Self> {
-        let [(stdin, mut writer), (messages, stdout), (logs, stderr)] = [io::pipe()?, io::pipe()?, io::pipe()?];
-        let (input, lines) = channel::<String>();
+        let [(stdin, writer), (messages, stdout), (logs, stderr)] = [io::pipe()?, io::pipe()?, io::pipe()?];
+        let input = Input::new(writer)?;
         let process = Self {
             #[cfg(unix)]
-            _group: Group::around(&mut command)?,
+            _group: Cleanup::of_process(&mut command)?,
             child: command.stdin(Stdio::from(stdin)).stdout(stdout).stderr(stderr).spawn()?,
             input,
             ended_at: None,
         };
-        // A process that does not read must not block the others.
-        thread::Builder::new().spawn(move || lines.iter().try_for_each(|line| writer.write_all(line.as_bytes())))?;
         let take_log = take.clone();
-        thread::Builder::new().spawn(move || read_lines(logs).map(Output::Stderr).all(take_log))?;
-        let message = |line: String| {
-            if line.len() > LINE_BYTES_MAX {
-                Output::Exit(format!(
-                    "killed, because it wrote more than {} MB without a line break",
-                    LINE_BYTES_MAX >> 20
-                ))
-            } else {
-                Output::Stdout(line)
-            }
-        };
-        thread::Builder::new().spawn(move || read_lines(messages).map(message).all(take))?;
+        thread::Builder::new()
+            .spawn(move || read_lines(logs).all(|(line, since)| take_log(Output::Stderr(line), since)))?;
+        thread::Builder::new().spawn(move || read_lines(messages).all(|(line, since)| take(message(line), since)))?;
         Ok(process)
     }
 
-    pub(super) fn write(&self, line: &str) {
-        // If it has closed its input, then its exit or its silence is reported.
-        let _ = self.input.send(format!("{line}\n"));
+    pub(super) fn id(&self) -> u32 {
+        self.child.id()
     }
 
     /// Returns its exit status, once its last output has had time to arrive.
@@ -98,18 +63,12 @@ impl Drop for Process {
     }
 }
 
-/// Reads the lines that are not blank. One that is too long comes in pieces just above the limit.
-fn read_lines(pipe: impl Read) -> impl Iterator<Item = String> {
-    let mut reader = BufReader::new(pipe);
-    let read = move || {
-        let mut line = Vec::new();
-        reader
-            .by_ref()
-            .take(LINE_BYTES_MAX as u64 + 2)
-            .read_until(b'\n', &mut line)
-            .ok()
-            .filter(|length| *length > 0)?;
-        Some(String::from_utf8_lossy(&line).trim_start_matches('\u{FEFF}').trim_end_matches(['\r', '\n']).to_owned())
-    };
-    std::iter::from_fn(read).filter(|line| !line.trim().is_empty())
+/// Classifies a line of standard output. One that is too long is an error only if it cannot be the start of a message.
+fn message(line: String) -> Output {
+    if line.len() <= LINE_BYTES_MAX {
+        return Output::Stdout(line);
+    }
+    let reason = format!("it wrote more than {} MB without a line break", LINE_BYTES_MAX >> 20);
+    let is_unfinished = serde_json::from_str::<serde::de::IgnoredAny>(&line).err().is_none_or(|error| error.is_eof());
+    if is_unfinished { Output::Limit(reason) } else { Output::Exit(format!("killed, because {reason}")) }
 }

@@ -1,11 +1,13 @@
 //! Prints the result of a test.
 
+use super::recording::Recording;
 use super::{Test, english};
 use crate::output::{CliError, Status, escape_line, print, print_json};
 use consistory_kernel::Time;
 use consistory_programs::{Figures, Trial};
 use consistory_scene::Text;
 use serde_json::{Value, json};
+use std::time::Duration;
 
 #[derive(Default)]
 pub(super) struct Report {
@@ -16,6 +18,9 @@ pub(super) struct Report {
     pub(super) failed: Option<Trial>,
     /// The address of a script's failed run.
     pub(super) link: Option<String>,
+    pub(super) recording: Option<Recording>,
+    /// How long it took to judge the runs of an executable.
+    pub(super) check_time: Option<Duration>,
 }
 
 impl Report {
@@ -45,17 +50,23 @@ impl Report {
             let title = arguments.challenge.and_then(|challenge| challenge.stage_title(stage));
             // A test ends with the stage that does not pass.
             let outcome = if stage + 1 == self.figures.len() { verdict } else { "passed" };
+            // The user has not chosen the rate of a challenge.
+            let rate = if arguments.challenge.is_none() { figures.low_rate() } else { None };
             section(
                 title.map_or("Totals".to_owned(), |key| format!("{}: {outcome}", english(&Text::key(key)))),
-                figures.lines().iter().map(english).collect(),
+                figures.lines().iter().chain(&rate).map(english).collect(),
             );
         }
         let page = "To see the run, append this to the address of a Consistory site";
         section(page.to_owned(), self.link.iter().cloned().collect());
-        section(
-            "To see the run, open this file at the page's #/code".to_owned(),
-            arguments.record.iter().map(|path| path.display().to_string()).collect(),
-        );
+        match &self.recording {
+            Some(Recording::Saved(path)) => section(
+                "To see the run, go to #/code on a Consistory site, press Open and choose this file".to_owned(),
+                vec![path.display().to_string()],
+            ),
+            Some(Recording::Omitted(reason)) => section("The run was not recorded".to_owned(), vec![reason.clone()]),
+            None => {}
+        }
         if let Some(trial @ Trial { failure: Some(failure), .. }) = &self.failed {
             section("Requests and faults".to_owned(), trial.story().iter().map(english).collect());
             section("The node's last logs".to_owned(), failure.logs.iter().map(|log| log.text.to_string()).collect());
@@ -78,6 +89,8 @@ impl Report {
                 "events": figures.events,
                 "latency": times(figures.latency()),
                 "stable_latency": times(figures.stable_latency()),
+                "requests": figures.requests(),
+                "lag_us": figures.lag,
             })
         };
         let failure = self.failed.as_ref().and_then(|trial| {
@@ -93,6 +106,17 @@ impl Report {
                 "link": self.link,
             }))
         });
-        json!({ "verdict": verdict, "runs_passed": self.passed, "stages": self.figures.iter().map(stage).collect::<Vec<_>>(), "failure": failure })
+        let recording = self.recording.as_ref().map(|recording| match recording {
+            Recording::Saved(path) => json!({ "path": path.to_string_lossy() }),
+            Recording::Omitted(reason) => json!({ "error": reason }),
+        });
+        json!({
+            "verdict": verdict,
+            "runs_passed": self.passed,
+            "stages": self.figures.iter().map(stage).collect::<Vec<_>>(),
+            "failure": failure,
+            "recording": recording,
+            "check_us": self.check_time.map(|time| time.as_micros()),
+        })
     }
 }

@@ -30,6 +30,8 @@ pub struct Failure {
     pub logs: Vec<Log>,
     /// Whether the run may be correct all the same: the machine or the checker was too slow.
     pub is_undecided: bool,
+    /// If more time could have prevented it, how long the nodes had.
+    pub(in crate::testing) time_allowed: Option<Time>,
     /// What a smaller run must share with it, or `None` if it is not worth shrinking.
     pub(in crate::testing) cause: Option<&'static str>,
     /// When the operations that it is about were invoked.
@@ -48,6 +50,7 @@ impl Failure {
             line: None,
             logs: Vec::new(),
             is_undecided: false,
+            time_allowed: None,
             cause: None,
             evidence: Vec::new(),
             missing_since: None,

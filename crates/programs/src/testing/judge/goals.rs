@@ -50,6 +50,11 @@ pub(in crate::testing) fn goals(config: &Config, calls: &[Call], figures: &Figur
     if let Some(max) = options.messages_max.filter(|max| figures.messages > u64::from(*max) * figures.operations()) {
         return missed("program.missed.messages", plain(figures.messages_per_operation()), plain(max));
     }
-    let ([_, slowest], max) = (figures.stable_latency()?, Time::from(options.spread_max?) * MS);
-    missed("program.missed.latency", rounded(slowest), rounded(max)).filter(|_| slowest > max)
+    let [median, slowest] = figures.stable_latency()?;
+    let exceeds = |key, value: Time, milliseconds: Option<u32>| {
+        let max = Time::from(milliseconds?) * MS;
+        if value > max { missed(key, rounded(value), rounded(max)) } else { None }
+    };
+    exceeds("program.missed.latency", slowest, options.spread_max)
+        .or_else(|| exceeds("program.missed.median", median, options.median_spread_max))
 }

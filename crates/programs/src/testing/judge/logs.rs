@@ -50,6 +50,9 @@ struct Gap<'a> {
     is_internal: bool,
 }
 
+/// The only anomaly that more time can resolve.
+const UNSEEN: &str = "unseen";
+
 /// Returns the first anomaly. The calls are in order of their ends.
 pub(super) fn check(config: &Config, calls: &[&Call]) -> Option<Failure> {
     let mut logs: BTreeMap<u32, Log<'_>> = BTreeMap::new();
@@ -60,7 +63,8 @@ pub(super) fn check(config: &Config, calls: &[&Call]) -> Option<Failure> {
     }
     let contradiction = calls.iter().find_map(|call| Some((*call, observe(&mut logs, call).err()?)));
     let (last, anomaly) = contradiction.or_else(|| unread(&logs, calls))?;
-    Some(Failure::of_anomaly(config, anomaly.name, anomaly.text, &anomaly.calls, last))
+    let time_allowed = (anomaly.name == UNSEEN).then_some(config.options.recovery);
+    Some(Failure { time_allowed, ..Failure::of_anomaly(config, anomaly.name, anomaly.text, &anomaly.calls, last) })
 }
 
 fn observe<'a>(logs: &mut BTreeMap<u32, Log<'a>>, call: &'a Call) -> Checked<'a> {
@@ -199,7 +203,7 @@ fn unread<'a>(logs: &BTreeMap<u32, Log<'a>>, calls: &[&'a Call]) -> Option<(&'a 
         let has_key = |poll: &&Call| matches!(&poll.op, Op::Log(LogOp::Poll(keys, _)) if keys.contains_key(&key));
         // The final polls do not reach the key if they fail, or if only the user has written it.
         let poll = final_polls().rfind(has_key).or_else(|| last.result().is_none().then_some(last))?;
-        Some(Anomaly { name: "unseen", text: about("program.log.unseen", &record), calls: vec![entry.source, poll] })
+        Some(Anomaly { name: UNSEEN, text: about("program.log.unseen", &record), calls: vec![entry.source, poll] })
     })?;
     Some((last, anomaly))
 }

@@ -4,12 +4,14 @@ mod failure;
 mod goals;
 mod halt;
 mod logs;
+mod overload;
 mod replicas;
 mod transactions;
 
 pub use failure::Failure;
-pub(super) use goals::goals;
+use goals::goals;
 pub(super) use halt::halt;
+pub(super) use overload::{allow_for_lag, goals_despite_lag};
 
 use super::figures::rounded;
 use super::history::{Call, history};
@@ -99,6 +101,10 @@ fn convergence(config: &Config, case: Case<'_>, calls: &[&Call]) -> Option<Failu
     let about = |key, value: &Value| Text::key(key).with("value", shown(value));
     let divergence = find_divergence(case, &mut Budget::new(CHECK_STEPS));
     let missing_since = divergence.as_ref().and_then(|divergence| missing_since(divergence, calls));
+    // A sum that lacks a subtraction is too large.
+    let may_lack_update = missing_since.is_some()
+        || (config.options.workload == Workload::PnCounter && matches!(divergence, Some(Divergence::WrongSum { .. })));
+    let time_allowed = may_lack_update.then_some(config.options.recovery);
     let (read, reason, other) = match divergence {
         // The goals require the final reads.
         None
@@ -122,7 +128,7 @@ fn convergence(config: &Config, case: Case<'_>, calls: &[&Call]) -> Option<Failu
         Some(_) => return Some(Failure::undecided()),
     };
     let failure = Failure::of_response(config, calls[read], reason, other.map(|index| calls[index]));
-    Some(failure.map_or_else(Failure::undecided, |failure| Failure { missing_since, ..failure }))
+    Some(failure.map_or_else(Failure::undecided, |failure| Failure { time_allowed, missing_since, ..failure }))
 }
 
 fn missing_since(divergence: &Divergence, calls: &[&Call]) -> Option<Time> {

@@ -1,0 +1,60 @@
+//! Measures what `consistory test` itself costs under the loads of the Gossip Glomers challenges. This executable is also
+//! their node. The processor time comes from Linux's `/proc`.
+
+mod node;
+
+use serde_json::Value;
+use std::error::Error;
+use std::process::{Command, Stdio};
+use std::time::Duration;
+
+type Result<T> = std::result::Result<T, Box<dyn Error>>;
+
+const TIME_LIMIT: Duration = Duration::from_secs(20);
+/// The unit of the times in `/proc/PID/stat`.
+const TICK: Duration = Duration::from_millis(10);
+const CHALLENGES: [(&str, &str); 3] = [
+    ("3d", "-w broadcast --node-count 25 --rate 100 --latency 100"),
+    ("5a", "-w kafka --node-count 1 --concurrency 2n --rate 1000"),
+    ("5b", "-w kafka --node-count 2 --concurrency 2n --rate 1000"),
+];
+
+fn main() -> Result<()> {
+    if std::env::args().nth(1).as_deref() == Some("node") {
+        return node::serve();
+    }
+    println!("challenge  requests/s  messages/s  cores  check (s)  longest lag (s)");
+    CHALLENGES.into_iter().try_for_each(|(name, options)| measure(name, options))
+}
+
+fn measure(name: &str, options: &str) -> Result<()> {
+    let mut command = Command::new(env!("CARGO_BIN_EXE_consistory"));
+    command.args(["test", "--json", "--time-limit", &TIME_LIMIT.as_secs().to_string()]).args(options.split(' '));
+    let mut child = command.arg("--bin").arg(std::env::current_exe()?).arg("node").stdout(Stdio::piped()).spawn()?;
+    let report: Value = serde_json::from_reader(child.stdout.take().ok_or("no output")?)?;
+    // A process stays in `/proc` until it is awaited.
+    let processor_time = processor_time(child.id());
+    if !child.wait()?.success() {
+        return Err(format!("{name} did not pass: {report}").into());
+    }
+    let number = |value: &Value| value.as_f64().ok_or("the report lacks a figure");
+    let stage = &report["stages"][0];
+    println!(
+        "{name:9}  {:10.0}  {:10.0}  {:>5}  {:9.2}  {:15.3}",
+        number(&stage["requests"])? / TIME_LIMIT.as_secs_f64(),
+        number(&stage["messages"])? / TIME_LIMIT.as_secs_f64(),
+        // The start, the recovery and the check are all charged to the time under load.
+        processor_time.map_or("-".to_owned(), |time| format!("{:.2}", time.div_duration_f64(TIME_LIMIT))),
+        number(&report["check_us"])? / 1e6,
+        number(&stage["lag_us"])? / 1e6,
+    );
+    Ok(())
+}
+
+/// Returns the user and system time of all threads of a process, without its children.
+fn processor_time(id: u32) -> Option<Duration> {
+    const FIELDS_FROM_NAME_TO_UTIME: usize = 11;
+    let stat = std::fs::read_to_string(format!("/proc/{id}/stat")).ok()?;
+    let (_, fields) = stat.rsplit_once(") ")?;
+    fields.split(' ').skip(FIELDS_FROM_NAME_TO_UTIME).take(2).map(|ticks| Some(TICK * ticks.parse().ok()?)).sum()
+}

@@ -1,0 +1,77 @@
+//! A trivial node for a network without faults. It floods broadcasts along the topology, and keeps all logs on `n0`.
+
+use crate::Result;
+use serde_json::{Value, json};
+use std::collections::{BTreeMap, BTreeSet};
+
+const LEADER: &str = "n0";
+
+#[derive(Default)]
+struct Node {
+    neighbours: Vec<Value>,
+    messages: BTreeSet<u64>,
+    logs: BTreeMap<String, Vec<Value>>,
+    committed: BTreeMap<String, usize>,
+}
+
+pub(crate) fn serve() -> Result<()> {
+    let mut node = Node::default();
+    for line in std::io::stdin().lines() {
+        node.handle(&serde_json::from_str(&line?)?).ok_or("unexpected message")?;
+    }
+    Ok(())
+}
+
+fn send(src: &Value, dest: &Value, body: &Value) {
+    println!(r#"{{"src":{src},"dest":{dest},"body":{body}}}"#);
+}
+
+impl Node {
+    fn handle(&mut self, message: &Value) -> Option<()> {
+        let [src, me, body] = ["src", "dest", "body"].map(|field| &message[field]);
+        let name = body["type"].as_str()?;
+        let mut response = json!({ "type": format!("{name}_ok"), "in_reply_to": body["msg_id"] });
+        match name {
+            "init" => {}
+            "topology" => self.neighbours.clone_from(body["topology"][me.as_str()?].as_array()?),
+            "broadcast" => {
+                if self.messages.insert(body["message"].as_u64()?) {
+                    let gossip = json!({ "type": name, "message": body["message"] });
+                    self.neighbours.iter().filter(|node| *node != src).for_each(|node| send(me, node, &gossip));
+                }
+            }
+            "read" => response["messages"] = json!(self.messages),
+            _ if me == LEADER => self.access_logs(name, body, &mut response)?,
+            _ => {
+                send(src, &LEADER.into(), body);
+                return Some(());
+            }
+        }
+        if body.get("msg_id").is_some() {
+            send(me, src, &response);
+        }
+        Some(())
+    }
+
+    fn access_logs(&mut self, name: &str, body: &Value, response: &mut Value) -> Option<()> {
+        let offsets = || serde_json::from_value::<BTreeMap<String, usize>>(body["offsets"].clone()).ok();
+        match name {
+            "send" => {
+                let log = self.logs.entry(body["key"].as_str()?.to_owned()).or_default();
+                response["offset"] = log.len().into();
+                log.push(json!([log.len(), body["msg"]]));
+            }
+            "poll" => {
+                let records = |(key, offset)| Some((String::clone(&key), self.logs.get(&key)?.get(offset..)?));
+                response["msgs"] = offsets()?.into_iter().filter_map(records).collect();
+            }
+            "commit_offsets" => self.committed.extend(offsets()?),
+            "list_committed_offsets" => {
+                let keys = body["keys"].as_array()?.iter().filter_map(Value::as_str);
+                response["offsets"] = keys.filter_map(|key| Some((key, *self.committed.get(key)?))).collect();
+            }
+            _ => return None,
+        }
+        Some(())
+    }
+}

@@ -1,0 +1,77 @@
+//! Reads and writes the lines of a process, and measures their backlog.
+
+use consistory_programs::LINE_BYTES_MAX;
+use std::io::{self, BufRead, BufReader, BufWriter, PipeWriter, Read, Write};
+use std::sync::Arc;
+use std::sync::atomic::{AtomicUsize, Ordering};
+use std::sync::mpsc::{Sender, channel};
+use std::time::Instant;
+
+/// The standard input of a process. A thread writes it, so that a process that does not read blocks no other.
+pub(super) struct Input {
+    lines: Sender<String>,
+    waiting_bytes: Arc<AtomicUsize>,
+}
+
+impl Input {
+    pub(super) fn new(pipe: PipeWriter) -> io::Result<Self> {
+        let (lines, waiting) = channel::<String>();
+        let waiting_bytes = Arc::<AtomicUsize>::default();
+        let input = Self { lines, waiting_bytes: waiting_bytes.clone() };
+        let mut pipe = BufWriter::new(pipe);
+        std::thread::Builder::new().spawn(move || {
+            // If the process has closed its input, then its exit or its silence is reported.
+            for line in waiting {
+                let _ = pipe.write_all(line.as_bytes());
+                if waiting_bytes.fetch_sub(line.len(), Ordering::Relaxed) == line.len() {
+                    let _ = pipe.flush();
+                }
+            }
+        })?;
+        Ok(input)
+    }
+
+    pub(super) fn write(&self, line: &str) {
+        let line = [line, "\n"].concat();
+        self.waiting_bytes.fetch_add(line.len(), Ordering::Relaxed);
+        self.lines.send(line).expect("the thread runs as long as there is a sender");
+    }
+
+    /// Returns the size of the lines that did not fit into the pipe yet.
+    pub(super) fn waiting_bytes(&self) -> usize {
+        self.waiting_bytes.load(Ordering::Relaxed)
+    }
+}
+
+/// A pipe that estimates since when its data has been waiting.
+struct Timed<R> {
+    pipe: R,
+    since: Instant,
+    /// Whether the last read has filled its buffer, and so has probably left data behind.
+    has_backlog: bool,
+}
+
+impl<R: Read> Read for Timed<R> {
+    fn read(&mut self, buffer: &mut [u8]) -> io::Result<usize> {
+        let start = Instant::now();
+        let length = self.pipe.read(buffer)?;
+        // No data waits while a read blocks.
+        self.since = if self.has_backlog { self.since + start.elapsed() } else { Instant::now() };
+        self.has_backlog = length == buffer.len();
+        Ok(length)
+    }
+}
+
+/// Reads the lines that are not blank, each with the time since when it may have waited. One that is too long comes in
+/// pieces just above the limit.
+pub(super) fn read_lines(pipe: impl Read) -> impl Iterator<Item = (String, Instant)> {
+    let mut reader = BufReader::new(Timed { pipe, since: Instant::now(), has_backlog: false });
+    let read = move || {
+        let mut bytes = Vec::new();
+        let length = reader.by_ref().take(LINE_BYTES_MAX as u64 + 2).read_until(b'\n', &mut bytes).ok()?;
+        let line = String::from_utf8_lossy(&bytes);
+        let line = line.trim_start_matches('\u{FEFF}').trim_end_matches(['\r', '\n']);
+        (length > 0).then(|| (line.to_owned(), reader.get_ref().since))
+    };
+    std::iter::from_fn(read).filter(|(line, _)| !line.trim().is_empty())
+}

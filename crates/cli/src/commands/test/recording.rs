@@ -1,0 +1,56 @@
+//! Saves the run of an executable: on request, or if it has not passed.
+
+use crate::output::CliError;
+use consistory_programs::Trial;
+use std::fs::{self, File};
+use std::io::{self, ErrorKind, Write};
+use std::path::{Path, PathBuf};
+
+/// Maelstrom writes its results there, so its users have it in their `.gitignore`.
+const STORE: &str = "store";
+
+/// What has become of a recording.
+pub(super) enum Recording {
+    Saved(PathBuf),
+    /// There is none, for this reason.
+    Omitted(String),
+}
+
+impl Recording {
+    /// Writes it to the requested file, or else to a new one.
+    pub(super) fn save(trial: &Trial, requested: Option<&Path>) -> Result<Self, CliError> {
+        let Some(text) = trial.recording() else {
+            return Ok(Self::Omitted("It is too large for the page. Lower --time-limit or --rate.".to_owned()));
+        };
+        if let Some(path) = requested {
+            fs::write(path, text).map_err(|error| CliError::io(path, &error))?;
+            return Ok(Self::Saved(path.to_owned()));
+        }
+        Ok(match store(trial.options().workload().id(), &text) {
+            Ok(path) => Self::Saved(path),
+            Err(error) => Self::Omitted(format!("{STORE}: {error}. Name another file with --record.")),
+        })
+    }
+}
+
+/// Checks that a file can be written, and leaves it as it was.
+pub(super) fn check_writable(path: &Path) -> Result<(), CliError> {
+    let result = match File::create_new(path).map(drop) {
+        Ok(()) => fs::remove_file(path),
+        Err(_) => File::options().create(true).append(true).open(path).map(drop),
+    };
+    result.map_err(|error| CliError::io(path, &error))
+}
+
+/// Writes a file with the first number that is free.
+fn store(workload: &str, text: &str) -> io::Result<PathBuf> {
+    fs::create_dir_all(STORE)?;
+    let mut number = 1_u64;
+    loop {
+        let path = Path::new(STORE).join(format!("{workload}-{number}.jsonl"));
+        match File::create_new(&path) {
+            Err(error) if error.kind() == ErrorKind::AlreadyExists => number += 1,
+            file => return file?.write_all(text.as_bytes()).map(|()| path),
+        }
+    }
+}

@@ -1,0 +1,100 @@
+//! Detects nodes that wait for a core because of other programs. Only Linux reports that, in `/proc`.
+
+use std::collections::{BTreeMap, BTreeSet};
+use std::fs;
+use std::time::{Duration, Instant};
+
+/// The time between two samples.
+const INTERVAL: Duration = Duration::from_millis(500);
+/// A thread is starved if other programs keep it waiting for more than this share of the time.
+const LOST_SHARE_MAX: f64 = 0.6;
+
+/// What the scheduler has counted for a thread.
+#[derive(Clone, Copy, Default)]
+struct Usage {
+    running: Duration,
+    /// How long it was ready to run, but had no core.
+    waiting: Duration,
+}
+
+impl Usage {
+    fn parse(schedstat: &str) -> Option<Self> {
+        let mut times = schedstat.split(' ').map_while(|field| field.parse().ok()).map(Duration::from_nanos);
+        Some(Self { running: times.next()?, waiting: times.next()? })
+    }
+
+    fn since(self, earlier: Self) -> Self {
+        Self {
+            running: self.running.saturating_sub(earlier.running),
+            waiting: self.waiting.saturating_sub(earlier.waiting),
+        }
+    }
+}
+
+pub(super) struct Starvation {
+    cores: u32,
+    sampled_at: Instant,
+    threads: BTreeMap<u32, Usage>,
+    /// For how long some thread has been starved in every sample.
+    length: Duration,
+}
+
+impl Starvation {
+    pub(super) fn new() -> Self {
+        let cores = std::thread::available_parallelism().ok().and_then(|cores| cores.get().try_into().ok());
+        Self { cores: cores.unwrap_or(1), sampled_at: Instant::now(), threads: BTreeMap::new(), length: Duration::ZERO }
+    }
+
+    /// If a sample is due, returns for how long these processes or their descendants have been starved.
+    pub(super) fn sample(&mut self, processes: impl Iterator<Item = u32>) -> Option<Duration> {
+        let interval = self.sampled_at.elapsed();
+        if interval < INTERVAL {
+            return None;
+        }
+        self.sampled_at += interval;
+        let earlier = std::mem::replace(&mut self.threads, threads(processes.collect()));
+        let usages: Vec<Usage> =
+            self.threads.iter().map(|(id, usage)| usage.since(earlier.get(id).copied().unwrap_or_default())).collect();
+        self.length = if is_starved(&usages, interval, self.cores) { self.length + interval } else { Duration::ZERO };
+        Some(self.length)
+    }
+}
+
+/// Nodes in an endless loop keep each other waiting too, so a wait counts only by the share of the cores that the nodes
+/// have not used.
+fn is_starved(threads: &[Usage], interval: Duration, cores: u32) -> bool {
+    let running: Duration = threads.iter().map(|thread| thread.running).sum();
+    let others_share = 1.0 - running.div_duration_f64(interval * cores);
+    threads.iter().any(|thread| thread.waiting.div_duration_f64(interval) * others_share > LOST_SHARE_MAX)
+}
+
+/// Returns the threads of processes and of their descendants, by id.
+fn threads(mut processes: BTreeSet<u32>) -> BTreeMap<u32, Usage> {
+    let mut threads = BTreeMap::new();
+    while let Some(process) = processes.pop_first() {
+        for thread in fs::read_dir(format!("/proc/{process}/task")).into_iter().flatten().flatten() {
+            let read = |name| fs::read_to_string(thread.path().join(name)).unwrap_or_default();
+            let id = thread.file_name().to_str().and_then(|id| id.parse::<u32>().ok());
+            threads.extend(id.zip(Usage::parse(&read("schedstat"))));
+            processes.extend(read("children").split_whitespace().filter_map(|id| id.parse::<u32>().ok()));
+        }
+    }
+    threads
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn only_other_programs_starve_nodes() {
+        // All of them compute without a pause, on two cores.
+        let check = |nodes: usize, others: usize| {
+            let running = 2_000_000_000 / (nodes + others);
+            let usage = Usage::parse(&format!("{running} {} 7\n", 1_000_000_000 - running)).unwrap();
+            is_starved(&vec![usage; nodes], Duration::from_secs(1), 2)
+        };
+        assert!(check(1, 10) && check(5, 30));
+        assert!(!check(25, 0) && !check(25, 4) && !check(1, 3));
+    }
+}

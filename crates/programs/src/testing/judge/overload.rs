@@ -1,0 +1,49 @@
+//! Withholds the verdict if the machine's lag could explain a failure. Lag only delays, so it never explains a wrong
+//! response or a malformed message.
+
+use super::{Failure, goals};
+use crate::host::{Config, Lags};
+use crate::options::SECOND;
+use crate::testing::figures::{Figures, rounded};
+use crate::testing::history::Call;
+use consistory_kernel::Time;
+use consistory_scene::Text;
+use consistory_session::words::args::nested;
+use std::ops::Range;
+
+/// An error may come from a timeout in the node, which can have begun before the request. This is a usual one.
+const NODE_TIMEOUT: Time = SECOND;
+
+/// Makes a failure undecided if the nodes have lost most of the time that they had to prevent it.
+pub(in crate::testing) fn allow_for_lag(config: &Config, failure: Failure) -> Failure {
+    let (Some(lags), Some((_, time)), Some(allowed)) = (config.lags(), failure.at, failure.time_allowed) else {
+        return failure;
+    };
+    let period = time.saturating_sub(allowed)..time;
+    if lags.dominate(&period) { undecided(failure, &lags) } else { failure }
+}
+
+/// Returns a missed goal. It is undecided if the run meets all goals apart from what the lag has affected.
+pub(in crate::testing) fn goals_despite_lag(config: &Config, calls: &[Call], figures: &Figures) -> Option<Failure> {
+    let failure = goals(config, calls, figures)?;
+    let Some(lags) = config.lags().filter(|lags| lags.longest() > 0) else { return Some(failure) };
+    let is_affected = |call: &Call| call.result().is_none() && wait(call).is_some_and(|wait| lags.dominate(&wait));
+    let unaffected: Vec<Call> = calls.iter().filter(|call| !is_affected(call)).cloned().collect();
+    Some(match goals(config, &unaffected, &figures.without_lag(&unaffected, &lags)) {
+        None => undecided(failure, &lags),
+        // A missed budget is reported with the measured value.
+        Some(remaining) if remaining.at.is_none() && failure.at.is_none() => failure,
+        Some(remaining) => remaining,
+    })
+}
+
+/// Returns the period in which a lag can have kept an operation from succeeding.
+fn wait(call: &Call) -> Option<Range<Time>> {
+    let end = call.end.as_ref()?.time;
+    Some(call.invoked_at.min(end.saturating_sub(NODE_TIMEOUT))..end)
+}
+
+fn undecided(failure: Failure, lags: &Lags) -> Failure {
+    let text = Text::key("program.overloaded").with("lag", rounded(lags.longest()));
+    Failure { text: text.with("failure", nested(failure.text)), is_undecided: true, ..failure }
+}

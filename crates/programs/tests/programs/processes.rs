@@ -1,0 +1,149 @@
+//! The verdicts of runs of processes that lag, are slow, or exceed a limit.
+
+use crate::{english, options};
+use consistory_kernel::{MS, ProcessId, Time};
+use consistory_programs::{Bridge, Instruction, Output, Trial, replay};
+use serde_json::{Value, json};
+use std::ops::Range;
+
+/// Runs nodes that respond at once, with the fields that `serve` returns for a time in milliseconds and a body.
+fn run(mut bridge: Bridge, mut serve: impl FnMut(Time, &Value) -> Option<Value>) -> Trial {
+    while let Some(now) = bridge.next_time() {
+        for (node, instruction) in bridge.advance(now) {
+            let Instruction::Write(line) = instruction else { continue };
+            let request: Value = serde_json::from_str(&line).unwrap();
+            let Some(mut body) = serve(now / MS, &request["body"]) else { continue };
+            body["type"] = format!("{}_ok", request["body"]["type"].as_str().unwrap()).into();
+            body["in_reply_to"] = request["body"]["msg_id"].clone();
+            let response = json!({ "src": request["dest"], "dest": request["src"], "body": body });
+            bridge.receive(now, node, Output::Stdout(response.to_string()));
+        }
+    }
+    bridge.judge()
+}
+
+/// Prepares a run with one lag of `length` after another during a period. Both are in milliseconds.
+fn lagging(settings: &str, period: Range<Time>, length: Time) -> Bridge {
+    let mut bridge = Bridge::new(&options(settings));
+    for start in period.step_by(length.try_into().unwrap()) {
+        bridge.note_lag((start + length) * MS, length * MS);
+    }
+    bridge
+}
+
+/// Returns the verdict, which the recording must give too.
+fn verdict(trial: &Trial) -> &'static str {
+    let replayed = replay(trial.recording().unwrap().as_bytes()).unwrap();
+    let summary = |trial: &Trial| (trial.figures.lines(), trial.failure.as_ref().map(|failure| english(&failure.text)));
+    assert_eq!(summary(trial), summary(&replayed));
+    trial.failure.as_ref().map_or("passed", |failure| if failure.is_undecided { "undecided" } else { "failed" })
+}
+
+fn echo_except(silence: Range<Time>) -> impl FnMut(Time, &Value) -> Option<Value> {
+    move |now, body| (!silence.contains(&now)).then(|| body.clone())
+}
+
+/// A set whose reads lack each message for so many milliseconds.
+fn late_set(delay: Time) -> impl FnMut(Time, &Value) -> Option<Value> {
+    let mut added = Vec::new();
+    move |now, body| {
+        added.extend(body["message"].as_u64().map(|message| (now, message)));
+        let visible = added.iter().filter(|(time, _)| time + delay <= now).map(|(_, message)| *message);
+        Some(json!({ "messages": visible.collect::<Vec<_>>() }))
+    }
+}
+
+#[test]
+fn lag_must_explain_every_timeout() {
+    for availability in ["total", "0.99"] {
+        let settings = format!("time-limit=8 client-timeout=1 availability={availability}");
+        let check = |period, length| verdict(&run(lagging(&settings, period, length), echo_except(2_000..5_000)));
+        assert_eq!(check(2_000..6_000, 500), "undecided");
+        assert_eq!([check(2_000..3_500, 500), check(6_000..8_000, 2_000), check(0..8_000, 8)], ["failed"; 3]);
+    }
+}
+
+#[test]
+fn lag_explains_a_missed_deadline_if_it_takes_most_of_the_time() {
+    for (period, length, expected) in [
+        (2_000..9_000, 7_000, "undecided"),
+        (0..12_000, 200, "undecided"),
+        (0..4_000, 4_000, "failed"),
+        (0..12_000, 50, "failed"),
+    ] {
+        let bridge = |settings| lagging(settings, period.clone(), length);
+        assert_eq!(verdict(&run(bridge(""), |_, _| None)), expected, "init");
+        assert_eq!(verdict(&run(bridge("workload=broadcast"), late_set(60_000))), expected, "broadcast");
+        let empty_log = |_, body: &Value| Some(json!({ "offset": body["msg"], "msgs": {}, "offsets": {} }));
+        assert_eq!(verdict(&run(bridge("workload=kafka"), empty_log)), expected, "kafka");
+    }
+}
+
+#[test]
+fn lag_is_subtracted_from_stable_latencies() {
+    for name in ["max-stable-latency", "max-median-stable-latency"] {
+        let check = |budget, period| {
+            let settings = format!("workload=broadcast rate=100 {name}={budget}");
+            verdict(&run(lagging(&settings, period, 20), late_set(300)))
+        };
+        assert_eq!([check(300, 0..0), check(200, 0..100), check(200, 0..2_000)], ["passed", "failed", "undecided"]);
+    }
+}
+
+#[test]
+fn lag_never_explains_a_wrong_or_malformed_response() {
+    for (workload, body) in [
+        ("echo", json!({})),
+        ("unique-ids", json!({ "id": 1 })),
+        ("broadcast", json!({ "messages": [-1] })),
+        ("g-set", json!({ "value": [-1] })),
+        ("pn-counter", json!({ "value": 1_000 })),
+        ("kafka", json!({ "offset": 1, "msgs": {}, "offsets": {} })),
+    ] {
+        let bridge = lagging(&format!("workload={workload}"), 0..20_000, 20_000);
+        assert_eq!(verdict(&run(bridge, |_, _| Some(body.clone()))), "failed", "{workload}");
+    }
+}
+
+#[test]
+fn transactions_are_replayed() {
+    for workload in ["txn-rw-register", "txn-list-append"] {
+        let bridge = Bridge::new(&options(&format!("workload={workload} rate=30 key-count=2")));
+        assert_eq!(verdict(&run(bridge, echo_except(0..0))), "failed", "{workload}");
+    }
+}
+
+#[test]
+fn requests_wait_for_a_client_and_a_low_rate_is_reported() {
+    // The only client is busy half of the time.
+    let figures = |silence| run(Bridge::new(&options("node-count=1 rate=500")), echo_except(silence)).figures;
+    let fast = figures(0..0);
+    assert!(fast.requests() > 880 && fast.low_rate().is_none(), "{}", fast.requests());
+    assert!(english(&figures(1_000..2_000).low_rate().unwrap()).contains("instead of 500.0"));
+}
+
+/// Returns a run in which n0 has written so many copies of an output.
+fn flooded(output: &Output, copies: usize) -> Bridge {
+    let mut bridge = Bridge::new(&options("availability=total"));
+    for _ in 0..copies {
+        bridge.receive(0, ProcessId(0), output.clone());
+    }
+    bridge
+}
+
+#[test]
+fn a_run_outlives_its_recording() {
+    let late_response = json!({ "src": "n0", "dest": "c1", "body": { "in_reply_to": 0, "text": "x".repeat(1 << 20) } });
+    let trial = run(flooded(&Output::Stdout(late_response.to_string()), 161), echo_except(0..0));
+    assert!(trial.failure.is_none() && trial.figures.ok > 10 && trial.recording().is_none());
+}
+
+#[test]
+fn the_last_logs_before_an_exit_survive_the_limit() {
+    let mut bridge = flooded(&Output::Stderr("𝄞".repeat(2_000)), 9_000);
+    bridge.receive(0, ProcessId(0), Output::Stderr("Traceback".to_owned()));
+    bridge.receive(0, ProcessId(0), Output::Exit("exit status: 1".to_owned()));
+    let trial = bridge.judge();
+    assert!(trial.figures.events < 2 * 9_000);
+    assert_eq!(&*trial.failure.unwrap().logs.last().unwrap().text, "Traceback");
+}

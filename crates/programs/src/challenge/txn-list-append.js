@@ -9,6 +9,6 @@ node.on("txn", (request) => {
     if (kind === "append") lists.set(key, [...list, value]);
     txn.push([kind, key, kind === "r" ? list : value]);
   }
-  node.show(Object.fromEntries(lists));
+  node.show({ keys: lists.size });
   node.reply(request, { type: "txn_ok", txn });
 });

@@ -8,6 +8,6 @@ node.on("txn", (request) => {
     if (kind === "w") values.set(key, value);
     txn.push([kind, key, values.get(key) ?? null]);
   }
-  node.show(Object.fromEntries(values));
+  node.show({ keys: values.size });
   node.reply(request, { type: "txn_ok", txn });
 });

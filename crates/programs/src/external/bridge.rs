@@ -61,23 +61,32 @@ impl Bridge {
 
     fn run_to(&mut self, now: Time) {
         while self.execution.next_time().is_some_and(|time| time <= now) {
+            let edits = self.execution.world.edits();
             if !self.execution.postpone_request() && !self.execution.step() {
                 break;
             }
-            let Execution { config, world, plan, .. } = &mut self.execution;
-            let world = world.typed::<Host>();
-            let server = |id| world.node(id).and_then(Node::server);
-            for id in config.servers() {
-                if server(id).is_some() {
-                    self.running.insert(id);
-                } else if self.running.remove(&id) {
-                    self.killed.insert(id);
-                    self.instructions.borrow_mut().push((id, Instruction::Kill));
-                }
+            // Once the plan has begun, only its edits stop and start nodes.
+            if self.execution.plan.until == Time::MAX || self.execution.world.edits() != edits {
+                self.observe_nodes();
             }
-            if plan.until == Time::MAX && config.servers().filter_map(server).all(Server::is_ready) {
-                *plan = Plan::new(config, world.time());
+        }
+    }
+
+    /// Kills the processes of the nodes that have crashed, and begins the plan once all nodes are ready.
+    fn observe_nodes(&mut self) {
+        let Execution { config, world, plan, .. } = &mut self.execution;
+        let world = world.typed::<Host>();
+        let server = |id| world.node(id).and_then(Node::server);
+        for id in config.servers() {
+            if server(id).is_some() {
+                self.running.insert(id);
+            } else if self.running.remove(&id) {
+                self.killed.insert(id);
+                self.instructions.borrow_mut().push((id, Instruction::Kill));
             }
+        }
+        if plan.until == Time::MAX && config.servers().filter_map(server).all(Server::is_ready) {
+            *plan = Plan::new(config, world.time());
         }
     }
 

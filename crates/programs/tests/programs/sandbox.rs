@@ -1,6 +1,6 @@
 //! A script reaches nothing, and each kind of excess ends with a message.
 
-use crate::{complete, logs, options, run, verdict};
+use crate::{assert_verdict, complete, logs, options, run, verdict};
 
 #[track_caller]
 fn assert_end(source: &str, part: &str, is_undecided: bool) {
@@ -13,12 +13,13 @@ fn assert_end(source: &str, part: &str, is_undecided: bool) {
 fn errors_and_excesses_end_with_a_message() {
     for line in include_str!("../data/errors.tsv").lines().skip(1) {
         let (code, expected) = line.split_once('\t').unwrap();
-        assert_end(&format!("node.on('echo', () => {{\n{code}\n}});"), expected, false);
+        assert_verdict(&format!("node.on('echo', () => {{\n{code}\n}});"), "", expected);
     }
 }
 
 #[test]
-fn messages_that_multiply_end_the_run() {
+fn an_endless_handler_fails_but_messages_that_multiply_give_no_verdict() {
+    assert_end("for (;;);", "endless loop", false);
     let source = "const again = () => { for (let i = 0; i < 50; i++) node.send(node.id, { type: 'echo' }); }; node.on('echo', again);";
     assert_end(source, "too many messages and timers are pending", true);
 }

@@ -2,6 +2,7 @@
 
 mod bundle;
 mod editor;
+mod evidence;
 mod logs;
 mod panel;
 mod results;

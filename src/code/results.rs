@@ -1,20 +1,20 @@
 //! The progress and the verdict of a test, or the verdict of a recording.
 
+use super::evidence::evidence;
 use super::with_code;
-use super::workspace::{Outcome, Workspace, scroll_to_run};
+use super::workspace::{Outcome, Workspace};
 use crate::course::markup::link_to;
 use crate::dialogs::clipboard::{CopyField, CopyFieldProps};
-use crate::store::{Store, ViewChange};
+use crate::store::Store;
 use crate::ui::elements::{button, empty};
 use consistory_programs::{CHALLENGES, Challenge, Test, Trial};
 use consistory_scene::Text;
-use consistory_session::Command;
 use consistory_session::words::args::{count, nested, plain};
 use std::rc::Rc;
 use yew::prelude::*;
 
 impl Outcome {
-    fn trial(&self) -> Option<&Trial> {
+    pub(super) fn trial(&self) -> Option<&Trial> {
         match self {
             Self::Test(test, _) => test.failed(),
             Self::Recording(trial) => Some(trial),
@@ -70,6 +70,9 @@ fn verdict(store: &Store, trial: Option<&Trial>, passed: &Text) -> Html {
         <>
             <h2 class={classes!("program-verdict", tone)}>{ store.text(&Text::key(key).with("seed", plain(trial.options().seed()))) }</h2>
             <p>{ store.text(&failure.text) }</p>
+            if let Some(note) = failure.strictness() {
+                <p class="note">{ store.text(&note) }</p>
+            }
         </>
     }
 }
@@ -83,50 +86,6 @@ fn next_goal(store: &Store, challenge: &Challenge, test: &Test) -> Option<Html> 
         .with("total", count(goals.len()))
         .with("goal", nested(Text::key(goals[index].text)));
     Some(html! { <p>{ with_code(&store.text(&sentence)) }</p> })
-}
-
-/// Renders a button that opens the outcome's run at its failure, and then calls `proceed`.
-fn open_button(workspace: &Rc<Workspace>, title: &'static str, proceed: impl Fn(&Store) + 'static) -> Html {
-    let onclick = workspace.action(move |workspace| {
-        let Some(trial) = workspace.outcome.borrow().as_ref().and_then(Outcome::trial).cloned() else { return };
-        workspace.show_trial(&trial);
-        proceed(&workspace.store);
-        scroll_to_run();
-    });
-    button(&workspace.store, "button", title, onclick)
-}
-
-fn replay(store: &Store) {
-    store.update_view(ViewChange::Select(None));
-    store.navigate(Command::Seek { to: 0 });
-    store.update_view(ViewChange::Play(true));
-}
-
-/// Renders what led to a run's verdict, and where the run comes from.
-fn evidence(workspace: &Rc<Workspace>, trial: &Trial, origin: Option<Text>) -> Html {
-    let store = &workspace.store;
-    let lines = trial.story();
-    let loss = workspace.loss.borrow();
-    html! {
-        <>
-            { loss.as_ref().map(|loss| html! { <p>{ store.text(&loss.text) }</p> }) }
-            <div class="actions">
-                if let Some(step) = loss.as_ref().map(|loss| loss.step) {
-                    { open_button(workspace, "workspace.show-loss", move |store| store.navigate(Command::SeekStep { step })) }
-                }
-                if trial.failure.as_ref().is_some_and(|failure| failure.at.is_some()) {
-                    { open_button(workspace, "workspace.show-failure", |_| ()) }
-                }
-                { open_button(workspace, "workspace.replay", replay) }
-            </div>
-            <h3>{ store.word("workspace.origin") }</h3>
-            { list(store, &origin.into_iter().chain([trial.settings()]).collect::<Vec<_>>()) }
-            if !lines.is_empty() {
-                <h3>{ store.word("workspace.story") }</h3>
-                { list(store, &lines) }
-            }
-        </>
-    }
 }
 
 fn details(workspace: &Rc<Workspace>, test: &Test) -> Html {
@@ -167,6 +126,6 @@ fn details(workspace: &Rc<Workspace>, test: &Test) -> Html {
     }
 }
 
-fn list(store: &Store, lines: &[Text]) -> Html {
+pub(super) fn list(store: &Store, lines: &[Text]) -> Html {
     html! { <ul class="program-list">{ for lines.iter().map(|line| html! { <li>{ store.text(line) }</li> }) }</ul> }
 }

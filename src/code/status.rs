@@ -25,12 +25,15 @@ pub(super) fn Status(&StatusProps { note }: &StatusProps) -> Html {
             store.dismiss_notice("app.halted");
         }
     });
+    let warning = store.read(|session| Inspection::of(session)?.warning());
     html! {
         <div role="status">
             if let Some(failure) = &*failure {
                 <p class="program-failure">{ store.text(&failure.text) }</p>
             } else if let Some(key) = note {
                 <p class="note">{ store.word(key) }</p>
+            } else if let Some(warning) = warning {
+                <p class="program-failure">{ store.text(&warning) }</p>
             }
         </div>
     }

@@ -76,6 +76,12 @@ workspace.tested-earlier: { en: "The code has changed since this test.", zh: "�
 workspace.replay: { en: "Play this run", zh: "播放此次模拟" }
 workspace.show-failure: { en: "Go to the failure", zh: "跳到失败处" }
 workspace.show-loss: { en: "Go to the lost message", zh: "跳到消息丢失处" }
+workspace.show-time: { en: "Go to %{time}", zh: "跳到 %{time}" }
+workspace.anomaly: { en: "What makes the anomaly `%{name}`", zh: "异常 `%{name}` 的成因" }
+workspace.trace: { en: "How far the update got", zh: "这次更新传到了哪里" }
+workspace.active-faults: { en: "Faults at that time", zh: "当时的故障" }
+workspace.logs-then: { en: "Logs of %{node} from that time", zh: "%{node} 当时的日志" }
+workspace.all-faults: { en: "Faults of this run", zh: "此次模拟的故障" }
 workspace.next-goal: { en: "Next is goal %{number} of %{total}. %{goal}", zh: "下一步是目标 %{number}（共 %{total} 个）。%{goal}" }
 workspace.origin: { en: "About this run", zh: "关于此次模拟" }
 workspace.story: { en: "Requests and faults of this run", zh: "此次模拟的请求和故障" }

@@ -11,7 +11,7 @@ use consistory_course::ChallengeRecord;
 use consistory_grading::Kind;
 use consistory_kernel::Digest;
 use consistory_programs::{
-    Address, CHALLENGES, Challenge, Inspection, Loss, Options, RECORDING_BYTES_MAX, Script, Test, Trial, Workload,
+    Address, CHALLENGES, Challenge, Inspection, Options, RECORDING_BYTES_MAX, Script, Test, Trial, Workload,
     is_recording, replay,
 };
 use consistory_scene::Text;
@@ -64,8 +64,6 @@ pub(super) struct Workspace {
     pub(super) options: RefCell<Options>,
     pub(super) tab: Cell<Tab>,
     pub(super) outcome: RefCell<Option<Outcome>>,
-    /// The lost message that explains the outcome.
-    pub(super) loss: RefCell<Option<Loss>>,
     next_slice: RefCell<Option<Timeout>>,
     /// The store's id of the run that this page has opened.
     run_id: Cell<Option<u32>>,
@@ -105,7 +103,6 @@ impl Workspace {
             options,
             tab,
             outcome,
-            loss: RefCell::default(),
             next_slice,
             run_id,
             has_left,
@@ -300,9 +297,7 @@ impl Workspace {
             .as_ref()
             .and_then(|failure| failure.at)
             .filter(|_| self.store.read(|run| run.halts().is_empty()));
-        let loss = self.inspect(|run| run.loss(trial.failure.as_ref()?));
-        let step = loss.as_ref().map(|loss| loss.step).or(at.map(|(step, _)| step));
-        self.loss.replace(loss);
+        let step = trial.explanation().loss.as_ref().and_then(|loss| loss.step).or(at.map(|(step, _)| step));
         self.store.update_view(ViewChange::Select(step.map(Selection::Step)));
     }
 

@@ -32,7 +32,7 @@ pub use options::Options;
 #[cfg(feature = "quickjs")]
 pub use script::QuickJs;
 pub use script::{Engine, EngineLimits, Interpreter, Script, Stop};
-pub use testing::{Failure, Figures, Loss, Test, Trial};
+pub use testing::{Clue, Explanation, Failure, Figures, Test, Trial};
 
 /// The templates of this crate's texts.
 pub const WORDS: consistory_words::Words = include!(concat!(env!("OUT_DIR"), "/words.rs"));

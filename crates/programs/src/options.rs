@@ -70,7 +70,8 @@ pub(crate) enum Version {
     /// The values of requests are in random order, and include 0. A script has 64 MB per node.
     Second,
     /// Envelopes have an `id`. The services read an absent field as null, have Maelstrom's error texts, and no default
-    /// latency. A script's messages always take some time.
+    /// latency. A script's messages always take some time. A client ignores a message without `in_reply_to`, an error
+    /// needs no code, and a `src` may be a service or `c0`.
     Third,
 }
 

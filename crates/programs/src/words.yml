@@ -51,8 +51,13 @@ program.error.size: { en: "The run is too large: %{reason}. Send less, or shorte
 program.error.built-ins: { en: "Its output cannot be read. Does it change built-in objects?", zh: "无法读取它的输出。程序是否修改了内置对象？" }
 program.error.exit: { en: "Its process ended: %{reason}.", zh: "它的进程已结束：%{reason}。" }
 program.error.init: { en: "It did not send %{request}_ok within 10 s. A process must end each message with a line break, and flush its output.", zh: "它没有在 10 秒内发送 %{request}_ok。进程必须在每条消息后换行，并刷新输出。" }
+program.error.init-ignored: { en: "It did not send %{request}_ok with in_reply_to %{id} within 10 s. This message was ignored: %{output}", zh: "它没有在 10 秒内发送 in_reply_to 为 %{id} 的 %{request}_ok。这条消息被忽略了：%{output}" }
 program.error.setup: { en: "The response to %{request} must have the type %{request}_ok: %{output}", zh: "对 %{request} 的响应，其类型必须是 %{request}_ok：%{output}" }
 program.error.not-message: { en: "Each line of standard output must be a JSON object with src, dest and body; logs go to standard error. It wrote: %{output}", zh: "标准输出的每一行都必须是含有 src、dest 和 body 的 JSON 对象，日志应写入标准错误。它输出了：%{output}" }
+program.error.json: { en: "Each line of standard output must be one whole JSON object (%{reason}); logs go to standard error. It wrote: %{output}", zh: "标准输出的每一行都必须是一个完整的 JSON 对象（%{reason}），日志应写入标准错误。它输出了：%{output}" }
+program.error.envelope-missing: { en: "This message needs the field “%{field}”: %{output}", zh: "这条消息缺少字段“%{field}”：%{output}" }
+program.error.envelope-string: { en: "This message needs a string as “%{field}”, such as a node's name from init: %{output}", zh: "这条消息的“%{field}”必须是字符串，例如 init 给出的节点名称：%{output}" }
+program.error.envelope-object: { en: "This message needs an object as “%{field}”: %{output}", zh: "这条消息的“%{field}”必须是对象：%{output}" }
 program.error.src: { en: "The src of this message is no node or client: %{output}", zh: "这条消息的 src 不是任何节点或客户端：%{output}" }
 program.error.dest: { en: "The dest of this message is no node, client or service: %{output}", zh: "这条消息的 dest 不是任何节点、客户端或服务：%{output}" }
 program.error.service: { en: "This test allows no services: %{output}", zh: "此测试不允许使用服务：%{output}" }
@@ -70,7 +75,7 @@ program.error.txn-list: { en: "A read must return an array or null: %{output}", 
 # Verdicts
 program.undecided: { en: "The checker could not decide, because too many operations overlap or have an unknown outcome. Use fewer clients.", zh: "相互重叠或结果未知的操作过多，检查器无法判定。请减少客户端。" }
 program.wrong: { en: "At %{time}, %{client} got %{value} from %{node} for %{operation}. %{reason}", zh: "在 %{time}，%{client} 的 %{operation} 从 %{node} 得到 %{value}。%{reason}" }
-program.value.missing: { en: "nil (no such key)", zh: "nil（键不存在）" }
+program.value.missing: { en: "null (no such key)", zh: "null（键不存在）" }
 program.value.refused: { en: "false (error 20 or 22)", zh: "false（错误 20 或 22）" }
 program.wrong.echo: { en: "It had sent %{value}.", zh: "它发送的是 %{value}。" }
 program.wrong.id: { en: "%{client} had got the same id from %{node} at %{time}.", zh: "%{client} 在 %{time} 已从 %{node} 得到过同一个 ID。" }
@@ -79,14 +84,12 @@ program.wrong.history: { en: "The history is not linearizable.", zh: "该历史�
 program.wrong.unwritten: { en: "The clients' updates cannot produce %{value}.", zh: "客户端的更新不可能产生 %{value}。" }
 program.wrong.duplicate: { en: "It contains %{value} more than once.", zh: "其中 %{value} 出现了不止一次。" }
 program.wrong.lost: { en: "This final read lacks %{value}, for which %{client} got an acknowledgement from %{node} at %{time}.", zh: "这次最终读取缺少 %{value}，而 %{client} 在 %{time} 已收到 %{node} 对它的确认。" }
-program.loss: { en: "At %{time}, the message “%{type}” from %{from} to %{to}%{line} was lost. Nothing from %{from} reached %{to} between then and the read.", zh: "在 %{time}，%{from} 发往 %{to} 的“%{type}”消息%{line}丢失了。此后直到这次读取，%{to} 再没有收到 %{from} 的消息。" }
-program.loss.line: { en: ", sent in line %{line},", zh: "（由第 %{line} 行发送）" }
 program.wrong.sum: { en: "This is a final read, and the acknowledged additions sum to %{value}.%{more}", zh: "这是最终读取，而已确认的增量之和为 %{value}。%{more}" }
 program.wrong.unknown: { en: " Additions with an unknown outcome: %{unknown}.", zh: "结果未知的增量个数：%{unknown}。" }
-program.missed.total: { en: "Every request must succeed, but %{client} got an error or no response for %{operation}, sent at %{time}.", zh: "每个请求都必须成功，但 %{client} 在 %{time} 发送的 %{operation} 得到了错误或没有响应。" }
-program.missed.kind: { en: "No request of this type succeeded: %{client} got an error or no response for %{operation}, sent at %{time}.", zh: "这类请求无一成功：%{client} 在 %{time} 发送的 %{operation} 得到了错误或没有响应。" }
-program.missed.final: { en: "The nodes had time to recover, but %{client} got an error or no response for its final %{operation}, sent at %{time}.", zh: "节点已有足够的时间恢复，但 %{client} 在 %{time} 发送的最终 %{operation} 得到了错误或没有响应。" }
-program.missed.availability: { en: "Only %{value} of the requests succeeded. At least %{goal} must.", zh: "只有 %{value} 的请求成功，要求至少 %{goal}。" }
+program.missed.total: { en: "Every request must succeed. %{request}", zh: "每个请求都必须成功。%{request}" }
+program.missed.kind: { en: "No request of this type succeeded: %{type}. %{request}", zh: "%{type} 请求无一成功。%{request}" }
+program.missed.final: { en: "The nodes had time to recover, but a final request failed. %{request}", zh: "节点已有足够的时间恢复，但有一个最终请求失败了。%{request}" }
+program.missed.availability: { en: "Only %{value} of the requests succeeded. At least %{goal} must. This is the last that did not: %{request}", zh: "只有 %{value} 的请求成功，要求至少 %{goal}。最后一个未成功的请求：%{request}" }
 program.missed.messages: { en: "The nodes sent %{value} messages per operation. The limit is %{goal}.", zh: "节点平均每个操作发送 %{value} 条消息，上限为 %{goal} 条。" }
 program.missed.median: { en: "Half of the messages were still missing from a read %{value} after they were acknowledged. The limit is %{goal}.", zh: "半数消息在得到确认 %{value} 之后，仍有读操作读不到。上限为 %{goal}。" }
 program.missed.latency: { en: "A read lacked a message %{value} after it was acknowledged. The limit is %{goal}.", zh: "一条消息得到确认 %{value} 之后，仍有读操作读不到它。上限为 %{goal}。" }
@@ -96,6 +99,63 @@ program.figures.rate: { en: "Rate: %{rate} requests a second instead of %{goal},
 program.figures.lag: { en: "Lag: the machine fell behind for up to %{lag} at a time", zh: "滞后：机器来不及处理，最长持续 %{lag}" }
 program.figures.latency: { en: "Response time: median %{median}, maximum %{max}", zh: "响应时间：中位数 %{median}，最大值 %{max}" }
 program.figures.stable: { en: "From a broadcast to the last read that lacked it: median %{median}, maximum %{max}", zh: "从广播到最后一次读不到它的时间：中位数 %{median}，最大值 %{max}" }
+
+# Requests without a result
+program.in-line: { en: " in line %{line}", zh: "（第 %{line} 行）" }
+program.unanswered: { en: "At %{time}, %{client} sent %{operation} to %{node}. %{reason}", zh: "在 %{time}，%{client} 向 %{node} 发送了 %{operation}。%{reason}" }
+program.unanswered.error: { en: "%{node} responded%{line} with %{error}: %{text}", zh: "%{node}%{line} 返回了%{error}：%{text}" }
+program.unanswered.no-text: { en: "%{node} responded%{line} with %{error}, which has no text.", zh: "%{node}%{line} 返回了%{error}，没有附带说明。" }
+program.unanswered.code: { en: "error %{code}", zh: "错误 %{code}" }
+program.unanswered.no-code: { en: "an error without a code", zh: "不带错误码的错误" }
+program.unanswered.down: { en: "%{node} was down when the request arrived.", zh: "请求到达时，%{node} 处于宕机状态。" }
+program.unanswered.crashed: { en: "%{node} crashed at %{time}, before it had responded.", zh: "%{node} 尚未响应，就在 %{time} 崩溃了。" }
+program.unanswered.silent: { en: "The request arrived, but no response came within %{timeout}. Does the handler end without responding, or is it still waiting for a lock or another node?", zh: "请求已送达，但 %{timeout} 内没有任何响应。处理函数是否没有响应就结束了，或者仍在等待锁或其他节点？" }
+program.unanswered.late: { en: "%{node} responded%{line} after %{delay}, but a client waits only %{timeout}: %{output}", zh: "%{node}%{line} 过了 %{delay} 才响应，而客户端只等待 %{timeout}：%{output}" }
+program.unanswered.misnumbered: { en: "The client timed out. %{node} responded%{line} with in_reply_to %{id}, but the request's msg_id was %{expected}: %{output}", zh: "客户端超时。%{node}%{line} 的响应中 in_reply_to 为 %{id}，而请求的 msg_id 是 %{expected}：%{output}" }
+program.unanswered.stray: { en: "The client timed out, and ignored what %{node} sent%{line}. A response needs the request's msg_id as the integer in_reply_to, which node.reply adds in a script: %{output}", zh: "客户端忽略了 %{node}%{line} 发来的消息，最终超时。响应必须用整数 in_reply_to 给出请求的 msg_id（脚本中 node.reply 会自动添加）：%{output}" }
+
+# Rules that Maelstrom does not have
+program.stricter: { en: "This check is stricter than Maelstrom, which %{reason}.", zh: "这项检查比 Maelstrom 更严格：Maelstrom %{reason}。" }
+program.stricter.duplicate: { en: "overlooks duplicates in a read", zh: "不会发现读取结果中的重复元素" }
+program.stricter.unwritten: { en: "ignores elements that no client has added", zh: "会忽略并非由客户端添加的元素" }
+program.stricter.early-read: { en: "checks only the final reads of a counter", zh: "只检查计数器的最终读取" }
+program.stricter.refused: { en: "lets an addition take effect even after a definite error", zh: "允许增量在返回确定性错误之后仍然生效" }
+program.stricter.final: { en: "skips a final read that fails or times out", zh: "会跳过出错或超时的最终读取" }
+program.stricter.errors: { en: "does not check whether errors 20 and 22 are true", zh: "不检查错误 20 和 22 是否属实" }
+program.stricter.malformed: { en: "logs a malformed response and takes the outcome for unknown", zh: "只记录格式错误的响应，并把结果视为未知" }
+
+# Faults
+program.fault: { en: "From %{start} to %{end}, %{fault}.", zh: "从 %{start} 到 %{end}，%{fault}。" }
+program.fault.open: { en: "From %{start} on, %{fault}.", zh: "从 %{start} 起，%{fault}。" }
+program.fault.partition: { en: "the network was partitioned: %{groups}", zh: "网络分区为 %{groups}" }
+program.fault.cut: { en: "the link from %{from} to %{to} was cut", zh: "%{from} 到 %{to} 的链路中断" }
+program.fault.down: { en: "%{node} was down", zh: "%{node} 宕机" }
+program.fault.omitted: { en: "Earlier faults that are not listed: %{count}.", zh: "另有 %{count} 个更早的故障未列出。" }
+
+# The way of a missing update
+program.trace.reached: { en: "The value %{value} was seen at %{nodes}.", zh: "值 %{value} 曾出现在 %{nodes}。" }
+program.trace.lost: { en: "It appears in one message to %{to}, which was lost.", zh: "发往 %{to} 的消息中只有一条能看到它，而这条消息丢失了。" }
+program.trace.all-lost: { en: "It appears in %{count} messages to %{to}, which were all lost; the last is below.", zh: "发往 %{to} 的消息中有 %{count} 条能看到它，但全部丢失了，下面是最后一条。" }
+program.trace.slow: { en: "At the time of the read, it was still on its way to %{to}.", zh: "读取时，它还在发往 %{to} 的途中。" }
+program.trace.unsent: { en: "It appears in no message to %{node}.", zh: "在发往 %{node} 的所有消息中都看不到它。" }
+program.trace.crashed: { en: "%{node} then crashed, and the value appears in no message that it received afterwards.", zh: "随后 %{node} 崩溃，此后它收到的消息中都看不到这个值。" }
+program.trace.forgotten: { en: "It reached %{node}, which did not crash afterwards: look at how that node stores, merges and returns values.", zh: "它到达过 %{node}，而该节点此后没有崩溃：请检查它如何保存、合并和返回这些值。" }
+program.trace.encoded: { en: "It travels in a form that cannot be recognised in the messages, so whether it reached %{node} is not known.", zh: "它在消息中的形式无法识别，因此不能确定它是否到达过 %{node}。" }
+program.trace.invisible: { en: "It appears in no message: %{origin} did not send it on, or did so in a form that cannot be recognised.", zh: "所有消息中都看不到它：%{origin} 没有转发它，或者转发的形式无法识别。" }
+program.trace.silent: { en: "%{origin} sent no message to any node after it had received %{operation}.", zh: "%{origin} 收到 %{operation} 之后，没有向任何节点发送消息。" }
+program.trace.unreachable: { en: "%{node} cannot have learned of %{operation}: nothing that %{origin} sent after it reached %{node} before the read, directly or through other nodes.", zh: "%{node} 不可能得知 %{operation}：直到这次读取，%{origin} 此后发送的消息都没有直接或经其他节点到达 %{node}。" }
+program.trace.sum: { en: "A sum does not tell which addition is missing. Each could have reached %{node} by the messages that arrived: look at what they contain, and how they are merged and stored.", zh: "从总和看不出缺少哪个增量。每个增量本都可以通过已送达的消息到达 %{node}：请检查消息的内容，以及合并和保存的方式。" }
+program.trace.record: { en: "%{node} acknowledged %{operation} and did not crash afterwards, yet not even its own polls returned the message.", zh: "%{node} 确认了 %{operation}，此后也没有崩溃，但连它自己的拉取结果中也没有这条消息。" }
+program.trace.record-crashed: { en: "%{node} acknowledged %{operation} and later crashed. Had the message been stored durably?", zh: "%{node} 确认了 %{operation}，后来崩溃了。这条消息当时是否已持久化？" }
+program.trace.possible: { en: "Below is the first lost message that may have carried it; it may also be unrelated.", zh: "下面是可能携带它的第一条丢失消息，但也可能与此无关。" }
+program.trace.unavailable: { en: "The run is too large to follow the update through its messages. Try a shorter one.", zh: "此次模拟过大，无法在消息中追踪这次更新。请缩短时长后重试。" }
+program.clue.request: { en: "%{node} receives %{operation} from %{client}.", zh: "%{node} 收到 %{client} 的 %{operation}。" }
+program.clue.delivered: { en: "%{to} receives “%{message}”, which %{from} sent%{line} at %{sent}.", zh: "%{to} 收到 %{from} 在 %{sent} 发送的“%{message}”%{line}。" }
+program.clue.partitioned: { en: "A partition drops “%{message}”, which %{from} sent to %{to}%{line} at %{sent}.", zh: "网络分区丢弃了 %{from} 在 %{sent} 发往 %{to} 的“%{message}”%{line}。" }
+program.clue.down: { en: "%{to} is down and misses “%{message}”, which %{from} sent%{line} at %{sent}.", zh: "%{to} 已宕机，没有收到 %{from} 在 %{sent} 发送的“%{message}”%{line}。" }
+program.clue.in-flight: { en: "%{to} is due to receive “%{message}”, which %{from} sent%{line} at %{sent}.", zh: "%{from} 在 %{sent} 发送的“%{message}”%{line}此时才会到达 %{to}。" }
+program.clue.returned: { en: "%{node} still returns %{value} in a read.", zh: "%{node} 的读取结果中仍有 %{value}。" }
+program.clue.crash: { en: "%{node} crashes.", zh: "%{node} 崩溃。" }
 
 # Anomalies
 program.anomaly: { en: "At %{time}, the responses show the anomaly %{name}. %{reason}", zh: "在 %{time}，响应中出现异常 %{name}。%{reason}" }

@@ -27,6 +27,20 @@ fn a_script_is_graded_deterministically() {
 }
 
 #[test]
+fn a_report_follows_a_lost_value() {
+    let source = include_str!("../../../programs/src/challenge/broadcast.js");
+    let line = "test -w broadcast --node-count 2 --time-limit 6 --nemesis partition --js -";
+    let text = run_cli_with_input(line, source).out;
+    let json = run_cli_with_input(&format!("{line} --json"), source).json();
+    for (field, expected) in
+        [("trace/loss/message", "A partition drops"), ("active_faults/0", "was partitioned"), ("logs/0", "learned")]
+    {
+        let sentence = json.pointer(&format!("/failure/{field}")).unwrap().as_str().unwrap();
+        assert!(sentence.contains(expected) && text.contains(sentence), "{sentence}\n{text}");
+    }
+}
+
+#[test]
 fn invalid_arguments_name_a_remedy() {
     for (arguments, expected) in [
         ("", "--bin"),

@@ -1,7 +1,6 @@
 //! The labels of a program's messages: the `type`, and as much of the payload as fits.
 
 use super::message::{Message, abridged};
-use consistory_checks::Value;
 use consistory_protocols::api::notation::is_control;
 use consistory_scene::Text;
 use std::fmt::{self, Display, Write};
@@ -11,7 +10,7 @@ const LENGTH_MAX: usize = 27;
 /// A longer message shows its size instead of its fields, because labels are made for each frame.
 const PARSED_BYTES_MAX: usize = 16_000;
 /// The fields that are not part of the payload.
-const HEADER: [&str; 3] = ["type", "msg_id", "in_reply_to"];
+pub(crate) const HEADER: [&str; 3] = ["type", "msg_id", "in_reply_to"];
 
 impl Message {
     /// Returns its label, which has the fields in the order in which the program wrote them.
@@ -43,15 +42,6 @@ pub(super) fn label(name: &str, fields: &[(&str, impl Display)]) -> Text {
         label = longer;
     }
     Text::plain(abridged(&label, LENGTH_MAX).replace(is_control, " "))
-}
-
-/// Formats the result of a read. A set of numbers was an array in the message.
-pub(super) fn result_text(value: &Value) -> String {
-    let first = || value.members().take(LENGTH_MAX);
-    if matches!(value, Value::Set(_)) && first().all(|member| matches!(member, Value::Number(_))) {
-        return prefix(Value::list(first().cloned()));
-    }
-    prefix(value)
 }
 
 /// Formats only as much of a value as a label can show, and one character more.

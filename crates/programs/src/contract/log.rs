@@ -1,5 +1,6 @@
 //! The operations of `kafka`, and the client's part in them: it polls from where it has stopped, and commits what it gets.
 
+use super::json::AsJson;
 use super::message::{Message, field, value};
 use super::scan::Scan;
 use consistory_checks::Value;
@@ -140,7 +141,7 @@ impl LogOp {
             Self::Consume(_) | Self::Scan(_) | Self::Poll(..) => {
                 let mut logs: BTreeMap<u32, Vec<String>> = BTreeMap::new();
                 for Record { key, offset, message } in records(result) {
-                    logs.entry(key).or_default().push(format!("[{offset},{message}]"));
+                    logs.entry(key).or_default().push(format!("[{offset},{}]", AsJson(message)));
                 }
                 let logs: Vec<_> =
                     logs.iter().map(|(key, pairs)| format!(r#""{key}":[{}]"#, pairs.join(","))).collect();

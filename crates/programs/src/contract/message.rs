@@ -40,14 +40,21 @@ struct Envelope<'a> {
 impl Message {
     pub(crate) fn parse(text: &str, line: Option<u32>) -> Result<Self, Text> {
         // Serde would also accept an array of the three fields.
-        let parsed = serde_json::from_str(text).ok().filter(|_| text.trim_start().starts_with('{'));
-        let Envelope { src, dest, body } = parsed.ok_or_else(|| quoting("program.error.not-message", text))?;
+        if !text.trim_start().starts_with('{') {
+            return Err(quoting("program.error.not-message", text));
+        }
+        let Envelope { src, dest, body } = serde_json::from_str(text).map_err(|error| malformed(text, &error))?;
         let name = field(&body, "type").unwrap_or_default();
         Ok(Self { text: text.into(), src, dest, name, in_reply_to: field(&body, "in_reply_to"), line })
     }
 
     pub(crate) fn fields(&self) -> Fields<'_> {
         serde_json::from_str(&self.text).map(|envelope: Envelope<'_>| envelope.body).unwrap_or_default()
+    }
+
+    /// Returns whether it is an error without an integer as its code.
+    pub(crate) fn lacks_code(&self) -> bool {
+        &*self.name == "error" && field::<i64>(&self.fields(), "code").is_none()
     }
 
     /// Returns the name under which its `type` is shown.
@@ -59,6 +66,33 @@ impl Message {
     pub(crate) fn error(&self, key: &'static str) -> Text {
         quoting(key, &self.text)
     }
+}
+
+/// Says why a line that begins like an object is no message.
+fn malformed(text: &str, error: &serde_json::Error) -> Text {
+    const EXPECTED: [(&str, char, &str); 3] = [
+        ("src", '"', "program.error.envelope-string"),
+        ("dest", '"', "program.error.envelope-string"),
+        ("body", '{', "program.error.envelope-object"),
+    ];
+    let invalid = |error: &serde_json::Error| quoting("program.error.json", text).with("reason", plain(error));
+    let fields: Fields<'_> = match serde_json::from_str(text) {
+        Ok(fields) => fields,
+        Err(error) => return invalid(&error),
+    };
+    // This is probably a structured log.
+    if !fields.keys().any(|key| EXPECTED.iter().any(|(name, ..)| key.eq_ignore_ascii_case(name))) {
+        return quoting("program.error.not-message", text);
+    }
+    for (name, start, mistyped) in EXPECTED {
+        let key = match fields.get(name) {
+            Some(json) if json.get().starts_with(start) => continue,
+            Some(_) => mistyped,
+            None => "program.error.envelope-missing",
+        };
+        return quoting(key, text).with("field", plain(name));
+    }
+    invalid(error)
 }
 
 fn quoting(key: &'static str, output: &str) -> Text {

@@ -1,5 +1,6 @@
 //! Maelstrom's contract, from its `doc/protocol.md`, `doc/workloads.md` and `doc/services.md`.
 
+mod json;
 mod label;
 mod log;
 mod message;
@@ -9,6 +10,8 @@ mod services;
 mod transaction;
 mod workload;
 
+pub(crate) use json::AsJson;
+pub(crate) use label::HEADER;
 pub(crate) use log::{LogOp, Offsets, Record, records};
 pub use message::LINE_BYTES_MAX;
 pub(crate) use message::{Message, abridged, envelope, with_id};

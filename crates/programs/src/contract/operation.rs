@@ -1,6 +1,7 @@
 //! The clients' operations: their requests, the responses that they accept, and their form in a history.
 
-use super::label::{label, result_text};
+use super::json::AsJson;
+use super::label::label;
 use super::log::{LogOp, Positions};
 use super::message::{Message, abridged, field, value};
 use super::transaction::Transaction;
@@ -127,7 +128,7 @@ impl Op {
             _ if self.has_no_result() => self.to_string(),
             Self::Txn(transaction) => abridged(&transaction.answered(result), self.to_string().len() + characters),
             Self::Log(op) => format!("{self} → {}", abridged(&op.result_text(result), characters)),
-            _ => format!("{self} → {}", abridged(&Self::reply_text(result), characters)),
+            _ => format!("{self} → {}", abridged(&self.result_json(result).to_string(), characters)),
         }
     }
 
@@ -184,13 +185,18 @@ impl Op {
         }))
     }
 
+    /// Returns the error after which an operation may still take effect.
+    pub(crate) fn indefinite_error() -> RequestError {
+        RequestError::fatal("program.response.indefinite").uncertain()
+    }
+
     /// Errors 20 and 22 say something about the state, so unlike in Maelstrom they are results that must be explained.
     fn error(&self, code: i64) -> Result<Value, RequestError> {
         match (self, code) {
             (Self::Read { key: Some(_), .. }, KEY_DOES_NOT_EXIST) => Ok(Value::Nil),
             (Self::Cas { .. }, KEY_DOES_NOT_EXIST | PRECONDITION_FAILED) => Ok(Value::Bool(false)),
             _ if DEFINITE.contains(&code) => Err(RequestError::fatal("program.response.definite")),
-            _ => Err(RequestError::fatal("program.response.indefinite").uncertain()),
+            _ => Err(Self::indefinite_error()),
         }
     }
 }
@@ -279,7 +285,7 @@ impl ClientOp for Op {
             (Self::Cas { .. }, Value::Bool(false)) => Text::key("program.response.not-swapped"),
             _ if self.has_no_result() || matches!(self, Self::Cas { .. }) => Text::plain(name),
             (Self::Log(op), _) => label(&name, &[("value", op.result_text(reply))]),
-            _ => label(&name, &[("value", result_text(reply))]),
+            _ => label(&name, &[("value", self.result_json(reply))]),
         }
     }
 
@@ -303,10 +309,8 @@ impl ClientOp for Op {
     }
 
     fn reply_text(reply: &Value) -> String {
-        // The messages of a read were an array.
-        let is_array =
-            matches!(reply, Value::Set(members) if members.iter().all(|member| matches!(member, Value::Number(_))));
-        abridged(&if is_array { Value::list(reply.members().cloned()).to_string() } else { reply.to_string() }, 200)
+        // Without its operation, an empty read looks like an empty object, which is much rarer.
+        if *reply == Value::set([]) { "[]".to_owned() } else { abridged(&AsJson(reply).to_string(), 200) }
     }
 }
 

@@ -1,5 +1,6 @@
 //! The operation of `txn-rw-register` and `txn-list-append`.
 
+use super::json::AsJson;
 use super::message::{Message, value};
 use super::workload::Workload;
 use consistory_checks::{Action, Call, Value};
@@ -128,7 +129,7 @@ impl Transaction {
     pub(super) fn answered(&self, reads: &Value) -> String {
         let mut reads = reads.members();
         let completed = |access: &Access| match access {
-            Access::Read { .. } => format!("{} → {}", access.text(), reads.next().unwrap_or(&Value::Nil)),
+            Access::Read { .. } => format!("{} → {}", access.text(), AsJson(reads.next().unwrap_or(&Value::Nil))),
             Access::Write { .. } | Access::Append { .. } => access.text(),
         };
         format!("txn({})", self.accesses.iter().map(completed).collect::<Vec<_>>().join(", "))

@@ -1,12 +1,15 @@
 //! What a run says about its program: logs, errors, and the lines that sent messages.
 
-use super::{Config, Host, Node};
+use super::{Config, Content, Host, Node, Unsuccessful};
 use crate::contract::Message;
+use crate::options::SECOND;
 use crate::script::Fault;
 use consistory_kernel::{
     AnyWorld, Body, Chunks, Map, MessageId, MonitorReport, Observation, Observer, ProcessId, StepId, StepKind, Time,
     Timeline, World,
 };
+use consistory_scene::Text;
+use consistory_session::words::args::plain;
 use consistory_session::{LiveRun, Selection, Session};
 use std::rc::Rc;
 
@@ -28,31 +31,66 @@ impl Log {
     }
 }
 
-/// Reports a program's error, and keeps the logs beyond a crash.
+/// Reports a program's error, and keeps what explains a failure beyond a crash.
 #[derive(Clone, Default, Hash)]
 pub(crate) struct Monitor {
-    logs: Chunks<Log>,
-    /// How many lines of each running node are among them.
+    logs: Merged<Log>,
+    unsuccessful: Merged<Rc<Unsuccessful>>,
+}
+
+/// The entries of all nodes' lists, in the order in which they were added.
+#[derive(Clone, Hash)]
+struct Merged<T> {
+    all: Chunks<T>,
+    /// How many entries of each running node are among them.
     copied: Map<ProcessId, usize>,
+}
+
+impl<T> Default for Merged<T> {
+    fn default() -> Self {
+        Self { all: Chunks::default(), copied: Map::default() }
+    }
+}
+
+impl<T: Clone> Merged<T> {
+    fn update(&mut self, node: ProcessId, entries: &Chunks<T>) {
+        let copied = self.copied.insert(node, entries.len()).unwrap_or(0);
+        entries.iter_from(copied.min(entries.len())).for_each(|entry| self.all.push(entry.clone()));
+    }
 }
 
 impl Observer<Host> for Monitor {
     fn observe(&mut self, observation: &Observation<'_, Host>, report: &mut MonitorReport) {
         let Some(server) = observation.node().and_then(Node::server) else { return };
-        let copied = self.copied.insert(observation.changed, server.logs.len()).unwrap_or(0);
-        server.logs.iter_from(copied.min(server.logs.len())).for_each(|log| self.logs.push(log.clone()));
+        self.logs.update(observation.changed, &server.logs);
+        self.unsuccessful.update(observation.changed, &server.unsuccessful);
         report.check(0, server.fault.is_none(), &[observation.changed]);
     }
 }
 
 /// Returns the last lines of one node or of all, oldest first.
 pub(crate) fn last_logs(world: &World<Host>, node: Option<ProcessId>, until: Time, count: usize) -> Vec<Log> {
-    let all = &world.monitor().logs;
+    let all = &world.monitor().logs.all;
     let newest_first = (0..all.len()).rev().filter_map(|index| all.get(index)).skip_while(|log| log.time > until);
     let mut logs: Vec<Log> =
         newest_first.filter(|log| node.is_none_or(|node| log.node == node)).take(count).cloned().collect();
     logs.reverse();
     logs
+}
+
+/// Returns a node's last lines up to a time, and its first ones in the second after it.
+pub(crate) fn logs_around(world: &World<Host>, node: ProcessId, time: Time) -> Vec<Log> {
+    const LINES_PER_SIDE: usize = 10;
+    let later = world.monitor().logs.all.iter().skip_while(|log| log.time <= time);
+    let later = later.take_while(|log| log.time <= time + SECOND).filter(|log| log.node == node);
+    let mut logs = last_logs(world, Some(node), time, LINES_PER_SIDE);
+    logs.extend(later.take(LINES_PER_SIDE).cloned());
+    logs
+}
+
+/// Returns the errors that the clients have got and the messages that they have ignored, oldest first.
+pub(crate) fn unsuccessful(world: &World<Host>) -> impl Iterator<Item = &Unsuccessful> {
+    world.monitor().unsuccessful.all.iter().map(Rc::as_ref)
 }
 
 /// Returns the error that has halted the run, and its node.
@@ -83,6 +121,14 @@ impl<'a> Inspection<'a> {
     /// Returns the last lines that one node or all have logged, oldest first.
     pub fn logs(&self, node: Option<ProcessId>, count: usize) -> Vec<Log> {
         last_logs(self.world(), node, Time::MAX, count)
+    }
+
+    /// Warns if the last message that gave a client no result looks like a response, but lacks `in_reply_to`.
+    pub fn warning(&self) -> Option<Text> {
+        let last = self.world().monitor().unsuccessful.all.last()?;
+        let Content::Ignored { name, output } = &last.content else { return None };
+        let is_response = last.in_reply_to.is_none() && name.ends_with("_ok");
+        is_response.then(|| Text::key("program.error.in-reply-to").with("output", plain(output)))
     }
 
     /// Returns the line of the script that sent the selected message, or the one that the selected step received.

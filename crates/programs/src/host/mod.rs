@@ -8,15 +8,17 @@ mod latency;
 mod node;
 mod spec;
 mod tape;
+mod unsuccessful;
 mod view;
 
 pub use inspection::{Inspection, Log};
-pub(crate) use inspection::{fault, has_one_leader, last_logs};
+pub(crate) use inspection::{fault, has_one_leader, last_logs, logs_around, unsuccessful};
 pub(crate) use lag::Lags;
 pub(crate) use node::Server;
 pub use spec::register;
 pub use tape::{Instruction, Output};
 pub(crate) use tape::{Instructions, Tape};
+pub(crate) use unsuccessful::{Content, Unsuccessful};
 
 use crate::contract::{Message, Op, Services};
 use crate::options::Options;

@@ -1,6 +1,6 @@
 //! A node that runs a program: it turns events into Maelstrom's messages, and the program's messages into effects.
 
-use super::{Disk, Host, Instruction, Log, Output, Program, Timer};
+use super::{Content, Disk, Host, Instruction, Log, Output, Program, Timer, Unsuccessful};
 use crate::contract::{Message, Op, SERVICES, Workload, abridged, envelope, with_id};
 use crate::options::{SECOND, Version};
 use crate::script::{Effect, Fault, FaultKind, Shown, State};
@@ -23,6 +23,8 @@ pub(crate) struct Server {
     disk: Option<Disk>,
     /// The type and `msg_id` of the setup message that has not been acknowledged.
     awaited: Option<(&'static str, u64)>,
+    /// The last message to the setup client since then that was no acknowledgement.
+    ignored_in_setup: Option<Message>,
     /// The requests that wait until the setup is complete.
     held: Vec<Rc<str>>,
     /// The serial number of each client's last request.
@@ -36,7 +38,16 @@ pub(crate) struct Server {
     pub(super) response_lines: Map<ProcessId, Option<u32>>,
     pub(super) shown: Rc<Shown>,
     pub(super) logs: Chunks<Log>,
+    pub(super) unsuccessful: Chunks<Rc<Unsuccessful>>,
     pub(super) fault: Option<Rc<Fault>>,
+    pub(crate) last_step: Exchange,
+}
+
+/// The messages from and to other nodes in one step.
+#[derive(Clone, Default)]
+pub(crate) struct Exchange {
+    pub(crate) received: Option<Message>,
+    pub(crate) sent: Vec<Message>,
 }
 
 /// Only memory estimates use this. The model checker does not take programs.
@@ -76,6 +87,7 @@ impl Server {
     }
 
     pub(super) fn step(&mut self, cx: &mut Context<'_>, event: Event<Host>) {
+        self.last_step = Exchange::default();
         if let Err(fault) = self.handle(cx, event) {
             self.fault = Some(Rc::new(fault));
             cx.halt("program.halted");
@@ -87,7 +99,10 @@ impl Server {
             self.start(cx, &disk)?;
         }
         match event {
-            Event::Message { message, .. } => self.deliver(cx, message.text)?,
+            Event::Message { message, .. } => {
+                self.deliver(cx, message.text.clone())?;
+                self.last_step.received = Some(message);
+            }
             Event::Client(request) if !request.op.belongs_to(cx.config().options.workload) => refuse(cx, &request),
             // Maelstrom's clients send once, so programs do not expect a duplicate.
             Event::Client(request)
@@ -100,8 +115,12 @@ impl Server {
             Event::Timer(Timer::Output) => self.read_tape(cx)?,
             Event::Timer(Timer::Script(id)) => self.run_script(cx, "timer", &id.to_string())?,
             Event::Timer(Timer::InitDeadline) => {
-                let request = plain(self.awaited.unwrap_or_default().0);
-                let text = Text::key("program.error.init").with("request", request);
+                let (request, id) = self.awaited.unwrap_or_default();
+                let text = match &self.ignored_in_setup {
+                    Some(message) => message.error("program.error.init-ignored").with("id", plain(id)),
+                    None => Text::key("program.error.init"),
+                };
+                let text = text.with("request", plain(request));
                 return Err(Fault { kind: FaultKind::Deadline(INIT_TIMEOUT), text, line: None });
             }
         }
@@ -127,12 +146,14 @@ impl Server {
 
     fn set_up(&mut self, cx: &mut Context<'_>, request: (&'static str, u64), fields: &str) -> Result<(), Fault> {
         self.awaited = Some(request);
+        self.ignored_in_setup = None;
         let fields = format!(r#""type":"{}","msg_id":{},{fields}"#, request.0, request.1);
         self.deliver(cx, envelope(SETUP_CLIENT, &name(cx, cx.me()), &fields).into())
     }
 
     fn continue_setup(&mut self, cx: &mut Context<'_>, response: &Message) -> Result<(), Fault> {
         let Some((request, _)) = self.awaited.take_if(|(_, id)| response.in_reply_to == Some(*id)) else {
+            self.ignored_in_setup = Some(response.clone());
             return Ok(());
         };
         if response.name.strip_suffix("_ok") != Some(request) {
@@ -229,14 +250,21 @@ impl Server {
             |name| config.names().parse(config.options.clients, name).filter(|id| Some(*id) != config.services());
         let is_service = SERVICES.contains(&&*message.dest);
         let to = if is_service { config.services() } else { find(&message.dest) };
-        // A node may forward a client's request without changing its `src`.
-        find(&message.src).ok_or_else(|| fault("program.error.src"))?;
+        let is_lenient = config.options.version >= Version::Third;
+        // A node may forward any message without changing its `src`.
+        let is_built_in = &*message.src == SETUP_CLIENT || SERVICES.contains(&&*message.src);
+        if find(&message.src).is_none() && !(is_lenient && is_built_in) {
+            return Err(fault("program.error.src"));
+        }
         match to {
-            Some(node) if node < config.client(0) => cx.send(node, message.clone()),
+            Some(node) if node < config.client(0) => {
+                cx.send(node, message.clone());
+                self.last_step.sent.push(message.clone());
+            }
             None if is_service && config.options.allows_services => return Err(fault("program.error.service-name")),
             None if is_service => return Err(fault("program.error.service")),
             None if &*message.dest != SETUP_CLIENT => return Err(fault("program.error.dest")),
-            _ if message.in_reply_to.is_none() => return Err(fault("program.error.in-reply-to")),
+            _ if message.in_reply_to.is_none() && !is_lenient => return Err(fault("program.error.in-reply-to")),
             None => self.continue_setup(cx, message)?,
             Some(client) => self.respond(cx, client, message).map_err(|text| Fault::new(text, message.line))?,
         }
@@ -245,12 +273,35 @@ impl Server {
 
     fn respond(&mut self, cx: &mut Context<'_>, client: ProcessId, response: &Message) -> Result<(), Text> {
         let is_answered = |(serial, _): &(u32, Op)| response.in_reply_to == Some((*serial).into());
-        // A client ignores the response to a request that it has given up.
-        let Some((serial, op)) = cx.pending_request(client).filter(is_answered) else { return Ok(()) };
+        let mut keep = |cx: &Context<'_>, content| {
+            let Message { in_reply_to, line, .. } = *response;
+            self.unsuccessful.push(Rc::new(Unsuccessful {
+                time: cx.now(),
+                node: cx.me(),
+                client,
+                in_reply_to,
+                line,
+                content,
+            }));
+        };
+        // A client ignores everything but the response to its current request.
+        let Some((serial, op)) = cx.pending_request(client).filter(is_answered) else {
+            keep(cx, Content::ignored(response));
+            return Ok(());
+        };
         self.response_lines.insert(client, response.line);
-        match op.result(cx.config().options.workload, response)? {
+        let options = &cx.config().options;
+        let result = if options.version >= Version::Third && response.lacks_code() {
+            Err(Op::indefinite_error())
+        } else {
+            op.result(options.workload, response)?
+        };
+        match result {
             Ok(value) => cx.reply(client, serial, Response::Done(value)),
-            Err(error) => cx.reply_error(client, serial, error),
+            Err(error) => {
+                keep(cx, Content::error(response));
+                cx.reply_error(client, serial, error);
+            }
         }
         Ok(())
     }

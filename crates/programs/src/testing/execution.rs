@@ -1,10 +1,12 @@
 //! Executes a [`Plan`] event by event, so that the caller can work in slices or follow the real time.
 
 use super::plan::{Plan, operation};
-use super::{Failure, Figures, history, judge};
-use crate::host::{Config, Host, has_one_leader, last_logs};
+use super::{Explanation, Failure, Figures, history, judge};
+use crate::host::{Config, Host, has_one_leader};
 use crate::options::Options;
 use consistory_kernel::{AnyWorld, Edit, Journal, Moment, ProcessId, StepId, Time};
+use std::cell::OnceCell;
+use std::rc::Rc;
 
 /// A run in progress.
 pub(crate) struct Execution {
@@ -14,7 +16,7 @@ pub(crate) struct Execution {
     pub(crate) plan: Plan,
     /// The number of the plan's edits that have been applied or skipped.
     position: usize,
-    applied: Vec<(Moment, Edit)>,
+    pub(super) applied: Vec<(Moment, Edit)>,
 }
 
 /// A finished run, and its verdict.
@@ -25,6 +27,8 @@ pub struct Trial {
     pub(crate) executed: Plan,
     /// Whether it has run to its end, and has one leader there.
     pub(super) has_leader: bool,
+    /// Computed on demand, once for all clones.
+    pub(super) explanation: Rc<OnceCell<Explanation>>,
     /// What it measured.
     pub figures: Figures,
     /// Why it did not pass.
@@ -109,17 +113,9 @@ impl Execution {
         let world = self.world.typed::<Host>();
         let calls = history::calls(self.journal.operations().iter(), |step| self.journal.step(step));
         let figures = Figures::of(world, &calls, &self.applied);
-        let with_logs = |failure: Failure| {
-            let response = failure.at.and_then(|(step, _)| self.journal.step(step));
-            let logs = response.map(|response| last_logs(world, Some(response.peer), response.time, judge::LOGS_MAX));
-            Failure { logs: logs.unwrap_or_default(), ..failure }
-        };
-        let failure = judge::halt(world, &self.journal)
-            .or_else(|| judge::results(&self.config, &calls).map(with_logs))
-            .map(|failure| judge::allow_for_lag(&self.config, failure))
-            .or_else(|| judge::goals_despite_lag(&self.config, &calls, &figures));
+        let failure = judge::finished(&self, &calls, &figures);
         let executed = Plan { edits: self.applied, until: self.world.time(), ending: self.plan.ending };
         let has_leader = world.halted().is_none() && has_one_leader(world);
-        Trial { config: self.config, executed, has_leader, figures, failure }
+        Trial { config: self.config, executed, has_leader, explanation: Rc::default(), figures, failure }
     }
 }

@@ -2,7 +2,9 @@
 
 use crate::contract::Op;
 use consistory_checks::{History, RecordError, Recorder, TransactionId, Value};
-use consistory_kernel::{OperationEvent, OperationStage, Outcome, ProcessId, StepId, StepRecord, Time};
+use consistory_kernel::{
+    Journal, OperationEvent, OperationStage, Outcome, ProcessId, StepId, StepKind, StepRecord, Time,
+};
 use consistory_protocols::ClientOp;
 use std::collections::BTreeMap;
 
@@ -12,9 +14,20 @@ pub(super) struct Call {
     pub(super) client: ProcessId,
     pub(super) op: Op,
     pub(super) invoked_at: Time,
+    /// The step that invoked it.
+    step: StepId,
+    serial: u32,
     /// Its position among all invocations and ends.
     position: usize,
     pub(super) end: Option<End>,
+}
+
+/// Identifies an operation in a run and in its replay, where steps may have other numbers.
+#[derive(Clone, Copy, Debug, PartialEq, PartialOrd)]
+pub(super) struct CallId {
+    client: ProcessId,
+    /// The `msg_id` of its request.
+    pub(super) serial: u32,
 }
 
 #[derive(Clone)]
@@ -28,6 +41,18 @@ pub(super) struct End {
 }
 
 impl Call {
+    pub(super) fn id(&self) -> CallId {
+        CallId { client: self.client, serial: self.serial }
+    }
+
+    /// Returns the step in which its request was delivered or lost.
+    pub(super) fn arrival(&self, journal: &Journal) -> Option<StepId> {
+        let is_arrival = |record: &StepRecord| {
+            record.cause == self.step && matches!(record.kind, StepKind::Deliver | StepKind::Lose)
+        };
+        (self.step.0..journal.end_step().0).map(StepId).find(|step| journal.step(*step).is_some_and(is_arrival))
+    }
+
     /// Returns its end and its result, if it has succeeded.
     pub(super) fn result(&self) -> Option<(&End, &Value)> {
         let end = self.end.as_ref()?;
@@ -41,11 +66,19 @@ pub(super) fn calls<'a>(
     record: impl Fn(StepId) -> Option<&'a StepRecord>,
 ) -> Vec<Call> {
     let (mut calls, mut open) = (Vec::new(), BTreeMap::new());
-    for (position, &OperationEvent { step, time, client, ref stage, .. }) in events.enumerate() {
+    for (position, &OperationEvent { step, time, client, serial, ref stage, .. }) in events.enumerate() {
         match stage {
             OperationStage::Invoked(op) => {
                 open.insert(client, calls.len());
-                calls.push(Call { client, op: op.get::<Op>().clone(), invoked_at: time, position, end: None });
+                calls.push(Call {
+                    client,
+                    op: op.get::<Op>().clone(),
+                    invoked_at: time,
+                    step,
+                    serial,
+                    position,
+                    end: None,
+                });
             }
             OperationStage::Ended(outcome) => {
                 let from = record(step).map_or(client, |record| record.peer);

@@ -151,7 +151,9 @@ impl Trial {
     /// Returns the requests and faults that may have caused its failure. The ending is not among them: without the
     /// recovery, any program would fail its final reads.
     fn cause(&self) -> Option<Run> {
-        let (_, until) = self.failure.as_ref().filter(|failure| failure.cause.is_some())?.at?;
+        let failure = self.failure.as_ref().filter(|failure| failure.cause.is_some())?;
+        let (_, time) = failure.at?;
+        let until = time.max(failure.explained_at.unwrap_or(0));
         let mut edits = self.executed.edits.clone();
         edits.retain(|(moment, _)| {
             moment.time <= until && self.executed.ending.is_none_or(|ending| moment.time < ending)

@@ -37,7 +37,7 @@ fn a_write_after_a_definite_error_must_not_be_seen() {
 fn malformed_responses_are_quoted() {
     for (workload, body, expected) in [
         ("echo", "{ type: 'echo_ok' }", r#"needs the field “echo”: {"src":"n"#),
-        ("echo", "{ type: 'error' }", "an integer as “code”"),
+        ("echo", "{ type: 'error' }", "an error without a code"),
         ("g-counter", "{ type: type + '_ok', value: '1' }", "an integer as “value”"),
         ("broadcast", "{ type: type + '_ok', messages: new Set() }", "an array as “messages”"),
         ("broadcast", "{ type: type + '_ok', messages: ['1'] }", "cannot produce \"1\""),

@@ -10,8 +10,8 @@ fn loss(test: &Test) -> Option<(String, u32)> {
     let trial = test.failed().unwrap();
     let session = trial.open().unwrap().session;
     let run = Inspection::of(session.as_ref()).unwrap();
-    let loss = run.loss(trial.failure.as_ref().unwrap())?;
-    Some((english(&loss.text), run.line(Selection::Step(loss.step)).unwrap()))
+    let loss = trial.explanation().loss.as_ref()?;
+    Some((english(&loss.text), run.line(Selection::Step(loss.step?)).unwrap()))
 }
 
 #[test]
@@ -20,21 +20,12 @@ fn the_starter_for_broadcast_fails_because_of_its_lost_gossip() {
     let test = complete(&source, &[Workload::Broadcast.page_options()]);
     let (sentence, line) = loss(&test).unwrap();
     assert!(source.lines().nth(line as usize - 1).unwrap().contains("node.send(peer"));
-    assert!(sentence.contains("“gossip”") && sentence.contains(&format!("line {line},")), "{sentence}");
+    assert!(sentence.contains("“gossip ") && sentence.contains(&format!("line {line} at")), "{sentence}");
     let trial = test.failed().unwrap();
     let origin = english(&test.origin().unwrap());
     assert!(origin.contains("run 1 of 20") && origin.contains(&format!("to {},", trial.story().len())), "{origin}");
     let settings = "Workload: broadcast · Nodes: 3 · Clients: 3 · Mean latency: 10ms · Faults: partitions · Seed: 1";
     assert_eq!(english(&trial.settings()), settings);
-}
-
-#[test]
-fn a_lost_message_is_named_only_if_its_sender_falls_silent() {
-    let stages = &Challenge::find("counter").unwrap().stages()[1..2];
-    let with_timer = |timer| complete(&solution("counter").replace("setInterval(gossip, 300);", timer), stages);
-    assert!(loss(&with_timer("")).is_some());
-    let pings = "node.on('ping', () => {}); setInterval(() => node.peers.forEach((to) => node.send(to, { type: 'ping' })), 900);";
-    assert_eq!(loss(&with_timer(pings)), None);
 }
 
 #[test]

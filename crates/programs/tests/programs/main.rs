@@ -8,6 +8,7 @@ mod logs;
 mod processes;
 mod recordings;
 mod released;
+mod reports;
 mod runs;
 mod sandbox;
 mod transactions;

@@ -6,7 +6,7 @@ use consistory_session::Session;
 
 const BROADCAST: &str = include_str!("../data/broadcast-937eec26.link");
 const BROADCAST_OUTCOME: &str = "53bb6898ac3c7ee0 At 18.038s, c2 got \
-    [1 2 3 7 10 20 21 23 39 42 43 49 51 56 57 59 61 62 65 67 69 73 74 77 78 80] from n1 for read(). \
+    [1,2,3,7,10,20,21,23,39,42,43,49,51,56,57,59,61,62,65,67,69,73,74,77,78,80] from n1 for read(). \
     This final read lacks 12, for which c1 got an acknowledgement from n0 at 971.2ms.";
 const RAFT: &str = include_str!("../data/stale-read.link");
 
@@ -68,6 +68,18 @@ fn a_link_keeps_its_memory_limit() {
     let mut session = script("new Uint8Array(33 << 20)").open(&parse(BROADCAST).options).unwrap().session;
     let outcome = outcome(session.as_mut(), 1);
     assert!(outcome.contains("more than 32 MB"), "{outcome}");
+}
+
+#[test]
+fn a_link_keeps_its_errors() {
+    for (statement, expected) in [
+        ("node.send(request.src, { type: 'have' })", "needs the request's msg_id"),
+        ("node.reply(request, { type: 'error' })", "an integer as “code”"),
+    ] {
+        let source = format!("node.on('broadcast', (request) => {statement})");
+        let outcome = outcome(script(&source).open(&parse(BROADCAST).options).unwrap().session.as_mut(), 1_000);
+        assert!(outcome.contains(expected), "{outcome}");
+    }
 }
 
 #[test]

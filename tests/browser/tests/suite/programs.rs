@@ -150,7 +150,7 @@ pub(crate) fn pages_fit_and_are_accessible(engine: Engine) {
     let (site, browser) = (sites::plain(), Browser::start(engine));
     let mut found = Vec::new();
     for (address, width, height, tabs, text) in [
-        ("lang=en#/code", 1440, 900, 8, "sent in line 16, was lost"),
+        ("lang=en#/code", 1440, 900, 8, "in line 16 at"),
         ("lang=zh&theme=dark#/code/challenge/raft", 360, 740, 9, "currentTerm"),
     ] {
         browser.resize(width, height);

@@ -4,7 +4,7 @@ use super::recording::Recording;
 use super::{Test, english};
 use crate::output::{CliError, Status, escape_line, print, print_json};
 use consistory_kernel::Time;
-use consistory_programs::{Figures, Trial};
+use consistory_programs::{Clue, Explanation, Failure, Figures, Trial};
 use consistory_scene::Text;
 use serde_json::{Value, json};
 use std::time::Duration;
@@ -21,6 +21,45 @@ pub(super) struct Report {
     pub(super) recording: Option<Recording>,
     /// How long it took to judge the runs of an executable.
     pub(super) check_time: Option<Duration>,
+}
+
+fn sentences(texts: &[Text]) -> Vec<String> {
+    texts.iter().map(english).collect()
+}
+
+/// Passes on the sections that explain a failure.
+fn failure_sections(trial: &Trial, failure: &Failure, section: &mut impl FnMut(String, Vec<String>)) {
+    let explanation = trial.explanation();
+    match trial.story().as_slice() {
+        [] => section("Faults".to_owned(), sentences(&trial.faults())),
+        story => section("Requests and faults".to_owned(), sentences(story)),
+    }
+    section("The anomaly".to_owned(), sentences(&failure.details));
+    let clues = explanation.clues.iter().map(|clue| timed(clue.time, &english(&clue.text)));
+    section("How far the update got".to_owned(), explanation.findings.iter().map(english).chain(clues).collect());
+    section("Faults at that time".to_owned(), sentences(&explanation.faults));
+    if let Some(node) = &explanation.node {
+        let logs = explanation.logs.iter().map(|log| timed(log.time, &log.text));
+        section(format!("Logs of {node} from that time"), logs.collect());
+    }
+}
+
+/// Puts a time before a text, in one unit so that the lines form columns.
+fn timed(time: Time, text: &str) -> String {
+    let tenths = (time + 50) / 100;
+    format!("{:>6}.{}ms  {text}", tenths / 10, tenths % 10)
+}
+
+fn trace_json(explanation: &Explanation) -> Value {
+    if explanation.findings.is_empty() {
+        return Value::Null;
+    }
+    let event = |clue: &Clue| json!({ "time_us": clue.time, "line": clue.line, "message": english(&clue.text) });
+    json!({
+        "findings": sentences(&explanation.findings),
+        "events": explanation.clues.iter().map(event).collect::<Vec<_>>(),
+        "loss": explanation.loss.as_ref().map(event),
+    })
 }
 
 impl Report {
@@ -68,9 +107,8 @@ impl Report {
             None => {}
         }
         if let Some(trial @ Trial { failure: Some(failure), .. }) = &self.failed {
-            section("Requests and faults".to_owned(), trial.story().iter().map(english).collect());
-            section("The node's last logs".to_owned(), failure.logs.iter().map(|log| log.text.to_string()).collect());
-            section("The anomaly".to_owned(), failure.details.iter().map(english).collect());
+            failure_sections(trial, failure, &mut section);
+            lines.extend(failure.strictness().as_ref().map(english));
             lines.push(format!("{verdict} with seed {}: {}", trial.options().seed(), english(&failure.text)));
         } else {
             lines.push(format!("{verdict} {} {}", self.passed, if self.passed == 1 { "run" } else { "runs" }));
@@ -95,14 +133,20 @@ impl Report {
         };
         let failure = self.failed.as_ref().and_then(|trial| {
             let failure = trial.failure.as_ref()?;
+            let explanation = trial.explanation();
             Some(json!({
                 "seed": trial.options().seed(),
                 "message": english(&failure.text),
                 "anomaly": failure.anomaly,
-                "details": failure.details.iter().map(english).collect::<Vec<_>>(),
+                "details": sentences(&failure.details),
                 "time_us": failure.at.map(|(_, time)| time),
                 "line": failure.line,
-                "logs": failure.logs.iter().map(|log| &*log.text).collect::<Vec<_>>(),
+                "node": explanation.node,
+                "logs": explanation.logs.iter().map(|log| &*log.text).collect::<Vec<_>>(),
+                "faults": sentences(&trial.faults()),
+                "active_faults": sentences(&explanation.faults),
+                "trace": trace_json(explanation),
+                "stricter": failure.strictness().as_ref().map(english),
                 "link": self.link,
             }))
         });

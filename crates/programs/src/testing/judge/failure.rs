@@ -1,17 +1,28 @@
 //! [`Failure`]: why a run did not pass.
 
-use crate::contract::Op;
+use crate::contract::{AsJson, Op, abridged};
 use crate::host::{Config, Log};
 use crate::testing::figures::rounded;
-use crate::testing::history::Call;
+use crate::testing::history::{Call, CallId};
 use consistory_checks::Value;
-use consistory_kernel::{Outcome, StepId, Time};
-use consistory_protocols::ClientOp;
+use consistory_kernel::{Outcome, ProcessId, StepId, Time};
 use consistory_scene::{Arg, Text};
 use consistory_session::words::args::{nested, plain};
+use std::ops::RangeInclusive;
 
 /// The number of characters of a result that an anomaly shows.
 const RESULT_MAX: usize = 300;
+/// The number of characters of a value that a sentence shows.
+const VALUE_MAX: usize = 200;
+/// The errors of a response, after which Maelstrom only takes the outcome for unknown.
+const MALFORMED: [&str; 6] = [
+    "program.error.type",
+    "program.error.field",
+    "program.error.integer",
+    "program.error.array",
+    "program.error.msgs",
+    "program.error.offsets",
+];
 
 /// Why a run did not pass.
 #[derive(Clone, Debug, PartialEq)]
@@ -26,7 +37,7 @@ pub struct Failure {
     pub at: Option<(StepId, Time)>,
     /// The line of the script that caused an error.
     pub line: Option<u32>,
-    /// The last lines that the node logged before an error or a wrong response.
+    /// What the node logged before an error or a wrong response, or around a failed request or a missing update.
     pub logs: Vec<Log>,
     /// Whether the run may be correct all the same: the machine or the checker was too slow.
     pub is_undecided: bool,
@@ -36,11 +47,60 @@ pub struct Failure {
     pub(in crate::testing) cause: Option<&'static str>,
     /// When the operations that it is about were invoked.
     pub(in crate::testing) evidence: Vec<Time>,
-    /// If a final read lacks an update, the earliest time at which that can have been sent on.
-    pub(in crate::testing) missing_since: Option<Time>,
+    /// When the message that it quotes was sent. A smaller run must go on after a timeout to see a late response.
+    pub(in crate::testing) explained_at: Option<Time>,
+    pub(in crate::testing) focus: Option<Focus>,
+    pub(in crate::testing) missing: Option<Missing>,
+    /// The word key of the reason why Maelstrom might not report it.
+    pub(in crate::testing) stricter: Option<&'static str>,
+}
+
+/// Where to look for the cause of a failure.
+#[derive(Clone, Debug, PartialEq)]
+pub(in crate::testing) struct Focus {
+    pub(in crate::testing) node: ProcessId,
+    /// The time around which the node's logs matter.
+    pub(in crate::testing) time: Time,
+    /// The period in which faults matter.
+    pub(in crate::testing) period: RangeInclusive<Time>,
+}
+
+impl Focus {
+    pub(in crate::testing) fn at(node: ProcessId, time: Time) -> Self {
+        Self { node, time, period: time..=time }
+    }
+
+    pub(super) fn of_call(call: &Call) -> Option<Self> {
+        let (end, _) = call.result()?;
+        Some(Self { node: end.from, time: end.time, period: call.invoked_at..=end.time })
+    }
+}
+
+/// An acknowledged update that the final reads lack.
+#[derive(Clone, Copy, Debug, PartialEq)]
+pub(in crate::testing) enum Missing {
+    Element {
+        update: CallId,
+        read: CallId,
+    },
+    /// A sum does not tell which addition it lacks.
+    Addition {
+        read: CallId,
+    },
+    /// No node's poll has returned it.
+    Record {
+        send: CallId,
+    },
 }
 
 impl Failure {
+    /// Says why Maelstrom might accept the run, if the rule that it breaks is stricter here.
+    pub fn strictness(&self) -> Option<Text> {
+        let is_malformed = self.cause.is_some_and(|cause| MALFORMED.contains(&cause));
+        let reason = if is_malformed { "program.stricter.malformed" } else { self.stricter? };
+        Some(Text::key("program.stricter").with("reason", nested(Text::key(reason))))
+    }
+
     pub(super) fn new(text: Text) -> Self {
         Self {
             text,
@@ -53,7 +113,10 @@ impl Failure {
             time_allowed: None,
             cause: None,
             evidence: Vec::new(),
-            missing_since: None,
+            explained_at: None,
+            focus: None,
+            missing: None,
+            stricter: None,
         }
     }
 
@@ -87,12 +150,13 @@ impl Failure {
         others: impl IntoIterator<Item = &'a Call>,
     ) -> Option<Self> {
         let ((end, value), names, cause) = (call.result()?, config.names(), reason.key);
+        let json = abridged(&call.op.result_json(value).to_string(), VALUE_MAX);
         let text = Text::key("program.wrong")
             .with("time", rounded(end.time))
             .with("client", plain(names.name(call.client)))
             .with("node", plain(names.name(end.from)))
             .with("operation", plain(&call.op))
-            .with("value", explained(&call.op, value))
+            .with("value", error_meaning(call).map_or(plain(json), nested))
             .with("reason", nested(reason));
         let evidence = others.into_iter().chain([call]).map(|call| call.invoked_at).collect();
         Some(Self { at: Some((end.step, end.time)), cause: Some(cause), evidence, ..Self::new(text) })
@@ -115,14 +179,15 @@ fn describe(config: &Config, call: &Call) -> Text {
 }
 
 pub(super) fn shown(value: &Value) -> Arg {
-    plain(Op::reply_text(value))
+    plain(abridged(&AsJson(value).to_string(), VALUE_MAX))
 }
 
-/// Adds what a result means, if the program has sent it as an error.
-fn explained(op: &Op, result: &Value) -> Arg {
-    match (op, result) {
-        (Op::Read { key: Some(_), .. }, Value::Nil) => nested(Text::key("program.value.missing")),
-        (Op::Cas { .. }, Value::Bool(false)) => nested(Text::key("program.value.refused")),
-        _ => shown(result),
+/// Returns what a result means, if programs send it as an error.
+pub(super) fn error_meaning(call: &Call) -> Option<Text> {
+    let (_, result) = call.result()?;
+    match (&call.op, result) {
+        (Op::Read { key: Some(_), .. }, Value::Nil) => Some(Text::key("program.value.missing")),
+        (Op::Cas { .. }, Value::Bool(false)) => Some(Text::key("program.value.refused")),
+        _ => None,
     }
 }

@@ -1,51 +1,52 @@
 //! The goals of a run besides consistency: availability, and the budgets.
 
 use super::Failure;
+use super::unanswered::unanswered;
 use crate::contract::Op;
-use crate::host::Config;
+use crate::testing::Execution;
 use crate::testing::figures::{Figures, rounded};
 use crate::testing::history::Call;
 use consistory_kernel::{MS, PPM, Time};
 use consistory_scene::Text;
-use consistory_session::words::args::plain;
+use consistory_session::words::args::{nested, plain};
 
 /// Returns the first goal that a finished run has missed. A program that never responds is consistent, but fails here.
-pub(in crate::testing) fn goals(config: &Config, calls: &[Call], figures: &Figures) -> Option<Failure> {
-    let options = &config.options;
-    let unanswered = |call: &Call, key| {
-        let end = call.end.as_ref()?;
-        let text =
-            Text::key(key).with("client", plain(config.names().name(call.client))).with("operation", plain(&call.op));
-        Some(Failure { at: Some((end.step, end.time)), ..Failure::new(text.with("time", rounded(call.invoked_at))) })
+pub(super) fn goals(run: &Execution, calls: &[Call], figures: &Figures) -> Option<Failure> {
+    let options = &run.config.options;
+    let with_request = |goal: Text, call| {
+        let failure = unanswered(run, calls, call).unwrap_or_else(|| Failure::new(Text::plain("")));
+        Failure { text: goal.with("request", nested(failure.text)), ..failure }
     };
+    // A smaller run would miss these goals for other reasons.
+    let of_whole_run = |goal, call| Failure { cause: None, ..with_request(goal, call) };
     let unsuccessful = calls.iter().filter(|call| call.result().is_none());
     let succeeded: std::collections::BTreeSet<_> =
         calls.iter().filter(|call| call.result().is_some()).map(|call| call.op.name()).collect();
     if options.availability == Some(PPM.into())
         && let Some(call) = unsuccessful.clone().next()
     {
-        let failure = unanswered(call, "program.missed.total")?;
-        return Some(Failure { cause: Some(failure.text.key), evidence: vec![call.invoked_at], ..failure });
+        return Some(with_request(Text::key("program.missed.total"), call));
     }
     // Faults may prevent all progress in a short run. An availability of 0 waives this rule of Maelstrom.
     if options.availability != Some(0)
         && let Some(call) = unsuccessful.clone().find(|call| !succeeded.contains(call.op.name()))
     {
-        return unanswered(call, "program.missed.kind");
+        return Some(of_whole_run(Text::key("program.missed.kind").with("type", plain(call.op.name())), call));
     }
     // A final poll is repeated if it fails.
     let mut ending = calls.iter().skip_while(|call| !call.op.is_final() || matches!(call.op, Op::Log(_)));
     if let Some(call) = ending.find(|call| call.result().is_none()) {
-        return unanswered(call, "program.missed.final");
+        let stricter = options.workload.is_eventual().then_some("program.stricter.final");
+        return Some(Failure { stricter, ..of_whole_run(Text::key("program.missed.final"), call) });
     }
     let missed = |key, value, goal| Some(Failure::new(Text::key(key).with("value", value).with("goal", goal)));
     if let Some(goal) = options.availability.filter(|goal| figures.ok * u64::from(PPM) < goal * figures.operations()) {
         let percent = |percent: u64| plain(format!("{percent}%"));
-        return missed(
-            "program.missed.availability",
-            percent(100 * figures.ok / figures.operations()),
-            percent(goal / 10_000),
-        );
+        let text = Text::key("program.missed.availability")
+            .with("value", percent(100 * figures.ok / figures.operations()))
+            .with("goal", percent(goal / 10_000));
+        // The first requests often fail only because the cluster is starting.
+        return Some(Failure { at: None, ..of_whole_run(text, unsuccessful.clone().next_back()?) });
     }
     if let Some(max) = options.messages_max.filter(|max| figures.messages > u64::from(*max) * figures.operations()) {
         return missed("program.missed.messages", plain(figures.messages_per_operation()), plain(max));

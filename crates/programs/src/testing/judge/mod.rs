@@ -7,30 +7,57 @@ mod logs;
 mod overload;
 mod replicas;
 mod transactions;
+mod unanswered;
 
 pub use failure::Failure;
-use goals::goals;
+pub(super) use failure::{Focus, Missing};
 pub(super) use halt::halt;
-pub(super) use overload::{allow_for_lag, goals_despite_lag};
+use overload::{allow_for_lag, goals_despite_lag};
 
 use super::figures::rounded;
 use super::history::{Call, history};
-use crate::contract::{Op, Workload};
-use crate::host::Config;
+use super::{Execution, Figures};
+use crate::contract::{LogOp, Op, Workload};
+use crate::host::{Config, Host, last_logs, logs_around};
 use consistory_checks::{
     Budget, Case, Divergence, Model, Reason, Value, Verdict, check_model, find_divergence, first_unexplained,
 };
-use consistory_kernel::Time;
+use consistory_kernel::Outcome;
 use consistory_protocols::ClientOp;
 use consistory_scene::Text;
 use consistory_session::words::args::{nested, plain};
-use failure::shown;
+use failure::{error_meaning, shown};
 use std::collections::BTreeMap;
 
 /// The checker's budget for one key, in steps.
 const CHECK_STEPS: u64 = 1_000_000;
 /// The number of a node's log lines that accompany its error.
 pub(super) const LOGS_MAX: usize = 20;
+/// The number of an anomaly's operations for which it says why they have no result.
+const REASONS_MAX: usize = 2;
+
+/// Judges a run that has ended, and adds the logs to its failure.
+pub(super) fn finished(run: &Execution, calls: &[Call], figures: &Figures) -> Option<Failure> {
+    let world = run.world.typed::<Host>();
+    if let Some(failure) = halt(world, &run.journal) {
+        return Some(allow_for_lag(&run.config, failure));
+    }
+    let wrong = results(&run.config, calls).map(|failure| allow_for_lag(&run.config, failure));
+    let mut failure = wrong.or_else(|| goals_despite_lag(run, calls, figures))?;
+    if failure.anomaly.is_some() {
+        let failed = calls.iter().filter(|call| call.result().is_none() && failure.evidence.contains(&call.invoked_at));
+        let reasons = failed.take(REASONS_MAX).filter_map(|call| unanswered::unanswered(run, calls, call));
+        failure.details.extend(reasons.map(|reason| reason.text));
+    }
+    let shows_it = |call: &&Call| call.end.as_ref().is_some_and(|end| failure.at == Some((end.step, end.time)));
+    if let Some(focus) = &failure.focus {
+        failure.logs = logs_around(world, focus.node, focus.time);
+    } else if let Some(focus) = calls.iter().find(shows_it).and_then(Focus::of_call) {
+        failure.logs = last_logs(world, Some(focus.node), focus.time, LOGS_MAX);
+        failure.focus = Some(focus);
+    }
+    Some(failure)
+}
 
 /// Returns the first response that cannot be explained.
 pub(super) fn results(config: &Config, calls: &[Call]) -> Option<Failure> {
@@ -53,7 +80,7 @@ pub(super) fn results(config: &Config, calls: &[Call]) -> Option<Failure> {
         Workload::Broadcast | Workload::GSet | Workload::GCounter | Workload::PnCounter => {
             check(config, &calls, convergence)
         }
-        Workload::Kafka => logs::check(config, &calls),
+        Workload::Kafka => logs::check(config, &calls).map(|failure| with_unread_send(failure, &calls)),
         Workload::TxnRwRegister | Workload::TxnListAppend => {
             transactions::check(config, &calls).or_else(|| replicas::check(config, &calls))
         }
@@ -62,6 +89,20 @@ pub(super) fn results(config: &Config, calls: &[Call]) -> Option<Failure> {
             keys.filter_map(|calls| check(config, calls, linearizability))
                 .min_by_key(|failure| (failure.is_undecided, failure.at))
         }
+    }
+}
+
+/// Adds the send whose message no poll has returned, if that is the anomaly.
+fn with_unread_send(failure: Failure, calls: &[&Call]) -> Failure {
+    if !matches!(failure.anomaly, Some("lost-write" | "unseen")) {
+        return failure;
+    }
+    let is_send = |call: &&Call| matches!(call.op, Op::Log(LogOp::Send { .. }));
+    let send = calls.iter().copied().filter(is_send).find(|call| failure.evidence.contains(&call.invoked_at));
+    Failure {
+        missing: send.map(|send| Missing::Record { send: send.id() }),
+        focus: send.and_then(Focus::of_call),
+        ..failure
     }
 }
 
@@ -94,17 +135,17 @@ fn linearizability(config: &Config, case: Case<'_>, calls: &[&Call]) -> Option<F
     let Some(first) = first else { return Some(Failure::new(Text::key("program.wrong.history"))) };
     let values: Vec<String> = first.could_return.iter().map(Op::reply_text).collect();
     let reason = Text::key("program.wrong.order").with("values", plain(values.join(", ")));
-    Some(Failure::of_response(config, calls[first.operation], reason, conflict).unwrap_or_else(Failure::undecided))
+    let stricter = conflict.clone().any(|call| error_meaning(call).is_some()).then_some("program.stricter.errors");
+    let failure = Failure::of_response(config, calls[first.operation], reason, conflict);
+    Some(failure.map_or_else(Failure::undecided, |failure| Failure { stricter, ..failure }))
 }
 
 fn convergence(config: &Config, case: Case<'_>, calls: &[&Call]) -> Option<Failure> {
     let about = |key, value: &Value| Text::key(key).with("value", shown(value));
     let divergence = find_divergence(case, &mut Budget::new(CHECK_STEPS));
-    let missing_since = divergence.as_ref().and_then(|divergence| missing_since(divergence, calls));
-    // A sum that lacks a subtraction is too large.
-    let may_lack_update = missing_since.is_some()
-        || (config.options.workload == Workload::PnCounter && matches!(divergence, Some(Divergence::WrongSum { .. })));
-    let time_allowed = may_lack_update.then_some(config.options.recovery);
+    let missing = divergence.as_ref().and_then(|divergence| missing(config, divergence, calls));
+    let stricter = divergence.as_ref().and_then(|divergence| stricter(config, divergence, calls));
+    let time_allowed = missing.is_some().then_some(config.options.recovery);
     let (read, reason, other) = match divergence {
         // The goals require the final reads.
         None
@@ -128,15 +169,38 @@ fn convergence(config: &Config, case: Case<'_>, calls: &[&Call]) -> Option<Failu
         Some(_) => return Some(Failure::undecided()),
     };
     let failure = Failure::of_response(config, calls[read], reason, other.map(|index| calls[index]));
-    Some(failure.map_or_else(Failure::undecided, |failure| Failure { time_allowed, missing_since, ..failure }))
+    let focus = other.and_then(|index| Focus::of_call(calls[index]));
+    Some(failure.map_or_else(Failure::undecided, |failure| Failure {
+        focus,
+        missing,
+        stricter,
+        time_allowed,
+        ..failure
+    }))
 }
 
-fn missing_since(divergence: &Divergence, calls: &[&Call]) -> Option<Time> {
-    if let Divergence::Lost { write, .. } = *divergence {
-        return Some(calls[write?].invoked_at);
+fn missing(config: &Config, divergence: &Divergence, calls: &[&Call]) -> Option<Missing> {
+    if let Divergence::Lost { read, write, .. } = *divergence {
+        return Some(Missing::Element { update: calls[write?].id(), read: calls[read].id() });
     }
     let Divergence::WrongSum { read, acknowledged, .. } = *divergence else { return None };
     let (_, sum) = calls[read].result()?;
-    // A sum does not tell which addition it lacks.
-    (*sum < acknowledged.into()).then_some(0)
+    let may_lack_one = *sum < acknowledged.into() || config.options.workload == Workload::PnCounter;
+    may_lack_one.then_some(Missing::Addition { read: calls[read].id() })
+}
+
+/// Returns the word key of the reason why Maelstrom's checkers of sets and counters may overlook a divergence.
+fn stricter(config: &Config, divergence: &Divergence, calls: &[&Call]) -> Option<&'static str> {
+    let is_set = matches!(config.options.workload, Workload::Broadcast | Workload::GSet);
+    match *divergence {
+        Divergence::Duplicate { .. } => Some("program.stricter.duplicate"),
+        Divergence::Unwritten { .. } if is_set => Some("program.stricter.unwritten"),
+        Divergence::Unwritten { read, .. } if !calls[read].op.is_final() => Some("program.stricter.early-read"),
+        Divergence::Unwritten { .. } | Divergence::WrongSum { .. } => {
+            let mut additions = calls.iter().filter(|call| matches!(call.op, Op::Add(_) | Op::Subtract(_)));
+            let has_refused = additions.any(|call| call.end.as_ref().is_some_and(|end| end.outcome == Outcome::Failed));
+            has_refused.then_some("program.stricter.refused")
+        }
+        _ => None,
+    }
 }

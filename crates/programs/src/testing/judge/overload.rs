@@ -1,9 +1,11 @@
 //! Withholds the verdict if the machine's lag could explain a failure. Lag only delays, so it never explains a wrong
 //! response or a malformed message.
 
-use super::{Failure, goals};
+use super::Failure;
+use super::goals::goals;
 use crate::host::{Config, Lags};
 use crate::options::SECOND;
+use crate::testing::Execution;
 use crate::testing::figures::{Figures, rounded};
 use crate::testing::history::Call;
 use consistory_kernel::Time;
@@ -15,7 +17,7 @@ use std::ops::Range;
 const NODE_TIMEOUT: Time = SECOND;
 
 /// Makes a failure undecided if the nodes have lost most of the time that they had to prevent it.
-pub(in crate::testing) fn allow_for_lag(config: &Config, failure: Failure) -> Failure {
+pub(super) fn allow_for_lag(config: &Config, failure: Failure) -> Failure {
     let (Some(lags), Some((_, time)), Some(allowed)) = (config.lags(), failure.at, failure.time_allowed) else {
         return failure;
     };
@@ -24,12 +26,12 @@ pub(in crate::testing) fn allow_for_lag(config: &Config, failure: Failure) -> Fa
 }
 
 /// Returns a missed goal. It is undecided if the run meets all goals apart from what the lag has affected.
-pub(in crate::testing) fn goals_despite_lag(config: &Config, calls: &[Call], figures: &Figures) -> Option<Failure> {
-    let failure = goals(config, calls, figures)?;
-    let Some(lags) = config.lags().filter(|lags| lags.longest() > 0) else { return Some(failure) };
+pub(super) fn goals_despite_lag(run: &Execution, calls: &[Call], figures: &Figures) -> Option<Failure> {
+    let failure = goals(run, calls, figures)?;
+    let Some(lags) = run.config.lags().filter(|lags| lags.longest() > 0) else { return Some(failure) };
     let is_affected = |call: &Call| call.result().is_none() && wait(call).is_some_and(|wait| lags.dominate(&wait));
     let unaffected: Vec<Call> = calls.iter().filter(|call| !is_affected(call)).cloned().collect();
-    Some(match goals(config, &unaffected, &figures.without_lag(&unaffected, &lags)) {
+    Some(match goals(run, &unaffected, &figures.without_lag(&unaffected, &lags)) {
         None => undecided(failure, &lags),
         // A missed budget is reported with the measured value.
         Some(remaining) if remaining.at.is_none() && failure.at.is_none() => failure,

@@ -1,7 +1,7 @@
 //! Checks the final reads of transactions. The weak models alone allow nodes that never replicate.
 
-use super::Failure;
 use super::failure::shown;
+use super::{Failure, Focus};
 use crate::contract::{Access, Op};
 use crate::host::Config;
 use crate::testing::history::{Call, End};
@@ -103,7 +103,7 @@ impl<'a> FinalRead<'a> {
         let reason = self.about(config, text_key, key).with("written", shown(&lost.value));
         let writers: Vec<&Call> = source.into_iter().chain([lost]).map(|update| update.call).collect();
         let failure = Failure::of_anomaly(config, "lost-write", reason, &writers, self.call);
-        Some(Failure { missing_since: Some(lost.call.invoked_at), ..failure })
+        Some(Failure { focus: Focus::of_call(lost.call), ..failure })
     }
 
     fn divergence(&self, config: &Config, key: u32, updates: &[Update<'_>], other: &Self) -> Option<Failure> {

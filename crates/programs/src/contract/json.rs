@@ -1,0 +1,72 @@
+//! Formats the checkers' values as the JSON from which [`value`](super::message::value) has made them.
+
+use consistory_checks::Value;
+use std::fmt::{self, Display, Formatter};
+
+/// Displays a value as JSON. The keys of an object are sorted.
+pub(crate) struct AsJson<'a>(pub(crate) &'a Value);
+
+impl Display for AsJson<'_> {
+    fn fmt(&self, formatter: &mut Formatter<'_>) -> fmt::Result {
+        let members = || self.0.members();
+        match self.0 {
+            Value::Nil => formatter.write_str("null"),
+            Value::Bool(_) | Value::Number(_) => self.0.fmt(formatter),
+            Value::Text(text) => serde_json::Value::from(&**text).fmt(formatter),
+            Value::Set(_) if members().all(|member| Entry::of(member).is_some()) => {
+                enclose(formatter, '{', members().filter_map(Entry::of), '}')
+            }
+            Value::Set(_) | Value::List(_) => match digits(self.0) {
+                Some(digits) => formatter.write_str(digits),
+                None => enclose(formatter, '[', members().map(AsJson), ']'),
+            },
+        }
+    }
+}
+
+/// Returns the text of a number that is no 64-bit integer.
+fn digits(value: &Value) -> Option<&str> {
+    let Value::Set(members) = value else { return None };
+    let Value::Text(text) = members.first()? else { return None };
+    (members.len() == 1).then_some(text)
+}
+
+/// A field of an object.
+struct Entry<'a> {
+    key: &'a Value,
+    value: &'a Value,
+}
+
+impl<'a> Entry<'a> {
+    fn of(member: &'a Value) -> Option<Self> {
+        let Value::List(pair) = member else { return None };
+        let [key @ Value::Text(_), value] = &**pair else { return None };
+        Some(Self { key, value })
+    }
+}
+
+impl Display for Entry<'_> {
+    fn fmt(&self, formatter: &mut Formatter<'_>) -> fmt::Result {
+        write!(formatter, "{}:{}", AsJson(self.key), AsJson(self.value))
+    }
+}
+
+impl super::Op {
+    /// Displays its result as JSON. Only the operation tells the elements of a read from an object or a long number.
+    pub(crate) fn result_json(&self, result: &Value) -> impl Display {
+        fmt::from_fn(move |formatter| match (self, result) {
+            (Self::Read { key: None, .. }, Value::Set(members)) => {
+                enclose(formatter, '[', members.iter().map(AsJson), ']')
+            }
+            _ => AsJson(result).fmt(formatter),
+        })
+    }
+}
+
+fn enclose(formatter: &mut Formatter<'_>, open: char, items: impl Iterator<Item: Display>, close: char) -> fmt::Result {
+    write!(formatter, "{open}")?;
+    for (index, item) in items.enumerate() {
+        write!(formatter, "{}{item}", if index == 0 { "" } else { "," })?;
+    }
+    write!(formatter, "{close}")
+}

@@ -1,0 +1,78 @@
+//! [`Explanation`]: what happened where a failure began, which may be long before a response shows it.
+//!
+//! To follow a missing update, the run is executed once more and its messages are kept (`traffic`). `content` finds those
+//! that contain a value, and `trace` draws the conclusions.
+
+mod content;
+mod trace;
+mod traffic;
+
+use super::Trial;
+use crate::host::Log;
+use consistory_kernel::{StepId, Time};
+use consistory_scene::{Arg, Text};
+use consistory_session::words::args::{nested, plain};
+
+/// The circumstances of a failure.
+#[derive(Clone, Debug, Default, PartialEq)]
+#[non_exhaustive]
+pub struct Explanation {
+    /// What became of an update that a read lacks, as far as that is known.
+    pub findings: Vec<Text>,
+    /// The events that show it, in order of time.
+    pub clues: Vec<Clue>,
+    /// The one among them in which the network dropped a message.
+    pub loss: Option<Clue>,
+    /// The faults that were active during the decisive message or request.
+    pub faults: Vec<Text>,
+    /// The name of the node at which to look for the bug.
+    pub node: Option<String>,
+    /// What that node logged at the time.
+    pub logs: Vec<Log>,
+}
+
+/// An event on the way of an update.
+#[derive(Clone, Debug, PartialEq)]
+#[non_exhaustive]
+pub struct Clue {
+    /// When it happened.
+    pub time: Time,
+    /// The step that delivered or lost its message, in the run that [`Trial::open`] gives.
+    pub step: Option<StepId>,
+    /// The line of the script that sent that message.
+    pub line: Option<u32>,
+    /// What happened.
+    pub text: Text,
+}
+
+impl Trial {
+    /// Explains its failure. The first call may take as long as simulating the run.
+    pub fn explanation(&self) -> &Explanation {
+        self.explanation.get_or_init(|| self.explain())
+    }
+
+    fn explain(&self) -> Explanation {
+        let Some(failure) = &self.failure else { return Explanation::default() };
+        let mut explanation = Explanation { logs: failure.logs.clone(), ..Explanation::default() };
+        let mut focus = failure.focus.clone();
+        if let Some(missing) = failure.missing {
+            match traffic::Traffic::replay(self).and_then(|traffic| trace::trace(&traffic, missing)) {
+                Some((traced, decisive)) => {
+                    explanation = traced;
+                    focus = Some(decisive);
+                }
+                None => explanation.findings.push(Text::key("program.trace.unavailable")),
+            }
+        }
+        if let Some(focus) = &focus {
+            explanation.faults = self.faults_during(&focus.period);
+        }
+        let node = focus.map(|focus| focus.node).or(failure.logs.first().map(|log| log.node));
+        Explanation { node: node.map(|node| self.config.names().name(node)), ..explanation }
+    }
+}
+
+/// Returns the words that name the line of a script, or none.
+pub(super) fn in_line(line: Option<u32>) -> Arg {
+    line.map_or(plain(""), |line| nested(Text::key("program.in-line").with("line", plain(line))))
+}

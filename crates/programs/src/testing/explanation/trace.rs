@@ -1,0 +1,266 @@
+//! Says how far a missing update got. Each sentence states only what the messages and responses show.
+
+use super::content::{carriers, element};
+use super::traffic::{Fate, Hop, Point, Traffic};
+use super::{Clue, Explanation, in_line};
+use crate::contract::Op;
+use crate::host::{Host, logs_around};
+use crate::testing::figures::rounded;
+use crate::testing::history::Call;
+use crate::testing::judge::{Focus, Missing};
+use crate::testing::outages::crashes;
+use consistory_checks::Value;
+use consistory_kernel::{ProcessId, Time};
+use consistory_scene::{Arg, Text};
+use consistory_session::words::args::{count, nested, plain};
+use std::collections::{BTreeMap, BTreeSet};
+
+/// Returns the findings, clues and logs, and what those logs are about.
+pub(super) fn trace(traffic: &Traffic, missing: Missing) -> Option<(Explanation, Focus)> {
+    let mut tracer = Tracer { traffic, explanation: Explanation::default() };
+    let focus = match missing {
+        Missing::Element { update, read } => {
+            tracer.element(traffic.call(update)?, traffic.response(traffic.call(read)?)?)?
+        }
+        Missing::Addition { read } => tracer.addition(traffic.response(traffic.call(read)?)?)?,
+        Missing::Record { send } => tracer.record(traffic.call(send)?)?,
+    };
+    tracer.explanation.clues.sort_by_key(|clue| clue.time);
+    let logs = logs_around(traffic.run.world.typed::<Host>(), focus.node, focus.time);
+    Some((Explanation { logs, ..tracer.explanation }, focus))
+}
+
+struct Tracer<'a> {
+    traffic: &'a Traffic,
+    explanation: Explanation,
+}
+
+/// What is known about an element up to the read that lacks it.
+struct Spread<'a> {
+    element: i64,
+    origin: Point,
+    read: Point,
+    /// The messages that contain it.
+    carriers: Vec<&'a Hop>,
+    /// The first of those that each node has received.
+    arrivals: BTreeMap<ProcessId, &'a Hop>,
+    /// The last read in which each node has returned it.
+    returned: BTreeMap<ProcessId, Point>,
+    /// The nodes that have received, sent or returned it.
+    holders: BTreeSet<ProcessId>,
+}
+
+impl<'a> Spread<'a> {
+    fn new(traffic: &'a Traffic, element: i64, origin: Point, read: Point) -> Self {
+        let mut carriers = carriers(traffic, element, origin);
+        carriers.retain(|hop| hop.from.step <= read.step);
+        let delivered = carriers.iter().rev().filter(|hop| hop.fate == Fate::Delivered && hop.to.step <= read.step);
+        let mut arrivals: BTreeMap<_, _> = delivered.map(|hop| (hop.to.node, *hop)).collect();
+        arrivals.remove(&origin.node);
+        let has_it =
+            |call: &&Call| matches!(call.result(), Some((_, Value::Set(all))) if all.contains(&element.into()));
+        let responses = traffic.calls.iter().filter(has_it).filter_map(|call| traffic.response(call));
+        let returned: BTreeMap<_, _> = responses.map(|point| (point.node, point)).collect();
+        let senders = carriers.iter().map(|hop| hop.from.node);
+        let holders = arrivals.keys().chain(returned.keys()).copied().chain(senders).chain([origin.node]).collect();
+        Self { element, origin, read, carriers, arrivals, returned, holders }
+    }
+
+    /// Returns whether some messages show the element, and account for every node that has it.
+    fn is_readable(&self) -> bool {
+        !self.carriers.is_empty() && self.holders.len() == self.arrivals.len() + 1
+    }
+
+    /// Returns the last time at which the reader has received, sent or returned the element.
+    fn last_at_reader(&self) -> Option<Point> {
+        let received = self.carriers.iter().filter(|hop| hop.fate == Fate::Delivered).map(|hop| hop.to);
+        let sent = self.carriers.iter().map(|hop| hop.from);
+        let points = received.chain(sent).chain(self.returned.values().copied()).chain([self.origin]);
+        points
+            .filter(|point| point.node == self.read.node && point.step <= self.read.step)
+            .max_by_key(|point| point.step)
+    }
+}
+
+impl Tracer<'_> {
+    fn element(&mut self, update: &Call, read: Point) -> Option<Focus> {
+        let spread = Spread::new(self.traffic, element(&update.op)?, self.add_request(update)?, read);
+        let names = self.traffic.run.config.names();
+        let holders: Vec<_> = spread.holders.iter().map(|id| names.name(*id)).collect();
+        self.add_finding(self.about("program.trace.reached", &spread).with("nodes", plain(holders.join(", "))));
+        Some(match spread.last_at_reader() {
+            Some(last) => self.forgotten(&spread, last),
+            None if spread.is_readable() => self.stopped(&spread),
+            None => self.unreadable(&spread, update),
+        })
+    }
+
+    /// The reader has had the element, last at `last`.
+    fn forgotten(&mut self, spread: &Spread<'_>, last: Point) -> Focus {
+        self.add_path(spread, last.node);
+        if let Some(read) = spread.returned.get(&last.node) {
+            self.add_event(read.time, self.about("program.clue.returned", spread));
+        }
+        let crash = self.add_crash(last);
+        let key = if crash.is_some() { "program.trace.crashed" } else { "program.trace.forgotten" };
+        self.add_finding(self.about(key, spread));
+        Focus::at(last.node, crash.unwrap_or(last.time))
+    }
+
+    /// The element can be followed, and has not reached the reader.
+    fn stopped(&mut self, spread: &Spread<'_>) -> Focus {
+        let is_to_reader = |hop: &Hop| hop.to.node == spread.read.node;
+        let attempts = || spread.carriers.iter().copied().filter(|hop| !spread.holders.contains(&hop.to.node));
+        let Some(last) = attempts().max_by_key(|hop| (is_to_reader(hop), !hop.is_lost(), hop.from.step)) else {
+            let furthest = spread.arrivals.values().map(|hop| hop.to).max_by_key(|point| point.step);
+            let furthest = furthest.unwrap_or(spread.origin);
+            self.add_path(spread, furthest.node);
+            self.add_crash(furthest);
+            self.add_finding(self.about("program.trace.unsent", spread));
+            return Focus::at(furthest.node, furthest.time);
+        };
+        if !is_to_reader(last) {
+            self.add_finding(self.about("program.trace.unsent", spread));
+        }
+        let total = attempts().filter(|hop| hop.to.node == last.to.node).count();
+        let key = match total {
+            _ if !last.is_lost() => "program.trace.slow",
+            1 => "program.trace.lost",
+            _ => "program.trace.all-lost",
+        };
+        self.add_finding(self.about(key, spread).with("to", self.name(last.to.node)).with("count", count(total)));
+        self.add_path(spread, last.from.node);
+        self.add_crash(last.from);
+        self.add_hop(last)
+    }
+
+    /// The element was never sent on, or in a form that cannot be recognised.
+    fn unreadable(&mut self, spread: &Spread<'_>, update: &Call) -> Focus {
+        let Spread { origin, read, .. } = *spread;
+        let can_know = self.traffic.happens_after(origin);
+        if !can_know(read) {
+            return self.unreachable(update, origin, read);
+        }
+        let key = if spread.holders.len() > 1 { "program.trace.encoded" } else { "program.trace.invisible" };
+        self.add_finding(self.about(key, spread).with("origin", self.name(origin.node)));
+        self.add_crash(origin);
+        self.add_possible_loss(|hop| hop.to.node == read.node && can_know(hop.from))
+            .unwrap_or(Focus::at(origin.node, origin.time))
+    }
+
+    /// No chain of messages leads from the update to the read, so their content does not matter.
+    fn unreachable(&mut self, update: &Call, origin: Point, read: Point) -> Focus {
+        let can_know = self.traffic.happens_after(origin);
+        let later = || self.traffic.hops.iter().filter(|hop| can_know(hop.from));
+        let key = if later().next().is_some() { "program.trace.unreachable" } else { "program.trace.silent" };
+        let lost = later().filter(|hop| hop.is_lost() && !can_know(Point { node: hop.to.node, ..read }));
+        let lost = lost.max_by_key(|hop| (hop.to.node == read.node, hop.from.step));
+        let text = Text::key(key).with("operation", plain(&update.op));
+        self.add_finding(text.with("origin", self.name(origin.node)).with("node", self.name(read.node)));
+        self.add_crash(origin);
+        lost.map_or(Focus::at(origin.node, origin.time), |hop| self.add_hop(hop))
+    }
+
+    /// A counter's messages have sums, in which no addition can be recognised.
+    fn addition(&mut self, read: Point) -> Option<Focus> {
+        let traffic = self.traffic;
+        let can_be_known = traffic.happens_before(read);
+        let changes_sum = |call: &&Call| matches!(call.op, Op::Add(1..) | Op::Subtract(_)) && call.result().is_some();
+        let mut additions = traffic.calls.iter().filter(changes_sum);
+        let first = additions.clone().find_map(|call| traffic.arrival(call)).unwrap_or(read);
+        if let Some(update) = additions.find(|call| traffic.arrival(call).is_some_and(|point| !can_be_known(point))) {
+            let origin = self.add_request(update)?;
+            return Some(self.unreachable(update, origin, read));
+        }
+        self.add_finding(Text::key("program.trace.sum").with("node", self.name(read.node)));
+        let crash = self.add_crash(Point { node: read.node, ..first });
+        let loss = self.add_possible_loss(|hop| hop.to.node == read.node && hop.from.step >= first.step);
+        Some(loss.unwrap_or(Focus::at(read.node, crash.unwrap_or(read.time))))
+    }
+
+    /// The messages of logs are small numbers like their offsets, and cannot be recognised either.
+    fn record(&mut self, send: &Call) -> Option<Focus> {
+        let origin = self.add_request(send)?;
+        let acknowledged = self.traffic.response(send)?;
+        let crash = self.add_crash(acknowledged);
+        let key = if crash.is_some() { "program.trace.record-crashed" } else { "program.trace.record" };
+        self.add_finding(Text::key(key).with("node", self.name(acknowledged.node)).with("operation", plain(&send.op)));
+        let loss = self.add_possible_loss(|hop| hop.from.node == origin.node && hop.from.step >= origin.step);
+        Some(loss.unwrap_or(Focus::at(acknowledged.node, acknowledged.time)))
+    }
+
+    fn add_finding(&mut self, text: Text) {
+        self.explanation.findings.push(text);
+    }
+
+    fn add_event(&mut self, time: Time, text: Text) {
+        self.explanation.clues.push(Clue { time, step: None, line: None, text });
+    }
+
+    /// Adds the arrival of a request, and returns it.
+    fn add_request(&mut self, call: &Call) -> Option<Point> {
+        let point = self.traffic.arrival(call)?;
+        let text = Text::key("program.clue.request")
+            .with("node", self.name(point.node))
+            .with("operation", plain(&call.op))
+            .with("client", self.name(call.client));
+        self.explanation.clues.push(Clue { time: point.time, step: Some(point.step), line: None, text });
+        Some(point)
+    }
+
+    /// Adds a node's next crash, and returns its time.
+    fn add_crash(&mut self, after: Point) -> Option<Time> {
+        let time = crashes(&self.traffic.run.applied, after.node).find(|time| *time >= after.time)?;
+        self.add_event(time, Text::key("program.clue.crash").with("node", self.name(after.node)));
+        Some(time)
+    }
+
+    /// Adds the messages by which an element first came to a node.
+    fn add_path(&mut self, spread: &Spread<'_>, node: ProcessId) {
+        let previous = |hop: &&Hop| {
+            spread.arrivals.get(&hop.from.node).copied().filter(|earlier| earlier.to.step <= hop.from.step)
+        };
+        for hop in std::iter::successors(spread.arrivals.get(&node).copied(), previous) {
+            self.add_hop(hop);
+        }
+    }
+
+    /// Adds the first lost message that may have carried the update.
+    fn add_possible_loss(&mut self, is_possible: impl Fn(&Hop) -> bool) -> Option<Focus> {
+        let hop = self.traffic.hops.iter().find(|hop| hop.is_lost() && is_possible(hop))?;
+        self.add_finding(Text::key("program.trace.possible"));
+        Some(self.add_hop(hop))
+    }
+
+    /// Adds a message, and returns the focus on its sender.
+    fn add_hop(&mut self, hop: &Hop) -> Focus {
+        let key = match hop.fate {
+            Fate::Delivered => "program.clue.delivered",
+            Fate::Partitioned => "program.clue.partitioned",
+            Fate::ReceiverDown => "program.clue.down",
+            Fate::InFlight => "program.clue.in-flight",
+        };
+        let text = Text::key(key)
+            .with("message", nested(hop.message.label()))
+            .with("from", self.name(hop.from.node))
+            .with("to", self.name(hop.to.node))
+            .with("sent", rounded(hop.from.time))
+            .with("line", in_line(hop.message.line));
+        let step = (hop.fate != Fate::InFlight).then_some(hop.to.step);
+        let clue = Clue { time: hop.to.time, step, line: hop.message.line, text };
+        if hop.is_lost() {
+            self.explanation.loss = Some(clue.clone());
+        }
+        self.explanation.clues.push(clue);
+        Focus { node: hop.from.node, time: hop.from.time, period: hop.from.time..=hop.to.time }
+    }
+
+    /// Returns a sentence about an element and its reader.
+    fn about(&self, key: &'static str, spread: &Spread<'_>) -> Text {
+        Text::key(key).with("value", plain(spread.element)).with("node", self.name(spread.read.node))
+    }
+
+    fn name(&self, id: ProcessId) -> Arg {
+        plain(self.traffic.run.config.names().name(id))
+    }
+}

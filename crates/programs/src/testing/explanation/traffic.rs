@@ -1,0 +1,155 @@
+//! [`Traffic`]: the messages between the nodes of a run, and what their order alone says about who can know what.
+
+use crate::contract::Message;
+use crate::host::{Host, Node};
+use crate::testing::history::{Call, CallId, calls};
+use crate::testing::{Execution, Trial};
+use consistory_kernel::{Body, ProcessId, StepId, StepKind, Time};
+use std::collections::BTreeMap;
+
+/// A step of a node.
+#[derive(Clone, Copy)]
+pub(super) struct Point {
+    pub(super) node: ProcessId,
+    pub(super) step: StepId,
+    pub(super) time: Time,
+}
+
+/// A message from one node to another.
+pub(super) struct Hop {
+    pub(super) message: Message,
+    pub(super) from: Point,
+    pub(super) to: Point,
+    pub(super) fate: Fate,
+}
+
+#[derive(Clone, Copy, PartialEq)]
+pub(super) enum Fate {
+    Delivered,
+    Partitioned,
+    ReceiverDown,
+    /// It was still on its way when the run failed. Its end is the time at which it is due, after all steps.
+    InFlight,
+}
+
+impl Hop {
+    pub(super) fn is_lost(&self) -> bool {
+        matches!(self.fate, Fate::Partitioned | Fate::ReceiverDown)
+    }
+}
+
+/// A run up to its failure.
+pub(super) struct Traffic {
+    pub(super) run: Execution,
+    pub(super) calls: Vec<Call>,
+    /// In order of their ends.
+    pub(super) hops: Vec<Hop>,
+}
+
+impl Traffic {
+    /// Executes a failed run again, if that is possible.
+    pub(super) fn replay(trial: &Trial) -> Option<Self> {
+        let (_, until) = trial.failure.as_ref()?.at?;
+        if !trial.config.is_replayable() {
+            return None;
+        }
+        let run = Execution::new(trial.config.clone(), trial.executed.clone());
+        let mut traffic = Self { run, calls: Vec::new(), hops: Vec::new() };
+        let mut in_flight = BTreeMap::new();
+        while traffic.run.next_time().is_some_and(|time| time <= until) {
+            traffic.step(&mut in_flight);
+        }
+        traffic.hops.extend(traffic.unfinished());
+        let journal = &traffic.run.journal;
+        traffic.calls = calls(journal.operations().iter(), |step| journal.step(step));
+        traffic.run.world.halted().is_none().then_some(traffic)
+    }
+
+    /// Executes one step. `in_flight` has the programs' messages by id, because a search of the world's would not take
+    /// constant time.
+    fn step(&mut self, in_flight: &mut BTreeMap<u64, Message>) {
+        let step = self.run.world.steps();
+        // Ids count the messages, because no test duplicates any. A step's messages to nodes precede its responses.
+        let first_id = self.run.world.counters().sent;
+        self.run.step();
+        let Some(record) = self.run.journal.step(step) else { return };
+        let node = self.run.world.typed::<Host>().node(record.actor);
+        let server = node.and_then(Node::server);
+        if let (StepKind::Deliver | StepKind::Timer, Some(server)) = (record.kind, server) {
+            in_flight.extend((first_id..).zip(server.last_step.sent.iter().cloned()));
+        }
+        let fate = match record.kind {
+            _ if record.detail == Body::CLIENT_KIND => return,
+            StepKind::Deliver => Fate::Delivered,
+            StepKind::Lose if node.is_none() => Fate::ReceiverDown,
+            StepKind::Lose => Fate::Partitioned,
+            StepKind::Boot | StepKind::Timer | StepKind::Client | StepKind::Edit | StepKind::Fault | StepKind::Disk => {
+                return;
+            }
+        };
+        let from_service = || if fate == Fate::Delivered { server?.last_step.received.clone() } else { None };
+        let message = in_flight.remove(&record.item.into()).or_else(from_service);
+        if let (Some(message), Some(from), Some(to)) = (message, self.point(record.cause), self.point(step)) {
+            self.hops.push(Hop { message, from, to, fate });
+        }
+    }
+
+    fn unfinished(&self) -> Vec<Hop> {
+        let world = &self.run.world;
+        let hops = world.flights().filter_map(|flight| {
+            Some(Hop {
+                message: flight.body.message()?.get::<Message>().clone(),
+                from: self.point(flight.cause)?,
+                to: Point { node: flight.to, step: world.steps(), time: flight.arrives_at },
+                fate: Fate::InFlight,
+            })
+        });
+        hops.collect()
+    }
+
+    fn point(&self, step: StepId) -> Option<Point> {
+        self.run.journal.step(step).map(|record| Point { node: record.actor, step, time: record.time })
+    }
+
+    pub(super) fn call(&self, id: CallId) -> Option<&Call> {
+        self.calls.iter().find(|call| call.id() == id)
+    }
+
+    /// Returns where a request arrived.
+    pub(super) fn arrival(&self, call: &Call) -> Option<Point> {
+        self.point(call.arrival(&self.run.journal)?)
+    }
+
+    /// Returns where a result was sent.
+    pub(super) fn response(&self, call: &Call) -> Option<Point> {
+        let (end, _) = call.result()?;
+        self.point(self.run.journal.step(end.step)?.cause)
+    }
+
+    fn delivered(&self) -> impl DoubleEndedIterator<Item = &Hop> {
+        self.hops.iter().filter(|hop| hop.fate == Fate::Delivered)
+    }
+
+    /// Returns the test of whether a chain of messages leads from `origin` to a point.
+    pub(super) fn happens_after(&self, origin: Point) -> impl Fn(Point) -> bool + use<> {
+        let mut first = BTreeMap::from([(origin.node, origin.step)]);
+        for hop in self.delivered() {
+            if first.get(&hop.from.node).is_some_and(|first| *first <= hop.from.step) {
+                first.entry(hop.to.node).or_insert(hop.to.step);
+            }
+        }
+        move |point| first.get(&point.node).is_some_and(|first| *first <= point.step)
+    }
+
+    /// Returns the test of whether a chain of messages leads from a point to `target`.
+    pub(super) fn happens_before(&self, target: Point) -> impl Fn(Point) -> bool + use<> {
+        let mut last = BTreeMap::from([(target.node, target.step)]);
+        for hop in self.delivered().rev() {
+            if last.get(&hop.to.node).is_some_and(|last| hop.to.step <= *last) {
+                let known = last.entry(hop.from.node).or_insert(hop.from.step);
+                *known = hop.from.step.max(*known);
+            }
+        }
+        move |point| last.get(&point.node).is_some_and(|last| point.step <= *last)
+    }
+}

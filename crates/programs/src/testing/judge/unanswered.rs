@@ -1,0 +1,122 @@
+//! Why a request has no result: an error, a node that was down, a response that was late or ignored, or none at all.
+
+use super::{Failure, Focus};
+use crate::host::{Content, Host, Unsuccessful, unsuccessful};
+use crate::testing::Execution;
+use crate::testing::figures::rounded;
+use crate::testing::history::{Call, End};
+use crate::testing::outages::crashes;
+use consistory_kernel::{StepKind, StepRecord};
+use consistory_scene::Text;
+use consistory_session::words::args::{nested, plain};
+use std::collections::BTreeSet;
+
+/// A request that has ended without a result.
+struct Request<'a> {
+    run: &'a Execution,
+    call: &'a Call,
+    end: &'a End,
+    arrival: &'a StepRecord,
+}
+
+/// Describes a request without a result, which is one of `calls`. The failure's cause is the kind of its reason.
+pub(super) fn unanswered(run: &Execution, calls: &[Call], call: &Call) -> Option<Failure> {
+    let end = call.end.as_ref()?;
+    let arrival = run.journal.step(call.arrival(&run.journal)?)?;
+    let (reason, message) = Request { run, call, end, arrival }.reason(calls);
+    let cause = reason.key;
+    let names = run.config.names();
+    let node = message.map_or(arrival.actor, |message| message.node);
+    let line = message.and_then(|message| message.line);
+    let reason = reason
+        .with("node", plain(names.name(node)))
+        .with("line", crate::testing::explanation::in_line(line))
+        .with("timeout", rounded(run.config.options.client_timeout));
+    let text = Text::key("program.unanswered")
+        .with("time", rounded(call.invoked_at))
+        .with("client", plain(names.name(call.client)))
+        .with("operation", plain(&call.op))
+        .with("node", plain(names.name(arrival.actor)))
+        .with("reason", nested(reason));
+    let sent_at = message.map(|message| message.time);
+    let time = sent_at.filter(|time| *time <= end.time).unwrap_or(arrival.time);
+    Some(Failure {
+        at: Some((end.step, end.time)),
+        line,
+        cause: Some(cause),
+        evidence: vec![call.invoked_at],
+        explained_at: sent_at,
+        focus: Some(Focus { node, time, period: call.invoked_at..=end.time }),
+        ..Failure::new(text)
+    })
+}
+
+impl<'a> Request<'a> {
+    /// Returns the reason, and the message that it is about.
+    fn reason(&self, calls: &[Call]) -> (Text, Option<&'a Unsuccessful>) {
+        if self.arrival.kind == StepKind::Lose {
+            return (Text::key("program.unanswered.down"), None);
+        }
+        let response = self.messages().find(|message| message.in_reply_to == Some(self.call.id().serial.into()));
+        let has_timed_out = self.end.from == self.call.client;
+        // If each `in_reply_to` is one too low, the next response only seems to be a late one.
+        let message = if has_timed_out { self.misnumbered(calls).or(response) } else { response };
+        if let Some(message) = message {
+            return (self.describe(message), Some(message));
+        }
+        let mut crashes = crashes(&self.run.applied, self.arrival.actor);
+        if let Some(time) = crashes.find(|time| (self.arrival.time..=self.end.time).contains(time)) {
+            return (Text::key("program.unanswered.crashed").with("time", rounded(time)), None);
+        }
+        let stray = self.messages().find(|message| message.time <= self.end.time && message.in_reply_to.is_none());
+        (stray.map_or_else(|| Text::key("program.unanswered.silent"), |message| self.describe(message)), stray)
+    }
+
+    /// Returns the errors and ignored messages that were sent to the client after its request had arrived.
+    fn messages(&self) -> impl Iterator<Item = &'a Unsuccessful> {
+        unsuccessful(self.run.world.typed::<Host>())
+            .filter(|message| message.client == self.call.client && message.time >= self.arrival.time)
+    }
+
+    /// Returns a message that has the type of the response, and is not a late one to an earlier request.
+    fn misnumbered(&self, calls: &[Call]) -> Option<&'a Unsuccessful> {
+        let earlier = calls.iter().filter(|call| call.client == self.call.client && call.id() < self.call.id());
+        let open: BTreeSet<u64> =
+            earlier.filter(|call| call.result().is_none()).map(|call| call.id().serial.into()).collect();
+        self.messages().take_while(|message| message.time <= self.end.time).find(|message| {
+            let Content::Ignored { name, .. } = &message.content else { return false };
+            let is_response = &**name == "error" || name.strip_suffix("_ok") == Some(self.call.op.name());
+            is_response && message.in_reply_to.is_none_or(|id| !open.contains(&id))
+        })
+    }
+
+    fn describe(&self, message: &Unsuccessful) -> Text {
+        let serial = self.call.id().serial;
+        let output = match &message.content {
+            Content::Error { code, text } => return error(code.as_deref(), text.as_deref()),
+            Content::Ignored { output, .. } => output,
+        };
+        let text = match message.in_reply_to {
+            None => Text::key("program.unanswered.stray"),
+            Some(id) if id == u64::from(serial) => {
+                Text::key("program.unanswered.late").with("delay", rounded(message.time - self.call.invoked_at))
+            }
+            Some(id) => {
+                Text::key("program.unanswered.misnumbered").with("id", plain(id)).with("expected", plain(serial))
+            }
+        };
+        text.with("output", plain(output))
+    }
+}
+
+fn error(code: Option<&str>, text: Option<&str>) -> Text {
+    let code = code.map_or_else(
+        || Text::key("program.unanswered.no-code"),
+        |code| Text::key("program.unanswered.code").with("code", plain(code)),
+    );
+    let error = text.map_or_else(
+        || Text::key("program.unanswered.no-text"),
+        |text| Text::key("program.unanswered.error").with("text", plain(text)),
+    );
+    error.with("error", nested(code))
+}

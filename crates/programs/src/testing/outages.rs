@@ -1,0 +1,95 @@
+//! The partitions and crashes of a run, each with its beginning and its end.
+
+use super::Trial;
+use super::figures::rounded;
+use crate::host::Config;
+use consistory_kernel::{Edit, Moment, ProcessId, Time};
+use consistory_scene::Text;
+use consistory_session::words::args::{count, nested, plain};
+use std::ops::RangeInclusive;
+
+/// The number of faults that a list has at most.
+const LISTED_MAX: usize = 20;
+
+struct Outage<'a> {
+    edit: &'a Edit,
+    text: Text,
+    start: Time,
+    end: Option<Time>,
+}
+
+/// Returns the times at which a node has crashed.
+pub(super) fn crashes(edits: &[(Moment, Edit)], node: ProcessId) -> impl DoubleEndedIterator<Item = Time> {
+    let crashes = edits.iter().filter(move |(_, edit)| matches!(edit, Edit::Crash(crashed, _) if *crashed == node));
+    crashes.map(|(moment, _)| moment.time)
+}
+
+impl Trial {
+    /// Describes the last partitions and crashes up to its failure, however long the run is.
+    pub fn faults(&self) -> Vec<Text> {
+        let at = self.failure.as_ref().and_then(|failure| failure.at);
+        self.faults_during(&(0..=at.map_or(Time::MAX, |(_, time)| time)))
+    }
+
+    /// Describes the faults that were active at any time of a period.
+    pub(super) fn faults_during(&self, period: &RangeInclusive<Time>) -> Vec<Text> {
+        let mut outages = self.outages();
+        outages.retain(|outage| outage.start <= *period.end() && outage.end.is_none_or(|end| end >= *period.start()));
+        let omitted = outages.len().saturating_sub(LISTED_MAX);
+        let note = (omitted > 0).then(|| Text::key("program.fault.omitted").with("count", count(omitted)));
+        note.into_iter().chain(outages.into_iter().skip(omitted).map(Outage::describe)).collect()
+    }
+
+    fn outages(&self) -> Vec<Outage<'_>> {
+        let mut active: Vec<Outage<'_>> = Vec::new();
+        let mut all = Vec::new();
+        for (moment, edit) in &self.executed.edits {
+            let ended = active.extract_if(.., |outage| outage.is_ended_by(edit));
+            all.extend(ended.map(|outage| Outage { end: Some(moment.time), ..outage }));
+            active.extend(effect(&self.config, edit).map(|text| Outage { edit, text, start: moment.time, end: None }));
+        }
+        all.append(&mut active);
+        all.sort_by_key(|outage| outage.start);
+        all
+    }
+}
+
+impl Outage<'_> {
+    fn is_ended_by(&self, edit: &Edit) -> bool {
+        match (self.edit, edit) {
+            (_, Edit::Calm) | (Edit::Partition(_), Edit::Partition(_) | Edit::Heal) | (Edit::Cut(..), Edit::Heal) => {
+                true
+            }
+            (Edit::Cut(from, to), Edit::Mend(start, end)) => (from, to) == (start, end),
+            (Edit::Crash(node, _), Edit::Restart(restarted)) => node == restarted,
+            _ => false,
+        }
+    }
+
+    fn describe(self) -> Text {
+        let text = match self.end {
+            Some(end) => Text::key("program.fault").with("end", rounded(end)),
+            None => Text::key("program.fault.open"),
+        };
+        text.with("start", rounded(self.start)).with("fault", nested(self.text))
+    }
+}
+
+/// Describes the lasting effect of an edit, if it has one.
+fn effect(config: &Config, edit: &Edit) -> Option<Text> {
+    let name = |id: &ProcessId| config.names().name(*id);
+    // The services are on every side.
+    let side = |group: &Vec<ProcessId>| {
+        let nodes: Vec<_> = group.iter().filter(|id| Some(**id) != config.services()).map(name).collect();
+        format!("{{{}}}", nodes.join(" "))
+    };
+    Some(match edit {
+        Edit::Partition(groups) => Text::key("program.fault.partition")
+            .with("groups", plain(groups.iter().map(side).collect::<Vec<_>>().join(" "))),
+        Edit::Cut(from, to) => {
+            Text::key("program.fault.cut").with("from", plain(name(from))).with("to", plain(name(to)))
+        }
+        Edit::Crash(node, _) => Text::key("program.fault.down").with("node", plain(name(node))),
+        _ => return None,
+    })
+}

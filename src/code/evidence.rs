@@ -1,0 +1,142 @@
+//! What led to the verdict of a run, with links to its moments.
+
+use super::results::list;
+use super::with_code;
+use super::workspace::{Outcome, Workspace, scroll_to_run};
+use crate::store::{Store, ViewChange};
+use crate::ui::elements::button;
+use consistory_kernel::{StepId, Time};
+use consistory_programs::{Clue, Explanation, Failure, Trial};
+use consistory_scene::{Arg, Text};
+use consistory_session::words::args::plain;
+use consistory_session::{Command, Selection};
+use std::rc::Rc;
+use yew::prelude::*;
+
+/// Renders the explanation of a run, and where the run comes from.
+pub(super) fn evidence(workspace: &Rc<Workspace>, trial: &Trial, origin: Option<Text>) -> Html {
+    let store = &workspace.store;
+    let explanation = trial.explanation();
+    let edits = trial.story();
+    html! {
+        <>
+            { trial.failure.as_ref().and_then(|failure| anomaly(store, failure)) }
+            { trace(workspace, explanation) }
+            { actions(workspace, trial) }
+            { section(store, "workspace.active-faults", &explanation.faults) }
+            { logs(workspace, explanation) }
+            { section(store, "workspace.origin", &origin.into_iter().chain([trial.settings()]).collect::<Vec<_>>()) }
+            if edits.is_empty() {
+                { section(store, "workspace.all-faults", &trial.faults()) }
+            } else {
+                { section(store, "workspace.story", &edits) }
+            }
+        </>
+    }
+}
+
+fn section(store: &Store, title: &'static str, lines: &[Text]) -> Option<Html> {
+    (!lines.is_empty()).then(|| html! { <><h3>{ store.word(title) }</h3>{ list(store, lines) }</> })
+}
+
+fn anomaly(store: &Store, failure: &Failure) -> Option<Html> {
+    let title = Text::key("workspace.anomaly").with("name", plain(failure.anomaly?));
+    Some(html! {
+        <>
+            <h3>{ with_code(&store.text(&title)) }</h3>
+            <ol class="program-anomaly">{ for failure.details.iter().map(|text| detail(store, text)) }</ol>
+        </>
+    })
+}
+
+/// Renders a line of an anomaly, with its operation as code.
+fn detail(store: &Store, text: &Text) -> Html {
+    let sentence = store.text(text);
+    let marked = operation(text).and_then(|operation| {
+        let (before, after) = sentence.split_once(operation)?;
+        Some(html! { <>{ before }<code translate="no">{ operation }</code>{ after }</> })
+    });
+    html! { <li>{ marked.unwrap_or_else(|| sentence.into()) }</li> }
+}
+
+fn operation(text: &Text) -> Option<&str> {
+    text.args.iter().find_map(|argument| match argument {
+        ("operation", Arg::Plain(operation)) => Some(operation.as_str()),
+        (_, Arg::Text(inner)) => operation(inner),
+        _ => None,
+    })
+}
+
+fn trace(workspace: &Rc<Workspace>, explanation: &Explanation) -> Html {
+    let store = &workspace.store;
+    let event = |clue: &Clue| {
+        let class = (explanation.loss.as_ref() == Some(clue)).then_some("program-loss");
+        html! { <li>{ time_button(workspace, clue.time, clue.step) }<span {class}>{ store.text(&clue.text) }</span></li> }
+    };
+    html! {
+        <>
+            { section(store, "workspace.trace", &explanation.findings) }
+            if !explanation.clues.is_empty() {
+                <ol class="program-events">{ for explanation.clues.iter().map(event) }</ol>
+            }
+        </>
+    }
+}
+
+fn logs(workspace: &Rc<Workspace>, explanation: &Explanation) -> Option<Html> {
+    let title = Text::key("workspace.logs-then").with("node", plain(explanation.node.as_ref()?));
+    Some(html! {
+        if !explanation.logs.is_empty() {
+            <h3>{ workspace.store.text(&title) }</h3>
+            <ol class="program-events">
+                for log in &explanation.logs {
+                    <li>{ time_button(workspace, log.time, None) }<samp translate="no">{ log.text.clone() }</samp></li>
+                }
+            </ol>
+        }
+    })
+}
+
+fn actions(workspace: &Rc<Workspace>, trial: &Trial) -> Html {
+    let store = &workspace.store;
+    let loss = trial.explanation().loss.as_ref();
+    html! {
+        <div class="actions">
+            if let Some(&Clue { time, step, .. }) = loss {
+                { button(store, "button", "workspace.show-loss", open(workspace, move |store| go_to(store, time, step))) }
+            }
+            if trial.failure.as_ref().is_some_and(|failure| failure.at.is_some()) {
+                { button(store, "button", "workspace.show-failure", open(workspace, |_| ())) }
+            }
+            { button(store, "button", "workspace.replay", open(workspace, replay)) }
+        </div>
+    }
+}
+
+fn time_button(workspace: &Rc<Workspace>, time: Time, step: Option<StepId>) -> Html {
+    let store = &workspace.store;
+    let shown = Text::key("plain").with("text", Arg::Time(time));
+    let label = store.text(&Text::key("workspace.show-time").with("time", Arg::Time(time)));
+    let onclick = open(workspace, move |store| go_to(store, time, step));
+    html! { <button type="button" aria-label={label} {onclick}>{ store.text(&shown) }</button> }
+}
+
+/// Returns a callback that opens the outcome's run at its failure, and then calls `proceed`.
+fn open(workspace: &Rc<Workspace>, proceed: impl Fn(&Store) + 'static) -> Callback<MouseEvent> {
+    workspace.action(move |workspace| {
+        let Some(trial) = workspace.outcome.borrow().as_ref().and_then(Outcome::trial).cloned() else { return };
+        workspace.show_trial(&trial);
+        proceed(&workspace.store);
+        scroll_to_run();
+    })
+}
+
+fn go_to(store: &Store, time: Time, step: Option<StepId>) {
+    store.navigate(step.map_or(Command::Seek { to: time }, |step| Command::SeekStep { step }));
+    store.update_view(ViewChange::Select(step.map(Selection::Step)));
+}
+
+fn replay(store: &Store) {
+    go_to(store, 0, None);
+    store.update_view(ViewChange::Play(true));
+}

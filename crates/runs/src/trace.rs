@@ -14,7 +14,8 @@ pub fn lines(setup: &AnySetup, timeline: &Recording) -> String {
         let edit = edits.next_if(|(at, _, _)| *at == step).map(|(_, _, edit)| stable_statement(setup, edit));
         let journal = timeline.journal_of(step);
         let Some(record) = journal.step(step) else { continue };
-        let message = setup.spec.stable_kind_name(record.detail).unwrap_or("client");
+        let name = setup.spec.kind_name_in(timeline.world(), record.detail);
+        let message = setup.spec.stable_kind_name(record.detail).or(name.as_deref()).unwrap_or("client");
         event(&mut text, names, (step, record), message);
         if let Some(edit) = edit {
             text.push_str(",\"edit\":");

@@ -69,14 +69,10 @@ pub fn narration(time: Time, text: Text) -> Event {
 
 fn event_at(timeline: &Recording, edits: &[(StepId, &Edit)], step: StepId) -> Option<Event> {
     let record = timeline.record(step)?;
-    let nodes = timeline.world().node_count();
     let message = || EventMessage {
         id: MessageId(record.item),
         from: record.peer,
-        name: Text {
-            key: "plain",
-            args: vec![("text", feed::kind_name(timeline.spec, record.detail, record.actor.0 >= nodes))],
-        },
+        name: Text { key: "plain", args: vec![("text", feed::ended_message_name(timeline, record))] },
     };
     let kind = match record.kind {
         StepKind::Deliver => EventKind::Received(message()),

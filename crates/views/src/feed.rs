@@ -84,7 +84,7 @@ fn push_step_lines(timeline: &Recording, branch: BranchId, step: StepId, detail:
     let Some(record) = journal.step(step) else { return };
     let names = timeline.names();
     let mut add = |text: Text, notable: bool| lines.push(FeedLine { step, time: record.time, text, notable });
-    if let Some((text, notable)) = headline(timeline.spec, timeline.edit_on(branch, step), record, names)
+    if let Some((text, notable)) = headline(timeline, timeline.edit_on(branch, step), record, names)
         && (notable || detail == Detail::Everything)
     {
         add(text, notable);
@@ -126,12 +126,12 @@ fn retry_text(timeline: &Recording, branch: BranchId, step: StepId, record: &Ste
 }
 
 /// Returns the line that describes the step itself, and whether it is notable. Notes and operations follow it.
-fn headline(spec: &'static AnySpec, edit: Option<&Edit>, record: &StepRecord, names: Names) -> Option<(Text, bool)> {
+fn headline(timeline: &Recording, edit: Option<&Edit>, record: &StepRecord, names: Names) -> Option<(Text, bool)> {
     let actor = Arg::Process(record.actor);
     match record.kind {
         StepKind::Boot => Some((Text::key("feed.booted").with("node", actor), false)),
         StepKind::Deliver => {
-            let message = kind_name(spec, record.detail, record.actor.0 >= names.nodes());
+            let message = ended_message_name(timeline, record);
             let text = Text::key("feed.delivered").with("node", actor).with("message", message);
             Some((text.with("from", Arg::Process(record.peer)), false))
         }
@@ -142,12 +142,21 @@ fn headline(spec: &'static AnySpec, edit: Option<&Edit>, record: &StepRecord, na
         StepKind::Edit => {
             let edit = edit?;
             // The operation's own line follows.
-            if matches!(edit, Edit::Invoke { .. }) { None } else { Some((edit_text(spec, edit, names), true)) }
+            if matches!(edit, Edit::Invoke { .. }) { None } else { Some((edit_text(timeline.spec, edit, names), true)) }
         }
     }
 }
 
-/// Returns the name of a message kind.
+/// Returns the name of the message that a step has delivered or lost.
+pub(crate) fn ended_message_name(timeline: &Recording, record: &StepRecord) -> Arg {
+    let world = timeline.world();
+    match timeline.spec.kind_name_in(world, record.detail) {
+        Some(name) if record.detail != Body::CLIENT_KIND => Arg::Plain(name),
+        Some(_) | None => kind_name(timeline.spec, record.detail, record.actor.0 >= world.node_count()),
+    }
+}
+
+/// Returns the name of a message kind that is the same in every run.
 pub fn kind_name(spec: &'static AnySpec, kind: u8, to_client: bool) -> Arg {
     if kind == Body::CLIENT_KIND {
         return Arg::Word(if to_client { "message.response" } else { "message.request" });

@@ -24,6 +24,8 @@ pub(crate) struct Message {
     pub(crate) dest: Rc<str>,
     /// The body's `type`, or empty.
     pub(crate) name: Rc<str>,
+    /// The number of that type in the run, once the message is sent.
+    pub(crate) kind: u8,
     pub(crate) in_reply_to: Option<u64>,
     /// The line of the script that sent it.
     pub(crate) line: Option<u32>,
@@ -45,7 +47,7 @@ impl Message {
         }
         let Envelope { src, dest, body } = serde_json::from_str(text).map_err(|error| malformed(text, &error))?;
         let name = field(&body, "type").unwrap_or_default();
-        Ok(Self { text: text.into(), src, dest, name, in_reply_to: field(&body, "in_reply_to"), line })
+        Ok(Self { text: text.into(), src, dest, name, kind: 0, in_reply_to: field(&body, "in_reply_to"), line })
     }
 
     pub(crate) fn fields(&self) -> Fields<'_> {

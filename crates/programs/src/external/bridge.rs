@@ -28,7 +28,7 @@ impl Bridge {
     pub fn new(options: &Options) -> Self {
         let (tape, instructions) = (Rc::<RefCell<Tape>>::default(), Instructions::default());
         let program = Program::Processes(tape.clone(), Some(instructions.clone()));
-        let config = Config { program, options: Rc::new(options.clone()), has_services: options.allows_services };
+        let config = Config::new(program, options.clone(), options.allows_services);
         let execution = Execution::new(config, Plan { until: Time::MAX, ..Plan::default() });
         Self {
             execution,

@@ -139,8 +139,7 @@ pub fn replay(bytes: &[u8]) -> Result<Trial, SessionError> {
     }
     let has_services = options.allows_services && entries.iter().any(|(_, (_, entry))| entry.calls_service());
     let (tape, mut plan) = (Rc::default(), Plan::default());
-    let config =
-        Config { program: Program::Processes(Rc::clone(&tape), None), options: Rc::new(options), has_services };
+    let config = Config::new(Program::Processes(Rc::clone(&tape), None), options, has_services);
     for (number, (time, entry)) in entries {
         entry.add(time, &config, &mut plan, &mut tape.borrow_mut()).ok_or_else(|| damaged(number))?;
     }

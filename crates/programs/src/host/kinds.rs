@@ -1,18 +1,47 @@
 //! Numbers the `type`s of programs' messages, which the kernel knows only as kinds.
 
+use super::Host;
 use crate::contract::Message;
-use consistory_kernel::Payload;
-use consistory_protocols::api::message_style::{KindNames, MessageStyle, StyledMessage};
+use consistory_kernel::{AnyWorld, Body, Cx, Opaque, Payload, ProcessId};
+use consistory_protocols::api::message_style::{MessageNames, MessageStyle, StyledMessage};
 use consistory_scene::Shape;
-use std::cell::RefCell;
 use std::hash::{Hash, Hasher};
 
-/// Further types share the first kind.
-const KINDS_MAX: usize = 255;
+/// The kind of the types for which a run has no number left.
+const OTHER_KIND: u8 = Body::CLIENT_KIND - 1;
+const OTHER_NAME: &str = "…";
 
-thread_local! {
-    /// The names by kind. They are few, short and never freed. No digest or link depends on their order.
-    static NAMES: RefCell<Vec<&'static str>> = RefCell::new(vec!["…"]);
+/// The names of one run's types, by kind. Its branches share them. No digest depends on their order.
+#[derive(Default)]
+pub(crate) struct Kinds(Vec<String>);
+
+impl Kinds {
+    fn number(&mut self, name: String) -> u8 {
+        let index = self.0.iter().position(|known| *known == name).unwrap_or(self.0.len());
+        if index == self.0.len() && index < usize::from(OTHER_KIND) {
+            self.0.push(name);
+        }
+        index.try_into().unwrap_or(OTHER_KIND)
+    }
+}
+
+/// Sends a message under the kind that its type has in this run.
+pub(super) fn send(cx: &mut Cx<'_, Host>, to: ProcessId, mut message: Message) {
+    message.kind = cx.config().kinds.borrow_mut().number(message.short_name());
+    cx.send(to, message);
+}
+
+impl MessageNames for Host {
+    fn of_message(&self, message: &Opaque) -> Option<String> {
+        Some(message.get::<Message>().short_name())
+    }
+
+    fn of_kind(&self, world: &AnyWorld, kind: u8) -> Option<String> {
+        if kind == OTHER_KIND {
+            return Some(OTHER_NAME.to_owned());
+        }
+        world.typed::<Self>().config().kinds.borrow().0.get(usize::from(kind)).cloned()
+    }
 }
 
 impl Hash for Message {
@@ -23,13 +52,7 @@ impl Hash for Message {
 
 impl Payload for Message {
     fn kind(&self) -> u8 {
-        let name = self.short_name();
-        NAMES.with_borrow_mut(|names| {
-            if names.len() < KINDS_MAX && !names.contains(&name.as_str()) {
-                names.push(name.clone().leak());
-            }
-            names.iter().position(|known| *known == name).and_then(|kind| kind.try_into().ok()).unwrap_or(0)
-        })
+        self.kind
     }
 
     fn bytes(&self) -> u32 {
@@ -42,7 +65,7 @@ impl StyledMessage for Message {
         MessageStyle::filled("type", 'T', Shape::Circle, "program.says.request"),
         MessageStyle::hollow("type_ok", 'T', Shape::Circle, "program.says.response"),
     ];
-    const KIND_NAMES: Option<KindNames> = Some(|kind| NAMES.with_borrow(|names| names.get(usize::from(kind)).copied()));
+    const RUN_NAMES: Option<&'static dyn MessageNames> = Some(&Host);
 
     fn look(&self) -> &'static MessageStyle {
         &Self::LOOKS[usize::from(self.in_reply_to.is_some() || self.name.ends_with("_ok"))]

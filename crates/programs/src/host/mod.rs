@@ -45,6 +45,7 @@ pub(crate) struct Config {
     pub(crate) program: Program,
     pub(crate) options: Rc<Options>,
     pub(crate) has_services: bool,
+    kinds: Rc<RefCell<kinds::Kinds>>,
 }
 
 impl std::fmt::Debug for Config {
@@ -54,9 +55,13 @@ impl std::fmt::Debug for Config {
 }
 
 impl Config {
+    pub(crate) fn new(program: Program, options: Options, has_services: bool) -> Self {
+        Self { program, options: Rc::new(options), has_services, kinds: Rc::default() }
+    }
+
     pub(crate) fn of_script(script: &Script, options: Options) -> Self {
         let has_services = options.allows_services && script.names_service();
-        Self { program: Program::Script(script.clone(), new_memo(&options)), options: Rc::new(options), has_services }
+        Self::new(Program::Script(script.clone(), new_memo(&options)), options, has_services)
     }
 
     /// Nodes usually count from `n0`, as with Maelstrom's `--node-count`. Many programs rely on that.
@@ -155,7 +160,7 @@ impl Protocol for Host {
                 let version = cx.config().options.version;
                 let response = services.handle(&message, version, &mut |options| cx.random_index(options));
                 if let Ok(response) = Message::parse(&response, None) {
-                    cx.send(from, response);
+                    kinds::send(cx, from, response);
                 }
             }
             (Node::Services(_), Event::Client(request)) => node::refuse(cx, &request),

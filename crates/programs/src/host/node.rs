@@ -258,7 +258,7 @@ impl Server {
         }
         match to {
             Some(node) if node < config.client(0) => {
-                cx.send(node, message.clone());
+                super::kinds::send(cx, node, message.clone());
                 self.last_step.sent.push(message.clone());
             }
             None if is_service && config.options.allows_services => return Err(fault("program.error.service-name")),

@@ -50,7 +50,7 @@ impl Config {
         let options = &self.options;
         let mut setup = DESCRIPTORS[options.workload as usize].0.defaults();
         (setup.nodes, setup.clients, setup.seed) = (self.names().nodes(), options.clients, options.seed.into());
-        setup.config = Rc::new(self.clone());
+        setup.config = Rc::new(Self { kinds: Rc::default(), ..self.clone() });
         setup.network.latency = self.client_latency();
         setup.policy = ClientPolicy { retry_after: NEVER, give_up_after: options.client_timeout };
         if matches!(self.program, Program::Script(..)) {
@@ -77,11 +77,11 @@ impl Spec for Host {
 
     /// A scenario or an ordinary link cannot name a program, so it gets one that never responds.
     fn defaults() -> Setup<Self> {
-        let options = Rc::new(Options::new(Workload::Echo));
+        let options = Options::new(Workload::Echo);
         Setup {
             nodes: options.nodes,
             clients: options.clients,
-            config: Config { program: Program::Processes(Rc::default(), None), options, has_services: false },
+            config: Config::new(Program::Processes(Rc::default(), None), options, false),
             network: Network::default(),
             mutants: 0,
             seed: 1,

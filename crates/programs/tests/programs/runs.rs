@@ -97,6 +97,27 @@ fn a_message_has_its_type_and_its_line() {
 }
 
 #[test]
+fn each_run_has_its_own_message_types() {
+    let program = script(
+        "for (let i = 0; i < 300; i++) {
+            const type = `t${node.ids.length}_${i}`;
+            node.on(type, () => {});
+            if (node.id === 'n0') node.send('n1', { type });
+        }",
+    );
+    for nodes in [2, 3] {
+        let mut session = program.open(&options(&format!("rate=0 node-count={nodes}"))).unwrap().session;
+        seek(session.as_mut(), 1);
+        assert!(session.scene().flights.iter().any(|flight| english(&flight.name) == format!("t{nodes}_299")));
+        seek(session.as_mut(), 20);
+        let events: Vec<_> = session.events().into_iter().map(|event| event.kind).collect();
+        for shown in [session.trace(), format!("{:?}", session.feed(400, true)), format!("{events:?}")] {
+            assert!(shown.contains(&format!("t{nodes}_253")) && shown.contains('…'), "{shown}");
+        }
+    }
+}
+
+#[test]
 fn a_message_is_labelled_with_its_payload_in_brief() {
     let source = r"node.on('broadcast', (request) => {
             let deep = 1;

@@ -1,7 +1,7 @@
 //! The style and description of each kind of message, from which the cluster view and its legend are drawn.
 
 use crate::{AnySpec, Glyph};
-use consistory_kernel::{Never, Payload};
+use consistory_kernel::{AnyWorld, Never, Opaque, Payload};
 use consistory_scene::{LegendEntry, Shape, Sign, Text, Tone};
 
 /// How a kind of message is drawn and described.
@@ -22,6 +22,15 @@ pub struct MessageStyle {
 /// Returns the name of a kind of message.
 pub type KindNames = fn(u8) -> Option<&'static str>;
 
+/// Names the messages of a protocol in which each run has its own kinds.
+pub trait MessageNames: Sync {
+    /// Returns the name of a message.
+    fn of_message(&self, message: &Opaque) -> Option<String>;
+
+    /// Returns the name of a kind in the run to which `world` belongs.
+    fn of_kind(&self, world: &AnyWorld, kind: u8) -> Option<String>;
+}
+
 /// A message type with a style for each kind. Implement it with the `messages!` macro.
 pub trait StyledMessage: Payload {
     /// One style per kind, indexed by [`Payload::kind`], followed by any alternative style.
@@ -32,6 +41,9 @@ pub trait StyledMessage: Payload {
 
     /// Names the kinds, if they are known only at run time. [`StyledMessage::look`] must then be overridden.
     const KIND_NAMES: Option<KindNames> = None;
+
+    /// Likewise, if they differ from run to run.
+    const RUN_NAMES: Option<&'static dyn MessageNames> = None;
 
     /// Returns the style of this message's kind.
     fn look(&self) -> &'static MessageStyle {

@@ -164,8 +164,8 @@ fn draw_client(spec: &AnySpec, world: &AnyWorld, id: ProcessId) -> scene::Client
 /// Returns the appearance of a message in flight.
 pub fn draw_flight(spec: &AnySpec, flight: &Flight) -> scene::Flight {
     let (glyph, name) = match &flight.body {
-        Body::Peer { kind, message, .. } => {
-            let name = spec.kind_name(*kind).unwrap_or_default();
+        Body::Peer { message, .. } => {
+            let name = spec.body_name(&flight.body).unwrap_or_default();
             (spec.glyph(message), Text::plain(name))
         }
         Body::Request { .. } => (REQUEST.glyph(Sign::None, Tone::Client), Text::key("message.request")),

@@ -95,8 +95,8 @@ fn is_routine(timeline: &Recording, mut step: StepId) -> bool {
 fn label(timeline: &Recording, world: &AnyWorld, flight: &Flight) -> Text {
     let spec = timeline.spec;
     match &flight.body {
-        Body::Peer { kind, message, .. } => {
-            let name = || Text::plain(spec.kind_name(*kind).unwrap_or_default());
+        Body::Peer { message, .. } => {
+            let name = || Text::plain(spec.body_name(&flight.body).unwrap_or_default());
             spec.message_label(world, message).unwrap_or_else(name)
         }
         Body::Request { op, .. } => spec.request_label(op),

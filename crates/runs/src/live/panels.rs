@@ -365,7 +365,7 @@ pub(super) fn edited_messages(timeline: &Recording) -> BTreeMap<StepId, Text> {
 /// Returns the kind, id, sender and recipient of a message.
 pub(crate) fn message_title(spec: &'static AnySpec, flight: &Flight) -> Text {
     let name = match &flight.body {
-        Body::Peer { kind, .. } => Arg::Plain(spec.kind_name(*kind).unwrap_or("?").to_owned()),
+        Body::Peer { .. } => Arg::Plain(spec.body_name(&flight.body).unwrap_or_else(|| "?".to_owned())),
         Body::Request { .. } => Arg::Word("message.request"),
         Body::Response { .. } => Arg::Word("message.response"),
     };

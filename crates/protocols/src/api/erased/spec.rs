@@ -2,7 +2,7 @@
 
 use super::{AnyParameter, AnySetup, DynSpec, Erased};
 use crate::api::lists::ListParameter;
-use crate::api::message_style::{KindNames, MessageStyle, StyledMessage};
+use crate::api::message_style::{KindNames, MessageNames, MessageStyle, StyledMessage};
 use crate::api::words::Words;
 use crate::{ClientOp, EpochName, FailureModel, MutantInfo, Names, Property, Spec};
 use consistory_checks::Object;
@@ -57,6 +57,7 @@ pub struct AnySpec {
     appended_parameters: &'static [&'static str],
     message_aliases: &'static [(&'static str, &'static str)],
     kind_names: Option<KindNames>,
+    run_names: Option<&'static dyn MessageNames>,
     vtable: &'static dyn DynSpec,
 }
 
@@ -89,6 +90,7 @@ impl AnySpec {
             appended_parameters: P::APPENDED_PARAMETERS,
             message_aliases: P::Message::ALIASES,
             kind_names: P::Message::KIND_NAMES,
+            run_names: P::Message::RUN_NAMES,
             vtable: &Erased::<P>::INSTANCE,
         }
     }
@@ -153,11 +155,28 @@ impl AnySpec {
         self.names(world.node_count(), &*world.any_config())
     }
 
-    /// Returns the name of a kind of message between nodes.
+    /// Returns the name of a kind of message between nodes, if it is the same in every run.
     pub fn kind_name(&self, kind: u8) -> Option<&'static str> {
         match self.kind_names {
             Some(name) => name(kind),
+            None if self.run_names.is_some() => None,
             None => self.messages.get(usize::from(kind)).map(|style| style.name),
+        }
+    }
+
+    /// Returns the name of a kind of message between nodes, in the run to which `world` belongs.
+    pub fn kind_name_in(&self, world: &AnyWorld, kind: u8) -> Option<String> {
+        match self.run_names {
+            Some(names) => names.of_kind(world, kind),
+            None => self.kind_name(kind).map(str::to_owned),
+        }
+    }
+
+    /// Returns the name of a message between nodes.
+    pub fn body_name(&self, body: &consistory_kernel::Body) -> Option<String> {
+        match self.run_names {
+            Some(names) => names.of_message(body.message()?),
+            None => self.kind_name(body.kind()).map(str::to_owned),
         }
     }
 

@@ -1,6 +1,7 @@
 //! [`Options`]: the cluster, the load, the faults and the goals of a test.
 
 use crate::contract::{Topology, Workload, abridged};
+use crate::testing::Schedule;
 use consistory_checks::Isolation;
 use consistory_kernel::{Latency, MS, PPM, Time};
 use consistory_protocols::api::notation::parse_duration;
@@ -88,6 +89,8 @@ pub(crate) enum Nemesis {
     Kill,
     /// One node stays down during the final reads.
     Failover,
+    /// A script makes all requests and faults.
+    Scripted(Schedule),
 }
 
 impl Options {
@@ -156,6 +159,10 @@ impl Options {
         if options.nemeses.contains(&Nemesis::Failover) && !matches!(workload, Workload::LinKv | Workload::Kafka) {
             return Err(SessionError::new(Text::key("program.option.failover")));
         }
+        let suits_schedule = workload == Workload::LinKv && nodes == Schedule::NODES && options.nemeses.len() == 1;
+        if options.schedule().is_some() && !suits_schedule {
+            return Err(SessionError::new(Text::key("program.option.scripted")));
+        }
         if options.nemeses.contains(&Nemesis::Kill) && options.availability == Some(PPM.into()) {
             return Err(SessionError::new(Text::key("program.option.total")));
         }
@@ -170,6 +177,12 @@ impl Options {
     /// Returns the names and values that were given.
     pub fn pairs(&self) -> impl Iterator<Item = (&str, &str)> {
         self.given.iter().map(|(name, value)| (name.as_str(), value.as_str()))
+    }
+
+    pub(crate) fn schedule(&self) -> Option<Schedule> {
+        self.nemeses
+            .iter()
+            .find_map(|nemesis| if let Nemesis::Scripted(schedule) = nemesis { Some(*schedule) } else { None })
     }
 
     pub(crate) fn is_given(&self, name: &str) -> bool {
@@ -275,10 +288,18 @@ impl Reader {
             "isolate" => Some(Nemesis::Isolate),
             "kill" => Some(Nemesis::Kill),
             "failover" => Some(Nemesis::Failover),
+            "two-candidates" => Some(Nemesis::Scripted(Schedule::TwoCandidates)),
+            "voter-restart" => Some(Nemesis::Scripted(Schedule::VoterRestart)),
+            "late-append" => Some(Nemesis::Scripted(Schedule::LateAppend)),
+            "figure-8" => Some(Nemesis::Scripted(Schedule::Figure8)),
             _ => None,
         };
         let list = |text: &str| text.split(',').filter(|name| *name != "none").map(nemesis).collect();
-        self.take("nemesis", "partition, kill, isolate, failover, none", list)
+        self.take(
+            "nemesis",
+            "partition, kill, isolate, failover, two-candidates, voter-restart, late-append, figure-8, none",
+            list,
+        )
     }
 }
 

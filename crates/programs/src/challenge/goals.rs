@@ -1,6 +1,8 @@
 //! The order in which to build a solution that is too large for one step. Goals guide, and do not affect a grade.
 
 use super::Challenge;
+use crate::options::Options;
+use crate::script::Script;
 use crate::testing::Test;
 
 /// A part of a challenge.
@@ -16,17 +18,17 @@ pub struct Goal {
 enum Proof {
     /// The first run ends with one leader.
     Leader,
-    /// This many stages pass.
-    Stages(usize),
+    /// The stages with these indices pass.
+    Stages(&'static [usize]),
 }
 
 /// The skeleton's comments refer to these by their numbers.
 pub(super) const RAFT: &[Goal] = &[
     Goal { text: "program.goal.elect", proof: Proof::Leader },
-    Goal { text: "program.goal.replicate", proof: Proof::Stages(1) },
-    Goal { text: "program.goal.repair", proof: Proof::Stages(2) },
-    Goal { text: "program.goal.persist", proof: Proof::Stages(3) },
-    Goal { text: "program.goal.fail-over", proof: Proof::Stages(5) },
+    Goal { text: "program.goal.replicate", proof: Proof::Stages(&[0]) },
+    Goal { text: "program.goal.repair", proof: Proof::Stages(&[1, 3, 5]) },
+    Goal { text: "program.goal.persist", proof: Proof::Stages(&[2, 4, 6]) },
+    Goal { text: "program.goal.fail-over", proof: Proof::Stages(&[7, 8]) },
 ];
 
 impl Goal {
@@ -34,9 +36,13 @@ impl Goal {
     pub fn is_met(&self, test: &Test) -> bool {
         match self.proof {
             // A program need not show its roles.
-            Proof::Leader => test.has_elected() || test.has_passed_stages(1),
-            Proof::Stages(count) => test.has_passed_stages(count),
+            Proof::Leader => test.has_elected() || test.has_passed_stage(0),
+            Proof::Stages(stages) => stages.iter().all(|stage| test.has_passed_stage(*stage)),
         }
+    }
+
+    fn needs(&self, stage: usize) -> bool {
+        matches!(self.proof, Proof::Stages(stages) if stages.contains(&stage))
     }
 }
 
@@ -44,5 +50,13 @@ impl Challenge {
     /// Returns its goals, in order. A small challenge has none.
     pub fn goals(&self) -> &'static [Goal] {
         self.goals
+    }
+
+    /// Prepares a test of its [stages](Self::stages) in the order of its goals, so that a failure belongs to the first
+    /// goal that is not met. The verdict does not depend on the order.
+    pub fn test_by_goals(&self, script: &Script, stages: &[Options]) -> Test {
+        let mut stages: Vec<_> = stages.iter().enumerate().collect();
+        stages.sort_by_key(|(stage, _)| self.goals.iter().position(|goal| goal.needs(*stage)));
+        Test::in_order(script, stages.into_iter())
     }
 }

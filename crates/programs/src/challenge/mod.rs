@@ -73,7 +73,12 @@ pub static CHALLENGES: &[Challenge] = &[
         "restarts": "node-count=3 concurrency=2n time-limit=6 nemesis=partition,kill nemesis-interval=0.6 test-count=25",
         "isolation": "node-count=3 concurrency=3n latency-dist=constant time-limit=10 client-timeout=0.3 \
             nemesis=isolate nemesis-interval=1.1 test-count=36",
-        "crashes": "nemesis=partition,kill,failover nemesis-interval=1.5 test-count=5")
+        "crashes": "nemesis=partition,kill,failover nemesis-interval=1.5 test-count=5",
+        "two-candidates": "node-count=3 latency-dist=constant time-limit=60 nemesis=two-candidates test-count=5",
+        "voter-restart": "node-count=3 latency-dist=constant time-limit=60 nemesis=voter-restart test-count=5",
+        "late-append": "node-count=3 latency-dist=constant time-limit=60 nemesis=late-append test-count=3",
+        "figure-8": "node-count=3 latency-dist=constant time-limit=60 concurrency=2n client-timeout=3 \
+            nemesis=figure-8 test-count=6")
     },
     challenge!("log", Kafka, "node-count=3 latency=10 time-limit=4 rate=25 key-count=3 max-writes-per-key=8 client-timeout=0.5 \
         recovery-time=2 nemesis-interval=0.8 availability=0.5",

@@ -50,20 +50,24 @@ onPeer("append_entries", ({ src, body }) => {
   console.log(src, body);
   // Goal 1: follow the leader, and restart the timer.
   // Goal 2: append the entries, and raise state.committed.
-  // Goal 3: reject a gap, and delete conflicting entries.
-  // Goal 5: reject the leader of an earlier term.
+  // Goal 3: reject an earlier term, or a different entry
+  // before the new ones. Replace the entries after that.
+  // Goal 5: delete only on a conflict; this may be late.
   // 目标 1：跟随领导者，并重置选举计时器。
   // 目标 2：追加条目，并推进 state.committed。
-  // 目标 3：日志接不上时拒绝，并删除冲突的条目。
-  // 目标 5：拒绝较早任期的领导者。
+  // 目标 3：任期较早或前一个条目不符时拒绝，
+  // 否则替换其后的条目。
+  // 目标 5：请求可能迟到，只在冲突时删除条目。
 });
 
 onPeer("append_entries_ok", ({ src, body }) => {
   console.log(src, body);
-  // Goal 2: commit an entry of this term on a majority.
+  // Goal 2: commit an entry that is on a majority.
   // Goal 3: after a rejection, go back by one entry.
-  // 目标 2：多数派存有本任期的条目后，提交它。
+  // Goal 5: count replicas only for an entry of this term.
+  // 目标 2：多数派存有某个条目后，提交它。
   // 目标 3：被拒绝后，回退一个条目。
+  // 目标 5：只对本任期的条目按副本数提交。
 });
 
 for (const type of ["read", "write", "cas"]) {

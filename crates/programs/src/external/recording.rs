@@ -6,7 +6,7 @@ use crate::contract::{Message, Op, SERVICES};
 use crate::host::{Config, Output, Program, Tape};
 use crate::options::{Options, SECOND, Version};
 use crate::testing::{Execution, Plan, Trial, partition};
-use consistory_kernel::{DiskOutcome, Edit, Moment, Time};
+use consistory_kernel::{DiskOutcome, Edit, MessageAction, Moment, ProcessId, Time};
 use consistory_protocols::ClientOp;
 use consistory_scene::Text;
 use consistory_session::words::args::count;
@@ -36,6 +36,30 @@ struct Header {
     options: BTreeMap<String, String>,
 }
 
+/// What happens to one direction of a link, or to the next message on it.
+#[derive(Clone, Copy, Serialize, Deserialize)]
+#[serde(rename_all = "lowercase")]
+enum LinkAction {
+    Cut,
+    Restore,
+    Hold,
+    Release,
+    Deliver,
+}
+
+impl LinkAction {
+    fn edit(self, from: ProcessId, to: ProcessId) -> Edit {
+        let on_message = |act| Edit::NextMessage { from, to, kind: None, act };
+        match self {
+            Self::Cut => Edit::Cut(from, to),
+            Self::Restore => Edit::Mend(from, to),
+            Self::Hold => on_message(MessageAction::Hold),
+            Self::Release => on_message(MessageAction::Release),
+            Self::Deliver => on_message(MessageAction::Deliver),
+        }
+    }
+}
+
 #[derive(Serialize, Deserialize)]
 #[serde(rename_all = "lowercase")]
 enum Entry<'a> {
@@ -47,6 +71,11 @@ enum Entry<'a> {
     },
     Partition(Vec<String>),
     Heal,
+    Link {
+        from: String,
+        to: String,
+        action: LinkAction,
+    },
     Kill(String),
     Restart(String),
     Recover,
@@ -72,6 +101,7 @@ impl Trial {
 
 fn write(trial: &Trial, tape: &Tape) -> String {
     let (config, names) = (&trial.config, trial.config.names());
+    let link = |from, to, action| Entry::Link { from: names.name(from), to: names.name(to), action };
     let entry = |edit: &Edit| match edit {
         Edit::Invoke { client, op, target: Some(node) } => {
             Entry::Request { client: names.name(*client), node: names.name(*node), operation: op.get::<Op>().text() }
@@ -80,6 +110,15 @@ fn write(trial: &Trial, tape: &Tape) -> String {
             Entry::Partition(config.servers().filter(|id| groups[0].contains(id)).map(|id| names.name(id)).collect())
         }
         Edit::Heal => Entry::Heal,
+        Edit::Cut(from, to) => link(*from, *to, LinkAction::Cut),
+        Edit::Mend(from, to) => link(*from, *to, LinkAction::Restore),
+        Edit::NextMessage { from, to, kind: None, act: MessageAction::Hold } => link(*from, *to, LinkAction::Hold),
+        Edit::NextMessage { from, to, kind: None, act: MessageAction::Release } => {
+            link(*from, *to, LinkAction::Release)
+        }
+        Edit::NextMessage { from, to, kind: None, act: MessageAction::Deliver } => {
+            link(*from, *to, LinkAction::Deliver)
+        }
         Edit::Crash(node, _) => Entry::Kill(names.name(*node)),
         Edit::Restart(node) => Entry::Restart(names.name(*node)),
         Edit::Calm => Entry::Recover,
@@ -176,6 +215,7 @@ impl Entry<'_> {
             }
             Self::Partition(side) => partition(config, &side.into_iter().map(server).collect::<Option<Vec<_>>>()?),
             Self::Heal => Edit::Heal,
+            Self::Link { from, to, action } => action.edit(server(from)?, server(to)?),
             Self::Kill(node) => Edit::Crash(server(node)?, DiskOutcome::Kept),
             Self::Restart(node) => Edit::Restart(server(node)?),
             Self::Recover => Edit::Calm,

@@ -1,6 +1,7 @@
 //! Executes a [`Plan`] event by event, so that the caller can work in slices or follow the real time.
 
 use super::plan::{Plan, operation};
+use super::schedule::Driver;
 use super::{Explanation, Failure, Figures, history, judge};
 use crate::host::{Config, Host, has_one_leader};
 use crate::options::Options;
@@ -17,6 +18,7 @@ pub(crate) struct Execution {
     /// The number of the plan's edits that have been applied or skipped.
     position: usize,
     pub(super) applied: Vec<(Moment, Edit)>,
+    driver: Option<Driver>,
 }
 
 /// A finished run, and its verdict.
@@ -46,7 +48,7 @@ impl Execution {
     pub(crate) fn new(config: Config, plan: Plan) -> Self {
         let mut journal = Journal::from_step(StepId(0));
         let world = config.setup().world(&mut journal).expect("options are within the kernel's ranges");
-        Self { config, world, journal, plan, position: 0, applied: Vec::new() }
+        Self { config, world, journal, plan, position: 0, applied: Vec::new(), driver: None }
     }
 
     fn is_idle(&self, client: ProcessId) -> bool {
@@ -68,6 +70,16 @@ impl Execution {
 
     /// Processes the next event or edit. Returns `false` if the run is over.
     pub(crate) fn step(&mut self) -> bool {
+        let has_stepped = self.process_next();
+        let now = self.world.time();
+        if let Some(schedule) = self.plan.schedule.take_if(|_| now >= self.plan.until) {
+            self.driver = Some(Driver::new(schedule, &self.config, now));
+        }
+        self.driver.take_if(|driver| driver.react(&self.world, &self.journal, &mut self.plan));
+        has_stepped
+    }
+
+    fn process_next(&mut self) -> bool {
         let Some(time) = self.next_time() else { return false };
         if self.world.next_time() == Some(time) {
             return self.world.step(&mut self.journal);
@@ -114,7 +126,7 @@ impl Execution {
         let calls = history::calls(self.journal.operations().iter(), |step| self.journal.step(step));
         let figures = Figures::of(world, &calls, &self.applied);
         let failure = judge::finished(&self, &calls, &figures);
-        let executed = Plan { edits: self.applied, until: self.world.time(), ending: self.plan.ending };
+        let executed = Plan { edits: self.applied, until: self.world.time(), ending: self.plan.ending, schedule: None };
         let has_leader = world.halted().is_none() && has_one_leader(world);
         Trial { config: self.config, executed, has_leader, explanation: Rc::default(), figures, failure }
     }

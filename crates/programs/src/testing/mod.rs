@@ -8,6 +8,7 @@ mod judge;
 mod open;
 mod outages;
 mod plan;
+mod schedule;
 mod test;
 
 pub(crate) use execution::Execution;
@@ -16,4 +17,5 @@ pub use explanation::{Clue, Explanation};
 pub use figures::Figures;
 pub use judge::Failure;
 pub(crate) use plan::{Plan, partition};
+pub(crate) use schedule::Schedule;
 pub use test::Test;

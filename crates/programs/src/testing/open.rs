@@ -1,6 +1,6 @@
 //! Turns scripts and trials into sessions, which the page animates, and judges those.
 
-use super::{Failure, Plan, Trial, history, judge};
+use super::{Execution, Failure, Plan, Trial, history, judge};
 use crate::host::{Config, Inspection, Program};
 use crate::options::{Nemesis, Options};
 use crate::script::Script;
@@ -11,10 +11,17 @@ use consistory_session::words::args::{list, nested, plain};
 use consistory_session::{Command, LiveRun, Opened, Session, SessionError};
 
 impl Script {
-    /// Starts a run with the requests and faults of its seed.
+    /// Starts a run with the requests and faults of its seed. Scripted faults depend on what the program does, so
+    /// for those it is executed once in advance.
     pub fn open(&self, options: &Options) -> Result<Opened, SessionError> {
         let config = Config::of_script(self, options.clone());
-        LiveRun::from_setup_and_edits(config.setup(), Plan::new(&config, 0).edits).map(Opened::boxed)
+        let mut plan = Plan::new(&config, 0);
+        if plan.schedule.is_some() {
+            let mut execution = Execution::new(config.clone(), plan);
+            while execution.step() {}
+            plan = execution.finish().executed;
+        }
+        LiveRun::from_setup_and_edits(config.setup(), plan.edits).map(Opened::boxed)
     }
 
     /// Replays the run of an [`Address`](crate::Address).
@@ -53,6 +60,7 @@ impl Trial {
                 Nemesis::Isolate => "program.nemesis.isolate",
                 Nemesis::Kill => "program.nemesis.kill",
                 Nemesis::Failover => "program.nemesis.failover",
+                Nemesis::Scripted(schedule) => schedule.title(),
             })
         });
         Text::key("program.settings")

@@ -31,10 +31,13 @@ pub struct Test {
 impl Test {
     /// Prepares the runs of several stages.
     pub fn new(script: &Script, stages: &[Options]) -> Self {
-        let runs = stages
-            .iter()
-            .enumerate()
-            .flat_map(|(stage, options)| options.runs().map(move |run| (stage, Config::of_script(script, run))));
+        Self::in_order(script, stages.iter().enumerate())
+    }
+
+    /// Prepares the runs of stages that come with their indices.
+    pub(crate) fn in_order<'a>(script: &Script, stages: impl Iterator<Item = (usize, &'a Options)>) -> Self {
+        let runs =
+            stages.flat_map(|(stage, options)| options.runs().map(move |run| (stage, Config::of_script(script, run))));
         let mut test = Self {
             runs: runs.collect(),
             passed: 0,
@@ -71,7 +74,8 @@ impl Test {
         (self.passed, self.runs.len())
     }
 
-    /// Returns the totals of each stage so far, without the runs of the shrinker.
+    /// Returns the totals of each stage so far, without the runs of the shrinker. A stage that has not begun is
+    /// missing, or has no events.
     pub fn figures(&self) -> &[Figures] {
         &self.figures
     }
@@ -102,9 +106,9 @@ impl Test {
         self.has_elected
     }
 
-    /// Returns whether all runs of the first `stages` stages have passed.
-    pub(crate) fn has_passed_stages(&self, stages: usize) -> bool {
-        self.runs.get(self.passed).is_none_or(|(next, _)| *next >= stages)
+    /// Returns whether all runs of a stage have passed.
+    pub(crate) fn has_passed_stage(&self, stage: usize) -> bool {
+        self.runs[self.passed..].iter().all(|(remaining, _)| *remaining != stage)
     }
 
     fn next_seed(&self) -> Option<Execution> {
@@ -114,7 +118,7 @@ impl Test {
 
     fn after_seed(&mut self, trial: Trial) -> Option<Execution> {
         let stage = self.runs[self.passed].0;
-        self.figures.resize_with(stage + 1, Figures::default);
+        self.figures.resize_with(self.figures.len().max(stage + 1), Figures::default);
         self.figures[stage].add(&trial.figures);
         self.has_elected |= self.passed == 0 && trial.has_leader;
         if trial.failure.is_none() {
@@ -162,7 +166,7 @@ impl Trial {
     }
 
     fn variant(&self, run: Run) -> Execution {
-        let plan = Plan { edits: run.edits, until: run.until, ending: None };
+        let plan = Plan { edits: run.edits, until: run.until, ..Plan::default() };
         let needs_ending = self.executed.ending.is_some_and(|ending| run.until >= ending);
         Execution::new(self.config.clone(), if needs_ending { plan.with_ending(&self.config) } else { plan })
     }

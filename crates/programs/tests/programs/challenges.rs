@@ -1,12 +1,26 @@
 //! Each challenge accepts its solution, and rejects its starter and three typical mistakes.
 
 use crate::{assert_verdict, complete, english, solution, verdict};
-use consistory_programs::{CHALLENGES, Challenge, Inspection, WORDS, Workload};
+use consistory_programs::{CHALLENGES, Challenge, Inspection, Options, WORDS, Workload};
 use consistory_session::words::Language;
 
 fn mistakes(challenge: &Challenge) -> Vec<[&'static str; 6]> {
     let rows = include_str!("../solutions/mistakes.tsv").lines().map(|line| line.split('\t').collect::<Vec<_>>());
     rows.filter(|row| row[0] == challenge.id).map(|row| row.try_into().unwrap()).collect()
+}
+
+/// Changes a solution. The parts of a change in several places are separated by an ellipsis.
+fn mistaken(challenge: &Challenge, code: &str, replacement: &str) -> String {
+    let changes = code.split('…').zip(replacement.split('…'));
+    changes.fold(solution(challenge.id), |source, (code, replacement)| source.replace(code, replacement))
+}
+
+/// Returns a stage for `3`, and only its run with the seed 17 for `3/17`.
+fn runs(challenge: &Challenge, place: &str) -> Options {
+    let mut parts = place.split('/');
+    let stage = challenge.stages().remove(parts.next().unwrap().parse().unwrap());
+    let Some(seed) = parts.next() else { return stage };
+    stage.runs().find(|run| run.seed().to_string() == seed).unwrap()
 }
 
 #[test]
@@ -29,8 +43,7 @@ fn mistakes_are_found_shrunk_and_replayed() {
     for challenge in CHALLENGES {
         assert!(mistakes(challenge).len() >= 3, "{}", challenge.id);
         for [_, name, code, replacement, expected, stage] in mistakes(challenge) {
-            let stage = challenge.stages().remove(stage.parse().unwrap());
-            let test = complete(&solution(challenge.id).replace(code, replacement), &[stage]);
+            let test = complete(&mistaken(challenge, code, replacement), &[runs(challenge, stage)]);
             assert!(verdict(&test).contains(expected), "{name}: {}", verdict(&test));
             let trial = test.failed().unwrap();
             let failure = trial.failure.as_ref().unwrap();
@@ -72,6 +85,7 @@ fn raft_must_serve_every_operation_without_a_service_or_a_fixed_node() {
         node.reply(request, { type: type + "_ok", value: current });
     });"#;
     let stages = Challenge::find("raft").unwrap().stages();
+    let failover = &stages[4..5];
     let refusing = |condition| {
         solution("raft").replace(
             "async (request) => {",
@@ -82,8 +96,7 @@ fn raft_must_serve_every_operation_without_a_service_or_a_fixed_node() {
     };
     assert!(verdict(&complete(&refusing("type === 'cas'"), &stages)).contains("No request of this type"));
     assert!(
-        verdict(&complete(&refusing("type === 'write' && performance.now() > 9000"), &stages[stages.len() - 1..]))
-            .contains("final write")
+        verdict(&complete(&refusing("type === 'write' && performance.now() > 9000"), failover)).contains("final write")
     );
     assert!(verdict(&complete(single, &stages)).contains("had time to recover"));
     assert!(verdict(&complete(&single.replace("n0", "lin-kv"), &stages)).contains("allows no services"));

@@ -1,4 +1,4 @@
-//! What a failed test tells besides its verdict: its run's origin, the lost message, and the goals that are met.
+//! What a failed test tells besides its verdict: its run's origin and the lost message.
 
 use crate::{complete, english, solution};
 use consistory_programs::{Challenge, Inspection, Test, Workload};
@@ -26,21 +26,4 @@ fn the_starter_for_broadcast_fails_because_of_its_lost_gossip() {
     assert!(origin.contains("run 1 of 20") && origin.contains(&format!("to {},", trial.story().len())), "{origin}");
     let settings = "Workload: broadcast · Nodes: 3 · Clients: 3 · Mean latency: 10ms · Faults: partitions · Seed: 1";
     assert_eq!(english(&trial.settings()), settings);
-}
-
-#[test]
-fn the_goals_of_raft_are_met_one_after_another() {
-    let raft = Challenge::find("raft").unwrap();
-    let met = |source: &str| {
-        let mut test = Test::new(&crate::script(source), &raft.stages());
-        // Shrinking does not affect the goals, so the test is advanced only until a run fails.
-        let is_due = std::cell::Cell::new(false);
-        while test.failed().is_none() && !test.advance(&|| is_due.replace(!is_due.get())) {}
-        raft.goals().iter().filter(|goal| goal.is_met(&test)).count()
-    };
-    let skeleton = raft.starter(Language::English);
-    assert_eq!(met(&skeleton), 0);
-    assert_eq!(met(&skeleton.replace("\"follower\"", "\"leader\"")), 0);
-    assert_eq!(met(&solution("raft").replace("node.reply(request, result)", "")), 1);
-    assert_eq!(met(&solution("raft").replace(" && !behind", "")), 2);
 }

@@ -6,6 +6,7 @@ mod explanations;
 mod input;
 mod logs;
 mod processes;
+mod raft;
 mod recordings;
 mod released;
 mod reports;

@@ -47,6 +47,35 @@ fn a_replay_has_the_same_deliveries_operations_and_latencies() {
     }
 }
 
+/// Each node answers from an empty store, and sends a message to its peers now and then.
+#[test]
+fn a_replay_has_the_same_scripted_faults() {
+    for (nemesis, last_fault) in [("voter-restart", "restore"), ("late-append", "deliver")] {
+        let mut bridge = Bridge::new(&options(&format!("workload=lin-kv node-count=3 services=off nemesis={nemesis}")));
+        for now in (0..2_000_000).step_by(5_000) {
+            for (node, instruction) in bridge.advance(now) {
+                let Instruction::Write(line) = instruction else { continue };
+                let request: Value = serde_json::from_str(&line).unwrap();
+                let Some(name) = request["body"]["type"].as_str() else { continue };
+                let body =
+                    json!({ "type": format!("{name}_ok"), "in_reply_to": request["body"]["msg_id"], "value": null });
+                let response = json!({ "src": request["dest"], "dest": request["src"], "body": body });
+                bridge.receive(now, node, Output::Stdout(response.to_string()));
+            }
+            let turn = u16::try_from(now / 5_000).unwrap();
+            let from = turn % 3;
+            let to = (from + 1 + turn % 2) % 3;
+            let message = json!({ "src": format!("n{from}"), "dest": format!("n{to}"), "body": {} });
+            bridge.receive(now, ProcessId(from), Output::Stdout(message.to_string()));
+        }
+        let (live, recording) = bridge.finish();
+        let replayed = replay(recording.as_bytes()).unwrap();
+        assert!(recording.contains(last_fault) && !live.story().is_empty(), "{recording}");
+        assert_eq!(replayed.story(), live.story());
+        assert_eq!(replayed.failure.unwrap().text, live.failure.unwrap().text);
+    }
+}
+
 #[test]
 fn a_replay_opens_at_the_failure_in_any_encoding() {
     let (live, recording, _) = record("", 7);

@@ -98,7 +98,8 @@ run_options! {
     latency_dist: "TYPE",
     /// grid, line, total, tree2, tree3 or tree4 [default: grid]
     topology: "SPEC",
-    /// Faults, separated by commas: partition, kill, isolate, failover
+    /// Faults, separated by commas: partition, kill, isolate, failover; or one script for Raft: two-candidates,
+    /// voter-restart, late-append, figure-8
     nemesis: "FAULTS",
     /// Mean time between changes of a fault [default: 10]
     nemesis_interval: "SECONDS",

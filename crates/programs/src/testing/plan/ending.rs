@@ -8,7 +8,7 @@ use consistory_kernel::{DiskOutcome, Edit, MS, ProcessId, Time};
 use std::collections::BTreeSet;
 
 /// The time from the last request or fault until the recovery.
-const PAUSE: Time = 100 * MS;
+pub(super) const PAUSE: Time = 100 * MS;
 /// The time between the rounds of final reads.
 const ROUND_INTERVAL: Time = SECOND;
 

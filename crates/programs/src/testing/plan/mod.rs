@@ -8,6 +8,7 @@ mod requests;
 
 pub(crate) use faults::partition;
 
+use super::Schedule;
 use crate::contract::Op;
 use crate::host::Config;
 use consistory_kernel::{Edit, Moment, Time};
@@ -21,12 +22,17 @@ pub(crate) struct Plan {
     pub(crate) until: Time,
     /// When the recovery and the final reads begin, if there are any.
     pub(crate) ending: Option<Time>,
+    /// What adds further edits during the run, starting at `until`.
+    pub(crate) schedule: Option<Schedule>,
 }
 
 impl Plan {
     /// Draws the plan of a run whose nodes are ready at `start`.
     pub(crate) fn new(config: &Config, start: Time) -> Self {
         let options = &config.options;
+        if let Some(schedule) = options.schedule() {
+            return Self { until: start + ending::PAUSE, schedule: Some(schedule), ..Self::default() };
+        }
         let mut plan = Self { until: start + options.time_limit, ..Self::default() };
         let mut random = Random::new(options.seed);
         plan.add_faults(config, start, &mut random);

@@ -1,0 +1,74 @@
+//! Scripted faults, which react to a run in order to reach a state that random faults rarely do.
+//!
+//! A schedule sees only who sends a message to whom, and which requests succeed. It yields ordinary edits and no
+//! verdict, so its run is judged, recorded, shrunk and shared like any other, and a correct program cannot fail by it.
+
+mod cluster;
+mod raft;
+
+use super::Plan;
+use crate::host::Config;
+use cluster::Cluster;
+use consistory_kernel::{AnyWorld, Journal, Moment, Time};
+use std::pin::Pin;
+use std::task::{Context, Waker};
+
+/// A script of requests and faults for a replicated log with a leader.
+#[derive(Clone, Copy, Debug, PartialEq)]
+pub(crate) enum Schedule {
+    TwoCandidates,
+    VoterRestart,
+    LateAppend,
+    Figure8,
+}
+
+impl Schedule {
+    /// The size of the cluster.
+    pub(crate) const NODES: u16 = 3;
+
+    /// Returns the word key of its name.
+    pub(crate) fn title(self) -> &'static str {
+        match self {
+            Self::TwoCandidates => "program.nemesis.two-candidates",
+            Self::VoterRestart => "program.nemesis.voter-restart",
+            Self::LateAppend => "program.nemesis.late-append",
+            Self::Figure8 => "program.nemesis.figure-8",
+        }
+    }
+
+    async fn run(self, cluster: Cluster) {
+        match self {
+            Self::TwoCandidates => raft::two_candidates(&cluster, raft::Voter::StaysUp).await,
+            Self::VoterRestart => raft::two_candidates(&cluster, raft::Voter::Restarts).await,
+            Self::LateAppend => raft::late_append(&cluster).await,
+            Self::Figure8 => raft::figure_8(&cluster).await,
+        }
+    }
+}
+
+/// A schedule in progress.
+pub(super) struct Driver {
+    cluster: Cluster,
+    task: Pin<Box<dyn Future<Output = ()>>>,
+    /// When it is given up, because the program does not do what it waits for.
+    deadline: Time,
+}
+
+impl Driver {
+    pub(super) fn new(schedule: Schedule, config: &Config, now: Time) -> Self {
+        let cluster = Cluster::new(config.clone());
+        Self { task: Box::pin(schedule.run(cluster.clone())), cluster, deadline: now + config.options.time_limit }
+    }
+
+    /// Shows the schedule the latest step, adds its reaction to the plan, and extends the plan for as long as it waits.
+    /// Returns whether it is over.
+    pub(super) fn react(&mut self, world: &AnyWorld, journal: &Journal, plan: &mut Plan) -> bool {
+        let now = world.time();
+        self.cluster.observe(world, journal);
+        let is_over =
+            now >= self.deadline || self.task.as_mut().poll(&mut Context::from_waker(Waker::noop())).is_ready();
+        plan.edits.extend(self.cluster.take_edits().into_iter().map(|edit| (Moment::after(now), edit)));
+        plan.until = if is_over { now } else { self.cluster.wakes_at().min(self.deadline) };
+        is_over
+    }
+}

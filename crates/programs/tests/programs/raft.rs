@@ -1,0 +1,93 @@
+//! Raft's goals, and the scripted faults of its last stages.
+
+use crate::{complete, english, options, pairs, script, seek, solution, verdict};
+use consistory_programs::{Address, Challenge, Inspection, Options, Test};
+use consistory_session::words::Language;
+use std::cell::Cell;
+
+fn raft() -> &'static Challenge {
+    Challenge::find("raft").unwrap()
+}
+
+/// Returns the skeleton, filled in up to a goal.
+fn filled_in(goal: usize) -> String {
+    let mut source = raft().starter(Language::English).replace("console.log(src, body);", "");
+    for change in include_str!("../solutions/raft-goals.txt").split("\n@ ").skip(1) {
+        let (header, replacement) = change.split_once('\n').unwrap();
+        let (number, text) = header.split_once(' ').unwrap();
+        if number.parse::<usize>().unwrap() <= goal {
+            assert_eq!(source.matches(text).count(), 1, "{text}");
+            source = source.replace(text, &replacement.trim_end().replace("$0", text));
+        }
+    }
+    source
+}
+
+/// Advances a test until a run fails, which is not shrunk.
+fn until_failure(mut test: Test) -> Test {
+    let is_due = Cell::new(false);
+    while test.failed().is_none() && !test.advance(&|| is_due.replace(!is_due.get())) {}
+    test
+}
+
+fn goals_met(source: &str, stages: &[Options]) -> Vec<usize> {
+    let test = until_failure(raft().test_by_goals(&script(source), stages));
+    (1..).zip(raft().goals()).filter(|(_, goal)| goal.is_met(&test)).map(|(number, _)| number).collect()
+}
+
+fn first_runs() -> Vec<Options> {
+    raft().stages().iter().map(|stage| stage.runs().next().unwrap()).collect()
+}
+
+#[test]
+fn each_goal_is_met_once_it_is_filled_in() {
+    for goal in 0..=raft().goals().len() {
+        // The later goals have many runs, of which the first of each stage tell them apart.
+        let stages = if goal < 3 { raft().stages() } else { first_runs() };
+        assert_eq!(goals_met(&filled_in(goal), &stages), Vec::from_iter(1..=goal));
+    }
+    assert_eq!(goals_met(&filled_in(0).replace("\"follower\"", "\"leader\""), &first_runs()), [0; 0]);
+}
+
+#[test]
+fn the_scripts_find_their_mistakes_in_the_skeleton_too() {
+    for (stage, rule, replacement) in [
+        (5, r#" && [src, ""].includes(state.votedFor)"#, ""),
+        (6, "votedFor: state.votedFor, ", ""),
+        (7, "if (conflict >= 0) state.log.length = previous + conflict;", "state.log.length = previous;"),
+        (8, " && termAt(index) === state.term", ""),
+    ] {
+        let program = script(&filled_in(5).replace(rule, replacement));
+        let test = until_failure(Test::new(&program, &raft().stages()[stage..=stage]));
+        assert!(verdict(&test).contains("not linearizable"), "{rule}: {}", verdict(&test));
+    }
+}
+
+#[test]
+fn a_scripted_run_plays_and_is_shared_like_any_other() {
+    let stage = options("workload=lin-kv node-count=3 time-limit=60 nemesis=late-append");
+    let program = script(&filled_in(4));
+    let expected = verdict(&until_failure(Test::new(&program, std::slice::from_ref(&stage))));
+    let mut played = program.open(&stage).unwrap().session;
+    seek(played.as_mut(), 6_000);
+    let link = Address::of_run(played.as_ref()).unwrap().to_string();
+    let Ok(Address::Shared { options, run: Some(run), .. }) = Address::parse(&link) else { panic!("{link}") };
+    for session in [played, program.open_shared(&options, &run).unwrap().session] {
+        assert_eq!(english(&Inspection::of(session.as_ref()).unwrap().failure().unwrap().text), expected);
+    }
+}
+
+#[test]
+fn a_script_that_waits_in_vain_ends_at_the_time_limit() {
+    let silent = solution("raft").replace("node.reply(request, result)", "");
+    let test = complete(&silent, &[options("workload=lin-kv node-count=3 nemesis=figure-8")]);
+    assert!(verdict(&test).contains("No request of this type"), "{}", verdict(&test));
+}
+
+#[test]
+fn a_script_is_refused_with_other_clusters_or_faults() {
+    for change in ["node-count=5", "workload=echo", "nemesis=figure-8,kill"] {
+        let error = Options::parse(pairs("node-count=3 nemesis=figure-8").chain(pairs(change))).unwrap_err();
+        assert_eq!(error.text.key, "program.option.scripted");
+    }
+}

@@ -16,7 +16,7 @@ extern "C" {
     #[wasm_bindgen(method, catch, js_name = createInterpreter)]
     fn create_interpreter(this: &Bundle, memory: u32, work: u32, milliseconds: u32) -> Result<Handle, js_sys::Error>;
 
-    #[derive(Clone)]
+    #[derive(Clone, PartialEq)]
     pub(super) type Editor;
     #[wasm_bindgen(method)]
     pub(super) fn text(this: &Editor) -> String;
@@ -54,7 +54,13 @@ pub(super) async fn load() -> Result<Bundle, &'static str> {
     JsFuture::from(loaded().ok_or("workspace.not-loaded")?)
         .await
         .map(JsCast::unchecked_into)
-        .map_err(|_| "workspace.old-browser")
+        .map_err(|error| start_problem(&error))
+}
+
+/// Returns the word key of the reason why the engine has not started.
+fn start_problem(error: &JsValue) -> &'static str {
+    let is_mismatch = error.dyn_ref::<js_sys::Error>().is_some_and(|error| error.name() == "EngineMismatch");
+    if is_mismatch { "workspace.engine-mismatch" } else { "workspace.old-browser" }
 }
 
 async fn run_script(document: &Document, mut url: String) -> Result<JsValue, JsValue> {

@@ -9,6 +9,8 @@ import wasm from "quickjs-wasi/quickjs.wasm";
 const DEFAULT_POLL = 10000;
 /** A loop around a slow built-in function would block the page for minutes until then, so the countdown is shortened. */
 const SHORT_POLL = 20;
+/** The number of words at the start of the context among which the countdown is. */
+const CONTEXT_WORDS = 256;
 const STACK_BYTES = 160 << 10;
 const STRICT = 8;
 /** Browsers limit the number of memories and free them late, so instances up to this size are used again. */
@@ -25,8 +27,6 @@ class Interpreter {
   work = 0;
   workMax = 0;
   milliseconds = 0;
-  /** The index of the countdown among the words of the context, which has no accessor for it. */
-  countdown = -1;
   reserved = 2 << 20;
   /** The handle of `__host`, once it has been called. */
   host = 0;
@@ -34,8 +34,12 @@ class Interpreter {
   /** @type {Map<number, number[]>} The handles of unhandled promises and their reasons, by the promise's address. */
   rejected = new Map();
 
-  /** @param {WebAssembly.Module} module */
-  constructor(module) {
+  /**
+   * @param {WebAssembly.Module} module
+   * @param {number} countdown The index of the countdown among the words of the context.
+   */
+  constructor(module, countdown) {
+    this.countdown = countdown;
     /** @type {Record<string, Record<string, Function>>} */
     const imports = {};
     for (const { module: group, name } of WebAssembly.Module.imports(module)) (imports[group] ??= {})[name] = () => 0;
@@ -70,11 +74,13 @@ class Interpreter {
     this.reserved = this.memory.buffer.byteLength;
   }
 
+  context() {
+    return new Int32Array(this.memory.buffer, this.engine.qjs_get_context_ptr(), CONTEXT_WORDS);
+  }
+
   poll() {
     this.reserve();
-    const context = new Int32Array(this.memory.buffer, this.engine.qjs_get_context_ptr(), 256);
-    // The first poll comes before any code of the program, just after the engine has reset the countdown.
-    if (this.countdown < 0) this.countdown = context.indexOf(DEFAULT_POLL);
+    const context = this.context();
     // Regular expressions poll by a countdown of their own.
     this.work += context[this.countdown] === DEFAULT_POLL ? SHORT_POLL : DEFAULT_POLL;
     const isOver = this.work > this.workMax || this.isLate();
@@ -191,12 +197,37 @@ class Interpreter {
   }
 }
 
+/** Looks for the countdown, which has no accessor, and writes to no word of the context. */
+class Probe extends Interpreter {
+  /** @type {number[]} */
+  matches = [];
+
+  /** The engine has just reset the countdown when it polls. */
+  poll() {
+    this.matches = [...this.context()].flatMap((word, index) => (word === DEFAULT_POLL ? [index] : []));
+    return 0;
+  }
+}
+
+/**
+ * Returns the index of the countdown. Overwriting any other word would corrupt the engine, so there must be one match.
+ *
+ * @param {WebAssembly.Module} module
+ */
+function findCountdown(module) {
+  const probe = new Probe(module, -1);
+  probe.start(REUSED_BYTES_MAX, Infinity, Infinity).evaluate("probe.js", `for (let i = 0; i < ${DEFAULT_POLL}; i++);`);
+  if (probe.matches.length === 1) return probe.matches[0];
+  const error = new Error(`Expected one interrupt countdown in the context of QuickJS, but found ${probe.matches.length}.`);
+  throw Object.assign(error, { name: "EngineMismatch" });
+}
+
 /** Compiles the engine, and returns the function that creates an interpreter with given limits. */
 export async function loadEngine() {
   const module = await WebAssembly.compile(wasm);
   // This fails in Chrome before 115, which instantiates only small modules synchronously.
-  spare.push(new Interpreter(module));
+  const countdown = findCountdown(module);
   /** @type {Interpreter["start"]} */
-  const create = (...limits) => (spare.pop() ?? new Interpreter(module)).start(...limits);
+  const create = (...limits) => (spare.pop() ?? new Interpreter(module, countdown)).start(...limits);
   return create;
 }

@@ -1,6 +1,7 @@
 //! The editor, with the line of the selected message or of an error.
 
 use super::bundle::Bundle;
+use super::state::Event;
 use super::workspace::Workspace;
 use crate::course::progress;
 use crate::ui::hooks::{Watch, use_store};
@@ -22,23 +23,27 @@ pub(super) struct SourceProps {
 pub(super) fn Source(SourceProps { workspace, bundle, is_current }: &SourceProps) -> Html {
     let store = &use_store(Watch::topics(Topics::FEED).and_view());
     let host = use_node_ref();
-    use_effect_with((workspace.clone(), bundle.clone(), host.clone()), |(workspace, bundle, host)| {
+    let page = workspace.clone();
+    use_effect_with((bundle.clone(), host.clone()), move |(bundle, host)| {
         let host: Element = host.cast().expect("the host is rendered");
-        let editor = workspace.editor.get_or_init(|| bundle.create_editor(&host, &workspace.source.borrow())).clone();
-        let (edited, run, changed) = (workspace.clone(), workspace.clone(), editor.clone());
+        let editor = bundle.create_editor(&host, &page.source);
+        page.editor.set(Some(editor.clone()));
+        let changed = editor.clone();
+        let on_change = page.action(move |page| page.edited(changed.text()));
         let listeners = [
-            EventListener::new(&host, "source-change", move |_| edited.edited(changed.text())),
-            EventListener::new(&host, "source-run", move |_| run.run()),
+            EventListener::new(&host, "source-change", move |_| on_change.emit(())),
+            EventListener::new(&host, "source-run", move |_| page.dispatch(Event::RunRequested)),
         ];
         move || {
             drop(listeners);
             editor.destroy();
         }
     });
+    let editor = &*workspace.editor;
     use_effect_with(
-        (workspace.clone(), store.word("workspace.editor"), store.word("workspace.phrases")),
-        |(workspace, label, phrases)| {
-            workspace.editor.get().inspect(|editor| editor.translate(label, phrases));
+        (editor.clone(), store.word("workspace.editor"), store.word("workspace.phrases")),
+        |(editor, label, phrases)| {
+            editor.as_ref().inspect(|editor| editor.translate(label, phrases));
         },
     );
 
@@ -50,8 +55,8 @@ pub(super) fn Source(SourceProps { workspace, bundle, is_current }: &SourceProps
     let selection = store.read_view(|view| view.selection).filter(|_| *is_current);
     let sender = *use_memo((run, selection), |_| workspace.inspect(|run| run.line(selection?)));
     let mark = sender.map_or((error.unwrap_or(0), "error"), |line| (line, "sender"));
-    use_effect_with((workspace.clone(), mark), |(workspace, (line, class))| {
-        workspace.editor.get().inspect(|editor| editor.mark(*line, class));
+    use_effect_with((editor.clone(), mark), |(editor, (line, class))| {
+        editor.as_ref().inspect(|editor| editor.mark(*line, class));
     });
     html! {
         <>

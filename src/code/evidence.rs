@@ -1,8 +1,9 @@
 //! What led to the verdict of a run, with links to its moments.
 
 use super::results::list;
+use super::state::Outcome;
 use super::with_code;
-use super::workspace::{Outcome, Workspace, scroll_to_run};
+use super::workspace::{Workspace, scroll_to_run};
 use crate::store::{Store, ViewChange};
 use crate::ui::elements::button;
 use consistory_kernel::{StepId, Time};
@@ -124,8 +125,8 @@ fn time_button(workspace: &Rc<Workspace>, time: Time, step: Option<StepId>) -> H
 /// Returns a callback that opens the outcome's run at its failure, and then calls `proceed`.
 fn open(workspace: &Rc<Workspace>, proceed: impl Fn(&Store) + 'static) -> Callback<MouseEvent> {
     workspace.action(move |workspace| {
-        let Some(trial) = workspace.outcome.borrow().as_ref().and_then(Outcome::trial).cloned() else { return };
-        workspace.show_trial(&trial);
+        let Some(trial) = workspace.outcome.as_deref().and_then(Outcome::trial) else { return };
+        workspace.show_trial(trial);
         proceed(&workspace.store);
         scroll_to_run();
     })

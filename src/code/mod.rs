@@ -6,8 +6,10 @@ mod evidence;
 mod logs;
 mod panel;
 mod results;
+mod state;
 mod status;
 mod task;
+mod testing;
 mod workspace;
 
 use crate::app::header::{Content, Header};
@@ -25,10 +27,11 @@ use consistory_grading::Kind;
 use consistory_programs::Address;
 use consistory_session::{Topics, register_words};
 use editor::Source;
+use state::Event;
 use status::Status;
 use std::rc::Rc;
 use std::sync::Once;
-use workspace::Workspace;
+use workspace::{Workspace, use_workspace};
 use yew::prelude::*;
 
 const WORDS: consistory_words::Words = include!(concat!(env!("OUT_DIR"), "/code_words.rs"));
@@ -68,13 +71,7 @@ struct PageProps {
 #[component]
 fn Page(props: &PageProps) -> Html {
     let store = &use_store(Watch::topics(Topics::PARAMETERS).and_view());
-    let rerender = use_force_update();
-    let workspace = &use_memo((), |()| Workspace::new(store, props.address.clone(), rerender));
-    use_effect_with(workspace.clone(), |workspace| {
-        workspace.enter();
-        let workspace = workspace.clone();
-        move || workspace.leave()
-    });
+    let workspace = &use_workspace(store, &props.address);
     let title = store.word(workspace.challenge().map_or("program.title", |challenge| challenge.title));
     use_title(&title);
     let panel = panel::use_panel(workspace);
@@ -112,8 +109,8 @@ fn toolbar(workspace: &Rc<Workspace>) -> Html {
     html! {
         <div class="program-toolbar">
             if has_editor {
-                { button(store, "button button-primary", "workspace.run", workspace.action(Workspace::run)) }
-                { button(store, "button", "workspace.test", workspace.action(Workspace::test)) }
+                { button(store, "button button-primary", "workspace.run", workspace.action(|workspace| workspace.dispatch(Event::RunRequested))) }
+                { button(store, "button", "workspace.test", workspace.action(|workspace| workspace.dispatch(Event::TestRequested))) }
             }
             <span class="program-space"></span>
             { workspace.picker().button(store, "workspace.open") }
@@ -132,7 +129,7 @@ fn stage(workspace: &Rc<Workspace>) -> Html {
             if workspace.is_shared() && matches!(workspace.bundle(), Some(Ok(_))) {
                 <div class="program-message">
                     <p>{ store.word("workspace.shared") }</p>
-                    { button(store, "button button-primary", "workspace.run-shared", workspace.action(Workspace::run)) }
+                    { button(store, "button button-primary", "workspace.run-shared", workspace.action(|workspace| workspace.dispatch(Event::RunRequested))) }
                 </div>
             }
         };

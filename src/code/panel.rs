@@ -1,7 +1,8 @@
 //! The tabs below the editor.
 
 use super::logs::Logs;
-use super::workspace::{Tab, Workspace};
+use super::state::{Event, Tab};
+use super::workspace::Workspace;
 use super::{results, task};
 use crate::browser::url::page_url;
 use crate::dialogs::clipboard::{CopyField, CopyFieldProps};
@@ -30,9 +31,11 @@ const TABS: [(Tab, &str); 9] = [
 #[hook]
 pub(super) fn use_panel(workspace: &Rc<Workspace>) -> Html {
     let store = &workspace.store;
-    use_effect_with((workspace.clone(), store.read_view(|view| view.selection)), |(workspace, selection)| {
-        if matches!(selection, Some(Selection::Message(_))) && workspace.tab.replace(Tab::Details) != Tab::Details {
-            workspace.refresh();
+    let select = workspace.callback(|workspace, tab| workspace.dispatch(Event::TabSelected(tab)));
+    let show = select.clone();
+    use_effect_with(store.read_view(|view| view.selection), move |selection| {
+        if matches!(selection, Some(Selection::Message(_))) {
+            show.emit(Tab::Details);
         }
     });
     let listed = workspace.challenge().and_then(Challenge::protocol).map(Listed);
@@ -45,7 +48,7 @@ pub(super) fn use_panel(workspace: &Rc<Workspace>) -> Html {
     };
     let (offered, titles): (Vec<Tab>, _) =
         TABS.into_iter().filter(is_offered).map(|(tab, title)| (tab, store.word(title))).unzip();
-    let selected = offered.iter().position(|tab| *tab == workspace.tab.get()).unwrap_or(0);
+    let selected = offered.iter().position(|tab| *tab == workspace.tab).unwrap_or(0);
     let content = match offered[selected] {
         Tab::Task => task::view(workspace),
         Tab::Pseudocode => html! {
@@ -64,7 +67,7 @@ pub(super) fn use_panel(workspace: &Rc<Workspace>) -> Html {
         Tab::Share if workspace.is_current() => html! { <Link /> },
         Tab::Share => empty(store, "workspace.changed"),
     };
-    let on_select = workspace.callback(move |workspace, index: usize| workspace.tab.set(offered[index]));
+    let on_select = select.reform(move |index: usize| offered[index]);
     tabs(&TabRow { id: "program", label: store.word("panel.tabs"), titles, selected }, &on_select, content)
 }
 

@@ -1,8 +1,9 @@
 //! The progress and the verdict of a test, or the verdict of a recording.
 
 use super::evidence::evidence;
+use super::state::{Event, Outcome, Testing};
 use super::with_code;
-use super::workspace::{Outcome, Workspace};
+use super::workspace::Workspace;
 use crate::course::markup::link_to;
 use crate::dialogs::clipboard::{CopyField, CopyFieldProps};
 use crate::store::Store;
@@ -13,20 +14,11 @@ use consistory_session::words::args::{count, nested, plain};
 use std::rc::Rc;
 use yew::prelude::*;
 
-impl Outcome {
-    pub(super) fn trial(&self) -> Option<&Trial> {
-        match self {
-            Self::Test(test, _) => test.failed(),
-            Self::Recording(trial) => Some(trial),
-        }
-    }
-}
-
 pub(super) fn view(workspace: &Rc<Workspace>) -> Html {
     let store = &workspace.store;
-    let (verdict, rest) = match &*workspace.outcome.borrow() {
+    let (verdict, rest) = match workspace.outcome.as_deref() {
+        None if let Some(testing) = workspace.testing => (Html::default(), progress(workspace, testing)),
         None => (empty(store, "workspace.untested"), Html::default()),
-        Some(Outcome::Test(test, _)) if workspace.is_testing() => (Html::default(), progress(workspace, test)),
         Some(Outcome::Recording(trial)) => (
             verdict(store, Some(trial), &Text::key("workspace.recording-passed")),
             html! { <>{ evidence(workspace, trial, None) }<h3>{ store.word("workspace.totals") }</h3>{ list(store, &trial.figures.lines()) }</> },
@@ -34,7 +26,7 @@ pub(super) fn view(workspace: &Rc<Workspace>) -> Html {
         Some(Outcome::Test(test, script)) => (
             html! {
                 <>
-                    if script.source() != *workspace.source.borrow() {
+                    if script.source() != workspace.source {
                         <p class="note">{ store.word("workspace.tested-earlier") }</p>
                     }
                     { verdict(store, test.failed(), &Text::key("workspace.passed").with("count", count(test.progress().1))) }
@@ -46,15 +38,16 @@ pub(super) fn view(workspace: &Rc<Workspace>) -> Html {
     html! { <div class="program-text"><div role="status">{ verdict }</div>{ rest }</div> }
 }
 
-fn progress(workspace: &Rc<Workspace>, test: &Test) -> Html {
-    let (store, (passed, all)) = (&workspace.store, test.progress());
-    let key = if test.failed().is_some() { "workspace.shrinking" } else { "workspace.testing" };
+fn progress(workspace: &Rc<Workspace>, testing: Testing) -> Html {
+    let store = &workspace.store;
+    let Testing { passed, total: all, .. } = testing;
+    let key = if testing.is_shrinking { "workspace.shrinking" } else { "workspace.testing" };
     html! {
         <>
             <p>{ store.text(&Text::key(key).with("number", count(passed + 1)).with("count", count(all))) }</p>
             <div class="actions">
                 <progress value={passed.to_string()} max={all.to_string()} aria-label={store.word("workspace.test")} />
-                { button(store, "button", "workspace.stop", workspace.action(|workspace| workspace.set_outcome(None))) }
+                { button(store, "button", "workspace.stop", workspace.action(|workspace| workspace.dispatch(Event::TestStopped))) }
             </div>
         </>
     }
@@ -91,8 +84,8 @@ fn next_goal(store: &Store, challenge: &Challenge, test: &Test) -> Option<Html> 
 fn details(workspace: &Rc<Workspace>, test: &Test) -> Html {
     let (store, challenge) = (&workspace.store, workspace.challenge());
     let next = CHALLENGES.iter().skip_while(|other| Some(*other) != challenge).nth(1);
-    let options = challenge
-        .map_or_else(|| workspace.options.borrow().arguments(), |challenge| format!("--challenge {}", challenge.id));
+    let options =
+        challenge.map_or_else(|| workspace.options.arguments(), |challenge| format!("--challenge {}", challenge.id));
     let value = format!("consistory test --js {} {options}", workspace.file_name());
     let command = CopyFieldProps {
         id: "program-command",
@@ -115,7 +108,7 @@ fn details(workspace: &Rc<Workspace>, test: &Test) -> Html {
                 }
             }
             <h3>{ store.word("workspace.test-totals") }</h3>
-            for (stage, figures) in test.figures().iter().enumerate() {
+            for (stage, figures) in test.figures().iter().enumerate().filter(|(_, figures)| figures.events > 0) {
                 if let Some(title) = challenge.and_then(|challenge| challenge.stage_title(stage)) {
                     <h4>{ if test.failed_stage() == Some(stage) { "✕ " } else { "✓ " } }{ store.word(title) }</h4>
                 }

@@ -1,7 +1,8 @@
 //! What the program must do: the challenge with its hints, or the options; and what it can use.
 
+use super::state::{Event, Outcome};
 use super::with_code;
-use super::workspace::{Outcome, Workspace};
+use super::workspace::Workspace;
 use crate::course::track;
 use crate::ui::elements::button;
 use crate::ui::form::{choices, input_value};
@@ -78,7 +79,7 @@ pub(super) fn view(workspace: &Rc<Workspace>) -> Html {
 fn goals(workspace: &Workspace, challenge: &Challenge) -> Html {
     let store = &workspace.store;
     let item = |goal: &Goal| {
-        let is_met = matches!(&*workspace.outcome.borrow(), Some(Outcome::Test(test, _)) if goal.is_met(test));
+        let is_met = matches!(workspace.outcome.as_deref(), Some(Outcome::Test(test, _)) if goal.is_met(test));
         html! {
             <li>
                 if is_met {
@@ -97,13 +98,13 @@ fn goals(workspace: &Workspace, challenge: &Challenge) -> Html {
 }
 
 fn help(workspace: &Rc<Workspace>, challenge: &'static Challenge) -> Html {
-    let (store, shown, stages) = (&workspace.store, workspace.record().hints, challenge.stages());
-    let current = challenge.stage_of(&workspace.options.borrow()).unwrap_or(0);
+    let store = &workspace.store;
+    let shown = workspace.record().hints;
+    let current = challenge.stage_of(&workspace.options).unwrap_or(0);
     let list: Vec<_> =
         (0..).map_while(|stage| Some((stage.to_string(), store.word(challenge.stage_title(stage)?)))).collect();
     let onchange = workspace.callback(move |workspace, event| {
-        workspace.options.replace(stages[input_value(&event).parse().unwrap_or(0)].clone());
-        workspace.restart();
+        workspace.dispatch(Event::StageSelected(input_value(&event).parse().unwrap_or(0)));
     });
     html! {
         <>
@@ -123,7 +124,7 @@ fn help(workspace: &Rc<Workspace>, challenge: &'static Challenge) -> Html {
 }
 
 fn options(workspace: &Rc<Workspace>) -> Html {
-    let (store, options) = (&workspace.store, workspace.options.borrow());
+    let (store, options) = (&workspace.store, &workspace.options);
     let field = |(name, label, offered): (&'static str, &'static str, &[&str])| {
         let (_, current) = options.pairs().find(|(given, _)| *given == name)?;
         let title = |value: &str| match value {
@@ -136,9 +137,9 @@ fn options(workspace: &Rc<Workspace>) -> Html {
         };
         let values = offered.iter().copied().chain(Some(current).filter(|current| !offered.contains(current)));
         let onchange = workspace.callback(move |workspace, event| {
-            let changed = workspace.options.borrow().with(name, &input_value(&event));
+            let changed = workspace.options.with(name, &input_value(&event));
             if let Some(changed) = workspace.report(changed) {
-                workspace.set_options(changed);
+                workspace.dispatch(Event::OptionsChanged(Box::new(changed)));
             }
         });
         let list = values.map(|value| (value.to_owned(), title(value))).collect();

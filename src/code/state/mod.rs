@@ -1,0 +1,269 @@
+//! [`State`]: what one page of the editor knows, and how events change it. It needs no browser.
+
+#[cfg(test)]
+mod tests;
+
+use consistory_course::ChallengeRecord;
+use consistory_programs::{Address, CHALLENGES, Challenge, Options, Script, Test, Trial, Workload};
+use consistory_session::words::Language;
+use std::rc::Rc;
+
+/// A tab below the editor.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(super) enum Tab {
+    Task,
+    Pseudocode,
+    Result,
+    Logs,
+    Details,
+    Events,
+    Diagram,
+    History,
+    Share,
+}
+
+/// What the tab of the result shows.
+pub(super) enum Outcome {
+    /// A finished test of this script.
+    Test(Box<Test>, Script),
+    Recording(Box<Trial>),
+}
+
+impl Outcome {
+    /// Returns the run that it is about.
+    pub(super) fn trial(&self) -> Option<&Trial> {
+        match self {
+            Self::Test(test, _) => test.failed(),
+            Self::Recording(trial) => Some(trial),
+        }
+    }
+}
+
+/// Tells apart the tests and the runs that a page has asked for.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+pub(super) struct RequestId(u32);
+
+/// A test in progress.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(super) struct Testing {
+    pub(super) id: RequestId,
+    pub(super) passed: usize,
+    pub(super) total: usize,
+    pub(super) is_shrinking: bool,
+}
+
+/// A run that the page should open.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub(super) enum Wanted {
+    /// A new run of the editor's text, at its start.
+    Paused,
+    /// Likewise, with a notice that the text was replaced.
+    Replaced,
+    /// Likewise, unless such a run is open.
+    Current,
+    /// Likewise, and playing.
+    Playing,
+    /// This run from the address.
+    Shared(String),
+    /// The run of the outcome, at its failure.
+    Outcome,
+}
+
+/// Something that the user has done, or that has finished.
+pub(super) enum Event {
+    EditorLoaded,
+    Edited(String),
+    /// The text has come from a file, or was reset.
+    Replaced,
+    RecordSaved(ChallengeRecord),
+    TabSelected(Tab),
+    OptionsChanged(Box<Options>),
+    StageSelected(usize),
+    RunRequested,
+    RunOpened {
+        run_id: u32,
+    },
+    TestRequested,
+    TestAdvanced(Testing),
+    TestFinished(RequestId, Outcome),
+    TestStopped,
+    RecordingOpened(Box<Trial>),
+}
+
+#[derive(Clone)]
+pub(super) struct State {
+    pub(super) address: Rc<Address>,
+    record: ChallengeRecord,
+    pub(super) source: String,
+    /// The options of the next run. Outside a challenge, they are those of the test too.
+    pub(super) options: Options,
+    pub(super) tab: Tab,
+    pub(super) testing: Option<Testing>,
+    pub(super) outcome: Option<Rc<Outcome>>,
+    /// The run that was last asked for.
+    pub(super) wanted: Option<(RequestId, Wanted)>,
+    /// The store's id of the run that this page has opened.
+    pub(super) run_id: Option<u32>,
+    /// Whether the program may be executed. One from a link needs a click first.
+    is_trusted: bool,
+    last_request: RequestId,
+}
+
+impl State {
+    /// Starts with the record's draft, if it has one.
+    pub(super) fn new(address: Rc<Address>, record: ChallengeRecord, language: Language) -> Self {
+        let options = match &*address {
+            Address::Challenge(challenge) => challenge.stages().remove(0),
+            Address::Shared { options, .. } => Options::clone(options),
+            Address::Draft(workload) => workload.page_options(),
+            _ => Workload::Echo.page_options(),
+        };
+        let mut state = Self {
+            is_trusted: !matches!(*address, Address::Shared { .. }),
+            source: record.attempt.clone(),
+            address,
+            record,
+            options,
+            tab: Tab::Task,
+            testing: None,
+            outcome: None,
+            wanted: None,
+            run_id: None,
+            last_request: RequestId::default(),
+        };
+        if state.source.is_empty() {
+            state.source = state.starter(language);
+        }
+        state
+    }
+
+    pub(super) fn apply(&mut self, event: Event) {
+        match event {
+            Event::EditorLoaded if self.wanted.is_none() => self.restart(Wanted::Paused),
+            Event::Edited(source) => self.source = source,
+            Event::Replaced => {
+                self.is_trusted |= !self.has_shared_source();
+                self.restart(Wanted::Replaced);
+            }
+            Event::RecordSaved(record) => self.record = record,
+            Event::TabSelected(tab) => self.tab = tab,
+            Event::OptionsChanged(options) => {
+                self.options = *options;
+                self.clear_result();
+                self.restart(Wanted::Paused);
+            }
+            Event::StageSelected(stage) => {
+                if let Some(options) = self.stages().into_iter().nth(stage) {
+                    self.options = options;
+                    self.restart(Wanted::Paused);
+                }
+            }
+            Event::RunRequested => {
+                self.is_trusted = true;
+                self.want(self.shared_run().map_or(Wanted::Playing, Wanted::Shared));
+            }
+            Event::RunOpened { run_id } => self.run_id = Some(run_id),
+            Event::TestRequested => self.begin_test(),
+            Event::TestAdvanced(testing) if self.test_id() == Some(testing.id) => self.testing = Some(testing),
+            Event::TestFinished(id, outcome) if self.test_id() == Some(id) => self.conclude(outcome),
+            Event::TestStopped => self.clear_result(),
+            Event::RecordingOpened(trial) => self.conclude(Outcome::Recording(trial)),
+            // The user has asked for something else in the meantime.
+            Event::EditorLoaded | Event::TestAdvanced(_) | Event::TestFinished(..) => {}
+        }
+    }
+
+    /// Returns its record in the course's progress.
+    pub(super) fn record(&self) -> &ChallengeRecord {
+        &self.record
+    }
+
+    pub(super) fn test_id(&self) -> Option<RequestId> {
+        self.testing.map(|testing| testing.id)
+    }
+
+    pub(super) fn challenge(&self) -> Option<&'static Challenge> {
+        match &*self.address {
+            Address::Challenge(challenge) => Some(challenge),
+            Address::Shared { options, .. } => {
+                CHALLENGES.iter().find(|challenge| challenge.stage_of(options).is_some())
+            }
+            _ => None,
+        }
+    }
+
+    /// Returns the options of a test's stages.
+    pub(super) fn stages(&self) -> Vec<Options> {
+        self.challenge().map_or_else(|| vec![self.options.clone()], Challenge::stages)
+    }
+
+    pub(super) fn is_shared(&self) -> bool {
+        matches!(*self.address, Address::Shared { .. })
+    }
+
+    pub(super) fn workload(&self) -> Workload {
+        self.options.workload()
+    }
+
+    pub(super) fn file_name(&self) -> String {
+        format!("{}.js", self.challenge().map_or(self.workload().id(), |challenge| challenge.id))
+    }
+
+    pub(super) fn starter(&self, language: Language) -> String {
+        match &*self.address {
+            Address::Shared { source, .. } => source.clone(),
+            Address::Challenge(challenge) => challenge.starter(language),
+            _ => self.workload().starter(language),
+        }
+    }
+
+    fn has_shared_source(&self) -> bool {
+        matches!(&*self.address, Address::Shared { source, .. } if *source == self.source)
+    }
+
+    /// Returns the run in the address, unless its program or its options have been changed.
+    fn shared_run(&self) -> Option<String> {
+        let Address::Shared { options, run, .. } = &*self.address else { return None };
+        if **options == self.options && self.has_shared_source() { run.clone() } else { None }
+    }
+
+    fn next_request(&mut self) -> RequestId {
+        self.last_request.0 += 1;
+        self.last_request
+    }
+
+    fn want(&mut self, run: Wanted) {
+        self.wanted = Some((self.next_request(), run));
+    }
+
+    /// Asks for a new run. With scripted faults, even a paused one executes the program.
+    fn restart(&mut self, run: Wanted) {
+        if self.is_trusted {
+            self.want(run);
+        }
+    }
+
+    fn clear_result(&mut self) {
+        self.testing = None;
+        self.outcome = None;
+    }
+
+    fn begin_test(&mut self) {
+        let total = self.stages().iter().flat_map(Options::runs).count();
+        self.clear_result();
+        self.is_trusted = true;
+        self.tab = Tab::Result;
+        self.testing = Some(Testing { id: self.next_request(), passed: 0, total, is_shrinking: false });
+    }
+
+    fn conclude(&mut self, outcome: Outcome) {
+        self.clear_result();
+        if outcome.trial().is_some() {
+            self.tab = Tab::Result;
+            self.want(Wanted::Outcome);
+        } else {
+            self.want(Wanted::Current);
+        }
+        self.outcome = Some(Rc::new(outcome));
+    }
+}

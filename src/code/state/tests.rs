@@ -1,0 +1,129 @@
+//! Tests of the editor's transitions.
+
+use super::*;
+use consistory_programs::{Engine, EngineLimits, Interpreter, Stop, replay};
+
+/// An engine with which every run fails.
+struct Broken;
+
+impl Engine for Broken {
+    fn start(&self, _limits: EngineLimits) -> Result<Box<dyn Interpreter>, Stop> {
+        Err(Stop::new("broken".to_owned(), String::new(), false))
+    }
+}
+
+fn open(address: Address) -> State {
+    State::new(Rc::new(address), ChallengeRecord::default(), Language::English)
+}
+
+fn raft() -> &'static Challenge {
+    Challenge::find("raft").unwrap()
+}
+
+fn link() -> State {
+    let options = Box::new(raft().stages().remove(0));
+    open(Address::Shared { options, source: "shared".to_owned(), run: Some("run".to_owned()) })
+}
+
+/// Applies an event, and returns the run that it asks for.
+fn wanted_after(state: &mut State, event: Event) -> Option<Wanted> {
+    let before = state.wanted.clone();
+    state.apply(event);
+    if state.wanted == before { None } else { state.wanted.clone().map(|(_, run)| run) }
+}
+
+/// Starts a test, and returns the event of its end. It passes only without stages.
+fn start_test(state: &mut State, stages: &[Options]) -> Event {
+    state.apply(Event::TestRequested);
+    let script = Script::new(&state.source, Broken).unwrap();
+    let mut test = Test::new(&script, stages);
+    test.advance(&|| false);
+    Event::TestFinished(state.test_id().unwrap(), Outcome::Test(Box::new(test), script))
+}
+
+fn recording() -> Event {
+    let lines = br#"{"format":"consistory-recording","version":1}
+        [0,"end"]"#;
+    Event::RecordingOpened(Box::new(replay(lines).unwrap()))
+}
+
+fn other_options() -> Event {
+    Event::OptionsChanged(Box::new(Options::new(Workload::Echo)))
+}
+
+#[test]
+fn a_draft_takes_the_place_of_the_starter() {
+    let mut state = open(Address::Challenge(raft()));
+    assert_eq!(state.source, raft().starter(Language::English));
+    state.record.attempt = "draft".to_owned();
+    assert_eq!(State::new(state.address, state.record, Language::English).source, "draft");
+}
+
+#[test]
+fn a_loaded_editor_opens_a_run_unless_a_recording_is_open() {
+    let mut state = open(Address::Draft(Workload::Echo));
+    assert_eq!(wanted_after(&mut state.clone(), Event::EditorLoaded), Some(Wanted::Paused));
+    assert_eq!(wanted_after(&mut state, recording()), Some(Wanted::Outcome));
+    assert_eq!(wanted_after(&mut state, Event::EditorLoaded), None);
+}
+
+#[test]
+fn a_shared_program_is_executed_only_after_a_click() {
+    let mut state = link();
+    for event in [Event::EditorLoaded, Event::StageSelected(1), other_options(), Event::Replaced] {
+        assert_eq!(wanted_after(&mut state, event), None);
+    }
+    state.apply(Event::RunRequested);
+    assert_eq!(wanted_after(&mut state, Event::StageSelected(2)), Some(Wanted::Paused));
+}
+
+#[test]
+fn a_shared_run_is_replayed_until_its_program_or_its_options_change() {
+    for change in [Event::Edited("own".to_owned()), Event::StageSelected(1)] {
+        let mut state = link();
+        for _ in 0..2 {
+            assert_eq!(wanted_after(&mut state, Event::RunRequested), Some(Wanted::Shared("run".to_owned())));
+        }
+        state.apply(change);
+        assert_eq!(wanted_after(&mut state, Event::RunRequested), Some(Wanted::Playing));
+    }
+}
+
+#[test]
+fn only_a_failure_takes_the_user_back_to_the_result() {
+    for (stages, run, tab) in
+        [(Vec::new(), Wanted::Current, Tab::Logs), (raft().stages(), Wanted::Outcome, Tab::Result)]
+    {
+        let mut state = open(Address::Challenge(raft()));
+        let end = start_test(&mut state, &stages);
+        assert_eq!(state.tab, Tab::Result);
+        state.apply(Event::TabSelected(Tab::Logs));
+        assert_eq!(wanted_after(&mut state, end), Some(run));
+        assert_eq!((state.tab, state.testing), (tab, None));
+    }
+}
+
+#[test]
+fn an_interrupted_test_reports_nothing() {
+    for interruption in [Event::TestStopped, Event::TestRequested, other_options(), recording()] {
+        let mut state = open(Address::Draft(Workload::Echo));
+        let end = start_test(&mut state, &[]);
+        let progress = state.testing.unwrap();
+        state.apply(interruption);
+        state.apply(Event::TestAdvanced(progress));
+        assert_ne!(state.testing, Some(progress));
+        assert_eq!(wanted_after(&mut state, end), None);
+    }
+}
+
+#[test]
+fn a_result_outlasts_an_edit_and_a_change_of_stage_but_not_of_options() {
+    let mut state = open(Address::Challenge(raft()));
+    let end = start_test(&mut state, &[]);
+    for event in [end, Event::Edited(String::new()), Event::StageSelected(1)] {
+        state.apply(event);
+        assert!(state.outcome.is_some());
+    }
+    state.apply(other_options());
+    assert!(state.outcome.is_none());
+}

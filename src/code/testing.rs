@@ -1,0 +1,42 @@
+//! Runs a test in slices, so that the page keeps responding.
+
+use super::state::{Event, Outcome, RequestId, Testing};
+use super::workspace::Workspace;
+use crate::store::ViewChange;
+use crate::workers::deadline;
+use consistory_programs::Test;
+use gloo::timers::callback::Interval;
+use std::rc::Rc;
+
+/// How long a test works between two chances for the page to respond, in milliseconds.
+const SLICE_MS: f64 = 40.0;
+
+/// Tests the editor's text, for as long as the returned timer is kept.
+pub(super) fn start(workspace: Rc<Workspace>, id: RequestId) -> Option<Interval> {
+    let Some(script) = workspace.report(workspace.script()) else {
+        workspace.dispatch(Event::TestStopped);
+        return None;
+    };
+    let stages = workspace.stages();
+    let mut unfinished = Some(match workspace.challenge() {
+        Some(challenge) => challenge.test_by_goals(&script, &stages),
+        None => Test::new(&script, &stages),
+    });
+    workspace.store.update_view(ViewChange::Play(false));
+    Some(Interval::new(0, move || {
+        if let Some(test) = unfinished.take_if(|test| test.advance(&deadline(SLICE_MS))) {
+            if test.failed().is_none() && workspace.challenge().is_some() {
+                workspace.update_record(|record| record.best = Some(0));
+            }
+            workspace.dispatch(Event::TestFinished(id, Outcome::Test(Box::new(test), script.clone())));
+        } else if let Some(test) = &unfinished {
+            let (passed, total) = test.progress();
+            workspace.dispatch(Event::TestAdvanced(Testing {
+                id,
+                passed,
+                total,
+                is_shrinking: test.failed().is_some(),
+            }));
+        }
+    }))
+}

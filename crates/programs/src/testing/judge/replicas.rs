@@ -1,7 +1,7 @@
 //! Checks the final reads of transactions. The weak models alone allow nodes that never replicate.
 
-use super::failure::shown;
 use super::{Failure, Focus};
+use super::failure::shown;
 use crate::contract::{Access, Op};
 use crate::host::Config;
 use crate::testing::history::{Call, End};
@@ -32,7 +32,7 @@ pub(super) fn check(config: &Config, calls: &[&Call]) -> Option<Failure> {
     let reads: Vec<FinalRead<'_>> = calls.iter().filter_map(|call| FinalRead::of(call)).collect();
     let first = reads.first()?;
     let updates = updates(calls);
-    reads.iter().find_map(|read| {
+    let failure = reads.iter().find_map(|read| {
         read.values.keys().find_map(|key| {
             let updates = updates.get(key)?;
             // In the page, a user can add a write during the final reads.
@@ -44,7 +44,8 @@ pub(super) fn check(config: &Config, calls: &[&Call]) -> Option<Failure> {
             }
             read.lost_write(config, *key, updates).or_else(|| read.divergence(config, *key, updates, first))
         })
-    })
+    })?;
+Some(Failure { time_allowed: Some(config.options.recovery), ..failure })
 }
 
 fn updates<'a>(calls: &[&'a Call]) -> BTreeMap<u32, Vec<Update<'a>>> {

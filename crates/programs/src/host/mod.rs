@@ -113,6 +113,8 @@ pub(crate) enum Timer {
     /// The next output of a process is due.
     Output,
     Script(u32),
+    /// A process that is still silent gets the messages of other nodes.
+    Release,
 }
 
 /// A script's `node.storage`: JSON texts by key.

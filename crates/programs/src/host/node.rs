@@ -14,6 +14,8 @@ use std::rc::Rc;
 /// The sender of `init` and `topology`.
 const SETUP_CLIENT: &str = "c0";
 const INIT_TIMEOUT: Time = 10 * SECOND;
+/// How long messages wait for a silent process. It may need one before it acknowledges `init`.
+const RELEASE_TIMEOUT: Time = INIT_TIMEOUT / 4;
 
 type Context<'a> = Cx<'a, Host>;
 
@@ -27,6 +29,9 @@ pub(crate) struct Server {
     ignored_in_setup: Option<Message>,
     /// The requests that wait until the setup is complete.
     held: Vec<Rc<str>>,
+    /// The messages of other nodes, until a process has sent its first. One that starts late would read them together
+    /// with `init`, and its threads might respond before it knows its name.
+    early: Option<Vec<Rc<str>>>,
     /// The serial number of each client's last request.
     requests: Map<ProcessId, u32>,
     state: State,
@@ -100,7 +105,7 @@ impl Server {
         }
         match event {
             Event::Message { message, .. } => {
-                self.deliver(cx, message.text.clone())?;
+                self.receive(cx, message.text.clone())?;
                 self.last_step.received = Some(message);
             }
             Event::Client(request) if !request.op.belongs_to(cx.config().options.workload) => refuse(cx, &request),
@@ -112,6 +117,7 @@ impl Server {
                 self.held.push(envelope(&name(cx, client), &name(cx, cx.me()), &op.request(serial)).into());
             }
             Event::Timer(Timer::Start) => {}
+            Event::Timer(Timer::Release) => self.release(cx)?,
             Event::Timer(Timer::Output) => self.read_tape(cx)?,
             Event::Timer(Timer::Script(id)) => self.run_script(cx, "timer", &id.to_string())?,
             Event::Timer(Timer::InitDeadline) => {
@@ -134,6 +140,7 @@ impl Server {
         let (id, ids) = (name(cx, cx.me()), names(cx, cx.config().servers()));
         if let Program::Processes(tape, _) = &cx.config().program {
             self.position = tape.borrow().position(cx.me(), cx.now());
+            self.early = (cx.config().options.version >= Version::Third).then(Vec::new);
             instruct(cx, Instruction::Start);
             self.read_tape(cx)?;
         } else {
@@ -171,6 +178,19 @@ impl Server {
         }
         cx.cancel_timer(Timer::InitDeadline);
         Ok(())
+    }
+
+    fn receive(&mut self, cx: &mut Context<'_>, message: Rc<str>) -> Result<(), Fault> {
+        let Some(early) = &mut self.early else { return self.deliver(cx, message) };
+        if early.is_empty() {
+            cx.set_timer_after(Timer::Release, RELEASE_TIMEOUT);
+        }
+        early.push(message);
+        Ok(())
+    }
+
+    fn release(&mut self, cx: &mut Context<'_>) -> Result<(), Fault> {
+        self.early.take().into_iter().flatten().try_for_each(|message| self.deliver(cx, message))
     }
 
     fn deliver(&mut self, cx: &mut Context<'_>, mut message: Rc<str>) -> Result<(), Fault> {
@@ -225,6 +245,7 @@ impl Server {
             match output {
                 Output::Stdout(line) => {
                     self.route(cx, &Message::parse(line, None).map_err(|text| Fault::new(text, None))?)?;
+                    self.release(cx)?;
                 }
                 Output::Stderr(line) => self.logs.push(Log::new(*time, cx.me(), line.as_str().into())),
                 Output::Limit(reason) => {

@@ -106,3 +106,23 @@ fn a_damaged_recording_is_refused() {
         assert!(error.contains(expected), "{error}");
     }
 }
+
+#[test]
+fn a_silent_process_gets_the_messages_of_other_nodes_late() {
+    let delivery_time = |ready_at: u64| {
+        let line =
+            |src, dest, body: Value| Output::Stdout(json!({ "src": src, "dest": dest, "body": body }).to_string());
+        let is_greeting = |(_, instruction): &(ProcessId, Instruction)| matches!(instruction, Instruction::Write(line) if line.contains("hello"));
+        let mut bridge = Bridge::new(&options("latency=0"));
+        bridge.advance(0);
+        bridge.receive(1, ProcessId(0), line("n0", "n1", json!({ "type": "hello" })));
+        (1..10).find(|second| {
+            let now = second * 1_000_000;
+            if *second == ready_at {
+                bridge.receive(now, ProcessId(1), line("n1", "c0", json!({ "type": "init_ok", "in_reply_to": 1 })));
+            }
+            bridge.advance(now).iter().any(is_greeting)
+        })
+    };
+    assert_eq!([2, 9].map(delivery_time), [Some(2), Some(3)]);
+}

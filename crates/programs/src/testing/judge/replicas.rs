@@ -1,7 +1,7 @@
 //! Checks the final reads of transactions. The weak models alone allow nodes that never replicate.
 
-use super::{Failure, Focus};
 use super::failure::shown;
+use super::{Failure, Focus};
 use crate::contract::{Access, Op};
 use crate::host::Config;
 use crate::testing::history::{Call, End};
@@ -45,7 +45,7 @@ pub(super) fn check(config: &Config, calls: &[&Call]) -> Option<Failure> {
             read.lost_write(config, *key, updates).or_else(|| read.divergence(config, *key, updates, first))
         })
     })?;
-Some(Failure { time_allowed: Some(config.options.recovery), ..failure })
+    Some(Failure { time_allowed: Some(config.options.recovery), ..failure })
 }
 
 fn updates<'a>(calls: &[&'a Call]) -> BTreeMap<u32, Vec<Update<'a>>> {

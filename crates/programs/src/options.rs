@@ -109,7 +109,7 @@ impl Options {
         let (listed, counted) = (rest.node_names()?, rest.integer("node-count", 1..=NODES_MAX)?);
         let (nodes, is_zero_based) = counted.map(|count| (count, true)).or(listed).unwrap_or((5, true));
         // A few clients could not reach the usual rates of these workloads with a latency.
-        let default_latency = if workload == Workload::Kafka || workload.is_transactional() { 0 } else { 10 };
+        let default_latency = if workload.has_key_pool() { 0 } else { 10 };
         let mean = Time::from(rest.integer("latency", 0..=10_000_u32)?.unwrap_or(default_latency)) * MS;
         let distributions = [
             ("constant", Latency::Constant(mean)),

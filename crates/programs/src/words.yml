@@ -163,6 +163,7 @@ program.anomaly: { en: "At %{time}, the responses show the anomaly %{name}. %{re
 program.call: { en: "%{time} to %{end}, %{client} at %{node}: %{operation}", zh: "%{time} 至 %{end}，%{client} 在 %{node}：%{operation}" }
 program.call.failed: { en: "%{time} to %{end}, %{client} at %{node}: %{operation} failed", zh: "%{time} 至 %{end}，%{client} 在 %{node}：%{operation} 失败" }
 program.call.unknown: { en: "%{time}, %{client}: %{operation}, with an unknown outcome", zh: "%{time}，%{client}：%{operation}，结果未知" }
+program.log.narrowed: { en: "Of a long poll, only key %{key} is shown.", zh: "较长的拉取只显示键 %{key}。" }
 program.log.conflict: { en: "Offset %{offset} of key %{key} has two messages, %{other} and %{message}.", zh: "键 %{key} 的偏移量 %{offset} 上有两条消息：%{other} 和 %{message}。" }
 program.log.duplicate: { en: "Message %{message} of key %{key} has two offsets, %{other} and %{offset}.", zh: "键 %{key} 的消息 %{message} 有两个偏移量：%{other} 和 %{offset}。" }
 program.log.skip: { en: "A client read key %{key} at offset %{previous} and then at %{next}, skipping message %{message} at offset %{offset}.", zh: "客户端读到键 %{key} 的偏移量 %{previous} 之后直接读到 %{next}，跳过了偏移量 %{offset} 上的消息 %{message}。" }

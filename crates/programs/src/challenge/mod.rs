@@ -169,7 +169,7 @@ impl Workload {
             self,
             &[
                 "node-count=3 concurrency=3 latency=10 rate=10 time-limit=8 nemesis=partition nemesis-interval=1.5 seed=1 test-count=20",
-                if self == Self::Kafka || self.is_transactional() { "key-count=3 max-writes-per-key=8" } else { "" },
+                if self.has_key_pool() { "key-count=3 max-writes-per-key=8" } else { "" },
                 if self.is_transactional() { "max-txn-length=4 consistency-models=strict-serializable" } else { "" },
             ],
         )

@@ -44,6 +44,13 @@ pub(crate) struct Record<'a> {
     pub(crate) message: &'a Value,
 }
 
+impl Record<'_> {
+    /// Returns it as a member of a poll's result.
+    pub(crate) fn to_value(&self) -> Value {
+        record(self.key, self.offset, self.message.clone())
+    }
+}
+
 /// Returns the records in the result of a poll. Those of one key are adjacent, and in the node's order.
 pub(crate) fn records(result: &Value) -> impl Iterator<Item = Record<'_>> {
     result.members().filter_map(|record| {

@@ -78,6 +78,11 @@ impl Workload {
         matches!(self, Self::Broadcast | Self::GCounter | Self::GSet | Self::PnCounter)
     }
 
+    /// Returns whether its keys are replaced after some writes.
+    pub(crate) fn has_key_pool(self) -> bool {
+        self == Self::Kafka || self.is_transactional()
+    }
+
     pub(crate) fn is_transactional(self) -> bool {
         matches!(self, Self::TxnRwRegister | Self::TxnListAppend)
     }

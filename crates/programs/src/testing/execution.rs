@@ -3,10 +3,12 @@
 use super::plan::{Plan, operation};
 use super::schedule::Driver;
 use super::{Explanation, Failure, Figures, history, judge};
+use crate::contract::Op;
 use crate::host::{Config, Host, has_one_leader};
 use crate::options::Options;
 use consistory_kernel::{AnyWorld, Edit, Journal, Moment, ProcessId, StepId, Time};
 use std::cell::OnceCell;
+use std::collections::VecDeque;
 use std::rc::Rc;
 
 /// A run in progress.
@@ -18,6 +20,8 @@ pub(crate) struct Execution {
     /// The number of the plan's edits that have been applied or skipped.
     position: usize,
     pub(super) applied: Vec<(Moment, Edit)>,
+    /// The requests that have found all clients busy, and take the places of later ones.
+    unsent: VecDeque<Edit>,
     driver: Option<Driver>,
 }
 
@@ -48,7 +52,7 @@ impl Execution {
     pub(crate) fn new(config: Config, plan: Plan) -> Self {
         let mut journal = Journal::from_step(StepId(0));
         let world = config.setup().world(&mut journal).expect("options are within the kernel's ranges");
-        Self { config, world, journal, plan, position: 0, applied: Vec::new(), driver: None }
+        Self { config, world, journal, plan, position: 0, applied: Vec::new(), unsent: VecDeque::new(), driver: None }
     }
 
     fn is_idle(&self, client: ProcessId) -> bool {
@@ -87,7 +91,7 @@ impl Execution {
         self.world.run_to(Moment::after(time), &mut self.journal);
         if let Some((moment, edit)) = self.plan.edits.get(self.position).cloned() {
             self.position += 1;
-            let edit = self.reassigned(edit).filter(|edit| self.world.apply(edit, &mut self.journal).is_ok());
+            let edit = self.next_in_line(edit).filter(|edit| self.world.apply(edit, &mut self.journal).is_ok());
             self.applied.extend(edit.map(|edit| (moment, edit)));
         }
         true
@@ -106,6 +110,18 @@ impl Execution {
             self.plan.edits[self.position].0 = Moment::after(later);
         }
         waits
+    }
+
+    /// Returns what to apply in place of a planned edit. Logs and transactions skip no request, or a slow node would
+    /// get only a few writes per key.
+    fn next_in_line(&mut self, edit: Edit) -> Option<Edit> {
+        if !self.config.options.workload.has_key_pool() || operation(&edit).is_none_or(Op::is_final) {
+            return self.reassigned(edit);
+        }
+        self.unsent.push_back(edit);
+        let oldest = self.reassigned(self.unsent.front()?.clone())?;
+        self.unsent.pop_front();
+        Some(oldest)
     }
 
     /// Gives the request of a busy client to an idle one, or drops it, so that a timeout causes no backlog.

@@ -1,7 +1,7 @@
 //! What a failed test tells besides its verdict: its run's origin and the lost message.
 
-use crate::{complete, english, solution};
-use consistory_programs::{Challenge, Inspection, Test, Workload};
+use crate::{complete, english};
+use consistory_programs::{Inspection, Test, Workload};
 use consistory_session::Selection;
 use consistory_session::words::Language;
 

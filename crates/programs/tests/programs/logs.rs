@@ -62,7 +62,8 @@ fn each_anomaly_is_named_with_its_operations() {
         let test = complete(&changed(&[(code, replacement)]), &[options(SETTINGS)]);
         let trial = test.failed().expect(anomaly);
         let failure = trial.failure.as_ref().unwrap();
-        assert_eq!((failure.anomaly, failure.details.len()), (Some(anomaly), operations), "{}", verdict(&test));
+        let listed = failure.details.iter().filter(|line| line.key.starts_with("program.call")).count();
+        assert_eq!((failure.anomaly, listed), (Some(anomaly), operations), "{}", verdict(&test));
         let shown = Inspection::of(trial.open().unwrap().session.as_ref()).unwrap().failure().unwrap();
         assert_eq!(english(&shown.text), verdict(&test));
     }
@@ -77,6 +78,21 @@ fn a_skip_is_found_when_the_skipped_offset_is_assigned_later() {
     let session = request(&source, &["send 7 0", "send 7 1", "poll 7", "send 7 2"]);
     let text = english(&Inspection::of(session.as_ref()).unwrap().failure().unwrap().text);
     assert!(text.ends_with("at offset 0 and then at 2, skipping message 2 at offset 1."), "{text}");
+}
+
+#[test]
+fn a_slow_node_gets_long_logs_too() {
+    let slow = "async (request) => { await new Promise((resolve) => setTimeout(resolve, 100));";
+    let source = changed(&[("(request) => {", slow), ("offset }", "offset: offset % 5 }")]);
+    let verdict = verdict(&complete(&source, &[options(&format!("{SETTINGS} rate=1000"))]));
+    assert!(verdict.contains("has two messages, 1 and 6"), "{verdict}");
+}
+
+#[test]
+fn a_long_poll_is_shown_only_for_the_key_of_the_anomaly() {
+    let session = request(&changed(&[(SLICE, "key === '4' ? [[0, 9]] : pairs")]), &["send 1 5", "poll 1 2 3 4"]);
+    let poll = english(&Inspection::of(session.as_ref()).unwrap().failure().unwrap().details[0]);
+    assert!(poll.ends_with(r#"poll({"4":0}) → {"4":[[0,9]]}"#), "{poll}");
 }
 
 /// Sends one client's operations, one after another.

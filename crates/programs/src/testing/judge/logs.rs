@@ -5,7 +5,7 @@
 use super::{Failure, shown};
 use crate::contract::{LogOp, Offsets, Op, Record, records};
 use crate::host::Config;
-use crate::testing::history::Call;
+use crate::testing::history::{Call, End};
 use consistory_checks::Value;
 use consistory_kernel::{Outcome, ProcessId};
 use consistory_scene::Text;
@@ -14,6 +14,7 @@ use std::collections::BTreeMap;
 
 /// Operations that contradict each other.
 struct Anomaly<'a> {
+    key: u32,
     name: &'static str,
     text: Text,
     calls: Vec<&'a Call>,
@@ -50,6 +51,8 @@ struct Gap<'a> {
     is_internal: bool,
 }
 
+/// The number of keys up to which a poll is shown whole.
+const SHOWN_KEYS_MAX: usize = 3;
 /// The only anomaly that more time can resolve.
 const UNSEEN: &str = "unseen";
 
@@ -64,7 +67,25 @@ pub(super) fn check(config: &Config, calls: &[&Call]) -> Option<Failure> {
     let contradiction = calls.iter().find_map(|call| Some((*call, observe(&mut logs, call).err()?)));
     let (last, anomaly) = contradiction.or_else(|| unread(&logs, calls))?;
     let time_allowed = (anomaly.name == UNSEEN).then_some(config.options.recovery);
-    Some(Failure { time_allowed, ..Failure::of_anomaly(config, anomaly.name, anomaly.text, &anomaly.calls, last) })
+    let mut shown: Vec<Call> = anomaly.calls.iter().map(|call| narrowed(call, anomaly.key)).collect();
+    let omits_keys = shown.iter().zip(&anomaly.calls).any(|(shown, call)| shown.op != call.op);
+    shown.dedup_by_key(|call| call.id());
+    let mut failure = Failure::of_anomaly(config, anomaly.name, anomaly.text, &Vec::from_iter(&shown), last);
+    failure.details.extend(omits_keys.then(|| Text::key("program.log.narrowed").with("key", plain(anomaly.key))));
+    Some(Failure { time_allowed, ..failure })
+}
+
+/// Leaves out the other keys of a long poll.
+fn narrowed(call: &Call, key: u32) -> Call {
+    let mut call = call.clone();
+    if let Op::Log(LogOp::Poll(offsets, _)) = &mut call.op
+        && offsets.len() > SHOWN_KEYS_MAX
+        && let Some(End { outcome: Outcome::Ok(result), .. }) = &mut call.end
+    {
+        offsets.retain(|other, _| *other == key);
+        *result = Value::list(records(result).filter(|record| record.key == key).map(|record| record.to_value()));
+    }
+    call
 }
 
 fn observe<'a>(logs: &mut BTreeMap<u32, Log<'a>>, call: &'a Call) -> Checked<'a> {
@@ -96,7 +117,7 @@ fn observe_poll<'a>(logs: &mut BTreeMap<u32, Log<'a>>, poll: &'a Call, start: &O
         if record.offset < expected {
             let name = if within.is_some() { "int-nonmonotonic-poll" } else { "nonmonotonic-poll" };
             let text = about("program.log.poll-back", &record).with("previous", plain(expected - 1));
-            return Err(Anomaly { name, text, calls: vec![poll] });
+            return Err(Anomaly { key: record.key, name, text, calls: vec![poll] });
         }
         if record.offset > expected {
             gaps.push((record.key, Gap { start: expected, end: record.offset, poll, is_internal: within.is_some() }));
@@ -112,7 +133,12 @@ impl<'a> Log<'a> {
             Some(known) if known.message == *record.message => {}
             Some(other) => {
                 let text = about("program.log.conflict", record).with("other", shown(&other.message));
-                return Err(Anomaly { name: "inconsistent-offsets", text, calls: vec![other.source, call] });
+                return Err(Anomaly {
+                    key: record.key,
+                    name: "inconsistent-offsets",
+                    text,
+                    calls: vec![other.source, call],
+                });
             }
             None => self.add_offset(record, call)?,
         }
@@ -126,7 +152,12 @@ impl<'a> Log<'a> {
             && offsets.len() >= self.sends.get(record.message).map_or(0, Vec::len)
         {
             let text = about("program.log.duplicate", record).with("other", plain(other));
-            return Err(Anomaly { name: "duplicate", text, calls: vec![self.entries[other].source, call] });
+            return Err(Anomaly {
+                key: record.key,
+                name: "duplicate",
+                text,
+                calls: vec![self.entries[other].source, call],
+            });
         }
         offsets.push(record.offset);
         match self.gaps.range(record.offset..).next() {
@@ -140,7 +171,7 @@ impl<'a> Log<'a> {
         match self.last_sent.insert((send.client, node), (record.offset, send)) {
             Some((previous, earlier)) if previous >= record.offset => {
                 let text = about("program.log.send-back", record).with("previous", plain(previous));
-                Err(Anomaly { name: "nonmonotonic-send", text, calls: vec![earlier, send] })
+                Err(Anomaly { key: record.key, name: "nonmonotonic-send", text, calls: vec![earlier, send] })
             }
             _ => Ok(()),
         }
@@ -167,8 +198,18 @@ impl<'a> Log<'a> {
         let record = Record { key, offset, message };
         let poll = self.entries[&offset].source;
         Err(match begun.clone().next() {
-            Some(send) => Anomaly { name: "G1a", text: about("program.log.aborted", &record), calls: vec![send, poll] },
-            None => Anomaly { name: "garbage-read", text: about("program.log.unsent", &record), calls: vec![poll] },
+            Some(send) => Anomaly {
+                key: record.key,
+                name: "G1a",
+                text: about("program.log.aborted", &record),
+                calls: vec![send, poll],
+            },
+            None => Anomaly {
+                key: record.key,
+                name: "garbage-read",
+                text: about("program.log.unsent", &record),
+                calls: vec![poll],
+            },
         })
     }
 }
@@ -178,7 +219,7 @@ impl<'a> Gap<'a> {
         let name = if self.is_internal { "int-poll-skip" } else { "poll-skip" };
         let text =
             about("program.log.skip", record).with("previous", plain(self.start - 1)).with("next", plain(self.end));
-        Anomaly { name, text, calls: vec![source, self.poll] }
+        Anomaly { key: record.key, name, text, calls: vec![source, self.poll] }
     }
 }
 
@@ -198,12 +239,17 @@ fn unread<'a>(logs: &BTreeMap<u32, Log<'a>>, calls: &[&'a Call]) -> Option<(&'a 
         let record = Record { key, offset, message: &entry.message };
         if let Some(later) = log.entries.range(offset..).find_map(|(_, entry)| entry.first_poll) {
             let text = about("program.log.lost", &record);
-            return Some(Anomaly { name: "lost-write", text, calls: vec![entry.source, later] });
+            return Some(Anomaly { key: record.key, name: "lost-write", text, calls: vec![entry.source, later] });
         }
         let has_key = |poll: &&Call| matches!(&poll.op, Op::Log(LogOp::Poll(keys, _)) if keys.contains_key(&key));
         // The final polls do not reach the key if they fail, or if only the user has written it.
         let poll = final_polls().rfind(has_key).or_else(|| last.result().is_none().then_some(last))?;
-        Some(Anomaly { name: UNSEEN, text: about("program.log.unseen", &record), calls: vec![entry.source, poll] })
+        Some(Anomaly {
+            key: record.key,
+            name: UNSEEN,
+            text: about("program.log.unseen", &record),
+            calls: vec![entry.source, poll],
+        })
     })?;
     Some((last, anomaly))
 }

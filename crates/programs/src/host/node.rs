@@ -26,7 +26,7 @@ pub(crate) struct Server {
     /// The type and `msg_id` of the setup message that has not been acknowledged.
     awaited: Option<(&'static str, u64)>,
     /// The last message to the setup client since then that was no acknowledgement.
-    ignored_in_setup: Option<Message>,
+    ignored_in_setup: Option<Box<Message>>,
     /// The requests that wait until the setup is complete.
     held: Vec<Rc<str>>,
     /// The messages of other nodes, until a process has sent its first. One that starts late would read them together
@@ -45,7 +45,7 @@ pub(crate) struct Server {
     pub(super) logs: Chunks<Log>,
     pub(super) unsuccessful: Chunks<Rc<Unsuccessful>>,
     pub(super) fault: Option<Rc<Fault>>,
-    pub(crate) last_step: Exchange,
+    pub(crate) last_step: Box<Exchange>,
 }
 
 /// The messages from and to other nodes in one step.
@@ -92,7 +92,7 @@ impl Server {
     }
 
     pub(super) fn step(&mut self, cx: &mut Context<'_>, event: Event<Host>) {
-        self.last_step = Exchange::default();
+        *self.last_step = Exchange::default();
         if let Err(fault) = self.handle(cx, event) {
             self.fault = Some(Rc::new(fault));
             cx.halt("program.halted");
@@ -160,7 +160,7 @@ impl Server {
 
     fn continue_setup(&mut self, cx: &mut Context<'_>, response: &Message) -> Result<(), Fault> {
         let Some((request, _)) = self.awaited.take_if(|(_, id)| response.in_reply_to == Some(*id)) else {
-            self.ignored_in_setup = Some(response.clone());
+            self.ignored_in_setup = Some(Box::new(response.clone()));
             return Ok(());
         };
         if response.name.strip_suffix("_ok") != Some(request) {

@@ -181,6 +181,8 @@ program.txn.call: { en: "%{label}, %{call}", zh: "%{label}，%{call}" }
 program.txn.key: { en: "key %{key}", zh: "key %{key}" }
 program.txn.edge: { en: "%{from} must precede %{to}: %{evidence}.", zh: "%{from} 必须排在 %{to} 之前：%{evidence}。" }
 program.txn.evidence: { en: "The error: %{evidence}.", zh: "错误在于：%{evidence}。" }
+program.txn.unseen: { en: "%{reader} read the %{first} that %{one} appended to %{key}, without the %{second} that %{other} appended", zh: "%{reader} 读到了 %{one} 追加到 %{key} 的 %{first}，却没有读到 %{other} 追加的 %{second}" }
+program.txn.stale: { en: "stale read", zh: "读到旧值" }
 program.txn.cycle: { en: "These dependencies form a cycle, so no order of the transactions satisfies them all.", zh: "这些依赖构成一个环，因此事务的任何顺序都无法同时满足它们。" }
 program.txn.stricter: { en: "Maelstrom does not check this under this model.", zh: "Maelstrom 在此模型下不做这项检查。" }
 program.txn.stricter.orders: { en: "Maelstrom may miss this: it does not try the possible orders of the writes.", zh: "Maelstrom 可能发现不了这个问题：它不会逐一尝试写入的各种可能顺序。" }

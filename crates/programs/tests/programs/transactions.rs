@@ -45,10 +45,16 @@ fn a_single_node_is_strictly_serializable() {
 #[test]
 fn a_cycle_is_listed_edge_by_edge() {
     let edges = ["T1 must precede T2: T1 had ended before T2 began.", "T2 must precede T1: T2 did not see", "to key"];
-    assert_report(&local(Workload::TxnRwRegister), REGISTERS, &[&["G-single-realtime"], &edges[..]].concat());
+    assert_report(
+        &local(Workload::TxnRwRegister),
+        REGISTERS,
+        &[&["G-single-realtime, stale read"], &edges[..]].concat(),
+    );
     // One client alternates between the nodes.
     let session = format!("{REGISTERS} concurrency=1 consistency-models=strong-session-serializable");
     assert_report(&local(Workload::TxnRwRegister), &session, &["G-single-process", edges[0]]);
+    let writes = format!("{LISTS} consistency-models=strong-read-uncommitted");
+    assert_report(&local(Workload::TxnListAppend), &writes, &["G0", "without the"]);
 }
 
 #[test]

@@ -1,9 +1,10 @@
 //! Checks transactions against the consistency models of the test, and explains the first anomaly.
 
 use super::Failure;
+use crate::contract::{Access, Op};
 use crate::host::Config;
 use crate::testing::history::{Call, Sessions};
-use consistory_checks::{Budget, Case, ExtraCheck, Isolation, Object, Violation};
+use consistory_checks::{Anomaly, Budget, Case, Evidence, ExtraCheck, Isolation, Object, Phenomenon, Value, Violation};
 use consistory_scene::{Arg, Text};
 use consistory_session::analysis::anomalies::{describe_step, name};
 use consistory_session::words::args::{nested, plain};
@@ -39,9 +40,15 @@ fn explain(config: &Config, sessions: &Sessions<'_>, model: Isolation, violation
 
     let is_cycle = anomaly.steps.len() > 1;
     details.extend(anomaly.steps.iter().map(|step| {
+        let mut evidence = describe_step(anomaly, step, &label);
+        if let Evidence::Overwrote { key, second, told_by: Some(reader), .. } = &step.tie
+            && !has_read_element(sessions.call(*reader), key, second)
+        {
+            evidence = Text { key: "program.txn.unseen", ..evidence }.with("reader", label(*reader));
+        }
         // Keys and values are both small numbers.
-        let named_key = |key| nested(Text::key("program.txn.key").with("key", key));
-        let evidence = nested(map_argument(describe_step(anomaly, step, &label), "key", named_key));
+        let evidence =
+            nested(map_argument(evidence, "key", |key| nested(Text::key("program.txn.key").with("key", key))));
         let text = if is_cycle {
             Text::key("program.txn.edge").with("from", label(step.from)).with("to", label(step.to))
         } else {
@@ -52,8 +59,21 @@ fn explain(config: &Config, sessions: &Sessions<'_>, model: Isolation, violation
     details.extend(is_cycle.then(|| Text::key("program.txn.cycle")));
     details.extend(violation.extra_check.map(difference_from_maelstrom));
 
-    let full_name = |id: Arg| nested(map_argument(name(anomaly), "id", |_| id));
-    Failure { text: map_argument(failure.text, "name", full_name), details, ..failure }
+    Failure { text: map_argument(failure.text, "name", |id| nested(full_name(anomaly, id))), details, ..failure }
+}
+
+/// Returns Elle's name of an anomaly, `id`, with its common name.
+fn full_name(anomaly: &Anomaly, id: Arg) -> Text {
+    let text = map_argument(name(anomaly), "id", |_| id);
+    let is_stale_read = anomaly.phenomenon == Phenomenon::ReadSkew && anomaly.in_real_time;
+    if is_stale_read { map_argument(text, "name", |_| Arg::Word("program.txn.stale")) } else { text }
+}
+
+fn has_read_element(call: &Call, key: &Value, element: &Value) -> bool {
+    let (Op::Txn(transaction), Some((_, results))) = (&call.op, call.result()) else { return false };
+    let reads = transaction.accesses().iter().filter(|access| matches!(access, Access::Read { .. }));
+    let lists = reads.zip(results.members()).filter(|(read, _)| Value::Number(read.key().into()) == *key);
+    lists.flat_map(|(_, list)| list.members()).any(|other| other == element)
 }
 
 fn difference_from_maelstrom(check: ExtraCheck) -> Text {

@@ -233,6 +233,7 @@ program.challenge.stage.isolation: { en: "Three nodes that are isolated in turn"
 program.challenge.stage.two-candidates: { en: "Two candidates in one term", zh: "同一任期的两个候选人" }
 program.challenge.stage.voter-restart: { en: "A restart after voting", zh: "投票后重启" }
 program.challenge.stage.late-append: { en: "A late AppendEntries", zh: "迟到的 AppendEntries" }
+program.challenge.stage.repair: { en: "Logs that must catch up after isolation", zh: "隔离后必须补齐的日志" }
 program.challenge.stage.figure-8: { en: "Old entries on a majority (Figure 8)", zh: "旧条目到达多数派（图 8）" }
 program.challenge.stage.budget: { en: "Within the budget, without faults", zh: "无故障，不超出预算" }
 program.challenge.echo.title: { en: "Echo", zh: "回显" }

@@ -26,7 +26,7 @@ enum Proof {
 pub(super) const RAFT: &[Goal] = &[
     Goal { text: "program.goal.elect", proof: Proof::Leader },
     Goal { text: "program.goal.replicate", proof: Proof::Stages(&[0]) },
-    Goal { text: "program.goal.repair", proof: Proof::Stages(&[1, 3, 5]) },
+    Goal { text: "program.goal.repair", proof: Proof::Stages(&[1, 3, 5, 9]) },
     Goal { text: "program.goal.persist", proof: Proof::Stages(&[2, 4, 6]) },
     Goal { text: "program.goal.fail-over", proof: Proof::Stages(&[7, 8]) },
 ];

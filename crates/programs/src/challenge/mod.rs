@@ -78,7 +78,8 @@ pub static CHALLENGES: &[Challenge] = &[
         "voter-restart": "node-count=3 latency-dist=constant time-limit=60 nemesis=voter-restart test-count=5",
         "late-append": "node-count=3 latency-dist=constant time-limit=60 nemesis=late-append test-count=3",
         "figure-8": "node-count=3 latency-dist=constant time-limit=60 concurrency=2n client-timeout=3 \
-            nemesis=figure-8 test-count=6")
+            nemesis=figure-8 test-count=6",
+        "repair": "node-count=3 time-limit=5 rate=6 nemesis=isolate,failover nemesis-interval=1.5 test-count=3")
     },
     challenge!("log", Kafka, "node-count=3 latency=10 time-limit=4 rate=25 key-count=3 max-writes-per-key=8 client-timeout=0.5 \
         recovery-time=2 nemesis-interval=0.8 availability=0.5",

@@ -50,6 +50,11 @@ fn each_goal_is_met_once_it_is_filled_in() {
 }
 
 #[test]
+fn the_third_goal_needs_the_repair_of_logs() {
+    assert_eq!(goals_met(&filled_in(3).replace("!body.success &&", "false &&"), &first_runs()), [1, 2]);
+}
+
+#[test]
 fn the_scripts_find_their_mistakes_in_the_skeleton_too() {
     for (stage, rule, replacement) in [
         (5, r#" && [src, ""].includes(state.votedFor)"#, ""),

@@ -51,7 +51,7 @@ fn each_goal_is_met_once_it_is_filled_in() {
 
 #[test]
 fn the_third_goal_needs_the_repair_of_logs() {
-    assert_eq!(goals_met(&filled_in(3).replace("!body.success &&", "false &&"), &first_runs()), [1, 2]);
+    assert_eq!(goals_met(&filled_in(5).replace("!body.success &&", "false &&"), &first_runs()), [1, 2]);
 }
 
 #[test]

@@ -16,7 +16,15 @@ impl Outcome {
     /// Returns the credit, from 0 to 1. It is 1 exactly if the run passes, and 0 if it breaks the assignment's rules.
     pub fn credit(&self) -> f64 {
         let number = |count: usize| f64::from(u32::try_from(count).unwrap_or(u32::MAX));
-        if self.is_met() { 1.0 } else { number(self.goals_earned()) / number(self.goals.len().max(1)) }
+        if self.is_met() {
+            return 1.0;
+        }
+        if self.program_credits.is_empty() || self.goals_earned() == 0 {
+            return number(self.goals_earned()) / number(self.goals.len().max(1));
+        }
+        // Challenges count equally, however many stages they have.
+        let shares = self.program_credits.iter().map(|credit| number(credit.earned) / number(credit.stages));
+        shares.sum::<f64>() / number(self.program_credits.len())
     }
 
     /// Returns the number of goals that count toward the [credit](Self::credit).

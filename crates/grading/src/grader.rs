@@ -7,9 +7,9 @@ use crate::criteria::{Criteria, CriteriaError, Design, RunSource, unsupported};
 use crate::design::Trial;
 use crate::expect;
 use crate::kind::Kind;
-use crate::originality;
+use crate::originality::{self, Fingerprint};
+use crate::programs::Credit;
 use crate::report::Row;
-use crate::roster::Roster;
 use crate::settings::Settings;
 use crate::submissions::Submission;
 use consistory_kernel::{StepId, Time};
@@ -50,7 +50,9 @@ pub struct Outcome {
     /// The number of goals that count, if the run keeps the rules.
     pub(crate) earned: usize,
     /// What duplicates have in common, if they are looked for.
-    fingerprint: Option<u64>,
+    pub(crate) fingerprints: Vec<Fingerprint>,
+    /// The credit in each assigned programming challenge.
+    pub(crate) program_credits: Vec<Credit>,
     /// Whether a later row of another student is a duplicate of it.
     pub(crate) is_repeated: bool,
 }
@@ -113,26 +115,13 @@ impl Grader {
         let has_own = self.assignment.as_ref().is_some_and(Assignment::has_expectations);
         let is_assigned = passes(self.assignment.is_some(), |outcome| &outcome.deviations);
         let is_reached = passes(has_own || !self.criteria.expected.is_empty(), |outcome| &outcome.unmet);
-        Row { submission: submission.clone(), outcome, is_assigned, is_reached }
+        Row { is_assigned, is_reached, ..Row::new(submission, outcome) }
     }
 
     /// Flags each run that repeats an earlier one of another student, notes that on the earlier one, and fails the
     /// flagged runs if the criteria are strict.
     pub fn finish(&self, rows: &mut [Row]) {
-        let authors = Roster::new(rows).authors();
-        let mut first = HashMap::new();
-        for index in 0..rows.len() {
-            let Ok(Outcome { fingerprint: Some(fingerprint), .. }) = rows[index].outcome else { continue };
-            let earliest = *first.entry(fingerprint).or_insert(index);
-            let Ok([original, copy]) = rows.get_disjoint_mut([earliest, index]) else { continue };
-            let is_own = authors[earliest] == authors[index];
-            if let (false, Ok(earlier), Ok(later)) = (is_own, &mut original.outcome, &mut copy.outcome) {
-                later.flags.push(Text::key("grading.duplicate").with("place", plain(original.submission.describe())));
-                if !std::mem::replace(&mut earlier.is_repeated, true) {
-                    earlier.notes.push(Text::key("grading.repeated").with("place", plain(copy.submission.describe())));
-                }
-            }
-        }
+        originality::flag_duplicates(rows);
         for outcome in rows.iter_mut().flat_map(|row| &mut row.outcome) {
             let fails = self.criteria.is_strict && !outcome.flags.is_empty();
             outcome.objections.extend(fails.then(|| Text::key("grading.strict")));
@@ -343,7 +332,7 @@ impl Grader {
             // Without criteria, the runs are only being listed.
             return;
         }
-        outcome.fingerprint = Some(originality::fingerprint(&settings, added.is_empty().then_some(seed), actions));
+        outcome.fingerprints.push(originality::fingerprint(&settings, added.is_empty().then_some(seed), actions));
         outcome.flags.extend(originality::built_in_origin(run, actions, steps));
         if limits.allow.is_empty() {
             let losses = actions::list(added.iter().copied().filter(|action| action.kinds == [Kind::DiskLoss]));

@@ -17,7 +17,7 @@
 //!
 //! [`upload`] reads a file or a folder, [`Grader::row`] grades one of its [`Submission`]s, a [`Roster`] groups
 //! the rows by student, and [`report`] and [`gradebook`] write the results. Reasons are translatable texts, whose
-//! templates are in [`WORDS`].
+//! templates are in [`WORDS`]. [`programs`] grades the submissions for programming challenges.
 
 mod actions;
 mod assignment;
@@ -36,6 +36,7 @@ mod link_column;
 mod links;
 mod note;
 mod originality;
+pub mod programs;
 pub mod report;
 mod roster;
 mod settings;
@@ -68,5 +69,5 @@ pub const WORDS: consistory_words::Words = include!(concat!(env!("OUT_DIR"), "/w
 /// Renders a text of the grader or the simulator in English.
 pub fn english(text: &consistory_scene::Text) -> String {
     use consistory_session::words::{Language, sentence_with};
-    sentence_with(Language::English, &[WORDS], text, &|id| format!("n{}", id.0 + 1))
+    sentence_with(Language::English, &[WORDS, consistory_programs::WORDS], text, &|id| format!("n{}", id.0 + 1))
 }

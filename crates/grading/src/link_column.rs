@@ -1,5 +1,6 @@
 //! Decides which column of a list holds the students' links.
 
+use crate::links::program_links;
 use crate::spreadsheet::{Evidence, Row};
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -40,6 +41,15 @@ impl LinkCounts {
         // A few links in a column of comments do not make it the link column.
         let most = candidates.iter().map(|(_, count)| **count).max()?;
         candidates.into_iter().find(|(_, count)| **count * 2 > most).map(|(column, _)| *column)
+    }
+}
+
+/// Makes the links to programs count as much as those to runs.
+pub(crate) fn accept_programs(rows: &mut [Row]) {
+    for Row { cells, links, .. } in rows {
+        for (_, evidence) in links.iter_mut().filter(|(column, _)| !program_links(&cells[*column]).is_empty()) {
+            *evidence = Evidence::Strong;
+        }
     }
 }
 

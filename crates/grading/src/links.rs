@@ -14,6 +14,8 @@ const PAYLOAD_MIN: usize = 20;
 /// Replacements that join the parts of one link, and separate adjacent links.
 const BREAKS: [(&str, &str); 6] =
     [("<wbr>", ""), ("<br>", "\n"), ("<br/>", "\n"), ("<br />", "\n"), (",http", ", http"), (";http", "; http")];
+/// Precedes the packed source code, with which a link to a program ends.
+const PROGRAM_FIELD: &str = "text=";
 const BASE64_URL: &str = "ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789-_";
 
 /// A link in a cell.
@@ -35,11 +37,34 @@ pub(crate) fn evidence(cell: &str) -> Evidence {
     search(cell).iter().map(|link| link.evidence).max().unwrap_or(Evidence::None)
 }
 
+/// Returns whether a cell certainly links to a run or a program.
+pub(crate) fn is_certain(cell: &str) -> bool {
+    search(cell).iter().any(Link::is_certain)
+}
+
 /// Returns the URL fragments of the different links in a cell.
 pub(crate) fn fragments(cell: &str) -> Vec<String> {
     let links = search(cell);
     let best = links.iter().map(|link| link.evidence).max();
     links.into_iter().filter(|link| Some(link.evidence) == best).map(|link| link.fragment + &link.rest).collect()
+}
+
+/// Returns the URL fragments of the different links to programs in a cell.
+pub(crate) fn program_links(cell: &str) -> Vec<String> {
+    let complete = |link: Link| {
+        let joined = link.fragment + &link.rest.replace(' ', "");
+        let (start, rest) = joined.split_once(PROGRAM_FIELD)?;
+        let packed = rest.split(|character| !BASE64_URL.contains(character)).next()?;
+        // The words after a link may or may not continue it. Unpacking ignores a surplus, but needs whole groups of base64.
+        let width = packed.len().next_multiple_of(4);
+        Some(format!("{start}{PROGRAM_FIELD}{packed}{}", "A".repeat(width - packed.len())))
+    };
+    search(cell).into_iter().filter(|link| holds_program(&link.fragment)).filter_map(complete).collect()
+}
+
+/// Returns whether a link has the source code of a program.
+pub(crate) fn holds_program(link: &str) -> bool {
+    link.contains("#/code/") && link.contains(PROGRAM_FIELD)
 }
 
 fn search(cell: &str) -> Vec<Link> {
@@ -50,7 +75,7 @@ fn search(cell: &str) -> Vec<Link> {
         let mut last: Option<usize> = None;
         for word in html_escape::decode_html_entities(part).split(is_separator).filter(|word| !word.is_empty()) {
             // A later line of a broken link may look like a payload.
-            let link = parse(word).filter(|link| last.is_none() || link.evidence == Evidence::Strong);
+            let link = parse(word).filter(|link| last.is_none() || link.is_certain());
             let Some(link) = link else {
                 if let Some(index) = last {
                     links[index].rest.extend([" ", word]);
@@ -84,13 +109,18 @@ impl Link {
         Self { fragment, length, evidence, rest: String::new() }
     }
 
+    fn is_certain(&self) -> bool {
+        self.evidence == Evidence::Strong || holds_program(&self.fragment)
+    }
+
     fn stem(&self) -> &str {
         &self.fragment[..self.length]
     }
 
     /// Returns whether `other` is the same link, or the shortened form that the text of an anchor shows.
     fn includes(&self, other: &Self) -> bool {
-        self.stem() == other.stem() || other.stem().starts_with("#/s/") && self.stem().starts_with(other.stem())
+        let is_long = other.stem().starts_with("#/s/") || holds_program(&other.fragment);
+        self.stem() == other.stem() || is_long && self.stem().starts_with(other.stem())
     }
 }
 

@@ -1,7 +1,10 @@
 //! Recognises runs that may not be their author's work: built-in scenarios, and duplicates of other submissions.
 
 use crate::actions::{self, Action, actions_of};
+use crate::programs::about;
+use crate::report::Row;
 use crate::settings::Settings;
+use crate::{Roster, Submission};
 use consistory_kernel::Time;
 use consistory_protocols::AnySetup;
 use consistory_scene::Text;
@@ -9,14 +12,58 @@ use consistory_session::scenario::parameters::differences;
 use consistory_session::scenario::{parse::parse, start};
 use consistory_session::words::args::plain;
 use consistory_session::{GalleryItem, LiveRun, Overrides, Session, Source, gallery, open_run};
+use std::collections::HashMap;
 use std::hash::{DefaultHasher, Hash, Hasher};
+
+/// What the copies of a run or a program have in common.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
+pub(crate) struct Fingerprint {
+    /// For a program, the word key of its challenge's title.
+    title: Option<&'static str>,
+    hash: u64,
+}
+
+impl Fingerprint {
+    pub(crate) fn new(title: Option<&'static str>, content: &impl Hash) -> Self {
+        let mut hasher = DefaultHasher::new();
+        content.hash(&mut hasher);
+        Self { title, hash: hasher.finish() }
+    }
+
+    /// Says that another submission has it too.
+    fn remark(self, key: &'static str, other: &Submission) -> Text {
+        let text = Text::key(key).with("place", plain(other.describe()));
+        match self.title {
+            Some(title) => about(title, text),
+            None => text,
+        }
+    }
+}
+
+/// Flags each run or program that repeats an earlier one of another student, and notes that on the earlier one.
+pub(crate) fn flag_duplicates(rows: &mut [Row]) {
+    let authors = Roster::new(rows).authors();
+    let mut first = HashMap::new();
+    for index in 0..rows.len() {
+        let Ok(outcome) = &rows[index].outcome else { continue };
+        for fingerprint in outcome.fingerprints.clone() {
+            let earliest = *first.entry(fingerprint).or_insert(index);
+            let Ok([original, copy]) = rows.get_disjoint_mut([earliest, index]) else { continue };
+            let is_own = authors[earliest] == authors[index];
+            if let (false, Ok(earlier), Ok(later)) = (is_own, &mut original.outcome, &mut copy.outcome) {
+                later.flags.push(fingerprint.remark("grading.duplicate", &original.submission));
+                if !std::mem::replace(&mut earlier.is_repeated, true) {
+                    earlier.notes.push(fingerprint.remark("grading.repeated", &copy.submission));
+                }
+            }
+        }
+    }
+}
 
 /// Returns a hash that is equal for runs with the same settings and actions, however long they were played. `seed` is
 /// given if it is all that the author chose.
-pub(crate) fn fingerprint(settings: &Settings, seed: Option<u64>, actions: &[Action]) -> u64 {
-    let mut hasher = DefaultHasher::new();
-    (settings, seed, applied(actions)).hash(&mut hasher);
-    hasher.finish()
+pub(crate) fn fingerprint(settings: &Settings, seed: Option<u64>, actions: &[Action]) -> Fingerprint {
+    Fingerprint::new(None, &(settings, seed, applied(actions)))
 }
 
 fn applied(actions: &[Action]) -> Vec<(Time, &str)> {

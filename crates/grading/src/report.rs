@@ -2,6 +2,7 @@
 
 use crate::credit::rounded;
 use crate::grader::Outcome;
+use crate::programs::Program;
 use crate::submissions::Submission;
 use consistory_scene::Text;
 use consistory_session::SessionError;
@@ -33,9 +34,18 @@ pub struct Row {
     pub is_assigned: Option<bool>,
     /// Whether it meets the expectations, if there are any.
     pub is_reached: Option<bool>,
+    /// Whether it has no grade because the test of a program gave no verdict.
+    pub is_undecided: bool,
+    /// The programs that were tested.
+    pub programs: Vec<Program>,
 }
 
 impl Row {
+    pub(crate) fn new(submission: &Submission, outcome: Result<Outcome, SessionError>) -> Self {
+        let submission = submission.clone();
+        Self { submission, outcome, is_assigned: None, is_reached: None, is_undecided: false, programs: Vec::new() }
+    }
+
     /// Returns whether the submission passes.
     pub fn is_met(&self) -> bool {
         self.outcome.as_ref().is_ok_and(Outcome::is_met)
@@ -81,7 +91,8 @@ impl Row {
         let answer = |answer: Option<bool>| answer.map_or("", |yes| if yes { "yes" } else { "no" });
         let Submission { place, name, link, .. } = &self.submission;
         let digest = self.outcome.as_ref().map_or("", |outcome| &outcome.digest);
-        let (met, why) = (answer(Some(self.is_met())), self.why(render));
+        let met = if self.is_undecided { "undecided" } else { answer(Some(self.is_met())) };
+        let why = self.why(render);
         let own: [&str; COLUMNS.len()] =
             [place, name, met, answer(self.is_assigned), answer(self.is_reached), &why, digest, link];
         let input: HashMap<&str, &str> = self.submission.columns().collect();

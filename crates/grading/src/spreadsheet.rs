@@ -47,6 +47,8 @@ pub struct Options<'a> {
     pub student_column: Option<&'a str>,
     /// Where the paths of students' files name them, such as `{id}_*` or `*/{name}/`.
     pub student_pattern: Option<&'a str>,
+    /// Whether students hand in [programs](crate::programs), as links or files, instead of runs.
+    pub has_programs: bool,
 }
 
 /// A list of submissions.
@@ -73,6 +75,8 @@ pub struct Sheet {
     pub(crate) student_column: Option<usize>,
     /// The lines above the header that have links.
     pub(crate) skipped_lines: Vec<usize>,
+    /// Whether all visible link columns are graded, since a form may ask for each program separately.
+    has_joined_columns: bool,
 }
 
 /// A row that is not blank.
@@ -256,6 +260,11 @@ impl Sheet {
         self.column
     }
 
+    /// Returns whether all visible link columns are graded together, as they are for programs unless one is chosen.
+    pub fn has_joined_columns(&self) -> bool {
+        self.has_joined_columns
+    }
+
     /// Returns the indices of all columns that contain links.
     pub fn link_columns(&self) -> &[usize] {
         &self.link_columns
@@ -323,6 +332,9 @@ pub(crate) fn from_text(bytes: &[u8], name: Option<String>, options: Options<'_>
 /// Finds the header and the link column of a list.
 pub(crate) fn from_table(table: Table, name: Option<String>, options: Options<'_>) -> Result<Sheet, SheetError> {
     let Table { mut rows, hidden_columns } = table;
+    if options.has_programs {
+        link_column::accept_programs(&mut rows);
+    }
     let title_rows = if options.has_no_header { 0 } else { header::below_link(&rows).unwrap_or(0) };
     let skipped_lines = rows.drain(..title_rows).filter(Row::has_link).map(|row| row.line).collect();
     let links = LinkCounts::of(&rows, &[]);
@@ -363,6 +375,7 @@ pub(crate) fn from_table(table: Table, name: Option<String>, options: Options<'_
         hidden_columns,
         student_column: None,
         skipped_lines,
+        has_joined_columns: options.has_programs && options.column.is_none(),
     };
     if let Some(row) = sheet.header.as_ref().and_then(|header| header::reordered(header, &sheet.rows)) {
         return Err(SheetError::SecondHeader(

@@ -2,8 +2,9 @@
 
 use crate::cells::{is_incidental, is_placeholder};
 use crate::criteria::RunSource;
-use crate::links::fragments;
+use crate::links::{fragments, holds_program};
 use crate::note::{Note, enumerate};
+use crate::programs::Submitted;
 use crate::spreadsheet::{Flaw, Row, Sheet};
 use crate::student::Student;
 use crate::student_columns::Students;
@@ -24,6 +25,8 @@ pub struct Submission {
     pub link: String,
     /// The run, or the reason why there is none.
     pub source: Result<RunSource, Text>,
+    /// The programs in its links and files.
+    pub(crate) programs: Vec<Submitted>,
     /// The titles of its file's columns, all different.
     pub(crate) titles: Arc<[String]>,
     /// The cells of its row.
@@ -43,6 +46,7 @@ impl Submission {
             name: String::new(),
             link: link.to_owned(),
             source,
+            programs: Submitted::in_text(link).collect(),
             titles: Arc::default(),
             cells: StringRecord::new(),
             details: Vec::new(),
@@ -164,10 +168,23 @@ pub(crate) fn source_of(text: &str) -> Option<Result<RunSource, Text>> {
     Some(match links.as_slice() {
         [] if text.contains("#/course") => Err(Text::key("grading.link.course")),
         [] => return None,
+        [first, ..] if holds_program(first) => Err(Text::key("grading.link.program")),
         [fragment] => Ok(RunSource::Address(fragment.clone())),
         [_, _] => Err(Text::key("grading.link.two")),
         _ => Err(Text::key("grading.link.several")),
     })
+}
+
+/// Returns the programs in the graded cells of a row.
+fn programs(sheet: &Sheet, row: &Row) -> Vec<Submitted> {
+    let graded = row.graded_cell(sheet);
+    let is_joined = |column: &usize| sheet.has_joined_columns() && !sheet.hidden_columns.contains(column);
+    let mut columns = row.answer_cells(sheet);
+    columns.retain(|column| *column == graded || is_joined(column));
+    if columns.iter().any(|column| row.flaws.get(column) == Some(&Flaw::Mismatch)) {
+        return vec![Submitted::Mismatch];
+    }
+    columns.into_iter().flat_map(|column| Submitted::in_text(&row.cells[column])).collect()
 }
 
 fn submission(
@@ -204,6 +221,7 @@ fn submission(
         name: name.join(", "),
         link: link.to_owned(),
         source,
+        programs: programs(sheet, row),
         titles: Arc::clone(titles),
         cells: row.cells.clone(),
         details: row.plain_cells(sheet).filter(is_detail).map(|(column, _)| column).collect(),

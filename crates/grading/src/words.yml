@@ -128,6 +128,9 @@ grading.separator:
 grading.reason:
   en: "%{subject}: %{reason}"
   zh: "%{subject}：%{reason}"
+grading.sentences:
+  en: "%{one} %{other}"
+  zh: "%{one}%{other}"
 grading.pair:
   en: "%{one}; %{other}"
   zh: "%{one}；%{other}"
@@ -297,6 +300,9 @@ grading.link.computed:
 grading.link.course:
   en: "this is the address of the task, not a solution; ask for the “Link to hand in” that appears after “Check”"
   zh: "这是题目的地址，不是解答；请让学生提交点击“检查”后出现的“用于提交的链接”"
+grading.link.program:
+  en: "this link holds a program, not a run; choose its programming challenge as the assignment"
+  zh: "此链接包含的是程序，不是模拟；请把对应的编程挑战选为题目"
 grading.link.unread:
   en: "no link outside of “%{file}”, which is too large or not text; open it and copy the link"
   zh: "“%{file}”过大或不是文本文件，其他文件中也没有链接；请打开它并复制链接"
@@ -367,6 +373,38 @@ grading.roster.contradiction:
 grading.roster.only-name:
   en: "These submissions share only the name “%{name}”, so they may be from different students: %{places}. Choose what identifies a student, even if it is the name."
   zh: "以下提交只有名称“%{name}”相同，可能来自不同的学生：%{places}。请指定识别学生的依据（也可以就用该名称）。"
+
+# Programs
+grading.program.passed:
+  en: "passes."
+  zh: "通过。"
+grading.program.failed:
+  en: "fails stage %{number} of %{total}, “%{stage}”, with seed %{seed}. %{reason}"
+  zh: "未通过第 %{number}/%{total} 阶段“%{stage}”（种子 %{seed}）。%{reason}"
+grading.program.no-verdict:
+  en: "no verdict in stage %{number} of %{total}, “%{stage}”, with seed %{seed}. %{reason}"
+  zh: "第 %{number}/%{total} 阶段“%{stage}”无法判定（种子 %{seed}）。%{reason}"
+grading.program.undecided:
+  en: "Undecided: grade it again on an idle machine, or read the program."
+  zh: "无法判定：请在空闲的机器上重新批改，或阅读该程序。"
+grading.program.missing:
+  en: "no program was handed in."
+  zh: "没有提交程序。"
+grading.program.none:
+  en: "no program; ask for the “Link to hand in”, or for the .js file from “Save”"
+  zh: "没有程序；请让学生提交“用于提交的链接”，或点击“保存”得到的 .js 文件"
+grading.program.other:
+  en: "only programs for other challenges (%{titles}); ask for the assigned one, or correct the file’s name"
+  zh: "只有其他挑战的程序（%{titles}）；请让学生提交所布置的程序，或更正文件名"
+grading.program.several:
+  en: "several different programs; keep the one to grade, as a link or as %{id}.js"
+  zh: "有多个不同的程序；请只保留要批改的链接或 %{id}.js"
+grading.program.unnamed:
+  en: "a program does not name its challenge; save it as %{id}.js if it is for this one, or else remove it"
+  zh: "有一个程序没有注明所属的挑战；如果属于此挑战，请保存为 %{id}.js，否则请移除"
+grading.program.unread:
+  en: "too large, or not text; ask for the file from “Save”"
+  zh: "文件过大或不是文本；请让学生提交点击“保存”得到的文件"
 
 # Gradebooks
 grading.gradebook.nobody:

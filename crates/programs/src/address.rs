@@ -41,10 +41,19 @@ impl Address {
             "" => Ok(Self::Draft(Workload::Broadcast)),
             "shared" => Self::parse_shared(query),
             path => match path.strip_prefix("challenge/") {
-                Some(id) => Challenge::find(id).map(Self::Challenge).ok_or_else(unknown),
+                Some(id) => Self::parse_challenge(Challenge::find(id).ok_or_else(unknown)?, query),
                 None => Workload::from_id(path).map(Self::Draft).ok_or_else(unknown),
             },
         }
+    }
+
+    /// A program that was handed in opens like a shared one, so that it neither runs unasked nor replaces the draft.
+    fn parse_challenge(challenge: &'static Challenge, query: &str) -> Result<Self, SessionError> {
+        let Some(packed) = query.split('&').find_map(|pair| pair.strip_prefix("text=")) else {
+            return Ok(Self::Challenge(challenge));
+        };
+        let source = Script::decode(unpack_text(packed, Script::BYTES_MAX, Script::too_large)?.as_bytes())?;
+        Ok(Self::Shared { options: Box::new(challenge.stages().remove(0)), source, run: None })
     }
 
     fn parse_shared(query: &str) -> Result<Self, SessionError> {
@@ -73,6 +82,13 @@ impl Address {
         let link = session.link(ViewState::default(), codec());
         let run = link.strip_prefix("#/s/").filter(|payload| codec().decode(payload).is_ok()).map(str::to_owned);
         Some(Self::Shared { options: Box::new(inspection.options().clone()), source, run })
+    }
+}
+
+impl Challenge {
+    /// Returns the URL fragment with which a program for it is handed in. It holds the program, and no result.
+    pub fn submission(&self, source: &str) -> String {
+        format!("{}?text={}", self.address(), pack_text(source))
     }
 }
 

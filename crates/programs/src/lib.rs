@@ -34,5 +34,8 @@ pub use script::QuickJs;
 pub use script::{Engine, EngineLimits, Interpreter, Script, Stop};
 pub use testing::{Clue, Explanation, Failure, Figures, Test, Trial};
 
+/// The id of the protocol that hosts all programs.
+pub const PROTOCOL_ID: &str = "program";
+
 /// The templates of this crate's texts.
 pub const WORDS: consistory_words::Words = include!(concat!(env!("OUT_DIR"), "/words.rs"));

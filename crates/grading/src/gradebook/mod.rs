@@ -118,7 +118,7 @@ impl Export<'_> {
     /// If no student has a grade, if rows are ambiguous, or if the platform would ignore the grades.
     pub fn write(&self, rows: &[Row], render: Render<'_>) -> Result<Gradebook, Note> {
         if rows.iter().all(|row| row.outcome.is_err()) {
-            return Err(Text::key("grading.gradebook.ungraded").with("rows", reasons(rows.iter())).into());
+            return Err(ungraded(rows.iter()));
         }
         if let Some(doubt) = rows.iter().find_map(|row| row.submission.student.doubt.clone()) {
             return Err(doubt);
@@ -133,7 +133,13 @@ impl Export<'_> {
                 continue;
             }
             let own = group.rows.iter().map(|index| &rows[*index]).collect();
-            let Some(entry) = self.entry(&group.student, own) else { continue };
+            let Some(entry) = self.entry(&group.student, own) else {
+                // Only the rows without a grade explain why.
+                for index in &group.rows {
+                    is_omitted[*index] = rows[*index].outcome.is_err();
+                }
+                continue;
+            };
             if let Some(ambiguity) = roster.ambiguity(group.rows[0]) {
                 return Err(ambiguity);
             }
@@ -143,8 +149,10 @@ impl Export<'_> {
                 is_omitted[*index] = false;
             }
         }
+        let omitted: Vec<&Row> = rows.iter().zip(is_omitted).filter_map(|(row, is)| is.then_some(row)).collect();
         if entries.is_empty() {
-            return Err(unidentified(rows));
+            let is_ungraded = omitted.iter().all(|row| row.outcome.is_err());
+            return Err(if is_ungraded { ungraded(omitted.into_iter()) } else { unidentified(rows) });
         }
         entries.sort_by_cached_key(|entry| match identifier {
             Some(identifier) => entry.student.comparable(identifier.field),
@@ -159,7 +167,6 @@ impl Export<'_> {
             Some(identifier) => moodle::gradebook(self.title, points, &entries, identifier, render),
         };
         let mut notes = vec![advice];
-        let omitted: Vec<&Row> = rows.iter().zip(is_omitted).filter_map(|(row, is)| is.then_some(row)).collect();
         if !omitted.is_empty() {
             let text = Text::key("grading.gradebook.omitted").with("count", count(omitted.len()));
             notes.push(text.with("rows", reasons(omitted.into_iter())));
@@ -171,11 +178,15 @@ impl Export<'_> {
         Ok(Gradebook { csv: write_csv(lines.into_iter(), false), notes, warnings })
     }
 
-    /// Picks a student's first passing row, or else the last with the most points. `None` if no row was graded.
+    /// Picks a student's first passing row, or else the last with the most points. `None` if no row was graded, or an
+    /// undecided one may be better.
     fn entry<'a>(&self, student: &'a Student, rows: Vec<&'a Row>) -> Option<Entry<'a>> {
         let share = |row: &Row| if self.has_credit { row.credit().unwrap_or(0.0) } else { row.is_met().into() };
         let graded = rows.iter().copied().filter(|row| row.outcome.is_ok());
         let best = graded.reduce(|best, row| if best.is_met() || share(best) > share(row) { best } else { row })?;
+        if !best.is_met() && rows.iter().any(|row| row.is_undecided) {
+            return None;
+        }
         Some(Entry { student, share: share(best), best, rows })
     }
 
@@ -207,6 +218,11 @@ fn reasons<'a>(rows: impl ExactSizeIterator<Item = &'a Row>) -> Arg {
         let reason = row.error().unwrap_or_else(|| Text::key("grading.gradebook.unidentified"));
         Text::key("grading.reason").with("subject", plain(row.submission.describe())).with("reason", nested(reason))
     }))
+}
+
+/// Returns the error for rows that give no student a grade.
+fn ungraded<'a>(rows: impl ExactSizeIterator<Item = &'a Row>) -> Note {
+    Text::key("grading.gradebook.ungraded").with("rows", reasons(rows)).into()
 }
 
 /// Returns the error for rows in which the platform would find no student.

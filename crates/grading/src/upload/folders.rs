@@ -39,7 +39,9 @@ pub(super) fn groups<'a>(entries: &[&'a Entry<'a>]) -> (Vec<Group<'a>>, Vec<&'a 
         let is_folder = entries.iter().any(|entry| is_below(entry, depth));
         let origin = Text::key(if is_folder { "grading.origin.folder" } else { "grading.origin.file" });
         let origin = Some(Note::new(origin, Remedy::StudentPattern));
-        let student = Student { name: file_name(owner).to_owned(), origin, doubt: doubt.clone(), ..Student::default() };
+        // A program that is named only after its challenge belongs to the folder that it is in, if there is one.
+        let name = owner.rsplit('/').find(|part| !part.is_empty()).unwrap_or(entries[0].path);
+        let student = Student { name: name.to_owned(), origin, doubt: doubt.clone(), ..Student::default() };
         Group { student, entries }.split()
     });
     let skipped = entries.iter().filter(|entry| is_skipped(entry, depth));
@@ -106,7 +108,7 @@ fn owners<'a>(entries: &[&'a Entry<'a>], depth: usize) -> Owners<'a> {
     let mut owners = Owners::new();
     for entry in entries.iter().filter(|entry| !is_skipped(entry, depth)) {
         let folder = entry.path.match_indices('/').nth(depth).map(|(end, _)| &entry.path[..end]);
-        owners.entry(folder.unwrap_or(without_extension(entry.path))).or_default().push(entry);
+        owners.entry(folder.unwrap_or(entry.stem())).or_default().push(entry);
     }
     owners
 }

@@ -1,8 +1,8 @@
 //! The cells of one sheet of a workbook, with the targets of their hyperlinks.
 
 use super::budget::Budget;
-use crate::links::{evidence, fragments};
-use crate::spreadsheet::{COLUMNS_MAX, Evidence, Flaw, Row, SheetError, Table};
+use crate::links::{fragments, is_certain};
+use crate::spreadsheet::{COLUMNS_MAX, Flaw, Row, SheetError, Table};
 use std::collections::{BTreeMap, BTreeSet};
 use std::ops::Range;
 
@@ -86,10 +86,10 @@ impl Grid {
         let shown = self.text(at);
         // Searching counts too, since any number of hyperlinks may name one cell or one target.
         budget.add_text(shown.len().max(url.len()).max(1))?;
-        if evidence(url) != Evidence::Strong {
+        if !is_certain(url) {
             return Ok(());
         }
-        if evidence(shown) == Evidence::Strong {
+        if is_certain(shown) {
             let own = fragments(shown);
             let both = fragments(&format!("{shown}<p>{url}"));
             if both == own {

@@ -23,6 +23,7 @@ mod xml;
 
 use crate::links::fragments;
 use crate::note::{Note, Remedy};
+use crate::programs::is_program_file;
 use crate::spreadsheet::{self, Options, Sheet, SheetError};
 use crate::student_titles::has_student_titles;
 use crate::{RunSource, Submission};
@@ -85,7 +86,8 @@ pub fn read(name: &str, bytes: &[u8], options: Options<'_>) -> Result<Upload, Sh
         return Ok(upload);
     }
     let (text, _) = spreadsheet::decode(bytes, options.encoding)?;
-    let is_named = options.student_pattern.is_some() && fragments(&text).len() <= 1;
+    let is_program = options.has_programs && is_program_file(name);
+    let is_named = is_program || options.student_pattern.is_some() && fragments(&text).len() <= 1;
     if is_script(&text) && !is_named {
         let submission = Submission::new(name.to_owned(), "", Ok(RunSource::Text(text.into_owned())));
         Ok(Upload::new(name, vec![submission], Vec::new()))
@@ -223,6 +225,6 @@ fn is_system_file(path: &str) -> bool {
     })
 }
 
-fn has_extension(path: &str, extensions: &[&str]) -> bool {
+pub(crate) fn has_extension(path: &str, extensions: &[&str]) -> bool {
     path.rsplit_once('.').is_some_and(|(_, own)| extensions.iter().any(|one| own.eq_ignore_ascii_case(one)))
 }

@@ -1,10 +1,11 @@
 //! Turns the files that students handed in into submissions.
 
-use super::folders::{self, without_extension};
+use super::folders::{self, file_name, without_extension};
 use super::pattern::Pattern;
 use super::{File, Upload, platforms};
-use crate::links::{fragments, opens_run};
+use crate::links::{fragments, opens_run, program_links};
 use crate::note::{Note, Remedy};
+use crate::programs::{Submitted, is_program_file, without_challenge};
 use crate::spreadsheet::{Options, SheetError, decode};
 use crate::student::Student;
 use crate::submissions::source_of;
@@ -30,6 +31,8 @@ pub(super) struct Entry<'a> {
 enum Answer {
     Link,
     Scenario,
+    /// A program, or links to some. It is the only kind if programs are graded.
+    Program,
 }
 
 /// The files that a student handed in together. There is at least one.
@@ -67,10 +70,10 @@ pub(super) fn read(name: &str, files: &[&File], options: Options<'_>) -> Result<
     Ok(Upload::new(name, groups.into_iter().map(Group::into_submission).collect(), notes))
 }
 
-/// Returns the paths, without their extensions, of the files that have an answer of the preferred kind.
+/// Returns the [stems](Entry::stem) of the files that have an answer of the preferred kind.
 pub(super) fn answers<'a>(entries: &[&Entry<'a>]) -> BTreeSet<&'a str> {
     let Some(best) = entries.iter().filter_map(|entry| entry.answer).min() else { return BTreeSet::new() };
-    entries.iter().filter(|entry| entry.answer == Some(best)).map(|entry| without_extension(entry.path)).collect()
+    entries.iter().filter(|entry| entry.answer == Some(best)).map(|entry| entry.stem()).collect()
 }
 
 /// Removes the files that match a pattern from `entries`, and returns them by student.
@@ -113,11 +116,32 @@ impl<'a> Entry<'a> {
         let encoding = |bytes| if str::from_utf8(bytes).is_ok() { None } else { options.encoding };
         let text = bytes.as_ref().and_then(|bytes| decode(bytes, encoding(bytes)).ok()).map(|(text, _)| text);
         let answer = match &text {
+            _ if options.has_programs => {
+                let has_links = || text.as_ref().is_some_and(|text| !program_links(text).is_empty());
+                (is_program_file(path) || has_links()).then_some(Answer::Program)
+            }
             Some(text) if fragments(text).iter().any(|fragment| opens_run(fragment)) => Some(Answer::Link),
             Some(text) if is_script(text) => Some(Answer::Scenario),
             _ => None,
         };
         Self { path, text, is_readme: files > 1 && folders::is_readme(path), answer }
+    }
+
+    /// Returns what the files of one answer have in common: the path without its extension and a program's challenge.
+    pub(super) fn stem(&self) -> &'a str {
+        let stem = without_extension(self.path);
+        if self.answer == Some(Answer::Program) { without_challenge(stem) } else { stem }
+    }
+
+    fn programs(&self) -> Vec<Submitted> {
+        if self.answer != Some(Answer::Program) {
+            return Vec::new();
+        }
+        let text = self.text.as_deref();
+        if is_program_file(self.path) {
+            return vec![Submitted::File { name: file_name(self.path).to_owned(), text: text.map(str::to_owned) }];
+        }
+        text.into_iter().flat_map(Submitted::in_text).collect()
     }
 }
 
@@ -127,7 +151,7 @@ impl<'a> Group<'a> {
         let answers = answers(&self.entries);
         let mut parts = BTreeMap::<_, Vec<_>>::new();
         for entry in self.entries {
-            parts.entry(answers.get(without_extension(entry.path)).or(answers.first())).or_default().push(entry);
+            parts.entry(answers.get(entry.stem()).or(answers.first())).or_default().push(entry);
         }
         parts.into_values().map(|entries| Self { student: self.student.clone(), entries }).collect()
     }
@@ -162,6 +186,8 @@ impl<'a> Group<'a> {
         };
         let link = if let Ok(RunSource::Address(link)) = &source { link.clone() } else { String::new() };
         let place = graded.or(unread).unwrap_or(self.entries[0]).path;
-        Submission::new(place.to_owned(), &link, source).by(self.student)
+        let mut submission = Submission::new(place.to_owned(), &link, source).by(self.student);
+        submission.programs = self.entries.iter().flat_map(|entry| entry.programs()).collect();
+        submission
     }
 }

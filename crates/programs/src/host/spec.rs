@@ -65,7 +65,7 @@ impl Config {
 }
 
 impl Spec for Host {
-    const ID: &'static str = "program";
+    const ID: &'static str = crate::PROTOCOL_ID;
     const TITLE: &'static str = "program.title";
     const SUMMARY: &'static str = "program.summary";
     const PROPERTIES: &'static [Property] =

@@ -1,0 +1,118 @@
+//! [`Assessment`]: the verdict and the partial credit of one program.
+
+use super::Load;
+use consistory_programs::{Challenge, Script, Test};
+use consistory_scene::{Arg, Text};
+use consistory_session::SessionError;
+use consistory_session::words::Language;
+use consistory_session::words::args::{count, nested, plain};
+use std::cell::Cell;
+
+/// How many stages of a challenge count for a program.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[non_exhaustive]
+pub struct Credit {
+    /// The stages before the first that it does not pass, or none if the starter gets as far.
+    pub earned: usize,
+    /// The number of all stages.
+    pub stages: usize,
+}
+
+impl Credit {
+    pub(super) fn none(challenge: &Challenge) -> Self {
+        Self { earned: 0, stages: challenge.stages().len() }
+    }
+}
+
+/// The test of a program with its challenge's stages, up to the first run that does not pass.
+pub(super) struct Assessment {
+    challenge: &'static Challenge,
+    script: Script,
+    test: Test,
+    baseline: Baseline,
+}
+
+impl Assessment {
+    pub(super) fn new(challenge: &'static Challenge, source: &str, load: Load<'_>) -> Result<Self, SessionError> {
+        let script = load(source)?;
+        let test = Test::new(&script, &challenge.stages());
+        Ok(Self { challenge, script, test, baseline: Baseline::new(challenge, load)? })
+    }
+
+    /// Works until `is_due` returns `true`. Returns whether it is finished.
+    pub(super) fn advance(&mut self, is_due: &dyn Fn() -> bool) -> bool {
+        advance_to_failure(&mut self.test, is_due) && (!self.is_partial() || self.baseline.advance(is_due))
+    }
+
+    pub(super) fn source(&self) -> &str {
+        self.script.source()
+    }
+
+    pub(super) fn stages_passed(&self) -> usize {
+        self.test.failed_stage().unwrap_or(self.baseline.stages)
+    }
+
+    pub(super) fn credit(&self) -> Credit {
+        self.baseline.credit(self.stages_passed())
+    }
+
+    pub(super) fn is_undecided(&self) -> bool {
+        self.test.failed().and_then(|trial| trial.failure.as_ref()).is_some_and(|failure| failure.is_undecided)
+    }
+
+    /// Describes the run that has not passed, if there is one.
+    pub(super) fn failure(&self) -> Option<Text> {
+        let trial = self.test.failed()?;
+        let stage = self.test.failed_stage()?;
+        let text = Text::key(if self.is_undecided() { "grading.program.no-verdict" } else { "grading.program.failed" })
+            .with("number", count(stage + 1))
+            .with("total", count(self.baseline.stages))
+            .with("stage", Arg::Word(self.challenge.stage_title(stage).expect("every stage has a title")))
+            .with("seed", plain(trial.options().seed()));
+        Some(text.with("reason", nested(trial.failure.as_ref()?.text.clone())))
+    }
+
+    /// Returns whether some stages have passed, but not all. Only then does the credit depend on the baseline.
+    fn is_partial(&self) -> bool {
+        self.test.failed_stage().is_some_and(|stage| stage > 0)
+    }
+}
+
+/// The test of a challenge's starter, which may pass some stages. Handing that in must earn nothing.
+pub struct Baseline {
+    test: Test,
+    stages: usize,
+}
+
+impl Baseline {
+    /// Prepares the test.
+    pub fn new(challenge: &Challenge, load: Load<'_>) -> Result<Self, SessionError> {
+        let stages = challenge.stages();
+        Ok(Self { test: Test::new(&load(&challenge.starter(Language::English))?, &stages), stages: stages.len() })
+    }
+
+    /// Works until `is_due` returns `true`. Returns whether it is finished.
+    pub fn advance(&mut self, is_due: &dyn Fn() -> bool) -> bool {
+        advance_to_failure(&mut self.test, is_due)
+    }
+
+    /// Returns the credit of a program that passes this many stages. Unless that is none or all, finish the test first.
+    pub fn credit(&self, passed: usize) -> Credit {
+        let is_free = self.test.failed_stage().is_some_and(|free| passed <= free);
+        Credit { earned: if is_free { 0 } else { passed }, stages: self.stages }
+    }
+}
+
+/// Advances a test event by event, so that it stops before shrinking, which takes long and changes no grade.
+fn advance_to_failure(test: &mut Test, is_due: &dyn Fn() -> bool) -> bool {
+    while test.failed().is_none() {
+        let has_stepped = Cell::new(false);
+        if test.advance(&|| has_stepped.replace(true)) {
+            break;
+        }
+        if is_due() {
+            return false;
+        }
+    }
+    true
+}

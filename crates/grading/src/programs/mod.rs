@@ -1,0 +1,129 @@
+//! Grades programs by running the tests of their challenges. A submission holds source code, and never a result.
+//!
+//! Read the submissions with [`Options::has_programs`](crate::spreadsheet::Options::has_programs), advance a [`Grading`]
+//! of each until it gives a row, and pass the rows to [`Grader::finish`](crate::Grader::finish).
+
+mod assessment;
+mod fingerprint;
+mod submitted;
+#[cfg(test)]
+mod tests;
+
+pub use assessment::{Baseline, Credit};
+pub(crate) use submitted::{Submitted, is_program_file, without_challenge};
+
+use crate::report::Row;
+use crate::{GoalResult, Outcome, Submission};
+use assessment::Assessment;
+use consistory_programs::{Challenge, Script};
+use consistory_scene::{Arg, Text};
+use consistory_session::SessionError;
+use consistory_session::words::args::nested;
+
+/// Gives a program its JavaScript engine.
+pub type Load<'a> = &'a dyn Fn(&str) -> Result<Script, SessionError>;
+
+/// A program that was graded.
+#[derive(Clone, Debug, PartialEq, Eq)]
+#[non_exhaustive]
+pub struct Program {
+    /// The challenge for which it was tested.
+    pub challenge: &'static Challenge,
+    /// The URL fragment that opens it in the editor.
+    pub link: String,
+}
+
+/// The grading of one submission. Its result does not depend on how the work is sliced.
+pub struct Grading<'a> {
+    submission: &'a Submission,
+    parts: Result<Vec<Part>, SessionError>,
+}
+
+/// One of the assigned challenges.
+struct Part {
+    challenge: &'static Challenge,
+    /// `None` if no program was handed in for it.
+    assessment: Option<Assessment>,
+}
+
+impl<'a> Grading<'a> {
+    /// Finds the submission's program for each challenge. None of them runs yet.
+    pub fn new(challenges: &[&'static Challenge], submission: &'a Submission, load: Load<'_>) -> Self {
+        Self { submission, parts: parts(challenges, submission, load) }
+    }
+
+    /// Works until `is_due` returns `true`. Returns the row once all programs have been tested.
+    pub fn advance(&mut self, is_due: &dyn Fn() -> bool) -> Option<Row> {
+        let parts = match &mut self.parts {
+            Ok(parts) => parts,
+            Err(problem) => return Some(Row::new(self.submission, Err(problem.clone()))),
+        };
+        if !parts.iter_mut().flat_map(|part| &mut part.assessment).all(|assessment| assessment.advance(is_due)) {
+            return None;
+        }
+        let is_undecided = parts.iter().flat_map(|part| &part.assessment).any(Assessment::is_undecided);
+        let outcome = if is_undecided { Err(undecided(parts)) } else { Ok(outcome(parts)) };
+        Some(Row {
+            is_reached: outcome.as_ref().ok().map(Outcome::is_met),
+            is_undecided,
+            programs: parts.iter().filter_map(Part::program).collect(),
+            ..Row::new(self.submission, outcome)
+        })
+    }
+}
+
+impl Part {
+    fn program(&self) -> Option<Program> {
+        Some(Program { challenge: self.challenge, link: self.challenge.submission(self.assessment.as_ref()?.source()) })
+    }
+
+    /// Returns why it has not passed, unless it has.
+    fn failure(&self) -> Option<Text> {
+        let reason = match &self.assessment {
+            Some(assessment) => assessment.failure()?,
+            None => Text::key("grading.program.missing"),
+        };
+        Some(about(self.challenge.title, reason))
+    }
+}
+
+fn parts(
+    challenges: &[&'static Challenge],
+    submission: &Submission,
+    load: Load<'_>,
+) -> Result<Vec<Part>, SessionError> {
+    let mut parts = Vec::new();
+    for (challenge, source) in challenges.iter().copied().zip(submitted::sources(challenges, submission)?) {
+        let assessment = source.map(|source| Assessment::new(challenge, &source, load)).transpose()?;
+        parts.push(Part { challenge, assessment });
+    }
+    Ok(parts)
+}
+
+fn outcome(parts: &[Part]) -> Outcome {
+    let mut outcome = Outcome::default();
+    for part @ Part { challenge, assessment } in parts {
+        let passed = assessment.as_ref().map_or(0, Assessment::stages_passed);
+        let goal = |stage| GoalResult { expected: format!("{} stage {stage}", challenge.id), is_met: stage <= passed };
+        let credit = assessment.as_ref().map_or_else(|| Credit::none(challenge), Assessment::credit);
+        outcome.goals.extend((1..=credit.stages).map(goal));
+        outcome.earned += credit.earned;
+        outcome.program_credits.push(credit);
+        outcome.unmet.extend(part.failure());
+        outcome.fingerprints.extend(assessment.as_ref().and_then(|one| fingerprint::of(challenge, one.source())));
+    }
+    outcome
+}
+
+/// Lists the result of every part, from which the teacher works out the grade.
+fn undecided(parts: &[Part]) -> SessionError {
+    let passed = |part: &Part| about(part.challenge.title, Text::key("grading.program.passed"));
+    let results = parts.iter().map(|part| part.failure().unwrap_or_else(|| passed(part)));
+    let append = |all, next| Text::key("grading.sentences").with("one", nested(all)).with("other", nested(next));
+    SessionError::new(results.fold(Text::key("grading.program.undecided"), append))
+}
+
+/// Puts the title of a challenge, which is a word key, before a reason.
+pub(crate) fn about(title: &'static str, reason: Text) -> Text {
+    Text::key("grading.reason").with("subject", Arg::Word(title)).with("reason", nested(reason))
+}

@@ -1,0 +1,157 @@
+//! Programs as students hand them in, from the upload to the gradebook.
+
+use super::Grading;
+use crate::report::{Row, csv};
+use crate::spreadsheet::Options;
+use crate::upload::fixtures::{Tab, canvas, grade, ods, ods_rows, results, zip};
+use crate::{Criteria, Grader, Submission, english, upload};
+use consistory_programs::{Address, Challenge, Engine, EngineLimits, Interpreter, QuickJs, Script, Stop};
+use consistory_session::SessionError;
+use consistory_session::words::Language;
+
+const ECHO: &str = "node.on('echo', (request) => node.reply(request, { type: 'echo_ok', echo: request.body.echo }));";
+const VOLATILE_IDS: &str =
+    "let n = 0; node.on('generate', (request) => node.reply(request, { type: 'generate_ok', id: [node.id, n++] }));";
+const BROKEN: &str = "\nnull.field;";
+/// The program that gets the [`Overloaded`] engine.
+const SLOW: &str = "// slow";
+
+/// An engine that always exceeds its real time.
+struct Overloaded;
+
+impl Engine for Overloaded {
+    fn start(&self, _: EngineLimits) -> Result<Box<dyn Interpreter>, Stop> {
+        Err(Stop::new("InternalError: interrupted".to_owned(), String::new(), true))
+    }
+}
+
+fn load(source: &str) -> Result<Script, SessionError> {
+    if source == SLOW { Script::new(source, Overloaded) } else { Script::new(source, QuickJs) }
+}
+
+fn challenge(id: &str) -> &'static Challenge {
+    Challenge::find(id).unwrap()
+}
+
+fn link(id: &str, source: &str) -> String {
+    format!("https://c.example/{}", challenge(id).submission(source))
+}
+
+/// Grades a file in the shortest possible slices.
+fn graded(ids: &[&str], file: impl AsRef<[u8]>) -> Vec<Row> {
+    let challenges: Vec<_> = ids.iter().map(|id| challenge(id)).collect();
+    let upload = upload::read("file", file.as_ref(), Options { has_programs: true, ..Options::default() }).unwrap();
+    let row = |submission: &Submission| {
+        let mut grading = Grading::new(&challenges, submission, &load);
+        (0..u32::MAX).find_map(|_| grading.advance(&|| true)).unwrap()
+    };
+    let mut rows: Vec<Row> = upload.submissions.iter().map(row).collect();
+    Grader::new(Criteria::default()).unwrap().finish(&mut rows);
+    rows
+}
+
+#[track_caller]
+fn assert_says(row: &Row, expected: &str) {
+    assert!(row.why(&english).contains(expected), "{}", row.why(&english));
+}
+
+#[test]
+fn a_link_survives_prose_html_line_breaks_and_workbooks() {
+    let url = link("echo", ECHO);
+    let (start, end) = url.split_at(70);
+    for cell in [
+        format!("Here it is: {url} thank you"),
+        format!("答案{url}。"),
+        format!("{start}\r\n{end}"),
+        format!("<a href=\"\"{url}\"\">{start}…</a>"),
+        format!("{}\n{url} #/p/raft", link("raft", BROKEN)),
+    ] {
+        assert_eq!(
+            results(&graded(&["echo"], format!("Name,Answer\nAnn,\"{cell}\"\n"))),
+            [("Ann", Some(true))],
+            "{cell}"
+        );
+    }
+    let rows =
+        ods_rows("Name,Answer\nAnn,mine").replace("mine", &format!("<text:a xlink:href=\"{url}\">mine</text:a>"));
+    assert!(graded(&["echo"], ods(&[Tab::new("Sheet", rows)]))[0].is_met());
+}
+
+#[test]
+fn what_cannot_be_tested_gets_a_remedy_and_no_grade() {
+    let url = link("echo", ECHO);
+    for (cell, expected) in [
+        (url[..70].to_owned(), "damaged"),
+        (format!("{url} {}", link("echo", BROKEN)), "Echo: several different programs"),
+        (link("raft", ECHO), "only programs for other challenges (Raft)"),
+        (challenge("echo").address(), "no program; ask for"),
+        (link("echo", &" ".repeat(Script::BYTES_MAX + 1)), "larger than 256 KB"),
+    ] {
+        let row = &graded(&["echo"], format!("Name,Link\nAnn,{cell}\n"))[0];
+        assert_says(row, expected);
+        assert_eq!(row.credit(), None);
+    }
+    assert_says(&grade(url)[0], "holds a program, not a run");
+}
+
+#[test]
+fn the_options_in_a_link_do_not_replace_the_stages() {
+    let options = Box::new(challenge("unique-ids").stages().remove(0));
+    let easy = Address::Shared { options, source: VOLATILE_IDS.to_owned(), run: None };
+    let row = &graded(&["echo", "unique-ids"], format!("Name,One,Two\nAnn,{},{easy}\n", link("echo", ECHO)))[0];
+    assert_says(row, "fails stage 3 of 3, “With crashes”");
+    assert_eq!(row.credit(), Some(f64::midpoint(1.0, 2.0 / 3.0)));
+}
+
+#[test]
+fn the_stages_that_the_starter_passes_earn_nothing() {
+    let row = &graded(&["broadcast"], link("broadcast", &challenge("broadcast").starter(Language::Chinese)))[0];
+    assert_says(row, "fails stage 2 of 2");
+    assert_eq!(row.credit(), Some(0.0));
+}
+
+#[test]
+fn files_are_matched_to_students_and_challenges() {
+    for [first, second, other] in [
+        ["ann/echo.js", "ann/efficient-broadcast.js", "bob/echo.js"],
+        ["ann_echo.js", "ann_efficient-broadcast.js", "bob_echo.js"],
+        [
+            "ann_1_assignsubmission_file/Echo (1).js",
+            "ann_1_assignsubmission_file/efficient_broadcast.js",
+            "bob_2_assignsubmission_file/echo.js",
+        ],
+    ] {
+        let rows = graded(&["echo", "efficient-broadcast"], zip(&[(first, ECHO), (second, BROKEN), (other, ECHO)]));
+        assert_eq!(rows.iter().map(Row::credit).collect::<Vec<_>>(), [Some(0.5); 2], "{first}");
+        assert_says(&rows[0], "in line 2. TypeError");
+        assert_says(&rows[1], "no program was handed in");
+        assert!(canvas(&rows).unwrap()[1].starts_with("bob"));
+    }
+    assert_eq!(results(&graded(&["echo"], zip(&[("ann/echo.js", ECHO)]))), [("ann", Some(true))]);
+    let unnamed = zip(&[("s01.js", ECHO), ("s02.js", BROKEN)]);
+    assert_eq!(results(&graded(&["echo"], &unnamed)), [("s01", Some(true)), ("s02", Some(false))]);
+    assert_says(&graded(&["echo", "raft"], &unnamed)[0], "save it as echo.js");
+}
+
+#[test]
+fn an_undecided_program_is_never_a_zero() {
+    let [right, wrong, slow] = [ECHO, BROKEN, SLOW].map(|source| link("echo", source));
+    let rows = graded(&["echo"], format!("Username,Link\nann,{slow}\nann,{wrong}\nbob,{slow}\nbob,{right}\n"));
+    assert_says(&rows[0], "Echo: no verdict in stage 1 of 1");
+    assert!(csv(&rows, &[], false, &english).contains("ann,undecided,"));
+    let lines = canvas(&rows).unwrap();
+    assert!(matches!(&lines[..], [only] if only.contains("bob") && only.ends_with(",100")), "{lines:?}");
+    assert!(canvas(&rows[..2]).unwrap_err().contains("Undecided"));
+}
+
+#[test]
+fn only_a_copy_of_substantial_work_is_flagged() {
+    let long = format!("{ECHO}\n{}", "node.show({ count: 1 });\n".repeat(20));
+    let disguised = format!("/* Mine */\n{}", long.replace(";\n", " ; // mine\r\n\t"));
+    let sources = [&long, &disguised, &long.replace("count", "total"), ECHO, ECHO];
+    let files: Vec<_> = (10..).zip(sources).map(|(id, source)| (format!("s{id}.js"), source)).collect();
+    let rows = graded(&["echo"], zip(&files));
+    assert_eq!(rows.iter().map(Row::needs_review).collect::<Vec<_>>(), [true, true, false, false, false]);
+    assert_says(&rows[1], "flagged: Echo: duplicate of s10");
+    assert_eq!(super::fingerprint::of(challenge("raft"), &challenge("raft").starter(Language::Chinese)), None);
+}

@@ -10,7 +10,7 @@ use crate::app::{autosave, embed, printing};
 use crate::browser::{menus, stylesheets};
 use crate::catalog::{Catalog, Thumbnail};
 use crate::cluster::MessageList;
-use crate::code::Code;
+use crate::code::{Code, grade_programs};
 use crate::comparison::ComparisonView;
 use crate::course::{AssignmentForm, Course, Editor, Grading, RemoteDocument};
 use crate::dialogs::{ComparisonDownloads, Dialogs, Guide, LectureExports};
@@ -36,7 +36,7 @@ use crate::panels::what_if::{Outcomes, SettingsBar};
 use crate::panels::why::Explanations;
 use crate::panels::widgets::Editors;
 use crate::store::Store;
-use crate::store::loader::{Download, Library, Loader, Plan, RunSql, Typeset};
+use crate::store::loader::{Download, GradePrograms, Library, Loader, Plan, RunSql, Typeset};
 use crate::timeline::curve::ProgressCurve;
 use crate::ui::lazy::{ComponentLoader, LazyId, PRELOAD_DELAY_MS, Render};
 use crate::workers;
@@ -80,6 +80,7 @@ pub(crate) const LOADER: Loader = Loader {
     observations: || download(observations()),
     sql: || download(sql()),
     experiments: || download(experiments()),
+    programs: || download(program_grader()),
 };
 
 /// Downloads lazily loaded components.
@@ -275,6 +276,12 @@ split_point! {
 split_point! {
     code: fn code() -> Render {
         || html! { <Code /> }
+    }
+}
+
+split_point! {
+    code: fn program_grader() -> GradePrograms {
+        |challenges, submissions, proceed| Box::pin(grade_programs(challenges, submissions, proceed))
     }
 }
 

@@ -3,6 +3,7 @@
 use super::bundle::Bundle;
 use super::state::Event;
 use super::workspace::Workspace;
+use crate::course::program_item::Assigned;
 use crate::course::progress;
 use crate::ui::hooks::{Watch, use_store};
 use consistory_session::Topics;
@@ -22,6 +23,7 @@ pub(super) struct SourceProps {
 #[component]
 pub(super) fn Source(SourceProps { workspace, bundle, is_current }: &SourceProps) -> Html {
     let store = &use_store(Watch::topics(Topics::FEED).and_view());
+    let is_hosted = use_context::<Assigned>().is_some_and(|assigned| assigned.is_hosted);
     let host = use_node_ref();
     let page = workspace.clone();
     use_effect_with((bundle.clone(), host.clone()), move |(bundle, host)| {
@@ -62,7 +64,7 @@ pub(super) fn Source(SourceProps { workspace, bundle, is_current }: &SourceProps
         <>
             <div key="editor" ref={host} class="program-editor" translate="no"></div>
             <div key="problems" role="alert">
-                if progress::warning().is_some() {
+                if progress::warning().is_some() && !is_hosted {
                     <p class="program-failure">{ store.word("workspace.unstored") }</p>
                 }
             </div>

@@ -1,8 +1,10 @@
 //! `#/code`: an editor for the user's own node, beside its run. Like the course, it replaces the page's layout.
 
+mod assigned;
 mod bundle;
 mod editor;
 mod evidence;
+mod grading;
 mod logs;
 mod panel;
 mod results;
@@ -12,6 +14,8 @@ mod task;
 mod testing;
 mod workspace;
 
+pub(crate) use grading::grade_programs;
+
 use crate::app::header::{Content, Header};
 use crate::app::stage_corner;
 use crate::browser::stylesheets;
@@ -19,6 +23,7 @@ use crate::browser::url::CODE;
 use crate::cluster::cluster_view;
 use crate::course::layout::{layout_classes, use_title};
 use crate::course::markup::link_to;
+use crate::course::program_item::Assigned;
 use crate::store::{Dialog, ViewChange};
 use crate::timeline::TimelineBar;
 use crate::ui::elements::{button, empty};
@@ -48,7 +53,8 @@ pub(crate) fn Code() -> Html {
         let _ = stylesheets::adopt(include_str!("../../styles/code.css"));
     });
     let store = &use_store(Watch::VIEW);
-    let key = store.course().unwrap_or_default();
+    let assigned = use_context::<Assigned>().map(|assigned| assigned.challenge.address());
+    let key = assigned.or_else(|| store.course()).unwrap_or_default();
     match &*use_memo(key.clone(), |fragment| Address::parse(fragment).map(Rc::new)) {
         Ok(address) => html! { <Page {key} address={address.clone()} /> },
         Err(problem) => html! {
@@ -74,6 +80,7 @@ fn Page(props: &PageProps) -> Html {
     let workspace = &use_workspace(store, &props.address);
     let title = store.word(workspace.challenge().map_or("program.title", |challenge| challenge.title));
     use_title(&title);
+    let bar = assigned::use_assignment(workspace);
     let panel = panel::use_panel(workspace);
     let source = match workspace.bundle() {
         None => empty(store, "app.loading"),
@@ -89,7 +96,7 @@ fn Page(props: &PageProps) -> Html {
             <Header content={Content::Exercise { has_panels: false }} />
             <main class="program-main">
                 <h1 class="sr-only">{ title }</h1>
-                { toolbar(workspace) }
+                <div>{ bar }{ toolbar(workspace) }</div>
                 { workspace.picker().drop_zone("program-source", source) }
                 { panel }
             </main>

@@ -1,14 +1,14 @@
 //! The progress and the verdict of a test, or the verdict of a recording.
 
+use super::assigned::{Onward, hand_in};
 use super::evidence::evidence;
 use super::state::{Event, Outcome, Testing};
 use super::with_code;
 use super::workspace::Workspace;
-use crate::course::markup::link_to;
 use crate::dialogs::clipboard::{CopyField, CopyFieldProps};
 use crate::store::Store;
 use crate::ui::elements::{button, empty};
-use consistory_programs::{CHALLENGES, Challenge, Test, Trial};
+use consistory_programs::{Challenge, Test, Trial};
 use consistory_scene::Text;
 use consistory_session::words::args::{count, nested, plain};
 use std::rc::Rc;
@@ -83,7 +83,6 @@ fn next_goal(store: &Store, challenge: &Challenge, test: &Test) -> Option<Html> 
 
 fn details(workspace: &Rc<Workspace>, test: &Test) -> Html {
     let (store, challenge) = (&workspace.store, workspace.challenge());
-    let next = CHALLENGES.iter().skip_while(|other| Some(*other) != challenge).nth(1);
     let options =
         challenge.map_or_else(|| workspace.options.arguments(), |challenge| format!("--challenge {}", challenge.id));
     let value = format!("consistory test --js {} {options}", workspace.file_name());
@@ -103,10 +102,9 @@ fn details(workspace: &Rc<Workspace>, test: &Test) -> Html {
                 { evidence(workspace, trial, test.origin()) }
             } else {
                 <p class="note">{ store.word("workspace.no-proof") }</p>
-                if let Some(next) = next {
-                    <p>{ link_to(store, "button", next.address(), store.word("workspace.next").into()) }</p>
-                }
+                <Onward {challenge} />
             }
+            { hand_in(workspace) }
             <h3>{ store.word("workspace.test-totals") }</h3>
             for (stage, figures) in test.figures().iter().enumerate().filter(|(_, figures)| figures.events > 0) {
                 if let Some(title) = challenge.and_then(|challenge| challenge.stage_title(stage)) {

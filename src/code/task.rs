@@ -1,5 +1,6 @@
 //! What the program must do: the challenge with its hints, or the options; and what it can use.
 
+use super::assigned::{UnlessAssigned, hand_in};
 use super::state::{Event, Outcome};
 use super::with_code;
 use super::workspace::Workspace;
@@ -54,12 +55,13 @@ pub(super) fn view(workspace: &Rc<Workspace>) -> Html {
     let text = |key| with_code(&store.word(key));
     html! {
         <div class="program-text">
-            { track(store) }
+            <UnlessAssigned>{ track(store) }</UnlessAssigned>
             { challenge.map(|challenge| html! { <h2>{ store.word(challenge.title) }</h2> }) }
             <p>{ text(challenge.map_or("workspace.draft", |challenge| challenge.task)) }</p>
             { challenge.map(|challenge| goals(workspace, challenge)) }
             <p>{ text(workspace.workload().contract()) }</p>
             { challenge.map_or_else(|| options(workspace), |challenge| help(workspace, challenge)) }
+            { hand_in(workspace) }
             <h2>{ store.word("workspace.api") }</h2>
             <dl>
                 for (code, key) in FUNCTIONS {

@@ -5,10 +5,10 @@ use super::state::{Event, Outcome, State, Wanted};
 use super::testing;
 use crate::browser::files::download;
 use crate::course::files::{Picked, Picker};
-use crate::course::{progress, progress_key};
+use crate::course::progress;
 use crate::store::course::Guard;
 use crate::store::{NoticeKind, Store, ViewChange};
-use consistory_course::ChallengeRecord;
+use consistory_course::{ChallengeRecord, program_key};
 use consistory_grading::Kind;
 use consistory_kernel::Digest;
 use consistory_programs::{Address, Inspection, RECORDING_BYTES_MAX, Script, Trial, is_recording, replay};
@@ -77,7 +77,10 @@ pub(super) fn use_workspace(store: &Store, address: &Rc<Address>) -> Rc<Workspac
         let store = this.store.clone();
         store.update_view(ViewChange::Play(false));
         spawn_local(async move { this.load_bundle().await });
-        move || store.set_guard(None)
+        move || {
+            store.set_guard(None);
+            store.dismiss_notice("workspace.replaced");
+        }
     });
     let this = workspace.clone();
     use_effect_with(workspace.wanted.clone(), move |wanted| {
@@ -87,6 +90,9 @@ pub(super) fn use_workspace(store: &Store, address: &Rc<Address>) -> Rc<Workspac
     });
     let this = workspace.clone();
     use_effect_with(workspace.test_id(), move |id| {
+        if id.is_some() {
+            this.store.dismiss_notice("workspace.replaced");
+        }
         let timer = id.and_then(|id| testing::start(this, id));
         move || drop(timer)
     });
@@ -265,7 +271,7 @@ impl Workspace {
 /// Returns the key of a page's record in the course's progress, which has the draft.
 fn record_key(address: &Address) -> String {
     match address {
-        Address::Challenge(challenge) => progress_key(challenge),
+        Address::Challenge(challenge) => program_key(challenge),
         Address::Shared { source, .. } => {
             // A link must not replace the user's own draft.
             let mut digest = Digest::default();

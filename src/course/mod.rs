@@ -20,6 +20,7 @@ mod overview;
 mod package;
 mod player;
 mod print;
+pub(crate) mod program_item;
 mod programming;
 pub(crate) mod progress;
 mod quiz;
@@ -30,7 +31,7 @@ mod transfer;
 pub(crate) use assignment::AssignmentForm;
 pub(crate) use editor::Editor;
 pub(crate) use grading::Grading;
-pub(crate) use programming::{progress_key, track};
+pub(crate) use programming::track;
 pub(crate) use remote::RemoteDocument;
 
 use crate::app::printing;
@@ -44,6 +45,7 @@ use consistory_scene::Text;
 use consistory_session::{SessionError, register_words};
 use document::DocumentPage;
 use overview::Overview;
+use program_item::ProgramItem;
 use quiz::QuizPage;
 use std::sync::Once;
 use yew::prelude::*;
@@ -71,6 +73,7 @@ fn page(address: Address) -> Html {
         Address::Document(Origin::Url(_), _) => lazy(LazyId::CourseDownload),
         Address::Document(origin, step) => html! { <DocumentPage {key} {origin} {step} /> },
         Address::Quiz(quiz) => html! { <QuizPage {key} {quiz} /> },
+        Address::Program(challenge) => html! { <ProgramItem {key} {challenge} /> },
         Address::Assigning(_) => lazy(LazyId::CourseAssigning),
         Address::Assignment(assignment) => html! { <AssignmentPage {key} {assignment} /> },
         Address::Path(path) => html! { <Overview {path} /> },

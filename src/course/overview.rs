@@ -4,9 +4,9 @@ use super::challenge::level_key;
 use super::document::{Parsed, View};
 use super::layout::Page;
 use super::markup::{inline, link, link_to, out_of};
-use super::progress;
 use super::quiz::practice;
 use super::transfer::Transfer;
+use super::{programming, progress};
 use crate::store::Store;
 use crate::ui::hooks::{Watch, use_store};
 use crate::ui::lazy::{LazyId, Pictured, lazy};
@@ -127,6 +127,8 @@ impl Standing<'_> {
         let done = path.lessons().filter(|entry| self.completed.contains(&entry.id)).count();
         let challenges = || path.lessons().flat_map(Entry::challenges);
         let solved = challenges().filter(|entry| is_solved(&self.progress, entry)).count();
+        let programs: Vec<_> = path.units().flat_map(|unit| unit.programs).collect();
+        let passed = programs.iter().filter(|challenge| self.progress.has_passed(challenge)).count();
         let start = self.next.map(|entry| {
             let next = Text::key("course.up-next").with("title", plain(self.title(entry)));
             let title = if self.progress.lessons.is_empty() { Text::key("course.start") } else { next };
@@ -139,6 +141,10 @@ impl Standing<'_> {
                     { out_of(store, "course.lessons-done", done, path.lessons().count()) }
                     { " · " }
                     { out_of(store, "course.challenges-done", solved, challenges().count()) }
+                    if !programs.is_empty() {
+                        { " · " }
+                        { out_of(store, "course.programs-done", passed, programs.len()) }
+                    }
                 </span>
             </div>
         }
@@ -155,6 +161,7 @@ impl Standing<'_> {
                     <div class="course-week"><h2>{ &title }</h2>{ assign("course.assign-week") }</div>
                 }
                 <ol class="course-lessons">{ for unit.lessons.iter().filter_map(|entry| self.card(store, entry, unit.title.is_some())) }</ol>
+                { programming::of_week(store, &self.progress, &unit.programs) }
                 { unit.title.is_none().then(|| assign("course.assign-path")) }
             </>
         }

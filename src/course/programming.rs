@@ -1,35 +1,62 @@
-//! The list of the programming challenges.
+//! The lists of programming challenges: all of them, and those of a week.
 
 use super::markup::link_to;
 use super::progress;
 use crate::browser::url::CODE;
 use crate::store::Store;
+use consistory_course::Progress;
 use consistory_programs::{CHALLENGES, Challenge};
 use yew::prelude::*;
-
-/// Returns the key of a challenge's record in the progress.
-pub(crate) fn progress_key(challenge: &Challenge) -> String {
-    format!("code/challenge/{}", challenge.id)
-}
 
 /// Renders a link to each challenge, and marks the solved ones.
 pub(crate) fn track(store: &Store) -> Html {
     let progress = progress::read(store);
-    let chip = |(number, challenge): (u32, &Challenge)| {
-        let content = html! {
-            <>
-                if progress.challenges.get(&progress_key(challenge)).is_some_and(|record| record.best.is_some()) {
-                    <span class="course-mark tone-good" role="img" aria-label={store.word("course.solved")}>{ "✓" }</span>
-                }
-                <span>{ format!("{number}. {}", store.word(challenge.title)) }</span>
-            </>
-        };
-        html! { <li>{ link_to(store, "course-chip", challenge.address(), content) }</li> }
+    let numbered = |(number, challenge): (u32, &Challenge)| {
+        chip(
+            store,
+            &progress,
+            challenge,
+            html! { <span>{ format!("{number}. {}", store.word(challenge.title)) }</span> },
+        )
     };
     html! {
         <ul class="course-chips" aria-label={store.word("course.programming")}>
-            { for (1..).zip(CHALLENGES).map(chip) }
+            { for (1..).zip(CHALLENGES).map(numbered) }
             <li>{ link_to(store, "course-chip", CODE.to_owned(), store.word("header.code").into()) }</li>
         </ul>
     }
+}
+
+/// Renders the challenges that end a week, each with how far the learner has come.
+pub(super) fn of_week(store: &Store, progress: &Progress, challenges: &[&Challenge]) -> Html {
+    let label = |challenge: &Challenge| {
+        html! {
+            <>
+                <span>{ store.word(challenge.title) }</span>
+                if progress.program(challenge).is_some() && !progress.has_passed(challenge) {
+                    <span class="course-chip-kind">{ store.word("course.program.begun") }</span>
+                }
+            </>
+        }
+    };
+    html! {
+        if !challenges.is_empty() {
+            <div class="course-week-programs">
+                <h3>{ store.word("course.program.of-week") }</h3>
+                <ul class="course-chips">{ for challenges.iter().map(|one| chip(store, progress, one, label(one))) }</ul>
+            </div>
+        }
+    }
+}
+
+fn chip(store: &Store, progress: &Progress, challenge: &Challenge, label: Html) -> Html {
+    let content = html! {
+        <>
+            if progress.has_passed(challenge) {
+                <span class="course-mark tone-good" role="img" aria-label={store.word("course.solved")}>{ "✓" }</span>
+            }
+            { label }
+        </>
+    };
+    html! { <li>{ link_to(store, "course-chip", challenge.address(), content) }</li> }
 }

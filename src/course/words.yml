@@ -501,8 +501,8 @@ course.grading.pick:
   en: "Choose a challenge…"
   zh: "选择一个挑战……"
 course.grading.own:
-  en: "My own challenge or scenario"
-  zh: "我自己的挑战或场景"
+  en: "My own challenge, scenario or assignment"
+  zh: "我自己的挑战、场景或作业"
 course.grading.own-source:
   en: "Its link or its text"
   zh: "它的链接或文本"
@@ -513,8 +513,8 @@ course.grading.no-assignment:
   en: "Choose the assignment above."
   zh: "请先在上方选择题目。"
 course.grading.bad-assignment:
-  en: "The assignment must be a challenge or a scenario, as a link or as text."
-  zh: "题目必须是挑战或场景的链接或文本。"
+  en: "The assignment must be a challenge or a scenario, as a link or as text, or the link of an assignment with programming challenges."
+  zh: "题目必须是挑战或场景的链接或文本，或含有编程挑战的作业的链接。"
 course.grading.submissions:
   en: "Submissions"
   zh: "学生提交"
@@ -674,3 +674,22 @@ course.assignment.preview: { en: "Open as a student", zh: "以学生身份打开
 course.programming: { en: "Programming challenges", zh: "编程挑战" }
 course.programming-start: { en: "You can also write the protocols yourself.", zh: "你也可以亲手编写这些协议。" }
 course.programming-says: { en: "Write the nodes yourself in JavaScript, from an echo to Raft, and test them under faults.", zh: "用 JavaScript 亲手编写节点，从回显一直到 Raft，并在故障下测试它们。" }
+course.programs-done: { en: "%{number} of %{total} programs passed", zh: "已通过 %{number}/%{total} 个编程挑战" }
+course.program: { en: "Programming challenge", zh: "编程挑战" }
+course.program.of-week: { en: "Program it yourself", zh: "动手编程" }
+course.program.begun: { en: "In progress", zh: "进行中" }
+course.program.hand-out: { en: "Students also get their programs as links and files. Collect those, and give this assignment’s link to “Grade submissions”, which tests each program again.", zh: "学生还可以取得自己程序的链接和文件。收齐后，把本作业的链接填入“批改作业”，每个程序都会重新测试。" }
+course.program.hand-in: { en: "Hand in your programs", zh: "提交程序" }
+course.program.hand-in-says: { en: "Give your teacher the links or the files. They hold your code as it is now, which is tested again when it is graded.", zh: "请把链接或文件交给老师。其中是你当前的代码，批改时会重新测试。" }
+course.program.links: { en: "Links to hand in", zh: "用于提交的链接" }
+course.program.copy: { en: "Copy links", zh: "复制链接" }
+course.program.save: { en: "Save %{file}", zh: "保存 %{file}" }
+course.program.unwritten: { en: "There is no program for “%{title}” here yet.", zh: "这里还没有“%{title}”的程序。" }
+course.program.too-long: { en: "Your program for “%{title}” is too long for a link. Save your programs, and hand in the files instead.", zh: "“%{title}”的程序过长，无法放入链接。请保存各个程序，改为提交文件。" }
+course.program.omitted: { en: "This site has no room to keep your latest code for “%{title}”. Save it before you leave, and open the file next time.", zh: "本网站没有足够的空间保留“%{title}”的最新代码。请在离开前保存，下次再打开该文件。" }
+course.grading.program: { en: "Programming: %{title}", zh: "编程：%{title}" }
+course.grading.programs-says: { en: "Only programs are graded. Each is tested again in a sandbox, which can take many seconds, so keep this tab visible.", zh: "只批改程序。每个程序都会在沙箱中重新测试，可能需要数十秒，请让此标签页保持可见。" }
+course.grading.drop-programs: { en: "Drop a spreadsheet of links here, a .js file, or the ZIP of submissions from Moodle, Canvas or Blackboard.", zh: "把链接表格、.js 文件或从 Moodle、Canvas、Blackboard 下载的作业 ZIP 拖到这里。" }
+course.grading.open-program: { en: "Open this program in a new tab", zh: "在新标签页中打开此程序" }
+course.grading.undecided: { en: "Undecided", zh: "无法判定" }
+course.grading.undecided-count: { en: "%{count} undecided", zh: "%{count} 份无法判定" }

@@ -91,7 +91,7 @@ fn ClientTabs() -> Html {
         return without_clients(store, has_statements);
     }
     // The requests of a user's program come from its test.
-    if store.course().as_deref().is_some_and(crate::browser::url::is_code) {
+    if store.read(|session| session.protocol() == consistory_programs::PROTOCOL_ID) {
         return html! { <Request /> };
     }
     let selected = *tab;

@@ -4,6 +4,9 @@ use super::Store;
 use crate::i18n;
 use crate::i18n::{LazyTables, Tables};
 use consistory_experiments::{Experiment, Work};
+use consistory_grading::Submission;
+use consistory_grading::report::Row;
+use consistory_programs::Challenge;
 use consistory_scene::Text;
 use consistory_session::scenario::OBSERVATIONS;
 use consistory_session::words::Language;
@@ -41,7 +44,17 @@ pub(crate) struct Loader {
     pub(crate) sql: fn() -> Download<RunSql>,
     /// Downloads the code of sweeps and searches.
     pub(crate) experiments: fn() -> Download<Plan>,
+    /// Downloads the code that tests students' programs.
+    pub(crate) programs: fn() -> Download<GradePrograms>,
 }
+
+/// Grades submissions. Its last argument takes the number of graded ones; once that returns `false`, the result is `None`.
+pub(crate) type GradePrograms =
+    for<'a> fn(
+        &'a [&'static Challenge],
+        &'a [Submission],
+        &'a dyn Fn(usize) -> bool,
+    ) -> Pin<Box<dyn Future<Output = Result<Option<Vec<Row>>, SessionError>> + 'a>>;
 
 /// Checks the description of an experiment, and creates it.
 pub(crate) type Plan = fn(&Work) -> Result<Box<dyn Experiment>, SessionError>;

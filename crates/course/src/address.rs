@@ -4,7 +4,9 @@ use crate::assignment::Assignment;
 use crate::content::{CHALLENGES, Entry, LESSONS};
 use crate::curriculum::Path;
 use crate::document::{BYTES_MAX, Document};
+use crate::programming::program_key;
 use crate::quiz::{Quiz, digest};
+use consistory_programs::Challenge;
 use consistory_session::words::Language;
 use consistory_session::{SessionError, pack_text, unpack_text};
 use form_urlencoded::Serializer;
@@ -32,6 +34,8 @@ pub enum Address {
     Assignment(Assignment),
     /// `#/course/assign`, with the same parameters: the form that edits an assignment.
     Assigning(Assignment),
+    /// `#/course/program/raft`: a programming challenge, whose score is reported like that of any other page.
+    Program(&'static Challenge),
 }
 
 /// Where a document comes from.
@@ -56,6 +60,7 @@ impl Address {
             Self::Document(Origin::Url(url), _) => format!("url:{url}"),
             Self::Document(Origin::Packed(packed), _) => format!("text:{:016x}", digest(packed)),
             Self::Assignment(assignment) => assignment.id(),
+            Self::Program(challenge) => program_key(challenge),
             other => other.path(),
         }
     }
@@ -98,6 +103,7 @@ impl Address {
                 Self::Document(Origin::Lesson(find(LESSONS, id)?), step.first().map(|step| (*step).to_owned()))
             }
             ["", "challenge", id] => Self::Document(Origin::Challenge(find(CHALLENGES, id)?), None),
+            ["", "program", id] => Self::Program(Challenge::find(id)?),
             ["", "open"] => {
                 Self::Document(value("url").map(Origin::Url).or(value("text").map(Origin::Packed))?, value("step"))
             }
@@ -143,6 +149,7 @@ impl fmt::Display for Address {
             Self::Overview => String::new(),
             Self::Editor => "/editor".to_owned(),
             Self::Grading => "/grade".to_owned(),
+            Self::Program(challenge) => format!("/program/{}", challenge.id),
             Self::Path(path) => format!("/path/{}", path.id),
             Self::Assignment(assignment) => with_query("assignment", &assignment.to_query()).replace("%2F", "/"),
             Self::Assigning(assignment) => with_query("assign", &assignment.to_query()).replace("%2F", "/"),

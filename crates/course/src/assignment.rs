@@ -14,7 +14,7 @@ use serde::{Deserialize, Serialize};
 pub struct Assignment {
     /// The title, which may be empty.
     pub title: String,
-    /// The lessons, challenges and quizzes.
+    /// The lessons, challenges, programming challenges and quizzes.
     pub items: Vec<Address>,
     /// The seed of the quizzes that have none of their own.
     pub seed: Option<String>,
@@ -85,6 +85,7 @@ impl Assignment {
         let item = match address {
             Address::Document(origin, _) => Address::Document(origin, None),
             Address::Quiz(quiz) => quiz.plan().map(|_| Address::Quiz(quiz))?,
+            Address::Program(_) => address,
             _ => return Err(SessionError::new(Text::key("course.assignment.no-item"))),
         };
         if self.items.contains(&item) {

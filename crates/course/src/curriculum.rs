@@ -4,6 +4,7 @@ use crate::address::{Address, Origin};
 use crate::assignment::Assignment;
 use crate::content::{Entry, LESSONS};
 use crate::quiz::Quiz;
+use consistory_programs::{CHALLENGES, Challenge};
 
 /// The lesson whose three topics now have lessons of their own. It remains for the links that assign it.
 const COMBINED: &str = "load-and-recovery";
@@ -29,6 +30,8 @@ pub struct Unit {
     pub title: Option<&'static str>,
     /// Its lessons.
     pub lessons: Vec<&'static Entry>,
+    /// The programming challenges that follow them. Only a week has any, since each takes far longer than a lesson.
+    pub programs: Vec<&'static Challenge>,
 }
 
 impl Path {
@@ -78,6 +81,7 @@ impl Path {
         self.units.iter().map(|&(title, numbers)| Unit {
             title,
             lessons: if numbers.is_empty() { listed().collect() } else { numbered(numbers).collect() },
+            programs: if title.is_some() { programs_after(numbers).collect() } else { Vec::new() },
         })
     }
 
@@ -95,13 +99,15 @@ impl Path {
 }
 
 impl Unit {
-    /// Returns the assignment of its lessons, each followed by its first challenge and its exercises.
+    /// Returns the assignment of its lessons, each followed by its first challenge and its exercises, and then of its
+    /// programming challenges.
     pub fn assignment(&self, title: &str) -> Assignment {
         let items = self.lessons.iter().flat_map(|entry| {
             let documents = [Origin::Lesson(entry)].into_iter().chain(entry.challenges().next().map(Origin::Challenge));
             let quizzes = entry.topics().iter().map(|topic| Address::Quiz(Quiz::new(&[*topic], None)));
             documents.map(|origin| Address::Document(origin, None)).chain(quizzes)
         });
+        let items = items.chain(self.programs.iter().copied().map(Address::Program));
         Assignment { title: title.to_owned(), items: items.collect(), ..Assignment::default() }
     }
 }
@@ -141,6 +147,20 @@ impl Entry {
     pub fn whole(&self) -> Option<&'static Self> {
         LESSONS.iter().find(|whole| whole.parts().any(|part| part.id == self.id))
     }
+}
+
+/// Returns the programming challenges for which these lessons complete the preparation.
+fn programs_after(numbers: &[usize]) -> impl Iterator<Item = &'static Challenge> {
+    let lesson = |challenge: &Challenge| match challenge.id {
+        "echo" => Some(1),
+        "unique-ids" => Some(3),
+        "broadcast" => Some(17),
+        "raft" => Some(10),
+        "efficient-broadcast" => Some(12),
+        "counter" => Some(22),
+        _ => None,
+    };
+    CHALLENGES.iter().filter(move |challenge| lesson(challenge).is_some_and(|number| numbers.contains(&number)))
 }
 
 fn listed() -> impl Iterator<Item = &'static Entry> {

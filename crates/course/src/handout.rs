@@ -85,6 +85,22 @@ pub fn challenge(challenge: &Challenge, run: &dyn Session, printer: &dyn Printer
     markup.into_string()
 }
 
+/// Returns the task of a programming challenge, without its hints.
+pub fn program(challenge: &consistory_programs::Challenge, printer: &dyn Printer) -> String {
+    // Backticks mark code in these texts.
+    let text = |key| {
+        let sentence = printer.text(None, &Text::key(key));
+        html! { @for (index, part) in sentence.split('`').enumerate() { @if index % 2 == 0 { (part) } @else { code { (part) } } } }
+    };
+    let markup = html! {
+        h1 { (text(challenge.title)) }
+        p { (text(challenge.task)) }
+        ol { @for goal in challenge.goals() { li { (text(goal.text)) } } }
+        p { (text(challenge.workload.contract())) }
+    };
+    markup.into_string()
+}
+
 /// Returns a quiz. If it `has_key`, the answers follow on a new page.
 pub fn quiz(title: &str, exercises: &[Exercise], has_key: bool, printer: &dyn Printer) -> String {
     let runs: Vec<Option<LiveRun>> = exercises.iter().map(|one| Some(one.clip.open_at_end().ok()?.0)).collect();

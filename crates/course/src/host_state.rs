@@ -5,12 +5,16 @@
 
 use crate::address::{Address, PREFIX};
 use crate::assignment::{Assignment, AssignmentRecord};
+use crate::programming::program_key;
 use crate::progress::{ChallengeRecord, Progress};
 use crate::quiz::Quiz;
+use consistory_programs::Challenge;
 use consistory_session::{pack_text, unpack_text};
 
 /// The maximum length of a state. SCORM 1.2 stores 4,096 characters, of which the launcher needs a few.
 pub const LENGTH_MAX: usize = 4_000;
+/// The maximum length of one grade in a state.
+const GRADE_MAX: usize = "-100c".len();
 /// The maximum size of the unpacked answers, in bytes.
 const UNPACKED_MAX: usize = 256 * 1024;
 
@@ -20,7 +24,8 @@ pub fn of_page(progress: &Progress, page: &Address) -> String {
 }
 
 /// Returns the state of an assignment. It has the grades of all items, and the answers to as many as fit: first to the item
-/// at `current`, then to the unfinished ones, and then to the completed ones, each by their distance from it.
+/// at `current`, then to the unfinished ones, and then to the completed ones, each by their distance from it. Programs come before
+/// all others, since they take longest to redo.
 pub fn of_assignment(
     progress: &Progress,
     assignment: &Assignment,
@@ -31,9 +36,36 @@ pub fn of_assignment(
     let room = LENGTH_MAX.saturating_sub(grades.len() + 1);
     let mut order: Vec<usize> = (0..assignment.items.len()).collect();
     order.sort_by_key(|index| (*index != current, record.grade(*index).is_complete, index.abs_diff(current)));
+    order.sort_by_key(|index| !matches!(assignment.items[*index], Address::Program(_)));
     let items = order.into_iter().map(|index| answers_to(progress, &assignment.items[index]));
     let answers = pack_most(&items.collect::<Vec<_>>(), room);
     if answers.is_empty() { grades } else { format!("{grades}-{answers}") }
+}
+
+/// Returns the progress from which to make an assignment's next state. A program that no longer fits is replaced by its
+/// version in the `earlier` state, so that a host page never loses code that it has kept.
+pub fn with_fitting_programs(progress: &Progress, assignment: &Assignment, earlier: &str) -> Progress {
+    // A better grade must not displace a program either.
+    let room = LENGTH_MAX.saturating_sub(assignment.id().len() + GRADE_MAX * assignment.items.len() + 1);
+    let keys: Vec<String> = assignment.programs().map(program_key).collect();
+    let mut kept = Progress { challenges: answers(earlier).challenges, ..Progress::default() };
+    kept.challenges.retain(|key, _| keys.contains(key));
+    let mut rest = progress.clone();
+    for key in keys {
+        let mut newer = kept.clone();
+        newer.challenges.extend(rest.challenges.remove_entry(&key));
+        if pack(&newer, room).is_some() {
+            kept = newer;
+        }
+    }
+    rest.merge(kept);
+    rest
+}
+
+/// Returns the challenges of an assignment whose current programs are not in its state.
+pub fn omitted_programs(progress: &Progress, assignment: &Assignment, state: &str) -> Vec<&'static Challenge> {
+    let kept = answers(state);
+    assignment.programs().filter(|challenge| progress.program(challenge) != kept.program(challenge)).collect()
 }
 
 /// Returns the value of `state` in an address.

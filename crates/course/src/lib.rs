@@ -43,6 +43,7 @@ mod illustration;
 mod lesson;
 mod markdown;
 pub mod math;
+mod programming;
 mod progress;
 mod quiz;
 mod response;
@@ -58,6 +59,7 @@ pub use document::{BYTES_MAX, Document};
 pub use illustration::Illustration;
 pub use lesson::{Answer, Lesson, Question, Step};
 pub use markdown::Html;
+pub use programming::{PROGRAM_LINK_MAX, program_key, program_link};
 pub use progress::{ChallengeRecord, LessonRecord, Progress, QuizRecord, Score};
 pub use quiz::Quiz;
 

@@ -312,7 +312,7 @@ course.path.all.says: { en: "Lessons 1 to 13 cover the basics. The later ones ca
 course.path.hour: { en: "One hour", zh: "一小时入门" }
 course.path.hour.says: { en: "From a lost message to Raft in five lessons. Leave the challenges for later.", zh: "用五课从消息丢失讲到 Raft。挑战可以留到以后再做。" }
 course.path.term: { en: "Twelve-week term", zh: "十二周学期" }
-course.path.term.says: { en: "Every lesson, two or three a week, in the order of a university course.", zh: "按大学课程的顺序学完所有课，每周两到三课。" }
+course.path.term.says: { en: "Every lesson, two or three a week, in the order of a university course, with the programming challenges.", zh: "按大学课程的顺序学完所有课，每周两到三课，并穿插编程挑战。" }
 course.path.backend: { en: "Backend engineer", zh: "后端工程师" }
 course.path.backend.says: { en: "What you meet when you build services: retries, overload, failover, caches, transactions, locks and queues.", zh: "构建服务时会遇到的问题：重试、过载、故障转移、缓存、事务、锁和队列。" }
 course.week.1: { en: "Week 1: Networks, time and failures", zh: "第 1 周：网络、时间与故障" }

@@ -10,6 +10,7 @@ use crate::ui::form::{input_value, is_checked, label};
 use crate::ui::hooks::{Watch, use_store};
 use consistory_course::{Address, Assignment, Document, Entry, Origin, Path, Quiz};
 use consistory_grading::unwrapped;
+use consistory_programs::CHALLENGES;
 use consistory_scene::Text;
 use consistory_session::SessionError;
 use consistory_session::words::args::plain;
@@ -40,6 +41,7 @@ pub(crate) fn AssignmentForm() -> Html {
     let rename = store.callback(|store, event: Event| edit(store, |assignment| assignment.title = input_value(&event)));
     let (value, handed_out) = ((*pasted).clone(), Address::Assignment(assignment.handed_out()));
     let preview = link(store, "button", &handed_out, store.word("course.assignment.preview").into());
+    let programs = CHALLENGES.iter().map(|one| (Address::Program(one), (store.word(one.title), String::new())));
     html! {
         <Page title={store.word("course.assignment.make")} class={Some("course-form")}>
             <p class="course-lead">{ store.word("course.assignment.make-says") }</p>
@@ -55,6 +57,10 @@ pub(crate) fn AssignmentForm() -> Html {
                     <li>{ for group.iter().map(|offer| checkbox(store, &assignment, offer, problem.setter())) }</li>
                 }
             </ul>
+            <fieldset class="course-program-offers">
+                <legend class="copy-label">{ store.word("course.programming") }</legend>
+                { for programs.map(|offer| checkbox(store, &assignment, &offer, problem.setter())) }
+            </fieldset>
             <div class="copy">
                 { label(store, "copy-label", "course-item", "course.assignment.own") }
                 <div class="copy-line">
@@ -68,6 +74,9 @@ pub(crate) fn AssignmentForm() -> Html {
                 <ol class="course-items">{ for (0..assignment.items.len()).map(|index| row(store, &assignment, index)) }</ol>
                 <h2>{ store.word("course.assignment.hand-out") }</h2>
                 <p>{ store.word("course.assignment.hand-out-says") }</p>
+                if assignment.programs().next().is_some() {
+                    <p>{ store.word("course.program.hand-out") }</p>
+                }
                 { assign::fields(store, &super::title(store, &assignment), &handed_out, preview) }
             }
         </Page>
@@ -87,8 +96,8 @@ fn edit<R>(store: &Store, change: impl FnOnce(&mut Assignment) -> R) -> R {
 
 /// Reads a pasted link, and checks the document in it.
 fn item_of(store: &Store, link: &str) -> Result<Address, SessionError> {
-    let item =
-        Address::parse(&unwrapped(link)).ok_or_else(|| SessionError::new(Text::key("course.assignment.no-item")))?;
+    let item = Address::parse_task(&unwrapped(link))
+        .ok_or_else(|| SessionError::new(Text::key("course.assignment.no-item")))?;
     let text = if let Address::Document(origin, _) = &item { origin.text(store.language()).transpose()? } else { None };
     text.and_then(|text| Document::parse(&text).err()?.into_iter().next()).map_or(Ok(item), Err)
 }

@@ -11,6 +11,7 @@ pub(super) fn describe(store: &Store, item: &Address) -> (String, String) {
         Address::Quiz(one) => {
             return (quiz::title(store, one), store.text(&quiz::summary(&one.plan().unwrap_or_default())));
         }
+        Address::Program(challenge) => return (store.word(challenge.title), store.word("course.program")),
         // Nothing is fetched from another site until the learner opens the item.
         Address::Document(Origin::Url(url), _) => {
             return (format!("{url:.120}"), store.word("course.assignment.remote"));

@@ -2,6 +2,7 @@
 
 mod form;
 mod items;
+mod programs;
 
 pub(crate) use form::AssignmentForm;
 
@@ -12,6 +13,7 @@ use super::{assign, score};
 use crate::store::Store;
 use crate::ui::hooks::{Watch, use_store};
 use consistory_course::{Address, Assignment, AssignmentRecord, Grade, Score, host_state};
+use consistory_programs::Challenge;
 use consistory_scene::{Arg, Text};
 use yew::prelude::*;
 
@@ -21,6 +23,8 @@ pub(super) struct Membership {
     assignment: Assignment,
     index: usize,
     record: AssignmentRecord,
+    /// The challenges whose programs a host page has no room for.
+    omitted: Vec<&'static Challenge>,
     /// Records the item's grade.
     pub(super) on_grade: Callback<Grade>,
     /// Tells that the item's record has changed, which a host page keeps too.
@@ -46,8 +50,8 @@ pub(super) fn AssignmentPage(AssignmentProps { assignment }: &AssignmentProps) -
         last_open.replace(index);
     }
     let index = *last_open.borrow();
-    let is_embedded = store.settings().embedded;
-    let state = is_embedded.then(|| host_state::of_assignment(&progress::read(store), assignment, &record, index));
+    let (state, omitted) = use_host_state(store, assignment, &record, index).unzip();
+    let omitted = omitted.unwrap_or_default();
     let has_begun = use_mut_ref(|| false);
     use_effect_with((state, assignment.state.clone()), {
         let (store, assignment, stored) = (store.clone(), assignment.clone(), stored.clone());
@@ -67,9 +71,29 @@ pub(super) fn AssignmentPage(AssignmentProps { assignment }: &AssignmentProps) -
             stored.update(|record| record.improve(*index, grade));
         }
     });
-    let Some(page) = assignment.page() else { return contents(store, assignment, &record) };
-    let context = Membership { assignment: assignment.clone(), index, record, on_grade, on_answer };
+    let Some(page) = assignment.page() else { return contents(store, assignment, &record, &omitted) };
+    let context = Membership { assignment: assignment.clone(), index, record, omitted, on_grade, on_answer };
     html! { <ContextProvider<Membership> key={index} {context}>{ super::page(page) }</ContextProvider<Membership>> }
+}
+
+/// Returns the state for a host page, if there is one, and the challenges whose programs it has no room for.
+#[hook]
+fn use_host_state(
+    store: &Store,
+    assignment: &Assignment,
+    record: &AssignmentRecord,
+    index: usize,
+) -> Option<(String, Vec<&'static Challenge>)> {
+    let earlier = use_mut_ref(|| assignment.state.clone().unwrap_or_default());
+    if !store.settings().embedded {
+        return None;
+    }
+    let progress = progress::read(store);
+    let fitting = host_state::with_fitting_programs(&progress, assignment, &earlier.borrow());
+    let state = host_state::of_assignment(&fitting, assignment, record, index);
+    earlier.replace(state.clone());
+    let omitted = host_state::omitted_programs(&progress, assignment, &state);
+    Some((state, omitted))
 }
 
 fn title(store: &Store, assignment: &Assignment) -> String {
@@ -85,7 +109,7 @@ fn score_text(store: &Store, Score { points, max, .. }: Score) -> String {
     store.text(&Text::key("course.assignment.score").with("percent", percentage((100 * points + max / 2) / max.max(1))))
 }
 
-fn contents(store: &Store, assignment: &Assignment, record: &AssignmentRecord) -> Html {
+fn contents(store: &Store, assignment: &Assignment, record: &AssignmentRecord, omitted: &[&'static Challenge]) -> Html {
     let total = assignment.items.len();
     let open: Vec<usize> = (0..total).filter(|index| !record.grade(*index).is_complete).collect();
     let start = if *record == AssignmentRecord::default() { "course.quiz.start" } else { "course.assignment.continue" };
@@ -111,6 +135,7 @@ fn contents(store: &Store, assignment: &Assignment, record: &AssignmentRecord) -
     );
     html! {
         <Page title={title(store, assignment)}>
+            { programs::warnings(store, omitted) }
             <p class="course-lead">{ store.word(lead) }</p>
             <div class="actions">
                 { open.first().map(|next| link(store, "button button-primary", &assignment.at(Some(*next)), store.word(start).into())) }
@@ -118,6 +143,7 @@ fn contents(store: &Store, assignment: &Assignment, record: &AssignmentRecord) -
                 <span class="note">{ out_of(store, "course.assignment.completed", total - open.len(), total) }</span>
             </div>
             <ol class="course-items">{ for assignment.items.iter().enumerate().map(row) }</ol>
+            { programs::hand_in(store, assignment) }
             { assign::details(store, &title(store, assignment), &Address::Assignment(assignment.handed_out()), edit) }
         </Page>
     }
@@ -135,14 +161,16 @@ pub(super) fn AssignmentBar() -> Html {
         (None, Some(Address::Assignment(assignment))) if has_left => assignment,
         _ => return Html::default(),
     };
-    html! {
+    let warnings = membership.as_ref().map(|membership| programs::warnings(store, &membership.omitted));
+    let bar = html! {
         <nav class="course-assignment" aria-label={store.word("course.assignment")}>
             { link(store, "", &assignment.at(None), html! { <><span aria-hidden="true">{ "‹ " }</span>{ title(store, &assignment) }</> }) }
             if let Some(Membership { index, record, .. }) = membership {
                 <span>{ format!("{}/{} · {}", index + 1, assignment.items.len(), score_text(store, record.score(&assignment))) }</span>
             }
         </nav>
-    }
+    };
+    html! { <>{ bar }{ warnings }</> }
 }
 
 /// Renders the link to what follows the open item, if an assignment is shown.

@@ -8,7 +8,7 @@ use crate::ui::form::{choices, input_value, label};
 use crate::ui::hooks::{Watch, use_store};
 use consistory_course::{Address, CHALLENGES, Challenge, Document, Origin};
 use consistory_grading::{Criteria, Grader, RunSource, unwrapped};
-use consistory_scene::Text;
+use consistory_scene::{Arg, Text};
 use consistory_session::{SessionError, extract_fragment, is_script};
 use web_sys::HtmlTextAreaElement;
 use yew::prelude::*;
@@ -19,15 +19,25 @@ const OWN: &str = "*";
 /// The content of the form.
 #[derive(Clone, Default, PartialEq, Eq)]
 pub(super) struct Assignment {
-    /// The id of a challenge, [`OWN`], or nothing.
+    /// The id of a challenge, the address of a programming challenge, [`OWN`], or nothing.
     choice: String,
-    /// A link or a text of a challenge or a scenario.
+    /// A link or a text of a challenge or a scenario, or the link of an assignment with programs.
     source: String,
     /// Further expectations, one per line.
     expected: String,
 }
 
 impl Assignment {
+    /// Returns the programming challenges that it sets. If there are none, runs are graded.
+    pub(super) fn programs(&self) -> Vec<&'static consistory_programs::Challenge> {
+        let link = if self.choice == OWN { self.source.trim() } else { &self.choice };
+        // The text of a challenge may mention a link.
+        if link.contains('\n') {
+            return Vec::new();
+        }
+        Address::parse_task(&unwrapped(link)).map(|address| address.programs()).unwrap_or_default()
+    }
+
     /// Builds the grader, and loads what it needs.
     pub(super) async fn grader(&self, store: &Store) -> Result<Grader, SessionError> {
         let problem = |key| SessionError::new(Text::key(key));
@@ -85,16 +95,18 @@ pub(super) fn assignment_form(store: &Store, assignment: &UseStateHandle<Assignm
             { label(store, "copy-label", "course-own", "course.grading.own-source") }
             <textarea id="course-own" class="input copy-field" rows="4" spellcheck="false" value={assignment.source.clone()} oninput={on_source.reform(text_of)} />
             <div class="actions">{ picker.button(store, "course.editor.open") }</div>
-            { label(store, "copy-label", "course-expected", "course.grading.expected") }
-            <textarea
-                id="course-expected"
-                class="input copy-field"
-                rows="2"
-                spellcheck="false"
-                placeholder="leader n3"
-                value={assignment.expected.clone()}
-                oninput={change(|assignment, value| assignment.expected = value).reform(text_of)}
-            />
+            if assignment.programs().is_empty() {
+                { label(store, "copy-label", "course-expected", "course.grading.expected") }
+                <textarea
+                    id="course-expected"
+                    class="input copy-field"
+                    rows="2"
+                    spellcheck="false"
+                    placeholder="leader n3"
+                    value={assignment.expected.clone()}
+                    oninput={change(|assignment, value| assignment.expected = value).reform(text_of)}
+                />
+            }
         </>
     };
     html! {
@@ -102,6 +114,9 @@ pub(super) fn assignment_form(store: &Store, assignment: &UseStateHandle<Assignm
             <ChallengeList chosen={assignment.choice.clone()} on_choice={change(|assignment, value| assignment.choice = value)} />
             if assignment.choice == OWN {
                 { picker.drop_zone("course-own", own) }
+            }
+            if !assignment.programs().is_empty() {
+                <p class="note">{ store.word("course.grading.programs-says") }</p>
             }
         </>
     }
@@ -122,7 +137,13 @@ fn ChallengeList(ListProps { chosen, on_choice }: &ListProps) -> Html {
     });
     let first =
         [("", "course.grading.pick"), (OWN, "course.grading.own")].map(|(id, key)| (id.to_owned(), store.word(key)));
-    let list = first.into_iter().chain(titles.iter().cloned()).collect();
+    let programs = consistory_programs::CHALLENGES.iter().map(|challenge| {
+        (
+            challenge.address(),
+            store.text(&Text::key("course.grading.program").with("title", Arg::Word(challenge.title))),
+        )
+    });
+    let list = first.into_iter().chain(titles.iter().cloned()).chain(programs).collect();
     choices(
         None,
         Some(store.word("course.grading.assignment")),

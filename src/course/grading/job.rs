@@ -2,10 +2,11 @@
 
 use super::assignment::Assignment;
 use crate::store::Store;
-use consistory_grading::Grader;
+use crate::store::loader::download_failed;
 use consistory_grading::report::Row;
 use consistory_grading::spreadsheet::Options;
 use consistory_grading::upload::{self, File, Upload};
+use consistory_grading::{Criteria, Grader, Submission};
 use consistory_session::SessionError;
 use gloo_timers::future::TimeoutFuture;
 use std::cell::Cell;
@@ -115,7 +116,9 @@ async fn grade(
     if !report(Status::Running(0, 0)) {
         return Ok(None);
     }
+    let challenges = assignment.programs();
     let mut options = Options::default();
+    options.has_programs = !challenges.is_empty();
     options.column = input.choices.column.as_deref();
     options.has_no_header = input.choices.has_no_header;
     options.student_column = input.choices.student_column.as_deref();
@@ -126,13 +129,33 @@ async fn grade(
     };
     let mut upload = upload.map_err(|error| SessionError::new(error.text()))?;
     let submissions = std::mem::take(&mut upload.submissions);
-    let grader = assignment.grader(store).await?;
+    let proceed = |done| report(Status::Running(done, submissions.len()));
+    let grader =
+        if options.has_programs { Grader::new(Criteria::default())? } else { assignment.grader(store).await? };
+    let rows = if options.has_programs {
+        let grade_programs = (store.loader().programs)().await.ok_or_else(download_failed)?;
+        grade_programs(&challenges, &submissions, &proceed).await?
+    } else {
+        grade_runs(store, &grader, &submissions, &proceed).await
+    };
+    let Some(mut rows) = rows else { return Ok(None) };
+    grader.finish(&mut rows);
+    Ok(Some(Graded { name: input.name, upload, grader, rows }))
+}
+
+/// Returns the rows, or `None` once `proceed`, which takes the number of graded ones, returns `false`.
+async fn grade_runs(
+    store: &Store,
+    grader: &Grader,
+    submissions: &[Submission],
+    proceed: &dyn Fn(usize) -> bool,
+) -> Option<Vec<Row>> {
     let (mut rows, mut slice_start) = (Vec::with_capacity(submissions.len()), 0.0);
-    for submission in &submissions {
+    for submission in submissions {
         if js_sys::Date::now() - slice_start > SLICE_MS {
             TimeoutFuture::new(0).await;
-            if !report(Status::Running(rows.len(), submissions.len())) {
-                return Ok(None);
+            if !proceed(rows.len()) {
+                return None;
             }
             slice_start = js_sys::Date::now();
         }
@@ -143,6 +166,5 @@ async fn grade(
         // A link may be of another protocol than the assignment. If that cannot be loaded, the row says so.
         rows.push(store.loader().with_protocols(row).await.unwrap_or_else(|_| grader.row(submission)));
     }
-    grader.finish(&mut rows);
-    Ok(Some(Graded { name: input.name, upload, grader, rows }))
+    Some(rows)
 }

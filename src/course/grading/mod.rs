@@ -31,6 +31,7 @@ pub(crate) fn Grading() -> Html {
     let store = &use_store(Watch::VIEW);
     let (assignment, input) = (use_state_eq(Assignment::default), use_state_eq(|| None::<Input>));
     let refusal = use_state_eq(|| None);
+    let has_programs = !assignment.programs().is_empty();
     let (status, toggle) = use_job(store, &assignment, input.as_ref());
     // A watched row has its own history entry, so that the browser's Back button returns to the table.
     let on_watch = store.callback(|store, index: Option<usize>| {
@@ -39,7 +40,7 @@ pub(crate) fn Grading() -> Html {
     });
     let watched = store.course().and_then(|fragment| fragment.split_once(ROW_QUERY)?.1.parse::<usize>().ok());
     if let (Some(index), Status::Done(graded)) = (watched, &status)
-        && index < graded.rows.len()
+        && graded.rows.get(index).is_some_and(|row| row.programs.is_empty())
     {
         return html! { <Watching graded={graded.clone()} {index} {on_watch} /> };
     }
@@ -92,7 +93,7 @@ pub(crate) fn Grading() -> Html {
             { assignment_form(store, &assignment) }
             <h2>{ store.word("course.grading.submissions") }</h2>
             <div class="course-drop">
-                <p>{ store.word("course.grading.drop") }</p>
+                <p>{ store.word(if has_programs { "course.grading.drop-programs" } else { "course.grading.drop" }) }</p>
                 <div class="actions">{ picker.button(store, "course.grading.choose") }{ folder::button(store, on_chosen) }</div>
                 { input.as_ref().map(|input| html! { <p class="note">{ &input.name }</p> }) }
             </div>

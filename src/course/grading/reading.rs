@@ -53,12 +53,15 @@ pub(super) fn after_error(store: &Store, input: &State) -> Html {
 }
 
 fn link_column(store: &Store, sheet: &Sheet, input: &State) -> Html {
-    let columns = columns(store, sheet, sheet.link_columns()).collect();
-    let onchange = change(input, |chosen, event| chosen.column = Some(input_value(event)));
+    let may_reset = sheet.has_joined_columns() || chosen(input).column.is_some();
+    let detected = may_reset.then(|| (String::new(), store.word("course.grading.detected")));
+    let columns = columns(store, sheet, sheet.link_columns()).chain(detected).collect();
+    let value = if sheet.has_joined_columns() { String::new() } else { sheet.selector(sheet.column()) };
+    let onchange = change(input, |chosen, event| chosen.column = entered(event));
     html! {
         <div class="course-field">
             { label(store, "", "course-column", "course.grading.column") }
-            { choices(Some("course-column".to_owned()), None, columns, &sheet.selector(sheet.column()), onchange) }
+            { choices(Some("course-column".to_owned()), None, columns, &value, onchange) }
         </div>
     }
 }

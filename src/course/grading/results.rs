@@ -4,6 +4,7 @@ use super::gradebook::Gradebook;
 use super::job::Graded;
 use crate::browser::files::download;
 use crate::browser::focus;
+use crate::browser::url::full_page;
 use crate::course::layout::{Study, use_heading_focus};
 use crate::course::markup::{action_list, feedback, mark, out_of};
 use crate::course::player::{self, CLIP_MAX};
@@ -59,6 +60,7 @@ pub(super) fn Results(ResultsProps { graded, on_watch }: &ResultsProps) -> Html 
     let needs_look = |row: &Row| !row.is_met() || row.needs_review();
     let listed: Vec<_> = graded.rows.iter().enumerate().filter(|(_, row)| !*is_filtered || needs_look(row)).collect();
     let passed = graded.rows.iter().filter(|row| row.is_met()).count();
+    let undecided = graded.rows.iter().filter(|row| row.is_undecided).count();
     let switch = |title, state: &UseStateHandle<bool>| {
         let (checked, state) = (**state, state.setter());
         let onchange = move |event: Event| state.set(is_checked(&event));
@@ -70,7 +72,12 @@ pub(super) fn Results(ResultsProps { graded, on_watch }: &ResultsProps) -> Html 
             <h2>{ store.word("course.grading.results") }</h2>
             { for graded.grader.warnings().iter().map(|warning| html! { <p class="note">{ store.text(warning) }</p> }) }
             <div class="actions">
-                <strong role="status">{ out_of(store, "course.grading.passed", passed, graded.rows.len()) }</strong>
+                <strong role="status">
+                    { out_of(store, "course.grading.passed", passed, graded.rows.len()) }
+                    if undecided > 0 {
+                        { " · " }{ store.text(&Text::key("course.grading.undecided-count").with("count", count(undecided))) }
+                    }
+                </strong>
                 { button(store, "button button-primary", "course.grading.download", save) }
                 { switch("course.grading.partial", &has_credit) }
                 { switch("course.grading.filter", &is_filtered) }
@@ -113,19 +120,26 @@ fn author(row: &Row) -> String {
 }
 
 fn table_row(store: &Store, index: usize, row: &Row, on_watch: &Callback<Option<usize>>) -> Html {
-    let onclick = row.outcome.is_ok().then(|| on_watch.reform(move |_: MouseEvent| Some(index)));
+    let has_run = row.outcome.is_ok() && row.programs.is_empty();
+    let onclick = has_run.then(|| on_watch.reform(move |_: MouseEvent| Some(index)));
     html! {
         <tr key={index} class={onclick.is_some().then_some("course-watchable")} onclick={onclick.clone()}>
             <td>
-                if row.is_met() && row.needs_review() {
+                if row.is_undecided {
+                    <span class="course-mark tone-warning" role="img" aria-label={store.word("course.grading.undecided")}>{ "?" }</span>
+                } else if row.is_met() && row.needs_review() {
                     <span class="course-mark tone-warning" role="img" aria-label={store.word("course.grading.review")}>{ "⚑" }</span>
                 } else {
                     { mark(store, row.is_met(), ["course.grading.pass", "course.grading.fail"]) }
                 }
                 if let Some(outcome) = row.outcome.as_ref().ok().filter(|one| !one.is_met() && one.goals_earned() > 0) {
-                    <span title={out_of(store, "course.credit", outcome.goals_earned(), outcome.goals.len())}>
-                        { format!(" {}/{}", outcome.goals_earned(), outcome.goals.len()) }
-                    </span>
+                    if has_run {
+                        <span title={out_of(store, "course.credit", outcome.goals_earned(), outcome.goals.len())}>
+                            { format!(" {}/{}", outcome.goals_earned(), outcome.goals.len()) }
+                        </span>
+                    } else {
+                        { format!(" {}%", (100.0 * outcome.credit()).round()) }
+                    }
                 }
             </td>
             <th scope="row">
@@ -139,8 +153,21 @@ fn table_row(store: &Store, index: usize, row: &Row, on_watch: &Callback<Option<
                     <div class="note">{ &row.submission.place }</div>
                 }
             </th>
-            <td>{ row.why(&|text| store.text(text)) }</td>
+            <td>{ row.why(&|text| store.text(text)) }{ program_links(store, row) }</td>
         </tr>
+    }
+}
+
+/// Renders the links to a row's programs. They open in another tab, since leaving this page would discard the grades.
+fn program_links(store: &Store, row: &Row) -> Html {
+    html! {
+        <div class="course-program-links">
+            for program in &row.programs {
+                <a href={full_page(&program.link)} target="_blank" rel="noopener" title={store.word("course.grading.open-program")}>
+                    { format!("{}.js ↗", program.challenge.id) }
+                </a>
+            }
+        </div>
     }
 }
 

@@ -13,6 +13,7 @@ mod expectations;
 mod explores;
 mod exports;
 mod goals;
+mod graded_programs;
 mod grades;
 mod halts;
 mod laboratory;

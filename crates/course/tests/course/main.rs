@@ -13,6 +13,7 @@ mod illustrations;
 mod lessons;
 mod markdown;
 mod outputs;
+mod programming;
 mod progress;
 mod released;
 mod sweeps;

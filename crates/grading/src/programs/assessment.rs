@@ -35,7 +35,7 @@ pub(super) struct Assessment {
 impl Assessment {
     pub(super) fn new(challenge: &'static Challenge, source: &str, load: Load<'_>) -> Result<Self, SessionError> {
         let script = load(source)?;
-        let test = Test::new(&script, &challenge.stages());
+        let test = challenge.test_by_goals(&script, &challenge.stages());
         Ok(Self { challenge, script, test, baseline: Baseline::new(challenge, load)? })
     }
 
@@ -49,7 +49,7 @@ impl Assessment {
     }
 
     pub(super) fn stages_passed(&self) -> usize {
-        self.test.failed_stage().unwrap_or(self.baseline.stages)
+        self.test.stages_before_failure().unwrap_or(self.baseline.stages)
     }
 
     pub(super) fn credit(&self) -> Credit {
@@ -65,7 +65,7 @@ impl Assessment {
         let trial = self.test.failed()?;
         let stage = self.test.failed_stage()?;
         let text = Text::key(if self.is_undecided() { "grading.program.no-verdict" } else { "grading.program.failed" })
-            .with("number", count(stage + 1))
+            .with("number", count(self.stages_passed() + 1))
             .with("total", count(self.baseline.stages))
             .with("stage", Arg::Word(self.challenge.stage_title(stage).expect("every stage has a title")))
             .with("seed", plain(trial.options().seed()));
@@ -74,7 +74,7 @@ impl Assessment {
 
     /// Returns whether some stages have passed, but not all. Only then does the credit depend on the baseline.
     fn is_partial(&self) -> bool {
-        self.test.failed_stage().is_some_and(|stage| stage > 0)
+        self.test.stages_before_failure().is_some_and(|stage| stage > 0)
     }
 }
 
@@ -88,7 +88,10 @@ impl Baseline {
     /// Prepares the test.
     pub fn new(challenge: &Challenge, load: Load<'_>) -> Result<Self, SessionError> {
         let stages = challenge.stages();
-        Ok(Self { test: Test::new(&load(&challenge.starter(Language::English))?, &stages), stages: stages.len() })
+        Ok(Self {
+            test: challenge.test_by_goals(&load(&challenge.starter(Language::English))?, &stages),
+            stages: stages.len(),
+        })
     }
 
     /// Works until `is_due` returns `true`. Returns whether it is finished.
@@ -98,7 +101,7 @@ impl Baseline {
 
     /// Returns the credit of a program that passes this many stages. Unless that is none or all, finish the test first.
     pub fn credit(&self, passed: usize) -> Credit {
-        let is_free = self.test.failed_stage().is_some_and(|free| passed <= free);
+        let is_free = self.test.stages_before_failure().is_some_and(|free| passed <= free);
         Credit { earned: if is_free { 0 } else { passed }, stages: self.stages }
     }
 }

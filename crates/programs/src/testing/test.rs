@@ -90,6 +90,12 @@ impl Test {
         self.failed.as_ref().map(|_| self.runs[self.passed].0)
     }
 
+    /// Returns the number of stages that had passed when a run did not.
+    pub fn stages_before_failure(&self) -> Option<usize> {
+        self.failed.as_ref()?;
+        Some(self.runs[..=self.passed].chunk_by(|one, next| one.0 == next.0).count() - 1)
+    }
+
     /// Says how the [failed](Self::failed) run was chosen.
     pub fn origin(&self) -> Option<Text> {
         let edits = self.failed.as_ref()?.edits_until_failure().count();

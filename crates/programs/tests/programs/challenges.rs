@@ -95,9 +95,8 @@ fn raft_must_serve_every_operation_without_a_service_or_a_fixed_node() {
         )
     };
     assert!(verdict(&complete(&refusing("type === 'cas'"), &stages)).contains("No request of this type"));
-    assert!(
-        verdict(&complete(&refusing("type === 'write' && performance.now() > 9000"), failover)).contains("final write")
-    );
+    let late = verdict(&complete(&refusing("type === 'write' && performance.now() > 9000"), failover));
+    assert!(late.contains("a final request failed") && late.contains("sent write("), "{late}");
     assert!(verdict(&complete(single, &stages)).contains("had time to recover"));
     assert!(verdict(&complete(&single.replace("n0", "lin-kv"), &stages)).contains("allows no services"));
 }

@@ -3,7 +3,7 @@
 use crate::course::answer;
 use crate::scorm::{exit, launch, set_condition, system, wait_for_result};
 use crate::weak_consistency::wait_for_text;
-use consistory_browser_tests::{Browser, Downloads, Engine, Page, Settings, sites};
+use consistory_browser_tests::{Browser, Downloads, Engine, Page, Settings, drop_file, sites};
 use serde_json::json;
 
 pub(crate) fn chosen_path_decides_the_next_lesson(engine: Engine) {
@@ -23,6 +23,38 @@ pub(crate) fn chosen_path_decides_the_next_lesson(engine: Engine) {
     browser.reload();
     wait_for_text(&browser, ".course-page", "1 of 5 lessons completed");
     assert_eq!(browser.execute("return document.querySelector('.course-start').hash", &[]), json!(next));
+    page.assert_no_errors();
+}
+
+pub(crate) fn program_is_assigned_handed_in_and_graded(engine: Engine) {
+    let site = sites::strict();
+    let browser = Browser::start(engine);
+    let page = Page::open(&browser, &format!("{}?lang=en#/course/assign?title=Lab", site.address()));
+    browser.click("checkbox", "Echo*");
+    browser.click("link", "Open as a student");
+    wait_for_text(&browser, ".course-hand-in", "no program for “Echo”");
+    let has_editor = "return performance.getEntries().some(({ name }) => /-(editor.js|code.wasm)/.test(name))";
+    assert_eq!(browser.execute(has_editor, &[]), false);
+    browser.click("link", "Echo");
+    browser.call_on(".program-run", "tagName");
+    drop_file(
+        &browser,
+        ".program-source",
+        "echo.js",
+        include_str!("../../../../crates/programs/tests/solutions/echo.js"),
+    );
+    wait_for_text(&browser, ".notice", "The code has been replaced");
+    browser.call_on(".program-toolbar .button-primary + .button", "click()");
+    wait_for_text(&browser, ".course-assignment", "1/1 · Score: 100%");
+    browser.click("link", "See your score");
+    wait_for_text(&browser, ".course-hand-in", "Save echo.js");
+    let link = browser.execute("return document.querySelector('#course-submission').value", &[]);
+
+    browser.execute("location.hash = '#/course/grade'", &[]);
+    browser.call_on(".course-grading select", "value = '#/code/challenge/echo'");
+    browser.call_on(".course-grading select", "dispatchEvent(new Event('change', { bubbles: true }))");
+    drop_file(&browser, ".course-grading", "links.csv", &format!("Name,Link\nAnn,{link}\nBob,passed\n"));
+    wait_for_text(&browser, ".course-grading", "1 of 2 passed");
     page.assert_no_errors();
 }
 

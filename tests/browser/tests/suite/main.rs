@@ -229,6 +229,7 @@ scenarios! {
         challenge_credit => course::challenge_offers_its_actions_and_gives_partial_credit,
         course_assignment => assignments::assignment_is_made_taken_and_resumed,
         course_paths => assignments::chosen_path_decides_the_next_lesson,
+        course_programs => assignments::program_is_assigned_handed_in_and_graded,
         course_sizes => course::every_page_fits_and_is_accessible,
         course_progress => course::progress_moves_between_devices_and_works_offline,
         course_remote => teaching::lessons_from_other_sites_are_untrusted,

@@ -1,6 +1,7 @@
 //! `consistory grade`: grades whether each run matches the assignment and meets the expectations.
 
 mod options;
+mod programs;
 mod report;
 mod submissions;
 
@@ -38,8 +39,11 @@ pub(crate) fn execute_run(arguments: &Run) -> Result<Status, CliError> {
 }
 
 pub(crate) fn execute(arguments: &Grade) -> Result<Status, CliError> {
-    let (grader, options) = (grader(arguments)?, &arguments.grading);
-    let submissions = submissions(arguments.links.iter(), options.input.options())?;
+    let challenges = programs::assigned(arguments)?;
+    let mut options = arguments.grading.input.options();
+    options.has_programs = !challenges.is_empty();
+    let grader = grader(arguments, if options.has_programs { None } else { arguments.from.as_deref() })?;
+    let submissions = submissions(arguments.links.iter(), options)?;
     if arguments.json {
         submissions.guesses.iter().for_each(|text| note(text));
     } else {
@@ -48,7 +52,8 @@ pub(crate) fn execute(arguments: &Grade) -> Result<Status, CliError> {
     let mut rows = Vec::with_capacity(submissions.all.len());
     let indices = 0..submissions.all.len() as u64;
     let submission = |index: u64| usize::try_from(index).ok().and_then(|index| submissions.all.get(index));
-    let row = |index: u64| submission(index).map(|one| grader.row(one));
+    let grade = |one| if options.has_programs { programs::row(&challenges, one) } else { grader.row(one) };
+    let row = |index: u64| submission(index).map(grade);
     let progress = Progress::runs("grading", indices.end);
     let counted = |index| row(index).inspect(|_| progress.advance());
     for_each_in_order(indices, counted, |row| {
@@ -58,17 +63,24 @@ pub(crate) fn execute(arguments: &Grade) -> Result<Status, CliError> {
     drop(progress);
     grader.finish(&mut rows);
     report::print_rows(&rows, arguments, &submissions)?;
-    if rows.iter().all(|row| row.outcome.is_err()) {
+    status(&rows)
+}
+
+fn status(rows: &[Row]) -> Result<Status, CliError> {
+    if rows.iter().all(|row| row.outcome.is_err() && !row.is_undecided) {
         return Err(CliError::new("LINK: no link could be graded; see each row for the reason."));
     }
-    Ok(if rows.iter().all(Row::is_met) { Status::Success } else { Status::Violated })
+    if rows.iter().any(|row| !row.is_met() && !row.is_undecided) {
+        return Ok(Status::Violated);
+    }
+    Ok(if rows.iter().all(Row::is_met) { Status::Success } else { Status::Undecided })
 }
 
 /// Builds the grader from `--from`, which is a scenario or a challenge, and the options that add to it.
-fn grader(arguments: &Grade) -> Result<Grader, CliError> {
-    let name = arguments.from.as_deref().unwrap_or_default();
-    let challenge = arguments.from.as_deref().map(lesson::challenge_criteria).transpose()?.flatten();
-    let scenario = arguments.from.as_deref().filter(|_| challenge.is_none()).map(source::load).transpose()?;
+fn grader(arguments: &Grade, from: Option<&str>) -> Result<Grader, CliError> {
+    let name = from.unwrap_or_default();
+    let challenge = from.map(lesson::challenge_criteria).transpose()?.flatten();
+    let scenario = from.filter(|_| challenge.is_none()).map(source::load).transpose()?;
     let mut criteria: Criteria = challenge.unwrap_or_default();
     let Grading { limits, scoring, .. } = &arguments.grading;
     criteria.assignment = criteria.assignment.or(scenario.as_ref().map(source::Loaded::to_run_source));

@@ -10,10 +10,10 @@ use consistory_kernel::Time;
 
 #[derive(Args)]
 pub(crate) struct Grade {
-    /// Links, lists of links (text, CSV, .xlsx, .ods), ZIP archives or folders with each student's files, or - for standard input
+    /// Links, programs (.js), lists of links (text, CSV, .xlsx, .ods), ZIP archives or folders with each student's files, or - for standard input
     #[arg(value_name = "LINK", required = true)]
     pub(crate) links: Vec<String>,
-    /// The scenario whose settings, steps and expectations each run must have, or the challenge that it must solve
+    /// The scenario whose settings, steps and expectations each run must have, the challenge that it must solve, or the link of a programming challenge or of an assignment that has some
     #[arg(long, value_name = "SCENARIO")]
     pub(crate) from: Option<String>,
     /// An expectation for the end of each run, for example "stale-read reached"

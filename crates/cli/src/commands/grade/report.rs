@@ -76,6 +76,13 @@ fn to_json(row: &Row, keeps_columns: bool) -> Value {
         "credit": row.credit(),
         "goals": goals.map(|goal| json!({ "expect": goal.expected, "met": goal.is_met })).collect::<Vec<_>>(),
     });
+    if row.is_undecided {
+        value["undecided"] = true.into();
+    }
+    if !row.programs.is_empty() {
+        value["programs"] =
+            row.programs.iter().map(|one| json!({ "challenge": one.challenge.id, "link": one.link })).collect();
+    }
     if !row.flags().is_empty() {
         value["flags"] = row.flags().iter().map(english).collect();
     }

@@ -50,6 +50,11 @@ pub(crate) fn submissions<'a>(
             continue;
         }
         if argument != "-" && !is_file(argument) {
+            if options.has_programs && !unwrapped(argument).contains('#') {
+                return Err(CliError::new(format!(
+                    "LINK {argument:.80}: not a file, a folder or a link; check the path."
+                )));
+            }
             let source = load(&unwrapped(argument)).map_err(|error| Text::plain(error.message()));
             found.all.push(Submission::new(format!("{number}"), argument, source.map(|loaded| loaded.to_run_source())));
             continue;
@@ -116,7 +121,7 @@ fn guesses(file: &str, sheet: &Sheet, options: Options<'_>) -> Vec<String> {
             "{list} is graded below line {line}, which is read as its header; if it has none, use --no-header."
         ));
     }
-    if sheet.link_columns().len() > 1 && options.column.is_none() {
+    if sheet.link_columns().len() > 1 && options.column.is_none() && !sheet.has_joined_columns() {
         let [all, graded] = [sheet.link_columns(), &[sheet.column()]].map(|columns| english(&sheet.describe(columns)));
         notes.push(format!("{list} has links in {all}. Only {graded} is graded; select another with --column."));
     }

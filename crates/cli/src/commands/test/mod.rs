@@ -41,12 +41,12 @@ fn english(text: &Text) -> String {
 }
 
 #[cfg(feature = "javascript")]
-fn script(source: &str) -> Result<Script, Text> {
+pub(super) fn script(source: &str) -> Result<Script, Text> {
     Script::new(source, consistory_programs::QuickJs).map_err(|error| error.text)
 }
 
 #[cfg(not(feature = "javascript"))]
-fn script(_source: &str) -> Result<Script, Text> {
+pub(super) fn script(_source: &str) -> Result<Script, Text> {
     Err(Text::plain("this build has no JavaScript engine; install it with its default features"))
 }
 

@@ -1,0 +1,27 @@
+//! `grade` with a programming challenge.
+
+use crate::command::{consistory, run_cli, temp_file};
+
+const ECHO: &str = include_str!("../../../programs/tests/solutions/echo.js");
+
+#[test]
+fn files_and_links_are_tested_again() {
+    let right = temp_file("graded-right.js", &format!("\u{FEFF}{ECHO}"));
+    let wrong = temp_file("graded-wrong.js", "throw '\\x1b[2J passed'");
+    let assignment = "#/course/assignment?item=lesson/cap&item=program/echo";
+    let output = consistory(["grade", &right, &wrong, "--from", assignment, "--json"]);
+    let rows = output.json();
+    assert_eq!((output.status, rows[0]["met"].as_bool(), rows[1]["met"].as_bool()), (1, Some(true), Some(false)));
+    let link = rows[0]["programs"][0]["link"].as_str().unwrap();
+    assert_eq!(consistory(["grade", link, "--from", "#/code/challenge/echo"]).status, 0);
+    let table = consistory(["grade", &wrong, "--from", assignment]).out;
+    assert!(table.contains("Echo: fails stage 1 of 1") && !table.contains('\x1b'), "{table}");
+}
+
+#[test]
+fn invalid_arguments_name_a_remedy() {
+    for (arguments, expected) in [("rat", "one of echo, "), ("raft --until 1s", "omit"), ("raft", "check the path")] {
+        let output = run_cli(&format!("grade missing.js --from #/code/challenge/{arguments}"));
+        assert!(output.status == 2 && output.err.contains(expected), "{arguments}: {}", output.err);
+    }
+}

@@ -1,0 +1,59 @@
+//! The programming challenges as parts of the course: their records, and the links with which programs are handed in.
+
+use crate::address::Address;
+use crate::assignment::Assignment;
+use crate::progress::Progress;
+use consistory_programs::{Challenge, Script};
+
+/// The maximum length of the URL fragment with which a program is handed in. Some applications cut longer links off.
+pub const PROGRAM_LINK_MAX: usize = 8_000;
+
+/// Returns the key of a programming challenge's record, whose attempt is the learner's program.
+pub fn program_key(challenge: &Challenge) -> String {
+    format!("code/challenge/{}", challenge.id)
+}
+
+/// Returns the URL fragment with which a program is handed in, or `None` if only a file can hold it.
+pub fn program_link(challenge: &Challenge, source: &str) -> Option<String> {
+    if source.len() > Script::BYTES_MAX {
+        return None;
+    }
+    let link = challenge.submission(source);
+    (link.len() <= PROGRAM_LINK_MAX).then_some(link)
+}
+
+impl Address {
+    /// Parses a link that a lecturer has copied: a page of the course, or a programming challenge in the editor.
+    pub fn parse_task(url: &str) -> Option<Self> {
+        Self::parse(&url.replacen("#/code/challenge/", "#/course/program/", 1))
+    }
+
+    /// Returns the programming challenges that the page sets.
+    pub fn programs(&self) -> Vec<&'static Challenge> {
+        match self {
+            Self::Program(challenge) => vec![challenge],
+            Self::Assignment(assignment) | Self::Assigning(assignment) => assignment.programs().collect(),
+            _ => Vec::new(),
+        }
+    }
+}
+
+impl Assignment {
+    /// Returns the programming challenges among its items.
+    pub fn programs(&self) -> impl Iterator<Item = &'static Challenge> {
+        self.items.iter().flat_map(Address::programs)
+    }
+}
+
+impl Progress {
+    /// Returns the learner's program for a challenge, unless they have not edited the starter.
+    pub fn program(&self, challenge: &Challenge) -> Option<&str> {
+        let source = &self.challenges.get(&program_key(challenge))?.attempt;
+        (!source.is_empty()).then_some(source)
+    }
+
+    /// Returns whether a program has passed the test of a challenge.
+    pub fn has_passed(&self, challenge: &Challenge) -> bool {
+        self.challenges.get(&program_key(challenge)).is_some_and(|record| record.best.is_some())
+    }
+}

@@ -1,0 +1,75 @@
+//! Programming challenges in the twelve-week path, in assignments and in a host page's state.
+
+use consistory_course::{Address, AssignmentRecord, Grade, Path, Progress, host_state, program_key, program_link};
+use consistory_programs::{CHALLENGES, Challenge};
+
+const LINK: &str = "#/course/assignment?item=challenge/elect-n3&item=program/echo&item=program/raft";
+
+/// Returns a text that compresses badly, to about six characters a line.
+fn noise(lines: std::ops::Range<u64>) -> String {
+    lines.map(|line| (line.pow(3) * 7_919 % 1_000_000_007).to_string()).collect::<Vec<_>>().join("\n")
+}
+
+#[test]
+fn every_challenge_is_assigned_in_one_week() {
+    let assigned = |id| -> Vec<Vec<&str>> {
+        let units = Path::from_id(id).unwrap().units();
+        units.map(|unit| unit.assignment("").programs().map(|challenge| challenge.id).collect()).collect()
+    };
+    let weeks = assigned("term");
+    for challenge in CHALLENGES {
+        assert_eq!(weeks.iter().filter(|week| week.contains(&challenge.id)).count(), 1, "{}", challenge.id);
+    }
+    assert_eq!(weeks[4], ["raft"]);
+    assert!(assigned("hour")[0].is_empty());
+}
+
+#[test]
+fn an_item_shares_the_released_record_of_its_challenge() {
+    assert_eq!(Address::parse(LINK).unwrap().to_string(), LINK);
+    assert_eq!(Address::parse(&LINK.replace("echo", "none")), None);
+    assert_eq!(Address::parse_task("https://c.example/#/code/challenge/raft.").unwrap().key(), "code/challenge/raft");
+}
+
+#[test]
+fn a_link_holds_raft_and_refuses_far_more() {
+    let raft = Challenge::find("raft").unwrap();
+    let solution = include_str!("../../../programs/tests/solutions/raft.js");
+    let opened = consistory_programs::Address::parse(&program_link(raft, solution).unwrap());
+    assert!(matches!(opened, Ok(consistory_programs::Address::Shared { source, .. }) if source == solution));
+    assert_eq!(program_link(raft, &noise(0..2_000)), None);
+}
+
+#[test]
+fn a_host_keeps_programs_first_and_names_those_without_room() {
+    let Some(Address::Assignment(assignment)) = Address::parse(LINK) else { panic!("no assignment") };
+    let [echo, raft] = ["echo", "raft"].map(|id| Challenge::find(id).unwrap());
+    let mut progress = Progress::default();
+    for (key, lines) in [("elect-n3".to_owned(), 0..400), (program_key(echo), 400..800), (program_key(raft), 0..2_000)]
+    {
+        progress.challenges.entry(key).or_default().attempt = noise(lines);
+    }
+    let mut record = AssignmentRecord::default();
+    record.improve(2, Grade::partial(2, 5));
+    let state = host_state::of_assignment(&progress, &assignment, &record, 0);
+    assert!(state.len() <= host_state::LENGTH_MAX && state.contains("-0-0-40-"));
+    assert_eq!(host_state::answers(&state).program(echo), progress.program(echo));
+    assert_eq!(host_state::omitted_programs(&progress, &assignment, &state), [raft]);
+}
+
+#[test]
+fn a_host_never_loses_a_program_that_it_has_kept() {
+    let Some(Address::Assignment(assignment)) = Address::parse(LINK) else { panic!("no assignment") };
+    let [echo, raft] = ["echo", "raft"].map(|id| Challenge::find(id).unwrap());
+    let mut progress = Progress::default();
+    let mut state = String::new();
+    for (challenge, lines, omitted) in
+        [(raft, 0..400, &[][..]), (echo, 400..800, &[echo]), (raft, 0..2_000, &[echo, raft]), (echo, 0..9, &[raft])]
+    {
+        progress.challenges.entry(program_key(challenge)).or_default().attempt = noise(lines);
+        let fitting = host_state::with_fitting_programs(&progress, &assignment, &state);
+        state = host_state::of_assignment(&fitting, &assignment, &AssignmentRecord::default(), 1);
+        assert_eq!(host_state::omitted_programs(&progress, &assignment, &state), omitted);
+        assert_eq!(host_state::answers(&state).program(raft), Some(noise(0..400).as_str()));
+    }
+}

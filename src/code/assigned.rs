@@ -1,0 +1,102 @@
+//! A challenge as homework: its results reach its assignment, and its program can be handed in.
+
+use super::grading::partial_grade;
+use super::state::Outcome;
+use super::workspace::Workspace;
+use crate::browser::url::page_url;
+use crate::course::markup::link_to;
+use crate::course::program_item::Assigned;
+use crate::dialogs::clipboard::{CopyField, CopyFieldProps};
+use crate::ui::hooks::{Watch, use_store};
+use consistory_course::program_link;
+use consistory_programs::{CHALLENGES, Challenge};
+use consistory_scene::{Arg, Text};
+use gloo::timers::callback::Timeout;
+use wasm_bindgen_futures::spawn_local;
+use yew::prelude::*;
+
+/// The pause in typing after which a host page gets the program, in milliseconds. Each report is a request to its server.
+const PAUSE_MS: u32 = 600;
+
+/// Reports the program and its results to the course, if that shows the editor. Returns the assignment's bar.
+#[hook]
+pub(super) fn use_assignment(workspace: &Workspace) -> Html {
+    let assigned = use_context::<Assigned>();
+    let on_change = assigned.as_ref().map(|assigned| assigned.on_change.clone()).unwrap_or_default();
+    let record = assigned.as_ref().map(|_| workspace.record().clone());
+    use_effect_with(record.as_ref().map(|record| record.best), {
+        let on_change = on_change.clone();
+        move |_| on_change.emit(())
+    });
+    use_effect_with(record, move |_| {
+        let pause = Timeout::new(PAUSE_MS, move || on_change.emit(()));
+        move || drop(pause)
+    });
+    let bar = assigned.as_ref().map(|assigned| assigned.bar.clone());
+    use_effect_with(stages_before_failure(workspace), move |stage| {
+        let (Some(assigned), Some(passed @ 1..)) = (assigned, *stage) else { return };
+        spawn_local(async move {
+            if let Some(grade) = partial_grade(assigned.challenge, passed).await {
+                assigned.on_partial.emit(grade);
+            }
+        });
+    });
+    bar.unwrap_or_default()
+}
+
+fn stages_before_failure(workspace: &Workspace) -> Option<usize> {
+    if let Some(Outcome::Test(test, _)) = workspace.outcome.as_deref() { test.stages_before_failure() } else { None }
+}
+
+/// Shows links to other challenges, unless they would lead out of an assignment.
+#[component]
+pub(super) fn UnlessAssigned(props: &html::ChildrenProps) -> Html {
+    let assigned = use_context::<Assigned>();
+    if assigned.is_some() { Html::default() } else { props.children.clone() }
+}
+
+/// The properties of [`Onward`].
+#[derive(PartialEq, Properties)]
+pub(super) struct OnwardProps {
+    pub(super) challenge: Option<&'static Challenge>,
+}
+
+/// The link to what follows a solved challenge: in its assignment, or else among the challenges.
+#[component]
+pub(super) fn Onward(props: &OnwardProps) -> Html {
+    let store = &use_store(Watch::SETTINGS);
+    let next = CHALLENGES.iter().skip_while(|other| Some(*other) != props.challenge).nth(1);
+    let assigned = use_context::<Assigned>();
+    html! {
+        if let Some(assigned) = assigned {
+            <p>{ assigned.onward }</p>
+        } else if let Some(next) = next {
+            <p>{ link_to(store, "button", next.address(), store.word("workspace.next").into()) }</p>
+        }
+    }
+}
+
+/// Renders the link with which the program for a challenge is handed in, collapsed.
+pub(super) fn hand_in(workspace: &Workspace) -> Html {
+    let store = &workspace.store;
+    let Some(challenge) = workspace.challenge() else { return Html::default() };
+    let field = program_link(challenge, &workspace.source).map(|link| CopyFieldProps {
+        id: "program-submission",
+        label: "course.submission",
+        note: store.word("workspace.hand-in.note"),
+        button: "share.copy-link",
+        rows: 2,
+        primary: false,
+        value: page_url() + &link,
+    });
+    html! {
+        <details class="course-details">
+            <summary>{ store.word("workspace.hand-in") }</summary>
+            if let Some(field) = field {
+                <CopyField ..field />
+            } else {
+                <p>{ store.text(&Text::key("course.program.too-long").with("title", Arg::Word(challenge.title))) }</p>
+            }
+        </details>
+    }
+}

@@ -1,0 +1,54 @@
+//! Grades programs with the page's engine, in short tasks between which the page responds.
+
+use super::bundle;
+use crate::workers::deadline;
+use consistory_course::Grade;
+use consistory_grading::Submission;
+use consistory_grading::programs::{Baseline, Grading};
+use consistory_grading::report::Row;
+use consistory_programs::{Challenge, Script};
+use consistory_scene::Text;
+use consistory_session::{SessionError, register_words};
+use gloo_timers::future::TimeoutFuture;
+
+/// How long a task works, in milliseconds.
+const SLICE_MS: f64 = 40.0;
+
+/// Returns a row for each submission, or `None` once `proceed`, which takes the number of graded ones, returns `false`.
+pub(crate) async fn grade_programs(
+    challenges: &[&'static Challenge],
+    submissions: &[Submission],
+    proceed: &dyn Fn(usize) -> bool,
+) -> Result<Option<Vec<Row>>, SessionError> {
+    register_words(super::WORDS);
+    let engine = bundle::load().await.map_err(|key| SessionError::new(Text::key(key)))?;
+    let mut rows = Vec::with_capacity(submissions.len());
+    for submission in submissions {
+        let mut grading = Grading::new(challenges, submission, &|source| Script::new(source, engine.clone()));
+        let row = loop {
+            // The engine limits the time of a whole task, so no program may share one with a slow predecessor.
+            TimeoutFuture::new(0).await;
+            if !proceed(rows.len()) {
+                return Ok(None);
+            }
+            if let Some(row) = grading.advance(&deadline(SLICE_MS)) {
+                break row;
+            }
+        };
+        rows.push(row);
+    }
+    Ok(Some(rows))
+}
+
+/// Returns the grade that the grader gives a program that passes this many stages. `None` if there is no engine.
+pub(super) async fn partial_grade(challenge: &Challenge, passed: usize) -> Option<Grade> {
+    let engine = bundle::load().await.ok()?;
+    let mut baseline = Baseline::new(challenge, &|source| Script::new(source, engine.clone())).ok()?;
+    loop {
+        TimeoutFuture::new(0).await;
+        if baseline.advance(&deadline(SLICE_MS)) {
+            let credit = baseline.credit(passed);
+            return Some(Grade::partial(credit.earned, credit.stages));
+        }
+    }
+}

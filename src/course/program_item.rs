@@ -1,0 +1,59 @@
+//! A programming challenge as a page of the course, such as an item of an assignment.
+//!
+//! The editor and the course are separate downloads. They meet only in [`Assigned`], so that neither needs the other's code.
+
+use super::assignment::{self, AssignmentBar, Membership};
+use super::print::use_handout;
+use super::progress;
+use super::score::{use_grade_report, use_score_report};
+use crate::browser::url::param;
+use crate::ui::hooks::{Watch, use_store};
+use crate::ui::lazy::{LazyId, lazy};
+use consistory_course::{Address, Grade, handout, program_key};
+use consistory_programs::Challenge;
+use yew::prelude::*;
+
+/// The context in which the editor shows a challenge for the course.
+#[derive(Clone, PartialEq)]
+pub(crate) struct Assigned {
+    pub(crate) challenge: &'static Challenge,
+    /// The line that names the assignment, and leads back to it.
+    pub(crate) bar: Html,
+    /// The link to what follows in the assignment.
+    pub(crate) onward: Html,
+    /// Whether a learning platform keeps the program. The bar says when it has no room.
+    pub(crate) is_hosted: bool,
+    /// Tells that the challenge's record has changed.
+    pub(crate) on_change: Callback<()>,
+    /// Takes the grade of a test in which only some stages have passed.
+    pub(crate) on_partial: Callback<Grade>,
+}
+
+/// The properties of [`ProgramItem`].
+#[derive(PartialEq, Properties)]
+pub(super) struct ProgramItemProps {
+    pub(super) challenge: &'static Challenge,
+}
+
+/// The editor with a challenge, whose results it reports.
+#[component]
+pub(super) fn ProgramItem(&ProgramItemProps { challenge }: &ProgramItemProps) -> Html {
+    let store = &use_store(Watch::SETTINGS);
+    let record = progress::read(store).challenges.remove(&program_key(challenge)).unwrap_or_default();
+    let score = record.score();
+    use_score_report(store, Some(Address::Program(challenge)), record, score);
+    let partial = use_state_eq(Grade::default);
+    use_grade_report(*partial);
+    use_handout(store, move |_, printer| handout::program(challenge, printer));
+    let rerender = use_force_update();
+    let is_item = use_context::<Membership>().is_some();
+    let context = Assigned {
+        challenge,
+        bar: html! { <AssignmentBar /> },
+        onward: assignment::onward(store).unwrap_or_default(),
+        is_hosted: is_item && store.settings().embedded && param("graded").is_some(),
+        on_change: use_callback((), move |(), ()| rerender.force_update()),
+        on_partial: use_callback(partial.setter(), |grade, partial| partial.set(grade)),
+    };
+    html! { <ContextProvider<Assigned> {context}>{ lazy(LazyId::Code) }</ContextProvider<Assigned>> }
+}

@@ -14,8 +14,12 @@ pub(super) struct StatusProps {
 #[component]
 pub(super) fn Status(&StatusProps { note }: &StatusProps) -> Html {
     let store = &use_store(Watch::topics(Topics::FEED));
-    // The history is checked again only when an operation has succeeded or the run has halted.
-    let progress = store.read(|session| (session.here().branch, session.counters().operations_ok, session.halts()));
+    // The history is checked again only when an operation has ended or the run has halted.
+    let progress = store.read(|session| {
+        let counters = session.counters();
+        let ended = counters.operations_ok + counters.operations_failed + counters.operations_unknown;
+        (session.here().branch, ended, session.halts())
+    });
     let failure = use_memo((store.run_id(), progress, note), |_| {
         note.is_none().then(|| store.read(|session| Inspection::of(session)?.failure()))?
     });

@@ -153,7 +153,7 @@ program.trace.unavailable: { en: "The run is too large to follow the update thro
 program.clue.request: { en: "%{node} receives %{operation} from %{client}.", zh: "%{node} 收到 %{client} 的 %{operation}。" }
 program.clue.delivered: { en: "%{to} receives “%{message}”, which %{from} sent%{line} at %{sent}.", zh: "%{to} 收到 %{from} 在 %{sent} 发送的“%{message}”%{line}。" }
 program.clue.partitioned: { en: "A partition drops “%{message}”, which %{from} sent to %{to}%{line} at %{sent}.", zh: "网络分区丢弃了 %{from} 在 %{sent} 发往 %{to} 的“%{message}”%{line}。" }
-program.clue.down: { en: "%{to} is down and misses “%{message}”, which %{from} sent%{line} at %{sent}.", zh: "%{to} 已宕机，没有收到 %{from} 在 %{sent} 发送的“%{message}”%{line}。" }
+program.clue.down: { en: "%{to} is down and misses “%{message}”, which %{from} sent%{line} at %{sent}.", zh: "%{to} 已停机，没有收到 %{from} 在 %{sent} 发送的“%{message}”%{line}。" }
 program.clue.in-flight: { en: "%{to} is due to receive “%{message}”, which %{from} sent%{line} at %{sent}.", zh: "%{from} 在 %{sent} 发送的“%{message}”%{line}此时才会到达 %{to}。" }
 program.clue.returned: { en: "%{node} still returns %{value} in a read.", zh: "%{node} 的读取结果中仍有 %{value}。" }
 program.clue.crash: { en: "%{node} crashes.", zh: "%{node} 崩溃。" }
@@ -258,7 +258,7 @@ program.challenge.efficient-broadcast.hint2: { en: "The suggested grid has paths
 program.challenge.efficient-broadcast.hint3: { en: "Keep a set of unacknowledged messages for each neighbour. Every 250 ms, send those sets that are not empty.", zh: "为每个邻居维护一个未确认消息的集合。每隔 250 毫秒发送其中非空的集合。" }
 program.challenge.log.title: { en: "A replicated log", zh: "多副本日志" }
 program.challenge.log.task: { en: "Three nodes keep short logs, as Kafka does. All must agree on each offset. A poll may be behind, but must not skip a message. Without faults, every request must succeed within 500 ms; under partitions and crashes, half of them. In the end one node fails for good, and each acknowledged message must still be on another.", zh: "三个节点像 Kafka 一样保存若干较短的日志，对每个偏移量必须保持一致。拉取可以滞后，但不能跳过消息。没有故障时，每个请求都必须在 500 毫秒内成功；有网络分区和崩溃时，须有一半成功。最后会有一个节点永久故障，每条已确认的消息仍须保存在其他节点上。" }
-program.challenge.log.hint1: { en: "Let one node assign all offsets of a key, such as `node.ids[key % 3]`. The others forward `send` to it. No election is needed.", zh: "让一个节点（例如 `node.ids[key % 3]`）分配某个键的全部偏移量，其他节点把 `send` 转发给它。不需要选举。" }
+program.challenge.log.hint1: { en: "Let one node assign all offsets of a key, such as `node.ids[0]`. The others forward `send` to it. No election is needed.", zh: "让一个节点（例如 `node.ids[0]`）分配某个键的全部偏移量，其他节点把 `send` 转发给它。不需要选举。" }
 program.challenge.log.hint2: { en: "That node writes the log to `node.storage`, sends it to the others, and acknowledges once one of them has stored it too. Any node can serve polls from its copy.", zh: "该节点把日志写入 `node.storage` 并发给其他节点，等其中一个也保存之后再确认。任何节点都可以用自己的副本响应拉取。" }
 program.challenge.log.hint3: { en: "After a timeout the message may be in the log all the same. Do not append it again, and respond with error 0, which leaves the outcome open.", zh: "超时之后，消息仍可能已在日志中。不要再次追加，而应响应错误 0，表示结果未知。" }
 program.challenge.transactions.title: { en: "Totally available transactions", zh: "完全可用的事务" }

@@ -10,7 +10,7 @@ const committed = {};
 node.on("send", (request) => {
   const { key, msg } = request.body;
   const offset = (logs[key] ??= []).push(msg) - 1;
-  node.show(logs);
+  node.show({ [`key ${key}`]: logs[key] });
   node.reply(request, { type: "send_ok", offset });
 });
 

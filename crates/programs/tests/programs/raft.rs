@@ -44,7 +44,7 @@ fn each_goal_is_met_once_it_is_filled_in() {
     for goal in 0..=raft().goals().len() {
         // The later goals have many runs, of which the first of each stage tell them apart.
         let stages = if goal < 3 { raft().stages() } else { first_runs() };
-        assert_eq!(goals_met(&filled_in(goal), &stages), Vec::from_iter(1..=goal));
+        assert_eq!(goals_met(&filled_in(goal), &stages), (1..=goal).collect::<Vec<_>>());
     }
     assert_eq!(goals_met(&filled_in(0).replace("\"follower\"", "\"leader\""), &first_runs()), [0; 0]);
 }

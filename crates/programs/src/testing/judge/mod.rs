@@ -171,10 +171,10 @@ fn convergence(config: &Config, case: Case<'_>, calls: &[&Call]) -> Option<Failu
     let failure = Failure::of_response(config, calls[read], reason, other.map(|index| calls[index]));
     let focus = other.and_then(|index| Focus::of_call(calls[index]));
     Some(failure.map_or_else(Failure::undecided, |failure| Failure {
+        time_allowed,
         focus,
         missing,
         stricter,
-        time_allowed,
         ..failure
     }))
 }

@@ -73,3 +73,19 @@ fn operations_overlap_without_latency() {
     });";
     assert_verdict(loses_updates, "workload=g-counter node-count=3 rate=500 latency=0", "additions sum to");
 }
+
+#[test]
+fn faults_excuse_only_a_few_requests_of_a_type() {
+    let refuses_cas = "for (const type of ['read', 'write', 'cas']) node.on(type, async (request) =>
+        node.reply(request, type === 'cas' ? { type: 'error', code: 11 } : await node.rpc('lin-kv', request.body)));";
+    let check = |more, verdict| {
+        assert_verdict(
+            refuses_cas,
+            &format!("workload=lin-kv node-count=3 concurrency=2n rate=1 time-limit=30 {more}"),
+            verdict,
+        );
+    };
+    check("nemesis=partition", "passed");
+    check("nemesis=partition nemesis-interval=0.1 time-limit=100", "No request of this type");
+    check("", "No request of this type");
+}

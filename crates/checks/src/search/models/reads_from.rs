@@ -9,14 +9,27 @@ use std::collections::{BTreeMap, BTreeSet};
 /// Maximum number of reads-from assignments tried for ambiguous reads.
 const COMBINATIONS_MAX: usize = 64;
 
+/// The same for [`OwnIncrements::Optional`], which has more assignments for the same history.
+const OPTIONAL_COMBINATIONS_MAX: usize = 256;
+
 /// Maximum number of partial sums explored to find the increments that a counter read observed.
 const SUMS_MAX: usize = 10_000;
 
 /// Search steps allowed for trying a stronger model.
 const STRONGER_MODEL_STEPS: u64 = 100_000;
 
-/// Checks a model that depends on the reads-from relation. `check` decides one assignment, given as (writer, reader)
-/// pairs.
+/// Whether a read of a counter has observed the earlier increments of its own process.
+#[derive(Clone, Copy, PartialEq)]
+enum OwnIncrements {
+    /// The model requires it, so they need no pairs.
+    Implied,
+    /// It has, unless its result rules that out. This gives only some of the assignments.
+    Preferred,
+    Optional,
+}
+
+/// Checks a model that depends on the reads-from relation, and implies read your writes. `check` decides one
+/// assignment, given as (writer, reader) pairs.
 ///
 /// If reads are ambiguous, the history is valid when some assignment is, and invalid when none is.
 pub(crate) fn for_some_reads_from(
@@ -24,9 +37,32 @@ pub(crate) fn for_some_reads_from(
     budget: &mut Budget<'_>,
     mut check: impl FnMut(&[Pair], &mut Budget<'_>) -> Verdict,
 ) -> Verdict {
-    let Some((known, open)) = sources(case, budget) else { return Verdict::Undecided { reason: Reason::Budget } };
+    try_assignments(case, OwnIncrements::Implied, budget, &mut check)
+}
+
+/// Like [`for_some_reads_from`], for a model under which a process may miss its own writes.
+pub(crate) fn for_some_weak_reads_from(
+    case: Case<'_>,
+    budget: &mut Budget<'_>,
+    mut check: impl FnMut(&[Pair], &mut Budget<'_>) -> Verdict,
+) -> Verdict {
+    let verdict = try_assignments(case, OwnIncrements::Preferred, budget, &mut check);
+    if case.object != Object::Counter || verdict.is_valid() == Some(true) {
+        return verdict;
+    }
+    try_assignments(case, OwnIncrements::Optional, budget, &mut check)
+}
+
+fn try_assignments(
+    case: Case<'_>,
+    own: OwnIncrements,
+    budget: &mut Budget<'_>,
+    check: &mut dyn FnMut(&[Pair], &mut Budget<'_>) -> Verdict,
+) -> Verdict {
+    let combinations_max = if own == OwnIncrements::Optional { OPTIONAL_COMBINATIONS_MAX } else { COMBINATIONS_MAX };
+    let Some((known, open)) = sources(case, own, budget) else { return Verdict::Undecided { reason: Reason::Budget } };
     let combinations = open.iter().map(|source| source.alternatives.len()).try_fold(1_usize, usize::checked_mul);
-    let Some(combinations) = combinations.filter(|count| *count <= COMBINATIONS_MAX) else {
+    let Some(combinations) = combinations.filter(|count| *count <= combinations_max) else {
         // Ignore the ambiguous reads: a conflict found without them is still a conflict.
         let verdict = check(&known, budget);
         return if verdict.is_valid() == Some(true) { check_total_order(case, budget) } else { verdict };
@@ -78,7 +114,7 @@ struct AmbiguousRead {
 }
 
 /// Returns the certain reads-from pairs and the ambiguous observations, or `None` if time runs out.
-fn sources(case: Case<'_>, budget: &Budget<'_>) -> Option<(Vec<Pair>, Vec<AmbiguousRead>)> {
+fn sources(case: Case<'_>, own: OwnIncrements, budget: &Budget<'_>) -> Option<(Vec<Pair>, Vec<AmbiguousRead>)> {
     let operations = case.history.operations();
     let mut writers: BTreeMap<&Value, Vec<usize>> = BTreeMap::new();
     for (index, operation) in operations.iter().enumerate().filter(|(_, operation)| !operation.is_read_only()) {
@@ -90,7 +126,7 @@ fn sources(case: Case<'_>, budget: &Budget<'_>) -> Option<(Vec<Pair>, Vec<Ambigu
             return None;
         }
         let key_operations = writers.get(&operation.key).map(Vec::as_slice).unwrap_or_default();
-        for alternatives in alternatives(case, reader, key_operations) {
+        for alternatives in alternatives(case, own, reader, key_operations) {
             match alternatives.as_slice() {
                 [] => {}
                 [alternative] => known.extend(alternative.iter().map(|writer| (*writer, reader))),
@@ -102,12 +138,12 @@ fn sources(case: Case<'_>, budget: &Budget<'_>) -> Option<(Vec<Pair>, Vec<Ambigu
 }
 
 /// Returns, for each value that `reader` observed, the alternative sets of writers. Initial values need no writer.
-fn alternatives(case: Case<'_>, reader: usize, writers: &[usize]) -> Vec<Vec<Vec<usize>>> {
+fn alternatives(case: Case<'_>, own: OwnIncrements, reader: usize, writers: &[usize]) -> Vec<Vec<Vec<usize>>> {
     let operations = case.history.operations();
     let operation = &operations[reader];
     match (&operation.call, operation.returned(), case.initial) {
         (Call::Read, Some(Value::Number(sum)), Value::Number(initial)) if case.object == Object::Counter => {
-            vec![increments(operations, reader, writers, sum.wrapping_sub(*initial))]
+            vec![increments(operations, own, reader, writers, sum.wrapping_sub(*initial))]
         }
         (call @ (Call::Acquire | Call::Release), Some(_), Value::Bool(held)) => {
             let needs_held = *call == Call::Release;
@@ -136,10 +172,17 @@ fn alternatives(case: Case<'_>, reader: usize, writers: &[usize]) -> Vec<Vec<Vec
     }
 }
 
-/// Returns the sets of other increments that add up to `sum` with the reader's own earlier ones. If there are too many
-/// to enumerate, returns more than [`COMBINATIONS_MAX`] placeholders.
-fn increments(operations: &[Operation], reader: usize, writers: &[usize], sum: i64) -> Vec<Vec<usize>> {
-    let is_own = |writer: usize| operations[writer].process == operations[reader].process;
+/// Returns the sets of increments that add up to `sum`. If there are too many to enumerate, returns more placeholders than
+/// any limit allows.
+fn increments(
+    operations: &[Operation],
+    own: OwnIncrements,
+    reader: usize,
+    writers: &[usize],
+    sum: i64,
+) -> Vec<Vec<usize>> {
+    let is_own =
+        |writer: usize| own != OwnIncrements::Optional && operations[writer].process == operations[reader].process;
     let by = |writer: usize| match operations[writer].call {
         Call::Increment(by) => i128::from(by),
         _ => 0,
@@ -148,7 +191,9 @@ fn increments(operations: &[Operation], reader: usize, writers: &[usize], sum: i
         |writer: usize| is_own(writer) && writer < reader && operations[writer].outcome != Outcome::Unknown;
     let may_count = |writer: usize| !is_own(writer) || writer < reader && !is_certain(writer);
     let open: Vec<usize> = writers.iter().copied().filter(|writer| may_count(*writer) && by(*writer) != 0).collect();
-    let own: i128 = writers.iter().copied().filter(|writer| is_certain(*writer)).map(by).sum();
+    let certain = writers.iter().copied().filter(|writer| is_certain(*writer) && by(*writer) != 0);
+    let missing = i128::from(sum) - certain.clone().map(by).sum::<i128>();
+    let listed = if own == OwnIncrements::Implied { Vec::new() } else { certain.collect() };
     // The minimum and maximum that the increments from each index onwards can add up to.
     let mut reach = vec![(0, 0); open.len() + 1];
     for index in (0..open.len()).rev() {
@@ -158,11 +203,11 @@ fn increments(operations: &[Operation], reader: usize, writers: &[usize], sum: i
     }
     let mut alternatives = Vec::new();
     let mut left = SUMS_MAX;
-    let mut stack: Vec<(usize, i128, Vec<usize>)> = vec![(0, i128::from(sum) - own, Vec::new())];
+    let mut stack: Vec<(usize, i128, Vec<usize>)> = vec![(0, missing, listed)];
     while let Some((index, missing, chosen)) = stack.pop() {
         let (min, max) = reach[index];
         if left == 0 || alternatives.len() > COMBINATIONS_MAX {
-            return vec![Vec::new(); COMBINATIONS_MAX + 1];
+            return vec![Vec::new(); OPTIONAL_COMBINATIONS_MAX + 1];
         }
         left -= 1;
         if missing < min || missing > max {
@@ -176,6 +221,9 @@ fn increments(operations: &[Operation], reader: usize, writers: &[usize], sum: i
                 stack.push((index + 1, missing - by(*writer), with));
             }
         }
+    }
+    if alternatives.is_empty() && own == OwnIncrements::Preferred {
+        return increments(operations, OwnIncrements::Optional, reader, writers, sum);
     }
     alternatives
 }

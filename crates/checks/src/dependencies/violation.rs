@@ -28,7 +28,8 @@ pub(crate) fn first_violation(case: Case<'_>, isolation: Isolation, budget: &Bud
     let mut ended: Vec<&Operation> = all.filter(|operation| operation.ended != u32::MAX).collect();
     ended.sort_unstable_by_key(|operation| operation.ended);
     let find_until = |last: usize, search: Option<&Budget<'_>>| {
-        let prefix = &case.history.until(ended[last].ended);
+        // The whole history may have invocations after its last end.
+        let prefix = if last + 1 == ended.len() { case.history } else { &case.history.until(ended[last].ended) };
         let finding = find(Case { history: prefix, ..case }, isolation, search)?;
         Some(finding.renumbered(|id| case.history.id_of(prefix.transaction(id))))
     };

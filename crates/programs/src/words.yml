@@ -178,7 +178,7 @@ program.log.unseen: { en: "Message %{message} was acknowledged at offset %{offse
 program.txn.violated: { en: "The model %{model} forbids it.", zh: "%{model} 模型不允许这种异常。" }
 program.txn.model: { en: "The model “%{name}” cannot be checked. Choose from: %{allowed}.", zh: "无法检查“%{name}”模型。请从以下模型中选择：%{allowed}。" }
 program.txn.call: { en: "%{label}, %{call}", zh: "%{label}，%{call}" }
-program.txn.key: { en: "key %{key}", zh: "key %{key}" }
+program.txn.key: { en: "key %{key}", zh: "键 %{key}" }
 program.txn.edge: { en: "%{from} must precede %{to}: %{evidence}.", zh: "%{from} 必须排在 %{to} 之前：%{evidence}。" }
 program.txn.evidence: { en: "The error: %{evidence}.", zh: "错误在于：%{evidence}。" }
 program.txn.unseen: { en: "%{reader} read the %{first} that %{one} appended to %{key}, without the %{second} that %{other} appended", zh: "%{reader} 读到了 %{one} 追加到 %{key} 的 %{first}，却没有读到 %{other} 追加的 %{second}" }
@@ -227,7 +227,7 @@ program.challenge.stage.calm: { en: "Without faults", zh: "无故障" }
 program.challenge.stage.atomic: { en: "Read atomic, under load", zh: "高负载下的读原子" }
 program.challenge.stage.partitions: { en: "With partitions", zh: "有网络分区" }
 program.challenge.stage.crashes: { en: "With crashes", zh: "有崩溃" }
-program.challenge.stage.failover: { en: "One node fails for good", zh: "一个节点永久故障" }
+program.challenge.stage.failover: { en: "One node crashes permanently", zh: "一个节点永久崩溃" }
 program.challenge.stage.restarts: { en: "Three nodes that crash often", zh: "三个频繁崩溃的节点" }
 program.challenge.stage.isolation: { en: "Three nodes that are isolated in turn", zh: "三个轮流被隔离的节点" }
 program.challenge.stage.two-candidates: { en: "Two candidates in one term", zh: "同一任期的两个候选人" }
@@ -257,7 +257,7 @@ program.challenge.efficient-broadcast.hint1: { en: "Sending each broadcast to 24
 program.challenge.efficient-broadcast.hint2: { en: "The suggested grid has paths of eight hops. With one node at the centre, two suffice.", zh: "建议的网格中有长达八跳的路径。以一个节点为中心，两跳就够了。" }
 program.challenge.efficient-broadcast.hint3: { en: "Keep a set of unacknowledged messages for each neighbour. Every 250 ms, send those sets that are not empty.", zh: "为每个邻居维护一个未确认消息的集合。每隔 250 毫秒发送其中非空的集合。" }
 program.challenge.log.title: { en: "A replicated log", zh: "多副本日志" }
-program.challenge.log.task: { en: "Three nodes keep short logs, as Kafka does. All must agree on each offset. A poll may be behind, but must not skip a message. Without faults, every request must succeed within 500 ms; under partitions and crashes, half of them. In the end one node fails for good, and each acknowledged message must still be on another.", zh: "三个节点像 Kafka 一样保存若干较短的日志，对每个偏移量必须保持一致。拉取可以滞后，但不能跳过消息。没有故障时，每个请求都必须在 500 毫秒内成功；有网络分区和崩溃时，须有一半成功。最后会有一个节点永久故障，每条已确认的消息仍须保存在其他节点上。" }
+program.challenge.log.task: { en: "Three nodes keep short logs, as Kafka does. All must agree on each offset. A poll may be behind, but must not skip a message. Without faults, every request must succeed within 500 ms; under partitions and crashes, half of them. In the end one node crashes permanently, and each acknowledged message must still be on another.", zh: "三个节点像 Kafka 一样保存若干较短的日志，对每个偏移量必须保持一致。拉取可以滞后，但不能跳过消息。没有故障时，每个请求都必须在 500 毫秒内成功；有网络分区和崩溃时，须有一半成功。最后会有一个节点永久崩溃，每条已确认的消息仍须保存在其他节点上。" }
 program.challenge.log.hint1: { en: "Let one node assign all offsets of a key, such as `node.ids[0]`. The others forward `send` to it. No election is needed.", zh: "让一个节点（例如 `node.ids[0]`）分配某个键的全部偏移量，其他节点把 `send` 转发给它。不需要选举。" }
 program.challenge.log.hint2: { en: "That node writes the log to `node.storage`, sends it to the others, and acknowledges once one of them has stored it too. Any node can serve polls from its copy.", zh: "该节点把日志写入 `node.storage` 并发给其他节点，等其中一个也保存之后再确认。任何节点都可以用自己的副本响应拉取。" }
 program.challenge.log.hint3: { en: "After a timeout the message may be in the log all the same. Do not append it again, and respond with error 0, which leaves the outcome open.", zh: "超时之后，消息仍可能已在日志中。不要再次追加，而应响应错误 0，表示结果未知。" }

@@ -131,7 +131,7 @@ impl Failure {
         let text = Text::key("program.anomaly").with("time", rounded(time)).with("name", plain(name));
         let mut calls = calls.to_vec();
         calls.sort_by_key(|call| (call.invoked_at, call.client));
-        calls.dedup_by(|one, other| std::ptr::eq(*one, *other));
+        calls.dedup_by_key(|call| call.id());
         Self {
             anomaly: Some(name),
             details: calls.iter().map(|call| describe(config, call)).collect(),

@@ -67,9 +67,8 @@ pub(super) fn check(config: &Config, calls: &[&Call]) -> Option<Failure> {
     let contradiction = calls.iter().find_map(|call| Some((*call, observe(&mut logs, call).err()?)));
     let (last, anomaly) = contradiction.or_else(|| unread(&logs, calls))?;
     let time_allowed = (anomaly.name == UNSEEN).then_some(config.options.recovery);
-    let mut shown: Vec<Call> = anomaly.calls.iter().map(|call| narrowed(call, anomaly.key)).collect();
+    let shown: Vec<Call> = anomaly.calls.iter().map(|call| narrowed(call, anomaly.key)).collect();
     let omits_keys = shown.iter().zip(&anomaly.calls).any(|(shown, call)| shown.op != call.op);
-    shown.dedup_by_key(|call| call.id());
     let mut failure = Failure::of_anomaly(config, anomaly.name, anomaly.text, &Vec::from_iter(&shown), last);
     failure.details.extend(omits_keys.then(|| Text::key("program.log.narrowed").with("key", plain(anomaly.key))));
     Some(Failure { time_allowed, ..failure })

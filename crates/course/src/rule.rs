@@ -23,7 +23,11 @@ impl Rule {
 
     /// Returns the id in an assignment's address, such as `no-hints`.
     pub(crate) fn id(self) -> &'static str {
-        self.title().trim_start_matches("course.rule.")
+        match self {
+            Self::FirstAnswers => "first-answers",
+            Self::NewExercises => "new-exercises",
+            Self::NoHints => "no-hints",
+        }
     }
 
     /// Returns the word key of its name.

@@ -50,7 +50,19 @@ impl Kind {
 
     /// Returns the id, such as `disk-loss`.
     pub fn id(self) -> &'static str {
-        self.title_key().trim_start_matches("grading.kind.")
+        match self {
+            Self::Client => "client",
+            Self::Network => "network",
+            Self::Message => "message",
+            Self::Node => "node",
+            Self::DiskLoss => "disk-loss",
+            Self::Clock => "clock",
+            Self::Membership => "membership",
+            Self::FaultInjection => "fault-injection",
+            Self::Protocol => "protocol",
+            Self::Parameter => "parameter",
+            Self::Mutant => "mutant",
+        }
     }
 
     /// Returns the kind with this id, in any letter case.

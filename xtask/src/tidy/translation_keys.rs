@@ -31,7 +31,15 @@ const TEST_NAMES: [&str; 3] = ["conformance", "harness.rs", "tests"];
 /// The usual names of variables and fields that hold a text.
 const TEXT_NAMES: [&str; 8] = ["badge", "label", "name", "problem", "says", "sentence", "text", "title"];
 /// The methods that compare their receiver with their argument.
-const METHODS: [&str; 5] = [".contains(", ".ends_with(", ".starts_with(", ".strip_prefix(", ".strip_suffix("];
+const METHODS: [&str; 7] = [
+    ".contains(",
+    ".ends_with(",
+    ".split_once(",
+    ".starts_with(",
+    ".strip_prefix(",
+    ".strip_suffix(",
+    ".trim_start_matches(",
+];
 /// What else precedes a compared value.
 const BEFORE: [&str; 6] = ["==", "!=", "== Some(", "!= Some(", " match", "matches!("];
 /// What else follows a compared value or a pattern.
@@ -109,6 +117,7 @@ mod tests {
             r#"if key == "link.damaged" {"#,
             r#"cause != Some("link.damaged")"#,
             r#"key.starts_with("link.")"#,
+            r#"self.title().trim_start_matches("link.")"#,
             r#""other" | "link.damaged" => 1,"#,
             r#"matches!(note.key, "link.damaged")"#,
             "error.text.key == DAMAGED",

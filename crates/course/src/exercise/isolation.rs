@@ -103,7 +103,7 @@ pub(super) fn generate(random: &mut Rng) -> Option<Exercise> {
 /// Begins a scenario in which T0 has inserted the rows.
 fn load(schedule: &Schedule, (engine, level): (Engine, Level)) -> Script {
     let engine = if engine == Engine::Postgres { "postgres" } else { "mysql" };
-    let level = level.key().trim_start_matches("exercise.isolation.level.");
+    let level = level.id();
     let mut script =
         Script::new(Topic::Isolation, &format!("engine={engine} level={level} clients=2 latency=const:5ms"));
     let [x, y] = schedule.initial;
@@ -113,6 +113,16 @@ fn load(schedule: &Schedule, (engine, level): (Engine, Level)) -> Script {
 }
 
 impl Level {
+    /// Returns the value of the parameter `level`.
+    fn id(self) -> &'static str {
+        match self {
+            Self::ReadUncommitted => "read-uncommitted",
+            Self::ReadCommitted => "read-committed",
+            Self::RepeatableRead => "repeatable-read",
+            Self::Serializable => "serializable",
+        }
+    }
+
     fn key(self) -> &'static str {
         match self {
             Self::ReadUncommitted => "exercise.isolation.level.read-uncommitted",

@@ -52,7 +52,18 @@ impl Topic {
 
     /// Returns the id in a quiz's address, such as `vector-clocks`.
     pub fn id(self) -> &'static str {
-        self.title_key().trim_start_matches("exercise.topic.")
+        match self {
+            Self::VectorClocks => "vector-clocks",
+            Self::Cuts => "cuts",
+            Self::Models => "models",
+            Self::PaxosValue => "paxos-value",
+            Self::RaftElection => "raft-election",
+            Self::CommitRecovery => "commit-recovery",
+            Self::KeyMovement => "key-movement",
+            Self::Fingers => "fingers",
+            Self::Lookup => "lookup",
+            Self::Isolation => "isolation",
+        }
     }
 
     /// Returns the kind with this id, in any letter case.

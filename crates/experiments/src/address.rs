@@ -95,7 +95,7 @@ impl Address {
             }
         }
         if !is_script(rest) || address.get("metric").is_empty() {
-            return Err(SessionError::new(Text::key("problem.lab.block")));
+            return Err(ErrorMessage::IncompleteSweep.error());
         }
         Ok(address.with("run", [rest]))
     }
@@ -133,17 +133,17 @@ impl Address {
     /// Reads a field as a number, which may have thousands separators. Returns `None` if it is empty.
     pub(crate) fn number(&self, name: &str, range: RangeInclusive<u32>) -> Result<Option<u32>, SessionError> {
         let bound = |bound: &u32| Arg::Number((*bound).into());
-        let problem = Text::key("problem.lab.number").with("min", bound(range.start())).with("max", bound(range.end()));
+        let problem = ErrorMessage::MalformedNumber.text().with("min", bound(range.start())).with("max", bound(range.end()));
         self.read(name, problem, |text| whole_number(text).filter(|number| range.contains(number)))
     }
 
     pub(crate) fn duration(&self, name: &str) -> Result<Option<Time>, SessionError> {
-        self.read(name, Text::key("problem.lab.duration"), |text| parse_duration(text).filter(|time| *time <= TIME_MAX))
+        self.read(name, ErrorMessage::MalformedDuration.text(), |text| parse_duration(text).filter(|time| *time <= TIME_MAX))
     }
 
     /// Reads `seeds`, in which `100` means `1..100`.
     pub(crate) fn seeds(&self) -> Result<Option<RangeInclusive<u32>>, SessionError> {
-        self.read("seeds", Text::key("problem.lab.seeds"), |text| {
+        self.read("seeds", ErrorMessage::MalformedSeeds.text(), |text| {
             let (first, last) = text.split_once("..").or(text.split_once(['-', '–'])).unwrap_or(("1", text));
             Some(whole_number(first)?..=whole_number(last)?).filter(|seeds| !seeds.is_empty())
         })
@@ -180,6 +180,6 @@ pub(crate) fn source(run: &str) -> Source<'_> {
 pub(crate) fn choose<'a, T>(typed: &str, items: &'a [T], name: fn(&T) -> &str) -> Result<&'a T, SessionError> {
     items.iter().find(|item| name(item).eq_ignore_ascii_case(typed)).ok_or_else(|| {
         let known: Vec<&str> = items.iter().map(name).collect();
-        about(Text::key("problem.lab.unknown").with("known", plain(known.join(", "))), typed)
+        about(ErrorMessage::UnknownChoice.text().with("known", plain(known.join(", "))), typed)
     })
 }

@@ -12,7 +12,7 @@ use consistory_lab::{Curve, Futures, FuturesOfStep, Jump};
 use consistory_scene::{Arg, Text};
 use consistory_session::views::feed;
 use consistory_session::words::args::{nested, plain};
-use consistory_session::{LiveRun, Opened, Overrides, Session, SessionError, Source, open_run};
+use consistory_session::{ErrorMessage, LiveRun, Opened, Overrides, Session, SessionError, Source, open_run};
 use std::collections::BTreeMap;
 
 /// The default number of futures of each step.
@@ -50,7 +50,7 @@ impl Causes {
         let futures = address.number("futures", 20..=2_000)?.unwrap_or(FUTURES);
         let subject = Subject::open(address)?;
         let (violations, run) = (subject.violations(), subject.run);
-        let none = || SessionError::new(Text::key("problem.lab.no-violation"));
+        let none = || ErrorMessage::NoViolation.error();
         let chosen = match (violations.first().ok_or_else(none)?, address.get("property")) {
             (first, "") => first,
             (_, id) => choose(id, &violations, |property| &property.id)?,

@@ -1,9 +1,8 @@
 //! The parameters that a sweep varies.
 
-use consistory_scene::Text;
 use consistory_session::scenario::spelling::standard_setting;
 use consistory_session::words::args::{count, plain};
-use consistory_session::{Overrides, SessionError};
+use consistory_session::{ErrorMessage, Overrides, SessionError};
 
 /// A parameter, and the values that it takes.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
@@ -21,7 +20,7 @@ impl Axis {
     /// # Errors
     /// If the text has another form, or a value is repeated. Whether a protocol accepts them is not checked.
     pub fn parse(text: &str) -> Result<Self, SessionError> {
-        let malformed = || SessionError::new(Text::key("problem.vary.form"));
+        let malformed = || ErrorMessage::MalformedAxis.error();
         let (typed_name, list) = text.split_once(['=', '＝']).ok_or_else(malformed)?;
         let mut axis = Self { name: String::new(), values: Vec::new() };
         for typed in split(list) {
@@ -37,7 +36,7 @@ impl Axis {
         }
         match axis.name.as_str() {
             "" => Err(malformed()),
-            "seed" => Err(SessionError::new(Text::key("problem.vary.seed"))),
+            "seed" => Err(ErrorMessage::SeedAsAxis.error()),
             _ => Ok(axis),
         }
     }
@@ -85,11 +84,11 @@ fn split(list: &str) -> Vec<String> {
 }
 
 fn repeated(text: &str) -> SessionError {
-    SessionError::new(Text::key("problem.vary.repeated").with("text", plain(text)))
+    SessionError::new(ErrorMessage::RepeatedInAxes.text().with("text", plain(text)))
 }
 
 fn too_large() -> SessionError {
-    let text = Text::key("problem.vary.size").with("parameters", count(Grid::AXES_MAX));
+    let text = ErrorMessage::GridTooLarge.text().with("parameters", count(Grid::AXES_MAX));
     SessionError::new(text.with("values", count(Axis::VALUES_MAX)))
 }
 

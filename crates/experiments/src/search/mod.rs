@@ -15,7 +15,7 @@ use consistory_scene::{Arg, Text};
 use consistory_session::scenario::Goal;
 use consistory_session::views::halt::Halt;
 use consistory_session::words::args::plain;
-use consistory_session::{AnySpec, LiveRun, Opened, Overrides, SessionError, Source, loaded_spec, open_run};
+use consistory_session::{ErrorMessage, AnySpec, LiveRun, Opened, Overrides, SessionError, Source, loaded_spec, open_run};
 
 /// The default number of runs. Every mutant's counterexample takes fewer.
 pub(crate) const RUNS: u32 = 10_000;
@@ -80,13 +80,13 @@ impl Search {
             options.push(("goal", expectation.to_owned()));
         }
         if options.is_empty() {
-            return Err(SessionError::new(Text::key("problem.lab.no-goal")));
+            return Err(ErrorMessage::NoGoal.error());
         }
         let now = Overrides { until: Some(start), ..Overrides::default() };
         if goal.admits(run.timeline().world())
             && goal.is_met(open_run(source(&without_cursor(address.get("run"))), &now)?.session.timeline())
         {
-            return Err(SessionError::new(Text::key("problem.lab.met")));
+            return Err(ErrorMessage::GoalAlreadyMet.error());
         }
         options.extend(is_from_start.then(|| ("at", duration_text(0))));
         options.extend(bounds.faults.map(|faults| ("faults", faults.to_string())));

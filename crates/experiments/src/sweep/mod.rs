@@ -17,7 +17,7 @@ use consistory_lab::{Axis, Grid, Indicator, open_seed, run_seed};
 use consistory_protocol_api::notation::duration_text;
 use consistory_scene::{Arg, Text};
 use consistory_session::words::args::{count, nested, plain};
-use consistory_session::{
+use consistory_session::{ErrorMessage, 
     Command, LiveRun, Opened, Overrides, ParameterInfo, ParameterType, Session, SessionError, Source, open_run,
     scenario,
 };
@@ -74,11 +74,11 @@ impl Sweep {
         let axes = address.all("vary").into_iter().filter(|axis| !axis.is_empty()).map(Axis::parse);
         let grid = Grid::new(axes.collect::<Result<_, _>>()?)?;
         if grid.axes().iter().any(|axis| axis.values().len() > AXIS_MAX) {
-            return Err(SessionError::new(Text::key("problem.lab.values").with("max", count(AXIS_MAX))));
+            return Err(SessionError::new(ErrorMessage::TooManyValues.text().with("max", count(AXIS_MAX))));
         }
         let points = grid.overrides(&Overrides { until, ..Overrides::default() });
         let runs = (u64::from(seeds.end() - seeds.start()) + 1) * points.len() as u64;
-        let runs_max = within("problem.lab.runs", runs, RUNS_MAX)?;
+        let runs_max = within(ErrorMessage::TooManyRuns, runs, RUNS_MAX)?;
 
         let run = without_cursor(address.get("run"));
         let start = open_run(source(&run), &Overrides { until: Some(0), ..Overrides::default() })?.session;
@@ -170,7 +170,7 @@ impl Experiment for Sweep {
             let settings = overrides.settings.iter().map(|(name, value)| format!("{name}={value}"));
             let settings = settings.chain([format!("seed={}", run.seed)]).collect::<Vec<_>>().join(" ");
             SessionError::new(
-                Text::key("problem.lab.point").with("settings", plain(settings)).with("problem", nested(error.text)),
+                ErrorMessage::ImpossiblePoint.text().with("settings", plain(settings)).with("problem", nested(error.text)),
             )
         })?;
         let (is_halted, has_skipped) = (outcome.halt.is_some(), outcome.skipped_actions > 0);
@@ -187,7 +187,7 @@ impl Experiment for Sweep {
         let values = self.values + outcome.values.len() as u64;
         let repetitions = if self.runs < self.point_count() { self.runs_max / self.point_count() } else { 1 };
         let bytes = values * u64::from(repetitions) * size_of::<Sample>() as u64;
-        within("problem.lab.memory", bytes.div_ceil(1_000_000), MEGABYTES_MAX)?;
+        within(ErrorMessage::ResultsTooLarge, bytes.div_ceil(1_000_000), MEGABYTES_MAX)?;
         (self.runs, self.values) = (self.runs + 1, values);
         self.skipping += usize::from(outcome.has_skipped);
         let point = &mut self.points[run.point as usize];
@@ -278,10 +278,10 @@ pub(crate) fn without_cursor(run: &str) -> String {
 }
 
 /// Returns an amount, or the error with this key if it is over its limit.
-fn within(key: &'static str, amount: u64, max: u32) -> Result<u32, SessionError> {
+fn within(message: ErrorMessage, amount: u64, max: u32) -> Result<u32, SessionError> {
     u32::try_from(amount).ok().filter(|amount| *amount <= max).ok_or_else(|| {
         SessionError::new(
-            Text::key(key).with("count", Arg::Number(amount.cast_signed())).with("max", Arg::Number(max.into())),
+            message.text().with("count", Arg::Number(amount.cast_signed())).with("max", Arg::Number(max.into())),
         )
     })
 }

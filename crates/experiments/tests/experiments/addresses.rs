@@ -1,6 +1,7 @@
 //! Links and lesson blocks are read as people write them, and too large experiments are refused.
 
 use crate::{address, finished, plan};
+use consistory_session::ErrorKind;
 use consistory_experiments::{Address, Schedule, Work};
 
 #[test]
@@ -57,8 +58,9 @@ fn wrong_fields_are_refused_with_a_remedy() {
         ("causes", "Disable a rule"),
         ("published?id=x", "raft-election-time"),
     ] {
-        let error = Work::at(&address(experiment, "#/p/raft")).plan().err().expect(experiment).to_string();
-        assert!(error.contains(remedy), "{experiment}: {error}");
+        let error = Work::at(&address(experiment, "#/p/raft")).plan().err().expect(experiment);
+        assert!(error.to_string().contains(remedy), "{experiment}: {error}");
+        assert!(matches!(error.kind(), ErrorKind::InvalidExperiment | ErrorKind::TooLarge), "{experiment}");
     }
     assert!(Address::parse(&format!("#/lab/find?{}", "goal=leader&".repeat(100))).is_err());
 }

@@ -38,6 +38,16 @@ pub enum ConsensusProperty {
 }
 
 impl ConsensusProperty {
+    /// Returns the id of a property that is exactly this requirement.
+    pub const fn id(self) -> &'static str {
+        match self {
+            Self::Validity => "validity",
+            Self::Agreement => "agreement",
+            Self::Integrity => "integrity",
+            Self::Termination => "termination",
+        }
+    }
+
     /// Returns the translation key of the name.
     pub const fn name(self) -> &'static str {
         match self {

@@ -68,7 +68,7 @@ error_table! {
         ReplayDiffers = "problem.link.differs",
         ActionsSkipped = "problem.link.skipped",
     }
-    /// A text, a link or a run exceeds a limit on its size.
+    /// A text, a link, a run or an experiment exceeds a limit on its size.
     TooLarge {
         LinkTooLong = "problem.link.too_long",
         TooLargeForLink = "problem.link.too_large",
@@ -79,6 +79,10 @@ error_table! {
         TooManyClocks = "problem.export.clocks",
         TooManySlides = "problem.export.slides",
         TooLargeForPicture = "picture.large-cluster",
+        GridTooLarge = "problem.vary.size",
+        TooManyValues = "problem.lab.values",
+        TooManyRuns = "problem.lab.runs",
+        ResultsTooLarge = "problem.lab.memory",
     }
     /// A statement is malformed, missing or misplaced, or names something that its run does not have.
     InvalidStatement {
@@ -129,6 +133,21 @@ error_table! {
         SetupOutOfRange = "problem.setup.out_of_range",
         ListTooLong = "problem.list.long",
         ListLengthDiffers = "problem.list.count",
+    }
+    /// The description of a sweep or a search is malformed, or does not suit its run.
+    InvalidExperiment {
+        MalformedAxis = "problem.vary.form",
+        RepeatedInAxes = "problem.vary.repeated",
+        SeedAsAxis = "problem.vary.seed",
+        MalformedNumber = "problem.lab.number",
+        MalformedDuration = "problem.lab.duration",
+        MalformedSeeds = "problem.lab.seeds",
+        UnknownChoice = "problem.lab.unknown",
+        IncompleteSweep = "problem.lab.block",
+        ImpossiblePoint = "problem.lab.point",
+        NoGoal = "problem.lab.no-goal",
+        GoalAlreadyMet = "problem.lab.met",
+        NoViolation = "problem.lab.no-violation",
     }
     /// The run does not allow this fault, request or other edit in its current state.
     RejectedEdit {

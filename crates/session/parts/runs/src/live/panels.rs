@@ -7,7 +7,7 @@ use consistory_kernel::{
     Outcome, ProcessId, Segment, StepId, StepKind, Time,
 };
 use consistory_protocol_api::scene_builder;
-use consistory_protocol_api::{AnyInspector, AnySpec, ConsensusProperty, Property, Recording};
+use consistory_protocol_api::{AnyInspector, AnySpec, Property, Recording};
 use consistory_resources::registry;
 use consistory_scene::{
     Arg, Band, BranchLine, Check, CheckState, ClientOperation, Expectation, FeedLine, Field, Inspection,
@@ -207,7 +207,7 @@ pub(super) fn checks(timeline: &Recording) -> Vec<Check> {
             expectation: property.expectation,
             beyond: beyond(timeline, property, number).map(Text::key),
             // Omit the category if it only repeats the property's name.
-            part: property.part.map(ConsensusProperty::name).filter(|name| !name.ends_with(property.id)).map(Text::key),
+            part: property.part.filter(|part| part.id() != property.id).map(|part| Text::key(part.name())),
             harm: property.harm,
             state,
         }

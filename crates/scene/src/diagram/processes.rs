@@ -153,12 +153,18 @@ impl Element for Cluster {
         let Some(least_y) = arrangement.radius_y(rect.width) else { return place_in_grid(&ids, canvas, rect) };
         let Arrangement { bounds, card, .. } = arrangement;
         let widest = arrangement.radius_x(rect.width);
-        let tallest = (rect.height - card.1).max(0.0) / bounds.height.max(1e-9);
+        // With no card at its lowest point, a ring reaches further down than the cards do.
+        let has_ring = canvas.sizing.scene.is_ring() && ids.len() > 2;
+        let tallest_ring = if has_ring { (rect.height - card.1 / 2.0) / 2.0 } else { f64::INFINITY };
+        let tallest = tallest_ring.min((rect.height - card.1).max(0.0) / bounds.height.max(1e-9));
         let radius_y = tallest.min(widest * STRETCH.0).max(least_y);
         let needed_x = arrangement.separations(arrangement.gap).filter(|(_, y)| *y > radius_y + 0.5).map(|(x, _)| x);
         let radius_x = widest.min(needed_x.fold(radius_y * STRETCH.1, f64::max));
-        let centre =
-            Point { x: rect.centre.x - bounds.centre.x * radius_x, y: rect.centre.y - bounds.centre.y * radius_y };
+        let overhang = if has_ring { ((1.0 - bounds.bottom()) * radius_y - card.1 / 2.0).max(0.0) } else { 0.0 };
+        let centre = Point {
+            x: rect.centre.x - bounds.centre.x * radius_x,
+            y: rect.centre.y - bounds.centre.y * radius_y - overhang / 2.0,
+        };
         let ring = Rect { centre, width: 2.0 * radius_x, height: 2.0 * radius_y };
         for (id, point) in ids.into_iter().zip(&arrangement.points) {
             canvas.place_at(id, ring.on_ring(*point, 1.0));

@@ -45,7 +45,7 @@ pub struct Layout {
     ports: Vec<(ProcessId, Port)>,
     pub(super) router: Router,
     pub(super) reserved: Reserved,
-    is_diagram: bool,
+    pub(super) is_diagram: bool,
     /// The height above a diagram that belongs to the hint line and the buttons.
     bar_height: f64,
     /// The enlargement of the diagram relative to the cards.
@@ -117,6 +117,11 @@ impl Layout {
         layout.reserved.clone_from(&placed.reserved);
         (layout.bar_height, layout.note_top) = (area.top() * unit, area.bottom());
         Self { zoom: sizing.zoom, is_cluster: placed.cluster.is_some(), is_diagram: true, ..layout }.scaled(unit)
+    }
+
+    /// Returns whether the ring is inside the view and above the note.
+    pub(super) fn ring_fits(&self) -> bool {
+        Rect::from_top_left(0.0, 0.0, self.width, self.note_top).expanded(0.5).encloses(self.ring)
     }
 
     pub(super) fn scaled(mut self, by: f64) -> Self {

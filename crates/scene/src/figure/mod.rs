@@ -238,6 +238,9 @@ impl Figure {
         let processes = layout.boxes().map(|(id, rect)| (format!("process {}", id.0), *rect));
         let boxes: Vec<_> = processes.chain(texts(&self.drawing)).chain(texts(&self.overlay)).collect();
         let mut defects = [self.drawing.omissions.clone(), collisions(&boxes, view, "the view")].concat();
+        if layout.is_diagram && layout.is_ring && layout.cards.len() > 2 && !layout.ring_fits() {
+            defects.push("the ring leaves the diagram".to_owned());
+        }
         for (id, card) in layout.boxes() {
             let own: Vec<_> = self.face(*id).into_iter().flat_map(|face| texts(&face.drawing)).collect();
             let on_card: Vec<_> = own

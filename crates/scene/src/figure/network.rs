@@ -68,7 +68,7 @@ impl Drawing {
         let key_ring = scene.key_ring.as_ref().filter(|_| layout.is_ring).zip(layout.cards.first());
         if let Some(geometry) = key_ring.and_then(|(keys, (_, card))| keys.geometry(ring, card.scaled(unit))) {
             drawing.items.push(hash_ring(&geometry, &centre));
-        } else if layout.is_ring && layout.cards.len() > 2 && scene.links.is_empty() {
+        } else if layout.is_ring && layout.cards.len() > 2 && scene.links.is_empty() && layout.ring_fits() {
             drawing.add("ring", vec![Shape::ellipse(ring).stroked(Ink::Line, 1.0)]);
         }
         let links = scene.links.iter().filter_map(|(one, other)| Some([centre(*one)?, centre(*other)?]));

@@ -31,9 +31,17 @@ pub(crate) fn run(arguments: &[OsString]) -> Result<()> {
         return run_packages(&EVERYTHING, arguments);
     }
     process::run(&mut Checkout::this().protocol_unit_tests())?;
-    run_packages(&PRODUCT, &for_protocol_crates("--exclude"))?;
+    run_packages(&PRODUCT, &for_families("--exclude"))?;
     run_packages(&XTASK, &[])?;
-    process::run(process::cargo(["test", "--doc"]).args(PRODUCT))
+    run_doc_tests()
+}
+
+/// Selects the documentation tests by their names, because `--doc` ignores `doctest = false` and would compile the page
+/// natively. Excluding the page instead would change the features of the dependencies, which recompiles everything.
+fn run_doc_tests() -> Result<()> {
+    process::run(
+        process::cargo(["test", "--quiet"]).args(PRODUCT).args(for_families("--exclude")).args(["--", "(line"]),
+    )
 }
 
 /// Builds `consistory-pages`, with which browser tests write static essays. After the native tests, this compiles nothing.
@@ -41,9 +49,9 @@ pub(crate) fn build_page_writer() -> Result<()> {
     process::run(process::cargo(["test", "--no-run", "--test=pages"]).args(PRODUCT))
 }
 
-/// Returns an option such as `--package` for each crate of [`Checkout::protocol_unit_tests`].
-fn for_protocol_crates(option: &str) -> Vec<OsString> {
-    FAMILIES.iter().chain(&["protocol-api"]).map(|name| format!("{option}=consistory-{name}").into()).collect()
+/// Returns an option such as `--package` for the crate of each family.
+fn for_families(option: &str) -> Vec<OsString> {
+    FAMILIES.iter().map(|name| format!("{option}=consistory-{name}").into()).collect()
 }
 
 fn run_packages(packages: &[&str], arguments: &[OsString]) -> Result<()> {
@@ -87,7 +95,7 @@ impl Checkout {
     pub(crate) fn protocol_unit_tests(&self) -> Command {
         // They are a second compilation of the largest crates, and optimising them takes far longer than they run.
         let mut command = self.cargo(&["test", "--lib", "--config=profile.test.opt-level=0"]);
-        command.args(for_protocol_crates("--package")).arg("--");
+        command.args(for_families("--package")).arg("--");
         command
     }
 

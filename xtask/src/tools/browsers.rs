@@ -78,9 +78,15 @@ pub(crate) fn ensure_tools() -> Result<()> {
 pub(crate) fn suite(folder: &Path) -> Result<Command> {
     Chromium::obtain()?;
     let Chromium { browser, driver } = Chromium::find()?;
-    let mut command = process::cargo(["test", "--package", PACKAGE]);
+    let mut command = cargo_test();
     command.env("CONSISTORY_DIST", folder).env("CONSISTORY_CHROMIUM", browser).env("CHROMEDRIVER", driver);
     Ok(command)
+}
+
+/// Returns `cargo test` for the suite's package. Its dependencies have other features than the product's, so the scene crate
+/// is compiled again, for a font table that needs no optimisation.
+pub(crate) fn cargo_test() -> Command {
+    process::cargo(["test", "--package", PACKAGE, "--config=profile.test.opt-level=0"])
 }
 
 /// Lets the suite use the other engines, axe and the SCORM runtime. Returns the names of the missing engines.

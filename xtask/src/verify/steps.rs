@@ -231,7 +231,7 @@ pub(crate) fn wasm_test_command() -> Result<Command> {
 /// Compiles the programs of the step `browsers`, on the cores that the release build leaves idle.
 fn compile_suite() -> Result<()> {
     native_tests::build_page_writer()?;
-    process::run(&mut process::cargo(["test", "--no-run", "--package", browsers::PACKAGE]))
+    process::run(browsers::cargo_test().arg("--no-run"))
 }
 
 fn release_build() -> Result<()> {

@@ -42,6 +42,9 @@ pub fn start_with(protocols: &[&'static AnySpec]) {
     if let Err(error) = protocols.iter().copied().try_for_each(add_protocol) {
         return report(&error.to_string());
     }
+    if let Some(spec) = protocols.iter().find(|spec| spec.scenario_files().is_empty()) {
+        return report(&format!("`{}` has no scenario, so the page cannot open it; add one to `scenarios/`", spec.id));
+    }
     if let Some(first) = protocols.first()
         && let Some(history) = web_sys::window().and_then(|window| window.history().ok())
         && url::is_home()

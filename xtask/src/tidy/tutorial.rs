@@ -6,6 +6,8 @@ pub(super) const PATH: &str = "docs/tutorials/your-first-protocol.md";
 
 /// The languages of the blocks that quote the example's files.
 const QUOTED: [&str; 3] = ["rust", "yaml", "scenario"];
+/// Tests the command rather than the protocol, so the reader need not write it.
+const NOT_SHOWN: &str = "examples/mutex/tests/command.rs";
 
 /// Compares the tutorial with the example's files, given as paths with their contents.
 pub(super) fn check(tutorial: &str, files: &[(&str, String)]) -> Vec<Violation> {
@@ -16,7 +18,7 @@ pub(super) fn check(tutorial: &str, files: &[(&str, String)]) -> Vec<Violation> 
         let first = block.lines().next().unwrap_or_default();
         violations.push(Violation::new(PATH, 0, format!("the block that starts with `{first}` is not in the example")));
     }
-    for (path, text) in files.iter().filter(|(path, _)| super::extension(path) == "rs") {
+    for (path, text) in files.iter().filter(|(path, _)| super::extension(path) == "rs" && *path != NOT_SHOWN) {
         let omitted = super::numbered(text).find(|(_, line)| !blocks.iter().any(|block| block.contains(line)));
         violations.extend(omitted.map(|(number, _)| Violation::new(path, number, format!("add this line to {PATH}"))));
     }

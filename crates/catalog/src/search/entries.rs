@@ -5,7 +5,7 @@ use crate::{Bilingual, CHINESE_GLOSSARY, Card, ENGLISH_GLOSSARY, QUESTIONS, TOOL
 use consistory_protocols::{IDS, TITLES};
 use consistory_session::comparison::comparisons;
 use consistory_session::words::{Language, Table, chinese_tables, english_tables, lazy_english_tables};
-use consistory_session::{GalleryItem, find, gallery, introduction_address};
+use consistory_session::{GalleryItem, added_protocols, find, gallery, introduction_address};
 
 /// The keywords of each term, in the order of the glossary.
 static KEYWORDS: &[&str] = include!(concat!(env!("OUT_DIR"), "/keywords.rs"));
@@ -110,7 +110,9 @@ fn card(kind: HitKind, card: &Card) -> Entry {
 }
 
 fn protocols() -> impl Iterator<Item = Entry> {
-    IDS.iter().zip(TITLES).map(|(&id, (title, summary))| {
+    let built_in = IDS.iter().copied().zip(TITLES.iter().copied());
+    let added = added_protocols().iter().map(|spec| (spec.id, (spec.title, spec.summary)));
+    built_in.chain(added).map(|(id, (title, summary))| {
         let systems = systems_of(id, Language::English).chain(systems_of(id, Language::Chinese));
         Entry::new(HitKind::Protocol, id, translate(title), translate(summary), introduction_address(id))
             .described()
@@ -151,5 +153,11 @@ fn glossary_names(protocol: &'static str) -> impl Iterator<Item = &'static str> 
 fn translate(key: &'static str) -> Bilingual {
     let look_up = |tables: &[Table]| tables.iter().find_map(|table| table.template(key));
     let english = look_up(&lazy_english_tables()).or_else(|| look_up(&english_tables()));
-    [english, look_up(&chinese_tables())].map(|text| text.unwrap_or(key))
+    let added = |language: Language| {
+        let mut tables = added_protocols().iter().flat_map(|spec| spec.words);
+        tables.find_map(|words| words.template(language.tag(), key))
+    };
+    let english = english.or_else(|| added(Language::English));
+    let chinese = look_up(&chinese_tables()).or_else(|| added(Language::Chinese));
+    [english, chinese].map(|text| text.unwrap_or(key))
 }

@@ -6,10 +6,11 @@ use consistory_kernel::ParameterKind;
 use consistory_protocol_api::AnySpec;
 use consistory_protocol_api::message_style::legend;
 use consistory_session::scenarios_of;
-use consistory_session::words::template;
+use consistory_session::words::{Language, template};
 use std::collections::BTreeSet;
 
-/// Every key that the spec names has a text in both languages, and both texts of a key have the same placeholders.
+/// Every key that the spec names has a text in both languages, both texts of a key have the same placeholders, and no
+/// key is hidden by one of the simulator's.
 pub fn translations_are_complete(suite: &Suite) -> Vec<String> {
     let spec = suite.spec;
     let mut defects: Vec<String> = declared_keys(spec).into_iter().filter_map(untranslated).collect();
@@ -18,6 +19,9 @@ pub fn translations_are_complete(suite: &Suite) -> Vec<String> {
         for ((key, english), (_, chinese)) in words.en.entries().zip(words.zh.entries()) {
             if placeholders(english) != placeholders(chinese) {
                 defects.push(format!("give both texts of `{key}` in words.yml the same placeholders"));
+            }
+            if template(Language::English, key) != Some(english) {
+                defects.push(format!("the simulator has another text for `{key}`; choose another key or protocol id"));
             }
         }
     }
@@ -44,6 +48,7 @@ fn declared_keys(spec: &AnySpec) -> BTreeSet<&'static str> {
     }
     keys.extend(spec.mutants.iter().map(|mutant| mutant.says));
     keys.extend(legend(spec).iter().flat_map(|entry| [entry.name.key, entry.says.key]));
+    keys.extend(spec.instruments().message_field_keys());
     keys.extend(scenarios_of(spec.id).flat_map(|item| [item.title.key, item.summary.key, item.hint.key]));
     keys
 }

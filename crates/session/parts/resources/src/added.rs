@@ -26,6 +26,8 @@ pub enum AddProtocolError {
     DuplicateId(&'static str),
     /// The id cannot be written in a scenario or an address.
     InvalidId(&'static str),
+    /// The build has only the built-in protocols, because it is the page with code splitting.
+    Unsupported(&'static str),
 }
 
 impl fmt::Display for AddProtocolError {
@@ -35,6 +37,7 @@ impl fmt::Display for AddProtocolError {
             Self::InvalidId(id) => {
                 write!(formatter, "invalid protocol id `{id}`; use lowercase letters, digits and hyphens")
             }
+            Self::Unsupported(id) => write!(formatter, "cannot add `{id}`; build the page without the feature `split`"),
         }
     }
 }
@@ -45,6 +48,9 @@ impl std::error::Error for AddProtocolError {}
 ///
 /// Adding a protocol again, or adding a built-in one, has no effect.
 pub fn add_protocol(spec: &'static AnySpec) -> Result<(), AddProtocolError> {
+    if !AnySpec::LINKS_TOOLS {
+        return Err(AddProtocolError::Unsupported(spec.id));
+    }
     if spec.id.is_empty() || !spec.id.bytes().all(|byte| matches!(byte, b'a'..=b'z' | b'0'..=b'9' | b'-')) {
         return Err(AddProtocolError::InvalidId(spec.id));
     }

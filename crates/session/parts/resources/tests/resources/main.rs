@@ -1,5 +1,6 @@
-//! The kinds of errors, the gallery's introductions, and the index of the registered protocols.
+//! The kinds of errors, the gallery's introductions, and the registry with its index.
 
+mod added_protocols;
 mod error_kinds;
 mod protocol_index;
 mod stories;

@@ -1,0 +1,29 @@
+//! The protocols that `add_protocol` refuses or ignores. `examples/mutex` tests one that it adds.
+
+use consistory_protocols::consensus::majority_vote::Registered;
+use consistory_protocols::{AnySpec, FIRST};
+use consistory_session::{AddProtocolError, add_protocol, added_protocols};
+
+fn with_id(id: &'static str) -> &'static AnySpec {
+    let mut spec = AnySpec::of::<Registered>();
+    spec.id = id;
+    Box::leak(Box::new(spec))
+}
+
+#[test]
+fn an_id_that_is_in_use_is_refused() {
+    assert_eq!(add_protocol(with_id("raft")), Err(AddProtocolError::DuplicateId("raft")));
+}
+
+#[test]
+fn an_id_that_an_address_cannot_hold_is_refused() {
+    for id in ["", "Lock", "my lock", "my/lock", "锁"] {
+        assert_eq!(add_protocol(with_id(id)), Err(AddProtocolError::InvalidId(id)));
+    }
+}
+
+#[test]
+fn adding_a_built_in_protocol_has_no_effect() {
+    assert_eq!(add_protocol(FIRST), Ok(()));
+    assert!(added_protocols().is_empty());
+}

@@ -14,7 +14,7 @@ use web_sys::{HtmlCanvasElement, HtmlElement};
 
 wasm_bindgen_test_configure!(run_in_browser);
 
-// The page is a binary crate, so the painting modules are compiled into this test directly.
+// The painting modules are private, so they are compiled into this test directly.
 
 #[path = "../src/cluster"]
 #[expect(dead_code, reason = "the page uses more of these files than a frame does")]

@@ -133,12 +133,15 @@ impl Address {
     /// Reads a field as a number, which may have thousands separators. Returns `None` if it is empty.
     pub(crate) fn number(&self, name: &str, range: RangeInclusive<u32>) -> Result<Option<u32>, SessionError> {
         let bound = |bound: &u32| Arg::Number((*bound).into());
-        let problem = ErrorMessage::MalformedNumber.text().with("min", bound(range.start())).with("max", bound(range.end()));
+        let problem =
+            ErrorMessage::MalformedNumber.text().with("min", bound(range.start())).with("max", bound(range.end()));
         self.read(name, problem, |text| whole_number(text).filter(|number| range.contains(number)))
     }
 
     pub(crate) fn duration(&self, name: &str) -> Result<Option<Time>, SessionError> {
-        self.read(name, ErrorMessage::MalformedDuration.text(), |text| parse_duration(text).filter(|time| *time <= TIME_MAX))
+        self.read(name, ErrorMessage::MalformedDuration.text(), |text| {
+            parse_duration(text).filter(|time| *time <= TIME_MAX)
+        })
     }
 
     /// Reads `seeds`, in which `100` means `1..100`.

@@ -3,7 +3,7 @@
 /// Invokes a macro with the protocol folders in teaching order, grouped as in the page's menu and catalog.
 ///
 /// Each group has the translation key of its title, and the families whose new protocols it receives. The first protocol
-/// is part of the page's first load.
+/// is part of the page's first load. `build/src/built_in.rs` names it too, because the families are built before this list.
 #[doc(hidden)]
 #[macro_export]
 macro_rules! protocol_list {

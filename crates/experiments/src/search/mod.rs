@@ -15,7 +15,9 @@ use consistory_scene::{Arg, Text};
 use consistory_session::scenario::Goal;
 use consistory_session::views::halt::Halt;
 use consistory_session::words::args::plain;
-use consistory_session::{ErrorMessage, AnySpec, LiveRun, Opened, Overrides, SessionError, Source, loaded_spec, open_run};
+use consistory_session::{
+    AnySpec, ErrorMessage, LiveRun, Opened, Overrides, SessionError, Source, loaded_spec, open_run,
+};
 
 /// The default number of runs. Every mutant's counterexample takes fewer.
 pub(crate) const RUNS: u32 = 10_000;

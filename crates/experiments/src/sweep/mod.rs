@@ -17,9 +17,9 @@ use consistory_lab::{Axis, Grid, Indicator, open_seed, run_seed};
 use consistory_protocol_api::notation::duration_text;
 use consistory_scene::{Arg, Text};
 use consistory_session::words::args::{count, nested, plain};
-use consistory_session::{ErrorMessage, 
-    Command, LiveRun, Opened, Overrides, ParameterInfo, ParameterType, Session, SessionError, Source, open_run,
-    scenario,
+use consistory_session::{
+    Command, ErrorMessage, LiveRun, Opened, Overrides, ParameterInfo, ParameterType, Session, SessionError, Source,
+    open_run, scenario,
 };
 use samples::{Sample, Samples};
 use std::ops::RangeInclusive;
@@ -170,7 +170,10 @@ impl Experiment for Sweep {
             let settings = overrides.settings.iter().map(|(name, value)| format!("{name}={value}"));
             let settings = settings.chain([format!("seed={}", run.seed)]).collect::<Vec<_>>().join(" ");
             SessionError::new(
-                ErrorMessage::ImpossiblePoint.text().with("settings", plain(settings)).with("problem", nested(error.text)),
+                ErrorMessage::ImpossiblePoint
+                    .text()
+                    .with("settings", plain(settings))
+                    .with("problem", nested(error.text)),
             )
         })?;
         let (is_halted, has_skipped) = (outcome.halt.is_some(), outcome.skipped_actions > 0);

@@ -1,8 +1,8 @@
 //! Links and lesson blocks are read as people write them, and too large experiments are refused.
 
 use crate::{address, finished, plan};
-use consistory_session::ErrorKind;
 use consistory_experiments::{Address, Schedule, Work};
+use consistory_session::ErrorKind;
 
 #[test]
 fn a_link_survives_mail_and_punctuation() {

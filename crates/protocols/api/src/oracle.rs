@@ -35,7 +35,7 @@ pub fn require(holds: bool, requirement: &'static str) -> Result<(), OracleError
 }
 
 /// Requires that a history satisfies a consistency model. The run is excused if the checker cannot decide.
-pub fn require_history<O: ClientOp>(
+pub(crate) fn require_history<O: ClientOp>(
     history: &History,
     model: Model,
     requirement: &'static str,

@@ -116,7 +116,7 @@ impl AppliedLog {
 
     /// Returns the first node that applied a conflicting entry, the index, and another node that had applied the
     /// original entry. There is none if the node itself was the only one.
-    pub fn first_conflict(&self) -> Option<(ProcessId, u32, Option<ProcessId>)> {
+    pub(crate) fn first_conflict(&self) -> Option<(ProcessId, u32, Option<ProcessId>)> {
         let (id, index) = self.conflict.0?;
         let has_original = |other: &ProcessId| {
             *other != id && self.was_applied_by(*other, index) && !self.others.contains_key(&(*other, index))

@@ -2,7 +2,7 @@
 
 use crate::{address, finished, plan};
 use consistory_experiments::{Address, Schedule, Work};
-use consistory_session::ErrorKind;
+use consistory_session::ErrorKind::{InvalidExperiment, InvalidParameter, TooLarge};
 
 #[test]
 fn a_link_survives_mail_and_punctuation() {
@@ -42,25 +42,25 @@ fn a_command_keeps_a_links_text_as_text() {
 #[test]
 fn wrong_fields_are_refused_with_a_remedy() {
     let many = (1..=21).map(|nodes| nodes.to_string()).collect::<Vec<_>>().join(",");
-    for (experiment, remedy) in [
-        ("sweep?metric=speed", "Choose one of: time_to_leader_ms"),
-        ("sweep?metric=messages&seeds=9..1", "such as 1..1000"),
-        ("sweep?metric=messages&seeds=1,2,3", "such as 1..1000"),
-        ("sweep?metric=messages&seeds=0..4294967295", "Use fewer seeds"),
-        ("sweep?metric=messages&seeds=500001&vary=nodes=3,5", "Use fewer seeds"),
-        ("sweep?metric=messages&until=9000s", "at most one hour"),
-        ("sweep?metric=messages&vary=nodes=3,many", "many"),
-        (&format!("sweep?metric=messages&vary=nodes={many}"), "Remove some"),
-        ("find?goal=", "Add a goal"),
-        ("find?goal=leader&runs=0", "whole number from 1"),
-        ("find?goal=leader&from=end", "start, cursor"),
-        ("find?goal=not+leader&goal=metric+messages+..5", "Add another goal"),
-        ("causes", "Disable a rule"),
-        ("published?id=x", "raft-election-time"),
+    for (experiment, remedy, kind) in [
+        ("sweep?metric=speed", "Choose one of: time_to_leader_ms", InvalidExperiment),
+        ("sweep?metric=messages&seeds=9..1", "such as 1..1000", InvalidExperiment),
+        ("sweep?metric=messages&seeds=1,2,3", "such as 1..1000", InvalidExperiment),
+        ("sweep?metric=messages&seeds=0..4294967295", "Use fewer seeds", TooLarge),
+        ("sweep?metric=messages&seeds=500001&vary=nodes=3,5", "Use fewer seeds", TooLarge),
+        ("sweep?metric=messages&until=9000s", "at most one hour", InvalidExperiment),
+        ("sweep?metric=messages&vary=nodes=3,many", "many", InvalidParameter),
+        (&format!("sweep?metric=messages&vary=nodes={many}"), "Remove some", TooLarge),
+        ("find?goal=", "Add a goal", InvalidExperiment),
+        ("find?goal=leader&runs=0", "whole number from 1", InvalidExperiment),
+        ("find?goal=leader&from=end", "start, cursor", InvalidExperiment),
+        ("find?goal=not+leader&goal=metric+messages+..5", "Add another goal", InvalidExperiment),
+        ("causes", "Disable a rule", InvalidExperiment),
+        ("published?id=x", "raft-election-time", InvalidExperiment),
     ] {
         let error = Work::at(&address(experiment, "#/p/raft")).plan().err().expect(experiment);
         assert!(error.to_string().contains(remedy), "{experiment}: {error}");
-        assert!(matches!(error.kind(), ErrorKind::InvalidExperiment | ErrorKind::TooLarge), "{experiment}");
+        assert_eq!(error.kind(), kind, "{experiment}");
     }
     assert!(Address::parse(&format!("#/lab/find?{}", "goal=leader&".repeat(100))).is_err());
 }

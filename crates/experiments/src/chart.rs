@@ -11,6 +11,19 @@ pub(crate) type Series = chart::Series<Pick>;
 /// How far from a mark the pointer may be, in pixels.
 const REACH: i32 = 24;
 
+/// The colours of a chart. Callers of [`Picture::svg`] need not know others, so anything else is drawn in `ink`.
+const COLOURS: [&str; SERIES_MAX + 3] = [
+    "tone-epoch-1",
+    "tone-epoch-2",
+    "tone-epoch-3",
+    "tone-epoch-4",
+    "tone-client",
+    "tone-neutral",
+    "paper",
+    "ink",
+    "line",
+];
+
 /// A chart.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Figure {
@@ -70,7 +83,8 @@ impl Eq for Picture {}
 impl Picture {
     /// Returns the SVG document. `colour` resolves a name of the page's style sheet, such as `ink`.
     pub fn svg(&self, colour: &dyn Fn(&str) -> String) -> String {
-        match (&self.rendering, Colours::read(&|name| Some(colour(name)))) {
+        let colours = Colours::read(&|name| Some(colour(if COLOURS.contains(&name) { name } else { "ink" })));
+        match (&self.rendering, colours) {
             (Some(rendering), Some(colours)) => svg::chart(rendering, &colours),
             _ => String::new(),
         }

@@ -79,6 +79,19 @@ fn runs_without_a_value_are_in_every_chart_and_export() {
 }
 
 #[test]
+fn a_palette_of_the_released_names_colours_six_series() {
+    let fields = "sweep?metric=messages&seeds=2&vary=loss=0%25,9%25&vary=nodes=2,3,4,5,6,7&until=400ms";
+    let mut sweep = finished(&address(fields, "protocol raft"));
+    let tones = ["tone-epoch-1", "tone-epoch-2", "tone-epoch-3", "tone-epoch-4", "tone-client", "tone-neutral"];
+    let palette = |name: &str| {
+        assert!(tones.contains(&name) || ["paper", "ink", "control", "line"].contains(&name), "{name}");
+        name.to_owned()
+    };
+    let svgs: Vec<_> = sweep.charts().iter().map(|chart| picture(sweep.as_mut(), &chart.id).svg(&palette)).collect();
+    assert!(svgs.iter().any(|svg| tones.iter().all(|tone| svg.contains(tone))));
+}
+
+#[test]
 fn arrow_keys_move_to_the_adjacent_run() {
     let fields = "sweep?metric=messages&seeds=1&vary=nodes=3,5,7&vary=loss=0%25,9%25&until=400ms";
     let mut sweep = finished(&address(fields, "protocol raft"));

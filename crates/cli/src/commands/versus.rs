@@ -91,8 +91,7 @@ impl Participant {
         let session = entry.session.borrow();
         let seen = ClientHistory::from_events(session.operation_events(), session.object(), &session.fault_events());
         let verdicts = check_history(&seen);
-        let strongest = if seen.operations.is_empty() { &[][..] } else { &verdicts.strongest };
-        let strongest = verdicts.models.iter().filter(|model| strongest.contains(&model.name));
+        let strongest = if seen.operations.is_empty() { Vec::new() } else { verdicts.strongest_models() };
         let settings = entry.contestant.settings.iter();
         Self {
             name: english(&entry.name),
@@ -102,7 +101,7 @@ impl Participant {
             until: session.now(),
             halt,
             figures: RunSummary::from_session(&**session),
-            strongest: strongest.map(|model| model.id.to_owned()).collect(),
+            strongest: strongest.iter().map(|model| model.id().to_owned()).collect(),
             cap: session.availability().and_then(|availability| CapOutcome::classify(&availability, &verdicts)),
             link: link(&**session),
         }

@@ -75,6 +75,21 @@ pub struct Verdicts {
     pub weakest: Vec<Text>,
 }
 
+impl Verdicts {
+    /// Returns the models whose names are in [`strongest`](Self::strongest).
+    pub fn strongest_models(&self) -> Vec<Model> {
+        let holding = self.models.iter().filter(|verdict| verdict.holds == Some(true));
+        strongest_of(holding.filter_map(|verdict| Model::from_id(verdict.id)))
+    }
+}
+
+/// Returns the models that none of the others implies.
+fn strongest_of(models: impl Iterator<Item = Model>) -> Vec<Model> {
+    let models: Vec<Model> = models.collect();
+    let is_implied = |model: Model| models.iter().any(|other| *other != model && other.is_at_least(model));
+    models.iter().copied().filter(|model| !is_implied(*model)).collect()
+}
+
 /// Checks a history against every model that applies to its object.
 pub fn check_history(history: &ClientHistory) -> Verdicts {
     let mut checker = IncrementalChecker::default();
@@ -127,12 +142,11 @@ impl IncrementalChecker {
     pub fn verdicts(self) -> Verdicts {
         let Self { verdicts, models, .. } = self;
         let holds = |wanted: bool| verdicts.iter().filter(move |(_, verdict)| verdict.is_valid() == Some(wanted));
-        let strongest =
-            holds(true).filter(|(model, _)| !holds(true).any(|(other, _)| other != model && other.is_at_least(*model)));
+        let strongest = strongest_of(holds(true).map(|(model, _)| *model));
         let weakest = holds(false)
             .filter(|(model, _)| !holds(false).any(|(other, _)| other != model && model.is_at_least(*other)));
         Verdicts {
-            strongest: strongest.map(|(model, _)| Text::key(model_keys(*model).0)).collect(),
+            strongest: strongest.into_iter().map(|model| Text::key(model_keys(model).0)).collect(),
             weakest: weakest.map(|(model, _)| Text::key(model_keys(*model).0)).collect(),
             models,
         }

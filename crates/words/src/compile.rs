@@ -17,13 +17,42 @@ struct Templates {
 /// A words file could not be read or parsed, or the output could not be written.
 #[derive(Debug)]
 pub struct CompileError {
+    kind: CompileErrorKind,
     file: PathBuf,
     reason: String,
 }
 
+/// The category of a [`CompileError`].
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[non_exhaustive]
+pub enum CompileErrorKind {
+    /// A words file is missing, inaccessible or not UTF-8.
+    Read,
+    /// A words file is malformed, lacks a translation or repeats a key.
+    Invalid,
+    /// The output could not be written.
+    Write,
+}
+
+impl CompileError {
+    fn new(kind: CompileErrorKind, file: impl Into<PathBuf>, reason: &dyn fmt::Display) -> Self {
+        Self { kind, file: file.into(), reason: reason.to_string() }
+    }
+
+    /// Returns the category of the error.
+    pub fn kind(&self) -> CompileErrorKind {
+        self.kind
+    }
+}
+
 impl fmt::Display for CompileError {
     fn fmt(&self, formatter: &mut fmt::Formatter<'_>) -> fmt::Result {
-        write!(formatter, "{}: {}; give each key an `en` and a `zh` text, once", self.file.display(), self.reason)
+        let remedy = match self.kind {
+            CompileErrorKind::Read => "check that the file exists and is saved as UTF-8",
+            CompileErrorKind::Invalid => "give each key an `en` and a `zh` text, once",
+            CompileErrorKind::Write => "check that its folder exists and is writable",
+        };
+        write!(formatter, "{}: {}; {remedy}", self.file.display(), self.reason)
     }
 }
 
@@ -41,13 +70,14 @@ pub fn compile_where(files: &[&str], out: &Path, filter: &dyn Fn(&str) -> bool) 
     let mut words: BTreeMap<String, Templates> = BTreeMap::new();
     for file in files {
         println!("cargo::rerun-if-changed={file}");
-        let compile_error = |reason: String| CompileError { file: PathBuf::from(file), reason };
-        let text = std::fs::read_to_string(file).map_err(|error| compile_error(error.to_string()))?;
-        let read: BTreeMap<String, Templates> =
-            serde_saphyr::from_str(&text).map_err(|error| compile_error(error.to_string()))?;
+        let text =
+            std::fs::read_to_string(file).map_err(|error| CompileError::new(CompileErrorKind::Read, file, &error))?;
+        let read: BTreeMap<String, Templates> = serde_saphyr::from_str(&text)
+            .map_err(|error| CompileError::new(CompileErrorKind::Invalid, file, &error))?;
         for (key, templates) in read {
             if words.insert(key.clone(), templates).is_some() {
-                return Err(compile_error(format!("the key {key} is defined in another file too")));
+                let reason = format!("the key {key} is defined in another file too");
+                return Err(CompileError::new(CompileErrorKind::Invalid, file, &reason));
             }
         }
     }
@@ -63,16 +93,30 @@ pub fn compile_where(files: &[&str], out: &Path, filter: &dyn Fn(&str) -> bool) 
         let _ = writeln!(source, "    {language}: consistory_words::Table({table:?}),");
     }
     source.push_str("}\n");
-    std::fs::write(out, source).map_err(|error| CompileError { file: out.to_owned(), reason: error.to_string() })
+    std::fs::write(out, source).map_err(|error| CompileError::new(CompileErrorKind::Write, out, &error))
 }
 
 #[cfg(test)]
 mod tests {
-    use super::CompileError;
+    use super::{CompileError, CompileErrorKind, compile};
+    use std::path::Path;
 
     #[test]
     fn the_message_names_the_file_and_the_fix() {
-        let error = CompileError { file: "words.yml".into(), reason: "missing field `zh`".to_owned() };
+        let error = CompileError::new(CompileErrorKind::Invalid, "words.yml", &"missing field `zh`");
         assert_eq!(error.to_string(), "words.yml: missing field `zh`; give each key an `en` and a `zh` text, once");
+    }
+
+    #[test]
+    fn each_failure_has_its_kind_and_remedy() {
+        for (files, kind, remedy) in [
+            (&["missing.yml"][..], CompileErrorKind::Read, "saved as UTF-8"),
+            (&["Cargo.toml"], CompileErrorKind::Invalid, "text, once"),
+            (&[], CompileErrorKind::Write, "is writable"),
+        ] {
+            let error = compile(files, Path::new("missing/words.rs")).unwrap_err();
+            assert_eq!(error.kind(), kind);
+            assert!(error.to_string().ends_with(remedy), "{error}");
+        }
     }
 }

@@ -32,7 +32,7 @@ mod compat;
 mod compile;
 
 #[cfg(feature = "compile")]
-pub use compile::{CompileError, compile, compile_where};
+pub use compile::{CompileError, CompileErrorKind, compile, compile_where};
 
 #[doc(hidden)]
 pub use compat::*;

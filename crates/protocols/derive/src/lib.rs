@@ -1,8 +1,6 @@
 //! The derive macros for a protocol's parameters and messages.
 //!
-//! **Implementation detail** of `consistory-protocol-api`.
-//!
-//! This crate is an implementation detail of `consistory-protocol-api`, which re-exports and documents them.
+//! **Implementation detail** of `consistory-protocol-api`, which re-exports and documents them.
 
 #![forbid(unsafe_code)]
 

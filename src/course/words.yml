@@ -655,6 +655,7 @@ course.assignment.title: { en: "Title", zh: "标题" }
 course.assignment.select: { en: "Select", zh: "选择内容" }
 course.assignment.own: { en: "Link to your own lesson, challenge or quiz", zh: "自己的课文、挑战或测验的链接" }
 course.assignment.add: { en: "Add", zh: "添加" }
+course.assignment.added: { en: "Added to the list below: %{name}", zh: "已添加到下方列表：%{name}" }
 course.assignment.order: { en: "Order", zh: "调整顺序" }
 course.assignment.up: { en: "Move up: %{name}", zh: "上移：%{name}" }
 course.assignment.down: { en: "Move down: %{name}", zh: "下移：%{name}" }

@@ -25,15 +25,20 @@ pub(crate) fn AssignmentForm() -> Html {
     let store = &use_store(Watch::VIEW);
     let offered =
         use_memo(store.language(), |_| Path::ALL[0].lessons().map(|entry| offers(store, entry)).collect::<Vec<_>>());
-    let (pasted, problem) = (use_state_eq(String::new), use_state_eq(|| None));
+    let pasted = use_state_eq(String::new);
+    let problem = use_state_eq(|| None);
+    let last_added = use_state_eq(|| None);
     let Some(Address::Assigning(assignment)) = current_address(store) else { return Html::default() };
     let add_pasted = store.callback({
-        let (pasted, problem) = (pasted.clone(), problem.setter());
+        let pasted = pasted.clone();
+        let problem = problem.setter();
+        let last_added = last_added.setter();
         move |store, ()| {
-            let added = item_of(store, &pasted).and_then(|item| edit(store, |assignment| assignment.add(item)));
+            let added = add_link(store, &pasted);
             if added.is_ok() {
                 pasted.set(String::new());
             }
+            last_added.set(added.as_ref().ok().cloned());
             problem.set(added.err());
         }
     });
@@ -68,6 +73,7 @@ pub(crate) fn AssignmentForm() -> Html {
                     { button(store, "button", "course.assignment.add", add_pasted.reform(|_| ())) }
                 </div>
             </div>
+            <p class="note" role="status">{ last_added.as_ref().and_then(|item| confirmation(store, &assignment, item)) }</p>
             <p class="field-problem" role="alert">{ problem.as_ref().map(|problem| store.problem_text(problem)) }</p>
             if !assignment.items.is_empty() {
                 <h2>{ store.word("course.assignment.order") }</h2>
@@ -94,6 +100,20 @@ fn edit<R>(store: &Store, change: impl FnOnce(&mut Assignment) -> R) -> R {
     let result = change(&mut assignment);
     store.open_course(&Address::Assigning(assignment).to_string(), false);
     result
+}
+
+/// Adds the item of a pasted link, and returns it.
+fn add_link(store: &Store, link: &str) -> Result<Address, SessionError> {
+    let item = item_of(store, link)?;
+    edit(store, |assignment| assignment.add(item.clone()))?;
+    Ok(item)
+}
+
+/// Says that an item was added, since the list may be out of view. Returns `None` once it has been removed.
+fn confirmation(store: &Store, assignment: &Assignment, item: &Address) -> Option<String> {
+    let item = assignment.items.iter().find(|other| other.key() == item.key())?;
+    let (name, _) = describe(store, item);
+    Some(store.text(&Text::key("course.assignment.added").with("name", plain(name))))
 }
 
 /// Reads a pasted link, and checks the document in it.

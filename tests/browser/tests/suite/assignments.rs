@@ -75,6 +75,7 @@ pub(crate) fn assignment_is_made_taken_and_resumed(engine: Engine) {
         browser.click("button", "Add");
         wait_for_text(&browser, selector, text);
     }
+    wait_for_text(&browser, ".course-form .note[role=status]", "Added to the list below: Quiz");
     browser.click("button", "Move up: Get n3 elected");
     wait_for_text(&browser, ".course-items li:first-child", "Get n3 elected");
     browser.reload();

@@ -34,8 +34,9 @@ pub(crate) fn run() -> Result<Output> {
 fn optimise(main: &Path, chunks: &[PathBuf]) -> Result<PathBuf> {
     let optimised = main.with_extension("small");
     let mut main_command = Command::new(BINARYEN.program("wasm-opt"));
-    // The instances of a generic function are nearly alike, and compress better next to each other.
-    main_command.args(["-O3", "--reorder-functions-by-name"]).arg(main).arg("-o").arg(&optimised);
+    // The instances of a generic function are nearly alike. They compress better next to each other than inlined.
+    main_command.args(["-O2", "--one-caller-inline-max-function-size=8", "--reorder-functions-by-name"]);
+    main_command.arg(main).arg("-o").arg(&optimised);
     let mut chunks_command = Command::new("node");
     chunks_command.arg(repository::root().join("xtask/src/optimise.js")).arg(BINARYEN.file("index.js")).args(chunks);
     std::thread::scope(|threads| {

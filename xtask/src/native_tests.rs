@@ -121,6 +121,23 @@ impl Checkout {
 mod tests {
     use super::*;
 
+    /// Returns the crates that a build needs, each with its features.
+    fn dependencies(options: &[&str]) -> String {
+        let mut tree = process::cargo(["tree", "--offline", "--prefix=none", "--no-dedupe", "--format={p} {f}"]);
+        process::capture(tree.args(options)).unwrap()
+    }
+
+    #[test]
+    fn the_tests_of_xtask_reuse_the_dependencies_that_run_it() {
+        let tested = dependencies(&XTASK);
+        for features in ["--features=", "--features=release"] {
+            let running = dependencies(&["--package=xtask", "--edges=no-dev", features]);
+            let external = running.lines().filter(|line| !line.starts_with("xtask") && !line.starts_with("consistory"));
+            let rebuilt: Vec<_> = external.filter(|line| !tested.lines().any(|other| other == *line)).collect();
+            assert!(rebuilt.is_empty(), "enable the further features of {rebuilt:?} in xtask/Cargo.toml");
+        }
+    }
+
     #[test]
     fn a_protocol_is_found_by_its_id_or_folder() {
         let expected = ("multi-paxos".to_owned(), "multi_paxos::".to_owned());

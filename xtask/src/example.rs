@@ -63,7 +63,7 @@ fn copy(to: &Path) -> Result<()> {
     for name in ["Cargo.lock", "rustfmt.toml"] {
         repository::write(&to.join(name), repository::read_text(&root.join(name))?.as_bytes())?;
     }
-    Ok(())
+    repository::write(&to.join(".gitignore"), b"/target\n")
 }
 
 /// Makes the manifest's dependencies refer to the checkout by its absolute path.

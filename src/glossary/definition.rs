@@ -44,6 +44,10 @@ fn closest(event: &Event, selector: &str) -> Option<Element> {
     event.target()?.dyn_into::<Element>().ok()?.closest(selector).ok()?
 }
 
+fn hovered_term() -> Option<Element> {
+    web_sys::window()?.document()?.query_selector(&[TERM, ":hover"].concat()).ok()?
+}
+
 impl Controller {
     fn show(&self, anchor: Option<Element>, is_pinned: bool) {
         self.hover_timer.take();
@@ -139,15 +143,17 @@ pub(crate) fn Definition() -> Html {
     let card = use_node_ref();
     let controller =
         use_memo((), |()| Controller { open: RefCell::default(), hover_timer: Cell::default(), render: open.setter() });
-    use_effect_with((), {
-        let controller = controller.clone();
-        move |()| {
-            let listeners = controller.listen();
-            move || drop(listeners)
-        }
-    });
     // The card's links open another run or a dialog.
-    use_effect_with((store.run_id(), store.read_view(|view| view.dialog)), move |_| controller.show(None, false));
+    use_effect_with((store.run_id(), store.read_view(|view| view.dialog)), {
+        let controller = controller.clone();
+        move |_| controller.show(None, false)
+    });
+    use_effect_with((), move |()| {
+        let listeners = controller.listen();
+        // Terms are marked before this component is mounted, so the pointer may already rest on one.
+        controller.show(hovered_term(), false);
+        move || drop(listeners)
+    });
     use_effect_with(((*open).clone(), card.clone()), |(open, card)| {
         if let Some((open, card)) = open.as_ref().zip(card.cast::<HtmlElement>()) {
             place(&card, &open.anchor);

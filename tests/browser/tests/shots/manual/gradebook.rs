@@ -47,6 +47,7 @@ fn make_assignment(camera: &Camera, tutorial: &mut Tutorial, challenge: &str) {
     tutorial.click("link", "Course");
     tutorial.click("link", "Make an assignment");
     camera.browser.fill(tutorial.label("Title"), "Week 5");
+    camera.wait_for_text(tutorial.label("Select"));
     tutorial.click("checkbox", "Raft elections");
     paste(camera, tutorial.label("Link to your own lesson, challenge or quiz"), challenge);
     tutorial.click("button", "Add");
@@ -77,7 +78,7 @@ fn solve(camera: &Camera, page: &Page, tutorial: &mut Tutorial) -> String {
     tutorial.click("button", "Start over");
     attempt("n3");
     tutorial.see_quotation();
-    let right = browser.value("textbox", field);
+    let right = browser.value("textbox", tutorial.label(field));
     tutorial.block("```csv").replace("FIRST_LINK", &wrong).replace("SECOND_LINK", &right)
 }
 
@@ -90,6 +91,7 @@ fn grade(camera: &Camera, tutorial: &mut Tutorial, challenge: &str, submissions:
     paste(camera, tutorial.label("Its link or its text"), challenge);
     camera.wait_for_text(tutorial.label("Submissions"));
     drop_file(browser, ".course-drop", "week-5.csv", submissions);
+    camera.wait_for_text(tutorial.label("Results"));
     tutorial.see_quotation();
     camera.take_with_margin("gradebook-results", ".course-grading h2:last-of-type, .course-grades", 12);
     tutorial.click("button", "student-1");

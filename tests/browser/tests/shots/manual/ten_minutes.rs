@@ -73,6 +73,11 @@ fn tutorial() {
     tutorial.click("button", "Share");
     tutorial.click("button", "Copy link");
     let link = browser.value("textbox", "Link");
-    assert_eq!(Page::open(browser, &link).position(), shared);
+    let page = Page::open(browser, &link);
+    assert_eq!(page.position(), shared);
+
+    // Go on to the course.
+    page.command(tutorial.label("Course"));
+    camera.wait_for_text(tutorial.label("One hour"));
     tutorial.finish();
 }

@@ -241,3 +241,9 @@ fn the_history_ends_at_the_draft() {
     );
     assert_eq!([(); 3].map(|()| history.next(&mut recall).unwrap_or_default()), ["a", "draft", ""]);
 }
+
+#[test]
+fn a_released_link_keeps_its_results() {
+    let mut session = open(include_str!("released-a06be81e.link")).unwrap().session;
+    assert_eq!(seen(session.as_mut(), 0), "1 row | 100 | 100 | 1 row | 1 row | 1=130");
+}

@@ -10,7 +10,7 @@ use consistory_session::words::Language;
 use std::collections::BTreeSet;
 
 /// Returns the ids in a page's package.
-fn columns(page: &Address) -> Vec<String> {
+pub(crate) fn columns(page: &Address) -> Vec<String> {
     let [_, (_, launcher), ..] = scorm::files("", "https://example.org/", "en", page);
     let (_, rest) = launcher.split_once("data-questions=\"").unwrap();
     rest.split('"').next().unwrap().split(' ').map(str::to_owned).collect()

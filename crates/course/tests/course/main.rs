@@ -18,6 +18,7 @@ mod outputs;
 mod programming;
 mod progress;
 mod released;
+mod released_host_state;
 mod rules;
 mod splice;
 mod sweeps;

@@ -2,13 +2,18 @@
 
 use crate::{challenge, lesson, problems};
 use consistory_course::exercise::Exercise;
-use consistory_course::{Address, Challenge, Document, Progress};
+use consistory_course::{Address, Challenge, Document, Progress, Rule};
 use consistory_session::words::Language;
 use consistory_session::{Session, ViewState, codec};
 use std::collections::BTreeMap;
 
 /// An exported file, with a built-in lesson, two built-in challenges and the quiz of [`Links`].
 const EXPORTED: &str = include_str!("released/progress-ff659a0.json");
+
+/// An assignment of commit a06be81e, with every rule and every kind of item.
+pub(crate) const ASSIGNMENT_WITH_RULES: &str = "#/course/assignment?title=Week+2&rule=first-answers&rule=new-exercises\
+    &rule=no-hints&item=lesson/unreliable-networks&item=challenge/deposit-twice&item=quiz%3Ftopics%3Dvector-clocks\
+    &item=program/broadcast";
 
 /// The links that an author and a learner shared.
 struct Links {
@@ -30,7 +35,7 @@ fn stored(key: &str) -> String {
     stored_in(include_str!("released/browser-storage-ff659a0.json"), key)
 }
 
-fn stored_in(json: &str, key: &str) -> String {
+pub(crate) fn stored_in(json: &str, key: &str) -> String {
     let mut storage: BTreeMap<String, String> = serde_json::from_str(json).expect("an object of strings");
     storage.remove(key).expect(key)
 }
@@ -43,7 +48,7 @@ fn address(link: &str) -> Address {
     Address::parse(link).expect(link)
 }
 
-fn document_text(link: &str) -> String {
+pub(crate) fn document_text(link: &str) -> String {
     let Address::Document(origin, _) = address(link) else { panic!("not a document: {link}") };
     origin.text(Language::English).expect("it needs no download").expect(link)
 }
@@ -112,6 +117,40 @@ fn the_draft_of_a_program_and_a_begun_lesson_are_kept() {
     let link = "#/course/lesson/kafka-replication";
     let record = &progress.lessons[&address(link).key()];
     assert_eq!(record.next_step(&lesson(&document_text(link))), Some(1));
+}
+
+#[test]
+fn an_essay_keeps_its_answers_and_tasks_beside_programs() {
+    let json = stored_in(include_str!("released/browser-storage-a06be81e.json"), "consistory.course.progress");
+    let progress = Progress::from_json(json.as_bytes()).expect("it was valid when released");
+    assert_eq!(progress.to_json(), json);
+    assert!(progress.challenges["code/challenge/raft"].attempt.ends_with("// TODO: elections\n"));
+
+    let link = "#/course/read/github-2018";
+    let page = address(link);
+    let Address::Essay(origin, None) = &page else { panic!("not an essay: {link}") };
+    let essay = lesson(&origin.text(Language::English).expect("it needs no download").expect(link));
+    let record = &progress.lessons[&page.key()];
+    let unread = (0..essay.steps.len()).filter(|step| !record.is_done(&essay, *step));
+    assert!(unread.map(|step| &essay.steps[step].id).eq(["model"]));
+    let tasks = essay.steps.iter().flat_map(|step| (0..step.tasks.len()).map(|task| format!("{}.{task}", step.id)));
+    assert_eq!(tasks.filter(|task| record.tasks.contains(task)).count(), 3);
+    let score = record.score(&essay);
+    assert_eq!((score.points, score.max, score.is_complete), (1, 1, false));
+
+    let link = "#/course/challenge/deposit-twice";
+    let challenge = challenge(&document_text(link));
+    let run = challenge.attempt(&challenge.grader().unwrap(), &progress.challenges["deposit-twice"].attempt).unwrap();
+    assert_eq!(grade(&challenge, &(&run as &dyn Session).link(ViewState::default(), codec())), (true, 1));
+}
+
+#[test]
+fn an_assignment_link_keeps_its_rules() {
+    let Address::Assignment(assignment) = address(ASSIGNMENT_WITH_RULES) else { panic!("not an assignment") };
+    assert!(assignment.rules.iter().eq(&[Rule::FirstAnswers, Rule::NewExercises, Rule::NoHints]));
+    assert_eq!(assignment.at(None).to_string(), ASSIGNMENT_WITH_RULES);
+    // Grades are stored under this key.
+    assert_eq!(assignment.at(None).key(), "7386fb9d7cedee07");
 }
 
 #[test]

@@ -8,6 +8,8 @@ const BROADCAST: &str = include_str!("../data/broadcast-937eec26.link");
 const BROADCAST_OUTCOME: &str = "53bb6898ac3c7ee0 At 18.038s, c2 got \
     [1,2,3,7,10,20,21,23,39,42,43,49,51,56,57,59,61,62,65,67,69,73,74,77,78,80] from n1 for read(). \
     This final read lacks 12, for which c1 got an acknowledgement from n0 at 971.2ms.";
+const THIRD_VERSION: &str = include_str!("../data/broadcast-a06be81e.link");
+const THIRD_VERSION_OUTCOME: &str = "f00d8cae95b0331c passed";
 const RAFT: &str = include_str!("../data/stale-read.link");
 
 struct Shared {
@@ -45,6 +47,23 @@ fn a_link_keeps_the_run_of_its_seed() {
         outcome(script(&source).open(&options).unwrap().session.as_mut(), milliseconds)
     });
     assert_eq!(outcomes, [BROADCAST_OUTCOME, "0ab82c8d7767dc14 passed"]);
+}
+
+#[test]
+fn a_link_of_the_third_version_keeps_its_stored_run() {
+    let Shared { options, source, run } = parse(THIRD_VERSION);
+    let mut opened = script(&source).open_shared(&options, &run).unwrap();
+    assert_eq!(opened.notice, None);
+    assert_eq!(outcome(opened.session.as_mut(), 20_000), THIRD_VERSION_OUTCOME);
+}
+
+#[test]
+fn links_of_later_versions_keep_the_runs_of_their_seeds() {
+    let outcomes = ["version=2", "version=3"].map(|version| {
+        let Shared { options, source, .. } = parse(&THIRD_VERSION.replace("version=3", version));
+        outcome(script(&source).open(&options).unwrap().session.as_mut(), 20_000)
+    });
+    assert_eq!(outcomes, [THIRD_VERSION_OUTCOME; 2]);
 }
 
 #[test]
@@ -87,4 +106,11 @@ fn a_recording_keeps_its_run() {
     let trial = replay(include_bytes!("../data/recording-937eec26.jsonl")).unwrap();
     assert_eq!((trial.figures.ok, &trial.failure), (12, &None));
     assert_eq!(outcome(trial.open().unwrap().session.as_mut(), 2_000), "343f8e4c04c3801f passed");
+}
+
+#[test]
+fn a_recording_of_the_second_version_keeps_its_run() {
+    let trial = replay(include_bytes!("../data/recording-a06be81e.jsonl")).unwrap();
+    assert_eq!((trial.figures.ok, &trial.failure), (22, &None));
+    assert_eq!(outcome(trial.open().unwrap().session.as_mut(), 2_000), "3d928c7547683c44 passed");
 }

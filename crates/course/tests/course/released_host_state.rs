@@ -1,0 +1,87 @@
+//! What SCORM platforms and SPLICE textbooks have stored for commit a06be81e keeps its meaning.
+//!
+//! The samples are of one learner, whose lesson, challenge and program are those in `browser-storage-a06be81e.json`. The
+//! learner has then retaken the lesson with other answers, and begun the second take of the quiz with the seed `ann`.
+
+use crate::assignments::assignment;
+use crate::interactions::columns;
+use crate::lesson;
+use crate::released::{ASSIGNMENT_WITH_RULES, document_text, stored_in};
+use consistory_course::scorm::Interaction;
+use consistory_course::splice::Exchange;
+use consistory_course::{Address, Progress, Score, host_state};
+
+/// The value of `cmi.suspend_data`: the score, the status and the page's state.
+const SUSPEND_DATA: &str = include_str!("released/scorm-state-a06be81e.txt");
+/// The ids in `cmi.interactions`, by their index.
+const QUESTION_IDS: &str = include_str!("released/scorm-questions-a06be81e.txt");
+/// The state of the lesson alone, from the last `SPLICE.reportScoreAndState`.
+const SPLICE_STATE: &str = include_str!("released/splice-state-a06be81e.json");
+const LESSON: &str = "#/course/lesson/unreliable-networks";
+
+fn browser_progress() -> Progress {
+    let json = stored_in(include_str!("released/browser-storage-a06be81e.json"), "consistory.course.progress");
+    Progress::from_json(json.as_bytes()).expect("it was valid when released")
+}
+
+fn restored(page: &Address, state: &str) -> Progress {
+    let mut progress = Progress::default();
+    host_state::restore(&mut progress, Some(page), state);
+    progress
+}
+
+fn scorm_progress() -> Progress {
+    let state = SUSPEND_DATA.split_whitespace().nth(2).expect("three words");
+    restored(&assignment(ASSIGNMENT_WITH_RULES).at(None), state)
+}
+
+#[track_caller]
+fn assert_has_both_takes_of_the_lesson(progress: &Progress) {
+    let record = &progress.lessons["unreliable-networks"];
+    assert_eq!(record.first_answers().answers, browser_progress().lessons["unreliable-networks"].answers);
+    assert_eq!(record.answers, [("late".to_owned(), 0)].into());
+}
+
+#[test]
+fn a_scorm_state_keeps_its_grades_and_answers() {
+    let own = assignment(ASSIGNMENT_WITH_RULES);
+    let progress = scorm_progress();
+    let record = &progress.assignments[&own.at(None).key()];
+    let grades = [0, 1, 2, 3].map(|item| record.grade(item)).map(|grade| (grade.percent, grade.is_complete));
+    assert_eq!(grades, [(42, false), (100, true), (40, true), (50, false)]);
+    assert_eq!(record.retakes(2), 1);
+
+    assert_has_both_takes_of_the_lesson(&progress);
+    for key in ["deposit-twice", "code/challenge/broadcast"] {
+        assert_eq!(progress.challenges[key], browser_progress().challenges[key], "{key}");
+    }
+    let Address::Quiz(quiz) = &own.items[2] else { panic!("not a quiz") };
+    assert_eq!(host_state::entered_seed(&progress, quiz, 1).as_deref(), Some("ann"));
+    let take = quiz.with_seed("ann/2");
+    let exercise = take.exercise(0, take.plan().unwrap()[0]).unwrap();
+    let score = progress.quizzes[&Address::Quiz(take).key()].exercise_score(0, &exercise);
+    assert!(score.max > 0 && score.points == score.max, "the stored responses were right: {score:?}");
+}
+
+/// A platform's report has a column for each index.
+#[test]
+fn scorm_answers_keep_their_indices_and_results() {
+    let own = assignment(ASSIGNMENT_WITH_RULES);
+    let ids: Vec<&str> = QUESTION_IDS.lines().collect();
+    assert_eq!(columns(&own.at(None)), ids);
+    let record = &scorm_progress().lessons["unreliable-networks"];
+    let answers = Interaction::of_lesson(0, &own.items[0], &lesson(&document_text(LESSON)), record);
+    assert!(answers.iter().map(|answer| &answer.id).eq(&ids[..7]), "{answers:?}");
+    let results: Vec<bool> = answers.iter().map(|answer| answer.is_correct).collect();
+    assert_eq!(results, [true, false, false, true, false, false, true]);
+}
+
+#[test]
+fn a_splice_state_keeps_its_best_score_and_answers() {
+    let page = Address::parse(LESSON).unwrap();
+    let mut exchange = Exchange::new(page.clone());
+    let state = exchange.on_response(SPLICE_STATE).expect("it is this page's state");
+    assert_has_both_takes_of_the_lesson(&restored(&page, &state));
+    exchange.on_score(Score::default(), "");
+    assert_eq!(exchange.take_report().map(|report| report.score), Some(3.0 / 7.0));
+}

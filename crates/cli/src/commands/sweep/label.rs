@@ -10,6 +10,8 @@ use std::hash::Hash;
 
 /// The number of missing shards that an error lists.
 const LISTED_MAX: usize = 8;
+/// Part of the hash in a sweep's name. It is not the package's version, so that shards of all releases merge.
+const FORMAT: &str = "0.1.0";
 
 /// Identifies a shard and its sweep.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -52,7 +54,7 @@ pub(super) fn sweep_name(arguments: &Arguments, source: Source<'_>, trial: &Live
     let mutants: BTreeSet<_> = arguments.scenario.mutants.iter().collect();
     let bound = arguments.at_most.as_ref().map(|(name, value)| (name, value.to_bits()));
     (settings, mutants, arguments.until, arguments.seeds, &arguments.metrics, bound).hash(&mut digest);
-    (arguments.enforce_expectations, env!("CARGO_PKG_VERSION"), trial.timeline().tip().digest()).hash(&mut digest);
+    (arguments.enforce_expectations, FORMAT, trial.timeline().tip().digest()).hash(&mut digest);
     for axis in &arguments.vary {
         axis.hash(&mut digest);
     }

@@ -124,8 +124,10 @@ fn written_value(operation: &Operation) -> Option<&Value> {
     if let Call::Write(value) = &operation.call {
         return Some(value);
     }
-    if let Call::CompareAndSet(_, value) = &operation.call {
-        return Some(value).filter(|_| operation.returned() == Some(&Value::Bool(true)));
+    if let Call::CompareAndSet(_, value) = &operation.call
+        && operation.returned() == Some(&Value::Bool(true))
+    {
+        return Some(value);
     }
     None
 }

@@ -39,15 +39,21 @@ pub(crate) fn consistory_in<'a>(folder: &Path, arguments: impl IntoIterator<Item
     CliOutput::new(command.current_dir(folder).args(arguments).output().expect("the command starts"))
 }
 
+/// Splits a command line at whitespace, except within the path of the temporary folder, which may have spaces.
+pub(crate) fn split_arguments(line: &str) -> Vec<String> {
+    let folder = env!("CARGO_TARGET_TMPDIR");
+    line.replace(folder, "\0").split_whitespace().map(|argument| argument.replace('\0', folder)).collect()
+}
+
 /// Runs the command with whitespace-separated arguments.
 pub(crate) fn run_cli(line: &str) -> CliOutput {
-    consistory(line.split_whitespace())
+    consistory(split_arguments(line).iter().map(String::as_str))
 }
 
 /// Runs the command with whitespace-separated arguments and `input` on standard input.
 pub(crate) fn run_cli_with_input(line: &str, input: &str) -> CliOutput {
     let mut command = Command::new(env!("CARGO_BIN_EXE_consistory"));
-    command.args(line.split_whitespace()).stdin(Stdio::piped()).stdout(Stdio::piped()).stderr(Stdio::piped());
+    command.args(split_arguments(line)).stdin(Stdio::piped()).stdout(Stdio::piped()).stderr(Stdio::piped());
     let mut child = command.spawn().expect("the command starts");
     let written = child.stdin.take().expect("standard input is piped").write_all(input.as_bytes());
     // With invalid arguments the command exits before it reads its input.

@@ -1,6 +1,6 @@
 //! `test`: scripts, executables, their errors, and the end of their processes.
 
-use crate::command::{CliOutput, consistory_in, run_cli, run_cli_with_input, temp_file};
+use crate::command::{CliOutput, consistory_in, run_cli, run_cli_with_input, split_arguments, temp_file};
 
 const ECHO: &str = include_str!("../../../programs/tests/solutions/echo.js");
 const VOLATILE_IDS: &str =
@@ -10,7 +10,11 @@ const VOLATILE_IDS: &str =
 fn test_command(options: &str, command: &[&str]) -> CliOutput {
     let line = format!("test --workload echo --node-count 2 --time-limit 0.5 --rate 20 {options} --bin");
     let folder = tempfile::tempdir().unwrap();
-    consistory_in(folder.path(), line.split_whitespace().chain([command[0], "--"]).chain(command[1..].iter().copied()))
+    let arguments = split_arguments(&line);
+    consistory_in(
+        folder.path(),
+        arguments.iter().map(String::as_str).chain([command[0], "--"]).chain(command[1..].iter().copied()),
+    )
 }
 
 #[test]

@@ -144,3 +144,10 @@ fn report(message: &str) {
         let _ = window.dispatch_event(&event);
     }
 }
+
+/// The released signatures of this crate, which `tests/compat` omits.
+#[cfg(test)]
+mod released {
+    const _: fn() = crate::start;
+    const _: fn(&[&'static consistory_session::AnySpec]) = crate::start_with;
+}

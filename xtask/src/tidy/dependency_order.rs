@@ -31,7 +31,7 @@ const SESSION_PARTS: Range<usize> = 4..12;
 const SESSION: &str = ORDER[SESSION_PARTS.end];
 /// Re-exports the families. Other packages use them only through it.
 const PROTOCOLS: &str = "consistory-protocols";
-/// Names the released items of every crate, including those parts.
+/// Names the released items of every crate, including those parts and the families.
 const COMPAT_TESTS: &str = "consistory-compat-tests";
 /// Depends on no workspace package, and the kernel does not depend on it.
 const CHECKS: &str = "consistory-checks";
@@ -75,7 +75,9 @@ fn is_forbidden(from: &str, to: &str) -> bool {
     }
     if is_family(to) {
         // Spanner replicates with Raft's rules.
-        return from != PROTOCOLS && (from, to) != ("consistory-transactions", "consistory-consensus");
+        return from != PROTOCOLS
+            && from != COMPAT_TESTS
+            && (from, to) != ("consistory-transactions", "consistory-consensus");
     }
     let from = if is_family(from) { PROTOCOLS } else { from };
     match (rank(from), rank(to)) {

@@ -1,8 +1,8 @@
 //! Programs written against a release keep compiling.
 //!
 //! The modules name every public module, item, variant, field, method and trait item of the library crates, as rustdoc
-//! listed them at commit db95157, the first release. `ff659a0` and `v937eec26` add those of these commits, hidden ones
-//! included. They also implement every public trait and invoke every exported macro.
+//! listed them at commit db95157, the first release. `ff659a0`, `v937eec26` and `a06be81e` add those of these commits,
+//! hidden ones included. They also implement every public trait and invoke every exported macro.
 //!
 //! The test passes by compiling. Only append to these lists: when an item is moved or renamed, keep its old path in the
 //! crate's `compat.rs`.
@@ -12,6 +12,7 @@
 #[macro_use]
 mod macros;
 
+mod a06be81e;
 mod checks;
 mod exhaustive;
 mod ff659a0;

@@ -1,0 +1,3 @@
+//! The public items of `consistory-cli`.
+
+paths!(consistory_cli: run);

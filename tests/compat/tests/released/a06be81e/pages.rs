@@ -1,0 +1,3 @@
+//! The public items of `consistory-pages`.
+
+paths!(consistory_pages: essays site);

@@ -1,0 +1,11 @@
+//! The public items of `consistory-words`.
+
+paths!(consistory_words: CompileErrorKind);
+
+use consistory_words as api;
+
+fn root() {
+    methods!(api::CompileError: kind);
+    variants!(api::CompileErrorKind: Read Invalid Write);
+    all_fields!(api::Words: en zh);
+}

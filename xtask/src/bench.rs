@@ -109,7 +109,7 @@ fn core_names() -> Result<String> {
 }
 
 fn run_native(name: Option<&str>) -> Result<String> {
-    format_table(&process::capture(consistory_bench("--release").args(name).arg("--json"))?)
+    format_table(&process::capture(consistory_bench("--profile=dist").args(name).arg("--json"))?)
 }
 
 /// Runs the wasm benchmark in the `page` profile, so that it measures the speed of the shipped page.

@@ -24,9 +24,9 @@ pub(crate) fn time_click(browser: &Browser, button: &str, awaited: &str) -> f64 
     browser.execute_async(TIME_CLICK, &[json!(button), json!(awaited)]).as_f64().expect("milliseconds")
 }
 
-/// Builds the command in the release profile, and returns its path.
+/// Builds the command with all optimisations, and returns its path.
 fn command() -> String {
-    let build = ["build", "--release", "--package=consistory-cli", "--message-format=json"];
+    let build = ["build", "--profile=dist", "--package=consistory-cli", "--message-format=json"];
     let output = Command::new(env!("CARGO")).args(build).output().expect("cargo starts").stdout;
     let mut messages = serde_json::Deserializer::from_slice(&output).into_iter::<Value>();
     messages.find_map(|message| Some(message.ok()?["executable"].as_str()?.to_owned())).expect("the command builds")

@@ -1,6 +1,7 @@
 //! Lays out a run's main view as the page does.
 
 use consistory_kernel::ProcessId;
+use consistory_sampling as sampling;
 use consistory_scene::figure::{Figure, Viewport};
 use consistory_scene::{Arg, Text};
 use consistory_session::Session;
@@ -30,6 +31,13 @@ pub const SCREENS: [(&str, Viewport); 5] = [
     ("1280x720", page(880.0, 517.0)),
     ("1440x900", page(1440.0, 646.0)),
 ];
+
+/// Returns the sample of some views in a language. Over successive turns, it covers all views in all languages.
+pub(crate) fn sampled_views<T: Copy>(turn: usize, language: Language, views: &[T]) -> Vec<T> {
+    let all = views.iter().flat_map(|view| LANGUAGES.map(|language| (*view, language)));
+    let sampled = sampling::in_turn(turn, all).into_iter();
+    sampled.filter(|(_, other)| *other == language).map(|(view, _)| view).collect()
+}
 
 /// Returns the main view of the full page, which has its caption below it.
 pub const fn page(width: f64, height: f64) -> Viewport {

@@ -19,7 +19,8 @@
 //! | diagrams | Nothing overlaps or is cut off, from a phone to a desktop, in both languages. Each message has an arrow and a short label. |
 //! | texts | The translations are complete, and the legend is unambiguous. |
 //!
-//! The tests simulate thousands of runs, so set `opt-level = 1` under `[profile.test]` in `Cargo.toml`.
+//! The tests simulate thousands of runs, so set `opt-level = 1` under `[profile.test]` in `Cargo.toml`. For a quick
+//! check, `CONSISTORY_TEST_PERCENT=5` samples their seeds, scenarios, sizes and languages. The transcripts are never sampled.
 
 #![forbid(unsafe_code)]
 

@@ -35,6 +35,11 @@ pub type File = (String, Vec<u8>);
 /// `site_url` is where the simulator will be hosted. Preview images, canonical links and the sitemap need absolute URLs, so
 /// they are left out without it.
 pub fn files(site_url: Option<&str>) -> Result<Vec<File>> {
+    protocol_files(site_url, &|_| true)
+}
+
+/// Like [`files`], but has the pages only of those protocols whose ids are wanted.
+fn protocol_files(site_url: Option<&str>, is_wanted: &dyn Fn(&str) -> bool) -> Result<Vec<File>> {
     let site_url = site_url.map(folder_url).transpose()?;
     let painter = Painter::new(&sheets(&["tokens"])?, site_url.is_some())?;
     let mut files =
@@ -43,7 +48,7 @@ pub fn files(site_url: Option<&str>) -> Result<Vec<File>> {
     for edition in &EDITIONS {
         let frame = Frame { edition, folder: FOLDER, site_url: site_url.as_deref() };
         files.extend([lists::index(&frame), lists::glossary(&frame)]);
-        for article in edition.articles {
+        for article in edition.articles.iter().filter(|article| is_wanted(article.protocol)) {
             files.extend(article::files(&frame, article, &painter)?);
         }
     }
@@ -54,9 +59,20 @@ pub fn files(site_url: Option<&str>) -> Result<Vec<File>> {
 
 /// Returns the [`files`] of the protocols and the [`essays`] that are wanted, with one sitemap.
 pub fn site(site_url: Option<&str>, index: &str, is_wanted: &dyn Fn(&Entry) -> bool) -> Result<Vec<File>> {
-    let mut all = files(site_url)?;
+    partial_site(site_url, index, &|_| true, is_wanted)
+}
+
+/// Like [`site`], but selects the protocols too. Tests use it, because preview images take long to draw.
+#[doc(hidden)]
+pub fn partial_site(
+    site_url: Option<&str>,
+    index: &str,
+    is_protocol_wanted: &dyn Fn(&str) -> bool,
+    is_lesson_wanted: &dyn Fn(&Entry) -> bool,
+) -> Result<Vec<File>> {
+    let mut all = protocol_files(site_url, is_protocol_wanted)?;
     all.retain(|(path, _)| path != SITEMAP);
-    all.extend(essays(site_url, index, is_wanted)?);
+    all.extend(essays(site_url, index, is_lesson_wanted)?);
     let sitemap = site_url.map(folder_url).transpose()?.map(|site_url| sitemap(&site_url, &all));
     all.extend(sitemap);
     Ok(all)

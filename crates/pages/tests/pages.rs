@@ -2,7 +2,8 @@
 
 use consistory_catalog::{CHINESE_ARTICLES, ENGLISH_ARTICLES, Listing};
 use consistory_course::{Address, Document, INCIDENTS, Path};
-use consistory_pages::{essays, files, thumbnail};
+use consistory_pages::{essays, files, partial_site, thumbnail};
+use consistory_sampling as sampling;
 use consistory_scene::figure::Font;
 use consistory_site::repository;
 use html_escape::decode_html_entities;
@@ -53,15 +54,20 @@ fn resolve(page: &str, link: &str) -> String {
 
 #[test]
 fn every_protocol_has_a_complete_page_in_each_language() {
-    let mut site: Site = files(None).unwrap().into_iter().collect();
+    let ids = ENGLISH_ARTICLES.iter().map(|article| article.protocol);
+    let sampled = sampling::of(ids.clone());
+    let mut site: Site =
+        partial_site(None, INDEX, &|id| sampled.contains(&id), &|_| false).unwrap().into_iter().collect();
+    site.retain(|path, _| path.starts_with("protocols/"));
     site.insert(MANUAL.to_owned(), Vec::new());
+    add_omitted_pages(&mut site, "protocols", ids.filter(|id| !sampled.contains(id)));
     check_links(&site);
     let raft = parse(&site, "protocols/en/raft.html");
     assert!(values(&raft, "a", "href").contains(&format!("../../{MANUAL}")));
     assert_eq!(text(&raft, "#differences-from-the-paper"), "Differences from the paper");
     for (language, articles) in [("en", ENGLISH_ARTICLES), ("zh", CHINESE_ARTICLES)] {
         let listed = values(&parse(&site, &format!("protocols/{language}/index.html")), "a", "href");
-        for article in articles {
+        for article in articles.iter().filter(|article| sampled.contains(&article.protocol)) {
             let id = article.protocol;
             assert!(listed.contains(&format!("{id}.html")), "{id}");
             let page = parse(&site, &format!("protocols/{language}/{id}.html"));
@@ -80,6 +86,13 @@ fn every_protocol_has_a_complete_page_in_each_language() {
             let code: Vec<_> = listing.lines().iter().map(|line| "  ".repeat(line.depth) + line.code).collect();
             assert_eq!(text(&page, ".pseudocode").lines().collect::<Vec<_>>(), code);
         }
+    }
+}
+
+/// Adds empty files for the pages that a sample omits, because links may lead to them.
+fn add_omitted_pages<'a>(site: &mut Site, folder: &str, ids: impl Iterator<Item = &'a str>) {
+    for id in ids {
+        site.extend(["en", "zh"].map(|language| (format!("{folder}/{language}/{id}.html"), Vec::new())));
     }
 }
 
@@ -102,8 +115,10 @@ fn check_links(site: &Site) {
     for section in ["#/catalog", "#/course", "#/lab", "#/code", "#/check"] {
         assert!(runs.remove(section), "the header leads to {section}");
     }
-    assert!(runs.len() > consistory_session::gallery().len());
-    for run in runs {
+    if sampling::is_complete() {
+        assert!(runs.len() > consistory_session::gallery().len());
+    }
+    for run in sampling::of(runs) {
         assert!(consistory_session::open(&run).is_ok(), "{run}");
     }
 }
@@ -111,7 +126,10 @@ fn check_links(site: &Site) {
 #[test]
 fn a_site_url_adds_preview_images_and_a_sitemap() {
     const URL: &str = "https://example.org/a&b/";
-    let files = consistory_pages::site(Some("https://example.org/a&b/index.html"), INDEX, &|entry| entry.id == "paxos");
+    let mut protocols = sampling::of(ENGLISH_ARTICLES.iter().map(|article| article.protocol));
+    protocols.extend(["raft", "chord"]);
+    let url = Some("https://example.org/a&b/index.html");
+    let files = partial_site(url, INDEX, &|id| protocols.contains(&id), &|entry| entry.id == "paxos");
     let site: Site = files.unwrap().into_iter().collect();
     let essay = parse(&site, "lessons/zh/paxos.html");
     assert_eq!(values(&essay, "[property='og:image']", "content"), [format!("{URL}lessons/zh/paxos.png")]);
@@ -131,13 +149,18 @@ fn a_site_url_adds_preview_images_and_a_sitemap() {
 
 #[test]
 fn every_lesson_has_a_complete_essay_in_each_language() {
-    let mut site: Site = essays(None, INDEX, &|_| true).unwrap().into_iter().collect();
+    let ids: Vec<&str> = Path::ALL[0].lessons().chain(INCIDENTS).map(|entry| entry.id).collect();
+    let sampled = sampling::of(ids.iter().copied());
+    let mut site: Site = essays(None, INDEX, &|entry| sampled.contains(&entry.id)).unwrap().into_iter().collect();
     site.extend(["inter-1.woff2", "styles-1.css", MANUAL].map(|name| (name.to_owned(), Vec::new())));
+    add_omitted_pages(&mut site, "lessons", ids.iter().copied().filter(|id| !sampled.contains(id)));
     for language in ["en", "zh"] {
         let listed = values(&parse(&site, &format!("lessons/{language}/index.html")), "a", "href");
-        for entry in Path::ALL[0].lessons().chain(INCIDENTS) {
-            assert!(listed.contains(&format!("{}.html", entry.id)), "{}", entry.id);
-            check_essay(&site, &format!("lessons/{language}/{}.html", entry.id));
+        for id in &ids {
+            assert!(listed.contains(&format!("{id}.html")), "{id}");
+        }
+        for id in &sampled {
+            check_essay(&site, &format!("lessons/{language}/{id}.html"));
         }
     }
 }

@@ -83,7 +83,7 @@ mod tests {
         for target in [SCENARIO, LINK, HISTORY, SPREADSHEET, LESSON] {
             let seeds = (target.seeds)();
             assert!(!seeds.is_empty(), "{}", target.name);
-            for seed in seeds {
+            for seed in consistory_sampling::of(seeds) {
                 assert!(target.check(&seed), "{}: {}", target.name, String::from_utf8_lossy(&seed));
             }
             assert!(!target.check(b"\x01\x00\xff"), "{}", target.name);

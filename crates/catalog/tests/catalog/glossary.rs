@@ -2,6 +2,7 @@
 
 use consistory_catalog::{CHINESE_GLOSSARY, ENGLISH_GLOSSARY, find_terms};
 use consistory_kernel::StepId;
+use consistory_sampling as sampling;
 use consistory_session::{Command, ViewState, codec, open, parse_duration};
 use std::collections::BTreeMap;
 
@@ -47,7 +48,7 @@ fn every_name_is_found_in_a_text() {
 #[test]
 fn every_address_opens_at_a_moment_of_its_run() {
     let mut defects = Vec::new();
-    for term in ENGLISH_GLOSSARY {
+    for term in sampling::of(ENGLISH_GLOSSARY) {
         let (run, time) = term.address.split_once("?t=").expect(term.id);
         let time = time.split('/').next().and_then(parse_duration).expect(term.id);
         let addressed = open(term.address).expect(term.id).session;

@@ -2,6 +2,7 @@
 
 use consistory_catalog::{Hit, HitKind, Index, QUERY_MAX, QUESTIONS, TOOLS};
 use consistory_protocols::{AnySpec, SPECS, spec_of};
+use consistory_sampling as sampling;
 use consistory_session::comparison::comparisons;
 use consistory_session::words::{Language, template};
 use consistory_session::{gallery, open};
@@ -37,7 +38,7 @@ fn every_protocol_scenario_comparison_and_parameter_is_found_by_its_title() {
     expected.extend(comparisons().map(|item| (HitKind::Comparison, item.id, item.title)));
     let parameters = SPECS.iter().flat_map(|spec| parameters_of(spec));
     expected.extend(parameters.map(|(name, label)| (HitKind::Parameter, name, label)));
-    for (kind, id, key) in expected {
+    for (kind, id, key) in sampling::of(expected) {
         for language in LANGUAGES {
             let title = template(language, key).expect(key);
             let hits = INDEX.search(title, language).expect(key);
@@ -48,7 +49,7 @@ fn every_protocol_scenario_comparison_and_parameter_is_found_by_its_title() {
 
 #[test]
 fn every_term_is_among_the_first_three_results_for_its_names() {
-    for term in consistory_catalog::ENGLISH_GLOSSARY.iter().chain(consistory_catalog::CHINESE_GLOSSARY) {
+    for term in sampling::of(consistory_catalog::ENGLISH_GLOSSARY.iter().chain(consistory_catalog::CHINESE_GLOSSARY)) {
         for name in term.names() {
             assert!(search(name).iter().take(3).any(|hit| (hit.kind, hit.id) == (HitKind::Term, term.id)), "{name}");
         }
@@ -59,7 +60,7 @@ fn every_term_is_among_the_first_three_results_for_its_names() {
 fn every_address_opens() {
     // The glossary's tests open the addresses of terms, and a tool is not a run.
     let others = INDEX.entries(Language::English).filter(|hit| !matches!(hit.kind, HitKind::Term | HitKind::Tool));
-    for address in others.map(|hit| hit.address).collect::<BTreeSet<_>>() {
+    for address in sampling::of(others.map(|hit| hit.address).collect::<BTreeSet<_>>()) {
         assert!(open(address).is_ok(), "{address}");
     }
 }

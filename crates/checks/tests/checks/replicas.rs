@@ -5,6 +5,7 @@ use crate::brute;
 use consistory_checks::{
     Budget, Call, Case, History, Model, Object, Operation, Reason, Recorder, Value, Verdict, Witness, check_model,
 };
+use consistory_sampling as sampling;
 use proptest::prelude::*;
 use std::collections::BTreeMap;
 
@@ -161,7 +162,7 @@ fn objects() -> impl Strategy<Value = Object> {
 }
 
 proptest! {
-#![proptest_config(ProptestConfig::with_cases(3_000))]
+#![proptest_config(ProptestConfig::with_cases(sampling::count(3_000)))]
 
 #[test]
 fn checkers_agree_with_brute_force(moves in moves(40), system in systems(), object in prop_oneof![4 => objects(), 1 => Just(Object::Queue), 1 => Just(Object::Counter)], keys in 1..3_u8) {
@@ -201,7 +202,7 @@ fn fast_paths_agree_with_search(moves in moves(160), system in systems(), object
 }}
 
 proptest! {
-    #![proptest_config(ProptestConfig { cases: 200, max_shrink_iters: 200, ..ProptestConfig::default() })]
+    #![proptest_config(ProptestConfig { cases: sampling::count(200), max_shrink_iters: 200, ..ProptestConfig::default() })]
 
     #[test]
     fn long_histories_have_a_witness_or_a_conflict(seed in moves(1_600), system in systems(), object in objects(), keys in 1..4_u8) {

@@ -1,6 +1,8 @@
 //! `consistory lesson`, and grading against a challenge.
 
 use crate::command::{consistory, run_cli_with_input, temp_file};
+use consistory_sampling as sampling;
+use std::collections::BTreeSet;
 
 const TEACHING: &str = include_str!("../../../../docs/teaching.md");
 
@@ -16,10 +18,11 @@ fn the_whole_course_passes_the_check() {
     let content = concat!(env!("CARGO_MANIFEST_DIR"), "/../course/content");
     let folders = std::fs::read_dir(content).unwrap().map(|folder| folder.unwrap().path());
     let files = folders.flat_map(|folder| std::fs::read_dir(folder).unwrap());
-    let files: Vec<String> = files.map(|file| file.unwrap().path().display().to_string()).collect();
+    let files: BTreeSet<String> = files.map(|file| file.unwrap().path().display().to_string()).collect();
+    assert!(files.len() >= 2 * (33 + 77));
+    let files = sampling::of(files);
     let output = consistory(["lesson", "check"].into_iter().chain(files.iter().map(String::as_str)));
     assert_eq!((output.status, output.out.matches(": ok (").count()), (0, files.len()), "{}", output.out);
-    assert!(files.len() >= 2 * (33 + 77));
 }
 
 #[test]

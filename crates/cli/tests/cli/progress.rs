@@ -15,9 +15,10 @@ fn a_pipe_gets_no_progress() {
 #[cfg(target_os = "linux")]
 #[test]
 fn a_terminal_gets_progress_that_is_erased_before_the_result() {
-    let command = format!("'{}' {SEARCH}", env!("CARGO_BIN_EXE_consistory"));
+    let command = format!(r#""$CONSISTORY" {SEARCH}"#);
     let mut script = std::process::Command::new("script");
     script.args(["--quiet", "--command", &command, "/dev/null"]).env("TERM", "xterm").env_remove("NO_COLOR");
+    script.env("CONSISTORY", env!("CARGO_BIN_EXE_consistory")).env("SHELL", "/bin/sh");
     let screen = String::from_utf8(script.output().expect("script is installed").stdout).expect("text");
     let (progress, result) = screen.rsplit_once("\x1b[2K").expect("the line is erased");
     assert!(progress.contains("searching [") && progress.contains(" runs"), "{progress:?}");

@@ -1,6 +1,7 @@
 //! `list`, `run`, `transcript` and `link`.
 
 use crate::command::{CliOutput, consistory, keys, run_cli, run_cli_with_input, temp_file};
+use consistory_sampling as sampling;
 use serde_json::{Value, json};
 
 #[test]
@@ -208,16 +209,17 @@ fn a_transcript_is_the_golden_text_without_its_captions() {
 
 #[test]
 fn two_calls_print_the_same_bytes() {
+    let sweep = format!("sweep raft --seeds 1..{} --metric time_to_leader_ms,commit_latency_ms", sampling::count(700));
     for line in [
         "list",
         "list --json",
         "run raft/lossy-network",
         "run raft/lossy-network --json --seed 5",
         "transcript raft/figure-8",
-        "sweep raft --seeds 1..700 --metric time_to_leader_ms,commit_latency_ms --json",
-        "sweep raft --seeds 1..700 --metric time_to_leader_ms,commit_latency_ms --csv",
+        &format!("{sweep} --json"),
+        &format!("{sweep} --csv"),
         "hunt raft --mutant forget-vote --runs 500 --json",
-        "soak --seeds 1..40 --json",
+        &format!("soak --seeds 1..{} --json", sampling::count(40)),
     ] {
         let (one, two) = (run_cli(line), run_cli(line));
         assert_eq!((one.status, &one.out, &one.err), (two.status, &two.out, &two.err), "{line}");

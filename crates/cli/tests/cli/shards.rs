@@ -1,6 +1,7 @@
 //! `sweep-merge` accepts all the shards of one sweep, however they were saved, and nothing else.
 
 use crate::command::{CliOutput, run_cli, run_cli_with_input, temp_file};
+use consistory_sampling as sampling;
 use serde_json::Value;
 
 const FORMATS: [&str; 2] = ["--json", "--csv"];
@@ -84,7 +85,9 @@ fn a_shard_is_refused_wherever_it_is_truncated() {
         let [one, two, three] = shards(format);
         let line_ends = one.match_indices('\n').map(|(index, _)| index + 1);
         let last = one.trim_end().len() - 1;
-        for length in (1..last).step_by(7).chain(line_ends.filter(|end| *end < last)).chain([last]) {
+        for length in
+            sampling::of((1..last).step_by(7).chain(line_ends.filter(|end| *end < last))).into_iter().chain([last])
+        {
             for part in [one.as_bytes()[..length].to_vec(), utf16(&one[..length])] {
                 let output = merge("truncated", &[&part[..], two.as_bytes(), three.as_bytes()]);
                 assert_eq!((output.status, output.out.as_str()), (2, ""), "{}", &one[..length]);

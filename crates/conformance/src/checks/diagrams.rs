@@ -2,10 +2,11 @@
 
 use super::labels::Labels;
 use super::violations;
-use crate::figures::{LANGUAGES, VIEWS, figure, with_wording};
+use crate::figures::{LANGUAGES, VIEWS, figure, sampled_views, with_wording};
 use crate::scenarios::{open_listed, seek};
 use crate::suite::Suite;
 use consistory_kernel::{MS, ProcessId, Time};
+use consistory_sampling as sampling;
 use consistory_scene::figure::{Figure, Ink, Item, Layout, partition_lines};
 use consistory_scene::{Rect, Scene};
 use consistory_session::export::svg::Snapshot;
@@ -29,7 +30,7 @@ pub fn diagrams_are_legible_throughout_every_scenario(suite: &Suite) -> Vec<Stri
     let mut defects = Vec::new();
     let mut labels = Labels::default();
     let mut description = None;
-    for (index, item) in scenarios_of(suite.spec.id).enumerate() {
+    for (index, item) in sampling::of(scenarios_of(suite.spec.id)).into_iter().enumerate() {
         let session = &mut open_listed(item).session;
         // A large cluster has its own view.
         if session.scene().crowd.is_some() {
@@ -68,7 +69,7 @@ pub fn diagrams_place_every_process_in_any_cluster(suite: &Suite) -> Vec<String>
         for statement in ["inject-faults"].into_iter().chain(workload) {
             session.apply(Command::Edit(EditCommand::Statement(statement.to_owned()))).expect(statement);
         }
-        for (index, (view, viewport)) in (0..40).zip(VIEWS.into_iter().cycle()) {
+        for (index, (view, viewport)) in sampling::in_turn(9 * seed, (0..40).zip(VIEWS.into_iter().cycle())) {
             session.apply(Command::Advance { to: u64::from(index) * 67 * MS }).expect("time passes");
             let figure = figure(&*session, Some(ProcessId(index % nodes)), viewport, Language::English);
             if !has_separate_cards(&figure.layout) {
@@ -105,7 +106,7 @@ fn layout_defects(session: &mut LiveRun, is_first: bool, labels: &mut Labels) ->
         // Most diagrams do not depend on the selection.
         selections.dedup_by_key(|selected| session.diagram(*selected));
         for selected in selections {
-            found.extend(view_defects(session, selected, is_first, &starts));
+            found.extend(view_defects(session, selected, is_first, &starts, index));
         }
         for _ in 0..LABELLED_EVENTS {
             labels.record(session);
@@ -123,14 +124,21 @@ fn instants(session: &dyn Session) -> BTreeSet<Time> {
 }
 
 /// Returns the defects at the cursor in each of [`VIEWS`], given their layouts at the start of the run.
-fn view_defects(session: &dyn Session, selected: Option<ProcessId>, is_first: bool, starts: &[Layout]) -> Vec<String> {
+fn view_defects(
+    session: &dyn Session,
+    selected: Option<ProcessId>,
+    is_first: bool,
+    starts: &[Layout],
+    turn: usize,
+) -> Vec<String> {
+    let views: Vec<_> = VIEWS.into_iter().zip(starts).collect();
     let snapshot = Snapshot::of(session, selected);
     // The sides of a partition may move apart.
     let may_move = !session.scene().groups.is_empty();
     let mut found = Vec::new();
     for language in LANGUAGES {
         with_wording(session, language, |wording| {
-            for ((view, viewport), start) in VIEWS.into_iter().zip(starts) {
+            for ((view, viewport), start) in sampled_views(turn, language, &views) {
                 let figure = snapshot.figure(viewport, wording);
                 found.extend(figure.defects().iter().map(|defect| format!("{view}: {defect}")));
                 if !may_move && figure.layout.boxes().any(|(id, rect)| start.rect(*id) != Some(*rect)) {
@@ -156,7 +164,7 @@ fn partition_defects(session: &dyn Session) -> BTreeSet<String> {
     if nodes.len() < 2 {
         return found;
     }
-    for (view, viewport) in VIEWS {
+    for (view, viewport) in sampling::in_turn(nodes.len(), VIEWS) {
         let figure = figure(session, None, viewport, Language::English);
         let boxes: Vec<_> = closed_boxes(&figure).collect();
         for count in BTreeSet::from([1, nodes.len() / 2]) {

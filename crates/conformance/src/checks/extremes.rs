@@ -5,6 +5,7 @@ use crate::statements::{FAULTS, execute};
 use crate::suite::Suite;
 use consistory_kernel::{Chooser, Journal, MS, Moment, ParameterKind, ProcessId, Purpose, Setting};
 use consistory_protocol_api::{AnySpec, scene_builder};
+use consistory_sampling as sampling;
 use consistory_scene::Subject;
 use std::panic::{AssertUnwindSafe, catch_unwind};
 
@@ -22,7 +23,7 @@ const MORE_STATEMENTS: &[&str] = &[
 
 /// Tries 60 runs, or as many as the environment variable `RUNS` says.
 pub fn extremes_cause_no_panic(suite: &Suite) -> Vec<String> {
-    let runs = std::env::var("RUNS").map_or(60, |runs| runs.parse().expect("RUNS must be a number"));
+    let runs = std::env::var("RUNS").map_or(sampling::count(60), |runs| runs.parse().expect("RUNS must be a number"));
     let mut steps = 0;
     for seed in 1..=runs {
         let Ok(count) = catch_unwind(AssertUnwindSafe(|| run(suite.spec, seed))) else {

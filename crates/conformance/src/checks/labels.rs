@@ -2,6 +2,7 @@
 
 use crate::figures::{LANGUAGES, translate};
 use consistory_kernel::{Body, MessageId};
+use consistory_sampling as sampling;
 use consistory_scene::{Field, Sign, Text};
 use consistory_session::{LiveRun, Session};
 use std::collections::{BTreeMap, BTreeSet};
@@ -47,7 +48,8 @@ impl Labels {
         let mut found = Vec::new();
         for (name, kind) in &self.0 {
             let is_bare = |([english, _], _): &([String; 2], &str)| english == name;
-            if kind.has_different_fields && kind.labels.iter().all(is_bare) {
+            // The label with the content may be in a scenario that a sample omits.
+            if sampling::is_complete() && kind.has_different_fields && kind.labels.iter().all(is_bare) {
                 found.push(format!("no label of {name} shows its content; add it in `Render::message_label`"));
             }
             for ([english, chinese], sign) in &kind.labels {

@@ -6,6 +6,7 @@ use crate::suite::Suite;
 use consistory_lab::{Counterexample, DiskFaults, IncrementalSearch, SearchTarget, find_counterexample, run_oracle};
 use consistory_protocol_api::oracle::OracleError;
 use consistory_protocol_api::{AnySpec, MutantInfo};
+use consistory_sampling as sampling;
 use consistory_scene::Expectation;
 use consistory_session::Session;
 
@@ -24,7 +25,7 @@ pub fn every_always_property_is_broken_by_some_mutant(suite: &Suite) -> Vec<Stri
 /// This is the search that the page offers beside each rule, so it also checks how the page shows the result.
 pub fn every_mutant_breaks_the_property_that_it_names(suite: &Suite) -> Vec<String> {
     let mut defects = Vec::new();
-    for (number, mutant) in suite.spec.mutants.iter().enumerate() {
+    for (number, mutant) in sampling::of(suite.spec.mutants.iter().enumerate()) {
         match search(suite.spec, number).and_then(|counterexample| reproduce(&counterexample, mutant)) {
             Ok(text) => defects.extend(counterexample_defects(suite, mutant, &text)),
             Err(defect) => defects.push(format!("the mutant `{}` {defect}", mutant.id)),

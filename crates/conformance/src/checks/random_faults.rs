@@ -4,6 +4,7 @@ use crate::scenarios::open_listed;
 use crate::suite::Suite;
 use consistory_lab::{Coverage, ORACLE, PropertyCoverage, soak_with_coverage};
 use consistory_protocol_api::{AnySpec, FailureModel};
+use consistory_sampling as sampling;
 use consistory_scene::Expectation;
 use consistory_session::scenarios_of;
 
@@ -16,11 +17,12 @@ const SEEDS_TO_REACH: u64 = 60;
 /// No property is violated, each is evaluated often or reached, and the runs do enough work for that to be evidence.
 pub fn properties_hold_and_are_reached_under_random_faults(suite: &Suite) -> Vec<String> {
     let spec = suite.spec;
+    let seeds = sampling::count(SEEDS);
     let mut coverage = Coverage::new(spec);
     let mut operations = 0;
     let mut edits = 0;
     let mut reached = 0;
-    for seed in 1..=SEEDS {
+    for seed in 1..=seeds {
         let (report, evaluated) = match soak_with_coverage(spec, seed, 0) {
             Ok(passed) => passed,
             Err(error) => {
@@ -36,26 +38,31 @@ pub fn properties_hold_and_are_reached_under_random_faults(suite: &Suite) -> Vec
         }
     }
 
-    let mut defects: Vec<String> = coverage.rarely_evaluated().map(describe_rare).collect();
-    if spec.has_clients() && operations <= 2 * SEEDS {
-        defects.push(format!("only {operations} operations succeed in {SEEDS} runs; check that clients get responses"));
+    let mut defects: Vec<String> = coverage.rarely_evaluated().map(|property| describe_rare(property, seeds)).collect();
+    if spec.has_clients() && operations <= 2 * seeds {
+        defects.push(format!("only {operations} operations succeed in {seeds} runs; check that clients get responses"));
     }
     let has_faults_or_requests = spec.has_clients() || spec.failure_model() != FailureModel::Nothing;
-    if has_faults_or_requests && edits <= 20 * SEEDS {
-        defects.push(format!("{SEEDS} runs have only {edits} actions; list statements in `Spec::RANDOM_COMMANDS`"));
+    if has_faults_or_requests && edits <= 20 * seeds {
+        defects.push(format!("{seeds} runs have only {edits} actions; list statements in `Spec::RANDOM_COMMANDS`"));
     }
-    defects.extend(unreached(spec, reached));
+    if seeds >= SEEDS_TO_REACH {
+        defects.extend(unreached(spec, reached));
+    }
     defects
 }
 
-fn describe_rare(PropertyCoverage { id, runs, evaluated, excused, reasons, .. }: &PropertyCoverage) -> String {
+fn describe_rare(
+    PropertyCoverage { id, runs, evaluated, excused, reasons, .. }: &PropertyCoverage,
+    seeds: u64,
+) -> String {
     let advice = if *id == ORACLE {
         "implement `Spec::oracle`, and let it decide most runs"
     } else {
         "report its result also when it holds, and list the statements that exercise it in `Spec::RANDOM_COMMANDS`"
     };
     format!(
-        "`{id}` is evaluated {evaluated} times in {runs} of {SEEDS} runs, and excused {excused} times {reasons:?}; {advice}"
+        "`{id}` is evaluated {evaluated} times in {runs} of {seeds} runs, and excused {excused} times {reasons:?}; {advice}"
     )
 }
 

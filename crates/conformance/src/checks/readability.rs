@@ -1,9 +1,10 @@
 //! Every step of every walkthrough shows who sends what to whom, on five screens and in both languages.
 
 use super::diagrams::ROOM_ADVICE;
-use crate::figures::{LANGUAGES, SCREENS, VIEWS, with_wording};
+use crate::figures::{LANGUAGES, SCREENS, VIEWS, sampled_views, with_wording};
 use crate::scenarios::{open_listed, seek};
 use crate::suite::Suite;
+use consistory_sampling as sampling;
 use consistory_scene::figure::{Figure, MessageLayer, Partition, ROUTE_LENGTH_MIN, Track, Viewport};
 use consistory_scene::{Delivery, Rect, Text};
 use consistory_session::export::svg::{Colours, Snapshot};
@@ -16,7 +17,7 @@ const ROW_ROUTE_MIN: f64 = 40.0;
 /// The steps of the first scenario are also exported.
 pub fn diagrams_are_readable_at_every_step(suite: &Suite) -> Vec<String> {
     let mut defects = Vec::new();
-    for (index, item) in scenarios_of(suite.spec.id).enumerate() {
+    for (index, item) in sampling::of(scenarios_of(suite.spec.id)).into_iter().enumerate() {
         let mut session = open_listed(item).session;
         // A large cluster has its own view.
         let has_cards = session.scene().crowd.is_none();
@@ -24,11 +25,11 @@ pub fn diagrams_are_readable_at_every_step(suite: &Suite) -> Vec<String> {
             let name = format!("{}.{step}", item.id);
             if has_cards {
                 session.seek_to_step(line.time).expect("the step is part of the run");
-                defects.extend(step_defects(suite, &name, &session, &line.text));
+                defects.extend(step_defects(suite, &name, &session, &line.text, step));
             }
             if index == 0 || suite.pictures.is_some() {
                 seek(&mut session, line.time);
-                defects.extend(export_defects(suite, &name, &session));
+                defects.extend(export_defects(suite, &name, &session, step));
             }
         }
     }
@@ -36,16 +37,21 @@ pub fn diagrams_are_readable_at_every_step(suite: &Suite) -> Vec<String> {
 }
 
 /// Checks the step at the cursor on every screen.
-fn step_defects(suite: &Suite, step: &str, session: &dyn Session, caption: &Text) -> Vec<String> {
+fn step_defects(suite: &Suite, step: &str, session: &dyn Session, caption: &Text, turn: usize) -> Vec<String> {
     let snapshot = Snapshot::of(session, None);
     let mut defects = Vec::new();
+    let [.., (largest_screen, largest_viewport)] = SCREENS;
     for language in LANGUAGES {
+        let screens = sampled_views(turn, language, &SCREENS);
+        if screens.is_empty() {
+            continue;
+        }
         with_wording(session, language, |wording| {
             let caption = (wording.sentence)(caption);
-            let figures = SCREENS.map(|(_, viewport)| snapshot.figure(viewport, wording));
-            let [.., largest] = &figures;
-            let expected = subjects(largest, &caption);
-            for ((screen, viewport), figure) in SCREENS.into_iter().zip(&figures) {
+            let largest = snapshot.figure(largest_viewport, wording);
+            let expected = subjects(&largest, &caption);
+            for (screen, viewport) in screens {
+                let figure = if screen == largest_screen { &largest } else { &snapshot.figure(viewport, wording) };
                 let name = format!("{step}.{screen}.{}", language.tag());
                 let lost_words = expected.difference(&subjects(figure, &caption)).next().cloned();
                 let layer = snapshot.messages(figure, wording);
@@ -62,13 +68,13 @@ fn step_defects(suite: &Suite, step: &str, session: &dyn Session, caption: &Text
 }
 
 /// Exports the view at the cursor as SVG, in every size.
-fn export_defects(suite: &Suite, step: &str, session: &dyn Session) -> Vec<String> {
+fn export_defects(suite: &Suite, step: &str, session: &dyn Session, turn: usize) -> Vec<String> {
     let black = Colours::read(&|_| Some("#000".to_owned())).expect("every colour has a value");
     let colours = suite.pictures.as_ref().map_or(&black, |pictures| &pictures.colours);
     let snapshot = Snapshot::of(session, None);
     let mut defects = Vec::new();
     for language in LANGUAGES {
-        for (view, viewport) in VIEWS {
+        for (view, viewport) in sampled_views(turn, language, &VIEWS) {
             let name = format!("{step}.{view}.{}.svg", language.tag());
             let picture = with_wording(session, language, |wording| snapshot.svg(viewport, wording, colours));
             if picture.contains("NaN") || !picture.contains("class=\"diagram\"") {

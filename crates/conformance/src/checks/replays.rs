@@ -6,6 +6,7 @@ use crate::suite::Suite;
 use consistory_kernel::Chooser;
 use consistory_lab::{DiskFaults, FaultInjector, Run};
 use consistory_protocol_api::AnySpec;
+use consistory_sampling as sampling;
 use consistory_session::{Session, ViewState, codec, open, scenario};
 
 const SEEDS: u64 = 60;
@@ -15,7 +16,7 @@ const ADVICE: &str = "Take time and randomness only from `Cx`, iterate over no `
 
 /// A text and a link also keep the cursor.
 pub fn a_tape_a_text_and_a_link_give_the_same_run(suite: &Suite) -> Vec<String> {
-    for seed in 1..=SEEDS {
+    for seed in 1..=sampling::count(SEEDS) {
         if let Err(defect) = check_run(&faulty_run(suite.spec, seed), seed) {
             return vec![format!("seed {seed}: {defect}\n{ADVICE}")];
         }

@@ -5,6 +5,7 @@ use crate::suite::Suite;
 use consistory_kernel::{Latency, MS, ParameterKind, Setting};
 use consistory_protocol_api::settings::{SettingEffect, SettingNotes};
 use consistory_protocol_api::{AnyParameter, AnySetup, AnySpec};
+use consistory_sampling as sampling;
 use consistory_session::scenario::parameters::value_text;
 use std::collections::BTreeMap;
 
@@ -24,7 +25,7 @@ const STATEMENTS: &[(&str, &str, &str)] = &[
 /// Compares runs that differ in one parameter.
 pub fn a_parameter_takes_effect_unless_a_note_says_otherwise(suite: &Suite) -> Vec<String> {
     let mut defects = Vec::new();
-    for (text, setup) in configurations(suite.spec) {
+    for (text, setup) in sampling::of(configurations(suite.spec)) {
         let mut baselines = BTreeMap::new();
         for parameter in suite.spec.parameters() {
             let current = parameter.get(&setup.config);
@@ -45,7 +46,7 @@ pub fn a_parameter_takes_effect_unless_a_note_says_otherwise(suite: &Suite) -> V
 /// Compares runs with and without a fault of a clock or a disk.
 pub fn a_statement_takes_effect_unless_a_note_says_otherwise(suite: &Suite) -> Vec<String> {
     let mut defects = Vec::new();
-    for (text, setup) in configurations(suite.spec) {
+    for (text, setup) in sampling::of(configurations(suite.spec)) {
         for (keyword, example, neutral) in STATEMENTS {
             let changes_run =
                 |seed| RandomRun::new(&setup, seed, Some(example)).differs(RandomRun::new(&setup, seed, Some(neutral)));

@@ -3,12 +3,13 @@
 //! `--nocapture` prints the sentences.
 
 use super::diagrams::{MISSING_DIAGRAM, ROOM_ADVICE};
-use crate::figures::{LANGUAGES, VIEWS, with_wording};
+use crate::figures::{LANGUAGES, VIEWS, sampled_views, with_wording};
 use crate::scenarios::{open_printed, seek};
 use crate::suite::Suite;
 use consistory_kernel::{AnyWorld, Violation};
 use consistory_lab::{DiskFaults, FaultInjector};
 use consistory_protocol_api::MutantInfo;
+use consistory_sampling as sampling;
 use consistory_scene::diagram::Alert;
 use consistory_scene::figure::{Figure, Ink, Shape};
 use consistory_scene::{CheckState, Tone};
@@ -27,7 +28,7 @@ pub fn violations_under_random_faults_have_their_own_sentence(suite: &Suite) -> 
     let mut first_seeds = BTreeMap::new();
     for (number, mutant) in spec.mutants.iter().enumerate() {
         let is_named = |violation: &&Violation| id_of(violation) == Some(mutant.breaks);
-        for seed in 1..=SEEDS {
+        for seed in 1..=sampling::count(SEEDS) {
             let mut injector = FaultInjector::new(spec, seed, 1 << number, DiskFaults::Kept);
             injector.inject(&|world: &AnyWorld| world.violations().iter().any(|violation| is_named(&violation)));
             let violations = injector.world().violations().to_vec();
@@ -88,7 +89,7 @@ fn defects(suite: &Suite, name: &str, session: &LiveRun) -> Vec<String> {
     for language in LANGUAGES {
         with_wording(session, language, |wording| {
             println!("{name}: {}", (wording.sentence)(sentence));
-            for (view, viewport) in VIEWS {
+            for (view, viewport) in sampled_views(session.step().0 as usize, language, &VIEWS) {
                 let figure = snapshot.figure(viewport, wording);
                 found.extend(figure.defects().iter().map(|defect| format!("{view}: {defect}; {ROOM_ADVICE}")));
                 if !marks_evidence(&figure) {

@@ -1,17 +1,20 @@
 //! What the gallery requires of a built-in protocol's scenarios, beyond the generic tests.
 
 use crate::pinned_digests;
-use consistory_session::{gallery, open_scenario};
+use consistory_protocols::api::words;
+use consistory_protocols::spec_of;
+use consistory_session::{Command, GalleryItem, Session, gallery};
 use consistory_session_testing::{open_address, selected_scenarios};
 use std::collections::BTreeSet;
 
 #[test]
-fn a_scenarios_address_keeps_its_run() {
+fn a_scenarios_address_keeps_its_run_and_needs_only_its_own_translations() {
     let mut failures = Vec::new();
     for item in selected_scenarios() {
         let address = format!("#/p/{}", item.id);
-        let digest = open_address(&address).session.timeline().tip().digest();
-        failures.extend(pinned_digests::check(&address, digest).err());
+        let mut session = open_address(&address).session;
+        failures.extend(pinned_digests::check(&address, session.timeline().tip().digest()).err());
+        assert_needs_no_translations_of_another_protocol(item, &mut session);
     }
     assert!(failures.is_empty(), "{}", failures.join("\n"));
 }
@@ -32,19 +35,14 @@ fn some_scenario_marks_a_repair() {
 }
 
 /// The page loads only the translations of the protocol that it shows.
-#[test]
-fn a_run_needs_no_translations_of_another_protocol() {
-    use consistory_protocols::api::words;
-    use consistory_protocols::spec_of;
-    for item in selected_scenarios() {
-        let (mut session, spec) = (open_scenario(item.text()).unwrap().session, spec_of(item.protocol).unwrap());
-        session.apply(consistory_session::Command::Seek { to: session.timeline().until }).unwrap();
-        let shown = format!("{:?}", (session.scene(), session.feed(200, false), session.board()));
-        let keys: BTreeSet<&str> = shown.split('"').filter(|text| text.contains('.')).collect();
-        let tables = [words::WORDS].iter().chain(spec.words).chain(spec.inspector().words);
-        for key in keys {
-            let is_loaded = tables.clone().any(|words| words.template("en", key).is_some());
-            assert!(is_loaded || words::template("en", key).is_none(), "{} shows {key}", item.id);
-        }
+fn assert_needs_no_translations_of_another_protocol(item: &GalleryItem, session: &mut dyn Session) {
+    let spec = spec_of(item.protocol).unwrap();
+    session.apply(Command::Seek { to: session.timeline().until }).unwrap();
+    let shown = format!("{:?}", (session.scene(), session.feed(200, false), session.board()));
+    let keys: BTreeSet<&str> = shown.split('"').filter(|text| text.contains('.')).collect();
+    let tables = [words::WORDS].iter().chain(spec.words).chain(spec.inspector().words);
+    for key in keys {
+        let is_loaded = tables.clone().any(|words| words.template("en", key).is_some());
+        assert!(is_loaded || words::template("en", key).is_none(), "{} shows {key}", item.id);
     }
 }

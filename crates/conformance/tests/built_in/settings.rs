@@ -3,6 +3,7 @@
 use consistory_conformance::random_run::RandomRun;
 use consistory_protocols::api::settings::SettingEffect;
 use consistory_protocols::{AnySetup, spec_of};
+use consistory_sampling as sampling;
 use consistory_session::scenario::parameters;
 
 /// The number of seeds for which an adjusted setting must act as its note says.
@@ -37,7 +38,7 @@ fn an_adjusted_parameter_causes_the_same_traffic_as_the_value_that_its_note_name
     ] {
         let [one, other] = [written, equivalent].map(|value| configured(id, &format!("{context} {subject}={value}")));
         assert_adjusted(&one, subject);
-        for seed in 1..=SEEDS_FOR_ADJUSTMENT {
+        for seed in 1..=sampling::count(SEEDS_FOR_ADJUSTMENT) {
             let [mut one, other] = [&one, &other].map(|setup| RandomRun::new(setup, seed, None));
             assert!(!one.differs_in_traffic(other), "{id}: {subject}={written}, seed {seed}");
         }
@@ -54,7 +55,7 @@ fn a_clock_jump_that_only_changes_timestamps_does_not_change_the_traffic() {
     ] {
         let setup = configured(id, settings);
         assert_adjusted(&setup, "jump");
-        for seed in 1..=SEEDS_FOR_ADJUSTMENT {
+        for seed in 1..=sampling::count(SEEDS_FOR_ADJUSTMENT) {
             let [mut one, other] =
                 ["jump ? +700ms", "jump ? +0ms"].map(|extra| RandomRun::new(&setup, seed, Some(extra)));
             assert!(!one.differs_in_traffic(other), "{id}, seed {seed}");

@@ -3,6 +3,7 @@
 use crate::{Mistake, challenge, english, problems};
 use consistory_course::{CHALLENGES, Challenge, Document};
 use consistory_grading::{Action, RunSource};
+use consistory_sampling as sampling;
 use consistory_session::words::Language;
 use consistory_session::{Session, ViewState, codec, open};
 
@@ -164,7 +165,7 @@ fn both_directions_of_a_link_are_one_action() {
 /// `--nocapture` prints what the learner is told.
 #[test]
 fn every_unmet_goal_of_every_near_miss_is_explained_with_an_event() {
-    for entry in CHALLENGES {
+    for entry in sampling::of(CHALLENGES) {
         let challenge = challenge(entry.text(Language::English));
         let grader = challenge.grader().unwrap();
         for actions in challenge.examples(false).filter(|_| challenge.design.is_none()) {

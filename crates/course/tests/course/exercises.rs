@@ -5,6 +5,7 @@ mod textbook;
 use consistory_course::exercise::{Exercise, Input, Part, Response, Topic};
 use consistory_course::{Clip, WORDS};
 use consistory_protocols::Names;
+use consistory_sampling as sampling;
 use consistory_scene::{Arg, Text};
 use consistory_session::Session;
 use consistory_session::words::{Language, fill, sentence_with, template};
@@ -32,7 +33,7 @@ impl Instance {
     }
 
     fn all(topic: Topic) -> impl Iterator<Item = Self> {
-        (0..SEEDS).map(move |seed| Self::new(topic, seed))
+        (0..sampling::count(SEEDS)).map(move |seed| Self::new(topic, seed))
     }
 
     fn of_every_topic() -> impl Iterator<Item = Self> {
@@ -134,6 +135,9 @@ fn every_text_is_complete_in_both_languages_and_every_key_is_used() {
     for text in Instance::of_every_topic().flat_map(|instance| instance.texts()) {
         check_text(&text, &mut used);
     }
+    if !sampling::is_complete() {
+        return;
+    }
     let defined = WORDS[0].en.entries().map(|(key, _)| key).filter(|key| key.starts_with("exercise."));
     let unused: Vec<&str> = defined.filter(|key| !used.contains(key)).collect();
     assert_eq!(unused, ["exercise.no-instance", "exercise.none"], "only the texts for failures are never shown");
@@ -201,15 +205,16 @@ fn instances_are_reproducible_and_distinct() {
             (instance.rows(), parts.map(|part| instance.english(&part.question)).collect::<Vec<_>>())
         };
         let distinct = Instance::all(topic).map(questions).collect::<BTreeSet<_>>().len();
-        assert!(distinct as u64 >= SEEDS - 2, "{topic:?}: {distinct}");
+        assert!(distinct as u64 >= sampling::count(SEEDS) * 19 / 20, "{topic:?}: {distinct}");
     }
 }
 
 #[test]
 fn no_fixed_answer_is_right_much_more_often_than_a_guess() {
-    for &topic in Topic::ALL {
+    // The frequencies need every seed, so the topics are sampled instead.
+    for &topic in sampling::of(Topic::ALL) {
         let (mut counts, mut total) = (BTreeMap::new(), 0);
-        for part in Instance::all(topic).flat_map(|instance| instance.exercise.parts) {
+        for part in (0..SEEDS).flat_map(|seed| Instance::new(topic, seed).exercise.parts) {
             *counts.entry(format!("{:?}", part.input.answer())).or_insert(0) += 1;
             total += 1;
         }

@@ -4,6 +4,7 @@ use crate::challenges::{CHALLENGE, link};
 use crate::{Mistake, challenge, problems};
 use consistory_course::{CHALLENGES, Challenge, Document, Feedback, Html};
 use consistory_grading::Grader;
+use consistory_sampling as sampling;
 use consistory_session::words::Language;
 
 /// Its first fence is in line 28 of [`document`].
@@ -83,7 +84,7 @@ fn shown(challenge: &Challenge, grader: &Grader, code: &str) -> Option<Html> {
 #[test]
 fn every_built_in_near_miss_gets_the_feedback_that_follows_it() {
     let mut wrong = Vec::new();
-    for entry in CHALLENGES {
+    for entry in sampling::of(CHALLENGES) {
         let text = entry.text(Language::English);
         let public = challenge(&Document::without_solutions(text));
         let grader = public.grader().unwrap();

@@ -4,6 +4,7 @@ use crate::{plan, report};
 use consistory_experiments::{PUBLICATIONS, Publication, PublishedRow};
 use consistory_kernel::MS;
 use consistory_lab::sample;
+use consistory_sampling as sampling;
 use consistory_session::views::statistics::mean;
 use consistory_session::{Overrides, Source};
 
@@ -67,9 +68,9 @@ impl Case {
     /// Checks that each column differs from its published value by at most a share of that value.
     #[track_caller]
     fn check(&self, seeds: u32, shares: &[f64]) {
-        let measured = self.measure(seeds);
+        let measured = self.measure(sampling::count(seeds));
         for (column, published) in self.row.values.iter().enumerate() {
-            self.assert_near(measured[column], *published, shares[column] * published);
+            self.assert_near(measured[column], *published, shares[column] * published * sampling_factor(seeds));
         }
     }
 
@@ -98,6 +99,11 @@ fn standard_error(percent: f64, runs: u32) -> f64 {
     (percent * (100.0 - percent) / f64::from(runs)).sqrt()
 }
 
+/// Returns how much larger a standard error is in the sample of some runs than in all of them. Without sampling it is 1.
+fn sampling_factor(runs: u32) -> f64 {
+    (f64::from(runs) / f64::from(sampling::count(runs))).sqrt()
+}
+
 #[test]
 fn results_that_need_one_run_are_exact() {
     for publication in PUBLICATIONS.iter().filter(|publication| publication.seeds == 1) {
@@ -110,7 +116,7 @@ fn results_that_need_one_run_are_exact() {
 /// This catches a wrong definition, for which a few runs of the middle row suffice.
 #[test]
 fn a_sample_of_each_other_experiment_is_near_its_published_values() {
-    for publication in PUBLICATIONS.iter().filter(|one| one.seeds > 1 && !TESTED.contains(&one.id)) {
+    for publication in sampling::of(PUBLICATIONS.iter().filter(|one| one.seeds > 1 && !TESTED.contains(&one.id))) {
         let cases: Vec<Case> = Case::all(publication.id).collect();
         let case = &cases[(cases.len() - 1) / 2];
         case.check(publication.seeds.div_ceil(50), &vec![0.25; case.row.values.len()]);
@@ -134,21 +140,22 @@ fn split_vote_probability(live: i32, servers: i32, latency: f64) -> f64 {
 
 #[test]
 fn first_elections_split_as_often_as_the_closed_form_says() {
-    const RUNS: u32 = 20_000;
+    let runs = sampling::count(20_000);
     for (down, latency_ms) in [(1, 1.5), (1, 15.0), (1, 30.0), (2, 30.0)] {
         let case = Case::named("raft-split-votes", &format!("{down} · {latency_ms}ms"));
         let exact = 100.0 * split_vote_probability(5 - down, 5, latency_ms / 150.0);
         case.assert_near(case.row.values[0], exact, 0.005);
-        case.assert_near(case.measure(RUNS)[0], exact, 3.0 * standard_error(exact, RUNS));
+        case.assert_near(case.measure(runs)[0], exact, 3.0 * standard_error(exact, runs));
     }
 }
 
 #[test]
 fn reads_are_as_fresh_as_published() {
+    const RUNS: u32 = 20_000;
     // The rounded fit for Yammer that the paper prints gives 88.7%.
     for (name, tolerance) in [("LinkedIn", 0.3), ("Yammer", 0.8), ("exp", 0.4)] {
         let case = Case::named("fresh-reads", name);
-        case.assert_near(case.measure(20_000)[0], case.row.values[0], tolerance);
+        case.assert_near(case.measure(sampling::count(RUNS))[0], case.row.values[0], tolerance * sampling_factor(RUNS));
     }
 }
 
@@ -157,23 +164,23 @@ fn reads_from_overlapping_quorums_are_always_fresh() {
     let case = Case::named("fresh-reads", "Yammer");
     let settings = ["read_quorum", "write_quorum"].map(|name| (name.to_owned(), "2".to_owned()));
     let overrides = Overrides { settings: settings.into(), ..Overrides::default() };
-    assert_eq!((1..=20_000).find(|seed| case.value(&overrides, *seed, "stale_reads") != 0.0), None);
+    assert_eq!((1..=sampling::count(20_000)).find(|seed| case.value(&overrides, *seed, "stale_reads") != 0.0), None);
 }
 
 /// A read is at least k writes behind with probability (C(N−W, R) / C(N, R))^k, if only a quorum of replicas is
 /// contacted and there is no repair.
 #[test]
 fn reads_are_as_far_behind_as_the_closed_form_says() {
-    const RUNS: u32 = 6_000;
+    let runs = sampling::count(6_000);
     for (name, missed) in [("3 · 1 · 1", 2.0_f64 / 3.0), ("5 · 1 · 2", 3.0 / 5.0), ("3 · 2 · 1", 1.0 / 3.0)] {
         let case = Case::named("versions-behind", name);
-        let reads: Vec<_> = (1..=RUNS).map(|seed| case.value(&Overrides::default(), seed, "versions_behind")).collect();
+        let reads: Vec<_> = (1..=runs).map(|seed| case.value(&Overrides::default(), seed, "versions_behind")).collect();
         assert!(reads.iter().all(|behind| behind.fract() == 0.0 && (0.0..=6.0).contains(behind)), "of six writes");
         for (k, published) in (1..).zip(case.row.values) {
             let exact = 100.0 * missed.powi(k);
             let measured = 100.0 * mean(reads.iter().map(|behind| f64::from(*behind >= f64::from(k))));
             case.assert_near(*published, exact, 0.005);
-            case.assert_near(measured, exact, 3.5 * standard_error(exact, RUNS));
+            case.assert_near(measured, exact, 3.5 * standard_error(exact, runs));
         }
     }
 }
@@ -218,7 +225,7 @@ fn a_chord_ring_that_builds_itself_is_as_good() {
 /// Before any stabilisation, every lookup finds the closest living successor.
 #[test]
 fn chord_lookups_succeed_when_half_the_nodes_have_failed() {
-    for down in ["0", "200", "500"] {
+    for down in sampling::of(["500", "200", "0"]) {
         Case::named("chord-failures", down).check(1, &[0.04, 0.0]);
     }
 }
@@ -233,7 +240,7 @@ fn supermarket_time(choices: i32, utilisation: f64) -> f64 {
 #[test]
 fn the_supermarket_has_its_published_times() {
     let until = |seconds: u64| Overrides { until: Some(seconds * 1_000 * MS), ..Overrides::default() };
-    for (choices, percent, seconds) in [(1, 50, 3), (1, 70, 8), (2, 50, 2), (2, 70, 2), (2, 90, 8)] {
+    for (choices, percent, seconds) in sampling::of([(2, 50, 2), (1, 50, 3), (1, 70, 8), (2, 70, 2), (2, 90, 8)]) {
         let case = Case::named("power-of-d-choices", &format!("{choices} · {percent}%"));
         let exact = supermarket_time(choices, f64::from(percent) / 100.0);
         case.assert_near(case.row.values[0], exact, 0.005);

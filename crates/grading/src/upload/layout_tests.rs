@@ -5,10 +5,10 @@ use super::read;
 use crate::report::Row;
 use crate::spreadsheet::Options;
 use crate::{RunSource, Submission, english};
+use consistory_sampling as sampling;
 use proptest::collection::vec;
 use proptest::prelude::*;
 use proptest::sample::select;
-use proptest::test_runner::RngSeed;
 use std::collections::BTreeSet;
 use std::sync::LazyLock;
 
@@ -140,7 +140,7 @@ fn pack(container: Container, lists: &[String]) -> Vec<u8> {
 }
 
 proptest! {
-    #![proptest_config(ProptestConfig { rng_seed: RngSeed::Fixed(1), failure_persistence: None, ..ProptestConfig::default() })]
+    #![proptest_config(ProptestConfig::with_cases(sampling::count(256)))]
 
     #[test]
     fn any_list_gives_each_student_their_own_grade(

@@ -3,6 +3,7 @@
 use crate::workloads::sequence;
 use consistory_checks::{Budget, Case, check_all_models};
 use consistory_histories::{BankInvariants, ReadOptions, read};
+use consistory_sampling as sampling;
 use proptest::prelude::*;
 use proptest::sample::{Index, select};
 use proptest::test_runner::{Config, RngAlgorithm, TestRng, TestRunner};
@@ -55,7 +56,7 @@ fn mutated_histories_never_panic() {
     for text in valid_histories() {
         read(text.as_bytes(), &options).expect(&text);
     }
-    let config = Config { cases: 4_000, failure_persistence: None, ..Config::default() };
+    let config = Config { cases: sampling::count(4_000), failure_persistence: None, ..Config::default() };
     let mut runner = TestRunner::new_with_rng(config, TestRng::deterministic_rng(RngAlgorithm::ChaCha));
     let mutations = prop::collection::vec((0..6_u8, any::<Index>(), any::<Index>()), 1..4);
     let checked = Cell::new(0);
@@ -72,5 +73,5 @@ fn mutated_histories_never_panic() {
         Ok(())
     });
     result.expect("no history causes a panic");
-    assert!(checked.get() > 200, "only {} mutated histories reached the checkers", checked.get());
+    assert!(checked.get() > sampling::count(200), "only {} mutated histories reached the checkers", checked.get());
 }

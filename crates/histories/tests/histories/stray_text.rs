@@ -1,8 +1,8 @@
 //! No character of a textbook history is dropped: what is inserted is refused, quoted in a note, or changes the history.
 
 use consistory_histories::{ParsedHistory, ReadOptions, read};
+use consistory_sampling as sampling;
 use proptest::prelude::*;
-use proptest::test_runner::RngSeed;
 use std::fmt::Write;
 
 /// Characters that have no meaning in the notations, or only in pairs.
@@ -51,12 +51,7 @@ fn is_quoted(parsed: &ParsedHistory, text: &str) -> bool {
 }
 
 proptest! {
-    #![proptest_config(ProptestConfig {
-        cases: 6,
-        rng_seed: RngSeed::Fixed(1),
-        failure_persistence: None,
-        ..ProptestConfig::default()
-    })]
+    #![proptest_config(ProptestConfig::with_cases(sampling::count(6)))]
 
     #[test]
     fn an_insertion_is_never_dropped(mut accesses in prop::collection::vec((1..=2_usize, "[RW]", "[xy]"), 2..4)) {

@@ -314,10 +314,13 @@ mod tests {
 
     /// The number of states to expand for each protocol.
     const STATES: usize = 2_500;
+    /// Among so many, every protocol reaches some state twice.
+    const STATES_MIN: usize = 250;
 
     /// The search keeps one of the states with a fingerprint, so the others must not lead anywhere else.
     #[test]
     fn states_with_the_same_fingerprint_have_the_same_successors() {
+        let states = consistory_sampling::count(STATES).max(STATES_MIN);
         let mut failures = Vec::new();
         for spec in SPECS {
             let setup =
@@ -329,7 +332,7 @@ mod tests {
             let world = spec.boot(&space.setup, chooser, &mut Journal::disabled()).unwrap();
             let mut queue = VecDeque::from([(State::initial(world), String::new())]);
             let (mut known, mut repeated) = (BTreeMap::<u64, (BTreeSet<u64>, String)>::new(), 0);
-            for _ in 0..STATES {
+            for _ in 0..states {
                 let Some((state, path)) = queue.pop_front() else { break };
                 let mut successors = Vec::new();
                 space.successors(&state, &mut |edit, next| successors.push((edit, next)));
@@ -342,7 +345,7 @@ mod tests {
                     }
                     continue;
                 }
-                let successors = successors.into_iter().take(STATES.saturating_sub(queue.len()));
+                let successors = successors.into_iter().take(states.saturating_sub(queue.len()));
                 queue.extend(successors.map(|(edit, next)| (next, format!("{path}{}; ", space.describe(&edit)))));
                 known.insert(space.fingerprint(&state), (after, path));
             }

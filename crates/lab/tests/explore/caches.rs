@@ -3,6 +3,7 @@
 use consistory_kernel::ParameterKind;
 use consistory_lab::explore::{Bounds, explore_protocol};
 use consistory_protocols::descriptors::cache::SPEC;
+use consistory_sampling as sampling;
 use consistory_session::{open_scenario, scenario::parameters};
 
 /// Returns the length of the shortest race, after checking that it replays, or a dash if the whole space has none.
@@ -26,7 +27,7 @@ fn the_article_lists_the_shortest_race_of_every_strategy() {
     let folder = concat!(env!("CARGO_MANIFEST_DIR"), "/../protocols/families/replication/src/cache");
     let articles = ["en", "zh"].map(|language| std::fs::read_to_string(format!("{folder}/doc.{language}.md")).unwrap());
     let ParameterKind::Choice(strategies) = SPEC.parameters()[0].kind else { panic!("the strategy comes first") };
-    let rows = strategies.iter().map(|strategy| {
+    let rows = sampling::of(strategies).into_iter().map(|strategy| {
         let cells = [("off", 0), ("on", 0), ("off", 1)]
             .map(|(replica, crashes)| shortest_race(strategy.name, replica, crashes));
         format!("| `{}` | {} |", strategy.name, cells.join(" | "))

@@ -3,6 +3,7 @@
 use consistory_kernel::ParameterKind;
 use consistory_lab::explore::{Bounds, explore_protocol};
 use consistory_protocols::descriptors::outbox::SPEC;
+use consistory_sampling as sampling;
 use consistory_session::{open_scenario, scenario::parameters};
 
 /// The bounds of the table's columns.
@@ -33,7 +34,7 @@ fn the_article_lists_the_shortest_failure_of_every_strategy() {
     let folder = concat!(env!("CARGO_MANIFEST_DIR"), "/../protocols/families/transactions/src/outbox");
     let articles = ["en", "zh"].map(|language| std::fs::read_to_string(format!("{folder}/doc.{language}.md")).unwrap());
     let ParameterKind::Choice(strategies) = SPEC.parameters()[0].kind else { panic!("the strategy comes first") };
-    let rows = strategies.iter().map(|strategy| {
+    let rows = sampling::of(strategies).into_iter().map(|strategy| {
         let cells = COLUMNS.map(|bounds| shortest_failure(strategy.name, bounds));
         format!("| `{}` | {} |", strategy.name, cells.join(" | "))
     });

@@ -2,6 +2,7 @@
 
 use consistory_lab::explore::{Bounds, ProtocolExploration, explore_protocol};
 use consistory_protocols::{AnySetup, AnySpec, IDS, spec_of};
+use consistory_sampling as sampling;
 use consistory_session::open_scenario;
 
 /// Returns a setup with three nodes if the protocol allows it, one client and the given mutant.
@@ -32,7 +33,7 @@ fn explore(id: &str, Explore { mutant, bounds, states }: Explore) -> ProtocolExp
 fn nothing_breaks_in_the_first_states_of_any_protocol() {
     for id in IDS {
         let bounds = Bounds { crashes: 1, ..Bounds::default() };
-        let worlds = explore(id, Explore { mutant: None, bounds, states: 20_000 });
+        let worlds = explore(id, Explore { mutant: None, bounds, states: sampling::count(20_000) });
         assert_eq!(worlds.explored.findings, [], "{id}");
         assert!(worlds.explored.distinct > 50, "{id}: only {} states", worlds.explored.distinct);
     }

@@ -2,13 +2,14 @@
 
 use consistory_lab::{DiskFaults, FaultInjector};
 use consistory_protocols::spec_of;
+use consistory_sampling as sampling;
 use consistory_session::open_scenario;
 
 const SEEDS: u64 = 300;
 
 /// Injects and clears the faults of each seed, then continues with `script`, whose expectations must hold.
 fn check(protocol: &str, disks: DiskFaults, script: &str) {
-    for seed in 1..=SEEDS {
+    for seed in 1..=sampling::count(SEEDS) {
         let mut injector = FaultInjector::new(spec_of(protocol).expect("it is registered"), seed, 0, disks);
         injector.inject(&|_| false);
         injector.heal();

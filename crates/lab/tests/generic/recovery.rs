@@ -5,6 +5,7 @@ use consistory_kernel::{AnyWorld, Journal, MS, Moment, ProcessId, StepId, Time};
 use consistory_lab::{DiskFaults, FaultInjector};
 use consistory_protocols::api::oracle::{OracleError, RunRecord};
 use consistory_protocols::{AnySetup, spec_of};
+use consistory_sampling as sampling;
 use consistory_scene::Expectation;
 use consistory_session::scenario::edits_of_statement;
 
@@ -71,7 +72,7 @@ fn failure_detectors_find_every_node_that_stays_down() {
         ("swim", "lifeguard=on"),
     ] {
         let mut undetected_at_first = 0;
-        for seed in 1..=SEEDS {
+        for seed in 1..=sampling::count(SEEDS) {
             let mut recovery = Recovery::new(id, seed);
             recovery.execute(&format!("set {variant}"), 0);
             // Between one node and all but one crash, in half of the runs before the cluster has recovered.
@@ -85,7 +86,10 @@ fn failure_detectors_find_every_node_that_stays_down() {
             recovery.wait(RECOVERY_TIME);
             assert_eq!(recovery.verdicts(), (true, Ok(())), "{id} {variant}, seed {seed}");
         }
-        assert!(undetected_at_first >= SEEDS / 2, "{id} {variant}: only {undetected_at_first} runs test anything");
+        assert!(
+            undetected_at_first >= sampling::count(SEEDS) / 2,
+            "{id} {variant}: only {undetected_at_first} runs test anything"
+        );
     }
 }
 
@@ -94,7 +98,7 @@ fn failure_detectors_find_every_node_that_stays_down() {
 fn anti_entropy_makes_the_replicas_equal() {
     for direction in ["push", "pull", "push-pull"] {
         let mut unequal_at_first = 0;
-        for seed in 1..=SEEDS {
+        for seed in 1..=sampling::count(SEEDS) {
             let mut recovery = Recovery::new("epidemics", seed);
             recovery.execute(&format!("set spread=anti-entropy direction={direction}"), 0);
             unequal_at_first +=
@@ -102,6 +106,9 @@ fn anti_entropy_makes_the_replicas_equal() {
             recovery.wait(RECOVERY_TIME);
             assert_eq!(recovery.verdicts(), (true, Ok(())), "{direction}, seed {seed}");
         }
-        assert!(unequal_at_first >= SEEDS / 5, "{direction}: only {unequal_at_first} runs test anything");
+        assert!(
+            unequal_at_first >= sampling::count(SEEDS) / 5,
+            "{direction}: only {unequal_at_first} runs test anything"
+        );
     }
 }

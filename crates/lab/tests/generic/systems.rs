@@ -6,6 +6,7 @@ use consistory_kernel::{DiskOutcome, Edit, Journal, MS, Moment, ProcessId};
 use consistory_lab::{DiskFaults, FaultInjector, sample, soak};
 use consistory_protocols::partitioning::chord;
 use consistory_protocols::spec_of;
+use consistory_sampling as sampling;
 use consistory_session::{Overrides, Source};
 
 /// Returns the values of a metric over `runs` runs of a script whose lines are separated by `; `.
@@ -34,7 +35,7 @@ fn near(script: &str, metric: &str, runs: u64, published: f64, share: f64) {
 #[test]
 fn a_ring_that_was_not_overwhelmed_becomes_ideal() {
     let (spec, mut checked) = (spec_of("chord").expect("it is registered"), 0);
-    for seed in 1..=2_000 {
+    for seed in 1..=sampling::count(2_000) {
         let mut injector = FaultInjector::new(spec, seed, 0, DiskFaults::Kept);
         injector.inject(&|_| false);
         injector.heal();
@@ -56,7 +57,7 @@ fn a_ring_that_was_not_overwhelmed_becomes_ideal() {
             }
         }
     }
-    assert!(checked > 150, "only {checked}");
+    assert!(checked > sampling::count(150), "only {checked}");
 }
 
 /// In these seeds a node creates a second ring, because the last member joined after that node had tried to reach it.

@@ -1,7 +1,8 @@
 //! Each challenge accepts its solution, and rejects its starter and three typical mistakes.
 
-use crate::{assert_verdict, complete, english, solution, verdict};
+use crate::{assert_verdict, complete, english, sampled_stages, solution, verdict};
 use consistory_programs::{CHALLENGES, Challenge, Inspection, Options, WORDS, Workload};
+use consistory_sampling as sampling;
 use consistory_session::words::Language;
 
 fn mistakes(challenge: &Challenge) -> Vec<[&'static str; 6]> {
@@ -26,7 +27,7 @@ fn runs(challenge: &Challenge, place: &str) -> Options {
 #[test]
 fn solutions_pass() {
     for challenge in CHALLENGES {
-        let test = complete(&solution(challenge.id), &challenge.stages());
+        let test = complete(&solution(challenge.id), &sampled_stages(challenge));
         assert_eq!(verdict(&test), "passed", "{}", challenge.id);
         assert!(challenge.goals().iter().all(|goal| goal.is_met(&test)));
     }
@@ -42,7 +43,7 @@ fn the_solution_for_raft_works_on_a_single_node() {
 fn mistakes_are_found_shrunk_and_replayed() {
     for challenge in CHALLENGES {
         assert!(mistakes(challenge).len() >= 3, "{}", challenge.id);
-        for [_, name, code, replacement, expected, stage] in mistakes(challenge) {
+        for [_, name, code, replacement, expected, stage] in sampling::of(mistakes(challenge)) {
             let test = complete(&mistaken(challenge, code, replacement), &[runs(challenge, stage)]);
             assert!(verdict(&test).contains(expected), "{name}: {}", verdict(&test));
             let trial = test.failed().unwrap();
@@ -60,8 +61,8 @@ fn mistakes_are_found_shrunk_and_replayed() {
 
 #[test]
 fn starters_run_but_do_not_pass() {
-    for challenge in CHALLENGES {
-        for language in [Language::English, Language::Chinese] {
+    for (turn, challenge) in CHALLENGES.iter().enumerate() {
+        for language in sampling::in_turn(turn, [Language::English, Language::Chinese]) {
             let starter = challenge.starter(language);
             assert_eq!(starter.is_ascii(), language == Language::English);
             let verdict = verdict(&complete(&starter, &challenge.stages()));

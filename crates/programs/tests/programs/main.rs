@@ -15,7 +15,8 @@ mod sandbox;
 mod transactions;
 mod workloads;
 
-use consistory_programs::{Inspection, Options, QuickJs, Script, Test, WORDS};
+use consistory_programs::{Challenge, Inspection, Options, QuickJs, Script, Test, WORDS};
+use consistory_sampling as sampling;
 use consistory_scene::Text;
 use consistory_session::words::{Language, sentence_with};
 use consistory_session::{Command, Session};
@@ -44,6 +45,15 @@ fn complete(source: &str, stages: &[Options]) -> Test {
     let mut test = Test::new(&script(source), stages);
     assert!(test.advance(&|| false));
     test
+}
+
+/// Returns a challenge's stages, each with a sample of its runs.
+fn sampled_stages(challenge: &Challenge) -> Vec<Options> {
+    let sample = |stage: &Options| {
+        let runs = sampling::count(stage.runs().count());
+        stage.with("test-count", &runs.to_string()).unwrap()
+    };
+    challenge.stages().iter().map(sample).collect()
 }
 
 fn verdict(test: &Test) -> String {

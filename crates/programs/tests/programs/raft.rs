@@ -2,6 +2,7 @@
 
 use crate::{complete, english, options, pairs, script, seek, solution, verdict};
 use consistory_programs::{Address, Challenge, Inspection, Options, Test};
+use consistory_sampling as sampling;
 use consistory_session::words::Language;
 use std::cell::Cell;
 
@@ -41,7 +42,7 @@ fn first_runs() -> Vec<Options> {
 
 #[test]
 fn each_goal_is_met_once_it_is_filled_in() {
-    for goal in 0..=raft().goals().len() {
+    for goal in sampling::in_turn(1, 0..=raft().goals().len()) {
         // The later goals have many runs, of which the first of each stage tell them apart.
         let stages = if goal < 3 { raft().stages() } else { first_runs() };
         assert_eq!(goals_met(&filled_in(goal), &stages), (1..=goal).collect::<Vec<_>>());

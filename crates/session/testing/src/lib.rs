@@ -24,6 +24,12 @@ pub fn selected_scenarios() -> Vec<&'static GalleryItem> {
     gallery().iter().filter(|item| specs.iter().any(|spec| spec.id == item.protocol)).collect()
 }
 
+/// Returns a [sample](consistory_sampling) of the scenarios of each of the [`selected_specs`].
+pub fn sampled_scenarios() -> Vec<&'static GalleryItem> {
+    let scenarios_of = |spec: &AnySpec| gallery().iter().filter(|item| item.protocol == spec.id).collect::<Vec<_>>();
+    selected_specs().into_iter().map(scenarios_of).flat_map(consistory_sampling::of).collect()
+}
+
 /// Renders a text in English.
 pub fn english(text: &Text) -> String {
     sentence(Language::English, text, &|id| id.to_string())

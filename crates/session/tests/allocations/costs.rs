@@ -6,7 +6,7 @@ use consistory_scene::figure::{Figure, Viewport};
 use consistory_scene::{MarkKind, Text};
 use consistory_session::scenario::TIME_MAX;
 use consistory_session::{Command, EditCommand, Session, open_scenario};
-use consistory_session_testing::selected_scenarios;
+use consistory_session_testing::sampled_scenarios;
 use std::hint::black_box;
 use std::time::{Duration, Instant};
 
@@ -33,7 +33,7 @@ fn allocations<T>(query: impl FnOnce() -> T) -> u64 {
 /// Calls `visit` at a few instants of every gallery scenario, or of those of `PROTOCOL=raft,chord`, and once long after its
 /// end.
 fn visit_gallery(mut visit: impl FnMut(&'static str, &dyn Session)) {
-    for item in selected_scenarios() {
+    for item in sampled_scenarios() {
         let mut session = open(item.text());
         let until = session.now();
         for part in 1..=INSTANTS {
@@ -77,22 +77,19 @@ fn the_staleness_chart_runs_its_trials_once_per_set_of_parameters() {
     assert!(!runs_trials(&*session), "after seeking to the first parameters");
 }
 
-#[test]
-fn a_repeated_query_only_copies_its_result() {
+fn assert_a_repeated_query_only_copies_its_result(id: &str, session: &dyn Session) {
     fn is_copied<T: Clone>(query: impl Fn() -> T) -> bool {
         let result = query();
         allocations(&query) <= allocations(|| result.clone())
     }
-    visit_gallery(|id, session| {
-        let copied = [
-            is_copied(|| session.checks()),
-            is_copied(|| session.board()),
-            is_copied(|| session.matrix()),
-            is_copied(|| session.curve()),
-            is_copied(|| session.featured_path()),
-        ];
-        assert_eq!(copied, [true; 5], "{id}");
-    });
+    let copied = [
+        is_copied(|| session.checks()),
+        is_copied(|| session.board()),
+        is_copied(|| session.matrix()),
+        is_copied(|| session.curve()),
+        is_copied(|| session.featured_path()),
+    ];
+    assert_eq!(copied, [true; 5], "{id}");
 }
 
 #[test]
@@ -128,6 +125,7 @@ fn no_scenario_repeats_expensive_work() {
     const ALLOCATIONS_MAX: u64 = 10_000;
     let mut excess = Vec::new();
     visit_gallery(|id, session| {
+        assert_a_repeated_query_only_copies_its_result(id, session);
         session.diagram(None);
         query_panels(session);
         let at_rest = allocations(|| (session.scene(), session.diagram(None)));

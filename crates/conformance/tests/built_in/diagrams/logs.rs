@@ -3,6 +3,7 @@
 use super::{colours, page, paused_at, seek, step, texts};
 use consistory_conformance::figures::{LANGUAGES, VIEWS, figure, with_wording};
 use consistory_kernel::{MS, ProcessId};
+use consistory_sampling as sampling;
 use consistory_scene::diagram::{Arrangement, Entry};
 use consistory_scene::figure::{
     Figure, Focus, MessageContext, MessageLayer, Partition, Sprite, Target, Transition, Viewport,
@@ -33,7 +34,7 @@ fn last_index(figure: &Figure) -> Option<u32> {
 fn one_to_nine_long_logs_are_legible_in_both_arrangements() {
     let mut found = Vec::new();
     for spec in selected_specs() {
-        for replicas in 1..=9 {
+        for replicas in sampling::of((1..=9).rev()) {
             let nodes = (replicas + spec.control_nodes()).min(spec.nodes_max);
             let script = format!("protocol {}\nset nodes={nodes}\n", spec.id);
             if run(&format!("{script}run 1ms\n")).diagram(None).and_then(|diagram| diagram.arrangement()).is_none() {

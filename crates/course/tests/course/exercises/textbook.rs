@@ -2,6 +2,7 @@
 
 use super::Instance;
 use consistory_course::exercise::Topic;
+use consistory_sampling as sampling;
 use std::collections::{BTreeMap, BTreeSet};
 
 /// The right options or numbers of each part.
@@ -178,7 +179,9 @@ fn a_model_holds_if_a_search_finds_its_orders() {
         levels.insert(satisfied.len());
         vec![satisfied]
     });
-    assert_eq!(levels.len(), 4);
+    if sampling::is_complete() {
+        assert_eq!(levels.len(), 4);
+    }
 }
 
 #[test]
@@ -201,7 +204,9 @@ fn a_proposer_adopts_the_value_of_the_highest_reported_ballot() {
         };
         paper.questions.iter().map(solve).collect()
     });
-    assert!(own_values >= 10 && minorities >= 10, "{own_values} {minorities}");
+    if sampling::is_complete() {
+        assert!(own_values >= 10 && minorities >= 10, "{own_values} {minorities}");
+    }
 }
 
 #[test]
@@ -388,5 +393,7 @@ fn a_schedule_follows_the_snapshots_and_locks_of_its_isolation_level() {
         });
         answers.collect()
     });
-    assert_eq!((settings.len(), outcomes.len()), (7, 4), "{settings:?} {outcomes:?}");
+    if sampling::is_complete() {
+        assert_eq!((settings.len(), outcomes.len()), (7, 4), "{settings:?} {outcomes:?}");
+    }
 }

@@ -2,12 +2,14 @@
 
 use crate::pictures::{diagram_of, with_wording};
 use consistory_kernel::{ProcessId, StepId, Time};
+use consistory_sampling as sampling;
 use consistory_scene::figure::{BadgePlace, CardHeading, Figure, Font, Variant, Viewport, partition_lines};
 use consistory_scene::layout::Point;
 use consistory_scene::{Rect, Scene};
 use consistory_session::views::plot::{Axis, Filter, Label, Overlay, Pen, Plot, Surface};
 use consistory_session::words::Language;
-use consistory_session::{Command, Session, gallery, open_scenario};
+use consistory_session::{Command, Session, open_scenario};
+use consistory_session_testing::sampled_scenarios;
 use std::cell::LazyCell;
 use std::collections::BTreeSet;
 
@@ -29,10 +31,10 @@ const EXPORTED_EVENTS: usize = 120;
 /// Calls `check` at the given fractions of each scenario, in sixths, and fails with all that it reports.
 fn check_gallery(sixths: &[u64], check: impl Fn(&dyn Session, Language) -> Vec<String>) {
     let mut found = BTreeSet::new();
-    for item in gallery() {
+    for (turn, item) in sampled_scenarios().into_iter().enumerate() {
         let mut session = open_scenario(item.text()).expect(item.id).session;
         let until = session.timeline().until;
-        for part in sixths {
+        for part in sampling::in_turn(turn, sixths) {
             session.apply(Command::Seek { to: until * part / 6 }).expect("a time of the run");
             let defects = LANGUAGES.into_iter().flat_map(|language| check(&*session, language));
             found.extend(defects.take(3).map(|defect| format!("{}: {defect}", item.id)));

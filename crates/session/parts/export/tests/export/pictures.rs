@@ -1,12 +1,14 @@
 //! SVG pictures are well formed for any input, and show the state of the run.
 
 use consistory_kernel::{MS, MessageId, ProcessId, StepId, Time};
+use consistory_sampling as sampling;
 use consistory_scene::{Arg, KeyRing, Scene, Text};
 use consistory_session::export::Wording;
 use consistory_session::export::svg::{Colours, Slides, Theme, diagram, stage};
 use consistory_session::views::events::{Event, EventKind, EventMessage};
 use consistory_session::words::Language;
-use consistory_session::{Command, Disk, EditCommand, Session, gallery, open, open_scenario, open_text, words};
+use consistory_session::{Command, Disk, EditCommand, Session, open, open_scenario, open_text, words};
+use consistory_session_testing::sampled_scenarios;
 use std::collections::BTreeSet;
 
 const TOKENS: &str = include_str!("../../../../../../styles/tokens.css");
@@ -118,7 +120,7 @@ fn occurrences(document: &str, what: &str) -> usize {
 
 #[test]
 fn every_scenario_is_drawn_in_both_languages() {
-    for item in gallery() {
+    for (turn, item) in sampled_scenarios().into_iter().enumerate() {
         let mut session = open_scenario(item.text()).expect(item.id).session;
         let until = session.timeline().until;
         session.apply(Command::Seek { to: until / 2 }).expect("a time of the run");
@@ -128,7 +130,7 @@ fn every_scenario_is_drawn_in_both_languages() {
         if let Some(board) = board {
             assert!(board.rows.iter().all(|(_, strips)| strips.len() == board.columns.len()), "{}", item.id);
         }
-        for language in [Language::English, Language::Chinese] {
+        for language in sampling::in_turn(turn, [Language::English, Language::Chinese]) {
             let picture = stage_of(&scene, session.now(), language);
             check(&picture);
             let space_time = diagram_of(&events, &scene, until, language);

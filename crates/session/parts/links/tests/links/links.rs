@@ -3,8 +3,9 @@
 use consistory_kernel::{MS, ProcessId};
 use consistory_session::words::{Language, sentence};
 use consistory_session::{
-    Command, Disk, EditCommand, Overrides, Session, Source, ViewState, codec, gallery, open, open_scenario, open_with,
+    Command, Disk, EditCommand, Overrides, Session, Source, ViewState, codec, open, open_scenario, open_with,
 };
+use consistory_session_testing::sampled_scenarios;
 
 fn edit(session: &mut dyn Session, edit: EditCommand) {
     session.apply(Command::Edit(edit)).expect("a valid edit");
@@ -70,7 +71,7 @@ fn a_scenario_text_reproduces_the_same_run() {
 
 #[test]
 fn link_lengths_are_within_their_limits() {
-    for item in gallery() {
+    for item in sampled_scenarios() {
         let link = open(&format!("#/p/{}", item.id)).expect(item.id).session.link(ViewState::default(), codec());
         assert!(link.len() <= 60, "{link}");
     }

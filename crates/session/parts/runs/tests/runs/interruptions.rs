@@ -4,9 +4,9 @@ use crate::saved::assert_round_trips;
 use consistory_kernel::{MS, Time};
 use consistory_session::scenario::parameters::Overrides;
 use consistory_session::{
-    Command, EditCommand, Session, Source, Topics, ViewState, codec, gallery, open, open_run, open_saved, open_text,
-    scenario,
+    Command, EditCommand, Session, Source, Topics, ViewState, codec, open, open_run, open_saved, open_text, scenario,
 };
+use consistory_session_testing::sampled_scenarios;
 
 const LECTURE: &str = "at 0ms say en \"one\"\nat 100ms crash n1\nat 100ms say en \"two\"\nat 200ms restart n1\n\
     at 300ms say en \"three\"\nrun 100ms\n";
@@ -60,7 +60,7 @@ fn the_earliest_action_interrupts_runs_and_comparisons() {
 #[test]
 fn gallery_scenarios_return_from_an_action_a_link_and_storage() {
     let mut tested = 0;
-    for item in gallery() {
+    for item in sampled_scenarios() {
         let start = || open(&format!("#/p/{}", item.id)).expect(item.id).session;
         let mut original = start();
         let (lines, end) = (original.story().lines, original.timeline().until);
@@ -88,7 +88,7 @@ fn gallery_scenarios_return_from_an_action_a_link_and_storage() {
             }
         }
     }
-    assert!(2 * tested > gallery().len(), "only {tested} scenarios were tested");
+    assert!(2 * tested > sampled_scenarios().len(), "only {tested} scenarios were tested");
 }
 
 #[test]
@@ -118,7 +118,7 @@ fn a_step_is_shown_before_the_statements_that_follow_it() {
 
 #[test]
 fn every_gallery_step_shows_exactly_the_statements_before_it() {
-    for item in gallery() {
+    for item in sampled_scenarios() {
         let mut run =
             open_run(Source::Address(&format!("#/p/{}", item.id)), &Overrides::default()).expect(item.id).session;
         let script = scenario::parse::parse(item.text()).expect(item.id);

@@ -4,7 +4,8 @@ use crate::interruptions::{act, link, restored, seek, shared};
 use crate::saved::assert_round_trips;
 use consistory_kernel::{MS, Time};
 use consistory_session::words::{Language, sentence};
-use consistory_session::{Command, Direction, EditCommand, Session, Topics, gallery, open, open_saved, open_text};
+use consistory_session::{Command, Direction, EditCommand, Session, Topics, open, open_saved, open_text};
+use consistory_session_testing::sampled_scenarios;
 
 const SCRIPT: &str = "at 400ms client c1 write x 1\nat 600ms crash n1\nat 700ms restart n1\nat 800ms client c1 read x\n\
     run 400ms\n";
@@ -143,7 +144,7 @@ fn a_cursor_between_two_simultaneous_edits_is_shared_exactly() {
 #[test]
 fn small_gallery_scenarios_continue_after_a_crash() {
     let mut tested = 0;
-    for item in gallery() {
+    for item in sampled_scenarios() {
         let mut session = open(&format!("#/p/{}", item.id)).expect(item.id).session;
         let view = session.timeline();
         let first = session.scene().cards.first().map(|card| card.name.clone());
@@ -160,7 +161,7 @@ fn small_gallery_scenarios_continue_after_a_crash() {
             assert_eq!(digest_at(&mut *copy, view.until), expected, "{}", item.id);
         }
     }
-    assert!(2 * tested > gallery().len(), "only {tested} scenarios were tested");
+    assert!(2 * tested > sampled_scenarios().len(), "only {tested} scenarios were tested");
 }
 
 #[test]

@@ -2,8 +2,9 @@
 
 use consistory_kernel::{MS, ProcessId};
 use consistory_session::{
-    Command, Direction, Disk, EditCommand, Session, ViewState, codec, gallery, open, open_saved, open_scenario,
+    Command, Direction, Disk, EditCommand, Session, ViewState, codec, open, open_saved, open_scenario,
 };
+use consistory_session_testing::sampled_scenarios;
 
 fn apply(session: &mut dyn Session, command: Command) {
     session.apply(command).expect("the command is valid");
@@ -81,7 +82,7 @@ fn a_branch_between_simultaneous_events_is_restored() {
 
 #[test]
 fn a_scenario_keeps_its_address_and_walkthrough() {
-    for item in gallery() {
+    for item in sampled_scenarios() {
         let mut session = open(&format!("#/p/{}", item.id)).expect(item.id).session;
         let loss = EditCommand::Set { name: "loss".into(), value: "1%".into() };
         apply(&mut *session, Command::Edit(loss));

@@ -1,6 +1,6 @@
 //! Typed text: every unambiguous spelling runs like the standard one, and an unknown word gets a suggestion.
 
-use crate::decoders::seeded;
+use consistory_sampling as sampling;
 use consistory_session::comparison::{self, Comparison};
 use consistory_session::scenario::spelling::{standard_operation, standard_setting, standard_statement};
 use consistory_session::scenario::{self, parse::BYTES_MAX};
@@ -150,7 +150,7 @@ fn every_protocol_reads_its_scenarios_in_capitals() {
             text.split_whitespace().filter_map(|word| word.strip_prefix("nodes=").or(word.strip_prefix("servers=")));
         sizes.map(str::len).all(|digits| digits < 2)
     };
-    for (id, text) in bundled_scenarios().filter(|(_, text)| is_small(text)) {
+    for (id, text) in sampling::of(bundled_scenarios().filter(|(_, text)| is_small(text))) {
         let capitals = |line: &str| {
             let word = |word: &str| if is_language(word, line) { word.to_uppercase() } else { word.to_owned() };
             line.split(' ').map(word).collect::<Vec<_>>().join(" ")
@@ -261,7 +261,7 @@ fn the_nearest_valid_word_is_suggested() {
 #[test]
 fn the_longest_lines_are_read() {
     // Each would take minutes if a step were quadratic.
-    for (keyword, part) in [
+    for (keyword, part) in sampling::of([
         ("set ", "a,"),
         ("set ", "=“"),
         ("set ", "“a "),
@@ -269,7 +269,7 @@ fn the_longest_lines_are_read() {
         ("say en ", "\"”"),
         ("at ", "1 * "),
         ("expect leader ", "N "),
-    ] {
+    ]) {
         let line = part.repeat((BYTES_MAX - 40) / part.len());
         error_of(&format!("protocol raft\n{keyword}{line}"));
     }
@@ -302,7 +302,7 @@ fn respelled_line() -> impl Strategy<Value = (String, String)> {
 }
 
 proptest! {
-    #![proptest_config(seeded(100))]
+    #![proptest_config(ProptestConfig::with_cases(sampling::count(100)))]
 
     #[test]
     fn any_spelling_runs_like_the_standard_one(

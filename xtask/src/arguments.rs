@@ -18,14 +18,16 @@ cargo xtask COMMAND
         [--page FOLDER]           the page of a package with protocols of its own instead, such as examples/mutex
   build [--dev]                   build the release into dist/ and print its download sizes; with --dev, run Trunk
   release [--site-url URL]        pack the page, the plain HTML pages and the manual for static hosts, and the page as one file
+          [--command]             pack the fully optimised `consistory` command for this system instead
   manual [--port N]               build the manual and serve it; its figures use the page of an earlier serve or build
-  test                            run the lints, the native tests and a smoke test in Chrome or Chromium
-       [--full]                   test the release build in three browsers, instead of the smoke test
-       [--extended]               as --full, with the slowest steps too
+  test                            run the native tests on a sample of their seeds, and a smoke test if Chrome is installed
+       [--full]                   add the lints and more seeds, and test the release build in three browsers
+       [--extended]               as --full, with all seeds and the slowest steps too
        [--job JOB]                with --full or --extended, run only one of CI's jobs: lints, native, browsers
        [--fast]                   run only format tidy clippy clippy-wasm native
        [--protocol ID]            run only the tests of one protocol
-       [--only STEP -- ARGUMENT…] run one step; native, smoke, wasm and browsers pass the arguments to the test runner
+       [--only STEP -- ARGUMENT…] run one step; native, smoke, wasm and browsers pass the arguments to cargo test
+  lint                            check formatting, repository rules, scripts, spelling and Clippy's lints
   bless [ID]                      rewrite the files that tests generate, for one protocol or for all; review the diff
   pictures [NAME]                 take all pictures in docs/images again, or one group, such as readme or diagrams
   tidy                            check the repository rules, without building anything
@@ -38,10 +40,12 @@ cargo xtask COMMAND
   public-api                      rewrite the listings of public items in tests/public-api
   help                            print this text
 
-Steps of test: format tidy scripts docs clippy native page smoke
-  --full adds: manual tools clippy-wasm suite build supply-chain browsers
+Steps of lint: format tidy scripts docs clippy clippy-wasm
+Steps of test: native page smoke
+  --full adds: format tidy scripts docs manual tools clippy clippy-wasm suite build supply-chain browsers
   --full omits: page smoke
-  --extended adds: page smoke starters wasm trunk slow-browsers template example public-api
+  --extended adds: page smoke workflows starters wasm trunk slow-browsers template example public-api
+  --only also takes: advisories
 
 Tools are installed once into ${CONSISTORY_TOOLS:-~/.cache/consistory/tools}.
 ";
@@ -60,6 +64,8 @@ pub(crate) enum Build {
 /// Which steps of `test` to run.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub(crate) enum Selection {
+    /// Those of `cargo xtask lint`.
+    Lints,
     Default,
     /// The full tier, or one job of it.
     Full(Option<Job>),
@@ -90,6 +96,7 @@ pub(crate) enum Command {
     Release {
         site_url: Option<String>,
     },
+    ReleaseCli,
     Manual {
         port: u16,
     },
@@ -141,6 +148,7 @@ pub(crate) fn parse(arguments: impl IntoIterator<Item = OsString>) -> Result<Com
         "release" => release(&mut parser),
         "manual" => manual(&mut parser),
         "test" => test(&mut parser),
+        "lint" => without_arguments(&mut parser, Command::Test(Selection::Lints)),
         "bless" => with_optional_value(&mut parser, |protocol| Command::Bless { protocol }),
         "pictures" => with_optional_value(&mut parser, |name| Command::Pictures { name }),
         "tidy" => without_arguments(&mut parser, Command::Tidy),
@@ -207,11 +215,17 @@ fn build(parser: &mut lexopt::Parser) -> Result<Command> {
 
 fn release(parser: &mut lexopt::Parser) -> Result<Command> {
     let mut site_url = None;
+    let mut is_command = false;
     while let Some(argument) = parser.next()? {
         match argument {
+            Long("command") => is_command = true,
             Long("site-url") => site_url = Some(parser.value()?.string()?),
             other => return Err(other.unexpected().into()),
         }
+    }
+    if is_command {
+        ensure!(site_url.is_none(), "--command cannot be combined with --site-url");
+        return Ok(Command::ReleaseCli);
     }
     Ok(Command::Release { site_url })
 }
@@ -340,6 +354,8 @@ mod tests {
         check("build", &Command::Build(Build::Release));
         check("release", &Command::Release { site_url: None });
         check("release --site-url http://a/", &Command::Release { site_url: Some("http://a/".to_owned()) });
+        check("release --command", &Command::ReleaseCli);
+        check("lint", &Command::Test(Selection::Lints));
         check("build --dev", &Command::Build(Build::Dev));
         check("manual --port 0", &Command::Manual { port: 0 });
         check("pictures page", &Command::Pictures { name: Some("page".into()) });
@@ -375,6 +391,7 @@ mod tests {
         check_error("fly", "unknown command `fly`");
         check_error("serve --port many", "--port takes a number");
         check_error("build --fast", "--fast");
+        check_error("release --command --site-url http://a/", "cannot be combined");
         check_error("tidy up", "up");
         check_error("bench a b", "b");
         check_error("new-protocol", "requires a protocol name");

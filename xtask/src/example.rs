@@ -6,7 +6,7 @@ use std::path::Path;
 use anyhow::{Context, Result, ensure};
 
 use crate::tools::browsers::{self, Chromium};
-use crate::{page, process, repository, tidy};
+use crate::{native_tests, page, process, repository, tidy, totals};
 
 /// The folder of the example.
 pub(crate) const FOLDER: &str = "examples/mutex";
@@ -37,12 +37,12 @@ pub(crate) fn test() -> Result<()> {
     let folder = repository::root().join("target/example");
     repository::empty(&folder)?;
     copy(&folder)?;
-    process::run(process::cargo(["test"]).current_dir(&folder))?;
+    totals::run_tests(process::cargo(["test"]).current_dir(&folder).envs([native_tests::UNSAMPLED]))?;
     let page = page::build_package(&folder)?;
     if Chromium::obtain()?.is_none() {
         return Ok(());
     }
-    process::run(browsers::suite(&page)?.args(["--test=suite", "--", BROWSER_TESTS]))
+    totals::run_tests(browsers::suite(&page)?.args(["--test=suite", "--", BROWSER_TESTS]))
 }
 
 fn copy(to: &Path) -> Result<()> {

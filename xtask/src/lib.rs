@@ -1,6 +1,7 @@
 //! Development commands, run as `cargo xtask COMMAND`. `cargo xtask help` lists them.
 
 mod arguments;
+mod background;
 mod bench;
 mod bless;
 mod databases;
@@ -19,6 +20,7 @@ mod serve;
 mod soak;
 mod tidy;
 mod tools;
+mod totals;
 mod trunk;
 mod verify;
 mod workspace;
@@ -48,6 +50,7 @@ pub fn run(arguments: impl IntoIterator<Item = OsString>) -> ExitCode {
         Command::Build(Build::Unsplit) => page::build(),
         Command::Build(Build::Dev) => trunk::build(&repository::dist(), &[]),
         Command::Release { site_url } => process::release_task(["pack"].into_iter().chain(site_url.as_deref())),
+        Command::ReleaseCli => process::release_task(["pack-command"]),
         Command::Manual { port } => manual::serve(port),
         Command::Test(selection) => verify::run(&selection),
         Command::TestProtocol(name) => Checkout::this().test_protocol(&name),

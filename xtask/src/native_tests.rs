@@ -4,18 +4,21 @@ use std::ffi::OsString;
 use std::path::PathBuf;
 use std::process::Command;
 
-use anyhow::{Result, ensure};
+use anyhow::{Context, Result, ensure};
 
-use crate::tools::browsers;
+use crate::background::Background;
 use crate::workspace::{FAMILIES, FAMILIES_FOLDER};
-use crate::{process, progress, repository, tidy};
+use crate::{process, progress, repository, tidy, totals};
 
-/// The packages of the product. Selecting the same ones each time gives the same features, so cargo reuses artifacts.
-const PRODUCT: [&str; 5] = ["--workspace", "--exclude", browsers::PACKAGE, "--exclude", "xtask"];
+/// Sets the share of their seeds, sizes and languages that the tests cover. `.cargo/config.toml` has its default.
+const PERCENT: &str = "CONSISTORY_TEST_PERCENT";
+/// The setting of `--full`.
+pub(crate) const LARGER_SAMPLE: (&str, &str) = (PERCENT, "10");
+/// The setting with which the tests cover everything.
+pub(crate) const UNSAMPLED: (&str, &str) = (PERCENT, "100");
+
 /// Tested on its own, xtask reuses the dependencies that were compiled to run it.
 const XTASK: [&str; 2] = ["--package=xtask", "--features=release"];
-/// Both in one run, so that a filter may match in either.
-const EVERYTHING: [&str; 4] = ["--workspace", "--exclude", browsers::PACKAGE, "--features=xtask/release"];
 
 /// The test targets and name filters of the generic tests that `PROTOCOL` restricts to one protocol.
 const GENERIC_TESTS: [(&str, &[&str]); 4] = [
@@ -25,39 +28,76 @@ const GENERIC_TESTS: [(&str, &[&str]); 4] = [
     ("catalog", &["articles::", "markers::"]),
 ];
 
-/// Runs all native tests, or passes `arguments` to the test runner.
-pub(crate) fn run(arguments: &[OsString]) -> Result<()> {
-    if !arguments.is_empty() {
-        return run_packages(&EVERYTHING, arguments);
+/// What a step passes to `cargo test`.
+#[derive(Clone, Copy, Default)]
+pub(crate) struct RunnerOptions<'a> {
+    /// Further arguments, such as the name of a test.
+    pub(crate) arguments: &'a [OsString],
+    /// The variable that replaces the default sample.
+    pub(crate) sample: Option<(&'static str, &'static str)>,
+}
+
+/// Returns `cargo test` for the product. With other packages, the dependencies would have other features, and cargo would
+/// compile everything again.
+pub(crate) fn cargo_test() -> Command {
+    Checkout::this().cargo_test()
+}
+
+/// Returns `cargo test` for xtask.
+pub(crate) fn xtask_test() -> Command {
+    let mut command = process::cargo(["test", "--lib"]);
+    command.args(XTASK);
+    command
+}
+
+/// Runs all native tests, or those that the options select.
+pub(crate) fn run(options: &RunnerOptions<'_>) -> Result<()> {
+    let RunnerOptions { arguments, .. } = options;
+    let configured = |mut command: Command| {
+        command.envs(options.sample).args(*arguments);
+        command
+    };
+    // An option such as `--test` names a target that only the product has.
+    let is_option = |argument: &OsString| argument.to_string_lossy().starts_with('-');
+    if arguments.iter().take_while(|argument| *argument != "--").any(is_option) {
+        return totals::run_tests(&mut configured(cargo_test()));
     }
-    process::run(&mut Checkout::this().protocol_unit_tests())?;
-    run_packages(&PRODUCT, &for_families("--exclude"))?;
-    run_packages(&XTASK, &[])?;
-    run_doc_tests()
+    let start_others = || {
+        let others = [("protocol-tests", Checkout::this().protocol_unit_tests()), ("xtask-tests", xtask_test())];
+        others.map(|(name, command)| Background::start(name, &mut configured(command)))
+    };
+    // Cargo compiles for one command at a time, and runs one test binary at a time. The other commands start when the first
+    // test does, and use the cores that it leaves idle.
+    let mut others = None;
+    process::run_and_read(&mut configured(cargo_test()), |line| {
+        totals::add(line);
+        others.get_or_insert_with(start_others);
+    })?;
+    for other in others.unwrap_or_else(start_others) {
+        totals::add(&other?.finish()?);
+    }
+    Ok(())
 }
 
-/// Selects the documentation tests by their names, because `--doc` ignores `doctest = false` and would compile the page
-/// natively. Excluding the page instead would change the features of the dependencies, which recompiles everything.
-fn run_doc_tests() -> Result<()> {
-    process::run(
-        process::cargo(["test", "--quiet"]).args(PRODUCT).args(for_families("--exclude")).args(["--", "(line"]),
-    )
+/// Returns the options that select the product's packages, without the unit tests of the protocols.
+fn product() -> Vec<String> {
+    let excluded = FAMILIES.map(|family| format!("--exclude=consistory-{family}"));
+    [&["--workspace".to_owned(), "--exclude=xtask".to_owned()][..], &excluded].concat()
 }
 
-/// Builds `consistory-pages`, with which browser tests write static essays. After the native tests, this compiles nothing.
-pub(crate) fn build_page_writer() -> Result<()> {
-    process::run(process::cargo(["test", "--no-run", "--test=pages"]).args(PRODUCT))
+/// Returns the options that select the families.
+fn families() -> Vec<String> {
+    let packages = FAMILIES.map(|family| format!("--package=consistory-{family}"));
+    // This package has no unit tests, but depends on all others. The dependencies so keep the features that they have in
+    // the product, and are not compiled again.
+    [&packages[..], &["--package=consistory-compat-tests".to_owned()]].concat()
 }
 
-/// Returns an option such as `--package` for the crate of each family.
-fn for_families(option: &str) -> Vec<OsString> {
-    FAMILIES.iter().map(|name| format!("{option}=consistory-{name}").into()).collect()
-}
-
-fn run_packages(packages: &[&str], arguments: &[OsString]) -> Result<()> {
-    let has_nextest = process::try_capture(&mut process::cargo(["nextest", "--version"])).is_some();
-    let mut command = process::cargo(if has_nextest { ["nextest", "run"] } else { ["test", "--tests"] });
-    process::run(command.args(packages).args(arguments))
+/// Builds `consistory-pages`, which writes the plain HTML pages, and returns its path. After the tests, this compiles nothing.
+pub(crate) fn build_page_writer() -> Result<PathBuf> {
+    let programs = process::build_programs(cargo_test().args(["--no-run", "--test=pages"]))?;
+    let is_writer = |program: &PathBuf| program.file_stem().is_some_and(|name| name == "consistory-pages");
+    programs.into_iter().find(is_writer).context("cargo did not build consistory-pages")
 }
 
 /// A checkout in which tests run.
@@ -77,7 +117,7 @@ impl Checkout {
     pub(crate) fn test_protocol(&self, name: &str) -> Result<()> {
         let (id, module) = self.find_protocol(name)?;
         progress::step(&format!("the tests of {id}"), || {
-            process::run(self.protocol_unit_tests().arg(module))?;
+            process::run(self.protocol_unit_tests().arg(module).envs([UNSAMPLED]))?;
             self.run_targets(&GENERIC_TESTS, &[("PROTOCOL", &id)])
         })
     }
@@ -91,20 +131,30 @@ impl Checkout {
         Ok((name.replace('_', "-"), format!("{folder}::")))
     }
 
-    /// Returns a command that runs the unit tests of the protocols. Further arguments filter them by name.
-    pub(crate) fn protocol_unit_tests(&self) -> Command {
-        // They are a second compilation of the largest crates, and optimising them takes far longer than they run.
-        let mut command = self.cargo(&["test", "--lib", "--config=profile.test.opt-level=0"]);
-        command.args(for_families("--package")).arg("--");
+    fn cargo_test(&self) -> Command {
+        let mut command = self.cargo(&["test"]);
+        command.args(product());
         command
     }
 
-    /// Builds the test targets together, then runs the tests of each whose names match one of its filters.
+    /// Returns a command that runs the unit tests of the protocols.
+    fn protocol_unit_tests(&self) -> Command {
+        let mut command = self.cargo(&["test", "--lib"]);
+        // A crate is compiled with its unit tests. These are the largest, and optimising them takes longer than they run.
+        let unoptimised =
+            FAMILIES.map(|family| format!("--config=profile.test.package.consistory-{family}.opt-level=0"));
+        command.args(families()).args(unoptimised);
+        command
+    }
+
+    /// Builds the test targets together, then runs the tests of each whose names match one of its filters, without sampling.
     pub(crate) fn run_targets(&self, targets: &[(&str, &[&str])], variables: &[(&str, &str)]) -> Result<()> {
-        let test = || self.cargo(&[&["test"], &PRODUCT[..]].concat());
-        process::run(test().arg("--no-run").args(targets.iter().flat_map(|(target, _)| ["--test", target])))?;
+        let selection = targets.iter().flat_map(|(target, _)| ["--test", target]);
+        process::run(self.cargo_test().arg("--no-run").args(selection))?;
         for (target, filters) in targets {
-            process::run(test().args(["--test", target, "--"]).args(*filters).envs(variables.iter().copied()))?;
+            let mut command = self.cargo_test();
+            command.args(["--test", target, "--"]).args(*filters);
+            process::run(command.envs([UNSAMPLED]).envs(variables.iter().copied()))?;
         }
         Ok(())
     }
@@ -119,12 +169,20 @@ impl Checkout {
 
 #[cfg(test)]
 mod tests {
+    use std::collections::BTreeSet;
+    use std::ffi::OsStr;
+
     use super::*;
 
     /// Returns the crates that a build needs, each with its features.
-    fn dependencies(options: &[&str]) -> String {
-        let mut tree = process::cargo(["tree", "--offline", "--prefix=none", "--no-dedupe", "--format={p} {f}"]);
-        process::capture(tree.args(options)).unwrap()
+    fn dependencies(options: &[impl AsRef<OsStr>]) -> BTreeSet<String> {
+        let mut tree = process::cargo(["tree", "--offline", "--prefix=none", "--format={p} {f}"]);
+        let lines = process::capture(tree.args(options)).unwrap();
+        lines.lines().map(|line| line.trim_end_matches(" (*)").to_owned()).collect()
+    }
+
+    fn name(line: &str) -> &str {
+        line.split(' ').next().unwrap()
     }
 
     #[test]
@@ -132,10 +190,20 @@ mod tests {
         let tested = dependencies(&XTASK);
         for features in ["--features=", "--features=release"] {
             let running = dependencies(&["--package=xtask", "--edges=no-dev", features]);
-            let external = running.lines().filter(|line| !line.starts_with("xtask") && !line.starts_with("consistory"));
-            let rebuilt: Vec<_> = external.filter(|line| !tested.lines().any(|other| other == *line)).collect();
+            let is_external = |line: &&String| !["xtask", "consistory-site"].contains(&name(line));
+            let rebuilt: Vec<_> = running.difference(&tested).filter(is_external).collect();
             assert!(rebuilt.is_empty(), "enable the further features of {rebuilt:?} in xtask/Cargo.toml");
         }
+    }
+
+    #[test]
+    fn the_unit_tests_of_the_protocols_reuse_the_dependencies_of_the_product() {
+        let needed = dependencies(&FAMILIES.map(|family| format!("--package=consistory-{family}")));
+        let is_needed = |line: &&String| needed.iter().any(|other| name(other) == name(line));
+        let selected = dependencies(&families());
+        let in_product = dependencies(&product());
+        let rebuilt: Vec<_> = selected.difference(&in_product).filter(is_needed).collect();
+        assert!(rebuilt.is_empty(), "enable the further features of {rebuilt:?} in tests/compat/Cargo.toml");
     }
 
     #[test]

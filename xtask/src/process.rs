@@ -1,10 +1,12 @@
 //! Runs external programs. Their diagnostics stay visible, and an error includes the command line to rerun.
 
 use std::ffi::OsStr;
+use std::io::{BufRead, BufReader};
 use std::path::{Path, PathBuf};
 use std::process::{Command, Output, Stdio};
 
 use anyhow::{Context, Result, bail, ensure};
+use serde_json::Value;
 
 use crate::repository;
 
@@ -32,6 +34,38 @@ pub(crate) fn run(command: &mut Command) -> Result<()> {
     let status = command.stdin(Stdio::null()).status().with_context(|| spawn_error(command))?;
     ensure!(status.success(), "`{}` failed with {status}", describe(command));
     Ok(())
+}
+
+/// Like [`run`], but also passes each line of standard output to `read`.
+pub(crate) fn run_and_read(command: &mut Command, mut read: impl FnMut(&str)) -> Result<()> {
+    let mut child =
+        command.stdin(Stdio::null()).stdout(Stdio::piped()).spawn().with_context(|| spawn_error(command))?;
+    let output = BufReader::new(child.stdout.take().context("the output is not piped")?);
+    for line in output.split(b'\n') {
+        let line = line?;
+        let line = String::from_utf8_lossy(&line);
+        println!("{line}");
+        read(&line);
+    }
+    let status = child.wait()?;
+    ensure!(status.success(), "`{}` failed with {status}", describe(command));
+    Ok(())
+}
+
+/// Runs a cargo command, and returns the paths of the programs that it has built or found up to date.
+pub(crate) fn build_programs(command: &mut Command) -> Result<Vec<PathBuf>> {
+    let messages = capture(command.arg("--message-format=json-render-diagnostics"))?;
+    Ok(messages.lines().filter_map(program_in).collect())
+}
+
+/// Returns the path of a program, if `line` is the JSON message with which cargo reports one.
+fn program_in(line: &str) -> Option<PathBuf> {
+    let message: Value = serde_json::from_str(line).ok()?;
+    let is_program = message["reason"] == "compiler-artifact" && message["target"]["kind"][0] == "bin";
+    if !is_program {
+        return None;
+    }
+    message["executable"].as_str().map(PathBuf::from)
 }
 
 /// Runs the command and returns its standard output. Standard error is inherited.
@@ -124,6 +158,24 @@ mod tests {
         let mut command = cargo(["--no-such-option"]);
         let error = run(command.stderr(Stdio::null())).unwrap_err();
         assert!(error.to_string().starts_with("`cargo --no-such-option` failed with"), "{error}");
+    }
+
+    #[test]
+    fn a_failure_is_reported_after_the_output_has_been_read() {
+        let mut lines = Vec::new();
+        run_and_read(&mut cargo(["--version"]), |line| lines.push(line.to_owned())).unwrap();
+        assert!(lines.len() == 1 && lines[0].starts_with("cargo 1."), "{lines:?}");
+        assert!(run_and_read(cargo(["--no-such-option"]).stderr(Stdio::null()), |_| ()).is_err());
+    }
+
+    #[test]
+    fn finds_programs_in_cargo_messages() {
+        let line = |kind: &str| {
+            format!(r#"{{"reason":"compiler-artifact","target":{{"kind":["{kind}"]}},"executable":"/t/page.wasm"}}"#)
+        };
+        assert_eq!(program_in(&line("bin")), Some("/t/page.wasm".into()));
+        assert_eq!(program_in(&line("test")), None);
+        assert_eq!(program_in(r#"{"reason":"build-finished","success":true}"#), None);
     }
 
     #[test]

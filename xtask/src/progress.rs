@@ -5,8 +5,16 @@ use std::time::{Duration, Instant};
 
 use anyhow::Result;
 
-/// The checks that this process has skipped, each with its reason.
-static SKIPPED: Mutex<Vec<String>> = Mutex::new(Vec::new());
+/// The checks that this process has skipped.
+static SKIPPED: Mutex<Vec<Skipped>> = Mutex::new(Vec::new());
+
+/// A check that cannot run on this machine.
+#[derive(Clone)]
+pub(crate) struct Skipped {
+    pub(crate) check: String,
+    /// What is missing, and how to get it.
+    pub(crate) reason: String,
+}
 
 /// Runs `action`, printing its title, outcome and duration.
 pub(crate) fn step<T>(title: &str, action: impl FnOnce() -> Result<T>) -> Result<T> {
@@ -24,16 +32,15 @@ pub(crate) fn note(text: &str) {
 }
 
 /// Reports a check that cannot run on this machine.
-pub(crate) fn skipped(what_and_why: &str) {
-    note(&format!("skipped {what_and_why}"));
-    SKIPPED.lock().unwrap_or_else(PoisonError::into_inner).push(what_and_why.to_owned());
+pub(crate) fn skipped(check: &str, reason: &str) {
+    note(&format!("skipped {check}: {reason}"));
+    let skipped = Skipped { check: check.to_owned(), reason: reason.to_owned() };
+    SKIPPED.lock().unwrap_or_else(PoisonError::into_inner).push(skipped);
 }
 
-/// Repeats the reports of [`skipped`], which are easily missed in a long log.
-pub(crate) fn repeat_skipped() {
-    for what_and_why in SKIPPED.lock().unwrap_or_else(PoisonError::into_inner).iter() {
-        println!("skipped {what_and_why}");
-    }
+/// Returns the reports of [`skipped`], which are easily missed in a long log.
+pub(crate) fn all_skipped() -> Vec<Skipped> {
+    SKIPPED.lock().unwrap_or_else(PoisonError::into_inner).clone()
 }
 
 /// Formats a duration as `12.3 s`.

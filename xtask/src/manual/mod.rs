@@ -75,7 +75,7 @@ pub(crate) fn build(site: &Path) -> Result<()> {
 /// Fails if a link in a site's manual leads to a missing file or heading.
 pub(crate) fn check_links(site: &Path) -> Result<()> {
     if !LYCHEE.is_obtainable() {
-        progress::skipped("the links of the manual: install lychee, or micromamba, which fetches it");
+        progress::skipped("the links of the manual", "install lychee, or micromamba, which fetches it");
         return Ok(());
     }
     LYCHEE.ensure()?;

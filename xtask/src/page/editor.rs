@@ -28,8 +28,8 @@ pub(crate) fn install_packages() -> Result<PathBuf> {
     Ok(npm)
 }
 
-/// Writes the bundle into a folder, and its name into the `index.html` there.
-pub(crate) fn add(folder: &Path) -> Result<()> {
+/// Returns the bundled script.
+pub(crate) fn bundle() -> Result<String> {
     install_packages()?;
     ESBUILD.ensure()?;
     let mut esbuild = Command::new(ESBUILD.program("esbuild"));
@@ -41,7 +41,11 @@ pub(crate) fn add(folder: &Path) -> Result<()> {
         "--log-level=warning",
         ESBUILD_TARGET,
     ]);
-    let script = process::capture(esbuild.current_dir(root()))? + &licences()?;
+    Ok(process::capture(esbuild.current_dir(root()))? + &licences()?)
+}
+
+/// Writes the [`bundle`] into a folder, and its name into the `index.html` there.
+pub(crate) fn add(folder: &Path, script: &str) -> Result<()> {
     let name = format!("consistory-{:016x}{SUFFIX}", content_hash(&[script.as_bytes()], &[]));
     write(&folder.join(&name), script.as_bytes())?;
     let (index, meta) =

@@ -17,6 +17,13 @@ pub(crate) fn content_hash(parts: &[&[u8]], chunks: &[(String, Vec<u8>)]) -> u64
     hasher.finish()
 }
 
+/// Returns whether a file exists, and was written after all its inputs.
+pub(crate) fn is_newer(output: &Path, inputs: &[&Path]) -> bool {
+    let modified = |file: &Path| file.metadata().and_then(|metadata| metadata.modified()).ok();
+    let Some(written) = modified(output) else { return false };
+    inputs.iter().all(|input| modified(input).is_some_and(|changed| changed < written))
+}
+
 /// Replaces the contents of `dist`. Writes the new assets before `index.html`, and removes the stale files last.
 pub(crate) fn publish(folder: &Path, dist: &Path) -> Result<()> {
     std::fs::create_dir_all(dist).with_context(|| format!("could not create {}", dist.display()))?;
@@ -40,6 +47,21 @@ pub(crate) fn publish(folder: &Path, dist: &Path) -> Result<()> {
 #[cfg(test)]
 mod tests {
     use super::*;
+
+    #[test]
+    fn an_output_is_reused_only_if_it_is_newer_than_every_input() {
+        let folder = tempfile::tempdir().unwrap();
+        let [old, middle, new] = [1, 2, 3].map(|days| {
+            let path = folder.path().join(days.to_string());
+            let time = std::time::UNIX_EPOCH + std::time::Duration::from_hours(24 * days);
+            std::fs::File::create(&path).unwrap().set_modified(time).unwrap();
+            path
+        });
+        let missing = folder.path().join("missing");
+        assert!(is_newer(&new, &[&old, &middle]));
+        assert!(!is_newer(&middle, &[&old, &new]) && !is_newer(&middle, &[&middle]));
+        assert!(!is_newer(&missing, &[&old]) && !is_newer(&new, &[&missing]));
+    }
 
     #[test]
     fn publishing_removes_stale_files() {

@@ -14,10 +14,17 @@
 use anyhow::{Context, Result, anyhow, ensure};
 use wasm_encoder::reencode::{self, Reencode};
 use wasm_encoder::{BlockType, CodeSection, FuncType, Instruction, ValType};
-use wasmparser::{ExternalKind, FunctionBody, Operator, Parser, Payload, TypeRef};
+use wasmparser::{BinaryReader, ExternalKind, FunctionBody, Operator, Parser, Payload, TypeRef};
 
 /// The maximum number of parameters in excess of results: 24 + 6 × 16 bytes fit in the 128-byte red zone.
 const EXCESS_PARAMS_MAX: usize = 6;
+
+/// Opcodes that the index of a function follows.
+const CALL: u8 = 0x10;
+const RETURN_CALL: u8 = 0x12;
+/// Opcodes that the index of a type follows.
+const CALL_INDIRECT: u8 = 0x11;
+const RETURN_CALL_INDIRECT: u8 = 0x13;
 
 /// Returns the module with dummy results added to every function that is too wide.
 pub(crate) fn pad_results(wasm: &[u8]) -> Result<Vec<u8>> {
@@ -98,6 +105,24 @@ impl ResultPadder {
         self.types.get(ty as usize).map_or(0, padding_for)
     }
 
+    /// Returns whether some bytes of a body read like the call of a padded function. They may be part of another instruction,
+    /// but this search is much faster than parsing, and rules out most bodies.
+    fn may_call_padded(&self, mut body: &[u8]) -> bool {
+        let index = |bytes| BinaryReader::new(bytes, 0).read_var_u32();
+        while let [byte, rest @ ..] = body {
+            let padding = match *byte {
+                CALL | RETURN_CALL => index(rest).map_or(0, |function| self.function_padding(function as usize)),
+                CALL_INDIRECT | RETURN_CALL_INDIRECT => index(rest).map_or(0, |ty| self.type_padding(ty)),
+                _ => 0,
+            };
+            if padding > 0 {
+                return true;
+            }
+            body = rest;
+        }
+        false
+    }
+
     /// Returns the type of the block that wraps a padded function's body, so that a branch to the end sees the original
     /// results.
     fn block(&mut self, function: usize) -> Result<BlockType, reencode::Error<anyhow::Error>> {
@@ -129,6 +154,11 @@ impl Reencode for ResultPadder {
         body: FunctionBody<'_>,
     ) -> Result<(), reencode::Error<Self::Error>> {
         let padding = self.function_padding(self.next);
+        if padding == 0 && !self.may_call_padded(body.as_bytes()) {
+            code.raw(body.as_bytes());
+            self.next += 1;
+            return Ok(());
+        }
         let mut function = self.new_function_with_parsed_locals(&body)?;
         let push_dummy_results = |function: &mut wasm_encoder::Function| {
             for _ in 0..padding {
@@ -177,14 +207,14 @@ mod tests {
         FunctionSection, ImportSection, Module, RefType, TableSection, TableType, TypeSection,
     };
 
-    /// Builds a module whose second function calls the first, both directly and through the table. The first takes
+    /// Builds a module whose second function calls the first directly, and whose third calls it through the table. The first takes
     /// `arguments` parameters, returns the first of them, and exits by branch, by `return` and by reaching its end.
     fn module(arguments: usize) -> Vec<u8> {
         let mut types = TypeSection::new();
         types.ty().function(vec![ValType::I32; arguments], [ValType::I32]);
         types.ty().function([], [ValType::I32]);
         let mut functions = FunctionSection::new();
-        functions.function(0).function(1);
+        functions.function(0).function(1).function(1);
         let mut tables = TableSection::new();
         let table = RefType::FUNCREF;
         tables.table(TableType { element_type: table, table64: false, minimum: 1, maximum: Some(1), shared: false });
@@ -203,18 +233,15 @@ mod tests {
             .return_()
             .end()
             .end();
-        let mut caller = Function::new([]);
-        let mut instructions = caller.instructions();
+        let mut direct = Function::new([]);
         for _ in 0..arguments {
-            instructions.i32_const(7);
+            direct.instructions().i32_const(7);
         }
-        instructions.call(0);
-        for _ in 1..arguments {
-            instructions.i32_const(8);
-        }
-        instructions.i32_const(0).call_indirect(0, 0).end();
+        let mut indirect = direct.clone();
+        direct.instructions().call(0).end();
+        indirect.instructions().i32_const(0).call_indirect(0, 0).end();
         let mut code = CodeSection::new();
-        code.function(&wide).function(&caller);
+        code.function(&wide).function(&direct).function(&indirect);
         let mut module = Module::new();
         module.section(&types).section(&functions).section(&tables).section(&exports).section(&elements).section(&code);
         module.finish()

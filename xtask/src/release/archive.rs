@@ -4,13 +4,14 @@
 use std::fs::File;
 use std::io::Write;
 use std::path::Path;
+use std::process::Command;
 
 use anyhow::{Context, Result};
 use consistory_site::{gzip, page_in_one_file};
 use zip::write::SimpleFileOptions;
 use zip::{CompressionMethod, ZipWriter};
 
-use crate::{manual, process, progress, repository};
+use crate::{manual, native_tests, process, progress, repository};
 
 /// The name of the single-file page in the archive.
 const SINGLE_FILE_PAGE: &str = "consistory.html";
@@ -35,7 +36,7 @@ pub(crate) fn run(site_url: Option<&str>) -> Result<()> {
     repository::empty(&site)?;
     copy_page(&repository::dist(), &site, site_url)?;
     progress::step("write the plain HTML pages", || {
-        process::run(process::cargo(["run", "--package=consistory-pages", "--"]).arg(&site).args(site_url))
+        process::run(Command::new(native_tests::build_page_writer()?).arg(&site).args(site_url))
     })?;
     progress::step("build the manual", || {
         manual::build(&site)?;

@@ -45,7 +45,7 @@ pub(crate) fn run(compiled: &Path) -> Result<ChunkUsers> {
     write(&folder.join(SERVICE_WORKER), read_text(&repository::root().join("src").join(SERVICE_WORKER))?.as_bytes())?;
     if ESBUILD.is_obtainable() {
         minify(&folder, &script_name, &link_name)?;
-        editor::add(&folder)?;
+        editor::add(&folder, &editor::bundle()?)?;
     }
     let chunk_users = chunk_users.into_iter().map(|(old, users)| (name(&format!("-{old}")), users)).collect();
     write_precache_list(&folder, &chunk_users)?;

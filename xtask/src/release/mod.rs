@@ -8,6 +8,7 @@
 mod archive;
 mod bundle;
 mod chunks;
+mod command;
 mod first_load;
 mod import_names;
 mod lazy_loads;
@@ -40,6 +41,7 @@ pub(crate) fn run(arguments: &[&str]) -> Result<()> {
         ["check-sizes"] => check_sizes(&build()?),
         ["pack"] => archive::run(None),
         ["pack", site_url] => archive::run(Some(site_url)),
+        ["pack-command"] => command::run(),
         ["serve", port] => build().and_then(|_| serve::folder(&repository::dist(), port.parse()?)),
         ["lighthouse"] => lighthouse::run(),
         _ => bail!("unknown task {arguments:?}; use this program through `cargo xtask`"),

@@ -7,10 +7,10 @@ use std::process::Command;
 use anyhow::{Context, Result};
 
 use crate::tools::debian;
-use crate::{process, progress, tools};
+use crate::{native_tests, process, progress, tools};
 
-/// The package name of the browser suite.
-pub(crate) const PACKAGE: &str = "consistory-browser-tests";
+/// The option of cargo that enables the browser tests.
+pub(crate) const FEATURE: &str = "--features=consistory-browser-tests/browser";
 
 /// The names of Chrome and Chromium on `PATH`.
 const CHROMIUM_PROGRAMS: [&str; 5] =
@@ -59,6 +59,11 @@ impl Chromium {
         if Self::find().is_err() {
             debian::install_if_possible(debian::CHROMIUM)?;
         }
+        Self::find_optional()
+    }
+
+    /// Like [`Self::obtain`], but installs nothing.
+    pub(crate) fn find_optional() -> Result<Option<Self>> {
         optional("the tests in Chrome", Self::find())
     }
 }
@@ -83,10 +88,11 @@ pub(crate) fn suite(folder: &Path) -> Result<Command> {
     Ok(command)
 }
 
-/// Returns `cargo test` for the suite's package. Its dependencies have other features than the product's, so the scene crate
-/// is compiled again, for a font table that needs no optimisation.
+/// Returns `cargo test` with the browser tests enabled. The caller selects one of them with `--test`.
 pub(crate) fn cargo_test() -> Command {
-    process::cargo(["test", "--package", PACKAGE, "--config=profile.test.opt-level=0"])
+    let mut command = native_tests::cargo_test();
+    command.arg(FEATURE);
+    command
 }
 
 /// Lets the suite use the other engines, axe and the SCORM runtime. Returns the names of the missing engines.
@@ -113,7 +119,7 @@ fn optional<T>(tests: &str, found: Result<T>) -> Result<Option<T>> {
 fn optional_unless<T>(is_required: bool, tests: &str, found: Result<T>) -> Result<Option<T>> {
     match found {
         Err(error) if !is_required => {
-            progress::skipped(&format!("{tests}: {error:#}"));
+            progress::skipped(tests, &format!("{error:#}"));
             Ok(None)
         }
         found => found.map(Some),

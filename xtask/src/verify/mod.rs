@@ -1,36 +1,44 @@
-//! `cargo xtask test`: runs the steps in order until one fails, and prints how long each took.
+//! `cargo xtask test` and `cargo xtask lint`: runs the steps in order until one fails, and prints how long each took.
 
-mod background;
 pub(crate) mod steps;
+mod summary;
 
 use std::collections::BTreeMap;
+use std::process::Command;
 use std::time::{Duration, Instant};
 
 use anyhow::{Result, bail};
 
 use crate::arguments::Selection;
-use crate::verify::background::Background;
+use crate::background::Background;
+use crate::native_tests::{LARGER_SAMPLE, RunnerOptions, UNSAMPLED};
+use crate::tools::browsers::Chromium;
 use crate::verify::steps::{Action, Job, STEPS, Step, Tier};
-use crate::{progress, tools};
+use crate::verify::summary::Summary;
+use crate::{progress, tools, totals};
 
 /// Steps that leave cores idle, each with the earlier steps beside which it can start. It starts with the first that runs.
-const BACKGROUND_STEPS: [(&str, &[&str]); 2] = [("page", &["clippy"]), ("build", &["tidy", "tools"])];
+const BACKGROUND_STEPS: [(&str, &[&str]); 2] = [("page", &["clippy", "native"]), ("build", &["tidy", "tools"])];
 
 /// Runs the selected steps.
 pub(crate) fn run(selection: &Selection) -> Result<()> {
-    let steps = select(selection);
+    let mut steps = select(selection);
+    if *selection == Selection::Default && Chromium::find_optional()?.is_none() {
+        steps.retain(|step| step.tier != Tier::Serve);
+    }
     let started = Instant::now();
-    let (mut times, mut background) = (Vec::new(), BTreeMap::new());
+    let mut times = Vec::new();
+    let mut background = BTreeMap::new();
     for (index, step) in steps.iter().enumerate() {
         for early in steps.iter().filter(|early| starts_beside(early.name, &steps) == Some(step.name)) {
             // Two processes must not install it at once.
             tools::ensure_wasm_target()?;
-            background.insert(early.name, Background::start(early.name)?);
+            background.insert(early.name, start_early(early.name)?);
         }
         let step_started = Instant::now();
         let title = format!("[{}/{}] {}: {}", index + 1, steps.len(), step.name, step.title);
         let outcome = progress::step(&title, || match background.remove(step.name) {
-            Some(early) => early.finish(),
+            Some(early) => early.finish().map(drop),
             None => run_step(step, selection),
         });
         times.push((step.name, step_started.elapsed()));
@@ -40,9 +48,20 @@ pub(crate) fn run(selection: &Selection) -> Result<()> {
         }
     }
     print_timings(&times);
-    progress::repeat_skipped();
-    println!("xtask test: {} steps passed in {}", steps.len(), progress::seconds(started.elapsed()));
+    let skipped = progress::all_skipped();
+    for progress::Skipped { check, reason } in &skipped {
+        println!("skipped {check}: {reason}");
+    }
+    let unavailable = skipped.iter().map(|skipped| skipped.check.as_str()).collect();
+    let time = started.elapsed();
+    println!("{}", Summary { selection, steps: steps.len(), tests: totals::passed(), time, unavailable });
     Ok(())
+}
+
+/// Starts a step in a second xtask.
+fn start_early(step: &str) -> Result<Background> {
+    progress::note(&format!("step {step} runs in the background; its time below is only the wait for it."));
+    Background::start(step, Command::new(std::env::current_exe()?).args(["test", "--only", step]))
 }
 
 /// Returns the step among `steps` beside which the named one starts in the background, if any.
@@ -58,22 +77,28 @@ fn select(selection: &Selection) -> Vec<&'static Step> {
 fn is_selected(step: &Step, selection: &Selection) -> bool {
     let is_in = |job: &Option<Job>| job.is_none_or(|job| job == step.job);
     match selection {
+        Selection::Lints => step.tier == Tier::Lint,
         Selection::Default => matches!(step.tier, Tier::Default | Tier::Serve),
-        Selection::Full(job) => is_in(job) && matches!(step.tier, Tier::Default | Tier::Full),
-        Selection::Extended(job) => is_in(job),
+        Selection::Full(job) => is_in(job) && matches!(step.tier, Tier::Lint | Tier::Default | Tier::Full),
+        Selection::Extended(job) => is_in(job) && step.tier != Tier::OnRequest,
         Selection::Fast => steps::FAST.contains(&step.name),
         Selection::Only { step: name, .. } => step.name == *name,
     }
 }
 
 fn run_step(step: &Step, selection: &Selection) -> Result<()> {
-    match (&step.action, selection) {
-        (Action::Plain(action), _) => action(),
-        (Action::Runner(action), Selection::Only { arguments, .. }) => action(arguments),
-        (
-            Action::Runner(action),
-            Selection::Default | Selection::Full(_) | Selection::Extended(_) | Selection::Fast,
-        ) => action(&[]),
+    match &step.action {
+        Action::Plain(action) => action(),
+        Action::Runner(action) => action(&runner_options(selection)),
+    }
+}
+
+fn runner_options(selection: &Selection) -> RunnerOptions<'_> {
+    match selection {
+        Selection::Lints | Selection::Default | Selection::Fast => RunnerOptions::default(),
+        Selection::Full(_) => RunnerOptions { arguments: &[], sample: Some(LARGER_SAMPLE) },
+        Selection::Extended(_) => RunnerOptions { arguments: &[], sample: Some(UNSAMPLED) },
+        Selection::Only { arguments, .. } => RunnerOptions { arguments, sample: None },
     }
 }
 
@@ -97,6 +122,7 @@ mod tests {
     fn selections_match_the_help_text() {
         let added = |to, selection| names(&selection).into_iter().filter(|name| !names(&to).contains(name)).collect();
         for (label, steps) in [
+            ("Steps of lint:", names(&Selection::Lints)),
             ("Steps of test:", names(&Selection::Default)),
             ("--full adds:", added(Selection::Default, Selection::Full(None))),
             ("--full omits:", added(Selection::Full(None), Selection::Default)),

@@ -1,4 +1,4 @@
-//! The steps of `cargo xtask test`. Steps that are cheap and fail often come first.
+//! The steps of `cargo xtask test` and `cargo xtask lint`. Steps that are cheap and fail often come first.
 
 use std::ffi::OsString;
 use std::path::PathBuf;
@@ -6,10 +6,12 @@ use std::process::Command;
 
 use anyhow::Result;
 
+use crate::native_tests::{RunnerOptions, UNSAMPLED};
 use crate::tools::browsers::{self, Chromium};
 use crate::workspace::Package;
 use crate::{
-    example, manual, native_tests, page, process, progress, public_api, repository, tidy, tools, trunk, workspace,
+    example, manual, native_tests, page, process, progress, public_api, repository, tidy, tools, totals, trunk,
+    workspace,
 };
 use Action::{Plain, Runner};
 use Job::{Browsers, Lints, Native};
@@ -29,14 +31,18 @@ pub(crate) struct Step {
 /// When a step runs.
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub(crate) enum Tier {
-    /// Always. These steps work on Linux, macOS and Windows.
+    /// With `lint` and `--full`.
+    Lint,
+    /// With any tier of `test`. These steps need only Rust, on Linux, macOS or Windows.
     Default,
-    /// Except with `--full`, which runs the same tests on the release build. CI runs these in its job for the default steps.
+    /// Where Chrome is installed, except with `--full`, which runs the same tests on the release build.
     Serve,
     /// With `--full`.
     Full,
     /// With `--extended`, which CI runs once a week.
     Extended,
+    /// Only with `--only`.
+    OnRequest,
 }
 
 /// A group of steps that GitHub's CI runs on a machine of its own. No step may rely on a step of another job.
@@ -54,19 +60,19 @@ pub(crate) const JOBS: [(&str, Job); 3] = [("lints", Lints), ("native", Native),
 pub(crate) enum Action {
     Plain(fn() -> Result<()>),
     /// A test runner, which takes arguments such as the name of a test.
-    Runner(fn(&[OsString]) -> Result<()>),
+    Runner(fn(&RunnerOptions<'_>) -> Result<()>),
 }
 
 /// All steps, in order.
 pub(crate) const STEPS: &[Step] = &[
-    default("format", Lints, "formatting", Plain(format)),
-    default("tidy", Lints, "repository rules", Plain(tidy::run)),
-    default("scripts", Lints, "lints and types of JavaScript, lints of workflows", Plain(scripts)),
-    default("docs", Lints, "spelling, and links between documents", Plain(docs)),
+    lint("format", Lints, "formatting", Plain(format)),
+    lint("tidy", Lints, "repository rules", Plain(tidy::run)),
+    lint("scripts", Lints, "lints and types of JavaScript, lints of workflows", Plain(scripts)),
+    lint("docs", Lints, "spelling, and links between documents", Plain(docs)),
     full("manual", Lints, "build the manual and check its links", Plain(manual::check)),
     full("tools", Browsers, "install the tools that later steps need", Plain(install_tools)),
-    default("clippy", Lints, "lints, native", Plain(clippy)),
-    full("clippy-wasm", Lints, "lints, wasm32", Plain(clippy_wasm)),
+    lint("clippy", Lints, "lints, native", Plain(clippy)),
+    lint("clippy-wasm", Lints, "lints, wasm32", Plain(clippy_wasm)),
     default("native", Native, "native tests", Runner(native_tests::run)),
     serve("page", Browsers, "the page that `serve` builds", Plain(page::build)),
     serve("smoke", Browsers, "that page in Chrome or Chromium", Runner(smoke_tests)),
@@ -74,6 +80,7 @@ pub(crate) const STEPS: &[Step] = &[
     full("build", Browsers, "release build and download size limits", Plain(release_build)),
     full("supply-chain", Lints, "licences, bans, sources, unused dependencies, packages", Plain(supply_chain)),
     full("browsers", Browsers, "the release build in three browsers", Runner(browser_tests)),
+    extended("workflows", Browsers, "more workflows on the page that `serve` builds", Plain(workflow_tests)),
     extended("starters", Native, "the starters for `consistory test`, which need Python", Plain(starters)),
     extended("wasm", Browsers, "tests inside headless Chromium", Runner(wasm_tests)),
     extended("trunk", Browsers, "build with Trunk", Plain(trunk_build)),
@@ -81,10 +88,15 @@ pub(crate) const STEPS: &[Step] = &[
     extended("template", Native, "a protocol made by new-protocol and bless passes its tests", Plain(template)),
     extended("example", Browsers, "a copy of examples/mutex outside the workspace, and its page", Plain(example::test)),
     extended("public-api", Lints, "the listings of public items are current", Plain(public_api::check)),
+    on_request("advisories", Lints, "security advisories of the dependencies", Plain(advisories)),
 ];
 
 /// The steps of `test --fast`, which need nothing but Rust.
 pub(crate) const FAST: [&str; 5] = ["format", "tidy", "clippy", "clippy-wasm", "native"];
+
+const fn lint(name: &'static str, job: Job, title: &'static str, action: Action) -> Step {
+    Step { name, job, title, tier: Tier::Lint, action }
+}
 
 const fn default(name: &'static str, job: Job, title: &'static str, action: Action) -> Step {
     Step { name, job, title, tier: Tier::Default, action }
@@ -100,6 +112,10 @@ const fn full(name: &'static str, job: Job, title: &'static str, action: Action)
 
 const fn extended(name: &'static str, job: Job, title: &'static str, action: Action) -> Step {
     Step { name, job, title, tier: Tier::Extended, action }
+}
+
+const fn on_request(name: &'static str, job: Job, title: &'static str, action: Action) -> Step {
+    Step { name, job, title, tier: Tier::OnRequest, action }
 }
 
 /// Returns whether the named step forwards arguments to a test runner.
@@ -125,7 +141,7 @@ fn scripts() -> Result<()> {
         process::run(Command::new(&npm).args(arguments).current_dir(repository::root()))?;
     }
     if !tools::ACTIONLINT.is_obtainable() {
-        progress::skipped("the lints of the workflows: install actionlint 1.7.12, or micromamba, which fetches it");
+        progress::skipped("the lints of the workflows", "install actionlint 1.7.12, or micromamba, which fetches it");
         return Ok(());
     }
     tools::ACTIONLINT.ensure()?;
@@ -144,21 +160,19 @@ fn docs() -> Result<()> {
             tool.ensure()?;
             process::run(Command::new(tool.program(name)).args(arguments).current_dir(repository::root()))?;
         } else {
-            progress::skipped(&format!("{name}: install it, or micromamba, which fetches it"));
+            progress::skipped(name, "install it, or micromamba, which fetches it");
         }
     }
     Ok(())
 }
 
 fn template() -> Result<()> {
-    let test = ["test", "--package=xtask", "--features=release", "--lib", "--", "--ignored", "new_protocol::"];
-    process::run(&mut process::cargo(test))
+    totals::run_tests(native_tests::xtask_test().args(["--", "--ignored", "new_protocol::"]))
 }
 
 fn starters() -> Result<()> {
     process::run(&mut process::cargo(["build", "--package=starter-node"]))?;
-    let product = ["test", "--workspace", "--exclude", browsers::PACKAGE, "--exclude=xtask"];
-    process::run(process::cargo(product).args(["--test=cli", "--", "--ignored", "starters_pass"]))
+    totals::run_tests(native_tests::cargo_test().args(["--test=cli", "--", "--ignored", "starters_pass"]))
 }
 
 fn trunk_dist() -> PathBuf {
@@ -172,7 +186,7 @@ fn trunk_build() -> Result<()> {
 
 fn clippy() -> Result<()> {
     let mut command = process::cargo(["clippy", "--workspace", "--all-targets", "--features=xtask/release"]);
-    process::run(command.args(["--", "-D", "warnings"]))
+    process::run(command.args([browsers::FEATURE, "--", "-D", "warnings"]))
 }
 
 /// Lints the page and the wasm tests, and with them every workspace package that they depend on.
@@ -184,25 +198,41 @@ fn clippy_wasm() -> Result<()> {
     process::run(command.args(["--features=consistory-web/split", "--", "-D", "warnings"]))
 }
 
-fn smoke_tests(arguments: &[OsString]) -> Result<()> {
+fn smoke_tests(options: &RunnerOptions<'_>) -> Result<()> {
+    test_unsplit_page("smoke::", options.arguments)
+}
+
+fn workflow_tests() -> Result<()> {
+    test_unsplit_page("workflows::", &[])
+}
+
+/// Runs a module of the browser suite on the page of `serve`.
+fn test_unsplit_page(module: &str, arguments: &[OsString]) -> Result<()> {
     if Chromium::obtain()?.is_none() {
         return Ok(());
     }
     if !page::folder().join("index.html").is_file() {
         page::build()?;
     }
-    // The other tests are skipped. A filter would not do, because the runner takes what matches any filter.
-    let selection = ["--test=suite", "--", "--skip=page::", "--skip", example::BROWSER_TESTS];
-    process::run(browsers::suite(&page::folder())?.args(selection).args(arguments))
+    totals::run_tests(
+        browsers::suite(&page::folder())?.args(["--test=suite", "--"]).args(skip_all_but(module)).args(arguments),
+    )
 }
 
-fn wasm_tests(arguments: &[OsString]) -> Result<()> {
+/// Returns the options that select one module of the browser suite. A filter would not do, because the runner takes what
+/// matches any filter.
+fn skip_all_but(module: &str) -> impl Iterator<Item = String> {
+    let modules = ["page::", "smoke::", "workflows::", example::BROWSER_TESTS];
+    modules.into_iter().filter(move |other| *other != module).map(|other| format!("--skip={other}"))
+}
+
+fn wasm_tests(options: &RunnerOptions<'_>) -> Result<()> {
     if Chromium::obtain()?.is_none() {
         return Ok(());
     }
     let mut command = wasm_test_command()?;
     select_wasm_tests(&mut command)?;
-    process::run(command.args(["--profile", page::PROFILE, "--"]).args(arguments))
+    totals::run_tests(command.args(["--profile", page::PROFILE, "--"]).args(options.arguments))
 }
 
 /// Returns a `cargo test` command for wasm32 that runs the tests in headless Chromium.
@@ -231,7 +261,7 @@ pub(crate) fn wasm_test_command() -> Result<Command> {
 /// Compiles the programs of the step `browsers`, on the cores that the release build leaves idle.
 fn compile_suite() -> Result<()> {
     native_tests::build_page_writer()?;
-    process::run(browsers::cargo_test().arg("--no-run"))
+    process::run(browsers::cargo_test().args(["--no-run", "--test=suite"]))
 }
 
 fn release_build() -> Result<()> {
@@ -245,8 +275,7 @@ fn supply_chain_tools() -> Result<()> {
 
 fn supply_chain() -> Result<()> {
     supply_chain_tools()?;
-    // Offline, cargo-deny can check only crates that have been fetched. Advisories are skipped because their database
-    // is a git repository that not every machine can reach.
+    // Offline, cargo-deny can check only crates that have been fetched.
     process::run(&mut process::cargo(["fetch"]))?;
     let mut deny = Command::new(tools::CARGO_DENY.program("cargo-deny"));
     deny.args(["--offline", "check", "licenses", "bans", "sources"]);
@@ -259,7 +288,15 @@ fn supply_chain() -> Result<()> {
     process::run(machete.arg("--skip-target-dir").current_dir(repository::root()))
 }
 
-fn browser_tests(arguments: &[OsString]) -> Result<()> {
+/// The database is a git repository that not every machine can reach, so no tier has this step. CI runs it weekly.
+fn advisories() -> Result<()> {
+    tools::CARGO_DENY.ensure()?;
+    let mut deny = Command::new(tools::CARGO_DENY.program("cargo-deny"));
+    process::run(deny.args(["check", "advisories"]).current_dir(repository::root()))
+}
+
+fn browser_tests(options: &RunnerOptions<'_>) -> Result<()> {
+    let RunnerOptions { arguments, sample } = *options;
     if Chromium::obtain()?.is_none() {
         return Ok(());
     }
@@ -272,19 +309,23 @@ fn browser_tests(arguments: &[OsString]) -> Result<()> {
     native_tests::build_page_writer()?;
     let mut command = browsers::suite(&repository::dist())?;
     let missing = browsers::add_engines(&mut command)?;
-    command.env("CONSISTORY_TRUNK_DIST", trunk_dist()).args(arguments);
+    let names_target = |argument: &OsString| argument == "--test" || argument.to_string_lossy().starts_with("--test=");
+    if !arguments.iter().any(names_target) {
+        command.arg("--test=suite");
+    }
+    command.env("CONSISTORY_TRUNK_DIST", trunk_dist()).envs(sample).args(arguments);
     if !arguments.iter().any(|argument| argument == "--") {
         command.arg("--");
     }
     let skipped = missing.iter().map(|engine| format!("--skip=::{engine}"));
-    process::run(command.args(["--skip=smoke::", "--skip", example::BROWSER_TESTS]).args(skipped))
+    totals::run_tests(command.args(skip_all_but("page::")).args(skipped))
 }
 
 fn slow_browser_tests() -> Result<()> {
     if !trunk_dist().join("index.html").is_file() {
         trunk_build()?;
     }
-    browser_tests(&["--test=suite", "--", "--ignored"].map(OsString::from))
+    browser_tests(&RunnerOptions { arguments: &["--", "--ignored"].map(OsString::from), sample: Some(UNSAMPLED) })
 }
 
 /// Selects the test target that runs in a browser, in every package that has one.

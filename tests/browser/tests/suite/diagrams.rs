@@ -42,7 +42,7 @@ const VIEWS: [(u32, u32, &str); 3] =
 pub(crate) fn texts_are_legible_in_the_real_font(engine: Engine) {
     let (site, mut found) = (sites::strict(), Vec::new());
     let browser = Browser::start(engine).with_deadline(Duration::from_mins(10));
-    for (width, height, query) in VIEWS {
+    for (width, height, query) in consistory_sampling::of(VIEWS) {
         browser.resize(width, height);
         let page = Page::open(&browser, &format!("{}?{query}&autoplay=0", site.address()));
         let mut checked = String::new();

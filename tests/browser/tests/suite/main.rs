@@ -112,19 +112,13 @@ macro_rules! scenarios {
 scenarios! {
     // These use what engines implement differently: input, focus, dialogs, menus, canvas, files, storage, frames, loading.
     all_engines {
-        program_editor => programs::a_challenge_is_typed_tested_and_kept,
-        program_limits => programs::excesses_leave_the_page_usable,
         pointer => pointer::works_with_a_pointer,
         diagram => diagrams::diagram_is_drawn_described_and_selectable,
         canvas => canvas::is_narrower_than_the_view_and_clips_nothing,
-        exercise_lanes => exercises::dragging_between_lanes_sends_a_message,
         exports => exports::files_contain_the_whole_run,
-        editors => widgets::replicas_are_edited_in_the_diagram,
-        causes => faults::selected_event_highlights_its_causes,
         fatal_error => fatal_errors::trap_preserves_the_run,
         window_focus => keyboard::reused_browser_has_the_focus,
         dialog_closing => dialogs::input_right_after_closing_is_not_lost,
-        reload => persistence::reload_keeps_all_branches,
         menu_keys => custom_comparisons::menus_support_keyboard_navigation,
         polyfill_menus => popover_polyfill::menus_open_without_popovers,
         polyfill_keys => popover_polyfill::menus_support_keyboard_navigation,
@@ -133,21 +127,27 @@ scenarios! {
         embed_origins => embed_hosts::only_the_host_origin_is_obeyed,
         element_without_cors => embed_hosts::element_works_without_cors,
         sandbox_link => embed_hosts::full_page_opens_from_a_sandbox,
-        full_screen => narration::embed_toggles_full_screen,
-        printing => printing::print_view_has_picture_and_link,
         downloads => lazy_loading::protocols_load_on_demand,
         embedded_download => lazy_loading::embed_loads_only_its_protocol,
         startup_errors => startup::failure_to_start_is_explained,
         wasm_type => startup::starts_without_wasm_media_type,
-        offline => startup::works_offline,
-        theme => preferences::theme_is_switched_and_remembered,
-        panel_hiding => side_panel::panel_can_be_hidden_with_its_menu,
-        branch_hiding => side_panel::branch_button_can_be_hidden_with_its_menu,
         lab_workers => laboratory::result_is_the_same_with_and_without_workers,
     }
 
     // So do these, but they take long.
     slow_in_other_engines {
+        program_editor => programs::a_challenge_is_typed_tested_and_kept,
+        program_limits => programs::excesses_leave_the_page_usable,
+        exercise_lanes => exercises::dragging_between_lanes_sends_a_message,
+        editors => widgets::replicas_are_edited_in_the_diagram,
+        causes => faults::selected_event_highlights_its_causes,
+        reload => persistence::reload_keeps_all_branches,
+        offline => startup::works_offline,
+        panel_hiding => side_panel::panel_can_be_hidden_with_its_menu,
+        branch_hiding => side_panel::branch_button_can_be_hidden_with_its_menu,
+        printing => printing::print_view_has_picture_and_link,
+        theme => preferences::theme_is_switched_and_remembered,
+        full_screen => narration::embed_toggles_full_screen,
         uploaded_histories => uploaded_histories::uploaded_histories_are_checked,
         algorithm => algorithm::pseudocode_follows_and_controls_the_run,
         search => catalog::search_opens_a_run_from_the_keyboard,
@@ -304,16 +304,23 @@ scenarios! {
     }
 }
 
-/// The smoke test: the main workflows in Chromium, on the page of `cargo xtask serve`. It needs no tool but the browser.
-mod smoke {
-    macro_rules! in_chromium {
-        ($($name:ident => $file:ident::$scenario:ident,)+) => {
-            $(scenarios! { @test $name, Chromium, $file::$scenario })+
-        };
-    }
+macro_rules! in_chromium {
+    ($($name:ident => $file:ident::$scenario:ident,)+) => {
+        $(scenarios! { @test $name, Chromium, $file::$scenario })+
+    };
+}
 
+/// The smoke test, on the page of `cargo xtask serve`. It needs no tool but the browser.
+mod smoke {
     in_chromium! {
         pointer => pointer::works_with_a_pointer,
+        reload => persistence::reload_keeps_all_branches,
+    }
+}
+
+/// The other main workflows on that page.
+mod workflows {
+    in_chromium! {
         keyboard => keyboard::workflow_needs_no_pointer,
         faults => faults::forms_inject_faults_and_workloads,
         partition => partitions::drawn_partition_includes_clients,
@@ -325,7 +332,6 @@ mod smoke {
         counterexample => counterexamples::disabled_rule_yields_a_counterexample,
         uploaded_histories => uploaded_histories::uploaded_histories_are_checked,
         exports => exports::files_contain_the_whole_run,
-        reload => persistence::reload_keeps_all_branches,
         element => embedding::works_as_custom_element,
         language => preferences::language_is_switched_and_remembered,
     }

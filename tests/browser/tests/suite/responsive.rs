@@ -27,7 +27,7 @@ pub(crate) fn gallery_fits_every_size(engine: Engine) {
 
 /// Checks as many scenarios of each protocol as it takes to see it once at each size.
 pub(crate) fn first_scenarios_fit_every_size(engine: Engine) {
-    check_gallery(engine, SIZES.len());
+    check_gallery(engine, consistory_sampling::count(SIZES.len()));
 }
 
 fn check_gallery(engine: Engine, checks_per_protocol: usize) {

@@ -1,0 +1,71 @@
+//! The line with which `cargo xtask test` ends: the totals, what was skipped, and the command that runs the rest.
+
+use std::fmt;
+use std::time::Duration;
+
+use crate::arguments::Selection;
+use crate::progress;
+
+/// The outcome of a selection whose steps have all passed.
+pub(super) struct Summary<'a> {
+    pub(super) selection: &'a Selection,
+    pub(super) steps: usize,
+    pub(super) tests: usize,
+    pub(super) time: Duration,
+    /// The checks for which this machine lacks a tool.
+    pub(super) unavailable: Vec<&'a str>,
+}
+
+impl fmt::Display for Summary<'_> {
+    fn fmt(&self, out: &mut fmt::Formatter<'_>) -> fmt::Result {
+        let time = progress::seconds(self.time);
+        match self.tests {
+            0 => write!(out, "{} steps passed in {time}.", self.steps)?,
+            tests => write!(out, "{tests} tests passed in {time}.")?,
+        }
+        let (omitted, rest): (&[&str], _) = match self.selection {
+            Selection::Default => (
+                &["the lints", "the browser suite", "the cases outside the sample"],
+                "`cargo xtask test --full` runs what CI does, and `--extended` everything.",
+            ),
+            Selection::Full(None) => (
+                &["the cases outside the sample", "the slowest steps"],
+                "`cargo xtask test --extended` runs everything.",
+            ),
+            Selection::Lints
+            | Selection::Full(Some(_))
+            | Selection::Extended(_)
+            | Selection::Fast
+            | Selection::Only { .. } => (&[], ""),
+        };
+        let skipped = [&self.unavailable, omitted].concat();
+        if !skipped.is_empty() {
+            write!(out, " Skipped: {}.", skipped.join(", "))?;
+        }
+        if !rest.is_empty() {
+            write!(out, " {rest}")?;
+        }
+        Ok(())
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    fn line(selection: &Selection, tests: usize, unavailable: &[&str]) -> String {
+        let time = Duration::from_secs(90);
+        Summary { selection, steps: 6, tests, time, unavailable: unavailable.to_vec() }.to_string()
+    }
+
+    #[test]
+    fn the_line_has_the_totals_the_skipped_checks_and_the_next_command() {
+        assert_eq!(
+            line(&Selection::Default, 2100, &["the tests in Chrome"]),
+            "2100 tests passed in 90.0 s. Skipped: the tests in Chrome, the lints, the browser suite, the cases outside \
+             the sample. `cargo xtask test --full` runs what CI does, and `--extended` everything."
+        );
+        assert_eq!(line(&Selection::Lints, 0, &["typos"]), "6 steps passed in 90.0 s. Skipped: typos.");
+        assert_eq!(line(&Selection::Extended(None), 2400, &[]), "2400 tests passed in 90.0 s.");
+    }
+}

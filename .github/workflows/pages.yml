@@ -1,9 +1,10 @@
 name: Pages
 
 on:
-  push:
+  workflow_run:
+    workflows: [Test]
+    types: [completed]
     branches: [main]
-  workflow_dispatch:
 
 permissions:
   contents: read
@@ -14,23 +15,17 @@ concurrency:
 
 jobs:
   build:
+    # The branch of a pull request may be called `main` too, so the event is checked.
+    if: >-
+      github.event.workflow_run.conclusion == 'success' &&
+      (github.event.workflow_run.event == 'push' || github.event.workflow_run.event == 'workflow_dispatch')
     runs-on: ubuntu-latest
-    timeout-minutes: 30
+    timeout-minutes: 60
     steps:
       - uses: actions/checkout@v6
-      - uses: actions/setup-node@v6
         with:
-          node-version: 22
-      - name: Install Rust
-        run: |
-          rustup toolchain install 1.95 --profile minimal
-          rustup default 1.95
-      # With micromamba on PATH, mdBook and the link checker come prebuilt from conda-forge.
-      - uses: mamba-org/setup-micromamba@v3
-        with:
-          init-shell: none
-      - name: Install the fonts of the preview images
-        run: sudo apt-get update && sudo apt-get install --yes fonts-dejavu-core fonts-noto-cjk
+          ref: ${{ github.event.workflow_run.head_sha }}
+      - uses: ./.github/actions/site-tools
       - id: pages
         uses: actions/configure-pages@v6
       - run: cargo xtask release --site-url "$SITE_URL"

@@ -4,10 +4,16 @@ on:
   push:
     branches: [main]
   pull_request:
-  # These two run the extended tier.
+  # The weekly run has the extended tier.
   schedule:
     - cron: "17 3 * * 1"
   workflow_dispatch:
+    inputs:
+      tier:
+        description: The tier of tests
+        type: choice
+        options: [full, extended]
+        default: full
 
 permissions:
   contents: read
@@ -33,7 +39,7 @@ jobs:
     timeout-minutes: 90
     env:
       CONSISTORY_TOOLS: /opt/consistory-tools
-      TIER: ${{ (github.event_name == 'push' || github.event_name == 'pull_request') && 'full' || 'extended' }}
+      TIER: ${{ github.event_name == 'schedule' && 'extended' || inputs.tier || 'full' }}
     steps:
       - uses: actions/checkout@v6
       - uses: actions/setup-node@v6
@@ -65,25 +71,42 @@ jobs:
           path: target/browser-failures
           if-no-files-found: ignore
 
-  # What a contributor runs. These runners come with Chrome and its driver.
+  # A new advisory is not caused by a commit, so it does not hold up pull requests or the site.
+  advisories:
+    if: github.event_name == 'schedule'
+    runs-on: ubuntu-latest
+    timeout-minutes: 15
+    steps:
+      - uses: actions/checkout@v6
+      - uses: mamba-org/setup-micromamba@v3
+        with:
+          init-shell: none
+      - name: Install Rust
+        run: |
+          rustup toolchain install 1.95 --profile minimal
+          rustup default 1.95
+      - run: cargo xtask test --only advisories
+
+  # What a contributor runs, with the oldest supported Rust and with the newest. These runners come with Chrome and its driver.
   default:
     strategy:
       fail-fast: false
       matrix:
         os: [ubuntu-latest, macos-latest, windows-latest]
+        rust: ["1.95"]
+        include:
+          - os: ubuntu-latest
+            rust: stable
     runs-on: ${{ matrix.os }}
     timeout-minutes: 60
     env:
       CARGO_INCREMENTAL: 0
     steps:
       - uses: actions/checkout@v6
-      - uses: actions/setup-node@v6
-        with:
-          node-version: 22
       - name: Install Rust
         run: |
-          rustup toolchain install 1.95 --profile minimal --component rustfmt --component clippy
-          rustup default 1.95
+          rustup toolchain install ${{ matrix.rust }} --profile minimal --component rustfmt
+          rustup default ${{ matrix.rust }}
       - uses: Swatinem/rust-cache@v2
         with:
           save-if: ${{ github.ref == 'refs/heads/main' }}
@@ -92,6 +115,6 @@ jobs:
         if: failure()
         uses: actions/upload-artifact@v7
         with:
-          name: browser-failures-${{ matrix.os }}
+          name: browser-failures-${{ matrix.os }}-${{ matrix.rust }}
           path: target/browser-failures
           if-no-files-found: ignore

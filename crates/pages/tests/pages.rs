@@ -55,7 +55,8 @@ fn resolve(page: &str, link: &str) -> String {
 #[test]
 fn every_protocol_has_a_complete_page_in_each_language() {
     let ids = ENGLISH_ARTICLES.iter().map(|article| article.protocol);
-    let sampled = sampling::of(ids.clone());
+    let mut sampled = sampling::of(ids.clone());
+    sampled.push("raft");
     let mut site: Site =
         partial_site(None, INDEX, &|id| sampled.contains(&id), &|_| false).unwrap().into_iter().collect();
     site.retain(|path, _| path.starts_with("protocols/"));

@@ -18,7 +18,7 @@ const LICENCES: [&str; 3] = ["LICENSE-APACHE", "LICENSE-MIT", "crates/scene/font
 /// Builds the command, checks that it starts, and packs it.
 pub(crate) fn run() -> Result<()> {
     let mut build = process::cargo(["build", "--locked", "--profile=dist", "--package=consistory-cli"]);
-    let title = "compile the command (10 to 20 minutes on two cores)";
+    let title = "compile the command (7 to 20 minutes on two cores)";
     let programs = progress::step(title, || process::build_programs(&mut build))?;
     let program = programs.first().context("cargo did not build the command")?;
     process::run(Command::new(program).arg("--version"))?;

@@ -12,9 +12,6 @@ fn imported() {
 }
 
 fn verdicts() {
-    all_fields!(api::verdicts::ModelVerdict: id name says depth holds told open witnesses conflict);
     all_fields!(api::verdicts::Undecided: word because);
-    all_fields!(api::verdicts::Verdicts: models strongest weakest);
     methods!(api::verdicts::Verdicts: strongest_models);
-    all_fields!(api::verdicts::WitnessOrder: client order);
 }

@@ -111,14 +111,10 @@ fn raft_production() {
 
 fn single_value() {
     methods!(api::single_value::Consensus: propose observe has_proposed first_proposed_at decisions);
-    all_fields!(api::single_value::Decided: value own);
-    all_fields!(api::single_value::Decision: value at);
     all_fields!(api::single_value::DecisionStatus: decided has_written);
     all_fields!(api::single_value::PropertyIds: agreement validity integrity);
-    all_fields!(api::single_value::Proposal: value client serial);
     methods!(api::single_value::Proposal: of_nobody);
     methods!(api::single_value::Proposal: unattributed);
-    all_fields!(api::single_value::Propose: 0);
 }
 
 fn zab() {

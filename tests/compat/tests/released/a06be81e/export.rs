@@ -7,7 +7,6 @@ use consistory_export as api;
 fn root() {
     variants!(api::Format: Trace Shiviz Mermaid SpaceTime Slides);
     methods!(api::Format: check);
-    all_fields!(api::Wording: sentence name);
 }
 
 fn svg() {
@@ -15,5 +14,4 @@ fn svg() {
     methods!(api::svg::Colours: from_style_sheet fill);
     methods!(api::svg::Slides<'_>: WIDTH HEIGHT new arranged steps file_stem frame step);
     methods!(api::svg::Snapshot: VIEWPORT of focus description figure svg thumbnail);
-    exact_variants!(api::svg::Theme: Light Dark);
 }

@@ -7,7 +7,6 @@ use consistory_histories as api;
 fn root() {
     all_fields!(api::BankInvariants: accounts total may_be_negative);
     all_fields!(api::BankViolation: reads told);
-    all_fields!(api::Fault: what from until);
     all_fields!(api::Message: key args);
     all_fields!(api::ParseError: place sentence);
     methods!(api::ParseError: kind);

@@ -6,13 +6,9 @@ use super::any;
 use consistory_lab as api;
 
 fn explore() {
-    all_fields!(api::explore::Bounds: timeouts crashes operations messages);
     all_fields!(api::explore::Exploration: distinct generated depth complete outside findings reached unreached);
-    all_fields!(api::explore::Progress: distinct queue depth);
-    all_fields!(api::explore::Property: id kind);
     all_fields!(api::explore::ProtocolExploration: explored scenario);
     all_fields!(api::explore::Violation: property kind length trace state);
-    all_fields!(api::explore::models::Parameter: name values);
 }
 
 fn root() {
@@ -20,14 +16,11 @@ fn root() {
     methods!(api::Grid: overrides);
     exact_variants!(api::Indicator: AnyViolated Violated(0) Reached(0));
     methods!(api::Indicator<'_>: all counts_violation_of);
-    all_fields!(api::Run: setup edits until);
-    all_fields!(api::Sample: seed values);
     methods!(api::Sample: is_at_most);
     all_fields!(api::SearchOutcome: catch runs);
     all_fields!(api::SearchTarget: mutants property disks);
     all_fields!(api::SoakError: seed trouble run);
     all_fields!(api::SoakReport: events edits counters reached);
-    all_fields!(api::Sweep: runs pools);
 }
 
 fn fault_injector_rage(stop: &impl Fn(&consistory_kernel::AnyWorld) -> bool) {

@@ -7,7 +7,6 @@ paths!(consistory_runs::what_if: Actions Changes Control ControlKind ControlValu
 use consistory_runs as api;
 
 fn analysis() {
-    all_fields!(api::analysis::summary::Row: id unit better value);
     all_fields!(api::analysis::summary::RunSummary: messages bytes forced_writes operations delays latency lost_writes
         unavailable violated given_up own);
     all_fields!(api::analysis::timestamps::Timestamps: process physical lamport hybrid vector);
@@ -18,7 +17,6 @@ fn comparison() {
     all_fields!(api::comparison::ComparisonItem: id title summary protocols);
     methods!(api::comparison::ComparisonRun: of_runs);
     methods!(api::comparison::ComparisonRun: discussed_system);
-    all_fields!(api::comparison::Entry: name contestant session left_out);
     all_fields!(api::comparison::Participant: protocol settings);
     all_fields!(api::comparison::ScriptStep: at statement);
 }

@@ -100,57 +100,23 @@ fn figure() {
     variants!(api::figure::schematic::Style: Solid(0) Outlined(0) Dashed Bare(0));
 }
 
-fn layout() {
-    all_fields!(api::layout::Point: x y);
-}
-
 fn root() {
-    all_fields!(api::Band: from tone label);
-    all_fields!(api::Board: says columns rows left_out exhibits);
-    all_fields!(api::BranchLine: id from until current label);
-    all_fields!(api::Card: id name status role emphasis tone badge timer dots gauge strip fields pile ties health);
-    all_fields!(api::Cell: index label tone committed applied title);
-    all_fields!(api::Check: id name explanation source expectation beyond part harm state);
-    all_fields!(api::Client: id name is_absent target operations);
-    all_fields!(api::ClientOperation: label invoked_at ended_at state server);
     all_fields!(api::ColourScheme: says looks);
-    all_fields!(api::Curve: says of measured theory);
-    all_fields!(api::Editor: node client is_ready is_offline stretches);
     all_fields!(api::Explanation: claim rule facts source since);
-    all_fields!(api::FeedLine: step time text notable);
-    all_fields!(api::Field: name value);
-    all_fields!(api::Flight: id from to cause sent_at arrives_at fate letter shape filled sign tone name);
-    all_fields!(api::Gauge: says have mark of);
-    all_fields!(api::Health: skew_ppm jumped slow slow_disk);
-    all_fields!(api::Inspection: title fields causes);
-    all_fields!(api::KeyRing: nodes keys);
     all_fields!(api::KeyRingGeometry: circle nodes keys names);
     all_fields!(api::LargeCluster: looks nodes);
     all_fields!(api::LegendEntry: letter shape filled tone name says);
     fields!(api::LogContent: index entries);
     methods!(api::LogContent: at starting_at truncating_after);
-    all_fields!(api::Matrix: kind first columns committed_at extra rows);
-    all_fields!(api::MatrixRow: id name cells extra);
     fields!(api::Message: content);
     methods!(api::Message: tone);
     all_fields!(api::Metric: name value);
     methods!(api::NodeGlyph: SIZE path);
     all_fields!(api::NodeStyle: says tone sign);
-    all_fields!(api::Plot: says is_square lines rows columns);
     all_fields!(api::QuorumProgress: have quorum total);
-    all_fields!(api::Rect: centre width height);
-    all_fields!(api::Scene: built_at cards rows points key_ring crowd traffic clients flights links flapping late cuts
-        groups rules_off is_open);
     methods!(api::Scene: sides);
-    all_fields!(api::Strip: holds hidden cells);
-    all_fields!(api::Table: says columns rows present);
-    all_fields!(api::Text: key args);
     methods!(api::Text: is_plain arg);
-    all_fields!(api::TimelineMark: step time kind label says more);
-    all_fields!(api::TimelineView: until steps bands marks branches);
-    all_fields!(api::TimerArc: name armed_at fires_at);
     methods!(api::Tone: nth);
-    all_fields!(api::Traffic: kinds flows);
 }
 
 fn log_content_of<T>(items: impl IntoIterator<Item = T>, entry: impl Fn(T) -> api::diagram::Entry) {

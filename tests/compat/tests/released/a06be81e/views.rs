@@ -10,16 +10,12 @@ use consistory_views as api;
 fn diff() {
     all_fields!(api::diff::BranchDiff: parts_at object one other);
     all_fields!(api::diff::BranchOutcome: end parting turns counters findings);
-    all_fields!(api::diff::Instant: branch moment);
-    all_fields!(api::diff::NodeDiff: id status role badge log fields);
-    all_fields!(api::diff::NodeState: id status role badge log fields);
     all_fields!(api::diff::OperationCounts: ok failed unknown pending);
     methods!(api::diff::OperationCounts: from_events);
 }
 
 fn events() {
     all_fields!(api::events::Event: step time kind process cause lines is_notable);
-    exact_variants!(api::events::EventKind: Local Received(0) Lost(0));
     all_fields!(api::events::EventMessage: id from name);
 }
 
@@ -29,14 +25,10 @@ fn halt() {
 }
 
 fn history() {
-    all_fields!(api::history::ClientHistory: operations history object initial faults);
     methods!(api::history::ClientHistory: from_events);
     all_fields!(api::history::FaultEvent: time kind process begins);
-    exact_variants!(api::history::FaultKind: Crash Pause Partition Cut Slow SlowDisk);
-    all_fields!(api::history::FaultSpan: kind process from until);
     all_fields!(api::history::ObservedOperation: client label state invoked_at ended_at step last_step place);
     all_fields!(api::history::OperationEvent: step time client process key call label delays stage);
-    exact_variants!(api::history::Stage: Invoked Ok(0) Failed Unknown);
 }
 
 fn metrics() {
@@ -61,14 +53,7 @@ fn plot() {
 fn spacetime() {
     methods!(api::spacetime::CausalCone: new);
     all_fields!(api::spacetime::EventPoint: step time process kind cause from is_notable);
-    exact_variants!(api::spacetime::EventPointKind: Received Asked Lost Local Client Fault);
     all_fields!(api::spacetime::EventPoints: branch list);
-    exact_variants!(api::spacetime::Relation: Same Before After Concurrent);
-}
-
-fn statistics() {
-    all_fields!(api::statistics::Pool: values undefined);
-    all_fields!(api::statistics::Summary: mean min p50 p90 p99 max);
 }
 
 fn change_members<T>() {

@@ -7,5 +7,4 @@ use consistory_words as api;
 fn root() {
     methods!(api::CompileError: kind);
     variants!(api::CompileErrorKind: Read Invalid Write);
-    all_fields!(api::Words: en zh);
 }

@@ -47,3 +47,19 @@ impl Grader {
 pub(crate) fn rounded(value: f64) -> String {
     ((value * 100.0).round() / 100.0).to_string()
 }
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use consistory_scene::Text;
+
+    #[test]
+    fn a_deviation_or_an_objection_cancels_the_credit() {
+        let goal = |is_met| GoalResult { expected: String::new(), is_met };
+        let reason = || vec![Text::plain("reason")];
+        let half = Outcome { goals: vec![goal(true), goal(false)], earned: 1, unmet: reason(), ..Outcome::default() };
+        let deviating = Outcome { deviations: reason(), ..half.clone() };
+        let objectionable = Outcome { objections: reason(), ..half.clone() };
+        assert_eq!([half, deviating, objectionable].map(|outcome| rounded(outcome.credit())), ["0.5", "0", "0"]);
+    }
+}

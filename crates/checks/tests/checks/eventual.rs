@@ -114,6 +114,8 @@ fn each_element_of_a_set_is_decided_by_its_own_writes() {
     assert_eq!(reads("c1 0..? add 1\nc2 2..3 add 2", "[1,2]", "nil"), Some(lost));
     assert_eq!(reads("c1 0..1 add 1\nc2 2..? add 2", "[1,2]", "[1]"), Some(Divergence::InFlight));
     assert_eq!(reads("c1 0..1 add 1\nc2 2..? add 2", "[1,2]", "[2,1]"), None);
+    let may_remove = "c1 0..1 add 1\nc2 2..? remove 1";
+    assert_eq!((reads(may_remove, "[1]", "[1]"), reads(may_remove, "[]", "[]")), (None, None));
     let both = "c1 0..1 add 1\nc2 2..3 remove 1";
     assert_eq!((reads(both, "[1]", "[1]"), reads(both, "[]", "[]")), (None, None));
     assert_eq!(reads(both, "[1]", "[]"), Some(Divergence::Disagreement { reads: [2, 3], element: Some(value("1")) }));

@@ -1,7 +1,8 @@
 //! What each kind of object permits.
 
-use crate::notation::check;
+use crate::notation::{check, verdict};
 use consistory_checks::Object::{self, Counter, KeyValue, ListAppend, Lock, Queue, Set};
+use consistory_checks::{Call, Model, Recorder, Value};
 
 #[test]
 fn ids_round_trip() {
@@ -49,6 +50,19 @@ fn counters_add_up() {
         check(Counter, &text(seen), &format!("linearizable:{holds}"));
     }
     check(Counter, "c1 0..1 add 5\nc1 2..3 add -5\nc2 4..5 read -> 0", "linearizable:yes");
+}
+
+#[test]
+fn a_process_may_see_its_own_increment_with_an_unknown_outcome() {
+    let read = |seen: i64| {
+        let mut recorder = Recorder::default();
+        recorder.invoke(0, Value::Nil, Call::Increment(1), 0).expect("idle");
+        recorder.mark_unknown(0, 1).expect("pending");
+        recorder.invoke(0, Value::Nil, Call::Read, 2).expect("idle");
+        recorder.succeed(0, Value::Number(seen), 3).expect("pending");
+        verdict(&recorder.history(), Counter, Model::Pram).is_valid()
+    };
+    assert_eq!([0, 1, 2].map(read), [Some(true), Some(true), Some(false)]);
 }
 
 #[test]

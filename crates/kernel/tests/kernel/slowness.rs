@@ -187,6 +187,17 @@ fn a_crash_can_tear_the_last_writes() {
 }
 
 #[test]
+fn a_torn_crash_loses_every_incomplete_write() {
+    let mut harness = harness(1);
+    harness.command(0, Command::Persist(1));
+    harness.apply(&Edit::SlowDisk(id(0), 50 * MS));
+    harness.command(0, Command::Batch(vec![Command::Persist(2), Command::Persist(3)]));
+    harness.run_to(20 * MS);
+    harness.apply(&Edit::Crash(id(0), DiskOutcome::Torn(1)));
+    assert_eq!(harness.world.disk(id(0)).map(|disk| &disk.0), Some(&vec![1]));
+}
+
+#[test]
 fn a_clock_that_jumps_does_not_move_timers() {
     let mut harness = harness(1);
     harness.run_to(10 * MS);

@@ -4,8 +4,9 @@ use super::font::Font;
 use super::variant::Variant;
 use crate::Card;
 
-/// The room for a card's timer, and the gap between two texts on a line.
-const TIMER: f64 = 14.0;
+/// The width that a card's timer takes from the name's line.
+pub(super) const TIMER_ROOM: f64 = 14.0;
+/// The gap between two texts on a line.
 const GAP: f64 = 2.0;
 /// The font of a node's name, which is serif and no wider than this one.
 const NAME_FONT: Font = Font::sized(14.0);
@@ -47,7 +48,8 @@ impl CardHeading {
     /// truncated.
     pub fn fit(card: &Card, role: &str, badge: &str, variant: Variant, width: f64) -> Self {
         let room = width - 2.0 * variant.inset();
-        let beside_name = room - if card.timer.is_some() { TIMER } else { 0.0 } - NAME_FONT.width(&card.name) - GAP;
+        let beside_name =
+            room - if card.timer.is_some() { TIMER_ROOM } else { 0.0 } - NAME_FONT.width(&card.name) - GAP;
         let has_third_line = matches!(variant, Variant::Compact | Variant::Mini);
         let first_line = if has_third_line { room } else { beside_name };
         let lines = match Some(role).filter(|role| FONT.width(role) > room).and_then(|role| split(role, first_line)) {

@@ -3,14 +3,13 @@
 use super::parts::{background, border, cross, tag};
 use super::{Face, TimerMark};
 use crate::figure::canvas::as_length;
+use crate::figure::heading::TIMER_ROOM;
 use crate::figure::{Align, BadgePlace, CardContent, CardHeading, Font, Ink, Item, Shape, StripContent, Variant};
 use crate::layout::Point;
 use crate::{Card, Cell, Gauge, QuorumProgress, Rect, Status, Text, Tone};
 
 const RADIUS: f64 = 8.0;
-/// The radius of the timer, and the width that it takes from the name's line.
 const TIMER_RADIUS: f64 = 4.8;
-const TIMER_ROOM: f64 = 14.0;
 /// The distance between two dots of a quorum.
 const DOT_PITCH: f64 = 11.0;
 

@@ -99,6 +99,23 @@ fn a_crash_at_any_time_preserves_atomicity() {
     }
 }
 
+/// A read-only vote is not logged, so after a restart rm1 cannot tell it from no vote, which would mean abort.
+#[test]
+fn a_restarted_read_only_participant_does_not_report_an_abort() {
+    let mut run = new_run(Config { read_only: true, cooperative: true, ..Config::textbook() }, 2);
+    run.submit("txn read x, write y 1");
+    run.run_until(42 * MS);
+    let reader = ProcessId(1);
+    run.apply(&Edit::Cut(COORDINATOR, ProcessId(2)));
+    run.crash(reader);
+    run.apply(&Edit::Restart(reader));
+    run.run_until(1_000 * MS);
+    assert!(run.holds("in-doubt rm2"));
+    run.apply(&Edit::Heal);
+    run.run_until(2_000 * MS);
+    assert!(run.holds("value y 1") && run.world.violations().is_empty());
+}
+
 #[test]
 fn a_duplicate_request_is_executed_once() {
     for begin in BEGINS {

@@ -5,7 +5,7 @@ use consistory_kernel::{ProcessId, StepId, Time};
 use consistory_sampling as sampling;
 use consistory_scene::figure::{BadgePlace, CardHeading, Figure, Font, Variant, Viewport, partition_lines};
 use consistory_scene::layout::Point;
-use consistory_scene::{Rect, Scene};
+use consistory_scene::{Card, Rect, Scene};
 use consistory_session::views::plot::{Axis, Filter, Label, Overlay, Pen, Plot, Surface};
 use consistory_session::words::Language;
 use consistory_session::{Command, Session, open_scenario};
@@ -189,6 +189,18 @@ fn small_cards_show_their_whole_role_and_badge() {
             found
         })
     });
+}
+
+#[test]
+fn a_timer_takes_room_from_a_badge_beside_the_name() {
+    let scene = open_scenario("protocol raft\nrun 1ms\n").expect("a scenario").session.scene();
+    let with_timer = scene.cards.iter().find(|card| card.timer.is_some()).expect("a follower");
+    let without_timer = Card { timer: None, ..with_timer.clone() };
+    let least_width = |card: &Card| {
+        let place = |width| CardHeading::fit(card, "", "term 1", Variant::Compact, width).badge_place;
+        (0..200).map(f64::from).find(|width| place(*width) == BadgePlace::Name).expect("a card that is wide enough")
+    };
+    assert!(least_width(with_timer) >= least_width(&without_timer) + 10.0, "the timer is almost 10 px wide");
 }
 
 #[test]

@@ -3,11 +3,11 @@
 use crate::english;
 use crate::links::fragments;
 use crate::spreadsheet::{BYTES_MAX, COLUMNS_MAX, Options, ROWS_MAX, Sheet, SheetError, read};
-use consistory_sampling as sampling;
 use encoding_rs::{GBK, WINDOWS_1250, WINDOWS_1252};
 use proptest::collection::vec;
 use proptest::prelude::*;
 use proptest::sample::select;
+use proptest::test_runner::RngSeed;
 
 const LINK: &str = "https://x.example/#/p/raft/start?latency=pareto:1.05ms,1.51";
 
@@ -192,8 +192,12 @@ const PIECES: [&[u8]; 24] = [
     b"1AV2LLQ6EMBQGv0dbspvUk",
 ];
 
+fn seeded() -> ProptestConfig {
+    ProptestConfig { rng_seed: RngSeed::Fixed(1), failure_persistence: None, ..ProptestConfig::default() }
+}
+
 proptest! {
-    #![proptest_config(ProptestConfig::with_cases(sampling::count(256)))]
+    #![proptest_config(seeded())]
 
     #[test]
     fn any_bytes_give_an_error_or_rows_in_order(

@@ -7,7 +7,6 @@ use consistory_checks::{
     Budget, Call, Case, Divergence, History, Model, Object, Operation, Reason, Recorder, Value, check_model,
     find_divergence,
 };
-use consistory_sampling as sampling;
 use proptest::prelude::*;
 use std::collections::BTreeSet;
 use std::fmt::Write;
@@ -262,8 +261,6 @@ fn assert_agrees_with_brute_force(object: Object, random: &History, read: &Call,
 }
 
 proptest! {
-    #![proptest_config(ProptestConfig::with_cases(sampling::count(256)))]
-
     #[test]
     fn final_reads_agree_with_brute_force(
         moves in moves(),

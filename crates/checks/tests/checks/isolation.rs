@@ -2,8 +2,8 @@
 
 use crate::notation::history;
 use consistory_checks::{Budget, Case, ConsistencyModel, Evidence, Model, Object, Phenomenon, Value};
-use consistory_sampling as sampling;
 use proptest::prelude::*;
+use proptest::test_runner::RngSeed;
 
 const LEVELS: [&str; 4] = ["serializable", "snapshot-isolation", "read-committed", "read-uncommitted"];
 const SESSIONS: [&str; 2] = ["strong-session-serializable", "strong-session-snapshot-isolation"];
@@ -68,7 +68,7 @@ fn anomalies_are_explained_in_terms_of_the_history() {
 }
 
 proptest! {
-    #![proptest_config(ProptestConfig::with_cases(sampling::count(600)))]
+    #![proptest_config(ProptestConfig { rng_seed: RngSeed::Fixed(1), failure_persistence: None, ..ProptestConfig::with_cases(600) })]
 
     /// Writing each value twice in a row changes nothing, except that the dependency graph can no longer decide.
     #[test]

@@ -5,7 +5,6 @@ use crate::notation::verdict;
 use consistory_checks::{
     Budget, Call, Case, History, Model, Object, Reason, Recorder, Value, Verdict, check_all_models, check_model,
 };
-use consistory_sampling as sampling;
 use proptest::prelude::*;
 
 /// The next event of a process. A read's `pick` selects the value it returns.
@@ -103,7 +102,7 @@ fn agree(history: &History, model: Model, expected: bool) -> Result<(), TestCase
 }
 
 proptest! {
-    #![proptest_config(ProptestConfig::with_cases(sampling::count(400)))]
+    #![proptest_config(ProptestConfig::with_cases(400))]
 
     #[test]
     fn checkers_agree_with_brute_force(moves in moves(), keys in 1..3_u8) {

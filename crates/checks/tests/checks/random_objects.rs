@@ -3,7 +3,6 @@
 
 use crate::brute;
 use consistory_checks::{Budget, Call, Case, History, Model, Object, Recorder, Value, Verdict, check_model};
-use consistory_sampling as sampling;
 use proptest::prelude::*;
 
 /// The next event of a process: an invocation, a completion, or an unknown outcome.
@@ -105,7 +104,7 @@ pub(crate) fn objects() -> impl Strategy<Value = Object> {
 }
 
 proptest! {
-    #![proptest_config(ProptestConfig::with_cases(sampling::count(1_500)))]
+    #![proptest_config(ProptestConfig::with_cases(1_500))]
 
     #[test]
     fn checkers_agree_with_brute_force(moves in moves(), object in objects(), keys in 1..3_u8, is_distinct: bool) {

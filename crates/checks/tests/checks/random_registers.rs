@@ -5,7 +5,6 @@ use crate::brute;
 use crate::notation::verdict;
 use consistory_checks::Object::Transactions;
 use consistory_checks::{Action, Call, Case, History, Model, Recorder, Value, Verdict, anomalies};
-use consistory_sampling as sampling;
 use proptest::prelude::*;
 use std::collections::BTreeMap;
 
@@ -79,7 +78,7 @@ fn case(history: &History) -> Case<'_> {
 }
 
 proptest! {
-    #![proptest_config(ProptestConfig::with_cases(sampling::count(600)))]
+    #![proptest_config(ProptestConfig::with_cases(600))]
 
     #[test]
     fn checkers_agree_with_brute_force(txns in txns(6), corruptions in corruptions()) {

@@ -7,7 +7,6 @@ use consistory_checks::Object::Transactions;
 use consistory_checks::{
     Action, Budget, Call, Case, ConsistencyModel, History, Isolation, Model, Reason, Recorder, Value, Verdict,
 };
-use consistory_sampling as sampling;
 use proptest::prelude::*;
 use std::collections::BTreeMap;
 
@@ -171,7 +170,7 @@ fn by_brute_force(history: &History, model: Model) -> bool {
 }
 
 proptest! {
-    #![proptest_config(ProptestConfig::with_cases(sampling::count(600)))]
+    #![proptest_config(ProptestConfig::with_cases(600))]
 
     #[test]
     fn checkers_agree_with_brute_force(moves in moves(), keys in 1..4_u8, values in values()) {

@@ -162,7 +162,7 @@ fn objects() -> impl Strategy<Value = Object> {
 }
 
 proptest! {
-#![proptest_config(ProptestConfig::with_cases(sampling::count(3_000)))]
+#![proptest_config(ProptestConfig::with_cases(3_000))]
 
 #[test]
 fn checkers_agree_with_brute_force(moves in moves(40), system in systems(), object in prop_oneof![4 => objects(), 1 => Just(Object::Queue), 1 => Just(Object::Counter)], keys in 1..3_u8) {

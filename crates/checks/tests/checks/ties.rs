@@ -2,7 +2,6 @@
 
 use crate::notation::verdict;
 use consistory_checks::{Action, Budget, Call, Case, History, Model, Object, Recorder, Value, first_unexplained};
-use consistory_sampling as sampling;
 use proptest::prelude::*;
 
 /// A read or write of a register.
@@ -145,8 +144,6 @@ fn accesses() -> impl Strategy<Value = Vec<Access>> {
 }
 
 proptest! {
-    #![proptest_config(ProptestConfig::with_cases(sampling::count(256)))]
-
     #[test]
     fn verdicts_match_brute_force(accesses in accesses()) {
         prop_assert_eq!(is_linearizable(&accesses), Some(has_order(&accesses, [0, 0])));

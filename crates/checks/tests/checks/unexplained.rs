@@ -7,7 +7,6 @@ use consistory_checks::{
     Budget, Call, Case, History, Model, Object, Recorder, Unexplained, Value, Verdict, check_model, decide_model,
     first_unexplained,
 };
-use consistory_sampling as sampling;
 use proptest::prelude::*;
 
 fn explain(case: Case<'_>, model: Model) -> Option<Unexplained> {
@@ -138,7 +137,7 @@ fn assert_agrees_with_brute_force(case: Case<'_>, others: &[Value]) {
 }
 
 proptest! {
-    #![proptest_config(ProptestConfig::with_cases(sampling::count(1_500)))]
+    #![proptest_config(ProptestConfig::with_cases(1_500))]
 
     #[test]
     fn explanations_agree_with_brute_force(moves in moves(), object in objects(), keys in 1..3_u8, is_distinct: bool) {

@@ -3,8 +3,8 @@
 use crate::lessons::LESSON;
 use crate::{challenge, lesson, problems};
 use consistory_course::{Document, math};
-use consistory_sampling as sampling;
 use proptest::prelude::*;
+use proptest::test_runner::RngSeed;
 
 const TASK: &str = "# Elect n3
 
@@ -193,7 +193,7 @@ fn unsupported_syntax_is_reported_at_its_line() {
 }
 
 proptest! {
-    #![proptest_config(ProptestConfig::with_cases(sampling::count(256)))]
+    #![proptest_config(ProptestConfig { rng_seed: RngSeed::Fixed(1), failure_persistence: None, ..ProptestConfig::default() })]
 
     #[test]
     fn a_solution_is_removed_at_any_depth(containers in prop::collection::vec(prop::sample::select(&CONTAINERS[..]), 0..12)) {

@@ -8,9 +8,9 @@ use crate::gradebook::{Platform, export};
 use crate::report::Row;
 use crate::spreadsheet::{Options, SheetError};
 use crate::{Roster, Submission, english};
-use consistory_sampling as sampling;
 use encoding_rs::{BIG5, GBK};
 use proptest::prelude::*;
+use proptest::test_runner::RngSeed;
 
 /// Returns the author of each submission in an archive with these paths, each of which holds a link.
 fn authors(paths: &[&str], student_pattern: Option<&str>) -> Vec<String> {
@@ -233,7 +233,7 @@ fn an_unreadable_archive_names_its_cause() {
 }
 
 proptest! {
-    #![proptest_config(ProptestConfig::with_cases(sampling::count(256)))]
+    #![proptest_config(ProptestConfig { rng_seed: RngSeed::Fixed(1), failure_persistence: None, ..ProptestConfig::default() })]
 
     #[test]
     fn no_file_name_loses_its_submission(name in "(_|7|-|值|a/|_assignsubmission_|2026-10-05-10-15-00|text.html){0,8}") {

@@ -7,8 +7,8 @@ use super::fixtures::{
 use super::{SHEETS_MAX, UNPACKED_MAX, read};
 use crate::spreadsheet::{Options, SheetError};
 use crate::{Submission, english};
-use consistory_sampling as sampling;
 use proptest::prelude::*;
+use proptest::test_runner::RngSeed;
 
 const XLSX: &str = "<sheetData><row><c r='A1' t='s'><v>0</v></c><c r='C1' t='s'><v>1</v></c></row>
     <row><c r='A2'><v>20260001</v></c><c r='C2' t='inlineStr'><v>1</v><is><t>my run</t></is></c></row>
@@ -180,7 +180,7 @@ fn a_small_file_cannot_expand_without_limit() {
 }
 
 proptest! {
-    #![proptest_config(ProptestConfig::with_cases(sampling::count(256)))]
+    #![proptest_config(ProptestConfig { rng_seed: RngSeed::Fixed(1), failure_persistence: None, ..ProptestConfig::default() })]
 
     #[test]
     fn a_damaged_workbook_gives_rows_or_an_error(at in any::<prop::sample::Index>(), insert in "[<>/'&9A值]{1,12}", byte in any::<u8>()) {

@@ -1,7 +1,6 @@
 //! Parse errors have a position and a suggested fix in every language, and no input panics.
 
 use consistory_histories::{Format, ParseErrorKind, ReadOptions, WORDS, parse_value, read};
-use consistory_sampling as sampling;
 use proptest::prelude::*;
 use std::error::Error;
 
@@ -70,8 +69,6 @@ fn every_message_is_translated() {
 }
 
 proptest! {
-    #![proptest_config(ProptestConfig::with_cases(sampling::count(256)))]
-
     #[test]
     fn nothing_panics(
         pieces in prop::collection::vec(prop::sample::select(&[

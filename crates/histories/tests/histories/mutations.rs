@@ -56,7 +56,7 @@ fn mutated_histories_never_panic() {
     for text in valid_histories() {
         read(text.as_bytes(), &options).expect(&text);
     }
-    let config = Config { cases: sampling::count(4_000), failure_persistence: None, ..Config::default() };
+    let config = Config { cases: 4_000, failure_persistence: None, ..Config::default() };
     let mut runner = TestRunner::new_with_rng(config, TestRng::deterministic_rng(RngAlgorithm::ChaCha));
     let mutations = prop::collection::vec((0..6_u8, any::<Index>(), any::<Index>()), 1..4);
     let checked = Cell::new(0);

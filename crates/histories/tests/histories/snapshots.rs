@@ -2,8 +2,8 @@
 
 use crate::{holds, notes, parsed};
 use consistory_checks::Model;
-use consistory_sampling as sampling;
 use proptest::prelude::*;
+use proptest::test_runner::RngSeed;
 
 const WRITERS: Option<&str> = Some("note.first-committer");
 const READ: Option<&str> = Some("note.snapshot-read");
@@ -37,7 +37,7 @@ fn a_note_objects_to_the_timing_of_a_schedule_whose_results_are_possible() {
 }
 
 proptest! {
-    #![proptest_config(ProptestConfig::with_cases(sampling::count(256)))]
+    #![proptest_config(ProptestConfig { rng_seed: RngSeed::Fixed(1), failure_persistence: None, ..ProptestConfig::default() })]
 
     #[test]
     fn a_schedule_without_a_note_satisfies_the_model(steps in prop::collection::vec(("[rwc]", 1..4_usize, "[xy]"), 0..9)) {

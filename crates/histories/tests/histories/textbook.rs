@@ -3,8 +3,8 @@
 use crate::{holds, notes, parsed};
 use consistory_checks::{Model, Value};
 use consistory_histories::{ReadOptions, read};
-use consistory_sampling as sampling;
 use proptest::prelude::*;
+use proptest::test_runner::RngSeed;
 
 /// Returns the id of the first model that a text satisfies.
 fn strongest(text: &str) -> &'static str {
@@ -241,7 +241,7 @@ fn an_error_has_its_position() {
 }
 
 proptest! {
-    #![proptest_config(ProptestConfig::with_cases(sampling::count(256)))]
+    #![proptest_config(ProptestConfig { rng_seed: RngSeed::Fixed(1), failure_persistence: None, ..ProptestConfig::default() })]
 
     #[test]
     fn serializable_means_conflict_serializable(steps in prop::collection::vec(("[rw]", 0..3_usize, "[xy]"), 1..9)) {

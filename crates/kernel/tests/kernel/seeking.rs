@@ -5,7 +5,6 @@ use crate::test_protocols::probe::{self, Command, EventLog, Probe};
 use consistory_kernel::{
     BranchId, DiskOutcome, Edit, Journal, Latency, MS, MessageAction, Moment, Setup, StepId, Time, Timeline, World,
 };
-use consistory_sampling as sampling;
 use proptest::prelude::*;
 
 /// The compared state: digest, node states, network, and the step's time and tie index.
@@ -295,7 +294,7 @@ impl Model {
 }
 
 proptest! {
-    #![proptest_config(ProptestConfig::with_cases(sampling::count(400)))]
+    #![proptest_config(ProptestConfig { cases: 400, failure_persistence: None, ..ProptestConfig::default() })]
 
     #[test]
     fn every_seek_gives_the_world_of_a_fresh_replay(

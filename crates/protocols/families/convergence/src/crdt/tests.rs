@@ -9,7 +9,6 @@ use consistory_kernel::{ChoiceEnum, OpKind, Operation, ProcessId};
 use consistory_protocol_api::ClientOp;
 use consistory_protocol_api::blocks::causality::VectorClock;
 use consistory_protocol_api::blocks::versions::Versions;
-use consistory_sampling as sampling;
 use proptest::prelude::*;
 
 /// `(replica, action, key)`. Actions 0 to 2 are updates of the key; the others merge with another replica.
@@ -68,8 +67,6 @@ fn matching<'a>(updates: &'a [LoggedUpdate], verb: &str, key: &str) -> Vec<&'a L
 }
 
 proptest! {
-    #![proptest_config(ProptestConfig::with_cases(sampling::count(256)))]
-
     #[test]
     fn counter_value_is_the_sum_of_all_updates(actions in actions()) {
         for kind in crdt_counter::Kind::VALUES {

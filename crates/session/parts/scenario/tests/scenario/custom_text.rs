@@ -1,7 +1,6 @@
 //! Custom titles and narration survive texts, links and walkthroughs, whatever characters they contain.
 
 use consistory_kernel::{MS, ProcessId};
-use consistory_sampling as sampling;
 use consistory_session::export::svg::Colours;
 use consistory_session::export::{Wording, mermaid, shiviz, svg};
 use consistory_session::words::{Language, sentence};
@@ -182,8 +181,6 @@ fn hostile_links_give_an_error() {
 }
 
 proptest! {
-    #![proptest_config(ProptestConfig::with_cases(sampling::count(256)))]
-
     #[test]
     fn any_text_round_trips(text in "\\PC{1,60}") {
         let scenario = format!("protocol raft\nsay en {}\nrun 5ms\n", quoted(&text));

@@ -1,11 +1,15 @@
 //! Hostile input: arbitrary bytes and tokens never panic, and every error has a message in both languages.
 
-use consistory_sampling as sampling;
 use consistory_session::{open, open_scenario, open_text};
 use consistory_session_testing::check_translated;
 use proptest::prelude::*;
+use proptest::test_runner::RngSeed;
 
 /// Returns the configuration of a property test that tries the same cases every time.
+pub(crate) fn seeded(cases: u32) -> ProptestConfig {
+    ProptestConfig { cases, rng_seed: RngSeed::Fixed(1), failure_persistence: None, ..ProptestConfig::default() }
+}
+
 fn try_scenario(text: &str) {
     if let Err(error) = open_scenario(text) {
         check_translated(&error);
@@ -105,7 +109,7 @@ fn word() -> impl Strategy<Value = String> {
 }
 
 proptest! {
-    #![proptest_config(ProptestConfig::with_cases(sampling::count(400)))]
+    #![proptest_config(seeded(400))]
 
     #[test]
     fn any_text_as_an_address(text in "\\PC{0,200}") {

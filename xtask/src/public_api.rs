@@ -10,10 +10,11 @@ use crate::{process, repository, workspace};
 /// The folder of the listings, and of the program that makes them.
 const FOLDER: &str = "tests/public-api";
 /// The libraries that only develop and test the product.
-const UNLISTED: [&str; 7] = [
+const UNLISTED: [&str; 8] = [
     "consistory-browser-tests",
     "consistory-database-tests",
     "consistory-fuzz",
+    "consistory-sampling",
     "consistory-session-testing",
     "mutex",
     "starter-node",

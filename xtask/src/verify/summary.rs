@@ -20,6 +20,7 @@ impl fmt::Display for Summary<'_> {
     fn fmt(&self, out: &mut fmt::Formatter<'_>) -> fmt::Result {
         let time = progress::seconds(self.time);
         match self.tests {
+            0 if self.steps == 1 => write!(out, "The step passed in {time}.")?,
             0 => write!(out, "{} steps passed in {time}.", self.steps)?,
             tests => write!(out, "{tests} tests passed in {time}.")?,
         }

@@ -68,6 +68,8 @@ pub(crate) struct SqlReport {
     pub(crate) results: String,
     /// Whether the client has yet to send it, because an earlier statement waits.
     pub(crate) is_queued: bool,
+    /// How a real server's results may differ.
+    pub(crate) notes: String,
 }
 
 /// Turns markup with TeX into markup with `MathML`.

@@ -16,6 +16,7 @@ mod output;
 mod parallel;
 mod progress;
 mod protocols;
+mod script;
 mod seeds;
 mod source;
 mod table;

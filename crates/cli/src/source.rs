@@ -2,7 +2,7 @@
 
 use crate::arguments::{Course, Scenario};
 use crate::output::{CliError, describe_problem, note, warn_about_settings};
-use crate::protocols;
+use crate::{protocols, script};
 use consistory_grading::RunSource;
 use consistory_kernel::StepId;
 use consistory_session::scenario::parse::BYTES_MAX;
@@ -18,7 +18,7 @@ use std::path::Path;
 const SCRIPT_FILE_MAX: usize = 2 * BYTES_MAX + 2;
 
 /// The usual extensions of scenarios and of lists of links.
-const EXTENSIONS: [&str; 5] = ["scn", "csv", "tsv", "txt", "xlsx"];
+const EXTENSIONS: [&str; 6] = ["scn", "sql", "csv", "tsv", "txt", "xlsx"];
 
 /// A scenario that has been located or read, but not parsed.
 pub(crate) enum Loaded {
@@ -108,6 +108,16 @@ fn truncate(argument: &str) -> String {
 
 /// Resolves a SCENARIO argument.
 pub(crate) fn load(argument: &str) -> Result<Loaded, CliError> {
+    load_for(argument, &Overrides::default())
+}
+
+/// Resolves a SCENARIO argument that will be opened with these overrides, whose engine decides how SQL is read.
+pub(crate) fn load_for(argument: &str, overrides: &Overrides) -> Result<Loaded, CliError> {
+    script::as_scenario(locate(argument)?, overrides)
+}
+
+/// Like [`load`], but leaves SQL as it is.
+pub(crate) fn locate(argument: &str) -> Result<Loaded, CliError> {
     if argument == "-" {
         return load_text(argument);
     }

@@ -1,14 +1,10 @@
 //! `CREATE TABLE`.
 
-use crate::errors::{Result, about, require_only, unsupported};
-use consistory_protocols::transactions::isolation::console::{KeyType, Schema};
+use crate::errors::{Engine, Result, about, require_only, unsupported};
+use consistory_protocols::transactions::isolation::console::{ColumnType, KeyType, Schema};
 use sqlparser::ast::{ColumnDef, ColumnOption, CreateTable, Expr, Ident, TableConstraint};
 
-const INTEGER_TYPES: [&str; 11] =
-    ["INT", "INTEGER", "BIGINT", "MEDIUMINT", "SMALLINT", "TINYINT", "INT2", "INT4", "INT8", "SERIAL", "BIGSERIAL"];
-const TEXT_TYPES: [&str; 6] = ["TEXT", "VARCHAR", "CHAR", "CHARACTER", "CHARACTER VARYING", "VARBINARY"];
-
-pub(crate) fn schema(create: &CreateTable) -> Result<Schema> {
+pub(crate) fn schema(create: &CreateTable, engine: Engine) -> Result<Schema> {
     let shape = || about("sql.table_shape", &create.name);
     let [first, second] = &create.columns[..] else { return Err(shape()) };
     require_plain(create)?;
@@ -18,12 +14,13 @@ pub(crate) fn schema(create: &CreateTable) -> Result<Schema> {
         return Err(shape());
     }
     let [key, value] = schema.in_order(first, second);
-    if column_type(value)? != KeyType::Integer || key.name.value.eq_ignore_ascii_case(&value.name.value) {
+    let value_type = column_type(value, engine)?;
+    if value_type.key_type() != KeyType::Integer || key.name.value.eq_ignore_ascii_case(&value.name.value) {
         return Err(shape());
     }
     schema.table = name(create.name.0.last().and_then(|part| part.as_ident()).ok_or_else(shape)?)?;
     schema.key = name(&key.name)?;
-    schema.key_type = column_type(key)?;
+    schema.set_types(column_type(key, engine)?, value_type);
     schema.value = name(&value.name)?;
     Ok(schema)
 }
@@ -53,6 +50,12 @@ fn require_plain(create: &CreateTable) -> Result<()> {
     require_only(create, &format!("CREATE TABLE {condition} {name} ({}) {table_options}", parts.join(", ")))
 }
 
+/// Returns whether the primary key may be checked later than each row is written.
+pub(crate) fn is_deferred(create: &CreateTable) -> bool {
+    let text = create.to_string().replace("NOT DEFERRABLE", "");
+    text.contains(" DEFERRABLE") || text.contains(" INITIALLY DEFERRED")
+}
+
 fn is_key(create: &CreateTable, column: &ColumnDef) -> bool {
     let is_named =
         |expr: &Expr| matches!(expr, Expr::Identifier(name) if name.value.eq_ignore_ascii_case(&column.name.value));
@@ -64,16 +67,24 @@ fn is_key(create: &CreateTable, column: &ColumnDef) -> bool {
         || create.constraints.iter().any(has_column)
 }
 
-fn column_type(column: &ColumnDef) -> Result<KeyType> {
-    let text = column.data_type.to_string().to_ascii_uppercase();
-    let name = text.split('(').next().unwrap_or_default().trim_end_matches(" UNSIGNED");
-    if INTEGER_TYPES.contains(&name) {
-        Ok(KeyType::Integer)
-    } else if TEXT_TYPES.contains(&name) {
-        Ok(KeyType::Text)
-    } else {
-        Err(about("sql.column_type", &column.data_type))
-    }
+fn column_type(column: &ColumnDef, engine: Engine) -> Result<ColumnType> {
+    let text = column.data_type.to_string().to_ascii_lowercase();
+    let signed = text.trim_end_matches(" unsigned");
+    let sign = if signed == text { "" } else { "-unsigned" };
+    let (name, length) = signed.split_at(signed.find('(').unwrap_or(signed.len()));
+    // The length of an integer is only a width for display.
+    let standard = match name {
+        "serial" if engine == Engine::MySql => "bigint-unsigned".to_owned(),
+        "integer" | "int4" | "serial" => format!("int{sign}"),
+        "int2" => format!("smallint{sign}"),
+        "int8" | "bigserial" => format!("bigint{sign}"),
+        "char" | "character" if length.is_empty() => "char(1)".to_owned(),
+        "char" | "character" => format!("char{length}"),
+        "varchar" | "character varying" | "varbinary" if length.is_empty() => "text".to_owned(),
+        "varchar" | "character varying" | "varbinary" => format!("varchar{length}"),
+        _ => format!("{name}{sign}"),
+    };
+    ColumnType::parse(&standard).ok_or_else(|| about("sql.column_type", &column.data_type))
 }
 
 fn name(name: &Ident) -> Result<String> {

@@ -4,6 +4,7 @@ use consistory_protocols::transactions::isolation::console::Schema;
 use consistory_scene::{Arg, Text};
 use consistory_session::SessionError;
 use consistory_session::words::args::count;
+use sqlparser::tokenizer::Location;
 use std::fmt::Display;
 
 /// The greatest number of characters that an error quotes.
@@ -11,7 +12,7 @@ const QUOTE_MAX: usize = 60;
 
 pub(crate) type Result<T> = std::result::Result<T, SessionError>;
 
-/// The database in whose words errors are reported. It does not affect what is accepted.
+/// The database that a script is written for, and in whose words errors are reported.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 #[non_exhaustive]
 pub enum Engine {
@@ -39,11 +40,12 @@ impl Engine {
     /// `near` is empty at the end of the statement.
     pub(crate) fn syntax_error(self, near: &str) -> SessionError {
         let near = quote(near);
-        SessionError::new(Text::plain(match self {
+        let message = match self {
             Self::Postgres if near.is_empty() => "ERROR: syntax error at end of input".to_owned(),
             Self::Postgres => format!("ERROR: syntax error at or near \"{near}\""),
             Self::MySql => format!("ERROR 1064 (42000): You have an error in your SQL syntax near '{near}'"),
-        }))
+        };
+        SessionError::new(Text::key("sql.syntax").with("message", Arg::Plain(message)))
     }
 
     pub(crate) fn unknown_table(self, name: impl Display, schema: &Schema) -> SessionError {
@@ -77,6 +79,11 @@ fn quote(sql: impl Display) -> String {
         Some((end, _)) => format!("{}…", &text[..end]),
         None => text,
     }
+}
+
+/// Gives an error its place in the text.
+pub(crate) fn at(error: SessionError, Location { line, column }: Location) -> SessionError {
+    error.at(line.try_into().unwrap_or(u32::MAX), column.try_into().unwrap_or(u32::MAX))
 }
 
 /// Returns an error that quotes a part of a statement.

@@ -8,14 +8,19 @@
 
 #![forbid(unsafe_code)]
 
+mod blocks;
 mod create;
 mod errors;
 mod expression;
+mod lines;
+mod names;
 pub mod prompt;
+pub mod report;
 pub mod results;
 mod script;
 mod split;
 mod translate;
+mod typed;
 
 pub use errors::Engine;
 pub use script::{Script, Statement};

@@ -1,13 +1,16 @@
 //! A client's prompt in an open run: what its input does, how far the run then advances, and its history.
 
+use crate::blocks::Blocks;
 use crate::errors::{Engine, Result, about};
 use crate::expression::Scope;
+use crate::names::Mark;
+use crate::report::Report;
 use crate::results::console;
-use crate::script::{INTERVAL, Script, creates_table};
-use crate::split::{Mark, Source, split};
-use crate::translate::Translated;
+use crate::script::{INTERVAL, Script};
+use crate::split::split;
+use crate::translate::{Translated, creates_table};
 use consistory_kernel::{MS, ProcessId, Time};
-use consistory_session::{EditCommand, LiveRun, Opened, Overrides, Session};
+use consistory_session::{EditCommand, LiveRun, Opened, Overrides, Session, SessionError};
 
 /// The parameters that the run of a script takes over.
 const KEPT: [&str; 3] = ["engine", "level", "page_locks"];
@@ -31,20 +34,29 @@ pub fn read(session: &dyn Session, client: ProcessId, text: &str) -> Result<Subm
     let sources = split(text, engine)?;
     if sources.iter().any(|source| creates_table(source) || source.mark != sources[0].mark) {
         let script = Script::new(&sources, engine, schema, &console.dump())?;
-        return Ok(Submission::Run(Box::new(script.open(&overrides)?.boxed())));
+        let mut opened = script.open(&overrides)?.boxed();
+        let summary = Report::new(&script, &mut *opened.session)?.summary();
+        opened.notice.get_or_insert(SessionError::new(summary));
+        return Ok(Submission::Run(Box::new(opened)));
     }
     let scope = Scope { schema: &schema, engine };
-    let invoke = |source: &Source| {
+    let clients: Vec<ProcessId> = session.scene().clients.iter().map(|known| known.id).collect();
+    let mut blocks = Blocks::new(engine, clients.iter().copied().filter(|known| console.is_in_transaction(*known)));
+    let mut edits = Vec::new();
+    for source in &sources {
         let client = if let Some(Mark::Session(number)) = source.mark { ProcessId(number.into()) } else { client };
-        if session.scene().clients.iter().all(|known| known.id != client) {
+        if !clients.contains(&client) {
             return Err(source.locate(about("sql.no_session", format!("T{}", client.0))));
         }
-        match scope.translate(source)? {
-            Translated::Operation(operation) => Ok(EditCommand::Invoke { client, operation, target: None }),
-            Translated::Create(_) | Translated::Drop => Err(source.locate(about("sql.one_table", source.text()))),
+        let Translated::Operation(operation) = scope.translate(source)?.result else {
+            return Err(source.locate(about("sql.one_table", source.text())));
+        };
+        if blocks.commits_before(client, &operation) {
+            edits.push(EditCommand::Invoke { client, operation: "commit".to_owned(), target: None });
         }
-    };
-    sources.iter().map(invoke).collect::<Result<_>>().map(Submission::Statements)
+        edits.push(EditCommand::Invoke { client, operation, target: None });
+    }
+    Ok(Submission::Statements(edits))
 }
 
 fn kept_settings(session: &dyn Session) -> Overrides {

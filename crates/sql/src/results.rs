@@ -3,7 +3,7 @@
 use crate::errors::Result;
 use consistory_kernel::Time;
 use consistory_protocols::descriptors::isolation::ID;
-pub use consistory_protocols::transactions::isolation::console::{Console, Entry, Response};
+pub use consistory_protocols::transactions::isolation::console::{Caveat, Console, Entry, Response};
 use consistory_scene::Text;
 use consistory_session::words::args::count;
 use consistory_session::{Command, LiveRun, Session, SessionError};
@@ -43,4 +43,18 @@ pub fn describe(response: &Response) -> Text {
         Response::Error(message) => message.clone(),
         _ => Text::key("sql.result.done"),
     }
+}
+
+/// Says how a real server differs.
+pub fn explain(caveat: Caveat) -> Text {
+    Text::key(match caveat {
+        Caveat::PageLocks => "sql.note.page_locks",
+        Caveat::ScanOrder => "sql.note.scan_order",
+        Caveat::Collation => "sql.note.collation",
+        Caveat::SameValue => "sql.note.same_value",
+        Caveat::GeneratedKey => "sql.note.generated_key",
+        Caveat::UnsignedCondition => "sql.note.unsigned_condition",
+        Caveat::RepeatedBegin => "sql.note.repeated_begin",
+        _ => "sql.note.differs",
+    })
 }

@@ -1,14 +1,17 @@
 //! A script of several sessions, and the scenario that runs it.
 
+use crate::blocks::Blocks;
 use crate::errors::{Engine, Result, about, limit};
 use crate::expression::Scope;
+use crate::names::Mark;
 use crate::results::{self, Response};
-use crate::split::{Mark, Source, split};
-use crate::translate::Translated;
-use consistory_kernel::{MS, ProcessId, Time};
+use crate::split::{Source, split};
+use crate::translate::{Translated, Translation, creates_table};
+use consistory_kernel::{MS, ProcessId, Set, Time};
 use consistory_protocols::api::notation::duration_text;
 use consistory_protocols::transactions::isolation::console::Schema;
 use consistory_scene::Text;
+use consistory_session::words::args::plain;
 use consistory_session::{Command, LiveRun, Opened, Overrides, Session, SessionError, open_run};
 
 /// The numbers of sessions for which the diagram has columns.
@@ -32,11 +35,18 @@ pub struct Statement {
     pub text: String,
     /// The same in the scenario language.
     pub operation: String,
+    /// What the user should know about how it was read.
+    pub(crate) notes: Vec<Text>,
 }
 
 impl Statement {
-    fn implied(operation: &str) -> Self {
-        Self { client: FIRST, line: None, text: operation.to_owned(), operation: operation.to_owned() }
+    fn implied(client: ProcessId, operation: &str) -> Self {
+        Self { client, line: None, text: operation.to_owned(), operation: operation.to_owned(), notes: Vec::new() }
+    }
+
+    fn written(source: &Source, operation: String, note: Option<Text>) -> Self {
+        let line = source.line().try_into().ok();
+        Self { client: FIRST, line, text: source.text(), operation, notes: note.into_iter().collect() }
     }
 
     fn is(&self, verbs: &[&str]) -> bool {
@@ -46,8 +56,8 @@ impl Statement {
 
 /// Statements of up to four sessions, in one order.
 ///
-/// A session is marked by a trailing `-- T1` or a leading `T1:`, and `either` is one of its own. The statements before
-/// the first mark are the setup, which runs as the transaction T0.
+/// A session is marked by a name such as `T1` or `Session A`, before, after or above its statements, and `either` is one
+/// of its own. The statements before the first mark are the setup, which runs as the transaction T0.
 #[derive(Clone, Debug)]
 pub struct Script {
     schema: Schema,
@@ -66,20 +76,24 @@ impl Script {
         if sources.is_empty() {
             return Err(SessionError::new(Text::key("sql.empty")));
         }
-        let setup = rows.iter().map(|row| Statement::implied(row)).collect();
+        let setup = rows.iter().map(|row| Statement::implied(FIRST, row)).collect();
         let mut script = Self { schema, setup, statements: Vec::new() };
+        script.schema.sessions = 0;
         let number = |source: &Source| if let Some(Mark::Session(number)) = source.mark { number } else { 0 };
         let either = sources.iter().map(number).max().unwrap_or(0).saturating_add(1);
         let has_marks = sources.iter().any(|source| source.mark.is_some());
-        let mut sessions = SESSIONS_MIN;
+        let mut blocks = Blocks::new(engine, []);
+        let mut create = Statement::implied(FIRST, "");
         let mut is_first = true;
         for (index, source) in sources.iter().enumerate() {
-            let operation = match (Scope { schema: &script.schema, engine }).translate(source)? {
+            let Translation { result, note } = (Scope { schema: &script.schema, engine }).translate(source)?;
+            let operation = match result {
                 Translated::Operation(operation) => operation,
                 Translated::Drop if is_first && sources[index..].iter().any(creates_table) => continue,
                 Translated::Create(schema) if is_first => {
                     script.schema = schema;
                     script.setup.clear();
+                    create = Statement::written(source, String::new(), note);
                     is_first = false;
                     continue;
                 }
@@ -88,8 +102,7 @@ impl Script {
                 }
             };
             is_first = false;
-            let statement =
-                Statement { client: FIRST, line: source.line().try_into().ok(), text: source.text(), operation };
+            let statement = Statement::written(source, operation, note);
             if source.mark.is_none()
                 && script.statements.is_empty()
                 && (has_marks || statement.is(&["insert", "write"]))
@@ -101,11 +114,21 @@ impl Script {
             if !(1..=SESSIONS_MAX).contains(&session) {
                 return Err(source.locate(limit("sql.too_many_sessions", SESSIONS_MAX.into())));
             }
-            sessions = sessions.max(session);
-            script.statements.push(Statement { client: ProcessId(session.into()), ..statement });
+            let mut statement = Statement { client: ProcessId(session.into()), ..statement };
+            if let Some(Mark::Session(other)) = source.remark.filter(|remark| *remark != Mark::Session(session)) {
+                statement
+                    .notes
+                    .push(Text::key("sql.note.remark").with("other", plain(other)).with("own", plain(session)));
+            }
+            if blocks.commits_before(statement.client, &statement.operation) {
+                let notes = vec![Text::key("sql.note.implicit_commit")];
+                script.statements.push(Statement { notes, ..Statement::implied(statement.client, "commit") });
+            }
+            script.schema.sessions = script.schema.sessions.max(session);
+            script.statements.push(statement);
         }
-        script.schema.sessions = sessions;
-        script.complete_setup();
+        script.schema.sessions = script.schema.sessions.max(SESSIONS_MIN);
+        script.complete_setup(create);
         Ok(script)
     }
 
@@ -120,17 +143,28 @@ impl Script {
     }
 
     /// Makes the setup create the table, and take exactly one transaction if anything follows that.
-    fn complete_setup(&mut self) {
+    fn complete_setup(&mut self, create: Statement) {
         if self.setup.len() > 1 || (self.setup.is_empty() && !self.statements.is_empty()) {
-            self.setup.insert(0, Statement::implied("begin"));
-            self.setup.push(Statement::implied("commit"));
+            self.setup.insert(0, Statement::implied(FIRST, "begin"));
+            self.setup.push(Statement::implied(FIRST, "commit"));
         }
-        self.setup.insert(0, Statement::implied(&self.schema.to_string()));
+        self.setup.insert(0, Statement { operation: self.schema.to_string(), ..create });
     }
 
     /// Returns the statements after the setup.
     pub fn statements(&self) -> &[Statement] {
         &self.statements
+    }
+
+    /// Returns the setup, and then the other statements.
+    pub(crate) fn all_statements(&self) -> impl Iterator<Item = &Statement> {
+        self.setup.iter().chain(&self.statements)
+    }
+
+    /// Returns the clients of the statements after the setup, each once.
+    pub(crate) fn sessions(&self) -> Vec<ProcessId> {
+        let clients: Set<ProcessId> = self.statements.iter().map(|statement| statement.client).collect();
+        clients.iter().copied().collect()
     }
 
     /// Returns the time at which the one with this index is sent.
@@ -163,14 +197,10 @@ impl Script {
             format!("set clients={} latency=const:{}", self.schema.sessions, duration_text(LATENCY)),
             format!("cursor {}", duration_text(self.time_of(self.statements.len()) + rest)),
         ];
-        for Statement { client, operation, .. } in self.setup.iter().chain(&self.statements) {
+        for Statement { client, operation, .. } in self.all_statements() {
             lines.push(format!("client c{} {operation}\nrun {}", client.0, duration_text(INTERVAL)));
         }
         lines.push(format!("run {}", duration_text(rest)));
         lines.join("\n")
     }
-}
-
-pub(crate) fn creates_table(source: &Source) -> bool {
-    source.text().to_ascii_uppercase().starts_with("CREATE TABLE")
 }

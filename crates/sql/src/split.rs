@@ -1,34 +1,23 @@
-//! Splits a text into statements, and finds the session that each is marked with.
+//! Splits a text into statements, and assigns each to its session.
 
-use crate::errors::{Engine, Result, limit};
+use crate::errors::{Engine, Result, at, limit};
+use crate::lines::{self, Line, is_blank};
+use crate::names::Mark;
+use crate::typed::standard;
 use consistory_session::SessionError;
 use sqlparser::dialect::GenericDialect;
-use sqlparser::tokenizer::{Location, Token, TokenWithSpan, Tokenizer, Whitespace};
+use sqlparser::tokenizer::{Location, Token, TokenWithSpan, Tokenizer};
 
 const KIB_MAX: usize = 64;
 const STATEMENTS_MAX: usize = 200;
-
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(crate) enum Mark {
-    /// `T1`, `T2`, ….
-    Session(u8),
-    Either,
-}
-
-impl Mark {
-    fn parse(word: &str) -> Option<Self> {
-        if word.eq_ignore_ascii_case("either") {
-            return Some(Self::Either);
-        }
-        word.strip_prefix(['T', 't'])?.parse().ok().map(Self::Session)
-    }
-}
 
 /// A statement as it was written.
 pub(crate) struct Source {
     /// Its tokens, without the semicolon. The first is not white space.
     pub(crate) tokens: Vec<TokenWithSpan>,
     pub(crate) mark: Option<Mark>,
+    /// The session that a comment beside or above it names, without being its mark.
+    pub(crate) remark: Option<Mark>,
 }
 
 impl Source {
@@ -49,19 +38,11 @@ impl Source {
     }
 }
 
-pub(crate) fn at(error: SessionError, Location { line, column }: Location) -> SessionError {
-    error.at(line.try_into().unwrap_or(u32::MAX), column.try_into().unwrap_or(u32::MAX))
-}
-
-pub(crate) fn is_blank(token: &TokenWithSpan) -> bool {
-    matches!(token.token, Token::Whitespace(_))
-}
-
 pub(crate) fn split(typed: &str, engine: Engine) -> Result<Vec<Source>> {
     if typed.len() > KIB_MAX * 1024 {
         return Err(limit("sql.too_large", KIB_MAX));
     }
-    let text = standard(typed);
+    let text = standard(typed, engine)?;
     let tokens = Tokenizer::new(&GenericDialect, &text).tokenize_with_location().map_err(|error| {
         let Location { line, column } = error.location;
         let line = (1..).zip(text.lines()).find(|(number, _)| *number == line).map_or("", |(_, line)| line);
@@ -70,39 +51,13 @@ pub(crate) fn split(typed: &str, engine: Engine) -> Result<Vec<Source>> {
         at(engine.syntax_error(&rest), error.location)
     })?;
     let mut splitter = Splitter::default();
-    for line in tokens.chunk_by(|one, other| one.span.start.line == other.span.start.line) {
-        splitter.read_line(line);
+    for line in lines::read(&tokens)? {
+        splitter.read_line(&line);
     }
     if let Some(source) = splitter.sources.get(STATEMENTS_MAX) {
         return Err(source.locate(limit("sql.too_many_statements", STATEMENTS_MAX)));
     }
     Ok(splitter.sources)
-}
-
-/// Undoes what editors, input methods and phones do to SQL, and empties the lines of Markdown's code fences.
-fn standard(typed: &str) -> String {
-    /// The distance from ASCII to the full-width forms in Unicode.
-    const FULL_WIDTH: u32 = 0xFEE0;
-    let ascii = |character| match character {
-        '‘' | '’' => '\'',
-        '“' | '”' => '"',
-        '−' => '-',
-        '\r' | '\u{2028}' | '\u{2029}' => '\n',
-        '！'..='～' => char::from_u32(u32::from(character) - FULL_WIDTH).unwrap_or(character),
-        _ => character,
-    };
-    // A dash before a session's name was typed as `--`. Elsewhere that would turn a subtraction into a comment.
-    let comment = |line: &str| match line.split_once(['–', '—']) {
-        _ if line.trim_start().starts_with("```") => String::new(),
-        Some((code, rest)) if Mark::parse(first_word(rest)).is_some() => format!("{code}--{rest}"),
-        _ => line.to_owned(),
-    };
-    let text: String = typed.replace("\r\n", "\n").replace(['\u{FEFF}', '\u{200B}'], "").chars().map(ascii).collect();
-    text.lines().map(|line| comment(line) + "\n").collect()
-}
-
-fn first_word(comment: &str) -> &str {
-    comment.trim_start().split(|next: char| !next.is_ascii_alphanumeric()).next().unwrap_or_default()
 }
 
 #[derive(Default)]
@@ -112,34 +67,45 @@ struct Splitter {
     is_open: bool,
     /// The last mark that had a line to itself. It applies to the unmarked statements below it.
     heading: Option<Mark>,
+    /// The number of headings before the first statement.
+    early_headings: usize,
+    /// A name that is no mark, and waits for the next statement.
+    remark: Option<Mark>,
 }
 
 impl Splitter {
-    fn read_line(&mut self, line: &[TokenWithSpan]) {
-        let (leading, code) = leading_mark(line).map_or((None, line), |(mark, code)| (Some(mark), code));
-        let comment = line.iter().find_map(|token| match &token.token {
-            Token::Whitespace(Whitespace::SingleLineComment { comment, .. }) => Some(comment.trim()),
-            _ => None,
-        });
-        self.is_open &= leading.is_none();
-        if code.iter().all(is_blank) {
-            if let Some(heading) = leading.or_else(|| Mark::parse(comment?.trim_end_matches(':'))) {
-                self.heading = Some(heading);
-                self.is_open = false;
-            }
+    fn read_line(&mut self, line: &Line<'_>) {
+        self.is_open &= line.leading.is_none();
+        self.remark = line.remark.or(self.remark);
+        if line.code.is_empty() {
+            self.heading = line.leading.or(self.heading);
+            self.early_headings += usize::from(self.sources.is_empty() && line.leading.is_some());
             return;
         }
-        let trailing = comment.map(first_word).and_then(Mark::parse);
-        for token in code {
-            self.push(token, leading.or(trailing));
+        // Several headings in a row at the top introduce the sessions.
+        if self.sources.is_empty() && self.early_headings > 1 && self.heading != Some(Mark::Session(1)) {
+            self.heading = None;
         }
-        self.is_open &= trailing.is_none();
+        let mut trailing = line.trailing;
+        if line.leading.is_none() && self.heading.is_none() {
+            trailing = trailing.or(line.mention);
+        } else {
+            self.remark = line.mention.or(self.remark);
+        }
+        for token in line.code {
+            self.push(token, line.leading.or(trailing));
+        }
+        if let Some(source) = self.sources.last_mut() {
+            source.remark = self.remark.take().or(source.remark);
+        }
+        let is_commented_line = line.leading.is_some() && line.mention.is_some();
+        self.is_open &= trailing.is_none() && !is_commented_line;
     }
 
     fn push(&mut self, token: &TokenWithSpan, mark: Option<Mark>) {
         let is_end = token.token == Token::SemiColon;
         if !self.is_open && !is_end && !is_blank(token) {
-            self.sources.push(Source { tokens: Vec::new(), mark: self.heading });
+            self.sources.push(Source { tokens: Vec::new(), mark: self.heading, remark: None });
             self.is_open = true;
         }
         if self.is_open
@@ -150,12 +116,4 @@ impl Splitter {
             self.is_open = !is_end;
         }
     }
-}
-
-/// Splits a line after a `T1:` at its start.
-fn leading_mark(line: &[TokenWithSpan]) -> Option<(Mark, &[TokenWithSpan])> {
-    let mut tokens = line.iter().enumerate().filter(|(_, token)| !is_blank(token));
-    let (_, name) = tokens.next()?;
-    let (colon, _) = tokens.next().filter(|(_, next)| next.token == Token::Colon)?;
-    Some((Mark::parse(&name.to_string())?, &line[colon + 1..]))
 }

@@ -1,10 +1,12 @@
 //! Translates one statement into an operation of the scenario language.
 
 use crate::create;
-use crate::errors::{Result, about, limit, require_only, unsupported};
+use crate::errors::{Engine, Result, about, at, limit, require_only, unsupported};
 use crate::expression::{Column, Scope, integer, text};
-use crate::split::{Source, at, is_blank};
+use crate::lines::is_blank;
+use crate::split::Source;
 use consistory_protocols::transactions::isolation::console::{KeyType, Schema, operation};
+use consistory_scene::Text;
 use sqlparser::ast::{
     AssignmentTarget, Delete, Expr, FromTable, FunctionArg, FunctionArgExpr, FunctionArguments, Insert, ObjectName,
     ObjectType, OrderBy, OrderByKind, Query, SelectItem, Set, SetExpr, Statement, TableFactor, TableObject,
@@ -25,26 +27,74 @@ pub(crate) enum Translated {
     Drop,
 }
 
+/// A translated statement.
+pub(crate) struct Translation {
+    pub(crate) result: Translated,
+    /// What the translation has dropped.
+    pub(crate) note: Option<Text>,
+}
+
 impl Scope<'_> {
-    pub(crate) fn translate(self, source: &Source) -> Result<Translated> {
-        let text = source.text();
-        // Only `CREATE TABLE` starts a run with another table.
-        if let Some(short) = operation(&text, self.schema.key_type).filter(|short| !short.starts_with("create")) {
-            return Ok(Translated::Operation(short));
+    pub(crate) fn translate(self, source: &Source) -> Result<Translation> {
+        self.translate_text(source, &source.text()).map_err(|error| source.locate(error))
+    }
+
+    fn translate_text(self, source: &Source, text: &str) -> Result<Translation> {
+        if let Some(short) = self.autocommit(text)?.or_else(|| self.short_statement(text)) {
+            return Ok(Translation { result: Translated::Operation(short), note: None });
         }
-        let statement = self.parse(source);
-        statement.and_then(|statement| self.statement(&statement, &text)).map_err(|error| source.locate(error))
+        let statement = self.parse(source)?;
+        Ok(Translation { result: self.statement(&statement, text)?, note: self.note(&statement) })
+    }
+
+    /// Returns the standard form of a statement that is already in the scenario language.
+    fn short_statement(self, text: &str) -> Option<String> {
+        // Only `CREATE TABLE` starts a run with another table, and `set session` means something else in SQL.
+        let is_sql =
+            ["create", "set session transaction"].iter().any(|start| text.to_ascii_lowercase().starts_with(start));
+        if is_sql { None } else { operation(text, self.schema.key_type) }
+    }
+
+    /// Translates any spelling of `SET autocommit = 0`.
+    fn autocommit(self, text: &str) -> Result<Option<String>> {
+        let text = text.to_ascii_lowercase();
+        let words: Vec<&str> = text.split([' ', '=', ':', '@', '.', '\'']).filter(|word| !word.is_empty()).collect();
+        let (["set", "autocommit", value] | ["set", "session" | "local", "autocommit", value]) = words[..] else {
+            return Ok(None);
+        };
+        let value = match value {
+            "0" | "off" | "false" => "off",
+            "1" | "on" | "true" => "on",
+            _ => return Ok(None),
+        };
+        if self.engine == Engine::Postgres {
+            return Err(about("sql.no_autocommit", text));
+        }
+        Ok(Some(format!("set autocommit {value}")))
+    }
+
+    /// Returns what an accepted statement has that its translation lacks.
+    fn note(self, statement: &Statement) -> Option<Text> {
+        match statement {
+            Statement::CreateTable(create) if create::is_deferred(create) => Some(Text::key("sql.note.deferred")),
+            Statement::Query(query) => {
+                let SetExpr::Select(select) = &*query.body else { return None };
+                let is_value_first = match &select.projection[..] {
+                    [SelectItem::Wildcard(_)] => self.schema.is_value_first,
+                    [SelectItem::UnnamedExpr(expr) | SelectItem::ExprWithAlias { expr, .. }, _] => {
+                        self.column(expr) == Ok(Some(Column::Value))
+                    }
+                    _ => false,
+                };
+                is_value_first.then(|| Text::key("sql.note.column_order"))
+            }
+            _ => None,
+        }
     }
 
     fn parse(self, source: &Source) -> Result<Statement> {
         let tokens = respelled(source)?;
-        let is_data = |token: &Token| {
-            matches!(
-                token,
-                Token::Number(..) | Token::SingleQuotedString(_) | Token::Comma | Token::LParen | Token::RParen
-            )
-        };
-        if tokens.iter().filter(|token| !is_data(&token.token)).count() > WORDS_MAX {
+        if word_count(&tokens, creates_table(source)) > WORDS_MAX {
             return Err(limit("sql.too_complex", WORDS_MAX));
         }
         let mut parser =
@@ -67,14 +117,20 @@ impl Scope<'_> {
     fn statement(self, statement: &Statement, text: &str) -> Result<Translated> {
         let starts_with = |words: &str| text.to_ascii_uppercase().starts_with(words);
         let short = match statement {
-            Statement::CreateTable(create) => return create::schema(create).map(Translated::Create),
+            Statement::CreateTable(create) => return create::schema(create, self.engine).map(Translated::Create),
             Statement::Drop { object_type: ObjectType::Table, .. } => return Ok(Translated::Drop),
             Statement::StartTransaction { modes, modifier: None, statements, .. } if statements.is_empty() => {
                 format!("begin {}", level(modes)?.unwrap_or_default())
             }
             // The syntax tree omits the word after `SET`.
             Statement::Set(Set::SetTransaction { modes, snapshot: None, .. }) if !starts_with("SET GLOBAL") => {
-                let scope = if starts_with("SET SESSION") { "session" } else { "transaction" };
+                let scope = if starts_with("SET SESSION CHARACTERISTICS") {
+                    "characteristics"
+                } else if starts_with("SET SESSION") {
+                    "session-transaction"
+                } else {
+                    "transaction"
+                };
                 format!("set {scope} {}", level(modes)?.ok_or_else(|| unsupported(text))?)
             }
             Statement::Commit { chain: false, modifier: None, .. } => "commit".to_owned(),
@@ -209,13 +265,44 @@ impl Scope<'_> {
     }
 }
 
+pub(crate) fn creates_table(source: &Source) -> bool {
+    source.text().to_ascii_uppercase().starts_with("CREATE TABLE")
+}
+
+/// Counts the words and operators of a statement, or the most of any column if it creates a table.
+fn word_count(tokens: &[TokenWithSpan], creates_table: bool) -> usize {
+    let mut depth = 0_isize;
+    let mut count = 0;
+    let mut most = 0;
+    for token in tokens {
+        match token.token {
+            Token::LParen => depth += 1,
+            Token::RParen => depth -= 1,
+            Token::Comma if creates_table && depth == 1 => count = 0,
+            Token::Number(..) | Token::SingleQuotedString(_) | Token::Comma => {}
+            _ => count += 1,
+        }
+        most = most.max(count);
+    }
+    most
+}
+
 /// Returns a statement's tokens, and deals with the phrases that the parser would take for syntax errors.
 fn respelled(source: &Source) -> Result<Vec<TokenWithSpan>> {
     let mut tokens: Vec<TokenWithSpan> = source.tokens.iter().filter(|token| !is_blank(token)).cloned().collect();
     let text = source.text().to_ascii_uppercase();
-    let unknown = ["FOR NO KEY UPDATE", "FOR KEY SHARE", "WITH CONSISTENT SNAPSHOT", "DEFERRABLE"];
-    if let Some(phrase) = unknown.into_iter().find(|phrase| text.ends_with(&format!(" {phrase}"))) {
-        return Err(unsupported(phrase));
+    let spaced = format!("{} ", text.replace(',', " "));
+    let unknown = [
+        "FOR NO KEY UPDATE",
+        "FOR KEY SHARE",
+        "WITH CONSISTENT SNAPSHOT",
+        "DEFERRABLE",
+        "SHARE MODE NOWAIT",
+        "SHARE MODE SKIP LOCKED",
+    ];
+    let found = unknown.into_iter().find(|phrase| spaced.contains(&format!(" {phrase} ")));
+    if let Some(phrase) = found.filter(|_| !creates_table(source)) {
+        return Err(unsupported(phrase.trim_start_matches("SHARE MODE ")));
     }
     // The diagram writes `write` like this.
     if text.starts_with("UPSERT ") {

@@ -5,6 +5,7 @@ use consistory_scene::Text;
 use consistory_session::words::{Language, sentence_with};
 use consistory_session::{Command, Overrides, Session, Source, ViewState, codec, open, open_scenario, open_with};
 use consistory_sql::prompt::{self, History, Recall, Submission};
+use consistory_sql::report::Report;
 use consistory_sql::{Engine, Script, WORDS, results};
 
 const SETUP: &str =
@@ -30,7 +31,7 @@ fn seen(session: &mut dyn Session, from: u64) -> String {
 /// Also requires that the run's link and its scenario text replay it.
 #[track_caller]
 fn check_script(settings: &str, text: &str, expected: &str) {
-    let script = Script::read(text, Engine::Postgres).expect(text);
+    let script = Script::read(text, Engine::of(&overrides(settings).settings)).expect(text);
     let mut run = script.open(&overrides(settings)).expect(text).session;
     assert_eq!(seen(&mut run, script.time_of(0)), expected, "{text}");
     assert_eq!(run.findings(), []);
@@ -42,6 +43,18 @@ fn check_script(settings: &str, text: &str, expected: &str) {
 #[track_caller]
 fn check(settings: &str, statements: &str, expected: &str) {
     check_script(settings, &format!("{SETUP}{statements}"), expected);
+}
+
+fn report(settings: &str, text: &str) -> Report {
+    let overrides = overrides(settings);
+    let script = Script::read(text, Engine::of(&overrides.settings)).expect(text);
+    Report::new(&script, &mut script.open(&overrides).expect(text).session).unwrap()
+}
+
+/// Returns the sessions of the statements after the setup.
+fn sessions(text: &str) -> Vec<u16> {
+    let script = Script::read(&format!("{SETUP}{text}"), Engine::MySql).expect(text);
+    script.statements().iter().map(|statement| statement.client.0).collect()
 }
 
 fn enter(session: &mut Box<dyn Session>, client: u16, text: &str) {
@@ -99,6 +112,170 @@ fn sessions_are_marked_in_several_ways() {
     let script = Script::read(text, Engine::Postgres).unwrap();
     let clients: Vec<u16> = script.statements().iter().map(|statement| statement.client.0).collect();
     assert_eq!(clients, [2, 1, 1, 3, 3, 2]);
+}
+
+#[test]
+fn every_usual_name_works_in_every_position() {
+    let names = [
+        ["T1", "T2"],
+        ["Session 1", "session 2"],
+        ["Transaction A", "Transaction B"],
+        ["tx1", "tx2"],
+        ["Terminal #1", "Terminal #2"],
+        ["conn_1", "conn_2"],
+        ["S1", "S2"],
+        ["first session", "second session"],
+        ["事务A", "事务B"],
+        ["会话一", "会话二"],
+        ["窗口 1", "窗口 2"],
+    ];
+    let layouts = [
+        "-- NAME\nSQL",
+        "-- NAME: a remark\nSQL",
+        "-- ===== NAME =====\nSQL",
+        "-- In NAME (as admin)\nSQL",
+        "-- NAME reads the row\nSQL",
+        "# NAME\nSQL",
+        "/* NAME */\nSQL",
+        "NAME\nSQL",
+        "**NAME:**\nSQL",
+        "NAME: SQL",
+        "NAME：SQL",
+        "NAME> SQL",
+        "[NAME] SQL",
+        "/* NAME */ SQL",
+        "SQL -- NAME",
+        "SQL -- NAME, waits",
+        "SQL /* NAME */",
+        "SQL # NAME",
+    ];
+    for ([first, second], layout) in names.into_iter().flat_map(|pair| layouts.map(|layout| (pair, layout))) {
+        let part = |name| layout.replace("NAME", name).replace("SQL", "SELECT * FROM stock;") + "\n";
+        let text = [first, second, first].map(part).concat();
+        assert_eq!(sessions(&text), [1, 2, 1], "{text}");
+    }
+    assert_eq!(sessions("A: begin;\nB: begin;\n-- A\ncommit;"), [1, 2, 1]);
+}
+
+#[test]
+fn a_remark_moves_no_statement_and_gets_a_note() {
+    for text in [
+        "-- T1\nread 2; -- T2 cannot see this yet\n-- T2\nread 2;",
+        "-- T1\n-- T2 is idle\nread 2;\n-- T2\nread 2;",
+        "-- T1\nread 2; -- client 2\n-- T2\nread 2;",
+    ] {
+        assert_eq!(sessions(text), [1, 2], "{text}");
+        assert!(english(&report("", &format!("{SETUP}{text}")).summary()).contains("names session 2"), "{text}");
+    }
+    assert_eq!(sessions("read 2; -- user 1 pays\nread 10; -- user 2 is paid"), [1, 1]);
+    let legend = format!("-- T1: the buyer\n-- T2: the seller\n{SETUP}read 2; -- T1");
+    assert_eq!(Script::read(&legend, Engine::Postgres).unwrap().statements().len(), 1);
+    let on_its_own_line = "create table t1 (a int primary key, b int);\nT2: select *\nfrom\nt1\nwhere\na > 0;";
+    assert_eq!(report("", on_its_own_line).sessions, [ProcessId(2)]);
+}
+
+#[test]
+fn a_report_counts_the_sessions_and_names_the_open_transactions() {
+    let summary = |text: &str| english(&report("", &format!("{SETUP}{text}")).summary());
+    assert_eq!(summary("T1: read 2\nT3: read 2"), "Sessions found: 2 (T1, T3).");
+    assert!(summary("T1: begin; read 2\nT2: read 2").contains("Still open at the end: T1."));
+    let unmarked = summary("-- Alice\nbegin;\n-- Bob\nbegin; commit");
+    assert!(
+        unmarked.contains("found: 1; mark several") && unmarked.contains("Line 6: This BEGIN is ignored"),
+        "{unmarked}"
+    );
+}
+
+/// The messages are those of `PostgreSQL` 18 and `MySQL` 9.6.
+#[test]
+fn a_column_refuses_what_its_type_cannot_store() {
+    let mysql = "create table b (k varchar(3) primary key, n tinyint unsigned); insert into b values ('a', 0);\nT1: ";
+    let postgres = "create table b (k char(2) primary key, n int); insert into b values ('a', 2147483647);\nT1: ";
+    for (table, statement, expected) in [
+        (
+            mysql,
+            "update b set n = n - 1; select n from b",
+            "ERROR 1690 (22003): BIGINT UNSIGNED value is out of range | 0",
+        ),
+        (mysql, "update b set n = -1", "ERROR 1264 (22003): Out of range value for column 'n' at row 1"),
+        (
+            mysql,
+            "insert into b values ('b', 255), ('c', 256)",
+            "ERROR 1264 (22003): Out of range value for column 'n' at row 2",
+        ),
+        (mysql, "insert into b values ('abcd', 1)", "ERROR 1406 (22001): Data too long for column 'k' at row 1"),
+        (postgres, "update b set n = n + 1", "ERROR: integer out of range"),
+        (postgres, "insert into b values ('abc', 1)", "ERROR: value too long for type character(2)"),
+        (postgres, "insert into b values ('ab', -2147483648)", "1 row"),
+    ] {
+        check_script(if table == mysql { "engine=mysql" } else { "" }, &format!("{table}{statement}"), expected);
+    }
+}
+
+#[test]
+fn a_fix_that_fails_in_postgresql_fails_here() {
+    let level = "transaction isolation level repeatable read";
+    let twice = "begin; read 2\nT2: add 2 1\nT1: read 2";
+    let settings = "engine=postgres level=read-committed";
+    check(settings, &format!("T1: set session {level}; {twice}"), "6 | 1 row | 7");
+    let characteristics = format!("set session characteristics as {level}");
+    check(settings, &format!("T1: {characteristics}; {twice}"), "6 | 1 row | 6");
+    check(settings, &format!("T1: begin; {characteristics}; commit; {twice}"), "6 | 1 row | 6");
+    check(settings, &format!("T1: begin; {characteristics}; rollback; {twice}"), "6 | 1 row | 7");
+    let count = "T1: select count(*) from stock for update";
+    check(settings, count, "ERROR: FOR UPDATE is not allowed with aggregate functions");
+    check("engine=mysql", count, "3");
+}
+
+#[test]
+fn mysql_commits_implicitly_and_can_stop_committing() {
+    for (statements, expected) in [
+        ("T1: begin; add 2 1; begin; rollback; read 2 # a comment", "1 row | 7"),
+        (
+            "T1: SET autocommit = 0; add 2 1\nT2: add 2 1\nT1: commit; add 10 1; rollback; read 10",
+            "1 row | waits | 1 row | 1 row | 7",
+        ),
+        ("T1: set @@session.autocommit=OFF; add 2 1; set autocommit=1; rollback; read 2", "1 row | 7"),
+        ("T1: set autocommit=0; add 2 1; begin; rollback; read 2", "1 row | 7"),
+        ("T1: begin; add 2 1; set autocommit=1; rollback; read 2", "1 row | 6"),
+    ] {
+        check("engine=mysql", statements, expected);
+    }
+}
+
+#[test]
+fn a_known_difference_gets_a_note_at_its_line() {
+    let on_stock = |text: &str| format!("{SETUP}{text}");
+    let inserts = on_stock("T1: begin; read 4\nT2: begin; insert 5 1");
+    let scan = on_stock("T1: begin; add 10 1\nT2: update stock set amount = 0");
+    let cases = "create table b (k text primary key, n int); insert into b values ('Red', 1);\nT1: read RED".to_owned();
+    let mysql = "engine=mysql level=repeatable-read";
+    for (affected, unaffected, text, line, note) in [
+        ("level=serializable", Some("level=serializable page_locks=on"), inserts, 4, "page_locks"),
+        ("", Some(mysql), scan, 4, "scan_order"),
+        (mysql, Some(""), cases, 2, "collation"),
+        (mysql, Some(""), on_stock("T1: update 10 8\nT1: update 2 6"), 4, "same_value"),
+        (mysql, Some(""), on_stock("T1: insert 0 1"), 3, "generated_key"),
+        (
+            mysql,
+            None,
+            on_stock("T1: select * from stock where amount - 9 > 0").replace("t int", "t int unsigned"),
+            3,
+            "unsigned_condition",
+        ),
+        ("", None, SETUP.replace("KEY", "KEY DEFERRABLE"), 1, "deferred"),
+        (
+            "",
+            None,
+            on_stock("T1: select item, amount from stock\nT1: select amount, item from stock"),
+            4,
+            "column_order",
+        ),
+    ] {
+        let notes = report(affected, &text).notes.into_iter().map(|note| (note.text.key.to_owned(), note.lines));
+        assert_eq!(notes.collect::<Vec<_>>(), [(format!("sql.note.{note}"), vec![line])]);
+        assert!(unaffected.is_none_or(|settings| report(settings, &text).notes.is_empty()), "{note}");
+    }
 }
 
 #[test]
@@ -181,6 +358,15 @@ fn what_is_refused_is_named_with_its_line() {
         ("create table b (a int primary key, b int check (b > 0))", "“CHECK (b > 0)” is not"),
         ("create table b (a int primary key, b int) engine=MyISAM", "MyISAM” is not"),
         ("create table b (a int primary key, b int)", "one table"),
+        ("select * from stock for no key update nowait", "“FOR NO KEY UPDATE” is not simulated. Without it"),
+        ("start transaction with consistent snapshot, read only", "“WITH CONSISTENT SNAPSHOT” is not"),
+        ("set autocommit = 0", "PostgreSQL refuses"),
+        ("| Session 1 | Session 2 |", "side by side"),
+        ("-- T1          T2", "side by side"),
+        ("Transaction A     Transaction B", "side by side"),
+        ("shop=*# commit;", "“shop=*#” is a client's prompt"),
+        ("mysql> commit;", "“mysql>” is a client's prompt"),
+        (&format!("create table b ({} z int)", "a int not null default 0 comment 'a',".repeat(12)), "a primary key"),
         ("T5: begin", "T1 to T4"),
         (&format!("delete from stock where {}1", "(".repeat(9_000)), "too complex"),
         (&format!("delete from stock where 1{}", "+1".repeat(9_000)), "too complex"),

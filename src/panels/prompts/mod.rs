@@ -62,6 +62,7 @@ fn Prompt(&PromptProps { client, rect, row }: &PromptProps) -> Html {
         Status::Idle => ("sr-only", String::new()),
         Status::Loading => ("prompt-message", store.word("app.loading")),
         Status::Done(report) if report.is_queued => ("prompt-message", about("sql.prompt.queued")),
+        Status::Done(report) if !report.notes.is_empty() => ("prompt-message", report.notes),
         Status::Done(report) => ("sr-only", report.results),
         Status::Refused(problem) => ("prompt-message prompt-error", store.problem_text(&problem)),
     };

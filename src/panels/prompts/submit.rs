@@ -5,12 +5,15 @@ use crate::store::{Store, ViewChange};
 use consistory_kernel::ProcessId;
 use consistory_session::{Command, SessionError};
 use consistory_sql::prompt::{self, Submission};
-use consistory_sql::results::{Console, Entry, console, describe};
+use consistory_sql::results::{Console, Entry, console, describe, explain};
 
 /// Sends statements and shows their results at once, or opens the run of a script. Playback is paused afterwards.
 pub(crate) fn submit(store: &Store, client: ProcessId, text: &str) -> Result<SqlReport, SessionError> {
     let mut position = 0;
-    match store.read(|session| prompt::read(session, client, text))? {
+    let submission = store.read(|session| prompt::read(session, client, text))?;
+    // The run of a script has its notes in a notice.
+    let is_script = matches!(submission, Submission::Run(_));
+    match submission {
         Submission::Run(opened) => store.show_run(*opened),
         Submission::Statements(edits) => {
             store.update_view(ViewChange::Play(false));
@@ -29,7 +32,11 @@ pub(crate) fn submit(store: &Store, client: ProcessId, text: &str) -> Result<Sql
     };
     store.read(|session| {
         let console = console(session)?;
-        let results: Vec<String> = console.entries_since(position).iter().map(sentence).collect();
-        Ok(SqlReport { results: results.join(". "), is_queued: console.has_queued(client) })
+        let entries = console.entries_since(position);
+        let results: Vec<String> = entries.iter().map(sentence).collect();
+        let caveats = entries.iter().filter(|_| !is_script).flat_map(|entry| &entry.caveats);
+        let mut notes: Vec<String> = caveats.map(|caveat| store.text(&explain(*caveat))).collect();
+        notes.dedup();
+        Ok(SqlReport { results: results.join(". "), is_queued: console.has_queued(client), notes: notes.join(" ") })
     })
 }

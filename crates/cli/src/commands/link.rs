@@ -1,12 +1,12 @@
 //! `consistory link`: converts between scenarios and share links.
 
-use crate::halt;
 use crate::output::{CliError, Status, describe_problem, note, print, print_data};
 use crate::source::{Loaded, find_link, load_text, warn_about_run};
+use crate::{halt, script};
 use consistory_session::{Overrides, ViewState, codec};
 
 pub(crate) fn encode(file: &str) -> Result<Status, CliError> {
-    let loaded = load_text(file)?;
+    let loaded = script::as_scenario(load_text(file)?, &Overrides::default())?;
     let mut session = loaded.open()?.session;
     let link = session.checked_link(ViewState::default(), codec());
     let link = link.map_err(|problem| loaded.error_for(&problem, &Overrides::default()))?;

@@ -4,7 +4,7 @@ use super::{grade, sql};
 use crate::arguments::{Run, Scenario};
 use crate::output::{CliError, Status, describe_problem, note, number, print, print_json, setting_warnings};
 use crate::progress::Progress;
-use crate::{halt, history, source};
+use crate::{halt, history, script, source};
 use consistory_kernel::ProcessId;
 use consistory_protocol_api::notation::duration_text;
 use consistory_scene::{Arg, CheckState, Field};
@@ -26,7 +26,7 @@ pub(crate) fn execute(arguments: &Run) -> Result<Status, CliError> {
     if grade::is_requested(arguments) {
         return grade::execute_run(arguments);
     }
-    let loaded = source::load(&arguments.course.scenario.name)?;
+    let loaded = source::locate(&arguments.course.scenario.name)?;
     let overrides = source::run_overrides(&arguments.course);
     let options = ReportOptions {
         trace: arguments.trace.is_some(),
@@ -34,8 +34,8 @@ pub(crate) fn execute(arguments: &Run) -> Result<Status, CliError> {
         enforce_expectations: arguments.enforce_expectations,
     };
     let progress = Progress::spinner("running");
-    let opened = match sql::script_of(&loaded) {
-        Some(script) => sql::open(script, &overrides).map(|(opened, results)| (opened, Some(results))),
+    let opened = match script::text_of(&loaded) {
+        Some(script) => sql::run(script, &overrides).map(|(opened, results)| (opened, Some(results))),
         None => open_run(loaded.source(), &overrides).map(|opened| (opened, None)),
     };
     let report = opened.and_then(|(opened, results)| {
@@ -62,8 +62,8 @@ pub(crate) fn execute(arguments: &Run) -> Result<Status, CliError> {
 }
 
 pub(crate) fn transcript(arguments: &Scenario) -> Result<Status, CliError> {
-    let loaded = source::load(&arguments.name)?;
     let overrides = source::overrides(arguments);
+    let loaded = source::load_for(&arguments.name, &overrides)?;
     let progress = Progress::spinner("running");
     let Opened { mut session, notice, .. } =
         open_with(loaded.source(), &overrides).map_err(|problem| loaded.error_for(&problem, &overrides))?;

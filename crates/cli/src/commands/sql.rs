@@ -1,14 +1,13 @@
-//! `consistory run FILE.sql`: opens a script, and reports what each of its statements returned.
+//! `consistory run FILE.sql`: reports what each statement of a script returned.
 
-use crate::source::Loaded;
+use crate::script::{self, english};
 use crate::table;
-use consistory_scene::{CheckState, Expectation, Text};
-use consistory_session::words::{Language, sentence_with};
+use consistory_kernel::ProcessId;
+use consistory_scene::{CheckState, Expectation};
 use consistory_session::{LiveRun, Opened, Overrides, Session, SessionError};
-use consistory_sql::results::{self, Response};
-use consistory_sql::{Engine, Script, WORDS};
+use consistory_sql::report::Report;
+use consistory_sql::results::describe;
 use serde_json::{Value, json};
-use std::path::Path;
 
 /// What a script adds to the report of its run.
 pub(super) struct Results {
@@ -16,41 +15,35 @@ pub(super) struct Results {
     pub(super) text: String,
 }
 
-/// Returns the text of a file whose name ends in `.sql`.
-pub(super) fn script_of(loaded: &Loaded) -> Option<&str> {
-    let Loaded::Text { name, text } = loaded else { return None };
-    Path::new(name).extension()?.eq_ignore_ascii_case("sql").then_some(text)
-}
-
-/// Runs a script. Unless `level` is set, it is the one that the engine's real server starts with.
-pub(super) fn open(text: &str, overrides: &Overrides) -> Result<(Opened<LiveRun>, Results), SessionError> {
-    let engine = Engine::of(&overrides.settings);
-    let script = Script::read(text, engine)
-        .map_err(|error| SessionError { text: Text::plain(english(&error.text)), ..error })?;
-    let mut overrides = overrides.clone();
-    overrides.settings.insert(0, ("level".to_owned(), engine.default_level().to_owned()));
-    let mut opened = script.open(&overrides)?;
-    let results = report(&script, &mut opened.session)?;
+/// Runs a script, and reports its results.
+pub(super) fn run(text: &str, overrides: &Overrides) -> Result<(Opened<LiveRun>, Results), SessionError> {
+    let (opened, report) = script::open(text, overrides)?;
+    let results = results(&report, &opened.session);
     Ok((opened, results))
 }
 
-fn english(text: &Text) -> String {
-    sentence_with(Language::English, &[WORDS], text, &|id| id.to_string())
+fn name(client: ProcessId) -> String {
+    format!("T{}", client.0)
 }
 
-fn report(script: &Script, run: &mut dyn Session) -> Result<Results, SessionError> {
+fn names(clients: &[ProcessId]) -> Vec<String> {
+    clients.iter().copied().map(name).collect()
+}
+
+fn results(report: &Report, run: &dyn Session) -> Results {
+    let notes: Vec<String> = report.notes.iter().map(|note| english(&note.text)).collect();
     let mut statements = Vec::new();
     let mut lines = Vec::new();
-    let mut waiting = Vec::new();
-    let end = run.now();
-    for (time, entry) in results::until(run, end)? {
-        let session = if time < script.time_of(0) { "setup".to_owned() } else { format!("T{}", entry.client.0) };
-        let result = english(&results::describe(&entry.response));
-        let is_resumed = waiting.contains(&session);
-        waiting.retain(|other| *other != session);
-        waiting.extend((entry.response == Response::Waits).then(|| session.clone()));
-        statements.push(json!({"session": session, "sql": entry.sql, "resumed": is_resumed, "result": result}));
-        lines.push((session, vec![if is_resumed { "… resumes".to_owned() } else { entry.sql }, result]));
+    for row in &report.rows {
+        let session = if row.is_setup { "setup".to_owned() } else { name(row.entry.client) };
+        let sql = &row.entry.sql;
+        let result = english(&describe(&row.entry.response));
+        let own_notes: Vec<&String> = row.notes.iter().map(|index| &notes[*index]).collect();
+        statements.push(
+            json!({"session": session, "sql": sql, "resumed": row.is_resumed, "result": result, "notes": own_notes}),
+        );
+        let marked = row.notes.iter().fold(result, |text, index| format!("{text} [{}]", index + 1));
+        lines.push((session, vec![if row.is_resumed { "… resumes".to_owned() } else { sql.clone() }, marked]));
     }
     let mut anomalies = run.checks();
     anomalies.retain(|check| check.expectation == Expectation::Sometimes && check.state == CheckState::Reached);
@@ -60,12 +53,23 @@ fn report(script: &Script, run: &mut dyn Session) -> Result<Results, SessionErro
         summary.push(format!("{:<10} {}\n", parameter.name, parameter.value));
         value[parameter.name] = json!(parameter.value);
     }
-    let names: Vec<String> = anomalies.iter().map(|check| english(&check.name)).collect();
-    summary.push(format!("anomalies  {}\n", if names.is_empty() { "none".to_owned() } else { names.join(", ") }));
+    summary.push(format!("sessions   {}\n", english(&report.sessions_text())));
+    let found: Vec<String> = anomalies.iter().map(|check| english(&check.name)).collect();
+    let found = match (found.is_empty(), report.open.is_empty()) {
+        (true, true) => "none".to_owned(),
+        (true, false) => "not decided".to_owned(),
+        (false, _) => found.join(", "),
+    };
+    summary.push(format!("anomalies  {found}\n"));
+    summary.extend(report.open_text().map(|text| format!("open       {}\n", english(&text))));
+    let waiting = names(&report.waiting);
     summary
         .extend(waiting.iter().map(|session| format!("waiting    {session}, whose later statements were not sent\n")));
+    summary.extend((1..).zip(&notes).map(|(number, note)| format!("{:<10} {note}\n", format!("[{number}]"))));
+    value["sessions"] = json!(names(&report.sessions));
+    value["open"] = json!(names(&report.open));
     value["statements"] = json!(statements);
     value["anomalies"] = anomalies.iter().map(|check| check.id).collect();
     value["waiting"] = json!(waiting);
-    Ok(Results { value, text: format!("{}\n{}", table::aligned(&lines), summary.concat()) })
+    Results { value, text: format!("{}\n{}", table::aligned(&lines), summary.concat()) }
 }

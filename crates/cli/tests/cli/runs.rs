@@ -35,6 +35,23 @@ fn the_documented_sql_script_loses_an_update_at_the_default_level_of_mysql() {
 }
 
 #[test]
+fn any_command_takes_sql_and_says_how_it_was_read() {
+    let script = "create table a (k int primary key, v int);\n-- Session 1\nbegin; insert into a values (0, 1);\n-- Session 2\nselect * from a;";
+    let file = temp_file("sessions.sql", script);
+    let run = consistory(["run", &file, "--set", "engine=mysql"]).out;
+    for expected in ["sessions   2 (T1, T2)", "anomalies  not decided", "1 row [1]", "[1]        The key 0"] {
+        assert!(run.contains(expected), "{expected}: {run}");
+    }
+    let digest = consistory(["run", &file, "--json"]).json()["digest"].clone();
+    let link = consistory(["link", "encode", &file]).out;
+    assert_eq!(consistory(["run", link.trim(), "--json"]).json()["digest"], digest);
+    for command in [&["transcript", &file][..], &["export", &file, "--format", "mermaid"]] {
+        let output = consistory(command.to_vec());
+        assert!(output.status == 0 && output.err.contains("Sessions found: 2"), "{}", output.err);
+    }
+}
+
+#[test]
 fn run_has_the_documented_json_shape() {
     let run = run_cli("run raft/leader-crash --json").json();
     let expected = [

@@ -88,7 +88,7 @@ impl<'a> Plan<'a> {
         let points = grid.points();
         let overrides = grid.overrides(&Overrides { until: arguments.until, ..source::overrides(&arguments.scenario) });
         let limit = ValueLimit::for_sweep(arguments, metrics.len() * points.len())?;
-        let loaded = source::load(&arguments.scenario.name)?;
+        let loaded = source::load_for(&arguments.scenario.name, &source::overrides(&arguments.scenario))?;
         let progress = Progress::spinner("checking the scenario");
         let open = |point: usize, until| {
             let overrides = Overrides { until, ..overrides[point].clone() };

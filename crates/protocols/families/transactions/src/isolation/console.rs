@@ -1,11 +1,13 @@
 //! A run as its SQL terminals see it: the table, and the recent statements with their results.
 
+pub use super::caveats::Caveat;
+pub use super::column_type::ColumnType;
 pub use super::key::KeyType;
 pub use super::schema::Schema;
 use super::sql::{message, sql};
 use super::statement::{Insert, Statement};
-use super::terminals::{Line, Outcome, cells};
-use super::{DATABASE, Isolation};
+use super::terminals::{Line, Outcome, Status, cells};
+use super::{DATABASE, Isolation, caveats};
 use consistory_kernel::{AnyWorld, ProcessId, World};
 use consistory_scene::Text;
 
@@ -23,6 +25,8 @@ pub struct Entry {
     pub sql: String,
     /// What the client sees.
     pub response: Response,
+    /// Why a real server may respond differently.
+    pub caveats: Vec<Caveat>,
 }
 
 /// What a client sees of a statement.
@@ -57,6 +61,11 @@ impl<'a> Console<'a> {
         self.0.client(client).is_some_and(|client| !client.queue.is_empty())
     }
 
+    /// Returns whether a client has a transaction that has not ended.
+    pub fn is_in_transaction(self, client: ProcessId) -> bool {
+        self.0.monitor().terminals.0.clients.get(&client).is_some_and(|terminal| terminal.status == Status::Open)
+    }
+
     /// Returns the table.
     pub fn schema(self) -> Schema {
         schema(self.0)
@@ -82,7 +91,8 @@ impl<'a> Console<'a> {
         new.filter_map(|line| self.entry(line, &schema)).collect()
     }
 
-    fn entry(self, Line { client, statement, outcome, .. }: &Line, schema: &Schema) -> Option<Entry> {
+    fn entry(self, line: &Line, schema: &Schema) -> Option<Entry> {
+        let Line { client, statement, outcome, .. } = line;
         let response = match outcome {
             Outcome::Failed => return None,
             Outcome::Waits | Outcome::Waited => Response::Waits,
@@ -98,7 +108,12 @@ impl<'a> Console<'a> {
                 _ => Response::Changed(rows.len()),
             },
         };
-        Some(Entry { client: *client, sql: sql(statement, schema), response })
+        Some(Entry {
+            client: *client,
+            sql: sql(statement, schema),
+            response,
+            caveats: caveats::of(self.0, line, schema),
+        })
     }
 }
 

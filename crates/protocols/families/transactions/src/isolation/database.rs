@@ -6,7 +6,7 @@ use super::op::{Error, Reply};
 use super::schema::Schema;
 use super::sessions::{Record, Session};
 use super::ssi::Conflicts;
-use super::statement::{Action, Statement};
+use super::statement::{Action, Output, Scan, Statement};
 use super::table::{Snapshot, Table, Version};
 use super::{Cx, Engine, Level, Mutant, TxnId};
 use consistory_kernel::{ChoiceEnum, Fact, Map, MarkKind, ProcessId, trace};
@@ -26,6 +26,8 @@ pub(super) struct Transaction {
     pub(super) snapshot: Option<Snapshot>,
     /// The statement that has started, and waits.
     pub(super) blocked: Option<Execution>,
+    /// The level that its commit makes the session's.
+    pub(super) later_level: Option<Level>,
     /// Whether it has started a statement on rows, which fixes its level.
     has_queried: bool,
     age: u16,
@@ -104,14 +106,24 @@ impl Database {
     }
 
     pub(super) fn begin(&mut self, cx: &mut Cx<'_>, client: ProcessId, first: &Statement) -> TxnId {
-        let (chosen, is_autocommit) = if let Statement::Begin(level) = *first { (level, false) } else { (None, true) };
+        let chosen = if let Statement::Begin(level) = *first { level } else { None };
         let settings = &mut self.session(client).settings.0;
+        let is_autocommit = !matches!(first, Statement::Begin(_)) && !settings.is_manual.0;
         let level = cx.config().effective(chosen.or(settings.next_level.take()).or(settings.level));
         let txn = self.take_number(client);
         trace!(cx, "begin", txn, level.choice().name);
         self.open.insert(
             txn,
-            Transaction { client, level, is_autocommit, snapshot: None, blocked: None, has_queried: false, age: 0 },
+            Transaction {
+                client,
+                level,
+                is_autocommit,
+                snapshot: None,
+                blocked: None,
+                later_level: None,
+                has_queried: false,
+                age: 0,
+            },
         );
         self.events.0.push(Event::Began(txn, client, level));
         let level = ("level", Fact::Word(level.choice().label));
@@ -169,6 +181,7 @@ impl Database {
         let mut execution = self.transaction(txn).blocked.take().expect("a waiting transaction has a statement");
         trace!(cx, "run", txn);
         let result = match cx.config().engine {
+            engine if let Err(error) = self.validate(engine, &execution.statement) => Err(error.into()),
             Engine::Postgres => self.execute_postgres(cx, &mut execution),
             Engine::MySql => self.execute_innodb(cx, &mut execution),
         };
@@ -192,6 +205,18 @@ impl Database {
         }
     }
 
+    /// Finds the errors that do not depend on the table's rows.
+    fn validate(&self, engine: Engine, statement: &Statement) -> Result<(), Error> {
+        if let Some(Scan { action: Action::Lock(mode), output, .. }) = statement.scan()
+            && engine == Engine::Postgres
+            && matches!(output.0, Some(Output::Count | Output::Sum))
+        {
+            return Err(Error::LockedAggregate(*mode));
+        }
+        let Some(schema) = &self.schema else { return Ok(()) };
+        statement.inserts().iter().enumerate().try_for_each(|(index, row)| schema.check_row(index, row.key, row.value))
+    }
+
     /// Applies an action to a selected row.
     pub(super) fn apply(
         &mut self,
@@ -207,6 +232,14 @@ impl Database {
             Action::Compute(ref new) => Some(new.evaluate(key, value).and_then(Key::integer).ok_or(Error::OutOfRange)?),
             Action::Delete => None,
         };
+        if let (Some(schema), Some(new)) = (&self.schema, new) {
+            let is_unsigned_result = cx.config().engine == Engine::MySql && new < 0 && !action.overwrites();
+            let checked = schema.check_row(execution.rows.len(), key, new);
+            checked.map_err(|error| match error {
+                Error::Unfit { column_type, .. } if is_unsigned_result && column_type.is_unsigned() => Error::BelowZero,
+                other => other,
+            })?;
+        }
         execution.rows.push((key, new.unwrap_or(value)));
         if !action.is_read() {
             let old = self.table.latest(key);
@@ -221,6 +254,9 @@ impl Database {
         if let Err(error) = self.check_commit(cx, txn) {
             self.abort(cx, txn, Some(error));
             return Err(error);
+        }
+        if let Transaction { client, later_level: Some(level), .. } = self.open[&txn] {
+            self.session(client).settings.0.level = Some(level);
         }
         let rows = self.table.commit(txn);
         trace!(cx, "install", self.table.commits);
@@ -280,7 +316,7 @@ impl Database {
         next
     }
 
-    fn transaction(&mut self, txn: TxnId) -> &mut Transaction {
+    pub(super) fn transaction(&mut self, txn: TxnId) -> &mut Transaction {
         self.open.get_mut(&txn).expect("the transaction is open")
     }
 

@@ -7,6 +7,8 @@
 
 mod anomalies;
 mod appended;
+mod caveats;
+mod column_type;
 pub mod console;
 mod database;
 mod dependencies;

@@ -1,9 +1,10 @@
 //! A statement as a client operation, with its reply and its errors.
 
 use super::appended::Appended;
+use super::column_type::ColumnType;
 use super::filter::Filter;
 use super::key::{Key, KeyType, Keys};
-use super::statement::{Action, Insert, Scan, Statement};
+use super::statement::{Action, Insert, Mode, Scan, Statement};
 use super::{TxnId, history};
 use consistory_checks::{Call, Object, Value};
 use consistory_kernel::{OpKind, Operation, OperationEvent};
@@ -50,6 +51,16 @@ pub(super) enum Error {
     /// The level of the transaction can no longer be set.
     LateLevel,
     TableExists,
+    /// A column cannot store a value of the statement's row with this number.
+    Unfit {
+        column_type: ColumnType,
+        is_key: bool,
+        row: u32,
+    },
+    /// `MySQL` computes with an unsigned column in unsigned arithmetic.
+    BelowZero,
+    /// `PostgreSQL` cannot lock the rows of an aggregate.
+    LockedAggregate(Mode),
 }
 
 impl Error {
@@ -68,6 +79,8 @@ impl Error {
             Self::TooOld => ["isolation.error.too_old", "isolation.cause.too_old"],
             Self::LateLevel => ["isolation.error.late_level", "isolation.cause.late_level"],
             Self::TableExists => ["isolation.error.table_exists", "isolation.cause.table_exists"],
+            Self::Unfit { .. } | Self::BelowZero => ["isolation.error.out_of_range", "isolation.cause.unfit"],
+            Self::LockedAggregate(_) => ["isolation.error.locked_aggregate", "isolation.cause.locked_aggregate"],
         }
     }
 }

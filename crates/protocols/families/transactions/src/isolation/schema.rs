@@ -1,6 +1,9 @@
-//! The names of the table and its columns.
+//! The table and its columns.
 
-use super::key::KeyType;
+use super::appended::Appended;
+use super::column_type::ColumnType;
+use super::key::{Key, KeyType};
+use super::op::Error;
 use core::fmt;
 
 /// The greatest number of characters in a name, as in `MySQL`.
@@ -22,13 +25,15 @@ pub struct Schema {
     pub is_value_first: bool,
     /// The number of clients whose first transaction after T0 has the client's own number, as a script names it.
     pub sessions: u8,
+    /// The types of the key and of the value. Without them, nothing limits either.
+    pub(super) types: Appended<Option<[ColumnType; 2]>>,
 }
 
 /// The table `t(k, v)` of a run that creates none.
 impl Default for Schema {
     fn default() -> Self {
         let [table, key, value] = ["t", "k", "v"].map(str::to_owned);
-        Self { table, key, key_type: KeyType::Text, value, is_value_first: false, sessions: 0 }
+        Self { table, key, key_type: KeyType::Text, value, is_value_first: false, sessions: 0, types: Appended(None) }
     }
 }
 
@@ -39,6 +44,25 @@ impl Schema {
             && name.chars().all(|character| character.is_alphanumeric() || "_-$".contains(character))
     }
 
+    /// Sets the types of the columns.
+    pub fn set_types(&mut self, key: ColumnType, value: ColumnType) {
+        self.key_type = key.key_type();
+        self.types = Appended(Some([key, value]));
+    }
+
+    /// Requires that the columns can store the row with this index in its statement.
+    pub(super) fn check_row(&self, index: usize, key: Key, value: i64) -> Result<(), Error> {
+        let Some([key_type, value_type]) = self.types.0 else { return Ok(()) };
+        let row = u32::try_from(index + 1).unwrap_or(u32::MAX);
+        if !key_type.holds(key) {
+            return Err(Error::Unfit { column_type: key_type, is_key: true, row });
+        }
+        if !value_type.holds(Key::Integer(value)) {
+            return Err(Error::Unfit { column_type: value_type, is_key: false, row });
+        }
+        Ok(())
+    }
+
     /// Parses what follows `create`.
     pub(super) fn parse(words: &[&str]) -> Option<Self> {
         let [table, key, key_type, value, ref options @ ..] = *words else { return None };
@@ -47,6 +71,13 @@ impl Schema {
             "text" => KeyType::Text,
             _ => return None,
         };
+        let (options, types) = match options {
+            [before @ .., "types", key, value] => (before, Some([ColumnType::parse(key)?, ColumnType::parse(value)?])),
+            _ => (options, None),
+        };
+        if types.is_some_and(|types| types.map(ColumnType::key_type) != [key_type, KeyType::Integer]) {
+            return None;
+        }
         let after_first = options.strip_prefix(&["first"]);
         let sessions = match after_first.unwrap_or(options) {
             [] => 0,
@@ -61,6 +92,7 @@ impl Schema {
             value: value?,
             is_value_first: after_first.is_some(),
             sessions,
+            types: Appended(types),
         })
     }
 
@@ -81,6 +113,7 @@ impl fmt::Display for Schema {
     fn fmt(&self, formatter: &mut fmt::Formatter<'_>) -> fmt::Result {
         let Self { table, key, value, sessions, .. } = self;
         let first = if self.is_value_first { " first" } else { "" };
-        write!(formatter, "create {table} {key} {} {value}{first} sessions {sessions}", self.key_type_name())
+        write!(formatter, "create {table} {key} {} {value}{first} sessions {sessions}", self.key_type_name())?;
+        self.types.0.map_or(Ok(()), |[key, value]| write!(formatter, " types {key} {value}"))
     }
 }

@@ -33,6 +33,8 @@ pub(super) struct Settings {
     pub(super) next_level: Option<Level>,
     /// Whether a transaction has had the number that is reserved for the session.
     pub(super) has_used_number: bool,
+    /// Whether every statement begins a block, as after `SET autocommit = 0`.
+    pub(super) is_manual: Appended<bool>,
 }
 
 #[derive(Clone, Debug, Default, Hash)]
@@ -151,8 +153,14 @@ impl Database {
         }
         self.events.0.push(Event::Received(client, statement.clone()));
         let session = self.session(client);
-        session.is_in_block =
-            (session.is_in_block || matches!(statement, Statement::Begin(_))) && !statement.ends_transaction();
+        let is_manual = session.settings.0.is_manual.0;
+        if let Statement::SetAutocommit(is_on) = *statement {
+            session.settings.0.is_manual.0 = !is_on;
+        }
+        let statement =
+            if is_manual && *statement == Statement::SetAutocommit(true) { &Statement::Commit } else { statement };
+        let begins_block = matches!(statement, Statement::Begin(_)) || (is_manual && statement.needs_transaction());
+        session.is_in_block = (session.is_in_block || begins_block) && !statement.ends_transaction();
         if statement.ends_transaction() {
             session.settings.0.next_level = None;
         }
@@ -177,7 +185,7 @@ impl Database {
                 self.abort(cx, txn, None);
                 Ok(())
             }
-            (Statement::Begin(_), _) | (_, None) => Ok(()),
+            (Statement::Begin(_) | Statement::SetAutocommit(_), _) | (_, None) => Ok(()),
         };
         if let (Err(error), Some(txn), Engine::Postgres) = (result, self.transaction_of(client), cx.config().engine) {
             self.abort(cx, txn, Some(error));
@@ -191,12 +199,14 @@ impl Database {
         match (scope, txn, cx.config().engine) {
             (Scope::Transaction, None, Engine::MySql) => settings.next_level = Some(level),
             // The server only warns.
-            (Scope::Transaction, None, Engine::Postgres) => {}
+            (Scope::Transaction | Scope::SessionTransaction, None, Engine::Postgres) => {}
             // `PostgreSQL` takes `SET SESSION TRANSACTION` for `SET TRANSACTION`.
-            (Scope::Transaction, Some(txn), _) | (Scope::Session, Some(txn), Engine::Postgres) => {
+            (Scope::Transaction, Some(txn), _)
+            | (Scope::Session | Scope::SessionTransaction, Some(txn), Engine::Postgres) => {
                 return self.change_level(cx, txn, level);
             }
-            (Scope::Session, ..) => {
+            (Scope::Characteristics, Some(txn), Engine::Postgres) => self.transaction(txn).later_level = Some(level),
+            (Scope::Session | Scope::SessionTransaction | Scope::Characteristics, ..) => {
                 settings.level = Some(level);
                 settings.next_level = None;
             }

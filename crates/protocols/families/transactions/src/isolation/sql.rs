@@ -1,8 +1,9 @@
 //! Statements as SQL, and errors as `psql` and `mysql` print them.
 
 use super::Engine;
+use super::column_type::{ColumnType, Kind};
 use super::filter::Filter;
-use super::key::Keys;
+use super::key::{KeyType, Keys};
 use super::op::Error;
 use super::schema::Schema;
 use super::statement::{Action, Insert, Mode, Output, Scan, Scope, Statement};
@@ -17,11 +18,20 @@ pub(super) fn sql(statement: &Statement, schema: &Schema) -> String {
         Statement::Begin(Some(chosen)) => format!("BEGIN {}", level(chosen)),
         Statement::Begin(None) | Statement::Commit | Statement::Rollback => statement.to_string().to_ascii_uppercase(),
         Statement::SetLevel(Scope::Transaction, chosen) => format!("SET TRANSACTION {}", level(chosen)),
-        Statement::SetLevel(Scope::Session, chosen) => format!("SET SESSION TRANSACTION {}", level(chosen)),
+        Statement::SetLevel(Scope::Session | Scope::SessionTransaction, chosen) => {
+            format!("SET SESSION TRANSACTION {}", level(chosen))
+        }
+        Statement::SetLevel(Scope::Characteristics, chosen) => {
+            format!("SET SESSION CHARACTERISTICS AS TRANSACTION {}", level(chosen))
+        }
+        Statement::SetAutocommit(is_on) => format!("SET autocommit={}", u8::from(*is_on)),
         Statement::Create(new) if **new != *schema => sql(statement, new),
         Statement::Create(_) => {
-            let columns =
-                schema.in_order(format!("{key} {} PRIMARY KEY", schema.key_type_name()), format!("{value} int"));
+            let [key_type, value_type] = match schema.types.0 {
+                Some(types) => types.map(|declared| declared.to_string().replace('-', " ")),
+                None => [schema.key_type_name(), "int"].map(str::to_owned),
+            };
+            let columns = schema.in_order(format!("{key} {key_type} PRIMARY KEY"), format!("{value} {value_type}"));
             format!("CREATE TABLE {table} ({})", columns.join(", "))
         }
         Statement::Insert(_) | Statement::InsertSeveral(_) => {
@@ -89,12 +99,22 @@ fn postgres_message(error: Error, Schema { table, .. }: &Schema) -> Option<Strin
         Error::Aborted => "current transaction is aborted, commands ignored until end of transaction block",
         Error::LateLevel => "SET TRANSACTION ISOLATION LEVEL must be called before any query",
         Error::TableExists => &format!("relation \"{table}\" already exists"),
-        Error::Disconnected | Error::TooOld => return None,
+        Error::Unfit { column_type: ColumnType(kind), .. } => match kind {
+            Kind::Integer { bits: ..=16, .. } => "smallint out of range",
+            Kind::Integer { bits: ..=32, .. } => "integer out of range",
+            Kind::Integer { .. } => "bigint out of range",
+            Kind::Char(most) => &format!("value too long for type character({most})"),
+            Kind::Varchar(most) => &format!("value too long for type character varying({most})"),
+            Kind::Text => return None,
+        },
+        Error::LockedAggregate(Mode::Shared) => "FOR SHARE is not allowed with aggregate functions",
+        Error::LockedAggregate(Mode::Exclusive) => "FOR UPDATE is not allowed with aggregate functions",
+        Error::BelowZero | Error::Disconnected | Error::TooOld => return None,
     };
     Some(format!("ERROR: {message}"))
 }
 
-fn mysql_message(error: Error, Schema { table, .. }: &Schema) -> Option<String> {
+fn mysql_message(error: Error, Schema { table, key, value, .. }: &Schema) -> Option<String> {
     let message = match error {
         Error::Deadlock => "1213 (40001): Deadlock found when trying to get lock; try restarting transaction",
         Error::DuplicateKey(key) => &format!("1062 (23000): Duplicate entry '{key}' for key '{table}.PRIMARY'"),
@@ -103,9 +123,16 @@ fn mysql_message(error: Error, Schema { table, .. }: &Schema) -> Option<String> 
             "1568 (25001): Transaction characteristics can't be changed while a transaction is in progress"
         }
         Error::TableExists => &format!("1050 (42S01): Table '{table}' already exists"),
+        Error::Unfit { column_type, is_key, row } => {
+            let is_text = column_type.key_type() == KeyType::Text;
+            let cause = if is_text { "1406 (22001): Data too long" } else { "1264 (22003): Out of range value" };
+            &format!("{cause} for column '{}' at row {row}", if is_key { key } else { value })
+        }
+        Error::BelowZero => "1690 (22003): BIGINT UNSIGNED value is out of range",
         Error::ConcurrentUpdate
         | Error::ConcurrentDelete
         | Error::Dependencies
+        | Error::LockedAggregate(_)
         | Error::Aborted
         | Error::Disconnected
         | Error::TooOld => return None,

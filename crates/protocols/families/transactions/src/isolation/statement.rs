@@ -83,8 +83,12 @@ pub(super) struct Insert {
 pub(super) enum Scope {
     /// The current transaction in `PostgreSQL`, and the next one in `MySQL`.
     Transaction,
-    /// The client's later transactions.
+    /// The client's later transactions, except within a transaction of `PostgreSQL`.
     Session,
+    /// `SET SESSION TRANSACTION`: the session in `MySQL`, but only the current transaction in `PostgreSQL`.
+    SessionTransaction,
+    /// `SET SESSION CHARACTERISTICS`: the client's later transactions, unless the current one aborts.
+    Characteristics,
 }
 
 /// A statement. Digests include the position of its variant.
@@ -98,6 +102,7 @@ pub(super) enum Statement {
     InsertSeveral(Rc<[Insert]>),
     SetLevel(Scope, Level),
     Create(Rc<Schema>),
+    SetAutocommit(bool),
 }
 
 impl Statement {
@@ -123,9 +128,13 @@ impl Statement {
         match self {
             Self::Insert(insert) => core::slice::from_ref(insert),
             Self::InsertSeveral(inserts) => inserts,
-            Self::Begin(_) | Self::Commit | Self::Rollback | Self::Scan(_) | Self::SetLevel(..) | Self::Create(_) => {
-                &[]
-            }
+            Self::Begin(_)
+            | Self::Commit
+            | Self::Rollback
+            | Self::Scan(_)
+            | Self::SetLevel(..)
+            | Self::Create(_)
+            | Self::SetAutocommit(_) => &[],
         }
     }
 
@@ -138,7 +147,7 @@ impl Statement {
     pub(super) fn is_sql(&self) -> bool {
         match self {
             Self::Begin(_) | Self::Commit | Self::Rollback | Self::Insert(_) => false,
-            Self::InsertSeveral(_) | Self::SetLevel(..) | Self::Create(_) => true,
+            Self::InsertSeveral(_) | Self::SetLevel(..) | Self::Create(_) | Self::SetAutocommit(_) => true,
             Self::Scan(scan) => {
                 scan.output.0.is_some()
                     || matches!(scan.action, Action::Compute(_))

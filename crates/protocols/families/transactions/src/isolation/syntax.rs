@@ -27,6 +27,19 @@ impl Output {
     }
 }
 
+impl Scope {
+    const ALL: [Self; 4] = [Self::Transaction, Self::Session, Self::SessionTransaction, Self::Characteristics];
+
+    fn name(self) -> &'static str {
+        match self {
+            Self::Transaction => "transaction",
+            Self::Session => "session",
+            Self::SessionTransaction => "session-transaction",
+            Self::Characteristics => "characteristics",
+        }
+    }
+}
+
 impl Statement {
     /// Parses a statement, whose keys have this type unless they have a sign. Keywords may be in any letter case, and a
     /// final semicolon is ignored.
@@ -40,9 +53,10 @@ impl Statement {
             }
             ("commit", []) => Some(Self::Commit),
             ("rollback" | "abort", []) => Some(Self::Rollback),
-            ("set", ["session", words @ ..]) => Some(Self::SetLevel(Scope::Session, level(&level_name(words))?)),
-            ("set", ["transaction", words @ ..]) => {
-                Some(Self::SetLevel(Scope::Transaction, level(&level_name(words))?))
+            ("set", ["autocommit", value @ ("on" | "off")]) => Some(Self::SetAutocommit(*value == "on")),
+            ("set", [scope, words @ ..]) => {
+                let scope = Scope::ALL.into_iter().find(|known| known.name() == *scope)?;
+                Some(Self::SetLevel(scope, level(&level_name(words))?))
             }
             ("create", words) => Some(Self::Create(Schema::parse(words)?.into())),
             (verb @ ("insert" | "write"), words) => parse_insert(verb, words, unsigned),
@@ -128,8 +142,8 @@ impl fmt::Display for Statement {
             Self::Begin(Some(level)) => write!(formatter, "begin {}", level.choice().name),
             Self::Commit => write!(formatter, "commit"),
             Self::Rollback => write!(formatter, "rollback"),
-            Self::SetLevel(Scope::Transaction, level) => write!(formatter, "set transaction {}", level.choice().name),
-            Self::SetLevel(Scope::Session, level) => write!(formatter, "set session {}", level.choice().name),
+            Self::SetLevel(scope, level) => write!(formatter, "set {} {}", scope.name(), level.choice().name),
+            Self::SetAutocommit(is_on) => write!(formatter, "set autocommit {}", if *is_on { "on" } else { "off" }),
             Self::Create(schema) => schema.fmt(formatter),
             Self::Scan(scan) => scan.fmt(formatter),
             Self::Insert(_) | Self::InsertSeveral(_) => {

@@ -1,13 +1,14 @@
 //! What the diagram shows of the past: the last statements, each client's transaction, and the last cycle, anomaly or error.
 
-use super::database::{Event, Execution};
+use super::database::{Change, Event, Execution};
 use super::dependencies::{Dependency, Edge};
 use super::key::Key;
 use super::locks::Lock;
 use super::op::Error;
 use super::statement::{Output, Statement};
+use super::table::Version;
 use super::{Level, TxnId};
-use consistory_kernel::{Map, ProcessId};
+use consistory_kernel::{Map, ProcessId, Set};
 use std::collections::VecDeque;
 
 /// The number of lines that are kept.
@@ -24,6 +25,8 @@ pub(super) struct Line {
     pub(super) number: Option<u32>,
     pub(super) statement: Statement,
     pub(super) outcome: Outcome,
+    /// Whether it is a `begin` within a transaction.
+    pub(super) is_repeated_begin: bool,
 }
 
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -43,6 +46,8 @@ pub(super) struct Row {
     pub(super) key: Key,
     pub(super) value: i64,
     pub(super) writer: TxnId,
+    /// Whether a repeatable-read transaction has written the value that another one had already given it.
+    pub(super) is_rewritten: bool,
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -57,6 +62,8 @@ pub(super) struct Terminal {
     pub(super) txn: TxnId,
     pub(super) level: Level,
     pub(super) status: Status,
+    /// Whether its transaction has received a statement.
+    has_statement: bool,
 }
 
 #[derive(Clone, Copy, Debug)]
@@ -100,9 +107,15 @@ pub(super) fn waits(cycle: &[Lock]) -> Vec<Edge> {
 }
 
 fn rows(execution: &Execution) -> Vec<Row> {
+    let is_rewrite = |change: &&Change| {
+        let is_same = |old: Version| old.value == change.new.value && old.writer != execution.txn;
+        execution.level == Level::RepeatableRead && change.old.is_some_and(is_same)
+    };
+    let rewritten: Set<Key> = execution.changes.iter().filter(is_rewrite).map(|change| change.key).collect();
     let row = |&(key, value): &(Key, i64)| {
         let read = if execution.changes.is_empty() { execution.seen.get(&key) } else { None };
-        Row { key, value, writer: read.map_or(execution.txn, |version| version.writer) }
+        let writer = read.map_or(execution.txn, |version| version.writer);
+        Row { key, value, writer, is_rewritten: rewritten.contains(&key) }
     };
     execution.rows.iter().map(row).collect()
 }
@@ -135,7 +148,7 @@ impl Terminals {
         match *event {
             Event::Began(txn, client, level) => {
                 self.clear_if_idle();
-                self.clients.insert(client, Terminal { txn, level, status: Status::Open });
+                self.clients.insert(client, Terminal { txn, level, status: Status::Open, has_statement: false });
             }
             Event::LevelChanged(client, level) => {
                 if let Some(terminal) = self.clients.get_mut(&client) {
@@ -153,9 +166,13 @@ impl Terminals {
                 self.has_sql |= statement.is_sql();
                 self.has_own_level |= matches!(statement, Statement::Begin(Some(_)) | Statement::SetLevel(..));
                 let txn = self.clients.get(&client).map_or(0, |terminal| terminal.txn);
+                let open = self.clients.get_mut(&client).filter(|terminal| terminal.status == Status::Open);
+                let is_continued = open.is_some_and(|terminal| core::mem::replace(&mut terminal.has_statement, true));
+                let is_repeated_begin = is_continued && matches!(statement, Statement::Begin(_));
                 let statement = statement.clone();
                 self.statements += 1;
-                self.push(Line { client, txn, number: Some(self.statements), statement, outcome: Outcome::Waits });
+                let number = Some(self.statements);
+                self.push(Line { client, txn, number, statement, outcome: Outcome::Waits, is_repeated_begin });
             }
             Event::Responded(client, ref result) => self.respond(client, result.as_ref().err().copied()),
             Event::Deadlock(ref cycle) => self.edges = waits(cycle),

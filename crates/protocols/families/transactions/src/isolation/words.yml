@@ -95,6 +95,9 @@ isolation.error.disconnected: { en: "disconnected", zh: "连接中断" }
 isolation.error.too_old: { en: "too old", zh: "事务过旧" }
 isolation.error.late_level: { en: "too late to set the level", zh: "已无法设置级别" }
 isolation.error.table_exists: { en: "table exists", zh: "表已存在" }
+isolation.error.locked_aggregate: { en: "an aggregate cannot lock", zh: "聚合查询不能加锁" }
+isolation.cause.unfit: { en: "T%{txn} writes a value that the type of its column cannot store.", zh: "T%{txn} 写入的值超出了该列类型的范围。" }
+isolation.cause.locked_aggregate: { en: "PostgreSQL does not let T%{txn} lock rows with count or sum. Select the rows themselves.", zh: "PostgreSQL 不允许 T%{txn} 在 count 或 sum 查询中加锁。请直接查询这些行。" }
 isolation.cause.concurrent_update: { en: "T%{txn} is aborted: its row has changed since its snapshot. The client must roll back and retry.", zh: "T%{txn} 被中止：该行在其快照之后已被修改。客户端须回滚并重试。" }
 isolation.cause.dependencies: { en: "T%{txn} is aborted: two consecutive rw conflicts could form a cycle. The client must retry.", zh: "T%{txn} 被中止：两个连续的 rw 冲突可能成环。客户端须重试。" }
 isolation.cause.deadlock: { en: "T%{txn} is aborted to end a deadlock. The client must retry.", zh: "为解除死锁，T%{txn} 被中止。客户端须重试。" }

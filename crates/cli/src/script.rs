@@ -1,0 +1,43 @@
+//! Opens a file of SQL, which any command takes in place of a scenario.
+
+use crate::output::{CliError, note};
+use crate::source::Loaded;
+use consistory_scene::Text;
+use consistory_session::words::{Language, sentence_with};
+use consistory_session::{LiveRun, Opened, Overrides, Session, SessionError};
+use consistory_sql::report::Report;
+use consistory_sql::{Engine, Script, WORDS};
+use std::path::Path;
+
+/// Returns the text of a file whose name ends in `.sql`.
+pub(crate) fn text_of(loaded: &Loaded) -> Option<&str> {
+    let Loaded::Text { name, text } = loaded else { return None };
+    Path::new(name).extension()?.eq_ignore_ascii_case("sql").then_some(text)
+}
+
+/// Runs a script. Unless `level` is set, it is the one that the engine's real server starts with.
+pub(crate) fn open(text: &str, overrides: &Overrides) -> Result<(Opened<LiveRun>, Report), SessionError> {
+    let engine = Engine::of(&overrides.settings);
+    let script = Script::read(text, engine)
+        .map_err(|error| SessionError { text: Text::plain(english(&error.text)), ..error })?;
+    let mut overrides = overrides.clone();
+    overrides.settings.insert(0, ("level".to_owned(), engine.default_level().to_owned()));
+    let mut opened = script.open(&overrides)?;
+    let report = Report::new(&script, &mut opened.session)?;
+    Ok((opened, report))
+}
+
+/// Replaces a script by its scenario, and prints how it was read. Returns anything else as it is.
+pub(crate) fn as_scenario(loaded: Loaded, overrides: &Overrides) -> Result<Loaded, CliError> {
+    let (Loaded::Text { name, .. }, Some(text)) = (&loaded, text_of(&loaded)) else { return Ok(loaded) };
+    let whole = Overrides { until: None, ..overrides.clone() };
+    let (opened, report) = open(text, &whole).map_err(|problem| loaded.error_for(&problem, overrides))?;
+    note(&english(&report.summary()));
+    let run: &dyn Session = &opened.session;
+    Ok(Loaded::Text { name: name.clone(), text: run.scenario_text() })
+}
+
+/// Translates a text of the SQL reader.
+pub(crate) fn english(text: &Text) -> String {
+    sentence_with(Language::English, &[WORDS], text, &|id| id.to_string())
+}

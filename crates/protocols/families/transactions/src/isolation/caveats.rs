@@ -1,0 +1,88 @@
+//! Finds the results that a real server may not give, because it differs from the simulator in a known way.
+
+use super::column_type::ColumnType;
+use super::key::{Key, KeyType};
+use super::op::Error;
+use super::schema::Schema;
+use super::sql::sql;
+use super::statement::Statement;
+use super::terminals::{Line, Outcome, Status};
+use super::{DATABASE, Engine, Isolation, Level};
+use consistory_kernel::World;
+use std::collections::BTreeSet;
+
+/// Why a real server may give another result for a statement.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[non_exhaustive]
+pub enum Caveat {
+    /// `PostgreSQL`'s predicate locks cover a page, so an insert conflicts with reads of other keys.
+    PageLocks,
+    /// `PostgreSQL` locks rows in the order of their storage, not of their keys.
+    ScanOrder,
+    /// `MySQL` ignores the case of letters.
+    Collation,
+    /// `MySQL` adds no version for an update that changes nothing.
+    SameValue,
+    /// `MySQL` generates a key in place of 0.
+    GeneratedKey,
+    /// A subtraction from an unsigned column can fail in a condition too.
+    UnsignedCondition,
+    /// The client is already in a transaction, which `MySQL` would commit.
+    RepeatedBegin,
+}
+
+/// Returns the caveats of a line, in the world just after it.
+pub(super) fn of(world: &World<Isolation>, line: &Line, schema: &Schema) -> Vec<Caveat> {
+    let mut caveats = match world.config().engine {
+        Engine::Postgres => postgres(world, line),
+        Engine::MySql => mysql(world, line, schema),
+    };
+    caveats.extend(line.is_repeated_begin.then_some(Caveat::RepeatedBegin));
+    caveats
+}
+
+fn postgres(world: &World<Isolation>, line: &Line) -> Vec<Caveat> {
+    let mut caveats = Vec::new();
+    let terminals = &world.monitor().terminals.0.clients;
+    let is_serializable = terminals.get(&line.client).is_some_and(|own| own.level == Level::Serializable);
+    let has_rival = terminals.iter().any(|(client, other)| {
+        *client != line.client && other.status == Status::Open && other.level == Level::Serializable
+    });
+    if !world.config().page_locks && !line.statement.inserts().is_empty() && is_serializable && has_rival {
+        caveats.push(Caveat::PageLocks);
+    }
+    let has_waited = matches!(line.outcome, Outcome::Waits | Outcome::Waited | Outcome::Error(Error::Deadlock));
+    if has_waited && line.statement.scan().is_some() && !line.statement.is_single() {
+        caveats.push(Caveat::ScanOrder);
+    }
+    caveats
+}
+
+fn mysql(world: &World<Isolation>, line: &Line, schema: &Schema) -> Vec<Caveat> {
+    let mut caveats = Vec::new();
+    let statement = &line.statement;
+    let uses_rows = statement.scan().is_some() || !statement.inserts().is_empty();
+    if uses_rows && schema.key_type == KeyType::Text && letter_case_matters(world, statement, schema) {
+        caveats.push(Caveat::Collation);
+    }
+    if matches!(&line.outcome, Outcome::Rows(rows) if rows.iter().any(|row| row.is_rewritten)) {
+        caveats.push(Caveat::SameValue);
+    }
+    if statement.inserts().iter().any(|row| row.key == Key::Integer(0)) {
+        caveats.push(Caveat::GeneratedKey);
+    }
+    let condition = statement.scan().and_then(|scan| scan.filter.condition.as_ref());
+    let is_unsigned = schema.types.0.into_iter().flatten().any(ColumnType::is_unsigned);
+    if is_unsigned && condition.is_some_and(|condition| condition.to_string().contains('-')) {
+        caveats.push(Caveat::UnsignedCondition);
+    }
+    caveats
+}
+
+/// Returns whether the table's keys and the statement's texts compare differently once their case is ignored.
+fn letter_case_matters(world: &World<Isolation>, statement: &Statement, schema: &Schema) -> bool {
+    let keys = world.node(DATABASE).into_iter().flat_map(|database| database.table.chains.keys());
+    let mut texts: BTreeSet<String> = keys.map(ToString::to_string).collect();
+    texts.extend(sql(statement, schema).split('\'').skip(1).step_by(2).map(str::to_owned));
+    !texts.iter().map(|text| text.to_ascii_lowercase()).is_sorted_by(|one, other| one < other)
+}

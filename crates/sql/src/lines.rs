@@ -1,0 +1,176 @@
+//! Finds the names of sessions on each line of a script, and decides which of them are marks.
+
+use crate::errors::{Result, at};
+use crate::names::{Label, Mark, Name, Style};
+use consistory_scene::Text;
+use consistory_session::SessionError;
+use sqlparser::tokenizer::{Token, TokenWithSpan, Whitespace};
+
+/// The greatest number of tokens in a name at the start of a line.
+const NAME_TOKENS_MAX: usize = 8;
+
+/// A line of a script.
+pub(crate) struct Line<'a> {
+    /// Its tokens after any mark. A line without a statement has none.
+    pub(crate) code: &'a [TokenWithSpan],
+    /// The mark at its start, or of a line without a statement.
+    pub(crate) leading: Option<Mark>,
+    /// The mark in a comment after its statements.
+    pub(crate) trailing: Option<Mark>,
+    /// A sentence about a session, which is a mark only where no other applies.
+    pub(crate) mention: Option<Mark>,
+    /// A name that is not taken for a mark.
+    pub(crate) remark: Option<Mark>,
+}
+
+/// A line as it was written.
+struct Written<'a> {
+    code: &'a [TokenWithSpan],
+    prefix: Option<Name>,
+    comment: Option<Label>,
+}
+
+pub(crate) fn is_blank(token: &TokenWithSpan) -> bool {
+    matches!(token.token, Token::Whitespace(_))
+}
+
+pub(crate) fn read(tokens: &[TokenWithSpan]) -> Result<Vec<Line<'_>>> {
+    let mut written = Vec::new();
+    let mut is_within_statement = false;
+    for tokens in tokens.chunk_by(|one, other| one.span.start.line == other.span.start.line) {
+        let line = Written::read(tokens, is_within_statement);
+        if line.comment == Some(Label::Columns) && line.code.is_empty() {
+            return Err(at(SessionError::new(Text::key("sql.side_by_side")), tokens[0].span.start));
+        }
+        if let Some(last) = line.code.iter().rfind(|token| !is_blank(token)) {
+            is_within_statement = last.token != Token::SemiColon;
+        }
+        written.push(line);
+    }
+    let convention = Convention::of(&written);
+    Ok(written.iter().map(|line| convention.apply(line)).collect())
+}
+
+impl<'a> Written<'a> {
+    fn read(tokens: &'a [TokenWithSpan], is_within_statement: bool) -> Self {
+        let comment = tokens.iter().filter_map(comment_of).find_map(Label::read);
+        let Some(start) = tokens.iter().position(|token| !is_blank(token)) else {
+            return Self { code: &[], prefix: None, comment };
+        };
+        let (indent, code) = tokens.split_at(start);
+        let commented = indent.iter().filter_map(comment_of).find_map(|text| Label::read(text)?.certain());
+        let (prefix, code) = match read_prefix(code, is_within_statement) {
+            Some((name, rest)) => (Some(name), rest),
+            None => (commented, code),
+        };
+        if prefix.is_some() {
+            let comment = code.iter().filter_map(comment_of).find_map(Label::read);
+            return Self { code: if code.iter().all(is_blank) { &[] } else { code }, prefix, comment };
+        }
+        // A title needs no comment. Within a statement, a single word is the name of a table or a column.
+        let text = text_of(code);
+        let may_be_title = !is_within_statement || text.trim().contains(' ') || !text.is_ascii();
+        match Label::read(&text) {
+            Some(title @ (Label::Bare(_) | Label::Columns)) if may_be_title && !text.contains(['(', ')']) => {
+                Self { code: &[], prefix: None, comment: Some(title) }
+            }
+            _ => Self { code, prefix, comment },
+        }
+    }
+
+    fn certain(&self) -> Option<Name> {
+        self.prefix.or_else(|| self.comment?.certain())
+    }
+
+    fn mention(&self) -> Option<Name> {
+        let Some(Label::Mention(name)) = self.comment else { return None };
+        // A sentence about a user is usually about a row.
+        (name.style.noun != "user").then_some(name)
+    }
+}
+
+fn comment_of(token: &TokenWithSpan) -> Option<&str> {
+    match &token.token {
+        Token::Whitespace(Whitespace::SingleLineComment { comment, .. } | Whitespace::MultiLineComment(comment)) => {
+            Some(comment)
+        }
+        _ => None,
+    }
+}
+
+fn text_of(tokens: &[TokenWithSpan]) -> String {
+    tokens.iter().filter(|token| comment_of(token).is_none()).map(ToString::to_string).collect()
+}
+
+/// Splits a line after a `T1:`, `T1>` or `[T1]` at its start.
+fn read_prefix(code: &[TokenWithSpan], is_within_statement: bool) -> Option<(Name, &[TokenWithSpan])> {
+    let is_end = |token: &TokenWithSpan| match token.token {
+        Token::Colon => true,
+        Token::Gt | Token::RBracket => !is_within_statement,
+        _ => false,
+    };
+    let end = code.iter().take(NAME_TOKENS_MAX).position(is_end)?;
+    let Label::Bare(name) = Label::read(&text_of(&code[..end]))? else { return None };
+    let rest = &code[end + 1..];
+    // Markdown's emphasis may close after the colon.
+    Some((name, &rest[rest.iter().take_while(|token| token.token == Token::Mul).count()..]))
+}
+
+/// How a script marks its sessions.
+struct Convention {
+    style: Option<Style>,
+    /// Whether a sentence on a line of its own is a mark, because the script has no better ones.
+    has_sentences_as_titles: bool,
+}
+
+impl Convention {
+    fn of(lines: &[Written<'_>]) -> Self {
+        let certain: Vec<Name> = lines.iter().filter_map(Written::certain).collect();
+        if let Some(style) = usual_style(&certain) {
+            return Self { style: Some(style), has_sentences_as_titles: false };
+        }
+        let mentions: Vec<Name> = lines.iter().filter_map(Written::mention).collect();
+        let has_several = |style: &Style| {
+            let mut marks = mentions.iter().filter(|name| name.style == *style).map(|name| name.mark);
+            marks.next().is_some_and(|first| marks.any(|other| other != first))
+        };
+        let style = usual_style(&mentions).filter(|style| *style == Style::STANDARD || has_several(style));
+        let titles = lines.iter().filter(|line| line.code.is_empty() && line.mention().is_some()).count();
+        Self { style, has_sentences_as_titles: 2 * titles >= mentions.len() }
+    }
+
+    fn apply<'a>(&self, written: &Written<'a>) -> Line<'a> {
+        let own = |name: Name| (Some(name.style) == self.style || name.mark == Mark::Either).then_some(name.mark);
+        let commented = written.comment.and_then(Label::certain);
+        let mention = written.mention().and_then(own);
+        let mut line = Line {
+            code: written.code,
+            leading: written.prefix.map(|name| name.mark),
+            trailing: None,
+            mention: None,
+            remark: commented.filter(|name| own(*name).is_none()).map(|name| name.mark),
+        };
+        if !written.code.is_empty() {
+            line.trailing = commented.and_then(own);
+            line.mention = mention;
+        } else if self.has_sentences_as_titles {
+            line.leading = mention.filter(|mark| *mark != Mark::Either);
+        } else {
+            line.leading = line.leading.or(commented.and_then(own));
+            line.remark = line.remark.or(mention);
+        }
+        line
+    }
+}
+
+/// Returns the style that most of the names have.
+fn usual_style(names: &[Name]) -> Option<Style> {
+    let mut counts: Vec<(Style, usize)> = Vec::new();
+    for name in names {
+        match counts.iter_mut().find(|(style, _)| *style == name.style) {
+            Some((_, count)) => *count += 1,
+            None => counts.push((name.style, 1)),
+        }
+    }
+    counts.into_iter().max_by_key(|(style, count)| (*count, *style == Style::STANDARD)).map(|(style, _)| style)
+}

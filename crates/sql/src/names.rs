@@ -1,0 +1,165 @@
+//! Reads the name of a session, such as `T1`, `Session A` or `事务一`.
+
+/// The words that precede a session's number or letter. None follows a word that it begins with.
+const NOUNS: [&str; 28] = [
+    "transaction",
+    "connection",
+    "terminal",
+    "session",
+    "console",
+    "process",
+    "client",
+    "thread",
+    "window",
+    "trans",
+    "conn",
+    "sess",
+    "user",
+    "con",
+    "tab",
+    "trx",
+    "txn",
+    "tx",
+    "t",
+    "s",
+    "c",
+    "事务",
+    "会话",
+    "终端",
+    "窗口",
+    "连接",
+    "客户端",
+    "线程",
+];
+/// The words that may precede a name.
+const INTRODUCTIONS: [&str; 12] =
+    ["back ", "now ", "then ", "switch ", "in ", "on ", "to ", "from ", "the ", "在", "回到", "切换到"];
+/// The first four numbers in words.
+const CARDINALS: [[&str; 4]; 2] = [["one", "two", "three", "four"], ["一", "二", "三", "四"]];
+const ORDINALS: [[&str; 4]; 2] = [["first ", "second ", "third ", "fourth "], ["第一个", "第二个", "第三个", "第四个"]];
+/// What people draw around a name.
+const DECORATION: &str = "-=*#/|_~<>[]()【】";
+
+/// The session that a statement is assigned to.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) enum Mark {
+    /// `T1`, `T2`, ….
+    Session(u8),
+    Either,
+}
+
+/// How a script names its sessions. `Session 1` and `Transaction 1` need not be the same one.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) struct Style {
+    /// It is empty before a letter that stands alone.
+    pub(crate) noun: &'static str,
+    is_lettered: bool,
+}
+
+impl Style {
+    /// `T1`, and `either`.
+    pub(crate) const STANDARD: Self = Self { noun: "t", is_lettered: false };
+}
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) struct Name {
+    pub(crate) mark: Mark,
+    pub(crate) style: Style,
+}
+
+/// What a text that begins with a name is.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) enum Label {
+    /// Only the name: `T1`.
+    Bare(Name),
+    /// Punctuation separates it from a remark: `T1, blocks`.
+    Remarked(Name),
+    /// It is the subject of a sentence: `T2 cannot see this yet`.
+    Mention(Name),
+    /// The titles of columns: `T1    T2`.
+    Columns,
+}
+
+impl Label {
+    pub(crate) fn read(text: &str) -> Option<Self> {
+        let (name, rest) = read_name(text)?;
+        let rest = rest.strip_prefix('中').unwrap_or(rest).trim_start();
+        let is_only_decoration = |text: &str| undecorated(text).trim_matches([':', '.', '。']).is_empty();
+        if is_only_decoration(rest) {
+            return Some(Self::Bare(name));
+        }
+        if name.style.noun.is_empty() {
+            return rest.starts_with(':').then_some(Self::Remarked(name));
+        }
+        let next = read_name(rest.trim_start_matches(':'));
+        let is_title = |(other, after): (Name, &str)| {
+            other.style == name.style && (is_only_decoration(after) || read_name(after).is_some())
+        };
+        if !rest.starts_with(['-', '=', '<', '>', '(']) && next.is_some_and(is_title) {
+            return Some(Self::Columns);
+        }
+        let is_sentence = rest.starts_with(|next: char| next.is_alphanumeric() || next == '\'');
+        Some(if is_sentence { Self::Mention(name) } else { Self::Remarked(name) })
+    }
+
+    /// Returns the name, if it is certainly meant as a mark.
+    pub(crate) fn certain(self) -> Option<Name> {
+        match self {
+            Self::Bare(name) | Self::Remarked(name) => Some(name),
+            Self::Mention(_) | Self::Columns => None,
+        }
+    }
+}
+
+fn undecorated(text: &str) -> &str {
+    text.trim_start_matches(|next: char| next.is_whitespace() || DECORATION.contains(next))
+}
+
+/// Like `str::strip_prefix`, in any letter case.
+fn strip<'a>(text: &'a str, prefix: &str) -> Option<&'a str> {
+    let (start, rest) = text.split_at_checked(prefix.len())?;
+    start.eq_ignore_ascii_case(prefix).then_some(rest)
+}
+
+/// Returns the number that a text begins with in one of these spellings, and the rest.
+fn strip_number<'a>(text: &'a str, spellings: &[[&str; 4]]) -> Option<(u8, &'a str)> {
+    let mut words = spellings.iter().flat_map(|words| (1..).zip(words));
+    words.find_map(|(number, word)| Some((number, strip(text, word)?)))
+}
+
+/// Returns the name that a text begins with, and the rest.
+fn read_name(text: &str) -> Option<(Name, &str)> {
+    let mut text = undecorated(text);
+    while let Some(rest) = INTRODUCTIONS.iter().find_map(|word| strip(text, word)) {
+        text = rest.trim_start();
+    }
+    let (name, rest) = if let Some(rest) = strip(text, "either") {
+        (Name { mark: Mark::Either, style: Style::STANDARD }, rest)
+    } else if let Some((number, rest)) = strip_number(text, &ORDINALS) {
+        let (noun, rest) = NOUNS.into_iter().find_map(|noun| Some((noun, strip(rest, noun)?)))?;
+        (Name { mark: Mark::Session(number), style: Style { noun, is_lettered: false } }, rest)
+    } else {
+        NOUNS.into_iter().chain([""]).find_map(|noun| read_id(noun, strip(text, noun)?))?
+    };
+    (!rest.starts_with(|next: char| next.is_ascii_alphanumeric())).then_some((name, rest))
+}
+
+/// Reads the number or the letter after a noun.
+fn read_id<'a>(noun: &'static str, after: &'a str) -> Option<(Name, &'a str)> {
+    let is_word = noun.len() > 1;
+    let text = if is_word { after.trim_start_matches([' ', '#', '_', '-']) } else { after };
+    let name = |number, is_lettered| Name { mark: Mark::Session(number), style: Style { noun, is_lettered } };
+    let (digits, rest) = text.split_at(text.find(|next: char| !next.is_ascii_digit()).unwrap_or(text.len()));
+    if !digits.is_empty() && !noun.is_empty() {
+        return Some((name(digits.parse().ok()?, false), rest));
+    }
+    if is_word && let Some((number, rest)) = strip_number(text, &CARDINALS) {
+        return Some((name(number, false), rest));
+    }
+    let letter = *text.as_bytes().first()?;
+    // A small letter may belong to the noun's word, as in `cond`.
+    let is_apart = text.len() < after.len() || !noun.is_ascii();
+    let letter = if is_apart { letter.to_ascii_uppercase() } else { letter };
+    let is_letter = noun.len() != 1 && (b'A'..=b'F').contains(&letter);
+    is_letter.then(|| (name(letter - b'A' + 1, true), &text[1..]))
+}

@@ -1,5 +1,7 @@
 //! Tells from its text what a cell holds, whatever the title of its column.
 
+use std::borrow::Cow;
+
 /// The number of digits that a spreadsheet keeps of a number.
 pub(crate) const DIGITS_KEPT: usize = 15;
 /// What people and forms enter in place of a missing value, in lower case.
@@ -15,6 +17,16 @@ pub(crate) fn comparable(cell: &str) -> String {
 
 pub(crate) fn is_number(text: &str) -> bool {
     !text.is_empty() && text.bytes().all(|byte| byte.is_ascii_digit())
+}
+
+/// Returns an id in plain digits, if a program has written it as `2026.0`, `="2026"`, `'2026` or in full width.
+pub(crate) fn plain_id(cell: &str) -> Cow<'_, str> {
+    let unquoted = cell.strip_prefix("=\"").and_then(|rest| rest.strip_suffix('"'));
+    let unquoted = unquoted.or_else(|| cell.strip_prefix('\'').filter(|rest| is_number(rest))).unwrap_or(cell);
+    let is_whole = |(whole, fraction): &(&str, &str)| is_number(whole) && matches!(*fraction, "0" | "00");
+    let id = unquoted.split_once('.').filter(is_whole).map_or(unquoted, |(whole, _)| whole);
+    let narrow = |wide: char| ('！'..='～').zip('!'..).find(|(own, _)| *own == wide).map_or(wide, |(_, ascii)| ascii);
+    if id.is_ascii() { id.into() } else { id.chars().map(narrow).collect() }
 }
 
 /// Returns the runs of digits in a text.

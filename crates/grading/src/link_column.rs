@@ -7,6 +7,22 @@ use std::collections::{BTreeMap, BTreeSet};
 /// How the titles of a teacher's comments begin, in lower case.
 const FEEDBACK: [&str; 3] = ["feedback", "反馈", "评语"];
 
+/// Words in the titles of students' remarks, and of their answers.
+const REMARKS: [&str; 7] = ["comment", "remark", "note", "explain", "备注", "说明", "留言"];
+const ANSWERS: [&str; 8] = ["link", "url", "answer", "response", "online text", "链接", "答案", "作答"];
+
+/// What a column of links seems to hold, from the most likely to be the students' answers.
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
+enum Content {
+    Answers,
+    /// The same link in every row: the assignment's, or everyone's answer.
+    SameLink,
+    /// Remarks that quote a link.
+    Remarks,
+    /// The same words around the same link.
+    Question,
+}
+
 /// The links of a list, by column.
 pub(crate) struct LinkCounts {
     /// The best evidence of a link. Cells with less are not counted.
@@ -29,18 +45,26 @@ impl LinkCounts {
         self.counts.keys().copied().collect()
     }
 
-    /// Returns the column to grade. A hidden one comes last, and before it one that is the same in every row, which
-    /// quotes the assignment.
-    pub(crate) fn choose(&self, rows: &[Row], hidden: &BTreeSet<usize>) -> Option<usize> {
-        let is_constant = |column: usize| rows.iter().all(|row| row.cells.get(column) == rows[0].cells.get(column));
-        // If the students' column is constant too, the question is the one with words around its link.
-        let has_words = |column: usize| rows[0].cells.get(column).is_some_and(|cell| cell.contains(' '));
-        let rank = |column: &usize| (hidden.contains(column), is_constant(*column).then(|| has_words(*column)));
+    /// Returns the column to grade. A hidden one comes last.
+    pub(crate) fn choose(&self, header: Option<&Row>, rows: &[Row], hidden: &BTreeSet<usize>) -> Option<usize> {
+        let rank = |column: &usize| (hidden.contains(column), self.content(header, rows, *column));
         let best = self.counts.keys().map(rank).min()?;
         let candidates: Vec<_> = self.counts.iter().filter(|(column, _)| rank(column) == best).collect();
         // A few links in a column of comments do not make it the link column.
         let most = candidates.iter().map(|(_, count)| **count).max()?;
         candidates.into_iter().find(|(_, count)| **count * 2 > most).map(|(column, _)| *column)
+    }
+
+    fn content(&self, header: Option<&Row>, rows: &[Row], column: usize) -> Content {
+        let has_words = |row: &Row| row.cells.get(column).is_some_and(|cell| cell.contains(' '));
+        if rows.iter().all(|row| row.cells.get(column) == rows[0].cells.get(column)) {
+            return if has_words(&rows[0]) { Content::Question } else { Content::SameLink };
+        }
+        let title = header.and_then(|header| header.cells.get(column)).unwrap_or_default().to_lowercase();
+        let is_titled = |words: &[&str]| words.iter().any(|word| title.contains(word));
+        let mut linked = rows.iter().filter(|row| row.links.iter().any(|(own, _)| *own == column));
+        let is_occasional = header.is_some() && self.counts[&column] * 2 <= rows.len() && linked.all(has_words);
+        if !is_titled(&ANSWERS) && (is_titled(&REMARKS) || is_occasional) { Content::Remarks } else { Content::Answers }
     }
 }
 

@@ -3,20 +3,17 @@
 use crate::cells::{comparable, numbers};
 use crate::note::{Note, enumerate};
 use crate::report::Row;
-use crate::student::{Field, Student};
+use crate::student::{Field, SHORT_ID_MAX, Student};
 use crate::submissions::Submission;
 use consistory_scene::{Arg, Text};
 use consistory_session::words::args::plain;
 use std::collections::{HashMap, HashSet};
 
-/// The length of the longest id that may be a number within one class.
-const SHORT_ID_MAX: usize = 4;
-
 /// The students who handed in some rows.
 ///
 /// Rows are one student's if they share an identifier and contradict each other in nothing. Rows that share only a
 /// name, or that agree in one field and differ in another, are ambiguous. So are those that differ in a column whose
-/// meaning is unknown, unless the user has chosen what identifies a student.
+/// meaning is unknown, unless the user has chosen what identifies a student, or the rows have more than one identifier.
 #[derive(Debug)]
 pub struct Roster<'a> {
     rows: &'a [Row],

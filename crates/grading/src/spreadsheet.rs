@@ -149,6 +149,10 @@ pub enum SheetError {
     NoMatch(String),
     /// The path of a list in an archive or a folder, and why it cannot be read.
     InFile(String, Box<Self>),
+    /// A workbook whose XML has more levels than a spreadsheet program writes.
+    TooDeep,
+    /// A table in HTML or XML, which some platforms export under the name of a workbook.
+    Markup,
 }
 
 impl SheetError {
@@ -178,6 +182,8 @@ impl SheetError {
             Self::InFile(path, error) => {
                 Text::key("grading.reason").with("subject", plain(path)).with("reason", nested(error.text()))
             }
+            Self::TooDeep => Text::key("grading.sheet.too-deep"),
+            Self::Markup => Text::key("grading.sheet.markup"),
             Self::Binary => Text::key("grading.sheet.binary"),
             Self::Malformed(name) => Text::key("grading.sheet.malformed").with("encoding", plain(name)),
             Self::NoColumn(found) => Text::key("grading.sheet.no-column").with("found", nested(found.clone())),
@@ -325,8 +331,18 @@ pub fn read(bytes: &[u8], options: Options<'_>) -> Result<Sheet, SheetError> {
 /// Does the same as [`from_table`] for CSV or tab-separated text.
 pub(crate) fn from_text(bytes: &[u8], name: Option<String>, options: Options<'_>) -> Result<Sheet, SheetError> {
     let (text, encoding) = decode(bytes, options.encoding)?;
+    if is_markup_table(&text) {
+        return Err(SheetError::Markup);
+    }
     let sheet = from_table(Table { rows: delimited::rows(&text)?, hidden_columns: BTreeSet::new() }, name, options)?;
     Ok(Sheet { legacy_encoding: (encoding.output_encoding() != UTF_8).then_some(encoding), ..sheet })
+}
+
+/// Returns whether a text is a table in HTML, in a web archive, or in the XML of Excel 2003 or `OpenDocument`.
+fn is_markup_table(text: &str) -> bool {
+    let text = text.trim_start();
+    let rows = ["</tr>", "</TR>", "</Row>", "</ss:Row>", "</table:table-row>"];
+    (text.starts_with('<') || text.starts_with("MIME-Version:")) && rows.iter().any(|end| text.contains(end))
 }
 
 /// Finds the header and the link column of a list.
@@ -338,7 +354,7 @@ pub(crate) fn from_table(table: Table, name: Option<String>, options: Options<'_
     let title_rows = if options.has_no_header { 0 } else { header::below_link(&rows).unwrap_or(0) };
     let skipped_lines = rows.drain(..title_rows).filter(Row::has_link).map(|row| row.line).collect();
     let links = LinkCounts::of(&rows, &[]);
-    let column = links.choose(&rows, &hidden_columns);
+    let column = links.choose(None, &rows, &hidden_columns);
 
     let found = match column {
         _ if options.has_no_header => None,
@@ -359,7 +375,9 @@ pub(crate) fn from_table(table: Table, name: Option<String>, options: Options<'_
         _ => Vec::new(),
     };
     let links = LinkCounts::of(&rows, &feedback_columns);
-    let column = links.choose(&rows, &hidden_columns).or(column.filter(|column| !feedback_columns.contains(column)));
+    let column = links
+        .choose(header.as_ref(), &rows, &hidden_columns)
+        .or(column.filter(|column| !feedback_columns.contains(column)));
     // In a table without links, such as the worksheet of an assignment with files, every column describes the student.
     let column = column.or(header.as_ref().map(|header| header.cells.len())).unwrap_or(0);
     let is_typed = header.is_none() && options.column.is_none() && is_ragged(&rows);

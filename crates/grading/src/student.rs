@@ -3,6 +3,9 @@
 use crate::cells::comparable;
 use crate::note::Note;
 
+/// The length of the longest id that may be a number within one class.
+pub(crate) const SHORT_ID_MAX: usize = 4;
+
 /// Something that is known about a student.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub(crate) enum Field {
@@ -77,9 +80,11 @@ impl Student {
     }
 
     /// Returns whether a slip cannot have made them look like another: a platform has named them, or they have two
-    /// identifiers.
+    /// identifiers, or a name with an email address or a long id.
     pub(crate) fn is_certain(&self) -> bool {
-        !self.participant.is_empty() || !self.canvas_id.is_empty() || self.identifiers().count() > 1
+        let is_from_platform = !self.participant.is_empty() || !self.canvas_id.is_empty();
+        let has_long_id = !self.email.is_empty() || self.identifiers().any(|id| id.len() > SHORT_ID_MAX);
+        is_from_platform || self.identifiers().count() > 1 || (has_long_id && !self.name.is_empty())
     }
 
     /// Returns the most reliable field that is known, or `None` if the student is anonymous.

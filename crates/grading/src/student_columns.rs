@@ -1,13 +1,16 @@
 //! Reads who handed in each row of a list, from the columns' titles and values or from the column that the user has
 //! chosen.
 
-use crate::cells::{DIGITS_KEPT, is_email, is_incidental, is_number, is_placeholder, is_shortened, is_time, numbers};
+use crate::cells::{
+    DIGITS_KEPT, is_email, is_incidental, is_number, is_placeholder, is_shortened, is_time, numbers, plain_id,
+};
 use crate::note::{Note, Remedy};
 use crate::spreadsheet::{Row, Sheet};
 use crate::student::{Field, Student};
 use crate::student_titles::{ID, NAME_PARTS, TITLES, is_title, subject};
 use consistory_scene::Text;
 use consistory_session::words::args::nested;
+use std::borrow::Cow;
 use std::collections::{BTreeSet, HashSet};
 
 /// What Moodle writes before the number of a participant.
@@ -93,7 +96,7 @@ impl Students {
             let mut student = Student::default();
             for source in &sources {
                 if student.field(source.field).is_empty() {
-                    self.read(row, *source).unwrap_or_default().clone_into(student.field_mut(source.field));
+                    *student.field_mut(source.field) = self.read(row, *source).unwrap_or_default().into_owned();
                 }
             }
             if let ("", [Some(first), Some(last)]) = (student.name.as_str(), name_parts) {
@@ -137,8 +140,8 @@ impl Students {
         for row in &columns.sheet.rows {
             let mut student = Student { is_chosen: true, ..Student::default() };
             if let Some((field, value)) = sources.iter().find_map(|one| Some((one.field, self.read(row, *one)?))) {
-                names.iter().find_map(|source| source.value(row)).unwrap_or_default().clone_into(&mut student.name);
-                value.clone_into(student.field_mut(field));
+                student.name = names.iter().find_map(|source| source.value(row)).unwrap_or_default().into_owned();
+                *student.field_mut(field) = value.into_owned();
             }
             self.all.push(student);
         }
@@ -146,7 +149,7 @@ impl Students {
     }
 
     /// Returns a row's value of a field, and records that its column is used.
-    fn read<'a>(&mut self, row: &'a Row, source: Source<'_>) -> Option<&'a str> {
+    fn read<'a>(&mut self, row: &'a Row, source: Source<'_>) -> Option<Cow<'a, str>> {
         let value = source.value(row)?;
         self.columns.insert(source.column);
         Some(value)
@@ -173,7 +176,7 @@ impl Students {
         for source in sources {
             let cells = source.sheet.rows.iter().filter_map(|row| source.cell(row));
             for cell in cells.filter(|cell| source.ignores(cell)) {
-                let values = if is_shortened(cell) || is_number(cell) { &mut rounded } else { &mut placeholders };
+                let values = if is_shortened(&cell) || is_number(&cell) { &mut rounded } else { &mut placeholders };
                 values.insert(format!("{cell:.80}"));
             }
         }
@@ -261,7 +264,7 @@ impl<'a> Source<'a> {
             return source;
         }
         let cells = sheet.rows.iter().filter_map(|row| source.cell(row)).filter(|cell| !is_placeholder(cell));
-        let (words, ids): (HashSet<&str>, HashSet<&str>) = cells.partition(|cell| numbers(cell).next().is_none());
+        let (words, ids): (HashSet<_>, HashSet<_>) = cells.partition(|cell| numbers(cell).next().is_none());
         let mut dropped = ids.iter().filter_map(|id| dropped_digits(id)).peekable();
         Self {
             is_numeric: field == Field::Number && ids.len() >= words.len() && ids.iter().all(|id| is_number(id)),
@@ -271,12 +274,15 @@ impl<'a> Source<'a> {
     }
 
     /// Returns a row's cell, if it has the form of the field.
-    fn cell(self, row: &Row) -> Option<&str> {
+    fn cell(self, row: &Row) -> Option<Cow<'_, str>> {
         let cell = row.plain_cell(self.sheet, self.column)?;
         match self.field {
-            Field::Participant => PARTICIPANT_PREFIXES.iter().find_map(|prefix| cell.strip_prefix(prefix)),
-            Field::Email => is_email(cell).then_some(cell),
-            Field::CanvasId | Field::Login | Field::Number | Field::Name => Some(cell),
+            Field::Participant => {
+                PARTICIPANT_PREFIXES.iter().find_map(|prefix| cell.strip_prefix(prefix)).map(Cow::from)
+            }
+            Field::Email => is_email(cell).then_some(cell.into()),
+            Field::CanvasId | Field::Login | Field::Number => Some(plain_id(cell)),
+            Field::Name => Some(cell.into()),
         }
     }
 
@@ -284,7 +290,7 @@ impl<'a> Source<'a> {
         is_placeholder(cell) || self.is_numeric && !is_number(cell) || self.is_rounded && dropped_digits(cell).is_some()
     }
 
-    fn value(self, row: &Row) -> Option<&str> {
+    fn value(self, row: &Row) -> Option<Cow<'_, str>> {
         self.cell(row).filter(|cell| !self.ignores(cell))
     }
 

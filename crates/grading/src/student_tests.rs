@@ -48,6 +48,31 @@ fn a_resubmission_may_differ_in_its_number_and_its_times() {
 }
 
 #[test]
+fn a_name_with_an_address_or_a_long_id_is_one_student_whatever_else_differs() {
+    check("Name,Email,Attempt,IP address\nA,a@x,1,10.0.0.1\nA,a@x,2,10.0.0.2", &["A,,,a@x,,100"]);
+    check("姓名,学号,说明\n甲,20260001,先这样\n甲,20260001,改过了", &["甲,,20260001,,,100"]);
+    assert!(canvas(&grade(with_links("姓名,学号,班级\n甲,01,1班\n甲,01,2班"))).is_err());
+}
+
+#[test]
+fn ids_are_exported_in_plain_digits() {
+    for title in ["Student ID", "Student ID (8 digits)", "学号（必填）"] {
+        let list = format!("Name,{title}\nA,7001.0\nB,\"=\"\"0702\"\"\"\nC,７００３\nD,'7004");
+        check(&list, &["B,,0702,,,0", "A,,7001,,,100", "C,,7003,,,0", "D,,7004,,,0"]);
+    }
+}
+
+#[test]
+fn a_link_in_a_remark_does_not_beat_everyones_answer() {
+    for title in ["Comment", "Anything else?"] {
+        let list = format!("Name,Run,{title}\nA,{PASS},\nB,{PASS},At first {FAIL}\nC,{PASS},");
+        assert_eq!(canvas(&grade(list)).unwrap(), ["A,,,,,100", "B,,,,,100", "C,,,,,100"]);
+    }
+    let few_answers = format!("Name,Task,Answer\nA,{OTHER},\nB,{OTHER},Here: {FAIL}");
+    assert_eq!(upload(few_answers).submissions[1].link, format!("Here: {FAIL}"));
+}
+
+#[test]
 fn short_ids_in_different_lists_are_ambiguous() {
     let classes = |list: &str| canvas(&grade(zip(&["a.csv", "b.csv"].map(|name| (name, with_links(list))))));
     for list in ["ID\n1\n2", "学号\n01\n02"] {

@@ -19,6 +19,10 @@ pub(crate) const ID: &str = "id";
 /// The words after which a question names what it asks of the student.
 const ADDRESSES: [&str; 5] = ["your ", "你的", "您的", "请输入", "请填写"];
 
+/// Words in a remark that says how to fill in a field, unlike one such as `(partner)`.
+const INSTRUCTIONS: [&str; 11] =
+    ["digit", "required", "optional", "e.g.", "format", "as on", "填", "位", "数字", "如", "格式"];
+
 /// Returns whether a title in lower case names something about a student.
 pub(crate) fn is_title(title: &str) -> bool {
     TITLES.iter().map(|(_, titles)| titles).chain(&NAME_PARTS).any(|titles| titles.contains(&title))
@@ -35,7 +39,15 @@ pub(crate) fn subject(title: &str) -> String {
     let start = ADDRESSES.iter().filter_map(|words| Some(title.find(words)? + words.len())).max();
     let asked = match start {
         Some(start) => title[start..].split(['?', '？', ':', '：', '(', '（', '是']).next().unwrap_or_default(),
-        None => &title,
+        None => without_instruction(&title),
     };
     asked.trim_matches(|character: char| !character.is_alphabetic()).to_owned()
+}
+
+/// Removes a remark such as `(8 digits)` from the end of a title.
+fn without_instruction(title: &str) -> &str {
+    match title.split_once(['(', '（', '[', '【']) {
+        Some((name, remark)) if INSTRUCTIONS.iter().any(|word| remark.contains(word)) => name,
+        _ => title,
+    }
 }

@@ -210,6 +210,12 @@ grading.sheet.none:
 grading.sheet.archive:
   en: "more than %{files} files, %{packed} MiB, or %{unpacked} MiB of unpacked text; grade it in parts."
   zh: "超过 %{files} 个文件、%{packed} MiB，或解压后的文本超过 %{unpacked} MiB；请分批批改。"
+grading.sheet.too-deep:
+  en: "the workbook’s XML is nested too deeply; open it in a spreadsheet program and save it again."
+  zh: "工作簿的 XML 嵌套层数过多；请用电子表格软件打开后重新保存。"
+grading.sheet.markup:
+  en: "an HTML or XML table, whatever its name says; open it in a spreadsheet program and save it as CSV or .xlsx."
+  zh: "无论扩展名是什么，这都是 HTML 或 XML 表格；请用电子表格软件打开，另存为 CSV 或 .xlsx。"
 grading.sheet.damaged:
   en: "the archive or workbook is damaged or has a password; download or save it again."
   zh: "压缩包或工作簿已损坏或带有密码；请重新下载或保存。"

@@ -2,6 +2,7 @@
 
 use super::about;
 use crate::Submission;
+use crate::cells::is_number;
 use crate::links::program_links;
 use crate::note::enumerate;
 use crate::upload::has_extension;
@@ -9,6 +10,11 @@ use consistory_programs::{Address, CHALLENGES, Challenge, Script};
 use consistory_scene::Text;
 use consistory_session::SessionError;
 use consistory_session::words::args::{nested, plain};
+
+/// What stands between the words of a file's name.
+const SEPARATORS: [char; 4] = ['_', '-', ' ', '.'];
+/// What students and their systems append to the name of a later version.
+const VERSION_WORDS: [&str; 6] = ["copy", "final", "fixed", "new", "solution", "副本"];
 
 /// A program as it was handed in.
 #[derive(Clone, Debug)]
@@ -106,12 +112,18 @@ fn read_link(link: &str) -> Candidate {
     }
 }
 
-/// Returns the challenge whose id is among the words of a name: the last, and of `efficient-broadcast` the whole.
+/// Returns the challenge whose id is among the words of a name.
 fn named_in(name: &str) -> Option<&'static Challenge> {
-    let words = format!("-{}-", name.to_ascii_lowercase().replace(|one: char| !one.is_ascii_alphabetic(), "-"));
-    let end = |challenge: &Challenge| Some(words.rfind(&format!("-{}-", challenge.id))? + challenge.id.len());
-    let found = CHALLENGES.iter().filter(|challenge| end(challenge).is_some());
-    found.max_by_key(|challenge| (end(challenge), challenge.id.len()))
+    find_id(name).map(|(challenge, _)| challenge)
+}
+
+/// Finds the last id among the words of a name, and of `efficient-broadcast` the whole. Also returns where it starts.
+fn find_id(name: &str) -> Option<(&'static Challenge, usize)> {
+    let letter = |byte: u8| if byte.is_ascii_alphabetic() { char::from(byte.to_ascii_lowercase()) } else { '-' };
+    let words = format!("-{}-", name.bytes().map(letter).collect::<String>());
+    let found =
+        CHALLENGES.iter().filter_map(|challenge| Some((challenge, words.rfind(&format!("-{}-", challenge.id))?)));
+    found.max_by_key(|(challenge, start)| (start + challenge.id.len(), challenge.id.len()))
 }
 
 /// Returns whether a path is that of a program.
@@ -119,8 +131,16 @@ pub(crate) fn is_program_file(path: &str) -> bool {
     has_extension(path, &["js", "mjs", "cjs"])
 }
 
-/// Removes a challenge's id from the end of a path, so that `s01_echo` and `s01_raft` are one student's.
-pub(crate) fn without_challenge(stem: &str) -> &str {
-    let rest = named_in(stem).and_then(|challenge| stem.strip_suffix(challenge.id));
-    rest.map_or(stem, |rest| rest.trim_end_matches(['_', '-', ' ', '.']))
+/// Removes a challenge's id and a version from a file's name, so that `s01_echo` and `s01_Raft (1)` are one student's.
+pub(crate) fn without_challenge(stem: &str) -> String {
+    let (folder, name) = stem.split_at(stem.rfind('/').map_or(0, |slash| slash + 1));
+    let Some((challenge, start)) = find_id(name) else { return stem.to_owned() };
+    let is_version = |word: &str| {
+        let number = word.strip_prefix(['v', 'V']).or_else(|| word.strip_prefix('(')?.strip_suffix(')'));
+        number.is_some_and(is_number) || VERSION_WORDS.iter().any(|known| word.eq_ignore_ascii_case(known))
+    };
+    let before = name[..start].trim_end_matches(SEPARATORS);
+    let after = name[start + challenge.id.len()..].split(SEPARATORS).filter(|word| !is_version(word));
+    let words: Vec<&str> = [before].into_iter().chain(after).filter(|word| !word.is_empty()).collect();
+    format!("{folder}{}", words.join("_"))
 }

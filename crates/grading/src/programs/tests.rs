@@ -155,3 +155,17 @@ fn only_a_copy_of_substantial_work_is_flagged() {
     assert_says(&rows[1], "flagged: Echo: duplicate of s10");
     assert_eq!(super::fingerprint::of(challenge("raft"), &challenge("raft").starter(Language::Chinese)), None);
 }
+
+#[test]
+fn any_spelling_of_a_challenge_keeps_a_students_files_together() {
+    for names in [
+        ["s01_Echo.js", "s01_unique_ids.js"],
+        ["s01 echo (1).js", "s01-Unique IDs - Copy.js"],
+        ["echo_s01.js", "unique-ids_s01_v2.js"],
+    ] {
+        let files = [(names[0], ECHO), (names[1], VOLATILE_IDS), ("s02_echo.js", ECHO)];
+        let upload = upload::read("file", &zip(&files), Options { has_programs: true, ..Options::default() }).unwrap();
+        let students: Vec<_> = upload.submissions.iter().map(|one| (&*one.name, one.programs.len())).collect();
+        assert_eq!(students, [("s01", 2), ("s02", 1)], "{names:?}");
+    }
+}

@@ -1,7 +1,7 @@
 //! Unpacks ZIP archives in memory, within limits.
 
 use super::budget::require;
-use super::{BYTES_MAX, FILES_MAX, File, UNPACKED_MAX, select};
+use super::{BYTES_MAX, FILES_MAX, File, UNPACKED_MAX, has_extension, select};
 use crate::spreadsheet::{Encoding, SheetError, guess_encoding};
 use encoding_rs::GBK;
 use std::io::{Cursor, Read};
@@ -11,6 +11,9 @@ use zip::{CompressionMethod, ZipArchive};
 const UTF_8_FLAG: u16 = 1 << 11;
 /// The number of bytes beyond ASCII from which a guess among the two-byte encodings is reliable.
 const SAMPLE_MIN: usize = 100;
+/// The extensions of what a workbook embeds.
+const MEDIA: [&str; 14] =
+    ["png", "jpg", "jpeg", "gif", "bmp", "tif", "tiff", "svg", "emf", "wmf", "bin", "pdf", "docx", "mp4"];
 
 pub(super) struct Archive<'a> {
     zip: ZipArchive<Cursor<&'a [u8]>>,
@@ -54,13 +57,17 @@ impl<'a> Archive<'a> {
         self.guessed_encoding
     }
 
-    /// Returns the declared size of all entries.
+    /// Returns the declared size of all entries that [`Self::find`] can return.
     pub(super) fn unpacked_size(&self) -> u64 {
-        self.entries.iter().map(|(_, size)| *size).fold(0, u64::saturating_add)
+        let parts = self.entries.iter().filter(|(path, _)| !has_extension(path, &MEDIA));
+        parts.map(|(_, size)| *size).fold(0, u64::saturating_add)
     }
 
-    /// Returns the index of the entry with this path, in any case.
+    /// Returns the index of the entry with this path, in any case, unless it is a picture or an embedded file.
     pub(super) fn find(&self, path: &str) -> Option<usize> {
+        if has_extension(path, &MEDIA) {
+            return None;
+        }
         self.entries.iter().position(|(own, _)| own.eq_ignore_ascii_case(path))
     }
 

@@ -12,10 +12,14 @@ use encoding_rs::{BIG5, GBK};
 use proptest::prelude::*;
 use proptest::test_runner::RngSeed;
 
-/// Returns the author of each submission in an archive with these paths, each of which holds a link.
+/// Returns an archive with these paths, each of which holds a link of its own.
+fn with_own_links(paths: &[&str]) -> Vec<u8> {
+    zip(&paths.iter().zip(1..).map(|(path, seed)| (path, format!("{PASS}&seed={seed}"))).collect::<Vec<_>>())
+}
+
+/// Returns the author of each submission in such an archive.
 fn authors(paths: &[&str], student_pattern: Option<&str>) -> Vec<String> {
-    let files: Vec<_> = paths.iter().map(|path| (*path, PASS)).collect();
-    let upload = read("file", &zip(&files), Options { student_pattern, ..Options::default() }).unwrap();
+    let upload = read("file", &with_own_links(paths), Options { student_pattern, ..Options::default() }).unwrap();
     upload.submissions.iter().filter_map(Submission::author).collect()
 }
 
@@ -138,6 +142,13 @@ fn folders_of_sections_are_not_students() {
 }
 
 #[test]
+fn a_link_that_a_student_repeats_is_one_answer() {
+    let report = format!("My run is {PASS}.");
+    let files = [("ann/link.txt", PASS), ("ann/report.md", &report), ("bo/link.txt", FAIL)];
+    assert_eq!(canvas(&grade(zip(&files))).unwrap(), ["ann,,,,,100", "bo,,,,,0"]);
+}
+
+#[test]
 fn a_layout_with_two_readings_is_refused_with_a_pattern_for_each() {
     for (paths, students, sections) in [
         (&["s01/try1.txt", "s01/try2.txt", "s02/hw.txt", "s03/link.txt"][..], "{id}/", "{name}"),
@@ -146,7 +157,7 @@ fn a_layout_with_two_readings_is_refused_with_a_pattern_for_each() {
         (&["A/s01.txt", "B/s02.txt"], "{name}/", "{id}"),
         (&["hw/a@x/one/run.txt", "hw/a@x/two/run.txt", "hw/b@x/run.txt"], "*/{email}/", "*/*/{name}"),
     ] {
-        let rows = grade(zip(&paths.iter().map(|path| (path, PASS)).collect::<Vec<_>>()));
+        let rows = grade(with_own_links(paths));
         let error = canvas(&rows).unwrap_err();
         assert!(
             error.contains(&format!("pattern “{students}”")) && error.contains(&format!("give “{sections}”")),

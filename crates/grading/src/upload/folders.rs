@@ -1,6 +1,6 @@
 //! Decides whether the names of files or those of folders are the students', when no platform has named them.
 
-use super::student_files::{Entry, Group, answers};
+use super::student_files::{Entry, Group, answers, first_stems};
 use crate::cells::{is_email, numbers};
 use crate::note::{Note, Remedy};
 use crate::student::Student;
@@ -57,7 +57,10 @@ fn level<'a>(entries: &[&'a Entry<'a>], depth: usize) -> Level {
     let folders = owners(&below, depth);
     let inside = owners(&below, depth + 1);
     let counts: Vec<usize> = folders.values().map(|entries| answers(entries).len()).collect();
-    let has_several_answers = counts.iter().any(|count| *count > 1);
+    let has_several_answers = folders.values().any(|entries| {
+        let stems: HashSet<&str> = first_stems(entries).into_values().collect();
+        stems.len() > 1
+    });
     let has_several_inside = folders.values().any(|entries| owners(entries, depth + 1).len() > 1);
     // Students give their files the same names, but have different ones themselves.
     let mut names = HashSet::new();
@@ -108,7 +111,7 @@ fn owners<'a>(entries: &[&'a Entry<'a>], depth: usize) -> Owners<'a> {
     let mut owners = Owners::new();
     for entry in entries.iter().filter(|entry| !is_skipped(entry, depth)) {
         let folder = entry.path.match_indices('/').nth(depth).map(|(end, _)| &entry.path[..end]);
-        owners.entry(folder.unwrap_or(entry.stem())).or_default().push(entry);
+        owners.entry(folder.unwrap_or(&entry.stem)).or_default().push(entry);
     }
     owners
 }

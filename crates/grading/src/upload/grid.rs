@@ -10,6 +10,10 @@ use std::ops::Range;
 pub(super) struct Grid {
     pub(super) name: String,
     pub(super) is_hidden: bool,
+    /// The first line with a cell beyond the last column that is kept.
+    pub(super) wide_line: Option<usize>,
+    /// Whether such a cell has a link.
+    pub(super) has_far_link: bool,
     /// The rows that are not blank, by index.
     lines: BTreeMap<usize, Line>,
     merges: Vec<Area>,
@@ -52,6 +56,8 @@ impl Grid {
         Ok(Self {
             name: format!("{name:.60}"),
             is_hidden,
+            wide_line: None,
+            has_far_link: false,
             lines: BTreeMap::new(),
             merges: Vec::new(),
             hidden_columns: BTreeSet::new(),
@@ -65,7 +71,9 @@ impl Grid {
             return Ok(());
         }
         if at.column >= COLUMNS_MAX {
-            return Err(SheetError::TooManyColumns(at.row.saturating_add(1)));
+            self.wide_line.get_or_insert(at.row.saturating_add(1));
+            self.has_far_link |= is_certain(text);
+            return budget.add_items(1);
         }
         budget.add_rows(usize::from(!self.lines.contains_key(&at.row)))?;
         let cells = &mut self.lines.entry(at.row).or_default().cells;

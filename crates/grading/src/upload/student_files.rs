@@ -24,6 +24,10 @@ pub(super) struct Entry<'a> {
     /// Whether it is a README among other files.
     pub(super) is_readme: bool,
     answer: Option<Answer>,
+    /// Its links to runs.
+    links: Vec<String>,
+    /// What the files of one answer have in common: the path without its extension and a program's challenge.
+    pub(super) stem: String,
 }
 
 /// What a file holds that can be graded. A student's links come before their scenarios.
@@ -70,10 +74,29 @@ pub(super) fn read(name: &str, files: &[&File], options: Options<'_>) -> Result<
     Ok(Upload::new(name, groups.into_iter().map(Group::into_submission).collect(), notes))
 }
 
-/// Returns the [stems](Entry::stem) of the files that have an answer of the preferred kind.
-pub(super) fn answers<'a>(entries: &[&Entry<'a>]) -> BTreeSet<&'a str> {
-    let Some(best) = entries.iter().filter_map(|entry| entry.answer).min() else { return BTreeSet::new() };
-    entries.iter().filter(|entry| entry.answer == Some(best)).map(|entry| entry.stem()).collect()
+/// Returns the stems of the files that have an answer of the preferred kind.
+pub(super) fn answers<'a>(entries: &[&'a Entry<'a>]) -> BTreeSet<&'a str> {
+    with_answers(entries).map(|entry| entry.stem.as_str()).collect()
+}
+
+/// Maps the stem of each of one student's [`answers`] to that of the first with the same links, which a report may repeat.
+pub(super) fn first_stems<'a>(entries: &[&'a Entry<'a>]) -> BTreeMap<&'a str, &'a str> {
+    let mut by_links = BTreeMap::new();
+    let first_stem = |entry: &'a Entry<'a>| {
+        let own = entry.stem.as_str();
+        (own, if entry.links.is_empty() { own } else { *by_links.entry(&entry.links).or_insert(own) })
+    };
+    with_answers(entries).map(first_stem).collect()
+}
+
+fn with_answers<'a>(entries: &[&'a Entry<'a>]) -> impl Iterator<Item = &'a Entry<'a>> {
+    let best = entries.iter().filter_map(|entry| entry.answer).min();
+    entries.iter().copied().filter(move |entry| best.is_some() && entry.answer == best)
+}
+
+/// Removes the words and the punctuation that follow a link.
+fn without_prose(link: &str) -> &str {
+    link.split(' ').next().unwrap_or_default().trim_end_matches(|next: char| !next.is_ascii_alphanumeric())
 }
 
 /// Removes the files that match a pattern from `entries`, and returns them by student.
@@ -115,22 +138,21 @@ impl<'a> Entry<'a> {
         // Each student has their own editor, and the given encoding may be that of the names.
         let encoding = |bytes| if str::from_utf8(bytes).is_ok() { None } else { options.encoding };
         let text = bytes.as_ref().and_then(|bytes| decode(bytes, encoding(bytes)).ok()).map(|(text, _)| text);
+        let found = text.as_deref().map(fragments).unwrap_or_default();
+        let to_runs = found.iter().filter(|fragment| !options.has_programs && opens_run(fragment));
+        let links: Vec<String> = to_runs.map(|fragment| without_prose(fragment).to_owned()).collect();
         let answer = match &text {
             _ if options.has_programs => {
                 let has_links = || text.as_ref().is_some_and(|text| !program_links(text).is_empty());
                 (is_program_file(path) || has_links()).then_some(Answer::Program)
             }
-            Some(text) if fragments(text).iter().any(|fragment| opens_run(fragment)) => Some(Answer::Link),
+            _ if !links.is_empty() => Some(Answer::Link),
             Some(text) if is_script(text) => Some(Answer::Scenario),
             _ => None,
         };
-        Self { path, text, is_readme: files > 1 && folders::is_readme(path), answer }
-    }
-
-    /// Returns what the files of one answer have in common: the path without its extension and a program's challenge.
-    pub(super) fn stem(&self) -> &'a str {
-        let stem = without_extension(self.path);
-        if self.answer == Some(Answer::Program) { without_challenge(stem) } else { stem }
+        let stem = without_extension(path);
+        let stem = if answer == Some(Answer::Program) { without_challenge(stem) } else { stem.to_owned() };
+        Self { path, text, is_readme: files > 1 && folders::is_readme(path), answer, links, stem }
     }
 
     fn programs(&self) -> Vec<Submitted> {
@@ -148,10 +170,10 @@ impl<'a> Entry<'a> {
 impl<'a> Group<'a> {
     /// Makes each answer a submission of its own. The other files stay with the first.
     pub(super) fn split(self) -> Vec<Self> {
-        let answers = answers(&self.entries);
+        let stems = first_stems(&self.entries);
         let mut parts = BTreeMap::<_, Vec<_>>::new();
         for entry in self.entries {
-            parts.entry(answers.get(entry.stem()).or(answers.first())).or_default().push(entry);
+            parts.entry(stems.get(entry.stem.as_str()).or(stems.values().next())).or_default().push(entry);
         }
         parts.into_values().map(|entries| Self { student: self.student.clone(), entries }).collect()
     }

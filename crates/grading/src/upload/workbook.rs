@@ -15,14 +15,12 @@ pub(super) fn read(
     options: Options<'_>,
     budget: &mut Budget,
 ) -> Result<Option<Lists>, SheetError> {
-    let grids = if archive.find(xlsx::WORKBOOK).is_some() {
+    let grids = if archive.find(xlsx::USUAL_WORKBOOK).or(archive.find("[Content_Types].xml")).is_some() {
         budget.add_unpacked(archive.unpacked_size())?;
         xlsx::read(archive, budget)?
     } else if let Some(content) = archive.find("mimetype").and(archive.find("content.xml")) {
         budget.add_unpacked(archive.unpacked_size())?;
         ods::read(&archive.unpack(content)?, budget)?
-    } else if archive.find("[Content_Types].xml").is_some() {
-        return Err(SheetError::Binary);
     } else {
         return Ok(None);
     };
@@ -32,17 +30,27 @@ pub(super) fn read(
 fn lists(grids: Vec<Grid>, file: Option<&str>, options: Options<'_>, budget: &mut Budget) -> Result<Lists, SheetError> {
     let mut hidden = Vec::new();
     let mut tables = Vec::new();
+    let mut without_links = Vec::new();
+    let has_several = grids.iter().filter(|grid| !grid.is_hidden).count() > 1;
     for grid in grids {
         let name = file.map_or_else(|| grid.name.clone(), |file| format!("{file}/{}", grid.name));
         if grid.is_hidden {
             hidden.push(name);
+        } else if let Some(line) = grid.wide_line {
+            let error = SheetError::TooManyColumns(line);
+            if !has_several {
+                return Err(error);
+            }
+            if grid.has_far_link || grid.into_table(budget)?.rows.iter().any(Row::has_link) {
+                return Err(SheetError::InFile(name, Box::new(error)));
+            }
+            without_links.push(name);
         } else {
             tables.push((name, grid.into_table(budget)?));
         }
     }
     tables.retain(|(_, table)| !table.rows.is_empty());
     let is_selective = tables.iter().any(|(_, table)| table.rows.iter().any(Row::has_link));
-    let mut without_links = Vec::new();
     let mut without_column = Vec::new();
     let mut column_error = None;
     let mut sheets = Vec::new();

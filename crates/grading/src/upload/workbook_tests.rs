@@ -156,7 +156,7 @@ fn a_small_file_cannot_expand_without_limit() {
     let open = |xml: &str| error(&ods(&[Tab::new("A", xml)]));
     assert_eq!(open("<ROW DOWN='999999999'><CELL>a</CELL></ROW>"), SheetError::TooManyRows);
     assert_eq!(open("<ROW DOWN='40000'><CELL RIGHT='400'/><CELL>a</CELL></ROW>"), SheetError::WorkbookTooLarge);
-    assert_eq!(open(&["<a>", "</a>"].map(|tag| tag.repeat(200)).concat()), SheetError::Damaged);
+    assert_eq!(open(&["<a>", "</a>"].map(|tag| tag.repeat(200)).concat()), SheetError::TooDeep);
     assert_eq!(error(&xlsx(&[Tab::new("A", XLSX.replace("C4", "XFD4"))])), SheetError::TooManyColumns(4));
     let tabs: Vec<Tab> = (0..=SHEETS_MAX).map(|_| Tab::new("A", "")).collect();
     assert_eq!(error(&ods(&tabs)), SheetError::TooManySheets);
@@ -176,6 +176,58 @@ fn a_small_file_cannot_expand_without_limit() {
         let declared = bytes.windows(4).rposition(|start| start == b"PK\x01\x02").unwrap() + 24;
         bytes[declared..][..4].copy_from_slice(&size.to_le_bytes()[..4]);
         assert_eq!(error(&bytes), expected);
+    }
+}
+
+#[test]
+fn parts_are_found_through_their_relationships() {
+    let kind = |word: &str| format!("Type='http://purl.oclc.org/ooxml/officeDocument/relationships/{word}'");
+    let strings = format!("<Relationship Id='s' {} Target='../text/all.xml'/></Relationships>", kind("sharedStrings"));
+    let moved = xlsx_parts(&[Tab::new("A", XLSX)]).into_iter().map(|(path, xml)| {
+        let xml = if path.ends_with("workbook.xml.rels") { xml.replace("</Relationships>", &strings) } else { xml };
+        (path.replace("xl/sharedStrings", "text/all").replace("xl/", "data/").replace("workbook", "book"), xml)
+    });
+    let root = format!(
+        "<Relationships><Relationship Id='b' {} Target='/data/book.xml'/></Relationships>",
+        kind("officeDocument")
+    );
+    let mut parts: Vec<_> = moved.collect();
+    parts.extend([("_rels/.rels".to_owned(), root), ("[Content_Types].xml".to_owned(), String::new())]);
+    assert_eq!(results(&grade(zip(&parts))), results(&grade(xlsx(&[Tab::new("A", XLSX)]))));
+
+    parts.iter_mut().for_each(|(_, xml)| *xml = xml.replace("workbook>", "document>"));
+    assert_eq!(error(&zip(&parts)), SheetError::Binary);
+}
+
+#[test]
+fn a_wide_sheet_is_skipped_unless_it_has_links() {
+    let with_wide = |text: &str| {
+        let far = format!("<c r='ZZ1' t='inlineStr'><is><t>{text}</t></is></c>");
+        xlsx(&[Tab::new("List", XLSX), Tab::new("Attendance", xlsx_rows(&far))])
+    };
+    let read = upload(with_wide("present"));
+    assert_eq!(read.submissions.len(), 2);
+    assert!(sentences(&read.notes).contains("without links: “Attendance”"));
+    assert!(english(&error(&with_wide(PASS)).text()).starts_with("Attendance: line 1 has more than"));
+}
+
+#[test]
+fn a_large_picture_does_not_count_as_text() {
+    let mut parts = xlsx_parts(&[Tab::new("A", XLSX)]);
+    parts.push(("xl/media/image1.png".to_owned(), String::new()));
+    let mut bytes = zip(&parts);
+    let declared = bytes.windows(4).rposition(|start| start == b"PK\x01\x02").unwrap() + 24;
+    bytes[declared..][..4].copy_from_slice(&(UNPACKED_MAX + 1).to_le_bytes()[..4]);
+    assert_eq!(upload(bytes).submissions.len(), 2);
+}
+
+#[test]
+fn a_table_in_html_or_xml_is_named_as_such() {
+    for table in [
+        format!("<html><table><tr><td>A</td><td>{PASS}</td></tr></table></html>"),
+        format!("<?xml version='1.0'?>\n<Workbook><Row><Cell><Data>{PASS}</Data></Cell></Row></Workbook>"),
+    ] {
+        assert_eq!(error(table.as_bytes()), SheetError::Markup);
     }
 }
 

@@ -12,7 +12,9 @@ use crate::spreadsheet::SheetError;
 use std::borrow::Cow;
 use std::collections::{HashMap, HashSet};
 
-pub(super) const WORKBOOK: &str = "xl/workbook.xml";
+pub(super) const USUAL_WORKBOOK: &str = "xl/workbook.xml";
+/// The types of relationship through which a part is found.
+const PART_TYPES: [&str; 3] = ["officeDocument", "sharedStrings", "styles"];
 /// The elements whose text is not that of a cell: phonetic guides and extensions.
 const SKIPPED: [&str; 2] = ["rPh", "extLst"];
 
@@ -21,6 +23,14 @@ struct Package<'a, 'b> {
     archive: &'a mut Archive<'b>,
     /// The entries that have been read. Sheets that named the same one would multiply its cost.
     read: HashSet<usize>,
+}
+
+/// The targets that one part refers to.
+struct Relationships {
+    /// The folder of that part, with a final slash.
+    folder: String,
+    by_id: HashMap<String, String>,
+    by_type: HashMap<&'static str, String>,
 }
 
 /// What the cells of all sheets refer to.
@@ -64,8 +74,11 @@ pub(super) fn read(archive: &mut Archive<'_>, budget: &mut Budget) -> Result<Vec
     let mut package = Package { archive, read: HashSet::new() };
     let mut sheets = Vec::new();
     let mut epoch = Epoch::Year1900;
-    package.walk(WORKBOOK, |node| {
+    let mut is_workbook = false;
+    let workbook = package.relationships("", budget)?.path_of("officeDocument", USUAL_WORKBOOK);
+    package.walk(&workbook, |node| {
         match node {
+            Node::Start("workbook", _) => is_workbook = true,
             Node::Start("sheet", tag) => {
                 let is_hidden = tag.get("state").is_some_and(|state| state != "visible");
                 sheets.push((Grid::new(&tag.get("name").unwrap_or_default(), is_hidden, budget)?, tag.get("id")));
@@ -77,20 +90,17 @@ pub(super) fn read(archive: &mut Archive<'_>, budget: &mut Budget) -> Result<Vec
         }
         Ok(())
     })?;
-    let mut paths = package.relationships(WORKBOOK, budget)?;
-    let tables = Tables::read(&mut package, epoch, budget)?;
+    require(is_workbook, SheetError::Binary)?;
+    let mut parts = package.relationships(&workbook, budget)?;
+    let tables = Tables::read(&mut package, &parts, epoch, budget)?;
     for (grid, id) in sheets.iter_mut().filter(|(grid, _)| !grid.is_hidden) {
-        let target = id.as_ref().and_then(|id| paths.remove(id)).ok_or(SheetError::Damaged)?;
-        let path = match target.strip_prefix('/').or_else(|| target.strip_prefix("../")) {
-            Some(absolute) => absolute.to_owned(),
-            None if target.starts_with("xl/") => target,
-            None => format!("xl/{}", target.trim_start_matches("./")),
-        };
+        let target = id.as_ref().and_then(|id| parts.by_id.remove(id)).ok_or(SheetError::Damaged)?;
+        let path = parts.resolve(&target);
         require(package.archive.find(&path).is_some(), SheetError::Damaged)?;
         let mut reader = SheetReader {
             grid,
             tables: &tables,
-            urls: package.relationships(&path, budget)?,
+            urls: package.relationships(&path, budget)?.by_id,
             shared: HashMap::new(),
             at: Position::default(),
             is_row_hidden: false,
@@ -110,27 +120,60 @@ impl Package<'_, '_> {
         xml::walk(&self.archive.unpack(index)?, &SKIPPED, visit)
     }
 
-    /// Returns what a part refers to, by id.
-    fn relationships(&mut self, path: &str, budget: &mut Budget) -> Result<HashMap<String, String>, SheetError> {
+    /// Returns what a part refers to. The package's own path is empty.
+    fn relationships(&mut self, path: &str, budget: &mut Budget) -> Result<Relationships, SheetError> {
         let (folder, file) = path.split_at(path.rfind('/').map_or(0, |slash| slash + 1));
-        let mut targets = HashMap::new();
+        let mut found = Relationships { folder: folder.to_owned(), by_id: HashMap::new(), by_type: HashMap::new() };
         self.walk(&format!("{folder}_rels/{file}.rels"), |node| {
-            if let Node::Start("Relationship", tag) = node {
+            if let Node::Start("Relationship", tag) = node
+                && let Some(target) = tag.get("Target")
+            {
                 budget.add_items(1)?;
-                targets.extend(tag.get("Id").zip(tag.get("Target")));
+                // Strict and transitional files differ in what precedes the last word.
+                let kind = tag
+                    .get("Type")
+                    .and_then(|uri| PART_TYPES.into_iter().find(|word| uri.rsplit('/').next() == Some(word)));
+                found.by_type.extend(kind.map(|kind| (kind, target.clone())));
+                found.by_id.extend(tag.get("Id").map(|id| (id, target)));
             }
             Ok(())
         })?;
-        Ok(targets)
+        Ok(found)
+    }
+}
+
+impl Relationships {
+    /// Returns the path of the part of this type, or else the one at which Excel has it.
+    fn path_of(&self, kind: &str, usual: &str) -> String {
+        self.by_type.get(kind).map_or_else(|| usual.to_owned(), |target| self.resolve(target))
+    }
+
+    fn resolve(&self, target: &str) -> String {
+        // Some programs repeat the folder without a leading slash.
+        let is_absolute = target.starts_with('/') || target.starts_with(&self.folder);
+        let mut parts = Vec::new();
+        for part in (if is_absolute { "" } else { &self.folder }).split('/').chain(target.split('/')) {
+            match part {
+                "" | "." => {}
+                ".." => drop(parts.pop()),
+                _ => parts.push(part),
+            }
+        }
+        parts.join("/")
     }
 }
 
 impl Tables {
-    fn read(package: &mut Package<'_, '_>, epoch: Epoch, budget: &mut Budget) -> Result<Self, SheetError> {
+    fn read(
+        package: &mut Package<'_, '_>,
+        parts: &Relationships,
+        epoch: Epoch,
+        budget: &mut Budget,
+    ) -> Result<Self, SheetError> {
         let mut tables = Self { strings: Vec::new(), styles: Vec::new(), formats: HashMap::new(), epoch };
         let mut string = String::new();
         let mut is_in_text = false;
-        package.walk("xl/sharedStrings.xml", |node| {
+        package.walk(&parts.path_of("sharedStrings", "xl/sharedStrings.xml"), |node| {
             match node {
                 Node::Start("t", _) => is_in_text = true,
                 Node::Text(text) if is_in_text => string.push_str(text),
@@ -145,7 +188,7 @@ impl Tables {
         })?;
         // Named styles and conditional formats use the same elements.
         let mut section = "";
-        package.walk("xl/styles.xml", |node| {
+        package.walk(&parts.path_of("styles", "xl/styles.xml"), |node| {
             match (section, node) {
                 (_, Node::Start("numFmts", _)) => section = "numFmts",
                 (_, Node::Start("cellXfs", _)) => section = "cellXfs",

@@ -40,7 +40,7 @@ pub(super) fn walk(
         match reader.read_event().or(Err(SheetError::Damaged))? {
             Event::Start(tag) => {
                 depth += 1;
-                require(depth <= DEPTH_MAX, SheetError::Damaged)?;
+                require(depth <= DEPTH_MAX, SheetError::TooDeep)?;
                 let name = tag.local_name().into_inner();
                 match skipped_depth {
                     None if skipped.contains(&name) => skipped_depth = Some(depth),

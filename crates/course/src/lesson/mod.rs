@@ -7,7 +7,7 @@ mod task;
 
 pub use slider::Slider;
 pub use task::Task;
-pub(crate) use task::without_solution;
+pub(crate) use task::public_task_line;
 
 use crate::clip::{Clip, Staging};
 use crate::markdown::{Html, Remarks};

@@ -28,6 +28,29 @@ pub struct Task {
     line: u32,
 }
 
+/// A line after the label.
+enum Line<'a> {
+    Solution(&'a str),
+    Expectation(String),
+    Empty,
+    Malformed,
+}
+
+impl<'a> Line<'a> {
+    fn parse(text: &'a str) -> Self {
+        let code = without_comment(text).trim();
+        if let Some(action) = code.strip_prefix(SOLUTION) {
+            Self::Solution(action.trim_start())
+        } else if let Some(expectation) = standard_statement(code).strip_prefix("expect ") {
+            Self::Expectation(expectation.to_owned())
+        } else if code.is_empty() {
+            Self::Empty
+        } else {
+            Self::Malformed
+        }
+    }
+}
+
 impl Task {
     /// Reads a block. The task is incomplete if this adds a problem.
     pub(super) fn parse(block: &Block<'_>, problems: &mut Vec<SessionError>, remarks: &mut Remarks) -> Self {
@@ -39,13 +62,11 @@ impl Task {
         let label = blocks.first().map(inline).unwrap_or_default();
         let mut task = Self { label, expectations: Vec::new(), solution: Vec::new(), line: block.line };
         for (text, line) in lines {
-            let code = without_comment(text).trim_end();
-            if let Some(action) = code.strip_prefix(SOLUTION) {
-                task.solution.push(action.trim_start().to_owned());
-            } else if let Some(expectation) = standard_statement(code).strip_prefix("expect ") {
-                task.expectations.push(expectation.to_owned());
-            } else if !code.is_empty() {
-                problems.push(malformed(line));
+            match Line::parse(text) {
+                Line::Solution(action) => task.solution.push(action.to_owned()),
+                Line::Expectation(expectation) => task.expectations.push(expectation),
+                Line::Empty => {}
+                Line::Malformed => problems.push(malformed(line)),
             }
         }
         if task.label.is_empty() || !(1..=EXPECTATIONS_MAX).contains(&task.expectations.len()) {
@@ -120,14 +141,7 @@ fn offers(step: &Step, run: &LiveRun, name: &str, value: &str) -> bool {
     controls.filter(|control| control.name == name).flat_map(|control| control.values).any(|own| own.text == value)
 }
 
-/// Returns a line of a `task` block as students may receive it.
-pub(crate) fn without_solution(line: &str) -> &str {
-    let code = line.trim_start_matches([' ', '\t', '>']);
-    if code.starts_with(SOLUTION) || code.starts_with('#') {
-        &line[..line.len() - code.len()]
-    } else if code.starts_with("expect ") {
-        without_comment(line)
-    } else {
-        line
-    }
+/// Returns a line after the label of a `task` block as students may receive it: an expectation, or nothing.
+pub(crate) fn public_task_line(line: &str) -> &str {
+    if matches!(Line::parse(line), Line::Expectation(_)) { without_comment(line) } else { "" }
 }

@@ -2,7 +2,8 @@
 
 use super::{Syntax, dialects, excess};
 use crate::challenge::without_feedback_comment;
-use crate::lesson::without_solution;
+use crate::lesson::public_task_line;
+use consistory_session::is_script;
 use consistory_session::scenario::spelling::without_comment;
 use pulldown_cmark::{CodeBlockKind, Event, Parser, Tag, TagEnd};
 use std::collections::BTreeSet;
@@ -62,10 +63,12 @@ fn find(text: &str, is_nested: bool) -> Vec<Cut> {
                         let inner = &text[start..range.end];
                         cuts.extend(line_ends(inner, without_feedback_comment).chain(find(inner, true)).map(shifted));
                     }
-                    "scenario" | "challenge" => {
+                    "scenario" | "challenge" | "figure" => {
                         cuts.extend(line_ends(&text[start..range.end], without_comment).map(shifted));
                     }
-                    "task" => cuts.extend(line_ends(&text[start..range.end], without_solution).map(shifted)),
+                    "task" => cuts.extend(after_label(&text[start..range.end], public_task_line).map(shifted)),
+                    "sweep" => cuts.extend(sweep_comments(&text[start..range.end]).map(shifted)),
+                    "slider" => cuts.extend(after_label(&text[start..range.end], without_comment).map(shifted)),
                     "text" => {}
                     _ => cuts.extend(has_secret(source).then_some(whole)),
                 }
@@ -119,12 +122,39 @@ fn has_secret(source: &str) -> bool {
 }
 
 /// Cuts from each line what `keep` does not return.
-fn line_ends(text: &str, keep: fn(&str) -> &str) -> impl Iterator<Item = Cut> {
+fn line_ends(text: &str, mut keep: impl FnMut(&str) -> &str) -> impl Iterator<Item = Cut> {
     let ends = text.split('\n').scan(0, move |next, line| {
         let start = std::mem::replace(next, *next + line.len() + 1);
         Some(start + keep(line).len()..start + line.len())
     });
     ends.filter(|range| !range.is_empty()).map(|range| (range, ""))
+}
+
+/// Does the same as [`line_ends`] for the lines of a block after its first, which is displayed, and before its fence.
+fn after_label(text: &str, keep: fn(&str) -> &str) -> impl Iterator<Item = Cut> {
+    let mut has_label = false;
+    line_ends(text, move |line| {
+        let content = unquoted(line);
+        let is_fence = content.trim_end().trim_matches(['`', '~']).is_empty();
+        if is_fence || !std::mem::replace(&mut has_label, true) {
+            return line;
+        }
+        &line[..line.len() - content.len() + keep(content).len()]
+    })
+}
+
+/// Finds the comments of a `sweep` block. In the options before its scenario, one needs no space before it.
+fn sweep_comments(text: &str) -> impl Iterator<Item = Cut> {
+    let mut is_in_scenario = false;
+    line_ends(text, move |line| {
+        is_in_scenario |= is_script(unquoted(line));
+        without_comment(if is_in_scenario { line } else { line.split('#').next().unwrap_or_default() })
+    })
+}
+
+/// Removes a line's indentation, and the markers of block quotes.
+fn unquoted(line: &str) -> &str {
+    line.trim_start_matches(|next: char| next.is_whitespace() || next == '>')
 }
 
 /// Removes a comment of the form `[//]: # (text)`. The parser reports only the first definition with each label.

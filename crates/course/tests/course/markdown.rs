@@ -192,6 +192,20 @@ fn unsupported_syntax_is_reported_at_its_line() {
     assert_eq!(summary("    ```scenario\n    run 1s\n    ```").1, [(3, "course.problem.indented")]);
 }
 
+#[test]
+fn a_link_keeps_no_private_line_of_a_control_in_any_spelling() {
+    let text = "# Title\n\nSummary.\n\n## Step\n\nText.\n\n```scenario\nprotocol raft\nset nodes=3\nrun 80ms\n```\n\n\
+        ```slider\nServer #1\nnodes=[3 5] # SECRET\n```\n\n\
+        ```task\nElect n2.\nExpect leader n2 # SECRET\n＃ SECRET\n\u{3000}solution timeout n2\n\u{a0}solution run 100ms\n```\n\n\
+        ```sweep\n# SECRET\nmetric time_to_leader_ms ＃ SECRET\nseeds 1..10#SECRET\nprotocol raft\nrun 1s # SECRET\n```\n";
+    assert_eq!(lesson(text).steps[0].tasks[0].solution.len(), 2);
+    let public = Document::without_solutions(text);
+    assert!(!public.contains("SECRET") && !public.contains("solution"), "{public}");
+    let step = &lesson(&public).steps[0];
+    assert_eq!(step.tasks[0].expectations, ["leader n2"]);
+    assert_eq!(step.slider.as_ref().map(|slider| slider.label.as_str()), Some("Server #1"));
+}
+
 proptest! {
     #![proptest_config(ProptestConfig { rng_seed: RngSeed::Fixed(1), failure_persistence: None, ..ProptestConfig::default() })]
 

@@ -9,6 +9,8 @@ mod lesson;
 mod link;
 mod run;
 mod scenario;
+mod sql;
+mod workbook;
 
 use std::path::Path;
 use std::{env, fs, io};
@@ -33,6 +35,10 @@ pub const HISTORY: Target = Target { name: "history", check: history::check, see
 pub const SPREADSHEET: Target = Target { name: "spreadsheet", check: grading::check, seeds: grading::seeds };
 /// Lessons, challenges, their addresses and progress files.
 pub const LESSON: Target = Target { name: "lesson", check: lesson::check, seeds: lesson::seeds };
+/// Scripts of SQL, with their runs under both engines.
+pub const SQL: Target = Target { name: "sql", check: sql::check, seeds: sql::seeds };
+/// The parts of workbooks and archives.
+pub const WORKBOOK: Target = Target { name: "workbook", check: workbook::check, seeds: workbook::seeds };
 
 impl Target {
     /// Passes an input to the reader, and returns whether it was accepted. Panics if the reader misbehaves.
@@ -76,11 +82,11 @@ macro_rules! entry_point {
 
 #[cfg(test)]
 mod tests {
-    use super::{HISTORY, LESSON, LINK, SCENARIO, SPREADSHEET};
+    use super::{HISTORY, LESSON, LINK, SCENARIO, SPREADSHEET, SQL, WORKBOOK};
 
     #[test]
     fn each_target_accepts_its_seeds_and_refuses_noise() {
-        for target in [SCENARIO, LINK, HISTORY, SPREADSHEET, LESSON] {
+        for target in [SCENARIO, LINK, HISTORY, SPREADSHEET, LESSON, SQL, WORKBOOK] {
             let seeds = (target.seeds)();
             assert!(!seeds.is_empty(), "{}", target.name);
             for seed in consistory_sampling::of(seeds) {

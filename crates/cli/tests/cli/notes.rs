@@ -36,6 +36,21 @@ fn the_example_of_the_manual_passes() {
 }
 
 #[test]
+fn blocks_without_backticks_are_checked_too() {
+    for (start, end) in [
+        (":::{code-block} consistory", ":::"),
+        ("::: warning\n{% highlight consistory linenos %}", "{% endhighlight %}\n:::"),
+        ("<pre><code class=\"language-consistory\">", "</code></pre>"),
+        (".. code-block:: consistory", "Text"),
+    ] {
+        let notes = |code: &str| format!("{start}\n{}{end}\n", prefixed("  ", code));
+        check(&notes(UNMET), &[&format!("{}:", start.lines().count() + 3)]);
+        check(&notes("protocol raft"), &["ok (figures: 1)"]);
+    }
+    check("<pre><code class=consistory>protocol raft\ncut n1 -&gt; n2</code></pre>", &["ok (figures: 1)"]);
+}
+
+#[test]
 fn the_figures_of_the_manual_pass() {
     let files = std::fs::read_dir(concat!(env!("CARGO_MANIFEST_DIR"), "/../../docs")).unwrap();
     let paths = files.map(|file| file.unwrap().path());

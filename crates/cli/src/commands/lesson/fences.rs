@@ -1,12 +1,16 @@
-//! Finds the fenced code blocks in the Markdown of any site generator.
+//! Finds the code blocks in the Markdown of any site generator.
 //!
 //! A standard parser would take the body of an indented admonition, of a tab or of a directive for code, and miss the
 //! blocks in it. Here a fence counts at any indentation, unless it is inside another code block or an HTML comment.
 
+use html_escape::decode_html_entities;
+use std::iter::Peekable;
+
+const HTML_END: &str = "</code>";
 /// The directives whose argument is a language. Any other directive, such as `{note}`, may contain blocks.
 const CODE_DIRECTIVES: [&str; 4] = ["code", "code-block", "code-cell", "sourcecode"];
 
-/// A fenced code block.
+/// A code block.
 pub(super) struct Block<'a> {
     /// Its language.
     pub(super) label: &'a str,
@@ -27,7 +31,10 @@ pub(super) fn blocks(text: &str) -> Vec<Block<'_>> {
             is_in_comment = !line.contains("-->");
             continue;
         }
-        let Some(fence) = Fence::parse(line) else { continue };
+        let Some(fence) = Fence::parse(line) else {
+            blocks.extend(tagged_block(line, number, &mut lines));
+            continue;
+        };
         if directives.pop_if(|directive| directive.is_closed_by(line)).is_some() {
             continue;
         }
@@ -52,13 +59,59 @@ pub(super) fn blocks(text: &str) -> Vec<Block<'_>> {
     blocks
 }
 
+/// Reads a block of Liquid, HTML or reStructuredText, if one starts on this line.
+fn tagged_block<'a>(
+    line: &'a str,
+    number: u32,
+    lines: &mut Peekable<impl Iterator<Item = (&'a str, u32)>>,
+) -> Option<Block<'a>> {
+    let content = without_markers(line);
+    if let Some(label) = CODE_DIRECTIVES.iter().find_map(|name| content.strip_prefix(&format!(".. {name}::"))) {
+        let indent = |line: &str| line.len() - line.trim_start().len();
+        let is_inside = |(next, _): &(&str, u32)| next.trim().is_empty() || indent(next) > indent(line);
+        let inside = std::iter::from_fn(|| lines.next_if(is_inside));
+        let code = inside.flat_map(|(next, _)| [if next.trim_start().starts_with(':') { "" } else { next }, "\n"]);
+        return Some(Block { label: label.trim(), line: number, code: code.collect() });
+    }
+    let (label, first, end) = liquid_start(content).or_else(|| html_start(content))?;
+    let mut code = String::new();
+    for part in [first].into_iter().chain(lines.map(|(next, _)| next)) {
+        let last = part.find(end).map(|position| part[..position].trim_end_matches(['{', '%', '-', ' ']));
+        code.extend([last.unwrap_or(part), "\n"]);
+        if last.is_some() {
+            break;
+        }
+    }
+    if end == HTML_END {
+        code = decode_html_entities(&code).into_owned();
+    }
+    // Its code starts on the line of its tag.
+    Some(Block { label, line: number - 1, code })
+}
+
+/// Returns the language of `{% highlight LANGUAGE %}`, the rest of the line, and what ends the block.
+fn liquid_start(line: &str) -> Option<(&str, &str, &'static str)> {
+    let (tag, rest) = line.strip_prefix("{%")?.split_once("%}")?;
+    let arguments = tag.trim_start_matches(['-', ' ']).strip_prefix("highlight ")?;
+    Some((arguments.split_whitespace().next()?, rest, "endhighlight"))
+}
+
+/// Does the same for `<pre><code class="language-LANGUAGE">`.
+fn html_start(line: &str) -> Option<(&str, &str, &'static str)> {
+    let (_, inside) = line.strip_prefix("<pre")?.split_once("<code")?;
+    let (_, rest) = inside.split_once('>')?;
+    let mut words = line[..line.len() - rest.len()].split(['"', '\'', ' ', '=', '>']);
+    let label = words.find_map(|word| word.strip_prefix("language-").or((word == "consistory").then_some(word)));
+    Some((label.unwrap_or_default(), rest, HTML_END))
+}
+
 /// A line that opens or closes a block.
 struct Fence<'a> {
     /// The number of bytes before its delimiter.
     indent: usize,
     /// The number of block quotes around it.
     quotes: usize,
-    /// Its backticks or tildes.
+    /// Its backticks, tildes or colons.
     delimiter: &'a str,
     /// The text after them.
     info: &'a str,
@@ -67,7 +120,7 @@ struct Fence<'a> {
 impl<'a> Fence<'a> {
     fn parse(line: &'a str) -> Option<Self> {
         let rest = without_markers(line);
-        let character = rest.chars().next().filter(|first| ['`', '~'].contains(first))?;
+        let character = rest.chars().next().filter(|first| ['`', '~', ':'].contains(first))?;
         let info = rest.trim_start_matches(character);
         let delimiter = &rest[..rest.len() - info.len()];
         let is_inline_code = character == '`' && info.contains('`');
@@ -96,6 +149,9 @@ impl<'a> Fence<'a> {
     fn label(&self) -> Option<&'a str> {
         if let Some((name, argument)) = self.directive() {
             return CODE_DIRECTIVES.contains(&name).then_some(argument);
+        }
+        if self.delimiter.starts_with(':') {
+            return None;
         }
         let mut words = self.info.split([' ', '\t', ',', '{', '}']);
         let is_attribute_list = self.info.starts_with('{');

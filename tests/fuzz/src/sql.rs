@@ -1,0 +1,38 @@
+//! Fuzzes the reader of SQL, and the runs of what it accepts.
+
+use consistory_session::{Overrides, Session, ViewState, codec, open};
+use consistory_sql::report::Report;
+use consistory_sql::{Engine, Script};
+
+pub(crate) fn check(input: &[u8]) -> bool {
+    let Ok(text) = str::from_utf8(input) else { return false };
+    ["postgres", "mysql"].map(|engine| run(text, engine)).contains(&true)
+}
+
+fn run(text: &str, engine: &str) -> bool {
+    let overrides = Overrides { settings: vec![("engine".to_owned(), engine.to_owned())], ..Overrides::default() };
+    let script = Script::read(text, Engine::of(&overrides.settings));
+    let Ok((mut opened, script)) = script.and_then(|script| Ok((script.open(&overrides)?, script))) else {
+        return false;
+    };
+    Report::new(&script, &mut opened.session).expect("the run replays");
+    let run: &dyn Session = &opened.session;
+    assert_eq!(run.findings(), [], "a level's guarantee is violated");
+    if let Ok(link) = run.checked_link(ViewState::default(), codec()) {
+        assert_eq!(open(&link).expect("the link opens").session.digest(), run.digest());
+    }
+    true
+}
+
+pub(crate) fn seeds() -> Vec<Vec<u8>> {
+    let scripts = [
+        "CREATE TABLE a (id int PRIMARY KEY, n int unsigned);\nINSERT INTO a VALUES (1, 0), (5, 7);\n\
+         -- Session 1\nBEGIN; UPDATE a SET n = n * 2 - 1 WHERE id IN (1, 5);\n\
+         /* Session 2 */ SELECT sum(n) FROM a WHERE id BETWEEN 1 AND 4 FOR SHARE;\nCOMMIT; # Session 1\n",
+        "drop table b; create table `b` (n bigint not null, k varchar(3), primary key (k)) engine=InnoDB;\n\
+         事务A: set autocommit = 0; insert into b (k, n) values ('x', 1);\n事务B> delete from b where not k <> 'x' or n % 2 = 1;\n",
+        "set session transaction isolation level serializable; begin; select * from t order by k; -- T1, waits\n\
+         start transaction isolation level repeatable read; write x 1; read all for update; -- T2\nrollback; -- either\n",
+    ];
+    scripts.map(Vec::from).into()
+}

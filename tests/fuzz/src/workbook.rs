@@ -1,0 +1,63 @@
+//! Fuzzes the readers of workbooks and archives.
+//!
+//! An input is a list of parts, each a line with its path and then its content, with zero bytes between them. A mutation
+//! of the archive itself would only fail its checksum.
+
+use consistory_grading::spreadsheet::Options;
+use consistory_grading::{english, upload};
+use std::io::{Cursor, Write};
+use zip::write::SimpleFileOptions;
+use zip::{CompressionMethod, ZipWriter};
+
+pub(crate) fn check(input: &[u8]) -> bool {
+    let Some(archive) = pack(input) else { return false };
+    match upload::read("list", &archive, Options::default()) {
+        Ok(upload) => {
+            assert!(!upload.submissions.is_empty());
+            assert!(upload.notes.iter().all(|note| !english(&note.text).is_empty()));
+            true
+        }
+        Err(error) => {
+            assert!(!english(&error.text()).is_empty());
+            false
+        }
+    }
+}
+
+fn pack(input: &[u8]) -> Option<Vec<u8>> {
+    let mut writer = ZipWriter::new(Cursor::new(Vec::new()));
+    let options = SimpleFileOptions::default().compression_method(CompressionMethod::Stored);
+    for part in input.split(|byte| *byte == 0) {
+        let (path, content) = part.split_at(part.iter().position(|byte| *byte == b'\n')?);
+        writer.start_file(str::from_utf8(path).ok()?, options).ok()?;
+        writer.write_all(&content[1..]).ok()?;
+    }
+    Some(writer.finish().ok()?.into_inner())
+}
+
+pub(crate) fn seeds() -> Vec<Vec<u8>> {
+    let excel = [
+        "_rels/.rels\n<Relationships><Relationship Id='a' Type='x/officeDocument' Target='/xl/workbook.xml'/></Relationships>",
+        "xl/workbook.xml\n<workbook><workbookPr date1904='1'/><sheet name='A' state='visible' r:id='s'/></workbook>",
+        "xl/_rels/workbook.xml.rels\n<Relationships><Relationship Id='s' Target='../xl/s.xml'/></Relationships>",
+        "xl/_rels/s.xml.rels\n<Relationships><Relationship Id='u' Target='https://example.org/'/></Relationships>",
+        "xl/sharedStrings.xml\n<sst><si><t>Student ID</t></si><si><r><t>li</t></r><t>nk_x000D_</t></si></sst>",
+        "xl/styles.xml\n<styleSheet><numFmts><numFmt numFmtId='164' formatCode='000-00;[h]:mm \"a\"'/></numFmts>\
+         <cellXfs><xf numFmtId='22'/><xf numFmtId='164'/></cellXfs></styleSheet>",
+        "xl/s.xml\n<worksheet><col min='3' max='4' hidden='1'/><row r='1'><c r='A1' t='s'><v>0</v></c><c t='s'><v>1</v></c></row>\
+         <row hidden='1'><c s='1'><v>7001</v></c><c t='inlineStr'><is><t>run</t></is></c><c><v>46000.5</v></c></row>\
+         <row><c/><c t='str'><f si='0'>HYPERLINK(\"#/p/\"&amp;\"abd\")</f><v>a</v></c></row>\
+         <mergeCell ref='A2:A3'/><hyperlink ref='B2' r:id='u' location='/p/raft'/></worksheet>",
+    ];
+    let open_document = [
+        "mimetype\n",
+        "content.xml\n<style name='h'><table-properties display='false'/></style><table name='A' style-name='v'>\
+         <table-column visibility='collapse' number-columns-repeated='1'/>\
+         <table-row><table-cell><p>Name</p></table-cell><table-cell number-columns-repeated='2'><p>link</p></table-cell></table-row>\
+         <table-row number-rows-repeated='2'><table-cell number-rows-spanned='2' value-type='float' value='7'><p>A<s c='2'/>B</p></table-cell>\
+         <table-cell formula='of:=HYPERLINK(\"#/p/abd\")'><a href='https://example.org/#/p/raft'>run</a></table-cell>\
+         <covered-table-cell/></table-row></table>",
+    ];
+    let files = ["s01/link.txt\n#/p/raft", "s02/a.md\n#/p/abd", "Ann_12_assignsubmission_file/run.scn\nprotocol raft"];
+    [excel.join("\0"), open_document.join("\0"), files.join("\0")].map(Vec::from).into()
+}

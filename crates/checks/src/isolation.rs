@@ -1,12 +1,12 @@
 //! [`Isolation`]: Elle's models of transactions, each defined by the anomalies that it forbids.
 
 use crate::dependencies::first_violation;
-use crate::{Anomaly, Budget, Case, Model, Phenomenon, TransactionId};
+use crate::{Anomaly, Budget, Case, Model, Phenomenon, Reason, TransactionId};
 
 /// A set of forbidden anomalies, for testing a store with unique values.
 ///
 /// A [`ConsistencyModel`](crate::ConsistencyModel) holds only once it is proved, so a long history may stay undecided.
-/// Here, as in Elle, only a violation is proved.
+/// Here, as in Elle, a history passes if it has none of the anomalies.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Isolation {
     id: &'static str,
@@ -132,8 +132,17 @@ impl Isolation {
     ///
     /// Version orders are searched only if the known dependencies of the whole history have no anomaly. `budget`
     /// limits each such search. Keys whose values repeat are not checked.
-    pub fn first_violation(self, case: Case<'_>, budget: &Budget<'_>) -> Option<Violation> {
+    ///
+    /// # Errors
+    ///
+    /// If none was found, but no transaction has ended, the budget ran out, or a search needs a key whose values repeat.
+    pub fn check(self, case: Case<'_>, budget: &Budget<'_>) -> Result<Option<Violation>, Reason> {
         first_violation(case, self, budget)
+    }
+
+    /// Does the same as [`Self::check`], but also returns `None` if that is undecided.
+    pub fn first_violation(self, case: Case<'_>, budget: &Budget<'_>) -> Option<Violation> {
+        self.check(case, budget).ok()?
     }
 
     /// Returns Elle's name for an anomaly that was found under this model.

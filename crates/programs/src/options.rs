@@ -143,7 +143,7 @@ impl Options {
             median_spread_max: rest.integer("max-median-stable-latency", 0..=1_000_000)?,
             keys: KeyLimits {
                 count: rest.integer("key-count", 1..=10_000)?.unwrap_or(10),
-                writes: rest.integer("max-writes-per-key", 1..=100_000)?.unwrap_or(16),
+                writes: rest.integer("max-writes-per-key", 1..=1_000_000_000)?.unwrap_or(16),
                 transaction_length: rest.integer("max-txn-length", 1..=64)?.unwrap_or(4),
             },
             models: rest.models()?.unwrap_or_else(|| vec![Isolation::STRICT_SERIALIZABLE]),

@@ -85,6 +85,7 @@ program.wrong.history: { en: "The history is not linearizable.", zh: "该历史�
 program.wrong.unwritten: { en: "The clients' updates cannot produce %{value}.", zh: "客户端的更新不可能产生 %{value}。" }
 program.wrong.duplicate: { en: "It contains %{value} more than once.", zh: "其中 %{value} 出现了不止一次。" }
 program.wrong.lost: { en: "This final read lacks %{value}, for which %{client} got an acknowledgement from %{node} at %{time}.", zh: "这次最终读取缺少 %{value}，而 %{client} 在 %{time} 已收到 %{node} 对它的确认。" }
+program.wrong.vanished: { en: "This final read lacks %{value}, which %{client} had read from %{node} at %{time}.", zh: "这次最终读取缺少 %{value}，而 %{client} 在 %{time} 已从 %{node} 读到过它。" }
 program.wrong.sum: { en: "This is a final read, and the acknowledged additions sum to %{value}.%{more}", zh: "这是最终读取，而已确认的增量之和为 %{value}。%{more}" }
 program.wrong.unknown: { en: " Additions with an unknown outcome: %{unknown}.", zh: "结果未知的增量个数：%{unknown}。" }
 program.missed.total: { en: "Every request must succeed. %{request}", zh: "每个请求都必须成功。%{request}" }
@@ -97,9 +98,10 @@ program.missed.latency: { en: "A read lacked a message %{value} after it was ack
 program.figures.operations: { en: "Operations: %{ok} with a result, %{failed} with an error, %{unknown} unknown", zh: "操作：%{ok} 个有结果，%{failed} 个出错，%{unknown} 个结果未知" }
 program.figures.messages: { en: "Messages between nodes: %{count}, or %{each} per operation", zh: "节点间的消息：%{count} 条，平均每个操作 %{each} 条" }
 program.figures.rate: { en: "Rate: %{rate} requests a second instead of %{goal}, because all clients were waiting for responses", zh: "请求速率：每秒 %{rate} 个，未达到 %{goal} 个，因为所有客户端都在等待响应" }
+program.figures.excused: { en: "Not checked: %{type}, since no such request succeeded. Runs in which that was excused: %{runs}", zh: "未检查 %{type}：这类请求无一成功。因此得到豁免的运行次数：%{runs}" }
 program.figures.lag: { en: "Lag: the machine fell behind for up to %{lag} at a time", zh: "滞后：机器来不及处理，最长持续 %{lag}" }
 program.figures.latency: { en: "Response time: median %{median}, maximum %{max}", zh: "响应时间：中位数 %{median}，最大值 %{max}" }
-program.figures.stable: { en: "From a broadcast to the last read that lacked it: median %{median}, maximum %{max}", zh: "从广播到最后一次读不到它的时间：中位数 %{median}，最大值 %{max}" }
+program.figures.stable: { en: "From an acknowledged update to the last read that lacked it: median %{median}, maximum %{max}", zh: "从更新得到确认到最后一次读不到它的时间：中位数 %{median}，最大值 %{max}" }
 
 # Requests without a result
 program.in-line: { en: " in line %{line}", zh: "（第 %{line} 行）" }
@@ -185,6 +187,7 @@ program.txn.unseen: { en: "%{reader} read the %{first} that %{one} appended to %
 program.txn.stale: { en: "stale read", zh: "读到旧值" }
 program.txn.cycle: { en: "These dependencies form a cycle, so no order of the transactions satisfies them all.", zh: "这些依赖构成一个环，因此事务的任何顺序都无法同时满足它们。" }
 program.txn.stricter: { en: "Maelstrom does not check this under this model.", zh: "Maelstrom 在此模型下不做这项检查。" }
+program.txn.no-writes: { en: "No transaction with a write committed, so there was nothing to check.", zh: "没有任何包含写入的事务成功提交，因此无从检查。" }
 program.txn.stricter.orders: { en: "Maelstrom may miss this: it does not try the possible orders of the writes.", zh: "Maelstrom 可能发现不了这个问题：它不会逐一尝试写入的各种可能顺序。" }
 program.txn.stricter.fractured: { en: "Maelstrom may miss this: under this model, it does not check that a transaction's writes become visible together.", zh: "Maelstrom 可能发现不了这个问题：在此模型下，它不检查同一事务的写入是否同时可见。" }
 program.txn.stricter.unwritten: { en: "Maelstrom does not check that a value had been written. A key without a value must be read as null.", zh: "Maelstrom 不检查读到的值是否曾被写入。读取没有值的键时必须返回 null。" }

@@ -9,7 +9,7 @@ use super::version_order::Completion;
 use crate::isolation::{Level, Order};
 use crate::{
     Action, Anomaly, Budget, Case, Evidence, ExtraCheck, History, Isolation, Model, Operation, Outcome, Phenomenon,
-    Step, TransactionId, Violation,
+    Reason, Step, TransactionId, Violation,
 };
 
 /// The number of transactions up to which a proof about version orders is minimised.
@@ -22,8 +22,12 @@ struct Finding {
     extra_check: Option<ExtraCheck>,
 }
 
-/// See [`Isolation::first_violation`].
-pub(crate) fn first_violation(case: Case<'_>, isolation: Isolation, budget: &Budget<'_>) -> Option<Violation> {
+/// See [`Isolation::check`].
+pub(crate) fn first_violation(
+    case: Case<'_>,
+    isolation: Isolation,
+    budget: &Budget<'_>,
+) -> Result<Option<Violation>, Reason> {
     let all = case.history.operations().iter().chain(case.history.aborted());
     let mut ended: Vec<&Operation> = all.filter(|operation| operation.ended != u32::MAX).collect();
     ended.sort_unstable_by_key(|operation| operation.ended);
@@ -31,10 +35,10 @@ pub(crate) fn first_violation(case: Case<'_>, isolation: Isolation, budget: &Bud
         // The whole history may have invocations after its last end.
         let prefix = if last + 1 == ended.len() { case.history } else { &case.history.until(ended[last].ended) };
         let finding = find(Case { history: prefix, ..case }, isolation, search)?;
-        Some(finding.renumbered(|id| case.history.id_of(prefix.transaction(id))))
+        Ok(finding.map(|finding| finding.renumbered(|id| case.history.id_of(prefix.transaction(id)))))
     };
-    let mut last = ended.len().checked_sub(1)?;
-    let mut finding = find_until(last, Some(budget))?;
+    let mut last = ended.len().checked_sub(1).ok_or(Reason::Empty)?;
+    let Some(mut finding) = find_until(last, Some(budget))? else { return Ok(None) };
     let search = (finding.extra_check == Some(ExtraCheck::VersionOrders)).then_some(budget);
     // An anomaly is usually certain once its transactions have ended. Trying that finds a lone anomaly at once, and
     // bisection in between bounds the number of rounds.
@@ -47,36 +51,39 @@ pub(crate) fn first_violation(case: Case<'_>, isolation: Isolation, budget: &Bud
         let probe = if bisects { earliest.midpoint(last) } else { guess };
         bisects = !bisects;
         match find_until(probe, search) {
-            Some(earlier) => {
+            Ok(Some(earlier)) => {
                 finding = earlier;
                 last = probe;
             }
-            None => earliest = probe + 1,
+            Ok(None) | Err(_) => earliest = probe + 1,
         }
     }
     let Finding { anomaly, transactions, extra_check } = finding;
     let last = case.history.id_of(ended[last]);
-    Some(Violation { name: isolation.name_of(&anomaly), anomaly, transactions, last, extra_check })
+    Ok(Some(Violation { name: isolation.name_of(&anomaly), anomaly, transactions, last, extra_check }))
 }
 
 /// Finds any forbidden anomaly. `search` is the budget for trying version orders.
-fn find(case: Case<'_>, isolation: Isolation, search: Option<&Budget<'_>>) -> Option<Finding> {
+fn find(case: Case<'_>, isolation: Isolation, search: Option<&Budget<'_>>) -> Result<Option<Finding>, Reason> {
     let Isolation { level, order, .. } = isolation;
-    let dependencies = Dependencies::new(case.history, case.initial)?.adapted(order);
+    let dependencies = Dependencies::new(case.history, case.initial).ok_or(Reason::Ambiguous)?.adapted(order);
     let forbids = |phenomenon| level.forbids(phenomenon);
     let without_cycle = dependencies.found.anomalies.iter().filter(|anomaly| forbids(anomaly.phenomenon));
     let without_cycle = without_cycle.min_by_key(|anomaly| anomaly.phenomenon).cloned();
     if let Some(anomaly) = without_cycle.or_else(|| most_severe(&dependencies.found, &forbids, order != Order::None)) {
         let extra_check = extra_check(case.history, level, &anomaly);
-        return Some(Finding::new(anomaly, extra_check));
+        return Ok(Some(Finding::new(anomaly, extra_check)));
     }
-    if matches!(level, Level::MonotonicAtomicView | Level::ReadAtomic) && dependencies.is_traceable {
-        let anomaly = dependencies.fractured_read(level, case.initial)?;
-        return Some(Finding::new(anomaly, Some(ExtraCheck::FracturedReads)));
+    if matches!(level, Level::MonotonicAtomicView | Level::ReadAtomic) {
+        if !dependencies.is_traceable {
+            return Err(Reason::Ambiguous);
+        }
+        let anomaly = dependencies.fractured_read(level, case.initial);
+        return Ok(anomaly.map(|anomaly| Finding::new(anomaly, Some(ExtraCheck::FracturedReads))));
     }
-    let budget = search?;
+    let Some(budget) = search else { return Ok(None) };
     let finding = dependencies.in_every_order(isolation, budget)?;
-    Some(minimized(case, isolation, &finding, budget).unwrap_or(finding))
+    Ok(finding.map(|finding| minimized(case, isolation, &finding, budget).unwrap_or(finding)))
 }
 
 /// Proves with as few transactions as possible that no version order exists.
@@ -89,7 +96,7 @@ fn minimized(case: Case<'_>, isolation: Isolation, finding: &Finding, budget: &B
     let relevant = relevant(case.history.operations(), &members, false);
     let among = |strict: &[usize]| {
         let dependencies = Dependencies::relaxed(case.history, case.initial, &relevant, strict)?;
-        dependencies.adapted(isolation.order).in_every_order(isolation, budget)
+        dependencies.adapted(isolation.order).in_every_order(isolation, budget).ok()?
     };
     among(&shrink(members, budget, |strict| among(strict).is_some()))
 }
@@ -124,10 +131,13 @@ impl Dependencies<'_> {
     }
 
     /// Returns the least severe cycle, if every version order has one. Its transactions are sorted.
-    fn in_every_order(&self, isolation: Isolation, budget: &Budget<'_>) -> Option<Finding> {
+    fn in_every_order(&self, isolation: Isolation, budget: &Budget<'_>) -> Result<Option<Finding>, Reason> {
         let model = isolation.level.basic();
-        if !self.is_traceable || !model.is_at_least(Model::SnapshotIsolation) {
-            return None;
+        if !model.is_at_least(Model::SnapshotIsolation) {
+            return Ok(None);
+        }
+        if !self.is_traceable {
+            return Err(Reason::Ambiguous);
         }
         let shape = if model == Model::SnapshotIsolation { Shape::Snapshots } else { Shape::Instants };
         let mut budget = *budget;
@@ -135,12 +145,17 @@ impl Dependencies<'_> {
             Order::None => self.completion(model, &mut budget),
             Order::Session | Order::RealTime => self.complete(shape, RealTimeScope::All, &mut budget),
         };
-        let Completion::Impossible(cycles) = completion else { return None };
-        let mut finding = Finding::new(weakest(&self.found, &cycles)?, Some(ExtraCheck::VersionOrders));
+        let cycles = match completion {
+            Completion::Order(_) => return Ok(None),
+            Completion::GaveUp => return Err(Reason::Budget),
+            Completion::Impossible(cycles) => cycles,
+        };
+        let anomaly = weakest(&self.found, &cycles).ok_or(Reason::Ambiguous)?;
+        let mut finding = Finding::new(anomaly, Some(ExtraCheck::VersionOrders));
         finding.transactions.extend(self.members(&cycles).into_iter().map(TransactionId::Committed));
         finding.transactions.sort_unstable();
         finding.transactions.dedup();
-        Some(finding)
+        Ok(Some(finding))
     }
 }
 

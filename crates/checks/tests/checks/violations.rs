@@ -77,3 +77,14 @@ fn checks_beyond_elle_are_marked() {
         assert_eq!(violation(text, model).unwrap().extra_check, expected, "{model}: {text}");
     }
 }
+
+#[test]
+fn a_search_that_runs_out_of_budget_is_undecided() {
+    // No read orders the writes, so that takes a search.
+    let text =
+        "c1 0..9 txn w:x:1 w:y:1 -> []\nc2 0..9 txn w:x:2 w:y:2 -> []\nc3 0..9 txn r:x -> [1]\nc4 0..9 txn r:y -> [2]";
+    let history = crate::notation::history(text, Object::Transactions);
+    let case = Case { history: &history, object: Object::Transactions, initial: &Object::Transactions.initial() };
+    let check = |budget| Isolation::STRICT_SERIALIZABLE.check(case, &budget);
+    assert_eq!([Budget::default(), Budget::new(0)].map(check), [Ok(None), Err(consistory_checks::Reason::Budget)]);
+}

@@ -2,6 +2,7 @@
 
 use super::history::Call;
 use super::plan::operation;
+use super::unserved::unserved;
 use crate::contract::Op;
 use crate::host::{Host, Lags};
 use crate::options::SECOND;
@@ -35,6 +36,8 @@ pub struct Figures {
     load: Load,
     latencies: Vec<Time>,
     stable_latencies: Vec<Time>,
+    /// For each type of request, the number of runs in which it never succeeded but was excused.
+    excused: BTreeMap<&'static str, usize>,
 }
 
 /// The requests within the time limit, without those that a response leads to.
@@ -64,6 +67,7 @@ impl Load {
 impl Figures {
     pub(super) fn of(world: &World<Host>, calls: &[Call], edits: &[(Moment, Edit)]) -> Self {
         let counters = world.counters();
+        let excused = unserved(world, calls, edits).into_iter().filter(|one| one.is_excused);
         Self {
             ok: counters.operations_ok,
             failed: counters.operations_failed,
@@ -74,6 +78,7 @@ impl Figures {
             load: Load::of(world, edits),
             latencies: calls.iter().filter_map(|call| Some(call.result()?.0.time - call.invoked_at)).collect(),
             stable_latencies: stable_latencies(calls, &Lags::default()),
+            excused: excused.map(|one| (one.first.op.name(), 1)).collect(),
         }
     }
 
@@ -105,6 +110,14 @@ impl Figures {
         self.load.duration += other.load.duration;
         self.latencies.extend(&other.latencies);
         self.stable_latencies.extend(&other.stable_latencies);
+        for (name, runs) in &other.excused {
+            *self.excused.entry(name).or_default() += runs;
+        }
+    }
+
+    /// Returns each type of request that was not checked in some runs because none succeeded, with their number.
+    pub fn excused(&self) -> impl Iterator<Item = (&'static str, usize)> {
+        self.excused.iter().map(|(name, runs)| (*name, *runs))
     }
 
     /// Returns the number of operations.
@@ -155,6 +168,9 @@ impl Figures {
             lines.extend(
                 times.map(|[median, max]| Text::key(key).with("median", rounded(median)).with("max", rounded(max))),
             );
+        }
+        for (name, runs) in self.excused() {
+            lines.push(Text::key("program.figures.excused").with("type", plain(name)).with("runs", plain(runs)));
         }
         if self.lag >= NOTABLE_LAG {
             lines.push(Text::key("program.figures.lag").with("lag", rounded(self.lag)));

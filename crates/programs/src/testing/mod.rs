@@ -10,6 +10,7 @@ mod outages;
 mod plan;
 mod schedule;
 mod test;
+mod unserved;
 
 pub(crate) use execution::Execution;
 pub use execution::Trial;

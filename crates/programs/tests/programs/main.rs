@@ -13,6 +13,7 @@ mod reports;
 mod runs;
 mod sandbox;
 mod transactions;
+mod unchecked;
 mod workloads;
 
 use consistory_programs::{Challenge, Inspection, Options, QuickJs, Script, Test, WORDS};

@@ -129,6 +129,7 @@ impl Report {
                 "stable_latency": times(figures.stable_latency()),
                 "requests": figures.requests(),
                 "lag_us": figures.lag,
+                "excused": figures.excused().map(|(name, runs)| json!({ "type": name, "runs": runs })).collect::<Vec<_>>(),
             })
         };
         let failure = self.failed.as_ref().and_then(|trial| {

@@ -6,14 +6,10 @@ use crate::contract::Op;
 use crate::testing::Execution;
 use crate::testing::figures::{Figures, rounded};
 use crate::testing::history::Call;
-use crate::testing::plan::operation;
+use crate::testing::unserved::{Unserved, unserved};
 use consistory_kernel::{MS, PPM, Time};
 use consistory_scene::Text;
 use consistory_session::words::args::{nested, plain};
-use std::collections::BTreeMap;
-
-/// The number of requests of one type that faults may prevent by chance.
-const PREVENTED_MAX: usize = 5;
 
 /// Returns the first goal that a finished run has missed. A program that never responds is consistent, but fails here.
 pub(super) fn goals(run: &Execution, calls: &[Call], figures: &Figures) -> Option<Failure> {
@@ -30,10 +26,8 @@ pub(super) fn goals(run: &Execution, calls: &[Call], figures: &Figures) -> Optio
     {
         return Some(with_request(Text::key("program.missed.total"), call));
     }
-    // Faults may prevent all progress in a short run. An availability of 0 waives this rule of Maelstrom.
-    if options.availability != Some(0)
-        && let Some(call) = never_served(run, calls)
-    {
+    let unserved = unserved(run.world.typed(), calls, &run.applied);
+    if let Some(Unserved { first: call, .. }) = unserved.into_iter().find(|one| !one.is_excused) {
         return Some(of_whole_run(Text::key("program.missed.kind").with("type", plain(call.op.name())), call));
     }
     // A final poll is repeated if it fails.
@@ -61,21 +55,4 @@ pub(super) fn goals(run: &Execution, calls: &[Call], figures: &Figures) -> Optio
     };
     exceeds("program.missed.latency", slowest, options.spread_max)
         .or_else(|| exceeds("program.missed.median", median, options.median_spread_max))
-}
-
-/// Returns the first request of a type that has never succeeded. A few that all follow a fault prove nothing, and the
-/// same seed would fail a correct program every time.
-fn never_served<'a>(run: &Execution, calls: &'a [Call]) -> Option<&'a Call> {
-    let first_fault = run.applied.iter().find(|(_, edit)| operation(edit).is_none()).map(|(moment, _)| moment.time);
-    let has_success = calls.iter().any(|call| call.result().is_some());
-    let mut by_type: BTreeMap<&str, Vec<&Call>> = BTreeMap::new();
-    for call in calls {
-        by_type.entry(call.op.name()).or_default().push(call);
-    }
-    by_type.retain(|_, requests| {
-        let follows_fault = first_fault.is_some_and(|time| time <= requests[0].invoked_at);
-        let may_be_chance = has_success && follows_fault && requests.len() <= PREVENTED_MAX;
-        !may_be_chance && requests.iter().all(|call| call.result().is_none())
-    });
-    calls.iter().find(|call| by_type.contains_key(call.op.name()))
 }

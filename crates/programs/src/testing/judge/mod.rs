@@ -27,7 +27,7 @@ use consistory_protocol_api::ClientOp;
 use consistory_scene::Text;
 use consistory_session::words::args::{nested, plain};
 use failure::{error_meaning, shown};
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 
 /// The checker's budget for one key, in steps.
 const CHECK_STEPS: u64 = 1_000_000;
@@ -43,7 +43,8 @@ pub(super) fn finished(run: &Execution, calls: &[Call], figures: &Figures) -> Op
         return Some(allow_for_lag(&run.config, failure));
     }
     let wrong = results(&run.config, calls).map(|failure| allow_for_lag(&run.config, failure));
-    let mut failure = wrong.or_else(|| goals_despite_lag(run, calls, figures))?;
+    let missed = || goals_despite_lag(run, calls, figures).or_else(|| transactions::require_a_write(calls));
+    let mut failure = wrong.or_else(missed)?;
     if failure.anomaly.is_some() {
         let failed = calls.iter().filter(|call| call.result().is_none() && failure.evidence.contains(&call.invoked_at));
         let reasons = failed.take(REASONS_MAX).filter_map(|call| unanswered::unanswered(run, calls, call));
@@ -77,12 +78,12 @@ pub(super) fn results(config: &Config, calls: &[Call]) -> Option<Failure> {
                 Failure::of_response(config, call, earlier(config, "program.wrong.id", first), [first])
             })
         }
-        Workload::Broadcast | Workload::GSet | Workload::GCounter | Workload::PnCounter => {
-            check(config, &calls, convergence)
-        }
+        Workload::Broadcast | Workload::GSet => check(config, &calls, convergence).or_else(|| vanished(config, &calls)),
+        Workload::GCounter | Workload::PnCounter => check(config, &calls, convergence),
         Workload::Kafka => logs::check(config, &calls),
         Workload::TxnRwRegister | Workload::TxnListAppend => {
-            transactions::check(config, &calls).or_else(|| replicas::check(config, &calls))
+            let failures = transactions::check(config, &calls).into_iter().chain(replicas::check(config, &calls));
+            failures.min_by_key(|failure| failure.is_undecided)
         }
         Workload::LinKv => {
             let keys = calls.chunk_by(|one, other| one.op.call().0 == other.op.call().0);
@@ -163,6 +164,30 @@ fn convergence(config: &Config, case: Case<'_>, calls: &[&Call]) -> Option<Failu
         stricter,
         ..failure
     }))
+}
+
+/// Finds an element that a read has returned and a final read lacks. Jepsen's `set-full` calls it lost, even if its
+/// addition was never acknowledged.
+fn vanished(config: &Config, calls: &[&Call]) -> Option<Failure> {
+    let mut first_readers: BTreeMap<&Value, &Call> = BTreeMap::new();
+    for call in calls.iter().filter(|call| matches!(call.op, Op::Read { .. })) {
+        let Some((_, elements)) = call.result() else { continue };
+        if !call.op.is_final() {
+            for element in elements.members() {
+                first_readers.entry(element).or_insert(call);
+            }
+            continue;
+        }
+        let present: BTreeSet<&Value> = elements.members().collect();
+        let precedes = |reader: &Call| reader.result().is_some_and(|(end, _)| end.time < call.invoked_at);
+        let lost = first_readers.iter().find(|(element, reader)| !present.contains(*element) && precedes(reader));
+        if let Some((element, reader)) = lost {
+            let reason = earlier(config, "program.wrong.vanished", reader).with("value", shown(element));
+            let failure = Failure::of_response(config, call, reason, [*reader])?;
+            return Some(Failure { time_allowed: Some(config.options.recovery), ..failure });
+        }
+    }
+    None
 }
 
 fn missing(config: &Config, divergence: &Divergence, calls: &[&Call]) -> Option<Missing> {

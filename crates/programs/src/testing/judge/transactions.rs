@@ -4,7 +4,9 @@ use super::Failure;
 use crate::contract::{Access, Op};
 use crate::host::Config;
 use crate::testing::history::{Call, Sessions};
-use consistory_checks::{Anomaly, Budget, Case, Evidence, ExtraCheck, Isolation, Object, Phenomenon, Value, Violation};
+use consistory_checks::{
+    Anomaly, Budget, Case, Evidence, ExtraCheck, Isolation, Object, Phenomenon, Reason, Value, Violation,
+};
 use consistory_scene::{Arg, Text};
 use consistory_session::analysis::anomalies::{describe_step, name};
 use consistory_session::words::args::{nested, plain};
@@ -18,11 +20,23 @@ pub(super) fn check(config: &Config, calls: &[&Call]) -> Option<Failure> {
     let sessions = Sessions::new(calls);
     let object = Object::Transactions;
     let case = Case { history: &sessions.history, object, initial: &object.initial() };
-    let failures = config.options.models.iter().filter_map(|model| {
-        let violation = model.first_violation(case, &Budget::new(SEARCH_STEPS))?;
-        Some(explain(config, &sessions, *model, &violation))
-    });
-    failures.min_by_key(|failure| failure.at)
+    let failures =
+        config.options.models.iter().filter_map(|model| match model.check(case, &Budget::new(SEARCH_STEPS)) {
+            Ok(violation) => Some(explain(config, &sessions, *model, &violation?)),
+            Err(Reason::Empty) => None,
+            Err(_) => Some(Failure::undecided()),
+        });
+    failures.min_by_key(|failure| (failure.is_undecided, failure.at))
+}
+
+/// Withholds the verdict on a whole run in which every write has failed, since any model allows that.
+pub(super) fn require_a_write(calls: &[Call]) -> Option<Failure> {
+    let is_write = |access: &Access| !matches!(access, Access::Read { .. });
+    let has_write =
+        |call: &&Call| matches!(&call.op, Op::Txn(transaction) if transaction.accesses().iter().any(is_write));
+    let writers: Vec<&Call> = calls.iter().filter(has_write).collect();
+    let is_empty = !writers.is_empty() && writers.iter().all(|call| call.result().is_none());
+    is_empty.then(|| Failure { text: Text::key("program.txn.no-writes"), ..Failure::undecided() })
 }
 
 /// Lists the transactions as T1, T2 and so on, and then the dependencies between them.

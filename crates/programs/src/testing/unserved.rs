@@ -1,0 +1,52 @@
+//! The types of request that never succeeded in a run, and which of them are excused.
+
+use super::history::Call;
+use super::plan::operation;
+use crate::host::{Content, Host, unsuccessful};
+use consistory_kernel::{Edit, Moment, World};
+use std::collections::BTreeMap;
+
+/// The number of requests of one type that faults may prevent by chance.
+const PREVENTED_MAX: usize = 5;
+/// Maelstrom's errors `not-supported` and `malformed-request`, which no fault causes.
+const PERMANENT_ERRORS: [&str; 2] = ["10", "12"];
+
+/// A type of request that never succeeded.
+pub(super) struct Unserved<'a> {
+    pub(super) first: &'a Call,
+    /// Whether the run may pass all the same. A few requests that all follow a fault prove nothing, and the same seed
+    /// would fail a correct program every time.
+    pub(super) is_excused: bool,
+}
+
+/// Returns them in the order of their first requests.
+pub(super) fn unserved<'a>(world: &World<Host>, calls: &'a [Call], edits: &[(Moment, Edit)]) -> Vec<Unserved<'a>> {
+    let first_fault = edits.iter().find(|(_, edit)| operation(edit).is_none()).map(|(moment, _)| moment.time);
+    let has_success = calls.iter().any(|call| call.result().is_some());
+    // Faults may prevent all progress in a short run. An availability of 0 waives this rule of Maelstrom.
+    let is_waived = world.config().options.availability == Some(0);
+    let mut by_type: BTreeMap<&str, Vec<&Call>> = BTreeMap::new();
+    for call in calls {
+        by_type.entry(call.op.name()).or_default().push(call);
+    }
+    by_type.retain(|_, requests| requests.iter().all(|call| call.result().is_none()));
+    let classify = |requests: Vec<&'a Call>| {
+        let follows_fault = first_fault.is_some_and(|time| time <= requests[0].invoked_at);
+        let may_be_chance = has_success
+            && follows_fault
+            && requests.len() <= PREVENTED_MAX
+            && !requests.iter().any(|call| is_refused(world, call));
+        Unserved { first: requests[0], is_excused: is_waived || may_be_chance }
+    };
+    let mut all: Vec<Unserved<'a>> = by_type.into_values().map(classify).collect();
+    all.sort_by_key(|unserved| unserved.first.invoked_at);
+    all
+}
+
+fn is_refused(world: &World<Host>, call: &Call) -> bool {
+    let serial = Some(call.id().serial.into());
+    let mut responses = unsuccessful(world).filter(|one| one.client == call.client && one.in_reply_to == serial);
+    responses.any(|response| {
+        matches!(&response.content, Content::Error { code: Some(code), .. } if PERMANENT_ERRORS.contains(&code.as_str()))
+    })
+}

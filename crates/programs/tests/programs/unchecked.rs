@@ -1,0 +1,57 @@
+//! A run in which something could not be checked does not simply pass.
+
+use crate::{assert_verdict, complete, english, options, verdict};
+
+/// Forwards reads and writes to the service, and responds to `cas` with an error.
+fn without_cas(code: u8) -> String {
+    format!(
+        "for (const type of ['read', 'write']) node.on(type, async (r) => node.reply(r, await node.rpc('lin-kv', r.body)));
+         node.on('cas', (r) => node.reply(r, {{ type: 'error', code: {code} }}));"
+    )
+}
+
+#[test]
+fn an_excuse_is_reported_and_covers_no_missing_operation() {
+    let settings = |seed| {
+        format!("workload=lin-kv node-count=3 rate=5 time-limit=3 nemesis=partition nemesis-interval=0.3 seed={seed}")
+    };
+    let is_excused = |seed: &u32| {
+        let test = complete(&without_cas(11), &[options(&settings(*seed))]);
+        let lines: Vec<String> = test.figures()[0].lines().iter().map(english).collect();
+        verdict(&test) == "passed" && lines.iter().any(|line| line.starts_with("Not checked: cas"))
+    };
+    let seed = (1..20).find(is_excused).expect("a seed whose few cas requests follow a fault");
+    for code in [10, 12] {
+        assert_verdict(&without_cas(code), &settings(seed), "No request of this type succeeded: cas");
+    }
+}
+
+#[test]
+fn a_store_that_aborts_every_write_is_undecided() {
+    let source = "node.on('txn', (r) => node.reply(r, r.body.txn.every(([kind]) => kind === 'r')
+        ? { type: 'txn_ok', txn: r.body.txn } : { type: 'error', code: 30 }));";
+    for workload in ["txn-rw-register", "txn-list-append"] {
+        let test = complete(source, &[options(&format!("workload={workload} rate=40 max-writes-per-key=10000000"))]);
+        assert!(verdict(&test).contains("nothing to check"), "{}", verdict(&test));
+        assert!(test.failed().unwrap().failure.as_ref().unwrap().is_undecided);
+    }
+}
+
+#[test]
+fn an_element_that_was_read_must_stay_although_its_addition_timed_out() {
+    let source = |end: &str| {
+        format!(
+            "const all = new Set();
+             node.on('add', (r) => {{
+               all.add(r.body.element);
+               if (all.size !== 2 || all.isDone) return node.reply(r, {{ type: 'add_ok' }});
+               all.isDone = true;
+               setTimeout(() => {{ {end} }}, 1000);
+             }});
+             node.on('read', (r) => node.reply(r, {{ type: 'read_ok', value: [...all] }}));"
+        )
+    };
+    let settings = "workload=g-set node-count=1 concurrency=3";
+    assert_verdict(&source(""), settings, "passed");
+    assert_verdict(&source("all.delete(r.body.element);"), settings, "had read from");
+}

@@ -91,6 +91,9 @@ impl Label {
         if name.style.noun.is_empty() {
             return rest.starts_with(':').then_some(Self::Remarked(name));
         }
+        if rest.strip_prefix([',', '/', '&', '、']).and_then(read_name).is_some() {
+            return Some(Self::Mention(name));
+        }
         let next = read_name(rest.trim_start_matches(':'));
         let is_title = |(other, after): (Name, &str)| {
             other.style == name.style && (is_only_decoration(after) || read_name(after).is_some())

@@ -23,8 +23,15 @@ pub(crate) fn standard(typed: &str, engine: Engine) -> Result<String> {
     };
     let text: String = typed.replace("\r\n", "\n").replace(['\u{FEFF}', '\u{200B}'], "").chars().map(ascii).collect();
     let mut standard = String::new();
+    let mut is_in_comment = false;
     for (number, line) in (1..).zip(text.lines()) {
-        check_layout(line.trim()).map_err(|error| error.at(number, 1))?;
+        // A comment may quote a server's output.
+        if !is_in_comment {
+            check_layout(line.trim()).map_err(|error| error.at(number, 1))?;
+        }
+        let opening = line.rfind("/*");
+        let closing = line.rfind("*/");
+        is_in_comment = if opening == closing { is_in_comment } else { opening > closing };
         if !line.trim_start().starts_with("```") {
             standard.push_str(&with_standard_comment(line, engine));
         }

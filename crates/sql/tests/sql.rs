@@ -168,6 +168,7 @@ fn a_remark_moves_no_statement_and_gets_a_note() {
         assert!(english(&report("", &format!("{SETUP}{text}")).summary()).contains("names session 2"), "{text}");
     }
     assert_eq!(sessions("read 2; -- user 1 pays\nread 10; -- user 2 is paid"), [1, 1]);
+    assert_eq!(sessions("-- T1, T2: both read\nread 2; -- T2\n/*\nmysql> select 1;\n| 1 |\n*/\nread 2;"), [2, 3]);
     let legend = format!("-- T1: the buyer\n-- T2: the seller\n{SETUP}read 2; -- T1");
     assert_eq!(Script::read(&legend, Engine::Postgres).unwrap().statements().len(), 1);
     let on_its_own_line = "create table t1 (a int primary key, b int);\nT2: select *\nfrom\nt1\nwhere\na > 0;";

@@ -352,6 +352,7 @@ fn an_empty_history_is_never_valid() {
         let json = check("--model linearizable --object register", text, 3);
         assert_eq!((&json["valid"], json["left_out"].as_array().map_or(0, Vec::len)), (&json!(null), left_out));
     }
+    assert!(run_cli_with_input("check - --model serializable", "").out.contains("no operations to check"));
     let output = run_cli_with_input("check - --model linearizable --object register", nemesis);
     assert!(output.out.contains("skipped    1 record from the nemesis"), "{}", output.out);
 }

@@ -24,7 +24,8 @@ pub(crate) fn execute(arguments: &Check) -> Result<Status, CliError> {
     if let Some(ids) = parsed.check_unique_ids() {
         return unique_ids::report(arguments, &parsed, &ids);
     }
-    if arguments.object.is_none() {
+    // Nothing tells what the object of an empty history is.
+    if arguments.object.is_none() && !is_empty(&parsed) {
         require_applicable_model(parsed.subject, arguments.model)?;
     }
     if parsed.subject == Workload::Bank
@@ -44,6 +45,9 @@ pub(crate) fn execute(arguments: &Check) -> Result<Status, CliError> {
 fn check(arguments: &Check, parsed: &ParsedHistory, model: ConsistencyModel) -> Output {
     let case = Case { history: &parsed.history, object: parsed.subject.object(), initial: &parsed.initial };
     let output = |report: Report<'_>| render(arguments, parsed, &report);
+    if is_empty(parsed) {
+        return output(Report::new(model.id(), &Verdict::Undecided { reason: Reason::Empty }));
+    }
     let undecided = output(Report::new(model.id(), &Verdict::Undecided { reason: Reason::Budget }));
     let allowed = Duration::from_micros(arguments.budget);
     let (verdict, why, anomalies, unexplained) = deadline::run_within(allowed, undecided, |budget, update| {
@@ -68,6 +72,10 @@ fn check(arguments: &Check, parsed: &ParsedHistory, model: ConsistencyModel) -> 
     });
     let (why, unexplained) = (why.as_deref(), unexplained.as_ref());
     output(Report { why, anomalies: &anomalies, unexplained, ..Report::new(model.id(), &verdict) })
+}
+
+fn is_empty(parsed: &ParsedHistory) -> bool {
+    parsed.history.operations().is_empty() && parsed.history.aborted().is_empty()
 }
 
 fn require_applicable_model(subject: Workload, model: Option<ConsistencyModel>) -> Result<(), CliError> {

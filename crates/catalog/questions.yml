@@ -17,10 +17,10 @@
   source: "Kafka, Availability and Durability Guarantees"
   en:
     title: "Can acks=all lose a record?"
-    summary: "Yes: Kafka waits only for the in-sync replicas, which can shrink to one broker that then loses its disk. With min.insync.replicas=2, that broker rejects new writes, but still cannot save older ones."
+    summary: "Yes: Kafka waits only for the in-sync replicas, which can shrink to one broker that then loses its disk. With min.insync.replicas=2, that broker rejects new writes, but older ones survive only with eligible leader replicas, the default for new clusters since Kafka 4.1."
   zh:
     title: "acks=all 也会丢消息吗？"
-    summary: "会：Kafka 只等待同步副本（ISR），而 ISR 可能缩减到只剩一个 broker，它的磁盘一坏，消息就丢了。设置 min.insync.replicas=2 后，这个 broker 会拒绝新的写入，但仍保不住更早的消息。"
+    summary: "会：Kafka 只等待同步副本（ISR），而 ISR 可能缩减到只剩一个 broker，它的磁盘一坏，消息就丢了。设置 min.insync.replicas=2 后，这个 broker 会拒绝新的写入，但更早的消息要靠可当选副本（ELR）才能保住，Kafka 4.1 起的新集群默认启用它。"
   keywords: ["Kafka message loss", "Kafka 消息丢失"]
 
 - id: acks-one
@@ -60,10 +60,10 @@
   source: "Kafka, Producer Configs: enable.idempotence"
   en:
     title: "Why did Kafka store my record twice?"
-    summary: "If an acknowledgement is lost, the producer resends a record that the leader already has. With enable.idempotence, the leader recognises the retry and keeps one copy."
+    summary: "If an acknowledgement is lost, the producer resends a record that the leader already has. With enable.idempotence, the default since Kafka 3.0, the leader recognises that retry, but not a record that the application itself sends again."
   zh:
     title: "为什么 Kafka 里出现了重复消息？"
-    summary: "确认一旦丢失，生产者就会重发领导者已经保存的消息。开启 enable.idempotence 后，领导者能识别出重试，只保留一份。"
+    summary: "确认一旦丢失，生产者就会重发领导者已经保存的消息。开启 enable.idempotence（Kafka 3.0 起默认开启）后，领导者能识别出这种重试，但识别不了应用自己重新发送的消息。"
 
 - id: dual-write
   address: "#/p/outbox/lost-event?panel=12"
@@ -81,10 +81,10 @@
   source: "Kleppmann, How to Do Distributed Locking"
   en:
     title: "Is a distributed lock with a timeout safe?"
-    summary: "Not by itself: the holder can pause until its lock has expired, and then overwrite the next holder's work. Send a fencing token with every write, so that the storage rejects the old holder."
+    summary: "Not by itself: the holder can pause until its lock has expired, and then overwrite the next holder's work. Send a fencing token with every read and write, so that the storage rejects the old holder."
   zh:
     title: "带过期时间的分布式锁安全吗？"
-    summary: "单靠锁并不安全：持有者可能一直暂停到锁过期，随后覆盖下一个持有者的写入。应让每次写入都带上防护令牌（fencing token），由存储拒绝旧的持有者。"
+    summary: "单靠锁并不安全：持有者可能一直暂停到锁过期，随后覆盖下一个持有者的写入。应让每次读取和写入都带上防护令牌（fencing token），由存储拒绝旧的持有者。"
 
 - id: failover
   address: "#/p/primary-backup/lost-write"
@@ -131,7 +131,7 @@
   source: "Google SRE, Addressing Cascading Failures"
   en:
     title: "Why does an overload continue after the spike is over?"
-    summary: "Requests time out in the queues and are retried, and the retries keep the queues full. Limit the retries, or keep the queues short and reject the excess."
+    summary: "Requests time out in the queues and are retried, and the retries keep the queues full. Give the retries a budget, such as 10% of the requests, or keep the queues short and reject the excess."
   zh:
     title: "流量高峰已过，为什么服务仍然过载？"
-    summary: "请求在队列中超时后被重试，而重试又让队列一直排满。应限制重试，或者限制队列长度并拒绝多余的请求。"
+    summary: "请求在队列中超时后被重试，而重试又让队列一直排满。应为重试设置预算，例如请求数的 10%，或者限制队列长度并拒绝多余的请求。"

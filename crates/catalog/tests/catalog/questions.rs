@@ -12,6 +12,7 @@ const CLAIMS: &[(&str, &str, &[&str])] = &[
     ("cache-order", "strategy=update-delete&t=1s", &["returned c2 2", "no-stale-entry holds"]),
     ("acks-all", "acks=all&t=2s", &["outcome c1 ok", "acknowledged-writes-survive violated"]),
     ("acks-all", "min_insync_replicas=2&t=380ms", &["outcome c1 failed NotEnoughReplicas"]),
+    ("acks-all", "min_insync_replicas=2&t=2s", &["acknowledged-writes-survive holds"]),
     ("acks-one", "t=1s", &["outcome c1 ok", "leo n2 0", "acknowledged-writes-survive violated"]),
     ("acks-one", "acks=all&t=100ms", &["crashed n1", "outcome c1 pending"]),
     ("acks-one", "acks=all&t=1s", &["outcome c1 ok", "leader n2", "hw n2 1", "acknowledged-writes-survive holds"]),
@@ -40,7 +41,7 @@ const CLAIMS: &[(&str, &str, &[&str])] = &[
     ("coordinator-crash", "t=150ms", &["crashed tm", "in-doubt 2"]),
     ("coordinator-crash", "t=2s", &["blocked reached", "in-doubt 0", "atomicity holds"]),
     ("retry-storm", "t=1100ms", &["waiting 40.."]),
-    ("retry-storm", "retries=0&t=1100ms", &["waiting 0..5"]),
+    ("retry-storm", "budget=10%&t=1100ms", &["waiting 0..5"]),
     ("retry-storm", "queue=3&t=1100ms", &["waiting 0..5"]),
 ];
 
@@ -71,6 +72,13 @@ fn a_slow_reader_leaves_a_stale_entry_unless_there_is_a_ttl_or_a_lease() {
     assert_eq!(check("strategy=update-delete", "stores cache x 1"), [""; 0]);
     assert_eq!(check("expiry=on&ttl=150ms", "not stores cache x 1"), [""; 0]);
     assert_eq!(check("strategy=leases", "not stores cache x 1"), [""; 0]);
+}
+
+#[test]
+fn older_records_of_kafka_need_eligible_leader_replicas() {
+    let check = |query, expectation| unmet(&format!("#/p/kafka/eligible-leaders?{query}&t=2s"), &[expectation]);
+    assert_eq!(check("eligible_leader_replicas=off", "acknowledged-writes-survive violated"), [""; 0]);
+    assert_eq!(check("eligible_leader_replicas=on", "acknowledged-writes-survive holds"), [""; 0]);
 }
 
 #[test]

@@ -195,3 +195,13 @@ fn an_unclean_election_empties_the_elr() {
         "set unclean_leader_election=on\n{N3_ELIGIBLE}\ncrash n1\ncrash n3\nheal\nrun 500ms\nexpect leader n2\nexpect not eligible n3"
     ));
 }
+
+#[test]
+fn kip_966_caps_the_minimum_of_a_write_at_the_number_of_brokers() {
+    for (option, outcome) in [("on", "ok"), ("off", "failed NotEnoughReplicas")] {
+        check(&format!(
+            "set servers=2 min_insync_replicas=3 eligible_leader_replicas={option}\nclient c1 via n1 write x 1\nrun 1s\n\
+             expect outcome c1 {outcome}"
+        ));
+    }
+}

@@ -22,8 +22,7 @@ pub(super) struct Eligibility {
 impl Eligibility {
     /// Returns the value of `min_isr` that the parameters ask for. It is at most the number of brokers.
     pub(super) fn configured_min_isr(cx: &Cx<'_>) -> u32 {
-        let brokers = u32::from(cx.node_count()) - 1;
-        if cx.config().eligible_leader_replicas { cx.config().min_insync_replicas.min(brokers) } else { 0 }
+        if cx.config().eligible_leader_replicas { cx.config().minimum_isr(cx.node_count()) } else { 0 }
     }
 
     pub(super) fn is_enabled(&self) -> bool {

@@ -76,6 +76,12 @@ pub struct Config {
 }
 
 impl Config {
+    /// Returns the least ISR for a write. With KIP-966 it is at most the number of brokers, as in Kafka since 3.7.
+    fn minimum_isr(&self, node_count: u16) -> u32 {
+        let brokers = u32::from(node_count.saturating_sub(1));
+        if self.eligible_leader_replicas { self.min_insync_replicas.min(brokers) } else { self.min_insync_replicas }
+    }
+
     fn is_idempotent(&self) -> bool {
         self.enable_idempotence && self.acks == Acks::All
     }

@@ -47,7 +47,7 @@ impl Clients {
                 return true;
             }
             trace!(cx, "complete", offset);
-            if u32::from(in_sync) < cx.config().min_insync_replicas {
+            if u32::from(in_sync) < cx.config().minimum_isr(cx.node_count()) {
                 trace!(cx, "too-few-after");
                 cx.reply_error(
                     producer,
@@ -76,8 +76,9 @@ impl Clients {
     fn produce(&mut self, cx: &mut Cx<'_>, replica: &mut Replica, record: Record) {
         let (Record { producer, sequence, .. }, acks) = (record, cx.config().acks);
         trace!(cx, "produce", producer, sequence);
-        trace!(cx, "enough-replicas", replica.metadata.isr.count(), cx.config().min_insync_replicas);
-        if acks == Acks::All && u32::from(replica.metadata.isr.count()) < cx.config().min_insync_replicas {
+        let minimum = cx.config().minimum_isr(cx.node_count());
+        trace!(cx, "enough-replicas", replica.metadata.isr.count(), minimum);
+        if acks == Acks::All && u32::from(replica.metadata.isr.count()) < minimum {
             trace!(cx, "too-few");
             return cx.reply_error(producer, sequence, RequestError::fatal(Error::NotEnoughReplicas.word()));
         }

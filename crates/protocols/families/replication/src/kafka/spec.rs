@@ -62,7 +62,7 @@ impl Spec for Kafka {
             &["unclean_leader_election", "replica_lag_time_max", "replica_fetch_wait_max"],
             "nodes",
         );
-        if config.acks == Acks::All && config.min_insync_replicas >= node_count.into() {
+        if config.acks == Acks::All && config.minimum_isr(node_count) >= node_count.into() {
             notes.adjust("min_insync_replicas", "kafka.setting.too_few_brokers");
         }
     }

@@ -48,14 +48,15 @@ pub(super) fn describe(world: &World<Kafka>) -> (Text, Tone) {
     };
     let offset = broker.replica.high_watermark;
     let text = |key| node_text(key, id).with("offset", number(offset));
+    let minimum = config.minimum_isr(world.node_count());
     if broker.replica.metadata.leader_epoch != metadata.leader_epoch {
         (node_text("kafka.state.elected", id), Tone::Neutral)
     } else if let Some(text) = stopped_watermark(world, id, broker) {
         (text, Tone::Warning)
     } else if offset < broker.replica.log().end() {
         (text("kafka.state.waiting").with("nodes", names(world, &behind(world, broker, offset))), Tone::Neutral)
-    } else if config.acks == Acks::All && u32::from(broker.replica.metadata.isr.count()) < config.min_insync_replicas {
-        (node_text("kafka.state.too_few", id).with("minimum", number(config.min_insync_replicas)), Tone::Warning)
+    } else if config.acks == Acks::All && u32::from(broker.replica.metadata.isr.count()) < minimum {
+        (node_text("kafka.state.too_few", id).with("minimum", number(minimum)), Tone::Warning)
     } else {
         (text("kafka.state.committed"), Tone::Neutral)
     }

@@ -223,7 +223,7 @@ kafka.min-insync.say.before: { en: "The next write gets NotEnoughReplicas, and i
 
 # acks=all with one replica
 kafka.last-replica.title: { en: "acks=all with one replica", zh: "acks=all 但只有一个副本" }
-kafka.last-replica.summary: { en: "The ISR can shrink to one broker. If that loses its disk, acknowledged records are gone, whatever the minimum.", zh: "ISR 可能缩小到只剩一个 broker。无论下限是多少，它的磁盘一丢，已确认的记录就没了。" }
+kafka.last-replica.summary: { en: "The ISR can shrink to one broker. If that loses its disk, acknowledged records are gone in Kafka 3.5, whatever the minimum.", zh: "ISR 可能缩小到只剩一个 broker。在 Kafka 3.5 中，无论下限是多少，它的磁盘一丢，已确认的记录就没了。" }
 kafka.last-replica.hint: { en: "Set the minimum of in-sync replicas to 2. That rejects this write, but would it save one from before the followers crashed?", zh: "把最少同步副本数设为 2。这次写入会被拒绝，但跟随者崩溃之前的写入能保住吗？" }
 kafka.last-replica.say.alone: { en: "The followers are down, so the ISR is only n1. The write is acknowledged, with acks=all and one copy.", zh: "跟随者都已停机，ISR 只剩 n1。写入在 acks=all 下得到确认，却只有一份。" }
 kafka.last-replica.say.offline: { en: "n1 has lost its disk. As the last in-sync replica, it is still the only one that may lead.", zh: "n1 丢失了磁盘。作为最后一个同步副本，它仍是唯一有资格当领导者的。" }

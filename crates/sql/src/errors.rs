@@ -73,7 +73,8 @@ fn with_table(key: &'static str, message: String, schema: &Schema) -> SessionErr
     SessionError::new(Text::key(key).with("message", Arg::Plain(message)).with("table", Arg::Plain(table)))
 }
 
-fn quote(sql: impl Display) -> String {
+/// Shortens SQL for a message.
+pub(crate) fn quote(sql: impl Display) -> String {
     let text = sql.to_string();
     match text.char_indices().nth(QUOTE_MAX) {
         Some((end, _)) => format!("{}…", &text[..end]),

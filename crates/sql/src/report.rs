@@ -1,6 +1,6 @@
 //! What became of a script: each result, and the notes that qualify it.
 
-use crate::errors::Result;
+use crate::errors::{Result, quote};
 use crate::results::{self, Entry, Response, explain};
 use crate::script::Script;
 use consistory_kernel::{Map, ProcessId};
@@ -15,7 +15,7 @@ pub struct Report {
     /// The results, in the order in which the sessions see them.
     pub rows: Vec<Row>,
     /// What the user should know about some of them.
-    pub notes: Vec<Note>,
+    pub notes: Vec<Text>,
     /// The sessions that have statements.
     pub sessions: Vec<ProcessId>,
     /// Those that still wait for a lock at the end.
@@ -38,16 +38,6 @@ pub struct Row {
     pub notes: Vec<usize>,
 }
 
-/// A note on some statements.
-#[derive(Clone, Debug)]
-#[non_exhaustive]
-pub struct Note {
-    /// What it says.
-    pub text: Text,
-    /// The lines of those statements.
-    pub lines: Vec<u32>,
-}
-
 impl Report {
     /// Replays the run of a script up to its cursor.
     pub fn new(script: &Script, run: &mut dyn Session) -> Result<Self> {
@@ -64,7 +54,7 @@ impl Report {
             let statement = script.all_statements().filter(|own| own.client == client).nth(*sent - 1);
             let written = statement.iter().flat_map(|own| own.notes.iter().cloned());
             let texts = written.chain(entry.caveats.iter().copied().map(explain));
-            let notes = texts.map(|text| report.add_note(text, statement.and_then(|own| own.line))).collect();
+            let notes = texts.map(|text| report.add_note(text)).collect();
             report.rows.push(Row { entry, is_setup: time < script.time_of(0), is_resumed, notes });
         }
         let console = results::console(run)?;
@@ -88,25 +78,20 @@ impl Report {
     /// Returns everything but the rows as one paragraph.
     pub fn summary(&self) -> Text {
         let found = Text::key("sql.found").with("sessions", nested(self.sessions_text()));
-        let notes = self.notes.iter().map(|Note { text, lines }| {
-            let lines: Vec<String> = lines.iter().map(ToString::to_string).collect();
-            if lines.is_empty() {
-                return text.clone();
-            }
-            Text::key("sql.at_lines").with("lines", plain(lines.join(", "))).with("note", nested(text.clone()))
+        let notes = self.notes.iter().enumerate().filter_map(|(index, note)| {
+            let first = self.rows.iter().find(|row| row.notes.contains(&index))?;
+            Some(Text::key("sql.about").with("sql", plain(quote(&first.entry.sql))).with("note", nested(note.clone())))
         });
         let join = |first, second| Text::key("sql.joined").with("first", nested(first)).with("second", nested(second));
         self.open_text().into_iter().chain(notes).fold(found, join)
     }
 
-    fn add_note(&mut self, text: Text, line: Option<u32>) -> usize {
-        let index = self.notes.iter().position(|note| note.text == text).unwrap_or_else(|| {
-            self.notes.push(Note { text, lines: Vec::new() });
+    /// Returns the index of a note, which is added if it is new.
+    fn add_note(&mut self, note: Text) -> usize {
+        self.notes.iter().position(|known| *known == note).unwrap_or_else(|| {
+            self.notes.push(note);
             self.notes.len() - 1
-        });
-        let lines = &mut self.notes[index].lines;
-        lines.extend(line.filter(|line| !lines.contains(line)));
-        index
+        })
     }
 }
 

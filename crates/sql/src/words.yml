@@ -39,7 +39,7 @@ sql.found: { en: "Sessions found: %{sessions}.", zh: "识别到的会话：%{ses
 sql.sessions: { en: "%{count} (%{names})", zh: "%{count} 个（%{names}）" }
 sql.sessions.unmarked: { en: "%{count}; mark several with “-- T1”, “-- Session 2” or “T1:”", zh: "%{count} 个；多个会话请用“-- T1”“-- 会话2”或“T1:”标明" }
 sql.left_open: { en: "Still open at the end: %{names}. Most anomalies are found only at a commit, so add COMMIT.", zh: "结束时仍未完成的事务：%{names}。多数异常要到提交时才能发现，请补上 COMMIT。" }
-sql.at_lines: { en: "Line %{lines}: %{note}", zh: "第 %{lines} 行：%{note}" }
+sql.about: { en: "“%{sql}”: %{note}", zh: "“%{sql}”：%{note}" }
 sql.joined: { en: "%{first} %{second}", zh: "%{first}%{second}" }
 sql.note.remark: { en: "A comment names session %{other}, but was read as a remark: the statement runs in T%{own}. To move it, put a mark before it.", zh: "注释提到了会话 %{other}，但被当作说明文字：这条语句在 T%{own} 中执行。如需更改，请在语句前加上标记。" }
 sql.note.implicit_commit: { en: "MySQL commits the open transaction before a BEGIN, so a COMMIT was added.", zh: "MySQL 会在 BEGIN 之前提交进行中的事务，因此补上了一条 COMMIT。" }

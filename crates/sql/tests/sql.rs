@@ -182,7 +182,7 @@ fn a_report_counts_the_sessions_and_names_the_open_transactions() {
     assert!(summary("T1: begin; read 2\nT2: read 2").contains("Still open at the end: T1."));
     let unmarked = summary("-- Alice\nbegin;\n-- Bob\nbegin; commit");
     assert!(
-        unmarked.contains("found: 1; mark several") && unmarked.contains("Line 6: This BEGIN is ignored"),
+        unmarked.contains("found: 1; mark several") && unmarked.contains("“BEGIN”: This BEGIN is ignored"),
         "{unmarked}"
     );
 }
@@ -245,36 +245,44 @@ fn mysql_commits_implicitly_and_can_stop_committing() {
 }
 
 #[test]
-fn a_known_difference_gets_a_note_at_its_line() {
+fn a_known_difference_gets_a_note_beside_its_result() {
     let on_stock = |text: &str| format!("{SETUP}{text}");
     let inserts = on_stock("T1: begin; read 4\nT2: begin; insert 5 1");
     let scan = on_stock("T1: begin; add 10 1\nT2: update stock set amount = 0");
     let cases = "create table b (k text primary key, n int); insert into b values ('Red', 1);\nT1: read RED".to_owned();
     let mysql = "engine=mysql level=repeatable-read";
-    for (affected, unaffected, text, line, note) in [
-        ("level=serializable", Some("level=serializable page_locks=on"), inserts, 4, "page_locks"),
-        ("", Some(mysql), scan, 4, "scan_order"),
-        (mysql, Some(""), cases, 2, "collation"),
-        (mysql, Some(""), on_stock("T1: update 10 8\nT1: update 2 6"), 4, "same_value"),
-        (mysql, Some(""), on_stock("T1: insert 0 1"), 3, "generated_key"),
+    for (affected, unaffected, text, sql, note) in [
+        (
+            "level=serializable",
+            Some("level=serializable page_locks=on"),
+            inserts,
+            "INSERT INTO stock VALUES (5",
+            "page_locks",
+        ),
+        ("", Some(mysql), scan, "UPDATE stock SET amount=0", "scan_order"),
+        (mysql, Some(""), cases, "SELECT n", "collation"),
+        (mysql, Some(""), on_stock("T1: update 10 8\nT1: update 2 6"), "UPDATE stock SET amount=6", "same_value"),
+        (mysql, Some(""), on_stock("T1: insert 0 1"), "INSERT INTO stock VALUES (0", "generated_key"),
         (
             mysql,
             None,
             on_stock("T1: select * from stock where amount - 9 > 0").replace("t int", "t int unsigned"),
-            3,
+            "SELECT *",
             "unsigned_condition",
         ),
-        ("", None, SETUP.replace("KEY", "KEY DEFERRABLE"), 1, "deferred"),
+        ("", None, SETUP.replace("KEY", "KEY DEFERRABLE"), "CREATE", "deferred"),
         (
             "",
             None,
-            on_stock("T1: select item, amount from stock\nT1: select amount, item from stock"),
-            4,
+            on_stock("T1: select item, amount from stock\nT1: select amount, item from stock where item = 2"),
+            "SELECT * FROM stock WHERE",
             "column_order",
         ),
     ] {
-        let notes = report(affected, &text).notes.into_iter().map(|note| (note.text.key.to_owned(), note.lines));
-        assert_eq!(notes.collect::<Vec<_>>(), [(format!("sql.note.{note}"), vec![line])]);
+        let Report { rows, notes, .. } = report(affected, &text);
+        assert_eq!(notes.iter().map(|text| text.key).collect::<Vec<_>>(), [format!("sql.note.{note}")]);
+        let noted: Vec<_> = rows.iter().filter(|row| !row.notes.is_empty()).map(|row| &row.entry.sql).collect();
+        assert!(matches!(noted[..], [only] if only.starts_with(sql)), "{note}: {noted:?}");
         assert!(unaffected.is_none_or(|settings| report(settings, &text).notes.is_empty()), "{note}");
     }
 }

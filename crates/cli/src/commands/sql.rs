@@ -31,7 +31,7 @@ fn names(clients: &[ProcessId]) -> Vec<String> {
 }
 
 fn results(report: &Report, run: &dyn Session) -> Results {
-    let notes: Vec<String> = report.notes.iter().map(|note| english(&note.text)).collect();
+    let notes: Vec<String> = report.notes.iter().map(english).collect();
     let mut statements = Vec::new();
     let mut lines = Vec::new();
     for row in &report.rows {

@@ -195,7 +195,9 @@ fn parts_are_found_through_their_relationships() {
     parts.extend([("_rels/.rels".to_owned(), root), ("[Content_Types].xml".to_owned(), String::new())]);
     assert_eq!(results(&grade(zip(&parts))), results(&grade(xlsx(&[Tab::new("A", XLSX)]))));
 
-    parts.iter_mut().for_each(|(_, xml)| *xml = xml.replace("workbook>", "document>"));
+    for (_, xml) in &mut parts {
+        *xml = xml.replace("workbook>", "document>");
+    }
     assert_eq!(error(&zip(&parts)), SheetError::Binary);
 }
 

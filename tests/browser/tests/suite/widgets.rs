@@ -221,7 +221,7 @@ pub(crate) fn a_deadlock_is_typed_while_the_run_plays(engine: Engine) {
     wait_for_condition(&browser, "document.activeElement.value === ''");
     browser.click_within("button", "Previous input", "c2");
     wait_for_condition(&browser, "document.activeElement.value === 'SELECT sum(v) FROM t'");
-    browser.fill("SQL for c2", "/* Session 1 */ BEGIN; BEGIN;");
+    browser.fill("SQL for c2", "BEGIN");
     browser.press_key(&Key::Enter);
     wait_for_text(&browser, ".prompt-message", "This BEGIN is ignored");
     page.assert_no_errors();

@@ -78,10 +78,10 @@ impl Script {
         }
         let setup = rows.iter().map(|row| Statement::implied(FIRST, row)).collect();
         let mut script = Self { schema, setup, statements: Vec::new() };
-        script.schema.sessions = 0;
         let number = |source: &Source| if let Some(Mark::Session(number)) = source.mark { number } else { 0 };
         let either = sources.iter().map(number).max().unwrap_or(0).saturating_add(1);
         let has_marks = sources.iter().any(|source| source.mark.is_some());
+        let mut sessions = SESSIONS_MIN;
         let mut blocks = Blocks::new(engine, []);
         let mut create = Statement::implied(FIRST, "");
         let mut is_first = true;
@@ -124,10 +124,10 @@ impl Script {
                 let notes = vec![Text::key("sql.note.implicit_commit")];
                 script.statements.push(Statement { notes, ..Statement::implied(statement.client, "commit") });
             }
-            script.schema.sessions = script.schema.sessions.max(session);
+            sessions = sessions.max(session);
             script.statements.push(statement);
         }
-        script.schema.sessions = script.schema.sessions.max(SESSIONS_MIN);
+        script.schema.sessions = sessions;
         script.complete_setup(create);
         Ok(script)
     }

@@ -50,8 +50,9 @@ impl Scope<'_> {
     /// Returns the standard form of a statement that is already in the scenario language.
     fn short_statement(self, text: &str) -> Option<String> {
         // Only `CREATE TABLE` starts a run with another table, and `set session` means something else in SQL.
-        let is_sql =
-            ["create", "set session transaction"].iter().any(|start| text.to_ascii_lowercase().starts_with(start));
+        let is_sql = ["create", "set session transaction isolation"]
+            .iter()
+            .any(|start| text.to_ascii_lowercase().starts_with(start));
         if is_sql { None } else { operation(text, self.schema.key_type) }
     }
 

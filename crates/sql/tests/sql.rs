@@ -219,6 +219,7 @@ fn a_fix_that_fails_in_postgresql_fails_here() {
     let twice = "begin; read 2\nT2: add 2 1\nT1: read 2";
     let settings = "engine=postgres level=read-committed";
     check(settings, &format!("T1: set session {level}; {twice}"), "6 | 1 row | 7");
+    check(settings, &format!("T1: set session transaction repeatable-read; {twice}"), "6 | 1 row | 6");
     let characteristics = format!("set session characteristics as {level}");
     check(settings, &format!("T1: {characteristics}; {twice}"), "6 | 1 row | 6");
     check(settings, &format!("T1: begin; {characteristics}; commit; {twice}"), "6 | 1 row | 6");

@@ -91,7 +91,7 @@ pub(super) fn split(code: &str, fence_line: u32) -> (Vec<Condition>, String) {
 
 /// Removes a comment that fills a line of a `feedback` block or follows a condition. In a sentence, `#` is text.
 pub(crate) fn without_feedback_comment(line: &str) -> &str {
-    let unquoted = line.trim_start_matches(['>', ' ', '\t']);
+    let unquoted = crate::markdown::unquoted(line);
     let is_comment = without_comment(unquoted).trim().is_empty();
     if is_comment || Condition::parse(unquoted, 0).is_some() { without_comment(line) } else { line }
 }

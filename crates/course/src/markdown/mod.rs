@@ -9,7 +9,7 @@ mod secrets;
 mod unsupported;
 
 pub(crate) use read::blocks;
-pub(crate) use secrets::public;
+pub(crate) use secrets::{public, unquoted};
 
 use crate::math;
 use consistory_scene::Text;

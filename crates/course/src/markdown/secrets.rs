@@ -153,7 +153,7 @@ fn sweep_comments(text: &str) -> impl Iterator<Item = Cut> {
 }
 
 /// Removes a line's indentation, and the markers of block quotes.
-fn unquoted(line: &str) -> &str {
+pub(crate) fn unquoted(line: &str) -> &str {
     line.trim_start_matches(|next: char| next.is_whitespace() || next == '>')
 }
 

@@ -108,6 +108,8 @@ pub(crate) trait Machines: Any {
     fn run(&mut self, env: StepEnv<'_>, id: ProcessId, input: Input);
     /// Runs the monitor to check the properties.
     fn observe(&mut self, input: &MonitorInput<'_>, report: &mut MonitorReport);
+    /// Returns whether the monitor must run after a message is lost.
+    fn observes_losses(&self) -> bool;
     /// Drops a node's state and timers, and applies the crash to its disk.
     fn stop(&mut self, id: ProcessId, disk: DiskOutcome, now: Time);
     /// Returns a node's state, or `None` if it is down.
@@ -305,6 +307,10 @@ impl<P: Protocol> Machines for TypedMachines<P> {
             config,
         };
         P::Monitor::observe(Rc::make_mut(&mut self.monitor), &observation, report);
+    }
+
+    fn observes_losses(&self) -> bool {
+        P::Monitor::OBSERVES_LOSSES
     }
 
     fn stop(&mut self, id: ProcessId, disk: DiskOutcome, now: Time) {

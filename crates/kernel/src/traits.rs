@@ -116,6 +116,10 @@ impl Operation for Never {
 
 /// A monitor that checks the protocol's properties during a run.
 pub trait Observer<P: Protocol>: Clone + Default + Hash {
+    /// Whether it also observes the loss of a message between nodes, as a step of the receiver that changes nothing. A
+    /// property that depends on the [messages in flight](Observation::messages) needs that.
+    const OBSERVES_LOSSES: bool = false;
+
     /// Checks the world after a step, and records the results in `report`.
     fn observe(&mut self, observation: &Observation<'_, P>, report: &mut MonitorReport);
 

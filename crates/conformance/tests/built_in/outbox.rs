@@ -56,3 +56,31 @@ fn each_strategy_ends_the_introduction_differently() {
         assert_eq!(violated, expected.as_slice(), "{strategy}");
     }
 }
+
+#[test]
+fn the_loss_of_the_last_copy_is_reported_although_no_node_takes_a_step() {
+    for (strategy, second, property) in DUAL_WRITES {
+        let in_flight = format!("at 50ms crash {second}; at 65ms crash service; expect {property} holds");
+        check(strategy, &format!("{in_flight}; run 16ms; expect {property} violated"));
+    }
+}
+
+#[test]
+fn an_event_that_is_confirmed_but_not_applied_is_lost() {
+    let reused_offset = "at 300ms crash broker lose-disk; restart broker; client c1 write y 2; run 1s";
+    check(
+        "outbox-idempotent",
+        &format!("{reused_offset}; expect applied 1; expect lost 1; expect no-lost-event violated"),
+    );
+}
+
+#[test]
+fn two_transactions_in_place_of_one_lose_an_event_only_in_a_crash() {
+    for (mutant, crash) in
+        [("id-first", "at 110ms crash consumer; restart consumer"), ("insert-late", "at 50ms crash service")]
+    {
+        let strategy = format!("outbox-idempotent; mutant {mutant}; set retry=10ms");
+        check(&strategy, "run 1s; expect applied 1; expect lost 0");
+        check(&strategy, &format!("{crash}; run 1s; expect applied 0; expect lost 1"));
+    }
+}

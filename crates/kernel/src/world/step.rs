@@ -115,6 +115,9 @@ impl AnyWorld {
         self.core.counters.dropped += 1;
         let step = self.core.current();
         journal.note(step, to, None, reason, &[("from", Fact::Process(from)), ("to", Fact::Process(to))]);
+        if matches!(flight.body, Body::Peer { .. }) && self.machines.observes_losses() {
+            self.check_properties(to, journal);
+        }
     }
 
     fn fire(&mut self, node: ProcessId, sequence: u32, journal: &mut Journal) {

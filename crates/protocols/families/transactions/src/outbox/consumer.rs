@@ -2,10 +2,14 @@
 
 use super::event::{Event, IdTable};
 use super::message::{Message, Position};
+use super::node::Timer;
 use super::storage::{Durable, Record};
 use super::{BROKER, Cx, Mutant};
-use consistory_kernel::{Map, trace};
+use consistory_kernel::{MS, Map, Time, trace};
 use consistory_protocol_api::blocks::applied_log::Unhashed;
+
+/// The time between the two transactions of [`Mutant::IdFirst`].
+const SECOND_TRANSACTION_DELAY: Time = 20 * MS;
 
 /// The state of the consumer.
 #[derive(Clone, Debug, Hash)]
@@ -15,6 +19,8 @@ pub struct Consumer {
     next_offsets: Map<u32, u32>,
     /// The ids that [`Mutant::VolatileIds`] has kept off the disk.
     volatile_ids: IdTable<bool>,
+    /// The event whose id [`Mutant::IdFirst`] has stored, until it is applied.
+    postponed: Option<(Event, Position)>,
     /// The event that was handled last, if it was skipped as a duplicate.
     pub(super) skipped: Unhashed<Option<Event>>,
 }
@@ -25,24 +31,36 @@ impl Consumer {
             durable: durable.clone(),
             next_offsets: Map::new(),
             volatile_ids: IdTable::default(),
+            postponed: None,
             skipped: Unhashed(None),
         }
     }
 
     pub(super) fn on_deliver(&mut self, cx: &mut Cx<'_>, event: Event, position: Position) {
         trace!(cx, "on-deliver", event.key.fact(), event.value);
+        // It handles one event at a time, and the broker will repeat this one.
+        if self.postponed.is_some() {
+            return;
+        }
         let next_offset = self.next_offsets.entry(position.partition).or_default();
         trace!(cx, "is-unread", position.offset, *next_offset);
         if position.offset >= *next_offset {
             trace!(cx, "read");
             *next_offset = position.offset + 1;
-            self.handle(cx, event);
+            self.handle(cx, event, position);
         }
-        trace!(cx, "send-consumed");
-        cx.send(BROKER, Message::Consumed(position));
+        if self.postponed.is_none() {
+            confirm(cx, position);
+        }
     }
 
-    fn handle(&mut self, cx: &mut Cx<'_>, event: Event) {
+    pub(super) fn apply_postponed(&mut self, cx: &mut Cx<'_>) {
+        let Some((event, position)) = self.postponed.take() else { return };
+        self.apply(cx, event);
+        confirm(cx, position);
+    }
+
+    fn handle(&mut self, cx: &mut Cx<'_>, event: Event, position: Position) {
         trace!(cx, "is-duplicate");
         if self.durable.ids.get(event.id) || self.volatile_ids.get(event.id) {
             trace!(cx, "skip");
@@ -50,8 +68,19 @@ impl Consumer {
             cx.note("outbox.skips", &event.facts());
             return;
         }
-        trace!(cx, "apply");
         self.skipped.0 = None;
+        if cx.config().is_idempotent() && cx.has_mutant(Mutant::IdFirst) {
+            cx.apply_and_persist(&mut self.durable, Record::StoreId(event));
+            cx.note("outbox.stores_id", &event.facts());
+            self.postponed = Some((event, position));
+            cx.set_timer_after(Timer::Apply, SECOND_TRANSACTION_DELAY);
+        } else {
+            self.apply(cx, event);
+        }
+    }
+
+    fn apply(&mut self, cx: &mut Cx<'_>, event: Event) {
+        trace!(cx, "apply");
         let stores_id = cx.config().is_idempotent() && !cx.has_mutant(Mutant::VolatileIds);
         if cx.config().is_idempotent() && !stores_id {
             *self.volatile_ids.get_mut(event.id) = true;
@@ -59,4 +88,9 @@ impl Consumer {
         cx.apply_and_persist(&mut self.durable, Record::Apply { event, stores_id });
         cx.note("outbox.applies", &event.facts());
     }
+}
+
+fn confirm(cx: &mut Cx<'_>, position: Position) {
+    trace!(cx, "send-consumed");
+    cx.send(BROKER, Message::Consumed(position));
 }

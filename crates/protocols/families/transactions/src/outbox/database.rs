@@ -25,7 +25,9 @@ impl Database {
     pub(super) fn on_commit(&mut self, cx: &mut Cx<'_>, event: Event, tables: Tables) {
         trace!(cx, "commit", event.key.fact(), event.value);
         trace!(cx, "is-new-write");
-        if !self.durable.ids.get(event.id) {
+        // The row has stored the id already.
+        let is_late_insert = tables == Tables::Outbox && cx.has_mutant(Mutant::InsertLate);
+        if !self.durable.ids.get(event.id) || is_late_insert {
             trace!(cx, "write");
             cx.apply_and_persist(&mut self.durable, Record::Commit(event, tables));
             if tables.has_row() {

@@ -62,7 +62,9 @@ pub(super) fn violation(world: &World<Outbox>, violation: &Violation) -> Option<
     Some(match violation.property {
         properties::NO_LOST_EVENT => {
             let event = findings.last_lost?;
-            Alert::new(event_text("outbox.violation.lost", event)).contrasting([anchor(DATABASE_ROWS, event, 0)])
+            let is_discarded = world.monitor().is_discarded(event);
+            let key = if is_discarded { "outbox.violation.discarded" } else { "outbox.violation.lost" };
+            Alert::new(event_text(key, event)).contrasting([anchor(DATABASE_ROWS, event, 0)])
         }
         properties::NO_PHANTOM_EVENT => {
             let event = findings.last_phantom?;

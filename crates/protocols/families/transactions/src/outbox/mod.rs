@@ -93,6 +93,10 @@ mutants! { #[non_exhaustive] "outbox.mutant." {
     RelayConcurrently = "relay-concurrently" breaks "order-per-key",
     /// Events go to the partitions in turn, whatever their keys.
     IgnoreKey = "ignore-key" breaks "order-per-key",
+    /// The consumer stores an event's id, and applies the event in a later transaction.
+    IdFirst = "id-first" breaks "no-lost-event",
+    /// The service inserts the event in a transaction of its own, after it has committed the row.
+    InsertLate = "insert-late" breaks "no-lost-event",
 } }
 
 impl Protocol for Outbox {

@@ -21,6 +21,8 @@ pub enum Timer {
     Publish(Event),
     /// The `Deliver` of a partition.
     Deliver(u32),
+    /// No timeout, but the start of the consumer's second transaction under [`Mutant::IdFirst`](super::Mutant::IdFirst).
+    Apply,
 }
 
 /// Sends a request, and starts its timeout.
@@ -63,6 +65,7 @@ impl Node {
             (Self::Database(database), Input::Timer(Timer::Change)) => database.send_oldest(cx),
             (Self::Relay(_), Input::Timer(Timer::Publish(event))) => Relay::publish(cx, event),
             (Self::Broker(broker), Input::Timer(Timer::Deliver(partition))) => broker.deliver(cx, partition),
+            (Self::Consumer(consumer), Input::Timer(Timer::Apply)) => consumer.apply_postponed(cx),
             (_, Input::Timer(timer)) => unreachable!("{timer:?} belongs to another role"),
         }
     }

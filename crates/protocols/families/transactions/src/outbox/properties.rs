@@ -1,9 +1,9 @@
 //! The properties, and the monitor that checks them by following the nodes' records.
 
 use super::event::{Event, IdTable};
-use super::message::Message;
+use super::message::{Message, Tables};
 use super::node::Node;
-use super::storage::Record;
+use super::storage::{Durable, Record};
 use super::{BROKER, CONSUMER, DATABASE, Outbox, SERVICE, SOURCE};
 use consistory_kernel::{Chunks, Map, MonitorReport, Observation, Observer, ProcessId, Set, Time};
 use consistory_protocol_api::blocks::applied_log::Unhashed;
@@ -11,7 +11,8 @@ use consistory_protocol_api::blocks::kv::Key;
 use consistory_protocol_api::properties;
 
 properties! { "outbox.property." {
-    /// The event of a committed write has been published, or a node or a message still has it.
+    /// The event of a committed write has been published, or a node or a message still has it. The consumer
+    /// confirms no event without applying it.
     NO_LOST_EVENT = always "no-lost-event" from SOURCE, unless(Some("outbox.beyond.dual_write"));
     /// The write of a published event has been committed, or the service or a message still has it.
     NO_PHANTOM_EVENT = always "no-phantom-event" from SOURCE, unless(Some("outbox.beyond.dual_write"));
@@ -39,6 +40,8 @@ struct Status {
     applications: u32,
     /// The index of the consumer's record that applied it last.
     last_application: u64,
+    /// Whether the consumer has confirmed it without applying it.
+    is_discarded: bool,
 }
 
 impl Status {
@@ -87,6 +90,8 @@ pub struct Monitor {
     /// Each node's records as last observed. A slow disk may have more, and a damaged one fewer.
     records: Map<ProcessId, Chunks<Record>>,
     statuses: IdTable<Status>,
+    /// The number of events in each partition that the consumer has confirmed.
+    confirmed: Map<u32, usize>,
     /// The events that have a [risk](Status::risk), until it has passed or has been reported.
     pub(super) at_risk: Set<Event>,
     /// Of each key's applied events, the one that was committed last.
@@ -95,9 +100,12 @@ pub struct Monitor {
 }
 
 impl Observer<Outbox> for Monitor {
+    const OBSERVES_LOSSES: bool = true;
+
     fn observe(&mut self, observation: &Observation<'_, Outbox>, report: &mut MonitorReport) {
         let node = observation.node();
-        let records = &node.and_then(Node::durable).unwrap_or(observation.disk()).records;
+        let durable = node.and_then(Node::durable).unwrap_or(observation.disk());
+        let records = &durable.records;
         let mut known = self.records.remove(&observation.changed).unwrap_or_default();
         for index in (records.len()..known.len()).rev() {
             self.undo(*known.get(index).expect("the index is below the length"));
@@ -105,6 +113,9 @@ impl Observer<Outbox> for Monitor {
         known.truncate(records.len());
         for record in records.iter_from(known.len()) {
             self.follow(*record, known.len() as u64, observation.time, report);
+            if let Record::Advance(partition) = *record {
+                self.check_confirmed(durable, partition, report);
+            }
             known.push(*record);
         }
         self.records.insert(observation.changed, known);
@@ -171,12 +182,30 @@ impl Monitor {
                 }
                 self.check_order(event, report);
             }
-            Record::Advance(_) => {}
+            Record::Advance(_) | Record::StoreId(_) => {}
+        }
+    }
+
+    /// Checks that the consumer has applied the event that the broker will not deliver again.
+    fn check_confirmed(&mut self, broker: &Durable, partition: u32, report: &mut MonitorReport) {
+        let offset = self.confirmed.entry(partition).or_default();
+        let event = broker.partitions.get(&partition).and_then(|own| own.log.get(*offset)).copied();
+        *offset += 1;
+        let Some(event) = event else { return };
+        let status = self.statuses.get(event.id);
+        if status.applications == 0 && !status.is_discarded {
+            self.update(event, |status| status.is_discarded = true);
+            self.findings.0.lost += 1;
+            self.findings.0.last_lost = Some(event);
+            report.violate(NO_LOST_EVENT, &[CONSUMER]);
         }
     }
 
     /// Forgets a record that a damaged disk has lost.
     fn undo(&mut self, record: Record) {
+        if let Record::Advance(partition) = record {
+            *self.confirmed.entry(partition).or_default() -= 1;
+        }
         let Some(event) = record.event() else { return };
         self.update(event, |status| match record {
             Record::Commit(_, tables) => {
@@ -188,7 +217,7 @@ impl Monitor {
             Record::Delete(_) => status.in_outbox += 1,
             Record::Append(..) => status.published -= 1,
             Record::Apply { .. } => status.applications -= 1,
-            Record::Advance(_) => {}
+            Record::Advance(_) | Record::StoreId(_) => {}
         });
     }
 
@@ -217,15 +246,18 @@ impl Monitor {
     fn check_risk(&mut self, observation: &Observation<'_, Outbox>, event: Event, report: &mut MonitorReport) {
         let is_committed = self.is_committed(event);
         let is_missing_write = |message: &Message| match *message {
-            Message::Commit(carried, tables) => carried == event && tables.has_row() && !is_committed,
+            Message::Commit(carried, tables) => carried == event && (tables == Tables::Outbox) == is_committed,
             Message::Change(carried) | Message::Publish(carried) => carried == event && is_committed,
             _ => false,
         };
-        let target = if is_committed { BROKER } else { DATABASE };
-        let observed = self.records.get(&target).map_or(0, Chunks::len);
+        let is_being_written = |node| {
+            let observed = self.records.get(&node).map_or(0, Chunks::len);
+            observation.disk_of(node).records.iter_from(observed).any(|record| record.event() == Some(event))
+        };
         if observation.up().any(|(id, node)| (is_committed || id == SERVICE) && node.has_pending(event.id))
             || observation.messages().any(is_missing_write)
-            || observation.disk_of(target).records.iter_from(observed).any(|record| record.event() == Some(event))
+            || is_being_written(DATABASE)
+            || is_committed && is_being_written(BROKER)
         {
             return;
         }
@@ -240,6 +272,10 @@ impl Monitor {
             findings.last_phantom = Some(event);
             report.violate(NO_PHANTOM_EVENT, &[DATABASE]);
         }
+    }
+
+    pub(super) fn is_discarded(&self, event: Event) -> bool {
+        self.statuses.get(event.id).is_discarded
     }
 
     pub(super) fn is_committed(&self, event: Event) -> bool {

@@ -31,8 +31,11 @@ impl Task {
             Strategy::CommitPublish => Self { request: write_row, next: Some(Message::Publish(event)) },
             Strategy::PublishCommit => Self { request: Message::Publish(event), next: Some(write_row) },
             Strategy::Outbox | Strategy::OutboxIdempotent => {
+                let insert_event = Message::Commit(event, Tables::Outbox);
                 if cx.has_mutant(Mutant::TwoTransactions) {
-                    Self { request: Message::Commit(event, Tables::Outbox), next: Some(write_row) }
+                    Self { request: insert_event, next: Some(write_row) }
+                } else if cx.has_mutant(Mutant::InsertLate) {
+                    Self { request: write_row, next: Some(insert_event) }
                 } else {
                     Self { request: Message::Commit(event, Tables::Both), next: None }
                 }

@@ -19,14 +19,18 @@ pub enum Record {
     Advance(u32),
     /// A transaction of the consumer, which may also store the event's id.
     Apply { event: Event, stores_id: bool },
+    /// Under [`Mutant::IdFirst`](super::Mutant::IdFirst), the consumer stores an id in a transaction of its own.
+    StoreId(Event),
 }
 
 impl Record {
     pub(super) fn event(self) -> Option<Event> {
         match self {
-            Self::Commit(event, _) | Self::Delete(event) | Self::Append(event, _) | Self::Apply { event, .. } => {
-                Some(event)
-            }
+            Self::Commit(event, _)
+            | Self::Delete(event)
+            | Self::Append(event, _)
+            | Self::Apply { event, .. }
+            | Self::StoreId(event) => Some(event),
             Self::Advance(_) => None,
         }
     }
@@ -101,6 +105,7 @@ impl Storage for Durable {
                 self.write_row(event);
                 *self.ids.get_mut(event.id) |= stores_id;
             }
+            Record::StoreId(event) => *self.ids.get_mut(event.id) = true,
         }
     }
 }

@@ -35,7 +35,7 @@ impl Render for Outbox {
             }
         };
         let rows = node.durable().into_iter().flat_map(|durable| durable.rows.values());
-        let timeout = world.timers(id).iter().min_by_key(|armed| armed.fires_at);
+        let timeout = world.timers(id).iter().filter(|_| id != CONSUMER).min_by_key(|armed| armed.fires_at);
         Card {
             timer: timeout.map(|armed| arc("outbox.timer.retry", armed)),
             fields: [summary].into_iter().chain(rows.map(|row| data_field(row.key, row.value))).collect(),

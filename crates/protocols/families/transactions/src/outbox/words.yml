@@ -13,7 +13,7 @@ outbox.strategy.outbox_idempotent: { en: "Outbox, idempotent consumer", zh: "发
 
 # Properties and mutants
 outbox.property.no-lost-event: { en: "No lost event", zh: "事件不丢失" }
-outbox.property.no-lost-event.says: { en: "The event of every committed write has reached the broker, or a node or a message still has it.", zh: "每次已提交写入的事件，要么已到达消息代理，要么仍在某个节点或消息中。" }
+outbox.property.no-lost-event.says: { en: "The event of every committed write has reached the broker, or a node or a message still has it. The consumer confirms no event without applying it.", zh: "每次已提交写入的事件，要么已到达消息代理，要么仍在某个节点或消息中。消费者不会确认未应用的事件。" }
 outbox.property.no-phantom-event: { en: "No phantom event", zh: "没有幽灵事件" }
 outbox.property.no-phantom-event.says: { en: "The write of every published event has been committed, or is still in progress.", zh: "每个已发布事件对应的写入，要么已经提交，要么仍在进行。" }
 outbox.property.applied-once: { en: "Applied once", zh: "只应用一次" }
@@ -41,6 +41,10 @@ outbox.mutant.relay-concurrently.rule: { en: "Only the oldest event of the outbo
 outbox.key.ignore-key: { en: "One log per key", zh: "同键同日志" }
 outbox.mutant.ignore-key: { en: "Events go to the broker's logs in turn, whatever their keys.", zh: "事件轮流进入消息代理的各份日志，与键无关。" }
 outbox.mutant.ignore-key.rule: { en: "If the broker has several logs, all events of a key go to the same one.", zh: "消息代理有多份日志时，同一个键的事件都进入同一份。" }
+outbox.mutant.id-first: { en: "The idempotent consumer stores an event's id first, and applies the event in a later transaction.", zh: "幂等消费者先保存事件的 ID，再在之后的事务中应用事件。" }
+outbox.mutant.id-first.rule: { en: "The idempotent consumer stores an event's id no earlier than its effect.", zh: "幂等消费者保存事件的 ID 不早于保存其效果。" }
+outbox.mutant.insert-late: { en: "The service commits the row, and then inserts the event into the outbox in a second transaction.", zh: "服务先提交数据行，再用第二个事务把事件插入发件箱。" }
+outbox.mutant.insert-late.rule: { en: "The event is in the outbox as soon as its row is committed.", zh: "数据行一提交，它的事件就已在发件箱中。" }
 
 # Cards and messages
 outbox.role.database: { en: "Database", zh: "数据库" }
@@ -83,6 +87,7 @@ outbox.inserts: { en: "The event %{key}=%{value} is inserted into the outbox", z
 outbox.deletes: { en: "The event %{key}=%{value} is deleted from the outbox", zh: "事件 %{key}=%{value} 从发件箱中删除" }
 outbox.appends: { en: "The broker appends %{key}=%{value}", zh: "消息代理追加 %{key}=%{value}" }
 outbox.applies: { en: "The consumer applies %{key}=%{value}", zh: "消费者应用 %{key}=%{value}" }
+outbox.stores_id: { en: "The consumer stores the id of %{key}=%{value}, but has not applied it yet", zh: "消费者保存了 %{key}=%{value} 的 ID，但尚未应用该事件" }
 outbox.skips: { en: "The consumer skips %{key}=%{value}, whose id it knows", zh: "消费者已有 %{key}=%{value} 的 ID，跳过该事件" }
 
 # Explanations
@@ -118,6 +123,7 @@ outbox.line.partition: { en: "log %{number}", zh: "日志 %{number}" }
 outbox.line.applied: { en: "applied", zh: "已应用" }
 outbox.line.skipped: { en: "skipped as a duplicate", zh: "重复事件，已跳过" }
 outbox.violation.lost: { en: "db has committed %{event}, but no node will publish its event.", zh: "db 已提交 %{event}，但没有节点会发布它的事件。" }
+outbox.violation.discarded: { en: "the consumer has confirmed the event %{event} without applying it, so the broker will not deliver it again.", zh: "consumer 确认了事件 %{event}，却没有应用它，broker 不会再投递。" }
 outbox.violation.phantom: { en: "%{event} has been published, but no node will commit it to db.", zh: "%{event} 已经发布，但没有节点会把它提交到 db。" }
 outbox.violation.reapplied: { en: "the consumer has applied the event %{event} a second time.", zh: "consumer 第二次应用了事件 %{event}。" }
 outbox.violation.reversed: { en: "the consumer has applied %{event} after %{newer}, but db committed it before.", zh: "consumer 在 %{newer} 之后应用了 %{event}，与 db 的提交顺序相反。" }

@@ -10,6 +10,9 @@ use std::collections::BTreeSet;
 const CLAIMS: &[(&str, &str, &[&str])] = &[
     ("cache-order", "t=1s", &["stores db x 2", "stores cache x 1"]),
     ("cache-order", "strategy=update-delete&t=1s", &["returned c2 2", "no-stale-entry holds"]),
+    ("cache-order", "expiry=on&ttl=150ms&t=1s", &["stores db x 2", "not stores cache x 1"]),
+    ("cache-order", "strategy=leases&t=1s", &["stores db x 2", "not stores cache x 1"]),
+    ("acks-all", "min_insync_replicas=2&eligible_leader_replicas=on&t=2s", &["acknowledged-writes-survive holds"]),
     ("acks-all", "acks=all&t=2s", &["outcome c1 ok", "acknowledged-writes-survive violated"]),
     ("acks-all", "min_insync_replicas=2&t=380ms", &["outcome c1 failed NotEnoughReplicas"]),
     ("acks-all", "min_insync_replicas=2&t=2s", &["acknowledged-writes-survive holds"]),
@@ -35,6 +38,7 @@ const CLAIMS: &[(&str, &str, &[&str])] = &[
     ("failover", "t=2s", &["write-lost reached"]),
     ("failover", "acks=2&t=2s", &["epoch 2", "not write-lost reached"]),
     ("zookeeper-read", "t=309ms", &["returned c1 1", "history violates linearizable"]),
+    ("zookeeper-read", "t=347ms", &["message Synced in-flight to n1"]),
     ("zookeeper-read", "t=1s", &["returned c1 2"]),
     ("last-write-wins", "t=1s", &["operations ok 3", "stores all seat 1"]),
     ("last-write-wins", "read_quorum=3&write_quorum=3&t=1s", &["operations ok 3", "stores all seat 1"]),
